@@ -10,25 +10,26 @@ import (
 	"github.com/cespare/xxhash/v2"
 
 	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/raftgroup/store"
 )
 
 // server locates one replica each of several groups.
 type server struct {
 	name      string
 	snapshots map[raftgroup.GroupID]uint64 // last index, by group
-	entries   iter.Seq2[raftgroup.StoredEntry, error]
+	entries   iter.Seq2[store.StoredEntry, error]
 }
 
 // entry is what must be equal on two replicas.
 type entry struct {
-	raftgroup.StoredEntry
+	store.StoredEntry
 	sum uint64
 }
 
 // cursor iterates over the log of a server.
 type cursor struct {
 	server
-	pull func() (raftgroup.StoredEntry, error, bool)
+	pull func() (store.StoredEntry, error, bool)
 	head *entry // the next one; nil = none
 }
 

@@ -15,10 +15,11 @@ import (
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/raftgroup/store"
 )
 
 // stored is an entry with moves, of group 1 by default.
-func stored(t *testing.T, index, term uint64, moves ...Move) raftgroup.StoredEntry {
+func stored(t *testing.T, index, term uint64, moves ...Move) store.StoredEntry {
 	t.Helper()
 	batch := &tablepb.Batch{Number: index}
 	for _, m := range moves {
@@ -34,7 +35,7 @@ func stored(t *testing.T, index, term uint64, moves ...Move) raftgroup.StoredEnt
 	if err != nil {
 		t.Fatal(err)
 	}
-	return raftgroup.StoredEntry{Group: 1, Index: index, Term: term, Kind: "command", Data: data}
+	return store.StoredEntry{Group: 1, Index: index, Term: term, Kind: "command", Data: data}
 }
 
 var payload = []byte("discard")
@@ -43,35 +44,35 @@ func move(number uint64) Move {
 	return Move{Table: game.MakeTableID(1, 7), Player: 3, Number: number, Prompt: 10 + number, Hash: audit.HashMove(payload)}
 }
 
-func log(entries ...raftgroup.StoredEntry) server {
+func log(entries ...store.StoredEntry) server {
 	return server{name: "node", entries: sequence(entries, nil)}
 }
 
-func compacted(snapshot uint64, entries ...raftgroup.StoredEntry) server {
+func compacted(snapshot uint64, entries ...store.StoredEntry) server {
 	s := log(entries...)
 	s.snapshots = map[raftgroup.GroupID]uint64{1: snapshot}
 	return s
 }
 
-func sequence(entries []raftgroup.StoredEntry, end error) iter.Seq2[raftgroup.StoredEntry, error] {
-	return func(yield func(raftgroup.StoredEntry, error) bool) {
+func sequence(entries []store.StoredEntry, end error) iter.Seq2[store.StoredEntry, error] {
+	return func(yield func(store.StoredEntry, error) bool) {
 		for _, e := range entries {
 			if !yield(e, nil) {
 				return
 			}
 		}
 		if end != nil {
-			yield(raftgroup.StoredEntry{}, end)
+			yield(store.StoredEntry{}, end)
 		}
 	}
 }
 
 // Each kind of damage is introduced once; what Raft allows is not damage.
 func TestCompare(t *testing.T) {
-	e := func(index, term uint64, moves ...Move) raftgroup.StoredEntry { return stored(t, index, term, moves...) }
-	other := func(index, term uint64) raftgroup.StoredEntry { return e(index, term, move(99)) }
-	noop := raftgroup.StoredEntry{Group: 1, Index: 1, Term: 1, Kind: "noop"}
-	text := raftgroup.StoredEntry{Group: 1, Index: 1, Term: 1, Kind: "command", Data: []byte{0xff}}
+	e := func(index, term uint64, moves ...Move) store.StoredEntry { return stored(t, index, term, moves...) }
+	other := func(index, term uint64) store.StoredEntry { return e(index, term, move(99)) }
+	noop := store.StoredEntry{Group: 1, Index: 1, Term: 1, Kind: "noop"}
+	text := store.StoredEntry{Group: 1, Index: 1, Term: 1, Kind: "command", Data: []byte{0xff}}
 	for name, c := range map[string]struct {
 		servers []server
 		moves   []Move
@@ -100,7 +101,7 @@ func TestCompare(t *testing.T) {
 			want:    Group{Replicas: 2, First: 1, Last: 2, Entries: 2, Compared: 2, Conflicts: 1}, dirty: true,
 		},
 		"a mark and a command": {
-			servers: []server{log(noop), log(raftgroup.StoredEntry{Group: 1, Index: 1, Term: 1, Kind: "command"})},
+			servers: []server{log(noop), log(store.StoredEntry{Group: 1, Index: 1, Term: 1, Kind: "command"})},
 			want:    Group{Replicas: 2, First: 1, Last: 1, Entries: 1, Compared: 1, Conflicts: 1}, dirty: true,
 		},
 		"another command in the middle": {
@@ -166,7 +167,7 @@ func TestCompare(t *testing.T) {
 // The coordinator's entries are compared but not parsed; a group that only some servers have is
 // compared among those.
 func TestCompareGroups(t *testing.T) {
-	coordinator := raftgroup.StoredEntry{Group: 0, Index: 1, Term: 1, Kind: "command", Data: []byte{0xff}}
+	coordinator := store.StoredEntry{Group: 0, Index: 1, Term: 1, Kind: "command", Data: []byte{0xff}}
 	third := stored(t, 1, 1)
 	third.Group = 3
 	r, err := compare(t.Context(), []server{log(coordinator, third), log(coordinator), log(coordinator, third)}, nil)
@@ -180,7 +181,7 @@ func TestCompareGroups(t *testing.T) {
 
 func TestCompareStops(t *testing.T) {
 	damage := errors.New("damage")
-	broken := server{name: "node-2", entries: sequence([]raftgroup.StoredEntry{stored(t, 1, 1)}, damage)}
+	broken := server{name: "node-2", entries: sequence([]store.StoredEntry{stored(t, 1, 1)}, damage)}
 	if _, err := compare(t.Context(), []server{log(stored(t, 1, 1)), broken}, nil); !errors.Is(err, damage) {
 		t.Errorf("a damaged log: %v", err)
 	}

@@ -24,7 +24,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/raftgroup/store"
 )
 
 // Config says what to compare.
@@ -84,14 +84,14 @@ func Check(ctx context.Context, cfg Config) (Report, error) {
 		return Report{}, fmt.Errorf("logs: %s holds no folder of a node", cfg.Data)
 	}
 	var servers []server
-	var open []*raftgroup.Logs
+	var open []*store.Logs
 	defer func() {
 		for _, l := range open {
 			l.Close()
 		}
 	}()
 	for _, file := range files {
-		l, err := raftgroup.OpenLogs(filepath.Dir(file))
+		l, err := store.OpenLogs(filepath.Dir(file))
 		if err != nil {
 			return Report{}, errors.Join(errors.New("logs: stop the cluster first; it must run with --data"), err)
 		}

@@ -14,6 +14,8 @@ import (
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/peer"
 	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/raftgroup/store"
+	"teahouse/pkg/raftgroup/transport"
 	"teahouse/pkg/token"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
@@ -46,7 +48,7 @@ const clusterID = "match"
 func newGroup(dir string, tickets int, create func(*linkpb.CreateTable)) (*group, error) {
 	g := &group{servers: make(map[raftgroup.ServerID]string)}
 	type part struct {
-		disk *raftgroup.Disk
+		disk *store.Disk
 		ln   net.Listener
 		id   raftgroup.ServerID
 	}
@@ -55,7 +57,7 @@ func newGroup(dir string, tickets int, create func(*linkpb.CreateTable)) (*group
 	var members []*linkpb.Member
 	for i := range 3 {
 		name := fmt.Sprintf("node-%d", i+1)
-		disk, err := raftgroup.OpenDisk(filepath.Join(dir, name), raftgroup.DiskConfig{})
+		disk, err := store.Open(filepath.Join(dir, name), store.Config{})
 		if err != nil {
 			return nil, err
 		}
@@ -79,17 +81,19 @@ func newGroup(dir string, tickets int, create func(*linkpb.CreateTable)) (*group
 }
 
 func (g *group) start(
-	r *replica, disk *raftgroup.Disk, ln net.Listener, id raftgroup.ServerID, voters []raftgroup.Member, members []*linkpb.Member,
+	r *replica, disk *store.Disk, ln net.Listener, id raftgroup.ServerID, voters []raftgroup.Member, members []*linkpb.Member,
 	tickets int, create func(*linkpb.CreateTable),
 ) error {
-	transport, err := peer.New(peer.Config{Claim: peer.Identity{Cluster: clusterID, Role: peer.RoleNode, Name: r.name}, Server: string(id)})
+	proven, err := peer.New(peer.Config{Claim: peer.Identity{Cluster: clusterID, Role: peer.RoleNode, Name: r.name}, Server: string(id)})
 	if err != nil {
 		return err
 	}
-	port := transport.Port(ln)
+	port := proven.Port(ln)
 	r.host, err = raftgroup.Open(raftgroup.Config{
-		Disk: disk, Transport: transport, Port: port,
-		Resolve: func(id raftgroup.ServerID) (string, bool) { addr, ok := g.servers[id]; return addr, ok },
+		Disk: disk, Peers: transport.Addressed{
+			Transport: proven, Port: port,
+			Resolve: func(id raftgroup.ServerID) (string, bool) { addr, ok := g.servers[id]; return addr, ok },
+		},
 	})
 	if err != nil {
 		return err

@@ -28,7 +28,7 @@ var inPlace = map[string]string{
 	"deploy/cluster/roles.go OpenFile":    "a profile",
 	"deploy/cluster/state.go Rename":      "the state file means nothing once the machine has stopped: it is put in place whole, but not synced",
 	"pkg/gormstore/sqlite.go OpenPrivate": "SQLite's own files, which it only wants to find with their modes",
-	"pkg/raftgroup/disk.go Rename":        "what counts as lost is set aside, name by name",
+	"pkg/raftgroup/store/disk.go Rename":  "what counts as lost is set aside, name by name",
 }
 
 // writes reads every .go file of the writers below root, and lists who writes how.

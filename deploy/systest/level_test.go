@@ -8,7 +8,7 @@ import (
 	"teahouse/bench/logs"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/raftgroup/store"
 )
 
 // TestTwoBuilds runs a cluster in which one node knows less than the others: until there is a
@@ -133,7 +133,7 @@ func TestTwoBuilds(t *testing.T) {
 // highest is the highest level of the entries in a folder.
 func highest(t *testing.T, folder string) (level uint32) {
 	t.Helper()
-	l, err := raftgroup.OpenLogs(folder)
+	l, err := store.OpenLogs(folder)
 	if err != nil {
 		t.Fatal(err)
 	}

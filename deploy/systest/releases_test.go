@@ -25,6 +25,7 @@ import (
 	"teahouse/pkg/gormstore"
 	"teahouse/pkg/mahjong/tablegame"
 	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/raftgroup/store"
 	"teahouse/pkg/wire/vectors"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -296,7 +297,7 @@ func TestFixturesRead(t *testing.T) {
 			t.Fatalf("nodes %v, %v", nodes, err)
 		}
 		for _, node := range nodes {
-			l, err := raftgroup.OpenLogs(node)
+			l, err := store.OpenLogs(node)
 			if err != nil {
 				t.Fatal(err)
 			}

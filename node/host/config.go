@@ -112,7 +112,7 @@ type Config struct {
 	TokenKeyFile string // the key that signs session tokens, mode 0600
 
 	// Exit ends the process, after writing the log lines that are still queued; see
-	// raftgroup.DiskConfig.Exit.
+	// store.Config.Exit.
 	Exit func(status int, why error)
 
 	Ready  func(addresses map[string]string) // called once the node serves

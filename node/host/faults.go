@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"time"
 
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/raftgroup/store"
 )
 
 // faults lets whoever has the token of the status page inject faults into this node's log store:
@@ -16,8 +16,8 @@ import (
 // It exists only in builds with the tag "faults".
 func (n *node) faults() map[string]http.HandlerFunc {
 	return map[string]http.HandlerFunc{"POST /fault": func(w http.ResponseWriter, r *http.Request) {
-		var fault raftgroup.Fault
-		fault.Kind = raftgroup.FaultKind(r.FormValue("kind"))
+		var fault store.Fault
+		fault.Kind = store.FaultKind(r.FormValue("kind"))
 		var err error
 		if text := r.FormValue("for"); text != "" {
 			fault.For, err = time.ParseDuration(text)

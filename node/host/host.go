@@ -33,6 +33,8 @@ import (
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/peer"
 	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/raftgroup/store"
+	"teahouse/pkg/raftgroup/transport"
 	"teahouse/pkg/redisstore"
 	"teahouse/pkg/status"
 	"teahouse/pkg/token"
@@ -99,7 +101,7 @@ type node struct {
 	health     health
 	applicants applicants
 	contacts   link.Contacts
-	disk       *raftgroup.Disk
+	disk       *store.Disk
 	space      *space
 	views      chan coordinator.View // capacity 1: newest view that follow has not handled yet
 	newLevel   chan uint32           // capacity 1: highest level in member lists from links
@@ -162,7 +164,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 	if err != nil {
 		return err
 	}
-	disk, err := raftgroup.OpenDisk(cfg.Data, raftgroup.DiskConfig{Cluster: who.Cluster, Sync: cfg.Sync, Exit: cfg.Exit, Logger: cfg.Logger})
+	disk, err := store.Open(cfg.Data, store.Config{Cluster: who.Cluster, Sync: cfg.Sync, Exit: cfg.Exit, Logger: cfg.Logger})
 	if err != nil {
 		return err
 	}
@@ -280,22 +282,22 @@ func run(ctx context.Context, settings *Config) (err error) {
 	if err != nil {
 		return err
 	}
-	transport, err := peer.New(peer.Config{
+	proven, err := peer.New(peer.Config{
 		Credentials: creds, Insecure: cfg.InsecurePeers, Server: string(n.server), Boot: disk.Boots(),
 		Admit: started.admit, Outdated: n.isOutdated, Logger: cfg.Logger,
 	})
 	if err != nil {
 		return err
 	}
-	n.transport, n.port = transport, transport.Port(links)
-	if err := n.connect(link.Config{Transport: transport, Contacts: &n.contacts, Logger: cfg.Logger}); err != nil {
+	n.transport, n.port = proven, proven.Port(links)
+	if err := n.connect(link.Config{Transport: proven, Contacts: &n.contacts, Logger: cfg.Logger}); err != nil {
 		return err
 	}
 	closers = append(closers, func() error { n.peers.Close(); return nil })
 	n.raft, err = raftgroup.Open(raftgroup.Config{
-		Disk: disk, Transport: transport, Port: n.port,
-		Rewound: func(id raftgroup.ServerID) { n.rewound(started, id) },
-		Resolve: n.directory.raft, TrailingEntries: cfg.KeepLog, Levels: cfg.levels(), Logger: cfg.Logger,
+		Disk: disk, Peers: transport.Addressed{Transport: proven, Port: n.port, Resolve: n.directory.raft},
+		Rewound:         func(id raftgroup.ServerID) { n.rewound(started, id) },
+		TrailingEntries: cfg.KeepLog, Levels: cfg.levels(), Logger: cfg.Logger,
 	})
 	if err != nil {
 		return err

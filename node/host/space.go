@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/raftgroup/store"
 )
 
 // spaceEvery is how often a node measures its free disk space.
@@ -26,7 +26,7 @@ type space struct {
 	failing bool // the last measurement failed; used by measure only
 }
 
-func newSpace(disk *raftgroup.Disk, minFree int64, log *slog.Logger) *space {
+func newSpace(disk *store.Disk, minFree int64, log *slog.Logger) *space {
 	s := &space{free: disk.Free, min: uint64(minFree), log: log}
 	s.measure()
 	return s

@@ -13,6 +13,8 @@ import (
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/peer"
 	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/raftgroup/store"
+	"teahouse/pkg/raftgroup/transport"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -28,7 +30,7 @@ func TestOverRaft(t *testing.T) {
 	results := &fakeResults{settled: make(map[game.HandKey]game.HandResult)}
 	ended := make(chan struct{}, 1)
 	start := func() (s *Shard, stop func()) {
-		disk, err := raftgroup.OpenDisk(dir, raftgroup.DiskConfig{})
+		disk, err := store.Open(dir, store.Config{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -37,13 +39,12 @@ func TestOverRaft(t *testing.T) {
 			t.Fatal(err)
 		}
 		self := raftgroup.ServerID("n-" + disk.ID())
-		transport, err := peer.New(peer.Config{Claim: peer.Identity{Cluster: "c", Role: peer.RoleNode, Name: "n"}, Server: string(self)})
+		proven, err := peer.New(peer.Config{Claim: peer.Identity{Cluster: "c", Role: peer.RoleNode, Name: "n"}, Server: string(self)})
 		if err != nil {
 			t.Fatal(err)
 		}
 		host, err := raftgroup.Open(raftgroup.Config{
-			Disk: disk, Transport: transport, Port: transport.Port(ln),
-			Resolve: func(raftgroup.ServerID) (string, bool) { return "", false },
+			Disk: disk, Peers: transport.Addressed{Transport: proven, Port: proven.Port(ln)},
 		})
 		if err != nil {
 			t.Fatal(err)

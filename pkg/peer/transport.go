@@ -74,6 +74,9 @@ type Config struct {
 	// Outdated is called when a peer refuses this process because it has seen a later start of its server. May be nil.
 	Outdated func(by Peer)
 
+	// Connect makes a connection, for a simulation; default: by TCP.
+	Connect func(ctx context.Context, addr string) (net.Conn, error)
+
 	// DialTimeout bounds connecting, HandshakeTimeout what follows. Defaults 1 s and 2 s.
 	DialTimeout, HandshakeTimeout time.Duration
 
@@ -146,8 +149,7 @@ func (t *Transport) Proven() bool { return t.cfg.Credentials != nil && !t.cfg.In
 // Dial connects to addr, and fails unless the wanted process answers. ctx bounds it, and does not close the connection later.
 // The error wraps ErrStranger or ErrRefused if somebody answered who is no use.
 func (t *Transport) Dial(ctx context.Context, p Protocol, addr string, want Target) (*Conn, error) {
-	dialer := net.Dialer{Timeout: t.cfg.DialTimeout}
-	nc, err := dialer.DialContext(ctx, "tcp", addr)
+	nc, err := t.connect(ctx, addr)
 	if err != nil {
 		return nil, err
 	}
@@ -158,6 +160,15 @@ func (t *Transport) Dial(ctx context.Context, p Protocol, addr string, want Targ
 		}
 		return t.greet(secured, who, p, want)
 	})
+}
+
+func (t *Transport) connect(ctx context.Context, addr string) (net.Conn, error) {
+	ctx, cancel := context.WithTimeout(ctx, t.cfg.DialTimeout)
+	defer cancel()
+	if t.cfg.Connect != nil {
+		return t.cfg.Connect(ctx, addr)
+	}
+	return new(net.Dialer).DialContext(ctx, "tcp", addr)
 }
 
 // shake runs a handshake within the time that it has, and closes the connection if that fails.
@@ -217,9 +228,8 @@ const (
 // Refuses reports whether nobody listens at addr any more: the process is gone. It connects without a handshake, which could
 // replace a connection that is in use. A living process waits for the first message; a dying one hangs up.
 func (t *Transport) Refuses(ctx context.Context, addr string) bool {
-	dialer := net.Dialer{Timeout: t.cfg.DialTimeout}
 	for range knocks {
-		nc, err := dialer.DialContext(ctx, "tcp", addr)
+		nc, err := t.connect(ctx, addr)
 		if err != nil {
 			return errors.Is(err, syscall.ECONNREFUSED)
 		}

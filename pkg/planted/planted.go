@@ -57,6 +57,8 @@ const (
 	ChangesBlind     // Disks: members are changed although too few of them answer
 	VoteForgotten    // Disks: a replica that is deleted and added again votes as if it had never been there
 	RejectDeposes    // Bad lines: one follower that is refused by its leader has it replaced
+	NoDamping        // Bad lines: a leader whose lines lose packets asks its place back at once
+	WallClock        // Bad lines: silence is measured by a clock that can be set back
 	ClosedInTransfer // Bad lines: a link is closed as silent while a long entry arrives
 
 	// pkg/client, pkg/link

@@ -17,17 +17,13 @@ import (
 	"go.uber.org/goleak"
 
 	"teahouse/pkg/peer"
+	"teahouse/pkg/raftgroup/store"
+	"teahouse/pkg/raftgroup/transport"
+	"teahouse/pkg/simnet"
 	"teahouse/pkg/versions"
 )
 
-// TestMain lets the test binary also run as a process whose disk fails.
-func TestMain(m *testing.M) {
-	if os.Getenv(faultEnv) != "" {
-		fmt.Fprintln(os.Stderr, failingProcess())
-		os.Exit(1)
-	}
-	goleak.VerifyTestMain(m)
-}
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 const testTimeout = 30 * time.Second
 
@@ -79,7 +75,7 @@ func (m *tally) Snapshot() (io.WriterTo, error) {
 func (s tallySnapshot) WriteTo(w io.Writer) (int64, error) {
 	b := binary.AppendUvarint(nil, uint64(len(s.list)))
 	for _, v := range s.list {
-		b = appendBytes(b, []byte(v))
+		b = append(binary.AppendUvarint(b, uint64(len(v))), v...)
 	}
 	b = append(b, make([]byte, s.pad)...)
 	n, err := w.Write(b)
@@ -94,16 +90,15 @@ func (m *tally) Restore(r io.Reader) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.seen, m.list = make(map[string]uint64), nil
-	br := bodyReader{b: b}
-	for range br.uint() {
-		entry := string(br.bytes())
+	count, n := binary.Uvarint(b)
+	for b = b[n:]; count > 0; count-- {
+		size, n := binary.Uvarint(b)
+		entry := string(b[n:][:size])
+		b = b[n:][size:]
 		if m.unknown != "" && entry == m.unknown {
 			return fmt.Errorf("tally: %w", Halt{"entry " + entry})
 		}
 		m.addLocked(entry, 0)
-	}
-	if br.bad {
-		return errFrame
 	}
 	return nil
 }
@@ -190,6 +185,7 @@ type cluster struct {
 	t      testing.TB
 	sync   bool
 	modify func(*Config)
+	net    *simnet.Net // nil = loopback
 
 	mu    sync.Mutex
 	addrs map[ServerID]string
@@ -211,11 +207,15 @@ type node struct {
 // newCluster starts n hosts, all of which are members of every group.
 func newCluster(t testing.TB, n int, sync bool, modify func(*Config)) *cluster {
 	t.Helper()
-	c := &cluster{t: t, sync: sync, modify: modify, addrs: make(map[ServerID]string)}
+	return (&cluster{t: t, sync: sync, modify: modify}).begin(n)
+}
+
+func (c *cluster) begin(n int) *cluster {
+	c.addrs = make(map[ServerID]string)
 	for range n {
 		c.add()
 	}
-	t.Cleanup(func() {
+	c.t.Cleanup(func() {
 		for _, nd := range c.nodes {
 			nd.close()
 		}
@@ -225,6 +225,9 @@ func newCluster(t testing.TB, n int, sync bool, modify func(*Config)) *cluster {
 
 func (c *cluster) add() *node {
 	nd := &node{c: c, dir: c.t.TempDir(), machines: make(map[GroupID]*tally)}
+	if c.net != nil {
+		nd.fs = vfs.NewCrashableMem()
+	}
 	c.nodes = append(c.nodes, nd)
 	nd.open()
 	return nd
@@ -255,11 +258,7 @@ func testLogger() *slog.Logger {
 // open starts the host on the node's folder, at its earlier address if it had one.
 func (nd *node) open() {
 	nd.c.t.Helper()
-	fs := nd.fs
-	if fs == nil {
-		fs = systemFS()
-	}
-	disk, err := openDisk(nd.dir, DiskConfig{Sync: nd.c.sync, Fatal: func(err error) { nd.c.t.Error(err) }, Logger: testLogger()}, fs)
+	disk, err := store.Open(nd.dir, store.Config{Sync: nd.c.sync, FS: nd.fs, Fatal: func(err error) { nd.c.t.Error(err) }, Logger: testLogger()})
 	if err != nil {
 		nd.c.t.Fatal(err)
 	}
@@ -269,20 +268,24 @@ func (nd *node) open() {
 	if !known {
 		addr = "127.0.0.1:0"
 	}
-	ln, err := net.Listen("tcp", addr)
+	own := peer.Config{Claim: peer.Identity{Cluster: "test", Role: peer.RoleNode, Name: name}, Server: string(nd.id), Logger: testLogger()}
+	listen := func(addr string) (net.Listener, error) { return net.Listen("tcp", addr) }
+	if nd.c.net != nil {
+		process := nd.c.net.Start(string(nd.id))
+		listen, own.Connect = process.Listen, process.Dial
+	}
+	ln, err := listen(addr)
 	if err != nil {
 		nd.c.t.Fatal(err)
 	}
 	nd.c.mu.Lock()
 	nd.c.addrs[nd.id] = ln.Addr().String()
 	nd.c.mu.Unlock()
-	transport, err := peer.New(peer.Config{
-		Claim: peer.Identity{Cluster: "test", Role: peer.RoleNode, Name: name}, Server: string(nd.id), Logger: testLogger(),
-	})
+	proven, err := peer.New(own)
 	if err != nil {
 		nd.c.t.Fatal(err)
 	}
-	port := transport.Port(ln)
+	port := proven.Port(ln)
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
 	go func() { ended <- port.Run(ctx) }()
@@ -293,8 +296,8 @@ func (nd *node) open() {
 		}
 	})
 	cfg := Config{
-		Disk: disk, Transport: transport, Port: port,
-		Resolve: nd.c.resolve, Logger: testLogger().With("self", nd.id), Levels: nd.levels,
+		Disk: disk, Peers: transport.Addressed{Transport: proven, Port: port, Resolve: nd.c.resolve},
+		Logger: testLogger().With("self", nd.id), Levels: nd.levels,
 	}
 	if nd.c.modify != nil {
 		nd.c.modify(&cfg)
@@ -337,7 +340,7 @@ func (nd *node) close() {
 // vanish closes the node's port and connections.
 func (nd *node) vanish() {
 	nd.closePort()
-	nd.host.net.close()
+	nd.host.net.Close()
 }
 
 // kill closes the node's connections at once, as the end of its process would, and then stops the rest.

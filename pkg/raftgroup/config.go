@@ -5,28 +5,24 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"os"
-	"sync"
 	"time"
 
-	"teahouse/pkg/peer"
+	"teahouse/pkg/raftgroup/store"
+	"teahouse/pkg/raftgroup/transport"
 	"teahouse/pkg/versions"
 )
 
-// GroupID numbers a Raft group within the cluster. Group 0 is the
-// coordinator's; shards count from 1.
-type GroupID uint32
+// GroupID numbers a Raft group within the cluster. Group 0 is the coordinator's; shards count from 1.
+type GroupID = store.GroupID
 
-// Coordinator is the id of the coordinator's group. Its log is always synced to disk, whatever the
-// disk's policy is.
-const Coordinator GroupID = 0
+// Coordinator is the id of the coordinator's group.
+const Coordinator = store.Coordinator
 
-// ServerID identifies a server and is never reused: it consists of the node's name and the random id of
-// its disk. It is also the Raft address; Config.Resolve returns the network address.
-type ServerID string
+// ServerID identifies a server and is never reused.
+type ServerID = transport.ServerID
 
 // MaxEntry is the largest Data of one entry, in bytes.
-const MaxEntry = 4 << 20
+const MaxEntry = transport.MaxEntry
 
 // Entry is one committed entry of a group's log.
 type Entry struct {
@@ -65,17 +61,10 @@ type State struct {
 	Leader  ServerID // "" while unknown
 }
 
-// Config describes a Host. Disk, Transport, Port and Resolve have no default.
+// Config describes a Host. Disk and Peers have no default.
 type Config struct {
-	Disk *Disk // owned by the Host after Open, which closes it
-
-	// Transport reaches the other servers, and names this one; Port is where they reach it.
-	Transport *peer.Transport
-	Port      *peer.Port
-
-	// Resolve returns the network address of a server. It is called for every dial, because a
-	// restarted server may listen elsewhere. It must not block.
-	Resolve func(ServerID) (addr string, ok bool)
+	Disk  *store.Disk     // owned by the Host after Open, which closes it
+	Peers transport.Peers // name this server, and connect it with the others
 
 	// Rewound is told of a server whose log ends before what it has acknowledged to a leader here: its data was replaced by older
 	// data. What it says must not be believed any more. May be nil.
@@ -120,6 +109,10 @@ func DefaultTimings() Timings {
 	if raceEnabled {
 		return SlowTimings()
 	}
+	return usualTimings()
+}
+
+func usualTimings() Timings {
 	return Timings{
 		Heartbeat: 500 * time.Millisecond,
 		Election:  500 * time.Millisecond,
@@ -154,12 +147,8 @@ func (c Config) withDefaults() (Config, error) {
 	switch {
 	case c.Disk == nil:
 		return c, errors.New("raftgroup: Config.Disk is nil")
-	case c.Transport == nil || c.Transport.Server() == "":
-		return c, errors.New("raftgroup: Config.Transport is nil, or has no server id")
-	case c.Port == nil:
-		return c, errors.New("raftgroup: Config.Port is nil")
-	case c.Resolve == nil:
-		return c, errors.New("raftgroup: Config.Resolve is nil")
+	case c.Peers == nil || c.Peers.Self() == "":
+		return c, errors.New("raftgroup: Config.Peers is nil, or has no server id")
 	}
 	if c.Levels = c.Levels.Or(versions.Levels()); !c.Levels.Valid() {
 		return c, fmt.Errorf("raftgroup: Config.Levels is %v", c.Levels)
@@ -218,52 +207,4 @@ type GroupConfig struct {
 	// while Leading stayed true, the leadership was lost and won again. It must not call Stop or
 	// Close.
 	OnState func(State)
-}
-
-// StatusDisk is the exit status of a process whose log store failed.
-const StatusDisk = 3
-
-// DiskConfig describes how a data folder is opened.
-type DiskConfig struct {
-	// Cluster is the id of the cluster whose data the folder holds; "" = not checked.
-	Cluster string
-
-	// Sync makes every log write durable before it is acknowledged. Without it each write still
-	// reaches the kernel and survives a killed process, but after an unclean boot the disk counts as
-	// lost. The coordinator's log is always synced.
-	Sync bool
-
-	// Fatal is called, at least once, when the log store fails to write. The process must end,
-	// because the contents of the store are no longer known. It should not return. Default: log the
-	// error once and call Exit with StatusDisk.
-	Fatal func(error)
-
-	// Exit ends the process, after writing the log lines that are still queued. Default: print why
-	// on standard error, then os.Exit.
-	Exit func(status int, why error)
-
-	Logger *slog.Logger // default: discard
-}
-
-func (c DiskConfig) withDefaults() DiskConfig {
-	if c.Logger == nil {
-		c.Logger = slog.New(slog.DiscardHandler)
-	}
-	if c.Exit == nil {
-		c.Exit = func(status int, why error) {
-			fmt.Fprintln(os.Stderr, why)
-			os.Exit(status)
-		}
-	}
-	if c.Fatal == nil {
-		logger, exit := c.Logger, c.Exit
-		var once sync.Once // other callers wait here until the process ends
-		c.Fatal = func(err error) {
-			once.Do(func() {
-				logger.Error("log store failed, ending the process", "error", err)
-				exit(StatusDisk, fmt.Errorf("log store failed, ending the process: %w", err))
-			})
-		}
-	}
-	return c
 }

@@ -3,12 +3,8 @@
 // store, so that one fsync and one packet serve many groups. The consensus
 // itself is hashicorp/raft.
 //
-//	disk, err := raftgroup.OpenDisk("/var/lib/teahouse", raftgroup.DiskConfig{Sync: true})
-//	host, err := raftgroup.Open(raftgroup.Config{
-//		Disk:      disk,
-//		Transport: transport, Port: port, // see pkg/peer
-//		Resolve:   addresses.Lookup,
-//	})
+//	disk, err := store.Open("/var/lib/teahouse", store.Config{Sync: true})
+//	host, err := raftgroup.Open(raftgroup.Config{Disk: disk, Peers: peers})
 //	group, err := host.Start(raftgroup.GroupConfig{ID: 7, Machine: m, Bootstrap: members})
 //	result, err := group.Propose(data).Wait(ctx)
 //
@@ -16,10 +12,8 @@
 // here. ErrNotLeader and ErrBusy mean that the entry is in no log and never will be. ErrUnknown means
 // that it may or may not be committed later; only the state machine can tell.
 //
-// Disk failures: a write or sync that fails ends the process, because the contents of the log store are
-// no longer known (DiskConfig.Fatal). If a write takes longer than Timings.Stall, this host gives its
-// leaderships away. Builds with the tag "faults" can make a disk do both (Disk.Inject); other builds
-// do not contain that code.
+// Its rooms: store is the data folder, transport the connections to other servers, and failover finds the next leader without waiting for raft's
+// timeouts. Here they are put together around hashicorp/raft. If a write takes longer than Timings.Stall, this host gives its leaderships away.
 //
 // Unknown data: entries and snapshots carry the cluster's level, and one with a level outside
 // Config.Levels is refused before it is stored. If a Machine meets something unknown nevertheless, its
@@ -30,5 +24,5 @@
 // callers do), and does not decide who is a member.
 //
 // The packages that assemble or run replicated state (node/shard,
-// node/coordinator, node/host) may import it. It imports pkg/versions, pkg/peer and pkg/durable only.
+// node/coordinator, node/host) may import it.
 package raftgroup

@@ -25,11 +25,4 @@ var (
 
 	// ErrExists: the host runs a group with this id already.
 	ErrExists = errors.New("raftgroup: group is already running")
-
-	// ErrOtherCluster: the data folder belongs to another cluster. Nothing in it has changed.
-	ErrOtherCluster = errors.New("raftgroup: data folder of another cluster")
-
-	// ErrDiskPolicy: the data folder was made with the policy `sync`, with one store for all groups,
-	// and cannot be opened without syncing.
-	ErrDiskPolicy = errors.New("raftgroup: data folder was made with another sync policy")
 )

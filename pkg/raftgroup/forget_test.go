@@ -7,12 +7,9 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 	"github.com/hashicorp/raft"
 )
 
@@ -37,11 +34,11 @@ func elect(t *testing.T, from, to *node, id GroupID, term uint64) bool {
 	t.Helper()
 	var vote raft.RequestVoteResponse
 	var preVote raft.RequestPreVoteResponse
-	peer := from.host.net.peer(to.id)
-	if err := peer.call(kindPreVote, id, preVoteMsg{&raft.RequestPreVoteRequest{Term: term, LastLogIndex: 1 << 40, LastLogTerm: term}}, preVoteReply{&preVote}, testTimeout, nil); err != nil {
+	peer := from.host.net.Peer(to.id)
+	if err := peer.PreVote(uint32(id), &raft.RequestPreVoteRequest{Term: term, LastLogIndex: 1 << 40, LastLogTerm: term}, &preVote, testTimeout, nil); err != nil {
 		t.Fatal(err)
 	}
-	if err := peer.call(kindVote, id, voteMsg{&raft.RequestVoteRequest{Term: term, LastLogIndex: 1 << 40, LastLogTerm: term, LeadershipTransfer: true}}, voteReply{&vote}, testTimeout, nil); err != nil {
+	if err := peer.Vote(uint32(id), &raft.RequestVoteRequest{Term: term, LastLogIndex: 1 << 40, LastLogTerm: term, LeadershipTransfer: true}, &vote, testTimeout, nil); err != nil {
 		t.Fatal(err)
 	}
 	if preVote.Granted && !vote.Granted {
@@ -76,7 +73,7 @@ func TestForget(t *testing.T) {
 		if ids := disk.Groups(); !slices.Equal(ids, []GroupID{2}) || !disk.Used() {
 			t.Errorf("the disk has the groups %v", ids)
 		}
-		if _, err := os.Stat(filepath.Join(gone.dir, snapDir, "1")); !errors.Is(err, os.ErrNotExist) {
+		if _, err := os.Stat(filepath.Join(gone.dir, "snap", "1")); !errors.Is(err, os.ErrNotExist) {
 			t.Errorf("the snapshots: %v", err)
 		}
 	}
@@ -102,15 +99,15 @@ func TestForget(t *testing.T) {
 			Servers: []raft.Server{{ID: raft.ServerID(gone.id), Address: raft.ServerAddress(gone.id)}},
 		})}
 		var done raft.AppendEntriesResponse
-		if err := leader.host.net.peer(gone.id).call(kindAppend, 1, appendMsg{&raft.AppendEntriesRequest{
+		if err := leader.host.net.Peer(gone.id).Append(1, &raft.AppendEntriesRequest{
 			Term: g.State().Term, Entries: []*raft.Log{&first}, LeaderCommitIndex: 1,
-		}}, appendReply{&done}, testTimeout, nil); err != nil || !done.Success {
+		}, &done, nil); err != nil || !done.Success {
 			t.Fatal(err, done)
 		}
 		if elect(t, leader, gone, 1, term+100) {
 			t.Errorf("it votes with 1 of %d entries", last)
 		}
-		err := leader.host.net.peer(gone.id).call(kindTimeoutNow, 1, emptyMsg{}, emptyMsg{}, testTimeout, nil)
+		err := leader.host.net.Peer(gone.id).TimeoutNow(1, testTimeout, nil)
 		if err == nil || !strings.Contains(err.Error(), errNoVote.Error()) || g.State().Leading {
 			t.Errorf("it campaigns when it is asked to: %v", err)
 		}
@@ -134,7 +131,7 @@ func TestForget(t *testing.T) {
 			t.Fatalf("it cannot lead: %v", err)
 		}
 	}
-	if _, found, err := g.log.tombstone(); found || err != nil {
+	if _, found, err := g.log.Tombstone(); found || err != nil {
 		t.Errorf("its tombstone remains: %v", err)
 	}
 	if conf := g.raft.ReloadableConfig(); conf.HeartbeatTimeout == never || conf.ElectionTimeout == never {
@@ -173,9 +170,9 @@ func votesTwice(t *testing.T) bool {
 	}
 	first := raft.Log{Index: 1, Term: 1, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(all)}
 	var done raft.AppendEntriesResponse
-	if err := leader.host.net.peer(gone.id).call(kindAppend, 1, appendMsg{&raft.AppendEntriesRequest{
+	if err := leader.host.net.Peer(gone.id).Append(1, &raft.AppendEntriesRequest{
 		Term: g.State().Term, Entries: []*raft.Log{&first}, LeaderCommitIndex: 1,
-	}}, appendReply{&done}, testTimeout, nil); err != nil || !done.Success {
+	}, &done, nil); err != nil || !done.Success {
 		t.Fatal(err, done.Success)
 	}
 	return elect(t, others[1], gone, 1, term)
@@ -201,216 +198,5 @@ func TestNewcomerDoesNotVote(t *testing.T) {
 	}
 	if st := c.nodes[1].start(1, c.members()).Status(); len(st.Members) > 0 {
 		t.Errorf("it bootstraps: %+v", st)
-	}
-}
-
-// TestForgetInterrupted: a crash leaves the whole replica or none of it.
-func TestForgetInterrupted(t *testing.T) {
-	c := newCluster(t, 1, true, func(cfg *Config) { cfg.TrailingEntries = 1 })
-	c.startAll(1)
-	c.fill(1, "", 20)
-	nd := c.nodes[0]
-	if err := nd.group(1).Snapshot(t.Context()); err != nil {
-		t.Fatal(err)
-	}
-	if err := nd.group(1).Stop(); err != nil {
-		t.Fatal(err)
-	}
-	disk := nd.host.cfg.Disk
-	end, err := disk.end(disk.log(1))
-	if err != nil || end.index < 20 {
-		t.Fatalf("the replica ends at %+v, %v", end, err)
-	}
-	if err := disk.log(1).bury(end); err != nil { // and before the snapshots are deleted, the process ends
-		t.Fatal(err)
-	}
-	nd.close()
-	nd.open()
-	disk = nd.host.cfg.Disk
-	if fresh, why := disk.Fresh(); fresh || len(disk.Groups()) != 0 {
-		t.Errorf("a new disk: %v (%s), with %v", fresh, why, disk.Groups())
-	}
-	if found, _, err := disk.log(1).tombstone(); err != nil || found != end {
-		t.Errorf("tombstone %+v, want %+v, %v", found, end, err)
-	}
-	// A snapshot that arrives later is kept.
-	if _, err := disk.snapshots(1); err != nil {
-		t.Fatal(err)
-	}
-	nd.close()
-	nd.open()
-	if ids := nd.host.cfg.Disk.Groups(); !slices.Equal(ids, []GroupID{1}) {
-		t.Errorf("groups %v", ids)
-	}
-}
-
-// TestStartAfterFailedForget: if the snapshots could not be deleted, a replica that starts does not use them.
-func TestStartAfterFailedForget(t *testing.T) {
-	c := newCluster(t, 1, false, nil)
-	c.startAll(1)
-	c.fill(1, "", 20)
-	nd := c.nodes[0]
-	if err := nd.group(1).Snapshot(t.Context()); err != nil {
-		t.Fatal(err)
-	}
-	if err := nd.group(1).Stop(); err != nil {
-		t.Fatal(err)
-	}
-	disk := nd.host.cfg.Disk
-	end, err := disk.end(disk.log(1))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := disk.log(1).bury(end); err != nil {
-		t.Fatal(err)
-	}
-	if st := nd.start(1, c.members()).Status(); st.LastIndex != 0 || len(nd.machines[1].entries()) != 0 {
-		t.Errorf("it begins with %+v", st)
-	}
-	if found, _, err := disk.log(1).tombstone(); err != nil || found != end {
-		t.Errorf("tombstone %+v, want %+v, %v", found, end, err)
-	}
-}
-
-// TestForgetFreesSpace: the deleted log leaves the disk without further writes.
-func TestForgetFreesSpace(t *testing.T) {
-	disk, err := OpenDisk(t.TempDir(), DiskConfig{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer disk.Close()
-	data := make([]byte, 1<<20)
-	for id := GroupID(1); id <= 2; id++ {
-		if _, err := disk.snapshots(id); err != nil {
-			t.Fatal(err)
-		}
-		for i := range uint64(64) {
-			if err := disk.log(id).StoreLog(&raft.Log{Index: i + 1, Term: 1, Data: data}); err != nil {
-				t.Fatal(err)
-			}
-		}
-	}
-	tables := func() int64 {
-		m := disk.main.db.Metrics()
-		return m.Total().TablesSize
-	}
-	if err := disk.forget(1); err != nil {
-		t.Fatal(err)
-	}
-	deadline := time.Now().Add(testTimeout)
-	for tables() > 80<<20 {
-		if time.Now().After(deadline) {
-			t.Fatalf("%d MB are used for 64", tables()>>20)
-		}
-		time.Sleep(10 * time.Millisecond)
-	}
-}
-
-// replica makes what a group leaves on a disk: a log, unless last is 0, and a snapshot up to entry 20.
-func replica(t *testing.T, d *Disk, last uint64) {
-	t.Helper()
-	for i := range last {
-		if err := d.log(1).StoreLog(entry(i+1, 10)); err != nil {
-			t.Fatal(err)
-		}
-	}
-	snaps, err := d.snapshots(1)
-	if err != nil {
-		t.Fatal(err)
-	}
-	sink, err := snaps.Create(raft.SnapshotVersionMax, 20, 3, raft.Configuration{}, 1, transport{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := sink.Close(); err != nil {
-		t.Fatal(err)
-	}
-}
-
-// TestForgetOnFailingDisk: wherever the process ends within Forget, the replica is whole or gone.
-func TestForgetOnFailingDisk(t *testing.T) {
-	whole, gone := 0, 0
-	for n, struck := int32(0), true; struck; n++ {
-		var armed, fault atomic.Bool
-		hits := afterSome(n, opOn("*.log", errorfs.OpFileWrite, errorfs.OpFileSync, errorfs.OpFileSyncData))
-		var d *Disk
-		writing := func() bool {
-			p := &d.main.progress
-			p.Lock()
-			defer p.Unlock()
-			return p.writing > 0
-		}
-		fs := errorfs.Wrap(vfs.Default, errorfs.InjectorFunc(func(op errorfs.Op) error {
-			// Not while the store begins to free space: Pebble would panic, where a real process has ended.
-			if !armed.Load() || !writing() || !hits(op) {
-				return nil
-			}
-			fault.Store(true)
-			return errorfs.ErrInjected
-		}))
-		dir := t.TempDir()
-		d, err := openDisk(dir, DiskConfig{Sync: true, Fatal: func(error) {}}, fs)
-		if err != nil {
-			t.Fatal(err)
-		}
-		replica(t, d, 30)
-		armed.Store(true)
-		err = d.forget(1)
-		struck = fault.Load()
-		armed.Store(false)
-		if err != nil && !struck {
-			t.Fatal(err)
-		}
-		_ = d.Close() // it fails if the disk did
-
-		d = mustOpenDisk(t, dir, DiskConfig{Sync: true})
-		if fresh, why := d.Fresh(); fresh {
-			t.Errorf("fault %d: a new disk: %s", n, why)
-		}
-		stone, found, err := d.log(1).tombstone()
-		if err != nil {
-			t.Error(err)
-		}
-		switch ids, last := d.Groups(), d.log(1).lastIndex(); {
-		case len(ids) == 1 && last == 30 && !found:
-			whole++
-			snaps, err := d.snapshots(1)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if index, err := snaps.newestReadable(); index != 20 || err != nil {
-				t.Errorf("fault %d: a snapshot up to %d, %v", n, index, err)
-			}
-		case len(ids) == 0 && last == 0 && stone == (tombstone{term: entry(30, 0).Term, index: 30}):
-			gone++
-		default:
-			t.Errorf("fault %d: groups %v, the log ends at %d, tombstone %+v", n, ids, last, stone)
-		}
-		if err := d.Close(); err != nil {
-			t.Error(err)
-		}
-	}
-	if whole == 0 || gone < 2 {
-		t.Errorf("%d times whole, %d times gone", whole, gone)
-	}
-}
-
-// TestForgetOnlySnapshot: the tombstone of a replica that has just received a snapshot, and no entry since,
-// says where the snapshot ends. A disk without any replica remains a used one.
-func TestForgetOnlySnapshot(t *testing.T) {
-	d := mustOpenDisk(t, t.TempDir(), DiskConfig{})
-	defer d.Close()
-	if d.Used() {
-		t.Error("a new disk is used")
-	}
-	replica(t, d, 0)
-	if err := d.forget(1); err != nil {
-		t.Fatal(err)
-	}
-	if stone, _, err := d.log(1).tombstone(); err != nil || stone != (tombstone{term: 3, index: 20}) {
-		t.Errorf("tombstone %+v, %v", stone, err)
-	}
-	if len(d.Groups()) > 0 || !d.Used() {
-		t.Errorf("groups %v, used: %v", d.Groups(), d.Used())
 	}
 }

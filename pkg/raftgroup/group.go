@@ -8,6 +8,11 @@ import (
 	"sync/atomic"
 	"time"
 
+	"teahouse/pkg/raftgroup/failover"
+	"teahouse/pkg/raftgroup/internal/hashicorp"
+	"teahouse/pkg/raftgroup/store"
+	"teahouse/pkg/raftgroup/transport"
+
 	"github.com/hashicorp/raft"
 )
 
@@ -26,7 +31,7 @@ type Group struct {
 	id       GroupID
 	onState  func(State)
 	fsm      *fsm
-	log      *groupLog
+	log      *store.Log
 	trailing *trailingLog // the same as raft sees it
 	raft     *raft.Raft   // set before started is closed
 
@@ -48,12 +53,11 @@ type Group struct {
 	newestTerm atomic.Uint64 // highest term in requests of peers
 
 	roundTrip atomic.Int64 // to the farthest voter, see timings
-	ledAt     atomic.Int64 // by the network's clock: the last request of a leader
-	searching atomic.Bool  // findSuccessor runs
+	failover  *failover.Watch
 
 	stepping atomic.Bool // Align is changing the members
 
-	buried atomic.Pointer[tombstone] // set while the replica may not take part in elections, see forget.go
+	buried atomic.Pointer[store.Tombstone] // set while the replica may not take part in elections, see forget.go
 
 	beat      sync.RWMutex // held for reading while heartbeat runs
 	heartbeat func(raft.RPC)
@@ -79,7 +83,6 @@ func newGroup(h *Host, cfg GroupConfig) *Group {
 		host:     h,
 		id:       cfg.ID,
 		onState:  cfg.OnState,
-		log:      h.cfg.Disk.log(cfg.ID),
 		started:  make(chan struct{}),
 		done:     make(chan struct{}),
 		rpcs:     make(chan raft.RPC),
@@ -91,7 +94,6 @@ func newGroup(h *Host, cfg GroupConfig) *Group {
 		accepted: make(map[ServerID]acceptance),
 		halting:  halting{done: make(chan struct{})},
 	}
-	g.trailing = &trailingLog{groupLog: g.log, g: g, needs: make(map[ServerID]need)}
 	g.fsm = &fsm{g: g, machine: cfg.Machine}
 	g.endRaft = sync.OnceValue(func() error { return g.raft.Shutdown().Error() })
 	return g
@@ -99,22 +101,17 @@ func newGroup(h *Host, cfg GroupConfig) *Group {
 
 // start starts raft with the state on the disk. It may call Machine.Restore.
 func (g *Group) start(bootstrap []Member, after uint64) error {
-	if err := g.host.cfg.Disk.finishForgetting(g.log); err != nil {
-		return err
-	}
-	snaps, err := g.host.cfg.Disk.snapshots(g.id)
+	log, snaps, err := g.host.cfg.Disk.Replica(g.id)
 	if err != nil {
 		return err
 	}
+	g.log, g.trailing = log, &trailingLog{Log: log, g: g, needs: make(map[ServerID]need)}
 	cache, err := raft.NewLogCache(logCache, g.trailing)
 	if err != nil {
 		return err
 	}
-	if err := g.dropStaleLog(snaps); err != nil {
-		return err
-	}
 	conf := g.raftConfig()
-	switch t, found, err := g.log.tombstone(); {
+	switch t, found, err := g.log.Tombstone(); {
 	case err != nil:
 		return err
 	case found:
@@ -125,7 +122,7 @@ func (g *Group) start(bootstrap []Member, after uint64) error {
 			return err
 		}
 	}
-	g.raft, err = raft.NewRaft(conf, g.fsm, cache, g.log, configSnapshots{snaps, g.fsm}, transport{g})
+	g.raft, err = raft.NewRaft(conf, g.fsm, cache, g.log, configSnapshots{snaps, g.fsm}, sender{g})
 	if err != nil {
 		return fmt.Errorf("raftgroup: group %d: %w", g.id, err)
 	}
@@ -133,6 +130,7 @@ func (g *Group) start(bootstrap []Member, after uint64) error {
 	if err := g.rise(); err != nil {
 		return errors.Join(err, g.endRaft())
 	}
+	g.failover = g.host.detector.Watch(uint32(g.id), watched{g})
 	g.checkLevel()
 	g.wg.Go(g.haltLoop)
 	g.raft.RegisterObserver(raft.NewObserver(nil, false, g.observe))
@@ -160,29 +158,12 @@ func (g *Group) raftConfig() *raft.Config {
 	c.LeaderLeaseTimeout, c.CommitTimeout = t.Lease, t.Commit
 	c.SnapshotInterval = t.Snapshot
 	c.SnapshotThreshold, c.TrailingLogs = g.fsm.threshold(), g.host.cfg.TrailingEntries
-	c.MaxAppendEntries = maxAppend
+	c.MaxAppendEntries = transport.MaxAppend
 	c.BatchApplyCh = true
 	c.ShutdownOnRemove = false // the host stops a removed replica
 	c.NoLegacyTelemetry = true
-	c.Logger = hclogAdapter{g.host.cfg.Logger.With("group", g.id)}
+	c.Logger = hashicorp.Logger(g.host.cfg.Logger.With("group", g.id))
 	return c
-}
-
-// dropStaleLog deletes a log that ends before the newest snapshot does. A crash after installing the
-// snapshot, but before deleting the old log, leaves one.
-func (g *Group) dropStaleLog(snaps snapshots) error {
-	first, last := g.log.first, g.log.last
-	if first == 0 {
-		return nil
-	}
-	index, err := snaps.newestReadable()
-	if err != nil {
-		return err
-	}
-	if index <= last {
-		return nil
-	}
-	return g.log.DeleteRange(first, last)
 }
 
 func (g *Group) bootstrap(conf *raft.Config, snaps raft.SnapshotStore, members []Member, after uint64) error {
@@ -199,18 +180,14 @@ func (g *Group) bootstrap(conf *raft.Config, snaps raft.SnapshotStore, members [
 	if !listed {
 		return nil
 	}
-	err := raft.BootstrapCluster(conf, g.log, g.log, snaps, transport{g}, c)
+	err := raft.BootstrapCluster(conf, g.log, g.log, snaps, sender{g}, c)
 	if err != nil && !errors.Is(err, raft.ErrCantBootstrap) { // the disk already has state of the group
 		return err
 	}
 	if after == 0 {
 		return nil
 	}
-	term, err := g.log.GetUint64([]byte(currentTermKey))
-	if err != nil || term >= after { // mostly; else the process ended right here
-		return err
-	}
-	return g.log.SetUint64([]byte(currentTermKey), after)
+	return g.log.RaiseTerm(after) // mostly it has that; else the process ended right here
 }
 
 // ID returns the group's id.
@@ -405,7 +382,7 @@ func (g *Group) Transfer(ctx context.Context, to ServerID) error {
 	if !before.Leading {
 		return ErrNotLeader
 	}
-	if !g.host.net.reachable(to) {
+	if !g.host.net.Peer(to).Reachable() {
 		return fmt.Errorf("%w: %s is not connected", ErrBusy, to)
 	}
 	election := g.timings().Election
@@ -430,7 +407,7 @@ func (g *Group) Transfer(ctx context.Context, to ServerID) error {
 		select {
 		case <-changed:
 		case <-again.C:
-			if !g.host.net.reachable(to) { // it died, or left as well
+			if !g.host.net.Peer(to).Reachable() { // it died, or left as well
 				return fmt.Errorf("%w: %s is not connected any more", ErrBusy, to)
 			}
 		case <-bound:

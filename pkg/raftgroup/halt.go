@@ -6,6 +6,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"teahouse/pkg/raftgroup/transport"
 	"teahouse/pkg/versions"
 )
 
@@ -26,13 +27,7 @@ func (h Halt) Error() string { return "halted: " + h.Reason }
 // errEnded is what the raft of a halted replica gets for every request that it wants to send.
 var errEnded = errors.New("raftgroup: this replica is halted")
 
-// finalError is a refusal by a process that does not know what it was sent, so it would refuse it again.
-// A retry makes sense only once another process runs there.
-type finalError string
-
-func (e finalError) Error() string { return string(e) }
-
-const errHalted = finalError("this replica is halted")
+const errHalted = transport.Final("this replica is halted")
 
 // halting records whether, and why, a replica is halted.
 type halting struct {

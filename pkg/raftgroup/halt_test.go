@@ -5,13 +5,17 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
 	"github.com/hashicorp/raft"
 	"pgregory.net/rapid"
 
+	"teahouse/pkg/raftgroup/store"
+	"teahouse/pkg/raftgroup/transport"
 	"teahouse/pkg/versions"
 )
 
@@ -52,23 +56,22 @@ func (nd *node) silent(id GroupID) {
 	t, g := nd.c.t, nd.group(id)
 	t.Helper()
 	asker := nd.c.others(nd)[0]
-	p := asker.host.net.peer(nd.id)
+	p := asker.host.net.Peer(nd.id)
 	term := asker.group(id).State().Term
-	for name, ask := range map[string]struct {
-		kind       byte
-		req, reply message
-	}{
-		"vote":        {kindVote, voteMsg{&raft.RequestVoteRequest{Term: term + 100, LastLogIndex: 1 << 30, LastLogTerm: term}}, voteReply{&raft.RequestVoteResponse{}}},
-		"pre-vote":    {kindPreVote, preVoteMsg{&raft.RequestPreVoteRequest{Term: term + 100, LastLogIndex: 1 << 30, LastLogTerm: term}}, preVoteReply{&raft.RequestPreVoteResponse{}}},
-		"append":      {kindAppend, appendMsg{&raft.AppendEntriesRequest{Term: term + 100}}, appendReply{&raft.AppendEntriesResponse{}}},
-		"timeout now": {kindTimeoutNow, emptyMsg{}, emptyMsg{}},
-		"position":    {kindPosition, &positionMsg{}, &position{}},
+	group, later := uint32(id), term+100
+	for name, ask := range map[string]func() error{
+		"vote": func() error {
+			return p.Vote(group, &raft.RequestVoteRequest{Term: later, LastLogIndex: 1 << 30, LastLogTerm: term}, &raft.RequestVoteResponse{}, testTimeout, nil)
+		},
+		"pre-vote": func() error {
+			return p.PreVote(group, &raft.RequestPreVoteRequest{Term: later, LastLogIndex: 1 << 30, LastLogTerm: term}, &raft.RequestPreVoteResponse{}, testTimeout, nil)
+		},
+		"append":      func() error { return p.Heartbeat(group, later, &raft.AppendEntriesResponse{}, testTimeout, nil) },
+		"timeout now": func() error { return p.TimeoutNow(group, testTimeout, nil) },
+		"position":    func() error { _, err := p.Survey(group, transport.Survey{}, testTimeout, nil); return err },
 	} {
-		err := p.call(ask.kind, id, ask.req, ask.reply, testTimeout, nil)
-		for start := time.Now(); refused(err) && time.Since(start) < testTimeout; { // its host has just restarted
-			time.Sleep(redialPause)
-			err = p.call(ask.kind, id, ask.req, ask.reply, testTimeout, nil)
-		}
+		var err error
+		until(t, "its host, which has just restarted", func() bool { err = ask(); return !errors.Is(err, syscall.ECONNREFUSED) })
 		if !errors.Is(err, errHalted) {
 			t.Errorf("%s of a halted replica: %v", name, err)
 		}
@@ -176,7 +179,7 @@ func TestHaltSnapshot(t *testing.T) {
 // highest returns the highest level in a node's log of a group.
 func (nd *node) highest(id GroupID) (level uint32) {
 	nd.c.t.Helper()
-	log := nd.host.cfg.Disk.log(id)
+	log := nd.group(id).log
 	first, _ := log.FirstIndex()
 	last, _ := log.LastIndex()
 	for i := max(first, 1); i <= last; i++ {
@@ -184,7 +187,7 @@ func (nd *node) highest(id GroupID) (level uint32) {
 		if err := log.GetLog(i, &l); err != nil {
 			nd.c.t.Fatal(err)
 		}
-		level = max(level, levelOf(&l))
+		level = max(level, store.Level(&l))
 	}
 	return level
 }
@@ -229,7 +232,7 @@ func TestLevelAboveAMember(t *testing.T) {
 	}
 	old.reopen("", old.levels, 1)
 	c.propose(1, "third")
-	snaps, err := old.host.cfg.Disk.snapshots(1)
+	_, snaps, err := old.host.cfg.Disk.Replica(1)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -237,8 +240,8 @@ func TestLevelAboveAMember(t *testing.T) {
 	if _, why, err := old.group(1).snapshotRefusal(bytes.NewReader(stream)); why == "" || err != nil {
 		t.Fatalf("a snapshot of level 2: %q, %v", why, err)
 	}
-	if index, err := snaps.newestReadable(); index != 0 || err != nil {
-		t.Fatalf("the old member holds a snapshot up to %d, %v", index, err)
+	if kept, err := snaps.List(); len(kept) > 0 || err != nil {
+		t.Fatalf("the old member holds %d snapshots, %v", len(kept), err)
 	}
 	if got := old.highest(1); got != 1 {
 		t.Fatalf("the old member stored level %d", got)
@@ -284,13 +287,13 @@ func TestSetLevelAboveThisBinary(t *testing.T) {
 
 func TestLevelOfAnEntry(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		level := rapid.Uint32Range(1, unreadable-1).Draw(t, "level")
-		if got := levelOf(&raft.Log{Extensions: extensions(level)}); got != level {
+		level := rapid.Uint32Range(1, math.MaxUint32-1).Draw(t, "level")
+		if got := store.Level(&raft.Log{Extensions: store.Extensions(level)}); got != level {
 			t.Fatalf("level %d comes back as %d", level, got)
 		}
 		ext := rapid.SliceOfN(rapid.Byte(), 1, 12).Draw(t, "extensions")
-		if got := levelOf(&raft.Log{Extensions: ext}); got != unreadable && !bytes.Equal(extensions(got), ext) {
-			t.Fatalf("%x is level %d, which is written %x", ext, got, extensions(got))
+		if got := store.Level(&raft.Log{Extensions: ext}); got != math.MaxUint32 && !bytes.Equal(store.Extensions(got), ext) {
+			t.Fatalf("%x is level %d, which is written %x", ext, got, store.Extensions(got))
 		}
 		h := snapshotHead{rapid.Uint64().Draw(t, "index"), level}
 		got, raw, err := readSnapshotHead(bytes.NewReader(h.append(nil)))
@@ -298,7 +301,7 @@ func TestLevelOfAnEntry(t *testing.T) {
 			t.Fatalf("head %+v comes back as %+v, %x, %v", h, got, raw, err)
 		}
 	})
-	if extensions(versions.FirstLevel) != nil {
+	if store.Extensions(versions.FirstLevel) != nil {
 		t.Error("entries of the first level look otherwise than those of builds that knew no levels")
 	}
 	if _, _, err := readSnapshotHead(bytes.NewReader([]byte{3, 0})); !errors.As(err, new(Halt)) {

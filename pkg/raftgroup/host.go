@@ -6,20 +6,21 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
-)
 
-const (
-	maxSurveys = 64 // kindPosition requests that are answered at the same time; more are refused
+	"teahouse/pkg/latency"
+	"teahouse/pkg/raftgroup/failover"
+	"teahouse/pkg/raftgroup/transport"
 )
 
 // Host runs the groups of one server. Its methods are safe for concurrent use.
 type Host struct {
 	self     ServerID
 	cfg      Config
-	net      *network
-	streams  streams
-	suspects suspects
-	surveys  chan struct{}
+	net      *transport.Transport
+	detector *failover.Detector
+
+	leftBehind atomic.Uint64
+	committed  latency.Histogram
 
 	level atomic.Uint32 // the cluster's, set by SetLevel; written under mu
 
@@ -34,23 +35,15 @@ func Open(cfg Config) (*Host, error) {
 	if err != nil {
 		return nil, err
 	}
-	h := &Host{
-		self:    ServerID(cfg.Transport.Server()),
-		cfg:     cfg,
-		net:     newNetwork(cfg),
-		surveys: make(chan struct{}, maxSurveys),
-		groups:  make(map[GroupID]*Group),
-	}
-	h.net.onRequest = h.onRequest
-	h.net.onBroken = h.PeerLost
-	// When a server has just started and connects to this one, dial back at once, so that the
-	// leaders here need not wait for their next attempt to reach it.
-	h.net.onJoined = func(id ServerID) { h.net.peer(id).kick() }
-	for protocol := range h.net.listeners {
-		h.net.run(func() { h.net.acceptLoop(protocol) })
-	}
-	h.net.run(h.monitor)
-	h.net.run(h.watchdog)
+	h := &Host{self: cfg.Peers.Self(), cfg: cfg, groups: make(map[GroupID]*Group)}
+	h.net = transport.New(transport.Config{
+		Peers: cfg.Peers, Versions: cfg.Versions, Timeout: cfg.Timings.Heartbeat, Logger: cfg.Logger,
+		Handler: transport.Handler{Request: h.onRequest, Broken: h.PeerLost},
+	})
+	h.detector = failover.New(h.net, cfg.Logger)
+	h.net.Start()
+	h.net.Go(h.monitor)
+	h.net.Go(h.watchdog)
 	return h, nil
 }
 
@@ -84,7 +77,7 @@ func (h *Host) Start(cfg GroupConfig) (*Group, error) {
 	}
 	for _, m := range g.members() {
 		if m.ID != h.self {
-			h.net.peer(m.ID).kick()
+			h.net.Peer(m.ID).Kick()
 		}
 	}
 	return g, nil
@@ -153,7 +146,7 @@ func (h *Host) Close() error {
 	h.closed = true
 	h.mu.Unlock()
 	err := h.stopGroups()
-	h.net.close()
+	h.net.Close()
 	return errors.Join(err, h.cfg.Disk.Close())
 }
 
@@ -164,7 +157,7 @@ func (h *Host) rewound(id ServerID, group GroupID, last uint64) {
 	if h.cfg.Rewound != nil {
 		h.cfg.Rewound(id)
 	}
-	h.net.cut(id)
+	h.net.Cut(id)
 }
 
 func (h *Host) stopGroups() error {

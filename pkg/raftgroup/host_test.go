@@ -4,10 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"teahouse/pkg/raftgroup/transport"
 
 	"github.com/hashicorp/raft"
 )
@@ -288,7 +292,7 @@ func TestSnapshotInstall(t *testing.T) {
 	c := newCluster(t, 3, false, func(cfg *Config) { cfg.TrailingEntries = 5 })
 	c.startAll(1, 2)
 	for _, nd := range c.nodes {
-		nd.machines[1].pad = 5*chunkLen + 1
+		nd.machines[1].pad = 5*(128<<10) + 1
 	}
 	leader := c.leader(1)
 	late := c.nodes[0]
@@ -417,7 +421,7 @@ func TestHeartbeatLeftOut(t *testing.T) {
 	c.startAll(1)
 	g := c.leader(1).group(1)
 	term := g.State().Term
-	if err := beat(g, "other", term); !errors.Is(err, errNoAddr) {
+	if err := beat(g, "other", term); !errors.Is(err, transport.ErrNoAddress) {
 		t.Fatalf("before any append: %v, want an attempt", err)
 	}
 	g.noteMatched("other", term, 7, time.Now().Add(time.Hour)) // long enough for a slow machine
@@ -447,7 +451,7 @@ func TestHeartbeatLeftOut(t *testing.T) {
 
 // beat sends a heartbeat as raft does.
 func beat(g *Group, to ServerID, term uint64) error {
-	return transport{g}.AppendEntries(raft.ServerID(to), raft.ServerAddress(to), &raft.AppendEntriesRequest{Term: term}, &raft.AppendEntriesResponse{})
+	return sender{g}.AppendEntries(raft.ServerID(to), raft.ServerAddress(to), &raft.AppendEntriesRequest{Term: term}, &raft.AppendEntriesResponse{})
 }
 
 // Snapshots follow the bytes of the log, and a large one makes the next one wait.
@@ -465,5 +469,60 @@ func TestSnapshotBytes(t *testing.T) {
 		until(t, "a snapshot, and no more", func() bool {
 			return f.snapshotSize.Load() > size && f.g.raft.ReloadableConfig().SnapshotThreshold > 1
 		})
+	}
+}
+
+// Only the owner may read the files of a log.
+func TestFileModes(t *testing.T) {
+	c := newCluster(t, 1, false, nil)
+	nd := c.nodes[0]
+	nd.start(1, c.members()).campaign()
+	nd.start(Coordinator, c.members()).campaign()
+	c.fill(1, "a", 3)
+	if err := nd.group(1).Snapshot(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	files := 0
+	err := filepath.WalkDir(nd.dir, func(path string, e os.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		info, err := e.Info()
+		if err != nil {
+			return err
+		}
+		want := os.FileMode(0o600)
+		if e.IsDir() {
+			want = 0o700
+		} else {
+			files++
+		}
+		if path != nd.dir && e.Name() != "LOCK" && info.Mode().Perm() != want {
+			t.Errorf("%s has mode %o, want %o", path, info.Mode().Perm(), want)
+		}
+		return nil
+	})
+	if err != nil || files < 5 {
+		t.Errorf("walked %d files, error %v", files, err)
+	}
+}
+
+// A peer that comes back is used at once, although raft's own pauses have become long by then.
+func TestPeerComesBack(t *testing.T) {
+	c := newCluster(t, 3, false, nil)
+	c.startAll(1)
+	leader := c.leader(1)
+	follower := c.nodes[0]
+	if follower == leader {
+		follower = c.nodes[1]
+	}
+	follower.kill()
+	c.fill(1, "a", 200)
+	follower.open()
+	start := time.Now()
+	follower.start(1, nil)
+	follower.machines[1].await(t, 200)
+	if d := time.Since(start); d > testTimeout/10 {
+		t.Errorf("level after %v", d)
 	}
 }

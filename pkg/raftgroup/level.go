@@ -1,40 +1,15 @@
 package raftgroup
 
 import (
-	"bytes"
 	"encoding/binary"
 	"fmt"
 	"io"
 
 	"github.com/hashicorp/raft"
 
+	"teahouse/pkg/raftgroup/store"
 	"teahouse/pkg/versions"
 )
-
-// An entry's level is in its extensions, as a uvarint. Entries of the first level have no extensions, and
-// neither do those that raft writes itself.
-
-// levelOf returns the level of a log entry. Extensions of another form count as a level above all others.
-func levelOf(l *raft.Log) uint32 {
-	if len(l.Extensions) == 0 {
-		return versions.FirstLevel
-	}
-	v, n := binary.Uvarint(l.Extensions)
-	if n <= 0 || v > uint64(unreadable) || !bytes.Equal(extensions(uint32(v)), l.Extensions) {
-		return unreadable
-	}
-	return uint32(v)
-}
-
-const unreadable = ^uint32(0)
-
-// extensions returns the extensions of an entry of this level.
-func extensions(level uint32) []byte {
-	if level <= versions.FirstLevel {
-		return nil
-	}
-	return binary.AppendUvarint(nil, uint64(level))
-}
 
 // entryLevel returns the level for new proposals: the cluster's, as far as this host or the group's own
 // log knows it.
@@ -45,7 +20,7 @@ func (g *Group) entryLevel() uint32 {
 // appendRefusal says why the entries of an append request must not be stored here, or "".
 func (g *Group) appendRefusal(entries []*raft.Log) string {
 	for _, e := range entries {
-		if why := g.unknownLevel(levelOf(e)); why != "" {
+		if why := g.unknownLevel(store.Level(e)); why != "" {
 			return fmt.Sprintf("entry %d has %s", e.Index, why)
 		}
 	}

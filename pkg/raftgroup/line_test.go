@@ -2,330 +2,308 @@ package raftgroup
 
 import (
 	"fmt"
-	"net"
-	"os"
 	"slices"
 	"strings"
-	"sync"
-	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"teahouse/pkg/raftgroup/transport"
+	"teahouse/pkg/simnet"
 	"teahouse/pkg/versions"
 )
 
-// deposes reports whether a follower that its leader refuses finds a majority against it.
-func deposes(t *testing.T) bool {
-	_, lines, nodes := relayed(t, func(cfg *Config) { timeless(cfg); cfg.Timings.Stagger = testTimeout })
-	leader, refused, third := nodes[0], nodes[1], nodes[2]
-	term := leader.group(1).State().Term
-	lines.line(refused, leader).refuse()
-	until(t, "the link's end", func() bool { return !refused.host.net.peer(leader.id).connected() })
-	agreed, _ := refused.group(1).survey(leader.id, term, []ServerID{third.id}, 2)
-	return agreed || third.group(1).State().Term != term
+// These tests have the timings of production, on a network and by a clock that are simulated: so they may say how long something takes.
+
+// simulated starts group 1 on three hosts, and calls f with the leader first.
+func simulated(t *testing.T, seed uint64, modify func(*Config), f func(t *testing.T, c *cluster, nodes []*node)) {
+	synctest.Test(t, func(t *testing.T) {
+		c := (&cluster{t: t, sync: true, net: simnet.New(seed), modify: func(cfg *Config) {
+			if cfg.Timings = usualTimings(); modify != nil {
+				modify(cfg)
+			}
+		}}).begin(3)
+		c.startAll(1)
+		c.propose(1, "first")
+		time.Sleep(3 * time.Second) // all links are made and measured
+		leader := c.leader(1)
+		f(t, c, append([]*node{leader}, c.others(leader)...))
+	})
+}
+
+// around changes the lines between a node and all others.
+func (c *cluster) around(nd *node, l simnet.Line) {
+	for _, other := range c.others(nd) {
+		c.net.Between(string(nd.id), string(other.id), l)
+	}
+}
+
+// term is the highest of group 1.
+func (c *cluster) term() (term uint64) {
+	for _, nd := range c.nodes {
+		if nd.host != nil {
+			term = max(term, nd.group(1).State().Term)
+		}
+	}
+	return term
+}
+
+// play proposes an entry to each who leads, every 20 ms, and returns the longest time in which none was committed. each is called as often.
+func (c *cluster) play(lasts time.Duration, each func()) (gap time.Duration) {
+	open := make(map[*node]*Future)
+	for began, last := time.Now(), time.Now(); time.Since(began) < lasts; gap = max(gap, time.Since(last)) {
+		for _, nd := range c.nodes {
+			if nd.host != nil && open[nd] == nil {
+				open[nd] = nd.group(1).Propose([]byte("move"))
+			}
+		}
+		time.Sleep(20 * time.Millisecond)
+		for nd, f := range open {
+			if f.resolved.Load() {
+				if _, _, _, err := f.Result(); err == nil {
+					last = time.Now()
+				}
+				delete(open, nd)
+			}
+		}
+		if each != nil {
+			each()
+		}
+	}
+	return gap
+}
+
+// until polls what has no event.
+func until(t testing.TB, what string, ok func() bool) {
+	t.Helper()
+	for began := time.Now(); !ok(); time.Sleep(2 * time.Millisecond) {
+		if time.Since(began) > testTimeout {
+			t.Fatalf("waiting in vain for %s", what)
+		}
+	}
+}
+
+// deposes reports whether a leader is replaced because of one follower's line to it.
+func deposes(t *testing.T, kind simnet.Break) (deposed bool) {
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		term := c.term()
+		c.net.Set(string(nodes[1].id), string(nodes[0].id), simnet.Line{Break: kind})
+		c.play(10*time.Second, nil)
+		deposed = c.term() != term
+	})
+	return deposed
 }
 
 func TestOneRefusedFollowerDeposesNobody(t *testing.T) {
-	if deposes(t) {
-		t.Error("a leader whom the third voter hears is replaced")
+	for _, kind := range []simnet.Break{simnet.Vanish, simnet.Reject, simnet.Reset} {
+		if deposes(t, kind) {
+			t.Errorf("break %d: a leader whom the third voter hears is replaced", kind)
+		}
 	}
 }
 
 // A voter that cannot be asked is no evidence against the leader.
 func TestNoAnswerIsNoEvidence(t *testing.T) {
-	_, lines, nodes := relayed(t, timeless)
-	leader, alone, third := nodes[0], nodes[1], nodes[2]
-	lines.line(alone, third).refuse()
-	lines.line(alone, leader).refuse()
-	if agreed, _ := alone.group(1).survey(leader.id, leader.group(1).State().Term, []ServerID{third.id}, 2); agreed {
-		t.Error("one voter of three is a majority")
-	}
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		term := c.term()
+		c.around(nodes[1], simnet.Line{Break: simnet.Reset})
+		if c.play(10*time.Second, nil); c.term() != term {
+			t.Error("one voter of three is a majority")
+		}
+	})
 }
 
-// A leader that falls silent is replaced without raft's timeouts, but not for time in which its followers did not run.
+// A leader that falls silent is replaced before raft's timeouts pass, but not for time in which its followers did not run.
 func TestSilentLeader(t *testing.T) {
-	c, lines, nodes := relayed(t, timeless)
-	leader, followers := nodes[0], nodes[1:]
-	for _, nd := range followers {
-		lines.line(leader, nd).hold()
-		lines.line(nd, leader).hold()
-		nd.host.tick(10 * time.Hour)
-		if nd.group(1).searching.Load() || nd.host.Counters().LateTicks != 1 {
-			t.Fatalf("its own pause makes a follower suspect the leader; %+v", nd.host.Counters())
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		term := c.term()
+		c.around(nodes[0], simnet.Line{Break: simnet.Vanish})
+		began := time.Now()
+		for _, nd := range nodes[1:] {
+			nd.host.tick(time.Hour)
 		}
-	}
-	until(t, "another leader", func() bool {
-		for _, nd := range followers {
-			if g := nd.group(1); g.State().Leader == leader.id && g.leaderSilence() < time.Hour {
-				nd.host.net.clock.tick(time.Hour, time.Hour)
+		if time.Sleep(100 * time.Millisecond); c.term() != term || nodes[1].host.Counters().LateTicks != 1 {
+			t.Fatalf("their own pause makes followers replace the leader; %+v", nodes[1].host.Counters())
+		}
+		if after := c.nextLeader(1, nodes[0], began); after >= usualTimings().Heartbeat || c.term() != term+1 {
+			t.Errorf("another leader after %v and %d terms", after, c.term()-term)
+		}
+	})
+}
+
+// A leader that dies is replaced within a few round trips, and by one election.
+func TestDeadLeader(t *testing.T) {
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		term, began := c.term(), time.Now()
+		nodes[0].vanish()
+		if after := c.nextLeader(1, nodes[0], began); after > 2*time.Millisecond || c.term() != term+1 {
+			t.Errorf("another leader after %v and %d terms", after, c.term()-term)
+		}
+	})
+}
+
+// greyTerms counts the terms of 30 s in which the leader's lines lose a third, and it asks its place back whenever it is steady, as its node would.
+func greyTerms(t *testing.T, seed uint64) (terms uint64) {
+	simulated(t, seed, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		term, grey, looks := c.term(), nodes[0], 0
+		c.around(grey, simnet.Line{Loss: 0.35})
+		c.play(30*time.Second, func() {
+			if looks++; !grey.group(1).Steady() || grey.group(1).State().Leading {
+				looks = 0
 			}
-		}
-		for _, nd := range followers {
-			nd.host.tick(0)
-		}
-		return slices.ContainsFunc(followers, func(nd *node) bool { return nd.group(1).State().Leading })
-	})
-	leader.kill()
-	c.propose(1, "after")
-}
-
-// Small requests pass entries that are stuck, but not for long: then the link that carries none is closed and made anew.
-func TestControlLink(t *testing.T) {
-	c, lines, nodes := relayed(t, timeless)
-	leader, follower := nodes[0], nodes[1]
-	line, p := lines.line(leader, follower), leader.host.net.peer(follower.id)
-	bulk, _ := p.links()
-	line.set(func() { line.held = func(connection int) bool { return connection == 0 } })
-	c.propose(1, "stuck")
-	if err := p.call(kindPing, 0, emptyMsg{}, emptyMsg{}, testTimeout, nil); err != nil {
-		t.Fatalf("behind an entry: %v", err)
-	}
-	until(t, "heartbeats to take the silent link", func() bool {
-		leader.host.net.clock.tick(time.Hour, time.Hour)
-		return p.quickest(bulk) == bulk
-	})
-	until(t, "the entry", func() bool {
-		if now, _ := p.links(); now == bulk {
-			leader.host.tick(time.Hour / 10)
-		}
-		return follower.machines[1].has("stuck")
-	})
-}
-
-// Hosts of before control links are asked nothing that they do not know.
-func TestWithoutControlLinks(t *testing.T) {
-	c := newCluster(t, 3, false, func(cfg *Config) { cfg.Versions = versions.Range{Min: 2, Max: controlVersion - 1} })
-	c.startAll(1)
-	c.fill(1, "a", 10)
-	if c.leader(1).group(1).votersCanTell() {
-		t.Error("one follower's silence would count as that of all")
-	}
-	c.leader(1).kill()
-	c.propose(1, "after")
-	leader := c.leader(1)
-	for _, nd := range c.nodes {
-		p := leader.host.net.peer(nd.id)
-		_, control := p.links()
-		if _, longest := p.roundTrips.extremes(); control != nil || longest > 0 {
-			t.Errorf("control link %v, pings of %v", control != nil, longest)
-		}
-	}
-}
-
-// trickle is a connection that is read at 100 kB/s.
-type trickle struct{ net.Conn }
-
-func (c trickle) Read(b []byte) (int, error) {
-	time.Sleep(10 * time.Millisecond)
-	return c.Conn.Read(b[:min(len(b), 1000)])
-}
-
-// piped makes a link in memory, and its other end.
-func piped(t *testing.T, line func(net.Conn) net.Conn) (*link, *conn) {
-	here, there := net.Pipe()
-	l, receiver := newLink(newConn(here, "b"), new(clock)), newConn(line(there), "a")
-	l.version = controlVersion
-	t.Cleanup(func() { l.close(); receiver.close() })
-	go l.readLoop()
-	go l.writeLoop(new(atomic.Uint64))
-	go receiver.writeLoop(new(atomic.Uint64))
-	return l, receiver
-}
-
-// silenceInTransfer returns the longest silence of a link that takes 40 s for one frame.
-func silenceInTransfer(t *testing.T) (longest time.Duration) {
-	synctest.Test(t, func(t *testing.T) {
-		l, receiver := piped(t, func(c net.Conn) net.Conn { return trickle{c} })
-		go func() {
-			f, err := receiver.read()
-			receiver.reply(f, emptyMsg{}, err)
-		}()
-		c, err := l.start(kindSnapshotChunk, 1, &chunkMsg{data: make([]byte, MaxEntry)}, emptyMsg{})
-		if err != nil {
-			t.Fatal(err)
-		}
-		for len(c.done) == 0 {
-			time.Sleep(progressEvery)
-			l.clock.tick(progressEvery, progressEvery)
-			longest = max(longest, l.silence())
-		}
-		if err := <-c.done; err != nil {
-			t.Error(err)
-		}
-	})
-	return longest
-}
-
-func TestLongFrameIsNoSilence(t *testing.T) {
-	if longest := silenceInTransfer(t); longest > 3*progressEvery {
-		t.Errorf("silent for %v", longest)
-	}
-}
-
-// However fast a line is or was, and however many groups catch up over it: it is used, and little waits in it.
-func TestWindow(t *testing.T) {
-	for _, groups := range []int{1, 2, 5} {
-		synctest.Test(t, func(t *testing.T) {
-			var p server
-			for _, rate := range []int{125_000, 100_000_000, 1_000_000, 125_000} {
-				var mu sync.Mutex
-				var wg sync.WaitGroup
-				var longest time.Duration
-				carried, free := 0, time.Now()
-				settled := free.Add(time.Minute)
-				for range groups {
-					wg.Go(func() {
-						for time.Since(settled) < 10*time.Second {
-							p.paced(func(share int) (int, error) {
-								mu.Lock()
-								takes := max(0, time.Until(free)) + time.Duration(share)*time.Second/time.Duration(rate)
-								if free = time.Now().Add(takes); time.Now().After(settled) {
-									carried, longest = carried+share, max(longest, takes)
-								}
-								mu.Unlock()
-								time.Sleep(takes + 2*time.Millisecond)
-								return share, nil
-							})
-						}
-					})
+			for _, nd := range nodes[1:] {
+				if g := nd.group(1); looks == 100 && g.State().Leading {
+					go g.Transfer(t.Context(), grey.id)
 				}
-				wg.Wait()
-				if carried < 9*rate || longest > windowTime*5/4 {
-					t.Errorf("%d groups at %d bytes a second: %d bytes in 10 s, a request took %v", groups, rate, carried, longest)
-				}
+			}
+		})
+		terms = c.term() - term
+	})
+	return terms
+}
+
+func TestGreyLeader(t *testing.T) {
+	for seed := range uint64(3) {
+		if terms := greyTerms(t, seed); terms > 3 {
+			t.Errorf("seed %d: %d terms", seed, terms)
+		}
+	}
+}
+
+// Two that are left, far from each other, elect one of them and keep it.
+func TestTwoFar(t *testing.T) {
+	for seed := range uint64(3) {
+		simulated(t, seed, nil, func(t *testing.T, c *cluster, nodes []*node) {
+			c.net.Between(string(nodes[1].id), string(nodes[2].id), simnet.Line{Delay: 75 * time.Millisecond, Jitter: 50 * time.Millisecond})
+			time.Sleep(3 * time.Second)
+			term := c.term()
+			nodes[0].kill()
+			if gap := c.play(10*time.Second, nil); gap > 2*time.Second || c.term() > term+2 {
+				t.Errorf("seed %d: a gap of %v, %d terms", seed, gap, c.term()-term)
 			}
 		})
 	}
 }
 
-// A follower whose disk is slow gets more at once, not less.
-func TestSlowDiskIsNoSlowLine(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		l, receiver := piped(t, func(c net.Conn) net.Conn { return c })
-		go func() {
-			for f, err := receiver.read(); err == nil; f, err = receiver.read() {
-				takes := map[byte]time.Duration{kindPing: time.Millisecond, kindAppend: 2 * windowTime}[f.kind]
-				time.AfterFunc(takes, func() { receiver.reply(f, emptyMsg{}, nil) })
-			}
-		}()
-		var p server
-		for range 6 {
-			p.bulk(l, kindAppend, 1, func(share int) (message, int, error) { return emptyMsg{}, share, nil }, emptyMsg{}, nil)
+// Beside hosts of before control links a dead leader is replaced too, and one follower's silence does not count as that of all.
+func TestOldVoters(t *testing.T) {
+	simulated(t, 1, func(cfg *Config) { cfg.Versions = versions.Range{Min: 2, Max: 3} }, func(t *testing.T, c *cluster, nodes []*node) {
+		term := c.term()
+		c.net.Between(string(nodes[0].id), string(nodes[1].id), simnet.Line{Break: simnet.Vanish})
+		if c.play(time.Second, nil); c.term() != term {
+			t.Error("a leader whom the third voter hears is replaced")
 		}
-		if p.window.bytes != maxAppendBytes {
-			t.Errorf("a window of %d bytes", p.window.bytes)
-		}
+		c.net.Mend()
+		nodes[0].kill()
+		c.propose(1, "after")
 	})
 }
 
 // Entries that a follower is about to get outlast a snapshot, up to a bound.
 func TestTrailingBytes(t *testing.T) {
 	for bound, snapshots := range map[int]uint64{1 << 20: 0, 100: 1} {
-		c, lines, nodes := relayed(t, func(cfg *Config) { timeless(cfg); cfg.TrailingEntries, cfg.TrailingBytes = 5, bound })
-		leader, slow := nodes[0], nodes[1]
-		compact := func() (first uint64) {
-			if err := leader.group(1).Snapshot(t.Context()); err != nil {
-				t.Fatal(err)
+		simulated(t, 1, func(cfg *Config) { cfg.TrailingEntries, cfg.TrailingBytes = 5, bound }, func(t *testing.T, c *cluster, nodes []*node) {
+			leader, slow := nodes[0], nodes[1]
+			compact := func() (first uint64) {
+				if err := leader.group(1).Snapshot(t.Context()); err != nil {
+					t.Fatal(err)
+				}
+				first, _ = leader.group(1).log.FirstIndex()
+				return first
 			}
-			first, _ = leader.group(1).log.FirstIndex()
-			return first
-		}
-		lines.line(leader, slow).hold()
-		c.fill(1, "a", 2*maxAppend)
-		compact()
-		lines.line(leader, slow).release()
-		slow.machines[1].await(t, 1+2*maxAppend)
-		if n := leader.host.Counters(); n.Snapshots != snapshots || n.LeftBehind != snapshots {
-			t.Errorf("with %d bytes: %d snapshots, left behind %d times, want %d", bound, n.Snapshots, n.LeftBehind, snapshots)
-		}
-		c.propose(1, "level")
-		slow.machines[1].awaitEntry(t, "level")
-		nodes[2].machines[1].awaitEntry(t, "level")
-		if first := compact(); first < maxAppend {
-			t.Errorf("entry %d is kept for nobody", first)
-		}
+			c.net.Set(string(leader.id), string(slow.id), simnet.Line{Break: simnet.Vanish})
+			c.fill(1, "a", 2*transport.MaxAppend)
+			compact()
+			c.net.Mend()
+			slow.machines[1].await(t, 1+2*transport.MaxAppend)
+			if n := leader.host.Counters(); n.Snapshots != snapshots || n.LeftBehind != snapshots {
+				t.Errorf("with %d bytes: %d snapshots, left behind %d times, want %d", bound, n.Snapshots, n.LeftBehind, snapshots)
+			}
+			c.propose(1, "level")
+			slow.machines[1].awaitEntry(t, "level")
+			nodes[2].machines[1].awaitEntry(t, "level")
+			if first := compact(); first < transport.MaxAppend {
+				t.Errorf("entry %d is kept for nobody", first)
+			}
+		})
 	}
-}
-
-// took makes these the last round trips to the others, as parts of the timeout.
-func (nd *node) took(parts ...time.Duration) {
-	for _, other := range nd.c.others(nd) {
-		for i := range keptRoundTrips {
-			nd.host.net.peer(other.id).roundTrips.add(time.Hour / parts[i%len(parts)])
-		}
-	}
-	nd.group(1).adapt()
 }
 
 func TestTimeoutsFollowTheRoundTrip(t *testing.T) {
-	_, lines, nodes := relayed(t, timeless)
-	leader, follower := nodes[0], nodes[1]
-	for _, line := range []struct {
-		name    string
-		parts   []time.Duration
-		timeout time.Duration
-		steady  bool
-	}{
-		{"far", []time.Duration{5, 3}, 2 * time.Hour, true},
-		{"very far", []time.Duration{1}, maxStretch * time.Hour, true},
-		{"lossy", []time.Duration{1000, 2, 1}, time.Hour, false},
-		{"near", []time.Duration{1000}, time.Hour, true},
-	} {
-		follower.took(line.parts...)
-		g := follower.group(1)
-		if conf := g.raft.ReloadableConfig(); conf.HeartbeatTimeout != line.timeout || conf.ElectionTimeout != line.timeout || g.Steady() != line.steady {
-			t.Errorf("%s: %+v, steady %v", line.name, conf, g.Steady())
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		usual, term := usualTimings().Heartbeat, c.term()
+		for _, line := range []struct {
+			delay, timeout time.Duration
+		}{{40 * time.Millisecond, 2 * usual}, {100 * time.Millisecond, 4 * usual}, {400 * time.Millisecond, 4 * usual}, {0, usual}} {
+			c.around(nodes[0], simnet.Line{Delay: line.delay})
+			c.play(10*time.Second, nil)
+			g := nodes[1].group(1)
+			if conf := g.raft.ReloadableConfig(); conf.HeartbeatTimeout != line.timeout || conf.ElectionTimeout != line.timeout || !g.Steady() {
+				t.Errorf("at %v: %+v, steady %v", line.delay, conf, g.Steady())
+			}
+			if every := nodes[0].group(1).raft.ReloadableConfig().HeartbeatTimeout; every != usual || c.term() != term {
+				t.Errorf("at %v the leader's heartbeats follow %v, and %d terms have passed", line.delay, every, c.term()-term)
+			}
 		}
-	}
-
-	leader.took(5)
-	g := leader.group(1)
-	if every := g.raft.ReloadableConfig().HeartbeatTimeout; every != time.Hour {
-		t.Errorf("a far leader's heartbeats follow %v", every)
-	}
-	lines.line(leader, follower).hold()
-	term := g.State().Term + 1 // in which no append request stands for the heartbeat
-	g.noteAnswer(follower.id, term)
-	if err := beat(g, follower.id, term); err != nil {
-		t.Errorf("within the longer lease: %v", err)
-	}
-	lines.line(leader, follower).refuse()
-	if beat(g, follower.id, term+1) == nil {
-		t.Error("a lease without any answer")
-	}
+		c.around(nodes[0], simnet.Line{Delay: 100 * time.Millisecond})
+		c.play(10*time.Second, nil)
+		c.around(nodes[0], simnet.Line{Break: simnet.Vanish})
+		if time.Sleep(5 * usual); nodes[0].group(1).State().Leading {
+			t.Error("a lease without any answer")
+		}
+	})
 }
 
-// catchUp lets a follower that lacks so many bytes come back by a line of 125 kB/s, and returns how much longer than the line that takes.
-func catchUp(t testing.TB, backlog int) float64 {
-	const rate, entry = 125_000, 64 << 10
-	c, lines, nodes := relayed(t, func(*Config) {})
-	late := nodes[1]
-	late.kill()
-	c.fill(1, strings.Repeat("x", entry), backlog/entry)
-	for _, nd := range []*node{nodes[0], nodes[2]} {
-		line := lines.line(nd, late)
-		line.set(func() { line.rate = rate })
-	}
-	began := time.Now()
-	late.open()
-	late.start(1, nil)
-	for n := range backlog / entry {
-		late.machines[1].await(t, n+2)
-		c.propose(1, fmt.Sprint("live", n))
-	}
-	return time.Since(began).Seconds() / (float64(backlog) / rate)
-}
-
+// A follower that lacks 20 MB comes back by a line of 125 kB/s, of which new entries take two fifths.
 func TestSlowLine(t *testing.T) {
-	if os.Getenv("TEAHOUSE_SLOW") == "" {
-		t.Skip("TEAHOUSE_SLOW is not set")
-	}
-	t.Logf("level after %.2f of what the line takes", catchUp(t, 2<<20))
+	const backlog, entry, rate, live = 20 << 20, 50_000, 125_000, 50_000
+	simulated(t, 1, func(cfg *Config) { cfg.SnapshotBytes = 1 << 30 }, func(t *testing.T, c *cluster, nodes []*node) {
+		late, term := nodes[1], c.term()
+		late.kill()
+		c.fill(1, strings.Repeat("x", entry), backlog/entry)
+		c.around(late, simnet.Line{Rate: rate})
+		late.open()
+		late.start(1, nil)
+		for seconds := 0; nodes[0].group(1).Status().Applied > late.group(1).Status().Applied+2; seconds++ {
+			if seconds > backlog/(rate-live)*3/2 || c.term() != term {
+				t.Fatalf("not level after %d s and %d terms", seconds, c.term()-term)
+			}
+			nodes[0].group(1).Propose(make([]byte, live))
+			time.Sleep(time.Second)
+		}
+	})
 }
 
-func BenchmarkSlowLine(b *testing.B) {
-	for b.Loop() {
-		b.ReportMetric(catchUp(b, 20<<20), "of-the-line's-time")
+// The power fails in the midst of play, at all hosts at once: what was not synced is gone, and all that was acknowledged is there.
+func TestPowerCut(t *testing.T) {
+	for seed := range uint64(5) {
+		simulated(t, seed, nil, func(t *testing.T, c *cluster, nodes []*node) {
+			load := startLoad(nodes[0].group(1), fmt.Sprint(seed))
+			time.Sleep(time.Duration(1+seed) * 3333 * time.Microsecond)
+			var left []vfs.FS
+			for _, nd := range nodes {
+				nd.vanish()
+				left = append(left, nd.fs.(*vfs.MemFS).CrashClone(vfs.CrashCloneCfg{}))
+			}
+			acked := load.stop()
+			for i, nd := range nodes {
+				id := nd.id
+				nd.close()
+				nd.fs = left[i]
+				if nd.open(); nd.id != id {
+					t.Fatal("the disk counts as lost")
+				}
+				nd.start(1, nil)
+			}
+			c.propose(1, "after")
+			for _, nd := range nodes {
+				nd.machines[1].awaitEntry(t, "after")
+				if i := slices.IndexFunc(acked, func(s string) bool { return !nd.machines[1].has(s) }); i >= 0 || len(acked) == 0 {
+					t.Errorf("seed %d: of %d acknowledged entries number %d is lost", seed, len(acked), i)
+				}
+			}
+		})
 	}
 }

@@ -8,6 +8,8 @@ import (
 	"math"
 	"sync/atomic"
 
+	"teahouse/pkg/raftgroup/store"
+
 	"github.com/hashicorp/raft"
 )
 
@@ -53,7 +55,7 @@ func (f *fsm) Apply(l *raft.Log) any {
 	if f.g.halting.halted() {
 		return outcome{halted: true}
 	}
-	level := levelOf(l)
+	level := store.Level(l)
 	if why := f.g.unknownLevel(level); why != "" {
 		f.g.halt(fmt.Sprintf("entry %d has %s", l.Index, why))
 		return outcome{halted: true}
@@ -80,12 +82,12 @@ func (f *fsm) noteConfig(index uint64) {
 
 // configSnapshots tells fsm of the configuration in each snapshot that raft opens, also to restore it.
 type configSnapshots struct {
-	snapshots
+	raft.SnapshotStore
 	fsm *fsm
 }
 
 func (s configSnapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
-	meta, r, err := s.snapshots.Open(id)
+	meta, r, err := s.SnapshotStore.Open(id)
 	if err == nil {
 		s.fsm.noteConfig(meta.ConfigurationIndex)
 	}

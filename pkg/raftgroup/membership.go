@@ -10,11 +10,12 @@ import (
 	"github.com/hashicorp/raft"
 
 	"teahouse/pkg/planted"
+	"teahouse/pkg/raftgroup/transport"
 )
 
 // caughtUp is how many entries a server may be behind and still get a vote: as many as one append request
 // carries.
-const caughtUp = maxAppend
+const caughtUp = transport.MaxAppend
 
 // ChangeKind says what a Change does.
 type ChangeKind int

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"teahouse/pkg/planted"
+	"teahouse/pkg/simnet"
 )
 
 // The simulation finds none of these bugs: it knows no disks and no links between replicas, and its leaders without a majority step down before they change anything.
@@ -36,11 +37,13 @@ func TestPlantedChange(t *testing.T) {
 func TestPlantedLines(t *testing.T) {
 	defer planted.Choose(planted.None)
 	planted.Choose(planted.RejectDeposes)
-	if !deposes(t) {
+	if !deposes(t, simnet.Reset) {
 		t.Error("voters that do not ask their leader keep it")
 	}
-	planted.Choose(planted.ClosedInTransfer)
-	if longest := silenceInTransfer(t); longest < 4*DefaultTimings().Heartbeat {
-		t.Errorf("without word of progress the link is silent for %v only", longest)
+	planted.Choose(planted.NoDamping)
+	for seed := uint64(0); greyTerms(t, seed) <= 3; seed++ {
+		if seed == 20 {
+			t.Fatal("a grey leader that asks its place back at once costs no terms")
+		}
 	}
 }

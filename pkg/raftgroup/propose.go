@@ -6,12 +6,15 @@ import (
 	"sync/atomic"
 	"time"
 
+	"teahouse/pkg/raftgroup/store"
+	"teahouse/pkg/raftgroup/transport"
+
 	"github.com/hashicorp/raft"
 )
 
 // maxInFlight bounds the proposals of a group that have no outcome yet. It does not exceed the capacity of
 // raft's own queue, so proposing never blocks.
-const maxInFlight = maxAppend
+const maxInFlight = transport.MaxAppend
 
 // Future is the outcome of a proposal.
 type Future struct {
@@ -77,7 +80,7 @@ func (g *Group) Propose(data []byte) *Future {
 		g.inFlight.Add(-1)
 		return failed(ErrBusy)
 	}
-	f := &Future{done: make(chan struct{}), began: time.Now(), raft: g.raft.ApplyLog(raft.Log{Data: data, Extensions: extensions(g.entryLevel())}, 0)}
+	f := &Future{done: make(chan struct{}), began: time.Now(), raft: g.raft.ApplyLog(raft.Log{Data: data, Extensions: store.Extensions(g.entryLevel())}, 0)}
 	g.futures <- f // has room for maxInFlight
 	return f
 }
@@ -96,7 +99,7 @@ func (g *Group) resolveLoop() {
 				f.resolve(nil, 0, 0, ErrUnknown)
 				continue
 			}
-			g.host.cfg.Disk.counters.committed.Observe(time.Since(f.began))
+			g.host.committed.Observe(time.Since(f.began))
 			f.resolve(o.result, f.raft.Index(), o.term, nil)
 		case errors.Is(err, raft.ErrNotLeader):
 			f.resolve(nil, 0, 0, ErrNotLeader)

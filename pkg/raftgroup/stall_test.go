@@ -14,6 +14,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 )
 
+// The folders of a disk's log stores.
+const logDir, coordinatorDir = "log", "log-coordinator"
+
 // gate blocks the writes and syncs of a log store while it is shut.
 type gate struct {
 	store string // folder of the store

@@ -1,21 +1,11 @@
 package raftgroup
 
 import (
-	"slices"
 	"time"
+
+	"teahouse/pkg/planted"
+	"teahouse/pkg/raftgroup/transport"
 )
-
-// maxStretch bounds how many times as long as configured a group's timeouts become.
-const maxStretch = 4
-
-// stretch is how many times as long as configured timeouts are between servers with this round trip.
-func (t Timings) stretch(roundTrip time.Duration) time.Duration {
-	return min(maxStretch, 1+roundTrip/(t.Heartbeat/8))
-}
-
-// doubt is how long a leader may be silent before its followers ask each other about it. They are done before raft's own
-// timeout, because nothing hurries a replica once raft has made it a candidate.
-func (t Timings) doubt() time.Duration { return t.Heartbeat * 5 / 6 }
 
 // timings are the host's, stretched for the voter of this group that is farthest away.
 func (g *Group) timings() Timings {
@@ -24,7 +14,7 @@ func (g *Group) timings() Timings {
 	if roundTrip == 0 {
 		return t
 	}
-	times := t.stretch(roundTrip)
+	times := transport.Stretch(t.Heartbeat, roundTrip)
 	t.Heartbeat, t.Election, t.Lease = times*t.Heartbeat, times*t.Election, times*t.Lease
 	t.Survey, t.Stagger = t.Survey+2*roundTrip, t.Stagger+4*roundTrip
 	return t
@@ -41,7 +31,7 @@ func (h *Host) monitor() {
 	for n, last := 0, time.Now(); ; n++ {
 		select {
 		case <-ticker.C:
-		case <-h.net.ctx.Done():
+		case <-h.net.Done():
 			return
 		}
 		now := time.Now()
@@ -56,28 +46,8 @@ func (h *Host) monitor() {
 
 // tick moves the clock, and acts on what has become too silent by it.
 func (h *Host) tick(passed time.Duration) {
-	h.net.clock.tick(passed, h.cfg.Timings.tick())
-	h.net.closeSilent()
-	for _, g := range h.all() {
-		if leader, _, known := g.Leader(); known && leader != h.self && g.leaderSilence() >= g.timings().doubt() && g.votersCanTell() {
-			g.suspect(leader)
-		}
-	}
-}
-
-// votersCanTell is false beside a voter of before controlVersion, which can neither be asked whether it leads nor says whether it
-// hears the leader. Then silence is left to raft's timeout.
-func (g *Group) votersCanTell() bool {
-	others, _ := g.otherVoters()
-	return !slices.ContainsFunc(others, func(id ServerID) bool {
-		l, _ := g.host.net.peer(id).links()
-		return l != nil && l.version < controlVersion
-	})
-}
-
-// leaderSilence is how long this replica has had no request of a leader.
-func (g *Group) leaderSilence() time.Duration {
-	return g.host.net.clock.now() - time.Duration(g.ledAt.Load())
+	h.net.Tick(passed, h.cfg.Timings.tick())
+	h.detector.Tick()
 }
 
 // adapt lets raft's timeouts follow the round trips, and its snapshots the log's bytes. It also keeps the voters connected, so that there are round trips, and
@@ -89,9 +59,8 @@ func (g *Group) adapt() {
 	var farthest time.Duration
 	others, _ := g.otherVoters()
 	for _, id := range others {
-		if p := g.host.net.peer(id); p.keep() {
-			shortest, _ := p.roundTrips.extremes()
-			farthest = max(farthest, shortest)
+		if p := g.host.net.Peer(id); p.Keep() {
+			farthest = max(farthest, p.RoundTrip())
 		}
 	}
 	g.roundTrip.Store(int64(farthest))
@@ -129,9 +98,9 @@ func (g *Group) Steady() bool {
 	others, voting := g.otherVoters()
 	steady := 1
 	for _, id := range others {
-		if g.host.net.peer(id).steady() {
+		if g.host.net.Peer(id).Steady() {
 			steady++
 		}
 	}
-	return voting && steady > (len(others)+1)/2
+	return planted.Is(planted.NoDamping) || voting && steady > (len(others)+1)/2
 }

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"sync"
 
+	"teahouse/pkg/raftgroup/store"
+
 	"github.com/hashicorp/raft"
 )
 
@@ -12,7 +14,7 @@ import (
 // gone by the time that a slow line has carried it, and the follower would get one snapshot after the other. One that lacks more than
 // Config.TrailingBytes gets a snapshot all the same.
 type trailingLog struct {
-	*groupLog
+	*store.Log
 	g *Group
 
 	needing sync.Mutex
@@ -42,7 +44,7 @@ func (l *trailingLog) needed() (indexes []uint64) {
 	maps.DeleteFunc(l.needs, func(id ServerID, n need) bool {
 		_, member := l.g.member(id)
 		s := l.g.State()
-		return !member || !s.Leading || s.Term != n.term || !l.g.host.net.peer(id).connected()
+		return !member || !s.Leading || s.Term != n.term || !l.g.host.net.Peer(id).Connected()
 	})
 	for _, n := range l.needs {
 		indexes = append(indexes, max(n.index, 1))
@@ -63,10 +65,10 @@ func (l *trailingLog) DeleteRange(first, last uint64) error {
 			if err := l.GetLog(at, &e); err != nil {
 				return err
 			}
-			room -= encodedLogLen(&e)
+			room -= store.Size(&e)
 		}
 		if room < 0 {
-			l.g.host.net.counters.leftBehind.Add(1)
+			l.g.host.leftBehind.Add(1)
 			break
 		}
 		last = min(last, index-1)
@@ -74,5 +76,5 @@ func (l *trailingLog) DeleteRange(first, last uint64) error {
 	if last < first {
 		return nil
 	}
-	return l.groupLog.DeleteRange(first, last)
+	return l.Log.DeleteRange(first, last)
 }

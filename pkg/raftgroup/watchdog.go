@@ -25,7 +25,7 @@ func (h *Host) watchdog() {
 	for {
 		select {
 		case <-tick.C:
-		case <-h.net.ctx.Done():
+		case <-h.net.Done():
 			return
 		}
 		now := time.Now()
@@ -34,10 +34,10 @@ func (h *Host) watchdog() {
 		}
 		last = now
 		for _, g := range h.all() {
-			stalled := min(g.log.s.stalledFor(), now.Sub(awake)) > h.cfg.Timings.Stall
+			stalled := min(g.log.StalledFor(), now.Sub(awake)) > h.cfg.Timings.Stall
 			switch {
 			case stalled && !g.withheld.Load() && g.State().Leading && g.yielding.CompareAndSwap(false, true):
-				if !h.net.run(func() { defer g.yielding.Store(false); g.handOver() }) {
+				if !h.net.Go(func() { defer g.yielding.Store(false); g.handOver() }) {
 					return
 				}
 			case !stalled && g.withheld.Load():
@@ -55,7 +55,7 @@ func (g *Group) handOver() {
 	matched := g.matchedIn(term)
 	var voters []ServerID
 	for _, m := range g.members() {
-		if m.Voter && m.ID != g.host.self && g.host.net.reachable(m.ID) {
+		if m.Voter && m.ID != g.host.self && g.host.net.Peer(m.ID).Reachable() {
 			voters = append(voters, m.ID)
 		}
 	}
@@ -65,10 +65,10 @@ func (g *Group) handOver() {
 	})
 	stalled := 0
 	for _, id := range voters {
-		if g.log.s.stalledFor() <= g.host.cfg.Timings.Stall || g.newestTerm.Load() > term {
+		if g.log.StalledFor() <= g.host.cfg.Timings.Stall || g.newestTerm.Load() > term {
 			return
 		}
-		err := g.host.net.peer(id).call(kindRelieve, g.id, emptyMsg{}, emptyMsg{}, g.host.cfg.Timings.Stall, g.done)
+		err := g.host.net.Peer(id).Relieve(uint32(g.id), g.host.cfg.Timings.Stall, g.done)
 		if err != nil && strings.Contains(err.Error(), errStalledToo.Error()) {
 			stalled++
 			continue

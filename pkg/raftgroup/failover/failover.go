@@ -1,0 +1,142 @@
+// Package failover finds a group's next leader without waiting for raft's timeouts.
+//
+//	d := failover.New(net, logger)
+//	w := d.Watch(group, replica) // for each group
+//	d.Lost(server)               // a connection broke
+//	d.Tick()                     // now and then
+//
+// A follower suspects its leader if that has been silent for Timings.doubt, or if a connection to it breaks and the next dial is refused. Either
+// may be the fault of this follower's line alone. So the voters
+//
+//  1. each ask the leader whether it is there, and go on only if a majority does not hear it,
+//  2. let raft process everything that the leader has sent,
+//  3. tell each other the end of their logs, and
+//  4. let the one with the longest log campaign (the lowest hash among equals);
+//     the others campaign only if there is no leader after Timings.Stagger.
+//
+// Safety does not depend on any of this: a campaign on a wrong guess is an ordinary election. The package knows neither hashicorp/raft
+// nor a disk. Only pkg/raftgroup may import it.
+package failover
+
+import (
+	"log/slog"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"teahouse/pkg/raftgroup/transport"
+)
+
+// Replica is this server's part of a group.
+type Replica interface {
+	// Leader returns who leads as far as is known here, in which term, and a channel that is closed when that may have changed.
+	Leader() (id transport.ServerID, term uint64, changed <-chan struct{})
+	// Voters returns the other voters, and whether this replica is one.
+	Voters() (others []transport.ServerID, voting bool)
+	// Position returns the end of the log once all requests that are waiting now have been processed.
+	Position(within time.Duration) (transport.Position, error)
+	// Campaign makes the replica a candidate at once, without a pre-vote; the others vote although they still know a leader.
+	Campaign()
+	Timings() Timings
+	// Done is closed when the replica stops.
+	Done() <-chan struct{}
+}
+
+// Timings are those of a group now, as in raftgroup.Timings.
+type Timings struct{ Heartbeat, Survey, Stagger time.Duration }
+
+// doubt is how long a leader may be silent before its followers ask each other about it. They are done before raft's own
+// timeout, because nothing hurries a replica once raft has made it a candidate.
+func (t Timings) doubt() time.Duration { return t.Heartbeat * 5 / 6 }
+
+// maxSurveys bounds the surveys of others that are answered at the same time; more are refused.
+const maxSurveys = 64
+
+// Detector looks for lost leaders in all groups of a server. Its goroutines are the transport's, and end with it.
+type Detector struct {
+	net     *transport.Transport
+	log     *slog.Logger
+	surveys chan struct{}
+
+	mu       sync.Mutex
+	watches  map[uint32]*Watch
+	suspects map[transport.ServerID]bool // for whom Lost is under way
+}
+
+// New makes one that watches no group yet.
+func New(net *transport.Transport, log *slog.Logger) *Detector {
+	return &Detector{
+		net: net, log: log, surveys: make(chan struct{}, maxSurveys),
+		watches: make(map[uint32]*Watch), suspects: make(map[transport.ServerID]bool),
+	}
+}
+
+// Watch watches a group's leader, until the replica stops.
+func (d *Detector) Watch(group uint32, r Replica) *Watch {
+	w := &Watch{d: d, group: group, replica: r}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.watches[group] = w
+	return w
+}
+
+// all returns the watches of the replicas that run, in the order of their groups.
+func (d *Detector) all() (all []*Watch) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	for _, group := range slices.Sorted(maps.Keys(d.watches)) {
+		select {
+		case <-d.watches[group].replica.Done():
+			delete(d.watches, group)
+		default:
+			all = append(all, d.watches[group])
+		}
+	}
+	return all
+}
+
+// Tick suspects the leaders that have become too silent by the transport's clock.
+func (d *Detector) Tick() {
+	for _, w := range d.all() {
+		if leader, _, _ := w.replica.Leader(); leader != "" && w.silence() >= w.replica.Timings().doubt() && w.votersCanTell() {
+			w.suspect(leader)
+		}
+	}
+}
+
+// Lost is a hint that a server has died. It is dialled at once, and new leaders are looked for only if nobody listens there.
+func (d *Detector) Lost(id transport.ServerID) {
+	if len(d.ledBy(id)) == 0 || !d.mark(id, true) {
+		return
+	}
+	d.net.Go(func() {
+		defer d.mark(id, false)
+		if !d.net.Peer(id).Gone() {
+			return
+		}
+		d.log.Warn("server does not listen any more, looking for new leaders", "server", id)
+		for _, w := range d.ledBy(id) {
+			w.suspect(id)
+		}
+	})
+}
+
+// mark notes whether a server is a suspect, and reports whether that is news.
+func (d *Detector) mark(id transport.ServerID, suspect bool) bool {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	was := d.suspects[id]
+	if delete(d.suspects, id); suspect {
+		d.suspects[id] = true
+	}
+	return was != suspect
+}
+
+// ledBy returns the groups whose replicas here know the server as their leader.
+func (d *Detector) ledBy(id transport.ServerID) []*Watch {
+	return slices.DeleteFunc(d.all(), func(w *Watch) bool {
+		leader, _, _ := w.replica.Leader()
+		return leader != id
+	})
+}

@@ -1,0 +1,212 @@
+package failover
+
+import (
+	"errors"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"github.com/cespare/xxhash/v2"
+
+	"teahouse/pkg/planted"
+	"teahouse/pkg/raftgroup/transport"
+)
+
+// surveyTries is how often the others are asked while no majority agrees, which may be
+// just starting or connecting; the pause between tries is Timings.Stagger.
+const surveyTries = 3
+
+var (
+	errHeard = errors.New("this voter hears the leader")
+	errFull  = errors.New("too many surveys are under way")
+)
+
+// Watch watches the leader of one group.
+type Watch struct {
+	d       *Detector
+	group   uint32
+	replica Replica
+
+	ledAt     atomic.Int64 // by the transport's clock
+	searching atomic.Bool  // findSuccessor runs
+}
+
+// Heard notes a request of the leader.
+func (w *Watch) Heard() { w.ledAt.Store(int64(w.d.net.Now())) }
+
+func (w *Watch) silence() time.Duration { return w.d.net.Now() - time.Duration(w.ledAt.Load()) }
+
+// votersCanTell is false beside an old voter, which can neither be asked whether it leads nor says whether it
+// hears the leader. Then silence is left to raft's timeout.
+func (w *Watch) votersCanTell() bool {
+	others, _ := w.replica.Voters()
+	return !slices.ContainsFunc(others, func(id transport.ServerID) bool { return w.d.net.Peer(id).Old() })
+}
+
+// suspect looks for a successor of the leader, unless that is under way.
+func (w *Watch) suspect(lost transport.ServerID) {
+	if leader, term, _ := w.replica.Leader(); leader == lost && lost != w.d.net.Self() && w.searching.CompareAndSwap(false, true) {
+		w.d.net.Go(func() {
+			defer w.searching.Store(false)
+			w.findSuccessor(transport.Survey{Lost: lost, Term: term})
+		})
+	}
+}
+
+// findSuccessor makes this replica campaign if a majority has lost the leader of the term, unless another one is a better
+// candidate and wins.
+func (w *Watch) findSuccessor(s transport.Survey) {
+	others, voting := w.replica.Voters()
+	if !voting {
+		return
+	}
+	majority := (len(others)+1)/2 + 1
+	others = slices.DeleteFunc(others, func(id transport.ServerID) bool { return id == s.Lost })
+	yielded := false // to a better candidate
+	for range surveyTries {
+		agreed, first := w.survey(s, others, majority)
+		if done, _ := w.succeeded(s.Term); done {
+			return
+		}
+		if agreed && (first || yielded) {
+			w.d.log.Info("a majority has lost the leader: campaigning", "group", w.group, "term", s.Term+1)
+			w.replica.Campaign()
+			w.awaitSuccessor(s.Term) // so that no second search begins before raft has taken it up
+			return
+		}
+		if yielded = agreed; w.awaitSuccessor(s.Term) {
+			return
+		}
+	}
+}
+
+// hears reports whether the leader answers, now, that it leads. What it said before does not count: the dead have just been heard too.
+// A broken link is a no at once, and silence is one when it has lasted for Timings.doubt.
+func (w *Watch) hears(leader transport.ServerID) bool {
+	if planted.Is(planted.RejectDeposes) {
+		return false
+	}
+	t := w.replica.Timings()
+	err := w.d.net.Peer(leader).Leading(w.group, max(t.Survey, t.doubt()-w.silence()), w.replica.Done())
+	return err == nil || err == transport.ErrTimeout && w.silence() < t.doubt()/2 // then its heartbeats come, or this process stood still
+}
+
+// positionWithout returns the end of the log after all that the leader has sent, or errHeard.
+func (w *Watch) positionWithout(lost transport.ServerID) (transport.Position, error) {
+	if w.hears(lost) {
+		return transport.Position{}, errHeard
+	}
+	t := w.replica.Timings()
+	w.d.net.Peer(lost).Drain(t.Survey / 2)
+	return w.replica.Position(t.Stagger)
+}
+
+// survey asks the other voters for their positions. It reports whether a majority, this replica included, does not hear the leader, and
+// whether this replica should campaign first. A voter that does not answer is no evidence.
+func (w *Watch) survey(s transport.Survey, others []transport.ServerID, majority int) (agreed, first bool) {
+	t := w.replica.Timings()
+	type answer struct {
+		candidate
+		err error
+	}
+	answers := make(chan answer, len(others))
+	for _, id := range others {
+		if !w.d.net.Go(func() {
+			end, err := w.d.net.Peer(id).Survey(w.group, s, t.Heartbeat, w.replica.Done())
+			answers <- answer{candidate{id, end}, err}
+		}) {
+			return false, false
+		}
+	}
+	end, err := w.positionWithout(s.Lost)
+	if err != nil {
+		return false, false
+	}
+	self := candidate{w.d.net.Self(), end}
+	deaf, first := 1, true
+	var enough <-chan time.Time
+	for range others {
+		select {
+		case a := <-answers:
+			if a.err != nil {
+				continue
+			}
+			first = first && a.Term <= s.Term && !a.before(self, w.group)
+			if deaf++; deaf == majority {
+				enough = time.After(t.Survey)
+			}
+		case <-enough:
+			return true, first
+		}
+	}
+	return deaf >= majority, first
+}
+
+// candidate is a replica with the end of its log.
+type candidate struct {
+	id transport.ServerID
+	transport.Position
+}
+
+// before reports whether a should campaign before b.
+func (a candidate) before(b candidate, group uint32) bool {
+	if a.LastTerm != b.LastTerm {
+		return a.LastTerm > b.LastTerm
+	}
+	if a.LastIndex != b.LastIndex {
+		return a.LastIndex > b.LastIndex
+	}
+	ha, hb := rank(group, a.id), rank(group, b.id)
+	return ha < hb || ha == hb && a.id < b.id
+}
+
+// rank decides between equal positions. It depends on the group, so that a dead server's groups are
+// spread over the survivors.
+func rank(group uint32, id transport.ServerID) uint64 {
+	return xxhash.Sum64(append([]byte{byte(group >> 24), byte(group >> 16), byte(group >> 8), byte(group)}, id...))
+}
+
+// succeeded reports whether a leader of a later term is known; the channel is closed when that may have changed.
+func (w *Watch) succeeded(term uint64) (bool, <-chan struct{}) {
+	leader, now, changed := w.replica.Leader()
+	return leader != "" && now > term, changed
+}
+
+// awaitSuccessor gives a better candidate time to win, and reports whether there is a new leader.
+func (w *Watch) awaitSuccessor(term uint64) bool {
+	expired := time.After(w.replica.Timings().Stagger)
+	for {
+		done, changed := w.succeeded(term)
+		if done {
+			return true
+		}
+		select {
+		case <-changed:
+		case <-expired:
+			return false
+		case <-w.replica.Done():
+			return true
+		}
+	}
+}
+
+// Answer answers another survivor's survey. It does not block.
+func (w *Watch) Answer(r transport.Request, s transport.Survey) {
+	select {
+	case w.d.surveys <- struct{}{}:
+	default:
+		r.Answer(nil, errFull)
+		return
+	}
+	w.d.net.Go(func() {
+		defer func() { <-w.d.surveys }()
+		end, err := transport.Position{}, errHeard
+		if done, _ := w.succeeded(s.Term); !done {
+			end, err = w.positionWithout(s.Lost)
+		}
+		if err == nil {
+			w.suspect(s.Lost) // this replica may be the better candidate
+		}
+		r.Answer(end, err)
+	})
+}

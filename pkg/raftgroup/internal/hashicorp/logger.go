@@ -1,0 +1,50 @@
+// Package hashicorp turns what hashicorp/raft has its own way with into what this project uses: its logger, and its entries' times.
+package hashicorp
+
+import (
+	"context"
+	"io"
+	"log"
+	"log/slog"
+
+	"github.com/hashicorp/go-hclog"
+)
+
+// Logger makes raft's logger. Raft reports every failed heartbeat of every group as an error, so its
+// errors become warnings, and all lower levels become debug lines. This package logs the important
+// events itself.
+func Logger(l *slog.Logger) hclog.Logger { return logger{l} }
+
+type logger struct{ l *slog.Logger }
+
+func (a logger) Log(level hclog.Level, msg string, args ...any) {
+	to := slog.LevelDebug
+	if level >= hclog.Error {
+		to = slog.LevelWarn
+	}
+	if a.l.Enabled(context.Background(), to) {
+		a.l.Log(context.Background(), to, msg, args...)
+	}
+}
+
+func (a logger) Trace(string, ...any)                                  {}
+func (a logger) Debug(msg string, args ...any)                         { a.Log(hclog.Debug, msg, args...) }
+func (a logger) Info(msg string, args ...any)                          { a.Log(hclog.Info, msg, args...) }
+func (a logger) Warn(msg string, args ...any)                          { a.Log(hclog.Warn, msg, args...) }
+func (a logger) Error(msg string, args ...any)                         { a.Log(hclog.Error, msg, args...) }
+func (a logger) IsTrace() bool                                         { return false }
+func (a logger) IsDebug() bool                                         { return a.l.Enabled(context.Background(), slog.LevelDebug) }
+func (a logger) IsInfo() bool                                          { return a.IsDebug() }
+func (a logger) IsWarn() bool                                          { return a.IsDebug() }
+func (a logger) IsError() bool                                         { return a.l.Enabled(context.Background(), slog.LevelWarn) }
+func (a logger) ImpliedArgs() []any                                    { return nil }
+func (a logger) With(args ...any) hclog.Logger                         { return logger{a.l.With(args...)} }
+func (a logger) Name() string                                          { return "raft" }
+func (a logger) Named(string) hclog.Logger                             { return a }
+func (a logger) ResetNamed(string) hclog.Logger                        { return a }
+func (a logger) SetLevel(hclog.Level)                                  {}
+func (a logger) GetLevel() hclog.Level                                 { return hclog.Debug }
+func (a logger) StandardWriter(*hclog.StandardLoggerOptions) io.Writer { return io.Discard }
+func (a logger) StandardLogger(*hclog.StandardLoggerOptions) *log.Logger {
+	return log.New(io.Discard, "", 0)
+}

@@ -1,0 +1,19 @@
+package hashicorp
+
+import "time"
+
+// Nanos is the Unix time of when an entry was appended, or 0 for the zero time. Raft uses it for its metrics only.
+func Nanos(t time.Time) int64 {
+	if t.IsZero() {
+		return 0
+	}
+	return t.UnixNano()
+}
+
+// Time is the inverse of Nanos.
+func Time(ns int64) time.Time {
+	if ns == 0 {
+		return time.Time{}
+	}
+	return time.Unix(0, ns)
+}

@@ -1,0 +1,97 @@
+package transport
+
+import (
+	"io"
+	"time"
+
+	"github.com/hashicorp/raft"
+)
+
+// What a server asks of another one. Each call ends when cancel is closed, which may be nil. An error is a Final one, ErrTimeout, or says
+// what the peer or the line has done.
+
+// Append sends entries, as many of them as the line carries in a moment: it cuts the request, and raft sends the rest next.
+func (p *Peer) Append(group uint32, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse, cancel <-chan struct{}) error {
+	p.net.counters.appends.Add(1)
+	l, err := p.connect(nil, cancel)
+	if err != nil {
+		return err
+	}
+	return p.bulk(l, kindAppend, group, func(share int) (message, int, error) {
+		size, err := cutAppend(req, share)
+		return appendMsg{req}, size, err
+	}, appendReply{resp}, cancel)
+}
+
+// Heartbeat says that this server leads in a term.
+func (p *Peer) Heartbeat(group uint32, term uint64, resp *raft.AppendEntriesResponse, within time.Duration, cancel <-chan struct{}) error {
+	p.net.counters.heartbeats.Add(1)
+	return p.call(kindAppend, group, appendMsg{&raft.AppendEntriesRequest{Term: term}}, appendReply{resp}, within, cancel)
+}
+
+// Vote asks for a vote.
+func (p *Peer) Vote(group uint32, req *raft.RequestVoteRequest, resp *raft.RequestVoteResponse, within time.Duration, cancel <-chan struct{}) error {
+	return p.call(kindVote, group, voteMsg{req}, voteReply{resp}, within, cancel)
+}
+
+// PreVote asks whether a vote would be given.
+func (p *Peer) PreVote(group uint32, req *raft.RequestPreVoteRequest, resp *raft.RequestPreVoteResponse, within time.Duration, cancel <-chan struct{}) error {
+	return p.call(kindPreVote, group, preVoteMsg{req}, preVoteReply{resp}, within, cancel)
+}
+
+// TimeoutNow tells the peer to campaign.
+func (p *Peer) TimeoutNow(group uint32, within time.Duration, cancel <-chan struct{}) error {
+	return p.call(kindTimeoutNow, group, emptyMsg{}, emptyMsg{}, within, cancel)
+}
+
+// Relieve is TimeoutNow of a leader whose log store is stalled.
+func (p *Peer) Relieve(group uint32, within time.Duration, cancel <-chan struct{}) error {
+	return p.call(kindRelieve, group, emptyMsg{}, emptyMsg{}, within, cancel)
+}
+
+// Leading is nil if the peer answers that it leads. It makes no connection: without one, and of a peer that is Old, it is an error at once.
+func (p *Peer) Leading(group uint32, within time.Duration, cancel <-chan struct{}) error {
+	l, _ := p.links()
+	if l == nil || l.version < controlVersion {
+		return errConnClosed
+	}
+	return p.quickest(l).call(kindLeading, group, emptyMsg{}, emptyMsg{}, time.After(within), cancel)
+}
+
+// Survey asks another survivor for the end of its log.
+func (p *Peer) Survey(group uint32, s Survey, within time.Duration, cancel <-chan struct{}) (Position, error) {
+	var end Position
+	err := p.call(kindPosition, group, &s, &end, within, cancel)
+	return end, err
+}
+
+// Install streams a snapshot in chunks. The next chunk is sent when
+// the peer has consumed the last one, so the entries of all groups pass between them.
+func (p *Peer) Install(group uint32, req *raft.InstallSnapshotRequest, resp *raft.InstallSnapshotResponse, data io.Reader, cancel <-chan struct{}) error {
+	l, err := p.connect(time.After(dialTimeout), cancel)
+	if err != nil {
+		return err
+	}
+	install, err := l.start(kindSnapshot, group, snapshotMsg{req}, snapshotReply{resp})
+	if err != nil {
+		return err
+	}
+	p.net.counters.snapshots.Add(1)
+	buf := make([]byte, chunkLen)
+	for last := false; !last; {
+		err := p.bulk(l, kindSnapshotChunk, group, func(share int) (message, int, error) {
+			n, err := io.ReadFull(data, buf[:min(share, chunkLen)])
+			if last = err == io.EOF || err == io.ErrUnexpectedEOF; err != nil && !last {
+				l.close() // the stream cannot go on, and the peer would wait for the rest of it
+				return nil, 0, err
+			}
+			return &chunkMsg{stream: install.id, last: last, data: buf[:n]}, n, nil
+		}, emptyMsg{}, cancel)
+		if _, ok := err.(remoteError); ok {
+			break // the answer to the install request has the reason
+		} else if err != nil {
+			return err
+		}
+	}
+	return l.wait(install, nil, cancel)
+}

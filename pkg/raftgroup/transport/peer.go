@@ -1,0 +1,344 @@
+package transport
+
+import (
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"teahouse/pkg/peer"
+)
+
+const (
+	dialTimeout = time.Second
+
+	// breakWithin is how long after one connection of a dead server its others have broken too.
+	breakWithin = 20 * time.Millisecond
+	// knocks is how often a server is tried that has broken its connections: a dying process may still accept for a moment.
+	knocks = 3
+
+	// redialPause is how long calls fail at once after a failed dial; then the next one dials again.
+	// It is short so that a restarted peer is used soon.
+	redialPause = 10 * time.Millisecond
+
+	// refusedPause is the same for a peer that refuses the handshake: it is not restarting but
+	// misconfigured.
+	refusedPause = time.Second
+)
+
+// ErrTimeout: a call has had no answer in the time that it was given.
+var ErrTimeout = errors.New("raftgroup: peer does not answer in time")
+
+var errCanceled = errors.New("raftgroup: call was canceled")
+
+// Peer is this host's client side towards another one. It keeps at most one link, which is made when a call needs it,
+// and beside it a control link for what must not wait behind entries and snapshots. They end together.
+type Peer struct {
+	net        *Transport
+	id         ServerID
+	roundTrips roundTrips
+	window     window
+
+	mu      sync.Mutex
+	link    *link         // live connection or nil
+	control *link         // nil until it is made, and with a peer before controlVersion
+	dialing chan struct{} // closed when the current dial ends; nil without one
+	retryAt time.Time     // calls fail with lastErr until then
+	lastErr error
+	up      chan struct{} // closed at the next connect
+}
+
+// call sends a small request and waits for the answer, which is decoded into reply.
+func (p *Peer) call(kind byte, group uint32, req, reply message, timeout time.Duration, cancel <-chan struct{}) error {
+	expired := time.NewTimer(timeout)
+	defer expired.Stop()
+	l, err := p.connect(expired.C, cancel)
+	if err != nil {
+		return err
+	}
+	return p.quickest(l).call(kind, group, req, reply, expired.C, cancel)
+}
+
+func (p *Peer) links() (bulk, control *link) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.link, p.control
+}
+
+// quickest returns the link for a small request. While the one for bulk is silent, it is that one: if only the peer's disk is slow,
+// the answer shows it; and if the link is stuck, no heartbeat keeps a leader in place whose entries do not arrive.
+func (p *Peer) quickest(bulk *link) *link {
+	if _, control := p.links(); control != nil && bulk.silence() < p.stretched(p.net.timeout/2) {
+		return control
+	}
+	return bulk
+}
+
+// stretched makes a time as much longer as the server is far away.
+func (p *Peer) stretched(d time.Duration) time.Duration {
+	shortest, _ := p.roundTrips.extremes()
+	return d * Stretch(p.net.timeout, shortest)
+}
+
+// Steady reports whether no ping has lately taken as much longer than others as TCP takes to send a packet again.
+func (p *Peer) Steady() bool {
+	shortest, longest := p.roundTrips.extremes()
+	bulk, _ := p.links()
+	return bulk != nil && max(longest, p.quickest(bulk).silence())-shortest < p.stretched(p.net.timeout*2/5)
+}
+
+// bulk is a call with entries or a part of a snapshot, which cut makes to fit a share of the window. It has no timeout, so that a
+// follower that writes slowly does not get the same request twice.
+func (p *Peer) bulk(l *link, kind byte, group uint32, cut func(share int) (message, int, error), reply message, cancel <-chan struct{}) error {
+	var c *call
+	err := p.paced(func(share int) (int, error) {
+		if l.version < controlVersion { // nothing can be measured
+			share = maxAppendBytes
+		}
+		req, size, err := cut(share)
+		if err == nil {
+			c, err = l.start(kind, group, req, reply)
+		}
+		// A ping behind it tells when it has arrived. Its own answer also waits for a disk, which smaller requests make no faster.
+		if err != nil || size < minShare/2 || l.version < controlVersion || l.call(kindPing, 0, emptyMsg{}, emptyMsg{}, nil, cancel) != nil {
+			return 0, err
+		}
+		return size, nil
+	})
+	if err != nil {
+		return err
+	}
+	return l.wait(c, nil, cancel)
+}
+
+// paced tells a call how many bytes it may send. That returns once they have arrived, with their number; 0 = it does not know when.
+func (p *Peer) paced(call func(share int) (int, error)) error {
+	share, mark := p.window.open()
+	began := time.Now()
+	sent, err := call(share)
+	shortest, _ := p.roundTrips.extremes()
+	p.window.close(mark, sent, time.Since(began), shortest)
+	return err
+}
+
+// ping measures the round trip as long as the link lasts.
+func (p *Peer) ping(bulk *link) {
+	tick := time.NewTicker(p.net.timeout / 2)
+	defer tick.Stop()
+	for {
+		began, late := time.Now(), p.net.clock.late.Load()
+		err := p.quickest(bulk).call(kindPing, 0, emptyMsg{}, emptyMsg{}, nil, bulk.done)
+		took := time.Since(began)
+		if err != nil && took < p.net.timeout { // the peer has ended, which says nothing about the line
+			took = 0
+		}
+		if took > 0 && late == p.net.clock.late.Load() {
+			p.roundTrips.add(took)
+		}
+		select {
+		case <-tick.C:
+		case <-bulk.done:
+			return
+		}
+	}
+}
+
+// dialControl makes the control link beside another one, and ends each of them with the other.
+func (p *Peer) dialControl(bulk *link) {
+	c, err := p.net.dial(p.id, p.net.control)
+	for ; err != nil; c, err = p.net.dial(p.id, p.net.control) {
+		select {
+		case <-time.After(refusedPause):
+		case <-bulk.done:
+			return
+		}
+	}
+	defer c.close()
+	control := newLink(c, &p.net.clock)
+	if !p.net.serve(c, func() { defer bulk.close(); _ = control.readLoop() }) { // the end of the other one is reported
+		return
+	}
+	p.mu.Lock()
+	if p.link == bulk {
+		p.control = control
+	}
+	p.mu.Unlock()
+	<-bulk.done
+}
+
+// connect returns the live link; it dials if there is none.
+func (p *Peer) connect(expired <-chan time.Time, cancel <-chan struct{}) (*link, error) {
+	for {
+		p.mu.Lock()
+		if p.link != nil {
+			l := p.link
+			p.mu.Unlock()
+			return l, nil
+		}
+		if p.dialing == nil {
+			if time.Now().Before(p.retryAt) {
+				err := p.lastErr
+				p.mu.Unlock()
+				return nil, err
+			}
+			p.dialLocked()
+		}
+		dialing := p.dialing
+		p.mu.Unlock()
+		select {
+		case <-dialing:
+		case <-expired:
+			return nil, ErrTimeout
+		case <-cancel:
+			return nil, errCanceled
+		}
+	}
+}
+
+// Kick starts a dial unless the peer is connected or being dialed.
+func (p *Peer) Kick() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.link == nil && p.dialing == nil {
+		p.dialLocked()
+	}
+}
+
+// Keep reports whether the peer is connected, and else dials it now and then.
+func (p *Peer) Keep() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.link == nil && p.dialing == nil && time.Since(p.retryAt) > refusedPause {
+		p.dialLocked()
+	}
+	return p.link != nil
+}
+
+func (p *Peer) disconnect() {
+	p.mu.Lock()
+	l := p.link
+	p.mu.Unlock()
+	if l != nil {
+		l.close()
+	}
+}
+
+// Connected reports whether this server has a live link to the peer.
+func (p *Peer) Connected() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.link != nil
+}
+
+// Ready reports whether the peer is connected, and returns a channel that is closed at the next
+// connect.
+func (p *Peer) Ready() (now bool, next <-chan struct{}) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.link != nil, p.up
+}
+
+// dialLocked starts one dial; p.mu is held.
+func (p *Peer) dialLocked() {
+	done := make(chan struct{})
+	p.dialing = done
+	if !p.net.Go(func() { p.dial(done) }) {
+		p.dialing, p.retryAt, p.lastErr = nil, time.Now().Add(redialPause), errConnClosed
+		close(done)
+	}
+}
+
+func (p *Peer) dial(done chan struct{}) {
+	c, err := p.net.dial(p.id, p.net.protocol)
+	p.mu.Lock()
+	p.dialing = nil
+	defer close(done)
+	if err != nil {
+		pause := redialPause
+		if errors.Is(err, peer.ErrRefused) || errors.Is(err, peer.ErrStranger) {
+			pause = refusedPause
+			p.net.logger.Error("peer refused", "peer", p.id, "error", err)
+		}
+		p.retryAt, p.lastErr = time.Now().Add(pause), err
+		p.mu.Unlock()
+		return
+	}
+	l := newLink(c, &p.net.clock)
+	p.link = l
+	close(p.up)
+	p.up = make(chan struct{})
+	p.mu.Unlock()
+	started := p.net.serve(c, func() {
+		err := l.readLoop()
+		p.mu.Lock()
+		p.link, p.control = nil, nil
+		p.mu.Unlock()
+		p.net.logger.Debug("link is broken", "peer", p.id, "error", err)
+		p.net.broken(p.id)
+	})
+	if !started {
+		p.mu.Lock()
+		p.link = nil
+		p.mu.Unlock()
+	} else if c.version >= controlVersion {
+		p.net.Go(func() { p.dialControl(l) })
+		p.net.Go(func() { p.ping(l) })
+	}
+}
+
+// dial makes a connection on which the wanted server has proved itself.
+func (n *Transport) dial(id ServerID, protocol peer.Protocol) (*conn, error) {
+	nc, err := n.lines.Dial(n.ctx, id, protocol)
+	if err != nil {
+		return nil, fmt.Errorf("raftgroup: connect to %s: %w", id, err)
+	}
+	n.logger.Debug("connected", "peer", id, "version", nc.Peer.Version)
+	c := newConn(nc, id)
+	c.version = nc.Peer.Version
+	return c, nil
+}
+
+// Reachable reports whether there is a live connection from or to the peer.
+func (p *Peer) Reachable() bool { return p.net.incoming(p.id) != nil || p.Connected() }
+
+// Old reports whether the peer is connected, and speaks a version of before control links.
+func (p *Peer) Old() bool {
+	l, _ := p.links()
+	return l != nil && l.version < controlVersion
+}
+
+// RoundTrip is how far away the peer is; 0 = not known.
+func (p *Peer) RoundTrip() time.Duration {
+	shortest, _ := p.roundTrips.extremes()
+	return shortest
+}
+
+// Gone reports whether the link to the peer is broken, or about to be, and nobody listens there.
+func (p *Peer) Gone() bool {
+	if l, _ := p.links(); l != nil {
+		select {
+		case <-l.done:
+		case <-time.After(breakWithin):
+			return false
+		}
+	}
+	for range knocks {
+		if p.net.lines.Refuses(p.net.ctx, p.id) {
+			return true
+		}
+	}
+	return false
+}
+
+// Drain waits until the last request of a dead peer has been passed to the Handler. After the bound it is cut off.
+func (p *Peer) Drain(bound time.Duration) {
+	c := p.net.incoming(p.id)
+	if c == nil || p.Connected() {
+		return
+	}
+	select {
+	case <-c.drained:
+	case <-time.After(bound):
+		c.close()
+	}
+}

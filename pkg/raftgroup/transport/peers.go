@@ -1,0 +1,63 @@
+package transport
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"teahouse/pkg/peer"
+)
+
+// ServerID identifies a server and is never reused: it consists of the node's name and the random id of
+// its disk. It is also the Raft address.
+type ServerID string
+
+// Peers connects a server with others, each of which has proved who it is.
+type Peers interface {
+	// Self is this server; "" = it has no id.
+	Self() ServerID
+	// Dial connects to a server. Errors that wrap peer.ErrRefused or peer.ErrStranger say that somebody answered who is of no use.
+	Dial(ctx context.Context, to ServerID, p peer.Protocol) (*peer.Conn, error)
+	// Listen takes the connections of others.
+	Listen(p peer.Protocol) Listener
+	// Refuses reports whether nobody listens any more where the server was.
+	Refuses(ctx context.Context, id ServerID) bool
+}
+
+// Listener has the connections of one protocol. Accept fails after Close.
+type Listener interface {
+	Accept() (*peer.Conn, error)
+	Close()
+}
+
+// ErrNoAddress: nobody knows where a server is.
+var ErrNoAddress = errors.New("raftgroup: peer has no known address")
+
+// Addressed are Peers that are found at addresses.
+type Addressed struct {
+	Transport *peer.Transport
+	Port      *peer.Port
+	// Resolve is called for every dial, because a restarted server may listen elsewhere. It must not block.
+	Resolve func(ServerID) (addr string, ok bool)
+}
+
+// Self implements Peers.
+func (a Addressed) Self() ServerID { return ServerID(a.Transport.Server()) }
+
+// Dial implements Peers.
+func (a Addressed) Dial(ctx context.Context, to ServerID, p peer.Protocol) (*peer.Conn, error) {
+	addr, ok := a.Resolve(to)
+	if !ok {
+		return nil, fmt.Errorf("%w: %s", ErrNoAddress, to)
+	}
+	return a.Transport.Dial(ctx, p, addr, peer.Target{Role: peer.RoleNode, Server: string(to)})
+}
+
+// Listen implements Peers.
+func (a Addressed) Listen(p peer.Protocol) Listener { return a.Port.Listen(p) }
+
+// Refuses implements Peers.
+func (a Addressed) Refuses(ctx context.Context, id ServerID) bool {
+	addr, ok := a.Resolve(id)
+	return ok && a.Transport.Refuses(ctx, addr)
+}

@@ -1,0 +1,265 @@
+package transport
+
+import (
+	"context"
+	"log/slog"
+	"maps"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"teahouse/pkg/peer"
+	"teahouse/pkg/versions"
+)
+
+// Config describes a Transport. All of it is required.
+type Config struct {
+	Peers    Peers
+	Versions versions.Range // of this package's protocol
+	// Timeout is how long a leader that is near may be silent. Pings, and the patience with links, follow from it.
+	Timeout time.Duration
+	Handler Handler
+	Logger  *slog.Logger
+}
+
+// Handler takes what comes in. Its functions must not block.
+type Handler struct {
+	Request func(Request)
+	Broken  func(ServerID) // a connection from or to a server ended
+}
+
+// Transport is a server's listeners, its connections to each peer, and those that come in. Its methods are safe for concurrent use.
+type Transport struct {
+	lines     Peers
+	protocol  peer.Protocol
+	control   peer.Protocol       // the same, for control links
+	listeners map[string]Listener // by protocol
+	timeout   time.Duration
+	handler   Handler
+	logger    *slog.Logger
+	clock     clock
+	streams   streams
+
+	ctx    context.Context // ends with close
+	cancel context.CancelFunc
+	wg     sync.WaitGroup
+
+	mu     sync.Mutex
+	closed bool
+	peers  map[ServerID]*Peer
+	in     map[origin]*conn // the newest of each
+
+	counters struct{ appends, heartbeats, bytes, snapshots, silent atomic.Uint64 }
+}
+
+// Counters count since New, for all groups together.
+type Counters struct {
+	Appends     uint64 // append requests sent, without heartbeats
+	Heartbeats  uint64
+	Snapshots   uint64
+	SentBytes   uint64 // including frame heads and answers
+	SilentLinks uint64 // closed because nothing came back
+	LateTicks   uint64 // see Tick
+}
+
+// Counters may be called at any time, also after Close.
+func (n *Transport) Counters() Counters {
+	c := &n.counters
+	return Counters{c.appends.Load(), c.heartbeats.Load(), c.snapshots.Load(), c.bytes.Load(), c.silent.Load(), n.clock.late.Load()}
+}
+
+// origin is who has made an incoming connection, and what for.
+type origin struct {
+	server   ServerID
+	protocol string
+}
+
+// New makes a Transport that takes no connections yet.
+func New(cfg Config) *Transport {
+	protocol := peer.Protocol{Name: "raft", Versions: cfg.Versions}
+	control := peer.Protocol{Name: "raft-control", Versions: cfg.Versions}
+	n := &Transport{
+		lines:     cfg.Peers,
+		protocol:  protocol,
+		control:   control,
+		listeners: map[string]Listener{protocol.Name: cfg.Peers.Listen(protocol), control.Name: cfg.Peers.Listen(control)},
+		timeout:   cfg.Timeout,
+		handler:   cfg.Handler,
+		logger:    cfg.Logger,
+		peers:     make(map[ServerID]*Peer),
+		in:        make(map[origin]*conn),
+	}
+	n.ctx, n.cancel = context.WithCancel(context.Background())
+	return n
+}
+
+// Start begins to take connections.
+func (n *Transport) Start() {
+	for protocol := range n.listeners {
+		n.Go(func() { n.acceptLoop(protocol) })
+	}
+}
+
+// Self is this server.
+func (n *Transport) Self() ServerID { return n.lines.Self() }
+
+// Done is closed when Close begins.
+func (n *Transport) Done() <-chan struct{} { return n.ctx.Done() }
+
+// Now is how long this process has run, by its ticks. Silence is measured by it.
+func (n *Transport) Now() time.Duration { return n.clock.now() }
+
+// Tick moves the clock, and ends the links that have become too silent by it. It was due after every, and has come after passed; if that is much
+// later, this process did not run, which is nobody's silence.
+func (n *Transport) Tick(passed, every time.Duration) {
+	n.clock.tick(passed, every)
+	n.closeSilent()
+}
+
+// Go starts a goroutine that Close waits for. It returns false after Close.
+func (n *Transport) Go(f func()) bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.closed {
+		return false
+	}
+	n.wg.Go(f)
+	return true
+}
+
+// Close ends the listeners, all connections and all goroutines.
+func (n *Transport) Close() {
+	n.mu.Lock()
+	n.closed = true
+	n.mu.Unlock()
+	n.cancel()
+	for _, l := range n.listeners {
+		l.Close()
+	}
+	n.wg.Wait()
+}
+
+// serve runs a connection: a goroutine that writes, and one that calls read, which must return when the
+// connection ends.
+func (n *Transport) serve(c *conn, read func()) bool {
+	stop := context.AfterFunc(n.ctx, c.close)
+	if !n.Go(func() {
+		defer stop()
+		defer c.close()
+		read()
+	}) || !n.Go(func() { c.writeLoop(&n.counters.bytes) }) {
+		c.close()
+		return false
+	}
+	return true
+}
+
+// Peer returns the calling side towards a server.
+func (n *Transport) Peer(id ServerID) *Peer {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	p := n.peers[id]
+	if p == nil {
+		p = &Peer{net: n, id: id, up: make(chan struct{})}
+		n.peers[id] = p
+	}
+	return p
+}
+
+// Cut closes the connections from and to a server, which then have to be made anew.
+func (n *Transport) Cut(id ServerID) {
+	for protocol := range n.listeners {
+		n.mu.Lock()
+		c := n.in[origin{id, protocol}]
+		n.mu.Unlock()
+		if c != nil {
+			c.close()
+		}
+	}
+	n.Peer(id).disconnect()
+}
+
+// closeSilent ends the links whose peers have owed an answer for four timeouts. By then TCP sends again so rarely that a new
+// connection is sooner there.
+func (n *Transport) closeSilent() {
+	n.mu.Lock()
+	peers := slices.Collect(maps.Values(n.peers))
+	n.mu.Unlock()
+	for _, p := range peers {
+		bulk, control := p.links()
+		for _, l := range []*link{bulk, control} {
+			if l != nil && l.silence() > p.stretched(4*n.timeout) {
+				n.counters.silent.Add(1)
+				l.close()
+				break
+			}
+		}
+	}
+}
+
+func (n *Transport) incoming(id ServerID) *conn {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.in[origin{id, n.protocol.Name}]
+}
+
+// broken reports the end of a connection, unless the host itself is closing.
+func (n *Transport) broken(id ServerID) {
+	if n.ctx.Err() == nil {
+		n.handler.Broken(id)
+	}
+}
+
+func (n *Transport) acceptLoop(protocol string) {
+	for {
+		nc, err := n.listeners[protocol].Accept()
+		if err != nil {
+			return // close, or the end of the port
+		}
+		n.accept(nc, protocol)
+	}
+}
+
+func (n *Transport) accept(nc *peer.Conn, protocol string) {
+	id := ServerID(nc.Peer.Server)
+	if id == "" {
+		n.logger.Warn("connection refused: the peer has no server id", "peer", nc.Peer.String())
+		nc.Close()
+		return
+	}
+	n.logger.Debug("accepted", "peer", id, "version", nc.Peer.Version)
+	c, from := newConn(nc, id), origin{id, protocol}
+	n.mu.Lock()
+	old := n.in[from]
+	n.in[from] = c
+	n.mu.Unlock()
+	if old != nil {
+		old.close() // the peer has made a new connection, so it no longer uses this one
+	}
+	n.serve(c, func() { n.readRequests(c, from) })
+	// A server that has just started is dialled back at once, so that the leaders here need not wait for their next attempt to reach it.
+	n.Peer(id).Kick()
+}
+
+func (n *Transport) readRequests(c *conn, from origin) {
+	var err error
+	for err == nil {
+		var f frame
+		if f, err = c.read(); err == nil {
+			err = n.onFrame(c, f)
+		}
+	}
+	c.close()
+	close(c.drained)
+	n.mu.Lock()
+	newest := n.in[from] == c
+	if newest {
+		delete(n.in, from)
+	}
+	n.mu.Unlock()
+	n.logger.Debug("incoming connection ended", "peer", c.peer, "error", err)
+	if newest {
+		n.broken(c.peer)
+	}
+}
