@@ -4,7 +4,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"runtime"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -15,7 +17,7 @@ import (
 func simulateCommand() *cobra.Command {
 	var seed, seeds uint64
 	var workers int
-	var trace bool
+	var trace, landmarks bool
 	cmd := &cobra.Command{
 		Use: "simulate", Short: "Play on a cluster in memory whose every fault a seed decides", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -28,6 +30,11 @@ func simulateCommand() *cobra.Command {
 			sum, err := simulate.RunMany(cmd.Context(), seed, seeds, workers, to)
 			for _, r := range sum.Failed {
 				fmt.Fprintf(out, "seed %d: %s\n  %s\n", r.Seed, r.Violation, r.Command())
+			}
+			if landmarks {
+				for _, name := range slices.Sorted(maps.Keys(sum.Landmarks)) {
+					fmt.Fprintf(out, "%8d  %s\n", sum.Landmarks[name], name)
+				}
 			}
 			fmt.Fprintf(out, "%d seeds in %v: %d steps, %v of cluster time, %d moves acknowledged, %d hands settled; %d failed\n",
 				sum.Runs, time.Since(began).Round(time.Millisecond), sum.Steps, sum.Time.Round(time.Second), sum.Moves, sum.Hands, len(sum.Failed))
@@ -45,5 +52,6 @@ func simulateCommand() *cobra.Command {
 	flags.Uint64Var(&seeds, "seeds", 1, "how many, one after another")
 	flags.IntVar(&workers, "workers", runtime.GOMAXPROCS(0), "runs at a time")
 	flags.BoolVar(&trace, "trace", false, "print what happens")
+	flags.BoolVar(&landmarks, "landmarks", false, "print how often each of the states was reached that are hard to get right")
 	return cmd
 }

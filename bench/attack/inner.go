@@ -132,7 +132,7 @@ func forged(cluster, name string) (cert tls.Certificate, err error) {
 // RogueGateway has the key of a gateway and wants to be more.
 func RogueGateway(ctx context.Context, d Door) (Seen, error) {
 	return d.rogue(ctx, peer.RoleGateway, []string{
-		link.MethodCreate, link.MethodEnded, link.MethodYield, link.MethodOffer, link.MethodJoin, link.MethodAlign, link.MethodRelay,
+		link.MethodCreate, link.MethodEnded, link.MethodYield, link.MethodOffer, link.MethodJoin, link.MethodAlign, link.MethodFetch, link.MethodWho, link.MethodRelay,
 		link.MethodEnter, link.MethodLeave, link.MethodRename, link.MethodTell, link.MethodStale, link.MethodObject,
 		link.MethodLevel, link.MethodQueues, link.MethodBan, link.MethodBoards, link.MethodOld, link.MethodMaintain, link.MethodPlace, link.MethodAnnounce, link.MethodNodes, link.MethodDistrust, link.MethodAudit, link.MethodWhy, link.MethodSeat, link.MethodSpare, link.MethodCollect, link.MethodVerbose,
 	})

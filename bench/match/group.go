@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"teahouse/node/coordinator"
+	"teahouse/node/coordinator/state"
+	"teahouse/node/leader"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/peer"
 	"teahouse/pkg/raftgroup"
@@ -101,7 +103,7 @@ func (g *group) start(
 	var entries atomic.Pointer[raftgroup.Group]
 	r.coord, err = coordinator.New(coordinator.Config{
 		Node: r.name, Signer: tokens{}, LedShards: 1, MaxWaiting: 1 << 14,
-		Propose: func(data []byte) coordinator.Future { return entries.Load().Propose(data) },
+		Propose: func(data []byte) leader.Future { return entries.Load().Propose(data) },
 		Create: func(_ context.Context, table *linkpb.CreateTable, done func(*linkpb.CreateTableReply, error)) {
 			create(table)
 			done(&linkpb.CreateTableReply{}, nil)
@@ -118,7 +120,7 @@ func (g *group) start(
 		Birth: func() coordinator.Birth {
 			return coordinator.Birth{Cluster: clusterID, Members: members, Level: versions.Levels().Max}
 		},
-		Limits:       coordinator.Limits{Tickets: tickets, Idle: tickets, Tables: tickets, Pending: 1024},
+		Limits:       state.Limits{Tickets: tickets, Idle: tickets, Tables: tickets, Pending: 1024},
 		MaxCreations: 1024,
 	})
 	if err != nil {

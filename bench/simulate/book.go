@@ -6,6 +6,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire"
@@ -25,6 +26,9 @@ type book struct {
 	newest map[game.GroupID]uint64
 
 	banned map[uint64]bool // players whose logins were ended, by the coordinator's log
+
+	commands map[command]bool  // that were in a shard's log
+	before   *coordpb.Snapshot // the coordinator's state, when it was looked at last
 
 	queue  queueBook
 	nodes  nodesBook
@@ -55,7 +59,7 @@ type told struct {
 func newBook(w *world) *book {
 	return &book{
 		w: w, games: w.games(), codes: codes{wire.NewMethods()}, images: map[place][]byte{}, newest: map[game.GroupID]uint64{},
-		banned: map[uint64]bool{}, tables: map[game.TableID]*tableBook{}, queue: newQueueBook(),
+		banned: map[uint64]bool{}, commands: map[command]bool{}, tables: map[game.TableID]*tableBook{}, queue: newQueueBook(),
 	}
 }
 
@@ -119,6 +123,7 @@ func (b *book) sharded(r *replica, e logged, first, regular bool) {
 		b.violate("group %d: entry %d is no batch", r.g.id, r.applied)
 		return
 	}
+	tookOver := false
 	for _, raw := range batch.Commands {
 		c := &tablepb.Command{}
 		if proto.Unmarshal(raw, c) != nil {
@@ -126,7 +131,14 @@ func (b *book) sharded(r *replica, e logged, first, regular bool) {
 			return
 		}
 		b.w.tracef("group %d: entry %d: %v", r.g.id, r.applied, shown{c})
+		b.shardCommand(c)
+		brief := c.GetSettled() != nil || c.GetBot() != nil || c.GetDetach() != nil || c.GetMove().GetAutoPlay() == wirepb.AutoPlay_AUTO_ON
+		if brief && b.w.fault(b.w.plan.aim) {
+			b.w.moment(r)
+		}
 		switch c.Body.(type) {
+		case *tablepb.Command_TookOver:
+			regular, tookOver = true, true
 		case *tablepb.Command_Create, *tablepb.Command_Settled, *tablepb.Command_Freed, *tablepb.Command_Attach:
 			regular = true
 		}
@@ -134,18 +146,21 @@ func (b *book) sharded(r *replica, e logged, first, regular bool) {
 	if regular {
 		image := r.snap()
 		b.image(r, image)
-		b.look(r, image)
+		b.look(r, image, tookOver)
 	}
 }
 
 // look checks a shard's state.
-func (b *book) look(r *replica, image []byte) {
+func (b *book) look(r *replica, image []byte, tookOver bool) {
 	tables, err := readShard(image)
 	if err != nil {
 		b.violate("group %d: snapshot: %v", r.g.id, err)
 		return
 	}
 	for _, m := range tables {
+		if tookOver {
+			b.w.tookOverTable(m)
+		}
 		t := b.table(game.TableID(m.Id))
 		t.players = t.players[:0]
 		t.over = m.Phase >= tablepb.Phase_ENDED
@@ -276,6 +291,7 @@ type attach struct{ table, last uint64 }
 
 // frame checks what a gateway writes to a client: of each table exactly the next event.
 func (b *book) frame(c *conn, e *wirepb.Envelope) {
+	b.w.told(e, c.called[e.GetReply().GetId()])
 	if wrong := b.codes.wrong(e, c.called[e.GetReply().GetId()]); wrong != "" {
 		b.violate("%s to %s: %s", c.gate.name, c.dev.name, wrong)
 	}
@@ -332,4 +348,5 @@ func (b *book) notice(c *conn, p *wirepb.Push) {
 	}
 	c.waits[w.Table] = !w.Over
 	b.waits++
+	b.w.reach("a client is told to wait for his table", !w.Over)
 }

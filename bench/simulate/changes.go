@@ -60,12 +60,13 @@ func (w *world) reshape() {
 	}
 }
 
-// drain is what an operator tells the coordinator's leader, if there is one.
-func (w *world) drain(n *node, drain bool) {
+func (w *world) drain(n *node, drain bool) { w.tend(&coordpb.Tend{Node: n.name, Drain: &drain}) }
+
+// tend is what an operator tells the coordinator's leader, if there is one.
+func (w *world) tend(t *coordpb.Tend) {
 	for _, o := range w.nodes {
 		if o.up && !o.paused && o.replicas[0].leading {
-			w.tracef("%s is to be drained: %v", n.name, drain)
-			o.coord.Tend(&coordpb.Tend{Node: n.name, Drain: &drain}, func(r *linkpb.Response) { w.tracef("the drain of %s: %v", n.name, r.Code) })
+			o.coord.Tend(t, func(r *linkpb.Response) { w.tracef("an operator wants %v: %v", shown{t}, r.Code) })
 			o.replicas[0].stepper.soon()
 		}
 	}

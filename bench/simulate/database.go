@@ -19,10 +19,14 @@ var errDatabase = errors.New("the database does not answer")
 // Settle implements game.Results.
 func (d *database) Settle(_ context.Context, r game.HandResult) error {
 	w := d.w
+	if g := w.groups[r.Key.Table.Shard()]; w.fault(w.plan.aim) && g.leader() != nil {
+		w.moment(g.leader())
+	}
 	if w.fault(w.plan.database) {
 		return errDatabase
 	}
-	if old, ok := d.hands[r.Key]; ok {
+	old, ok := d.hands[r.Key]
+	if w.reach("a hand is settled that the database has", ok); ok {
 		if !bytes.Equal(old.Hash[:], r.Hash[:]) {
 			w.book.violate("table %v hand %d is settled with two results", r.Key.Table, r.Key.Hand)
 			return game.ErrResultConflict

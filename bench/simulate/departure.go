@@ -76,6 +76,7 @@ func (d *device) departing(c *conn, e *wirepb.Envelope) {
 			d.w.book.violate("%s departs with a call in doubt", d.name)
 		}
 		d.w.book.departed++
+		d.w.reach("a client changes gateways as planned while at a table", d.table != nil)
 		d.drop(d.conn, d.w.between(0, 100*time.Millisecond))
 		d.going, d.conn = nil, c
 		d.loggedOn(c, login)

@@ -34,7 +34,8 @@ type device struct {
 	id       uint64        // the player of that
 	dead     bool
 
-	busyUntil time.Duration // it reads nothing before then
+	busyUntil   time.Duration // it reads nothing before then
+	closedUntil time.Duration // nor does it connect
 
 	table   *engine.Table
 	joining bool
@@ -60,7 +61,7 @@ func (d *device) connect(wait time.Duration) {
 	w := d.w
 	span := min(20*time.Millisecond<<min(d.failures, 6), 500*time.Millisecond)
 	d.failures++
-	d.after(wait+w.between(0, span), func() {
+	d.after(max(wait, d.closedUntil-w.now)+w.between(0, span), func() {
 		if d.conn != nil || d.dead {
 			return
 		}

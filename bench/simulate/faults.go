@@ -1,10 +1,12 @@
 package simulate
 
 import (
+	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
@@ -34,6 +36,8 @@ type plan struct {
 	cancel, asleep, illegal, auto, giveUp int // players
 	hold                                  int // calls between nodes that are delayed
 	moment                                int // elections just as something is applied
+	aim                                   int // the same, at what is over in a moment: a hand that ends, a bot that thinks
+	crash                                 int // leaders that die before their entry is synced
 	slowReader                            int
 	bans                                  int // logins that an operator ends, in the whole run
 	changes                               int // nodes that come or go, likewise
@@ -48,12 +52,13 @@ func (w *world) draw() plan {
 		players: 3 + w.rand.IntN(4), unsettled: rate(1, 2, 256), maxEvents: rate(4, 64, 1024),
 		chaos: w.between(500*time.Millisecond, 6*time.Second), every: w.between(60*time.Millisecond, 1500*time.Millisecond),
 		slow: rate(0, 10, 40), drop: rate(0, 10, 50), lag: rate(0, 3, 20), busy: rate(0, 15), refuse: rate(0, 0, 3, 10),
-		hint: rate(0, 2), zombie: rate(0, 1, 3), repeat: rate(0, 4, 15), database: rate(0, 3),
+		hint: rate(0, 2), zombie: rate(0, 1, 2), repeat: rate(0, 2, 4, 15), database: rate(0, 3),
 		cancel: rate(0, 2, 5), asleep: rate(0, 0, 10), illegal: rate(0, 8), auto: rate(0, 0, 12),
-		giveUp: rate(0, 0, 6), slowReader: rate(0, 0, 5), moment: rate(0, 0, 12, 40), hold: rate(0, 0, 2), idle: rate(1000, 1000, 3), timeout: 4 * time.Second,
+		giveUp: rate(0, 0, 6), slowReader: rate(0, 0, 5), moment: rate(0, 0, 12, 40), hold: rate(0, 0, 2), idle: rate(1000, 1000, 3, 2), timeout: 4 * time.Second,
+		aim: rate(0, 1, 3), crash: rate(0, 0, 0, 60),
 	}
 	if w.chance(4) {
-		p.timeout = 500 * time.Millisecond
+		p.timeout = time.Duration(rate(100, 500)) * time.Millisecond
 	}
 	if w.chance(4) {
 		p.bans = 1 + w.rand.IntN(3)
@@ -66,7 +71,7 @@ func (w *world) draw() plan {
 	case w.chance(4):
 		p.rules = `{"turns":2,"limit_ms":150}`
 	}
-	if w.chance(3) {
+	if w.chance(2) {
 		p.deserted = w.between(100*time.Millisecond, 1500*time.Millisecond)
 	}
 	p.level = versions.Levels().Max
@@ -74,6 +79,9 @@ func (w *world) draw() plan {
 	case w.chance(4):
 		p.level = versions.FirstLevel
 	case w.chance(3): // with time for it
+		if w.chance(4) {
+			p.level = state.LevelLists - 1
+		}
 		p.changes, p.chaos, p.every = 1+w.rand.IntN(5), w.between(3*time.Second, 12*time.Second), w.between(200*time.Millisecond, 4*time.Second)
 	}
 	return p
@@ -177,7 +185,7 @@ func (w *world) disaster() {
 			}
 		}
 	case 15: // everything at once
-		if w.chance(6) {
+		if w.chance(2) {
 			for _, n := range w.nodes {
 				if n.up {
 					w.killNode(n)
@@ -215,6 +223,16 @@ func (w *world) moment(r *replica) {
 			w.after(w.between(20*time.Millisecond, time.Second), func() { w.bootNode(l.n) })
 		case o.live():
 			o.elect()
+		}
+	})
+}
+
+// crash kills a node now, if a majority is left.
+func (w *world) crash(n *node) {
+	n.after(0, func() {
+		if w.others(n) {
+			w.killNode(n)
+			w.after(w.between(20*time.Millisecond, time.Second), func() { w.bootNode(n) })
 		}
 	})
 }
@@ -258,8 +276,9 @@ func (w *world) killNode(n *node) {
 	}
 	n.kill()
 	for _, r := range n.replicas {
-		r.leading, r.runs = false, false
+		r.crash()
 	}
+	w.reach("all nodes are down at once", !slices.ContainsFunc(w.nodes, func(o *node) bool { return o.up }))
 }
 
 func (w *world) bootNode(n *node) {
@@ -273,6 +292,7 @@ func (w *world) killGateway(g *gateway) {
 	for _, l := range g.links {
 		l.lose()
 	}
+	w.reach("a gateway dies with calls under way", g.dispatcher.Stats().Open > 0)
 	conns := g.conns
 	g.kill()
 	for _, c := range conns {

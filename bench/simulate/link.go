@@ -116,10 +116,11 @@ func (c linkConn) Go(req *linkpb.Request, done func(*linkpb.Response, error)) (i
 		if c.gen != l.gen && !w.fault(w.plan.zombie) {
 			return // it broke before this arrived
 		}
+		w.reach("a node reads a request of a link that has broken", c.gen != l.gen)
 		read = true
 		l.node.request(from, copied, func(r *linkpb.Response) { l.respond(c.gen, id, r) })
 	})
-	if w.fault(w.plan.repeat) {
+	if w.fault(w.plan.repeat) || req.Method == "auth.resume" && w.fault(2*w.plan.aim) {
 		// A copy that was delayed somewhere; its answer is ignored.
 		w.after(w.between(0, 3*time.Second), func() {
 			if l.node.up && !l.node.paused && (read || c.gen == l.gen) {

@@ -16,8 +16,9 @@ type Summary struct {
 	Time            time.Duration
 	Moves           int
 	Hands           int
-	Waits, Departed int      // as in Result
-	Joined, Left    int      // likewise
+	Waits, Departed int // as in Result
+	Joined, Left    int // likewise
+	Landmarks       Landmarks
 	Failed          []Result // by seed; at most maxFailed
 }
 
@@ -26,7 +27,7 @@ const maxFailed = 10
 
 // RunMany runs seeds from first on, workers at a time, until ctx ends or maxFailed have failed.
 func RunMany(ctx context.Context, first, seeds uint64, workers int, trace io.Writer) (Summary, error) {
-	var sum Summary
+	sum := Summary{Landmarks: Landmarks{}}
 	var mu sync.Mutex
 	var next atomic.Uint64
 	var running sync.WaitGroup
@@ -48,6 +49,9 @@ func RunMany(ctx context.Context, first, seeds uint64, workers int, trace io.Wri
 				sum.Departed += r.Departed
 				sum.Joined += r.Joined
 				sum.Left += r.Left
+				for name, n := range r.Landmarks {
+					sum.Landmarks[name] += n
+				}
 				if r.Violation != "" {
 					sum.Failed = append(sum.Failed, r)
 				}

@@ -104,7 +104,8 @@ func (r *replica) status() raftgroup.Status {
 	c := r.conf()
 	st := raftgroup.Status{
 		State:  raftgroup.State{Leading: r.leading, Leader: r.n.server(), Term: r.term},
-		Commit: r.commit, Applied: r.applied, LastIndex: r.last(), Members: c.members, Config: c.index, Matched: map[raftgroup.ServerID]uint64{},
+		Commit: r.commit, Applied: r.applied, LastIndex: r.last(), Members: c.members, Config: c.index,
+		Matched: map[raftgroup.ServerID]uint64{}, Silent: map[raftgroup.ServerID]time.Duration{},
 	}
 	for _, o := range r.g.replicas {
 		if o != r && c.has(o.n.server()) && r.hears(o) {
@@ -141,7 +142,8 @@ func (r *replica) change(want []raftgroup.Member) (raftgroup.Change, error) {
 	}
 	r.g.w.tracef("group %d: %s: %v", r.g.id, r.n.name, c)
 	r.g.w.book.changed(r, st, c, members, want)
-	r.log = append(r.log, logged{term: r.term, conf: &configuration{members, r.last() + 1}})
+	r.g.w.reach("a replica gets its vote", c.Kind == raftgroup.PromoteMember)
+	r.log, r.unsynced = append(r.log, logged{term: r.term, conf: &configuration{members, r.last() + 1}}), 0
 	r.replicate()
 	r.count()
 	return c, nil

@@ -12,6 +12,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator"
+	"teahouse/node/coordinator/state"
+	"teahouse/node/leader"
 	"teahouse/node/shard"
 	"teahouse/node/table/tabletest"
 	"teahouse/pkg/game"
@@ -34,7 +36,7 @@ type node struct {
 	lost      bool // does not come back, and nobody was told
 	gone      bool // was let go
 	announced map[uint32]*linkpb.Announce
-	members   *linkpb.Members
+	kept      coordinator.View    // on its disk
 	links     map[string]linkConn // by gateway, as this side sees them
 	confirmed map[uint64]bool     // ended tables that the coordinator knows to have ended
 	asked     map[uint64]bool
@@ -60,11 +62,16 @@ func (n *node) boot() {
 	n.announced = map[uint32]*linkpb.Announce{}
 	n.links = map[string]linkConn{}
 	n.confirmed, n.asked = map[uint64]bool{}, map[uint64]bool{}
-	n.members = nil
 	n.bootCoordinator()
 	n.shards = map[game.GroupID]*shard.Shard{}
 	n.tend()
-	n.replicas[0].restart()
+	if len(n.replicas[0].log) > 0 || !n.w.lists() {
+		n.replicas[0].restart()
+	}
+	if n.w.lists() {
+		n.viewed(n.kept)
+		n.fetch()
+	}
 }
 
 func (n *node) bootCoordinator() {
@@ -72,7 +79,7 @@ func (n *node) bootCoordinator() {
 	r := n.replicas[0]
 	c, err := coordinator.New(coordinator.Config{
 		Node:    n.name,
-		Propose: func(data []byte) coordinator.Future { return r.propose(data) },
+		Propose: func(data []byte) leader.Future { return r.propose(data) },
 		Create:  n.create,
 		Push: func(gateway string, p *linkpb.Push) {
 			if l := n.linkTo(gateway); l != nil && !w.fault(w.plan.hint) {
@@ -88,23 +95,13 @@ func (n *node) bootCoordinator() {
 			}
 			return b
 		},
-		OnView: func(v coordinator.View) {
-			if v.Cluster != "" {
-				n.members = v.Members
-				n.viewed(v)
-				for _, g := range w.gateways {
-					if l := n.linkTo(g.name); l != nil {
-						l.members(v.Members)
-					}
-				}
-			}
-		},
+		OnView:    n.viewed,
 		LedShards: 1, Replicas: 3,
-		Queues: []coordinator.Queue{{
-			Name: "q", Modes: []coordinator.Mode{{Name: "m", Game: w.plan.game, Rules: w.plan.rules}},
+		Queues: []state.Queue{{
+			Name: "q", Modes: []state.Mode{{Name: "m", Game: w.plan.game, Rules: w.plan.rules}},
 			Hands: []uint32{uint32(w.plan.hands)}, BotsAfter: 1500 * time.Millisecond, Window: 200,
 		}},
-		Limits:       coordinator.Limits{PassOver: 300 * time.Millisecond, Idle: w.plan.idle, Absence: absence},
+		Limits:       state.Limits{PassOver: 300 * time.Millisecond, Idle: w.plan.idle, Absence: absence},
 		CreateWithin: time.Second,
 		Now:          w.clock,
 		Rand:         dice{w},
@@ -113,9 +110,9 @@ func (n *node) bootCoordinator() {
 		panic(err)
 	}
 	n.coord = c
-	steps := c.Steps()
+	step := c.Steps()
 	r.machine, r.onState = c, c.OnState
-	r.stepper = &stepper{p: &n.process, step: func() time.Duration { return steps.Step(context.Background()) }}
+	r.stepper = &stepper{p: &n.process, step: func() time.Duration { return step(context.Background()) }}
 }
 
 func (n *node) bootShard(r *replica) {
@@ -147,16 +144,12 @@ func (n *node) bootShard(r *replica) {
 		panic(err)
 	}
 	n.shards[id] = s
-	steps := s.Steps(shardLog{r})
+	step := s.Steps(func(data []byte) leader.Future { return r.propose(data) })
 	r.machine = s
 	r.onState = func(st raftgroup.State) { s.OnState(st.Leading, st.Term) }
-	r.stepper = &stepper{p: &n.process, step: func() time.Duration { return steps.Step(context.Background()) }}
+	r.stepper = &stepper{p: &n.process, step: func() time.Duration { return step(context.Background()) }}
 	r.restart()
 }
-
-type shardLog struct{ r *replica }
-
-func (l shardLog) Propose(data []byte) shard.Future { return l.r.propose(data) }
 
 // pool runs jobs a little later.
 type pool struct {
@@ -186,8 +179,8 @@ func (n *node) linked(l *glink) {
 	for _, id := range slices.Sorted(maps.Keys(n.announced)) {
 		l.announce(n.announced[id])
 	}
-	if n.members != nil {
-		l.members(n.members)
+	if n.newest.Cluster != "" {
+		l.members(n.newest.Members)
 	}
 }
 
@@ -240,7 +233,9 @@ func (n *node) announce(id game.GroupID, term uint64, withdrawn bool) {
 func (n *node) request(from string, req *linkpb.Request, reply func(*linkpb.Response)) {
 	switch {
 	case req.Method == link.MethodRenew:
-		n.coord.Renew(from, req, reply)
+		reply(n.renew(req))
+	case req.Method == link.MethodFetch:
+		reply(n.fetched(req))
 	case req.Method == link.MethodEnded, req.Method == link.MethodRevoked, req.Method == link.MethodBan, strings.HasPrefix(req.Method, "auth."), strings.HasPrefix(req.Method, "queue."):
 		n.coord.Handle(from, req, reply)
 		n.replicas[0].stepper.soon()
@@ -260,6 +255,14 @@ func (n *node) request(from string, req *linkpb.Request, reply func(*linkpb.Resp
 		n.shards[id].Handle(from, req, reply)
 		n.replica(id).stepper.soon()
 	}
+}
+
+// renew signs, unless this node knows that the login has ended. One that does not is found out by its gateway.
+func (n *node) renew(req *linkpb.Request) *linkpb.Response {
+	if n.coord.Ended(req.Player, req.Family.GetNumber()) {
+		return &linkpb.Response{Code: wirepb.Code_LOGGED_OUT}
+	}
+	return n.coord.Renew(req, "")
 }
 
 // present takes who is there, or passes it on once.
@@ -312,7 +315,7 @@ func (n *node) call(id game.GroupID, req *linkpb.Request, within time.Duration, 
 			o.after(w.delay(), func() { o.request(n.name, proto.CloneOf(req), answer) })
 		}
 		if w.fault(w.plan.repeat) {
-			o.after(w.between(0, 2*time.Second), func() {
+			o.after(w.between(0, 4*time.Second), func() {
 				w.tracef("%s gets a late copy of %s of table %v", o.name, req.Method, game.TableID(req.Table))
 				o.request(n.name, proto.CloneOf(req), func(*linkpb.Response) {})
 			})
@@ -348,6 +351,7 @@ func (n *node) create(_ context.Context, t *linkpb.CreateTable, done func(*linkp
 		panic(err)
 	}
 	req := &linkpb.Request{Method: "cluster.create", Table: t.Table, Payload: payload}
+	n.w.creations[t.Table] = req
 	n.call(game.TableID(t.Table).Shard(), req, time.Second, func(r *linkpb.Response, err error) {
 		m := &linkpb.CreateTableReply{}
 		if err == nil {
@@ -369,6 +373,9 @@ func (n *node) ended(_ context.Context, t *linkpb.TableEnded) error {
 		return errNotYet
 	}
 	n.asked[t.Table] = true
+	if late := n.w.creations[t.Table]; n.w.fault(n.w.plan.repeat) { // it was delayed for as long as the round took
+		n.after(n.w.delay(), func() { n.request(n.name, late, func(*linkpb.Response) {}) })
+	}
 	payload, err := proto.Marshal(t)
 	if err != nil {
 		panic(err)

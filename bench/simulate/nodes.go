@@ -11,6 +11,7 @@ import (
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/placement"
+	"teahouse/node/roster"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
@@ -35,6 +36,7 @@ type tended struct {
 	surplus map[raftgroup.GroupID]int
 
 	health   placement.Health
+	roll     *roster.Roll
 	asking   map[game.GroupID]bool // its leader, for a step
 	aligning map[game.GroupID]bool // its members are being changed by this node
 	rests    bool                  // the planner has nothing to do
@@ -66,7 +68,7 @@ func (n *node) keep(id game.GroupID) *replica {
 
 // tend begins what a process does about members.
 func (n *node) tend() {
-	n.tended = tended{known: n.replicas[0].last(), surplus: map[raftgroup.GroupID]int{}, asking: map[game.GroupID]bool{}, aligning: map[game.GroupID]bool{}}
+	n.tended = tended{roll: new(roster.Roll), known: n.replicas[0].last(), surplus: map[raftgroup.GroupID]int{}, asking: map[game.GroupID]bool{}, aligning: map[game.GroupID]bool{}}
 	n.release()
 	n.arrange()
 	if !n.member {
@@ -101,18 +103,6 @@ func (n *node) ask(id game.GroupID, method string, m, answer proto.Message, done
 	})
 }
 
-// viewed has a member list followed soon; a newer one takes its place.
-func (n *node) viewed(v coordinator.View) {
-	if n.newest = v; n.behind {
-		return
-	}
-	n.behind = true
-	n.after(n.w.between(0, 2*time.Millisecond), func() {
-		n.behind = false
-		n.follow(n.newest)
-	})
-}
-
 // follow starts the replicas that the node is to have. It ends for good when it was let go.
 func (n *node) follow(v coordinator.View) {
 	n.view = v
@@ -120,6 +110,9 @@ func (n *node) follow(v coordinator.View) {
 		if slices.Contains(v.Members.GetRetired(), string(o.server())) && !o.gone && !n.w.isCut(n.name, o.name) {
 			n.w.after(n.w.delay(), func() { n.w.dismissed(o) }) // over a link
 		}
+	}
+	if r := n.replicas[0]; !r.runs && v.KeptBy(n.name, false) {
+		r.restart()
 	}
 	for _, s := range v.Shards {
 		if n.shards[s.ID] != nil || !s.KeptBy(n.name, slices.Contains(n.disk(), raftgroup.GroupID(s.ID))) {
@@ -152,7 +145,7 @@ func (n *node) disk() (ids []raftgroup.GroupID) {
 // release deletes the replicas that the node is to keep no longer, once it has found that three times.
 func (n *node) release() {
 	defer n.after(300*time.Millisecond, n.release)
-	if r := n.replicas[0]; !r.followed || r.applied < n.known || r.applied < r.commit {
+	if r := n.replicas[0]; !n.w.lists() && (!r.followed || r.applied < n.known || r.applied < r.commit) {
 		return
 	}
 	surplus := n.view.Surplus(n.disk(), n.name)
@@ -164,7 +157,10 @@ func (n *node) release() {
 		delete(n.surplus, id)
 		r := n.replica(game.GroupID(id))
 		n.w.tracef("%s deletes its replica of group %d", n.name, id)
-		r.forget()
+		n.w.reach("a node deletes its replica of a shard", id != raftgroup.Coordinator)
+		if r.forget(); id == raftgroup.Coordinator {
+			n.coord.Forget()
+		}
 		delete(n.shards, r.g.id)
 		if a := n.announced[uint32(id)]; a != nil {
 			n.announce(r.g.id, a.Term, true)
@@ -207,7 +203,7 @@ func (n *node) step(id game.GroupID, v coordinator.View, done func(*linkpb.Align
 
 // plan has the planner make a step. idle is a retiring shard that has nothing left to do, or 0.
 func (n *node) plan(v coordinator.View, idle game.GroupID) {
-	w, st := n.w, n.replicas[0].status()
+	w, st := n.w, n.answering()
 	var seen []placement.Sight
 	for _, m := range v.Members.GetMembers() {
 		id := raftgroup.ServerID(m.Server)
@@ -256,7 +252,7 @@ func (n *node) plan(v coordinator.View, idle game.GroupID) {
 // aligned takes one step in a group that this node leads.
 func (n *node) aligned(req *linkpb.Request, reply func(*linkpb.Response)) {
 	m := &linkpb.Align{}
-	r, v := n.replica(game.GroupID(req.Group)), n.coord.View()
+	r, v := n.replica(game.GroupID(req.Group)), n.newest
 	if err := proto.Unmarshal(req.Payload, m); err != nil || r == nil || !r.leading || v.Members.GetNumber() < m.Members {
 		reply(notLeader())
 		return
@@ -264,7 +260,7 @@ func (n *node) aligned(req *linkpb.Request, reply func(*linkpb.Response)) {
 	want := v.Wanted(r.g.id)
 	for _, s := range want { // whoever is to be added has to have read the list, and to run a replica that it will not delete
 		o := r.g.replica(s.ID)
-		if r.g.id != game.Coordinator && !r.conf().has(s.ID) &&
+		if (r.g.id != game.Coordinator || n.w.lists()) && !r.conf().has(s.ID) &&
 			(o == nil || !o.live() || !r.reaches(o) || !o.n.keeps(r.g.id, v.Members.GetNumber())) {
 			reply(notLeader())
 			return
@@ -288,7 +284,7 @@ func (n *node) aligned(req *linkpb.Request, reply func(*linkpb.Response)) {
 			return
 		}
 		if o := r.g.replica(c.Server); c.Kind == raftgroup.MoveLeader && o != nil {
-			o.elect()
+			n.w.reach("a leader that is to leave gives the lead away", o.elect())
 		}
 		out := &linkpb.AlignReply{Done: c.Kind == raftgroup.NoChange}
 		if s := n.shards[r.g.id]; s != nil {
@@ -305,5 +301,5 @@ func (n *node) aligned(req *linkpb.Request, reply func(*linkpb.Response)) {
 
 // keeps reports whether the node can be given a replica that the member list with this number wants here.
 func (n *node) keeps(id game.GroupID, members uint64) bool {
-	return n.view.Members.GetNumber() >= members && n.shards[id] != nil && len(n.view.Surplus([]raftgroup.GroupID{raftgroup.GroupID(id)}, n.name)) == 0
+	return n.view.Members.GetNumber() >= members && n.replica(id).runs && len(n.view.Surplus([]raftgroup.GroupID{raftgroup.GroupID(id)}, n.name)) == 0
 }

@@ -104,6 +104,10 @@ func (d *device) join() {
 			if code == wirepb.Code_OK || code == wirepb.Code_ALREADY_QUEUED {
 				if w.fault(w.plan.cancel) {
 					d.cancelLater(ticket)
+				} else if w.fault(4*w.plan.aim) && d.conn != nil && d.going == nil { // he closes his lid, for a moment or for too long
+					d.closedUntil = w.now + w.between(0, 2*absence)
+					d.abandon(0)
+					d.lost(d.conn, errBroken)
 				}
 			}
 			d.thinkSoon()
@@ -254,6 +258,9 @@ func (d *device) ask(prompt uint64, asked []byte) {
 	d.after(pause, func() {
 		if d.table != t || d.prompt != prompt || d.left {
 			return
+		}
+		if w.fault(40*w.plan.aim) && d.player.now == d {
+			d.player.take()
 		}
 		if w.fault(w.plan.illegal) {
 			d.move(t, &wirepb.MoveRequest{Prompt: prompt, Move: d.illegal()}, false)

@@ -66,6 +66,7 @@ func (b *book) coordinated(r *replica, e logged, first, regular bool) {
 	absent := map[uint64]bool{}
 	for _, c := range batch.Commands {
 		b.w.tracef("group 0: entry %d: %v", r.applied, shown{c})
+		b.coordinatorCommand(c, b.before)
 		switch c := c.Body.(type) {
 		case *coordpb.Command_Join:
 			asked := b.queue.joins[c.Join.Player]
@@ -86,10 +87,6 @@ func (b *book) coordinated(r *replica, e logged, first, regular bool) {
 			}
 		case *coordpb.Command_Revoke:
 			b.banned[c.Revoke.Player] = true
-		case *coordpb.Command_Resume:
-			if !b.banned[c.Resume.Player] {
-				continue
-			}
 		case *coordpb.Command_Binding, *coordpb.Command_Guest:
 			continue
 		}
@@ -105,6 +102,7 @@ func (b *book) coordinated(r *replica, e logged, first, regular bool) {
 		b.violate("the coordinator's snapshot: %v", err)
 		return
 	}
+	b.before = s
 	b.shaped(s)
 	b.follow(s, cancels, absent, refused, ended)
 }

@@ -34,6 +34,7 @@ type replica struct {
 	// on disk
 	term     uint64
 	log      []logged // index i at log[i-1]
+	unsynced int      // entries at its end that a crash takes back: only a leader's, which has sent them to nobody
 	snapshot []byte   // nil = none
 	snapped  uint64   // index of it
 	buried   position // where the log ended that was deleted here, see raftgroup.Host.Forget
@@ -94,6 +95,7 @@ func (r *replica) restart() {
 	r.leading, r.told, r.telling, r.applying = false, raftgroup.State{}, false, false
 	r.commit, r.applied = 0, 0
 	r.futures = map[uint64]*future{}
+	r.g.w.reach("a replica starts from a snapshot", r.snapshot != nil)
 	if r.snapshot != nil {
 		if err := r.machine.Restore(bytes.NewReader(r.snapshot)); err != nil {
 			r.g.w.book.violate("group %d on %s: restore: %v", r.g.id, r.n.name, err)
@@ -114,12 +116,34 @@ func (r *replica) propose(data []byte) *future {
 		r.log = append(r.log, logged{r.term, bytes.Clone(data), r.conf()})
 		f.index, f.term = r.last(), r.term
 		r.futures[f.index] = f
-		r.replicate()
+		r.unsynced++
+		r.n.after(w.between(0, time.Millisecond), r.sync)
+		if w.fault(w.plan.crash) {
+			w.crash(r.n)
+		}
 		return f
 	}
 	r.stepper.soon()
 	return f
 }
+
+// sync has a leader's entries on its disk, and only then sends them.
+func (r *replica) sync() {
+	if r.unsynced = 0; r.leading {
+		r.replicate()
+	}
+}
+
+// crash is what the end of its process leaves of a replica.
+func (r *replica) crash() {
+	r.g.w.reach("a crash takes back an entry that was not synced", r.unsynced > 0)
+	r.g.w.reach("a leader dies with an entry whose outcome it does not know", r.leading && len(r.futures) > 0)
+	r.log, r.unsynced = r.synced(), 0
+	r.leading, r.runs = false, false
+}
+
+// synced is clipped, so that appending copies.
+func (r *replica) synced() []logged { return slices.Clip(r.log[:len(r.log)-r.unsynced]) }
 
 // replicate sends everybody what they may be missing.
 func (r *replica) replicate() {
@@ -135,7 +159,7 @@ func (r *replica) send(o *replica) {
 	if !r.reaches(o) || !o.n.up || !o.runs || w.fault(w.plan.drop) {
 		return
 	}
-	term, entries, commit := r.term, r.log[:len(r.log):len(r.log)], r.commit
+	term, entries, commit := r.term, r.synced(), r.commit
 	life, births := r.n.life, o.births
 	o.n.after(w.delay(), func() {
 		if !o.runs || o.births != births {
@@ -168,7 +192,8 @@ func (r *replica) accept(term uint64, entries []logged, commit uint64) (matched,
 		if uint64(same) < r.commit {
 			r.g.w.book.violate("group %d on %s: the model of Raft overwrites a committed entry", r.g.id, r.n.name)
 		}
-		r.log = entries // clipped, so that appending copies
+		r.g.w.reach("an entry is overwritten by that of a later leader", same < len(r.log))
+		r.log = entries
 	}
 	r.followed = true
 	r.advance(min(commit, uint64(len(entries))))
@@ -190,7 +215,7 @@ func (r *replica) acknowledged(o *replica, term, matched, newer uint64) {
 
 // count commits what a majority has.
 func (r *replica) count() {
-	r.match[r] = r.last()
+	r.match[r] = uint64(len(r.synced()))
 	var have []uint64
 	for _, m := range r.conf().members {
 		if m.Voter {
@@ -244,7 +269,8 @@ func (r *replica) stepDown() {
 	if !r.leading {
 		return
 	}
-	r.leading = false
+	r.g.w.reach("a leader steps down with an entry whose outcome it does not know", len(r.futures) > 0)
+	r.leading, r.unsynced = false, 0
 	r.g.w.tracef("group %d: %s leads no longer", r.g.id, r.n.name)
 	r.tell()
 	var open []uint64
@@ -302,6 +328,8 @@ func (r *replica) elect() bool {
 		o.stepDown()
 		o.term = term + 1
 	}
+	r.g.w.reach("a leader is elected while another one believes that it leads", slices.ContainsFunc(r.g.replicas, func(o *replica) bool { return o.leading }))
+	r.g.w.reach("a leader is elected that has not applied what is committed", r.applied < r.g.w.book.newest[r.g.id])
 	r.leading, r.followed = true, true
 	r.match, r.heard, r.elected = map[*replica]uint64{}, map[*replica]time.Duration{}, r.g.w.now
 	r.g.w.tracef("group %d: %s leads in term %d", r.g.id, r.n.name, r.term)
@@ -346,6 +374,9 @@ func (g *group) watch() {
 		for _, o := range g.replicas {
 			if o == r || !r.conf().has(o.n.server()) {
 				continue
+			}
+			if o.live() && o.applied+4 < r.applied && w.fault(w.plan.lag) {
+				_ = r.install(o) // else it gets entries
 			}
 			if r.match[o] < r.last() || o.commit < r.commit || o.term != r.term {
 				r.send(o)
@@ -410,6 +441,7 @@ func (r *replica) install(o *replica) error {
 	o.commit, o.applied, o.followed = r.applied, r.applied, true
 	o.snapshot, o.snapped = image, r.applied
 	o.stepper.soon()
+	r.g.w.reach("a replica that runs gets a snapshot", true)
 	r.g.w.tracef("group %d: %s gets a snapshot at %d", r.g.id, o.n.name, o.applied)
 	return nil
 }

@@ -39,8 +39,10 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"teahouse/node/coordinator"
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
 )
 
@@ -56,6 +58,7 @@ type Result struct {
 	Departed  int           // clients that changed gateways as planned
 	Joined    int           // nodes
 	Left      int           // nodes that were let go
+	Landmarks Landmarks
 }
 
 // Command is the command that repeats the run.
@@ -78,7 +81,7 @@ func Run(seed uint64, trace io.Writer) Result {
 		w.peace()
 		w.run(w.now+patience, w.settled)
 	}
-	r := Result{Seed: seed, Steps: w.steps, Time: w.now, Hands: len(w.db.hands)}
+	r := Result{Seed: seed, Steps: w.steps, Time: w.now, Hands: len(w.db.hands), Landmarks: w.landmarks}
 	if !w.book.broken() {
 		if left := w.unfinished(); left != "" {
 			w.book.violate("no end: %s", left)
@@ -99,7 +102,7 @@ func Run(seed uint64, trace io.Writer) Result {
 }
 
 func newWorld(seed uint64, trace io.Writer) *world {
-	w := &world{seed: seed, rand: rand.New(rand.NewPCG(seed, 1)), trace: trace, cuts: map[[2]string]bool{}}
+	w := &world{seed: seed, rand: rand.New(rand.NewPCG(seed, 1)), trace: trace, cuts: map[[2]string]bool{}, creations: map[uint64]*linkpb.Request{}, landmarks: Landmarks{}}
 	w.plan = w.draw()
 	w.tracef("seed %d: %+v", seed, w.plan)
 	w.book = newBook(w)
@@ -130,6 +133,13 @@ func newWorld(seed uint64, trace io.Writer) *world {
 	}
 	for range w.plan.bans {
 		w.after(w.between(0, w.plan.chaos), w.ban)
+	}
+	if w.plan.changes > 0 && w.chance(2) { // one comes and gets its shard, then one goes
+		w.after(w.between(0, 300*time.Millisecond), w.join)
+		w.after(w.plan.chaos-w.between(0, 300*time.Millisecond), func() { w.drain(w.nodes[w.rand.IntN(len(w.nodes))], true) })
+	}
+	if w.plan.changes > 0 && w.chance(2) {
+		w.after(w.between(0, w.plan.chaos), func() { w.tend(&coordpb.Tend{Retire: uint32(1 + w.rand.IntN(first))}) })
 	}
 	for range w.plan.changes {
 		w.after(w.between(0, w.plan.chaos), w.reshape)
@@ -178,7 +188,7 @@ func (w *world) unfinished() string {
 			if c := l.n.coord.Counts(); c.Pending+c.Waiting+c.Tables > 0 {
 				return fmt.Sprintf("the coordinator holds %+v", c)
 			}
-			if left := w.unsettled(l); w.plan.level >= coordinator.LevelNodes && left != "" {
+			if left := w.unsettled(l); w.plan.level >= state.LevelNodes && left != "" {
 				return left
 			}
 		} else if s := l.n.shards[g.id].Status(); s.Tables+s.Unsettled+s.Waiting > 0 {

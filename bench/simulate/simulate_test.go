@@ -3,6 +3,7 @@ package simulate
 import (
 	"bytes"
 	"os"
+	"reflect"
 	"runtime"
 	"testing"
 
@@ -31,7 +32,15 @@ func TestSeeds(t *testing.T) {
 	if sum.Runs != seeds || uint64(sum.Moves) < 5*seeds || uint64(sum.Hands) < seeds || sum.Waits == 0 || sum.Departed == 0 || sum.Joined == 0 || sum.Left == 0 {
 		t.Errorf("not everything has happened: %+v", sum)
 	}
-	t.Logf("%+v", sum)
+	if len(sum.Landmarks) < 60 {
+		t.Errorf("%d landmarks", len(sum.Landmarks))
+	}
+	for name, n := range sum.Landmarks {
+		// Few seeds tell only that it still can be reached.
+		if seeds >= 1000 && uint64(n) < seeds/10 || n == 0 && !raceDetector {
+			t.Errorf("%s: %d times in %d seeds", name, n, seeds)
+		}
+	}
 }
 
 // Runs of one seed are identical: otherwise no failure could be investigated.
@@ -39,7 +48,7 @@ func TestASeedIsOneRun(t *testing.T) {
 	for seed := range uint64(10) {
 		var first, second bytes.Buffer
 		a, b := Run(seed, &first), Run(seed, &second)
-		if a != b || !bytes.Equal(first.Bytes(), second.Bytes()) {
+		if !reflect.DeepEqual(a, b) || !bytes.Equal(first.Bytes(), second.Bytes()) {
 			t.Errorf("seed %d: %+v, then %+v", seed, a, b)
 		}
 	}

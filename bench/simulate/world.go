@@ -6,6 +6,8 @@ import (
 	"io"
 	"math/rand/v2"
 	"time"
+
+	"teahouse/pkg/link/linkpb"
 )
 
 // world is one run: its clock, its dice and its scheduled events. All of them happen on one
@@ -29,6 +31,9 @@ type world struct {
 	groups   []*group
 	db       *database
 	book     *book
+
+	creations map[uint64]*linkpb.Request // that were sent, by table
+	landmarks Landmarks
 }
 
 // beginning is the start time of every run.

@@ -45,10 +45,10 @@ type Config struct {
 	Pool    home.Pool // required
 	// Derive is token.Signer.Derive: a secret for a purpose, the same on all nodes. Required.
 	Derive func(purpose string) [32]byte
-	// Name is that of a player who has no settled hand yet; "" = nobody knows. Default: nobody does. It must not block.
-	Name    func(game.PlayerID) string
-	Timeout time.Duration // of one look-up, default 3 s
-	Logger  *slog.Logger  // default none
+	// Remembered has the names of players who have no settled hand yet. Default: nobody has one.
+	Remembered home.Remembered
+	Timeout    time.Duration // of one look-up, default 3 s
+	Logger     *slog.Logger  // default none
 }
 
 // Service is safe for concurrent use.
@@ -66,8 +66,8 @@ func New(cfg Config) (*Service, error) {
 	if err != nil {
 		return nil, fmt.Errorf("account: %w", err)
 	}
-	if cfg.Name == nil {
-		cfg.Name = func(game.PlayerID) string { return "" }
+	if cfg.Remembered == nil {
+		cfg.Remembered = func(context.Context, ...game.PlayerID) map[game.PlayerID]string { return nil }
 	}
 	if cfg.Logger == nil {
 		cfg.Logger = slog.New(slog.DiscardHandler)
@@ -82,7 +82,9 @@ func (s *Service) Profile(_ string, req *linkpb.Request, reply func(*linkpb.Resp
 		if errors.Is(err, game.ErrNotFound) {
 			p, err = game.Profile{Player: game.PlayerID(req.Player), Rating: rating.Newcomer().Shown(), Points: game.StartPoints}, nil
 		}
-		p.Name = cmp.Or(p.Name, s.cfg.Name(game.PlayerID(req.Player)), req.Family.GetName())
+		if player := game.PlayerID(req.Player); p.Name == "" {
+			p.Name = cmp.Or(s.cfg.Remembered(ctx, player)[player], req.Family.GetName())
+		}
 		return &wirepb.ProfileReply{
 			Player: uint64(p.Player), Name: p.Name, Rating: p.Rating, Score: p.Score, Hands: p.Hands, Points: p.Points,
 		}, err

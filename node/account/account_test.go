@@ -13,6 +13,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/account"
+	"teahouse/node/home"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
@@ -83,7 +84,7 @@ func call(t *testing.T, r *results, p pool, h handler, player uint64, payload []
 	t.Helper()
 	var said strings.Builder
 	s, err := account.New(account.Config{
-		Results: r, Pool: p, Derive: derive, Logger: slog.New(slog.NewTextHandler(&said, nil)), Name: func(game.PlayerID) string { return "Ann" },
+		Results: r, Pool: p, Derive: derive, Logger: slog.New(slog.NewTextHandler(&said, nil)), Remembered: home.Each(func(game.PlayerID) string { return "Ann" }),
 	})
 	if err != nil {
 		t.Fatal(err)

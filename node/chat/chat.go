@@ -199,7 +199,7 @@ func (s *Service) say(_ string, req *linkpb.Request, reply func(*linkpb.Response
 		return
 	}
 	s.calls.Answer(req, want, reply, func(ctx context.Context) (proto.Message, error) {
-		line, err := s.clean(player, want, req.Family.GetName())
+		line, err := s.clean(player, want, cmp.Or(s.cfg.Names.Remembered(ctx, player)[player], req.Family.GetName()))
 		if err != nil {
 			return nil, err
 		}
@@ -225,7 +225,7 @@ func (s *Service) say(_ string, req *linkpb.Request, reply func(*linkpb.Response
 
 // exists is nil if somebody has the id. A talk is kept for good, so nobody begins any number of them with nobody.
 func (s *Service) exists(ctx context.Context, player game.PlayerID) error {
-	if s.cfg.Names.Remembered(player) != "" {
+	if s.cfg.Names.Remembered(ctx, player)[player] != "" {
 		return nil
 	}
 	names, err := s.cfg.Names.Stored(ctx, []game.PlayerID{player})
@@ -238,21 +238,21 @@ func (s *Service) exists(ctx context.Context, player game.PlayerID) error {
 			return ctx.Err()
 		case <-time.After(lookAgain):
 		}
-		if s.cfg.Names.Remembered(player) != "" {
+		if s.cfg.Names.Remembered(ctx, player)[player] != "" {
 			return nil
 		}
 	}
 	return game.Errorf(wirepb.Code_BAD_REQUEST, "nobody has this id")
 }
 
-// clean makes a line of what a player wants to say. known is his name if nobody else knows it.
-func (s *Service) clean(player game.PlayerID, want *wirepb.SayRequest, known string) (game.Line, error) {
+// clean makes a line of what a player wants to say.
+func (s *Service) clean(player game.PlayerID, want *wirepb.SayRequest, name string) (game.Line, error) {
 	clean, err := s.cfg.Words().Line(want.Text, want.Emote)
 	if err != nil {
 		return game.Line{}, err
 	}
 	return game.Line{
-		To: game.PlayerID(want.To), Player: player, Name: cmp.Or(s.cfg.Names.Remembered(player), known), Text: clean.Text, Emote: int32(clean.Emote), Key: want.Key,
+		To: game.PlayerID(want.To), Player: player, Name: name, Text: clean.Text, Emote: int32(clean.Emote), Key: want.Key,
 		At: s.cfg.Now().Truncate(time.Millisecond),
 	}, nil
 }

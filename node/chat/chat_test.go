@@ -116,12 +116,12 @@ func newRig(t *testing.T, now func() time.Time) *rig {
 	r := &rig{t: t, store: &paused{Store: store}, told: make(map[game.PlayerID][]*wirepb.Said)}
 	r.Service, err = New(Config{
 		Talks: r.store, Blocks: store, Pool: pool{}, Now: now,
-		Names: home.Names{Stored: store.Names, Remembered: func(p game.PlayerID) string {
+		Names: home.Names{Stored: store.Names, Remembered: home.Each(func(p game.PlayerID) string {
 			if p == nobody {
 				return ""
 			}
 			return fmt.Sprint("player ", p)
-		}},
+		})},
 		Words: func() *chat.Words { return words },
 		Tell: func(_ context.Context, players []game.PlayerID, n *wirepb.Notice) []game.PlayerID {
 			r.mu.Lock()
@@ -444,7 +444,7 @@ func TestAwayCostsNothing(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, err := New(Config{
 			Talks: refusing{}, Blocks: &gormstore.Store{}, Pool: pool{},
-			Names: home.Names{Remembered: func(game.PlayerID) string { return "x" }, Stored: (*gormstore.Store)(nil).Names},
+			Names: home.Names{Remembered: home.Each(func(game.PlayerID) string { return "x" }), Stored: (*gormstore.Store)(nil).Names},
 		})
 		if err != nil {
 			t.Fatal(err)

@@ -1,6 +1,7 @@
 package chat
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -95,10 +96,15 @@ func (l *lobby) run(ctx context.Context) error {
 func (l *lobby) publish(ctx context.Context, batch []spoken) {
 	var lines []game.Line
 	var from []spoken
+	var speakers []game.PlayerID
+	for _, b := range batch {
+		speakers = append(speakers, b.player)
+	}
+	names := l.s.cfg.Names.Remembered(ctx, speakers...)
 	for _, b := range batch {
 		var line game.Line
 		err := panics.Try(func() (err error) {
-			line, err = l.s.clean(b.player, b.want, b.known)
+			line, err = l.s.clean(b.player, b.want, cmp.Or(names[b.player], b.known))
 			return err
 		})
 		if err != nil {

@@ -2,6 +2,7 @@ package coordinator
 
 import (
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
@@ -11,8 +12,8 @@ import (
 // account returns the command for what a home node asks about an account's player. It has seen the password: the coordinator never does.
 func account(req *linkpb.Request, place *coordpb.Place, level uint32) (*coordpb.Command, error) {
 	player, family := req.GetPlayer(), req.GetFamily()
-	if level < LevelAccounts {
-		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "the cluster's level is below %d, which knows no accounts", LevelAccounts)
+	if level < state.LevelAccounts {
+		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "the cluster's level is below %d, which knows no accounts", state.LevelAccounts)
 	}
 	if req.GetMethod() == link.MethodEnter {
 		m := &linkpb.Enter{}

@@ -6,6 +6,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
+	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
@@ -18,50 +20,6 @@ func fromHome(method string, player uint64, family *linkpb.Family, m proto.Messa
 		panic(err)
 	}
 	return &linkpb.Request{Method: method, Player: player, Family: family, Session: 5, Origin: 6, Payload: payload}
-}
-
-// An account logs in after all that has ended its tokens, and has its name wherever it is remembered.
-func TestAccountsInTheLog(t *testing.T) {
-	w := newWorldAt(t, newest, nil)
-	do := func(req *linkpb.Request) result {
-		t.Helper()
-		c, err := read("node-2", req, newest)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return w.do(0, c).results[0]
-	}
-	login := &linkpb.Family{Name: "Ann", EndsUnix: 1e10}
-	enter := &linkpb.Enter{Gateway: "gateway-1"}
-	first := do(fromHome(link.MethodEnter, 0, login, enter))
-	if p := w.state.players[first.player]; first.name != "Ann" || p.gateway != "gateway-1" || p.session != 5 || p.origin != 6 || p.family != first.epoch {
-		t.Fatalf("%+v, kept as %+v", first, p)
-	}
-	id := uint64(first.player)
-	if r := do(fromHome(link.MethodLeave, id, &linkpb.Family{Number: first.epoch, EndsUnix: 1e10}, &linkpb.Leave{})); r.code != wirepb.Code_OK {
-		t.Fatal(r.code)
-	}
-	if _, code := w.state.session(id, first.epoch); code != wirepb.Code_LOGGED_OUT {
-		t.Errorf("the ended login: %v", code)
-	}
-	do(fromHome(link.MethodRename, id, nil, &linkpb.Rename{Name: "Bo"}))
-	again := do(fromHome(link.MethodEnter, id, &linkpb.Family{Name: "Bo", EndsUnix: 1e10}, enter))
-	if again.code != wirepb.Code_OK || again.name != "Bo" || again.player != first.player {
-		t.Fatalf("a login after that: %+v", again)
-	}
-	resume := func(family uint64, name string) result {
-		return w.do(0, &coordpb.Command{Body: &coordpb.Command_Resume{Resume: &coordpb.Resume{Player: id, Place: &coordpb.Place{}, Family: family, Name: name}}}).results[0]
-	}
-	if r := resume(again.epoch, "Ann"); r.name != "Bo" {
-		t.Errorf("an older token gives the old name back: %+v", r)
-	}
-	delete(w.state.players, first.player)
-	if r := resume(again.epoch, "Bo"); r.name != "Bo" {
-		t.Errorf("who was forgotten is called %+v", r)
-	}
-	if r := resume(first.epoch, "Ann"); r.code != wirepb.Code_LOGGED_OUT {
-		t.Errorf("the ended login resumes: %v", r.code)
-	}
 }
 
 func TestWhatHomesMustNotAsk(t *testing.T) {
@@ -78,7 +36,50 @@ func TestWhatHomesMustNotAsk(t *testing.T) {
 			t.Errorf("%s: %v", what, c)
 		}
 	}
-	if c, err := read("node-2", fromHome(link.MethodEnter, 7, login, &linkpb.Enter{}), LevelAccounts-1); err == nil {
+	if c, err := read("node-2", fromHome(link.MethodEnter, 7, login, &linkpb.Enter{}), state.LevelAccounts-1); err == nil {
 		t.Errorf("below the level of accounts: %v", c)
 	}
+}
+
+// An account logs in after all that has ended its tokens, and has its name wherever it is remembered.
+func TestAccountsInTheLog(t *testing.T) {
+	s := newStepped(t, func(c *Config) { c.Limits.Idle = 1 })
+	s.lead(true)
+	s.settle()
+	do := func(req *linkpb.Request, want wirepb.Code) *wirepb.LoginReply {
+		t.Helper()
+		got, m := s.ask(req), new(wirepb.LoginReply)
+		if s.settle(); len(*got) != 1 || (*got)[0].Code != want || proto.Unmarshal((*got)[0].Payload, m) != nil {
+			t.Fatalf("%s: %v, want %v", req.Method, *got, want)
+		}
+		return m
+	}
+	family := func(number uint64, name string) *linkpb.Family {
+		return &linkpb.Family{Number: number, Name: name, EndsUnix: 1e10}
+	}
+	enter := &linkpb.Enter{Gateway: "gateway-1"}
+	first := do(fromHome(link.MethodEnter, 0, family(0, "Ann"), enter), wirepb.Code_OK)
+	id := first.Player
+	if p := kept(s.c).Players[0]; first.Name != "Ann" || !proto.Equal(p.Place, &coordpb.Place{Gateway: "gateway-1", Session: 5, Origin: 6}) || p.Family != first.Epoch {
+		t.Fatalf("%v, kept as %v", first, p)
+	}
+	do(fromHome(link.MethodLeave, id, family(first.Epoch, ""), &linkpb.Leave{}), wirepb.Code_OK)
+	do(fromHome(link.MethodRename, id, nil, &linkpb.Rename{Name: "Bo"}), wirepb.Code_OK)
+	again := do(fromHome(link.MethodEnter, id, family(0, "Bo"), enter), wirepb.Code_OK)
+	if again.Name != "Bo" || again.Player != id {
+		t.Fatalf("a login after that: %v", again)
+	}
+	resume := func(f *linkpb.Family, want wirepb.Code) string {
+		return do(fromHome("auth.resume", id, f, &wirepb.ResumeRequest{}), want).Name
+	}
+	if name := resume(family(again.Epoch, "Ann"), wirepb.Code_OK); name != "Bo" {
+		t.Errorf("an older token gives the old name back: %s", name)
+	}
+	if do(fromHome("auth.guest", 0, nil, &wirepb.GuestRequest{}), wirepb.Code_OK); s.c.Who(game.PlayerID(id)).Name != "" {
+		t.Fatal("he is not forgotten")
+	}
+	if name := resume(family(again.Epoch, "Bo"), wirepb.Code_OK); name != "Bo" {
+		t.Errorf("who was forgotten is called %s", name)
+	}
+	resume(family(first.Epoch, "Ann"), wirepb.Code_LOGGED_OUT)
 }

@@ -15,13 +15,52 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
+	"teahouse/node/leader"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/token"
+	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )
+
+// What package state promises.
+const (
+	overviewEvery, repeatProgress  = time.Second, 5 * time.Second
+	maxStake, maxHands, maxChoices = 1_000_000, 1000, 64
+)
+
+// newest is the level at which most tests run.
+var newest = versions.Levels().Max
+
+func levels(min, max uint32) *linkpb.Versions { return &linkpb.Versions{MinLevel: min, MaxLevel: max} }
+
+func members(names ...string) (list []*linkpb.Member) {
+	for _, n := range names {
+		list = append(list, &linkpb.Member{Name: n, Server: n + ".disk"})
+	}
+	return list
+}
+
+func upTo(n uint32) (all []uint32) {
+	for i := range n {
+		all = append(all, i+1)
+	}
+	return all
+}
+
+// kept is all that a replica keeps.
+func kept(c *Coordinator) *coordpb.Snapshot {
+	var b bytes.Buffer
+	m := new(coordpb.Snapshot)
+	image, _ := c.Snapshot()
+	if _, err := image.WriteTo(&b); err != nil || proto.Unmarshal(b.Bytes(), m) != nil {
+		panic(err)
+	}
+	return m
+}
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
@@ -50,7 +89,7 @@ func (f *fakeFuture) Done() <-chan struct{} { return f.done }
 
 func (f *fakeFuture) Result() (any, uint64, uint64, error) { return f.result, f.index, f.term, f.err }
 
-func (l *fakeLog) propose(r *replica, data []byte) Future {
+func (l *fakeLog) propose(r *replica, data []byte) leader.Future {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	f := &fakeFuture{done: make(chan struct{})}
@@ -239,7 +278,7 @@ func newCluster(t *testing.T, n int, edit func(*Config)) *cluster {
 		r := &replica{}
 		cfg := Config{
 			Node:    fmt.Sprintf("node-%d", i+1),
-			Propose: func(data []byte) Future { return cl.log.propose(r, data) },
+			Propose: func(data []byte) leader.Future { return cl.log.propose(r, data) },
 			Create:  cl.shards.create,
 			Signer:  fakeSigner{},
 			Push: func(gateway string, p *linkpb.Push) {
@@ -368,10 +407,10 @@ func (r *replica) binding(t *testing.T, p *wirepb.LoginReply) *wirepb.BindingRep
 // pushed returns what the replica has pushed so far.
 // attend tells a leader what gateways tell it every two seconds: that everybody who waits is there.
 func attend(c *Coordinator) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	for _, t := range c.state.tickets {
-		c.attendance.here(c.state.players[t.players[0]].epoch)
+	for _, p := range kept(c).GetPlayers() {
+		if p.Ticket != 0 {
+			c.attend(func(a *state.Attendance) { a.Here(p.Epoch) })
+		}
 	}
 }
 

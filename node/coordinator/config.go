@@ -1,15 +1,17 @@
 package coordinator
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
 	"fmt"
 	"io"
 	"log/slog"
-	"math"
 	"time"
 
+	"teahouse/node/coordinator/state"
+	"teahouse/node/leader"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/token"
@@ -25,7 +27,7 @@ type Config struct {
 	Node string
 
 	// Propose hands an entry to the group's log.
-	Propose func(data []byte) Future
+	Propose leader.Propose
 
 	// Create asks the leader of the table's shard to make a table, by the method "cluster.create".
 	// Calls for one shard are made in order of their numbers, and up to MaxCreations are open at a
@@ -74,8 +76,8 @@ type Config struct {
 
 	// Queues that players may join; default DefaultQueues. All replicas use the limits of the leader, and
 	// up to level 2 its queues; from then on these are only what the cluster begins with.
-	Queues []Queue
-	Limits Limits
+	Queues []state.Queue
+	Limits state.Limits
 
 	MatchEvery   time.Duration // shortest time between two tries to match tickets; default 20 ms
 	MaxWaiting   int           // requests that wait to be proposed; default 8192
@@ -97,44 +99,11 @@ type Birth struct {
 	Log     uint64 // log time to begin with, see game.Birth
 }
 
-// Future is the outcome of a proposal; *raftgroup.Future is one. Its result is what Apply returned.
-type Future interface {
-	Done() <-chan struct{}
-	Result() (result any, index, term uint64, err error)
-}
-
 // Signer signs session tokens.
 type Signer interface {
 	Sign(claims token.Claims, now time.Time) (string, error)
 	SignAccess(c token.Claims, now time.Time) (string, error)
 }
-
-// Limits bound the state. Zero fields take the default.
-type Limits struct {
-	Tickets int // waiting in all queues together; default 20,000
-	// Queues bounds the kinds of tables (queue, mode, stake, hands) that somebody waits for; default
-	// 1024. What the queues offer must fit in it, so that nobody can use it up.
-	Queues       int
-	Idle         int           // players remembered without ticket or table: of those who have played, and of the others; default 100,000
-	Pending      int           // unconfirmed tables of one shard; default 256
-	Tables       int           // in all; default 100,000
-	Rooms        int           // in all; default 10,000
-	OriginIdle   int           // as Idle, of one address; default 10,000
-	OriginBusy   int           // players of one address with a ticket, a table or a room; default 2000
-	Remember     time.Duration // players without ticket or table are forgotten after so long without a visit; default 30 days
-	Absence      time.Duration // a ticket whose player is away for so long ends; default 10 s
-	PassOver     time.Duration // a shard that refused a table gets none for this long; default 5 s
-	Stuck        time.Duration // a shard with an unconfirmed table older than this gets none; default 1 s
-	SlackPercent int           // how far above the average a shard may be loaded; default 25
-}
-
-const (
-	seats        = 4 // of a table whose mode has no number of seats
-	maxSeats     = 8
-	maxLed       = 8
-	maxReplicas  = 5
-	maxReplicate = 24 // shards that one node keeps
-)
 
 func (c Config) withDefaults() (Config, error) {
 	switch {
@@ -154,7 +123,8 @@ func (c Config) withDefaults() (Config, error) {
 	if c.OnView == nil {
 		c.OnView = func(View) {}
 	}
-	c.Queues = c.completeQueues()
+	s := c.settings().WithDefaults()
+	c.Queues, c.Limits, c.LedShards, c.Replicas = s.Queues, s.Limits, s.LedShards, s.Replicas
 	if c.Now == nil {
 		c.Now = time.Now
 	}
@@ -164,65 +134,17 @@ func (c Config) withDefaults() (Config, error) {
 	if c.Logger == nil {
 		c.Logger = slog.New(slog.DiscardHandler)
 	}
-	for _, f := range []struct {
-		field *int
-		value int
-	}{
-		{&c.LedShards, 2}, {&c.Replicas, 3}, {&c.MaxWaiting, 8192}, {&c.MaxBatch, 1024}, {&c.MaxCreations, 1},
-		{&c.Limits.Tickets, 20_000}, {&c.Limits.Queues, 1024}, {&c.Limits.Idle, 100_000}, {&c.Limits.Pending, 256},
-		{&c.Limits.SlackPercent, 25},
-		{&c.Limits.Tables, 100_000}, {&c.Limits.Rooms, 10_000}, {&c.Limits.OriginIdle, 10_000}, {&c.Limits.OriginBusy, 2000},
-	} {
-		if *f.field == 0 {
-			*f.field = f.value
-		}
+	c.MaxWaiting, c.MaxBatch, c.MaxCreations = cmp.Or(c.MaxWaiting, 8192), cmp.Or(c.MaxBatch, 1024), cmp.Or(c.MaxCreations, 1)
+	c.MatchEvery, c.CreateWithin, c.RetryEvery = cmp.Or(c.MatchEvery, 20*time.Millisecond), cmp.Or(c.CreateWithin, 2*time.Second), cmp.Or(c.RetryEvery, 25*time.Millisecond)
+	switch {
+	case c.MaxWaiting < 1 || c.MaxWaiting > 1<<20 || c.MaxBatch < 1 || c.MaxBatch > 1<<13 || c.MaxCreations < 1 || c.MaxCreations > 1<<10:
+		return c, fmt.Errorf("coordinator: Config.MaxWaiting, MaxBatch and MaxCreations are 1 to %d, %d and %d", 1<<20, 1<<13, 1<<10)
+	case min(c.MatchEvery, c.CreateWithin, c.RetryEvery) < time.Millisecond:
+		return c, errors.New("coordinator: MatchEvery, CreateWithin and RetryEvery are a millisecond at least")
 	}
-	for _, f := range []struct {
-		field *time.Duration
-		value time.Duration
-	}{
-		{&c.MatchEvery, 20 * time.Millisecond}, {&c.CreateWithin, 2 * time.Second}, {&c.RetryEvery, 25 * time.Millisecond},
-		{&c.Limits.PassOver, 5 * time.Second}, {&c.Limits.Stuck, time.Second},
-		{&c.Limits.Remember, 30 * 24 * time.Hour}, {&c.Limits.Absence, 10 * time.Second},
-	} {
-		if *f.field == 0 {
-			*f.field = f.value
-		}
-	}
-	return c, c.validate()
+	return c, s.Validate()
 }
 
-func (c Config) validate() error {
-	for _, f := range []struct {
-		name          string
-		value, lo, hi int
-	}{
-		{"LedShards", c.LedShards, 1, maxLed},
-		{"Replicas", c.Replicas, 1, maxReplicas},
-		{"MaxWaiting", c.MaxWaiting, 1, 1 << 20},
-		{"MaxBatch", c.MaxBatch, 1, 1 << 13},
-		{"MaxCreations", c.MaxCreations, 1, 1 << 10},
-		{"Limits.Tickets", c.Limits.Tickets, seats, 1 << 20},
-		{"Limits.Queues", c.Limits.Queues, 1, 1 << 16},
-		{"Limits.Idle", c.Limits.Idle, 1, 1 << 24},
-		{"Limits.Pending", c.Limits.Pending, 1, 1 << 16},
-		{"Limits.SlackPercent", c.Limits.SlackPercent, 0, 1000},
-		{"Limits.Tables", c.Limits.Tables, 1, 1 << 24},
-		{"Limits.OriginIdle", c.Limits.OriginIdle, 1, 1 << 24},
-		{"Limits.Rooms", c.Limits.Rooms, 1, roomCodes / 10},
-		{"Limits.OriginBusy", c.Limits.OriginBusy, 1, 1 << 24},
-	} {
-		if f.value < f.lo || f.value > f.hi {
-			return fmt.Errorf("coordinator: Config.%s is %d, want %d to %d", f.name, f.value, f.lo, f.hi)
-		}
-	}
-	for _, d := range []time.Duration{c.MatchEvery, c.CreateWithin, c.RetryEvery} {
-		if d < time.Millisecond {
-			return errors.New("coordinator: MatchEvery, CreateWithin and RetryEvery are a millisecond at least")
-		}
-	}
-	if c.Limits.Remember < time.Second || c.Limits.Remember.Seconds() > math.MaxUint32 || c.Limits.Absence < 0 {
-		return errors.New("coordinator: Limits.Remember or Limits.Absence")
-	}
-	return c.validateQueues()
+func (c Config) settings() state.Settings {
+	return state.Settings{Queues: c.Queues, Limits: c.Limits, LedShards: c.LedShards, Replicas: c.Replicas}
 }

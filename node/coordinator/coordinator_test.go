@@ -10,6 +10,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/coordinator/state"
+	"teahouse/node/leader"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/wire/wirepb"
@@ -328,7 +330,11 @@ func TestStoppingAnswersEverybody(t *testing.T) {
 			if len(a) != 1 {
 				t.Fatalf("request %d has %d answers", i, len(a))
 			}
-			if r := <-a; r.Code != wirepb.Code_OUTCOME_UNKNOWN {
+			want := wirepb.Code_NOT_LEADER
+			if i == 0 { // it was proposed
+				want = wirepb.Code_OUTCOME_UNKNOWN
+			}
+			if r := <-a; r.Code != want {
 				t.Errorf("request %d: %v", i, r.Code)
 			}
 		}
@@ -428,7 +434,7 @@ func TestPausedLeaderLosesTime(t *testing.T) {
 
 func testConfig() Config {
 	return Config{
-		Node: "n", Signer: fakeSigner{}, Propose: func([]byte) Future { return nil },
+		Node: "n", Signer: fakeSigner{}, Propose: func([]byte) leader.Future { return nil },
 		Create: newFakeShards().create, Push: func(string, *linkpb.Push) {}, Announce: func(uint64, bool) {},
 	}
 }
@@ -445,8 +451,8 @@ func TestConfig(t *testing.T) {
 		"no replicas":      func(c *Config) { c.Replicas = -1 },
 		"no batch":         func(c *Config) { c.MaxBatch = -1 },
 		"fast matching":    func(c *Config) { c.MatchEvery = 1 },
-		"nameless queue":   func(c *Config) { c.Queues = []Queue{{Modes: []Mode{{Name: "x", Game: "x"}}}} },
-		"modeless queue":   func(c *Config) { c.Queues = []Queue{{Name: "q"}} },
+		"nameless queue":   func(c *Config) { c.Queues = []state.Queue{{Modes: []state.Mode{{Name: "x", Game: "x"}}}} },
+		"modeless queue":   func(c *Config) { c.Queues = []state.Queue{{Name: "q"}} },
 		"mode twice":       func(c *Config) { c.Queues[0].Modes[1].Name = c.Queues[0].Modes[0].Name },
 		"bots for one":     func(c *Config) { c.Queues[0].Alone = true },
 		"queue of no hand": func(c *Config) { c.Queues[0].Hands = []uint32{0} },
@@ -461,36 +467,18 @@ func TestConfig(t *testing.T) {
 		"queue twice":      func(c *Config) { c.Queues = append(c.Queues, c.Queues[0]) },
 	} {
 		cfg := good
-		cfg.Queues = DefaultQueues()
+		cfg.Queues = state.DefaultQueues()
 		edit(&cfg)
 		if _, err := New(cfg); err == nil {
 			t.Errorf("%s: accepted", name)
 		}
 	}
-	mine := []Queue{{Name: "q", Modes: []Mode{{Name: "m", Game: "g"}}}}
+	mine := []state.Queue{{Name: "q", Modes: []state.Mode{{Name: "m", Game: "g"}}}}
 	good.Queues = mine
 	if _, err := New(good); err != nil {
 		t.Error(err)
 	}
 	if mine[0].Stakes != nil || mine[0].Hands != nil {
 		t.Error("the caller's Config was changed")
-	}
-}
-
-// TestOrphans: a request of a leadership that has just begun is not mistaken for one that the previous
-// leadership left behind.
-func TestOrphans(t *testing.T) {
-	in := newInbox(8)
-	lead := func(leading bool) { in.setRaft(raftgroup.State{Leading: leading}) }
-	lead(true)
-	if code := in.put(request{}); code != wirepb.Code_OK {
-		t.Fatal(code)
-	}
-	if n := len(in.takeOrphans()); n != 0 {
-		t.Errorf("%d orphans of a leader", n)
-	}
-	lead(false)
-	if n := len(in.takeOrphans()); n != 1 {
-		t.Errorf("%d orphans, want the request that was left", n)
 	}
 }

@@ -14,10 +14,9 @@ import (
 
 // answer is the outcome of one call of Config.Create.
 type answer struct {
-	leadership uint64 // in which it was sent
-	table      game.TableID
-	refused    bool
-	err        error
+	table   game.TableID
+	refused bool
+	err     error
 }
 
 // stream sends one shard's outbox to the shard's leader, in order and several at a time. After an
@@ -31,14 +30,14 @@ type stream struct {
 	again    time.Time // when to start over
 }
 
-// creations sends the outboxes of all shards during one leadership. Only the loop uses it. Answers that
-// come after the leadership are ignored: the next leader sends the creations again, and the shards
+// creations sends the outboxes of all shards during one reign. Only that uses it. Answers that
+// come after it are ignored: the next leader sends the creations again, and the shards
 // recognize the numbers.
 type creations struct {
-	c          *Coordinator
-	leadership uint64
-	streams    map[game.GroupID]*stream
-	traces     traces
+	c        *Coordinator
+	answered func(answer) // from any goroutine
+	streams  map[game.GroupID]*stream
+	traces   traces
 }
 
 // watch makes sure that the shards' outboxes have a stream.
@@ -63,6 +62,9 @@ func (cr *creations) send(ctx context.Context, now time.Time) (wake time.Time) {
 			}
 			continue
 		}
+		if st.open >= cr.c.cfg.MaxCreations {
+			continue
+		}
 		items, empty := cr.due(id, st)
 		for _, item := range items {
 			st.open++
@@ -79,57 +81,44 @@ func (cr *creations) send(ctx context.Context, now time.Time) (wake time.Time) {
 // due lists what the stream may send now; empty reports whether the shard's outbox is empty.
 func (cr *creations) due(id game.GroupID, st *stream) (items []*linkpb.CreateTable, empty bool) {
 	cr.c.mu.Lock()
-	defer cr.c.mu.Unlock()
-	sh := cr.c.state.shard(id)
-	if sh == nil {
-		return nil, true
-	}
-	for _, item := range sh.outbox {
+	outbox := cr.c.state.Outbox(id)
+	cr.c.mu.Unlock()
+	for _, item := range outbox {
 		if st.open+len(items) >= cr.c.cfg.MaxCreations {
 			break
 		}
-		_, answered := st.answered[item.table()]
-		if item.table().Seq() >= st.next && !answered {
-			items = append(items, item.create)
+		table := game.TableID(item.Table)
+		if _, answered := st.answered[table]; table.Seq() >= st.next && !answered {
+			items = append(items, item)
 		}
 	}
-	return items, len(sh.outbox) == 0
+	return items, len(outbox) == 0
 }
 
 func (cr *creations) create(ctx context.Context, item *linkpb.CreateTable, now time.Time) {
 	ctx, traced := cr.traces.matched(ctx, cr.c.cfg.Tracer, item, now)
 	ctx, cancel := context.WithTimeout(ctx, cr.c.cfg.CreateWithin)
-	leadership, in := cr.leadership, cr.c.in
 	var once sync.Once // a second answer would make the count of open creations wrong
 	cr.c.cfg.Create(ctx, item, func(reply *linkpb.CreateTableReply, err error) {
 		once.Do(func() {
 			cancel()
 			traced(err)
-			in.answer(answer{leadership: leadership, table: game.TableID(item.Table), refused: reply.GetRefused(), err: err})
+			cr.answered(answer{table: game.TableID(item.Table), refused: reply.GetRefused(), err: err})
 		})
 	})
 }
 
-// settle handles answers and returns the commands that put them into the log.
-func (cr *creations) settle(answers []answer, now time.Time) []*coordpb.Command {
-	var commands []*coordpb.Command
-	for _, a := range answers {
-		st := cr.streams[a.table.Shard()]
-		if a.leadership != cr.leadership || st == nil {
-			continue
-		}
-		st.open--
-		if a.err != nil {
-			st.failed, st.again = true, now.Add(cr.c.cfg.RetryEvery)
-			cr.c.cfg.Logger.Debug("table creation failed, will retry", "table", a.table, "error", a.err)
-			continue
-		}
-		st.answered[a.table] = struct{}{}
-		commands = append(commands, &coordpb.Command{Body: &coordpb.Command_Created{
-			Created: &coordpb.Created{Table: uint64(a.table), Refused: a.refused},
-		}})
+// settle handles an answer and returns the command that puts it into the log, if there is one.
+func (cr *creations) settle(a answer, now time.Time) []*coordpb.Command {
+	st := cr.streams[a.table.Shard()] // it stays while any is open
+	st.open--
+	if a.err != nil {
+		st.failed, st.again = true, now.Add(cr.c.cfg.RetryEvery)
+		cr.c.cfg.Logger.Debug("table creation failed, will retry", "table", a.table, "error", a.err)
+		return nil
 	}
-	return commands
+	st.answered[a.table] = struct{}{}
+	return []*coordpb.Command{{Body: &coordpb.Command_Created{Created: &coordpb.Created{Table: uint64(a.table), Refused: a.refused}}}}
 }
 
 // logged forgets an answer that has been applied: its item has left the outbox.

@@ -77,11 +77,9 @@ func checkSeats(t *testing.T, cl *cluster, leader *replica, players int) {
 	if len(at) != players || len(cl.shards.tables)*4 != players {
 		t.Errorf("%d players at %d tables", len(at), len(cl.shards.tables))
 	}
-	leader.c.mu.Lock()
-	defer leader.c.mu.Unlock()
-	for id, p := range leader.c.state.players {
-		if uint64(p.table) != at[uint64(id)] || p.ticket != 0 {
-			t.Errorf("player %d is bound to %v (ticket %d), sits at %d", id, p.table, p.ticket, at[uint64(id)])
+	for _, p := range kept(leader.c).GetPlayers() {
+		if p.Table != at[p.Id] || p.Ticket != 0 {
+			t.Errorf("player %d is bound to %v (ticket %d), sits at %d", p.Id, p.Table, p.Ticket, at[p.Id])
 		}
 	}
 }

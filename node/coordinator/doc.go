@@ -8,10 +8,8 @@
 //	…
 //	c.Handle(peer, request, reply)   // auth.guest, auth.resume, queue.*, room.*, cluster.ended
 //
-// The state machine is pure: time, random seeds and settings are data in the log, so equal logs give
-// equal bytes on every replica. The leader batches the requests that arrive while an entry is in
-// flight, advances log time, proposes matches when some are due, and sends table creations to the
-// shards.
+// The state machine is package state. The leader, by node/leader, batches the requests that arrive while an entry is in
+// flight, advances log time, proposes matches when some are due, and sends table creations to the shards.
 //
 // # Answers
 //
@@ -88,6 +86,6 @@
 // from the entries that it has applied, the last 16 waits of each of at most 1024 kinds of tables,
 // for ten minutes of log time.
 //
-// The package opens no connection, starts no Raft group and knows no game rules. Only node/host may
+// The package opens no connection, starts no Raft group and knows no game rules. Only node/host and node/roster may
 // import it.
 package coordinator

@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
@@ -19,9 +20,7 @@ import (
 // refused without the log.
 const (
 	maxName       = 32 // runes of a guest's name
-	maxQueueName  = 64 // bytes
 	maxEndPlayers = 16
-	maxServer     = 255 // bytes of a node's name and of a Raft server id
 )
 
 const methodLogout = "auth.logout"
@@ -36,6 +35,9 @@ func (c *Coordinator) Handle(from string, req *linkpb.Request, reply func(*linkp
 		return
 	case link.MethodRevoked:
 		reply(c.revocations(req))
+		return
+	case link.MethodWho:
+		reply(c.who(req))
 		return
 	case link.MethodWhy:
 		reply(c.why(req))
@@ -53,13 +55,13 @@ func (c *Coordinator) Handle(from string, req *linkpb.Request, reply func(*linkp
 		c.place(req, reply)
 		return
 	case "queue.join", "queue.binding": // gateways before link version 5 say nothing else
-		c.attendance.here(req.GetEpoch())
+		c.attend(func(a *state.Attendance) { a.Here(req.GetEpoch()) })
 	}
 	if strings.HasPrefix(req.GetMethod(), "room.") {
 		c.room(req, reply)
 		return
 	}
-	command, err := read(from, req, Level(c.View().Members))
+	command, err := read(from, req, state.Level(c.View().Members))
 	if err != nil {
 		reply(&linkpb.Response{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: err.Error()})
 		return
@@ -68,17 +70,13 @@ func (c *Coordinator) Handle(from string, req *linkpb.Request, reply func(*linkp
 		b.LastsMs = lasts(req.GetFamily(), c.cfg.Now())
 	}
 	r := request{command: command, family: req.GetFamily(), reply: reply, trace: req.GetTrace(), span: c.cfg.Tracer.Join(req.GetTrace(), waitStep)}
-	c.withPoints(command.GetJoin(), func() {
-		if code := c.in.put(r); code != wirepb.Code_OK {
-			r.refuse(code)
-		}
-	})
+	c.withPoints(command.GetJoin(), func() { c.put(r) })
 }
 
 // read returns the command for a request, in the format of a level.
 func read(from string, req *linkpb.Request, level uint32) (*coordpb.Command, error) {
 	place := &coordpb.Place{Gateway: from, Session: req.GetSession()}
-	if level >= LevelOwners {
+	if level >= state.LevelOwners {
 		place.Origin = req.GetOrigin()
 	}
 	player, epoch := req.GetPlayer(), req.GetEpoch()
@@ -105,10 +103,10 @@ func read(from string, req *linkpb.Request, level uint32) (*coordpb.Command, err
 			return nil, err
 		}
 		resume := &coordpb.Resume{Player: player, Place: place, Device: m.GetDevice(), Attempt: m.GetAttempt()}
-		if level >= levelFamilies {
+		if level >= state.LevelFamilies {
 			resume.Family = req.GetFamily().GetNumber()
 		}
-		if level >= LevelAccounts {
+		if level >= state.LevelAccounts {
 			resume.Name = req.GetFamily().GetName()
 		}
 		return &coordpb.Command{Body: &coordpb.Command_Resume{Resume: resume}}, nil
@@ -118,7 +116,7 @@ func read(from string, req *linkpb.Request, level uint32) (*coordpb.Command, err
 		switch {
 		case player == 0:
 			return nil, game.Errorf(wirepb.Code_NOT_LOGGED_IN, "no player")
-		case level < levelFamilies:
+		case level < state.LevelFamilies:
 			return nil, game.Errorf(wirepb.Code_UNAVAILABLE, noFamilies)
 		case epoch == 0 && req.GetFamily().GetNumber() == 0: // that would end all that the player has begun
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "neither a session's epoch nor a login")
@@ -131,7 +129,7 @@ func read(from string, req *linkpb.Request, level uint32) (*coordpb.Command, err
 		if err := decode(req, m); err != nil {
 			return nil, err
 		}
-		if m.GetNumber() == 0 || len(m.GetQueue()) > maxQueueName || len(m.GetMode()) > maxQueueName {
+		if m.GetNumber() == 0 || len(m.GetQueue()) > state.MaxQueueName || len(m.GetMode()) > state.MaxQueueName {
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "number 0 or a name that is too long")
 		}
 		return &coordpb.Command{Body: &coordpb.Command_Join{Join: &coordpb.Join{
@@ -156,14 +154,14 @@ func read(from string, req *linkpb.Request, level uint32) (*coordpb.Command, err
 		if err := decode(req, m); err != nil {
 			return nil, err
 		}
-		if len(m.GetName()) > maxServer || len(m.GetServer()) > maxServer || len(m.GetZone()) > maxServer {
+		if len(m.GetName()) > state.MaxServer || len(m.GetServer()) > state.MaxServer || len(m.GetZone()) > state.MaxServer {
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "a name that is too long")
 		}
 		if err := checkVersions(m.GetVersions()); err != nil {
 			return nil, err
 		}
 		replace := &coordpb.Replace{Name: m.GetName(), Server: m.GetServer(), Versions: m.GetVersions()}
-		if level >= LevelNodes {
+		if level >= state.LevelNodes {
 			replace.Fresh, replace.Zone = m.GetFresh(), m.GetZone()
 		}
 		return &coordpb.Command{Body: &coordpb.Command_Replace{Replace: replace}}, nil
@@ -176,7 +174,7 @@ func read(from string, req *linkpb.Request, level uint32) (*coordpb.Command, err
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "%d players", len(m.GetPlayers()))
 		}
 		ended := &coordpb.Ended{Table: m.GetTable(), Players: m.GetPlayers()}
-		if level >= LevelRooms && len(m.GetAbandoned()) <= maxEndPlayers {
+		if level >= state.LevelRooms && len(m.GetAbandoned()) <= maxEndPlayers {
 			ended.Abandoned = m.GetAbandoned()
 		}
 		return &coordpb.Command{Body: &coordpb.Command_Ended{Ended: ended}}, nil
@@ -206,50 +204,50 @@ func cleanName(name string) (string, error) {
 }
 
 // response encodes the result of an applied command as the answer to its request.
-func (c *Coordinator) response(to request, r result, now time.Time) (*linkpb.Response, error) {
+func (c *Coordinator) response(to request, r state.Result, now time.Time) (*linkpb.Response, error) {
 	var m proto.Message
 	if to.room {
 		m = &wirepb.RoomReply{Room: c.roomOf(to.command)}
-		if r.code == wirepb.Code_SUPERSEDED || r.code == wirepb.Code_SESSION_FORGOTTEN || r.code == wirepb.Code_LOGGED_OUT {
+		if r.Code == wirepb.Code_SUPERSEDED || r.Code == wirepb.Code_SESSION_FORGOTTEN || r.Code == wirepb.Code_LOGGED_OUT {
 			m = nil // the player's other sessions are none of this one's business
 		}
-		return answerWith(r.code, m)
+		return answerWith(r.Code, m)
 	}
 	switch to.command.GetBody().(type) {
 	case *coordpb.Command_Guest, *coordpb.Command_Resume:
-		if r.code != wirepb.Code_OK {
+		if r.Code != wirepb.Code_OK {
 			break
 		}
-		family := &linkpb.Family{Number: familyOf(to.family.GetNumber(), r.epoch), EndsUnix: to.family.GetEndsUnix()}
+		family := &linkpb.Family{Number: state.FamilyOf(to.family.GetNumber(), r.Epoch), EndsUnix: to.family.GetEndsUnix()}
 		if family.EndsUnix != 0 {
-			family.Name, family.Turn, family.Token = r.name, to.family.GetTurn(), to.family.GetToken()
+			family.Name, family.Turn, family.Token = r.Name, to.family.GetTurn(), to.family.GetToken()
 			if to.family.GetNumber() == 0 {
 				family.Turn = 1
 			}
 		}
-		text, err := c.sign(r.player, family, now)
+		text, err := c.sign(r.Player, family, now)
 		if err != nil {
 			return nil, err
 		}
 		m = &wirepb.LoginReply{
-			Player: uint64(r.player), Name: r.name, Token: text, Epoch: r.epoch,
-			Ticket: r.ticket, Table: uint64(r.table), Unqueued: r.lost.message(), EndsUnix: family.EndsUnix, Room: r.room,
+			Player: uint64(r.Player), Name: r.Name, Token: text, Epoch: r.Epoch,
+			Ticket: r.Ticket, Table: uint64(r.Table), Unqueued: r.Lost.Message(), EndsUnix: family.EndsUnix, Room: r.Room,
 		}
 	case *coordpb.Command_Join:
-		join := &wirepb.JoinReply{Ticket: r.ticket, Table: uint64(r.table), Points: r.points}
-		if m = join; r.code == wirepb.Code_BARRED {
-			join.WaitMs = uint32(r.floor)
+		join := &wirepb.JoinReply{Ticket: r.Ticket, Table: uint64(r.Table), Points: r.Points}
+		if m = join; r.Code == wirepb.Code_BARRED {
+			join.WaitMs = uint32(r.Floor)
 		} else {
-			join.Floor = r.floor
+			join.Floor = r.Floor
 		}
 	case *coordpb.Command_Place:
-		m = &linkpb.PlaceReply{Ticket: r.ticket, Room: r.room}
+		m = &linkpb.PlaceReply{Ticket: r.Ticket, Room: r.Room}
 	case *coordpb.Command_Cancel:
-		m = &wirepb.CancelReply{Table: uint64(r.table)}
+		m = &wirepb.CancelReply{Table: uint64(r.Table)}
 	case *coordpb.Command_Binding:
-		m = &wirepb.BindingReply{Ticket: r.ticket, Table: uint64(r.table), Progress: c.progress(r.ticket, now), Unqueued: r.lost.message()}
+		m = &wirepb.BindingReply{Ticket: r.Ticket, Table: uint64(r.Table), Progress: c.progress(r.Ticket, now), Unqueued: r.Lost.Message()}
 	}
-	return answerWith(r.code, m)
+	return answerWith(r.Code, m)
 }
 
 func answerWith(code game.Code, m proto.Message) (*linkpb.Response, error) {

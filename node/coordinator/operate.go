@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
@@ -17,7 +18,7 @@ const longestNotice = 7 * 24 * 3600
 // maintenance answers an operator who asks about the maintenance, or plans one.
 func (c *Coordinator) maintenance(req *linkpb.Request, reply func(*linkpb.Response)) {
 	m := &linkpb.Maintain{}
-	if err := decode(req, m); err != nil || m.GetInS() > longestNotice || len(m.GetTesters()) > maxTesters || m.InS != nil && m.GetEnd() {
+	if err := decode(req, m); err != nil || m.GetInS() > longestNotice || len(m.GetTesters()) > state.MaxTesters || m.InS != nil && m.GetEnd() {
 		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "want a time within a week, and at most 1000 testers"})
 		return
 	}
@@ -28,7 +29,7 @@ func (c *Coordinator) maintenance(req *linkpb.Request, reply func(*linkpb.Respon
 		reply(r)
 	}
 	if m.InS == nil && !m.GetEnd() {
-		if !c.in.leads() {
+		if !c.leads() {
 			reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
 			return
 		}
@@ -44,45 +45,24 @@ func (c *Coordinator) maintenance(req *linkpb.Request, reply func(*linkpb.Respon
 
 // operate puts what an operator wants into the log, if the cluster's level has it.
 func (c *Coordinator) operate(command *coordpb.Command, reply func(*linkpb.Response)) {
-	if c.in.leads() && Level(c.View().Members) < LevelRooms {
+	if c.leads() && state.Level(c.View().Members) < state.LevelRooms {
 		reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "this needs level 6 of the cluster"})
 		return
 	}
-	r := request{command: command, reply: reply}
-	if code := c.in.put(r); code != wirepb.Code_OK {
-		r.refuse(code)
-	}
+	c.put(request{command: command, reply: reply})
 }
 
 func (c *Coordinator) maintained() *linkpb.MaintainReply {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	m := c.state.maintenance
-	out := &linkpb.MaintainReply{FromUnixMs: m.GetFromUnixMs(), Begun: m.GetBegun(), Testers: m.GetTesters(), Waiting: uint32(c.state.waiting)}
-	for _, t := range c.state.tables {
-		out.Playing += uint32(len(t.players))
-	}
-	return out
-}
-
-// beginMaintenance returns the command by which the planned maintenance begins.
-func (c *Coordinator) beginMaintenance() []*coordpb.Command {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	m := c.state.maintenance
-	if m == nil || m.GetBegun() {
-		return nil
-	}
-	return []*coordpb.Command{{Body: &coordpb.Command_Maintenance{
-		Maintenance: &coordpb.Maintenance{FromUnixMs: m.GetFromUnixMs(), Begun: true, Testers: m.GetTesters()},
-	}}}
+	return c.state.Maintenance()
 }
 
 // place gives players a ticket whom a backend has brought together.
 func (c *Coordinator) place(req *linkpb.Request, reply func(*linkpb.Response)) {
 	m := &linkpb.Place{}
-	if err := decode(req, m); err != nil || len(m.GetPlayers()) == 0 || len(m.GetPlayers()) > maxSeats || m.GetQueue() == "" ||
-		len(m.GetQueue()) > maxQueueName || len(m.GetMode()) > maxQueueName {
+	if err := decode(req, m); err != nil || len(m.GetPlayers()) == 0 || len(m.GetPlayers()) > state.MaxSeats || m.GetQueue() == "" ||
+		len(m.GetQueue()) > state.MaxQueueName || len(m.GetMode()) > state.MaxQueueName {
 		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "want 1 to 8 players and a queue"})
 		return
 	}
@@ -100,10 +80,7 @@ func (c *Coordinator) place(req *linkpb.Request, reply func(*linkpb.Response)) {
 		all = append(all, game.PlayerID(id))
 	}
 	c.mu.Lock()
-	least := uint64(0)
-	if key, code := c.state.queueKey(&coordpb.Join{Queue: m.GetQueue(), Mode: m.GetMode(), Stake: m.GetStake(), Hands: m.GetHands()}); code == wirepb.Code_OK {
-		least = c.state.floor(key)
-	}
+	least := c.state.Least(&coordpb.Join{Queue: m.GetQueue(), Mode: m.GetMode(), Stake: m.GetStake(), Hands: m.GetHands()})
 	c.mu.Unlock()
 	c.purses(all, least, func(purses []*coordpb.Purse) {
 		together.Purses = purses
@@ -113,7 +90,7 @@ func (c *Coordinator) place(req *linkpb.Request, reply func(*linkpb.Response)) {
 
 // purses looks up what players have, and calls next once it is known, or is known not to be.
 func (c *Coordinator) purses(all []game.PlayerID, least uint64, next func([]*coordpb.Purse)) {
-	if least == 0 || len(all) == 0 || c.cfg.Points == nil || !c.in.leads() {
+	if least == 0 || len(all) == 0 || c.cfg.Points == nil || !c.leads() {
 		next(nil)
 		return
 	}
@@ -134,4 +111,28 @@ func (c *Coordinator) purses(all []game.PlayerID, least uint64, next func([]*coo
 			}
 		})
 	}
+}
+
+// withPoints calls next once the join says what its player has, and how well he plays. The reign does not wait for that.
+func (c *Coordinator) withPoints(j *coordpb.Join, next func()) {
+	least := uint64(0)
+	if j != nil && c.cfg.Points != nil && c.leads() {
+		c.mu.Lock()
+		least = c.state.Least(j)
+		c.mu.Unlock()
+	}
+	if least == 0 {
+		next()
+		return
+	}
+	rated := state.Level(c.View().Members) >= state.LevelRooms
+	c.cfg.Points(j.GetPlayer(), int64(least), func(points, rating int64, known bool) {
+		if known {
+			j.Points = &points
+		}
+		if known && rated {
+			j.Rating = &rating
+		}
+		next()
+	})
 }

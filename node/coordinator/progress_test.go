@@ -1,7 +1,6 @@
 package coordinator
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -9,7 +8,6 @@ import (
 	"google.golang.org/protobuf/proto"
 	"pgregory.net/rapid"
 
-	"teahouse/node/coordinator/coordpb"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -121,16 +119,14 @@ func TestProgressWithBots(t *testing.T) {
 		}
 		return m.Progress
 	}
-	s.pass(3 * time.Second)
-	s.c.waits.note([]wait{{waitKind{queueKey{modeKey{"standard", "xuezhan"}, 1, 4}, 1}, 4000}}, s.c.Counts().NowMs)
-	s.pass(overviewEvery)
+	s.pass(4 * time.Second)
 	m := bound()
-	if m.GetWaitedMs() < 3500 || m.GetBotsInMs() > 6500 || m.GetBotsInMs() < 5500 || m.GetWaitMs() > 500 || m.GetWaitMs() == 0 {
-		t.Errorf("others had waited for 4 s: %v", m)
+	if m.GetWaitedMs() < 3500 || m.GetBotsInMs() > 6500 || m.GetBotsInMs() < 5500 {
+		t.Errorf("after 4 s: %v", m)
 	}
 	s.pass(2 * time.Second)
 	if m = bound(); m.GetWaitMs() != m.GetBotsInMs() || m.GetBotsInMs() > 4500 {
-		t.Errorf("others had waited less: %v", m)
+		t.Errorf("after 6 s: %v", m)
 	}
 	s.pass(6 * time.Second)
 	if len(s.created) != 1 {
@@ -141,105 +137,7 @@ func TestProgressWithBots(t *testing.T) {
 	}
 }
 
-// No more are told than the bound after each look, and nobody is left out for long.
-func TestProgressIsBounded(t *testing.T) {
-	w := newWorld(t, func(s *coordpb.Settings) { s.MaxTickets, s.MaxIdle = 10_000, 10_000 })
-	const tickets = 2*maxProgress + 500
-	for i := range tickets {
-		// Each alone with a wish of its own, as far as the queues have so many.
-		if r := w.one(joinFor(w.one(guest("")), 1, "bench", 0, uint32(1+i%3))); r.code != wirepb.Code_OK {
-			t.Fatal(r.code)
-		}
-	}
-	cfg := testConfig()
-	pushes := 0
-	seen := make(map[uint64]int)
-	cfg.Push = func(_ string, p *linkpb.Push) {
-		n := &wirepb.Notice{}
-		if err := proto.Unmarshal(p.Payload, n); err != nil {
-			t.Error(err)
-		}
-		seen[n.GetProgress().GetTicket()]++
-		pushes++
-	}
-	c, err := New(cfg)
-	if err != nil {
-		t.Fatal(err)
-	}
-	c.state = w.state
-	var tell teller
-	now := time.Unix(1000, 0)
-	w.do(firstProgress)
-	for round := 1; round <= 5; round++ {
-		pushes = 0
-		for range 10 {
-			now = now.Add(overviewEvery / 10)
-			tell.tell(c, now)
-		}
-		if want := min(maxProgress, tickets-(round-1)*maxProgress); pushes != max(0, want) {
-			t.Errorf("round %d: %d told, want %d", round, pushes, max(0, want))
-		}
-	}
-	if len(seen) != tickets || len(tell.told) != tickets {
-		t.Errorf("%d of %d tickets were told, %d are remembered", len(seen), tickets, len(tell.told))
-	}
-	if n := c.Counts().Progress; n != tickets {
-		t.Errorf("%d counted", n)
-	}
-	// Repetitions are bounded too, and in turn.
-	for range 30 {
-		pushes = 0
-		now = now.Add(overviewEvery)
-		if tell.tell(c, now); pushes > maxProgress {
-			t.Fatalf("%d told at once", pushes)
-		}
-	}
-	least, most := tickets, 0
-	for _, n := range seen {
-		least, most = min(least, n), max(most, n)
-	}
-	if least < 5 || most > least+1 {
-		t.Errorf("some were told %d times, others %d times", least, most)
-	}
-}
-
-// While there is always something new for everybody, all are told in turn; it is news how long one will wait.
-func TestProgressInTurn(t *testing.T) {
-	w := newWorld(t, func(s *coordpb.Settings) { s.MaxTickets, s.MaxIdle = 10_000, 10_000 })
-	w.queued(2*maxProgress+500, "bench")
-	cfg := testConfig()
-	seen := make(map[uint64]int)
-	cfg.Push = func(_ string, p *linkpb.Push) {
-		n := &wirepb.Notice{}
-		if err := proto.Unmarshal(p.Payload, n); err != nil {
-			t.Error(err)
-		}
-		seen[n.GetProgress().GetTicket()]++
-	}
-	c, err := New(cfg)
-	if err != nil {
-		t.Fatal(err)
-	}
-	c.state = w.state
-	var tell teller
-	now := time.Unix(1000, 0)
-	w.do(firstProgress)
-	for round := range 25 {
-		for range maxWaits {
-			c.waits.note([]wait{{waitKind{queueKey{modeKey{"bench", "xuezhan"}, 1, 1}, 1}, uint64(5000 + round)}}, w.now)
-		}
-		now = now.Add(overviewEvery)
-		tell.tell(c, now)
-	}
-	for id := range uint64(2*maxProgress + 500) {
-		if n := seen[id+1]; n != 10 {
-			t.Fatalf("ticket %d was told %d times in 25 turns of which each has two of five", id+1, n)
-		}
-	}
-}
-
-// Whatever happens, a ticket is told once a second at most, what is told was true a second ago, and what is
-// remembered of tickets ends with them.
+// Whatever happens, a ticket is told once a second at most, and what is told was true a second ago.
 func TestProgressProperties(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		s := newStepped(t, nil)
@@ -251,7 +149,7 @@ func TestProgressProperties(t *testing.T) {
 			ticket uint64
 		}
 		var seats []*seat
-		last := make(map[uint64]time.Time)
+		last, people := make(map[uint64]time.Time), make(map[uint64]uint32)
 		check := func() {
 			for _, p := range s.pushed {
 				n := &wirepb.Notice{}
@@ -265,15 +163,12 @@ func TestProgressProperties(t *testing.T) {
 				if at, before := last[m.Ticket]; before && s.now.Sub(at) < overviewEvery-100*time.Millisecond {
 					rt.Fatalf("ticket %d told after %v", m.Ticket, s.now.Sub(at))
 				}
-				last[m.Ticket] = s.now
+				last[m.Ticket], people[m.Ticket] = s.now, m.People
 				if m.People < 1 || m.People > m.Seats || m.BotsInMs > 0 && m.WaitMs > m.BotsInMs {
 					rt.Fatalf("told %v", m)
 				}
 			}
 			s.pushed = nil
-			if n, most := len(s.steps.loop.teller.told), 12; n > most {
-				rt.Fatalf("%d tickets are remembered", n)
-			}
 		}
 		for range rapid.IntRange(5, 30).Draw(rt, "steps") {
 			switch rapid.IntRange(0, 3).Draw(rt, "what") {
@@ -315,14 +210,10 @@ func TestProgressProperties(t *testing.T) {
 			s.pass(100 * time.Millisecond)
 			check()
 		}
-		o := s.c.overview(s.now)
-		for _, one := range o.seekers {
-			if known := s.steps.loop.teller.told[one.ticket]; known.people != one.people {
-				rt.Fatalf("ticket %d knows of %d people, there are %d", one.ticket, known.people, one.people)
+		for _, t := range kept(s.c).GetWaiting() {
+			if now := s.c.progress(t.Id, s.now); now.GetPeople() != people[t.Id] {
+				rt.Fatalf("ticket %d knows of %d people, there are %d", t.Id, people[t.Id], now.GetPeople())
 			}
-		}
-		if n, m := len(o.seekers), len(s.steps.loop.teller.told); n > 0 && n != m {
-			rt.Fatalf("%d wait, %d are remembered: %v", n, m, fmt.Sprint(s.steps.loop.teller.told))
 		}
 	})
 }

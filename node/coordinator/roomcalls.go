@@ -8,6 +8,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
@@ -22,7 +23,7 @@ const (
 
 // room puts what a player wants about rooms into the log.
 func (c *Coordinator) room(req *linkpb.Request, reply func(*linkpb.Response)) {
-	c.attendance.here(req.GetEpoch())
+	c.attend(func(a *state.Attendance) { a.Here(req.GetEpoch()) })
 	switch req.GetMethod() {
 	case "room.talk":
 		converse(reply, func() (proto.Message, error) { return c.talked(req) })
@@ -37,11 +38,7 @@ func (c *Coordinator) room(req *linkpb.Request, reply func(*linkpb.Response)) {
 		return
 	}
 	r := request{command: command, room: true, reply: reply, trace: req.GetTrace(), span: c.cfg.Tracer.Join(req.GetTrace(), waitStep)}
-	c.withPurses(command.GetRoom(), func() {
-		if code := c.in.put(r); code != wirepb.Code_OK {
-			r.refuse(code)
-		}
-	})
+	c.withPurses(command.GetRoom(), func() { c.put(r) })
 }
 
 // withPurses calls next once a start says what everybody in the room has, if that matters.
@@ -50,16 +47,8 @@ func (c *Coordinator) withPurses(a *coordpb.RoomAct, next func()) {
 		next()
 		return
 	}
-	var all []game.PlayerID
-	least := uint64(0)
 	c.mu.Lock()
-	if p := c.state.players[game.PlayerID(a.GetPlayer())]; p != nil && p.room != nil && p.room.play.GetQueue() != "" {
-		play := p.room.play
-		least = c.state.floor(queueKey{modeKey{play.GetQueue(), play.GetMode()}, play.GetStake(), play.GetHands()})
-		for _, m := range p.room.members {
-			all = append(all, m.player)
-		}
-	}
+	all, least := c.state.Party(game.PlayerID(a.GetPlayer()))
 	c.mu.Unlock()
 	c.purses(all, least, func(purses []*coordpb.Purse) {
 		a.Purses = purses
@@ -69,7 +58,7 @@ func (c *Coordinator) withPurses(a *coordpb.RoomAct, next func()) {
 
 // levelLow refuses for good, because a client that asked again would wait for an operator. Only the leader does: others may be behind.
 func (c *Coordinator) levelLow(what string, level uint32) error {
-	if !c.in.leads() {
+	if !c.leads() {
 		return game.Errorf(wirepb.Code_NOT_LEADER, "")
 	}
 	return game.Errorf(wirepb.Code_LEVEL_LOW, "%s needs level %d of the cluster", what, level)
@@ -79,8 +68,8 @@ func (c *Coordinator) readRoom(req *linkpb.Request) (*coordpb.Command, error) {
 	switch {
 	case req.GetPlayer() == 0:
 		return nil, game.Errorf(wirepb.Code_NOT_LOGGED_IN, "no player")
-	case Level(c.View().Members) < LevelRooms:
-		return nil, c.levelLow("a room", LevelRooms)
+	case state.Level(c.View().Members) < state.LevelRooms:
+		return nil, c.levelLow("a room", state.LevelRooms)
 	case req.GetMethod() == "room.show":
 		return &coordpb.Command{Body: &coordpb.Command_Binding{Binding: &coordpb.Binding{Player: req.GetPlayer(), Epoch: req.GetEpoch()}}}, nil
 	}
@@ -151,7 +140,7 @@ func (c *Coordinator) readRoom(req *linkpb.Request) (*coordpb.Command, error) {
 // readPlay checks what a room is to play. The log has all of its rules, so that no replica needs to know them.
 func (c *Coordinator) readPlay(m *wirepb.RoomPlay) (*coordpb.RoomPlay, error) {
 	if m.GetQueue() != "" {
-		if len(m.GetQueue()) > maxQueueName || len(m.GetMode()) > maxQueueName {
+		if len(m.GetQueue()) > state.MaxQueueName || len(m.GetMode()) > state.MaxQueueName {
 			return nil, game.Errorf(wirepb.Code_QUEUE_UNKNOWN, "a name that is too long")
 		}
 		return &coordpb.RoomPlay{Queue: m.GetQueue(), Mode: m.GetMode(), Stake: m.GetStake(), Hands: m.GetHands()}, nil
@@ -161,8 +150,8 @@ func (c *Coordinator) readPlay(m *wirepb.RoomPlay) (*coordpb.RoomPlay, error) {
 		play.Hands = defaultRoomHands
 	}
 	if m.GetWatchS() != 0 || m.GetUnwatched() {
-		if Level(c.View().Members) < LevelWatchers {
-			return nil, c.levelLow("who may watch", LevelWatchers)
+		if state.Level(c.View().Members) < state.LevelWatchers {
+			return nil, c.levelLow("who may watch", state.LevelWatchers)
 		}
 		play.WatchS, play.Unwatched = min(m.GetWatchS(), maxWatch), m.GetUnwatched()
 	}
@@ -190,50 +179,5 @@ func (c *Coordinator) roomOf(command *coordpb.Command) *wirepb.Room {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if p := c.state.players[game.PlayerID(id)]; p != nil && p.room != nil {
-		return c.state.roomMessage(p.room)
-	}
-	return &wirepb.Room{Revision: c.state.lastRevision}
-}
-
-// roomNews is what the people of one room, or somebody who is out, are to be told.
-type roomNews struct {
-	room *wirepb.Room
-	to   []notice
-}
-
-// news are those of a batch. Of a room that has changed several times only the last state counts.
-func (s *state) news(e *effects) (all []roomNews) {
-	for _, n := range e.out {
-		if p := s.players[n.player]; p == nil || p.room == nil { // or he is in another one by now
-			all = append(all, roomNews{&wirepb.Room{Revision: n.revision, Left: n.code}, []notice{n}})
-		}
-	}
-	for _, r := range e.rooms {
-		if s.rooms[r.code] != r {
-			continue
-		}
-		one := roomNews{room: s.roomMessage(r)}
-		for _, m := range r.members {
-			p := s.players[m.player]
-			one.to = append(one.to, notice{gateway: p.gateway, session: p.session, epoch: p.epoch})
-		}
-		all = append(all, one)
-	}
-	return all
-}
-
-func (c *Coordinator) tellRooms(all []roomNews) {
-	for _, one := range all {
-		payload, err := proto.Marshal(&wirepb.Notice{Body: &wirepb.Notice_Room{Room: one.room}})
-		if err != nil {
-			c.cfg.Logger.Error("notice cannot be encoded", "error", err)
-			continue
-		}
-		for _, n := range one.to {
-			if n.gateway != "" {
-				c.cfg.Push(n.gateway, &linkpb.Push{Session: n.session, Epoch: n.epoch, Kind: wirepb.Push_NOTICE, Payload: payload})
-			}
-		}
-	}
+	return c.state.Room(game.PlayerID(id))
 }

@@ -7,6 +7,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/coordinator/state"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire"
@@ -15,7 +16,7 @@ import (
 
 // What the cluster's level lacks is refused so that no client asks again.
 func TestRoomsBelowTheirLevel(t *testing.T) {
-	for _, level := range []uint32{LevelRooms - 1, LevelWatchers - 1} {
+	for _, level := range []uint32{state.LevelRooms - 1, state.LevelWatchers - 1} {
 		old := func(c *Config) {
 			c.Birth = func() Birth {
 				return Birth{Cluster: "c1", Members: members("node-1", "node-2", "node-3"), Level: level}

@@ -29,7 +29,7 @@ func (c *Coordinator) talked(req *linkpb.Request) (*wirepb.TalkReply, error) {
 	if err := decode(req, m); err != nil {
 		return nil, err
 	}
-	if !c.in.leads() {
+	if !c.leads() {
 		return nil, game.Errorf(wirepb.Code_NOT_LEADER, "this node does not lead the coordinator")
 	}
 	id := game.PlayerID(req.GetPlayer())
@@ -41,51 +41,21 @@ func (c *Coordinator) talked(req *linkpb.Request) (*wirepb.TalkReply, error) {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	p := c.state.players[id]
-	if err := inRoom(p, req); err != nil {
+	circle, err := c.state.Circle(id, req.GetEpoch())
+	if err != nil {
 		return nil, err
 	}
 	if answer.Line == nil {
-		answer.Lines = c.said.After(p.room.code, id, m.After)
+		answer.Lines = c.said.After(circle.Code, id, m.After)
 		return answer, nil
 	}
 	now := c.cfg.Now()
-	answer.Line.Player, answer.Line.Name, answer.Line.Key, answer.Line.TimeMs = uint64(id), p.name, m.Key, now.UnixMilli()
-	var hearers []game.PlayerID
-	for _, other := range p.room.members {
-		hearers = append(hearers, other.player)
-	}
-	c.said.Keep(len(c.state.rooms), func(code uint32) bool { return c.state.rooms[code] != nil })
-	line, fresh, err := c.said.Say(p.room.code, answer.Line, hearers, c.state.now, now)
+	answer.Line.Player, answer.Line.Name, answer.Line.Key, answer.Line.TimeMs = uint64(id), c.state.Who(id).Name, m.Key, now.UnixMilli()
+	c.said.Keep(c.state.Counts().Rooms, c.state.HasRoom)
+	line, fresh, err := c.said.Say(circle.Code, answer.Line, circle.Players, c.state.Now(), now)
 	if answer.Line = line; err != nil || !fresh {
 		return answer, err
 	}
-	return answer, c.tellRoomLocked(p, &wirepb.Notice{Body: &wirepb.Notice_Said{
-		Said: &wirepb.Said{Line: line, Place: &wirepb.Said_Room{Room: p.room.code}},
-	}})
-}
-
-// inRoom refuses who is in no room, or no longer here.
-func inRoom(p *player, req *linkpb.Request) error {
-	switch {
-	case p == nil || p.room == nil:
-		return game.Errorf(wirepb.Code_NO_ROOM, "the player is in no room")
-	case req.GetEpoch() < p.epoch:
-		return game.Errorf(wirepb.Code_SUPERSEDED, "epoch %d, the player is at %d", req.GetEpoch(), p.epoch)
-	}
-	return nil
-}
-
-// tellRoomLocked tells the others in a player's room.
-func (c *Coordinator) tellRoomLocked(p *player, n *wirepb.Notice) error {
-	payload, err := proto.Marshal(n)
-	if err != nil {
-		return err
-	}
-	for _, m := range p.room.members {
-		if other := c.state.players[m.player]; other != nil && other != p && other.gateway != "" {
-			c.cfg.Push(other.gateway, &linkpb.Push{Session: other.session, Epoch: other.epoch, Kind: wirepb.Push_NOTICE, Payload: payload})
-		}
-	}
-	return nil
+	c.push(circle.Tell(&wirepb.Notice{Body: &wirepb.Notice_Said{Said: &wirepb.Said{Line: line, Place: &wirepb.Said_Room{Room: circle.Code}}}}))
+	return answer, nil
 }

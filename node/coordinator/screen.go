@@ -22,7 +22,7 @@ const (
 
 // screen is what a room watches together. Like what is said there it is in no entry, and lasts as long as the coordinator has this leader.
 type screen struct {
-	room  *room // another one may get its code later
+	room  any // of its Circle
 	shown *wirepb.Screen
 	at    time.Time
 	often *rate.Limiter
@@ -34,7 +34,7 @@ func (c *Coordinator) screened(req *linkpb.Request) (*wirepb.ScreenReply, error)
 	if err := decode(req, m); err != nil {
 		return nil, err
 	}
-	if !c.in.leads() {
+	if !c.leads() {
 		return nil, game.Errorf(wirepb.Code_NOT_LEADER, "this node does not lead the coordinator")
 	}
 	if len(m.GetScreen().GetLink())+len(m.GetScreen().GetClip()) > maxScreenLink || m.GetScreen().GetSpeed() > maxScreenSpeed {
@@ -42,13 +42,13 @@ func (c *Coordinator) screened(req *linkpb.Request) (*wirepb.ScreenReply, error)
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	p := c.state.players[game.PlayerID(req.GetPlayer())]
-	if err := inRoom(p, req); err != nil {
+	circle, err := c.state.Circle(game.PlayerID(req.GetPlayer()), req.GetEpoch())
+	if err != nil {
 		return nil, err
 	}
-	now, code := c.cfg.Now(), p.room.code
+	now, code := c.cfg.Now(), circle.Code
 	shows := c.screens[code]
-	if shows != nil && shows.room != p.room {
+	if shows != nil && shows.room != circle.Room {
 		shows = nil
 	}
 	if m.Screen == nil {
@@ -60,13 +60,13 @@ func (c *Coordinator) screened(req *linkpb.Request) (*wirepb.ScreenReply, error)
 		return &wirepb.ScreenReply{Screen: shown}, nil
 	}
 	if shows == nil {
-		if len(c.screens) > 2*len(c.state.rooms) {
-			maps.DeleteFunc(c.screens, func(code uint32, _ *screen) bool { return c.state.rooms[code] == nil })
+		if len(c.screens) > 2*c.state.Counts().Rooms {
+			maps.DeleteFunc(c.screens, func(code uint32, _ *screen) bool { return !c.state.HasRoom(code) })
 		}
 		if c.screens == nil {
 			c.screens = make(map[uint32]*screen)
 		}
-		shows = &screen{room: p.room, often: rate.NewLimiter(rate.Every(screenEvery), screenBurst)}
+		shows = &screen{room: circle.Room, often: rate.NewLimiter(rate.Every(screenEvery), screenBurst)}
 		c.screens[code] = shows
 	}
 	if !shows.often.AllowN(now, 1) {
@@ -75,5 +75,6 @@ func (c *Coordinator) screened(req *linkpb.Request) (*wirepb.ScreenReply, error)
 	// Made anew, since a message keeps whatever else a client has put into it.
 	shown := &wirepb.Screen{Link: m.Screen.Link, Clip: m.Screen.Clip, Step: m.Screen.Step, Speed: m.Screen.Speed, Player: req.GetPlayer()}
 	shows.shown, shows.at = shown, now
-	return &wirepb.ScreenReply{Screen: shown}, c.tellRoomLocked(p, &wirepb.Notice{Body: &wirepb.Notice_Screen{Screen: shown}})
+	c.push(circle.Tell(&wirepb.Notice{Body: &wirepb.Notice_Screen{Screen: shown}}))
+	return &wirepb.ScreenReply{Screen: shown}, nil
 }

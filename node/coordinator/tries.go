@@ -31,13 +31,7 @@ type tried struct {
 
 // mayTry takes one try from the player and from his address.
 func (c *Coordinator) mayTry(player uint64) bool {
-	c.mu.Lock()
-	p := c.state.players[game.PlayerID(player)]
-	var origin uint64
-	if p != nil {
-		origin = p.origin
-	}
-	c.mu.Unlock()
+	origin := c.Who(game.PlayerID(player)).Origin
 	now := c.cfg.Now()
 	return c.tries.take(tried{id: player}, now) && (origin == 0 || c.tries.take(tried{true, origin}, now))
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"strings"
 	"testing"
-	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -17,7 +16,7 @@ import (
 // A replica that meets an unknown part in an entry, from a newer build, halts before any part of the
 // entry takes effect.
 func TestUnknownHalts(t *testing.T) {
-	c := &Coordinator{cfg: Config{OnView: func(View) {}, Now: time.Now}, state: newState(), in: newInbox(1)}
+	c := newStepped(t, nil).c
 	state := func() []byte {
 		w, err := c.Snapshot()
 		if err != nil {
@@ -60,19 +59,17 @@ func TestUnknownHalts(t *testing.T) {
 }
 
 func TestUnknownInSnapshot(t *testing.T) {
-	w := newWorld(t, nil)
-	good := w.bytes()
-	in := &coordpb.Snapshot{}
-	if err := proto.Unmarshal(good, in); err != nil {
-		t.Fatal(err)
-	}
+	s := newStepped(t, nil)
+	s.lead(true)
+	s.settle()
+	in := kept(s.c)
 	for where, m := range versionstest.Newer(in) {
-		if _, err := restore(must(proto.Marshal(m))); !errors.As(err, new(raftgroup.Halt)) {
+		if err := s.c.Restore(bytes.NewReader(must(proto.Marshal(m)))); !errors.As(err, new(raftgroup.Halt)) {
 			t.Errorf("%s: %v", where, err)
 		}
 	}
 	in.Version++
-	_, err := restore(must(proto.Marshal(in)))
+	err := s.c.Restore(bytes.NewReader(must(proto.Marshal(in))))
 	var h raftgroup.Halt
 	if !errors.As(err, &h) || !strings.Contains(h.Reason, "version 2") {
 		t.Errorf("a newer version: %v", err)

@@ -3,6 +3,8 @@ package coordinator
 import (
 	"slices"
 
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/planted"
@@ -22,6 +24,26 @@ type View struct {
 	Manual    bool     // an operator has to let new nodes in
 
 	Replacing *Replacement // nil = no disk is being replaced
+
+	Message *coordpb.View // that it was read from
+}
+
+// ViewOf reads a view as the state makes it, and as it travels.
+func ViewOf(m *coordpb.View) View {
+	v := View{
+		Cluster: m.GetCluster(), Members: m.GetMembers(), Message: m,
+		Voters: m.GetVoters(), Arranging: m.GetArranging(), Hold: m.GetHold(), Votes: m.GetVotes(), Manual: m.GetManual(),
+	}
+	for _, s := range m.GetShards() {
+		v.Shards = append(v.Shards, Shard{ID: game.GroupID(s.GetId()), Replicas: s.GetReplicas(), First: s.GetFirst(), Arranging: s.GetArranging()})
+	}
+	if r := m.GetReplacement(); r != nil {
+		v.Replacing = &Replacement{Node: r.GetName(), Server: r.GetServer()}
+		for _, id := range r.GetGroups() {
+			v.Replacing.Groups = append(v.Replacing.Groups, game.GroupID(id))
+		}
+	}
+	return v
 }
 
 // Replacement is a node that runs on a new disk, which is not yet a member of
@@ -67,7 +89,9 @@ func (v View) Changing() (groups []Changing) {
 func (v View) Wanted(id game.GroupID) (members []raftgroup.Member) {
 	if id == game.Coordinator {
 		for _, m := range v.Members.GetMembers() {
-			members = append(members, raftgroup.Member{ID: raftgroup.ServerID(m.Server), Voter: slices.Contains(v.Voters, m.Name)})
+			if votes := slices.Contains(v.Voters, m.Name); votes || state.Level(v.Members) < state.LevelLists {
+				members = append(members, raftgroup.Member{ID: raftgroup.ServerID(m.Server), Voter: votes})
+			}
 		}
 		return members
 	}
@@ -92,13 +116,18 @@ func (s Shard) KeptBy(node string, onDisk bool) bool {
 	return slices.Contains(s.Replicas, node) || onDisk && s.Arranging != 0 && !planted.Is(planted.LeavesTooSoon)
 }
 
+// KeptBy is as Shard.KeptBy, for the coordinator's group. Below state.LevelLists all nodes are in that.
+func (v View) KeptBy(node string, onDisk bool) bool {
+	return state.Level(v.Members) < state.LevelLists || Shard{Replicas: v.Voters, Arranging: v.Arranging}.KeptBy(node, onDisk)
+}
+
 // Surplus returns those of the groups on a node's disk that it is to keep no longer.
 func (v View) Surplus(groups []raftgroup.GroupID, node string) (ids []raftgroup.GroupID) {
 	if v.Cluster == "" {
 		return nil
 	}
 	for _, id := range groups {
-		kept := id == raftgroup.Coordinator || slices.ContainsFunc(v.Shards, func(s Shard) bool {
+		kept := id == raftgroup.Coordinator && v.KeptBy(node, true) || slices.ContainsFunc(v.Shards, func(s Shard) bool {
 			return s.ID == game.GroupID(id) && s.KeptBy(node, true)
 		})
 		if planted.Is(planted.KeepsForEver) && len(v.Wanted(game.GroupID(id))) == 0 {
@@ -109,23 +138,4 @@ func (v View) Surplus(groups []raftgroup.GroupID, node string) (ids []raftgroup.
 		}
 	}
 	return ids
-}
-
-// Counts describe the state for health pages and tests.
-type Counts struct {
-	NowMs   uint64 // log time
-	Players int    // remembered
-	Idle    int    // players among them without ticket or table
-	Waiting int    // tickets in a queue
-	Queues  int    // with a waiting ticket
-	Pending int    // tables not confirmed by their shard yet
-	Tables  int    // confirmed, not ended
-	Rooms   int
-	Revoked int // logins that were ended before their time
-	// Of this process:
-	Busy      uint64 // requests refused by the full mailbox
-	Lists     uint64 // queue.list answered
-	Overviews uint64 // times that the queues were looked through, for lists and for progress
-	Progress  uint64 // notices of a ticket's progress
-	Unqueued  uint64 // tickets that have ended although their players did not ask for it
 }

@@ -108,7 +108,7 @@ func newHouse(t *testing.T) *house {
 	h := &house{t: t, shelf: &shelf{map[int32]game.Daily{}, map[game.PlayerID]map[int32]game.Attempt{}}, now: time.Date(2026, 12, 23, 9, 0, 0, 0, time.UTC), game: g}
 	h.s, err = daily.New(daily.Config{
 		Dailies: h.shelf, Games: map[string]game.Game{g.Name(): g}, Pool: pool{}, Now: func() time.Time { return h.now },
-		Names: home.Names{Remembered: func(game.PlayerID) string { return "Li Wei" }, Logger: slog.New(slog.DiscardHandler)}, Timeout: time.Minute,
+		Names: home.Names{Remembered: home.Each(func(game.PlayerID) string { return "Li Wei" }), Logger: slog.New(slog.DiscardHandler)}, Timeout: time.Minute,
 	})
 	if err != nil {
 		t.Fatal(err)

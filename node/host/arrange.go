@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator"
+	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
@@ -61,7 +62,7 @@ func (n *node) arrange(ctx context.Context) error {
 				}
 			}
 			if !done && group.ID == game.Coordinator && group.Replaced {
-				break // the new disk learns from the coordinator's log which shards it keeps
+				break // below state.LevelLists the new disk learns from the coordinator's log which shards it keeps
 			}
 		}
 		n.plan(ctx, v)
@@ -118,12 +119,12 @@ func (n *node) align(ctx context.Context, id game.GroupID) (*linkpb.AlignReply, 
 		defer r.aligning.Store(false)
 	}
 	term := group.State().Term
-	v := n.coord.View()
+	v := n.roster.View()
 	want := v.Wanted(id)
 	if len(want) == 0 {
 		return nil, fmt.Errorf("host: nobody is to keep group %d", id)
 	}
-	if id != game.Coordinator && coordinator.Level(v.Members) >= coordinator.LevelNodes {
+	if level := state.Level(v.Members); level >= state.LevelLists || id != game.Coordinator && level >= state.LevelNodes {
 		if why := n.awaited(ctx, group, want, v.Members); why != "" {
 			return &linkpb.AlignReply{Waiting: why}, nil
 		}
@@ -170,7 +171,7 @@ func (n *node) alignShard(req *linkpb.Request, reply func(*linkpb.Response)) {
 		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: err.Error()})
 		return
 	}
-	if n.coord.View().Members.GetNumber() < m.Members {
+	if n.roster.View().Members.GetNumber() < m.Members {
 		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "an older member list"})
 		return
 	}

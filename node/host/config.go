@@ -87,7 +87,7 @@ type Config struct {
 	MaxLevel uint32
 
 	// Queues is a queues.json: what players may choose. It is read when the cluster begins, and has no effect
-	// later; "" = coordinator.DefaultQueues. BotsAfter is the wait after which bots fill a table in these.
+	// later; "" = state.DefaultQueues. BotsAfter is the wait after which bots fill a table in these.
 	Queues    string
 	BotsAfter time.Duration // default 10 s
 	// How bots play with people: BotStrength is the name of a game.Strength, default strong, BotPace

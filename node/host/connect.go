@@ -3,7 +3,10 @@ package host
 import (
 	"context"
 	"fmt"
+	"path/filepath"
 	"time"
+
+	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/account"
 	"teahouse/node/archive"
@@ -12,8 +15,10 @@ import (
 	"teahouse/node/home"
 	"teahouse/node/ingress"
 	"teahouse/node/ladder"
+	"teahouse/node/leader"
 	"teahouse/node/login"
 	"teahouse/node/remote"
+	"teahouse/node/roster"
 	"teahouse/node/topic"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
@@ -28,7 +33,7 @@ import (
 func (n *node) connect(cfg link.Config) error {
 	accounts, err := account.New(account.Config{
 		Results: n.cached, Pool: n.lookup, Derive: n.signer.Derive, Logger: n.cfg.Logger,
-		Name: func(player game.PlayerID) string { return n.coord.Name(player) }, // made below, before any link
+		Remembered: n.remembered,
 	})
 	if err != nil {
 		return err
@@ -76,7 +81,7 @@ func (n *node) connect(cfg link.Config) error {
 		Coordinator: func(ctx context.Context, req *linkpb.Request) (*linkpb.Response, error) {
 			return n.peers.Call(ctx, game.Coordinator, req) // made below, before any link
 		},
-		Ended: func(player, family uint64) bool { return n.coord.Ended(player, family) },
+		Ended: func(player, family uint64) bool { return n.roster.Ended(player, family) },
 	})
 	if err != nil {
 		return err
@@ -102,9 +107,7 @@ func (n *node) connect(cfg link.Config) error {
 	}
 	n.signer.Once(n.topics.Accepted)
 	services[link.MethodFollow], services[link.MethodTell] = n.topics.Follow, n.topics.Told
-	services[link.MethodRenew] = n.accounts.Renew(func(from string, req *linkpb.Request, reply func(*linkpb.Response)) {
-		n.coord.Renew(from, req, reply) // made below, before any link
-	})
+	services[link.MethodRenew] = n.accounts.Renew(n.renew)
 	if n.objects != nil {
 		services[link.MethodObject] = n.object
 	}
@@ -118,7 +121,7 @@ func (n *node) connect(cfg link.Config) error {
 	}
 	n.in, err = ingress.New(ingress.Config{
 		Link: cfg, Methods: wire.NewMethods(), Services: services,
-		Ended:  func(player, family uint64) bool { return n.coord.Ended(player, family) },
+		GoesOn: n.goesOn,
 		OnPeer: n.onPeer, Tracer: n.tracer,
 		OnEnd: func(process string) { n.topics.Unlinked(process) },
 	})
@@ -135,7 +138,7 @@ func (n *node) connect(cfg link.Config) error {
 	}
 	n.coord, err = coordinator.New(coordinator.Config{
 		Node: n.name,
-		Propose: func(data []byte) coordinator.Future {
+		Propose: func(data []byte) leader.Future {
 			group, ok := n.raft.Group(raftgroup.Coordinator)
 			if !ok {
 				return failed{raftgroup.ErrNotLeader}
@@ -156,6 +159,15 @@ func (n *node) connect(cfg link.Config) error {
 		OnView: n.onView,
 		Tracer: n.tracer,
 		Logger: n.cfg.Logger,
+	})
+	if err != nil {
+		return err
+	}
+	n.roster, err = roster.Open(roster.Config{
+		Node: n.name, Server: string(n.server), File: filepath.Join(n.cfg.Data, viewFile), Level: birthLevel(n.birth), Levels: n.cfg.levels(), Replica: n.coord, Logger: n.log,
+		Call: func(ctx context.Context, method string, ask, answer proto.Message) error {
+			return n.call(ctx, game.Coordinator, method, 0, ask, answer)
+		},
 	})
 	return err
 }

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/node/coordinator"
+	"teahouse/node/coordinator/state"
 )
 
 func TestQueuesAreWhole(t *testing.T) {
@@ -31,7 +31,7 @@ func TestQueuesAreWhole(t *testing.T) {
 			}
 		}
 	}
-	for want, m := range map[string]coordinator.Mode{
+	for want, m := range map[string]state.Mode{
 		`no game "go"`: {Name: "m", Game: "go"},
 		`"komi"`:       {Name: "m", Game: "gomoku", Rules: `{"komi":6}`},
 		`"cap"`:        {Name: "m", Game: "mahjong", Rules: `{"cap":-1}`},

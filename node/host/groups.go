@@ -51,6 +51,9 @@ func (g coordinatorGroup) Request(from string, req *linkpb.Request, reply func(*
 	case link.MethodOld:
 		g.node.oldThings(req, reply)
 		return
+	case link.MethodFetch:
+		reply(g.node.fetched(from, req))
+		return
 	case link.MethodPresent:
 		g.node.present(from, req, reply)
 		return

@@ -26,6 +26,7 @@ import (
 	"teahouse/node/rank"
 	"teahouse/node/remote"
 	"teahouse/node/retention"
+	"teahouse/node/roster"
 	"teahouse/node/topic"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gormstore"
@@ -44,8 +45,11 @@ import (
 	"teahouse/registry/signed"
 )
 
-// knownFile is in the data folder, and keeps the nodes' last addresses.
-const knownFile = "known-nodes.json"
+// Files of the data folder.
+const (
+	knownFile = "known-nodes.json" // the nodes' last addresses
+	viewFile  = "view.pb"          // see package roster
+)
 
 // node is the assembled process.
 type node struct {
@@ -90,6 +94,7 @@ type node struct {
 	in        *ingress.Ingress
 	peers     *remote.Peers
 	coord     *coordinator.Coordinator
+	roster    *roster.Roster
 	page      *status.Page
 
 	keeping    sync.Mutex // held while a replica of a shard is begun or deleted
@@ -103,11 +108,11 @@ type node struct {
 	contacts   link.Contacts
 	disk       *store.Disk
 	space      *space
-	views      chan coordinator.View // capacity 1: newest view that follow has not handled yet
-	newLevel   chan uint32           // capacity 1: highest level in member lists from links
-	replaced   chan error            // capacity 1: errReplaced or errLetGo, from a member list that a link has brought, or errOutdated
-	displaced  atomic.Bool           // the registry shows another server under this name
-	leaving    atomic.Bool           // the node gives its leaderships away and accepts no more
+	roll       roster.Roll
+	newLevel   chan uint32 // capacity 1: highest level in member lists from links
+	replaced   chan error  // capacity 1: errReplaced or errLetGo, from a member list that a link has brought, or errOutdated
+	displaced  atomic.Bool // the registry shows another server under this name
+	leaving    atomic.Bool // the node gives its leaderships away and accepts no more
 
 	registered registered
 
@@ -172,7 +177,6 @@ func run(ctx context.Context, settings *Config) (err error) {
 		cfg: cfg, creds: creds, name: who.Name, signer: signer, directory: newDirectory(), used: disk.Used(), disk: disk,
 		server:       raftgroup.ServerID(who.Name + "-" + disk.ID()),
 		log:          cfg.Logger.With("node", who.Name),
-		views:        make(chan coordinator.View, 1),
 		replaced:     make(chan error, 1),
 		newLevel:     make(chan uint32, 1),
 		shards:       make(map[game.GroupID]*replica),
@@ -242,7 +246,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 
 	n.old, err = retention.New(retention.Config{
 		Store: n.store, Leads: n.leadsCoordinator, Keep: cfg.Keep, Logger: n.log,
-		Known: func(player game.PlayerID) bool { return n.coord.Name(player) != "" }, // made below, before anybody leads
+		Known: func(player game.PlayerID) bool { return n.coord.Who(player).Name != "" }, // made below, before anybody leads
 	})
 	if err != nil {
 		return err

@@ -9,7 +9,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/coordinator"
+	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
@@ -124,7 +124,9 @@ func (n *node) retired(m *linkpb.Members) error {
 // onMembers handles a member list from a link. A node that was paused and replaced meanwhile learns it here:
 // while another process uses the same name, the links of both break before a call could be answered.
 func (n *node) onMembers(m *linkpb.Members) {
-	n.heardLevel(coordinator.Level(m))
+	n.heardLevel(state.Level(m))
+	n.roster.Heard(m)
+	n.in.SetMembers(m) // homes go by it, also at a node that does not reach the coordinator
 	if err := n.retired(m); err != nil {
 		select {
 		case n.replaced <- err:
@@ -144,7 +146,7 @@ func (n *node) refuseJoin(from string, req *linkpb.Request) *linkpb.Response {
 	if !ok {
 		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
 	}
-	st := group.Status()
+	st := n.answering(group)
 	if !st.Leading {
 		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
 	}

@@ -8,7 +8,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/coordinator"
+	"teahouse/node/coordinator/state"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/versions"
@@ -52,13 +52,13 @@ func (n *node) level(req *linkpb.Request, reply func(*linkpb.Response)) {
 		return
 	}
 	list := n.coord.View().Members
-	silent, unheard := unanswered(group.Status(), list)
+	silent, unheard := unanswered(n.answering(group), list)
 	if m.Raise == 0 {
 		answerLevel(list, silent, reply)
 		return
 	}
-	if m.Raise <= coordinator.Level(list) {
-		refuse(wirepb.Code_BAD_REQUEST, "the cluster runs at level %d; a level is never lowered", coordinator.Level(list))
+	if m.Raise <= state.Level(list) {
+		refuse(wirepb.Code_BAD_REQUEST, "the cluster runs at level %d; a level is never lowered", state.Level(list))
 		return
 	}
 	for _, name := range m.Without {
@@ -68,7 +68,7 @@ func (n *node) level(req *linkpb.Request, reply func(*linkpb.Response)) {
 		}
 	}
 	var blocks []string
-	for _, b := range coordinator.Unable(list, m.Raise, m.Without) {
+	for _, b := range state.Unable(list, m.Raise, m.Without) {
 		if v := b.GetVersions(); v == nil {
 			blocks = append(blocks, b.Name+" has not reported its levels")
 		} else {

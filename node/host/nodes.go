@@ -8,8 +8,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
 	"teahouse/node/placement"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -35,7 +35,7 @@ func (n *node) nodes(req *linkpb.Request, reply func(*linkpb.Response)) {
 		n.answerNodes(group, reply)
 		return
 	}
-	silent, _ := unanswered(group.Status(), v.Members) // of the others it is not known: one may have just joined
+	silent, _ := unanswered(n.answering(group), v.Members) // of the others it is not known: one may have just joined
 	code, why := n.refuseNodes(m, v.Members, silent)
 	if code == wirepb.Code_OK {
 		code, why = n.refuseWish(m, v.Members)
@@ -130,8 +130,8 @@ func (n *node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []st
 		}
 	}
 	switch {
-	case coordinator.Level(members) < coordinator.LevelNodes:
-		return wirepb.Code_UNAVAILABLE, fmt.Sprintf("the cluster runs at level %d; nodes come and go from level %d on", coordinator.Level(members), coordinator.LevelNodes)
+	case state.Level(members) < state.LevelNodes:
+		return wirepb.Code_UNAVAILABLE, fmt.Sprintf("the cluster runs at level %d; nodes come and go from level %d on", state.Level(members), state.LevelNodes)
 	case len(set) > 1:
 		return wirepb.Code_BAD_REQUEST, "one change at a time"
 	case m.Successor != "":
@@ -161,8 +161,8 @@ func (n *node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []st
 		}
 	}
 	switch {
-	case m.Weigh != "" && (m.Weight < 1 || m.Weight > coordinator.MaxWeight):
-		return wirepb.Code_BAD_REQUEST, fmt.Sprintf("a weight of %d: want 1 to %d", m.Weight, coordinator.MaxWeight)
+	case m.Weigh != "" && (m.Weight < 1 || m.Weight > state.MaxWeight):
+		return wirepb.Code_BAD_REQUEST, fmt.Sprintf("a weight of %d: want 1 to %d", m.Weight, state.MaxWeight)
 	case m.Drain == "" || servers(members)[m.Drain] == "" || isDraining(members, m.Drain):
 		return wirepb.Code_OK, ""
 	case stay == 1:
@@ -191,7 +191,7 @@ func (n *node) placed(group *raftgroup.Group) *linkpb.NodesReply {
 	out := &linkpb.NodesReply{
 		Members: v.Members, Hold: v.Hold, Next: n.health.says(), Voters: v.Votes, Manual: v.Manual, Applicants: n.applicants.all(v.Members),
 	}
-	out.Silent, out.Unheard = unanswered(group.Status(), v.Members)
+	out.Silent, out.Unheard = unanswered(n.answering(group), v.Members)
 	out.Shards = append(out.Shards, &linkpb.Placement{Replicas: plan.Voters, Leader: n.name, Moving: plan.Electing})
 	for _, s := range plan.Shards {
 		out.Shards = append(out.Shards, &linkpb.Placement{

@@ -2,7 +2,6 @@ package host
 
 import (
 	"context"
-	"encoding/json"
 	"io/fs"
 	"os"
 	"sync/atomic"
@@ -19,10 +18,11 @@ import (
 
 // names says what players are called.
 func (n *node) names() home.Names {
-	return home.Names{
-		Remembered: func(player game.PlayerID) string { return n.coord.Name(player) }, // made later, before any link
-		Stored:     n.cached.Names, Logger: n.log,
-	}
+	return home.Names{Remembered: n.remembered, Stored: n.cached.Names, Logger: n.log}
+}
+
+func (n *node) remembered(ctx context.Context, players ...game.PlayerID) map[game.PlayerID]string {
+	return n.roster.Names(ctx, players...) // made later, before any link
 }
 
 // makePeople makes the services by which players talk and know each other.
@@ -39,7 +39,8 @@ func (n *node) makePeople() (err error) {
 		return err
 	}
 	n.people, err = people.New(people.Config{
-		People: n.store, News: n.store, Results: n.cached, Pool: n.talks, Names: names, Find: n.accounts.Find, Public: n.publicQueues, Logger: n.log,
+		People: n.store, News: n.store, Results: n.cached, Pool: n.talks, Names: names, Find: n.accounts.Find, Logger: n.log,
+		Public: func() []string { return n.roster.PublicQueues() },
 		Tell: func(ctx context.Context, players []game.PlayerID, m *wirepb.Notice) []game.PlayerID {
 			return n.topics.Tell(ctx, players, m)
 		},
@@ -50,7 +51,9 @@ func (n *node) makePeople() (err error) {
 			}
 			return here
 		},
-		Table:   func(player game.PlayerID) game.TableID { return n.coord.Table(player) },
+		Tables: func(ctx context.Context, players ...game.PlayerID) map[game.PlayerID]game.TableID {
+			return n.roster.Tables(ctx, players...)
+		},
 		Publish: func(topic string, m *wirepb.Notice) { n.topics.Publish(topic, m) },
 	})
 	return err
@@ -67,26 +70,6 @@ func presence(d linkpb.Doing) wirepb.Friend_Presence {
 		return wirepb.Friend_PLAYING
 	}
 	return wirepb.Friend_AWAY
-}
-
-// publicQueues lists the queues in which people play with each other.
-func (n *node) publicQueues() (names []string) {
-	var file struct {
-		Queues []struct {
-			Name           string
-			Alone, Untimed bool
-		}
-	}
-	text, err := n.coord.QueuesFile()
-	if err != nil || json.Unmarshal(text, &file) != nil {
-		return nil // they are shown when it is known again
-	}
-	for _, q := range file.Queues {
-		if !q.Alone && !q.Untimed {
-			names = append(names, q.Name)
-		}
-	}
-	return names
 }
 
 // hiddenWords are those of a file that is read again when it changes.

@@ -9,6 +9,7 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
 	"teahouse/node/placement"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -90,11 +91,11 @@ func (h *health) says() string {
 // plan asks the planner for one step and puts that into the log.
 func (n *node) plan(ctx context.Context, v coordinator.View) {
 	group, ok := n.raft.Group(raftgroup.Coordinator)
-	if !ok || coordinator.Level(v.Members) < coordinator.LevelNodes {
+	if !ok || state.Level(v.Members) < state.LevelNodes {
 		return
 	}
 	n.health.lookAt(v.Shards, n.peers.Leader)
-	lost, knows := n.health.look(group.Status(), v.Members, n.directory.shows, n.cfg.GiveUpAfter)
+	lost, knows := n.health.look(n.answering(group), v.Members, n.directory.shows, n.cfg.GiveUpAfter)
 	switch {
 	case v.Hold:
 		n.health.say("nothing: it is on hold")

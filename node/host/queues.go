@@ -6,7 +6,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/coordinator"
+	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
@@ -14,19 +14,19 @@ import (
 
 // queues returns the queues with which a cluster begins: those of the file, or the defaults. They stand in the
 // coordinator's log from then on, and the cluster's own are changed by cluster.queues.
-func (n *node) queues() ([]coordinator.Queue, error) {
+func (n *node) queues() ([]state.Queue, error) {
 	if n.cfg.Queues != "" {
 		file, err := os.ReadFile(n.cfg.Queues)
 		if err != nil {
 			return nil, fmt.Errorf("host: --queues: %w", err)
 		}
-		queues, err := coordinator.ReadQueues(file, n.complete)
+		queues, err := state.ReadQueues(file, n.complete)
 		if err != nil {
 			return nil, fmt.Errorf("host: %s: %w", n.cfg.Queues, err)
 		}
 		return queues, nil
 	}
-	queues := coordinator.DefaultQueues()
+	queues := state.DefaultQueues()
 	for i := range queues {
 		q := &queues[i]
 		if q.BotsAfter > 0 {
@@ -42,7 +42,7 @@ func (n *node) queues() ([]coordinator.Queue, error) {
 }
 
 // complete fills in the whole rules of a mode, so that players and tables see all of them, and what its game says.
-func (n *node) complete(m *coordinator.Mode) error {
+func (n *node) complete(m *state.Mode) error {
 	g := n.games[m.Game]
 	if g == nil {
 		return fmt.Errorf("mode %q: no game %q", m.Name, m.Game)
@@ -92,11 +92,11 @@ func (n *node) setQueues(req *linkpb.Request, reply func(*linkpb.Response)) {
 		answer()
 		return
 	}
-	if level := coordinator.Level(n.coord.View().Members); level < coordinator.LevelOwners {
-		refuse(wirepb.Code_UNAVAILABLE, fmt.Sprintf("the cluster runs at level %d; it has queues of its own from level %d on", level, coordinator.LevelOwners))
+	if level := state.Level(n.coord.View().Members); level < state.LevelOwners {
+		refuse(wirepb.Code_UNAVAILABLE, fmt.Sprintf("the cluster runs at level %d; it has queues of its own from level %d on", level, state.LevelOwners))
 		return
 	}
-	queues, err := coordinator.ReadQueues(m.File, n.complete)
+	queues, err := state.ReadQueues(m.File, n.complete)
 	if err == nil && m.DryRun {
 		if err = n.coord.CheckQueues(queues); err == nil {
 			answer()

@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"teahouse/pkg/game"
-	"teahouse/pkg/raftgroup"
 )
 
 const (
@@ -22,7 +21,11 @@ func (n *node) missing() []string {
 		leader = n.peers.Leader(game.Coordinator)
 	}
 	linked := leader == n.name || leader != "" && n.peers.Linked(leader)
-	return unready(n.status(), n.leaving.Load(), leader, linked)
+	reasons := unready(n.status(), n.leaving.Load(), leader, linked)
+	if !n.roster.Informed() {
+		reasons = append(reasons, "it has not heard which logins have ended")
+	}
+	return reasons
 }
 
 // unready says why a node with this status is not ready. leader is the node that has announced that it leads
@@ -44,9 +47,7 @@ func unready(s Status, leaving bool, leader string, linked bool) (reasons []stri
 	if s.Disk.StalledMS > readyStall {
 		say("the log has not finished a write for %d ms", s.Disk.StalledMS)
 	}
-	joined := false
 	for _, g := range s.Replicas {
-		joined = joined || g.Group == uint32(raftgroup.Coordinator)
 		if g.Leader == "" {
 			say("group %d has no leader", g.Group)
 		}
@@ -56,9 +57,6 @@ func unready(s Status, leaving bool, leader string, linked bool) (reasons []stri
 		if g.Leading && !g.Serving {
 			say("group %d: the take-over is not applied yet", g.Group)
 		}
-	}
-	if !joined && s.Groups > 0 {
-		say("not joined: the coordinator's group does not run here")
 	}
 	return reasons
 }

@@ -23,7 +23,6 @@ func TestUnready(t *testing.T) {
 		linked  bool
 	}{
 		"leaving":        {leaving: true, leader: "node-2", linked: true},
-		"not joined":     {spoil: func(s *Status) { s.Replicas = s.Replicas[1:] }, leader: "node-2", linked: true},
 		"member list":    {spoil: func(s *Status) { s.Groups = 0 }, leader: "node-2", linked: true},
 		"is known":       {},
 		"no link to":     {leader: "node-2"},

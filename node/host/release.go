@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
@@ -18,10 +19,22 @@ const (
 	releaseChecks = 3
 )
 
-// release ends the replicas that this node is to keep no longer, and deletes them. While the node replays its log the lists in it
-// are old ones, by which a replica may be another's that is this node's by now: so it waits until all is applied that was
-// in the log when the node started, up to known.
-func (n *node) release(ctx context.Context, coord *raftgroup.Group, known uint64) error {
+// releaser returns release for a replica of the coordinator that has just started. Below state.LevelLists no view is on the disk, and while the node replays its log the
+// lists in it are old ones, by which a replica may be another's that is this node's by now: so it waits until all is applied that is in the log now.
+func (n *node) releaser() func(context.Context) error {
+	replayed := func() bool { return true }
+	if coord, runs := n.raft.Group(raftgroup.Coordinator); runs {
+		known := coord.Status().LastIndex
+		replayed = func() bool {
+			st := coord.Status()
+			return state.Level(n.currentView().Members) >= state.LevelLists || st.Leader != "" && st.Applied >= max(known, st.Commit)
+		}
+	}
+	return func(ctx context.Context) error { return n.release(ctx, replayed) }
+}
+
+// release ends the replicas that this node is to keep no longer, and deletes them.
+func (n *node) release(ctx context.Context, replayed func() bool) error {
 	tick := time.NewTicker(releaseEvery)
 	defer tick.Stop()
 	seen := make(map[raftgroup.GroupID]int)
@@ -31,8 +44,7 @@ func (n *node) release(ctx context.Context, coord *raftgroup.Group, known uint64
 			return nil
 		case <-tick.C:
 		}
-		st := coord.Status()
-		if st.Leader == "" || st.Applied < known || st.Applied < st.Commit {
+		if !replayed() {
 			continue
 		}
 		surplus := n.currentView().Surplus(n.disk.Groups(), n.name)
@@ -65,6 +77,11 @@ func (n *node) forget(id raftgroup.GroupID) error {
 	r := n.shards[game.GroupID(id)]
 	delete(n.shards, game.GroupID(id))
 	n.mu.Unlock()
+	if id == raftgroup.Coordinator {
+		n.log.Info("the replica of the coordinator is deleted: this node has no vote")
+		defer n.coord.Forget()
+		return n.raft.Forget(id)
+	}
 	n.in.SetGroup(game.GroupID(id), nil)
 	if r != nil {
 		r.stop()
@@ -78,11 +95,15 @@ func (n *node) forget(id raftgroup.GroupID) error {
 func (n *node) keeps(id game.GroupID, members uint64) string {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	runs := n.shards[id] != nil
+	if id == game.Coordinator {
+		_, runs = n.raft.Group(raftgroup.Coordinator)
+	}
 	switch {
 	case n.view.Members.GetNumber() < members:
 		return "it has not read that list yet"
-	case n.shards[id] == nil || len(n.view.Surplus([]raftgroup.GroupID{raftgroup.GroupID(id)}, n.name)) > 0:
-		return "it does not run the shard"
+	case !runs || len(n.view.Surplus([]raftgroup.GroupID{raftgroup.GroupID(id)}, n.name)) > 0:
+		return "it does not run the group"
 	}
 	return ""
 }

@@ -11,7 +11,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator"
-	"teahouse/node/placement"
+	"teahouse/node/coordinator/state"
+	"teahouse/node/leader"
 	"teahouse/node/shard"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
@@ -48,7 +49,6 @@ func (n *node) serve(asked context.Context, reg registry.Registry, self registry
 	}
 	run(func(ctx context.Context) error { return n.watch(ctx, nodes) })
 	run(n.coord.Run)
-	run(n.follow)
 	run(n.balance)
 	run(n.arrange)
 	run(n.awaitReplaced)
@@ -91,18 +91,13 @@ func (n *node) serve(asked context.Context, reg registry.Registry, self registry
 		n.log.Info("member of the cluster", "server", n.server)
 	}
 	n.in.SetGroup(game.Coordinator, coordinatorGroup{n.coord, n})
-	voters := placement.Voters(len(n.birth.Voters), 0)
-	var members []raftgroup.Member
-	for i, s := range n.birth.Voters {
-		members = append(members, raftgroup.Member{ID: raftgroup.ServerID(s.ID), Voter: i < voters})
+	if n.beginsWithReplica() {
+		err = n.startCoordinator()
 	}
-	// A cluster that is begun anew has higher terms than the former one, which had fewer elections than its log had milliseconds.
-	group, err := n.raft.Start(raftgroup.GroupConfig{
-		ID: raftgroup.Coordinator, Machine: n.coord, Bootstrap: members, After: n.birth.Log, OnState: n.coord.OnState,
-	})
 	if err == nil {
-		known := group.Status().LastIndex
-		run(func(ctx context.Context) error { return n.release(ctx, group, known) })
+		run(n.follow)
+		run(n.roster.Run)
+		run(n.releaser())
 		run(func(ctx context.Context) error { return n.in.Serve(ctx, n.port) })
 		run(n.servePassage)
 		run(n.port.Run)
@@ -160,13 +155,9 @@ func (n *node) dial(change func()) {
 // is set at once: what this node proposes next may be of the new level, and must say so.
 func (n *node) onView(v coordinator.View) {
 	if v.Cluster != "" {
-		n.raft.SetLevel(coordinator.Level(v.Members))
+		n.raft.SetLevel(state.Level(v.Members))
 	}
-	select {
-	case <-n.views: // replace an older view that follow has not handled
-	default:
-	}
-	n.views <- v
+	n.roster.Offer(v)
 }
 
 // follow starts the replicas that the placement assigns to this node, and sends new member lists over the
@@ -182,10 +173,12 @@ func (n *node) follow(ctx context.Context) error {
 			return nil
 		case level := <-n.newLevel:
 			n.raft.SetLevel(level)
-		case v := <-n.views:
-			if v.Cluster == "" {
-				continue
+		case <-n.roster.Changed():
+			v, err := n.roster.Take()
+			if err != nil {
+				return err
 			}
+			n.raft.SetLevel(state.Level(v.Members))
 			n.mu.Lock()
 			n.view = v
 			n.mu.Unlock()
@@ -199,6 +192,11 @@ func (n *node) follow(ctx context.Context) error {
 			}
 			n.dial(func() { n.directory.keep(v.Members) })
 			n.transport.Revoke(link.Revoked(v.Members))
+			if v.KeptBy(n.name, false) { // else it runs since the start, for as long as the others need it
+				if err := n.startCoordinator(); err != nil {
+					return err
+				}
+			}
 			for _, s := range v.Shards {
 				if err := n.startShard(ctx, &running, s); err != nil {
 					return err
@@ -215,7 +213,7 @@ func (n *node) startShard(ctx context.Context, running *sync.WaitGroup, s coordi
 	n.mu.Lock()
 	_, runs := n.shards[s.ID]
 	n.mu.Unlock()
-	if runs || !s.KeptBy(n.name, s.Arranging != 0 && slices.Contains(n.disk.Groups(), raftgroup.GroupID(s.ID))) {
+	if runs || !s.KeptBy(n.name, s.Arranging != 0 && n.onDisk(s.ID)) {
 		return nil
 	}
 	tables, err := n.cfg.tables()
@@ -229,7 +227,7 @@ func (n *node) startShard(ctx context.Context, running *sync.WaitGroup, s coordi
 		Announce: func(term uint64, withdrawn bool) { n.announce(s.ID, term, !withdrawn) },
 		Refuse:   n.space.refuse,
 		Line:     n.chat.Line,
-		Name:     func(player game.PlayerID) string { return n.coord.Name(player) },
+		Name:     n.named,
 		Level:    n.raft.Level,
 		Tracer:   n.tracer,
 		Logger:   n.cfg.Logger,
@@ -248,7 +246,7 @@ func (n *node) startShard(ctx context.Context, running *sync.WaitGroup, s coordi
 	ended := make(chan struct{})
 	running.Go(func() {
 		defer close(ended)
-		sh.Run(ctx, proposer{group})
+		sh.Run(ctx, func(data []byte) leader.Future { return group.Propose(data) })
 	})
 	n.mu.Lock()
 	n.shards[s.ID] = &replica{shard: sh, group: group, stop: func() { cancel(); <-ended }}
@@ -301,11 +299,6 @@ type pool struct{ submitter }
 type submitter interface{ Submit(func()) error }
 
 func (p pool) Go(f func()) error { return p.Submit(f) }
-
-// proposer adapts a Raft group to a shard's log.
-type proposer struct{ group *raftgroup.Group }
-
-func (p proposer) Propose(data []byte) shard.Future { return p.group.Propose(data) }
 
 // serving records that this node has started, or stopped, to serve a group as its leader.
 func (n *node) serving(group game.GroupID, leading bool) {

@@ -8,7 +8,7 @@ import (
 	"teahouse/node/buckets"
 	"teahouse/node/cache"
 	"teahouse/node/chat"
-	"teahouse/node/coordinator"
+	"teahouse/node/coordinator/state"
 	"teahouse/node/objects"
 	"teahouse/node/packs"
 	"teahouse/node/rank"
@@ -223,7 +223,7 @@ func (n *node) status() Status {
 		s.Buckets = n.buckets.Stats()
 	}
 	s.Disk = Space{Free: n.space.last.Load(), Min: n.space.min, Low: n.space.low.Load(), StalledMS: n.disk.StalledFor().Milliseconds()}
-	s.Level = coordinator.Level(view.Members)
+	s.Level = state.Level(view.Members)
 	var others []string
 	for _, m := range view.Members.GetMembers() {
 		s.Members = append(s.Members, MemberStatus{m.Name, m.GetVersions().GetMinLevel(), m.GetVersions().GetMaxLevel()})

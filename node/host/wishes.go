@@ -10,14 +10,14 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/coordinator"
+	"teahouse/node/coordinator/state"
 	"teahouse/node/placement"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 
-// refuseWish says why a change cannot be that node/placement or coordinator.LevelWishes has to allow.
+// refuseWish says why a change cannot be that node/placement or state.LevelWishes has to allow.
 func (n *node) refuseWish(m *linkpb.Nodes, members *linkpb.Members) (wirepb.Code, string) {
 	if m.Move != nil {
 		if step, _ := n.move(m.Move); step.Empty() {
@@ -30,8 +30,8 @@ func (n *node) refuseWish(m *linkpb.Nodes, members *linkpb.Members) (wirepb.Code
 		}
 		return wirepb.Code_OK, ""
 	}
-	if level := coordinator.Level(members); level < coordinator.LevelWishes {
-		return wirepb.Code_UNAVAILABLE, fmt.Sprintf("the cluster runs at level %d, and this needs level %d: admin level raise", level, coordinator.LevelWishes)
+	if level := state.Level(members); level < state.LevelWishes {
+		return wirepb.Code_UNAVAILABLE, fmt.Sprintf("the cluster runs at level %d, and this needs level %d: admin level raise", level, state.LevelWishes)
 	}
 	plan, _ := n.coord.Planned()
 	stay := 0

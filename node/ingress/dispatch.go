@@ -57,7 +57,7 @@ func (in *Ingress) route(from peer.Peer, req *linkpb.Request) (Handler, *linkpb.
 		return refuse(wirepb.Code_UNKNOWN_METHOD, "only a "+role+" may call it")
 	}
 	switch req.Method {
-	case link.MethodEnter, link.MethodLeave, link.MethodRename, link.MethodEnded, link.MethodJoin, link.MethodPresent, link.MethodRelay, link.MethodRevoked,
+	case link.MethodEnter, link.MethodLeave, link.MethodRename, link.MethodEnded, link.MethodJoin, link.MethodPresent, link.MethodRelay, link.MethodRevoked, link.MethodFetch, link.MethodWho,
 		link.MethodLevel, link.MethodQueues, link.MethodBan, link.MethodBoards, link.MethodOld, link.MethodMaintain, link.MethodPlace, link.MethodAnnounce, link.MethodDistrust, link.MethodNodes, link.MethodAudit, link.MethodWhy:
 		return in.group(game.Coordinator)
 	case link.MethodRenew, link.MethodUnled, link.MethodLive, link.MethodCollect, link.MethodVerbose, link.MethodFollow, link.MethodTell, link.MethodStale, link.MethodObject:
@@ -79,11 +79,16 @@ func (in *Ingress) route(from peer.Peer, req *linkpb.Request) (Handler, *linkpb.
 	}
 	if req.Epoch == 0 && !method.Login {
 		// It comes by a token alone. No session's end would stop it, so whether the login has ended is looked up here.
-		switch {
-		case method.HTTP == wire.Route{}:
+		if method.HTTP == (wire.Route{}) {
 			return refuse(wirepb.Code_NOT_LOGGED_IN, "it takes a session")
-		case req.Family != nil && in.cfg.Ended != nil && in.cfg.Ended(req.Player, req.Family.Number):
-			return refuse(wirepb.Code_LOGGED_OUT, "this login has been ended: log in anew")
+		}
+		if req.Family != nil && in.cfg.GoesOn != nil {
+			switch in.cfg.GoesOn(req.Player, req.Family.Number) {
+			case wirepb.Code_LOGGED_OUT:
+				return refuse(wirepb.Code_LOGGED_OUT, "this login has been ended: log in anew")
+			case wirepb.Code_UNAVAILABLE:
+				return refuse(wirepb.Code_BUSY, "this node has just started")
+			}
 		}
 	}
 	switch method.Scope {
@@ -91,6 +96,9 @@ func (in *Ingress) route(from peer.Peer, req *linkpb.Request) (Handler, *linkpb.
 		return in.shard(game.TableID(req.Table).Shard())
 	case wirepb.Scope_CLUSTER:
 		return in.group(game.Coordinator)
+	}
+	if service := in.atHomes[req.Method]; service != nil {
+		return service, nil
 	}
 	return in.service(req.Method)
 }

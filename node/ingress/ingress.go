@@ -38,8 +38,8 @@ type Config struct {
 	Methods *wire.Methods
 	// Services execute the methods of scope SESSION, by method name.
 	Services map[string]Handler
-	// Ended reports whether a player's login has ended, for calls outside of any session. nil = none has.
-	Ended func(player, family uint64) bool
+	// GoesOn is OK if a player's login has not ended, for calls outside of any session: else LOGGED_OUT, or UNAVAILABLE if that is not known. nil = all go on.
+	GoesOn func(player, family uint64) game.Code
 	// OnPeer is called when a link comes up, after announcements and members were sent on it, and
 	// when it is gone; strictly alternating for each name: of a gateway that a new process takes over there are two links for a while, which
 	// count as one. It must not block. May be nil.
@@ -56,15 +56,18 @@ type Ingress struct {
 	cfg Config
 	log *slog.Logger
 
-	groups atomic.Pointer[map[game.GroupID]Group]         // replaced under mu
-	peers  atomic.Pointer[map[peer.Identity][]*link.Conn] // replaced under mu; two are twins
-	counts counts
+	groups  atomic.Pointer[map[game.GroupID]Group]         // replaced under mu
+	peers   atomic.Pointer[map[peer.Identity][]*link.Conn] // replaced under mu; two are twins
+	homes   atomic.Pointer[homes]                          // replaced under mu
+	atHomes map[string]Handler                             // Config.Services, for players; immutable
+	counts  counts
 
 	// mu orders what is sent to all links: a new link gets the current state and joins peers in one
 	// step.
 	mu      sync.Mutex
 	leading map[uint32]*linkpb.Announce // current announcements by group
 	members *linkpb.Members             // newest, nil before the first
+	early   []*early
 }
 
 // New makes an Ingress without groups and without links.
@@ -77,6 +80,11 @@ func New(cfg Config) (*Ingress, error) {
 		return nil, err
 	}
 	in := &Ingress{cfg: cfg, log: cfg.Link.Logger, leading: make(map[uint32]*linkpb.Announce)}
+	in.homes.Store(&homes{})
+	in.atHomes = make(map[string]Handler, len(cfg.Services))
+	for method, service := range cfg.Services {
+		in.atHomes[method] = in.atHome(service)
+	}
 	in.groups.Store(&map[game.GroupID]Group{})
 	in.peers.Store(&map[peer.Identity][]*link.Conn{})
 	return in, nil
@@ -176,6 +184,13 @@ func (in *Ingress) tellGatewaysLocked(a *linkpb.Announce) {
 // SetMembers sends the member list to all peers, now and on each new link. A list whose number is
 // not above the current one's is dropped. The message must not be changed afterwards.
 func (in *Ingress) SetMembers(m *linkpb.Members) {
+	in.setMembers(m)
+	for _, call := range in.takeEarly(func(e *early) bool { return e.members <= m.Number }) {
+		call.again()
+	}
+}
+
+func (in *Ingress) setMembers(m *linkpb.Members) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	if in.members != nil && m.Number <= in.members.Number {
@@ -184,6 +199,9 @@ func (in *Ingress) SetMembers(m *linkpb.Members) {
 	in.members = m
 	for c := range in.links() {
 		in.sent(c, c.SendMembers(m))
+	}
+	if ring, err := link.Homes(m); err == nil { // else no gateway goes by it either
+		in.homes.Store(&homes{m.Number, ring})
 	}
 }
 

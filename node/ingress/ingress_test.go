@@ -93,7 +93,9 @@ func receive[T any](t *testing.T, from <-chan T) T {
 func TestDispatch(t *testing.T) {
 	in, addr := start(t, Config{
 		Services: map[string]Handler{"account.profile": named{name: "profile"}.Request},
-		Ended:    func(player, family uint64) bool { return player == 1 && family == 5 },
+		GoesOn: func(player, family uint64) game.Code {
+			return map[[2]uint64]game.Code{{1, 5}: wirepb.Code_LOGGED_OUT, {1, 66}: wirepb.Code_UNAVAILABLE}[[2]uint64{player, family}]
+		},
 	})
 	in.SetGroup(game.Coordinator, named{name: "coordinator"})
 	in.SetGroup(3, named{name: "shard"})

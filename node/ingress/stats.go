@@ -10,6 +10,8 @@ type Stats struct {
 	Links          int    // now
 	Requests       uint64 // received
 	Refused        uint64 // of these, without reaching a handler
+	Moved          uint64 // of them, for players whose home is another node by a newer member list
+	TooEarly       uint64 // of them, by a member list that did not come in time
 	AnsweredTwice  uint64 // responses dropped: a handler's fault
 	Pushes         uint64 // sent
 	PushesUnlinked uint64 // dropped: that gateway has no link here
@@ -20,7 +22,7 @@ type Stats struct {
 type counts struct {
 	requests, refused, answeredTwice atomic.Uint64
 	pushes, pushesUnlinked, unsent   atomic.Uint64
-	sessionsClosed                   atomic.Uint64
+	sessionsClosed, moved, tooEarly  atomic.Uint64
 }
 
 // Stats returns the counters.
@@ -30,6 +32,8 @@ func (in *Ingress) Stats() Stats {
 		Links:          len(slices.Collect(in.links())),
 		Requests:       n.requests.Load(),
 		Refused:        n.refused.Load(),
+		Moved:          n.moved.Load(),
+		TooEarly:       n.tooEarly.Load(),
 		AnsweredTwice:  n.answeredTwice.Load(),
 		Pushes:         n.pushes.Load(),
 		PushesUnlinked: n.pushesUnlinked.Load(),

@@ -54,7 +54,7 @@ func bubble(t *testing.T, run func(*rig)) {
 	synctest.Test(t, func(t *testing.T) {
 		r := &rig{T: t}
 		r.s, err = New(Config{
-			Ladder: r, Pool: r, Game: mahjong, Thinkers: home.NewThinkers(), Names: home.Names{Remembered: func(game.PlayerID) string { return "bot-Deep" }},
+			Ladder: r, Pool: r, Game: mahjong, Thinkers: home.NewThinkers(), Names: home.Names{Remembered: home.Each(func(game.PlayerID) string { return "bot-Deep" })},
 			Account: func(_ context.Context, player game.PlayerID) (a game.Account, err error) {
 				switch player {
 				case guest:

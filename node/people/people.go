@@ -65,8 +65,8 @@ type Config struct {
 	// Tell brings a notice to players who are there, and returns those. Here says what those do. Default: nobody is there.
 	Tell func(ctx context.Context, players []game.PlayerID, n *wirepb.Notice) []game.PlayerID
 	Here func(ctx context.Context, players []game.PlayerID) map[game.PlayerID]wirepb.Friend_Presence
-	// Table is where a player sits, as far as is known here. It must not wait. Default: nowhere.
-	Table func(game.PlayerID) game.TableID
+	// Tables says where players sit, as far as that is known.
+	Tables func(context.Context, ...game.PlayerID) map[game.PlayerID]game.TableID
 	// Publish brings a notice to everybody who follows a topic. Default: nobody does.
 	Publish func(topic string, n *wirepb.Notice)
 	Now     func() time.Time // default time.Now
@@ -95,8 +95,8 @@ func New(cfg Config) (*Service, error) {
 	if cfg.Tell == nil {
 		cfg.Tell = func(context.Context, []game.PlayerID, *wirepb.Notice) []game.PlayerID { return nil }
 	}
-	if cfg.Table == nil {
-		cfg.Table = func(game.PlayerID) game.TableID { return 0 }
+	if cfg.Tables == nil {
+		cfg.Tables = func(context.Context, ...game.PlayerID) map[game.PlayerID]game.TableID { return nil }
 	}
 	if cfg.Here == nil {
 		cfg.Here = func(context.Context, []game.PlayerID) map[game.PlayerID]wirepb.Friend_Presence { return nil }
@@ -186,10 +186,11 @@ func (s *Service) friends(ctx context.Context, player game.PlayerID, _ *wirepb.F
 	answer := new(wirepb.FriendsReply)
 	for _, f := range all {
 		if f.State != game.AskedFriend {
-			friend := &wirepb.Friend{Player: uint64(f.Player), Name: names[f.Player], State: stateOf(f.State)}
-			answer.Friends = append(answer.Friends, s.does(friend, here[f.Player]))
+			friend := &wirepb.Friend{Player: uint64(f.Player), Name: names[f.Player], State: stateOf(f.State), Presence: here[f.Player]}
+			answer.Friends = append(answer.Friends, friend)
 		}
 	}
+	s.seat(ctx, answer.Friends...)
 	return answer, nil
 }
 
@@ -242,7 +243,8 @@ func (s *Service) befriend(ctx context.Context, player, other game.PlayerID) err
 func (s *Service) tell(ctx context.Context, player, about game.PlayerID, state wirepb.Friend_State) {
 	f := &wirepb.Friend{Player: uint64(about), Name: s.cfg.Names.Of(ctx, about)[about], State: state}
 	if state == wirepb.Friend_FRIENDS {
-		s.does(f, s.cfg.Here(ctx, []game.PlayerID{about})[about])
+		f.Presence = s.cfg.Here(ctx, []game.PlayerID{about})[about]
+		s.seat(ctx, f)
 	}
 	s.cfg.Tell(ctx, []game.PlayerID{player}, &wirepb.Notice{Body: &wirepb.Notice_Friend{Friend: f}})
 }
@@ -282,13 +284,18 @@ func (s *Service) invite(ctx context.Context, player game.PlayerID, want *wirepb
 	return &wirepb.InviteReply{There: len(reached) > 0}, nil
 }
 
-// does fills in what a friend does, and where.
-func (s *Service) does(f *wirepb.Friend, now wirepb.Friend_Presence) *wirepb.Friend {
-	f.Presence = now
-	if now == wirepb.Friend_PLAYING {
-		f.Table = uint64(s.cfg.Table(game.PlayerID(f.Player)))
+// seat fills in where those of the friends sit who play.
+func (s *Service) seat(ctx context.Context, friends ...*wirepb.Friend) {
+	var playing []game.PlayerID
+	for _, f := range friends {
+		if f.Presence == wirepb.Friend_PLAYING {
+			playing = append(playing, game.PlayerID(f.Player))
+		}
 	}
-	return f
+	tables := s.cfg.Tables(ctx, playing...)
+	for _, f := range friends {
+		f.Table = uint64(tables[game.PlayerID(f.Player)])
+	}
 }
 
 // Moved tells a player's friends what he does now. It does not wait; who misses it sees it in the list.
@@ -308,8 +315,9 @@ func (s *Service) Moved(player game.PlayerID, now wirepb.Friend_Presence) {
 			}
 		}
 		if len(friends) > 0 {
-			friend := &wirepb.Friend{Player: uint64(player), Name: s.cfg.Names.Of(ctx, player)[player], State: wirepb.Friend_FRIENDS}
-			s.cfg.Tell(ctx, friends, &wirepb.Notice{Body: &wirepb.Notice_Friend{Friend: s.does(friend, now)}})
+			friend := &wirepb.Friend{Player: uint64(player), Name: s.cfg.Names.Of(ctx, player)[player], State: wirepb.Friend_FRIENDS, Presence: now}
+			s.seat(ctx, friend)
+			s.cfg.Tell(ctx, friends, &wirepb.Notice{Body: &wirepb.Notice_Friend{Friend: friend}})
 		}
 	})
 	if err != nil {
@@ -369,7 +377,8 @@ func (s *Service) person(ctx context.Context, player game.PlayerID, want *wirepb
 	}
 	answer.Friend = &wirepb.Friend{Player: want.Player, Name: name, State: stateOf(state)}
 	if state == game.Friends {
-		s.does(answer.Friend, s.cfg.Here(ctx, []game.PlayerID{other})[other])
+		answer.Friend.Presence = s.cfg.Here(ctx, []game.PlayerID{other})[other]
+		s.seat(ctx, answer.Friend)
 	}
 	blocked, err := s.cfg.People.Blocked(ctx, player)
 	answer.Blocked = slices.Contains(blocked, other)

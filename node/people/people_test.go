@@ -64,12 +64,12 @@ func newRig(t *testing.T) *rig {
 	r := &rig{t: t, store: store, here: make(map[game.PlayerID]wirepb.Friend_Presence), now: time.Date(2026, 5, 4, 3, 2, 1, 0, time.UTC)}
 	r.Service, err = New(Config{
 		People: store, News: r, Results: store, Pool: pool{}, Now: func() time.Time { return r.now },
-		Names: home.Names{Stored: store.Names, Remembered: func(p game.PlayerID) string {
+		Names: home.Names{Stored: store.Names, Remembered: home.Each(func(p game.PlayerID) string {
 			if p > 100 {
 				return ""
 			}
 			return fmt.Sprint("player ", p)
-		}},
+		})},
 		Find: func(_ context.Context, name string) (game.PlayerID, error) {
 			if name == "zhou" {
 				return 8, nil
@@ -77,7 +77,13 @@ func newRig(t *testing.T) *rig {
 			return 0, game.ErrNotFound
 		},
 		Public: func() []string { return []string{"standard"} },
-		Table:  func(p game.PlayerID) game.TableID { return game.TableID(p) + 900 },
+		Tables: func(_ context.Context, players ...game.PlayerID) map[game.PlayerID]game.TableID {
+			tables := make(map[game.PlayerID]game.TableID)
+			for _, p := range players {
+				tables[p] = game.TableID(p) + 900
+			}
+			return tables
+		},
 		Here: func(_ context.Context, players []game.PlayerID) map[game.PlayerID]wirepb.Friend_Presence {
 			return r.here
 		},

@@ -1,9 +1,6 @@
 package shard
 
 import (
-	"maps"
-	"slices"
-
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
@@ -29,7 +26,7 @@ func (s *Shard) GatewayDown(gateway string) {
 func (s *Shard) watch(match func(*table.Table, table.Attachment) bool, id game.TableID) {
 	// A replica that does not lead need not watch: the next leader watches all attachments.
 	// A closed session never attaches again, but a gateway does, and those attachments must not match.
-	_ = s.inbox.put(item{barrier: id == 0, after: func(l *leader) { l.watchAll(match, id) }})
+	_ = s.put(item{barrier: id == 0, after: func(l *reign) { l.watchAll(match, id) }})
 }
 
 // watched is an attachment that is to be detached unless it is renewed in time.
@@ -41,7 +38,7 @@ type watched struct {
 
 // watchAll waits for DetachAfter, then detaches those of the matching attachments that have not been
 // replaced by a new one.
-func (l *leader) watchAll(match func(*table.Table, table.Attachment) bool, id game.TableID) {
+func (l *reign) watchAll(match func(*table.Table, table.Attachment) bool, id game.TableID) {
 	var list []watched
 	l.s.mu.Lock()
 	collect := func(t *table.Table) {
@@ -51,11 +48,11 @@ func (l *leader) watchAll(match func(*table.Table, table.Attachment) bool, id ga
 			}
 		}
 	}
-	if t := l.s.state.tables[id]; t != nil {
+	if t := l.s.state.Table(id); t != nil {
 		collect(t)
 	} else if id == 0 {
-		for _, id := range slices.Sorted(maps.Keys(l.s.state.tables)) { // the same order in every run
-			collect(l.s.state.tables[id])
+		for _, id := range l.s.state.IDs() { // the same order in every run
+			collect(l.s.state.Table(id))
 		}
 	}
 	l.s.mu.Unlock()
@@ -72,11 +69,11 @@ func (l *leader) watchAll(match func(*table.Table, table.Attachment) bool, id ga
 	l.timers.add(l.detachAt, func() { l.detach(list) })
 }
 
-func (l *leader) detach(list []watched) {
+func (l *reign) detach(list []watched) {
 	var still []watched
 	l.s.mu.Lock()
 	for _, w := range list {
-		if t := l.s.state.tables[w.table]; t != nil {
+		if t := l.s.state.Table(w.table); t != nil {
 			for _, a := range t.Attachments() {
 				if a.Seat == w.seat && a.Number == w.number {
 					still = append(still, w)

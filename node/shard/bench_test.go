@@ -8,6 +8,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/leader"
 	"teahouse/node/table/tabletest"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -21,7 +22,7 @@ type directLog struct {
 	index uint64
 }
 
-func (l *directLog) Propose(data []byte) Future {
+func (l *directLog) Propose(data []byte) leader.Future {
 	l.index++
 	p := &proposal{done: make(chan struct{})}
 	l.s.Apply(raftgroup.Entry{Index: l.index, Term: 1, Data: data})
@@ -50,7 +51,7 @@ func BenchmarkMove(b *testing.B) {
 		b.Fatal(err)
 	}
 	var run sync.WaitGroup
-	run.Go(func() { _ = s.Run(ctx, &directLog{s: s}) })
+	run.Go(func() { _ = s.Run(ctx, (&directLog{s: s}).Propose) })
 	s.OnState(true, 1)
 	request := func(method string, table game.TableID, player uint64, m proto.Message, done func(*linkpb.Response)) {
 		payload, err := proto.Marshal(m)

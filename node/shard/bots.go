@@ -23,7 +23,7 @@ type botTurn struct {
 }
 
 // think lets a bot answer its prompt. If the bot fails, the prompt's deadline answers.
-func (l *leader) think(th botTurn) {
+func (l *reign) think(th botTurn) {
 	err := l.pooled(func() {
 		var move []byte
 		err := panics.Try(func() (err error) {
@@ -34,7 +34,7 @@ func (l *leader) think(th botTurn) {
 			l.s.cfg.Logger.Error("bot has no answer", "table", th.table.String(), "seat", th.Seat, "error", err)
 			return
 		}
-		l.s.inbox.post(func() {
+		l.Post(func() {
 			l.command(&tablepb.Command{Table: uint64(th.table), Body: &tablepb.Command_Bot{
 				Bot: &tablepb.Bot{Seat: uint32(th.Seat), Prompt: th.Number, Move: move},
 			}}, nil)

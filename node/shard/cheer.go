@@ -23,20 +23,20 @@ func (s *Shard) handleCheer(req *linkpb.Request, reply func(*linkpb.Response)) e
 	if err != nil {
 		return err
 	}
-	now := s.cfg.Now()
-	line.Player, line.Name, line.Key, line.TimeMs = uint64(player), s.cfg.Name(player), m.Key, now.UnixMilli()
-	payload, err := s.cheer(id, player, line, func(known *wirepb.ChatLine) ([]byte, error) { return proto.Marshal(&wirepb.TalkReply{Line: known}) })
-	if err != nil {
-		return err
-	}
-	reply(&linkpb.Response{Payload: payload})
+	s.cfg.Name(player, func(name string) {
+		line.Player, line.Name, line.Key, line.TimeMs = uint64(player), name, m.Key, s.cfg.Now().UnixMilli()
+		payload, err := s.cheer(id, player, line, func(known *wirepb.ChatLine) ([]byte, error) { return proto.Marshal(&wirepb.TalkReply{Line: known}) })
+		if end(err, reply); err == nil {
+			reply(&linkpb.Response{Payload: payload})
+		}
+	})
 	return nil
 }
 
 func (s *Shard) cheer(id game.TableID, player game.PlayerID, line *wirepb.ChatLine, encode func(*wirepb.ChatLine) ([]byte, error)) ([]byte, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	t := s.state.tables[id]
+	t := s.state.Table(id)
 	if t == nil {
 		return nil, game.Errorf(wirepb.Code_TABLE_GONE, "the table is over")
 	}
@@ -48,8 +48,8 @@ func (s *Shard) cheer(id game.TableID, player game.PlayerID, line *wirepb.ChatLi
 			return nil, game.Errorf(wirepb.Code_AT_TABLE, "who plays does not talk to those who watch")
 		}
 	}
-	s.cheers.Keep(len(s.state.tables), func(id game.TableID) bool { return s.state.tables[id] != nil })
-	known, _, err := s.cheers.Say(id, line, watchers, s.state.now, s.cfg.Now())
+	s.cheers.Keep(s.state.Counts().Tables, func(id game.TableID) bool { return s.state.Table(id) != nil })
+	known, _, err := s.cheers.Say(id, line, watchers, s.state.Now(), s.cfg.Now())
 	if err != nil {
 		return nil, err
 	}

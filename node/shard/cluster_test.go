@@ -14,6 +14,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/leader"
 	"teahouse/node/table/tabletest"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -74,7 +75,7 @@ type nodeLog struct {
 	node int
 }
 
-func (l nodeLog) Propose(data []byte) Future {
+func (l nodeLog) Propose(data []byte) leader.Future {
 	p := &proposal{done: make(chan struct{})}
 	l.c.runs.Go(func() {
 		time.Sleep(time.Millisecond) // fake time: what the disk takes
@@ -136,7 +137,7 @@ func newCluster(t *testing.T, nodes int, change func(*Config)) *cluster {
 		s := c.newShard(n, change)
 		c.shards = append(c.shards, s)
 		c.runs.Go(func() {
-			if err := s.Run(ctx, nodeLog{c, n}); !errors.Is(err, context.Canceled) {
+			if err := s.Run(ctx, nodeLog{c, n}.Propose); !errors.Is(err, context.Canceled) {
 				t.Errorf("run: %v", err)
 			}
 		})

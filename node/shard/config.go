@@ -16,18 +16,6 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Log proposes entries to the shard's Raft group.
-type Log interface {
-	// Propose never blocks. The errors of the Future are raftgroup's.
-	Propose(data []byte) Future
-}
-
-// Future is the outcome of a proposal, with the same meaning as raftgroup's.
-type Future interface {
-	Done() <-chan struct{}
-	Result() (result any, index, term uint64, err error)
-}
-
 // Pool runs functions that block or need much CPU, a bounded number at a time. An error means that f
 // will not run.
 type Pool interface {
@@ -84,8 +72,8 @@ type Config struct {
 	Refuse func() string
 	// Line returns what others see of what a player says, or why they see nothing. It must not block. Default: nobody says anything.
 	Line func(player game.PlayerID, text string, emote wirepb.ChatLine_Emote) (*wirepb.ChatLine, error)
-	// Name is what a player is called who sits nowhere. It must not block. Default: nobody has a name.
-	Name   func(player game.PlayerID) string
+	// Name finds out what a player is called who sits nowhere, and calls then once, from any goroutine. It must not block. Default: nobody has a name.
+	Name   func(player game.PlayerID, then func(name string))
 	Pool   Pool
 	Tracer *tracing.Tracer  // default: no traces
 	Logger *slog.Logger     // default: discard
@@ -138,7 +126,7 @@ func (c Config) withDefaults() (Config, error) {
 		c.Level = func() uint32 { return versions.Levels().Max }
 	}
 	if c.Name == nil {
-		c.Name = func(game.PlayerID) string { return "" }
+		c.Name = func(_ game.PlayerID, then func(string)) { then("") }
 	}
 	if c.Line == nil {
 		c.Line = func(game.PlayerID, string, wirepb.ChatLine_Emote) (*wirepb.ChatLine, error) {

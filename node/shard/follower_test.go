@@ -7,7 +7,6 @@ package shard
 import (
 	"bytes"
 	"context"
-	"io"
 	"testing"
 	"time"
 
@@ -47,7 +46,7 @@ func newFollower(t testing.TB) *Shard {
 
 func (s *Shard) follow(entries [][]byte) {
 	for _, data := range entries {
-		s.Apply(raftgroup.Entry{Index: s.state.applied + 1, Term: 1, Data: data})
+		s.Apply(raftgroup.Entry{Index: s.applied + 1, Term: 1, Data: data})
 	}
 }
 
@@ -79,7 +78,7 @@ func play(t testing.TB, moves int) followed {
 		apply(0, &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Attach{Attach: &tablepb.Attach{Player: p, Epoch: 1, Gateway: "gw", Session: p}}})
 	}
 	for log.moves < moves {
-		table := s.state.tables[id]
+		table := s.state.Table(id)
 		if table == nil {
 			t.Fatal("the table is gone")
 		}
@@ -110,7 +109,7 @@ func play(t testing.TB, moves int) followed {
 			t.Fatal("the table waits for nothing")
 		}
 		for _, d := range table.Due(due) {
-			apply(time.Duration(due-min(due, s.state.now))*time.Millisecond, &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Deadline{Deadline: d}})
+			apply(time.Duration(due-min(due, s.state.Now()))*time.Millisecond, &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Deadline{Deadline: d}})
 		}
 	}
 	return log
@@ -174,21 +173,4 @@ func TestSnapshotIsOfItsMoment(t *testing.T) {
 			t.Fatalf("the snapshot before entry %d has changed", i/2)
 		}
 	}
-}
-
-// BenchmarkSnapshotLock is how long moves wait for a snapshot of 2000 tables in the midst of their hands, beside all that it takes.
-func BenchmarkSnapshotLock(b *testing.B) {
-	s := newFollower(b)
-	s.follow(play(b, 40).entries)
-	for i := range game.TableID(2000) {
-		s.state.tables[tableID(1)+i] = s.state.tables[tableID(1)]
-	}
-	var locked time.Duration
-	for b.Loop() {
-		began := time.Now()
-		w, _ := s.Snapshot()
-		locked += time.Since(began)
-		w.WriteTo(io.Discard)
-	}
-	b.ReportMetric(float64(locked.Microseconds())/float64(b.N), "µs-locked")
 }

@@ -5,6 +5,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/shard/state"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/fair"
@@ -17,23 +18,6 @@ import (
 
 // maxMoveBytes bounds a game's move message, which its hand's archive keeps.
 const maxMoveBytes = 1024
-
-// OnState records that this replica now leads in term, or (leading false) that it does not.
-func (s *Shard) OnState(leading bool, term uint64) {
-	if !leading {
-		term = 0
-	}
-	notLeader(s.inbox.lead(term))
-}
-
-func notLeader(items []item) {
-	for _, it := range items {
-		it.span.End(wirepb.Code_NOT_LEADER.String())
-		if it.answer != nil {
-			it.answer(&table.Reply{Code: wirepb.Code_NOT_LEADER, Detail: "leadership lost before the proposal"})
-		}
-	}
-}
 
 // Handle handles a request of a gateway or of the coordinator. It does not block; reply is called
 // exactly once, from any goroutine, and must not block. Apart from requests that cannot be proposed
@@ -73,7 +57,7 @@ func (s *Shard) handleTable(from string, req *linkpb.Request, reply func(*linkpb
 		return game.Errorf(wirepb.Code_BAD_REQUEST, "table %v does not belong to shard %d", id, s.cfg.Group)
 	case req.GetPlayer() == 0:
 		return game.Errorf(wirepb.Code_NOT_LOGGED_IN, "no player")
-	case s.inbox.leading() == 0:
+	case s.runtime.Term() == 0:
 		return refused(wirepb.Code_NOT_LEADER)
 	}
 	switch there, err := s.known.refuse(id, req.GetPlayer()); {
@@ -144,7 +128,7 @@ func (s *Shard) handleMove(req *linkpb.Request, c *tablepb.Command, reply func(*
 		epoch: req.GetEpoch(), number: m.GetNumber(), payload: string(req.GetPayload()),
 		replies: []func(*linkpb.Response){reply}, span: s.cfg.Tracer.Join(req.GetTrace(), waitStep),
 	}
-	return refused(s.inbox.putMove(key, open, raw))
+	return refused(s.putMove(key, open, raw))
 }
 
 func (s *Shard) handleCreate(req *linkpb.Request, reply func(*linkpb.Response)) error {
@@ -181,7 +165,7 @@ func (s *Shard) handleCreate(req *linkpb.Request, reply func(*linkpb.Response)) 
 	}
 	if int(s.tables.Load()) >= s.cfg.MaxTables {
 		create.Refuse = "too many tables"
-	} else if what := s.cfg.unknownPlay(&spec); what != "" {
+	} else if what := state.Games(s.cfg.Games).UnknownPlay(&spec); what != "" {
 		create.Refuse = "not known here: " + what
 	} else if s.cfg.Refuse != nil {
 		create.Refuse = s.cfg.Refuse()
@@ -196,7 +180,7 @@ func (s *Shard) propose(c *tablepb.Command, req *linkpb.Request, reply func(*lin
 	if err != nil {
 		return game.Errorf(wirepb.Code_BAD_REQUEST, "%v", err)
 	}
-	return refused(s.inbox.put(item{command: raw, span: s.cfg.Tracer.Join(req.GetTrace(), waitStep), answer: func(r *table.Reply) { reply(response(r)) }}))
+	return refused(s.put(item{command: raw, span: s.cfg.Tracer.Join(req.GetTrace(), waitStep), answer: func(r *table.Reply) { reply(response(r)) }}))
 }
 
 // refused returns the error for a code that the inbox returned; nil for OK.

@@ -17,9 +17,9 @@ func (s *Shard) handleHints(req *linkpb.Request, reply func(*linkpb.Response)) e
 	if err := decode(req, &m); err != nil {
 		return err
 	}
-	return refused(s.inbox.put(item{
+	return refused(s.put(item{
 		answer: func(r *table.Reply) { reply(response(r)) },
-		after: func(l *leader) {
+		after: func(l *reign) {
 			if err := l.advise(game.TableID(req.GetTable()), req, m.GetPrompt(), reply); err != nil {
 				end(err, reply)
 			}
@@ -28,9 +28,9 @@ func (s *Shard) handleHints(req *linkpb.Request, reply func(*linkpb.Response)) e
 }
 
 // advise lets the game answer in the pool, as bots think. It returns an error if nobody will answer.
-func (l *leader) advise(id game.TableID, req *linkpb.Request, prompt uint64, reply func(*linkpb.Response)) error {
+func (l *reign) advise(id game.TableID, req *linkpb.Request, prompt uint64, reply func(*linkpb.Response)) error {
 	l.s.mu.Lock()
-	t := l.s.state.tables[id]
+	t := l.s.state.Table(id)
 	if t == nil {
 		l.s.mu.Unlock()
 		return game.Errorf(wirepb.Code_TABLE_GONE, "the table is over")

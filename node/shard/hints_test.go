@@ -58,7 +58,7 @@ func TestHints(t *testing.T) {
 		entries := c.entryCount()
 		s := c.shards[0]
 		s.mu.Lock()
-		play := s.state.tables[tableID(1)].Hand()
+		play := s.state.Table(tableID(1)).Hand()
 		own := append(play.View(0), play.Prompt(0).Payload...)
 		s.mu.Unlock()
 		if got := hint(1, 11, 2, prompt, wirepb.Code_OK); len(got) == 0 || !bytes.Equal(got, own) {

@@ -68,7 +68,7 @@ func (j *jobs) add(one *job) {
 }
 
 // rest makes a failed job wait before it is tried again.
-func (l *leader) rest(one *job) {
+func (l *reign) rest(one *job) {
 	pause := min(l.s.cfg.RetryMin<<min(one.tries, 16), l.s.cfg.RetryMax)
 	if one.conflict { // only a person can correct the database
 		pause = l.s.cfg.ConflictPause
@@ -90,7 +90,7 @@ func (j *jobs) wake(match func(*job) bool) {
 }
 
 // startJobs keeps a bounded number of jobs running. They end with ctx, that is with the leadership.
-func (l *leader) startJobs(ctx context.Context) {
+func (l *reign) startJobs(ctx context.Context) {
 	for ctx.Err() == nil && l.jobs.running < l.s.cfg.SettleAtOnce && len(l.jobs.queue) > 0 {
 		one := l.jobs.queue[0]
 		l.jobs.queue[0] = nil
@@ -99,7 +99,7 @@ func (l *leader) startJobs(ctx context.Context) {
 		err := l.pooled(func() {
 			// A job that panics has failed and is retried like any other.
 			err := panics.Try(func() error { return l.s.do(ctx, one) })
-			l.s.inbox.post(func() { l.finishJob(one, err) })
+			l.Post(func() { l.finishJob(one, err) })
 		})
 		if err != nil {
 			l.finishJob(one, err)
@@ -124,7 +124,7 @@ func (s *Shard) do(ctx context.Context, one *job) error {
 }
 
 // finishJob handles a job's outcome, on the loop.
-func (l *leader) finishJob(one *job, err error) {
+func (l *reign) finishJob(one *job, err error) {
 	l.jobs.running--
 	id := one.key.table
 	outage := &l.jobs.settling
@@ -159,19 +159,19 @@ func (l *leader) finishJob(one *job, err error) {
 		if one.ended == nil {
 			c.Body = &tablepb.Command_Settled{Settled: &tablepb.Settled{Hand: one.key.hand}}
 		}
-		l.command(c, func(l *leader) { delete(l.jobs.known, one.key) })
+		l.command(c, func(l *reign) { delete(l.jobs.known, one.key) })
 	}
 }
 
 // pooled runs f in the pool; Run waits for f before it returns.
-func (l *leader) pooled(f func()) error {
-	l.work.Add(1)
+func (l *reign) pooled(f func()) error {
+	l.s.workers.Add(1)
 	err := l.s.cfg.Pool.Go(func() {
-		defer l.work.Done()
+		defer l.s.workers.Done()
 		f()
 	})
 	if err != nil {
-		l.work.Done()
+		l.s.workers.Done()
 	}
 	return err
 }

@@ -4,6 +4,7 @@ import (
 	"sync"
 	"time"
 
+	"teahouse/node/shard/state"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
@@ -21,21 +22,21 @@ type known struct {
 }
 
 // learn takes over what has changed in the state.
-func (k *known) learn(st *state) {
-	if len(st.came) == 0 && st.created == k.created {
+func (k *known) learn(st *state.State) {
+	came := st.Came()
+	if len(came) == 0 && st.Created() == k.created {
 		return
 	}
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.created = st.created
-	for _, id := range st.came {
-		if t := st.tables[id]; t != nil {
+	k.created = st.Created()
+	for _, id := range came {
+		if t := st.Table(id); t != nil {
 			k.players[id] = t.Players()
 		} else {
 			delete(k.players, id)
 		}
 	}
-	st.came = st.came[:0]
 }
 
 // refuse reports whether the table is there or has been; the error is for a player who can never have a seat at it.
@@ -87,7 +88,7 @@ type lookup struct {
 
 // look makes a request wait; again must end it.
 func (s *Shard) look(again func(), answer func(*table.Reply)) error {
-	return refused(s.inbox.put(item{answer: answer, after: func(l *leader) {
+	return refused(s.put(item{answer: answer, after: func(l *reign) {
 		if len(l.lookups) >= l.s.cfg.Mailbox {
 			answer(&table.Reply{Code: wirepb.Code_BUSY, Detail: "too many requests are waiting"})
 			return
@@ -95,16 +96,16 @@ func (s *Shard) look(again func(), answer func(*table.Reply)) error {
 		l.lookups = append(l.lookups, lookup{again, answer})
 		if !l.looking {
 			l.looking = true
-			l.after(max(0, l.looked.Add(lookupEvery).Sub(l.last)), l.proposeLookup)
+			l.after(max(0, l.looked.Add(lookupEvery).Sub(l.Now())), l.proposeLookup)
 		}
 	}}))
 }
 
 // proposeLookup proposes a command without an effect and ends the lookups that wait once it is applied.
-func (l *leader) proposeLookup() {
-	l.command(&tablepb.Command{Body: &tablepb.Command_Deadline{Deadline: &tablepb.Deadline{}}}, func(l *leader) {
+func (l *reign) proposeLookup() {
+	l.command(&tablepb.Command{Body: &tablepb.Command_Deadline{Deadline: &tablepb.Deadline{}}}, func(l *reign) {
 		all := l.lookups
-		l.lookups, l.looking, l.looked = nil, false, l.last
+		l.lookups, l.looking, l.looked = nil, false, l.Now()
 		for _, k := range all {
 			k.again()
 		}

@@ -1,7 +1,6 @@
 package shard
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
@@ -12,11 +11,11 @@ import (
 func (s *Shard) Live(most int) []*linkpb.LiveTable {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	ids := slices.Sorted(maps.Keys(s.state.tables))
+	ids := s.state.IDs()
 	slices.Reverse(ids)
 	all := make([]*linkpb.LiveTable, 0, min(most, len(ids)))
 	for _, id := range ids[:min(most, len(ids))] {
-		t := s.state.tables[id]
+		t := s.state.Table(id)
 		opened, hand := t.Opened()
 		row := &linkpb.LiveTable{
 			Id: uint64(id), Queue: t.Queue(), Game: opened.GetGame(), Hand: hand, Hands: opened.GetHands(), Phase: strings.ToLower(t.Phase().String()),

@@ -1,60 +1,50 @@
 package shard
 
 import (
-	"bufio"
 	"fmt"
 	"io"
-	"maps"
-	"slices"
 
-	"google.golang.org/protobuf/encoding/protodelim"
-
+	"teahouse/node/shard/state"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxTableBytes bounds one table in a snapshot.
-const maxTableBytes = 64 << 20
-
 // Apply implements raftgroup.Machine. It also sends answers and pushes, in the order of the log.
 func (s *Shard) Apply(e raftgroup.Entry) any {
-	b, commands, unknown := s.read(e.Data)
+	b, commands, unknown := state.Games(s.cfg.Games).Read(e.Data)
 	if unknown != "" {
 		return raftgroup.Halt{Reason: unknown}
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.state.applied = e.Index
+	s.applied = e.Index
 	if e.Term != s.pushing {
 		s.pushing, s.touched = 0, nil
 	}
 	ours := b.GetOrigin() == s.origin
 	var waiting []item
 	if ours {
-		waiting = s.inbox.claim(b.GetNumber())
+		waiting = s.proposed.claim(b.GetNumber())
 	}
-	s.state.now += min(b.GetAdvanceMs(), maxAdvanceMS)
+	s.state.Advance(b.GetAdvanceMs())
 	for i, raw := range b.GetCommands() {
 		var reply func(*table.Reply)
 		if i < len(waiting) {
 			reply = waiting[i].applied(e.Index, e.Term)
 		}
 		c := &commands[i]
-		s.state.apply(&s.cfg, e.Term, c, raw, reply == nil && s.pushing == 0, func(t *table.Table, out table.Output) {
+		s.state.Apply(e.Term, c, raw, reply == nil && s.pushing == 0, func(t *table.Table, out table.Output) {
 			s.deliver(t, c, out, reply)
 		})
-		if _, is := c.GetBody().(*tablepb.Command_TookOver); is && ours && s.inbox.announce(e.Term) {
+		if _, is := c.GetBody().(*tablepb.Command_TookOver); is && ours && s.runtime.Announce(e.Term) {
 			s.pushing = e.Term
-			s.touched = slices.Sorted(maps.Keys(s.state.tables))
+			s.touched = s.state.IDs()
 		}
 	}
-	s.tables.Store(int64(len(s.state.tables)))
-	s.known.learn(&s.state)
+	s.learn()
 	return nil
 }
 
@@ -91,52 +81,36 @@ func (s *Shard) deliver(t *table.Table, c *tablepb.Command, out table.Output, re
 	}
 }
 
+// Snapshot implements raftgroup.Machine. The result can be written once, and no move waits for more than the copy of one table.
+func (s *Shard) Snapshot() (io.WriterTo, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.state.Snapshot(func(f func()) {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		f()
+	}), nil
+}
+
 // Restore implements raftgroup.Machine.
 func (s *Shard) Restore(r io.Reader) error {
-	in := bufio.NewReaderSize(r, 1<<16)
-	opts := protodelim.UnmarshalOptions{MaxSize: maxTableBytes}
-	var head tablepb.Shard
-	if err := opts.UnmarshalFrom(in, &head); err != nil {
+	restored := state.New(s.cfg.Group, s.cfg.Games)
+	switch unknown, err := restored.Restore(r); {
+	case err != nil:
 		return fmt.Errorf("shard: snapshot: %w", err)
-	}
-	if what := versions.Unknown(&head); what != "" {
-		return fmt.Errorf("shard: snapshot: %w", raftgroup.Halt{Reason: what})
-	}
-	st := newState()
-	st.now, st.created, st.refused, st.bound = head.GetNowMs(), head.GetCreated(), head.GetRefused(), int(head.GetUnsettledBound())
-	for range head.GetTables() {
-		var m tablepb.Table
-		if err := opts.UnmarshalFrom(in, &m); err != nil {
-			return fmt.Errorf("shard: snapshot: %w", err)
-		}
-		if what := s.unknownTable(&m); what != "" {
-			return fmt.Errorf("shard: snapshot: %w", raftgroup.Halt{Reason: what})
-		}
-		t, err := table.FromMessage(&m, func(name string) (game.Game, bool) { g, ok := s.cfg.Games[name]; return g, ok })
-		if err != nil { // not corruption: raft has verified the checksum. The error text may show tiles, so it is left out.
-			return fmt.Errorf("shard: snapshot: %w", raftgroup.Halt{
-				Reason: fmt.Sprintf("table %v of the game %.64q cannot be read", game.TableID(m.GetId()), m.GetGame()),
-			})
-		}
-		st.tables[t.ID()] = t
-		st.came = append(st.came, t.ID())
-		st.unsettled += t.Unsettled()
-		if t.Deserted() {
-			st.deserted++
-		}
-		st.deadlines.set(t)
+	case unknown != "":
+		return fmt.Errorf("shard: snapshot: %w", raftgroup.Halt{Reason: unknown})
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	st.refusals = s.state.refusals
-	for id := range s.state.tables {
-		if st.tables[id] == nil {
-			st.came = append(st.came, id)
-		}
-	}
-	s.state = st
-	s.pushing, s.touched = 0, nil
-	s.tables.Store(int64(len(st.tables)))
-	s.known.learn(&s.state)
+	restored.Succeed(s.state)
+	s.state, s.pushing, s.touched = restored, 0, nil
+	s.learn()
 	return nil
+}
+
+// learn brings up to date what is read without the lock.
+func (s *Shard) learn() {
+	s.tables.Store(int64(s.state.Counts().Tables))
+	s.known.learn(s.state)
 }

@@ -338,7 +338,8 @@ func TestUnsettledBound(t *testing.T) {
 			t.Fatalf("status %+v", st)
 		}
 		c.shards[0].mu.Lock()
-		for id, tb := range c.shards[0].state.tables {
+		for _, id := range c.shards[0].state.IDs() {
+			tb := c.shards[0].state.Table(id)
 			if tb.Phase() != tablepb.Phase_BETWEEN {
 				t.Errorf("table %v is in phase %v", id, tb.Phase())
 			}

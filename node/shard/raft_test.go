@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"teahouse/node/leader"
 	"teahouse/node/table/tabletest"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -21,7 +22,7 @@ import (
 // groupLog adapts a group to Log, as package host does.
 type groupLog struct{ group *raftgroup.Group }
 
-func (l groupLog) Propose(data []byte) Future { return l.group.Propose(data) }
+func (l groupLog) Propose(data []byte) leader.Future { return l.group.Propose(data) }
 
 // One voter on a real log: a round of bots is played and settled, and is still known after a restart
 // on the same disk.
@@ -73,7 +74,7 @@ func TestOverRaft(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		var run sync.WaitGroup
 		run.Go(func() {
-			if err := s.Run(ctx, groupLog{group}); !errors.Is(err, context.Canceled) {
+			if err := s.Run(ctx, groupLog{group}.Propose); !errors.Is(err, context.Canceled) {
 				t.Error(err)
 			}
 		})

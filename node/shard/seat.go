@@ -16,7 +16,7 @@ func (s *Shard) handleSeat(req *linkpb.Request, reply func(*linkpb.Response)) er
 	if err := decode(req, &m); err != nil {
 		return err
 	}
-	if s.inbox.leading() == 0 {
+	if s.runtime.Term() == 0 {
 		return refused(wirepb.Code_NOT_LEADER)
 	}
 	out := s.seated(game.TableID(req.GetTable()), m.GetPlayer())
@@ -35,7 +35,7 @@ func (s *Shard) handleSeat(req *linkpb.Request, reply func(*linkpb.Response)) er
 func (s *Shard) seated(id game.TableID, player uint64) *linkpb.SeatedReply {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	t := s.state.tables[id]
+	t := s.state.Table(id)
 	if t == nil {
 		return nil
 	}

@@ -7,6 +7,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"teahouse/node/leader"
+	"teahouse/node/shard/state"
 	"teahouse/pkg/chat"
 	"teahouse/pkg/game"
 	"teahouse/pkg/raftgroup"
@@ -18,10 +20,10 @@ type Shard struct {
 	cfg    Config
 	origin uint64 // distinguishes this process's batches from those of others
 
-	// mu guards the replicated state and what is derived from it. Locked before inbox.mu, never
-	// while holding it.
-	mu    sync.Mutex
-	state state
+	// mu guards the replicated state and what is derived from it. Locked before all others.
+	mu      sync.Mutex
+	state   *state.State
+	applied uint64 // index of the last entry
 	// pushing is the term whose entries push their outputs: the term of this replica's applied
 	// TookOver, 0 if there is none.
 	pushing uint64
@@ -30,8 +32,11 @@ type Shard struct {
 	cheers  chat.Circles[game.TableID] // of those who watch
 	touched []game.TableID             // tables that may have work for the leader; only while pushing
 
-	inbox inbox
-	known known
+	runtime  *leader.Runtime[item]
+	workers  sync.WaitGroup // of all reigns
+	moves    moves
+	proposed proposed
+	known    known
 
 	tables    atomic.Int64 // copy of the number of tables, for callers that must not lock mu
 	failures  atomic.Uint64
@@ -51,9 +56,13 @@ func New(cfg Config) (*Shard, error) {
 	if _, err := rand.Read(origin[:]); err != nil {
 		return nil, err
 	}
-	s := &Shard{cfg: cfg, origin: binary.BigEndian.Uint64(origin[:]), state: newState(), habits: make(habits)}
+	s := &Shard{cfg: cfg, origin: binary.BigEndian.Uint64(origin[:]), state: state.New(cfg.Group, cfg.Games), habits: make(habits)}
 	s.known.players = make(map[game.TableID][]game.PlayerID)
-	s.inbox.init(cfg)
+	s.moves.open, s.proposed.batches = make(map[moveKey]*openMove), make(map[uint64][]item)
+	s.runtime = leader.New(leader.Config[item]{
+		Mailbox: cfg.Mailbox, Pause: busyRetry, Begin: s.begin, Refuse: refuse, Now: cfg.Now, Logger: cfg.Logger,
+		Announce: func(term uint64, leading bool) { cfg.Announce(term, !leading) },
+	})
 	return s, nil
 }
 
@@ -77,14 +86,12 @@ type Status struct {
 // Status returns the replica's current status.
 func (s *Shard) Status() Status {
 	s.mu.Lock()
-	st := Status{
-		Tables: len(s.state.tables), Unsettled: s.state.unsettled, Applied: s.state.applied,
-		Now:     time.Duration(s.state.now) * time.Millisecond,
-		Delayed: s.state.bound > 0 && s.state.unsettled >= s.state.bound, Failures: s.failures.Load(),
-		Conflicts: s.conflicts.Load(), Voided: s.voided.Load(), Refused: s.state.refusals,
-	}
+	c, now, applied := s.state.Counts(), s.state.Now(), s.applied
 	s.mu.Unlock()
-	st.Term, st.Waiting, st.Busy = s.inbox.status()
-	st.Leading = st.Term != 0
-	return st
+	rt := s.runtime.Status()
+	return Status{
+		Leading: rt.Announced != 0, Term: rt.Announced, Tables: c.Tables, Unsettled: c.Unsettled, Delayed: c.Delayed,
+		Applied: applied, Now: time.Duration(now) * time.Millisecond, Waiting: rt.Waiting + s.proposed.items(), Busy: rt.Busy + s.moves.busy.Load(),
+		Failures: s.failures.Load(), Conflicts: s.conflicts.Load(), Refused: c.Refusals, Voided: s.voided.Load(),
+	}
 }

@@ -41,7 +41,7 @@ func (s *Shard) handleTalk(req *linkpb.Request, reply func(*linkpb.Response)) er
 func (s *Shard) talk(id game.TableID, player game.PlayerID, epoch uint64, m *wirepb.TalkRequest, answer *wirepb.TalkReply) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	t := s.state.tables[id]
+	t := s.state.Table(id)
 	if t == nil {
 		return game.Errorf(wirepb.Code_TABLE_GONE, "the table is over")
 	}
@@ -55,8 +55,8 @@ func (s *Shard) talk(id game.TableID, player game.PlayerID, epoch uint64, m *wir
 	}
 	now := s.cfg.Now()
 	answer.Line.Player, answer.Line.Name, answer.Line.Key, answer.Line.TimeMs = uint64(player), name, m.Key, now.UnixMilli()
-	s.said.Keep(len(s.state.tables), func(id game.TableID) bool { return s.state.tables[id] != nil })
-	line, fresh, err := s.said.Say(id, answer.Line, hearers, s.state.now, now)
+	s.said.Keep(s.state.Counts().Tables, func(id game.TableID) bool { return s.state.Table(id) != nil })
+	line, fresh, err := s.said.Say(id, answer.Line, hearers, s.state.Now(), now)
 	if answer.Line = line; err != nil || !fresh {
 		return err
 	}

@@ -47,6 +47,6 @@ func (h *timerHeap) Pop() any {
 }
 
 // after calls f on the loop once d has passed in log time.
-func (l *leader) after(d time.Duration, f func()) {
+func (l *reign) after(d time.Duration, f func()) {
 	l.timers.add(l.now()+uint64(d/time.Millisecond), f)
 }

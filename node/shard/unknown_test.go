@@ -14,44 +14,9 @@ import (
 	"teahouse/node/table/tabletest"
 	"teahouse/pkg/game"
 	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/versions/versionstest"
 	"teahouse/pkg/wire/wirepb"
 )
-
-// The fast path for frequent commands gives the same answer as versions.Unknown.
-func TestUnknownCommands(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		c := newCluster(t, 1, nil)
-		defer c.close()
-		s := c.shards[0]
-		tried := 0
-		for where, m := range versionstest.Newer(&tablepb.Command{Table: uint64(tableID(1))}) {
-			tried++
-			cmd := m.(*tablepb.Command)
-			if create := cmd.GetCreate(); create != nil {
-				create.Refuse = "so that its game does not matter"
-			}
-			if got, want := s.unknown(cmd) != "", versions.Unknown(cmd) != ""; got != want || !got {
-				t.Errorf("%s: unknown %v, as a whole %v", where, got, want)
-			}
-		}
-		if tried < 12 {
-			t.Errorf("only %d places", tried)
-		}
-		// The fast path does not look into fields of these messages, so they must have none with
-		// messages or enums of their own, but for those that it knows.
-		for _, m := range []proto.Message{&tablepb.Batch{}, &tablepb.Move{}, &tablepb.Bot{}, &tablepb.Deadline{}, &tablepb.Attach{}} {
-			fields := m.ProtoReflect().Descriptor().Fields()
-			for i := range fields.Len() {
-				f := fields.Get(i)
-				if f.Message() != nil || f.Enum() != nil && f.Name() != "auto_play" {
-					t.Errorf("%s: the fast path does not check this field", f.FullName())
-				}
-			}
-		}
-	})
-}
 
 // Anything unknown halts a replica before any part of its entry takes effect; a command that the state
 // refuses does not.

@@ -61,20 +61,20 @@ func (s *Shard) handleWatch(req *linkpb.Request, reply func(*linkpb.Response), l
 			func(r *table.Reply) { reply(response(r)) },
 		)
 	}
-	return refused(s.inbox.put(item{
+	return refused(s.put(item{
 		answer: func(r *table.Reply) { reply(response(r)) },
-		after:  func(l *leader) { end(l.watch(id, ask, reply), reply) },
+		after:  func(l *reign) { end(l.watch(id, ask, reply), reply) },
 	}))
 }
 
-func (l *leader) watch(id game.TableID, ask *linkpb.Watch, reply func(*linkpb.Response)) error {
+func (l *reign) watch(id game.TableID, ask *linkpb.Watch, reply func(*linkpb.Response)) error {
 	sh := l.shows[id]
 	if sh == nil {
 		if len(l.shows) >= maxShows {
 			return game.Errorf(wirepb.Code_BUSY, "%d tables are watched here", len(l.shows))
 		}
 		l.s.mu.Lock()
-		t := l.s.state.tables[id]
+		t := l.s.state.Table(id)
 		if t == nil {
 			l.s.mu.Unlock()
 			return game.Errorf(wirepb.Code_TABLE_GONE, "the table is over")
@@ -94,7 +94,7 @@ func (l *leader) watch(id game.TableID, ask *linkpb.Watch, reply func(*linkpb.Re
 }
 
 // playOn takes in what has happened at the table and has a worker show what is old enough. It does so again and again until nobody asks any more.
-func (l *leader) playOn(id game.TableID, sh *show) {
+func (l *reign) playOn(id game.TableID, sh *show) {
 	now := l.now()
 	if now-sh.asked > uint64(unwatchedFor/time.Millisecond) {
 		l.endShow(id, sh, game.Errorf(wirepb.Code_UNAVAILABLE, "nobody watches"))
@@ -116,7 +116,7 @@ func (l *leader) playOn(id game.TableID, sh *show) {
 			}
 			return err
 		})
-		l.s.inbox.post(func() {
+		l.Post(func() {
 			if err != nil {
 				l.s.cfg.Logger.Error("a table cannot be watched", "table", id.String(), "error", err)
 				l.endShow(id, sh, game.Errorf(wirepb.Code_INTERNAL, "the table cannot be shown"))
@@ -132,7 +132,7 @@ func (l *leader) playOn(id game.TableID, sh *show) {
 }
 
 // tellWatchers answers those for whom there is something new, and those who have waited for long.
-func (l *leader) tellWatchers(id game.TableID, sh *show) {
+func (l *reign) tellWatchers(id game.TableID, sh *show) {
 	waiting := sh.asks[:0]
 	for _, a := range sh.asks {
 		m := sh.show.After(a.ask.GetHand(), a.ask.GetFrom())
@@ -153,7 +153,7 @@ func (l *leader) tellWatchers(id game.TableID, sh *show) {
 	sh.asks = waiting
 }
 
-func (l *leader) endShow(id game.TableID, sh *show, why error) {
+func (l *reign) endShow(id game.TableID, sh *show, why error) {
 	for _, a := range sh.asks {
 		end(why, a.reply)
 	}
@@ -165,7 +165,7 @@ func (l *leader) endShow(id game.TableID, sh *show, why error) {
 }
 
 // endShows ends all with the leadership. Gateways ask the next leader.
-func (l *leader) endShows() {
+func (l *reign) endShows() {
 	for id, sh := range l.shows {
 		l.endShow(id, sh, refused(wirepb.Code_NOT_LEADER))
 	}

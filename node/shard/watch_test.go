@@ -124,7 +124,7 @@ func TestNobodyWatches(t *testing.T) {
 		c.create(createTable(1, "bench", slowly, 2, 0, 0, 0, 0), false)
 		shows := func() (n int) {
 			done := make(chan struct{})
-			c.shards[0].inbox.put(item{after: func(l *leader) { n = len(l.shows); close(done) }})
+			c.shards[0].put(item{after: func(l *reign) { n = len(l.shows); close(done) }})
 			<-done
 			return n
 		}
@@ -164,7 +164,7 @@ func TestCheer(t *testing.T) {
 			cfg.Line = func(_ game.PlayerID, text string, _ wirepb.ChatLine_Emote) (*wirepb.ChatLine, error) {
 				return &wirepb.ChatLine{Text: text}, nil
 			}
-			cfg.Name = func(game.PlayerID) string { return "Ann" }
+			cfg.Name = func(_ game.PlayerID, then func(string)) { then("Ann") }
 		})
 		defer c.close()
 		c.lead(0)

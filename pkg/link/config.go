@@ -49,6 +49,10 @@ const (
 	MethodPlace    = "cluster.place"    // Place, to the coordinator's leader
 	MethodAnnounce = "cluster.announce" // Announcement, to the coordinator's leader
 
+	// From any node to the coordinator's leader; their messages are the coordinator's:
+	MethodFetch = "cluster.fetch" // Fetch
+	MethodWho   = "cluster.who"   // Who
+
 	// From a home node to the coordinator's leader, about Request.player:
 	MethodEnter  = "cluster.enter"  // Enter
 	MethodLeave  = "cluster.leave"  // Leave
@@ -61,7 +65,7 @@ const TopicKey = "key "
 // CallerOf is the role of the processes that may call a method.
 func CallerOf(method string) string {
 	switch method {
-	case MethodCreate, MethodEnded, MethodYield, MethodOffer, MethodJoin, MethodAlign, MethodRelay, MethodEnter, MethodLeave, MethodRename, MethodTell, MethodStale, MethodObject:
+	case MethodCreate, MethodEnded, MethodYield, MethodOffer, MethodJoin, MethodAlign, MethodRelay, MethodEnter, MethodLeave, MethodRename, MethodTell, MethodStale, MethodObject, MethodFetch, MethodWho:
 		return peer.RoleNode
 	case MethodLevel, MethodQueues, MethodBan, MethodBoards, MethodOld, MethodMaintain, MethodPlace, MethodAnnounce, MethodDistrust, MethodNodes, MethodAudit, MethodWhy, MethodSeat, MethodSpare, MethodCollect, MethodVerbose:
 		return peer.RoleAdmin

@@ -22,7 +22,7 @@ const (
 	// FirstLevel is that of logs, snapshots and member lists that name none.
 	FirstLevel = 1
 
-	minLevel, maxLevel = FirstLevel, 8
+	minLevel, maxLevel = FirstLevel, 9
 	minLink, maxLink   = 5, 5 // pkg/link
 	minRaft, maxRaft   = 2, 4 // between the hosts of Raft groups, pkg/raftgroup
 	passage            = 1    // what is asked by HTTP, pkg/passage

@@ -1,0 +1,82 @@
+package simulate
+
+import (
+	"slices"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/coordinator"
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// What node/roster does, without its goroutine: from state.LevelLists on only voters have a replica of the coordinator, and the others fetch its view.
+
+// lists reports whether the cluster is of such a level.
+func (w *world) lists() bool { return w.plan.level >= state.LevelLists }
+
+// viewed has a view followed soon, unless there is a newer one.
+func (n *node) viewed(v coordinator.View) {
+	have := n.newest.Members.GetNumber()
+	if v.Cluster == "" || v.Members.GetNumber() < have || v.Members.GetNumber() == have && n.w.lists() {
+		return
+	}
+	for _, g := range n.w.gateways {
+		if l := n.linkTo(g.name); l != nil {
+			l.members(v.Members)
+		}
+	}
+	if n.newest = v; n.behind {
+		return
+	}
+	n.behind = true
+	n.after(n.w.between(0, 2*time.Millisecond), func() {
+		if n.behind = false; n.w.lists() {
+			n.kept = n.newest
+		}
+		n.follow(n.newest)
+	})
+}
+
+// fetch asks the coordinator's leader, again and again.
+func (n *node) fetch() {
+	answer := new(coordpb.FetchReply)
+	n.ask(game.Coordinator, link.MethodFetch, &coordpb.Fetch{Server: string(n.server()), Members: n.view.Members.GetNumber()}, answer, func(err error) {
+		if err == nil && answer.View != nil {
+			n.w.reach("a node without a replica of the coordinator learns of a change", !n.replicas[0].runs)
+			n.viewed(coordinator.ViewOf(answer.View))
+		}
+		n.after(n.w.between(150*time.Millisecond, 300*time.Millisecond), n.fetch)
+	})
+}
+
+// fetched answers that.
+func (n *node) fetched(req *linkpb.Request) *linkpb.Response {
+	m, list := new(coordpb.Fetch), n.coord.View().Members
+	if proto.Unmarshal(req.Payload, m) != nil || n.announced[0] == nil {
+		return notLeader()
+	}
+	if !slices.ContainsFunc(list.GetMembers(), func(one *linkpb.Member) bool { return one.Server == m.Server }) {
+		return &linkpb.Response{Code: wirepb.Code_NOT_FOUND}
+	}
+	n.roll.Note(n.replicas[0].term, raftgroup.ServerID(m.Server), m.Members, list.GetNumber(), n.w.clock())
+	return n.coord.Fetch(m)
+}
+
+// answering is the status of the coordinator's leader, with all members of the cluster in it.
+func (n *node) answering() raftgroup.Status {
+	st := n.replicas[0].status()
+	if !n.w.lists() {
+		return st
+	}
+	linked := func(name string) bool {
+		return !n.w.isCut(n.name, name) && slices.ContainsFunc(n.w.nodes, func(o *node) bool { return o.name == name && o.up })
+	}
+	return n.roll.Complete(st, n.coord.View().Members, linked, n.w.clock())
+}

@@ -1,0 +1,54 @@
+package coordinator
+
+import (
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// MaxWho bounds the players of one cluster.who.
+const MaxWho = 1000
+
+// Fetch answers cluster.fetch without the log: a leader that is none any more tells what is old, and who asks goes by the numbers.
+func (c *Coordinator) Fetch(m *coordpb.Fetch) *linkpb.Response {
+	if !c.leads() {
+		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
+	}
+	out := &coordpb.FetchReply{PublicQueues: c.PublicQueues()}
+	if v := c.View(); v.Members.GetNumber() > m.GetMembers() {
+		out.View = v.Message
+	}
+	c.mu.Lock()
+	out.Revoked = c.state.Revocations(m.GetRevoked())
+	c.mu.Unlock()
+	return encoded(out)
+}
+
+// PublicQueues lists the queues in which people play with each other, as this replica knows them.
+func (c *Coordinator) PublicQueues() (names []string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, q := range c.state.Queues(c.cfg.Queues) {
+		if !q.GetAlone() && !q.GetUntimed() {
+			names = append(names, q.GetName())
+		}
+	}
+	return names
+}
+
+// who answers cluster.who, likewise without the log.
+func (c *Coordinator) who(req *linkpb.Request) *linkpb.Response {
+	m, out := new(coordpb.Who), new(coordpb.WhoReply)
+	if err := decode(req, m); err != nil || len(m.GetPlayers()) > MaxWho {
+		return &linkpb.Response{Code: wirepb.Code_BAD_REQUEST}
+	}
+	if !c.leads() {
+		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
+	}
+	for _, id := range m.GetPlayers() {
+		p := c.Who(game.PlayerID(id))
+		out.Players = append(out.Players, &coordpb.WhoReply_Player{Name: p.Name, Table: uint64(p.Table)})
+	}
+	return encoded(out)
+}

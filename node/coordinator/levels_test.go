@@ -1,0 +1,66 @@
+package coordinator
+
+import (
+	"testing"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
+	"teahouse/pkg/link/linkpb"
+)
+
+// A cluster begins at the level that its birth names; one that names none writes no field that a binary of the
+// first level does not know.
+func TestLevelAtBirth(t *testing.T) {
+	for _, level := range []uint32{0, 1, 2} {
+		s := newStepped(t, func(c *Config) {
+			c.Birth = func() Birth {
+				return Birth{Cluster: "c1", Members: members("node-1", "node-2", "node-3"), Level: level}
+			}
+		})
+		s.lead(true)
+		b := &coordpb.Batch{}
+		if err := proto.Unmarshal(s.proposed[0].data, b); err != nil {
+			t.Fatal(err)
+		}
+		if got := b.GetCommands()[0].GetBirth().GetLevel(); got != level && level != 1 || got != 0 && level == 1 {
+			t.Errorf("born at level %d, the entry says %d", level, got)
+		}
+		s.settle()
+		if got := state.Level(s.c.View().Members); got != max(1, level) {
+			t.Errorf("born at level %d, runs at %d", level, got)
+		}
+	}
+}
+
+func TestUnsoundVersions(t *testing.T) {
+	req := func(v *linkpb.Versions) *linkpb.Request {
+		payload, err := proto.Marshal(&linkpb.Join{Name: "n", Server: "s", Versions: v})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return &linkpb.Request{Method: "cluster.join", Payload: payload}
+	}
+	newer := levels(1, 1)
+	newer.ProtoReflect().SetUnknown([]byte{0xf8, 0x07, 1})
+	for name, v := range map[string]*linkpb.Versions{
+		"nothing at all": {}, "an empty range": levels(3, 2), "of a newer build": newer,
+		"too many games": {MinLevel: 1, MaxLevel: 1, Games: make([]*linkpb.GameVersion, maxGames+1)},
+	} {
+		if name == "too many games" {
+			for i := range v.Games {
+				v.Games[i] = &linkpb.GameVersion{Name: "g"}
+			}
+		}
+		if _, err := read("n", req(v), newest); err == nil {
+			t.Errorf("%s comes into the log", name)
+		}
+	}
+	if _, err := read("n", req(levels(1, 1)), newest); err != nil {
+		t.Error(err)
+	}
+	if _, err := read("n", req(nil), newest); err != nil {
+		t.Error("a node that says nothing:", err)
+	}
+}

@@ -1,0 +1,123 @@
+package coordinator
+
+import (
+	"cmp"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/token"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// lasts is for how long tokens of a family that is ended now would still be good. The state has no wall clock.
+func lasts(f *linkpb.Family, now time.Time) uint64 {
+	left := token.GuestAbsence
+	if f.GetEndsUnix() != 0 {
+		left = min(time.Unix(f.GetEndsUnix(), 0).Sub(now), token.AccountLifetime)
+	}
+	return uint64(max(left, 0).Milliseconds())
+}
+
+// Ban ends all logins that a player has begun. Leader only; done is called exactly once, from any goroutine.
+func (c *Coordinator) Ban(req *linkpb.Request, done func(*linkpb.Response)) {
+	m := &linkpb.Ban{}
+	if err := decode(req, m); err != nil {
+		done(&linkpb.Response{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: err.Error()})
+		return
+	}
+	if state.Level(c.View().Members) < state.LevelFamilies {
+		done(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: noFamilies})
+		return
+	}
+	reply := func(r *linkpb.Response) {
+		if r.Code == wirepb.Code_OK {
+			c.cfg.Logger.Warn("an operator has ended a player's logins", "player", m.GetPlayer())
+		}
+		done(r)
+	}
+	r := request{reply: reply, command: &coordpb.Command{Body: &coordpb.Command_Revoke{Revoke: &coordpb.Revoke{
+		Player: m.GetPlayer(), LastsMs: uint64(token.AccountLifetime.Milliseconds()),
+	}}}}
+	c.put(r)
+}
+
+// noFamilies refuses what the cluster's log cannot say yet.
+const noFamilies = "the cluster's level is below 3, which knows no end of a login"
+
+// revocations answers cluster.revoked without the log: a leader that is none any more tells too little, and whoever asks
+// the next one gets the rest.
+func (c *Coordinator) revocations(req *linkpb.Request) *linkpb.Response {
+	m := &linkpb.Revoked{}
+	if err := decode(req, m); err != nil {
+		return &linkpb.Response{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: err.Error()}
+	}
+	if !c.leads() {
+		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
+	}
+	c.mu.Lock()
+	out := c.state.Revocations(m.GetAfter())
+	c.mu.Unlock()
+	return encoded(out)
+}
+
+// Ended reports whether this replica knows that a login has ended. It may be called from any goroutine.
+func (c *Coordinator) Ended(player, family uint64) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.state.Ended(player, family)
+}
+
+// Renew answers cluster.renew on any node, with new tokens for a login that the caller knows to go on. name is the player's, "" = not known.
+func (c *Coordinator) Renew(req *linkpb.Request, name string) *linkpb.Response {
+	if req.GetPlayer() == 0 || req.GetFamily().GetNumber() == 0 {
+		return &linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "no player, or no family"}
+	}
+	now := c.cfg.Now()
+	name = cmp.Or(name, req.GetFamily().GetName())
+	out := &linkpb.RenewReply{Name: name}
+	family := &linkpb.Family{Number: req.GetFamily().GetNumber(), EndsUnix: req.GetFamily().GetEndsUnix()}
+	if family.EndsUnix != 0 {
+		family.Name, family.Turn, family.Token = name, req.GetFamily().GetTurn(), req.GetFamily().GetToken()
+	}
+	var err error
+	if out.Token, err = c.sign(game.PlayerID(req.GetPlayer()), family, now); err == nil {
+		out.Access, err = c.cfg.Signer.SignAccess(claims(game.PlayerID(req.GetPlayer()), family), now)
+	}
+	if err != nil { // an account's family has ended
+		return &linkpb.Response{Code: wirepb.Code_TOKEN_EXPIRED, Detail: err.Error()}
+	}
+	return encoded(out)
+}
+
+// Who is what this replica remembers of a player. It may be called from any goroutine.
+func (c *Coordinator) Who(player game.PlayerID) state.Who {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.state.Who(player)
+}
+
+// sign makes a session token.
+func (c *Coordinator) sign(player game.PlayerID, f *linkpb.Family, now time.Time) (string, error) {
+	return c.cfg.Signer.Sign(claims(player, f), now)
+}
+
+func claims(player game.PlayerID, f *linkpb.Family) token.Claims {
+	c := token.Claims{Player: uint64(player), Guest: f.GetEndsUnix() == 0, Family: f.GetNumber()}
+	if !c.Guest {
+		c.Ends, c.Name, c.Turn, c.ID = time.Unix(f.GetEndsUnix(), 0), f.GetName(), f.GetTurn(), f.GetToken()
+	}
+	return c
+}
+
+func encoded(m proto.Message) *linkpb.Response {
+	payload, err := proto.Marshal(m)
+	if err != nil {
+		return &linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: err.Error()}
+	}
+	return &linkpb.Response{Payload: payload}
+}

@@ -1,0 +1,121 @@
+package coordinator
+
+import (
+	"testing"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/coordinator/state"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/token"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// The requests around families, as gateways and operators send them to a leader.
+func TestFamiliesOverLinks(t *testing.T) {
+	for level := uint32(state.LevelFamilies - 1); level <= state.LevelFamilies; level++ {
+		signer := new(recorder)
+		l := newStepped(t, func(c *Config) {
+			birth := c.Birth()
+			birth.Level = level
+			c.Birth, c.Signer = func() Birth { return birth }, signer
+		})
+		l.lead(true)
+		l.settle()
+		login := new(wirepb.LoginReply)
+		l.wants(&linkpb.Request{Method: "auth.guest"}, wirepb.Code_OK, login)
+		family := &linkpb.Family{Number: login.Epoch}
+		player := func(method string, m proto.Message) *linkpb.Request {
+			payload, err := proto.Marshal(m)
+			if err != nil {
+				t.Fatal(err)
+			}
+			return &linkpb.Request{Method: method, Player: login.Player, Epoch: login.Epoch, Family: family, Payload: payload}
+		}
+		if c := signer.last; c.Family != login.Epoch || !c.Guest {
+			t.Errorf("a guest's token says %+v", c)
+		}
+		renewed := new(linkpb.RenewReply)
+		l.wants(player(link.MethodRenew, &linkpb.Renew{}), wirepb.Code_OK, renewed)
+		if renewed.Name != login.Name || renewed.Access == "" {
+			t.Errorf("renewed as %v", renewed)
+		}
+		if c := signer.last; c.Family != login.Epoch {
+			t.Errorf("a renewed token says %+v", c)
+		}
+		want := wirepb.Code_OK
+		if level < state.LevelFamilies {
+			want = wirepb.Code_UNAVAILABLE
+		}
+		l.wants(player("auth.logout", &wirepb.LogoutRequest{}), want, nil)
+		if level == state.LevelFamilies { // it must not pass for an operator's
+			l.wants(&linkpb.Request{Method: "auth.logout", Player: login.Player}, wirepb.Code_BAD_REQUEST, nil)
+		}
+		l.wants(player(link.MethodBan, &linkpb.Ban{Player: login.Player}), want, nil)
+		told := new(linkpb.RevokedReply)
+		l.wants(player(link.MethodRevoked, &linkpb.Revoked{After: 1}), wirepb.Code_OK, told)
+		if level < state.LevelFamilies {
+			if len(told.Revocations) != 0 {
+				t.Errorf("told %v", told)
+			}
+			again := new(wirepb.LoginReply)
+			l.wants(player("auth.resume", &wirepb.ResumeRequest{}), wirepb.Code_OK, again)
+			if c := signer.last; c.Family != login.Epoch {
+				t.Errorf("after a resume the token says %+v", c)
+			}
+			continue
+		}
+		if r := told.Revocations; len(r) != 1 || r[0].Number != 2 || !r[0].All || r[0].LastsMs == 0 {
+			t.Errorf("told %v", told)
+		}
+		l.wants(player(link.MethodRenew, &linkpb.Renew{}), wirepb.Code_LOGGED_OUT, nil)
+		l.wants(player("auth.resume", &wirepb.ResumeRequest{}), wirepb.Code_LOGGED_OUT, nil)
+	}
+}
+
+// wants checks the answer to a request; reply may be nil.
+func (s *stepped) wants(req *linkpb.Request, want wirepb.Code, reply proto.Message) {
+	s.t.Helper()
+	var got *linkpb.Response
+	answer := func(r *linkpb.Response) { got = r }
+	switch {
+	case req.Method == link.MethodRenew && s.c.Ended(req.Player, req.Family.GetNumber()): // as a node does it
+		got = &linkpb.Response{Code: wirepb.Code_LOGGED_OUT}
+	case req.Method == link.MethodRenew:
+		got = s.c.Renew(req, s.c.Who(game.PlayerID(req.Player)).Name)
+	default:
+		s.c.Handle("gw-1", req, answer)
+	}
+	s.step()
+	s.settle()
+	if got == nil || got.Code != want {
+		s.t.Fatalf("%s: %v, want %v", req.Method, got, want)
+	}
+	if reply != nil {
+		if err := proto.Unmarshal(got.Payload, reply); err != nil {
+			s.t.Fatal(err)
+		}
+	}
+}
+
+func TestAccountsEndByThemselves(t *testing.T) {
+	now := time.Unix(1_000_000, 0)
+	for ends, want := range map[time.Duration]time.Duration{time.Hour: time.Hour, -time.Hour: 0, 1000 * time.Hour * 24: token.AccountLifetime} {
+		if got := lasts(&linkpb.Family{EndsUnix: now.Add(ends).Unix()}, now); got != uint64(want.Milliseconds()) {
+			t.Errorf("an account that ends in %v is remembered for %d ms", ends, got)
+		}
+	}
+}
+
+// recorder signs nothing and keeps the claims.
+type recorder struct{ last token.Claims }
+
+func (r *recorder) Sign(c token.Claims, _ time.Time) (string, error) {
+	r.last = c
+	return "signed", nil
+}
+
+func (r *recorder) SignAccess(c token.Claims, now time.Time) (string, error) { return r.Sign(c, now) }

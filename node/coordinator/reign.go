@@ -1,0 +1,272 @@
+package coordinator
+
+import (
+	"context"
+	"io"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
+	"teahouse/node/leader"
+	"teahouse/pkg/game"
+	"teahouse/pkg/versions"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// reign is the leader's work. Only the runtime's goroutine uses it.
+type reign struct {
+	*leader.Reign
+	c   *Coordinator
+	ctx context.Context
+
+	announced    bool
+	tookOver     bool      // TookOver is applied
+	birthRefused bool      // in this reign
+	birthAt      time.Time // no birth is proposed before
+	wrote        uint32    // level of the settings that this reign has written; 0 = none yet
+
+	confirms  []*coordpb.Command // creations' answers for the next entry
+	creations creations
+	resendAt  time.Time // of creations that have failed; zero = there are none
+
+	teller  state.Teller
+	agenda  state.Agenda
+	recheck bool      // the state has changed since the last check whether a match is due
+	dueAt   time.Time // when a match becomes due without a change; zero = never
+	matchAt time.Time // no check before this
+}
+
+func (c *Coordinator) begin(ctx context.Context, r *leader.Reign) leader.Work {
+	c.attend(func(a *state.Attendance) { a.Begin() })
+	l := &reign{Reign: r, c: c, ctx: ctx}
+	l.creations = creations{
+		c: c, streams: make(map[game.GroupID]*stream), traces: make(traces),
+		answered: func(a answer) { r.Post(func() { l.confirms = append(l.confirms, l.creations.settle(a, r.Now())...) }) },
+	}
+	return l
+}
+
+// End implements leader.Work.
+func (l *reign) End() {}
+
+// Turn implements leader.Work.
+func (l *reign) Turn(passed time.Duration) {
+	l.c.attend(func(a *state.Attendance) { a.Tick(passed) })
+	l.resendAt = l.creations.send(l.ctx, l.Now())
+	if l.agenda.Waiting && l.teller.Due(l.Now()) { // then there are many turns
+		progress := l.teller.Tell(l.c.shown(l.Now()).Overview, l.Now())
+		l.c.told.Add(uint64(len(progress)))
+		l.c.push(progress)
+	}
+}
+
+// Next implements leader.Work.
+func (l *reign) Next() *leader.Entry {
+	var commands []*coordpb.Command
+	var requests []request
+	first := 0 // of the requests' commands
+	switch level := state.Level(l.c.View().Members); {
+	case !l.tookOver:
+		commands = l.birth()
+		for _, c := range commands {
+			level = max(level, c.GetBirth().GetLevel())
+		}
+		commands = append(commands, l.takeOver(level))
+	case !l.announced:
+		commands = l.birth()
+	default:
+		commands = l.own(level)
+		first, requests = len(commands), l.take()
+		for _, r := range requests {
+			commands = append(commands, r.command)
+		}
+		if l.matchDue() { // last, so that it includes the joins in this entry
+			commands = append(commands, l.match()...)
+		}
+	}
+	if len(commands) == 0 {
+		return nil
+	}
+	data, err := proto.Marshal(&coordpb.Batch{AdvanceMs: uint32(l.Advance()), Commands: commands})
+	if err != nil {
+		// Only invalid UTF-8 can cause this, and requests with it are refused on arrival.
+		l.c.cfg.Logger.Error("entry cannot be encoded", "error", err)
+		l.c.respond(outcome{requests: requests, code: wirepb.Code_INTERNAL})
+		return nil
+	}
+	return &leader.Entry{Data: data, Done: func(o leader.Outcome) {
+		if o.Code != wirepb.Code_OK {
+			l.c.respond(outcome{requests: requests, code: o.Code})
+			return
+		}
+		done := o.Result.(*state.Effects) // see Apply
+		if len(requests) > 0 {
+			l.c.respond(outcome{requests: requests, results: done.Results[first:]})
+		}
+		if o.Reigns {
+			l.applied(commands, done, o.Term)
+		}
+	}}
+}
+
+// own returns the leader's own commands for the next entry.
+func (l *reign) own(level uint32) (commands []*coordpb.Command) {
+	if level > l.wrote { // raised: the settings may say more now
+		commands = append(commands, l.takeOver(level))
+	} else if level >= state.LevelOwners && l.agenda.Timed {
+		commands = append(commands, l.presence()...)
+	}
+	if m := l.agenda.Maintenance; m != nil && !l.Now().Before(time.UnixMilli(m.GetFromUnixMs())) {
+		commands = append(commands, &coordpb.Command{Body: &coordpb.Command_Maintenance{
+			Maintenance: &coordpb.Maintenance{FromUnixMs: m.GetFromUnixMs(), Begun: true, Testers: m.GetTesters()},
+		}})
+	}
+	n := min(len(l.confirms), l.c.cfg.MaxBatch)
+	commands, l.confirms = append(commands, l.confirms[:n]...), l.confirms[n:]
+	return commands
+}
+
+// take returns the requests for the next entry, oldest first.
+func (l *reign) take() (requests []request) {
+	l.c.runtime.Take(func(waiting []request) []request {
+		n := min(len(waiting), l.c.cfg.MaxBatch)
+		requests = waiting[:n:n]
+		return append([]request(nil), waiting[n:]...)
+	})
+	for i, r := range requests {
+		requests[i].span = r.span.Next(entryStep)
+		if join := r.command.GetJoin(); join != nil && r.trace != "" {
+			l.creations.traces.joined(join.GetPlayer(), r.trace, l.Now())
+		}
+	}
+	return requests
+}
+
+// presence returns what is new of players who wait.
+func (l *reign) presence() []*coordpb.Command {
+	var m *coordpb.Presence
+	var again []state.Push
+	l.c.mu.Lock()
+	l.c.attend(func(a *state.Attendance) { m, again = a.Look(l.c.state, l.c.cfg.Limits.Absence) })
+	l.c.mu.Unlock()
+	l.c.push(again)
+	if m == nil {
+		return nil
+	}
+	return []*coordpb.Command{{Body: &coordpb.Command_Presence{Presence: m}}}
+}
+
+// takeOver returns the command that makes all replicas use this leader's settings.
+func (l *reign) takeOver(level uint32) *coordpb.Command {
+	l.wrote = level
+	return &coordpb.Command{Body: &coordpb.Command_TookOver{
+		TookOver: &coordpb.TookOver{Node: l.c.cfg.Node, Settings: l.c.cfg.settings().Message(level)},
+	}}
+}
+
+// birth returns the command that starts the cluster, if it has not started and its members are known.
+func (l *reign) birth() []*coordpb.Command {
+	if l.birthRefused || l.c.View().Cluster != "" || l.Now().Before(l.birthAt) {
+		return nil
+	}
+	l.birthAt = l.Now().Add(l.c.cfg.RetryEvery)
+	b := l.c.cfg.Birth()
+	if len(b.Members) == 0 {
+		return nil
+	}
+	birth := &coordpb.Birth{
+		Cluster: b.Cluster, Members: b.Members, LedShards: uint32(l.c.cfg.LedShards), Replicas: uint32(l.c.cfg.Replicas), LogMs: b.Log,
+	}
+	if b.Level > versions.FirstLevel { // a binary that knows only the first one does not know the field
+		birth.Level = b.Level
+	}
+	return []*coordpb.Command{{Body: &coordpb.Command_Birth{Birth: birth}}}
+}
+
+// matchDue reports whether a match would make a table. It checks only if that can have changed since the
+// last check.
+func (l *reign) matchDue() bool {
+	now := l.Now()
+	if !l.agenda.Waiting || now.Before(l.matchAt) || !l.recheck && (l.dueAt.IsZero() || now.Before(l.dueAt)) {
+		return false
+	}
+	l.c.mu.Lock()
+	logNow := l.c.state.Now() + uint64(l.Passed().Milliseconds())
+	due, next := l.c.state.MatchDue(logNow)
+	l.c.mu.Unlock()
+	l.matchAt, l.recheck, l.dueAt = now.Add(l.c.cfg.MatchEvery), false, time.Time{}
+	if next > 0 {
+		l.dueAt = now.Add(time.Duration(next-logNow) * time.Millisecond)
+	}
+	return due
+}
+
+// match returns a Match command with a new random seed.
+func (l *reign) match() []*coordpb.Command {
+	seed := make([]byte, state.SeedLen)
+	if _, err := io.ReadFull(l.c.cfg.Rand, seed); err != nil {
+		l.c.cfg.Logger.Error("cannot read random bytes, no players are matched", "error", err)
+		l.recheck = true
+		return nil
+	}
+	return []*coordpb.Command{{Body: &coordpb.Command_Match{Match: &coordpb.Match{Seed: seed}}}}
+}
+
+// applied continues the work after an entry of this reign has been applied.
+func (l *reign) applied(commands []*coordpb.Command, done *state.Effects, term uint64) {
+	for i, c := range commands {
+		switch c := c.GetBody().(type) {
+		case *coordpb.Command_Created:
+			l.creations.logged(game.TableID(c.Created.GetTable()))
+		case *coordpb.Command_Birth:
+			if done.Results[i].Code != wirepb.Code_OK {
+				l.birthRefused = true
+				l.c.cfg.Logger.Error("the proposed members cannot begin a cluster", "members", len(c.Birth.GetMembers()))
+			}
+		}
+	}
+	shards := done.Outbox
+	l.c.mu.Lock()
+	if l.agenda = l.c.state.Agenda(); !l.tookOver {
+		shards = l.c.state.Outboxes()
+	}
+	l.c.mu.Unlock()
+	l.tookOver, l.recheck = true, true
+	l.creations.watch(shards)
+	if !l.announced && l.c.View().Cluster != "" {
+		l.announced = true
+		l.c.runtime.Announce(term)
+	}
+}
+
+// Wait implements leader.Work.
+func (l *reign) Wait() time.Duration {
+	d := leader.Idle
+	until := func(t time.Time) {
+		if !t.IsZero() {
+			d = min(d, max(0, t.Sub(l.Now())))
+		}
+	}
+	until(l.resendAt)
+	if l.agenda.Timed {
+		d = min(d, leader.TickEvery)
+	}
+	if l.Proposing() {
+		return d
+	}
+	switch {
+	case !l.announced && !l.birthRefused:
+		until(l.birthAt)
+	case !l.agenda.Waiting:
+	case l.recheck:
+		until(l.matchAt)
+	default:
+		until(l.dueAt)
+	}
+	if m := l.agenda.Maintenance; m != nil {
+		until(time.UnixMilli(m.GetFromUnixMs()))
+	}
+	return d
+}

@@ -1,0 +1,64 @@
+package coordinator
+
+import (
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/tracing"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// request is a command and the function that answers it.
+type request struct {
+	command *coordpb.Command
+	family  *linkpb.Family // of the session's tokens, as the gateway knows it
+	room    bool           // the answer is a RoomReply
+	reply   func(*linkpb.Response)
+	trace   string        // empty = it is not traced
+	span    *tracing.Span // what it waits for
+}
+
+func (r request) refuse(code wirepb.Code) { r.answer(&linkpb.Response{Code: code}) }
+
+func (r request) answer(m *linkpb.Response) {
+	r.span.End(m.Code.String())
+	r.reply(m)
+}
+
+// put has a request wait for the next entry, or refuses it.
+func (c *Coordinator) put(r request) {
+	if code := c.runtime.Put(r); code != wirepb.Code_OK {
+		r.refuse(code)
+	}
+}
+
+// command puts a command into the log.
+func (c *Coordinator) command(command *coordpb.Command, done func(*linkpb.Response)) {
+	c.put(request{reply: done, command: command})
+}
+
+// leads reports whether this replica does.
+func (c *Coordinator) leads() bool { return c.runtime.Term() != 0 }
+
+// outcome holds the answers to the requests of one entry.
+type outcome struct {
+	requests []request
+	results  []state.Result // of the requests in order, and maybe more; or
+	code     wirepb.Code    // one for all
+}
+
+// answer answers the requests of an entry.
+func (c *Coordinator) answer(o outcome) {
+	for i, r := range o.requests {
+		if o.results == nil {
+			r.refuse(o.code)
+			continue
+		}
+		out, err := c.response(r, o.results[i], c.cfg.Now())
+		if err != nil {
+			c.cfg.Logger.Error("cannot make an answer", "error", err)
+			out = &linkpb.Response{Code: wirepb.Code_UNAVAILABLE}
+		}
+		r.answer(out)
+	}
+}

@@ -1,0 +1,84 @@
+package coordinator
+
+import (
+	"cmp"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/coordinator/state"
+	"teahouse/pkg/game"
+	"teahouse/pkg/latency"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// overviews makes overviews, one at a time.
+type overviews struct {
+	mu     sync.Mutex
+	latest atomic.Pointer[shown]
+	made   atomic.Uint64
+}
+
+// shown is an overview with its list, which is encoded once for all who ask.
+type shown struct {
+	*state.Overview
+	list func() ([]byte, error)
+}
+
+// shown returns what the queues looked like at most a second ago.
+func (c *Coordinator) shown(now time.Time) *shown {
+	fresh := func() *shown {
+		if o := c.seen.latest.Load(); o != nil && o.Fresh(now) {
+			return o
+		}
+		return nil
+	}
+	if o := fresh(); o != nil {
+		return o
+	}
+	c.seen.mu.Lock()
+	defer c.seen.mu.Unlock()
+	if o := fresh(); o != nil {
+		return o
+	}
+	c.mu.Lock()
+	o := &shown{Overview: c.state.Overview(c.cfg.Queues, now, now.Sub(cmp.Or(c.applied, now)))}
+	c.mu.Unlock()
+	o.Count()
+	o.list = sync.OnceValues(func() ([]byte, error) { return proto.Marshal(o.Reply()) })
+	c.seen.latest.Store(o)
+	c.seen.made.Add(1)
+	return o
+}
+
+// progress returns how far a ticket has come; nil if it has not been seen waiting.
+func (c *Coordinator) progress(ticket uint64, now time.Time) *wirepb.Progress {
+	if ticket == 0 {
+		return nil
+	}
+	return c.shown(now).Progress(ticket, now)
+}
+
+// list answers queue.list without the log: the queues in the leader's Config are those that all replicas
+// use, and what it shows of the players may be a second old. One answer is encoded for everybody who asks
+// within that second.
+func (c *Coordinator) list(req *linkpb.Request) *linkpb.Response {
+	if err := decode(req, &wirepb.ListRequest{}); err != nil {
+		return &linkpb.Response{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: err.Error()}
+	}
+	if !c.leads() {
+		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
+	}
+	c.lists.Add(1)
+	payload, err := c.shown(c.cfg.Now()).list()
+	if err != nil { // a name that is not UTF-8
+		return &linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: err.Error()}
+	}
+	return &linkpb.Response{Code: wirepb.Code_OK, Payload: payload}
+}
+
+// Waited is how long tickets had waited for their tables, in the entries that this process has applied.
+func (c *Coordinator) Waited() latency.Snapshot { return c.waited.Snapshot() }

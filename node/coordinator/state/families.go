@@ -1,0 +1,60 @@
+package state
+
+import (
+	"time"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/token"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// Families of tokens: who has logged in is told by the family of a token, whichever session it is of.
+
+// expireEvery is how often revocations whose time is over are dropped, in ms of log time.
+const expireEvery = uint64(time.Hour / time.Millisecond)
+
+// FamilyOf returns a token's family; one that has none begins with this login.
+func FamilyOf(family, epoch uint64) uint64 {
+	if family == 0 {
+		return epoch
+	}
+	return family
+}
+
+// revoke ends a login, or all that a player has begun, before their time. Repeating it changes nothing.
+func (s *State) revoke(r *coordpb.Revoke, e *Effects) Result {
+	id := game.PlayerID(r.GetPlayer())
+	if id == 0 || uint64(id) > s.lastPlayer {
+		return Result{Code: wirepb.Code_NOT_FOUND}
+	}
+	all := r.GetEpoch() == 0 && r.GetFamily() == 0
+	family := s.lastEpoch
+	if all && s.revoked.Bans() >= token.MaxBans {
+		return Result{Code: wirepb.Code_UNAVAILABLE}
+	}
+	p := s.players[id]
+	if !all {
+		if family = FamilyOf(r.GetFamily(), r.GetEpoch()); s.revoked.End(uint64(id), family) {
+			return Result{}
+		}
+		if p != nil && r.GetEpoch() != 0 && p.epoch != r.GetEpoch() { // somebody else has taken the session over: it is not this one's to end
+			return Result{Code: wirepb.Code_SUPERSEDED}
+		}
+	}
+	s.revoked.Add(token.Revocation{
+		Number: s.revoked.Last() + 1, Player: uint64(id), Family: family, All: all, Until: s.now + r.GetLastsMs(),
+	})
+	if p == nil || !all && r.GetEpoch() == 0 && p.family != 0 && p.family != family { // he is here by another login
+		return Result{}
+	}
+	// Nobody waits for who will not come.
+	if p.room != nil && !s.seating(p.room) {
+		s.exit(p, wirepb.Code_OK, e)
+		s.forget()
+	} else if t := s.tickets[p.ticket]; t != nil && t.table == 0 {
+		s.lose(t, p.id, wirepb.Code_OK, e)
+		s.forget()
+	}
+	return Result{}
+}

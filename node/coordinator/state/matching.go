@@ -1,0 +1,222 @@
+package state
+
+import (
+	"cmp"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/binary"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/match"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/planted"
+	"teahouse/pkg/ring"
+	"teahouse/pkg/wire/wirepb"
+)
+
+const SeedLen = 32
+
+// match makes tables from all queues, as long as there are shards that accept them.
+func (s *State) match(m *coordpb.Match, e *Effects) Result {
+	if len(m.GetSeed()) != SeedLen {
+		return Result{Code: wirepb.Code_BAD_REQUEST}
+	}
+	loads := s.loads(s.now)
+	room := s.room()
+	for _, key := range s.sortedQueues() {
+		q := s.queues[key]
+		for _, t := range s.plan(key, q, s.now).Tables {
+			id, ok := ring.Place(t.Tickets[0], loads, s.settings.GetSlackPercent())
+			if !ok || room == 0 {
+				break
+			}
+			room--
+			sh := s.shard(game.GroupID(id))
+			s.create(sh, key, t, m.GetSeed())
+			loads[id-1] = s.load(sh, s.now)
+			if !slices.Contains(e.Outbox, sh.id) {
+				e.Outbox = append(e.Outbox, sh.id)
+			}
+		}
+		q.tickets = slices.DeleteFunc(q.tickets, func(t *ticket) bool { return t.table != 0 })
+		if len(q.tickets) == 0 {
+			delete(s.queues, key)
+		}
+	}
+	return Result{}
+}
+
+// MatchDue reports whether a Match at log time now would make a table. If not, next is the log time at
+// which it would although nothing else has changed; 0 = never.
+func (s *State) MatchDue(now uint64) (due bool, next uint64) {
+	if !s.ready() || s.waiting == 0 {
+		return false, 0
+	}
+	sooner := func(at uint64) {
+		if at > now && (next == 0 || at < next) {
+			next = at
+		}
+	}
+	if s.room() == 0 {
+		return false, 0 // until a table ends
+	}
+	room := false // some shard accepts a table
+	for _, l := range s.loads(now) {
+		room = room || !l.Refuses
+	}
+	if !room {
+		for _, sh := range s.shards {
+			sooner(sh.refusedUntil)
+		}
+		return false, next
+	}
+	for key, q := range s.queues {
+		plan := s.plan(key, q, now)
+		if len(plan.Tables) > 0 {
+			return true, 0
+		}
+		sooner(plan.NextMs)
+	}
+	return false, next
+}
+
+// room is how many more tables there may be.
+func (s *State) room() int {
+	most := int(s.settings.GetMaxTables())
+	if most == 0 { // below level 3
+		return math.MaxInt
+	}
+	n := len(s.tables)
+	for _, sh := range s.shards {
+		n += len(sh.outbox)
+	}
+	return max(0, most-n)
+}
+
+func (s *State) sortedQueues() []queueKey {
+	return slices.SortedFunc(maps.Keys(s.queues), queueKey.compare)
+}
+
+// plan runs the matcher on one queue.
+func (s *State) plan(key queueKey, q *queue, now uint64) match.Plan {
+	if key.name == ownTables { // rooms bring their own company
+		var plan match.Plan
+		for _, t := range q.tickets {
+			if !t.away {
+				plan.Tables = append(plan.Tables, match.Table{Tickets: []uint64{t.id}, Bots: int(t.play.GetSeats()) - len(t.players)})
+			}
+		}
+		return plan
+	}
+	return match.Run(q.waiting(), now, s.matchSettings(key.modeKey))
+}
+
+// waiting returns the queue's tickets for the matcher: those whose players are there.
+func (q *queue) waiting() []match.Ticket {
+	waiting := make([]match.Ticket, 0, len(q.tickets))
+	for _, t := range q.tickets {
+		if !t.away {
+			waiting = append(waiting, match.Ticket{ID: t.id, Rating: t.rating, JoinedMs: t.joinedMs, People: len(t.players)})
+		}
+	}
+	return waiting
+}
+
+// matchSettings returns the matcher's settings for a mode. Those of a mode that is no longer offered match
+// nobody: its tickets wait until they are cancelled.
+func (s *State) matchSettings(key modeKey) match.Settings {
+	rules := s.queueSettings(key.name)
+	played := mode(rules, key.mode)
+	if played == nil {
+		return match.Settings{}
+	}
+	return match.Settings{
+		Seats:  int(cmp.Or(played.GetSeats(), s.settings.GetSeats())),
+		Window: rules.GetWindow(), WidenPerSecond: rules.GetWidenPerSecond(), MaxWindow: rules.GetMaxWindow(),
+		BotsAfterMs: rules.GetBotsAfterMs(), Alone: rules.GetAlone(),
+	}
+}
+
+// loads returns the shards' loads for placement, by shard id.
+func (s *State) loads(now uint64) []ring.Load {
+	loads := make([]ring.Load, len(s.shards))
+	for i, sh := range s.shards {
+		loads[i] = s.load(sh, now)
+	}
+	return loads
+}
+
+func (s *State) load(sh *shard, now uint64) ring.Load {
+	refuses := sh.state != coordpb.Shard_OPEN && !planted.Is(planted.ServesRetiring) || now < sh.refusedUntil || len(sh.outbox) >= int(s.settings.GetMaxPending())
+	if len(sh.outbox) > 0 {
+		// If the oldest creation has no answer for so long, the shard's leader does not respond. The
+		// creations sent to it must wait; new tables go to other shards.
+		refuses = refuses || now-sh.outbox[0].sinceMs > uint64(s.settings.GetStuckMs())
+	}
+	return ring.Load{Shard: uint32(sh.id), Tables: uint32(sh.open + len(sh.outbox)), Refuses: refuses}
+}
+
+// create gives a new table its number and puts it into its shard's outbox. The caller must remove the
+// tickets from the queue's list.
+func (s *State) create(sh *shard, key queueKey, t match.Table, seed []byte) {
+	after := sh.lastSeq
+	sh.lastSeq++
+	if Level(s.members) >= LevelOwners {
+		sh.lastSeq = max(sh.lastSeq, s.now)
+	}
+	id := game.MakeTableID(sh.id, sh.lastSeq)
+	item := &pending{sinceMs: s.now}
+	var at []*linkpb.Seat
+	for _, n := range t.Tickets {
+		tk := s.tickets[n]
+		tk.table = id
+		s.waiting--
+		item.tickets = append(item.tickets, tk)
+		for _, id := range tk.players {
+			seat := &linkpb.Seat{Player: uint64(id)}
+			if p, ok := s.players[id]; ok {
+				seat.Name, seat.Rating = p.name, p.rating
+			}
+			at = append(at, seat)
+		}
+	}
+	for n := range t.Bots {
+		at = append(at, &linkpb.Seat{Name: fmt.Sprintf("bot-%d", n+1)})
+	}
+	random := derive(seed, "seats", id)
+	for i := len(at) - 1; i > 0; i-- {
+		j := int(random[i]) % (i + 1)
+		at[i], at[j] = at[j], at[i]
+	}
+	played := mode(s.queueSettings(key.name), key.mode)
+	own := item.tickets[0].play
+	if own != nil {
+		played = &coordpb.Mode{Game: own.GetGame(), Rules: own.GetRules()}
+	}
+	item.create = &linkpb.CreateTable{
+		Table: uint64(id), Secret: derive(seed, "secret", id),
+		Game: played.GetGame(), GameVersion: s.gameVersion(played), Rules: played.GetRules(), Hands: key.hands, Stake: key.stake, Queue: key.name,
+		Seats: at, Dealer: uint32(random[0]) % uint32(len(at)), Untimed: s.queueSettings(key.name).GetUntimed(),
+		Unrated: own != nil, WatchS: own.GetWatchS(), Unwatched: own.GetUnwatched(),
+	}
+	if q := s.queueSettings(key.name); q != nil {
+		item.create.Conceal, item.create.DesertedMs = q.Conceal, q.DesertedMs
+	}
+	if Level(s.members) >= LevelOwners {
+		item.create.After = &after
+	}
+	sh.outbox = append(sh.outbox, item)
+}
+
+// derive returns 32 bytes for one purpose at one table.
+func derive(seed []byte, use string, id game.TableID) []byte {
+	mac := hmac.New(sha256.New, seed)
+	mac.Write([]byte(use))
+	mac.Write(binary.BigEndian.AppendUint64(nil, uint64(id)))
+	return mac.Sum(nil)
+}

@@ -1,0 +1,24 @@
+package state
+
+import "teahouse/pkg/game"
+
+// perMillisecond is how many numbers of a kind there are in a millisecond of log time.
+const perMillisecond = 16
+
+// fresh returns the number after last for something whose number clients are told: a player, a ticket, a login. It
+// follows log time, because numbers that count up would tell anybody who logs in twice how many others have
+// meanwhile. More than 16 in a millisecond run ahead for a moment. Table numbers do the same, one in a millisecond.
+func (s *State) fresh(last uint64) uint64 {
+	if Level(s.members) < LevelOwners {
+		return last + 1
+	}
+	return max(last+1, s.now*perMillisecond)
+}
+
+// short returns what a guest without a name is called by; it need not be unique.
+func (s *State) short(id game.PlayerID) uint64 {
+	if Level(s.members) < LevelOwners {
+		return uint64(id)
+	}
+	return uint64(id)/perMillisecond%100_000 + 1
+}

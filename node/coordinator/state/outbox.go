@@ -1,0 +1,87 @@
+package state
+
+import (
+	"cmp"
+	"slices"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// created applies a shard's answer to an item of its outbox. An item that is no longer there was
+// answered before.
+func (s *State) created(c *coordpb.Created, e *Effects) Result {
+	item := s.takePending(game.TableID(c.GetTable()))
+	switch {
+	case item == nil:
+	case c.GetRefused():
+		for _, t := range item.tickets {
+			t.table = 0
+			s.enqueue(t)
+			if Level(s.members) >= LevelOwners && !s.offered(t.key) { // no longer, since it was matched
+				s.lose(t, 0, wirepb.Code_QUEUE_CLOSED, e)
+			} else if !s.admitsAll(t) {
+				s.lose(t, 0, wirepb.Code_MAINTENANCE, e)
+			}
+			s.forget()
+		}
+		s.shard(item.table().Shard()).refusedUntil = s.now + uint64(s.settings.GetPassOverMs())
+	default:
+		e.notices = append(e.notices, s.seat(item, e)...)
+	}
+	return Result{}
+}
+
+// seat binds the players of a confirmed item to their table.
+func (s *State) seat(item *pending, e *Effects) []notice {
+	id := item.table()
+	t := &roomTable{}
+	if len(item.tickets) > 0 && Level(s.members) >= levelChoices {
+		t.modeKey = item.tickets[0].key.modeKey
+	}
+	var notices []notice
+	for _, tk := range item.tickets {
+		delete(s.tickets, tk.id)
+		if tk.play == nil {
+			e.waits = append(e.waits, wait{waitKind{tk.key, len(tk.players)}, s.now - min(s.now, tk.joinedMs)})
+		}
+		for _, one := range tk.players {
+			p, ok := s.players[one]
+			if !ok || p.ticket != tk.id {
+				continue
+			}
+			p.ticket, p.table = 0, id
+			if Level(s.members) >= LevelRooms {
+				p.played = played{id, tk.key.modeKey, tk.key.hands}
+			}
+			t.players = append(t.players, p.id)
+			notices = append(notices, notice{gateway: p.gateway, session: p.session, epoch: p.epoch, ticket: tk.id, table: id})
+		}
+		if r := tk.room; r != nil && r.ticket == tk.id {
+			r.ticket, r.table = 0, id
+			s.changed(r, e)
+		}
+	}
+	slices.Sort(t.players)
+	s.tables[id] = t
+	s.shard(id.Shard()).open++
+	return notices
+}
+
+// takePending removes an unconfirmed table from its outbox; nil if there is none.
+func (s *State) takePending(id game.TableID) *pending {
+	sh := s.shard(id.Shard())
+	if sh == nil {
+		return nil
+	}
+	i, ok := slices.BinarySearchFunc(sh.outbox, id, func(p *pending, id game.TableID) int {
+		return cmp.Compare(p.table(), id)
+	})
+	if !ok {
+		return nil
+	}
+	item := sh.outbox[i]
+	sh.outbox = slices.Delete(sh.outbox, i, i+1)
+	return item
+}

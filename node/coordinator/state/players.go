@@ -1,0 +1,192 @@
+package state
+
+import (
+	"fmt"
+	"slices"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/planted"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// guest makes a new player.
+func (s *State) guest(g *coordpb.Guest) Result {
+	s.lastPlayer = s.fresh(s.lastPlayer)
+	p := &player{id: game.PlayerID(s.lastPlayer), name: g.GetName(), newcomer: Level(s.members) >= LevelOwners}
+	return s.login(p, g.GetPlace(), 0)
+}
+
+// resume continues a player in a new session. A player that was forgotten has lost its name. An attempt
+// with a lower number than a previous one of the same device was delayed on the way: its client uses
+// the session of the higher one, so it must not supersede that.
+func (s *State) resume(r *coordpb.Resume, e *Effects) Result {
+	id := game.PlayerID(r.GetPlayer())
+	if id == 0 || uint64(id) > s.lastPlayer {
+		return Result{Code: wirepb.Code_TOKEN_INVALID}
+	}
+	begins := r.GetName() != "" && r.GetFamily() == 0 // somebody has shown a password, not a token
+	if !begins && s.revoked.End(uint64(id), r.GetFamily()) && !planted.Is(planted.EndedResumes) {
+		return Result{Code: wirepb.Code_LOGGED_OUT}
+	}
+	p, ok := s.players[id]
+	if !ok {
+		p = &player{id: id, newcomer: Level(s.members) >= LevelOwners}
+	}
+	if begins || !ok && r.GetName() != "" { // an older token may know an older name
+		p.name = r.GetName()
+	}
+	if r.GetDevice() != 0 && r.GetDevice() == p.device && r.GetAttempt() < p.attempt {
+		return Result{Code: wirepb.Code_SUPERSEDED}
+	}
+	p.device, p.attempt = r.GetDevice(), r.GetAttempt()
+	before := superseded{gateway: p.gateway, session: p.session, epoch: p.epoch}
+	out := s.login(p, r.GetPlace(), r.GetFamily())
+	if p.room != nil {
+		s.attend(p, false, e)
+	}
+	if before.gateway != "" && before.gateway != p.gateway { // the same gateway sees the new session itself
+		before.newer = p.epoch
+		e.superseded = append(e.superseded, before)
+	}
+	return out
+}
+
+// login gives the player the next epoch; queue commands are numbered anew. Family 0 begins one.
+func (s *State) login(p *player, at *coordpb.Place, family uint64) Result {
+	s.lastEpoch = s.fresh(s.lastEpoch)
+	p.epoch, p.last = s.lastEpoch, nil
+	if Level(s.members) >= LevelFamilies {
+		p.family = FamilyOf(family, p.epoch)
+	}
+	s.visitors.leave(p)
+	p.gateway, p.session, p.origin = at.GetGateway(), at.GetSession(), at.GetOrigin()
+	if t := s.tickets[p.ticket]; t != nil && t.room == nil {
+		t.away = false
+	}
+	if Level(s.members) >= LevelOwners {
+		p.seen = s.now
+	}
+	if p.name == "" {
+		p.name = fmt.Sprintf("guest-%d", s.short(p.id))
+	}
+	s.players[p.id] = p
+	s.touch(p)
+	r := Result{Player: p.id, Name: p.name, Epoch: p.epoch, Ticket: p.ticket, Table: p.table, Lost: p.lost}
+	if p.room != nil {
+		r.Room = p.room.code
+	}
+	s.forget()
+	return r
+}
+
+// rename gives a player another name, which tables that begin from now on show.
+func (s *State) rename(r *coordpb.Rename) Result {
+	if p := s.players[game.PlayerID(r.GetPlayer())]; p != nil {
+		p.name = r.GetName()
+	}
+	return Result{}
+}
+
+// session returns the player if epoch is that of its newest login. Otherwise code says whether the
+// session has a successor or the player was forgotten.
+func (s *State) session(id, epoch uint64) (p *player, code game.Code) {
+	p, ok := s.players[game.PlayerID(id)]
+	switch {
+	case !ok:
+		return nil, wirepb.Code_SESSION_FORGOTTEN
+	case p.epoch != epoch:
+		return nil, wirepb.Code_SUPERSEDED
+	case p.family != 0 && s.revoked.End(id, p.family):
+		return nil, wirepb.Code_LOGGED_OUT
+	}
+	return p, wirepb.Code_OK
+}
+
+// binding returns the player's ticket or table.
+func (s *State) binding(b *coordpb.Binding) Result {
+	p, code := s.session(b.GetPlayer(), b.GetEpoch())
+	if code != wirepb.Code_OK {
+		return Result{Code: code}
+	}
+	return Result{Ticket: p.ticket, Table: p.table, Lost: p.lost}
+}
+
+// decide runs a queue command at most once: a repetition gets the answer of the first time, whatever it
+// was.
+func (s *State) decide(id, epoch, number uint64, hash [32]byte, run func(*player) Result) Result {
+	p, code := s.session(id, epoch)
+	switch {
+	case code != wirepb.Code_OK:
+		return Result{Code: code}
+	case number == 0:
+		return Result{Code: wirepb.Code_BAD_REQUEST}
+	case p.last == nil || number > p.last.number || planted.Is(planted.PairForgotten):
+		r := run(p)
+		p.last = &pair{number: number, hash: hash, result: r}
+		s.touch(p)
+		s.forget()
+		return r
+	case number < p.last.number:
+		return Result{Code: wirepb.Code_ALREADY_DECIDED}
+	case hash != p.last.hash:
+		return Result{Code: wirepb.Code_NUMBER_REUSED}
+	default:
+		return p.last.result
+	}
+}
+
+// ended frees the players of a table. It may arrive before the shard's answer to the table's creation,
+// and then confirms the creation too.
+func (s *State) ended(c *coordpb.Ended, e *Effects) Result {
+	id := game.TableID(c.GetTable())
+	if item := s.takePending(id); item != nil {
+		s.seat(item, e)
+	}
+	if planted.Is(planted.UnbindsAnyone) {
+		s.unbind(c.GetPlayers())
+	}
+	t, ok := s.tables[id]
+	if !ok {
+		return Result{}
+	}
+	for _, n := range c.GetPlayers() {
+		i := slices.Index(t.players, game.PlayerID(n))
+		if i < 0 {
+			continue
+		}
+		t.players = slices.Delete(t.players, i, i+1)
+		if p, ok := s.players[game.PlayerID(n)]; ok && p.table == id {
+			s.settleIn(p, t)
+			s.judge(p, t, slices.Contains(c.GetAbandoned(), n))
+			p.table = 0
+			s.touch(p)
+			if r := p.room; r != nil {
+				r.left(id, s.players)
+				s.changed(r, e)
+			}
+		}
+	}
+	if len(t.players) == 0 {
+		delete(s.tables, id)
+		if sh := s.shard(id.Shard()); sh != nil {
+			sh.open--
+		}
+	}
+	s.forget()
+	return Result{}
+}
+
+// unbind is a planted bug: it does not check which table the players are at.
+func (s *State) unbind(players []uint64) {
+	for _, n := range players {
+		p, ok := s.players[game.PlayerID(n)]
+		if !ok || p.table == 0 {
+			continue
+		}
+		t := s.tables[p.table]
+		t.players = slices.DeleteFunc(t.players, func(id game.PlayerID) bool { return id == p.id })
+		p.table = 0
+		s.touch(p)
+	}
+}

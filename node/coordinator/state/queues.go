@@ -1,0 +1,204 @@
+package state
+
+import (
+	"fmt"
+	"slices"
+	"time"
+	"unicode/utf8"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/versions"
+)
+
+// Queue configures a queue. Players in it are matched if their mode, stake and number of hands are
+// equal too.
+type Queue struct {
+	Name   string
+	Modes  []Mode   // the first is the default
+	Stakes []uint32 // points of one base unit that players may ask for; the first is the default; default 1
+	Hands  []uint32 // hands of a round that they may ask for; the first is the default; default 1
+
+	BotsAfter time.Duration // wait after which bots fill a table; 0 = never
+	// Rating points between the best and the worst player of a table: what a new ticket accepts,
+	// how much that grows with each second of waiting, and its maximum.
+	Window, WidenPerSecond, MaxWindow uint32
+
+	// Alone means that each player gets a table at once and bots fill it; Untimed that questions have no
+	// time limit and the hands do not count in anybody's standing. A queue with one of them is offered
+	// from cluster level 2 on.
+	Alone, Untimed bool
+	// OpenToBots lets in accounts of bots. From level 6 on; before that, none is kept out anywhere.
+	OpenToBots bool
+
+	// Who has left so many rounds in a row to auto-play may not queue for this long; 0 = he may. From level 6 on.
+	AbandonAfter int
+	AbandonWait  time.Duration
+
+	// Conceal says whether tables wait when nobody was asked as if somebody had been, DesertedAfter for how long they wait for anybody
+	// to come back. Zero = as the nodes' settings say. From level 8 on.
+	Conceal       *bool
+	DesertedAfter time.Duration
+}
+
+// from returns the cluster's level from which on the queue is offered.
+func (q Queue) from() uint32 {
+	if q.Alone || q.Untimed {
+		return levelChoices
+	}
+	return versions.FirstLevel
+}
+
+// Mode is one way to play in a queue.
+type Mode struct {
+	Name  string // what players ask for
+	Game  string // game.Game.Name
+	Seats int    // game.Game.Seats; 0 = 4
+	Rules string // overrides of the game's default rules, JSON
+
+	Version uint32 // the highest game.Game.Version that is played; 0 = 1
+	Floor   uint32 // points that a player must have for each point of the stake; 0 = any number; from level 3 on
+}
+
+// DefaultQueues are `standard` for people, `arena` for people and bots of theirs, `practice` for one person with bots, who has all the time
+// in the world, and `bench` for measurements.
+func DefaultQueues() []Queue {
+	modes := func(minClaimMs int) []Mode {
+		return []Mode{
+			{Name: "xuezhan", Game: "mahjong", Rules: fmt.Sprintf(`{"min_claim_ms":%d}`, minClaimMs)},
+			{Name: "xueliu", Game: "mahjong", Rules: fmt.Sprintf(`{"mode":"xueliu","min_claim_ms":%d}`, minClaimMs)},
+			{Name: "gomoku", Game: "gomoku", Seats: 2},
+		}
+	}
+	return []Queue{{
+		Name: "standard", Modes: modes(700),
+		Stakes: []uint32{1, 5, 20, 100}, Hands: []uint32{4, 1, 8, 16}, BotsAfter: 10 * time.Second,
+		Window: 200, WidenPerSecond: 50, MaxWindow: 2000, AbandonAfter: 3, AbandonWait: 5 * time.Minute,
+	}, {
+		Name: "arena", Modes: modes(700),
+		Hands: []uint32{4, 1, 8, 16}, BotsAfter: 10 * time.Second, Window: 200, WidenPerSecond: 50, MaxWindow: 2000, OpenToBots: true,
+	}, {
+		Name: "practice", Modes: modes(0), Hands: []uint32{1, 4, 8}, Alone: true, Untimed: true,
+	}, {
+		Name: "bench", Modes: modes(0),
+		Hands: upTo(16), OpenToBots: true,
+		Window: 200, WidenPerSecond: 50, MaxWindow: 2000,
+	}}
+}
+
+func upTo(n uint32) (all []uint32) {
+	for i := range n {
+		all = append(all, i+1)
+	}
+	return all
+}
+
+const (
+	MaxQueueName = 64 // bytes, also of a mode
+	maxQueues    = 1000
+	maxChoices   = 64 // stakes, or numbers of hands, of one queue
+	maxHands     = 1000
+)
+
+func (q Queue) complete() Queue {
+	if len(q.Stakes) == 0 {
+		q.Stakes = []uint32{1}
+	}
+	if len(q.Hands) == 0 {
+		q.Hands = []uint32{1}
+	}
+	return q
+}
+
+func (q Queue) validate() error {
+	if field, problem := q.problem(); problem != "" {
+		return fmt.Errorf("coordinator: queue %q%s: %s", q.Name, field, problem)
+	}
+	return nil
+}
+
+// problem says what is wrong with the queue, if anything, and in which field of a queues.json.
+func (q Queue) problem() (field, text string) {
+	name := func(s string) bool { return s != "" && len(s) <= MaxQueueName && utf8.ValidString(s) }
+	switch {
+	case !name(q.Name):
+		return ".name", fmt.Sprintf("there must be one, of at most %d bytes", MaxQueueName)
+	case q.Name == ownTables:
+		return ".name", fmt.Sprintf("%q is what the tables of rooms are called", q.Name)
+	case len(q.Modes) == 0:
+		return ".modes", "there must be one at least"
+	case !validChoices(q.Stakes, maxStake):
+		return ".stakes", fmt.Sprintf("%v: want up to %d different numbers from 1 to %d", q.Stakes, maxChoices, maxStake)
+	case !validChoices(q.Hands, maxHands):
+		return ".hands", fmt.Sprintf("%v: want up to %d different numbers from 1 to %d", q.Hands, maxChoices, maxHands)
+	case q.BotsAfter < 0 || q.BotsAfter > 24*time.Hour:
+		return ".bots_after", fmt.Sprintf("%v: want up to 24h", q.BotsAfter)
+	case q.AbandonAfter < 0 || q.AbandonAfter > 1000 || q.AbandonWait < 0 || q.AbandonWait > 24*time.Hour || (q.AbandonAfter == 0) != (q.AbandonWait == 0):
+		return ".abandon_wait", "want up to 24h together with abandon_after, up to 1000 rounds"
+	case q.DesertedAfter != 0 && (q.DesertedAfter < time.Second || q.DesertedAfter > 24*time.Hour):
+		return ".deserted_after", fmt.Sprintf("%v: want 1s to 24h", q.DesertedAfter)
+	case q.Alone && q.BotsAfter != 0:
+		return ".bots_after", "who plays alone has bots at once"
+	}
+	names := make(map[string]bool)
+	for i, m := range q.Modes {
+		at := fmt.Sprintf(".modes[%d]", i)
+		switch {
+		case !name(m.Name):
+			return at + ".name", fmt.Sprintf("there must be one, of at most %d bytes", MaxQueueName)
+		case names[m.Name]:
+			return at + ".name", fmt.Sprintf("%q is there twice", m.Name)
+		case m.Game == "" || m.Seats < 0 || m.Seats > MaxSeats:
+			return at + ".game", fmt.Sprintf("%q with %d seats", m.Game, m.Seats)
+		}
+		names[m.Name] = true
+	}
+	return "", ""
+}
+
+// validChoices reports whether players can choose from a list: it is short, and each of its numbers is above 0,
+// not too large, and there once.
+func validChoices(list []uint32, most uint32) bool {
+	for i, n := range list {
+		if n < 1 || n > most || slices.Contains(list[:i], n) {
+			return false
+		}
+	}
+	return len(list) <= maxChoices
+}
+
+// QueueMessages returns the queues that are offered at a level, in its format.
+func QueueMessages(queues []Queue, level uint32) (all []*coordpb.Queue) {
+	for _, q := range queues {
+		if q.from() > level {
+			continue
+		}
+		m := &coordpb.Queue{
+			Name: q.Name, DefaultHands: q.Hands[0], MaxHands: slices.Max(q.Hands),
+			BotsAfterMs: uint32(q.BotsAfter.Milliseconds()),
+			Window:      q.Window, WidenPerSecond: q.WidenPerSecond, MaxWindow: q.MaxWindow,
+		}
+		for _, mode := range q.Modes {
+			m.Modes = append(m.Modes, &coordpb.Mode{
+				Name: mode.Name, Game: mode.Game, Rules: []byte(mode.Rules), Seats: uint32(mode.Seats), Version: mode.Version,
+			})
+			if level >= LevelOwners {
+				m.Modes[len(m.Modes)-1].Version = 0
+				if !q.Untimed { // its hands do not count
+					m.Modes[len(m.Modes)-1].Floor = mode.Floor
+				}
+			}
+		}
+		if level >= levelChoices {
+			m.Stakes, m.Hands, m.Alone, m.Untimed = q.Stakes, q.Hands, q.Alone, q.Untimed
+		}
+		m.OpenToBots = q.OpenToBots && level >= LevelRooms
+		if level >= LevelRooms {
+			m.AbandonAfter, m.AbandonWaitMs = uint32(q.AbandonAfter), uint32(q.AbandonWait.Milliseconds())
+		}
+		if level >= LevelWishes {
+			m.Conceal, m.DesertedMs = q.Conceal, uint32(q.DesertedAfter.Milliseconds())
+		}
+		all = append(all, m)
+	}
+	return all
+}

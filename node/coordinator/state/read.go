@@ -1,0 +1,210 @@
+package state
+
+import (
+	"maps"
+	"slices"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// What the leader and other parts of a node read of the state. Nothing that they get changes with later entries.
+
+// Now is the log time, in milliseconds.
+func (s *State) Now() uint64 { return s.now }
+
+// Agenda is what a leader has to do without being asked.
+type Agenda struct {
+	Waiting     bool                 // tickets wait
+	Timed       bool                 // log time has to pass: for tickets, for rooms, or for somebody who is barred
+	Maintenance *coordpb.Maintenance // that is planned and has not begun; nil = none
+}
+
+// Agenda returns the present one.
+func (s *State) Agenda() Agenda {
+	a := Agenda{Waiting: s.waiting > 0, Timed: s.waiting > 0 || len(s.rooms) > 0 || s.barred > s.now}
+	if !s.maintenance.GetBegun() {
+		a.Maintenance = s.maintenance
+	}
+	return a
+}
+
+// Outboxes lists the shards that have not confirmed all of their tables.
+func (s *State) Outboxes() (ids []game.GroupID) {
+	for _, sh := range s.shards {
+		if len(sh.outbox) > 0 {
+			ids = append(ids, sh.id)
+		}
+	}
+	return ids
+}
+
+// Outbox lists the tables that a shard has not confirmed, by number.
+func (s *State) Outbox(id game.GroupID) (tables []*linkpb.CreateTable) {
+	if sh := s.shard(id); sh != nil {
+		for _, item := range sh.outbox {
+			tables = append(tables, item.create)
+		}
+	}
+	return tables
+}
+
+// Tables lists the tables that a shard has or is to get, by id.
+func (s *State) Tables(group game.GroupID) []game.TableID {
+	ids := slices.DeleteFunc(slices.Sorted(maps.Keys(s.tables)), func(id game.TableID) bool { return id.Shard() != group })
+	for _, t := range s.Outbox(group) {
+		ids = append(ids, game.TableID(t.GetTable()))
+	}
+	return ids
+}
+
+// Ending returns the command that frees the players of a table, whether its shard has confirmed it or not.
+func (s *State) Ending(id game.TableID) *coordpb.Command {
+	t := s.tables[id]
+	if t == nil {
+		return &coordpb.Command{Body: &coordpb.Command_Created{Created: &coordpb.Created{Table: uint64(id), Refused: true}}}
+	}
+	ended := &coordpb.Ended{Table: uint64(id)}
+	for _, p := range t.players {
+		ended.Players = append(ended.Players, uint64(p))
+	}
+	return &coordpb.Command{Body: &coordpb.Command_Ended{Ended: ended}}
+}
+
+// Who is what others may know of a player.
+type Who struct {
+	Name   string       // "" = he is not remembered
+	Table  game.TableID // 0 = he sits nowhere
+	Origin uint64       // of his newest login; 0 = not counted
+}
+
+// Who looks a player up.
+func (s *State) Who(id game.PlayerID) Who {
+	if p := s.players[id]; p != nil {
+		return Who{p.name, p.table, p.origin}
+	}
+	return Who{}
+}
+
+// Ended reports whether a login has ended before its time.
+func (s *State) Ended(player, family uint64) bool { return s.revoked.End(player, family) }
+
+// revocationsAtOnce bounds the revocations of one answer.
+const revocationsAtOnce = 1000
+
+// Revocations lists the next logins that have ended, behind a number.
+func (s *State) Revocations(after uint64) *linkpb.RevokedReply {
+	out := &linkpb.RevokedReply{MaintenanceUnixMs: s.maintenance.GetFromUnixMs()}
+	for _, r := range s.revoked.After(after, revocationsAtOnce) {
+		out.Revocations = append(out.Revocations, &linkpb.Revocation{
+			Number: r.Number, Player: r.Player, Family: r.Family, All: r.All, LastsMs: r.Until - min(r.Until, s.now),
+		})
+	}
+	out.More = len(out.Revocations) == revocationsAtOnce
+	return out
+}
+
+// Maintenance says what is planned, and who is still there.
+func (s *State) Maintenance() *linkpb.MaintainReply {
+	m := s.maintenance
+	out := &linkpb.MaintainReply{FromUnixMs: m.GetFromUnixMs(), Begun: m.GetBegun(), Testers: m.GetTesters(), Waiting: uint32(s.waiting)}
+	for _, t := range s.tables {
+		out.Playing += uint32(len(t.players))
+	}
+	return out
+}
+
+// Least is the points that the lowest stake of what a join asks for takes; 0 = none, or it is not offered.
+func (s *State) Least(j *coordpb.Join) uint64 {
+	if key, code := s.queueKey(j); code == wirepb.Code_OK {
+		return s.floor(key)
+	}
+	return 0
+}
+
+// Party returns who is in a player's room if that is to wait in a queue, and Least of it.
+func (s *State) Party(id game.PlayerID) (players []game.PlayerID, least uint64) {
+	p := s.players[id]
+	if p == nil || p.room == nil || p.room.play.GetQueue() == "" {
+		return nil, 0
+	}
+	for _, m := range p.room.members {
+		players = append(players, m.player)
+	}
+	play := p.room.play
+	return players, s.floor(queueKey{modeKey{play.GetQueue(), play.GetMode()}, play.GetStake(), play.GetHands()})
+}
+
+// Room is a player's room as he is told it, also if he is in none.
+func (s *State) Room(id game.PlayerID) *wirepb.Room {
+	if p := s.players[id]; p != nil && p.room != nil {
+		return s.roomMessage(p.room)
+	}
+	return &wirepb.Room{Revision: s.lastRevision}
+}
+
+// HasRoom reports whether a room has this code.
+func (s *State) HasRoom(code uint32) bool { return s.rooms[code] != nil }
+
+// Circle is a player's room as far as talking in it goes.
+type Circle struct {
+	Code    uint32
+	Room    any // equal for the same room only: another one may get its code later
+	Players []game.PlayerID
+
+	others []notice
+}
+
+// Circle returns that of a session. The error is for who is in no room, or no longer here.
+func (s *State) Circle(id game.PlayerID, epoch uint64) (Circle, error) {
+	p := s.players[id]
+	switch {
+	case p == nil || p.room == nil:
+		return Circle{}, game.Errorf(wirepb.Code_NO_ROOM, "the player is in no room")
+	case epoch < p.epoch:
+		return Circle{}, game.Errorf(wirepb.Code_SUPERSEDED, "epoch %d, the player is at %d", epoch, p.epoch)
+	}
+	c := Circle{Code: p.room.code, Room: p.room}
+	for _, m := range p.room.members {
+		c.Players = append(c.Players, m.player)
+		if other := s.players[m.player]; other != p {
+			c.others = append(c.others, notice{gateway: other.gateway, session: other.session, epoch: other.epoch})
+		}
+	}
+	return c, nil
+}
+
+// Tell returns what tells the others in the room.
+func (c Circle) Tell(m *wirepb.Notice) []Push { return pushes(m, c.others...) }
+
+// News answers a gateway that says whom it serves: of whom it does not know the ticket or the room as they are.
+func (s *State) News(m *linkpb.Present) *linkpb.PresentReply {
+	reply := &linkpb.PresentReply{}
+	for _, h := range m.GetHere() {
+		if h.GetTicket() != 0 && !s.holds(h) {
+			reply.Changed = append(reply.Changed, h.GetTicket())
+		}
+		if h.GetRoom() != 0 && !s.knows(h) {
+			reply.Rooms = append(reply.Rooms, h.GetEpoch())
+		}
+	}
+	return reply
+}
+
+// Whereabouts returns what is known of a player; nil = nothing.
+func (s *State) Whereabouts(id game.PlayerID) *linkpb.WhyReply {
+	p := s.players[id]
+	if p == nil {
+		return nil
+	}
+	out := &linkpb.WhyReply{
+		Name: p.name, Gateway: p.gateway, Ticket: p.ticket, Table: uint64(p.table), Confirmed: p.table != 0, Unqueued: p.lost.Message(),
+	}
+	if t := s.tickets[p.ticket]; t != nil {
+		out.Queue, out.Mode, out.Stake, out.Hands, out.Away = t.key.name, t.key.mode, t.key.stake, t.key.hands, t.away
+		out.Table = uint64(t.table)
+	}
+	return out
+}

@@ -1,0 +1,632 @@
+package state
+
+import (
+	"bytes"
+	"slices"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// roomAct asks for something about rooms.
+func roomAct(p Result, number uint64, what func(*coordpb.RoomAct)) *coordpb.Command {
+	a := &coordpb.RoomAct{Player: uint64(p.Player), Epoch: p.Epoch, Number: number, Random: number}
+	what(a)
+	return &coordpb.Command{Body: &coordpb.Command_Room{Room: a}}
+}
+
+func playing(seats uint32, bots bool) *coordpb.RoomPlay {
+	return &coordpb.RoomPlay{Game: "mahjong", Rules: []byte("{}"), Seats: seats, Hands: 2, Bots: bots}
+}
+
+func create(play *coordpb.RoomPlay) func(*coordpb.RoomAct) {
+	return func(a *coordpb.RoomAct) { a.What = &coordpb.RoomAct_Create{Create: play} }
+}
+func change(play *coordpb.RoomPlay) func(*coordpb.RoomAct) {
+	return func(a *coordpb.RoomAct) { a.What = &coordpb.RoomAct_Change{Change: play} }
+}
+func enter(code uint32) func(*coordpb.RoomAct) {
+	return func(a *coordpb.RoomAct) { a.What = &coordpb.RoomAct_Enter{Enter: code} }
+}
+func ready(seen uint64) func(*coordpb.RoomAct) {
+	return func(a *coordpb.RoomAct) { a.What = &coordpb.RoomAct_Ready{Ready: seen} }
+}
+func kick(id game.PlayerID) func(*coordpb.RoomAct) {
+	return func(a *coordpb.RoomAct) { a.What = &coordpb.RoomAct_Kick{Kick: uint64(id)} }
+}
+func rematch(table game.TableID) func(*coordpb.RoomAct) {
+	return func(a *coordpb.RoomAct) { a.What = &coordpb.RoomAct_Rematch{Rematch: uint64(table)} }
+}
+func leave(a *coordpb.RoomAct) { a.What = &coordpb.RoomAct_Leave{Leave: true} }
+func start(a *coordpb.RoomAct) { a.What = &coordpb.RoomAct_Start{Start: true} }
+
+// people are guests with their newest numbers, in a world.
+type people struct {
+	*world
+	all     []Result
+	numbers []uint64
+}
+
+func newPeople(t testing.TB, n int) *people {
+	p := &people{world: newWorld(t, nil), numbers: make([]uint64, n)}
+	for range n {
+		p.all = append(p.all, p.one(guest("")))
+	}
+	return p
+}
+
+// ask lets the i-th of them do something, which must be answered so.
+func (p *people) ask(i int, what func(*coordpb.RoomAct), want game.Code) *Effects {
+	p.t.Helper()
+	p.numbers[i]++
+	e := p.do(10, roomAct(p.all[i], p.numbers[i], what))
+	if got := e.Results[0].Code; got != want {
+		p.t.Fatalf("player %d is answered %v, want %v", i, got, want)
+	}
+	return e
+}
+
+func (p *people) room(i int) *room { return p.players[p.all[i].Player].room }
+
+// seated confirms the only table that is being made.
+func (p *people) seated() *pending {
+	p.t.Helper()
+	p.do(0, matchWith(1))
+	all := p.unconfirmed()
+	if len(all) != 1 {
+		p.t.Fatalf("%d tables are made", len(all))
+	}
+	p.one(created(all[0].table(), false))
+	return all[0]
+}
+
+// People meet in a room, agree on the rules, play, and play again.
+func TestRoom(t *testing.T) {
+	p := newPeople(t, 3)
+	p.ask(0, create(playing(4, false)), wirepb.Code_OK)
+	r := p.room(0)
+	p.ask(1, enter(r.code+1), wirepb.Code_ROOM_UNKNOWN)
+	p.ask(1, enter(r.code), wirepb.Code_OK)
+	p.ask(2, enter(r.code), wirepb.Code_OK)
+	p.ask(1, enter(r.code), wirepb.Code_IN_ROOM)
+	p.ask(1, start, wirepb.Code_NOT_HOST)
+	p.ask(1, change(playing(4, true)), wirepb.Code_NOT_HOST)
+	p.ask(1, kick(p.all[2].Player), wirepb.Code_NOT_HOST)
+	if j := p.one(join(p.all[1], 99, "bench")); j.Code != wirepb.Code_IN_ROOM {
+		t.Errorf("who is in a room joins a queue: %+v", j)
+	}
+	p.numbers[1] = 99
+
+	// Nobody agrees with what he has not seen.
+	seen := r.seen
+	p.ask(1, ready(seen), wirepb.Code_OK)
+	p.ask(0, change(playing(2, true)), wirepb.Code_ROOM_FULL)
+	p.ask(0, change(playing(4, true)), wirepb.Code_OK)
+	p.ask(2, ready(seen), wirepb.Code_ROOM_CHANGED)
+	p.ask(2, ready(r.seen), wirepb.Code_OK)
+	p.ask(0, start, wirepb.Code_ROOM_UNREADY)
+	p.ask(1, ready(r.seen), wirepb.Code_OK)
+	p.ask(0, start, wirepb.Code_OK)
+	p.ask(0, start, wirepb.Code_ALREADY_QUEUED)
+
+	made := p.seated()
+	if c := made.create; len(c.Seats) != 4 || !c.Unrated || c.Queue != ownTables || c.Hands != 2 || c.Stake != 1 || c.Game != "mahjong" {
+		t.Errorf("the table is %v", c)
+	}
+	m := p.roomMessage(r)
+	if m.Ticket != 0 || m.Table != uint64(made.table()) || len(m.Members) != 3 || !m.Members[2].Playing || m.Members[1].Ready {
+		t.Errorf("the room is %v", m)
+	}
+	p.ask(0, start, wirepb.Code_ROOM_UNREADY)
+	p.one(ended(made.table(), p.all[0].Player, p.all[1].Player, p.all[2].Player))
+	if m := p.roomMessage(r); m.Table != 0 || m.Members[0].Playing {
+		t.Errorf("after the round the room is %v", m)
+	}
+	p.ask(1, ready(r.seen), wirepb.Code_OK)
+	p.ask(2, ready(r.seen), wirepb.Code_OK)
+	p.ask(0, start, wirepb.Code_OK)
+	if again := p.seated(); again.table() == made.table() {
+		t.Error("there is no second table")
+	}
+}
+
+// The next who came is the host when the host leaves, and who was sent out does not come back.
+func TestHost(t *testing.T) {
+	p := newPeople(t, 3)
+	p.ask(0, create(playing(4, true)), wirepb.Code_OK)
+	r := p.room(0)
+	p.ask(1, enter(r.code), wirepb.Code_OK)
+	p.ask(2, enter(r.code), wirepb.Code_OK)
+	p.ask(0, leave, wirepb.Code_OK)
+	p.ask(0, leave, wirepb.Code_NO_ROOM)
+	p.ask(1, kick(p.all[1].Player), wirepb.Code_NOT_FOUND)
+	e := p.ask(1, kick(p.all[2].Player), wirepb.Code_OK)
+	if len(e.out) != 1 || e.out[0].player != p.all[2].Player || e.out[0].code != wirepb.Code_KICKED || e.out[0].revision == 0 {
+		t.Errorf("told %+v", e.out)
+	}
+	p.ask(2, enter(r.code), wirepb.Code_ROOM_UNKNOWN)
+	p.ask(0, enter(r.code), wirepb.Code_OK)
+	p.ask(1, leave, wirepb.Code_OK)
+	p.ask(0, leave, wirepb.Code_OK)
+	if len(p.rooms) != 0 {
+		t.Error("an empty room stays")
+	}
+}
+
+// A room's ticket is everybody's: whoever gives it back or leaves ends it for all, and each hears why.
+func TestRoomsTicket(t *testing.T) {
+	for name, c := range map[string]struct {
+		who  int
+		do   func(p *people) *Effects
+		code game.Code // that he is told
+	}{
+		"cancel": {1, func(p *people) *Effects { return p.do(0, cancel(p.all[1], 50, p.room(1).ticket)) }, 0},
+		"leave":  {1, func(p *people) *Effects { return p.ask(1, leave, wirepb.Code_OK) }, 0},
+		"kick":   {1, func(p *people) *Effects { return p.ask(0, kick(p.all[1].Player), wirepb.Code_OK) }, wirepb.Code_KICKED},
+		"away": {1, func(p *people) *Effects {
+			return p.do(0, &coordpb.Command{Body: &coordpb.Command_Presence{Presence: &coordpb.Presence{
+				Ended: []*coordpb.Holder{{Ticket: p.room(1).ticket, Epoch: p.all[1].Epoch}},
+			}}})
+		}, wirepb.Code_WAS_AWAY},
+	} {
+		p := newPeople(t, 2)
+		p.ask(0, create(playing(4, true)), wirepb.Code_OK)
+		p.ask(1, enter(p.room(0).code), wirepb.Code_OK)
+		p.ask(1, ready(p.room(0).seen), wirepb.Code_OK)
+		p.ask(0, start, wirepb.Code_OK)
+		told := map[game.Code]int{}
+		for _, n := range c.do(p).lost {
+			told[n.code]++
+		}
+		want := 1
+		if c.code != wirepb.Code_OK {
+			want = 2
+		}
+		if p.waiting != 0 || len(p.tickets) != 0 || told[wirepb.Code_PARTY_ENDED] != 1 || len(told) != want || c.code != 0 && told[c.code] != 1 {
+			t.Errorf("%s: %d tickets, told %v", name, len(p.tickets), told)
+		}
+		if p.players[p.all[0].Player].ticket != 0 || p.room(0).ticket != 0 {
+			t.Errorf("%s: the other one still waits", name)
+		}
+	}
+}
+
+// While its table is being made, a room keeps its people; then they are free again.
+func TestRoomIsSeating(t *testing.T) {
+	p := newPeople(t, 2)
+	p.ask(0, create(playing(2, false)), wirepb.Code_OK)
+	p.ask(1, enter(p.room(0).code), wirepb.Code_OK)
+	p.ask(1, ready(p.room(0).seen), wirepb.Code_OK)
+	p.ask(0, start, wirepb.Code_OK)
+	p.do(0, matchWith(1))
+	p.ask(1, leave, wirepb.Code_AT_TABLE)
+	p.ask(0, kick(p.all[1].Player), wirepb.Code_AT_TABLE)
+	gone := &coordpb.Command{Body: &coordpb.Command_Presence{Presence: &coordpb.Presence{
+		Left: []*coordpb.Holder{{Player: uint64(p.all[1].Player), Epoch: p.all[1].Epoch}},
+	}}}
+	p.one(gone)
+	if p.room(1) == nil {
+		t.Fatal("he is out of the room")
+	}
+	p.one(created(p.unconfirmed()[0].table(), true))
+	p.one(gone)
+	if p.room(1) != nil || len(p.tickets) != 0 {
+		t.Error("he is still in the room, or has its ticket")
+	}
+}
+
+// Strangers who have sat at a table find each other by asking for a rematch, for a while.
+func TestRematch(t *testing.T) {
+	p := newPeople(t, 5)
+	for i := range 4 {
+		p.numbers[i]++
+		p.one(join(p.all[i], 1, "standard"))
+	}
+	made := p.seated()
+	p.ask(4, rematch(made.table()), wirepb.Code_NOT_FOUND)
+	p.ask(0, rematch(made.table()+1), wirepb.Code_NOT_FOUND)
+	p.ask(0, rematch(made.table()), wirepb.Code_OK) // the table still waits for its results
+	p.ask(1, rematch(made.table()), wirepb.Code_OK)
+	r := p.room(0)
+	if p.room(1) != r || string(r.play.Rules) != string(made.create.Rules) || r.play.Seats != 4 || r.play.Hands != made.create.Hands {
+		t.Errorf("the room is %+v", r)
+	}
+	p.ask(1, ready(r.seen), wirepb.Code_OK)
+	p.ask(0, start, wirepb.Code_ROOM_UNREADY)
+	p.one(ended(made.table(), p.all[0].Player, p.all[1].Player, p.all[2].Player, p.all[3].Player))
+	p.do(rematchWithin)
+	p.ask(2, rematch(made.table()), wirepb.Code_OK)
+	if p.room(2) == r {
+		t.Error("he came too late, and is in the room")
+	}
+	p.ask(3, rematch(made.table()), wirepb.Code_OK)
+	if p.room(3) != p.room(2) {
+		t.Error("those who are late do not meet")
+	}
+}
+
+func party(queue, mode string) *coordpb.RoomPlay { return &coordpb.RoomPlay{Queue: queue, Mode: mode} }
+
+// A room may wait in a queue, with one ticket: its people sit together, with strangers.
+func TestParty(t *testing.T) {
+	p := newPeople(t, 4)
+	p.ask(0, create(party("nothing", "")), wirepb.Code_QUEUE_UNKNOWN)
+	p.ask(0, create(party("practice", "")), wirepb.Code_QUEUE_UNKNOWN)
+	p.ask(0, create(party("standard", "")), wirepb.Code_OK)
+	r := p.room(0)
+	if r.play.Mode != "xuezhan" || r.play.Seats != 4 || r.play.Stake != 1 || r.play.Hands != 4 {
+		t.Fatalf("the room plays %v", r.play)
+	}
+	p.ask(1, enter(r.code), wirepb.Code_OK)
+	p.ask(1, ready(r.seen), wirepb.Code_OK)
+	p.ask(0, start, wirepb.Code_OK)
+	if due, _ := p.MatchDue(p.now); due {
+		t.Fatal("two make a table")
+	}
+	for i := 2; i < 4; i++ {
+		p.one(join(p.all[i], 1, "standard"))
+	}
+	made := p.seated()
+	if len(made.create.Seats) != 4 || made.create.Unrated || made.create.Queue != "standard" || len(made.tickets) != 3 {
+		t.Errorf("the table is %v", made.create)
+	}
+	for i := range 4 {
+		if p.players[p.all[i].Player].table != made.table() {
+			t.Errorf("player %d is not there", i)
+		}
+	}
+}
+
+// Everybody in a party needs the points that its stake takes.
+func TestPartysPoints(t *testing.T) {
+	for _, c := range []struct {
+		stake  uint32
+		points map[int]int64
+		want   game.Code
+	}{
+		{5, map[int]int64{0: 1000, 1: 1000}, wirepb.Code_OK},
+		{5, map[int]int64{0: 1000, 1: 10}, wirepb.Code_POINTS_LOW},
+		{5, nil, wirepb.Code_UNAVAILABLE},                    // the database does not tell, and it is not the lowest stake
+		{1, nil, wirepb.Code_OK},                             // that is
+		{1, map[int]int64{0: 1000}, wirepb.Code_UNAVAILABLE}, // it does, but nobody has asked for the other one's
+	} {
+		p := newPeople(t, 2)
+		p.settings.Queues[0].Modes[0].Floor = 100
+		play := party("standard", "")
+		play.Stake = c.stake
+		p.ask(0, create(play), wirepb.Code_OK)
+		p.ask(1, enter(p.room(0).code), wirepb.Code_OK)
+		p.ask(1, ready(p.room(0).seen), wirepb.Code_OK)
+		p.ask(0, func(a *coordpb.RoomAct) {
+			start(a)
+			for i, points := range c.points {
+				a.Purses = append(a.Purses, &coordpb.Purse{Player: uint64(p.all[i].Player), Points: points})
+			}
+		}, c.want)
+	}
+}
+
+// room does something about rooms.
+func (m *model) room(t *rapid.T) {
+	p := m.session()
+	m.numbers[p.Epoch]++
+	held := m.state.players[p.Player]
+	code := rapid.Uint32Range(1, 3).Draw(t, "code")
+	if len(m.state.rooms) > 0 {
+		code = rapid.SampledFrom(m.state.sortedRooms()).Draw(t, "room").code
+	}
+	seen := uint64(1)
+	if held != nil && held.room != nil {
+		seen = held.room.seen
+	}
+	table := game.TableID(1)
+	if held != nil && held.played.table != 0 {
+		table = held.played.table
+	}
+	play := playing(rapid.Uint32Range(2, 4).Draw(t, "seats"), rapid.Bool().Draw(t, "bots"))
+	what := rapid.SampledFrom([]func(*coordpb.RoomAct){
+		create(play), create(party("standard", "")), change(party("bench", "gomoku")), enter(code), enter(code), enter(code), ready(seen), ready(seen), ready(0), change(play), kick(m.session().Player), leave, start, start, start, rematch(table),
+	}).Draw(t, "what")
+	m.end(m.do(1, roomAct(p, m.numbers[p.Epoch], what)).lost)
+}
+
+// end notes tickets that have ended for their players.
+func (m *model) end(all []notice) {
+	for _, n := range all {
+		if m.spent[n.ticket] != "" {
+			m.t.Fatalf("ended %+v, which is %s", n, m.spent[n.ticket])
+		}
+	}
+	for _, n := range all {
+		m.spent[n.ticket] = "ended"
+	}
+}
+
+func checkRooms(t *rapid.T, s *State) {
+	if most := int(s.settings.GetMaxRooms()); most > 0 && len(s.rooms) > most { // an old leader's settings know none
+		t.Fatalf("%d rooms", len(s.rooms))
+	}
+	in := 0
+	for code, r := range s.rooms {
+		if r.code != code || len(r.members) == 0 || len(r.members) > int(r.play.GetSeats()) || len(r.kicked) > maxKicked || r.revision > s.lastRevision {
+			t.Fatalf("room %+v", r)
+		}
+		var ids []game.PlayerID
+		for _, m := range r.members {
+			if slices.Contains(ids, m.player) || s.players[m.player] == nil || s.players[m.player].room != r {
+				t.Fatalf("player %d in room %+v", m.player, r)
+			}
+			ids = append(ids, m.player)
+		}
+		in += len(ids)
+		if tk := s.tickets[r.ticket]; r.ticket != 0 && (tk == nil || tk.room != r || !slices.Equal(tk.players, ids)) {
+			t.Fatalf("room %+v has ticket %+v", r, tk)
+		}
+	}
+	for _, p := range s.players {
+		if p.room != nil {
+			in--
+		}
+	}
+	if in != 0 {
+		t.Fatalf("%d people are in no room, or in several", in)
+	}
+	for _, tk := range s.tickets {
+		if len(tk.players) != 1 && tk.room == nil || tk.room != nil && tk.room.ticket != tk.id {
+			t.Fatalf("ticket %+v of no room", tk)
+		}
+	}
+	for _, r := range s.rooms {
+		if r.rematch != 0 && s.rematches[r.rematch] != r {
+			t.Fatalf("nobody finds room %+v", r)
+		}
+	}
+	for table, r := range s.rematches {
+		if s.rooms[r.code] != r || r.rematch != table {
+			t.Fatalf("a rematch of %v in room %+v", table, r)
+		}
+	}
+}
+
+// Who ends his login has left his room, and nobody is left with a ticket of which he was a part.
+func TestRoomOfWhoLogsOut(t *testing.T) {
+	p := newPeople(t, 2)
+	p.ask(0, create(party("standard", "")), wirepb.Code_OK)
+	r := p.room(0)
+	p.ask(1, enter(r.code), wirepb.Code_OK)
+	p.ask(1, ready(r.seen), wirepb.Code_OK)
+	p.ask(0, start, wirepb.Code_OK)
+	e := p.do(0, revoke(p.all[1], p.all[1].Epoch, 0))
+	if len(e.lost) != 1 || e.lost[0].epoch != p.all[0].Epoch || e.lost[0].code != wirepb.Code_PARTY_ENDED || p.waiting != 0 {
+		t.Errorf("told %+v, %d tickets wait", e.lost, p.waiting)
+	}
+	if len(r.members) != 1 || p.room(1) != nil {
+		t.Errorf("the room is %+v", r)
+	}
+	p.ask(0, start, wirepb.Code_OK)
+}
+
+// Who was sent out of the room of a rematch begins one of his own. Those who come later meet in the first, also after a restart.
+func TestRematchOfWhoWasSentOut(t *testing.T) {
+	p := newPeople(t, 4)
+	for i := range 4 {
+		p.numbers[i]++
+		p.one(join(p.all[i], 1, "standard"))
+	}
+	table := p.seated().table()
+	p.ask(0, rematch(table), wirepb.Code_OK)
+	p.ask(1, rematch(table), wirepb.Code_OK)
+	p.ask(0, kick(p.all[1].Player), wirepb.Code_OK)
+	p.ask(1, rematch(table), wirepb.Code_OK)
+	if p.room(1) == nil || p.room(1) == p.room(0) {
+		t.Error("he is back, or nowhere")
+	}
+	p.ask(2, rematch(table), wirepb.Code_OK)
+	if p.room(2) != p.room(0) {
+		t.Error("others meet where he is")
+	}
+	p.ask(1, leave, wirepb.Code_OK)
+	var err error
+	if p.State, err = Restore(p.bytes()); err != nil {
+		t.Fatal(err)
+	}
+	p.ask(3, rematch(table), wirepb.Code_OK)
+	if p.room(3) != p.room(0) {
+		t.Error("others do not meet any more")
+	}
+}
+
+// What a room is comes back from a snapshot.
+func TestRoomsSnapshot(t *testing.T) {
+	p := newPeople(t, 3)
+	p.ask(0, create(playing(3, false)), wirepb.Code_OK)
+	p.ask(1, enter(p.room(0).code), wirepb.Code_OK)
+	p.ask(2, enter(p.room(0).code), wirepb.Code_OK)
+	p.ask(0, kick(p.all[2].Player), wirepb.Code_OK)
+	p.ask(1, ready(p.room(0).seen), wirepb.Code_OK)
+	p.ask(0, change(playing(4, true)), wirepb.Code_OK)
+	p.ask(1, ready(p.room(0).seen), wirepb.Code_OK)
+	p.ask(0, start, wirepb.Code_OK)
+	twin, err := Restore(p.bytes())
+	if err != nil || !bytes.Equal(twin.bytes(), p.bytes()) {
+		t.Fatalf("another state, or %v", err)
+	}
+	if r := twin.rooms[p.room(0).code]; len(r.kicked) != 1 || twin.tickets[r.ticket].room != r {
+		t.Errorf("the room is %+v", r)
+	}
+}
+
+// A party counts as halfway between the mean of its people and the best of them; who is not known counts as a newcomer.
+func TestPartyRating(t *testing.T) {
+	s := newWorld(t, nil).State
+	for _, c := range []struct {
+		ratings []int64
+		want    int64
+	}{{[]int64{1200}, 1200}, {[]int64{1000, 1400}, 1300}, {[]int64{1500, 0, 0}, 1333}} {
+		var purses []*coordpb.Purse
+		var players []game.PlayerID
+		for i, r := range c.ratings {
+			players = append(players, game.PlayerID(i+1))
+			if r != 0 {
+				purses = append(purses, &coordpb.Purse{Player: uint64(i + 1), Rating: r})
+			}
+		}
+		if got := s.partyRating(players, purses); got != c.want {
+			t.Errorf("%v count as %d, want %d", c.ratings, got, c.want)
+		}
+	}
+}
+
+// Whoever plays much better is matched later: the rating comes with the join.
+func TestRatingsMatter(t *testing.T) {
+	p := newPeople(t, 5)
+	for i, rating := range []int64{1000, 1000, 1900, 1000, 1000} {
+		c := join(p.all[i], 1, "bench")
+		c.GetJoin().Rating = &rating
+		p.one(c)
+	}
+	made := p.seated()
+	if len(made.tickets) != 4 || p.players[p.all[2].Player].table != 0 {
+		t.Errorf("the table has %v", made.create.Seats)
+	}
+}
+
+// Once a maintenance has begun only testers get tables; whoever waits is told why he does not any more.
+func TestMaintenance(t *testing.T) {
+	p := newPeople(t, 6)
+	maintain := func(m *coordpb.Maintenance) *Effects {
+		return p.do(0, &coordpb.Command{Body: &coordpb.Command_Maintenance{Maintenance: m}})
+	}
+	for i := range 2 {
+		p.one(join(p.all[i], 1, "bench"))
+	}
+	tester := uint64(p.all[1].Player)
+	if e := maintain(&coordpb.Maintenance{FromUnixMs: 5, Testers: []uint64{tester}}); len(e.lost) != 0 {
+		t.Errorf("lost before it begins: %v", e.lost)
+	}
+	if e := maintain(&coordpb.Maintenance{FromUnixMs: 5, Begun: true, Testers: []uint64{tester}}); len(e.lost) != 1 || e.lost[0].code != wirepb.Code_MAINTENANCE || p.waiting != 1 {
+		t.Errorf("lost %v", e.lost)
+	}
+	if r := p.one(join(p.all[2], 1, "bench")); r.Code != wirepb.Code_MAINTENANCE {
+		t.Errorf("joins: %+v", r)
+	}
+	p.ask(3, create(plainPlay()), wirepb.Code_OK)
+	p.ask(3, start, wirepb.Code_MAINTENANCE)
+	if twin, err := Restore(p.bytes()); err != nil || twin.admits(p.all[3].Player) || !twin.admits(p.all[1].Player) {
+		t.Errorf("a snapshot forgets it: %v", err)
+	}
+	maintain(&coordpb.Maintenance{})
+	if r := p.one(join(p.all[2], 2, "bench")); r.Code != wirepb.Code_OK {
+		t.Errorf("afterwards: %+v", r)
+	}
+	p.ask(3, start, wirepb.Code_OK)
+	p.do(0, matchWith(1))
+	made := p.unconfirmed()
+	maintain(&coordpb.Maintenance{FromUnixMs: 5, Begun: true})
+	if e := p.do(0, created(made[0].table(), true)); len(e.lost) != 1 || e.lost[0].code != wirepb.Code_MAINTENANCE || p.waiting != 0 {
+		t.Errorf("whose table was refused waits for the next one: %+v", e.lost)
+	}
+}
+
+func plainPlay() *coordpb.RoomPlay { return playing(4, true) }
+
+// Whoever leaves rounds to auto-play again and again waits before he may queue with people, and begins anew once he has finished one.
+func TestAbandoned(t *testing.T) {
+	p := newPeople(t, 1)
+	q := p.settings.Queues[0]
+	q.AbandonAfter, q.AbandonWaitMs, q.BotsAfterMs = 2, 60_000, 1
+	number := uint64(0)
+	round := func(left bool) {
+		t.Helper()
+		number++
+		if r := p.one(join(p.all[0], number, "standard")); r.Code != wirepb.Code_OK {
+			t.Fatalf("round %d: %+v", number, r)
+		}
+		p.do(1)
+		id := p.seated().table()
+		end := ended(id, p.all[0].Player)
+		if left {
+			end.GetEnded().Abandoned = end.GetEnded().Players
+		}
+		p.one(end)
+	}
+	round(true)
+	round(false)
+	round(true)
+	round(true)
+	number++
+	r := p.one(join(p.all[0], number, "standard"))
+	if r.Code != wirepb.Code_BARRED || r.Floor != 60_000 {
+		t.Errorf("%+v", r)
+	}
+	number++
+	if r := p.one(join(p.all[0], number, "practice")); r.Code != wirepb.Code_OK {
+		t.Errorf("he may not practise: %+v", r)
+	}
+	p.one(cancel(p.all[0], number+1, r.Ticket))
+	p.one(cancel(p.all[0], number+2, p.players[p.all[0].Player].ticket))
+	number += 2
+	p.do(60_000)
+	round(true)
+}
+
+// A backend gives players a ticket together; they are in a room then.
+func TestPlaced(t *testing.T) {
+	p := newPeople(t, 4)
+	place := func(want game.Code, players ...int) Result {
+		t.Helper()
+		m := &coordpb.PlaceTogether{Play: party("bench", ""), Random: 5}
+		for _, i := range players {
+			m.Players = append(m.Players, uint64(p.all[i].Player))
+		}
+		r := p.one(&coordpb.Command{Body: &coordpb.Command_Place{Place: m}})
+		if r.Code != want {
+			t.Fatalf("%v: %+v, want %v", players, r, want)
+		}
+		return r
+	}
+	place(wirepb.Code_NOT_FOUND, 0, 0)
+	placed := place(wirepb.Code_OK, 0, 1)
+	if placed.Ticket == 0 || p.room(1).code != placed.Room || p.players[p.all[1].Player].ticket != placed.Ticket {
+		t.Errorf("%+v", placed)
+	}
+	place(wirepb.Code_IN_ROOM, 1, 2)
+	place(wirepb.Code_OK, 2)
+	p.one(join(p.all[3], 1, "bench"))
+	if made := p.seated(); len(made.create.Seats) != 4 {
+		t.Errorf("the table is %v", made.create)
+	}
+}
+
+// Who sits at a table sees how the others are rated, also those of a party; and a room's host says who may watch.
+func TestTablesSayRatingsAndWatchers(t *testing.T) {
+	p := newPeople(t, 4)
+	for i, rating := range []int64{1100, 900, 1000, 1050} {
+		c := join(p.all[i], 1, "bench")
+		c.GetJoin().Rating = &rating
+		p.one(c)
+	}
+	made := p.seated()
+	for _, seat := range made.create.Seats {
+		i := slices.IndexFunc(p.all, func(one Result) bool { return uint64(one.Player) == seat.Player })
+		if want := []int64{1100, 900, 1000, 1050}[i]; seat.Rating != want {
+			t.Errorf("player %d is rated %d, want %d", i, seat.Rating, want)
+		}
+	}
+	p.one(ended(made.table(), p.all[0].Player, p.all[1].Player, p.all[2].Player, p.all[3].Player))
+
+	for i := range p.all {
+		p.numbers[i] = 1
+	}
+	play := playing(4, true)
+	play.WatchS, play.Unwatched = 10, true
+	p.ask(0, create(play), wirepb.Code_OK)
+	p.ask(0, start, wirepb.Code_OK)
+	if c := p.seated().create; c.WatchS != 10 || !c.Unwatched {
+		t.Errorf("the table is %v", c)
+	}
+}

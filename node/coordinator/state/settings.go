@@ -1,0 +1,134 @@
+package state
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"teahouse/node/coordinator/coordpb"
+)
+
+// Settings are what a leader writes into the log for all replicas, see coordinator.Config.
+type Settings struct {
+	Queues              []Queue
+	Limits              Limits
+	LedShards, Replicas int
+}
+
+// Limits bound the state. Zero fields take the default.
+type Limits struct {
+	Tickets int // waiting in all queues together; default 20,000
+	// Queues bounds the kinds of tables (queue, mode, stake, hands) that somebody waits for; default
+	// 1024. What the queues offer must fit in it, so that nobody can use it up.
+	Queues       int
+	Idle         int           // players remembered without ticket or table: of those who have played, and of the others; default 100,000
+	Pending      int           // unconfirmed tables of one shard; default 256
+	Tables       int           // in all; default 100,000
+	Rooms        int           // in all; default 10,000
+	OriginIdle   int           // as Idle, of one address; default 10,000
+	OriginBusy   int           // players of one address with a ticket, a table or a room; default 2000
+	Remember     time.Duration // players without ticket or table are forgotten after so long without a visit; default 30 days
+	Absence      time.Duration // a ticket whose player is away for so long ends; default 10 s
+	PassOver     time.Duration // a shard that refused a table gets none for this long; default 5 s
+	Stuck        time.Duration // a shard with an unconfirmed table older than this gets none; default 1 s
+	SlackPercent int           // how far above the average a shard may be loaded; default 25
+}
+
+const (
+	seats        = 4 // of a table whose mode has no number of seats
+	MaxSeats     = 8
+	maxLed       = 8
+	maxReplicas  = 5
+	maxReplicate = 24 // shards that one node keeps
+)
+
+// Message returns them in the format of a level.
+func (c Settings) Message(level uint32) *coordpb.Settings {
+	s := &coordpb.Settings{
+		Seats:        seats,
+		MaxTickets:   uint32(c.Limits.Tickets),
+		MaxQueues:    uint32(c.Limits.Queues),
+		MaxIdle:      uint32(c.Limits.Idle),
+		MaxPending:   uint32(c.Limits.Pending),
+		PassOverMs:   uint32(c.Limits.PassOver.Milliseconds()),
+		StuckMs:      uint32(c.Limits.Stuck.Milliseconds()),
+		SlackPercent: uint32(c.Limits.SlackPercent),
+	}
+	if level >= LevelOwners {
+		s.MaxTables, s.MaxOriginIdle = uint32(c.Limits.Tables), uint32(c.Limits.OriginIdle)
+		s.MaxOriginBusy, s.MaxAbsenceS = uint32(c.Limits.OriginBusy), uint32(c.Limits.Remember.Seconds())
+	}
+	if level >= LevelNodes {
+		s.LedShards, s.Replicas = uint32(c.LedShards), uint32(c.Replicas)
+	}
+	if level >= LevelRooms {
+		s.MaxRooms = uint32(c.Limits.Rooms)
+	}
+	s.Queues = QueueMessages(c.Queues, level)
+	return s
+}
+
+// Validate says what is wrong with them.
+func (c Settings) Validate() error {
+	for _, f := range []struct {
+		name          string
+		value, lo, hi int
+	}{
+		{"LedShards", c.LedShards, 1, maxLed},
+		{"Replicas", c.Replicas, 1, maxReplicas},
+		{"Limits.Tickets", c.Limits.Tickets, seats, 1 << 20},
+		{"Limits.Queues", c.Limits.Queues, 1, 1 << 16},
+		{"Limits.Idle", c.Limits.Idle, 1, 1 << 24},
+		{"Limits.Pending", c.Limits.Pending, 1, 1 << 16},
+		{"Limits.SlackPercent", c.Limits.SlackPercent, 0, 1000},
+		{"Limits.Tables", c.Limits.Tables, 1, 1 << 24},
+		{"Limits.OriginIdle", c.Limits.OriginIdle, 1, 1 << 24},
+		{"Limits.Rooms", c.Limits.Rooms, 1, roomCodes / 10},
+		{"Limits.OriginBusy", c.Limits.OriginBusy, 1, 1 << 24},
+	} {
+		if f.value < f.lo || f.value > f.hi {
+			return fmt.Errorf("coordinator: Config.%s is %d, want %d to %d", f.name, f.value, f.lo, f.hi)
+		}
+	}
+	if c.Limits.Remember < time.Second || c.Limits.Remember.Seconds() > math.MaxUint32 || c.Limits.Absence < 0 {
+		return errors.New("coordinator: Limits.Remember or Limits.Absence")
+	}
+	kinds := 0
+	for _, q := range c.Queues {
+		if err := q.validate(); err != nil {
+			return err
+		}
+		kinds += len(q.Modes) * len(q.Stakes) * len(q.Hands)
+	}
+	switch {
+	case !validSettings(c.Message(levelChoices)):
+		return errors.New("coordinator: Config.Queues: too many, or a name is used twice")
+	case kinds > c.Limits.Queues:
+		// Else players could use the bound up, and others would be refused.
+		return fmt.Errorf("coordinator: Config.Queues offer %d kinds of tables, Limits.Queues is %d", kinds, c.Limits.Queues)
+	}
+	return nil
+}
+
+// WithDefaults fills in what is not set.
+func (c Settings) WithDefaults() Settings {
+	if c.Queues = slices.Clone(c.Queues); c.Queues == nil {
+		c.Queues = DefaultQueues()
+	}
+	for i := range c.Queues {
+		c.Queues[i] = c.Queues[i].complete()
+	}
+	l := &c.Limits
+	for field, value := range map[*int]int{
+		&c.LedShards: 2, &c.Replicas: 3, &l.Tickets: 20_000, &l.Queues: 1024, &l.Idle: 100_000, &l.Pending: 256, &l.SlackPercent: 25,
+		&l.Tables: 100_000, &l.Rooms: 10_000, &l.OriginIdle: 10_000, &l.OriginBusy: 2000,
+	} {
+		*field = cmp.Or(*field, value)
+	}
+	l.PassOver, l.Stuck = cmp.Or(l.PassOver, 5*time.Second), cmp.Or(l.Stuck, time.Second)
+	l.Remember, l.Absence = cmp.Or(l.Remember, 30*24*time.Hour), cmp.Or(l.Absence, 10*time.Second)
+	return c
+}

@@ -1,0 +1,310 @@
+package state
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/token"
+	"teahouse/pkg/versions"
+)
+
+const snapshotVersion = 1
+
+// image is a copy of the state that can be written while the state changes. To keep the copying short,
+// the long lists are copied as they are and are sorted and encoded only by WriteTo.
+type image struct {
+	rest    *coordpb.Snapshot // all but players, waiting tickets and rooms
+	players []player
+	waiting []ticket
+	rooms   []room
+}
+
+// Snapshot copies the state. Values that are never modified (settings, members, creations, last
+// answers) are shared.
+func (s *State) Snapshot() io.WriterTo {
+	out := &coordpb.Snapshot{
+		Version: snapshotVersion, NowMs: s.now, Cluster: s.cluster, Settings: s.settings, Members: s.members,
+		LastPlayer: s.lastPlayer, LastTicket: s.lastTicket, LastEpoch: s.lastEpoch,
+		Replacement: s.replacing.message(), LastRevocation: s.revoked.Last(),
+		Voters: s.voters, Arranging: s.arranging, Hold: s.hold, Votes: s.votes, Manual: s.manual, LastRevision: s.lastRevision, Maintenance: s.maintenance,
+	}
+	for _, r := range s.revoked.After(0, s.revoked.Len()) {
+		out.Revocations = append(out.Revocations, &coordpb.Revocation{
+			Number: r.Number, Player: r.Player, Family: r.Family, All: r.All, UntilMs: r.Until,
+		})
+	}
+	for _, sh := range s.shards {
+		out.Shards = append(out.Shards, sh.message())
+	}
+	out.Idle, out.Newcomers = idleIDs(s.visitors.regulars), idleIDs(s.visitors.newcomers)
+	for _, id := range slices.Sorted(maps.Keys(s.tables)) {
+		t := &coordpb.Table{Id: uint64(id), Queue: s.tables[id].name, Mode: s.tables[id].mode}
+		for _, p := range s.tables[id].players {
+			t.Players = append(t.Players, uint64(p))
+		}
+		out.Tables = append(out.Tables, t)
+	}
+	i := &image{rest: out, players: make([]player, 0, len(s.players)), waiting: make([]ticket, 0, s.waiting)}
+	for _, p := range s.players {
+		i.players = append(i.players, *p)
+	}
+	for _, q := range s.queues {
+		for _, t := range q.tickets {
+			i.waiting = append(i.waiting, *t)
+		}
+	}
+	for _, r := range s.rooms {
+		i.rooms = append(i.rooms, *r)
+	}
+	return i
+}
+
+// WriteTo writes the image. Equal states give equal bytes.
+func (i *image) WriteTo(w io.Writer) (int64, error) {
+	slices.SortFunc(i.players, func(a, b player) int { return cmp.Compare(a.id, b.id) })
+	slices.SortFunc(i.waiting, func(a, b ticket) int { return cmp.Compare(a.id, b.id) })
+	slices.SortFunc(i.rooms, func(a, b room) int { return cmp.Compare(a.code, b.code) })
+	out := i.rest
+	out.Players, out.Waiting, out.Rooms = nil, nil, nil
+	for n := range i.rooms {
+		out.Rooms = append(out.Rooms, i.rooms[n].message())
+	}
+	for n := range i.players {
+		out.Players = append(out.Players, i.players[n].message())
+	}
+	for n := range i.waiting {
+		out.Waiting = append(out.Waiting, i.waiting[n].message())
+	}
+	data, err := proto.MarshalOptions{Deterministic: true}.Marshal(out)
+	if err != nil {
+		return 0, err
+	}
+	n, err := w.Write(data)
+	return int64(n), err
+}
+
+func (sh *shard) message() *coordpb.Shard {
+	m := &coordpb.Shard{
+		Id: uint32(sh.id), Replicas: sh.replicas, LastSeq: sh.lastSeq, RefusedUntilMs: sh.refusedUntil,
+		First: sh.first, Arranging: sh.arranging, Filling: sh.filling, State: sh.state, Ending: sh.ending,
+	}
+	for _, item := range sh.outbox {
+		p := &coordpb.Pending{Create: item.create, SinceMs: item.sinceMs}
+		for _, t := range item.tickets {
+			p.Tickets = append(p.Tickets, t.message())
+		}
+		m.Outbox = append(m.Outbox, p)
+	}
+	return m
+}
+
+func (t *ticket) message() *coordpb.Ticket {
+	m := &coordpb.Ticket{
+		Id: t.id, Player: uint64(t.players[0]), Rating: t.rating, JoinedMs: t.joinedMs,
+		Queue: t.key.name, Mode: t.key.mode, Stake: t.key.stake, Hands: t.key.hands, Away: t.away, Play: t.play,
+	}
+	if t.room != nil {
+		m.Room = t.room.code
+	}
+	for _, id := range t.players[1:] {
+		m.Others = append(m.Others, uint64(id))
+	}
+	return m
+}
+
+func (p *player) message() *coordpb.Player {
+	m := &coordpb.Player{
+		Id: uint64(p.id), Name: p.name, Epoch: p.epoch,
+		Place:  &coordpb.Place{Gateway: p.gateway, Session: p.session, Origin: p.origin},
+		Device: p.device, Attempt: p.attempt, Family: p.family,
+		Ticket: p.ticket, Table: uint64(p.table),
+		SeenMs: p.seen, Newcomer: p.newcomer, LostTicket: p.lost.ticket, LostCode: uint32(p.lost.code),
+	}
+	if p.played != (played{}) {
+		m.Played = &coordpb.Played{Table: uint64(p.played.table), Queue: p.played.name, Mode: p.played.mode, Hands: p.played.hands}
+	}
+	m.Abandoned, m.BarredUntilMs, m.Rating = p.abandoned, p.barredUntil, p.rating
+	if p.last != nil {
+		m.Last = &coordpb.Pair{
+			Number: p.last.number, Hash: p.last.hash[:], Code: uint32(p.last.result.Code),
+			Ticket: p.last.result.Ticket, Table: uint64(p.last.result.Table),
+			Floor: p.last.result.Floor, Points: p.last.result.Points,
+		}
+	}
+	return m
+}
+
+// Unknown is an error that says what in a snapshot this binary does not know.
+type Unknown string
+
+func (u Unknown) Error() string { return string(u) }
+
+// Restore reads what was written of a Snapshot. Damaged input is an error.
+func Restore(data []byte) (*State, error) {
+	in := &coordpb.Snapshot{}
+	if err := proto.Unmarshal(data, in); err != nil {
+		return nil, err
+	}
+	if in.GetVersion() != snapshotVersion {
+		return nil, Unknown(fmt.Sprintf("a snapshot of version %d, this binary knows %d", in.GetVersion(), snapshotVersion))
+	}
+	if what := versions.Unknown(in); what != "" {
+		return nil, Unknown(what)
+	}
+	s := New()
+	s.now, s.cluster, s.settings = in.GetNowMs(), in.GetCluster(), in.GetSettings()
+	s.lastPlayer, s.lastTicket, s.lastEpoch = in.GetLastPlayer(), in.GetLastTicket(), in.GetLastEpoch()
+	s.replacing = restoreReplacement(in.GetReplacement())
+	s.voters, s.arranging, s.hold, s.lastRevision = in.GetVoters(), in.GetArranging(), in.GetHold(), in.GetLastRevision()
+	s.maintenance, s.votes, s.manual = in.GetMaintenance(), in.GetVotes(), in.GetManual()
+	for _, r := range in.GetRevocations() {
+		s.revoked.Add(token.Revocation{
+			Number: r.GetNumber(), Player: r.GetPlayer(), Family: r.GetFamily(), All: r.GetAll(), Until: r.GetUntilMs(),
+		})
+	}
+	s.revoked.Reach(in.GetLastRevocation())
+	if in.GetMembers() != nil {
+		s.members = in.GetMembers()
+	}
+	if err := errors.Join(s.restorePlayers(in), s.restoreShards(in), s.restoreTickets(in), s.restoreTables(in)); err != nil {
+		return nil, err
+	}
+	if s.settings != nil && !validSettings(s.settings) {
+		return nil, errors.New("invalid settings")
+	}
+	return s, nil
+}
+
+func (s *State) restorePlayers(in *coordpb.Snapshot) error {
+	for _, m := range in.GetPlayers() {
+		p := &player{
+			id: game.PlayerID(m.GetId()), name: m.GetName(), epoch: m.GetEpoch(),
+			gateway: m.GetPlace().GetGateway(), session: m.GetPlace().GetSession(),
+			device: m.GetDevice(), attempt: m.GetAttempt(), family: m.GetFamily(),
+			ticket: m.GetTicket(), table: game.TableID(m.GetTable()),
+			origin: m.GetPlace().GetOrigin(), seen: m.GetSeenMs(), newcomer: m.GetNewcomer(),
+			lost: lost{m.GetLostTicket(), game.Code(m.GetLostCode())},
+		}
+		p.abandoned, p.barredUntil, p.rating = m.GetAbandoned(), m.GetBarredUntilMs(), m.GetRating()
+		s.barred = max(s.barred, p.barredUntil)
+		if at := m.GetPlayed(); at != nil {
+			p.played = played{game.TableID(at.GetTable()), modeKey{at.GetQueue(), at.GetMode()}, at.GetHands()}
+		}
+		if last := m.GetLast(); last != nil {
+			if len(last.GetHash()) != len(pair{}.hash) {
+				return fmt.Errorf("hash of %d bytes", len(last.GetHash()))
+			}
+			p.last = &pair{number: last.GetNumber(), hash: [32]byte(last.GetHash()), result: Result{
+				Code: game.Code(last.GetCode()), Ticket: last.GetTicket(), Table: game.TableID(last.GetTable()),
+				Floor: last.GetFloor(), Points: last.GetPoints(),
+			}}
+		}
+		s.players[p.id] = p
+	}
+	if err := s.restoreRooms(in); err != nil {
+		return err
+	}
+	for i, list := range [][]uint64{in.GetIdle(), in.GetNewcomers()} {
+		for _, id := range list {
+			p := s.players[game.PlayerID(id)]
+			if p == nil || p.standing != (standing{}) || p.ticket != 0 || p.table != 0 || p.room != nil || p.newcomer != (i == 1) {
+				return fmt.Errorf("player %d cannot be idle", id)
+			}
+			s.visitors.enter(p)
+		}
+	}
+	for _, p := range s.players {
+		if p.ticket != 0 || p.table != 0 || p.room != nil {
+			s.visitors.enter(p)
+		}
+	}
+	return nil
+}
+
+func (s *State) restoreShards(in *coordpb.Snapshot) error {
+	for i, m := range in.GetShards() {
+		sh := &shard{
+			id: game.GroupID(m.GetId()), replicas: m.GetReplicas(),
+			lastSeq: m.GetLastSeq(), refusedUntil: m.GetRefusedUntilMs(),
+			first: m.GetFirst(), arranging: m.GetArranging(), filling: m.GetFilling(), state: m.GetState(), ending: m.GetEnding(),
+		}
+		if int(sh.id) != i+1 {
+			return fmt.Errorf("shard %d stands at position %d", sh.id, i+1)
+		}
+		s.shards = append(s.shards, sh)
+		var last uint64
+		for _, p := range m.GetOutbox() {
+			item := &pending{create: p.GetCreate(), sinceMs: p.GetSinceMs()}
+			if item.create == nil || item.table().Shard() != sh.id || item.table().Seq() <= last {
+				return fmt.Errorf("outbox of shard %d is out of order", sh.id)
+			}
+			last = item.table().Seq()
+			for _, t := range p.GetTickets() {
+				tk, err := s.restoreTicket(t)
+				if err != nil {
+					return err
+				}
+				tk.table = item.table()
+				item.tickets = append(item.tickets, tk)
+			}
+			sh.outbox = append(sh.outbox, item)
+		}
+	}
+	return nil
+}
+
+func (s *State) restoreTickets(in *coordpb.Snapshot) error {
+	for _, m := range in.GetWaiting() {
+		t, err := s.restoreTicket(m)
+		if err != nil {
+			return err
+		}
+		s.enqueue(t)
+	}
+	return nil
+}
+
+func (s *State) restoreTicket(m *coordpb.Ticket) (*ticket, error) {
+	t := &ticket{
+		id: m.GetId(), players: []game.PlayerID{game.PlayerID(m.GetPlayer())}, rating: m.GetRating(), joinedMs: m.GetJoinedMs(), away: m.GetAway(),
+		key: queueKey{modeKey{m.GetQueue(), m.GetMode()}, m.GetStake(), m.GetHands()}, play: m.GetPlay(), room: s.rooms[m.GetRoom()],
+	}
+	for _, id := range m.GetOthers() {
+		t.players = append(t.players, game.PlayerID(id))
+	}
+	for _, id := range t.players {
+		if p := s.players[id]; p == nil || p.ticket != t.id || s.tickets[t.id] != nil {
+			return nil, fmt.Errorf("ticket %d and its players do not match", t.id)
+		}
+	}
+	if (t.play != nil) != (t.key.name == ownTables) {
+		return nil, fmt.Errorf("ticket %d is of a table and of a queue", t.id)
+	}
+	s.tickets[t.id] = t
+	return t, nil
+}
+
+func (s *State) restoreTables(in *coordpb.Snapshot) error {
+	for _, m := range in.GetTables() {
+		id := game.TableID(m.GetId())
+		sh := s.shard(id.Shard())
+		if sh == nil || s.tables[id] != nil {
+			return fmt.Errorf("table %v has no shard or is listed twice", id)
+		}
+		t := &roomTable{modeKey: modeKey{m.GetQueue(), m.GetMode()}}
+		for _, n := range m.GetPlayers() {
+			t.players = append(t.players, game.PlayerID(n))
+		}
+		s.tables[id] = t
+		sh.open++
+	}
+	return nil
+}

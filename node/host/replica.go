@@ -1,0 +1,107 @@
+package host
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
+	"teahouse/node/placement"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// founders returns the members with which the coordinator's group begins.
+func founders(birth game.Birth) (members []raftgroup.Member) {
+	voters := placement.Voters(len(birth.Voters), 0)
+	for i, s := range birth.Voters {
+		if i < voters || birthLevel(birth) < state.LevelLists {
+			members = append(members, raftgroup.Member{ID: raftgroup.ServerID(s.ID), Voter: i < voters})
+		}
+	}
+	return members
+}
+
+// beginsWithReplica reports whether this node runs a replica of the coordinator before a view says so. One too many is deleted again.
+func (n *node) beginsWithReplica() bool {
+	founder := slices.ContainsFunc(founders(n.birth), func(m raftgroup.Member) bool { return m.ID == n.server })
+	return n.onDisk(game.Coordinator) || n.roster.View().Cluster == "" && (founder || n.raft.Level() < state.LevelLists)
+}
+
+func (n *node) onDisk(id game.GroupID) bool {
+	return slices.Contains(n.disk.Groups(), raftgroup.GroupID(id))
+}
+
+// startCoordinator starts this node's replica of the coordinator, unless it runs.
+func (n *node) startCoordinator() error {
+	n.keeping.Lock()
+	defer n.keeping.Unlock()
+	if _, runs := n.raft.Group(raftgroup.Coordinator); runs {
+		return nil
+	}
+	// A cluster that is begun anew has higher terms than the former one, which had fewer elections than its log had milliseconds.
+	_, err := n.raft.Start(raftgroup.GroupConfig{
+		ID: raftgroup.Coordinator, Machine: n.coord, Bootstrap: founders(n.birth), After: n.birth.Log, OnState: n.coord.OnState,
+	})
+	return err
+}
+
+// fetched answers cluster.fetch. A disk that is no member's learns nothing by it, so it starts no replica before it is let in.
+func (n *node) fetched(from string, req *linkpb.Request) *linkpb.Response {
+	m := new(coordpb.Fetch)
+	if err := proto.Unmarshal(req.Payload, m); err != nil {
+		return &linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: err.Error()}
+	}
+	term, leads := n.leadsCoordinator()
+	if !leads {
+		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
+	}
+	list := n.coord.View().Members
+	if !slices.ContainsFunc(list.GetMembers(), func(one *linkpb.Member) bool { return one.Name == from && one.Server == m.Server }) {
+		return &linkpb.Response{Code: wirepb.Code_NOT_FOUND, Detail: "no member has this disk"}
+	}
+	n.roll.Note(term, raftgroup.ServerID(m.Server), m.Members, list.GetNumber(), time.Now())
+	return n.coord.Fetch(m)
+}
+
+// answering is the status of the coordinator's leader, with all members of the cluster in it.
+func (n *node) answering(group *raftgroup.Group) raftgroup.Status {
+	list := n.coord.View().Members
+	if state.Level(list) < state.LevelLists {
+		return group.Status()
+	}
+	return n.roll.Complete(group.Status(), list, n.peers.Linked, time.Now())
+}
+
+// named calls then with a player's name, "" = it is not known: at once, or from a worker that has asked for it.
+func (n *node) named(player game.PlayerID, then func(name string)) {
+	name, known := n.roster.Name(player)
+	if known || n.lookup.Submit(func() { then(n.roster.Names(context.Background(), player)[player]) }) != nil {
+		then(name)
+	}
+}
+
+// goesOn is OK for a login that has not ended.
+func (n *node) goesOn(player, family uint64) game.Code {
+	switch {
+	case n.roster.Ended(player, family):
+		return wirepb.Code_LOGGED_OUT
+	case !n.roster.Informed():
+		return wirepb.Code_UNAVAILABLE
+	}
+	return wirepb.Code_OK
+}
+
+// renew answers cluster.renew.
+func (n *node) renew(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
+	if code := n.goesOn(req.Player, req.Family.GetNumber()); code != wirepb.Code_OK {
+		reply(&linkpb.Response{Code: code})
+		return
+	}
+	n.named(game.PlayerID(req.Player), func(name string) { reply(n.coord.Renew(req, name)) })
+}

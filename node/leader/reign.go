@@ -1,0 +1,98 @@
+package leader
+
+import (
+	"sync"
+	"time"
+
+	"teahouse/pkg/game"
+)
+
+const (
+	// maxTick is the most log time that one turn adds: if the process was paused, the rest of the pause does not count, so
+	// players lose no time to answer.
+	maxTick = 200 * time.Millisecond
+	// TickEvery is the longest that a Work may wait while anything depends on log time: well below maxTick, so that a turn that comes late loses none.
+	TickEvery = maxTick / 2
+	// Idle is the wait of a Work that needs no turn until something happens.
+	Idle = time.Hour
+)
+
+// Work is what a group's leader does in one reign. Its methods are called on one goroutine, and must not block.
+type Work interface {
+	// Turn does what is due; passed is the log time since the last turn.
+	Turn(passed time.Duration)
+	// Next returns the next entry, or nil. It is called after Turn if none is on its way.
+	Next() *Entry
+	// Wait returns after how long the next turn is due at the latest. There is one earlier at each request, Post and outcome.
+	Wait() time.Duration
+	// End is the last call, but for the outcome of an entry.
+	End()
+}
+
+// Entry is an entry for the log.
+type Entry struct {
+	Data []byte
+	// Done is called exactly once, on the goroutine of the Work, also after its End.
+	Done func(Outcome)
+}
+
+// Outcome is what became of an entry.
+type Outcome struct {
+	Code   game.Code // OK, NOT_LEADER if it is in no log and never will be, or OUTCOME_UNKNOWN
+	Result any       // with OK: of the machine's Apply
+	Term   uint64    // with OK: of the entry
+	// Reigns says that the reign goes on. It does not with any code but OK.
+	Reigns bool
+}
+
+// Reign is what the Runtime knows of one. But for Post, only its Work may use it.
+type Reign struct {
+	Term uint64
+
+	now    time.Time
+	passed time.Duration
+	flying *flight
+	wake   func()
+
+	mu    sync.Mutex
+	posts []func()
+}
+
+// Now is when this turn began.
+func (r *Reign) Now() time.Time { return r.now }
+
+// Passed is the log time that is in no entry yet.
+func (r *Reign) Passed() time.Duration { return r.passed }
+
+// Advance takes the whole milliseconds of Passed, for the next entry.
+func (r *Reign) Advance() (ms uint64) {
+	whole := r.passed.Truncate(time.Millisecond)
+	r.passed -= whole
+	return uint64(whole.Milliseconds())
+}
+
+// Proposing reports whether an entry is on its way.
+func (r *Reign) Proposing() bool { return r.flying != nil }
+
+// Post has f called before the next Turn, unless the reign is over. It may be called from any goroutine, and has no bound of its own: it is for
+// the Work's workers, whose number is bounded.
+func (r *Reign) Post(f func()) {
+	r.mu.Lock()
+	r.posts = append(r.posts, f)
+	r.mu.Unlock()
+	r.wake()
+}
+
+// tick begins a turn, and returns the log time since the last one.
+func (r *Reign) tick(now time.Time) time.Duration {
+	passed := min(max(now.Sub(r.now), 0), maxTick)
+	r.now, r.passed = now, r.passed+passed
+	r.mu.Lock()
+	posts := r.posts
+	r.posts = nil
+	r.mu.Unlock()
+	for _, f := range posts {
+		f()
+	}
+	return passed
+}

@@ -1,0 +1,183 @@
+package leader
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// Run does the work until ctx ends. Then the replica leads no more, and all that has no outcome yet gets one. It may be called once, and not beside Steps.
+func (rt *Runtime[R]) Run(ctx context.Context, propose Propose) {
+	l := &loop[R]{rt: rt, propose: propose}
+	defer l.stop()
+	timer := time.NewTimer(Idle)
+	defer timer.Stop()
+	for ctx.Err() == nil {
+		timer.Reset(l.turn(ctx))
+		var flying, orphan <-chan struct{}
+		if l.reign != nil && l.reign.flying != nil && l.reign.flying.future != nil {
+			flying = l.reign.flying.future.Done()
+		}
+		if len(l.orphans) > 0 {
+			orphan = l.orphans[0].future.Done()
+		}
+		select {
+		case <-ctx.Done():
+		case <-rt.wake:
+		case <-flying:
+		case <-orphan:
+		case <-timer.C:
+		}
+	}
+}
+
+// Step does what is due, and returns after how long to call it again at the latest. Call it also after all that may have reached the Runtime, and once
+// a proposal has an outcome.
+type Step func(ctx context.Context) time.Duration
+
+// Steps does the work instead of Run, turn by turn on the caller's goroutine: for simulations that control when anything happens.
+func (rt *Runtime[R]) Steps(propose Propose) Step { return (&loop[R]{rt: rt, propose: propose}).turn }
+
+// loop takes the turns. It starts no goroutine and never blocks.
+type loop[R any] struct {
+	rt      *Runtime[R]
+	propose Propose
+
+	reign   *Reign // nil while there is none
+	work    Work
+	cancel  context.CancelFunc
+	orphans []*flight // of reigns that have ended
+	resume  time.Time // no reign begins and nothing is proposed before
+}
+
+// flight is an entry without an outcome.
+type flight struct {
+	*Entry
+	future Future // nil = the log was busy: it is in none, and to be proposed again
+}
+
+// outcome returns what became of it, if that is known.
+func (f *flight) outcome() (o Outcome, known bool, err error) {
+	if f.future == nil {
+		return o, false, nil
+	}
+	select {
+	case <-f.future.Done():
+	default:
+		return o, false, nil
+	}
+	switch o.Result, _, o.Term, err = f.future.Result(); {
+	case errors.Is(err, raftgroup.ErrNotLeader), errors.Is(err, raftgroup.ErrStopped), errors.Is(err, raftgroup.ErrBusy):
+		o.Code = wirepb.Code_NOT_LEADER
+	case err != nil:
+		o.Code = wirepb.Code_OUTCOME_UNKNOWN
+	}
+	return o, true, err
+}
+
+func (l *loop[R]) turn(ctx context.Context) time.Duration {
+	now := l.rt.cfg.Now()
+	l.land(now)
+	term := l.rt.Term()
+	if l.reign != nil && l.reign.Term != term {
+		l.end()
+	}
+	l.orphans = slices.DeleteFunc(l.orphans, func(f *flight) bool {
+		o, known, _ := f.outcome()
+		if known {
+			f.Done(o)
+		}
+		return known
+	})
+	pause := l.resume.Sub(now)
+	switch {
+	case term == 0:
+		return Idle
+	case l.reign == nil && pause > 0:
+		return pause
+	case l.reign == nil:
+		l.begin(ctx, term, now)
+	}
+	r := l.reign
+	l.work.Turn(r.tick(now))
+	if pause > 0 {
+		return min(pause, TickEvery)
+	}
+	if r.flying == nil {
+		if e := l.work.Next(); e != nil {
+			r.flying = &flight{Entry: e}
+		}
+	}
+	if r.flying != nil && r.flying.future == nil {
+		r.flying.future = l.propose(r.flying.Data)
+	}
+	return l.work.Wait()
+}
+
+// land handles the outcome of the entry that is on its way, if it has one.
+func (l *loop[R]) land(now time.Time) {
+	if l.reign == nil || l.reign.flying == nil {
+		return
+	}
+	f := l.reign.flying
+	o, known, err := f.outcome()
+	switch {
+	case !known:
+	case err == nil:
+		l.reign.flying, o.Reigns = nil, true
+		f.Done(o)
+	case errors.Is(err, raftgroup.ErrBusy): // the lead may be about to move, or not
+		f.future, l.resume = nil, now.Add(l.rt.cfg.Pause)
+	default:
+		l.rt.cfg.Logger.Info("an entry has failed", "error", err)
+		l.resume = now.Add(l.rt.cfg.Pause)
+		l.end()
+	}
+}
+
+func (l *loop[R]) begin(ctx context.Context, term uint64, now time.Time) {
+	l.rt.cfg.Logger.Info("leading", "term", term)
+	ctx, l.cancel = context.WithCancel(ctx)
+	l.reign = &Reign{Term: term, now: now, wake: l.rt.notify}
+	l.work = l.rt.cfg.Begin(ctx, l.reign)
+}
+
+// end ends the reign, without waiting for its entry.
+func (l *loop[R]) end() {
+	r := l.reign
+	l.rt.mu.Lock()
+	l.rt.withdrawLocked(r.Term)
+	l.rt.mu.Unlock()
+	l.cancel()
+	l.work.End()
+	l.reign, l.work = nil, nil
+	switch f := r.flying; {
+	case f == nil:
+	case f.future == nil:
+		f.Done(Outcome{Code: wirepb.Code_NOT_LEADER})
+	default:
+		l.orphans = append(l.orphans, f)
+	}
+	l.rt.cfg.Logger.Info("no longer leading", "term", r.Term)
+}
+
+func (l *loop[R]) stop() {
+	l.rt.mu.Lock()
+	l.rt.closed = true
+	l.rt.mu.Unlock()
+	l.rt.Lead(0)
+	if l.reign != nil {
+		l.end()
+	}
+	for _, f := range l.orphans {
+		o, known, _ := f.outcome()
+		if !known {
+			o.Code = wirepb.Code_OUTCOME_UNKNOWN
+		}
+		f.Done(o)
+	}
+}

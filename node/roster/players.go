@@ -1,0 +1,135 @@
+package roster
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"teahouse/node/coordinator"
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link"
+)
+
+const (
+	// keepNames is for how long at most a name that was fetched is not fetched again; beyond maxNames none is kept.
+	keepNames = 5 * time.Second
+	maxNames  = 10_000
+	// whoWithin is how long players wait for names, which they can do without.
+	whoWithin = 500 * time.Millisecond
+)
+
+// Replicates reports whether this node's replica follows the coordinator's log, and has come as far as the member list.
+func (r *Roster) Replicates() bool {
+	own := r.cfg.Replica.View()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.level < state.LevelLists || slices.Contains(r.newest.Voters, r.cfg.Node) && slices.Contains(own.Voters, r.cfg.Node)
+}
+
+// Informed reports whether Ended can be believed. It cannot at a node without a replica that has not reached the coordinator since its start.
+func (r *Roster) Informed() bool {
+	r.mu.Lock()
+	informed := r.informed
+	r.mu.Unlock()
+	return informed || r.Replicates()
+}
+
+// Ended reports whether a login is known to have ended before its time.
+func (r *Roster) Ended(player, family uint64) bool {
+	r.mu.Lock()
+	ended := r.revoked.End(player, family)
+	r.mu.Unlock()
+	return ended || r.cfg.Replica.Ended(player, family)
+}
+
+// PublicQueues lists the queues in which people play with each other.
+func (r *Roster) PublicQueues() []string {
+	if r.Replicates() {
+		return r.cfg.Replica.PublicQueues()
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.queues
+}
+
+// Name returns a player's name if nobody has to be asked for it; "" = he is not remembered.
+func (r *Roster) Name(player game.PlayerID) (name string, known bool) {
+	if r.Replicates() {
+		return r.cfg.Replica.Who(player).Name, true
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	name, known = r.names[player]
+	return name, known
+}
+
+// Names returns those of the players that are remembered. While the coordinator does not answer, some are missing.
+func (r *Roster) Names(ctx context.Context, players ...game.PlayerID) map[game.PlayerID]string {
+	names := make(map[game.PlayerID]string, len(players))
+	var others []game.PlayerID
+	for _, p := range players {
+		if name, known := r.Name(p); !known {
+			others = append(others, p)
+		} else if name != "" {
+			names[p] = name
+		}
+	}
+	for p, who := range r.who(ctx, others) {
+		names[p] = who.Name
+	}
+	return names
+}
+
+// Tables returns where players sit. Who sits nowhere is missing, as are all while the coordinator does not answer.
+func (r *Roster) Tables(ctx context.Context, players ...game.PlayerID) map[game.PlayerID]game.TableID {
+	tables := make(map[game.PlayerID]game.TableID)
+	for p, who := range r.who(ctx, players) {
+		if who.Table != 0 {
+			tables[p] = who.Table
+		}
+	}
+	return tables
+}
+
+// who looks up those of the players that are remembered.
+func (r *Roster) who(ctx context.Context, players []game.PlayerID) map[game.PlayerID]state.Who {
+	if len(players) == 0 {
+		return nil
+	}
+	all := make(map[game.PlayerID]state.Who, len(players))
+	if r.Replicates() {
+		for _, p := range players {
+			if who := r.cfg.Replica.Who(p); who.Name != "" {
+				all[p] = who
+			}
+		}
+		return all
+	}
+	ctx, cancel := context.WithTimeout(ctx, whoWithin)
+	defer cancel()
+	for some := range slices.Chunk(players, coordinator.MaxWho) {
+		ask, answer := new(coordpb.Who), new(coordpb.WhoReply)
+		for _, p := range some {
+			ask.Players = append(ask.Players, uint64(p))
+		}
+		if err := r.cfg.Call(ctx, link.MethodWho, ask, answer); err != nil || len(answer.Players) != len(some) {
+			r.cfg.Logger.Warn("players are not looked up: the coordinator does not answer", "error", err)
+			break
+		}
+		for i, p := range answer.Players {
+			if p.Name != "" {
+				all[some[i]] = state.Who{Name: p.Name, Table: game.TableID(p.Table)}
+			}
+		}
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for p, who := range all {
+		if len(r.names) < maxNames {
+			r.names[p] = who.Name
+		}
+	}
+	return all
+}

@@ -1,0 +1,182 @@
+package shard
+
+import (
+	"sync"
+	"sync/atomic"
+
+	"teahouse/node/table"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/tracing"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// item is one command to propose, or (if command is nil) a function to call once all items before it
+// have been applied.
+type item struct {
+	command []byte
+	answer  func(*table.Reply) // nil = nobody waits; called at most once
+	after   func(*reign)       // called on the loop
+	barrier bool               // of a function: it is also called before any later command is applied
+	span    *tracing.Span      // what it waits for; nil = it is not traced
+}
+
+// applied is the item's answer once its entry is applied.
+func (it item) applied(index, term uint64) func(*table.Reply) {
+	if it.span == nil || it.answer == nil {
+		return it.answer
+	}
+	return func(r *table.Reply) {
+		it.span.Number("raft.index", index).Number("raft.term", term).End(r.Code.String())
+		it.answer(r)
+	}
+}
+
+// moveKey identifies a seat, which has at most one unanswered move.
+type moveKey struct {
+	table  uint64
+	player uint64
+}
+
+// openMove is a move without an answer yet. A resend of the same move waits for the same answer.
+type openMove struct {
+	epoch   uint64
+	number  uint64
+	payload string
+	replies []func(*linkpb.Response)
+	span    *tracing.Span // of the first of them; nil = it is not traced
+}
+
+// The steps of a traced command.
+const (
+	waitStep  = "wait for an entry"
+	entryStep = "raft entry"
+)
+
+// maxJoined bounds the resends that wait for one answer.
+const maxJoined = 16
+
+// put queues an item; code is OK, NOT_LEADER or BUSY. Only commands count against the bound.
+func (s *Shard) put(it item) game.Code {
+	if it.command == nil {
+		return s.runtime.Note(it)
+	}
+	return s.runtime.Put(it)
+}
+
+// refuse answers an item that was never proposed.
+func refuse(it item) {
+	it.span.End(wirepb.Code_NOT_LEADER.String())
+	if it.answer != nil {
+		it.answer(&table.Reply{Code: wirepb.Code_NOT_LEADER, Detail: "leadership lost before the proposal"})
+	}
+}
+
+// moves are those without an answer yet.
+type moves struct {
+	mu   sync.Mutex // locked before the runtime's
+	open map[moveKey]*openMove
+	busy atomic.Uint64 // resends refused at maxJoined
+}
+
+// putMove queues a move. While another move of the seat has no answer it returns MOVE_IN_FLIGHT; a
+// resend of the same move is not queued again but waits for the same answer.
+func (s *Shard) putMove(key moveKey, m *openMove, command []byte) game.Code {
+	s.moves.mu.Lock()
+	defer s.moves.mu.Unlock()
+	open := s.moves.open[key]
+	switch {
+	case open == nil:
+		code := s.put(item{command: command, span: m.span, answer: func(r *table.Reply) { s.moves.finish(key, m, r) }})
+		if code == wirepb.Code_OK {
+			s.moves.open[key] = m
+		}
+		return code
+	case s.runtime.Term() == 0:
+		return wirepb.Code_NOT_LEADER
+	case open.number != m.number || open.payload != m.payload:
+		return wirepb.Code_MOVE_IN_FLIGHT
+	case open.epoch != m.epoch:
+		// It needs an answer of its own: the older epoch's may be SUPERSEDED.
+		return s.put(item{command: command, span: m.span, answer: func(r *table.Reply) { s.moves.finish(moveKey{}, m, r) }})
+	case len(open.replies) >= maxJoined:
+		s.moves.busy.Add(1)
+		return wirepb.Code_BUSY
+	}
+	open.replies = append(open.replies, m.replies...)
+	return wirepb.Code_OK
+}
+
+func (ms *moves) finish(key moveKey, m *openMove, r *table.Reply) {
+	ms.mu.Lock()
+	if ms.open[key] == m {
+		delete(ms.open, key)
+	}
+	replies := m.replies
+	ms.mu.Unlock()
+	for _, reply := range replies {
+		reply(response(r))
+	}
+}
+
+// takeBatch makes a batch of the leader's own commands and of waiting items: at most n commands,
+// and at most size bytes of items, though one item always fits into an empty batch. due are
+// functions to call now, because no command before them is waiting or in flight. Other functions wait for the next batch;
+// only a barrier makes the commands behind it wait too. left takes the place of waiting.
+func takeBatch(waiting, own []item, n, size int) (batch []item, due []func(*reign), left []item) {
+	batch = own
+	taken, kept := 0, 0
+	for _, it := range waiting {
+		if it.command == nil && len(batch) == len(own) {
+			due = append(due, it.after)
+		} else if it.command == nil && !it.barrier {
+			waiting[kept] = it
+			kept++
+		} else if it.command == nil || len(batch) >= n || size < len(it.command) && len(batch) > 0 {
+			break
+		} else {
+			size -= len(it.command)
+			it.span = it.span.Next(entryStep)
+			batch = append(batch, it)
+		}
+		taken++
+	}
+	rest := kept + copy(waiting[kept:], waiting[taken:])
+	clear(waiting[rest:])
+	return batch, due, waiting[:rest]
+}
+
+// proposed are the batches whose requests wait for their answers.
+type proposed struct {
+	mu      sync.Mutex
+	last    uint64
+	batches map[uint64][]item // by number
+}
+
+// add returns the batch's number.
+func (p *proposed) add(batch []item) uint64 {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.last++; len(batch) > 0 {
+		p.batches[p.last] = batch
+	}
+	return p.last
+}
+
+// claim removes a batch and returns its items, which the caller must answer.
+func (p *proposed) claim(number uint64) []item {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	batch := p.batches[number]
+	delete(p.batches, number)
+	return batch
+}
+
+func (p *proposed) items() (n int) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, batch := range p.batches {
+		n += len(batch)
+	}
+	return n
+}

@@ -1,0 +1,245 @@
+package shard
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/leader"
+	"teahouse/node/shard/state"
+	"teahouse/node/table"
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/planted"
+	"teahouse/pkg/wire/wirepb"
+)
+
+const (
+	// busyRetry is the pause after raft rejected a batch, e.g. because a leadership transfer is
+	// under way.
+	busyRetry = 5 * time.Millisecond
+
+	// maxIdle is the time after which a batch without commands is proposed, only to advance log
+	// time. One entry can add at most state.MaxAdvanceMS: any time beyond that would be lost, and
+	// deadlines far ahead would come late.
+	maxIdle = state.MaxAdvanceMS / 2 * time.Millisecond
+	// deadlinesAtOnce bounds the tables whose deadlines one batch carries.
+	deadlinesAtOnce = 512
+)
+
+// reign is the leader's work, and what it keeps beside the replicated state. Only the runtime's goroutine uses it; workers reach it by Post.
+type reign struct {
+	*leader.Reign
+	s   *Shard
+	ctx context.Context // for its jobs
+
+	tookOver bool   // TookOver is applied
+	base     uint64 // log time once all proposals are applied
+
+	commands []item // the leader's own; they are proposed before requests
+	timers   timers
+	detachAt uint64                                   // log time of the latest detaches among them
+	thinking map[game.TableID]*[table.MaxSeats]uint64 // prompts that bots were given, by seat
+	jobs     jobs
+	shows    map[game.TableID]*show
+
+	lookups []lookup
+	looking bool      // an entry for them is on its way
+	looked  time.Time // when the last one was applied
+}
+
+func (s *Shard) begin(ctx context.Context, r *leader.Reign) leader.Work {
+	l := &reign{
+		Reign: r, s: s, ctx: ctx,
+		thinking: make(map[game.TableID]*[table.MaxSeats]uint64), jobs: newJobs(), shows: make(map[game.TableID]*show),
+	}
+	l.command(&tablepb.Command{Body: &tablepb.Command_TookOver{
+		TookOver: &tablepb.TookOver{Node: s.cfg.Node, UnsettledBound: uint32(s.cfg.Unsettled)},
+	}}, nil)
+	return l
+}
+
+// End implements leader.Work.
+func (l *reign) End() {
+	for _, k := range l.lookups {
+		refuse(item{answer: k.answer})
+	}
+	l.endShows()
+}
+
+// now returns the log time as it will be once the next batch is applied.
+func (l *reign) now() uint64 { return l.base + uint64(l.Passed().Milliseconds()) }
+
+// Turn implements leader.Work.
+func (l *reign) Turn(time.Duration) {
+	for _, f := range l.timers.due(l.now()) {
+		f()
+	}
+}
+
+// Wait implements leader.Work. It ticks only while something depends on time.
+func (l *reign) Wait() time.Duration {
+	if l.Proposing() {
+		return leader.TickEvery
+	}
+	next, ok := l.timers.next()
+	l.s.mu.Lock()
+	due, some := l.s.state.NextDeadline()
+	l.s.mu.Unlock()
+	if some && l.tookOver && (!ok || due < next) {
+		next, ok = due, true
+	}
+	if !ok {
+		return leader.Idle
+	}
+	left := time.Duration(next)*time.Millisecond - time.Duration(l.base)*time.Millisecond - l.Passed()
+	return min(max(left, 0), leader.TickEvery)
+}
+
+// command queues one of the leader's own commands; done is called once it is applied.
+func (l *reign) command(c *tablepb.Command, done func(*reign)) {
+	raw, err := proto.Marshal(c)
+	if err != nil {
+		l.s.cfg.Logger.Error("command cannot be encoded", "error", err)
+		return
+	}
+	l.commands = append(l.commands, item{command: raw, after: done})
+}
+
+// Next implements leader.Work: the waiting commands are one entry.
+func (l *reign) Next() *leader.Entry {
+	l.findWork()
+	var own []item
+	if n := min(len(l.commands), l.s.cfg.BatchItems); n > 0 {
+		own = slices.Clone(l.commands[:n])
+		l.commands = slices.Delete(l.commands, 0, n)
+	}
+	batch := own
+	if l.tookOver {
+		var due []func(*reign)
+		l.s.runtime.Take(func(waiting []item) (left []item) {
+			batch, due, left = takeBatch(waiting, own, l.s.cfg.BatchItems, l.s.cfg.BatchBytes)
+			return left
+		})
+		for _, f := range due {
+			f(l)
+		}
+	}
+	commands := make([][]byte, len(batch))
+	for i, it := range batch {
+		commands[i] = it.command
+	}
+	if l.tookOver {
+		commands = append(commands, l.dueCommands()...)
+	}
+	if len(commands) == 0 && l.Passed() < maxIdle {
+		return nil
+	}
+	number, advance := l.s.proposed.add(batch), l.Advance()
+	l.base += advance
+	data, _ := proto.Marshal(&tablepb.Batch{AdvanceMs: advance, Origin: l.s.origin, Number: number, Commands: commands}) // bytes and numbers can be written
+	return &leader.Entry{Data: data, Done: func(o leader.Outcome) {
+		if o.Code != wirepb.Code_OK {
+			l.s.giveUp(number, o.Code)
+		} else if o.Reigns {
+			l.applied(own)
+		}
+	}}
+}
+
+// dueCommands returns commands for the deadlines that will be due when the batch is applied.
+func (l *reign) dueCommands() [][]byte {
+	l.s.mu.Lock()
+	defer l.s.mu.Unlock()
+	now := l.now()
+	var due [][]byte
+	for _, t := range l.s.state.Due(now, deadlinesAtOnce) {
+		for _, d := range t.Due(now) {
+			raw, err := proto.Marshal(&tablepb.Command{Table: uint64(t.ID()), Body: &tablepb.Command_Deadline{Deadline: d}})
+			if err == nil {
+				due = append(due, raw)
+			}
+		}
+	}
+	return due
+}
+
+// applied goes on after a batch, whose requests Apply has answered.
+func (l *reign) applied(own []item) {
+	l.s.mu.Lock()
+	l.base = l.s.state.Now()
+	tookOver := l.s.pushing == l.Term
+	l.s.mu.Unlock()
+	for _, it := range own {
+		if it.after != nil {
+			it.after(l)
+		}
+	}
+	if tookOver && !l.tookOver {
+		l.tookOver = true
+		l.watchAll(func(*table.Table, table.Attachment) bool { return true }, 0)
+	}
+}
+
+// giveUp answers the requests of a batch that failed.
+func (s *Shard) giveUp(number uint64, code game.Code) {
+	r := table.Reply{Code: code, Detail: "the leadership ended"}
+	if planted.Is(planted.AnswerInDoubt) {
+		r.Code = wirepb.Code_OK
+	}
+	for _, it := range s.proposed.claim(number) {
+		it.span.End(r.Code.String())
+		if it.answer != nil {
+			it.answer(&r)
+		}
+	}
+}
+
+// findWork looks through the touched tables for work of the leader: prompts for bots, hands to settle,
+// bindings to free.
+func (l *reign) findWork() {
+	if !l.tookOver {
+		return
+	}
+	var turns []botTurn
+	l.s.mu.Lock()
+	for _, id := range l.s.touched {
+		t := l.s.state.Table(id)
+		if t == nil {
+			delete(l.thinking, id)
+			continue
+		}
+		l.jobs.find(l.s.cfg.Cluster, t)
+		if !t.HasBots() {
+			continue
+		}
+		busy := l.thinking[id]
+		if busy == nil {
+			busy = new([table.MaxSeats]uint64)
+			l.thinking[id] = busy
+		}
+		for _, p := range t.BotPrompts() {
+			if busy[p.Seat] != p.Number {
+				busy[p.Seat] = p.Number
+				q := l.s.cfg.queue(t.Queue())
+				pause := q.Pace.pause(id, p, l.s.state.Now())
+				if t.Deserted() {
+					pause = time.Duration(l.s.state.Counts().Deserted) * table.DesertedPause
+				}
+				turns = append(turns, botTurn{id, t.Game(), p, t.Rules(), t.Hand().View(p.Seat), q.Bots, pause})
+			}
+		}
+	}
+	l.s.touched = l.s.touched[:0]
+	l.s.mu.Unlock()
+	for _, th := range turns {
+		if th.pause > 0 {
+			l.after(th.pause, func() { l.think(th) })
+		} else {
+			l.think(th)
+		}
+	}
+	l.startJobs(l.ctx)
+}

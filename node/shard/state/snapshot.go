@@ -1,0 +1,142 @@
+package state
+
+import (
+	"bufio"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+
+	"google.golang.org/protobuf/encoding/protodelim"
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/table"
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/versions"
+)
+
+// snapshot is the state at one moment, copied on write: a table is copied when it is about to change or its turn comes to be
+// written, so no move waits for more than one copy.
+type snapshot struct {
+	head *tablepb.Shard
+
+	guard    func(func()) // see Snapshot
+	uncopied map[game.TableID]*table.Table
+	copies   map[game.TableID]*tablepb.Table // not written yet
+	err      error
+}
+
+// Snapshot returns the state as it is now, to be written once while it goes on. guard must call its function at a time when no other method of the state runs.
+func (st *State) Snapshot(guard func(func())) io.WriterTo {
+	if earlier := st.snapshot; earlier != nil { // it hears of no more changes
+		for id := range earlier.uncopied {
+			earlier.copy(id)
+		}
+	}
+	st.snapshot = &snapshot{
+		guard: guard, uncopied: maps.Clone(st.tables), copies: make(map[game.TableID]*tablepb.Table),
+		head: &tablepb.Shard{
+			NowMs: st.now, Created: st.created, Refused: slices.Clone(st.refused),
+			UnsettledBound: uint32(st.bound), Tables: uint64(len(st.tables)),
+		},
+	}
+	return st.snapshot
+}
+
+// copy copies a table unless that is done.
+func (s *snapshot) copy(id game.TableID) {
+	t := s.uncopied[id]
+	if t == nil {
+		return
+	}
+	defer func() {
+		if p := recover(); p != nil {
+			s.err = fmt.Errorf("shard: snapshot: panicked with a %T", p) // its text may show hidden tiles
+		}
+	}()
+	delete(s.uncopied, id)
+	s.copies[id] = t.Message()
+}
+
+func (s *snapshot) take(id game.TableID) (m *tablepb.Table, err error) {
+	s.guard(func() {
+		s.copy(id)
+		m, err = s.copies[id], s.err
+		delete(s.copies, id)
+	})
+	return m, err
+}
+
+// WriteTo writes the head and the tables, each with its length in front.
+func (s *snapshot) WriteTo(w io.Writer) (int64, error) {
+	var ids []game.TableID
+	var err error
+	s.guard(func() { ids, err = slices.AppendSeq(slices.Collect(maps.Keys(s.uncopied)), maps.Keys(s.copies)), s.err })
+	if err != nil {
+		return 0, err
+	}
+	slices.Sort(ids)
+	buf := bufio.NewWriterSize(w, 1<<16)
+	opts := protodelim.MarshalOptions{MarshalOptions: proto.MarshalOptions{Deterministic: true}}
+	n, err := opts.MarshalTo(buf, s.head)
+	total := int64(n)
+	for _, id := range ids {
+		t, failed := s.take(id)
+		if err = errors.Join(err, failed); err != nil {
+			return total, err
+		}
+		n, err = opts.MarshalTo(buf, t)
+		total += int64(n)
+	}
+	return total, errors.Join(err, buf.Flush())
+}
+
+// maxTableBytes bounds one table in a snapshot.
+const maxTableBytes = 64 << 20
+
+// Restore reads a snapshot into a new state. unknown says what in it this binary does not know; then, or after an error, the state is of no use.
+func (st *State) Restore(r io.Reader) (unknown string, err error) {
+	in := bufio.NewReaderSize(r, 1<<16)
+	opts := protodelim.UnmarshalOptions{MaxSize: maxTableBytes}
+	var head tablepb.Shard
+	if err := opts.UnmarshalFrom(in, &head); err != nil {
+		return "", err
+	}
+	if what := versions.Unknown(&head); what != "" {
+		return what, nil
+	}
+	st.now, st.created, st.refused, st.bound = head.GetNowMs(), head.GetCreated(), head.GetRefused(), int(head.GetUnsettledBound())
+	for range head.GetTables() {
+		var m tablepb.Table
+		if err := opts.UnmarshalFrom(in, &m); err != nil {
+			return "", err
+		}
+		if what := st.games.unknownTable(&m); what != "" {
+			return what, nil
+		}
+		t, err := table.FromMessage(&m, func(name string) (game.Game, bool) { g, ok := st.games[name]; return g, ok })
+		if err != nil { // not corruption: raft has verified the checksum. The error text may show tiles, so it is left out.
+			return fmt.Sprintf("table %v of the game %.64q cannot be read", game.TableID(m.GetId()), m.GetGame()), nil
+		}
+		st.tables[t.ID()] = t
+		st.came = append(st.came, t.ID())
+		st.unsettled += t.Unsettled()
+		if t.Deserted() {
+			st.deserted++
+		}
+		st.deadlines.set(t)
+	}
+	return "", nil
+}
+
+// Succeed lets a restored state take the place of another one.
+func (st *State) Succeed(old *State) {
+	st.refusals = old.refusals
+	for id := range old.tables {
+		if st.tables[id] == nil {
+			st.came = append(st.came, id)
+		}
+	}
+}

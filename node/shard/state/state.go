@@ -1,0 +1,227 @@
+// Package state is the replicated state of a shard: its tables, and which creations it has had.
+//
+//	s := state.New(group, games)
+//	batch, commands, unknown := games.Read(entry)
+//	s.Advance(batch.AdvanceMs)
+//	s.Apply(term, &commands[0], batch.Commands[0], false, deliver)
+//
+// It is pure: equal entries give equal states. It has no lock, and does none of the leader's work. Only node/shard may import it.
+package state
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/table"
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/planted"
+	"teahouse/pkg/wire/wirepb"
+)
+
+const (
+	// keptRefusals is how many refused creations are remembered, to give the same answer to a
+	// repetition. The coordinator has far fewer unconfirmed creations at a time.
+	keptRefusals = 1024
+
+	// MaxAdvanceMS bounds what one entry can add to log time.
+	MaxAdvanceMS = 60_000
+)
+
+// State is that of one replica.
+type State struct {
+	group game.GroupID
+	games Games
+
+	now       uint64   // log time, milliseconds
+	created   uint64   // sequence number of the last creation
+	refused   []uint64 // sequence numbers of the last refused creations, ascending
+	bound     int      // of unsettled hands, from the last TookOver
+	tables    map[game.TableID]*table.Table
+	unsettled int    // sum over the tables
+	deserted  int    // number of these tables
+	refusals  uint64 // counted since the process started; not in snapshots
+
+	snapshot  *snapshot      // the newest; nil = none was taken
+	deadlines deadlines      // index over tables
+	came      []game.TableID // made or removed since Came
+}
+
+// New makes the state before the first entry.
+func New(group game.GroupID, games Games) *State {
+	return &State{group: group, games: games, tables: make(map[game.TableID]*table.Table), deadlines: newDeadlines()}
+}
+
+// Now is the log time, in milliseconds.
+func (st *State) Now() uint64 { return st.now }
+
+// Created is the sequence number of the last creation.
+func (st *State) Created() uint64 { return st.created }
+
+// Table returns a table, or nil. Only Apply may change it.
+func (st *State) Table(id game.TableID) *table.Table { return st.tables[id] }
+
+// IDs lists the tables in order.
+func (st *State) IDs() []game.TableID { return slices.Sorted(maps.Keys(st.tables)) }
+
+// Came returns the tables that were made or removed since the last call, in a list that is good until the next entry.
+func (st *State) Came() []game.TableID {
+	came := st.came
+	st.came = came[:0]
+	return came
+}
+
+// NextDeadline returns the log time of the earliest one.
+func (st *State) NextDeadline() (due uint64, ok bool) { return st.deadlines.next() }
+
+// Due lists at most n tables with a deadline at now or before.
+func (st *State) Due(now uint64, n int) []*table.Table { return st.deadlines.due(now, n) }
+
+// Counts describe a State.
+type Counts struct {
+	Tables, Deserted int
+	Unsettled        int    // finished hands that are not known to be in the database
+	Delayed          bool   // these are at their bound
+	Refusals         uint64 // of creations, since the process started
+}
+
+// Counts returns the current ones.
+func (st *State) Counts() Counts {
+	return Counts{len(st.tables), st.deserted, st.unsettled, st.bound > 0 && st.unsettled >= st.bound, st.refusals}
+}
+
+// Advance adds an entry's time, before its commands are applied.
+func (st *State) Advance(ms uint64) { st.now += min(ms, MaxAdvanceMS) }
+
+// Apply applies one command, to a single table or to all; done is called for each table. Unheard is that of
+// table.Entry.
+func (st *State) Apply(term uint64, c *tablepb.Command, raw []byte, unheard bool, done func(*table.Table, table.Output)) {
+	switch b := c.GetBody().(type) {
+	case *tablepb.Command_TookOver:
+		st.bound = int(b.TookOver.GetUnsettledBound())
+		// In a fixed order, because the tables share how many more hands may be dealt.
+		for _, id := range st.IDs() {
+			st.applyTable(st.tables[id], term, c, raw, unheard, done)
+		}
+		return
+	case *tablepb.Command_Create:
+		t, out := st.create(game.TableID(c.GetTable()), b.Create)
+		done(t, out)
+		return
+	}
+	id := game.TableID(c.GetTable())
+	if t := st.tables[id]; t != nil {
+		st.applyTable(t, term, c, raw, unheard, done)
+		return
+	}
+	refusal := table.Reply{Code: wirepb.Code_TABLE_GONE, Detail: "the table is over"}
+	if id.Seq() > st.created {
+		refusal = table.Reply{Code: wirepb.Code_TABLE_UNAVAILABLE, Detail: "the table is not here yet"}
+	}
+	done(nil, table.Output{Reply: &refusal})
+}
+
+func (st *State) applyTable(t *table.Table, term uint64, c *tablepb.Command, raw []byte, unheard bool, done func(*table.Table, table.Output)) {
+	if st.snapshot != nil {
+		st.snapshot.copy(t.ID())
+	}
+	before := t.Unsettled()
+	if t.Deserted() {
+		st.deserted--
+	}
+	out := t.Apply(table.Entry{
+		NowMS: st.now, Term: term, Room: st.bound - st.unsettled, Others: st.deserted, Command: c, Raw: raw, Unheard: unheard,
+	})
+	st.unsettled += t.Unsettled() - before
+	if t.Deserted() {
+		st.deserted++
+	}
+	if t.Phase() == tablepb.Phase_GONE {
+		delete(st.tables, t.ID())
+		st.came = append(st.came, t.ID())
+		st.deadlines.remove(t.ID())
+	} else {
+		st.deadlines.set(t)
+	}
+	done(t, out)
+}
+
+// create makes a table. Creations must come in the order of the coordinator's numbers; a refused one
+// uses up its number too.
+func (st *State) create(id game.TableID, c *tablepb.Create) (*table.Table, table.Output) {
+	switch seq := id.Seq(); {
+	case id.Shard() != st.group || uint64(id) != c.GetSpec().GetTable():
+		return nil, refusal(wirepb.Code_BAD_REQUEST, "table of another shard")
+	case seq <= st.created && planted.Is(planted.CreatedAgain) && st.tables[id] == nil:
+		st.created = previous(c.GetSpec()) // go on below as if it were new
+	case seq <= st.created && planted.Is(planted.RefusalForgot):
+		return nil, created(false, "")
+	case seq <= st.created:
+		_, was := slices.BinarySearch(st.refused, seq)
+		return nil, created(was, "refused before")
+	case previous(c.GetSpec()) != st.created:
+		return nil, refusal(wirepb.Code_NUMBER_GAP, "an earlier creation is missing")
+	}
+	st.created = id.Seq()
+	why := c.GetRefuse()
+	if why == "" && st.unsettled >= st.bound {
+		why = "too many unsettled hands"
+	}
+	var t *table.Table
+	if why == "" {
+		var err error
+		if t, err = newTable(st.games[c.GetSpec().GetGame()], c, st.now); err != nil {
+			why = err.Error()
+		}
+	}
+	if why != "" {
+		st.refusals++
+		st.refused = append(st.refused, id.Seq())
+		st.refused = st.refused[max(0, len(st.refused)-keptRefusals):]
+		return nil, created(true, why)
+	}
+	st.tables[id] = t
+	st.came = append(st.came, id)
+	st.deadlines.set(t)
+	return t, created(false, "")
+}
+
+// previous returns the number of the shard's creation before this one. Numbers follow the coordinator's time, so that
+// they do not tell how many tables there are.
+func previous(spec *linkpb.CreateTable) uint64 {
+	if spec != nil && spec.After != nil {
+		return spec.GetAfter()
+	}
+	return game.TableID(spec.GetTable()).Seq() - 1
+}
+
+// newTable makes a table. It turns a panic of the game into an error, because it would otherwise end the
+// process on every replica.
+func newTable(g game.Game, c *tablepb.Create, now uint64) (t *table.Table, err error) {
+	defer func() {
+		if p := recover(); p != nil {
+			t, err = nil, fmt.Errorf("panicked with a %T", p) // its text may show secrets
+		}
+	}()
+	return table.New(g, c, now)
+}
+
+func created(refused bool, why string) table.Output {
+	r := &linkpb.CreateTableReply{Refused: refused}
+	if refused {
+		r.Why = why
+	}
+	payload, err := proto.Marshal(r)
+	if err != nil { // why is not valid UTF-8
+		payload, _ = proto.Marshal(&linkpb.CreateTableReply{Refused: refused})
+	}
+	return table.Output{Reply: &table.Reply{Payload: payload}}
+}
+
+func refusal(code game.Code, detail string) table.Output {
+	return table.Output{Reply: &table.Reply{Code: code, Detail: detail}}
+}
