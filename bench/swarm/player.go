@@ -72,9 +72,12 @@ func (p *player) gatewayName() string {
 }
 
 func (p *player) login(ctx context.Context) error {
+	dial := p.s.cfg.Dial
+	if dial == nil {
+		dial = p.s.cfg.From.Dialer()
+	}
 	c, err := client.Dial(ctx, client.Config{
-		Addr: p.s.addr, Program: "teahouse-bench", Games: p.s.games, Logger: p.s.cfg.Logger,
-		Dial: p.s.cfg.From.Dialer(),
+		Addr: p.s.addr, Program: "teahouse-bench", Games: p.s.games, Logger: p.s.cfg.Logger, Dial: dial,
 		Hooks: client.Hooks{
 			Received: p.received, Sent: p.sent, Noticed: p.s.meter.noticed,
 			MoveAnswered: func(_ game.TableID, _ uint64, code wirepb.Code, took time.Duration) {

@@ -20,6 +20,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"net"
 	"runtime/pprof"
 	"sync"
 	"sync/atomic"
@@ -105,8 +106,10 @@ func (s *Swarm) Stop() { s.endOnce.Do(func() { close(s.ended) }) }
 
 // Run plays. It may be called once. If ctx ends, there is no summary.
 func (s *Swarm) Run(ctx context.Context) (report.Summary, error) {
-	if err := greet.Await(ctx, s.addr); err != nil {
-		return report.Summary{}, err
+	if s.cfg.Dial == nil {
+		if err := greet.Await(ctx, s.addr); err != nil {
+			return report.Summary{}, err
+		}
 	}
 	if err := s.target.Unanswered(ctx); err != nil {
 		return report.Summary{}, err
@@ -333,6 +336,8 @@ type Config struct {
 	StatusToken string   // what these want to see, if anything
 
 	From *origin.Addresses // where players come from, each from one address; nil = as the system chooses
+	// Dial connects all players in place of From, for a simulation. Its gateways are there, or it waits for them.
+	Dial func(ctx context.Context, addr string) (net.Conn, error)
 
 	Players   int           // default 200
 	Duration  time.Duration // of the play, from when all are logged in; default 30 s

@@ -1,6 +1,7 @@
 // Package cache keeps in memory what nodes read of players again and again: their standing and their names.
 //
 //	c, err := cache.New(cache.Config{Source: store, Tell: tellOtherNodes})
+//	defer c.Close()
 //	p, err := c.Profile(ctx, player)
 //	c.Changed(players...) // after a hand is settled, or a name has changed
 //	c.Forget(players...)  // another node says so
@@ -80,6 +81,13 @@ func New(cfg Config) (*Cache, error) {
 		MaximumSize: cfg.Size, ExpiryCalculator: otter.ExpiryWriting[game.PlayerID, string](cfg.Lifetime), StatsRecorder: c.counter,
 	})
 	return c, nil
+}
+
+// Close ends the goroutines that take out what is old.
+func (c *Cache) Close() error {
+	c.profiles.StopAllGoroutines()
+	c.names.StopAllGoroutines()
+	return nil
 }
 
 // Profile is a player's standing, else game.ErrNotFound.

@@ -46,9 +46,6 @@ const (
 	maxBlocked   = 500
 	maxReason    = 500
 
-	knownWithin = time.Second // a node that is behind the others takes so long, on a busy machine
-	lookAgain   = 50 * time.Millisecond
-
 	tellWithin = time.Second // the sender waits for it, and what is lost is found by a look
 
 	newest = 1<<64 - 1 // before it are all lines
@@ -231,16 +228,6 @@ func (s *Service) exists(ctx context.Context, player game.PlayerID) error {
 	names, err := s.cfg.Names.Stored(ctx, []game.PlayerID{player})
 	if err != nil || names[player] != "" {
 		return err
-	}
-	for range knownWithin / lookAgain { // a guest who has just come is known to all nodes a moment later
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-time.After(lookAgain):
-		}
-		if s.cfg.Names.Remembered(ctx, player)[player] != "" {
-			return nil
-		}
 	}
 	return game.Errorf(wirepb.Code_BAD_REQUEST, "nobody has this id")
 }

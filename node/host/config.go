@@ -1,10 +1,14 @@
 package host
 
 import (
+	"context"
 	"fmt"
 	"log/slog"
+	"net"
 	"time"
 	_ "time/tzdata" // images have no time zones
+
+	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"teahouse/node/login"
 	"teahouse/node/shard"
@@ -111,6 +115,9 @@ type Config struct {
 
 	TokenKeyFile string // the key that signs session tokens, mode 0600
 
+	// Machine is what a simulation puts in the place of this one's network and disk.
+	Machine Machine
+
 	// Exit ends the process, after writing the log lines that are still queued; see
 	// store.Config.Exit.
 	Exit func(status int, why error)
@@ -119,6 +126,13 @@ type Config struct {
 	Logger *slog.Logger                      // default: discard
 	// LogFile is where Logger writes, for whoever asks what is wrong with this node; "" = to no file.
 	LogFile string
+}
+
+// Machine is network and disk. What is nil is the operating system's.
+type Machine struct {
+	Listen  func(addr string) (net.Listener, error)
+	Connect func(ctx context.Context, addr string) (net.Conn, error)
+	Logs    vfs.FS // see store.Config.FS
 }
 
 func (c Config) withDefaults() (Config, error) {

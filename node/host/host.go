@@ -169,7 +169,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 	if err != nil {
 		return err
 	}
-	disk, err := store.Open(cfg.Data, store.Config{Cluster: who.Cluster, Sync: cfg.Sync, Exit: cfg.Exit, Logger: cfg.Logger})
+	disk, err := store.Open(cfg.Data, store.Config{Cluster: who.Cluster, Sync: cfg.Sync, FS: cfg.Machine.Logs, Exit: cfg.Exit, Logger: cfg.Logger})
 	if err != nil {
 		return err
 	}
@@ -235,6 +235,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 	if n.cached, err = newCached(n); err != nil {
 		return err
 	}
+	closers = append(closers, n.cached.known.Close)
 	redis, err := cfg.openRedis(who.Cluster)
 	if err != nil {
 		return err
@@ -257,7 +258,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 
 	// Find the other nodes, and start the cluster with them unless it has started before.
 	cfg.Registry.Credentials, cfg.Registry.Insecure, cfg.Registry.Logger = creds, cfg.InsecurePeers, cfg.Logger
-	cfg.Registry.Known = filepath.Join(cfg.Data, knownFile)
+	cfg.Registry.Known, cfg.Registry.Connect = filepath.Join(cfg.Data, knownFile), cfg.Machine.Connect
 	reg, err := connect.Open(cfg.Registry)
 	if err != nil {
 		return err
@@ -288,7 +289,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 	}
 	proven, err := peer.New(peer.Config{
 		Credentials: creds, Insecure: cfg.InsecurePeers, Server: string(n.server), Boot: disk.Boots(),
-		Admit: started.admit, Outdated: n.isOutdated, Logger: cfg.Logger,
+		Admit: started.admit, Outdated: n.isOutdated, Connect: cfg.Machine.Connect, Logger: cfg.Logger,
 	})
 	if err != nil {
 		return err
@@ -400,7 +401,13 @@ func (n *node) awaitBirthRecord(ctx context.Context, reg registry.Registry, self
 }
 
 func (n *node) listen(ctx context.Context) (links listener, err error) {
-	if n.page, err = status.Open(ctx, n.cfg.Status); err != nil {
+	page := n.cfg.Status
+	if n.cfg.Machine.Listen != nil {
+		if page.Listener, err = n.cfg.Machine.Listen(page.Listen); err != nil {
+			return links, fmt.Errorf("host: %w", err)
+		}
+	}
+	if n.page, err = status.Open(ctx, page); err != nil {
 		return links, fmt.Errorf("host: %w", err)
 	}
 	if links, err = n.cfg.open(n.cfg.LinkListen); err != nil {

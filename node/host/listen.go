@@ -23,8 +23,15 @@ func (l listener) Close() error {
 	return nil
 }
 
+func (m Machine) listen(addr string) (net.Listener, error) {
+	if m.Listen != nil {
+		return m.Listen(addr)
+	}
+	return net.Listen("tcp", addr)
+}
+
 func (c Config) open(listen string) (listener, error) {
-	l, err := net.Listen("tcp", listen)
+	l, err := c.Machine.listen(listen)
 	if err != nil {
 		return listener{}, err
 	}

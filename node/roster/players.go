@@ -54,10 +54,11 @@ func (r *Roster) PublicQueues() []string {
 	return r.queues
 }
 
-// Name returns a player's name if nobody has to be asked for it; "" = he is not remembered.
+// Name returns a player's name if nobody has to be asked for it.
 func (r *Roster) Name(player game.PlayerID) (name string, known bool) {
 	if r.Replicates() {
-		return r.cfg.Replica.Who(player).Name, true
+		name = r.cfg.Replica.Who(player).Name
+		return name, name != ""
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -70,10 +71,10 @@ func (r *Roster) Names(ctx context.Context, players ...game.PlayerID) map[game.P
 	names := make(map[game.PlayerID]string, len(players))
 	var others []game.PlayerID
 	for _, p := range players {
-		if name, known := r.Name(p); !known {
-			others = append(others, p)
-		} else if name != "" {
+		if name, known := r.Name(p); known {
 			names[p] = name
+		} else {
+			others = append(others, p)
 		}
 	}
 	for p, who := range r.who(ctx, others) {
@@ -95,16 +96,17 @@ func (r *Roster) Tables(ctx context.Context, players ...game.PlayerID) map[game.
 
 // who looks up those of the players that are remembered.
 func (r *Roster) who(ctx context.Context, players []game.PlayerID) map[game.PlayerID]state.Who {
-	if len(players) == 0 {
-		return nil
-	}
 	all := make(map[game.PlayerID]state.Who, len(players))
-	if r.Replicates() {
-		for _, p := range players {
-			if who := r.cfg.Replica.Who(p); who.Name != "" {
+	if r.Replicates() { // it is a moment behind, so whom it does not know may have just come
+		players = slices.DeleteFunc(slices.Clone(players), func(p game.PlayerID) bool {
+			who := r.cfg.Replica.Who(p)
+			if who.Name != "" {
 				all[p] = who
 			}
-		}
+			return who.Name != ""
+		})
+	}
+	if len(players) == 0 {
 		return all
 	}
 	ctx, cancel := context.WithTimeout(ctx, whoWithin)

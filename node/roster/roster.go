@@ -109,7 +109,9 @@ func signal(c chan struct{}) {
 
 // take offers a view that another process has made, unless this binary would have to guess.
 func (r *Roster) take(m *coordpb.View) {
-	r.Heard(m.GetMembers())
+	r.mu.Lock()
+	r.level = max(r.level, state.Level(m.GetMembers()))
+	r.mu.Unlock()
 	if r.cfg.Levels.Holds(state.Level(m.GetMembers())) && versions.Unknown(m) == "" {
 		r.Offer(coordinator.ViewOf(m))
 	}

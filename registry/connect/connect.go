@@ -12,9 +12,11 @@
 package connect
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"log/slog"
+	"net"
 	"strings"
 
 	"github.com/spf13/pflag"
@@ -48,6 +50,8 @@ type Config struct {
 	// Credentials and Insecure are the process's, as in peer.Config.
 	Credentials *peer.Credentials
 	Insecure    bool
+	// Connect is as in peer.Config, and for the embedded registry only.
+	Connect func(ctx context.Context, addr string) (net.Conn, error)
 
 	Logger *slog.Logger // default: no logging
 }
@@ -60,7 +64,7 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 
 // Open returns a client; nothing is sent yet.
 func Open(cfg Config) (*signed.Registry, error) {
-	t, err := peer.New(peer.Config{Credentials: cfg.Credentials, Insecure: cfg.Insecure, Logger: cfg.Logger})
+	t, err := peer.New(peer.Config{Credentials: cfg.Credentials, Insecure: cfg.Insecure, Connect: cfg.Connect, Logger: cfg.Logger})
 	if err != nil {
 		return nil, err
 	}

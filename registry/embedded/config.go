@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"net"
 	"time"
 
 	"teahouse/pkg/peer"
@@ -24,6 +25,8 @@ type Config struct {
 	Token string
 	// Addr is the host:port to listen on. Default: 127.0.0.1:0, any free port.
 	Addr string
+	// Listener is open already, in place of Addr. May be nil.
+	Listener net.Listener
 
 	// MaxInstances bounds the registered instances; any more are refused with status 429. Default:
 	// 1024.

@@ -52,9 +52,11 @@ func New(cfg Config) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	listener, err := net.Listen("tcp", cfg.Addr)
-	if err != nil {
-		return nil, fmt.Errorf("embedded: %w", err)
+	listener := cfg.Listener
+	if listener == nil {
+		if listener, err = net.Listen("tcp", cfg.Addr); err != nil {
+			return nil, fmt.Errorf("embedded: %w", err)
+		}
 	}
 	s := &Server{
 		listener: listener, port: cfg.Transport.Port(listener), book: newBook(cfg), conns: newCrowd(cfg.MaxConns, maxOwnedConns),

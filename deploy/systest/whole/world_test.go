@@ -1,0 +1,366 @@
+package whole
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"math/rand/v2"
+	"net"
+	"net/http"
+	"net/netip"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"teahouse/bench/chaos"
+	"teahouse/bench/report"
+	"teahouse/bench/swarm"
+	"teahouse/deploy/cluster"
+	"teahouse/gateway/edge"
+	"teahouse/node/host"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/operator"
+	"teahouse/pkg/peer"
+	"teahouse/pkg/simnet"
+	"teahouse/pkg/status"
+	"teahouse/pkg/token"
+	"teahouse/registry/connect"
+	"teahouse/registry/embedded"
+)
+
+// Ports, the same on each host.
+const (
+	linkPort   = 7800
+	statusPort = 7900
+	clientPort = 7700
+)
+
+// patience is how long what must happen may take.
+const patience = 2 * time.Minute
+
+// world is a cluster with all around it. Only the test's goroutine may use it.
+type world struct {
+	t        *testing.T
+	net      *simnet.Net
+	rand     *rand.Rand
+	dir      string
+	keys     cluster.Keys
+	founders int
+	nodes    []string // all that there have been
+	gateways []string
+	tune     func(*host.Config)
+	running  map[string]*process
+	disks    map[string]*vfs.MemFS
+	outside  *simnet.Process // the operator's
+	operator *operator.Links
+	log      log
+}
+
+// process is one life of a program.
+type process struct {
+	*simnet.Process
+	end   context.CancelFunc
+	ended chan struct{}
+}
+
+// log is shown if the test fails.
+type log struct {
+	mu   sync.Mutex
+	text bytes.Buffer
+}
+
+func (l *log) Write(p []byte) (int, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.text.Write(p)
+}
+
+// simulate starts a cluster, and has it play. tune may be nil.
+func simulate(t *testing.T, seed uint64, nodes, gateways int, tune func(*host.Config), play func(*world)) {
+	synctest.Test(t, func(t *testing.T) {
+		w := &world{
+			t: t, net: simnet.New(seed), rand: rand.New(rand.NewPCG(seed, 1)), dir: t.TempDir(), founders: nodes, tune: tune,
+			running: make(map[string]*process), disks: make(map[string]*vfs.MemFS),
+		}
+		defer w.close()
+		var err error
+		w.keys, err = cluster.MakeKeys(filepath.Join(w.dir, "keys"), "")
+		w.must(err)
+		w.outside = w.net.Start("operator")
+		w.operator = &operator.Links{Transport: w.transport(w.outside, w.issue(peer.RoleAdmin, "operator")), Addresses: w.addresses}
+		w.start(w.issue(peer.RoleRegistry, "registry"))
+		for range nodes {
+			w.add()
+		}
+		for i := range gateways {
+			w.gateways = append(w.gateways, w.issue(peer.RoleGateway, fmt.Sprint("gateway-", i+1)))
+			w.start(w.gateways[i])
+		}
+		w.rest()
+		play(w)
+	})
+}
+
+func (w *world) close() {
+	for name := range w.running {
+		w.kill(name)
+	}
+	w.outside.Kill()
+	time.Sleep(patience) // whatever has not ended by then leaks, and synctest says so
+	if w.t.Failed() {
+		lines := strings.Split(w.log.text.String(), "\n")
+		w.t.Log(strings.Join(lines[max(0, len(lines)-*shown):], "\n"))
+	}
+}
+
+func (w *world) must(err error) {
+	w.t.Helper()
+	if err != nil {
+		w.t.Fatal(err)
+	}
+}
+
+func (w *world) logger(name string) *slog.Logger {
+	return slog.New(slog.NewTextHandler(&w.log, nil)).With("process", name)
+}
+
+func (w *world) issue(role, name string) string {
+	w.must(w.keys.Issue(role, name, 24*time.Hour))
+	return name
+}
+
+func (w *world) credentials(name string) *peer.Credentials {
+	creds, err := peer.Load(w.keys.Certs(name), w.logger(name))
+	w.must(err)
+	return creds
+}
+
+func (w *world) transport(p *simnet.Process, name string) *peer.Transport {
+	t, err := peer.New(peer.Config{Credentials: w.credentials(name), Connect: p.Dial, Logger: w.logger(name)})
+	w.must(err)
+	return t
+}
+
+func (w *world) addr(name string, port uint16) string { return w.net.Start(name).Addr(port) }
+
+func (w *world) addresses() map[string]string {
+	all := make(map[string]string)
+	for _, name := range w.nodes {
+		all[name] = w.addr(name, linkPort)
+	}
+	return all
+}
+
+func (w *world) database() string { return "sqlite:" + filepath.Join(w.dir, "teahouse.db") }
+
+func (w *world) registry() connect.Config {
+	return connect.Config{Addr: connect.Scheme + w.addr("registry", linkPort), TokenFile: w.keys.Registry()}
+}
+
+// add starts one more node.
+func (w *world) add() string {
+	name := w.issue(peer.RoleNode, fmt.Sprint("node-", len(w.nodes)+1))
+	w.nodes, w.disks[name] = append(w.nodes, name), vfs.NewCrashableMem()
+	w.start(name)
+	return name
+}
+
+func (w *world) start(name string) {
+	ctx, end := context.WithCancel(context.Background())
+	p := &process{Process: w.net.Start(name), end: end, ended: make(chan struct{})}
+	role, _, _ := strings.Cut(name, "-")
+	run := map[string]func(string, *process) func(context.Context) error{"node": w.node, "gateway": w.gateway, "registry": w.embedded}[role](name, p)
+	w.running[name] = p
+	go func() {
+		defer close(p.ended)
+		if err := run(ctx); err != nil && ctx.Err() == nil {
+			w.t.Errorf("%s has ended: %v", name, err)
+		}
+	}()
+}
+
+func (w *world) node(name string, p *process) func(context.Context) error {
+	cfg := host.Config{
+		Certs: w.keys.Certs(name), TokenKeyFile: w.keys.Token(), Expect: w.founders, Registry: w.registry(), Database: w.database(),
+		Data: filepath.Join(w.dir, name), Sync: true, MinFree: 1, Archive: "database", Logger: w.logger(name),
+		LinkListen: p.Addr(linkPort), Status: status.Config{Listen: p.Addr(statusPort), TokenFile: w.keys.Status()},
+		Machine: host.Machine{Listen: p.Listen, Connect: p.Dial, Logs: w.disks[name]},
+	}
+	if w.tune != nil {
+		w.tune(&cfg)
+	}
+	return func(ctx context.Context) error { return host.Run(ctx, cfg) }
+}
+
+func (w *world) gateway(name string, p *process) func(context.Context) error {
+	cfg := w.registry()
+	cfg.Credentials, cfg.Connect, cfg.Known = w.credentials(name), p.Dial, filepath.Join(w.dir, name+".json")
+	registry, err := connect.Open(cfg)
+	w.must(err)
+	verifier, err := token.LoadVerifier(w.keys.TokenPublic())
+	w.must(err)
+	l, err := p.Listen(p.Addr(clientPort))
+	w.must(err)
+	e, err := edge.New(w.t.Context(), edge.Config{
+		Listener: l, Engine: edge.EngineStd, Transport: w.transport(p.Process, name), Registry: registry, Verifier: verifier, Logger: w.logger(name),
+		Trust: []netip.Prefix{netip.PrefixFrom(netip.MustParseAddrPort(w.addr(chaos.Clients, 0)).Addr(), 32)},
+	})
+	w.must(err)
+	return func(ctx context.Context) error { return errors.Join(e.Run(ctx), registry.Close()) }
+}
+
+func (w *world) embedded(name string, p *process) func(context.Context) error {
+	l, err := p.Listen(p.Addr(linkPort))
+	w.must(err)
+	s, err := embedded.New(embedded.Config{Listener: l, Transport: w.transport(p.Process, name), Token: w.secret(w.keys.Registry())})
+	w.must(err)
+	return s.Run
+}
+
+func (w *world) secret(file string) string {
+	text, err := os.ReadFile(file)
+	w.must(err)
+	return strings.TrimSpace(string(text))
+}
+
+// term asks a process to end, and waits for that.
+func (w *world) term(name string) {
+	p := w.running[name]
+	p.end()
+	<-p.ended
+	p.Kill()
+	delete(w.running, name)
+}
+
+// kill ends processes at one moment. Their disks keep all that was written.
+func (w *world) kill(names ...string) { w.crash(100, names...) }
+
+// crash is kill by a power cut, which keeps only so many percent of what was not synced.
+func (w *world) crash(percent int, names ...string) {
+	for _, name := range names {
+		w.running[name].Kill()
+	}
+	for _, name := range names {
+		if disk := w.disks[name]; disk != nil {
+			w.disks[name] = disk.CrashClone(vfs.CrashCloneCfg{UnsyncedDataPercent: percent, RNG: w.rand})
+		}
+		w.running[name].end() // goroutines cannot be killed; they end without a network, on a disk that nobody will read
+	}
+	for _, name := range names {
+		w.term(name)
+	}
+}
+
+// wipe gives a node that does not run an empty disk.
+func (w *world) wipe(name string) {
+	w.must(os.RemoveAll(filepath.Join(w.dir, name)))
+	w.disks[name] = vfs.NewCrashableMem()
+}
+
+// status is a node's, as its page shows it.
+func (w *world) status(name string) (s host.Status, err error) {
+	transport := &http.Transport{DisableKeepAlives: true, DialContext: func(ctx context.Context, _, addr string) (net.Conn, error) { return w.outside.Dial(ctx, addr) }}
+	client := status.Client{Token: w.secret(w.keys.Status()), HTTP: &http.Client{Transport: transport, Timeout: time.Second}}
+	return s, client.Read(w.t.Context(), w.addr(name, statusPort), &s)
+}
+
+// await waits until check has nothing to say.
+func (w *world) await(check func() error) {
+	w.t.Helper()
+	for began := time.Now(); ; time.Sleep(250 * time.Millisecond) {
+		if err := check(); err == nil {
+			return
+		} else if time.Since(began) > patience {
+			w.t.Fatalf("after %v: %v", patience, err)
+		}
+	}
+}
+
+// ask has an operator's word taken; nil = he only looks.
+func (w *world) ask(change *linkpb.Nodes) (now operator.Nodes) {
+	w.t.Helper()
+	w.await(func() (err error) {
+		now, err = w.operator.Nodes(w.t.Context(), change)
+		return err
+	})
+	return now
+}
+
+// rest waits until each node that runs is a member and has what it should, and each group is led by who should lead it.
+func (w *world) rest() (now operator.Nodes) {
+	w.t.Helper()
+	w.await(func() error {
+		if now = w.ask(nil); now.Missing() != "" {
+			return errors.New(now.Missing())
+		}
+		for _, name := range w.nodes {
+			if node, member := now.Find(name); w.running[name] != nil && (!member || node.Unheard) {
+				return fmt.Errorf("%s is not there", name)
+			}
+		}
+		for _, s := range now.Shards {
+			if s.Group != 0 && s.Leader != s.Replicas[0] && w.running[s.Replicas[0]] != nil {
+				return fmt.Errorf("shard %d is led by %q", s.Group, s.Leader)
+			}
+		}
+		return nil
+	})
+	return now
+}
+
+// play has people play while faults go on, and for a while after them. It fails if a promise is broken, or somebody is left standing.
+func (w *world) play(faults func()) report.Summary {
+	w.t.Helper()
+	var gateways []string
+	for _, name := range w.gateways {
+		gateways = append(gateways, w.addr(name, clientPort))
+	}
+	clients := w.net.Start(chaos.Clients)
+	defer clients.Kill()
+	s, err := swarm.New(swarm.Config{
+		Addr: strings.Join(gateways, ","), Dial: clients.Dial, DB: w.database(), Players: players, Pace: pace, Duration: time.Hour, Seed: w.rand.Uint64(),
+		Logger: w.logger(chaos.Clients),
+	})
+	w.must(err)
+	ctx, cancel := context.WithCancel(w.t.Context())
+	var summary report.Summary
+	var playing sync.WaitGroup
+	defer playing.Wait()
+	defer cancel()
+	playing.Go(func() { summary, err = s.Run(ctx) })
+	moves := func() {
+		w.t.Helper()
+		before := s.Moves()
+		w.await(func() error {
+			if s.Moves() < before+players {
+				return errors.New("nobody plays")
+			}
+			return nil
+		})
+	}
+	moves()
+	faults()
+	w.net.Mend()
+	moves()
+	s.Stop()
+	playing.Wait()
+	w.must(err)
+	if !summary.Audit.Clean() || summary.Outages.Open != 0 || summary.HandsUnfinished != 0 || summary.HandsFinished == 0 {
+		w.t.Errorf("%+v; %d players stand still; %d hands are finished, %d are not", summary.Audit, summary.Outages.Open, summary.HandsFinished, summary.HandsUnfinished)
+	}
+	return summary
+}
+
+// Enough for a table on most shards, at a pace at which a hand outlasts a fault.
+const (
+	players = 16
+	pace    = 500 * time.Millisecond
+)
