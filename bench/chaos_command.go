@@ -134,6 +134,17 @@ func printChaos(out io.Writer, r chaos.Result) error {
 		fmt.Fprintf(w, "%.1f\t%.0f\t%.0f ms\t%.0f ms\t%d\t%d\t%s\n", s.Seconds, float64(s.Moves)/s.Seconds, s.OutageMS, s.GapMS, s.Terms, s.Behind, s.After)
 	}
 	err := errors.Join(w.Flush(), r.Summary.Print(out))
+	verdict := "linearizable"
+	if !r.Tickets.Audit.Clean() || r.Stuck > 0 {
+		verdict = fmt.Sprintf("BROKEN: %d stuck, %+v", r.Stuck, r.Tickets.Audit)
+	}
+	fmt.Fprintf(out, "tickets         %d, of which %d matched and %d were cancelled: %s\n", r.Tickets.Tickets, r.Tickets.Matched, r.Tickets.Cancelled, verdict)
+	if r.Unexplained > 0 {
+		fmt.Fprintf(out, "unexplained     %d prompts could not be answered while nothing was broken\n", r.Unexplained)
+	}
+	if r.Summary.RecoveryMS > 0 {
+		fmt.Fprintf(out, "recovery        90 %% of the former moves %.1f s after the overload\n", r.Summary.RecoveryMS/1000)
+	}
 	if r.Objects.Acknowledged+r.Objects.Refused > 0 {
 		fmt.Fprintf(out, "objects         %v\n", r.Objects)
 	}

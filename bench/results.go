@@ -111,6 +111,12 @@ func chaosResult(r chaos.Result) result {
 		if !r.Objects.Clean() {
 			p.Verdict = "Objects: " + r.Objects.String()
 		}
+		if !r.Tickets.Audit.Clean() || r.Stuck > 0 {
+			p.Verdict = "Nothing explains what became of the tickets"
+		}
+		if r.Unexplained > 0 {
+			p.Verdict = "Players were out of reach while nothing was broken"
+		}
 	}
 	steps := page.Table{Title: "Steps", Head: []string{"After", "seconds", "moves a second", "longest outage, ms", "longest gap, ms", "new terms", "entries behind"}}
 	for _, s := range r.Sections {

@@ -32,8 +32,8 @@ type Hand struct {
 type Result struct {
 	report.Audit
 	HandsFinished int
-	Unreachable   int      // prompts that timed out while their client could not answer
-	Notes         []string // what was found, at most maxNotes
+	Unreachable   []report.Period // of each prompt that timed out while its client could not answer
+	Notes         []string        // what was found, at most maxNotes
 }
 
 // maxNotes bounds the notes of a Result. The counts go on.
@@ -44,6 +44,7 @@ func (r *Result) Add(o Result) {
 	a, b := &r.Audit, &o.Audit
 	a.LostMoves += b.LostMoves
 	a.DuplicateMoves += b.DuplicateMoves
+	a.MovesOutOfOrder += b.MovesOutOfOrder
 	a.HandsUnfinished += b.HandsUnfinished
 	a.HandsUnsettled += b.HandsUnsettled
 	a.HandsTwice += b.HandsTwice
@@ -52,7 +53,7 @@ func (r *Result) Add(o Result) {
 	a.PromptsTimedOut += b.PromptsTimedOut
 	a.HiddenTilesSeen += b.HiddenTilesSeen
 	r.HandsFinished += o.HandsFinished
-	r.Unreachable += o.Unreachable
+	r.Unreachable = append(r.Unreachable, o.Unreachable...)
 	r.Notes = append(r.Notes, o.Notes[:min(len(o.Notes), maxNotes-len(r.Notes))]...)
 }
 

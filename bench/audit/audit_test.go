@@ -71,6 +71,17 @@ func TestForgeries(t *testing.T) {
 			func(t *testing.T, s *simulated) { s.Seats[1].Moves[0].Number += 50 },
 			report.Audit{DuplicateMoves: 1, LostMoves: 1},
 		},
+		"a move is recorded behind one that was sent after its answer": {
+			func(t *testing.T, s *simulated) {
+				for _, seat := range s.Seats {
+					for i := range seat.Moves {
+						seat.Moves[i].Sent, seat.Moves[i].Answered = 2, 3
+					}
+				}
+				s.Seats[1].Moves[3].Sent, s.Seats[1].Moves[3].Answered = 0, 1
+			},
+			report.Audit{MovesOutOfOrder: 1},
+		},
 		"a move stands twice in the archive": {
 			func(t *testing.T, s *simulated) {
 				s.editArchive(t, 1, func(a *wirepb.HandArchive) {
@@ -214,7 +225,7 @@ func TestTimedOut(t *testing.T) {
 	if want := (report.Audit{PromptsTimedOut: r.PromptsTimedOut}); r.Audit != want {
 		t.Errorf("%+v, %q", r.Audit, r.Notes)
 	}
-	all := r.PromptsTimedOut + r.Unreachable
+	all := r.PromptsTimedOut + len(r.Unreachable)
 	for name, cutOff := range map[string]func(*Seat){
 		"who could not act": func(seat *Seat) { seat.Out = func(from, to time.Time) time.Duration { return to.Sub(from) } },
 		"who heard all of it at once, when it was over": func(seat *Seat) {
@@ -228,8 +239,8 @@ func TestTimedOut(t *testing.T) {
 		for _, seat := range s.Seats {
 			cutOff(seat)
 		}
-		if r := check(t, s); !r.Clean() || r.Unreachable != all {
-			t.Errorf("%s: %+v, %d unreachable of %d, %q", name, r.Audit, r.Unreachable, all, r.Notes)
+		if r := check(t, s); !r.Clean() || len(r.Unreachable) != all {
+			t.Errorf("%s: %+v, %d unreachable of %d, %q", name, r.Audit, len(r.Unreachable), all, r.Notes)
 		}
 	}
 	// Who was away for less than half of the time could.

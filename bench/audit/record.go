@@ -7,6 +7,7 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 
+	"teahouse/bench/report"
 	"teahouse/pkg/game"
 )
 
@@ -28,6 +29,8 @@ type Move struct {
 	Prompt uint64
 	Number uint64 // 0 = not acknowledged
 	Hash   uint64 // of its payload, by HashMove
+	// Sent and Answered are by one clock of all clients; the latter counts only with a Number.
+	Sent, Answered time.Duration
 }
 
 // HashMove is Move.Hash of a payload.
@@ -111,6 +114,18 @@ func (s *Stream) when(number uint64) (at time.Time, ok bool) {
 		return at, false
 	}
 	return time.Unix(0, s.events[i].at), true
+}
+
+// around is from the last event that came before this one to the first that came after it.
+func (s *Stream) around(number uint64) (p report.Period) {
+	i := sort.Search(len(s.events), func(i int) bool { return s.events[i].number >= number })
+	if i > 0 {
+		p.From = time.Unix(0, s.events[i-1].at)
+	}
+	if i < len(s.events) {
+		p.To = time.Unix(0, s.events[i].at)
+	}
+	return p
 }
 
 func (s *Stream) payload(i int) []byte {

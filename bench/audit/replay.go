@@ -8,6 +8,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/bench/report"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
@@ -45,6 +46,7 @@ type replayed struct {
 	hand  uint32
 	seats []*place
 	views []view
+	begun time.Duration // when the last of the moves so far was sent
 }
 
 // place is the position of one of our seats in the replay.
@@ -136,7 +138,7 @@ func (r *replayed) timedOut(p *place, prompt uint64) {
 	payload, _ := p.Stream.at(prompt)
 	var m wirepb.TableEvent
 	if !known || proto.Unmarshal(payload, &m) != nil || m.GetPrompt() == nil {
-		r.c.Unreachable++ // it has not even heard the question
+		r.c.Unreachable = append(r.c.Unreachable, p.Stream.around(prompt)) // it has not even heard the question
 		return
 	}
 	limit := time.Duration(m.GetPrompt().GetLimitMs()) * time.Millisecond
@@ -155,7 +157,7 @@ func (r *replayed) timedOut(p *place, prompt uint64) {
 		had -= p.Out(asked, end)
 	}
 	if had < limit/2 {
-		r.c.Unreachable++
+		r.c.Unreachable = append(r.c.Unreachable, report.Period{From: p.Stream.around(prompt).From, To: end})
 		return
 	}
 	r.c.PromptsTimedOut++
@@ -182,6 +184,11 @@ func (r *replayed) move(s *place, e *wirepb.ArchiveEntry) {
 		return
 	}
 	m.found = true
+	// The archive gives the order, so none has to be searched for: the history is linearizable if no move was over before an earlier one began.
+	if r.begun = max(r.begun, m.Sent); m.Number != 0 && m.Answered < r.begun {
+		c.MovesOutOfOrder++
+		c.note("table %v hand %d player %d: move %d was acknowledged before one was sent that stands before it", c.table.ID, r.hand, s.Player, m.Number)
+	}
 }
 
 // event compares an event with what the seat received under its number.

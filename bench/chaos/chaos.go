@@ -17,7 +17,9 @@ import (
 	"time"
 
 	"teahouse/bench/fresh"
+	"teahouse/bench/history"
 	"teahouse/bench/objects"
+	"teahouse/bench/queue"
 	"teahouse/bench/report"
 	"teahouse/bench/swarm"
 	"teahouse/bench/target"
@@ -60,6 +62,11 @@ type Result struct {
 	Summary  report.Summary `json:"summary"`
 	Moving   string         `json:"moving"` // why nodes and shards had not come to rest a minute after the last player had left; "" = they had
 	Objects  objects.Audit  `json:"objects,omitzero"`
+	// Tickets is what became of those who joined queues and cancelled meanwhile, see package history; Stuck is as in queue.Summary.
+	Tickets history.Result `json:"tickets"`
+	Stuck   int            `json:"tickets_stuck"`
+	// Unexplained counts the prompts that a player could not answer although no fault was in force.
+	Unexplained int `json:"prompts_unexplained"`
 }
 
 // Section is the time between two steps of the plan.
@@ -81,8 +88,12 @@ const patience = time.Minute
 
 // Held says whether every promise held: the audits are clean, everybody plays again, and all nodes have what they should.
 func (r Result) Held() bool {
-	return r.Summary.Audit.Clean() && r.Summary.Outages.Open == 0 && r.Moving == "" && r.Objects.Clean()
+	return r.Summary.Audit.Clean() && r.Summary.Outages.Open == 0 && r.Moving == "" && r.Objects.Clean() &&
+		r.Tickets.Audit.Clean() && r.Stuck == 0 && r.Unexplained == 0
 }
+
+// The players of a run have rounds of different lengths, so that they do not meet: the swarm of one hand, the crowd of two, and who only queues of more.
+const crowdHands = 2
 
 // Run plays the plan on a cluster of its own.
 func Run(ctx context.Context, cfg Config) (r Result, err error) {
@@ -139,6 +150,12 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	if err != nil {
 		return r, err
 	}
+	queuers, err := queue.New(queue.Config{
+		State: c.File, Addr: front.addr, Players: cfg.Players / 2, Cancel: 0.7, Queues: 2, MinHands: crowdHands + 1, Seed: cfg.Seed, Duration: last + Calm/2, Logger: cfg.Logger,
+	})
+	if err != nil {
+		return r, err
+	}
 	parent := ctx
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -156,21 +173,31 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 		defer close(watched)
 		watch.run(ctx, target.Target{State: c.File})
 	}()
+	var queued queue.Summary
+	var unqueued error
+	var queueing sync.WaitGroup
+	queueing.Go(func() { queued, unqueued = queuers.Run(ctx) })
+	p := play{cfg: cfg, lab: lab, client: client, swarm: s, watch: &watch, timeline: timeline}
+	p.crowd.cfg = swarm.Config{State: c.File, Addr: front.addr, Players: 9 * cfg.Players, Hands: crowdHands, Pace: cfg.Pace, Duration: last + Calm}
 	go func() {
 		defer close(broken)
-		p := play{cfg: cfg, lab: lab, client: client, swarm: s, watch: &watch, timeline: timeline}
 		if r.Sections, err = p.run(ctx); err != nil {
 			cancel(err)
 		}
 	}()
 	summary, failed := s.Run(ctx)
+	if failed != nil {
+		cancel(nil)
+	}
+	queueing.Wait()
 	cancel(nil)
 	<-broken
 	<-watched
 	keeping.Wait()
-	r.Summary = summary
-	if failed != nil {
-		return r, errors.Join(failed, err)
+	r.Summary, r.Tickets, r.Stuck, r.Unexplained = summary, queued.Tickets, queued.Stuck, p.faults.unexplained(summary.Unreachable)
+	r.Summary.RecoveryMS = float64(p.crowd.recovery().Milliseconds())
+	if failed != nil || unqueued != nil {
+		return r, errors.Join(failed, unqueued, err)
 	}
 	if len(r.Sections) == 0 {
 		return r, errors.New("chaos: too few moves were made for the first fault")

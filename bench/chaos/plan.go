@@ -31,11 +31,13 @@ type Plan struct {
 //	25s   start node-1
 //	30s   add                                        # one more node, which joins
 //	30s   moving                                     # waits until a node is given a replica that others have
+//	30s   overload                                   # nine times as many players come
+//	31s   relief                                     # and vanish
 //	31s   address gateway-2                          # the virtual address moves there, see FrontAddress
 type Step struct {
 	At     time.Duration
 	Text   string   // without the time
-	Action string   // line, between, mend, a signal, start, add, moving, address
+	Action string   // line, between, mend, a signal, start, add, moving, overload, relief, address
 	From   []string // names of processes, clients, or "" for everybody
 	To     []string // of lines
 	Line   netlab.Line
@@ -141,8 +143,8 @@ func parseStep(words []string) (s Step, err error) {
 		operands = 2
 	case signal, s.Action == "start", s.Action == "address":
 		operands = 1
-	case !slices.Contains([]string{"mend", "add", "moving"}, s.Action):
-		return s, fmt.Errorf("%q: want line, between, mend, start, kill, term, stop, cont, add, moving or address", s.Action)
+	case !slices.Contains([]string{"mend", "add", "moving", "overload", "relief"}, s.Action):
+		return s, fmt.Errorf("%q: want line, between, mend, start, kill, term, stop, cont, add, moving, overload, relief or address", s.Action)
 	}
 	if len(words) < operands || operands < 2 && len(words) > operands {
 		return s, fmt.Errorf("%s takes %d names", s.Action, operands)

@@ -27,6 +27,9 @@ type play struct {
 	begun    time.Time // of the section under way
 	moves    int       // before it
 	terms    int       // likewise
+
+	faults faults
+	crowd  crowd
 }
 
 // run returns when ctx ends, or when a step cannot be taken.
@@ -37,6 +40,7 @@ func (p *play) run(ctx context.Context) ([]Section, error) {
 	begun := time.Now()
 	p.begin("the begin")
 	defer p.end()
+	defer p.crowd.leave()
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
 	steps, before := p.cfg.Plan.Steps, 0
@@ -58,12 +62,14 @@ func (p *play) run(ctx context.Context) ([]Section, error) {
 		now.At, now.Moves, now.Outage = time.Since(begun), moves-before, p.swarm.LongestOutage()
 		now.Replicas = p.watch.latest()
 		before = moves
+		p.crowd.note(time.Now(), moves)
 		p.cfg.Report(now)
 		if now.Step == "" {
 			continue
 		}
 		p.end()
 		p.timeline.Mark(time.Now(), steps[0].kind(), steps[0].Text)
+		p.faults.note(time.Now(), steps[0])
 		if err := p.take(ctx, steps[0]); err != nil {
 			return p.sections, fmt.Errorf("%s: %w", steps[0].Text, err)
 		}
@@ -113,6 +119,11 @@ func (p *play) take(ctx context.Context, s Step) error {
 		return err
 	case "moving":
 		return p.moving(ctx)
+	case "overload":
+		before := p.sections[len(p.sections)-1]
+		return p.crowd.come(ctx, float64(before.Moves)/before.Seconds)
+	case "relief":
+		p.crowd.leave()
 	case "address":
 		return p.lab.Move(virtual, s.From[0])
 	case "start":
@@ -133,7 +144,7 @@ func (p *play) take(ctx context.Context, s Step) error {
 // kind is what the step is on a timeline.
 func (s Step) kind() string {
 	switch s.Action {
-	case "mend", "start", "add", "cont":
+	case "mend", "start", "add", "cont", "relief":
 		return report.Back
 	}
 	return report.Fault

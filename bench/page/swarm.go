@@ -68,6 +68,7 @@ func audited(s report.Summary) Table {
 	}{
 		{"Acknowledged moves that are lost", a.LostMoves},
 		{"Moves that count twice", a.DuplicateMoves},
+		{"Moves out of order", a.MovesOutOfOrder},
 		{"Hands that did not end", a.HandsUnfinished},
 		{"Hands missing in the database", a.HandsUnsettled},
 		{"Hands settled twice", a.HandsTwice},

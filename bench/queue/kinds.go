@@ -34,7 +34,8 @@ func (b *Bench) offered(ctx context.Context) error {
 		if err := b.players[0].client.Repeat(ctx, "queue.list", 0, &wirepb.ListRequest{}, list); err != nil {
 			return fmt.Errorf("the list of queues: %w", err)
 		}
-		if free = freeKinds(list); len(free) >= b.cfg.Queues {
+		free = slices.DeleteFunc(freeKinds(list), func(k kind) bool { return k.hands < b.cfg.MinHands })
+		if len(free) >= b.cfg.Queues {
 			break
 		}
 		sleep(ctx, listEvery)

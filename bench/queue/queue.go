@@ -44,6 +44,7 @@ type Config struct {
 	Absent    float64       // share of those with a ticket who hang up, some for so long that they lose it
 	Duration  time.Duration // in which players join; 0 = all at once
 	Queues    int           // how many kinds of tables they spread over; default 8, at most as many as are free
+	MinHands  uint32        // shorter rounds are left to others
 	Rate      float64       // joins a second, in an open loop, instead of at random; 0 = none
 	SpawnRate float64       // logins a second; 0 = all at once
 	Kill      bool          // the coordinator's leader, in the middle; it is started again

@@ -37,6 +37,7 @@ var Figures = []Figure{
 	{"match_wait_p99", "ms", "99 % are faster", false, known(func(s Summary) float64 { return s.MatchWaitMS.P99 })},
 	{"longest_gap", "ms", "the longest answer, refusals included", false, always(func(s Summary) float64 { return s.LongestGapMS })},
 	{"longest_outage", "ms", "the longest time in which a player could not act or hear", false, always(func(s Summary) float64 { return s.LongestOutageMS })},
+	{"recovery", "ms", "after an overload, until 90 % of the former moves are made again (chaos only)", false, known(func(s Summary) float64 { return s.RecoveryMS })},
 	{"players_out", "", "players who had such a time of 1 s or more", false, always(func(s Summary) float64 { return float64(s.Outages.Felt) })},
 	{"moves", "", "acknowledged moves", true, always(func(s Summary) float64 { return float64(s.MovesAcked) })},
 	{"moves_per_second", "", "the same, a second", true, always(func(s Summary) float64 { return s.MovesPerS })},

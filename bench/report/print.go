@@ -73,6 +73,7 @@ func (a Audit) String() string {
 	}{
 		{a.LostMoves, "moves lost"},
 		{a.DuplicateMoves, "moves doubled"},
+		{a.MovesOutOfOrder, "moves out of order"},
 		{a.HandsUnfinished, "hands unfinished"},
 		{a.HandsUnsettled, "hands unsettled"},
 		{a.HandsTwice, "hands settled twice"},

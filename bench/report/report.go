@@ -41,6 +41,10 @@ type Summary struct {
 	// PromptsUnreachable counts the prompts that timed out while their client could not
 	// answer: no promise was broken by that itself.
 	PromptsUnreachable int `json:"prompts_unreachable"`
+	// Unreachable says when that was, for each of them.
+	Unreachable []Period `json:"-"`
+	// RecoveryMS is how long after an overload the players made 90 % of their former moves again; 0 = there was none.
+	RecoveryMS float64 `json:"recovery_ms,omitempty"`
 	// NotAudited names what nobody could look at.
 	NotAudited []string `json:"not_audited"`
 	// Open is what an open loop measured; null = the players asked in closed loops, in which
@@ -112,10 +116,11 @@ type CPU struct {
 
 // Audit counts broken promises; all zero is the only good result.
 type Audit struct {
-	LostMoves       int `json:"lost_moves"`       // acknowledged and absent from the hand's archive
-	DuplicateMoves  int `json:"duplicate_moves"`  // twice in the archive, or sent by nobody
-	HandsUnfinished int `json:"hands_unfinished"` // still open after the grace
-	HandsUnsettled  int `json:"hands_unsettled"`  // finished and absent from the database
+	LostMoves       int `json:"lost_moves"`         // acknowledged and absent from the hand's archive
+	DuplicateMoves  int `json:"duplicate_moves"`    // twice in the archive, or sent by nobody
+	MovesOutOfOrder int `json:"moves_out_of_order"` // acknowledged before a move was sent that the archive has first
+	HandsUnfinished int `json:"hands_unfinished"`   // still open after the grace
+	HandsUnsettled  int `json:"hands_unsettled"`    // finished and absent from the database
 	HandsTwice      int `json:"hands_settled_twice"`
 	ScoreSumNonzero int `json:"score_sum_nonzero"`
 	EventsWrong     int `json:"events_wrong"`      // a seat's stream differs from the replay
@@ -125,6 +130,14 @@ type Audit struct {
 
 // Clean reports whether every promise held.
 func (a Audit) Clean() bool { return a == Audit{} }
+
+// Period is a stretch of time. An end that is zero is open.
+type Period struct{ From, To time.Time }
+
+// Overlaps reports whether they have a moment in common.
+func (p Period) Overlaps(q Period) bool {
+	return (p.To.IsZero() || !q.From.After(p.To)) && (q.To.IsZero() || !p.From.After(q.To))
+}
 
 // Millis are quantiles in milliseconds.
 type Millis struct {

@@ -88,9 +88,10 @@ func (s *sitting) answer(ctx context.Context, number uint64, p *wirepb.Prompt) e
 	if err != nil {
 		return err
 	}
-	sent := audit.Move{Prompt: number, Hash: audit.HashMove(move)}
+	sent := audit.Move{Prompt: number, Hash: audit.HashMove(move), Sent: time.Since(s.s.made)}
 	s.moving.Store(uint64(s.table.ID()))
 	sent.Number, err = s.table.Move(ctx, number, move)
+	sent.Answered = time.Since(s.s.made)
 	s.moving.Store(0)
 	if err == nil && !due.IsZero() {
 		s.s.meter.made(time.Since(due))

@@ -43,6 +43,7 @@ type Swarm struct {
 	cfg     Config
 	target  target.Target
 	addr    string
+	made    time.Time // from which the times of moves count
 	players []*player
 	games   func(name string) game.Game
 	ours    map[game.PlayerID]bool // set before playing is closed
@@ -85,7 +86,7 @@ func New(cfg Config) (*Swarm, error) {
 		seen = watchProcesses(cfg.Timeline)
 	}
 	s := &Swarm{
-		cfg: cfg, target: t, games: known, addr: addr, ours: make(map[game.PlayerID]bool),
+		cfg: cfg, target: t, games: known, addr: addr, made: time.Now(), ours: make(map[game.PlayerID]bool),
 		playing: make(chan struct{}), ended: make(chan struct{}), cpu: newCPUMeter(t, seen),
 	}
 	if cfg.Rate > 0 {
@@ -219,7 +220,8 @@ func (s *Swarm) summary(played time.Duration) report.Summary {
 // judge adds the audit.
 func (s *Swarm) judge(sum *report.Summary, r audit.Result) {
 	sum.Audit, sum.NotAudited = r.Audit, s.notAudited()
-	sum.HandsFinished, sum.HandsUnfinished, sum.PromptsUnreachable = r.HandsFinished, r.HandsUnfinished, r.Unreachable
+	sum.HandsFinished, sum.HandsUnfinished, sum.PromptsUnreachable = r.HandsFinished, r.HandsUnfinished, len(r.Unreachable)
+	sum.Unreachable = r.Unreachable
 	for _, note := range r.Notes {
 		s.cfg.Logger.Warn("audit", "found", note)
 	}

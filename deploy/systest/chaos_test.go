@@ -67,7 +67,11 @@ func brokenBehind(t *testing.T, front, plan string) chaos.Result {
 		t.Fatal(err)
 	}
 	if !r.Held() {
-		t.Errorf("audit %v, %d players still out, not at rest: %q", r.Summary.Audit, r.Summary.Outages.Open, r.Moving)
+		t.Errorf("audit %v, %d players still out, not at rest: %q, %d prompts unexplained, %d tickets stuck of %+v",
+			r.Summary.Audit, r.Summary.Outages.Open, r.Moving, r.Unexplained, r.Stuck, r.Tickets)
+	}
+	if r.Tickets.Tickets == 0 {
+		t.Error("nobody has queued")
 	}
 	for _, s := range r.Sections {
 		if s.GapMS > r.Summary.LongestGapMS+1 {

@@ -1,0 +1,47 @@
+package chaos
+
+import (
+	"slices"
+	"time"
+
+	"teahouse/bench/report"
+)
+
+// faults notes when something was broken.
+type faults struct {
+	now     []string // what is: the lines, processes by name, the load
+	periods []report.Period
+}
+
+func (f *faults) note(at time.Time, s Step) {
+	what := s.From
+	switch s.Action {
+	case "add", "moving", "address":
+		return
+	case "line", "between", "mend":
+		what = []string{"the lines"}
+	case "overload", "relief":
+		what = []string{"the load"}
+	}
+	was := len(f.now) > 0
+	f.now = slices.DeleteFunc(f.now, func(broken string) bool { return slices.Contains(what, broken) })
+	if s.kind() == report.Fault {
+		f.now = append(f.now, what...)
+	}
+	switch is := len(f.now) > 0; {
+	case is && !was:
+		f.periods = append(f.periods, report.Period{From: at})
+	case was && !is:
+		f.periods[len(f.periods)-1].To = at
+	}
+}
+
+// unexplained counts the periods in which nothing was.
+func (f *faults) unexplained(periods []report.Period) (n int) {
+	for _, p := range periods {
+		if !slices.ContainsFunc(f.periods, p.Overlaps) {
+			n++
+		}
+	}
+	return n
+}
