@@ -11,9 +11,14 @@ import (
 type faults struct {
 	now     []string // what is: the lines, processes by name, the load
 	periods []report.Period
+	stalls  []report.Period // which end by themselves
 }
 
 func (f *faults) note(at time.Time, s Step) {
+	if s.Disk.Stop > 0 {
+		f.stalls = append(f.stalls, report.Period{From: at, To: at.Add(s.Disk.Stop)})
+		return
+	}
 	what := s.From
 	switch s.Action {
 	case "add", "moving", "address":
@@ -39,7 +44,7 @@ func (f *faults) note(at time.Time, s Step) {
 // unexplained counts the periods in which nothing was.
 func (f *faults) unexplained(periods []report.Period) (n int) {
 	for _, p := range periods {
-		if !slices.ContainsFunc(f.periods, p.Overlaps) {
+		if !slices.ContainsFunc(slices.Concat(f.periods, f.stalls), p.Overlaps) {
 			n++
 		}
 	}

@@ -10,7 +10,7 @@ import (
 func second(n int) time.Time { return time.Unix(int64(1000+n), 0) }
 
 func TestPlanExplainsWhatIsUnreachable(t *testing.T) {
-	plan, err := Parse("10s line a b vanish\n12s kill a,b\n14s mend\n16s start a\n18s start b\n20s add\n30s overload\n32s relief\n40s stop a")
+	plan, err := Parse("2s disk-stall:2s a\n10s line a b vanish\n12s kill a,b\n14s mend\n16s start a\n18s start b\n20s add\n30s overload\n32s relief\n40s stop a")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -18,7 +18,7 @@ func TestPlanExplainsWhatIsUnreachable(t *testing.T) {
 	for _, s := range plan.Steps {
 		f.note(second(int(s.At.Seconds())), s)
 	}
-	for during, want := range map[[2]int]int{{1, 9}: 1, {9, 11}: 0, {17, 17}: 0, {19, 29}: 1, {19, 35}: 0, {33, 39}: 1, {50, 60}: 0} {
+	for during, want := range map[[2]int]int{{1, 3}: 0, {5, 9}: 1, {9, 11}: 0, {17, 17}: 0, {19, 29}: 1, {19, 35}: 0, {33, 39}: 1, {50, 60}: 0} {
 		if got := f.unexplained([]report.Period{{From: second(during[0]), To: second(during[1])}}); got != want {
 			t.Errorf("%v: %d unexplained, want %d", during, got, want)
 		}

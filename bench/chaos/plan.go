@@ -13,6 +13,7 @@ import (
 	"syscall"
 	"time"
 
+	"teahouse/bench/failover"
 	"teahouse/deploy/systest/netlab"
 )
 
@@ -28,6 +29,8 @@ type Plan struct {
 //	5s    between node-1 node-2,node-3 loss=0.35     # both ways; "line" is one way, and * is everybody
 //	20s   mend                                       # all lines
 //	21s   kill node-1                                # or stop, cont, term
+//	22s   wipe node-2                                # kills it, and its data are gone
+//	23s   disk-stall:2s node-3                       # or disk-error, disk-full, which end it; they take go run -tags faults ./bench
 //	25s   start node-1
 //	30s   add                                        # one more node, which joins
 //	30s   moving                                     # waits until a node is given a replica that others have
@@ -37,10 +40,11 @@ type Plan struct {
 type Step struct {
 	At     time.Duration
 	Text   string   // without the time
-	Action string   // line, between, mend, a signal, start, add, moving, overload, relief, address
+	Action string   // line, between, mend, a signal, wipe, disk, start, add, moving, overload, relief, address
 	From   []string // names of processes, clients, or "" for everybody
 	To     []string // of lines
 	Line   netlab.Line
+	Disk   failover.Fault
 }
 
 // Clients is the host of all players in a plan.
@@ -137,14 +141,20 @@ func parseStep(words []string) (s Step, err error) {
 		return s, errors.New("nothing is to happen")
 	}
 	s.Action, words = words[0], words[1:]
+	if strings.HasPrefix(s.Action, "disk-") {
+		if s.Disk, err = failover.ParseFault(s.Action); err != nil {
+			return s, err
+		}
+		s.Action = "disk"
+	}
 	operands := 0
 	switch _, signal := signals[s.Action]; {
 	case s.Action == "line", s.Action == "between":
 		operands = 2
-	case signal, s.Action == "start", s.Action == "address":
+	case signal, s.Disk.Disk != "", s.Action == "wipe", s.Action == "start", s.Action == "address":
 		operands = 1
 	case !slices.Contains([]string{"mend", "add", "moving", "overload", "relief"}, s.Action):
-		return s, fmt.Errorf("%q: want line, between, mend, start, kill, term, stop, cont, add, moving, overload, relief or address", s.Action)
+		return s, fmt.Errorf("%q: want line, between, mend, start, kill, term, stop, cont, wipe, disk-…, add, moving, overload, relief or address", s.Action)
 	}
 	if len(words) < operands || operands < 2 && len(words) > operands {
 		return s, fmt.Errorf("%s takes %d names", s.Action, operands)

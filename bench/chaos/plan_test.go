@@ -40,6 +40,7 @@ func TestParse(t *testing.T) {
 		"1s":                          "nothing is to happen",
 		"1s explode":                  "want line",
 		"1s kill":                     "takes 1 names",
+		"1s disk-stall a":             "disk-stall:2s",
 		"1s kill a b":                 "takes 1 names",
 		"1s line a":                   "takes 2 names",
 		"1s mend a":                   "takes 0 names",

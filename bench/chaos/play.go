@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"teahouse/bench/failover"
 	"teahouse/bench/report"
 	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
@@ -114,6 +115,10 @@ func (p *play) take(ctx context.Context, s Step) error {
 	switch s.Action {
 	case "mend":
 		p.lab.Mend()
+	case "wipe":
+		return p.each(s.From, func(name string) error { return p.client.Wipe(ctx, name) })
+	case "disk":
+		return p.each(s.From, func(name string) error { return p.spoil(ctx, name, s.Disk) })
 	case "add":
 		_, err := p.client.Add(ctx, 1, "")
 		return err
@@ -139,6 +144,18 @@ func (p *play) take(ctx context.Context, s Step) error {
 		}
 	}
 	return nil
+}
+
+func (p *play) spoil(ctx context.Context, name string, fault failover.Fault) error {
+	state, err := p.client.State(ctx)
+	if err != nil {
+		return err
+	}
+	i := slices.IndexFunc(state.Processes, func(p cluster.Process) bool { return p.Name == name && p.Runs() })
+	if i < 0 {
+		return fmt.Errorf("%s does not run", name)
+	}
+	return failover.Spoil(ctx, state.Pages(), state.Processes[i], fault)
 }
 
 // kind is what the step is on a timeline.

@@ -49,7 +49,7 @@ func (f Fault) diskString() string {
 func spoilable(ctx context.Context, state cluster.State) error {
 	for _, p := range state.Processes {
 		if p.Role == roleNode && p.Runs() {
-			if err := spoil(ctx, state.Pages(), p, Fault{Disk: "none"}); err != nil {
+			if err := Spoil(ctx, state.Pages(), p, Fault{Disk: "none"}); err != nil {
 				return err
 			}
 		}
@@ -57,8 +57,8 @@ func spoilable(ctx context.Context, state cluster.State) error {
 	return nil
 }
 
-// spoil makes the log store of a node fail. A stall ends by itself.
-func spoil(ctx context.Context, pages status.Client, p cluster.Process, fault Fault) error {
+// Spoil makes the log store of a node fail. A stall ends by itself.
+func Spoil(ctx context.Context, pages status.Client, p cluster.Process, fault Fault) error {
 	ctx, cancel := context.WithTimeout(ctx, spoilWithin)
 	defer cancel()
 	form := url.Values{"kind": {fault.Disk}}
@@ -82,7 +82,7 @@ const spoilWithin = 5 * time.Second
 // victim's end and starts it again, on a disk that is well.
 func (f *Failover) mend(ctx context.Context, v victim) error {
 	if f.cfg.Fault.Disk == diskStall {
-		return spoil(ctx, f.pages, v.process, Fault{Disk: "none"})
+		return Spoil(ctx, f.pages, v.process, Fault{Disk: "none"})
 	}
 	ctx, cancel := context.WithTimeout(ctx, f.cfg.Heal)
 	defer cancel()

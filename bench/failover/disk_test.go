@@ -51,7 +51,7 @@ func TestSpoil(t *testing.T) {
 	if err == nil || !strings.Contains(err.Error(), "-tags faults") {
 		t.Errorf("without the tag: %v", err)
 	}
-	if err := spoil(t.Context(), status.Client{}, node(spoiled), Fault{Disk: diskStall, Stop: 2 * time.Second}); err != nil || asked != "POST /fault stall 2s" {
+	if err := Spoil(t.Context(), status.Client{}, node(spoiled), Fault{Disk: diskStall, Stop: 2 * time.Second}); err != nil || asked != "POST /fault stall 2s" {
 		t.Errorf("asked %q, %v", asked, err)
 	}
 }

@@ -154,7 +154,7 @@ func (f *Failover) fault(ctx context.Context, s *swarm.Swarm) (try Try, err erro
 func (f *Failover) hit(ctx context.Context, v victim) error {
 	switch {
 	case f.cfg.Fault.Disk != "":
-		return spoil(ctx, f.pages, v.process, f.cfg.Fault)
+		return Spoil(ctx, f.pages, v.process, f.cfg.Fault)
 	}
 	return f.client.Kill(ctx, v.name, f.cfg.Fault.signal())
 }
