@@ -52,6 +52,29 @@ func (g *Group) matchOf(id ServerID, term uint64) match {
 	return g.matched[id]
 }
 
+// offer is an attempt to give a follower the lead, and the last index when that was over.
+type offer struct{ term, index uint64 }
+
+// settledAfter is how many more entries a follower must have taken until raft has surely forgotten an offer.
+const settledAfter = 32
+
+func (g *Group) noteOffer(id ServerID, term uint64) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	maps.DeleteFunc(g.offered, func(_ ServerID, o offer) bool { return o.term < term })
+	g.offered[id] = offer{term, g.raft.LastIndex()}
+}
+
+// mayOffer works around hashicorp/raft 1.8: a transfer that has timed out leaves a request with the follower's replication, and the next one waits for that
+// to be taken, without any other way out. If the term ends first, this replica refuses all proposals whenever it leads again.
+func (g *Group) mayOffer(id ServerID, term uint64) bool {
+	has := g.matchOf(id, term).index
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	before := g.offered[id]
+	return before.term != term || has >= min(before.index+settledAfter, g.raft.LastIndex())
+}
+
 // acceptance is when a server last accepted this replica as the leader of a term: by its vote, or by answering a heartbeat.
 type acceptance struct {
 	term uint64

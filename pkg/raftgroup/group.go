@@ -76,6 +76,7 @@ type Group struct {
 	matchedSince time.Time              // first answer in matchedTerm
 	added        map[ServerID]time.Time // members that were added in matchedTerm
 	accepted     map[ServerID]acceptance
+	offered      map[ServerID]offer
 }
 
 func newGroup(h *Host, cfg GroupConfig) *Group {
@@ -91,8 +92,8 @@ func newGroup(h *Host, cfg GroupConfig) *Group {
 		futures:  make(chan *Future, maxInFlight),
 		resolved: make(chan struct{}),
 		changed:  make(chan struct{}),
-		accepted: make(map[ServerID]acceptance),
-		halting:  halting{done: make(chan struct{})},
+		accepted: make(map[ServerID]acceptance), offered: make(map[ServerID]offer),
+		halting: halting{done: make(chan struct{})},
 	}
 	g.fsm = &fsm{g: g, machine: cfg.Machine}
 	g.endRaft = sync.OnceValue(func() error { return g.raft.Shutdown().Error() })
@@ -366,7 +367,7 @@ func (g *Group) member(id ServerID) (Member, bool) {
 
 // Transfer moves the leadership to a voter. It returns nil only when that voter is known to lead;
 // proposals get ErrBusy meanwhile. Errors: ErrNotLeader, ErrNotMember, ErrBusy (the voter is not
-// connected or did not take over in time), ErrStopped, the error of ctx, or one that names the
+// connected, or did not take over in time, now or before and is still behind), ErrStopped, the error of ctx, or one that names the
 // server that leads instead.
 func (g *Group) Transfer(ctx context.Context, to ServerID) error {
 	if m, ok := g.member(to); !ok || !m.Voter {
@@ -385,6 +386,10 @@ func (g *Group) Transfer(ctx context.Context, to ServerID) error {
 	if !g.host.net.Peer(to).Reachable() {
 		return fmt.Errorf("%w: %s is not connected", ErrBusy, to)
 	}
+	if !g.mayOffer(to, before.Term) {
+		return fmt.Errorf("%w: %s has not caught up since the last attempt", ErrBusy, to)
+	}
+	defer g.noteOffer(to, before.Term)
 	election := g.timings().Election
 	start, bound := time.Now(), time.After(2*election)
 	again := time.NewTicker(election / 20)

@@ -1,6 +1,7 @@
 package raftgroup
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -144,31 +145,35 @@ func TestDeadLeader(t *testing.T) {
 	})
 }
 
-// greyTerms counts the terms of 30 s in which the leader's lines lose a third, and it asks its place back whenever it is steady, as its node would.
-func greyTerms(t *testing.T, seed uint64) (terms uint64) {
-	simulated(t, seed, nil, func(t *testing.T, c *cluster, nodes []*node) {
-		term, grey, looks := c.term(), nodes[0], 0
-		c.around(grey, simnet.Line{Loss: 0.35})
-		c.play(30*time.Second, func() {
-			if looks++; !grey.group(1).Steady() || grey.group(1).State().Leading {
-				looks = 0
-			}
-			for _, nd := range nodes[1:] {
-				if g := nd.group(1); looks == 100 && g.State().Leading {
-					go g.Transfer(t.Context(), grey.id)
+// greyRuns is how often grey plays: what a lossy line does is chance, so only sums say something.
+const greyRuns = 4
+
+// grey has the leader's lines lose a third for 30 s, and it asks its place back whenever it is steady, as its node would.
+func grey(t *testing.T) (terms uint64, asked int) {
+	for seed := range uint64(greyRuns) {
+		simulated(t, seed, nil, func(t *testing.T, c *cluster, nodes []*node) {
+			term, grey, looks := c.term(), nodes[0], 0
+			c.around(grey, simnet.Line{Loss: 0.35})
+			c.play(30*time.Second, func() {
+				if looks++; !grey.group(1).Steady() || grey.group(1).State().Leading {
+					looks = 0
 				}
-			}
+				for _, nd := range nodes[1:] {
+					if g := nd.group(1); looks == 100 && g.State().Leading {
+						looks, asked = 0, asked+1
+						go g.Transfer(t.Context(), grey.id)
+					}
+				}
+			})
+			terms += c.term() - term
 		})
-		terms = c.term() - term
-	})
-	return terms
+	}
+	return terms, asked
 }
 
 func TestGreyLeader(t *testing.T) {
-	for seed := range uint64(3) {
-		if terms := greyTerms(t, seed); terms > 3 {
-			t.Errorf("seed %d: %d terms", seed, terms)
-		}
+	if terms, asked := grey(t); terms > 3*greyRuns || asked > 3*greyRuns {
+		t.Errorf("%d terms in %d runs, and it has asked %d times", terms, greyRuns, asked)
 	}
 }
 
@@ -306,4 +311,25 @@ func TestPowerCut(t *testing.T) {
 			}
 		})
 	}
+}
+
+// A lead that is offered again and again to a follower whose entries crawl leaves nothing behind that would stop the group when this host leads again.
+func TestTransferToOneWhoIsBehind(t *testing.T) {
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		leader, slow := nodes[0], nodes[1]
+		c.net.Set(string(leader.id), string(slow.id), simnet.Line{Rate: 50_000})
+		c.fill(1, strings.Repeat("x", 5000), 200)
+		for range 3 {
+			if err := leader.group(1).Transfer(t.Context(), slow.id); !errors.Is(err, ErrBusy) {
+				t.Fatalf("to one who is behind: %v", err)
+			}
+		}
+		c.around(leader, simnet.Line{Break: simnet.Reset})
+		until(t, "the lease to end", func() bool { return !leader.group(1).State().Leading })
+		c.net.Mend()
+		c.propose(1, "meanwhile")
+		until(t, "the lead to be back", func() bool { return c.leader(1).group(1).Transfer(t.Context(), leader.id) == nil })
+		c.propose(1, "after")
+		until(t, "the lead to go to who was behind", func() bool { return c.leader(1).group(1).Transfer(t.Context(), slow.id) == nil })
+	})
 }

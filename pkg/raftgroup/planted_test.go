@@ -41,9 +41,7 @@ func TestPlantedLines(t *testing.T) {
 		t.Error("voters that do not ask their leader keep it")
 	}
 	planted.Choose(planted.NoDamping)
-	for seed := uint64(0); greyTerms(t, seed) <= 3; seed++ {
-		if seed == 20 {
-			t.Fatal("a grey leader that asks its place back at once costs no terms")
-		}
+	if _, asked := grey(t); asked <= 3*greyRuns {
+		t.Errorf("a grey leader that is never unsteady asks its place back only %d times", asked)
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"teahouse/bench/chaos"
 	"teahouse/deploy/systest/netlab"
+	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/simnet"
 )
 
@@ -96,6 +97,9 @@ func TestPlansMeetTheirAims(t *testing.T) {
 			plan, err := chaos.Open(name)
 			if err != nil {
 				t.Fatal(err)
+			}
+			if raftgroup.DefaultTimings() == raftgroup.SlowTimings() { // with the race detector
+				longest = patience
 			}
 			simulate(t, 1, 3, 2, nil, func(w *world) {
 				sum := w.play(func() { w.follow(plan) })
