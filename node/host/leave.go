@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -253,34 +254,32 @@ func (n *node) give(ctx context.Context, group *raftgroup.Group, to target) bool
 
 // registered is this node's entry in the registry, which the node removes when it leaves.
 type registered struct {
-	mu    sync.Mutex
-	entry registry.Registration
-	ended bool
+	entry atomic.Pointer[registry.Registration]
+	ended atomic.Bool
 }
 
 // begin registers the node, or registers it again; after end it has no effect.
 func (r *registered) begin(ctx context.Context, reg registry.Registry, self registry.Instance) error {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.ended {
+	if r.ended.Load() {
 		return nil
 	}
 	entry, err := reg.Register(ctx, self)
-	if err == nil {
-		r.entry = entry
+	if err != nil {
+		return err
 	}
-	return err
+	if r.entry.Store(&entry); r.ended.Load() { // meanwhile
+		r.end()
+	}
+	return nil
 }
 
 // end deregisters the node, for good. If the registry is down, the entry will expire by itself.
 func (r *registered) end() {
 	ctx, cancel := context.WithTimeout(context.Background(), deregisterTimeout)
 	defer cancel()
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.ended = true
-	if r.entry != nil {
-		_ = r.entry.Close(ctx)
+	r.ended.Store(true)
+	if entry := r.entry.Load(); entry != nil {
+		_ = (*entry).Close(ctx)
 	}
 }
 

@@ -48,7 +48,7 @@ type Registry struct {
 	file              string        // Config.Known
 	ended             chan struct{} // closed by Close
 
-	turn     sync.Mutex               // held while an entry is written, so that no older one replaces it
+	turn     chan struct{}            // held while an entry is written, so that no older one replaces it
 	kept     map[string]*registration // guarded by turn; by instance ID
 	renewing bool                     // guarded by turn; renew runs
 	number   uint64                   // guarded by turn; of the newest entry
@@ -72,7 +72,7 @@ func New(cfg Config) (*Registry, error) {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}
 	return &Registry{
-		Registry: cfg.Registry, creds: cfg.Credentials, log: cfg.Logger, file: cfg.Known, ended: make(chan struct{}),
+		Registry: cfg.Registry, creds: cfg.Credentials, log: cfg.Logger, file: cfg.Known, ended: make(chan struct{}), turn: make(chan struct{}, 1),
 		kept: make(map[string]*registration), seen: seen{newest: make(map[string]order)},
 	}, nil
 }
@@ -110,8 +110,10 @@ func (r *Registry) Register(ctx context.Context, i registry.Instance) (registry.
 	if self := r.creds.Self(); i.Role != self.Role || i.Name != self.Name {
 		return nil, fmt.Errorf("%w: %s %s cannot be registered by %s", registry.ErrInvalidInstance, i.Role, i.Name, self)
 	}
-	r.takeTurn()
-	defer r.turn.Unlock()
+	if err := r.takeTurn(ctx); err != nil {
+		return nil, err
+	}
+	defer r.endTurn()
 	g := &registration{registry: r, instance: i}
 	if err := g.write(ctx); err != nil {
 		return nil, err
@@ -126,13 +128,20 @@ func (r *Registry) Register(ctx context.Context, i registry.Instance) (registry.
 	return g, nil
 }
 
-// takeTurn locks turn. Nobody waits for a renewal that the next registry holds up.
-func (r *Registry) takeTurn() {
+// takeTurn waits for turn until ctx ends. Nobody waits for a renewal that the next registry holds up.
+func (r *Registry) takeTurn(ctx context.Context) error {
 	r.mu.Lock()
 	r.hurryLocked()
 	r.mu.Unlock()
-	r.turn.Lock()
+	select {
+	case r.turn <- struct{}{}:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
 }
+
+func (r *Registry) endTurn() { <-r.turn }
 
 // hurryLocked ends a renewal that is under way; mu is held.
 func (r *Registry) hurryLocked() {
@@ -169,8 +178,10 @@ func (g *registration) write(ctx context.Context) (err error) {
 // Close implements registry.Registration.
 func (g *registration) Close(ctx context.Context) error {
 	r := g.registry
-	r.takeTurn()
-	defer r.turn.Unlock()
+	if err := r.takeTurn(ctx); err != nil {
+		return err
+	}
+	defer r.endTurn()
 	if r.kept[g.instance.ID] != g { // closed, or replaced
 		return nil
 	}
@@ -200,8 +211,8 @@ func (r *Registry) renew() {
 
 // renewAll renews what is due until ctx ends, and reports whether anything is registered.
 func (r *Registry) renewAll(ctx context.Context) bool {
-	r.turn.Lock()
-	defer r.turn.Unlock()
+	r.turn <- struct{}{}
+	defer r.endTurn()
 	for _, g := range r.kept {
 		since := time.Now().Round(0).Sub(g.written)
 		if ctx.Err() != nil || 0 <= since && since < renewEvery && g.serial == r.creds.Serial() { // below 0: the clock was put back

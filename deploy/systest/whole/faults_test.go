@@ -16,6 +16,7 @@ import (
 
 var (
 	seeds = flag.Uint64("seeds", 2, "how many clusters TestSeeds breaks")
+	stall = flag.Duration("stall", time.Minute, "for how long simulated time may stand still")
 	shown = flag.Int("log", 200, "how many lines of the processes' log a test shows that has failed")
 )
 

@@ -12,8 +12,11 @@ import (
 	"net/netip"
 	"os"
 	"path/filepath"
+	"regexp"
+	"runtime/pprof"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -69,6 +72,7 @@ type process struct {
 	*simnet.Process
 	end   context.CancelFunc
 	ended chan struct{}
+	dead  atomic.Bool
 }
 
 // log is shown if the test fails.
@@ -85,7 +89,7 @@ func (l *log) Write(p []byte) (int, error) {
 
 // simulate starts a cluster, and has it play. tune may be nil.
 func simulate(t *testing.T, seed uint64, nodes, gateways int, tune func(*host.Config), play func(*world)) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble(t, func(t *testing.T) {
 		w := &world{
 			t: t, net: simnet.New(seed), rand: rand.New(rand.NewPCG(seed, 1)), dir: t.TempDir(), founders: nodes, tune: tune,
 			running: make(map[string]*process), disks: make(map[string]*vfs.MemFS),
@@ -107,6 +111,42 @@ func simulate(t *testing.T, seed uint64, nodes, gateways int, tune func(*host.Co
 		w.rest()
 		play(w)
 	})
+}
+
+// bubble is synctest.Test. Simulated time stands still for good when somebody waits for a mutex whose holder waits for time, which real time would
+// resolve: such a run is left behind, and made again. A real deadlock comes back.
+func bubble(t *testing.T, run func(*testing.T)) {
+	for range 3 {
+		var ticks atomic.Int64
+		ended := make(chan struct{})
+		go func() {
+			defer close(ended)
+			synctest.Test(t, func(t *testing.T) {
+				go func() {
+					for tick := time.Tick(100 * time.Millisecond); ; ticks.Add(1) {
+						select {
+						case <-tick:
+						case <-t.Context().Done():
+							return
+						}
+					}
+				}()
+				run(t)
+			})
+		}()
+		for seen := int64(-1); seen != ticks.Load(); {
+			seen = ticks.Load()
+			select {
+			case <-ended:
+				return
+			case <-time.After(*stall):
+			}
+		}
+		var stacks strings.Builder
+		pprof.Lookup("goroutine").WriteTo(&stacks, 2)
+		t.Log("simulated time stands still:", regexp.MustCompile(`(?s)goroutine \d+ \[sync\.(RW)?Mutex.*?\n\n`).FindAllString(stacks.String(), -1))
+	}
+	t.Fatal("it did so each time")
 }
 
 func (w *world) close() {
@@ -181,7 +221,7 @@ func (w *world) start(name string) {
 	w.running[name] = p
 	go func() {
 		defer close(p.ended)
-		if err := run(ctx); err != nil && ctx.Err() == nil {
+		if err := run(ctx); err != nil && !p.dead.Load() {
 			w.t.Errorf("%s has ended: %v", name, err)
 		}
 	}()
@@ -246,6 +286,7 @@ func (w *world) kill(names ...string) { w.crash(100, names...) }
 // crash is kill by a power cut, which keeps only so many percent of what was not synced.
 func (w *world) crash(percent int, names ...string) {
 	for _, name := range names {
+		w.running[name].dead.Store(true)
 		w.running[name].Kill()
 	}
 	for _, name := range names {

@@ -28,6 +28,8 @@
 //   cluster.why     Why          the coordinator's leader
 //   cluster.maintain  Maintain   the coordinator's leader
 //   cluster.place   Place        the coordinator's leader
+//   cluster.fetch   Fetch        the coordinator's leader; this message and the next are in coordpb
+//   cluster.who     Who          the coordinator's leader
 //   cluster.collect Collect      any node
 //   cluster.verbose Verbose      any node
 //   cluster.seat    Seated       the leader of the table's shard
