@@ -93,7 +93,7 @@ func TestCallWaitsForItsList(t *testing.T) {
 		expect("without their lists")
 		h.SetMembers(list(2, "node-1"))
 		expect("with the list of one", wirepb.Code_OK)
-		time.Sleep(1)
+		time.Sleep(time.Nanosecond)
 		expect("when the time is over", wirepb.Code_BUSY)
 		h.SetMembers(list(3, "node-1"))
 		expect("too late")
