@@ -30,6 +30,11 @@ test("who looks elsewhere is told of his table, also where a page may show no no
           throw new TypeError("Illegal constructor"); // as on Android
         },
       });
+      const show = ServiceWorkerRegistration.prototype.showNotification;
+      ServiceWorkerRegistration.prototype.showNotification = async function (...what) {
+        await show.apply(this, what);
+        document.documentElement.dataset.notified = "";
+      };
       localStorage.setItem("teahouse.settings", JSON.stringify({ notify: true }));
     });
   });
@@ -42,6 +47,7 @@ test("who looks elsewhere is told of his table, also where a page may show no no
   await player.tap("form .main");
   await hide(true);
   await player.tap(".hero .main");
+  await player.until("html[data-notified]"); // to list notifications while one is on its way may lose it
   await expect.poll(shown).toBe(1);
   await hide(false);
   await expect.poll(shown).toBe(0);
