@@ -92,7 +92,7 @@ func Open(cfg Config) (*Roster, error) {
 		err = proto.Unmarshal(data, kept)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("roster: %s: %w", cfg.File, err)
+		return nil, fmt.Errorf("roster: %s cannot be read; if it is damaged, give the node an empty folder, and it gets its tables from the others: %w", cfg.File, err)
 	}
 	if kept.GetServer() == cfg.Server {
 		r.take(kept.GetView())
