@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"teahouse/pkg/raftgroup/transport"
+
 	"github.com/hashicorp/raft"
 )
 
@@ -29,12 +31,22 @@ func (c *cluster) step(id GroupID, change Change) {
 	}
 }
 
+// reach returns a peer once it answers: after its restart a dial that has failed is not repeated at once. A pre-vote changes nothing.
+func reach(t *testing.T, from, to *node, id GroupID) *transport.Peer {
+	t.Helper()
+	peer := from.host.net.Peer(to.id)
+	until(t, "an answer", func() bool {
+		return peer.PreVote(uint32(id), new(raft.RequestPreVoteRequest), new(raft.RequestPreVoteResponse), testTimeout, nil) == nil
+	})
+	return peer
+}
+
 // elect makes another server ask for a vote, with the newest log that there can be, and reports whether it gets it.
 func elect(t *testing.T, from, to *node, id GroupID, term uint64) bool {
 	t.Helper()
 	var vote raft.RequestVoteResponse
 	var preVote raft.RequestPreVoteResponse
-	peer := from.host.net.Peer(to.id)
+	peer := reach(t, from, to, id)
 	if err := peer.PreVote(uint32(id), &raft.RequestPreVoteRequest{Term: term, LastLogIndex: 1 << 40, LastLogTerm: term}, &preVote, testTimeout, nil); err != nil {
 		t.Fatal(err)
 	}
@@ -99,7 +111,7 @@ func TestForget(t *testing.T) {
 			Servers: []raft.Server{{ID: raft.ServerID(gone.id), Address: raft.ServerAddress(gone.id)}},
 		})}
 		var done raft.AppendEntriesResponse
-		if err := leader.host.net.Peer(gone.id).Append(1, &raft.AppendEntriesRequest{
+		if err := reach(t, leader, gone, 1).Append(1, &raft.AppendEntriesRequest{
 			Term: g.State().Term, Entries: []*raft.Log{&first}, LeaderCommitIndex: 1,
 		}, &done, nil); err != nil || !done.Success {
 			t.Fatal(err, done)
@@ -170,7 +182,7 @@ func votesTwice(t *testing.T) bool {
 	}
 	first := raft.Log{Index: 1, Term: 1, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(all)}
 	var done raft.AppendEntriesResponse
-	if err := leader.host.net.Peer(gone.id).Append(1, &raft.AppendEntriesRequest{
+	if err := reach(t, leader, gone, 1).Append(1, &raft.AppendEntriesRequest{
 		Term: g.State().Term, Entries: []*raft.Log{&first}, LeaderCommitIndex: 1,
 	}, &done, nil); err != nil || !done.Success {
 		t.Fatal(err, done.Success)
