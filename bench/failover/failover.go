@@ -110,15 +110,17 @@ func (f Fault) signal() syscall.Signal {
 type Try struct {
 	Victim      string       `json:"victim"`
 	Fault       string       `json:"fault"`
-	DetectionMS *float64     `json:"detection_ms"`            // until the first other node noted it; null if none did, as for a gateway
-	LeaderMS    *float64     `json:"leader_ms"`               // until the first of its groups had a new leader that serves; null if it led none
-	AllMS       *float64     `json:"all_leaders_ms"`          // until the last of them had
-	GapMS       float64      `json:"gap_ms"`                  // longest answer to a move in the whole try
-	FaultGapMS  float64      `json:"fault_gap_ms"`            // the same until the victim was brought back
-	HealGapMS   float64      `json:"heal_gap_ms"`             // the same until all was healed, before the hands were played out
-	OutageMS    float64      `json:"longest_outage_ms"`       // longest outage of a player in the whole try; see package outage
-	FaultOutMS  float64      `json:"fault_longest_outage_ms"` // the same until the victim was brought back
-	HealOutMS   float64      `json:"heal_longest_outage_ms"`  // the same until all was healed
+	DetectionMS *float64     `json:"detection_ms"`             // until the first other node noted it; null if none did, as for a gateway
+	LeaderMS    *float64     `json:"leader_ms"`                // until the first of its groups had a new leader that serves; null if it led none
+	AllMS       *float64     `json:"all_leaders_ms"`           // until the last of them had
+	GapMS       float64      `json:"gap_ms"`                   // longest answer to a move in the whole try
+	FaultGapMS  float64      `json:"fault_gap_ms"`             // the same from the fault until the victim was brought back
+	HealGapMS   float64      `json:"heal_gap_ms"`              // the same until all was healed, before the hands were played out
+	BackGapMS   float64      `json:"return_gap_ms"`            // the same of that second part alone: what the victim's return costs
+	OutageMS    float64      `json:"longest_outage_ms"`        // longest outage of a player in the whole try; see package outage
+	FaultOutMS  float64      `json:"fault_longest_outage_ms"`  // the same from the fault until the victim was brought back
+	HealOutMS   float64      `json:"heal_longest_outage_ms"`   // the same until all was healed
+	BackOutMS   float64      `json:"return_longest_outage_ms"` // the same of that second part alone
 	OutageCause string       `json:"longest_outage_cause"`
 	Felt        int          `json:"players_1s"` // who were out for 1 s or more
 	Unreachable int          `json:"prompts_unreachable"`
@@ -145,6 +147,8 @@ type Result struct {
 	All       Quantiles `json:"all_leaders_ms"`
 	Gap       Quantiles `json:"gap_ms"`
 	Longest   Quantiles `json:"longest_outage_ms"`
+	FaultGap  Quantiles `json:"fault_gap_ms"`
+	BackGap   Quantiles `json:"return_gap_ms"`
 	Turns     []Turn    `json:"turns,omitempty"` // of faults that took turns
 
 	Latency  report.Millis    `json:"move_latency_ms"` // of the moves of all tries

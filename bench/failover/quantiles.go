@@ -48,5 +48,7 @@ func (r *Result) summarize() {
 	r.Detection = overTries(r.Tries, func(t Try) *float64 { return t.DetectionMS })
 	r.Leader, r.All = overTries(r.Tries, leaderMS), overTries(r.Tries, allMS)
 	r.Gap = overTries(r.Tries, func(t Try) *float64 { return &t.GapMS })
+	r.FaultGap = overTries(r.Tries, func(t Try) *float64 { return &t.FaultGapMS })
+	r.BackGap = overTries(r.Tries, func(t Try) *float64 { return &t.BackGapMS })
 	r.Longest = overTries(r.Tries, func(t Try) *float64 { return &t.OutageMS })
 }

@@ -16,6 +16,10 @@ import (
 // longPlay is the duration of a try's swarm; it is stopped long before.
 const longPlay = time.Hour
 
+// undisturbed is how long after a fault no node is asked for its status, which would take the processors that elections need. Nodes
+// note themselves since when they serve.
+const undisturbed = 100 * time.Millisecond
+
 // try runs a swarm, breaks something, brings it back and audits.
 func (f *Failover) try(ctx context.Context, number uint64) (Try, error) {
 	ctx, cancel := context.WithCancel(ctx)
@@ -92,6 +96,7 @@ func (f *Failover) fault(ctx context.Context, s *swarm.Swarm) (try Try, err erro
 	if err := f.aim(ctx, busy); err != nil {
 		return try, err
 	}
+	s.Lap() // all begin their hands at once, which is not the fault's
 	began, moves := time.Now(), s.Moves()
 	if err := f.hit(ctx, v); err != nil {
 		return try, err
@@ -111,6 +116,9 @@ func (f *Failover) fault(ctx context.Context, s *swarm.Swarm) (try Try, err erro
 		}
 	}
 
+	if err := sleep(ctx, time.Until(began.Add(undisturbed))); err != nil {
+		return try, err
+	}
 	next, err := f.newLeaders(ctx, v, began)
 	if err != nil {
 		return try, err
@@ -120,7 +128,7 @@ func (f *Failover) fault(ctx context.Context, s *swarm.Swarm) (try Try, err erro
 	if err := sleep(ctx, rest); err != nil {
 		return try, err
 	}
-	try.FaultGapMS, try.FaultOutMS = float64(s.LongestGap().Microseconds())/1000, float64(s.LongestOutage().Microseconds())/1000
+	try.FaultGapMS, try.FaultOutMS = lap(s)
 	if f.cfg.Role == Database {
 		if try.Outage, err = f.outage(ctx, s.Moves()-moves); err != nil {
 			return try, err
@@ -143,11 +151,18 @@ func (f *Failover) fault(ctx context.Context, s *swarm.Swarm) (try Try, err erro
 		return try, err
 	}
 	err = sleep(ctx, f.cfg.Calm)
-	try.HealGapMS, try.HealOutMS = float64(s.LongestGap().Microseconds())/1000, float64(s.LongestOutage().Microseconds())/1000
+	try.BackGapMS, try.BackOutMS = lap(s)
+	try.HealGapMS, try.HealOutMS = max(try.FaultGapMS, try.BackGapMS), max(try.FaultOutMS, try.BackOutMS)
 	if err == nil && f.cfg.Fault.Wipe {
 		err = f.prove(ctx, s, v)
 	}
 	return try, err
+}
+
+// lap returns the longest gap and outage since the last lap, in milliseconds.
+func lap(s *swarm.Swarm) (gap, outage float64) {
+	defer s.Lap()
+	return float64(s.LongestGap().Microseconds()) / 1000, float64(s.LongestOutage().Microseconds()) / 1000
 }
 
 // hit does it. The data of who is to lose it goes once it is known what that hit.
