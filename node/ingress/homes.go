@@ -44,7 +44,7 @@ func (in *Ingress) atHome(service Handler) Handler {
 			service(from, req, reply)
 		case req.Members > own.members:
 			in.await(req.Members, func() { handle(from, req, reply) }, reply)
-		case req.Player == 0 || own.of(req.Player) == in.cfg.Link.Transport.Self().Name:
+		case req.Player == 0 || own.of(req.Player) == in.self.Name:
 			service(from, req, reply)
 		default: // the newer list is ahead of this answer, on the same link
 			in.counts.moved.Add(1)

@@ -53,8 +53,9 @@ type Config struct {
 // Ingress accepts links and dispatches requests. It is safe for concurrent use.
 type Ingress struct {
 	// Immutable.
-	cfg Config
-	log *slog.Logger
+	cfg  Config
+	self peer.Identity
+	log  *slog.Logger
 
 	groups  atomic.Pointer[map[game.GroupID]Group]         // replaced under mu
 	peers   atomic.Pointer[map[peer.Identity][]*link.Conn] // replaced under mu; two are twins
@@ -79,7 +80,7 @@ func New(cfg Config) (*Ingress, error) {
 	if cfg.Link, err = cfg.Link.WithDefaults(); err != nil {
 		return nil, err
 	}
-	in := &Ingress{cfg: cfg, log: cfg.Link.Logger, leading: make(map[uint32]*linkpb.Announce)}
+	in := &Ingress{cfg: cfg, self: cfg.Link.Transport.Self(), log: cfg.Link.Logger, leading: make(map[uint32]*linkpb.Announce)}
 	in.homes.Store(&homes{})
 	in.atHomes = make(map[string]Handler, len(cfg.Services))
 	for method, service := range cfg.Services {
@@ -129,8 +130,7 @@ func (in *Ingress) Gateways() []string {
 // then broken: the client will ask for what it missed. While one process takes over a gateway from another, both get it, and who has the session
 // forwards it.
 func (in *Ingress) Push(gateway string, m *linkpb.Push) bool {
-	self := in.cfg.Link.Transport.Self()
-	links := (*in.peers.Load())[peer.Identity{Cluster: self.Cluster, Role: peer.RoleGateway, Name: gateway}]
+	links := (*in.peers.Load())[peer.Identity{Cluster: in.self.Cluster, Role: peer.RoleGateway, Name: gateway}]
 	if len(links) == 0 {
 		in.counts.pushesUnlinked.Add(1)
 		return false

@@ -2,6 +2,7 @@ package gormstore
 
 import (
 	"database/sql"
+	"strconv"
 	"strings"
 
 	"gorm.io/gorm"
@@ -27,7 +28,20 @@ func (d sqliteDialector) Initialize(db *gorm.DB) error {
 	})
 	// It locks the whole file, so a row cannot be locked besides.
 	db.ClauseBuilders["FOR"] = func(clause.Clause, clause.Builder) {}
+	db.ClauseBuilders["LIMIT"] = writeLimit
 	return nil
+}
+
+// writeLimit writes the numbers out: SQLite compiles a statement anew whenever a value is bound to its LIMIT.
+func writeLimit(c clause.Clause, b clause.Builder) {
+	limit, rows := c.Expression.(clause.Limit), -1 // all
+	if limit.Limit != nil {
+		rows = *limit.Limit
+	}
+	b.WriteString("LIMIT " + strconv.Itoa(rows))
+	if limit.Offset > 0 {
+		b.WriteString(" OFFSET " + strconv.Itoa(limit.Offset))
+	}
 }
 
 func (sqliteDialector) Migrator(*gorm.DB) gorm.Migrator { return nil }

@@ -24,7 +24,8 @@ type refill struct {
 // brought back to the start, once in game.RefillEvery.
 func (s *Store) Points(ctx context.Context, id game.PlayerID, least int64, now time.Time) (points int64, err error) {
 	err = s.read(ctx, func(db *gorm.DB) error {
-		_, points, err = pointsOf(db, id)
+		has, err := purseOf(db, id)
+		points = has.points()
 		return err
 	})
 	if err == nil && points < min(least, game.StartPoints) {
@@ -46,28 +47,36 @@ func (s *Store) refill(ctx context.Context, id game.PlayerID, now time.Time) (po
 		if err := query.Where("player = ?", int64(id)).Take(&p).Error; err != nil {
 			return err
 		}
-		var given refill
-		if given, points, err = pointsOf(tx, id); err != nil {
+		has, err := purseOf(tx, id)
+		if points = has.points(); err != nil || points >= game.StartPoints || now.Sub(time.UnixMilli(has.LastMs)) < game.RefillEvery {
 			return err
 		}
-		if points >= game.StartPoints || now.Sub(time.UnixMilli(given.LastMs)) < game.RefillEvery {
-			return nil
-		}
-		given = refill{int64(id), given.Points + game.StartPoints - points, given.Times + 1, now.UnixMilli()}
+		given := refill{int64(id), has.Given + game.StartPoints - points, has.Times + 1, now.UnixMilli()}
 		points = game.StartPoints
 		return tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&given).Error
 	})
 	return points, err
 }
 
-// pointsOf reads what a player was given, and has.
-func pointsOf(db *gorm.DB, id game.PlayerID) (given refill, points int64, err error) {
-	var p player
-	err = errors.Join(
-		ignoreNone(db.Session(&gorm.Session{}).Where("player = ?", int64(id)).Take(&p).Error),
-		ignoreNone(db.Session(&gorm.Session{}).Where("player = ?", int64(id)).Take(&given).Error),
-	)
-	return given, game.StartPoints + p.Score + given.Points, err
+// purse is what a player's points follow from. All zero is one who has played nothing.
+type purse struct {
+	Score  int64 // of his hands
+	Given  int64 // by refills
+	Times  uint64
+	LastMs int64
+}
+
+func (p purse) points() int64 { return game.StartPoints + p.Score + p.Given }
+
+// The columns of a purse, and their tables. Only who has played is given anything.
+const (
+	purseColumns = "p.score, r.points AS given, r.times, r.last_ms"
+	purseTables  = "players p LEFT JOIN refills r ON r.player = p.player"
+)
+
+func purseOf(db *gorm.DB, id game.PlayerID) (p purse, err error) {
+	err = db.Raw("SELECT "+purseColumns+" FROM "+purseTables+" WHERE p.player = ?", int64(id)).Find(&p).Error
+	return p, err
 }
 
 func ignoreNone(err error) error {

@@ -91,21 +91,22 @@ func (s *Store) Hands(ctx context.Context, id game.PlayerID, before uint64, limi
 
 // Profile implements game.Results.
 func (s *Store) Profile(ctx context.Context, id game.PlayerID) (game.Profile, error) {
-	var p player
-	var points, shown int64
-	err := s.read(ctx, func(db *gorm.DB) (err error) {
-		if _, points, err = pointsOf(db, id); err != nil {
-			return err
-		}
-		if shown, err = shownRating(db, id); err != nil {
-			return err
-		}
-		return db.Where("player = ?", int64(id)).Take(&p).Error
+	var row struct {
+		Purse     purse `gorm:"embedded"`
+		Name      string
+		Hands     uint64
+		Mu, Sigma float64
+		Rounds    uint64
+	}
+	err := s.read(ctx, func(db *gorm.DB) error {
+		return db.Raw("SELECT "+purseColumns+", p.name, p.hands, s.mu, s.sigma, s.rounds FROM "+purseTables+
+			" LEFT JOIN skills s ON s.player = p.player AND s.mode = ? WHERE p.player = ?", allModes, int64(id)).Take(&row).Error
 	})
 	if err != nil {
 		return game.Profile{}, fmt.Errorf("gormstore: profile of player %d: %w", id, notFound(err))
 	}
-	return game.Profile{Player: id, Name: p.Name, Rating: shown, Score: p.Score, Hands: p.Hands, Points: points}, nil
+	shown := skill{Mu: row.Mu, Sigma: row.Sigma, Rounds: row.Rounds}.rating().Shown()
+	return game.Profile{Player: id, Name: row.Name, Rating: shown, Score: row.Purse.Score, Hands: row.Hands, Points: row.Purse.points()}, nil
 }
 
 // Settlement is a stored result, for tools that audit it.

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	_ "github.com/ncruces/go-sqlite3/driver" // database/sql's "sqlite3", without C
+	sqlite "github.com/ncruces/go-sqlite3/driver" // without C
 	"github.com/pressly/goose/v3"
 	"gorm.io/gorm"
 
@@ -72,7 +72,11 @@ func openSQLite(path string, busy time.Duration, pragmas ...string) (*sql.DB, er
 		"_pragma": append([]string{fmt.Sprintf("busy_timeout(%d)", busy.Milliseconds())}, pragmas...),
 	}
 	uri := url.URL{Scheme: "file", Path: filepath.ToSlash(path), RawQuery: strings.ReplaceAll(query.Encode(), "+", "%20")} // SQLite takes + for itself
-	return sql.Open("sqlite3", uri.String())
+	connector, err := new(sqlite.SQLite).OpenConnector(uri.String())
+	if err != nil {
+		return nil, fmt.Errorf("gormstore: %w", err)
+	}
+	return sql.OpenDB(keepingConnector{connector}), nil
 }
 
 // sqliteLocked uses the write lock of a separate database, because schema changes and the change to

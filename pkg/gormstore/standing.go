@@ -169,13 +169,6 @@ func (s skill) rating() rating.Rating {
 	return rating.Rating{Mu: s.Mu, Sigma: s.Sigma}
 }
 
-// shownRating is a player's over all modes.
-func shownRating(db *gorm.DB, id game.PlayerID) (int64, error) {
-	var s skill
-	err := db.Where("player = ? AND mode = ?", int64(id), allModes).Take(&s).Error
-	return s.rating().Shown(), ignoreNone(err)
-}
-
 // markChanged notes whose standing the boards have to be told, and the last hand that has changed it; 0 = none has.
 func markChanged(tx *gorm.DB, ids []int64, settlements map[int64]int64) error {
 	rows := make([]changedPlayer, len(ids))

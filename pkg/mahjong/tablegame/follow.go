@@ -26,7 +26,7 @@ func (g *sichuan) Follow(seat int, rules, view []byte) (game.Follower, error) {
 	if seat < game.Public || seat >= mahjong.Seats {
 		return nil, fmt.Errorf("tablegame: no seat %d", seat)
 	}
-	parsed, err := mahjong.ParseRules(rules)
+	parsed, err := g.read.of(rules)
 	if err != nil {
 		return nil, fmt.Errorf("tablegame: %w", err)
 	}

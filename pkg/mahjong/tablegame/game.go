@@ -119,8 +119,8 @@ const newest = 6
 // replicas that do not know it.
 func (*sichuan) Version() uint32 { return newest }
 
-func (*sichuan) Rules(overrides []byte) ([]byte, error) {
-	rules, err := mahjong.ParseRules(overrides)
+func (g *sichuan) Rules(overrides []byte) ([]byte, error) {
+	rules, err := g.read.of(overrides)
 	if err != nil {
 		return nil, game.Errorf(wirepb.Code_RULES_INVALID, "%v", err)
 	}

@@ -1,12 +1,10 @@
 package tablegame
 
-import "teahouse/pkg/mahjong"
-
 // Mode implements game.Varied.
-func (s *sichuan) Mode(rules []byte) string {
-	r, err := mahjong.ParseRules(rules)
+func (g *sichuan) Mode(rules []byte) string {
+	r, err := g.read.of(rules)
 	if err != nil {
-		return s.Name()
+		return g.Name()
 	}
 	return r.Mode
 }

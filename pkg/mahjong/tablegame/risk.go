@@ -1,13 +1,11 @@
 package tablegame
 
-import "teahouse/pkg/mahjong"
-
 // fanWithoutCap stands for hands whose value has no bound.
 const fanWithoutCap = 5
 
 // Risk implements game.Risky: three self-drawn wins of others, each at the cap.
-func (*sichuan) Risk(rules []byte) uint32 {
-	r, err := mahjong.ParseRules(rules)
+func (g *sichuan) Risk(rules []byte) uint32 {
+	r, err := g.read.of(rules)
 	if err != nil {
 		return 1
 	}

@@ -6,8 +6,11 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// maxRuleSets bounds the cached rule sets. A node meets a handful; any more are read at each deal.
-const maxRuleSets = 64
+const (
+	// maxRuleSets bounds the cached rule sets. Queues have a handful, but rooms have any: so a full cache begins anew, and the usual ones come back.
+	maxRuleSets = 64
+	maxRuleText = 4 << 10 // bytes; a longer one is read each time
+)
 
 // ruleSets caches what the rules say that tables are dealt by. The zero value is empty.
 type ruleSets struct {
@@ -23,16 +26,14 @@ func (r *ruleSets) of(text []byte) (mahjong.Rules, error) {
 		return rules, nil
 	}
 	rules, err := mahjong.ParseRules(text)
-	if err != nil || rules.Balances != ([mahjong.Seats]int{}) { // these may differ from table to table
+	if err != nil || len(text) > maxRuleText || rules.Balances != ([mahjong.Seats]int{}) { // balances may differ from table to table
 		return rules, err
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.kept == nil {
+	if r.kept == nil || len(r.kept) == maxRuleSets {
 		r.kept = make(map[string]mahjong.Rules)
 	}
-	if len(r.kept) < maxRuleSets {
-		r.kept[string(text)] = rules
-	}
+	r.kept[string(text)] = rules
 	return rules, nil
 }
