@@ -34,7 +34,7 @@ type replica struct {
 	// on disk
 	term     uint64
 	log      []logged // index i at log[i-1]
-	unsynced int      // entries at its end that a crash takes back: only a leader's, which has sent them to nobody
+	unsynced int      // entries at its end that a crash takes back: only a leader's
 	snapshot []byte   // nil = none
 	snapped  uint64   // index of it
 	buried   position // where the log ended that was deleted here, see raftgroup.Host.Forget
@@ -117,6 +117,7 @@ func (r *replica) propose(data []byte) *future {
 		f.index, f.term = r.last(), r.term
 		r.futures[f.index] = f
 		r.unsynced++
+		r.sendAhead()
 		r.n.after(w.between(0, time.Millisecond), r.sync)
 		if w.fault(w.plan.crash) {
 			w.crash(r.n)
@@ -127,10 +128,20 @@ func (r *replica) propose(data []byte) *future {
 	return f
 }
 
-// sync has a leader's entries on its disk, and only then sends them.
+// sendAhead sends the entry that is not synced yet to the voters that have all others.
+func (r *replica) sendAhead() {
+	for _, o := range r.g.replicas {
+		if o != r && r.conf().votes(o.n.server()) && r.match[o] == r.last()-1 {
+			r.send(o, slices.Clip(r.log))
+		}
+	}
+}
+
+// sync has a leader's entries on its disk, and only then lets them count.
 func (r *replica) sync() {
 	if r.unsynced = 0; r.leading {
 		r.replicate()
+		r.count()
 	}
 }
 
@@ -149,23 +160,24 @@ func (r *replica) synced() []logged { return slices.Clip(r.log[:len(r.log)-r.uns
 func (r *replica) replicate() {
 	for _, o := range r.g.replicas {
 		if o != r && r.conf().has(o.n.server()) {
-			r.send(o)
+			r.send(o, r.synced())
 		}
 	}
 }
 
-func (r *replica) send(o *replica) {
+func (r *replica) send(o *replica, entries []logged) {
 	w := r.g.w
 	if !r.reaches(o) || !o.n.up || !o.runs || w.fault(w.plan.drop) {
 		return
 	}
-	term, entries, commit := r.term, r.synced(), r.commit
+	term, commit := r.term, r.commit
 	life, births := r.n.life, o.births
 	o.n.after(w.delay(), func() {
 		if !o.runs || o.births != births {
 			return
 		}
 		matched, newer := o.accept(term, entries, commit)
+		w.reach("a follower gets an entry that its leader has lost in a crash", r.term == term && matched > r.last())
 		if !o.reaches(r) || w.fault(w.plan.drop) {
 			return
 		}
@@ -223,7 +235,7 @@ func (r *replica) count() {
 		}
 	}
 	slices.Sort(have)
-	if n := have[(len(have)-1)/2]; n > r.commit && r.log[n-1].term == r.term {
+	if n := min(have[(len(have)-1)/2], r.match[r]); n > r.commit && r.log[n-1].term == r.term {
 		r.advance(n)
 		r.replicate() // tells the others
 	}
@@ -379,7 +391,7 @@ func (g *group) watch() {
 				_ = r.install(o) // else it gets entries
 			}
 			if r.match[o] < r.last() || o.commit < r.commit || o.term != r.term {
-				r.send(o)
+				r.send(o, r.synced())
 			} else if o.live() && r.reaches(o) {
 				r.heard[o] = w.now
 			}

@@ -107,6 +107,7 @@ type Space struct {
 // it by the number of moves.
 type Raft struct {
 	Appends     uint64 `json:"append_rpcs"`
+	Ahead       uint64 `json:"append_rpcs_ahead"`
 	Heartbeats  uint64 `json:"heartbeats"`
 	SentBytes   uint64 `json:"sent_bytes"`
 	LogEntries  uint64 `json:"log_entries"`

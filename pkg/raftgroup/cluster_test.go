@@ -226,7 +226,7 @@ func (c *cluster) begin(n int) *cluster {
 func (c *cluster) add() *node {
 	nd := &node{c: c, dir: c.t.TempDir(), machines: make(map[GroupID]*tally)}
 	if c.net != nil {
-		nd.fs = vfs.NewCrashableMem()
+		nd.fs = newSlowDisk(vfs.NewCrashableMem())
 	}
 	c.nodes = append(c.nodes, nd)
 	nd.open()

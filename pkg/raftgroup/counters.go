@@ -8,6 +8,7 @@ import (
 // divide them by the number of moves.
 type Counters struct {
 	Appends    uint64 // append requests sent, without heartbeats
+	Ahead      uint64 // of these, those that were sent while the leader wrote, and whose answer counted
 	Heartbeats uint64 // heartbeats sent, without those that were unnecessary after an append request
 	SentBytes  uint64 // written to connections with other servers, including frame heads and answers
 	LogEntries uint64 // entries given to the log store
@@ -27,7 +28,7 @@ type Counters struct {
 func (h *Host) Counters() Counters {
 	d, n := h.cfg.Disk.Counters(), h.net.Counters()
 	return Counters{
-		Appends: n.Appends, Heartbeats: n.Heartbeats, SentBytes: n.SentBytes,
+		Appends: n.Appends, Ahead: h.ahead.Load(), Heartbeats: n.Heartbeats, SentBytes: n.SentBytes,
 		Snapshots: n.Snapshots, LeftBehind: h.leftBehind.Load(), SilentLinks: n.SilentLinks, LateTicks: n.LateTicks,
 		LogEntries: d.Entries, LogBytes: d.Bytes, Syncs: d.Syncs, Synced: d.Synced, Committed: h.committed.Snapshot(),
 	}

@@ -10,6 +10,15 @@ import (
 type match struct {
 	index uint64
 	sent  time.Time
+	early *early // nil = it was sent nothing ahead
+}
+
+// reach is how far its log may be by now.
+func (m match) reach() uint64 {
+	if m.early != nil {
+		return m.early.prev + uint64(m.early.offered)
+	}
+	return m.index
 }
 
 func (g *Group) noteMatched(id ServerID, term, index uint64, sent time.Time) {
@@ -19,7 +28,8 @@ func (g *Group) noteMatched(id ServerID, term, index uint64, sent time.Time) {
 		g.matchedTerm, g.matchedSince, g.matched, g.added = term, time.Now(), make(map[ServerID]match), make(map[ServerID]time.Time)
 	}
 	if term == g.matchedTerm {
-		g.matched[id] = match{max(index, g.matched[id].index), sent}
+		m := g.matched[id]
+		g.matched[id] = match{max(index, m.index), sent, m.early}
 	}
 }
 

@@ -107,7 +107,7 @@ func (g *Group) start(bootstrap []Member, after uint64) error {
 		return err
 	}
 	g.log, g.trailing = log, &trailingLog{Log: log, g: g, needs: make(map[ServerID]need)}
-	cache, err := raft.NewLogCache(logCache, g.trailing)
+	cache, err := raft.NewLogCache(logCache, leaderLog{g.trailing})
 	if err != nil {
 		return err
 	}

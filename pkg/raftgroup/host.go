@@ -20,6 +20,7 @@ type Host struct {
 	detector *failover.Detector
 
 	leftBehind atomic.Uint64
+	ahead      atomic.Uint64
 	committed  latency.Histogram
 
 	level atomic.Uint32 // the cluster's, set by SetLevel; written under mu

@@ -290,7 +290,7 @@ func TestPowerCut(t *testing.T) {
 			var left []vfs.FS
 			for _, nd := range nodes {
 				nd.vanish()
-				left = append(left, nd.fs.(*vfs.MemFS).CrashClone(vfs.CrashCloneCfg{}))
+				left = append(left, nd.fs.(*slowDisk).mem.CrashClone(vfs.CrashCloneCfg{}))
 			}
 			acked := load.stop()
 			for i, nd := range nodes {

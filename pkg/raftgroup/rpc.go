@@ -58,6 +58,9 @@ func (t sender) AppendEntries(to raft.ServerID, _ raft.ServerAddress, req *raft.
 		return err
 	}
 	t.g.trailing.keep(ServerID(to), need{req.Term, req.PrevLogEntry})
+	if t.g.answerEarly(ServerID(to), req, resp) {
+		return nil
+	}
 	_, next := p.Ready()
 	sent := time.Now()
 	if err := p.Append(uint32(t.g.id), req, resp, t.g.done); err != nil {

@@ -61,7 +61,7 @@ func (g *Group) handOver() {
 	}
 	sort.Slice(voters, func(i, j int) bool {
 		a, b := voters[i], voters[j]
-		return matched[a].index > matched[b].index || matched[a].index == matched[b].index && a < b
+		return matched[a].reach() > matched[b].reach() || matched[a].reach() == matched[b].reach() && a < b
 	})
 	stalled := 0
 	for _, id := range voters {

@@ -1,0 +1,114 @@
+package raftgroup
+
+import (
+	"time"
+
+	"github.com/hashicorp/raft"
+)
+
+// Raft sends entries only once the leader's disk has them, so a proposal would wait for two syncs, one after the other. Here a follower that is
+// level gets them while the leader writes (Ongaro's thesis, 10.2.1), as an ordinary append. Raft learns nothing of it until it sends the same
+// entries, and then gets that answer: so nothing commits that the leader has not synced. A leader that dies in between leaves entries
+// that it lacks itself; it never leads in that term again, and its successor commits or overwrites them like any others.
+
+// early is an append that was sent before raft asked for it.
+type early struct {
+	term, prev uint64 // of the request
+	offered    int    // entries
+
+	done  chan struct{} // closed once the rest is set
+	sent  time.Time
+	taken int // entries that the follower has stored; 0 = none, for whatever reason
+}
+
+// leaderLog is the log as raft writes to it.
+type leaderLog struct{ *trailingLog }
+
+func (l leaderLog) StoreLogs(entries []*raft.Log) error {
+	l.g.sendAhead(entries)
+	return l.trailingLog.StoreLogs(entries)
+}
+
+// sendAhead sends the entries that this replica is about to write, if it leads, to the voters that have all others.
+func (g *Group) sendAhead(entries []*raft.Log) {
+	for _, e := range entries {
+		if e.Type != raft.LogCommand { // so the entry before is of this term too, and the members are the same
+			return
+		}
+	}
+	if len(entries) == 0 || !g.leadsFollowers(entries[0].Term) || g.withheld.Load() || g.halting.halted() {
+		return
+	}
+	term, prev := entries[0].Term, entries[0].Index-1
+	voters, _ := g.otherVoters()
+	for _, id := range voters {
+		e := &early{term: term, prev: prev, offered: len(entries), done: make(chan struct{})}
+		if !g.noteEarly(id, e) {
+			continue
+		}
+		req := &raft.AppendEntriesRequest{Term: term, PrevLogEntry: prev, PrevLogTerm: term, LeaderCommitIndex: g.raft.CommitIndex(), Entries: entries}
+		if !g.host.net.Go(func() {
+			defer close(e.done)
+			var resp raft.AppendEntriesResponse
+			e.sent = time.Now()
+			if err := g.host.net.Peer(id).Append(uint32(g.id), req, &resp, g.done); err == nil && resp.Success {
+				e.taken = len(req.Entries)
+			}
+		}) {
+			close(e.done)
+		}
+	}
+}
+
+// answerEarly answers raft's request with what the follower has said when it got its first entries ahead, and cuts it to those. It reports
+// false if the request has to be sent.
+func (g *Group) answerEarly(to ServerID, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) bool {
+	if len(req.Entries) == 0 { // only the commit index, while the leader still writes
+		return false
+	}
+	e := g.takeEarly(to, req.Term)
+	if e == nil || e.prev != req.PrevLogEntry {
+		return false
+	}
+	if <-e.done; e.taken == 0 {
+		return false
+	}
+	req.Entries = req.Entries[:min(e.taken, len(req.Entries))]
+	last := req.PrevLogEntry + uint64(len(req.Entries))
+	resp.Term, resp.LastLog, resp.Success, resp.NoRetryBackoff = req.Term, last, true, false
+	g.noteMatched(to, req.Term, last, e.sent)
+	g.host.ahead.Add(1)
+	return true
+}
+
+// leadsFollowers reports whether this replica leads in the term, and has had an answer in it.
+func (g *Group) leadsFollowers(term uint64) bool {
+	g.mu.Lock()
+	answered := g.matchedTerm == term // and so raft has started
+	g.mu.Unlock()
+	return answered && g.raft.State() == raft.Leader && g.raft.CurrentTerm() == term
+}
+
+// noteEarly records an append that is about to be sent, unless the follower is behind or has one already.
+func (g *Group) noteEarly(id ServerID, e *early) bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	m := g.matched[id]
+	if g.matchedTerm != e.term || m.index != e.prev || m.early != nil {
+		return false
+	}
+	m.early = e
+	g.matched[id] = m
+	return true
+}
+
+func (g *Group) takeEarly(id ServerID, term uint64) *early {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	m := g.matched[id]
+	if g.matchedTerm != term || m.early == nil {
+		return nil
+	}
+	g.matched[id] = match{index: m.index, sent: m.sent}
+	return m.early
+}
