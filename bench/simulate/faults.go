@@ -18,8 +18,9 @@ import (
 type plan struct {
 	game      string
 	rules     string
-	hands     int // per round
-	rounds    int // per player
+	robbery   bool // mahjong, from a deal with a robbed gang
+	hands     int  // per round
+	rounds    int  // per player
 	players   int
 	unsettled int
 	maxEvents int
@@ -63,8 +64,8 @@ func (w *world) draw() plan {
 	if w.chance(4) {
 		p.bans = 1 + w.rand.IntN(3)
 	}
-	switch {
-	case w.chance(60):
+	switch p.robbery = w.seed%10 == 9; {
+	case p.robbery || w.chance(60):
 		p.game, p.rules, p.hands, p.rounds, p.players = "mahjong", `{"min_claim_ms":0}`, 1, 1, 4
 	case w.chance(3):
 		p.rules = `{"turns":2,"hold_ms":40}`
@@ -73,6 +74,9 @@ func (w *world) draw() plan {
 	}
 	if w.chance(2) {
 		p.deserted = w.between(100*time.Millisecond, 1500*time.Millisecond)
+	}
+	if p.robbery { // faults last until it has come to that
+		p.chaos += 2 * time.Second
 	}
 	p.level = versions.Levels().Max
 	switch {

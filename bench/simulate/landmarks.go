@@ -33,6 +33,7 @@ func (w *world) tookOverTable(t *tablepb.Table) {
 	w.reach("a take-over while a bot thinks", playing && seats(func(s *tablepb.Seat) bool { return s.Prompt != nil && s.Player == 0 }))
 	w.reach("a take-over while auto-play is to answer", playing && seats(func(s *tablepb.Seat) bool { return s.Prompt != nil && s.Auto }))
 	w.reach("a take-over during a secret question, or the hold that hides one", playing && (!asked || seats(func(s *tablepb.Seat) bool { return s.Prompt.GetSecret() })))
+	w.reach("a take-over while a gang may be robbed", w.robbing(t))
 	w.reach("a take-over between two hands", t.Phase == tablepb.Phase_BETWEEN)
 	w.reach("a take-over with a hand that is not known to be settled", len(t.Pending) > 0)
 	w.reach("a take-over before the coordinator has freed a table's players", t.Phase == tablepb.Phase_ENDED)

@@ -49,7 +49,11 @@ const absence = time.Second
 const retention = 4 * time.Second
 
 func (w *world) games() map[string]game.Game {
-	g, err := tablegame.New(tablegame.Config{})
+	var cfg tablegame.Config
+	if w.plan.robbery {
+		cfg.Scenario = robberyDeal()
+	}
+	g, err := tablegame.New(cfg)
 	if err != nil {
 		panic(err)
 	}

@@ -255,11 +255,14 @@ func (d *device) ask(prompt uint64, asked []byte) {
 	if w.fault(w.plan.asleep) {
 		pause = w.between(0, 2*time.Second)
 	}
+	if w.plan.robbery && asksToRob(asked) {
+		pause = d.disturbRobber()
+	}
 	d.after(pause, func() {
 		if d.table != t || d.prompt != prompt || d.left {
 			return
 		}
-		if w.fault(40*w.plan.aim) && d.player.now == d {
+		if w.fault(15*w.plan.aim) && d.player.now == d {
 			d.player.take()
 		}
 		if w.fault(w.plan.illegal) {
