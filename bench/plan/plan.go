@@ -33,8 +33,9 @@ const (
 	full        = 0.8 // of a bound is as much as a plan uses
 )
 
-// Plan is what a load takes.
+// Plan is what a load takes: so many clusters, and of each one the rest.
 type Plan struct {
+	Clusters   int     `json:"clusters"`
 	Load       Load    `json:"load"`
 	MovesPerS  float64 `json:"moves_per_s"`
 	HandsPerS  float64 `json:"hands_per_s"`
@@ -63,10 +64,9 @@ func Make(c Costs, l Load) (p Plan, err error) {
 	if l.Players < 1 || l.Pace <= 0 || l.Cores < 1 || !(l.Use > 0 && l.Use <= 1) {
 		return p, errors.New("plan: want players, a pace, processors, and a share of them between 0 and 1")
 	}
-	p = Plan{Load: l, costs: c, Tables: (l.Players + 3) / 4, MovesPerS: float64(l.Players) / l.Pace.Seconds()}
-	if p.Tables > ClusterTables {
-		return p, fmt.Errorf("a cluster plays at %d tables at most, and %d players take %d: run several clusters", ClusterTables, l.Players, p.Tables)
-	}
+	p = Plan{Clusters: (l.Players-1)/(4*ClusterTables) + 1, Load: l, costs: c}
+	l.Players = (l.Players-1)/p.Clusters + 1
+	p.Tables, p.MovesPerS = (l.Players+3)/4, float64(l.Players)/l.Pace.Seconds()
 	p.HandsPerS, p.Beyond = p.MovesPerS/c.MovesPerHand, p.MovesPerS/c.MovesPerS
 	room := float64(l.Cores) * l.Use // processors that a machine gives
 
@@ -115,7 +115,10 @@ func (p Plan) Rows() [][3]string {
 
 // Print writes the table, and what was measured and what not.
 func (p Plan) Print(out io.Writer) error {
-	fmt.Fprintf(out, "%d players at %d tables, a move of each every %v: %s moves a second\n\n", p.Load.Players, p.Tables, p.Load.Pace, report.Number(p.MovesPerS))
+	if p.Clusters > 1 {
+		fmt.Fprintf(out, "A cluster plays at %d tables at most, so %d players take %d clusters, and meet only those of their own. Each has\n", ClusterTables, p.Load.Players, p.Clusters)
+	}
+	fmt.Fprintf(out, "%d players at %d tables, a move of each every %v: %s moves a second\n\n", (p.Load.Players-1)/p.Clusters+1, p.Tables, p.Load.Pace, report.Number(p.MovesPerS))
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
 	for _, r := range p.Rows() {
 		fmt.Fprintf(w, "%s\t%s\t%s\n", r[0], r[1], r[2])

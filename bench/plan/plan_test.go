@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"math"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -51,9 +52,22 @@ func TestPlan(t *testing.T) {
 			t.Errorf("%+v: %s", w.load, p.Basis())
 		}
 	}
-	for _, l := range []Load{{}, {Players: 4, Pace: time.Second, Cores: 1}, {Players: 4, Pace: time.Second, Cores: 1, Use: 0.05}, {Players: 4*ClusterTables + 1, Pace: time.Second, Cores: 4, Use: 1}} {
+	for _, l := range []Load{{}, {Players: 4, Pace: time.Second, Cores: 1}, {Players: 4, Pace: time.Second, Cores: 1, Use: 0.05}} {
 		if _, err := Make(c, l); err == nil {
 			t.Errorf("%+v is planned", l)
+		}
+	}
+}
+
+func TestSeveralClusters(t *testing.T) {
+	for players, clusters := range map[int]int{1: 1, 4 * ClusterTables: 1, 4*ClusterTables + 1: 2, 1_000_000: 3, math.MaxInt: math.MaxInt/(4*ClusterTables) + 1} {
+		p, err := Make(Known(), Load{Players: players, Pace: time.Second, Cores: 16, Use: 0.5})
+		if err != nil || p.Clusters != clusters || p.Tables > ClusterTables || float64(p.Clusters)*float64(4*p.Tables) < float64(players) {
+			t.Errorf("%d players: %d clusters of %d tables, %v", players, p.Clusters, p.Tables, err)
+		}
+		var out strings.Builder
+		if err := p.Print(&out); err != nil || strings.Contains(out.String(), " clusters") != (clusters > 1) {
+			t.Errorf("%d players: %v\n%s", players, err, &out)
 		}
 	}
 }
