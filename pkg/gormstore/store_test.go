@@ -15,6 +15,7 @@ import (
 
 	"go.uber.org/goleak"
 
+	"teahouse/pkg/daemon"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gormstore"
 	"teahouse/pkg/storetest"
@@ -217,7 +218,24 @@ func BenchmarkSettle(b *testing.B) {
 
 // BenchmarkSettleAtOnce settles hands of 2000 players, 32 at a time.
 func BenchmarkSettleAtOnce(b *testing.B) {
-	s, err := gormstore.Open(b.Context(), gormstore.Config{DSN: "sqlite:" + filepath.Join(b.TempDir(), "b.db")})
+	b.Run("SQLite", func(b *testing.B) { settleAtOnce(b, "sqlite:"+filepath.Join(b.TempDir(), "b.db")) })
+	b.Run("MariaDB", func(b *testing.B) {
+		server, err := daemon.StartMariaDB(b.Context(), b.TempDir())
+		if errors.Is(err, daemon.ErrNotInstalled) {
+			b.Skip(err)
+		} else if err != nil {
+			b.Fatal(err)
+		}
+		b.Cleanup(server.Stop)
+		if err := server.CreateDatabase(b.Context(), "teahouse"); err != nil {
+			b.Fatal(err)
+		}
+		settleAtOnce(b, server.DSN("teahouse"))
+	})
+}
+
+func settleAtOnce(b *testing.B, dsn string) {
+	s, err := gormstore.Open(b.Context(), gormstore.Config{DSN: dsn})
 	if err != nil {
 		b.Fatal(err)
 	}
