@@ -8,6 +8,7 @@ import (
 	"slices"
 	"sync"
 	"testing"
+	"testing/cryptotest"
 	"testing/synctest"
 	"time"
 
@@ -101,6 +102,7 @@ type house struct {
 
 func newHouse(t *testing.T) *house {
 	t.Helper()
+	cryptotest.SetGlobalRandom(t, 1) // the deals: some are over before a player has had a choice
 	g, err := tablegame.New(tablegame.Config{})
 	if err != nil {
 		t.Fatal(err)

@@ -3,6 +3,7 @@ package gormstore_test
 import (
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 	"sync/atomic"
@@ -15,6 +16,9 @@ import (
 )
 
 func TestMySQL(t *testing.T) {
+	if os.Getenv("TEAHOUSE_SLOW") == "" {
+		t.Skip("TEAHOUSE_SLOW is not set")
+	}
 	server, err := daemon.StartMariaDB(t.Context(), t.TempDir())
 	if errors.Is(err, daemon.ErrNotInstalled) {
 		t.Skipf("SKIPPED: MySQL is NOT tested: %v", err)

@@ -260,7 +260,7 @@ func testReference(t *testing.T, dsn string) {
 		}
 	}
 	var text strings.Builder
-	text.WriteString("# The database\n\nWritten by `go test ./pkg/gormstore -run MySQL/Reference -update`, from the migrations and `tables.go`. Types are MySQL's; SQLite has the same\n" +
+	text.WriteString("# The database\n\nWritten by `TEAHOUSE_SLOW=1 go test ./pkg/gormstore -run MySQL/Reference -update`, from the migrations and `tables.go`. Types are MySQL's; SQLite has the same\n" +
 		"columns and indexes. Ids are unsigned in the program and stored as the same 64 bits; times are milliseconds since 1970. What nodes\n" +
 		"may do counts where the database has an account for them (`node database accounts`).\n")
 	known := gormstore.Tables()
@@ -296,7 +296,7 @@ func testReference(t *testing.T, dsn string) {
 		}
 	}
 	if old, err := os.ReadFile("SCHEMA.md"); err != nil || string(old) != text.String() {
-		t.Errorf("SCHEMA.md is stale (%v): go test ./pkg/gormstore -run MySQL/Reference -update", err)
+		t.Errorf("SCHEMA.md is stale (%v): TEAHOUSE_SLOW=1 go test ./pkg/gormstore -run MySQL/Reference -update", err)
 	}
 }
 
