@@ -31,6 +31,7 @@ import (
 	"teahouse/pkg/logging"
 	"teahouse/pkg/peer"
 	"teahouse/pkg/process"
+	"teahouse/pkg/teardown"
 	"teahouse/registry/connect"
 )
 
@@ -364,6 +365,7 @@ func (r roleSpec) run(ctx context.Context, logger *slog.Logger, ready func(map[s
 	case roleRedis:
 		return r.runRedis(ctx, ready)
 	case roleNode:
+		defer teardown.Async(logger)()
 		return host.Run(ctx, host.Config{
 			Certs: keys.Certs(r.Name), InsecurePeers: r.Insecure, Expect: r.Expect, Zone: r.Zone, Registry: connect.Config{Addr: r.Registry, TokenFile: r.Token}, Database: r.Database, Pool: r.Pool, Keep: r.Keep, PasswordCost: r.Cost, Redis: r.Redis, RedisPasswordFile: r.Password, Unsettled: r.Unsettled,
 			Holds: r.Holds, DesertedAfter: r.Deserted, WatchDelay: r.Watch, GiveUpAfter: r.GiveUp, HiddenWords: r.Hidden, TimeZone: r.TimeZone,

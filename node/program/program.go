@@ -19,6 +19,7 @@ import (
 	"teahouse/pkg/gormstore"
 	"teahouse/pkg/peer"
 	"teahouse/pkg/process"
+	"teahouse/pkg/teardown"
 )
 
 // Command returns the program's command for process.Main. Its tables can run these games beside those of Teahouse; all nodes of a cluster need the same ones.
@@ -40,6 +41,7 @@ The first SIGTERM or SIGINT ends the node in order, a second one at once; SIGHUP
 					return errors.New("--db has a password, which everybody on this machine can read in the list of processes: put the address into a file of mode 0600, and say --db file:FILE")
 				}
 				process.SetMemory()
+				defer teardown.Async(p.Logger())()
 				cfg.Logger, cfg.LogFile, cfg.Exit = p.Logger(), p.Log.File, p.Exit
 				cfg.Ready = func(map[string]string) { p.Notify("READY=1") }
 				defer context.AfterFunc(cmd.Context(), func() { p.Notify("STOPPING=1") })()

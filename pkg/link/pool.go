@@ -217,19 +217,19 @@ func (p *Pool) lost(l Loss) {
 // redial dials at once. The sockets of a dying process do not all close at the same moment, so a
 // connection that is reset or closed during the handshake calls for another try.
 func (p *Pool) redial(ctx context.Context, t *target) (c *Conn, err error) {
-	for range redials {
+	for try := range time.Duration(redials) {
 		c, err = p.dial(ctx, t)
 		if !errors.Is(err, syscall.ECONNRESET) && !errors.Is(err, syscall.EPIPE) && !errors.Is(err, io.EOF) {
 			break
 		}
-		pause(ctx, redialPause)
+		pause(ctx, try*redialPause)
 	}
 	return c, err
 }
 
 const (
 	redials     = 5
-	redialPause = 2 * time.Millisecond
+	redialPause = time.Millisecond // times the tries before
 )
 
 // dial makes a link that Conn and Conns return from its Up to its Down.

@@ -228,7 +228,7 @@ const (
 // Refuses reports whether nobody listens at addr any more: the process is gone. It connects without a handshake, which could
 // replace a connection that is in use. A living process waits for the first message; a dying one hangs up.
 func (t *Transport) Refuses(ctx context.Context, addr string) bool {
-	for range knocks {
+	for knock := range time.Duration(knocks) {
 		nc, err := t.connect(ctx, addr)
 		if err != nil {
 			return errors.Is(err, syscall.ECONNREFUSED)
@@ -240,7 +240,7 @@ func (t *Transport) Refuses(ctx context.Context, addr string) bool {
 			return false
 		}
 		select {
-		case <-time.After(knockPause):
+		case <-time.After(knock * knockPause / 2): // mostly it was the listener itself that closed, and no pause is needed
 		case <-ctx.Done():
 			return false
 		}

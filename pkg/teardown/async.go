@@ -1,0 +1,92 @@
+//go:build linux && (amd64 || arm64)
+
+package teardown
+
+import (
+	"fmt"
+	"log/slog"
+	"math"
+	"runtime"
+	"time"
+	"unsafe"
+
+	"golang.org/x/sys/unix"
+)
+
+// call is a system call: its number and three arguments.
+type call [4]uintptr
+
+// clone starts a process that makes one call after the other, of which the last must end it. It writes to no memory, and so needs no
+// stack. The result is the process's id, or an errno below zero.
+func clone(flags uintptr, calls *call) int
+
+const (
+	name = "teardown\x00"
+	// linger keeps the freeing from taking a processor while other nodes of the machine elect their leaders. It is short, because
+	// a mapped file stays open until then, and with it the locks of SQLite.
+	linger = 50 * time.Millisecond
+)
+
+// Async starts the process that will free this one's memory; stop ends it. Kernels before 5.9 and some sandboxes do not allow that,
+// which is logged.
+func Async(log *slog.Logger) (stop func()) {
+	stop, err := async()
+	if err != nil {
+		log.Info("if this process is killed, others learn it only after its memory is freed", "error", err)
+		return func() {}
+	}
+	return stop
+}
+
+func async() (stop func(), err error) {
+	if err := unix.CloseRange(math.MaxUint32, math.MaxUint32, 0); err != nil { // the other process has no way to complain
+		return nil, fmt.Errorf("close_range: %w", err)
+	}
+	var pipe [2]int
+	if err := unix.Pipe2(pipe[:], unix.O_CLOEXEC); err != nil {
+		return nil, fmt.Errorf("pipe: %w", err)
+	}
+	defer unix.Close(pipe[0])
+	end, wait := uintptr(pipe[0]), new(unix.NsecToTimespec(int64(linger)))
+	calls := []call{
+		{unix.SYS_CLOSE_RANGE, 0, end - 1}, // Go keeps 0 to 2 open, so end is above them
+		{unix.SYS_CLOSE_RANGE, end + 1, math.MaxUint32},
+		{unix.SYS_SETSID}, // out of reach of what kills the group
+		{unix.SYS_PRCTL, unix.PR_SET_NAME, uintptr(unsafe.Pointer(unsafe.StringData(name)))},
+		{unix.SYS_READ, end, 0, 1}, // nobody writes: it returns when this process has closed its files
+		{unix.SYS_NANOSLEEP, uintptr(unsafe.Pointer(wait))},
+		{unix.SYS_EXIT},
+	}
+	pid, err := start(calls)
+	if err != nil {
+		unix.Close(pipe[1])
+		return nil, err
+	}
+	return func() {
+		unix.Close(pipe[1])
+		unix.Kill(pid, unix.SIGKILL) // somebody may have stopped it
+		for {
+			if _, err := unix.Wait4(pid, nil, 0, nil); err != unix.EINTR {
+				break
+			}
+		}
+		runtime.KeepAlive(calls) // the closure keeps both on the heap, where they do not move
+		runtime.KeepAlive(wait)
+	}, nil
+}
+
+// start clones with all signals blocked, which they stay there: Go's handlers would take that process for a thread of this one.
+func start(calls []call) (pid int, err error) {
+	runtime.LockOSThread()
+	defer runtime.UnlockOSThread()
+	var all, before unix.Sigset_t
+	all.Val[0] = math.MaxUint64
+	if err := unix.PthreadSigmask(unix.SIG_SETMASK, &all, &before); err != nil {
+		return 0, fmt.Errorf("sigprocmask: %w", err)
+	}
+	defer unix.PthreadSigmask(unix.SIG_SETMASK, &before, nil)
+	if pid = clone(unix.CLONE_VM|uintptr(unix.SIGCHLD), &calls[0]); pid < 0 {
+		return 0, fmt.Errorf("clone: %w", unix.Errno(-pid))
+	}
+	return pid, nil
+}
