@@ -70,7 +70,7 @@ Without --state it starts a cluster of its own, on free ports of 127.0.0.1, and 
 	flags.Lookup("kill").NoOptDefVal = string(scale.Any)
 	flags.IntVar(&cfg.Players, "players", 120, "players")
 	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean thinking time, exponential; 0 = at once")
-	flags.DurationVar(&cfg.Calm, "calm", 10*time.Second, "least time without a change after each step")
+	flags.DurationVar(&cfg.Calm, "calm", 10*time.Second, "least time without a change after each step; running tables do not move, so theirs are even only after a hand's time")
 	flags.Uint64Var(&cfg.Seed, "seed", 1, "of numbers, victims and thinking times")
 	flags.StringVar(&file, "json", "", "file for the result as JSON")
 	return cmd

@@ -3,12 +3,14 @@ package scale
 import (
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 	"strconv"
 )
 
 // Header stands above the lines of steps.
-const Header = `                           longest gap and outage, ms               CPU a move, µs    max/mean of the nodes
-nodes   moved s  at rest s  during the step  quiet as long  moves/s  nodes  gateway  tables  replicas  leaders`
+const Header = `                           longest gap and outage, ms               CPU a move, µs      max/mean of the nodes
+nodes   moved s  at rest s  during the step  quiet as long  moves/s  nodes  gateway    tables  replicas  leaders`
 
 // String is a line under Header.
 func (s Step) String() string {
@@ -17,10 +19,14 @@ func (s Step) String() string {
 		size = fmt.Sprintf("%d → %d", s.From, s.To)
 		moved, rest, during = fmt.Sprintf("%.1f", s.MovedS), fmt.Sprintf("%.1f", s.RestS), s.During.String()
 	}
-	line := fmt.Sprintf("%-7s %7s  %9s  %15s  %13v  %7.0f  %5.0f  %7.0f  %6.2f  %8.2f  %7.2f",
-		size, moved, rest, during, s.Quiet, s.MovesPerS, s.CPU.Nodes, s.CPU.Gateway, s.Tables, s.Replicas, s.Leaders)
+	tables := fmt.Sprintf("%.0f/%.1f", s.Tables*s.TablesMean, s.TablesMean) // they are so few that one more or less matters
+	line := fmt.Sprintf("%-7s %7s  %9s  %15s  %13v  %7.0f  %5.0f  %7.0f  %8s  %8.2f  %7.2f",
+		size, moved, rest, during, s.Quiet, s.MovesPerS, s.CPU.Nodes, s.CPU.Gateway, tables, s.Replicas, s.Leaders)
 	if s.Killed != "" {
 		line += "  " + s.Killed + " was killed"
+	}
+	if s.Elections > 0 {
+		line += fmt.Sprintf("  elections in the quiet time: %d", s.Elections)
 	}
 	return line
 }
@@ -28,23 +34,22 @@ func (s Step) String() string {
 // String is the gap and the outage.
 func (f Felt) String() string { return fmt.Sprintf("%.0f  %4.0f", f.GapMS, f.OutageMS) }
 
-// Print writes what nodes held, the first and the last time that there were so many, and the swarm's summary.
+// Print writes what nodes held, the first time that there were so many, midway and the last time, and the swarm's summary. The first
+// time is often lowest: two nodes connect for Raft when they first share a group, and stay connected.
 func (r Result) Print(out io.Writer) error {
-	first := make(map[int]int)
-	last := make(map[int]int)
-	var sizes []int
-	for i, s := range r.Steps {
-		if _, seen := first[s.To]; !seen {
-			first[s.To] = i
-			sizes = append(sizes, s.To)
-		}
-		last[s.To] = i
+	held := make(map[int][]Usage)
+	for _, s := range r.Steps {
+		held[s.To] = append(held[s.To], s.Usage)
 	}
 	fmt.Fprintln(out, "\nthe most that a node held:")
-	for _, n := range sizes {
-		fmt.Fprintf(out, "%2d nodes         %v\n", n, r.Steps[first[n]].Usage)
-		if last[n] != first[n] {
-			fmt.Fprintf(out, "  the last time  %v\n", r.Steps[last[n]].Usage)
+	for _, n := range slices.Sorted(maps.Keys(held)) {
+		times := held[n]
+		fmt.Fprintf(out, "%2d nodes         %v\n", n, times[0])
+		if len(times) > 2 {
+			fmt.Fprintf(out, "  midway         %v\n", times[len(times)/2])
+		}
+		if len(times) > 1 {
+			fmt.Fprintf(out, "  the last time  %v\n", times[len(times)-1])
 		}
 	}
 	return r.Swarm.Print(out)

@@ -143,6 +143,9 @@ func (s *Scale) Run(ctx context.Context) (r Result, err error) {
 	if err := s.bring(ctx, s.cfg.Plan[0]); err != nil {
 		return r, err
 	}
+	if err := s.playedOut(ctx); err != nil {
+		return r, err
+	}
 	played := make(chan error, 1)
 	go func() {
 		var err error

@@ -54,7 +54,7 @@ func TestUnevenness(t *testing.T) {
 		"one has":   {[]operator.Node{{Tables: 4}, {}}, 2},
 		"by weight": {[]operator.Node{{Tables: 8, Weight: 2}, {Tables: 4, Weight: 1}}, 1},
 	} {
-		if got := unevenness(c.nodes, tables); got != c.want {
+		if got, _ := unevenness(c.nodes, tables); got != c.want {
 			t.Errorf("%s: %v, want %v", name, got, c.want)
 		}
 	}
@@ -78,9 +78,13 @@ func TestPrint(t *testing.T) {
 	steps := []Step{
 		{To: 3, Usage: Usage{Goroutines: 100}},
 		{From: 3, To: 5, Killed: "node-4", During: Felt{123, 456}, Usage: Usage{Goroutines: 200}},
-		{From: 5, To: 3, Usage: Usage{Goroutines: 300}},
+		{From: 5, To: 3, Usage: Usage{Goroutines: 250}},
+		{From: 3, To: 3, Usage: Usage{Goroutines: 300}, Tables: 1.5, TablesMean: 4, Elections: 2},
 	}
 	if line := steps[1].String(); !strings.HasPrefix(line, "3 → 5 ") || !strings.Contains(line, "123   456") || !strings.Contains(line, "node-4 was killed") {
+		t.Errorf("%q", line)
+	}
+	if line := steps[3].String(); !strings.Contains(line, " 6/4.0 ") || !strings.HasSuffix(line, "quiet time: 2") {
 		t.Errorf("%q", line)
 	}
 	var out strings.Builder
@@ -88,7 +92,7 @@ func TestPrint(t *testing.T) {
 		t.Fatal(err)
 	}
 	at := 0
-	for _, want := range []string{"100 goroutines", "last time", "300 goroutines", "200 goroutines", "audit"} {
+	for _, want := range []string{"100 goroutines", "midway", "250 goroutines", "last time", "300 goroutines", "200 goroutines", "audit"} {
 		next := strings.Index(out.String()[at:], want)
 		if next < 0 {
 			t.Fatalf("no %q after %d in\n%s", want, at, &out)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"teahouse/bench/report"
+	"teahouse/bench/target"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/operator"
 )
@@ -24,13 +25,15 @@ type Step struct {
 
 	QuietS    float64    `json:"quiet_s"`
 	Quiet     Felt       `json:"quiet"`
+	Elections int        `json:"elections"`       // then; those of the step are leads that were handed over
 	MovesPerS float64    `json:"moves_per_s"`     // then
 	CPU       report.CPU `json:"cpu_us_per_move"` // then
 
-	Tables   float64 `json:"tables_max_mean"`   // of all nodes, by weight; 1 = all have the same
-	Replicas float64 `json:"replicas_max_mean"` // likewise
-	Leaders  float64 `json:"leaders_max_mean"`  // likewise
-	Usage    Usage   `json:"usage"`             // of the node that has the most of each
+	Tables     float64 `json:"tables_max_mean"`   // of all nodes, by weight; 1 = all have the same
+	TablesMean float64 `json:"tables_mean"`       // by weight; placement aims at no more than 1.25 times this, and one
+	Replicas   float64 `json:"replicas_max_mean"` // like Tables
+	Leaders    float64 `json:"leaders_max_mean"`  // likewise
+	Usage      Usage   `json:"usage"`             // of the node that has the most of each
 }
 
 // Felt is what players noticed in some time.
@@ -56,7 +59,7 @@ func (s *Scale) step(ctx context.Context, from, to int) (step Step, err error) {
 		return step, nil
 	}
 	s.swarm.Lap()
-	began, before, moves := time.Now(), s.spent(ctx), s.swarm.Moves()
+	began, before, moves, terms := time.Now(), s.spent(ctx), s.swarm.Moves(), s.target.Terms(ctx)
 	if err := sleep(ctx, max(s.cfg.Calm, time.Duration(step.RestS*float64(time.Second)))); err != nil {
 		return step, err
 	}
@@ -71,13 +74,16 @@ func (s *Scale) step(ctx context.Context, from, to int) (step Step, err error) {
 			Swarm:   float64((after.Swarm - before.Swarm).Microseconds()) / float64(moves),
 		}
 	}
+	if n := target.Elections(terms, s.target.Terms(ctx)); n != nil {
+		step.Elections = *n
+	}
 	now, err := s.client.Nodes(ctx, nil)
 	if err != nil {
 		return step, err
 	}
-	step.Tables = unevenness(now.Nodes, func(n operator.Node) int { return n.Tables })
-	step.Replicas = unevenness(now.Nodes, func(n operator.Node) int { return n.Keeps })
-	step.Leaders = unevenness(now.Nodes, func(n operator.Node) int { return n.Leads })
+	step.Tables, step.TablesMean = unevenness(now.Nodes, func(n operator.Node) int { return n.Tables })
+	step.Replicas, _ = unevenness(now.Nodes, func(n operator.Node) int { return n.Keeps })
+	step.Leaders, _ = unevenness(now.Nodes, func(n operator.Node) int { return n.Leads })
 	step.Usage, err = s.usage(ctx)
 	return step, err
 }
@@ -176,7 +182,8 @@ func (s *Scale) insist(ctx context.Context, do func() error) error {
 	}
 }
 
-// playedOut waits until the tables of shards that are not needed any more have ended, and the shards with them.
+// playedOut waits until the tables of shards that are not needed any more have ended, and the shards with them, and until each
+// of the others is led by whom it prefers.
 func (s *Scale) playedOut(ctx context.Context) error {
 	for {
 		if err := s.client.AwaitRest(ctx, s.say); err != nil {
@@ -186,12 +193,14 @@ func (s *Scale) playedOut(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		retiring := slices.ContainsFunc(now.Shards, func(s operator.Shard) bool { return s.Retiring })
-		if now.AtRest() && !retiring {
+		pending := slices.ContainsFunc(now.Shards, func(s operator.Shard) bool {
+			return s.Retiring || s.Group != 0 && slices.Index(s.Replicas, s.Leader) != 0
+		})
+		if now.AtRest() && !pending {
 			return nil
 		}
 		if err := sleep(ctx, pollEvery); err != nil {
-			return fmt.Errorf("tables of a shard that is to end are still played: %w", err)
+			return fmt.Errorf("tables of a shard that is to end are still played, or a lead is not handed over: %w", err)
 		}
 	}
 }
@@ -202,7 +211,7 @@ const pollEvery = 250 * time.Millisecond
 func (s *Scale) say(what string) { s.cfg.Logger.Info("waiting", "for", what) }
 
 // unevenness is the most that a node has of something, by its weight, divided by the mean; 1 if nobody has any.
-func unevenness(nodes []operator.Node, has func(operator.Node) int) float64 {
+func unevenness(nodes []operator.Node, has func(operator.Node) int) (ratio, mean float64) {
 	var most float64
 	sum, weights := 0, 0
 	for _, n := range nodes {
@@ -211,7 +220,8 @@ func unevenness(nodes []operator.Node, has func(operator.Node) int) float64 {
 		most = max(most, float64(has(n))/float64(weight))
 	}
 	if sum == 0 {
-		return 1
+		return 1, 0
 	}
-	return most * float64(weights) / float64(sum)
+	mean = float64(sum) / float64(weights)
+	return most / mean, mean
 }

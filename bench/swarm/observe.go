@@ -278,3 +278,6 @@ func watchProcesses(to *report.Recorder) func([]target.Look) {
 		}
 	}
 }
+
+// lookTimeout bounds asking the processes for their status.
+const lookTimeout = 2 * time.Second

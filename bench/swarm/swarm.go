@@ -162,7 +162,7 @@ func (s *Swarm) play(ctx context.Context) (played time.Duration) {
 		}
 	}
 	s.cpu.begin()
-	s.terms = terms(ctx, s.target)
+	s.terms = s.target.Terms(ctx)
 	began := time.Now()
 	s.forget(began) // the logins are no part of the play
 	close(s.playing)
@@ -185,7 +185,7 @@ func (s *Swarm) play(ctx context.Context) (played time.Duration) {
 	}
 	s.cpu.end()
 	played = time.Since(began)
-	s.elections = elections(s.terms, terms(ctx, s.target))
+	s.elections = target.Elections(s.terms, s.target.Terms(ctx))
 	if s.cfg.Profile != nil {
 		pprof.StopCPUProfile()
 	}

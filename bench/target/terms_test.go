@@ -1,4 +1,4 @@
-package swarm
+package target
 
 import "testing"
 
@@ -17,7 +17,7 @@ func TestElections(t *testing.T) {
 		{"nobody answered after", before, nil, -1},
 	} {
 		got := -1
-		if n := elections(c.before, c.after); n != nil {
+		if n := Elections(c.before, c.after); n != nil {
 			got = *n
 		}
 		if got != c.want {
