@@ -18,6 +18,7 @@ import (
 
 // TestTalk: players of two nodes talk and become friends, an operator interferes, and the database is paused in between.
 func TestTalk(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	needMariaDB(t).Stop() // the cluster runs its own
 	c := start(t, cluster.Config{Nodes: 2, Database: cluster.MariaDB})

@@ -63,6 +63,7 @@ func (w *watcher) seen() (hand uint32, items int) {
 
 // TestWatch: a table goes on for who watches it when its node is killed, without a gap.
 func TestWatch(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	c := start(t, cluster.Config{Nodes: 3, BotsAfter: time.Second, WatchDelay: time.Second})
 	ctx, state := ready(t, c)

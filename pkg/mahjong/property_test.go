@@ -73,7 +73,7 @@ func TestRandomRulesCoverEveryOption(t *testing.T) {
 // TestRandomHands plays hands under random rule sets and checks after every step what must hold in
 // every state.
 func TestRandomHands(t *testing.T) {
-	inParallel(t, randomHands, func(t *testing.T, n uint64) {
+	inParallel(t, slowly(randomHands/4, randomHands), func(t *testing.T, n uint64) {
 		rng := rand.New(rand.NewPCG(n, 2))
 		rules := randomRules(t, rng)
 		c := newChecker(t, mustNew(t, rules, testDeal(n)), rng)

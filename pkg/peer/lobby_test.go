@@ -99,7 +99,7 @@ func TestLobbyCountsStrangers(t *testing.T) {
 	if got := try("10.0.0.9", 1000); got != maxFromStranger {
 		t.Errorf("a second later the stranger gets %d", got)
 	}
-	for i := range 2 * maxProven {
+	for i := range maxProven + 100 {
 		now = now.Add(time.Second)
 		leave, _ := l.enter(&caller{from: fmt.Sprintf("10.1.%d.%d", i>>8, i&255)}, now)
 		leave(true)

@@ -111,6 +111,7 @@ func TestLostEarlyAppendIsSentAgain(t *testing.T) {
 
 // Of long entries that raft writes together, the line may take only the first one ahead.
 func TestOnlyWhatWentAheadCounts(t *testing.T) {
+	t.Parallel()
 	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
 		nodes[0].syncsTake(10 * time.Millisecond)
 		c.around(nodes[0], simnet.Line{Delay: time.Millisecond, Rate: 1_000_000})
@@ -148,6 +149,7 @@ func TestStalledLeaderGoesToWhoGotMost(t *testing.T) {
 
 // The leader, and whoever else, loses power while entries are on some disks and not on others.
 func TestPowerCutsBetweenTheSyncs(t *testing.T) {
+	t.Parallel()
 	const perCluster = 20
 	lacked := 0 // times that a follower kept what its leader lost
 	for seed := range uint64(*powerCuts+perCluster-1) / perCluster {

@@ -62,6 +62,7 @@ func elect(t *testing.T, from, to *node, id GroupID, term uint64) bool {
 // TestForget: a server that has deleted its replica votes for nobody until it has caught up, also after a
 // restart, and is a full member afterwards. Its other groups notice nothing.
 func TestForget(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 4, false, func(cfg *Config) {
 		cfg.Rewound = func(id ServerID) { t.Errorf("%s is said to have lost entries", id) }
 	})
@@ -192,6 +193,7 @@ func votesTwice(t *testing.T) bool {
 
 // TestOneVoteATerm: across the deletion of its replica, a server has one vote a term.
 func TestOneVoteATerm(t *testing.T) {
+	t.Parallel()
 	if votesTwice(t) {
 		t.Error("it votes twice")
 	}

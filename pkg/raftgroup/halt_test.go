@@ -94,6 +94,7 @@ func (nd *node) silent(id GroupID) {
 }
 
 func TestHalt(t *testing.T) {
+	t.Parallel()
 	for _, leads := range []bool{false, true} {
 		t.Run(fmt.Sprint("leading=", leads), func(t *testing.T) {
 			c := newCluster(t, 3, false, nil)
@@ -148,6 +149,7 @@ func TestHalt(t *testing.T) {
 
 // A replica that meets something unknown in its snapshot halts and does not use an older one instead.
 func TestHaltSnapshot(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, false, func(cfg *Config) { cfg.SnapshotBytes, cfg.TrailingEntries = 2*entryCost, 1 })
 	c.startAll(1)
 	nd := c.others(c.leader(1))[0]
@@ -193,6 +195,7 @@ func (nd *node) highest(id GroupID) (level uint32) {
 }
 
 func TestLevelAboveAMember(t *testing.T) {
+	t.Parallel()
 	two := versions.Range{Min: 1, Max: 2}
 	c := newCluster(t, 3, false, func(cfg *Config) { cfg.TrailingEntries = 1 })
 	for _, nd := range c.nodes {

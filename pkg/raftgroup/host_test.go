@@ -17,6 +17,7 @@ import (
 )
 
 func TestCommitOnAll(t *testing.T) {
+	t.Parallel()
 	for _, sync := range []bool{true, false} {
 		c := newCluster(t, 3, sync, nil)
 		c.startAll(Coordinator, 1, 2)
@@ -114,6 +115,7 @@ func (c *cluster) accepted(id GroupID, data func(try int) []byte) (leader *node,
 
 // A leader without followers answers within the lease, and never with success.
 func TestLostLeadershipIsUnknown(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, false, nil)
 	c.startAll(1)
 	leader := c.leader(1)
@@ -137,6 +139,7 @@ func TestLostLeadershipIsUnknown(t *testing.T) {
 
 // TestFailover kills leaders and checks that acknowledged entries are not lost.
 func TestFailover(t *testing.T) {
+	t.Parallel()
 	tries := 6
 	if raceEnabled {
 		tries = 3
@@ -251,6 +254,7 @@ func (l *load) await(t testing.TB, n int64) {
 func (l *load) stop() []string { return <-l.acked }
 
 func TestRestart(t *testing.T) {
+	t.Parallel()
 	for _, sync := range []bool{true, false} {
 		c := newCluster(t, 3, sync, nil)
 		c.startAll(Coordinator, 1)
@@ -289,6 +293,7 @@ func TestRestart(t *testing.T) {
 // A follower that has missed more entries than the leader keeps, and a server that joins, get a snapshot
 // in several chunks.
 func TestSnapshotInstall(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, false, func(cfg *Config) { cfg.TrailingEntries = 5 })
 	c.startAll(1, 2)
 	for _, nd := range c.nodes {
@@ -456,6 +461,7 @@ func beat(g *Group, to ServerID, term uint64) error {
 
 // Snapshots follow the bytes of the log, and a large one makes the next one wait.
 func TestSnapshotBytes(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, false, func(cfg *Config) { cfg.SnapshotBytes, cfg.Timings.Snapshot = 10_000, 10*time.Millisecond })
 	c.nodes[0].start(1, c.members()) // one campaign, so that nothing is proposed twice
 	c.nodes[0].machines[1].pad = 100_000

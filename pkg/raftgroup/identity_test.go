@@ -10,6 +10,7 @@ import (
 // TestRewoundMember puts an older copy of a follower's folder in its place, in one term of its leader: the leader does not
 // count on it again.
 func TestRewoundMember(t *testing.T) {
+	t.Parallel()
 	rewound := make(chan ServerID, 16)
 	c := newCluster(t, 3, true, func(cfg *Config) {
 		cfg.Rewound = func(id ServerID) {

@@ -172,6 +172,7 @@ func grey(t *testing.T) (terms uint64, asked int) {
 }
 
 func TestGreyLeader(t *testing.T) {
+	t.Parallel()
 	if terms, asked := grey(t); terms > 3*greyRuns || asked > 3*greyRuns {
 		t.Errorf("%d terms in %d runs, and it has asked %d times", terms, greyRuns, asked)
 	}
@@ -263,6 +264,7 @@ func TestTimeoutsFollowTheRoundTrip(t *testing.T) {
 
 // A follower that lacks 20 MB comes back by a line of 125 kB/s, of which new entries take two fifths.
 func TestSlowLine(t *testing.T) {
+	t.Parallel()
 	const backlog, entry, rate, live = 20 << 20, 50_000, 125_000, 50_000
 	simulated(t, 1, func(cfg *Config) { cfg.SnapshotBytes = 1 << 30 }, func(t *testing.T, c *cluster, nodes []*node) {
 		late, term := nodes[1], c.term()

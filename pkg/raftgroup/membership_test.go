@@ -346,6 +346,7 @@ func TestOneStepAtATime(t *testing.T) {
 // TestLateStep: a step that was decided for an earlier configuration does nothing, also if the group has been
 // restarted since and the configuration is only in its snapshots.
 func TestLateStep(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, false, func(cfg *Config) { cfg.TrailingEntries = 1 })
 	c.startAll(1)
 	c.propose(1, "first")
@@ -387,6 +388,7 @@ func TestLateStep(t *testing.T) {
 // TestAlign: a lost disk is replaced by a new one step by step, the new one's vote counts, and a server
 // that comes back with the old disk can neither lead nor disturb the group.
 func TestAlign(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, false, nil)
 	c.startAll(1)
 	c.fill(1, "before", 100)

@@ -88,6 +88,7 @@ func (c *cluster) lead(id GroupID, nd *node) {
 // A leader whose log store stalls gives its leadership away, although it could go on sending heartbeats. It
 // acknowledges nothing that its successor does not have, and follows when the stall is over.
 func TestStalledStore(t *testing.T) {
+	t.Parallel()
 	for _, sync := range []bool{true, false} {
 		t.Run(fmt.Sprintf("sync=%v", sync), func(t *testing.T) {
 			c, nd, gate := gated(t, sync, logDir, nil, 1)
@@ -144,6 +145,7 @@ func TestStalledStore(t *testing.T) {
 // If the coordinator has a store of its own, a stall of one store does not affect the leaderships of
 // groups in the other.
 func TestStallOfOneStore(t *testing.T) {
+	t.Parallel()
 	for _, tt := range []struct {
 		store          string
 		moves, remains GroupID
@@ -173,6 +175,7 @@ func TestStallOfOneStore(t *testing.T) {
 // stall. On a machine that is too slow for the heartbeats, leaderships move with and without a stall, so
 // only one of several tries has to show it.
 func TestShortStall(t *testing.T) {
+	t.Parallel()
 	c, nd, gate := gated(t, true, logDir, func(cfg *Config) { cfg.Timings.Stall = testTimeout }, 1)
 	for _, leader := range []*node{nd, c.nodes[1]} {
 		var err error
@@ -212,6 +215,7 @@ func shortStall(c *cluster, leader *node, gate *gate) error {
 // TestStallOfAll: where all stores stall at once, as on one disk, nobody else could lead, and nobody tries. As in TestShortStall one of several tries
 // has to show it.
 func TestStallOfAll(t *testing.T) {
+	t.Parallel()
 	c, shared := newCluster(t, 3, true, nil), &gate{store: logDir}
 	for _, nd := range c.nodes {
 		nd.close()
