@@ -245,7 +245,7 @@ func (d *Disk) openStores(cfg Config, boot string) (err error) {
 	}
 
 	plain := privateFS{countFS{d.fs, &d.counters}}
-	syncing := aheadFS{plain}
+	syncing := prefillFS{plain}
 	var mainFS vfs.FS = syncing
 	if !cfg.Sync {
 		mainFS = noSyncFS{plain}

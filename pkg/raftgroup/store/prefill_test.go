@@ -11,7 +11,7 @@ import (
 
 // A write-ahead log grows once in many records, whether it is new or used again, and holds what was written.
 func TestWriteAheadLogsGrowAhead(t *testing.T) {
-	fs, dir := aheadFS{vfs.Default}, t.TempDir()
+	fs, dir := prefillFS{vfs.Default}, t.TempDir()
 	first, second := filepath.Join(dir, "1"), filepath.Join(dir, "2")
 	length := func(name string) int64 {
 		info, err := os.Stat(name)
@@ -33,11 +33,11 @@ func TestWriteAheadLogsGrowAhead(t *testing.T) {
 	}
 	record := bytes.Repeat([]byte{1}, 100)
 	write(f, record, 500)
-	if got := length(first); got != aheadStep {
+	if got := length(first); got != prefillStep {
 		t.Errorf("%d bytes long", got)
 	}
-	write(f, bytes.Repeat([]byte{2}, aheadStep), 2) // more than one step at once
-	if got := length(first); got != 3*aheadStep {
+	write(f, bytes.Repeat([]byte{2}, prefillStep), 2) // more than one step at once
+	if got := length(first); got != 3*prefillStep {
 		t.Errorf("%d bytes long", got)
 	}
 	if err := f.Close(); err != nil {
@@ -54,7 +54,7 @@ func TestWriteAheadLogsGrowAhead(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(data) != 3*aheadStep || !bytes.Equal(data[:50_000], bytes.Repeat([]byte{1}, 50_000)) || data[50_000] != 2 {
+	if len(data) != 3*prefillStep || !bytes.Equal(data[:50_000], bytes.Repeat([]byte{1}, 50_000)) || data[50_000] != 2 {
 		t.Errorf("%d bytes, and not what was written", len(data))
 	}
 	table, err := fs.Create(filepath.Join(dir, "3"), "pebble-memtable-flush")
@@ -83,7 +83,7 @@ func TestStoreGrowsAhead(t *testing.T) {
 		t.Fatal(logs, err)
 	}
 	info, err := os.Stat(logs[len(logs)-1])
-	if err != nil || info.Size() != aheadStep {
+	if err != nil || info.Size() != prefillStep {
 		t.Errorf("%v %v", info.Size(), err)
 	}
 }
