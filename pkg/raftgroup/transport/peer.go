@@ -175,16 +175,14 @@ func (p *Peer) connect(expired <-chan time.Time, cancel <-chan struct{}) (*link,
 			p.mu.Unlock()
 			return l, nil
 		}
-		if p.dialing == nil {
-			if time.Now().Before(p.retryAt) {
-				err := p.lastErr
-				p.mu.Unlock()
-				return nil, err
-			}
+		if p.dialing == nil && !time.Now().Before(p.retryAt) {
 			p.dialLocked()
 		}
-		dialing := p.dialing
+		dialing, err := p.dialing, p.lastErr
 		p.mu.Unlock()
+		if dialing == nil { // it is too early for another dial, or the transport is closed
+			return nil, err
+		}
 		select {
 		case <-dialing:
 		case <-expired:

@@ -225,3 +225,29 @@ func TestGone(t *testing.T) {
 		}
 	})
 }
+
+// Close waits for goroutines that may be about to call, and nothing else would end their calls.
+func TestCallsEndWithTheTransport(t *testing.T) {
+	for _, connected := range []bool{false, true} {
+		synctest.Test(t, func(t *testing.T) {
+			n := simnet.New(1)
+			a, _ := serve(t, n, "a-0f", versions.Raft()), serve(t, n, "b-0f", versions.Raft())
+			p := a.Peer("b-0f")
+			if connected {
+				p.Kick()
+				a.runs(timeout)
+			}
+			a.Go(func() {
+				<-a.Done()
+				for range 3 { // before the link is gone, and after
+					p.Append(1, new(raft.AppendEntriesRequest), new(raft.AppendEntriesResponse), nil)
+					time.Sleep(timeout)
+				}
+				if p.Append(1, new(raft.AppendEntriesRequest), new(raft.AppendEntriesResponse), nil) == nil {
+					t.Error("a closed transport has sent")
+				}
+			})
+			a.Close()
+		})
+	}
+}
