@@ -21,9 +21,10 @@ type meter struct {
 	diverted    atomic.Int64
 	gap         atomic.Int64 // longest answer, nanoseconds
 	snapshots   atomic.Int64
-	waiting     atomic.Int64 // players who were told that nobody runs their table
-	moving      atomic.Int64 // who were told that it passes to another node
-	played      atomic.Int64 // moves acknowledged when the play ended
+	waiting     atomic.Int64              // players who were told that nobody runs their table
+	moving      atomic.Int64              // who were told that it passes to another node
+	played      atomic.Int64              // moves acknowledged when the play ended
+	over        atomic.Pointer[time.Time] // since when; nil = not yet
 
 	early   atomic.Int64 // moves before their time
 	missing atomic.Int64 // moves that were due when the play ended
@@ -60,7 +61,9 @@ func (m *meter) move(player int, code wirepb.Code, took time.Duration) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.acked++
-	s.took.Record(took)
+	if over := m.over.Load(); over == nil || took >= time.Since(*over) { // later ones are made without thinking, which is another load
+		s.took.Record(took)
+	}
 	if s.step == nil {
 		s.step = report.Coarse()
 	}
@@ -95,7 +98,11 @@ func (m *meter) acked() (n int) {
 }
 
 // freeze notes that the play is over.
-func (m *meter) freeze()     { m.played.Store(int64(m.acked())) }
+func (m *meter) freeze() {
+	m.played.Store(int64(m.acked()))
+	m.over.Store(new(time.Now()))
+}
+
 func (m *meter) inPlay() int { return int(m.played.Load()) }
 
 // noticed counts news of a table.
