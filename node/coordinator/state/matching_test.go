@@ -2,9 +2,14 @@ package state
 
 import (
 	"bytes"
+	"math/rand/v2"
 	"slices"
 	"testing"
 	"time"
+
+	"pgregory.net/rapid"
+
+	"teahouse/pkg/ring"
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/pkg/game"
@@ -378,4 +383,37 @@ func TestPracticeFromLevelTwo(t *testing.T) {
 	if r := w.one(join(w.one(guest("")), 1, "practice")); r.Code != wirepb.Code_OK || !listed() {
 		t.Errorf("raised: %v, listed %v", r.Code, listed())
 	}
+}
+
+// While tables end and begin, no node leads more than 1.25 times the mean, and one: the bounds of its shards are rounded up, each by itself.
+func TestNodesHaveEvenTables(t *testing.T) {
+	settings := Settings{}.WithDefaults()
+	rapid.Check(t, func(t *rapid.T) {
+		nodes := rapid.IntRange(2, 12).Draw(t, "nodes")
+		tables := rapid.IntRange(7*nodes, 60*nodes).Draw(t, "tables")
+		random := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0))
+		loads := make([]ring.Load, nodes*settings.LedShards)
+		for i := range loads {
+			loads[i].Shard = uint32(i)
+		}
+		at := make([]uint32, tables)
+		for i := range 3 * tables {
+			table := i
+			if i >= tables {
+				table = random.IntN(tables)
+				loads[at[table]].Tables--
+			}
+			at[table], _ = ring.Place(random.Uint64(), loads, uint32(settings.Limits.SlackPercent))
+			loads[at[table]].Tables++
+			for led := range slices.Chunk(loads, settings.LedShards) {
+				has := 0
+				for _, l := range led {
+					has += int(l.Tables)
+				}
+				if mean := float64(tables) / float64(nodes); float64(has) > 1.25*mean+1 {
+					t.Fatalf("a node has %d tables, the mean is %.1f", has, mean)
+				}
+			}
+		}
+	})
 }

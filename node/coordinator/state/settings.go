@@ -34,7 +34,7 @@ type Limits struct {
 	Absence      time.Duration // a ticket whose player is away for so long ends; default 10 s
 	PassOver     time.Duration // a shard that refused a table gets none for this long; default 5 s
 	Stuck        time.Duration // a shard with an unconfirmed table older than this gets none; default 1 s
-	SlackPercent int           // how far above the average a shard may be loaded; default 25
+	SlackPercent int           // how far above the average a shard may be loaded; default 10, which keeps a node within a quarter and a table
 }
 
 const (
@@ -123,7 +123,7 @@ func (c Settings) WithDefaults() Settings {
 	}
 	l := &c.Limits
 	for field, value := range map[*int]int{
-		&c.LedShards: 2, &c.Replicas: 3, &l.Tickets: 20_000, &l.Queues: 1024, &l.Idle: 100_000, &l.Pending: 256, &l.SlackPercent: 25,
+		&c.LedShards: 2, &c.Replicas: 3, &l.Tickets: 20_000, &l.Queues: 1024, &l.Idle: 100_000, &l.Pending: 256, &l.SlackPercent: 10,
 		&l.Tables: 100_000, &l.Rooms: 10_000, &l.OriginIdle: 10_000, &l.OriginBusy: 2000,
 	} {
 		*field = cmp.Or(*field, value)
