@@ -26,7 +26,8 @@ func serve(t testing.TB, ln net.Listener, cfg Config, h Handler) (stop func()) {
 		}
 	})
 	running.Go(func() {
-		if err := Serve(ctx, port, cfg, h); err != nil {
+		// The end of the port ends it, so the listener is closed before the links.
+		if err := Serve(context.WithoutCancel(ctx), port, cfg, h); ctx.Err() == nil {
 			t.Errorf("Serve: %v", err)
 		}
 	})
@@ -312,5 +313,14 @@ func TestServeEnds(t *testing.T) {
 	}
 	if err := Serve(t.Context(), port, Config{}, Handler{}); err == nil {
 		t.Fatal("empty Config accepted")
+	}
+}
+
+func TestServeEndsWithItsContext(t *testing.T) {
+	cfg := nodeConfig()
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	if err := Serve(ctx, cfg.Transport.Port(listen(t)), cfg, Handler{}); err != nil {
+		t.Error(err)
 	}
 }

@@ -230,14 +230,15 @@ const (
 func (t *Transport) Refuses(ctx context.Context, addr string) bool {
 	for knock := range time.Duration(knocks) {
 		nc, err := t.connect(ctx, addr)
-		if err != nil {
+		if err == nil {
+			nc.SetReadDeadline(time.Now().Add(knockPause))
+			_, err = nc.Read(make([]byte, 1))
+			nc.Close()
+			if errors.Is(err, os.ErrDeadlineExceeded) {
+				return false
+			}
+		} else if !errors.Is(err, syscall.ECONNRESET) { // that is a hang-up before the dial has returned
 			return errors.Is(err, syscall.ECONNREFUSED)
-		}
-		nc.SetReadDeadline(time.Now().Add(knockPause))
-		_, err = nc.Read(make([]byte, 1))
-		nc.Close()
-		if errors.Is(err, os.ErrDeadlineExceeded) {
-			return false
 		}
 		select {
 		case <-time.After(knock * knockPause / 2): // mostly it was the listener itself that closed, and no pause is needed

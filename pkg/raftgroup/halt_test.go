@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"math"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -71,9 +70,12 @@ func (nd *node) silent(id GroupID) {
 		"position":    func() error { _, err := p.Survey(group, transport.Survey{}, testTimeout, nil); return err },
 	} {
 		var err error
-		until(t, "its host, which has just restarted", func() bool { err = ask(); return !errors.Is(err, syscall.ECONNREFUSED) })
-		if !errors.Is(err, errHalted) {
-			t.Errorf("%s of a halted replica: %v", name, err)
+		until(t, "an answer of its host, which may just have restarted, to "+name, func() bool {
+			err = ask()
+			return err == nil || errors.Is(err, errHalted)
+		})
+		if err == nil {
+			t.Errorf("a halted replica answers %s", name)
 		}
 	}
 	if _, _, _, err := g.Propose([]byte("x")).Result(); !errors.Is(err, ErrNotLeader) {
