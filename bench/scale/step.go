@@ -25,7 +25,7 @@ type Step struct {
 
 	QuietS    float64    `json:"quiet_s"`
 	Quiet     Felt       `json:"quiet"`
-	Elections int        `json:"elections"`       // then; those of the step are leads that were handed over
+	Elections int        `json:"elections"`       // then
 	MovesPerS float64    `json:"moves_per_s"`     // then
 	CPU       report.CPU `json:"cpu_us_per_move"` // then
 
@@ -185,6 +185,8 @@ func (s *Scale) insist(ctx context.Context, do func() error) error {
 // playedOut waits until the tables of shards that are not needed any more have ended, and the shards with them, and until each
 // of the others is led by whom it prefers.
 func (s *Scale) playedOut(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, s.cfg.Heal)
+	defer cancel()
 	for {
 		if err := s.client.AwaitRest(ctx, s.say); err != nil {
 			return err
