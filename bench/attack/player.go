@@ -8,8 +8,11 @@ import (
 	"strings"
 	"sync/atomic"
 	"time"
+	"unicode"
 
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protopath"
+	"google.golang.org/protobuf/reflect/protorange"
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/types/dynamicpb"
 
@@ -71,7 +74,7 @@ func OthersNumbers(ctx context.Context, d Door) (Seen, error) {
 			}
 			told := dynamicpb.NewMessage(m.Response)
 			proto.Unmarshal(r.Payload, told) // as far as it goes
-			tells := number != uint64(table) && strings.Contains(told.String(), fmt.Sprint(uint64(table)))
+			tells := number != uint64(table) && Tells(told, uint64(table))
 			if tells || m.Scope == wirepb.Scope_TABLE && r.Code == wirepb.Code_OK {
 				l.notes.add(func(s *Seen) { s.Stolen++ })
 			}
@@ -115,6 +118,22 @@ func Named(of protoreflect.MessageDescriptor, number uint64, name string) proto.
 		}
 	}
 	return m
+}
+
+// Tells reports whether the number stands anywhere in m: in a field of the kinds that Named fills, or whole in a text. Its digits within a time or
+// a hash tell nothing.
+func Tells(m proto.Message, number uint64) (tells bool) {
+	protorange.Range(m.ProtoReflect(), func(at protopath.Values) error {
+		switch v := at.Index(-1).Value.Interface().(type) {
+		case uint64:
+			tells = tells || v == number
+		case string:
+			words := strings.FieldsFunc(v, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+			tells = tells || slices.Contains(words, fmt.Sprint(number))
+		}
+		return nil
+	})
+	return tells
 }
 
 // OneCode counts as stolen each log-in but the first.

@@ -3,7 +3,6 @@ package systest
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -45,8 +44,9 @@ func TestOthersNumbers(t *testing.T) {
 		return c
 	}
 	victim, thief := enter("Victoria"), enter("Thea")
+	const botName = "DeepThought" // too long to stand in a hash by chance
 	bot := new(wirepb.MakeBotReply)
-	must(t, victim.Call(t.Context(), "bot.make", 0, &wirepb.MakeBotRequest{Name: "Deep"}, bot))
+	must(t, victim.Call(t.Context(), "bot.make", 0, &wirepb.MakeBotRequest{Name: botName}, bot))
 	if _, err := victim.Join(t.Context(), &wirepb.JoinRequest{Queue: "practice", Mode: "gomoku"}); err != nil {
 		t.Fatal(err)
 	}
@@ -80,11 +80,6 @@ func TestOthersNumbers(t *testing.T) {
 	must(t, victim.Call(t.Context(), "bot.list", 0, &wirepb.BotsRequest{}, bots))
 	numbers := []uint64{uint64(victim.Player()), uint64(table), settings.Devices[0].Id, bots.Bots[0].Player}
 
-	secrets := []string{"Deep"}
-	for _, number := range numbers {
-		secrets = append(secrets, fmt.Sprint(number))
-	}
-
 	tried := 0
 	for _, m := range methods {
 		if m.Login || m.Name == "auth.logout" {
@@ -99,10 +94,9 @@ func TestOthersNumbers(t *testing.T) {
 			if errors.Is(err, context.DeadlineExceeded) {
 				t.Errorf("%s: no answer", m.Name)
 			}
-			text := answer.String()
-			tells := func(what string) bool { return strings.Contains(text, what) }
-			if err == nil && !slices.Contains(public, m.Name) && slices.ContainsFunc(secrets, tells) {
-				t.Errorf("%s tells %s", m.Name, text)
+			tells := func(number uint64) bool { return attack.Tells(answer, number) }
+			if err == nil && !slices.Contains(public, m.Name) && (slices.ContainsFunc(numbers, tells) || strings.Contains(answer.String(), botName)) {
+				t.Errorf("%s tells %s", m.Name, answer)
 			}
 			if m.Scope == wirepb.Scope_TABLE && m.Name != "table.unwatch" && game.CodeOf(err, 0) != wirepb.Code_NOT_SEATED {
 				t.Errorf("%s at another one's table: %v", m.Name, err)
