@@ -118,8 +118,10 @@ func startPlain(ctx context.Context, cfg Config, dir string, program func(dir, l
 			stop()
 		}
 	}()
+	var ports daemon.Ports
+	defer ports.Close() // by then they are bound
 	launch := func(make func(listen string) (child.Program, error), name string) (addr string, err error) {
-		if addr, err = daemon.FreeAddress("127.0.0.1", 3); err != nil {
+		if addr, err = ports.Free("127.0.0.1"); err != nil {
 			return "", err
 		}
 		p, err := make(addr)

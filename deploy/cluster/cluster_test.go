@@ -50,7 +50,7 @@ func TestFolder(t *testing.T) {
 		s, err := New(cfg)
 		if err == nil {
 			s.control.close()
-			s.removeTemporary()
+			s.release()
 		}
 		return err
 	}
@@ -116,7 +116,7 @@ func TestAfterKilledSupervisor(t *testing.T) {
 		s, err := New(Config{Executable: "unused", Listen: "127.0.0.1:0", State: file})
 		if err == nil {
 			s.control.close()
-			s.removeTemporary()
+			s.release()
 		}
 		opened <- err
 	}()

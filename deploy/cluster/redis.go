@@ -30,7 +30,7 @@ func (s *Supervisor) prepareRedis() error {
 		}
 		return nil
 	}
-	address, err := daemon.FreeAddress(loopback, 2)
+	address, err := s.ports.Free(loopback)
 	s.redis = redisstore.Config{URL: redisScheme + address, PasswordFile: Keys(s.data).Redis()}
 	return err
 }

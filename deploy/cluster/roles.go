@@ -123,7 +123,7 @@ func (s *Supervisor) specs() ([]roleSpec, error) {
 		address := net.JoinHostPort(s.host(roleRegistry), registryPort)
 		if s.cfg.Hosts == nil {
 			var err error
-			if address, err = daemon.FreeAddress(loopback, 1); err != nil {
+			if address, err = s.ports.Free(loopback); err != nil {
 				return nil, err
 			}
 		}

@@ -50,6 +50,7 @@ type Supervisor struct {
 	statusToken string
 	control     *control
 	lock        *os.File // every process of the cluster holds it, see reap
+	ports       daemon.Ports
 	stop        context.CancelFunc
 
 	redis redisstore.Config // what nodes are told: URL and PasswordFile
@@ -84,7 +85,7 @@ func New(cfg Config) (*Supervisor, error) {
 		}
 	}
 	if err := s.prepare(); err != nil {
-		s.removeTemporary()
+		s.release()
 		return nil, err
 	}
 	return s, nil
@@ -118,7 +119,7 @@ func (s *Supervisor) prepare() error {
 	s.services = consul.ClusterName(id)
 	if s.cfg.Hosts != nil {
 		s.listen = s.gatewayAddresses()
-	} else if s.listen, s.moved, err = freeAddress(s.cfg.Listen); err != nil {
+	} else if s.listen, s.moved, err = s.keepAddress(s.cfg.Listen); err != nil {
 		return err
 	}
 	if err := s.prepareTLS(); err != nil {
@@ -432,11 +433,13 @@ func (s *Supervisor) end() {
 	}
 	s.watchers.Wait()
 	s.control.close()
-	s.removeTemporary()
+	s.release()
 	os.Remove(s.cfg.State) // last, because Client.Stop takes its absence as the end of everything
 }
 
-func (s *Supervisor) removeTemporary() {
+// release gives up the addresses and the data folder, and removes a temporary one.
+func (s *Supervisor) release() {
+	s.ports.Close()
 	if s.lock != nil {
 		s.lock.Close()
 	}
@@ -445,24 +448,18 @@ func (s *Supervisor) removeTemporary() {
 	}
 }
 
-// freeAddress returns addr, or, if it is busy, one with a free port of the same host. It probes addr
-// without SO_REUSEPORT, because with it two clusters could share one address without noticing.
-func freeAddress(addr string) (free string, moved bool, err error) {
+// keepAddress keeps addr, or, if it is busy, one with a free port of the same host. Gateways bind it later, and again whenever they are started.
+func (s *Supervisor) keepAddress(addr string) (kept string, moved bool, err error) {
 	host, port, err := net.SplitHostPort(addr)
 	if err == nil && port != "0" {
-		var l net.Listener
-		if l, err = net.Listen("tcp", addr); err == nil {
-			return l.Addr().String(), false, l.Close()
-		}
-		if errors.Is(err, syscall.EADDRINUSE) {
-			moved, err = true, nil
-		}
+		kept, err = s.ports.Keep(addr)
+		moved = errors.Is(err, syscall.EADDRINUSE)
 	}
-	if err == nil {
-		addr, err = daemon.FreeAddress(host, 0) // gateways bind it later, and again whenever they are started
+	if moved || port == "0" {
+		kept, err = s.ports.Free(host)
 	}
 	if err != nil {
 		return "", false, fmt.Errorf("client address %s: %w", addr, err)
 	}
-	return addr, moved, nil
+	return kept, moved, nil
 }

@@ -26,6 +26,7 @@ import (
 // TestOperators looks after a cluster through its gateway, and reads in the audit log who has done what.
 func TestOperators(t *testing.T) {
 	slow(t)
+	t.Parallel()
 	data, tokens := t.TempDir(), filepath.Join(t.TempDir(), "tokens")
 	if err := os.WriteFile(tokens, []byte("alice 0123456789abcdef\n"), 0o600); err != nil {
 		t.Fatal(err)
@@ -117,6 +118,7 @@ func TestOperators(t *testing.T) {
 // into the place of a dead one.
 func TestTakingNodesDown(t *testing.T) {
 	slow(t)
+	t.Parallel()
 	l := lossy{T: t, data: t.TempDir()}
 	l.Client = start(t, cluster.Config{Nodes: 3, Data: l.data})
 	ctx := t.Context()
@@ -183,6 +185,7 @@ func (l lossy) change(c *linkpb.Nodes) {
 // TestWishes: whoever runs a cluster decides who joins it, where shards are, which of them end, and what is logged.
 func TestWishes(t *testing.T) {
 	slow(t)
+	t.Parallel()
 	l := lossy{T: t, data: t.TempDir()}
 	l.Client = start(t, cluster.Config{Nodes: 3, Data: l.data})
 	now := func() operator.Nodes {

@@ -21,10 +21,7 @@ import (
 func TestRedisOutage(t *testing.T) {
 	t.Run("embedded", func(t *testing.T) { testRedisOutage(t, "") })
 	t.Run("server", func(t *testing.T) {
-		addr, err := daemon.FreeAddress("127.0.0.1", 2)
-		if err != nil {
-			t.Fatal(err)
-		}
+		addr := freeAddress(t)
 		server, err := daemon.StartRedis(t.Context(), t.TempDir(), addr, "sesame")
 		if errors.Is(err, daemon.ErrNotInstalled) {
 			t.Skipf("SKIPPED: boards on a real Redis are NOT tested: %v", err)

@@ -90,7 +90,7 @@ func byHand(t *testing.T, commands string) (string, string) {
 	dir := filepath.Join(t.TempDir(), "teahouse")
 	cmd := exec.Command("bash", "-euo", "pipefail", "-c", commands)
 	cmd.Dir = root
-	cmd.Env = append(os.Environ(), "DIR="+dir, "REGISTRY="+freeAddress(t, 1), "CLIENTS="+freeAddress(t, 0), "ADMIN="+freeAddress(t, 2), "DB=sqlite:"+dir+"/teahouse.db")
+	cmd.Env = append(os.Environ(), "DIR="+dir, "REGISTRY="+freeAddress(t), "CLIENTS="+freeAddress(t), "ADMIN="+freeAddress(t), "DB=sqlite:"+dir+"/teahouse.db")
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &out
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // with all that it starts

@@ -52,6 +52,7 @@ func broken(t *testing.T, plan string) chaos.Result {
 func brokenBehind(t *testing.T, front, plan string) chaos.Result {
 	t.Helper()
 	slow(t)
+	t.Parallel()
 	var out, said strings.Builder
 	cmd := exec.Command(os.Args[0], chaosArgument, t.TempDir(), plan, front)
 	cmd.Stdout, cmd.Stderr = &out, &said
@@ -124,6 +125,7 @@ func TestJoinOverBrokenLines(t *testing.T) {
 // TestOneAddress has a gateway's process die, and later its machine fall silent, while players know one address for both gateways. They have to come
 // back through the other one while the first is away; how soon they are back is logged.
 func TestOneAddress(t *testing.T) {
+	t.Parallel()
 	for _, front := range []string{chaos.FrontProxy, chaos.FrontAddress, chaos.FrontName} {
 		t.Run(front, func(t *testing.T) {
 			moved, again := "", ""

@@ -35,7 +35,7 @@ func TestConsul(t *testing.T) {
 	t.Parallel()
 	const ttl = 5 * time.Second // the default
 	dir := t.TempDir()
-	agent := startConsul(t, dir, "127.0.0.1:0")
+	agent := startConsul(t, dir, freeAddress(t))
 	proxy := startRegistryProxy(t, agent.Addr())
 	stateFile := filepath.Join(t.TempDir(), "state.json")
 	c := lossy{t, start(t, cluster.Config{Nodes: 3, State: stateFile, Registry: proxy.addr}), ""}

@@ -14,7 +14,6 @@ import (
 	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/client"
-	"teahouse/pkg/daemon"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -98,7 +97,7 @@ func TestEverythingKilledWithItsSupervisor(t *testing.T) {
 	t.Parallel()
 	cfg := cluster.Config{
 		Nodes: 3, Data: t.TempDir(), Sync: true, State: filepath.Join(t.TempDir(), "state.json"),
-		Listen: freeAddress(t, 0), // the clients come back to where they were
+		Listen: "127.0.0.1:0",
 	}
 	first := supervisor(t, cfg)
 	goesOn(t, cfg.State, func() {
@@ -115,17 +114,9 @@ func TestEverythingKilledWithItsSupervisor(t *testing.T) {
 			t.Fatal(err)
 		}
 		first.Wait()
+		cfg.Listen = now.Address // the clients come back to where they were
 		supervisor(t, cfg)
 	})
-}
-
-func freeAddress(t *testing.T, use int) string {
-	t.Helper()
-	addr, err := daemon.FreeAddress("127.0.0.1", use)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return addr
 }
 
 // goesOn plays while crash ends everything and brings it back. One table stands

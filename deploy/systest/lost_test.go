@@ -20,6 +20,7 @@ import (
 // Replicas that come back after all change nothing, and new disks are taken in.
 func TestLostShard(t *testing.T) {
 	slow(t)
+	t.Parallel()
 	t.Run("they come back", func(t *testing.T) { loseShards(t, false) })
 	t.Run("they are wiped", func(t *testing.T) { loseShards(t, true) })
 }

@@ -17,6 +17,7 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/client"
+	"teahouse/pkg/daemon"
 	"teahouse/pkg/operator"
 )
 
@@ -164,6 +165,18 @@ func start(t *testing.T, cfg cluster.Config) *cluster.Client {
 		t.Fatal(err)
 	}
 	return client
+}
+
+// freeAddress is kept until the test ends.
+func freeAddress(t testing.TB) string {
+	t.Helper()
+	var ports daemon.Ports
+	t.Cleanup(ports.Close)
+	addr, err := ports.Free("127.0.0.1")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return addr
 }
 
 // operate asks a cluster for what its operator may.

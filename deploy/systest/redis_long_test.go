@@ -24,14 +24,8 @@ type redises struct {
 	running map[string]*daemon.Daemon
 }
 
-func (r redises) address() string {
-	addr, err := daemon.FreeAddress("127.0.0.1", 2)
-	must(r.t, err)
-	return addr
-}
-
 func (r redises) start(lines ...string) string {
-	addr := r.address()
+	addr := freeAddress(r.t)
 	server, err := daemon.StartRedis(r.t.Context(), r.t.TempDir(), addr, redisPassword, append(lines, "masterauth "+redisPassword, "repl-diskless-sync-delay 0")...)
 	must(r.t, err)
 	r.t.Cleanup(server.Stop)
@@ -68,7 +62,7 @@ func (r redises) sentinels() (url string) {
 	r.await(r.start("replicaof "+at), "master_link_status:up", "info")
 	var all []string
 	for range 3 {
-		addr := r.address()
+		addr := freeAddress(r.t)
 		s, err := daemon.StartSentinel(r.t.Context(), r.t.TempDir(), addr, "sentinel monitor boards "+at+" 2", "sentinel auth-pass boards "+redisPassword,
 			"sentinel down-after-milliseconds boards 2000", "sentinel failover-timeout boards 5000")
 		must(r.t, err)
@@ -85,7 +79,7 @@ func (r redises) sentinels() (url string) {
 func (r redises) cluster() (url string) {
 	var all []string
 	for range 6 {
-		_, bus, _ := strings.Cut(r.address(), ":")
+		_, bus, _ := strings.Cut(freeAddress(r.t), ":")
 		all = append(all, r.start("cluster-enabled yes", "cluster-port "+bus, "cluster-node-timeout 2000"))
 	}
 	r.ask(all[0], append(append([]string{"--cluster", "create"}, all...), "--cluster-replicas", "1", "--cluster-yes")...)

@@ -13,6 +13,7 @@ import (
 // Nobody loses his connection, a move or a point.
 func TestGrowAndShrink(t *testing.T) {
 	slow(t)
+	t.Parallel()
 	state := filepath.Join(t.TempDir(), "state.json")
 	start(t, cluster.Config{Nodes: 3, State: state})
 	s, err := scale.New(scale.Config{

@@ -7,10 +7,10 @@ import (
 	"fmt"
 	"net"
 	"net/http"
+	"net/netip"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"time"
 )
 
@@ -35,7 +35,9 @@ func StartConsul(ctx context.Context, dir, addr string) (*Consul, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
 	}
-	ports, err := consulPorts(addr)
+	var kept Ports
+	defer kept.Close() // by then it has bound them
+	ports, err := consulPorts(&kept, addr)
 	if err != nil {
 		return nil, fmt.Errorf("daemon: %w", err)
 	}
@@ -76,31 +78,28 @@ func (c *Consul) led(ctx context.Context) error {
 	return nil
 }
 
-// consulPorts returns the port of addr, which nobody listens on now, and two others.
-func consulPorts(addr string) (ports []int, err error) {
+// consulPorts returns the port of addr, which nobody listens on now, and two others; the last is good for UDP too.
+func consulPorts(kept *Ports, addr string) (ports [3]int, err error) {
 	tcp, err := net.ResolveTCPAddr("tcp", addr)
 	if err != nil {
-		return nil, err
+		return ports, err
 	}
-	if tcp.Port != 0 {
+	if ports[0] = tcp.Port; tcp.Port != 0 { // the caller keeps it
 		l, err := net.Listen("tcp", addr)
 		if err != nil {
-			return nil, err
+			return ports, err
 		}
 		defer l.Close()
-		ports = append(ports, tcp.Port)
 	}
-	for len(ports) < 3 {
-		free, err := FreeAddress("127.0.0.1", 2)
-		if err != nil {
-			return nil, err
-		}
-		if tcp, err = net.ResolveTCPAddr("tcp", free); err != nil {
-			return nil, err
-		}
-		if !slices.Contains(ports, tcp.Port) {
-			ports = append(ports, tcp.Port)
+	for i, port := range ports[:2] {
+		if port == 0 {
+			free, err := kept.Free("127.0.0.1")
+			if err != nil {
+				return ports, err
+			}
+			ports[i] = int(netip.MustParseAddrPort(free).Port())
 		}
 	}
+	ports[2] = ports[1] + 1
 	return ports, nil
 }

@@ -5,8 +5,11 @@ import (
 	"database/sql"
 	"errors"
 	"net"
+	"net/netip"
+	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 
 	"go.uber.org/goleak"
@@ -18,7 +21,15 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 // next start.
 func TestMariaDBComesBack(t *testing.T) {
 	dir := t.TempDir()
+	t.Setenv("TMPDIR", t.TempDir())
+	others := filepath.Join(os.TempDir(), "#sql-temptable-1")
+	if err := os.WriteFile(others, nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
 	first := startMariaDB(t, dir)
+	if _, err := os.Stat(others); err != nil {
+		t.Errorf("the temporary table of another server: %v", err)
+	}
 	if err := first.CreateDatabase(t.Context(), "kept"); err != nil {
 		t.Fatal(err)
 	}
@@ -106,30 +117,38 @@ func TestConsulForgets(t *testing.T) {
 	}
 }
 
-// TestFreeAddress: whoever binds the address later, or again, finds it free: no connection that is made meanwhile has its port.
-func TestFreeAddress(t *testing.T) {
-	seen := make(map[string]bool)
-	for i := range 48 {
-		use := i % 4
-		addr, err := FreeAddress("127.0.0.1", use)
+// Whoever binds an address later, or again, finds it free: no connection that is made meanwhile has its port, and nobody else is given it.
+func TestPorts(t *testing.T) {
+	var mine, others Ports
+	defer mine.Close()
+	defer others.Close()
+	for range 20 {
+		addr, err := mine.Free("127.0.0.1")
 		if err != nil {
 			t.Fatal(err)
 		}
-		tcp, err := net.ResolveTCPAddr("tcp", addr)
-		if err != nil || tcp.Port < lowestPort || tcp.Port >= highestPort || tcp.Port%4 != use || !tcp.IP.IsLoopback() {
-			t.Errorf("%s, %v", addr, err)
+		if at := netip.MustParseAddrPort(addr); at.Port() < lowestPort || at.Port() >= highestPort || at.Port()%2 != 0 || !at.Addr().IsLoopback() {
+			t.Errorf("%s", addr)
+		}
+		for _, again := range []string{addr, strings.TrimPrefix(addr, "127.0.0.1")} {
+			if _, err := others.Keep(again); !errors.Is(err, syscall.EADDRINUSE) {
+				t.Errorf("%s, which is kept: %v", again, err)
+			}
 		}
 		l, err := net.Listen("tcp", addr)
 		if err != nil {
 			t.Fatal(err)
 		}
-		defer l.Close()
-		if seen[addr] {
-			t.Errorf("%s, where somebody listens already", addr)
+		mine.Close()
+		if _, err := others.Keep(addr); !errors.Is(err, syscall.EADDRINUSE) {
+			t.Errorf("%s, where somebody listens: %v", addr, err)
 		}
-		seen[addr] = true
+		l.Close()
+		if _, err := others.Keep(addr); err != nil {
+			t.Errorf("%s, which is given up: %v", addr, err)
+		}
 	}
-	if addr, err := FreeAddress("192.0.2.1", 0); err == nil { // nobody's address
+	if addr, err := mine.Free("192.0.2.1"); err == nil { // nobody's address
 		t.Errorf("%s", addr)
 	}
 }

@@ -50,7 +50,7 @@ func StartMariaDB(ctx context.Context, dir string) (*MariaDB, error) {
 	}
 	cmd := exec.Command(program, "--no-defaults", "--datadir="+data, "--socket="+db.socket, "--skip-networking",
 		"--pid-file="+filepath.Join(dir, "pid"), "--max-connections=500")
-	asRoot(cmd)
+	confine(cmd, dir)
 	db.Daemon, err = start(ctx, cmd, filepath.Join(dir, "log"), func(ctx context.Context) error { return db.exec(ctx, "DO 0") })
 	if err != nil {
 		return nil, err
@@ -102,7 +102,7 @@ func fill(ctx context.Context, program, install, data string) error {
 	} else {
 		cmd = exec.CommandContext(ctx, program, "--no-defaults", "--datadir="+part, "--initialize-insecure")
 	}
-	asRoot(cmd)
+	confine(cmd, filepath.Dir(data))
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("daemon: %v: %w\n%s", cmd.Args, err, out)
 	}
@@ -126,8 +126,10 @@ func findMariaDB() (program, install string) {
 	return find("mysqld"), ""
 }
 
-// asRoot allows a server to run as root, as test containers do.
-func asRoot(c *exec.Cmd) {
+// confine keeps a server's temporary files in dir: one that starts deletes those of all servers that share their folder. It also allows it to run as
+// root, as test containers do.
+func confine(c *exec.Cmd, dir string) {
+	c.Env = append(os.Environ(), "TMPDIR="+dir)
 	if os.Geteuid() == 0 {
 		c.Args = append(c.Args, "--user=root")
 	}

@@ -41,13 +41,21 @@ func open(t testing.TB, url string) *Store {
 	return s
 }
 
-// startRedis runs a real server.
-func startRedis(t testing.TB) (addr string) {
+func freeAddress(t testing.TB) string {
 	t.Helper()
-	addr, err := daemon.FreeAddress("127.0.0.1", 2)
+	var ports daemon.Ports
+	t.Cleanup(ports.Close)
+	addr, err := ports.Free("127.0.0.1")
 	if err != nil {
 		t.Fatal(err)
 	}
+	return addr
+}
+
+// startRedis runs a real server.
+func startRedis(t testing.TB) (addr string) {
+	t.Helper()
+	addr = freeAddress(t)
 	server, err := daemon.StartRedis(t.Context(), t.TempDir(), addr, password)
 	if errors.Is(err, daemon.ErrNotInstalled) {
 		t.Skip(err)
@@ -69,14 +77,8 @@ func TestRedis(t *testing.T) { testBoards(t, open(t, "redis://"+startRedis(t)+"/
 
 // TestRedisCluster: all that one call touches is in one slot.
 func TestRedisCluster(t *testing.T) {
-	addr, err := daemon.FreeAddress("127.0.0.1", 2)
-	if err != nil {
-		t.Fatal(err)
-	}
-	bus, err := daemon.FreeAddress("127.0.0.1", 3)
-	if err != nil {
-		t.Fatal(err)
-	}
+	addr := freeAddress(t)
+	bus := freeAddress(t)
 	_, port, _ := strings.Cut(bus, ":")
 	server, err := daemon.StartRedis(t.Context(), t.TempDir(), addr, password, "cluster-enabled yes", "cluster-port "+port)
 	if errors.Is(err, daemon.ErrNotInstalled) {
