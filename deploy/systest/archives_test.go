@@ -124,8 +124,7 @@ func TestOldArchivesMove(t *testing.T) {
 // wherever it is.
 func TestArchivesLeaveTheDatabase(t *testing.T) {
 	slow(t)
-	t.Setenv("AWS_ACCESS_KEY_ID", "key")
-	t.Setenv("AWS_SECRET_ACCESS_KEY", "secret")
+	t.Parallel()
 	var away atomic.Bool
 	away.Store(true)
 	backend := s3mem.New()

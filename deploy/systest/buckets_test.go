@@ -120,40 +120,26 @@ func TestBucketsSurvive(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	busy, stop := context.WithCancel(ctx)
-	var working sync.WaitGroup
-	for range 2 {
-		working.Go(func() {
-			for busy.Err() == nil {
-				p.put(busy)
+	for _, node := range []string{"node-2", "node-3", "node-1"} {
+		download, err := p.GetObject(ctx, "copies", "long", minio.GetObjectOptions{})
+		must(t, err)
+		defer download.Close()
+		var got bytes.Buffer
+		putting(t, 4, p.put, func() {
+			_, err = io.CopyN(&got, download, 1<<20)
+			must(t, err)
+			p.kill(node)
+			if _, err := io.Copy(&got, download); err != nil || !bytes.Equal(got.Bytes(), long) {
+				t.Errorf("a download while %s dies: %d of %d bytes, %v", node, got.Len(), len(long), err)
 			}
+			p.audit(node+" is dead", "clips")
+		})
+		putting(t, 2, p.put, func() {
+			p.start(node)
+			p.whole()
 		})
 	}
-	downloads := 0
-	working.Go(func() {
-		for busy.Err() == nil {
-			o, err := p.GetObject(ctx, "copies", "long", minio.GetObjectOptions{})
-			if err != nil {
-				t.Error(err)
-				return
-			}
-			got, err := io.ReadAll(o)
-			o.Close()
-			if downloads++; err != nil || !bytes.Equal(got, long) {
-				t.Errorf("a download while nodes die: %d of %d bytes, %v", len(got), len(long), err)
-			}
-		}
-	})
-	for _, node := range []string{"node-2", "node-3", "node-1"} {
-		p.kill(node)
-		p.audit(node+" is dead", "clips")
-		p.start(node)
-		p.whole()
-	}
-	stop()
-	working.Wait()
 	p.audit("all are back", "clips")
-	t.Logf("%d downloads", downloads)
 
 	// A bucket comes back from its backup.
 	p.admin.Ask = operate(t, p.state()).Objects // the nodes have other addresses now

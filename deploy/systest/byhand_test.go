@@ -19,7 +19,11 @@ import (
 func TestByHand(t *testing.T) {
 	slow(t)
 	t.Parallel()
-	t.Run("page", doPage) // one after the other: both build into the same folder
+	// Both pages build into the same folder, where nothing is left to be written after this.
+	if out, err := exec.Command("bash", "../tools/build.sh").CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	t.Run("page", doPage)
 	t.Run("keys", doKeys)
 }
 
@@ -86,6 +90,7 @@ func doKeys(t *testing.T) {
 // byHand runs commands at the top of the repository, on ports of their own, and returns their folder and what they have said.
 func byHand(t *testing.T, commands string) (string, string) {
 	t.Helper()
+	t.Parallel()
 	const root = "../.."
 	dir := filepath.Join(t.TempDir(), "teahouse")
 	cmd := exec.Command("bash", "-euo", "pipefail", "-c", commands)

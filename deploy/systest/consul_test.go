@@ -52,7 +52,7 @@ func TestConsul(t *testing.T) {
 	join(t, other.Address, new(atomic.Int64))
 	awaitInstances(t, other, proxy.addr, registry.RoleNode, 2)
 
-	crowd := startCrowd(t, stateFile)
+	crowd := startLeisurely(t, stateFile)
 	t.Log("a node dies and comes back")
 	c.kill("node-1")
 	crowd.plays(t)

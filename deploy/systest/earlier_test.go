@@ -32,12 +32,12 @@ func TestUpgradeOfAnEarlierBuild(t *testing.T) {
 		return
 	}
 	dir := t.TempDir()
-	source, program, state := filepath.Join(dir, "source"), filepath.Join(dir, "earlier"), filepath.Join(dir, "state.json")
-	build := exec.Command("bash", "-euo", "pipefail", "-c", `mkdir "$1"; git -C "$(git rev-parse --show-toplevel)" archive "$3" | tar -x -C "$1"; cd "$1"; go build -trimpath -buildvcs=false -o "$2" ./deploy/local`,
-		"build", source, program, commit)
-	if out, err := build.CombinedOutput(); err != nil {
+	source, program, state := t.TempDir(), filepath.Join(dir, "local"), filepath.Join(dir, "state.json")
+	unpack := exec.Command("bash", "-euo", "pipefail", "-c", `git -C "$(git rev-parse --show-toplevel)" archive "$2" | tar -x -C "$1"`, "unpack", source, commit)
+	if out, err := unpack.CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
+	compile(t, source, dir, "./deploy/local")
 
 	ctx, cancel := context.WithCancel(context.Background())
 	earlier := exec.CommandContext(ctx, program, "--nodes", "3", "--gateways", "2", "--listen", "127.0.0.1:0", "--state", state, "--data", filepath.Join(dir, "data"))

@@ -31,6 +31,14 @@ func startCrowd(t *testing.T, state string) *crowd {
 	return startSwarm(t, swarm.Config{State: state, Players: 40, Pace: 30 * time.Millisecond})
 }
 
+// leisure is the pace of a crowd beside a test that waits for many seconds, in which a fast one would only take the processors.
+const leisure = 200 * time.Millisecond
+
+func startLeisurely(t *testing.T, state string) *crowd {
+	t.Helper()
+	return startSwarm(t, swarm.Config{State: state, Players: 40, Pace: leisure})
+}
+
 // startSwarm starts a crowd that plays until it is audited.
 func startSwarm(t *testing.T, cfg swarm.Config) *crowd {
 	t.Helper()

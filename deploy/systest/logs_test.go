@@ -83,11 +83,7 @@ func TestLogsAndSignals(t *testing.T) {
 		t.Skip(err)
 	}
 	dir := t.TempDir()
-	build := exec.Command("go", "build", "-o", dir+"/", "./node", "./gateway")
-	build.Dir = "../.."
-	if out, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
+	compile(t, "../..", dir, "./node", "./gateway")
 	keys, err := cluster.MakeKeys(filepath.Join(dir, "keys"), "")
 	for name, role := range map[string]string{"node-1": peer.RoleNode, "node-2": peer.RoleNode, "node-3": peer.RoleNode, "registry": peer.RoleRegistry} {
 		if err == nil {
@@ -169,7 +165,7 @@ func TestLogsAndSignals(t *testing.T) {
 	}
 	r.Close()
 	all = append(all, gateway("gateway-1"))
-	crowd := startSwarm(t, swarm.Config{Addr: address("gateway-1"), DB: db, Players: 40, Pace: 30 * time.Millisecond})
+	crowd := startSwarm(t, swarm.Config{Addr: address("gateway-1"), DB: db, Players: 40, Pace: leisure})
 
 	hangup := func() {
 		for range 3 {

@@ -40,6 +40,9 @@ func TestMain(m *testing.M) {
 		err = breakNetwork(ctx, os.Args[2], os.Args[3], os.Args[4])
 	default:
 		stop() // so that the signal ends the tests
+		// For nodes with archives at an S3 server. Here, because a test that sets them has to run alone.
+		os.Setenv("AWS_ACCESS_KEY_ID", "key")
+		os.Setenv("AWS_SECRET_ACCESS_KEY", "secret")
 		os.Exit(m.Run())
 	}
 	if err != nil {
@@ -179,6 +182,16 @@ func freeAddress(t testing.TB) string {
 	return addr
 }
 
+// compile builds programs of the tree at source into a folder. The settings are those of deploy/tools/build.sh, whose work it shares through Go's cache.
+func compile(t *testing.T, source, into string, programs ...string) {
+	t.Helper()
+	cmd := exec.Command("go", append([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s", "-o", into + "/"}, programs...)...)
+	cmd.Dir, cmd.Env = source, append(os.Environ(), "CGO_ENABLED=0")
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+}
+
 // operate asks a cluster for what its operator may.
 func operate(t testing.TB, state cluster.State) *operator.Links {
 	t.Helper()
@@ -219,18 +232,16 @@ func await(t *testing.T, state string) *cluster.Client {
 }
 
 // eventually looks again and again, because what it waits for happens in other
-// processes, which send the test no event.
+// processes, which send the test no event; ever less often, since a look takes their processors.
 func eventually(t *testing.T, what string, holds func() bool) {
 	t.Helper()
 	deadline := time.NewTimer(patience)
 	defer deadline.Stop()
-	tick := time.NewTicker(20 * time.Millisecond)
-	defer tick.Stop()
-	for !holds() {
+	for pause := 10 * time.Millisecond; !holds(); pause = min(pause+pause/4, 150*time.Millisecond) {
 		select {
 		case <-deadline.C:
 			t.Fatalf("waited %v for %s", patience, what)
-		case <-tick.C:
+		case <-time.After(pause):
 		}
 	}
 }

@@ -146,6 +146,26 @@ func (k *keeper) put(ctx context.Context) error {
 	return nil
 }
 
+// putting does a step while two others put so many things each, the first of them before it. It is a number, and not as many as come meanwhile: the
+// slower the machine, the more there would be to audit.
+func putting(t *testing.T, each int, put func(context.Context) error, step func()) {
+	var begun, ended sync.WaitGroup
+	defer ended.Wait()
+	for range 2 {
+		begun.Add(1)
+		ended.Go(func() {
+			put(t.Context()) // it counts what is refused
+			begun.Done()
+			for range each - 1 {
+				put(t.Context())
+				time.Sleep(50 * time.Millisecond) // so that they last beyond the step's beginning
+			}
+		})
+	}
+	begun.Wait()
+	step()
+}
+
 // audit reads every object that was acknowledged, and then what each node has of them: it may lack one, and must never show another one.
 func (k *keeper) audit(what string) {
 	k.Helper()
@@ -239,27 +259,16 @@ func TestObjectsSurvive(t *testing.T) {
 	}
 	k.audit("the bits are right again")
 
-	ctx, stop := context.WithCancel(t.Context())
-	var putting sync.WaitGroup
-	for range 2 {
-		putting.Go(func() {
-			for ctx.Err() == nil {
-				k.put(ctx)
-				select {
-				case <-ctx.Done():
-				case <-time.After(50 * time.Millisecond):
-				}
-			}
-		})
-	}
-	k.kill("node-2")
-	k.audit("one node is dead")
-	k.move("node-2", "lost")
-	k.start("node-2")
-	k.linked()
-	k.audit("and comes back on an empty disk")
-	stop()
-	putting.Wait()
+	putting(t, 15, k.put, func() {
+		k.kill("node-2")
+		k.audit("one node is dead")
+	})
+	putting(t, 15, k.put, func() {
+		k.move("node-2", "lost")
+		k.start("node-2")
+		k.linked()
+		k.audit("and comes back on an empty disk")
+	})
 	k.Logf("%d objects were not acknowledged meanwhile", k.failed)
 	k.whole()
 	k.repaired("the repair of a wiped disk")

@@ -80,7 +80,7 @@ func TestRestartOfAKilledGateway(t *testing.T) {
 	t.Parallel()
 	state, data := filepath.Join(t.TempDir(), "state.json"), t.TempDir()
 	c := start(t, cluster.Config{Nodes: 3, Data: data, Respawn: true, State: state})
-	crowd := startSwarm(t, swarm.Config{State: state, Players: 24, Pace: 30 * time.Millisecond})
+	crowd := startSwarm(t, swarm.Config{State: state, Players: 24, Pace: 60 * time.Millisecond})
 	halts := filepath.Join(data, "halts")
 	if err := os.Mkdir(halts, 0o700); err != nil {
 		t.Fatal(err)
@@ -188,23 +188,23 @@ func TestRollingUpgrade(t *testing.T) {
 	if err := c.Upgrade(t.Context(), "/bin/true", func(string) {}); err == nil {
 		t.Error("/bin/true is taken for a build")
 	}
-	build := filepath.Join(t.TempDir(), "next")
+	next := filepath.Join(t.TempDir(), "next")
 	this, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)
 	}
 	text, err := os.ReadFile(this)
 	if err == nil {
-		err = os.WriteFile(build, text, 0o700)
+		err = os.WriteFile(next, text, 0o700)
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := c.Upgrade(t.Context(), build, func(what string) { t.Log(what) }); err != nil {
+	if err := c.Upgrade(t.Context(), next, func(what string) { t.Log(what) }); err != nil {
 		t.Fatal(err)
 	}
 	crowd.plays(t)
-	runs(t, c, build)
+	runs(t, c, next)
 	if sum := crowd.audited(t); sum.Disconnects != 0 {
 		t.Errorf("%d disconnects", sum.Disconnects)
 	}

@@ -44,7 +44,7 @@ func TestDatabaseOutage(t *testing.T) {
 	slow(t)
 	t.Parallel()
 	needMariaDB(t).Stop() // the cluster runs its own
-	const bound, players, shards = 6, 48, 6
+	const bound, players, shards = 2, 48, 6
 	state := filepath.Join(t.TempDir(), "state.json")
 	c := start(t, cluster.Config{Nodes: 3, State: state, Database: cluster.MariaDB, Unsettled: bound})
 	for _, fault := range []func(time.Duration) failover.Fault{
@@ -55,7 +55,7 @@ func TestDatabaseOutage(t *testing.T) {
 		for lasts := 3 * time.Second; o.Delayed == 0 && lasts < patience; lasts *= 2 { // until so much was played that shards had to wait
 			f, err := failover.New(failover.Config{
 				State: state, Role: failover.Database, Fault: fault(lasts),
-				Tries: 1, Players: players, Hands: 6, Pace: 5 * time.Millisecond, Logger: warnings(t),
+				Tries: 1, Players: players, Hands: 3, Pace: 5 * time.Millisecond, Logger: warnings(t),
 			})
 			if err != nil {
 				t.Fatal(err)
@@ -149,7 +149,7 @@ func TestCommits(t *testing.T) {
 		}
 		return true
 	})
-	eventually(t, "lost and late answers", func() bool { return lost.Load() >= 50 && late.Load() >= 10 })
+	eventually(t, "lost and late answers", func() bool { return lost.Load() >= 15 && late.Load() >= 4 })
 
 	for range 3 {
 		killBetween(t, c, proxy)

@@ -53,7 +53,7 @@ func TestUpgrade(t *testing.T) {
 			}
 		}
 		same()
-		crowd := startCrowd(t, state)
+		crowd := startLeisurely(t, state)
 
 		t.Log("all players but one come back to their tables; one seat is left to auto-play")
 		ctx, cancel := context.WithTimeout(t.Context(), patience)
