@@ -132,7 +132,7 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 		return r, err
 	}
 	defer func() { err = errors.Join(err, c.Stop()) }()
-	stop, err := front.start(cfg.Dir)
+	stop, err := front.start(ctx, cfg.Dir)
 	if err != nil {
 		return r, err
 	}

@@ -11,9 +11,11 @@ import (
 	"os/exec"
 	"path/filepath"
 	"sync/atomic"
+	"time"
 
 	"golang.org/x/net/dns/dnsmessage"
 
+	"teahouse/bench/greet"
 	"teahouse/deploy/balance"
 	"teahouse/deploy/systest/netlab"
 )
@@ -38,11 +40,11 @@ var virtual = netip.AddrFrom4([4]byte{10, 77, 1, 1})
 type front struct {
 	addr  string   // for players; "" = each gateway's own
 	flags []string // of the gateways
-	start func(dir string) (stop func(), err error)
+	start func(ctx context.Context, dir string) (stop func(), err error)
 }
 
 func newFront(lab *netlab.Lab, kind string) (f front, err error) {
-	f.start = func(string) (func(), error) { return func() {}, nil }
+	f.start = func(context.Context, string) (func(), error) { return func() {}, nil }
 	at := func(name string) string {
 		host, failed := lab.Host(name)
 		if failed != nil {
@@ -55,21 +57,23 @@ func newFront(lab *netlab.Lab, kind string) (f front, err error) {
 	case "":
 	case FrontProxy:
 		f.addr, f.flags = net.JoinHostPort(at(proxyHost), players), []string{"--proxy-from=" + at(proxyHost)}
-		f.start = func(dir string) (func(), error) { return startProxy(lab, dir, at("gateway-1"), at("gateway-2")) }
+		f.start = func(ctx context.Context, dir string) (func(), error) {
+			return startProxy(ctx, lab, dir, at("gateway-1"), at("gateway-2"))
+		}
 	case FrontAddress:
 		f.addr, f.flags = net.JoinHostPort(virtual.String(), players), []string{"--listen=0.0.0.0:" + players}
-		f.start = func(string) (func(), error) { return func() {}, lab.Move(virtual, "gateway-1") }
+		f.start = func(context.Context, string) (func(), error) { return func() {}, lab.Move(virtual, "gateway-1") }
 	case FrontName:
 		f.addr = net.JoinHostPort(domainName, players)
-		f.start = func(string) (func(), error) { return answerNames(at("gateway-1"), at("gateway-2")), err }
+		f.start = func(context.Context, string) (func(), error) { return answerNames(at("gateway-1"), at("gateway-2")), err }
 	default:
 		err = fmt.Errorf("chaos: there is no %q that gives gateways one address: want %s, %s or %s", kind, FrontProxy, FrontAddress, FrontName)
 	}
 	return f, err
 }
 
-// startProxy starts HAProxy with the configuration that operators get.
-func startProxy(lab *netlab.Lab, dir, one, other string) (stop func(), err error) {
+// startProxy starts HAProxy with the configuration that operators get, and returns once a gateway greets through it.
+func startProxy(ctx context.Context, lab *netlab.Lab, dir, one, other string) (stop func(), err error) {
 	host, err := lab.Host(proxyHost)
 	if err != nil {
 		return nil, err
@@ -88,11 +92,26 @@ func startProxy(lab *netlab.Lab, dir, one, other string) (stop func(), err error
 	if err := host.Start(cmd); err != nil {
 		return nil, errors.Join(err, said.Close())
 	}
-	return func() {
-		cmd.Process.Kill()
+	runs, ended := context.WithCancel(context.Background())
+	go func() {
+		defer ended()
 		cmd.Wait()
 		said.Close()
-	}, nil
+	}()
+	stop = func() {
+		cmd.Process.Kill()
+		<-runs.Done()
+	}
+	for began := time.Now(); ; {
+		if err = greet.Await(ctx, net.JoinHostPort(host.Addr().String(), players)); err == nil {
+			return stop, nil
+		}
+		if ctx.Err() != nil || runs.Err() != nil || time.Since(began) > patience {
+			stop()
+			text, _ := os.ReadFile(said.Name())
+			return nil, fmt.Errorf("chaos: HAProxy does not serve: %w\n%s", err, text)
+		}
+	}
 }
 
 // answerNames makes this process know a name with these addresses, and no other, until stop.

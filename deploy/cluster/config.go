@@ -130,7 +130,7 @@ type Config struct {
 }
 
 // MaxDrain bounds Config.Drain, and so how long a gateway takes to end.
-const MaxDrain = stopGrace
+const MaxDrain = 15 * time.Second
 
 // Values of Config.Registry, Config.Database and Config.Redis for servers that the cluster runs itself, from programs
 // installed on this machine.

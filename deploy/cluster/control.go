@@ -160,6 +160,9 @@ func (r refusal) Unwrap() error { return r.kind }
 
 // Client controls a running supervisor.
 type Client struct {
+	// Insist is that of operator.Links, for what the nodes are asked. Set it before the first call.
+	Insist time.Duration
+
 	file           string // the state file
 	address, token string
 	http           *http.Client

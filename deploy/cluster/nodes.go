@@ -24,6 +24,7 @@ func (c *Client) Nodes(ctx context.Context, change *linkpb.Nodes) (operator.Node
 	if err != nil {
 		return operator.Nodes{}, err
 	}
+	links.Insist = c.Insist
 	return links.Nodes(ctx, change)
 }
 

@@ -27,7 +27,7 @@ const respawnPause = time.Second
 
 // endsWithin is how long awaitEnd waits for a child that was told to end. It is longer than a child can
 // take by itself, see roleSpec.serve.
-const endsWithin = 3 * stopGrace
+const endsWithin = MaxDrain + 2*stopGrace
 
 var (
 	// ErrUnknownProcess says that no child has this name.

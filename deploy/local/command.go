@@ -83,7 +83,7 @@ folder's logs, or all of them to --log-file.`,
 	flags.IntVar(&cfg.Nodes, "nodes", 0, "`NUMBER` of game nodes that a new cluster starts with (default 3, or those that --data has)")
 	flags.IntVar(&cfg.Gateways, "gateways", 1, "gateways, sharing the address")
 	flags.StringVar(&cfg.Engine, "engine", "", "`KIND` of engine that drives the gateways' clients: epoll (Linux), or std, which costs a goroutine for each (default epoll where there is one)")
-	flags.DurationVar(&drain, "drain", 2*time.Second, "when a gateway is told to end: `TIME` to serve its clients until they have gone to another one, 5s at most; 0 = send them away at once")
+	flags.DurationVar(&drain, "drain", 2*time.Second, "when a gateway is told to end: `TIME` to serve its clients until they have gone to another one, 15s at most; 0 = send them away at once")
 	flags.StringVar(&cfg.Listen, "listen", "127.0.0.1:7700", "the clients' address; a free port is taken when it is busy")
 	flags.StringVar(&cfg.Data, "data", "", "data folder, kept between runs (default: a temporary one)")
 	flags.StringVar(&cfg.Registry, "registry", "", "address of a Consul agent, or \"consul\" to run one (default: the embedded registry)")

@@ -9,6 +9,8 @@ import (
 	"os/exec"
 	"os/signal"
 	"path/filepath"
+	"regexp"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -162,12 +164,28 @@ func start(t *testing.T, cfg cluster.Config) *cluster.Client {
 		}
 	})
 	client := await(t, cfg.State)
+	if now, err := cluster.ReadState(cfg.State); err == nil {
+		t.Cleanup(func() { complaints(t, now.Data) })
+	}
 	wait, stop := context.WithTimeout(t.Context(), patience)
 	defer stop()
 	if err := client.AwaitHealthy(wait); err != nil {
 		t.Fatal(err)
 	}
 	return client
+}
+
+// complaints shows the last warnings of each process if the test has failed: their logs go with it.
+func complaints(t *testing.T, data string) {
+	if !t.Failed() {
+		return
+	}
+	logs, _ := filepath.Glob(filepath.Join(data, "logs", "*.log"))
+	for _, log := range logs {
+		if lines := regexp.MustCompile(`.* level=(WARN|ERROR) .*`).FindAllString(contents(log), -1); len(lines) > 0 {
+			t.Logf("%s:\n%s", filepath.Base(log), strings.Join(lines[max(0, len(lines)-12):], "\n"))
+		}
+	}
 }
 
 // freeAddress is kept until the test ends.
@@ -199,6 +217,7 @@ func operate(t testing.TB, state cluster.State) *operator.Links {
 	if err != nil {
 		t.Fatal(err)
 	}
+	links.Insist = patience // an election may come at any time
 	return links
 }
 
@@ -228,6 +247,7 @@ func await(t *testing.T, state string) *cluster.Client {
 		client = c
 		return err == nil
 	})
+	client.Insist = patience
 	return client
 }
 

@@ -62,7 +62,7 @@ func TestRestartWithoutPassingOn(t *testing.T) {
 	t.Parallel()
 	state := filepath.Join(t.TempDir(), "state.json")
 	c := start(t, cluster.Config{Nodes: 3, Engine: edge.EngineStd, Drain: cluster.MaxDrain, State: state})
-	crowd := startCrowd(t, state)
+	crowd := startLeisurely(t, state)
 	if err := c.Restart(t.Context(), "gateway-1"); err != nil {
 		t.Fatal(err)
 	}

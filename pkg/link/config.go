@@ -86,6 +86,10 @@ func Revoked(m *linkpb.Members) (serials []string) {
 // once, and nodes repeat their calls. Each ping costs an idle node some 20 µs.
 const nodePace = 4
 
+// operatorPace is how many times DeadAfter a link to or from an operator may be silent. He has no second way on which it would go faster, may be far
+// away, and is most needed when nodes are short of time.
+const operatorPace = 10
+
 // Config.FlushWindow by default, and the longest that makes sense.
 const DefaultFlushWindow, MaxFlushWindow = 200 * time.Microsecond, 10 * time.Millisecond
 
@@ -108,7 +112,7 @@ type Config struct {
 	// this and DeadAfter are nodePace times as long.
 	PingEvery time.Duration
 	// DeadAfter is the silence after which the peer is considered dead; at least twice PingEvery.
-	// Time for which this process itself was paused does not count. Default 300 ms.
+	// Time for which this process itself was paused does not count. Default 300 ms, which an operator's link has operatorPace times.
 	DeadAfter time.Duration
 
 	// FlushWindow is how long a write waits for more frames while the link is busy with small ones. Default 200 µs; below 0 = never.

@@ -238,8 +238,11 @@ func (c *Conn) write() {
 // system call when the peer is stuck.
 func (c *Conn) keepAlive() {
 	every, deadAfter := c.cfg.PingEvery, c.cfg.DeadAfter
-	if c.cfg.Transport.Self().Role == peer.RoleNode && c.peer.Role == peer.RoleNode {
+	switch own, other := c.cfg.Transport.Self().Role, c.peer.Role; {
+	case own == peer.RoleNode && other == peer.RoleNode:
 		every, deadAfter = nodePace*every, nodePace*deadAfter
+	case own == peer.RoleAdmin || other == peer.RoleAdmin:
+		deadAfter *= operatorPace
 	}
 	ticker := time.NewTicker(every)
 	defer ticker.Stop()
@@ -315,7 +318,11 @@ func (c *Conn) read() {
 		}
 	}
 	c.drained()
-	c.calls.fail(ErrBroken)
+	broken := c.err
+	if !errors.Is(broken, ErrBroken) {
+		broken = fmt.Errorf("%w: %v", ErrBroken, c.err) // as a text: ErrClosed would say that nothing was sent
+	}
+	c.calls.fail(broken)
 	c.writers.Wait()
 	if c.cfg.Contacts != nil {
 		c.cfg.Contacts.down(c)

@@ -3,6 +3,7 @@ package link
 import (
 	"errors"
 	"net"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -66,6 +67,29 @@ func TestNodesPingEachOtherSlowly(t *testing.T) {
 	})
 }
 
+// Whichever end falls silent.
+func TestAnOperatorsLinkIsPatient(t *testing.T) {
+	for _, roles := range [][2]string{{peer.RoleAdmin, peer.RoleNode}, {peer.RoleNode, peer.RoleAdmin}} {
+		synctest.Test(t, func(t *testing.T) {
+			dialed, accepted := net.Pipe()
+			a, b := testConfig("hears", roles[0]), testConfig("stalls", roles[1])
+			a.DeadAfter, b.DeadAfter = 0, 0
+			stopped := make(chan struct{})
+			close(stopped)
+			hears, stalls := ends(a, b, dialed, &stall{accepted, stopped, make(chan struct{})}, Handler{}, Handler{})
+			began := time.Now()
+			hears.start()
+			stalls.start()
+			<-hears.Done()
+			if took := time.Since(began); took != 3*time.Second || !errors.Is(hears.Err(), ErrSilent) {
+				t.Errorf("%v: silence ended the link after %v: %v", roles, took, hears.Err())
+			}
+			stalls.Close()
+			<-stalls.Done()
+		})
+	}
+}
+
 func TestBusyLinkNeedsNoPing(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g, n := pipePair(t, plain, Handler{})
@@ -123,7 +147,7 @@ func TestSilentPeerIsDead(t *testing.T) {
 		time.Sleep(time.Second)
 		close(stopped)
 		begin := time.Now()
-		if err := <-failed; !errors.Is(err, ErrBroken) {
+		if err := <-failed; !errors.Is(err, ErrBroken) || !strings.Contains(err.Error(), ErrSilent.Error()) {
 			t.Errorf("open call: %v", err)
 		}
 		if took := time.Since(begin); took < 250*time.Millisecond || took > 400*time.Millisecond {

@@ -2,7 +2,6 @@ package operator
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	"teahouse/pkg/link"
@@ -33,19 +32,7 @@ func (l *Links) Audit(ctx context.Context, before uint64, limit int) ([]Deed, er
 
 // Note adds what an operator has done to the cluster's processes himself. If nobody leads, it tries again for a few seconds.
 func (l *Links) Note(ctx context.Context, done string) error {
-	ctx, cancel := context.WithTimeout(ctx, Timeout)
-	defer cancel()
-	for {
-		err := l.Ask(ctx, link.MethodAudit, &linkpb.Audit{Done: done, Limit: 1}, new(linkpb.AuditReply))
-		if err == nil || !errors.Is(err, ErrNoLeader) {
-			return err
-		}
-		select {
-		case <-time.After(againAfter):
-		case <-ctx.Done():
-			return err
-		}
-	}
+	return l.insist(ctx, max(l.Insist, Timeout), link.MethodAudit, &linkpb.Audit{Done: done, Limit: 1}, new(linkpb.AuditReply))
 }
 
 type asker struct{}

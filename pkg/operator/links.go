@@ -36,7 +36,7 @@ func (r Refusal) Error() string { return strings.TrimSuffix(r.Code.String()+": "
 const (
 	// Timeout bounds one question.
 	Timeout = 5 * time.Second
-	// againAfter is how long Nodes waits before it asks again for a leader.
+	// againAfter is the pause before a question is repeated because nobody leads.
 	againAfter = 250 * time.Millisecond
 )
 
@@ -52,6 +52,10 @@ type Links struct {
 	Name string
 	Log  func(least string, lasts time.Duration) (now string, left time.Duration, err error)
 
+	// Insist is for how long any question to the coordinator is repeated while nobody leads; 0 = only Nodes and Note do it, for Timeout. It is for
+	// programs that would rather wait than fail.
+	Insist time.Duration
+
 	last atomic.Pointer[string] // who has led; asked first
 
 	passing sync.Once // makes nodes
@@ -64,21 +68,10 @@ func (l *Links) Nodes(ctx context.Context, change *linkpb.Nodes) (Nodes, error) 
 	if change == nil {
 		change = new(linkpb.Nodes)
 	}
-	ctx, cancel := context.WithTimeout(ctx, Timeout)
-	defer cancel()
-	for {
-		reply := new(linkpb.NodesReply)
-		err := l.Ask(ctx, link.MethodNodes, change, reply)
-		if err == nil || !errors.Is(err, ErrNoLeader) {
-			l.Transport.Revoke(link.Revoked(reply.Members))
-			return newNodes(reply), err
-		}
-		select {
-		case <-time.After(againAfter):
-		case <-ctx.Done():
-			return Nodes{}, err
-		}
-	}
+	reply := new(linkpb.NodesReply)
+	err := l.insist(ctx, max(l.Insist, Timeout), link.MethodNodes, change, reply)
+	l.Transport.Revoke(link.Revoked(reply.Members))
+	return newNodes(reply), err
 }
 
 // Level asks for the cluster's level, after it has been raised to raise; 0 = it is not. Nodes that are named in without need not know
@@ -129,6 +122,30 @@ func (l *Links) Rebuild(ctx context.Context) error {
 
 // Ask calls a method of the coordinator's leader.
 func (l *Links) Ask(ctx context.Context, method string, req, reply proto.Message) error {
+	if l.Insist > 0 {
+		return l.insist(ctx, l.Insist, method, req, reply)
+	}
+	return l.askOnce(ctx, method, req, reply)
+}
+
+// insist asks until somebody leads, for at most so long.
+func (l *Links) insist(ctx context.Context, lasts time.Duration, method string, req, reply proto.Message) error {
+	ctx, cancel := context.WithTimeout(ctx, lasts)
+	defer cancel()
+	for {
+		err := l.askOnce(ctx, method, req, reply)
+		if !errors.Is(err, ErrNoLeader) {
+			return err
+		}
+		select {
+		case <-time.After(againAfter):
+		case <-ctx.Done():
+			return err
+		}
+	}
+}
+
+func (l *Links) askOnce(ctx context.Context, method string, req, reply proto.Message) error {
 	last := ""
 	if name := l.last.Load(); name != nil {
 		last = *name
