@@ -4,8 +4,10 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"log/slog"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"syscall"
 	"testing"
@@ -34,7 +36,8 @@ func breakNetwork(ctx context.Context, dir, text, front string) error {
 	if err != nil {
 		return err
 	}
-	result, err := chaos.Run(ctx, chaos.Config{Executable: os.Args[0], Dir: dir, Plan: plan, Front: front, Objects: plan.About == withObjects, Players: 40, Pace: 200 * time.Millisecond})
+	result, err := chaos.Run(ctx, chaos.Config{Executable: os.Args[0], Dir: dir, Plan: plan, Front: front, Objects: plan.About == withObjects, Players: 40, Pace: 200 * time.Millisecond,
+		Logger: slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))})
 	return errors.Join(err, json.NewEncoder(os.Stdout).Encode(result))
 }
 
@@ -54,7 +57,9 @@ func brokenBehind(t *testing.T, front, plan string) chaos.Result {
 	slow(t)
 	t.Parallel()
 	var out, said strings.Builder
-	cmd := exec.Command(os.Args[0], chaosArgument, t.TempDir(), plan, front)
+	dir := t.TempDir()
+	t.Cleanup(func() { complaints(t, filepath.Join(dir, "data")) })
+	cmd := exec.Command(os.Args[0], chaosArgument, dir, plan, front)
 	cmd.Stdout, cmd.Stderr = &out, &said
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	if err := cmd.Run(); err != nil {
@@ -68,8 +73,8 @@ func brokenBehind(t *testing.T, front, plan string) chaos.Result {
 		t.Fatal(err)
 	}
 	if !r.Held() {
-		t.Errorf("audit %v, %d players still out, not at rest: %q, %d prompts unexplained, %d tickets stuck of %+v",
-			r.Summary.Audit, r.Summary.Outages.Open, r.Moving, r.Unexplained, r.Stuck, r.Tickets)
+		t.Errorf("audit %v, %d players still out, not at rest: %q, %d prompts unexplained, %d tickets stuck of %+v\n%s",
+			r.Summary.Audit, r.Summary.Outages.Open, r.Moving, r.Unexplained, r.Stuck, r.Tickets, &said)
 	}
 	if r.Tickets.Tickets == 0 {
 		t.Error("nobody has queued")

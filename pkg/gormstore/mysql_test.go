@@ -1,13 +1,17 @@
 package gormstore_test
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"teahouse/pkg/daemon"
 	"teahouse/pkg/game"
@@ -50,6 +54,7 @@ func TestMySQL(t *testing.T) {
 	t.Run("UpAndDown", func(t *testing.T) { testUpAndDown(t, fresh(t)) })
 	t.Run("Reference", func(t *testing.T) { testReference(t, fresh(t)) })
 	t.Run("KilledWhileDeleting", func(t *testing.T) { testKilledWhileDeleting(t, service(t)) })
+	t.Run("GivenUp", func(t *testing.T) { testGivenUp(t, fresh(t)) })
 	t.Run("Shared", func(t *testing.T) {
 		if !open(t, fresh(t)).Shared() {
 			t.Error("a server is reported as not shared")
@@ -117,5 +122,48 @@ func testDatabaseAccounts(t *testing.T, dsn string) {
 	}
 	if err := errors.Join(node.Migrate(ctx), node.Register(ctx, game.Account{Player: 9, Name: "Cy", Key: "cy"})); err != nil {
 		t.Error(err)
+	}
+}
+
+// testGivenUp has callers give up at any moment of a settlement. No transaction stays open, whose locks would keep that hand from ever being settled.
+func testGivenUp(t *testing.T, dsn string) {
+	const tables, hands = 4, 60
+	s := open(t, dsn)
+	if err := s.Migrate(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	began := time.Now()
+	if err := s.Settle(t.Context(), handOf(1)); err != nil {
+		t.Fatal(err)
+	}
+	lasts := time.Since(began)
+	var all sync.WaitGroup
+	for table := range uint64(tables) {
+		all.Go(func() {
+			for hand := range uint32(hands) {
+				r := handOf(1 + hand)
+				r.Key.Table, r.Players = game.MakeTableID(2, 1+table), []game.PlayerID{game.PlayerID(10 + table), 0, 0, 0}
+				for range 3 {
+					ctx, cancel := context.WithTimeout(t.Context(), rand.N(lasts))
+					s.Settle(ctx, r)
+					cancel()
+				}
+				var err error
+				for range 10 { // the server may need a while to learn that a connection is gone
+					if err = s.Settle(t.Context(), r); err == nil {
+						break
+					}
+				}
+				if err != nil {
+					t.Error(err)
+					return
+				}
+			}
+		})
+	}
+	all.Wait()
+	var counted int
+	if err := look(t, dsn).QueryRow("SELECT SUM(hands) FROM players WHERE player >= 10").Scan(&counted); err != nil || counted != tables*hands {
+		t.Errorf("%d of %d hands count, %v", counted, tables*hands, err)
 	}
 }
