@@ -89,6 +89,9 @@ func TestRuns(t *testing.T) {
 
 // Whatever is wrong with a side, the error says which side and what.
 func TestWrong(t *testing.T) {
+	if os.Getenv("TEAHOUSE_SLOW") == "" {
+		t.Skip("TEAHOUSE_SLOW is not set")
+	}
 	good := fake(t, nil)
 	for name, c := range map[string]struct {
 		dir  string

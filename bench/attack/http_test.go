@@ -10,6 +10,7 @@ import (
 
 // Every attack over HTTP reaches a server that lets it, and is refused by one that refuses everything.
 func TestAttacksOverHTTP(t *testing.T) {
+	t.Parallel()
 	for _, status := range []int{http.StatusOK, http.StatusForbidden} {
 		server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			w.WriteHeader(status)

@@ -70,6 +70,7 @@ func startNode(t *testing.T) (addr string, a *peer.Authority) {
 
 // Who has a key of the cluster gets in, and tells what he was granted; all others are refused by the port itself.
 func TestAttacksOnANode(t *testing.T) {
+	t.Parallel()
 	addr, authority := startNode(t)
 	for _, a := range Inner() {
 		t.Run(a.Name, func(t *testing.T) {

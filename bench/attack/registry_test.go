@@ -151,6 +151,7 @@ func forward(t *testing.T, target string) (addr string, sent *atomic.Int64) {
 // TestRegistryUnderAttack has one gateway after another ask for the nodes while each attack goes on: it hears of the one that is there,
 // at its own address, and of nobody else.
 func TestRegistryUnderAttack(t *testing.T) {
+	t.Parallel()
 	genuine := registry.Instance{ID: "node-1", Name: "node-1", Role: registry.RoleNode, LinkAddr: "127.0.0.1:7801", Server: "node-1-disk", Boot: 1}
 	for _, a := range Registry() {
 		for _, kind := range []string{"embedded", "agent"} {

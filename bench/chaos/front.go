@@ -65,7 +65,9 @@ func newFront(lab *netlab.Lab, kind string) (f front, err error) {
 		f.start = func(context.Context, string) (func(), error) { return func() {}, lab.Move(virtual, "gateway-1") }
 	case FrontName:
 		f.addr = net.JoinHostPort(domainName, players)
-		f.start = func(context.Context, string) (func(), error) { return answerNames(at("gateway-1"), at("gateway-2")), err }
+		f.start = func(context.Context, string) (func(), error) {
+			return answerNames(at("gateway-1"), at("gateway-2")), err
+		}
 	default:
 		err = fmt.Errorf("chaos: there is no %q that gives gateways one address: want %s, %s or %s", kind, FrontProxy, FrontAddress, FrontName)
 	}

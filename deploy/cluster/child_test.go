@@ -235,6 +235,7 @@ func TestStartAfterKill(t *testing.T) {
 // TestStartOfOneThatStays: a child that was told to end and does not is named in the error, and a start
 // waits for it no longer than endsWithin.
 func TestStartOfOneThatStays(t *testing.T) {
+	t.Parallel()
 	f := newFake(t, Config{})
 	f.startAll()
 	for _, signal := range []syscall.Signal{syscall.SIGSTOP, syscall.SIGTERM} { // the paused process does not see the second one
@@ -266,6 +267,7 @@ func TestStartOfOneThatStays(t *testing.T) {
 
 // TestStartAllNames: the error names all children that do not run, including those not tried.
 func TestStartAllNames(t *testing.T) {
+	t.Parallel()
 	f := newFake(t, Config{})
 	refuse := filepath.Join(f.data, "node-3.refuse")
 	if err := os.WriteFile(refuse, nil, 0o600); err != nil {
@@ -289,6 +291,7 @@ func TestStartAllNames(t *testing.T) {
 
 // TestStartUnderWay: a second start of a child that is starting waits for the first, and is not refused.
 func TestStartUnderWay(t *testing.T) {
+	t.Parallel()
 	f := newFake(t, Config{})
 	f.startAll()
 	if err := f.Kill("node-1", syscall.SIGKILL); err != nil {
@@ -319,6 +322,7 @@ func TestStartUnderWay(t *testing.T) {
 // TestRespawnAndKill: a child that is killed or wiped while Respawn is about to restart it stays down; a
 // signal that does not end processes does not stop Respawn.
 func TestRespawnAndKill(t *testing.T) {
+	t.Parallel()
 	for what, end := range map[string]func(fake) error{
 		"kill":     func(f fake) error { return f.Kill("node-1", syscall.SIGKILL) },
 		"kill all": func(f fake) error { return f.KillAll(syscall.SIGTERM) },
@@ -360,6 +364,7 @@ func TestRespawnAndKill(t *testing.T) {
 // TestKillTwice: a second SIGKILL is refused, whether the supervisor has noticed the effect of the first
 // or not.
 func TestKillTwice(t *testing.T) {
+	t.Parallel()
 	f := newFake(t, Config{})
 	f.pipe("node-1.hold")
 	f.startAll()
@@ -379,6 +384,7 @@ func TestKillTwice(t *testing.T) {
 
 // TestRefusalsCrossTheWire: a client can recognize the supervisor's errors.
 func TestRefusalsCrossTheWire(t *testing.T) {
+	t.Parallel()
 	f := newFake(t, Config{})
 	go f.control.serve()
 	f.startAll()

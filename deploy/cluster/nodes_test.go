@@ -108,6 +108,7 @@ func led(t *testing.T) (fake, *Client, *leader) {
 
 // TestAdd: new nodes run like the others, come back when they die, and have names that were never used.
 func TestAdd(t *testing.T) {
+	t.Parallel()
 	f, c, l := led(t)
 	l.do(func(l *leader) { l.reply = members("node-1", "node-2", "node-3", "node-4", "node-5", "node-6") })
 	names, err := c.Add(t.Context(), 2, "b")
@@ -166,6 +167,7 @@ func TestAdd(t *testing.T) {
 
 // TestDrainedNodeEnds: the process of a node that the cluster has let go is not missed, and its data are deleted.
 func TestDrainedNodeEnds(t *testing.T) {
+	t.Parallel()
 	f, c, l := led(t)
 	if err := f.Kill("node-2", syscall.SIGKILL); err != nil {
 		t.Fatal(err)
@@ -191,6 +193,7 @@ func TestDrainedNodeEnds(t *testing.T) {
 
 // TestDeadNodeIsReleased: a node that was dead when the cluster let it go leaves the list too; not before, and not one that stays.
 func TestDeadNodeIsReleased(t *testing.T) {
+	t.Parallel()
 	f, c, l := led(t)
 	for _, name := range []string{"node-2", "node-3"} {
 		if err := f.Kill(name, syscall.SIGKILL); err != nil {
@@ -217,6 +220,7 @@ func TestDeadNodeIsReleased(t *testing.T) {
 
 // TestRefusedDrain: the coordinator's words reach the caller, and nothing has changed.
 func TestRefusedDrain(t *testing.T) {
+	t.Parallel()
 	f, c, l := led(t)
 	l.do(func(l *leader) { l.refuse = "two nodes cannot keep three replicas" })
 	if _, err := c.Drain(t.Context(), &linkpb.Nodes{Drain: "node-2"}); err == nil || !strings.Contains(err.Error(), "two nodes cannot keep three replicas") {
@@ -228,6 +232,7 @@ func TestRefusedDrain(t *testing.T) {
 
 // TestScale: the youngest nodes go first, and one after the other; copies are given up only where too few nodes stay.
 func TestScale(t *testing.T) {
+	t.Parallel()
 	f, c, l := led(t)
 	l.do(func(l *leader) { l.reply, l.quick = members("node-1", "node-2", "node-3", "node-4"), true })
 	if _, err := c.Add(t.Context(), 1, ""); err != nil {

@@ -21,6 +21,7 @@ import (
 func TestRedisOutage(t *testing.T) {
 	t.Run("embedded", func(t *testing.T) { testRedisOutage(t, "") })
 	t.Run("server", func(t *testing.T) {
+		slow(t)
 		addr := freeAddress(t)
 		server, err := daemon.StartRedis(t.Context(), t.TempDir(), addr, "sesame")
 		if errors.Is(err, daemon.ErrNotInstalled) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -389,6 +390,9 @@ func TestPushLost(t *testing.T) {
 
 // While the database hangs, the lobby talks on, is not kept, and remembers; private words are refused. Then all is as before.
 func TestDatabasePaused(t *testing.T) {
+	if os.Getenv("TEAHOUSE_SLOW") == "" {
+		t.Skip("TEAHOUSE_SLOW is not set")
+	}
 	r := newRig(t, nil)
 	if err := r.Mute(t.Context(), 6, time.Now().Add(time.Hour)); err != nil {
 		t.Fatal(err)

@@ -3,6 +3,7 @@ package raftgroup
 import (
 	"errors"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -262,10 +263,20 @@ func TestTimeoutsFollowTheRoundTrip(t *testing.T) {
 	})
 }
 
-// A follower that lacks 20 MB comes back by a line of 125 kB/s, of which new entries take two fifths.
+// A follower that lacks much comes back by a line of 125 kB/s, of which new entries take two fifths.
 func TestSlowLine(t *testing.T) {
+	t.Run("2MB", func(t *testing.T) { catchUp(t, 2<<20) })
+	t.Run("20MB", func(t *testing.T) {
+		if os.Getenv("TEAHOUSE_SLOW") == "" {
+			t.Skip("TEAHOUSE_SLOW is not set")
+		}
+		catchUp(t, 20<<20)
+	})
+}
+
+func catchUp(t *testing.T, backlog int) {
 	t.Parallel()
-	const backlog, entry, rate, live = 20 << 20, 50_000, 125_000, 50_000
+	const entry, rate, live = 50_000, 125_000, 50_000
 	simulated(t, 1, func(cfg *Config) { cfg.SnapshotBytes = 1 << 30 }, func(t *testing.T, c *cluster, nodes []*node) {
 		late, term := nodes[1], c.term()
 		late.kill()
