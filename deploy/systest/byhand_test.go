@@ -63,7 +63,7 @@ func doKeys(t *testing.T) {
 		t.Fatalf("%d blocks of commands, want those for three kinds of keys", len(blocks[1]))
 	}
 	_, out := byHand(t, strings.Join(slices.Concat(blocks[0][:2], []string{
-		`cp -r "$DIR/certs/gateway-1" "$DIR/stolen"`,
+		`mkdir -m 700 "$DIR/stolen"; cp -p "$DIR"/certs/gateway-1/{ca.crt,tls.crt,tls.key} "$DIR/stolen"`, // not all: the gateway writes there
 		`teahouse-bench swarm --addr "$CLIENTS" --db "$DB" --players 40 --duration 80s --pace 300ms & swarm=$!`,
 		`start() { exec teahouse-gateway --certs "$1" --listen "${3:-$CLIENTS}" --token-public-file "$DIR/session.pub" --registry "teahouse://$REGISTRY" --registry-token-file "$DIR/registry.token" --log-file "$2"; }`,
 	}, blocks[1][:2], []string{
