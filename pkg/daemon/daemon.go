@@ -8,8 +8,8 @@
 //	db, err = daemon.StartMariaDB(ctx, dir)  // the same data again
 //
 // Nothing of it is reachable from other machines, and nothing is installed or
-// downloaded. It is no way to run a server that matters. Only deploy and tests
-// import it.
+// downloaded. It is no way to run a server that matters. Ports keeps addresses for such
+// processes. Only deploy, bench and tests import it.
 package daemon
 
 import (

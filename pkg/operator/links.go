@@ -70,6 +70,9 @@ func (l *Links) Nodes(ctx context.Context, change *linkpb.Nodes) (Nodes, error) 
 	}
 	reply := new(linkpb.NodesReply)
 	err := l.insist(ctx, max(l.Insist, Timeout), link.MethodNodes, change, reply)
+	if errors.Is(err, ErrNoLeader) {
+		return Nodes{}, err
+	}
 	l.Transport.Revoke(link.Revoked(reply.Members))
 	return newNodes(reply), err
 }
