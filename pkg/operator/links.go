@@ -70,7 +70,7 @@ func (l *Links) Nodes(ctx context.Context, change *linkpb.Nodes) (Nodes, error) 
 	}
 	reply := new(linkpb.NodesReply)
 	err := l.insist(ctx, max(l.Insist, Timeout), link.MethodNodes, change, reply)
-	if errors.Is(err, ErrNoLeader) {
+	if err != nil { // also a refusal has no members, and its empty list would make revoked certificates good again
 		return Nodes{}, err
 	}
 	l.Transport.Revoke(link.Revoked(reply.Members))
