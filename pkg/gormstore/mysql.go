@@ -57,7 +57,7 @@ func openMySQL(dsn string, cfg Config) (*sql.DB, error) {
 	if err != nil {
 		return nil, errors.New("gormstore: the DSN's settings do not fit together")
 	}
-	return sql.OpenDB(connector), nil
+	return sql.OpenDB(boundingConnector{connector}), nil
 }
 
 // mysqlDeadlock is the server's error number for a deadlock's victim.

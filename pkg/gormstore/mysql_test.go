@@ -55,6 +55,7 @@ func TestMySQL(t *testing.T) {
 	t.Run("Reference", func(t *testing.T) { testReference(t, fresh(t)) })
 	t.Run("KilledWhileDeleting", func(t *testing.T) { testKilledWhileDeleting(t, service(t)) })
 	t.Run("GivenUp", func(t *testing.T) { testGivenUp(t, fresh(t)) })
+	t.Run("Unanswered", func(t *testing.T) { testUnanswered(t, fresh(t)) })
 	t.Run("Shared", func(t *testing.T) {
 		if !open(t, fresh(t)).Shared() {
 			t.Error("a server is reported as not shared")

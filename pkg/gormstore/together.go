@@ -22,6 +22,7 @@ type unsettled struct {
 	row  int64         // of settlement, once it is written
 	done chan struct{} // closed once err is known
 	err  error
+	gone bool // its caller has; guarded by queue.mu
 }
 
 // queue has the hands that wait for the next transaction.
@@ -30,10 +31,15 @@ type queue struct {
 	hands []*unsettled
 }
 
+// add appends those whose callers still wait.
 func (q *queue) add(hands ...*unsettled) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	q.hands = append(q.hands, hands...)
+	for _, h := range hands {
+		if !h.gone {
+			q.hands = append(q.hands, h)
+		}
+	}
 }
 
 // take removes those that have waited longest.
@@ -46,15 +52,17 @@ func (q *queue) take() []*unsettled {
 	return taken
 }
 
-// drop removes one whose caller has gone, unless somebody has taken it.
+// drop removes one whose caller has gone. If somebody has taken it, it does not come back.
 func (q *queue) drop(h *unsettled) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
+	h.gone = true
 	q.hands = slices.DeleteFunc(q.hands, func(other *unsettled) bool { return other == h })
 }
 
 // Settle implements game.Results. Hands that come while a transaction runs wait for its end, and then one of their
-// callers settles them all in the next one, which costs hardly more than that of a single hand.
+// callers settles them all in the next one, which costs hardly more than that of a single hand. That caller may return
+// up to Pool.Timeout after the deadline of his ctx.
 func (s *Store) Settle(ctx context.Context, r game.HandResult) error {
 	if err := valid(r); err != nil {
 		return fmt.Errorf("gormstore: settle %v: %w", r.Key, err)
@@ -97,7 +105,11 @@ const maxFailures = 2
 func (s *Store) settleAll(ctx context.Context, hands []*unsettled) {
 	// Whoever settles the same hands locks them in the same order.
 	slices.SortFunc(hands, func(a, b *unsettled) int { return compareKeys(a.Key, b.Key) })
-	try := func(hands []*unsettled) error { return panics.Try(func() error { return s.settleIn(ctx, hands) }) }
+	try := func(hands []*unsettled) error {
+		ctx, cancel := withoutDeadline(ctx)
+		defer cancel()
+		return panics.Try(func() error { return s.settleIn(ctx, hands) })
+	}
 	err := try(hands)
 	if err == nil || len(hands) == 1 && ctx.Err() == nil {
 		finish(hands, err)
@@ -126,6 +138,21 @@ func (s *Store) settleAll(ctx context.Context, hands []*unsettled) {
 			failures++
 		}
 		finish([]*unsettled{h}, err)
+	}
+}
+
+// withoutDeadline ends if ctx is cancelled, but not when its time is up. The turn goes to the caller who has the least time left: with his
+// deadline, a slow database would see one transaction after the other broken off, and complete none.
+func withoutDeadline(ctx context.Context) (context.Context, context.CancelFunc) {
+	own, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	stop := context.AfterFunc(ctx, func() {
+		if !errors.Is(context.Cause(ctx), context.DeadlineExceeded) {
+			cancel()
+		}
+	})
+	return own, func() {
+		stop()
+		cancel()
 	}
 }
 

@@ -209,3 +209,31 @@ func TestSettledBesideBadOnes(t *testing.T) {
 	}
 	t.Error("a good hand never was settled")
 }
+
+// The turn goes to who has waited longest, and so has the least time left. If his deadline ended the transaction, a slow database
+// with enough callers would never complete one.
+func TestTransactionOutlastsItsCaller(t *testing.T) {
+	s := openSettling(t, filepath.Join(t.TempDir(), "t.db"))
+	ctx, expire := context.WithCancelCause(t.Context())
+	refuse(t, s, func(byte) error {
+		expire(context.DeadlineExceeded)
+		return nil
+	})
+	s.settleTogether(ctx, 1, 2, 3)
+	if p, err := s.Profile(t.Context(), 1); err != nil || p.Hands != 3 {
+		t.Errorf("%+v, %v; want 3 hands", p, err)
+	}
+}
+
+// Callers who have gone come again with the same hand. During a long outage the copies must not pile up.
+func TestNoHandWaitsWithoutItsCaller(t *testing.T) {
+	var q queue
+	gone, stays := new(unsettled), new(unsettled)
+	q.add(gone, stays)
+	taken := q.take()
+	q.drop(gone)
+	q.add(taken...)
+	if left := q.take(); len(left) != 1 || left[0] != stays {
+		t.Errorf("%d hands wait, want only the one whose caller does", len(left))
+	}
+}
