@@ -74,7 +74,7 @@ func (l *Links) Nodes(ctx context.Context, change *linkpb.Nodes) (Nodes, error) 
 		return Nodes{}, err
 	}
 	l.Transport.Revoke(link.Revoked(reply.Members))
-	return newNodes(reply), err
+	return newNodes(reply), nil
 }
 
 // Level asks for the cluster's level, after it has been raised to raise; 0 = it is not. Nodes that are named in without need not know

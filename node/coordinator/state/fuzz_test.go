@@ -16,8 +16,9 @@ func FuzzApply(f *testing.F) {
 	for _, commands := range [][]*coordpb.Command{
 		{birthOf("a"), tookOver(nil)},
 		{guest("x"), resume(1), join(Result{Player: 1, Epoch: 1}, 1, "bench"), cancel(Result{Player: 1, Epoch: 1}, 1, 1)},
+		{tookOver(func(s *coordpb.Settings) { s.ProtoReflect().SetUnknown([]byte{0xf8, 0x07, 1}) })},
 		{matchWith(3), created(1<<40|1, true), created(1<<40|1, false), ended(1<<40|1, 1, 2, 3, 4), binding(Result{})},
-		{{}, {Body: &coordpb.Command_Guest{}}, {Body: &coordpb.Command_Join{}}, {Body: &coordpb.Command_Match{}}},
+		{{Body: &coordpb.Command_Guest{}}, {Body: &coordpb.Command_Join{}}, {Body: &coordpb.Command_Match{}}},
 		{tookOver(func(s *coordpb.Settings) { s.MaxIdle, s.Seats = 0, 8 }), matchWith(1)},
 		{birthAt(1, "a"), tookOverAt(1, nil), reports("a", "a.disk", able()), raise(newest), tookOver(nil)},
 		{joinFor(Result{Player: 1, Epoch: 1}, 1, "bench", 16, 16), joinFor(Result{Player: 1, Epoch: 1}, 2, "bench", 17, 0), matchWith(2)},
@@ -29,9 +30,9 @@ func FuzzApply(f *testing.F) {
 		f.Add(data)
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
-		b := &coordpb.Batch{}
-		if proto.Unmarshal(data, b) != nil {
-			t.Skip()
+		b, unknown := Read(data)
+		if unknown != "" {
+			t.Skip() // a replica halts at it
 		}
 		var twins [2]*world
 		for i := range twins {
