@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"net"
 	"os"
 	"path/filepath"
@@ -228,6 +229,60 @@ func TestRefusedDrain(t *testing.T) {
 	}
 	f.until("node-2", func(c *child) bool { return !c.releasing })
 	f.is("node-2", serving)
+}
+
+// An operator who has learned that a certificate is revoked does not forget it over an answer without a member list.
+func TestRevokedStaysRevoked(t *testing.T) {
+	t.Parallel()
+	f, c, l := led(t)
+	thief, err := peer.Load(Keys(f.data).Certs("node-2"), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	signature, err := thief.Sign("test", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	own, err := peer.Load(Keys(f.data).Certs(operatorName), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	state, err := c.State(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	links, err := state.Operator()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if links.Transport, err = peer.New(peer.Config{Credentials: own}); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := own.Check("test", nil, signature); err != nil {
+		t.Fatalf("before it is revoked: %v", err)
+	}
+	l.do(func(l *leader) {
+		l.reply.Members.Revoked, l.refuse = []*linkpb.Certificate{{Serial: thief.Serial()}}, "no"
+	})
+	ended, end := context.WithCancel(t.Context())
+	end()
+	for _, q := range []struct {
+		after  string
+		ctx    context.Context
+		change *linkpb.Nodes
+		fails  bool
+	}{
+		{"the list", t.Context(), nil, false},
+		{"a refusal", t.Context(), &linkpb.Nodes{Drain: "node-3"}, true},
+		{"no answer", ended, nil, true},
+	} {
+		if _, err := links.Nodes(q.ctx, q.change); (err != nil) != q.fails {
+			t.Fatalf("%s: %v", q.after, err)
+		}
+		if _, err := own.Check("test", nil, signature); !errors.Is(err, peer.ErrStranger) {
+			t.Errorf("after %s: %v", q.after, err)
+		}
+	}
 }
 
 // TestScale: the youngest nodes go first, and one after the other; copies are given up only where too few nodes stay.
