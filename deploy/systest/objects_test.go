@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -29,7 +30,6 @@ type keeper struct {
 	*objects.Store
 	nodes []string
 	pool  *link.Pool
-	ask   func(context.Context, string, *linkpb.Object) (*linkpb.ObjectReply, error)
 
 	copies int // that the last audit has found
 
@@ -64,24 +64,7 @@ func newKeeper(l lossy) *keeper {
 		l.Fatal(err)
 	}
 	l.Cleanup(pool.Close)
-	k := &keeper{lossy: l, kept: make(map[blobstore.ID]int)}
-	k.ask = func(ctx context.Context, node string, m *linkpb.Object) (*linkpb.ObjectReply, error) {
-		conn := pool.Conn(node)
-		if conn == nil {
-			return nil, errors.New("no link")
-		}
-		payload, err := proto.Marshal(m)
-		if err != nil {
-			return nil, err
-		}
-		r, err := conn.Call(ctx, &linkpb.Request{Method: link.MethodObject, Payload: payload})
-		if err != nil || r.Code != wirepb.Code_OK {
-			return nil, errors.Join(err, errors.New(r.GetCode().String()))
-		}
-		reply := new(linkpb.ObjectReply)
-		return reply, proto.Unmarshal(r.Payload, reply)
-	}
-	k.pool = pool
+	k := &keeper{lossy: l, pool: pool, kept: make(map[blobstore.ID]int)}
 	k.linked()
 	for _, p := range l.state().Processes {
 		if p.Role == "node" {
@@ -90,6 +73,40 @@ func newKeeper(l lossy) *keeper {
 	}
 	k.Store = k.client(k.nodes...)
 	return k
+}
+
+// ask asks a node. On a busy machine a link breaks now and then, which says nothing about what the node has: while that runs, it is asked again.
+func (k *keeper) ask(ctx context.Context, node string, m *linkpb.Object) (*linkpb.ObjectReply, error) {
+	payload, err := proto.Marshal(m)
+	if err != nil {
+		return nil, err
+	}
+	for k.runs(ctx, node) {
+		if conn := k.pool.Conn(node); conn != nil {
+			if r, err := conn.Call(ctx, &linkpb.Request{Method: link.MethodObject, Payload: payload}); err == nil {
+				if r.Code != wirepb.Code_OK {
+					return nil, errors.New(r.Code.String())
+				}
+				reply := new(linkpb.ObjectReply)
+				return reply, proto.Unmarshal(r.Payload, reply)
+			}
+		}
+		select {
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		case <-time.After(20 * time.Millisecond):
+		}
+	}
+	return nil, errors.New(node + " does not run")
+}
+
+// runs reports whether a node has a link, or at least a process.
+func (k *keeper) runs(ctx context.Context, node string) bool {
+	if k.pool.Conn(node) != nil {
+		return true
+	}
+	state, err := k.State(ctx)
+	return err == nil && slices.ContainsFunc(state.Processes, func(p cluster.Process) bool { return p.Name == node && p.Runs() })
 }
 
 // linked makes links to all nodes, which may have other addresses than before.
