@@ -56,10 +56,8 @@ func pretend() error {
 			return err
 		}
 	}
-	if _, err := os.Stat(file + ".start"); err == nil {
-		if _, err := os.Open(file + ".start"); err != nil {
-			return err
-		}
+	if err := awaitPipe(file + ".start"); err != nil {
+		return err
 	}
 	if err := os.MkdirAll(file, 0o700); err != nil {
 		return err
@@ -68,15 +66,24 @@ func pretend() error {
 	if text, err := os.ReadFile(filepath.Join(spec.Data, "leader")); err == nil {
 		link = string(text)
 	}
+	_, stays := os.Stat(file + ".leave") // before it is ready: from then on a test may open the pipe, which takes it away
 	fmt.Printf("{\"addresses\":{\"link\":%q}}\n", link)
-	if _, err := os.Stat(file + ".leave"); err == nil {
-		if _, err := os.Open(file + ".leave"); err != nil {
+	if stays == nil {
+		if err := awaitPipe(file + ".leave"); err != nil {
 			return err
 		}
 		fmt.Println(`{"left":true}`)
 		return nil
 	}
 	io.Copy(io.Discard, os.Stdin)
+	return nil
+}
+
+// awaitPipe returns once a test has opened the pipe, or at once if there is none (any more).
+func awaitPipe(file string) error {
+	if _, err := os.Open(file); !errors.Is(err, os.ErrNotExist) {
+		return err
+	}
 	return nil
 }
 

@@ -12,6 +12,7 @@ import (
 	"sync"
 	"syscall"
 	"testing"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -178,8 +179,10 @@ func TestDrainedNodeEnds(t *testing.T) {
 	if _, err := c.Drain(t.Context(), &linkpb.Nodes{Drain: "node-2"}); err != nil {
 		t.Fatal(err)
 	}
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
 	gone := make(chan error, 1)
-	go func() { gone <- c.AwaitGone(t.Context(), "node-2", nil) }()
+	go func() { gone <- c.AwaitGone(ctx, "node-2", nil) }()
 	l.do(func(l *leader) { l.reply = members("node-1", "node-3") })
 	leave()
 	if err := <-gone; err != nil {
