@@ -32,7 +32,7 @@ func FuzzApply(f *testing.F) {
 	f.Fuzz(func(t *testing.T, data []byte) {
 		b, unknown := Read(data)
 		if unknown != "" {
-			t.Skip() // a replica halts at it
+			return // a replica halts at it
 		}
 		var twins [2]*world
 		for i := range twins {
