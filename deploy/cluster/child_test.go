@@ -66,9 +66,10 @@ func pretend() error {
 	if text, err := os.ReadFile(filepath.Join(spec.Data, "leader")); err == nil {
 		link = string(text)
 	}
-	_, stays := os.Stat(file + ".leave") // before it is ready: from then on a test may open the pipe, which takes it away
+	_, err = os.Stat(file + ".leave") // before it is ready: from then on a test may open the pipe, which takes it away
+	leaves := err == nil
 	fmt.Printf("{\"addresses\":{\"link\":%q}}\n", link)
-	if stays == nil {
+	if leaves {
 		if err := awaitPipe(file + ".leave"); err != nil {
 			return err
 		}
