@@ -21,6 +21,7 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -111,12 +112,27 @@ func (p *Process) prepare(root *cobra.Command, name string) {
 				return usageError{err}
 			}
 		}
+		if err := belowZero(cmd.Flags()); err != nil {
+			return usageError{err}
+		}
 		log, err := logging.Open(p.Log)
 		if err == nil {
 			p.log.Store(log)
 		}
 		return err
 	}
+}
+
+// belowZero refuses a negative number or time, which no flag takes. The packages that the values go to would refuse it too,
+// but they do not know what their fields are called on a command line.
+func belowZero(flags *pflag.FlagSet) (err error) {
+	flags.VisitAll(func(f *pflag.Flag) {
+		signed := slices.Contains([]string{"int", "int64", "float64", "duration"}, f.Value.Type())
+		if signed && strings.HasPrefix(f.Value.String(), "-") {
+			err = errors.Join(err, fmt.Errorf("--%s %s: want nothing below zero", f.Name, f.Value))
+		}
+	})
+	return err
 }
 
 // hangup is what SIGHUP asks for.

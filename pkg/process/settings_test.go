@@ -2,6 +2,7 @@ package process
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -172,6 +173,8 @@ func TestWrongSettings(t *testing.T) {
 		{"- a\n- b", "", "teahouse.yaml"},
 		{"node: {limit: 1, limit: 2}", "", "already defined"},
 		{"node: {version: true}", "", "node.version"},
+		{"node: {wait: -1s}", "", "--wait -1s: want nothing below zero"},
+		{"", "TEAHOUSE_LIMIT=-1", "--limit -1: want nothing below zero"},
 		{"", "TEAHOUSE_LIMIT=many", "TEAHOUSE_LIMIT"},
 		{"", "TEAHOUSE_LOGLEVEL=debug", "TEAHOUSE_LOGLEVEL: there is no such setting; did you mean log-level?"},
 		{"", "TEAHOUSE_CONFIG=/no/such/file", "/no/such/file"},
@@ -185,6 +188,34 @@ func TestWrongSettings(t *testing.T) {
 				t.Errorf("%v, want %q; it said %s", err, c.says, got)
 			}
 		})
+	}
+}
+
+// A number or time below zero is refused by its flag's name, in subcommands too. A text may begin with a dash.
+func TestBelowZero(t *testing.T) {
+	for arg, refused := range map[string]bool{
+		"--number=-1": true, "--bytes=-1": true, "--share=-0.5": true, "--time=-1s": true,
+		"--number=0": false, "--time=1s": false, "--text=-1": false,
+	} {
+		ran := false
+		sub := &cobra.Command{Use: "sub", Run: func(*cobra.Command, []string) { ran = true }}
+		sub.Flags().Int("number", 1, "")
+		sub.Flags().Int64("bytes", 1, "")
+		sub.Flags().Float64("share", 1, "")
+		sub.Flags().Duration("time", 0, "")
+		sub.Flags().String("text", "", "")
+		root, p := &cobra.Command{}, &Process{}
+		root.AddCommand(sub)
+		p.prepare(root, "bench")
+		root.SetArgs([]string{"sub", arg})
+		err := root.Execute()
+		if log := p.log.Load(); log != nil {
+			log.Close()
+		}
+		name, _, _ := strings.Cut(arg, "=")
+		if named := errors.As(err, new(usageError)) && strings.HasPrefix(err.Error(), name+" "); named != refused || ran == refused {
+			t.Errorf("%s: ran: %t, error: %v", arg, ran, err)
+		}
 	}
 }
 
@@ -207,6 +238,7 @@ func TestChangedSettings(t *testing.T) {
 	}{
 		{"node: {log-level: info, limit: 2, data: b}", []string{`msg="a setting has changed" name=limit`, `msg="a setting has changed that only a new process reads" name=data`}},
 		{"node: {limit: ", []string{"the settings are not read again"}},
+		{"node: {log-level: error, limit: -2, data: b}", []string{"--limit -2: want nothing below zero"}},
 		{"node: {log-level: error, limit: 2, data: impossible}", []string{"err=impossible"}}, // the next lines are still written
 		{"node: {log-level: debug, limit: 2, data: b}", []string{`msg="a setting has changed" name=log-level`}},
 	} {
