@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// TestSeeds is the part of the simulation that runs with all tests; CI runs more seeds. A
+// TestSeeds is the part of the simulation that runs with all tests; .ci/long runs more seeds. A
 // failure names the command that repeats it.
 func TestSeeds(t *testing.T) {
 	seeds := uint64(200)

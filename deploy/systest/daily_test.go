@@ -16,6 +16,7 @@ import (
 
 // TestDaily: two players get the same hand from different nodes, and no method that shows hands tells anything of it on its day.
 func TestDaily(t *testing.T) {
+	slowOrRace(t)
 	t.Parallel()
 	noon := fmt.Sprintf("Etc/GMT%+d", time.Now().UTC().Hour()-12) // where the day does not end meanwhile
 	c := start(t, cluster.Config{Nodes: 2, TimeZone: noon})

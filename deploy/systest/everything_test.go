@@ -85,6 +85,7 @@ func (c *crowd) audited(t *testing.T) report.Summary {
 // TestEverythingKilled kills every process at once and starts the cluster again
 // on its data.
 func TestEverythingKilled(t *testing.T) {
+	slowOrRace(t)
 	t.Parallel()
 	state := filepath.Join(t.TempDir(), "state.json")
 	c := start(t, cluster.Config{Nodes: 3, Data: t.TempDir(), Sync: true, State: state})

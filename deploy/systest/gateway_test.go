@@ -214,6 +214,7 @@ func at(t *testing.T, addr, name string, want bool) (r raw, gateway string) {
 // superseded, on whichever gateway it is, and its late end takes nothing away
 // from the new one: neither the seat nor the ticket.
 func TestResumeWhileTheOldOneLives(t *testing.T) {
+	slowOrRace(t)
 	t.Parallel()
 	c := start(t, cluster.Config{Nodes: 1, Gateways: 2, BotsAfter: 100 * time.Millisecond})
 	state, err := c.State(t.Context())

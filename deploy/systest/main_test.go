@@ -10,6 +10,8 @@ import (
 	"os/signal"
 	"path/filepath"
 	"regexp"
+	"runtime/debug"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -230,6 +232,14 @@ func slow(t *testing.T) {
 	t.Helper()
 	if os.Getenv("TEAHOUSE_SLOW") == "" {
 		t.Skip("TEAHOUSE_SLOW is not set")
+	}
+}
+
+// slowOrRace is slow for a test that is short enough to run under the race detector too.
+func slowOrRace(t *testing.T) {
+	t.Helper()
+	if info, _ := debug.ReadBuildInfo(); !slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
+		slow(t)
 	}
 }
 

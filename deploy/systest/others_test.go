@@ -28,6 +28,7 @@ var (
 // A thief names his victim in every field of every method, by any of his numbers. He learns nothing of him and changes nothing, so what the victim reads
 // of himself stays the same. Methods and fields come from the protocol's definition: a new one is tried as well.
 func TestOthersNumbers(t *testing.T) {
+	slowOrRace(t)
 	t.Parallel()
 	running := start(t, cluster.Config{Nodes: 1})
 	now, err := running.State(t.Context())

@@ -37,6 +37,7 @@ func TestBotsFillTheTable(t *testing.T) {
 // TestWhoWaitsIsTold: a person who waits hears how far the ticket has come, at once after coming back too,
 // and everybody sees him in the list, which costs the node the same whoever asks.
 func TestWhoWaitsIsTold(t *testing.T) {
+	slowOrRace(t)
 	t.Parallel()
 	c := start(t, cluster.Config{Nodes: 1})
 	ctx, state := ready(t, c)

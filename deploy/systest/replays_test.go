@@ -24,6 +24,7 @@ import (
 
 // TestReplays: a hand of each game is retold to who played it, and by his link to anybody; a thousand viewers cost the node one read.
 func TestReplays(t *testing.T) {
+	slowOrRace(t)
 	t.Parallel()
 	c := start(t, cluster.Config{Nodes: 1})
 	ctx, state := ready(t, c)

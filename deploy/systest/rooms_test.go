@@ -64,6 +64,7 @@ func playAll(t *testing.T, ctx context.Context, players []player) (id game.Table
 // TestFriends: people meet in a room, agree on their own rules and play; nobody's standing changes, and the room is still there for the
 // next round. Who has met as a stranger finds the others by a rematch.
 func TestFriends(t *testing.T) {
+	slowOrRace(t)
 	t.Parallel()
 	c := start(t, cluster.Config{Nodes: 1, BotPace: "none"})
 	ctx, state := ready(t, c)

@@ -3,6 +3,7 @@ package objects
 import (
 	"fmt"
 	"math/rand/v2"
+	"os"
 	"slices"
 	"testing"
 
@@ -59,6 +60,9 @@ type model struct {
 
 // TestNobodyDropsTheLast lets nodes decide at random moments, by what they were told before others have moved on.
 func TestNobodyDropsTheLast(t *testing.T) {
+	if os.Getenv("TEAHOUSE_SLOW") == "" {
+		t.Skip("TEAHOUSE_SLOW is not set")
+	}
 	names := []string{"a", "b", "c", "d", "e", "f", "g"}
 	id := blobstore.Sum([]byte("object"))
 	dropped, settled := 0, 0

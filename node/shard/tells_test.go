@@ -7,6 +7,7 @@ package shard
 import (
 	"fmt"
 	"math"
+	"os"
 	"slices"
 	"testing"
 
@@ -104,6 +105,9 @@ const peoplesRules = `{"min_claim_ms":700}`
 // TestTimeTells is an attack: who watches how long it takes from a discard to the next event would like to know
 // whether somebody was offered it and passed. Without the setting he nearly always does.
 func TestTimeTells(t *testing.T) {
+	if os.Getenv("TEAHOUSE_SLOW") == "" {
+		t.Skip("TEAHOUSE_SLOW is not set")
+	}
 	even, standard := [4]float64{1, 1, 1, 1}, usual()
 	off, on := observe(t, 60, peoplesRules, even, 0, nil), observe(t, 60, peoplesRules, even, 0, &standard)
 	t.Logf("without %+v, with %+v: hands last %.3f times as long", off, on, on.median/off.median)

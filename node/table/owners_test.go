@@ -2,6 +2,7 @@ package table_test
 
 import (
 	"bytes"
+	"os"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -38,6 +39,9 @@ func greedy(t *rapid.T, r *rig, player uint64) *tablepb.Command {
 // Whatever one player sends how often, it uses up only its own part of what the table keeps: the others are told few
 // events by it, and are answered as if it had been quiet. The package's documentation has the bounds.
 func TestOnePlayerFillsOnlyHisOwn(t *testing.T) {
+	if os.Getenv("TEAHOUSE_SLOW") == "" {
+		t.Skip("TEAHOUSE_SLOW is not set")
+	}
 	rapid.Check(t, func(rt *rapid.T) {
 		var rigs [2]*rig
 		for i := range rigs {

@@ -1,6 +1,7 @@
 package bot_test
 
 import (
+	"os"
 	"testing"
 
 	"teahouse/pkg/bot"
@@ -11,6 +12,9 @@ import (
 // TestHintsAreTrue asks for a hint at every prompt of whole hands. The answer is that of Choose, and what is said of the own
 // hand is compared with the rules and with Advise, which know nothing of the strong player's reasons.
 func TestHintsAreTrue(t *testing.T) {
+	if os.Getenv("TEAHOUSE_SLOW") == "" {
+		t.Skip("TEAHOUSE_SLOW is not set")
+	}
 	seen := map[bot.Reason]int{}
 	for _, text := range ruleSets {
 		rules := parse(t, text)

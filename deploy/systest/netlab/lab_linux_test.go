@@ -78,6 +78,9 @@ func say(t *testing.T, conn net.Conn) time.Duration {
 }
 
 func TestFaultsAreFelt(t *testing.T) {
+	if os.Getenv("TEAHOUSE_SLOW") == "" {
+		t.Skip("TEAHOUSE_SLOW is not set")
+	}
 	lab := newLab(t)
 	addr := echo(t, lab, "server")
 	dial := func() (net.Conn, error) { return net.DialTimeout("tcp", addr, 10*time.Second) }

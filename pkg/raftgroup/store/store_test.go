@@ -8,7 +8,6 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -183,6 +182,9 @@ func newestWAL(t testing.TB, dir string) string {
 // If the newest data is cut off at any byte of the last records, these records are lost and nothing
 // before them, and the disk keeps its id.
 func TestCutTail(t *testing.T) {
+	if os.Getenv("TEAHOUSE_SLOW") == "" {
+		t.Skip("TEAHOUSE_SLOW is not set")
+	}
 	dir := t.TempDir()
 	d := mustOpenDisk(t, dir, Config{})
 	defer d.Close()
@@ -207,11 +209,7 @@ func TestCutTail(t *testing.T) {
 		ends = append(ends, size())
 	}
 	id := d.ID()
-	step := int64(1)
-	if info, _ := debug.ReadBuildInfo(); slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
-		step = 7
-	}
-	for cut := ends[last-3]; cut <= ends[last-1]; cut += step {
+	for cut := ends[last-3]; cut <= ends[last-1]; cut++ {
 		c := crashed(t, dir)
 		if err := os.Truncate(newestWAL(t, c), cut); err != nil {
 			t.Fatal(err)
