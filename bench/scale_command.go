@@ -29,6 +29,9 @@ Without --state it starts a cluster of its own, on free ports of 127.0.0.1, and 
 		Example: "  bench scale --plan 1,3,5,3,1\n  bench scale --plan 3,6 --for 30m --kill",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			cfg.Logger, cfg.Kill = p.Logger(), scale.Victim(kill)
+			if cfg.Calm == 0 {
+				cfg.Calm = -1 // for Config, 0 is its default
+			}
 			out := cmd.OutOrStdout()
 			cfg.Report = func(s scale.Step) { fmt.Fprintln(out, s) }
 			if err := cfg.Check(); err != nil {
@@ -70,7 +73,7 @@ Without --state it starts a cluster of its own, on free ports of 127.0.0.1, and 
 	flags.Lookup("kill").NoOptDefVal = string(scale.Any)
 	flags.IntVar(&cfg.Players, "players", 120, "players")
 	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean thinking time, exponential; 0 = at once")
-	flags.DurationVar(&cfg.Calm, "calm", 10*time.Second, "least time without a change after each step; running tables do not move, so theirs are even only after a hand's time")
+	flags.DurationVar(&cfg.Calm, "calm", 10*time.Second, "least time without a change after each step; running tables do not move, so theirs are even only after a hand's time; 0 = none")
 	flags.Uint64Var(&cfg.Seed, "seed", 1, "of numbers, victims and thinking times")
 	flags.StringVar(&file, "json", "", "file for the result as JSON")
 	return cmd

@@ -123,8 +123,8 @@ func (p *Process) prepare(root *cobra.Command, name string) {
 	}
 }
 
-// belowZero refuses a negative number or time, which no flag takes. The packages that the values go to would refuse it too,
-// but they do not know what their fields are called on a command line.
+// belowZero refuses a negative number or time, which no flag takes. It is done here because the packages that the values
+// go to do not know what their fields are called on a command line.
 func belowZero(flags *pflag.FlagSet) (err error) {
 	flags.VisitAll(func(f *pflag.Flag) {
 		signed := slices.Contains([]string{"int", "int64", "float64", "duration"}, f.Value.Type())
