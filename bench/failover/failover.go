@@ -66,10 +66,16 @@ type Fault struct {
 	Wipe bool
 	// Disk is what the log store of a node does instead, for Stop if it is a stall.
 	Disk string
+	// None does nothing to the victim. It is the control: the longest wait of a second of play is not
+	// zero without a fault either, and no fault can be measured below it.
+	None bool
 }
 
+// noFault is how Fault.None is written.
+const noFault = "none"
+
 // ParseFault reads "term", "term:DURATION", "kill", "kill:DURATION", "stop:DURATION", "wipe", "disk-error",
-// "disk-full" or "disk-stall:DURATION".
+// "disk-full", "disk-stall:DURATION" or "none".
 func ParseFault(s string) (Fault, error) {
 	switch s {
 	case "kill":
@@ -78,6 +84,8 @@ func ParseFault(s string) (Fault, error) {
 		return Fault{Term: true}, nil
 	case "wipe":
 		return Fault{Wipe: true}, nil
+	case noFault:
+		return Fault{None: true}, nil
 	}
 	if disk, ok := strings.CutPrefix(s, "disk-"); ok {
 		return parseDisk(disk)
@@ -93,7 +101,7 @@ func ParseFault(s string) (Fault, error) {
 			return Fault{Stop: d}, nil
 		}
 	}
-	return Fault{}, fmt.Errorf("fault %q: want kill, kill:5s, term, term:5s, stop:5s, wipe, disk-error, disk-full or disk-stall:2s", s)
+	return Fault{}, fmt.Errorf("fault %q: want kill, kill:5s, term, term:5s, stop:5s, wipe, disk-error, disk-full, disk-stall:2s or none", s)
 }
 
 func (f Fault) signal() syscall.Signal {
@@ -171,7 +179,7 @@ func (r Result) Held() bool {
 // disconnects says whether the fault may cost connections: a gateway that is killed does, one that is
 // asked to end does not.
 func (t Try) disconnects(role Role) bool {
-	return role == All || role == Gateway && !strings.HasPrefix(t.Fault, "term")
+	return t.Fault != noFault && (role == All || role == Gateway && !strings.HasPrefix(t.Fault, "term"))
 }
 
 // Config says what to break and how. Only State must be set.
@@ -334,7 +342,7 @@ func (f *Failover) Run(ctx context.Context) (r Result, err error) {
 // struck says whether the fault hit moves in flight, and a leader where it was to: while it
 // took aim, all that the victim led may have moved away.
 func (t Try) struck(role Role) bool {
-	leader := role == Leader || role == Coordinator
+	leader := (role == Leader || role == Coordinator) && t.Fault != noFault
 	return t.InFlight > 0 && (!leader || t.LeaderMS != nil)
 }
 
@@ -350,6 +358,8 @@ func (f *Failover) stopped() bool {
 // String is the form that ParseFault reads.
 func (f Fault) String() string {
 	switch {
+	case f.None:
+		return noFault
 	case f.Disk != "":
 		return f.diskString()
 	case f.Stop > 0:

@@ -18,7 +18,7 @@ import (
 )
 
 func TestParseFault(t *testing.T) {
-	for text, want := range map[string]Fault{"kill": {}, "stop:5s": {Stop: 5 * time.Second}, "stop:300ms": {Stop: 300 * time.Millisecond}, "kill:2s": {Down: 2 * time.Second}, "wipe": {Wipe: true}, "term": {Term: true}, "term:2s": {Term: true, Down: 2 * time.Second}} {
+	for text, want := range map[string]Fault{"kill": {}, "stop:5s": {Stop: 5 * time.Second}, "stop:300ms": {Stop: 300 * time.Millisecond}, "kill:2s": {Down: 2 * time.Second}, "wipe": {Wipe: true}, "none": {None: true}, "term": {Term: true}, "term:2s": {Term: true, Down: 2 * time.Second}} {
 		got, err := ParseFault(text)
 		if err != nil || got != want {
 			t.Errorf("%q: %v, %v", text, got, err)
@@ -27,7 +27,7 @@ func TestParseFault(t *testing.T) {
 			t.Errorf("%q is written as %q", text, got)
 		}
 	}
-	for _, text := range []string{"", "stop", "stop:", "stop:x", "stop:-1s", "stop:0s", "KILL", "kill:", "kill:-5s", "leave:5s"} {
+	for _, text := range []string{"", "stop", "stop:", "stop:x", "stop:-1s", "stop:0s", "KILL", "none:1s", "kill:", "kill:-5s", "leave:5s"} {
 		if _, err := ParseFault(text); err == nil {
 			t.Errorf("%q is a fault", text)
 		}
@@ -65,6 +65,7 @@ func TestHeld(t *testing.T) {
 		"disconnects at one that ends":  {Result{Tries: []Try{{Disconnects: 1, Resumes: 1, Fault: "term:2s"}}, Role: Gateway}, false},
 		"all leave one that ends":       {Result{Tries: []Try{{Departures: 9, Fault: "term"}}, Role: Gateway}, true},
 		"disconnects when all end":      {Result{Tries: []Try{{Disconnects: 1, Resumes: 1, Fault: "term"}}, Role: All}, true},
+		"disconnects without a fault":   {Result{Tries: []Try{{Disconnects: 1, Resumes: 1, Fault: "none"}}, Role: All}, false},
 		"one does not come back":        {Result{Tries: []Try{{Disconnects: 2, Resumes: 1}}, Role: Gateway}, false},
 	} {
 		if got := c.r.Held(); got != c.want {
@@ -85,6 +86,7 @@ func TestStruck(t *testing.T) {
 		{Leader, Try{InFlight: 1}, false},
 		{Coordinator, Try{InFlight: 1, AllMS: &at}, false}, // only shards moved
 		{Coordinator, Try{InFlight: 1, LeaderMS: &at, AllMS: &at}, true},
+		{Leader, Try{InFlight: 1, Fault: "none"}, true},
 		{Follower, Try{InFlight: 1}, true},
 		{Any, Try{InFlight: 1}, true},
 		{Any, Try{}, false},

@@ -129,7 +129,7 @@ func (f *Failover) fault(ctx context.Context, s *swarm.Swarm) (try Try, err erro
 		return try, err
 	}
 	try.FaultGapMS, try.FaultOutMS = lap(s)
-	if f.cfg.Role == Database {
+	if f.cfg.Role == Database && !f.cfg.Fault.None {
 		if try.Outage, err = f.outage(ctx, s.Moves()-moves); err != nil {
 			return try, err
 		}
@@ -168,6 +168,8 @@ func lap(s *swarm.Swarm) (gap, outage float64) {
 // hit does it. The data of who is to lose it goes once it is known what that hit.
 func (f *Failover) hit(ctx context.Context, v victim) error {
 	switch {
+	case f.cfg.Fault.None:
+		return nil
 	case f.cfg.Fault.Disk != "":
 		return Spoil(ctx, f.pages, v.process, f.cfg.Fault)
 	}
@@ -198,7 +200,7 @@ func (f *Failover) inFlight(ctx context.Context, busy func() int) (n int) {
 	deadline := time.Now().Add(f.cfg.Calm)
 	for {
 		n = busy()
-		waits := f.cfg.Role == Follower || f.cfg.Role.besides() || f.cfg.Role == Gateway && f.cfg.Fault.Term
+		waits := f.cfg.Fault.None || f.cfg.Role == Follower || f.cfg.Role.besides() || f.cfg.Role == Gateway && f.cfg.Fault.Term
 		if n > 0 || !waits || time.Now().After(deadline) {
 			return n
 		}
@@ -211,6 +213,8 @@ func (f *Failover) inFlight(ctx context.Context, busy func() int) (n int) {
 // revive ends the fault.
 func (f *Failover) revive(ctx context.Context, v victim) error {
 	switch {
+	case f.cfg.Fault.None:
+		return nil
 	case f.cfg.Fault.Disk != "":
 		return f.mend(ctx, v)
 	case f.cfg.Fault.Stop > 0:

@@ -3,6 +3,7 @@ package failover
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -69,12 +70,30 @@ type Turn struct {
 	FaultOut Quantiles `json:"fault_longest_outage_ms"`
 	Ratio    float64   `json:"fault_gap_ratio"`
 	OutRatio float64   `json:"fault_longest_outage_ratio"`
+	Added    *Added    `json:"added,omitempty"` // if "none" took turns with it
+}
+
+// Added is how much longer the median outage was at a fault than without any. Noise can make it negative.
+type Added struct {
+	MS    float64  `json:"ms"`
+	Ratio *float64 `json:"ratio"` // to what the last fault added; null if that added nothing
+}
+
+// String is what a Turn's line says of it.
+func (a *Added) String() string {
+	switch {
+	case a == nil:
+		return ""
+	case a.Ratio == nil:
+		return fmt.Sprintf(", %.1f ms more than none", a.MS)
+	}
+	return fmt.Sprintf(", %.1f ms more than none (%.2f)", a.MS, *a.Ratio)
 }
 
 // String is a line of the summary.
 func (t Turn) String() string {
-	return fmt.Sprintf("%-10s  %d tries  at the fault: gap %v (%.2f of the last fault's), outage %v (%.2f)  until healed: gap %v  all leaders %v",
-		t.Fault, t.Tries, t.FaultGap, t.Ratio, t.FaultOut, t.OutRatio, t.HealGap, t.All)
+	return fmt.Sprintf("%-10s  %d tries  at the fault: gap %v (%.2f of the last fault's), outage %v (%.2f)%v  until healed: gap %v  all leaders %v",
+		t.Fault, t.Tries, t.FaultGap, t.Ratio, t.FaultOut, t.OutRatio, t.Added, t.HealGap, t.All)
 }
 
 func (r *Result) summarizeTurns(turns []Fault) {
@@ -105,5 +124,25 @@ func (r *Result) summarizeTurns(turns []Fault) {
 	for i := range r.Turns {
 		r.Turns[i].Ratio = ratio(r.Turns[i].FaultGap, last.FaultGap)
 		r.Turns[i].OutRatio = ratio(r.Turns[i].FaultOut, last.FaultOut)
+	}
+	r.compareWithControl()
+}
+
+// compareWithControl says what each fault has added to what players wait anyway.
+func (r *Result) compareWithControl() {
+	control := slices.IndexFunc(r.Turns, func(t Turn) bool { return t.Fault == noFault && t.Tries > 0 })
+	if control < 0 {
+		return
+	}
+	added := func(t Turn) float64 { return t.FaultOut.Median - r.Turns[control].FaultOut.Median }
+	last := added(r.Turns[len(r.Turns)-1])
+	for i, t := range r.Turns {
+		if t.Fault == noFault || t.Tries == 0 {
+			continue
+		}
+		r.Turns[i].Added = &Added{MS: added(t)}
+		if last > 0 {
+			r.Turns[i].Added.Ratio = new(added(t) / last)
+		}
 	}
 }

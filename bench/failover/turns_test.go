@@ -1,6 +1,9 @@
 package failover
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func TestTurns(t *testing.T) {
 	faults, err := ParseFaults("term, kill")
@@ -35,5 +38,37 @@ func TestTurns(t *testing.T) {
 	r.summarizeTurns(faults)
 	if len(r.Turns) != 2 || r.Turns[0].Ratio != 0.25 || r.Turns[0].OutRatio != 0.5 || r.Turns[1].Ratio != 1 || r.Turns[0].Tries != 1 {
 		t.Errorf("%+v", r.Turns)
+	}
+}
+
+func TestAdded(t *testing.T) {
+	tries := []Try{{Fault: "none", FaultOutMS: 10}, {Fault: "term", FaultOutMS: 12}, {Fault: "kill", FaultOutMS: 18}}
+	for _, c := range []struct {
+		name, faults string
+		tries        []Try
+		want         string // of each fault, with | between
+	}{
+		{"a control", "none,term,kill", tries, "|, 2.0 ms more than none (0.25)|, 8.0 ms more than none (1.00)"},
+		{"the control last", "term,none", tries, ", 2.0 ms more than none|"},
+		{"no control", "term,kill", tries, "|"},
+		{"stopped before the control", "term,none", tries[1:2], "|"},
+		{"stopped before the last", "none,term,kill", tries[:2], "|, 2.0 ms more than none|"},
+	} {
+		faults, err := ParseFaults(c.faults)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r := Result{Tries: c.tries}
+		r.summarizeTurns(faults)
+		var said []string
+		for _, turn := range r.Turns {
+			said = append(said, turn.Added.String())
+			if line := turn.String(); !strings.Contains(line, ")"+turn.Added.String()+"  until healed") {
+				t.Errorf("%s: the line is %q", c.name, line)
+			}
+		}
+		if got := strings.Join(said, "|"); got != c.want {
+			t.Errorf("%s: %q, want %q", c.name, got, c.want)
+		}
 	}
 }

@@ -116,6 +116,9 @@ func (f *Failover) newLeaders(ctx context.Context, v victim, began time.Time) (s
 		if err != nil {
 			return succession{}, err
 		}
+		if f.cfg.Fault.None { // the control has asked too, since players feel that
+			return succession{}, nil
+		}
 		served := make(map[uint32]bool)
 		var next succession
 		for _, status := range statuses {

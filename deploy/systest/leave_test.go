@@ -5,7 +5,9 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
+	"teahouse/bench/failover"
 	"teahouse/deploy/cluster"
 )
 
@@ -88,4 +90,33 @@ func TestNodesLeaveTogether(t *testing.T) {
 		crowd.plays(t)
 	}
 	crowd.audited(t)
+}
+
+// TestControl: the fault "none", with which the cost of leaving is compared, leaves every process running, and is measured like the others.
+func TestControl(t *testing.T) {
+	slow(t)
+	t.Parallel()
+	state := filepath.Join(t.TempDir(), "state.json")
+	l := lossy{T: t, Client: start(t, cluster.Config{Nodes: 3, State: state})}
+	pids := func() [3]int { return [3]int{l.pid("node-1"), l.pid("node-2"), l.pid("node-3")} }
+	before := pids()
+	var same []bool // after each try
+	f, err := failover.New(failover.Config{
+		State: state, Role: failover.Leader, Turns: []failover.Fault{{None: true}, {Term: true}},
+		Tries: 1, Players: 40, Pace: 50 * time.Millisecond, Logger: warnings(t),
+		Report: func(failover.Try, bool) { same = append(same, pids() == before) },
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := f.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !r.Held() || !same[0] || same[len(same)-1] {
+		t.Errorf("the same processes run after each try: %v; %+v", same, r)
+	}
+	if none, term := r.Turns[0], r.Turns[1]; none.FaultOut.Median == 0 || term.Added == nil {
+		t.Errorf("%v\n%v", none, term)
+	}
 }
