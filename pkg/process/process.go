@@ -21,7 +21,6 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -112,7 +111,7 @@ func (p *Process) prepare(root *cobra.Command, name string) {
 				return usageError{err}
 			}
 		}
-		if err := belowZero(cmd.Flags()); err != nil {
+		if err := checkNumbers(cmd.Flags()); err != nil {
 			return usageError{err}
 		}
 		log, err := logging.Open(p.Log)
@@ -123,13 +122,24 @@ func (p *Process) prepare(root *cobra.Command, name string) {
 	}
 }
 
-// belowZero refuses a negative number or time, which no flag takes. It is done here because the packages that the values
-// go to do not know what their fields are called on a command line.
-func belowZero(flags *pflag.FlagSet) (err error) {
+// checkNumbers refuses what no flag takes: a negative number or time, also within a list, NaN and infinity. It is done here because
+// the packages that the values go to do not know what their fields are called on a command line.
+func checkNumbers(flags *pflag.FlagSet) (err error) {
 	flags.VisitAll(func(f *pflag.Flag) {
-		signed := slices.Contains([]string{"int", "int64", "float64", "duration"}, f.Value.Type())
-		if signed && strings.HasPrefix(f.Value.String(), "-") {
-			err = errors.Join(err, fmt.Errorf("--%s %s: want nothing below zero", f.Name, f.Value))
+		var negative bool
+		switch value := f.Value.String(); f.Value.Type() {
+		case "int", "int64", "duration", "intSlice":
+			negative = strings.Contains(value, "-")
+		case "stringToInt":
+			negative = strings.Contains(value, "=-")
+		case "float64":
+			negative = strings.HasPrefix(value, "-")
+			if value == "NaN" || value == "+Inf" {
+				err = errors.Join(err, fmt.Errorf("--%s %s: want a number", f.Name, value))
+			}
+		}
+		if negative {
+			err = errors.Join(err, fmt.Errorf("--%s %s: want nothing below zero", f.Name, strings.Trim(f.Value.String(), "[]")))
 		}
 	})
 	return err

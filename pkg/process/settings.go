@@ -244,7 +244,7 @@ func (p *Process) reload() {
 	next.prepare(root, root.Name())
 	err := root.ParseFlags(p.args)
 	if err == nil {
-		err = cmp.Or(next.settings.settle(os.Environ()), belowZero(root.Flags()))
+		err = cmp.Or(next.settings.settle(os.Environ()), checkNumbers(root.Flags()))
 	}
 	if err != nil {
 		p.Logger().Error("the settings are not read again", "err", err)

@@ -191,10 +191,12 @@ func TestWrongSettings(t *testing.T) {
 	}
 }
 
-// A number or time below zero is refused by its flag's name, in subcommands too. A text may begin with a dash.
-func TestBelowZero(t *testing.T) {
+// A number or time below zero, or no number at all, is refused by its flag's name, in subcommands too. A text may begin with a dash.
+func TestImpossibleNumbers(t *testing.T) {
 	for arg, refused := range map[string]bool{
 		"--number=-1": true, "--bytes=-1": true, "--share=-0.5": true, "--time=-1s": true,
+		"--numbers=1,-1": true, "--named=a=1,b=-1": true, "--share=NaN": true, "--share=Inf": true,
+		"--numbers=1,2": false, "--named=a-b=1": false, "--share=1e-9": false,
 		"--number=0": false, "--time=1s": false, "--text=-1": false,
 	} {
 		ran := false
@@ -203,6 +205,8 @@ func TestBelowZero(t *testing.T) {
 		sub.Flags().Int64("bytes", 1, "")
 		sub.Flags().Float64("share", 1, "")
 		sub.Flags().Duration("time", 0, "")
+		sub.Flags().IntSlice("numbers", nil, "")
+		sub.Flags().StringToInt("named", nil, "")
 		sub.Flags().String("text", "", "")
 		root, p := &cobra.Command{}, &Process{}
 		root.AddCommand(sub)
