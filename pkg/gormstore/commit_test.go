@@ -71,6 +71,11 @@ func testUnanswered(t *testing.T, dsn string) {
 			}
 		}
 	}
+	for at.Store(new("COMMIT")); at.Load() != nil; {
+		if s.Void(t.Context(), void.Key.Cluster, void.Key.Table+1) == nil {
+			t.Fatal("made void without an answer to COMMIT")
+		}
+	}
 	var hands int
 	if err := look(t, dsn).QueryRow("SELECT COUNT(*) FROM settlements").Scan(&hands); err != nil || hands != 2 {
 		t.Errorf("%d hands are settled, want 2; %v", hands, err)
