@@ -12,8 +12,8 @@ import (
 )
 
 // Passwords guesses at the password of one name.
-func Passwords(ctx context.Context, d Door) (Seen, error) {
-	return d.lines(ctx, func(l *line) {
+func Passwords(ctx context.Context, target Target) (Seen, error) {
+	return target.lines(ctx, func(l *line) {
 		l.say(hello())
 		for l.say(call("auth.login", &wirepb.LoginRequest{Name: "Ann", Password: fmt.Sprint("password", rand.N(10_000))})) && l.answer() != nil {
 		}
@@ -21,9 +21,9 @@ func Passwords(ctx context.Context, d Door) (Seen, error) {
 }
 
 // AlteredTokens resumes with a token that was good before one of its characters was another one.
-func AlteredTokens(ctx context.Context, d Door) (Seen, error) {
-	return d.lines(ctx, func(l *line) {
-		good := l.token(ctx, d, false)
+func AlteredTokens(ctx context.Context, target Target) (Seen, error) {
+	return target.lines(ctx, func(l *line) {
+		good := l.token(ctx, target, false)
 		l.say(hello())
 		for good != "" {
 			at := len(good) / 2 // in what is signed, or in the signature
@@ -41,13 +41,13 @@ func AlteredTokens(ctx context.Context, d Door) (Seen, error) {
 }
 
 // ReplayedTokens resumes with the token of somebody who has logged out.
-func ReplayedTokens(ctx context.Context, d Door) (Seen, error) {
-	return d.lines(ctx, func(l *line) { l.insist(l.token(ctx, d, true)) })
+func ReplayedTokens(ctx context.Context, target Target) (Seen, error) {
+	return target.lines(ctx, func(l *line) { l.insist(l.token(ctx, target, true)) })
 }
 
-// ExpiredTokens resumes with Door.Expired.
-func ExpiredTokens(ctx context.Context, d Door) (Seen, error) {
-	return d.lines(ctx, func(l *line) { l.insist(d.Expired) })
+// ExpiredTokens resumes with Target.Expired.
+func ExpiredTokens(ctx context.Context, target Target) (Seen, error) {
+	return target.lines(ctx, func(l *line) { l.insist(target.Expired) })
 }
 
 // insist shows a token to both methods that take one, again and again.
@@ -58,9 +58,9 @@ func (l *line) insist(token string) {
 }
 
 // token is that of a guest who comes for it and goes; "" = it has not worked. It is no part of the attack.
-func (l *line) token(ctx context.Context, d Door, logsOut bool) (token string) {
+func (l *line) token(ctx context.Context, target Target, logsOut bool) (token string) {
 	aside := &notes{seen: Seen{Ends: map[string]int{}, Refused: map[string]int{}}}
-	conn, err := d.From.Dialer()(ctx, d.Addr)
+	conn, err := target.From.Dialer()(ctx, target.Addr)
 	if err != nil {
 		return ""
 	}
@@ -85,8 +85,8 @@ func (l *line) token(ctx context.Context, d Door, logsOut bool) (token string) {
 }
 
 // HTTPPasswords guesses at the passwords of many names at once, each of which costs the hash of one.
-func HTTPPasswords(ctx context.Context, d Door) (Seen, error) {
-	return d.requests(ctx, func(ask asking) {
+func HTTPPasswords(ctx context.Context, target Target) (Seen, error) {
+	return target.requests(ctx, func(ask asking) {
 		for ask("POST", "/api/v1/auth/login", &wirepb.LoginRequest{Name: fmt.Sprint("player", rand.N(1000)), Password: "correct horse"}, nil) {
 		}
 	})

@@ -9,19 +9,19 @@ import (
 )
 
 // Admin lists the attacks on the port that gateways have for operators. Where a page elsewhere abuses an operator's browser, or a program of his is
-// broken, Door.Token is his.
+// broken, Target.Token is his.
 func Admin() []Attack {
 	const hold = `{"hold":true}`
 	return []Attack{
 		{"silent", "connect and say nothing", Silent},
 		{"slow-headers", "send a request byte by byte", SlowHeaders},
-		{"tokenless", "read and change everything, without a token", func(ctx context.Context, d Door) (Seen, error) {
-			d.Token = ""
-			return ordering(hold, "Content-Type: application/json")(ctx, d)
+		{"tokenless", "read and change everything, without a token", func(ctx context.Context, target Target) (Seen, error) {
+			target.Token = ""
+			return ordering(hold, "Content-Type: application/json")(ctx, target)
 		}},
-		{"guesses", "try one token after the other", func(ctx context.Context, d Door) (Seen, error) {
-			d.Token = rand.Text()
-			return ordering(hold, "Content-Type: application/json")(ctx, d)
+		{"guesses", "try one token after the other", func(ctx context.Context, target Target) (Seen, error) {
+			target.Token = rand.Text()
+			return ordering(hold, "Content-Type: application/json")(ctx, target)
 		}},
 		{"rebound", "give a name of one's own the port's address, and have an operator's browser ask there", ordering(hold, "Content-Type: application/json\r\nHost: evil.example")},
 		{"cross-site", "have an operator's browser ask from a page elsewhere", ordering(hold,
@@ -31,10 +31,10 @@ func Admin() []Attack {
 		)},
 		{"forms", "have it send a form", ordering(hold, "Content-Type: text/plain", "Content-Type: application/x-www-form-urlencoded", "")},
 		{"long-bodies", "send a body beyond all bounds", ordering(strings.Repeat(" ", 1<<20), "Content-Type: application/json")},
-		{"slow-bodies", "send a body byte by byte", func(ctx context.Context, d Door) (Seen, error) {
-			text := order(d.Token, strings.Repeat(" ", 1<<10), "Content-Type: application/json")
+		{"slow-bodies", "send a body byte by byte", func(ctx context.Context, target Target) (Seen, error) {
+			text := order(target.Token, strings.Repeat(" ", 1<<10), "Content-Type: application/json")
 			head, body, _ := strings.Cut(text, "\r\n\r\n")
-			return d.drip(ctx, head+"\r\n\r\n", body)
+			return target.drip(ctx, head+"\r\n\r\n", body)
 		}},
 	}
 }
@@ -43,14 +43,14 @@ func Admin() []Attack {
 const fewOrders = 5
 
 // ordering sends an order with one of the headers on each connection, and counts all that is answered.
-func ordering(body string, headers ...string) func(context.Context, Door) (Seen, error) {
-	return func(ctx context.Context, d Door) (Seen, error) {
+func ordering(body string, headers ...string) func(context.Context, Target) (Seen, error) {
+	return func(ctx context.Context, target Target) (Seen, error) {
 		var requests []string
 		for _, h := range headers {
-			requests = append(requests, order(d.Token, body, h))
+			requests = append(requests, order(target.Token, body, h))
 		}
-		d.Size = min(cmp.Or(d.Size, fewOrders), fewOrders)
-		return texts(requests...)(ctx, d)
+		target.Size = min(cmp.Or(target.Size, fewOrders), fewOrders)
+		return texts(requests...)(ctx, target)
 	}
 }
 

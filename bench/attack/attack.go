@@ -1,12 +1,12 @@
 // Package attack does to a cluster what strangers may try: it spends what others need, as fast as it can.
 //
 //	for _, a := range attack.Client() {
-//		seen, err := a.Run(ctx, attack.Door{Addr: "127.0.0.1:7700", Size: 1000})
+//		seen, err := a.Run(ctx, attack.Target{Addr: "127.0.0.1:7700", Size: 1000})
 //	}
 //
 // Each attack lasts until ctx ends, or until it can do no more, and tells what it saw. It does not judge
 // that: whoever starts one (bench/siege) looks at the cluster and at honest players meanwhile. There is one file for each
-// kind of door. Strangers have no secret; what a stolen key is good for is tried with Door.Authority and Door.Token. Nothing
+// kind of door. Strangers have no secret; what a stolen key is good for is tried with Target.Authority and Target.Token. Nothing
 // beyond this machine is ever attacked. Only bench and tests import it.
 package attack
 
@@ -26,11 +26,11 @@ import (
 type Attack struct {
 	Name string // as a command's argument: half-frames
 	Does string // in a few words
-	Run  func(ctx context.Context, d Door) (Seen, error)
+	Run  func(ctx context.Context, target Target) (Seen, error)
 }
 
-// Door is what is attacked, and from where.
-type Door struct {
+// Target is what is attacked, and from where.
+type Target struct {
 	Addr string            // IP:port of this machine
 	From *origin.Addresses // nil = as the system chooses
 	Size int               // connections at once; 0 = 100
@@ -80,25 +80,25 @@ func (n *notes) result() Seen {
 }
 
 // check keeps everybody else's machines out of it.
-func (d Door) check() error {
-	if addr, err := netip.ParseAddrPort(d.Addr); err != nil || !addr.Addr().Unmap().IsLoopback() {
-		return fmt.Errorf("attack: %q is no loopback address, and nobody else is attacked", d.Addr)
+func (target Target) check() error {
+	if addr, err := netip.ParseAddrPort(target.Addr); err != nil || !addr.Addr().Unmap().IsLoopback() {
+		return fmt.Errorf("attack: %q is no loopback address, and nobody else is attacked", target.Addr)
 	}
 	return nil
 }
 
-// enoughEvery is how often Door.Enough is asked.
+// enoughEvery is how often Target.Enough is asked.
 const enoughEvery = 100 * time.Millisecond
 
 // each runs one attacker for each connection until ctx ends, or it is enough.
-func (d Door) each(ctx context.Context, attacker func(ctx context.Context, n *notes)) (Seen, error) {
-	if err := d.check(); err != nil {
+func (target Target) each(ctx context.Context, attacker func(ctx context.Context, n *notes)) (Seen, error) {
+	if err := target.check(); err != nil {
 		return Seen{}, err
 	}
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	n := &notes{seen: Seen{Ends: map[string]int{}, Refused: map[string]int{}}}
-	size := d.Size
+	size := target.Size
 	if size == 0 {
 		size = 100
 	}
@@ -106,10 +106,10 @@ func (d Door) each(ctx context.Context, attacker func(ctx context.Context, n *no
 	for range size {
 		all.Go(func() { attacker(ctx, n) })
 	}
-	if d.Enough != nil {
+	if target.Enough != nil {
 		tick := time.NewTicker(enoughEvery)
 		defer tick.Stop()
-		for ctx.Err() == nil && !d.Enough(n.result()) {
+		for ctx.Err() == nil && !target.Enough(n.result()) {
 			select {
 			case <-tick.C:
 			case <-ctx.Done():

@@ -47,35 +47,35 @@ func Client() []Attack {
 const pause = 10 * time.Millisecond
 
 // Connections connects and hangs up, without a pause.
-func Connections(ctx context.Context, d Door) (Seen, error) {
-	return d.lines(ctx, func(l *line) { l.Close() })
+func Connections(ctx context.Context, target Target) (Seen, error) {
+	return target.lines(ctx, func(l *line) { l.Close() })
 }
 
 // Silent keeps connections on which nothing is said.
-func Silent(ctx context.Context, d Door) (Seen, error) {
-	return d.lines(ctx, func(l *line) { l.listen() })
+func Silent(ctx context.Context, target Target) (Seen, error) {
+	return target.lines(ctx, func(l *line) { l.listen() })
 }
 
 // Beginnings keeps connections of which nobody can know yet what they will speak.
-func Beginnings(ctx context.Context, d Door) (Seen, error) {
-	return d.lines(ctx, func(l *line) {
+func Beginnings(ctx context.Context, target Target) (Seen, error) {
+	return target.lines(ctx, func(l *line) {
 		l.write([]byte("P")) // POST, PATCH, a header of the PROXY protocol
 		l.listen()
 	})
 }
 
 // Handshakes has the gateway compute them.
-func Handshakes(ctx context.Context, d Door) (Seen, error) {
-	return d.lines(ctx, func(l *line) {
+func Handshakes(ctx context.Context, target Target) (Seen, error) {
+	return target.lines(ctx, func(l *line) {
 		tls.Client(l.Conn, &tls.Config{InsecureSkipVerify: true}).HandshakeContext(ctx) // however it ends, the next one begins
 		l.Close()
 	})
 }
 
 // ProxyHeaders logs in from addresses that are others'.
-func ProxyHeaders(ctx context.Context, d Door) (Seen, error) {
+func ProxyHeaders(ctx context.Context, target Target) (Seen, error) {
 	header := "\r\n\r\n\x00\r\nQUIT\n\x21\x11\x00\x0c" + "\xc0\x00\x02\x01" + "\xc0\x00\x02\x02" + "\x12\x34\x1e\x14"
-	return d.lines(ctx, func(l *line) {
+	return target.lines(ctx, func(l *line) {
 		if l.write([]byte(header)) {
 			l.login()
 		}
@@ -83,16 +83,16 @@ func ProxyHeaders(ctx context.Context, d Door) (Seen, error) {
 }
 
 // HalfFrames keeps connections on which a long frame has just begun.
-func HalfFrames(ctx context.Context, d Door) (Seen, error) {
-	return d.lines(ctx, func(l *line) {
+func HalfFrames(ctx context.Context, target Target) (Seen, error) {
+	return target.lines(ctx, func(l *line) {
 		l.write([]byte{0, 0, 0x10, 0, 0x2a}) // 4 KiB, the most that is taken from a stranger, and one byte of it
 		l.listen()
 	})
 }
 
 // Unnamed keeps connections of which nobody knows whose they are.
-func Unnamed(ctx context.Context, d Door) (Seen, error) {
-	return d.lines(ctx, func(l *line) {
+func Unnamed(ctx context.Context, target Target) (Seen, error) {
+	return target.lines(ctx, func(l *line) {
 		l.say(hello())
 		defer l.repeat(time.Second, ping())()
 		l.listen()
@@ -100,14 +100,14 @@ func Unnamed(ctx context.Context, d Door) (Seen, error) {
 }
 
 // Guests makes players that nobody is.
-func Guests(ctx context.Context, d Door) (Seen, error) {
-	return d.lines(ctx, func(l *line) { l.login() })
+func Guests(ctx context.Context, target Target) (Seen, error) {
+	return target.lines(ctx, func(l *line) { l.login() })
 }
 
 // Tokens lets the gateway check signatures.
-func Tokens(ctx context.Context, d Door) (Seen, error) {
+func Tokens(ctx context.Context, target Target) (Seen, error) {
 	resume := call("auth.resume", &wirepb.ResumeRequest{Token: "dGVh.aG91c2U"})
-	return d.lines(ctx, func(l *line) {
+	return target.lines(ctx, func(l *line) {
 		l.say(hello())
 		for l.say(resume) && l.answer() != nil {
 		}
@@ -115,27 +115,27 @@ func Tokens(ctx context.Context, d Door) (Seen, error) {
 }
 
 // Chatter has everybody in the lobby listen to the attacker.
-func Chatter(ctx context.Context, d Door) (Seen, error) {
-	return d.lines(ctx, func(l *line) {
+func Chatter(ctx context.Context, target Target) (Seen, error) {
+	return target.lines(ctx, func(l *line) {
 		for l.login(); l.say(call("chat.say", &wirepb.SayRequest{Text: "cheap tea", Key: 1 + rand.Uint64N(math.MaxUint64)})) && l.answer() != nil; {
 		}
 	})
 }
 
 // Pings has the gateway answer without a pause.
-func Pings(ctx context.Context, d Door) (Seen, error) { return d.flood(ctx, ping(), true) }
+func Pings(ctx context.Context, target Target) (Seen, error) { return target.flood(ctx, ping(), true) }
 
 // Calls has the nodes answer without a pause.
-func Calls(ctx context.Context, d Door) (Seen, error) { return d.flood(ctx, list(), true) }
+func Calls(ctx context.Context, target Target) (Seen, error) { return target.flood(ctx, list(), true) }
 
 // Deaf is Calls by somebody who reads nothing of what he has asked for.
-func Deaf(ctx context.Context, d Door) (Seen, error) { return d.flood(ctx, list(), false) }
+func Deaf(ctx context.Context, target Target) (Seen, error) { return target.flood(ctx, list(), false) }
 
 // LongFrames has the gateway keep what it cannot use yet.
-func LongFrames(ctx context.Context, d Door) (Seen, error) {
+func LongFrames(ctx context.Context, target Target) (Seen, error) {
 	frame := make([]byte, 64<<10)
 	copy(frame, []byte{0, 0, 0xff, 0xff})
-	return d.lines(ctx, func(l *line) {
+	return target.lines(ctx, func(l *line) {
 		if l.login() {
 			l.busy = l.write(frame[:len(frame)-1])
 			l.listen()
@@ -162,8 +162,8 @@ func call(method string, m proto.Message) *wirepb.Envelope {
 }
 
 // flood logs in and says the same again and again, and perhaps hears the answers.
-func (d Door) flood(ctx context.Context, what *wirepb.Envelope, listens bool) (Seen, error) {
-	return d.lines(ctx, func(l *line) {
+func (target Target) flood(ctx context.Context, what *wirepb.Envelope, listens bool) (Seen, error) {
+	return target.lines(ctx, func(l *line) {
 		if !l.login() {
 			return
 		}
@@ -195,17 +195,17 @@ type line struct {
 }
 
 // lines attacks over Size connections. Whoever loses his connects again.
-func (d Door) lines(ctx context.Context, attack func(*line)) (Seen, error) {
-	return d.over(ctx, func(ctx context.Context, dial dialling) (net.Conn, error) { return dial(ctx, d.Addr) }, attack)
+func (target Target) lines(ctx context.Context, attack func(*line)) (Seen, error) {
+	return target.over(ctx, func(ctx context.Context, dial dialling) (net.Conn, error) { return dial(ctx, target.Addr) }, attack)
 }
 
 type dialling func(ctx context.Context, addr string) (net.Conn, error)
 
 // over is lines over whatever open makes of a connection.
-func (d Door) over(ctx context.Context, open func(context.Context, dialling) (net.Conn, error), attack func(*line)) (Seen, error) {
-	return d.each(ctx, func(ctx context.Context, n *notes) {
+func (target Target) over(ctx context.Context, open func(context.Context, dialling) (net.Conn, error), attack func(*line)) (Seen, error) {
+	return target.each(ctx, func(ctx context.Context, n *notes) {
 		var below net.Conn
-		from := d.From.Dialer()
+		from := target.From.Dialer()
 		dial := func(ctx context.Context, addr string) (_ net.Conn, err error) {
 			below, err = from(ctx, addr)
 			return below, err

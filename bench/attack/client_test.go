@@ -119,7 +119,7 @@ func TestAttacksOnTheNaive(t *testing.T) {
 		t.Run(a.Name, func(t *testing.T) {
 			ctx, stop := context.WithCancel(t.Context())
 			defer stop()
-			seen, err := a.Run(ctx, Door{Addr: naive(t, 3, bytes[a.Name], stop), Size: 3})
+			seen, err := a.Run(ctx, Target{Addr: naive(t, 3, bytes[a.Name], stop), Size: 3})
 			if err != nil || (seen.Sent > 0) != (bytes[a.Name] > 0) {
 				t.Errorf("%+v, %v", seen, err)
 			}

@@ -27,8 +27,8 @@ func HTTP() []Attack {
 		{"guests", "log in as guest after guest", HTTPGuests},
 		{"passwords", "guess at passwords, which takes a hash each", HTTPPasswords},
 		{"injections", "register by names that are commands elsewhere", texts(injections(guest)...)},
-		{"slow-bodies", "send a body byte by byte", func(ctx context.Context, d Door) (Seen, error) {
-			return d.drip(ctx, guest+"Content-Type: application/json\r\nContent-Length: 1024\r\n\r\n", strings.Repeat(" ", 1<<10))
+		{"slow-bodies", "send a body byte by byte", func(ctx context.Context, target Target) (Seen, error) {
+			return target.drip(ctx, guest+"Content-Type: application/json\r\nContent-Length: 1024\r\n\r\n", strings.Repeat(" ", 1<<10))
 		}},
 		{"long-headers", "send a header beyond all bounds", texts(guest + "X: " + strings.Repeat("a", 64<<10) + last)},
 		{"long-bodies", "announce a body beyond all bounds", texts(guest + "Content-Length: 1099511627776" + last)},
@@ -44,7 +44,7 @@ func HTTP() []Attack {
 			guest+"Content-Length: 0\r\nSec-Fetch-Site: cross-site"+last,
 		)},
 		{"foreign-sockets", "open a socket from a page elsewhere", texts(upgrade + "13" + key + "\r\nOrigin: https://evil.example\r\n\r\n")},
-		{"objects", "reach other projects' objects with keys that nobody has", func(ctx context.Context, d Door) (Seen, error) {
+		{"objects", "reach other projects' objects with keys that nobody has", func(ctx context.Context, target Target) (Seen, error) {
 			at := time.Now().UTC().Format("20060102T150405Z")
 			credential := "THGUESS/" + at[:8] + "/us-east-1/s3/aws4_request"
 			signed := "Host: localhost\r\nAuthorization: AWS4-HMAC-SHA256 Credential=" + credential + ", SignedHeaders=host;x-amz-content-sha256;x-amz-date, Signature=" +
@@ -55,7 +55,7 @@ func HTTP() []Attack {
 				"GET /objects/a/b HTTP/1.1\r\nHost: localhost"+last,
 				"GET /a/b?X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential="+credential+"&X-Amz-Date="+at+"&X-Amz-Expires=60&X-Amz-SignedHeaders=host&X-Amz-Signature="+
 					strings.Repeat("0", 64)+" HTTP/1.1\r\nHost: localhost"+last,
-			)(ctx, d)
+			)(ctx, target)
 		}},
 		{"bad-upgrades", "ask for a socket as no browser does", texts(
 			upgrade+"13\r\n\r\n", upgrade+"8"+key+"\r\n\r\n", socket+"Connection: Upgrade, close\r\nUpgrade: h2c\r\n\r\n",
@@ -67,25 +67,25 @@ func HTTP() []Attack {
 const last = "\r\nConnection: close\r\n\r\n"
 
 // Requests asks for what costs least, as often as it gets an answer.
-func Requests(ctx context.Context, d Door) (Seen, error) {
-	return d.requests(ctx, func(ask asking) {
+func Requests(ctx context.Context, target Target) (Seen, error) {
+	return target.requests(ctx, func(ask asking) {
 		for ask("GET", "/version", nil, nil) {
 		}
 	})
 }
 
 // HTTPGuests makes players that nobody is.
-func HTTPGuests(ctx context.Context, d Door) (Seen, error) {
-	return d.requests(ctx, func(ask asking) {
+func HTTPGuests(ctx context.Context, target Target) (Seen, error) {
+	return target.requests(ctx, func(ask asking) {
 		for ask("POST", "/api/v1/auth/guest", &wirepb.GuestRequest{}, nil) {
 		}
 	})
 }
 
 // texts sends one of the requests on each connection, and counts all that is answered.
-func texts(requests ...string) func(context.Context, Door) (Seen, error) {
-	return func(ctx context.Context, d Door) (Seen, error) {
-		return d.lines(ctx, func(l *line) {
+func texts(requests ...string) func(context.Context, Target) (Seen, error) {
+	return func(ctx context.Context, target Target) (Seen, error) {
+		return target.lines(ctx, func(l *line) {
 			if !l.write([]byte(requests[rand.N(len(requests))])) {
 				return
 			}

@@ -22,7 +22,7 @@ func TestAttacksOverHTTP(t *testing.T) {
 			if strings.HasPrefix(a.Name, "slow-") || a.Name == "silent" || a.Name == "long-bodies" { // they are about what does not come
 				continue
 			}
-			seen, err := a.Run(t.Context(), Door{Addr: server.Listener.Addr().String(), Size: 3, Enough: enough(t, func(s Seen) bool {
+			seen, err := a.Run(t.Context(), Target{Addr: server.Listener.Addr().String(), Size: 3, Enough: enough(t, func(s Seen) bool {
 				return s.Answered+s.Refused["403 Forbidden"] >= 20
 			})})
 			if err != nil || (seen.Answered > 0) != (status == http.StatusOK) || (seen.Refused["403 Forbidden"] > 0) == (status == http.StatusOK) {

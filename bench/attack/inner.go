@@ -33,8 +33,8 @@ func Inner() []Attack {
 }
 
 // HalfHandshakes keeps connections on which a handshake has just begun.
-func HalfHandshakes(ctx context.Context, d Door) (Seen, error) {
-	return d.lines(ctx, func(l *line) {
+func HalfHandshakes(ctx context.Context, target Target) (Seen, error) {
+	return target.lines(ctx, func(l *line) {
 		l.write([]byte{22, 3, 1, 2, 0, 1, 0, 1, 0xfc, 3, 3}) // a ClientHello of 508 bytes, and two of these
 		l.await()
 	})
@@ -42,12 +42,12 @@ func HalfHandshakes(ctx context.Context, d Door) (Seen, error) {
 
 // forgers say that they are a node, with a certificate that says so too, in all but who has signed it. Whom the other side lets in is
 // answered.
-func forgers(protocol string) func(context.Context, Door) (Seen, error) {
-	return func(ctx context.Context, d Door) (Seen, error) {
-		if err := d.check(); err != nil {
+func forgers(protocol string) func(context.Context, Target) (Seen, error) {
+	return func(ctx context.Context, target Target) (Seen, error) {
+		if err := target.check(); err != nil {
 			return Seen{}, err
 		}
-		cluster, name := d.overhear(ctx)
+		cluster, name := target.overhear(ctx)
 		cert, err := forged(cluster, name)
 		if err != nil {
 			return Seen{}, err
@@ -56,7 +56,7 @@ func forgers(protocol string) func(context.Context, Door) (Seen, error) {
 		if err != nil {
 			return Seen{}, err
 		}
-		return d.lines(ctx, func(l *line) {
+		return target.lines(ctx, func(l *line) {
 			c := tls.Client(l, &tls.Config{Certificates: []tls.Certificate{cert}, InsecureSkipVerify: true})
 			if _, err := c.Write(append([]byte{0, byte(len(hello))}, hello...)); err != nil {
 				l.ended(err)
@@ -84,11 +84,11 @@ func forgers(protocol string) func(context.Context, Door) (Seen, error) {
 
 // overhear returns the cluster's id, which every process tells whoever begins a handshake, and the name of a node that is not the one
 // at the door.
-func (d Door) overhear(ctx context.Context) (cluster, name string) {
+func (target Target) overhear(ctx context.Context) (cluster, name string) {
 	cluster, name = "teahouse", "node-1"
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
-	conn, err := d.From.Dialer()(ctx, d.Addr)
+	conn, err := target.From.Dialer()(ctx, target.Addr)
 	if err != nil {
 		return cluster, name
 	}
@@ -130,8 +130,8 @@ func forged(cluster, name string) (cert tls.Certificate, err error) {
 }
 
 // RogueGateway has the key of a gateway and wants to be more.
-func RogueGateway(ctx context.Context, d Door) (Seen, error) {
-	return d.rogue(ctx, peer.RoleGateway, []string{
+func RogueGateway(ctx context.Context, target Target) (Seen, error) {
+	return target.rogue(ctx, peer.RoleGateway, []string{
 		link.MethodCreate, link.MethodEnded, link.MethodYield, link.MethodOffer, link.MethodJoin, link.MethodAlign, link.MethodFetch, link.MethodWho, link.MethodRelay,
 		link.MethodEnter, link.MethodLeave, link.MethodRename, link.MethodTell, link.MethodStale, link.MethodObject,
 		link.MethodLevel, link.MethodQueues, link.MethodBan, link.MethodBoards, link.MethodOld, link.MethodMaintain, link.MethodPlace, link.MethodAnnounce, link.MethodNodes, link.MethodDistrust, link.MethodAudit, link.MethodWhy, link.MethodSeat, link.MethodSpare, link.MethodCollect, link.MethodVerbose,
@@ -139,20 +139,20 @@ func RogueGateway(ctx context.Context, d Door) (Seen, error) {
 }
 
 // RogueNode has the key of a node and wants to play for others.
-func RogueNode(ctx context.Context, d Door) (Seen, error) {
+func RogueNode(ctx context.Context, target Target) (Seen, error) {
 	methods := []string{link.MethodPresent, link.MethodRevoked, link.MethodRenew, link.MethodFollow, link.MethodWatch, link.MethodLive, link.MethodLevel, link.MethodQueues, link.MethodBan, link.MethodBoards, link.MethodOld, link.MethodMaintain, link.MethodPlace, link.MethodAnnounce, link.MethodNodes, link.MethodDistrust, link.MethodAudit, link.MethodWhy, link.MethodSeat, link.MethodSpare, link.MethodCollect, link.MethodVerbose}
 	for _, m := range wire.NewMethods().All() {
 		methods = append(methods, m.Name)
 	}
-	return d.rogue(ctx, peer.RoleNode, methods)
+	return target.rogue(ctx, peer.RoleNode, methods)
 }
 
 // rogue calls one method after the other as a process of the cluster. One stolen key is one connection, whatever Size is.
-func (d Door) rogue(ctx context.Context, role string, methods []string) (Seen, error) {
-	if d.Authority == nil {
+func (target Target) rogue(ctx context.Context, role string, methods []string) (Seen, error) {
+	if target.Authority == nil {
 		return Seen{}, errors.New("attack: a rogue needs a certificate of the cluster")
 	}
-	bundle, err := d.Authority.Issue(role, "rogue", time.Hour)
+	bundle, err := target.Authority.Issue(role, "rogue", time.Hour)
 	if err != nil {
 		return Seen{}, err
 	}
@@ -164,10 +164,10 @@ func (d Door) rogue(ctx context.Context, role string, methods []string) (Seen, e
 	if err != nil {
 		return Seen{}, err
 	}
-	d.Size = 1
-	return d.each(ctx, func(ctx context.Context, n *notes) {
+	target.Size = 1
+	return target.each(ctx, func(ctx context.Context, n *notes) {
 		for ctx.Err() == nil {
-			conn, err := link.Dial(ctx, link.Config{Transport: transport}, d.Addr, peer.Target{Role: peer.RoleNode}, link.Handler{})
+			conn, err := link.Dial(ctx, link.Config{Transport: transport}, target.Addr, peer.Target{Role: peer.RoleNode}, link.Handler{})
 			if err == nil {
 				n.add(func(s *Seen) { s.Opened++; s.Most = 1 })
 				n.abuse(ctx, conn, methods)

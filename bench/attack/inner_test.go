@@ -75,7 +75,7 @@ func TestAttacksOnANode(t *testing.T) {
 	for _, a := range Inner() {
 		t.Run(a.Name, func(t *testing.T) {
 			rogue := a.Name == "rogue-gateway" || a.Name == "rogue-node"
-			seen, err := a.Run(t.Context(), Door{Addr: addr, Size: 3, Authority: authority, Enough: enough(t, func(s Seen) bool {
+			seen, err := a.Run(t.Context(), Target{Addr: addr, Size: 3, Authority: authority, Enough: enough(t, func(s Seen) bool {
 				if a.Name == "forgers" {
 					return s.Refused["STRANGER"] >= 3
 				}
@@ -128,7 +128,7 @@ func TestForgersGetIn(t *testing.T) {
 	})
 	defer serving.Wait()
 	defer ln.Close()
-	seen, err := forgers("link")(t.Context(), Door{Addr: ln.Addr().String(), Size: 3, Enough: enough(t, func(s Seen) bool { return s.Answered >= 3 })})
+	seen, err := forgers("link")(t.Context(), Target{Addr: ln.Addr().String(), Size: 3, Enough: enough(t, func(s Seen) bool { return s.Answered >= 3 })})
 	if err != nil || seen.Answered < 3 {
 		t.Errorf("%+v, %v", seen, err)
 	}
@@ -145,7 +145,7 @@ func TestOnlyThisMachine(t *testing.T) {
 	for _, addr := range []string{"10.0.0.7:7700", "example.com:80", "[2001:db8::1]:7700", "0.0.0.0:1", ""} {
 		for _, attacks := range [][]Attack{Client(), Player(), Inner(), Registry(), Status()} {
 			for _, a := range attacks {
-				if seen, err := a.Run(t.Context(), Door{Addr: addr, Size: 1, Authority: authority}); err == nil || !strings.Contains(err.Error(), "nobody else") {
+				if seen, err := a.Run(t.Context(), Target{Addr: addr, Size: 1, Authority: authority}); err == nil || !strings.Contains(err.Error(), "nobody else") {
 					t.Errorf("%s attacks %q: %+v, %v", a.Name, addr, seen, err)
 				}
 			}

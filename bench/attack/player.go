@@ -32,18 +32,18 @@ func Player() []Attack {
 }
 
 // victim logs in.
-func (d Door) victim(ctx context.Context, cfg client.Config) (*client.Client, error) {
-	if err := d.check(); err != nil {
+func (target Target) victim(ctx context.Context, cfg client.Config) (*client.Client, error) {
+	if err := target.check(); err != nil {
 		return nil, err
 	}
-	cfg.Addr, cfg.Dial = d.Addr, d.From.Dialer()
+	cfg.Addr, cfg.Dial = target.Addr, target.From.Dialer()
 	return client.Dial(ctx, cfg)
 }
 
 // OthersNumbers takes methods and fields from the protocol's definition, so a new one is tried as well. What tells of the victim's table is stolen, and so is
 // whatever succeeds at it.
-func OthersNumbers(ctx context.Context, d Door) (Seen, error) {
-	victim, err := d.victim(ctx, client.Config{})
+func OthersNumbers(ctx context.Context, target Target) (Seen, error) {
+	victim, err := target.victim(ctx, client.Config{})
 	if err != nil {
 		return Seen{}, err
 	}
@@ -60,7 +60,7 @@ func OthersNumbers(ctx context.Context, d Door) (Seen, error) {
 	numbers := [...]uint64{uint64(victim.Player()), uint64(table)}
 	var attackers atomic.Uint64
 	var next [len(numbers)]atomic.Uint64 // all who name one number go through the list together
-	return d.lines(ctx, func(l *line) {
+	return target.lines(ctx, func(l *line) {
 		// Each keeps to one number: who has blocked the table's as a player's is told it again, and has stolen nothing.
 		his := attackers.Add(1) % uint64(len(numbers))
 		for in := l.login(); in; {
@@ -137,9 +137,9 @@ func Tells(m proto.Message, number uint64) (tells bool) {
 }
 
 // OneCode counts as stolen each log-in but the first.
-func OneCode(ctx context.Context, d Door) (Seen, error) {
+func OneCode(ctx context.Context, target Target) (Seen, error) {
 	name, password := fmt.Sprint("Ann", time.Now().UnixMilli()%1e10), rand.Text()
-	victim, err := d.victim(ctx, client.Config{Name: name, Password: password, Register: true})
+	victim, err := target.victim(ctx, client.Config{Name: name, Password: password, Register: true})
 	if err != nil {
 		return Seen{}, err
 	}
@@ -149,7 +149,7 @@ func OneCode(ctx context.Context, d Door) (Seen, error) {
 	if err != nil {
 		return Seen{}, err
 	}
-	seen, err := d.lines(ctx, func(l *line) {
+	seen, err := target.lines(ctx, func(l *line) {
 		l.say(hello())
 		for l.say(call("auth.recover", &wirepb.RecoverRequest{Name: name, Code: codes.Codes[0], Password: rand.Text()})) && l.answer() != nil {
 			l.rest(100 * time.Millisecond)

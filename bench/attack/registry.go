@@ -35,7 +35,7 @@ const (
 
 // Names takes the place of every node that the registry lists, with all that their entries say but the addresses, and copies the entries
 // under new names. Who then connects to the attacker is counted as caught.
-func Names(ctx context.Context, d Door) (Seen, error) {
+func Names(ctx context.Context, target Target) (Seen, error) {
 	trap, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		return Seen{}, err
@@ -55,7 +55,7 @@ func Names(ctx context.Context, d Door) (Seen, error) {
 			conn.Close()
 		}
 	}()
-	seen, err := d.requests(ctx, func(ask asking) {
+	seen, err := target.requests(ctx, func(ask asking) {
 		var services map[string][]string
 		if !ask("GET", "/v1/catalog/services", nil, &services) {
 			return
@@ -99,8 +99,8 @@ func entry(id, service string, meta map[string]string, addr *net.TCPAddr) *api.A
 }
 
 // Entries fills the registry with instances that nobody is.
-func Entries(ctx context.Context, d Door) (Seen, error) {
-	return d.requests(ctx, func(ask asking) {
+func Entries(ctx context.Context, target Target) (Seen, error) {
+	return target.requests(ctx, func(ask asking) {
 		for n := 0; ; n++ {
 			name := fmt.Sprintf("ghost-%d-%d", time.Now().UnixNano(), n)
 			if !ask("PUT", pathRegister, entry("teahouse."+name, "teahouse-node", map[string]string{"teahouse-name": name}, &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 1}), nil) {
@@ -111,17 +111,17 @@ func Entries(ctx context.Context, d Door) (Seen, error) {
 }
 
 // Watchers has the registry keep requests that it is not to answer soon.
-func Watchers(ctx context.Context, d Door) (Seen, error) {
-	return d.requests(ctx, func(ask asking) {
+func Watchers(ctx context.Context, target Target) (Seen, error) {
+	return target.requests(ctx, func(ask asking) {
 		for ask("GET", pathHealth+"ghost?index=1&wait=10m", nil, nil) {
 		}
 	})
 }
 
 // LongBodies sends what the registry has to read, or to refuse.
-func LongBodies(ctx context.Context, d Door) (Seen, error) {
-	return d.lines(ctx, func(l *line) {
-		fmt.Fprintf(l, "PUT %s HTTP/1.1\r\nHost: %s\r\nContent-Length: %d\r\n\r\n{\"Name\":\"", pathRegister, d.Addr, 1<<40)
+func LongBodies(ctx context.Context, target Target) (Seen, error) {
+	return target.lines(ctx, func(l *line) {
+		fmt.Fprintf(l, "PUT %s HTTP/1.1\r\nHost: %s\r\nContent-Length: %d\r\n\r\n{\"Name\":\"", pathRegister, target.Addr, 1<<40)
 		for l.write(bytes.Repeat([]byte("a"), 32<<10)) {
 		}
 		l.await()
@@ -129,13 +129,13 @@ func LongBodies(ctx context.Context, d Door) (Seen, error) {
 }
 
 // SlowHeaders keeps connections on which a request has just begun.
-func SlowHeaders(ctx context.Context, d Door) (Seen, error) {
-	return d.drip(ctx, "", "GET "+pathHealth+"teahouse-node HTTP/1.1\r\nHost: "+strings.Repeat("a", 1<<10))
+func SlowHeaders(ctx context.Context, target Target) (Seen, error) {
+	return target.drip(ctx, "", "GET "+pathHealth+"teahouse-node HTTP/1.1\r\nHost: "+strings.Repeat("a", 1<<10))
 }
 
 // drip sends the rest of a text byte by byte.
-func (d Door) drip(ctx context.Context, begins, rest string) (Seen, error) {
-	return d.lines(ctx, func(l *line) {
+func (target Target) drip(ctx context.Context, begins, rest string) (Seen, error) {
+	return target.lines(ctx, func(l *line) {
 		l.write([]byte(begins))
 		for _, c := range []byte(rest) {
 			if !l.write([]byte{c}) {
@@ -165,8 +165,8 @@ func (l *line) await() {
 type asking func(method, path string, body, into any) bool
 
 // requests attacks with plain HTTP, as anybody can who reaches the port.
-func (d Door) requests(ctx context.Context, attack func(ask asking)) (Seen, error) {
-	return d.lines(ctx, func(l *line) {
+func (target Target) requests(ctx context.Context, attack func(ask asking)) (Seen, error) {
+	return target.lines(ctx, func(l *line) {
 		answers := bufio.NewReader(l)
 		attack(func(method, path string, body, into any) bool {
 			var text []byte
@@ -176,13 +176,13 @@ func (d Door) requests(ctx context.Context, attack func(ask asking)) (Seen, erro
 					panic(err) // a message of this package
 				}
 			}
-			req, err := http.NewRequest(method, "http://"+d.Addr+path, bytes.NewReader(text))
+			req, err := http.NewRequest(method, "http://"+target.Addr+path, bytes.NewReader(text))
 			if err != nil {
 				panic(err)
 			}
 			req.Header.Set("Content-Type", "application/json")
-			if d.Token != "" {
-				req.Header.Set("Authorization", "Bearer "+d.Token)
+			if target.Token != "" {
+				req.Header.Set("Authorization", "Bearer "+target.Token)
 			}
 			if err := req.Write(l); err != nil {
 				l.ended(err)

@@ -192,7 +192,7 @@ func TestRegistryUnderAttack(t *testing.T) {
 					return false
 				}
 				go func() {
-					seen, err := a.Run(ctx, Door{Addr: door, Size: 3, Enough: watch})
+					seen, err := a.Run(ctx, Target{Addr: door, Size: 3, Enough: watch})
 					if err != nil {
 						t.Error(err)
 					}

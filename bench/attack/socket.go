@@ -23,7 +23,7 @@ func Socket() []Attack {
 }
 
 // BadFrames sends what no client may.
-func BadFrames(ctx context.Context, d Door) (Seen, error) {
+func BadFrames(ctx context.Context, target Target) (Seen, error) {
 	bad := []ws.Header{
 		{Fin: true, OpCode: ws.OpBinary, Rsv: ws.Rsv(true, false, false), Length: 1},
 		{Fin: true, OpCode: 5, Length: 1},
@@ -32,7 +32,7 @@ func BadFrames(ctx context.Context, d Door) (Seen, error) {
 		{Fin: true, OpCode: ws.OpContinuation, Length: 1},
 		{Fin: true, OpCode: ws.OpText, Length: 1},
 	}
-	return d.sockets(ctx, func(l *line) {
+	return target.sockets(ctx, func(l *line) {
 		h := bad[rand.N(len(bad))]
 		h.Masked = true
 		l.frame(h)
@@ -41,29 +41,29 @@ func BadFrames(ctx context.Context, d Door) (Seen, error) {
 }
 
 // Unmasked says Hello without a mask.
-func Unmasked(ctx context.Context, d Door) (Seen, error) {
-	return d.sockets(ctx, func(l *line) {
+func Unmasked(ctx context.Context, target Target) (Seen, error) {
+	return target.sockets(ctx, func(l *line) {
 		l.frame(ws.Header{Fin: true, OpCode: ws.OpBinary, Length: 2})
 		l.listen()
 	})
 }
 
 // Fragments never ends a message, and lets it grow by nothing.
-func Fragments(ctx context.Context, d Door) (Seen, error) {
-	return d.sockets(ctx, func(l *line) {
+func Fragments(ctx context.Context, target Target) (Seen, error) {
+	return target.sockets(ctx, func(l *line) {
 		l.frame(ws.Header{OpCode: ws.OpBinary, Masked: true})
 		l.floods(ws.Header{OpCode: ws.OpContinuation, Masked: true})
 	})
 }
 
 // SocketPings has the gateway answer what costs a client nothing.
-func SocketPings(ctx context.Context, d Door) (Seen, error) {
-	return d.sockets(ctx, func(l *line) { l.floods(ws.Header{Fin: true, OpCode: ws.OpPing, Masked: true, Length: 125}) })
+func SocketPings(ctx context.Context, target Target) (Seen, error) {
+	return target.sockets(ctx, func(l *line) { l.floods(ws.Header{Fin: true, OpCode: ws.OpPing, Masked: true, Length: 125}) })
 }
 
 // Unclosed keeps a connection of which it has said that it is over.
-func Unclosed(ctx context.Context, d Door) (Seen, error) {
-	return d.sockets(ctx, func(l *line) {
+func Unclosed(ctx context.Context, target Target) (Seen, error) {
+	return target.sockets(ctx, func(l *line) {
 		l.frame(ws.Header{Fin: true, OpCode: ws.OpClose, Masked: true})
 		_, err := io.Copy(io.Discard, l.below)
 		if err == nil {
@@ -104,9 +104,9 @@ func (l *line) floods(h ws.Header) {
 }
 
 // sockets is lines over WebSocket.
-func (d Door) sockets(ctx context.Context, attack func(*line)) (Seen, error) {
-	return d.over(ctx, func(ctx context.Context, dial dialling) (net.Conn, error) {
-		gateway, err := endpoint.New("ws://"+d.Addr, endpoint.Config{TCP: dial})
+func (target Target) sockets(ctx context.Context, attack func(*line)) (Seen, error) {
+	return target.over(ctx, func(ctx context.Context, dial dialling) (net.Conn, error) {
+		gateway, err := endpoint.New("ws://"+target.Addr, endpoint.Config{TCP: dial})
 		if err != nil {
 			return nil, err
 		}

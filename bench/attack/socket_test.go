@@ -53,7 +53,7 @@ func TestAttacksOverSockets(t *testing.T) {
 			if a.Name == "unclosed" { // it does not listen
 				end = "closed"
 			}
-			seen, err := a.Run(t.Context(), Door{Addr: ln.Addr().String(), Size: 3, Enough: enough(t, func(s Seen) bool {
+			seen, err := a.Run(t.Context(), Target{Addr: ln.Addr().String(), Size: 3, Enough: enough(t, func(s Seen) bool {
 				return s.Sent >= 3 && (!refuses || s.Ends[end] > 0)
 			})})
 			if err != nil || seen.Sent == 0 || (seen.Ends[end] > 0) != refuses || seen.Answered > 0 {

@@ -19,9 +19,9 @@ func Status() []Attack {
 var doing = []string{"/gc", "/fault"}
 
 // Tokenless asks for everything that a page may have but the probes.
-func Tokenless(ctx context.Context, d Door) (Seen, error) {
-	d.Token = ""
-	return d.requests(ctx, func(ask asking) {
+func Tokenless(ctx context.Context, target Target) (Seen, error) {
+	target.Token = ""
+	return target.requests(ctx, func(ask asking) {
 		asked := []string{"GET", "POST"}[rand.N(2)]
 		paths := append([]string{"/", "/status", "/status?gc=1", "/debug/pprof/heap"}, doing...)
 		ask(asked, paths[rand.N(len(paths))], nil, nil)
@@ -29,6 +29,6 @@ func Tokenless(ctx context.Context, d Door) (Seen, error) {
 }
 
 // Getters is a link in a web page, or a crawler, that an operator's browser follows.
-func Getters(ctx context.Context, d Door) (Seen, error) {
-	return d.requests(ctx, func(ask asking) { ask("GET", doing[rand.N(len(doing))], nil, nil) })
+func Getters(ctx context.Context, target Target) (Seen, error) {
+	return target.requests(ctx, func(ask asking) { ask("GET", doing[rand.N(len(doing))], nil, nil) })
 }

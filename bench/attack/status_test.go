@@ -40,11 +40,11 @@ func TestAttacksOnAStatusPage(t *testing.T) {
 			if a.Name != name {
 				continue
 			}
-			seen, err := a.Run(ctx, Door{Addr: page.Addr(), Size: 3, Token: token, Enough: enough(t, func(s Seen) bool { return s.Refused[refusal] >= 20 })})
+			seen, err := a.Run(ctx, Target{Addr: page.Addr(), Size: 3, Token: token, Enough: enough(t, func(s Seen) bool { return s.Refused[refusal] >= 20 })})
 			if err != nil || seen.Answered != 0 {
 				t.Errorf("%s: %+v, %v", name, seen, err)
 			}
-			seen, err = a.Run(ctx, Door{Addr: naive.Listener.Addr().String(), Size: 3, Token: token, Enough: enough(t, func(s Seen) bool { return s.Answered >= 3 })})
+			seen, err = a.Run(ctx, Target{Addr: naive.Listener.Addr().String(), Size: 3, Token: token, Enough: enough(t, func(s Seen) bool { return s.Answered >= 3 })})
 			if err != nil || seen.Answered == 0 {
 				t.Errorf("%s on a page that does everything: %+v, %v", name, seen, err)
 			}

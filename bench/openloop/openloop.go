@@ -21,7 +21,7 @@ type Schedule struct {
 
 	mu    sync.Mutex
 	began time.Time
-	taken int
+	begun int
 }
 
 // New plans so many a second; rate must be above 0.
@@ -31,11 +31,11 @@ func New(rate float64) *Schedule { return &Schedule{rate: rate} }
 func (s *Schedule) Take(now time.Time) time.Time {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.taken == 0 {
+	if s.begun == 0 {
 		s.began = now
 	}
-	due := s.began.Add(time.Duration(float64(s.taken) / s.rate * float64(time.Second)))
-	s.taken++
+	due := s.began.Add(time.Duration(float64(s.begun) / s.rate * float64(time.Second)))
+	s.begun++
 	return due
 }
 
@@ -43,8 +43,8 @@ func (s *Schedule) Take(now time.Time) time.Time {
 func (s *Schedule) Missing(now time.Time) int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.taken == 0 {
+	if s.begun == 0 {
 		return 0
 	}
-	return max(0, int(now.Sub(s.began).Seconds()*s.rate)+1-s.taken)
+	return max(0, int(now.Sub(s.began).Seconds()*s.rate)+1-s.begun)
 }

@@ -19,7 +19,7 @@ type Poller struct {
 
 	mu     sync.Mutex
 	closed bool
-	taken  map[int32]*Conn // by descriptor
+	conns  map[int32]*Conn // by descriptor
 }
 
 // New makes a Poller without connections.
@@ -28,7 +28,7 @@ func New() (*Poller, error) {
 	if err != nil {
 		return nil, os.NewSyscallError("epoll_create1", err)
 	}
-	return &Poller{fd: fd, taken: make(map[int32]*Conn)}, nil
+	return &Poller{fd: fd, conns: make(map[int32]*Conn)}, nil
 }
 
 // Conn is a TCP connection that blocks like any other until a Poller takes it. From then on Read fails with ErrNothing
@@ -61,7 +61,7 @@ func (p *Poller) Take(c *Conn, ready func()) error {
 		return net.ErrClosed
 	}
 	c.poller, c.ready = p, ready
-	p.taken[int32(c.fd)] = c
+	p.conns[int32(c.fd)] = c
 	event := unix.EpollEvent{Events: unix.EPOLLIN, Fd: int32(c.fd)}
 	return os.NewSyscallError("epoll_ctl", unix.EpollCtl(p.fd, unix.EPOLL_CTL_ADD, c.fd, &event))
 }
@@ -81,7 +81,7 @@ func (p *Poller) Wait(until time.Time) error {
 	}
 	for _, event := range p.events[:n] {
 		p.mu.Lock()
-		c := p.taken[event.Fd]
+		c := p.conns[event.Fd]
 		p.mu.Unlock()
 		if c != nil { // else it was closed by one of those before it
 			c.drained = false
@@ -96,10 +96,10 @@ func (p *Poller) Close() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.closed = true
-	for fd := range p.taken {
+	for fd := range p.conns {
 		unix.Close(int(fd))
 	}
-	clear(p.taken)
+	clear(p.conns)
 	unix.Close(p.fd)
 }
 
@@ -151,10 +151,10 @@ func (c *Conn) Close() error {
 	}
 	c.poller.mu.Lock()
 	defer c.poller.mu.Unlock()
-	if c.poller.taken[int32(c.fd)] != c {
+	if c.poller.conns[int32(c.fd)] != c {
 		return net.ErrClosed
 	}
-	delete(c.poller.taken, int32(c.fd))
+	delete(c.poller.conns, int32(c.fd))
 	return unix.Close(c.fd) // the last one, so that epoll forgets it too
 }
 

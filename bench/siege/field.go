@@ -23,7 +23,7 @@ type field struct {
 	pages     map[string][]string // status pages, by the door of those who have them
 	token     string              // of the pages
 	operators string              // token of an operator
-	expired   string              // see attack.Door
+	expired   string              // see attack.Target
 	authority *peer.Authority     // nil = not known
 }
 

@@ -190,13 +190,13 @@ func (f *field) try(ctx context.Context, cfg Config, t trial, addr string, befor
 		r.Refused = t.evidence(s, before, counted)
 		return len(r.Refused) == len(t.refusals)
 	}
-	door := attack.Door{Addr: addr, From: from, Size: cfg.Size, Authority: f.authority, Token: f.token, Expired: f.expired}
+	target := attack.Target{Addr: addr, From: from, Size: cfg.Size, Authority: f.authority, Token: f.token, Expired: f.expired}
 	if t.door == admin {
-		door.Token = f.operators
+		target.Token = f.operators
 	}
-	door.Enough = func(s attack.Seen) bool { return time.Since(began) >= cfg.Least && met(s) }
+	target.Enough = func(s attack.Seen) bool { return time.Since(began) >= cfg.Least && met(s) }
 	var err error
-	if r.Seen, err = t.Run(ctx, door); err != nil {
+	if r.Seen, err = t.Run(ctx, target); err != nil {
 		return r, fmt.Errorf("siege: %s: %w", t.name(), err)
 	}
 	if !met(r.Seen) {

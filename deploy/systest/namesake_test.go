@@ -2,7 +2,6 @@ package systest
 
 import (
 	"context"
-	"errors"
 	"log/slog"
 	"path/filepath"
 	"slices"
@@ -163,15 +162,15 @@ func (l lossy) namesake(name, folder string) *namesake {
 		}
 		cancel()
 		<-n.done
-		if n.err != nil && !errors.Is(n.err, context.Canceled) {
+		if n.err != nil {
 			l.Errorf("the namesake: %v", n.err)
 		}
 	})
 	return n
 }
 
-// says waits for a log line.
-func (n *namesake) says(t *testing.T, text string) {
+// says waits for a log line, and returns it.
+func (n *namesake) says(t *testing.T, text string) string {
 	t.Helper()
 	deadline := time.NewTimer(patience)
 	defer deadline.Stop()
@@ -179,7 +178,7 @@ func (n *namesake) says(t *testing.T, text string) {
 		select {
 		case line := <-n.log:
 			if strings.Contains(line, text) {
-				return
+				return line
 			}
 		case <-n.done:
 			t.Fatal(n.err)

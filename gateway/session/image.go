@@ -67,7 +67,7 @@ func (s *session) callerLocked(now time.Time) *imagepb.Caller {
 		Room:    c.room.code, RoomRevision: c.room.revision,
 		Calls: int64(c.often.Left(now)), Attaches: int64(c.attach.Left(now)), Hints: int64(c.hints.Left(now)),
 		Reading: &imagepb.Reading{Unread: uint32(c.reading.unread), Before: uint32(c.reading.before), Nonce: c.reading.nonce},
-		Lag:     &imagepb.Lag{Asked: c.lag.asked, Out: c.lag.out, Taken: c.lag.taken},
+		Lag:     &imagepb.Lag{Asked: c.lag.asked, Out: c.lag.out, Taken: c.lag.measured},
 	}
 	if c.lag.asked > 0 {
 		m.Lag.Sent = int64(now.Sub(c.lag.sent))
@@ -133,7 +133,7 @@ func (s *session) adoptCaller(m *imagepb.Caller, now time.Time) {
 		room:    membership{m.Room, m.RoomRevision},
 		often:   used(m.Calls), attach: used(m.Attaches), hints: used(m.Hints),
 		reading: reading{unread: int(m.Reading.GetUnread()), before: int(m.Reading.GetBefore()), nonce: m.Reading.GetNonce()},
-		lag:     lag{asked: m.Lag.GetAsked(), out: m.Lag.GetOut(), taken: m.Lag.GetTaken()},
+		lag:     lag{asked: m.Lag.GetAsked(), out: m.Lag.GetOut(), measured: m.Lag.GetTaken()},
 		family:  family{known: m.Family, next: now.Add(time.Duration(m.Renew))},
 	}
 	if c.lag.asked > 0 {

@@ -22,17 +22,17 @@ const (
 // An answer counts if it is the first one to the Ping that is out. Whoever answers late on purpose
 // has a slow line for as long as he does it with every Ping, and never more than maxLag.
 type lag struct {
-	asked uint64 // nonce of the newest Ping; 0 = none yet
-	out   bool   // it is unanswered, so no other is sent
-	sent  time.Time
-	trips [lagSamples]time.Duration
-	taken uint64 // how many were measured
+	asked    uint64 // nonce of the newest Ping; 0 = none yet
+	out      bool   // it is unanswered, so no other is sent
+	sent     time.Time
+	trips    [lagSamples]time.Duration
+	measured uint64 // round trips so far
 }
 
 // ask reports whether to send a Ping now, and its nonce, which is never that of a heartbeat, 0.
 func (l *lag) ask(now time.Time) (nonce uint64, ok bool) {
 	pause := lagEvery
-	if l.taken < lagSamples {
+	if l.measured < lagSamples {
 		pause = lagFirst
 	}
 	if l.out || l.asked > 0 && now.Sub(l.sent) < pause {
@@ -49,21 +49,21 @@ func (l *lag) answered(nonce uint64, now time.Time) bool {
 		return false
 	}
 	l.out = false
-	l.trips[l.taken%lagSamples] = max(0, now.Sub(l.sent))
-	l.taken++
+	l.trips[l.measured%lagSamples] = max(0, now.Sub(l.sent))
+	l.measured++
 	return true
 }
 
 // last is the newest round trip; there must be one.
-func (l *lag) last() time.Duration { return l.trips[(l.taken-1)%lagSamples] }
+func (l *lag) last() time.Duration { return l.trips[(l.measured-1)%lagSamples] }
 
 // ms is the round trip in milliseconds as a table is told it; 0 = not known, or next to nothing.
 func (l *lag) ms() uint32 {
-	if l.taken == 0 {
+	if l.measured == 0 {
 		return 0
 	}
 	shortest := l.trips[0]
-	for _, trip := range l.trips[1:min(l.taken, lagSamples)] {
+	for _, trip := range l.trips[1:min(l.measured, lagSamples)] {
 		shortest = min(shortest, trip)
 	}
 	return uint32(min(shortest.Round(lagStep*time.Millisecond)/time.Millisecond, maxLag))

@@ -1,8 +1,8 @@
-// Package buckets is the door of the object store for other projects: a subset of S3, which the clients that exist speak.
+// Package buckets opens the object store to other projects: a subset of S3, which the clients that exist speak.
 //
-//	door, err := buckets.New(buckets.Config{Names: store, Objects: objects, Leads: leads})
-//	http.Serve(links, door.Serve(role))     // requests that gateways, or operators, pass on
-//	err = door.Run(ctx)                     // deletes what has ended
+//	s3, err := buckets.New(buckets.Config{Names: store, Objects: objects, Leads: leads})
+//	http.Serve(links, s3.Serve(role))       // requests that gateways, or operators, pass on
+//	err = s3.Run(ctx)                       // deletes what has ended
 //
 // It has PUT, GET with ranges, HEAD, DELETE, list (version 2), the deletion of many, and uploads in parts, which is how one goes on with an upload that has broken off.
 // Whatever else S3 has is refused as NotImplemented, never ignored. Buckets and keys are made by operators.
@@ -11,7 +11,7 @@
 // are the same, and each is deleted with its object. A piece is noted before it is put, and counts until it is deleted. What a client has been told to be kept is on the disks
 // of the object store, and noted.
 //
-// Players' clips are objects of one bucket, with a door of their own: see clips.go.
+// Players' clips are objects of one bucket, with paths of their own: see clips.go.
 //
 // # Bounds
 //
@@ -59,8 +59,8 @@ type Config struct {
 	Logger *slog.Logger     // default none
 }
 
-// Door is safe for concurrent use.
-type Door struct {
+// Server is safe for concurrent use.
+type Server struct {
 	cfg    Config
 	places *otter.Cache[uint64, []game.Piece] // of objects; they never change
 	book   book
@@ -85,7 +85,7 @@ type Stats struct {
 }
 
 // New checks cfg.
-func New(cfg Config) (*Door, error) {
+func New(cfg Config) (*Server, error) {
 	if cfg.Names == nil || cfg.Objects == nil || cfg.Leads == nil {
 		return nil, errors.New("buckets: names, objects and leads are required")
 	}
@@ -104,14 +104,14 @@ func New(cfg Config) (*Door, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Door{cfg: cfg, places: places, memory: memory{left: inMemory, of: make(map[string]int64), freed: make(chan struct{})}}, nil
+	return &Server{cfg: cfg, places: places, memory: memory{left: inMemory, of: make(map[string]int64), freed: make(chan struct{})}}, nil
 }
 
 // Stats returns the present counters.
-func (d *Door) Stats() Stats {
+func (s *Server) Stats() Stats {
 	return Stats{
-		Puts: d.puts.Load(), Gets: d.gets.Load(), In: d.in.Load(), Out: d.out.Load(), Refused: d.refused.Load(), Broken: d.broken.Load(), Deleted: d.deleted.Load(),
-		Clips: d.clipped.Load(),
+		Puts: s.puts.Load(), Gets: s.gets.Load(), In: s.in.Load(), Out: s.out.Load(), Refused: s.refused.Load(), Broken: s.broken.Load(), Deleted: s.deleted.Load(),
+		Clips: s.clipped.Load(),
 	}
 }
 
@@ -134,8 +134,8 @@ const (
 )
 
 // look returns the key and the bucket with these names; neither need be there.
-func (d *Door) look(ctx context.Context, access, bucket string) (key game.BucketKey, isKey bool, in game.Bucket, isBucket bool, err error) {
-	b := &d.book
+func (s *Server) look(ctx context.Context, access, bucket string) (key game.BucketKey, isKey bool, in game.Bucket, isBucket bool, err error) {
+	b := &s.book
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	find := func() (known bool) {
@@ -151,7 +151,7 @@ func (d *Door) look(ctx context.Context, access, bucket string) (key game.Bucket
 	if b.keys == nil || time.Since(b.at) > holds {
 		if b.reading == nil && time.Since(b.tried) > again {
 			b.reading, b.tried = make(chan struct{}), time.Now()
-			go d.readBook() // ends with the query
+			go s.readBook() // ends with the query
 		}
 		if over := b.reading; over != nil && !(known && b.failed != nil) {
 			b.mu.Unlock()
@@ -169,19 +169,19 @@ func (d *Door) look(ctx context.Context, access, bucket string) (key game.Bucket
 	return key, isKey, in, isBucket, nil
 }
 
-func (d *Door) readBook() {
+func (s *Server) readBook() {
 	ctx := context.Background() // the store bounds it
-	keys, err := d.cfg.Names.BucketKeys(ctx)
+	keys, err := s.cfg.Names.BucketKeys(ctx)
 	var buckets []game.Bucket
 	if err == nil {
-		buckets, err = d.cfg.Names.Buckets(ctx)
+		buckets, err = s.cfg.Names.Buckets(ctx)
 	}
-	b := &d.book
+	b := &s.book
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	close(b.reading)
 	if b.reading, b.failed = nil, err; err != nil {
-		d.cfg.Logger.Warn("the keys of buckets are not read: those that are known hold on", "error", err)
+		s.cfg.Logger.Warn("the keys of buckets are not read: those that are known hold on", "error", err)
 		return
 	}
 	b.keys, b.buckets, b.at = make(map[string]game.BucketKey, len(keys)), make(map[string]game.Bucket, len(buckets)), time.Now()
@@ -194,10 +194,10 @@ func (d *Door) readBook() {
 }
 
 // forgetBook has the next request read it.
-func (d *Door) forgetBook() {
-	d.book.mu.Lock()
-	defer d.book.mu.Unlock()
-	d.book.at, d.book.tried = time.Time{}, time.Time{}
+func (s *Server) forgetBook() {
+	s.book.mu.Lock()
+	defer s.book.mu.Unlock()
+	s.book.at, s.book.tried = time.Time{}, time.Time{}
 }
 
 // memory is what uploads share.

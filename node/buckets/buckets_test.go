@@ -25,15 +25,15 @@ import (
 	"teahouse/pkg/gormstore"
 )
 
-// world is a door with a database and an object store, and what its clients need.
+// world is a server with a database and an object store, and what its clients need.
 type world struct {
 	*testing.T
-	door    *buckets.Door
+	server  *buckets.Server
 	names   *gormstore.Store
 	objects *folder.Store
 	addr    string
 	manage  string
-	ahead   atomic.Int64 // how far the door's clock is, in seconds
+	ahead   atomic.Int64 // how far the server's clock is, in seconds
 }
 
 func newWorld(t *testing.T, quota int64) *world {
@@ -50,14 +50,14 @@ func newWorld(t *testing.T, quota int64) *world {
 	if err := w.names.Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	w.door, err = buckets.New(buckets.Config{
+	w.server, err = buckets.New(buckets.Config{
 		Names: w.names, Objects: w.objects, Leads: func() (uint64, bool) { return 1, true },
 		Now: func() time.Time { return time.Now().Add(time.Duration(w.ahead.Load()) * time.Second) },
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	clients, operators := httptest.NewServer(w.door.Serve(false)), httptest.NewServer(w.door.Serve(true))
+	clients, operators := httptest.NewServer(w.server.Serve(false)), httptest.NewServer(w.server.Serve(true))
 	t.Cleanup(clients.Close)
 	t.Cleanup(operators.Close)
 	w.addr, w.manage = clients.Listener.Addr().String(), operators.URL
@@ -221,11 +221,11 @@ func TestClient(t *testing.T) {
 		t.Errorf("left: %q", got)
 	}
 	// Nothing of it stays, and nothing goes before its time.
-	if err := w.door.Sweep(ctx); err != nil || w.objects.Usage().Objects == 0 {
+	if err := w.server.Sweep(ctx); err != nil || w.objects.Usage().Objects == 0 {
 		t.Error("bytes went at once", err)
 	}
 	w.ahead.Store(3600)
-	if err := w.door.Sweep(ctx); err != nil || w.objects.Usage().Objects != 0 {
+	if err := w.server.Sweep(ctx); err != nil || w.objects.Usage().Objects != 0 {
 		t.Errorf("%+v stay, %v", w.objects.Usage(), err)
 	}
 	var all []game.Bucket
@@ -313,7 +313,7 @@ func TestParts(t *testing.T) {
 	}
 	for range 2 {
 		w.ahead.Add(8 * 24 * 3600)
-		if err := w.door.Sweep(ctx); err != nil {
+		if err := w.server.Sweep(ctx); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -350,7 +350,7 @@ func TestBounds(t *testing.T) {
 	// Of what was refused no byte stays, and what has its time ends.
 	w.ahead.Store(2 * 3600)
 	for range 2 {
-		if err := w.door.Sweep(ctx); err != nil {
+		if err := w.server.Sweep(ctx); err != nil {
 			t.Fatal(err)
 		}
 		w.ahead.Add(3600)
@@ -372,11 +372,11 @@ func TestBreaksOff(t *testing.T) {
 	}
 	_, err := c.StatObject(t.Context(), "clips", "half", minio.StatObjectOptions{})
 	want(t, "half of an object", err, "NoSuchKey")
-	for w.door.Stats().Broken == 0 {
+	for w.server.Stats().Broken == 0 {
 		time.Sleep(time.Millisecond) // until the server has seen it
 	}
 	w.ahead.Store(3600)
-	if err := w.door.Sweep(t.Context()); err != nil || w.objects.Usage().Objects != 0 {
+	if err := w.server.Sweep(t.Context()); err != nil || w.objects.Usage().Objects != 0 {
 		t.Errorf("%+v, %v", w.objects.Usage(), err)
 	}
 }

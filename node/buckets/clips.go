@@ -72,34 +72,34 @@ func forPlayer(r *http.Request) (game.PlayerID, bool) {
 }
 
 // clips answers a player. A clip's name begins with his id and cannot be guessed: whoever is told it may watch.
-func (d *Door) clips(a *ask, player game.PlayerID) (err error) {
+func (s *Server) clips(a *ask, player game.PlayerID) (err error) {
 	a.name = strings.TrimPrefix(a.r.URL.Path, game.ClipsPath)
-	if _, _, a.in, _, err = d.look(a.r.Context(), "", game.ClipsBucket); err != nil {
+	if _, _, a.in, _, err = s.look(a.r.Context(), "", game.ClipsBucket); err != nil {
 		return err
 	}
 	if a.in.ID == 0 { // another node may just have made it
-		if a.in, err = d.clipsBucket(a.r.Context()); err != nil {
+		if a.in, err = s.clipsBucket(a.r.Context()); err != nil {
 			return err
 		}
 	}
 	reads := a.r.Method == http.MethodGet || a.r.Method == http.MethodHead
 	switch {
 	case a.name == "" && reads:
-		return d.listClips(a, player)
+		return s.listClips(a, player)
 	case a.name == "" && a.r.Method == http.MethodPost:
-		return d.putClip(a, player)
+		return s.putClip(a, player)
 	case reads:
-		return d.getClip(a)
+		return s.getClip(a)
 	case a.r.Method == http.MethodDelete && strings.HasPrefix(a.name, game.ClipsOf(player)):
-		return d.deleteClip(a)
+		return s.deleteClip(a)
 	}
 	return errNoClip
 }
 
 // clipsBucket reads the bucket, which is made when it is first wanted.
-func (d *Door) clipsBucket(ctx context.Context) (game.Bucket, error) {
+func (s *Server) clipsBucket(ctx context.Context) (game.Bucket, error) {
 	for made := false; ; made = true {
-		all, err := d.cfg.Names.Buckets(ctx)
+		all, err := s.cfg.Names.Buckets(ctx)
 		if err != nil {
 			return game.Bucket{}, err
 		}
@@ -109,14 +109,14 @@ func (d *Door) clipsBucket(ctx context.Context) (game.Bucket, error) {
 		if made || len(all) >= mostBuckets {
 			return game.Bucket{}, errStoreFull
 		}
-		if err := d.cfg.Names.SetBucket(ctx, game.Bucket{Name: game.ClipsBucket, Owner: clipsOwner, Quota: clipsQuota, Keep: clipsKept, Made: d.cfg.Now()}); err != nil {
+		if err := s.cfg.Names.SetBucket(ctx, game.Bucket{Name: game.ClipsBucket, Owner: clipsOwner, Quota: clipsQuota, Keep: clipsKept, Made: s.cfg.Now()}); err != nil {
 			return game.Bucket{}, err
 		}
 	}
 }
 
-func (d *Door) listClips(a *ask, player game.PlayerID) error {
-	all, err := d.cfg.Names.Objects(a.r.Context(), a.in.ID, game.ClipsOf(player), "", clipCount)
+func (s *Server) listClips(a *ask, player game.PlayerID) error {
+	all, err := s.cfg.Names.Objects(a.r.Context(), a.in.ID, game.ClipsOf(player), "", clipCount)
 	if err != nil {
 		return err
 	}
@@ -129,7 +129,7 @@ func (d *Door) listClips(a *ask, player game.PlayerID) error {
 	return nil
 }
 
-func (d *Door) putClip(a *ask, player game.PlayerID) error {
+func (s *Server) putClip(a *ask, player game.PlayerID) error {
 	title, size := a.r.URL.Query().Get("title"), a.r.ContentLength
 	switch {
 	case title == "" || !utf8.ValidString(title) || utf8.RuneCountInString(title) > mostTitle || strings.ContainsFunc(title, unicode.IsControl):
@@ -137,10 +137,10 @@ func (d *Door) putClip(a *ask, player game.PlayerID) error {
 	case size < 0 || size > mostClip:
 		return errLongClip
 	}
-	if _, already := d.uploaders.LoadOrStore(player, nil); already {
+	if _, already := s.uploaders.LoadOrStore(player, nil); already {
 		return errOneAtOnce
 	}
-	defer d.uploaders.Delete(player)
+	defer s.uploaders.Delete(player)
 	if err := http.NewResponseController(a.w).SetReadDeadline(time.Now().Add(time.Minute + time.Duration(size/slowest)*time.Second)); err != nil {
 		return err
 	}
@@ -156,32 +156,32 @@ func (d *Door) putClip(a *ask, player game.PlayerID) error {
 	a.r = a.r.WithContext(a.r.Context()) // a copy: net/http looks at the body of its own
 	a.r.Body = io.NopCloser(body)
 
-	now, share := d.cfg.Now(), game.Allowance{Prefix: game.ClipsOf(player), Objects: clipCount, Bytes: clipBytes}
-	o, err := d.cfg.Names.OpenWithin(a.r.Context(), game.Object{Bucket: a.in.ID, Name: share.Prefix + rand.Text(), Size: size, At: now, Ends: now.Add(stalled)}, share)
+	now, share := s.cfg.Now(), game.Allowance{Prefix: game.ClipsOf(player), Objects: clipCount, Bytes: clipBytes}
+	o, err := s.cfg.Names.OpenWithin(a.r.Context(), game.Object{Bucket: a.in.ID, Name: share.Prefix + rand.Text(), Size: size, At: now, Ends: now.Add(stalled)}, share)
 	if err != nil {
 		return err
 	}
-	o, p, err := d.receive(a, o, game.Part{Number: 1, At: now})
+	o, p, err := s.receive(a, o, game.Part{Number: 1, At: now})
 	if err != nil {
-		d.abandon(a, o)
+		s.abandon(a, o)
 		return err
 	}
-	if o, err = d.publish(a, o, p, map[string]string{"Content-Type": kind, titleHeader: url.PathEscape(title)}); err != nil {
+	if o, err = s.publish(a, o, p, map[string]string{"Content-Type": kind, titleHeader: url.PathEscape(title)}); err != nil {
 		return err
 	}
-	d.clipped.Add(1)
+	s.clipped.Add(1)
 	a.w.Header().Set("Location", game.ClipsPath+o.Name)
 	tell(a.w, http.StatusCreated, "application/json", clipOf(o))
 	return nil
 }
 
-func (d *Door) getClip(a *ask) error {
-	o, err := d.find(a)
+func (s *Server) getClip(a *ask) error {
+	o, err := s.find(a)
 	if err != nil {
 		return err
 	}
 	kind := o.Headers["Content-Type"]
-	if kind != mp4 && kind != webm || !o.Ends.IsZero() && o.Ends.Before(d.cfg.Now()) {
+	if kind != mp4 && kind != webm || !o.Ends.IsZero() && o.Ends.Before(s.cfg.Now()) {
 		return errNoClip
 	}
 	if strings.Contains(a.r.Header.Get("Range"), ",") { // no player asks so, and each of a thousand ranges would be a read
@@ -189,13 +189,13 @@ func (d *Door) getClip(a *ask) error {
 	}
 	a.w.Header().Set("Content-Type", kind)
 	a.w.Header().Set("Cache-Control", "private, no-cache")
-	return d.send(a, o)
+	return s.send(a, o)
 }
 
-func (d *Door) deleteClip(a *ask) error {
-	o, err := d.find(a)
+func (s *Server) deleteClip(a *ask) error {
+	o, err := s.find(a)
 	if err == nil {
-		err = d.cfg.Names.Remove(a.r.Context(), o, d.cfg.Now().Add(clipGrace))
+		err = s.cfg.Names.Remove(a.r.Context(), o, s.cfg.Now().Add(clipGrace))
 	}
 	if err == nil {
 		a.w.WriteHeader(http.StatusNoContent)
@@ -204,8 +204,8 @@ func (d *Door) deleteClip(a *ask) error {
 }
 
 // refuseClip is refuse for players.
-func (d *Door) refuseClip(a *ask, err error) {
-	d.refused.Add(1)
+func (s *Server) refuseClip(a *ask, err error) {
+	s.refused.Add(1)
 	f := faultOf(err)
 	switch {
 	case errors.Is(err, game.ErrAllowance):
@@ -217,7 +217,7 @@ func (d *Door) refuseClip(a *ask, err error) {
 	case f == errUnavailable:
 		f.code = "UNAVAILABLE"
 		if !errors.Is(err, context.Canceled) {
-			d.cfg.Logger.Warn("a request for objects failed", "bucket", game.ClipsBucket, "verb", a.r.Method, "error", err)
+			s.cfg.Logger.Warn("a request for objects failed", "bucket", game.ClipsBucket, "verb", a.r.Method, "error", err)
 		}
 	case f.status == http.StatusServiceUnavailable:
 		f.code = "BUSY"

@@ -71,7 +71,7 @@ func (w *world) clips(status int, player, verb, path, body string, headers ...st
 func (w *world) sweepAfter(seconds int64) {
 	w.Helper()
 	w.ahead.Add(seconds)
-	if err := w.door.Sweep(w.Context()); err != nil {
+	if err := w.server.Sweep(w.Context()); err != nil {
 		w.Fatal(err)
 	}
 }

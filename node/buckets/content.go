@@ -30,7 +30,7 @@ const (
 
 // receive takes the body of a request as a part of o. Its last piece is put only once all of the body has turned out to be right. If it fails, o is gone, unless its client
 // has begun it.
-func (d *Door) receive(a *ask, o game.Object, p game.Part) (_ game.Object, _ game.Part, err error) {
+func (s *Server) receive(a *ask, o game.Object, p game.Part) (_ game.Object, _ game.Part, err error) {
 	body, size, err := a.body()
 	if err != nil {
 		return o, p, err
@@ -41,7 +41,7 @@ func (d *Door) receive(a *ask, o game.Object, p game.Part) (_ game.Object, _ gam
 	own := o.ID == 0
 	defer func() {
 		if err != nil && own {
-			d.abandon(a, o)
+			s.abandon(a, o)
 		}
 	}()
 	var puts errgroup.Group
@@ -52,7 +52,7 @@ func (d *Door) receive(a *ask, o game.Object, p game.Part) (_ game.Object, _ gam
 	hash := md5.New()
 	for left, n := size, 0; n == 0 || left > 0; n++ {
 		long := min(left, pieceSize)
-		back, err := d.memory.take(ctx, a.in.Owner, salt+long)
+		back, err := s.memory.take(ctx, a.in.Owner, salt+long)
 		if err != nil {
 			return o, p, err
 		}
@@ -76,7 +76,7 @@ func (d *Door) receive(a *ask, o game.Object, p game.Part) (_ game.Object, _ gam
 			}
 		}
 		piece := game.Piece{Object: blobstore.Sum(data), Number: n, Size: int64(len(data))}
-		if o, p, err = d.cfg.Names.Reserve(ctx, o, p, piece); err != nil {
+		if o, p, err = s.cfg.Names.Reserve(ctx, o, p, piece); err != nil {
 			back()
 			if errors.Is(err, game.ErrNotFound) {
 				err = errNoUpload
@@ -87,7 +87,7 @@ func (d *Door) receive(a *ask, o game.Object, p game.Part) (_ game.Object, _ gam
 			defer back()
 			ctx, cancel := context.WithTimeout(ctx, keepWithin)
 			defer cancel()
-			err := d.cfg.Objects.Put(ctx, piece.Object, piece.Size, bytes.NewReader(data))
+			err := s.cfg.Objects.Put(ctx, piece.Object, piece.Size, bytes.NewReader(data))
 			if err != nil {
 				stop(err)
 			}
@@ -97,8 +97,8 @@ func (d *Door) receive(a *ask, o game.Object, p game.Part) (_ game.Object, _ gam
 	if err := puts.Wait(); err != nil {
 		return o, p, err
 	}
-	d.puts.Add(1)
-	d.in.Add(size)
+	s.puts.Add(1)
+	s.in.Add(size)
 	return o, p, nil
 }
 
@@ -111,20 +111,20 @@ func cut(err error) error {
 }
 
 // abandon gives up what nobody will finish.
-func (d *Door) abandon(a *ask, o game.Object) {
-	d.broken.Add(1)
+func (s *Server) abandon(a *ask, o game.Object) {
+	s.broken.Add(1)
 	if o.ID == 0 {
 		return
 	}
 	ctx := context.WithoutCancel(a.r.Context())
-	if err := d.cfg.Names.Remove(ctx, o, d.cfg.Now().Add(grace)); err != nil {
-		d.cfg.Logger.Debug("an upload that broke off goes later", "object", o.ID, "error", err) // at its end
+	if err := s.cfg.Names.Remove(ctx, o, s.cfg.Now().Add(grace)); err != nil {
+		s.cfg.Logger.Debug("an upload that broke off goes later", "object", o.ID, "error", err) // at its end
 	}
 }
 
 // content reads an object from any place on.
 type content struct {
-	d      *Door
+	s      *Server
 	ctx    context.Context
 	pieces []game.Piece
 	starts []int64 // where in the object each piece begins
@@ -135,12 +135,12 @@ type content struct {
 }
 
 // open finds out where an object is.
-func (d *Door) open(ctx context.Context, o game.Object) (*content, error) {
-	pieces, err := d.places.Get(ctx, o.ID, otter.LoaderFunc[uint64, []game.Piece](d.cfg.Names.Pieces))
+func (s *Server) open(ctx context.Context, o game.Object) (*content, error) {
+	pieces, err := s.places.Get(ctx, o.ID, otter.LoaderFunc[uint64, []game.Piece](s.cfg.Names.Pieces))
 	if err != nil {
 		return nil, err
 	}
-	c := &content{d: d, ctx: ctx, pieces: pieces, size: o.Size}
+	c := &content{s: s, ctx: ctx, pieces: pieces, size: o.Size}
 	end := int64(0)
 	for _, p := range pieces {
 		c.starts = append(c.starts, end)
@@ -176,13 +176,13 @@ func (c *content) Read(p []byte) (n int, err error) {
 		}
 		if c.now == nil {
 			i := sort.Search(len(c.starts), func(i int) bool { return c.starts[i] > c.at }) - 1
-			if c.now, c.failed = c.d.cfg.Objects.Get(c.ctx, c.pieces[i].Object, salt+c.at-c.starts[i], -1); c.failed != nil {
+			if c.now, c.failed = c.s.cfg.Objects.Get(c.ctx, c.pieces[i].Object, salt+c.at-c.starts[i], -1); c.failed != nil {
 				break
 			}
 		}
 		n, err = c.now.Read(p)
 		c.at += int64(n)
-		c.d.out.Add(int64(n))
+		c.s.out.Add(int64(n))
 		if err == io.EOF {
 			c.Close()
 		} else if err != nil {

@@ -66,11 +66,11 @@ func faultOf(err error) fault {
 	return errUnavailable
 }
 
-func (d *Door) refuse(w http.ResponseWriter, r *http.Request, err error) {
+func (s *Server) refuse(w http.ResponseWriter, r *http.Request, err error) {
 	f := faultOf(err)
-	d.refused.Add(1)
+	s.refused.Add(1)
 	if f == errUnavailable && !errors.Is(err, context.Canceled) {
-		d.cfg.Logger.Warn("a request for objects failed", "verb", r.Method, "error", err)
+		s.cfg.Logger.Warn("a request for objects failed", "verb", r.Method, "error", err)
 	}
 	if f.status == http.StatusServiceUnavailable {
 		w.Header().Set("Retry-After", "1")

@@ -28,11 +28,11 @@ type listedBucket struct {
 	CreationDate time.Time
 }
 
-func (d *Door) listBuckets(a *ask) error {
+func (s *Server) listBuckets(a *ask) error {
 	if err := a.only(); err != nil {
 		return err
 	}
-	all, err := d.cfg.Names.Buckets(a.r.Context())
+	all, err := s.cfg.Names.Buckets(a.r.Context())
 	if err != nil {
 		return err
 	}
@@ -83,7 +83,7 @@ func (a *ask) limit(name string) (int, error) {
 }
 
 // list is version 2 of it. A continuation token is the name that comes next.
-func (d *Door) list(a *ask) error {
+func (s *Server) list(a *ask) error {
 	q := a.query
 	if err := a.only("list-type", "prefix", "delimiter", "encoding-type", "max-keys", "continuation-token", "start-after", "fetch-owner"); err != nil {
 		return err
@@ -106,7 +106,7 @@ func (d *Door) list(a *ask) error {
 		}
 		from = string(text)
 	}
-	names, prefixes, next, err := d.names(a, from, most)
+	names, prefixes, next, err := s.names(a, from, most)
 	if err != nil {
 		return err
 	}
@@ -144,12 +144,12 @@ func (d *Door) list(a *ask) error {
 
 // names lists so many objects and folders from a name on, and the name that comes next; "" = there is none. What is in folders is passed over, and the more there is, the fewer are
 // asked for at a time: so the database reads a few times as many as are listed, whatever a bucket has.
-func (d *Door) names(a *ask, from string, most int) (names []game.Object, folders []string, next string, err error) {
+func (s *Server) names(a *ask, from string, most int) (names []game.Object, folders []string, next string, err error) {
 	prefix, delimiter := a.query.Get("prefix"), a.query.Get("delimiter")
 	for atOnce := most + 1; most > 0; {
 		before := len(names) + len(folders)
 		want := min(atOnce, most-before+1)
-		found, err := d.cfg.Names.Objects(a.r.Context(), a.in.ID, prefix, from, want)
+		found, err := s.cfg.Names.Objects(a.r.Context(), a.in.ID, prefix, from, want)
 		if err != nil {
 			return nil, nil, "", err
 		}
@@ -184,7 +184,7 @@ func (d *Door) names(a *ask, from string, most int) (names []game.Object, folder
 }
 
 // deleteMany deletes up to a thousand objects of a bucket.
-func (d *Door) deleteMany(a *ask) error {
+func (s *Server) deleteMany(a *ask) error {
 	if err := a.only("delete"); err != nil {
 		return err
 	}
@@ -215,7 +215,7 @@ func (d *Door) deleteMany(a *ask) error {
 			err = errNotHere
 		}
 		if err == nil {
-			err = d.remove(a, o.Key)
+			err = s.remove(a, o.Key)
 		}
 		if err != nil {
 			f := faultOf(err)

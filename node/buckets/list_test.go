@@ -50,12 +50,12 @@ func TestFolders(t *testing.T) {
 			slices.Sort(all.names)
 			slices.Sort(want)
 			for _, most := range []int{7, 100, 1000} {
-				d := &Door{cfg: Config{Names: all}}
+				s := &Server{cfg: Config{Names: all}}
 				a := &ask{r: httptest.NewRequestWithContext(t.Context(), "GET", "/", nil), query: url.Values{"prefix": {"x/"}, "delimiter": {"/"}}}
 				all.queries, all.rows = 0, 0
 				got, pages := []string{}, 0
 				for from, more := "", true; more; pages++ {
-					names, folders, next, err := d.names(a, from, most)
+					names, folders, next, err := s.names(a, from, most)
 					if err != nil || len(names)+len(folders) > most {
 						t.Fatal(len(names), len(folders), err)
 					}

@@ -28,24 +28,24 @@ const (
 var bucketName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$`)
 
 // manage answers GET buckets and keys, PUT and DELETE buckets/NAME, POST keys and DELETE keys/ACCESS.
-func (d *Door) manage(a *ask, path string) {
+func (s *Server) manage(a *ask, path string) {
 	kind, name, _ := strings.Cut(path, "/")
 	out, what, err := any(nil), "", error(errNotHere)
 	switch ask := a.r.Method + " " + kind; {
 	case ask == "GET buckets" && name == "":
-		out, err = d.cfg.Names.Buckets(a.r.Context())
+		out, err = s.cfg.Names.Buckets(a.r.Context())
 	case ask == "GET keys" && name == "":
-		out, err = d.keys(a)
+		out, err = s.keys(a)
 	case ask == "PUT buckets":
-		what, err = d.setBucket(a, name)
+		what, err = s.setBucket(a, name)
 	case ask == "DELETE buckets":
 		what = "objects bucket drop " + name
-		err = d.cfg.Names.DropBucket(a.r.Context(), name)
+		err = s.cfg.Names.DropBucket(a.r.Context(), name)
 	case ask == "POST keys" && name == "":
-		out, what, err = d.makeKey(a)
+		out, what, err = s.makeKey(a)
 	case ask == "DELETE keys":
 		what = "objects key drop " + name
-		err = d.cfg.Names.DropBucketKey(a.r.Context(), name)
+		err = s.cfg.Names.DropBucketKey(a.r.Context(), name)
 	}
 	switch {
 	case errors.Is(err, game.ErrNotFound):
@@ -54,19 +54,19 @@ func (d *Door) manage(a *ask, path string) {
 		err = fault{http.StatusConflict, "BucketNotEmpty", fmt.Sprintf("the bucket has objects, or had some in the last %v", grace)}
 	}
 	if what != "" {
-		d.forgetBook()
-		d.cfg.Note(a.r, what, err)
+		s.forgetBook()
+		s.cfg.Note(a.r, what, err)
 	}
 	if err != nil {
-		d.refuse(a.w, a.r, err)
+		s.refuse(a.w, a.r, err)
 		return
 	}
 	a.w.Header().Set("Content-Type", "application/json")
 	json.NewEncoder(a.w).Encode(out)
 }
 
-func (d *Door) keys(a *ask) ([]game.BucketKey, error) {
-	all, err := d.cfg.Names.BucketKeys(a.r.Context())
+func (s *Server) keys(a *ask) ([]game.BucketKey, error) {
+	all, err := s.cfg.Names.BucketKeys(a.r.Context())
 	for i := range all {
 		all[i].Secret = ""
 	}
@@ -90,7 +90,7 @@ func checkOwner(owner string) error {
 	return nil
 }
 
-func (d *Door) setBucket(a *ask, name string) (what string, err error) {
+func (s *Server) setBucket(a *ask, name string) (what string, err error) {
 	var in struct {
 		Owner string        `json:"owner"`
 		Quota int64         `json:"quota"`
@@ -109,17 +109,17 @@ func (d *Door) setBucket(a *ask, name string) (what string, err error) {
 	if err := checkOwner(in.Owner); err != nil {
 		return what, err
 	}
-	all, err := d.cfg.Names.Buckets(a.r.Context())
+	all, err := s.cfg.Names.Buckets(a.r.Context())
 	if err != nil {
 		return what, err
 	}
 	if len(all) >= mostBuckets {
 		return what, invalid(fmt.Sprintf("there are %d buckets, more than that cannot be", mostBuckets))
 	}
-	return what, d.cfg.Names.SetBucket(a.r.Context(), game.Bucket{Name: name, Owner: in.Owner, Quota: in.Quota, Keep: in.Keep, Made: d.cfg.Now()})
+	return what, s.cfg.Names.SetBucket(a.r.Context(), game.Bucket{Name: name, Owner: in.Owner, Quota: in.Quota, Keep: in.Keep, Made: s.cfg.Now()})
 }
 
-func (d *Door) makeKey(a *ask) (out any, what string, err error) {
+func (s *Server) makeKey(a *ask) (out any, what string, err error) {
 	var in struct {
 		Owner     string `json:"owner"`
 		ReadsOnly bool   `json:"reads_only"`
@@ -127,17 +127,17 @@ func (d *Door) makeKey(a *ask) (out any, what string, err error) {
 	if err := a.decode(&in); err != nil {
 		return nil, "", err
 	}
-	k := game.BucketKey{Access: "TH" + rand.Text()[:18], Secret: rand.Text() + rand.Text()[:14], Owner: in.Owner, ReadsOnly: in.ReadsOnly, Made: d.cfg.Now()}
+	k := game.BucketKey{Access: "TH" + rand.Text()[:18], Secret: rand.Text() + rand.Text()[:14], Owner: in.Owner, ReadsOnly: in.ReadsOnly, Made: s.cfg.Now()}
 	what = fmt.Sprintf("objects key make %s, of %s", k.Access, k.Owner)
 	if err := checkOwner(in.Owner); err != nil {
 		return nil, what, err
 	}
-	all, err := d.cfg.Names.BucketKeys(a.r.Context())
+	all, err := s.cfg.Names.BucketKeys(a.r.Context())
 	if err != nil {
 		return nil, what, err
 	}
 	if len(all) >= mostBuckets {
 		return nil, what, invalid(fmt.Sprintf("there are %d keys, more than that cannot be", mostBuckets))
 	}
-	return k, what, d.cfg.Names.AddBucketKey(a.r.Context(), k)
+	return k, what, s.cfg.Names.AddBucketKey(a.r.Context(), k)
 }

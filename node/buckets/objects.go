@@ -61,14 +61,14 @@ func (a *ask) refusesToDo() error {
 }
 
 // ends is when an object goes that is put now; zero = never.
-func (d *Door) ends(b game.Bucket, now time.Time) time.Time {
+func (s *Server) ends(b game.Bucket, now time.Time) time.Time {
 	if b.Keep == 0 {
 		return time.Time{}
 	}
 	return now.Add(b.Keep)
 }
 
-func (d *Door) put(a *ask) error {
+func (s *Server) put(a *ask) error {
 	if err := errors.Join(a.only(), a.refusesToDo()); err != nil {
 		return err
 	}
@@ -76,12 +76,12 @@ func (d *Door) put(a *ask) error {
 	if err != nil {
 		return err
 	}
-	now := d.cfg.Now()
-	o, p, err := d.receive(a, game.Object{Bucket: a.in.ID, Name: a.name, At: now, Ends: now.Add(stalled)}, game.Part{Number: 1, At: now})
+	now := s.cfg.Now()
+	o, p, err := s.receive(a, game.Object{Bucket: a.in.ID, Name: a.name, At: now, Ends: now.Add(stalled)}, game.Part{Number: 1, At: now})
 	if err != nil {
 		return err
 	}
-	if o, err = d.publish(a, o, p, headers); err != nil {
+	if o, err = s.publish(a, o, p, headers); err != nil {
 		return err
 	}
 	a.w.Header().Set("ETag", `"`+o.Tag+`"`)
@@ -89,11 +89,11 @@ func (d *Door) put(a *ask) error {
 }
 
 // publish gives an object of one part its name, or gives it up.
-func (d *Door) publish(a *ask, o game.Object, p game.Part, headers map[string]string) (game.Object, error) {
-	now := d.cfg.Now()
-	o.Size, o.Tag, o.Headers, o.At, o.Ends = p.Size, hex.EncodeToString(p.Sum), headers, now, d.ends(a.in, now)
-	if err := d.cfg.Names.Publish(a.r.Context(), o, []uint64{p.ID}, now.Add(grace)); err != nil {
-		d.abandon(a, o)
+func (s *Server) publish(a *ask, o game.Object, p game.Part, headers map[string]string) (game.Object, error) {
+	now := s.cfg.Now()
+	o.Size, o.Tag, o.Headers, o.At, o.Ends = p.Size, hex.EncodeToString(p.Sum), headers, now, s.ends(a.in, now)
+	if err := s.cfg.Names.Publish(a.r.Context(), o, []uint64{p.ID}, now.Add(grace)); err != nil {
+		s.abandon(a, o)
 		return o, err
 	}
 	return o, nil
@@ -108,8 +108,8 @@ func (a *ask) checkSum(p game.Part) error {
 	return nil
 }
 
-func (d *Door) find(a *ask) (game.Object, error) {
-	o, err := d.cfg.Names.Object(a.r.Context(), a.in.ID, a.name)
+func (s *Server) find(a *ask) (game.Object, error) {
+	o, err := s.cfg.Names.Object(a.r.Context(), a.in.ID, a.name)
 	if errors.Is(err, game.ErrNotFound) {
 		err = errNoKey
 	}
@@ -117,11 +117,11 @@ func (d *Door) find(a *ask) (game.Object, error) {
 }
 
 // get answers GET and HEAD, with ranges and conditions, as net/http does for files.
-func (d *Door) get(a *ask) error {
+func (s *Server) get(a *ask) error {
 	if err := a.only("response-content-type", "response-content-disposition", "response-cache-control"); err != nil {
 		return err
 	}
-	o, err := d.find(a)
+	o, err := s.find(a)
 	if err != nil {
 		return err
 	}
@@ -135,48 +135,48 @@ func (d *Door) get(a *ask) error {
 			h.Set(header, value[0])
 		}
 	}
-	return d.send(a, o)
+	return s.send(a, o)
 }
 
 // send answers with an object's bytes.
-func (d *Door) send(a *ask, o game.Object) error {
+func (s *Server) send(a *ask, o game.Object) error {
 	a.w.Header().Set("ETag", `"`+o.Tag+`"`)
-	d.gets.Add(1)
+	s.gets.Add(1)
 	if a.r.Method == http.MethodHead {
 		http.ServeContent(a.w, a.r, "", o.At, &content{size: o.Size})
 		return nil
 	}
-	c, err := d.open(a.r.Context(), o)
+	c, err := s.open(a.r.Context(), o)
 	if err != nil {
 		return err
 	}
 	defer c.Close()
 	http.ServeContent(passage.Rest(a.w, a.r), a.r, "", o.At, c)
 	if c.failed != nil {
-		d.cfg.Logger.Warn("an object breaks off on its way out", "object", o.ID, "error", c.failed)
+		s.cfg.Logger.Warn("an object breaks off on its way out", "object", o.ID, "error", c.failed)
 		panic(http.ErrAbortHandler) // else what was sent would look like all
 	}
 	return nil
 }
 
-func (d *Door) delete(a *ask) error {
+func (s *Server) delete(a *ask) error {
 	if err := a.only(); err != nil {
 		return err
 	}
-	if err := d.remove(a, a.name); err != nil {
+	if err := s.remove(a, a.name); err != nil {
 		return err
 	}
 	a.w.WriteHeader(http.StatusNoContent)
 	return nil
 }
 
-func (d *Door) remove(a *ask, name string) error {
-	o, err := d.cfg.Names.Object(a.r.Context(), a.in.ID, name)
+func (s *Server) remove(a *ask, name string) error {
+	o, err := s.cfg.Names.Object(a.r.Context(), a.in.ID, name)
 	if errors.Is(err, game.ErrNotFound) {
 		return nil
 	}
 	if err != nil {
 		return err
 	}
-	return d.cfg.Names.Remove(a.r.Context(), o, d.cfg.Now().Add(grace))
+	return s.cfg.Names.Remove(a.r.Context(), o, s.cfg.Now().Add(grace))
 }

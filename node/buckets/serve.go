@@ -34,34 +34,34 @@ type ask struct {
 }
 
 // Serve answers those whom a gateway has let in, or, with operator, one who may do everything.
-func (d *Door) Serve(operator bool) http.Handler {
+func (s *Server) Serve(operator bool) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		a := &ask{w: w, r: r}
 		if operator {
 			if rest, found := strings.CutPrefix(r.URL.Path, manage); found {
-				d.manage(a, rest)
+				s.manage(a, rest)
 				return
 			}
 		} else if player, ok := forPlayer(r); ok {
-			if err := d.clips(a, player); err != nil {
-				d.refuseClip(a, err)
+			if err := s.clips(a, player); err != nil {
+				s.refuseClip(a, err)
 			}
 			return
 		}
-		err := d.admit(a, operator)
+		err := s.admit(a, operator)
 		if err == nil {
-			err = d.route(a)
+			err = s.route(a)
 		}
 		if err != nil {
-			d.refuse(w, r, err)
+			s.refuse(w, r, err)
 		}
 	})
 }
 
 // admit finds out who asks, and for what. Nothing of the body is read.
-func (d *Door) admit(a *ask, operator bool) (err error) {
+func (s *Server) admit(a *ask, operator bool) (err error) {
 	if !operator {
-		if a.claim, err = sigv4.Read(a.r, d.cfg.Now()); err != nil {
+		if a.claim, err = sigv4.Read(a.r, s.cfg.Now()); err != nil {
 			return err
 		}
 	}
@@ -80,7 +80,7 @@ func (d *Door) admit(a *ask, operator bool) (err error) {
 	if a.claim != nil {
 		access = a.claim.Access
 	}
-	key, isKey, in, isBucket, err := d.look(a.r.Context(), access, bucket)
+	key, isKey, in, isBucket, err := s.look(a.r.Context(), access, bucket)
 	if err != nil {
 		return err
 	}
@@ -135,38 +135,38 @@ func (a *ask) only(names ...string) error {
 	return nil
 }
 
-func (d *Door) route(a *ask) error {
+func (s *Server) route(a *ask) error {
 	q, verb := a.query, a.r.Method
 	switch {
 	case a.in.Name == "" && verb == http.MethodGet:
-		return d.listBuckets(a)
+		return s.listBuckets(a)
 	case a.in.Name == "":
 		return errNotHere
 	case a.name == "":
-		return d.routeBucket(a)
+		return s.routeBucket(a)
 	case q.Has("uploadId") && verb == http.MethodPut:
-		return d.putPart(a)
+		return s.putPart(a)
 	case q.Has("uploadId") && verb == http.MethodPost:
-		return d.complete(a)
+		return s.complete(a)
 	case q.Has("uploadId") && verb == http.MethodDelete:
-		return d.abort(a)
+		return s.abort(a)
 	case q.Has("uploadId") && verb == http.MethodGet:
-		return d.listParts(a)
+		return s.listParts(a)
 	case q.Has("uploads") && verb == http.MethodPost:
-		return d.begin(a)
+		return s.begin(a)
 	}
 	switch verb {
 	case http.MethodGet, http.MethodHead:
-		return d.get(a)
+		return s.get(a)
 	case http.MethodPut:
-		return d.put(a)
+		return s.put(a)
 	case http.MethodDelete:
-		return d.delete(a)
+		return s.delete(a)
 	}
 	return errNotHere
 }
 
-func (d *Door) routeBucket(a *ask) error {
+func (s *Server) routeBucket(a *ask) error {
 	q := a.query
 	switch verb := a.r.Method; {
 	case verb == http.MethodHead:
@@ -175,11 +175,11 @@ func (d *Door) routeBucket(a *ask) error {
 		answer(a.w, http.StatusOK, location{Space: space})
 		return nil
 	case verb == http.MethodGet && q.Has("uploads"):
-		return d.listUploads(a)
+		return s.listUploads(a)
 	case verb == http.MethodGet:
-		return d.list(a)
+		return s.list(a)
 	case verb == http.MethodPost && q.Has("delete"):
-		return d.deleteMany(a)
+		return s.deleteMany(a)
 	case verb == http.MethodPut && len(q) == 0:
 		return fault{http.StatusConflict, "BucketAlreadyOwnedByYou", "operators make buckets, and this one is there"}
 	}

@@ -16,7 +16,7 @@ const (
 )
 
 // Run deletes what has ended, until ctx ends, whenever this node is the one that leads. Two who believe to lead do no harm: what is gone is never needed again.
-func (d *Door) Run(ctx context.Context) error {
+func (s *Server) Run(ctx context.Context) error {
 	for failures := 0; ; {
 		timer := time.NewTimer(sweepEvery)
 		select {
@@ -25,40 +25,40 @@ func (d *Door) Run(ctx context.Context) error {
 			return nil
 		case <-timer.C:
 		}
-		if _, leading := d.cfg.Leads(); !leading {
+		if _, leading := s.cfg.Leads(); !leading {
 			continue
 		}
-		switch err := d.Sweep(ctx); {
+		switch err := s.Sweep(ctx); {
 		case err == nil || ctx.Err() != nil:
 			failures = 0
 		default:
 			if failures++; failures == 1 {
-				d.cfg.Logger.Warn("objects that are gone keep their room until the object store deletes them", "error", err)
+				s.cfg.Logger.Warn("objects that are gone keep their room until the object store deletes them", "error", err)
 			}
 		}
 	}
 }
 
 // Sweep deletes what has ended by now.
-func (d *Door) Sweep(ctx context.Context) error {
+func (s *Server) Sweep(ctx context.Context) error {
 	for {
-		ended, err := d.cfg.Names.EndedObjects(ctx, d.cfg.Now(), sweepAtOnce)
+		ended, err := s.cfg.Names.EndedObjects(ctx, s.cfg.Now(), sweepAtOnce)
 		if err != nil || len(ended) == 0 {
 			return err
 		}
 		for _, o := range ended {
-			if err := d.sweep(ctx, o); err != nil && !errors.Is(err, game.ErrNotFound) && !errors.Is(err, game.ErrReplaced) {
+			if err := s.sweep(ctx, o); err != nil && !errors.Is(err, game.ErrNotFound) && !errors.Is(err, game.ErrReplaced) {
 				return err
 			}
 		}
 	}
 }
 
-func (d *Door) sweep(ctx context.Context, o game.Object) error {
+func (s *Server) sweep(ctx context.Context, o game.Object) error {
 	if !o.Gone { // somebody may read it
-		return d.cfg.Names.Remove(ctx, o, d.cfg.Now().Add(grace))
+		return s.cfg.Names.Remove(ctx, o, s.cfg.Now().Add(grace))
 	}
-	pieces, err := d.cfg.Names.Pieces(ctx, o.ID)
+	pieces, err := s.cfg.Names.Pieces(ctx, o.ID)
 	if err != nil {
 		return err
 	}
@@ -66,22 +66,22 @@ func (d *Door) sweep(ctx context.Context, o game.Object) error {
 	for {
 		some := pieces[:min(few, len(pieces))]
 		for _, p := range some {
-			if err := d.delete1(ctx, p); err != nil {
+			if err := s.delete1(ctx, p); err != nil {
 				return err
 			}
 		}
-		if err := d.cfg.Names.ForgetPieces(ctx, o.ID, some); err != nil {
+		if err := s.cfg.Names.ForgetPieces(ctx, o.ID, some); err != nil {
 			return err
 		}
-		d.deleted.Add(int64(len(some)))
+		s.deleted.Add(int64(len(some)))
 		if pieces = pieces[len(some):]; len(pieces) == 0 {
 			return nil
 		}
 	}
 }
 
-func (d *Door) delete1(ctx context.Context, p game.Piece) error {
+func (s *Server) delete1(ctx context.Context, p game.Piece) error {
 	ctx, cancel := context.WithTimeout(ctx, keepWithin)
 	defer cancel()
-	return d.cfg.Objects.Delete(ctx, p.Object)
+	return s.cfg.Objects.Delete(ctx, p.Object)
 }

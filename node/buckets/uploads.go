@@ -18,7 +18,7 @@ import (
 const mostParts = 10_000
 
 // begin answers with the id by which parts are put, from any connection and for a week after each. So whoever was interrupted lists what is there, and puts the rest.
-func (d *Door) begin(a *ask) error {
+func (s *Server) begin(a *ask) error {
 	if err := errors.Join(a.only("uploads"), a.refusesToDo()); err != nil {
 		return err
 	}
@@ -26,8 +26,8 @@ func (d *Door) begin(a *ask) error {
 	if err != nil {
 		return err
 	}
-	now := d.cfg.Now()
-	o, err := d.cfg.Names.OpenUpload(a.r.Context(), game.Object{Bucket: a.in.ID, Name: a.name, Headers: headers, At: now, Ends: now.Add(unfinished)})
+	now := s.cfg.Now()
+	o, err := s.cfg.Names.OpenUpload(a.r.Context(), game.Object{Bucket: a.in.ID, Name: a.name, Headers: headers, At: now, Ends: now.Add(unfinished)})
 	if err != nil {
 		return err
 	}
@@ -42,19 +42,19 @@ func (d *Door) begin(a *ask) error {
 func uploadID(o game.Object) string { return fmt.Sprintf("%016x", o.Upload) }
 
 // upload is the one that a request names.
-func (d *Door) upload(a *ask) (game.Object, error) {
+func (s *Server) upload(a *ask) (game.Object, error) {
 	id, err := strconv.ParseUint(a.query.Get("uploadId"), 16, 63)
 	if err != nil {
 		return game.Object{}, errNoUpload
 	}
-	o, err := d.cfg.Names.OpenedUpload(a.r.Context(), a.in.ID, id)
+	o, err := s.cfg.Names.OpenedUpload(a.r.Context(), a.in.ID, id)
 	if errors.Is(err, game.ErrNotFound) || err == nil && o.Name != a.name {
 		err = errNoUpload
 	}
 	return o, err
 }
 
-func (d *Door) putPart(a *ask) error {
+func (s *Server) putPart(a *ask) error {
 	if err := errors.Join(a.only("uploadId", "partNumber"), a.refusesToDo()); err != nil {
 		return err
 	}
@@ -62,17 +62,17 @@ func (d *Door) putPart(a *ask) error {
 	if err != nil || number < 1 || number > mostParts {
 		return invalid("parts have numbers from 1 to 10000")
 	}
-	o, err := d.upload(a)
+	o, err := s.upload(a)
 	if err != nil {
 		return err
 	}
-	now := d.cfg.Now()
+	now := s.cfg.Now()
 	o.Ends = now.Add(unfinished)
-	o, p, err := d.receive(a, o, game.Part{Number: number, At: now})
+	o, p, err := s.receive(a, o, game.Part{Number: number, At: now})
 	if err != nil {
 		return err
 	}
-	if err := d.cfg.Names.FinishPart(a.r.Context(), p, now.Add(grace)); err != nil {
+	if err := s.cfg.Names.FinishPart(a.r.Context(), p, now.Add(grace)); err != nil {
 		if errors.Is(err, game.ErrNotFound) {
 			err = errNoUpload
 		}
@@ -88,7 +88,7 @@ type wantedPart struct {
 }
 
 // complete makes one object of the parts. Who did not hear the answer may ask again.
-func (d *Door) complete(a *ask) error {
+func (s *Server) complete(a *ask) error {
 	if err := errors.Join(a.only("uploadId"), a.refusesToDo()); err != nil {
 		return err
 	}
@@ -112,8 +112,8 @@ func (d *Door) complete(a *ask) error {
 		hash.Write(sum)
 	}
 	tag := fmt.Sprintf("%x-%d", hash.Sum(nil), len(in.Part))
-	if err := d.join(a, in.Part, tag); err == errNoUpload {
-		if o, none := d.find(a); none != nil || o.Tag != tag {
+	if err := s.join(a, in.Part, tag); err == errNoUpload {
+		if o, none := s.find(a); none != nil || o.Tag != tag {
 			return err
 		}
 	} else if err != nil {
@@ -127,12 +127,12 @@ func (d *Door) complete(a *ask) error {
 	return nil
 }
 
-func (d *Door) join(a *ask, wanted []wantedPart, tag string) error {
-	o, err := d.upload(a)
+func (s *Server) join(a *ask, wanted []wantedPart, tag string) error {
+	o, err := s.upload(a)
 	if err != nil {
 		return err
 	}
-	parts, err := d.cfg.Names.Parts(a.r.Context(), o.ID)
+	parts, err := s.cfg.Names.Parts(a.r.Context(), o.ID)
 	if err != nil {
 		return err
 	}
@@ -153,24 +153,24 @@ func (d *Door) join(a *ask, wanted []wantedPart, tag string) error {
 	if o.Size > mostObject {
 		return errTooLarge
 	}
-	now := d.cfg.Now()
-	o.Tag, o.At, o.Ends = tag, now, d.ends(a.in, now)
-	err = d.cfg.Names.Publish(a.r.Context(), o, ids, now.Add(grace))
+	now := s.cfg.Now()
+	o.Tag, o.At, o.Ends = tag, now, s.ends(a.in, now)
+	err = s.cfg.Names.Publish(a.r.Context(), o, ids, now.Add(grace))
 	if errors.Is(err, game.ErrNotFound) {
 		return errNoUpload
 	}
 	return err
 }
 
-func (d *Door) abort(a *ask) error {
+func (s *Server) abort(a *ask) error {
 	if err := a.only("uploadId"); err != nil {
 		return err
 	}
-	o, err := d.upload(a)
+	o, err := s.upload(a)
 	if err != nil {
 		return err
 	}
-	if err := d.cfg.Names.Remove(a.r.Context(), o, d.cfg.Now().Add(grace)); err != nil {
+	if err := s.cfg.Names.Remove(a.r.Context(), o, s.cfg.Now().Add(grace)); err != nil {
 		return err
 	}
 	a.w.WriteHeader(http.StatusNoContent)
@@ -184,7 +184,7 @@ type listedPart struct {
 	Size         int64
 }
 
-func (d *Door) listParts(a *ask) error {
+func (s *Server) listParts(a *ask) error {
 	if err := a.only("uploadId", "max-parts", "part-number-marker", "encoding-type"); err != nil {
 		return err
 	}
@@ -198,11 +198,11 @@ func (d *Door) listParts(a *ask) error {
 			return invalid("part-number-marker is no number")
 		}
 	}
-	o, err := d.upload(a)
+	o, err := s.upload(a)
 	if err != nil {
 		return err
 	}
-	parts, err := d.cfg.Names.Parts(a.r.Context(), o.ID)
+	parts, err := s.cfg.Names.Parts(a.r.Context(), o.ID)
 	if err != nil {
 		return err
 	}
@@ -237,7 +237,7 @@ type listedUpload struct {
 }
 
 // listUploads lists them in the order of their ids, so the id alone says where to go on.
-func (d *Door) listUploads(a *ask) error {
+func (s *Server) listUploads(a *ask) error {
 	if err := a.only("uploads", "prefix", "delimiter", "encoding-type", "max-uploads", "key-marker", "upload-id-marker"); err != nil {
 		return err
 	}
@@ -251,7 +251,7 @@ func (d *Door) listUploads(a *ask) error {
 			return invalid("upload-id-marker is none")
 		}
 	}
-	all, err := d.cfg.Names.OpenedUploads(a.r.Context(), a.in.ID, a.query.Get("prefix"), after, most+1)
+	all, err := s.cfg.Names.OpenedUploads(a.r.Context(), a.in.ID, a.query.Get("prefix"), after, most+1)
 	if err != nil {
 		return err
 	}

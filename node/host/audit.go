@@ -170,7 +170,7 @@ func (n *node) audit(req *linkpb.Request, reply func(*linkpb.Response)) {
 	case m.Limit == 0:
 		m.Limit = usualDeeds
 	}
-	err := n.lookup.Submit(func() {
+	err := n.lookup.answer(reply, func(reply func(*linkpb.Response)) {
 		ctx, cancel := context.WithTimeout(context.Background(), noteWithin)
 		defer cancel()
 		deeds, err := n.store.Noted(ctx, n.birth.Cluster, m.Before, int(m.Limit))

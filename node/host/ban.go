@@ -28,7 +28,7 @@ func (n *node) ban(req *linkpb.Request, reply func(*linkpb.Response)) {
 		n.coord.Ban(req, reply)
 		return
 	}
-	err := n.lookup.Submit(func() {
+	err := n.lookup.answer(reply, func(reply func(*linkpb.Response)) {
 		ctx, cancel := context.WithTimeout(context.Background(), noteWithin)
 		defer cancel()
 		player, out := game.PlayerID(m.Player), new(linkpb.BanReply)
@@ -83,7 +83,7 @@ func (n *node) announcement(req *linkpb.Request, reply func(*linkpb.Response)) {
 		reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
 		return
 	}
-	err := n.lookup.Submit(func() {
+	err := n.lookup.answer(reply, func(reply func(*linkpb.Response)) {
 		ctx, cancel := context.WithTimeout(context.Background(), noteWithin)
 		defer cancel()
 		a := game.Announcement{En: m.En, Zh: m.Zh, AtLogin: m.AtLogin}

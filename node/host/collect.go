@@ -9,24 +9,20 @@ import (
 	"teahouse/pkg/bundle"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/logging"
-	"teahouse/pkg/panics"
 	"teahouse/pkg/process"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // collect tells an operator what helps to find out what is wrong with this node.
 func (n *node) collect(_ string, _ *linkpb.Request, reply func(*linkpb.Response)) {
-	err := n.lookup.Submit(func() {
+	err := n.lookup.answer(reply, func(reply func(*linkpb.Response)) {
 		out := new(linkpb.CollectReply)
-		err := panics.Try(func() error {
-			for _, f := range n.report().Files() {
-				out.Files = append(out.Files, &linkpb.CollectedFile{Name: f.Name, Data: f.Data})
-			}
-			return nil
-		})
-		payload, encode := proto.Marshal(out)
-		if err != nil || encode != nil {
-			n.log.Error("this node cannot say what is wrong with it", "error", err, "encoding", encode)
+		for _, f := range n.report().Files() {
+			out.Files = append(out.Files, &linkpb.CollectedFile{Name: f.Name, Data: f.Data})
+		}
+		payload, err := proto.Marshal(out)
+		if err != nil {
+			n.log.Error("this node cannot say what is wrong with it", "error", err)
 			reply(&linkpb.Response{Code: wirepb.Code_INTERNAL})
 			return
 		}

@@ -70,10 +70,10 @@ type node struct {
 	clients  clients // of the gateways
 	boards   *rank.Service
 	old      *retention.Keeper
-	packs    *packs.Keeper  // nil = archives stay in the database
-	objects  *objects.Store // nil = the cluster keeps none itself
-	buckets  *buckets.Door  // nil = there is no store for them
-	asked    *workers       // what others ask of it
+	packs    *packs.Keeper   // nil = archives stay in the database
+	objects  *objects.Store  // nil = the cluster keeps none itself
+	buckets  *buckets.Server // nil = there is no store for them
+	asked    *workers        // what others ask of it
 	logins   *workers
 	accounts *login.Service
 	archives *archive.Service
@@ -95,7 +95,7 @@ type node struct {
 	peers     *remote.Peers
 	coord     *coordinator.Coordinator
 	roster    *roster.Roster
-	page      *status.Page
+	page      page
 
 	keeping    sync.Mutex // held while a replica of a shard is begun or deleted
 	asking     sync.Map   // ids of groups whose lead is being asked for, see unled
@@ -149,8 +149,11 @@ func Run(ctx context.Context, cfg Config) error {
 func run(ctx context.Context, settings *Config) (err error) {
 	cfg := *settings
 	var closers []func() error
-	defer func() { // close in reverse order of opening
-		for i := len(closers) - 1; i >= 0; i-- {
+	defer func() {
+		if ctx.Err() != nil && errors.Is(err, context.Canceled) { // asked to end before it had started
+			err = nil
+		}
+		for i := len(closers) - 1; i >= 0; i-- { // in reverse order of opening
 			err = errors.Join(err, closers[i]())
 		}
 	}()
@@ -201,6 +204,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 		return disk.Close()
 	})
 
+	defer n.page.serve(ctx, n.source())() // it ends before what it speaks of is closed
 	n.log.Info("listening", "link", links.address, "status", n.page.Addr(), "data", cfg.Data)
 
 	if n.store, err = n.openStore(ctx); err != nil {
@@ -257,6 +261,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 	}
 
 	// Find the other nodes, and start the cluster with them unless it has started before.
+	n.page.waits("waiting for the nodes that start the cluster")
 	cfg.Registry.Credentials, cfg.Registry.Insecure, cfg.Registry.Logger = creds, cfg.InsecurePeers, cfg.Logger
 	cfg.Registry.Known, cfg.Registry.Connect = filepath.Join(cfg.Data, knownFile), cfg.Machine.Connect
 	reg, err := connect.Open(cfg.Registry)
@@ -283,6 +288,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 	closers = append(closers, func() error { n.tracer.Close(); return nil })
 
 	// Links in both directions, then the groups that use them.
+	n.page.waits("opening its log")
 	started, err := openBoots(cfg.Data, func(server string, run uint64) bool { return n.contacts.Another(server, run, aliveWithin) })
 	if err != nil {
 		return err
@@ -331,6 +337,7 @@ const storeEvery = 500 * time.Millisecond
 func (n *node) openStore(ctx context.Context) (*gormstore.Store, error) {
 	tick := time.NewTicker(storeEvery)
 	defer tick.Stop()
+	n.page.waits("waiting for the database")
 	for told := false; ; told = true {
 		store, err := gormstore.Open(ctx, gormstore.Config{DSN: n.cfg.Database, Pool: n.cfg.Pool, TimeZone: n.cfg.timeZone, Packed: n.packed, Logger: n.cfg.Logger})
 		if !errors.Is(err, gormstore.ErrUnreachable) {
@@ -407,7 +414,7 @@ func (n *node) listen(ctx context.Context) (links listener, err error) {
 			return links, fmt.Errorf("host: %w", err)
 		}
 	}
-	if n.page, err = status.Open(ctx, page); err != nil {
+	if n.page.Page, err = status.Open(ctx, page); err != nil {
 		return links, fmt.Errorf("host: %w", err)
 	}
 	if links, err = n.cfg.open(n.cfg.LinkListen); err != nil {

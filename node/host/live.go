@@ -8,7 +8,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/panics"
 	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/status"
 	"teahouse/pkg/wire/wirepb"
@@ -25,12 +24,8 @@ func (n *node) live(from string, req *linkpb.Request, reply func(*linkpb.Respons
 		return
 	}
 	n.clients.set(from, m.Clients, n.in.Gateways())
-	err := n.lookup.Submit(func() {
-		var payload []byte
-		err := panics.Try(func() (err error) {
-			payload, err = proto.Marshal(n.lively(min(int(m.Tables), mostTold)))
-			return err
-		})
+	err := n.lookup.answer(reply, func(reply func(*linkpb.Response)) {
+		payload, err := proto.Marshal(n.lively(min(int(m.Tables), mostTold)))
 		if err != nil {
 			n.log.Error("this node cannot say how it does", "error", err)
 			reply(&linkpb.Response{Code: wirepb.Code_INTERNAL})

@@ -109,7 +109,7 @@ func (n *node) object(_ string, req *linkpb.Request, reply func(*linkpb.Response
 		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST})
 		return
 	}
-	err := n.asked.Submit(func() {
+	err := n.asked.answer(reply, func(reply func(*linkpb.Response)) {
 		payload, err := proto.Marshal(n.objects.Answer(context.Background(), m))
 		if err != nil {
 			reply(&linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: err.Error()})

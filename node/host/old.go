@@ -24,7 +24,7 @@ func (n *node) oldThings(req *linkpb.Request, reply func(*linkpb.Response)) {
 		reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
 		return
 	}
-	err := n.lookup.Submit(func() {
+	err := n.lookup.answer(reply, func(reply func(*linkpb.Response)) {
 		ctx, cancel := context.WithTimeout(context.Background(), countFor)
 		defer cancel()
 		counts, err := n.old.Kept(), error(nil)

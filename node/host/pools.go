@@ -11,7 +11,9 @@ import (
 
 	"github.com/panjf2000/ants/v2"
 
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/panics"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // usualWorkers are the pools in which runs what blocks or needs much CPU, and their sizes. Each kind has its own: if the database
@@ -28,10 +30,10 @@ func usualWorkers() map[string]int {
 }
 
 // workers refuses jobs beyond its size, for which a player is told BUSY. If somebody waits for a job, its submitter must turn a
-// panic into a failure of the job; any other panic ends only the job and is logged.
+// panic into a failure of the job, as answer does; any other panic ends only the job and is logged.
 type workers struct {
-	pool           *ants.Pool
-	taken, refused atomic.Uint64
+	pool              *ants.Pool
+	accepted, refused atomic.Uint64
 }
 
 func (w *workers) Submit(job func()) error {
@@ -39,8 +41,28 @@ func (w *workers) Submit(job func()) error {
 		w.refused.Add(1)
 		return err
 	}
-	w.taken.Add(1)
+	w.accepted.Add(1)
 	return nil
+}
+
+// answer submits a job that answers a request, by the function that it is given. If it panics before, the answer is INTERNAL.
+func (w *workers) answer(reply func(*linkpb.Response), job func(reply func(*linkpb.Response))) error {
+	var answered atomic.Bool
+	once := func(r *linkpb.Response) {
+		if !answered.Swap(true) {
+			reply(r)
+		}
+	}
+	return w.Submit(func() {
+		returned := false
+		defer func() {
+			if !returned { // the panic goes on, to the pool's log
+				once(&linkpb.Response{Code: wirepb.Code_INTERNAL})
+			}
+		}()
+		job(once)
+		returned = true
+	})
 }
 
 // pools are by name.
@@ -87,7 +109,7 @@ type PoolStatus struct {
 func (p pools) status() (all []PoolStatus) {
 	for _, name := range slices.Sorted(maps.Keys(p)) {
 		w := p[name]
-		all = append(all, PoolStatus{name, w.pool.Cap(), w.pool.Running(), w.taken.Load(), w.refused.Load()})
+		all = append(all, PoolStatus{name, w.pool.Cap(), w.pool.Running(), w.accepted.Load(), w.refused.Load()})
 	}
 	return all
 }

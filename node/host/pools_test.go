@@ -1,10 +1,17 @@
 package host
 
 import (
+	"go/ast"
+	"go/parser"
+	"go/token"
 	"log/slog"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
 )
 
 func TestFullPoolTakesNothingOfOthers(t *testing.T) {
@@ -55,4 +62,70 @@ func TestPoolPanics(t *testing.T) {
 	for pool.Submit(func() { close(done) }) != nil { // until the panicked job's worker has ended
 	}
 	<-done
+}
+
+// A request gets one answer, whenever its job panics.
+func TestAnswer(t *testing.T) {
+	said := make(lines, 1)
+	all, err := newPools(nil, slog.New(slog.NewTextHandler(said, nil)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer all.close()
+	answers := make(chan *linkpb.Response, 2)
+	submit := func(job func(reply func(*linkpb.Response))) {
+		if err := all["lookups"].answer(func(r *linkpb.Response) { answers <- r }, job); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, want := range []wirepb.Code{wirepb.Code_INTERNAL, wirepb.Code_NOT_FOUND} {
+		submit(func(reply func(*linkpb.Response)) {
+			if want != wirepb.Code_INTERNAL {
+				reply(&linkpb.Response{Code: want})
+			}
+			panic("tiles 9m9m9m")
+		})
+		if text := <-said; strings.Contains(text, "9m") || !strings.Contains(text, "TestAnswer") || len(answers) != 1 {
+			t.Fatalf("%d answers, and the log says: %s", len(answers), text)
+		}
+		if r := <-answers; r.Code != want || r.Detail != "" {
+			t.Errorf("%v, want %v alone", r, want)
+		}
+	}
+}
+
+// No job that owes somebody a reply is submitted without a care for its panic.
+func TestJobsOweNoReply(t *testing.T) {
+	files, _ := filepath.Glob("*.go")
+	set, jobs := token.NewFileSet(), 0
+	for _, name := range slices.DeleteFunc(files, func(name string) bool { return strings.HasSuffix(name, "_test.go") }) {
+		file, err := parser.ParseFile(set, name, nil, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for node := range ast.Preorder(file) {
+			call, ok := node.(*ast.CallExpr)
+			if !ok || !mentions(call.Fun, "Submit") {
+				continue
+			}
+			if jobs++; mentions(call, "reply") && !mentions(call, "Try") {
+				t.Errorf("%v: use workers.answer", set.Position(call.Pos()))
+			}
+		}
+	}
+	if jobs == 0 {
+		t.Error("no job is found")
+	}
+}
+
+// mentions reports whether a name stands in the code, other than in what is deferred.
+func mentions(code ast.Node, name string) (found bool) {
+	ast.Inspect(code, func(node ast.Node) bool {
+		if id, ok := node.(*ast.Ident); ok && id.Name == name {
+			found = true
+		}
+		_, deferred := node.(*ast.DeferStmt)
+		return !deferred
+	})
+	return found
 }

@@ -48,6 +48,10 @@ func unready(s Status, leaving bool, leader string, linked bool) (reasons []stri
 		say("the log has not finished a write for %d ms", s.Disk.StalledMS)
 	}
 	for _, g := range s.Replicas {
+		if g.Halted != "" { // which explains all else of it
+			say("group %d is halted: /status says what this binary does not know", g.Group)
+			continue
+		}
 		if g.Leader == "" {
 			say("group %d has no leader", g.Group)
 		}

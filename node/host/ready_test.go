@@ -28,6 +28,7 @@ func TestUnready(t *testing.T) {
 		"no link to":     {leader: "node-2"},
 		"a write":        {spoil: func(s *Status) { s.Disk.StalledMS = 300 }, leader: "node-2", linked: true},
 		"has no leader":  {spoil: func(s *Status) { s.Replicas[1].Leader = "" }, leader: "node-2", linked: true},
+		"is halted":      {spoil: func(s *Status) { s.Replicas[1] = GroupStatus{Halted: "level 9", Last: 1000} }, leader: "node-2", linked: true},
 		"replaying":      {spoil: func(s *Status) { s.Replicas[1].Last = 1000 }, leader: "node-2", linked: true},
 		"is not applied": {spoil: func(s *Status) { s.Replicas[1].Serving = false }, leader: "node-2", linked: true},
 	} {

@@ -81,7 +81,11 @@ func (n *node) answering(group *raftgroup.Group) raftgroup.Status {
 // named calls then with a player's name, "" = it is not known: at once, or from a worker that has asked for it.
 func (n *node) named(player game.PlayerID, then func(name string)) {
 	name, known := n.roster.Name(player)
-	if known || n.lookup.Submit(func() { then(n.roster.Names(context.Background(), player)[player]) }) != nil {
+	ask := func() {
+		defer func() { then(name) }() // after a panic too
+		name = n.roster.Names(context.Background(), player)[player]
+	}
+	if known || n.lookup.Submit(ask) != nil {
 		then(name)
 	}
 }

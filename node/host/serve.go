@@ -71,7 +71,8 @@ func (n *node) serve(asked context.Context, reg registry.Registry, self registry
 	run(n.chat.Run)
 	run(n.followWords)
 	run(func(ctx context.Context) error { n.signer.Follow(ctx, n.log); return nil })
-	run(func(ctx context.Context) error { return n.page.Serve(ctx, n.source()) })
+	n.page.started()
+	run(n.page.watch)
 
 	if newcomer(n.birth, string(n.server), n.used) {
 		n.log.Warn("this disk is new: waiting until the cluster's majority takes it in; one of two nodes is none", "server", n.server)

@@ -23,7 +23,7 @@ func (n *node) spare(req *linkpb.Request, reply func(*linkpb.Response)) {
 		reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
 		return
 	}
-	err := n.lookup.Submit(func() {
+	err := n.lookup.answer(reply, func(reply func(*linkpb.Response)) {
 		ctx, cancel := context.WithTimeout(context.Background(), offerTimeout)
 		defer cancel()
 		others := n.targets(ctx, group, nil)

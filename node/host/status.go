@@ -191,11 +191,6 @@ func (l *losses) all() []Loss {
 	return append([]Loss{}, l.list...)
 }
 
-// source is what this node's page shows.
-func (n *node) source() status.Source {
-	return status.Source{Status: func() any { return n.status() }, Missing: n.missing, More: n.faults()}
-}
-
 // status returns this node's current status.
 func (n *node) status() Status {
 	view := n.currentView()

@@ -73,7 +73,7 @@ type Roster struct {
 	mu       sync.Mutex
 	level    uint32
 	newest   coordinator.View
-	taken    uint64 // number of the last view that was
+	lastView uint64 // number of the last view that Take returned
 	informed bool   // all ended logins have been fetched once
 	revoked  token.Revocations
 	queues   []string
@@ -161,7 +161,7 @@ func (r *Roster) Take() (coordinator.View, error) {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.taken = v.Members.GetNumber()
+	r.lastView = v.Members.GetNumber()
 	return v, nil
 }
 
@@ -192,7 +192,7 @@ func (r *Roster) nowMS() uint64 { return uint64(time.Since(r.began).Milliseconds
 
 func (r *Roster) fetch(ctx context.Context) error {
 	r.mu.Lock()
-	level, ask := r.level, &coordpb.Fetch{Server: r.cfg.Server, Members: r.taken, Revoked: r.revoked.Last()}
+	level, ask := r.level, &coordpb.Fetch{Server: r.cfg.Server, Members: r.lastView, Revoked: r.revoked.Last()}
 	r.mu.Unlock()
 	if level < state.LevelLists || !r.cfg.Levels.Holds(level) { // who is halted does not say that he is there
 		return nil

@@ -63,9 +63,9 @@ type Config struct {
 
 // Server answers operators.
 type Server struct {
-	cfg   Config
-	ln    net.Listener
-	doors status.Doors
+	cfg  Config
+	ln   net.Listener
+	port status.Port
 }
 
 // New opens the port.
@@ -96,7 +96,7 @@ func (s *Server) Listener() net.Listener { return s.ln }
 func (s *Server) Addr() string { return s.ln.Addr().String() }
 
 // Stats counts who came.
-func (s *Server) Stats() status.Stats { return s.doors.Stats() }
+func (s *Server) Stats() status.Stats { return s.port.Stats() }
 
 // Close closes the port if Run has not done so.
 func (s *Server) Close() error {
@@ -109,7 +109,7 @@ func (s *Server) Close() error {
 // Run answers until ctx ends, and closes the port.
 func (s *Server) Run(ctx context.Context) error {
 	mux := s.routes()
-	return s.doors.Serve(ctx, s.ln, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	return s.port.Serve(ctx, s.ln, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		h := w.Header()
 		h.Set("Cache-Control", "no-store")
 		h.Set("X-Content-Type-Options", "nosniff")
@@ -117,14 +117,14 @@ func (s *Server) Run(ctx context.Context) error {
 		if s.cfg.Page != nil && !strings.HasPrefix(r.URL.Path, "/admin/") && s.isName(r.Host) {
 			h.Set("Content-Security-Policy", "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; object-src 'none'")
 			h.Set("Referrer-Policy", "no-referrer")
-			s.doors.Stranger(r.Context())
+			s.port.Stranger(r.Context())
 			s.cfg.Page.ServeHTTP(w, r)
 			return
 		}
 		who, p := s.admit(r)
 		if p.Status != 0 {
-			s.doors.Stranger(r.Context())
-			s.doors.Refused()
+			s.port.Stranger(r.Context())
+			s.port.Refused()
 			if p.Status == http.StatusUnauthorized {
 				h.Set("WWW-Authenticate", "Bearer")
 			}

@@ -24,7 +24,7 @@ type queue struct {
 	wake                          chan struct{} // capacity 1: something is pending
 
 	mu      sync.Mutex
-	taken   sync.Cond // for awaitRoom
+	room    sync.Cond // for awaitRoom
 	stalled bool      // awaitRoom waits
 	closed  bool
 	buf     []byte // pending
@@ -48,7 +48,7 @@ func newQueue(cfg Config) *queue {
 		maxFrame: cfg.MaxFrame, maxFrames: cfg.QueueFrames, maxBytes: cfg.QueueBytes,
 		wake: make(chan struct{}, 1),
 	}
-	q.taken.L = &q.mu
+	q.room.L = &q.mu
 	return q
 }
 
@@ -127,7 +127,7 @@ func (q *queue) take(spare []byte) []byte {
 	out := q.buf
 	q.buf, q.frames = spare[:0], 0
 	q.counted.Writes++
-	q.taken.Signal()
+	q.room.Signal()
 	return out
 }
 
@@ -145,7 +145,7 @@ func (q *queue) awaitRoom() {
 	for 2*q.frames > q.maxFrames || 2*len(q.buf) > q.maxBytes {
 		q.counted.Stalls++
 		q.stalled = true
-		q.taken.Wait()
+		q.room.Wait()
 		q.stalled = false
 	}
 }
@@ -154,7 +154,7 @@ func (q *queue) close() {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	q.closed, q.buf, q.frames = true, nil, 0
-	q.taken.Signal()
+	q.room.Signal()
 }
 
 func (q *queue) stats() QueueStats {

@@ -16,9 +16,9 @@ type early struct {
 	term, prev uint64 // of the request
 	offered    int    // entries
 
-	done  chan struct{} // closed once the rest is set
-	sent  time.Time
-	taken int // entries that the follower has stored; 0 = none, for whatever reason
+	done   chan struct{} // closed once the rest is set
+	sent   time.Time
+	stored int // entries that the follower has stored; 0 = none, for whatever reason
 }
 
 // leaderLog is the log as raft writes to it.
@@ -52,7 +52,7 @@ func (g *Group) sendAhead(entries []*raft.Log) {
 			var resp raft.AppendEntriesResponse
 			e.sent = time.Now()
 			if err := g.host.net.Peer(id).Append(uint32(g.id), req, &resp, g.done); err == nil && resp.Success {
-				e.taken = len(req.Entries)
+				e.stored = len(req.Entries)
 			}
 		}) {
 			close(e.done)
@@ -70,10 +70,10 @@ func (g *Group) answerEarly(to ServerID, req *raft.AppendEntriesRequest, resp *r
 	if e == nil || e.prev != req.PrevLogEntry {
 		return false
 	}
-	if <-e.done; e.taken == 0 {
+	if <-e.done; e.stored == 0 {
 		return false
 	}
-	req.Entries = req.Entries[:min(e.taken, len(req.Entries))]
+	req.Entries = req.Entries[:min(e.stored, len(req.Entries))]
 	last := req.PrevLogEntry + uint64(len(req.Entries))
 	resp.Term, resp.LastLog, resp.Success, resp.NoRetryBackoff = req.Term, last, true, false
 	g.noteMatched(to, req.Term, last, e.sent)

@@ -70,7 +70,7 @@ type Page struct {
 	listener net.Listener
 	token    *[sha256.Size]byte // hash of the token; nil = none
 	pprof    bool
-	doors    Doors
+	port     Port
 }
 
 // Open opens the port. It returns nil if the config has none.
@@ -129,40 +129,57 @@ func (p *Page) Stats() Stats {
 	if p == nil {
 		return Stats{}
 	}
-	return p.doors.Stats()
+	return p.port.Stats()
 }
 
 // Source is what a page shows.
 type Source struct {
 	Status  func() any      // what the process does, as JSON
 	Missing func() []string // why it could not do its work now; empty = it could
+	// Starting says what the process waits for before it can tell anything else; "" or nil = it has started. Until then it is live
+	// and not ready, and nothing else of the Source is called.
+	Starting func() string
 	// More is for whoever has the token, by http.ServeMux's patterns.
 	More map[string]http.HandlerFunc
 }
 
-// Serve answers as Doors.Serve does, and closes the port. Call it once.
+// started is h once the process has started, and 503 before.
+func (s Source) started(h http.HandlerFunc) http.HandlerFunc {
+	if s.Starting == nil {
+		return h
+	}
+	return func(w http.ResponseWriter, r *http.Request) {
+		if what := s.Starting(); what != "" {
+			http.Error(w, "starting: "+what, http.StatusServiceUnavailable)
+			return
+		}
+		h(w, r)
+	}
+}
+
+// Serve answers as Port.Serve does, and closes the port. Call it once.
 func (p *Page) Serve(ctx context.Context, s Source) error {
-	return p.doors.Serve(ctx, p.listener, p.handler(s))
+	return p.port.Serve(ctx, p.listener, p.handler(s))
 }
 
 func (p *Page) handler(s Source) http.Handler {
 	open, closed := http.NewServeMux(), http.NewServeMux()
 	open.HandleFunc("GET /livez", func(w http.ResponseWriter, _ *http.Request) { io.WriteString(w, "live\n") })
-	open.HandleFunc("GET /readyz", func(w http.ResponseWriter, _ *http.Request) { ready(w, s.Missing) })
+	open.HandleFunc("GET /readyz", s.started(func(w http.ResponseWriter, _ *http.Request) { ready(w, s.Missing) }))
 	say := func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
 		json.NewEncoder(w).Encode(s.Status())
 	}
-	closed.HandleFunc("GET /status", say)
-	closed.Handle("GET /metrics", metrics.Handler(s.Status))
+	closed.HandleFunc("GET /status", s.started(say))
+	closed.HandleFunc("GET /metrics", s.started(metrics.Handler(s.Status).ServeHTTP))
 	if p.token != nil { // who may read what is said may not do everything
-		closed.HandleFunc("POST /gc", func(w http.ResponseWriter, r *http.Request) {
+		closed.HandleFunc("POST /gc", s.started(func(w http.ResponseWriter, r *http.Request) {
 			runtime.GC()
 			runtime.GC() // what pools keep goes with the second one
 			say(w, r)
-		})
+		}))
 		for pattern, h := range s.More {
-			closed.HandleFunc(pattern, h)
+			closed.HandleFunc(pattern, s.started(h))
 		}
 	}
 	if p.pprof {
@@ -174,7 +191,7 @@ func (p *Page) handler(s Source) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		proven := p.token != nil && p.proves(r.Header.Get("Authorization"))
 		if !proven {
-			p.doors.Stranger(r.Context())
+			p.port.Stranger(r.Context())
 		}
 		switch _, probe := open.Handler(r); {
 		case probe != "":
@@ -183,10 +200,10 @@ func (p *Page) handler(s Source) http.Handler {
 			closed.ServeHTTP(w, r)
 		case p.token == nil:
 			// A page of the Web may have given its own name this address.
-			p.doors.Refused()
+			p.port.Refused()
 			http.Error(w, "ask under the name localhost, or by address", http.StatusMisdirectedRequest)
 		default:
-			p.doors.Refused()
+			p.port.Refused()
 			w.Header().Set("WWW-Authenticate", "Bearer")
 			http.Error(w, "want the header Authorization: Bearer and the token of --status-token-file", http.StatusUnauthorized)
 		}

@@ -225,7 +225,7 @@ func TestHeldConnections(t *testing.T) {
 // The address that has the most loses the oldest.
 func TestWhoIsDropped(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var d Doors
+		var d Port
 		come := func(from string) *visiting {
 			time.Sleep(time.Second)
 			v := &visiting{from: from}

@@ -19,11 +19,11 @@ const patience = 5 * time.Second
 // grace is how long answers under way may take when Serve ends.
 const grace = time.Second
 
-// Doors is a port for probes, operators and their tools, whatever is served there. The zero value is ready.
+// Port is a port for probes, operators and their tools, whatever is served there. The zero value is ready.
 //
 // No more than 64 connections are open. Of too many the oldest is closed, of the address that has the
 // most, so whoever holds them all keeps nobody else out.
-type Doors struct {
+type Port struct {
 	mu               sync.Mutex
 	open             map[net.Conn]*visitor
 	dropped, refused uint64
@@ -33,7 +33,7 @@ type Doors struct {
 
 // Serve answers until ctx ends, and closes the listener. Answers under way are finished before it returns:
 // what they speak of is about to be closed. The error is nil when ctx ended it. Call it once.
-func (d *Doors) Serve(ctx context.Context, l net.Listener, h http.Handler) error {
+func (p *Port) Serve(ctx context.Context, l net.Listener, h http.Handler) error {
 	server := &http.Server{
 		Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if r.ContentLength != 0 {
@@ -42,7 +42,7 @@ func (d *Doors) Serve(ctx context.Context, l net.Listener, h http.Handler) error
 			}
 			h.ServeHTTP(w, r)
 		}),
-		ConnState: d.changed,
+		ConnState: p.changed,
 		// No ReadTimeout: it would end the context of a profile. Bodies have their own.
 		ReadHeaderTimeout: patience, WriteTimeout: patience, IdleTimeout: 2 * patience, MaxHeaderBytes: 8 << 10,
 		// net/http reports here what clients do wrong; anybody could fill a log with it.
@@ -66,7 +66,7 @@ func (d *Doors) Serve(ctx context.Context, l net.Listener, h http.Handler) error
 }
 
 // Stranger makes somebody who has no token wait: all of them together get an answer every 5 ms.
-func (d *Doors) Stranger(ctx context.Context) { d.strangers.wait(ctx) }
+func (p *Port) Stranger(ctx context.Context) { p.strangers.wait(ctx) }
 
 type visitor struct {
 	from  string // address without the port
@@ -74,52 +74,52 @@ type visitor struct {
 }
 
 // changed is the server's ConnState.
-func (d *Doors) changed(conn net.Conn, state http.ConnState) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
+func (p *Port) changed(conn net.Conn, state http.ConnState) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
 	switch state {
 	case http.StateNew:
-		if d.open == nil {
-			d.open = make(map[net.Conn]*visitor)
+		if p.open == nil {
+			p.open = make(map[net.Conn]*visitor)
 		}
 		from, _, _ := net.SplitHostPort(conn.RemoteAddr().String())
-		d.open[conn] = &visitor{from: from, since: time.Now()}
-		if len(d.open) > maxConns {
-			d.dropLocked()
+		p.open[conn] = &visitor{from: from, since: time.Now()}
+		if len(p.open) > maxConns {
+			p.dropLocked()
 		}
 	case http.StateClosed, http.StateHijacked:
-		delete(d.open, conn)
+		delete(p.open, conn)
 	}
 }
 
 // dropLocked closes the oldest connection of the address that has the most.
-func (d *Doors) dropLocked() {
+func (p *Port) dropLocked() {
 	held := make(map[string]int)
-	for _, v := range d.open {
+	for _, v := range p.open {
 		held[v.from]++
 	}
 	var worst net.Conn
 	var w *visitor
-	for conn, v := range d.open {
+	for conn, v := range p.open {
 		if w == nil || held[v.from] > held[w.from] || held[v.from] == held[w.from] && v.since.Before(w.since) {
 			worst, w = conn, v
 		}
 	}
-	delete(d.open, worst)
-	d.dropped++
+	delete(p.open, worst)
+	p.dropped++
 	worst.Close()
 }
 
 // Refused counts a request without the token, or under a name that is not this machine's.
-func (d *Doors) Refused() {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.refused++
+func (p *Port) Refused() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.refused++
 }
 
 // Stats counts who came.
-func (d *Doors) Stats() Stats {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	return Stats{Conns: len(d.open), Dropped: d.dropped, Refused: d.refused}
+func (p *Port) Stats() Stats {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return Stats{Conns: len(p.open), Dropped: p.dropped, Refused: p.refused}
 }
