@@ -69,6 +69,9 @@ func climb(ctx context.Context, on target.Target, deals int, cfg bots.Config) (*
 	if on.Addr != "" {
 		on.State = ""
 	}
+	if err := on.Check("bots"); err != nil {
+		return nil, err
+	}
 	addr, _, err := on.Find()
 	a, errA := game.ParseStrength(cfg.A)
 	b, errB := game.ParseStrength(cfg.B)

@@ -70,7 +70,7 @@ func failoverCommand(p *process.Process) *cobra.Command {
 	flags.StringVar(&cfg.Addr, "addr", "", "gateways, as in bench swarm (default: those of the state file)")
 	flags.IntVar(&cfg.Tries, "tries", 20, "faults that hit moves in flight; others are repeated")
 	flags.StringVar(&fault, "fault", "kill", "kill, kill:5s to keep it away so long, term or term:5s to ask it to end, stop:5s to stop it for a while, wipe to lose a node's disk, none to see what players wait without a fault; several with commas take turns, --tries of each (none,term,kill); of a cluster built with -tags faults also disk-error, disk-full or disk-stall:2s")
-	flags.StringVar(&role, "role", "any", "victim: any (node), leader (of a shard), coordinator, follower, gateway, database, registry or all (at once)")
+	flags.StringVar(&role, "role", "any", "victim: any (node), leader (of a shard), coordinator, follower (made by killing and starting a node beforehand), gateway, database, registry or all (at once)")
 	flags.IntVar(&cfg.Players, "players", 200, "players")
 	flags.Uint32Var(&cfg.Hands, "hands", 1, "hands a round; without the database no round ends")
 	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean thinking time, exponential; 0 = at once")

@@ -214,7 +214,7 @@ func (c Config) withDefaults() (Config, error) {
 		return c.turnsWithDefaults()
 	}
 	if c.State == "" {
-		return c, errors.New("failover: Config.State is empty")
+		return c, errors.New("failover: name the state file of the cluster: --state FILE")
 	}
 	if c.Tries < 0 || c.Fault.Stop < 0 || c.Fault.Down < 0 || c.Players < 0 || c.Pace < 0 || c.Warmup < 0 || c.Calm < 0 || c.Heal < 0 {
 		return c, errors.New("failover: nothing may be below zero")

@@ -89,9 +89,9 @@ func costs(s report.Summary) Table {
 	t := Table{Title: "Costs and refusals"}
 	add := func(name, value string) { t.Rows = append(t.Rows, []string{name, value}) }
 	c := s.CPUPerMove
-	add("Processor time a move: nodes", report.Number(c.Nodes)+" µs")
-	add("gateways", report.Number(c.Gateway)+" µs")
-	add("players", report.Number(c.Swarm)+" µs")
+	add("Processor time a move: nodes", report.Spent(c.Nodes))
+	add("gateways", report.Spent(c.Gateway))
+	add("players", report.Spent(c.Swarm))
 	if s.Elections != nil {
 		add("New leaders of a group", fmt.Sprint(*s.Elections))
 	}

@@ -48,7 +48,7 @@ func (s Summary) Print(out io.Writer) error {
 		fmt.Fprintf(w, "unreachable\t%d prompts timed out while their players could not answer\n", s.PromptsUnreachable)
 	}
 	c := s.CPUPerMove
-	fmt.Fprintf(w, "CPU a move\tgateway %.0f µs, nodes %.0f µs, swarm %.0f µs\n", c.Gateway, c.Nodes, c.Swarm)
+	fmt.Fprintf(w, "CPU a move\tgateway %s, nodes %s, swarm %s\n", Spent(c.Gateway), Spent(c.Nodes), Spent(c.Swarm))
 	for _, what := range s.NotAudited {
 		fmt.Fprintf(w, "not audited\t%s\n", what)
 	}
@@ -99,4 +99,12 @@ func WriteJSON(file string, v any) error {
 		return err
 	}
 	return os.WriteFile(file, append(text, '\n'), 0o644)
+}
+
+// Spent writes a figure of CPU with its unit. No move is free, so 0 means that nobody told.
+func Spent(micros float64) string {
+	if micros == 0 {
+		return "not measured"
+	}
+	return fmt.Sprintf("%.0f µs", micros)
 }

@@ -97,7 +97,7 @@ func (o Outages) String() string {
 	if o.LongestMS > 0 {
 		text += fmt.Sprintf(" (%s)", o.Cause)
 	}
-	text += fmt.Sprintf("; median player %.1f", o.ByPlayerMS.P50)
+	text += fmt.Sprintf("; median player %.1f", min(o.ByPlayerMS.P50, o.LongestMS)) // the histogram rounds up
 	if o.Felt > 0 {
 		text += fmt.Sprintf("; %d players for 1 s or more", o.Felt)
 	}

@@ -36,7 +36,7 @@ type Target struct {
 // Check says what is missing. The error begins with the name of whoever asks.
 func (t Target) Check(who string) error {
 	if t.State == "" && t.Addr == "" {
-		return fmt.Errorf("%s: neither a state file nor the address of a gateway is given", who)
+		return fmt.Errorf("%s: say where the cluster is: --addr HOST:PORT of a gateway, or --state FILE", who)
 	}
 	if t.Addr != "" {
 		if _, err := endpoint.New(t.Addr, endpoint.Config{}); err != nil {

@@ -101,6 +101,7 @@ func (p *Process) prepare(root *cobra.Command, name string) {
 	root.Version = Version()
 	root.SetVersionTemplate("{{.Name}} {{.Version}}\n")
 	root.SetFlagErrorFunc(p.explain)
+	markUsage(root)
 	p.Log.AddFlags(root.PersistentFlags())
 	if p.Role != "" {
 		p.readSettings(root)
@@ -162,6 +163,21 @@ type usageError struct{ error }
 
 func (e usageError) Unwrap() error { return e.error }
 
+// markUsage makes wrong arguments a usageError, in cmd and all commands below it.
+func markUsage(cmd *cobra.Command) {
+	if check := cmd.Args; check != nil {
+		cmd.Args = func(cmd *cobra.Command, args []string) error {
+			if err := check(cmd, args); err != nil {
+				return usageError{err}
+			}
+			return nil
+		}
+	}
+	for _, sub := range cmd.Commands() {
+		markUsage(sub)
+	}
+}
+
 // NoArgs is a cobra.Command's Args: the command has flags only.
 func NoArgs(cmd *cobra.Command, args []string) error {
 	if len(args) == 0 {
@@ -172,9 +188,9 @@ func NoArgs(cmd *cobra.Command, args []string) error {
 		if near := cmd.SuggestionsFor(args[0]); len(near) > 0 {
 			hint = "did you mean " + near[0] + "?"
 		}
-		return usageError{fmt.Errorf("unknown command %q; %s", args[0], hint)}
+		return fmt.Errorf("unknown command %q; %s", args[0], hint)
 	}
-	return usageError{fmt.Errorf("unexpected argument %q; all of %s's settings are flags, see: %[2]s --help", args[0], cmd.CommandPath())}
+	return fmt.Errorf("unexpected argument %q; all of %s's settings are flags, see: %[2]s --help", args[0], cmd.CommandPath())
 }
 
 // explain adds to an error of the flags what to type instead.

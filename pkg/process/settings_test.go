@@ -223,6 +223,21 @@ func TestImpossibleNumbers(t *testing.T) {
 	}
 }
 
+// Wrong arguments end with the status of a wrong command line, however deep the command and whatever checks them.
+func TestWrongArguments(t *testing.T) {
+	program := func(*Process) *cobra.Command {
+		root, sub := &cobra.Command{}, &cobra.Command{Use: "sub"}
+		sub.AddCommand(&cobra.Command{Use: "deep", Args: cobra.ExactArgs(1), Run: func(*cobra.Command, []string) {}})
+		root.AddCommand(sub)
+		return root
+	}
+	for line, want := range map[string]int{"bench sub deep": 2, "bench sub deep one": 0, "bench sub deep one two": 2} {
+		if got := run(program, strings.Fields(line)); got != want {
+			t.Errorf("%s: status %d, want %d", line, got, want)
+		}
+	}
+}
+
 // SIGHUP reads the file again: what can change does, the rest is named, and a broken file changes nothing.
 func TestChangedSettings(t *testing.T) {
 	dir := t.TempDir()
