@@ -176,6 +176,7 @@ func (n *fakeNode) request(c *link.Conn, r *linkpb.Request) {
 type fakeRegistry struct {
 	registered chan registry.Instance
 	left       chan string
+	away       error // of leaving
 
 	mu      sync.Mutex
 	current registry.Snapshot
@@ -239,7 +240,7 @@ type registration struct {
 
 func (r registration) Close(context.Context) error {
 	r.b.left <- r.id
-	return nil
+	return r.b.away
 }
 
 func receive[T any](t *testing.T, from <-chan T) T {

@@ -133,10 +133,11 @@ func (e *Edge) Run(ctx context.Context) (err error) {
 	e.api.Part()
 	left := make(chan error, 1)
 	background.Go(func() {
-		err := deregister(inner, registration)
+		e.deregister(inner, registration)
+		var err error
 		if next != nil {
 			pages.close()
-			err = errors.Join(err, e.succeeded(next))
+			err = e.succeeded(next)
 		}
 		left <- err
 	})
@@ -179,13 +180,16 @@ func closed(c <-chan struct{}) bool {
 // farewell bounds the last words to clients, and to the registry.
 const farewell = 2 * time.Second
 
-func deregister(ctx context.Context, r registry.Registration) error {
+// deregister leaves the registry. If that is away, the gateway has still ended in order.
+func (e *Edge) deregister(ctx context.Context, r registry.Registration) {
 	if r == nil {
-		return nil
+		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, farewell)
 	defer cancel()
-	return r.Close(ctx)
+	if err := r.Close(ctx); err != nil {
+		e.cfg.Logger.Info("the registry's entry is left to expire", "error", err)
+	}
 }
 
 // goAway serves whoever was let in until he has gone elsewhere, for at most Config.Drain: also who is in the midst of a handshake, or of a request

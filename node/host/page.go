@@ -14,6 +14,7 @@ type page struct {
 	*status.Page
 	waitsFor atomic.Value // string; "" = the node has started
 	failed   chan error   // capacity 1
+	end      context.CancelFunc
 }
 
 // serve answers until stop is called, which waits for the answers under way.
@@ -21,11 +22,11 @@ func (p *page) serve(ctx context.Context, s status.Source) (stop func()) {
 	p.failed = make(chan error, 1)
 	p.waits("opening its stores")
 	s.Starting = func() string { return p.waitsFor.Load().(string) }
-	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx)) // a node that leaves says so
+	ctx, p.end = context.WithCancel(context.WithoutCancel(ctx)) // a node that leaves says so
 	var running sync.WaitGroup
 	running.Go(func() { p.failed <- p.Serve(ctx, s) })
 	return func() {
-		cancel()
+		p.end()
 		running.Wait()
 	}
 }
@@ -36,8 +37,9 @@ func (p *page) waits(what string) { p.waitsFor.Store(what) }
 // started makes the page tell all from now on.
 func (p *page) started() { p.waits("") }
 
-// watch returns the error of the port, or nil when ctx ends.
+// watch returns the error of the port, or nil when ctx ends. The page then ends beside the node's other parts, not after them.
 func (p *page) watch(ctx context.Context) error {
+	defer p.end()
 	select {
 	case <-ctx.Done():
 		return nil

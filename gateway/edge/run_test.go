@@ -1,0 +1,31 @@
+package edge
+
+import (
+	"context"
+	"errors"
+	"testing"
+
+	"teahouse/pkg/peer"
+	"teahouse/pkg/peer/peertest"
+)
+
+// A gateway that is asked to end has not failed because its registry is away.
+func TestEndsWithoutRegistry(t *testing.T) {
+	signer, reg := newSigner(t), newFakeRegistry()
+	reg.show(startNode(t, "node-a", 1, signer))
+	reg.away = errors.New("connection refused")
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	ended := make(chan error, 1)
+	go func() {
+		ended <- Run(ctx, Config{
+			Transport: peertest.Transport(t, peer.RoleGateway, "gateway-1"), Listen: "127.0.0.1:0", Registry: reg, Verifier: signer.Verifier(), Drain: -1,
+		})
+	}()
+	receive(t, reg.registered)
+	cancel()
+	receive(t, reg.left)
+	if err := receive(t, ended); err != nil {
+		t.Error(err)
+	}
+}
