@@ -285,11 +285,16 @@ func TestRevoked(t *testing.T) {
 		t.Errorf("the dialer believes a revoked acceptor: %v", err)
 	}
 	acceptor.Revoke(nil)
-	acceptor.live.mu.Lock()
-	n := len(acceptor.live.conns)
-	acceptor.live.mu.Unlock()
-	if n > 2 {
-		t.Errorf("%d connections are kept in sight", n)
+	// All have ended by now, but the acceptor closes its side only once it has read that.
+	kept := func() int {
+		acceptor.live.mu.Lock()
+		defer acceptor.live.mu.Unlock()
+		return len(acceptor.live.conns)
+	}
+	for deadline := time.Now().Add(time.Minute); kept() > 0; runtime.Gosched() {
+		if time.Now().After(deadline) {
+			t.Fatalf("%d connections are kept in sight", kept())
+		}
 	}
 }
 
