@@ -267,11 +267,18 @@ func TestMemory(t *testing.T) {
 // TestRun: Run leaves nothing behind.
 func TestRun(t *testing.T) {
 	want := fmt.Errorf("an end")
-	if err := Run(t.Context(), nil, func(ctx context.Context) error {
-		if ctx.Err() != nil {
-			t.Error("it ended before it began")
-		}
+	hungUp := make(chan struct{})
+	if err := Run(t.Context(), func() { close(hungUp) }, func(ctx context.Context) error {
+		// Two signals may arrive in either order, and a SIGHUP that comes after Run ends the process.
 		syscall.Kill(os.Getpid(), syscall.SIGHUP)
+		select {
+		case <-hungUp:
+		case <-time.After(time.Minute):
+			t.Error("SIGHUP had no effect")
+		}
+		if ctx.Err() != nil {
+			t.Error("it ended before it was asked to")
+		}
 		syscall.Kill(os.Getpid(), syscall.SIGTERM)
 		select {
 		case <-ctx.Done():
