@@ -256,7 +256,7 @@ func TestRates(t *testing.T) {
 func TestStory(t *testing.T) {
 	run(t, func(c *cluster, b *Board) {
 		now := time.Now()
-		b.note(func(s *story) { s.killing(now, "node-2") })
+		b.note(func(s *story) { s.killing(now, "node-2", Own{Resent: 10}) })
 		at := func(ms int) time.Time { return now.Add(time.Duration(ms) * time.Millisecond) }
 		c.change(func() {
 			c.turns = []upstream.Turn{
@@ -271,7 +271,7 @@ func TestStory(t *testing.T) {
 		for _, h := range b.View().Events {
 			got = append(got, fmt.Sprintf("%s %s %d %d %d", h.Kind, h.Node, h.TookUS/1000, h.Groups, h.Resent))
 		}
-		want := []string{"link back node-2 0 0 0", "settled  7 0 3", "new leader node-3 7 0 0", "new leader node-3 6 0 0", "link lost node-2 8 2 0", "killed node-2 0 0 0"}
+		want := []string{"link back node-2 0 0 0", "settled  15 0 3", "new leader node-3 7 0 0", "new leader node-3 6 0 0", "link lost node-2 8 2 0", "killed node-2 0 0 0"}
 		if !slices.Equal(got, want) {
 			t.Errorf("%q, want %q", got, want)
 		}
@@ -282,6 +282,39 @@ func TestStory(t *testing.T) {
 			t.Errorf("%d lines are kept, %d shown", len(b.story.lines), len(b.View().Events))
 		}
 	})
+}
+
+// The end of a link and the news of successors come over different connections: in whatever order, a kill is told to its end, once.
+func TestStoryInEveryOrder(t *testing.T) {
+	const groups = 3
+	now := time.Now()
+	for early := range groups + 1 { // so many successors are heard of before the link is found lost
+		var s story
+		s.killing(now, "node-2", Own{Resent: 10})
+		last := upstream.Turn{At: now, Resent: 10}
+		var turns []upstream.Turn
+		next := func(turn upstream.Turn) {
+			turn.At, turn.Resent = last.At.Add(time.Millisecond), last.Resent+turn.Resent
+			turns, last = append(turns, turn), turn
+		}
+		lost := upstream.Turn{Kind: upstream.LinkLost, Node: "node-2"}
+		for group := range game.GroupID(groups) {
+			if int(group) < early {
+				next(upstream.Turn{Kind: upstream.NewLead, Node: "node-1", Group: group, Resent: 1})
+			} else {
+				lost.Without = append(lost.Without, group)
+			}
+		}
+		next(lost)
+		for i, group := range lost.Without {
+			next(upstream.Turn{Kind: upstream.NewLead, Node: "node-1", Group: group, Gap: time.Duration(i+1) * time.Millisecond, Resent: 1})
+		}
+		s.follow(turns)
+		end := slices.IndexFunc(s.lines, func(h Happening) bool { return h.Kind == settled })
+		if end != len(s.lines)-1 || s.lines[end].Resent != groups || s.lines[end].TookUS != last.At.Sub(now).Microseconds() {
+			t.Errorf("%d early: %+v", early, s.lines)
+		}
+	}
 }
 
 // A huge cluster is asked in turns, and what is sent of it stays readable.
@@ -318,8 +351,8 @@ func TestClosedGroupsAreNotWaitedFor(t *testing.T) {
 	var s story
 	s.follow([]upstream.Turn{{Number: 1, Kind: upstream.LinkLost, Node: "node-1", Without: []game.GroupID{3, 4}}})
 	s.closed([]upstream.Lead{{Group: 4}})
-	s.follow([]upstream.Turn{{Number: 2, Kind: upstream.NewLead, Group: 4, Node: "node-2"}})
-	if last := s.lines[len(s.lines)-1]; last.Kind != settled {
+	s.follow([]upstream.Turn{{Number: 2, At: time.Now(), Kind: upstream.NewLead, Group: 4, Node: "node-2", Gap: time.Millisecond}})
+	if last := s.lines[len(s.lines)-1]; last.Kind != settled || last.TookUS != 1000 {
 		t.Errorf("the last line is %+v", last)
 	}
 }

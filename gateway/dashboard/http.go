@@ -36,7 +36,8 @@ func (b *Board) Routes(mux *http.ServeMux) {
 			toys.ServeHTTP(w, r)
 		})
 		b.toy(toys, "kill", killed, func(ctx context.Context, name string) (string, error) {
-			b.note(func(s *story) { s.killing(time.Now(), name) }) // its link may be lost before Kill returns
+			own := b.cfg.Own()
+			b.note(func(s *story) { s.killing(time.Now(), name, own) }) // its link may be lost before Kill returns
 			at, err := demo.Kill(ctx, name)
 			b.note(func(s *story) { s.killedAt(at, name) })
 			return name, err

@@ -29,9 +29,9 @@ type Happening struct {
 	Term   uint64       `json:"term"`
 	Groups int          `json:"groups"` // without a leader, from now on
 	// TookUS is, for a lost link, how long after the kill it was found; for a new leader, for how long the group had none; when all is settled, the
-	// longest of these times; when a process was started or added, how long that took. 0 = not known.
+	// longest of these times, or the time since the kill if there was one; when a process was started or added, how long that took. 0 = not known.
 	TookUS  int64  `json:"took_us"`
-	Resent  uint64 `json:"resent"`  // when all is settled: calls that were sent again since the link was lost
+	Resent  uint64 `json:"resent"`  // when all is settled: calls that were sent again since the fault began
 	Unknown uint64 `json:"unknown"` // the same, that nobody answered
 }
 
@@ -42,13 +42,19 @@ const kept, shown = 200, 50
 type story struct {
 	read   uint64 // number of the last turn
 	number uint64
-	lines  []Happening // oldest first
-	kills  map[string]time.Time
+	lines  []Happening      // oldest first
+	kills  map[string]onset // by node, until its link is found lost
 
 	// The fault that is not over yet.
-	without         map[game.GroupID]bool
-	longest         time.Duration
-	resent, unknown uint64 // at its beginning
+	began   onset
+	without map[game.GroupID]bool
+	longest time.Duration
+}
+
+// onset is the beginning of a fault.
+type onset struct {
+	killed          time.Time // zero = not by an operator, so nobody knows when
+	resent, unknown uint64    // until then
 }
 
 func (s *story) add(at time.Time, h Happening) {
@@ -61,11 +67,11 @@ func (s *story) add(at time.Time, h Happening) {
 }
 
 // killing remembers when an operator has killed a process.
-func (s *story) killing(at time.Time, name string) {
+func (s *story) killing(at time.Time, name string, own Own) {
 	if s.kills == nil || len(s.kills) >= kept {
-		s.kills = make(map[string]time.Time)
+		s.kills = make(map[string]onset)
 	}
-	s.kills[name] = at
+	s.kills[name] = onset{at, own.Resent, own.Unknown}
 	s.add(at, Happening{Kind: killed, Node: name})
 }
 
@@ -75,14 +81,15 @@ func (s *story) killedAt(at time.Time, name string) {
 	for i >= 0 && (s.lines[i].Kind != killed || s.lines[i].Node != name) {
 		i--
 	}
-	_, open := s.kills[name]
+	kill, open := s.kills[name]
 	switch {
 	case i < 0:
 	case at.IsZero():
 		s.lines = slices.Delete(s.lines, i, i+1)
 		delete(s.kills, name)
 	case open:
-		s.lines[i].AtMS, s.kills[name] = at.UnixMilli(), at
+		kill.killed = at
+		s.lines[i].AtMS, s.kills[name] = at.UnixMilli(), kill
 	}
 }
 
@@ -97,34 +104,40 @@ func (s *story) follow(turns []upstream.Turn) {
 	for _, t := range turns {
 		s.read = t.Number
 		h := Happening{Kind: t.Kind, Node: t.Node, Group: t.Group, Term: t.Term, Groups: len(t.Without), TookUS: t.Gap.Microseconds()}
+		var ends bool // the fault, if no group is left without a leader
 		switch t.Kind {
 		case upstream.LinkLost:
-			if at, ok := s.kills[t.Node]; ok {
-				h.TookUS = max(t.At.Sub(at).Microseconds(), 1)
+			began := onset{resent: t.Resent, unknown: t.Expired}
+			if kill, ok := s.kills[t.Node]; ok {
+				// A kill is told to its end even if no group is missed: a busy gateway reads of the successors first.
+				began, ends = kill, true
+				h.TookUS = max(t.At.Sub(kill.killed).Microseconds(), 1)
 				delete(s.kills, t.Node)
 			}
 			if len(s.without) == 0 {
-				s.without, s.longest, s.resent, s.unknown = make(map[game.GroupID]bool), 0, t.Resent, t.Expired
+				s.began, s.without, s.longest = began, make(map[game.GroupID]bool), 0
 			}
 			for _, group := range t.Without {
 				s.without[group] = true
 			}
 		case upstream.NewLead:
-			if len(s.without) > 0 {
-				s.longest = max(s.longest, t.Gap)
-			}
-			if !s.without[t.Group] {
-				break
-			}
+			s.longest, ends = max(s.longest, t.Gap), s.without[t.Group]
 			delete(s.without, t.Group)
-			if len(s.without) == 0 {
-				s.add(t.At, h)
-				s.add(t.At, Happening{Kind: settled, TookUS: s.longest.Microseconds(), Resent: t.Resent - s.resent, Unknown: t.Expired - s.unknown})
-				continue
-			}
 		}
 		s.add(t.At, h)
+		if ends && len(s.without) == 0 {
+			s.settle(t)
+		}
 	}
+}
+
+// settle tells what the fault has cost that ends with t.
+func (s *story) settle(t upstream.Turn) {
+	took := s.longest
+	if !s.began.killed.IsZero() { // players wait from then on, not from when the gateway has noticed
+		took = max(took, t.At.Sub(s.began.killed))
+	}
+	s.add(t.At, Happening{Kind: settled, TookUS: took.Microseconds(), Resent: t.Resent - s.began.resent, Unknown: t.Expired - s.began.unknown})
 }
 
 // newest returns the lines that pages show.

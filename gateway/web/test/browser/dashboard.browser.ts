@@ -8,9 +8,9 @@ test("an operator kills a node, reads what it has cost, and starts it again", as
   const look: Look = { size: "1440x900", theme: "night", language: "en" };
   const { page, errors } = await open(on.browser, look);
   await page.goto(on.cluster.dashboard);
-  await page.getByText("leads").first().waitFor();
-  expect(page.url()).not.toContain("token");
   const node = page.locator('[data-name="node-2"]');
+  await node.getByText(/leads [1-9]/).waitFor();
+  expect(page.url()).not.toContain("token");
 
   // A click kills nobody; who uses the keyboard presses twice.
   const hold = node.locator(".danger");
