@@ -79,7 +79,7 @@ func run(command func(*Process) *cobra.Command, args []string) int {
 	root := command(p)
 	p.prepare(root, filepath.Base(args[0]))
 	root.SetArgs(args[1:])
-	err := Run(context.Background(), p.hangup, root.ExecuteContext)
+	err := Run(context.Background(), p.hangup, func(ctx context.Context) error { return execute(ctx, root) })
 	if log := p.log.Load(); log != nil {
 		log.Close()
 	}
@@ -91,6 +91,19 @@ func run(command func(*Process) *cobra.Command, args []string) int {
 		return 2
 	}
 	return 1
+}
+
+// execute runs the command that the line names. Where cobra only prints, a version or the help of a command that does nothing itself, it
+// looks at no argument: so that is done here.
+func execute(ctx context.Context, root *cobra.Command) error {
+	cmd, err := root.ExecuteContextC(ctx)
+	if err != nil || cmd.Flags().Changed("help") || cmd.Runnable() && !cmd.Flags().Changed("version") {
+		return err
+	}
+	if err := NoArgs(cmd, cmd.Flags().Args()); err != nil {
+		return usageError{err}
+	}
+	return nil
 }
 
 // prepare gives root what all programs have.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -226,12 +227,17 @@ func TestImpossibleNumbers(t *testing.T) {
 // Wrong arguments end with the status of a wrong command line, however deep the command and whatever checks them.
 func TestWrongArguments(t *testing.T) {
 	program := func(*Process) *cobra.Command {
-		root, sub := &cobra.Command{}, &cobra.Command{Use: "sub"}
+		root, sub := &cobra.Command{Args: NoArgs, Run: func(*cobra.Command, []string) {}}, &cobra.Command{Use: "sub"}
+		root.SetOut(io.Discard)
 		sub.AddCommand(&cobra.Command{Use: "deep", Args: cobra.ExactArgs(1), Run: func(*cobra.Command, []string) {}})
 		root.AddCommand(sub)
 		return root
 	}
-	for line, want := range map[string]int{"bench sub deep": 2, "bench sub deep one": 0, "bench sub deep one two": 2} {
+	for line, want := range map[string]int{
+		"bench sub deep": 2, "bench sub deep one": 0, "bench sub deep one two": 2,
+		"bench sub": 0, "bench sub stray": 2, "bench sub deep one --help": 0,
+		"bench --version": 0, "bench --version stray": 2, "bench completion stray": 2,
+	} {
 		if got := run(program, strings.Fields(line)); got != want {
 			t.Errorf("%s: status %d, want %d", line, got, want)
 		}
