@@ -92,8 +92,17 @@ func (a *Added) String() string {
 
 // String is a line of the summary.
 func (t Turn) String() string {
-	return fmt.Sprintf("%-10s  %d tries  at the fault: gap %v (%.2f of the last fault's), outage %v (%.2f)%v  until healed: gap %v  all leaders %v",
-		t.Fault, t.Tries, t.FaultGap, t.Ratio, t.FaultOut, t.OutRatio, t.Added, t.HealGap, t.All)
+	if t.Tries == 0 {
+		return fmt.Sprintf("%-10s  not tried", t.Fault)
+	}
+	share := func(ratio float64, of string) string {
+		if ratio == 0 { // nothing to compare with
+			return ""
+		}
+		return fmt.Sprintf(" (%.2f%s)", ratio, of)
+	}
+	return fmt.Sprintf("%-10s  %d tries  at the fault: gap %v%s, outage %v%s%v  until healed: gap %v  all leaders %v",
+		t.Fault, t.Tries, t.FaultGap, share(t.Ratio, " of the last fault's"), t.FaultOut, share(t.OutRatio, ""), t.Added, t.HealGap, t.All)
 }
 
 func (r *Result) summarizeTurns(turns []Fault) {

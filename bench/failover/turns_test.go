@@ -39,6 +39,14 @@ func TestTurns(t *testing.T) {
 	if len(r.Turns) != 2 || r.Turns[0].Ratio != 0.25 || r.Turns[0].OutRatio != 0.5 || r.Turns[1].Ratio != 1 || r.Turns[0].Tries != 1 {
 		t.Errorf("%+v", r.Turns)
 	}
+	if line := r.Turns[0].String(); !strings.Contains(line, " (0.25 of the last fault's), ") || !strings.Contains(line, " (0.50)  until") {
+		t.Error(line)
+	}
+	r = Result{Tries: r.Tries[:1]} // it was stopped
+	r.summarizeTurns(faults)
+	if first, last := r.Turns[0].String(), r.Turns[1].String(); strings.Contains(first, "(0.00") || !strings.HasSuffix(last, "not tried") {
+		t.Errorf("%s\n%s", first, last)
+	}
 }
 
 func TestAdded(t *testing.T) {
@@ -63,7 +71,7 @@ func TestAdded(t *testing.T) {
 		var said []string
 		for _, turn := range r.Turns {
 			said = append(said, turn.Added.String())
-			if line := turn.String(); !strings.Contains(line, ")"+turn.Added.String()+"  until healed") {
+			if line := turn.String(); turn.Tries > 0 && !strings.Contains(line, turn.Added.String()+"  until healed") {
 				t.Errorf("%s: the line is %q", c.name, line)
 			}
 		}

@@ -105,3 +105,11 @@ func TestPrint(t *testing.T) {
 		}
 	}
 }
+
+func TestSpent(t *testing.T) {
+	for micros, want := range map[float64]string{0: "not measured", 41.6: "42 µs"} {
+		if got := Spent(micros); got != want {
+			t.Errorf("%v: %q, want %q", micros, got, want)
+		}
+	}
+}
