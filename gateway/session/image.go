@@ -109,6 +109,7 @@ func (h *Hub) adopted(from Visitor, m *imagepb.Session, now time.Time) (*session
 		if s.begun = before(m.Begun); s.begun == 0 {
 			s.begun = 1
 		}
+		s.input().kept = true // so that the first whole frame stops that clock: the input may hold some that have waited behind a call
 	}
 	if len(m.Output) > 0 {
 		s.out.buf = &m.Output

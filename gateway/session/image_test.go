@@ -81,6 +81,7 @@ type talk struct {
 
 	cut     int  // the session is passed on before this byte of the client's; -1 = never
 	stalled bool // the message in which that happens finds a client who does not read
+	waits   bool // the rest of that message is read, and waits behind an open call
 	sent    int
 	known   int // where messages begin that are all the same
 	moved   bool
@@ -153,6 +154,11 @@ func (k *talk) move() {
 	k.moved = true
 	leavers := k.hub.Leavers()
 	leavers.ask(1)
+	if k.waits && k.s.caller != nil {
+		k.s.calls++
+		k.s.Input(k.conn)
+		k.s.calls--
+	}
 	k.s.Input(k.conn) // the turn that it has asked for
 	left := leavers.Next(k.t.Context(), 1)
 	leavers.Stop()
@@ -189,8 +195,10 @@ func (k *talk) client(e *wirepb.Envelope) {
 	if here := k.cut - k.sent; here >= 0 && here < len(b) {
 		k.conn.stalled = k.stalled
 		k.bytes(b[:here])
+		if b = b[here:]; k.waits {
+			k.conn.in, k.sent, b = b, k.sent+len(b), nil
+		}
 		k.move()
-		b = b[here:]
 	}
 	k.bytes(b)
 }
@@ -317,7 +325,7 @@ func TestImageAtAnyByte(t *testing.T) {
 				if cut > whole.known+100 {
 					step = 31
 				}
-				k := &talk{t: t, say: c.say, cut: cut, stalled: cut%2 == 1, verifier: verifier}
+				k := &talk{t: t, say: c.say, cut: cut, stalled: cut%2 == 1, waits: cut%4 > 1, verifier: verifier}
 				if got := k.run(c.framer()); !k.moved || !bytes.Equal(got, want) {
 					same := 0
 					for same < min(len(got), len(want)) && got[same] == want[same] {
