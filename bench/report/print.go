@@ -35,6 +35,9 @@ func (s Summary) Print(out io.Writer) error {
 		connections += fmt.Sprintf("; %d changed gateways as planned", s.Departures)
 	}
 	fmt.Fprintf(w, "connections\t%s\n", connections)
+	for _, cause := range slices.Sorted(maps.Keys(s.LostBy)) {
+		fmt.Fprintf(w, "lost\t%d by %s\n", s.LostBy[cause], cause)
+	}
 	if n := s.Notices; n != (Notices{}) {
 		fmt.Fprintf(w, "told\t%d that nobody runs their table, %d that it passes to another node\n", n.Waiting, n.Moving)
 	}

@@ -29,6 +29,7 @@ type Summary struct {
 	LongestOutageMS float64        `json:"longest_outage_ms"`
 	Outages         Outages        `json:"outages"`
 	Disconnects     int            `json:"disconnects"`
+	LostBy          map[string]int `json:"lost_by,omitempty"` // the Disconnects by cause: a Bye's code, or what the client has found
 	Resumes         int            `json:"resumes"`
 	Departures      int            `json:"departures"`         // to another gateway, as planned: no connection was lost
 	Diverted        int            `json:"diverted,omitempty"` // sent to another gateway by one that was cut off; not among Disconnects

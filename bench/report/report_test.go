@@ -95,11 +95,11 @@ func TestLatency(t *testing.T) {
 
 func TestPrint(t *testing.T) {
 	var out strings.Builder
-	s := Summary{Players: 7, MovesAcked: 4242, Errors: map[string]int{"BUSY": 3}, Audit: Audit{LostMoves: 5}}
+	s := Summary{Players: 7, MovesAcked: 4242, Errors: map[string]int{"BUSY": 3}, LostBy: map[string]int{"EOF": 2}, Audit: Audit{LostMoves: 5}}
 	if err := s.Print(&out); err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"7 for", "4242 acknowledged", "3 BUSY", "5 moves lost"} {
+	for _, want := range []string{"7 for", "4242 acknowledged", "3 BUSY", "2 by EOF", "5 moves lost"} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("no %q in\n%s", want, out.String())
 		}

@@ -1,12 +1,15 @@
 package swarm
 
 import (
+	"errors"
 	"fmt"
+	"maps"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"teahouse/bench/report"
+	"teahouse/pkg/client/engine"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -35,6 +38,7 @@ type meter struct {
 	waits  report.Latency
 	due    report.Latency // moves, from when they should have been made
 	errors map[string]int
+	losses map[string]int // of connections, by cause
 }
 
 type stripe struct {
@@ -136,6 +140,32 @@ func (m *meter) open(rate float64) *report.OpenLoop {
 	return &report.OpenLoop{Rate: rate, LatencyMS: m.due.Millis(), Early: int(m.early.Load()), Missing: int(m.missing.Load())}
 }
 
+// lost counts a connection that has ended.
+func (m *meter) lost(why error) {
+	if bye, is := errors.AsType[*engine.ByeError](why); is && bye.Bye.Code == wirepb.Code_UNAVAILABLE {
+		m.diverted.Add(1)
+		return
+	}
+	m.disconnects.Add(1)
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.losses == nil {
+		m.losses = make(map[string]int)
+	}
+	m.losses[cause(why)]++
+}
+
+// cause says why a connection has ended without naming addresses or details, so that like is counted with like.
+func cause(err error) string {
+	if bye, is := errors.AsType[*engine.ByeError](err); is {
+		return "Bye " + bye.Bye.Code.String()
+	}
+	for errors.Unwrap(err) != nil {
+		err = errors.Unwrap(err)
+	}
+	return err.Error()
+}
+
 // failed counts a refusal by its code.
 func (m *meter) failed(err error) {
 	if code := game.CodeOf(err, wirepb.Code_OK); code != wirepb.Code_OK {
@@ -173,6 +203,7 @@ func (m *meter) into(sum *report.Summary) {
 	sum.Snapshots = int(m.snapshots.Load())
 	sum.Notices = report.Notices{Waiting: int(m.waiting.Load()), Moving: int(m.moving.Load())}
 	sum.LongestGapMS = float64(max(m.gap.Load(), m.earlierGap.Load())) / 1e6
+	sum.LostBy = maps.Clone(m.losses)
 	sum.Errors = make(map[string]int, len(m.errors))
 	for code, n := range m.errors {
 		sum.Errors[code] = n

@@ -1,11 +1,18 @@
 package swarm
 
 import (
+	"fmt"
+	"io"
+	"maps"
+	"net"
+	"os"
+	"syscall"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"teahouse/bench/report"
+	"teahouse/pkg/client/engine"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -25,4 +32,20 @@ func TestPlayingOutIsNoLatency(t *testing.T) {
 			t.Errorf("latency %v, gap %v, %d moves", sum.MoveLatencyMS, sum.LongestGapMS, sum.MovesAcked)
 		}
 	})
+}
+
+func TestLossesByCause(t *testing.T) {
+	var m meter
+	for port := range 3 {
+		m.lost(&net.OpError{Op: "read", Net: "tcp", Addr: &net.TCPAddr{Port: port}, Err: os.NewSyscallError("read", syscall.ECONNRESET)})
+		m.lost(&engine.ByeError{Bye: &wirepb.Bye{Code: wirepb.Code_SHUTTING_DOWN, Detail: fmt.Sprint(port)}})
+	}
+	m.lost(io.EOF)
+	m.lost(&engine.ByeError{Bye: &wirepb.Bye{Code: wirepb.Code_UNAVAILABLE}})
+	var sum report.Summary
+	m.into(&sum)
+	want := map[string]int{syscall.ECONNRESET.Error(): 3, "Bye SHUTTING_DOWN": 3, "EOF": 1}
+	if !maps.Equal(sum.LostBy, want) || m.disconnects.Load() != 7 || m.diverted.Load() != 1 {
+		t.Errorf("%v, want %v; %d lost, %d diverted", sum.LostBy, want, m.disconnects.Load(), m.diverted.Load())
+	}
 }

@@ -15,7 +15,6 @@ import (
 	"teahouse/bench/audit"
 	"teahouse/bench/outage"
 	"teahouse/pkg/client"
-	"teahouse/pkg/client/engine"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -88,11 +87,7 @@ func (p *player) login(ctx context.Context) error {
 			},
 			Disconnected: func(why error) {
 				p.lost.Store(true)
-				if bye, is := errors.AsType[*engine.ByeError](why); is && bye.Bye.Code == wirepb.Code_UNAVAILABLE {
-					p.s.meter.diverted.Add(1)
-				} else {
-					p.s.meter.disconnects.Add(1)
-				}
+				p.s.meter.lost(why)
 				p.watch.do(func(k *outage.Keeper) { k.Lost(time.Now()) })
 			},
 		},

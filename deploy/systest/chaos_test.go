@@ -46,7 +46,7 @@ func broken(t *testing.T, plan string) chaos.Result {
 	t.Helper()
 	r := brokenBehind(t, "", plan)
 	if r.Summary.Disconnects > 0 {
-		t.Errorf("%d connections lost", r.Summary.Disconnects)
+		t.Errorf("connections were lost by %v", r.Summary.LostBy)
 	}
 	return r
 }

@@ -52,6 +52,7 @@ func TestUpgradeOfAnEarlierBuild(t *testing.T) {
 		if earlier.Wait(); t.Failed() {
 			t.Logf("the earlier build said:\n%s", &said)
 		}
+		complaints(t, filepath.Join(dir, "data"))
 	})
 	c := await(t, state)
 	if err := c.AwaitHealthy(t.Context()); err != nil {

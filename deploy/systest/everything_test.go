@@ -79,6 +79,9 @@ func (c *crowd) audited(t *testing.T) report.Summary {
 	if !c.sum.Audit.Clean() || c.sum.HandsFinished == 0 || c.sum.HandsUnfinished != 0 {
 		t.Errorf("audit %v, %d hands, %d unfinished", c.sum.Audit, c.sum.HandsFinished, c.sum.HandsUnfinished)
 	}
+	if len(c.sum.LostBy) > 0 {
+		t.Log("connections were lost by", c.sum.LostBy)
+	}
 	return c.sum
 }
 
