@@ -65,7 +65,7 @@ type Result struct {
 	// Tickets is what became of those who joined queues and cancelled meanwhile, see package history; Stuck is as in queue.Summary.
 	Tickets history.Result `json:"tickets"`
 	Stuck   int            `json:"tickets_stuck"`
-	// Unexplained counts the prompts that a player could not answer although no fault was in force.
+	// Unexplained counts the prompts since the plan began that a player could not answer although no fault was in force.
 	Unexplained int `json:"prompts_unexplained"`
 }
 
@@ -83,7 +83,7 @@ type Section struct {
 // Calm is how long the play goes on after the last step.
 const Calm = 10 * time.Second
 
-// patience is how long nodes and shards may take to come to rest once the network is whole and nobody plays.
+// patience bounds each wait for the cluster: for the first moves, for a replica to move, and for nodes and shards to come to rest at the end.
 const patience = time.Minute
 
 // Held says whether every promise held: the audits are clean, everybody plays again, and all nodes have what they should.
@@ -145,7 +145,7 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	timeline := new(report.Recorder)
 	s, err := swarm.New(swarm.Config{
 		Timeline: timeline, Progress: cfg.Progress,
-		State: c.File, Addr: front.addr, Players: cfg.Players, Pace: cfg.Pace, Seed: cfg.Seed, Duration: last + Calm, Logger: cfg.Logger,
+		State: c.File, Addr: front.addr, Players: cfg.Players, Pace: cfg.Pace, Seed: cfg.Seed, Duration: last + Calm, UntilStop: true, Logger: cfg.Logger,
 	})
 	if err != nil {
 		return r, err
@@ -181,6 +181,7 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	p.crowd.cfg = swarm.Config{State: c.File, Addr: front.addr, Players: 9 * cfg.Players, Hands: crowdHands, Pace: cfg.Pace, Duration: last + Calm}
 	go func() {
 		defer close(broken)
+		defer s.Stop() // by the plan's clock: on the swarm's own, a slow start would cost the plan its last steps
 		if r.Sections, err = p.run(ctx); err != nil {
 			cancel(err)
 		}

@@ -9,7 +9,8 @@ import (
 
 // faults notes when something was broken.
 type faults struct {
-	now     []string // what is: the lines, processes by name, the load
+	begun   time.Time // of the plan; until then the cluster starts, at whatever speed the machine has
+	now     []string  // what is: the lines, processes by name, the load
 	periods []report.Period
 	stalls  []report.Period // which end by themselves
 }
@@ -41,10 +42,10 @@ func (f *faults) note(at time.Time, s Step) {
 	}
 }
 
-// unexplained counts the periods in which nothing was.
+// unexplained counts the periods, from the plan's begin on, in which nothing was.
 func (f *faults) unexplained(periods []report.Period) (n int) {
 	for _, p := range periods {
-		if !slices.ContainsFunc(slices.Concat(f.periods, f.stalls), p.Overlaps) {
+		if !p.From.Before(f.begun) && !slices.ContainsFunc(slices.Concat(f.periods, f.stalls), p.Overlaps) {
 			n++
 		}
 	}

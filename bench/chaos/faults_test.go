@@ -14,11 +14,11 @@ func TestPlanExplainsWhatIsUnreachable(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var f faults
+	f := faults{begun: second(0)}
 	for _, s := range plan.Steps {
 		f.note(second(int(s.At.Seconds())), s)
 	}
-	for during, want := range map[[2]int]int{{1, 3}: 0, {5, 9}: 1, {9, 11}: 0, {17, 17}: 0, {19, 29}: 1, {19, 35}: 0, {33, 39}: 1, {50, 60}: 0} {
+	for during, want := range map[[2]int]int{{-9, -1}: 0, {-9, 1}: 0, {0, 1}: 1, {1, 3}: 0, {5, 9}: 1, {9, 11}: 0, {17, 17}: 0, {19, 29}: 1, {19, 35}: 0, {33, 39}: 1, {50, 60}: 0} {
 		if got := f.unexplained([]report.Period{{From: second(during[0]), To: second(during[1])}}); got != want {
 			t.Errorf("%v: %d unexplained, want %d", during, got, want)
 		}

@@ -2,6 +2,7 @@ package chaos
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -33,27 +34,28 @@ type play struct {
 	crowd  crowd
 }
 
-// run returns when ctx ends, or when a step cannot be taken.
+// run returns Calm after the last step, when ctx ends, or when a step cannot be taken.
 func (p *play) run(ctx context.Context) ([]Section, error) {
 	if !p.warm(ctx) {
 		return nil, nil
 	}
 	begun := time.Now()
+	p.faults.begun = begun
 	p.begin("the begin")
 	defer p.end()
 	defer p.crowd.leave()
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
 	steps, before := p.cfg.Plan.Steps, 0
-	timer, over := time.NewTimer(steps[0].At), time.NewTimer(steps[len(steps)-1].At+Calm)
+	timer := time.NewTimer(steps[0].At)
 	defer timer.Stop()
-	defer over.Stop()
+	var over <-chan time.Time // nil until the last step is taken, however late
 	for {
 		now := Second{}
 		select {
 		case <-ctx.Done():
 			return p.sections, nil
-		case <-over.C:
+		case <-over:
 			return p.sections, nil
 		case <-timer.C:
 			now.Step = steps[0].Text
@@ -77,6 +79,8 @@ func (p *play) run(ctx context.Context) ([]Section, error) {
 		p.begin(steps[0].Text)
 		if steps = steps[1:]; len(steps) > 0 {
 			timer.Reset(time.Until(begun.Add(steps[0].At)))
+		} else {
+			over = time.After(Calm)
 		}
 	}
 }
@@ -87,6 +91,8 @@ func (p *play) warm(ctx context.Context) bool {
 	case <-p.swarm.Playing():
 	case <-ctx.Done():
 	}
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
 	for ctx.Err() == nil && p.swarm.Moves() < p.cfg.Players/2 {
 		time.Sleep(20 * time.Millisecond)
 	}
@@ -169,6 +175,8 @@ func (s Step) kind() string {
 
 // moving waits until a node gets a replica that others have.
 func (p *play) moving(ctx context.Context) error {
+	ctx, cancel := context.WithTimeoutCause(ctx, patience, errors.New("no replica moves"))
+	defer cancel()
 	tick := time.NewTicker(50 * time.Millisecond)
 	defer tick.Stop()
 	for {
@@ -178,7 +186,7 @@ func (p *play) moving(ctx context.Context) error {
 		}
 		select {
 		case <-ctx.Done():
-			return err
+			return errors.Join(context.Cause(ctx), err)
 		case <-tick.C:
 		}
 	}

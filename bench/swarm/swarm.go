@@ -172,13 +172,7 @@ func (s *Swarm) play(ctx context.Context) (played time.Duration) {
 	for _, p := range s.players {
 		players.Go(func() { p.run(graced) })
 	}
-	clock := time.NewTimer(s.cfg.Duration)
-	defer clock.Stop()
-	select {
-	case <-clock.C:
-	case <-s.ended:
-	case <-ctx.Done():
-	}
+	s.await(ctx)
 	s.meter.freeze()
 	if s.rate != nil {
 		s.meter.missing.Store(int64(s.rate.Missing(time.Now())))
@@ -194,6 +188,19 @@ func (s *Swarm) play(ctx context.Context) (played time.Duration) {
 	defer grace.Stop()
 	players.Wait()
 	return played
+}
+
+// await waits for the end of the play.
+func (s *Swarm) await(ctx context.Context) {
+	var over <-chan time.Time
+	if !s.cfg.UntilStop {
+		over = time.After(s.cfg.Duration)
+	}
+	select {
+	case <-over:
+	case <-s.ended:
+	case <-ctx.Done():
+	}
 }
 
 // summary is what the players lived through. Their clients still run.
@@ -343,6 +350,7 @@ type Config struct {
 
 	Players   int           // default 200
 	Duration  time.Duration // of the play, from when all are logged in; default 30 s
+	UntilStop bool          // the play lasts until Stop, and Duration is only what Progress expects
 	Queue     string        // default "bench"
 	Mode      string        // of the queue; "" = its first
 	Hands     uint32        // a round; default 1

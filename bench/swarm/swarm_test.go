@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"teahouse/bench/cpu"
@@ -27,6 +28,19 @@ func TestConfig(t *testing.T) {
 	c, err := Config{State: "x"}.withDefaults()
 	if err != nil || c.Players != 200 || c.Queue != "bench" || c.Hands != 1 || c.Pace != 0 {
 		t.Errorf("%+v, %v", c, err)
+	}
+}
+
+func TestEndOfPlay(t *testing.T) {
+	for untilStop, want := range map[bool]time.Duration{false: time.Minute, true: time.Hour} {
+		synctest.Test(t, func(t *testing.T) {
+			s := &Swarm{cfg: Config{Duration: time.Minute, UntilStop: untilStop}, ended: make(chan struct{})}
+			defer time.AfterFunc(time.Hour, s.Stop).Stop()
+			began := time.Now()
+			if s.await(t.Context()); time.Since(began) != want {
+				t.Errorf("until Stop %v: it has lasted %v", untilStop, time.Since(began))
+			}
+		})
 	}
 }
 
