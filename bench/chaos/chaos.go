@@ -7,12 +7,14 @@
 package chaos
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"log/slog"
 	"net/netip"
 	"os/exec"
+	"slices"
 	"sync"
 	"time"
 
@@ -197,8 +199,8 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	keeping.Wait()
 	r.Summary, r.Tickets, r.Stuck, r.Unexplained = summary, queued.Tickets, queued.Stuck, p.faults.unexplained(summary.Unreachable)
 	r.Summary.RecoveryMS = float64(p.crowd.recovery().Milliseconds())
-	if failed != nil || unqueued != nil {
-		return r, errors.Join(failed, unqueued, err)
+	if err := failure(err, failed, unqueued); err != nil {
+		return r, err
 	}
 	if len(r.Sections) == 0 {
 		return r, errors.New("chaos: too few moves were made for the first fault")
@@ -232,4 +234,10 @@ func (h hosts) Start(name string, cmd *exec.Cmd) error {
 		return fmt.Errorf("%s: %w", name, err)
 	}
 	return host.Start(cmd)
+}
+
+// failure is why the parts of a run have ended. One that fails cancels the others, whose errors would make it look like an interruption.
+func failure(errs ...error) error {
+	own := slices.DeleteFunc(slices.Clone(errs), func(err error) bool { return errors.Is(err, context.Canceled) })
+	return cmp.Or(errors.Join(own...), errors.Join(errs...))
 }
