@@ -6,12 +6,11 @@ import (
 	"bytes"
 	"crypto/tls"
 	"crypto/x509"
-	"encoding/base64"
-	"encoding/json"
 	"encoding/pem"
 	"io"
 	"io/fs"
 	"log"
+	"maps"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -66,17 +65,17 @@ func newAuthority(t *testing.T, port int, life uint64) *authority {
 	a := &authority{root: issues.GetRootCert(0).DER, roots: x509.NewCertPool(), file: filepath.Join(t.TempDir(), "acme-ca.pem")}
 	handler := front.Handler()
 	a.Server = httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.Method == http.MethodPost && r.URL.Path == "/order-plz" {
+		answer := httptest.NewRecorder()
+		handler.ServeHTTP(answer, r)
+		if r.URL.Path == "/order-plz" && answer.Code == http.StatusCreated { // a refused request, which the client sends again, is no order
 			a.orders.Add(1)
-			text, _ := io.ReadAll(r.Body)
-			r.Body = io.NopCloser(bytes.NewReader(text))
-			var signed struct{ Payload string }
-			json.Unmarshal(text, &signed)
-			if order, _ := base64.RawURLEncoding.DecodeString(signed.Payload); bytes.Contains(order, []byte("www.play.test")) {
+			if strings.Contains(answer.Body.String(), "www.play.test") {
 				a.www.Add(1)
 			}
 		}
-		handler.ServeHTTP(w, r)
+		maps.Copy(w.Header(), answer.Header())
+		w.WriteHeader(answer.Code)
+		answer.Body.WriteTo(w)
 	}))
 	t.Cleanup(a.Close)
 	if err := os.WriteFile(a.file, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: a.Certificate().Raw}), 0o600); err != nil {
@@ -214,9 +213,10 @@ func TestDomain(t *testing.T) {
 	end(other)
 
 	a.Close() // from now on nobody makes certificates
-	p.start("gateway", flags("gateway-1", more...)...)
+	gateway = p.start("gateway", flags("gateway-1", more...)...)
 	a.another(t, address, "play.test", nil, func() {})
 	a.another(t, address, "www.play.test", nil, func() {})
+	end(gateway) // its locks come and go in the folder
 	checkModes(t, p.in("acme"))
 }
 
