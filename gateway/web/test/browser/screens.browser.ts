@@ -2,10 +2,12 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { toBinary } from "@bufbuild/protobuf";
-import type { Browser } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
 import { build, preview, type PreviewServer } from "vite";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, test } from "vitest";
 import { EventsReplySchema } from "../../src/proto/replay.ts";
+import { screens } from "../../src/states/screens.ts";
+import { states } from "../../src/states/states.ts";
 import { delimited, unzipped } from "../recorded.ts";
 import { faults, launch, named, open, rounds, shoot, touch, type Look } from "./browser.ts";
 
@@ -25,7 +27,7 @@ if (rounds > 0) {
 const only = process.env.TEAHOUSE_LOOK; // a pattern, such as 320x568-night
 if (only) looks.splice(0, looks.length, ...looks.filter((look) => new RegExp(only).test(named(look))));
 
-let server: PreviewServer, browser: Browser, base: string, names: string[], outDir: string;
+let server: PreviewServer, browser: Browser, base: string, outDir: string;
 
 beforeAll(async () => {
   outDir = await mkdtemp(join(tmpdir(), "teahouse-states-"));
@@ -34,10 +36,6 @@ beforeAll(async () => {
   server = await preview({ root, build: { outDir }, preview: { port: 0, host: "127.0.0.1" } });
   base = `${server.resolvedUrls!.local[0]}states.html`;
   browser = await launch();
-  const { page } = await open(browser, looks[0]!);
-  await page.goto(base);
-  names = await page.locator("a").evaluateAll((links) => links.map((a) => a.textContent!.trim()));
-  expect(names.length).toBeGreaterThan(10);
 });
 afterAll(async () => {
   await browser?.close();
@@ -45,55 +43,70 @@ afterAll(async () => {
   await rm(outDir, { recursive: true, force: true });
 });
 
-test.concurrent.for(looks)("every screen, $size, $theme, $language", async (by, { expect }) => {
-  const found: Record<string, string[]> = {};
-  const { page, errors } = await open(browser, by);
-  const look = async (name: string, state: string, hash = "", does?: () => Promise<unknown>) => {
-    await page.goto("about:blank"); // a new # alone loads nothing
-    await page.goto(`${base}?state=${state}&theme=${by.theme}&language=${by.language}${hash}`);
-    if (state === "seated" && hash) await page.evaluate((to) => (location.hash = to), hash);
-    await page.locator("main").first().waitFor();
-    await page.waitForFunction(() => document.querySelector("symbol") ?? !document.querySelector("use"));
-    await does?.();
-    await shoot(page, `${name}-${named(by)}`);
-    const all = [...(await faults(page)), ...errors.splice(0)];
-    if (all.length > 0) found[name] = all;
-  };
-  for (const name of names) await look(name, name);
-  for (const name of ["boards", "rules", "profile", "settings"]) await look(name, "lobby", `#/${name}`);
-  await look("seasons", "lobby", "#/boards", async () => {
+/** A screen is a state of states.html, where in it to go, and what to do there before looking. */
+type Screen = [name: string, state: string, hash?: string, does?: (page: Page) => Promise<unknown>];
+
+const every: Screen[] = [
+  ...Object.keys({ ...screens, ...states }).map((name): Screen => [name, name]),
+  ...["boards", "rules", "profile", "settings"].map((name): Screen => [name, "lobby", `#/${name}`]),
+  ["seasons", "lobby", "#/boards", async (page) => {
     await page.locator("label:has([value=week])").click();
     await page.locator("main select").selectOption("3");
-  });
-  await look("ladder", "lobby", "#/boards", async () => {
+  }],
+  ["ladder", "lobby", "#/boards", async (page) => {
     await page.locator("label:has([value=ladder])").click();
     await page.getByText("bot-").first().waitFor();
-  });
-  await look("lobby-seated", "seated", "#/");
-  await look("daily", "lobby", "#/daily", () => page.locator("[data-points]").waitFor());
-  await look("person", "lobby", "#/person/3", () => page.locator("dl").first().waitFor());
-  await look("chat", "lobby", "", async () => {
+  }],
+  ["lobby-seated", "seated", "#/"],
+  ["daily", "lobby", "#/daily", (page) => page.locator("[data-points]").waitFor()],
+  ["person", "lobby", "#/person/3", (page) => page.locator("dl").first().waitFor()],
+  ["chat", "lobby", "", async (page) => {
     await page.locator("#friends + span + button").click();
     await page.locator("aside nav button").first().click();
     await page.locator("[role=log] .seal").waitFor();
-  });
+  }],
+  ["replay", "lobby", "#/replay/11.1?step=74"],
+  ["replay-share", "lobby", "#/replay/11.1", async (page) => {
+    await page.locator("[data-does=share]").click();
+    await page.locator("dialog input").first().waitFor();
+  }],
+  ["replay-end", "lobby", "#/replay/11.1?step=999&seat=3"],
+  ["room-none", "lobby", "#/room"],
+  ["room-host", "room", "#/room"],
+  ["room-guest", "invited", "#/room"],
+  ["room-rules", "room", "#/room"],
+];
+
+/** archive answers a page that asks for a hand, or for a link to it. */
+async function archive(page: Page) {
   const replay = delimited(EventsReplySchema, unzipped("replays.gz"))[11]!;
   replay.hand!.opened!.seats.forEach((s, i) => Object.assign(s, { name: ["Li", "Old Zhou", "Xiaomei", "Mr. Deng"][i], player: BigInt([41, 57, 23, 92][i]!) }));
   await page.route("**/api/v1/archive/events?*", (route) =>
     route.fulfill({ contentType: "application/protobuf", body: Buffer.from(toBinary(EventsReplySchema, replay)) }),
   );
-  await look("replay", "lobby", "#/replay/11.1?step=74");
   await page.route("**/api/v1/archive/share", (route) => route.fulfill({ json: { link: "3K7Q2MZD5XHWJ4TNB6VRYAPLCE", hidden: false } }));
-  await look("replay-share", "lobby", "#/replay/11.1", async () => {
-    await page.locator("[data-does=share]").click();
-    await page.locator("dialog input").first().waitFor();
+}
+
+// A test for each screen: a limit of time for all of them together would be about the machine's speed.
+describe.for(looks)("every screen, $size, $theme, $language", { concurrent: true }, (by) => {
+  let page: Page, errors: string[];
+  beforeAll(async () => {
+    ({ page, errors } = await open(browser, by));
+    return () => page.context().close();
   });
-  await look("replay-end", "lobby", "#/replay/11.1?step=999&seat=3");
-  await look("room-none", "lobby", "#/room");
-  await look("room-host", "room", "#/room");
-  await look("room-guest", "invited", "#/room");
-  await look("room-rules", "room", "#/room");
-  expect(found).toEqual({});
+
+  test.for(every)("%s", { concurrent: false }, async ([name, state, hash = "", does], { expect }) => {
+    await page.goto("about:blank"); // a new # alone loads nothing
+    await page.unrouteAll();
+    if (hash.startsWith("#/replay")) await archive(page); // only there, because with routes the browser keeps nothing in its cache
+    await page.goto(`${base}?state=${state}&theme=${by.theme}&language=${by.language}${hash}`);
+    if (state === "seated" && hash) await page.evaluate((to) => (location.hash = to), hash);
+    await page.locator("main").first().waitFor();
+    await page.waitForFunction(() => document.querySelector("symbol") ?? !document.querySelector("use"));
+    await does?.(page);
+    await shoot(page, `${name}-${named(by)}`);
+    expect([...(await faults(page)), ...errors.splice(0)]).toEqual([]);
+  });
 });
 
 // The tutorial from its first text to its last one, by keys alone on the larger screen.
