@@ -65,14 +65,20 @@ and processes as a plan says. Linux and root only, and MariaDB must be installed
 			defer stop()
 			var r chaos.Result
 			err = view.Run(stop, func() (err error) { r, err = chaos.Run(ctx, cfg); return err })
-			if err != nil && !errors.Is(err, context.Canceled) {
+			if ctx.Err() != nil && errors.Is(err, context.Canceled) {
+				return errors.New("interrupted before the plan began")
+			}
+			if err != nil {
 				return err
 			}
 			r.Summary.Run = run
 			if err := errors.Join(printChaos(out, r), files.write(chaosResult(r))); err != nil {
 				return err
 			}
-			if !r.Held() {
+			switch {
+			case r.Interrupted:
+				return errInterrupted
+			case !r.Held():
 				return errBroken
 			}
 			return nil

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -50,7 +49,7 @@ func failoverCommand(p *process.Process) *cobra.Command {
 			var r failover.Result
 			err = view.Run(f.Stop, func() (err error) { r, err = f.Run(ctx); return err })
 			r.Run = run
-			if err != nil && !errors.Is(err, context.Canceled) {
+			if err != nil {
 				return errors.Join(err, report.WriteJSON(files.json, r))
 			}
 			printResult(out, r)

@@ -69,10 +69,12 @@ func (o *outputs) jsonFlag(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&o.json, "json", "", "`FILE` for the result as JSON, for bench report and bench compare too")
 }
 
+var errInterrupted = errors.New("interrupted; shown is what was measured until then")
+
 // showRuns prints what has run in turns, and writes it to the file if one is named, also where Ctrl-C or err has ended it early.
 func showRuns(cmd *cobra.Command, result interface{ Print(io.Writer) error }, runs int, file string, err error) error {
 	if cmd.Context().Err() != nil {
-		err = errors.New("interrupted; shown is what was measured until then")
+		err = errInterrupted
 	}
 	if runs > 0 {
 		err = errors.Join(err, result.Print(cmd.OutOrStdout()), report.WriteJSON(file, result))

@@ -69,6 +69,8 @@ type Result struct {
 	Stuck   int            `json:"tickets_stuck"`
 	// Unexplained counts the prompts since the plan began that a player could not answer although no fault was in force.
 	Unexplained int `json:"prompts_unexplained"`
+	// Interrupted says that the run was not made to its end. Then Moving and Objects say nothing.
+	Interrupted bool `json:"interrupted,omitzero"`
 }
 
 // Section is the time between two steps of the plan.
@@ -91,13 +93,14 @@ const patience = time.Minute
 // Held says whether every promise held: the audits are clean, everybody plays again, and all nodes have what they should.
 func (r Result) Held() bool {
 	return r.Summary.Audit.Clean() && r.Summary.Outages.Open == 0 && r.Moving == "" && r.Objects.Clean() &&
-		r.Tickets.Audit.Clean() && r.Stuck == 0 && r.Unexplained == 0
+		r.Tickets.Audit.Clean() && r.Stuck == 0 && r.Unexplained == 0 && !r.Interrupted
 }
 
 // The players of a run have rounds of different lengths, so that they do not meet: the swarm of one hand, the crowd of two, and who only queues of more.
 const crowdHands = 2
 
-// Run plays the plan on a cluster of its own.
+// Run plays the plan on a cluster of its own. If ctx ends while the plan is played, no further step is taken: the network is mended,
+// the play ends in order and is audited, and the result is Interrupted. With an error there is no result.
 func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	if cfg.Nodes == 0 {
 		cfg.Nodes = 3
@@ -159,8 +162,11 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 		return r, err
 	}
 	parent := ctx
-	ctx, cancel := context.WithCancelCause(ctx)
+	ctx, cancel := context.WithCancelCause(context.WithoutCancel(ctx)) // the audits outlast an interruption
 	defer cancel(nil)
+	steps, interrupt := context.WithCancel(ctx)
+	defer interrupt()
+	defer context.AfterFunc(parent, interrupt)()
 	var keeper *objects.Keeper
 	var keeping sync.WaitGroup
 	if cfg.Objects {
@@ -184,7 +190,12 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	go func() {
 		defer close(broken)
 		defer s.Stop() // by the plan's clock: on the swarm's own, a slow start would cost the plan its last steps
-		if r.Sections, err = p.run(ctx); err != nil {
+		switch r.Sections, err = p.run(steps); {
+		case parent.Err() != nil:
+			err = nil // of a step that was under way
+			lab.Mend()
+			queuers.Stop()
+		case err != nil:
 			cancel(err)
 		}
 	}()
@@ -203,16 +214,19 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 		return r, err
 	}
 	if len(r.Sections) == 0 {
-		return r, errors.New("chaos: too few moves were made for the first fault")
+		return r, cmp.Or(parent.Err(), errors.New("chaos: too few moves were made for the first fault"))
 	}
 	lab.Mend()
 	resting, over := context.WithTimeout(parent, patience)
 	defer over()
-	if err := client.AwaitRest(resting, nil); err != nil {
+	if err := client.AwaitRest(resting, nil); err != nil && parent.Err() == nil {
 		r.Moving = err.Error()
 	}
 	if keeper != nil && parent.Err() == nil {
 		r.Objects = keeper.Audit(parent)
+	}
+	if r.Interrupted = parent.Err() != nil; r.Interrupted {
+		r.Objects = objects.Audit{} // half an audit would call the rest lost
 	}
 	return r, nil
 }
@@ -236,7 +250,7 @@ func (h hosts) Start(name string, cmd *exec.Cmd) error {
 	return host.Start(cmd)
 }
 
-// failure is why the parts of a run have ended. One that fails cancels the others, whose errors would make it look like an interruption.
+// failure is why the parts of a run have ended. One that fails cancels the others, whose errors would only hide its own.
 func failure(errs ...error) error {
 	own := slices.DeleteFunc(slices.Clone(errs), func(err error) bool { return errors.Is(err, context.Canceled) })
 	return cmp.Or(errors.Join(own...), errors.Join(errs...))

@@ -28,7 +28,7 @@ func (b *Bench) settle(ctx context.Context) (stuck int, err error) {
 			o := p.read(ctx)
 			now[p.index] = binding{o.Got, o.Table}
 			if o.Code != wirepb.Code_OK || o.Return == history.Open {
-				return fmt.Errorf("the binding of player %d: %v", p.id, o)
+				return fmt.Errorf("no audit of tickets: the cluster does not say whether player %d waits or sits (%v)", p.id, o)
 			}
 			return nil
 		}); err != nil {

@@ -20,8 +20,11 @@ import (
 // chaosArgument makes the test binary a cluster in a network of its own: the next arguments are an empty folder, a plan's text, and chaos.Config.Front.
 const chaosArgument = "chaos"
 
-// withObjects is the comment that a plan begins with, if objects are to be put and audited.
-const withObjects = "objects too"
+// What a plan's first comment may ask for.
+const (
+	withObjects  = "objects too" // they are put and audited
+	interruption = "interrupted" // as by Ctrl-C, a second after the first step
+)
 
 // breakNetwork plays a plan and writes the chaos.Result to standard output.
 func breakNetwork(ctx context.Context, dir, text, front string) error {
@@ -36,7 +39,16 @@ func breakNetwork(ctx context.Context, dir, text, front string) error {
 	if err != nil {
 		return err
 	}
-	result, err := chaos.Run(ctx, chaos.Config{Executable: os.Args[0], Dir: dir, Plan: plan, Front: front, Objects: plan.About == withObjects, Players: 40, Pace: 200 * time.Millisecond,
+	ctx, interrupt := context.WithCancel(ctx)
+	defer interrupt()
+	stepped := false
+	report := func(s chaos.Second) {
+		if stepped && plan.About == interruption {
+			interrupt()
+		}
+		stepped = stepped || s.Step != ""
+	}
+	result, err := chaos.Run(ctx, chaos.Config{Executable: os.Args[0], Dir: dir, Plan: plan, Front: front, Objects: plan.About == withObjects, Players: 40, Pace: 200 * time.Millisecond, Report: report,
 		Logger: slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))})
 	return errors.Join(err, json.NewEncoder(os.Stdout).Encode(result))
 }
@@ -51,8 +63,8 @@ func broken(t *testing.T, plan string) chaos.Result {
 	return r
 }
 
-// brokenBehind is broken for players who know one address, where gateways may die.
-func brokenBehind(t *testing.T, front, plan string) chaos.Result {
+// played is what came of a plan, and what was logged meanwhile.
+func played(t *testing.T, front, plan string) (r chaos.Result, log string) {
 	t.Helper()
 	slow(t)
 	t.Parallel()
@@ -68,13 +80,19 @@ func brokenBehind(t *testing.T, front, plan string) chaos.Result {
 		}
 		t.Fatalf("%v\n%s", err, &said)
 	}
-	var r chaos.Result
 	if err := json.Unmarshal([]byte(out.String()), &r); err != nil {
 		t.Fatal(err)
 	}
+	return r, said.String()
+}
+
+// brokenBehind is broken for players who know one address, where gateways may die.
+func brokenBehind(t *testing.T, front, plan string) chaos.Result {
+	t.Helper()
+	r, said := played(t, front, plan)
 	if !r.Held() {
 		t.Errorf("audit %v, %d players still out, not at rest: %q, %d prompts unexplained, %d tickets stuck of %+v\n%s",
-			r.Summary.Audit, r.Summary.Outages.Open, r.Moving, r.Unexplained, r.Stuck, r.Tickets, &said)
+			r.Summary.Audit, r.Summary.Outages.Open, r.Moving, r.Unexplained, r.Stuck, r.Tickets, said)
 	}
 	if r.Tickets.Tickets == 0 {
 		t.Error("nobody has queued")
@@ -114,6 +132,19 @@ func TestGatewayAlone(t *testing.T) {
 15s mend`)
 	if r.Summary.Diverted == 0 {
 		t.Error("nobody was sent to the other gateway")
+	}
+}
+
+// TestInterruptedPlan: what was played until then is audited, and the run does not count as one that has held.
+func TestInterruptedPlan(t *testing.T) {
+	r, said := played(t, "", "# "+interruption+`
+1s  between node-2 * vanish
+1h  mend`)
+	if !r.Interrupted || r.Held() || len(r.Sections) != 2 {
+		t.Errorf("interrupted %v, held %v, sections %+v", r.Interrupted, r.Held(), r.Sections)
+	}
+	if r.Summary.MovesAcked == 0 || r.Summary.HandsFinished == 0 || !r.Summary.Audit.Clean() {
+		t.Errorf("%d moves, %d hands, audit %v\n%s", r.Summary.MovesAcked, r.Summary.HandsFinished, r.Summary.Audit, said)
 	}
 }
 
