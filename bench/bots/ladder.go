@@ -51,7 +51,8 @@ func Climb(ctx context.Context, addr string, deals int, strengths ...game.Streng
 	defer func() {
 		defer owner.Close()
 		gone := ask(context.WithoutCancel(ctx), owner, "account.delete", &wirepb.DeleteRequest{Password: password}, nil)
-		if game.CodeOf(gone, wirepb.Code_OK) != wirepb.Code_LOGGED_OUT { // the session may end before the answer
+		// The log-ins end first, so the Bye may overtake the answer. The call's own code is OUTCOME_UNKNOWN then.
+		if game.CodeOf(owner.Err(), wirepb.Code_OK) != wirepb.Code_LOGGED_OUT {
 			err = errors.Join(err, gone)
 		}
 	}()
