@@ -105,6 +105,9 @@ func chaosResult(r chaos.Result) result {
 	p.Title = fmt.Sprintf("%s: %d players in a broken network", r.Plan, r.Summary.Players)
 	if p.Held && !r.Held() {
 		p.Held, p.Verdict = false, "Not everybody plays again"
+		if r.Interrupted && r.Summary.Outages.Open == 0 {
+			p.Verdict = "Interrupted before its end"
+		}
 		if r.Moving != "" {
 			p.Verdict = "Not at rest: " + r.Moving
 		}
