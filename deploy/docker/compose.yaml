@@ -29,7 +29,7 @@ x-node: &node
 
 x-s3: &s3 {AWS_ACCESS_KEY_ID: teahouse, AWS_SECRET_ACCESS_KEY: teahouse}
 
-# Any flag can be a variable, see ../docs/en/configuration.md.
+# Any flag can be a variable, see ../docs/en/reference/configuration.md.
 x-settings: &settings
   <<: *s3
   TEAHOUSE_ARCHIVE: s3://teahouse?endpoint=http://s3:8333 # without it the nodes keep archives on their own disks

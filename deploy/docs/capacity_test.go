@@ -42,7 +42,7 @@ func TestCapacity(t *testing.T) {
 	}
 	plans.WriteString("\n")
 
-	const file = "en/capacity.md"
+	const file = "en/operating/capacity.md"
 	was, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)

@@ -65,7 +65,7 @@ func TestConfiguration(t *testing.T) {
 			fmt.Fprintf(&table, "| %s | %s | %s |\n", name, value, strings.ReplaceAll(usage, "|", "\\|"))
 		})
 	}
-	const file, mark = "en/configuration.md", "-update -->\n"
+	const file, mark = "en/reference/configuration.md", "-update -->\n"
 	text, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
@@ -152,7 +152,7 @@ func headings(t *testing.T, file string) (all []string) {
 
 // Each promise names a folder that exists and a test that does. What a test says cannot be checked here, only that it is not gone.
 func TestPromises(t *testing.T) {
-	const file = "en/promises.md"
+	const file = "en/internals/guarantees.md"
 	text, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)

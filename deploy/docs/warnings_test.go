@@ -16,7 +16,7 @@ import (
 
 // The page of warnings has each one that gateways and nodes can log, and none that they cannot.
 func TestWarnings(t *testing.T) {
-	page, err := os.ReadFile("en/warnings.md")
+	page, err := os.ReadFile("en/operating/warnings.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -27,7 +27,7 @@ func TestWarnings(t *testing.T) {
 	logged := warnings(t, "gateway", "node", "pkg", "registry")
 	for _, text := range logged {
 		if !slices.ContainsFunc(listed, func(entry string) bool { return lists(entry, text) }) {
-			t.Errorf("en/warnings.md does not say what to do about `%s`", text)
+			t.Errorf("en/operating/warnings.md does not say what to do about `%s`", text)
 		}
 	}
 	for _, entry := range listed {

@@ -1,4 +1,4 @@
-# What should wake somebody (severity: page), and what can wait until the morning (ticket). What to do: ../docs/en/alerts.md.
+# What should wake somebody (severity: page), and what can wait until the morning (ticket). What to do: ../docs/en/operating/alerts.md.
 groups:
   - name: teahouse
     rules:

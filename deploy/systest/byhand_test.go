@@ -48,11 +48,11 @@ func doPage(t *testing.T) {
 	}
 }
 
-// doKeys does what deploy/docs/en/keys.md says to a cluster by hand that is being played on. Then processes start anew with what they have got,
+// doKeys does what deploy/docs/en/operating/key-rotation.md says to a cluster by hand that is being played on. Then processes start anew with what they have got,
 // and a certificate of the old authority, perhaps a stolen one, is worthless.
 func doKeys(t *testing.T) {
 	var blocks [2][]string
-	for i, name := range []string{"BYHAND.md", "docs/en/keys.md"} {
+	for i, name := range []string{"BYHAND.md", "docs/en/operating/key-rotation.md"} {
 		page, err := os.ReadFile(filepath.Join("../../deploy", name))
 		if err != nil {
 			t.Fatal(err)

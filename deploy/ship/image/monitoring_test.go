@@ -27,7 +27,7 @@ func expressions(t *testing.T) (all []string) {
 		}
 	}
 	read(t, "alerts.yaml", func(text []byte) error { return yaml.Unmarshal(text, &rules) })
-	what, err := os.ReadFile("../../docs/en/alerts.md")
+	what, err := os.ReadFile("../../docs/en/operating/alerts.md")
 	if err != nil {
 		t.Fatal(err)
 	}
