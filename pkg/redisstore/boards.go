@@ -37,9 +37,9 @@ func valueOf(weight float64) int64 { return int64(math.Floor(weight)) }
 
 // Mark implements game.Boards.
 func (s *Store) Mark(ctx context.Context) (string, error) {
-	mark, err := s.client.Get(ctx, s.prefix+markKey).Result()
+	mark, err := s.client().Get(ctx, s.prefix+markKey).Result()
 	if err != nil && !errors.Is(err, redis.Nil) {
-		return "", fmt.Errorf("redisstore: %w", err)
+		return "", s.failed(err)
 	}
 	return mark, nil
 }
@@ -64,7 +64,7 @@ func (s *Store) Write(ctx context.Context, was, mark string, updates []game.Boar
 		}
 		b.members = append(b.members, redis.Z{Score: weigh(u.Value, u.Reached), Member: strconv.FormatUint(uint64(u.Player), 10)})
 	}
-	err := s.client.Watch(ctx, func(tx *redis.Tx) error {
+	err := s.client().Watch(ctx, func(tx *redis.Tx) error {
 		if found, err := tx.Get(ctx, s.prefix+markKey).Result(); err != nil && !errors.Is(err, redis.Nil) {
 			return err
 		} else if found != was {
@@ -100,27 +100,27 @@ func (s *Store) Write(ctx context.Context, was, mark string, updates []game.Boar
 		err = game.ErrMark
 	}
 	if err != nil {
-		return fmt.Errorf("redisstore: %w", err)
+		return s.failed(err)
 	}
 	return nil
 }
 
 // Clear implements game.Boards.
 func (s *Store) Clear(ctx context.Context, mark string) error {
-	names, err := s.client.ZRange(ctx, s.prefix+namesKey, 0, -1).Result()
+	names, err := s.client().ZRange(ctx, s.prefix+namesKey, 0, -1).Result()
 	if err == nil {
 		keys := []string{s.prefix + namesKey}
 		for _, name := range names {
 			keys = append(keys, s.prefix+boardKey+name)
 		}
-		_, err = s.client.TxPipelined(ctx, func(p redis.Pipeliner) error {
+		_, err = s.client().TxPipelined(ctx, func(p redis.Pipeliner) error {
 			p.Set(ctx, s.prefix+markKey, mark, 0)
 			p.Unlink(ctx, keys...)
 			return nil
 		})
 	}
 	if err != nil {
-		return fmt.Errorf("redisstore: %w", err)
+		return s.failed(err)
 	}
 	return nil
 }
@@ -133,7 +133,7 @@ func (s *Store) Page(ctx context.Context, board string, player game.PlayerID, fr
 	var players, rank *redis.IntCmd
 	var weight *redis.FloatCmd
 	var listed *redis.ZSliceCmd
-	_, err = s.client.Pipelined(ctx, func(p redis.Pipeliner) error {
+	_, err = s.client().Pipelined(ctx, func(p redis.Pipeliner) error {
 		mark = p.Get(ctx, s.prefix+markKey)
 		names = p.ZRangeByScore(ctx, s.prefix+namesKey, &redis.ZRangeBy{Min: "(" + strconv.FormatInt(time.Now().Unix(), 10), Max: "+inf"})
 		players, rank, weight = p.ZCard(ctx, key), p.ZRevRank(ctx, key, member), p.ZScore(ctx, key, member)
@@ -141,18 +141,18 @@ func (s *Store) Page(ctx context.Context, board string, player game.PlayerID, fr
 		return nil
 	})
 	if err != nil && !errors.Is(err, redis.Nil) {
-		return page, fmt.Errorf("redisstore: %w", err)
+		return page, s.failed(err)
 	}
 	page = game.BoardPage{Players: players.Val(), Boards: names.Val(), Mark: mark.Val()}
 	if rank.Err() == nil && weight.Err() == nil {
 		page.Own = game.Place{Number: rank.Val() + 1, Player: player, Value: valueOf(weight.Val())}
 		if around > 0 {
 			from = max(1, page.Own.Number-around)
-			listed = s.client.ZRevRangeWithScores(ctx, key, from-1, page.Own.Number+around-1)
+			listed = s.client().ZRevRangeWithScores(ctx, key, from-1, page.Own.Number+around-1)
 		}
 	}
 	if err := listed.Err(); err != nil {
-		return page, fmt.Errorf("redisstore: %w", err)
+		return page, s.failed(err)
 	}
 	for i, z := range listed.Val() {
 		name, _ := z.Member.(string)
@@ -169,7 +169,7 @@ func (s *Store) Page(ctx context.Context, board string, player game.PlayerID, fr
 func (s *Store) Among(ctx context.Context, board string, players []game.PlayerID) (places []game.Place, err error) {
 	key := s.prefix + boardKey + board
 	ranks, weights := make([]*redis.IntCmd, len(players)), make([]*redis.FloatCmd, len(players))
-	_, err = s.client.Pipelined(ctx, func(p redis.Pipeliner) error {
+	_, err = s.client().Pipelined(ctx, func(p redis.Pipeliner) error {
 		for i, player := range players {
 			member := strconv.FormatUint(uint64(player), 10)
 			ranks[i], weights[i] = p.ZRevRank(ctx, key, member), p.ZScore(ctx, key, member)
@@ -177,7 +177,7 @@ func (s *Store) Among(ctx context.Context, board string, players []game.PlayerID
 		return nil
 	})
 	if err != nil && !errors.Is(err, redis.Nil) {
-		return nil, fmt.Errorf("redisstore: %w", err)
+		return nil, s.failed(err)
 	}
 	for i, player := range players {
 		if ranks[i].Err() == nil && weights[i].Err() == nil {

@@ -2,6 +2,7 @@
 //
 //	store, err := redisstore.Open(redisstore.Config{URL: "redis://127.0.0.1:6379", PasswordFile: file, Cluster: id})
 //	defer store.Close()
+//	store.Monitor(log) // follows a switchover, and reports problems in Stats
 //	err = store.Write(ctx, was, mark, updates) // game.Boards
 //
 // Open connects to nothing; a server that is away makes each call fail in time, and is found again by itself. All keys of one
@@ -10,6 +11,8 @@
 package redisstore
 
 import (
+	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"net"
@@ -17,6 +20,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -24,7 +28,6 @@ import (
 	"github.com/redis/go-redis/v9/maintnotifications"
 
 	"teahouse/pkg/game"
-	"teahouse/pkg/keyfile"
 )
 
 var _ game.Boards = (*Store)(nil)
@@ -32,120 +35,163 @@ var _ game.Boards = (*Store)(nil)
 // quiet stops the library from writing to standard error beside the program's log. It must come before the first client.
 var quiet = sync.OnceFunc(logging.Disable)
 
-// maxPassword bounds the file of a password, in bytes.
-const maxPassword = 4096
-
 // Config says where Redis is. URL and Cluster are required.
 type Config struct {
 	// URL is redis://HOST:PORT, redis-sentinel://MASTER@HOST:PORT,HOST:PORT or redis-cluster://HOST:PORT,HOST:PORT. With /N at its end
-	// the first two use that database. It holds no password, and Sentinels are asked without one.
+	// the first two use that database. With rediss in place of redis, all connections use TLS. It holds no password.
 	URL string
 	// PasswordFile has the password, mode 0600; "" = none is asked for.
 	PasswordFile string
 	Cluster      string        // id of the Teahouse cluster
 	Timeout      time.Duration // of a call whose context allows more, default 5 s
+	Access       Access
 }
 
 // Store is safe for concurrent use.
 type Store struct {
-	client redis.UniversalClient
-	prefix string
+	prefix      string
+	*connection // a pointer keeps Store comparable
+}
+
+// connection is the client and its health.
+type connection struct {
+	cfg        Config
+	suspect    atomic.Bool // a call may have reached a demoted primary
+	stop       context.CancelFunc
+	monitoring sync.WaitGroup
+
+	mu        sync.Mutex
+	current   redis.UniversalClient
+	past      struct{ Hits, Misses, Timeouts uint32 } // of the clients that were replaced
+	problem   string
+	failovers int64
 }
 
 // Open checks cfg.
 func Open(cfg Config) (*Store, error) {
 	if cfg.Cluster == "" || strings.ContainsAny(cfg.Cluster, "{}") {
-		return nil, fmt.Errorf("redisstore: cluster id %q", cfg.Cluster)
+		return nil, fmt.Errorf("redisstore: cluster id %q is empty or contains braces", cfg.Cluster)
 	}
+	if cfg.Timeout == 0 {
+		cfg.Timeout = 5 * time.Second
+	}
+	options, err := cfg.options()
+	if err != nil {
+		return nil, err
+	}
+	return &Store{"teahouse:{" + cfg.Cluster + "}:", &connection{cfg: cfg, current: redis.NewUniversalClient(options), stop: func() {}}}, nil
+}
+
+// options reads the URL and the files.
+func (cfg Config) options() (*redis.UniversalOptions, error) {
 	options, err := parse(cfg.URL)
 	if err != nil {
 		return nil, err
 	}
-	if cfg.PasswordFile != "" {
-		text, err := keyfile.ReadPrivate(cfg.PasswordFile, maxPassword)
-		if err != nil {
-			return nil, fmt.Errorf("redisstore: %w", err)
-		}
-		if options.Password = strings.TrimSpace(string(text)); options.Password == "" {
-			return nil, fmt.Errorf("redisstore: %s is empty", cfg.PasswordFile)
-		}
-	}
-	if cfg.Timeout == 0 {
-		cfg.Timeout = 5 * time.Second
+	if err := cfg.Access.apply(options, cfg.PasswordFile); err != nil {
+		return nil, fmt.Errorf("redisstore: %w", err)
 	}
 	options.DialTimeout, options.ReadTimeout, options.WriteTimeout, options.PoolTimeout = cfg.Timeout, cfg.Timeout, cfg.Timeout, cfg.Timeout
 	options.DialerRetries, options.MaxRetries = 1, -1 // whoever asks tries again, or is told
 	options.ContextTimeoutEnabled = true
 	options.MaintNotificationsConfig = &maintnotifications.Config{Mode: maintnotifications.ModeDisabled}
 	quiet()
-	return &Store{redis.NewUniversalClient(options), "teahouse:{" + cfg.Cluster + "}:"}, nil
+	return options, nil
 }
 
-// Close ends the connections.
-func (s *Store) Close() error { return s.client.Close() }
+func (s *Store) client() redis.UniversalClient {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.current
+}
 
-// Stats describes the connections to Redis.
+// Close stops the monitor and closes the connections.
+func (s *Store) Close() error {
+	s.stop()
+	err := s.client().Close() // interrupts a probe
+	s.monitoring.Wait()
+	s.client().Close() // the monitor may have replaced it meanwhile
+	return err
+}
+
+// Stats describes the connections to Redis. The last three fields need Monitor.
 type Stats struct {
-	Open     int    `json:"open"`
-	Idle     int    `json:"idle"`
-	Reused   uint64 `json:"reused"`   // calls that found an idle one
-	Dialled  uint64 `json:"dialled"`  // calls that did not
-	TimedOut uint64 `json:"timeouts"` // calls that have waited for one in vain
+	Open      int    `json:"open"`
+	Idle      int    `json:"idle"`
+	Reused    uint64 `json:"reused"`   // calls that found an idle one
+	Dialled   uint64 `json:"dialled"`  // calls that did not
+	TimedOut  uint64 `json:"timeouts"` // calls that have waited for one in vain
+	Degraded  bool   `json:"degraded" help:"1 while Redis is unreachable or rejects writes, else 0."`
+	Problem   string `json:"problem,omitempty"` // unreachable, read-only, full, denied, tls or rejected
+	Failovers int64  `json:"failovers" metric:"counter" help:"Times the node replaced its Redis connections because the server had stopped accepting writes."`
 }
 
 // Stats may be called at any time.
 func (s *Store) Stats() Stats {
-	p := s.client.PoolStats()
-	return Stats{int(p.TotalConns), int(p.IdleConns), uint64(p.Hits), uint64(p.Misses), uint64(p.Timeouts)}
+	s.mu.Lock()
+	client, past, problem, failovers := s.current, s.past, s.problem, s.failovers
+	s.mu.Unlock()
+	p := client.PoolStats()
+	return Stats{
+		Open: int(p.TotalConns), Idle: int(p.IdleConns),
+		Reused: uint64(past.Hits + p.Hits), Dialled: uint64(past.Misses + p.Misses), TimedOut: uint64(past.Timeouts + p.Timeouts),
+		Degraded: problem != "", Problem: problem, Failovers: failovers,
+	}
 }
 
 // parse reads a Config.URL.
 func parse(text string) (*redis.UniversalOptions, error) {
 	wrong := func(why string) (*redis.UniversalOptions, error) {
-		return nil, errors.New("redisstore: " + why + ": want redis://HOST:PORT, redis-sentinel://MASTER@HOST:PORT,… or redis-cluster://HOST:PORT,…")
+		return nil, errors.New("redisstore: invalid --redis: " + why + "; use redis://HOST:PORT, redis-sentinel://MASTER@HOST:PORT,… or redis-cluster://HOST:PORT,…, with rediss in place of redis for TLS")
 	}
 	scheme, rest, found := strings.Cut(text, "://")
 	if !found {
 		return wrong("no URL")
 	}
-	user, hosts, named := strings.Cut(rest, "@")
-	if !named {
-		user, hosts = "", rest
+	user, hosts := "", rest
+	if at := strings.LastIndex(rest, "@"); at >= 0 {
+		user, hosts = rest[:at], rest[at+1:]
+	}
+	if strings.Contains(hosts, "?") { // not quoted: it may hold a password
+		return wrong("query parameters are not supported (see the --redis-… flags)")
 	}
 	if strings.Contains(user, ":") {
-		return wrong("a password belongs into a file (--redis-password-file)")
+		return wrong("the URL must not contain a password (put it in --redis-password-file)")
 	}
 	user, err := url.PathUnescape(user)
 	if err != nil {
-		return wrong("a name with a wrong escape")
+		return wrong("bad percent-encoding in the name")
 	}
 	hosts, database, _ := strings.Cut(hosts, "/")
 	o := &redis.UniversalOptions{Addrs: strings.Split(hosts, ",")}
 	for _, addr := range o.Addrs {
 		if host, port, err := net.SplitHostPort(addr); err != nil || host == "" || port == "" {
-			return wrong(fmt.Sprintf("%q is no HOST:PORT", addr))
+			return wrong(fmt.Sprintf("%q is not HOST:PORT", addr))
 		}
 	}
 	if database != "" {
 		if o.DB, err = strconv.Atoi(database); err != nil || o.DB < 0 {
-			return wrong(fmt.Sprintf("%q is no number of a database", database))
+			return wrong(fmt.Sprintf("%q is not a database number", database))
 		}
 	}
+	if strings.HasPrefix(scheme, "rediss") {
+		o.TLSConfig = &tls.Config{MinVersion: tls.VersionTLS12}
+	}
 	switch scheme {
-	case "redis":
+	case "redis", "rediss":
 		if o.Username = user; len(o.Addrs) > 1 {
-			return wrong("several servers")
+			return wrong("several servers need Sentinel or cluster mode")
 		}
-	case "redis-sentinel":
+	case "redis-sentinel", "rediss-sentinel":
 		if o.MasterName = user; user == "" {
-			return wrong("no name of a master")
+			return wrong("the master name is missing")
 		}
-	case "redis-cluster":
+	case "redis-cluster", "rediss-cluster":
 		if o.Username, o.IsClusterMode = user, true; o.DB != 0 {
-			return wrong("a cluster has one database")
+			return wrong("a cluster has only one database")
 		}
 	default:
-		return wrong(fmt.Sprintf("%q", scheme))
+		return wrong(fmt.Sprintf("unknown scheme %q", scheme))
 	}
 	return o, nil
 }
