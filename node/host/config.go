@@ -14,6 +14,7 @@ import (
 	"teahouse/node/shard"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gormstore"
+	"teahouse/pkg/redisstore"
 	"teahouse/pkg/status"
 	"teahouse/pkg/tracing"
 	"teahouse/registry/connect"
@@ -67,6 +68,7 @@ type Config struct {
 	timeZone *time.Location
 	// Redis is where leaderboards are kept, and failed log-ins are counted, see redisstore.Config.URL; "" = there are none. RedisPasswordFile is as there.
 	Redis, RedisPasswordFile string
+	RedisAccess              redisstore.Access // TLS and ACL settings
 	PasswordCost             login.Cost
 	// HiddenWords is a file with a word a line that players do not see in what others say, see chat.Parse; "" = none. It is read again when it changes.
 	HiddenWords string
