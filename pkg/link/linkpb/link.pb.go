@@ -237,11 +237,12 @@ type Request struct {
 	Session       uint64                 `protobuf:"varint,7,opt,name=session,proto3" json:"session,omitempty"` // the gateway's session; with the name of the link's peer it is where pushes go
 	Members       uint64                 `protobuf:"varint,8,opt,name=members,proto3" json:"members,omitempty"` // number of the member list by which the receiver was chosen (scope SESSION)
 	Payload       []byte                 `protobuf:"bytes,9,opt,name=payload,proto3" json:"payload,omitempty"`
-	LagMs         uint32                 `protobuf:"varint,10,opt,name=lag_ms,json=lagMs,proto3" json:"lag_ms,omitempty"` // round trip to the client, as the gateway measured it; 0 = not known
-	Origin        uint64                 `protobuf:"fixed64,11,opt,name=origin,proto3" json:"origin,omitempty"`           // with a login: stands for the client's address, without telling it; 0 = a trusted one
-	Family        *Family                `protobuf:"bytes,12,opt,name=family,proto3" json:"family,omitempty"`             // with auth.resume, auth.logout, cluster.renew and what has no epoch: of the player's tokens; absent = not known
-	Trace         string                 `protobuf:"bytes,14,opt,name=trace,proto3" json:"trace,omitempty"`               // what pkg/tracing needs to go on with the call's trace; empty = it is not traced
-	Asker         string                 `protobuf:"bytes,13,opt,name=asker,proto3" json:"asker,omitempty"`               // of what only an operator may call: who stands behind it, and where, as the sender says; empty = the sender
+	LagMs         uint32                 `protobuf:"varint,10,opt,name=lag_ms,json=lagMs,proto3" json:"lag_ms,omitempty"`                         // round trip to the client, as the gateway measured it; 0 = not known
+	Origin        uint64                 `protobuf:"fixed64,11,opt,name=origin,proto3" json:"origin,omitempty"`                                   // with a login: stands for the client's address, without telling it; 0 = a trusted one
+	Family        *Family                `protobuf:"bytes,12,opt,name=family,proto3" json:"family,omitempty"`                                     // with auth.resume, auth.logout, cluster.renew and what has no epoch: of the player's tokens; absent = not known
+	Trace         string                 `protobuf:"bytes,14,opt,name=trace,proto3" json:"trace,omitempty"`                                       // what pkg/tracing needs to go on with the call's trace; empty = it is not traced
+	Asker         string                 `protobuf:"bytes,13,opt,name=asker,proto3" json:"asker,omitempty"`                                       // of what only an operator may call: who stands behind it, and where, as the sender says; empty = the sender
+	OriginLimited bool                   `protobuf:"varint,15,opt,name=origin_limited,json=originLimited,proto3" json:"origin_limited,omitempty"` // with a login: the gateway enforces a rate that the operator chose for the address, so nodes add no limit of their own
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -372,6 +373,13 @@ func (x *Request) GetAsker() string {
 		return x.Asker
 	}
 	return ""
+}
+
+func (x *Request) GetOriginLimited() bool {
+	if x != nil {
+		return x.OriginLimited
+	}
+	return false
 }
 
 // Family is a login with all tokens that follow from it.
@@ -1133,7 +1141,7 @@ const file_pkg_link_linkpb_link_proto_rawDesc = "" +
 	"\x0esession_closed\x18\n" +
 	" \x01(\v2\x1f.teahouse.link.v1.SessionClosedH\x00R\rsessionClosedB\x06\n" +
 	"\x04bodyJ\x04\b\x01\x10\x02J\x04\b\x02\x10\x03J\x04\b\x04\x10\x05\"\x06\n" +
-	"\x04Ping\"\xe6\x02\n" +
+	"\x04Ping\"\x8d\x03\n" +
 	"\aRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06method\x18\x02 \x01(\tR\x06method\x12\x14\n" +
@@ -1149,7 +1157,8 @@ const file_pkg_link_linkpb_link_proto_rawDesc = "" +
 	"\x06origin\x18\v \x01(\x06R\x06origin\x120\n" +
 	"\x06family\x18\f \x01(\v2\x18.teahouse.link.v1.FamilyR\x06family\x12\x14\n" +
 	"\x05trace\x18\x0e \x01(\tR\x05trace\x12\x14\n" +
-	"\x05asker\x18\r \x01(\tR\x05asker\"{\n" +
+	"\x05asker\x18\r \x01(\tR\x05asker\x12%\n" +
+	"\x0eorigin_limited\x18\x0f \x01(\bR\roriginLimited\"{\n" +
 	"\x06Family\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x1b\n" +
 	"\tends_unix\x18\x02 \x01(\x03R\bendsUnix\x12\x12\n" +
