@@ -19,6 +19,9 @@ const (
 	fillBatch = 100
 	// batchTimeout bounds each step of one.
 	batchTimeout = 5 * time.Second
+	// yieldFor is how many looks the keeper waits when the mark has a higher term than its own. A deposed leader steps down
+	// well before; one that still leads has found the mark of a cluster from before a restore.
+	yieldFor = 5
 )
 
 // Keeper brings the boards up to date with the database, on one node at a time.
@@ -30,13 +33,16 @@ type Keeper struct {
 	now       func() time.Time
 	log       *slog.Logger
 
-	again   atomic.Bool // an operator wants all of it anew
-	written atomic.Uint64
+	again    atomic.Bool // an operator wants all of it anew
+	written  atomic.Uint64
+	repaired atomic.Uint64
 
 	// owned by Run
 	at, tried mark          // what the boards should have; zero = not known
 	filled    game.PlayerID // up to him the players are there, of boards that are being made anew
 	failing   bool
+	yielded   int // consecutive looks that found a higher term
+	audit     audit
 }
 
 // Rebuild makes all boards anew soon.
@@ -57,10 +63,10 @@ func (k *Keeper) Run(ctx context.Context) error {
 			return nil
 		case err != nil && !k.failing:
 			k.failing = true
-			k.log.Warn("the boards are not brought up to date, will keep trying", "error", err)
+			k.log.Warn("cannot update the leaderboards; retrying", "error", err)
 		case err == nil && k.failing:
 			k.failing = false
-			k.log.Info("the boards are brought up to date again")
+			k.log.Info("leaderboard updates have resumed")
 		}
 	}
 }
@@ -69,7 +75,7 @@ func (k *Keeper) Run(ctx context.Context) error {
 func (k *Keeper) look(ctx context.Context) error {
 	term, leading := k.leads()
 	if !leading {
-		k.at, k.tried = mark{}, mark{}
+		k.at, k.tried, k.yielded, k.audit = mark{}, mark{}, 0, audit{}
 		return nil
 	}
 	text, err := within(ctx, k.boards.Mark)
@@ -77,13 +83,15 @@ func (k *Keeper) look(ctx context.Context) error {
 		return err
 	}
 	found := parseMark(text)
-	if found.term > term {
+	if found.term > term && k.yielded < yieldFor {
+		k.yielded++
 		return nil // another node leads, and this one is about to hear of it
 	}
-	// Who has just begun to lead takes the boards as they are, if they are whole.
+	k.yielded = 0
+	// A new leader keeps serving complete boards while it audits them.
 	begins := k.at == mark{}
 	expected := begins || found == k.at || found == k.tried
-	if k.again.Load() || !expected || begins && !found.whole {
+	if k.again.Load() || !expected || found.term > term || begins && !found.whole {
 		if err := k.clear(ctx, term, found); err != nil {
 			return err
 		}
@@ -95,6 +103,14 @@ func (k *Keeper) look(ctx context.Context) error {
 			return err // the next look goes on from there
 		}
 	}
+	if err := k.catchUp(ctx, term); err != nil {
+		return err
+	}
+	return k.verify(ctx, term)
+}
+
+// catchUp writes the players whose standing has changed.
+func (k *Keeper) catchUp(ctx context.Context, term uint64) error {
 	for {
 		changed, err := within(ctx, func(ctx context.Context) ([]game.Changed, error) { return k.standings.Changed(ctx, batch) })
 		if err != nil || len(changed) == 0 {
@@ -104,9 +120,10 @@ func (k *Keeper) look(ctx context.Context) error {
 		for i, c := range changed {
 			players[i] = c.Player
 		}
-		if err := k.write(ctx, players, k.kept.open(k.now()), mark{term, k.at.write + 1, true}); err != nil {
+		if err := k.write(ctx, players, k.kept.open(k.now()), mark{term, k.at.write + 1, true}, false); err != nil {
 			return err
 		}
+		k.audit.remember(players)
 		if _, err := within(ctx, func(ctx context.Context) (any, error) { return nil, k.standings.Shown(ctx, changed) }); err != nil || len(changed) < batch {
 			return err
 		}
@@ -115,7 +132,7 @@ func (k *Keeper) look(ctx context.Context) error {
 
 // clear begins to make all boards anew.
 func (k *Keeper) clear(ctx context.Context, term uint64, found mark) error {
-	k.log.Info("all boards are made anew", "found", found.String(), "expected", k.at.String())
+	k.log.Info("rebuilding all leaderboards", "found", found.String(), "expected", k.at.String())
 	next := mark{term, max(found.write, k.at.write, k.tried.write) + 1, false}
 	if _, err := within(ctx, func(ctx context.Context) (any, error) { return nil, k.boards.Clear(ctx, next.String()) }); err != nil {
 		return err
@@ -134,35 +151,42 @@ func (k *Keeper) fill(ctx context.Context, term uint64) error {
 		if err != nil {
 			return err
 		}
-		if err := k.write(ctx, players, k.kept.periods(k.now(), maxSeasons), mark{term, k.at.write + 1, len(players) < fillBatch}); err != nil {
+		if err := k.write(ctx, players, k.kept.periods(k.now(), maxSeasons), mark{term, k.at.write + 1, len(players) < fillBatch}, false); err != nil {
 			return err
 		}
 		if len(players) > 0 {
 			k.filled = players[len(players)-1]
 		}
 	}
-	k.log.Info("all boards are whole")
+	k.log.Info("leaderboards rebuilt")
 	return nil
 }
 
-// write puts how players stand onto the boards.
-func (k *Keeper) write(ctx context.Context, players []game.PlayerID, in []season, next mark) error {
+// firstDay is the earliest day of the seasons.
+func firstDay(in []season) int {
 	since := in[0].from
 	for _, p := range in {
 		since = min(since, p.from)
 	}
-	standings, err := within(ctx, func(ctx context.Context) ([]game.Standing, error) { return k.standings.Standings(ctx, players, since) })
+	return since
+}
+
+// write puts how players stand onto the boards. With replace, it first takes them off all boards.
+func (k *Keeper) write(ctx context.Context, players []game.PlayerID, in []season, next mark, replace bool) error {
+	standings, err := within(ctx, func(ctx context.Context) ([]game.Standing, error) {
+		return k.standings.Standings(ctx, players, firstDay(in))
+	})
 	if err != nil {
 		return err
 	}
 	var all []game.BoardUpdate
-	for _, s := range standings {
-		all = append(all, updates(s, in)...)
-	}
 	for _, p := range players { // a guest who was forgotten
-		if !slices.ContainsFunc(standings, func(s game.Standing) bool { return s.Player == p }) {
+		if replace || !slices.ContainsFunc(standings, func(s game.Standing) bool { return s.Player == p }) {
 			all = append(all, game.BoardUpdate{Player: p, Gone: true})
 		}
+	}
+	for _, s := range standings {
+		all = append(all, updates(s, in)...)
 	}
 	k.tried = next
 	_, err = within(ctx, func(ctx context.Context) (any, error) {

@@ -9,8 +9,8 @@
 // back, what has changed meanwhile is written, and all of it if Redis has lost anything. Without the database boards are shown as they
 // are, with no names.
 //
-// What Redis held at the moment at which another node began to lead is taken for whole: if it lost its last writes just then, an operator
-// has the boards made anew (Keeper.Rebuild).
+// The keeper also compares both sides continuously (see Inspector), so the boards converge after either side loses data or goes
+// back in time.
 //
 // The package chooses no technology. node/host wires it.
 package rank
@@ -59,10 +59,11 @@ type Config struct {
 
 // Stats counts since the start of the process.
 type Stats struct {
-	Shown   uint64 `json:"shown"`
-	Busy    uint64 `json:"busy"` // refused, because too many looked at boards
-	Failed  uint64 `json:"failed"`
-	Written uint64 `json:"written"` // standings that this node has put onto boards
+	Shown    uint64 `json:"shown"`
+	Busy     uint64 `json:"busy"` // refused, because too many looked at boards
+	Failed   uint64 `json:"failed"`
+	Written  uint64 `json:"written"` // standings that this node has put onto boards
+	Repaired uint64 `json:"repaired" metric:"counter" help:"Players whose leaderboard entries differed from the database and were corrected."`
 }
 
 // Service is safe for concurrent use.
@@ -118,7 +119,7 @@ func (c counted) Submit(task func()) error {
 func (s *Service) Stats() Stats {
 	all := Stats{Shown: s.shown.Load(), Busy: s.busy.Load(), Failed: s.failed.Load()}
 	if s.Keeper != nil {
-		all.Written = s.Keeper.written.Load()
+		all.Written, all.Repaired = s.Keeper.written.Load(), s.Keeper.repaired.Load()
 	}
 	return all
 }
@@ -128,17 +129,17 @@ func (s *Service) Show(_ string, req *linkpb.Request, reply func(*linkpb.Respons
 	want := new(wirepb.BoardRequest)
 	s.calls.Answer(req, want, reply, func(ctx context.Context) (proto.Message, error) {
 		if want.Limit > maxLines || want.Around > maxAround {
-			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "more lines than are listed at once")
+			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "limit must be at most %d, and around at most %d", maxLines, maxAround)
 		}
 		if want.Among != "" && want.Among != amongFriends {
-			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "players are listed among all, or among friends")
+			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, `among must be empty or "friends"`)
 		}
 		board, earlier, known := s.kept.shown(want.Board, int(min(want.Before, maxSeasons+1)), game.DayClock(s.cfg.Now(), s.cfg.TimeZone))
 		if !known {
-			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "boards are rating, points, week, month, last-week and last-month; %d closed weeks and %d months are kept", s.kept.weeks, s.kept.months)
+			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "unknown leaderboard or period; the leaderboards are rating, points, week, month, last-week and last-month; %d closed weeks and %d months are kept", s.kept.weeks, s.kept.months)
 		}
 		if s.cfg.Boards == nil {
-			return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "this cluster runs without boards")
+			return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "leaderboards are disabled on this server")
 		}
 		answer, err := s.page(ctx, want, boardName(board.name, want.Mode), game.PlayerID(req.Player))
 		if err != nil {
@@ -183,8 +184,8 @@ func (s *Service) page(ctx context.Context, want *wirepb.BoardRequest, board str
 	}
 	if err != nil {
 		s.failed.Add(1)
-		s.cfg.Logger.Warn("boards are not shown", "error", err)
-		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "the boards do not answer")
+		s.cfg.Logger.Warn("cannot read a leaderboard", "error", err)
+		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "leaderboards are temporarily unavailable; try again later")
 	}
 	answer := &wirepb.BoardReply{Players: uint64(page.Players), Partial: !parseMark(page.Mark).whole}
 	for _, name := range page.Boards {
@@ -194,7 +195,7 @@ func (s *Service) page(ctx context.Context, want *wirepb.BoardRequest, board str
 	}
 	slices.Sort(answer.Modes)
 	if want.Mode != "" && !slices.Contains(answer.Modes, want.Mode) {
-		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "nobody has played this mode")
+		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "no leaderboard exists for this mode yet")
 	}
 	ids := []game.PlayerID{player}
 	for _, p := range page.Places {
@@ -202,7 +203,7 @@ func (s *Service) page(ctx context.Context, want *wirepb.BoardRequest, board str
 	}
 	names, err := s.cfg.Standings.Names(ctx, ids)
 	if err != nil {
-		s.cfg.Logger.Warn("boards are shown without names", "error", err)
+		s.cfg.Logger.Warn("cannot read player names; serving a leaderboard without them", "error", err)
 	}
 	line := func(p game.Place) *wirepb.BoardLine {
 		return &wirepb.BoardLine{Place: uint64(p.Number), Player: uint64(p.Player), Name: names[p.Player], Value: p.Value}

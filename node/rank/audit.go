@@ -1,0 +1,182 @@
+package rank
+
+import (
+	"context"
+	"maps"
+	"math"
+	"slices"
+	"time"
+
+	"teahouse/pkg/game"
+)
+
+const (
+	// auditEvery is the number of looks between two audit steps while no difference is suspected.
+	auditEvery = 3
+	// auditFor is how long the audit keeps going in each look while one is.
+	auditFor = 250 * time.Millisecond
+	// maxRecent is how many recently written players the audit revisits. A database failover loses their rows first.
+	maxRecent = 3000
+)
+
+// Inspector lets the keeper compare leaderboards with the database. Boards that implement it are audited continuously.
+type Inspector interface {
+	// Entries returns the board, player and value of every entry that the players have.
+	Entries(ctx context.Context, players []game.PlayerID) ([]game.BoardUpdate, error)
+	// Members scans all boards for players, about limit at a time. A scan begins and ends with the cursor "".
+	Members(ctx context.Context, cursor string, limit int) (players []game.PlayerID, next string, err error)
+}
+
+// audit is the progress of the comparison. The zero value trusts nothing, as a new leader must.
+type audit struct {
+	looks            int
+	database, boards scan
+	player           game.PlayerID   // the database scan continues after it
+	cursor           string          // of the boards scan
+	recent           []game.PlayerID // oldest first
+	revisited        int             // index into recent
+}
+
+// scan tracks the repeated passes over one side.
+type scan struct {
+	clean   bool // a full pass has found no difference, and no step since
+	tainted bool // a difference was found during the current pass
+}
+
+func (s *scan) endPass() { *s = scan{clean: !s.tainted} }
+
+func (a *audit) clean() bool { return a.database.clean && a.boards.clean }
+
+func (a *audit) remember(players []game.PlayerID) {
+	a.recent = append(a.recent, players...)
+	a.recent = a.recent[max(0, len(a.recent)-maxRecent):]
+}
+
+// verify does this look's share of the audit.
+func (k *Keeper) verify(ctx context.Context, term uint64) error {
+	boards, ok := k.boards.(Inspector)
+	if k.audit.looks++; !ok || k.audit.clean() && k.audit.looks%auditEvery != 0 {
+		return nil
+	}
+	for until := time.Now().Add(auditFor); ; {
+		if err := k.step(ctx, term, boards); err != nil || k.audit.clean() || time.Now().After(until) {
+			return err
+		}
+	}
+}
+
+// step compares a batch from the database, a batch of recent players and a batch from the boards, and repairs what differs.
+func (k *Keeper) step(ctx context.Context, term uint64, boards Inspector) error {
+	ctx, cancel := context.WithTimeout(ctx, 2*batchTimeout)
+	defer cancel()
+	a, kept := &k.audit, k.kept.periods(k.now(), maxSeasons)
+	ranked, err := k.standings.Ranked(ctx, a.player, fillBatch)
+	if err != nil {
+		return err
+	}
+	if a.revisited >= len(a.recent) {
+		a.revisited = 0
+	}
+	recent := a.recent[a.revisited:min(a.revisited+fillBatch, len(a.recent))]
+	wrong, err := k.differing(ctx, boards, slices.Compact(slices.Sorted(slices.Values(slices.Concat(ranked, recent)))), kept)
+	if err != nil {
+		return err
+	}
+	members, cursor, err := boards.Members(ctx, a.cursor, fillBatch)
+	if err != nil {
+		return err
+	}
+	if len(members) > 0 {
+		known, err := k.standings.Standings(ctx, members, math.MaxInt32) // no days: it only matters who exists
+		if err != nil {
+			return err
+		}
+		wrong = append(wrong, slices.DeleteFunc(members, func(p game.PlayerID) bool {
+			return slices.ContainsFunc(known, func(s game.Standing) bool { return s.Player == p })
+		})...)
+	}
+	if err := k.repair(ctx, term, slices.Compact(slices.Sorted(slices.Values(wrong))), kept); err != nil {
+		return err
+	}
+	a.revisited += len(recent)
+	if a.player = 0; len(ranked) == fillBatch {
+		a.player = ranked[len(ranked)-1]
+	} else {
+		a.database.endPass()
+	}
+	if a.cursor = cursor; cursor == "" {
+		a.boards.endPass()
+	}
+	return nil
+}
+
+// differing returns the players whose entries are not what the database says.
+func (k *Keeper) differing(ctx context.Context, boards Inspector, players []game.PlayerID, kept []season) ([]game.PlayerID, error) {
+	if len(players) == 0 {
+		return nil, nil
+	}
+	standings, err := k.standings.Standings(ctx, players, firstDay(kept))
+	if err != nil {
+		return nil, err
+	}
+	found, err := boards.Entries(ctx, players)
+	if err != nil {
+		return nil, err
+	}
+	type entry struct {
+		board  string
+		player game.PlayerID
+		value  int64
+	}
+	want := make(map[entry]bool)
+	for _, s := range standings {
+		for _, u := range updates(s, kept) {
+			want[entry{u.Board, u.Player, u.Value}] = true
+		}
+	}
+	wrong := make(map[game.PlayerID]bool)
+	for _, u := range found {
+		e := entry{u.Board, u.Player, u.Value}
+		if !want[e] && served(u.Board, kept) {
+			wrong[u.Player] = true
+		}
+		delete(want, e)
+	}
+	for missing := range want {
+		wrong[missing.player] = true
+	}
+	return slices.Collect(maps.Keys(wrong)), nil
+}
+
+// served reports whether clients can ask for a board. An older one stays in Redis for up to a day.
+func served(board string, kept []season) bool {
+	is := func(what string) bool { return board == boardName(what, modeOf(board)) }
+	return is(byRating) || is(byPoints) || slices.ContainsFunc(kept, func(s season) bool { return is(s.name) })
+}
+
+// repair replaces all entries of the players.
+func (k *Keeper) repair(ctx context.Context, term uint64, players []game.PlayerID, kept []season) error {
+	if len(players) == 0 {
+		return nil
+	}
+	// A hand that was settled a moment ago is no fault: the next look writes it.
+	pending, err := k.standings.Changed(ctx, 10*batch)
+	if err != nil {
+		return err
+	}
+	players = slices.DeleteFunc(players, func(p game.PlayerID) bool {
+		return slices.ContainsFunc(pending, func(c game.Changed) bool { return c.Player == p })
+	})
+	if len(players) == 0 {
+		return nil
+	}
+	if err := k.write(ctx, players, kept, mark{term, k.at.write + 1, true}, true); err != nil {
+		return err
+	}
+	if !k.audit.database.tainted && !k.audit.boards.tainted {
+		k.log.Info("leaderboards differ from the database; repairing them")
+	}
+	k.audit.database, k.audit.boards = scan{tainted: true}, scan{tainted: true}
+	k.repaired.Add(uint64(len(players)))
+	return nil
+}
