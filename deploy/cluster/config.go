@@ -12,6 +12,7 @@ import (
 	"teahouse/node/login"
 	"teahouse/pkg/gormstore"
 	"teahouse/pkg/logging"
+	"teahouse/pkg/redisstore"
 )
 
 // Bounds of a local cluster.
@@ -61,6 +62,8 @@ type Config struct {
 	Redis string
 	// RedisPasswordFile has the password of the Redis at that URL, mode 0600; empty = none.
 	RedisPasswordFile string
+	// RedisAccess holds the TLS and ACL settings for the Redis at that URL.
+	RedisAccess redisstore.Access
 
 	Queues    string        // as in host.Config
 	BotsAfter time.Duration // as in host.Config; default 10 s

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"strings"
@@ -24,6 +25,9 @@ func (s *Supervisor) runsRedis() bool {
 
 // prepareRedis decides what nodes are told of their Redis.
 func (s *Supervisor) prepareRedis() error {
+	if s.runsRedis() && s.cfg.RedisAccess != (redisstore.Access{}) {
+		return errors.New("cluster: Redis TLS and ACL settings apply only to an external server; set --redis to its URL")
+	}
 	if !s.runsRedis() {
 		if s.cfg.Redis != NoRedis {
 			s.redis = redisstore.Config{URL: s.cfg.Redis, PasswordFile: s.cfg.RedisPasswordFile}
@@ -60,14 +64,15 @@ func (r roleSpec) runRedis(ctx context.Context, ready func(map[string]string)) e
 	}
 	defer server.Close()
 	ready(map[string]string{"redis": address})
-	tick := time.NewTicker(time.Minute) // it has no clock of its own by which keys expire
+	tick := time.NewTicker(100 * time.Millisecond) // it has no clock of its own by which keys expire and rate limits refill
 	defer tick.Stop()
-	for {
+	for last := time.Now(); ; {
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-tick.C:
-			server.FastForward(time.Minute)
+		case now := <-tick.C:
+			server.FastForward(now.Sub(last))
+			last = now
 		}
 	}
 }

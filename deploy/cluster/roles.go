@@ -31,6 +31,7 @@ import (
 	"teahouse/pkg/logging"
 	"teahouse/pkg/peer"
 	"teahouse/pkg/process"
+	"teahouse/pkg/redisstore"
 	"teahouse/pkg/teardown"
 	"teahouse/registry/connect"
 )
@@ -80,29 +81,30 @@ type roleSpec struct {
 	Database  string
 	Pool      gormstore.Pool
 	Archive   string
-	After     time.Duration  // see Config.ArchiveAfter
-	Keep      map[string]int `json:",omitempty"`
-	Cost      login.Cost     // of passwords
-	Watch     time.Duration  `json:",omitempty"` // see Config.WatchDelay
-	Hidden    string         `json:",omitempty"` // see Config.HiddenWords
-	TimeZone  string         `json:",omitempty"`
-	Redis     string         `json:",omitempty"` // its URL
-	Password  string         `json:",omitempty"` // file with its password
-	RealRedis bool           `json:",omitempty"` // the server is the program from PATH
-	Queues    string         // a queues.json
-	Bots      time.Duration  // wait after which bots fill a table
-	Strength  string         // of bots
-	Pace      string         // of bots
-	Holds     string         // of tables
-	Deserted  time.Duration  // after this a table is
-	Unsettled int            // see Config
-	GiveUp    time.Duration  // see Config.GiveUpAfter
-	MinFree   int64          // see Config
-	MaxLevel  uint32         `json:",omitempty"` // see Config.MaxLevels
-	Insecure  bool           `json:",omitempty"` // see Config.InsecurePeers
-	Echo      bool           // see Config
-	Profile   string         `json:",omitempty"` // folder for a CPU profile
-	Reap      *reapSpec      `json:",omitempty"`
+	After     time.Duration     // see Config.ArchiveAfter
+	Keep      map[string]int    `json:",omitempty"`
+	Cost      login.Cost        // of passwords
+	Watch     time.Duration     `json:",omitempty"` // see Config.WatchDelay
+	Hidden    string            `json:",omitempty"` // see Config.HiddenWords
+	TimeZone  string            `json:",omitempty"`
+	Redis     string            `json:",omitempty"` // its URL
+	Password  string            `json:",omitempty"` // file with its password
+	Access    redisstore.Access `json:",omitzero"`  // to that Redis
+	RealRedis bool              `json:",omitempty"` // the server is the program from PATH
+	Queues    string            // a queues.json
+	Bots      time.Duration     // wait after which bots fill a table
+	Strength  string            // of bots
+	Pace      string            // of bots
+	Holds     string            // of tables
+	Deserted  time.Duration     // after this a table is
+	Unsettled int               // see Config
+	GiveUp    time.Duration     // see Config.GiveUpAfter
+	MinFree   int64             // see Config
+	MaxLevel  uint32            `json:",omitempty"` // see Config.MaxLevels
+	Insecure  bool              `json:",omitempty"` // see Config.InsecurePeers
+	Echo      bool              // see Config
+	Profile   string            `json:",omitempty"` // folder for a CPU profile
+	Reap      *reapSpec         `json:",omitempty"`
 	Log       logging.Config
 
 	games   []game.Game                 // beside those of Teahouse
@@ -154,7 +156,7 @@ func (s *Supervisor) specs() ([]roleSpec, error) {
 func (s *Supervisor) nodeSpec(n rosterNode) roleSpec {
 	spec := roleSpec{
 		Name: n.name(), Role: roleNode, Data: s.data, Registry: s.registry, Zone: n.Zone,
-		Expect: s.nodes.expect(n), Sync: s.cfg.Sync, KeepLog: s.cfg.KeepLog, Database: s.dsn(), Redis: s.redis.URL, Password: s.redis.PasswordFile,
+		Expect: s.nodes.expect(n), Sync: s.cfg.Sync, KeepLog: s.cfg.KeepLog, Database: s.dsn(), Redis: s.redis.URL, Password: s.redis.PasswordFile, Access: s.cfg.RedisAccess,
 		Holds: s.cfg.Holds, Deserted: s.cfg.DesertedAfter, Watch: s.cfg.WatchDelay,
 		Queues: s.cfg.Queues, Bots: s.cfg.BotsAfter, Strength: s.cfg.BotStrength, Pace: s.cfg.BotPace,
 		Unsettled: s.cfg.Unsettled, GiveUp: s.cfg.GiveUpAfter, MinFree: s.cfg.MinFree, MaxLevel: s.cfg.MaxLevels[n.name()], Echo: s.cfg.Echo,
@@ -367,7 +369,7 @@ func (r roleSpec) run(ctx context.Context, logger *slog.Logger, ready func(map[s
 	case roleNode:
 		defer teardown.Async(logger)()
 		return host.Run(ctx, host.Config{
-			Certs: keys.Certs(r.Name), InsecurePeers: r.Insecure, Expect: r.Expect, Zone: r.Zone, Registry: connect.Config{Addr: r.Registry, TokenFile: r.Token}, Database: r.Database, Pool: r.Pool, Keep: r.Keep, PasswordCost: r.Cost, Redis: r.Redis, RedisPasswordFile: r.Password, Unsettled: r.Unsettled,
+			Certs: keys.Certs(r.Name), InsecurePeers: r.Insecure, Expect: r.Expect, Zone: r.Zone, Registry: connect.Config{Addr: r.Registry, TokenFile: r.Token}, Database: r.Database, Pool: r.Pool, Keep: r.Keep, PasswordCost: r.Cost, Redis: r.Redis, RedisPasswordFile: r.Password, RedisAccess: r.Access, Unsettled: r.Unsettled,
 			Holds: r.Holds, DesertedAfter: r.Deserted, WatchDelay: r.Watch, GiveUpAfter: r.GiveUp, HiddenWords: r.Hidden, TimeZone: r.TimeZone,
 			Archive: r.Archive, ArchiveAfter: r.After,
 			LinkListen: r.at("0"), Data: filepath.Join(r.Data, r.Name), Sync: r.Sync, KeepLog: r.KeepLog, MinFree: r.MinFree, MaxLevel: r.MaxLevel, Queues: r.Queues, BotsAfter: r.Bots, BotStrength: r.Strength, BotPace: r.Pace,

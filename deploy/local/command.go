@@ -91,6 +91,7 @@ folder's logs, or all of them to --log-file.`,
 	flags.StringVar(&cfg.Database, "db", "", "database: sqlite:FILE, mysql:DSN, or \"mariadb\" to run a server in the data folder (default: SQLite there)")
 	flags.StringVar(&cfg.Redis, "redis", "", "Redis for the leaderboards: its URL, as nodes take it, \"redis\" to run a server, or \"none\" (default: an embedded one, in memory)")
 	flags.StringVar(&cfg.RedisPasswordFile, "redis-password-file", "", "`FILE` with the password of the Redis at that URL, mode 0600")
+	cfg.RedisAccess.AddFlags(flags)
 	node.AddTableFlags(flags)
 	addScriptFlag(flags)
 	flags.BoolVar(&cfg.TLS, "tls", false, "clients may speak TLS too, by a certificate of an authority that is made for this machine; the output says how to trust it")

@@ -71,7 +71,7 @@ func (a Access) apply(o *redis.UniversalOptions, passwordFile string) (err error
 	}
 	o.TLSConfig.ServerName = a.ServerName
 	if a.CAFile != "" {
-		text, err := keyfile.ReadPublic(a.CAFile, maxPEM)
+		text, err := keyfile.ReadPublicPEM(a.CAFile, maxPEM)
 		if err != nil {
 			return fmt.Errorf("--redis-ca-file: %w", err)
 		}
@@ -90,8 +90,8 @@ func (a Access) apply(o *redis.UniversalOptions, passwordFile string) (err error
 }
 
 func readKeyPair(certFile, keyFile string) (tls.Certificate, error) {
-	cert, certErr := keyfile.ReadPublic(certFile, maxPEM)
-	key, keyErr := keyfile.ReadPrivate(keyFile, maxPEM)
+	cert, certErr := keyfile.ReadPublicPEM(certFile, maxPEM)
+	key, keyErr := keyfile.ReadPrivatePEM(keyFile, maxPEM)
 	if err := errors.Join(certErr, keyErr); err != nil {
 		return tls.Certificate{}, err
 	}
@@ -102,11 +102,10 @@ func readPassword(file string) (string, error) {
 	if file == "" {
 		return "", nil
 	}
-	text, err := keyfile.ReadPrivate(file, maxPassword)
+	password, err := keyfile.ReadSecret(file, maxPassword)
 	if err != nil {
 		return "", err
 	}
-	password := strings.TrimSpace(string(text))
 	if password == "" || strings.ContainsAny(password, "\r\n") {
 		return "", fmt.Errorf("%s must contain one line with the password", file)
 	}
