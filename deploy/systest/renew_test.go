@@ -112,7 +112,7 @@ func TestRenewed(t *testing.T) {
 	if err := os.Rename(filepath.Join(dir, "node-1"), filepath.Join(cfg.Data, "node-1")); err != nil {
 		t.Fatal(err)
 	}
-	if err := running.Start(t.Context(), "node-1"); err == nil || !strings.Contains(err.Error(), "begun anew") {
+	if err := running.Start(t.Context(), "node-1"); err == nil || !strings.Contains(err.Error(), "before the cluster was recreated") {
 		t.Errorf("a node with a disk of before starts with %v", err)
 	}
 }

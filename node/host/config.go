@@ -147,7 +147,7 @@ func (c Config) withDefaults() (Config, error) {
 		}
 	}
 	if c.Unsettled < 0 {
-		return c, fmt.Errorf("host: a bound of %d unsettled hands: want one above zero", c.Unsettled)
+		return c, fmt.Errorf("host: --unsettled %d: must be greater than zero", c.Unsettled)
 	}
 	var err error
 	if c.timeZone, err = time.LoadLocation(c.TimeZone); err != nil {
@@ -157,7 +157,7 @@ func (c Config) withDefaults() (Config, error) {
 		return c, err
 	}
 	if c.Expect < 0 || c.Expect > MaxExpect {
-		return c, fmt.Errorf("host: %d nodes to expect: want 1 to %d", c.Expect, MaxExpect)
+		return c, fmt.Errorf("host: --expect %d: must be between 1 and %d", c.Expect, MaxExpect)
 	}
 	for _, listen := range []*string{&c.LinkListen, &c.Status.Listen} {
 		if *listen == "" {
@@ -168,13 +168,13 @@ func (c Config) withDefaults() (Config, error) {
 		c.BotsAfter = 10 * time.Second
 	}
 	if c.BotsAfter < 0 {
-		return c, fmt.Errorf("host: bots after %v: want a wait", c.BotsAfter)
+		return c, fmt.Errorf("host: --bots-after %v: must not be negative", c.BotsAfter)
 	}
 	if c.MinFree == 0 {
 		c.MinFree = DefaultMinFree
 	}
 	if c.MinFree < 0 {
-		return c, fmt.Errorf("host: %d free bytes: want none or more", c.MinFree)
+		return c, fmt.Errorf("host: --min-free %d: must not be negative", c.MinFree)
 	}
 	if c.BotStrength == "" {
 		c.BotStrength = game.Strong.String()
@@ -198,7 +198,7 @@ func (c Config) withDefaults() (Config, error) {
 		c.GiveUpAfter = defaultGiveUpAfter
 	}
 	if c.GiveUpAfter < time.Second {
-		return c, fmt.Errorf("host: a node given up after %v: want a second at least", c.GiveUpAfter)
+		return c, fmt.Errorf("host: --give-up-after %v: must be at least 1s", c.GiveUpAfter)
 	}
 	if _, err := c.tables(); err != nil {
 		return c, err
@@ -226,13 +226,13 @@ func (c Config) tables() (shard.QueueConfig, error) {
 		return shard.QueueConfig{}, fmt.Errorf("host: %w", err)
 	}
 	if c.Holds != holdsConceal && c.Holds != holdsShort {
-		return shard.QueueConfig{}, fmt.Errorf("host: holds %q: want %s or %s", c.Holds, holdsConceal, holdsShort)
+		return shard.QueueConfig{}, fmt.Errorf("host: --holds %q: must be %s or %s", c.Holds, holdsConceal, holdsShort)
 	}
 	if c.WatchDelay < time.Second || c.WatchDelay > time.Hour {
-		return shard.QueueConfig{}, fmt.Errorf("host: people who watch see what is %v old, want 1s to 1h", c.WatchDelay)
+		return shard.QueueConfig{}, fmt.Errorf("host: --watch-delay %v: must be between 1s and 1h", c.WatchDelay)
 	}
 	if c.DesertedAfter < time.Second || c.DesertedAfter > 24*time.Hour {
-		return shard.QueueConfig{}, fmt.Errorf("host: deserted after %v: want a second to a day", c.DesertedAfter)
+		return shard.QueueConfig{}, fmt.Errorf("host: --deserted-after %v: must be between 1s and 24h", c.DesertedAfter)
 	}
 	q.Conceal, q.Deserted = c.Holds == holdsConceal, c.DesertedAfter
 	return q, nil

@@ -135,13 +135,13 @@ func Run(ctx context.Context, cfg Config) error {
 	for {
 		err := run(ctx, &cfg)
 		if errors.Is(err, errLetGo) {
-			cfg.Logger.Warn("the node ends", "reason", err)
+			cfg.Logger.Warn("the node is stopping", "reason", err)
 			return nil
 		}
 		if !errors.Is(err, errOutdated) || ctx.Err() != nil {
 			return err
 		}
-		cfg.Logger.Warn("the node begins anew, on an empty disk", "node", cfg.Certs, "error", err)
+		cfg.Logger.Warn("the node is restarting with an empty data directory", "node", cfg.Certs, "error", err)
 	}
 }
 
@@ -166,7 +166,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 	}
 	who := creds.Self()
 	if who.Role != peer.RoleNode {
-		return fmt.Errorf("host: the certificate in %s is that of %s, not of a node", cfg.Certs, who)
+		return fmt.Errorf("host: the certificate in %s belongs to %s, not to a node; point --certs at a node's certificate directory", cfg.Certs, who)
 	}
 	signer, err := token.LoadSigner(cfg.TokenKeyFile)
 	if err != nil {
@@ -232,7 +232,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 
 	if n.words.path = cfg.HiddenWords; n.words.path != "" {
 		if err := n.words.read(); err != nil {
-			return fmt.Errorf("host: hidden words: %w", err)
+			return fmt.Errorf("host: --hidden-words: %w", err)
 		}
 	}
 
@@ -393,7 +393,7 @@ func (n *node) awaitBirthRecord(ctx context.Context, reg registry.Registry, self
 	}
 	if n.disk.Cluster() != "" && (n.used || n.disk.Begun() == birth.Log) {
 		if n.disk.Begun() != birth.Log {
-			return birth, fmt.Errorf("host: %s is of the time before the cluster was begun anew: give %s an empty folder", n.cfg.Data, n.name)
+			return birth, fmt.Errorf("host: %s has data from before the cluster was recreated (database renew): start %s with an empty data directory", n.cfg.Data, n.name)
 		}
 		return birth, nil
 	}
@@ -402,7 +402,7 @@ func (n *node) awaitBirthRecord(ctx context.Context, reg registry.Registry, self
 	}
 	// The folder of an earlier build says only on which disk it is. The record names that only if it is its cluster's.
 	if !slices.ContainsFunc(birth.Voters, func(s game.Server) bool { return s.ID == string(n.server) }) {
-		return birth, fmt.Errorf("host: %s does not say to which cluster it belongs: give %s an empty folder, and it gets its tables from the others", n.cfg.Data, n.name)
+		return birth, fmt.Errorf("host: %s has data but no cluster id: start %s with an empty data directory, and it copies its tables from the other nodes", n.cfg.Data, n.name)
 	}
 	return birth, n.disk.Adopt(cluster, birth.Log)
 }
