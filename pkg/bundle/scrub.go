@@ -5,6 +5,8 @@ import (
 	"os"
 	"regexp"
 	"strings"
+
+	"teahouse/pkg/textfile"
 )
 
 // Scrubber takes secrets out of texts: those that it knows, and what looks like one. No process writes secrets into its log or its
@@ -18,10 +20,14 @@ const minKnown = 12
 func NewScrubber(keyFiles []string, more ...string) *Scrubber {
 	s := new(Scrubber)
 	for _, file := range keyFiles {
-		text, err := os.ReadFile(file)
-		if err == nil {
-			more = append(more, strings.Fields(string(text))...)
+		raw, err := os.ReadFile(file)
+		if err != nil {
+			continue
 		}
+		if text, err := textfile.Decode(file, raw); err == nil {
+			raw = text
+		}
+		more = append(more, strings.Fields(string(raw))...)
 	}
 	for _, secret := range more {
 		if len(secret) >= minKnown && !strings.HasPrefix(secret, "-----") {
@@ -49,8 +55,6 @@ var patterns = []struct {
 	{regexp.MustCompile(`(?i)(` + names + `"?\s*[:=]\s*)"(?:[^"\\]|\\.)*"`), `${1}"` + gone + `"`},
 	{regexp.MustCompile(`(?i)(` + names + `"\s*:\s*)[\d.eE+-]+`), `${1}"` + gone + `"`},
 	{regexp.MustCompile(`(?i)(` + names + `\s*[:=]\s*)[^\s"\\\[\]{},;&]+`), "${1}" + gone},
-	// user:password@, also where the password has such characters itself
-	{regexp.MustCompile(`([\w+.-]+:(?://)?[^\s:/@"]*):[^\s"]+@`), "$1:" + gone + "@"},
 	{regexp.MustCompile(`\[(?:\d{1,3}[ ,]+){15,}\d{1,3}\]`), gone},                                           // bytes as numbers
 	{regexp.MustCompile(`(?:\\{1,2}(?:x[0-9a-fA-F]{2}|u00[0-9a-fA-F]{2}|[0-7]{3})[^"\\\s]{0,8}){6,}`), gone}, // bytes as a quoted text
 }
@@ -61,11 +65,42 @@ var (
 	hexa = regexp.MustCompile(`^[0-9a-fA-F]+$`)
 )
 
+var (
+	// login is an address within a text, up to its last @ and a DSN's network.
+	login = regexp.MustCompile(`[\w+.-]*:[^\s"]+@(?:\w*\()?`)
+	// scheme is what may precede the user name. Any other word before a colon is a user name itself, as in root:password@tcp(db)/name.
+	scheme     = regexp.MustCompile(`^(?i:(?:mysql:)?[a-z][\w+.-]*://|mysql:|mailto:|sqlite:/|file:/)`)
+	dsnNetwork = regexp.MustCompile(`^@\w*\(`)
+	// tokenScheme matches schemes in which a lone user name is commonly a password or a token.
+	tokenScheme = regexp.MustCompile(`^(?i:rediss?|https?)://$`)
+	uuid        = regexp.MustCompile(`[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}`)
+)
+
+// ScrubAddress returns a URL or a MySQL DSN without its password, which may contain any character.
+func ScrubAddress(address string) string {
+	at := strings.LastIndexByte(address, '@')
+	if at < 0 {
+		return address
+	}
+	prefix := scheme.FindString(address[:at])
+	if dsnNetwork.MatchString(address[at:]) && !strings.HasPrefix(strings.ToLower(prefix), "mysql:") {
+		prefix = ""
+	}
+	if user, _, ok := strings.Cut(address[len(prefix):at], ":"); ok {
+		return prefix + user + ":" + gone + address[at:]
+	}
+	if tokenScheme.MatchString(prefix) && !strings.Contains(address[len(prefix):at], "/") {
+		return prefix + gone + address[at:]
+	}
+	return address
+}
+
 // Scrub returns a text without secrets.
 func (s *Scrubber) Scrub(text []byte) []byte {
 	for _, secret := range s.known {
 		text = bytes.ReplaceAll(text, secret, []byte(gone))
 	}
+	text = login.ReplaceAllFunc(text, func(address []byte) []byte { return []byte(ScrubAddress(string(address))) })
 	for _, p := range patterns {
 		text = p.looks.ReplaceAll(text, []byte(p.left))
 	}
@@ -84,6 +119,12 @@ func isRandom(word []byte) bool {
 	}
 	if bytes.HasPrefix(word, []byte("teahouse-")) { // a name in the registry, with the cluster's id
 		return false
+	}
+	// A UUID alone may be a Consul token. Within a path it names a volume or a pod.
+	if bytes.Contains(word, []byte("/")) && !bytes.Contains(word, []byte("acl/token/")) {
+		if word = uuid.ReplaceAll(word, nil); !long.Match(word) {
+			return false
+		}
 	}
 	const digit, small, large = 1, 2, 3
 	changes, last := 0, 0
