@@ -21,6 +21,17 @@
 // It is for development and benchmarks; package cluster does the work.
 package main
 
-import "teahouse/deploy/cluster"
+import (
+	"github.com/spf13/cobra"
 
-func main() { cluster.Main(command) }
+	"teahouse/deploy/cluster"
+	"teahouse/pkg/process"
+)
+
+func main() {
+	cluster.Main(func(p *process.Process) *cobra.Command {
+		root := command(p)
+		process.GroupFlags(root, flagGroups...)
+		return root
+	})
+}

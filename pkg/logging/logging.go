@@ -39,6 +39,8 @@ import (
 	"time"
 
 	"github.com/spf13/pflag"
+
+	"teahouse/pkg/value"
 )
 
 // Formats of a line.
@@ -61,9 +63,25 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	if c.Format == "" {
 		c.Format = Text
 	}
-	f.TextVar(&c.Level, "log-level", c.Level, "least `LEVEL` of a log line: debug, info, warn or error")
+	f.TextVar((*levelName)(&c.Level), "log-level", levelName(c.Level), "minimum `LEVEL` to log: debug, info, warn or error")
 	f.StringVar(&c.Format, "log-format", c.Format, "`FORMAT` of log lines: text or json")
-	f.StringVar(&c.File, "log-file", c.File, "`FILE` that log lines are appended to; it may be renamed, truncated or deleted meanwhile (default: standard error)")
+	f.StringVar(&c.File, "log-file", c.File, "`FILE` to append the log to; it may be rotated, truncated or deleted at any time (default: standard error)")
+}
+
+// levelName is a level as people type it.
+type levelName slog.Level
+
+func (l levelName) MarshalText() ([]byte, error) { return slog.Level(l).MarshalText() }
+
+func (l *levelName) UnmarshalText(text []byte) error {
+	name := strings.ToLower(value.Narrow(string(text)))
+	if name == "warning" {
+		name = "warn"
+	}
+	if (*slog.Level)(l).UnmarshalText([]byte(name)) != nil {
+		return fmt.Errorf("%q is not a log level; use debug, info, warn or error", text)
+	}
+	return nil
 }
 
 // Log is a logger and what it writes to.
@@ -94,7 +112,7 @@ func Open(cfg Config) (*Log, error) {
 	case cfg.File != "":
 		f := &file{path: cfg.File}
 		if err := f.reopen(); err != nil {
-			return nil, fmt.Errorf("logging: log file %s cannot be written (is its folder there, and yours?): %w", cfg.File, errors.Unwrap(err))
+			return nil, fmt.Errorf("logging: cannot write the log file %s (check that its directory exists and is writable): %w", cfg.File, errors.Unwrap(err))
 		}
 		to = f
 	case cfg.Out != nil:
@@ -106,14 +124,14 @@ func Open(cfg Config) (*Log, error) {
 	level := new(slog.LevelVar)
 	level.Set(cfg.Level)
 	options := &slog.HandlerOptions{Level: level}
-	switch cfg.Format {
+	switch strings.ToLower(cfg.Format) {
 	case Text, "":
 		handler = func(w io.Writer) slog.Handler { return slog.NewTextHandler(w, options) }
 	case JSON:
 		handler = func(w io.Writer) slog.Handler { return slog.NewJSONHandler(w, options) }
 	default:
 		to.close()
-		return nil, fmt.Errorf("logging: format %q: want %s or %s", cfg.Format, Text, JSON)
+		return nil, fmt.Errorf("logging: unknown format %q; use %s or %s", cfg.Format, Text, JSON)
 	}
 	q := newQueue(to, func(lost uint64) []byte {
 		var line bytes.Buffer
@@ -163,8 +181,8 @@ func (l *Log) Vary(least string, lasts time.Duration) (now string, left time.Dur
 	defer l.mu.Unlock()
 	if least != "" {
 		var level slog.Level
-		if err := level.UnmarshalText([]byte(least)); err != nil {
-			return "", 0, fmt.Errorf("level %q: want debug, info, warn or error", least)
+		if err := (*levelName)(&level).UnmarshalText([]byte(least)); err != nil {
+			return "", 0, err
 		}
 		l.settleLocked()
 		if l.level.Set(level); lasts > 0 {

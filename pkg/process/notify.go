@@ -12,7 +12,7 @@ import (
 // Notify tells systemd about this process, if that has started it, in the words of sd_notify(3): READY=1 and so on. What goes wrong is in the log.
 func (p *Process) Notify(state string) {
 	if err := notify(os.Getenv("NOTIFY_SOCKET"), state); err != nil {
-		p.Logger().Warn("systemd is not told", "state", state, "err", err)
+		p.Logger().Warn("cannot notify systemd", "state", state, "err", err)
 	}
 }
 

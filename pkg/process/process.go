@@ -119,6 +119,7 @@ func (p *Process) prepare(root *cobra.Command, name string) {
 	if p.Role != "" {
 		p.readSettings(root)
 	}
+	translateFlags(root)
 	root.PersistentPreRunE = func(cmd *cobra.Command, _ []string) error {
 		if p.Role != "" && cmd == root {
 			if err := p.settings.settle(os.Environ()); err != nil {
@@ -129,10 +130,14 @@ func (p *Process) prepare(root *cobra.Command, name string) {
 			return usageError{err}
 		}
 		log, err := logging.Open(p.Log)
-		if err == nil {
-			p.log.Store(log)
+		if err != nil {
+			return err
 		}
-		return err
+		p.log.Store(log)
+		if p.settings != nil {
+			p.warnIgnored()
+		}
+		return nil
 	}
 }
 
@@ -149,11 +154,11 @@ func checkNumbers(flags *pflag.FlagSet) (err error) {
 		case "float64":
 			negative = strings.HasPrefix(value, "-")
 			if value == "NaN" || value == "+Inf" {
-				err = errors.Join(err, fmt.Errorf("--%s %s: want a number", f.Name, value))
+				err = errors.Join(err, fmt.Errorf("--%s %s: the value must be a finite number", f.Name, value))
 			}
 		}
 		if negative {
-			err = errors.Join(err, fmt.Errorf("--%s %s: want nothing below zero", f.Name, strings.Trim(f.Value.String(), "[]")))
+			err = errors.Join(err, fmt.Errorf("--%s %s: the value must not be negative", f.Name, strings.Trim(f.Value.String(), "[]")))
 		}
 	})
 	return err
@@ -203,7 +208,7 @@ func NoArgs(cmd *cobra.Command, args []string) error {
 		}
 		return fmt.Errorf("unknown command %q; %s", args[0], hint)
 	}
-	return fmt.Errorf("unexpected argument %q; all of %s's settings are flags, see: %[2]s --help", args[0], cmd.CommandPath())
+	return fmt.Errorf("unexpected argument %q; %s takes only flags, see: %[2]s --help", args[0], cmd.CommandPath())
 }
 
 // explain adds to an error of the flags what to type instead.

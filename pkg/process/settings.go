@@ -12,15 +12,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/knadh/koanf/parsers/yaml"
-	"github.com/knadh/koanf/providers/env/v2"
-	"github.com/knadh/koanf/providers/rawbytes"
-	"github.com/knadh/koanf/v2"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"teahouse/pkg/bundle"
 	"teahouse/pkg/peer"
+	"teahouse/pkg/textfile"
+	"teahouse/pkg/value"
 )
 
 const (
@@ -37,6 +35,7 @@ type settings struct {
 	flags   *pflag.FlagSet
 	from    map[string]string // by the flag's name; missing = the default
 	hold    map[string]string // what each says, by its name
+	ignored []string          // empty variables whose settings come from the file
 }
 
 // sections are the roles of who has settings in a file.
@@ -45,8 +44,8 @@ func sections() []string { return []string{peer.RoleGateway, peer.RoleNode} }
 // readSettings lets a program that serves take its settings from elsewhere too.
 func (p *Process) readSettings(root *cobra.Command) {
 	f := root.Flags()
-	f.String(configFlag, "", "`FILE` with settings, as --"+printFlag+" writes them; the environment ("+envPrefix+"LOG_LEVEL for --log-level) comes before it, and flags before both")
-	f.Bool(printFlag, false, "print all settings, where each comes from, and end")
+	f.String(configFlag, "", "YAML `FILE` in the format of --"+printFlag+"; environment variables ("+envPrefix+"LOG_LEVEL for --log-level) override it, and flags override both")
+	f.Bool(printFlag, false, "print every setting with its source, without secrets, and exit")
 	run := root.RunE
 	root.RunE = func(cmd *cobra.Command, args []string) error {
 		if only, _ := f.GetBool(printFlag); only {
@@ -67,74 +66,72 @@ func (s *settings) settle(environment []string) error {
 	s.from, s.hold = make(map[string]string), make(map[string]string)
 	defer s.flags.VisitAll(func(f *pflag.Flag) { s.hold[f.Name] = plain(f) })
 	s.flags.Visit(func(f *pflag.Flag) { s.from[f.Name] = "command line" })
-	vars := koanf.New("\n") // no name has one, so nothing is nested
-	if err := vars.Load(env.Provider("\n", env.Opt{
-		Prefix: envPrefix, EnvironFunc: func() []string { return environment },
-		TransformFunc: func(name, value string) (string, any) {
-			return strings.ReplaceAll(strings.ToLower(strings.TrimPrefix(name, envPrefix)), "_", "-"), value
-		},
-	}), nil); err != nil {
-		return err
+	variables := make(map[string]string)
+	for _, one := range environment {
+		if name, text, _ := strings.Cut(one, "="); strings.HasPrefix(name, envPrefix) {
+			variables[name] = strings.TrimSuffix(text, "\r") // from an environment file with CRLF
+		}
 	}
-	for _, name := range vars.Keys() {
+	empty := make(map[string]string) // variables by their flags
+	for _, variable := range slices.Sorted(maps.Keys(variables)) {
+		name, text := strings.ReplaceAll(strings.ToLower(strings.TrimPrefix(variable, envPrefix)), "_", "-"), variables[variable]
 		// Others have variables that begin like this, so a name that is no setting is no mistake, unless it is nearly one.
 		f := s.flags.Lookup(name)
 		if hint := s.near(name); f == nil && hint != "" {
-			return fmt.Errorf("%s%s: there is no such setting%s", envPrefix, strings.ReplaceAll(strings.ToUpper(name), "-", "_"), hint)
+			return fmt.Errorf("%s: there is no such setting%s", variable, hint)
 		}
-		if f != nil && isSetting(f) {
-			text := vars.String(name)
-			values := []string{text}
-			if _, many := f.Value.(pflag.SliceValue); many {
-				values = strings.Split(text, ",")
-			}
-			if err := s.set(f, values, "environment"); err != nil {
-				return fmt.Errorf("%s%s: %w", envPrefix, strings.ReplaceAll(strings.ToUpper(name), "-", "_"), err)
-			}
+		if f == nil || !isSetting(f) {
+			continue
+		}
+		if strings.TrimSpace(text) == "" { // what VARIABLE=${UNSET} expands to
+			empty[name] = variable
+			continue
+		}
+		values := []string{text}
+		if _, many := f.Value.(pflag.SliceValue); many {
+			values = value.List(text)
+		}
+		if err := s.set(f, values, "environment"); err != nil {
+			return fmt.Errorf("%s: %w", variable, err)
 		}
 	}
 	file := s.flags.Lookup(configFlag).Value.String()
 	if file == "" {
 		return nil
 	}
-	return s.read(file)
+	err := s.read(file)
+	for _, name := range slices.Sorted(maps.Keys(empty)) {
+		if s.from[name] == file {
+			s.from[name] += " (" + empty[name] + " is empty and ignored)"
+			s.ignored = append(s.ignored, empty[name])
+		}
+	}
+	return err
 }
 
 // read takes the file's settings: those of this program, and those of all.
 func (s *settings) read(file string) error {
-	text, err := os.ReadFile(file)
+	text, err := textfile.Read(file, maxConfig)
 	if err != nil {
 		return fmt.Errorf("--%s: %w", configFlag, err)
 	}
-	all := koanf.New("\n")
-	if err := all.Load(rawbytes.Provider(text), yaml.Parser()); err != nil {
-		return fmt.Errorf("%s: %w", file, err)
-	}
-	for section := range all.Raw() {
-		if !slices.Contains(append(sections(), forAll), section) {
-			return fmt.Errorf("%s: %s: want a section: %s or %s", file, section, strings.Join(sections(), ", "), forAll)
-		}
+	config := &configFile{name: file}
+	all, err := config.sections(text)
+	if err != nil {
+		return err
 	}
 	for _, section := range []string{s.section, forAll} {
-		values := all.Get(section)
-		if values == nil {
-			continue
-		}
-		list, ok := values.(map[string]any)
-		if !ok {
-			return fmt.Errorf("%s: %s: want settings, each with a name", file, section)
-		}
-		for _, name := range slices.Sorted(maps.Keys(list)) {
-			f := s.flags.Lookup(name)
-			if f == nil || name == configFlag || !isSetting(f) {
-				return fmt.Errorf("%s: %s.%s: %s has no such setting%s", file, section, name, s.section, s.near(name))
+		for _, e := range all[section] {
+			f := s.flags.Lookup(e.key)
+			if f == nil || e.key == configFlag || !isSetting(f) {
+				return textfile.Errorf(file, e.line, "%s.%s: %s has no such setting%s", section, e.key, s.section, s.near(e.key))
 			}
-			texts, err := texts(list[name])
+			texts, err := config.texts(e.value, strings.HasPrefix(f.Value.Type(), "stringTo"))
 			if err == nil {
 				err = s.set(f, texts, file)
 			}
 			if err != nil {
-				return fmt.Errorf("%s: %s.%s: %w", file, section, name, err)
+				return textfile.Errorf(file, e.line, "%s.%s: %w", section, e.key, err)
 			}
 		}
 	}
@@ -153,38 +150,13 @@ func (s *settings) near(name string) string {
 	return meant
 }
 
-// texts is a value of the file as the command line would have it, once for each time that the flag would be given.
-func texts(value any) ([]string, error) {
-	switch value := value.(type) {
-	case nil:
-		return nil, errors.New("it has no value")
-	case []any:
-		var all []string
-		for _, one := range value {
-			text, err := texts(one)
-			if err != nil {
-				return nil, err
-			}
-			all = append(all, text...)
-		}
-		return all, nil
-	case map[string]any:
-		var all []string
-		for _, key := range slices.Sorted(maps.Keys(value)) {
-			all = append(all, fmt.Sprintf("%s=%v", key, value[key]))
-		}
-		return []string{strings.Join(all, ",")}, nil
-	}
-	return []string{fmt.Sprint(value)}, nil
-}
-
 // set gives a flag its values, unless something that comes first has done so.
 func (s *settings) set(f *pflag.Flag, values []string, from string) error {
 	if s.from[f.Name] != "" {
 		return nil
 	}
 	if _, many := f.Value.(pflag.SliceValue); !many && len(values) != 1 {
-		return errors.New("want one value, not a list")
+		return errors.New("expected one value, found a list")
 	}
 	if len(values) != 1 || values[0] != plain(f) { // what holds is not set again: there are defaults that no flag takes
 		for _, value := range values {
@@ -200,13 +172,13 @@ func (s *settings) set(f *pflag.Flag, values []string, from string) error {
 
 // print writes a configuration file that says what holds now, but for secrets.
 func (s *settings) print(to io.Writer) error {
-	scrub, out := bundle.NewScrubber(nil), new(strings.Builder)
+	out := new(strings.Builder)
 	fmt.Fprintf(out, "%s:\n", s.section)
 	s.flags.VisitAll(func(f *pflag.Flag) {
 		if f.Name == configFlag || !isSetting(f) || f.Hidden {
 			return
 		}
-		fmt.Fprintf(out, "  %-52s # %s\n", f.Name+": "+string(scrub.Scrub([]byte(written(f)))), cmp.Or(s.from[f.Name], "default"))
+		fmt.Fprintf(out, "  %-52s # %s\n", f.Name+": "+written(f), cmp.Or(s.from[f.Name], "default"))
 	})
 	_, err := io.WriteString(to, out.String())
 	return err
@@ -220,22 +192,41 @@ func plain(f *pflag.Flag) string {
 	return f.Value.String()
 }
 
-// login is the beginning of a URL or of a database's address, up to its last @: a password may have any character.
-var login = regexp.MustCompile(`(?s)^([\w+.-]+:(?://)?[^:/@]*):.*@`)
-
-// written is a flag's value as YAML that reads back as the same, but for a password.
+// written is a flag's value as YAML that reads back as the same, except for secrets.
 func written(f *pflag.Flag) string {
+	var shown any = public(f, plain(f))
 	if many, ok := f.Value.(pflag.SliceValue); ok {
-		text, _ := json.Marshal(append([]string{}, many.GetSlice()...)) // texts are always JSON
-		return string(text)
+		list := []string{}
+		for _, item := range many.GetSlice() {
+			list = append(list, public(f, item))
+		}
+		shown = list
 	}
 	switch f.Value.Type() {
 	case "bool", "int", "int64", "uint64":
 		return f.Value.String()
 	}
-	text, _ := json.Marshal(login.ReplaceAllString(plain(f), "$1:(scrubbed)@"))
-	return string(text)
+	var text strings.Builder
+	out := json.NewEncoder(&text)
+	out.SetEscapeHTML(false)
+	out.Encode(shown) // strings always encode
+	return strings.TrimSpace(text.String())
 }
+
+// public returns a flag's value without secrets. A path is not a secret, however random it looks.
+func public(f *pflag.Flag, text string) string {
+	takesPath := slices.Contains([]string{"FILE", "FOLDER", "DIR", "DIRECTORY", "PATH"}, placeholder(f)) && looksLikePath.MatchString(text)
+	if takesPath || databaseFile.MatchString(text) {
+		return text
+	}
+	return string(bundle.NewScrubber(nil).Scrub([]byte(bundle.ScrubAddress(text))))
+}
+
+// These do not match a secret that was pasted in place of its file's name.
+var (
+	looksLikePath = regexp.MustCompile(`^(?:[/.~][^:=\n]*|[^:=\n]*\.[a-z]{2,5})$`)
+	databaseFile  = regexp.MustCompile(`^(?:sqlite|file):[^:=\n]*$`)
+)
 
 // reload reads the settings again, as SIGHUP asks for. Whatever is wrong with them, those that hold stay.
 func (p *Process) reload() {
@@ -247,7 +238,7 @@ func (p *Process) reload() {
 		err = cmp.Or(next.settings.settle(os.Environ()), checkNumbers(root.Flags()))
 	}
 	if err != nil {
-		p.Logger().Error("the settings are not read again", "err", err)
+		p.Logger().Error("configuration reload failed; keeping the current settings", "err", err)
 		return
 	}
 	var changed []string
@@ -261,7 +252,7 @@ func (p *Process) reload() {
 	if p.Changed != nil && len(changed) > 0 {
 		taken, err := p.Changed(next.settings.flags)
 		if err != nil {
-			p.Logger().Error("the settings are not read again", "err", err)
+			p.Logger().Error("configuration reload failed; keeping the current settings", "err", err)
 			return
 		}
 		live = append(live, taken...)
@@ -269,10 +260,17 @@ func (p *Process) reload() {
 	p.log.Load().SetLevel(next.Log.Level)
 	for _, name := range changed {
 		if slices.Contains(live, name) {
-			p.Logger().Info("a setting has changed", "name", name)
+			p.Logger().Info("setting changed", "name", name)
 		} else {
-			p.Logger().Warn("a setting has changed that only a new process reads", "name", name)
+			p.Logger().Warn("setting changed; restart the process to apply it", "name", name)
 		}
 	}
 	p.settings = next.settings
+	p.warnIgnored()
+}
+
+func (p *Process) warnIgnored() {
+	for _, variable := range p.settings.ignored {
+		p.Logger().Warn("empty environment variable ignored; using the value in the configuration file", "variable", variable)
+	}
 }

@@ -164,18 +164,18 @@ func TestEnvironmentLists(t *testing.T) {
 func TestWrongSettings(t *testing.T) {
 	for _, c := range []struct{ file, variable, says string }{
 		{"node: {limit: many}", "", "node.limit"},
-		{"node: {limit: [1, 2]}", "", "node.limit: want one value, not a list"},
-		{"node: {limit: }", "", "node.limit: it has no value"},
+		{"node: {limit: [1, 2]}", "", "node.limit: expected one value, found a list"},
+		{"node: {limit: }", "", "node.limit: the value is missing"},
 		{"node: {Secret_File: x}", "", "node.Secret_File: node has no such setting; did you mean secret-file?"},
 		{"all: {nothing: x}", "", "all.nothing"},
 		{"node: {config: x}", "", "node.config"},
-		{"noed: {limit: 1}", "", "noed: want a section: gateway, node or all"},
-		{"node: 7", "", "node: want settings"},
+		{"noed: {limit: 1}", "", "line 1: \"noed\" is not a section"},
+		{"node: 7", "", "node must contain lines"},
 		{"- a\n- b", "", "teahouse.yaml"},
 		{"node: {limit: 1, limit: 2}", "", "already defined"},
 		{"node: {version: true}", "", "node.version"},
-		{"node: {wait: -1s}", "", "--wait -1s: want nothing below zero"},
-		{"", "TEAHOUSE_LIMIT=-1", "--limit -1: want nothing below zero"},
+		{"node: {wait: -1s}", "", "--wait -1s: the value must not be negative"},
+		{"", "TEAHOUSE_LIMIT=-1", "--limit -1: the value must not be negative"},
 		{"", "TEAHOUSE_LIMIT=many", "TEAHOUSE_LIMIT"},
 		{"", "TEAHOUSE_LOGLEVEL=debug", "TEAHOUSE_LOGLEVEL: there is no such setting; did you mean log-level?"},
 		{"", "TEAHOUSE_CONFIG=/no/such/file", "/no/such/file"},
@@ -261,11 +261,11 @@ func TestChangedSettings(t *testing.T) {
 		file string
 		says []string
 	}{
-		{"node: {log-level: info, limit: 2, data: b}", []string{`msg="a setting has changed" name=limit`, `msg="a setting has changed that only a new process reads" name=data`}},
-		{"node: {limit: ", []string{"the settings are not read again"}},
-		{"node: {log-level: error, limit: -2, data: b}", []string{"--limit -2: want nothing below zero"}},
+		{"node: {log-level: info, limit: 2, data: b}", []string{`msg="setting changed" name=limit`, `msg="setting changed; restart the process to apply it" name=data`}},
+		{"node: {limit: ", []string{"configuration reload failed"}},
+		{"node: {log-level: error, limit: -2, data: b}", []string{"--limit -2: the value must not be negative"}},
 		{"node: {log-level: error, limit: 2, data: impossible}", []string{"err=impossible"}}, // the next lines are still written
-		{"node: {log-level: debug, limit: 2, data: b}", []string{`msg="a setting has changed" name=log-level`}},
+		{"node: {log-level: debug, limit: 2, data: b}", []string{`msg="setting changed" name=log-level`}},
 	} {
 		write(c.file)
 		r.Process.Signal(syscall.SIGHUP)

@@ -29,7 +29,7 @@ func socket(name string, env func(string) string, first int) (net.Listener, erro
 	defer file.Close()
 	ln, err := net.FileListener(file)
 	if err != nil {
-		return nil, fmt.Errorf("process: the socket %s of systemd: %w", name, err)
+		return nil, fmt.Errorf("process: cannot use the systemd socket %s: %w", name, err)
 	}
 	return ln, nil
 }

@@ -1,0 +1,16 @@
+package main
+
+import "teahouse/pkg/process"
+
+// flagGroups are the sections of --help.
+var flagGroups = []process.FlagGroup{
+	{Title: "Cluster", Flags: "nodes gateways data state binary respawn give-up-after"},
+	{Title: "Gateway", Flags: "listen tls drain engine gateway-flag"},
+	{Title: "Game", Flags: "queues bot-* bots-after holds deserted-after watch-delay hidden-words time-zone"},
+	{Title: "Account", Flags: "password-* guest* *-names"},
+	{Title: "Database", Flags: "db db-* keep unsettled"},
+	{Title: "Redis and registry", Flags: "redis* registry* consul*"},
+	{Title: "Storage", Flags: "sync min-free archive*"},
+	{Title: "Logging", Flags: "log-*"},
+	{Title: "Benchmarking", Flags: "cpuprofile echo insecure-peers keep-log"},
+}
