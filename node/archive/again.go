@@ -5,10 +5,10 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"github.com/maypok86/otter/v2"
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/home"
+	"teahouse/node/internal/memo"
 	"teahouse/node/table"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -23,8 +23,8 @@ const (
 )
 
 // stands keeps hands that are played on, by what was asked for, so that an answer costs what follows it and no more. It is only a shortcut.
-func stands() *otter.Cache[string, []byte] {
-	return otter.Must(&otter.Options[string, []byte]{
+func stands() *memo.Cache[string, []byte] {
+	return memo.New(memo.Options[string, []byte]{
 		MaximumWeight: standsBytes,
 		Weigher:       func(key string, hand []byte) uint32 { return uint32(len(key) + len(hand) + 100) },
 	})

@@ -7,9 +7,9 @@ import (
 	"math"
 	"slices"
 
-	"github.com/maypok86/otter/v2"
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/internal/memo"
 	"teahouse/node/table"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -29,8 +29,8 @@ type analysis struct {
 	seat int
 }
 
-func analyses() *otter.Cache[analysis, *wirepb.AnalyseReply] {
-	return otter.Must(&otter.Options[analysis, *wirepb.AnalyseReply]{
+func analyses() *memo.Cache[analysis, *wirepb.AnalyseReply] {
+	return memo.New(memo.Options[analysis, *wirepb.AnalyseReply]{
 		MaximumWeight: analysedBytes,
 		Weigher: func(_ analysis, a *wirepb.AnalyseReply) uint32 {
 			return uint32(proto.Size(a) + eventBytes*(1+len(a.Judgements)))
@@ -68,7 +68,7 @@ func (s *Service) Analyse(_ string, req *linkpb.Request, reply func(*linkpb.Resp
 			return nil, err
 		}
 		defer leave()
-		return s.analysed.Get(ctx, of, otter.LoaderFunc[analysis, *wirepb.AnalyseReply](func(ctx context.Context, of analysis) (*wirepb.AnalyseReply, error) {
+		return s.analysed.Get(ctx, of, func(ctx context.Context, of analysis) (*wirepb.AnalyseReply, error) {
 			record, err := s.record(ctx, of.key, of.reader)
 			if err != nil {
 				return nil, err
@@ -79,7 +79,7 @@ func (s *Service) Analyse(_ string, req *linkpb.Request, reply func(*linkpb.Resp
 				return nil, game.Errorf(wirepb.Code_INTERNAL, "")
 			}
 			return reply, err
-		}))
+		})
 	})
 }
 

@@ -32,10 +32,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/maypok86/otter/v2"
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/home"
+	"teahouse/node/internal/memo"
 	"teahouse/node/table"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -74,10 +74,10 @@ type Service struct {
 	games   func(string) (game.Game, bool)
 	names   []string // of games, sorted
 	calls   *home.Calls
-	retold  *otter.Cache[reading, *table.Told]
+	retold  *memo.Cache[reading, *table.Told]
 
-	analysed *otter.Cache[analysis, *wirepb.AnalyseReply]
-	stands   *otter.Cache[string, []byte]
+	analysed *memo.Cache[analysis, *wirepb.AnalyseReply]
+	stands   *memo.Cache[string, []byte]
 	thinkers *home.Thinkers
 
 	reads atomic.Uint64 // records that were retold

@@ -5,9 +5,9 @@ import (
 	"context"
 	"slices"
 
-	"github.com/maypok86/otter/v2"
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/internal/memo"
 	"teahouse/node/table"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -30,8 +30,8 @@ type reading struct {
 }
 
 // retellings keeps hands that were retold lately, so that neither another page nor another reader by the same link costs more than the first.
-func retellings() *otter.Cache[reading, *table.Told] {
-	return otter.Must(&otter.Options[reading, *table.Told]{
+func retellings() *memo.Cache[reading, *table.Told] {
+	return memo.New(memo.Options[reading, *table.Told]{
 		MaximumWeight: retoldBytes,
 		Weigher: func(_ reading, t *table.Told) uint32 {
 			size := proto.Size(t.Info)
@@ -70,7 +70,7 @@ func (s *Service) told(ctx context.Context, id uint64, hand uint32, reader game.
 	if err != nil {
 		return nil, err
 	}
-	return s.retold.Get(ctx, reading{key, reader}, otter.LoaderFunc[reading, *table.Told](func(ctx context.Context, r reading) (*table.Told, error) {
+	return s.retold.Get(ctx, reading{key, reader}, func(ctx context.Context, r reading) (*table.Told, error) {
 		data, err := s.record(ctx, r.key, r.reader)
 		if err != nil {
 			return nil, err
@@ -82,7 +82,7 @@ func (s *Service) told(ctx context.Context, id uint64, hand uint32, reader game.
 			return nil, game.Errorf(wirepb.Code_INTERNAL, "")
 		}
 		return told, nil
-	}))
+	})
 }
 
 // page is what a reader is told from an event on; seat is 1 + his own.

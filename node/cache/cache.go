@@ -18,9 +18,9 @@ import (
 	"errors"
 	"time"
 
-	"github.com/maypok86/otter/v2"
 	"github.com/maypok86/otter/v2/stats"
 
+	"teahouse/node/internal/memo"
 	"teahouse/pkg/game"
 )
 
@@ -41,8 +41,8 @@ type Config struct {
 // Cache is safe for concurrent use.
 type Cache struct {
 	cfg      Config
-	profiles *otter.Cache[game.PlayerID, standing]
-	names    *otter.Cache[game.PlayerID, string]
+	profiles *memo.Cache[game.PlayerID, standing]
+	names    *memo.Cache[game.PlayerID, string]
 	counter  *stats.Counter
 }
 
@@ -74,32 +74,32 @@ func New(cfg Config) (*Cache, error) {
 		cfg.Lifetime = time.Minute
 	}
 	c := &Cache{cfg: cfg, counter: stats.NewCounter()}
-	c.profiles = otter.Must(&otter.Options[game.PlayerID, standing]{
-		MaximumSize: cfg.Size, ExpiryCalculator: otter.ExpiryWriting[game.PlayerID, standing](cfg.Lifetime), StatsRecorder: c.counter,
+	c.profiles = memo.New(memo.Options[game.PlayerID, standing]{
+		MaximumSize: cfg.Size, Lifetime: cfg.Lifetime, Counter: c.counter,
 	})
-	c.names = otter.Must(&otter.Options[game.PlayerID, string]{
-		MaximumSize: cfg.Size, ExpiryCalculator: otter.ExpiryWriting[game.PlayerID, string](cfg.Lifetime), StatsRecorder: c.counter,
+	c.names = memo.New(memo.Options[game.PlayerID, string]{
+		MaximumSize: cfg.Size, Lifetime: cfg.Lifetime, Counter: c.counter,
 	})
 	return c, nil
 }
 
 // Close ends the goroutines that take out what is old.
 func (c *Cache) Close() error {
-	c.profiles.StopAllGoroutines()
-	c.names.StopAllGoroutines()
+	c.profiles.Close()
+	c.names.Close()
 	return nil
 }
 
 // Profile is a player's standing, else game.ErrNotFound.
 func (c *Cache) Profile(ctx context.Context, player game.PlayerID) (game.Profile, error) {
 	// What is forgotten while it is read is read again.
-	s, err := c.profiles.Get(ctx, player, otter.LoaderFunc[game.PlayerID, standing](func(ctx context.Context, player game.PlayerID) (standing, error) {
+	s, err := c.profiles.Get(ctx, player, func(ctx context.Context, player game.PlayerID) (standing, error) {
 		p, err := c.cfg.Source.Profile(ctx, player)
 		if errors.Is(err, game.ErrNotFound) { // newcomers look at it most
 			return standing{}, nil
 		}
 		return standing{p, true}, err
-	}))
+	})
 	if err == nil && !s.found {
 		err = game.ErrNotFound
 	}
@@ -108,7 +108,7 @@ func (c *Cache) Profile(ctx context.Context, player game.PlayerID) (game.Profile
 
 // Names returns what players are called. Who is not known is left out.
 func (c *Cache) Names(ctx context.Context, players []game.PlayerID) (map[game.PlayerID]string, error) {
-	return c.names.BulkGet(ctx, players, otter.BulkLoaderFunc[game.PlayerID, string](c.cfg.Source.Names))
+	return c.names.BulkGet(ctx, players, c.cfg.Source.Names)
 }
 
 // Changed has all nodes forget players.

@@ -22,11 +22,11 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/maypok86/otter/v2"
 	"golang.org/x/time/rate"
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/home"
+	"teahouse/node/internal/memo"
 	"teahouse/pkg/chat"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -91,10 +91,10 @@ type Service struct {
 }
 
 // limiters count what players say.
-type limiters = *otter.Cache[game.PlayerID, *rate.Limiter]
+type limiters = *memo.Cache[game.PlayerID, *rate.Limiter]
 
 func newLimiters() limiters {
-	return otter.Must(&otter.Options[game.PlayerID, *rate.Limiter]{MaximumSize: maxSpeakers})
+	return memo.New(memo.Options[game.PlayerID, *rate.Limiter]{MaximumSize: maxSpeakers})
 }
 
 // New checks cfg.
@@ -167,7 +167,7 @@ func handler[Q any, P interface {
 
 // often counts what a player says. Its error is for him.
 func (s *Service) often(who limiters, player game.PlayerID, every time.Duration, free int) error {
-	limit, _ := who.ComputeIfAbsent(player, func() (*rate.Limiter, bool) { return rate.NewLimiter(rate.Every(every), free), false })
+	limit := who.GetOrCreate(player, func() *rate.Limiter { return rate.NewLimiter(rate.Every(every), free) })
 	if limit.AllowN(s.cfg.Now(), 1) {
 		return nil
 	}

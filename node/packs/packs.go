@@ -23,8 +23,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/maypok86/otter/v2"
-
+	"teahouse/node/internal/memo"
 	"teahouse/pkg/blobstore"
 	"teahouse/pkg/game"
 )
@@ -70,7 +69,7 @@ type Config struct {
 // Keeper is what moves them. It is safe for concurrent use.
 type Keeper struct {
 	cfg    Config
-	recent *otter.Cache[[32]byte, []byte]
+	recent *memo.Cache[[32]byte, []byte]
 
 	mu    sync.Mutex
 	stats Stats
@@ -117,12 +116,9 @@ func New(cfg Config) (*Keeper, error) {
 	if cfg.Logger == nil {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}
-	cache, err := otter.New(&otter.Options[[32]byte, []byte]{
+	cache := memo.New(memo.Options[[32]byte, []byte]{
 		MaximumWeight: recent, Weigher: func(_ [32]byte, text []byte) uint32 { return uint32(len(text)) + 100 },
 	})
-	if err != nil {
-		return nil, fmt.Errorf("packs: %w", err)
-	}
 	return &Keeper{cfg: cfg, recent: cache, stats: Stats{Place: cfg.Place}}, nil
 }
 
@@ -141,14 +137,14 @@ func (k *Keeper) note(f func(*Stats)) {
 
 // Read returns an archive that is in a pack. The store is asked once for whoever wants a hand of the same pack.
 func (k *Keeper) Read(ctx context.Context, p game.Pack, at game.InPack) ([]byte, error) {
-	text, err := k.recent.Get(ctx, p.Object, otter.LoaderFunc[[32]byte, []byte](func(ctx context.Context, id [32]byte) ([]byte, error) {
+	text, err := k.recent.Get(ctx, p.Object, func(ctx context.Context, id [32]byte) ([]byte, error) {
 		k.note(func(s *Stats) { s.Read++ })
 		object, err := blobstore.Read(ctx, k.cfg.Objects, id, maxRecord+maxRecord/8)
 		if err != nil {
 			return nil, err
 		}
 		return unpack(object)
-	}))
+	})
 	if err != nil {
 		// It is no answer that the hand does not exist.
 		return nil, fmt.Errorf("packs: object %x, put into %s: %w", p.Object, p.Place, err)
