@@ -26,6 +26,7 @@ import (
 func Command(games ...game.Game) func(*process.Process) *cobra.Command {
 	return func(p *process.Process) *cobra.Command {
 		cfg := host.Config{Games: games}
+		var async teardown.Options
 		p.Role, p.Renamed = peer.RoleNode, host.OldFlags()
 		cmd := &cobra.Command{
 			Use:   "node --certs FOLDER --data FOLDER --db DATABASE --token-key-file FILE",
@@ -41,7 +42,7 @@ The first SIGTERM or SIGINT ends the node in order, a second one at once; SIGHUP
 					return errors.New("--db has a password, which everybody on this machine can read in the list of processes: put the address into a file of mode 0600, and say --db file:FILE")
 				}
 				process.SetMemory()
-				defer teardown.Async(p.Logger())()
+				defer async.Start(p.Logger())()
 				cfg.Logger, cfg.LogFile, cfg.Exit = p.Logger(), p.Log.File, p.Exit
 				cfg.Ready = func(map[string]string) { p.Notify("READY=1") }
 				defer context.AfterFunc(cmd.Context(), func() { p.Notify("STOPPING=1") })()
@@ -49,6 +50,7 @@ The first SIGTERM or SIGINT ends the node in order, a second one at once; SIGHUP
 			},
 		}
 		cfg.AddFlags(cmd.Flags())
+		async.AddFlags(cmd.Flags())
 		cmd.AddCommand(cli.New(nil), databaseCommand(p))
 		return cmd
 	}

@@ -4,7 +4,6 @@ package teardown
 
 import (
 	"fmt"
-	"log/slog"
 	"math"
 	"runtime"
 	"time"
@@ -26,17 +25,6 @@ const (
 	// a mapped file stays open until then, and with it the locks of SQLite.
 	linger = 50 * time.Millisecond
 )
-
-// Async starts the process that will free this one's memory; stop ends it. Kernels before 5.9 and some sandboxes do not allow that,
-// which is logged.
-func Async(log *slog.Logger) (stop func()) {
-	stop, err := async()
-	if err != nil {
-		log.Info("if this process is killed, others learn it only after its memory is freed", "error", err)
-		return func() {}
-	}
-	return stop
-}
 
 func async() (stop func(), err error) {
 	if err := unix.CloseRange(math.MaxUint32, math.MaxUint32, 0); err != nil { // the other process has no way to complain

@@ -7,6 +7,7 @@ import (
 	"bytes"
 	"fmt"
 	"io"
+	"log/slog"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -157,5 +158,27 @@ func TestStopLeavesNothing(t *testing.T) {
 	must(t, v.Wait())
 	if state := field(v.heir, "State"); state != "" {
 		t.Errorf("it is still there: %s", state)
+	}
+}
+
+func TestItCanBeTurnedOff(t *testing.T) {
+	helpers := func() (n int) {
+		all, _ := filepath.Glob("/proc/[0-9]*")
+		for _, dir := range all {
+			pid, _ := strconv.Atoi(filepath.Base(dir))
+			if field(pid, "PPid") == strconv.Itoa(os.Getpid()) {
+				n++
+			}
+		}
+		return n
+	}
+	for value, want := range map[string]int{"true": 1, "false": 0, "nonsense": 0} {
+		t.Setenv(variable, value)
+		before := helpers()
+		stop := Async(slog.New(slog.DiscardHandler))
+		if got := helpers() - before; got != want {
+			t.Errorf("%s=%s starts %d processes", variable, value, got)
+		}
+		stop()
 	}
 }

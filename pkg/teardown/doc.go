@@ -7,5 +7,7 @@
 // holds no file, runs no Go and only waits for the first one's end. Lists of processes show it as "teardown", with the memory of the
 // first; it costs none of its own.
 //
+// It is on by default only on Linux on amd64, see Options.
+//
 // Where both are killed at once, as by the kernel for want of memory, all may be as without it. Only programs that run a node import it.
 package teardown

@@ -2,7 +2,6 @@
 
 package teardown
 
-import "log/slog"
+import "errors"
 
-// Async does nothing on this system.
-func Async(*slog.Logger) (stop func()) { return func() {} }
+func async() (stop func(), err error) { return nil, errors.ErrUnsupported }
