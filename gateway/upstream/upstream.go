@@ -106,6 +106,7 @@ type Upstream struct {
 	shown      map[string]string         // guarded by mu; link addresses by node, as the registry shows them
 	known      map[string]string         // guarded by mu; the same plus members that it does not show
 	changes    uint64                    // guarded by mu; of members and links
+	lost       uint64                    // guarded by mu; links that have ended
 	attempts   map[attempt]*tracing.Span // guarded by mu; of traced calls, until they are answered or forgotten
 }
 
@@ -125,6 +126,7 @@ type Stats struct {
 	LinkFull    uint64 // calls that had to wait for room on a link
 	Leaders     uint64 // times that a group got a leader
 	Links       int    // working now
+	LinksLost   uint64 `help:"Links to nodes that have ended, for any reason."`
 	// Took is how long calls were open, waiting included.
 	Took latency.Snapshot
 }
@@ -206,7 +208,7 @@ func (u *Upstream) Stats() Stats {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	s := u.dispatcher.Stats()
-	s.Links, s.Took = len(u.pool.Conns()), u.took.Snapshot()
+	s.Links, s.LinksLost, s.Took = len(u.pool.Conns()), u.lost, u.took.Snapshot()
 	return s
 }
 
@@ -318,6 +320,7 @@ func (u *Upstream) linkDown(conn *link.Conn, _ error) {
 	u.mu.Lock()
 	defer u.unlock()
 	u.changes++
+	u.lost++
 	u.journal.link(time.Now(), conn.Peer().Name, false, u.dispatcher.snapshot, u.dispatcher.Stats())
 	u.dispatcher.LinkDown(conn.Peer().Name)
 }

@@ -114,11 +114,11 @@ func (in *Ingress) SetGroup(id game.GroupID, g Group) {
 	in.groups.Store(&groups)
 }
 
-// Gateways lists the currently linked gateways by name, sorted.
+// Gateways lists the currently linked gateways by name, sorted. It omits those whose links are all overdue.
 func (in *Ingress) Gateways() []string {
 	var names []string
-	for who := range *in.peers.Load() {
-		if who.Role == peer.RoleGateway {
+	for who, links := range *in.peers.Load() {
+		if who.Role == peer.RoleGateway && slices.ContainsFunc(links, func(c *link.Conn) bool { return !c.Overdue() }) {
 			names = append(names, who.Name)
 		}
 	}

@@ -90,6 +90,10 @@ const nodePace = 4
 // away, and is most needed when nodes are short of time.
 const operatorPace = 10
 
+// gatewayPace is how many times DeadAfter a node waits for a silent gateway. No failover waits for that, whereas closing the link of
+// a gateway that is only short of CPU fails its open calls and makes it ask for new leaders.
+const gatewayPace = 10
+
 // Config.FlushWindow by default, and the longest that makes sense.
 const DefaultFlushWindow, MaxFlushWindow = 200 * time.Microsecond, 10 * time.Millisecond
 
@@ -113,6 +117,7 @@ type Config struct {
 	PingEvery time.Duration
 	// DeadAfter is the silence after which the peer is considered dead; at least twice PingEvery.
 	// Time for which this process itself was paused does not count. Default 300 ms, which an operator's link has operatorPace times.
+	// A node waits gatewayPace times as long for a gateway.
 	DeadAfter time.Duration
 
 	// FlushWindow is how long a write waits for more frames while the link is busy with small ones. Default 200 µs; below 0 = never.

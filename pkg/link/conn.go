@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"runtime"
 	"slices"
 	"sync"
@@ -14,6 +13,7 @@ import (
 
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/peer"
+	"teahouse/pkg/rawio"
 	"teahouse/pkg/wire"
 )
 
@@ -39,7 +39,7 @@ type Handler struct {
 type Conn struct {
 	// Immutable.
 	cfg     Config
-	nc      net.Conn
+	nc      *peer.Conn
 	peer    peer.Peer
 	handler Handler
 	dialed  bool         // by this end
@@ -52,6 +52,7 @@ type Conn struct {
 	received atomic.Uint64 // reads that returned data, and writes while nothing is read
 	heard    atomic.Int64  // see Heard; nanoseconds since born, so that it is monotonic
 	ignored  atomic.Uint64
+	overdue  atomic.Bool // see Overdue
 
 	ending  sync.Once
 	err     error          // written before closing is closed
@@ -109,6 +110,9 @@ func (c *Conn) Peer() peer.Peer { return c.peer }
 // the clock: the keep-alive notes at its next tick, or at the link's end, that there were some. So
 // it is late by at most Config.PingEvery, between two nodes by four times that.
 func (c *Conn) Heard() time.Time { return c.born.Add(time.Duration(c.heard.Load())) }
+
+// Overdue reports whether the peer has been silent for Config.DeadAfter. Links that wait longer than that are still open then.
+func (c *Conn) Overdue() bool { return c.overdue.Load() }
 
 // Done is closed when the link has ended, its calls have failed and its Handler has been called.
 func (c *Conn) Done() <-chan struct{} { return c.done }
@@ -243,6 +247,8 @@ func (c *Conn) keepAlive() {
 		every, deadAfter = nodePace*every, nodePace*deadAfter
 	case own == peer.RoleAdmin || other == peer.RoleAdmin:
 		deadAfter *= operatorPace
+	case own == peer.RoleNode && other == peer.RoleGateway:
+		deadAfter *= gatewayPace
 	}
 	ticker := time.NewTicker(every)
 	defer ticker.Stop()
@@ -259,11 +265,14 @@ func (c *Conn) keepAlive() {
 		sender.deadAfter = deadAfter
 		if _, stalled := c.out.pending(); stalled { // this end does not read, so the peer cannot be heard
 			sender.deadAfter *= stalledPace
+		} else if sender.silence > every && rawio.Readable(c.nc.Conn) { // the peer has sent something, and the reader is waiting for a CPU
+			sender.silence = 0
 		}
 		if sender.silent(now, c.hear(now, sender.heard)) {
 			c.end(ErrSilent)
 			return
 		}
+		c.overdue.Store(sender.silence >= c.cfg.DeadAfter)
 		c.out.ping(kindPing, ping)
 	}
 }

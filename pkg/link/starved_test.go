@@ -1,0 +1,71 @@
+package link
+
+import (
+	"errors"
+	"net"
+	"runtime"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/rawio"
+)
+
+func TestNodeWaitsForAStarvedGateway(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		dialed, accepted := net.Pipe()
+		gateway, node := gatewayConfig(), nodeConfig()
+		node.DeadAfter = 0 // the default
+		stopped := make(chan struct{})
+		g, n := ends(gateway, node, &stall{dialed, stopped, make(chan struct{})}, accepted, Handler{}, Handler{})
+		g.start()
+		n.start()
+		time.Sleep(time.Second)
+		if n.Overdue() {
+			t.Error("a gateway that pings is overdue")
+		}
+		close(stopped)
+		time.Sleep(2 * time.Second)
+		if n.Err() != nil || !n.Overdue() {
+			t.Errorf("after 2 s of silence: %v, overdue %v", n.Err(), n.Overdue())
+		}
+		time.Sleep(2 * time.Second)
+		if !errors.Is(n.Err(), ErrSilent) {
+			t.Errorf("after 4 s of silence: %v", n.Err())
+		}
+		g.Close()
+		<-g.Done()
+		<-n.Done()
+	})
+}
+
+func TestUnreadInputIsNotSilence(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("unread input is only detected on Linux")
+	}
+	dialed, accepted := tcpPair(t)
+	defer accepted.Close()
+	gateway := gatewayConfig()
+	gateway.PingEvery, gateway.DeadAfter = time.Millisecond, 5*time.Millisecond
+	starved := make(chan struct{})
+	g, n := ends(gateway, nodeConfig(), dialed, accepted, Handler{Up: func(*Conn) { <-starved }}, Handler{})
+	n.start()
+	if err := n.SendPush(&linkpb.Push{}); err != nil {
+		t.Fatal(err)
+	}
+	for deadline := time.Now().Add(time.Minute); !rawio.Readable(dialed) && time.Now().Before(deadline); {
+		time.Sleep(time.Millisecond)
+	}
+	g.start()
+	for g.Err() == nil && g.Stats().Out.Frames < 20 { // pings, at most one for each check
+		time.Sleep(time.Millisecond)
+	}
+	if err := g.Err(); err != nil {
+		t.Errorf("the link of a reader that does not run ended: %v", err)
+	}
+	close(starved)
+	g.Close()
+	<-g.Done()
+	<-n.Done()
+}
