@@ -33,8 +33,8 @@ func HTTP() []Attack {
 		{"long-headers", "send a header beyond all bounds", texts(guest + "X: " + strings.Repeat("a", 64<<10) + last)},
 		{"long-bodies", "announce a body beyond all bounds", texts(guest + "Content-Length: 1099511627776" + last)},
 		{"smuggling", "hide a log-in behind a request of which a proxy may see another end", texts(
-			guest+"Content-Length: 4\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n"+hidden,
-			guest+"Transfer-Encoding: chunked\r\n\r\n0\r\n\r\n"+hidden,
+			guest+"Content-Type: application/json\r\nContent-Length: 4\r\nTransfer-Encoding: chunked\r\n\r\n1\r\n{\r\n0\r\n\r\n"+hidden,
+			guest+"Content-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n1\r\n{\r\n0\r\n\r\n"+hidden,
 			guest+"Content-Length: 4\r\nContent-Length: 0\r\n\r\n"+hidden,
 			guest+"Content-Length : 0\r\n\r\n"+hidden,
 		)},

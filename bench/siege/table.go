@@ -82,7 +82,7 @@ func table() []trial {
 		{"http/slow-bodies", "closed", true, []string{conns, links}},
 		{"http/long-headers", "431", true, []string{conns, links}},
 		{"http/long-bodies", "413", true, []string{conns, links}},
-		{"http/smuggling", "400 411", true, []string{conns, links}},
+		{"http/smuggling", "400", true, []string{conns, links}},
 		{"http/cross-site", "403 HTTP.Foreign", true, []string{conns, links}},
 		{"http/foreign-sockets", "403 HTTP.Foreign", true, []string{conns, links}},
 		{"http/objects", "403", true, []string{conns, links}},

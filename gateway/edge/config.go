@@ -7,11 +7,13 @@ import (
 	"net"
 	"net/netip"
 	"os"
+	"strings"
 	"time"
 
 	"teahouse/gateway/certs"
 	"teahouse/gateway/dashboard"
 	"teahouse/gateway/handover"
+	"teahouse/gateway/httpapi"
 	"teahouse/gateway/limit"
 	"teahouse/pkg/peer"
 	"teahouse/pkg/status"
@@ -37,9 +39,13 @@ type Config struct {
 	TLS *certs.Keeper
 	// TLSOnly refuses clients who speak in the clear.
 	TLSOnly bool
-	// Proxies are the networks of proxies that begin connections with a header of the PROXY protocol, version 2, which
+	// Proxies are the networks of proxies that begin connections with a header of the PROXY protocol, version 1 or 2, which
 	// tells whose they are.
 	Proxies []netip.Prefix
+	// TrustedProxies are the networks of HTTP proxies whose forwarding headers name each request's client and scheme.
+	TrustedProxies []netip.Prefix
+	// ForwardedHeader is as in httpapi.Config.
+	ForwardedHeader string
 
 	// Transport reaches the nodes, and says which gateway of which cluster this is. Required.
 	Transport *peer.Transport
@@ -153,6 +159,7 @@ func (c Config) withDefaults() (Config, error) {
 	setDefault(&c.MaxParked, 10_000)
 	setDefault(&c.CallTimeout, 10*time.Second)
 	setDefault(&c.Drain, 10*time.Second)
+	c.ForwardedHeader = strings.ToLower(c.ForwardedHeader)
 	if c.Args == nil {
 		c.Args = os.Args[1:]
 	}
@@ -186,6 +193,10 @@ func (c Config) withDefaults() (Config, error) {
 		return c, errors.New("edge: the certificate for --admin is not that of an operator of this cluster")
 	case c.Engine != "" && c.Engine != EngineEpoll && c.Engine != EngineStd:
 		return c, fmt.Errorf("edge: there is no engine %q: want %s or %s", c.Engine, EngineEpoll, EngineStd)
+	case c.ForwardedHeader != "" && c.ForwardedHeader != httpapi.HeaderXForwardedFor && c.ForwardedHeader != httpapi.HeaderForwarded:
+		return c, fmt.Errorf("edge: unknown --forwarded-header %q: use %s or %s", c.ForwardedHeader, httpapi.HeaderXForwardedFor, httpapi.HeaderForwarded)
+	case c.ForwardedHeader != "" && len(c.TrustedProxies) == 0:
+		return c, errors.New("edge: --forwarded-header has no effect without --trusted-proxy")
 	case c.TLSOnly && c.TLS == nil:
 		return c, errors.New("edge: TLSOnly without TLS would let nobody in")
 	case c.MaxConns < 0 || c.MaxParked < 1 || c.MaxUnread < 1:

@@ -15,6 +15,7 @@ import (
 	"fmt"
 	"net"
 	"net/http"
+	"runtime"
 	"strings"
 	"sync/atomic"
 
@@ -150,6 +151,7 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 	e.hub, err = session.NewHub(session.Config{
 		Gateway: who, Verifier: cfg.Verifier.For(cfg.Transport.Self().Cluster), Keys: cfg.Verifier.IDs, Limits: cfg.Limits,
 		Calls: cfg.Calls, Frames: cfg.Frames, MaxOutbound: cfg.MaxOutbound, Loops: e.loop, Framer: websocket.Restore, Nodes: late, Logger: cfg.Logger,
+		VerifyWorkers: max(1, runtime.GOMAXPROCS(0)/2),
 	}, late)
 	if err != nil {
 		return nil, err
@@ -157,6 +159,7 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 	build, _, _ := strings.Cut(process.Version(), "\n")
 	e.api, err = httpapi.New(httpapi.Config{
 		Upstream: late, Logins: e.hub, Verifier: cfg.Verifier.For(cfg.Transport.Self().Cluster), Origins: cfg.Origins,
+		Proxies: cfg.TrustedProxies, ForwardedHeader: cfg.ForwardedHeader, TLSOnly: cfg.TLSOnly,
 		Socket:  func(c net.Conn, from httpapi.Visitor, via session.Via) { e.hub.Serve(c, from, via) },
 		Objects: passage.New(cfg.Transport, func() map[string]string { return late.Addresses() }),
 		Page:    e.pages(web.Handler()), Missing: e.missing, Version: build, Logger: cfg.Logger,
@@ -178,7 +181,7 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 		Listener: e.ln, MaxConns: room.Clients,
 		Serve: func(c net.Conn, from *front.Visit) { e.hub.Serve(c, from, session.Via{}) },
 		HTTP:  func(c net.Conn, from *front.Visit) { e.api.Serve(c, from) },
-		TLS:   secured, TLSOnly: cfg.TLSOnly, Authority: cfg.TLS.Answer, Proxies: cfg.Proxies, Handshake: cfg.Limits.Handshake,
+		TLS:   secured, TLSOnly: cfg.TLSOnly, Authority: cfg.TLS.Answer, Proxies: cfg.Proxies, HTTPProxies: cfg.TrustedProxies, Handshake: cfg.Limits.Handshake,
 		Limits: cfg.Addresses, Trust: cfg.Trust, Memory: cfg.MaxUnread, Logger: cfg.Logger,
 	})
 	if err != nil {

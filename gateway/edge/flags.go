@@ -78,7 +78,9 @@ func (f *Flags) addTLS(fs *pflag.FlagSet) {
 	fs.StringVar(&f.tls.Clients, "tls-client-ca", "", "`FILE` with the authorities of clients who show a certificate")
 	fs.BoolVar(&f.tls.Required, "tls-client-required", false, "let only clients in who show one")
 	fs.BoolVar(&f.cfg.TLSOnly, "tls-only", false, "refuse clients who speak in the clear, and send browsers to https")
-	fs.Var((*networks)(&f.cfg.Proxies), "proxy-from", "`NETWORK` of proxies that begin each connection with a PROXY protocol header, version 2; limits then count the address in it; may be repeated")
+	fs.Var((*networks)(&f.cfg.Proxies), "proxy-from", "`NETWORK` of TCP proxies that start each connection with a PROXY protocol header (version 1 or 2); limits apply to the client address in it; may be repeated")
+	fs.Var((*networks)(&f.cfg.TrustedProxies), "trusted-proxy", "`NETWORK` of HTTP reverse proxies, such as nginx, whose X-Forwarded-For, -Proto and -Host or Forwarded headers are believed; limits apply to the client address in them; may be repeated")
+	fs.StringVar(&f.cfg.ForwardedHeader, "forwarded-header", "", "`HEADER` that the trusted proxies write: x-forwarded-for or forwarded; the other is ignored (default: x-forwarded-for if a request has it, else forwarded)")
 }
 
 // keeper reads the certificates for clients; nil = there are none.
@@ -183,6 +185,9 @@ func (t *networks) Set(text string) error {
 	}
 	if err != nil {
 		return fmt.Errorf("%q is no network such as 10.0.0.0/8", text)
+	}
+	if network.Addr().Is4In6() && network.Bits() >= 96 { // peers are compared as IPv4
+		network = netip.PrefixFrom(network.Addr().Unmap(), network.Bits()-96)
 	}
 	*t = append(*t, network.Masked())
 	return nil

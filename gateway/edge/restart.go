@@ -171,6 +171,9 @@ var errClosed = errors.New("edge: nobody accepts clients any more")
 var errEnding = errors.New("edge: the gateway ends")
 
 func (e *Edge) restart(ctx context.Context) (_ *handover.Next, err error) {
+	if err := e.checkSurvivable(); err != nil {
+		return nil, err
+	}
 	next, err := handover.Start(handover.Config{
 		Begin:     &handoverpb.Begin{Run: e.cfg.Transport.Run(), Setup: e.cfg.Setup, Maintenance: e.hub.Maintenance()},
 		Listeners: e.listeners(), Program: e.cfg.Program(), Args: e.cfg.Args,

@@ -33,6 +33,16 @@ func (d *Door) receive(ctx context.Context, raw net.Conn, visit *Visit) {
 		d.cfg.HTTP(conn, visit)
 		return
 	}
+	if proxy, ok := visit.Proxy(); err == nil && ok { // frames name no client, so the proxy's own address counts
+		if why := visit.Assign(proxy, visit.secure, true); why != limit.Welcome {
+			defer visit.Leave()
+			if d.mayTell(conn) {
+				defer func() { <-d.told }()
+				tell(conn, speaks, refused(why))
+			}
+			return
+		}
+	}
 	if err == nil {
 		d.cfg.Serve(conn, visit)
 		return
@@ -118,7 +128,7 @@ func (d *Door) identify(ctx context.Context, raw net.Conn, visit *Visit) (speaks
 			}
 			s.first, conn = conn.(*ahead).first, s // nobody can peek into TLS
 		}
-	} else if d.cfg.TLSOnly && !visit.secure && (speaks == isFrames || speaks == isHTTP) {
+	} else if d.cfg.TLSOnly && !visit.secure && (speaks == isFrames || speaks == isHTTP && !visit.relay.IsValid()) {
 		return speaks, conn, &refusal{
 			bye:     never(wirepb.Code_BAD_FRAME, "this gateway is only spoken to over TLS"),
 			counter: func(s *Stats) *uint64 { return &s.NotUnderstood }, secured: true,
@@ -137,15 +147,16 @@ func (d *Door) unwrap(speaks protocol, conn net.Conn, visit *Visit) (protocol, n
 	strange := func(what string) error {
 		return &refusal{never(wirepb.Code_BAD_FRAME, what), func(s *Stats) *uint64 { return &s.ProxiesRefused }, false}
 	}
+	read := readProxy
 	switch speaks {
 	case isProxy:
 	case isProxyV1:
-		return speaks, conn, strange("Version 1 of the PROXY protocol is not taken here. Let the proxy send version 2.")
+		read = readProxyV1
 	default:
-		return speaks, conn, strange("Connections from this address must begin with a header of the PROXY protocol, version 2.")
+		return speaks, conn, strange("Connections from this address must begin with a header of the PROXY protocol (--proxy-from). For a proxy that sends X-Forwarded-For, use --trusted-proxy instead.")
 	}
 	visit.proxy = false // there is one header
-	seen, err := readProxy(conn)
+	seen, err := read(conn)
 	if errors.Is(err, errProxyHeader) {
 		err = strange(err.Error())
 	}
@@ -172,7 +183,7 @@ func misunderstood(speaks protocol) *refusal {
 	case isTLS:
 		r.bye = never(wirepb.Code_BAD_FRAME, "no TLS here")
 	case isProxy, isProxyV1:
-		r.bye = never(wirepb.Code_BAD_FRAME, "A header of the PROXY protocol is not taken from this address.")
+		r.bye = never(wirepb.Code_BAD_FRAME, "A PROXY protocol header is not taken from this address: add the proxy to --proxy-from.")
 		r.counter = func(s *Stats) *uint64 { return &s.ProxiesRefused }
 	default: // Whatever it is, as a length it is beyond all limits.
 		r.bye = never(wirepb.Code_FRAME_TOO_LONG, "neither a frame nor HTTP nor TLS")

@@ -15,6 +15,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"syscall"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -124,6 +125,7 @@ func TestPlacesAreForThoseWhoCompute(t *testing.T) {
 			t.Fatal(err)
 		}
 		visit, _ := d.enter(&net.TCPAddr{})
+		free := d.places.free
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
 		for _, stops := range []string{"reading", "writing"} {
@@ -134,7 +136,7 @@ func TestPlacesAreForThoseWhoCompute(t *testing.T) {
 				shaking.Go(func() { tls.Client(deaf{ours}, client).Handshake() })
 			}
 			synctest.Wait()
-			if len(d.places) > 0 {
+			if d.places.free != free {
 				t.Error("who stops", stops, "holds a place")
 			}
 			ours.Close()
@@ -143,6 +145,8 @@ func TestPlacesAreForThoseWhoCompute(t *testing.T) {
 		}
 	})
 }
+
+const textHeader = "PROXY TCP4 192.0.2.7 192.0.2.2 50000 443\r\n"
 
 // deaf reads nothing, and says no more than that takes.
 type deaf struct{ net.Conn }
@@ -163,6 +167,8 @@ func TestEveryWayIn(t *testing.T) {
 		{"plain", "127.0.0.1", nil, false, nil},
 		{"tls", "127.0.0.1", nil, true, nil},
 		{"proxy", "127.3.0.1", overIPv4, false, nil},
+		{"proxy, version 1", "127.3.0.1", []byte(textHeader), false, nil},
+		{"proxy, version 1, and tls", "127.3.0.1", []byte(textHeader), true, nil},
 		{"proxy and tls", "127.3.0.1", overIPv6, true, nil},
 		{"proxy for itself", "127.3.0.1", header(0x20, 0), true, nil},
 		{"tls with names", "127.0.0.1", nil, true, []string{"by protocol"}},
@@ -201,7 +207,7 @@ func TestEveryWayIn(t *testing.T) {
 				if way.tls {
 					want += " in TLS"
 				}
-				from := map[int]string{0: way.from, len(overIPv4): "192.0.2.1", len(overIPv6): "2020:2020:2020:2020:2020:2020:2020:2020", proxyHead: way.from}[len(way.header)]
+				from := map[int]string{0: way.from, len(overIPv4): "192.0.2.1", len(overIPv6): "2020:2020:2020:2020:2020:2020:2020:2020", proxyHead: way.from, len(textHeader): "192.0.2.7"}[len(way.header)]
 				got, err := io.ReadAll(conn)
 				if err != nil || string(got) != want+" from "+from+": "+text {
 					t.Errorf("%s, cut at %d: %q, %v", way.name, cut, got, err)
@@ -216,6 +222,9 @@ func dialFrom(t *testing.T, from, to string) *net.TCPConn {
 	t.Helper()
 	d := net.Dialer{LocalAddr: &net.TCPAddr{IP: net.ParseIP(from)}}
 	c, err := d.Dial("tcp", to)
+	if errors.Is(err, syscall.EADDRNOTAVAIL) {
+		t.Skipf("cannot dial from %s: only Linux routes all of 127.0.0.0/8 to loopback", from)
+	}
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -261,7 +270,7 @@ func TestProxiesAreKnown(t *testing.T) {
 	for i, c := range []struct{ from, says, answer string }{
 		{"127.0.0.1", string(overIPv4), "not taken from this address"},
 		{"127.0.0.1", "PROXY TCP4 192.0.2.1 192.0.2.2 1 2\r\n", "not taken from this address"},
-		{"127.3.0.1", "PROXY TCP4 192.0.2.1 192.0.2.2 1 2\r\n", "version 2"},
+		{"127.3.0.1", "PROXY TCP4 192.0.2.1 192.0.2.2 1\r\n", "malformed"},
 		{"127.3.0.1", "GET / HTTP/1.1\r\n\r\n", "must begin with a header"},
 		{"127.3.0.1", "\x00\x00\x00\x00", "must begin with a header"},
 		{"127.3.0.1", string(header(0x21, 0x12, make([]byte, 12)...)), "malformed"},

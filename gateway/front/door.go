@@ -42,9 +42,12 @@ type Config struct {
 	// Authority returns what an authority is to read that asks in the clear whether a domain leads here, also with TLSOnly. nil = the request is
 	// of somebody else. Default: there are none.
 	Authority func(*http.Request) []byte
-	// Proxies are the networks of proxies that begin each connection with a header of the PROXY protocol, version 2. The
+	// Proxies are the networks of proxies that begin each connection with a header of the PROXY protocol, version 1 or 2. The
 	// address in it is the one that counts for Limits and Trust. Nobody else may send one.
 	Proxies []netip.Prefix
+	// HTTPProxies are the networks of proxies that name the client of each HTTP request in a header. Limits, Trust and TLSOnly do not
+	// apply to their HTTP connections: HTTP must apply them to each request, see Visit.Assign.
+	HTTPProxies []netip.Prefix
 	// Handshake is how long a client may take until it is known what he speaks. Default 5 s.
 	Handshake time.Duration
 	// MaxConns bounds the connections that are served.
@@ -67,7 +70,8 @@ type Door struct {
 	cfg  Config
 	told chan struct{} // a token for each who is being told to go
 	// places are for those who compute a TLS handshake: half of the processors, so that play goes on.
-	places chan struct{}
+	places places
+	window chan struct{}  // a token for each handshake that started a moment ago and is unfinished, see begin
 	inside sync.WaitGroup // visits, and goroutines
 
 	mu        sync.Mutex
@@ -96,6 +100,7 @@ type Stats struct {
 
 	Handshakes       uint64 // of TLS
 	HandshakesFailed uint64 // the same, but the client did not know enough or did not like the certificate
+	HandshakesShed   uint64 `help:"TLS handshakes rejected before any work because the gateway could not finish them in time."`
 
 	LoginsRefused   uint64 // log-ins beyond the rate of an address
 	ResumesRefused  uint64 // the same for log-ins by token
@@ -129,7 +134,8 @@ func New(cfg Config) (*Door, error) {
 		return nil, errors.New("front: Listener, Serve and MaxConns are required, and nothing may be below zero")
 	}
 	return &Door{
-		cfg: cfg, told: make(chan struct{}, maxTold), places: make(chan struct{}, max(1, runtime.GOMAXPROCS(0)/2)),
+		cfg: cfg, told: make(chan struct{}, maxTold), places: places{free: max(1, runtime.GOMAXPROCS(0)/2)},
+		window:    make(chan struct{}, max(minWindow, cfg.Memory/2/handshakeMemory)),
 		addresses: limit.NewAddresses(cfg.Limits, cfg.MaxConns, cfg.Memory), trust: cfg.Trust,
 	}, nil
 }
@@ -241,6 +247,8 @@ type Visit struct {
 	visit *limit.Visit // guarded by Door.mu; nil = he is not let in, or has left
 
 	// Set before anybody else gets to see the Visit.
+	// On the connection of an HTTP proxy, Assign changes trusted and secure for each request.
+	relay   netip.Addr // the peer, if it is one of Config.HTTPProxies
 	trusted bool
 	proxy   bool // the connection comes from one of Config.Proxies, and has not told for whom yet
 	secure  bool
@@ -249,14 +257,23 @@ type Visit struct {
 // enterLocked lets a client of this address in, unless there is a reason against it.
 func (v *Visit) enterLocked(addr netip.Addr, now time.Time) (why limit.Refusal) {
 	d := v.door
-	if v.trusted = among(d.trust, addr); v.trusted {
+	if among(d.cfg.HTTPProxies, addr) {
+		v.relay = addr
+	}
+	if v.trusted = among(d.trust, addr); v.trusted || v.relay.IsValid() {
 		v.visit, why = d.addresses.EnterTrusted()
 	} else {
 		v.visit, why = d.addresses.Enter(addr, now)
 	}
-	switch why {
-	case limit.Welcome:
+	if why == limit.Welcome {
 		d.stats.Accepted++
+	}
+	d.countRefusalLocked(why)
+	return why
+}
+
+func (d *Door) countRefusalLocked(why limit.Refusal) {
+	switch why {
 	case limit.Full:
 		d.stats.Full++
 	case limit.TooMany:
@@ -264,7 +281,6 @@ func (v *Visit) enterLocked(addr netip.Addr, now time.Time) (why limit.Refusal) 
 	case limit.TooOften:
 		d.stats.AddressTooOften++
 	}
-	return why
 }
 
 // comesFrom counts a proxy's connection for the client's address.

@@ -7,6 +7,7 @@ import (
 	"net"
 	"net/netip"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"testing/synctest"
@@ -148,21 +149,46 @@ func TestFull(t *testing.T) {
 
 // Who is refused costs no more than the places of those who are being told.
 func TestRefusalsAreBounded(t *testing.T) {
-	d, addr, in := open(t, Config{MaxConns: 1})
-	dial(t, "127.1.0.1", addr)
-	<-in
-	for range maxTold + 20 { // who is told does not close, so he is waited for
-		if _, err := tryDial(t, "127.1.0.2", addr); err != nil && !errors.Is(err, syscall.ECONNRESET) {
+	synctest.Test(t, func(t *testing.T) { // time stands still, so every silent client that is being told is still waited for
+		const told, untold = 256, 20
+		ln := make(pipeListener)
+		d, err := New(Config{Listener: ln, MaxConns: 1, Serve: func(net.Conn, *Visit) {}})
+		if err != nil {
 			t.Fatal(err)
 		}
-	}
-	for d.Stats().Full < maxTold+20 {
-		time.Sleep(time.Millisecond)
-	}
-	if len(d.told) > maxTold {
-		t.Errorf("%d are being told", len(d.told))
-	}
+		var running sync.WaitGroup
+		running.Go(func() { d.Run(t.Context()) })
+		var closed atomic.Int64
+		for range 1 + told + untold {
+			ours, theirs := net.Pipe()
+			ln <- theirs
+			running.Go(func() {
+				io.Copy(io.Discard, ours)
+				closed.Add(1)
+				ours.Close()
+			})
+		}
+		synctest.Wait()
+		if s := d.Stats(); closed.Load() != untold || s.Untold != untold || s.Full != told+untold {
+			t.Errorf("%d connections were closed at once, want %d: %+v", closed.Load(), untold, s)
+		}
+		ln.Close()
+		running.Wait()
+	})
 }
+
+// pipeListener accepts the connections that are sent to it.
+type pipeListener chan net.Conn
+
+func (l pipeListener) Accept() (net.Conn, error) {
+	if c, ok := <-l; ok {
+		return c, nil
+	}
+	return nil, net.ErrClosed
+}
+
+func (l pipeListener) Close() error { close(l); return nil }
+func (pipeListener) Addr() net.Addr { return &net.TCPAddr{} }
 
 func TestRoom(t *testing.T) {
 	for _, c := range []struct {

@@ -7,12 +7,16 @@ import (
 	"io"
 	"net"
 	"net/netip"
+	"strconv"
+	"strings"
 )
 
 const (
 	proxyHead = len(proxySignature) + 4 // bytes before the addresses
 	// maxProxy bounds a header: proxies may add what they know of a client's TLS.
 	maxProxy = 4 << 10
+	// maxProxyV1 is the longest header of version 1, with its CRLF.
+	maxProxyV1 = 107
 )
 
 // ends are the two ends of a client's connection, as a proxy has seen them. The zero value means those of the proxy's
@@ -98,6 +102,44 @@ func readProxy(conn io.Reader) (ends, error) {
 			return e, err
 		}
 	}
+}
+
+// readProxyV1 is readProxy for version 1, a line of text. It reads single bytes, because the line does not state its length.
+func readProxyV1(conn io.Reader) (ends, error) {
+	var line [maxProxyV1]byte
+	for n := range line {
+		if _, err := io.ReadFull(conn, line[n:n+1]); err != nil {
+			return ends{}, err
+		}
+		if line[n] == '\n' {
+			return parseProxyV1(string(line[:n+1]))
+		}
+	}
+	return ends{}, fmt.Errorf("%w: no line end within %d bytes", errProxyHeader, maxProxyV1)
+}
+
+// parseProxyV1 parses "PROXY TCP4 192.0.2.1 192.0.2.2 50000 443\r\n".
+func parseProxyV1(line string) (ends, error) {
+	line, complete := strings.CutSuffix(line, "\r\n")
+	f := strings.Split(line, " ")
+	switch {
+	case !complete || len(f) < 2 || f[0] != "PROXY":
+		return ends{}, errProxyHeader
+	case f[1] == "UNKNOWN":
+		return ends{}, nil
+	case len(f) != 6 || f[1] != "TCP4" && f[1] != "TCP6":
+		return ends{}, fmt.Errorf("%w: want TCP4 or TCP6, two addresses and two ports", errProxyHeader)
+	}
+	var both [2]netip.AddrPort
+	for i := range both {
+		addr, err := netip.ParseAddr(f[2+i])
+		port, portErr := strconv.ParseUint(f[4+i], 10, 16)
+		if err != nil || portErr != nil || addr.Zone() != "" || addr.Is4() != (f[1] == "TCP4") {
+			return ends{}, fmt.Errorf("%w: invalid address or port", errProxyHeader)
+		}
+		both[i] = netip.AddrPortFrom(addr.Unmap(), uint16(port))
+	}
+	return ends{from: both[0], to: both[1]}, nil
 }
 
 // forwarded is a connection that a proxy has made for a client.

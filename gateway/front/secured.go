@@ -6,6 +6,7 @@ import (
 	"io"
 	"net"
 	"os"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -15,6 +16,9 @@ import (
 
 // handshakeMemory is what an unfinished handshake may make this process keep, a record of the longest kind included.
 const handshakeMemory = 32 << 10
+
+// minWindow is the smallest capacity of Door.window.
+const minWindow = 16
 
 // secured is a TLS connection that says goodbye without waiting: who closes may hold a lock that others need, and
 // crypto/tls would give a client that reads nothing five seconds.
@@ -63,25 +67,15 @@ type below struct {
 
 	// During the handshake, and owned by it: a place among those who compute is only held while there is something
 	// to compute, so whoever lets it wait takes nothing from others. nil = the handshake is over.
-	places chan struct{}
+	places *places
 	late   <-chan struct{}
 	placed bool
-}
-
-// take waits for a place; false = it took too long.
-func (b *below) take() bool {
-	select {
-	case b.places <- struct{}{}:
-		b.placed = true
-	case <-b.late:
-	}
-	return b.placed
 }
 
 func (b *below) give() {
 	if b.placed {
 		b.placed = false
-		<-b.places
+		b.places.give()
 	}
 }
 
@@ -89,7 +83,7 @@ func (b *below) give() {
 func (b *below) waiting(do func([]byte) (int, error), p []byte) (int, error) {
 	b.give()
 	n, err := do(p)
-	if !b.take() {
+	if b.placed = b.places.take(true, b.late); !b.placed {
 		return n, os.ErrDeadlineExceeded
 	}
 	return n, err
@@ -146,13 +140,18 @@ func (b *below) SetWriteDeadline(t time.Time) error {
 // shake makes a TLS connection of one that begins with a TLS record. Until there is a place for it, its first bytes
 // wait in the kernel and it costs nothing.
 func (d *Door) shake(ctx context.Context, conn net.Conn, visit *Visit) (*secured, error) {
-	b := &below{Conn: conn, places: d.places, late: ctx.Done()}
 	if !d.mayShake(visit) {
 		return nil, &refusal{bye: refused(limit.Full)}
 	}
-	if !b.take() {
-		return nil, ctx.Err()
+	end, ok := d.begin(ctx)
+	if !ok {
+		return nil, &refusal{
+			bye:     later(wirepb.Code_SERVER_FULL, "too many TLS handshakes at once", time.Second),
+			counter: func(s *Stats) *uint64 { return &s.HandshakesShed },
+		}
 	}
+	defer end()
+	b := &below{Conn: conn, places: &d.places, late: ctx.Done(), placed: true}
 	defer b.give()
 	if !visit.Hold(handshakeMemory) {
 		return nil, &refusal{bye: later(wirepb.Code_SERVER_FULL, "too much is unfinished", time.Second)}
@@ -168,6 +167,32 @@ func (d *Door) shake(ctx context.Context, conn net.Conn, visit *Visit) (*secured
 	b.flooded = func() { d.count(func(s *Stats) *uint64 { return &s.NotUnderstood }) }
 	d.count(func(s *Stats) *uint64 { return &s.Handshakes })
 	return s, nil
+}
+
+// begin waits until a new handshake may start, and takes a place for it. It gives up once four fifths of the remaining time have
+// passed: a handshake that starts later would be signed and then time out. end must be called when the handshake is over.
+//
+// The window makes a storm queue here, where it costs nothing, instead of exhausting Config.Memory. A client that stalls its
+// handshake leaves the window after a fifth of Config.Handshake.
+func (d *Door) begin(ctx context.Context) (end func(), ok bool) {
+	deadline, _ := ctx.Deadline()
+	ctx, cancel := context.WithTimeout(ctx, time.Until(deadline)/5*4)
+	defer cancel()
+	select {
+	case d.window <- struct{}{}:
+	case <-ctx.Done():
+		return nil, false
+	}
+	leave := sync.OnceFunc(func() { <-d.window })
+	if !d.places.take(false, ctx.Done()) {
+		leave()
+		return nil, false
+	}
+	stalled := time.AfterFunc(d.cfg.Handshake/5, leave)
+	return func() {
+		stalled.Stop()
+		leave()
+	}, true
 }
 
 // courtesy is how many a second who are refused anyway get a handshake, because only inside can they be told why.

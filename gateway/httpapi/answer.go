@@ -5,6 +5,7 @@ import (
 	_ "embed"
 	"encoding/json"
 	"io"
+	"net"
 	"net/http"
 	"slices"
 	"strings"
@@ -28,13 +29,18 @@ type ask struct {
 	from *client
 	id   string
 
+	// The client, as the connection or a trusted proxy shows it.
+	addr  net.Addr
+	https bool
+	host  string // that it asked the proxy for; empty = not reported
+
 	broken bool // half of an answer was sent, and must not look like all
 }
 
 // route is what a path is good for, by verb; HEAD is as GET.
 type route map[string]func(*ask)
 
-const prefix = "/api/"
+const prefix, socketPath = "/api/", "/ws"
 
 // anyClip stands for the path of each clip.
 const anyClip = game.ClipsPath + "ID"
@@ -45,7 +51,7 @@ func (s *Server) newRoutes() map[string]route {
 		"/livez":               {"GET": func(a *ask) { a.text(http.StatusOK, "live\n") }},
 		"/readyz":              {"GET": s.ready},
 		"/version":             {"GET": s.version},
-		"/ws":                  {"GET": s.socket},
+		socketPath:             {"GET": s.socket},
 		game.ClipsPath:         {"GET": s.clip, "POST": s.clip},
 		anyClip:                {"GET": s.clip, "DELETE": s.clip},
 		"/api/v1/openapi.json": {"GET": func(a *ask) { a.json(http.StatusOK, description) }},
@@ -65,13 +71,31 @@ func (s *Server) newRoutes() map[string]route {
 // answer takes one request. This is where untrusted bytes become calls.
 func (s *Server) answer(w http.ResponseWriter, r *http.Request) {
 	a := &ask{w: &counted{ResponseWriter: w, answers: &s.stats}, r: r, from: r.Context().Value(clientKey{}).(*client), id: rand.Text()}
+	a.addr, a.https = a.from.RemoteAddr(), a.from.secure
+	a.from.answering.Store(true)
+	a.from.header.Store(0)
+	defer a.from.answering.Store(false)
 	s.stats.requests.Add(1)
 	a.secure()
 	if r.ContentLength != 0 {
 		// Else who announces a body and sends none of it holds the connection for ever.
 		http.NewResponseController(w).SetReadDeadline(time.Now().Add(patience))
 	}
-	err := panics.Try(func() error { s.serve(a); return nil })
+	if len(r.TransferEncoding) > 0 {
+		// A proxy may see another end of a chunked body, so whatever follows it must not be read as a request.
+		w.Header().Set("Connection", "close")
+	}
+	err := panics.Try(func() error {
+		if via, ok := a.from.from.(relay); ok {
+			if proxy, trusted := via.Proxy(); trusted {
+				s.relayed(a, via, proxy)
+				return nil
+			}
+		}
+		s.noteUntrustedProxy(a)
+		s.serve(a)
+		return nil
+	})
 	if err != nil {
 		s.cfg.Logger.Error("a request failed", "request", a.id, "err", err)
 		a.refuse(wirepb.Code_INTERNAL, "")
@@ -94,18 +118,12 @@ func (s *Server) serve(a *ask) {
 	case strings.HasPrefix(r.URL.Path, forObjects) || signed(r):
 		s.object(a)
 		return
-	case len(r.TransferEncoding) > 0:
-		// Proxies before a gateway may see another end of such a body, and what follows it as somebody else's request.
-		a.last()
-		a.problem(http.StatusLengthRequired, "a body needs a Content-Length")
-		return
-	case reads && r.ContentLength != 0:
+	case reads && hasBody(r):
 		a.last()
 		a.problem(http.StatusBadRequest, "a "+r.Method+" has no body")
 		return
-	case !reads && s.foreign.Check(r) != nil:
-		s.stats.foreign.Add(1)
-		a.problem(http.StatusForbidden, "the request is from a page of another origin")
+	case !reads && r.Method != http.MethodOptions && s.crossOrigin(a, r.Header):
+		s.rejectOrigin(a, r.Header.Get("Origin"))
 		return
 	}
 	verbs, known := s.routes[r.URL.Path]
@@ -126,6 +144,10 @@ func (s *Server) serve(a *ask) {
 			a.preflight(verbs)
 			return
 		}
+		if h := (http.Header{"Origin": r.Header.Values("Origin")}); verb == http.MethodOptions && s.crossOrigin(a, h) {
+			s.rejectOrigin(a, r.Header.Get("Origin")) // a preflight: the browser will not send the request itself
+			return
+		}
 		a.allow(verbs)
 	case strings.HasPrefix(r.URL.Path, prefix):
 		a.refuse(wirepb.Code_UNKNOWN_METHOD, "nothing is at "+r.URL.Path)
@@ -136,6 +158,15 @@ func (s *Server) serve(a *ask) {
 	default:
 		s.cfg.Page.ServeHTTP(a.w, r)
 	}
+}
+
+// hasBody reports whether a request has a body that is not empty. It may consume the first byte.
+func hasBody(r *http.Request) bool {
+	if r.ContentLength >= 0 {
+		return r.ContentLength > 0
+	}
+	_, err := io.ReadFull(r.Body, make([]byte, 1))
+	return err != io.EOF
 }
 
 // secure sets the headers that all answers have. Scripts and styles come from files only, and connect to this host only.

@@ -173,10 +173,10 @@ func TestSmuggling(t *testing.T) {
 
 func TestBounds(t *testing.T) {
 	w := newWorld(t, nil)
-	if r := w.ask("GET", "/livez", "", "X-Long", strings.Repeat("a", 20<<10)); r.status != http.StatusRequestHeaderFieldsTooLarge {
+	if r := w.ask("GET", "/livez", "", "X-Long", strings.Repeat("a", 2*maxHeader)); r.status != http.StatusRequestHeaderFieldsTooLarge {
 		t.Errorf("a long header: %d", r.status)
 	}
-	if r := w.ask("GET", "/livez?"+strings.Repeat("a", 20<<10), ""); r.status != http.StatusRequestHeaderFieldsTooLarge {
+	if r := w.ask("GET", "/livez?"+strings.Repeat("a", 2*maxHeader), ""); r.status != http.StatusRequestHeaderFieldsTooLarge {
 		t.Errorf("a long URL: %d", r.status)
 	}
 	w.visit.set(func(v *visit) { v.asked = 1 })

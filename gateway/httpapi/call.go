@@ -168,9 +168,12 @@ func (a *ask) read(to proto.Message, most int64) error {
 	if a.r.ContentLength > most {
 		return errLong
 	}
-	body, err := io.ReadAll(a.r.Body)
+	body, err := io.ReadAll(io.LimitReader(a.r.Body, most+1)) // a chunked body states no length
 	if err != nil {
 		return errors.New("the body ended early")
+	}
+	if int64(len(body)) > most {
+		return errLong
 	}
 	// What is asked for now may take longer than the body did.
 	if err := http.NewResponseController(a.w).SetReadDeadline(time.Time{}); err != nil {

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"cmp"
 	"errors"
 	"net/http"
 	"strings"
@@ -22,24 +23,35 @@ const (
 	plainCookie  = "teahouse"
 )
 
-// shown returns the token that comes with a request, "" = none: a bearer's, or that of a cookie.
-func (a *ask) shown() string {
-	if header := a.r.Header.Get("Authorization"); header != "" {
+// tokenPrefix begins every token of package token.
+const tokenPrefix = "v4.public."
+
+// bearer returns the first bearer token that begins with prefix, or "".
+func (a *ask) bearer(prefix string) string {
+	for _, header := range a.r.Header.Values("Authorization") {
 		scheme, text, _ := strings.Cut(header, " ")
-		if !strings.EqualFold(scheme, "Bearer") {
-			return ""
+		if text = strings.TrimSpace(text); strings.EqualFold(scheme, "Bearer") && strings.HasPrefix(text, prefix) {
+			return text
 		}
-		return strings.TrimSpace(text)
 	}
-	if c, err := a.r.Cookie(a.from.cookie()); err == nil {
+	return ""
+}
+
+// shown returns the token that comes with a request, "" = none: a bearer's, or that of a cookie. Other credentials, such as a Basic
+// password or a single sign-on token, belong to a proxy and are ignored.
+func (a *ask) shown() string {
+	if text := a.bearer(tokenPrefix); text != "" {
+		return text
+	}
+	if c, err := a.r.Cookie(a.cookie()); err == nil {
 		return c.Value
 	}
 	return ""
 }
 
 // cookie is the name of the one that the client's browser has for this gateway.
-func (c *client) cookie() string {
-	if c.secure {
+func (a *ask) cookie() string {
+	if a.https {
 		return secureCookie
 	}
 	return plainCookie
@@ -48,11 +60,11 @@ func (c *client) cookie() string {
 // keep gives the page its token, or takes it away if there is none.
 func (s *Server) keep(a *ask, text string) {
 	c := &http.Cookie{
-		Name: a.from.cookie(), Value: text, Path: "/", Secure: a.from.secure, HttpOnly: true, SameSite: http.SameSiteLaxMode, MaxAge: -1,
+		Name: a.cookie(), Value: text, Path: "/", Secure: a.https, HttpOnly: true, SameSite: http.SameSiteLaxMode, MaxAge: -1,
 	}
 	if text != "" {
 		now := s.cfg.Now()
-		claims, err := s.cfg.Verifier.VerifyLate(text, now)
+		claims, err := s.check(s.cfg.Verifier.VerifyLate, text)
 		if err != nil { // the nodes sign with a key that this gateway does not know yet
 			s.cfg.Logger.Error("a new token is not accepted here", "err", err)
 		}
@@ -63,11 +75,11 @@ func (s *Server) keep(a *ask, text string) {
 
 // judge says whose a token is, or refuses it.
 func (s *Server) judge(a *ask, verify func(string, time.Time) (token.Claims, error)) (token.Claims, *linkpb.Response) {
-	text := a.shown()
+	text := cmp.Or(a.shown(), a.bearer("")) // the latter is reported as invalid
 	if text == "" {
 		return token.Claims{}, &linkpb.Response{Code: wirepb.Code_NOT_LOGGED_IN, Detail: "log in first"}
 	}
-	claims, err := verify(text, s.cfg.Now())
+	claims, err := s.check(verify, text)
 	switch {
 	case errors.Is(err, token.ErrExpired):
 		return claims, &linkpb.Response{Code: wirepb.Code_TOKEN_EXPIRED, Detail: "get a new one by auth.resume, or log in anew"}
@@ -77,6 +89,14 @@ func (s *Server) judge(a *ask, verify func(string, time.Time) (token.Claims, err
 		return claims, &linkpb.Response{Code: wirepb.Code_LOGGED_OUT, Detail: "this login has been ended: log in anew"}
 	}
 	return claims, nil
+}
+
+// check verifies a token on at most half of the CPUs, so that a login storm leaves the rest to players. Each connection waits here
+// at most once at a time.
+func (s *Server) check(verify func(string, time.Time) (token.Claims, error), text string) (token.Claims, error) {
+	s.checks <- struct{}{}
+	defer func() { <-s.checks }()
+	return verify(text, s.cfg.Now())
 }
 
 // reader verifies what methods that only read are called with: an access token, or a session's.
@@ -104,7 +124,7 @@ func (s *Server) login(a *ask, m wire.Method, payload []byte) {
 		req.Player, req.Family = claims.Player, session.FamilyOf(claims)
 	}
 	if !a.from.from.Trusted() {
-		req.Origin = session.Origin(a.from.RemoteAddr())
+		req.Origin = session.Origin(a.addr)
 	}
 	login := &wirepb.LoginReply{}
 	if refusal := s.call(a, req, m.Scope, login); refusal != nil {

@@ -99,7 +99,7 @@ func TestObjectsRefused(t *testing.T) {
 		"by a login":         {"GET /objects/clips/a HTTP/1.1\r\nAuthorization: Bearer v4.public.x\r\n", 403},
 		"without an end":     {"PUT /objects/clips/a HTTP/1.1\r\nAuthorization: " + authorization + "\r\nTransfer-Encoding: chunked\r\n", 411},
 		"with two ends":      {"PUT /objects/clips/a HTTP/1.1\r\nAuthorization: " + authorization + "\r\nContent-Length: 3\r\nTransfer-Encoding: chunked\r\n", 411},
-		"a very long header": {"PUT /objects/clips/a HTTP/1.1\r\nAuthorization: " + authorization + strings.Repeat("a", 20<<10) + "\r\n", 431},
+		"a very long header": {"PUT /objects/clips/a HTTP/1.1\r\nAuthorization: " + authorization + strings.Repeat("a", 2*maxHeader) + "\r\n", 431},
 	} {
 		if got := w.raw("GET", c.head+"Host: x\r\nConnection: close\r\n\r\n"); got.status != c.want || len(s.asked) != 0 {
 			t.Errorf("%s: %d %s, want %d; %d requests are passed on", what, got.status, got.body, c.want, len(s.asked))

@@ -8,6 +8,8 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"net/netip"
+	"runtime"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -21,8 +23,11 @@ import (
 const (
 	// connRoom is what an open connection costs about, in bytes.
 	connRoom = 16 << 10
-	// maxHeader and maxBody bound a request; net/http adds some to the former.
-	maxHeader = 12 << 10
+	// usualHeader is how much of a request's header connRoom covers. A connection takes the rest from its address when it needs it.
+	usualHeader = 12 << 10
+	// maxHeader and maxBody bound a request; net/http adds some to the former. nginx passes up to 32 KiB of headers by default, and
+	// single sign-on cookies come close to that.
+	maxHeader = 32 << 10
 	maxBody   = 4 << 10
 	// maxFile is that of a body with a recorded hand, and maxFiles how many of these are read and answered at once.
 	maxFile  = 56 << 10
@@ -50,6 +55,12 @@ type Config struct {
 	Page http.Handler
 	// Origins are pages elsewhere that may change something here and open sockets, such as https://play.example.
 	Origins []string
+	// Proxies are the networks of trusted HTTP proxies, the same as front.Config.HTTPProxies. Default: forwarding headers are ignored.
+	Proxies []netip.Prefix
+	// ForwardedHeader is the header that they write: HeaderXForwardedFor or HeaderForwarded. Default: the former if a request has it.
+	ForwardedHeader string
+	// TLSOnly rejects requests that reached one of Proxies in clear text.
+	TLSOnly bool
 	// Missing says what keeps calls from being executed; nothing = ready. Default: always nothing.
 	Missing func() []string
 	// Version says what this binary is.
@@ -101,8 +112,10 @@ type Server struct {
 	foreign *http.CrossOriginProtection
 	routes  map[string]route
 	files   chan struct{} // has one for each file on its way
+	checks  chan struct{} // has one for each token that is being verified
 
-	stats counters
+	warned struct{ origin, proxy, header throttle }
+	stats  counters
 }
 
 // New makes a Server. Until Run, connections wait.
@@ -120,9 +133,10 @@ func New(cfg Config) (*Server, error) {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}
 	s := &Server{cfg: cfg, conns: make(chan net.Conn), closed: make(chan struct{}), files: make(chan struct{}, maxFiles), foreign: http.NewCrossOriginProtection()}
+	s.checks = make(chan struct{}, max(1, runtime.GOMAXPROCS(0)/2))
 	for _, origin := range cfg.Origins {
 		if err := s.foreign.AddTrustedOrigin(origin); err != nil {
-			return nil, errors.New("httpapi: " + err.Error())
+			return nil, errors.New("httpapi: --origin must look like https://play.example, without a path: " + err.Error())
 		}
 	}
 	s.close = sync.OnceFunc(func() { close(s.closed) })
@@ -183,12 +197,34 @@ type client struct {
 	over   chan struct{} // closed when net/http has done with it
 	end    func()        // closes over, once
 
+	answering atomic.Bool  // a request's header is complete and its answer is not
+	header    atomic.Int64 // bytes read while not answering, since the last request
+	grown     atomic.Bool  // longHeaderRoom is held
+
 	// Owned by the request that is being answered; one follows the other.
 	resumed bool   // a good token has been counted
 	then    func() // what goes on with the connection, once over
 }
 
 type clientKey struct{}
+
+// longHeaderRoom is what a header beyond usualHeader costs in addition to connRoom.
+const longHeaderRoom = maxHeader - usualHeader
+
+// Read accounts for the memory of long headers.
+func (c *client) Read(p []byte) (int, error) {
+	if !c.answering.Load() && c.header.Load() > usualHeader && !c.grown.Load() {
+		if !c.from.Hold(longHeaderRoom) {
+			return 0, errors.New("httpapi: no memory for a long header")
+		}
+		c.grown.Store(true)
+	}
+	n, err := c.Conn.Read(p)
+	if !c.answering.Load() {
+		c.header.Add(int64(n))
+	}
+	return n, err
+}
 
 // Close is called by net/http, unless the connection goes on as something else.
 func (c *client) Close() error {
@@ -224,6 +260,9 @@ func (s *Server) Serve(conn net.Conn, from Visitor) {
 	}
 	s.stats.conns.Add(-1)
 	from.Hold(-connRoom)
+	if c.grown.Load() {
+		from.Hold(-longHeaderRoom)
+	}
 	if c.then != nil {
 		c.then() // here, because this goroutine has not grown as that of net/http has
 		return

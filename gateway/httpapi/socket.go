@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"bytes"
+	"cmp"
 	"io"
 	"net/http"
 	"strings"
@@ -16,26 +17,28 @@ import (
 func (s *Server) socket(a *ask) {
 	h := a.r.Header
 	protocol, accept := websocket.Choose(h.Values("Sec-WebSocket-Protocol")), websocket.Accept(h.Get("Sec-WebSocket-Key"))
+	// Only Origin is checked: browsers differ in what else they send with an upgrade. A script cannot read why an upgrade failed, so
+	// the page asks again with a plain GET, which has no Origin, and names its origin in the query.
+	origin := cmp.Or(h.Get("Origin"), a.r.URL.Query().Get("origin"))
 	switch {
+	case s.crossOrigin(a, http.Header{"Origin": {origin}}):
+		s.rejectOrigin(a, origin)
+		return
 	case !names(h, "Connection", "upgrade") || !names(h, "Upgrade", "websocket") || h.Get("Sec-WebSocket-Version") != "13":
 		a.w.Header().Set("Connection", "Upgrade")
 		a.w.Header().Set("Upgrade", "websocket")
 		a.w.Header().Set("Sec-WebSocket-Version", "13")
-		a.problem(http.StatusUpgradeRequired, "here is a WebSocket, version 13")
+		a.problem(http.StatusUpgradeRequired, "this path needs a WebSocket upgrade, version 13; a proxy must use HTTP/1.1 and pass the Upgrade and Connection headers")
 		return
 	case accept == "":
 		a.problem(http.StatusBadRequest, "Sec-WebSocket-Key is missing or malformed")
-		return
-	case s.elsewhere(a.r):
-		s.stats.foreign.Add(1)
-		a.problem(http.StatusForbidden, "the socket is asked for by a page of another origin")
 		return
 	case protocol == "":
 		a.problem(http.StatusBadRequest, "offer the subprotocol "+websocket.Protobuf+" or "+websocket.JSON)
 		return
 	}
-	via := session.Via{Framer: websocket.New(protocol)}
-	if c, err := a.r.Cookie(a.from.cookie()); err == nil {
+	via := session.Via{Framer: websocket.New(protocol), Client: a.addr}
+	if c, err := a.r.Cookie(a.cookie()); err == nil {
 		if len(c.Value) > token.MaxLen {
 			a.problem(http.StatusBadRequest, "the cookie holds no token")
 			return
@@ -61,13 +64,6 @@ func (s *Server) socket(a *ask) {
 	c := a.from
 	c.then = func() { s.cfg.Socket(c.Conn, c.from, via) }
 	c.end()
-}
-
-// elsewhere reports whether a page of a host that has no business here asks for a socket. Browsers always say whose page
-// it is, whatever else they say of sockets.
-func (s *Server) elsewhere(r *http.Request) bool {
-	only := &http.Request{Method: http.MethodPost, Host: r.Host, URL: r.URL, Header: http.Header{"Origin": r.Header.Values("Origin")}}
-	return s.foreign.Check(only) != nil
 }
 
 // names reports whether a header's list has the name.

@@ -113,21 +113,50 @@ func homes(addr netip.Addr) []home {
 func (a *Addresses) Enter(addr netip.Addr, now time.Time) (*Visit, Refusal) {
 	a.forget(now)
 	all := homes(addr)
-	for _, h := range all {
-		if from := a.known[h.name]; from != nil {
-			if why := a.judge(from, now); why != Welcome {
-				return nil, why
-			}
-		}
+	if why := a.judge(all, true, a.seats-a.used, now); why != Welcome {
+		return nil, why
 	}
 	if a.used >= a.seats {
 		return nil, Full
 	}
 	v := a.seat(all)
-	for _, from := range v.from {
-		from.new.Take(a.limits.New.times(from.times), now)
-	}
+	v.connect(now)
 	return v, Welcome
+}
+
+// connect takes a new connection from the address's rate.
+func (v *Visit) connect(now time.Time) {
+	for _, from := range v.from {
+		from.new.Take(v.all.limits.New.times(from.times), now)
+	}
+}
+
+// Assign counts a visit that has no address, that of a proxy, for a client's address until Release. It counts against Limits.New
+// only if isNew. A refusal uses up nothing.
+func (v *Visit) Assign(addr netip.Addr, isNew bool, now time.Time) Refusal {
+	a := v.all
+	a.forget(now)
+	all := homes(addr)
+	if why := a.judge(all, isNew, a.seats-a.used+1, now); why != Welcome { // the visit's own seat is free for it
+		return why
+	}
+	v.bind(all)
+	if isNew {
+		v.connect(now)
+	}
+	return Welcome
+}
+
+// Release detaches the visit from its address. It keeps its seat and its memory.
+func (v *Visit) Release(now time.Time) {
+	for _, from := range v.from {
+		from.held -= v.held
+		if from.conns--; from.conns == 0 {
+			from.rest = v.all.resting.PushBack(from)
+		}
+	}
+	v.from = nil
+	v.all.forget(now)
 }
 
 // Readmit lets a connection in that another process has let in already, whatever the address has used up.
@@ -142,7 +171,14 @@ func (v *Visit) Home() netip.Addr {
 }
 
 func (a *Addresses) seat(all []home) *Visit {
-	v := &Visit{all: a, from: make([]*address, len(all))}
+	v := a.ReadmitTrusted()
+	v.bind(all)
+	return v
+}
+
+func (v *Visit) bind(all []home) {
+	a := v.all
+	v.from = make([]*address, len(all))
 	for i, h := range all {
 		from := a.known[h.name]
 		switch {
@@ -154,20 +190,22 @@ func (a *Addresses) seat(all []home) *Visit {
 			from.rest = nil
 		}
 		from.conns++
+		from.held += v.held
 		v.from[i] = from
 	}
-	a.used++
-	return v
 }
 
-func (a *Addresses) judge(from *address, now time.Time) Refusal {
-	switch {
-	case from.conns >= a.limits.Conns*from.times:
-		return TooMany
-	case !from.new.has(a.limits.New.times(from.times), now):
-		return TooOften
-	case from.conns >= from.share(a.seats-a.used):
-		return Full
+func (a *Addresses) judge(all []home, isNew bool, seatsLeft int, now time.Time) Refusal {
+	for _, h := range all {
+		switch from := a.known[h.name]; {
+		case from == nil:
+		case from.conns >= a.limits.Conns*from.times:
+			return TooMany
+		case isNew && !from.new.has(a.limits.New.times(from.times), now):
+			return TooOften
+		case from.conns >= from.share(seatsLeft):
+			return Full
+		}
 	}
 	return Welcome
 }
@@ -197,16 +235,9 @@ func (a *Addresses) ReadmitTrusted() *Visit {
 
 // Leave ends the visit.
 func (v *Visit) Leave(now time.Time) {
-	a := v.all
 	v.Hold(-v.held)
-	a.used--
-	for _, from := range v.from {
-		if from.conns--; from.conns == 0 {
-			from.rest = a.resting.PushBack(from)
-		}
-	}
-	v.from = nil
-	a.forget(now)
+	v.all.used--
+	v.Release(now)
 }
 
 // forget drops who has used up nothing any more, a few at a time, and who is one too many.

@@ -60,22 +60,10 @@ func (s *session) call(c *wirepb.Call, now time.Time) {
 	if refusal == nil {
 		refusal = s.admit(method, req, now)
 	}
-	if refusal == nil && method.Login {
-		// Only after admit: verifying a signature is costly, and a login in flight gets no second
-		// one.
-		switch {
-		case byToken(c.Method):
-			refusal = s.resume(req, now)
-			s.from.Resumed(refusal == nil)
-		case c.Method == methodRegister:
-			refusal = s.register(req, now)
-		}
-		if refusal != nil {
-			s.mu.Lock()
-			s.calls--
-			s.strangerLocked(now)
-			s.mu.Unlock()
-		}
+	if refusal == nil && (byToken(c.Method) || c.Method == methodRegister) {
+		// Only after admit: verifying a signature is costly, and a login in flight gets no second one.
+		s.hub.verifySoon(verification{s, c, method.Scope, req}, now)
+		return
 	}
 	if refusal != nil {
 		s.hub.stats.refused.Add(1)

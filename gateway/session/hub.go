@@ -40,6 +40,8 @@ type Config struct {
 	Gateway string
 	// Verifier checks session tokens; *token.Verifier is one. Required.
 	Verifier Verifier
+	// VerifyWorkers is the number of goroutines of Run that verify tokens. Default: none, the goroutine that reads a login verifies it.
+	VerifyWorkers int
 	// Keys are the ids of the keys that it accepts, which nodes are told; see token.Signer.Once. Default: they are told of none.
 	Keys func() []string
 	// Limits of one client.
@@ -152,6 +154,8 @@ type Via struct {
 	Token string
 	// Input is what has been read of the connection already. The session keeps it.
 	Input []byte
+	// Client is the client's address, where the connection comes from a proxy. Default: the connection's remote address.
+	Client net.Addr
 }
 
 // anybody comes from where nobody counts.
@@ -188,6 +192,8 @@ type Hub struct {
 	inbounds sync.Pool // of *inbound without a buffer
 	input    sync.Pool // of their buffers
 	output   sync.Pool
+
+	unverified chan verification // nil = there are no workers
 
 	stats counters
 	rates atomic.Pointer[rates]
@@ -237,6 +243,9 @@ func NewHub(cfg Config, up Upstream) (*Hub, error) {
 		players:  map[game.PlayerID]*session{},
 		empty:    make(chan struct{}),
 	}
+	if cfg.VerifyWorkers > 0 {
+		h.unverified = make(chan verification, maxUnverified)
+	}
 	h.rates.Store(&rates{cfg.Calls, cfg.Frames})
 	h.topics = newTopics(func() uint64 { return h.unguessable() })
 	h.stands = newStands()
@@ -252,6 +261,9 @@ func (h *Hub) Run(ctx context.Context) {
 	defer hearing.Wait()
 	hearing.Go(func() { h.hear(ctx) })
 	hearing.Go(func() { h.show(ctx) })
+	for range h.cfg.VerifyWorkers {
+		hearing.Go(func() { h.verify(ctx) })
+	}
 	ticker := time.NewTicker(h.cfg.SweepEvery)
 	defer ticker.Stop()
 	last := h.cfg.Now()
@@ -292,7 +304,10 @@ func (h *Hub) sweep(last, now time.Time) {
 // the connection. If from is nil, nobody counts what comes from there.
 func (h *Hub) Serve(conn net.Conn, from Visitor, via Via) {
 	boundSocket(conn)
-	s := newSession(h, from, via, conn.RemoteAddr())
+	if via.Client == nil {
+		via.Client = conn.RemoteAddr()
+	}
+	s := newSession(h, from, via, via.Client)
 	if h.cfg.Loops != nil && s.loop(h.cfg.Loops, conn) {
 		return
 	}

@@ -1,0 +1,60 @@
+package front
+
+import (
+	"container/list"
+	"sync"
+)
+
+// places limits how many TLS handshakes use the CPU at once. A free place goes to a started handshake before a new one: otherwise a
+// storm signs every handshake and completes none in time. The number of waiters is limited by the number of connections.
+type places struct {
+	mu             sync.Mutex
+	free           int
+	started, fresh list.List // of chan struct{}, closed to hand over a place; oldest first
+}
+
+// take waits for a place. It returns false, without one, once late is closed.
+func (p *places) take(started bool, late <-chan struct{}) bool {
+	p.mu.Lock()
+	if p.free > 0 {
+		p.free--
+		p.mu.Unlock()
+		return true
+	}
+	queue, placed := &p.fresh, make(chan struct{})
+	if started {
+		queue = &p.started
+	}
+	waiter := queue.PushBack(placed)
+	p.mu.Unlock()
+	select {
+	case <-placed:
+		return true
+	case <-late:
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	select {
+	case <-placed:
+		p.giveLocked()
+	default:
+		queue.Remove(waiter)
+	}
+	return false
+}
+
+func (p *places) give() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.giveLocked()
+}
+
+func (p *places) giveLocked() {
+	for _, queue := range []*list.List{&p.started, &p.fresh} {
+		if first := queue.Front(); first != nil {
+			close(queue.Remove(first).(chan struct{}))
+			return
+		}
+	}
+	p.free++
+}

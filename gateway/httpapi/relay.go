@@ -1,0 +1,105 @@
+package httpapi
+
+import (
+	"net"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"teahouse/gateway/limit"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// relay is a Visitor whose peer may be a trusted HTTP proxy; *front.Visit is one.
+type relay interface {
+	Proxy() (netip.Addr, bool)
+	Assign(client netip.Addr, secure, dedicated bool) limit.Refusal
+	Release()
+}
+
+// relayed serves a request from a trusted proxy as if its client had connected directly.
+func (s *Server) relayed(a *ask, via relay, proxy netip.Addr) {
+	client := clientHop(s.hops(a.r.Header), proxy, s.cfg.Proxies)
+	a.addr, a.host = net.TCPAddrFromAddrPort(netip.AddrPortFrom(client.addr, 0)), client.host
+	if client.proto != "" {
+		a.https = strings.EqualFold(client.proto, "https") || strings.EqualFold(client.proto, "wss")
+	}
+	if s.cfg.TLSOnly && !a.https {
+		a.toHTTPS()
+		return
+	}
+	why := via.Assign(client.addr, a.https, a.r.URL.Path == socketPath && names(a.r.Header, "Upgrade", "websocket"))
+	if why != limit.Welcome {
+		a.last()
+		a.w.Header().Set("Retry-After", "1")
+		switch why {
+		case limit.TooMany:
+			a.refuse(wirepb.Code_TOO_OFTEN, "too many connections from this address")
+		case limit.TooOften:
+			a.refuse(wirepb.Code_TOO_OFTEN, "too many new connections from this address")
+		default:
+			a.refuse(wirepb.Code_BUSY, "the gateway is full: try again later")
+		}
+		return
+	}
+	defer func() {
+		if a.from.then == nil { // a WebSocket stays with its client
+			via.Release()
+		}
+	}()
+	a.from.resumed = true // the request took nothing from the rate of new connections, so a resume has nothing to refund
+	s.serve(a)
+}
+
+// hops reads one family of forwarding headers. A proxy passes the other family through as the client wrote it.
+func (s *Server) hops(h http.Header) []hop {
+	switch {
+	case s.cfg.ForwardedHeader == HeaderForwarded:
+		return forwardedHops(h)
+	case s.cfg.ForwardedHeader == "" && h.Get("X-Forwarded-For") == "" && h.Get("Forwarded") != "":
+		if s.warned.header.due(s.cfg.Now()) {
+			s.cfg.Logger.Warn("a trusted proxy sends Forwarded without X-Forwarded-For, so clients can forge their address; set --forwarded-header")
+		}
+		return forwardedHops(h)
+	}
+	return xForwardedHops(h)
+}
+
+// noteUntrustedProxy warns about what looks like a proxy in the operator's own network that is not configured.
+func (s *Server) noteUntrustedProxy(a *ask) {
+	if a.r.Header.Get("X-Forwarded-For") == "" && a.r.Header.Get("Forwarded") == "" {
+		return
+	}
+	if tcp, ok := a.addr.(*net.TCPAddr); ok && (tcp.IP.IsLoopback() || tcp.IP.IsPrivate()) && s.warned.proxy.due(s.cfg.Now()) {
+		s.cfg.Logger.Warn("ignoring forwarding headers from an untrusted address; if it is your proxy, add it to --trusted-proxy", "address", tcp.IP.String())
+	}
+}
+
+// toHTTPS redirects a request that only reads, and rejects others, which would send their body in clear text again.
+func (a *ask) toHTTPS() {
+	if a.r.Method != http.MethodGet && a.r.Method != http.MethodHead {
+		a.last()
+		a.problem(http.StatusBadRequest, "this gateway requires HTTPS; a proxy must report it in X-Forwarded-Proto")
+		return
+	}
+	to := url.URL{Scheme: "https", Host: a.r.Host, Path: a.r.URL.Path, RawPath: a.r.URL.RawPath, RawQuery: a.r.URL.RawQuery}
+	if plainHost(a.host) {
+		to.Host = a.host
+	}
+	a.w.Header().Set("Location", to.String())
+	a.text(http.StatusTemporaryRedirect, "use HTTPS\n")
+}
+
+// warnEvery is the shortest time between two warnings of one kind that a client can trigger.
+const warnEvery = time.Minute
+
+// throttle lets one event pass every warnEvery.
+type throttle struct{ next atomic.Int64 }
+
+func (t *throttle) due(now time.Time) bool {
+	next := t.next.Load()
+	return now.UnixNano() >= next && t.next.CompareAndSwap(next, now.Add(warnEvery).UnixNano())
+}

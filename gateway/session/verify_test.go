@@ -1,0 +1,63 @@
+package session
+
+import (
+	"sync"
+	"testing"
+	"time"
+
+	"teahouse/pkg/token"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// heldVerifier blocks each verification until it is released.
+type heldVerifier struct {
+	Verifier
+	began, release chan struct{}
+}
+
+func (v heldVerifier) Verify(text string, now time.Time) (token.Claims, error) {
+	v.began <- struct{}{}
+	<-v.release
+	return v.Verifier.Verify(text, now)
+}
+
+func TestTokensAreVerifiedByBoundedWorkers(t *testing.T) {
+	held := heldVerifier{began: make(chan struct{}, 8), release: make(chan struct{})}
+	d := newTestHub(t, func(c *Config) {
+		held.Verifier = c.Verifier
+		c.Verifier, c.VerifyWorkers = held, 1
+	})
+	d.hub.unverified = make(chan verification, 1)
+	d.listen()
+	var worker sync.WaitGroup
+	worker.Go(func() { d.hub.verify(t.Context()) })
+	t.Cleanup(worker.Wait)
+	release := sync.OnceFunc(func() { close(held.release) })
+	defer release()
+	good, err := d.signer.Sign(token.Claims{Player: 7, Guest: true, Family: 9}, time.Now())
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	running, queued, refused := d.client().hello(), d.client().hello(), d.client().hello()
+	running.call(methodResume, 0, &wirepb.ResumeRequest{Token: good})
+	receive(t, held.began)
+	queued.call(methodResume, 0, &wirepb.ResumeRequest{Token: "forged"})
+	for _, c := range []*testClient{running, queued} { // their connections are still read
+		c.send(&wirepb.Envelope{Body: &wirepb.Envelope_Ping{Ping: &wirepb.Ping{Nonce: 1}}})
+		if e := c.any(); e.GetPong() == nil {
+			t.Fatalf("got %v, want a Pong", e)
+		}
+	}
+	refused.call(methodResume, 0, &wirepb.ResumeRequest{Token: good})
+	refused.reply(wirepb.Code_BUSY)
+
+	release()
+	queued.reply(wirepb.Code_TOKEN_INVALID)
+	refused.call(methodResume, 0, &wirepb.ResumeRequest{Token: good}) // it may try again
+	for range 2 {
+		if call := receive(t, d.up.calls); call.Request.Player != 7 {
+			t.Errorf("the nodes get %v", call.Request)
+		}
+	}
+}
