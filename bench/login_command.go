@@ -16,10 +16,14 @@ func loginCommand(p *process.Process) *cobra.Command {
 	var cfg login.Config
 	var file string
 	cmd := &cobra.Command{
-		Use: "login", Short: "Say how many come in a second, and what that does to those who play", Args: cobra.NoArgs,
-		Long: `Starts a cluster of three nodes and two gateways. Beside a swarm it measures new guests, resumes, reads of bindings, registrations and
-log-ins by password, one after the other. Last comes a storm: a gateway is killed and its clients come back through the other. Its times are
-from the kill until a client has an answer again, its moves are of players who were not hit, and its longest outage is until the last one plays.`,
+		Use: "login", Short: "Measure login throughput and a reconnect storm, and their effect on players", Args: cobra.NoArgs,
+		Long: `Starts a cluster of three nodes and two gateways. While a swarm plays, it measures guest logins, resumes, binding reads,
+registrations and password logins, one after the other.
+
+Last comes a reconnect storm: one gateway is killed and its clients resume through the other, over --transport. The storm's
+latencies run from the kill to a client's first answer, and its move latencies cover only players that kept their connection.
+It also reports refused dials, broken links to nodes, elections and CPU time per resumed client.`,
+		Example: "  teahouse-bench login --storm-only --transport tls",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			if cfg.Executable, err = os.Executable(); err != nil {
 				return err
@@ -33,13 +37,16 @@ from the kill until a client has an answer again, its moves are of players who w
 		},
 	}
 	flags := cmd.Flags()
-	flags.IntVar(&cfg.Players, "players", 200, "of the swarm")
-	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "its mean thinking time")
-	flags.DurationVar(&cfg.Duration, "duration", 10*time.Second, "of each way in")
-	flags.IntVar(&cfg.Workers, "workers", 16, "who come at the same time")
-	flags.IntVar(&cfg.Clients, "clients", 16_000, "of both gateways in the storm, each an open file here and in the gateway that is left; 0 = no storm")
-	flags.StringVar(&cfg.Database, "db", "", "mariadb runs a server (default: SQLite)")
-	flags.StringVar(&cfg.Redis, "redis", "", "redis runs a server (default: the embedded one)")
+	flags.IntVar(&cfg.Players, "players", 200, "number of players in the swarm")
+	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean think time of a swarm player")
+	flags.DurationVar(&cfg.Duration, "duration", 10*time.Second, "duration of each login measurement")
+	flags.IntVar(&cfg.Workers, "workers", 16, "number of concurrent logins")
+	flags.IntVar(&cfg.Clients, "clients", 16_000, "clients on both gateways before the storm, of which about half reconnect; each needs an open file here and in the surviving gateway; 0 = no storm")
+	flags.StringVar(&cfg.Transport, "transport", "tcp", "transport of the storm's clients: tcp, tls, ws or wss")
+	flags.BoolVar(&cfg.StormOnly, "storm-only", false, "run only the storm")
+	flags.StringVar(&cfg.Profile, "cpuprofile", "", "existing `DIR` for a CPU profile of each process that is not killed")
+	flags.StringVar(&cfg.Database, "db", "", `"mariadb" starts a MariaDB server (default: SQLite)`)
+	flags.StringVar(&cfg.Redis, "redis", "", `"redis" starts a Redis server (default: the embedded one)`)
 	flags.StringVar(&file, "json", "", "file for the result as JSON")
 	return cmd
 }

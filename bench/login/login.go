@@ -7,12 +7,14 @@
 package login
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"log/slog"
 	"os"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"text/tabwriter"
@@ -38,6 +40,9 @@ type Config struct {
 	Duration        time.Duration // of each way in; required
 	Workers         int           // who come at the same time; required
 	Clients         int           // of both gateways together in the storm, beside the swarm; 0 = no storm
+	Transport       string        // of the storm's clients: tcp, tls, ws or wss; default tcp
+	StormOnly       bool          // skips the other measurements
+	Profile         string        // see cluster.Config
 	Logger          *slog.Logger  // default none
 }
 
@@ -55,8 +60,9 @@ type Row struct {
 
 // Result has what was measured, also beside an error.
 type Result struct {
-	Players int   `json:"players"`
-	Rows    []Row `json:"rows"`
+	Players int    `json:"players"`
+	Rows    []Row  `json:"rows"`
+	Storm   *Storm `json:"storm,omitempty"` // nil = there was none
 }
 
 // times collects durations from many goroutines.
@@ -79,14 +85,20 @@ type load func(context.Context, *times) error
 // Run starts a cluster of three nodes and two gateways, and measures. An audit that is not clean is an error.
 func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	if cfg.Duration <= 0 || cfg.Workers < 1 || cfg.Clients < 0 {
-		return r, errors.New("login: want a duration and workers, and no fewer clients than none")
+		return r, errors.New("login: --duration and --workers must be positive, and --clients must not be negative")
+	}
+	if cfg.Transport = cmp.Or(cfg.Transport, "tcp"); !slices.Contains([]string{"tcp", "tls", "ws", "wss"}, cfg.Transport) {
+		return r, fmt.Errorf("login: unknown --transport %q: use tcp, tls, ws or wss", cfg.Transport)
+	}
+	if cfg.StormOnly && cfg.Clients == 0 {
+		return r, errors.New("login: --storm-only needs --clients above 0")
 	}
 	dir, err := os.MkdirTemp("", "teahouse-login-")
 	if err != nil {
 		return r, err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	c, err := fresh.Start(ctx, dir, cluster.Config{Executable: cfg.Executable, Nodes: 3, Gateways: 2, Sync: true, Database: cfg.Database, Redis: cfg.Redis})
+	c, err := fresh.Start(ctx, dir, cluster.Config{Executable: cfg.Executable, Nodes: 3, Gateways: 2, Sync: true, Database: cfg.Database, Redis: cfg.Redis, Profile: cfg.Profile})
 	if err != nil {
 		return r, err
 	}
@@ -104,28 +116,34 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 		}
 		return nil
 	}
-	if err := measure("nothing", cfg.calm); err != nil {
-		return r, err
-	}
 	workers := make([]worker, cfg.Workers)
 	for i := range workers {
 		workers[i].addr = c.Addr("tcp")
 		defer workers[i].close()
 	}
-	for _, way := range ways() {
-		if err := measure(way.name, cfg.repeat(workers, way.step)); err != nil {
+	if !cfg.StormOnly {
+		if err := measure("nothing", cfg.calm); err != nil {
 			return r, err
+		}
+		for _, way := range ways() {
+			if err := measure(way.name, cfg.repeat(workers, way.step)); err != nil {
+				return r, err
+			}
 		}
 	}
 	if cfg.Clients == 0 {
 		return r, nil
 	}
-	s := &storm{cluster: c, clients: make([]visitor, cfg.Clients)}
+	s := &storm{cluster: c, result: Storm{Transport: cfg.Transport}, clients: make([]visitor, cfg.Clients)}
 	defer s.close()
 	if err := s.gather(ctx); err != nil {
 		return r, fmt.Errorf("login: before the storm: %w", err)
 	}
-	return r, measure("storm", s.blow)
+	if err := measure("storm", s.blow); err != nil {
+		return r, err
+	}
+	r.Storm = &s.result
+	return r, nil
 }
 
 // beside runs a load while a swarm plays.
@@ -154,7 +172,7 @@ func beside(ctx context.Context, cfg Config, c *fresh.Cluster, l load) (row Row,
 			select {
 			case <-event:
 			case <-playing.Done():
-				return errors.New("nobody has played")
+				return errors.New("the swarm stopped before its first move")
 			}
 		}
 		s.Lap()
@@ -178,10 +196,15 @@ func beside(ctx context.Context, cfg Config, c *fresh.Cluster, l load) (row Row,
 // Print writes the result as people read it.
 func (r Result) Print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
-	fmt.Fprintf(w, "beside %d who play\tdone\ta second\tmedian ms\t99 %%\tlongest\tmoves: median ms\t99 %%\tlongest outage\n", r.Players)
+	fmt.Fprintf(w, "load (with %d players)\tdone\tper second\tp50 ms\tp99 ms\tmax ms\tmove p50 ms\tmove p99 ms\tlongest outage ms\n", r.Players)
 	for _, row := range r.Rows {
 		fmt.Fprintf(w, "%s\t%d\t%.0f\t%.1f\t%.1f\t%.0f\t%.1f\t%.1f\t%.0f\n", row.Name, row.Done, float64(row.Done)/row.Seconds,
 			row.LatencyMS.P50, row.LatencyMS.P99, row.LatencyMS.Max, row.MovesMS.P50, row.MovesMS.P99, row.OutageMS)
+	}
+	if s := r.Storm; s != nil {
+		fmt.Fprintf(w, "\nstorm over %s: %d clients resumed in %.2f s; refused dials %d, broken node links %d, elections %d\n",
+			s.Transport, s.Clients, s.Seconds, s.RefusedDials, s.BrokenLinks, s.Elections)
+		fmt.Fprintf(w, "CPU per resumed client, swarm included: gateway %.0f µs, nodes %.0f µs, load generator %.0f µs\n", s.GatewayMicros, s.NodeMicros, s.BenchMicros)
 	}
 	return w.Flush()
 }

@@ -2,16 +2,22 @@ package login
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"net"
 	"sync/atomic"
 	"syscall"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
+	"teahouse/bench/cpu"
 	"teahouse/bench/fresh"
+	"teahouse/bench/target"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/client"
+	"teahouse/pkg/peer"
+	"teahouse/pkg/status"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -22,6 +28,53 @@ const gatherers = 64
 type storm struct {
 	cluster *fresh.Cluster
 	clients []visitor
+	dials   atomic.Int64
+	result  Storm
+}
+
+// Storm is what happened between the kill of a gateway and the return of its last client.
+type Storm struct {
+	Transport    string  `json:"transport"`
+	Clients      int     `json:"clients"` // of the killed gateway
+	Seconds      float64 `json:"seconds"`
+	RefusedDials int     `json:"refused_dials"` // connection attempts beyond one per client
+	BrokenLinks  int     `json:"broken_links"`  // between the surviving gateway and the nodes
+	Elections    int     `json:"elections"`
+	// CPU time per resumed client, which includes the swarm's share.
+	GatewayMicros float64 `json:"gateway_cpu_us"`
+	NodeMicros    float64 `json:"node_cpu_us"`
+	BenchMicros   float64 `json:"bench_cpu_us"`
+}
+
+// reading holds the counters whose growth a Storm reports.
+type reading struct {
+	terms                 map[uint32]uint64
+	dials, brokenLinks    int
+	gateway, nodes, bench time.Duration
+}
+
+// read takes a reading of all processes but the victim.
+func (s *storm) read(ctx context.Context, victim string) (r reading, err error) {
+	r.terms, r.dials, r.bench = target.Target{State: s.cluster.File}.Terms(ctx), int(s.dials.Load()), cpu.Self()
+	for _, p := range s.cluster.State.Processes {
+		used, _ := cpu.Process(p.PID) // 0 where the system does not report it
+		switch {
+		case p.Role == peer.RoleNode:
+			r.nodes += used
+		case p.Role == peer.RoleGateway && p.Name != victim:
+			var page struct{ Nodes struct{ LinksLost int } }
+			if err := (status.Client{Token: s.cluster.State.StatusToken}).Read(ctx, p.Addresses["status"], &page); err != nil {
+				return r, fmt.Errorf("reading the status of %s: %w", p.Name, err)
+			}
+			r.gateway, r.brokenLinks = r.gateway+used, r.brokenLinks+page.Nodes.LinksLost
+		}
+	}
+	return r, nil
+}
+
+func (s *storm) dial(ctx context.Context, addr string) (net.Conn, error) {
+	s.dials.Add(1)
+	return new(net.Dialer).DialContext(ctx, "tcp", addr)
 }
 
 type visitor struct {
@@ -36,11 +89,11 @@ func (s *storm) gather(ctx context.Context) error {
 	all.SetLimit(gatherers)
 	for i := range s.clients {
 		v := &s.clients[i]
-		v.addr, v.resumed = s.cluster.Addr("tcp"), make(chan struct{}, 1)
+		v.addr, v.resumed = s.cluster.Addr(s.result.Transport), make(chan struct{}, 1)
 		all.Go(func() error {
 			ctx, cancel := context.WithTimeout(ctx, patience)
 			defer cancel()
-			return v.enter(ctx, client.Config{Hooks: client.Hooks{Received: v.received, Resumed: v.back}})
+			return v.enter(ctx, client.Config{Dial: s.dial, Hooks: client.Hooks{Received: v.received, Resumed: v.back}})
 		})
 	}
 	return all.Wait()
@@ -74,6 +127,32 @@ func (s *storm) blow(ctx context.Context, took *times) error {
 			hit = append(hit, v)
 		}
 	}
+	before, err := s.read(ctx, victim)
+	if err != nil {
+		return err
+	}
+	began := time.Now()
+	if err := s.kill(ctx, control, victim, hit, took); err != nil {
+		return err
+	}
+	r := &s.result
+	r.Clients, r.Seconds = len(hit), time.Since(began).Seconds()
+	after, err := s.read(ctx, victim)
+	if err != nil {
+		return err
+	}
+	elections := target.Elections(before.terms, after.terms)
+	if elections == nil {
+		return errors.New("cannot count elections: the nodes' status pages do not answer")
+	}
+	each := func(d time.Duration) float64 { return float64(d.Microseconds()) / float64(len(hit)) }
+	r.RefusedDials, r.BrokenLinks, r.Elections = after.dials-before.dials-len(hit), after.brokenLinks-before.brokenLinks, *elections
+	r.GatewayMicros, r.NodeMicros, r.BenchMicros = each(after.gateway-before.gateway), each(after.nodes-before.nodes), each(after.bench-before.bench)
+	return nil
+}
+
+// kill kills the victim and waits for its clients.
+func (s *storm) kill(ctx context.Context, control *cluster.Client, victim string, hit []*visitor, took *times) error {
 	all, ctx := errgroup.WithContext(ctx)
 	began := time.Now()
 	all.Go(func() error { return control.Kill(ctx, victim, syscall.SIGKILL) })
@@ -96,7 +175,7 @@ func (s *storm) blow(ctx context.Context, took *times) error {
 		})
 	}
 	if err := all.Wait(); err != nil {
-		return fmt.Errorf("%d of %d are back: %w", took.n, len(hit), err)
+		return fmt.Errorf("only %d of %d clients resumed: %w", took.n, len(hit), err)
 	}
 	return nil
 }
