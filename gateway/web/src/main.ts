@@ -1,14 +1,17 @@
 import { mount } from "svelte";
 import { Api } from "./net/api";
 import { late } from "./net/late";
+import { onRejected } from "./net/origin";
 import App from "./ui/App.svelte";
 import "./ui/base.css";
 import { install } from "./ui/install.svelte";
 import { dress } from "./ui/theme.svelte";
+import { toast } from "./ui/toasts.svelte";
 import "./ui/tokens.css";
 
 dress();
 install.listen();
+onRejected((why) => toast(why, { ms: 60_000 }));
 const known = new Api(location.origin).resume(); // while the rest is loaded
 const client = late(known, async () => {
   const { openClient } = await import("./net/open");

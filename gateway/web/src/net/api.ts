@@ -3,6 +3,7 @@
 
 import { Refused } from "../engine/outcome";
 import { Code } from "../proto/wire";
+import { rejected } from "./origin";
 
 export interface Known {
   id: bigint;
@@ -80,6 +81,7 @@ export class Api {
     const code = Code[problem.code as keyof typeof Code];
     if (code) throw new Refused(code, problem.detail);
     if (r.status === 401) throw new Refused(Code.TOKEN_INVALID);
+    if (r.status === 403 && problem.detail) rejected(problem.detail);
     throw new Error(`${path}: ${r.status}`);
   }
 }

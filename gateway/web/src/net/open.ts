@@ -17,6 +17,7 @@ import { Api, type Known, type Mine } from "./api";
 import type { Client, ClientState, Notice, Wish } from "./client";
 import { starting } from "./late";
 import type { Ears, Socket } from "./line";
+import { diagnosed } from "./origin";
 import { Session } from "./session";
 import { webSocket } from "./websocket";
 
@@ -216,7 +217,7 @@ class Playing implements Client {
     this.show({ sending: undefined });
     this.session = new Session({
       program: this.options.program ?? "teahouse-web", name, password, token: name === undefined ? token : "", cookie: !this.options.socket,
-      open: this.options.socket ?? webSocket(`${this.options.url.replace(/^http/, "ws")}/ws`),
+      open: this.options.socket ?? diagnosed(this.options.url, webSocket(`${this.options.url.replace(/^http/, "ws")}/ws`)),
       changed: () => {
         if (this.session) this.changed();
       },
