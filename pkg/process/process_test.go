@@ -211,7 +211,7 @@ func TestCommandLine(t *testing.T) {
 		{[]string{"-secret-file", "x"}, 2, "write --secret-file"},
 		{[]string{"--nothing"}, 2, "unknown flag: --nothing; see: "},
 		{[]string{"--log-level", "loud"}, 2, "log-level"},
-		{[]string{"--log-format", "xml"}, 1, "want text or json"},
+		{[]string{"--log-format", "xml"}, 1, "use text or json"},
 		{[]string{"--log-file", "/no/such/folder/log"}, 1, "/no/such/folder/log"},
 		{[]string{"stray"}, 2, `unexpected argument "stray"`},
 		{[]string{"--secret-file", "x", "stray"}, 2, `unexpected argument "stray"`},
