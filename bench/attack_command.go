@@ -14,10 +14,10 @@ func attackCommand(p *process.Process) *cobra.Command {
 	var cfg siege.Config
 	var file string
 	cmd := &cobra.Command{
-		Use: "attack", Short: "Do what strangers may try while others play, and look who notices", Args: cobra.NoArgs,
-		Long: `Attacks the ports for clients, for other processes, of the registry and of the status pages, while honest players play. Each attack
-must be refused as its line in the table says and leave unchanged what stands there; no honest player may lose a connection or anything else.
-It attacks only this machine, from 127.1.0.0/16, which the gateways must not trust.`,
+		Use: "attack", Short: "Test a local cluster's defenses against hostile clients", Args: cobra.NoArgs,
+		Long: `Sends hostile traffic to the client, peer, registry and status ports while honest players play. Each attack must be rejected
+as its row in the result table specifies and must leave the listed state unchanged. Honest players must not lose a connection or a move.
+Only this machine can be targeted. Traffic comes from 127.1.0.0/16, which the gateways must not trust.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			cfg.Logger = p.Logger()
 			r, err := siege.Run(cmd.Context(), cfg)
@@ -31,19 +31,19 @@ It attacks only this machine, from 127.1.0.0/16, which the gateways must not tru
 				return err
 			}
 			if len(r.Broken()) > 0 {
-				return errors.New("an attack did what it must not")
+				return errors.New("an attack was not rejected as expected, or affected honest players; see the report above")
 			}
 			return nil
 		},
 	}
 	flags := cmd.Flags()
 	targetFlags(cmd, &cfg.State, &cfg.Addr, &cfg.Status, &cfg.StatusToken)
-	flags.IntVar(&cfg.Players, "players", 40, "honest players")
-	flags.IntVar(&cfg.Size, "size", 50, "connections of each attack at the same time")
-	flags.DurationVar(&cfg.Calm, "calm", 0, "how long they play without attacks, to compare with (default 10s)")
-	flags.DurationVar(&cfg.Least, "duration", 0, "how long each attack lasts at least (default 5s)")
-	flags.DurationVar(&cfg.Patience, "patience", 0, "how long to wait for what is expected of an attack (default 1m0s)")
+	flags.IntVar(&cfg.Players, "players", 40, "number of honest players")
+	flags.IntVar(&cfg.Size, "size", 50, "concurrent connections per attack")
+	flags.DurationVar(&cfg.Calm, "calm", 0, "duration of the baseline without attacks (default 10s)")
+	flags.DurationVar(&cfg.Least, "duration", 0, "minimum duration of each attack (default 5s)")
+	flags.DurationVar(&cfg.Patience, "patience", 0, "timeout for the expected response to an attack (default 1m0s)")
 	flags.StringSliceVar(&cfg.Only, "only", nil, "`NAMES` of attacks, such as client/guests,inner/forgers (default: all)")
-	flags.StringVar(&file, "json", "", "file for the result as JSON")
+	flags.StringVar(&file, "json", "", "write the result to this file as JSON")
 	return cmd
 }

@@ -19,11 +19,11 @@ func botsCommand() *cobra.Command {
 	var deals int
 	var rules, file string
 	cmd := &cobra.Command{
-		Use: "bots", Short: "Let two players made of code play duplicate deals against each other", Args: cobra.NoArgs,
-		Long: "Plays each deal in all six ways to give two seats to each player, and reports the mean difference of\n" +
-			"their scores with its 95 % confidence interval. Players: random, weak, middle, strong.\n\n" +
-			"With --ladder they log in to a running cluster as bots instead, and play on its ladder, where a strong bot plays\n" +
-			"each of their deals too. It shows how they stand among the bots of its players, and takes them away again.",
+		Use: "bots", Short: "Compare two bots over duplicate deals", Args: cobra.NoArgs,
+		Long: "Plays each deal in all six seatings that give each bot two seats, and reports the mean score difference\n" +
+			"with its 95 % confidence interval. Bots: random, weak, middle, strong.\n\n" +
+			"With --ladder, the bots log in to a running cluster and play on its ladder, where a strong bot plays the same\n" +
+			"deals. The command shows their rank among the bots of that cluster's players, then removes them.",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			if cmd.Flags().Changed("ladder") || cmd.Flags().Changed("addr") || cmd.Flags().Changed("state") {
 				l, err := climb(cmd.Context(), on, deals, cfg)
@@ -46,16 +46,16 @@ func botsCommand() *cobra.Command {
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&cfg.A, "a", "strong", "one player")
-	flags.StringVar(&cfg.B, "b", "middle", "the other")
+	flags.StringVar(&cfg.A, "a", "strong", "first bot")
+	flags.StringVar(&cfg.B, "b", "middle", "second bot")
 	flags.IntVar(&cfg.Hands, "hands", 10_000, "hands to play, rounded up to whole deals of six")
-	flags.StringVar(&rules, "rules", "", "options on top of the default rule set, JSON")
-	flags.Uint64Var(&cfg.Seed, "seed", 1, "of the deals")
-	flags.IntVar(&cfg.Workers, "workers", 0, "hands played at the same time (default: one for each CPU)")
-	flags.StringVar(&file, "json", "", "file for the report as JSON")
-	flags.IntVar(&deals, "ladder", 0, "`DEALS` that each plays on the ladder of a running cluster, about one a second; 50 give a place")
+	flags.StringVar(&rules, "rules", "", "JSON options that override the default rule set")
+	flags.Uint64Var(&cfg.Seed, "seed", 1, "random seed for the deals")
+	flags.IntVar(&cfg.Workers, "workers", 0, "hands played concurrently (default: one per CPU)")
+	flags.StringVar(&file, "json", "", "write the report to this file as JSON")
+	flags.IntVar(&deals, "ladder", 0, "number of `DEALS` each bot plays on a running cluster's ladder, about one per second; 50 are needed for a rank")
 	stateFlag(cmd, &on.State)
-	flags.StringVar(&on.Addr, "addr", "", "gateways of any cluster, as for swarm, in place of the state file")
+	flags.StringVar(&on.Addr, "addr", "", "gateway addresses, as for bench swarm; replaces the state file")
 	for _, local := range []string{"hands", "rules", "seed", "workers"} {
 		cmd.MarkFlagsMutuallyExclusive("ladder", local)
 	}
@@ -64,7 +64,7 @@ func botsCommand() *cobra.Command {
 
 func climb(ctx context.Context, on target.Target, deals int, cfg bots.Config) (*bots.Ladder, error) {
 	if deals < 1 {
-		return nil, errors.New("on a cluster they play its ladder: say how many deals, as --ladder 50")
+		return nil, errors.New("bots play on a cluster only through its ladder: set the number of deals, such as --ladder 50")
 	}
 	if on.Addr != "" {
 		on.State = ""

@@ -25,9 +25,9 @@ func chaosCommand(p *process.Process) *cobra.Command {
 	var plan, keep, gate string
 	var minutes uint16
 	cmd := &cobra.Command{
-		Use: "chaos", Short: "Break the network of a cluster by a plan while players play", Args: cobra.NoArgs,
-		Long: `Starts a cluster whose processes each have a host of their own in a network that this program makes, lets players play, and breaks lines
-and processes as a plan says. Linux and root only, and MariaDB must be installed. A plan is a file, or one of these:
+		Use: "chaos", Short: "Inject network and process faults from a plan under load", Args: cobra.NoArgs,
+		Long: `Starts a cluster with each process on its own host in a virtual network, runs simulated players, and injects network and
+process faults from a plan. Requires Linux, root and MariaDB. A plan is a file or one of these built-in plans:
 
 ` + described(),
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
@@ -66,7 +66,7 @@ and processes as a plan says. Linux and root only, and MariaDB must be installed
 			var r chaos.Result
 			err = view.Run(stop, func() (err error) { r, err = chaos.Run(ctx, cfg); return err })
 			if ctx.Err() != nil && errors.Is(err, context.Canceled) {
-				return errors.New("interrupted before the plan began")
+				return errors.New("interrupted before the plan started")
 			}
 			if err != nil {
 				return err
@@ -85,18 +85,19 @@ and processes as a plan says. Linux and root only, and MariaDB must be installed
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&plan, "plan", "grey-leader", "`PLAN` by its name, or a file with one")
-	flags.Uint16Var(&minutes, "minutes", 0, "instead of a plan, so many minutes of faults that follow from --seed")
+	flags.StringVar(&plan, "plan", "grey-leader", "name of a built-in `PLAN`, or a plan file")
+	flags.Uint16Var(&minutes, "minutes", 0, "inject random faults derived from --seed for this many minutes, instead of a plan")
 	cmd.MarkFlagsMutuallyExclusive("plan", "minutes")
 	flags.StringVar(&gate, "gate", "", "`FILE` with thresholds for each plan, such as bench/chaos/aims.gate")
 	flags.IntVar(&cfg.Players, "players", 200, "players")
 	flags.IntVar(&cfg.Nodes, "nodes", 3, "nodes")
-	flags.IntVar(&cfg.Gateways, "gateways", 2, "gateways, each with an address of its own")
-	flags.StringVar(&cfg.Front, "front", "", "`KIND` of one address for two gateways: haproxy, address (a virtual one, which steps of the plan move) or name (with both addresses)")
-	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean thinking time, exponential; 0 = at once")
-	flags.Uint64Var(&cfg.Seed, "seed", 1, "of the network and of thinking times")
-	flags.BoolVar(&cfg.Objects, "objects", false, "put and read objects meanwhile, at the first gateway, and audit each one that was acknowledged")
-	flags.StringVar(&keep, "dir", "", "empty folder for the cluster's data and logs, which then stay (default: a temporary one)")
+	flags.IntVar(&cfg.Gateways, "gateways", 2, "number of gateways, each with its own address")
+	flags.StringVar(&cfg.Front, "front", "", "`KIND` of shared address in front of two gateways: haproxy, address (a virtual IP that plan steps move) or name (a "+
+		"DNS name with both addresses)")
+	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean think time, exponentially distributed; 0 = no delay")
+	flags.Uint64Var(&cfg.Seed, "seed", 1, "random seed for the network and think times")
+	flags.BoolVar(&cfg.Objects, "objects", false, "also write and read objects through the first gateway, and audit every acknowledged object")
+	flags.StringVar(&keep, "dir", "", "empty directory in which to keep the cluster's data and logs (default: a temporary directory)")
 	files.jsonFlag(cmd)
 	cmd.MarkFlagsMutuallyExclusive("objects", "front")
 	outputFlags(cmd, &files)
@@ -144,18 +145,18 @@ func printChaos(out io.Writer, r chaos.Result) error {
 	if !r.Tickets.Audit.Clean() || r.Stuck > 0 {
 		verdict = fmt.Sprintf("BROKEN: %d stuck, %+v", r.Stuck, r.Tickets.Audit)
 	}
-	fmt.Fprintf(out, "tickets         %d, of which %d matched and %d were cancelled: %s\n", r.Tickets.Tickets, r.Tickets.Matched, r.Tickets.Cancelled, verdict)
+	fmt.Fprintf(out, "tickets         %d (%d matched, %d cancelled): %s\n", r.Tickets.Tickets, r.Tickets.Matched, r.Tickets.Cancelled, verdict)
 	if r.Unexplained > 0 {
-		fmt.Fprintf(out, "unexplained     %d prompts could not be answered while nothing was broken\n", r.Unexplained)
+		fmt.Fprintf(out, "unexplained     %d prompts could not be answered while no fault was active\n", r.Unexplained)
 	}
 	if r.Summary.RecoveryMS > 0 {
-		fmt.Fprintf(out, "recovery        90 %% of the former moves %.1f s after the overload\n", r.Summary.RecoveryMS/1000)
+		fmt.Fprintf(out, "recovery        back to 90 %% of the earlier move rate %.1f s after the overload\n", r.Summary.RecoveryMS/1000)
 	}
 	if r.Objects.Acknowledged+r.Objects.Refused > 0 {
 		fmt.Fprintf(out, "objects         %v\n", r.Objects)
 	}
 	if r.Moving != "" {
-		fmt.Fprintf(out, "not at rest     %s\n", r.Moving)
+		fmt.Fprintf(out, "not balanced    %s\n", r.Moving)
 	}
 	return err
 }

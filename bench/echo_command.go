@@ -12,6 +12,7 @@ import (
 	"teahouse/bench/echo"
 	"teahouse/bench/report"
 	"teahouse/bench/target"
+	"teahouse/pkg/invocation"
 )
 
 func echoCommand() *cobra.Command {
@@ -20,14 +21,14 @@ func echoCommand() *cobra.Command {
 	var at target.Target
 	var file string
 	cmd := &cobra.Command{
-		Use: "echo", Short: "Send messages that come back, and say how long they take", Args: cobra.NoArgs,
-		Long: `Sends messages through a gateway to a node and back, one at a time on each connection, and says how long they take.
-The nodes must run with --echo. With --plain it speaks frames of a length and as many bytes instead, through any proxy for TCP
-to "bench echo-server" or whatever else sends back what comes.`,
-		Example: "  go run ./deploy/local --echo\n  bench echo --connections 1000 --rate 10000\n  bench echo --plain --addr 127.0.0.1:9000",
+		Use: "echo", Short: "Measure round-trip latency through a gateway or TCP proxy", Args: cobra.NoArgs,
+		Long: `Sends messages through a gateway to a node and back, one at a time per connection, and reports their latency.
+The nodes must run with --echo. With --plain, sends length-prefixed frames instead, through any TCP proxy
+to "bench echo-server" or another echo server.`,
+		Example: "  " + invocation.Local() + " --echo\n  bench echo --connections 1000 --rate 10000\n  bench echo --plain --addr 127.0.0.1:9000",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			if cfg.Plain && !cmd.Flags().Changed("addr") {
-				return errors.New("--plain takes an --addr")
+				return errors.New("--plain requires --addr HOST:PORT, the address of an echo server or of a proxy in front of one")
 			}
 			if err := at.Check("echo"); err != nil {
 				return err
@@ -48,7 +49,7 @@ to "bench echo-server" or whatever else sends back what comes.`,
 				return err
 			}
 			if r.Unanswered > 0 {
-				return fmt.Errorf("%d messages did not come back", r.Unanswered)
+				return fmt.Errorf("%d messages were not echoed", r.Unanswered)
 			}
 			return nil
 		},
@@ -56,25 +57,25 @@ to "bench echo-server" or whatever else sends back what comes.`,
 	flags := cmd.Flags()
 	targetFlags(cmd, &at.State, &at.Addr, &at.Status, &at.StatusToken)
 	fromFlag(cmd, &cfg.From)
-	flags.BoolVar(&cfg.Plain, "plain", false, "speak to an echo server behind --addr, not to a gateway")
-	flags.IntVar(&cfg.Connections, "connections", 100, "connections; each has one message under way")
-	flags.IntVar(&cfg.Payload, "payload", 64, "bytes of a message")
+	flags.BoolVar(&cfg.Plain, "plain", false, "connect to a plain echo server at --addr instead of a gateway")
+	flags.IntVar(&cfg.Connections, "connections", 100, "number of connections, each with one message in flight")
+	flags.IntVar(&cfg.Payload, "payload", 64, "message size in bytes")
 	flags.DurationVar(&load.Duration, "duration", 10*time.Second, "how long to measure")
-	flags.DurationVar(&load.Warmup, "warmup", time.Second, "time before that, which does not count")
-	flags.Float64Var(&load.Rate, "rate", 0, "messages a second of all together, in an open loop: latency counts from when each was due; 0 = the next one when the last is back")
-	flags.StringVar(&file, "json", "", "file for the result as JSON")
+	flags.DurationVar(&load.Warmup, "warmup", time.Second, "unmeasured warm-up before the measurement")
+	flags.Float64Var(&load.Rate, "rate", 0, "total messages per second (open loop; latency counts from the scheduled send time); 0 = closed loop")
+	flags.StringVar(&file, "json", "", "write the result to this file as JSON")
 	return cmd
 }
 
 func echoServerCommand() *cobra.Command {
-	return listening("echo-server", "Send back whatever comes, behind a proxy that is measured", false, func(ctx context.Context, ln net.Listener, _ string) error {
+	return listening("echo-server", "Run a TCP echo server as the backend for a proxy benchmark", false, func(ctx context.Context, ln net.Listener, _ string) error {
 		return echo.Serve(ctx, ln)
 	})
 }
 
 // relayCommand is for bench edge.
 func relayCommand() *cobra.Command {
-	return listening("relay", "Pass on whatever comes, by io.Copy", true, echo.Relay)
+	return listening("relay", "Run a minimal TCP proxy (io.Copy) as a baseline", true, echo.Relay)
 }
 
 func listening(name, short string, onward bool, serve func(ctx context.Context, ln net.Listener, to string) error) *cobra.Command {
@@ -93,7 +94,7 @@ func listening(name, short string, onward bool, serve func(ctx context.Context, 
 	cmd.Flags().StringVar(&listen, "listen", "127.0.0.1:0", "`HOST:PORT` to listen on")
 	if onward {
 		cmd.Hidden = true
-		cmd.Flags().StringVar(&to, "to", "", "`HOST:PORT` to pass it on to")
+		cmd.Flags().StringVar(&to, "to", "", "`HOST:PORT` to forward to")
 	}
 	return cmd
 }

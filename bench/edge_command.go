@@ -15,12 +15,12 @@ func edgeCommand() *cobra.Command {
 	var loads []string
 	var file string
 	cmd := &cobra.Command{
-		Use: "edge", Short: "Compare the gateway with the proxies that could stand in its place", Args: cobra.NoArgs,
-		Long: `Sends the same messages directly, through HAProxy, nginx and a proxy of a few lines of Go to a server that echoes, and through
-the gateway to a node that does: over every transport, with the cluster's own links encrypted and in the clear. They take
-turns. What counts is the processor time of all processes together, a round trip.
+		Use: "edge", Short: "Compare the gateway with HAProxy, nginx and a minimal proxy", Args: cobra.NoArgs,
+		Long: `Sends the same messages to an echo server (directly and through HAProxy, nginx and a minimal Go proxy) and through the gateway
+to an echoing node (over every transport, with and without TLS between cluster processes). The setups run in alternation.
+The main figure is the total CPU time of all processes per round trip.
 
-It starts and ends all of them, on free ports of 127.0.0.1. What is not installed is named.`,
+The command starts and stops every process on free ports of 127.0.0.1, and lists the proxies that are not installed.`,
 		Example: "  bench edge --load 1000 --pairs 5 --only direct,HAProxy,gateway\n  bench edge --gateway-flags '--engine=epoll' --gateway-flags '--engine=std'",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			cfg.Began = func(what string) { fmt.Fprintln(os.Stderr, what) }
@@ -43,13 +43,13 @@ It starts and ends all of them, on free ports of 127.0.0.1. What is not installe
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringSliceVar(&loads, "load", []string{"100", "1000", "8000", "1000@10000"}, "connections in a closed loop, or `CONNECTIONS@RATE` in an open one with so many messages a second")
-	flags.IntVar(&cfg.Pairs, "pairs", 5, "rounds, in each of which all have their turn")
-	flags.IntVar(&cfg.Payload, "payload", 64, "bytes of a message")
-	flags.DurationVar(&cfg.Duration, "duration", 2*time.Second, "of each measurement")
-	flags.DurationVar(&cfg.Warmup, "warmup", 500*time.Millisecond, "time before each, which does not count")
-	flags.StringArrayVar(&cfg.GatewayFlags, "gateway-flags", nil, "command line of a gateway to compare, such as '--max-conns=20000'; may be repeated (default: one for each engine)")
-	flags.StringSliceVar(&cfg.Only, "only", nil, "parts of the `NAMES` of who takes part, as in the table (default: all)")
-	flags.StringVar(&file, "json", "", "file for the result and every measurement as JSON")
+	flags.StringSliceVar(&loads, "load", []string{"100", "1000", "8000", "1000@10000"}, "number of connections (closed loop), or `CONNECTIONS@RATE` with RATE messages per second (open loop)")
+	flags.IntVar(&cfg.Pairs, "pairs", 5, "number of rounds; each round runs every setup once")
+	flags.IntVar(&cfg.Payload, "payload", 64, "message size in bytes")
+	flags.DurationVar(&cfg.Duration, "duration", 2*time.Second, "duration of each measurement")
+	flags.DurationVar(&cfg.Warmup, "warmup", 500*time.Millisecond, "unmeasured warm-up before each measurement")
+	flags.StringArrayVar(&cfg.GatewayFlags, "gateway-flags", nil, "flags of a gateway to compare, such as '--max-conns=20000'; repeatable (default: one gateway per engine)")
+	flags.StringSliceVar(&cfg.Only, "only", nil, "run only setups whose names in the result table contain one of these `NAMES` (default: all)")
+	flags.StringVar(&file, "json", "", "write the result and every measurement to this file as JSON")
 	return cmd
 }

@@ -10,18 +10,18 @@ import (
 func explainCommand() *cobra.Command {
 	var lang string
 	cmd := &cobra.Command{
-		Use: "explain HAND", Short: "Explain a hand in words", Args: cobra.ExactArgs(1),
-		Long: `Says whether a hand wins, how it is read, its fan and its price; or how far it is from
-waiting, for what it waits, and what to discard. A hand is written in one argument:
+		Use: "explain HAND", Short: "Explain a mahjong hand", Args: cobra.ExactArgs(1),
+		Long: `For a winning hand, shows how it decomposes, its fan and its score. For any other hand, shows how far it is from
+ready, which tiles it waits for, and what to discard. Write the hand as one argument:
 
   1234m 22p    concealed tiles: ranks, then the suit: m wan 万, p tong 筒, s tiao 条
-  [555s]       a peng; [5555s] a gang fed by a discard, [555+5s] one added to a peng,
-               (5555s) a concealed one
-  +3m          the winning tile, not counted among the concealed ones
-  void=p       the own void suit
+  [555s]       a peng; [5555s] a gang made from a discard, [555+5s] a gang added to a peng,
+               (5555s) a concealed gang
+  +3m          the winning tile, not counted among the concealed tiles
+  void=p       the player's void suit
   zimo         a situation: zimo gangshanghua gangshangpao qiangganghu haidilaoyue haidipao
                tianhu dihu
-  {"cap":6}    options of the rule set`,
+  {"cap":6}    rule set options`,
 		Example: `  bench explain "123m 456m 789m 11p 23p +1p void=s zimo"`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			l, err := game.ParseLanguage(lang)

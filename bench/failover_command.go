@@ -19,7 +19,7 @@ func failoverCommand(p *process.Process) *cobra.Command {
 	var files outputs
 	var fault, role, moves string
 	cmd := &cobra.Command{
-		Use: "failover", Short: "Break a process again and again while players play", Args: cobra.NoArgs,
+		Use: "failover", Short: "Measure failover by failing a process repeatedly under load", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			run := report.Begin()
 			view := live.New(fmt.Sprintf("%d players, fault: %s (%s)", cfg.Players, fault, role))
@@ -57,7 +57,7 @@ func failoverCommand(p *process.Process) *cobra.Command {
 			case err != nil:
 				return err
 			case len(r.Tries) == 0:
-				return errors.New("no try was made")
+				return errors.New("no trial completed")
 			case !r.Held():
 				return errBroken
 			}
@@ -66,15 +66,18 @@ func failoverCommand(p *process.Process) *cobra.Command {
 	}
 	flags := cmd.Flags()
 	stateFlag(cmd, &cfg.State)
-	flags.StringVar(&cfg.Addr, "addr", "", "gateways, as in bench swarm (default: those of the state file)")
-	flags.IntVar(&cfg.Tries, "tries", 20, "faults that hit moves in flight; others are repeated")
-	flags.StringVar(&fault, "fault", "kill", "kill, kill:5s to keep it away so long, term or term:5s to ask it to end, stop:5s to stop it for a while, wipe to lose a node's disk, none to see what players wait without a fault; several with commas take turns, --tries of each (none,term,kill); of a cluster built with -tags faults also disk-error, disk-full or disk-stall:2s")
-	flags.StringVar(&role, "role", "any", "victim: any (node), leader (of a shard), coordinator, follower (made by killing and starting a node beforehand), gateway, database, registry or all (at once)")
+	flags.StringVar(&cfg.Addr, "addr", "", "gateway addresses, as for bench swarm (default: from the state file)")
+	flags.IntVar(&cfg.Tries, "tries", 20, "number of trials; a fault that hits no move in flight does not count and is repeated")
+	flags.StringVar(&fault, "fault", "kill", "fault to inject: kill (SIGKILL), kill:5s (restart after 5s), term or term:5s (graceful shutdown), stop:5s (pause), "+
+		"wipe (erase a node's disk) or none (baseline); a list such as none,term,kill alternates, with --tries of each; a "+
+		"cluster built with -tags faults also supports disk-error, disk-full and disk-stall:2s")
+	flags.StringVar(&role, "role", "any", "process to fail: any (node), leader (of a shard), coordinator, follower (created by restarting a node first), "+
+		"gateway, database, registry or all (at once)")
 	flags.IntVar(&cfg.Players, "players", 200, "players")
-	flags.Uint32Var(&cfg.Hands, "hands", 1, "hands a round; without the database no round ends")
-	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean thinking time, exponential; 0 = at once")
-	flags.Uint64Var(&cfg.Seed, "seed", 1, "of victims and thinking times")
-	flags.StringVar(&moves, "moves", "", "file for the acknowledged moves, for bench logs")
+	flags.Uint32Var(&cfg.Hands, "hands", 1, "hands per round; no round can finish while the database is down")
+	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean think time, exponentially distributed; 0 = no delay")
+	flags.Uint64Var(&cfg.Seed, "seed", 1, "random seed for the choice of process and think times")
+	flags.StringVar(&moves, "moves", "", "write acknowledged moves to this file, for bench logs")
 	files.jsonFlag(cmd)
 	outputFlags(cmd, &files)
 	return cmd
@@ -92,7 +95,7 @@ func reporter(out io.Writer) func(failover.Try, bool) {
 		fmt.Fprintf(out, "%s  %-9s  detected %s  new leader %s (all %s)  longest gap %7.1f ms (fault %.1f, return %.1f)  outage %7.1f ms (fault %.1f, return %.1f; %s)  %2d in flight  %d disconnects%s  audit %v\n",
 			name, t.Victim, milliseconds(t.DetectionMS), milliseconds(t.LeaderMS), milliseconds(t.AllMS), t.GapMS, t.FaultGapMS, t.BackGapMS, t.OutageMS, t.FaultOutMS, t.BackOutMS, t.OutageCause, t.InFlight, t.Disconnects, departures(t), t.Audit)
 		if o := t.Outage; o != nil {
-			fmt.Fprintf(out, "        without the database: %d moves, then %d hands unsettled, %d shards at their bound; drained in %.0f ms\n",
+			fmt.Fprintf(out, "        database down: %d moves, then %d hands unsettled, %d shards at their outbox limit; drained in %.0f ms\n",
 				o.Moves, o.Unsettled, o.Delayed, o.DrainMS)
 		}
 	}
@@ -102,7 +105,7 @@ func departures(t failover.Try) string {
 	if t.Departures == 0 {
 		return ""
 	}
-	return fmt.Sprintf(" (%d left as planned)", t.Departures)
+	return fmt.Sprintf(" (%d migrated gracefully)", t.Departures)
 }
 
 func milliseconds(v *float64) string {

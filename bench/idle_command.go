@@ -16,10 +16,9 @@ func idleCommand() *cobra.Command {
 	var cfg idle.Config
 	var file string
 	cmd := &cobra.Command{
-		Use: "idle", Short: "Say what clients cost a gateway who are logged in and do nothing", Args: cobra.NoArgs,
-		Long: `Logs clients in, over one transport after the other, each time to a gateway that it starts for that. It says what one client
-takes of the gateway's memory: live heap and stacks after a collection, and what the process has of the system before it; and
-what all their heartbeats take of one processor.`,
+		Use: "idle", Short: "Measure the gateway's memory and CPU cost per idle client", Args: cobra.NoArgs,
+		Long: `For each transport, starts a gateway and logs in idle clients. Reports the gateway's memory per client (live heap and stacks
+after garbage collection, and resident memory before it) and the share of one CPU core that all their heartbeats use.`,
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			cfg.Began = func(what string) { fmt.Fprintln(os.Stderr, what) }
 			if cfg.Executable, err = os.Executable(); err != nil {
@@ -34,9 +33,9 @@ what all their heartbeats take of one processor.`,
 	}
 	flags := cmd.Flags()
 	flags.IntVar(&cfg.Clients, "clients", 5000, "clients")
-	flags.DurationVar(&cfg.Duration, "duration", 30*time.Second, "how long to measure their heartbeats, of which each has one in ten seconds")
-	flags.StringSliceVar(&cfg.Transports, "transport", []string{"tcp", "tls", "ws", "wss"}, "transports, one after the other")
-	flags.StringArrayVar(&cfg.GatewayFlags, "gateway-flag", nil, "`FLAG` for the gateway, such as --max-conns=20000; may be repeated")
-	flags.StringVar(&file, "json", "", "file for the result as JSON")
+	flags.DurationVar(&cfg.Duration, "duration", 30*time.Second, "how long to measure heartbeats; each client sends one every ten seconds")
+	flags.StringSliceVar(&cfg.Transports, "transport", []string{"tcp", "tls", "ws", "wss"}, "transports to measure, in order")
+	flags.StringArrayVar(&cfg.GatewayFlags, "gateway-flag", nil, "`FLAG` to pass to the gateway, such as --max-conns=20000; repeatable")
+	flags.StringVar(&file, "json", "", "write the result to this file as JSON")
 	return cmd
 }

@@ -1,33 +1,11 @@
-// Command bench plays on a cluster and measures it, breaks it and watches it heal,
-// and checks the rules engine on recorded hands.
+// Command bench load-tests a cluster, injects faults, runs benchmarks, and checks the rules engine
+// against recorded hands. "bench --help" lists its commands by task. For example:
 //
-//	go run ./bench play        play yourself, in this terminal
-//	go run ./bench swarm       200 players made of code, a summary and an audit
-//	go run ./bench report      show again what was measured, as text or as a page with charts
-//	go run ./bench compare     two measurements side by side
-//	go run ./bench plan        what a cluster for so many players takes
-//	go run ./bench failover    kill a node again and again while they play
-//	go run ./bench scale       add and drain nodes while they play
-//	go run ./bench chaos       break the network between its processes, by a plan
-//	go run ./bench login       how many come in a second beside play, and all of a gateway at once
-//	go run ./bench reconnect   cut one player again and again, and look what is left behind
-//	go run ./bench logs        compare the replicas' logs of a stopped cluster
-//	go run ./bench queue       1000 players join and cancel while the coordinator's leader dies
-//	go run ./bench match       how well and how fast people are brought together
-//	go run ./bench echo        how long messages take that come back, through a gateway or any proxy
-//	go run ./bench edge        what they cost through the gateway, HAProxy, nginx and others, in turns
-//	go run ./bench idle        what a client costs the gateway who does nothing
-//	go run ./bench attack      what strangers may try, while others play
-//	go run ./bench ab          what a move costs with one revision and with another
-//	go run ./bench simulate    a cluster in memory, every fault of which a seed decides
-//	go run ./bench hand        answer recorded hands, one JSON line each
-//	go run ./bench verify      play recorded games again
-//	go run ./bench fair        recompute walls from revealed seeds
-//	go run ./bench bots        which player made of code is better, over duplicate deals
-//	go run ./bench explain     a hand in words
-//	go run ./bench rules       the options of a game's rules, or a rule set, in words
+//	go run ./bench swarm       200 simulated players, a summary and an audit
+//	go run ./bench failover    kill a node repeatedly under load
+//	go run ./bench play        play in this terminal
 //
-// The exit status is 0 only if everything held.
+// The exit status is 0 only if every check passed.
 package main
 
 import (
@@ -42,6 +20,7 @@ import (
 
 	"teahouse/bench/hand"
 	"teahouse/deploy/cluster"
+	"teahouse/pkg/admin/cli"
 	"teahouse/pkg/process"
 )
 
@@ -50,44 +29,27 @@ func main() { cluster.Main(command) }
 func command(p *process.Process) *cobra.Command {
 	p.Log.Level = slog.LevelWarn
 	root := &cobra.Command{
-		Use: "bench", Short: "Play on a cluster and measure it",
-		Long: `Plays on a cluster and measures it, breaks it and watches it heal, and checks the rules engine on
-recorded hands. The exit status is 0 only if everything held. The first Ctrl-C ends the play, whose
-result is still printed; a second one ends everything at once.`,
+		Use: "bench", Short: "Load-test, fault-test and play on a Teahouse cluster",
+		Long: `Load-tests a Teahouse cluster, injects faults, runs benchmarks, and checks the rules engine against recorded hands.
+The exit status is 0 only if every check passed. The first Ctrl-C stops the run and prints its result;
+a second Ctrl-C exits immediately.`,
 	}
 	root.SetOut(process.Output{})
-	root.AddCommand(
-		playCommand(),
-		swarmCommand(p),
-		reportCommand(), compareCommand(), planCommand(),
-		failoverCommand(p),
-		scaleCommand(p),
-		chaosCommand(p),
-		queueCommand(p),
-		matchCommand(),
-		attackCommand(p),
-		abCommand(),
-		echoCommand(),
-		restartCommand(),
-		echoServerCommand(),
-		relayCommand(),
-		edgeCommand(),
-		idleCommand(), lobbyCommand(), watchCommand(), objectsCommand(),
-		simulateCommand(),
-		logsCommand(),
-		reconnectCommand(), loginCommand(p),
-		botsCommand(),
-		filter(fairCommand()),
-		explainCommand(),
-		rulesCommand(),
+	cli.Group(root, "Load tests", swarmCommand(p), loginCommand(p), queueCommand(p), scaleCommand(p))
+	cli.Group(root, "Results and capacity planning", reportCommand(), compareCommand(), planCommand())
+	cli.Group(root, "Fault injection", failoverCommand(p), chaosCommand(p), restartCommand(), reconnectCommand(),
+		attackCommand(p), simulateCommand(), logsCommand())
+	cli.Group(root, "Component benchmarks", abCommand(), echoCommand(), echoServerCommand(), relayCommand(), edgeCommand(),
+		idleCommand(), lobbyCommand(), watchCommand(), matchCommand(), objectsCommand())
+	cli.Group(root, "Games and rules", playCommand(), botsCommand(), filter(fairCommand()), explainCommand(), rulesCommand(),
 		filter(&cobra.Command{
-			Use: "hand", Short: "Answer recorded hands from standard input", Args: cobra.NoArgs,
+			Use: "hand", Short: "Evaluate hands from standard input, one JSON line each", Args: cobra.NoArgs,
 			RunE: func(cmd *cobra.Command, _ []string) error {
 				return hand.Hands(cmd.Context(), cmd.InOrStdin(), cmd.OutOrStdout())
 			},
 		}),
 		filter(&cobra.Command{
-			Use: "verify", Short: "Play recorded games from standard input again", Args: cobra.NoArgs,
+			Use: "verify", Short: "Replay and verify recorded games from standard input", Args: cobra.NoArgs,
 			RunE: func(cmd *cobra.Command, _ []string) error {
 				return hand.Verify(cmd.Context(), cmd.InOrStdin(), cmd.OutOrStdout())
 			},
@@ -106,7 +68,7 @@ func aboveZero(cmd *cobra.Command, _ []string) (err error) {
 		number := f.Value.Type() == "int" || f.Value.Type() == "duration"
 		value := strings.TrimRight(f.Value.String(), "hmsuµn.")
 		if number && f.DefValue != "0" && f.DefValue != "0s" && !strings.Contains(f.Usage, "0 = ") && (value == "0" || strings.HasPrefix(value, "-")) {
-			err = fmt.Errorf("--%s %s: it must be above zero", f.Name, f.Value)
+			err = fmt.Errorf("--%s %s: must be greater than zero", f.Name, f.Value)
 		}
 	})
 	return err

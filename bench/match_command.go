@@ -15,11 +15,10 @@ func matchCommand() *cobra.Command {
 	var spread match.SpreadConfig
 	var within time.Duration
 	cmd := &cobra.Command{
-		Use: "match", Short: "How well and how fast people are brought together", Args: cobra.NoArgs,
-		Long: `Shows how far apart the ratings at a table are, and for how long its people waited, at several rates
-at which people come (in the matcher's own time). Then as many join at once as --tickets says, at three
-replicas of the coordinator in this process, whose leader stops in the middle: none may be lost or sit
-at two tables.`,
+		Use: "match", Short: "Measure matchmaking quality and throughput", Args: cobra.NoArgs,
+		Long: `Reports the rating spread at a table and the players' wait times at several arrival rates, in simulated time.
+Then submits --tickets tickets at once to three in-process coordinator replicas and stops the leader halfway.
+No ticket may be lost or seated at two tables.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			out := cmd.OutOrStdout()
 			if err := match.PrintSpread(out, match.Spread(spread)); err != nil || rush.Tickets == 0 {
@@ -42,11 +41,11 @@ at two tables.`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.IntVar(&rush.Tickets, "tickets", 100_000, "that come at once; 0 = none")
-	flags.BoolVar(&rush.Kill, "kill", true, "stop the leader in the middle")
-	flags.DurationVar(&within, "within", 10*time.Minute, "after which the rush is given up")
-	flags.DurationVar(&spread.Lasts, "lasts", time.Hour, "how long people come, in the matcher's time")
-	flags.Float64Var(&spread.Parties, "parties", 0.2, "share of tickets with two people")
-	flags.Uint64Var(&spread.Seed, "seed", 1, "of who comes")
+	flags.IntVar(&rush.Tickets, "tickets", 100_000, "tickets submitted at once; 0 = none")
+	flags.BoolVar(&rush.Kill, "kill", true, "stop the leader halfway through")
+	flags.DurationVar(&within, "within", 10*time.Minute, "timeout for matching all --tickets")
+	flags.DurationVar(&spread.Lasts, "lasts", time.Hour, "how long players keep arriving, in simulated time")
+	flags.Float64Var(&spread.Parties, "parties", 0.2, "fraction of tickets that are parties of two")
+	flags.Uint64Var(&spread.Seed, "seed", 1, "random seed for arrivals")
 	return cmd
 }

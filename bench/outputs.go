@@ -29,9 +29,9 @@ type outputs struct {
 // outputFlags adds them to a command whose results others can read again. What is wrong with them is said before anything runs.
 func outputFlags(cmd *cobra.Command, o *outputs) {
 	flags := cmd.Flags()
-	flags.StringVar(&o.html, "html", "", "`FILE` for a page with everything, charts included, that any browser shows without a network")
-	flags.StringVar(&o.csv, "csv", "", "`FILE` for what happened over time, as a table")
-	flags.StringArrayVar(&o.texts, "threshold", nil, "`CONDITION` such as 'p99<50ms' without which the exit status is 1; may be repeated; the figures are listed above")
+	flags.StringVar(&o.html, "html", "", "write a self-contained HTML report with charts to `FILE`")
+	flags.StringVar(&o.csv, "csv", "", "write the time series to `FILE` as CSV")
+	flags.StringArrayVar(&o.texts, "threshold", nil, "exit with status 1 unless `CONDITION` holds, such as 'p99<50ms'; repeatable; the figures are listed above")
 	if cmd.Long == "" {
 		cmd.Long = cmd.Short + "."
 	}
@@ -59,17 +59,17 @@ func (o *outputs) write(r result) error {
 	if t := r.page.Timeline; t != nil {
 		err = errors.Join(err, t.WriteCSV(o.csv))
 	} else if o.csv != "" {
-		err = errors.Join(err, errors.New("there is nothing for --csv: nobody has noted how it went over time"))
+		err = errors.Join(err, errors.New("cannot write --csv: this result has no time series"))
 	}
 	return errors.Join(err, page.WriteFile(o.html, r.page), report.CheckThresholds(o.thresholds, r.figures))
 }
 
 // jsonFlag is where what was measured goes as it is.
 func (o *outputs) jsonFlag(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&o.json, "json", "", "`FILE` for the result as JSON, for bench report and bench compare too")
+	cmd.Flags().StringVar(&o.json, "json", "", "write the result to `FILE` as JSON, which bench report and bench compare can read")
 }
 
-var errInterrupted = errors.New("interrupted; shown is what was measured until then")
+var errInterrupted = errors.New("interrupted; the result covers the run up to that point")
 
 // showRuns prints what has run in turns, and writes it to the file if one is named, also where Ctrl-C or err has ended it early.
 func showRuns(cmd *cobra.Command, result interface{ Print(io.Writer) error }, runs int, file string, err error) error {

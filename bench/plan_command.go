@@ -17,10 +17,10 @@ func planCommand() *cobra.Command {
 	var measure bool
 	var costs, file string
 	cmd := &cobra.Command{
-		Use: "plan", Short: "Compute what a cluster for so many players takes", Args: cobra.NoArgs,
-		Long: `Computes nodes, gateways, processors, memory, network, disk and database for so many players at tables, from what a unit of everything has
-cost in a measurement, and says how far it goes beyond that. With --measure it measures first, on this machine (about four minutes, MariaDB
-must be installed); --json then keeps the costs for --costs.`,
+		Use: "plan", Short: "Estimate the cluster size for a number of players", Args: cobra.NoArgs,
+		Long: `Estimates the nodes, gateways, CPU, memory, network, disk and database needed for a number of seated players from measured unit costs,
+and states how far it extrapolates. With --measure, it first measures the costs on this machine (about four minutes; requires
+MariaDB), and --json saves them for later use with --costs.`,
 		Example: "  bench plan --players 10000\n  bench plan --measure --json costs.json\n  bench plan --players 10000 --costs costs.json",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			if _, err := plan.Make(plan.Known(), load); err != nil {
@@ -57,16 +57,16 @@ must be installed); --json then keeps the costs for --costs.`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.IntVar(&load.Players, "players", 1000, "players at tables at the same time")
+	flags.IntVar(&load.Players, "players", 1000, "concurrent seated players")
 	flags.DurationVar(&load.Pace, "pace", 10*time.Second, "time between two moves of one player")
-	flags.IntVar(&load.Cores, "cores", 4, "processors of each machine")
-	flags.Float64Var(&load.Use, "use", 0.5, "share of them that may be busy while one machine is away")
-	flags.StringVar(&costs, "costs", "", "`FILE` with costs that --measure has written (default: those that come with this program)")
+	flags.IntVar(&load.Cores, "cores", 4, "CPU cores per machine")
+	flags.Float64Var(&load.Use, "use", 0.5, "maximum CPU utilization, as a fraction, while one machine is down")
+	flags.StringVar(&costs, "costs", "", "`FILE` with costs saved by --measure (default: built-in costs)")
 	flags.BoolVar(&measure, "measure", false, "measure the costs first")
-	flags.IntVar(&cfg.Players, "measure-players", 320, "players of the measurement")
-	flags.DurationVar(&cfg.Duration, "measure-duration", 30*time.Second, "duration of each of its rounds")
-	flags.IntVar(&cfg.Rounds, "measure-rounds", 3, "rounds, of which the medians count")
-	flags.StringVar(&file, "json", "", "`FILE` for the plan as JSON, or for the costs with --measure")
+	flags.IntVar(&cfg.Players, "measure-players", 320, "number of players for --measure")
+	flags.DurationVar(&cfg.Duration, "measure-duration", 30*time.Second, "duration of each --measure round")
+	flags.IntVar(&cfg.Rounds, "measure-rounds", 3, "number of --measure rounds; the medians are used")
+	flags.StringVar(&file, "json", "", "write the plan, or with --measure the costs, to `FILE` as JSON")
 	cmd.MarkFlagsMutuallyExclusive("measure", "costs")
 	return cmd
 }

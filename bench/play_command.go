@@ -11,9 +11,9 @@ func playCommand() *cobra.Command {
 	var cfg play.Config
 	var state string
 	cmd := &cobra.Command{
-		Use: "play", Short: "Play yourself, in this terminal", Args: cobra.NoArgs,
-		Long: `Plays Sichuan mahjong and gomoku in a terminal of 80 x 24 cells or more, with people or bots. ? shows
-the keys. Who quits keeps his seat, and finds it again with the next start: auto-play answers in between.`,
+		Use: "play", Short: "Play in this terminal", Args: cobra.NoArgs,
+		Long: `Plays Sichuan mahjong or gomoku against people or bots in a terminal of at least 80 x 24. Press ? for the keys.
+If you quit, auto-play takes over your seat until you start the command again.`,
 		Example: `  bench play
   bench play --lang zh
   bench play --account Ting --register
@@ -34,7 +34,7 @@ the keys. Who quits keeps his seat, and finds it again with the next start: auto
 	}
 	flags := cmd.Flags()
 	stateFlag(cmd, &state)
-	flags.StringVar(&cfg.Addr, "addr", "", "gateways of any cluster: host:port, or URLs such as tls://play.example or wss://play.example, separated by commas")
+	flags.StringVar(&cfg.Addr, "addr", "", "comma-separated gateway addresses: host:port, or URLs such as tls://play.example or wss://play.example")
 	cfg.AddFlags(flags)
 	return cmd
 }

@@ -16,11 +16,11 @@ func queueCommand(p *process.Process) *cobra.Command {
 	var cfg queue.Config
 	var out outputs
 	cmd := &cobra.Command{
-		Use: "queue", Short: "Join and cancel, and check what became of every ticket", Args: cobra.NoArgs,
+		Use: "queue", Short: "Load-test the queues and audit every ticket", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			run := report.Begin()
 			view := live.New(fmt.Sprintf("%d players in %d queues", cfg.Players, cfg.Queues))
-			view.Call(live.Words{Rate: "asked/s", Done: "tables found", Over: "the tickets are checked"})
+			view.Call(live.Words{Rate: "asked/s", Done: "tables matched", Over: "checking tickets"})
 			cfg.Progress, cfg.Logger = watched(view, p, nil)
 			b, err := queue.New(cfg)
 			if err != nil {
@@ -47,18 +47,18 @@ func queueCommand(p *process.Process) *cobra.Command {
 	}
 	flags := cmd.Flags()
 	targetFlags(cmd, &cfg.State, &cfg.Addr, &cfg.Status, &cfg.StatusToken)
-	flags.Float64Var(&cfg.Rate, "rate", 0, "joins a second, in an open loop; latency counts from when each was due")
+	flags.Float64Var(&cfg.Rate, "rate", 0, "joins per second (open loop; latency counts from the scheduled time)")
 	flags.IntVar(&cfg.Players, "players", 1000, "players")
-	flags.Float64Var(&cfg.Cancel, "cancel", 0.5, "share of the tickets that are cancelled, at random moments")
-	flags.Float64Var(&cfg.Absent, "absent", 0, "share of those with a ticket who hang up for up to 13 s; who is away for 10 s loses it")
-	flags.DurationVar(&cfg.Duration, "duration", 5*time.Second, "time in which players join; 0 = all at once")
-	flags.IntVar(&cfg.Queues, "queues", 8, "queues (kinds of tables) that they spread over")
-	flags.Float64Var(&cfg.SpawnRate, "spawn-rate", 0, "logins a second; 0 = all at once")
-	flags.BoolVar(&cfg.Kill, "kill", false, "kill the coordinator's leader in the middle, and start it again")
-	flags.BoolVar(&cfg.Faults, "faults", false, "delay, repeat and reorder queue commands and break connections on the way")
-	flags.Uint64Var(&cfg.Seed, "seed", 1, "of players and faults")
+	flags.Float64Var(&cfg.Cancel, "cancel", 0.5, "fraction of tickets cancelled, at random times")
+	flags.Float64Var(&cfg.Absent, "absent", 0, "fraction of queued players that disconnect for up to 13 s; a ticket expires after 10 s offline")
+	flags.DurationVar(&cfg.Duration, "duration", 5*time.Second, "how long players keep joining; 0 = all at once")
+	flags.IntVar(&cfg.Queues, "queues", 8, "number of queues (table types) to spread the players over")
+	flags.Float64Var(&cfg.SpawnRate, "spawn-rate", 0, "logins per second; 0 = all at once")
+	flags.BoolVar(&cfg.Kill, "kill", false, "kill the coordinator's leader halfway through, then restart it")
+	flags.BoolVar(&cfg.Faults, "faults", false, "delay, duplicate and reorder queue commands, and drop connections")
+	flags.Uint64Var(&cfg.Seed, "seed", 1, "random seed for players and faults")
 	out.jsonFlag(cmd)
 	outputFlags(cmd, &out)
-	cmd.Long += "\nA command (a join, a cancel or a look) counts as a move, a table as a hand."
+	cmd.Long += "\nEach command (join, cancel or status query) counts as a move, and each table as a hand."
 	return cmd
 }

@@ -12,9 +12,9 @@ import (
 func reportCommand() *cobra.Command {
 	var out outputs
 	cmd := &cobra.Command{
-		Use: "report FILE", Short: "Show again what bench swarm, failover or chaos has measured", Args: cobra.ExactArgs(1),
-		Long: `Reads what bench swarm, failover or chaos has written with --json, prints it, makes the page and the table of it anew, and checks it
-against other thresholds.`,
+		Use: "report FILE", Short: "Show a saved result of bench swarm, failover or chaos", Args: cobra.ExactArgs(1),
+		Long: `Reads a result that bench swarm, failover or chaos saved with --json and prints it. It can also write the HTML report
+and the CSV file, and check new thresholds.`,
 		Example: "  bench swarm --json run.json\n  bench report run.json --html run.html --threshold 'p99<50ms'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			r, print, err := readResult(args[0])
@@ -34,11 +34,11 @@ against other thresholds.`,
 func compareCommand() *cobra.Command {
 	var texts []string
 	cmd := &cobra.Command{
-		Use: "compare FILE FILE...", Short: "Compare what bench swarm, failover or chaos has measured", Args: cobra.MinimumNArgs(2),
-		Long: `Reads files that were written with --json and shows each beside the first one. Differences of less than a tenth have no word: they are
-mostly noise, and so may be others. To compare two revisions, see bench ab.
+		Use: "compare FILE FILE...", Short: "Compare saved results of bench swarm, failover or chaos", Args: cobra.MinimumNArgs(2),
+		Long: `Reads results saved with --json and compares each with the first. Differences below 10 % are not marked, because they are
+mostly noise; larger ones can be noise too. To compare two revisions, use bench ab.
 
-Figures for --threshold, which is on the ratio to the first file:
+Figures for --threshold, which applies to the ratio to the first file:
 ` + report.FigureNames(),
 		Example: "  bench compare before.json after.json --threshold 'p99<1.2' --threshold 'moves_per_second>0.95'",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -57,6 +57,6 @@ Figures for --threshold, which is on the ratio to the first file:
 			return report.Compare(cmd.OutOrStdout(), all, thresholds)
 		},
 	}
-	cmd.Flags().StringArrayVar(&texts, "threshold", nil, "`CONDITION` such as 'p99<1.2' without which the exit status is 1; may be repeated")
+	cmd.Flags().StringArrayVar(&texts, "threshold", nil, "exit with status 1 unless `CONDITION` holds, such as 'p99<1.2'; repeatable")
 	return cmd
 }

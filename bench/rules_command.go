@@ -14,10 +14,10 @@ func rulesCommand() *cobra.Command {
 	cfg := rules.Config{Game: "mahjong"}
 	var lang, file string
 	cmd := &cobra.Command{
-		Use: "rules [GAME]", Short: "Show the options of a game's rules, or a rule set, in words", Args: cobra.MaximumNArgs(1),
-		Long: `Without --rules or --preset: every option of the game (mahjong or gomoku) with its values, its default and what it
-does. With one of them: that rule set, what differs from the default first. A rule set that the game
-does not take is refused with the option's name.`,
+		Use: "rules [GAME]", Short: "Describe a game's rule options or a rule set", Args: cobra.MaximumNArgs(1),
+		Long: `Without --rules or --preset, lists every option of the game (mahjong or gomoku) with its values, default and effect.
+With either flag, describes that rule set, non-default options first. An invalid rule set is rejected with the name
+of the offending option.`,
 		Example: `  bench rules
   bench rules --rules '{"cap":6,"menqing":true}' --lang zh
   bench rules gomoku --json options.json`,
@@ -43,9 +43,9 @@ does not take is refused with the option's name.`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&cfg.Overrides, "rules", "", "options on top of the default rule set, JSON")
-	flags.StringVar(&cfg.Preset, "preset", "", "a rule set by its name")
+	flags.StringVar(&cfg.Overrides, "rules", "", "JSON options that override the default rule set")
+	flags.StringVar(&cfg.Preset, "preset", "", "name of a preset rule set")
 	flags.StringVar(&lang, "lang", string(game.English), "language: en or zh")
-	flags.StringVar(&file, "json", "", "file for the options as JSON, as clients in other languages read them; nothing is shown then")
+	flags.StringVar(&file, "json", "", "write the options to this file as JSON, for clients in other languages, instead of printing them")
 	return cmd
 }

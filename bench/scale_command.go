@@ -21,11 +21,11 @@ func scaleCommand(p *process.Process) *cobra.Command {
 	var cfg scale.Config
 	var kill, file string
 	cmd := &cobra.Command{
-		Use: "scale", Short: "Add and drain nodes while players play", Args: cobra.NoArgs,
-		Long: `Brings a cluster to one size after the other while players play, and says how long that takes, what they notice of it, and what a move
-costs at each size. After each step nothing is changed for as long as it took: what they notice then stands beside it.
+		Use: "scale", Short: "Add and drain nodes under load", Args: cobra.NoArgs,
+		Long: `Resizes a cluster step by step under load. Reports how long each step takes, its effect on players, and the cost of a move at
+each size. Each step is followed by an equally long quiet period, which serves as the baseline.
 
-Without --state it starts a cluster of its own, on free ports of 127.0.0.1, and ends it; if a promise was broken, its data and logs are kept.`,
+Without --state, the command starts and stops its own cluster on free ports of 127.0.0.1. If a check fails, its data and logs are kept.`,
 		Example: "  bench scale --plan 1,3,5,3,1\n  bench scale --plan 3,6 --for 30m --kill",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			cfg.Logger, cfg.Kill = p.Logger(), scale.Victim(kill)
@@ -58,7 +58,7 @@ Without --state it starts a cluster of its own, on free ports of 127.0.0.1, and 
 			switch {
 			case err != nil:
 			case r.Swarm.Disconnects > 0:
-				err = fmt.Errorf("%d connections were lost; the audit: %v", r.Swarm.Disconnects, r.Swarm.Audit)
+				err = fmt.Errorf("%d connections were lost; audit: %v", r.Swarm.Disconnects, r.Swarm.Audit)
 			case !r.Held():
 				err = errBroken
 			}
@@ -66,16 +66,16 @@ Without --state it starts a cluster of its own, on free ports of 127.0.0.1, and 
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&cfg.State, "state", "", "state `FILE` of a cluster that runs (default: one of its own)")
-	flags.IntSliceVar(&cfg.Plan, "plan", []int{1, 3, 5, 3, 1}, "numbers of nodes, one after the other; the same again puts a new one into the place of the oldest")
-	flags.DurationVar(&cfg.For, "for", 0, "after the plan, go on with random numbers between its least and its most for so long")
-	flags.StringVar(&kill, "kill", "", "kill a node during each step and start it again: any, mover (that comes or leaves) or coordinator (that leads it)")
+	flags.StringVar(&cfg.State, "state", "", "state `FILE` of a running cluster (default: start a temporary cluster)")
+	flags.IntSliceVar(&cfg.Plan, "plan", []int{1, 3, 5, 3, 1}, "sequence of cluster sizes; repeating a size replaces the oldest node")
+	flags.DurationVar(&cfg.For, "for", 0, "after the plan, continue for this long with random sizes between its minimum and maximum")
+	flags.StringVar(&kill, "kill", "", "kill and restart a node during each step: any, mover (the joining or leaving node) or coordinator (its leader)")
 	flags.Lookup("kill").NoOptDefVal = string(scale.Any)
 	flags.IntVar(&cfg.Players, "players", 120, "players")
-	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean thinking time, exponential; 0 = at once")
-	flags.DurationVar(&cfg.Calm, "calm", 10*time.Second, "least time without a change after each step; running tables do not move, so theirs are even only after a hand's time; 0 = none")
-	flags.Uint64Var(&cfg.Seed, "seed", 1, "of numbers, victims and thinking times")
-	flags.StringVar(&file, "json", "", "file for the result as JSON")
+	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean think time, exponentially distributed; 0 = no delay")
+	flags.DurationVar(&cfg.Calm, "calm", 10*time.Second, "minimum quiet period after each step; running tables do not move, so table counts even out only after about one hand; 0 = none")
+	flags.Uint64Var(&cfg.Seed, "seed", 1, "random seed for sizes, killed nodes and think times")
+	flags.StringVar(&file, "json", "", "write the result to this file as JSON")
 	return cmd
 }
 

@@ -19,7 +19,7 @@ func simulateCommand() *cobra.Command {
 	var workers int
 	var trace, landmarks bool
 	cmd := &cobra.Command{
-		Use: "simulate", Short: "Play on a cluster in memory whose every fault a seed decides", Args: cobra.NoArgs,
+		Use: "simulate", Short: "Run a deterministic in-memory cluster simulation with seeded faults", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			out := cmd.OutOrStdout()
 			began := time.Now()
@@ -48,10 +48,10 @@ func simulateCommand() *cobra.Command {
 		},
 	}
 	flags := cmd.Flags()
-	flags.Uint64Var(&seed, "seed", 1, "the first seed; one seed is one run, always the same")
-	flags.Uint64Var(&seeds, "seeds", 1, "how many, one after another")
-	flags.IntVar(&workers, "workers", runtime.GOMAXPROCS(0), "runs at a time")
-	flags.BoolVar(&trace, "trace", false, "print what happens")
-	flags.BoolVar(&landmarks, "landmarks", false, "print how often each of the states was reached that are hard to get right")
+	flags.Uint64Var(&seed, "seed", 1, "first seed; the same seed always produces the same run")
+	flags.Uint64Var(&seeds, "seeds", 1, "number of consecutive seeds to run")
+	flags.IntVar(&workers, "workers", runtime.GOMAXPROCS(0), "concurrent runs")
+	flags.BoolVar(&trace, "trace", false, "print every event")
+	flags.BoolVar(&landmarks, "landmarks", false, "print how often each rare state was reached")
 	return cmd
 }

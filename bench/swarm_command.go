@@ -20,14 +20,14 @@ import (
 )
 
 // errBroken says that a promise did not hold; what it was stands in the report.
-var errBroken = errors.New("the audit is not clean")
+var errBroken = errors.New("the audit is not clean; see the summary above")
 
 func swarmCommand(p *process.Process) *cobra.Command {
 	var cfg swarm.Config
 	var out outputs
 	var profile, moves, proofs string
 	cmd := &cobra.Command{
-		Use: "swarm", Short: "Let players made of code play, and audit what they saw", Args: cobra.NoArgs,
+		Use: "swarm", Short: "Run a load test with simulated players and audit the result", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			run := report.Begin()
 			view := live.New(fmt.Sprintf("%d players for %v", cfg.Players, cfg.Duration))
@@ -73,29 +73,29 @@ func swarmCommand(p *process.Process) *cobra.Command {
 			case !sum.Audit.Clean():
 				return errBroken
 			case sum.HandsFinished == 0:
-				return errors.New("no hand was finished")
+				return errors.New("no hand was finished; check the summary above, or increase --duration")
 			}
 			return nil
 		},
 	}
 	flags := cmd.Flags()
 	targetFlags(cmd, &cfg.State, &cfg.Addr, &cfg.Status, &cfg.StatusToken)
-	flags.StringVar(&cfg.DB, "db", "", "DSN of the database (default: that of the state file); without one nobody looks what it holds")
+	flags.StringVar(&cfg.DB, "db", "", "database DSN (default: from the state file); without one, the audit skips the database checks")
 	fromFlag(cmd, &cfg.From)
 	flags.IntVar(&cfg.Players, "players", 200, "players")
-	flags.DurationVar(&cfg.Duration, "duration", 30*time.Second, "how long new rounds begin, from when all are logged in")
+	flags.DurationVar(&cfg.Duration, "duration", 30*time.Second, "how long to keep starting rounds, counted from when all players have logged in")
 	flags.StringVar(&cfg.Queue, "queue", "bench", "queue to join")
 	flags.StringVar(&cfg.Mode, "mode", "", "mode to play: xuezhan, xueliu, gomoku (default: the queue's first)")
-	flags.Uint32Var(&cfg.Hands, "hands", 1, "hands a round")
-	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean thinking time, exponential; 0 = at once")
-	flags.Float64Var(&cfg.Rate, "rate", 0, "moves a second of all together, in an open loop, instead of --pace; latency counts from when each was due")
-	flags.Float64Var(&cfg.SpawnRate, "spawn-rate", 0, "logins a second; 0 = as fast as it goes")
-	flags.Uint64Var(&cfg.Seed, "seed", 1, "of the thinking times")
-	flags.DurationVar(&cfg.Grace, "grace", time.Minute, "time to play the open hands out")
-	flags.StringVar(&moves, "moves", "", "file for the acknowledged moves, for bench logs")
-	flags.StringVar(&proofs, "proofs", "", "file for what each seat can prove of its hands, for bench fair")
+	flags.Uint32Var(&cfg.Hands, "hands", 1, "hands per round")
+	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean think time, exponentially distributed; 0 = no delay")
+	flags.Float64Var(&cfg.Rate, "rate", 0, "total moves per second, instead of --pace (open loop; latency counts from the scheduled time)")
+	flags.Float64Var(&cfg.SpawnRate, "spawn-rate", 0, "logins per second; 0 = unlimited")
+	flags.Uint64Var(&cfg.Seed, "seed", 1, "random seed for think times")
+	flags.DurationVar(&cfg.Grace, "grace", time.Minute, "time allowed to finish the hands in progress")
+	flags.StringVar(&moves, "moves", "", "write acknowledged moves to this file, for bench logs")
+	flags.StringVar(&proofs, "proofs", "", "write each seat's fairness proofs to this file, for bench fair")
 	out.jsonFlag(cmd)
-	flags.StringVar(&profile, "profile", "", "file for a CPU profile of the swarm itself during the play")
+	flags.StringVar(&profile, "profile", "", "write a CPU profile of the load generator to this file")
 	outputFlags(cmd, &out)
 	return cmd
 }
@@ -103,7 +103,7 @@ func swarmCommand(p *process.Process) *cobra.Command {
 // fromFlag is where connections come from.
 func fromFlag(cmd *cobra.Command, from **origin.Addresses) {
 	*from = new(origin.Addresses)
-	cmd.Flags().Var(*from, "from", "source addresses of this machine, each client has one: `NETWORK` such as 127.1.0.0/24 (default: as the system chooses)")
+	cmd.Flags().Var(*from, "from", "local `NETWORK` from which each client takes a source address, such as 127.1.0.0/24 (default: chosen by the system)")
 }
 
 func stateFlag(cmd *cobra.Command, file *string) {
@@ -115,9 +115,10 @@ func stateFlag(cmd *cobra.Command, file *string) {
 // one that this machine knows nothing else of.
 func targetFlags(cmd *cobra.Command, state, addr *string, pages *[]string, token *string) {
 	stateFlag(cmd, state)
-	cmd.Flags().StringVar(addr, "addr", "", "gateways of any cluster: host:port, or URLs such as tls://play.example or wss://play.example, separated by commas; then only a --state that is named is read")
-	cmd.Flags().StringSliceVar(pages, "status", nil, "status pages of nodes and gateways, for what only they can tell, if there is no state file")
-	tokenFile := cmd.Flags().String("status-token-file", "", "`FILE` with the token that these pages want to see")
+	cmd.Flags().StringVar(addr, "addr", "", "comma-separated gateway addresses: host:port, or URLs such as tls://play.example or wss://play.example; the state "+
+		"file is then read only if --state is set")
+	cmd.Flags().StringSliceVar(pages, "status", nil, "status endpoints of nodes and gateways, for server-side figures when there is no state file")
+	tokenFile := cmd.Flags().String("status-token-file", "", "`FILE` with the token for the --status endpoints")
 	run := cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if cmd.Flags().Changed("addr") && !cmd.Flags().Changed("state") {

@@ -30,17 +30,17 @@ type Config struct {
 
 func (c Config) check() error {
 	if c.A == "" || c.B == "" {
-		return errors.New("ab: two folders are needed, A and B")
+		return errors.New("ab: --a and --b must each name a checkout directory")
 	}
 	if len(c.Players) == 0 {
-		return errors.New("ab: no number of players")
+		return errors.New("ab: --players is empty")
 	}
 	for i, n := range c.Players {
 		if n < 4 {
-			return fmt.Errorf("ab: %d players do not fill a table", n)
+			return fmt.Errorf("ab: %d players are too few to fill a table", n)
 		}
 		if slices.Contains(c.Players[:i], n) {
-			return fmt.Errorf("ab: %d players twice", n)
+			return fmt.Errorf("ab: %d is listed twice in --players", n)
 		}
 	}
 	switch {
@@ -49,9 +49,9 @@ func (c Config) check() error {
 	case c.Nodes < 1:
 		return fmt.Errorf("ab: %d nodes: want at least one", c.Nodes)
 	case c.Duration <= 0:
-		return fmt.Errorf("ab: a play of %v is none", c.Duration)
+		return fmt.Errorf("ab: duration %v: must be greater than zero", c.Duration)
 	case c.Warmup < 0 || c.Pace < 0:
-		return errors.New("ab: warm-up and pace may not be below zero")
+		return errors.New("ab: --warmup and --pace must not be negative")
 	case c.Sync != "sync" && c.Sync != "nosync":
 		return fmt.Errorf("ab: sync %q: want sync or nosync", c.Sync)
 	}

@@ -98,9 +98,9 @@ func TestWrong(t *testing.T) {
 		want string
 	}{
 		"no folder":      {filepath.Join(t.TempDir(), "nowhere"), "no such file"},
-		"a file":         {filepath.Join(good, "go.mod"), "is no folder"},
-		"not a checkout": {t.TempDir(), "no checkout of Teahouse"},
-		"another module": {fake(t, map[string]string{"go.mod": "module other\n"}), "no checkout of Teahouse"},
+		"a file":         {filepath.Join(good, "go.mod"), "is not a directory"},
+		"not a checkout": {t.TempDir(), "not a Teahouse checkout"},
+		"another module": {fake(t, map[string]string{"go.mod": "module other\n"}), "not a Teahouse checkout"},
 		"not building":   {fake(t, map[string]string{"bench/mode.go": "package main\n\nconst audit, hangs = 1, nonsense\n"}), "nonsense"},
 		"not coming up":  {fake(t, map[string]string{"deploy/local/mode.go": "package main\n\nconst comesUp = \"no room\"\n"}), "no room"},
 		"broken promise": {fake(t, map[string]string{"bench/mode.go": "package main\n\nconst (\n\taudit = \"BROKEN: 3 moves lost\"\n\thangs = false\n)\n"}), "BROKEN: 3 moves lost"},

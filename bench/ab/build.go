@@ -35,7 +35,7 @@ func (c Checkout) String() string {
 	case c.Revision == "":
 		return c.Dir
 	case c.Changed:
-		return fmt.Sprintf("%s (%s and changes)", c.Dir, c.Revision)
+		return fmt.Sprintf("%s (%s, modified)", c.Dir, c.Revision)
 	}
 	return fmt.Sprintf("%s (%s)", c.Dir, c.Revision)
 }
@@ -55,18 +55,18 @@ func (c *Checkout) open(ctx context.Context) error {
 		return err
 	}
 	if !info.IsDir() {
-		return fmt.Errorf("%s is no folder", dir)
+		return fmt.Errorf("%s is not a directory", dir)
 	}
 	text, err := os.ReadFile(filepath.Join(dir, "go.mod"))
 	if err != nil {
-		return fmt.Errorf("%s is no checkout of Teahouse: %w", dir, err)
+		return fmt.Errorf("%s is not a Teahouse checkout: %w", dir, err)
 	}
 	if first, _, _ := strings.Cut(string(text), "\n"); path.Base(strings.TrimSpace(strings.TrimPrefix(first, "module "))) != "teahouse" {
-		return fmt.Errorf("%s is no checkout of Teahouse: its go.mod begins with %q", dir, first)
+		return fmt.Errorf("%s is not a Teahouse checkout: its go.mod begins with %q", dir, first)
 	}
 	for _, command := range commands {
 		if _, err := os.Stat(filepath.Join(dir, command)); err != nil {
-			return fmt.Errorf("%s is no whole checkout of Teahouse: %w", dir, err)
+			return fmt.Errorf("%s is an incomplete Teahouse checkout: %w", dir, err)
 		}
 	}
 	// Who has no Git, or an archive, can measure too.

@@ -43,7 +43,7 @@ func (r *Runner) measure(ctx context.Context, c *Checkout, players int, dir stri
 		}
 	}()
 	if err := awaitUp(ctx, local, stateFile); err != nil {
-		return run, fmt.Errorf("the cluster does not come up: %w", err)
+		return run, fmt.Errorf("the cluster did not start: %w", err)
 	}
 	if r.cfg.Warmup > 0 {
 		if _, err := r.swarm(ctx, local, c, players, r.cfg.Warmup, stateFile, filepath.Join(dir, "warmup")); err != nil {
@@ -63,7 +63,7 @@ func (r *Runner) measure(ctx context.Context, c *Checkout, players int, dir stri
 	}
 	var s summary
 	if err := json.Unmarshal(run.Summary, &s); err != nil {
-		return run, fmt.Errorf("the swarm's summary: %w", err)
+		return run, fmt.Errorf("cannot read the swarm's summary: %w", err)
 	}
 	run.Figures = compute(s, count(before), count(after))
 	return run, nil
@@ -75,7 +75,7 @@ func awaitUp(ctx context.Context, local *child.Process, stateFile string) error 
 	defer cancel()
 	tick := time.NewTicker(lookEach)
 	defer tick.Stop()
-	missing := "it has said nothing yet"
+	missing := "no status reported yet"
 	for {
 		all, err := pages(ctx, stateFile)
 		if err == nil {
@@ -88,10 +88,10 @@ func awaitUp(ctx context.Context, local *child.Process, stateFile string) error 
 		select {
 		case <-tick.C:
 		case <-local.Ended():
-			return errors.Join(local.Failure(), errors.New("it has ended"))
+			return errors.Join(local.Failure(), errors.New("the process exited"))
 		case <-ctx.Done():
 			if errors.Is(ctx.Err(), context.DeadlineExceeded) {
-				return fmt.Errorf("not within %v: %s%s", upWithin, missing, local.LastWords())
+				return fmt.Errorf("timed out after %v: %s%s", upWithin, missing, local.LastWords())
 			}
 			return ctx.Err()
 		}
@@ -105,7 +105,7 @@ func (r *Runner) swarm(ctx context.Context, local *child.Process, c *Checkout, p
 	go func() {
 		select {
 		case <-local.Ended():
-			cancel(errors.Join(errors.New("the cluster has ended"), local.Failure()))
+			cancel(errors.Join(errors.New("the cluster exited"), local.Failure()))
 		case <-ctx.Done():
 		}
 	}()

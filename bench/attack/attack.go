@@ -82,7 +82,7 @@ func (n *notes) result() Seen {
 // check keeps everybody else's machines out of it.
 func (target Target) check() error {
 	if addr, err := netip.ParseAddrPort(target.Addr); err != nil || !addr.Addr().Unmap().IsLoopback() {
-		return fmt.Errorf("attack: %q is no loopback address, and nobody else is attacked", target.Addr)
+		return fmt.Errorf("attack: %q is not a loopback address; only this machine can be targeted", target.Addr)
 	}
 	return nil
 }

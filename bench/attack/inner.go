@@ -150,7 +150,7 @@ func RogueNode(ctx context.Context, target Target) (Seen, error) {
 // rogue calls one method after the other as a process of the cluster. One stolen key is one connection, whatever Size is.
 func (target Target) rogue(ctx context.Context, role string, methods []string) (Seen, error) {
 	if target.Authority == nil {
-		return Seen{}, errors.New("attack: a rogue needs a certificate of the cluster")
+		return Seen{}, errors.New("attack: this test requires a certificate of the cluster")
 	}
 	bundle, err := target.Authority.Issue(role, "rogue", time.Hour)
 	if err != nil {

@@ -145,7 +145,7 @@ func TestOnlyThisMachine(t *testing.T) {
 	for _, addr := range []string{"10.0.0.7:7700", "example.com:80", "[2001:db8::1]:7700", "0.0.0.0:1", ""} {
 		for _, attacks := range [][]Attack{Client(), Player(), Inner(), Registry(), Status()} {
 			for _, a := range attacks {
-				if seen, err := a.Run(t.Context(), Target{Addr: addr, Size: 1, Authority: authority}); err == nil || !strings.Contains(err.Error(), "nobody else") {
+				if seen, err := a.Run(t.Context(), Target{Addr: addr, Size: 1, Authority: authority}); err == nil || !strings.Contains(err.Error(), "only this machine") {
 					t.Errorf("%s attacks %q: %+v, %v", a.Name, addr, seen, err)
 				}
 			}

@@ -137,7 +137,7 @@ func (s *seatCheck) covers(number uint64) bool {
 func (c *checker) listen(s *seatCheck) {
 	if n := s.Stream.disorder; n > 0 {
 		c.EventsWrong += n
-		c.note("table %v player %d: %d messages came twice, late or too early", c.table.ID, s.Player, n)
+		c.note("table %v player %d: %d messages were duplicated or out of order", c.table.ID, s.Player, n)
 	}
 	for i, e := range s.Stream.events {
 		m := new(wirepb.TableEvent)
@@ -156,7 +156,7 @@ func (c *checker) listen(s *seatCheck) {
 		case *wirepb.TableEvent_HandSettled:
 			if hand := b.HandSettled.GetHand(); s.settled[hand] {
 				c.HandsTwice++
-				c.note("table %v player %d event %d: hand %d is settled again", c.table.ID, s.Player, e.number, hand)
+				c.note("table %v player %d event %d: hand %d was settled twice", c.table.ID, s.Player, e.number, hand)
 			} else {
 				s.settled[hand] = true
 			}
@@ -190,7 +190,7 @@ func (c *checker) settlement(hand uint32) {
 	}
 	if sum != 0 || !slices.Equal(scores[0], c.ended[hand]) {
 		c.ScoreSumNonzero++
-		c.note("table %v hand %d: the database has %v, the seats saw %v", c.table.ID, hand, scores[0], c.ended[hand])
+		c.note("table %v hand %d: the database has %v, but the players saw %v", c.table.ID, hand, scores[0], c.ended[hand])
 	}
 }
 
@@ -228,7 +228,7 @@ func (c *checker) rest() {
 			// The answers in an unfinished hand are in no archive yet.
 			if m.Number != 0 && !s.moves[m.Prompt].found && (whole || m.Prompt <= end) {
 				c.LostMoves++
-				c.note("table %v player %d: move %d, on prompt %d, is in no archive", c.table.ID, s.Player, m.Number, m.Prompt)
+				c.note("table %v player %d: move %d, on prompt %d, is missing from the archives", c.table.ID, s.Player, m.Number, m.Prompt)
 			}
 		}
 	}

@@ -38,7 +38,7 @@ func (c *checker) choose(name string) (err error) {
 	case gomoku.Name:
 		c.game, c.open = gomoku.New(), true
 	default:
-		err = fmt.Errorf("audit: nobody knows the game %q", name)
+		err = fmt.Errorf("audit: unknown game %q", name)
 	}
 	return err
 }

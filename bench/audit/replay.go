@@ -77,7 +77,7 @@ func (r *replayed) begin(archive []byte) error {
 		return err
 	}
 	if a.GetTable() != uint64(r.c.table.ID) || a.GetHand() != r.hand {
-		return fmt.Errorf("the archive is that of table %v hand %d", game.TableID(a.GetTable()), a.GetHand())
+		return fmt.Errorf("the archive belongs to table %v hand %d", game.TableID(a.GetTable()), a.GetHand())
 	}
 	for _, s := range r.c.seats {
 		seat := slices.IndexFunc(before.GetSeats(), func(p *tablepb.Seat) bool { return p.GetPlayer() == uint64(s.Player) })
@@ -121,7 +121,7 @@ func (r *replayed) entry(e *wirepb.ArchiveEntry, t *table.Table) {
 		}
 		if hand := t.Hand(); hand != nil && p.keeps != nil && !bytes.Equal(p.keeps.View(), hand.View(p.seat)) {
 			r.c.EventsWrong++
-			r.c.note("table %v hand %d player %d: by the events up to %d the view is another one", r.c.table.ID, r.hand, p.Player, p.reach.last)
+			r.c.note("table %v hand %d player %d: the view differs from the one built from events up to %d", r.c.table.ID, r.hand, p.Player, p.reach.last)
 			p.keeps = nil // once is enough
 		}
 	}
@@ -170,7 +170,7 @@ func (r *replayed) move(s *place, e *wirepb.ArchiveEntry) {
 	key := moveKey{s.Player, e.GetNumber()}
 	if c.numbers[key] {
 		c.DuplicateMoves++
-		c.note("table %v hand %d player %d: move %d stands twice", c.table.ID, r.hand, s.Player, e.GetNumber())
+		c.note("table %v hand %d player %d: move %d was recorded twice", c.table.ID, r.hand, s.Player, e.GetNumber())
 	}
 	c.numbers[key] = true
 	var command tablepb.Command
@@ -180,14 +180,14 @@ func (r *replayed) move(s *place, e *wirepb.ArchiveEntry) {
 	m := s.moves[e.GetPrompt()]
 	if m == nil || m.Hash != HashMove(command.GetMove().GetMove()) || m.Number != 0 && m.Number != e.GetNumber() {
 		c.DuplicateMoves++
-		c.note("table %v hand %d player %d: nobody has sent move %d, on prompt %d", c.table.ID, r.hand, s.Player, e.GetNumber(), e.GetPrompt())
+		c.note("table %v hand %d player %d: move %d, on prompt %d, was recorded but never sent", c.table.ID, r.hand, s.Player, e.GetNumber(), e.GetPrompt())
 		return
 	}
 	m.found = true
 	// The archive gives the order, so none has to be searched for: the history is linearizable if no move was over before an earlier one began.
 	if r.begun = max(r.begun, m.Sent); m.Number != 0 && m.Answered < r.begun {
 		c.MovesOutOfOrder++
-		c.note("table %v hand %d player %d: move %d was acknowledged before one was sent that stands before it", c.table.ID, r.hand, s.Player, m.Number)
+		c.note("table %v hand %d player %d: move %d was acknowledged before an earlier recorded move was sent", c.table.ID, r.hand, s.Player, m.Number)
 	}
 }
 
@@ -198,13 +198,13 @@ func (r *replayed) event(s *place, told table.StreamEvent) {
 		// Whoever was cut off in the midst of the hand was told no more of it.
 		if cut := !s.Cut.IsZero() && told.Number > s.Stream.last; !cut && !s.Stream.skipped(told.Number) {
 			r.c.EventsWrong++
-			r.c.note("table %v hand %d player %d: event %d never came", r.c.table.ID, r.hand, s.Player, told.Number)
+			r.c.note("table %v hand %d player %d: event %d was never received", r.c.table.ID, r.hand, s.Player, told.Number)
 		}
 		return
 	}
 	if !bytes.Equal(got, told.Payload) {
 		r.c.EventsWrong++
-		r.c.note("table %v hand %d player %d: event %d is not that of the replay", r.c.table.ID, r.hand, s.Player, told.Number)
+		r.c.note("table %v hand %d player %d: event %d differs from the replay", r.c.table.ID, r.hand, s.Player, told.Number)
 	}
 	var m wirepb.TableEvent
 	if proto.Unmarshal(got, &m) == nil {
@@ -221,7 +221,7 @@ func (r *replayed) keep(p *place, told table.StreamEvent) {
 	if payload, is := m.Body.(*wirepb.TableEvent_Game); is {
 		if err := p.keeps.Told(payload.Game); err != nil {
 			r.c.EventsWrong++
-			r.c.note("table %v hand %d player %d: event %d cannot be followed: %v", r.c.table.ID, r.hand, p.Player, told.Number, err)
+			r.c.note("table %v hand %d player %d: cannot apply event %d: %v", r.c.table.ID, r.hand, p.Player, told.Number, err)
 			p.keeps = nil
 		}
 	}
@@ -248,7 +248,7 @@ func (r *replayed) end() {
 	for _, v := range r.views {
 		if !v.equal {
 			r.c.EventsWrong++
-			r.c.note("table %v hand %d player %d: the snapshot at %d is not what the seat could see", r.c.table.ID, r.hand, v.p.Player, v.number)
+			r.c.note("table %v hand %d player %d: the snapshot at %d differs from the seat's view", r.c.table.ID, r.hand, v.p.Player, v.number)
 		}
 		r.c.HiddenTilesSeen += v.hidden
 	}

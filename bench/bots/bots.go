@@ -36,7 +36,7 @@ func (c Config) withDefaults() (Config, error) {
 			continue
 		}
 		if _, err := game.ParseStrength(name); err != nil {
-			return c, fmt.Errorf("bots: %q is no player: want %s or one of %v", name, Random, game.Strengths())
+			return c, fmt.Errorf("bots: unknown bot %q: want %s or one of %v", name, Random, game.Strengths())
 		}
 	}
 	if c.Hands == 0 {
@@ -55,7 +55,7 @@ func (c Config) withDefaults() (Config, error) {
 		c.Workers = runtime.GOMAXPROCS(0)
 	}
 	if c.Workers < 0 {
-		return c, errors.New("bots: a negative number of workers")
+		return c, errors.New("bots: --workers must not be negative")
 	}
 	return c, nil
 }

@@ -126,7 +126,7 @@ func ask(ctx context.Context, c *client.Client, method string, request, reply pr
 // Print writes the ladder for people.
 func (l *Ladder) Print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
-	fmt.Fprintln(w, "place\tbot\tdeals\tpoints in 100 deals, less the strong bot's\tat least (95 %)")
+	fmt.Fprintln(w, "rank\tbot\tdeals\tpoints per 100 deals vs. the strong bot\tlower bound (95 %)")
 	for i, r := range l.Listed {
 		fmt.Fprintf(w, "%d\t%s\t%d\t%+d\t%+d\n", i+1, r.Name, r.Deals, r.Mean, r.Sure)
 	}

@@ -50,7 +50,7 @@ func (r *Report) Clear() bool { return r.Low > 0 }
 func (r *Report) Print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
 	fmt.Fprintf(w, "%s against %s\t%s, %d hands: %d deals in six seatings\n", r.A, r.B, r.Rules.Mode, r.Hands, r.Deals)
-	fmt.Fprintf(w, "difference\t%+.3f points a hand and seat, 95 %% between %+.3f and %+.3f\n", r.Difference, r.Low, r.High)
+	fmt.Fprintf(w, "difference\t%+.3f points per hand and seat, 95 %% confidence interval %+.3f to %+.3f\n", r.Difference, r.Low, r.High)
 	for _, s := range r.Sides {
 		fmt.Fprintf(w, "%s\twins %.1f %%, deals in %.1f %%, decides in %.0f µs (median), %.0f µs (99 %%), %.0f µs (max)\n",
 			s.Player, 100*s.WinRate, 100*s.DealInRate, s.P50, s.P99, s.Max)

@@ -214,7 +214,7 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 		return r, err
 	}
 	if len(r.Sections) == 0 {
-		return r, cmp.Or(parent.Err(), errors.New("chaos: too few moves were made for the first fault"))
+		return r, cmp.Or(parent.Err(), errors.New("chaos: too few moves were made to start injecting faults"))
 	}
 	lab.Mend()
 	resting, over := context.WithTimeout(parent, patience)

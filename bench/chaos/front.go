@@ -69,7 +69,7 @@ func newFront(lab *netlab.Lab, kind string) (f front, err error) {
 			return answerNames(at("gateway-1"), at("gateway-2")), err
 		}
 	default:
-		err = fmt.Errorf("chaos: there is no %q that gives gateways one address: want %s, %s or %s", kind, FrontProxy, FrontAddress, FrontName)
+		err = fmt.Errorf("chaos: unknown --front %q: want %s, %s or %s", kind, FrontProxy, FrontAddress, FrontName)
 	}
 	return f, err
 }
@@ -111,7 +111,7 @@ func startProxy(ctx context.Context, lab *netlab.Lab, dir, one, other string) (s
 		if ctx.Err() != nil || runs.Err() != nil || time.Since(began) > patience {
 			stop()
 			text, _ := os.ReadFile(said.Name())
-			return nil, fmt.Errorf("chaos: HAProxy does not serve: %w\n%s", err, text)
+			return nil, fmt.Errorf("chaos: HAProxy did not start serving: %w\n%s", err, text)
 		}
 	}
 }

@@ -159,7 +159,7 @@ func (p *play) spoil(ctx context.Context, name string, fault failover.Fault) err
 	}
 	i := slices.IndexFunc(state.Processes, func(p cluster.Process) bool { return p.Name == name && p.Runs() })
 	if i < 0 {
-		return fmt.Errorf("%s does not run", name)
+		return fmt.Errorf("%s is not running", name)
 	}
 	return failover.Spoil(ctx, state.Pages(), state.Processes[i], fault)
 }
@@ -175,7 +175,7 @@ func (s Step) kind() string {
 
 // moving waits until a node gets a replica that others have.
 func (p *play) moving(ctx context.Context) error {
-	ctx, cancel := context.WithTimeoutCause(ctx, patience, errors.New("no replica moves"))
+	ctx, cancel := context.WithTimeoutCause(ctx, patience, errors.New("no replica is being moved"))
 	defer cancel()
 	tick := time.NewTicker(50 * time.Millisecond)
 	defer tick.Stop()

@@ -11,7 +11,7 @@ import (
 // seconds. All of them are of kinds that cost no client his connection.
 func Random(seed uint64, lasts time.Duration, nodes, gateways int) (Plan, error) {
 	if nodes < 3 || gateways < 1 {
-		return Plan{}, fmt.Errorf("a random plan takes three nodes and a gateway at least, not %d and %d", nodes, gateways)
+		return Plan{}, fmt.Errorf("a random plan requires at least three nodes and one gateway, got %d and %d", nodes, gateways)
 	}
 	r := rand.New(rand.NewPCG(seed, 0))
 	var text strings.Builder

@@ -108,7 +108,7 @@ func (p *Process) Stop() error {
 	syscall.Kill(-p.cmd.Process.Pid, syscall.SIGKILL)
 	<-p.ended
 	if p.program.Polite {
-		return errors.New(filepath.Base(p.program.Name) + " did not end and was killed" + p.LastWords())
+		return errors.New(filepath.Base(p.program.Name) + " did not exit and was killed" + p.LastWords())
 	}
 	return nil
 }

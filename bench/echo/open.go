@@ -276,7 +276,7 @@ func (l *line) ask(c *wirepb.Call, first ...*wirepb.Envelope) error {
 		}
 		switch r := e.GetReply(); {
 		case e.GetBye() != nil:
-			return fmt.Errorf("the gateway said goodbye: %v %s", e.GetBye().Code, e.GetBye().Detail)
+			return fmt.Errorf("the gateway closed the connection: %v %s", e.GetBye().Code, e.GetBye().Detail)
 		case r != nil && r.Code != wirepb.Code_OK:
 			return fmt.Errorf("%s was refused: %w", c.Method, game.Errorf(r.Code, "%s", r.Detail))
 		case r != nil:

@@ -11,14 +11,14 @@ func (r Result) Print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
 	loop := "closed loop"
 	if r.Rate > 0 {
-		loop = fmt.Sprintf("open loop, %g a second, from the intended time", r.Rate)
+		loop = fmt.Sprintf("open loop, %g/s, from the scheduled time", r.Rate)
 	}
 	m := r.LatencyMS
-	fmt.Fprintf(w, "round trips\t%d in %.1f s on %d connections, %.0f a second\n", r.RoundTrips, r.DurationS, r.Connections, r.PerS)
+	fmt.Fprintf(w, "round trips\t%d in %.1f s on %d connections, %.0f/s\n", r.RoundTrips, r.DurationS, r.Connections, r.PerS)
 	fmt.Fprintf(w, "latency\tmedian %.3f ms, 90 %% %.3f, 99 %% %.3f, 99.9 %% %.3f, max %.3f (%s)\n", m.P50, m.P90, m.P99, m.P999, m.Max, loop)
 	if r.Missing > 0 {
-		fmt.Fprintf(w, "missing\t%d more were due: all connections were waiting\n", r.Missing)
+		fmt.Fprintf(w, "missed\t%d scheduled messages were not sent because all connections were busy\n", r.Missing)
 	}
-	fmt.Fprintf(w, "CPU\t%.1f µs a round trip, of this process alone\n", r.CPUUS)
+	fmt.Fprintf(w, "CPU\t%.1f µs per round trip (load generator only)\n", r.CPUUS)
 	return w.Flush()
 }

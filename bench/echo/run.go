@@ -68,10 +68,10 @@ const (
 // nothing was measured.
 func (c *Crowd) Run(ctx context.Context, load Load) (Result, error) {
 	if load.Duration <= 0 || load.Warmup < 0 || load.Rate < 0 {
-		return Result{}, errors.New("echo: want a duration above 0, and neither a warm-up nor a rate below it")
+		return Result{}, errors.New("echo: --duration must be positive, and --warmup and --rate must not be negative")
 	}
 	if load.Halves && load.Rate == 0 {
-		return Result{}, errors.New("echo: halves of messages take a rate")
+		return Result{}, errors.New("echo: sending partial messages requires a rate")
 	}
 	r := &run{}
 	c.run = r
@@ -256,7 +256,7 @@ func (l *line) answered(now time.Time) {
 func (l *line) other(body []byte) {
 	e, err := wire.ParseEnvelope(body)
 	if err != nil {
-		l.lost(errors.New("what came back is not what was sent"))
+		l.lost(errors.New("the echoed payload differs from the one sent"))
 		return
 	}
 	switch m := e.Body.(type) {
@@ -272,7 +272,7 @@ func (l *line) other(body []byte) {
 			l.crowd.hears(m.Push.Payload)
 		}
 	case *wirepb.Envelope_Bye:
-		l.lost(fmt.Errorf("the gateway said goodbye: %v %s", m.Bye.Code, m.Bye.Detail))
+		l.lost(fmt.Errorf("the gateway closed the connection: %v %s", m.Bye.Code, m.Bye.Detail))
 	case *wirepb.Envelope_Reply:
 		l.crowd.err = refused(m.Reply)
 	}
@@ -281,11 +281,11 @@ func (l *line) other(body []byte) {
 func refused(r *wirepb.Reply) error {
 	switch r.Code {
 	case wirepb.Code_OK:
-		return errors.New("an answer is not what was asked for")
+		return errors.New("a reply does not match its request")
 	case wirepb.Code_UNKNOWN_METHOD:
-		return errors.New("the node does not echo: start it, or deploy/local, with --echo")
+		return errors.New("echo is disabled on the node: start the node or the local cluster with --echo")
 	case wirepb.Code_TOO_OFTEN, wirepb.Code_BUSY:
-		return fmt.Errorf("the gateway limits this address (%v): start it with --trust and the network that this comes from", r.Code)
+		return fmt.Errorf("the gateway rate-limits this address (%v): start it with --trust set to this client's network", r.Code)
 	}
 	return fmt.Errorf("an echo was refused: %v %s", r.Code, r.Detail)
 }

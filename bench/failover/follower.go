@@ -36,14 +36,14 @@ func (f *Failover) demote(ctx context.Context) error {
 		}
 		nodes := running(state, roleNode)
 		if len(nodes) < minNodes {
-			return fmt.Errorf("%d nodes run, and one is to be made a follower: that takes %d", len(nodes), minNodes)
+			return fmt.Errorf("%d nodes are running, but creating a follower requires %d", len(nodes), minNodes)
 		}
 		name := nodes[f.rand.IntN(len(nodes))]
 		if err := f.client.Kill(ctx, name, syscall.SIGKILL); err != nil {
 			return err
 		}
 		if err := sleep(ctx, f.cfg.Calm); err != nil { // the others take over
-			return fmt.Errorf("no node leads nothing: %w", err)
+			return fmt.Errorf("every node still leads a group, so there is no pure follower: %w", err)
 		}
 		if err := f.start(ctx, name); err != nil {
 			return err

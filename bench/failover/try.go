@@ -135,7 +135,7 @@ func (f *Failover) fault(ctx context.Context, s *swarm.Swarm) (try Try, err erro
 		}
 	}
 	broken = false
-	f.timeline.Mark(time.Now(), report.Back, v.name+" comes back")
+	f.timeline.Mark(time.Now(), report.Back, v.name+" restarts")
 	if err := f.revive(ctx, v); err != nil {
 		return try, err
 	}

@@ -36,7 +36,7 @@ func (c Config) turnsWithDefaults() (Config, error) {
 			return c, err
 		}
 		if fault.Wipe || fault.Disk != "" {
-			return c, errors.New("failover: a fault that takes turns leaves the disk alone")
+			return c, errors.New("failover: disk faults and wipe cannot be combined with other faults in --fault")
 		}
 	}
 	c.Turns = nil
@@ -93,7 +93,7 @@ func (a *Added) String() string {
 // String is a line of the summary.
 func (t Turn) String() string {
 	if t.Tries == 0 {
-		return fmt.Sprintf("%-10s  not tried", t.Fault)
+		return fmt.Sprintf("%-10s  not run", t.Fault)
 	}
 	share := func(ratio float64, of string) string {
 		if ratio == 0 { // nothing to compare with

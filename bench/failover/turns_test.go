@@ -44,7 +44,7 @@ func TestTurns(t *testing.T) {
 	}
 	r = Result{Tries: r.Tries[:1]} // it was stopped
 	r.summarizeTurns(faults)
-	if first, last := r.Turns[0].String(), r.Turns[1].String(); strings.Contains(first, "(0.00") || !strings.HasSuffix(last, "not tried") {
+	if first, last := r.Turns[0].String(), r.Turns[1].String(); strings.Contains(first, "(0.00") || !strings.HasSuffix(last, "not run") {
 		t.Errorf("%s\n%s", first, last)
 	}
 }

@@ -64,7 +64,7 @@ func (f *Failover) choose(ctx context.Context) (victim, error) {
 			return v, nil
 		}
 		if err := sleep(ctx, pollEvery); err != nil {
-			return victim{}, fmt.Errorf("no process of role %s: %w", f.cfg.Role, err)
+			return victim{}, fmt.Errorf("no process with role %s: %w", f.cfg.Role, err)
 		}
 	}
 }
@@ -142,7 +142,7 @@ func (f *Failover) newLeaders(ctx context.Context, v victim, began time.Time) (s
 			return next, nil
 		}
 		if err := sleep(ctx, pollEvery); err != nil {
-			return succession{}, fmt.Errorf("%d of the %d groups that %s led have a new leader: %w", len(served), len(v.groups), v.name, err)
+			return succession{}, fmt.Errorf("only %d of the %d groups that %s led have a new leader: %w", len(served), len(v.groups), v.name, err)
 		}
 	}
 }

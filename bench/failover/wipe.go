@@ -20,7 +20,7 @@ func (f *Failover) prove(ctx context.Context, s *swarm.Swarm, wiped victim) (err
 	}
 	others := slices.DeleteFunc(running(state, roleNode), func(name string) bool { return name == wiped.name })
 	if len(others) == 0 {
-		return errors.New("no other node runs")
+		return errors.New("no other node is running")
 	}
 	other := victim{name: others[f.rand.IntN(len(others))], role: roleNode, groups: make(map[uint32]bool)}
 	for _, g := range state.Statuses(ctx)[other.name].Replicas {
@@ -43,7 +43,7 @@ func (f *Failover) prove(ctx context.Context, s *swarm.Swarm, wiped victim) (err
 		return err
 	}
 	if s.Moves() == moves {
-		return fmt.Errorf("%s was replaced, but no move is answered without %s", wiped.name, other.name)
+		return fmt.Errorf("%s was replaced, but no move is acknowledged while %s is down", wiped.name, other.name)
 	}
 	return nil
 }

@@ -45,7 +45,7 @@ func Start(ctx context.Context, dir string, cfg cluster.Config) (*Cluster, error
 	case <-up:
 		c.State, err = cluster.ReadState(cfg.State)
 	case <-c.ended:
-		err = errors.New("the cluster has ended")
+		err = errors.New("the cluster exited")
 	case <-ctx.Done():
 		err = ctx.Err()
 	}

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"teahouse/pkg/client/endpoint"
+	"teahouse/pkg/invocation"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -46,7 +47,8 @@ func Await(ctx context.Context, addr string) error {
 		if errors.Is(context.Cause(ctx), context.Canceled) {
 			return ctx.Err()
 		}
-		return fmt.Errorf("no gateway has answered at %s for %v (%w): start a cluster with go run ./deploy/local, or name a gateway that runs with --addr HOST:PORT", addr, patience, err)
+		return fmt.Errorf("no gateway responded at %s within %v (%w): start a cluster with %s, or set --addr HOST:PORT to a running gateway",
+addr, patience, err, invocation.Local())
 	}
 }
 
@@ -74,13 +76,13 @@ func greet(ctx context.Context, gateways *endpoint.Dialer) error {
 	}
 	e, err := wire.ParseEnvelope(body)
 	if err != nil {
-		return fmt.Errorf("what answers is no gateway: %w", err)
+		return fmt.Errorf("the server is not a Teahouse gateway: %w", err)
 	}
 	if bye := e.GetBye(); bye != nil {
-		return fmt.Errorf("the gateway said goodbye: %v %s", bye.Code, bye.Detail)
+		return fmt.Errorf("the gateway closed the connection: %v %s", bye.Code, bye.Detail)
 	}
 	if e.GetWelcome() == nil {
-		return errors.New("what answers is no gateway")
+		return errors.New("the server is not a Teahouse gateway")
 	}
 	return nil
 }

@@ -163,9 +163,9 @@ func (c *checker) search(count *int, players []game.PlayerID) {
 	}
 	switch porcupine.CheckOperationsTimeout(model(len(players)), operations, c.cfg.Within) {
 	case porcupine.Illegal:
-		c.found(count, "nothing explains:%s", lines(events))
+		c.found(count, "no valid ordering explains this history:%s", lines(events))
 	case porcupine.Unknown:
-		c.found(&c.result.Audit.Undecided, "the search for players %v took more than %v", players, c.cfg.Within)
+		c.found(&c.result.Audit.Undecided, "checking the history of players %v took more than %v", players, c.cfg.Within)
 	}
 }
 

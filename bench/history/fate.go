@@ -14,7 +14,7 @@ func (c *checker) fates(p game.PlayerID) {
 	ops, audit := c.ops[p], &c.result.Audit
 	end, ok := last(ops)
 	if !ok {
-		c.found(&audit.Unread, "player %d was not read at the end", p)
+		c.found(&audit.Unread, "player %d: final state was not read", p)
 		return
 	}
 	var (
@@ -34,7 +34,7 @@ func (c *checker) fates(p game.PlayerID) {
 		case o.Kind == Ended:
 			tickets[o.Ticket], ended[o.Ticket] = true, true
 			if c.lapse(o).Kind != lapse {
-				c.found(&audit.EndedPresent, "player %d: ticket %d ended although he had not been away for %v", p, o.Ticket, c.cfg.Absence)
+				c.found(&audit.EndedPresent, "player %d: ticket %d expired although the player had not been offline for %v", p, o.Ticket, c.cfg.Absence)
 			}
 		case o.Kind == Told:
 			if before, twice := told[o.Got]; twice && before != o.Table {
@@ -63,7 +63,7 @@ func (c *checker) fates(p game.PlayerID) {
 		case cancelled[t] && matched:
 			c.found(&audit.CancelledMatched, "player %d: ticket %d was cancelled and became table %v", p, t, told[t])
 		case queued && (cancelled[t] || matched || ended[t]), ended[t] && (cancelled[t] || matched):
-			c.found(&audit.TwoFates, "player %d: ticket %d has two of these: waits %v, cancelled %v, matched %v, ended %v", p, t, queued, cancelled[t], matched, ended[t])
+			c.found(&audit.TwoFates, "player %d: ticket %d has conflicting states: waiting %v, cancelled %v, matched %v, ended %v", p, t, queued, cancelled[t], matched, ended[t])
 		case ended[t]:
 			c.result.Ended++
 		case matched:
@@ -95,7 +95,7 @@ func (c *checker) fates(p game.PlayerID) {
 		case perhaps[t]:
 			c.result.Cancelled++
 		default:
-			c.found(&audit.Lost, "player %d: ticket %d was neither matched nor cancelled, and waits no longer", p, t)
+			c.found(&audit.Lost, "player %d: ticket %d left the queue without being matched or cancelled", p, t)
 		}
 	}
 	for _, id := range untold {

@@ -78,11 +78,11 @@ func (o Op) String() string {
 	case Away:
 		text += "away"
 	case Ended:
-		text += fmt.Sprintf("told of the end of %d", o.Ticket)
+		text += fmt.Sprintf("notified of the end of %d", o.Ticket)
 	case lapse:
 		text += fmt.Sprintf("loses %d", o.Ticket)
 	case earlier:
-		text += "perhaps join"
+		text += "possible join"
 	default:
 		return fmt.Sprintf("%s of table %v", map[Kind]string{match: "match", refuse: "refusal", seat: "seating", release: "release"}[o.Kind], o.Table)
 	}

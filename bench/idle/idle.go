@@ -50,7 +50,7 @@ const settle = 3 * time.Second
 // Run measures one transport after the other. With an error it returns what was measured before.
 func Run(ctx context.Context, cfg Config) (rows []Row, err error) {
 	if cfg.Clients < 1 || cfg.Duration <= 0 || len(cfg.Transports) == 0 {
-		return nil, errors.New("idle: want clients, a duration and a transport")
+		return nil, errors.New("idle: --clients, --duration and --transport are required")
 	}
 	for _, transport := range cfg.Transports {
 		if !slices.Contains([]string{"tcp", "tls", "ws", "wss"}, transport) {
@@ -154,7 +154,7 @@ func (p page) collected(ctx context.Context) (status.Process, error) {
 // Print writes rows as people read them.
 func Print(out io.Writer, rows []Row) error {
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
-	fmt.Fprintln(w, "\tclients\theap\tstacks\tresident\tprocessor")
+	fmt.Fprintln(w, "\tclients\theap\tstacks\tresident\tCPU")
 	for _, r := range rows {
 		fmt.Fprintf(w, "%s\t%d\t%.0f B\t%.0f B\t%.0f B\t%.1f %%\n", r.Transport, r.Clients, r.HeapBytes, r.StackBytes, r.RSSBytes, r.CPUPercent)
 	}

@@ -66,7 +66,7 @@ type Words struct {
 	Over string // while the run comes to its end
 }
 
-var ofPlay = Words{"moves/s", "hands played", "open hands are played out"}
+var ofPlay = Words{"moves/s", "hands played", "finishing open hands"}
 
 // Call gives the figures other names than those of a play.
 func (v *View) Call(w Words) {
@@ -149,7 +149,7 @@ func (v *View) Run(stop func(), play func() error) error {
 		l.to.Write(l.text)
 	}
 	if v.more > 0 {
-		fmt.Fprintf(os.Stderr, "and %d lines more\n", v.more)
+		fmt.Fprintf(os.Stderr, "and %d more lines\n", v.more)
 	}
 	return err
 }

@@ -98,7 +98,7 @@ func TestKeys(t *testing.T) {
 	m.stop = func() { stops++ }
 	interrupt := tea.KeyPressMsg{Code: 'c', Mod: tea.ModCtrl}
 	_, cmd := m.Update(interrupt)
-	if cmd == nil || cmd() != nil || stops != 1 || m.abandoned || !strings.Contains(m.render(), "open hands are played out") {
+	if cmd == nil || cmd() != nil || stops != 1 || m.abandoned || !strings.Contains(m.render(), "finishing open hands") {
 		t.Errorf("the first Ctrl-C: %d stops\n%s", stops, m.render())
 	}
 	_, cmd = m.Update(interrupt)

@@ -60,7 +60,7 @@ func (m *model) render() string {
 	for _, row := range m.charts() {
 		add(row)
 	}
-	add(faint(fmt.Sprintf("%-*s", left, "x gone  o back  | leader")) + m.happened(m.width-left))
+	add(faint(fmt.Sprintf("%-*s", left, "x down  o back  | leader")) + m.happened(m.width-left))
 	add("")
 
 	p, last := m.now, m.now.Last
@@ -71,7 +71,7 @@ func (m *model) render() string {
 	add(fmt.Sprintf("players     %d at %d tables, %d connections lost%s", p.Players, p.Seats/4, p.Disconnects, out))
 	what, how, _ := strings.Cut(m.called().Done, " ")
 	add(fmt.Sprintf("%-11s %d %s", what, p.Hands, how))
-	add(fmt.Sprintf("processors  nodes %.2f  gateways %.2f  players %.2f", last.NodesCPU, last.GatewayCPU, last.SwarmCPU))
+	add(fmt.Sprintf("CPU cores   nodes %.2f  gateways %.2f  players %.2f", last.NodesCPU, last.GatewayCPU, last.SwarmCPU))
 	add(fmt.Sprintf("memory      nodes %.0f MB  gateways %.0f MB  players %.0f MB", last.NodesMB, last.GatewayMB, last.SwarmMB))
 	add("")
 
@@ -145,7 +145,7 @@ func (m *model) state() string {
 	case p.Over || m.stopping:
 		return m.called().Over
 	case !p.Playing:
-		return fmt.Sprintf("%d are logged in", p.Players)
+		return fmt.Sprintf("%d logged in", p.Players)
 	case p.Left > 30*time.Minute: // as long as somebody wants
 		return "playing"
 	default:
@@ -155,9 +155,9 @@ func (m *model) state() string {
 
 func (m *model) hint() string {
 	if m.stopping {
-		return "Ctrl-C again: end at once, without a summary"
+		return "Ctrl-C again: exit immediately, without a summary"
 	}
-	return "Ctrl-C: end the play; its summary and audit follow"
+	return "Ctrl-C: stop the run, then print the summary and audit"
 }
 
 func ms(v float64) string {

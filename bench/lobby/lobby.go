@@ -52,7 +52,7 @@ const sayEvery = 3 * time.Second
 // Run starts a cluster, fills its lobby, and talks.
 func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	if cfg.Clients < 1 || cfg.Rate <= 0 || cfg.Duration <= 0 {
-		return r, errors.New("lobby: want clients, a rate and a duration")
+		return r, errors.New("lobby: --clients, --rate and --duration must be positive")
 	}
 	dir, err := os.MkdirTemp("", "teahouse-lobby-")
 	if err != nil {
@@ -178,7 +178,7 @@ func processors(ctx context.Context, c *fresh.Cluster) (map[string]float64, erro
 
 // Print writes the result as people read it.
 func (r Result) Print(out io.Writer) error {
-	_, err := fmt.Fprintf(out, "%d in the lobby: %d lines, heard %d times of %d; after %v ms\nprocessor time a line: gateway %.1f ms, node %.1f ms\n",
+	_, err := fmt.Fprintf(out, "%d clients in the lobby: %d messages, %d of %d deliveries; latency %v ms\nCPU time per message: gateway %.1f ms, node %.1f ms\n",
 		r.Clients, r.Lines, r.Heard, r.Lines*r.Clients, r.LatencyMS, r.GatewayUS/1000, r.NodeUS/1000)
 	return err
 }

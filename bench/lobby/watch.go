@@ -32,7 +32,7 @@ type Watched struct {
 // cfg.Duration each. It needs no Rate.
 func Watch(ctx context.Context, cfg Config) (r Watched, err error) {
 	if cfg.Clients < 1 || cfg.Duration <= 0 {
-		return r, errors.New("lobby: want clients and a duration")
+		return r, errors.New("lobby: --clients and --duration must be positive")
 	}
 	dir, err := os.MkdirTemp("", "teahouse-watch-")
 	if err != nil {
@@ -145,7 +145,8 @@ func (r *Watched) watch(ctx context.Context, c *fresh.Cluster, table game.TableI
 
 // Print writes the result as people read it.
 func (r Watched) Print(out io.Writer) error {
-	_, err := fmt.Fprintf(out, "%d watch a table: %d items, seen %d times of %d\nprocessor time a second, if nobody, one or all watch: node %.1f, %.1f and %.1f ms; gateway %.1f, %.1f and %.1f ms\n",
+	_, err := fmt.Fprintf(out, "%d spectators at one table: %d items, %d of %d deliveries\n"+
+		"CPU time per second with no, one and all spectators: node %.1f, %.1f and %.1f ms; gateway %.1f, %.1f and %.1f ms\n",
 		r.Clients, r.Items, r.Seen, r.Items*r.Clients, r.Node["nobody"], r.Node["one"], r.Node["all"], r.Gateway["nobody"], r.Gateway["one"], r.Gateway["all"])
 	return err
 }

@@ -196,7 +196,7 @@ func (g *group) pairs(index uint64, held []*replica) {
 			case same:
 				g.report.note("group %d entry %d of term %d: %016x on %s, %016x on %s", g.id, index, a.head.Term, a.head.sum, a.name, b.head.sum, b.name)
 			case index <= min(a.snapshot, b.snapshot):
-				g.report.note("group %d entry %d: term %d on %s, term %d on %s, and both have snapshots beyond", g.id, index, a.head.Term, a.name, b.head.Term, b.name)
+				g.report.note("group %d entry %d: term %d on %s, term %d on %s, and both have later snapshots", g.id, index, a.head.Term, a.name, b.head.Term, b.name)
 			default:
 				apart = true
 				if !differed {

@@ -81,7 +81,7 @@ func Check(ctx context.Context, cfg Config) (Report, error) {
 		return Report{}, err
 	}
 	if len(files) == 0 {
-		return Report{}, fmt.Errorf("logs: %s holds no folder of a node", cfg.Data)
+		return Report{}, fmt.Errorf("logs: %s contains no node directory", cfg.Data)
 	}
 	var servers []server
 	var open []*store.Logs
@@ -93,7 +93,7 @@ func Check(ctx context.Context, cfg Config) (Report, error) {
 	for _, file := range files {
 		l, err := store.OpenLogs(filepath.Dir(file))
 		if err != nil {
-			return Report{}, errors.Join(errors.New("logs: stop the cluster first; it must run with --data"), err)
+			return Report{}, errors.Join(errors.New("logs: stop the cluster first; start it with --data so that its logs are kept"), err)
 		}
 		open = append(open, l)
 		servers = append(servers, server{

@@ -96,7 +96,7 @@ func newBook(moves []Move) *book {
 func (b *book) entry(data []byte, majority bool) error {
 	var batch tablepb.Batch
 	if err := proto.Unmarshal(data, &batch); err != nil {
-		return errors.New("no batch of commands")
+		return errors.New("not a batch of commands")
 	}
 	for _, raw := range batch.GetCommands() {
 		var c tablepb.Command
@@ -136,7 +136,7 @@ func (b *book) verdict(whole map[raftgroup.GroupID]bool, note func(string, ...an
 			v.Unseen++
 		default:
 			v.Missing++
-			note("%v: it is in no log", m)
+			note("%v: missing from every log", m)
 		}
 	}
 	return v

@@ -37,7 +37,7 @@ func (s RushSummary) Held() bool { return len(s.Wrong) == 0 }
 
 // Print writes the summary.
 func (s RushSummary) Print(w io.Writer) error {
-	_, err := fmt.Fprintf(w, "%d tickets became %d tables in %v: %.0f tickets/s; the longest pause was %v, %d calls were sent again\n",
+	_, err := fmt.Fprintf(w, "%d tickets became %d tables in %v: %.0f tickets/s; longest pause %v, %d calls retried\n",
 		s.Tickets, s.Tables, s.Took.Round(time.Millisecond), float64(s.Tickets)/s.Took.Seconds(), s.Pause.Round(time.Millisecond), s.Resent)
 	for _, what := range s.Wrong {
 		fmt.Fprintln(w, "WRONG:", what)
@@ -96,7 +96,7 @@ func Rush(ctx context.Context, cfg RushConfig) (sum RushSummary, err error) {
 		wg.Go(func() {
 			reply := &wirepb.LoginReply{}
 			if code := r.call(ctx, &linkpb.Request{Method: "auth.guest", Session: 1}, &wirepb.GuestRequest{}, reply); code != wirepb.Code_OK {
-				r.wrong("a guest is answered %v", code)
+				r.wrong("a guest login failed: %v", code)
 			}
 			p.id, p.epoch = reply.Player, reply.Epoch
 			r.mu.Lock()
@@ -145,7 +145,7 @@ func (r *rush) join(ctx context.Context, p *person) {
 	code := r.call(ctx, req, &wirepb.JoinRequest{Number: 1, Queue: "bench"}, reply)
 	if code != wirepb.Code_OK || reply.Ticket == 0 {
 		if ctx.Err() == nil {
-			r.wrong("player %d joins and is answered %v", p.id, code)
+			r.wrong("player %d could not join: %v", p.id, code)
 		}
 		return
 	}
@@ -196,7 +196,7 @@ func (r *rush) create(table *linkpb.CreateTable) {
 		p := r.byID[s.Player]
 		switch {
 		case p == nil:
-			r.wrongLocked("table %d has a seat for %d, who is nobody", table.Table, s.Player)
+			r.wrongLocked("table %d has a seat for unknown player %d", table.Table, s.Player)
 		case p.table != 0:
 			r.wrongLocked("player %d sits at %d and at %d", p.id, p.table, table.Table)
 		default:

@@ -34,7 +34,7 @@ type Audit struct {
 func (a Audit) Clean() bool { return a.Wrong == 0 && a.Lost == 0 }
 
 func (a Audit) String() string {
-	return fmt.Sprintf("%d acknowledged, %d not; %d read meanwhile, %d not; %d wrong, %d lost", a.Acknowledged, a.Refused, a.Read, a.Unread, a.Wrong, a.Lost)
+	return fmt.Sprintf("%d writes acknowledged, %d failed; %d reads succeeded, %d failed; %d wrong, %d lost", a.Acknowledged, a.Refused, a.Read, a.Unread, a.Wrong, a.Lost)
 }
 
 // Keeper puts and reads objects while somebody else breaks the cluster.

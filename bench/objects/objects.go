@@ -75,14 +75,14 @@ func (r Result) Print(w io.Writer) error {
 	for i := range r.Get {
 		ratios[i] = r.Get[i] / r.File[i]
 	}
-	_, err := fmt.Fprintf(w, `one object of %.0f MB: put at %.0f MB/s
-got at %.0f MB/s, as a file of net/http at %.0f MB/s: %.0f %% (each pair of %d: %.2f)
-one GB takes %.2f s of a processor, as a file %.2f s; the client is in both
-small objects: %.0f put a second, %.0f got a second
+	_, err := fmt.Fprintf(w, `one object of %.0f MB: upload %.0f MB/s
+download %.0f MB/s, net/http file server %.0f MB/s: %.0f %% (ratios of %d pairs: %.2f)
+CPU time per GB: %.2f s, file server %.2f s (both include the client)
+small objects: %.0f uploads/s, %.0f downloads/s
 `, float64(r.Size)/1e6, r.Put/1e6, median(r.Get)/1e6, median(r.File)/1e6, 100*median(ratios), len(ratios), ratios,
 		r.GetCPU*1e9/float64(r.Size)/float64(len(r.Get)), r.FileCPU*1e9/float64(r.Size)/float64(len(r.File)), r.SmallPut, r.SmallGet)
 	if err == nil && r.Repaired > 0 {
-		_, err = fmt.Fprintf(w, "a wiped disk has its %d pieces and %.0f MB again after %.1f s: %.1f MB/s\n",
+		_, err = fmt.Fprintf(w, "repair of a wiped disk: %d pieces, %.0f MB in %.1f s, %.1f MB/s\n",
 			r.Lost.Objects, float64(r.Lost.Bytes)/1e6, r.Repaired, float64(r.Lost.Bytes)/1e6/r.Repaired)
 	}
 	return err

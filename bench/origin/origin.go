@@ -52,7 +52,7 @@ func (a *Addresses) Set(text string) error {
 		network, err = netip.PrefixFrom(one, one.BitLen()), nil
 	}
 	if err != nil || !network.Addr().Is4() || network.Bits() < 8 {
-		return fmt.Errorf("%q is no IPv4 network such as 127.1.0.0/24", text)
+		return fmt.Errorf("%q is not an IPv4 network such as 127.1.0.0/24", text)
 	}
 	a.network = network.Masked()
 	return nil

@@ -3,10 +3,10 @@
 (() => {
   const { columns, marks, asked } = JSON.parse(document.getElementById("data").textContent);
   const charts = [
-    { title: asked, unit: "a second", series: [["answered", "moves_per_s", "--one"]], fill: true },
+    { title: asked, unit: "per second", series: [["answered", "moves_per_s", "--one"]], fill: true },
     { title: `${asked}: latency`, unit: "ms", log: true, series: [["99 %", "p99_ms", "--strong"], ["90 %", "p90_ms", "--mid"], ["median", "p50_ms", "--soft"]] },
-    { title: "Longest outage of a player", unit: "ms", series: [["could not act or hear", "outage_ms", "--bad"]], fill: true },
-    { title: "Processors in use", unit: "", series: [["nodes", "nodes_cores", "--one"], ["gateways", "gateway_cores", "--two"], ["players", "swarm_cores", "--three"]] },
+    { title: "Longest outage of a player", unit: "ms", series: [["unable to act or receive", "outage_ms", "--bad"]], fill: true },
+    { title: "CPU cores in use", unit: "", series: [["nodes", "nodes_cores", "--one"], ["gateways", "gateway_cores", "--two"], ["players", "swarm_cores", "--three"]] },
     { title: "Memory", unit: "MB", series: [["nodes", "nodes_mb", "--one"], ["gateways", "gateway_mb", "--two"], ["players", "swarm_mb", "--three"]] },
   ];
   const colours = { fault: "--bad", back: "--good", term: "--info" };
@@ -107,7 +107,7 @@
                 width: 1.75,
                 fill: fill && css(colour).replace("rgb(", "rgba(").replace(")", ", 0.14)"),
                 points: { show: rows.length < 3 },
-                value: (_, v) => (v == null ? "" : `${number(v)} ${unit === "a second" ? "" : unit}`),
+                value: (_, v) => (v == null ? "" : `${number(v)} ${unit === "per second" ? "" : unit}`),
               })),
             ],
             hooks: {

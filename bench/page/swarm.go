@@ -13,7 +13,7 @@ import (
 func Swarm(s report.Summary) Page {
 	p := Page{
 		Title: fmt.Sprintf("%d players, %.0f seconds", s.Players, s.DurationS), Run: s.Run, Timeline: s.Timeline,
-		Held: s.Audit.Clean() && s.HandsFinished > 0, Verdict: "Every promise held",
+		Held: s.Audit.Clean() && s.HandsFinished > 0, Verdict: "All checks passed",
 	}
 	switch {
 	case !s.Audit.Clean():
@@ -23,9 +23,9 @@ func Swarm(s report.Summary) Page {
 	}
 	m := s.MoveLatencyMS
 	p.Tiles = []Tile{
-		{"Moves a second", report.Number(s.MovesPerS), fmt.Sprintf("%d acknowledged", s.MovesAcked)},
-		{"Median move", report.Number(m.P50) + " ms", "from send to answer"},
-		{"99 % of moves", report.Number(m.P99) + " ms", "or faster, the last " + report.Number(m.Max)},
+		{"Moves per second", report.Number(s.MovesPerS), fmt.Sprintf("%d acknowledged", s.MovesAcked)},
+		{"Median move", report.Number(m.P50) + " ms", "from send to reply"},
+		{"99 % of moves", report.Number(m.P99) + " ms", "or faster; maximum " + report.Number(m.Max)},
 		{"Longest outage", report.Number(s.LongestOutageMS) + " ms", outageNote(s.Outages)},
 		{"Connections lost", fmt.Sprint(s.Disconnects), fmt.Sprintf("%d resumed", s.Resumes)},
 		{"Hands finished", fmt.Sprint(s.HandsFinished), fmt.Sprintf("%d unfinished", s.HandsUnfinished)},
@@ -36,13 +36,13 @@ func Swarm(s report.Summary) Page {
 
 func outageNote(o report.Outages) string {
 	if o.LongestMS == 0 {
-		return "nobody was cut off"
+		return "no player had an outage"
 	}
 	return o.Cause
 }
 
 func latencies(s report.Summary) Table {
-	t := Table{Title: "Waiting times", Note: "in milliseconds", Head: []string{"What", "median", "90 %", "99 %", "99.9 %", "max"}}
+	t := Table{Title: "Latency", Note: "in milliseconds", Head: []string{"What", "median", "90 %", "99 %", "99.9 %", "max"}}
 	add := func(name string, m report.Millis) {
 		row := []string{name}
 		for _, v := range []float64{m.P50, m.P90, m.P99, m.P999, m.Max} {
@@ -50,32 +50,32 @@ func latencies(s report.Summary) Table {
 		}
 		t.Rows = append(t.Rows, row)
 	}
-	add("Answer to a move", s.MoveLatencyMS)
+	add("Move latency", s.MoveLatencyMS)
 	if s.Open != nil {
-		add(fmt.Sprintf("the same, from when it was due (%g a second)", s.Open.Rate), s.Open.LatencyMS)
+		add(fmt.Sprintf("Move latency from the scheduled time (%g/s)", s.Open.Rate), s.Open.LatencyMS)
 	}
-	add("Table after joining the queue", s.MatchWaitMS)
-	add("Longest outage of each player", s.Outages.ByPlayerMS)
+	add("Match wait", s.MatchWaitMS)
+	add("Longest outage per player", s.Outages.ByPlayerMS)
 	return t
 }
 
 func audited(s report.Summary) Table {
-	t := Table{Title: "Audit", Note: "what every player was told, against a replay of every hand and the database"}
+	t := Table{Title: "Audit", Note: "every event that players received, checked against a replay of each hand and the database"}
 	a := s.Audit
 	for _, r := range []struct {
 		what string
 		n    int
 	}{
-		{"Acknowledged moves that are lost", a.LostMoves},
-		{"Moves that count twice", a.DuplicateMoves},
+		{"Acknowledged moves lost", a.LostMoves},
+		{"Moves applied twice", a.DuplicateMoves},
 		{"Moves out of order", a.MovesOutOfOrder},
-		{"Hands that did not end", a.HandsUnfinished},
-		{"Hands missing in the database", a.HandsUnsettled},
+		{"Unfinished hands", a.HandsUnfinished},
+		{"Hands missing from the database", a.HandsUnsettled},
 		{"Hands settled twice", a.HandsTwice},
 		{"Hands whose scores do not sum to zero", a.ScoreSumNonzero},
 		{"Events that differ from the replay", a.EventsWrong},
-		{"Questions that timed out", a.PromptsTimedOut},
-		{"Hidden tiles that a seat has seen", a.HiddenTilesSeen},
+		{"Prompts that timed out", a.PromptsTimedOut},
+		{"Hidden tiles exposed to a seat", a.HiddenTilesSeen},
 	} {
 		t.Rows = append(t.Rows, []string{r.what, fmt.Sprint(r.n)})
 	}
@@ -86,25 +86,25 @@ func audited(s report.Summary) Table {
 }
 
 func costs(s report.Summary) Table {
-	t := Table{Title: "Costs and refusals"}
+	t := Table{Title: "Costs and rejections"}
 	add := func(name, value string) { t.Rows = append(t.Rows, []string{name, value}) }
 	c := s.CPUPerMove
-	add("Processor time a move: nodes", report.Spent(c.Nodes))
+	add("CPU time per move: nodes", report.Spent(c.Nodes))
 	add("gateways", report.Spent(c.Gateway))
 	add("players", report.Spent(c.Swarm))
 	if s.Elections != nil {
-		add("New leaders of a group", fmt.Sprint(*s.Elections))
+		add("Leader elections", fmt.Sprint(*s.Elections))
 	}
-	add("Players told that nobody runs their table", fmt.Sprint(s.Notices.Waiting))
-	add("Players told that it moves to another node", fmt.Sprint(s.Notices.Moving))
+	add("Notices that a table had no leader", fmt.Sprint(s.Notices.Waiting))
+	add("Notices that a table was moving to another node", fmt.Sprint(s.Notices.Moving))
 	if s.Diverted > 0 {
-		add("Clients that were sent on by a gateway that was cut off", fmt.Sprint(s.Diverted))
+		add("Clients redirected by an isolated gateway", fmt.Sprint(s.Diverted))
 	}
 	if s.Departures > 0 {
-		add("Clients that changed gateways as planned", fmt.Sprint(s.Departures))
+		add("Clients migrated gracefully to another gateway", fmt.Sprint(s.Departures))
 	}
 	for _, code := range slices.Sorted(maps.Keys(s.Errors)) {
-		add("Refused: "+strings.ToLower(strings.ReplaceAll(code, "_", " ")), fmt.Sprint(s.Errors[code]))
+		add("Rejected: "+strings.ToLower(strings.ReplaceAll(code, "_", " ")), fmt.Sprint(s.Errors[code]))
 	}
 	return t
 }

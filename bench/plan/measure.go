@@ -37,7 +37,7 @@ const (
 // Measure starts a cluster with MariaDB, lets players play in several rounds, and says what a unit of everything has cost.
 func Measure(ctx context.Context, cfg Config) (c Costs, err error) {
 	if cfg.Players < 16 || cfg.Rounds < 1 || cfg.Duration <= 0 {
-		return c, errors.New("plan: want 16 players, a duration and a round at least")
+		return c, errors.New("plan: a measurement requires at least 16 players, a duration and one round")
 	}
 	dir, err := os.MkdirTemp("", "teahouse-plan-")
 	if err != nil {
@@ -48,7 +48,7 @@ func Measure(ctx context.Context, cfg Config) (c Costs, err error) {
 	if err := c.play(ctx, cfg, filepath.Join(dir, "cluster")); err != nil {
 		return c, err
 	}
-	cfg.Began(fmt.Sprintf("%d clients who do nothing", idleClients))
+	cfg.Began(fmt.Sprintf("%d idle clients", idleClients))
 	rows, err := idle.Run(ctx, idle.Config{Executable: cfg.Executable, Clients: idleClients, Duration: 20 * time.Second, Transports: []string{"tls"}})
 	if err != nil {
 		return c, err
@@ -58,7 +58,7 @@ func Measure(ctx context.Context, cfg Config) (c Costs, err error) {
 }
 
 func (c *Costs) play(ctx context.Context, cfg Config, dir string) (err error) {
-	cfg.Began("a cluster of its own")
+	cfg.Began("a temporary cluster")
 	if err := os.Mkdir(dir, 0o700); err != nil {
 		return err
 	}
@@ -131,7 +131,7 @@ func (c *Costs) round(ctx context.Context, cfg Config, home *fresh.Cluster, numb
 		return err
 	}
 	if !sum.Audit.Clean() || w.moves == 0 || sum.HandsFinished == 0 {
-		return fmt.Errorf("this round measures nothing: %v moves, %d hands, audit %v", w.moves, sum.HandsFinished, sum.Audit)
+		return fmt.Errorf("this round is not a valid measurement: %v moves, %d hands, audit %v", w.moves, sum.HandsFinished, sum.Audit)
 	}
 	before, after, seconds := w.before, w.after, w.after.at.Sub(w.before.at).Seconds()
 	took := func(role string, idle float64) float64 {
@@ -218,12 +218,12 @@ func look(ctx context.Context, state cluster.State) (counted, error) {
 			c.moved[p.Role] += float64(moved)
 		}
 		if err != nil || len(pids) == 0 {
-			return c, fmt.Errorf("%s is not there: %w", p.Name, err)
+			return c, fmt.Errorf("%s not found: %w", p.Name, err)
 		}
 	}
 	said := state.Statuses(ctx)
 	if len(said) != nodes {
-		return c, fmt.Errorf("%d of %d nodes say how they are", len(said), nodes)
+		return c, fmt.Errorf("only %d of %d nodes reported their status", len(said), nodes)
 	}
 	for _, s := range said {
 		c.raft, c.log, c.syncs, c.queries = c.raft+float64(s.Raft.SentBytes), c.log+float64(s.Raft.LogBytes), c.syncs+float64(s.Raft.Syncs), c.queries+float64(s.Database.Queries)

@@ -62,7 +62,7 @@ type Plan struct {
 // Make computes.
 func Make(c Costs, l Load) (p Plan, err error) {
 	if l.Players < 1 || l.Pace <= 0 || l.Cores < 1 || !(l.Use > 0 && l.Use <= 1) {
-		return p, errors.New("plan: want players, a pace, processors, and a share of them between 0 and 1")
+		return p, errors.New("plan: --players, --pace and --cores must be positive, and --use between 0 and 1")
 	}
 	p = Plan{Clusters: (l.Players-1)/(4*ClusterTables) + 1, Load: l, costs: c}
 	l.Players = (l.Players-1)/p.Clusters + 1
@@ -73,7 +73,7 @@ func Make(c Costs, l Load) (p Plan, err error) {
 	// One machine of each kind may be away, and the others carry all of it.
 	work := p.MovesPerS * c.NodesMoveUS / 1e6
 	if room <= c.NodeIdle || room <= c.GatewayIdle {
-		return p, errors.New("plan: so few processors are busy without players")
+		return p, errors.New("plan: the idle load alone exceeds the CPU budget; increase --cores or --use")
 	}
 	byWork := math.Ceil(work/(room-c.NodeIdle)) + 1
 	byTables := math.Ceil(float64(p.Tables)/(full*ShardTables*ShardsPerNode)) + 1
@@ -100,25 +100,25 @@ func Make(c Costs, l Load) (p Plan, err error) {
 func (p Plan) Rows() [][3]string {
 	n := report.Number
 	return [][3]string{
-		{"nodes", fmt.Sprintf("%d with %d processors", p.Nodes, p.Load.Cores), fmt.Sprintf("%s in use of each; with one away the others stay below %.0f %%", n(p.NodeCores), 100*p.Load.Use)},
-		{"memory of a node", n(p.NodeMB) + " MB", fmt.Sprintf("%d tables, each on three nodes", p.Tables)},
-		{"disk of a node", n(p.LogMB) + " MB/s", fmt.Sprintf("%s syncs a second at most: with more moves, more of them share one", n(p.Syncs))},
-		{"shards", fmt.Sprint(p.Shards), "made by the cluster itself, two for each node"},
-		{"gateways", fmt.Sprintf("%d with %d processors", p.Gateways, p.Load.Cores), n(p.GateCores) + " in use of each"},
-		{"memory of a gateway", n(p.GateMB) + " MB", "clients over TLS, those of one that is away too"},
-		{"database", fmt.Sprintf("%s processors, %s MB or more", n(p.DataCores), n(p.DataMB)), fmt.Sprintf("%s hands and %s queries a second", n(p.HandsPerS), n(p.QueriesS))},
-		{"archives of hands", n(p.ArchiveGB) + " GB a day", "if it were so all day"},
-		{"network of all gateways", n(p.ClientMbit) + " Mbit/s", "in and out, to clients and nodes"},
-		{"network between nodes", n(p.RaftMbit) + " Mbit/s", "in the logs of the shards"},
+		{"nodes", fmt.Sprintf("%d with %d cores", p.Nodes, p.Load.Cores), fmt.Sprintf("%s in use on each; with one node down the others stay below %.0f %%", n(p.NodeCores), 100*p.Load.Use)},
+		{"memory per node", n(p.NodeMB) + " MB", fmt.Sprintf("%d tables, each replicated on three nodes", p.Tables)},
+		{"disk per node", n(p.LogMB) + " MB/s", fmt.Sprintf("at most %s fsyncs per second; at higher load, more moves share each one", n(p.Syncs))},
+		{"shards", fmt.Sprint(p.Shards), "created automatically, two per node"},
+		{"gateways", fmt.Sprintf("%d with %d cores", p.Gateways, p.Load.Cores), n(p.GateCores) + " in use on each"},
+		{"memory per gateway", n(p.GateMB) + " MB", "TLS clients, including those of one failed gateway"},
+		{"database", fmt.Sprintf("%s cores, %s MB or more", n(p.DataCores), n(p.DataMB)), fmt.Sprintf("%s hands and %s queries per second", n(p.HandsPerS), n(p.QueriesS))},
+		{"hand archives", n(p.ArchiveGB) + " GB per day", "at this load all day"},
+		{"total gateway network", n(p.ClientMbit) + " Mbit/s", "in and out, to clients and nodes"},
+		{"network between nodes", n(p.RaftMbit) + " Mbit/s", "in the shards' Raft logs"},
 	}
 }
 
 // Print writes the table, and what was measured and what not.
 func (p Plan) Print(out io.Writer) error {
 	if p.Clusters > 1 {
-		fmt.Fprintf(out, "A cluster plays at %d tables at most, so %d players take %d clusters, and meet only those of their own. Each has\n", ClusterTables, p.Load.Players, p.Clusters)
+		fmt.Fprintf(out, "A cluster runs at most %d tables, so %d players need %d separate clusters; players cannot meet across clusters. Per cluster:\n", ClusterTables, p.Load.Players, p.Clusters)
 	}
-	fmt.Fprintf(out, "%d players at %d tables, a move of each every %v: %s moves a second\n\n", (p.Load.Players-1)/p.Clusters+1, p.Tables, p.Load.Pace, report.Number(p.MovesPerS))
+	fmt.Fprintf(out, "%d players at %d tables, each moving every %v: %s moves per second\n\n", (p.Load.Players-1)/p.Clusters+1, p.Tables, p.Load.Pace, report.Number(p.MovesPerS))
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
 	for _, r := range p.Rows() {
 		fmt.Fprintf(w, "%s\t%s\t%s\n", r[0], r[1], r[2])
@@ -133,26 +133,28 @@ func (p Plan) Print(out io.Writer) error {
 // Basis says plainly what stands behind the figures.
 func (p Plan) Basis() string {
 	c := p.costs
-	text := fmt.Sprintf("Computed from what %d players with %s moves a second have cost (medians of %d rounds, %s), everything on one machine.",
+	text := fmt.Sprintf("Based on a measurement of %d players at %s moves per second (medians of %d rounds, %s), all on one machine.",
 		c.Players, report.Number(c.MovesPerS), c.Rounds, c.Run.Machine)
 	if p.Beyond > 1 {
-		text += fmt.Sprintf(" This is EXTRAPOLATED: %s times as many moves as were measured.", report.Number(p.Beyond))
+		text += fmt.Sprintf(" This is EXTRAPOLATED to %s times the measured move rate.", report.Number(p.Beyond))
 	} else {
-		text += fmt.Sprintf(" As many moves were measured, but not %d players.", p.Load.Players)
+		text += fmt.Sprintf(" This move rate was measured, but not with %d players.", p.Load.Players)
 	}
-	return text + "\nNobody has measured a network between machines, or the first hour after everybody comes at once.\nYour own machine: bench plan --measure."
+	return text + "\n" +
+		"Not measured: a network between machines, and the first hour after all players arrive at once.\n" +
+		"To measure your own machine, run bench plan --measure."
 }
 
 // Units are the costs as a table: what, how much.
 func (c Costs) Units() [][2]string {
 	n := report.Number
 	return [][2]string{
-		{"a move: processor time of all nodes, of gateways, of the database", fmt.Sprintf("%s, %s, %s µs", n(c.NodesMoveUS), n(c.GatewayMoveUS), n(c.DatabaseMoveUS))},
-		{"a move: bytes between nodes, into the logs of all nodes, through a gateway (in and out, both sides)", fmt.Sprintf("%s, %s, %s", n(c.RaftBytes), n(c.LogBytes), n(c.GatewayBytes))},
-		{"a client over TLS that does nothing: memory of its gateway, processor time a second", fmt.Sprintf("%s KB, %s µs", n(c.ClientKB), n(c.ClientUS))},
-		{"a table: memory of its three nodes together", n(c.TableKB) + " KB"},
-		{"a hand: moves, queries, bytes of its record", fmt.Sprintf("%s, %s, %s", n(c.MovesPerHand), n(c.QueriesPerHand), n(c.ArchiveBytes))},
-		{"a node without players: processors in use, memory", fmt.Sprintf("%s, %s MB", n(c.NodeIdle), n(c.NodeMB))},
-		{"a gateway without players: the same", fmt.Sprintf("%s, %s MB", n(c.GatewayIdle), n(c.GatewayMB))},
+		{"per move: CPU time of all nodes, gateways, database", fmt.Sprintf("%s, %s, %s µs", n(c.NodesMoveUS), n(c.GatewayMoveUS), n(c.DatabaseMoveUS))},
+		{"per move: bytes between nodes, written to all Raft logs, through a gateway (in and out, both sides)", fmt.Sprintf("%s, %s, %s", n(c.RaftBytes), n(c.LogBytes), n(c.GatewayBytes))},
+		{"per idle TLS client: gateway memory, CPU time per second", fmt.Sprintf("%s KB, %s µs", n(c.ClientKB), n(c.ClientUS))},
+		{"per table: total memory on its three nodes", n(c.TableKB) + " KB"},
+		{"per hand: moves, queries, bytes of its record", fmt.Sprintf("%s, %s, %s", n(c.MovesPerHand), n(c.QueriesPerHand), n(c.ArchiveBytes))},
+		{"idle node: cores in use, memory", fmt.Sprintf("%s, %s MB", n(c.NodeIdle), n(c.NodeMB))},
+		{"idle gateway: cores in use, memory", fmt.Sprintf("%s, %s MB", n(c.GatewayIdle), n(c.GatewayMB))},
 	}
 }

@@ -21,7 +21,7 @@ func askPassword(cfg Config) (string, error) {
 		password, err := term.ReadPassword(os.Stdin.Fd())
 		fmt.Fprintln(os.Stderr)
 		if err != nil {
-			return "", fmt.Errorf("play: the password cannot be read: %w", err)
+			return "", fmt.Errorf("play: cannot read the password: %w", err)
 		}
 		return string(password), nil
 	}
@@ -29,9 +29,9 @@ func askPassword(cfg Config) (string, error) {
 	if err != nil || !cfg.Register {
 		return password, err
 	}
-	again, err := ask("Once more, the password of")
+	again, err := ask("Repeat the password of")
 	if err == nil && again != password {
-		err = errors.New("play: these are two passwords")
+		err = errors.New("play: the passwords do not match")
 	}
 	return password, err
 }
@@ -39,7 +39,7 @@ func askPassword(cfg Config) (string, error) {
 // enter logs in to an account, and returns who plays from then on.
 func (l login) enter(ctx context.Context, cfg Config, password string) (login, error) {
 	if password == "" {
-		return l, errors.New("play: an account has a password")
+		return l, errors.New("play: the password must not be empty")
 	}
 	access := client.Config{Addr: l.Addr, Name: cfg.Account, Password: password, Register: cfg.Register, Program: "teahouse-play", BackoffMax: time.Second, Logger: cfg.Logger}
 	if cfg.Register {
@@ -54,7 +54,7 @@ func (l login) enter(ctx context.Context, cfg Config, password string) (login, e
 		}
 	}
 	if err != nil {
-		return l, fmt.Errorf("play: %s is not let in: %w", cfg.Account, err)
+		return l, fmt.Errorf("play: cannot log in as %s: %w", cfg.Account, err)
 	}
 	defer c.Close()
 	l.Name, l.Token = cfg.Account, c.Token()

@@ -40,7 +40,7 @@ const maxLogin = 16 << 10
 func loginFile(addr string) (string, error) {
 	dir, err := os.UserConfigDir()
 	if err != nil {
-		return "", fmt.Errorf("there is no default folder for the login (%w); name a file: --login FILE", err)
+		return "", fmt.Errorf("no default directory for the login file (%w); set --login FILE", err)
 	}
 	sum := sha256.Sum256([]byte(addr))
 	return filepath.Join(dir, "teahouse", "logins", hex.EncodeToString(sum[:8])+".json"), nil
@@ -56,7 +56,7 @@ func readLogin(file string) (l login, err error) {
 		return l, err
 	}
 	if err := json.Unmarshal(text, &l); err != nil {
-		return l, fmt.Errorf("%s: %w; remove it to begin as a new guest", file, err)
+		return l, fmt.Errorf("%s: %w; delete the file to start as a new guest", file, err)
 	}
 	return l, nil
 }

@@ -44,10 +44,10 @@ type Config struct {
 
 // AddFlags adds what a player decides, but for the address.
 func (c *Config) AddFlags(f *pflag.FlagSet) {
-	f.StringVar(&c.Login, "login", "", "`FILE` that keeps who you are (default: one for each cluster, in your own folder); with another one you are somebody else")
-	f.StringVar(&c.Account, "account", "", "`NAME` of your account: asks for its password, once")
-	f.BoolVar(&c.Register, "register", false, "make that account; the guest that you were becomes it, with all that he has won")
-	f.Var((*language)(&c.Language), "lang", "language: en or zh (default: that of the last time, or of the system)")
+	f.StringVar(&c.Login, "login", "", "`FILE` that stores your login (default: one per cluster, in your user directory); use another file to play as another player")
+	f.StringVar(&c.Account, "account", "", "`NAME` of your account; prompts once for its password")
+	f.BoolVar(&c.Register, "register", false, "create the account; your current guest becomes that account and keeps its results")
+	f.Var((*language)(&c.Language), "lang", "language: en or zh (default: the last one used, or the system's)")
 }
 
 // language is the flag for Config.Language.
@@ -68,7 +68,7 @@ func (*language) Type() string { return "string" }
 // Run shows the game on the terminal until the player leaves or ctx ends. The terminal is as before then.
 func Run(ctx context.Context, cfg Config) error {
 	if info, err := os.Stdout.Stat(); err != nil || info.Mode()&os.ModeCharDevice == 0 {
-		return errors.New("play: this needs a terminal to play in")
+		return errors.New("play: an interactive terminal is required")
 	}
 	addr, err := cfg.Addr, error(nil)
 	if cfg.Login == "" {

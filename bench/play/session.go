@@ -85,7 +85,7 @@ func (s *session) remember(change func(*login)) {
 		return
 	}
 	if err := s.login.write(s.file); err != nil {
-		s.log.Warn("the login is not kept", "err", err)
+		s.log.Warn("cannot save the login", "err", err)
 	}
 }
 

@@ -14,7 +14,7 @@ type Poller struct{}
 // Conn is a TCP connection.
 type Conn struct{ net.Conn }
 
-var errSystem = errors.New("poll: this takes Linux")
+var errSystem = errors.New("poll: requires Linux")
 
 func New() (*Poller, error)              { return nil, errSystem }
 func (*Poller) Take(*Conn, func()) error { return errSystem }

@@ -52,18 +52,18 @@ func TestForgeries(t *testing.T) {
 		cheat func(*testing.T, *Record)
 	}{
 		"an earlier version":  {"version 2", func(_ *testing.T, r *Record) { r.Version = 2 }},
-		"another seed":        {"committed to", func(_ *testing.T, r *Record) { r.Seed[5]++ }},
-		"another commitment":  {"committed to", func(_ *testing.T, r *Record) { r.Commitments[0][0]++ }},
+		"another seed":        {"match the commitment", func(_ *testing.T, r *Record) { r.Seed[5]++ }},
+		"another commitment":  {"match the commitment", func(_ *testing.T, r *Record) { r.Commitments[0][0]++ }},
 		"no commitment":       {"0 commitments", func(_ *testing.T, r *Record) { r.Commitments = nil }},
 		"two commitments":     {"2 commitments", func(_ *testing.T, r *Record) { r.Commitments = append(r.Commitments, Hex("again")) }},
-		"of another hand":     {"committed to", func(_ *testing.T, r *Record) { r.Hand++ }},
-		"of another table":    {"committed to", func(_ *testing.T, r *Record) { r.Table++ }},
+		"of another hand":     {"match the commitment", func(_ *testing.T, r *Record) { r.Hand++ }},
+		"of another table":    {"match the commitment", func(_ *testing.T, r *Record) { r.Table++ }},
 		"nonce left out":      {"nonce of seat 2", func(_ *testing.T, r *Record) { r.Nonces[seat] = nil }},
 		"other's nonce":       {"wall", func(_ *testing.T, r *Record) { r.Nonces[0] = []byte("chosen later") }},
-		"a bot's nonce":       {"made of code", func(_ *testing.T, r *Record) { r.Nonces[1] = []byte("tried") }},
+		"a bot's nonce":       {"is a bot", func(_ *testing.T, r *Record) { r.Nonces[1] = []byte("tried") }},
 		"a long nonce":        {"at most 32", func(_ *testing.T, r *Record) { r.Nonces[0] = make([]byte, 33) }},
-		"nonces left out":     {"1 nonces of 4", func(_ *testing.T, r *Record) { r.Nonces = r.Nonces[:1] }},
-		"a fifth nonce":       {"5 nonces of 4", func(_ *testing.T, r *Record) { r.Nonces = append(r.Nonces, nil) }},
+		"nonces left out":     {"1 nonces for 4", func(_ *testing.T, r *Record) { r.Nonces = r.Nonces[:1] }},
+		"a fifth nonce":       {"5 nonces for 4", func(_ *testing.T, r *Record) { r.Nonces = append(r.Nonces, nil) }},
 		"short seed":          {"31 bytes", func(_ *testing.T, r *Record) { r.Seed = r.Seed[:31] }},
 		"a renamed game":      {`game "mahjong2"`, func(_ *testing.T, r *Record) { r.Game = "mahjong2" }},
 		"another game":        {"gomoku", func(_ *testing.T, r *Record) { r.Game = "gomoku" }},
@@ -72,7 +72,7 @@ func TestForgeries(t *testing.T) {
 		"other rules":         {"rules", func(_ *testing.T, r *Record) { r.Rules = json.RawMessage(`{"mode":"whist"}`) }},
 		"another dealer":      {"wall", func(_ *testing.T, r *Record) { r.Dealer = 0 }},
 		"a dealer of nobody":  {"dealer 4", func(_ *testing.T, r *Record) { r.Dealer = 4 }},
-		"nothing told":        {"told 0 events", func(_ *testing.T, r *Record) { r.Told = nil }},
+		"nothing told":        {"received 0 events", func(_ *testing.T, r *Record) { r.Told = nil }},
 		"no event":            {"event 4", func(_ *testing.T, r *Record) { r.Told[3] = Hex{0xff} }},
 		"a tile dealt": {"event 1 was {deal", func(t *testing.T, r *Record) {
 			event(t, r, 0, isDeal, func(e *mahjongpb.Event) { e.GetDeal().Hand[3] = (e.GetDeal().Hand[3] + 1) % 27 })
@@ -94,13 +94,13 @@ func TestForgeries(t *testing.T) {
 		"an own draw": {"draw", func(t *testing.T, r *Record) {
 			event(t, r, 0, isOwnDraw, func(e *mahjongpb.Event) { e.GetDraw().Tile = other(e.GetDraw().GetTile()) })
 		}},
-		"a dropped draw": {"draws were not told", func(t *testing.T, r *Record) { drop(r, event(t, r, 3, isDraw, asItWas)) }},
-		"draws given to another": {"hand of seat 1 does not follow", func(t *testing.T, r *Record) {
+		"a dropped draw": {"draws are missing", func(t *testing.T, r *Record) { drop(r, event(t, r, 3, isDraw, asItWas)) }},
+		"draws given to another": {"hand of seat 1 does not match", func(t *testing.T, r *Record) {
 			event(t, r, 0, func(e *mahjongpb.Event) bool { return isDraw(e) && !isOwnDraw(e) }, func(e *mahjongpb.Event) {
 				e.GetDraw().Seat = (seat + 1 + (e.GetDraw().Seat+1)%2*2) % 4
 			})
 		}},
-		"a discard from nowhere": {"hand of seat 1 does not follow", func(t *testing.T, r *Record) {
+		"a discard from nowhere": {"hand of seat 1 does not match", func(t *testing.T, r *Record) {
 			event(t, r, 2, isDiscard, func(e *mahjongpb.Event) { e.GetDiscard().Tile = other(e.GetDiscard().GetTile()) })
 		}},
 		"another hand shown": {"wall", func(t *testing.T, r *Record) {
@@ -118,7 +118,7 @@ func TestForgeries(t *testing.T) {
 		"other points at the end": {"event 140 was {hand_over", func(t *testing.T, r *Record) {
 			event(t, r, 0, isEnd, func(e *mahjongpb.Event) { e.GetHandOver().End.Scores[0]++ })
 		}},
-		"another void suit": {"cannot follow here", func(t *testing.T, r *Record) {
+		"another void suit": {"not valid at this point", func(t *testing.T, r *Record) {
 			event(t, r, 0, func(e *mahjongpb.Event) bool { return e.GetVoids() != nil }, func(e *mahjongpb.Event) {
 				e.GetVoids().Suits[0] = (e.GetVoids().Suits[0] + 1) % 3
 			})
@@ -128,7 +128,7 @@ func TestForgeries(t *testing.T) {
 				e.GetAnswered().Move.GetSwap().Tiles[0]++
 			})
 		}},
-		"told after the end": {"after the end", func(_ *testing.T, r *Record) { r.Told = append(r.Told, r.Told[len(r.Told)-1]) }},
+		"told after the end": {"after the hand ended", func(_ *testing.T, r *Record) { r.Told = append(r.Told, r.Told[len(r.Told)-1]) }},
 		"a tile hidden at the end": {"wall", func(t *testing.T, r *Record) {
 			event(t, r, 0, isEnd, func(e *mahjongpb.Event) { e.GetHandOver().Hands[1].Tiles = e.GetHandOver().Hands[1].Tiles[1:] })
 		}},

@@ -73,7 +73,7 @@ func newLedger(rules mahjong.Rules, deal *mahjong.Deal) (*ledger, error) {
 
 func (l *ledger) told(e *mahjongpb.Event) error {
 	if l.over {
-		return errors.New("told after the end")
+		return errors.New("event received after the hand ended")
 	}
 	switch b := e.GetBody().(type) {
 	case *mahjongpb.Event_Swapped:
@@ -119,7 +119,7 @@ func (l *ledger) draw(d *mahjongpb.Draw) error {
 	tile := uint32(l.wall[l.drawn].Kind())
 	l.drawn++
 	if d.Tile != nil && *d.Tile != tile {
-		return fmt.Errorf("draw %d was tile %d, but the wall has %d there, or draws were not told", l.drawn-firstDraw, *d.Tile, tile)
+		return fmt.Errorf("draw %d was tile %d, but the wall has %d there, or earlier draws are missing", l.drawn-firstDraw, *d.Tile, tile)
 	}
 	l.excess[d.Seat].add(1, tile)
 	return nil
@@ -157,7 +157,7 @@ func (l *ledger) swaps(seat int) (given [mahjong.Seats]kinds, err error) {
 func (l *ledger) pass(first int, gave kinds, given *[mahjong.Seats]kinds) error {
 	for s := first; ; {
 		if !l.swappable(gave, l.dealt[s]) {
-			return fmt.Errorf("the hand of seat %d does not follow from the wall", s)
+			return fmt.Errorf("the hand of seat %d does not match the wall", s)
 		}
 		given[s] = gave
 		s = (s + l.direction) % mahjong.Seats
@@ -166,7 +166,7 @@ func (l *ledger) pass(first int, gave kinds, given *[mahjong.Seats]kinds) error 
 			continue
 		}
 		if gave != given[s] {
-			return fmt.Errorf("the hand of seat %d does not follow from the wall", s)
+			return fmt.Errorf("the hand of seat %d does not match the wall", s)
 		}
 		return nil
 	}

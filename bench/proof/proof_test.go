@@ -190,7 +190,7 @@ func TestGomoku(t *testing.T) {
 	r := reread(t, played(t))
 	r.Game, r.Rules, r.Seat, r.Told = gomoku.Name, nil, 0, nil
 	r.Players, r.Nonce, r.Nonces = []uint64{5, 6}, Hex("zero"), []Hex{Hex("zero"), nil}
-	if v := r.Check(); v.Problems != nil || v.Wall != nil || !slices.Equal(v.Unproven, []string{"more than the seed: gomoku deals nothing"}) {
+	if v := r.Check(); v.Problems != nil || v.Wall != nil || !slices.Equal(v.Unproven, []string{"anything beyond the seed: gomoku has no deal"}) {
 		t.Errorf("%q, %q", v.Problems, v.Unproven)
 	}
 	r.Told = []Hex{{0xff}}
@@ -203,7 +203,7 @@ func TestGomoku(t *testing.T) {
 func TestUnproven(t *testing.T) {
 	r := reread(t, played(t))
 	r.Told = r.Told[:len(r.Told)-1]
-	if v := r.Check(); v.Problems != nil || !strings.Contains(strings.Join(v.Unproven, "\n"), "not shown at the end") {
+	if v := r.Check(); v.Problems != nil || !strings.Contains(strings.Join(v.Unproven, "\n"), "not revealed at the end") {
 		t.Errorf("%q, %q", v.Problems, v.Unproven)
 	}
 }
@@ -241,7 +241,7 @@ func TestVerify(t *testing.T) {
 	}{
 		{"good", string(good) + "\n\n" + string(good), "2 records checked, 0 are not fair", false},
 		{"damaged", string(good) + "\n{\n", "line 2:", true},
-		{"unfair", strings.Replace(string(good), `"hand":1`, `"hand":2`, 1), "not the one that was committed to", true},
+		{"unfair", strings.Replace(string(good), `"hand":1`, `"hand":2`, 1), "does not match the commitment", true},
 		{"empty", "", "0 records checked", true},
 	} {
 		var out bytes.Buffer

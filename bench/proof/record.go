@@ -71,7 +71,7 @@ type Verdict struct {
 func (r *Record) Check() (v Verdict) {
 	wrong := func(format string, args ...any) { v.Problems = append(v.Problems, fmt.Sprintf(format, args...)) }
 	if r.Version != version {
-		wrong("a record of version %d, and this program reads version %d", r.Version, version)
+		wrong("record version %d is not supported; this program reads version %d", r.Version, version)
 		return v
 	}
 	if len(r.Seed) != fair.SeedLen {
@@ -93,18 +93,18 @@ func (r *Record) Check() (v Verdict) {
 	if len(r.Commitments) != 1 {
 		wrong("%d commitments before the deal, want one", len(r.Commitments))
 	} else if !fair.Check(r.Commitments[0], seed, r.Table, r.Hand) {
-		wrong("the revealed seed is not the one that was committed to")
+		wrong("the revealed seed does not match the commitment")
 	}
 	// With a nonce from nobody, the table could choose the wall once it knows the others'.
 	if len(r.Nonces) != seats {
-		wrong("%d nonces of %d seats", len(r.Nonces), seats)
+		wrong("%d nonces for %d seats", len(r.Nonces), seats)
 		return v
 	}
 	var nonces [][]byte
 	others := false
 	for seat, n := range r.Nonces {
 		if r.Players[seat] == 0 && len(n) > 0 {
-			wrong("seat %d is made of code and has a nonce", seat)
+			wrong("seat %d is a bot but has a nonce", seat)
 		}
 		if len(n) > fair.MaxNonce {
 			wrong("the nonce of seat %d has %d bytes, at most %d", seat, len(n), fair.MaxNonce)
@@ -141,6 +141,6 @@ func (r *Record) Check() (v Verdict) {
 			wrong("event %d: %v", i+1, err)
 		}
 	}
-	v.Unproven = append(v.Unproven, "more than the seed: "+r.Game+" deals nothing")
+	v.Unproven = append(v.Unproven, "anything beyond the seed: "+r.Game+" has no deal")
 	return v
 }

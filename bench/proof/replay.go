@@ -50,7 +50,7 @@ func (r *Record) checkHand(g game.Game, seed [fair.SeedLen]byte, follower game.F
 	}
 	v.Wall = deal.Wall[:]
 	if !l.over {
-		v.Unproven = append(v.Unproven, "more than the own tiles: the hands were not shown at the end")
+		v.Unproven = append(v.Unproven, "anything beyond this seat's tiles: the hands were not revealed at the end")
 		return nil
 	}
 	if p.given, err = l.swaps(r.Seat); err != nil {
@@ -74,7 +74,7 @@ func (p *replay) run() error {
 	for p.at < len(p.told) {
 		step, err := p.next()
 		if err != nil {
-			return fmt.Errorf("event %d, {%v}, cannot follow here: %w", p.at+1, p.events[p.at], err)
+			return fmt.Errorf("event %d, {%v}, is not valid at this point: %w", p.at+1, p.events[p.at], err)
 		}
 		if err := p.compare(step.Events); err != nil {
 			return err
@@ -91,14 +91,14 @@ func (p *replay) compare(events []game.Event) error {
 			continue
 		}
 		if p.at == len(p.told) {
-			return fmt.Errorf("the seat was told %d events, and there were more", p.at)
+			return fmt.Errorf("the seat received %d events, but the replay has more", p.at)
 		}
 		if !bytes.Equal(want, p.told[p.at]) {
 			var told, honest mahjongpb.Event
 			if err := errors.Join(proto.Unmarshal(p.told[p.at], &told), proto.Unmarshal(want, &honest)); err != nil {
 				return err
 			}
-			return fmt.Errorf("event %d was {%v}, but from the wall and the rules follows {%v}", p.at+1, &told, &honest)
+			return fmt.Errorf("event %d was {%v}, but the wall and the rules give {%v}", p.at+1, &told, &honest)
 		}
 		p.at++
 	}
@@ -130,7 +130,7 @@ func (p *replay) next() (game.Step, error) {
 	if p.hand.Hold() > 0 {
 		return p.hand.Release()
 	}
-	return game.Step{}, errors.New("nobody is asked")
+	return game.Step{}, errors.New("no prompt is open")
 }
 
 func (p *replay) move(seat int, m *mahjongpb.Move) (game.Step, error) {

@@ -44,11 +44,11 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	for _, chance := range []float64{c.Delay, c.Reorder, c.Repeat, c.Cut} {
 		if !(chance >= 0 && chance <= 1) {
-			return c, fmt.Errorf("proxy: a chance of %v", chance)
+			return c, fmt.Errorf("proxy: probability %v is out of range", chance)
 		}
 	}
 	if c.MaxHold < 0 || c.Linger < 0 {
-		return c, errors.New("proxy: no time may be below zero")
+		return c, errors.New("proxy: durations must not be negative")
 	}
 	if c.MaxHold == 0 {
 		c.MaxHold = 30 * time.Millisecond

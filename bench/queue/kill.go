@@ -36,7 +36,7 @@ func (b *Bench) leader(ctx context.Context) (leader, error) {
 			return l, nil
 		}
 		if sleep(ctx, pollEvery); ctx.Err() != nil {
-			return leader{}, fmt.Errorf("nobody leads the coordinator: %w", ctx.Err())
+			return leader{}, fmt.Errorf("the coordinator has no leader: %w", ctx.Err())
 		}
 	}
 }
@@ -80,7 +80,7 @@ func (b *Bench) kill(ctx context.Context) (*Kill, error) {
 	}
 	nodes := slices.DeleteFunc(state.Processes, func(p cluster.Process) bool { return p.Role != "node" || !p.Runs() })
 	if len(nodes) < 3 {
-		return nil, fmt.Errorf("the coordinator goes on without a node from 3 nodes on, and %d run", len(nodes))
+		return nil, fmt.Errorf("the coordinator needs at least 3 nodes to survive a kill; %d are running", len(nodes))
 	}
 	k := &Kill{Victim: victim.name, at: b.now()}
 	began := time.Now()

@@ -32,7 +32,7 @@ func (b *Bench) offered(ctx context.Context) error {
 	for range 3 {
 		list := &wirepb.ListReply{}
 		if err := b.players[0].client.Repeat(ctx, "queue.list", 0, &wirepb.ListRequest{}, list); err != nil {
-			return fmt.Errorf("the list of queues: %w", err)
+			return fmt.Errorf("cannot list the queues: %w", err)
 		}
 		free = slices.DeleteFunc(freeKinds(list), func(k kind) bool { return k.hands < b.cfg.MinHands })
 		if len(free) >= b.cfg.Queues {
@@ -41,7 +41,7 @@ func (b *Bench) offered(ctx context.Context) error {
 		sleep(ctx, listEvery)
 	}
 	if len(free) < b.cfg.Queues {
-		return fmt.Errorf("the queue %q has %d kinds of tables for which nobody waits, %d are wanted: see --queues", queueName, len(free), b.cfg.Queues)
+		return fmt.Errorf("queue %q has %d table types with no waiting players, but %d are needed: lower --queues", queueName, len(free), b.cfg.Queues)
 	}
 	// Short rounds, because the tables play on after the run; and at random, so that runs that begin at the same time
 	// seldom meet.

@@ -62,10 +62,10 @@ func (c Config) withDefaults() (Config, error) {
 		return c, err
 	}
 	if c.Kill && c.State == "" {
-		return c, errors.New("queue: only the supervisor of a local cluster kills: --kill needs its state file")
+		return c, errors.New("queue: --kill requires the state file of a local cluster")
 	}
 	if c.Players < 0 || !(c.Cancel >= 0 && c.Cancel <= 1) || !(c.Absent >= 0 && c.Absent <= 1) || c.Duration < 0 || c.Queues < 0 || c.SpawnRate < 0 || !(c.Rate >= 0) || c.Grace < 0 {
-		return c, errors.New("queue: nothing may be below zero, and Cancel and Absent are shares")
+		return c, errors.New("queue: values must not be negative, and --cancel and --absent must be between 0 and 1")
 	}
 	if c.Players == 0 {
 		c.Players = 1000
@@ -258,7 +258,7 @@ func (b *Bench) play(ctx context.Context, s *Summary) error {
 		return err
 	}
 	if ctx.Err() != nil {
-		return fmt.Errorf("not everybody was answered within %v: %w", b.cfg.Grace, ctx.Err())
+		return fmt.Errorf("some players got no reply within %v: %w", b.cfg.Grace, ctx.Err())
 	}
 	return nil
 }

@@ -30,7 +30,7 @@ func TestConfig(t *testing.T) {
 
 func TestNoCluster(t *testing.T) {
 	_, err := New(Config{State: filepath.Join(t.TempDir(), "none.json")})
-	if err == nil || !strings.Contains(err.Error(), "go run ./deploy/local") {
+	if err == nil || !strings.Contains(err.Error(), "deploy/local") {
 		t.Errorf("the error should tell how to start a cluster: %v", err)
 	}
 }

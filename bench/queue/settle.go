@@ -28,7 +28,7 @@ func (b *Bench) settle(ctx context.Context) (stuck int, err error) {
 			o := p.read(ctx)
 			now[p.index] = binding{o.Got, o.Table}
 			if o.Code != wirepb.Code_OK || o.Return == history.Open {
-				return fmt.Errorf("no audit of tickets: the cluster does not say whether player %d waits or sits (%v)", p.id, o)
+				return fmt.Errorf("cannot audit tickets: the cluster did not report whether player %d is queued or seated (%v)", p.id, o)
 			}
 			return nil
 		}); err != nil {
@@ -88,7 +88,7 @@ func (b *Bench) over(ctx context.Context) (map[game.PlayerID][]game.TableID, err
 		}
 		reply := &wirepb.HandsReply{}
 		if err := p.client.Repeat(ctx, "account.hands", 0, &wirepb.HandsRequest{Limit: 100}, reply); err != nil {
-			return fmt.Errorf("the hands of player %d: %w", p.id, err)
+			return fmt.Errorf("cannot read the hands of player %d: %w", p.id, err)
 		}
 		for _, line := range reply.Hands {
 			lists[p.index] = append(lists[p.index], game.TableID(line.Table))

@@ -140,22 +140,22 @@ func name(k history.Kind) string {
 // Print writes the summary as people read it.
 func (s Summary) Print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
-	fmt.Fprintf(w, "\nplayers\t%d, %.0f logins a second (%v)\n", s.Players, s.LoginsPerS, s.LoginMS)
-	fmt.Fprintf(w, "commands\t%d in %.1f s, %.0f a second; %d joins, %.0f a second; %d given up\n",
+	fmt.Fprintf(w, "\nplayers\t%d, %.0f logins/s (%v)\n", s.Players, s.LoginsPerS, s.LoginMS)
+	fmt.Fprintf(w, "commands\t%d in %.1f s, %.0f/s; %d joins, %.0f/s; %d abandoned\n",
 		s.Commands, s.DurationS, s.CommandsPerS, s.Joins, s.JoinsPerS, s.GivenUp)
-	fmt.Fprintf(w, "answer\t%v (closed loop)\n", s.CommandMS)
+	fmt.Fprintf(w, "latency\t%v (closed loop)\n", s.CommandMS)
 	if s.Open != nil {
 		fmt.Fprintf(w, "joins\t%v\n", *s.Open)
 	}
 	fmt.Fprintf(w, "match wait\t%v (from the join)\n", s.MatchWaitMS)
-	fmt.Fprintf(w, "longest gap\t%.1f ms, of answered commands\n", s.LongestGapMS)
+	fmt.Fprintf(w, "longest gap\t%.1f ms (answered commands)\n", s.LongestGapMS)
 	fmt.Fprintf(w, "longest outage\t%v\n", s.Outages)
 	if k := s.Kill; k != nil {
-		fmt.Fprintf(w, "killed\t%s; another led after %.1f ms, longest answer %.1f ms\n", k.Victim, k.LeaderMS, k.GapMS)
+		fmt.Fprintf(w, "killed\t%s; new leader after %.1f ms, maximum latency %.1f ms\n", k.Victim, k.LeaderMS, k.GapMS)
 	}
-	fmt.Fprintf(w, "connections\t%d lost, %d resumed, %d commands sent again\n", s.Disconnects, s.Resumes, s.Resends)
+	fmt.Fprintf(w, "connections\t%d lost, %d resumed, %d commands retried\n", s.Disconnects, s.Resumes, s.Resends)
 	if f := s.Faults; f != nil {
-		fmt.Fprintf(w, "faults\tof %d commands %d delayed, %d reordered, %d repeated, %d cut off\n",
+		fmt.Fprintf(w, "faults\t%d commands: %d delayed, %d reordered, %d duplicated, %d cut off\n",
 			f.Commands, f.Delayed, f.Reordered, f.Repeated, f.Cut)
 	}
 	for _, what := range slices.Sorted(maps.Keys(s.Refusals)) {

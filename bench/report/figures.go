@@ -22,46 +22,46 @@ func always(of func(Summary) float64) func(Summary) (float64, bool) {
 
 // Figures are all of them.
 var Figures = []Figure{
-	{"p50", "ms", "answer to a move, median", false, known(func(s Summary) float64 { return s.MoveLatencyMS.P50 })},
-	{"p90", "ms", "90 % are faster", false, known(func(s Summary) float64 { return s.MoveLatencyMS.P90 })},
-	{"p99", "ms", "99 % are faster", false, known(func(s Summary) float64 { return s.MoveLatencyMS.P99 })},
-	{"p999", "ms", "99.9 % are faster", false, known(func(s Summary) float64 { return s.MoveLatencyMS.P999 })},
-	{"max", "ms", "the slowest", false, known(func(s Summary) float64 { return s.MoveLatencyMS.Max })},
-	{"due_p99", "ms", "99 % are faster, from when a move was due (--rate only)", false, func(s Summary) (float64, bool) {
+	{"p50", "ms", "move latency, median", false, known(func(s Summary) float64 { return s.MoveLatencyMS.P50 })},
+	{"p90", "ms", "move latency, 90th percentile", false, known(func(s Summary) float64 { return s.MoveLatencyMS.P90 })},
+	{"p99", "ms", "move latency, 99th percentile", false, known(func(s Summary) float64 { return s.MoveLatencyMS.P99 })},
+	{"p999", "ms", "move latency, 99.9th percentile", false, known(func(s Summary) float64 { return s.MoveLatencyMS.P999 })},
+	{"max", "ms", "move latency, maximum", false, known(func(s Summary) float64 { return s.MoveLatencyMS.Max })},
+	{"due_p99", "ms", "move latency from the scheduled time, 99th percentile (--rate only)", false, func(s Summary) (float64, bool) {
 		if s.Open == nil {
 			return 0, false
 		}
 		return s.Open.LatencyMS.P99, true
 	}},
-	{"match_wait_p50", "ms", "from joining the queue to the table, median", false, known(func(s Summary) float64 { return s.MatchWaitMS.P50 })},
-	{"match_wait_p99", "ms", "99 % are faster", false, known(func(s Summary) float64 { return s.MatchWaitMS.P99 })},
-	{"longest_gap", "ms", "the longest answer, refusals included", false, always(func(s Summary) float64 { return s.LongestGapMS })},
-	{"longest_outage", "ms", "the longest time in which a player could not act or hear", false, always(func(s Summary) float64 { return s.LongestOutageMS })},
-	{"recovery", "ms", "after an overload, until 90 % of the former moves are made again (chaos only)", false, known(func(s Summary) float64 { return s.RecoveryMS })},
-	{"players_out", "", "players who had such a time of 1 s or more", false, always(func(s Summary) float64 { return float64(s.Outages.Felt) })},
+	{"match_wait_p50", "ms", "time from joining the queue to being seated, median", false, known(func(s Summary) float64 { return s.MatchWaitMS.P50 })},
+	{"match_wait_p99", "ms", "time from joining the queue to being seated, 99th percentile", false, known(func(s Summary) float64 { return s.MatchWaitMS.P99 })},
+	{"longest_gap", "ms", "longest wait for a reply, including rejections", false, always(func(s Summary) float64 { return s.LongestGapMS })},
+	{"longest_outage", "ms", "longest time a player could not act or receive events", false, always(func(s Summary) float64 { return s.LongestOutageMS })},
+	{"recovery", "ms", "time after an overload to regain 90 % of the earlier move rate (chaos only)", false, known(func(s Summary) float64 { return s.RecoveryMS })},
+	{"players_out", "", "players with an outage of 1 s or more", false, always(func(s Summary) float64 { return float64(s.Outages.Felt) })},
 	{"moves", "", "acknowledged moves", true, always(func(s Summary) float64 { return float64(s.MovesAcked) })},
-	{"moves_per_second", "", "the same, a second", true, always(func(s Summary) float64 { return s.MovesPerS })},
+	{"moves_per_second", "", "acknowledged moves per second", true, always(func(s Summary) float64 { return s.MovesPerS })},
 	{"hands", "", "finished hands", true, always(func(s Summary) float64 { return float64(s.HandsFinished) })},
 	{"disconnects", "", "lost connections", false, always(func(s Summary) float64 { return float64(s.Disconnects) })},
-	{"elections", "", "new leaders of a group", false, func(s Summary) (float64, bool) {
+	{"elections", "", "leader elections", false, func(s Summary) (float64, bool) {
 		if s.Elections == nil {
 			return 0, false
 		}
 		return float64(*s.Elections), true
 	}},
-	{"refused", "", "calls that were refused", false, always(func(s Summary) float64 {
+	{"refused", "", "rejected calls", false, always(func(s Summary) float64 {
 		n := 0
 		for _, of := range s.Errors {
 			n += of
 		}
 		return float64(n)
 	})},
-	{"cpu_gateways", "µs", "processor time of gateways, a move", false, known(func(s Summary) float64 { return s.CPUPerMove.Gateway })},
-	{"cpu_nodes", "µs", "processor time of nodes, a move", false, known(func(s Summary) float64 { return s.CPUPerMove.Nodes })},
-	{"memory_gateways", "MB", "the most that gateways had together", false, known(func(s Summary) float64 {
+	{"cpu_gateways", "µs", "gateway CPU time per move", false, known(func(s Summary) float64 { return s.CPUPerMove.Gateway })},
+	{"cpu_nodes", "µs", "node CPU time per move", false, known(func(s Summary) float64 { return s.CPUPerMove.Nodes })},
+	{"memory_gateways", "MB", "peak total memory of the gateways", false, known(func(s Summary) float64 {
 		return most(s.Timeline, func(p Point) float64 { return p.GatewayMB })
 	})},
-	{"memory_nodes", "MB", "the most that nodes had together", false, known(func(s Summary) float64 {
+	{"memory_nodes", "MB", "peak total memory of the nodes", false, known(func(s Summary) float64 {
 		return most(s.Timeline, func(p Point) float64 { return p.NodesMB })
 	})},
 }
@@ -115,7 +115,7 @@ func figure(name string) (Figure, error) {
 	for i, f := range Figures {
 		names[i] = f.Name
 	}
-	return Figure{}, fmt.Errorf("there is no figure %q, but %s", name, strings.Join(names, ", "))
+	return Figure{}, fmt.Errorf("unknown figure %q: want one of %s", name, strings.Join(names, ", "))
 }
 
 // show is a value with its unit.

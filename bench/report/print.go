@@ -19,27 +19,27 @@ func (s Summary) Print(out io.Writer) error {
 	}
 	fmt.Fprintf(w, "\nplayers\t%d for %.1f s\n", s.Players, s.DurationS)
 	fmt.Fprintf(w, "hands\t%d finished, %d unfinished\n", s.HandsFinished, s.HandsUnfinished)
-	fmt.Fprintf(w, "moves\t%d acknowledged, %.0f a second\n", s.MovesAcked, s.MovesPerS)
+	fmt.Fprintf(w, "moves\t%d acknowledged, %.0f/s\n", s.MovesAcked, s.MovesPerS)
 	fmt.Fprintf(w, "move latency\t%v (%s)\n", s.MoveLatencyMS, loop)
 	if s.Open != nil {
-		fmt.Fprintf(w, "at the rate\t%v\n", *s.Open)
+		fmt.Fprintf(w, "scheduled\t%v\n", *s.Open)
 	}
 	fmt.Fprintf(w, "match wait\t%v (closed loop)\n", s.MatchWaitMS)
-	fmt.Fprintf(w, "longest gap\t%.1f ms, of answered moves\n", s.LongestGapMS)
+	fmt.Fprintf(w, "longest gap\t%.1f ms (answered moves)\n", s.LongestGapMS)
 	fmt.Fprintf(w, "longest outage\t%v\n", s.Outages)
 	connections := fmt.Sprintf("%d lost, %d resumed", s.Disconnects, s.Resumes)
 	if s.Diverted > 0 {
-		connections += fmt.Sprintf("; %d were sent on by a gateway that was cut off", s.Diverted)
+		connections += fmt.Sprintf("; %d redirected by an isolated gateway", s.Diverted)
 	}
 	if s.Departures > 0 {
-		connections += fmt.Sprintf("; %d changed gateways as planned", s.Departures)
+		connections += fmt.Sprintf("; %d migrated gracefully", s.Departures)
 	}
 	fmt.Fprintf(w, "connections\t%s\n", connections)
 	for _, cause := range slices.Sorted(maps.Keys(s.LostBy)) {
 		fmt.Fprintf(w, "lost\t%d by %s\n", s.LostBy[cause], cause)
 	}
 	if n := s.Notices; n != (Notices{}) {
-		fmt.Fprintf(w, "told\t%d that nobody runs their table, %d that it passes to another node\n", n.Waiting, n.Moving)
+		fmt.Fprintf(w, "notices\t%d table has no leader, %d table is moving to another node\n", n.Waiting, n.Moving)
 	}
 	if s.Elections != nil {
 		fmt.Fprintf(w, "elections\t%d\n", *s.Elections)
@@ -51,7 +51,7 @@ func (s Summary) Print(out io.Writer) error {
 		fmt.Fprintf(w, "unreachable\t%d prompts timed out while their players could not answer\n", s.PromptsUnreachable)
 	}
 	c := s.CPUPerMove
-	fmt.Fprintf(w, "CPU a move\tgateway %s, nodes %s, swarm %s\n", Spent(c.Gateway), Spent(c.Nodes), Spent(c.Swarm))
+	fmt.Fprintf(w, "CPU per move\tgateway %s, nodes %s, swarm %s\n", Spent(c.Gateway), Spent(c.Nodes), Spent(c.Swarm))
 	for _, what := range s.NotAudited {
 		fmt.Fprintf(w, "not audited\t%s\n", what)
 	}
@@ -75,7 +75,7 @@ func (a Audit) String() string {
 		what string
 	}{
 		{a.LostMoves, "moves lost"},
-		{a.DuplicateMoves, "moves doubled"},
+		{a.DuplicateMoves, "moves duplicated"},
 		{a.MovesOutOfOrder, "moves out of order"},
 		{a.HandsUnfinished, "hands unfinished"},
 		{a.HandsUnsettled, "hands unsettled"},

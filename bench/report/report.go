@@ -72,12 +72,12 @@ type OpenLoop struct {
 
 // String is the latency and what it leaves out.
 func (o OpenLoop) String() string {
-	text := fmt.Sprintf("%v (open loop, from the intended time, %g a second)", o.LatencyMS, o.Rate)
+	text := fmt.Sprintf("%v (open loop, from the scheduled time, %g/s)", o.LatencyMS, o.Rate)
 	if o.Early > 0 {
 		text += fmt.Sprintf("; %d early", o.Early)
 	}
 	if o.Missing > 0 {
-		text += fmt.Sprintf("; %d MORE WERE DUE: nobody could make them", o.Missing)
+		text += fmt.Sprintf("; %d SCHEDULED MOVES MISSED: no player was free to make them", o.Missing)
 	}
 	return text
 }

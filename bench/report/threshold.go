@@ -38,7 +38,7 @@ func ParseThresholds(texts []string, ratios bool) (all []Threshold, err error) {
 			return nil, fmt.Errorf("threshold %q: %w", text, err)
 		}
 		if t.bound, err = strconv.ParseFloat(parts[3], 64); err != nil {
-			return nil, fmt.Errorf("threshold %q: %q is no number", text, parts[3])
+			return nil, fmt.Errorf("threshold %q: %q is not a number", text, parts[3])
 		}
 		unit := t.figure.Unit
 		if ratios {
@@ -47,7 +47,7 @@ func ParseThresholds(texts []string, ratios bool) (all []Threshold, err error) {
 		factor, ok := inUnits[unit][parts[4]]
 		switch {
 		case !ok && ratios:
-			return nil, fmt.Errorf("threshold %q: a ratio has no unit; 1.1 is a tenth more", text)
+			return nil, fmt.Errorf("threshold %q: a ratio has no unit; write 1.1 for 10 %% more", text)
 		case !ok:
 			return nil, fmt.Errorf("threshold %q: %s is not measured in %s", text, t.figure.Name, parts[4])
 		}
@@ -78,9 +78,9 @@ func CheckThresholds(all []Threshold, measured map[string]float64) error {
 		v, known := measured[t.figure.Name]
 		switch {
 		case !known:
-			broken = errors.Join(broken, fmt.Errorf("threshold %s: nobody has measured that", t.text))
+			broken = errors.Join(broken, fmt.Errorf("threshold %s: this run did not measure that figure", t.text))
 		case !t.holds(v):
-			broken = errors.Join(broken, fmt.Errorf("threshold %s: it is %s", t.text, t.figure.show(v)))
+			broken = errors.Join(broken, fmt.Errorf("threshold %s not met: measured %s", t.text, t.figure.show(v)))
 		}
 	}
 	return broken

@@ -12,12 +12,12 @@ func TestThresholds(t *testing.T) {
 	for text, want := range map[string]string{
 		"p99<50ms":             "",
 		" p99 <= 0.049 s ":     "",
-		"p99<49":               "threshold p99<49: it is 49 ms",
+		"p99<49":               "threshold p99<49 not met: measured 49 ms",
 		"disconnects=0":        "",
-		"disconnects>0":        "it is 0",
-		"moves_per_second>200": "it is 200",
-		"cpu_nodes<1":          "nobody has measured that",
-		"due_p99<1s":           "nobody has measured that",
+		"disconnects>0":        "measured 0",
+		"moves_per_second>200": "measured 200",
+		"cpu_nodes<1":          "did not measure that figure",
+		"due_p99<1s":           "did not measure that figure",
 	} {
 		all, err := ParseThresholds([]string{text}, false)
 		if err != nil {
@@ -32,10 +32,10 @@ func TestThresholds(t *testing.T) {
 
 func TestBadThresholds(t *testing.T) {
 	for text, want := range map[string]string{
-		"p98<50ms":        `no figure "p98", but p50, p90`,
+		"p98<50ms":        `unknown figure "p98": want one of p50, p90`,
 		"p99 50ms":        "want a figure",
 		"p99<":            "want a figure",
-		"p99<1.2.3":       "no number",
+		"p99<1.2.3":       "not a number",
 		"disconnects<1ms": "not measured in ms",
 		"p99<5MB":         "not measured in MB",
 		"":                "want a figure",
@@ -58,7 +58,7 @@ func TestCompare(t *testing.T) {
 	}
 	var out strings.Builder
 	err = Compare(&out, []Measured{{"before", a}, {"after", b}, {"same", maps.Clone(a)}}, thresholds)
-	if err == nil || err.Error() != "after: threshold p50<1.4: it is 1.50\nafter: threshold disconnects<=1: it is +Inf" {
+	if err == nil || err.Error() != "after: threshold p50<1.4 not met: measured 1.50\nafter: threshold disconnects<=1 not met: measured +Inf" {
 		t.Errorf("%v", err)
 	}
 	lines := make(map[string][]string)

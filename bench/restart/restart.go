@@ -175,7 +175,7 @@ func look(ctx context.Context, client *cluster.Client, name string) (p Process, 
 	}
 	at := slices.IndexFunc(state.Processes, func(p cluster.Process) bool { return p.Name == name })
 	if at < 0 {
-		return p, fmt.Errorf("there is no %s", name)
+		return p, fmt.Errorf("%s not found", name)
 	}
 	var said struct {
 		Process status.Process `json:"process"`
@@ -192,8 +192,8 @@ func look(ctx context.Context, client *cluster.Client, name string) (p Process, 
 func (r Result) Print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
 	fmt.Fprintf(w, "clients\t%d, 0 closed\n", r.Connections)
-	fmt.Fprintf(w, "messages\t%d, %d lost, 0 doubled\n", r.RoundTrips, r.Unanswered)
-	fmt.Fprintf(w, "longest wait\t%.1f ms, in a quiet time before %.1f\n", r.MaxMS, r.QuietMaxMS)
+	fmt.Fprintf(w, "messages\t%d, %d lost, 0 duplicated\n", r.RoundTrips, r.Unanswered)
+	fmt.Fprintf(w, "longest wait\t%.1f ms (baseline %.1f)\n", r.MaxMS, r.QuietMaxMS)
 	var took []string
 	for _, ms := range r.TookMS {
 		took = append(took, fmt.Sprintf("%.0f", ms))

@@ -58,7 +58,7 @@ func Print(w io.Writer, cfg Config) error {
 	overrides := []byte(cfg.Overrides)
 	switch {
 	case cfg.Preset != "" && cfg.Overrides != "":
-		return errors.New("a preset and options of one's own exclude each other")
+		return errors.New("--preset and --rules cannot be combined")
 	case cfg.Preset != "":
 		if overrides, err = preset(c, cfg.Preset); err != nil {
 			return err
@@ -86,7 +86,7 @@ func preset(c game.Catalogue, name string) ([]byte, error) {
 		names = append(names, p.Name)
 	}
 	if len(names) == 0 {
-		return nil, fmt.Errorf("preset %q: the game has none", name)
+		return nil, fmt.Errorf("preset %q: this game has no presets", name)
 	}
 	return nil, fmt.Errorf("preset %q: want %s", name, strings.Join(names, ", "))
 }

@@ -73,8 +73,8 @@ func TestPrint(t *testing.T) {
 		{rules.Config{Game: "gomoku", Overrides: `{"komi":6}`}, `option "komi": there is no such option`},
 		{rules.Config{Game: "go"}, `game "go": want mahjong or gomoku`},
 		{rules.Config{Game: "mahjong", Preset: "x"}, `preset "x": want xuezhan, xueliu, sbr`},
-		{rules.Config{Game: "gomoku", Preset: "x"}, `preset "x": the game has none`},
-		{rules.Config{Game: "mahjong", Preset: "sbr", Overrides: "{}"}, "exclude each other"},
+		{rules.Config{Game: "gomoku", Preset: "x"}, `preset "x": this game has no presets`},
+		{rules.Config{Game: "mahjong", Preset: "sbr", Overrides: "{}"}, "cannot be combined"},
 	} {
 		out, err := printed(c.cfg)
 		if err == nil || !strings.Contains(err.Error(), c.want) || out != "" {

@@ -58,7 +58,7 @@ func (s *Scale) kill(ctx, moving context.Context) (name string, err error) {
 			}
 		}
 		if err != nil { // it has just left, or nobody leads now
-			s.cfg.Logger.Info("nobody was killed yet", "node", name, "err", err)
+			s.cfg.Logger.Info("no node has been killed yet", "node", name, "err", err)
 		}
 		if over && err == nil {
 			return "", nil

@@ -9,8 +9,8 @@ import (
 )
 
 // Header stands above the lines of steps.
-const Header = `                           longest gap and outage, ms               CPU a move, µs      max/mean of the nodes
-nodes   moved s  at rest s  during the step  quiet as long  moves/s  nodes  gateway    tables  replicas  leaders`
+const Header = `                           longest gap and outage, ms               CPU per move, µs    max/mean of the nodes
+nodes   moved s  settled s  during the step   quiet period  moves/s  nodes  gateway    tables  replicas  leaders`
 
 // String is a line under Header.
 func (s Step) String() string {
@@ -26,7 +26,7 @@ func (s Step) String() string {
 		line += "  " + s.Killed + " was killed"
 	}
 	if s.Elections > 0 {
-		line += fmt.Sprintf("  elections in the quiet time: %d", s.Elections)
+		line += fmt.Sprintf("  elections in the quiet period: %d", s.Elections)
 	}
 	return line
 }
@@ -41,7 +41,7 @@ func (r Result) Print(out io.Writer) error {
 	for _, s := range r.Steps {
 		held[s.To] = append(held[s.To], s.Usage)
 	}
-	fmt.Fprintln(out, "\nthe most that a node held:")
+	fmt.Fprintln(out, "\npeak usage of a node:")
 	for _, n := range slices.Sorted(maps.Keys(held)) {
 		times := held[n]
 		fmt.Fprintf(out, "%2d nodes         %v\n", n, times[0])
@@ -49,7 +49,7 @@ func (r Result) Print(out io.Writer) error {
 			fmt.Fprintf(out, "  midway         %v\n", times[len(times)/2])
 		}
 		if len(times) > 1 {
-			fmt.Fprintf(out, "  the last time  %v\n", times[len(times)-1])
+			fmt.Fprintf(out, "  last time      %v\n", times[len(times)-1])
 		}
 	}
 	return r.Swarm.Print(out)

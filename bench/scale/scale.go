@@ -59,14 +59,14 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	for _, n := range c.Plan {
 		if n < 1 || n > cluster.MaxNodes {
-			return c, fmt.Errorf("scale: %d nodes: 1 to %d can run here", n, cluster.MaxNodes)
+			return c, fmt.Errorf("scale: %d nodes: a local cluster supports 1 to %d", n, cluster.MaxNodes)
 		}
 	}
 	if err := c.Kill.check(); err != nil {
 		return c, err
 	}
 	if c.For < 0 || c.Players < 0 || c.Pace < 0 || c.Heal < 0 {
-		return c, errors.New("scale: nothing may be below zero")
+		return c, errors.New("scale: values must not be negative")
 	}
 	if c.Players == 0 {
 		c.Players = 120
@@ -159,7 +159,7 @@ func (s *Scale) Run(ctx context.Context) (r Result, err error) {
 	}
 	steps, err := s.steps(ctx)
 	if err != nil {
-		s.cfg.Logger.Error("no more steps", "err", err) // what was played until then is judged all the same
+		s.cfg.Logger.Error("scaling stopped early", "err", err) // what was played until then is judged all the same
 	}
 	s.swarm.Stop()
 	if failed := <-played; failed != nil {

@@ -84,7 +84,7 @@ func TestPrint(t *testing.T) {
 	if line := steps[1].String(); !strings.HasPrefix(line, "3 → 5 ") || !strings.Contains(line, "123   456") || !strings.Contains(line, "node-4 was killed") {
 		t.Errorf("%q", line)
 	}
-	if line := steps[3].String(); !strings.Contains(line, " 6/4.0 ") || !strings.HasSuffix(line, "quiet time: 2") {
+	if line := steps[3].String(); !strings.Contains(line, " 6/4.0 ") || !strings.HasSuffix(line, "quiet period: 2") {
 		t.Errorf("%q", line)
 	}
 	var out strings.Builder

@@ -175,7 +175,7 @@ func (s *Scale) insist(ctx context.Context, do func() error) error {
 		if err == nil || s.cfg.Kill == "" {
 			return err
 		}
-		s.cfg.Logger.Warn("begun again", "err", err)
+		s.cfg.Logger.Warn("restarting the step", "err", err)
 		if sleep(ctx, pollEvery) != nil {
 			return err
 		}
@@ -202,7 +202,7 @@ func (s *Scale) playedOut(ctx context.Context) error {
 			return nil
 		}
 		if err := sleep(ctx, pollEvery); err != nil {
-			return fmt.Errorf("tables of a shard that is to end are still played, or a lead is not handed over: %w", err)
+			return fmt.Errorf("a retiring shard still has running tables, or a leadership transfer is pending: %w", err)
 		}
 	}
 }

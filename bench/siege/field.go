@@ -38,8 +38,8 @@ func survey(ctx context.Context, cfg Config) (*field, error) {
 		return nil, err
 	}
 	f := &field{places: make(map[string][]string), pages: make(map[string][]string), token: cfg.StatusToken, missing: map[string]string{
-		inner: "only a state file tells where it is", registry: "only a state file tells where it is", page: "no status page is known",
-		admin: "only a state file tells where it is",
+		inner: "its address is known only from a state file", registry: "its address is known only from a state file", page: "no status endpoint is known",
+		admin: "its address is known only from a state file",
 	}}
 	add := func(door, addr string) error {
 		found, err := net.ResolveTCPAddr("tcp", addr)
@@ -47,7 +47,7 @@ func survey(ctx context.Context, cfg Config) (*field, error) {
 			return fmt.Errorf("siege: %w", err)
 		}
 		if !found.IP.IsLoopback() {
-			return fmt.Errorf("siege: %s is not of this machine, and nobody else is attacked", addr)
+			return fmt.Errorf("siege: %s is not a local address; only this machine can be targeted", addr)
 		}
 		f.places[door] = append(f.places[door], found.String())
 		return nil
@@ -106,7 +106,7 @@ func survey(ctx context.Context, cfg Config) (*field, error) {
 		delete(f.places, inner)
 		f.missing[inner] = "the cluster runs without certificates"
 	}
-	f.missing[registry] = "it is not the embedded one"
+	f.missing[registry] = "the cluster does not use the embedded registry"
 	return f, err
 }
 

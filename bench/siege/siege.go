@@ -45,7 +45,7 @@ type Config struct {
 
 func (c Config) withDefaults() (Config, error) {
 	if c.Players < 0 || c.Size < 0 || c.Calm < 0 || c.Least < 0 || c.Patience < 0 {
-		return c, errors.New("siege: nothing may be below zero")
+		return c, errors.New("siege: values must not be negative")
 	}
 	setDefault(&c.Players, 40)
 	setDefault(&c.Size, 50)
@@ -200,13 +200,13 @@ func (f *field) try(ctx context.Context, cfg Config, t trial, addr string, befor
 		return r, fmt.Errorf("siege: %s: %w", t.name(), err)
 	}
 	if !met(r.Seen) {
-		r.Broken = append(r.Broken, "it was not refused as expected")
+		r.Broken = append(r.Broken, "not rejected as expected")
 	}
 	if t.barred && r.Seen.Answered > 0 {
-		r.Broken = append(r.Broken, fmt.Sprintf("%d were let in", r.Seen.Answered))
+		r.Broken = append(r.Broken, fmt.Sprintf("%d were admitted", r.Seen.Answered))
 	}
 	if r.Seen.Stolen > 0 {
-		r.Broken = append(r.Broken, fmt.Sprintf("%d answers gave him what is another player's", r.Seen.Stolen))
+		r.Broken = append(r.Broken, fmt.Sprintf("%d replies exposed another player's data", r.Seen.Stolen))
 	}
 	if r.Seen.Caught > 0 {
 		r.Broken = append(r.Broken, fmt.Sprintf("%d connections came to the attacker", r.Seen.Caught))

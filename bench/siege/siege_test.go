@@ -51,10 +51,10 @@ func careless(t *testing.T) string {
 // TestCarelessDoors: what an attack does to a door without any defence is found.
 func TestCarelessDoors(t *testing.T) {
 	for name, want := range map[string]string{
-		"client/silent":    "not refused as expected",
-		"status/tokenless": "were let in",
-		"admin/cross-site": "were let in",
-		"registry/entries": "were let in",
+		"client/silent":    "not rejected as expected",
+		"status/tokenless": "were admitted",
+		"admin/cross-site": "were admitted",
+		"registry/entries": "were admitted",
 	} {
 		t.Run(name, func(t *testing.T) {
 			trials, err := choose([]string{name})
@@ -136,7 +136,7 @@ func TestFacts(t *testing.T) {
 }
 
 func TestOnlyThisMachine(t *testing.T) {
-	if _, err := Run(t.Context(), Config{Addr: "192.0.2.1:7700"}); err == nil || !strings.Contains(err.Error(), "not of this machine") {
+	if _, err := Run(t.Context(), Config{Addr: "192.0.2.1:7700"}); err == nil || !strings.Contains(err.Error(), "not a local address") {
 		t.Error(err)
 	}
 }

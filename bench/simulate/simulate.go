@@ -42,6 +42,7 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
+	"teahouse/pkg/invocation"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
 )
@@ -63,7 +64,7 @@ type Result struct {
 
 // Command is the command that repeats the run.
 func (r Result) Command() string {
-	return fmt.Sprintf("go run ./bench simulate --seed %d --trace", r.Seed)
+	return fmt.Sprintf("%s simulate --seed %d --trace", invocation.Bench(), r.Seed)
 }
 
 // patience is how long a run may take after the last fault.

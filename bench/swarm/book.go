@@ -102,7 +102,7 @@ func (b *book) audit(ctx context.Context, c *chapter) {
 	defer b.mu.Unlock()
 	if s, ok := b.samples[c.id]; ok && err == nil && !bytes.Equal(s.archive, hands[s.hand].Archive) {
 		r.EventsWrong++
-		r.Notes = append(r.Notes, fmt.Sprintf("table %v hand %d: archive.hand gave another archive than the database", c.id, s.hand))
+		r.Notes = append(r.Notes, fmt.Sprintf("table %v hand %d: archive.hand returned an archive that differs from the database", c.id, s.hand))
 	}
 	delete(b.samples, c.id)
 	b.result.Add(r)

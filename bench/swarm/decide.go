@@ -22,7 +22,7 @@ func decide(name string, r *rand.Rand, view *engine.View, prompt []byte) ([]byte
 	case gomoku.Name:
 		return view.Think(prompt, game.Middle)
 	}
-	return nil, fmt.Errorf("swarm: nobody here plays %q", name)
+	return nil, fmt.Errorf("swarm: no simulated player for game %q", name)
 }
 
 // games are those that players of the swarm know.
@@ -58,12 +58,12 @@ func decideMahjong(r *rand.Rand, view, prompt []byte) ([]byte, error) {
 	}
 	for _, k := range p.GetDiscard() {
 		if k >= mahjong.NumKinds { // those of a view are looked at by who keeps it
-			return nil, fmt.Errorf("swarm: prompt: %d is no kind of tile", k)
+			return nil, fmt.Errorf("swarm: prompt: %d is not a tile kind", k)
 		}
 	}
 	move := choose(r, v.GetHand(), &p)
 	if move == nil {
-		return nil, fmt.Errorf("swarm: prompt: %v asks nothing that can be answered", p.GetKind())
+		return nil, fmt.Errorf("swarm: prompt: %v has no valid answer", p.GetKind())
 	}
 	return proto.Marshal(move)
 }

@@ -60,13 +60,13 @@ func clusterID(ctx context.Context, t target.Target, store *gormstore.Store) (st
 		if !t.Visible() {
 			birth, err := store.Born(ctx)
 			if err != nil {
-				return "", fmt.Errorf("the database at --db is not that of a cluster: %w", err)
+				return "", fmt.Errorf("--db does not point to a Teahouse database: %w", err)
 			}
 			return birth.Cluster, nil
 		}
 		select {
 		case <-ctx.Done():
-			return "", errors.New("no node tells the cluster's id")
+			return "", errors.New("no node reported the cluster ID")
 		case <-tick.C:
 		}
 	}

@@ -256,24 +256,24 @@ func watchProcesses(to *report.Recorder) func([]target.Look) {
 			case p == nil:
 				known[l.Name] = &process{key: l.Key, stopped: l.Stopped}
 				if !first {
-					to.Mark(now, report.Back, l.Name+" has come")
+					to.Mark(now, report.Back, l.Name+" joined")
 				}
 				continue
 			case p.gone:
-				to.Mark(now, report.Back, l.Name+" runs again")
+				to.Mark(now, report.Back, l.Name+" is up again")
 			case p.key != l.Key:
-				to.Mark(before, report.Fault, l.Name+" is another process now")
+				to.Mark(before, report.Fault, l.Name+" restarted")
 			case l.Stopped && !p.stopped:
-				to.Mark(before, report.Fault, l.Name+" stands still")
+				to.Mark(before, report.Fault, l.Name+" stalled")
 			case !l.Stopped && p.stopped:
-				to.Mark(now, report.Back, l.Name+" goes on")
+				to.Mark(now, report.Back, l.Name+" resumed")
 			}
 			*p = process{key: l.Key, stopped: l.Stopped}
 		}
 		for _, name := range slices.Sorted(maps.Keys(known)) {
 			if p := known[name]; !here[name] && !p.gone {
 				p.gone = true
-				to.Mark(before, report.Fault, name+" has gone")
+				to.Mark(before, report.Fault, name+" is down")
 			}
 		}
 	}

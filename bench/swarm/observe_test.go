@@ -30,8 +30,8 @@ func TestWatchProcesses(t *testing.T) {
 	}
 	slices.Sort(got) // several have the same time
 	want := []string{
-		"back: node-1 goes on", "back: node-2 runs again", "back: node-3 has come",
-		"fault: node-1 stands still", "fault: node-2 has gone", "fault: node-2 is another process now",
+		"back: node-1 resumed", "back: node-2 is up again", "back: node-3 joined",
+		"fault: node-1 stalled", "fault: node-2 is down", "fault: node-2 restarted",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("%q", got)

@@ -22,12 +22,12 @@ func (s *Swarm) offered(ctx context.Context, c *client.Client) error {
 		for i, m := range q.Modes {
 			if q.Name == s.cfg.Queue && (m.Name == s.cfg.Mode || s.cfg.Mode == "" && i == 0) {
 				if !slices.Contains(q.Hands, s.cfg.Hands) {
-					return fmt.Errorf("queue %s offers rounds of %v hands, not of %d: use --hands", q.Name, q.Hands, s.cfg.Hands)
+					return fmt.Errorf("queue %s offers rounds of %v hands, not %d: use --hands", q.Name, q.Hands, s.cfg.Hands)
 				}
 				return nil
 			}
 			names = append(names, q.Name+"/"+m.Name)
 		}
 	}
-	return fmt.Errorf("nobody plays %s/%s here, but %s", s.cfg.Queue, s.cfg.Mode, strings.Join(names, ", "))
+	return fmt.Errorf("this cluster does not offer %s/%s; it offers %s", s.cfg.Queue, s.cfg.Mode, strings.Join(names, ", "))
 }

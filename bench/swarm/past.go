@@ -35,10 +35,10 @@ func (p *past) holds(table game.TableID) bool {
 func (p *player) notice(push *wirepb.Push) {
 	n := &wirepb.Notice{}
 	if err := proto.Unmarshal(push.Payload, n); err != nil {
-		p.s.book.stray("player %d: a hint that is none: %v", p.id, err)
+		p.s.book.stray("player %d: invalid hint: %v", p.id, err)
 		return
 	}
 	if m := n.GetMatched(); m != nil && p.past.holds(game.TableID(m.Table)) {
-		p.s.book.stray("player %d is called to table %v, which it has left", p.id, game.TableID(m.Table))
+		p.s.book.stray("player %d was called to table %v after leaving it", p.id, game.TableID(m.Table))
 	}
 }

@@ -119,7 +119,7 @@ func (p *player) received(e *wirepb.Envelope) {
 				p.watch.do(func(k *outage.Keeper) { k.Late(since, now) })
 			}
 		} else {
-			p.s.book.stray("player %d: %v of table %v, where it does not sit", p.id, b.Push.Kind, game.TableID(b.Push.Table))
+			p.s.book.stray("player %d: received %v for table %v without a seat there", p.id, b.Push.Kind, game.TableID(b.Push.Table))
 		}
 	case *wirepb.Envelope_Welcome:
 		name, _, _ := strings.Cut(b.Welcome.Gateway, "/") // and which of its processes

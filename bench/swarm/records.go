@@ -50,7 +50,7 @@ const askTimeout = 20 * time.Second
 func (a asked) take(ctx context.Context, table game.TableID, player game.PlayerID) (map[uint32]audit.Hand, error) {
 	c := a.s.clientOf(player)
 	if c == nil {
-		return nil, fmt.Errorf("player %d is none of ours", player)
+		return nil, fmt.Errorf("player %d is not part of this swarm", player)
 	}
 	hands := make(map[uint32]audit.Hand)
 	for hand := uint32(1); ; hand++ {

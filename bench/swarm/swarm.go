@@ -158,7 +158,7 @@ func (s *Swarm) Run(ctx context.Context) (report.Summary, error) {
 func (s *Swarm) play(ctx context.Context) (played time.Duration) {
 	if s.cfg.Profile != nil {
 		if err := pprof.StartCPUProfile(s.cfg.Profile); err != nil {
-			s.cfg.Logger.Warn("no profile", "err", err)
+			s.cfg.Logger.Warn("cannot write the CPU profile", "err", err)
 		}
 	}
 	s.cpu.begin()
@@ -275,7 +275,7 @@ func (s *Swarm) forget(now time.Time) {
 // login brings everybody in.
 func (s *Swarm) login(ctx context.Context) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, s.cfg.LoginTimeout,
-		fmt.Errorf("not everybody could log in within %v", s.cfg.LoginTimeout))
+		fmt.Errorf("some players could not log in within %v", s.cfg.LoginTimeout))
 	defer cancel()
 	// Ended is a reason to give up too: somebody pressed Ctrl-C.
 	ctx, giveUp := context.WithCancelCause(ctx)
@@ -283,7 +283,7 @@ func (s *Swarm) login(ctx context.Context) error {
 	go func() {
 		select {
 		case <-s.ended:
-			giveUp(errors.New("stopped before the play began"))
+			giveUp(errors.New("stopped before the run started"))
 		case <-ctx.Done():
 		}
 	}()
@@ -389,7 +389,7 @@ func (c Config) withDefaults() (Config, error) {
 		return c, err
 	}
 	if c.Players < 0 || c.Duration < 0 || c.Pace < 0 || !(c.Rate >= 0) || c.SpawnRate < 0 || c.Grace < 0 || c.LoginTimeout < 0 || c.Memory < 0 || c.Auditors < 0 {
-		return c, errors.New("swarm: nothing may be below zero")
+		return c, errors.New("swarm: values must not be negative")
 	}
 	if c.Queue == "" {
 		c.Queue = "bench"

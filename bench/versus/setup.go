@@ -174,9 +174,9 @@ func awaitListener(ctx context.Context, p *child.Process, addr string) error {
 		select {
 		case <-tick.C:
 		case <-p.Ended():
-			return errors.Join(errors.New("it has ended"), p.Failure())
+			return errors.Join(errors.New("the process exited"), p.Failure())
 		case <-ctx.Done():
-			return fmt.Errorf("nobody listens at %s (%w)%s", addr, ctx.Err(), p.LastWords())
+			return fmt.Errorf("nothing is listening on %s (%w)%s", addr, ctx.Err(), p.LastWords())
 		}
 	}
 }
@@ -225,7 +225,7 @@ func nginx(dir, listen, to string, workers int) (child.Program, error) {
 		modules, _, _ = strings.Cut(modules, " ")
 		module := filepath.Join(modules, "ngx_stream_module.so")
 		if _, err := os.Stat(module); err != nil {
-			return child.Program{}, missingError{"nginx", "its module stream is not installed"}
+			return child.Program{}, missingError{"nginx", "its stream module is not installed"}
 		}
 		load = "load_module " + module + ";"
 	}

@@ -109,9 +109,9 @@ func ratio(runs []Run, who, to string, figure func(Run) float64) *report.Spread 
 // Print writes the tables as people read them.
 func (r Result) Print(out io.Writer) error {
 	for _, t := range r.Tables {
-		fmt.Fprintf(out, "\n%v, %d bytes: medians of %d; processor time in µs a round trip\n", t.Load, r.Payload, t.Rows[0].WholeUS.N)
+		fmt.Fprintf(out, "\n%v, %d bytes: medians of %d; CPU time in µs per round trip\n", t.Load, r.Payload, t.Rows[0].WholeUS.N)
 		w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
-		fmt.Fprintln(w, "\twhole\tclient\tproxy\tbackend\tto direct\tto HAProxy\ta second\tp50 ms\tp99 ms")
+		fmt.Fprintln(w, "\ttotal\tclient\tproxy\tbackend\tvs direct\tvs HAProxy\tper second\tp50 ms\tp99 ms")
 		for _, row := range t.Rows {
 			fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%s\t%v\t%.0f\t%.2f\t%.2f\n", row.Who, median(row.WholeUS), median(row.GeneratorUS), median(row.ProxyUS), median(row.BackendUS),
 				median(row.ToDirect), row.ToHAProxy, row.PerS.Median, row.P50MS.Median, row.P99MS.Median)

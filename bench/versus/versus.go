@@ -29,14 +29,14 @@ func ParseLoad(text string) (l Load, err error) {
 		l.Rate, err = strconv.ParseFloat(rate, 64)
 	}
 	if err != nil || l.Connections < 1 || open && !(l.Rate > 0) {
-		return l, fmt.Errorf("load %q: want connections such as 1000, or 1000@10000 for so many messages a second", text)
+		return l, fmt.Errorf("load %q: want a number of connections such as 1000, or 1000@10000 to add a rate in messages per second", text)
 	}
 	return l, nil
 }
 
 func (l Load) String() string {
 	if l.Rate > 0 {
-		return fmt.Sprintf("%d connections, open loop, %g a second", l.Connections, l.Rate)
+		return fmt.Sprintf("%d connections, open loop, %g/s", l.Connections, l.Rate)
 	}
 	return fmt.Sprintf("%d connections, closed loop", l.Connections)
 }
@@ -61,13 +61,13 @@ func (c Config) check() error {
 	case c.Executable == "":
 		return errors.New("versus: Executable is missing")
 	case len(c.Loads) == 0:
-		return errors.New("versus: no load")
+		return errors.New("versus: --load is empty")
 	case c.Pairs < 1:
 		return fmt.Errorf("versus: %d rounds: want at least one", c.Pairs)
 	case c.Payload < 0 || c.Payload > echo.MaxPayload:
 		return fmt.Errorf("versus: a payload of %d bytes: want 0 to %d", c.Payload, echo.MaxPayload)
 	case c.Duration <= 0 || c.Warmup < 0:
-		return errors.New("versus: want a duration above 0, and no warm-up below it")
+		return errors.New("versus: --duration must be positive and --warmup must not be negative")
 	}
 	return nil
 }
@@ -120,7 +120,7 @@ func New(cfg Config) (*Runner, error) {
 		}
 	}
 	if len(r.setups) == 0 {
-		return nil, fmt.Errorf("versus: nobody is called %s", strings.Join(cfg.Only, " or "))
+		return nil, fmt.Errorf("versus: no setup matches %s", strings.Join(cfg.Only, " or "))
 	}
 	return r, nil
 }
@@ -213,9 +213,9 @@ func (r *Runner) through(ctx context.Context, s *standing, w way, load Load) (ru
 	case err != nil || failed != nil:
 		return run, errors.Join(err, failed)
 	case trips == 0:
-		return run, errors.New("nothing came back")
+		return run, errors.New("no message was echoed")
 	case run.Echo.Unanswered > 0:
-		return run, fmt.Errorf("%d messages did not come back", run.Echo.Unanswered)
+		return run, fmt.Errorf("%d messages were not echoed", run.Echo.Unanswered)
 	default:
 		run.GeneratorUS, run.ProxyUS, run.BackendUS = run.Echo.CPUUS, micros(proxy)/trips, micros(backend)/trips
 		run.WholeUS = run.GeneratorUS + run.ProxyUS + run.BackendUS

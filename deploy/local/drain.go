@@ -44,9 +44,9 @@ nodes that run elsewhere there is "local admin drain".`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.BoolVar(&change.Shrink, "shrink", false, "also if fewer nodes stay than three, so that shards have fewer copies")
-	flags.BoolVar(&change.Dead, "dead", false, "also if the node does not answer; what only its disk has is given up")
-	flags.BoolVar(&change.DryRun, "dry-run", false, "only say whether it would be done")
+	flags.BoolVar(&change.Shrink, "shrink", false, "allow fewer than three nodes to remain, which leaves shards with fewer replicas")
+	flags.BoolVar(&change.Dead, "dead", false, "allow draining an unreachable node; data that exists only on its disk is lost")
+	flags.BoolVar(&change.DryRun, "dry-run", false, "check whether the change is allowed, without making it")
 	flags.BoolVar(&wait, "wait", false, "return once the node has left; what is waited for goes to standard error")
 	jsonFlag(cmd, &asJSON)
 	return cmd

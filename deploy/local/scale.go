@@ -23,7 +23,7 @@ func writeJSON(w io.Writer, v any) error {
 }
 
 func waitFlag(cmd *cobra.Command, wait *bool) {
-	cmd.Flags().BoolVar(wait, "wait", false, "return once the cluster is at rest; what is waited for goes to standard error")
+	cmd.Flags().BoolVar(wait, "wait", false, "wait until the cluster is balanced; progress goes to standard error")
 }
 
 // progress tells people what is waited for.

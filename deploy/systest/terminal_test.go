@@ -193,7 +193,7 @@ func TestTerminalAccount(t *testing.T) {
 	quit("0")
 	term.shows("Password of Ting:")
 	term.press(password, "Enter")
-	term.shows("Once more")
+	term.shows("Repeat the password")
 	term.press(password, "Enter")
 	term.shows(lobby)
 	quit("0")

@@ -39,14 +39,14 @@ func (p problem) write(w http.ResponseWriter) {
 // body reads the JSON of a request. Forms of other pages cannot send that type.
 func body(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 	if kind, _, err := mime.ParseMediaType(r.Header.Get("Content-Type")); err != nil || kind != "application/json" {
-		return nil, problem{Status: http.StatusUnsupportedMediaType, Detail: "want a body of type application/json"}
+		return nil, problem{Status: http.StatusUnsupportedMediaType, Detail: "the request body must have Content-Type application/json"}
 	}
 	text, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
 	if _, long := errors.AsType[*http.MaxBytesError](err); long {
-		return nil, problem{Status: http.StatusRequestEntityTooLarge, Detail: fmt.Sprintf("the body has more than %d bytes", maxBody)}
+		return nil, problem{Status: http.StatusRequestEntityTooLarge, Detail: fmt.Sprintf("the request body exceeds %d bytes", maxBody)}
 	}
 	if err == nil && len(text) == 0 {
-		err = errors.New("there is no body")
+		err = errors.New("the request body is empty")
 	}
 	if err != nil {
 		return nil, badRequest(err.Error())
@@ -61,7 +61,7 @@ func decode(text []byte, to any) error {
 	err := d.Decode(to)
 	if err == nil {
 		if _, more := d.Token(); more != io.EOF {
-			err = errors.New("something follows the object")
+			err = errors.New("unexpected data after the JSON object")
 		}
 	}
 	if err != nil {

@@ -84,7 +84,8 @@ func New(ctx context.Context, cfg Config) (*Server, error) {
 	}
 	if addr := ln.Addr().(*net.TCPAddr); cfg.TokenFile == "" && !addr.IP.IsLoopback() {
 		ln.Close()
-		return nil, fmt.Errorf("admin: others can reach %s, and could do anything: it takes --admin-token-file FILE, or an address such as 127.0.0.1", addr)
+		return nil, fmt.Errorf("admin: %s is reachable from other machines and has no authentication: set --admin-token-file FILE, or listen on a "+
+			"loopback address such as 127.0.0.1", addr)
 	}
 	return &Server{cfg: cfg, ln: ln}, nil
 }
@@ -153,20 +154,20 @@ func (s *Server) admit(r *http.Request) (who string, p problem) {
 	who = r.RemoteAddr
 	switch {
 	case !s.isName(r.Host):
-		return "", problem{Status: http.StatusMisdirectedRequest, Detail: "ask under the name localhost, by address, or under a name of --admin-name"}
+		return "", problem{Status: http.StatusMisdirectedRequest, Detail: "host name not allowed: use localhost, an IP address, or a name listed in --admin-name"}
 	case !sameOrigin(r):
-		return "", problem{Status: http.StatusForbidden, Detail: "the request is from a page of another origin"}
+		return "", problem{Status: http.StatusForbidden, Detail: "cross-origin requests are not allowed"}
 	case s.cfg.TokenFile == "":
 		return who, p
 	}
 	all, err := tokens(s.cfg.TokenFile)
 	if err != nil {
-		s.cfg.Logger.Error("admin: nobody gets in", "error", err)
-		return "", problem{Status: http.StatusServiceUnavailable, Detail: "the file of --admin-token-file cannot be read"}
+		s.cfg.Logger.Error("admin: cannot read token file; rejecting requests", "error", err)
+		return "", problem{Status: http.StatusServiceUnavailable, Detail: "the gateway cannot read its --admin-token-file; check its log"}
 	}
 	name, ok := all.owner(r.Header.Get("Authorization"))
 	if !ok {
-		return "", problem{Status: http.StatusUnauthorized, Detail: "it wants a token: --token-file FILE, or the header Authorization: Bearer TOKEN"}
+		return "", problem{Status: http.StatusUnauthorized, Detail: "a valid admin token is required: use --token-file FILE, or the header Authorization: Bearer TOKEN"}
 	}
 	if name != "" {
 		who = name + " at " + who

@@ -19,7 +19,7 @@ func (n Nodes) Missing() string {
 	if n.AtRest() {
 		return ""
 	}
-	return cmp.Or(n.Next, "replicas are on their way")
+	return cmp.Or(n.Next, "replicas are being moved")
 }
 
 // Gone says what keeps a node that is drained; "" = it is no member any more. An error says that it stays.
@@ -29,9 +29,9 @@ func (n Nodes) Gone(name string) (missing string, err error) {
 	case !member:
 		return "", nil
 	case !node.Draining:
-		return "", fmt.Errorf("%s stays: somebody has taken the drain back", name)
+		return "", fmt.Errorf("%s stays in the cluster: its drain was cancelled", name)
 	}
-	return cmp.Or(n.Next, name+" is being emptied"), nil
+	return cmp.Or(n.Next, name+" is draining"), nil
 }
 
 // Undone says what is missing of a change that the cluster has agreed to; "" = nothing is. An error says that it will not be done.
@@ -47,18 +47,18 @@ func (n Nodes) Undone(change *linkpb.Nodes) (missing string, err error) {
 		case n.Shards[i].Tables > 0:
 			return fmt.Sprintf("shard %d has %d tables left", n.Shards[i].Group, n.Shards[i].Tables), nil
 		}
-		return fmt.Sprintf("shard %d has not ended yet", n.Shards[i].Group), nil
+		return fmt.Sprintf("shard %d has not been removed yet", n.Shards[i].Group), nil
 	case change.Admit != "":
 		if _, member := n.Find(change.Admit); !member {
-			return change.Admit + " is no member yet", nil
+			return change.Admit + " is not a member yet", nil
 		}
 	case change.Transfer != 0:
 		i := slices.IndexFunc(n.Shards, func(s Shard) bool { return s.Group == change.Transfer })
 		switch {
 		case i < 0:
-			return "", fmt.Errorf("shard %d has ended", change.Transfer)
+			return "", fmt.Errorf("shard %d has been removed", change.Transfer)
 		case n.Shards[i].Replicas[0] != change.Leader:
-			return "", fmt.Errorf("by now %s is to lead shard %d", n.Shards[i].Replicas[0], change.Transfer)
+			return "", fmt.Errorf("the preferred leader changed: %s is now to lead shard %d", n.Shards[i].Replicas[0], change.Transfer)
 		case n.Shards[i].Leader != change.Leader:
 			return fmt.Sprintf("%s does not lead shard %d yet", change.Leader, change.Transfer), nil
 		}
@@ -72,7 +72,7 @@ func (n Nodes) Undone(change *linkpb.Nodes) (missing string, err error) {
 func Await(ctx context.Context, say func(string), look func(context.Context) (missing string, err error)) error {
 	tick := time.NewTicker(lookEvery)
 	defer tick.Stop()
-	for last := "nobody was asked"; ; {
+	for last := "no node has been queried yet"; ; {
 		missing, err := look(ctx)
 		switch {
 		case errors.Is(err, ErrNoLeader):

@@ -26,7 +26,7 @@ func (l *Links) Check(ctx context.Context, name string) (Check, error) {
 		return c, err
 	}
 	if _, member := nodes.Find(name); !member {
-		return c, Refusal{wirepb.Code_NOT_FOUND, fmt.Sprintf("no node is called %q", name)}
+		return c, Refusal{wirepb.Code_NOT_FOUND, fmt.Sprintf("unknown node %q; admin members lists the nodes", name)}
 	}
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
@@ -42,7 +42,7 @@ func (l *Links) Check(ctx context.Context, name string) (Check, error) {
 		_, err := l.ask(ctx, cmp.Or(s.Leader, s.Replicas[0]), &linkpb.Request{Method: link.MethodSpare, Group: s.Group}, &linkpb.Spare{Node: name}, reply)
 		switch {
 		case errors.Is(err, ErrNoLeader):
-			c.Stops = append(c.Stops, what+": nobody who answers leads it now")
+			c.Stops = append(c.Stops, what+": no reachable node is its leader")
 		case err != nil:
 			return c, err
 		case reply.Lacks != "":

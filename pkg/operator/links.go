@@ -23,7 +23,7 @@ import (
 )
 
 // ErrNoLeader means that nobody could answer now. It does not say that nothing was done.
-var ErrNoLeader = errors.New("no node that answers leads the coordinator now")
+var ErrNoLeader = errors.New("the coordinator has no reachable leader; check that a quorum of its voters is running")
 
 // Refusal is the cluster's no.
 type Refusal struct {

@@ -42,7 +42,7 @@ const (
 // LogLevels asks which lines the processes log, after it has changed that. A process that does not answer says so in its line.
 func (l *Links) LogLevels(ctx context.Context, w Verbosity) ([]LogLevel, error) {
 	if ms := w.Lasts.Milliseconds(); ms > math.MaxUint32 || ms <= 0 && w.Lasts != 0 {
-		return nil, Refusal{wirepb.Code_BAD_REQUEST, fmt.Sprintf("for %v: want a time from 1 ms to 49 days, or 0 for as long as the processes run", w.Lasts)}
+		return nil, Refusal{wirepb.Code_BAD_REQUEST, fmt.Sprintf("for %v: want a duration from 1 ms to 49 days, or 0 to keep the level until the processes exit", w.Lasts)}
 	}
 	addresses := l.Addresses()
 	names := slices.Collect(maps.Keys(addresses))
@@ -52,7 +52,7 @@ func (l *Links) LogLevels(ctx context.Context, w Verbosity) ([]LogLevel, error) 
 	slices.Sort(names)
 	for _, name := range w.Processes {
 		if !slices.Contains(names, name) {
-			return nil, Refusal{wirepb.Code_NOT_FOUND, fmt.Sprintf("nobody is called %q; there are %s", name, strings.Join(names, ", "))}
+			return nil, Refusal{wirepb.Code_NOT_FOUND, fmt.Sprintf("unknown process %q: want one of %s", name, strings.Join(names, ", "))}
 		}
 	}
 	if len(w.Processes) > 0 {

@@ -76,31 +76,31 @@ func (l *Links) Why(ctx context.Context, player game.PlayerID) (Whereabouts, err
 func (w Whereabouts) say(lost *wirepb.Unqueued) string {
 	switch t, q := w.Table, w.Ticket; {
 	case t != nil && t.Leader == "":
-		return fmt.Sprintf("waits for shard %d, which runs his table %v: none of its nodes that answer leads it", t.Shard, t.ID)
+		return fmt.Sprintf("waits for shard %d, which runs table %v and has no reachable leader", t.Shard, t.ID)
 	case t != nil && !t.Confirmed:
-		return fmt.Sprintf("has got table %v, which shard %d on %s has not begun yet", t.ID, t.Shard, t.Leader)
+		return fmt.Sprintf("is assigned to table %v, which shard %d on %s has not started yet", t.ID, t.Shard, t.Leader)
 	case t != nil && t.Phase == "":
-		return fmt.Sprintf("is bound to table %v, which shard %d on %s does not have any more: he is free as soon as the coordinator has heard of its end", t.ID, t.Shard, t.Leader)
+		return fmt.Sprintf("is assigned to table %v, which shard %d on %s no longer has; the player is released once the coordinator learns that it ended", t.ID, t.Shard, t.Leader)
 	case t != nil:
 		text := fmt.Sprintf("sits at table %v (%s) of shard %d on %s", t.ID, t.Phase, t.Shard, t.Leader)
 		if t.Unsettled > 0 {
 			text += fmt.Sprintf(", where %d hands wait for the database", t.Unsettled)
 		}
 		if t.Attached == "" {
-			return text + ", is not connected to it, and is played for"
+			return text + ", is disconnected, and auto-play has taken over"
 		}
 		return text + ", by " + t.Attached
 	case q != nil && q.Away:
-		return fmt.Sprintf("has a ticket for %s/%s and is not there: he keeps his place for a few seconds, and gets no table", q.Queue, q.Mode)
+		return fmt.Sprintf("has a ticket for %s/%s but is offline; the ticket keeps its place for a few seconds and is not matched", q.Queue, q.Mode)
 	case q != nil:
-		text := fmt.Sprintf("waits in %s/%s (stake %d, %d hands) for %v; of %d seats %d could be taken now",
+		text := fmt.Sprintf("waits in %s/%s (stake %d, %d hands) for %v; of %d seats, %d could be filled now",
 			q.Queue, q.Mode, q.Stake, q.Hands, (time.Duration(q.WaitedMS) * time.Millisecond).Round(time.Second), q.Seats, q.People)
 		if q.BotsInMS > 0 {
-			text += fmt.Sprintf(", and bots come in %v", (time.Duration(q.BotsInMS) * time.Millisecond).Round(time.Second))
+			text += fmt.Sprintf(", and bots fill the rest in %v", (time.Duration(q.BotsInMS) * time.Millisecond).Round(time.Second))
 		}
 		return text
 	case lost != nil && lost.Code != wirepb.Code_OK:
-		return fmt.Sprintf("has neither a ticket nor a table; his last ticket ended with %v", lost.Code)
+		return fmt.Sprintf("has neither a ticket nor a table; the last ticket ended with %v", lost.Code)
 	}
 	return "has neither a ticket nor a table"
 }

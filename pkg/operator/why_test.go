@@ -21,13 +21,13 @@ func TestWhatIsSaidOfAPlayer(t *testing.T) {
 	}{
 		{says: "neither a ticket nor a table"},
 		{lost: &wirepb.Unqueued{Code: wirepb.Code_WAS_AWAY}, says: "ended with WAS_AWAY"},
-		{w: Whereabouts{Ticket: waits}, says: "standard/xuezhan (stake 5, 8 hands) for 12s; of 4 seats 2 could be taken now, and bots come in 18s"},
-		{w: Whereabouts{Ticket: &Ticket{Queue: "standard", Away: true}}, says: "is not there"},
+		{w: Whereabouts{Ticket: waits}, says: "standard/xuezhan (stake 5, 8 hands) for 12s; of 4 seats, 2 could be filled now, and bots fill the rest in 18s"},
+		{w: Whereabouts{Ticket: &Ticket{Queue: "standard", Away: true}}, says: "is offline"},
 		{w: at(func(t *Table) { t.Leader, t.Phase = "", "" }), says: "waits for shard 3"},
-		{w: at(func(t *Table) { t.Confirmed, t.Phase = false, "" }), says: "has not begun yet"},
-		{w: at(func(t *Table) { t.Phase, t.Attached = "", "" }), says: "does not have any more"},
+		{w: at(func(t *Table) { t.Confirmed, t.Phase = false, "" }), says: "has not started yet"},
+		{w: at(func(t *Table) { t.Phase, t.Attached = "", "" }), says: "no longer has"},
 		{w: at(func(*Table) {}), says: "(playing) of shard 3 on node-2, by gateway-1"},
-		{w: at(func(t *Table) { t.Attached = "" }), says: "is played for"},
+		{w: at(func(t *Table) { t.Attached = "" }), says: "auto-play has taken over"},
 		{w: at(func(t *Table) { t.Unsettled = 9 }), says: "9 hands wait for the database"},
 	} {
 		if got := c.w.say(c.lost); !strings.Contains(got, c.says) {

@@ -18,8 +18,8 @@ func main() {
 	var cfg play.Config
 	cmd := &cobra.Command{
 		Use: "teahouse-play ADDRESS", Short: "Sichuan mahjong and gomoku in a terminal", Args: cobra.ExactArgs(1), SilenceUsage: true,
-		Long: `Plays Sichuan mahjong and gomoku in a terminal of 80 x 24 cells or more, with people or bots. ADDRESS is that of a Teahouse: wss://play.example, or HOST:PORT.
-? shows the keys. Who quits keeps his seat, and finds it again with the next start: auto-play answers in between.`,
+		Long: `Plays Sichuan mahjong or gomoku against people or bots in a terminal of at least 80 x 24. ADDRESS is a Teahouse gateway: wss://play.example or HOST:PORT.
+Press ? for the keys. If you quit, auto-play takes over your seat until you start the program again.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			cfg.Addr = args[0]
 			return play.Run(cmd.Context(), cfg)

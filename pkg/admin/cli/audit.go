@@ -17,8 +17,8 @@ func auditCommand(t *target) *cobra.Command {
 	var before uint64
 	var asJSON bool
 	cmd := &cobra.Command{
-		Use: "audit", Short: "Show what operators have asked the cluster for", Args: process.NoArgs,
-		Long: `Shows who has changed something, when, from where, and what has come of it, newest first. The database keeps the last 10,000 entries.`,
+		Use: "audit", Short: "Show the audit log of operator actions", Args: process.NoArgs,
+		Long: `Shows each change with its operator, time, source address and outcome, newest first. The database keeps the last 10,000 entries.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if number < 1 || number > 1000 {
 				return fmt.Errorf("--number %d: want 1 to 1000", number)
@@ -35,14 +35,14 @@ func auditCommand(t *target) *cobra.Command {
 				return writeJSON(cmd.OutOrStdout(), deeds)
 			}
 			w := tabwriter.NewWriter(cmd.OutOrStdout(), 0, 8, 2, ' ', 0)
-			fmt.Fprintln(w, "entry\ttime\twho\tfrom\twhat\toutcome")
+			fmt.Fprintln(w, "entry\ttime\toperator\tfrom\taction\toutcome")
 			for _, d := range deeds {
 				fmt.Fprintf(w, "%d\t%s\t%s\t%s\t%s\t%s\n", d.ID, d.At.Format(time.DateTime), d.Who, cmp.Or(d.From, "-"), d.What, d.Outcome)
 			}
 			return w.Flush()
 		},
 	}
-	cmd.Flags().IntVar(&number, "number", 20, "`NUMBER` of entries, 1000 at most")
+	cmd.Flags().IntVar(&number, "number", 20, "`NUMBER` of entries, at most 1000")
 	cmd.Flags().Uint64Var(&before, "before", 0, "only entries before `ENTRY`")
 	jsonFlag(cmd, &asJSON)
 	return cmd

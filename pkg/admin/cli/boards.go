@@ -10,9 +10,9 @@ import (
 // boardsCommand has the leaderboards made anew.
 func boardsCommand(t *target) *cobra.Command {
 	return &cobra.Command{
-		Use: "boards rebuild", Short: "Make all leaderboards anew of what the database knows",
-		Long: `Has the cluster make all leaderboards anew of what its database knows. It does so by itself when Redis was emptied or has lost
-something; this is for boards that somebody else has changed. Until it is done, players are missing on them.`,
+		Use: "boards rebuild", Short: "Rebuild all leaderboards from the database",
+		Long: `Rebuilds all leaderboards from the database. The cluster does this automatically when Redis loses data; use this command
+if something else has modified the leaderboards. Players are missing from them until the rebuild finishes.`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) == 1 && args[0] == "rebuild" {
 				return nil
@@ -27,7 +27,7 @@ something; this is for boards that somebody else has changed. Until it is done, 
 			if err := asked.Rebuild(cmd.Context()); err != nil {
 				return err
 			}
-			_, err = fmt.Fprintln(cmd.OutOrStdout(), "all boards are being made anew")
+			_, err = fmt.Fprintln(cmd.OutOrStdout(), "rebuilding all leaderboards")
 			return err
 		},
 	}

@@ -11,10 +11,9 @@ import (
 // bundleCommand collects what a report of a bug needs.
 func bundleCommand(t *target) *cobra.Command {
 	return &cobra.Command{
-		Use: "bundle FILE", Short: "Collect what helps to find out what is wrong, as a tar.gz", Args: cobra.ExactArgs(1),
-		Long: `Writes a new file with the version, settings, status and the end of the log of every process that can be reached, and with what the
-cluster knows of its nodes, queues and operators. Keys, tokens and passwords are taken out; names of machines, addresses and
-the names that players have given themselves are not.`,
+		Use: "bundle FILE", Short: "Collect a support bundle (tar.gz)", Args: cobra.ExactArgs(1),
+		Long: `Creates a file with the version, settings, status and recent log of every reachable process, and the cluster's record of its
+nodes, queues and operators. Keys, tokens and passwords are removed; host names, addresses and player names are not.`,
 		Example: "  admin bundle report.tar.gz",
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			asked, err := t.open(cmd.Context())
@@ -28,7 +27,7 @@ the names that players have given themselves are not.`,
 			if err := errors.Join(asked.Bundle(cmd.Context(), file), file.Close()); err != nil {
 				return errors.Join(err, os.Remove(args[0]))
 			}
-			_, err = fmt.Fprintf(cmd.OutOrStdout(), "%s has no keys, but names and addresses: look through it before you show it to others\n", args[0])
+			_, err = fmt.Fprintf(cmd.OutOrStdout(), "%s contains no keys, but does contain names and addresses: review it before sharing\n", args[0])
 			return err
 		},
 	}

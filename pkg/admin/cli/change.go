@@ -14,28 +14,28 @@ import (
 func drainCommand(t *target) *cobra.Command {
 	var shrink, dead bool
 	cmd := changeCommand(t, &cobra.Command{
-		Use: "drain NODE", Short: "Empty a node while people play, and then let it go", Args: cobra.ExactArgs(1),
-		Long: `Has the other nodes take over what a node keeps. Once it is empty it leaves the cluster, and its process ends by itself. It is refused if
-too few nodes would stay to keep three copies of every table, unless --shrink says that fewer will do.`,
+		Use: "drain NODE", Short: "Drain a node and remove it from the cluster, with no downtime", Args: cobra.ExactArgs(1),
+		Long: `Moves a node's replicas to the other nodes. Once empty, the node leaves the cluster and its process exits. The drain is rejected if
+too few nodes would remain for three replicas of every shard, unless --shrink is set.`,
 	}, func(args []string) (*linkpb.Nodes, error) {
 		return &linkpb.Nodes{Drain: args[0], Shrink: shrink, Dead: dead}, nil
 	})
-	cmd.Flags().BoolVar(&shrink, "shrink", false, "also if fewer nodes stay than three, so that shards have fewer copies")
-	cmd.Flags().BoolVar(&dead, "dead", false, "also if the node does not answer; what only its disk has is given up")
+	cmd.Flags().BoolVar(&shrink, "shrink", false, "allow fewer than three nodes to remain, which leaves shards with fewer replicas")
+	cmd.Flags().BoolVar(&dead, "dead", false, "allow draining an unreachable node; data that exists only on its disk is lost")
 	return cmd
 }
 
 func undrainCommand(t *target) *cobra.Command {
 	return changeCommand(t, &cobra.Command{
-		Use: "undrain NODE", Short: "Keep a node that is being emptied", Args: cobra.ExactArgs(1),
+		Use: "undrain NODE", Short: "Cancel the drain of a node", Args: cobra.ExactArgs(1),
 	}, func(args []string) (*linkpb.Nodes, error) { return &linkpb.Nodes{Undrain: args[0]}, nil })
 }
 
 func replaceCommand(t *target) *cobra.Command {
 	return changeCommand(t, &cobra.Command{
-		Use: "replace OLD NEW", Short: "Let a node go because a new one has come in its place", Args: cobra.ExactArgs(2),
-		Long: `For a machine that is given up, whether it still runs or not. Start the new node first, under a name of its own: it joins by itself. It gets the old
-one's weight, and the old one is emptied and let go. Said again, it changes nothing.`,
+		Use: "replace OLD NEW", Short: "Replace a node with a new one", Args: cobra.ExactArgs(2),
+		Long: `Decommissions a machine, whether it is running or not. First start the new node under a new name; it joins automatically. It takes
+the old node's weight, and the old node is drained and removed. Repeating the command has no further effect.`,
 	}, func(args []string) (*linkpb.Nodes, error) {
 		return &linkpb.Nodes{Drain: args[0], Successor: args[1]}, nil
 	})
@@ -43,12 +43,12 @@ one's weight, and the old one is emptied and let go. Said again, it changes noth
 
 func weighCommand(t *target) *cobra.Command {
 	return changeCommand(t, &cobra.Command{
-		Use: "weigh NODE WEIGHT", Short: "Give a node a larger or smaller share, from 1 to 100", Args: cobra.ExactArgs(2),
-		Long: `A node of weight 2 gets twice as many shards and tables as one of weight 1, which is what nodes begin with.`,
+		Use: "weigh NODE WEIGHT", Short: "Set a node's weight, from 1 to 100", Args: cobra.ExactArgs(2),
+		Long: `A node of weight 2 gets twice as many shards and tables as a node with the default weight of 1.`,
 	}, func(args []string) (*linkpb.Nodes, error) {
 		weight, err := strconv.ParseUint(args[1], 10, 32)
 		if err != nil || weight < 1 {
-			return nil, fmt.Errorf("weight %q: want a number from 1 on", args[1])
+			return nil, fmt.Errorf("weight %q: want a whole number from 1 to 100", args[1])
 		}
 		return &linkpb.Nodes{Weigh: args[0], Weight: uint32(weight)}, nil
 	})
@@ -56,9 +56,9 @@ func weighCommand(t *target) *cobra.Command {
 
 func transferCommand(t *target) *cobra.Command {
 	return changeCommand(t, &cobra.Command{
-		Use: "transfer SHARD NODE", Short: "Have another of its nodes lead a shard", Args: cobra.ExactArgs(2),
-		Long: `The node that is to lead asks for it as soon as it could serve at once, which takes some two seconds; play goes on. So that no node leads more than
-its share, another shard may go the other way.`,
+		Use: "transfer SHARD NODE", Short: "Transfer a shard's leadership to another of its replicas", Args: cobra.ExactArgs(2),
+		Long: `The target node takes over once it is ready to serve, in about two seconds, with no downtime. To keep leadership balanced,
+another shard may be transferred in the opposite direction.`,
 	}, func(args []string) (*linkpb.Nodes, error) {
 		shard, err := shardID(args[0])
 		return &linkpb.Nodes{Transfer: shard, Leader: args[1]}, err
@@ -67,10 +67,10 @@ its share, another shard may go the other way.`,
 
 func lostCommand(t *target) *cobra.Command {
 	return changeCommand(t, &cobra.Command{
-		Use: "lost SHARD", Short: "Give a shard up whose disks are gone, so that its players are free", Args: cobra.ExactArgs(1),
-		Long: `For a shard of which most replicas will not come back. Its tables end as void: hands that are in the database count, all else is lost, and the
-players can play elsewhere. It cannot be undone, not even if the disks turn up again. It is refused until nobody has led the shard for as long as nodes
-wait with --give-up-after (10 minutes).`,
+		Use: "lost SHARD", Short: "Abandon a shard that has permanently lost quorum, and release its players", Args: cobra.ExactArgs(1),
+		Long: `Use this when a majority of a shard's replicas will not come back. Its tables are voided: hands already in the database count, everything else
+is lost, and the players can join other tables. This cannot be undone, even if the disks are recovered. The command is rejected until the shard
+has had no leader for the nodes' --give-up-after (default 10 minutes).`,
 	}, func(args []string) (*linkpb.Nodes, error) {
 		shard, err := shardID(args[0])
 		return &linkpb.Nodes{Lost: shard}, err
@@ -80,14 +80,14 @@ wait with --give-up-after (10 minutes).`,
 func shardID(text string) (uint32, error) {
 	shard, err := strconv.ParseUint(text, 10, 32)
 	if err != nil || shard == 0 {
-		return 0, fmt.Errorf("%q is no shard; admin shards lists them", text)
+		return 0, fmt.Errorf("%q is not a shard number; admin shards lists them", text)
 	}
 	return uint32(shard), nil
 }
 
 func holdCommand(t *target) *cobra.Command {
 	return changeCommand(t, &cobra.Command{
-		Use: "hold on|off", Short: "Move nothing between nodes for now, or go on", ValidArgs: []string{"on", "off"},
+		Use: "hold on|off", Short: "Pause or resume rebalancing", ValidArgs: []string{"on", "off"},
 		Args: cobra.MatchAll(cobra.ExactArgs(1), cobra.OnlyValidArgs),
 	}, func(args []string) (*linkpb.Nodes, error) { return &linkpb.Nodes{Hold: new(args[0] == "on")}, nil })
 }
@@ -96,7 +96,7 @@ func holdCommand(t *target) *cobra.Command {
 func changeCommand(t *target, cmd *cobra.Command, read func(args []string) (*linkpb.Nodes, error)) *cobra.Command {
 	var dryRun, wait, asJSON bool
 	dryRunFlag(cmd, &dryRun)
-	cmd.Flags().BoolVar(&wait, "wait", false, "return once it is done; what is waited for goes to standard error")
+	cmd.Flags().BoolVar(&wait, "wait", false, "wait until the change is complete; progress goes to standard error")
 	jsonFlag(cmd, &asJSON)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		change, err := read(args)
@@ -119,7 +119,7 @@ func changeCommand(t *target, cmd *cobra.Command, read func(args []string) (*lin
 			return writeJSON(cmd.OutOrStdout(), nodes)
 		}
 		if dryRun {
-			_, err := fmt.Fprintln(cmd.OutOrStdout(), "it can be done; nothing was changed")
+			_, err := fmt.Fprintln(cmd.OutOrStdout(), "dry run: the change is allowed; nothing was changed")
 			return err
 		}
 		return columns(cmd, func(w io.Writer) { printMembers(w, nodes) })

@@ -12,9 +12,9 @@ import (
 func checkCommand(t *target) *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
-		Use: "check NODE", Short: "Find out whether a node may go down now without stopping play", Args: cobra.ExactArgs(1),
-		Long: `Ends with status 0 if all that the node keeps would go on at once without it, on what the others have on their disks now; else it says what
-would stand still. It holds for this moment and for one node: before the next one goes down, ask again.`,
+		Use: "check NODE", Short: "Check whether a node can be stopped without an outage", Args: cobra.ExactArgs(1),
+		Long: `Exits with status 0 if every group on the node could continue immediately without it, using the data the other replicas have now.
+Otherwise lists what would stall. The answer applies to one node at this moment: check again before stopping the next.`,
 		Example: "  until admin check node-2; do sleep 1; done",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			asked, err := t.open(cmd.Context())
@@ -28,10 +28,10 @@ would stand still. It holds for this moment and for one node: before the next on
 			if asJSON {
 				err = writeJSON(cmd.OutOrStdout(), check)
 			} else if len(check.Stops) == 0 {
-				_, err = fmt.Fprintf(cmd.OutOrStdout(), "%s may go down: the others would go on at once\n", args[0])
+				_, err = fmt.Fprintf(cmd.OutOrStdout(), "%s is safe to stop: the other nodes can take over immediately\n", args[0])
 			}
 			if err == nil && len(check.Stops) > 0 {
-				err = errors.New(args[0] + " must not go down now: " + strings.Join(check.Stops, "; "))
+				err = errors.New(args[0] + " is not safe to stop now: " + strings.Join(check.Stops, "; "))
 			}
 			return err
 		},

@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/operator"
 )
 
-// small is a cluster of which node-2 must not go down, and in which shard 3 gets another leader. All else panics.
+// small is a cluster of which node-2 is not safe to stop, and in which shard 3 gets another leader. All else panics.
 type small struct {
 	admin.Cluster
 	asked []*linkpb.Nodes
@@ -48,25 +48,25 @@ func TestCommands(t *testing.T) {
 		says  string
 		fails string
 	}{
-		{line: "members", says: "node-2  -     1       0      0      0       not heard yet\nnext: a move"},
+		{line: "members", says: "node-2  -     1       0      0         0       not seen yet\nnext: a move"},
 		{line: "members --json", says: `"unheard": true`},
 		{line: "shards", says: "coordinator  0       node-1  node-1"},
-		{line: "moves", says: "shard 3 is copied to node-2"},
+		{line: "moves", says: "shard 3 is being copied to node-2"},
 		{line: "plan", says: "next: a move"},
-		{line: "check node-1", says: "node-1 may go down"},
+		{line: "check node-1", says: "node-1 is safe to stop"},
 		{line: "check node-2", fails: "shard 3: 1 of 3"},
-		{line: "check node-2 --json", says: `"stops": [`, fails: "must not go down"},
+		{line: "check node-2 --json", says: `"stops": [`, fails: "is not safe to stop"},
 		{line: "drain node-1 --shrink --wait", asks: `drain:"node-1" shrink:true`, says: "node-2"},
 		{line: "replace node-1 node-4 --dry-run", asks: `drain:"node-1" dry_run:true successor:"node-4"`, says: "nothing was changed"},
 		{line: "transfer 3 node-2 --wait", asks: `transfer:3 leader:"node-2"`},
 		{line: "transfer three node-2", fails: "admin shards"},
 		{line: "lost 3", asks: "lost:3"},
-		{line: "lost 0", fails: "no shard"},
+		{line: "lost 0", fails: "not a shard number"},
 		{line: "weigh node-1 2", asks: `weigh:"node-1" weight:2`},
-		{line: "weigh node-1 0", fails: "from 1 on"},
+		{line: "weigh node-1 0", fails: "from 1 to 100"},
 		{line: "hold on --wait", asks: "hold:true"}, // nothing comes to rest by it
 		{line: "hold perhaps", fails: "invalid argument"},
-		{line: "ban alice", fails: "no player"},
+		{line: "ban alice", fails: "not a player ID"},
 		{line: "mute 7 --for -1h", fails: "a time to come"},
 		{line: "announce tea --until yesterday", fails: "--until yesterday"},
 		{line: "member", fails: "did you mean members"},

@@ -24,23 +24,32 @@ import (
 func New(own func(context.Context) (admin.Cluster, error)) *cobra.Command {
 	t := &target{own: own}
 	cmd := &cobra.Command{
-		Use: "admin", Short: "Look after a running cluster: its nodes, shards, queues and players", Args: process.NoArgs,
-		Long: `Asks a running cluster, or changes something in it, while people play. Any cluster is reached by a gateway that has an address for operators
-(gateway --admin HOST:PORT --admin-cert FOLDER). Whatever changes something is kept: "admin audit" shows who it was.`,
+		Use: "admin", Short: "Manage a running cluster: nodes, shards, queues and players", Args: process.NoArgs,
+		Long: `Inspects or changes a running cluster, with no downtime. It connects to the admin listener of any gateway
+(gateway --admin HOST:PORT --admin-cert DIR). Every change is recorded; "admin audit" shows the log.`,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	flags := cmd.PersistentFlags()
-	flags.StringVar(&t.server, "server", "", "`HOST:PORT` that a gateway has for operators (--admin)")
-	flags.StringVar(&t.tokenFile, "token-file", "", "`FILE` with the token that --server wants, mode 0600")
-	cmd.AddCommand(
-		membersCommand(t), shardsCommand(t), movesCommand(t), planCommand(t), checkCommand(t),
-		drainCommand(t), undrainCommand(t), replaceCommand(t), weighCommand(t), transferCommand(t), lostCommand(t), holdCommand(t),
-		moveCommand(t), retireCommand(t), zoneCommand(t), votersCommand(t), joinsCommand(t), admissionCommand(t), admitCommand(t), logLevelCommand(t), revokeCommand(t),
-		levelCommand(t), queuesCommand(t), whyCommand(t), boardsCommand(t), auditCommand(t), retentionCommand(t), maintenanceCommand(t), placeCommand(t), bundleCommand(t), gatewayCommand(t), objectsCommand(t),
-	)
-	cmd.AddCommand(playerCommands(t)...)
-	cmd.AddCommand(muteCommand(t), announceCommand(t))
+	flags.StringVar(&t.server, "server", "", "`HOST:PORT` of a gateway's admin listener (gateway --admin)")
+	flags.StringVar(&t.tokenFile, "token-file", "", "`FILE` with the admin token for --server (mode 0600)")
+	Group(cmd, "Inspect the cluster", membersCommand(t), shardsCommand(t), movesCommand(t), planCommand(t), checkCommand(t))
+	Group(cmd, "Nodes", drainCommand(t), undrainCommand(t), replaceCommand(t), weighCommand(t), zoneCommand(t),
+		joinsCommand(t), admissionCommand(t), admitCommand(t))
+	Group(cmd, "Shards and the coordinator", transferCommand(t), moveCommand(t), retireCommand(t), lostCommand(t), holdCommand(t), votersCommand(t))
+	Group(cmd, "Players and queues", append(playerCommands(t), whyCommand(t), muteCommand(t), announceCommand(t), placeCommand(t), queuesCommand(t))...)
+	Group(cmd, "Stored data", boardsCommand(t), retentionCommand(t), objectsCommand(t))
+	Group(cmd, "Maintenance and diagnostics", maintenanceCommand(t), levelCommand(t), gatewayCommand(t), revokeCommand(t),
+		logLevelCommand(t), auditCommand(t), bundleCommand(t))
 	return cmd
+}
+
+// Group adds commands to parent, whose help lists them under the title.
+func Group(parent *cobra.Command, title string, commands ...*cobra.Command) {
+	parent.AddGroup(&cobra.Group{ID: title, Title: title + ":"})
+	for _, cmd := range commands {
+		cmd.GroupID = title
+		parent.AddCommand(cmd)
+	}
 }
 
 // target is the cluster that a command is about.
@@ -56,7 +65,7 @@ func (t *target) open(ctx context.Context) (admin.Cluster, error) {
 	case t.own != nil:
 		return t.own(ctx)
 	default:
-		return nil, fmt.Errorf("which cluster? --server HOST:PORT is the address that one of its gateways has for operators (--admin)")
+		return nil, fmt.Errorf("no cluster specified: set --server HOST:PORT to a gateway's admin listener (gateway --admin)")
 	}
 	c := admin.Client{Addr: t.server}
 	if t.tokenFile != "" {
@@ -73,7 +82,7 @@ func jsonFlag(cmd *cobra.Command, asJSON *bool) {
 }
 
 func dryRunFlag(cmd *cobra.Command, dryRun *bool) {
-	cmd.Flags().BoolVar(dryRun, "dry-run", false, "only say whether it would be done")
+	cmd.Flags().BoolVar(dryRun, "dry-run", false, "check whether the change is allowed, without making it")
 }
 
 func writeJSON(w io.Writer, v any) error {

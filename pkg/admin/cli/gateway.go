@@ -11,10 +11,10 @@ import (
 // gatewayCommand restarts the gateway that answers.
 func gatewayCommand(t *target) *cobra.Command {
 	return &cobra.Command{
-		Use: "gateway restart", Short: "Start a gateway anew from the program on its disk, with its clients",
-		Long: `Has the gateway at --server start the program that is on its disk now. The new process takes over the listening sockets and the clients, who
-notice nothing; only those who speak TLS have to connect anew, and have the gateway's --drain for it. If the new process cannot serve, the old one goes on, and
-this command says why.`,
+		Use: "gateway restart", Short: "Hot-restart a gateway from the binary on its disk",
+		Long: `Makes the gateway at --server start the binary now on its disk. The new process inherits the listening sockets and client connections.
+Only TLS clients have to reconnect, within the gateway's --drain period. If the new process fails to start, the old one keeps serving
+and this command reports the reason.`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) == 1 && args[0] == "restart" {
 				return nil
@@ -30,13 +30,13 @@ this command says why.`,
 				RestartGateway(context.Context) (pid int, err error)
 			})
 			if !ok {
-				return errors.New("which gateway? --server HOST:PORT is the address that it has for operators (--admin)")
+				return errors.New("no gateway specified: set --server HOST:PORT to its admin listener (gateway --admin)")
 			}
 			pid, err := gateway.RestartGateway(cmd.Context())
 			if err != nil {
 				return err
 			}
-			_, err = fmt.Fprintf(cmd.OutOrStdout(), "the gateway has restarted, and is process %d\n", pid)
+			_, err = fmt.Fprintf(cmd.OutOrStdout(), "the gateway restarted as process %d\n", pid)
 			return err
 		},
 	}

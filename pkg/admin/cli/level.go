@@ -14,9 +14,9 @@ func levelCommand(t *target) *cobra.Command {
 	var without []string
 	var dryRun, asJSON bool
 	cmd := &cobra.Command{
-		Use: "level [raise]", Short: "Show the cluster's level, or raise it by one",
-		Long: `Shows the level of the formats that the cluster writes, and what each node's binary knows. "level raise"
-raises it by one, once all nodes can follow; it is never lowered.`,
+		Use: "level [raise]", Short: "Show the cluster version (level), or raise it by one",
+		Long: `Shows the level of the data formats that the cluster writes, and the levels that each node's binary supports. "level raise"
+raises the level by one once all nodes support it. The level cannot be lowered.`,
 		Args: cobra.MatchAll(cobra.MaximumNArgs(1), cobra.OnlyValidArgs), ValidArgs: []string{"raise"},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			asked, err := t.open(cmd.Context())
@@ -36,7 +36,7 @@ raises it by one, once all nodes can follow; it is never lowered.`,
 			return printLevel(cmd.OutOrStdout(), now)
 		},
 	}
-	cmd.Flags().StringSliceVar(&without, "without", nil, "`NODES` that need not know the new level: their replicas halt if they come back with the same binary")
+	cmd.Flags().StringSliceVar(&without, "without", nil, "`NODES` exempt from supporting the new level; their replicas halt if they return with the same binary")
 	dryRunFlag(cmd, &dryRun)
 	jsonFlag(cmd, &asJSON)
 	return cmd
@@ -49,10 +49,10 @@ func printLevel(w io.Writer, l operator.Level) error {
 	for _, n := range l.Nodes {
 		line := fmt.Sprintf("%-12s has not reported its levels", n.Name)
 		if n.Max != 0 {
-			line = fmt.Sprintf("%-12s knows levels %d to %d", n.Name, n.Min, n.Max)
+			line = fmt.Sprintf("%-12s supports levels %d to %d", n.Name, n.Min, n.Max)
 		}
 		if n.Silent {
-			line += ", does not answer"
+			line += ", unreachable"
 		}
 		if _, err := fmt.Fprintln(w, line); err != nil {
 			return err

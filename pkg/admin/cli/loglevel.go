@@ -15,9 +15,9 @@ func logLevelCommand(t *target) *cobra.Command {
 	var lasts time.Duration
 	var asJSON bool
 	cmd := &cobra.Command{
-		Use: "log-level [LEVEL [PROCESS…]]", Short: "Show which lines the processes log, or change it for a while",
-		Long: `Shows from which level on the nodes, and the gateway at --server, write lines into their logs: debug, info, warn or error. With LEVEL it changes that, for
-all of them or for those that are named, and --for later it is again as their settings have it.`,
+		Use: "log-level [LEVEL [PROCESS…]]", Short: "Show or temporarily change log levels",
+		Long: `Shows the log level (debug, info, warn or error) of the nodes and of the gateway at --server. With LEVEL, sets it for all of them
+or for the named processes. After --for, each process returns to its configured level.`,
 		Example: "  admin log-level debug node-2 --for 5m",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			w := operator.Verbosity{}
@@ -25,7 +25,7 @@ all of them or for those that are named, and --for later it is again as their se
 				w = operator.Verbosity{Level: args[0], Lasts: lasts, Processes: args[1:]}
 			}
 			if lasts < 0 {
-				return errors.New("--for: want a time, or 0 for as long as the processes run")
+				return errors.New("--for: want a positive duration, or 0 to keep the level until the processes exit")
 			}
 			asked, err := t.open(cmd.Context())
 			if err != nil {
@@ -42,13 +42,13 @@ all of them or for those that are named, and --for later it is again as their se
 			}
 			for _, l := range all {
 				if l.Failed != "" && err == nil {
-					err = errors.New("not all have answered")
+					err = errors.New("some processes did not respond")
 				}
 			}
 			return err
 		},
 	}
-	cmd.Flags().DurationVar(&lasts, "for", 10*time.Minute, "how long it is to hold; 0 = as long as the processes run")
+	cmd.Flags().DurationVar(&lasts, "for", 10*time.Minute, "how long the level applies; 0 = until the processes exit")
 	jsonFlag(cmd, &asJSON)
 	return cmd
 }

@@ -18,22 +18,22 @@ func maintenanceCommand(t *target) *cobra.Command {
 	var testers []string
 	var asJSON bool
 	cmd := &cobra.Command{
-		Use: "maintenance [on|off]", Short: "Make no new tables for a while, and tell everybody before",
-		Long: `Without an argument it says whether one is planned, and how many people still play. "on" tells everybody that the cluster will be worked on;
-from then on nobody gets a new table but the players of --testers, and rounds that are played go on to their end. "off" ends it, or calls it off.`,
+		Use: "maintenance [on|off]", Short: "Schedule or end maintenance, during which no new tables start",
+		Long: `Without an argument, shows whether maintenance is scheduled and how many players are still playing. "on" announces maintenance to all
+players; once it starts, only --testers get new tables, and running rounds finish normally. "off" ends or cancels it.`,
 		Args: cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var p operator.Works
 			switch {
 			case len(args) == 0:
 			case args[0] == "on" && in < 0:
-				return errors.New("--in is before now")
+				return errors.New("--in must not be negative")
 			case args[0] == "on":
 				p.In = &in
 			case args[0] == "off":
 				p.End = true
 			default:
-				return errors.New(`want "on", "off" or nothing`)
+				return errors.New(`want "on", "off" or no argument`)
 			}
 			for _, text := range testers {
 				id, err := playerID(text)
@@ -56,8 +56,8 @@ from then on nobody gets a new table but the players of --testers, and rounds th
 			return printMaintenance(cmd.OutOrStdout(), m)
 		},
 	}
-	cmd.Flags().DurationVar(&in, "in", 10*time.Minute, "with on: how long before people are told")
-	cmd.Flags().StringSliceVar(&testers, "testers", nil, "with on: `PLAYER,…` who get tables all the same")
+	cmd.Flags().DurationVar(&in, "in", 10*time.Minute, "with on: notice period before maintenance starts")
+	cmd.Flags().StringSliceVar(&testers, "testers", nil, "with on: IDs (`PLAYER,…`) of players who still get tables")
 	jsonFlag(cmd, &asJSON)
 	return cmd
 }
@@ -65,11 +65,11 @@ from then on nobody gets a new table but the players of --testers, and rounds th
 func printMaintenance(w io.Writer, m operator.Maintenance) (err error) {
 	switch {
 	case m.From.IsZero():
-		_, err = fmt.Fprintln(w, "no maintenance is planned")
+		_, err = fmt.Fprintln(w, "no maintenance is scheduled")
 	case m.Begun:
-		_, err = fmt.Fprintf(w, "no new tables since %s but for %d testers; %d people still play\n", m.From.Format(time.DateTime), len(m.Testers), m.Playing)
+		_, err = fmt.Fprintf(w, "no new tables since %s, except for %d testers; %d players are still playing\n", m.From.Format(time.DateTime), len(m.Testers), m.Playing)
 	default:
-		_, err = fmt.Fprintf(w, "no new tables from %s on (UTC); %d people play and %d tickets wait\n", m.From.Format(time.DateTime), m.Playing, m.Waiting)
+		_, err = fmt.Fprintf(w, "no new tables from %s (UTC); %d players are playing and %d tickets are waiting\n", m.From.Format(time.DateTime), m.Playing, m.Waiting)
 	}
 	return err
 }
@@ -78,9 +78,9 @@ func printMaintenance(w io.Writer, m operator.Maintenance) (err error) {
 func placeCommand(t *target) *cobra.Command {
 	var p operator.Placement
 	cmd := &cobra.Command{
-		Use: "place PLAYER...", Short: "Give players a ticket together, as a backend of one's own would", Args: cobra.MinimumNArgs(1),
-		Long: `Gives players a ticket, by the ids that clients are told: they sit at one table, with others from the queue in the seats that are left. They are in a
-room of their own then. Backends do it by POST /admin/api/v1/place.`,
+		Use: "place PLAYER...", Short: "Queue players together on one ticket", Args: cobra.MinimumNArgs(1),
+		Long: `Creates one ticket for the given player IDs and puts them in a room. They sit at the same table, and the queue fills the remaining
+seats. Your own backend can do the same with POST /admin/api/v1/place.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			p.Players = []game.PlayerID{}
 			for _, text := range args {
@@ -103,9 +103,9 @@ room of their own then. Backends do it by POST /admin/api/v1/place.`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&p.Queue, "queue", "standard", "in which they wait")
-	flags.StringVar(&p.Mode, "mode", "", "what they play; default: the queue's first")
-	flags.Uint32Var(&p.Stake, "stake", 0, "default: the queue's first")
-	flags.Uint32Var(&p.Hands, "hands", 0, "of the round; default: the queue's first")
+	flags.StringVar(&p.Queue, "queue", "standard", "queue to join")
+	flags.StringVar(&p.Mode, "mode", "", "game mode (default: the queue's first)")
+	flags.Uint32Var(&p.Stake, "stake", 0, "stake (default: the queue's first)")
+	flags.Uint32Var(&p.Hands, "hands", 0, "hands per round (default: the queue's first)")
 	return cmd
 }

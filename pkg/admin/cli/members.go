@@ -17,39 +17,39 @@ import (
 
 func membersCommand(t *target) *cobra.Command {
 	return showCommand(t, &cobra.Command{
-		Use: "members", Short: "Show the nodes, what each of them keeps, and what is done next",
-		Long: `Shows the nodes of the cluster as its coordinator knows them: how many shards each leads and keeps, and the tables of those that it
-leads. The last line says what is done next, or what that waits for.`,
+		Use: "members", Short: "List the nodes, their load and the next rebalancing step",
+		Long: `Lists the nodes known to the coordinator: how many shards each leads and hosts, and the tables on the shards it leads.
+The last line shows the next rebalancing step, or what it is waiting for.`,
 	}, func(n operator.Nodes) any { return n.Nodes }, printMembers)
 }
 
 func shardsCommand(t *target) *cobra.Command {
 	return showCommand(t, &cobra.Command{
-		Use: "shards", Short: "Show the shards, who leads and who keeps them",
-		Long: `Shows each shard, how many tables it has, who leads it now, and who keeps it: first who leads it by preference.`,
+		Use: "shards", Short: "List the shards with their leaders and replicas",
+		Long: `Lists each shard with its table count, current leader and replicas. The preferred leader is the first replica listed.`,
 	}, func(n operator.Nodes) any { return n.Shards }, printShards)
 }
 
 func movesCommand(t *target) *cobra.Command {
 	return showCommand(t, &cobra.Command{
-		Use: "moves", Short: "Show what is on its way between nodes",
+		Use: "moves", Short: "Show replica moves in progress",
 	}, func(n operator.Nodes) any { return n.Moves() }, func(w io.Writer, n operator.Nodes) {
 		for _, s := range n.Moves() {
-			text := "changes its nodes to " + strings.Join(s.Replicas, ", ")
+			text := "is moving to " + strings.Join(s.Replicas, ", ")
 			if len(s.Filling) > 0 {
-				text = "is copied to " + strings.Join(s.Filling, ", ")
+				text = "is being copied to " + strings.Join(s.Filling, ", ")
 			}
 			fmt.Fprintf(w, "%s %s\n", groupName("shard ", s.Group), text)
 		}
 		if len(n.Moves()) == 0 {
-			fmt.Fprintln(w, "nothing is on its way")
+			fmt.Fprintln(w, "no moves in progress")
 		}
 	})
 }
 
 func planCommand(t *target) *cobra.Command {
 	return showCommand(t, &cobra.Command{
-		Use: "plan", Short: "Say what is moved next, or what that waits for",
+		Use: "plan", Short: "Show the next rebalancing step, or what it is waiting for",
 	}, func(n operator.Nodes) any { return n.Plan }, printPlan)
 }
 
@@ -80,7 +80,7 @@ func showCommand(t *target, cmd *cobra.Command, part func(operator.Nodes) any, p
 }
 
 func waitFlag(cmd *cobra.Command, wait *bool) {
-	cmd.Flags().BoolVar(wait, "wait", false, "return once the cluster is at rest; what is waited for goes to standard error")
+	cmd.Flags().BoolVar(wait, "wait", false, "wait until the cluster is balanced; progress goes to standard error")
 }
 
 // columns prints text whose cells are separated by tabs.
@@ -91,16 +91,16 @@ func columns(cmd *cobra.Command, print func(io.Writer)) error {
 }
 
 func printMembers(w io.Writer, n operator.Nodes) {
-	fmt.Fprintln(w, "node\tzone\tweight\tleads\tkeeps\ttables\tstate")
+	fmt.Fprintln(w, "node\tzone\tweight\tleads\treplicas\ttables\tstate")
 	for _, m := range n.Nodes {
 		fmt.Fprintf(w, "%s\t%s\t%d\t%d\t%d\t%d\t%s\n", m.Name, cmp.Or(m.Zone, "-"), m.Weight, m.Leads, m.Keeps, m.Tables,
-			marks("up", mark{m.Draining, "draining"}, mark{m.Silent, "silent"}, mark{m.Unheard, "not heard yet"}))
+			marks("up", mark{m.Draining, "draining"}, mark{m.Silent, "silent"}, mark{m.Unheard, "not seen yet"}))
 	}
 	printPlan(w, n)
 }
 
 func printShards(w io.Writer, n operator.Nodes) {
-	fmt.Fprintln(w, "shard\ttables\tled by\tkept by\tstate")
+	fmt.Fprintln(w, "shard\ttables\tleader\treplicas\tstate")
 	for _, s := range n.Shards {
 		fmt.Fprintf(w, "%s\t%d\t%s\t%s\t%s\n", groupName("", s.Group), s.Tables, cmp.Or(s.Leader, "nobody"), strings.Join(s.Replicas, ", "),
 			marks("", mark{s.Moving, "moving"}, mark{s.Retiring, "retiring"}))
@@ -117,11 +117,11 @@ func groupName(shard string, id uint32) string {
 func printPlan(w io.Writer, n operator.Nodes) {
 	switch {
 	case n.Hold:
-		fmt.Fprintln(w, "on hold: nothing is moved until admin hold off")
+		fmt.Fprintln(w, "on hold: rebalancing is paused until admin hold off")
 	case n.AtRest():
-		fmt.Fprintln(w, "at rest: everything is where it belongs")
+		fmt.Fprintln(w, "balanced: no moves are needed")
 	default:
-		fmt.Fprintf(w, "next: %s\n", cmp.Or(n.Next, "replicas are on their way"))
+		fmt.Fprintf(w, "next: %s\n", cmp.Or(n.Next, "replicas are being moved"))
 	}
 }
 

@@ -17,15 +17,15 @@ func playerCommands(t *target) (all []*cobra.Command) {
 		what              linkpb.Ban_What
 		short, long, says string
 	}{
-		{linkpb.Ban_BAN, "End all logins of a player, and keep his account closed", `Ends all logins that a player has begun. Sessions end within a second, or when their gateway hears the cluster again, and no
-token of the player resumes or logs in any more; a seat is played on by auto-play. His account stays closed until it is opened by "unban". A guest is gone for good.`,
-			"player %d is logged out everywhere, and stays out\n"},
-		{linkpb.Ban_KICK, "End all logins of a player, who may come back by his password", `Ends all logins that a player has begun, as "ban" does, but keeps no account closed. A guest is gone for good.`,
+		{linkpb.Ban_BAN, "Ban a player and revoke all their logins", `Revokes all of a player's logins. Sessions close within a second, or as soon as their gateway reaches the cluster again. The player's
+tokens stop working, and auto-play takes over their seat. The account stays locked until "unban". A guest cannot be restored.`,
+			"player %d is banned and logged out everywhere\n"},
+		{linkpb.Ban_KICK, "Revoke all of a player's logins without locking the account", `Revokes all of a player's logins, like "ban", but the player can log in again with a password. A guest cannot be restored.`,
 			"player %d is logged out everywhere\n"},
-		{linkpb.Ban_UNBAN, "Open the account of a player again", "", "player %d may log in\n"},
-		{linkpb.Ban_UNMUTE, "Let a player talk again", "", "player %d may talk\n"},
-		{linkpb.Ban_RESET, "Make a recovery code for a player who has lost his password", `Makes a recovery code for an account, and shows it. It works once, within a day, with the account's name, where one logs in: behind "Forgotten the password?".
-Whoever has it has the account, so make sure whom you give it to.`, "player %d recovers the account with this code, once: %s\n"},
+		{linkpb.Ban_UNBAN, "Lift a player's ban", "", "player %d may log in\n"},
+		{linkpb.Ban_UNMUTE, "Allow a muted player to chat again", "", "player %d may chat\n"},
+		{linkpb.Ban_RESET, "Create a recovery code for a player who has lost their password", `Creates and prints a single-use recovery code, valid for one day. The player enters it with the account name under "Forgotten the password?"
+on the login screen. The code gives full access to the account, so verify the player's identity first.`, "single-use recovery code for player %d: %s\n"},
 	} {
 		name := strings.ToLower(c.what.String())
 		all = append(all, &cobra.Command{
@@ -58,7 +58,7 @@ Whoever has it has the account, so make sure whom you give it to.`, "player %d r
 func playerID(text string) (game.PlayerID, error) {
 	id, err := strconv.ParseUint(text, 10, 64)
 	if err != nil || id == 0 {
-		return 0, fmt.Errorf("%q is no player's id", text)
+		return 0, fmt.Errorf("%q is not a player ID", text)
 	}
 	return game.PlayerID(id), nil
 }
@@ -67,9 +67,9 @@ func playerID(text string) (game.PlayerID, error) {
 func whyCommand(t *target) *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
-		Use: "why PLAYER", Short: "Say what a player waits for, or where he sits", Args: cobra.ExactArgs(1),
-		Long: `Says what the cluster knows of a player now, by the id that clients are told: in which queue he waits and for whom, or at which table he
-sits, which node runs it, and through which gateway he plays.`,
+		Use: "why PLAYER", Short: "Show what a player is waiting for, or where they are seated", Args: cobra.ExactArgs(1),
+		Long: `Shows a player's current state, by player ID: the queue and what the ticket is waiting for, or the table, the node that runs it
+and the player's gateway.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			player, err := playerID(args[0])
 			if err != nil {

@@ -14,9 +14,9 @@ import (
 func retentionCommand(t *target) *cobra.Command {
 	var due, asJSON bool
 	cmd := &cobra.Command{
-		Use: "retention", Short: "Show for how long the database keeps what, and how much of it has gone", Args: process.NoArgs,
-		Long: `Shows what the cluster deletes from its database, and after how many days (--keep of the nodes). The node that leads does it once a day,
-a little at a time; "gone" counts since its start. With --dry-run it counts what would go now.`,
+		Use: "retention", Short: "Show retention periods and how much data has been deleted", Args: process.NoArgs,
+		Long: `Shows what the cluster deletes from its database and after how many days (node --keep). The coordinator's leader deletes expired data
+once a day, in small batches; "deleted" counts since that node started. With --dry-run, counts what would be deleted now.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			asked, err := t.open(cmd.Context())
 			if err != nil {
@@ -30,12 +30,12 @@ a little at a time; "gone" counts since its start. With --dry-run it counts what
 				return writeJSON(cmd.OutOrStdout(), kept)
 			}
 			w := tabwriter.NewWriter(cmd.OutOrStdout(), 0, 8, 2, ' ', 0)
-			fmt.Fprint(w, "what\tkept\tgone")
+			fmt.Fprint(w, "data\tretention\tdeleted")
 			if due {
-				fmt.Fprint(w, "\twould go")
+				fmt.Fprint(w, "\twould delete")
 			}
 			for _, k := range kept.Kinds {
-				days := "until its end"
+				days := "until it expires"
 				if k.Days > 0 {
 					days = fmt.Sprint(k.Days, " days")
 				}
@@ -51,11 +51,11 @@ a little at a time; "gone" counts since its start. With --dry-run it counts what
 			if !kept.Last.IsZero() {
 				last = kept.Last.Format(time.DateTime)
 			}
-			fmt.Fprintf(w, "\nlast done: %s\n", last)
+			fmt.Fprintf(w, "\nlast run: %s\n", last)
 			return w.Flush()
 		},
 	}
-	cmd.Flags().BoolVar(&due, "dry-run", false, "count what would go now")
+	cmd.Flags().BoolVar(&due, "dry-run", false, "count what would be deleted now")
 	jsonFlag(cmd, &asJSON)
 	return cmd
 }

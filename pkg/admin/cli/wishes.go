@@ -14,10 +14,10 @@ import (
 
 func moveCommand(t *target) *cobra.Command {
 	return changeCommand(t, &cobra.Command{
-		Use: "move SHARD FROM TO", Short: "Have one node keep a shard in the place of another one", Args: cobra.ExactArgs(3),
-		Long: `Copies a shard to a node while people play, and then has another one drop it. So that nobody keeps more than its share, another shard may go the
-other way. With "coordinator" for SHARD the node gets the other one's vote in the coordinator's group. What would be taken back at once is refused: weights
-and zones decide where shards belong.`,
+		Use: "move SHARD FROM TO", Short: "Move a shard replica from one node to another", Args: cobra.ExactArgs(3),
+		Long: `Copies a shard to node TO, then removes it from node FROM, with no downtime. To keep the nodes balanced, another shard may move in the
+opposite direction. With "coordinator" as SHARD, moves a vote in the coordinator group. A move that rebalancing would immediately undo is
+rejected: weights and zones determine placement.`,
 		Example: "  admin move 3 node-1 node-5 --wait\n  admin move coordinator node-1 node-5",
 	}, func(args []string) (*linkpb.Nodes, error) {
 		m := &linkpb.Nodes_Move{From: args[1], To: args[2]}
@@ -32,9 +32,9 @@ and zones decide where shards belong.`,
 
 func retireCommand(t *target) *cobra.Command {
 	return changeCommand(t, &cobra.Command{
-		Use: "retire SHARD", Short: "Let a shard end with its last table, and have a new one in its place", Args: cobra.ExactArgs(1),
-		Long: `The shard gets no new tables from now on, and ends once the last one is over and settled; a new, empty shard takes its place. Nobody's play is
-interrupted, and it cannot be taken back. For a shard whose nodes are gone there is "lost".`,
+		Use: "retire SHARD", Short: "Retire a shard after its last table and replace it with a new one", Args: cobra.ExactArgs(1),
+		Long: `The shard gets no new tables and is removed once its last table has finished and settled. A new, empty shard replaces it. No game is
+interrupted. This cannot be undone. For a shard whose nodes are gone, use "lost".`,
 	}, func(args []string) (*linkpb.Nodes, error) {
 		shard, err := shardID(args[0])
 		return &linkpb.Nodes{Retire: shard}, err
@@ -43,9 +43,9 @@ interrupted, and it cannot be taken back. For a shard whose nodes are gone there
 
 func zoneCommand(t *target) *cobra.Command {
 	return changeCommand(t, &cobra.Command{
-		Use: "zone NODE ZONE", Short: "Say in which zone a node is, so that no shard has two replicas there", Args: cobra.ExactArgs(2),
-		Long: `A zone is what may fail as a whole: a machine, a rack, a site. Nodes name theirs with --zone when they join; this changes it afterwards, and shards
-move so that their replicas are in different zones. "none" for ZONE is no zone.`,
+		Use: "zone NODE ZONE", Short: "Set a node's zone, to spread replicas across failure domains", Args: cobra.ExactArgs(2),
+		Long: `A zone is a failure domain: a machine, a rack or a site. A node sets its zone with --zone when it joins; this command changes it later.
+Shards then move so that their replicas are in different zones. Use "none" as ZONE to clear it.`,
 	}, func(args []string) (*linkpb.Nodes, error) {
 		if args[1] == "none" {
 			args[1] = ""
@@ -56,9 +56,9 @@ move so that their replicas are in different zones. "none" for ZONE is no zone.`
 
 func votersCommand(t *target) *cobra.Command {
 	return changeCommand(t, &cobra.Command{
-		Use: "voters 3|5|auto", Short: "Say how many nodes keep the coordinator", Args: cobra.ExactArgs(1),
-		Long: `The coordinator, which has queues and logins, goes on as long as most of its voters do: three survive the loss of one, five that of two, and each change
-takes a little longer. "auto", which holds at first, is three, and five from seven nodes on. "shards" shows who votes.`,
+		Use: "voters 3|5|auto", Short: "Set the number of coordinator voters", Args: cobra.ExactArgs(1),
+		Long: `The coordinator holds queues and logins, and needs a quorum of its voters. Three voters survive the loss of one; five survive the loss of two,
+with slightly slower writes. "auto", the default, uses three, or five with seven or more nodes. "shards" lists the voters.`,
 	}, func(args []string) (*linkpb.Nodes, error) {
 		if args[0] == "auto" {
 			return &linkpb.Nodes{Voters: new(uint32)}, nil
@@ -73,10 +73,10 @@ takes a little longer. "auto", which holds at first, is three, and five from sev
 
 func admissionCommand(t *target) *cobra.Command {
 	return changeCommand(t, &cobra.Command{
-		Use: "admission open|manual", Short: "Say whether new nodes join by themselves", ValidArgs: []string{"open", "manual"},
+		Use: "admission open|manual", Short: "Set whether new nodes join automatically", ValidArgs: []string{"open", "manual"},
 		Args: cobra.MatchAll(cobra.ExactArgs(1), cobra.OnlyValidArgs),
-		Long: `With "open", which holds at first, every node that has a certificate of the cluster and a new name joins when it starts. With "manual" it waits until
-"admit" lets it in. A member that comes back, also with a new disk, needs nobody's word.`,
+		Long: `With "open", the default, any node with a cluster certificate and a new name joins when it starts. With "manual", it waits for
+"admit". A returning member needs no approval, even with a new disk.`,
 	}, func(args []string) (*linkpb.Nodes, error) {
 		return &linkpb.Nodes{Manual: new(args[0] == "manual")}, nil
 	})
@@ -84,20 +84,20 @@ func admissionCommand(t *target) *cobra.Command {
 
 func admitCommand(t *target) *cobra.Command {
 	return changeCommand(t, &cobra.Command{
-		Use: "admit NODE", Short: "Let a node in that waits for it", Args: cobra.ExactArgs(1),
-		Long: `For clusters whose admission is manual. "joins" shows who waits.`,
+		Use: "admit NODE", Short: "Approve a node that is waiting to join", Args: cobra.ExactArgs(1),
+		Long: `For clusters with manual admission. "joins" lists the waiting nodes.`,
 	}, func(args []string) (*linkpb.Nodes, error) { return &linkpb.Nodes{Admit: args[0]}, nil })
 }
 
 func joinsCommand(t *target) *cobra.Command {
 	return showCommand(t, &cobra.Command{
-		Use: "joins", Short: "Show which nodes wait to be let in",
+		Use: "joins", Short: "List the nodes waiting for admission",
 	}, func(n operator.Nodes) any { return n.Admission }, func(w io.Writer, n operator.Nodes) {
 		switch {
 		case !n.Manual:
-			fmt.Fprintln(w, "new nodes join by themselves")
+			fmt.Fprintln(w, "new nodes join automatically")
 		case len(n.Joins) == 0:
-			fmt.Fprintln(w, "nobody waits; new nodes join once admin admit lets them in")
+			fmt.Fprintln(w, "no node is waiting; new nodes need approval with admin admit")
 		default:
 			fmt.Fprintln(w, "node\tzone\tdisk")
 		}
