@@ -4,11 +4,13 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
 
 	"teahouse/deploy/cluster"
+	"teahouse/registry"
 )
 
 // copied copies a node's folder, whose files nobody writes now.
@@ -76,4 +78,46 @@ func TestOlderCopy(t *testing.T) {
 	if sum := crowd.audited(t); sum.Disconnects != 0 {
 		t.Errorf("%d disconnects", sum.Disconnects)
 	}
+}
+
+// TestCopyBesidePaused starts a copy of a live node's data directory while the original, a peer and the registry are paused.
+// The original keeps its server id and its registry entry, and the copy stays out even after the original has stopped.
+func TestCopyBesidePaused(t *testing.T) {
+	slow(t)
+	t.Parallel()
+	const name = "node-2"
+	l := lossy{T: t, data: t.TempDir()}
+	l.Client = start(t, cluster.Config{Nodes: 3, Data: l.data, State: filepath.Join(t.TempDir(), "state.json")})
+	l.whole()
+	now, server := l.state(), l.status(name).Server
+	process := func(name string) cluster.Process {
+		return now.Processes[slices.IndexFunc(now.Processes, func(p cluster.Process) bool { return p.Name == name })]
+	}
+	signal := func(sig syscall.Signal, names ...string) {
+		for _, name := range names {
+			if err := syscall.Kill(process(name).PID, sig); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	signal(syscall.SIGSTOP, name, "node-1", "registry")
+	l.copied(name, "copy")
+	second := l.namesake(name, filepath.Join(l.data, "copy"))
+	second.says(t, "may still be running at its previous address")
+	signal(syscall.SIGCONT, "node-1", name, "registry")
+	second.says(t, "this one is the copy")
+	second.end()
+
+	l.whole()
+	if got := l.status(name).Server; got != server {
+		t.Errorf("the original changed from %s to %s", server, got)
+	}
+	awaitRegistry(t, now, process("registry").Addresses["registry"], registry.RoleNode, "the original's entry", func(list []registry.Instance) bool {
+		return slices.ContainsFunc(list, func(i registry.Instance) bool { return i.LinkAddr == process(name).Addresses["link"] })
+	})
+
+	l.kill(name)
+	l.namesake(name, filepath.Join(l.data, "copy")).says(t, "this one is the copy")
+	l.start(name)
+	l.whole()
 }

@@ -46,7 +46,7 @@ func TestNodeLeaves(t *testing.T) {
 			return led > 0
 		})
 		said := leave(name)
-		if strings.Count(said, `msg=leaving`) != 1 || strings.Contains(said, "nobody takes this leadership") {
+		if strings.Count(said, `msg=leaving`) != 1 || strings.Contains(said, "no node accepted this leadership") {
 			t.Errorf("%s led %d groups, and says: %s", name, led, said)
 		}
 		// Whoever has been given a leadership is named; it may be given less than it led a moment

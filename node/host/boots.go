@@ -27,7 +27,7 @@ const (
 const aliveWithin = 600 * time.Millisecond
 
 // errOutdated ends a node whose data folder is an older copy.
-var errOutdated = errors.New("host: others have newer data of this disk than its folder: it is set aside, and the node begins on an empty one")
+var errOutdated = errors.New("host: the data directory is older than what peers have seen from this server; it is set aside and the node restarts on an empty one")
 
 // boots remembers the newest start of every server that this node has talked to, so that an older copy of a data folder is
 // noticed before it can vote or acknowledge anything. Servers that were replaced stay known.
@@ -35,13 +35,17 @@ type boots struct {
 	file string
 	// alive reports whether another process than run (peer.Peer.Run) was heard on this server just now.
 	alive func(server string, run uint64) bool
+	// occupied asks the server's known address the same question, which may take a while. Unlike alive, it is right even if this
+	// node was paused and has heard from no process lately. May be nil.
+	occupied func(server string, run uint64) bool
 
 	mu     sync.Mutex
 	newest map[string]uint64 // by server id; on the disk before anybody relies on it
+	runs   map[string]uint64 // by server id: the process that was admitted last
 }
 
 func openBoots(dir string, alive func(string, uint64) bool) (*boots, error) {
-	b := &boots{file: filepath.Join(dir, bootsFile), alive: alive, newest: make(map[string]uint64)}
+	b := &boots{file: filepath.Join(dir, bootsFile), alive: alive, newest: make(map[string]uint64), runs: make(map[string]uint64)}
 	text, err := keyfile.ReadPublic(b.file, 256*maxServers)
 	if errors.Is(err, fs.ErrNotExist) {
 		return b, nil
@@ -60,20 +64,35 @@ func (b *boots) admit(p peer.Peer) error {
 	if p.Server == "" {
 		return nil
 	}
+	occupied := b.occupied != nil && b.succeeds(p) && b.occupied(p.Server, p.Run)
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	newest := b.newest[p.Server]
 	switch {
 	case p.Boot < newest:
 		return peer.ErrOutdated
-	case b.alive(p.Server, p.Run):
-		return fmt.Errorf("%w: ALARM: two processes run on copies of one data folder: the later one on %s is not heard while the first one lives", peer.ErrRefused, p.Server)
+	case occupied || b.alive(p.Server, p.Run):
+		return fmt.Errorf("%w: ALARM: two processes run on copies of one data folder: the later one on %s is refused while the first one is running", peer.ErrRefused, p.Server)
 	case p.Boot == newest && newest > 0:
+		b.runs[p.Server] = p.Run
 		return nil
 	case newest == 0 && len(b.newest) >= maxServers:
 		return fmt.Errorf("%w: %d servers are known, and no more can be", peer.ErrRefused, maxServers)
 	}
-	return b.setLocked(p.Server, p.Boot)
+	if err := b.setLocked(p.Server, p.Boot); err != nil {
+		return err
+	}
+	b.runs[p.Server] = p.Run
+	return nil
+}
+
+// succeeds reports whether admitting p would put it in the place of another process.
+func (b *boots) succeeds(p peer.Peer) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	newest := b.newest[p.Server]
+	run, met := b.runs[p.Server]
+	return newest > 0 && (p.Boot > newest || p.Boot == newest && met && run != p.Run)
 }
 
 // outdate makes sure that the server is not heard again, however often it starts: its disk has lost what it had acknowledged.
@@ -101,7 +120,7 @@ func (b *boots) setLocked(server string, boot uint64) error {
 
 // isOutdated ends this process, whose data folder is an older copy, as others say who have proved that they are of this cluster.
 func (n *node) isOutdated(by peer.Peer) {
-	n.log.Error("ALARM: the data folder is an older copy of what this node has had", "says", by.String(), "folder", n.cfg.Data)
+	n.log.Error("ALARM: the data directory is an older copy of this node's data; the node will set it aside and rejoin empty", "says", by.String(), "folder", n.cfg.Data)
 	select {
 	case n.replaced <- errOutdated:
 	default: // one is enough
@@ -111,6 +130,6 @@ func (n *node) isOutdated(by peer.Peer) {
 // rewound shuts out a server that has lost what it had acknowledged, until it comes back on another disk.
 func (n *node) rewound(b *boots, id raftgroup.ServerID) {
 	if err := b.outdate(string(id)); err != nil {
-		n.log.Error("a server that has lost data is not shut out for good", "server", id, "error", err)
+		n.log.Error("cannot record that a server has lost data; check this node's disk, and restart that server on an empty data directory", "server", id, "error", err)
 	}
 }

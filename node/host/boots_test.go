@@ -104,3 +104,32 @@ func TestBootsAreSynced(t *testing.T) {
 		t.Error("a damaged file is taken for an empty one")
 	}
 }
+
+// A node that was paused has heard from no process lately. It must still refuse a copy, and keep accepting the original.
+func TestPausedPeerRefusesCopy(t *testing.T) {
+	b, err := openBoots(t.TempDir(), func(string, uint64) bool { return false })
+	if err != nil {
+		t.Fatal(err)
+	}
+	running, probes := uint64(1), 0
+	b.occupied = func(_ string, run uint64) bool { probes++; return run != running }
+	for _, step := range []struct {
+		what               string
+		boot, run, running uint64
+		refused            bool
+		probes             int
+	}{
+		{"the original", 3, 1, 1, false, 0},
+		{"a copy", 4, 2, 1, true, 1},
+		{"a copy from before the last restart", 3, 3, 1, true, 2},
+		{"the original again", 3, 1, 1, false, 2},
+		{"its restart", 4, 4, 4, false, 3},
+		{"another connection of it", 4, 4, 4, false, 3},
+	} {
+		running = step.running
+		err := b.admit(peer.Peer{Server: "n-1", Boot: step.boot, Run: step.run})
+		if (err != nil) != step.refused || errors.Is(err, peer.ErrOutdated) || probes != step.probes {
+			t.Errorf("%s: %v after %d probes", step.what, err, probes)
+		}
+	}
+}

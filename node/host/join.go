@@ -19,10 +19,10 @@ import (
 )
 
 // errReplaced ends a node whose disk is no member's any more.
-var errReplaced = errors.New("the cluster goes on without this disk: another one has taken its place, or the node was let go; give it its newest data folder, or an empty one")
+var errReplaced = errors.New("the cluster goes on without this disk: it was replaced, or the node was decommissioned; start the node on its newest data directory or on an empty one")
 
 // errLetGo ends a node that has been emptied.
-var errLetGo = errors.New("the node was let go, and keeps nothing any more")
+var errLetGo = errors.New("the node was decommissioned and hosts no replicas")
 
 const (
 	// membershipEvery is how often a node that knows no leader asks whether it is still a member.
@@ -49,7 +49,7 @@ func (n *node) join(ctx context.Context, fresh bool) error {
 	case wirepb.Code_SUPERSEDED:
 		return fmt.Errorf("host: %s: %w", n.server, errReplaced)
 	case wirepb.Code_BAD_REQUEST, wirepb.Code_NOT_FOUND:
-		return fmt.Errorf("host: the cluster does not take %s: %w", n.name, err)
+		return fmt.Errorf("host: the cluster rejected %s: %w", n.name, err)
 	}
 	return err
 }
@@ -152,7 +152,7 @@ func (n *node) refuseJoin(from string, req *linkpb.Request) *linkpb.Response {
 	}
 	if v := n.coord.View(); v.Manual && m.Fresh && servers(v.Members)[m.Name] == "" {
 		n.applicants.note(m)
-		return &linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "nobody joins by himself: admin admit " + m.Name}
+		return &linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "new nodes need an operator's approval: admin admit " + m.Name}
 	}
 	if !lost(st, servers(n.coord.View().Members)[m.Name], raftgroup.ServerID(m.Server)) {
 		return &linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: m.Name + " still runs on another disk"}

@@ -61,7 +61,7 @@ func (n *node) leave() {
 	shards, coordinator := n.led()
 	for _, group := range append(shards, coordinator...) {
 		st := group.State()
-		n.log.Warn("nobody takes this leadership", "group", group.ID(), "term", st.Term)
+		n.log.Warn("no node accepted this leadership; the group has no leader until the next election", "group", group.ID(), "term", st.Term)
 		n.announce(game.GroupID(group.ID()), st.Term, false)
 	}
 	n.log.Info("leaving", "given", given, "after", time.Since(began))

@@ -47,6 +47,27 @@ func (n *node) serve(asked context.Context, reg registry.Registry, self registry
 	if err != nil {
 		return err
 	}
+	starting, cancel := until(ctx, asked)
+	defer cancel()
+	abort := func(err error) error {
+		stop(err)
+		running.Wait()
+		if asked.Err() != nil {
+			return nil
+		}
+		return context.Cause(ctx)
+	}
+	restarted := self.Boot > 1 // or a copy, see admission.go
+	if restarted {
+		run(n.port.Run) // answers probes: two nodes may have swapped addresses
+		s, err := n.awaitSole(starting, nodes, self.LinkAddr)
+		if err != nil {
+			return abort(err)
+		}
+		if s != nil {
+			n.learn(*s)
+		}
+	}
 	run(func(ctx context.Context) error { return n.watch(ctx, nodes) })
 	run(n.coord.Run)
 	run(n.balance)
@@ -75,17 +96,9 @@ func (n *node) serve(asked context.Context, reg registry.Registry, self registry
 	run(n.page.watch)
 
 	if newcomer(n.birth, string(n.server), n.used) {
-		n.log.Warn("this disk is new: waiting until the cluster's majority takes it in; one of two nodes is none", "server", n.server)
-		joining, cancel := until(ctx, asked)
-		err := n.join(joining, !n.used)
-		cancel()
-		if err != nil {
-			stop(err)
-			running.Wait()
-			if asked.Err() != nil {
-				return nil
-			}
-			return context.Cause(ctx)
+		n.log.Warn("this disk is new: waiting for a quorum of the cluster to admit it; one of two nodes is not a quorum", "server", n.server)
+		if err := n.join(starting, !n.used); err != nil {
+			return abort(err)
 		}
 	}
 	if asked.Err() == nil {
@@ -101,7 +114,17 @@ func (n *node) serve(asked context.Context, reg registry.Registry, self registry
 		run(n.releaser())
 		run(func(ctx context.Context) error { return n.in.Serve(ctx, n.port) })
 		run(n.servePassage)
-		run(n.port.Run)
+		if !restarted {
+			run(n.port.Run)
+		} else if err := n.awaitAdmission(starting, self.LinkAddr); err != nil {
+			if asked.Err() != nil {
+				n.leave()
+			}
+			return abort(err)
+		}
+		if err := n.writeNote(addressFile, self.LinkAddr); err != nil { // a full disk must not keep the node down
+			n.log.Warn("cannot record this node's address in its data directory; check the disk", "error", err)
+		}
 		register := func() error { return n.registered.begin(ctx, reg, self) }
 		if err = register(); err == nil {
 			run(func(ctx context.Context) error { return n.keepMembership(ctx, register) })
@@ -138,10 +161,14 @@ func (n *node) watch(ctx context.Context, nodes <-chan registry.Snapshot) error 
 			if !open {
 				return nil
 			}
-			n.dial(func() { n.directory.learn(s) })
-			n.displaced.Store(displaced(s, n.name, n.server))
+			n.learn(s)
 		}
 	}
+}
+
+func (n *node) learn(s registry.Snapshot) {
+	n.dial(func() { n.directory.learn(s) })
+	n.displaced.Store(displaced(s, n.name, n.server))
 }
 
 // dial changes what the directory knows, and whom this node connects to.

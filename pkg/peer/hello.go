@@ -53,6 +53,9 @@ func (t *Transport) answer(nc net.Conn, who Peer, protocols func(name string) (P
 	if err != nil {
 		return nil, err
 	}
+	if theirs.Protocol == probeProtocol {
+		return nil, t.answerProbe(nc)
+	}
 	p, known := protocols(theirs.Protocol)
 	if !known {
 		return nil, refuse(nc, fmt.Errorf("%w: %s takes no connections for %.32q", ErrRefused, t.Self(), theirs.Protocol))

@@ -146,6 +146,10 @@ func (p *Port) accept(ctx context.Context, nc net.Conn, leave func(proven bool))
 			return l.protocol, true
 		})
 	})
+	if errors.Is(err, errProbed) {
+		leave(true)
+		return
+	}
 	leave(err == nil)
 	if err != nil {
 		// Who hangs up without a word only wanted to know whether somebody listens here. Who had to make room is counted already.
