@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/raftgroup"
 )
 
 const (
@@ -23,9 +24,40 @@ func (n *node) missing() []string {
 	linked := leader == n.name || leader != "" && n.peers.Linked(leader)
 	reasons := unready(n.status(), n.leaving.Load(), leader, linked)
 	if !n.roster.Informed() {
-		reasons = append(reasons, "it has not heard which logins have ended")
+		reasons = append(reasons, "the list of revoked logins has not been received yet")
+	}
+	var assigned []game.GroupID
+	view := n.currentView()
+	if view.Cluster != "" && view.KeptBy(n.name, false) {
+		assigned = append(assigned, game.Coordinator)
+	}
+	for _, s := range view.Shards {
+		if s.KeptBy(n.name, false) {
+			assigned = append(assigned, s.ID)
+		}
+	}
+	for _, id := range assigned {
+		if group, ok := n.raft.Group(raftgroup.GroupID(id)); !ok {
+			reasons = append(reasons, fmt.Sprintf("group %d has not started yet", id))
+		} else if why := lagging(group.Status()); why != "" {
+			reasons = append(reasons, why)
+		}
 	}
 	return reasons
+}
+
+// lagging says why a follower has not caught up with its leader, or returns "". Its own log cannot tell: after a restart it
+// has applied all of that while the leader may be far ahead.
+func lagging(st raftgroup.Status) string {
+	switch {
+	case st.Leading, st.Leader == "", st.Halted != "": // unready covers these
+		return ""
+	case st.LeaderCommit == 0:
+		return fmt.Sprintf("group %d has not received the leader's commit index yet", st.ID)
+	case st.Applied+readyBehind < st.LeaderCommit:
+		return fmt.Sprintf("group %d is catching up: %d of the leader's %d entries applied", st.ID, st.Applied, st.LeaderCommit)
+	}
+	return ""
 }
 
 // unready says why a node with this status is not ready. leader is the node that has announced that it leads
@@ -49,7 +81,7 @@ func unready(s Status, leaving bool, leader string, linked bool) (reasons []stri
 	}
 	for _, g := range s.Replicas {
 		if g.Halted != "" { // which explains all else of it
-			say("group %d is halted: /status says what this binary does not know", g.Group)
+			say("group %d is halted: its log needs a newer release; see /status", g.Group)
 			continue
 		}
 		if g.Leader == "" {

@@ -3,6 +3,8 @@ package host
 import (
 	"strings"
 	"testing"
+
+	"teahouse/pkg/raftgroup"
 )
 
 // Each reason why a node cannot serve a move is named, and each of them alone is enough.
@@ -38,6 +40,24 @@ func TestUnready(t *testing.T) {
 		}
 		if reasons := unready(s, c.leaving, c.leader, c.linked); len(reasons) != 1 || !strings.Contains(reasons[0], want) {
 			t.Errorf("%s: %q", want, reasons)
+		}
+	}
+}
+
+// A follower that has applied all of its own log is not ready while the leader is ahead.
+func TestLagging(t *testing.T) {
+	follower := raftgroup.State{Leader: "node-2-x"}
+	for _, c := range []struct {
+		st   raftgroup.Status
+		want string
+	}{
+		{raftgroup.Status{State: follower, Applied: 100, LastIndex: 100}, "group 0 has not received the leader's commit index yet"},
+		{raftgroup.Status{State: follower, Applied: 100, LastIndex: 100, LeaderCommit: 5000}, "group 0 is catching up: 100 of the leader's 5000 entries applied"},
+		{raftgroup.Status{State: follower, Applied: 100, LastIndex: 100, LeaderCommit: 100 + readyBehind}, ""},
+		{raftgroup.Status{State: raftgroup.State{Leader: "node-1-x", Leading: true}}, ""},
+	} {
+		if got := lagging(c.st); got != c.want {
+			t.Errorf("%+v: got %q, want %q", c.st, got, c.want)
 		}
 	}
 }

@@ -51,6 +51,8 @@ type Group struct {
 	withheld   atomic.Bool
 	yielding   atomic.Bool   // handOver runs
 	newestTerm atomic.Uint64 // highest term in requests of peers
+	// leaderCommit is the highest index that a leader has reported as committed.
+	leaderCommit atomic.Uint64
 
 	roundTrip atomic.Int64 // to the farthest voter, see timings
 	failover  *failover.Watch
@@ -322,6 +324,9 @@ type Status struct {
 	InFlight           int    // proposals without an outcome
 	Level              uint32 // of new proposals
 	Halted             string // why the replica is halted, see Halt; "" = it is not
+	// LeaderCommit is the highest index that a leader has reported as committed since this replica started; 0 = no report yet.
+	// Unlike Commit it can exceed LastIndex, so it shows how far a follower lags.
+	LeaderCommit uint64
 }
 
 // Status returns figures for health pages and tests.
@@ -341,6 +346,7 @@ func (g *Group) Status() Status {
 		Level:     g.entryLevel(),
 		Halted:    g.halting.why(),
 	}
+	s.LeaderCommit = max(g.leaderCommit.Load(), s.Commit)
 	if s.Leading {
 		s.Matched, s.Silent = g.answers(s.Term, s.Members)
 	}

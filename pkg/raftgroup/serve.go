@@ -3,6 +3,7 @@ package raftgroup
 import (
 	"errors"
 	"io"
+	"sync/atomic"
 
 	"teahouse/pkg/raftgroup/transport"
 
@@ -54,6 +55,7 @@ func (h *Host) onRequest(r transport.Request) {
 		in.Command = &req.TimeoutNowRequest
 	case *raft.AppendEntriesRequest:
 		g.noteTerm(req.Term)
+		raise(&g.leaderCommit, req.LeaderCommitIndex)
 		if req.Term >= g.raft.CurrentTerm() {
 			g.failover.Heard()
 		}
@@ -67,6 +69,7 @@ func (h *Host) onRequest(r transport.Request) {
 	case *raft.RequestVoteRequest:
 		g.noteTerm(req.Term)
 	case *raft.InstallSnapshotRequest:
+		raise(&g.leaderCommit, req.LastLogIndex)
 		in.stream = h.net.Snapshot(r, g.done)
 	}
 	select {
@@ -79,10 +82,13 @@ func (h *Host) onRequest(r transport.Request) {
 	}
 }
 
-func (g *Group) noteTerm(term uint64) {
+func (g *Group) noteTerm(term uint64) { raise(&g.newestTerm, term) }
+
+// raise sets v to n if that is higher.
+func raise(v *atomic.Uint64, n uint64) {
 	for {
-		old := g.newestTerm.Load()
-		if term <= old || g.newestTerm.CompareAndSwap(old, term) {
+		old := v.Load()
+		if n <= old || v.CompareAndSwap(old, n) {
 			return
 		}
 	}
