@@ -39,9 +39,9 @@ type Config struct {
 
 // AddFlags adds the flags that all programs with a page have. Where it is by default is what c says.
 func (c *Config) AddFlags(f *pflag.FlagSet) {
-	f.StringVar(&c.Listen, "status", c.Listen, "`HOST:PORT` to listen on for GET /status, /livez and /readyz; beyond this machine it takes --status-token-file")
-	f.StringVar(&c.TokenFile, "status-token-file", "", "`FILE` with the token that whoever reads /status must show, mode 0600, 16 characters or more (default: none)")
-	f.BoolVar(&c.Pprof, "status-pprof", false, "serve Go's profiles at /debug/pprof/ too, for whoever has the token")
+	f.StringVar(&c.Listen, "status", c.Listen, "`HOST:PORT` for /status, /metrics, /livez and /readyz; an address other than loopback requires --status-token-file")
+	f.StringVar(&c.TokenFile, "status-token-file", "", "`FILE` with the bearer token for /status and /metrics, mode 0600, at least 16 characters (default: none)")
+	f.BoolVar(&c.Pprof, "status-pprof", false, "also serve Go profiles at /debug/pprof/; requires --status-token-file")
 }
 
 const (
@@ -60,7 +60,7 @@ func LoadToken(file string) (string, error) {
 	}
 	token := strings.TrimSpace(string(text))
 	if len(token) < minToken || strings.ContainsFunc(token, func(r rune) bool { return r <= ' ' || r > '~' }) {
-		return "", fmt.Errorf("status: token in %s: want %d characters or more, without spaces", file, minToken)
+		return "", fmt.Errorf("status: token in %s: need at least %d characters and no spaces", file, minToken)
 	}
 	return token, nil
 }
@@ -76,7 +76,7 @@ type Page struct {
 // Open opens the port. It returns nil if the config has none.
 func Open(ctx context.Context, cfg Config) (*Page, error) {
 	if cfg.Pprof && cfg.TokenFile == "" {
-		return nil, errors.New("status: profiles take a token: --status-token-file FILE")
+		return nil, errors.New("status: --status-pprof requires a token: set --status-token-file FILE")
 	}
 	if cfg.Listen == "" {
 		return nil, nil
@@ -98,7 +98,7 @@ func Open(ctx context.Context, cfg Config) (*Page, error) {
 	}
 	if addr := p.listener.Addr().(*net.TCPAddr); p.token == nil && !addr.IP.IsLoopback() {
 		p.listener.Close()
-		return nil, fmt.Errorf("status: others can reach %s: give the page a token with --status-token-file FILE, or listen on 127.0.0.1", addr)
+		return nil, fmt.Errorf("status: %s is reachable from other hosts: set a token with --status-token-file FILE, or listen on 127.0.0.1", addr)
 	}
 	return p, nil
 }
@@ -201,11 +201,11 @@ func (p *Page) handler(s Source) http.Handler {
 		case p.token == nil:
 			// A page of the Web may have given its own name this address.
 			p.port.Refused()
-			http.Error(w, "ask under the name localhost, or by address", http.StatusMisdirectedRequest)
+			http.Error(w, "without a token, the Host header must be localhost or a loopback address", http.StatusMisdirectedRequest)
 		default:
 			p.port.Refused()
 			w.Header().Set("WWW-Authenticate", "Bearer")
-			http.Error(w, "want the header Authorization: Bearer and the token of --status-token-file", http.StatusUnauthorized)
+			http.Error(w, "send the token from --status-token-file in the header Authorization: Bearer", http.StatusUnauthorized)
 		}
 	})
 }

@@ -58,7 +58,7 @@ type Config struct {
 
 // AddFlags adds the command line of nodes and gateways; parsing it fills c.
 func (c *Config) AddFlags(f *pflag.FlagSet) {
-	f.StringVar(&c.Addr, "registry", Scheme+DefaultListen, "`ADDRESS` of the registry: teahouse://HOST:PORT is an embedded one, HOST:PORT or https://HOST:PORT a Consul agent")
+	f.StringVar(&c.Addr, "registry", Scheme+DefaultListen, "`ADDRESS` of the registry: teahouse://HOST:PORT for the embedded registry, HOST:PORT or https://HOST:PORT for a Consul agent")
 	f.StringVar(&c.TokenFile, "registry-token-file", "", "`FILE` with the token of the embedded registry, or an ACL token of Consul, mode 0600")
 }
 
@@ -76,7 +76,7 @@ func Open(cfg Config) (*signed.Registry, error) {
 	}
 	if addr, ok := strings.CutPrefix(cfg.Addr, Scheme); ok {
 		if client.Token == "" {
-			return nil, errors.New("connect: the embedded registry wants its token: --registry-token-file, made with: teahouse-local keygen")
+			return nil, errors.New("connect: the embedded registry requires a token: set --registry-token-file to the registry.token from teahouse-local keygen")
 		}
 		client.Addr, client.Transport = addr, embedded.Transport(t, addr)
 	}
@@ -111,7 +111,7 @@ func readToken(file string) (string, error) {
 	}
 	token := strings.TrimSpace(string(text))
 	if token == "" || strings.ContainsAny(token, "\r\n") {
-		return "", fmt.Errorf("registry token: %s has not one line", file)
+		return "", fmt.Errorf("registry token: %s must contain exactly one line", file)
 	}
 	return token, nil
 }

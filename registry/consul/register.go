@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"sync"
+	"sync/atomic"
+	"time"
 
 	"github.com/hashicorp/consul/api"
 
@@ -64,6 +66,8 @@ type registration struct {
 	done     chan struct{}      // closed when keep has ended
 
 	outage outage // owned by Register, then by keep
+	// accepted is the time since which the agent has accepted every request; nil after a failure.
+	accepted atomic.Pointer[time.Time]
 
 	close    sync.Once
 	closeErr error // written inside close
@@ -111,8 +115,9 @@ func (g *registration) beat(ctx context.Context) bool {
 	defer cancel()
 	opts := (&api.QueryOptions{}).WithContext(ctx)
 	err := g.registry.client.Agent().UpdateTTLOpts(g.service.Check.CheckID, "", api.HealthPassing, opts)
-	if isRefusal(err) {
-		g.registry.log.Info("registry has forgotten an instance, registering it anew", "instance", g.instance, "err", err)
+	if isRefusal(err) && !isDenied(err) {
+		g.accepted.Store(nil)
+		g.registry.log.Info("registry has forgotten an instance, registering it again", "instance", g.instance, "err", err)
 		return false
 	}
 	return g.note(err)
@@ -120,9 +125,11 @@ func (g *registration) beat(ctx context.Context) bool {
 
 func (g *registration) note(err error) bool {
 	if err != nil {
+		g.accepted.Store(nil)
 		g.outage.failed(err)
 		return false
 	}
+	g.accepted.CompareAndSwap(nil, new(time.Now()))
 	g.outage.recovered()
 	return true
 }
@@ -137,7 +144,9 @@ func (g *registration) Close(ctx context.Context) error {
 		opts := (&api.QueryOptions{}).WithContext(ctx)
 		err := g.registry.client.Agent().ServiceDeregisterOpts(g.service.ID, opts)
 		// An agent that does not know the instance has already dropped it.
-		if err != nil && !isUnknown(err) {
+		if isDenied(err) {
+			g.closeErr = fmt.Errorf("consul: deregister %s: permission denied; check the registry token: %w", g.instance, err)
+		} else if err != nil && !isUnknown(err) {
 			g.closeErr = fmt.Errorf("consul: deregister %s: %w", g.instance, err)
 		}
 	})

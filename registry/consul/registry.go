@@ -148,14 +148,21 @@ type outage struct {
 	what     string
 	since    time.Time
 	failures int
+	denied   bool // the last failure was a 403
 }
 
 func (o *outage) failed(err error) {
 	o.failures++
 	if o.failures == 1 {
 		o.since = time.Now()
-		o.log.Warn("registry out of reach, will keep trying; is it there, and is --registry right? teahouse://HOST:PORT is an embedded one, HOST:PORT a Consul agent", "addr", o.addr, "what", o.what, "err", err)
+	} else if o.denied == isDenied(err) {
+		return
 	}
+	if o.denied = isDenied(err); o.denied {
+		o.log.Error("registry denied permission (403), retrying; check --registry-token-file, and on Consul that the token has service:write for the cluster's services and node:read", "addr", o.addr, "what", o.what, "err", err)
+		return
+	}
+	o.log.Warn("registry out of reach, retrying; check that it is running and that --registry is correct (teahouse://HOST:PORT for the embedded registry, HOST:PORT for a Consul agent)", "addr", o.addr, "what", o.what, "err", err)
 }
 
 func (o *outage) recovered() {
@@ -169,6 +176,12 @@ func (o *outage) recovered() {
 func isRefusal(err error) bool {
 	_, ok := errors.AsType[api.StatusError](err)
 	return ok
+}
+
+// isDenied reports whether the agent rejected the token, or the token lacks a permission.
+func isDenied(err error) bool {
+	status, ok := errors.AsType[api.StatusError](err)
+	return ok && status.Code == http.StatusForbidden
 }
 
 // isUnknown reports whether the agent does not know what it was asked about.

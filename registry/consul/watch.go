@@ -33,6 +33,7 @@ type watch struct {
 	role     string
 	out      chan registry.Snapshot // holds the newest snapshot until it is read
 	outage   outage
+	hidden   bool // the log has been told that the list is incomplete
 
 	sent bool                // there was a snapshot already
 	last []registry.Instance // of the newest snapshot
@@ -46,7 +47,7 @@ func (w *watch) run(ctx context.Context) {
 	var index uint64
 	for {
 		began := time.Now()
-		entries, newIndex, err := w.query(ctx, index)
+		entries, meta, err := w.query(ctx, index)
 		if ctx.Err() != nil {
 			return
 		}
@@ -61,7 +62,9 @@ func (w *watch) run(ctx context.Context) {
 			continue
 		}
 		w.outage.recovered()
+		newIndex := max(meta.LastIndex, 1) // with an index of 0 the next query would return at once, forever
 		w.deliver(newIndex, entries)
+		w.checkVisible(entries, meta.ResultsFilteredByACLs)
 
 		// Nothing new, and not because the wait was over: a registry that does not block must not
 		// be asked in a tight loop.
@@ -80,18 +83,46 @@ func (w *watch) run(ctx context.Context) {
 }
 
 // query blocks until the registry's index differs from index; 0 does not block.
-func (w *watch) query(ctx context.Context, index uint64) ([]*api.ServiceEntry, uint64, error) {
+func (w *watch) query(ctx context.Context, index uint64) ([]*api.ServiceEntry, *api.QueryMeta, error) {
 	cfg := &w.registry.cfg
 	// A registry adds up to a sixteenth to the wait, to spread its answers.
 	ctx, cancel := context.WithTimeout(ctx, cfg.Wait+cfg.Wait/16+cfg.Timeout)
 	defer cancel()
 	opts := (&api.QueryOptions{WaitIndex: index, WaitTime: cfg.Wait}).WithContext(ctx)
-	entries, meta, err := w.registry.client.Health().Service(w.registry.service(w.role), "", true, opts)
-	if err != nil {
-		return nil, 0, err
+	return w.registry.client.Health().Service(w.registry.service(w.role), "", true, opts)
+}
+
+// checkVisible warns once if the list is incomplete. Consul answers 200 and omits what a token may not read, and it reports
+// the filtering only to requests that carry a token.
+func (w *watch) checkVisible(entries []*api.ServiceEntry, filtered bool) {
+	service := w.registry.service(w.role)
+	missing := w.registry.unlisted(service, entries)
+	hidden := filtered || missing != ""
+	switch {
+	case hidden == w.hidden:
+	case missing != "":
+		w.registry.log.Warn("this process cannot see its own registration, although the registry accepted it; on Consul, give the token service:read for this service and node:read for all nodes", "service", service, "instance", missing)
+	case filtered:
+		w.registry.log.Warn("Consul ACLs hide instances from this process; give the token service:read for this service and node:read for all nodes", "service", service)
+	default:
+		w.registry.log.Info("the registry no longer hides instances", "service", service)
 	}
-	// With an index of 0 the next query would return at once, forever.
-	return entries, max(meta.LastIndex, 1), nil
+	w.hidden = hidden
+}
+
+// unlisted returns an instance of the service that this process has kept registered for two TTLs and that is not among the
+// entries, or "".
+func (r *Registry) unlisted(service string, entries []*api.ServiceEntry) string {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for id, g := range r.kept {
+		since := g.accepted.Load()
+		if g.service.Name == service && since != nil && time.Since(*since) > 2*r.cfg.TTL &&
+			!slices.ContainsFunc(entries, func(e *api.ServiceEntry) bool { return e.Service != nil && e.Service.ID == g.service.ID }) {
+			return id
+		}
+	}
+	return ""
 }
 
 // deliver puts a snapshot into the channel if it differs from the last one. A registry's index also
@@ -102,7 +133,7 @@ func (w *watch) deliver(index uint64, entries []*api.ServiceEntry) {
 		return
 	}
 	for _, err := range bad {
-		w.registry.log.Warn("registry lists a service that is no instance", "role", w.role, "err", err)
+		w.registry.log.Warn("ignoring a registry service that is not a valid instance", "role", w.role, "err", err)
 	}
 	w.sent, w.last = true, instances
 	select {

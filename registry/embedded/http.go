@@ -67,7 +67,7 @@ func (b *book) serveRegister(w http.ResponseWriter, r *http.Request) {
 	who := processOf(r)
 	if !registry.ValidRole(who.Role) || !strings.HasSuffix(service.Service, "-"+who.Role) || service.Meta[registry.MetaName] != who.Name {
 		b.refusedRequests.Add(1)
-		http.Error(w, "a node or gateway can register itself, and nobody else", http.StatusForbidden)
+		http.Error(w, "a node or gateway may register only itself", http.StatusForbidden)
 		return
 	}
 	if err := b.register(who.String(), service, chk); err != nil {

@@ -32,7 +32,7 @@ func (r *Registry) known(role string) (instances []registry.Instance) {
 		err = json.Unmarshal(text, &instances)
 	}
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		r.log.Warn("the nodes' last addresses are not read", "error", err)
+		r.log.Warn("cannot read the cached node addresses; starting without them", "error", err)
 		return nil
 	}
 	return instances

@@ -219,7 +219,7 @@ func (r *Registry) renewAll(ctx context.Context) bool {
 			continue
 		}
 		if err := g.write(ctx); err != nil && !errors.Is(err, registry.ErrClosed) {
-			r.log.Error("registry entry is not renewed", "instance", g.instance.ID, "error", err)
+			r.log.Error("cannot renew the registry entry; check this process's certificate", "instance", g.instance.ID, "error", err)
 		}
 	}
 	r.renewing = len(r.kept) > 0

@@ -103,7 +103,7 @@ func (w *watch) begin() bool {
 	}
 	known := w.registry.known(w.role)
 	if len(known) > 0 {
-		w.registry.log.Warn("the registry shows nobody: starting with the nodes that were there last", "nodes", len(known))
+		w.registry.log.Warn("the registry lists no nodes or is unreachable; starting with the cached node addresses", "nodes", len(known))
 		w.pass(registry.Snapshot{Instances: known})
 	}
 	return len(known) > 0
@@ -211,7 +211,7 @@ func (w *watch) tell(refused map[[2]string]error, now time.Time) {
 		}
 		if since := now.Sub(s.told); since < 0 || since >= tellEvery {
 			s.told = now
-			w.registry.log.Warn("the registry lists an entry that proves nothing, so it is not used; the status page counts such entries",
+			w.registry.log.Warn("ignoring a registry entry that failed verification; /status counts such entries",
 				"instance", key[0], "role", w.role, "because", err)
 		}
 	}
