@@ -12,10 +12,15 @@
 //	Halted string            `metric:"said"`                      // 1 = it is not empty
 //	Sample Process           `metric:"-"`
 //
-// Other texts are no metrics, and lists whose elements have no label are left out: nothing here may name a player or a table. Only package status imports it.
+// A help tag describes the metric in one sentence, with its unit; fields without one are described in help.txt:
+//
+//	Queued int `json:"queued" help:"Jobs waiting for a worker."`
+//
+// Other texts are no metrics, and lists whose elements have no label are left out: nothing here may name a player or a table. Only package status and tests import it.
 package metrics
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"reflect"
@@ -50,8 +55,10 @@ func (s status) Collect(to chan<- prometheus.Metric) {
 // walk is a place in a status.
 type walk struct {
 	to     chan<- prometheus.Metric
+	list   *[]Metric // if set, collects descriptions instead of sending to to
 	name   string
 	path   string
+	help   string   // the field's help tag
 	labels []string // names
 	values []string
 }
@@ -127,6 +134,7 @@ func (w walk) fields(v reflect.Value) {
 		}
 		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
 		inner := w
+		inner.help = f.Tag.Get("help")
 		if !f.Anonymous || name != "" {
 			if name == "" {
 				name = f.Name
@@ -170,16 +178,28 @@ func (w walk) number(kind prometheus.ValueType, n float64) {
 	w.emit(kind, n)
 }
 
+func (w walk) metric(kind string) Metric {
+	return Metric{Name: w.name, Type: kind, Labels: w.labels, Help: cmp.Or(w.help, helps()[w.name])}
+}
+
 func (w walk) desc() *prometheus.Desc {
-	return prometheus.NewDesc(w.name, "What /status says as "+w.path+".", w.labels, nil)
+	return prometheus.NewDesc(w.name, cmp.Or(w.metric("").Help, "Field "+w.path+" of /status."), w.labels, nil)
 }
 
 func (w walk) emit(kind prometheus.ValueType, n float64) {
+	if w.list != nil {
+		*w.list = append(*w.list, w.metric(strings.ToLower(kind.ToDTO().String())))
+		return
+	}
 	w.to <- prometheus.MustNewConstMetric(w.desc(), kind, n, w.values...)
 }
 
 func (w walk) histogram(s latency.Snapshot) {
 	w.name += "_seconds"
+	if w.list != nil {
+		*w.list = append(*w.list, w.metric("histogram"))
+		return
+	}
 	below, n := make(map[float64]uint64, latency.Buckets), uint64(0)
 	for i, count := range s.Counts {
 		n += count

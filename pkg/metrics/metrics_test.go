@@ -18,7 +18,7 @@ func (r reason) String() string { return [...]string{"FULL", "LATE"}[r] }
 
 type part struct {
 	Name   string `json:"name" metric:"label=peer"`
-	Linked bool   `json:"linked"`
+	Linked bool   `json:"linked" help:"1 if the part is linked, else 0."`
 	Inner
 }
 
@@ -83,7 +83,7 @@ teahouse_until_timestamp_seconds 1000`
 	if got := strings.Join(own, "\n"); got != want {
 		t.Errorf("it says\n%s\nwant\n%s", got, want)
 	}
-	for _, part := range []string{`teahouse_took_seconds_bucket{le="0.000128"} 1`, `teahouse_took_seconds_bucket{le="0.004096"} 2`, "go_goroutines", "process_open_fds", "go_build_info"} {
+	for _, part := range []string{`teahouse_took_seconds_bucket{le="0.000128"} 1`, `teahouse_took_seconds_bucket{le="0.004096"} 2`, "# HELP teahouse_parts_linked 1 if the part is linked, else 0.\n", "go_goroutines", "process_open_fds", "go_build_info"} {
 		if !strings.Contains(string(body), part) {
 			t.Errorf("%s is missing", part)
 		}
@@ -96,5 +96,18 @@ teahouse_until_timestamp_seconds 1000`
 	}
 	if err != nil {
 		t.Error(err)
+	}
+}
+
+// Describe also finds the metrics behind nil pointers, empty lists and maps, and zero times.
+func TestDescribe(t *testing.T) {
+	var got []string
+	for _, m := range Describe(page{}) {
+		got = append(got, strings.Join(append([]string{strings.TrimPrefix(m.Name, "teahouse_"), m.Type}, m.Labels...), " "))
+	}
+	const want = "byes_total counter code, free_bytes gauge, halted gauge, http_got_total counter, max_conns gauge, never_timestamp_seconds gauge, " +
+		"none_tables gauge, parts_linked gauge peer, parts_tables gauge peer, since_seconds gauge, took_seconds histogram, until_timestamp_seconds gauge"
+	if got := strings.Join(got, ", "); got != want {
+		t.Errorf("got  %s\nwant %s", got, want)
 	}
 }
