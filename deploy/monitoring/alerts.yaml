@@ -1,4 +1,5 @@
-# What should wake somebody (severity: page), and what can wait until the morning (ticket). What to do: ../docs/en/operating/alerts.md.
+# Alert rules for Prometheus. Severity "page" needs action now; "ticket" can wait for working hours.
+# Runbooks: ../docs/en/operating/alerts.md.
 groups:
   - name: teahouse
     rules:
@@ -6,68 +7,95 @@ groups:
         expr: up{job="teahouse"} == 0
         for: 1m
         labels: {severity: ticket}
-        annotations: {summary: "{{ $labels.instance }} does not answer"}
+        annotations: {summary: "{{ $labels.instance }} does not respond to scrapes"}
+      # absent() also fires when service discovery has dropped the targets, which leaves no "up" series.
+      - alert: AllNodesDown
+        expr: absent(teahouse_groups)
+        for: 1m
+        labels: {severity: page}
+        annotations: {summary: "No node is running"}
+      - alert: AllGatewaysDown
+        expr: absent(teahouse_door_conns)
+        for: 1m
+        labels: {severity: page}
+        annotations: {summary: "No gateway is running"}
       - alert: ShardWithoutLeader
         expr: max by (group) (teahouse_replicas_serving) == 0
         for: 15s
         labels: {severity: page}
-        annotations: {summary: "Nobody runs the tables of group {{ $labels.group }}"}
+        annotations: {summary: "Raft group {{ $labels.group }} has no leader"}
+      - alert: ShardDown
+        expr: max(teahouse_groups) - (count(max by (group) (teahouse_replicas_serving)) or vector(0)) > 0
+        for: 1m
+        labels: {severity: page}
+        annotations: {summary: "All replicas of {{ $value }} Raft group(s) are down"}
       - alert: ReplicaHalted
         expr: teahouse_replicas_halted == 1
         labels: {severity: page}
-        annotations: {summary: "{{ $labels.instance }} does not know what its group's log says: an old program?"}
+        annotations: {summary: "{{ $labels.instance }} halted its replica of group {{ $labels.group }}: the log needs a newer release"}
       - alert: SettlementConflict
         expr: increase(teahouse_replicas_settlement_conflicts_total[10m]) > 0
         labels: {severity: page}
-        annotations: {summary: "The database has another result for a hand of group {{ $labels.group }}"}
+        annotations: {summary: "The database holds a different result for a hand of group {{ $labels.group }}"}
       - alert: TableBroken
         expr: increase(teahouse_replicas_voided_total[10m]) > 0
         labels: {severity: ticket}
-        annotations: {summary: "A table of group {{ $labels.group }} has ended as void"}
+        annotations: {summary: "A game failed in group {{ $labels.group }} and its table was voided"}
       - alert: SettlementDelayed
         expr: max by (group) (teahouse_replicas_settlement_delayed) == 1
         for: 1m
         labels: {severity: page}
-        annotations: {summary: "Group {{ $labels.group }} deals no hands, because the database does not take results"}
+        annotations: {summary: "Group {{ $labels.group }} has stopped dealing: the database is not accepting results"}
+      - alert: DatabaseDegraded
+        expr: teahouse_database_degraded == 1
+        for: 1m
+        labels: {severity: page}
+        annotations: {summary: "The database is unreachable, read-only or denies access to {{ $labels.instance }}"}
+      - alert: RedisDegraded
+        expr: teahouse_redis_degraded == 1
+        for: 1m
+        labels: {severity: ticket}
+        annotations: {summary: "Redis is unreachable, read-only or denies access to {{ $labels.instance }}"}
       - alert: DatabaseBusy
         expr: rate(teahouse_database_refused_total[5m]) > 1
         for: 5m
         labels: {severity: ticket}
-        annotations: {summary: "{{ $labels.instance }} turns players away, because all connections to the database are in use"}
+        annotations: {summary: "{{ $labels.instance }} rejects requests because all its database connections are in use"}
       - alert: DiskLow
         expr: teahouse_disk_low == 1
         labels: {severity: page}
-        annotations: {summary: "{{ $labels.instance }} takes no new tables: its disk is nearly full"}
+        annotations: {summary: "{{ $labels.instance }} accepts no new tables: its disk is nearly full"}
       - alert: DiskSlow
         expr: histogram_quantile(0.99, rate(teahouse_raft_synced_seconds_bucket[5m])) > 0.1
         for: 5m
         labels: {severity: ticket}
-        annotations: {summary: "{{ $labels.instance }} takes longer than 100 ms to write its log"}
+        annotations: {summary: "The p99 fsync latency of {{ $labels.instance }} is above 100 ms"}
+      # The peer's role is in "role" with honor_labels. Without it, a target label "role" moves it to "exported_role".
       - alert: NodeUnlinked
-        expr: teahouse_peers_linked{role="node"} == 0
+        expr: teahouse_peers_linked{role="node", exported_role=""} == 0 or teahouse_peers_linked{exported_role="node"} == 0
         for: 1m
         labels: {severity: ticket}
-        annotations: {summary: "{{ $labels.instance }} does not reach {{ $labels.peer }}"}
+        annotations: {summary: "{{ $labels.instance }} has no link to {{ $labels.peer }}"}
       - alert: MovesSlow
         expr: histogram_quantile(0.99, sum by (le) (rate(teahouse_nodes_took_seconds_bucket[5m]))) > 0.5
         for: 5m
         labels: {severity: page}
-        annotations: {summary: "One call in a hundred takes longer than half a second"}
+        annotations: {summary: "The p99 latency of calls from gateways to nodes is above 500 ms"}
       - alert: GatewayFull
         expr: teahouse_door_conns > 0.9 * teahouse_door_max_conns
         for: 1m
         labels: {severity: page}
-        annotations: {summary: "{{ $labels.instance }} has hardly room for more clients"}
+        annotations: {summary: "{{ $labels.instance }} is above 90% of its connection limit"}
       - alert: ArchivesMissing
         expr: teahouse_packs_missing > 0
         labels: {severity: page}
-        annotations: {summary: "Archives of hands are gone from the object store"}
+        annotations: {summary: "Hand archives are missing from the object store"}
       - alert: ObjectsThin
         expr: teahouse_objects_thin > 0
         for: 1h
         labels: {severity: ticket}
-        annotations: {summary: "Objects on {{ $labels.instance }} lack a copy elsewhere"}
+        annotations: {summary: "Objects on {{ $labels.instance }} are under-replicated"}
       - alert: CertificateEnds
         expr: teahouse_certificate_until_timestamp_seconds - time() < 30 * 86400
         labels: {severity: ticket}
-        annotations: {summary: "The certificate of {{ $labels.instance }} ends in less than a month"}
+        annotations: {summary: "The cluster certificate of {{ $labels.instance }} expires within 30 days"}

@@ -1,4 +1,4 @@
-# Where Grafana finds Prometheus, in ../docker/compose.yaml.
+# Grafana's data source in ../docker/compose.yaml.
 apiVersion: 1
 datasources:
   - {name: Prometheus, type: prometheus, url: "http://prometheus:9090", isDefault: true}

@@ -1,0 +1,245 @@
+// Package monitoring holds the Prometheus and Grafana configuration. It has tests only.
+package monitoring
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/knadh/koanf/parsers/yaml"
+)
+
+// samples maps a series as a process exports it to its value. "+N" is a counter that grows by N each minute.
+type samples map[string]string
+
+// cluster maps the host of a scrape target to its samples. A target without samples is down.
+type cluster map[string]samples
+
+func healthy() cluster {
+	c := cluster{}
+	for i, name := range []string{"node-1", "node-2", "node-3"} {
+		c[name] = samples{
+			`groups{}`: "3", `disk_low{}`: "0", `packs_missing{}`: "0", `objects_thin{}`: "0",
+			`database_degraded{}`: "0", `redis_degraded{}`: "0", `database_refused_total{}`: "+30",
+			`certificate_until_timestamp_seconds{}`:    fmt.Sprint(31 * 86400),
+			`peers_linked{peer="node-9",role="node"}`:  "1",
+			`peers_linked{peer="gone",role="gateway"}`: "0", // a stopped gateway stays listed for ten minutes
+			`raft_synced_seconds_bucket{le="0.05"}`:    "+1000", `raft_synced_seconds_bucket{le="1"}`: "+1001", `raft_synced_seconds_bucket{le="+Inf"}`: "+1001",
+		}
+		for group := range 3 {
+			for metric, value := range map[string]bool{"serving": group == i, "halted": false, "settlement_delayed": false} {
+				c[name][fmt.Sprintf(`replicas_%s{group="%d"}`, metric, group)] = map[bool]string{false: "0", true: "1"}[value]
+			}
+		}
+		c[name][`replicas_voided_total{group="1"}`], c[name][`replicas_settlement_conflicts_total{group="1"}`] = "2", "2" // long ago
+	}
+	for _, name := range []string{"gateway-1", "gateway-2"} {
+		c[name] = samples{
+			`door_conns{}`: "900", `door_max_conns{}`: "1000", `peers_linked{peer="node-1",role="node"}`: "1",
+			`nodes_took_seconds_bucket{le="0.25"}`: "+1000", `nodes_took_seconds_bucket{le="2"}`: "+1001", `nodes_took_seconds_bucket{le="+Inf"}`: "+1001",
+		}
+	}
+	return c
+}
+
+func set(host, series, value string) func(cluster) {
+	return func(c cluster) { c[host][series] = value }
+}
+
+func stop(hosts ...string) func(cluster) {
+	return func(c cluster) {
+		for _, host := range hosts {
+			c[host] = nil
+		}
+	}
+}
+
+// Each scenario lists all alerts that fire, as NAME or NAME@HOST, so it also checks that the others stay quiet.
+var scenarios = []struct {
+	change  func(cluster)
+	minutes int
+	firing  string
+}{
+	{func(cluster) {}, 70, ""},
+	{stop("gateway-2"), 0, ""},
+	{stop("gateway-2"), 2, "ProcessDown@gateway-2"},
+	{stop("gateway-1", "gateway-2"), 2, "AllGatewaysDown ProcessDown@gateway-1 ProcessDown@gateway-2"},
+	{stop("node-1", "node-2", "node-3"), 2, "AllNodesDown ProcessDown@node-1 ProcessDown@node-2 ProcessDown@node-3"},
+	{func(c cluster) { clear(c) }, 2, "AllNodesDown AllGatewaysDown"}, // service discovery lists no target
+	{stop("node-2", "node-3"), 2, "ShardWithoutLeader ProcessDown@node-2 ProcessDown@node-3"},
+	{set("node-1", `groups{}`, "4"), 2, "ShardDown"},
+	{set("node-1", `replicas_halted{group="1"}`, "1"), 1, "ReplicaHalted@node-1"},
+	{set("node-2", `replicas_settlement_conflicts_total{group="1"}`, "+1"), 2, "SettlementConflict@node-2"},
+	{set("node-2", `replicas_voided_total{group="1"}`, "+1"), 2, "TableBroken@node-2"},
+	{set("node-2", `replicas_settlement_delayed{group="1"}`, "1"), 2, "SettlementDelayed"},
+	{set("node-1", `database_degraded{}`, "1"), 0, ""}, // a switchover that recovers in time
+	{set("node-1", `database_degraded{}`, "1"), 2, "DatabaseDegraded@node-1"},
+	{set("node-1", `redis_degraded{}`, "1"), 2, "RedisDegraded@node-1"},
+	{set("node-1", `database_refused_total{}`, "+120"), 12, "DatabaseBusy@node-1"},
+	{set("node-3", `disk_low{}`, "1"), 1, "DiskLow@node-3"},
+	{set("node-3", `raft_synced_seconds_bucket{le="0.05"}`, "+900"), 12, "DiskSlow@node-3"},
+	{set("node-1", `peers_linked{peer="node-9",role="node"}`, "0"), 2, "NodeUnlinked@node-1"},
+	{set("gateway-1", `peers_linked{peer="node-1",role="node"}`, "0"), 2, "NodeUnlinked@gateway-1"},
+	{set("gateway-1", `nodes_took_seconds_bucket{le="0.25"}`, "+900"), 12, "MovesSlow"},
+	{set("gateway-1", `door_conns{}`, "901"), 2, "GatewayFull@gateway-1"},
+	{set("node-1", `packs_missing{}`, "1"), 1, "ArchivesMissing@node-1"},
+	{set("node-1", `objects_thin{}`, "1"), 50, ""},
+	{set("node-1", `objects_thin{}`, "1"), 70, "ObjectsThin@node-1"},
+	{set("node-1", `certificate_until_timestamp_seconds{}`, fmt.Sprint(29*86400)), 1, "CertificateEnds@node-1"},
+}
+
+type job struct {
+	Name    string `json:"job_name"`
+	Honor   bool   `json:"honor_labels"`
+	Statics []struct {
+		Targets []string
+		Labels  map[string]string
+	} `json:"static_configs"`
+}
+
+// scrape returns promtool's input series: the cluster's samples with the labels that Prometheus gives them under this job.
+func (j job) scrape(c cluster, minutes int) (series []any) {
+	add := func(name string, labels map[string]string, value string) {
+		var pairs []string
+		for _, key := range slices.Sorted(maps.Keys(labels)) {
+			pairs = append(pairs, fmt.Sprintf("%s=%q", key, labels[key]))
+		}
+		if value[0] == '+' {
+			value = "0" + value
+		} else {
+			value += "+0"
+		}
+		series = append(series, map[string]string{"series": name + "{" + strings.Join(pairs, ",") + "}", "values": fmt.Sprintf("%sx%d", value, minutes+1)})
+	}
+	for _, static := range j.Statics {
+		for _, address := range static.Targets {
+			host, _, _ := strings.Cut(address, ":")
+			exported, discovered := c[host]
+			if !discovered {
+				continue
+			}
+			target := map[string]string{"job": j.Name, "instance": host}
+			maps.Copy(target, static.Labels)
+			add("up", target, fmt.Sprint(min(len(exported), 1)))
+			for text, value := range exported {
+				name, own, _ := strings.Cut(strings.TrimSuffix(text, "}"), "{")
+				labels := maps.Clone(target)
+				for pair := range strings.FieldsFuncSeq(own, func(r rune) bool { return r == ',' }) {
+					key, quoted, _ := strings.Cut(pair, "=")
+					if target[key] != "" && !j.Honor {
+						key = "exported_" + key
+					}
+					labels[key] = strings.Trim(quoted, `"`)
+				}
+				add("teahouse_"+name, labels, value)
+			}
+		}
+	}
+	return series
+}
+
+func load(t *testing.T, file string, into any) {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	tree, err := yaml.Parser().Unmarshal(text)
+	if err == nil {
+		text, err = json.Marshal(tree)
+	}
+	if err == nil {
+		err = json.Unmarshal(text, into)
+	}
+	if err != nil {
+		t.Fatalf("%s: %v", file, err)
+	}
+}
+
+// Every alert has a scenario in which it fires, and a runbook.
+func TestEveryAlertIsCovered(t *testing.T) {
+	var rules struct {
+		Groups []struct{ Rules []struct{ Alert string } }
+	}
+	load(t, "alerts.yaml", &rules)
+	runbooks, err := os.ReadFile("../docs/en/operating/alerts.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	covered := make(map[string]bool)
+	for _, s := range scenarios {
+		for alert := range strings.FieldsSeq(s.firing) {
+			name, _, _ := strings.Cut(alert, "@")
+			covered[name] = true
+		}
+	}
+	for _, group := range rules.Groups {
+		for _, r := range group.Rules {
+			if !covered[r.Alert] || !strings.Contains(string(runbooks), "\n## "+r.Alert+"\n") {
+				t.Errorf("%s needs a scenario and a runbook", r.Alert)
+			}
+		}
+	}
+}
+
+// TestAlerts runs the scenarios through promtool, with the shipped scrape job and with honor_labels inverted.
+func TestAlerts(t *testing.T) {
+	if os.Getenv("TEAHOUSE_SLOW") == "" {
+		t.Skip("TEAHOUSE_SLOW is not set")
+	}
+	if _, err := exec.LookPath("promtool"); err != nil {
+		t.Skip("promtool is not installed")
+	}
+	var config struct {
+		Jobs []job `json:"scrape_configs"`
+	}
+	load(t, "prometheus.yaml", &config)
+	shipped, inverted := config.Jobs[0], config.Jobs[0]
+	inverted.Honor = !shipped.Honor
+
+	var tests []any
+	for _, j := range []job{shipped, inverted} {
+		for i, s := range scenarios {
+			c := healthy()
+			s.change(c)
+			want := []any{}
+			for alert := range strings.FieldsSeq(s.firing) {
+				name, host, _ := strings.Cut(alert, "@")
+				labels := fmt.Sprintf("{alertname=%q}", name)
+				if host != "" {
+					labels = fmt.Sprintf("{alertname=%q,instance=%q}", name, host)
+				}
+				want = append(want, map[string]any{"labels": labels, "value": 1})
+			}
+			tests = append(tests, map[string]any{
+				"name": fmt.Sprintf("scenario %d, honor_labels %v", i, j.Honor), "interval": "1m", "input_series": j.scrape(c, s.minutes),
+				"promql_expr_test": []any{map[string]any{
+					"expr": `max by (alertname, instance) (ALERTS{alertstate="firing"})`, "eval_time": fmt.Sprint(s.minutes, "m"), "exp_samples": want,
+				}},
+			})
+		}
+	}
+	rules, err := filepath.Abs("alerts.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	text, err := json.Marshal(map[string]any{"rule_files": []string{rules}, "evaluation_interval": "1m", "tests": tests})
+	file := filepath.Join(t.TempDir(), "tests.yaml")
+	if err == nil {
+		err = os.WriteFile(file, text, 0o600)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, args := range [][]string{{"check", "config", "--syntax-only", "prometheus.yaml"}, {"test", "rules", file}} {
+		if out, err := exec.Command("promtool", args...).CombinedOutput(); err != nil {
+			t.Errorf("promtool %s: %v\n%s", args[0], err, out)
+		}
+	}
+}
