@@ -27,6 +27,7 @@ const (
 	registryTokenFile  = "registry.token"
 	operatorsTokenFile = "admin.token"
 	redisPasswordFile  = "redis.password"
+	ticketKeysFile     = "tls.tickets"
 )
 
 // The names in the certificates of those that a cluster has one of.
@@ -51,7 +52,10 @@ func (k Keys) Operators() string { return filepath.Join(string(k), operatorsToke
 // Status is the file with the token for the status pages of a cluster's processes, mode 0600.
 func (k Keys) Status() string { return filepath.Join(string(k), statusTokenFile) }
 
-// writeRegistry makes that file. The error wraps os.ErrExist if there is one already.
+// Tickets is the file with the TLS session ticket keys that all gateways share, mode 0600.
+func (k Keys) Tickets() string { return filepath.Join(string(k), ticketKeysFile) }
+
+// writeRegistry makes the file of Registry. The error wraps os.ErrExist if there is one already.
 func (k Keys) writeRegistry() error {
 	return durable.Create(k.Registry(), []byte(rand.Text()+"\n"), 0o600)
 }
@@ -66,13 +70,13 @@ func (k Keys) Certs(name string) string { return filepath.Join(string(k), certsF
 // wraps os.ErrExist, and nothing has changed, if there are keys already. Certificates are made by Issue.
 func MakeKeys(dir, id string) (Keys, error) {
 	if dir == "" {
-		return "", errors.New("cluster: no folder for the keys")
+		return "", errors.New("cluster: no directory given for the keys")
 	}
 	keys := Keys(dir)
 	for _, file := range []string{filepath.Join(dir, peer.AuthorityFile), keys.Token(), keys.TokenPublic(), keys.Registry(), keys.Status()} {
 		switch _, err := os.Lstat(file); {
 		case err == nil:
-			return keys, fmt.Errorf("cluster: %s: %w; remove it, or choose another folder, if a new cluster is wanted", file, os.ErrExist)
+			return keys, fmt.Errorf("cluster: %s: %w; to create a new cluster, remove it or choose another directory", file, os.ErrExist)
 		case !errors.Is(err, os.ErrNotExist):
 			return keys, fmt.Errorf("cluster: %w", err)
 		}
@@ -138,8 +142,10 @@ func (k Keys) Provision(to, role, name string, life time.Duration) error {
 			return fmt.Errorf("cluster: %w", err)
 		case !info.Mode().IsRegular(), f.Name() == peer.AuthorityFile, role != peer.RoleNode && (f.Name() == token.SecretFile || strings.HasPrefix(f.Name(), "db.")):
 			continue
+		case role != peer.RoleGateway && f.Name() == ticketKeysFile:
+			continue
 		case slices.Contains(bundle.Files(), f.Name()):
-			return fmt.Errorf("cluster: %s: that is what the process's own certificate is called, so give this file another name", file)
+			return fmt.Errorf("cluster: %s: this name is reserved for the process's own certificate; give the file another name", file)
 		}
 		text, err := os.ReadFile(file)
 		if err == nil {

@@ -1,5 +1,5 @@
-# The image of all programs: docker build -f deploy/docker/Dockerfile -t teahouse .
-# Without an engine: go run -C deploy/ship ./image --help
+# One image with all programs: docker build -f deploy/docker/Dockerfile -t teahouse .
+# Without a container engine: go run -C deploy/ship ./image --help
 FROM golang:1.26 AS build
 WORKDIR /src
 COPY go.mod go.sum ./
@@ -14,5 +14,5 @@ COPY --from=build /root-fs/ /
 ENV PATH=/bin
 USER 65532:65532
 EXPOSE 7700 7701
-# There is no shell: say which program, such as teahouse-gateway.
+# The image has no shell. Name the program to run, such as teahouse-gateway.
 CMD ["/bin/teahouse-node", "--help"]

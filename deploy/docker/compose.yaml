@@ -1,9 +1,9 @@
-# A whole cluster on one machine: three nodes behind two gateways, with MariaDB, Redis, Consul and an S3 server. From the repository's top:
+# A complete cluster on one machine: three nodes, two gateways, MariaDB, Redis, Consul and an S3 server. From the repository root:
 #
 #   docker compose -f deploy/docker/compose.yaml up --build --wait
 #
-# Then http://127.0.0.1:7700 is the game, and so is 7701, the second gateway; http://127.0.0.1:3000 shows what the cluster does. Kill any node: nobody loses his seat. Passwords here are for trying it:
-# nothing but the gateways and Grafana is open to the machine, and they to itself only.
+# The game is at http://127.0.0.1:7700 and :7701, Grafana at http://127.0.0.1:3000. Kill any node and players keep their seats.
+# The passwords are for trials only. Only the gateways and Grafana publish ports, on loopback. For TLS see compose.tls.yaml.
 name: teahouse
 
 x-program: &program
@@ -29,7 +29,7 @@ x-node: &node
 
 x-s3: &s3 {AWS_ACCESS_KEY_ID: teahouse, AWS_SECRET_ACCESS_KEY: teahouse}
 
-# Any flag can be a variable, see ../docs/en/reference/configuration.md.
+# Every flag can be set as an environment variable; see ../docs/en/reference/configuration.md.
 x-settings: &settings
   <<: *s3
   TEAHOUSE_ARCHIVE: s3://teahouse?endpoint=http://s3:8333 # without it the nodes keep archives on their own disks
@@ -44,7 +44,7 @@ x-settings: &settings
   TEAHOUSE_EXPECT: 3
 
 services:
-  # The cluster's keys are made once, and stay in a volume.
+  # Generates the cluster's keys once, into a volume.
   keys:
     image: teahouse
     build: {context: ../.., dockerfile: deploy/docker/Dockerfile}
@@ -88,7 +88,7 @@ services:
     environment: {MARIADB_RANDOM_ROOT_PASSWORD: "yes", MARIADB_DATABASE: teahouse, MARIADB_USER: teahouse, MARIADB_PASSWORD: teahouse}
     healthcheck: {test: [CMD, healthcheck.sh, --connect, --innodb_initialized], interval: 3s, start_period: 60s}
     volumes: ["database:/var/lib/mysql"]
-  redis: # boards, which are made anew if it loses them
+  redis: # leaderboards, which the nodes rebuild if Redis loses them
     image: redis:7-alpine
     restart: unless-stopped
     command: [redis-server, --save, "", --appendonly, "no"]
@@ -98,7 +98,8 @@ services:
     restart: unless-stopped
     command: [agent, -server, -bootstrap-expect=1, -client=0.0.0.0]
     healthcheck: {test: [CMD, consul, operator, raft, list-peers], interval: 3s, start_period: 30s}
-    volumes: ["consul:/consul/data"]
+    # No volume: Consul refuses to start on data more than a week old, and the processes register again anyway.
+    tmpfs: [/consul/data]
   s3:
     image: chrislusf/seaweedfs:4.18
     restart: unless-stopped
@@ -114,7 +115,7 @@ services:
   prometheus:
     image: prom/prometheus:v3.5.0
     restart: unless-stopped
-    user: "65532:65532" # who may read the token
+    user: "65532:65532" # the owner of the status token
     depends_on: {keys: {condition: service_completed_successfully}}
     command: [--config.file=/etc/prometheus/prometheus.yaml, --storage.tsdb.path=/prometheus]
     healthcheck: {test: [CMD, wget, -qO-, "http://127.0.0.1:9090/-/ready"], interval: 5s}
@@ -128,4 +129,4 @@ services:
     ports: ["127.0.0.1:3000:3000"]
     volumes: ["../monitoring:/monitoring:ro", "../monitoring/grafana.yaml:/etc/grafana/provisioning/datasources/teahouse.yaml:ro"]
 
-volumes: {keys: {}, node-1: {}, node-2: {}, node-3: {}, database: {}, consul: {}, s3: {}}
+volumes: {keys: {}, node-1: {}, node-2: {}, node-3: {}, database: {}, s3: {}}

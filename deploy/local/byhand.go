@@ -26,16 +26,19 @@ func keygenCommand() *cobra.Command {
 	var nodes, gateways int
 	var missing bool
 	cmd := &cobra.Command{
-		Use: "keygen --dir DIR", Short: "Make the keys and certificates of a cluster by hand", Args: process.NoArgs,
-		Long: `Makes what the programs of one cluster prove themselves by: its authority, a certificate for each process, the key pair
-with which session tokens are signed and checked, and the tokens of the embedded registry and of status pages. It never overwrites a file. Each process gets the folder with its own certificate;
-the authority's file stays with whoever makes certificates.`,
+		Use: "keygen --dir DIR", Short: "Create the keys and certificates of a new cluster", Args: process.NoArgs,
+		Long: `Creates the cluster's certificate authority, a certificate for each process, the key pair for session tokens, the TLS
+session ticket keys, and the tokens for the embedded registry and the status endpoints. It never overwrites a file.
+Give each process its own certificate directory, and keep the authority's file private.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			keys, err := cluster.MakeKeys(dir, id)
 			if missing && errors.Is(err, os.ErrExist) {
 				return nil
 			}
 			if err != nil {
+				return err
+			}
+			if err := certs.AddTicketKey(keys.Tickets()); err != nil {
 				return err
 			}
 			out := cmd.OutOrStdout()
@@ -54,12 +57,12 @@ the authority's file stays with whoever makes certificates.`,
 				issue(peer.RoleGateway, fmt.Sprintf("gateway-%d", i+1), "--certs of a gateway")
 			}
 			issue(peer.RoleRegistry, "registry", "--certs of the registry")
-			issue(peer.RoleAdmin, "operator", "of whoever looks after the cluster")
+			issue(peer.RoleAdmin, "operator", "--admin-cert of a gateway")
 			if err != nil {
 				return err
 			}
-			_, err = fmt.Fprintf(out, "%s  --token-key-file of nodes\n%s  --token-public-file of gateways\n%s  --registry-token-file of both, --token-file of the registry\n%s  --status-token-file, where others than this machine may ask\n%s  makes more certificates: keep it safe\n",
-				keys.Token(), keys.TokenPublic(), keys.Registry(), keys.Status(), filepath.Join(dir, peer.AuthorityFile))
+			_, err = fmt.Fprintf(out, "%s  --token-key-file of nodes\n%s  --token-public-file of gateways\n%s  --registry-token-file of both, --token-file of the registry\n%s  --status-token-file, required for status endpoints beyond loopback\n%s  --tls-tickets of gateways that serve TLS\n%s  the certificate authority: keep it safe\n",
+				keys.Token(), keys.TokenPublic(), keys.Registry(), keys.Status(), keys.Tickets(), filepath.Join(dir, peer.AuthorityFile))
 			return err
 		},
 	}
@@ -76,14 +79,14 @@ func certificateCommand() *cobra.Command {
 	var dir string
 	var days int
 	cmd := &cobra.Command{
-		Use: "certificate --dir DIR ROLE/NAME", Short: "Make or renew the certificate of one process", Args: cobra.ExactArgs(1),
-		Long: `Makes a certificate with the authority that keygen has made, for a new process or in place of an earlier certificate. A process that runs
-takes the new one by itself, and loses no connection. Roles: node, gateway, registry, admin, bench.`,
+		Use: "certificate --dir DIR ROLE/NAME", Short: "Issue or renew the certificate of one process", Args: cobra.ExactArgs(1),
+		Long: `Issues a certificate signed by the authority from keygen, for a new process or to replace an existing one. A running
+process loads it without dropping connections. Roles: node, gateway, registry, admin, bench.`,
 		Example: "  local certificate --dir keys gateway/gateway-2",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			role, name, _ := strings.Cut(args[0], "/")
 			if days < 1 {
-				return fmt.Errorf("--days %d: want one or more", days)
+				return fmt.Errorf("--days %d: must be at least 1", days)
 			}
 			keys := cluster.Keys(dir)
 			if err := keys.Issue(role, name, time.Duration(days)*24*time.Hour); err != nil {
@@ -94,7 +97,7 @@ takes the new one by itself, and loses no connection. Roles: node, gateway, regi
 		},
 	}
 	cmd.Flags().StringVar(&dir, "dir", "", "`DIR` that keygen has filled (required)")
-	cmd.Flags().IntVar(&days, "days", int(peer.Life/(24*time.Hour)), "`DAYS` that it is valid for")
+	cmd.Flags().IntVar(&days, "days", int(peer.Life/(24*time.Hour)), "validity in `DAYS`")
 	cmd.MarkFlagRequired("dir")
 	return cmd
 }
@@ -102,10 +105,11 @@ takes the new one by itself, and loses no connection. Roles: node, gateway, regi
 func provisionCommand() *cobra.Command {
 	var from, to string
 	cmd := &cobra.Command{
-		Use: "provision --from DIR --to DIR ROLE/NAME", Short: "Fill a folder with all that one process proves itself by", Args: cobra.ExactArgs(1),
-		Long: `For containers, which begin with secrets that are mounted and not their own. --from has what keygen has made, and perhaps more files, such as one with the
-database's address; --to gets a new certificate for the process and these files, readable by nobody else. The authority stays where it is, and only nodes get the key
-that signs session tokens and the files that begin with "db.". Do this again before the certificate ends, after two years at most.`,
+		Use: "provision --from DIR --to DIR ROLE/NAME", Short: "Fill a directory with the credentials of one process", Args: cobra.ExactArgs(1),
+		Long: `For containers that start with mounted secrets. --from holds the output of keygen and any other files, such as the
+database DSN. --to receives a new certificate and private copies of those files, except the authority. Only nodes get
+the session signing key and files named "db.*"; only gateways get tls.tickets. Run it again before the certificate
+expires, within two years.`,
 		Example: "  local provision --from /secrets --to /keys node/teahouse-node-0",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			role, name, _ := strings.Cut(args[0], "/")
@@ -113,7 +117,7 @@ that signs session tokens and the files that begin with "db.". Do this again bef
 		},
 	}
 	cmd.Flags().StringVar(&from, "from", "", "`DIR` with the cluster's secrets (required)")
-	cmd.Flags().StringVar(&to, "to", "", "`DIR` of the process alone, made if it is not there (required)")
+	cmd.Flags().StringVar(&to, "to", "", "`DIR` for the process's own files, created if missing (required)")
 	cmd.MarkFlagRequired("from")
 	cmd.MarkFlagRequired("to")
 	return cmd
@@ -121,8 +125,8 @@ that signs session tokens and the files that begin with "db.". Do this again bef
 
 func readyCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "ready HOST:PORT", Short: "Ask a node or gateway whether it could serve now", Args: cobra.ExactArgs(1),
-		Long:    "Asks /readyz at a process's status address, and fails unless it says yes: for images, which have no other program that could.",
+		Use: "ready HOST:PORT", Short: "Check whether a node or gateway is ready", Args: cobra.ExactArgs(1),
+		Long:    "Requests /readyz at a status address and fails unless the process is ready. For health checks in images without curl.",
 		Example: "  local ready 127.0.0.1:7780",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx, cancel := context.WithTimeout(cmd.Context(), 3*time.Second)
@@ -147,11 +151,11 @@ func readyCommand() *cobra.Command {
 
 func ticketsCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "tickets FILE", Short: "Make a key for TLS session tickets, or add one", Args: cobra.ExactArgs(1),
-		Long: `Clients over TLS come back by a ticket, without a whole handshake. Gateways that share the file by --tls-tickets take each other's. Each
-call adds a key, by which new tickets are made, and forgets all but the last three; gateways read the file again by themselves. Do it
-once a day or so, and copy the file to all gateways: whoever gets hold of a key can read what was sent by its tickets over TLS 1.2.
-Each line is 32 random bytes, as "openssl rand -base64 32" writes them; the last one is the newest.`,
+		Use: "tickets FILE", Short: "Create or rotate TLS session ticket keys", Args: cobra.ExactArgs(1),
+		Long: `Gateways that share this file through --tls-tickets let clients resume TLS sessions at any of them. Each call adds a key
+for new tickets and keeps the last three; gateways reload the file automatically. Rotate about once a day and copy the
+file to every gateway, because a leaked key exposes the TLS 1.2 sessions that used it. Each line is 32 random bytes in
+base64, as from "openssl rand -base64 32"; the last line is the newest.`,
 		RunE: func(_ *cobra.Command, args []string) error { return certs.AddTicketKey(args[0]) },
 	}
 }
@@ -159,9 +163,9 @@ Each line is 32 random bytes, as "openssl rand -base64 32" writes them; the last
 // revokeCommand is for a certificate that may have got into other hands.
 func revokeCommand(state *string) *cobra.Command {
 	return &cobra.Command{
-		Use: "revoke NAME", Short: "Give a process a new certificate and make the old one worthless", Args: cobra.ExactArgs(1),
-		Long: `For a certificate that somebody else may have. The process takes the new one by itself, and its connections are made
-anew with it; nobody in the cluster believes the old one any more.`,
+		Use: "revoke NAME", Short: "Replace a process's certificate and revoke the old one", Args: cobra.ExactArgs(1),
+		Long: `Use this when a certificate may have leaked. The process loads the new certificate and reconnects; the whole cluster
+rejects the old one.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			now, err := running(cmd.Context(), *state)
 			if err != nil {
@@ -177,10 +181,10 @@ func registryCommand(p *process.Process) *cobra.Command {
 	var certs string
 	var page status.Config
 	cmd := &cobra.Command{
-		Use: "registry --certs FOLDER --token-file FILE", Short: "Run the embedded registry alone", Args: process.NoArgs,
-		Long: `Runs the registry in which the nodes and gateways of a cluster by hand find each other, as --registry teahouse://HOST:PORT. Only they
-can read it, and each of them registers itself and nobody else. It keeps nothing on disk: after a restart all of them register
-again within seconds, and play goes on meanwhile.`,
+		Use: "registry --certs FOLDER --token-file FILE", Short: "Run only the embedded registry", Args: process.NoArgs,
+		Long: `Runs the service registry that nodes and gateways use with --registry teahouse://HOST:PORT. Only the cluster's processes
+can read it, and each may register only itself. It stores nothing on disk: after a restart all processes register again
+within seconds, and play continues meanwhile.`,
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			process.SetMemory()
 			cfg.Logger = p.Logger()
@@ -199,7 +203,7 @@ again within seconds, and play goes on meanwhile.`,
 	cmd.Flags().StringVar(&cfg.Addr, "listen", connect.DefaultListen, "`HOST:PORT` to listen on")
 	cmd.Flags().StringVar(&certs, "certs", "", "`FOLDER` with the registry's certificate: tls.crt, tls.key, ca.crt (required)")
 	cmd.Flags().StringVar(&cfg.TokenFile, "token-file", "", "`FILE` with the registry's token, mode 0600 (required)")
-	cmd.Flags().BoolVar(&cfg.Insecure, "insecure-peers", false, "talk to nodes and gateways in clear text, as they must do too; for measurements on one machine")
+	cmd.Flags().BoolVar(&cfg.Insecure, "insecure-peers", false, "turn off mutual TLS, as nodes and gateways must too; only for benchmarks on one machine")
 	page.AddFlags(cmd.Flags())
 	cmd.MarkFlagRequired("certs")
 	cmd.MarkFlagRequired("token-file")

@@ -1,4 +1,4 @@
-# Settings of a server that is all of a cluster, see deploy/docs/en/guides/one-server.md. To see all that there are: teahouse-gateway --print-config
+# Settings for a single server; see deploy/docs/en/guides/one-server.md. To list all settings: teahouse-gateway --print-config
 all:
   registry: teahouse://127.0.0.1:8500
 node:

@@ -2,6 +2,7 @@
 package systemd
 
 import (
+	"bytes"
 	"maps"
 	"os"
 	"os/exec"
@@ -65,7 +66,7 @@ func checkSettings(t *testing.T, file string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	all, err := yaml.Parser().Unmarshal(text)
+	all, err := yaml.Parser().Unmarshal(bytes.ReplaceAll(text, []byte("  # tls-"), []byte("  tls-"))) // the optional ones too
 	if err != nil {
 		t.Fatal(err)
 	}

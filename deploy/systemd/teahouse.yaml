@@ -1,5 +1,5 @@
-# Settings of one of several machines: each program reads its own section, and "all". README.md puts addresses in the place of the
-# words in capitals. To see all settings that there are: teahouse-node --print-config
+# Settings for one of several machines. Each program reads "all" and its own section. README.md replaces FIRST and THIS with
+# addresses. To list all settings: teahouse-node --print-config
 all:
   registry: teahouse://FIRST:8500
 node:
@@ -24,3 +24,7 @@ gateway:
   admin-cert: /etc/teahouse/admin
   drain-delay: 5s
   drain: 60s
+  # For TLS, enable all three. The ticket keys are the same on every gateway, so clients can resume at any of them.
+  # tls-cert: [/etc/teahouse/public/tls.crt]
+  # tls-key: [/etc/teahouse/public/tls.key]
+  # tls-tickets: /etc/teahouse/gateway/tls.tickets

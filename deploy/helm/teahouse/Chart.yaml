@@ -1,6 +1,6 @@
 apiVersion: v2
 name: teahouse
-description: Game servers for Sichuan mahjong and games of your own - gateways, nodes and their registry
+description: Gateways, sharded game nodes and their registry, for Sichuan mahjong and your own games
 type: application
 version: 0.1.0
 appVersion: latest

@@ -1,10 +1,10 @@
-# Clients connect to gateways, which keep nothing. One that ends tells its clients, and serves them until they have gone to another one.
+# Clients connect to stateless gateways. A stopping gateway notifies its clients and serves them until they have moved to another one.
 apiVersion: v1
 kind: Service
 metadata: {name: teahouse}
 spec:
   type: LoadBalancer
-  externalTrafficPolicy: Local # else all players seem to come from a few addresses, and share their limits
+  externalTrafficPolicy: Local # preserves client addresses, which the per-address limits need
   selector: {app: teahouse-gateway}
   ports: [{name: game, port: 7700, targetPort: 7700}]
 ---
@@ -57,7 +57,7 @@ spec:
             - --status-token-file=/keys/own/status.token
             - --admin=127.0.0.1:7710 # for kubectl exec and port-forward
             - --admin-cert=/keys/operator
-            - --drain-delay=5s # load balancers notice by then that it is not ready
+            - --drain-delay=5s # time for load balancers to see that it is not ready
             - --drain=40s
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           ports: [{name: game, containerPort: 7700}, {name: status, containerPort: 7780}]

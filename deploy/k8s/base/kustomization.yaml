@@ -1,7 +1,9 @@
-# A cluster in Kubernetes: three nodes, two gateways, the embedded registry. It needs a database and the cluster's secrets, see ../README.md.
+# Three nodes, two gateways and the embedded registry. Needs a database and the cluster's Secret; see ../README.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-resources: [registry.yaml, nodes.yaml, gateways.yaml, network.yaml]
+resources: [registry.yaml, nodes.yaml, gateways.yaml, network.yaml, guard.yaml]
+replicas:
+  - {name: teahouse-node, count: 3} # the only place to change the node count; do not use kubectl scale
 labels:
   - {pairs: {app.kubernetes.io/part-of: teahouse}, includeSelectors: false}
 images:

@@ -1,4 +1,4 @@
-# Who may speak with whom: clients with gateways, and the cluster's processes with each other.
+# Clients may reach only the gateways; the cluster's processes may reach each other.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: teahouse-node}
@@ -8,7 +8,7 @@ spec:
   ingress:
     - from: [{podSelector: {matchLabels: {app: teahouse-node}}}, {podSelector: {matchLabels: {app: teahouse-gateway}}}]
       ports: [{port: link}]
-    - ports: [{port: status}] # probes; all but those takes a token
+    - ports: [{port: status}] # everything except the probes requires a token
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

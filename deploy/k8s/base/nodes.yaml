@@ -1,10 +1,10 @@
-# The nodes own the tables. Each has a disk of its own that must outlive its pod.
+# The nodes own the tables. Each has a persistent volume that must outlive its pod.
 apiVersion: v1
 kind: Service
 metadata: {name: teahouse-node}
 spec:
   clusterIP: None
-  publishNotReadyAddresses: true # they have to find each other before any is ready
+  publishNotReadyAddresses: true # nodes must reach each other before any is ready
   selector: {app: teahouse-node}
   ports: [{name: link, port: 7701}]
 ---
@@ -12,7 +12,7 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: {name: teahouse-node}
 spec:
-  maxUnavailable: 1 # of three replicas of a table two must be there
+  maxUnavailable: 1 # a quorum is two of three replicas
   selector: {matchLabels: {app: teahouse-node}}
 ---
 apiVersion: apps/v1
@@ -20,8 +20,8 @@ kind: StatefulSet
 metadata: {name: teahouse-node}
 spec:
   serviceName: teahouse-node
-  replicas: 3
-  podManagementPolicy: Parallel # they begin the cluster together; updates still go one by one
+  replicas: 3 # set by kustomization.yaml
+  podManagementPolicy: Parallel # bootstrap needs all nodes at once; updates still go one by one
   selector: {matchLabels: {app: teahouse-node}}
   template:
     metadata: {labels: {app: teahouse-node}}
@@ -43,7 +43,7 @@ spec:
       containers:
         - name: node
           image: teahouse
-          # --expect is the number of nodes that begin the cluster, and means nothing later.
+          # --expect is the number of nodes that bootstrap the cluster; it is ignored afterwards.
           command:
             - /bin/teahouse-node
             - --certs=/keys/own
@@ -55,7 +55,7 @@ spec:
             - --expect=3
             - --link=0.0.0.0:7701
             - --advertise=$(POD).teahouse-node
-            - --zone=$(ZONE) # so that the replicas of a table are in different ones
+            - --zone=$(ZONE) # spreads a shard's replicas over zones
             - --status=0.0.0.0:7780
             - --status-token-file=/keys/own/status.token
           env:

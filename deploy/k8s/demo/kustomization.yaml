@@ -1,4 +1,4 @@
-# The same for trying it, with a small MariaDB and a Redis that keep nothing but for their pods' lives: kubectl apply -k deploy/k8s/demo
+# The base plus a small MariaDB and Redis that lose their data with their pods, for trials only: kubectl apply -k deploy/k8s/demo
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [../base, stores.yaml]

@@ -13,6 +13,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/cli"
 	monitoring "github.com/prometheus-operator/prometheus-operator/pkg/apis/monitoring/v1"
+	admission "k8s.io/api/admissionregistration/v1"
 	apps "k8s.io/api/apps/v1"
 	core "k8s.io/api/core/v1"
 	networking "k8s.io/api/networking/v1"
@@ -67,13 +68,14 @@ func TestManifests(t *testing.T) {
 	bin := programs(t)
 	t.Run("kubernetes", func(t *testing.T) { kubernetes(t, bin) })
 	t.Run("helm", func(t *testing.T) { chart(t, bin) })
-	t.Run("compose", func(t *testing.T) { compose(t, bin) })
+	t.Run("compose", func(t *testing.T) { compose(t, bin, 6, "compose.yaml") })
+	t.Run("compose with TLS", func(t *testing.T) { compose(t, bin, 7, "compose.yaml", "compose.tls.yaml") })
 }
 
 func kubernetes(t *testing.T, bin string) {
-	for _, overlay := range []string{"base", "demo"} {
+	for _, overlay := range []string{"base", "demo", "tls"} {
 		pods := check(t, bin, kustomized(t, overlay))
-		if want := map[string]int{"base": 3, "demo": 5}[overlay]; pods != want {
+		if want := map[string]int{"base": 3, "demo": 5, "tls": 3}[overlay]; pods != want {
 			t.Errorf("%s has %d kinds of pods, want %d", overlay, pods, want)
 		}
 	}
@@ -129,6 +131,10 @@ func decode(kind string, text []byte) (*core.PodSpec, error) {
 		return nil, yaml.UnmarshalStrict(text, new(policy.PodDisruptionBudget))
 	case "NetworkPolicy":
 		return nil, yaml.UnmarshalStrict(text, new(networking.NetworkPolicy))
+	case "ValidatingAdmissionPolicy":
+		return nil, yaml.UnmarshalStrict(text, new(admission.ValidatingAdmissionPolicy))
+	case "ValidatingAdmissionPolicyBinding":
+		return nil, yaml.UnmarshalStrict(text, new(admission.ValidatingAdmissionPolicyBinding))
 	case "PodMonitor":
 		return nil, yaml.UnmarshalStrict(text, new(monitoring.PodMonitor))
 	}
@@ -147,6 +153,9 @@ func checkPod(t *testing.T, bin, name string, pod *core.PodSpec) {
 			continue
 		}
 		understood(t, bin, c.Command)
+		if line := strings.Join(c.Command, " "); strings.Contains(line, "--tls-cert") != strings.Contains(line, "--tls-tickets") {
+			t.Errorf("%s: a gateway needs shared ticket keys exactly when it serves TLS: %s", name, line)
+		}
 		s := c.SecurityContext
 		if s == nil || s.ReadOnlyRootFilesystem == nil || !*s.ReadOnlyRootFilesystem || s.AllowPrivilegeEscalation == nil || *s.AllowPrivilegeEscalation ||
 			s.Capabilities == nil || len(s.Capabilities.Drop) != 1 || pod.SecurityContext == nil || pod.SecurityContext.RunAsNonRoot == nil || !*pod.SecurityContext.RunAsNonRoot {
@@ -160,8 +169,11 @@ func checkPod(t *testing.T, bin, name string, pod *core.PodSpec) {
 	}
 }
 
-func compose(t *testing.T, bin string) {
-	options, err := cli.NewProjectOptions([]string{filepath.Join(root, "deploy/docker/compose.yaml")}, cli.WithInterpolation(true))
+func compose(t *testing.T, bin string, want int, files ...string) {
+	for i, file := range files {
+		files[i] = filepath.Join(root, "deploy/docker", file)
+	}
+	options, err := cli.NewProjectOptions(files, cli.WithInterpolation(true), cli.WithEnv([]string{"TLS_DIR=/tls"}))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -189,8 +201,11 @@ func compose(t *testing.T, bin string) {
 			}
 		}
 	}
-	if own != 6 {
-		t.Errorf("%d services are Teahouse's, want 6", own)
+	if own != want {
+		t.Errorf("%d services are Teahouse's, want %d", own, want)
+	}
+	if consul := project.Services["consul"]; len(consul.Volumes) > 0 || len(consul.Tmpfs) == 0 {
+		t.Error("Consul keeps its data, and refuses to start on it after a week offline")
 	}
 	if _, err := os.Stat(filepath.Join(project.Services["keys"].Build.Context, project.Services["keys"].Build.Dockerfile)); err != nil {
 		t.Error(err)

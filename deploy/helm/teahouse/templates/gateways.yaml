@@ -1,11 +1,11 @@
-# Clients connect to gateways, which keep nothing. One that ends tells its clients, and serves them until they have gone to another one.
+# Clients connect to stateless gateways. A stopping gateway notifies its clients and serves them until they have moved to another one.
 apiVersion: v1
 kind: Service
 metadata: {name: teahouse, labels: {app.kubernetes.io/part-of: teahouse}}
 spec:
   type: {{ .Values.service.type }}
   {{- if ne .Values.service.type "ClusterIP" }}
-  externalTrafficPolicy: Local # else all players seem to come from a few addresses, and share their limits
+  externalTrafficPolicy: Local # preserves client addresses, which the per-address limits need
   {{- end }}
   selector: {app: teahouse-gateway}
   ports: [{name: game, port: {{ .Values.service.port }}, targetPort: 7700}]
@@ -59,12 +59,15 @@ spec:
             - --status-token-file=/keys/own/status.token
             - --admin=127.0.0.1:7710 # for kubectl exec and port-forward
             - --admin-cert=/keys/operator
-            - --drain-delay=5s # load balancers notice by then that it is not ready
+            - --drain-delay=5s # time for load balancers to see that it is not ready
             - --drain=40s
             {{- if .Values.tls.secret }}
             - --tls-cert=/tls/tls.crt
             - --tls-key=/tls/tls.key
             - --tls-only
+            {{- end }}
+            {{- if include "teahouse.tickets" . }}
+            - --tls-tickets=/tickets/tls.tickets
             {{- end }}
             {{- range .Values.gateways.flags }}
             - {{ . | quote }}
@@ -79,9 +82,15 @@ spec:
             {{- if .Values.tls.secret }}
             - {name: tls, mountPath: /tls, readOnly: true}
             {{- end }}
+            {{- if include "teahouse.tickets" . }}
+            - {name: tickets, mountPath: /tickets, readOnly: true}
+            {{- end }}
       volumes:
         - {name: secrets, secret: {secretName: {{ .Values.secret }}, defaultMode: 0440}}
         - {name: keys, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
         {{- if .Values.tls.secret }}
         - {name: tls, secret: {secretName: {{ .Values.tls.secret }}, defaultMode: 0440}}
+        {{- end }}
+        {{- if include "teahouse.tickets" . }}
+        - {name: tickets, secret: {secretName: {{ .Values.secret }}, defaultMode: 0440, items: [{key: tls.tickets, path: tls.tickets}]}}
         {{- end }}

@@ -1,5 +1,5 @@
 {{- if .Values.monitor.enabled }}
-# Prometheus asks nodes and gateways by the token that they are given.
+# Prometheus scrapes nodes and gateways with the status token.
 {{- range $role := list "node" "gateway" }}
 ---
 apiVersion: monitoring.coreos.com/v1
@@ -13,6 +13,7 @@ spec:
     - port: status
       path: /metrics
       interval: 15s
+      honorLabels: true # teahouse_peers_* have a role label of their own
       relabelings: [{targetLabel: job, replacement: teahouse}, {targetLabel: role, replacement: {{ $role }}}]
       authorization: {type: Bearer, credentials: {name: {{ $.Values.secret }}, key: status.token}}
 {{- end }}

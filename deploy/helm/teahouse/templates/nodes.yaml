@@ -1,10 +1,10 @@
-# The nodes own the tables. Each has a disk of its own that must outlive its pod.
+# The nodes own the tables. Each has a persistent volume that must outlive its pod.
 apiVersion: v1
 kind: Service
 metadata: {name: teahouse-node, labels: {app.kubernetes.io/part-of: teahouse}}
 spec:
   clusterIP: None
-  publishNotReadyAddresses: true # they have to find each other before any is ready
+  publishNotReadyAddresses: true # nodes must reach each other before any is ready
   selector: {app: teahouse-node}
   ports: [{name: link, port: 7701}]
 ---
@@ -12,16 +12,25 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: {name: teahouse-node, labels: {app.kubernetes.io/part-of: teahouse}}
 spec:
-  maxUnavailable: 1 # of three replicas of a table two must be there
+  maxUnavailable: 1 # a quorum is two of three replicas
   selector: {matchLabels: {app: teahouse-node}}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
-metadata: {name: teahouse-node, labels: {app.kubernetes.io/part-of: teahouse}}
+{{- $running := int (dig "spec" "replicas" 0 (lookup "apps/v1" "StatefulSet" .Release.Namespace "teahouse-node")) }}
+{{- if and (lt (int .Values.nodes.replicas) $running) (ne (int .Values.nodes.scaleDownFrom) $running) }}
+{{- fail (printf "this upgrade would delete Teahouse nodes: set nodes.replicas=%d, or drain the nodes first and set nodes.scaleDownFrom=%d" $running $running) }}
+{{- end }}
+metadata:
+  name: teahouse-node
+  labels: {app.kubernetes.io/part-of: teahouse}
+  {{- with int .Values.nodes.scaleDownFrom }}
+  annotations: {teahouse/scale-down-from: "{{ . }}"}
+  {{- end }}
 spec:
   serviceName: teahouse-node
   replicas: {{ .Values.nodes.replicas }}
-  podManagementPolicy: Parallel # they begin the cluster together; updates still go one by one
+  podManagementPolicy: Parallel # bootstrap needs all nodes at once; updates still go one by one
   selector: {matchLabels: {app: teahouse-node}}
   template:
     metadata: {labels: {app: teahouse-node}}
@@ -43,7 +52,7 @@ spec:
       containers:
         - name: node
           image: {{ .Values.image }}
-          # --expect is the number of nodes that begin the cluster, and means nothing later.
+          # --expect is the number of nodes that bootstrap the cluster; it is ignored afterwards.
           command:
             - /bin/teahouse-node
             - --certs=/keys/own
@@ -55,7 +64,7 @@ spec:
             - --expect={{ .Values.nodes.expect }}
             - --link=0.0.0.0:7701
             - --advertise=$(POD).teahouse-node
-            - --zone=$(ZONE) # so that the replicas of a table are in different ones
+            - --zone=$(ZONE) # spreads a shard's replicas over zones
             - --status=0.0.0.0:7780
             - --status-token-file=/keys/own/status.token
             {{- range .Values.nodes.flags }}

@@ -1,4 +1,4 @@
-# Where processes find each other. It keeps nothing: the cluster plays on while it is away, and all register again within seconds.
+# Service discovery. It stores nothing: play continues while it is down, and all processes register again within seconds.
 apiVersion: v1
 kind: Service
 metadata: {name: teahouse-registry, labels: {app.kubernetes.io/part-of: teahouse}}
@@ -11,7 +11,7 @@ kind: Deployment
 metadata: {name: teahouse-registry, labels: {app.kubernetes.io/part-of: teahouse}}
 spec:
   replicas: 1
-  strategy: {type: Recreate} # two would each know half of the cluster
+  strategy: {type: Recreate} # two instances would each know only part of the cluster
   selector: {matchLabels: {app: teahouse-registry}}
   template:
     metadata: {labels: {app: teahouse-registry}}
