@@ -55,7 +55,7 @@ groups:
         expr: teahouse_redis_degraded == 1
         for: 1m
         labels: {severity: ticket}
-        annotations: {summary: "Redis is unreachable, read-only or denies access to {{ $labels.instance }}"}
+        annotations: {summary: "Redis is unreachable or rejects writes from {{ $labels.instance }}"}
       - alert: DatabaseBusy
         expr: rate(teahouse_database_refused_total[5m]) > 1
         for: 5m

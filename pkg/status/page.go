@@ -54,11 +54,10 @@ func MakeToken(file string) error { return durable.Create(file, []byte(rand.Text
 
 // LoadToken reads a token.
 func LoadToken(file string) (string, error) {
-	text, err := keyfile.ReadPrivate(file, maxTokenFile)
+	token, err := keyfile.ReadSecret(file, maxTokenFile)
 	if err != nil {
 		return "", fmt.Errorf("status: token: %w", err)
 	}
-	token := strings.TrimSpace(string(text))
 	if len(token) < minToken || strings.ContainsFunc(token, func(r rune) bool { return r <= ' ' || r > '~' }) {
 		return "", fmt.Errorf("status: token in %s: need at least %d characters and no spaces", file, minToken)
 	}

@@ -105,11 +105,10 @@ func Listen(cfg Config) (*embedded.Server, error) {
 
 // readToken reads a token file, which only its owner may read.
 func readToken(file string) (string, error) {
-	text, err := keyfile.ReadPrivate(file, maxToken)
+	token, err := keyfile.ReadSecret(file, maxToken)
 	if err != nil {
 		return "", fmt.Errorf("registry token: %w", err)
 	}
-	token := strings.TrimSpace(string(text))
 	if token == "" || strings.ContainsAny(token, "\r\n") {
 		return "", fmt.Errorf("registry token: %s must contain exactly one line", file)
 	}
