@@ -12,12 +12,29 @@ command -v redis-server >/dev/null || missing+=(redis-server)      # the boards'
 command -v npm >/dev/null || missing+=(nodejs npm)                # the browser client
 command -v "${CHROMIUM:-/usr/bin/chromium}" >/dev/null || missing+=(chromium fonts-noto-cjk)
 command -v tmux >/dev/null || missing+=(tmux)                     # the game in a terminal
-for program in nftables:nft sqlite3:sqlite3 curl:curl iproute2:ip haproxy:haproxy; do # what the documents for operators use
+for program in nftables:nft sqlite3:sqlite3 curl:curl iproute2:ip haproxy:haproxy nginx:nginx prometheus:promtool rclone:rclone s3cmd:s3cmd; do # what the documents for operators use
   command -v "${program#*:}" >/dev/null || missing+=("${program%:*}")
 done
 if [ ${#missing[@]} -gt 0 ]; then
   apt-get update -q >/dev/null && DEBIAN_FRONTEND=noninteractive apt-get install -yq --no-install-recommends "${missing[@]}" >/dev/null
 fi
+
+# conda NAME PACKAGE... installs packages from conda-forge once, and prints the directory of their programs.
+conda() {
+  local prefix=${XDG_CACHE_HOME:-$HOME/.cache}/teahouse-ci/$1
+  shift
+  if [ ! -e "$prefix/.installed" ]; then
+    command -v micromamba >/dev/null || { echo "CI needs micromamba to install $* from conda-forge" >&2; return 1; }
+    rm -rf "$prefix"
+    micromamba create -q -y -p "$prefix" --override-channels -c conda-forge "$@" >&2 && touch "$prefix/.installed" || return
+  fi
+  echo "$prefix/bin"
+}
+TEAHOUSE_MYSQL=${TEAHOUSE_MYSQL:-$(conda mysql-8.4.2 mysql-server=8.4.2 mysql-client=8.4.2)}
+TEAHOUSE_MYSQL9=${TEAHOUSE_MYSQL9:-$(conda mysql-9.6.0 mysql-server=9.6.0 mysql-client=9.6.0)}
+TEAHOUSE_VALKEY=${TEAHOUSE_VALKEY:-$(conda valkey valkey-server)}
+export TEAHOUSE_MYSQL TEAHOUSE_MYSQL9 TEAHOUSE_VALKEY
+
 export GOFLAGS="$(go env GOFLAGS) -trimpath"                    # what was built in one clone serves all
 export NO_COLOR=1                                               # what vitest prints is read in a file
 bin=$(mktemp -d)
@@ -25,7 +42,8 @@ trap 'rm -rf "$bin"' EXIT
 (cd deploy/tools && go build -o "$bin/" tool)
 (cd deploy/tools/consul && go build -o "$bin/" tool)           # the registry's contract on the real one; minutes when cold
 export PATH="$bin:$PATH"
-[ -x gateway/web/node_modules/.bin/vitest ] || npm ci --silent --prefix gateway/web
+export CGO_ENABLED=0                                            # as releases are built, so that all steps but race share one build
+[ -x gateway/web/node_modules/.bin/eslint ] || npm ci --silent --prefix gateway/web
 
 # browsers runs tests of the browser client in real browsers, all or those named; screenshots and the cluster's log stay in a folder that it names.
 browsers() {

@@ -5,3 +5,5 @@ modules:
 lint:
   use: [MINIMAL]
   except: [PACKAGE_DIRECTORY_MATCH, PACKAGE_SAME_DIRECTORY]
+breaking:
+  use: [FILE]
