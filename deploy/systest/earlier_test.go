@@ -18,19 +18,9 @@ import (
 func TestUpgradeOfAnEarlierBuild(t *testing.T) {
 	slow(t)
 	t.Parallel()
-	text, err := os.ReadFile(releasesFile)
-	if err != nil {
-		t.Fatal(err)
-	}
-	releases, err := parseReleases(string(text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	commit := releases[len(releases)-1].commit
-	if out, err := exec.Command("git", "cat-file", "-e", commit+"^{commit}").CombinedOutput(); err != nil {
-		t.Logf("without the history there is no earlier build: %v %s", err, out)
-		return
-	}
+	list := releases(t)
+	commit := list[len(list)-1].commit
+	needHistory(t, commit)
 	dir := t.TempDir()
 	source, program, state := t.TempDir(), filepath.Join(dir, "local"), filepath.Join(dir, "state.json")
 	unpack := exec.Command("bash", "-euo", "pipefail", "-c", `git -C "$(git rev-parse --show-toplevel)" archive "$2" | tar -x -C "$1"`, "unpack", source, commit)

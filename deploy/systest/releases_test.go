@@ -63,10 +63,8 @@ func parseReleases(text string) (list []release, err error) {
 	return list, nil
 }
 
-// TestReleases checks that the list can be read, and that each release has its fixture and
-// is part of the history.
-func TestReleases(t *testing.T) {
-	t.Parallel()
+func releases(t *testing.T) []release {
+	t.Helper()
 	text, err := os.ReadFile(releasesFile)
 	if err != nil {
 		t.Fatal(err)
@@ -75,22 +73,41 @@ func TestReleases(t *testing.T) {
 	if err != nil {
 		t.Fatalf("deploy/RELEASES: %v", err)
 	}
-	for _, r := range list {
+	return list
+}
+
+// needHistory skips the test in a source archive, a shallow clone or a squashed history:
+// wherever HEAD does not descend from the given commit.
+func needHistory(t *testing.T, commit string) {
+	t.Helper()
+	if exec.Command("git", "merge-base", "--is-ancestor", commit, "HEAD").Run() != nil {
+		t.Skipf("no git history that contains %s", commit)
+	}
+}
+
+// TestReleases checks that the list can be read, and that each release has its fixture and
+// is part of the history.
+func TestReleases(t *testing.T) {
+	t.Parallel()
+	list := releases(t)
+	for i, r := range list {
 		f := unpackFixture(t, r.fixture())
 		f.speaksAlike(t)
 		if got := f.release; got != r {
 			t.Errorf("the fixture of %s %s is that of %s %s", r.name, r.commit, got.name, got.commit)
 		}
-	}
-	if shallow, err := exec.Command("git", "rev-parse", "--is-shallow-repository").Output(); err != nil || strings.TrimSpace(string(shallow)) != "false" {
-		t.Log("without the history nobody knows whether the commits are in it")
-		return
-	}
-	for _, r := range list {
-		if out, err := exec.Command("git", "merge-base", "--is-ancestor", r.commit, "HEAD").CombinedOutput(); err != nil {
-			t.Errorf("%s is not in the history: %v %s", r.commit, err, out)
+		if i > 0 && contents(filepath.Join(surfaces, r.name+".txt")) == "" { // the guarantee starts with the second release
+			t.Errorf("%s has no record of the flags, routes and metrics of %s", surfaces, r.name)
 		}
 	}
+	t.Run("history", func(t *testing.T) {
+		needHistory(t, list[0].commit)
+		for _, r := range list[1:] {
+			if out, err := exec.Command("git", "merge-base", "--is-ancestor", r.commit, "HEAD").CombinedOutput(); err != nil {
+				t.Errorf("%s is not in the history: %v %s", r.commit, err, out)
+			}
+		}
+	})
 }
 
 func TestParseReleases(t *testing.T) {
@@ -112,10 +129,7 @@ func TestParseReleases(t *testing.T) {
 
 // TestFixtureArguments calls the script that makes fixtures as one should not.
 func TestFixtureArguments(t *testing.T) {
-	if err := exec.Command("git", "rev-parse", "--verify", "HEAD").Run(); err != nil {
-		t.Logf("no repository, no commits to choose from: %v", err)
-		return
-	}
+	needHistory(t, "HEAD")
 	for says, args := range map[string][]string{
 		"want two arguments":    {"0.1.0"},
 		"is no commit":          {"0.1.0", "no-such-revision"},
