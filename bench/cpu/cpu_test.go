@@ -2,6 +2,7 @@ package cpu
 
 import (
 	"os"
+	"runtime"
 	"strings"
 	"syscall"
 	"testing"
@@ -21,6 +22,9 @@ func TestParseStat(t *testing.T) {
 }
 
 func TestProcess(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("needs Linux: it reads /proc")
+	}
 	for until := Self() + 50*time.Millisecond; Self() < until; {
 	}
 	if got, err := Process(os.Getpid()); err != nil || got < 30*time.Millisecond { // ticks are of 10 ms

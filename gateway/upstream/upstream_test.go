@@ -9,6 +9,7 @@ import (
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/peer"
+	"teahouse/pkg/ring"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -50,6 +51,13 @@ func TestCallsInFlightSurviveTheLeadersDeath(t *testing.T) {
 		a.next() // left unanswered
 	}
 	a.kill()
+	// Wait for the broken link, which the announcement could otherwise overtake.
+	for deadline := time.Now().Add(time.Minute); r.up.Stats().Broken < 3; {
+		if time.Now().After(deadline) {
+			t.Fatalf("the link did not break: %+v", r.up.Stats())
+		}
+		time.Sleep(time.Millisecond)
+	}
 	announce(t, toB, 1, 5)
 	if g := receive(t, r.sink.led); g != 1 {
 		t.Fatalf("group %d was led", g)
@@ -240,6 +248,27 @@ func TestSessionCallsFollowTheRing(t *testing.T) {
 	}
 	q.answer(t, wirepb.Code_OK, "profile")
 	expect(t, answer, wirepb.Code_OK, "profile")
+
+	if err := conn.SendMembers(&linkpb.Members{Number: 3, Members: []*linkpb.Member{{Name: "a", Weight: 1}, {Name: "b", Weight: 1}}}); err != nil {
+		t.Fatal(err)
+	}
+	receive(t, r.sink.members)
+	both, err := ring.New([]ring.Member{{Name: "a", Weight: 1}, {Name: "b", Weight: 1}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	nodes, calls := map[string]*fakeNode{"a": a, "b": b}, map[string]int{}
+	for player := uint64(1); player <= 32; player++ {
+		owner, _ := both.Owner(player)
+		r.up.Call(&linkpb.Request{Player: player}, wirepb.Scope_SESSION, func(*linkpb.Response) {})
+		if q := nodes[owner].next(); q.Player != player {
+			t.Fatalf("%s got the call of player %d, want %d", owner, q.Player, player)
+		}
+		calls[owner]++
+	}
+	if len(calls) != 2 {
+		t.Errorf("the players are not spread over both nodes: %v", calls)
+	}
 }
 
 // A call for a player's home whose node dies is executed by the next node on the ring.

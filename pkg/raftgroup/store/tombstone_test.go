@@ -1,6 +1,7 @@
 package store
 
 import (
+	"math/rand/v2"
 	"slices"
 	"sync/atomic"
 	"testing"
@@ -78,11 +79,12 @@ func TestForgetFreesSpace(t *testing.T) {
 	}
 	defer disk.Close()
 	data := make([]byte, 1<<20)
+	rand.NewChaCha8([32]byte{}).Read(data) // incompressible
 	for id := GroupID(1); id <= 2; id++ {
 		if _, err := disk.snapshots(id); err != nil {
 			t.Fatal(err)
 		}
-		for i := range uint64(64) {
+		for i := range uint64(16) {
 			if err := disk.log(id).StoreLog(&raft.Log{Index: i + 1, Term: 1, Data: data}); err != nil {
 				t.Fatal(err)
 			}
@@ -92,13 +94,19 @@ func TestForgetFreesSpace(t *testing.T) {
 		m := disk.main.db.Metrics()
 		return m.Total().TablesSize
 	}
+	if err := disk.main.db.Flush(); err != nil { // entries in memory take no table space
+		t.Fatal(err)
+	}
+	if used := tables(); used < 32<<20 {
+		t.Fatalf("two logs of 16 MB use %d MB before Forget", used>>20)
+	}
 	if err := disk.Forget(1); err != nil {
 		t.Fatal(err)
 	}
 	deadline := time.Now().Add(testTimeout)
-	for tables() > 80<<20 {
+	for tables() > 20<<20 {
 		if time.Now().After(deadline) {
-			t.Fatalf("%d MB are used for 64", tables()>>20)
+			t.Fatalf("%d MB are used for 16", tables()>>20)
 		}
 		time.Sleep(10 * time.Millisecond)
 	}
