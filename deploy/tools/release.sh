@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Makes what a release consists of, into a folder: for each system an archive with the programs, their licence and those of all that is in them; a list of the latter (SBOM,
-# CycloneDX); checksums. bash deploy/tools/release.sh VERSION FOLDER [OS/ARCHITECTURE...]
-# For Windows that is the game in a terminal alone: nodes and gateways need what only Unix has.
+# Builds a release: bash deploy/tools/release.sh VERSION DIRECTORY [OS/ARCHITECTURE...]
+# It writes an archive per platform (programs, manual, .proto files, deployment files, licences), a CycloneDX SBOM
+# (SBOM=no leaves it out) and checksums. The Windows archive has only the terminal client: the servers need Unix.
 set -euo pipefail
 [ $# -ge 2 ] || { sed -n '2,4s/^# //p' "$0"; exit 2; }
 version=$1
@@ -34,12 +34,13 @@ for platform; do
     go build -trimpath -ldflags "-s -w" -o "$work/$name/teahouse-${program%=*}$(go env GOEXE)" "${program#*=}"
   done
   licences "${programs[@]#*=}" >"$work/$name/LICENCES-OF-OTHERS"
-  cp LICENSE README.md CHANGELOG.md "$work/$name/"
+  git ls-files -z LICENSE '*.md' '*.proto' '*.jpg' gateway/web/dashboard/demonstration.svg gateway/httpapi/openapi.json 'pkg/wire/vectors/*.json' \
+    deploy/systemd deploy/monitoring deploy/k8s deploy/helm ':!*.go' ':!.github' ':!deploy/protocol' | tar -c --null -T - | tar -x -C "$work/$name"
   # The same source gives the same bytes.
   tar -C "$work" --sort=name --owner=0 --group=0 --numeric-owner --mtime="$(git log -1 --format=%cI)" -c "$name" | gzip -n >"$out/$name.tar.gz"
   echo "$out/$name.tar.gz"
 done
 unset GOOS GOARCH
 
-go run github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod@v1.9.0 mod -licenses -json -output "$out/teahouse-$version-sbom.json" .
-(cd "$out" && sha256sum teahouse-"$version"-*.tar.gz teahouse-"$version"-sbom.json >"teahouse-$version-sha256.txt")
+[ "${SBOM-}" = no ] || go run github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod@v1.9.0 mod -licenses -json -output "$out/teahouse-$version-sbom.json" .
+(cd "$out" && sha256sum teahouse-"$version"-*.tar.gz $([ "${SBOM-}" = no ] || echo "teahouse-$version-sbom.json") >"teahouse-$version-sha256.txt")

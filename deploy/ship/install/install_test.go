@@ -1,0 +1,140 @@
+// Package install tests the installation guide: it runs the guide's commands in empty directories.
+package install
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+)
+
+// patience allows for a first build on a busy machine.
+const patience = 25 * time.Minute
+
+func TestReleaseArchive(t *testing.T) {
+	dir := t.TempDir()
+	run(t, "../../..", []string{"SBOM=no"}, "bash", "deploy/tools/release.sh", "1.2.3", dir, runtime.GOOS+"/"+runtime.GOARCH)
+
+	withoutGo := t.TempDir()
+	for _, program := range []string{"tar", "gzip"} {
+		path, err := exec.LookPath(program)
+		if err == nil {
+			err = os.Symlink(path, filepath.Join(withoutGo, program))
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	names := strings.NewReplacer("VERSION-linux-amd64", "1.2.3-"+runtime.GOOS+"-"+runtime.GOARCH)
+	if banner := follow(t, "From a release archive", names, dir, []string{"PATH=" + withoutGo}); strings.Contains(banner, "go run") {
+		t.Errorf("an installed program advises go run:\n%s", banner)
+	}
+	for _, file := range []string{"teahouse-node", "teahouse-gateway", "deploy/docs/en/guides/install.md", "pkg/wire/PROTOCOL.md", "pkg/wire/wirepb/envelope.proto"} {
+		if _, err := os.Stat(filepath.Join(dir, file)); err != nil {
+			t.Error(err)
+		}
+	}
+}
+
+func TestModuleFromGit(t *testing.T) {
+	const host = "example.invalid"
+	repository := t.TempDir()
+	env := []string{
+		"GOPRIVATE=" + host, "GOFLAGS=-trimpath -modcacherw",
+		"GOCACHE=" + run(t, ".", nil, "go", "env", "GOCACHE"),
+		"GIT_CONFIG_GLOBAL=" + filepath.Join(t.TempDir(), "gitconfig"),
+	}
+	git := func(args ...string) string {
+		return run(t, "../../..", env, "git", append([]string{"--git-dir", repository}, args...)...)
+	}
+	// The URL leads to the local repository, and git may use no network protocol.
+	for key, value := range map[string]string{
+		"url.file://" + repository + ".insteadOf": "https://" + host + "/you/teahouse",
+		"protocol.allow":                          "never",
+		"protocol.file.allow":                     "always",
+		"user.name":                               "test",
+		"user.email":                              "test@" + host,
+	} {
+		git("config", "--global", key, value)
+	}
+	git("init", "--bare")
+	git("--work-tree", ".", "add", "--all")
+	git("--work-tree", ".", "commit", "--message", "test")
+	version := "v0.0.1-test.g" + git("rev-parse", "HEAD") // Go caches a version's content for good
+	git("tag", version)
+	modules := run(t, ".", nil, "go", "env", "GOMODCACHE")
+	t.Cleanup(func() {
+		os.RemoveAll(filepath.Join(modules, host))
+		os.RemoveAll(filepath.Join(modules, "cache", "download", host))
+	})
+
+	follow(t, "As a Go module", strings.NewReplacer("HOST/OWNER/teahouse@VERSION", host+"/you/teahouse.git@"+version), t.TempDir(), env)
+}
+
+func run(t *testing.T, dir string, env []string, program string, args ...string) string {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, program, args...)
+	cmd.Dir, cmd.Env, cmd.Stderr = dir, append(os.Environ(), env...), t.Output()
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatalf("%s %s: %v\n%s", program, strings.Join(args, " "), err, out)
+	}
+	return strings.TrimSpace(string(out))
+}
+
+// follow runs the two command blocks of a section of the guide: the first starts a cluster, and the
+// second must end in a clean audit. It returns what the cluster printed when it started.
+func follow(t *testing.T, heading string, names *strings.Replacer, dir string, env []string) string {
+	t.Helper()
+	guide, err := os.ReadFile("../../docs/en/guides/install.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, section, _ := strings.Cut(names.Replace(string(guide)), "\n## "+heading+"\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+	blocks := regexp.MustCompile("(?s)```bash\n(.*?)\n```").FindAllStringSubmatch(section, -1)
+	if len(blocks) != 2 {
+		t.Fatalf("the section %q has %d command blocks, want 2", heading, len(blocks))
+	}
+	env = append(env, "XDG_CACHE_HOME="+t.TempDir()) // for the cluster's state file
+
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	cluster := exec.CommandContext(ctx, "bash", "-ec", blocks[0][1]+" --listen 127.0.0.1:0")
+	cluster.Dir, cluster.Env, cluster.Stderr = dir, append(os.Environ(), env...), t.Output()
+	cluster.SysProcAttr, cluster.WaitDelay = &syscall.SysProcAttr{Setpgid: true}, time.Minute
+	cluster.Cancel = func() error { return syscall.Kill(-cluster.Process.Pid, syscall.SIGTERM) }
+	out, err := cluster.StdoutPipe()
+	if err == nil {
+		err = cluster.Start()
+	}
+	if err != nil {
+		cancel()
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		cancel()
+		cluster.Wait()
+	})
+	var banner strings.Builder
+	for lines := bufio.NewScanner(out); !strings.Contains(banner.String(), "Ctrl-C"); { // its last line
+		if !lines.Scan() {
+			t.Fatalf("the cluster did not start:\n%s", &banner)
+		}
+		fmt.Fprintln(&banner, lines.Text())
+	}
+
+	if report := run(t, dir, env, "bash", "-ec", blocks[1][1]); !regexp.MustCompile(`(?m)^audit +clean$`).MatchString(report) {
+		t.Errorf("the audit is not clean:\n%s", report)
+	}
+	return banner.String()
+}
