@@ -293,6 +293,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 	if err != nil {
 		return err
 	}
+	started.occupied = n.occupied
 	proven, err := peer.New(peer.Config{
 		Credentials: creds, Insecure: cfg.InsecurePeers, Server: string(n.server), Boot: disk.Boots(),
 		Admit: started.admit, Outdated: n.isOutdated, Connect: cfg.Machine.Connect, Logger: cfg.Logger,
