@@ -40,15 +40,15 @@ func (p *protocol) openAPI() ([]byte, error) {
 		"openapi": "3.1.0",
 		"info": object{
 			"title": "Teahouse", "version": strconv.Itoa(wire.Version),
-			"description": "What a gateway answers over HTTP, beside its sockets. Playing takes a socket. Numbers of 64 bits are texts, as in all JSON of Protocol Buffers. " +
-				"A page's login is in a cookie that its scripts cannot read; other programs may show a token as a bearer. " +
-				"Requests that change something are refused if a page of another origin has sent them.",
+			"description": "The gateway's HTTP API. Playing requires a socket connection. 64-bit integers are encoded as strings, as in the " +
+				"Protocol Buffers JSON mapping. Browsers authenticate with an HttpOnly cookie; other clients can send a bearer " +
+				"token. Cross-origin requests that change state are rejected.",
 		},
 		"paths": paths,
 		"components": object{"schemas": a.schemas, "securitySchemes": object{
-			"cookie":       object{"type": "apiKey", "in": "cookie", "name": "teahouse", "description": "The session's token, as a login sets it."},
-			"secureCookie": object{"type": "apiKey", "in": "cookie", "name": "__Host-teahouse", "description": "The same over TLS."},
-			"bearer":       object{"type": "http", "scheme": "bearer", "description": "The session's token, or for what only reads the access token that auth.resume gives to programs."},
+			"cookie":       object{"type": "apiKey", "in": "cookie", "name": "teahouse", "description": "The session token, set by a login."},
+			"secureCookie": object{"type": "apiKey", "in": "cookie", "name": "__Host-teahouse", "description": "The session token, set by a login over TLS."},
+			"bearer":       object{"type": "http", "scheme": "bearer", "description": "The session token or, for read-only calls, the access token that auth.resume returns to non-browser clients."},
 		}},
 	}, "", "  ")
 	if err != nil {
@@ -80,7 +80,7 @@ func (a *apiWriter) operation(m wire.Method, def protoreflect.MethodDescriptor) 
 		for i := range in.Len() {
 			f := a.field(m.HTTP.Request, i)
 			if f.IsList() || f.Kind() == protoreflect.MessageKind || f.Kind() == protoreflect.BoolKind {
-				a.err = fmt.Errorf("%s cannot stand in a query", f.FullName())
+				a.err = fmt.Errorf("%s cannot be a query parameter", f.FullName())
 			}
 			parameters = append(parameters, object{"name": f.JSONName(), "in": "query", "description": said(f), "schema": a.value(f)})
 		}
@@ -104,7 +104,7 @@ func (a *apiWriter) operation(m wire.Method, def protoreflect.MethodDescriptor) 
 		slices.Sort(names)
 		answers[strconv.Itoa(status)] = problemAnswer(strings.Join(names, ", "))
 	}
-	answers["default"] = problemAnswer("What HTTP itself refuses, such as 403 for a page of another origin or 413 for a long body; without a code.")
+	answers["default"] = problemAnswer("An HTTP-level rejection without a protocol code, such as 403 for a cross-origin request or 413 for an oversized body.")
 	op["responses"] = answers
 	return op
 }
@@ -123,13 +123,13 @@ func problemSchema() object {
 	}
 	slices.Sort(codes)
 	return object{
-		"type": "object", "description": "Why there is no answer (RFC 9457).", "required": []string{"title", "status", "request"},
+		"type": "object", "description": "Problem details (RFC 9457).", "required": []string{"title", "status", "request"},
 		"properties": object{
 			"title":   object{"type": "string"},
 			"status":  object{"type": "integer"},
-			"code":    object{"type": "string", "enum": codes, "description": "The protocol's, if it has one for this."},
+			"code":    object{"type": "string", "enum": codes, "description": "The protocol's error code, if one applies."},
 			"detail":  object{"type": "string"},
-			"request": object{"type": "string", "description": "As in the header X-Request-Id."},
+			"request": object{"type": "string", "description": "The value of the X-Request-Id header."},
 		},
 	}
 }
