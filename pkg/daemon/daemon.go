@@ -1,4 +1,4 @@
-// Package daemon runs a server that Teahouse can use, MariaDB, Consul or Redis, as a
+// Package daemon runs a server that Teahouse can use, MariaDB, MySQL, Consul or Redis, as a
 // private process of this program: for tests and for clusters on one machine.
 //
 //	db, err := daemon.StartMariaDB(ctx, dir) // errors.Is(err, daemon.ErrNotInstalled)

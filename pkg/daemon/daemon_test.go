@@ -36,7 +36,7 @@ func TestMariaDBComesBack(t *testing.T) {
 	query(t, first, "CREATE TABLE kept.rows (n INT)")
 	query(t, first, "INSERT INTO kept.rows VALUES (7)")
 	first.Kill()
-	if err := first.exec(t.Context(), "DO 0"); err == nil {
+	if err := first.Exec(t.Context(), "DO 0"); err == nil {
 		t.Error("a killed server still answers")
 	}
 	second := startMariaDB(t, dir)
@@ -56,7 +56,7 @@ func TestMariaDBComesBack(t *testing.T) {
 
 func query(t *testing.T, db *MariaDB, statement string) {
 	t.Helper()
-	if err := db.exec(t.Context(), statement); err != nil {
+	if err := db.Exec(t.Context(), statement); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -51,7 +51,7 @@ func StartMariaDB(ctx context.Context, dir string) (*MariaDB, error) {
 	cmd := exec.Command(program, "--no-defaults", "--datadir="+data, "--socket="+db.socket, "--skip-networking",
 		"--pid-file="+filepath.Join(dir, "pid"), "--max-connections=500")
 	confine(cmd, dir)
-	db.Daemon, err = start(ctx, cmd, filepath.Join(dir, "log"), func(ctx context.Context) error { return db.exec(ctx, "DO 0") })
+	db.Daemon, err = start(ctx, cmd, filepath.Join(dir, "log"), func(ctx context.Context) error { return db.Exec(ctx, "DO 0") })
 	if err != nil {
 		return nil, err
 	}
@@ -75,17 +75,39 @@ func (db *MariaDB) Socket() string { return db.socket }
 // CreateDatabase makes a database if there is none of this name, which must be
 // made of letters and digits.
 func (db *MariaDB) CreateDatabase(ctx context.Context, name string) error {
-	return db.exec(ctx, "CREATE DATABASE IF NOT EXISTS "+name)
+	return db.Exec(ctx, "CREATE DATABASE IF NOT EXISTS "+name)
 }
 
-func (db *MariaDB) exec(ctx context.Context, statement string) error {
-	conn, err := sql.Open("mysql", source(db.socket, ""))
+// Exec runs statements as root, in one session.
+func (db *MariaDB) Exec(ctx context.Context, statements ...string) error {
+	return db.session(ctx, func(conn *sql.Conn) error {
+		for _, statement := range statements {
+			if _, err := conn.ExecContext(ctx, statement); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// Value returns the single value of a query, which runs as root.
+func (db *MariaDB) Value(ctx context.Context, query string, args ...any) (value string, err error) {
+	err = db.session(ctx, func(conn *sql.Conn) error { return conn.QueryRowContext(ctx, query, args...).Scan(&value) })
+	return value, err
+}
+
+func (db *MariaDB) session(ctx context.Context, f func(*sql.Conn) error) error {
+	pool, err := sql.Open("mysql", source(db.socket, ""))
+	if err != nil {
+		return err
+	}
+	defer pool.Close()
+	conn, err := pool.Conn(ctx)
 	if err != nil {
 		return err
 	}
 	defer conn.Close()
-	_, err = conn.ExecContext(ctx, statement)
-	return err
+	return f(conn)
 }
 
 // fill makes the folder of an empty server: under another name first, so that
