@@ -16,13 +16,13 @@ import (
 func databaseCommand(p *process.Process) *cobra.Command {
 	var dsn string
 	cmd := &cobra.Command{
-		Use: "database", Short: "Prepare the database of a cluster: its schema, and the accounts that may use it", Args: process.NoArgs,
+		Use: "database", Short: "Manage a cluster's database: schema, accounts and recovery", Args: process.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
-	cmd.PersistentFlags().StringVar(&dsn, "db", "", "the database, as a node has it (required)")
+	cmd.PersistentFlags().StringVar(&dsn, "db", "", "`DSN` of the database, in the same form as for a node (required)")
 	with := func(cmd *cobra.Command, existing bool, f func(context.Context, *gormstore.Store) error) error {
 		if dsn == "" {
-			return errors.New("--db is missing")
+			return errors.New("--db is required: name the database, such as file:admin.dsn")
 		}
 		store, err := gormstore.Open(cmd.Context(), gormstore.Config{DSN: dsn, Existing: existing, Logger: p.Logger()})
 		if err != nil {
@@ -33,10 +33,12 @@ func databaseCommand(p *process.Process) *cobra.Command {
 
 	var to int64
 	migrate := &cobra.Command{
-		Use: "migrate", Short: "Bring the schema to this program's version, or to another one", Args: process.NoArgs,
-		Long: `Brings the schema of the database to what this program needs. Nodes do it by themselves if their account may; where it may not, this
-comes before an upgrade. With --to it goes to any version, also back: what a migration has made is gone then, with all that stands in it, and
-nodes that need it must not run.`,
+		Use: "migrate", Short: "Migrate the schema to this program's version, or to another", Args: process.NoArgs,
+		Long: `Migrates the schema to the version that this program needs. Nodes do this at startup if their account may; otherwise run it before
+an upgrade. It has no time limit, and waits for a migration in another process.
+
+--to migrates up or down to any version. Migrating down deletes the tables and columns of later versions with their data, so stop
+the nodes that need them first.`,
 		Example: "  node database migrate --db file:accounts/migration.dsn",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return with(cmd, false, func(ctx context.Context, store *gormstore.Store) error {
@@ -56,14 +58,15 @@ nodes that need it must not run.`,
 			})
 		},
 	}
-	migrate.Flags().Int64Var(&to, "to", 0, "`VERSION` to go to; 0 = an empty database")
+	migrate.Flags().Int64Var(&to, "to", 0, "target schema `VERSION`; 0 = an empty database")
 
 	var host, folder, name string
 	accounts := &cobra.Command{
-		Use: "accounts", Short: "Make accounts of MySQL for migrations, nodes and reports, each with the least rights", Args: process.NoArgs,
-		Long: `Makes three accounts, called after the database, and leaves how to connect as each in a file that --db takes: migration.dsn changes the
-schema, service.dsn is for nodes, and reports.dsn reads what hides neither tiles nor passwords. --db names an administrator. It may be
-repeated: who has no file any more gets another password. With --print it only shows the statements.`,
+		Use: "accounts", Short: "Create least-privilege MySQL accounts for migrations, nodes and reports", Args: process.NoArgs,
+		Long: `Creates three accounts named after the database and writes a DSN file for each: migration.dsn may change the schema, service.dsn is
+for nodes, and reports.dsn reads everything except hidden tiles, passwords and private chat. --db must name an administrator.
+
+The command is safe to repeat; an account whose file is missing gets a new password. --print only prints the statements.`,
 		Example: "  node database accounts --db file:administrator.dsn --dir accounts\n  node --db file:accounts/service.dsn …",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if name != "" {
@@ -75,14 +78,14 @@ repeated: who has no file any more gets another password. With --print it only s
 				return nil
 			}
 			if folder == "" {
-				return errors.New("--dir is missing")
+				return errors.New("--dir is required: name a directory for the DSN files")
 			}
 			return with(cmd, true, func(ctx context.Context, store *gormstore.Store) error { return store.Accounts(ctx, host, folder) })
 		},
 	}
-	accounts.Flags().StringVar(&host, "host", "%", "`HOST` from where they may connect, as MySQL has it")
-	accounts.Flags().StringVar(&folder, "dir", "", "`FOLDER` for the files")
-	accounts.Flags().StringVar(&name, "print", "", "only show the statements, for the database `NAME`")
+	accounts.Flags().StringVar(&host, "host", "%", "MySQL `HOST` pattern from which the accounts may connect")
+	accounts.Flags().StringVar(&folder, "dir", "", "`DIRECTORY` for the DSN files")
+	accounts.Flags().StringVar(&name, "print", "", "print the statements for the database `NAME` instead of running them")
 	cmd.AddCommand(migrate, accounts, renewCommand(with))
 	return cmd
 }
@@ -91,16 +94,16 @@ repeated: who has no file any more gets another password. With --print it only s
 func renewCommand(with func(*cobra.Command, bool, func(context.Context, *gormstore.Store) error) error) *cobra.Command {
 	var sure bool
 	cmd := &cobra.Command{
-		Use: "renew", Short: "Let new nodes begin the cluster anew, because the disks of the old ones are gone", Args: process.NoArgs,
-		Long: `For a database that has outlived its cluster, or was restored from a copy. Accounts, guests, points, friends and finished hands stay; rounds that were
-under way are lost, and so are bans of guests, and queues that were set while the cluster ran (--queues).
+		Use: "renew", Short: "Let new nodes bootstrap the cluster after all data directories are lost", Args: process.NoArgs,
+		Long: `Use this when the database has outlived its nodes or was restored from a backup. Accounts, guests, points, friends and finished hands
+are kept. Rounds in progress, bans of guests and queues set at run time (see --queues) are lost.
 
-First end all nodes, for good: one of before that runs on would write into the same database. Gateways may run on. Then come new nodes with empty folders,
-certificates of the same authority and --expect, as for a new cluster.`,
+First stop all nodes permanently: an old node would keep writing to the database. Gateways may keep running. Then start new nodes
+with empty data directories, certificates from the same CA and --expect, as for a new cluster.`,
 		Example: "  node database renew --db file:service.dsn --all-nodes-have-ended",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if !sure {
-				return errors.New("this is only for a cluster of which no node runs: say --all-nodes-have-ended")
+				return errors.New("renew is only safe when no node runs: stop all nodes, then add --all-nodes-have-ended")
 			}
 			return with(cmd, true, func(ctx context.Context, store *gormstore.Store) error {
 				cluster, err := store.Renew(ctx, time.Now())
@@ -111,6 +114,6 @@ certificates of the same authority and --expect, as for a new cluster.`,
 			})
 		},
 	}
-	cmd.Flags().BoolVar(&sure, "all-nodes-have-ended", false, "no node of the cluster runs, nor will one that ran before")
+	cmd.Flags().BoolVar(&sure, "all-nodes-have-ended", false, "confirm that all nodes are stopped and none will start again with its old data")
 	return cmd
 }

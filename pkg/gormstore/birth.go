@@ -41,7 +41,7 @@ func (s *Store) Bear(ctx context.Context, proposal game.Birth) (game.Birth, erro
 		return tx.Model(&birth{}).Where("one = 1 AND voters = ?", nobody).Updates(map[string]any{"voters": row.Voters, "created_ms": row.CreatedMs}).Error
 	})
 	if err != nil {
-		return game.Birth{}, fmt.Errorf("gormstore: birth: %w", err)
+		return game.Birth{}, fmt.Errorf("gormstore: birth: %w", s.unavailable(err))
 	}
 	return s.Born(ctx)
 }
@@ -51,7 +51,7 @@ func (s *Store) Born(ctx context.Context) (game.Birth, error) {
 	var row birth
 	err := s.read(ctx, func(db *gorm.DB) error { return db.Take(&row).Error })
 	if err != nil {
-		return game.Birth{}, fmt.Errorf("gormstore: birth: %w", notFound(err))
+		return game.Birth{}, fmt.Errorf("gormstore: birth: %w", s.unavailable(notFound(err)))
 	}
 	if row.Voters == nobody {
 		return game.Birth{}, fmt.Errorf("gormstore: birth: cluster %s waits for its new nodes: %w", row.Cluster, game.ErrNotFound)

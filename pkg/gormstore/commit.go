@@ -5,10 +5,6 @@ import (
 	"database/sql/driver"
 )
 
-// boundingConnector makes connections to MySQL whose COMMIT and ROLLBACK end with their transaction's context. The driver's own wait
-// for the answer until TCP gives up, and all settlements of a node would wait behind one of them.
-type boundingConnector struct{ driver.Connector }
-
 // mysqlConn is what the driver's has of database/sql's interfaces.
 type mysqlConn interface {
 	driver.Conn
@@ -22,23 +18,8 @@ type mysqlConn interface {
 	driver.Validator
 }
 
-func (b boundingConnector) Connect(ctx context.Context) (driver.Conn, error) {
-	c, err := b.Connector.Connect(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return boundingConn{c.(mysqlConn)}, nil
-}
-
-type boundingConn struct{ mysqlConn }
-
-func (c boundingConn) BeginTx(ctx context.Context, opts driver.TxOptions) (driver.Tx, error) {
-	if _, err := c.mysqlConn.BeginTx(ctx, opts); err != nil {
-		return nil, err
-	}
-	return boundedTx{ctx, c.mysqlConn}, nil
-}
-
+// boundedTx is a MySQL transaction whose COMMIT and ROLLBACK end with its context. The driver's own wait for the answer until TCP gives up,
+// and all settlements of a node would wait behind one of them.
 type boundedTx struct {
 	ctx  context.Context
 	conn mysqlConn

@@ -3,6 +3,7 @@ package gormstore
 import (
 	"context"
 	"crypto/rand"
+	"crypto/sha256"
 	"database/sql"
 	"errors"
 	"fmt"
@@ -10,8 +11,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-
-	mysqldriver "github.com/go-sql-driver/mysql"
 
 	"teahouse/pkg/durable"
 	"teahouse/pkg/keyfile"
@@ -33,7 +32,7 @@ const migrationRights = "SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, DROP, IN
 // of the server. It migrates the schema, and can be repeated: an account whose file is gone gets another password.
 func (s *Store) Accounts(ctx context.Context, host, folder string) error {
 	if !s.dialect.shared {
-		return errors.New("gormstore: SQLite has no accounts: whoever may read its file reads all")
+		return errors.New("gormstore: SQLite has no accounts; the file's permissions control access")
 	}
 	if err := errors.Join(s.Migrate(ctx), keyfile.Folder(folder)); err != nil {
 		return err
@@ -50,31 +49,63 @@ func (s *Store) Accounts(ctx context.Context, host, folder string) error {
 	return nil
 }
 
+// maxUser is the longest user name that MySQL accepts, in characters.
+const maxUser = 32
+
+// accountName is DATABASE_ROLE. If that is too long, a hash stands for the end of the database's name.
+func accountName(database, role string) string {
+	name := []rune(database)
+	if room := maxUser - len("_"+role); len(name) > room {
+		hash := fmt.Sprintf("_%.4x", sha256.Sum256([]byte(database)))
+		database = string(name[:room-len(hash)]) + hash
+	}
+	return database + "_" + role
+}
+
+// newPassword passes validate_password up to its STRONG policy, and MariaDB's simple_password_check, with several characters of each class to spare.
+func newPassword() string {
+	return rand.Text() + "-" + strings.ToLower(rand.Text()) + "_A1a.B2b-C3c_D4d"
+}
+
 // account makes one of them. What its file says comes first, so that there is never a password that nobody knows.
 func (s *Store) account(ctx context.Context, database, role, host, file string) error {
-	c, err := mysqldriver.ParseDSN(strings.TrimPrefix(s.cfg.DSN, "mysql:"))
+	c, err := parseMySQL(strings.TrimPrefix(s.cfg.DSN, "mysql:"))
 	if err != nil {
-		return errors.New("the DSN cannot be read")
+		return err
 	}
-	c.User, c.Passwd = database+"_"+role, rand.Text()
-	err = durable.Create(file, []byte("mysql:"+c.FormatDSN()+"\n"), 0o600)
-	if errors.Is(err, fs.ErrExist) {
-		var dsn string
-		if dsn, err = readDSN(file); err == nil {
-			c, err = mysqldriver.ParseDSN(strings.TrimPrefix(dsn, "mysql:"))
+	c.User, c.Passwd = accountName(database, role), newPassword()
+	if dsn, err := readDSN(file); err == nil {
+		// MariaDB allows longer names, so an existing account may have the unshortened one.
+		if c, err = parseMySQL(strings.TrimPrefix(dsn, "mysql:")); err != nil || c.User != accountName(database, role) && c.User != database+"_"+role {
+			return fmt.Errorf("%s is invalid or belongs to another account; delete it to give the account a new password", file)
 		}
-		if err != nil || c.User != database+"_"+role {
-			return fmt.Errorf("%s is of another account, or broken: take it away, and the account gets another password", file)
+	} else if !errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("%w; delete the file to give the account a new password", err)
+	} else {
+		if _, full := s.sql.ExecContext(ctx, "SHOW GRANTS FOR "+user(database+"_"+role, host)); full == nil {
+			c.User = database + "_" + role
 		}
+		if err := durable.Create(file, []byte("mysql:"+c.FormatDSN()+"\n"), 0o600); err != nil {
+			return err
+		}
+	}
+	// A password policy refuses an account without a password, even for a moment.
+	identified := user(c.User, host) + " IDENTIFIED BY " + text(c.Passwd)
+	_, err = s.sql.ExecContext(ctx, "CREATE USER "+identified)
+	if serverSaid(err, mysqlUserExists) {
+		_, err = s.sql.ExecContext(ctx, "ALTER USER "+identified)
+	}
+	if serverSaid(err, mysqlWeakPassword) {
+		return fmt.Errorf("%w; put a password that meets the policy into %s and run the command again", err, file)
+	}
+	// The password history has the password: it is the current one if the file is up to date.
+	if serverSaid(err, mysqlPasswordReused) {
+		err = nil
 	}
 	if err != nil {
 		return err
 	}
-	statements := []string{
-		"CREATE USER IF NOT EXISTS " + user(c.User, host),
-		"ALTER USER " + user(c.User, host) + " IDENTIFIED BY " + text(c.Passwd),
-	}
-	for _, statement := range append(statements, grants(database, role, host)...) {
+	for _, statement := range grants(database, role, user(c.User, host)) {
 		if _, err := s.sql.ExecContext(ctx, statement); err != nil {
 			return err
 		}
@@ -82,19 +113,26 @@ func (s *Store) account(ctx context.Context, database, role, host, file string) 
 	return nil
 }
 
+// The server's error numbers about accounts.
+const (
+	mysqlUserExists     = 1396
+	mysqlWeakPassword   = 1819
+	mysqlPasswordReused = 3638
+)
+
 // Grants returns the statements by which an administrator makes a database's accounts himself, once the schema is migrated; each gets a
 // password in the place of '…'.
 func Grants(database, host string) []string {
 	var all []string
 	for _, role := range []string{Migration, Service, Reports} {
-		all = append(all, fmt.Sprintf("CREATE USER %s IDENTIFIED BY '…'", user(database+"_"+role, host)))
-		all = append(all, grants(database, role, host)...)
+		to := user(accountName(database, role), host)
+		all = append(all, fmt.Sprintf("CREATE USER %s IDENTIFIED BY '…'", to))
+		all = append(all, grants(database, role, to)...)
 	}
 	return all
 }
 
-func grants(database, role, host string) []string {
-	to := user(database+"_"+role, host)
+func grants(database, role, to string) []string {
 	if role == Migration {
 		return []string{fmt.Sprintf("GRANT %s ON %s.* TO %s WITH GRANT OPTION", migrationRights, quoted(database), to)}
 	}
@@ -122,7 +160,12 @@ func mysqlGrant(ctx context.Context, db *sql.DB) error {
 		return err
 	}
 	at := strings.LastIndex(me, "@")
-	if me[:max(at, 0)] != database.String+"_"+Migration {
+	name := accountName
+	switch me[:max(at, 0)] {
+	case database.String + "_" + Migration:
+		name = func(database, role string) string { return database + "_" + role }
+	case accountName(database.String, Migration):
+	default:
 		return nil
 	}
 	there, err := existing(ctx, db)
@@ -130,7 +173,7 @@ func mysqlGrant(ctx context.Context, db *sql.DB) error {
 		return err
 	}
 	for _, role := range []string{Service, Reports} {
-		for _, statement := range grants(database.String, role, me[at+1:]) {
+		for _, statement := range grants(database.String, role, user(name(database.String, role), me[at+1:])) {
 			if !slices.ContainsFunc(there, func(t string) bool { return strings.Contains(statement, "."+quoted(t)+" ") }) {
 				continue // of a version that is newer than the schema
 			}

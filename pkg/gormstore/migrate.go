@@ -2,17 +2,17 @@ package gormstore
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
-	mysqldriver "github.com/go-sql-driver/mysql"
 	"github.com/pressly/goose/v3"
 )
 
 // Migrate brings the schema to this program's version. Several processes may
-// call it at once. A schema that is newer is left alone.
+// call it at once. A schema that is newer is left alone. Only ctx limits how long it runs or waits for another
+// process. The error wraps ErrUnreachable if a later call may succeed.
 func (s *Store) Migrate(ctx context.Context) error {
 	return s.migrate(ctx, func(ctx context.Context, p *goose.Provider) ([]*goose.MigrationResult, error) { return p.Up(ctx) })
 }
@@ -23,7 +23,7 @@ func (s *Store) MigrateTo(ctx context.Context, version int64) error {
 	return s.migrate(ctx, func(ctx context.Context, p *goose.Provider) ([]*goose.MigrationResult, error) {
 		known := p.ListSources()
 		if version != 0 && !slices.ContainsFunc(known, func(m *goose.Source) bool { return m.Version == version }) {
-			return nil, fmt.Errorf("this program knows no version %d of the schema: the last is %d", version, known[len(known)-1].Version)
+			return nil, fmt.Errorf("unknown schema version %d: the latest that this program knows is %d", version, known[len(known)-1].Version)
 		}
 		now, err := p.GetDBVersion(ctx)
 		if err != nil {
@@ -58,8 +58,9 @@ func (s *Store) provider() (*goose.Provider, error) {
 }
 
 func (s *Store) migrate(ctx context.Context, f func(context.Context, *goose.Provider) ([]*goose.MigrationResult, error)) error {
-	ctx, cancel := context.WithTimeout(ctx, lockWait+time.Minute)
-	defer cancel()
+	s.health.migrating.Add(1)
+	defer s.health.migrating.Add(-1)
+	defer s.reportProgress(ctx)()
 	provider, err := s.provider()
 	if err != nil {
 		return err
@@ -75,16 +76,56 @@ func (s *Store) migrate(ctx context.Context, f func(context.Context, *goose.Prov
 		return s.dialect.grant(ctx, s.sql)
 	})
 	if forbidden(err) {
-		err = fmt.Errorf("the schema is not this program's, and its account may not change it; `node database migrate`, with one that may, comes first: %w", err)
+		err = fmt.Errorf("the schema needs a migration that this account may not run; run `node database migrate` with the migration account first: %w", err)
 	}
 	if err != nil {
-		return fmt.Errorf("gormstore: migrate: %w", err)
+		return fmt.Errorf("gormstore: migrate: %w", s.unavailable(err))
 	}
 	return nil
 }
 
 // forbidden reports whether the server has refused something to this account.
-func forbidden(err error) bool {
-	e, ok := errors.AsType[*mysqldriver.MySQLError](err)
-	return ok && slices.Contains([]uint16{1044, 1142, 1143, 1227, 1370}, e.Number)
+func forbidden(err error) bool { return serverSaid(err, 1044, 1142, 1143, 1227, 1370) }
+
+// progressEvery is how often a long migration, or the wait for one, is reported.
+const progressEvery = 10 * time.Second
+
+type progressKey struct{}
+
+// WithProgress returns a context with which Open and Migrate call f every ten seconds while they run a migration or wait for one. A
+// supervisor can use it to tell a process that migrates from one that hangs.
+func WithProgress(ctx context.Context, f func()) context.Context {
+	return context.WithValue(ctx, progressKey{}, f)
+}
+
+func (s *Store) reportProgress(ctx context.Context) (stop func()) {
+	began := time.Now()
+	return every(progressEvery, func() {
+		s.cfg.Logger.InfoContext(ctx, "schema migration still running, here or in another process", "for", time.Since(began).Round(time.Second))
+		if f, ok := ctx.Value(progressKey{}).(func()); ok {
+			f()
+		}
+	})
+}
+
+// every calls f periodically until stop, which waits for a call under way.
+func every(period time.Duration, f func()) (stop func()) {
+	done := make(chan struct{})
+	var running sync.WaitGroup
+	running.Go(func() {
+		tick := time.NewTicker(period)
+		defer tick.Stop()
+		for {
+			select {
+			case <-done:
+				return
+			case <-tick.C:
+				f()
+			}
+		}
+	})
+	return func() {
+		close(done)
+		running.Wait()
+	}
 }

@@ -64,12 +64,14 @@ func TestMySQL(t *testing.T) {
 }
 
 // accounts makes the accounts of an administrator's database, and returns their DSNs by role.
-func accounts(t *testing.T, dsn string) map[string]string {
+func accounts(t *testing.T, dsn string) map[string]string { return accountsAt(t, dsn, "localhost") }
+
+func accountsAt(t *testing.T, dsn, host string) map[string]string {
 	t.Helper()
 	folder := t.TempDir()
 	admin := open(t, dsn)
 	for range 2 { // again, it changes nothing
-		if err := admin.Accounts(t.Context(), "localhost", folder); err != nil {
+		if err := admin.Accounts(t.Context(), host, folder); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -82,7 +84,6 @@ func accounts(t *testing.T, dsn string) map[string]string {
 
 // testDatabaseAccounts tries what each may not.
 func testDatabaseAccounts(t *testing.T, dsn string) {
-	ctx := t.Context()
 	by := accounts(t, dsn)
 	furnish(t, open(t, by[gormstore.Service]))
 	for _, try := range []struct {
@@ -109,8 +110,12 @@ func testDatabaseAccounts(t *testing.T, dsn string) {
 			t.Errorf("%s: %s: %v", try.role, try.statement, err)
 		}
 	}
+	testUpgrade(t, by)
+}
 
-	// An upgrade: the migration's account goes first, and nodes may use what it has made.
+// testUpgrade: the migration's account goes first, and nodes may use what it has made.
+func testUpgrade(t *testing.T, by map[string]string) {
+	ctx := t.Context()
 	migration, node := open(t, by[gormstore.Migration]), open(t, by[gormstore.Service])
 	if err := migration.MigrateTo(ctx, 4); err != nil {
 		t.Fatal(err)

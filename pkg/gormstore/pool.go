@@ -32,12 +32,12 @@ type Pool struct {
 
 // AddFlags adds what a command line can say of it.
 func (p *Pool) AddFlags(f *pflag.FlagSet) {
-	f.IntVar(&p.MaxOpen, "db-connections", 0, "`NUMBER` of connections that a node has to the database at most (default 16, with SQLite 4)")
-	f.IntVar(&p.MaxIdle, "db-idle", 0, "`NUMBER` of them that are kept while nobody needs them (default all)")
-	f.DurationVar(&p.MaxLifetime, "db-lifetime", 0, "age at which a connection is replaced; below the server's wait_timeout (default 30m)")
-	f.DurationVar(&p.Wait, "db-wait", 0, "`TIME` that a call waits for a connection until its player is told BUSY (default 1s)")
-	f.DurationVar(&p.LockTimeout, "db-lock-timeout", 0, "`TIME` that a transaction waits for another one (default 2s)")
-	f.DurationVar(&p.Timeout, "db-timeout", 0, "`TIME` that a call may take in all (default 5s)")
+	f.IntVar(&p.MaxOpen, "db-connections", 0, "maximum `NUMBER` of database connections per node (default 16, with SQLite 4)")
+	f.IntVar(&p.MaxIdle, "db-idle", 0, "maximum `NUMBER` of idle database connections (default all)")
+	f.DurationVar(&p.MaxLifetime, "db-lifetime", 0, "maximum age of a database connection; keep it below the server's wait_timeout (default 30m)")
+	f.DurationVar(&p.Wait, "db-wait", 0, "`TIME` a call waits for a database connection before it fails with BUSY (default 1s)")
+	f.DurationVar(&p.LockTimeout, "db-lock-timeout", 0, "`TIME` a transaction waits for a lock (default 2s)")
+	f.DurationVar(&p.Timeout, "db-timeout", 0, "`TIME` limit for one database call; migrations have none (default 5s)")
 }
 
 func (p Pool) withDefaults(d *dialect) (Pool, error) {
@@ -49,7 +49,7 @@ func (p Pool) withDefaults(d *dialect) (Pool, error) {
 		{"Wait", int64(p.Wait)}, {"LockTimeout", int64(p.LockTimeout)}, {"Timeout", int64(p.Timeout)},
 	} {
 		if v.value < 0 {
-			return p, fmt.Errorf("gormstore: %s is below zero", v.name)
+			return p, fmt.Errorf("gormstore: %s must not be negative", v.name)
 		}
 	}
 	orDefault(&p.MaxOpen, d.maxOpen)
@@ -78,12 +78,23 @@ type Stats struct {
 	WaitedMS int64 `json:"waited_ms" metric:"counter"`
 	Refused  int64 `json:"refused" metric:"counter"` // calls that were answered BUSY
 	Queries  int64 `json:"queries" metric:"counter"`
+
+	Degraded bool `json:"degraded" help:"1 while the database is unreachable, read-only or refuses this node, else 0."`
+	// Problem says why it is degraded: "unreachable", "read-only", "denied" (no new connection is accepted) or "rejected" (settlements fail for good).
+	Problem   string `json:"problem,omitempty"`
+	Failovers int64  `json:"failovers" metric:"counter" help:"Times the node dropped its database connections because their server had become read-only."`
 }
 
 // Stats returns the present counters.
 func (s *Store) Stats() Stats {
 	db := s.sql.Stats()
+	problem, _ := s.health.problem.Load().(string)
+	var failovers int64
+	if p := s.dialect.primary; p != nil {
+		failovers = p.failovers.Load()
+	}
 	return Stats{
+		Degraded: problem != "", Problem: problem, Failovers: failovers,
 		Max: db.MaxOpenConnections, Open: db.OpenConnections, Used: db.InUse,
 		Waited: db.WaitCount + s.waited.Load(), WaitedMS: db.WaitDuration.Milliseconds() + s.waitedMS.Load(), Refused: s.refused.Load(), Queries: s.queries.Load(),
 	}
@@ -122,6 +133,6 @@ func (s *Store) enter(ctx context.Context, queue chan struct{}, wait time.Durati
 		return nil, ctx.Err()
 	case <-timer.C:
 		s.refused.Add(1)
-		return nil, game.Errorf(wirepb.Code_BUSY, "the database has too much to do: try again in a moment")
+		return nil, game.Errorf(wirepb.Code_BUSY, "the database is overloaded; retry shortly")
 	}
 }

@@ -91,7 +91,32 @@ func (s *Store) Hands(ctx context.Context, id game.PlayerID, before uint64, limi
 
 // Profile implements game.Results.
 func (s *Store) Profile(ctx context.Context, id game.PlayerID) (game.Profile, error) {
-	var row struct {
+	all, err := s.profiles(ctx, "= ?", int64(id))
+	if err == nil && len(all) == 0 {
+		err = game.ErrNotFound
+	}
+	if err != nil {
+		return game.Profile{}, fmt.Errorf("gormstore: profile of player %d: %w", id, err)
+	}
+	return all[id], nil
+}
+
+// Profiles reads several profiles in one query. Players without a settled hand are missing from the result.
+func (s *Store) Profiles(ctx context.Context, players []game.PlayerID) (map[game.PlayerID]game.Profile, error) {
+	ids := make([]int64, len(players))
+	for i, id := range players {
+		ids[i] = int64(id)
+	}
+	all, err := s.profiles(ctx, "IN ?", ids)
+	if err != nil {
+		return nil, fmt.Errorf("gormstore: profiles of %d players: %w", len(ids), err)
+	}
+	return all, nil
+}
+
+func (s *Store) profiles(ctx context.Context, condition string, ids any) (map[game.PlayerID]game.Profile, error) {
+	var rows []struct {
+		Player    int64
 		Purse     purse `gorm:"embedded"`
 		Name      string
 		Hands     uint64
@@ -99,14 +124,15 @@ func (s *Store) Profile(ctx context.Context, id game.PlayerID) (game.Profile, er
 		Rounds    uint64
 	}
 	err := s.read(ctx, func(db *gorm.DB) error {
-		return db.Raw("SELECT "+purseColumns+", p.name, p.hands, s.mu, s.sigma, s.rounds FROM "+purseTables+
-			" LEFT JOIN skills s ON s.player = p.player AND s.mode = ? WHERE p.player = ?", allModes, int64(id)).Take(&row).Error
+		return db.Raw("SELECT p.player, "+purseColumns+", p.name, p.hands, s.mu, s.sigma, s.rounds FROM "+purseTables+
+			" LEFT JOIN skills s ON s.player = p.player AND s.mode = ? WHERE p.player "+condition, allModes, ids).Find(&rows).Error
 	})
-	if err != nil {
-		return game.Profile{}, fmt.Errorf("gormstore: profile of player %d: %w", id, notFound(err))
+	all := make(map[game.PlayerID]game.Profile, len(rows))
+	for _, row := range rows {
+		id, shown := game.PlayerID(row.Player), skill{Mu: row.Mu, Sigma: row.Sigma, Rounds: row.Rounds}.rating().Shown()
+		all[id] = game.Profile{Player: id, Name: row.Name, Rating: shown, Score: row.Purse.Score, Hands: row.Hands, Points: row.Purse.points()}
 	}
-	shown := skill{Mu: row.Mu, Sigma: row.Sigma, Rounds: row.Rounds}.rating().Shown()
-	return game.Profile{Player: id, Name: row.Name, Rating: shown, Score: row.Purse.Score, Hands: row.Hands, Points: row.Purse.points()}, nil
+	return all, err
 }
 
 // Settlement is a stored result, for tools that audit it.

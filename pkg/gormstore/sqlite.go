@@ -1,6 +1,7 @@
 package gormstore
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"embed"
@@ -13,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ncruces/go-sqlite3"
 	sqlite "github.com/ncruces/go-sqlite3/driver" // without C
 	"github.com/pressly/goose/v3"
 	"gorm.io/gorm"
@@ -59,7 +61,7 @@ func openSQLite(path string, busy time.Duration, pragmas ...string) (*sql.DB, er
 	for _, name := range names {
 		file, err := keyfile.OpenPrivate(name, os.O_CREATE|os.O_RDWR)
 		if errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrPermission) {
-			return nil, fmt.Errorf("gormstore: %w; is its folder there, and yours?", err)
+			return nil, fmt.Errorf("gormstore: %w; check that its directory exists and belongs to this user", err)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("gormstore: %w", err)
@@ -83,14 +85,17 @@ func openSQLite(path string, busy time.Duration, pragmas ...string) (*sql.DB, er
 // WAL mode cannot run inside a transaction of the real one. The system frees the lock when the
 // process dies.
 func sqliteLocked(ctx context.Context, path string, f func(context.Context) error) error {
-	db, err := openSQLite(path, lockWait)
+	db, err := openSQLite(path, lockPoll)
 	if err != nil {
 		return err
 	}
 	defer db.Close()
 	tx, err := db.BeginTx(ctx, nil)
+	for errors.Is(err, sqlite3.BUSY) && ctx.Err() == nil {
+		tx, err = db.BeginTx(ctx, nil)
+	}
 	if err != nil {
-		return fmt.Errorf("lock %s: %w", filepath.Base(path), err)
+		return fmt.Errorf("lock %s: %w", filepath.Base(path), cmp.Or(ctx.Err(), err))
 	}
 	defer tx.Rollback() // nothing to commit: only the lock matters
 	return f(ctx)

@@ -6,33 +6,29 @@
 //	err = store.Migrate(ctx)
 //	err = store.Settle(ctx, result) // game.Results
 //
-// It has no cache, starts no goroutine and retries only transactions that the database itself
-// aborted as a deadlock's victim. Packages that choose technologies (a node's host, tools) may
+// It has no cache. With MySQL it probes the server until Close and follows a switchover of the primary. It retries only transactions
+// that had no effect: a deadlock's victim, or one that met a demoted primary. Packages that choose technologies (a node's host, tools) may
 // import it; all others use the contracts of pkg/game.
 package gormstore
 
 import (
 	"context"
+	"crypto/x509"
 	"database/sql"
-	"database/sql/driver"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"log/slog"
-	"net"
 	"os"
 	"strings"
 	"sync/atomic"
 	"time"
 
-	mysqldriver "github.com/go-sql-driver/mysql"
 	"github.com/pressly/goose/v3"
 	"gorm.io/gorm"
 	gormlogger "gorm.io/gorm/logger"
 
 	"teahouse/pkg/game"
-	"teahouse/pkg/keyfile"
 )
 
 var (
@@ -42,12 +38,12 @@ var (
 	_ game.Accounts = (*Store)(nil)
 )
 
-// ErrUnreachable means that nothing answers where the database should be; it may come up later.
+// ErrUnreachable means that the database is down, overloaded or read-only, so that a later call may succeed. Open, Migrate, Born and Bear wrap it.
 var ErrUnreachable = errors.New("out of reach")
 
 // Config says where the database is and sets bounds on its use.
 type Config struct {
-	// DSN is "sqlite:/path/file.db" or "mysql:user:pass@tcp(host:port)/db". It may hold a password,
+	// DSN is "sqlite:/path/file.db", "mysql://user:pass@host:port/db" or "mysql:user:pass@tcp(host:port)/db". It may hold a password,
 	// so it appears in no log and no error; with "file:/path" it is read from a file of mode 0600, and
 	// in no list of processes either.
 	DSN string
@@ -67,15 +63,17 @@ type Config struct {
 	Logger *slog.Logger
 }
 
-// maxDSN bounds a file with a DSN, in bytes.
-const maxDSN = 4096
-
-// lockWait bounds how long Open and Migrate wait for other processes.
-const lockWait = 30 * time.Second
+const (
+	// connectWithin bounds the first connection, and each statement about the migration lock.
+	connectWithin = 30 * time.Second
+	// lockPoll is how long one attempt to take the migration lock waits.
+	lockPoll = time.Second
+)
 
 // dialect is what differs between the databases.
 type dialect struct {
-	shared     bool // several hosts may use one database
+	shared     bool     // several hosts may use one database
+	primary    *primary // nil = there is no server
 	maxOpen    int
 	goose      goose.Dialect
 	migrations fs.FS
@@ -108,6 +106,7 @@ type Store struct {
 	settling                           chan struct{} // has a token for each transaction that settles hands
 	unsettled                          queue
 	waited, waitedMS, refused, queries atomic.Int64
+	health                             health
 }
 
 // Open connects. It does not migrate. The error wraps ErrUnreachable if waiting may help.
@@ -124,13 +123,13 @@ func Open(ctx context.Context, cfg Config) (*Store, error) {
 	switch {
 	case kind == "sqlite" && rest != "":
 		if _, err := os.Stat(rest); cfg.Existing && err != nil {
-			return nil, fmt.Errorf("gormstore: there is no such database: %w", err)
+			return nil, fmt.Errorf("gormstore: database file not found: %w", err)
 		}
 		d = newSQLite(rest)
 	case kind == "mysql" && rest != "":
 		d = newMySQL(rest)
 	default:
-		return nil, errors.New(`gormstore: a DSN begins with "sqlite:", "mysql:" or "file:"`)
+		return nil, errors.New(`gormstore: the DSN must begin with "sqlite:", "mysql:" or "file:"`)
 	}
 	var err error
 	if cfg.Pool, err = cfg.Pool.withDefaults(d); err != nil {
@@ -147,11 +146,9 @@ func Open(ctx context.Context, cfg Config) (*Store, error) {
 	db.SetMaxIdleConns(cfg.Pool.MaxIdle)
 	db.SetConnMaxLifetime(cfg.Pool.MaxLifetime)
 	s := &Store{cfg: cfg, dialect: d, sql: db, visitors: make(chan struct{}, cfg.Pool.MaxOpen-max(1, cfg.Pool.MaxOpen/4)), settling: make(chan struct{}, 1)}
-	ctx, cancel := context.WithTimeout(ctx, max(cfg.Pool.Timeout, lockWait))
-	defer cancel()
-	// The first connection may change the file (SQLite's journal mode), so processes that start
-	// together take turns.
-	err = d.locked(ctx, db, func(ctx context.Context) (err error) {
+	connect := func(ctx context.Context) (err error) {
+		ctx, cancel := context.WithTimeout(ctx, max(cfg.Pool.Timeout, connectWithin))
+		defer cancel()
 		if err := db.PingContext(ctx); err != nil {
 			return err
 		}
@@ -164,30 +161,50 @@ func Open(ctx context.Context, cfg Config) (*Store, error) {
 			return err
 		}
 		return s.count()
-	})
+	}
+	if d.shared {
+		err = connect(ctx)
+	} else { // the first connection may change SQLite's journal mode, so processes that start together take turns
+		stop := s.reportProgress(ctx)
+		err = d.locked(ctx, db, connect)
+		stop()
+	}
 	if err != nil {
 		db.Close()
-		if d.shared && unreachable(err) { // a file's errors may call themselves temporary too
-			err = fmt.Errorf("%w: %w", ErrUnreachable, err)
-		}
-		return nil, fmt.Errorf("gormstore: open %s: %w", kind, err)
+		return nil, fmt.Errorf("gormstore: open %s: %w%s", kind, s.unavailable(err), advice(err))
+	}
+	if d.primary != nil {
+		s.watch()
 	}
 	return s, nil
 }
 
-func readDSN(file string) (string, error) {
-	content, err := keyfile.ReadPrivate(file, maxDSN)
-	return strings.TrimSpace(string(content)), err
-}
-
-// unreachable reports whether err is about the way to the server rather than its answer.
-func unreachable(err error) bool {
-	_, network := errors.AsType[net.Error](err)
-	return network || errors.Is(err, driver.ErrBadConn) || errors.Is(err, mysqldriver.ErrInvalidConn) || errors.Is(err, io.EOF)
+// advice says what to do about the usual reasons why a first connection fails.
+func advice(err error) string {
+	_, unknownCA := errors.AsType[x509.UnknownAuthorityError](err)
+	switch {
+	case unknownCA:
+		return "; name the server's CA certificate in the DSN: ?ssl-ca=/path/ca.pem"
+	case serverSaid(err, 3159):
+		return "; turn TLS on in the DSN: ?ssl-ca=/path/ca.pem, or ?ssl-mode=VERIFY_IDENTITY for a public CA"
+	case serverSaid(err, 1045):
+		return "; check the user and password in the DSN, and whether the account requires TLS"
+	case serverSaid(err, 1049):
+		return "; create the database first"
+	case serverSaid(err, 1193):
+		return "; remove that parameter from the DSN"
+	}
+	return ""
 }
 
 // Close waits for running calls.
-func (s *Store) Close() error { return s.sql.Close() }
+func (s *Store) Close() error {
+	if s.health.stop != nil {
+		s.health.stop()
+		s.health.probing.Wait()
+	}
+	return s.sql.Close()
+}
 
 // Shared reports whether processes on several hosts may use this database.
 func (s *Store) Shared() bool { return s.dialect.shared }
@@ -219,7 +236,9 @@ func (s *Store) write(ctx context.Context, f func(tx *gorm.DB) error) error {
 
 // settle is write for what play waits for: it has connections of its own, and is not refused while there is time.
 func (s *Store) settle(ctx context.Context, f func(tx *gorm.DB) error) error {
-	return s.transact(ctx, s.cfg.Pool.Timeout, f)
+	err := s.transact(ctx, s.cfg.Pool.Timeout, f)
+	s.health.noteSettlement(err)
+	return err
 }
 
 func (s *Store) transact(ctx context.Context, wait time.Duration, f func(tx *gorm.DB) error) error {
@@ -234,7 +253,12 @@ func (s *Store) transact(ctx context.Context, wait time.Duration, f func(tx *gor
 	}
 	for try := 1; ; try++ {
 		err := s.db.WithContext(ctx).Transaction(f, s.dialect.tx)
-		if err == nil || try == maxTries || !s.dialect.retryable(err) || ctx.Err() != nil {
+		// The server was demoted during the transaction, or stands behind a proxy that hides that.
+		demoted := try == 1 && refusedAsReadOnly(err) && !errors.Is(err, errReadOnly)
+		if p := s.dialect.primary; demoted && p != nil {
+			p.retire(p.generation.Load(), true)
+		}
+		if err == nil || try == maxTries || !demoted && !s.dialect.retryable(err) || ctx.Err() != nil {
 			return err
 		}
 		s.cfg.Logger.DebugContext(ctx, "transaction runs again", "try", try, "err", err)

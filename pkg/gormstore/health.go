@@ -1,0 +1,157 @@
+package gormstore
+
+import (
+	"context"
+	"database/sql/driver"
+	"errors"
+	"io"
+	"net"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	mysqldriver "github.com/go-sql-driver/mysql"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// The values of Stats.Problem.
+const (
+	problemUnreachable = "unreachable"
+	problemReadOnly    = "read-only"
+	problemDenied      = "denied"
+	problemRejected    = "rejected"
+)
+
+// serverSaid reports whether err is a MySQL error with one of these numbers.
+func serverSaid(err error, numbers ...uint16) bool {
+	e, ok := errors.AsType[*mysqldriver.MySQLError](err)
+	return ok && slices.Contains(numbers, e.Number)
+}
+
+// refusedAsReadOnly reports whether a write has met a server that is not, or no longer, the primary.
+func refusedAsReadOnly(err error) bool {
+	return errors.Is(err, errReadOnly) || serverSaid(err, 1290, 1792, 1836)
+}
+
+// transient reports whether an error of a MySQL call may pass without a change of configuration or data.
+func transient(err error) bool {
+	if _, answered := errors.AsType[*mysqldriver.MySQLError](err); answered {
+		return refusedAsReadOnly(err) || serverSaid(err,
+			1040, 1041, 1135, 1203, 1226, // out of connections, memory, threads or the account's quota
+			1047, 1053, 1317, 1927, 3032, 4031, // not ready, shutting down, killed, offline
+			1158, 1159, 1160, 1161, // network errors on the server's side
+			1205, mysqlDeadlock, 1969, 3024, 3100, 3101, // lock waits, statement timeouts, group replication
+			2002, 2003, 2006, 2013, 9001) // a proxy has no server
+	}
+	_, network := errors.AsType[net.Error](err)
+	_, badNetwork := errors.AsType[net.UnknownNetworkError](err)
+	_, badAddress := errors.AsType[*net.AddrError](err)
+	if op, is := errors.AsType[*net.OpError](err); badNetwork || badAddress || is && op.Op == "remote error" { // the last is a TLS alert
+		return false
+	}
+	return network || errors.Is(err, driver.ErrBadConn) || errors.Is(err, mysqldriver.ErrInvalidConn) || errors.Is(err, io.EOF) ||
+		errors.Is(err, errReadOnly) || game.CodeOf(err, wirepb.Code_INTERNAL) == wirepb.Code_BUSY
+}
+
+// unavailable wraps ErrUnreachable around an error if waiting may help.
+func (s *Store) unavailable(err error) error {
+	if err != nil && s.dialect.shared && transient(err) { // a file's errors may call themselves temporary too
+		return &unavailableError{err}
+	}
+	return err
+}
+
+type unavailableError struct{ error }
+
+func (e *unavailableError) Unwrap() []error { return []error{ErrUnreachable, e.error} }
+
+// rejectedFor is how long the store counts as degraded after the server has rejected a settlement for good. Shards retry sooner.
+const rejectedFor = 30 * time.Second
+
+// health is what the store knows of its server.
+type health struct {
+	problem   atomic.Value // string
+	migrating atomic.Int32 // migrations may hold all connections
+	rejected  atomic.Pointer[rejection]
+
+	stop    context.CancelFunc // nil = nothing is probed
+	probing sync.WaitGroup
+}
+
+type rejection struct {
+	at  time.Time
+	err error
+}
+
+// noteSettlement remembers an error that retries will not cure, such as a missing privilege or table.
+func (h *health) noteSettlement(err error) {
+	if _, answered := errors.AsType[*mysqldriver.MySQLError](err); answered && !transient(err) {
+		h.rejected.Store(&rejection{time.Now(), err})
+	}
+}
+
+// watch probes the server until Close, so that an idle node also notices a problem and its end.
+func (s *Store) watch() {
+	ctx, stop := context.WithCancel(context.Background())
+	s.health.stop = stop
+	s.health.probing.Go(func() {
+		tick := time.NewTicker(checkEvery)
+		defer tick.Stop()
+		for before := ""; ; {
+			select {
+			case <-ctx.Done():
+				return
+			case <-tick.C:
+			}
+			if s.health.migrating.Load() > 0 {
+				continue
+			}
+			problem, err := s.probe(ctx)
+			switch {
+			case problem == before || ctx.Err() != nil:
+				continue
+			case problem == "":
+				s.cfg.Logger.Info("database recovered")
+			case transient(err):
+				s.cfg.Logger.Warn("database degraded; retrying", "problem", problem, "error", err)
+			default:
+				s.cfg.Logger.Error("database refuses this node; check its account, privileges and schema", "problem", problem, "error", err)
+			}
+			before = problem
+			s.health.problem.Store(problem)
+		}
+	})
+}
+
+func (s *Store) probe(ctx context.Context) (problem string, err error) {
+	ctx, cancel := context.WithTimeout(ctx, s.cfg.Pool.Timeout)
+	defer cancel()
+	for range 2 { // the first connection may turn out to be stale
+		if err = s.writable(ctx); !errors.Is(err, driver.ErrBadConn) {
+			break
+		}
+	}
+	switch rejected := s.health.rejected.Load(); {
+	case refusedAsReadOnly(err):
+		return problemReadOnly, err
+	case err != nil && transient(err):
+		return problemUnreachable, err
+	case err != nil:
+		return problemDenied, err
+	case rejected != nil && time.Since(rejected.at) < rejectedFor:
+		return problemRejected, rejected.err
+	}
+	return "", nil
+}
+
+func (s *Store) writable(ctx context.Context) error {
+	conn, err := s.sql.Conn(ctx)
+	if err != nil {
+		return err
+	}
+	defer conn.Close()
+	return conn.Raw(func(c any) error { return c.(*primaryConn).writable(ctx) })
+}

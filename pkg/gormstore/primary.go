@@ -1,0 +1,136 @@
+package gormstore
+
+import (
+	"context"
+	"database/sql/driver"
+	"errors"
+	"fmt"
+	"sync/atomic"
+	"time"
+)
+
+const (
+	// checkEvery is how long a pooled connection is used before it asks its server again whether that is still the primary.
+	checkEvery = time.Second
+	// checkWithin bounds the wait for that answer.
+	checkWithin = 3 * time.Second
+)
+
+var errReadOnly = errors.New("the server is read-only: its address must lead to the primary")
+
+// primary makes connections that follow the primary. After a switchover the address leads to another server, but open connections still
+// reach the old one. So the first connection that finds its server read-only or silent retires all others, and their successors dial again.
+// A connection that finds a read-only server from the start serves reads until its next check.
+type primary struct {
+	driver.Connector
+	session string // the statement that prepares each connection
+
+	generation atomic.Int64 // connections of earlier ones are not used again
+	failovers  atomic.Int64
+}
+
+func (p *primary) Connect(ctx context.Context) (driver.Conn, error) {
+	generation := p.generation.Load()
+	raw, err := p.Connector.Connect(ctx)
+	if err != nil {
+		return nil, err
+	}
+	c := &primaryConn{mysqlConn: raw.(mysqlConn), of: p, generation: generation}
+	if _, err = c.ExecContext(ctx, p.session, nil); err == nil {
+		c.readOnly, err = c.askReadOnly(ctx)
+	}
+	if err != nil {
+		c.Close()
+		return nil, err
+	}
+	return c, nil
+}
+
+// retire ends a generation, unless another connection has done so.
+func (p *primary) retire(generation int64, demoted bool) {
+	if p.generation.CompareAndSwap(generation, generation+1) && demoted {
+		p.failovers.Add(1)
+	}
+}
+
+// primaryConn needs no lock: database/sql lets one goroutine at a time use a connection.
+type primaryConn struct {
+	mysqlConn
+	of         *primary
+	generation int64
+	readOnly   bool // when it was opened
+	checked    time.Time
+}
+
+func (c *primaryConn) askReadOnly(ctx context.Context) (readOnly bool, err error) {
+	// super_read_only implies read_only; Aurora's readers have innodb_read_only.
+	rows, err := c.QueryContext(ctx, "SELECT @@global.read_only, @@global.innodb_read_only", nil)
+	if err != nil {
+		return false, err
+	}
+	defer rows.Close()
+	values := make([]driver.Value, 2)
+	if err := rows.Next(values); err != nil {
+		return false, err
+	}
+	for _, v := range values {
+		if text, is := v.([]byte); is {
+			v = string(text)
+		}
+		if text := fmt.Sprint(v); text != "0" && text != "OFF" {
+			readOnly = true
+		}
+	}
+	c.checked = time.Now()
+	return readOnly, nil
+}
+
+// check returns driver.ErrBadConn if the server is no longer the primary. database/sql then repeats the call on another connection.
+func (c *primaryConn) check(ctx context.Context) error {
+	limited, cancel := context.WithTimeout(ctx, checkWithin)
+	defer cancel()
+	readOnly, err := c.askReadOnly(limited)
+	if err == nil && !readOnly {
+		return nil
+	}
+	if readOnly || limited.Err() != nil && ctx.Err() == nil {
+		c.of.retire(c.generation, readOnly)
+	}
+	return driver.ErrBadConn
+}
+
+func (c *primaryConn) IsValid() bool {
+	return c.generation == c.of.generation.Load() && c.mysqlConn.IsValid()
+}
+
+// ResetSession runs before database/sql reuses the connection.
+func (c *primaryConn) ResetSession(ctx context.Context) error {
+	if !c.IsValid() {
+		return driver.ErrBadConn
+	}
+	if err := c.mysqlConn.ResetSession(ctx); err != nil || time.Since(c.checked) < checkEvery {
+		return err
+	}
+	if c.readOnly {
+		return driver.ErrBadConn
+	}
+	return c.check(ctx)
+}
+
+// writable asks every time. Waiting for the server to refuse a write would not do: read_only lets an administrator's account write on.
+func (c *primaryConn) writable(ctx context.Context) error {
+	if c.readOnly {
+		return errReadOnly
+	}
+	return c.check(ctx)
+}
+
+func (c *primaryConn) BeginTx(ctx context.Context, opts driver.TxOptions) (driver.Tx, error) {
+	if err := c.writable(ctx); err != nil {
+		return nil, err
+	}
+	if _, err := c.mysqlConn.BeginTx(ctx, opts); err != nil {
+		return nil, err
+	}
+	return boundedTx{ctx, c.mysqlConn}, nil
+}
