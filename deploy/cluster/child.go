@@ -12,12 +12,13 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 )
 
 // readyTimeout is how long a child may take until it reports that it serves. It is long because a machine
-// with cold caches opens databases slowly.
+// with cold caches opens databases slowly. A child that reports a schema migration gets this time again.
 const readyTimeout = 60 * time.Second
 
 // child is one named process of the cluster, whether it runs or not. The supervisor's mu guards all of
@@ -90,6 +91,8 @@ type run struct {
 
 	left bool // the cluster has let the node go; may be read once exited is closed
 
+	migrating atomic.Int64 // how often it has reported a migration
+
 	followed chan struct{} // gets a value when another process has taken this one's place
 
 	endSignal syscall.Signal // the signal that told it to end, 0 = none; guarded by the supervisor's mu
@@ -106,6 +109,8 @@ type readiness struct {
 	Error     string            `json:"error,omitempty"`
 	Left      bool              `json:"left,omitempty"`
 	PID       int               `json:"pid,omitempty"` // of the process that has taken its place
+	// Migrating says only that the child runs a schema migration or waits for one; its report is still to come.
+	Migrating bool `json:"migrating,omitempty"`
 }
 
 // errLeft says that a node is no longer one of the cluster's.
@@ -145,7 +150,7 @@ func (c *child) launch(executable, logDir string, start func(*exec.Cmd) error) e
 	go func() { // ends with the process
 		defer close(r.exited)
 		said := bufio.NewReader(stdout)
-		r.addresses, r.err = readReadiness(name, said, log.Name())
+		r.addresses, r.err = r.readReadiness(name, said, log.Name())
 		close(r.reported)
 		r.left = errors.Is(r.err, errLeft)
 		for line, err := said.ReadBytes('\n'); err == nil; line, err = said.ReadBytes('\n') {
@@ -165,11 +170,18 @@ func (c *child) launch(executable, logDir string, start func(*exec.Cmd) error) e
 }
 
 // readReadiness reads a child's line.
-func readReadiness(name string, stdout *bufio.Reader, log string) (addresses map[string]string, err error) {
+func (r *run) readReadiness(name string, stdout *bufio.Reader, log string) (addresses map[string]string, err error) {
 	var said readiness
-	line, err := stdout.ReadBytes('\n')
-	if err == nil {
-		err = json.Unmarshal(line, &said)
+	for {
+		var line []byte
+		if line, err = stdout.ReadBytes('\n'); err == nil {
+			said = readiness{}
+			err = json.Unmarshal(line, &said)
+		}
+		if err != nil || !said.Migrating {
+			break
+		}
+		r.migrating.Add(1)
 	}
 	switch {
 	case errors.Is(err, io.EOF):
@@ -182,6 +194,23 @@ func readReadiness(name string, stdout *bufio.Reader, log string) (addresses map
 		return nil, fmt.Errorf("%s %w", name, errLeft)
 	}
 	return said.Addresses, nil
+}
+
+// awaitReady waits until the supervisor has recorded the process's report: for readyTimeout, and as long as the process migrates.
+func (r *run) awaitReady(ctx context.Context) error {
+	for {
+		reports := r.migrating.Load()
+		select {
+		case <-r.ready:
+			return nil
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(readyTimeout):
+			if r.migrating.Load() == reports {
+				return context.DeadlineExceeded
+			}
+		}
+	}
 }
 
 // lastLine returns the last line of a log file: usually why the process has ended, or what it waits for.

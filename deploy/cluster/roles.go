@@ -248,6 +248,7 @@ func RunRole(ctx context.Context, stdin io.Reader, stdout io.Writer, games ...ga
 		cancel()
 	}()
 	say := func(r readiness) { json.NewEncoder(stdout).Encode(r) }
+	ctx = gormstore.WithProgress(ctx, func() { say(readiness{Migrating: true}) })
 	if spec.Role == roleProbe {
 		say(readiness{})
 		return nil

@@ -234,14 +234,10 @@ func (s *Supervisor) ensureServing(ctx context.Context, c *child) (already bool,
 			}
 			continue
 		}
-		ctx, cancel := context.WithTimeout(ctx, readyTimeout)
-		defer cancel()
-		select {
-		case <-r.ready:
-			return false, r.err
-		case <-ctx.Done():
-			return false, fmt.Errorf("%s is not ready (%w); %s", c.name, ctx.Err(), s.notServing())
+		if err := r.awaitReady(ctx); err != nil {
+			return false, fmt.Errorf("%s is not ready (%w); %s", c.name, err, s.notServing())
 		}
+		return false, r.err
 	}
 }
 
