@@ -15,6 +15,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -22,7 +23,6 @@ import (
 	"teahouse/node/home"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/panics"
 	"teahouse/pkg/rating"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -43,6 +43,8 @@ const (
 type Config struct {
 	Results Results   // required
 	Pool    home.Pool // required
+	// Profiles reads the current profiles of several players at once, leaving out those who have not played. Default: Lookup asks Results for each.
+	Profiles func(context.Context, []game.PlayerID) (map[game.PlayerID]game.Profile, error)
 	// Derive is token.Signer.Derive: a secret for a purpose, the same on all nodes. Required.
 	Derive func(purpose string) [32]byte
 	// Remembered has the names of players who have no settled hand yet. Default: nobody has one.
@@ -53,8 +55,10 @@ type Config struct {
 
 // Service is safe for concurrent use.
 type Service struct {
-	cfg   Config
-	calls *home.Calls
+	cfg      Config
+	calls    *home.Calls
+	lookups  home.Batcher[lookup]
+	timeouts atomic.Int32 // of lookups, in a row
 }
 
 // New checks cfg.
@@ -72,7 +76,9 @@ func New(cfg Config) (*Service, error) {
 	if cfg.Logger == nil {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}
-	return &Service{cfg, calls}, nil
+	s := &Service{cfg: cfg, calls: calls}
+	s.lookups = home.Batcher[lookup]{Pool: cfg.Pool, Handle: s.lookUpBatch, MaxBatch: maxBatch, MaxQueued: maxQueued, Logger: cfg.Logger}
+	return s, nil
 }
 
 // Profile answers account.profile. A player without a settled hand has the initial standing.
@@ -91,36 +97,6 @@ func (s *Service) Profile(_ string, req *linkpb.Request, reply func(*linkpb.Resp
 	})
 }
 
-// pointsTimeout bounds the look-up of a player's points and rating: he waits for a place in a queue meanwhile.
-const pointsTimeout = 500 * time.Millisecond
-
-// Points looks up what a player has, after a refill if that is less than least and one is due, and the rating that he is shown. done is
-// called exactly once, from any goroutine; known is false if the database does not answer in time.
-func (s *Service) Points(player game.PlayerID, least int64, done func(points, rating int64, known bool)) {
-	err := s.cfg.Pool.Submit(func() {
-		ctx, cancel := context.WithTimeout(context.Background(), pointsTimeout)
-		defer cancel()
-		var p game.Profile
-		err := panics.Try(func() (err error) {
-			p, err = s.cfg.Results.Profile(ctx, player)
-			if errors.Is(err, game.ErrNotFound) { // he has played nothing, and has what everybody begins with
-				p, err = game.Profile{Rating: rating.Newcomer().Shown()}, nil
-			}
-			if err == nil { // profiles may be a minute old, and stakes are decided by this
-				p.Points, err = s.cfg.Results.Points(ctx, player, least, time.Now())
-			}
-			return err
-		})
-		if err != nil {
-			s.cfg.Logger.Warn("a player's points are not known", "player", player, "err", err)
-		}
-		done(p.Points, p.Rating, err == nil)
-	})
-	if err != nil {
-		done(0, 0, false)
-	}
-}
-
 // Hands answers account.hands.
 func (s *Service) Hands(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
 	var want wirepb.HandsRequest
@@ -130,7 +106,7 @@ func (s *Service) Hands(_ string, req *linkpb.Request, reply func(*linkpb.Respon
 			limit = defaultHands
 		}
 		if limit > maxHands {
-			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "limit %d is above %d", limit, maxHands)
+			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "limit %d exceeds the maximum of %d", limit, maxHands)
 		}
 		cursors, err := s.cursors(req.Player)
 		if err != nil {
@@ -138,7 +114,7 @@ func (s *Service) Hands(_ string, req *linkpb.Request, reply func(*linkpb.Respon
 		}
 		before, ok := cursors.open(want.Before)
 		if !ok {
-			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "before is no id of this list, or an old one: begin with 0")
+			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "before is not a current id from this list; start again with 0")
 		}
 		lines, err := s.cfg.Results.Hands(ctx, game.PlayerID(req.Player), before, int(limit))
 		if err != nil {

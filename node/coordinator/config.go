@@ -52,6 +52,9 @@ type Config struct {
 	// shown. It must call done exactly once, from any goroutine, within a second. Default: nobody's are known: only the lowest
 	// stakes are played for, and all play equally well.
 	Points func(player uint64, least int64, done func(points, rating int64, known bool))
+	// Lookup replaces Points and says why it has failed. An error with the code BUSY means overload, and the player is asked to retry. Any
+	// other means that the database is down, and the lowest stakes are played for without a check. Default: Points.
+	Lookup func(player game.PlayerID, least int64, done func(points, rating int64, err error))
 
 	// Play reads the rules of a game that a player has written: what differs from its defaults, JSON. It returns all of them and the
 	// number of seats, or an error for him. Default: no room plays anything.
@@ -111,6 +114,17 @@ func (c Config) withDefaults() (Config, error) {
 		return c, errors.New("coordinator: Config.Node is empty")
 	case c.Propose == nil || c.Create == nil || c.Push == nil || c.Announce == nil || c.Signer == nil:
 		return c, errors.New("coordinator: Config needs Propose, Create, Push, Announce and Signer")
+	}
+	if points := c.Points; c.Lookup == nil && points != nil {
+		c.Lookup = func(player game.PlayerID, least int64, done func(int64, int64, error)) {
+			points(uint64(player), least, func(points, rating int64, known bool) {
+				var err error
+				if !known {
+					err = errors.New("the player's points are not known")
+				}
+				done(points, rating, err)
+			})
+		}
 	}
 	if c.Line == nil {
 		c.Line = func(game.PlayerID, string, wirepb.ChatLine_Emote) (*wirepb.ChatLine, error) {

@@ -70,7 +70,7 @@ func (c *Coordinator) Handle(from string, req *linkpb.Request, reply func(*linkp
 		b.LastsMs = lasts(req.GetFamily(), c.cfg.Now())
 	}
 	r := request{command: command, family: req.GetFamily(), reply: reply, trace: req.GetTrace(), span: c.cfg.Tracer.Join(req.GetTrace(), waitStep)}
-	c.withPoints(command.GetJoin(), func() { c.put(r) })
+	c.putWithPoints(r)
 }
 
 // read returns the command for a request, in the format of a level.

@@ -3,7 +3,6 @@ package coordinator
 import (
 	"encoding/binary"
 	"io"
-	"sync"
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
@@ -82,57 +81,12 @@ func (c *Coordinator) place(req *linkpb.Request, reply func(*linkpb.Response)) {
 	c.mu.Lock()
 	least := c.state.Least(&coordpb.Join{Queue: m.GetQueue(), Mode: m.GetMode(), Stake: m.GetStake(), Hands: m.GetHands()})
 	c.mu.Unlock()
-	c.purses(all, least, func(purses []*coordpb.Purse) {
+	c.purses(all, least, func(purses []*coordpb.Purse, busy bool) {
+		if busy {
+			reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "too many players are joining; retry shortly"})
+			return
+		}
 		together.Purses = purses
 		c.operate(&coordpb.Command{Body: &coordpb.Command_Place{Place: together}}, reply)
-	})
-}
-
-// purses looks up what players have, and calls next once it is known, or is known not to be.
-func (c *Coordinator) purses(all []game.PlayerID, least uint64, next func([]*coordpb.Purse)) {
-	if least == 0 || len(all) == 0 || c.cfg.Points == nil || !c.leads() {
-		next(nil)
-		return
-	}
-	var mu sync.Mutex
-	var known []*coordpb.Purse
-	open := len(all)
-	for _, id := range all {
-		c.cfg.Points(uint64(id), int64(least), func(points, rating int64, ok bool) {
-			mu.Lock()
-			if ok {
-				known = append(known, &coordpb.Purse{Player: uint64(id), Points: points, Rating: rating})
-			}
-			open--
-			last := open == 0
-			mu.Unlock()
-			if last {
-				next(known)
-			}
-		})
-	}
-}
-
-// withPoints calls next once the join says what its player has, and how well he plays. The reign does not wait for that.
-func (c *Coordinator) withPoints(j *coordpb.Join, next func()) {
-	least := uint64(0)
-	if j != nil && c.cfg.Points != nil && c.leads() {
-		c.mu.Lock()
-		least = c.state.Least(j)
-		c.mu.Unlock()
-	}
-	if least == 0 {
-		next()
-		return
-	}
-	rated := state.Level(c.View().Members) >= state.LevelRooms
-	c.cfg.Points(j.GetPlayer(), int64(least), func(points, rating int64, known bool) {
-		if known {
-			j.Points = &points
-		}
-		if known && rated {
-			j.Rating = &rating
-		}
-		next()
 	})
 }

@@ -38,22 +38,7 @@ func (c *Coordinator) room(req *linkpb.Request, reply func(*linkpb.Response)) {
 		return
 	}
 	r := request{command: command, room: true, reply: reply, trace: req.GetTrace(), span: c.cfg.Tracer.Join(req.GetTrace(), waitStep)}
-	c.withPurses(command.GetRoom(), func() { c.put(r) })
-}
-
-// withPurses calls next once a start says what everybody in the room has, if that matters.
-func (c *Coordinator) withPurses(a *coordpb.RoomAct, next func()) {
-	if !a.GetStart() {
-		next()
-		return
-	}
-	c.mu.Lock()
-	all, least := c.state.Party(game.PlayerID(a.GetPlayer()))
-	c.mu.Unlock()
-	c.purses(all, least, func(purses []*coordpb.Purse) {
-		a.Purses = purses
-		next()
-	})
+	c.putWithPoints(r)
 }
 
 // levelLow refuses for good, because a client that asked again would wait for an operator. Only the leader does: others may be behind.

@@ -22,10 +22,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Pool runs blocking functions. Submit must not wait: a full pool refuses.
+// Pool runs blocking functions. Submit must not wait: it queues the task, or refuses it.
 type Pool interface {
 	Submit(task func()) error
 }
+
+// MaxWait is how long a request may wait for a worker. After that it is answered BUSY without being run, so that a backlog drains at once.
+const MaxWait = time.Second
 
 type Config struct {
 	Pool    Pool          // required
@@ -73,8 +76,17 @@ func (c *Calls) Login(req *linkpb.Request, want proto.Message, reply func(*linkp
 		refuse(reply, wirepb.Code_BAD_REQUEST, "the payload is no message of this method")
 		return
 	}
-	if err := c.cfg.Pool.Submit(func() { c.run(req, reply, look) }); err != nil {
-		refuse(reply, wirepb.Code_BUSY, "too many ask at once: try again in a second")
+	const busy = "the node is overloaded; retry in a second"
+	queued := time.Now()
+	err := c.cfg.Pool.Submit(func() {
+		if time.Since(queued) > MaxWait {
+			refuse(reply, wirepb.Code_BUSY, busy)
+			return
+		}
+		c.run(req, reply, look)
+	})
+	if err != nil {
+		refuse(reply, wirepb.Code_BUSY, busy)
 	}
 }
 

@@ -7,10 +7,13 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/panjf2000/ants/v2"
 
+	"teahouse/node/home"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/panics"
 	"teahouse/pkg/wire/wirepb"
@@ -29,15 +32,40 @@ func usualWorkers() map[string]int {
 	}
 }
 
-// workers refuses jobs beyond its size, for which a player is told BUSY. If somebody waits for a job, its submitter must turn a
-// panic into a failure of the job, as answer does; any other panic ends only the job and is logged.
+const (
+	// queuePerWorker times a pool's size is the length of its queue.
+	queuePerWorker = 64
+	// stalledAfter is how long the oldest job may have waited until the queue accepts no more.
+	stalledAfter = 2 * time.Second
+)
+
+// workers queues the jobs beyond its size and runs them in order. It refuses a job only if the queue is full or has stalled, for which a player
+// is told BUSY; an accepted job always runs. If somebody waits for a job, its submitter must turn a panic into a failure of the job, as answer
+// does; any other panic ends only the job and is logged.
 type workers struct {
 	pool              *ants.Pool
+	log               *slog.Logger
 	accepted, refused atomic.Uint64
+
+	mu    sync.Mutex
+	busy  int // workers that look at the queue before they end
+	queue []queuedJob
+}
+
+type queuedJob struct {
+	run   func()
+	since time.Time
 }
 
 func (w *workers) Submit(job func()) error {
-	if err := w.pool.Submit(job); err != nil {
+	start, err := w.admit(job)
+	if start {
+		// This waits at most for a worker that has just found the queue empty.
+		if w.pool.Submit(func() { w.work(job) }) != nil {
+			go w.work(job) // the pool was closed meanwhile, and others may have queued behind this job
+		}
+	}
+	if err != nil {
 		w.refused.Add(1)
 		return err
 	}
@@ -45,7 +73,53 @@ func (w *workers) Submit(job func()) error {
 	return nil
 }
 
+// admit reserves a worker for the job, or else queues it.
+func (w *workers) admit(job func()) (start bool, err error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	switch size := w.pool.Cap(); {
+	case w.pool.IsClosed():
+		return false, ants.ErrPoolClosed
+	case w.busy < size:
+		w.busy++
+		return true, nil
+	case len(w.queue) >= size*queuePerWorker || len(w.queue) > 0 && time.Since(w.queue[0].since) > stalledAfter:
+		return false, ants.ErrPoolOverload
+	}
+	w.queue = append(w.queue, queuedJob{job, time.Now()})
+	return false, nil
+}
+
+func (w *workers) work(job func()) {
+	for ; job != nil; job = w.next() {
+		w.run(job)
+	}
+}
+
+func (w *workers) run(job func()) {
+	defer func() {
+		if value := recover(); value != nil {
+			w.log.Error("a job panicked", "with", panics.Describe(value))
+		}
+	}()
+	job()
+}
+
+// next returns the oldest queued job, or nil, which frees the caller's worker.
+func (w *workers) next() (job func()) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if len(w.queue) == 0 {
+		w.busy--
+		return nil
+	}
+	job, w.queue[0] = w.queue[0].run, queuedJob{}
+	w.queue = w.queue[1:]
+	return job
+}
+
 // answer submits a job that answers a request, by the function that it is given. If it panics before, the answer is INTERNAL.
+// If it has waited too long for a worker, it does not run and the answer is BUSY.
 func (w *workers) answer(reply func(*linkpb.Response), job func(reply func(*linkpb.Response))) error {
 	var answered atomic.Bool
 	once := func(r *linkpb.Response) {
@@ -53,7 +127,12 @@ func (w *workers) answer(reply func(*linkpb.Response), job func(reply func(*link
 			reply(r)
 		}
 	}
+	queued := time.Now()
 	return w.Submit(func() {
+		if time.Since(queued) > home.MaxWait {
+			once(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "the node is overloaded; retry in a second"})
+			return
+		}
 		returned := false
 		defer func() {
 			if !returned { // the panic goes on, to the pool's log
@@ -73,19 +152,17 @@ func newPools(sizes map[string]int, log *slog.Logger) (pools, error) {
 	usual := usualWorkers()
 	for name, size := range sizes {
 		if usual[name] == 0 || size < 1 {
-			return nil, fmt.Errorf("host: workers %s=%d: want a number above zero for one of %s", name, size, strings.Join(slices.Sorted(maps.Keys(usual)), ", "))
+			return nil, fmt.Errorf("host: --workers %s=%d: the size must be positive and the pool one of %s", name, size, strings.Join(slices.Sorted(maps.Keys(usual)), ", "))
 		}
 	}
 	all := make(pools)
 	for name, size := range usual {
-		p, err := ants.NewPool(cmp.Or(sizes[name], size), ants.WithNonblocking(true), ants.WithPanicHandler(func(value any) {
-			log.Error("a job panicked", "with", panics.Describe(value))
-		}))
+		p, err := ants.NewPool(cmp.Or(sizes[name], size))
 		if err != nil {
 			all.close()
 			return nil, err
 		}
-		all[name] = &workers{pool: p}
+		all[name] = &workers{pool: p, log: log}
 	}
 	return all, nil
 }
@@ -104,12 +181,16 @@ type PoolStatus struct {
 	Workers int    `json:"workers"` // that have had a job within the last second or two
 	Jobs    uint64 `json:"jobs"`
 	Refused uint64 `json:"refused"`
+	Queued  int    `json:"queued" help:"Jobs waiting for a worker of the pool."`
 }
 
 func (p pools) status() (all []PoolStatus) {
 	for _, name := range slices.Sorted(maps.Keys(p)) {
 		w := p[name]
-		all = append(all, PoolStatus{name, w.pool.Cap(), w.pool.Running(), w.accepted.Load(), w.refused.Load()})
+		w.mu.Lock()
+		queued := len(w.queue)
+		w.mu.Unlock()
+		all = append(all, PoolStatus{name, w.pool.Cap(), w.pool.Running(), w.accepted.Load(), w.refused.Load(), queued})
 	}
 	return all
 }

@@ -8,7 +8,10 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
@@ -27,12 +30,49 @@ func TestFullPoolTakesNothingOfOthers(t *testing.T) {
 	}
 	defer all.close()
 	hang := func() { <-t.Context().Done() }
-	for range 5 {
-		all["logins"].Submit(hang)
+	const holds = 2 + 2*queuePerWorker
+	var ran sync.WaitGroup
+	release := make(chan struct{})
+	for range holds + 3 {
+		ran.Add(1)
+		if all["logins"].Submit(func() { <-release; ran.Done() }) != nil {
+			ran.Done()
+		}
 	}
-	if err := all["tables"].Submit(hang); err != nil || !slices.Contains(all.status(), PoolStatus{Name: "logins", Size: 2, Workers: 2, Jobs: 2, Refused: 3}) {
+	defer ran.Wait() // each accepted job runs
+	defer close(release)
+	if err := all["tables"].Submit(hang); err != nil || !slices.Contains(all.status(), PoolStatus{Name: "logins", Size: 2, Workers: 2, Jobs: holds, Refused: 3, Queued: holds - 2}) {
 		t.Errorf("%+v, %v", all.status(), err)
 	}
+}
+
+// Behind a worker that hangs, requests expire and no further backlog builds up.
+func TestStalledPool(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		all, err := newPools(map[string]int{"lookups": 1}, slog.New(slog.DiscardHandler))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer all.close()
+		pool, answers := all["lookups"], make(chan wirepb.Code, 1)
+		ask := func() error {
+			return pool.answer(func(r *linkpb.Response) { answers <- r.Code }, func(reply func(*linkpb.Response)) { reply(new(linkpb.Response)) })
+		}
+		pool.Submit(func() { time.Sleep(2 * stalledAfter) })
+		if err := ask(); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(stalledAfter + time.Millisecond)
+		if ask() == nil {
+			t.Fatal("a stalled queue accepts more")
+		}
+		if code := <-answers; code != wirepb.Code_BUSY {
+			t.Errorf("an expired request: %v", code)
+		}
+		if err := ask(); err != nil || <-answers != wirepb.Code_OK {
+			t.Errorf("after the stall: %v", err)
+		}
+	})
 }
 
 // lines is a log whose lines the test waits for.

@@ -78,6 +78,7 @@ type Service struct {
 	cfg    Config
 	calls  *home.Calls
 	askers *otter.Cache[game.PlayerID, *rate.Limiter]
+	moves  [presenceLanes]home.Batcher[move]
 
 	mu   sync.Mutex // held while the news are read: others wait for the same
 	news *wirepb.NewsReply
@@ -114,7 +115,11 @@ func New(cfg Config) (*Service, error) {
 	if err != nil {
 		return nil, fmt.Errorf("people: %w", err)
 	}
-	return &Service{cfg: cfg, calls: calls, askers: otter.Must(&otter.Options[game.PlayerID, *rate.Limiter]{MaximumSize: maxAskers})}, nil
+	s := &Service{cfg: cfg, calls: calls, askers: otter.Must(&otter.Options[game.PlayerID, *rate.Limiter]{MaximumSize: maxAskers})}
+	for i := range s.moves {
+		s.moves[i] = home.Batcher[move]{Pool: cfg.Pool, Handle: s.announce, MaxBatch: maxMoves, MaxQueued: maxQueuedMoves, Logger: cfg.Logger}
+	}
+	return s, nil
 }
 
 // Handler answers a request from a gateway once, from any goroutine.
@@ -295,33 +300,6 @@ func (s *Service) seat(ctx context.Context, friends ...*wirepb.Friend) {
 	tables := s.cfg.Tables(ctx, playing...)
 	for _, f := range friends {
 		f.Table = uint64(tables[game.PlayerID(f.Player)])
-	}
-}
-
-// Moved tells a player's friends what he does now. It does not wait; who misses it sees it in the list.
-func (s *Service) Moved(player game.PlayerID, now wirepb.Friend_Presence) {
-	err := s.cfg.Pool.Submit(func() {
-		ctx, cancel := context.WithTimeout(context.Background(), withinPush)
-		defer cancel()
-		all, err := s.cfg.People.Friends(ctx, player)
-		if err != nil {
-			s.cfg.Logger.Warn("friends do not hear what a player does", "player", player, "error", err)
-			return
-		}
-		var friends []game.PlayerID
-		for _, f := range all {
-			if f.State == game.Friends {
-				friends = append(friends, f.Player)
-			}
-		}
-		if len(friends) > 0 {
-			friend := &wirepb.Friend{Player: uint64(player), Name: s.cfg.Names.Of(ctx, player)[player], State: wirepb.Friend_FRIENDS, Presence: now}
-			s.seat(ctx, friend)
-			s.cfg.Tell(ctx, friends, &wirepb.Notice{Body: &wirepb.Notice_Friend{Friend: friend}})
-		}
-	})
-	if err != nil {
-		s.cfg.Logger.Debug("friends do not hear what a player does", "player", player, "error", err)
 	}
 }
 

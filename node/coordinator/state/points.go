@@ -3,6 +3,7 @@ package state
 import (
 	"slices"
 
+	"teahouse/node/coordinator/coordpb"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -31,4 +32,41 @@ func (s *State) floor(key queueKey) uint64 {
 		return 0
 	}
 	return uint64(mode(q, key.mode).GetFloor()) * uint64(slices.Min(q.GetStakes()))
+}
+
+// LacksPoints reports whether a join or a room's start is new and lacks points that it needs. Applying it would store UNAVAILABLE as its answer.
+func (s *State) LacksPoints(c *coordpb.Command) bool {
+	undecided := func(id, epoch, number uint64) *player {
+		if p, code := s.session(id, epoch); code == wirepb.Code_OK && (p.last == nil || number > p.last.number) {
+			return p
+		}
+		return nil
+	}
+	if j := c.GetJoin(); j != nil {
+		key, code := s.queueKey(j)
+		if code != wirepb.Code_OK || j.Points != nil || undecided(j.GetPlayer(), j.GetEpoch(), j.GetNumber()) == nil {
+			return false
+		}
+		_, needed := s.tooPoor(key, nil)
+		return needed
+	}
+	a := c.GetRoom()
+	p := undecided(a.GetPlayer(), a.GetEpoch(), a.GetNumber())
+	if !a.GetStart() || p == nil || p.room == nil || p.room.play.GetQueue() == "" {
+		return false
+	}
+	play, code := s.offer(p.room.play)
+	if code != wirepb.Code_OK {
+		return false
+	}
+	key := queueKey{modeKey{play.GetQueue(), play.GetMode()}, play.GetStake(), play.GetHands()}
+	if _, needed := s.tooPoor(key, nil); !needed && (len(a.GetPurses()) == 0 || s.floor(key) == 0) {
+		return false
+	}
+	for _, m := range p.room.members {
+		if purse(a.GetPurses(), m.player) == nil {
+			return true
+		}
+	}
+	return false
 }

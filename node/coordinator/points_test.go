@@ -1,0 +1,59 @@
+package coordinator
+
+import (
+	"testing"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/coordinator/state"
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// A command that fails for want of points succeeds when the client repeats it under the same number.
+func TestFailedLookupIsNotFinal(t *testing.T) {
+	for _, c := range []struct {
+		lookup game.Code
+		stake  uint32
+		want   game.Code
+	}{
+		{wirepb.Code_UNAVAILABLE, 5, wirepb.Code_UNAVAILABLE},
+		{wirepb.Code_UNAVAILABLE, 1, wirepb.Code_OK}, // play goes on without the database
+		{wirepb.Code_BUSY, 5, wirepb.Code_BUSY},
+		{wirepb.Code_BUSY, 1, wirepb.Code_BUSY},
+	} {
+		for _, method := range []string{"queue.join", "room.start"} {
+			var failure error
+			s := newStepped(t, func(cfg *Config) {
+				cfg.Queues = state.DefaultQueues()
+				cfg.Queues[0].Modes[0].Floor = 50
+				cfg.Lookup = func(_ game.PlayerID, _ int64, done func(int64, int64, error)) { done(game.StartPoints, 1000, failure) }
+			})
+			s.lead(true)
+			s.settle()
+			p := new(wirepb.LoginReply)
+			do := func(method string, m proto.Message, want game.Code) []byte {
+				t.Helper()
+				got := s.ask(requestOf(method, p, m))
+				if s.settle(); len(*got) != 1 || (*got)[0].Code != want {
+					t.Fatalf("%+v: %s: %v, want %v", c, method, *got, want)
+				}
+				return (*got)[0].Payload
+			}
+			if err := proto.Unmarshal(do("auth.guest", &wirepb.GuestRequest{}, wirepb.Code_OK), p); err != nil {
+				t.Fatal(err)
+			}
+			var m proto.Message = &wirepb.JoinRequest{Number: 2, Queue: "standard", Stake: c.stake}
+			if method == "room.start" {
+				do("room.create", &wirepb.RoomCreateRequest{Number: 1, Play: &wirepb.RoomPlay{Queue: "standard", Stake: c.stake}}, wirepb.Code_OK)
+				m = &wirepb.RoomStartRequest{Number: 2}
+			}
+			failure = game.Errorf(c.lookup, "")
+			do(method, m, c.want)
+			failure = nil
+			do(method, m, wirepb.Code_OK)
+			failure = game.Errorf(wirepb.Code_UNAVAILABLE, "")
+			do(method, m, wirepb.Code_OK) // a decided command needs no database
+		}
+	}
+}

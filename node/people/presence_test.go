@@ -1,0 +1,55 @@
+package people
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/gormstore"
+	"teahouse/pkg/wire/wirepb"
+)
+
+type fullPool struct{}
+
+func (fullPool) Submit(func()) error { return errors.New("full") }
+
+// oneFriend gives everybody one friend, slowly.
+type oneFriend struct{ *gormstore.Store }
+
+func (oneFriend) Friends(context.Context, game.PlayerID) ([]game.Friendship, error) {
+	time.Sleep(time.Millisecond)
+	return []game.Friendship{{Player: 1, State: game.Friends}}, nil
+}
+
+// In a reconnect storm, friends learn each player's last presence.
+func TestPresenceStorm(t *testing.T) {
+	cfg := newRig(t).cfg
+	synctest.Test(t, func(t *testing.T) {
+		var last sync.Map
+		cfg.Pool, cfg.People = fullPool{}, oneFriend{}
+		cfg.Names.Stored = func(context.Context, []game.PlayerID) (map[game.PlayerID]string, error) { return nil, nil }
+		cfg.Tell = func(_ context.Context, to []game.PlayerID, n *wirepb.Notice) []game.PlayerID {
+			last.Store(n.GetFriend().GetPlayer(), n.GetFriend().GetPresence())
+			return to
+		}
+		s, err := New(cfg)
+		if err != nil {
+			t.Fatal(err)
+		}
+		const players = 1000
+		for player := range game.PlayerID(players) {
+			s.Moved(player, wirepb.Friend_AWAY)
+			s.Moved(player, wirepb.Friend_ONLINE)
+		}
+		time.Sleep(time.Minute)
+		for player := range uint64(players) {
+			if got, _ := last.Load(player); got != wirepb.Friend_ONLINE {
+				t.Fatalf("player %d is shown as %v", player, got)
+			}
+		}
+	})
+}
