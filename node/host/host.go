@@ -11,7 +11,6 @@ import (
 	"strconv"
 	"sync"
 	"sync/atomic"
-	"time"
 
 	"teahouse/node/archive"
 	"teahouse/node/buckets"
@@ -218,7 +217,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := n.store.Migrate(ctx); err != nil {
+	if err := n.migrate(ctx); err != nil {
 		return err
 	}
 	if err := errors.Join(n.makePacks(archives), n.makeBuckets(archives)); err != nil {
@@ -330,37 +329,12 @@ func (n *node) meta() map[string]string {
 	}
 }
 
-// storeEvery is how often a node that starts tries to reach its database.
-const storeEvery = 500 * time.Millisecond
-
-// openStore opens the database, and waits while it is unreachable: after a power cut it may start later
-// than the nodes.
-func (n *node) openStore(ctx context.Context) (*gormstore.Store, error) {
-	tick := time.NewTicker(storeEvery)
-	defer tick.Stop()
-	n.page.waits("waiting for the database")
-	for told := false; ; told = true {
-		store, err := gormstore.Open(ctx, gormstore.Config{DSN: n.cfg.Database, Pool: n.cfg.Pool, TimeZone: n.cfg.timeZone, Packed: n.packed, Logger: n.cfg.Logger})
-		if !errors.Is(err, gormstore.ErrUnreachable) {
-			return store, err
-		}
-		if !told {
-			n.log.Warn("waiting for the database; is it running, and is --db right?", "error", err)
-		}
-		select {
-		case <-ctx.Done():
-			return nil, ctx.Err()
-		case <-tick.C:
-		}
-	}
-}
-
 // awaitBirthRecord returns the cluster's birth record. If there is none yet, it registers this node and
 // waits for the record.
 //
 // Certificate, data folder and database must belong to the same cluster; where they do not, nothing changes.
 func (n *node) awaitBirthRecord(ctx context.Context, reg registry.Registry, self registry.Instance, cluster string) (game.Birth, error) {
-	birth, err := n.store.Born(ctx)
+	birth, err := n.births().Born(ctx)
 	if err != nil && !errors.Is(err, game.ErrNotFound) {
 		return birth, err
 	}
@@ -381,7 +355,7 @@ func (n *node) awaitBirthRecord(ctx context.Context, reg registry.Registry, self
 			return birth, err
 		}
 		n.log.Info("waiting for the nodes that start the cluster", "expect", n.cfg.Expect)
-		if birth, err = awaitBirth(ctx, n.store, nodes, cluster, n.cfg.Expect, n.log); err != nil {
+		if birth, err = awaitBirth(ctx, n.births(), nodes, cluster, n.cfg.Expect, n.log); err != nil {
 			return birth, err
 		}
 		if err := n.registered.begin(ctx, reg, self); err != nil { // at once: should it die now, it is not waited for again

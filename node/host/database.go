@@ -1,0 +1,68 @@
+package host
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"time"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/gormstore"
+)
+
+// storeEvery is how often a starting node retries its database.
+const storeEvery = 500 * time.Millisecond
+
+// awaitDatabase repeats a step of the start while the database is down, overloaded or read-only: after a power cut it may start later than
+// the nodes. Other errors end the start.
+func awaitDatabase[T any](ctx context.Context, log *slog.Logger, step func() (T, error)) (T, error) {
+	tick := time.NewTicker(storeEvery)
+	defer tick.Stop()
+	for warned := false; ; warned = true {
+		result, err := step()
+		if err != nil && ctx.Err() != nil {
+			return result, ctx.Err()
+		}
+		if !errors.Is(err, gormstore.ErrUnreachable) {
+			return result, err
+		}
+		if !warned {
+			log.Warn("waiting for the database; is it running, and is --db right?", "error", err)
+		}
+		select {
+		case <-ctx.Done():
+			return result, ctx.Err()
+		case <-tick.C:
+		}
+	}
+}
+
+func (n *node) openStore(ctx context.Context) (*gormstore.Store, error) {
+	n.page.waits("waiting for the database")
+	return awaitDatabase(ctx, n.log, func() (*gormstore.Store, error) {
+		return gormstore.Open(ctx, gormstore.Config{DSN: n.cfg.Database, Pool: n.cfg.Pool, TimeZone: n.cfg.timeZone, Packed: n.packed, Logger: n.cfg.Logger})
+	})
+}
+
+// migrate brings the schema up to date, or waits until another process has.
+func (n *node) migrate(ctx context.Context) error {
+	n.page.waits("migrating the database schema")
+	_, err := awaitDatabase(ctx, n.log, func() (any, error) { return nil, n.store.Migrate(ctx) })
+	return err
+}
+
+// births is the cluster's bootstrap record in a database that is waited for.
+func (n *node) births() game.Births { return awaitedBirths{n.store, n.log} }
+
+type awaitedBirths struct {
+	store game.Births
+	log   *slog.Logger
+}
+
+func (b awaitedBirths) Born(ctx context.Context) (game.Birth, error) {
+	return awaitDatabase(ctx, b.log, func() (game.Birth, error) { return b.store.Born(ctx) })
+}
+
+func (b awaitedBirths) Bear(ctx context.Context, proposal game.Birth) (game.Birth, error) {
+	return awaitDatabase(ctx, b.log, func() (game.Birth, error) { return b.store.Bear(ctx, proposal) })
+}
