@@ -21,11 +21,11 @@ import (
 	"sync"
 	"time"
 
-	"github.com/maypok86/otter/v2"
 	"golang.org/x/time/rate"
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/home"
+	"teahouse/node/internal/memo"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/rating"
@@ -77,7 +77,7 @@ type Config struct {
 type Service struct {
 	cfg    Config
 	calls  *home.Calls
-	askers *otter.Cache[game.PlayerID, *rate.Limiter]
+	askers *memo.Cache[game.PlayerID, *rate.Limiter]
 	moves  [presenceLanes]home.Batcher[move]
 
 	mu   sync.Mutex // held while the news are read: others wait for the same
@@ -115,7 +115,7 @@ func New(cfg Config) (*Service, error) {
 	if err != nil {
 		return nil, fmt.Errorf("people: %w", err)
 	}
-	s := &Service{cfg: cfg, calls: calls, askers: otter.Must(&otter.Options[game.PlayerID, *rate.Limiter]{MaximumSize: maxAskers})}
+	s := &Service{cfg: cfg, calls: calls, askers: memo.New(memo.Options[game.PlayerID, *rate.Limiter]{MaximumSize: maxAskers})}
 	for i := range s.moves {
 		s.moves[i] = home.Batcher[move]{Pool: cfg.Pool, Handle: s.announce, MaxBatch: maxMoves, MaxQueued: maxQueuedMoves, Logger: cfg.Logger}
 	}
@@ -151,8 +151,8 @@ func handler[Q any, P interface {
 
 // often counts what a player wants of others.
 func (s *Service) often(player game.PlayerID) error {
-	limit, _ := s.askers.ComputeIfAbsent(player, func() (*rate.Limiter, bool) {
-		return rate.NewLimiter(rate.Every(asksEvery), freeAsks), false
+	limit := s.askers.GetOrCreate(player, func() *rate.Limiter {
+		return rate.NewLimiter(rate.Every(asksEvery), freeAsks)
 	})
 	if !limit.AllowN(s.cfg.Now(), 1) {
 		return game.Errorf(wirepb.Code_TOO_OFTEN, "too many requests and invitations: wait a moment")

@@ -108,7 +108,7 @@ with empty data directories, certificates from the same CA and --expect, as for 
 			return with(cmd, true, func(ctx context.Context, store *gormstore.Store) error {
 				cluster, err := store.Renew(ctx, time.Now())
 				if err == nil {
-					_, err = fmt.Fprintf(cmd.OutOrStdout(), "cluster %s begins anew with the next nodes\n", cluster)
+					_, err = fmt.Fprintf(cmd.OutOrStdout(), "cluster %s will be bootstrapped again by the next nodes\n", cluster)
 				}
 				return err
 			})
