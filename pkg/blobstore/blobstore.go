@@ -27,7 +27,7 @@ var (
 	// ErrNotFound means that the store has no such object.
 	ErrNotFound = errors.New("blobstore: no such object")
 	// ErrDamaged means that the bytes are not those that the id names. None of them is lost by asking again.
-	ErrDamaged = errors.New("blobstore: the bytes are not those of the id")
+	ErrDamaged = errors.New("blobstore: the content does not match its SHA-256 ID")
 	// ErrFull means that a bound on space is reached: what is there can be read and deleted.
 	ErrFull = errors.New("blobstore: the store is full")
 )
@@ -41,10 +41,10 @@ func Sum(data []byte) ID { return sha256.Sum256(data) }
 // ParseID is the inverse of String.
 func ParseID(text string) (id ID, err error) {
 	if len(text) != 2*len(id) {
-		return id, fmt.Errorf("blobstore: an id has %d hexadecimal digits", 2*len(id))
+		return id, fmt.Errorf("blobstore: an ID must have %d hexadecimal digits", 2*len(id))
 	}
 	if _, err = hex.Decode(id[:], []byte(text)); err != nil || id.String() != text {
-		return ID{}, errors.New("blobstore: an id consists of digits and a to f")
+		return ID{}, errors.New("blobstore: an ID may contain only 0-9 and a-f")
 	}
 	return id, nil
 }

@@ -127,7 +127,7 @@ func (s *Store) fits(size int64) error {
 		return fmt.Errorf("folder: %w", err)
 	}
 	if free < s.cfg.MinFree+uint64(size) {
-		return fmt.Errorf("%w: %d bytes are free on the disk, of which %d stay so", blobstore.ErrFull, free, s.cfg.MinFree)
+		return fmt.Errorf("%w: the disk has %d bytes free, and %d must stay free", blobstore.ErrFull, free, s.cfg.MinFree)
 	}
 	if used := s.Usage().Bytes; s.cfg.Quota > 0 && used+size > s.cfg.Quota {
 		return fmt.Errorf("%w: %d bytes of %d are used", blobstore.ErrFull, used, s.cfg.Quota)

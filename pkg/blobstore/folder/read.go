@@ -19,7 +19,7 @@ func (s *Store) Get(ctx context.Context, id blobstore.ID, offset, length int64) 
 	}
 	info, err := f.Stat()
 	if err != nil || offset < 0 {
-		return nil, errors.Join(err, f.Close(), fmt.Errorf("folder: object %s from byte %d on", id, offset))
+		return nil, errors.Join(err, f.Close(), fmt.Errorf("folder: object %s: invalid offset %d", id, offset))
 	}
 	size := content(info.Size())
 	end := size
@@ -74,7 +74,7 @@ func (r *blockReader) straight(p []byte) (int, error) {
 	}
 	for done := 0; done < len(p); done += block {
 		if checksum(p[done:done+block]) != binary.BigEndian.Uint32(want[done/block*sum:]) {
-			return 0, fmt.Errorf("%w: the checksum of byte %d and what follows is wrong", blobstore.ErrDamaged, r.at+int64(done))
+			return 0, fmt.Errorf("%w: checksum mismatch in the block at offset %d", blobstore.ErrDamaged, r.at+int64(done))
 		}
 	}
 	r.at += int64(len(p))
@@ -98,7 +98,7 @@ func (r *blockReader) next() error {
 		return fmt.Errorf("%w: %w", blobstore.ErrDamaged, err) // a disk that cannot read it, or a file that was cut
 	}
 	if checksum(b) != binary.BigEndian.Uint32(want[:]) {
-		return fmt.Errorf("%w: the checksum of byte %d and what follows is wrong", blobstore.ErrDamaged, begin)
+		return fmt.Errorf("%w: checksum mismatch in the block at offset %d", blobstore.ErrDamaged, begin)
 	}
 	r.left = b[r.at-begin : min(stop, r.end)-begin]
 	r.at = min(stop, r.end)

@@ -10,12 +10,16 @@
 package s3
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"net/url"
+	"os"
+	"slices"
 	"strings"
 
 	"github.com/minio/minio-go/v7"
@@ -27,43 +31,43 @@ import (
 // Store is a blobstore.Store.
 type Store struct {
 	core           minio.Core
+	keys           *chain
 	bucket, prefix string
 }
 
 var _ blobstore.Store = (*Store)(nil)
 
 // Open reads the address, and asks nobody: a store that is away may come back. Objects are put below the address's path and then below room.
-// endpoint is a URL, by default Amazon's; region may be given too.
+// endpoint is a URL, by default Amazon's; region defaults to AWS_REGION, then AWS_DEFAULT_REGION, then what the server reports.
 func Open(address, room string) (*Store, error) {
 	u, err := url.Parse(address)
 	if err != nil || u.Scheme != "s3" || u.Host == "" || u.User != nil {
-		return nil, errors.New("s3: want s3://BUCKET/PREFIX?endpoint=URL, without keys in it")
+		return nil, errors.New("s3: invalid address: use s3://BUCKET/PREFIX?endpoint=URL, and put keys in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")
 	}
 	query := u.Query()
-	endpoint, region := query.Get("endpoint"), query.Get("region")
+	endpoint, region := query.Get("endpoint"), cmp.Or(query.Get("region"), os.Getenv("AWS_REGION"), os.Getenv("AWS_DEFAULT_REGION"))
 	query.Del("endpoint")
 	query.Del("region")
 	if len(query) > 0 {
-		return nil, fmt.Errorf("s3: nothing is called %s: want endpoint or region", query.Encode())
+		return nil, fmt.Errorf("s3: unknown parameters %q: use endpoint or region", slices.Sorted(maps.Keys(query)))
 	}
 	if endpoint == "" {
 		endpoint = "https://s3.amazonaws.com"
 	}
 	server, err := url.Parse(endpoint)
 	if err != nil || server.Scheme != "http" && server.Scheme != "https" || server.Host == "" || strings.Trim(server.Path, "/") != "" {
-		return nil, fmt.Errorf("s3: endpoint %q: want http://HOST:PORT or https://…", endpoint)
+		return nil, fmt.Errorf("s3: invalid endpoint %q: use http://HOST:PORT or https://HOST:PORT, without a path", endpoint)
 	}
+	keys := &chain{}
 	client, err := minio.New(server.Host, &minio.Options{
-		Creds: credentials.NewChainCredentials([]credentials.Provider{
-			&credentials.EnvAWS{}, &credentials.FileAWSCredentials{}, &credentials.IAM{},
-		}),
+		Creds:  credentials.New(keys),
 		Secure: server.Scheme == "https", Region: region,
 		MaxRetries: 1, // who asks decides when to ask again
 	})
 	if err != nil {
 		return nil, fmt.Errorf("s3: %w", err)
 	}
-	s := &Store{core: minio.Core{Client: client}, bucket: u.Host}
+	s := &Store{core: minio.Core{Client: client}, keys: keys, bucket: u.Host}
 	for _, part := range []string{strings.Trim(u.Path, "/"), room} {
 		if part != "" {
 			s.prefix += part + "/"
@@ -98,7 +102,7 @@ func (s *Store) Put(ctx context.Context, id blobstore.ID, size int64, content io
 	if source.err != nil {
 		return source.err
 	}
-	return failed(err)
+	return s.failed(err)
 }
 
 // Get implements blobstore.Store.
@@ -106,7 +110,7 @@ func (s *Store) Get(ctx context.Context, id blobstore.ID, offset, length int64) 
 	var options minio.GetObjectOptions
 	switch {
 	case offset < 0:
-		return nil, fmt.Errorf("s3: object %s from byte %d on", id, offset)
+		return nil, fmt.Errorf("s3: object %s: invalid offset %d", id, offset)
 	case length == 0:
 		_, err := s.Head(ctx, id)
 		return http.NoBody, err
@@ -124,7 +128,7 @@ func (s *Store) Get(ctx context.Context, id blobstore.ID, offset, length int64) 
 		if minio.ToErrorResponse(err).Code == minio.InvalidRange { // it begins behind the end
 			return http.NoBody, nil
 		}
-		return nil, failed(err)
+		return nil, s.failed(err)
 	}
 	if offset > 0 || length > 0 {
 		return body, nil
@@ -138,12 +142,12 @@ func (s *Store) Get(ctx context.Context, id blobstore.ID, offset, length int64) 
 // Head implements blobstore.Store.
 func (s *Store) Head(ctx context.Context, id blobstore.ID) (blobstore.Info, error) {
 	info, err := s.core.StatObject(ctx, s.bucket, s.prefix+id.String(), minio.StatObjectOptions{})
-	return blobstore.Info{ID: id, Size: info.Size, Modified: info.LastModified}, failed(err)
+	return blobstore.Info{ID: id, Size: info.Size, Modified: info.LastModified}, s.failed(err)
 }
 
 // Delete implements blobstore.Store.
 func (s *Store) Delete(ctx context.Context, id blobstore.ID) error {
-	err := failed(s.core.RemoveObject(ctx, s.bucket, s.prefix+id.String(), minio.RemoveObjectOptions{}))
+	err := s.failed(s.core.RemoveObject(ctx, s.bucket, s.prefix+id.String(), minio.RemoveObjectOptions{}))
 	if errors.Is(err, blobstore.ErrNotFound) {
 		return nil
 	}
@@ -159,7 +163,7 @@ func (s *Store) List(ctx context.Context, after blobstore.ID, limit int) (list [
 		Prefix: s.prefix, StartAfter: s.prefix + after.String(), Recursive: true, MaxKeys: min(limit, 1000),
 	}) {
 		if o.Err != nil {
-			return nil, failed(o.Err)
+			return nil, s.failed(o.Err)
 		}
 		id, err := blobstore.ParseID(strings.TrimPrefix(o.Key, s.prefix))
 		if err != nil {
@@ -173,12 +177,16 @@ func (s *Store) List(ctx context.Context, after blobstore.ID, limit int) (list [
 }
 
 // failed turns an answer into the contract's errors.
-func failed(err error) error {
+func (s *Store) failed(err error) error {
 	if err == nil {
 		return nil
 	}
 	if minio.ToErrorResponse(err).Code == minio.NoSuchKey {
 		return blobstore.ErrNotFound
+	}
+	status := minio.ToErrorResponse(err).StatusCode
+	if why := s.keys.unsigned.Load(); why != nil && (status == http.StatusForbidden || status == http.StatusUnauthorized) {
+		return fmt.Errorf("s3: %w (%w)", err, *why)
 	}
 	return fmt.Errorf("s3: %w", err)
 }

@@ -17,6 +17,7 @@ import (
 
 // server starts a bucket of its own; while away is set it refuses everything.
 func server(t *testing.T, away *atomic.Bool) (endpoint string) {
+	isolate(t)
 	t.Setenv("AWS_ACCESS_KEY_ID", "key")
 	t.Setenv("AWS_SECRET_ACCESS_KEY", "secret")
 	backend := s3mem.New()
