@@ -24,6 +24,7 @@ type Bucket struct {
 	Keep  time.Duration `json:"keep,omitempty"`  // objects end so long after they were put; 0 = never
 	Used  int64         `json:"used"`            // bytes, with what comes in now and what has just been deleted
 	Made  time.Time     `json:"made"`
+	CORS  string        `json:"-"` // an S3 CORSConfiguration document; "" = none. SetBucket leaves it unchanged
 }
 
 // BucketKey opens the buckets of an owner. Secret is in no log.

@@ -2,6 +2,7 @@ package gormstore
 
 import (
 	"context"
+	"database/sql"
 	"fmt"
 	"time"
 
@@ -17,11 +18,13 @@ type bucket struct {
 	ID                          int64 `gorm:"primaryKey;autoIncrement"`
 	Name, Owner                 string
 	Quota, KeepMs, Used, MadeMs int64
+	CORS                        sql.NullString `gorm:"column:cors"`
 }
 
 func (b bucket) bucket() game.Bucket {
 	return game.Bucket{
 		ID: uint64(b.ID), Name: b.Name, Owner: b.Owner, Quota: b.Quota, Keep: time.Duration(b.KeepMs) * time.Millisecond, Used: b.Used, Made: time.UnixMilli(b.MadeMs).UTC(),
+		CORS: b.CORS.String,
 	}
 }
 
@@ -56,10 +59,21 @@ func (s *Store) SetBucket(ctx context.Context, b game.Bucket) error {
 	row := bucket{Name: b.Name, Owner: b.Owner, Quota: b.Quota, KeepMs: b.Keep.Milliseconds(), MadeMs: b.Made.UnixMilli()}
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		row.ID = 0
-		return tx.Clauses(clause.OnConflict{Columns: []clause.Column{{Name: "name"}}, DoUpdates: clause.AssignmentColumns([]string{"owner", "quota", "keep_ms"})}).Create(&row).Error
+		return tx.Omit("cors").Clauses(clause.OnConflict{Columns: []clause.Column{{Name: "name"}}, DoUpdates: clause.AssignmentColumns([]string{"owner", "quota", "keep_ms"})}).Create(&row).Error
 	})
 	if err != nil {
 		return fmt.Errorf("gormstore: bucket %q: %w", b.Name, err)
+	}
+	return nil
+}
+
+// SetBucketCORS replaces a bucket's CORS configuration; "" removes it.
+func (s *Store) SetBucketCORS(ctx context.Context, id uint64, document string) error {
+	err := s.write(ctx, func(tx *gorm.DB) error {
+		return tx.Model(&bucket{}).Where("id = ?", int64(id)).Update("cors", document).Error
+	})
+	if err != nil {
+		return fmt.Errorf("gormstore: CORS configuration of bucket %d: %w", id, err)
 	}
 	return nil
 }

@@ -324,6 +324,15 @@ func (s *Store) Parts(ctx context.Context, of uint64) (all []game.Part, err erro
 
 // Publish implements game.Buckets.
 func (s *Store) Publish(ctx context.Context, o game.Object, parts []uint64, gone time.Time) error {
+	return s.publishObject(ctx, o, parts, gone, nil)
+}
+
+// PublishOver is Publish if the name still belongs to the object with the ID previous (0 = to none). Otherwise it returns game.ErrReplaced.
+func (s *Store) PublishOver(ctx context.Context, o game.Object, parts []uint64, gone time.Time, previous uint64) error {
+	return s.publishObject(ctx, o, parts, gone, &previous)
+}
+
+func (s *Store) publishObject(ctx context.Context, o game.Object, parts []uint64, gone time.Time, previous *uint64) error {
 	row, err := objectRow(o)
 	if err != nil {
 		return err
@@ -347,12 +356,20 @@ func (s *Store) Publish(ctx context.Context, o game.Object, parts []uint64, gone
 		if err := leave(tx, row.ID, left, gone); err != nil {
 			return err
 		}
+		if previous != nil && *previous != 0 {
+			if err := removeCurrent(tx, *previous, gone); err != nil {
+				return err
+			}
+		}
 		var before []int64
 		if err := tx.Model(&object{}).Where("bucket = ? AND upload = 0 AND name = ?", row.Bucket, row.Name).Pluck("id", &before).Error; err != nil {
 			return err
 		}
+		if previous != nil && len(before) > 0 {
+			return game.ErrReplaced
+		}
 		for _, id := range before {
-			if err := remove(tx, object{ID: id}, gone); err != nil {
+			if err := remove(tx, object{ID: id}, gone).Error; err != nil {
 				return err
 			}
 		}
@@ -372,14 +389,30 @@ func (s *Store) Publish(ctx context.Context, o game.Object, parts []uint64, gone
 	return nil
 }
 
-func remove(tx *gorm.DB, o object, gone time.Time) error {
-	return tx.Model(&object{}).Where("id = ? AND upload = ? AND NOT gone", o.ID, o.Upload).Updates(map[string]any{"upload": newUpload(), "gone": true, "ends_ms": gone.UnixMilli()}).Error
+func remove(tx *gorm.DB, o object, gone time.Time) *gorm.DB {
+	return tx.Model(&object{}).Where("id = ? AND upload = ? AND NOT gone", o.ID, o.Upload).Updates(map[string]any{"upload": newUpload(), "gone": true, "ends_ms": gone.UnixMilli()})
+}
+
+func removeCurrent(tx *gorm.DB, id uint64, gone time.Time) error {
+	done := remove(tx, object{ID: int64(id)}, gone)
+	if done.Error == nil && done.RowsAffected == 0 {
+		return game.ErrReplaced
+	}
+	return done.Error
+}
+
+// RemoveCurrent is Remove for a published object. It returns game.ErrReplaced if another request has replaced or deleted the object.
+func (s *Store) RemoveCurrent(ctx context.Context, id uint64, gone time.Time) error {
+	if err := s.write(ctx, func(tx *gorm.DB) error { return removeCurrent(tx, id, gone) }); err != nil {
+		return fmt.Errorf("gormstore: object %d: %w", id, err)
+	}
+	return nil
 }
 
 // Remove implements game.Buckets.
 func (s *Store) Remove(ctx context.Context, o game.Object, gone time.Time) error {
 	row := object{ID: int64(o.ID), Upload: int64(o.Upload)}
-	if err := s.write(ctx, func(tx *gorm.DB) error { return remove(tx, row, gone) }); err != nil {
+	if err := s.write(ctx, func(tx *gorm.DB) error { return remove(tx, row, gone).Error }); err != nil {
 		return fmt.Errorf("gormstore: object %d: %w", o.ID, err)
 	}
 	return nil
@@ -387,13 +420,23 @@ func (s *Store) Remove(ctx context.Context, o game.Object, gone time.Time) error
 
 // Pieces implements game.Buckets.
 func (s *Store) Pieces(ctx context.Context, of uint64) (all []game.Piece, err error) {
+	return s.piecesWhere(ctx, "object", of)
+}
+
+// PartPieces lists the pieces of one part in their order.
+func (s *Store) PartPieces(ctx context.Context, part uint64) ([]game.Piece, error) {
+	return s.piecesWhere(ctx, "id", part)
+}
+
+// piecesWhere lists the pieces of the parts that have a value in a column of object_parts.
+func (s *Store) piecesWhere(ctx context.Context, column string, of uint64) (all []game.Piece, err error) {
 	var rows []objectPiece
 	err = s.read(ctx, func(db *gorm.DB) error {
-		return db.Select("object_pieces.*").Joins("JOIN object_parts ON object_parts.id = part").Where("object_parts.object = ?", int64(of)).
+		return db.Select("object_pieces.*").Joins("JOIN object_parts ON object_parts.id = part").Where("object_parts."+column+" = ?", int64(of)).
 			Order("object_parts.number, object_parts.id, object_pieces.number").Find(&rows).Error
 	})
 	if err != nil {
-		return nil, fmt.Errorf("gormstore: pieces of object %d: %w", of, err)
+		return nil, fmt.Errorf("gormstore: pieces of parts with %s %d: %w", column, of, err)
 	}
 	for _, r := range rows {
 		all = append(all, game.Piece{Object: [32]byte(r.Object), Number: r.Number, Size: r.Size})

@@ -62,6 +62,7 @@ func wantUsed(t *testing.T, s Store, name string, want int64) {
 
 func testBuckets(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
+	defer testConditionalBuckets(t, s) // last, because the checks below count all buckets and pieces
 	b := bucketOf(t, s, "clips", 100)
 	bucketOf(t, s, "other", 0)
 	if all, err := s.Buckets(ctx); err != nil || len(all) != 2 || all[0] != b {

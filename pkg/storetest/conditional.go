@@ -1,0 +1,64 @@
+package storetest
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"testing"
+	"time"
+
+	"teahouse/pkg/game"
+)
+
+// testConditionalBuckets covers the optional methods behind S3's conditional writes, CORS and part checksums.
+func testConditionalBuckets(t *testing.T, store Store) {
+	s, ok := store.(interface {
+		PublishOver(ctx context.Context, o game.Object, parts []uint64, gone time.Time, previous uint64) error
+		RemoveCurrent(ctx context.Context, object uint64, gone time.Time) error
+		PartPieces(ctx context.Context, part uint64) ([]game.Piece, error)
+		SetBucketCORS(ctx context.Context, bucket uint64, document string) error
+	})
+	if !ok {
+		return
+	}
+	ctx, b := t.Context(), bucketOf(t, store, "conditional", 0)
+	wantError(t, "CORS", s.SetBucketCORS(ctx, b.ID, "<规则/>"), nil)
+	if got := bucketOf(t, store, "conditional", 0).CORS; got != "<规则/>" {
+		t.Errorf("after SetBucket, the CORS configuration is %q", got)
+	}
+
+	// Of several writers that expect the same previous object, exactly one wins.
+	var winners []uint64
+	for round, previous := 0, uint64(0); round < 2; round++ {
+		var writers sync.WaitGroup
+		results, ids := make([]error, 4), make([]uint64, 4)
+		for i := range results {
+			p := piece(200+10*round+i, 1)
+			o, part, err := store.Reserve(ctx, game.Object{Bucket: b.ID, Name: "lock", At: finished, Ends: finished.Add(time.Hour)}, game.Part{Number: 1, At: finished}, p)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if got, err := s.PartPieces(ctx, part.ID); err != nil || !slices.Equal(got, []game.Piece{p}) {
+				t.Errorf("the pieces of a part: %+v, %v", got, err)
+			}
+			ids[i] = o.ID
+			writers.Go(func() { results[i] = s.PublishOver(ctx, o, []uint64{part.ID}, finished, previous) })
+		}
+		writers.Wait()
+		for i, err := range results {
+			if err == nil {
+				winners = append(winners, ids[i])
+			} else if !errors.Is(err, game.ErrReplaced) {
+				t.Error(err)
+			}
+		}
+		current, err := store.Object(ctx, b.ID, "lock")
+		if err != nil || len(winners) != round+1 || current.ID != winners[round] {
+			t.Fatalf("round %d: winners %v, current object %d, %v", round, winners, current.ID, err)
+		}
+		previous = current.ID
+	}
+	wantError(t, "removing a replaced object", s.RemoveCurrent(ctx, winners[0], finished), game.ErrReplaced)
+	wantError(t, "removing the current object", s.RemoveCurrent(ctx, winners[1], finished), nil)
+}
