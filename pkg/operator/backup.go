@@ -3,12 +3,17 @@ package operator
 import (
 	"archive/tar"
 	"context"
+	"crypto/sha256"
+	"encoding/hex"
 	"encoding/xml"
 	"errors"
 	"fmt"
+	"hash"
 	"io"
+	"maps"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 )
 
@@ -20,12 +25,20 @@ const (
 	// backedUp lists the headers that belong to an object, beside those with its owner's own names.
 	backedUp = "Content-Type Content-Disposition Content-Encoding Content-Language Cache-Control Expires"
 	own      = "X-Amz-Meta-"
+
+	// formatRecord marks an entry that has a checksum. Backups of release 0.2.0 lack it.
+	formatRecord, format = record + "format", "2"
+	// previousRecord holds the checksum of the entry before this one. A tar header precedes its content, so an entry
+	// could carry its own checksum only if the object were read twice or spooled to disk.
+	previousRecord = record + "previous-sha256"
 )
 
 // Copied is what a backup has, or what was restored.
 type Copied struct {
 	Objects int   `json:"objects"`
 	Bytes   int64 `json:"bytes"`
+	// Unverified counts restored objects that had no usable checksum: multipart objects in a backup of release 0.2.0.
+	Unverified int `json:"unverified,omitempty"`
 }
 
 type listedNames struct {
@@ -36,9 +49,24 @@ type listedNames struct {
 	NextContinuationToken string
 }
 
+// backupWriter adds each entry's checksum to the header of the next.
+type backupWriter struct {
+	*tar.Writer
+	sum hash.Hash // of the current entry; nil before the first
+}
+
+func (w *backupWriter) begin(h *tar.Header) error {
+	h.PAXRecords[formatRecord] = format
+	if w.sum != nil {
+		h.PAXRecords[previousRecord] = hex.EncodeToString(w.sum.Sum(nil))
+	}
+	w.sum = newChecksum(h)
+	return w.WriteHeader(h)
+}
+
 // Backup writes all objects of a bucket as a tar. Objects that are put meanwhile may be in it; each is whole.
 func (b Buckets) Backup(ctx context.Context, bucket string, w io.Writer) (done Copied, err error) {
-	out := tar.NewWriter(w)
+	out := &backupWriter{Writer: tar.NewWriter(w)}
 	query := url.Values{"list-type": {"2"}, "encoding-type": {"url"}}
 	for {
 		resp, err := b.ask(ctx, http.MethodGet, "/objects/"+bucket, query, nil, nil)
@@ -57,7 +85,7 @@ func (b Buckets) Backup(ctx context.Context, bucket string, w io.Writer) (done C
 			}
 			size, err := b.save(ctx, bucket, name, out)
 			if err != nil {
-				return done, fmt.Errorf("%s: %w", name, err)
+				return done, fmt.Errorf("cannot back up object %q: %w", name, err)
 			}
 			if size >= 0 {
 				done.Objects++
@@ -69,15 +97,15 @@ func (b Buckets) Backup(ctx context.Context, bucket string, w io.Writer) (done C
 		}
 		query.Set("continuation-token", page.NextContinuationToken)
 	}
-	if err := out.WriteHeader(&tar.Header{Name: last, Mode: 0o600, Format: tar.FormatPAX, PAXRecords: map[string]string{record + "objects": fmt.Sprint(done.Objects)}}); err != nil {
+	if err := out.begin(&tar.Header{Name: last, Mode: 0o600, Format: tar.FormatPAX, PAXRecords: map[string]string{record + "objects": fmt.Sprint(done.Objects)}}); err != nil {
 		return done, err
 	}
 	return done, out.Close()
 }
 
 // save writes an object; size -1 = it was deleted meanwhile.
-func (b Buckets) save(ctx context.Context, bucket, name string, out *tar.Writer) (size int64, err error) {
-	resp, err := b.ask(ctx, http.MethodGet, "/objects/"+bucket+"/"+name, nil, nil, nil)
+func (b Buckets) save(ctx context.Context, bucket, name string, out *backupWriter) (size int64, err error) {
+	resp, err := b.getObject(ctx, bucket, name)
 	if err != nil {
 		if strings.HasPrefix(err.Error(), "NoSuchKey") {
 			return -1, nil
@@ -94,57 +122,37 @@ func (b Buckets) save(ctx context.Context, bucket, name string, out *tar.Writer)
 		h.ModTime = at
 	}
 	for name := range resp.Header {
-		if strings.Contains(" "+backedUp+" ", " "+name+" ") || strings.HasPrefix(name, own) {
+		if objectHeader(name) {
 			h.PAXRecords[record+name] = resp.Header.Get(name)
 		}
 	}
-	if err := out.WriteHeader(h); err != nil {
+	if err := out.begin(h); err != nil {
 		return 0, err
 	}
-	return io.Copy(out, resp.Body)
+	return io.Copy(io.MultiWriter(out, out.sum), resp.Body)
 }
 
-// Restore puts all objects of a backup into a bucket, over those that have their names. It fails at the end if the backup is not whole.
-func (b Buckets) Restore(ctx context.Context, bucket string, r io.Reader) (done Copied, err error) {
-	in := tar.NewReader(r)
-	for {
-		h, err := in.Next()
-		if err == io.EOF {
-			return done, fmt.Errorf("the backup ends too early: %d objects are restored", done.Objects)
+// newChecksum starts the SHA-256 of an entry with its name, size and records. The caller adds the content.
+func newChecksum(h *tar.Header) hash.Hash {
+	sum := sha256.New()
+	field := func(text string) { fmt.Fprintf(sum, "%d:%s", len(text), text) }
+	field(h.Name)
+	field(fmt.Sprint(h.Size))
+	for _, key := range slices.Sorted(maps.Keys(h.PAXRecords)) {
+		if strings.HasPrefix(key, record) && key != previousRecord {
+			field(key)
+			field(h.PAXRecords[key])
 		}
-		if err != nil {
-			return done, err
-		}
-		if want, is := h.PAXRecords[record+"objects"]; is { // an object may have that name, too
-			if want != fmt.Sprint(done.Objects) {
-				return done, fmt.Errorf("the backup has %d objects, and should have %s", done.Objects, want)
-			}
-			return done, nil
-		}
-		name := h.Name
-		if own := h.PAXRecords[record+"name"]; own != "" {
-			name = own
-		}
-		resp, err := b.ask(ctx, http.MethodPut, "/objects/"+bucket+"/"+name, nil, io.NopCloser(in), func(r *http.Request) {
-			r.ContentLength = h.Size
-			if h.Size == 0 {
-				r.Body = http.NoBody
-			}
-			for name, value := range h.PAXRecords {
-				if name, found := strings.CutPrefix(name, record); found && name != "tag" && name != "name" {
-					r.Header.Set(name, value)
-				}
-			}
-		})
-		if err != nil {
-			return done, fmt.Errorf("%s: %w", name, err)
-		}
-		resp.Body.Close()
-		// What came in parts has a tag of them, which tells nothing of the whole.
-		if want := h.PAXRecords[record+"tag"]; !strings.Contains(want, "-") && want != resp.Header.Get("ETag") {
-			return done, fmt.Errorf("%s: the backup is damaged", name)
-		}
-		done.Objects++
-		done.Bytes += h.Size
 	}
+	return sum
+}
+
+// objectHeader reports whether a header is stored with an object.
+func objectHeader(name string) bool {
+	return slices.Contains(strings.Fields(backedUp), name) || strings.HasPrefix(name, own)
+}
+
+// getObject asks for the stored bytes. Without Accept-Encoding, net/http would decompress an object that is stored with Content-Encoding: gzip.
+func (b Buckets) getObject(ctx context.Context, bucket, name string) (*http.Response, error) {
+	return b.ask(ctx, http.MethodGet, "/objects/"+bucket+"/"+name, nil, nil, func(r *http.Request) { r.Header.Set("Accept-Encoding", "identity") })
 }

@@ -126,7 +126,7 @@ func join(c *peer.Conn) (net.Conn, error) {
 	c.SetReadDeadline(time.Now().Add(handshake))
 	_, err := io.ReadFull(c, word)
 	if err == nil && word[0] != secured && (word[0] != clear || !local(c)) {
-		err = errors.New("passage: the node wants to talk in the clear")
+		err = errors.New("passage: the node offered an unencrypted connection, which is allowed only on loopback")
 	}
 	if err == nil {
 		err = c.SetReadDeadline(time.Time{})
@@ -159,7 +159,7 @@ type Nodes struct {
 }
 
 // errUnreached means that a node has not heard of the request.
-var errUnreached = errors.New("passage: not reached")
+var errUnreached = errors.New("passage: node unreachable")
 
 // New asks the nodes that addresses returns, by their names.
 func New(transport *peer.Transport, addresses func() map[string]string) *Nodes {
@@ -205,7 +205,7 @@ func (n *Nodes) ask(r *http.Request, skip int64, without string) (*http.Response
 	rand.Shuffle(len(names), func(i, j int) { names[i], names[j] = names[j], names[i] })
 	slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(same(a, without), same(b, without)) })
 	body := &once{ReadCloser: r.Body}
-	if r.Body == nil {
+	if r.Body == nil || r.Body == http.NoBody { // wrapped, an empty body would be sent chunked, without a length
 		body = nil
 	} else {
 		defer func() { body.finish() }()

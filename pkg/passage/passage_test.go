@@ -84,6 +84,10 @@ func (w *town) serve(out http.ResponseWriter, r *http.Request) {
 		http.Error(out, "who is that?", http.StatusForbidden)
 		return
 	}
+	if r.ContentLength < 0 {
+		http.Error(out, "no length", http.StatusLengthRequired)
+		return
+	}
 	if r.Method == http.MethodPut {
 		body, err := io.ReadAll(r.Body)
 		if err == nil {
@@ -188,5 +192,20 @@ func TestDeadNodes(t *testing.T) {
 	w.Close()
 	if err := put(); err == nil {
 		t.Error("nobody is there, and takes it")
+	}
+}
+
+func TestEmptyBodyKeepsItsLength(t *testing.T) {
+	r, err := http.NewRequestWithContext(t.Context(), http.MethodPut, "http://teahouse/empty", http.NoBody)
+	if err != nil {
+		t.Fatal(err)
+	}
+	resp, err := newTown(t, "node-1").RoundTrip(r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer resp.Body.Close()
+	if resp.StatusCode != http.StatusOK {
+		t.Error(resp.Status)
 	}
 }

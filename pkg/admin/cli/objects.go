@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math"
 	"os"
 	"time"
 
@@ -14,30 +13,31 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/operator"
 	"teahouse/pkg/process"
+	"teahouse/pkg/value"
 )
 
 // objectsCommand makes room for other projects' objects.
 func objectsCommand(t *target) *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "objects", Short: "Make buckets and keys for other projects' objects, back them up and restore them", Args: process.NoArgs,
-		Long: `The cluster keeps objects for other projects, which reach them at any gateway with a client of S3: under http://GATEWAY/objects/, or without
-the folder where a client knows none. An owner has buckets, and keys that open all of his.`,
+		Use: "objects", Short: "Manage S3 buckets and access keys; back up and restore buckets", Args: process.NoArgs,
+		Long: `Manage the cluster's S3-compatible object storage. S3 clients use any gateway as their endpoint: http://GATEWAY/objects, or
+http://GATEWAY if the client accepts no path. Each bucket has an owner, and an access key opens all buckets of its owner.`,
 		Example: `  admin objects bucket set clips --owner films --quota 20GB
   admin objects key make films
   admin objects backup clips clips.tar`,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
-	bucket := &cobra.Command{Use: "bucket", Short: "List buckets, set one, or drop one", Args: process.NoArgs}
-	key := &cobra.Command{Use: "key", Short: "List keys, make one, or drop one", Args: process.NoArgs}
+	bucket := &cobra.Command{Use: "bucket", Short: "List, create, change or delete buckets", Args: process.NoArgs}
+	key := &cobra.Command{Use: "key", Short: "List, create or revoke access keys", Args: process.NoArgs}
 	bucket.RunE, key.RunE = t.buckets(listBuckets), t.buckets(listKeys)
 	bucket.AddCommand(setBucketCommand(t), &cobra.Command{
-		Use: "drop NAME", Short: "End a bucket that has been empty for ten minutes", Args: cobra.ExactArgs(1),
+		Use: "drop NAME", Short: "Delete a bucket that has been empty for ten minutes", Args: cobra.ExactArgs(1),
 		RunE: t.buckets(func(cmd *cobra.Command, b operator.Buckets, args []string) error {
 			return b.Drop(cmd.Context(), args[0])
 		}),
 	})
 	key.AddCommand(makeKeyCommand(t), &cobra.Command{
-		Use: "drop KEY", Short: "End a key; nodes may take it for a few seconds more", Args: cobra.ExactArgs(1),
+		Use: "drop KEY", Short: "Revoke an access key; nodes may accept it for up to 5 more seconds", Args: cobra.ExactArgs(1),
 		RunE: t.buckets(func(cmd *cobra.Command, b operator.Buckets, args []string) error {
 			return b.DropKey(cmd.Context(), args[0])
 		}),
@@ -63,9 +63,9 @@ func listBuckets(cmd *cobra.Command, b operator.Buckets, _ []string) error {
 		return err
 	}
 	return columns(cmd, func(w io.Writer) {
-		fmt.Fprintln(w, "bucket\towner\tused\tquota\tkept")
+		fmt.Fprintln(w, "bucket\towner\tused\tquota\tretention")
 		for _, one := range all {
-			quota, kept := "none", "for good"
+			quota, kept := "none", "forever"
 			if one.Quota > 0 {
 				quota = humanize.Bytes(uint64(one.Quota))
 			}
@@ -83,7 +83,7 @@ func listKeys(cmd *cobra.Command, b operator.Buckets, _ []string) error {
 		return err
 	}
 	return columns(cmd, func(w io.Writer) {
-		fmt.Fprintln(w, "key\towner\tmay\tmade")
+		fmt.Fprintln(w, "key\towner\taccess\tcreated")
 		for _, k := range all {
 			may := "read and write"
 			if k.ReadsOnly {
@@ -98,29 +98,29 @@ func setBucketCommand(t *target) *cobra.Command {
 	var one game.Bucket
 	var quota string
 	cmd := &cobra.Command{
-		Use: "set NAME", Short: "Make a bucket, or change all of its settings", Args: cobra.ExactArgs(1),
+		Use: "set NAME", Short: "Create a bucket, or replace its owner, quota and retention", Args: cobra.ExactArgs(1),
 		RunE: t.buckets(func(cmd *cobra.Command, b operator.Buckets, args []string) error {
 			one.Name = args[0]
 			if quota != "" {
-				size, err := humanize.ParseBytes(quota)
-				if err != nil || size > math.MaxInt64 {
-					return fmt.Errorf("--quota %s: want 20GB or the like", quota)
+				size, err := value.Size(quota)
+				if err != nil {
+					return fmt.Errorf("--quota: %w", err)
 				}
-				one.Quota = int64(size)
+				one.Quota = size
 			}
 			return b.Set(cmd.Context(), one)
 		}),
 	}
-	cmd.Flags().StringVar(&one.Owner, "owner", "", "`NAME` of the project or person whose keys open it (required)")
-	cmd.Flags().StringVar(&quota, "quota", "", "most `BYTES`, as 20GB (default: what the disks have)")
-	cmd.Flags().DurationVar(&one.Keep, "keep", 0, "`TIME` after which an object goes by itself, as 720h (default: never)")
+	cmd.Flags().StringVar(&one.Owner, "owner", "", "`NAME` of the owner whose access keys open the bucket (required)")
+	cmd.Flags().StringVar(&quota, "quota", "", "maximum `SIZE` of the bucket, such as 20GB (default: no quota)")
+	cmd.Flags().DurationVar(&one.Keep, "keep", 0, "delete each object this `TIME` after its upload, such as 720h (default: never)")
 	return cmd
 }
 
 func makeKeyCommand(t *target) *cobra.Command {
 	var readsOnly bool
 	cmd := &cobra.Command{
-		Use: "make OWNER", Short: "Make a key to all buckets of an owner, and show its secret once", Args: cobra.ExactArgs(1),
+		Use: "make OWNER", Short: "Create an access key for an owner's buckets and print its secret once", Args: cobra.ExactArgs(1),
 		RunE: t.buckets(func(cmd *cobra.Command, b operator.Buckets, args []string) error {
 			key, err := b.MakeKey(cmd.Context(), args[0], readsOnly)
 			if err != nil {
@@ -130,13 +130,13 @@ func makeKeyCommand(t *target) *cobra.Command {
 			return err
 		}),
 	}
-	cmd.Flags().BoolVar(&readsOnly, "read-only", false, "it changes nothing")
+	cmd.Flags().BoolVar(&readsOnly, "read-only", false, "allow only reading and listing")
 	return cmd
 }
 
 func backupCommand(t *target) *cobra.Command {
 	return &cobra.Command{
-		Use: "backup BUCKET FILE", Short: "Write all objects of a bucket into a new tar file", Args: cobra.ExactArgs(2),
+		Use: "backup BUCKET FILE", Short: "Write all objects of a bucket to a new tar file, with checksums", Args: cobra.ExactArgs(2),
 		RunE: t.buckets(func(cmd *cobra.Command, b operator.Buckets, args []string) error {
 			file, err := os.OpenFile(args[1], os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
 			if err != nil {
@@ -156,7 +156,7 @@ func backupCommand(t *target) *cobra.Command {
 
 func restoreCommand(t *target) *cobra.Command {
 	return &cobra.Command{
-		Use: "restore BUCKET FILE", Short: "Put all objects of a backup into a bucket, over those of the same names", Args: cobra.ExactArgs(2),
+		Use: "restore BUCKET FILE", Short: "Verify and restore the objects of a backup, replacing those with the same keys", Args: cobra.ExactArgs(2),
 		RunE: t.buckets(func(cmd *cobra.Command, b operator.Buckets, args []string) error {
 			file, err := os.Open(args[1])
 			if err != nil {
@@ -164,8 +164,11 @@ func restoreCommand(t *target) *cobra.Command {
 			}
 			defer file.Close()
 			done, err := b.Restore(cmd.Context(), args[0], file)
+			if done.Unverified > 0 {
+				fmt.Fprintf(cmd.ErrOrStderr(), "warning: %d multipart objects were restored unverified because this backup has no checksums; check them, then take a new backup\n", done.Unverified)
+			}
 			if err != nil {
-				return err
+				return fmt.Errorf("%s: %w", args[1], err)
 			}
 			return printCopied(cmd, done)
 		}),
