@@ -20,10 +20,45 @@ func (a *ask) sandbox() {
 	a.w.Header().Set("Content-Security-Policy", "default-src 'none'; sandbox")
 }
 
-// signed reports whether a request says to be signed as those of S3 are. Clients that know no folder in a server's address ask at any path.
-func signed(r *http.Request) bool {
+// signed reports whether a request comes from an S3 client, which may use any path if its endpoint setting cannot hold one.
+func signed(r *http.Request) bool { return sigV4(r) || otherSignature(r) || s3Preflight(r) }
+
+func sigV4(r *http.Request) bool {
 	return strings.HasPrefix(r.Header.Get("Authorization"), "AWS4-HMAC-SHA256 ") || strings.Contains(r.URL.RawQuery, "X-Amz-Signature=")
 }
+
+// otherSignature recognizes Signature Versions 2 and 4A.
+func otherSignature(r *http.Request) bool {
+	header := r.Header.Get("Authorization")
+	return strings.HasPrefix(header, "AWS ") || strings.HasPrefix(header, "AWS4-ECDSA-") || strings.Contains(r.URL.RawQuery, "AWSAccessKeyId=")
+}
+
+// s3Preflight recognizes the CORS preflight of an S3 request. Browsers do not sign it.
+func s3Preflight(r *http.Request) bool {
+	return r.Method == http.MethodOptions && r.ContentLength == 0 &&
+		(strings.HasPrefix(r.URL.Path, forObjects) || strings.Contains(strings.ToLower(r.Header.Get("Access-Control-Request-Headers")), "x-amz-date"))
+}
+
+// s3Writer corrects the headers of a node's response after the proxy has merged them with the gateway's.
+type s3Writer struct{ http.ResponseWriter }
+
+func (w s3Writer) WriteHeader(status int) {
+	h := w.Header()
+	for name, values := range h {
+		switch {
+		case strings.HasPrefix(name, "X-Amz-Meta-"): // net/http has capitalized it, and SDKs pass it to applications as it is sent
+			delete(h, name)
+			h[strings.ToLower(name)] = values
+		case name == "Access-Control-Allow-Origin": // browsers refuse two
+			h[name] = values[:1]
+		case name == "Cross-Origin-Resource-Policy": // the bucket's policy replaces the gateway's
+			h[name] = values[len(values)-1:]
+		}
+	}
+	w.ResponseWriter.WriteHeader(status)
+}
+
+func (w s3Writer) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
 // object passes a request for an object on to the nodes, which know the keys. What it has taken of its address is given back once they have let it in.
 func (s *Server) object(a *ask) {
@@ -32,20 +67,24 @@ func (s *Server) object(a *ask) {
 	chunked := len(a.r.TransferEncoding) > 0
 	switch {
 	case s.cfg.Objects == nil:
-		a.fault(http.StatusNotImplemented, "NotImplemented", "this gateway passes no objects on")
+		a.fault(http.StatusNotImplemented, "NotImplemented", "object storage is disabled on this gateway")
+		return
+	case otherSignature(a.r) && !sigV4(a.r):
+		a.last()
+		a.fault(http.StatusBadRequest, "InvalidRequest", "the request is not signed with Signature Version 4; configure the client for SigV4 (AWS4-HMAC-SHA256)")
 		return
 	case !signed(a.r):
 		a.last()
-		a.fault(http.StatusForbidden, "AccessDenied", "the request is not signed")
+		a.fault(http.StatusForbidden, "AccessDenied", "the request is not signed; use Signature Version 4 (SigV4)")
 		return
 	case chunked && a.r.Header.Get("X-Amz-Decoded-Content-Length") == "":
 		a.last()
-		a.fault(http.StatusLengthRequired, "MissingContentLength", "a body needs a Content-Length")
+		a.fault(http.StatusLengthRequired, "MissingContentLength", "the request needs a Content-Length header")
 		return
 	case !a.from.from.Hold(forwardRoom):
 		a.last()
 		h.Set("Retry-After", "1")
-		a.fault(http.StatusServiceUnavailable, "SlowDown", "too much is under way from this address")
+		a.fault(http.StatusServiceUnavailable, "SlowDown", "too many requests from this address are in progress; retry later")
 		return
 	}
 	defer a.from.from.Hold(-forwardRoom)
@@ -57,7 +96,8 @@ func (s *Server) object(a *ask) {
 			if chunked {
 				h.Set("Connection", "close") // a proxy before the gateway may have seen another end of the body
 			}
-			if status != http.StatusForbidden && status != http.StatusBadRequest && status < http.StatusInternalServerError {
+			// Nodes answer a preflight without checking a key.
+			if a.r.Method != http.MethodOptions && status != http.StatusForbidden && status != http.StatusBadRequest && status < http.StatusInternalServerError {
 				a.from.from.Known()
 			}
 		},
@@ -65,9 +105,9 @@ func (s *Server) object(a *ask) {
 			s.cfg.Logger.Debug("no node answers a request for an object", "request", a.id, "error", err)
 			a.last()
 			h.Set("Retry-After", "1")
-			a.fault(http.StatusServiceUnavailable, "ServiceUnavailable", "the node that had the request does not answer: try again")
+			a.fault(http.StatusServiceUnavailable, "ServiceUnavailable", "no node answered the request; retry later")
 		},
-	}.Serve(a.w, a.r)
+	}.Serve(s3Writer{a.w}, a.r)
 }
 
 // fault refuses a request as S3 has it.

@@ -2,7 +2,9 @@ package httpapi
 
 import (
 	"errors"
+	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"strings"
 	"sync"
@@ -129,5 +131,42 @@ func TestObjectsRefused(t *testing.T) {
 	defer resp.Body.Close()
 	if got, err := io.ReadAll(resp.Body); err == nil {
 		t.Errorf("%q counts as 8 bytes", got)
+	}
+}
+
+type roundTripper func(*http.Request) (*http.Response, error)
+
+func (f roundTripper) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
+
+func TestS3Headers(t *testing.T) {
+	const origin = "https://app.example.org"
+	w := newWorld(t, func(cfg *Config) {
+		cfg.Origins = []string{origin}
+		cfg.Objects = roundTripper(func(r *http.Request) (*http.Response, error) {
+			return &http.Response{StatusCode: 200, Body: http.NoBody, Request: r, Header: http.Header{
+				"X-Amz-Meta-User-Id": {"7"}, "Access-Control-Allow-Origin": {origin}, "Cross-Origin-Resource-Policy": {"cross-origin"},
+			}}, nil
+		})
+	})
+	for _, got := range []said{w.ask("GET", "/one/a?AWSAccessKeyId=K&Expires=1&Signature=x", ""), w.ask("GET", "/", "", "Authorization", "AWS K:x")} {
+		if got.status != 400 || !strings.Contains(got.body, "<Code>InvalidRequest</Code>") || !strings.Contains(got.body, "SigV4") {
+			t.Errorf("Signature Version 2: %d %s", got.status, got.body)
+		}
+	}
+	for _, path := range []string{"/objects/one/a", "/one/a?X-Amz-Signature=00"} {
+		got := w.ask("OPTIONS", path, "", "Origin", origin, "Access-Control-Request-Method", "PUT")
+		if got.status != 200 || strings.Join(got.header.Values("Access-Control-Allow-Origin"), ",") != origin || strings.Join(got.header.Values("Cross-Origin-Resource-Policy"), ",") != "cross-origin" {
+			t.Errorf("preflight of %s: %d %v", path, got.status, got.header)
+		}
+	}
+	// net/http's client would capitalize the name again, so read the response as it is sent.
+	conn, err := net.Dial("tcp", w.addr)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close()
+	fmt.Fprintf(conn, "HEAD /one/a HTTP/1.1\r\nHost: x\r\nConnection: close\r\nAuthorization: %s\r\n\r\n", authorization)
+	if head, err := io.ReadAll(conn); !strings.Contains(string(head), "\r\nx-amz-meta-user-id: 7\r\n") {
+		t.Errorf("%q, %v", head, err)
 	}
 }

@@ -4,8 +4,8 @@
 //	http.Serve(links, s3.Serve(role))       // requests that gateways, or operators, pass on
 //	err = s3.Run(ctx)                       // deletes what has ended
 //
-// It has PUT, GET with ranges, HEAD, DELETE, list (version 2), the deletion of many, and uploads in parts, which is how one goes on with an upload that has broken off.
-// Whatever else S3 has is refused as NotImplemented, never ignored. Buckets and keys are made by operators.
+// operations.go lists the supported operations with their query parameters and headers. Whatever else S3 has is refused as NotImplemented, never ignored.
+// Buckets and keys are made by operators.
 //
 // The object store has neither names nor owners, so they are in the database. An object consists of pieces of 4 MiB, which begin with random bytes: so no two
 // are the same, and each is deleted with its object. A piece is noted before it is put, and counts until it is deleted. What a client has been told to be kept is on the disks
@@ -30,8 +30,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/maypok86/otter/v2"
-
+	"teahouse/node/internal/memo"
 	"teahouse/pkg/blobstore"
 	"teahouse/pkg/game"
 )
@@ -59,12 +58,22 @@ type Config struct {
 	Logger *slog.Logger     // default none
 }
 
+// extendedNames is what conditional writes, CORS and multipart checksums need beyond game.Buckets; gormstore.Store documents the methods.
+// With a Config.Names that lacks them, those requests get NotImplemented.
+type extendedNames interface {
+	PublishOver(ctx context.Context, o game.Object, parts []uint64, gone time.Time, previous uint64) error
+	RemoveCurrent(ctx context.Context, object uint64, gone time.Time) error
+	PartPieces(ctx context.Context, part uint64) ([]game.Piece, error)
+	SetBucketCORS(ctx context.Context, bucket uint64, document string) error
+}
+
 // Server is safe for concurrent use.
 type Server struct {
-	cfg    Config
-	places *otter.Cache[uint64, []game.Piece] // of objects; they never change
-	book   book
-	memory memory
+	cfg      Config
+	extended extendedNames                     // cfg.Names, or nil
+	places   *memo.Cache[uint64, []game.Piece] // of objects; they never change
+	book     book
+	memory   memory
 
 	uploaders sync.Map // the players of whom a clip is on its way through this node
 
@@ -98,13 +107,11 @@ func New(cfg Config) (*Server, error) {
 	if cfg.Logger == nil {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}
-	places, err := otter.New(&otter.Options[uint64, []game.Piece]{
+	places := memo.New(memo.Options[uint64, []game.Piece]{
 		MaximumWeight: known, Weigher: func(_ uint64, all []game.Piece) uint32 { return uint32(48*len(all)) + 100 },
 	})
-	if err != nil {
-		return nil, err
-	}
-	return &Server{cfg: cfg, places: places, memory: memory{left: inMemory, of: make(map[string]int64), freed: make(chan struct{})}}, nil
+	extended, _ := cfg.Names.(extendedNames)
+	return &Server{cfg: cfg, extended: extended, places: places, memory: memory{left: inMemory, of: make(map[string]int64), freed: make(chan struct{})}}, nil
 }
 
 // Stats returns the present counters.
@@ -120,10 +127,11 @@ type book struct {
 	mu      sync.Mutex
 	keys    map[string]game.BucketKey // nil = never read
 	buckets map[string]game.Bucket
-	at      time.Time     // when they were read
-	tried   time.Time     // when that was begun last
-	reading chan struct{} // closed once it is over; nil = nobody reads
-	failed  error         // how it ended last
+	cors    map[string][]corsRule // by bucket name
+	at      time.Time             // when they were read
+	tried   time.Time             // when that was begun last
+	reading chan struct{}         // closed once it is over; nil = nobody reads
+	failed  error                 // how it ended last
 }
 
 const (
@@ -176,15 +184,17 @@ func (s *Server) readBook() {
 	if err == nil {
 		buckets, err = s.cfg.Names.Buckets(ctx)
 	}
+	cors := corsRules(buckets)
 	b := &s.book
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	close(b.reading)
 	if b.reading, b.failed = nil, err; err != nil {
-		s.cfg.Logger.Warn("the keys of buckets are not read: those that are known hold on", "error", err)
+		s.cfg.Logger.Warn("cannot read buckets and access keys; using the cached ones", "error", err)
 		return
 	}
 	b.keys, b.buckets, b.at = make(map[string]game.BucketKey, len(keys)), make(map[string]game.Bucket, len(buckets)), time.Now()
+	b.cors = cors
 	for _, k := range keys {
 		b.keys[k.Access] = k
 	}
@@ -225,7 +235,7 @@ func (m *memory) take(ctx context.Context, owner string, size int64) (back func(
 		select {
 		case <-freed:
 		case <-timer.C:
-			return nil, fault{http.StatusServiceUnavailable, "SlowDown", "too much is being uploaded: try again"}
+			return nil, fault{http.StatusServiceUnavailable, "SlowDown", "too many uploads are in progress; retry later"}
 		case <-ctx.Done():
 			return nil, ctx.Err()
 		}

@@ -343,7 +343,8 @@ func TestBounds(t *testing.T) {
 	want(t, "a way out of the bucket", put(c, "small", "a/../../b", 1), "InvalidArgument")
 	want(t, "a bucket of one's own", c.MakeBucket(ctx, "mine", minio.MakeBucketOptions{}), "AccessDenied")
 	_, err := c.CopyObject(ctx, minio.CopyDestOptions{Bucket: "small", Object: "c"}, minio.CopySrcOptions{Bucket: "small", Object: "a"})
-	want(t, "what is not there", err, "NotImplemented")
+	want(t, "a copy above the quota", err, "QuotaExceeded")
+	want(t, "what is not there", c.EnableVersioning(ctx, "small"), "NotImplemented")
 	if got, _, err := read(t, reader, "small", "a", minio.GetObjectOptions{}); err != nil || len(got) != 60_000 {
 		t.Errorf("%d bytes, %v", len(got), err)
 	}

@@ -217,7 +217,7 @@ func (s *Server) refuseClip(a *ask, err error) {
 	case f == errUnavailable:
 		f.code = "UNAVAILABLE"
 		if !errors.Is(err, context.Canceled) {
-			s.cfg.Logger.Warn("a request for objects failed", "bucket", game.ClipsBucket, "verb", a.r.Method, "error", err)
+			s.cfg.Logger.Warn("object request failed", "bucket", game.ClipsBucket, "verb", a.r.Method, "error", err)
 		}
 	case f.status == http.StatusServiceUnavailable:
 		f.code = "BUSY"

@@ -11,7 +11,6 @@ import (
 	"sort"
 	"time"
 
-	"github.com/maypok86/otter/v2"
 	"golang.org/x/sync/errgroup"
 
 	"teahouse/node/buckets/sigv4"
@@ -30,12 +29,17 @@ const (
 
 // receive takes the body of a request as a part of o. Its last piece is put only once all of the body has turned out to be right. If it fails, o is gone, unless its client
 // has begun it.
-func (s *Server) receive(a *ask, o game.Object, p game.Part) (_ game.Object, _ game.Part, err error) {
+func (s *Server) receive(a *ask, o game.Object, p game.Part) (game.Object, game.Part, error) {
 	body, size, err := a.body()
 	if err != nil {
 		return o, p, err
 	}
-	if size > mostPart {
+	return s.receiveFrom(a, body, size, o, p)
+}
+
+// receiveFrom is receive for content from any source.
+func (s *Server) receiveFrom(a *ask, body io.Reader, size int64, o game.Object, p game.Part) (_ game.Object, _ game.Part, err error) {
+	if size > mostObject || size > mostPart && a.claim != nil { // an operator restores a multipart object in one request
 		return o, p, errTooLarge
 	}
 	own := o.ID == 0
@@ -65,12 +69,15 @@ func (s *Server) receive(a *ask, o game.Object, p game.Part) (_ game.Object, _ g
 		}
 		if err != nil {
 			back()
+			if _, copies := body.(*content); copies { // the cluster's fault, so the client should retry
+				return o, p, err
+			}
 			return o, p, cut(err)
 		}
 		hash.Write(data[salt:])
 		if left -= long; left == 0 {
 			p.Size, p.Sum = size, hash.Sum(nil)
-			if err := a.checkSum(p); err != nil {
+			if err := a.checkSum(p.Sum); err != nil {
 				back()
 				return o, p, err
 			}
@@ -107,7 +114,7 @@ func cut(err error) error {
 	if errors.Is(err, sigv4.ErrContent) {
 		return err
 	}
-	return fault{400, "IncompleteBody", "the body has ended too early"}
+	return fault{400, "IncompleteBody", "the body is shorter than its declared length; send it again"}
 }
 
 // abandon gives up what nobody will finish.
@@ -136,10 +143,15 @@ type content struct {
 
 // open finds out where an object is.
 func (s *Server) open(ctx context.Context, o game.Object) (*content, error) {
-	pieces, err := s.places.Get(ctx, o.ID, otter.LoaderFunc[uint64, []game.Piece](s.cfg.Names.Pieces))
+	pieces, err := s.places.Get(ctx, o.ID, s.cfg.Names.Pieces)
 	if err != nil {
 		return nil, err
 	}
+	return s.openPieces(ctx, o, pieces)
+}
+
+// openPieces reads o.Size bytes from pieces.
+func (s *Server) openPieces(ctx context.Context, o game.Object, pieces []game.Piece) (*content, error) {
 	c := &content{s: s, ctx: ctx, pieces: pieces, size: o.Size}
 	end := int64(0)
 	for _, p := range pieces {
@@ -160,7 +172,7 @@ func (c *content) Seek(offset int64, whence int) (int64, error) {
 		offset += c.size
 	}
 	if offset < 0 || offset > c.size {
-		return 0, errors.New("buckets: that is outside of the object")
+		return 0, errors.New("buckets: seek outside the object")
 	}
 	if offset != c.at {
 		c.Close()
@@ -180,7 +192,7 @@ func (c *content) Read(p []byte) (n int, err error) {
 				break
 			}
 		}
-		n, err = c.now.Read(p)
+		n, err = c.now.Read(p[:min(int64(len(p)), c.size-c.at)])
 		c.at += int64(n)
 		c.s.out.Add(int64(n))
 		if err == io.EOF {

@@ -21,19 +21,24 @@ type fault struct {
 func (f fault) Error() string { return f.code + ": " + f.detail }
 
 var (
-	errNoKey       = fault{http.StatusNotFound, "NoSuchKey", "the bucket has no object of that name"}
-	errNoBucket    = fault{http.StatusNotFound, "NoSuchBucket", "there is no such bucket; operators make them"}
-	errNoUpload    = fault{http.StatusNotFound, "NoSuchUpload", "the upload has ended, or never began"}
-	errDenied      = fault{http.StatusForbidden, "AccessDenied", "the key does not open this"}
-	errNotHere     = fault{http.StatusNotImplemented, "NotImplemented", "this server has only a part of S3, without that"}
-	errPart        = fault{http.StatusBadRequest, "InvalidPart", "a part is missing, or has another ETag"}
-	errPartOrder   = fault{http.StatusBadRequest, "InvalidPartOrder", "the parts are not in their order"}
-	errXML         = fault{http.StatusBadRequest, "MalformedXML", "the body is not what belongs there"}
-	errTooLarge    = fault{http.StatusBadRequest, "EntityTooLarge", "an object has 50 GB at most, and 5 GiB of it in one part"}
-	errUnavailable = fault{http.StatusServiceUnavailable, "ServiceUnavailable", "the object store cannot do it now: try again"}
+	errNoKey        = fault{http.StatusNotFound, "NoSuchKey", "the object does not exist"}
+	errNoBucket     = fault{http.StatusNotFound, "NoSuchBucket", "the bucket does not exist; the operator creates it with: admin objects bucket set NAME --owner OWNER"}
+	errNoUpload     = fault{http.StatusNotFound, "NoSuchUpload", "the multipart upload does not exist; it may have been completed or aborted, or have expired"}
+	errDenied       = fault{http.StatusForbidden, "AccessDenied", "the access key is read-only or does not belong to the bucket's owner"}
+	errNotHere      = fault{http.StatusNotImplemented, "NotImplemented", "this S3 operation is not supported"}
+	errPart         = fault{http.StatusBadRequest, "InvalidPart", "a listed part was not uploaded, or its ETag or checksum differs"}
+	errPartOrder    = fault{http.StatusBadRequest, "InvalidPartOrder", "list the parts in ascending order of part number"}
+	errXML          = fault{http.StatusBadRequest, "MalformedXML", "the XML body is malformed or does not match the schema of this operation"}
+	errTooLarge     = fault{http.StatusBadRequest, "EntityTooLarge", "the limit is 50 GiB per object and 5 GiB per request; use a multipart upload above 5 GiB"}
+	errUnavailable  = fault{http.StatusServiceUnavailable, "ServiceUnavailable", "the object store is temporarily unavailable; retry later"}
+	errPrecondition = fault{http.StatusPreconditionFailed, "PreconditionFailed", "the object does not meet a condition of the request"}
 )
 
 func invalid(detail string) fault { return fault{http.StatusBadRequest, "InvalidArgument", detail} }
+
+func unsupported(what string) fault {
+	return fault{http.StatusNotImplemented, "NotImplemented", what + " is not supported"}
+}
 
 // faultOf says what a client is told of an error. What is not listed is of the cluster's own business, and passes.
 func faultOf(err error) fault {
@@ -41,27 +46,30 @@ func faultOf(err error) fault {
 		return f
 	}
 	if e, ok := errors.AsType[*game.Error](err); ok && e.Code == wirepb.Code_BUSY {
-		return fault{http.StatusServiceUnavailable, "SlowDown", "too many requests: try again"}
+		return fault{http.StatusServiceUnavailable, "SlowDown", "too many requests; retry later"}
 	}
 	for _, known := range []struct {
 		err    error
 		status int
 		code   string
 	}{
+		{sigv4.ErrVersion, http.StatusBadRequest, "InvalidRequest"},
 		{sigv4.ErrUnsigned, http.StatusForbidden, "AccessDenied"},
 		{sigv4.ErrExpired, http.StatusForbidden, "AccessDenied"},
 		{sigv4.ErrSkewed, http.StatusForbidden, "RequestTimeTooSkewed"},
 		{sigv4.ErrWrong, http.StatusForbidden, "SignatureDoesNotMatch"},
 		{sigv4.ErrMalformed, http.StatusBadRequest, "AuthorizationHeaderMalformed"},
 		{sigv4.ErrContent, http.StatusBadRequest, "BadDigest"},
-		{game.ErrQuota, http.StatusForbidden, "QuotaExceeded"},
 	} {
 		if errors.Is(err, known.err) {
 			return fault{known.status, known.code, err.Error()}
 		}
 	}
+	if errors.Is(err, game.ErrQuota) {
+		return fault{http.StatusForbidden, "QuotaExceeded", "the bucket's quota is used up; delete objects or ask the operator to raise it"}
+	}
 	if errors.Is(err, blobstore.ErrFull) {
-		return fault{http.StatusInsufficientStorage, "StorageFull", "the disks of the cluster are full"}
+		return fault{http.StatusInsufficientStorage, "StorageFull", "the cluster's object storage is full; delete objects or ask the operator to add space"}
 	}
 	return errUnavailable
 }
@@ -70,12 +78,12 @@ func (s *Server) refuse(w http.ResponseWriter, r *http.Request, err error) {
 	f := faultOf(err)
 	s.refused.Add(1)
 	if f == errUnavailable && !errors.Is(err, context.Canceled) {
-		s.cfg.Logger.Warn("a request for objects failed", "verb", r.Method, "error", err)
+		s.cfg.Logger.Warn("object request failed", "verb", r.Method, "error", err)
 	}
 	if f.status == http.StatusServiceUnavailable {
 		w.Header().Set("Retry-After", "1")
 	}
-	for _, name := range []string{"ETag", "Last-Modified", "Accept-Ranges"} {
+	for _, name := range append([]string{"ETag", "Last-Modified", "Accept-Ranges", "Content-Length"}, kept...) {
 		w.Header().Del(name)
 	}
 	refusal(w, f)
@@ -88,7 +96,7 @@ func Closed() http.Handler {
 			problem(w, errStoreFull)
 			return
 		}
-		refusal(w, fault{http.StatusNotImplemented, "NotImplemented", "this cluster keeps no objects: its nodes have --archive database"})
+		refusal(w, fault{http.StatusNotImplemented, "NotImplemented", "object storage is disabled because the nodes run with --archive database"})
 	})
 }
 

@@ -29,9 +29,6 @@ type listedBucket struct {
 }
 
 func (s *Server) listBuckets(a *ask) error {
-	if err := a.only(); err != nil {
-		return err
-	}
 	all, err := s.cfg.Names.Buckets(a.r.Context())
 	if err != nil {
 		return err
@@ -58,14 +55,20 @@ type listed struct {
 	ETag         string
 	Size         int64
 	StorageClass string
+	Owner        *listedOwner `xml:",omitempty"`
 }
 
+type listedOwner struct{ ID, DisplayName string }
+
 type listedPrefix struct{ Prefix string }
+
+// listEscapes turns query escaping into that of S3 listings.
+var listEscapes = strings.NewReplacer("+", "%20", "%2F", "/")
 
 // shown writes a name as the request wants it: XML cannot have all that names may.
 func (a *ask) shown(name string) string {
 	if a.query.Get("encoding-type") == "url" {
-		return url.QueryEscape(name)
+		return listEscapes.Replace(url.QueryEscape(name))
 	}
 	return name
 }
@@ -77,32 +80,102 @@ func (a *ask) limit(name string) (int, error) {
 	}
 	n, err := strconv.Atoi(text)
 	if err != nil || n < 0 {
-		return 0, invalid(name + " is no number")
+		return 0, invalid(name + " must be a number, 0 or greater")
 	}
 	return min(n, page), nil
+}
+
+// commonPrefix returns the prefix under which the request's delimiter groups a key, if it does.
+func (a *ask) commonPrefix(name string) (string, bool) {
+	prefix, delimiter := a.query.Get("prefix"), a.query.Get("delimiter")
+	rest, found := strings.CutPrefix(name, prefix)
+	if i := strings.Index(rest, delimiter); found && delimiter != "" && i >= 0 {
+		return name[:len(prefix)+i+len(delimiter)], true
+	}
+	return "", false
+}
+
+// after returns the first key that can be listed after a marker. A common prefix that does not sort after the marker is skipped whole.
+func (a *ask) after(marker string) string {
+	if folder, ok := a.commonPrefix(marker); ok {
+		behind := []byte(folder)
+		behind[len(behind)-1]++ // UTF-8 has no byte 0xff
+		return string(behind)
+	}
+	if marker == "" {
+		return ""
+	}
+	return marker + "\x00"
+}
+
+func (a *ask) entries(names []game.Object, folders []string, withOwner bool) (contents []listed, prefixes []listedPrefix) {
+	var owner *listedOwner
+	if withOwner {
+		owner = &listedOwner{a.in.Owner, a.in.Owner}
+	}
+	for _, o := range names {
+		contents = append(contents, listed{a.shown(o.Name), o.At, `"` + o.Tag + `"`, o.Size, "STANDARD", owner})
+	}
+	for _, p := range folders {
+		prefixes = append(prefixes, listedPrefix{a.shown(p)})
+	}
+	return contents, prefixes
+}
+
+// listV1 is ListObjects. Its marker is the last key or common prefix of the previous page.
+func (s *Server) listV1(a *ask) error {
+	q := a.query
+	most, err := a.limit("max-keys")
+	if err != nil {
+		return err
+	}
+	names, prefixes, next, err := s.names(a, a.after(q.Get("marker")), most)
+	if err != nil {
+		return err
+	}
+	out := struct {
+		XMLName                             xml.Name `xml:"ListBucketResult"`
+		Space                               string   `xml:"xmlns,attr"`
+		Name, Prefix, Marker                string
+		NextMarker, Delimiter, EncodingType string `xml:",omitempty"`
+		MaxKeys                             int
+		IsTruncated                         bool
+		Contents                            []listed
+		CommonPrefixes                      []listedPrefix
+	}{
+		Space: space, Name: a.in.Name, Prefix: a.shown(q.Get("prefix")), Marker: a.shown(q.Get("marker")), Delimiter: a.shown(q.Get("delimiter")),
+		EncodingType: q.Get("encoding-type"), MaxKeys: most, IsTruncated: next != "",
+	}
+	if out.IsTruncated {
+		last := ""
+		if len(names) > 0 {
+			last = names[len(names)-1].Name
+		}
+		if len(prefixes) > 0 {
+			last = max(last, prefixes[len(prefixes)-1])
+		}
+		out.NextMarker = a.shown(last)
+	}
+	out.Contents, out.CommonPrefixes = a.entries(names, prefixes, true)
+	answer(a.w, http.StatusOK, out)
+	return nil
 }
 
 // list is version 2 of it. A continuation token is the name that comes next.
 func (s *Server) list(a *ask) error {
 	q := a.query
-	if err := a.only("list-type", "prefix", "delimiter", "encoding-type", "max-keys", "continuation-token", "start-after", "fetch-owner"); err != nil {
-		return err
-	}
 	if q.Get("list-type") != "2" {
-		return errNotHere
+		return unsupported("a list-type other than 2")
 	}
 	most, err := a.limit("max-keys")
 	if err != nil {
 		return err
 	}
-	from := ""
-	if after := q.Get("start-after"); after != "" {
-		from = after + "\x00"
-	}
+	from := a.after(q.Get("start-after"))
 	if token := q.Get("continuation-token"); token != "" {
 		text, err := base64.URLEncoding.DecodeString(token)
 		if err != nil {
-			return invalid("the continuation token is none")
+			return invalid("continuation-token is not a token from an earlier response")
 		}
 		from = string(text)
 	}
@@ -132,12 +205,7 @@ func (s *Server) list(a *ask) error {
 	if next != "" {
 		out.NextContinuationToken = base64.URLEncoding.EncodeToString([]byte(next))
 	}
-	for _, o := range names {
-		out.Contents = append(out.Contents, listed{a.shown(o.Name), o.At, `"` + o.Tag + `"`, o.Size, "STANDARD"})
-	}
-	for _, p := range prefixes {
-		out.CommonPrefixes = append(out.CommonPrefixes, listedPrefix{a.shown(p)})
-	}
+	out.Contents, out.CommonPrefixes = a.entries(names, prefixes, q.Get("fetch-owner") == "true")
 	answer(a.w, http.StatusOK, out)
 	return nil
 }
@@ -145,7 +213,7 @@ func (s *Server) list(a *ask) error {
 // names lists so many objects and folders from a name on, and the name that comes next; "" = there is none. What is in folders is passed over, and the more there is, the fewer are
 // asked for at a time: so the database reads a few times as many as are listed, whatever a bucket has.
 func (s *Server) names(a *ask, from string, most int) (names []game.Object, folders []string, next string, err error) {
-	prefix, delimiter := a.query.Get("prefix"), a.query.Get("delimiter")
+	prefix := a.query.Get("prefix")
 	for atOnce := most + 1; most > 0; {
 		before := len(names) + len(folders)
 		want := min(atOnce, most-before+1)
@@ -160,12 +228,9 @@ func (s *Server) names(a *ask, from string, most int) (names []game.Object, fold
 			if len(names)+len(folders) == most {
 				return names, folders, o.Name, nil
 			}
-			if i := strings.Index(o.Name[len(prefix):], delimiter); delimiter != "" && i >= 0 {
-				folder := o.Name[:len(prefix)+i+len(delimiter)]
+			if folder, ok := a.commonPrefix(o.Name); ok {
 				folders = append(folders, folder)
-				behind := []byte(folder)
-				behind[len(behind)-1]++ // no byte of UTF-8 is the last one
-				from = string(behind)
+				from = a.after(folder)
 				continue
 			}
 			names = append(names, o)
@@ -185,21 +250,18 @@ func (s *Server) names(a *ask, from string, most int) (names []game.Object, fold
 
 // deleteMany deletes up to a thousand objects of a bucket.
 func (s *Server) deleteMany(a *ask) error {
-	if err := a.only("delete"); err != nil {
-		return err
-	}
-	text, err := a.text()
-	if err != nil {
-		return err
-	}
 	var in struct {
 		Quiet  bool
 		Object []struct {
 			Key       string
+			ETag      []string
 			VersionID string `xml:"VersionId"`
 		}
 	}
-	if xml.Unmarshal(text, &in) != nil || len(in.Object) == 0 || len(in.Object) > page {
+	if err := a.document(&in, "Delete", "Quiet", "Object*", "Object/Key", "Object/ETag", "Object/VersionId"); err != nil {
+		return err
+	}
+	if len(in.Object) == 0 || len(in.Object) > page {
 		return errXML
 	}
 	type failure struct{ Key, Code, Message string }
@@ -212,10 +274,10 @@ func (s *Server) deleteMany(a *ask) error {
 	for _, o := range in.Object {
 		err := checkName(o.Key)
 		if o.VersionID != "" {
-			err = errNotHere
+			err = unsupported("VersionId")
 		}
 		if err == nil {
-			err = s.remove(a, o.Key)
+			err = s.remove(a, o.Key, o.ETag)
 		}
 		if err != nil {
 			f := faultOf(err)

@@ -49,9 +49,9 @@ func (s *Server) manage(a *ask, path string) {
 	}
 	switch {
 	case errors.Is(err, game.ErrNotFound):
-		err = fault{http.StatusNotFound, "NotFound", "there is none of that name"}
+		err = fault{http.StatusNotFound, "NotFound", "no such bucket or access key"}
 	case errors.Is(err, game.ErrNotEmpty):
-		err = fault{http.StatusConflict, "BucketNotEmpty", fmt.Sprintf("the bucket has objects, or had some in the last %v", grace)}
+		err = fault{http.StatusConflict, "BucketNotEmpty", fmt.Sprintf("the bucket is not empty; delete its objects and wait %v", grace)}
 	}
 	if what != "" {
 		s.forgetBook()
@@ -85,7 +85,7 @@ func (a *ask) decode(to any) error {
 
 func checkOwner(owner string) error {
 	if owner == "" || utf8.RuneCountInString(owner) > mostOwner || strings.ContainsFunc(owner, func(r rune) bool { return r < ' ' }) {
-		return invalid("an owner has a name of 1 to 64 characters")
+		return invalid("the owner name must have 1 to 64 characters and no control characters")
 	}
 	return nil
 }
@@ -102,9 +102,9 @@ func (s *Server) setBucket(a *ask, name string) (what string, err error) {
 	what = fmt.Sprintf("objects bucket set %s, of %s, quota %d, keep %v", name, in.Owner, in.Quota, in.Keep)
 	switch {
 	case !bucketName.MatchString(name) || name == strings.Trim(Prefix, "/"):
-		return what, invalid("a bucket's name has 3 to 63 characters of a to z, 0 to 9 and -, and is not objects")
+		return what, invalid("a bucket name must have 3 to 63 characters (a-z, 0-9 and inner hyphens) and must not be 'objects'")
 	case in.Quota < 0 || in.Keep < 0:
-		return what, invalid("quota and keep are not below zero")
+		return what, invalid("quota and keep must not be negative")
 	}
 	if err := checkOwner(in.Owner); err != nil {
 		return what, err
@@ -114,7 +114,7 @@ func (s *Server) setBucket(a *ask, name string) (what string, err error) {
 		return what, err
 	}
 	if len(all) >= mostBuckets {
-		return what, invalid(fmt.Sprintf("there are %d buckets, more than that cannot be", mostBuckets))
+		return what, invalid(fmt.Sprintf("the limit of %d buckets is reached; drop one first", mostBuckets))
 	}
 	return what, s.cfg.Names.SetBucket(a.r.Context(), game.Bucket{Name: name, Owner: in.Owner, Quota: in.Quota, Keep: in.Keep, Made: s.cfg.Now()})
 }
@@ -137,7 +137,7 @@ func (s *Server) makeKey(a *ask) (out any, what string, err error) {
 		return nil, what, err
 	}
 	if len(all) >= mostBuckets {
-		return nil, what, invalid(fmt.Sprintf("there are %d keys, more than that cannot be", mostBuckets))
+		return nil, what, invalid(fmt.Sprintf("the limit of %d access keys is reached; drop one first", mostBuckets))
 	}
 	return k, what, s.cfg.Names.AddBucketKey(a.r.Context(), k)
 }

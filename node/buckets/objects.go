@@ -1,11 +1,16 @@
 package buckets
 
 import (
+	"bytes"
 	"crypto/md5"
 	"encoding/base64"
 	"encoding/hex"
+	"encoding/xml"
 	"errors"
+	"fmt"
+	"io"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -29,9 +34,9 @@ func (a *ask) headers() (map[string]string, error) {
 		size += len(name) + len(value)
 	}
 	for _, name := range kept {
-		value := a.r.Header.Get(name)
-		if name == "Content-Encoding" { // how the request is sent, not what is sent
-			value = strings.TrimSuffix(strings.TrimPrefix(strings.TrimPrefix(value, "aws-chunked"), ","), ",aws-chunked")
+		value := strings.Join(a.r.Header.Values(name), ",")
+		if name == "Content-Encoding" && strings.Contains(value, "aws-chunked") { // how the request is sent, not what is sent
+			value = strings.Join(slices.DeleteFunc(list(a.r.Header, name), func(coding string) bool { return coding == "aws-chunked" }), ", ")
 		}
 		if value != "" {
 			add(name, value)
@@ -43,21 +48,9 @@ func (a *ask) headers() (map[string]string, error) {
 		}
 	}
 	if size > mostMeta {
-		return nil, fault{http.StatusBadRequest, "MetadataTooLarge", "what goes with an object has 4 KiB at most"}
+		return nil, fault{http.StatusBadRequest, "MetadataTooLarge", "the object's headers and metadata exceed 4 KiB"}
 	}
 	return all, nil
-}
-
-// refusesToDo finds headers that ask for more than this server does.
-func (a *ask) refusesToDo() error {
-	for name := range a.r.Header {
-		switch {
-		case name == "If-Match" || name == "If-None-Match", name == "X-Amz-Copy-Source", name == "X-Amz-Website-Redirect-Location",
-			strings.HasPrefix(name, "X-Amz-Server-Side-Encryption"), strings.HasPrefix(name, "X-Amz-Object-Lock"), strings.HasPrefix(name, "X-Amz-Tagging"), strings.HasPrefix(name, "X-Amz-Grant"):
-			return errNotHere
-		}
-	}
-	return nil
 }
 
 // ends is when an object goes that is put now; zero = never.
@@ -69,41 +62,58 @@ func (s *Server) ends(b game.Bucket, now time.Time) time.Time {
 }
 
 func (s *Server) put(a *ask) error {
-	if err := errors.Join(a.only(), a.refusesToDo()); err != nil {
-		return err
-	}
 	headers, err := a.headers()
 	if err != nil {
 		return err
 	}
-	now := s.cfg.Now()
-	o, p, err := s.receive(a, game.Object{Bucket: a.in.ID, Name: a.name, At: now, Ends: now.Add(stalled)}, game.Part{Number: 1, At: now})
+	body, size, err := a.body()
 	if err != nil {
 		return err
 	}
-	if o, err = s.publish(a, o, p, headers); err != nil {
+	o, err := s.store(a, body, size, headers)
+	if err != nil {
 		return err
 	}
 	a.w.Header().Set("ETag", `"`+o.Tag+`"`)
 	return nil
 }
 
+// store writes an object of one part under the request's key.
+func (s *Server) store(a *ask, body io.Reader, size int64, headers map[string]string) (game.Object, error) {
+	if _, err := s.checkWrite(a); err != nil { // fail before the upload; commit checks again
+		return game.Object{}, err
+	}
+	now := s.cfg.Now()
+	o, p, err := s.receiveFrom(a, body, size, game.Object{Bucket: a.in.ID, Name: a.name, At: now, Ends: now.Add(stalled)}, game.Part{Number: 1, At: now})
+	if err != nil {
+		return o, err
+	}
+	return s.publish(a, o, p, headers)
+}
+
 // publish gives an object of one part its name, or gives it up.
 func (s *Server) publish(a *ask, o game.Object, p game.Part, headers map[string]string) (game.Object, error) {
 	now := s.cfg.Now()
 	o.Size, o.Tag, o.Headers, o.At, o.Ends = p.Size, hex.EncodeToString(p.Sum), headers, now, s.ends(a.in, now)
-	if err := s.cfg.Names.Publish(a.r.Context(), o, []uint64{p.ID}, now.Add(grace)); err != nil {
+	if err := s.commit(a, o, []uint64{p.ID}); err != nil {
 		s.abandon(a, o)
 		return o, err
 	}
 	return o, nil
 }
 
-// checkSum compares a part with the MD5 that its request has, if any.
-func (a *ask) checkSum(p game.Part) error {
-	want := a.r.Header.Get("Content-Md5")
-	if want != "" && want != base64.StdEncoding.EncodeToString(p.Sum[:md5.Size]) {
-		return fault{http.StatusBadRequest, "BadDigest", "the body is not that of Content-MD5"}
+// checkSum compares the MD5 of a body with the request's Content-MD5, if any.
+func (a *ask) checkSum(sum []byte) error {
+	values := a.r.Header.Values("Content-Md5")
+	if len(values) == 0 {
+		return nil
+	}
+	want, err := base64.StdEncoding.DecodeString(values[0])
+	if err != nil || len(want) != md5.Size {
+		return fault{http.StatusBadRequest, "InvalidDigest", "Content-MD5 must be the base64 encoding of 16 bytes"}
+	}
+	if !bytes.Equal(want, sum) {
+		return fault{http.StatusBadRequest, "BadDigest", "the body does not match Content-MD5; send it again"}
 	}
 	return nil
 }
@@ -118,17 +128,30 @@ func (s *Server) find(a *ask) (game.Object, error) {
 
 // get answers GET and HEAD, with ranges and conditions, as net/http does for files.
 func (s *Server) get(a *ask) error {
-	if err := a.only("response-content-type", "response-content-disposition", "response-cache-control"); err != nil {
-		return err
-	}
 	o, err := s.find(a)
 	if err != nil {
 		return err
 	}
 	h := a.w.Header()
+	switch checkRead(a.r.Header, "", o) {
+	case http.StatusPreconditionFailed:
+		return errPrecondition
+	case http.StatusNotModified:
+		a.r.Header.Set("If-None-Match", "*") // ServeContent writes the 304
+	}
+	a.r.Header.Del("If-Match") // ServeContent would refuse an ETag without quotes
+	a.r.Header.Del("If-Unmodified-Since")
+	if !satisfiable(a.r, o) {
+		h.Set("Content-Range", fmt.Sprintf("bytes */%d", o.Size))
+		return fault{http.StatusRequestedRangeNotSatisfiable, "InvalidRange", fmt.Sprintf("the range is malformed or outside the object, which has %d bytes", o.Size)}
+	}
 	h.Set("Content-Type", "application/octet-stream")
+	h.Set("Content-Length", fmt.Sprint(o.Size)) // ServeContent omits it for an object with a Content-Encoding
 	for name, value := range o.Headers {
-		h.Set(name, value)
+		if strings.HasPrefix(name, meta) {
+			name = strings.ToLower(name) // SDKs pass the name to applications as it is sent
+		}
+		h[name] = []string{value}
 	}
 	for name, value := range a.query {
 		if header, found := strings.CutPrefix(name, "response-"); found {
@@ -153,30 +176,47 @@ func (s *Server) send(a *ask, o game.Object) error {
 	defer c.Close()
 	http.ServeContent(passage.Rest(a.w, a.r), a.r, "", o.At, c)
 	if c.failed != nil {
-		s.cfg.Logger.Warn("an object breaks off on its way out", "object", o.ID, "error", c.failed)
+		s.cfg.Logger.Warn("object download aborted: cannot read a piece", "object", o.ID, "error", c.failed)
 		panic(http.ErrAbortHandler) // else what was sent would look like all
 	}
 	return nil
 }
 
 func (s *Server) delete(a *ask) error {
-	if err := a.only(); err != nil {
-		return err
-	}
-	if err := s.remove(a, a.name); err != nil {
+	if err := s.remove(a, a.name, list(a.r.Header, "If-Match")); err != nil {
 		return err
 	}
 	a.w.WriteHeader(http.StatusNoContent)
 	return nil
 }
 
-func (s *Server) remove(a *ask, name string) error {
+// remove deletes an object if it has one of the ETags; nil = whichever it has. Deleting a missing object succeeds.
+func (s *Server) remove(a *ask, name string, tags []string) error {
 	o, err := s.cfg.Names.Object(a.r.Context(), a.in.ID, name)
-	if errors.Is(err, game.ErrNotFound) {
+	switch {
+	case errors.Is(err, game.ErrNotFound):
 		return nil
+	case err != nil:
+		return err
+	case tags == nil:
+		return s.cfg.Names.Remove(a.r.Context(), o, s.cfg.Now().Add(grace))
+	case !matches(tags, o):
+		return errPrecondition
+	case s.extended == nil:
+		return unsupported("a conditional delete on this store")
 	}
-	if err != nil {
+	return conflict(s.extended.RemoveCurrent(a.r.Context(), o.ID, s.cfg.Now().Add(grace)))
+}
+
+// tagging answers that an object has no tags, which holds for all. The AWS CLI asks before a multipart copy.
+func (s *Server) tagging(a *ask) error {
+	if _, err := s.find(a); err != nil {
 		return err
 	}
-	return s.cfg.Names.Remove(a.r.Context(), o, s.cfg.Now().Add(grace))
+	answer(a.w, http.StatusOK, struct {
+		XMLName xml.Name `xml:"Tagging"`
+		Space   string   `xml:"xmlns,attr"`
+		TagSet  struct{}
+	}{Space: space})
+	return nil
 }

@@ -1,6 +1,7 @@
 package buckets
 
 import (
+	"crypto/md5"
 	"errors"
 	"io"
 	"net/http"
@@ -48,14 +49,32 @@ func (s *Server) Serve(operator bool) http.Handler {
 			}
 			return
 		}
-		err := s.admit(a, operator)
-		if err == nil {
-			err = s.route(a)
+		var err error
+		if r.Method == http.MethodOptions {
+			err = s.preflight(a)
+		} else {
+			s.allowOrigin(a)
+			if err = s.admit(a, operator); err == nil {
+				err = s.route(a)
+			}
 		}
 		if err != nil {
 			s.refuse(w, r, err)
 		}
 	})
+}
+
+// splitPath returns the bucket and the object key that a request path names. Either may be empty.
+func splitPath(path string) (bucket, name string) {
+	if path+"/" == Prefix {
+		return "", ""
+	}
+	rest, found := strings.CutPrefix(path, Prefix)
+	if !found {
+		rest = strings.TrimPrefix(path, "/")
+	}
+	bucket, name, _ = strings.Cut(rest, "/")
+	return bucket, name
 }
 
 // admit finds out who asks, and for what. Nothing of the body is read.
@@ -66,16 +85,9 @@ func (s *Server) admit(a *ask, operator bool) (err error) {
 		}
 	}
 	if a.query, err = url.ParseQuery(a.r.URL.RawQuery); err != nil {
-		return invalid("the query cannot be read")
+		return invalid("the query string is malformed")
 	}
-	path, inFolder := strings.CutPrefix(a.r.URL.Path, Prefix)
-	if !inFolder {
-		path = strings.TrimPrefix(a.r.URL.Path, "/")
-		if path+"/" == Prefix[1:] {
-			path = ""
-		}
-	}
-	bucket, name, _ := strings.Cut(path, "/")
+	bucket, name := splitPath(a.r.URL.Path)
 	access := ""
 	if a.claim != nil {
 		access = a.claim.Access
@@ -94,7 +106,7 @@ func (s *Server) admit(a *ask, operator bool) (err error) {
 	case bucket == "":
 		return nil
 	case !isBucket && (a.r.Method == http.MethodPut && name == ""):
-		return fault{http.StatusForbidden, "AccessDenied", "operators make buckets: admin objects bucket set NAME"}
+		return fault{http.StatusForbidden, "AccessDenied", "S3 clients cannot create buckets; ask the operator to run: admin objects bucket set NAME --owner OWNER"}
 	case !isBucket:
 		return errNoBucket
 	case a.claim != nil && key.Owner != in.Owner:
@@ -108,82 +120,17 @@ func (s *Server) admit(a *ask, operator bool) (err error) {
 // checkName refuses what somebody on the way, or a folder that it is put into later, could take for another name.
 func checkName(name string) error {
 	if len(name) > mostName {
-		return fault{http.StatusBadRequest, "KeyTooLongError", "a name has 1024 bytes at most"}
+		return fault{http.StatusBadRequest, "KeyTooLongError", "the object key is longer than 1024 bytes"}
 	}
 	if !utf8.ValidString(name) || strings.ContainsFunc(name, func(r rune) bool { return r < ' ' || r == 0x7f || r == 0xfffe || r == 0xffff }) {
-		return invalid("a name is UTF-8, without control characters")
+		return invalid("the object key must be UTF-8 without control characters")
 	}
 	for part := range strings.SplitSeq(name, "/") {
 		if part == "." || part == ".." {
-			return invalid("no part of a name is . or ..")
+			return invalid("the object key must not contain a path segment . or ..")
 		}
 	}
 	return nil
-}
-
-// only reports whether the query has nothing but these names and those that mean nothing here. What is not understood must not be ignored.
-func (a *ask) only(names ...string) error {
-	for name := range a.query {
-		known := name == "x-id" || strings.HasPrefix(name, "X-Amz-") && a.claim != nil && a.claim.URL
-		for _, n := range names {
-			known = known || n == name
-		}
-		if !known {
-			return errNotHere
-		}
-	}
-	return nil
-}
-
-func (s *Server) route(a *ask) error {
-	q, verb := a.query, a.r.Method
-	switch {
-	case a.in.Name == "" && verb == http.MethodGet:
-		return s.listBuckets(a)
-	case a.in.Name == "":
-		return errNotHere
-	case a.name == "":
-		return s.routeBucket(a)
-	case q.Has("uploadId") && verb == http.MethodPut:
-		return s.putPart(a)
-	case q.Has("uploadId") && verb == http.MethodPost:
-		return s.complete(a)
-	case q.Has("uploadId") && verb == http.MethodDelete:
-		return s.abort(a)
-	case q.Has("uploadId") && verb == http.MethodGet:
-		return s.listParts(a)
-	case q.Has("uploads") && verb == http.MethodPost:
-		return s.begin(a)
-	}
-	switch verb {
-	case http.MethodGet, http.MethodHead:
-		return s.get(a)
-	case http.MethodPut:
-		return s.put(a)
-	case http.MethodDelete:
-		return s.delete(a)
-	}
-	return errNotHere
-}
-
-func (s *Server) routeBucket(a *ask) error {
-	q := a.query
-	switch verb := a.r.Method; {
-	case verb == http.MethodHead:
-		return a.only()
-	case verb == http.MethodGet && q.Has("location"):
-		answer(a.w, http.StatusOK, location{Space: space})
-		return nil
-	case verb == http.MethodGet && q.Has("uploads"):
-		return s.listUploads(a)
-	case verb == http.MethodGet:
-		return s.list(a)
-	case verb == http.MethodPost && q.Has("delete"):
-		return s.deleteMany(a)
-	case verb == http.MethodPut && len(q) == 0:
-		return fault{http.StatusConflict, "BucketAlreadyOwnedByYou", "operators make buckets, and this one is there"}
-	}
-	return errNotHere
 }
 
 // body is the content of a request, and how long it is.
@@ -192,7 +139,7 @@ func (a *ask) body() (io.Reader, int64, error) {
 		return a.claim.Body(a.r)
 	}
 	if a.r.ContentLength < 0 {
-		return nil, 0, fault{http.StatusLengthRequired, "MissingContentLength", "a body needs a length"}
+		return nil, 0, fault{http.StatusLengthRequired, "MissingContentLength", "the request needs a Content-Length header"}
 	}
 	return a.r.Body, a.r.ContentLength, nil
 }
@@ -210,5 +157,9 @@ func (a *ask) text() ([]byte, error) {
 	if err != nil && !errors.Is(err, sigv4.ErrContent) {
 		err = errXML
 	}
-	return text, err
+	if err != nil {
+		return nil, err
+	}
+	sum := md5.Sum(text)
+	return text, a.checkSum(sum[:])
 }

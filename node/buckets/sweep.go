@@ -33,7 +33,7 @@ func (s *Server) Run(ctx context.Context) error {
 			failures = 0
 		default:
 			if failures++; failures == 1 {
-				s.cfg.Logger.Warn("objects that are gone keep their room until the object store deletes them", "error", err)
+				s.cfg.Logger.Warn("cannot reclaim the space of deleted objects; retrying", "error", err)
 			}
 		}
 	}

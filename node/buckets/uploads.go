@@ -1,12 +1,16 @@
 package buckets
 
 import (
+	"cmp"
 	"crypto/md5"
 	"encoding/hex"
 	"encoding/xml"
 	"errors"
 	"fmt"
+	"io"
+	"math"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -19,9 +23,6 @@ const mostParts = 10_000
 
 // begin answers with the id by which parts are put, from any connection and for a week after each. So whoever was interrupted lists what is there, and puts the rest.
 func (s *Server) begin(a *ask) error {
-	if err := errors.Join(a.only("uploads"), a.refusesToDo()); err != nil {
-		return err
-	}
 	headers, err := a.headers()
 	if err != nil {
 		return err
@@ -55,49 +56,57 @@ func (s *Server) upload(a *ask) (game.Object, error) {
 }
 
 func (s *Server) putPart(a *ask) error {
-	if err := errors.Join(a.only("uploadId", "partNumber"), a.refusesToDo()); err != nil {
-		return err
-	}
-	number, err := strconv.Atoi(a.query.Get("partNumber"))
-	if err != nil || number < 1 || number > mostParts {
-		return invalid("parts have numbers from 1 to 10000")
-	}
-	o, err := s.upload(a)
+	body, size, err := a.body()
 	if err != nil {
 		return err
 	}
-	now := s.cfg.Now()
-	o.Ends = now.Add(unfinished)
-	o, p, err := s.receive(a, o, game.Part{Number: number, At: now})
+	p, err := s.storePart(a, body, size)
 	if err != nil {
-		return err
-	}
-	if err := s.cfg.Names.FinishPart(a.r.Context(), p, now.Add(grace)); err != nil {
-		if errors.Is(err, game.ErrNotFound) {
-			err = errNoUpload
-		}
 		return err
 	}
 	a.w.Header().Set("ETag", `"`+hex.EncodeToString(p.Sum)+`"`)
 	return nil
 }
 
+// storePart writes the part that the request names.
+func (s *Server) storePart(a *ask, body io.Reader, size int64) (p game.Part, err error) {
+	number, err := strconv.Atoi(a.query.Get("partNumber"))
+	if err != nil || number < 1 || number > mostParts {
+		return p, invalid("partNumber must be from 1 to 10000")
+	}
+	o, err := s.upload(a)
+	if err != nil {
+		return p, err
+	}
+	now := s.cfg.Now()
+	o.Ends = now.Add(unfinished)
+	if _, p, err = s.receiveFrom(a, body, size, o, game.Part{Number: number, At: now}); err != nil {
+		return p, err
+	}
+	if err = s.cfg.Names.FinishPart(a.r.Context(), p, now.Add(grace)); errors.Is(err, game.ErrNotFound) {
+		err = errNoUpload
+	}
+	return p, err
+}
+
 type wantedPart struct {
 	PartNumber int
 	ETag       string
+	Checksums  []struct {
+		XMLName xml.Name
+		Value   string `xml:",chardata"`
+	} `xml:",any"`
 }
 
 // complete makes one object of the parts. Who did not hear the answer may ask again.
 func (s *Server) complete(a *ask) error {
-	if err := errors.Join(a.only("uploadId"), a.refusesToDo()); err != nil {
-		return err
-	}
-	text, err := a.text()
-	if err != nil {
-		return err
-	}
+	whole := takeChecksums(a.r.Header) // they describe the object, not this request's body
 	var in struct{ Part []wantedPart }
-	if xml.Unmarshal(text, &in) != nil || len(in.Part) == 0 || len(in.Part) > mostParts {
+	if err := a.document(&in, "CompleteMultipartUpload", "Part*", "Part/PartNumber", "Part/ETag",
+		"Part/ChecksumCRC32", "Part/ChecksumCRC32C", "Part/ChecksumCRC64NVME", "Part/ChecksumSHA1", "Part/ChecksumSHA256"); err != nil {
+		return err
+	}
+	if len(in.Part) == 0 || len(in.Part) > mostParts {
 		return errXML
 	}
 	hash := md5.New()
@@ -112,7 +121,7 @@ func (s *Server) complete(a *ask) error {
 		hash.Write(sum)
 	}
 	tag := fmt.Sprintf("%x-%d", hash.Sum(nil), len(in.Part))
-	if err := s.join(a, in.Part, tag); err == errNoUpload {
+	if err := s.join(a, in.Part, tag, whole); err == errNoUpload {
 		if o, none := s.find(a); none != nil || o.Tag != tag {
 			return err
 		}
@@ -127,7 +136,7 @@ func (s *Server) complete(a *ask) error {
 	return nil
 }
 
-func (s *Server) join(a *ask, wanted []wantedPart, tag string) error {
+func (s *Server) join(a *ask, wanted []wantedPart, tag string, whole map[string]string) error {
 	o, err := s.upload(a)
 	if err != nil {
 		return err
@@ -153,9 +162,15 @@ func (s *Server) join(a *ask, wanted []wantedPart, tag string) error {
 	if o.Size > mostObject {
 		return errTooLarge
 	}
+	if size := a.r.Header.Get("X-Amz-Mp-Object-Size"); size != "" && size != strconv.FormatInt(o.Size, 10) {
+		return fault{http.StatusBadRequest, "InvalidRequest", fmt.Sprintf("the parts have %d bytes, which differs from x-amz-mp-object-size", o.Size)}
+	}
+	if err := s.verifyParts(a, wanted, there, whole); err != nil {
+		return err
+	}
 	now := s.cfg.Now()
 	o.Tag, o.At, o.Ends = tag, now, s.ends(a.in, now)
-	err = s.cfg.Names.Publish(a.r.Context(), o, ids, now.Add(grace))
+	err = s.commit(a, o, ids)
 	if errors.Is(err, game.ErrNotFound) {
 		return errNoUpload
 	}
@@ -163,9 +178,6 @@ func (s *Server) join(a *ask, wanted []wantedPart, tag string) error {
 }
 
 func (s *Server) abort(a *ask) error {
-	if err := a.only("uploadId"); err != nil {
-		return err
-	}
 	o, err := s.upload(a)
 	if err != nil {
 		return err
@@ -185,9 +197,6 @@ type listedPart struct {
 }
 
 func (s *Server) listParts(a *ask) error {
-	if err := a.only("uploadId", "max-parts", "part-number-marker", "encoding-type"); err != nil {
-		return err
-	}
 	most, err := a.limit("max-parts")
 	if err != nil {
 		return err
@@ -195,7 +204,7 @@ func (s *Server) listParts(a *ask) error {
 	after := 0
 	if text := a.query.Get("part-number-marker"); text != "" {
 		if after, err = strconv.Atoi(text); err != nil {
-			return invalid("part-number-marker is no number")
+			return invalid("part-number-marker must be a number")
 		}
 	}
 	o, err := s.upload(a)
@@ -236,22 +245,53 @@ type listedUpload struct {
 	Initiated     time.Time
 }
 
-// listUploads lists them in the order of their ids, so the id alone says where to go on.
-func (s *Server) listUploads(a *ask) error {
-	if err := a.only("uploads", "prefix", "delimiter", "encoding-type", "max-uploads", "key-marker", "upload-id-marker"); err != nil {
-		return err
+// uploadsAfter returns the first most+1 uploads and common prefixes after a marker, ordered by key and upload ID.
+// A common prefix has Upload 0. The database orders uploads by ID, so all with the request's prefix are read.
+func (s *Server) uploadsAfter(a *ask, marker game.Object, most int) (all []game.Object, _ error) {
+	order := func(a, b game.Object) int {
+		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Upload, b.Upload))
 	}
+	for after := uint64(0); ; {
+		found, err := s.cfg.Names.OpenedUploads(a.r.Context(), a.in.ID, a.query.Get("prefix"), after, page)
+		if err != nil {
+			return nil, err
+		}
+		for _, o := range found {
+			after = o.Upload
+			if folder, ok := a.commonPrefix(o.Name); ok {
+				o = game.Object{Name: folder}
+			}
+			if order(o, marker) > 0 {
+				all = append(all, o)
+			}
+		}
+		slices.SortFunc(all, order)
+		all = slices.CompactFunc(all, func(a, b game.Object) bool { return order(a, b) == 0 })
+		if all = all[:min(len(all), most+1)]; len(found) < page {
+			return all, nil
+		}
+	}
+}
+
+func (s *Server) listUploads(a *ask) error {
 	most, err := a.limit("max-uploads")
 	if err != nil {
 		return err
 	}
-	after := uint64(0)
+	marker := game.Object{Name: a.query.Get("key-marker"), Upload: math.MaxUint64}
 	if text := a.query.Get("upload-id-marker"); text != "" {
-		if after, err = strconv.ParseUint(text, 16, 63); err != nil {
-			return invalid("upload-id-marker is none")
+		if marker.Upload, err = strconv.ParseUint(text, 16, 63); err != nil {
+			return invalid("upload-id-marker is not an upload ID")
+		}
+		if marker.Name == "" {
+			if marker, err = s.cfg.Names.OpenedUpload(a.r.Context(), a.in.ID, marker.Upload); errors.Is(err, game.ErrNotFound) {
+				return invalid("upload-id-marker names an upload that has ended; send key-marker too")
+			} else if err != nil {
+				return err
+			}
 		}
 	}
-	all, err := s.cfg.Names.OpenedUploads(a.r.Context(), a.in.ID, a.query.Get("prefix"), after, most+1)
+	all, err := s.uploadsAfter(a, marker, most)
 	if err != nil {
 		return err
 	}
@@ -263,13 +303,20 @@ func (s *Server) listUploads(a *ask) error {
 		NextKeyMarker, NextUploadIdMarker string
 		MaxUploads                        int
 		IsTruncated                       bool
+		Delimiter                         string `xml:",omitempty"`
 		Upload                            []listedUpload
+		CommonPrefixes                    []listedPrefix
 	}{
 		Space: space, Bucket: a.in.Name, Prefix: a.shown(a.query.Get("prefix")), EncodingType: a.query.Get("encoding-type"),
 		KeyMarker: a.shown(a.query.Get("key-marker")), UploadIdMarker: a.query.Get("upload-id-marker"), MaxUploads: most, IsTruncated: len(all) > most,
+		Delimiter: a.shown(a.query.Get("delimiter")),
 	}
 	for _, o := range all[:min(len(all), most)] {
-		out.Upload = append(out.Upload, listedUpload{a.shown(o.Name), uploadID(o), o.At})
+		if o.Upload == 0 {
+			out.CommonPrefixes = append(out.CommonPrefixes, listedPrefix{a.shown(o.Name)})
+		} else {
+			out.Upload = append(out.Upload, listedUpload{a.shown(o.Name), uploadID(o), o.At})
+		}
 		out.NextKeyMarker, out.NextUploadIdMarker = a.shown(o.Name), uploadID(o)
 	}
 	answer(a.w, http.StatusOK, out)

@@ -4,12 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"net/url"
 	"path/filepath"
 	"strings"
 
-	"github.com/dustin/go-humanize"
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/objects"
@@ -21,6 +19,7 @@ import (
 	"teahouse/pkg/keyfile"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/value"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -50,28 +49,36 @@ func (n *node) openObjects(cluster, address string) (blobstore.Store, error) {
 		return s3.Open(c.Archive, cluster)
 	case kind == "folder" && rest != "":
 		if !loopback(address) {
-			return nil, errors.New("host: ARCHIVE_NOT_SHARED: a folder serves one machine, but this node advertises an address beyond it; use --archive ring: or s3://…")
+			return nil, errors.New("host: ARCHIVE_NOT_SHARED: a folder: archive works on one machine only, but this node advertises a non-loopback address; use --archive ring: or s3://…")
 		}
 		if err := keyfile.Folder(rest); err != nil {
 			return nil, fmt.Errorf("host: --archive: %w", err)
 		}
 		return folder.Open(folder.Config{Dir: filepath.Join(rest, cluster), MinFree: uint64(c.MinFree)})
 	}
-	return nil, fmt.Errorf("host: --archive %q: want ring:, folder:DIR, s3://BUCKET or %s", c.Archive, inDatabase)
+	return nil, fmt.Errorf("host: --archive %q: use ring:, folder:DIR, s3://BUCKET or %s", c.Archive, inDatabase)
 }
 
 // parseRing reads ring:?quota=50GB.
 func parseRing(address string) (quota int64, err error) {
 	u, err := url.Parse(address)
 	if err != nil || u.Opaque+u.Host+u.Path != "" {
-		return 0, fmt.Errorf("host: --archive %q: want %s, with ?quota=50GB behind it or nothing", address, inRing)
+		return 0, fmt.Errorf("host: --archive %q: use %s, optionally followed by ?quota=50GB", address, inRing)
 	}
-	for key, values := range u.Query() {
-		size, err := humanize.ParseBytes(values[0])
-		if key != "quota" || err != nil || size == 0 || size > math.MaxInt64 {
-			return 0, fmt.Errorf("host: --archive: %s=%s: want quota=50GB or the like", key, values[0])
+	query, err := url.ParseQuery(u.RawQuery)
+	if err != nil {
+		return 0, fmt.Errorf("host: --archive %q: %w", address, err)
+	}
+	for key, values := range query {
+		if key != "quota" || len(values) > 1 {
+			return 0, fmt.Errorf("host: --archive: unknown or repeated parameter %q: use quota=50GB, once", key)
 		}
-		quota = int64(size)
+		if quota, err = value.Size(values[0]); err != nil {
+			return 0, fmt.Errorf("host: --archive: quota: %w", err)
+		}
+		if quota == 0 {
+			return 0, errors.New("host: --archive: quota must be above 0; omit it for no quota")
+		}
 	}
 	return quota, nil
 }
@@ -145,7 +152,7 @@ func (n *node) makePacks(store blobstore.Store) (err error) {
 // packed reads an archive that has left the database.
 func (n *node) packed(ctx context.Context, p game.Pack, at game.InPack) ([]byte, error) {
 	if n.packs == nil {
-		return nil, fmt.Errorf("it is in an object of %s; this node has no --archive", p.Place)
+		return nil, fmt.Errorf("the record is in the archive store %s, but this node has no --archive", p.Place)
 	}
 	return n.packs.Read(ctx, p, at)
 }

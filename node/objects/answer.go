@@ -48,7 +48,7 @@ func (s *Store) Answer(ctx context.Context, m *linkpb.Object) *linkpb.ObjectRepl
 
 func (s *Store) answer(ctx context.Context, m *linkpb.Object) (*linkpb.ObjectReply, error) {
 	if s.cfg.Disk == nil || len(m.Id) != len(blobstore.ID{}) {
-		return nil, errors.New("no such object can be here")
+		return nil, errors.New("invalid object ID, or this node stores no objects")
 	}
 	id := blobstore.ID(m.Id)
 	switch m.Verb {
@@ -70,7 +70,7 @@ func (s *Store) answer(ctx context.Context, m *linkpb.Object) (*linkpb.ObjectRep
 	case linkpb.Object_LIST:
 		return s.list(ctx, id, int(min(m.Limit, maxList)))
 	}
-	return nil, errors.New("this node does not know what is asked")
+	return nil, errors.New("unknown object request; the node may run an older release")
 }
 
 // show returns a part of an object. One that turns out to be damaged is shown to nobody, and repaired.
@@ -103,7 +103,7 @@ func (s *Store) found(id blobstore.ID) {
 	s.keeping.Unlock()
 	if !known {
 		s.note(func(st *Stats) { st.Damaged++ })
-		s.cfg.Logger.Error("the disk has damaged an object: the others' copies are used, and repair it", "object", id)
+		s.cfg.Logger.Error("object corrupted on disk; repairing it from other replicas", "object", id)
 		s.wake()
 	}
 }
@@ -129,7 +129,7 @@ func (s *Store) mended(ctx context.Context, id blobstore.ID, size int64, content
 func (s *Store) take(ctx context.Context, id blobstore.ID, m *linkpb.Object) error {
 	end := m.Offset + uint64(len(m.Data))
 	if len(m.Data) > chunk || end > m.Size || end < m.Size && len(m.Data) == 0 {
-		return errors.New("parts do not look like this")
+		return errors.New("malformed object chunk")
 	}
 	if uint64(len(m.Data)) == m.Size {
 		return s.mended(ctx, id, int64(m.Size), bytes.NewReader(m.Data))
@@ -159,19 +159,19 @@ func (s *Store) part(id blobstore.ID, m *linkpb.Object) (*upload, error) {
 	u := s.uploads[m.Upload]
 	if m.Offset != 0 || u != nil {
 		if u == nil || u.next != m.Offset {
-			return nil, fmt.Errorf("the part from byte %d on comes too late, or too early", m.Offset)
+			return nil, fmt.Errorf("the chunk at offset %d is out of order", m.Offset)
 		}
 		u.next += uint64(len(m.Data))
 		return u, nil
 	}
 	if len(s.uploads) == maxUploads {
-		return nil, errors.New("too many objects are coming in")
+		return nil, errors.New("too many object transfers in progress")
 	}
 	from, to := io.Pipe()
 	u = &upload{next: uint64(len(m.Data)), to: to, done: make(chan error, 1)}
 	u.idle = time.AfterFunc(idle, func() {
 		s.forget(m.Upload)
-		to.CloseWithError(errors.New("the rest does not come"))
+		to.CloseWithError(errors.New("timed out waiting for the next chunk"))
 	})
 	s.uploads[m.Upload] = u
 	go func() { // ends with the last part, or with idle

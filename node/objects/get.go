@@ -44,7 +44,7 @@ func (s *Store) first(ctx context.Context, from []string, m *linkpb.Object) (*li
 	if len(why) == 0 {
 		return nil, "", blobstore.ErrNotFound
 	}
-	return nil, "", fmt.Errorf("objects: no node can show object %x: %w", m.Id, errors.Join(why...))
+	return nil, "", fmt.Errorf("objects: no node can serve object %x: %w", m.Id, errors.Join(why...))
 }
 
 // Head implements blobstore.Store.
@@ -110,7 +110,7 @@ func (r *own) Close() error { return r.r.Close() }
 
 func (s *Store) get(ctx context.Context, from []string, id blobstore.ID, offset, length int64) (io.ReadCloser, error) {
 	if offset < 0 {
-		return nil, fmt.Errorf("objects: object %s from byte %d on", id, offset)
+		return nil, fmt.Errorf("objects: object %s: invalid offset %d", id, offset)
 	}
 	r := &parts{s: s, ctx: ctx, from: from, id: id, at: offset, end: math.MaxInt64}
 	if length >= 0 && length < math.MaxInt64-offset {
@@ -149,7 +149,7 @@ func (r *parts) next() error {
 	r.left = reply.Data
 	r.at += int64(len(reply.Data))
 	if len(reply.Data) == 0 && r.at < r.end {
-		return fmt.Errorf("objects: %s sends nothing of object %s", node, r.id)
+		return fmt.Errorf("objects: %s returned no data for object %s", node, r.id)
 	}
 	return nil
 }

@@ -83,10 +83,10 @@ var _ blobstore.Store = (*Store)(nil)
 // New checks cfg.
 func New(cfg Config) (*Store, error) {
 	if cfg.Ask == nil || cfg.Disk != nil && cfg.Self == "" {
-		return nil, errors.New("objects: ask and the own name are required")
+		return nil, errors.New("objects: Ask and the node's name are required")
 	}
 	if cfg.Rate < 0 || cfg.Every < 0 || cfg.ScrubEvery < 0 {
-		return nil, errors.New("objects: a rate or time is below zero")
+		return nil, errors.New("objects: rates and durations must not be negative")
 	}
 	if cfg.Rate == 0 {
 		cfg.Rate = 8 << 20
@@ -113,7 +113,7 @@ func (s *Store) SetMembers(m *linkpb.Members) {
 	}
 	l, err := newLayout(m)
 	if err != nil {
-		s.cfg.Logger.Error("objects stay where they are", "error", err)
+		s.cfg.Logger.Error("cannot update the object layout; objects are not moved", "error", err)
 		return
 	}
 	s.keeping.Lock()

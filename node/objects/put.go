@@ -47,7 +47,7 @@ func (s *Store) Put(ctx context.Context, id blobstore.ID, size int64, content io
 			why = append(why, refused...)
 		}
 		if len(takers) < l.enough() {
-			return fmt.Errorf("objects: %d of %d nodes have taken object %s, want %d: %w", len(takers), len(l.members), id, l.enough(), errors.Join(why...))
+			return fmt.Errorf("objects: only %d of %d nodes stored object %s, need %d: %w", len(takers), len(l.members), id, l.enough(), errors.Join(why...))
 		}
 		if offset += int64(len(part)); offset == size {
 			if len(why) > 0 {
@@ -86,7 +86,7 @@ func (s *Store) Delete(ctx context.Context, id blobstore.ID) error {
 		return err
 	}
 	if _, refused := s.send(ctx, l.members, &linkpb.Object{Verb: linkpb.Object_DELETE, Id: id[:]}); len(refused) > 0 {
-		return fmt.Errorf("objects: an object is deleted once all nodes say so: %w", errors.Join(refused...))
+		return fmt.Errorf("objects: deletion needs every node to confirm: %w", errors.Join(refused...))
 	}
 	return nil
 }
@@ -128,7 +128,7 @@ func (s *Store) List(ctx context.Context, after blobstore.ID, limit int) ([]blob
 		}
 	}
 	if away >= l.enough() {
-		return nil, fmt.Errorf("objects: %d of %d nodes do not say what they have: %w", away, len(l.members), errors.Join(errs...))
+		return nil, fmt.Errorf("objects: %d of %d nodes did not list their objects: %w", away, len(l.members), errors.Join(errs...))
 	}
 	list := make([]blobstore.Info, 0, len(found))
 	for _, o := range found {

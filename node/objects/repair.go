@@ -178,7 +178,7 @@ func (s *Store) drop(ctx context.Context, l *layout, id blobstore.ID) error {
 	s.keeping.Lock()
 	defer s.keeping.Unlock()
 	if s.layout != l {
-		return errors.New("there is another member list")
+		return errors.New("the member list changed")
 	}
 	if err := s.cfg.Disk.Delete(ctx, id); err != nil {
 		return err
@@ -213,7 +213,7 @@ func (s *Store) runScrubs(ctx context.Context) error {
 		case <-timer.C:
 		}
 		if err := s.scrub(ctx); err != nil && ctx.Err() == nil {
-			s.cfg.Logger.Warn("objects are not scrubbed", "error", err)
+			s.cfg.Logger.Warn("cannot scrub objects", "error", err)
 		}
 	}
 }

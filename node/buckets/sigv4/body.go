@@ -43,11 +43,11 @@ func (c *Claim) Body(r *http.Request) (io.Reader, int64, error) {
 	if streamed { // clients send this of an empty one without a length
 		var err error
 		if size, err = strconv.ParseInt(r.Header.Get("X-Amz-Decoded-Content-Length"), 10, 64); err != nil || r.ContentLength >= 0 && size > r.ContentLength {
-			return nil, 0, fmt.Errorf("%w: x-amz-decoded-content-length is missing, or above the length", ErrMalformed)
+			return nil, 0, fmt.Errorf("%w: x-amz-decoded-content-length is missing or exceeds Content-Length", ErrMalformed)
 		}
 	}
 	if size < 0 {
-		return nil, 0, fmt.Errorf("%w: a body needs a length", ErrMalformed)
+		return nil, 0, fmt.Errorf("%w: Content-Length is missing", ErrMalformed)
 	}
 	b := &body{left: size, sums: make(map[string]hash.Hash)}
 	for name, values := range r.Header {
@@ -65,7 +65,7 @@ func (c *Claim) Body(r *http.Request) (io.Reader, int64, error) {
 		case unsignedTrailer:
 			s.trailed = true
 		default:
-			return nil, 0, fmt.Errorf("%w: bodies are not sent as %.60q here", ErrMalformed, c.content)
+			return nil, 0, fmt.Errorf("%w: the payload encoding %.60q is not supported", ErrMalformed, c.content)
 		}
 		for _, name := range r.Header.Values("X-Amz-Trailer") {
 			b.add(strings.ToLower(strings.TrimSpace(name)))
@@ -76,7 +76,7 @@ func (c *Claim) Body(r *http.Request) (io.Reader, int64, error) {
 	b.r = r.Body
 	if c.content != unsigned {
 		if want, err := hex.DecodeString(c.content); err != nil || len(want) != sha256.Size {
-			return nil, 0, fmt.Errorf("%w: x-amz-content-sha256 is missing, or no SHA-256", ErrMalformed)
+			return nil, 0, fmt.Errorf("%w: x-amz-content-sha256 is missing or not a SHA-256 digest", ErrMalformed)
 		}
 		b.whole = sha256.New()
 		b.wholeWant = c.content
@@ -97,23 +97,28 @@ type body struct {
 
 // add has a checksum computed, if it is known.
 func (b *body) add(name string) bool {
-	var h hash.Hash
-	switch strings.TrimPrefix(name, checksum) {
-	case "crc32":
-		h = crc32.NewIEEE()
-	case "crc32c":
-		h = crc32.New(crc32.MakeTable(crc32.Castagnoli))
-	case "crc64nvme":
-		h = crc64nvme.New()
-	case "sha1":
-		h = sha1.New()
-	case "sha256":
-		h = sha256.New()
-	default:
-		return false
+	h := NewChecksum(strings.TrimPrefix(name, checksum))
+	if h != nil {
+		b.sums[name] = h
 	}
-	b.sums[name] = h
-	return true
+	return h != nil
+}
+
+// NewChecksum returns the hash for an S3 checksum algorithm such as CRC32C, or nil if the algorithm is not supported.
+func NewChecksum(algorithm string) hash.Hash {
+	switch strings.ToLower(algorithm) {
+	case "crc32":
+		return crc32.NewIEEE()
+	case "crc32c":
+		return crc32.New(crc32.MakeTable(crc32.Castagnoli))
+	case "crc64nvme":
+		return crc64nvme.New()
+	case "sha1":
+		return sha1.New()
+	case "sha256":
+		return sha256.New()
+	}
+	return nil
 }
 
 func (b *body) Read(p []byte) (n int, err error) {
@@ -145,16 +150,16 @@ func (b *body) Read(p []byte) (n int, err error) {
 func (b *body) finish() error {
 	if n, err := b.r.Read(make([]byte, 1)); n > 0 || err != io.EOF {
 		if n > 0 || err == nil {
-			err = fmt.Errorf("%w: it is longer than announced", ErrContent)
+			err = fmt.Errorf("%w: it is longer than declared", ErrContent)
 		}
 		return err
 	}
 	if b.whole != nil && !hmac.Equal([]byte(hex.EncodeToString(b.whole.Sum(nil))), []byte(b.wholeWant)) {
-		return fmt.Errorf("%w: its SHA-256 is another one", ErrContent)
+		return fmt.Errorf("%w: x-amz-content-sha256 differs", ErrContent)
 	}
 	for _, want := range b.want {
 		if h := b.sums[want[0]]; h != nil && base64.StdEncoding.EncodeToString(h.Sum(nil)) != want[1] {
-			return fmt.Errorf("%w: %s is another one", ErrContent, want[0])
+			return fmt.Errorf("%w: %s differs", ErrContent, want[0])
 		}
 	}
 	return io.EOF
@@ -201,7 +206,7 @@ func (s *stream) next() error {
 		if line, err := s.line(); err != nil {
 			return err
 		} else if line != "" {
-			return fmt.Errorf("%w: a chunk is longer than it says", ErrContent)
+			return fmt.Errorf("%w: a chunk is longer than declared", ErrContent)
 		}
 		if err := s.check("AWS4-HMAC-SHA256-PAYLOAD", emptySum+"\n"); err != nil {
 			return err
@@ -217,7 +222,7 @@ func (s *stream) next() error {
 	size, signature, found := strings.Cut(line, ";chunk-signature=")
 	s.rest, err = strconv.ParseInt(size, 16, 64)
 	if err != nil || s.rest < 0 || found != s.signed || s.rest > s.left {
-		return fmt.Errorf("%w: a chunk does not begin as one, or is longer than the rest", ErrContent)
+		return fmt.Errorf("%w: a chunk header is malformed or exceeds the declared length", ErrContent)
 	}
 	s.begun, s.now = true, signature
 	if s.rest > 0 {
@@ -274,7 +279,7 @@ func (s *stream) trailers() error {
 			s.want = append(s.want, [2]string{strings.ToLower(name), strings.TrimSpace(value)})
 		}
 	}
-	return fmt.Errorf("%w: too much follows it", ErrContent)
+	return fmt.Errorf("%w: too many trailers", ErrContent)
 }
 
 // line reads one that ends with a line feed, perhaps behind a carriage return.
@@ -293,5 +298,5 @@ func (s *stream) line() (string, error) {
 		}
 		text = append(text, b)
 	}
-	return "", fmt.Errorf("%w: a line of it is too long", ErrContent)
+	return "", fmt.Errorf("%w: a chunk header or trailer is too long", ErrContent)
 }

@@ -26,16 +26,18 @@ import (
 var (
 	// ErrUnsigned means that the request says nobody's.
 	ErrUnsigned = errors.New("the request is not signed")
+	// ErrVersion means that the request is signed with Signature Version 2 or 4A. It is also an ErrUnsigned.
+	ErrVersion = fmt.Errorf("%w with Signature Version 4; configure the client for SigV4 (AWS4-HMAC-SHA256)", ErrUnsigned)
 	// ErrMalformed means that the signature cannot be read, or leaves out what it must cover.
-	ErrMalformed = errors.New("the signature is not as Signature Version 4 has it")
+	ErrMalformed = errors.New("malformed Signature Version 4 signature")
 	// ErrSkewed means that the request was signed too long ago, or will be.
-	ErrSkewed = errors.New("the time of the signature differs too much from the server's")
+	ErrSkewed = errors.New("the request time differs from the server's by more than 15 minutes; check the client's clock")
 	// ErrExpired means that a signed URL has ended.
 	ErrExpired = errors.New("the signed URL has expired")
 	// ErrWrong means that the signature is not that of the secret.
-	ErrWrong = errors.New("there is no such access key, or the signature is not made with its secret")
+	ErrWrong = errors.New("the access key is unknown or the signature does not match; check the access key and the secret")
 	// ErrContent means that the body is not what was signed.
-	ErrContent = errors.New("the body is not what was signed")
+	ErrContent = errors.New("the body does not match its signature or checksum")
 )
 
 const (
@@ -71,11 +73,11 @@ func Signed(r *http.Request) bool {
 func Read(r *http.Request, now time.Time) (*Claim, error) {
 	query, err := url.ParseQuery(r.URL.RawQuery)
 	if err != nil {
-		return nil, fmt.Errorf("%w: the query cannot be read", ErrMalformed)
+		return nil, fmt.Errorf("%w: the query string is malformed", ErrMalformed)
 	}
 	for name, values := range query {
 		if len(values) > 1 {
-			return nil, fmt.Errorf("%w: %.40q stands twice in the query", ErrMalformed, name)
+			return nil, fmt.Errorf("%w: %.40q appears twice in the query", ErrMalformed, name)
 		}
 	}
 	header := r.Header.Values("Authorization")
@@ -83,7 +85,7 @@ func Read(r *http.Request, now time.Time) (*Claim, error) {
 	c := &Claim{URL: query.Has("X-Amz-Signature")}
 	switch {
 	case c.URL && len(header) > 0 || len(header) > 1:
-		return nil, fmt.Errorf("%w: it is signed twice", ErrMalformed)
+		return nil, fmt.Errorf("%w: the request has more than one signature", ErrMalformed)
 	case c.URL:
 		if query.Get("X-Amz-Algorithm") != algorithm {
 			return nil, ErrMalformed
@@ -91,6 +93,8 @@ func Read(r *http.Request, now time.Time) (*Claim, error) {
 		credential, names, signature = query.Get("X-Amz-Credential"), query.Get("X-Amz-SignedHeaders"), query.Get("X-Amz-Signature")
 		c.at, c.content = query.Get("X-Amz-Date"), unsigned
 		query.Del("X-Amz-Signature")
+	case len(header) == 0 && query.Has("AWSAccessKeyId"), len(header) == 1 && (strings.HasPrefix(header[0], "AWS ") || strings.HasPrefix(header[0], "AWS4-ECDSA-")):
+		return nil, ErrVersion
 	case len(header) == 0:
 		return nil, ErrUnsigned
 	default:
@@ -135,7 +139,7 @@ func (c *Claim) readScope(credential string) error {
 	access, scope, _ := strings.Cut(credential, "/")
 	parts := strings.Split(scope, "/")
 	if access == "" || len(access) > 128 || len(parts) != 4 || len(scope) > 128 || parts[2] != "s3" || parts[3] != "aws4_request" || !strings.HasPrefix(c.at, parts[0]+"T") {
-		return fmt.Errorf("%w: the credential is not KEY/DATE/REGION/s3/aws4_request, of the request's date", ErrMalformed)
+		return fmt.Errorf("%w: the credential must be KEY/DATE/REGION/s3/aws4_request with the request's date", ErrMalformed)
 	}
 	c.Access, c.scope = access, scope
 	return nil
@@ -144,13 +148,13 @@ func (c *Claim) readScope(credential string) error {
 func (c *Claim) inTime(query url.Values, now time.Time) error {
 	at, err := time.Parse(stamp, c.at)
 	if err != nil {
-		return fmt.Errorf("%w: the time is missing", ErrMalformed)
+		return fmt.Errorf("%w: X-Amz-Date is missing or malformed", ErrMalformed)
 	}
 	lasts := Skew
 	if c.URL {
 		seconds, err := strconv.Atoi(query.Get("X-Amz-Expires"))
 		if err != nil || seconds < 1 || seconds > int(Longest/time.Second) {
-			return fmt.Errorf("%w: a URL is signed for one second to seven days", ErrMalformed)
+			return fmt.Errorf("%w: X-Amz-Expires must be from 1 second to 7 days", ErrMalformed)
 		}
 		lasts = time.Duration(seconds) * time.Second
 	}
@@ -169,11 +173,11 @@ func (c *Claim) inTime(query url.Values, now time.Time) error {
 func canonicalHeaders(r *http.Request, names string, inURL bool) (string, error) {
 	all := strings.Split(names, ";")
 	if len(all) > mostNames || !slices.IsSorted(all) || !slices.Contains(all, "host") {
-		return "", fmt.Errorf("%w: the signed headers are not in order, or lack the host", ErrMalformed)
+		return "", fmt.Errorf("%w: SignedHeaders must be sorted and include host", ErrMalformed)
 	}
 	for name := range r.Header {
 		if name = strings.ToLower(name); strings.HasPrefix(name, "x-amz-") && !slices.Contains(all, name) && !(inURL && name == "x-amz-content-sha256") {
-			return "", fmt.Errorf("%w: the header %.60q is not covered", ErrMalformed, name)
+			return "", fmt.Errorf("%w: the header %.60q is not signed", ErrMalformed, name)
 		}
 	}
 	var text strings.Builder
