@@ -74,7 +74,11 @@ func (s *Store) Register(ctx context.Context, a game.Account) error {
 		if inserted.Error != nil {
 			return inserted.Error
 		}
-		if inserted.RowsAffected == 0 {
+		var erased int64 // the insert has waited for a deletion in progress
+		if err := tx.Model(&erasure{}).Where("player = ?", row.Player).Count(&erased).Error; err != nil {
+			return err
+		}
+		if inserted.RowsAffected == 0 || erased > 0 {
 			return game.ErrHasAccount
 		}
 		return errors.Join(s.takeKeys(tx, a, row.CreatedMs), call(tx, row.Player, row.Name))
@@ -126,6 +130,18 @@ func (s *Store) Named(ctx context.Context, key string) (game.Account, error) {
 			Where("names.name_key = ?", key).Take(&a).Error
 	})
 	return a.value(), accountError("look up", 0, notFound(err))
+}
+
+// NameHeld reports whether an account holds one of the name keys, for its current name or for a recent one.
+func (s *Store) NameHeld(ctx context.Context, keys []string, now time.Time) (bool, error) {
+	var held int64
+	err := s.read(ctx, func(db *gorm.DB) error {
+		return db.Model(&name{}).Where("name_key IN ? AND until_ms > ?", keys, now.UnixMilli()).Count(&held).Error
+	})
+	if err != nil {
+		return false, fmt.Errorf("gormstore: look up a name: %w", err)
+	}
+	return held > 0, nil
 }
 
 // Account implements game.Accounts.

@@ -2,8 +2,10 @@ package gormstore
 
 import (
 	"math"
+	"slices"
 
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 
 	"teahouse/pkg/game"
 )
@@ -11,7 +13,8 @@ import (
 // eraseAtOnce is how many hands, and how many lines, lose a name together with its account. All of them could take longer than a transaction may.
 const eraseAtOnce = 1000
 
-// erasure is a deleted account whose name may still stand in hands and lines, up to these keys.
+// erasure is a deleted account whose name may still stand in hands and lines, up to these keys. When both are
+// math.MinInt64 it is finished, and stays as a tombstone against late writes.
 type erasure struct {
 	Player       int64  `gorm:"primaryKey;autoIncrement:false"`
 	Name         string // that takes its place
@@ -19,7 +22,54 @@ type erasure struct {
 	SayKey       int64
 }
 
-// erase begins to take a player's name away. Retention goes through all of it again, and so finds a hand that was still being played.
+// unfinished selects the erasures that have names left to replace.
+func unfinished(db *gorm.DB) *gorm.DB {
+	return db.Model(&erasure{}).Where("(settlement_id > ? OR say_key > ?)", int64(math.MinInt64), int64(math.MinInt64))
+}
+
+// identities says what has become of the accounts of some players. Guests are in neither map.
+type identities struct {
+	current map[int64]string // the names of accounts that exist
+	deleted map[int64]string // the placeholder names of deleted ones
+}
+
+// identify must come before any write that stores a player's name or a row that Delete removes. It takes a shared lock on
+// the accounts, so a concurrent deletion either is seen here or waits and then sees the write.
+func (s *Store) identify(tx *gorm.DB, players ...game.PlayerID) (identities, error) {
+	who := identities{make(map[int64]string), make(map[int64]string)}
+	ids := slices.DeleteFunc(signed(players), func(id int64) bool { return id == 0 })
+	if len(ids) == 0 {
+		return who, nil
+	}
+	query := tx.Select("player, name").Where("player IN ?", ids).Order("player")
+	if s.dialect.rowLocks {
+		query = query.Clauses(clause.Locking{Strength: clause.LockingStrengthShare})
+	}
+	var accounts []account
+	if err := query.Find(&accounts).Error; err != nil {
+		return who, err
+	}
+	for _, a := range accounts {
+		who.current[a.Player] = a.Name
+	}
+	if ids = slices.DeleteFunc(ids, func(id int64) bool { return who.current[id] != "" }); len(ids) == 0 {
+		return who, nil
+	}
+	var erasures []erasure
+	err := tx.Where("player IN ?", ids).Find(&erasures).Error
+	for _, e := range erasures {
+		who.deleted[e.Player] = e.Name
+	}
+	return who, err
+}
+
+// anyDeleted is identify for a write that has no purpose once one of its players is deleted.
+func (s *Store) anyDeleted(tx *gorm.DB, players ...game.PlayerID) (bool, error) {
+	who, err := s.identify(tx, players...)
+	return len(who.deleted) > 0, err
+}
+
+// erase begins to take a player's name away. Retention goes through all of it again, and finishes it.
 func erase(tx *gorm.DB, player int64, anonymous string) error {
 	e := erasure{player, anonymous, math.MaxInt64, math.MaxInt64}
 	if err := upsert(tx, []erasure{e}); err != nil {
@@ -56,11 +106,14 @@ func (e *erasure) step(tx *gorm.DB, limit int) (more bool, err error) {
 func expireErasures(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	if e.DryRun {
 		ids, out, err := page(db, &erasure{}, e)
-		out.Gone = int64(len(ids))
+		if err != nil || len(ids) == 0 {
+			return out, err
+		}
+		err = unfinished(db).Where("player IN ?", ids).Count(&out.Gone).Error
 		return out, err
 	}
 	var next []erasure
-	if err := db.Where("player > ?", e.After).Order("player").Limit(1).Find(&next).Error; err != nil || len(next) == 0 {
+	if err := unfinished(db).Where("player > ?", e.After).Order("player").Limit(1).Find(&next).Error; err != nil || len(next) == 0 {
 		return game.Expired{}, err
 	}
 	switch more, err := next[0].step(db, e.Limit); {
@@ -69,5 +122,5 @@ func expireErasures(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	case more:
 		return game.Expired{After: e.After, More: true}, upsert(db, next)
 	}
-	return game.Expired{After: next[0].Player, More: true, Gone: 1}, db.Delete(&next[0]).Error
+	return game.Expired{After: next[0].Player, More: true, Gone: 1}, upsert(db, next)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 
 	"gorm.io/gorm"
@@ -197,6 +198,11 @@ func (s *Store) expireGuests(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 		if err := db.Where("other IN ?", gone).Delete(row).Error; err != nil {
 			return out, err
 		}
+	}
+	// The coordinator has forgotten them too, so no late write needs their tombstones.
+	done := int64(math.MinInt64)
+	if err := db.Where("player IN ? AND settlement_id = ? AND say_key = ?", gone, done, done).Delete(&erasure{}).Error; err != nil {
+		return out, err
 	}
 	return out, markChanged(db, gone, nil)
 }

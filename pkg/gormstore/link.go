@@ -1,6 +1,7 @@
 package gormstore
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -35,6 +36,9 @@ func (s *Store) Share(ctx context.Context, l game.Link, most int) (_ game.Link, 
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		if err := s.holdOld(tx); err != nil {
 			return err
+		}
+		if gone, err := s.anyDeleted(tx, l.Player); err != nil || gone {
+			return cmp.Or(err, game.ErrNotFound)
 		}
 		hand, err := shared(tx, l)
 		if err != nil {
@@ -158,6 +162,9 @@ func (s *Store) Unshare(ctx context.Context, player game.PlayerID, token string)
 func (s *Store) Hide(ctx context.Context, player game.PlayerID, hide bool) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		if !hide {
+			if gone, err := s.anyDeleted(tx, player); err != nil || gone {
+				return err
+			}
 			return tx.Delete(&nameless{int64(player)}).Error
 		}
 		return tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&nameless{int64(player)}).Error

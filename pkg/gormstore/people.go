@@ -107,6 +107,10 @@ func (s *Store) Ask(ctx context.Context, player, other game.PlayerID, most int, 
 		return game.NoFriend, false, fmt.Errorf("gormstore: player %d asks %d to be friends", player, other)
 	}
 	err = s.write(ctx, func(tx *gorm.DB) error {
+		if gone, err := s.anyDeleted(tx, player, other); err != nil || gone {
+			state, fresh = game.AskedFriend, false // like a request that is never answered
+			return err
+		}
 		b, own, others, err := lockPair(tx, player, other, now.UnixMilli())
 		if err != nil {
 			return err
@@ -213,6 +217,9 @@ func (s *Store) Block(ctx context.Context, player, other game.PlayerID, on bool,
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		if !on {
 			return tx.Where("player = ? AND other = ?", int64(player), int64(other)).Delete(&block{}).Error
+		}
+		if gone, err := s.anyDeleted(tx, player, other); err != nil || gone {
+			return err
 		}
 		var n int64
 		if err := tx.Model(&block{}).Where("player = ? AND other <> ?", int64(player), int64(other)).Count(&n).Error; err != nil {

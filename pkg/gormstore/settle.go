@@ -2,6 +2,7 @@ package gormstore
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -101,12 +102,20 @@ func (s *Store) settleIn(ctx context.Context, hands []*unsettled) error {
 		if err := s.noneVoid(tx, fresh, len(hands)); err != nil {
 			return err
 		}
+		var seated []game.PlayerID
+		for _, h := range fresh {
+			seated = append(seated, h.Players...)
+		}
+		who, err := s.identify(tx, seated...)
+		if err != nil {
+			return err
+		}
 		var scores []score
 		var archives []archive
 		var counting []*unsettled
 		for _, h := range fresh {
 			for seat, id := range h.Players {
-				scores = append(scores, score{h.row, seat, int64(id), h.Names[seat], h.Scores[seat]})
+				scores = append(scores, score{h.row, seat, int64(id), cmp.Or(who.deleted[int64(id)], h.Names[seat]), h.Scores[seat]})
 			}
 			archives = append(archives, archive{SettlementID: h.row, Data: append([]byte{}, h.Archive...)})
 			if !h.Practice {
@@ -119,7 +128,7 @@ func (s *Store) settleIn(ctx context.Context, hands []*unsettled) error {
 		if err := tx.Create(&archives).Error; err != nil {
 			return err
 		}
-		return s.addTotals(tx, counting)
+		return s.addTotals(tx, counting, who)
 	})
 }
 
@@ -191,14 +200,15 @@ func (s *Store) settledBefore(tx *gorm.DB, r game.HandResult) error {
 
 // addTotals adds hands to their players' standings. Every transaction locks player rows in ascending
 // order, so no two can deadlock.
-func (s *Store) addTotals(tx *gorm.DB, hands []*unsettled) error {
+func (s *Store) addTotals(tx *gorm.DB, hands []*unsettled, who identities) error {
 	won := make(map[int64]player) // what the hands bring, with the newest name
 	last := make(map[int64]int64) // settlement
 	for _, h := range hands {
 		for seat, id := range h.Players {
 			if id != 0 {
 				p := won[int64(id)]
-				won[int64(id)] = player{Player: int64(id), Name: h.Names[seat], Score: p.Score + h.Scores[seat], Hands: p.Hands + 1}
+				name := cmp.Or(who.deleted[int64(id)], who.current[int64(id)], h.Names[seat]) // the seat has the name from the start of the round
+				won[int64(id)] = player{Player: int64(id), Name: name, Score: p.Score + h.Scores[seat], Hands: p.Hands + 1}
 				last[int64(id)] = h.row
 			}
 		}

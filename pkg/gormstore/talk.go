@@ -1,6 +1,7 @@
 package gormstore
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -73,7 +74,7 @@ func (s *Store) Say(ctx context.Context, lines []game.Line) (said []game.Line, e
 	}
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		said = slices.Clone(lines)
-		_, err := keep(tx, 0, 0, said, false)
+		_, err := s.keep(tx, 0, 0, said, false)
 		return err
 	})
 	if err != nil {
@@ -95,7 +96,7 @@ func (s *Store) Whisper(ctx context.Context, l game.Line) (said game.Line, heard
 		}
 		heard = !blocked
 		lines := []game.Line{l}
-		fresh, err := keep(tx, low, high, lines, blocked)
+		fresh, err := s.keep(tx, low, high, lines, blocked)
 		switch said = lines[0]; {
 		case err != nil:
 			return err
@@ -126,7 +127,7 @@ func (s *Store) Whisper(ctx context.Context, l game.Line) (said game.Line, heard
 
 // keep gives numbers to lines of one talk and stores them. Whoever gives numbers holds the talk's row until his transaction ends, so
 // that nobody sees a line before all that have lower numbers are there. fresh says whether there are new ones.
-func keep(tx *gorm.DB, low, high int64, lines []game.Line, hidden bool) (fresh bool, err error) {
+func (s *Store) keep(tx *gorm.DB, low, high int64, lines []game.Line, hidden bool) (fresh bool, err error) {
 	row := chatTalk{Player: low, Other: high, AtMs: lines[0].At.UnixMilli()}
 	err = tx.Clauses(clause.OnConflict{
 		Columns:   []clause.Column{{Name: "player"}, {Name: "other"}},
@@ -138,10 +139,15 @@ func keep(tx *gorm.DB, low, high int64, lines []game.Line, hidden bool) (fresh b
 	if err := tx.Where("player = ? AND other = ?", low, high).Take(&row).Error; err != nil {
 		return false, err
 	}
-	players, keys := make([]int64, len(lines)), make([]int64, len(lines))
+	speakers, keys := make([]game.PlayerID, len(lines)), make([]int64, len(lines))
 	for i, l := range lines {
-		players[i], keys[i] = int64(l.Player), int64(l.Key)
+		speakers[i], keys[i] = l.Player, int64(l.Key)
 	}
+	who, err := s.identify(tx, speakers...)
+	if err != nil {
+		return false, err
+	}
+	players := signed(speakers)
 	var muted []mute
 	if err := tx.Where("player IN ?", players).Find(&muted).Error; err != nil {
 		return false, err
@@ -162,7 +168,7 @@ func keep(tx *gorm.DB, low, high int64, lines []game.Line, hidden bool) (fresh b
 			continue
 		}
 		row.Given++
-		l.Number = uint64(row.Given)
+		l.Number, l.Name = uint64(row.Given), cmp.Or(who.deleted[int64(l.Player)], l.Name)
 		r := chatLine{
 			Low: low, High: high, Number: row.Given, Player: int64(l.Player), Name: l.Name, Text: l.Text, Emote: l.Emote,
 			AtMs: l.At.UnixMilli(), SayKey: int64(l.Key), Hidden: hidden,

@@ -1,6 +1,7 @@
 package storetest
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"reflect"
@@ -205,5 +206,29 @@ func testBotsAtOnce(t *testing.T, open Opener) {
 	making.Wait()
 	if bots, err := s.Owned(ctx, 1); err != nil || len(bots) != game.MaxBots {
 		t.Errorf("%d bots, %v", len(bots), err)
+	}
+}
+
+// A store that implements NameHeld knows both keys of an account, and a former name until it is released.
+func testNameHeld(t *testing.T, open Opener) {
+	s, ctx := open(), t.Context()
+	names, ok := s.(interface {
+		NameHeld(context.Context, []string, time.Time) (bool, error)
+	})
+	if !ok {
+		return
+	}
+	a := someone(1, "Ann")
+	a.Key, a.Look = "former", "former"
+	rename := func(a *game.Account) error { a.Key, a.Look = "key", "look"; return nil }
+	if err := errors.Join(s.Register(ctx, a), second(s.Change(ctx, 1, finished, rename))); err != nil {
+		t.Fatal(err)
+	}
+	for key, want := range map[string][2]bool{"key": {true, true}, "look": {true, true}, "former": {true, false}, "free": {}} {
+		for i, at := range []time.Time{finished, finished.Add(game.NameKept)} {
+			if held, err := names.NameHeld(ctx, []string{"other", key}, at); err != nil || held != want[i] {
+				t.Errorf("%q at %v: held = %v, %v", key, at, held, err)
+			}
+		}
 	}
 }

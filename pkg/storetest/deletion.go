@@ -1,0 +1,77 @@
+package storetest
+
+import (
+	"errors"
+	"sync"
+	"testing"
+
+	"teahouse/pkg/game"
+)
+
+// Writes that were under way when an account was deleted bring nothing back, even after retention has run.
+func testLateWrites(t *testing.T, open Opener) {
+	s, ctx := open(), t.Context()
+	hand := result(game.MakeTableID(1, 1), 1, 7, 8, 9, 10)
+	hand.Last = true
+	if err := errors.Join(s.Register(ctx, someone(7, "Ann")), s.Register(ctx, someone(8, "Renamed")), s.Delete(ctx, 7, "deleted")); err != nil {
+		t.Fatal(err)
+	}
+	expire(t, s, game.Expiry{What: game.OldAccounts, Limit: 300})
+	_, _, asks := s.Ask(ctx, 7, 8, 100, finished)
+	_, _, asked := s.Ask(ctx, 9, 7, 100, finished)
+	whispered, _, err := s.Whisper(ctx, game.Line{Player: 7, To: 8, Name: "Ann", At: finished, Key: 2})
+	if err := errors.Join(err, asks, asked, s.Settle(ctx, hand), second(s.Say(ctx, []game.Line{{Player: 7, Name: "Ann", At: finished, Key: 1}})),
+		s.Block(ctx, 7, 10, true, 100, finished), s.Block(ctx, 10, 7, true, 100, finished), s.Hide(ctx, 7, false)); err != nil {
+		t.Fatal(err)
+	}
+	names, namesErr := s.Names(ctx, []game.PlayerID{7, 8, 9})
+	seats, seatsErr := s.Called(ctx, hand.Key)
+	profile, profileErr := s.Profile(ctx, 7)
+	lines, _, linesErr := s.Lines(ctx, 8, 0, 0, 0, 10)
+	if err := errors.Join(namesErr, seatsErr, profileErr, linesErr); err != nil || len(lines) != 1 {
+		t.Fatal(lines, err)
+	}
+	for where, name := range map[string]string{"leaderboard": names[7], "hand": seats[7], "profile": profile.Name, "lobby": lines[0].Name, "whisper": whispered.Name} {
+		if name != "deleted" {
+			t.Errorf("the %s shows %q", where, name)
+		}
+	}
+	if profile.Hands != 1 || names[8] != "Renamed" || names[9] != "player 9" {
+		t.Errorf("profile %+v, names %v", profile, names)
+	}
+	for _, p := range []game.PlayerID{7, 8, 9, 10} {
+		friends, friendsErr := s.Friends(ctx, p)
+		blocked, blockedErr := s.Blocked(ctx, p)
+		if err := errors.Join(friendsErr, blockedErr); err != nil || len(friends)+len(blocked) > 0 {
+			t.Errorf("player %d has friends %v and blocks %v, %v", p, friends, blocked, err)
+		}
+	}
+	if hidden, err := s.Hidden(ctx, []game.PlayerID{7}); err != nil || len(hidden) != 1 {
+		t.Errorf("hidden: %v, %v", hidden, err)
+	}
+	_, _, err = s.Share(ctx, game.Link{Token: "late", Key: hand.Key, Player: 7, Made: finished}, 10)
+	wantError(t, "a late link", err, game.ErrNotFound)
+	wantError(t, "a late daily hand", second(s.Begin(ctx, game.Attempt{Day: 20000, Player: 7, State: []byte{1}})), game.ErrNotFound)
+	wantError(t, "a late registration", s.Register(ctx, someone(7, "Ann")), game.ErrHasAccount)
+}
+
+// Whichever of a settlement and a deletion commits first, the name is gone.
+func testDeleteAndSettleAtOnce(t *testing.T, open Opener) {
+	s, other, ctx := open(), open(), t.Context()
+	for p := game.PlayerID(1); p <= 10; p++ {
+		hand := result(game.MakeTableID(1, 1), uint32(p), p, 101, 102, 103)
+		if err := s.Register(ctx, someone(p, "Ann")); err != nil {
+			t.Fatal(err)
+		}
+		var both sync.WaitGroup
+		var settled, deleted error
+		both.Go(func() { settled = s.Settle(ctx, hand) })
+		both.Go(func() { deleted = other.Delete(ctx, p, "deleted") })
+		both.Wait()
+		names, namesErr := s.Names(ctx, []game.PlayerID{p})
+		seats, seatsErr := s.Called(ctx, hand.Key)
+		if err := errors.Join(settled, deleted, namesErr, seatsErr); err != nil || names[p] != "deleted" || seats[p] != "deleted" {
+			t.Fatalf("the leaderboard shows %q, the hand %q, %v", names[p], seats[p], err)
+		}
+	}
+}
