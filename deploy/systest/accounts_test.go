@@ -1,6 +1,7 @@
 package systest
 
 import (
+	"cmp"
 	"testing"
 	"time"
 
@@ -20,7 +21,7 @@ func TestAccounts(t *testing.T) {
 		t.Fatal(err)
 	}
 	enter := func(cfg client.Config) (*client.Client, error) {
-		cfg.Addr, cfg.Name = now.Address, "张三"
+		cfg.Addr, cfg.Name = now.Address, cmp.Or(cfg.Name, "张三")
 		c, err := client.Dial(t.Context(), cfg)
 		if err == nil {
 			t.Cleanup(func() { c.Close() })
@@ -75,7 +76,12 @@ func TestAccounts(t *testing.T) {
 	again := must(client.Config{Password: "correct horse"})
 	do(linkpb.Ban_KICK)
 	over(again, wirepb.Code_LOGGED_OUT)
-	guest := must(client.Config{})
+	for _, name := range []string{"张三", "admin"} {
+		if _, err := enter(client.Config{Name: name}); game.CodeOf(err, 0) != wirepb.Code_BAD_REQUEST {
+			t.Errorf("a guest named %s: %v", name, err)
+		}
+	}
+	guest := must(client.Config{Name: "李\u3000四"})
 	login := new(wirepb.LoginReply)
 	if err := guest.Call(t.Context(), "auth.recover", 0, &wirepb.RecoverRequest{Name: "张三", Code: do(linkpb.Ban_RESET), Password: "another horse"}, login); game.CodeOf(err, 0) != wirepb.Code_ALREADY_LOGGED_IN {
 		t.Errorf("a session changes its player: %v", err)

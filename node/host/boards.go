@@ -1,9 +1,12 @@
 package host
 
 import (
+	"errors"
+
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/home"
+	"teahouse/node/login"
 	"teahouse/node/rank"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -12,12 +15,25 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
+// The services find these abilities by type assertion.
+var (
+	_ rank.Inspector = (*redisstore.Store)(nil)
+	_ login.Buckets  = (*redisstore.Store)(nil)
+)
+
 // openRedis returns nil if there is none.
 func (c Config) openRedis(cluster string) (*redisstore.Store, error) {
 	if c.Redis == "" {
+		if c.RedisAccess != (redisstore.Access{}) {
+			return nil, errors.New("host: Redis TLS or ACL settings are given without --redis; set --redis or remove them")
+		}
 		return nil, nil
 	}
-	return redisstore.Open(redisstore.Config{URL: c.Redis, PasswordFile: c.RedisPasswordFile, Cluster: cluster})
+	store, err := redisstore.Open(redisstore.Config{URL: c.Redis, PasswordFile: c.RedisPasswordFile, Access: c.RedisAccess, Cluster: cluster})
+	if err == nil {
+		store.Monitor(c.Logger)
+	}
+	return store, err
 }
 
 // makeBoards makes the service that shows leaderboards. The one who leads the coordinator keeps them up to date.
@@ -49,7 +65,7 @@ func (n *node) rebuildBoards(reply func(*linkpb.Response)) {
 		reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
 		return
 	case n.boards.Keeper == nil:
-		reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "the nodes run without boards (--redis)"})
+		reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "leaderboards are disabled; start the nodes with --redis"})
 		return
 	}
 	n.boards.Keeper.Rebuild()

@@ -40,8 +40,9 @@ func (n *node) tellStale(players []game.PlayerID) {
 		if member.Name == n.name || !n.peers.Linked(member.Name) {
 			continue
 		}
-		n.lookup.Submit(func() { // if there is no room, it is as if the message was lost
-			ctx, cancel := context.WithTimeout(context.Background(), time.Second)
+		deadline := time.Now().Add(time.Second) // the wait for a worker counts
+		n.lookup.Submit(func() {                // if there is no room, it is as if the message was lost
+			ctx, cancel := context.WithDeadline(context.Background(), deadline)
 			defer cancel()
 			n.peers.Ask(ctx, member.Name, &linkpb.Request{Method: link.MethodStale, Payload: payload})
 		})

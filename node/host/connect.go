@@ -81,7 +81,8 @@ func (n *node) connect(cfg link.Config) error {
 		Coordinator: func(ctx context.Context, req *linkpb.Request) (*linkpb.Response, error) {
 			return n.peers.Call(ctx, game.Coordinator, req) // made below, before any link
 		},
-		Ended: func(player, family uint64) bool { return n.roster.Ended(player, family) },
+		Ended:   func(player, family uint64) bool { return n.roster.Ended(player, family) },
+		Blocked: func(name string) bool { return n.words.get().Hide(name) != name },
 	})
 	if err != nil {
 		return err

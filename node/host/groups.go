@@ -45,6 +45,9 @@ func (g coordinatorGroup) Request(from string, req *linkpb.Request, reply func(*
 	case link.MethodAnnounce:
 		g.node.announcement(req, reply)
 		return
+	case "auth.guest":
+		g.node.accounts.Guest(g.node.lookup, g.Handle)(from, req, reply)
+		return
 	case link.MethodBoards:
 		g.node.rebuildBoards(reply)
 		return

@@ -31,6 +31,12 @@ type Tries interface {
 	Forget(ctx context.Context, key string) error
 }
 
+// Buckets is what Tries should implement as well: a token bucket for all nodes, which refills exactly like each node's own.
+type Buckets interface {
+	// Take takes a token from the bucket key, which holds burst tokens and gains one each interval. Tries.Forget refills it.
+	Take(ctx context.Context, key string, burst int, interval time.Duration) (ok bool, err error)
+}
+
 // who tries: all strangers together, one address that is known to the account, or its player, who is in.
 type who struct {
 	key string // of the account's name
@@ -77,7 +83,11 @@ func (a attempts) take(ctx context.Context, w who, now time.Time) (ok bool) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, triesWithin)
 	defer cancel()
-	n, err := a.all.Try(ctx, w.name(), time.Duration(free)*every)
+	if shared, ok := a.all.(Buckets); ok {
+		ok, err := shared.Take(ctx, w.name(), free, every)
+		return err != nil || ok
+	}
+	n, err := a.all.Try(ctx, w.name(), every) // a longer window would outlast the wait that the refusal names
 	return err != nil || n <= int64(free)
 }
 

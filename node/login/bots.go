@@ -14,19 +14,16 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// newBots is by what those that an account makes are counted. No name has a space.
-const newBots = "new bots"
+// newBots is by what those that an account makes are counted. No name has a control character.
+const newBots = "\x00new bots"
 
 // machine is how a stored key of a bot begins. Nobody can guess one, so it needs no costly hash, and a bot that logs in takes no turn from people.
 const machine = "sha256:"
 
 // botName returns the name of a bot account, which everybody can tell by its beginning.
 func botName(name string) (shown, key string, err error) {
-	name = strings.TrimSpace(name)
-	if !strings.HasPrefix(name, game.BotName) {
-		name = game.BotName + name
-	}
-	return readName(name)
+	name = strings.TrimSpace(strings.TrimPrefix(strings.TrimSpace(name), game.BotName))
+	return readName(game.BotName + name)
 }
 
 func newBotKey() (key, stored string) {
@@ -41,10 +38,8 @@ func keep(key string) string {
 
 // bot lets in a program that has a bot's key.
 func (s *Service) bot(ctx context.Context, v visit, want *wirepb.LoginRequest) (*wirepb.LoginReply, error) {
-	name, key, err := botName(want.Name)
-	if err != nil {
-		return nil, wrong()
-	}
+	name := lookup(want.Name)
+	key := keyOf(name)
 	a, err := s.named(ctx, name)
 	if err != nil && !errors.Is(err, game.ErrNotFound) {
 		return nil, err
@@ -58,7 +53,7 @@ func (s *Service) bot(ctx context.Context, v visit, want *wirepb.LoginRequest) (
 	}
 	s.attempts.succeeded(ctx, w)
 	if a.Banned {
-		return nil, game.Errorf(wirepb.Code_BANNED, "an operator keeps this bot out")
+		return nil, game.Errorf(wirepb.Code_BANNED, "this bot is banned")
 	}
 	return s.admit(ctx, v, a)
 }
@@ -97,7 +92,10 @@ func (s *Service) makeBot(ctx context.Context, req *linkpb.Request, want *wirepb
 	case !errors.Is(err, game.ErrNotFound):
 		return nil, err
 	}
-	full := game.Errorf(wirepb.Code_BOTS_FULL, "an account has at most %d bots", game.MaxBots)
+	if _, _, err := s.unblocked(name, key, nil); err != nil { // an existing bot keeps its name
+		return nil, err
+	}
+	full := game.Errorf(wirepb.Code_BOTS_FULL, "an account can have at most %d bots; delete one first", game.MaxBots)
 	if all, err := s.cfg.Accounts.Owned(ctx, owner.Player); err != nil {
 		return nil, err
 	} else if len(all) >= game.MaxBots {
@@ -136,7 +134,7 @@ func (s *Service) dropBot(ctx context.Context, req *linkpb.Request, want *wirepb
 	b, err := s.cfg.Accounts.Account(ctx, game.PlayerID(want.Player))
 	switch {
 	case errors.Is(err, game.ErrNotFound), err == nil && b.Owner != owner.Player:
-		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "no bot of yours")
+		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "this account has no such bot")
 	case err != nil:
 		return nil, err
 	}

@@ -53,7 +53,7 @@ func TestBots(t *testing.T) {
 		"a bot's bot":         {w.call("bot.make", in, 1, &wirepb.MakeBotRequest{Name: "x1"}, nil), wirepb.Code_NO_ACCOUNT},
 		"a bot's password":    {w.call("account.password", in, 1, &wirepb.PasswordRequest{Password: m.Key, Next: "another one"}, nil), wirepb.Code_NO_ACCOUNT},
 		"registered as a bot": {w.call("auth.register", nil, 1, register("bot-x"), nil), wirepb.Code_NAME_INVALID},
-		"a bad name":          {w.call("bot.make", ann, 1, &wirepb.MakeBotRequest{Name: "a b"}, nil), wirepb.Code_NAME_INVALID},
+		"a bad name":          {w.call("bot.make", ann, 1, &wirepb.MakeBotRequest{Name: "a\u202eb"}, nil), wirepb.Code_NAME_INVALID},
 	} {
 		if c.got != c.want {
 			t.Errorf("%s: %v, want %v", what, c.got, c.want)

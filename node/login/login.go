@@ -33,7 +33,9 @@ type Config struct {
 	// Coordinator asks the coordinator's leader, and waits for its answer. Required.
 	Coordinator func(context.Context, *linkpb.Request) (*linkpb.Response, error)
 	// Ended reports whether a log-in is known to have been ended before its time. Default: none is. It must not block.
-	Ended   func(player, family uint64) bool
+	Ended func(player, family uint64) bool
+	// Blocked reports whether a name contains a word from the blocklist. Default: none does. It must not block.
+	Blocked func(name string) bool
 	Cost    Cost             // of a password's hash
 	Tries   Tries            // counts failures for all nodes; nil = each counts by itself
 	Timeout time.Duration    // of one call, default 5 s
@@ -59,6 +61,9 @@ func New(cfg Config) (*Service, error) {
 	}
 	if cfg.Ended == nil {
 		cfg.Ended = func(uint64, uint64) bool { return false }
+	}
+	if cfg.Blocked == nil {
+		cfg.Blocked = func(string) bool { return false }
 	}
 	if cfg.Now == nil {
 		cfg.Now = time.Now
@@ -114,8 +119,8 @@ func entry[Q any, P interface {
 	return func(gateway string, req *linkpb.Request, reply func(*linkpb.Response)) {
 		want := P(new(Q))
 		s.calls.Login(req, want, reply, func(ctx context.Context) (proto.Message, error) {
-			if req.Origin != 0 && !s.attempts.take(ctx, address(req.Origin), s.cfg.Now()) {
-				return nil, game.Errorf(wirepb.Code_TOO_OFTEN, "too many log-ins by password from this address: wait a moment")
+			if req.Origin != 0 && !req.OriginLimited && !s.attempts.take(ctx, address(req.Origin), s.cfg.Now()) {
+				return nil, game.Errorf(wirepb.Code_TOO_OFTEN, "too many registrations and password logins from this address: wait a moment")
 			}
 			return f(ctx, visit{req, gateway, cleanDevice(want.GetDevice())}, want)
 		})
@@ -124,7 +129,7 @@ func entry[Q any, P interface {
 
 // register makes an account: of the guest whose token the gateway has seen, or of a new player.
 func (s *Service) register(ctx context.Context, v visit, want *wirepb.RegisterRequest) (*wirepb.LoginReply, error) {
-	name, key, err := cleanName(want.Name)
+	name, key, err := s.personName(want.Name)
 	if err != nil {
 		return nil, err
 	}
@@ -133,7 +138,7 @@ func (s *Service) register(ctx context.Context, v visit, want *wirepb.RegisterRe
 		return nil, err
 	}
 	if v.Player != 0 && v.Family.GetEndsUnix() != 0 {
-		return nil, game.Errorf(wirepb.Code_HAS_ACCOUNT, "log out first")
+		return nil, game.Errorf(wirepb.Code_HAS_ACCOUNT, "already logged in to an account; log out first")
 	}
 	switch _, err := s.named(ctx, name); {
 	case err == nil:
@@ -159,7 +164,7 @@ func (s *Service) register(ctx context.Context, v visit, want *wirepb.RegisterRe
 	case errors.Is(err, game.ErrNameTaken):
 		return nil, taken()
 	case errors.Is(err, game.ErrHasAccount):
-		return nil, game.Errorf(wirepb.Code_HAS_ACCOUNT, "this guest has become an account already: log in")
+		return nil, game.Errorf(wirepb.Code_HAS_ACCOUNT, "this guest has already registered; log in instead")
 	case err != nil:
 		return nil, err
 	}
@@ -173,7 +178,7 @@ func (s *Service) register(ctx context.Context, v visit, want *wirepb.RegisterRe
 }
 
 func taken() error {
-	return game.Errorf(wirepb.Code_NAME_TAKEN, "somebody has this name, or one that looks like it")
+	return game.Errorf(wirepb.Code_NAME_TAKEN, "a registered player has this name or one that looks like it; choose another name")
 }
 
 // again is for who registers a name that exists: whoever did it himself, and has heard no answer, is let in.
@@ -225,7 +230,7 @@ func (s *Service) prove(ctx context.Context, v visit, name, password string) (ga
 	}
 	s.attempts.succeeded(ctx, w)
 	if a.Banned {
-		return a, game.Errorf(wirepb.Code_BANNED, "an operator keeps this account out")
+		return a, game.Errorf(wirepb.Code_BANNED, "this account is banned")
 	}
 	if !old {
 		return a, nil
@@ -248,7 +253,7 @@ func (s *Service) prove(ctx context.Context, v visit, name, password string) (ga
 }
 
 func wrong() error {
-	return game.Errorf(wirepb.Code_LOGIN_WRONG, "no account has this name and password")
+	return game.Errorf(wirepb.Code_LOGIN_WRONG, "wrong name or password")
 }
 
 // from says who tries: one who is in, one whose address the account knows, or a stranger.
@@ -303,7 +308,7 @@ func (s *Service) recover(ctx context.Context, v visit, want *wirepb.RecoverRequ
 	}
 	s.attempts.succeeded(ctx, w)
 	if a.Banned {
-		return nil, game.Errorf(wirepb.Code_BANNED, "an operator keeps this account out")
+		return nil, game.Errorf(wirepb.Code_BANNED, "this account is banned")
 	}
 	if a, err = s.secure(ctx, a, a.Logins, use); err != nil {
 		return nil, err

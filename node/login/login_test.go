@@ -46,7 +46,7 @@ func TestRegisterAndLogin(t *testing.T) {
 		code   wirepb.Code
 	}{
 		"a taken name":      {"auth.register", &wirepb.RegisterRequest{Name: "张三", Password: "another one"}, wirepb.Code_NAME_TAKEN},
-		"a bad name":        {"auth.register", register("a b"), wirepb.Code_NAME_INVALID},
+		"a bad name":        {"auth.register", register("a\u202eb"), wirepb.Code_NAME_INVALID},
 		"a short password":  {"auth.register", &wirepb.RegisterRequest{Name: "Bo", Password: "1234567"}, wirepb.Code_PASSWORD_WEAK},
 		"the name itself":   {"auth.register", &wirepb.RegisterRequest{Name: "Bartholomew", Password: "bartholomew"}, wirepb.Code_PASSWORD_WEAK},
 		"a wrong password":  {"auth.login", &wirepb.LoginRequest{Name: "张三", Password: "another one"}, wirepb.Code_LOGIN_WRONG},

@@ -30,7 +30,7 @@ const (
 func (c Cost) params() (argon2id.Params, error) {
 	c.MiB, c.Passes = cmp.Or(c.MiB, 19), cmp.Or(c.Passes, 2)
 	if c.MiB < leastMiB || c.MiB > mostMiB || c.Passes < 1 || c.Passes > mostPasses {
-		return argon2id.Params{}, fmt.Errorf("login: a password's hash of %d MiB in %d passes: want %d to %d MiB, 1 to %d passes", c.MiB, c.Passes, leastMiB, mostMiB, mostPasses)
+		return argon2id.Params{}, fmt.Errorf("login: invalid password hash cost of %d MiB and %d passes; --password-memory takes %d to %d, --password-passes 1 to %d", c.MiB, c.Passes, leastMiB, mostMiB, mostPasses)
 	}
 	return argon2id.Params{Memory: uint32(c.MiB) << 10, Iterations: uint32(c.Passes), Parallelism: 1, SaltLength: 16, KeyLength: 32}, nil
 }
@@ -59,7 +59,7 @@ func (h *hasher) turn(ctx context.Context) (done func(), err error) {
 	case h.slots <- struct{}{}:
 		return func() { <-h.slots }, nil
 	case <-ctx.Done():
-		return nil, game.Errorf(wirepb.Code_BUSY, "too many people log in at once: try again in a few seconds")
+		return nil, game.Errorf(wirepb.Code_BUSY, "too many logins at once: try again in a few seconds")
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/binary"
+	"errors"
 	"slices"
 	"time"
 
@@ -12,6 +13,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/panics"
+	"teahouse/pkg/token"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -31,21 +33,22 @@ func (s *Service) Renew(sign Handler) Handler {
 			sign(gateway, req, reply)
 			return
 		}
+		deadline := time.Now().Add(renewWithin) // the wait for a worker counts
 		task := func() {
 			next, stolen := req.Family, false
 			err := panics.Try(func() (err error) {
-				next, stolen, err = s.next(req)
+				next, stolen, err = s.next(req, deadline)
 				return err
 			})
 			switch {
 			case stolen && err == nil:
-				reply(&linkpb.Response{Code: wirepb.Code_LOGGED_OUT, Detail: "this token was used up: somebody else may have it too"})
+				reply(&linkpb.Response{Code: wirepb.Code_LOGGED_OUT, Detail: "the token was reused or its account no longer exists; log in again"})
 				return
 			case stolen: // it could not be ended, and gets nothing either
 				reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE})
 				return
 			case err != nil:
-				s.cfg.Logger.Warn("a token is renewed without a look at the account", "player", req.Player, "err", err)
+				s.cfg.Logger.Warn("cannot read the account; renewing the token without rotation", "player", req.Player, "err", err)
 				next = req.Family
 			}
 			renewed := proto.CloneOf(req)
@@ -58,26 +61,35 @@ func (s *Service) Renew(sign Handler) Handler {
 	}
 }
 
-// next returns the family with the turn of its next token. A stolen one has ended, unless there is an error.
-func (s *Service) next(req *linkpb.Request) (next *linkpb.Family, stolen bool, err error) {
-	ctx, cancel := context.WithTimeout(context.Background(), renewWithin)
+// next returns the family with the turn of its next token. A stolen one, or one without an account, has ended, unless there is an error.
+func (s *Service) next(req *linkpb.Request, deadline time.Time) (next *linkpb.Family, stolen bool, err error) {
+	ctx, cancel := context.WithDeadline(context.Background(), deadline)
 	defer cancel()
 	next = proto.CloneOf(req.Family)
 	fresh := fresh()
 	a, err := s.change(ctx, game.PlayerID(req.Player), func(a *game.Account) error {
 		i := slices.IndexFunc(a.Logins, func(l game.Login) bool { return l.Family == req.Family.Number })
-		if i < 0 { // it is about to be noted, or has ended, which whoever signs knows
+		a.Logins = slices.Clone(a.Logins)
+		if i < 0 && s.cfg.Ended(req.Player, req.Family.Number) { // the signer refuses it
 			return nil
 		}
-		a.Logins = slices.Clone(a.Logins)
+		if i < 0 { // the database has lost it; unlisted, it would survive a sign-out and a new password
+			i = len(a.Logins)
+			a.Logins = append(a.Logins, game.Login{Family: req.Family.Number, Since: time.Unix(req.Family.EndsUnix, 0).Add(-token.AccountLifetime)})
+		}
 		stolen = !turn(&a.Logins[i], req.Family.Turn, req.Family.Token, fresh, s.cfg.Now())
 		next.Turn, next.Token = a.Logins[i].Turn+1, a.Logins[i].Next
 		return nil
 	})
+	if errors.Is(err, game.ErrNotFound) { // deleted, or lost by the database
+		ctx, cancel = context.WithTimeout(context.Background(), s.cfg.Timeout)
+		defer cancel()
+		return next, true, s.leave(ctx, game.PlayerID(req.Player), req.Family.Number)
+	}
 	if err != nil || !stolen {
 		return next, false, err
 	}
-	s.cfg.Logger.Warn("a token was shown that is used up: its login ends", "player", req.Player, "device", deviceOf(a, req.Family.Number))
+	s.cfg.Logger.Warn("token reuse detected; revoking the login", "player", req.Player, "device", deviceOf(a, req.Family.Number))
 	ctx, cancel = context.WithTimeout(context.Background(), s.cfg.Timeout)
 	defer cancel()
 	return next, true, s.end(ctx, a.Player, game.Login{Family: req.Family.Number})

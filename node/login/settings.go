@@ -40,10 +40,10 @@ func setting[Q any, P interface {
 func (s *Service) own(ctx context.Context, req *linkpb.Request) (game.Account, error) {
 	a, err := s.cfg.Accounts.Account(ctx, game.PlayerID(req.Player))
 	if errors.Is(err, game.ErrNotFound) {
-		return a, game.Errorf(wirepb.Code_NO_ACCOUNT, "a guest has none")
+		return a, game.Errorf(wirepb.Code_NO_ACCOUNT, "a guest has no account; register first")
 	}
 	if err == nil && a.Owner != 0 {
-		return a, game.Errorf(wirepb.Code_NO_ACCOUNT, "a bot's owner looks after it")
+		return a, game.Errorf(wirepb.Code_NO_ACCOUNT, "only a bot's owner can manage its account")
 	}
 	return a, err
 }
@@ -79,7 +79,7 @@ func (s *Service) settings(ctx context.Context, req *linkpb.Request, _ *wirepb.S
 }
 
 func (s *Service) rename(ctx context.Context, req *linkpb.Request, want *wirepb.RenameRequest) (*wirepb.RenameReply, error) {
-	name, key, err := cleanName(want.Name)
+	name, key, err := s.personName(want.Name)
 	if err != nil {
 		return nil, err
 	}
@@ -93,7 +93,7 @@ func (s *Service) rename(ctx context.Context, req *linkpb.Request, want *wirepb.
 			return nil
 		}
 		if now.Sub(a.Renamed) < renameEvery {
-			return game.Errorf(wirepb.Code_TOO_OFTEN, "a name may change once a day")
+			return game.Errorf(wirepb.Code_TOO_OFTEN, "the name was changed less than 24 hours ago; try again later")
 		}
 		a.Name, a.Key, a.Look, a.Renamed = name, key, lookOf(name), now
 		return nil
@@ -143,7 +143,7 @@ func (s *Service) signOut(ctx context.Context, req *linkpb.Request, want *wirepb
 	}
 	i := slices.IndexFunc(a.Logins, func(l game.Login) bool { return l.Family == want.Device })
 	if i < 0 {
-		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "no such log-in")
+		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "the account has no such login")
 	}
 	return new(wirepb.SignOutReply), s.end(ctx, a.Player, a.Logins[i])
 }
@@ -187,6 +187,15 @@ func (s *Service) delete(ctx context.Context, req *linkpb.Request, want *wirepb.
 		return nil, err
 	}
 	for _, b := range append(bots, a) {
+		if err := s.remove(ctx, b); err != nil {
+			return nil, err
+		}
+	}
+	// No bot can be made from now on, but one may have been made since the list was read.
+	if bots, err = s.cfg.Accounts.Owned(ctx, a.Player); err != nil {
+		return nil, err
+	}
+	for _, b := range bots {
 		if err := s.remove(ctx, b); err != nil {
 			return nil, err
 		}

@@ -91,7 +91,7 @@ func TestRename(t *testing.T) {
 		later time.Duration
 		want  wirepb.Code
 	}{
-		{"b0", 0, wirepb.Code_NAME_TAKEN}, {"a b", 0, wirepb.Code_NAME_INVALID}, {"Cy", 0, wirepb.Code_OK}, {"Cy", 0, wirepb.Code_OK},
+		{"b0", 0, wirepb.Code_NAME_TAKEN}, {"a\u202eb", 0, wirepb.Code_NAME_INVALID}, {"Cy", 0, wirepb.Code_OK}, {"Cy", 0, wirepb.Code_OK},
 		{"Di", renameEvery - 1, wirepb.Code_TOO_OFTEN}, {"CY", 1, wirepb.Code_OK},
 	} {
 		w.now = w.now.Add(step.later)
@@ -134,14 +134,14 @@ func TestNames(t *testing.T) {
 	if _, key, _ := cleanName("张三"); key == keyOf("李四") {
 		t.Error("two names are one")
 	}
-	for _, good := range []string{"李四", "José", "Zoë_9", "ひなた", "สมชาย", "محمد", "x2"} {
+	for _, good := range []string{"李四", "José", "Zoë_9", "ひなた", "สมชาย", "محمد", "x2", "x", "a b", "😀😀"} {
 		if shown, _, err := cleanName(good); err != nil || shown != good {
 			t.Errorf("%q: %q, %v", good, shown, err)
 		}
 	}
 	for _, bad := range []string{
-		"", "x", "seventeen-letters", "a b", "a\u202eb", "a\u200bb", "a\x1b[1m", "a\nb", "guest-12", "GUEST-1", "BOT-x", "admin", "Staff1", "deleted",
-		"z\u0351\u0352\u0353y", "😀😀", string([]byte{0xff, 0xfe, 0xfd}),
+		"", "a\u202eb", "a\u200bb", "a\x1b[1m", "a\nb", "guest-12", "GUEST-1", "BOT-x", "admin", "Staff1", "deleted",
+		"z\u0351\u0352\u0353y", string([]byte{0xff, 0xfe, 0xfd}),
 	} {
 		if shown, _, err := cleanName(bad); err == nil {
 			t.Errorf("%q may be a name, %q", bad, shown)

@@ -235,7 +235,7 @@ func (w words) code(c wirepb.Code) string {
 	case wirepb.Code_TOKEN_INVALID, wirepb.Code_TOKEN_EXPIRED, wirepb.Code_LOGGED_OUT:
 		return w.say("Your seat is not known here any more. Sit down again.", "这里不认识你的座位了，请重新入座。")
 	case wirepb.Code_BAD_REQUEST:
-		return w.say("That is not possible. A name has at most 32 characters.", "这样不行。名字最多 32 个字。")
+		return w.say("That is not possible. The name may be registered or not allowed.", "这样不行。这个名字可能已被注册，或不能使用。")
 	case wirepb.Code_VERSION_UNSUPPORTED:
 		return w.say("The cluster speaks another version. Get a newer program.", "服务器版本不同，请更新程序。")
 	case wirepb.Code_UNAVAILABLE, wirepb.Code_TABLE_UNAVAILABLE:
