@@ -32,7 +32,7 @@ import (
 // connect makes the ingress, the links to the other nodes, and the coordinator's replica.
 func (n *node) connect(cfg link.Config) error {
 	accounts, err := account.New(account.Config{
-		Results: n.cached, Pool: n.lookup, Derive: n.signer.Derive, Logger: n.cfg.Logger,
+		Results: n.cached, Profiles: n.store.Profiles, Pool: n.lookup, Derive: n.signer.Derive, Logger: n.cfg.Logger,
 		Remembered: n.remembered,
 	})
 	if err != nil {
@@ -153,13 +153,11 @@ func (n *node) connect(cfg link.Config) error {
 		Birth:    n.firstMembers,
 		Queues:   queues,
 		Line:     n.chat.Line,
-		Points: func(player uint64, least int64, done func(int64, int64, bool)) {
-			accounts.Points(game.PlayerID(player), least, done)
-		},
-		Play:   n.play,
-		OnView: n.onView,
-		Tracer: n.tracer,
-		Logger: n.cfg.Logger,
+		Lookup:   accounts.Lookup,
+		Play:     n.play,
+		OnView:   n.onView,
+		Tracer:   n.tracer,
+		Logger:   n.cfg.Logger,
 	})
 	if err != nil {
 		return err

@@ -7,8 +7,9 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/maypok86/otter/v2"
 	"golang.org/x/time/rate"
+
+	"teahouse/node/internal/memo"
 )
 
 // Attempts are allowed so many at once, and then one in this time. Wrong passwords count by account; by address everything that takes a
@@ -63,18 +64,18 @@ func (w who) name() string {
 // attempts counts them.
 type attempts struct {
 	all      Tries // nil = there are none
-	failures *otter.Cache[who, *rate.Limiter]
+	failures *memo.Cache[who, *rate.Limiter]
 }
 
 func newAttempts(all Tries) attempts {
-	return attempts{all, otter.Must(&otter.Options[who, *rate.Limiter]{MaximumSize: maxWatched})}
+	return attempts{all, memo.New(memo.Options[who, *rate.Limiter]{MaximumSize: maxWatched})}
 }
 
 // take counts an attempt, as a failure before anybody knows; ok is false if there were too many. That way many at once count, too. It
 // counts here in any case, so that who has tried often cannot begin anew when the others are away.
 func (a attempts) take(ctx context.Context, w who, now time.Time) (ok bool) {
 	free, every := w.limits()
-	limit, _ := a.failures.ComputeIfAbsent(w, func() (*rate.Limiter, bool) { return rate.NewLimiter(rate.Every(every), free), false })
+	limit := a.failures.GetOrCreate(w, func() *rate.Limiter { return rate.NewLimiter(rate.Every(every), free) })
 	if !limit.AllowN(now, 1) {
 		return false
 	}
