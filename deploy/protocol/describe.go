@@ -71,7 +71,7 @@ func (d *document) fields(m protoreflect.MessageDescriptor) {
 		d.printf("No fields.\n\n")
 		return
 	}
-	d.printf("| # | field | type | |\n|--:|---|---|---|\n")
+	d.printf("| # | Field | Type | Description |\n|--:|---|---|---|\n")
 	for i := range m.Fields().Len() {
 		f := m.Fields().Get(i)
 		d.printf("| %d | `%s` | %s | %s |\n", f.Number(), f.Name(), d.kind(f), cell(said(f)))
@@ -101,9 +101,9 @@ func (d *document) kind(f protoreflect.FieldDescriptor) string {
 	}
 	switch proto.GetExtension(f.Options(), wirepb.E_Tile).(wirepb.TileField) {
 	case wirepb.TileField_TILE_KIND:
-		text += ", a tile"
+		text += " (tile kind)"
 	case wirepb.TileField_TILE_ID:
-		text += ", an id of a tile"
+		text += " (tile id)"
 	}
 	switch {
 	case f.IsList():
@@ -123,7 +123,7 @@ func (d *document) typeLink(t protoreflect.Descriptor) string {
 }
 
 func (d *document) values(e protoreflect.EnumDescriptor) {
-	d.printf("| # | value | |\n|--:|---|---|\n")
+	d.printf("| # | Value | Description |\n|--:|---|---|\n")
 	for i := range e.Values().Len() {
 		v := e.Values().Get(i)
 		d.printf("| %d | `%s` | %s |\n", v.Number(), v.Name(), cell(said(v)))
@@ -136,14 +136,21 @@ func cell(text string) string {
 	return strings.ReplaceAll(strings.ReplaceAll(text, "|", `\|`), "\n\n", "<br>")
 }
 
-// pushes describes what tables tell.
-func (d *document) pushes() {
+// events describes table events and snapshots.
+func (d *document) events() {
+	d.printf("## Table events\n\n")
 	d.messages("Push", "TableEvent")
 	for _, f := range d.ordered("event ") {
 		d.example(f)
 	}
+	d.printf("## Snapshots\n\n")
 	d.messages("TableView")
 	d.example("snapshot")
+}
+
+// notices describes the unnumbered pushes.
+func (d *document) notices() {
+	d.printf("## Notices\n\n")
 	d.messages("Notice")
 	for _, f := range d.ordered("notice ") {
 		d.example(f)
@@ -152,10 +159,11 @@ func (d *document) pushes() {
 
 // games describes what each game says.
 func (d *document) games() {
-	d.level = "####"
+	d.level = "##"
 	defer func() { d.level = "###" }()
 	for _, g := range d.p.games {
-		d.printf("### The game %s\n\n", g.name)
+		d.page(strings.ToUpper(g.name[:1]) + g.name[1:])
+		d.text("games.md")
 		first, err := d.p.files.FindDescriptorByName(g.pkg + ".Move")
 		if err != nil {
 			d.fail("%w", err)
@@ -181,7 +189,7 @@ func (d *document) gameExamples(g gameProtocol) {
 	if len(examples) == 0 {
 		return
 	}
-	d.printf("#### Examples of %s\n\n```\n", g.name)
+	d.printf("## Examples of %s\n\n```\n", g.name)
 	for _, m := range examples {
 		raw, err := vectors.Encode(m)
 		if err != nil {
@@ -221,7 +229,7 @@ func (d *document) codes() {
 		return
 	}
 	d.described[e.FullName()] = true
-	d.printf("%s\n\n| # | code | | outcome | where |\n|--:|---|---|---|---|\n", said(e))
+	d.printf("%s\n\n| # | Code | Description | Outcome | Where |\n|--:|---|---|---|---|\n", said(e))
 	values := e.(protoreflect.EnumDescriptor).Values()
 	for i := range values.Len() {
 		v := values.Get(i)
@@ -240,13 +248,13 @@ func (d *document) outcome(code wirepb.Code) string {
 	case !slices.ContainsFunc(d.methodList(), func(m method) bool { return m.MayAnswer(code) }):
 		return ""
 	case code == wirepb.Code_OK, code == wirepb.Code_RESUME_INVALID:
-		return "done"
+		return "success"
 	case wire.SendAgain(code):
 		return "unknown"
 	case wire.NoEffect(code):
 		return "no effect"
 	}
-	return "refused"
+	return "rejected"
 }
 
 // where lists the places at which a client meets a code.
@@ -255,7 +263,7 @@ func (d *document) where(code wirepb.Code) string {
 	for _, w := range wire.Wheres(code) {
 		all = append(all, map[wirepb.Where]string{
 			wirepb.Where_IN_BYE: "Bye", wirepb.Where_IN_REPLY: "any call", wirepb.Where_IN_LOGIN: "any login",
-			wirepb.Where_IN_SESSION: "any call but logins", wirepb.Where_IN_PUSH: "pushes", wirepb.Where_BETWEEN_NODES: "no client",
+			wirepb.Where_IN_SESSION: "any call except logins", wirepb.Where_IN_PUSH: "pushes", wirepb.Where_BETWEEN_NODES: "no client",
 		}[w])
 	}
 	if code == wirepb.Code_OK {
@@ -273,9 +281,9 @@ func (d *document) where(code wirepb.Code) string {
 func again(d protoreflect.MethodDescriptor) string {
 	switch d.Options().(*descriptorpb.MethodOptions).GetIdempotencyLevel() {
 	case descriptorpb.MethodOptions_NO_SIDE_EFFECTS:
-		return "It changes nothing, so it may be repeated at will."
+		return "It has no side effects and is safe to retry."
 	case descriptorpb.MethodOptions_IDEMPOTENT:
-		return "The same call once more has no further effect."
+		return "It is idempotent."
 	}
 	return ""
 }

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"crypto/sha256"
+
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/game"
@@ -19,6 +21,9 @@ const (
 	exampleToken  = "v4.public.eyJzdWIiOiI0MiJ9.c2lnbmF0dXJl"
 	exampleTime   = 1_795_824_000_000 // milliseconds
 	exampleRules  = `{"mode":"xuezhan"}`
+	exampleRoom   = 48213
+	exampleLink   = "Q7ZK2MVX4TFLW3RBH5NC6DJYSA"
+	exampleDay    = exampleTime / 86_400_000
 )
 
 var exampleTable = uint64(game.MakeTableID(1, 7))
@@ -32,14 +37,99 @@ type exchange struct {
 	hint           proto.Message // what HintsReply.hint holds
 }
 
-// exchanges are those of the methods. One that is missing here is filled in by rote.
+// exchanges has an example of every method.
 func exchanges() map[string]exchange {
 	move := &mahjongpb.Move{Answer: &mahjongpb.Move_Discard{Discard: 13}}
 	hint := &mahjongpb.Hint{Move: move, Why: mahjongpb.Hint_READY, Waits: []uint32{11, 14}, Tiles: 5}
 	login := &wirepb.LoginReply{Player: examplePlayer, Name: "Li", Token: exampleToken, Epoch: 9001}
 	resumed := proto.CloneOf(login)
 	resumed.Epoch, resumed.Table = 9002, exampleTable
+	const password = "correct horse battery"
+	registered := proto.CloneOf(login)
+	registered.EndsUnix = exampleTime/1000 + 90*86_400
+	view, seen := viewExample()
+	turn := &mahjongpb.Prompt{Kind: mahjongpb.Prompt_TURN, Discard: []uint32{9, 10, 11, 13}}
+	discard := &mahjongpb.Event{Body: &mahjongpb.Event_Discard{Discard: &mahjongpb.Discard{Seat: 2, Tile: proto.Uint32(13)}}}
+	talk := exchange{request: &wirepb.TalkRequest{Text: "Anybody for tea?", Key: 9}, reply: &wirepb.TalkReply{Line: exampleLine()}}
+	rung := &wirepb.Rung{Player: 77, Name: "bot-sixty", Deals: 1200, Mean: -35, Sure: -61}
+	host, guest := &wirepb.RoomMember{Player: exampleFriend, Name: "Zhou"}, &wirepb.RoomMember{Player: examplePlayer, Name: "Li"}
+	ready := &wirepb.RoomMember{Player: examplePlayer, Name: "Li", Ready: true}
+	play := &wirepb.RoomPlay{Game: "mahjong", Hands: 4, Bots: true}
+	changed, started := roomExample(4, host, guest), roomExample(4, host, ready)
+	changed.Room.Play.Hands, changed.Room.PlayRevision = 8, 4
+	started.Room.Ticket = exampleTicket
 	return map[string]exchange{
+		"auth.register": {request: &wirepb.RegisterRequest{Name: "Li", Password: password, Device: "Li's phone", Token: exampleToken}, reply: registered},
+		"auth.login":    {request: &wirepb.LoginRequest{Name: "Li", Password: password, Device: "Li's laptop"}, reply: registered},
+		"auth.recover":  {request: &wirepb.RecoverRequest{Name: "Li", Code: "7K2M-QX9D-4TWB", Password: password}, reply: registered},
+		"account.settings": {request: &wirepb.SettingsRequest{}, reply: &wirepb.SettingsReply{
+			Name: "Li", CreatedUnix: exampleTime / 1000, Codes: 8,
+			Devices: []*wirepb.Device{{Id: 9001, Name: "Li's phone", SinceUnix: exampleTime / 1000, Here: true}},
+		}},
+		"account.rename":   {request: &wirepb.RenameRequest{Name: "Li Wei", Password: password}, reply: &wirepb.RenameReply{Name: "Li Wei"}},
+		"account.password": {request: &wirepb.PasswordRequest{Password: password, Next: "jasmine tea at noon"}, reply: &wirepb.PasswordReply{}},
+		"account.codes":    {request: &wirepb.CodesRequest{Password: password}, reply: &wirepb.CodesReply{Codes: []string{"7K2M-QX9D-4TWB", "H3VN-8RCA-5YPE"}}},
+		"account.signout":  {request: &wirepb.SignOutRequest{Device: 8120}, reply: &wirepb.SignOutReply{}},
+		"account.delete":   {request: &wirepb.DeleteRequest{Password: password}, reply: &wirepb.DeleteReply{}},
+		"bot.list": {request: &wirepb.BotsRequest{}, reply: &wirepb.BotsReply{Bots: []*wirepb.Bot{{
+			Player: 77, Name: "bot-sixty", CreatedUnix: exampleTime / 1000, Programs: 1,
+		}}}},
+		"bot.make":   {request: &wirepb.MakeBotRequest{Name: "sixty"}, reply: &wirepb.MakeBotReply{Name: "bot-sixty", Key: "EXAMPLEKEY4TWBH3VN7RCA5YPE"}},
+		"bot.drop":   {request: &wirepb.DropBotRequest{Player: 77}, reply: &wirepb.DropBotReply{}},
+		"table.talk": talk, "table.cheer": talk, "room.talk": talk,
+		"table.watch": {request: &wirepb.WatchRequest{}, reply: &wirepb.WatchReply{DelayMs: 180_000, Watched: &wirepb.Watched{
+			Table: exampleTable, Hand: 1,
+			Items: []*wirepb.WatchedItem{{Body: &wirepb.WatchedItem_View{View: &wirepb.TableView{Opened: exampleOpened(), Hand: 1, Dealer: 1}}}},
+		}}},
+		"table.unwatch": {request: &wirepb.UnwatchRequest{}, reply: &wirepb.UnwatchReply{}},
+		"room.create":   {request: &wirepb.RoomCreateRequest{Number: 1, Play: play}, reply: roomExample(1, host)},
+		"room.enter":    {request: &wirepb.RoomEnterRequest{Number: 1, Code: exampleRoom}, reply: roomExample(2, host, guest)},
+		"room.ready":    {request: &wirepb.RoomReadyRequest{Number: 2, PlayRevision: 1}, reply: roomExample(3, host, ready)},
+		"room.change":   {request: &wirepb.RoomChangeRequest{Number: 2, Play: &wirepb.RoomPlay{Game: "mahjong", Hands: 8, Bots: true}}, reply: changed},
+		"room.start":    {request: &wirepb.RoomStartRequest{Number: 2}, reply: started},
+		"room.kick":     {request: &wirepb.RoomKickRequest{Number: 2, Player: examplePlayer}, reply: roomExample(3, host)},
+		"room.leave":    {request: &wirepb.RoomLeaveRequest{Number: 3}, reply: &wirepb.RoomReply{Room: &wirepb.Room{Revision: 5}}},
+		"room.rematch":  {request: &wirepb.RoomRematchRequest{Number: 2, Table: exampleTable}, reply: roomExample(1, host)},
+		"room.show":     {request: &wirepb.RoomShowRequest{}, reply: roomExample(2, host, guest)},
+		"room.screen": {
+			request: &wirepb.ScreenRequest{Screen: &wirepb.Screen{Link: exampleLink, Step: 48, Speed: 100}}, reply: &wirepb.ScreenReply{Screen: screenExample()},
+		},
+		"archive.analyse": {request: &wirepb.AnalyseRequest{Table: exampleTable, Hand: 1}, reply: &wirepb.AnalyseReply{
+			Accuracy: 870, Choices: 14, Judgements: []*wirepb.Judgement{{Step: 48, Worst: 1, Game: must(&mahjongpb.Review{Hint: hint})}},
+		}},
+		"archive.again": {
+			request: &wirepb.AgainRequest{Table: exampleTable, Hand: 1, Step: 48, Moves: [][]byte{must(move)}},
+			reply:   &wirepb.AgainReply{Events: [][]byte{must(discard)}, Prompt: must(turn), Hint: must(hint)},
+		},
+		"archive.share": {request: &wirepb.ShareRequest{Table: exampleTable, Hand: 1}, reply: &wirepb.ShareReply{Link: exampleLink}},
+		"archive.links": {request: &wirepb.LinksRequest{}, reply: &wirepb.LinksReply{Links: []*wirepb.Link{{
+			Link: exampleLink, Table: exampleTable, Hand: 1, TimeMs: exampleTime,
+		}}}},
+		"archive.unshare": {request: &wirepb.UnshareRequest{Link: exampleLink}, reply: &wirepb.UnshareReply{}},
+		"archive.shared": {request: &wirepb.SharedRequest{Link: exampleLink, From: 37}, reply: &wirepb.EventsReply{
+			Total: 91, Events: []*wirepb.HandEvent{{AtMs: 63_900, Step: 49, Told: []*wirepb.SeatsTold{{Game: must(discard)}}}},
+		}},
+		"archive.upload": {
+			request: &wirepb.UploadRequest{File: []byte(`{"record":"…"}`)}, reply: &wirepb.UploadReply{Table: uint64(game.LastUploaded), Hand: 1},
+		},
+		"archive.hide": {request: &wirepb.HideRequest{Hidden: true}, reply: &wirepb.HideReply{}},
+		"daily.get": {request: &wirepb.DailyRequest{}, reply: &wirepb.DailyReply{
+			Day: exampleDay, Today: exampleDay, EndsMs: exampleTime + 86_400_000, OpensMs: exampleTime + 88_200_000, Game: "mahjong", Rules: view.Opened.Rules,
+			Commitment: digest("today"), NextCommitment: digest("tomorrow"),
+			Mine: &wirepb.DailyResult{Day: exampleDay, Done: true, Points: 12, Streak: 3}, Field: &wirepb.DailyField{Players: 240, Below: 198, Same: 6, MeanCents: 150, Best: 48},
+		}},
+		"daily.play": {
+			request: &wirepb.DailyPlayRequest{Day: exampleDay, Last: 18, Number: 5, Prompt: 18, Move: must(move)},
+			reply: &wirepb.DailyPlayReply{NextNumber: 6, Events: []*wirepb.DailyEvent{
+				{Number: 19, Event: must(&wirepb.TableEvent{Body: &wirepb.TableEvent_Game{Game: must(discard)}})},
+			}},
+		},
+		"ladder.show": {request: &wirepb.LadderRequest{}, reply: &wirepb.LadderReply{Rungs: []*wirepb.Rung{rung}}},
+		"ladder.play": {
+			request: &wirepb.LadderPlayRequest{Turn: 310, Move: must(move)}, move: move,
+			reply: &wirepb.LadderPlayReply{Turn: 311, Game: "mahjong", Rules: view.Opened.Rules, View: must(seen), Prompt: must(turn)},
+		},
+		"bench.echo": {request: &wirepb.EchoRequest{Data: []byte("hello")}, reply: &wirepb.EchoReply{Data: []byte("hello")}},
 		"auth.guest": {request: &wirepb.GuestRequest{Name: "Li"}, reply: login},
 		"auth.resume": {
 			request: &wirepb.ResumeRequest{Token: exampleToken, Device: 0x0123456789abcdef, Attempt: 2}, reply: resumed,
@@ -114,7 +204,7 @@ func exchanges() map[string]exchange {
 		}}}},
 		"friend.ask":    {request: &wirepb.AskFriendRequest{Name: "Zhou"}, reply: &wirepb.AskFriendReply{}},
 		"friend.drop":   {request: &wirepb.DropFriendRequest{Player: exampleFriend}, reply: &wirepb.DropFriendReply{}},
-		"friend.invite": {request: &wirepb.InviteRequest{Player: exampleFriend, Room: 48213}, reply: &wirepb.InviteReply{There: true}},
+		"friend.invite": {request: &wirepb.InviteRequest{Player: exampleFriend, Room: exampleRoom}, reply: &wirepb.InviteReply{There: true}},
 		"player.profile": {request: &wirepb.PersonRequest{Player: exampleFriend}, reply: &wirepb.PersonReply{
 			Player: exampleFriend, Name: "Zhou", Rating: 1112, Score: 96, Hands: 41, Modes: []*wirepb.ModeRecord{{Mode: "xuezhan", Rating: 1112, Score: 96}},
 			Recent: []*wirepb.PublicHand{{Queue: "standard", Score: 12, FinishedUnixMs: exampleTime}}, Friend: &wirepb.Friend{Player: exampleFriend, Name: "Zhou"},
@@ -138,6 +228,23 @@ func exchanges() map[string]exchange {
 			}},
 		},
 	}
+}
+
+func roomExample(revision uint64, members ...*wirepb.RoomMember) *wirepb.RoomReply {
+	return &wirepb.RoomReply{Room: &wirepb.Room{
+		Code: exampleRoom, Revision: revision, Members: members, PlayRevision: 1,
+		Play: &wirepb.RoomPlay{Game: "mahjong", Rules: []byte(exampleRules), Hands: 4, Bots: true, Seats: 4},
+	}}
+}
+
+func screenExample() *wirepb.Screen {
+	return &wirepb.Screen{Link: exampleLink, Step: 48, Speed: 100, Player: examplePlayer}
+}
+
+// digest stands in for a commitment.
+func digest(text string) []byte {
+	sum := sha256.Sum256([]byte(text))
+	return sum[:]
 }
 
 func exampleLine() *wirepb.ChatLine {
@@ -171,8 +278,7 @@ type told struct {
 	game  proto.Message // of the body game, prompt or hand_ended
 }
 
-// eventExamples are events of a table of mahjong, in an order in which they may come. A body that is
-// missing here is filled in by rote.
+// eventExamples are events of a table of mahjong, in an order in which they may come.
 func eventExamples() []told {
 	deal := &mahjongpb.Event{Body: &mahjongpb.Event_Deal{Deal: &mahjongpb.Deal{
 		Dealer: 1, Hand: []uint32{0, 0, 3, 5, 9, 10, 11, 13, 18, 20, 22, 26, 26},
@@ -239,7 +345,7 @@ func viewExample() (*wirepb.TableView, proto.Message) {
 	}, view
 }
 
-// noticeExamples are hints. One that is missing here is filled in by rote.
+// noticeExamples has one notice of every kind.
 func noticeExamples() []*wirepb.Notice {
 	return []*wirepb.Notice{
 		{Body: &wirepb.Notice_Matched{Matched: &wirepb.Matched{Ticket: exampleTicket, Table: exampleTable}}},
@@ -250,11 +356,24 @@ func noticeExamples() []*wirepb.Notice {
 		{Body: &wirepb.Notice_Progress{Progress: &wirepb.Progress{
 			Ticket: exampleTicket, WaitedMs: 2500, People: 3, Seats: 4, BotsInMs: 7500, WaitMs: 4000,
 		}}},
+		{Body: &wirepb.Notice_Renewed{Renewed: &wirepb.Renewed{Token: exampleToken}}},
+		{Body: &wirepb.Notice_Said{Said: &wirepb.Said{Line: exampleLine(), Place: &wirepb.Said_Lobby{Lobby: true}}}},
+		{Body: &wirepb.Notice_Missed{Missed: &wirepb.Missed{}}},
+		{Body: &wirepb.Notice_Room{Room: roomExample(1, &wirepb.RoomMember{Player: examplePlayer, Name: "Li"}).Room}},
+		{Body: &wirepb.Notice_Friend{Friend: &wirepb.Friend{Player: exampleFriend, Name: "Zhou", State: wirepb.Friend_FRIENDS, Presence: wirepb.Friend_ONLINE}}},
+		{Body: &wirepb.Notice_Invited{Invited: &wirepb.Invited{By: &wirepb.Person{Player: exampleFriend, Name: "Zhou"}, Room: exampleRoom}}},
+		{Body: &wirepb.Notice_News{News: &wirepb.News{Id: 4, En: "Xueliu tables are open.", Zh: "血流成河已开放。", TimeMs: exampleTime}}},
+		{Body: &wirepb.Notice_Maintenance{Maintenance: &wirepb.Maintenance{InMs: 600_000}}},
+		{Body: &wirepb.Notice_Watched{Watched: &wirepb.Watched{Table: exampleTable, Hand: 1, From: 92, Items: []*wirepb.WatchedItem{
+			{Body: &wirepb.WatchedItem_Event{Event: &wirepb.TableEvent{Body: &wirepb.TableEvent_HandEnded{HandEnded: &wirepb.HandEnded{
+				Hand: 1, Scores: []int64{6, -2, -2, -2}, Totals: []int64{6, -2, -2, -2},
+			}}}}},
+		}}}},
+		{Body: &wirepb.Notice_Screen{Screen: screenExample()}},
 	}
 }
 
-// gameExamples are moves and events beside those above, by game; a field that has none is filled in by
-// rote.
+// gameExamples are moves and events beside those above, by game.
 func gameExamples() map[string][]proto.Message {
 	return map[string][]proto.Message{
 		"mahjong": {

@@ -4,8 +4,6 @@ import (
 	"fmt"
 
 	"google.golang.org/protobuf/proto"
-	"google.golang.org/protobuf/reflect/protoreflect"
-	"google.golang.org/protobuf/reflect/protoregistry"
 
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/vectors"
@@ -90,18 +88,6 @@ func bodyName(m proto.Message) string {
 	return ""
 }
 
-// rote fills in a message of this type, or of a body choose of it.
-func (b *builder) rote(d protoreflect.MessageDescriptor, choose protoreflect.FieldDescriptor) proto.Message {
-	if b.err != nil {
-		return nil
-	}
-	var m proto.Message
-	if m, b.err = sample(d, small, choose); b.err != nil {
-		return nil
-	}
-	return m
-}
-
 // calls adds a call, its answer, and perhaps a refusal, of every method.
 func (p *protocol) calls(b *builder) {
 	known := exchanges()
@@ -111,9 +97,7 @@ func (p *protocol) calls(b *builder) {
 			name := proto.GetExtension(d.Options(), wirepb.E_Name).(string)
 			x, ok := known[name]
 			if !ok {
-				x = exchange{request: b.rote(d.Input(), nil), reply: b.rote(d.Output(), nil)}
-			}
-			if b.err != nil {
+				b.err = fmt.Errorf("the method %s has no example in exchanges", name)
 				return
 			}
 			b.exchange(name, proto.GetExtension(d.Options(), wirepb.E_Scope) == wirepb.Scope_TABLE, x)
@@ -166,11 +150,7 @@ func (p *protocol) pushes(b *builder) {
 		told[name] = true
 		push(name, wirepb.Push_EVENT, exampleTable, e.event, heldBy(body, e.game)...)
 	}
-	b.others(&wirepb.TableEvent{}, func(body string, m proto.Message) {
-		if !told["event "+body] {
-			push("event "+body, wirepb.Push_EVENT, exampleTable, m)
-		}
-	})
+	b.require("event ", &wirepb.TableEvent{}, told)
 	view, game := viewExample()
 	push("snapshot", wirepb.Push_SNAPSHOT, exampleTable, view, held{field: "game", message: game})
 	for _, n := range noticeExamples() {
@@ -178,11 +158,7 @@ func (p *protocol) pushes(b *builder) {
 		told[name] = true
 		push(name, wirepb.Push_NOTICE, 0, n)
 	}
-	b.others(&wirepb.Notice{}, func(body string, m proto.Message) {
-		if !told["notice "+body] {
-			push("notice "+body, wirepb.Push_NOTICE, 0, m)
-		}
-	})
+	b.require("notice ", &wirepb.Notice{}, told)
 }
 
 // heldBy says where the body of an event has the game's message.
@@ -196,17 +172,12 @@ func heldBy(body string, game proto.Message) []held {
 	return []held{{field: body + ".game", message: game}}
 }
 
-// others calls add with one message of m's type for each choice of its body.
-func (b *builder) others(m proto.Message, add func(body string, m proto.Message)) {
-	t, err := protoregistry.GlobalTypes.FindMessageByName(m.ProtoReflect().Descriptor().FullName())
-	if err != nil {
-		b.err = err
-		return
-	}
-	fields := t.Descriptor().Oneofs().ByName("body").Fields()
+// require fails unless every choice of m's body has an example, named by prefix and the choice.
+func (b *builder) require(prefix string, m proto.Message, examples map[string]bool) {
+	fields := m.ProtoReflect().Descriptor().Oneofs().ByName("body").Fields()
 	for i := range fields.Len() {
-		if r := b.rote(t.Descriptor(), fields.Get(i)); b.err == nil {
-			add(string(fields.Get(i).Name()), r)
+		if name := prefix + string(fields.Get(i).Name()); !examples[name] && b.err == nil {
+			b.err = fmt.Errorf("the %s has no example", name)
 		}
 	}
 }

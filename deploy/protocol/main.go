@@ -6,7 +6,7 @@
 //
 // What it writes follows from the .proto files (structure, options, comments), from the documentation
 // of pkg/wire (framing, flow, limits, versions), from the texts beside this file (what a client must
-// do) and from the examples in it, which are encoded as a client would. It writes pkg/wire/PROTOCOL.md,
+// do) and from the examples in it, which are encoded as a client would. It writes pkg/wire/PROTOCOL.md, the pages in pkg/wire/protocol,
 // frames.json, messages.json and fair.json in pkg/wire/vectors, and gateway/httpapi/openapi.json below --root, and nothing else; the clients' scripts
 // in pkg/wire/vectors/client are written by hand. deploy/tools/generate.sh runs it.
 //
@@ -53,7 +53,7 @@ func run(root, descriptors string) error {
 	if err != nil {
 		return err
 	}
-	text, err := p.reference(root, frames, scripts)
+	pages, err := p.reference(root, frames, scripts)
 	if err != nil {
 		return err
 	}
@@ -65,7 +65,7 @@ func run(root, descriptors string) error {
 		return err
 	}
 	dir := filepath.Join(root, "pkg/wire")
-	if err := os.WriteFile(filepath.Join(dir, "PROTOCOL.md"), text, 0o644); err != nil {
+	if err := writePages(dir, pages); err != nil {
 		return err
 	}
 	if err := vectors.Write(filepath.Join(dir, "vectors/frames.json"), frames); err != nil {
@@ -75,4 +75,20 @@ func run(root, descriptors string) error {
 		return err
 	}
 	return vectors.Write(filepath.Join(dir, "vectors/fair.json"), fairHands())
+}
+
+// writePages replaces the whole reference, so that a renamed page leaves no stale file.
+func writePages(dir string, pages map[string]string) error {
+	if err := os.RemoveAll(filepath.Join(dir, referenceDir)); err != nil {
+		return err
+	}
+	if err := os.Mkdir(filepath.Join(dir, referenceDir), 0o755); err != nil {
+		return err
+	}
+	for name, text := range pages {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -37,7 +37,7 @@ func (d *document) methodList() (all []method) {
 
 // methodTable is the summary of the methods.
 func (d *document) methodTable() {
-	d.printf("| method | scope | request | reply |\n|---|---|---|---|\n")
+	d.printf("| Method | Scope | Request | Reply |\n|---|---|---|---|\n")
 	for _, m := range d.methodList() {
 		d.printf("| [%s](#%s) | %s | %s | %s |\n", m.Name, anchor(m.Name), m.Scope, d.typeLink(m.def.Input()), d.typeLink(m.def.Output()))
 	}
@@ -54,12 +54,23 @@ func (d *document) methodTable() {
 	d.printf("\n")
 }
 
-// methods describes each method with the messages that no earlier one has.
+// areas gives the page of each method, by the part of its name before the dot.
+var areas = map[string]string{
+	"auth": "Authentication", "account": "Accounts", "bot": "Accounts", "queue": "Queues", "table": "Tables", "room": "Rooms",
+	"chat": "Chat and friends", "friend": "Chat and friends", "player": "Chat and friends", "news": "Chat and friends",
+	"board": "Rankings", "daily": "Rankings", "ladder": "Rankings", "archive": "Replays", "bench": "Calls",
+}
+
+// methods describes each method on its area's page, with the messages that are not described yet.
 func (d *document) methods() {
-	d.level = "####"
-	defer func() { d.level = "###" }()
 	for _, m := range d.methodList() {
-		d.printf("### %s\n\n%s", m.Name, said(m.def))
+		area, _, _ := strings.Cut(m.Name, ".")
+		if areas[area] == "" {
+			d.fail("%s has no page: add %q to areas", m.Name, area)
+			return
+		}
+		d.page(areas[area])
+		d.printf("## %s\n\n%s", m.Name, said(m.def))
 		if text := again(m.def); text != "" {
 			d.printf(" %s", text)
 		}
@@ -68,7 +79,7 @@ func (d *document) methods() {
 			d.printf("; `Call.table` names the table")
 		}
 		if m.Login {
-			d.printf("\n- allowed once a connection, before anything else")
+			d.printf("\n- a login: allowed once per connection, before any other call")
 		}
 		if m.HTTP.Path != "" {
 			d.printf("\n- over HTTP: `%s %s`", m.HTTP.Verb, m.HTTP.Path)
@@ -95,13 +106,13 @@ func (d *document) errors(m method) string {
 	for _, code := range m.Errors {
 		names = append(names, "`"+code.String()+"`")
 	}
-	names = append(names, "and [those of any call](#errors-of-any-call)")
+	names = append(names, "[common errors](#common-errors)")
 	return strings.Join(names, ", ")
 }
 
 // anyCall lists the refusals that every call may get.
 func (d *document) anyCall() {
-	d.printf("### Errors of any call\n\n")
+	d.printf("## Common errors\n\n")
 	values, err := d.p.codes()
 	if err != nil {
 		d.fail("%w", err)

@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"strings"
@@ -51,19 +52,26 @@ func TestVectorsAreFresh(t *testing.T) {
 // The reference in the tree names all that the definition has. Its texts come from the comments, which
 // no program links, so only CI knows whether they are fresh.
 func TestReferenceIsComplete(t *testing.T) {
-	raw, err := os.ReadFile(filepath.Join(root, "pkg/wire/PROTOCOL.md"))
+	pages, err := filepath.Glob(filepath.Join(root, "pkg/wire", referenceDir, "*.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	text := string(raw)
+	var text string
+	for _, page := range pages {
+		raw, err := os.ReadFile(page)
+		if err != nil {
+			t.Fatal(err)
+		}
+		text += string(raw)
+	}
 	has := func(want string) {
 		t.Helper()
 		if !strings.Contains(text, want) {
-			t.Errorf("PROTOCOL.md does not have %q: run deploy/tools/generate.sh", want)
+			t.Errorf("the reference does not have %q: run deploy/tools/generate.sh", want)
 		}
 	}
 	for _, m := range wire.NewMethods().All() {
-		has("\n### " + m.Name + "\n")
+		has("\n## " + m.Name + "\n")
 		has("- limits: " + m.Limits + "\n")
 	}
 	for number, name := range wirepb.Code_name {
@@ -122,17 +130,25 @@ func TestASetWithoutComments(t *testing.T) {
 }
 
 func TestFinish(t *testing.T) {
-	for text, want := range map[string]string{
-		"## Contents\n\n@contents@\n\n## A b\n\n### c.d\n\n[x](#cd) [y](#a-b)\n": "## Contents\n\n- [A b](#a-b)\n\n\n## A b\n\n### c.d\n\n[x](#cd) [y](#a-b)\n",
-		"## A\n\n[x](#b)\n": `a link to "b", which is no heading`,
-		"## A.\n\n### a\n":  `two headings are called "a"`,
+	got, err := finish(map[string]string{
+		"top.md":   "# Top\n\n[x](#cd) [y](#top)\n\n",
+		"ref/a.md": "# A b\n\n## c.d\n\n[x](#cd) [y](#top) [z](#e) [z](#e)",
+		"ref/e.md": "# E\n",
+	})
+	want := map[string]string{
+		"top.md":   "# Top\n\n[x](ref/a.md#cd) [y](#top)\n",
+		"ref/a.md": "# A b\n\n## c.d\n\n[x](#cd) [y](../top.md#top) [z](e.md#e) [z](e.md#e)\n",
+		"ref/e.md": "# E\n",
+	}
+	if err != nil || !maps.Equal(got, want) {
+		t.Errorf("got %q, %v; want %q", got, err, want)
+	}
+	for want, pages := range map[string]map[string]string{
+		`a.md links to "b", which is not a heading`: {"a.md": "# A\n\n[x](#b)\n"},
+		`two headings are called "a"`:               {"a.md": "# A.\n", "b.md": "## a\n"},
 	} {
-		got, err := finish([]byte(text))
-		if err != nil {
-			got = []byte(err.Error())
-		}
-		if string(got) != want {
-			t.Errorf("%q gives %q, want %q", text, got, want)
+		if _, err := finish(pages); err == nil || err.Error() != want {
+			t.Errorf("%q: got error %v, want %q", pages, err, want)
 		}
 	}
 }
@@ -169,12 +185,12 @@ func TestRulesAndScripts(t *testing.T) {
 		"an unknown one": {append(scripts[:len(scripts):len(scripts)], vectors.Script{Name: "s", Rules: []string{"hallo"}}), `about the rule "hallo"`},
 		"one too many":   {append(scripts[:len(scripts):len(scripts)], vectors.Script{Name: "s", Rules: []string{"waiting"}}), `the rule "waiting" has a script`},
 	} {
-		d := &document{}
+		d := &document{out: new(bytes.Buffer)}
 		if d.scripts(c.scripts); (d.err == nil) != (c.want == "") || d.err != nil && !strings.Contains(d.err.Error(), c.want) {
 			t.Errorf("%s: %v, want %q", name, d.err, c.want)
 		}
 		if c.want == "" && !strings.Contains(d.out.String(), "- **again**: ") {
-			t.Errorf("%s: %s", name, &d.out)
+			t.Errorf("%s: %s", name, d.out)
 		}
 	}
 }

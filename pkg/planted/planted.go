@@ -12,8 +12,8 @@ package planted
 // Bug is a planted bug.
 type Bug uint8
 
-// The bugs by package, each with the promise (by number) or the rule (by its heading) of DESIGN.md that
-// it breaks.
+// The bugs by package, each with the promise (by number) or the rule (by its heading) that it breaks: see
+// DESIGN.md and deploy/docs/en/internals.
 const (
 	None Bug = iota
 
@@ -41,7 +41,7 @@ const (
 	UnbindsAnyone // promise 4: the end of a table unbinds its players from whatever table they are at
 	EndedResumes  // Sessions: a login that was ended still resumes
 
-	ServesRetiring // Nodes that come and go: a shard that retires gets tables
+	ServesRetiring // Placement: a shard that retires gets tables
 	TakesLateSteps // likewise: a step of the planner is taken that was made for another member list
 	LeavesTooSoon  // likewise: a node deletes its replica while the group that it leaves still changes
 	KeepsForEver   // likewise: a node does not delete its replica of a shard that has ended
@@ -56,10 +56,10 @@ const (
 	DropsFirst       // Disks: a member that answers is dropped before its successor has the vote
 	ChangesBlind     // Disks: members are changed although too few of them answer
 	VoteForgotten    // Disks: a replica that is deleted and added again votes as if it had never been there
-	RejectDeposes    // Bad lines: one follower that is refused by its leader has it replaced
-	NoDamping        // Bad lines: a leader whose lines lose packets asks its place back at once
-	WallClock        // Bad lines: silence is measured by a clock that can be set back
-	ClosedInTransfer // Bad lines: a link is closed as silent while a long entry arrives
+	RejectDeposes    // Unreliable networks: one follower that is refused by its leader has it replaced
+	NoDamping        // Unreliable networks: a leader whose lines lose packets asks its place back at once
+	WallClock        // Unreliable networks: silence is measured by a clock that can be set back
+	ClosedInTransfer // Unreliable networks: a link is closed as silent while a long entry arrives
 
 	// pkg/client, pkg/link
 	GivesUpInDoubt // Moves: an unknown outcome counts as a refusal

@@ -6,47 +6,50 @@
 //	out, err = wire.AppendEnvelope(out, reply)
 //
 // The package starts nothing, does no I/O beyond Reader, and knows nothing of links (pkg/link uses
-// its framing). Everybody may import it. PROTOCOL.md beside it is the whole protocol for whoever writes
-// a client in any language; deploy/protocol writes it, from the sections below too.
+// its framing). Any package may import it. PROTOCOL.md introduces the protocol for client authors;
+// deploy/protocol generates it and the reference, which includes the sections below.
 //
 // # Frame
 //
 //	| 4 bytes: length of the body, big-endian | body: a protobuf Envelope |
 //
-// The length does not count its own four bytes. A length above Limits.MaxFrame is refused with Bye FRAME_TOO_LONG
-// before anything is allocated or read for it; a body that is no Envelope, or one that is not
-// allowed at this point, ends in Bye BAD_FRAME.
+// The length excludes its own four bytes. A length above Limits.MaxFrame is rejected with Bye
+// FRAME_TOO_LONG before the body is read. A body that is not an Envelope, or is not allowed at this
+// point, is rejected with Bye BAD_FRAME.
 //
-// A gateway takes this protocol in the clear and, if it has a certificate, over TLS 1.2 or 1.3 at the same address: the
-// first byte tells. Where a TLS handshake asks for the name of a protocol (ALPN), this one's is teahouse. Whoever begins
-// with anything else that is not served there is told so in what he speaks.
+// A gateway accepts this protocol in plaintext and, if it has a certificate, over TLS 1.2 or 1.3 on the
+// same port. The ALPN name is teahouse. A client that starts with an unsupported protocol gets an error
+// in that protocol.
 //
 // # WebSocket
 //
-// The same address takes a WebSocket at /ws. It has to offer one of two subprotocols; there are no extensions.
+// The same port accepts a WebSocket at /ws. The client must offer one of two subprotocols. No
+// extensions are supported.
 //
-//	teahouse.v1       a binary message is an Envelope, without the length before it
-//	teahouse.v1.json  a text message is an Envelope as protobuf has it in JSON
+//	teahouse.v1       each binary message is an Envelope, without the length prefix
+//	teahouse.v1.json  each text message is an Envelope in ProtoJSON
 //
-// In JSON, 64-bit numbers are texts ("table": "2199023255553") and may be sent as numbers, enums are their names, fields
-// with their default are absent, and unknown ones are ignored. Payloads are bytes, so they are base64 of the same protobuf messages
-// as ever: {"call": {"id": "1", "method": "auth.guest", "payload": "CgNBbm4="}} logs in Ann. MaxFrame counts what a client sends as it is, and what
-// the gateway sends by the size of its payload.
+// In JSON, 64-bit integers are strings ("table": "2199023255553") but may be sent as numbers. Enums
+// are names, default values are omitted, and unknown fields are ignored. Payloads remain binary
+// protobuf messages, in base64: {"call": {"id": "1", "method": "auth.guest", "payload": "CgNBbm4="}}
+// logs in Ann. MaxFrame applies to the text that a client sends, and to the payload size of what the
+// gateway sends.
 //
-// Messages may come in fragments. Each frame counts against the rate of a client, control frames too. The pings of WebSocket are answered;
-// those of the protocol, which the gateway sends, have to be answered as on any other connection.
+// Messages may be fragmented. Every frame counts against the client's rate limit, including control
+// frames. The gateway answers WebSocket pings. The client must still answer the protocol's own Pings.
 //
-// A page whose upgrade had the cookie of a login calls auth.resume with an empty token. No other login is possible there,
-// and neither LoginReply nor Renewed carries a token: Renewed then means that the cookie wants to be renewed, over HTTP.
+// If the upgrade request had a login cookie, the client calls auth.resume with an empty token, and no
+// other login is possible. LoginReply and Renewed then carry no token; Renewed means that the cookie
+// must be renewed over HTTP.
 //
-// Behind the Bye comes a close frame, whose reason is the name of the Bye's code. Its status says the same:
+// A close frame follows the Bye. Its reason is the name of the Bye's code, and its status is:
 //
 //	1001  SHUTTING_DOWN
-//	1002  BAD_FRAME; 1003 if it was text for binary or the reverse, 1007 if a text was not UTF-8
+//	1002  BAD_FRAME; 1003 for text instead of binary or the reverse, 1007 for invalid UTF-8
 //	1009  FRAME_TOO_LONG
 //	1011  INTERNAL
 //	1013  SERVER_FULL, TOO_OFTEN, UNAVAILABLE
-//	4000  and more: any other code, which is the status less 4000, such as 4026 for SUPERSEDED
+//	4000  plus the number of any other code, such as 4026 for SUPERSEDED
 //
 // # Flow
 //
@@ -58,53 +61,55 @@
 //	Call{id, table.attach} →
 //	                       ←       Reply{id}, then Push{number n+1}, Push{number n+2} …
 //	Ping                   ←→      Pong, from either side at any time
-//	                       ←       GoingAway{in_ms}, before a Bye that is planned
-//	                       ←       Bye{code, reconnect, after_ms}, then the end
+//	                       ←       GoingAway{in_ms}, before a planned Bye
+//	                       ←       Bye{code, reconnect, after_ms}, then the connection closes
 //
 // Hello is the client's first message and must arrive within Limits.Handshake. Each Call gets
-// exactly one Reply with its id; replies may overtake each other. A side that has sent nothing for
-// Limits.Heartbeat sends a Ping; one that has received nothing for Limits.Idle closes. Pushes of
-// one table are numbered without gaps, per seat.
+// exactly one Reply with its id, and replies may arrive out of order. A side that has sent nothing for
+// Limits.Heartbeat sends a Ping; one that has received nothing for Limits.Idle closes. A table's pushes
+// are numbered per seat, without gaps.
 //
 // # Limits
 //
-// A gateway's operator can change them; these are usual. Hello has to come within 5 seconds and a log-in within
-// 10, the time in which one is in flight aside; until then a frame has at most 4 KiB. A frame has to come
-// to its end within 10 seconds. A client may send 200 messages at once, then 50 a second; beyond that the
-// connection ends with TOO_OFTEN. It may make 100 calls at once, then 20 a second, of which 32 may be
-// unanswered; beyond that they are answered TOO_OFTEN or BUSY. So are the calls of a client that does not answer
-// the Pings between its replies, because it does not seem to read them.
+// These are the defaults, which an operator can change:
 //
-// All clients of one address (of one /64, with IPv6) may have 1,024 connections, of which 500 may be new at once, then 50
-// a second; who is refused gets Bye TOO_OFTEN, or just the end of the connection. A resume with a good token
-// does not count, so that all can come back at once whose gateway has ended.
+//   - Hello must arrive within 5 seconds and a login within 10, not counting the time in which one is
+//     in flight. Until the login, a frame has at most 4 KiB.
+//   - A frame must be complete within 10 seconds.
+//   - A client may send a burst of 200 messages, then 50 a second. Beyond that the connection closes
+//     with TOO_OFTEN.
+//   - A client may make a burst of 100 calls, then 20 a second, with at most 32 unanswered. Further
+//     calls get TOO_OFTEN or BUSY. So do the calls of a client that does not answer the Pings between
+//     its replies, because it is evidently not reading them.
+//   - One address (a /64 in IPv6) may have 1,024 connections, and open a burst of 500, then 50 a second.
+//     A rejected connection gets Bye TOO_OFTEN or is just closed. A resume with a valid token is not
+//     counted, so all clients of a failed gateway can return at once.
 //
 // # Outcomes
 //
-// A call ends in one of three ways, and the code of its reply says which:
+// A reply's code gives one of three outcomes:
 //
-//   - Definite: whoever executes the call has done it (OK) or refused it. The same call again would get
-//     the same answer or be refused as old. A code that a client does not know counts as a refusal.
-//   - Unknown (OUTCOME_UNKNOWN, and any call whose connection breaks before its reply): it may have had
-//     its effect or may still have it, so the sender resends it until the answer is definite.
-//   - No effect (BUSY, NOT_SENT, UNAVAILABLE and others, see the list of codes): this one attempt
-//     changed nothing. That settles a first attempt; of a repetition it says nothing about earlier
-//     attempts, so a call in doubt stays in doubt.
+//   - Definite: the call was executed (OK) or rejected. A retry would get the same answer or be
+//     rejected as stale. Treat an unknown code as a rejection.
+//   - Unknown (OUTCOME_UNKNOWN, or the connection broke before the reply): the call may have taken
+//     effect or may still do so. Retry it until the outcome is definite.
+//   - No effect (BUSY, NOT_SENT, UNAVAILABLE and others, see the list of codes): this attempt changed
+//     nothing. It says nothing about earlier attempts, so a call in doubt stays in doubt.
 //
 // # Time
 //
-// A Pong of the gateway tells its wall clock, and each Push when that happened by the same clock,
-// even if it is told much later, after a resume. Each gateway has its own clock: what is known of one
-// ends with the connection. Limits in prompts count from the prompt's time.
+// A gateway's Pong carries its wall clock. Each Push carries the time of its event on the same clock,
+// even when it is delivered later, after a resume. Gateways have separate clocks, so discard the
+// estimate when the connection closes. A prompt's limits count from the prompt's time.
 //
 // # Versions
 //
-//	1  the first one
-//	2  mahjong: tiles are kinds, not ids; melds do not list their tiles; prompts are without the view;
-//	   pongs and pushes tell the gateway's time; a planned end is announced
+//	1  the first version
+//	2  mahjong: tiles are kinds, not ids; melds do not list their tiles; prompts omit the view;
+//	   pongs and pushes carry the gateway's time; a planned shutdown is announced
 //
-// A gateway speaks min(Hello.version, Version) and refuses versions below MinVersion: it speaks 2
-// only. Within a version fields and methods may be added, and numbers are never reused.
+// A gateway uses min(Hello.version, Version) and rejects versions below MinVersion, so it supports only
+// version 2. Within a version, fields and methods may be added, and numbers are never reused.
 package wire
 
 // ALPN is the name of this protocol where a TLS handshake asks for one.

@@ -11,7 +11,7 @@ import (
 // Script is what happens to a client, step by step, and what it has to do.
 type Script struct {
 	Name  string   `json:"name"`
-	Rules []string `json:"rules"`           // of PROTOCOL.md, "What a client must do"
+	Rules []string `json:"rules"`           // of ../protocol/client-rules.md
 	Needs []string `json:"needs,omitempty"` // what only some clients have, see Needs
 	Start Start    `json:"start"`
 	Steps []Step   `json:"steps"`

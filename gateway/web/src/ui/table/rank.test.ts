@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import reference from "../../../../../pkg/wire/PROTOCOL.md?raw";
+import reference from "../../../../../pkg/wire/protocol/pushes.md?raw";
 import { rank } from "../../model/rank";
 import { en } from "./en";
 import { zh } from "./zh";

@@ -1,12 +1,11 @@
 import { expect, test } from "vitest";
-import reference from "../../../../../pkg/wire/PROTOCOL.md?raw"; // generated from the descriptors, their options included
+import reference from "../../../../../pkg/wire/protocol/codes.md?raw"; // generated from the descriptors, their options included
 import { Code } from "../../proto/wire";
 import { en } from "./en";
 import { zh } from "./zh";
 
 test("every code that a client can receive has its words", () => {
-  const codes = reference.split("\n## Codes\n")[1]!.split("\n## ")[0]!;
-  const rows = [...codes.matchAll(/^\| (\d+) \| `(\w+)` \|.*\| ([^|]*) \|$/gm)];
+  const rows = [...reference.matchAll(/^\| (\d+) \| `(\w+)` \|.*\| ([^|]*) \|$/gm)];
   expect(rows.map(([, n, name]) => [Number(n), name])).toEqual(
     Object.entries(Code).flatMap(([name, n]) => (typeof n === "number" ? [[n, name]] : [])),
   );
