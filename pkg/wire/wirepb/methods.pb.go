@@ -3941,18 +3941,18 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\bAutoPlay\x12\x12\n" +
 	"\x0eAUTO_UNCHANGED\x10\x00\x12\v\n" +
 	"\aAUTO_ON\x10\x01\x12\f\n" +
-	"\bAUTO_OFF\x10\x022\xd6\r\n" +
-	"\x04Auth\x12\xf2\x01\n" +
-	"\x05Guest\x12\x19.teahouse.v1.GuestRequest\x1a\x17.teahouse.v1.LoginReply\"\xb4\x01\x88\xb5\x18\x03\x92\xb5\x18\n" +
-	"auth.guest\x98\xb5\x18\x01\xa2\xb5\x18u\n" +
-	"\x01!\x12pA name has at most 32 printable characters and is trimmed. Per address: a burst of 200 logins, then 20 a second.\xaa\xb5\x18!\"\tHttpLogin(\x01\x12\x12/api/v1/auth/guest\x12\x9a\x02\n" +
+	"\bAUTO_OFF\x10\x022\xdf\x0e\n" +
+	"\x04Auth\x12\xdb\x02\n" +
+	"\x05Guest\x12\x19.teahouse.v1.GuestRequest\x1a\x17.teahouse.v1.LoginReply\"\x9d\x02\x88\xb5\x18\x03\x92\xb5\x18\n" +
+	"auth.guest\x98\xb5\x18\x01\xa2\xb5\x18\xdd\x01\n" +
+	"\x01!\x12\xd7\x01A name has at most 32 characters. One that is reserved, blocked or held by an account gets BAD_REQUEST. If the database is down, the guest gets a generated name. Per address: a burst of 200 logins, then 20 a second.\xaa\xb5\x18!\"\tHttpLogin(\x01\x12\x12/api/v1/auth/guest\x12\x9a\x02\n" +
 	"\x06Resume\x12\x1a.teahouse.v1.ResumeRequest\x1a\x17.teahouse.v1.LoginReply\"\xda\x01\x88\xb5\x18\x03\x92\xb5\x18\vauth.resume\x98\xb5\x18\x01\xa2\xb5\x18\x8e\x01\n" +
 	"\x05\x18\x19$\x1a!\x12\x84\x01A token is valid for 24 hours, and the Renewed notice replaces it after 12. Per address: a burst of 1,024 resumes, then 50 a second.\xaa\xb5\x18,\x1a\n" +
 	"HttpResume\"\tHttpLogin\x12\x13/api/v1/auth/resume\x12\xa9\x01\n" +
 	"\x06Return\x12\x1a.teahouse.v1.ResumeRequest\x1a\x17.teahouse.v1.LoginReply\"j\x88\xb5\x18\x03\x92\xb5\x18\vauth.return\x98\xb5\x18\x01\xa2\xb5\x18O\n" +
-	"\x05\x18\x19$\x1a!\x12FA guest's login expires after 30 days without a visit (TOKEN_EXPIRED).\x12\xda\x02\n" +
-	"\bRegister\x12\x1c.teahouse.v1.RegisterRequest\x1a\x17.teahouse.v1.LoginReply\"\x96\x02\x88\xb5\x18\x01\x92\xb5\x18\rauth.register\x98\xb5\x18\x01\xa2\xb5\x18\xc2\x01\n" +
-	"\b3246\x18\x19$!\x12\xb5\x01A name has 2 to 16 visible characters in any script, and lookalike names are the same name. A password has 8 to 128 characters. Per address: a burst of 200 logins, then 20 a second.\xaa\xb5\x182\x1a\fHttpRegister\"\tHttpLogin(\x01\x12\x15/api/v1/auth/register\x12\xd7\x02\n" +
+	"\x05\x18\x19$\x1a!\x12FA guest's login expires after 30 days without a visit (TOKEN_EXPIRED).\x12\xfa\x02\n" +
+	"\bRegister\x12\x1c.teahouse.v1.RegisterRequest\x1a\x17.teahouse.v1.LoginReply\"\xb6\x02\x88\xb5\x18\x01\x92\xb5\x18\rauth.register\x98\xb5\x18\x01\xa2\xb5\x18\xe2\x01\n" +
+	"\b3246\x18\x19$!\x12\xd5\x01A name has 1 to 32 characters in any script, and lookalike names are the same name. A password has 8 to 128 characters. Per address, by default: a burst of 30 registrations and password logins, then one every 2 s.\xaa\xb5\x182\x1a\fHttpRegister\"\tHttpLogin(\x01\x12\x15/api/v1/auth/register\x12\xd7\x02\n" +
 	"\x05Login\x12\x19.teahouse.v1.LoginRequest\x1a\x17.teahouse.v1.LoginReply\"\x99\x02\x88\xb5\x18\x01\x92\xb5\x18\n" +
 	"auth.login\x98\xb5\x18\x01\xa2\xb5\x18\xd9\x01\n" +
 	"\x0358!\x12\xd1\x01After 10 wrong passwords an account allows one attempt a minute (TOO_OFTEN). Addresses from which its owner has logged in are counted separately. Per address: a burst of 30 password logins, then one every 2 s.\xaa\xb5\x18!\"\tHttpLogin(\x01\x12\x12/api/v1/auth/login\x12\x9e\x01\n" +
@@ -4068,7 +4068,7 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x027!\x12\x17As for account.profile.\xaa\xb5\x18\x11\n" +
 	"\x0f/api/v1/me/bots\x90\x02\x01\x12\xc7\x01\n" +
 	"\x04Make\x12\x1b.teahouse.v1.MakeBotRequest\x1a\x19.teahouse.v1.MakeBotReply\"\x86\x01\x88\xb5\x18\x01\x92\xb5\x18\bbot.make\xa2\xb5\x18U\n" +
-	"\x057329!\x12L5 bots per account. The name starts with bot- and has at most 16 characters.\xaa\xb5\x18\x16\x12\x14/api/v1/me/bots/make\x90\x02\x02\x12\x8f\x01\n" +
+	"\x057329!\x12L5 bots per account. The name starts with bot- and has at most 32 characters.\xaa\xb5\x18\x16\x12\x14/api/v1/me/bots/make\x90\x02\x02\x12\x8f\x01\n" +
 	"\x04Drop\x12\x1b.teahouse.v1.DropBotRequest\x1a\x19.teahouse.v1.DropBotReply\"O\x88\xb5\x18\x01\x92\xb5\x18\bbot.drop\xa2\xb5\x18\x1e\n" +
 	"\x037 !\x12\x17As for account.profile.\xaa\xb5\x18\x16\x12\x14/api/v1/me/bots/drop\x90\x02\x022\x8d\x0e\n" +
 	"\aArchive\x12\xa5\x01\n" +
