@@ -38,13 +38,14 @@ const (
 
 // Players' programs read codes as those of the protocol, not those of S3.
 var (
-	errNoClip    = fault{http.StatusNotFound, "NOT_FOUND", "there is no such clip"}
-	errTitle     = fault{http.StatusBadRequest, "BAD_REQUEST", "a title has 1 to 80 characters, and no control characters"}
-	errNoVideo   = fault{http.StatusUnsupportedMediaType, "CLIP_INVALID", "a clip is MP4 or WebM"}
-	errLongClip  = fault{http.StatusRequestEntityTooLarge, "CLIP_TOO_LARGE", "a clip has 100 MB at most"}
-	errClipsFull = fault{http.StatusConflict, "CLIPS_FULL", "a player has 10 clips and 200 MB at most; what is deleted or has broken off counts for some minutes more"}
-	errStoreFull = fault{http.StatusInsufficientStorage, "STORE_FULL", "this cluster has no room for clips"}
-	errOneAtOnce = fault{http.StatusServiceUnavailable, "BUSY", "another clip of this player is on its way"}
+	errNoClip    = fault{http.StatusNotFound, "NOT_FOUND", "the clip does not exist"}
+	errTitle     = fault{http.StatusBadRequest, "BAD_REQUEST", "the title must have 1 to 80 characters and no control characters"}
+	errNoVideo   = fault{http.StatusUnsupportedMediaType, "CLIP_INVALID", "the clip must be MP4 or WebM"}
+	errLongClip  = fault{http.StatusRequestEntityTooLarge, "CLIP_TOO_LARGE", "the clip exceeds 100 MB"}
+	errNoLength  = fault{http.StatusLengthRequired, "BAD_REQUEST", "a clip upload needs a Content-Length header"}
+	errClipsFull = fault{http.StatusConflict, "CLIPS_FULL", "the limit of 10 clips or 200 MB per player is reached; delete a clip (deleted and failed uploads count for a few more minutes)"}
+	errStoreFull = fault{http.StatusInsufficientStorage, "STORE_FULL", "the cluster has no storage space for clips"}
+	errOneAtOnce = fault{http.StatusServiceUnavailable, "BUSY", "this player is already uploading a clip; retry when it has finished"}
 )
 
 // clip is what a player is told of one.
@@ -134,7 +135,9 @@ func (s *Server) putClip(a *ask, player game.PlayerID) error {
 	switch {
 	case title == "" || !utf8.ValidString(title) || utf8.RuneCountInString(title) > mostTitle || strings.ContainsFunc(title, unicode.IsControl):
 		return errTitle
-	case size < 0 || size > mostClip:
+	case size < 0: // the allowance is checked before the upload
+		return errNoLength
+	case size > mostClip:
 		return errLongClip
 	}
 	if _, already := s.uploaders.LoadOrStore(player, nil); already {

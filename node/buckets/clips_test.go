@@ -112,6 +112,7 @@ func TestClipsRefused(t *testing.T) {
 	for _, title := range []string{"", "a%0Ab", "%ff", strings.Repeat("a", 81)} {
 		w.clips(400, "7", "POST", "?title="+title, mp4)
 	}
+	w.clips(411, "7", "POST", "?title=a", "0\r\n\r\n", "Transfer-Encoding: chunked")
 	if _, answer := w.begin("7", "POST", "?title=a", 100_000_001, "", ""); answer().Code != "CLIP_TOO_LARGE" {
 		t.Error("a clip of any size is taken")
 	}
