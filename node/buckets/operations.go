@@ -72,7 +72,7 @@ var operations = []operation{
 	{name: "GetObjectTagging", scope: onObject, method: "GET", selector: "tagging", serve: (*Server).tagging},
 	{name: "GetObject", scope: onObject, method: "GET", query: readQuery, headers: readHeaders, serve: (*Server).get},
 	{name: "HeadObject", scope: onObject, method: "HEAD", query: readQuery, headers: readHeaders, serve: (*Server).get},
-	{name: "CopyObject", scope: onObject, method: "PUT", copies: true, headers: sourceHeaders + createHeaders + writeHeaders + "x-amz-metadata-directive x-amz-tagging-directive x-amz-checksum-algorithm", serve: (*Server).copyObject},
+	{name: "CopyObject", scope: onObject, method: "PUT", copies: true, headers: sourceHeaders + createHeaders + writeHeaders + "x-amz-metadata-directive x-amz-tagging-directive x-amz-object-annotation-directive x-amz-checksum-algorithm", serve: (*Server).copyObject},
 	{name: "PutObject", scope: onObject, method: "PUT", headers: bodyHeaders + createHeaders + writeHeaders, serve: (*Server).put},
 	{name: "DeleteObject", scope: onObject, method: "DELETE", headers: "if-match", serve: (*Server).delete},
 }
@@ -135,7 +135,7 @@ func headerName(name string) bool {
 func (op operation) check(a *ask) error {
 	for name, values := range a.query {
 		if (name != op.selector || name == "") && name != "x-id" && !allowed(op.query, name) {
-			return unsupported(fmt.Sprintf("the query parameter %.60q in %s", name, op.name))
+			return unsupported(fmt.Sprintf("the query parameter %.60q in this request", name))
 		}
 		if name == "encoding-type" && values[0] != "url" && values[0] != "" {
 			return invalid("encoding-type must be url")
@@ -173,6 +173,8 @@ func supportedValue(header, value string) bool {
 		return value == "" || value == "STANDARD"
 	case "x-amz-metadata-directive", "x-amz-tagging-directive":
 		return value == "COPY" || value == "REPLACE"
+	case "x-amz-object-annotation-directive": // no object has annotations; the AWS CLI sends EXCLUDE with every copy
+		return value == "COPY" || value == "EXCLUDE"
 	case "x-amz-checksum-type":
 		return value == "COMPOSITE" || value == "FULL_OBJECT"
 	case "x-amz-checksum-algorithm", "x-amz-sdk-checksum-algorithm":

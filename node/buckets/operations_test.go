@@ -164,7 +164,7 @@ func testCopy(c, other caller) {
 	content := string(data(1, 4<<20+10))
 	c.expect("200", "PUT", "/copy/a%20%2B%3F", content, "X-Amz-Meta-User-Id", "7", "Content-Type", "text/x")
 	from := "/copy/a%20%2B%3F"
-	c.expect("200 "+strings.Trim(etag(content), `"`), "PUT", "/copy/b", "", source, from, "X-Amz-Meta-Ignored", "1")
+	c.expect("200 "+strings.Trim(etag(content), `"`), "PUT", "/copy/b", "", source, from, "X-Amz-Meta-Ignored", "1", "X-Amz-Object-Annotation-Directive", "EXCLUDE")
 	c.expect("400 InvalidRequest", "PUT", from, "", source, from)
 	c.expect("412", "PUT", "/copy/c", "", source, from, source+"-If-None-Match", etag(content))
 	c.expect("412", "PUT", "/copy/b", "", source, from, "If-None-Match", "*")
