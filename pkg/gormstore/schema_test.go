@@ -260,9 +260,9 @@ func testReference(t *testing.T, dsn string) {
 		}
 	}
 	var text strings.Builder
-	text.WriteString("# The database\n\nWritten by `TEAHOUSE_SLOW=1 go test ./pkg/gormstore -run MySQL/Reference -update`, from the migrations and `tables.go`. Types are MySQL's; SQLite has the same\n" +
-		"columns and indexes. Ids are unsigned in the program and stored as the same 64 bits; times are milliseconds since 1970. What nodes\n" +
-		"may do counts where the database has an account for them (`node database accounts`).\n")
+	text.WriteString("# Database schema\n\nGenerated from the migrations and `tables.go` by `TEAHOUSE_SLOW=1 go test ./pkg/gormstore -run MySQL/Reference -update`. Types are MariaDB's; MySQL and SQLite\n" +
+		"have the same columns and indexes. Ids are unsigned in the program and stored as the same 64 bits; times are Unix milliseconds. The privileges\n" +
+		"of nodes are those of the [service account](../../deploy/docs/en/operating/mysql.md#accounts-and-grants).\n")
 	known := gormstore.Tables()
 	for _, table := range known {
 		s, there := server[table.Name]
