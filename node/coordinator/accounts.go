@@ -13,7 +13,7 @@ import (
 func account(req *linkpb.Request, place *coordpb.Place, level uint32) (*coordpb.Command, error) {
 	player, family := req.GetPlayer(), req.GetFamily()
 	if level < state.LevelAccounts {
-		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "the cluster's level is below %d, which knows no accounts", state.LevelAccounts)
+		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "accounts need cluster level %d; run `admin level raise`", state.LevelAccounts)
 	}
 	if req.GetMethod() == link.MethodEnter {
 		m := &linkpb.Enter{}

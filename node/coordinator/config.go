@@ -128,7 +128,7 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	if c.Line == nil {
 		c.Line = func(game.PlayerID, string, wirepb.ChatLine_Emote) (*wirepb.ChatLine, error) {
-			return nil, game.Errorf(wirepb.Code_UNKNOWN_METHOD, "nobody says anything here")
+			return nil, game.Errorf(wirepb.Code_UNKNOWN_METHOD, "room chat is not enabled")
 		}
 	}
 	if c.Birth == nil {

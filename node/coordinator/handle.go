@@ -130,7 +130,7 @@ func read(from string, req *linkpb.Request, level uint32) (*coordpb.Command, err
 			return nil, err
 		}
 		if m.GetNumber() == 0 || len(m.GetQueue()) > state.MaxQueueName || len(m.GetMode()) > state.MaxQueueName {
-			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "number 0 or a name that is too long")
+			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "number must not be 0, and queue and mode names are limited to 64 bytes")
 		}
 		return &coordpb.Command{Body: &coordpb.Command_Join{Join: &coordpb.Join{
 			Player: player, Epoch: epoch, Number: m.GetNumber(),
@@ -142,7 +142,7 @@ func read(from string, req *linkpb.Request, level uint32) (*coordpb.Command, err
 			return nil, err
 		}
 		if m.GetNumber() == 0 {
-			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "number 0")
+			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "number must not be 0")
 		}
 		return &coordpb.Command{Body: &coordpb.Command_Cancel{Cancel: &coordpb.Cancel{
 			Player: player, Epoch: epoch, Number: m.GetNumber(), Ticket: m.GetTicket(),
@@ -155,7 +155,7 @@ func read(from string, req *linkpb.Request, level uint32) (*coordpb.Command, err
 			return nil, err
 		}
 		if len(m.GetName()) > state.MaxServer || len(m.GetServer()) > state.MaxServer || len(m.GetZone()) > state.MaxServer {
-			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "a name that is too long")
+			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "a name is too long")
 		}
 		if err := checkVersions(m.GetVersions()); err != nil {
 			return nil, err
@@ -179,7 +179,7 @@ func read(from string, req *linkpb.Request, level uint32) (*coordpb.Command, err
 		}
 		return &coordpb.Command{Body: &coordpb.Command_Ended{Ended: ended}}, nil
 	}
-	return nil, game.Errorf(wirepb.Code_UNKNOWN_METHOD, "the coordinator does not know %.64q", req.GetMethod())
+	return nil, game.Errorf(wirepb.Code_UNKNOWN_METHOD, "unknown coordinator method %.64q", req.GetMethod())
 }
 
 func decode(req *linkpb.Request, m proto.Message) error {

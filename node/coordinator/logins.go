@@ -47,7 +47,7 @@ func (c *Coordinator) Ban(req *linkpb.Request, done func(*linkpb.Response)) {
 }
 
 // noFamilies refuses what the cluster's log cannot say yet.
-const noFamilies = "the cluster's level is below 3, which knows no end of a login"
+const noFamilies = "revoking a login needs cluster level 3; run `admin level raise`"
 
 // revocations answers cluster.revoked without the log: a leader that is none any more tells too little, and whoever asks
 // the next one gets the rest.

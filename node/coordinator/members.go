@@ -61,7 +61,7 @@ func checkVersions(v *linkpb.Versions) error {
 	}
 	for _, g := range v.GetGames() {
 		if len(g.GetName()) > state.MaxServer {
-			return game.Errorf(wirepb.Code_BAD_REQUEST, "a name that is too long")
+			return game.Errorf(wirepb.Code_BAD_REQUEST, "a name is too long")
 		}
 	}
 	return nil
@@ -76,7 +76,7 @@ const maxSerial = 40
 // Distrust puts the end of a certificate into the log. Leader only; done is called exactly once, from any goroutine.
 func (c *Coordinator) Distrust(cert *linkpb.Certificate, done func(*linkpb.Response)) {
 	if state.Level(c.View().Members) < state.LevelOwners {
-		done(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "the cluster's level is below 3, which knows no revoked certificates"})
+		done(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "revoking a certificate needs cluster level 3; run `admin level raise`"})
 		return
 	}
 	if cert.GetSerial() == "" || len(cert.GetSerial()) > maxSerial {

@@ -18,7 +18,7 @@ const longestNotice = 7 * 24 * 3600
 func (c *Coordinator) maintenance(req *linkpb.Request, reply func(*linkpb.Response)) {
 	m := &linkpb.Maintain{}
 	if err := decode(req, m); err != nil || m.GetInS() > longestNotice || len(m.GetTesters()) > state.MaxTesters || m.InS != nil && m.GetEnd() {
-		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "want a time within a week, and at most 1000 testers"})
+		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "the time must be within a week, with at most 1000 testers"})
 		return
 	}
 	answer := func(r *linkpb.Response) {
@@ -45,7 +45,7 @@ func (c *Coordinator) maintenance(req *linkpb.Request, reply func(*linkpb.Respon
 // operate puts what an operator wants into the log, if the cluster's level has it.
 func (c *Coordinator) operate(command *coordpb.Command, reply func(*linkpb.Response)) {
 	if c.leads() && state.Level(c.View().Members) < state.LevelRooms {
-		reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "this needs level 6 of the cluster"})
+		reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "this needs cluster level 6; run `admin level raise`"})
 		return
 	}
 	c.put(request{command: command, reply: reply})
@@ -62,7 +62,7 @@ func (c *Coordinator) place(req *linkpb.Request, reply func(*linkpb.Response)) {
 	m := &linkpb.Place{}
 	if err := decode(req, m); err != nil || len(m.GetPlayers()) == 0 || len(m.GetPlayers()) > state.MaxSeats || m.GetQueue() == "" ||
 		len(m.GetQueue()) > state.MaxQueueName || len(m.GetMode()) > state.MaxQueueName {
-		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "want 1 to 8 players and a queue"})
+		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "a queue and 1 to 8 players are required"})
 		return
 	}
 	var random [8]byte

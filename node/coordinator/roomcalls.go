@@ -71,7 +71,7 @@ func (c *Coordinator) readRoom(req *linkpb.Request) (*coordpb.Command, error) {
 	case "room.enter":
 		m := &wirepb.RoomEnterRequest{}
 		if err = decode(req, m); err == nil && !c.mayTry(req.GetPlayer()) {
-			err = game.Errorf(wirepb.Code_ROOM_TRIES, "too many codes")
+			err = game.Errorf(wirepb.Code_ROOM_TRIES, "too many room codes tried; retry later")
 		}
 		a.Number, a.What = m.GetNumber(), &coordpb.RoomAct_Enter{Enter: m.GetCode()}
 	case "room.leave":
@@ -105,17 +105,17 @@ func (c *Coordinator) readRoom(req *linkpb.Request) (*coordpb.Command, error) {
 		err = decode(req, m)
 		a.Number, a.What = m.GetNumber(), &coordpb.RoomAct_Rematch{Rematch: m.GetTable()}
 	default:
-		return nil, game.Errorf(wirepb.Code_UNKNOWN_METHOD, "the coordinator does not know %.64q", req.GetMethod())
+		return nil, game.Errorf(wirepb.Code_UNKNOWN_METHOD, "unknown coordinator method %.64q", req.GetMethod())
 	}
 	switch {
 	case err != nil:
 		return nil, err
 	case a.Number == 0:
-		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "number 0")
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "number must not be 0")
 	case a.GetCreate() != nil || a.GetRematch() != 0:
 		var random [8]byte
 		if _, err := io.ReadFull(c.cfg.Rand, random[:]); err != nil {
-			return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "no randomness")
+			return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "cannot read random bytes")
 		}
 		a.Random = binary.BigEndian.Uint64(random[:])
 	}
@@ -126,7 +126,7 @@ func (c *Coordinator) readRoom(req *linkpb.Request) (*coordpb.Command, error) {
 func (c *Coordinator) readPlay(m *wirepb.RoomPlay) (*coordpb.RoomPlay, error) {
 	if m.GetQueue() != "" {
 		if len(m.GetQueue()) > state.MaxQueueName || len(m.GetMode()) > state.MaxQueueName {
-			return nil, game.Errorf(wirepb.Code_QUEUE_UNKNOWN, "a name that is too long")
+			return nil, game.Errorf(wirepb.Code_QUEUE_UNKNOWN, "a name is too long")
 		}
 		return &coordpb.RoomPlay{Queue: m.GetQueue(), Mode: m.GetMode(), Stake: m.GetStake(), Hands: m.GetHands()}, nil
 	}
@@ -136,7 +136,7 @@ func (c *Coordinator) readPlay(m *wirepb.RoomPlay) (*coordpb.RoomPlay, error) {
 	}
 	if m.GetWatchS() != 0 || m.GetUnwatched() {
 		if state.Level(c.View().Members) < state.LevelWatchers {
-			return nil, c.levelLow("who may watch", state.LevelWatchers)
+			return nil, c.levelLow("restricting spectators", state.LevelWatchers)
 		}
 		play.WatchS, play.Unwatched = min(m.GetWatchS(), maxWatch), m.GetUnwatched()
 	}

@@ -38,7 +38,7 @@ func (c *Coordinator) screened(req *linkpb.Request) (*wirepb.ScreenReply, error)
 		return nil, game.Errorf(wirepb.Code_NOT_LEADER, "this node does not lead the coordinator")
 	}
 	if len(m.GetScreen().GetLink())+len(m.GetScreen().GetClip()) > maxScreenLink || m.GetScreen().GetSpeed() > maxScreenSpeed {
-		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "no link is that long, and nobody is that fast")
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "link, clip id or speed exceeds its limit")
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -70,7 +70,7 @@ func (c *Coordinator) screened(req *linkpb.Request) (*wirepb.ScreenReply, error)
 		c.screens[code] = shows
 	}
 	if !shows.often.AllowN(now, 1) {
-		return nil, game.Errorf(wirepb.Code_TOO_OFTEN, "%d times at once, then once every %v", screenBurst, screenEvery)
+		return nil, game.Errorf(wirepb.Code_TOO_OFTEN, "rate limit exceeded: a burst of %d, then one every %v", screenBurst, screenEvery)
 	}
 	// Made anew, since a message keeps whatever else a client has put into it.
 	shown := &wirepb.Screen{Link: m.Screen.Link, Clip: m.Screen.Clip, Step: m.Screen.Step, Speed: m.Screen.Speed, Player: req.GetPlayer()}

@@ -21,7 +21,7 @@ func (c *Coordinator) why(req *linkpb.Request) *linkpb.Response {
 	out := c.state.Whereabouts(game.PlayerID(m.Player))
 	c.mu.Unlock()
 	if out == nil {
-		return &linkpb.Response{Code: wirepb.Code_NOT_FOUND, Detail: "the cluster does not remember him: he was never here, or not for long"}
+		return &linkpb.Response{Code: wirepb.Code_NOT_FOUND, Detail: "unknown player: never logged in, or inactive for too long"}
 	}
 	out.Progress = c.progress(out.Ticket, c.cfg.Now())
 	payload, err := proto.Marshal(out)

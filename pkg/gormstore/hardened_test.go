@@ -12,6 +12,7 @@ import (
 	"reflect"
 	"regexp"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -43,6 +44,7 @@ func TestHardenedMySQL(t *testing.T) {
 			must(t, pair.Primary.CreateDatabase(t.Context(), longName))
 			by := accountsAt(t, pair.URL(longName), "%")
 			t.Run("Switchover", func(t *testing.T) { testSwitchover(t, pair, by[gormstore.Service]) })
+			t.Run("Silent", func(t *testing.T) { testSilentPrimary(t, pair) })
 			pair.Replica.Kill() // it would only cost time
 			server := pair.Primary
 			t.Run("TLS", func(t *testing.T) { testTLS(t, server) })
@@ -131,6 +133,21 @@ func testSwitchover(t *testing.T, pair *daemon.MySQLPair, service string) {
 			}
 		}
 	}
+}
+
+// testSilentPrimary freezes a primary, as a host that has lost power looks, and leaves the replica frozen.
+func testSilentPrimary(t *testing.T, pair *daemon.MySQLPair) {
+	old := pair.Replica
+	must(t, old.Exec(t.Context(), "STOP REPLICA", "SET GLOBAL read_only = OFF"))
+	address, err := daemon.Forward(old.Addr)
+	must(t, err)
+	defer address.Close()
+	s := open(t, strings.Replace(old.URL(longName), old.Addr, address.Addr(), 1))
+	must(t, s.Void(t.Context(), "c", 1))
+	address.Point(pair.Primary.Addr)
+	must(t, old.Signal(syscall.SIGSTOP))
+	time.Sleep(100 * time.Millisecond) // until all its threads have stopped
+	must(t, s.Void(t.Context(), "c", 2))
 }
 
 func testTLS(t *testing.T, server *daemon.MySQL) {

@@ -1,6 +1,8 @@
 package gormstore
 
 import (
+	"context"
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -9,6 +11,29 @@ import (
 
 	"teahouse/pkg/game"
 )
+
+// A process waits for another one's migration beyond one attempt to take the lock.
+func TestSQLiteWaitsForMigration(t *testing.T) {
+	t.Parallel()
+	path, opened := filepath.Join(t.TempDir(), "t.db"), make(chan error, 1)
+	err := sqliteLocked(t.Context(), path+".lock", func(ctx context.Context) error {
+		go func() {
+			s, err := Open(ctx, Config{DSN: "sqlite:" + path})
+			if err == nil {
+				err = s.Close()
+			}
+			opened <- err
+		}()
+		time.Sleep(lockPoll + lockPoll/4)
+		if len(opened) > 0 {
+			t.Error("Open did not wait")
+		}
+		return nil
+	})
+	if err := errors.Join(err, <-opened); err != nil {
+		t.Fatal(err)
+	}
+}
 
 // TestSQLiteBeginsImmediate holds a transaction that has done nothing yet: it must keep another
 // handle from settling, for the lock timeout and no longer.

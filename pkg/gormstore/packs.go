@@ -129,7 +129,7 @@ func (s *Store) Forget(ctx context.Context, term uint64, object [32]byte) error 
 			return err
 		}
 		if len(used) > 0 {
-			return errors.New("it is used")
+			return errors.New("the pack is still in use")
 		}
 		return tx.Delete(&row).Error
 	})
@@ -149,7 +149,7 @@ func ignore(err, what error) error {
 // packed reads an archive that has left the database.
 func (s *Store) packed(ctx context.Context, a archive, p pack) ([]byte, error) {
 	if s.cfg.Packed == nil {
-		return nil, fmt.Errorf("it is in an object of %s, which cannot be read here", p.Place)
+		return nil, fmt.Errorf("the record is in the archive store %s, which this process cannot read; check --archive", p.Place)
 	}
 	return s.cfg.Packed(ctx, p.pack(), game.InPack{ID: uint64(a.SettlementID), Start: int(a.Start), Length: int(a.Length)})
 }

@@ -21,6 +21,10 @@ func testPoints(t *testing.T, dsn string) {
 		if got, err := store.Points(t.Context(), id, least, now); err != nil || got != want {
 			t.Errorf("player %d has %d, %v, want %d", id, got, err, want)
 		}
+		all, err := store.Profiles(t.Context(), []game.PlayerID{id, 99})
+		if p, played := all[id]; err != nil || len(all) > 1 || played && p.Points != want || !played && want != game.StartPoints {
+			t.Errorf("in a batch player %d has %+v, %v, want %d", id, all, err, want)
+		}
 	}
 	hand := uint32(0)
 	plays := func(score int64, practice bool) {

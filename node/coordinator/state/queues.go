@@ -121,11 +121,11 @@ func (q Queue) problem() (field, text string) {
 	name := func(s string) bool { return s != "" && len(s) <= MaxQueueName && utf8.ValidString(s) }
 	switch {
 	case !name(q.Name):
-		return ".name", fmt.Sprintf("there must be one, of at most %d bytes", MaxQueueName)
+		return ".name", fmt.Sprintf("required, at most %d bytes", MaxQueueName)
 	case q.Name == ownTables:
-		return ".name", fmt.Sprintf("%q is what the tables of rooms are called", q.Name)
+		return ".name", fmt.Sprintf("%q is reserved for the tables of rooms", q.Name)
 	case len(q.Modes) == 0:
-		return ".modes", "there must be one at least"
+		return ".modes", "at least one is required"
 	case !validChoices(q.Stakes, maxStake):
 		return ".stakes", fmt.Sprintf("%v: want up to %d different numbers from 1 to %d", q.Stakes, maxChoices, maxStake)
 	case !validChoices(q.Hands, maxHands):
@@ -137,14 +137,14 @@ func (q Queue) problem() (field, text string) {
 	case q.DesertedAfter != 0 && (q.DesertedAfter < time.Second || q.DesertedAfter > 24*time.Hour):
 		return ".deserted_after", fmt.Sprintf("%v: want 1s to 24h", q.DesertedAfter)
 	case q.Alone && q.BotsAfter != 0:
-		return ".bots_after", "who plays alone has bots at once"
+		return ".bots_after", "not allowed with alone, which seats bots at once"
 	}
 	names := make(map[string]bool)
 	for i, m := range q.Modes {
 		at := fmt.Sprintf(".modes[%d]", i)
 		switch {
 		case !name(m.Name):
-			return at + ".name", fmt.Sprintf("there must be one, of at most %d bytes", MaxQueueName)
+			return at + ".name", fmt.Sprintf("required, at most %d bytes", MaxQueueName)
 		case names[m.Name]:
 			return at + ".name", fmt.Sprintf("%q is there twice", m.Name)
 		case m.Game == "" || m.Seats < 0 || m.Seats > MaxSeats:

@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// State is the replicated state. It is pure: it uses no clock and no randomness, and nothing depends on
+// State is the replicated state. It is pure: it uses no clock and cannot read random bytes, and nothing depends on
 // the iteration order of a map.
 type State struct {
 	now      uint64 // log time in ms
