@@ -196,7 +196,7 @@ func cleanName(name string) (string, error) {
 		return "", game.Errorf(wirepb.Code_BAD_REQUEST, "name of more than %d characters", maxName)
 	}
 	for _, r := range name {
-		if !unicode.IsPrint(r) {
+		if !unicode.IsPrint(r) && !unicode.Is(unicode.Join_Control, r) { // node/login decides where a joiner may stand
 			return "", game.Errorf(wirepb.Code_BAD_REQUEST, "name with an unprintable character %U", r)
 		}
 	}

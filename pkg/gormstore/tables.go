@@ -35,7 +35,7 @@ func tables() []table {
 		{"changed_players", "a player whose leaderboard entries are out of date", settling, "until the coordinator's leader has updated them, about a second later", "INSERT, UPDATE, DELETE", "*"},
 		{"accounts", "a registered player", "node/login", "until its owner deletes it", "INSERT, UPDATE, DELETE", "player, name, created_ms, renamed_ms, banned"},
 		{"names", "a name's owner and the expiry of its reservation", "node/login", accounted, "INSERT, UPDATE, DELETE", "*"},
-		{"erasures", "a deleted account whose name may still appear in scores and chat_lines, up to these keys", "node/login", "until the coordinator's leader has anonymized them, within a day", "INSERT, UPDATE, DELETE", "*"},
+		{"erasures", "a deleted account's tombstone against late writes; its name may still appear in scores and chat_lines, up to these keys", "node/login", "until the player's totals expire, or forever if there are none; names are replaced within a day", "INSERT, UPDATE, DELETE", "*"},
 		{"rungs", "a bot's ladder standing and its current hand, including hidden tiles", "node/ladder", accounted, "INSERT, UPDATE, DELETE", "player, deals, mean, sure, ranked"},
 		{"friends", "one side of a friendship or friend request; each pair has two rows", "node/people", accounted, "INSERT, UPDATE, DELETE", ""},
 		{"blocks", "one player's block of another", "node/people", accounted, "INSERT, UPDATE, DELETE", ""},
