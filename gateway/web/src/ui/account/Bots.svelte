@@ -43,7 +43,7 @@
     <p role="status">{t("botMade", { name: made.name })} <code>{made.key}</code></p>
   {/if}
   <Form does={t("botMake")} send={() => make(name)}>
-    <Field label={t("botName")} bind:value={name} maxlength={16} autocomplete="off" />
+    <Field label={t("botName")} bind:value={name} maxlength={28} autocomplete="off" />
   </Form>
 </details>
 

@@ -48,7 +48,7 @@
   <div class="middle">
     <Fan kinds={[4, 14, 18, 10, 0]} />
     <h1><span><Glyph name="茶" /><Glyph name="馆" /></span><small>{t("subtitle")}</small></h1>
-    <p>{code === Code.TOKEN_EXPIRED ? says(code) : t("doorSays")}</p>
+    <p>{code === Code.TOKEN_EXPIRED ? says(code) : code === Code.BAD_REQUEST ? t("nameRefused") : t("doorSays")}</p>
     <form onsubmit={enter}>
       <button class="button main" disabled={busy}>{t(busy ? "sittingDown" : "sitDown")}</button>
       <label>

@@ -18,6 +18,7 @@ export const en = {
 
   // front door
   doorSays: "Sichuan mahjong with strangers or bots. A server may fall over; your tea stays warm.",
+  nameRefused: "That name is registered or not allowed. Choose another, or log in.",
   sitDown: "Sit down as a guest",
   sittingDown: "One moment…",
   name: "Name",
@@ -177,7 +178,7 @@ export const en = {
   WAS_AWAY: "You were away, so your place in the queue is gone.",
   QUEUE_CLOSED: "This queue has closed.",
   NAME_TAKEN: "Somebody has this name, or one that looks like it.",
-  NAME_INVALID: "A name has 2 to 16 letters or digits, without spaces.",
+  NAME_INVALID: "That name is not allowed. Use 1 to 32 visible characters and no reserved or blocked word.",
   PASSWORD_WEAK: "A password has at least 8 characters, and is not your name.",
   LOGIN_WRONG: "This name and this password do not belong together.",
   HAS_ACCOUNT: "You have an account already.",

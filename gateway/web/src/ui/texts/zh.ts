@@ -19,6 +19,7 @@ export const zh: Record<keyof typeof en, Text> = {
   newcomerSays: "第一桌：三个机器人陪你，不限时，不计分。",
 
   doorSays: "四川麻将，和路人或机器人打几圈。服务器倒了，茶还是热的。",
+  nameRefused: "这个名字已被注册或不能使用，请换一个，或者登录。",
   sitDown: "游客入座",
   sittingDown: "请稍等…",
   name: "名字",
@@ -167,7 +168,7 @@ export const zh: Record<keyof typeof en, Text> = {
   WAS_AWAY: "你离开了一会儿，排队已取消。",
   QUEUE_CLOSED: "这个场次已关闭。",
   NAME_TAKEN: "这个名字，或看起来一样的名字，已经有人用了。",
-  NAME_INVALID: "名字要有 2 到 16 个文字或数字，不能有空格。",
+  NAME_INVALID: "这个名字不能用。名字要有 1 到 32 个可见字符，且不能包含保留词或屏蔽词。",
   PASSWORD_WEAK: "密码至少 8 个字符，也不能和名字一样。",
   LOGIN_WRONG: "名字和密码不相符。",
   HAS_ACCOUNT: "你已经有账号了。",
