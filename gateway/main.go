@@ -21,13 +21,15 @@ func command(p *process.Process) *cobra.Command {
 	p.Role, p.Renamed, p.Changed = peer.RoleGateway, edge.OldFlags(), flags.Adjust
 	cmd := &cobra.Command{
 		Use:   "gateway --certs FOLDER --token-public-file FILE",
-		Short: "The process that Teahouse's clients connect to",
-		Long: `Runs a gateway: clients connect to it, and it finds the nodes in the registry. There may be several.
+		Short: "Accept Teahouse clients and route their calls to the nodes",
+		Long: `Runs a gateway. It accepts client connections and routes their calls to the nodes that it finds in the registry.
+A cluster can have several gateways. Create keys and certificates with "teahouse-local keygen".
 
-Keys and certificates are made with "teahouse-local keygen". The first SIGTERM or SIGINT tells the
-clients that the gateway is going away, serves them for --drain or until all have gone to other gateways, and
-ends it; a second one ends it at once; SIGHUP opens the log file anew and reads the certificates for clients again. SIGUSR2 starts the program that is on disk
-now and gives it the clients, without a break for those who speak in the clear; others have --drain to connect to it anew.`,
+Signals:
+  SIGTERM, SIGINT  shut down gracefully: notify clients and serve them for up to --drain; a second signal exits at once
+  SIGHUP           reopen the log file and reload the TLS certificates
+  SIGUSR2          hot restart: start the binary on disk and hand it the clear-text connections; TLS clients have
+                   --drain to reconnect. Refused when the gateway is a container's main process.`,
 		Args: process.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			process.SetMemory()
@@ -45,5 +47,6 @@ now and gives it the clients, without a break for those who speak in the clear; 
 		},
 	}
 	flags.Add(cmd.Flags())
+	process.GroupFlags(cmd, flagGroups...)
 	return cmd
 }

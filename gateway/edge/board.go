@@ -28,7 +28,7 @@ func (e *Edge) settings() []byte {
 func (e *Edge) note(links *operator.Links) func(context.Context, string) {
 	return func(ctx context.Context, done string) {
 		if err := links.Note(ctx, done); err != nil {
-			e.cfg.Logger.Warn("only this log knows what an operator has done", "what", done, "error", err)
+			e.cfg.Logger.Warn("cannot write an operator action to the audit log; it is recorded only here", "what", done, "error", err)
 		}
 	}
 }

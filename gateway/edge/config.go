@@ -190,15 +190,15 @@ func (c Config) withDefaults() (Config, error) {
 	case c.Verifier == nil:
 		return c, errors.New("edge: Verifier is missing")
 	case c.Admin.Listen != "" && (c.Admin.Transport == nil || c.Admin.Transport.Self().Role != peer.RoleAdmin || c.Admin.Transport.Self().Cluster != c.Transport.Self().Cluster):
-		return c, errors.New("edge: the certificate for --admin is not that of an operator of this cluster")
+		return c, errors.New("edge: --admin-cert is not an operator certificate of this cluster")
 	case c.Engine != "" && c.Engine != EngineEpoll && c.Engine != EngineStd:
-		return c, fmt.Errorf("edge: there is no engine %q: want %s or %s", c.Engine, EngineEpoll, EngineStd)
+		return c, fmt.Errorf("edge: unknown --engine %q: use %s or %s", c.Engine, EngineEpoll, EngineStd)
 	case c.ForwardedHeader != "" && c.ForwardedHeader != httpapi.HeaderXForwardedFor && c.ForwardedHeader != httpapi.HeaderForwarded:
 		return c, fmt.Errorf("edge: unknown --forwarded-header %q: use %s or %s", c.ForwardedHeader, httpapi.HeaderXForwardedFor, httpapi.HeaderForwarded)
 	case c.ForwardedHeader != "" && len(c.TrustedProxies) == 0:
 		return c, errors.New("edge: --forwarded-header has no effect without --trusted-proxy")
 	case c.TLSOnly && c.TLS == nil:
-		return c, errors.New("edge: TLSOnly without TLS would let nobody in")
+		return c, errors.New("edge: TLSOnly needs a TLS certificate")
 	case c.MaxConns < 0 || c.MaxParked < 1 || c.MaxUnread < 1:
 		return c, errors.New("edge: MaxConns, MaxParked and MaxUnread must be positive")
 	case c.MaxOutbound < c.Limits.MaxFrame:

@@ -300,7 +300,7 @@ func (e *Edge) adjust(ctx context.Context) {
 			return
 		case b := <-e.cfg.Adjusted:
 			if err := errors.Join(e.door.SetLimits(b.Addresses, b.Trust), e.hub.SetRates(b.Calls, b.Frames)); err != nil {
-				e.cfg.Logger.Error("limits are not changed", "err", err)
+				e.cfg.Logger.Error("cannot apply the new rate limits; correct the settings", "err", err)
 			}
 		}
 	}

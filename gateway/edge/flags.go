@@ -19,6 +19,7 @@ import (
 	"teahouse/pkg/link"
 	"teahouse/pkg/peer"
 	"teahouse/pkg/token"
+	"teahouse/pkg/value"
 	"teahouse/registry/connect"
 )
 
@@ -40,44 +41,44 @@ type Flags struct {
 func (f *Flags) Add(fs *pflag.FlagSet) {
 	f.adjusted = make(chan Bounds, 1)
 	f.cfg.Adjusted = f.adjusted
-	fs.StringVar(&f.certs, "certs", "", "`FOLDER` with the certificate that says which gateway of which cluster this is: tls.crt, tls.key, ca.crt (required)")
-	fs.BoolVar(&f.insecure, "insecure-peers", false, "talk to the nodes in clear text, as they must do too; for measurements on one machine")
+	fs.StringVar(&f.certs, "certs", "", "`FOLDER` with this gateway's cluster certificate: tls.crt, tls.key, ca.crt (required)")
+	fs.BoolVar(&f.insecure, "insecure-peers", false, "connect to nodes without mutual TLS; the nodes need the same flag; for benchmarks on one machine")
 	fs.StringVar(&f.cfg.Listen, "listen", "127.0.0.1:7700", "`HOST:PORT` to listen on for clients")
-	fs.BoolVar(&f.cfg.ReusePort, "reuseport", false, "share the address with other gateways of this machine")
-	fs.StringVar(&f.cfg.Engine, "engine", "", "`KIND` of engine that drives the clients' connections: epoll (Linux) or std, which costs a goroutine for each (default epoll where there is one)")
+	fs.BoolVar(&f.cfg.ReusePort, "reuseport", false, "share the listen address with other gateways on this machine (SO_REUSEPORT)")
+	fs.StringVar(&f.cfg.Engine, "engine", "", "`KIND` of connection engine: epoll (Linux), or std with one goroutine per client (default: epoll where available)")
 	f.cfg.Status.AddFlags(fs)
 	f.cfg.Traces.AddFlags(fs)
 	f.cfg.Traces.AddShare(fs)
-	fs.StringVar(&f.cfg.Admin.Listen, "admin", "", "`HOST:PORT` to listen on for operators, see teahouse-node admin --help (default: nowhere)")
-	fs.StringVar(&f.adminCert, "admin-cert", "", "`FOLDER` with an operator's certificate, by which the cluster does what they ask for; used for nothing else")
-	fs.StringVar(&f.cfg.Admin.TokenFile, "admin-token-file", "", "`FILE` with the operators' tokens, mode 0600, each in a line and perhaps behind its owner's name; needed beyond this machine")
-	fs.StringArrayVar(&f.cfg.Admin.Names, "admin-name", nil, "`HOST` under which operators may ask, beside localhost and addresses; may be repeated")
+	fs.StringVar(&f.cfg.Admin.Listen, "admin", "", "`HOST:PORT` for the admin API and dashboard, see teahouse-node admin --help (default: off)")
+	fs.StringVar(&f.adminCert, "admin-cert", "", "`FOLDER` with the operator certificate that the admin API presents to nodes")
+	fs.StringVar(&f.cfg.Admin.TokenFile, "admin-token-file", "", "`FILE` with admin tokens, mode 0600, one per line, each optionally preceded by its owner's name; required unless --admin is on loopback")
+	fs.StringArrayVar(&f.cfg.Admin.Names, "admin-name", nil, "`HOST` name that the admin API accepts in addition to localhost and IP addresses; may be repeated")
 	f.registry.AddFlags(fs)
-	fs.StringVar(&f.registry.Known, "known-nodes", "", "`FILE` that keeps the nodes' last addresses, for a start while the registry is away (default: known-nodes.json in --certs, if that can be written to)")
-	fs.StringVar(&f.publicFile, "token-public-file", "", "`FILE` with the public keys that session tokens are checked with, any of which will do; read again when it changes (required)")
-	fs.DurationVar(&f.flushWindow, "flush-window", link.DefaultFlushWindow, "`TIME` that a small write to a busy link waits for more, which saves processor time; 0 = never")
-	fs.DurationVar(&f.drain, "drain", 10*time.Second, "when asked to end: `TIME` to serve the clients until they have gone to other gateways; 0 = send them away at once")
-	fs.DurationVar(&f.cfg.DrainDelay, "drain-delay", 0, "when asked to end: `TIME` before that in which new clients are still taken, though /readyz says that it is leaving; for load balancers")
-	fs.StringArrayVar(&f.cfg.Origins, "origin", nil, "`URL` such as https://play.example whose pages may play through this gateway, beside its own; may be repeated")
+	fs.StringVar(&f.registry.Known, "known-nodes", "", "`FILE` that caches node addresses, so that the gateway can start while the registry is down (default: known-nodes.json in --certs, if writable)")
+	fs.StringVar(&f.publicFile, "token-public-file", "", "`FILE` with the public keys that verify session tokens; reloaded when it changes (required)")
+	fs.DurationVar(&f.flushWindow, "flush-window", link.DefaultFlushWindow, "`TIME` for which small writes to a busy node link are batched, which saves CPU; 0 = no batching")
+	fs.DurationVar(&f.drain, "drain", 10*time.Second, "at shutdown, `TIME` to keep serving clients while they move to other gateways; 0 = disconnect them at once")
+	fs.DurationVar(&f.cfg.DrainDelay, "drain-delay", 0, "at shutdown, `TIME` before --drain in which /readyz fails but new clients are still accepted; for load balancers")
+	fs.StringArrayVar(&f.cfg.Origins, "origin", nil, "`URL` of another origin, such as https://play.example, whose pages may use this gateway; may be repeated")
 	f.addTLS(fs)
 	f.addLimits(fs)
 }
 
 // addTLS adds what may stand before a client's own bytes.
 func (f *Flags) addTLS(fs *pflag.FlagSet) {
-	fs.StringArrayVar(&f.tlsCerts, "tls-cert", nil, "`FILE` with a certificate for clients over TLS, and its chain; one with a --tls-key for each name that they may ask for; read again when it changes")
-	fs.StringArrayVar(&f.tlsKeys, "tls-key", nil, "`FILE` with the key of a --tls-cert, in the same order, mode 0600")
+	fs.StringArrayVar(&f.tlsCerts, "tls-cert", nil, "`FILE` with a certificate chain for client TLS; repeat with --tls-key to serve several names; reloaded when it changes")
+	fs.StringArrayVar(&f.tlsKeys, "tls-key", nil, "`FILE` with the private key of a --tls-cert, in the same order, mode 0600")
 	acme := &f.tls.ACME
-	fs.StringArrayVar(&acme.Domains, "domain", nil, "`NAME` that leads to this gateway, such as play.example.org: an authority (Let's Encrypt, whose terms you accept) makes its certificate, and renews it; may be repeated")
-	fs.StringVar(&acme.Email, "acme-email", "", "`ADDRESS` that the authority may write to")
-	fs.StringVar(&acme.Directory, "acme-directory", "", "`URL` of another authority that speaks ACME")
-	fs.StringVar(&acme.Authorities, "acme-ca", "", "`FILE` with the authorities of that URL's own certificate (default: the system's)")
-	fs.StringVar(&acme.Folder, "acme-folder", "", "`FOLDER` for these certificates, mode 0700; gateways of one domain share it (default: acme in --certs)")
-	fs.StringArrayVar(&acme.Challenges, "acme-challenge", nil, "`KIND` of check, if the domain's port 443 (tls-alpn-01) or 80 (http-01) is forwarded to this gateway, which listens on another one; may be repeated")
-	fs.StringVar(&f.tls.Tickets, "tls-tickets", "", "`FILE` with the keys of session tickets that all gateways share, made with: teahouse-local tickets (default: keys of this gateway's own)")
-	fs.StringVar(&f.tls.Clients, "tls-client-ca", "", "`FILE` with the authorities of clients who show a certificate")
-	fs.BoolVar(&f.tls.Required, "tls-client-required", false, "let only clients in who show one")
-	fs.BoolVar(&f.cfg.TLSOnly, "tls-only", false, "refuse clients who speak in the clear, and send browsers to https")
+	fs.StringArrayVar(&acme.Domains, "domain", nil, "DNS `NAME` of this gateway, such as play.example.org; its certificate is obtained and renewed by ACME (Let's Encrypt by default, whose terms you accept); may be repeated")
+	fs.StringVar(&acme.Email, "acme-email", "", "contact `ADDRESS` for the ACME account")
+	fs.StringVar(&acme.Directory, "acme-directory", "", "directory `URL` of another ACME certificate authority")
+	fs.StringVar(&acme.Authorities, "acme-ca", "", "`FILE` with the CA certificates that verify --acme-directory (default: the system's)")
+	fs.StringVar(&acme.Folder, "acme-folder", "", "`FOLDER` for ACME certificates, mode 0700; gateways of one domain share it (default: acme in --certs)")
+	fs.StringArrayVar(&acme.Challenges, "acme-challenge", nil, "`KIND` of ACME challenge when the domain's port 443 (tls-alpn-01) or 80 (http-01) is forwarded to another port of this gateway; may be repeated")
+	fs.StringVar(&f.tls.Tickets, "tls-tickets", "", "`FILE` with TLS session ticket keys shared by all gateways, created with: teahouse-local tickets (default: keys private to this process)")
+	fs.StringVar(&f.tls.Clients, "tls-client-ca", "", "`FILE` with the CA certificates that verify client certificates")
+	fs.BoolVar(&f.tls.Required, "tls-client-required", false, "reject clients without a valid certificate")
+	fs.BoolVar(&f.cfg.TLSOnly, "tls-only", false, "reject clear-text clients and redirect browsers to https")
 	fs.Var((*networks)(&f.cfg.Proxies), "proxy-from", "`NETWORK` of TCP proxies that start each connection with a PROXY protocol header (version 1 or 2); limits apply to the client address in it; may be repeated")
 	fs.Var((*networks)(&f.cfg.TrustedProxies), "trusted-proxy", "`NETWORK` of HTTP reverse proxies, such as nginx, whose X-Forwarded-For, -Proto and -Host or Forwarded headers are believed; limits apply to the client address in them; may be repeated")
 	fs.StringVar(&f.cfg.ForwardedHeader, "forwarded-header", "", "`HEADER` that the trusted proxies write: x-forwarded-for or forwarded; the other is ignored (default: x-forwarded-for if a request has it, else forwarded)")
@@ -86,15 +87,15 @@ func (f *Flags) addTLS(fs *pflag.FlagSet) {
 // keeper reads the certificates for clients; nil = there are none.
 func (f *Flags) keeper(logger *slog.Logger) (*certs.Keeper, error) {
 	if len(f.tlsCerts) != len(f.tlsKeys) {
-		return nil, fmt.Errorf("edge: %d times --tls-cert and %d times --tls-key: each certificate has a key", len(f.tlsCerts), len(f.tlsKeys))
+		return nil, fmt.Errorf("edge: got %d --tls-cert and %d --tls-key: each certificate needs one key", len(f.tlsCerts), len(f.tlsKeys))
 	}
 	acme := f.tls.ACME
 	if len(acme.Domains) == 0 && (acme.Email != "" || acme.Directory != "" || acme.Authorities != "" || acme.Folder != "" || len(acme.Challenges) > 0) {
-		return nil, errors.New("edge: --acme-… means nothing without --domain")
+		return nil, errors.New("edge: the --acme-* flags have no effect without --domain")
 	}
 	if len(f.tlsCerts) == 0 && len(acme.Domains) == 0 {
 		if f.tls.Tickets != "" || f.tls.Clients != "" || f.tls.Required || f.cfg.TLSOnly {
-			return nil, errors.New("edge: there is no TLS without --tls-cert and --tls-key, or --domain")
+			return nil, errors.New("edge: there is no TLS without --tls-cert and --tls-key, or --domain: add them, or remove the other --tls-* flags")
 		}
 		return nil, nil
 	}
@@ -112,27 +113,27 @@ func (f *Flags) keeper(logger *slog.Logger) (*certs.Keeper, error) {
 // addLimits adds what a stranger may take.
 func (f *Flags) addLimits(fs *pflag.FlagSet) {
 	cfg, limits := &f.cfg, &f.cfg.Limits
-	fs.IntVar(&cfg.MaxConns, "max-conns", 0, "most clients at once; never more than open files allow beside what the gateway itself needs (default 50000)")
-	fs.Var((*networks)(&cfg.Trust), "trust", "`NETWORK` such as 10.0.0.0/8 whose addresses and clients have none of the limits below, such as proxies; may be repeated")
-	fs.IntVar(&cfg.Addresses.Conns, "address-conns", 0, "most clients of one address, or one /64 of IPv6 (default 1024)")
+	fs.IntVar(&cfg.MaxConns, "max-conns", 0, "maximum number of client connections; lowered to fit the open-file limit (default 50000)")
+	fs.Var((*networks)(&cfg.Trust), "trust", "`NETWORK` such as 10.0.0.0/8 that is exempt from the --address-* and --client-* limits, for example load generators; for a proxy use --trusted-proxy or --proxy-from; may be repeated")
+	fs.IntVar(&cfg.Addresses.Conns, "address-conns", 0, "maximum connections per IPv4 address or IPv6 /64; one address never gets more than half of the free connections (default 1024)")
 	for _, r := range []struct {
 		rate        *limit.Rate
 		name, usage string
 	}{
-		{&cfg.Addresses.New, "address-new", "new clients of one address: `RATE:BURST`, a second and at once (default 50:500)"},
-		{&cfg.Addresses.Logins, "address-logins", "log-ins of one address, but for resumes: `RATE:BURST` (default 20:200)"},
-		{&cfg.Addresses.Resumes, "address-resumes", "resumes of one address: `RATE:BURST` (default 50:1024)"},
-		{&cfg.Addresses.Requests, "address-requests", "requests of one address over HTTP: `RATE:BURST` (default 100:1000)"},
-		{&cfg.Frames, "client-frames", "messages of one client: `RATE:BURST` (default 50:200)"},
-		{&cfg.Calls, "client-calls", "calls of one client to the nodes: `RATE:BURST` (default 20:100)"},
+		{&cfg.Addresses.New, "address-new", "rate limit for new connections per address: `RATE:BURST`, per second and at once (default 50:500)"},
+		{&cfg.Addresses.Logins, "address-logins", "rate limit for logins and registrations per address, without resumes: `RATE:BURST` (default 20:200, of which 30 at once and then one every 2 s may use a password; a value that you set applies to all)"},
+		{&cfg.Addresses.Resumes, "address-resumes", "rate limit for session resumes per address: `RATE:BURST` (default 50:1024)"},
+		{&cfg.Addresses.Requests, "address-requests", "rate limit for HTTP requests per address: `RATE:BURST` (default 100:1000)"},
+		{&cfg.Frames, "client-frames", "rate limit for messages per connection: `RATE:BURST` (default 50:200)"},
+		{&cfg.Calls, "client-calls", "rate limit for calls to nodes per connection: `RATE:BURST` (default 20:100)"},
 	} {
 		fs.Var(r.rate, r.name, r.usage)
 	}
-	fs.DurationVar(&limits.Handshake, "hello-timeout", 0, "`TIME` for a client to say Hello (default 5s)")
+	fs.DurationVar(&limits.Handshake, "hello-timeout", 0, "`TIME` for a client to finish its TLS handshake, and again to send Hello (default 5s)")
 	fs.DurationVar(&limits.Login, "login-timeout", 0, "`TIME` for a client to log in (default 10s)")
-	fs.DurationVar(&limits.Frame, "frame-timeout", 0, "`TIME` for a message from its first byte to its last (default 10s)")
-	fs.IntVar(&limits.MaxEarlyFrame, "max-early-frame", 0, "longest message before the log-in, in `BYTES` (default 4096)")
-	fs.IntVar(&cfg.MaxUnread, "max-unread", 0, "most `BYTES` of messages that have begun and not ended, of all clients (default 64 MiB)")
+	fs.DurationVar(&limits.Frame, "frame-timeout", 0, "`TIME` allowed from the first byte of a message to its last (default 10s)")
+	fs.IntVar(&limits.MaxEarlyFrame, "max-early-frame", 0, "maximum message size before login, in `BYTES` (default 4096)")
+	fs.IntVar(&cfg.MaxUnread, "max-unread", 0, "maximum `BYTES` buffered for incomplete messages, handshakes and HTTP requests of all clients (default 64 MiB)")
 }
 
 // Adjust follows what of the settings may change while the gateway runs, and returns the names of those flags.
@@ -146,7 +147,7 @@ func (f *Flags) Adjust(now *pflag.FlagSet) ([]string, error) {
 		if text == "" {
 			continue
 		}
-		for _, one := range strings.Split(text, ",") {
+		for _, one := range value.List(text) {
 			if err := all.Set(name, one); err != nil {
 				return nil, fmt.Errorf("edge: --%s: %w", name, err)
 			}
@@ -179,12 +180,25 @@ func (f *Flags) operator(logger *slog.Logger) (*peer.Transport, error) {
 type networks []netip.Prefix
 
 func (t *networks) Set(text string) error {
+	list := value.List(text)
+	if len(list) == 0 {
+		return errors.New("no network given: use an address or a network such as 10.0.0.0/8")
+	}
+	for _, one := range list {
+		if err := t.add(one); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (t *networks) add(text string) error {
 	network, err := netip.ParsePrefix(text)
 	if one, failed := netip.ParseAddr(text); failed == nil {
 		network, err = netip.PrefixFrom(one, one.BitLen()), nil
 	}
 	if err != nil {
-		return fmt.Errorf("%q is no network such as 10.0.0.0/8", text)
+		return fmt.Errorf("%q is not an address or a network such as 10.0.0.0/8", text)
 	}
 	if network.Addr().Is4In6() && network.Bits() >= 96 { // peers are compared as IPv4
 		network = netip.PrefixFrom(network.Addr().Unmap(), network.Bits()-96)

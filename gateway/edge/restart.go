@@ -114,9 +114,9 @@ func (e *Edge) restarts(ctx context.Context, done chan<- *handover.Next, failed 
 		case answer = <-e.asked:
 		}
 		if !closed(alone) {
-			err := errors.New("the process before this one still has clients")
+			err := errors.New("the previous process is still draining its clients")
 			answer <- outcome{err: err}
-			e.cfg.Logger.Error("no restart", "err", err)
+			e.cfg.Logger.Error("no restart: retry when the previous process has exited", "err", err)
 			continue
 		}
 		began := time.Now()
@@ -134,7 +134,7 @@ func (e *Edge) restarts(ctx context.Context, done chan<- *handover.Next, failed 
 			return
 		}
 		e.cfg.Notify("READY=1")
-		e.cfg.Logger.Error("no restart: this process goes on", "err", err)
+		e.cfg.Logger.Error("no restart: the hot restart failed and this process continues to serve", "err", err)
 		if errors.Is(err, errClosed) {
 			failed <- err
 			return
@@ -154,7 +154,7 @@ func (e *Edge) restartNow(ctx context.Context) (pid int, err error) {
 	select {
 	case e.asked <- answer:
 	default:
-		return 0, errors.New("a restart is under way already, or the gateway has just started")
+		return 0, errors.New("a restart is already in progress, or the gateway has just started: retry in a moment")
 	}
 	select {
 	case o := <-answer:
@@ -165,10 +165,10 @@ func (e *Edge) restartNow(ctx context.Context) (pid int, err error) {
 }
 
 // errClosed means that the new process has failed after this one had closed its door.
-var errClosed = errors.New("edge: nobody accepts clients any more")
+var errClosed = errors.New("edge: the listener is closed and the new process has failed")
 
 // errEnding means that the gateway was asked to end when the new process had clients already, who are to hear of it.
-var errEnding = errors.New("edge: the gateway ends")
+var errEnding = errors.New("edge: the gateway is shutting down")
 
 func (e *Edge) restart(ctx context.Context) (_ *handover.Next, err error) {
 	if err := e.checkSurvivable(); err != nil {
@@ -242,7 +242,7 @@ func (e *Edge) passAll(ctx context.Context, next *handover.Next) (err error) {
 		}
 	}
 	if errors.Is(err, handover.ErrFull) { // who stays is told to go, and has time for it
-		e.cfg.Logger.Warn("not all clients are passed on", "stay", e.hub.Len(), "err", err)
+		e.cfg.Logger.Warn("hot restart could not hand over all connections; the remaining clients must reconnect", "stay", e.hub.Len(), "err", err)
 		return nil
 	}
 	return err
@@ -272,7 +272,7 @@ func (e *Edge) pass(next *handover.Next, group []session.Departure) error {
 
 func (e *Edge) takeBack(d session.Departure) {
 	if err := e.hub.Adopt(d.FD, d.From, d.Image); err != nil {
-		e.cfg.Logger.Error("a client is lost", "session", d.Image.Id, "err", err)
+		e.cfg.Logger.Error("hot restart dropped a connection; the client must reconnect", "session", d.Image.Id, "err", err)
 		syscall.Close(d.FD)
 		d.From.Leave()
 	}
@@ -295,7 +295,7 @@ func (e *Edge) ready(ctx context.Context) error {
 		select {
 		case <-tick.C:
 		case <-ctx.Done():
-			return fmt.Errorf("nobody's place was taken: %w", ctx.Err())
+			return fmt.Errorf("stopped before taking over from the previous process: %w", ctx.Err())
 		}
 	}
 	e.hub.Maintained(e.cfg.Before.Maintenance)
@@ -323,7 +323,7 @@ func (e *Edge) takeOver() {
 			home, _ := netip.AddrFromSlice(c.Home)
 			visit := e.door.Readmit(front.Pass{Home: home, Trusted: c.Trusted, Secure: c.Secure})
 			if err := e.hub.Adopt(c.FD, visit, c.Session); err != nil {
-				e.cfg.Logger.Error("a client is lost", "session", c.Session.GetId(), "err", err)
+				e.cfg.Logger.Error("hot restart dropped a connection; the client must reconnect", "session", c.Session.GetId(), "err", err)
 				syscall.Close(c.FD)
 				visit.Leave()
 				continue

@@ -34,11 +34,11 @@ func (d *Door) receive(ctx context.Context, raw net.Conn, visit *Visit) {
 		return
 	}
 	if proxy, ok := visit.Proxy(); err == nil && ok { // frames name no client, so the proxy's own address counts
-		if why := visit.Assign(proxy, visit.secure, true); why != limit.Welcome {
+		if bye := visit.Assign(proxy, visit.secure, true); bye != nil {
 			defer visit.Leave()
 			if d.mayTell(conn) {
 				defer func() { <-d.told }()
-				tell(conn, speaks, refused(why))
+				tell(conn, speaks, bye)
 			}
 			return
 		}
@@ -94,7 +94,7 @@ func (d *Door) meet(ctx context.Context, raw net.Conn, visit *Visit, within time
 		return speaks, conn, &refusal{bye: later(wirepb.Code_SHUTTING_DOWN, "this gateway is shutting down", 100*time.Millisecond)}
 	}
 	return speaks, conn, &refusal{
-		bye:     later(wirepb.Code_HANDSHAKE_TIMEOUT, "nothing was said that makes clear what is spoken", 100*time.Millisecond),
+		bye:     later(wirepb.Code_HANDSHAKE_TIMEOUT, "timed out waiting for the first bytes or the TLS handshake", 100*time.Millisecond),
 		counter: func(s *Stats) *uint64 { return &s.Silent },
 	}
 }
@@ -181,7 +181,7 @@ func misunderstood(speaks protocol) *refusal {
 	case isHTTP:
 		r.bye = never(wirepb.Code_BAD_FRAME, "This is a Teahouse gateway, and it does not speak HTTP. Use a client of the game.")
 	case isTLS:
-		r.bye = never(wirepb.Code_BAD_FRAME, "no TLS here")
+		r.bye = never(wirepb.Code_BAD_FRAME, "TLS is not configured on this gateway")
 	case isProxy, isProxyV1:
 		r.bye = never(wirepb.Code_BAD_FRAME, "A PROXY protocol header is not taken from this address: add the proxy to --proxy-from.")
 		r.counter = func(s *Stats) *uint64 { return &s.ProxiesRefused }

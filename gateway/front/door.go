@@ -74,11 +74,12 @@ type Door struct {
 	window chan struct{}  // a token for each handshake that started a moment ago and is unfinished, see begin
 	inside sync.WaitGroup // visits, and goroutines
 
-	mu        sync.Mutex
-	addresses *limit.Addresses
-	trust     []netip.Prefix
-	courtesy  limit.Bucket // handshakes with those who are refused
-	stats     Stats
+	mu           sync.Mutex
+	addresses    *limit.Addresses
+	trust        []netip.Prefix
+	courtesy     limit.Bucket // handshakes with those who are refused
+	chosenLogins bool         // the operator has set Limits.Logins
+	stats        Stats
 }
 
 // Stats counts who came, and why who was refused. An address is that of one home, see package limit.
@@ -111,6 +112,7 @@ type Stats struct {
 
 // New makes a Door that is still closed.
 func New(cfg Config) (*Door, error) {
+	chosen := cfg.Limits.Logins != (limit.Rate{})
 	var err error
 	if cfg.Limits, err = cfg.Limits.WithDefaults(); err != nil {
 		return nil, fmt.Errorf("front: %w", err)
@@ -136,12 +138,13 @@ func New(cfg Config) (*Door, error) {
 	return &Door{
 		cfg: cfg, told: make(chan struct{}, maxTold), places: places{free: max(1, runtime.GOMAXPROCS(0)/2)},
 		window:    make(chan struct{}, max(minWindow, cfg.Memory/2/handshakeMemory)),
-		addresses: limit.NewAddresses(cfg.Limits, cfg.MaxConns, cfg.Memory), trust: cfg.Trust,
+		addresses: limit.NewAddresses(cfg.Limits, cfg.MaxConns, cfg.Memory), trust: cfg.Trust, chosenLogins: chosen,
 	}, nil
 }
 
 // SetLimits changes Config.Limits and Config.Trust for who comes from now on.
 func (d *Door) SetLimits(l limit.Limits, trust []netip.Prefix) error {
+	chosen := l.Logins != (limit.Rate{})
 	l, err := l.WithDefaults()
 	if err != nil {
 		return fmt.Errorf("front: %w", err)
@@ -149,7 +152,7 @@ func (d *Door) SetLimits(l limit.Limits, trust []netip.Prefix) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.addresses.SetLimits(l)
-	d.trust = trust
+	d.trust, d.chosenLogins = trust, chosen
 	return nil
 }
 
@@ -301,6 +304,13 @@ func (v *Visit) Trusted() bool { return v.trusted }
 // Login reports whether the address may log in now, and takes that as done.
 func (v *Visit) Login() bool {
 	return v.take((*limit.Visit).Login, func(s *Stats) *uint64 { return &s.LoginsRefused })
+}
+
+// LoginsChosen reports whether the operator has set the login rate, which then also governs registrations and password logins.
+func (v *Visit) LoginsChosen() bool {
+	v.door.mu.Lock()
+	defer v.door.mu.Unlock()
+	return v.door.chosenLogins
 }
 
 // Resume is Login for a token that nobody has looked at yet.

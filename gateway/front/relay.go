@@ -4,6 +4,7 @@ import (
 	"net/netip"
 
 	"teahouse/gateway/limit"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // Proxy returns the peer's address and reports whether it is one of Config.HTTPProxies. Such a connection carries the requests
@@ -12,18 +13,22 @@ func (v *Visit) Proxy() (netip.Addr, bool) { return v.relay, v.relay.IsValid() }
 
 // Assign applies the limits of a client's address to a proxy's connection, until Release or Leave. secure is the scheme that the
 // client used. dedicated means that the client keeps the connection, which then counts against its rate of new connections.
-func (v *Visit) Assign(client netip.Addr, secure, dedicated bool) limit.Refusal {
+// The result is nil unless a limit is exceeded.
+func (v *Visit) Assign(client netip.Addr, secure, dedicated bool) (refusal *wirepb.Bye) {
 	d := v.door
 	now := d.cfg.Now()
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	v.secure = secure
 	if v.trusted = among(d.trust, client); v.trusted {
-		return limit.Welcome
+		return nil
 	}
 	why := v.visit.Assign(client, dedicated, now)
+	if why == limit.Welcome {
+		return nil
+	}
 	d.countRefusalLocked(why)
-	return why
+	return refused(why)
 }
 
 // Release undoes Assign.

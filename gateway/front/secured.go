@@ -154,7 +154,7 @@ func (d *Door) shake(ctx context.Context, conn net.Conn, visit *Visit) (*secured
 	b := &below{Conn: conn, places: &d.places, late: ctx.Done(), placed: true}
 	defer b.give()
 	if !visit.Hold(handshakeMemory) {
-		return nil, &refusal{bye: later(wirepb.Code_SERVER_FULL, "too much is unfinished", time.Second)}
+		return nil, &refusal{bye: later(wirepb.Code_SERVER_FULL, "too much memory is held by incomplete messages", time.Second)}
 	}
 	defer visit.Hold(-handshakeMemory)
 	s := &secured{Conn: tls.Server(b, d.cfg.TLS), below: b}

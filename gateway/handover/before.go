@@ -42,7 +42,7 @@ func From(socket *os.File) (*Before, error) {
 	b := &Before{Begin: new(handoverpb.Begin), from: from, listeners: make(map[string]Listener)}
 	_, fds, err := from.receive(b.Begin, kindBegin)
 	if err == nil && len(fds) != len(b.Listeners) {
-		err = errors.New("handover: what the sockets are for is unclear")
+		err = errors.New("handover: the inherited listeners do not match their names")
 	}
 	if err != nil {
 		closeAll(fds)
@@ -138,7 +138,7 @@ func (b *Before) Next() ([]Client, error) {
 			continue
 		}
 		if err == nil && len(fds) != len(m.Clients) {
-			err = errors.New("handover: a group without all of its connections")
+			err = errors.New("handover: a batch of sessions arrived without all of its connections")
 		}
 		if err != nil || k != kindGroup {
 			closeAll(fds)

@@ -38,7 +38,7 @@ func (s *Server) method(m wire.Method) func(*ask) {
 				defer func() { <-s.files }()
 			default:
 				a.last()
-				a.refuse(wirepb.Code_BUSY, "too many files come at once: try again in a moment")
+				a.refuse(wirepb.Code_BUSY, "too many uploads in progress: try again in a moment")
 				return
 			}
 			most = maxFile
@@ -111,10 +111,10 @@ func (s *Server) call(a *ask, req *linkpb.Request, scope wirepb.Scope, out proto
 	select {
 	case r = <-answered:
 	case <-a.r.Context().Done():
-		return &linkpb.Response{Code: wirepb.Code_OUTCOME_UNKNOWN, Detail: "nobody waits for the answer"}
+		return &linkpb.Response{Code: wirepb.Code_OUTCOME_UNKNOWN, Detail: "the request was canceled"}
 	}
 	if r.Code == wirepb.Code_OK && proto.Unmarshal(r.Payload, out) != nil {
-		r = &linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: "the call was answered with nonsense"}
+		r = &linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: "the node sent a malformed reply"}
 	}
 	if r.Code == wirepb.Code_INTERNAL {
 		s.cfg.Logger.Warn("a call over HTTP failed", "request", a.id, "method", method, "detail", r.Detail)
@@ -163,7 +163,7 @@ func (a *ask) read(to proto.Message, most int64) error {
 		return fromQuery(a.r.URL.RawQuery, to)
 	}
 	if a.r.URL.RawQuery != "" {
-		return errors.New("what is asked for stands in the body, not in the URL")
+		return errors.New("send the parameters in the body, not in the URL")
 	}
 	if a.r.ContentLength > most {
 		return errLong
@@ -197,7 +197,7 @@ func fromQuery(query string, to proto.Message) error {
 	fields := make(map[string]string)
 	for name, all := range values {
 		if len(all) > 1 {
-			return errors.New("a field is there twice")
+			return errors.New("a query parameter is repeated")
 		}
 		fields[name] = all[0]
 	}

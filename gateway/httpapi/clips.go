@@ -25,10 +25,10 @@ func (s *Server) clip(a *ask) {
 		refuse(refusal.Code, refusal.Detail)
 		return
 	case claims.Guest && a.r.Method == http.MethodPost:
-		refuse(wirepb.Code_NO_ACCOUNT, "it takes an account to upload a clip")
+		refuse(wirepb.Code_NO_ACCOUNT, "uploading a clip requires an account")
 		return
 	case s.cfg.Objects == nil:
-		refuse(wirepb.Code_UNAVAILABLE, "this gateway passes no clips on")
+		refuse(wirepb.Code_UNAVAILABLE, "this gateway does not serve clips")
 		return
 	case !a.from.from.Hold(forwardRoom):
 		refuse(wirepb.Code_BUSY, "too much is under way from this address")

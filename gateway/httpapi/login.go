@@ -66,7 +66,7 @@ func (s *Server) keep(a *ask, text string) {
 		now := s.cfg.Now()
 		claims, err := s.check(s.cfg.Verifier.VerifyLate, text)
 		if err != nil { // the nodes sign with a key that this gateway does not know yet
-			s.cfg.Logger.Error("a new token is not accepted here", "err", err)
+			s.cfg.Logger.Error("cannot verify a token that a node has just signed; add the nodes' public key to --token-public-file", "err", err)
 		}
 		c.MaxAge = int(max(claims.Ends.Sub(now), token.Lifetime) / time.Second)
 	}
@@ -82,11 +82,11 @@ func (s *Server) judge(a *ask, verify func(string, time.Time) (token.Claims, err
 	claims, err := s.check(verify, text)
 	switch {
 	case errors.Is(err, token.ErrExpired):
-		return claims, &linkpb.Response{Code: wirepb.Code_TOKEN_EXPIRED, Detail: "get a new one by auth.resume, or log in anew"}
+		return claims, &linkpb.Response{Code: wirepb.Code_TOKEN_EXPIRED, Detail: "renew the token with auth.resume, or log in again"}
 	case err != nil:
 		return claims, &linkpb.Response{Code: wirepb.Code_TOKEN_INVALID, Detail: "log in anew"}
 	case s.cfg.Logins.Ended(claims.Player, claims.Family):
-		return claims, &linkpb.Response{Code: wirepb.Code_LOGGED_OUT, Detail: "this login has been ended: log in anew"}
+		return claims, &linkpb.Response{Code: wirepb.Code_LOGGED_OUT, Detail: "this login was revoked: log in again"}
 	}
 	return claims, nil
 }
@@ -111,7 +111,7 @@ func (s *Server) reader(text string, now time.Time) (token.Claims, error) {
 // login logs a player in who shows no token for it: a new one, or by his password.
 func (s *Server) login(a *ask, m wire.Method, payload []byte) {
 	if !a.from.from.Login() {
-		a.refuse(wirepb.Code_TOO_OFTEN, "too many log-ins from this address: wait a moment")
+		a.refuse(wirepb.Code_TOO_OFTEN, "too many logins from this address: wait a moment")
 		return
 	}
 	req := &linkpb.Request{Method: m.Name, Session: a.from.id, Payload: payload}
@@ -124,7 +124,7 @@ func (s *Server) login(a *ask, m wire.Method, payload []byte) {
 		req.Player, req.Family = claims.Player, session.FamilyOf(claims)
 	}
 	if !a.from.from.Trusted() {
-		req.Origin = session.Origin(a.addr)
+		req.Origin, req.OriginLimited = session.Origin(a.addr), session.LoginsChosen(a.from.from)
 	}
 	login := &wirepb.LoginReply{}
 	if refusal := s.call(a, req, m.Scope, login); refusal != nil {
@@ -139,7 +139,7 @@ func (s *Server) login(a *ask, m wire.Method, payload []byte) {
 func (s *Server) resume(a *ask) {
 	visit := a.from.from
 	if !visit.Resume() {
-		a.refuse(wirepb.Code_TOO_OFTEN, "too many log-ins from this address: wait a moment")
+		a.refuse(wirepb.Code_TOO_OFTEN, "too many logins from this address: wait a moment")
 		return
 	}
 	claims, refusal := s.judge(a, s.cfg.Verifier.VerifyLate)

@@ -9,14 +9,13 @@ import (
 	"sync/atomic"
 	"time"
 
-	"teahouse/gateway/limit"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // relay is a Visitor whose peer may be a trusted HTTP proxy; *front.Visit is one.
 type relay interface {
 	Proxy() (netip.Addr, bool)
-	Assign(client netip.Addr, secure, dedicated bool) limit.Refusal
+	Assign(client netip.Addr, secure, dedicated bool) (refusal *wirepb.Bye)
 	Release()
 }
 
@@ -31,16 +30,13 @@ func (s *Server) relayed(a *ask, via relay, proxy netip.Addr) {
 		a.toHTTPS()
 		return
 	}
-	why := via.Assign(client.addr, a.https, a.r.URL.Path == socketPath && names(a.r.Header, "Upgrade", "websocket"))
-	if why != limit.Welcome {
+	refusal := via.Assign(client.addr, a.https, a.r.URL.Path == socketPath && names(a.r.Header, "Upgrade", "websocket"))
+	if refusal != nil {
 		a.last()
 		a.w.Header().Set("Retry-After", "1")
-		switch why {
-		case limit.TooMany:
-			a.refuse(wirepb.Code_TOO_OFTEN, "too many connections from this address")
-		case limit.TooOften:
-			a.refuse(wirepb.Code_TOO_OFTEN, "too many new connections from this address")
-		default:
+		if refusal.Code == wirepb.Code_TOO_OFTEN {
+			a.refuse(refusal.Code, refusal.Detail)
+		} else {
 			a.refuse(wirepb.Code_BUSY, "the gateway is full: try again later")
 		}
 		return

@@ -157,8 +157,8 @@ func TestOneProxyConnectionCarriesManyClients(t *testing.T) {
 		if strings.HasPrefix(c.client, "198.") {
 			want = 0
 		}
-		if got := w.nodes.last().Origin; got != want {
-			t.Errorf("%+v: the nodes get origin %d, want %d", c, got, want)
+		if got := w.nodes.last(); got.Origin != want || got.OriginLimited != (want != 0) {
+			t.Errorf("%+v: the nodes get %v, want origin %d", c, got, want)
 		}
 	}
 }

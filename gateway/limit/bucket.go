@@ -42,7 +42,7 @@ const maxRate = 1_000_000
 // Check says what is wrong with a rate.
 func (r Rate) Check() error {
 	if r.PerSecond < 1 || r.PerSecond > maxRate || r.Burst < 1 || r.Burst > maxRate {
-		return fmt.Errorf("%s is no rate: want two numbers from 1 to %d, a second and at once, such as 50:500", r, maxRate)
+		return fmt.Errorf("invalid rate %s: use RATE:BURST with numbers from 1 to %d, such as 50:500", r, maxRate)
 	}
 	return nil
 }
@@ -60,7 +60,7 @@ func (r *Rate) Set(text string) error {
 	n, err := strconv.Atoi(perSecond)
 	m, failed := strconv.Atoi(burst)
 	if err != nil || failed != nil {
-		return fmt.Errorf("%q is no rate: want two numbers, a second and at once, such as 50:500", text)
+		return fmt.Errorf("invalid rate %q: use RATE:BURST, per second and at once, such as 50:500", text)
 	}
 	*r = Rate{n, m}
 	return r.Check()

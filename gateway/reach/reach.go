@@ -116,7 +116,7 @@ func (e *entry) look(ctx context.Context) {
 	}))
 	diverted := e.alone.atLeast(divertAfter)
 	if len(diverted) > 0 {
-		e.cfg.Logger.Warn("clients are sent to other gateways, which reach leaders that this one does not", "groups", diverted)
+		e.cfg.Logger.Warn("diverting clients to other gateways because this one cannot reach some leaders; check its network path to the nodes", "groups", diverted)
 	}
 	// Of two gateways that each lack something, neither may turn everybody away.
 	e.cfg.Divert(diverted, len(diverted) > 0 && slices.Contains(e.others, none))

@@ -32,7 +32,7 @@ const (
 const superseded = "a newer login or resume exists"
 
 // forgotten is the detail of Bye SESSION_FORGOTTEN.
-const forgotten = "this login is not remembered any more: resume"
+const forgotten = "the cluster no longer has this session: resume"
 
 // unsettled reports whether a call that was answered with code may be tried again.
 func unsettled(code wirepb.Code) bool { return !wire.Definite(code) }
@@ -94,7 +94,7 @@ func (s *session) admit(m wire.Method, req *linkpb.Request, now time.Time) (refu
 	case s.calls >= s.hub.cfg.Limits.MaxCalls:
 		return refuse(wirepb.Code_BUSY, "too many calls are unanswered")
 	case byToken(method) && !s.from.Resume() || login && !byToken(method) && !s.from.Login():
-		return refuse(wirepb.Code_TOO_OFTEN, "too many log-ins from this address: wait a moment")
+		return refuse(wirepb.Code_TOO_OFTEN, "too many logins from this address: wait a moment")
 	case login || s.from.Trusted():
 	case s.reading.behind():
 		s.hub.stats.unread.Add(1)
@@ -105,7 +105,7 @@ func (s *session) admit(m wire.Method, req *linkpb.Request, now time.Time) (refu
 	}
 	if (method == methodAttach || method == methodWatch) && !s.attach.Take(s.hub.cfg.Attaches, now) {
 		s.hub.stats.attachesRefused.Add(1)
-		return refuse(wirepb.Code_TOO_OFTEN, "tables were taken up too often: wait a moment")
+		return refuse(wirepb.Code_TOO_OFTEN, "too many attach or watch calls: wait a moment")
 	}
 	if method == methodHints && !s.hints.Take(s.hub.cfg.Hints, now) {
 		s.hub.stats.hintsRefused.Add(1)
@@ -115,7 +115,7 @@ func (s *session) admit(m wire.Method, req *linkpb.Request, now time.Time) (refu
 	switch {
 	case login:
 		s.state, s.asked, s.family = loggingIn, s.hub.moment(now), family{}
-		req.Origin = s.origin
+		req.Origin, req.OriginLimited = s.origin, LoginsChosen(s.from)
 	case method == methodAttach:
 		s.stream.begin(game.TableID(req.Table))
 	}
@@ -414,7 +414,7 @@ func (s *session) bindingRead(asked uint64, r *linkpb.Response) {
 func (s *session) noteLocked(n *wirepb.Notice, now time.Time) {
 	payload, err := proto.Marshal(n)
 	if err != nil {
-		s.byeLocked(wirepb.Code_INTERNAL, "cannot tell the news", now)
+		s.byeLocked(wirepb.Code_INTERNAL, "cannot encode a notice", now)
 		return
 	}
 	s.pushLocked(wire.Push{Kind: wirepb.Push_NOTICE, Payload: payload, TimeMs: ago(now, 0)}, now)

@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-const tryAnother = "this gateway does not reach the game; another one does"
+const tryAnother = "this gateway cannot reach the nodes: connect to another one"
 
 // Divert sends the clients away who need one of these groups, which another gateway reaches: those at its tables, and for the
 // coordinator those at none. Until the next call, newcomers says whether the same is told to whoever connects.

@@ -18,7 +18,7 @@ const (
 	methodRenew   = "cluster.renew"
 
 	// loggedOut is the detail of Bye LOGGED_OUT.
-	loggedOut = "this login has been ended: log in anew"
+	loggedOut = "this login was revoked: log in again"
 
 	// askRevokedEvery is how often the coordinator is asked which logins have been ended. A call that finds no leader
 	// waits for the next one, so the news comes with the first answer after an outage.

@@ -92,7 +92,7 @@ func (h *Hub) adopted(from Visitor, m *imagepb.Session, now time.Time) (*session
 	via := Via{Token: m.Token, Input: m.Input}
 	if len(m.Framer) > 0 {
 		if h.cfg.Framer == nil {
-			return nil, errors.New("session: nobody here knows the client's framing")
+			return nil, errors.New("session: unsupported client framing")
 		}
 		var err error
 		if via.Framer, err = h.cfg.Framer(m.Framer); err != nil {

@@ -182,7 +182,7 @@ func (s *session) pause() {
 
 // full ends the session because nothing more of an unfinished frame may be kept.
 func (s *session) full() {
-	s.bye(wirepb.Code_SERVER_FULL, "too much is unfinished")
+	s.bye(wirepb.Code_SERVER_FULL, "too much memory is held by incomplete messages")
 	s.emptied()
 }
 

@@ -232,7 +232,7 @@ func (s *session) departs(c engine.Conn) bool {
 	if err != nil {
 		s.leaves = false
 		s.mu.Unlock()
-		s.hub.cfg.Logger.Error("a session cannot be passed on", "session", s.id, "err", err)
+		s.hub.cfg.Logger.Error("cannot hand over a session in a hot restart; the client must reconnect", "session", s.id, "err", err)
 		l.forget(s)
 		return false
 	}

@@ -118,7 +118,7 @@ func (s *session) loggedIn(r *linkpb.Response, now time.Time) (superseded *sessi
 		s.mu.Lock()
 		s.strangerLocked(now)
 		s.mu.Unlock()
-		return nil, &linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: "the login was answered with nonsense"}
+		return nil, &linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: "the node sent a malformed login reply"}
 	}
 	s.epoch.Store(login.Epoch)
 	s.mu.Lock()

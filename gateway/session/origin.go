@@ -30,3 +30,9 @@ func Origin(addr net.Addr) uint64 {
 	sum := sha256.Sum256([]byte("teahouse origin " + network.String()))
 	return max(1, binary.BigEndian.Uint64(sum[:]))
 }
+
+// LoginsChosen reports whether the operator has set the login rate that applies to from. The nodes then skip their own limit per address.
+func LoginsChosen(from Visitor) bool {
+	v, ok := from.(interface{ LoginsChosen() bool })
+	return ok && v.LoginsChosen()
+}

@@ -48,7 +48,7 @@ func (o *outbound) size() (bytes int) {
 // sayLocked queues what more appends. A client that is too slow to take it gets a Bye instead.
 func (s *session) sayLocked(now time.Time, more func([]byte) ([]byte, error)) {
 	if !s.out.closing && !s.queueLocked(now, s.hub.cfg.MaxOutbound, more) {
-		s.byeLocked(wirepb.Code_TOO_SLOW, "too much waits to be read", now)
+		s.byeLocked(wirepb.Code_TOO_SLOW, "the client reads too slowly", now)
 	}
 }
 

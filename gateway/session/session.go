@@ -172,7 +172,7 @@ func (s *session) message(body []byte, now time.Time) {
 			return
 		}
 	}
-	s.bye(wirepb.Code_BAD_FRAME, "a message that may not come now")
+	s.bye(wirepb.Code_BAD_FRAME, "unexpected message")
 }
 
 func (s *session) hello(h *wirepb.Hello, now time.Time) {

@@ -243,7 +243,7 @@ func (h *Hub) show(ctx context.Context) {
 func (h *Hub) showOne(st *stand, r *linkpb.Response) {
 	m := &wirepb.WatchReply{}
 	if r.Code == wirepb.Code_OK && (proto.Unmarshal(r.Payload, m) != nil || m.Watched == nil) {
-		r = refuse(wirepb.Code_INTERNAL, "the node has shown nothing that can be read")
+		r = refuse(wirepb.Code_INTERNAL, "the node sent a malformed view")
 	}
 	w := &h.stands
 	w.mu.Lock()
@@ -313,7 +313,7 @@ func lastSaid(m *wirepb.Watched) uint64 {
 func (h *Hub) tellWatchers(clients []*session, news *wirepb.Watched) {
 	notice, err := proto.Marshal(&wirepb.Notice{Body: &wirepb.Notice_Watched{Watched: news}})
 	if err != nil {
-		h.cfg.Logger.Error("what is watched cannot be told", "error", err)
+		h.cfg.Logger.Error("cannot encode an update for spectators", "error", err)
 		return
 	}
 	now := h.cfg.Now()

@@ -39,7 +39,7 @@ func (d *Dispatcher) shareList(now time.Time, c *call) bool {
 	case l.latest != nil && now.Sub(l.asked) < listEvery:
 		return answer(l.latest)
 	case l.open != nil && len(l.others) >= d.open.maxParked:
-		return answer(&linkpb.Response{Code: wirepb.Code_NOT_SENT, Detail: "too many wait for the list"})
+		return answer(&linkpb.Response{Code: wirepb.Code_NOT_SENT, Detail: "too many requests are waiting for the queue list"})
 	case l.open != nil:
 		d.stats.Shared++
 		l.others = append(l.others, c.done)

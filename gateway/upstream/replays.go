@@ -56,7 +56,7 @@ func (d *Dispatcher) shareReplay(now time.Time, c *call) bool {
 	case one.answer != nil:
 		d.finished = append(d.finished, finished{done: c.done, resp: one.answer})
 	case p.parked >= d.open.maxParked:
-		d.finished = append(d.finished, finished{done: c.done, resp: &linkpb.Response{Code: wirepb.Code_NOT_SENT, Detail: "too many wait for this hand"}})
+		d.finished = append(d.finished, finished{done: c.done, resp: &linkpb.Response{Code: wirepb.Code_NOT_SENT, Detail: "too many requests are waiting for this hand"}})
 		return true
 	default:
 		one.others = append(one.others, c.done)

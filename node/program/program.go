@@ -51,6 +51,7 @@ The first SIGTERM or SIGINT ends the node in order, a second one at once; SIGHUP
 		}
 		cfg.AddFlags(cmd.Flags())
 		async.AddFlags(cmd.Flags())
+		process.GroupFlags(cmd, flagGroups...)
 		cmd.AddCommand(cli.New(nil), databaseCommand(p))
 		return cmd
 	}

@@ -59,7 +59,7 @@ func (k *keys[K]) follow(ctx context.Context, log *slog.Logger) {
 		k.seen = info
 		all, err := k.read()
 		if err != nil {
-			log.Error("the keys stay as they were", "error", err)
+			log.Error("cannot reload the token keys; the previous keys stay in use", "error", err)
 			continue
 		}
 		k.now.Store(&all)

@@ -79,7 +79,7 @@ func createFile(path, block string, der []byte, mode fs.FileMode) error {
 // or change it, and never shows the file's contents.
 func LoadSigner(path string) (*Signer, error) {
 	k, err := load(path, func() ([]paseto.V4AsymmetricSecretKey, error) {
-		blocks, err := readKeyFile(path, secretBlock, keyfile.ReadPrivate)
+		blocks, err := readKeyFile(path, secretBlock, keyfile.ReadPrivatePEM)
 		if err != nil {
 			return nil, err
 		}
@@ -107,7 +107,7 @@ func LoadSigner(path string) (*Signer, error) {
 // keyfile.ErrUnsafe if anyone but its owner may change them.
 func LoadVerifier(path string) (*Verifier, error) {
 	k, err := load(path, func() (all []paseto.V4AsymmetricPublicKey, err error) {
-		blocks, err := readKeyFile(path, publicBlock, keyfile.ReadPublic)
+		blocks, err := readKeyFile(path, publicBlock, keyfile.ReadPublicPEM)
 		if err != nil {
 			return nil, err
 		}

@@ -1,0 +1,16 @@
+package program
+
+import "teahouse/pkg/process"
+
+// flagGroups are the sections of --help.
+var flagGroups = []process.FlagGroup{
+	{Title: "Cluster", Flags: "certs token-* registry* consul* link advertise expect zone give-up-after async-teardown"},
+	{Title: "Storage", Flags: "data sync min-free archive*"},
+	{Title: "Database", Flags: "db db-* keep unsettled workers"},
+	{Title: "Redis", Flags: "redis*"},
+	{Title: "Game", Flags: "queues bot-* bots-after holds deserted-after watch-delay hidden-words time-zone"},
+	{Title: "Account", Flags: "password-* guest* *-names"},
+	{Title: "Monitoring", Flags: "status* log-* trace*"},
+	{Title: "Configuration", Flags: "config print-config"},
+	{Title: "Benchmarking", Flags: "echo insecure-peers keep-log"},
+}
