@@ -74,11 +74,7 @@ func (c *Coordinator) Run(ctx context.Context) error {
 	outcomes := make(chan outcome, 16)
 	c.respond = func(o outcome) { outcomes <- o } // to another goroutine, because tokens take time to sign
 	var wg sync.WaitGroup
-	wg.Go(func() {
-		for o := range outcomes {
-			c.answer(o)
-		}
-	})
+	wg.Go(func() { c.answerAll(outcomes) })
 	c.runtime.Run(ctx, c.cfg.Propose)
 	close(outcomes)
 	wg.Wait()
