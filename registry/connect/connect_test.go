@@ -69,8 +69,8 @@ func TestWhatIsMissing(t *testing.T) {
 		{"teahouse://r:1", "", "--registry-token-file"},
 		{"teahouse://r", file(t, "x", 0o600), "want host:port"},
 		{"r:1", file(t, "x", 0o644), "chmod 600"},
-		{"r:1", file(t, "\n", 0o600), "has not one line"},
-		{"r:1", file(t, "x\nX-More: y", 0o600), "has not one line"},
+		{"r:1", file(t, "\n", 0o600), "exactly one line"},
+		{"r:1", file(t, "x\nX-More: y", 0o600), "exactly one line"},
 		{"ftp://r:1", "", "http, https or unix"},
 	} {
 		if r, err := connect.Open(connect.Config{Addr: test.addr, TokenFile: test.token, Credentials: node}); err == nil || !strings.Contains(err.Error(), test.says) {
