@@ -3,6 +3,7 @@ package main
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 	"os"
 	"sync"
 
@@ -21,7 +22,10 @@ func fairCommand() *cobra.Command {
 				return err
 			}
 			defer in.Close()
-			return proof.Verify(cmd.Context(), in, cmd.OutOrStdout(), walls)
+			if err := proof.Verify(cmd.Context(), in, cmd.OutOrStdout(), walls); err != nil {
+				return fmt.Errorf("%s: %w", args[0], err)
+			}
+			return nil
 		},
 	}
 	cmd.Flags().BoolVar(&walls, "walls", false, "print the walls, in the order in which they are drawn")

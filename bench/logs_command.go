@@ -28,7 +28,7 @@ func logsCommand() *cobra.Command {
 				}
 				defer in.Close()
 				if cfg.Moves, err = logs.ReadMoves(in); err != nil {
-					return err
+					return fmt.Errorf("%s: %w", moves, err)
 				}
 				if len(cfg.Moves) == 0 {
 					return fmt.Errorf("there is no move in %s; bench swarm --moves FILE writes those that were acknowledged", moves)
@@ -48,7 +48,7 @@ func logsCommand() *cobra.Command {
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&cfg.Data, "data", "", "data folder of the cluster, which must not run")
+	flags.StringVar(&cfg.Data, "data", "", "data directory of a stopped cluster")
 	cmd.MarkFlagRequired("data")
 	flags.StringVar(&moves, "moves", "", "acknowledged moves to look for, as written by swarm or failover --moves")
 	flags.StringVar(&file, "json", "", "file for the report as JSON")

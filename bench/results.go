@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"os"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -14,17 +13,21 @@ import (
 	"teahouse/bench/page"
 	"teahouse/bench/queue"
 	"teahouse/bench/report"
+	"teahouse/pkg/textfile"
 )
+
+// maxResult bounds a result file, in bytes.
+const maxResult = 64 << 20
 
 // readResult reads a file of a command's --json, and finds out which command that was.
 func readResult(file string) (r result, print func(*cobra.Command) error, err error) {
-	text, err := os.ReadFile(file)
+	text, err := textfile.Read(file, maxResult)
 	if err != nil {
 		return r, nil, err
 	}
 	var keys map[string]json.RawMessage
-	if err := json.Unmarshal(text, &keys); err != nil {
-		return r, nil, fmt.Errorf("%s is no JSON that bench has written: %w", file, err)
+	if err := textfile.JSON(file, text, &keys, textfile.JSONOptions{}); err != nil {
+		return r, nil, fmt.Errorf("%w; expected a file that bench wrote with --json", err)
 	}
 	has := func(names ...string) bool {
 		for _, name := range names {
@@ -34,11 +37,7 @@ func readResult(file string) (r result, print func(*cobra.Command) error, err er
 		}
 		return true
 	}
-	read := func(v any) {
-		if failed := json.Unmarshal(text, v); failed != nil {
-			err = fmt.Errorf("%s: %w", file, failed)
-		}
-	}
+	read := func(v any) { err = textfile.JSON(file, text, v, textfile.JSONOptions{AllowUnknown: true}) }
 	switch {
 	case has("moves_acked", "audit"):
 		var s report.Summary
@@ -57,7 +56,7 @@ func readResult(file string) (r result, print func(*cobra.Command) error, err er
 		read(&f)
 		return failoverResult(f), func(cmd *cobra.Command) error { printResult(cmd.OutOrStdout(), f); return nil }, err
 	}
-	return r, nil, fmt.Errorf("%s is no result of bench swarm, failover, chaos or queue", file)
+	return r, nil, fmt.Errorf("%s is not a result of bench swarm, failover, chaos or queue", file)
 }
 
 func swarmResult(s report.Summary) result {
@@ -71,9 +70,9 @@ func queueResult(s queue.Summary) result {
 		LongestGapMS: s.LongestGapMS, LongestOutageMS: s.LongestOutageMS, Outages: s.Outages, Disconnects: s.Disconnects, Errors: s.Refusals, Timeline: s.Timeline,
 	}
 	p := page.Page{
-		Title: fmt.Sprintf("%d players in queues, %.0f seconds", s.Players, s.DurationS), Held: s.Held(), Verdict: "Every promise held", Run: s.Run, Timeline: s.Timeline, Asked: "Commands",
+		Title: fmt.Sprintf("%d players in queues, %.0f seconds", s.Players, s.DurationS), Held: s.Held(), Verdict: "All guarantees held", Run: s.Run, Timeline: s.Timeline, Asked: "Commands",
 		Tiles: []page.Tile{
-			{Name: "Commands a second", Value: report.Number(s.CommandsPerS), Note: fmt.Sprintf("%d were answered, %d joins", s.Commands, s.Joins)},
+			{Name: "Commands per second", Value: report.Number(s.CommandsPerS), Note: fmt.Sprintf("%d were answered, %d joins", s.Commands, s.Joins)},
 			{Name: "Median command", Value: report.Number(s.CommandMS.P50) + " ms", Note: "from send to answer"},
 			{Name: "99 % of commands", Value: report.Number(s.CommandMS.P99) + " ms", Note: "or faster, the last " + report.Number(s.CommandMS.Max)},
 			{Name: "Median wait", Value: report.Number(s.MatchWaitMS.P50) + " ms", Note: "from the join to the table"},
@@ -84,12 +83,12 @@ func queueResult(s queue.Summary) result {
 	if !p.Held {
 		p.Verdict = fmt.Sprintf("%d stuck, %+v", s.Stuck, s.Tickets.Audit)
 	}
-	tickets := page.Table{Title: "What became of the tickets", Rows: [][]string{
+	tickets := page.Table{Title: "Ticket outcomes", Rows: [][]string{
 		{"Matched", fmt.Sprint(s.Tickets.Matched)}, {"Cancelled", fmt.Sprint(s.Tickets.Cancelled)}, {"Ended by the cluster", fmt.Sprint(s.Tickets.Ended)},
-		{"Still queued", fmt.Sprint(s.Tickets.Queued)}, {"Stuck in spite of company", fmt.Sprint(s.Stuck)},
+		{"Still queued", fmt.Sprint(s.Tickets.Queued)}, {"Unmatched despite enough players", fmt.Sprint(s.Stuck)},
 	}}
 	if k := s.Kill; k != nil {
-		tickets.Rows = append(tickets.Rows, []string{"Killed " + k.Victim + ": another led after", report.Number(k.LeaderMS) + " ms"}, []string{"longest answer around it", report.Number(k.GapMS) + " ms"})
+		tickets.Rows = append(tickets.Rows, []string{"Killed " + k.Victim + ": new leader after", report.Number(k.LeaderMS) + " ms"}, []string{"longest answer around it", report.Number(k.GapMS) + " ms"})
 	}
 	refused := page.Table{Title: "Refused"}
 	for _, what := range slices.Sorted(maps.Keys(s.Refusals)) {
@@ -102,26 +101,26 @@ func queueResult(s queue.Summary) result {
 // chaosResult is a swarm's, with what became of each step of the plan.
 func chaosResult(r chaos.Result) result {
 	p := page.Swarm(r.Summary)
-	p.Title = fmt.Sprintf("%s: %d players in a broken network", r.Plan, r.Summary.Players)
+	p.Title = fmt.Sprintf("%s: %d players under network faults", r.Plan, r.Summary.Players)
 	if p.Held && !r.Held() {
-		p.Held, p.Verdict = false, "Not everybody plays again"
+		p.Held, p.Verdict = false, "Some players did not recover"
 		if r.Interrupted && r.Summary.Outages.Open == 0 {
 			p.Verdict = "Interrupted before its end"
 		}
 		if r.Moving != "" {
-			p.Verdict = "Not at rest: " + r.Moving
+			p.Verdict = "Still rebalancing: " + r.Moving
 		}
 		if !r.Objects.Clean() {
 			p.Verdict = "Objects: " + r.Objects.String()
 		}
 		if !r.Tickets.Audit.Clean() || r.Stuck > 0 {
-			p.Verdict = "Nothing explains what became of the tickets"
+			p.Verdict = "The ticket audit failed"
 		}
 		if r.Unexplained > 0 {
-			p.Verdict = "Players were out of reach while nothing was broken"
+			p.Verdict = "Players had an outage while no fault was active"
 		}
 	}
-	steps := page.Table{Title: "Steps", Head: []string{"After", "seconds", "moves a second", "longest outage, ms", "longest gap, ms", "new terms", "entries behind"}}
+	steps := page.Table{Title: "Steps", Head: []string{"After", "seconds", "moves per second", "longest outage, ms", "longest gap, ms", "new terms", "entries behind"}}
 	for _, s := range r.Sections {
 		steps.Rows = append(steps.Rows, []string{
 			s.After, report.Number(s.Seconds), report.Number(float64(s.Moves) / max(s.Seconds, 0.001)), report.Number(s.OutageMS), report.Number(s.GapMS),
@@ -151,7 +150,7 @@ func failoverResult(r failover.Result) result {
 		})
 	}
 	p := page.Page{
-		Title: fmt.Sprintf("%d faults: %s (%s)", len(r.Tries), r.Fault, r.Role), Held: held, Verdict: "Every promise held", Run: r.Run, Timeline: r.Timeline,
+		Title: fmt.Sprintf("%d faults: %s (%s)", len(r.Tries), r.Fault, r.Role), Held: held, Verdict: "All guarantees held", Run: r.Run, Timeline: r.Timeline,
 		Tiles: []page.Tile{
 			{Name: "New leader", Value: median(r.Leader), Note: "median of the tries, from the fault"},
 			{Name: "Longest outage", Value: median(r.Longest), Note: fmt.Sprintf("median of the tries; the worst %s ms", report.Number(r.Longest.Max))},
@@ -163,7 +162,7 @@ func failoverResult(r failover.Result) result {
 		Tables: []page.Table{tries},
 	}
 	if !held {
-		p.Verdict = "A promise was broken"
+		p.Verdict = "A guarantee was violated"
 	}
 	figures := all.Measured()
 	for _, unknown := range []string{"match_wait_p50", "match_wait_p99", "moves_per_second", "refused"} {

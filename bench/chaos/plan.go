@@ -1,20 +1,21 @@
 package chaos
 
 import (
-	"bufio"
 	"embed"
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
+	"path/filepath"
+	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"syscall"
 	"time"
 
 	"teahouse/bench/failover"
 	"teahouse/deploy/systest/netlab"
+	"teahouse/pkg/textfile"
+	"teahouse/pkg/value"
 )
 
 // Plan is what is to go wrong, in order of time.
@@ -59,6 +60,12 @@ var plans embed.FS
 
 const planSuffix = ".plan"
 
+// maxPlan bounds a plan or a gate file, in bytes.
+const maxPlan = 1 << 20
+
+// listComma is a comma with the spaces that people put around it.
+var listComma = regexp.MustCompile(`\s*[,、]\s*`)
+
 // Plans are the names of the plans that come with the program.
 func Plans() (names []string) {
 	files, err := fs.ReadDir(plans, "plans")
@@ -74,9 +81,9 @@ func Plans() (names []string) {
 // Open reads a plan from a file, or one that comes with the program by its name.
 func Open(name string) (Plan, error) {
 	text, err := plans.ReadFile("plans/" + name + planSuffix)
-	if errors.Is(err, fs.ErrNotExist) {
-		if text, err = os.ReadFile(name); errors.Is(err, fs.ErrNotExist) {
-			return Plan{}, fmt.Errorf("no file %s, and no plan of this name; there are %s", name, strings.Join(Plans(), ", "))
+	if err != nil {
+		if text, err = textfile.Read(name, maxPlan); errors.Is(err, fs.ErrNotExist) {
+			return Plan{}, fmt.Errorf("%s is neither a file nor a built-in plan; the plans are %s", name, strings.Join(Plans(), ", "))
 		}
 	}
 	if err != nil {
@@ -84,19 +91,29 @@ func Open(name string) (Plan, error) {
 	}
 	plan, err := Parse(string(text))
 	plan.Name = name
-	return plan, err
+	if err != nil {
+		return plan, fmt.Errorf("%s: %w", name, err)
+	}
+	return plan, nil
 }
 
 // Gate returns the conditions that a file sets for the plan: each of its lines has a plan's name, or * for all, and thresholds.
 // It is an error if there are none, since such a gate would let everything pass.
 func (p Plan) Gate(file string) (conditions []string, err error) {
-	text, err := os.ReadFile(file)
+	text, err := textfile.Read(file, maxPlan)
 	if err != nil {
 		return nil, err
 	}
-	for line := range strings.Lines(string(text)) {
-		line, _, _ = strings.Cut(line, "#")
-		if words := strings.Fields(line); len(words) > 0 && (words[0] == p.Name || words[0] == "*") {
+	for i, line := range strings.Split(string(text), "\n") {
+		line, _, _ = strings.Cut(value.Narrow(line), "#")
+		words := strings.Fields(line)
+		if len(words) == 0 {
+			continue
+		}
+		if strings.ContainsAny(words[0], "<>=,;") || strings.HasSuffix(words[0], ":") {
+			return nil, textfile.Errorf(file, i+1, "expected the name of one plan, or *, followed by conditions separated by spaces")
+		}
+		if words[0] == "*" || filepath.Clean(words[0]) == filepath.Clean(p.Name) || words[0] == filepath.Base(p.Name) {
 			conditions = append(conditions, words[1:]...)
 		}
 	}
@@ -109,36 +126,36 @@ func (p Plan) Gate(file string) (conditions []string, err error) {
 // Parse reads a plan's text.
 func Parse(text string) (Plan, error) {
 	var p Plan
-	lines := bufio.NewScanner(strings.NewReader(text))
+	lines := textfile.NewScanner("", strings.NewReader(text), maxPlan)
 	for number := 1; lines.Scan(); number++ {
 		line, comment, _ := strings.Cut(lines.Text(), "#")
-		if words := strings.Fields(line); len(words) > 0 {
+		if words := strings.Fields(listComma.ReplaceAllString(value.Narrow(line), ",")); len(words) > 0 {
 			s, err := parseStep(words)
 			if err != nil {
 				return p, fmt.Errorf("line %d: %w", number, err)
 			}
 			if n := len(p.Steps); n > 0 && s.At < p.Steps[n-1].At {
-				return p, fmt.Errorf("line %d: %v comes before the line above it", number, s.At)
+				return p, fmt.Errorf("line %d: %v is earlier than the previous step; sort the steps by time", number, s.At)
 			}
 			p.Steps = append(p.Steps, s)
 		} else if len(p.Steps) == 0 {
 			p.About = strings.TrimSpace(p.About + " " + strings.TrimSpace(comment))
 		}
 	}
-	if len(p.Steps) == 0 {
+	if len(p.Steps) == 0 && lines.Err() == nil {
 		return p, errors.New("the plan has no steps")
 	}
 	return p, lines.Err()
 }
 
 func parseStep(words []string) (s Step, err error) {
-	if s.At, err = time.ParseDuration(words[0]); err != nil || s.At < 0 {
-		return s, fmt.Errorf("%q: want a time since the begin, such as 5s", words[0])
+	if s.At, err = value.Duration(words[0]); err != nil || s.At < 0 {
+		return s, fmt.Errorf("%q: expected the time since the start, such as 5s", words[0])
 	}
 	words = words[1:]
 	s.Text = strings.Join(words, " ")
 	if len(words) == 0 {
-		return s, errors.New("nothing is to happen")
+		return s, errors.New("the step has no action")
 	}
 	s.Action, words = words[0], words[1:]
 	if strings.HasPrefix(s.Action, "disk-") {
@@ -154,13 +171,16 @@ func parseStep(words []string) (s Step, err error) {
 	case signal, s.Disk.Disk != "", s.Action == "wipe", s.Action == "start", s.Action == "address":
 		operands = 1
 	case !slices.Contains([]string{"mend", "add", "moving", "overload", "relief"}, s.Action):
-		return s, fmt.Errorf("%q: want line, between, mend, start, kill, term, stop, cont, wipe, disk-…, add, moving, overload, relief or address", s.Action)
+		return s, fmt.Errorf("%q: expected line, between, mend, start, kill, term, stop, cont, wipe, disk-…, add, moving, overload, relief or address", s.Action)
 	}
 	if len(words) < operands || operands < 2 && len(words) > operands {
 		return s, fmt.Errorf("%s takes %d names", s.Action, operands)
 	}
 	for i, names := range []*[]string{&s.From, &s.To}[:operands] {
 		for name := range strings.SplitSeq(words[i], ",") {
+			if name == "" { // it would mean every process
+				return s, fmt.Errorf("%q has an empty name; remove the extra comma", words[i])
+			}
 			*names = append(*names, strings.TrimPrefix(name, "*"))
 		}
 	}
@@ -174,20 +194,22 @@ func parseStep(words []string) (s Step, err error) {
 
 // parseLine sets one property of a line: key=value, or a word.
 func parseLine(l *netlab.Line, word string) (err error) {
-	key, value, _ := strings.Cut(word, "=")
+	key, text, _ := strings.Cut(word, "=")
 	share := func(of *float64) {
-		if *of, err = strconv.ParseFloat(value, 64); err == nil && !(*of >= 0 && *of <= 1) {
-			err = errors.New("want a share from 0 to 1")
+		if *of, err = value.Float(text); err == nil && !(*of >= 0 && *of <= 1) {
+			err = errors.New("expected a fraction from 0 to 1")
 		}
 	}
 	span := func(of *time.Duration) {
-		if *of, err = time.ParseDuration(value); err == nil && *of < 0 {
-			err = errors.New("want no time below zero")
+		if *of, err = value.Duration(text); err == nil && *of < 0 {
+			err = errors.New("the duration must not be negative")
 		}
 	}
 	number := func(of *int) {
-		if *of, err = strconv.Atoi(value); err == nil && *of <= 0 {
-			err = errors.New("want a number above zero")
+		var n int64
+		n, err = value.Size(text)
+		if *of = int(n); err == nil && n <= 0 {
+			err = errors.New("the size must be above zero")
 		}
 	}
 	switch key {
@@ -208,7 +230,7 @@ func parseLine(l *netlab.Line, word string) (err error) {
 	default:
 		answer := slices.Index([]string{"vanish", "reset", "reject"}, word)
 		if answer < 0 {
-			return fmt.Errorf("%q: want loss=, duplicate=, reorder=, delay=, jitter=, rate= (bytes a second), longest= (bytes), vanish, reset or reject", word)
+			return fmt.Errorf("%q: expected loss=, duplicate=, reorder=, delay=, jitter=, rate= (bytes per second), longest= (bytes), vanish, reset or reject", word)
 		}
 		l.Answer = netlab.Vanish + netlab.Answer(answer)
 	}

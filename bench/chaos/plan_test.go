@@ -35,8 +35,8 @@ func TestParse(t *testing.T) {
 	}
 	for text, says := range map[string]string{
 		"":                            "no steps",
-		"now mend":                    "want a time",
-		"-1s mend":                    "want a time",
+		"now mend":                    "expected the time",
+		"-1s mend":                    "expected the time",
 		"1s":                          "nothing is to happen",
 		"1s explode":                  "want line",
 		"1s kill":                     "takes 1 names",
@@ -49,7 +49,7 @@ func TestParse(t *testing.T) {
 		"1s line a b delay=-1s":       "below zero",
 		"1s line a b rate=0":          "above zero",
 		"1s line a b gone":            "want loss=",
-		"# comment\n2s mend\n1s mend": "line 3: 1s comes before",
+		"# comment\n2s mend\n1s mend": "line 3: 1s is earlier",
 	} {
 		if _, err := Parse(text); err == nil || !strings.Contains(err.Error(), says) {
 			t.Errorf("%q: %v, want %q", text, err, says)

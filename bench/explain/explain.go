@@ -26,7 +26,7 @@ const best = 5
 // Explain describes a hand. Errors of the notation are *notation.SyntaxError, of the rule set
 // *mahjong.OptionError.
 func Explain(w io.Writer, text string, lang game.Language) error {
-	h, err := notation.Parse(text)
+	h, err := parse(text)
 	if err != nil {
 		return err
 	}

@@ -34,7 +34,7 @@ func wordsOf(l game.Language) *words {
 		wins: "The hand wins.", loses: "The hand does not win.", holdsVoid: "It holds tiles of its void suit.",
 		threeSuits: "It has tiles of all three suits.",
 		reading:    "read as", title: "title", total: "total fan", capped: "capped at: %d fan",
-		fedPrice: "The one who fed it pays %d.", drawnPrice: "Each payer pays %d.",
+		fedPrice: "The discarder pays %d.", drawnPrice: "Each payer pays %d.",
 		drawnPriceBonus: "Each payer pays %d, %d of them for the self-draw.",
 		third:           "it waits once its tiles of the third suit are gone",
 		dead:            "no tile can come: the hand itself holds all four of each kind that would win, so it does not count as ready",

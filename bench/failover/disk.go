@@ -11,6 +11,7 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/status"
+	"teahouse/pkg/value"
 )
 
 // The faults of a node's log store, as the nodes name them. A node has them only if
@@ -30,7 +31,7 @@ func parseDisk(s string) (Fault, error) {
 		return Fault{Disk: s}, nil
 	}
 	kind, text, _ := strings.Cut(s, ":")
-	d, err := time.ParseDuration(text)
+	d, err := value.Duration(text)
 	if kind != diskStall || err != nil || d <= 0 {
 		return Fault{}, fmt.Errorf("fault disk-%s: want disk-error, disk-full or, for example, disk-stall:2s", s)
 	}

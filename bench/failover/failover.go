@@ -29,6 +29,7 @@ import (
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/game"
 	"teahouse/pkg/status"
+	"teahouse/pkg/value"
 )
 
 // Role says which process is the victim.
@@ -91,7 +92,7 @@ func ParseFault(s string) (Fault, error) {
 		return parseDisk(disk)
 	}
 	kind, text, _ := strings.Cut(s, ":")
-	if d, err := time.ParseDuration(text); err == nil && d > 0 {
+	if d, err := value.Duration(text); err == nil && d > 0 {
 		switch kind {
 		case "kill":
 			return Fault{Down: d}, nil

@@ -7,6 +7,7 @@ import (
 
 	"teahouse/pkg/mahjong"
 	"teahouse/pkg/mahjong/notation"
+	"teahouse/pkg/textfile"
 )
 
 type gameAnswer struct {
@@ -34,9 +35,13 @@ type itemAnswer struct {
 	Event  int    `json:"ev"`
 }
 
-func answerGame(line []byte) (any, error) {
+func answerGame(line *textfile.Scanner) (any, error) {
 	var rec notation.Game
-	if err := json.Unmarshal(line, &rec); err != nil {
+	required := []string{"dealer", "wall", "inputs", "inputs[].i", "inputs[].s"}
+	if err := line.JSON(&rec, textfile.JSONOptions{Required: required, AllowUnknown: true}); err != nil {
+		return nil, err
+	}
+	if err := checkOperands(line.Bytes()); err != nil {
 		return nil, err
 	}
 	rules, deal, err := rec.Start()
@@ -47,7 +52,7 @@ func answerGame(line []byte) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	a := gameAnswer{ID: idOf(line), Offers: []any{}, Items: []itemAnswer{}}
+	a := gameAnswer{ID: idOf(line.Bytes()), Offers: []any{}, Items: []itemAnswer{}}
 	for i, in := range rec.Inputs {
 		offer, err := play(h, in, i > 0 && in.Follows(rec.Inputs[i-1]))
 		if err != nil {
@@ -69,6 +74,28 @@ func answerGame(line []byte) (any, error) {
 		a.Items = append(a.Items, itemAnswer{it.Why.String(), it.From, it.To, it.Points, it.Event})
 	}
 	return a, nil
+}
+
+// checkOperands refuses an input without the suit or tile that it needs, which would be read as 0.
+func checkOperands(line []byte) error {
+	var rec struct {
+		Inputs []struct {
+			I, A    string
+			Suit, T *int
+		}
+	}
+	if err := json.Unmarshal(line, &rec); err != nil {
+		return err
+	}
+	for i, in := range rec.Inputs {
+		switch {
+		case in.I == "void" && in.Suit == nil:
+			return fmt.Errorf(`input %d: required field "suit" is missing`, i)
+		case in.T == nil && (in.I == "claim" || in.A == "discard" || in.A == "an" || in.A == "bu"):
+			return fmt.Errorf(`input %d: required field "t" is missing`, i)
+		}
+	}
+	return nil
 }
 
 // play applies one input and returns what was offered to its seat: nil before play, and for a later

@@ -7,13 +7,14 @@
 package hand
 
 import (
-	"bufio"
 	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+
+	"teahouse/pkg/textfile"
 )
 
 // maxLine bounds a line of input, in bytes; a complete game takes about 15,000. A longer line gets
@@ -33,76 +34,44 @@ func Verify(ctx context.Context, r io.Reader, w io.Writer) error {
 	return eachLine(ctx, r, w, answerGame)
 }
 
-var errTooLong = errors.New("the line is too long")
-
 // eachLine streams: it writes an answer before it waits for the next line.
-func eachLine(ctx context.Context, r io.Reader, w io.Writer, answer func([]byte) (any, error)) error {
-	in, out := bufio.NewReaderSize(r, 1<<16), bufio.NewWriter(w)
+func eachLine(ctx context.Context, r io.Reader, w io.Writer, answer func(*textfile.Scanner) (any, error)) error {
+	in := textfile.NewScanner("", r, maxLine)
 	bad, n := 0, 0
 	for {
 		if err := ctx.Err(); err != nil {
-			return errors.Join(err, out.Flush())
+			return err
 		}
-		line, readErr := readLine(in)
-		if readErr != nil && readErr != io.EOF && readErr != errTooLong {
-			return errors.Join(readErr, out.Flush())
-		}
-		if len(line) > 0 || readErr == errTooLong {
-			n++
-			reply, err := any(nil), readErr
-			if err != errTooLong {
-				reply, err = answer(line)
+		var reply any
+		var err error
+		if in.Scan() {
+			if len(bytes.TrimSpace(in.Bytes())) == 0 {
+				continue
 			}
-			if err != nil {
-				bad++
-				reply = failure{ID: idOf(line), Error: err.Error()}
-			}
-			if err := writeLine(out, reply); err != nil {
-				return err
-			}
-		}
-		if readErr == io.EOF {
+			reply, err = answer(in)
+		} else if err = in.Err(); err == nil {
 			break
+		} else if !in.Skip() {
+			return fmt.Errorf("standard input: %w", err)
 		}
-		if in.Buffered() == 0 {
-			if err := out.Flush(); err != nil {
-				return err
-			}
+		if n++; err != nil {
+			bad++
+			reply = failure{ID: idOf(in.Bytes()), Error: err.Error()}
 		}
-	}
-	if err := out.Flush(); err != nil {
-		return err
+		if err := writeLine(w, reply); err != nil {
+			return err
+		}
 	}
 	if n == 0 {
-		return errors.New("nothing was recorded on standard input: one JSON object a line is expected")
+		return errors.New("standard input is empty; expected one JSON object on each line")
 	}
 	if bad > 0 {
-		return fmt.Errorf("%d lines could not be answered", bad)
+		return fmt.Errorf(`%d of %d lines are invalid; see the "error" fields of the output`, bad, n)
 	}
 	return nil
 }
 
-// readLine reads one line without its end and surrounding blanks. It skips all of a line beyond
-// maxLine.
-func readLine(in *bufio.Reader) ([]byte, error) {
-	var line []byte
-	long := false
-	for {
-		part, err := in.ReadSlice('\n')
-		if long = long || len(line)+len(part) > maxLine; !long {
-			line = append(line, part...)
-		}
-		switch {
-		case err == bufio.ErrBufferFull:
-			continue
-		case long && (err == nil || err == io.EOF):
-			return nil, errTooLong // the next call finds the end of input
-		}
-		return bytes.TrimSpace(line), err
-	}
-}
-
-func writeLine(out *bufio.Writer, v any) error {
+func writeLine(out io.Writer, v any) error {
 	data, err := json.Marshal(v)
 	if err != nil {
 		return err

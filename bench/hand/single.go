@@ -6,6 +6,7 @@ import (
 
 	"teahouse/pkg/mahjong"
 	"teahouse/pkg/mahjong/notation"
+	"teahouse/pkg/textfile"
 )
 
 // singleRecord is a line of a file of hands.
@@ -28,7 +29,7 @@ func (m *recordedMeld) UnmarshalJSON(data []byte) error {
 		return err
 	}
 	var name string
-	if len(pair) != 2 || json.Unmarshal(pair[0], &name) != nil || json.Unmarshal(pair[1], &m.Kind) != nil {
+	if len(pair) != 2 || string(pair[1]) == "null" || json.Unmarshal(pair[0], &name) != nil || json.Unmarshal(pair[1], &m.Kind) != nil {
 		return fmt.Errorf("a meld is [type, kind], not %.40s", data)
 	}
 	for t := mahjong.Peng; t <= mahjong.AnGang; t++ {
@@ -50,9 +51,9 @@ type singleAnswer struct {
 	Fan       *int            `json:"fan,omitempty"`
 }
 
-func answerHand(line []byte) (any, error) {
+func answerHand(line *textfile.Scanner) (any, error) {
 	var rec singleRecord
-	if err := json.Unmarshal(line, &rec); err != nil {
+	if err := line.JSON(&rec, textfile.JSONOptions{Required: []string{"conc", "win"}, AllowUnknown: true}); err != nil {
 		return nil, err
 	}
 	rules, err := mahjong.ParseRules(rec.Rules)
@@ -68,7 +69,7 @@ func answerHand(line []byte) (any, error) {
 		return nil, err
 	}
 	waits := shape.Waits()
-	a := singleAnswer{ID: idOf(line), Waits: numbers(waits.Kinds())}
+	a := singleAnswer{ID: idOf(line.Bytes()), Waits: numbers(waits.Kinds())}
 	if fan, ready := shape.BestWait(&rules, waits); ready {
 		a.DaJiaoFan = &fan
 	}
@@ -87,7 +88,7 @@ func (rec *singleRecord) shape() (mahjong.Shape, error) {
 	s := mahjong.Shape{Void: mahjong.NoSuit}
 	if rec.Void != nil {
 		if !rec.Void.Valid() {
-			return s, fmt.Errorf("void %d is no suit", *rec.Void)
+			return s, fmt.Errorf("void %d is not a suit (0 to 2)", *rec.Void)
 		}
 		s.Void = *rec.Void
 	}
@@ -97,13 +98,13 @@ func (rec *singleRecord) shape() (mahjong.Shape, error) {
 	var held mahjong.Counts
 	for _, k := range append([]mahjong.Kind{rec.Win}, rec.Concealed...) {
 		if !k.Valid() {
-			return s, fmt.Errorf("%d is no kind", k)
+			return s, fmt.Errorf("%d is not a tile kind (0 to 26)", k)
 		}
 		held[k]++
 	}
 	for _, m := range rec.Melds {
 		if !m.Kind.Valid() {
-			return s, fmt.Errorf("%d is no kind", m.Kind)
+			return s, fmt.Errorf("%d is not a tile kind (0 to 26)", m.Kind)
 		}
 		held[m.Kind] += 3
 		if m.Type != mahjong.Peng {

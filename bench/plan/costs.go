@@ -11,9 +11,9 @@ import (
 	_ "embed"
 	"encoding/json"
 	"fmt"
-	"os"
 
 	"teahouse/bench/report"
+	"teahouse/pkg/textfile"
 )
 
 // Costs are medians of several rounds. A move has its part of all that belongs to a play: heartbeats, matches, settlements.
@@ -62,12 +62,8 @@ func Known() Costs {
 
 // Read reads what was measured on another machine.
 func Read(file string) (c Costs, err error) {
-	text, err := os.ReadFile(file)
-	if err != nil {
+	if err := textfile.ReadJSON(file, 1<<20, &c, textfile.JSONOptions{AllowUnknown: true}); err != nil {
 		return c, err
-	}
-	if err := json.Unmarshal(text, &c); err != nil {
-		return c, fmt.Errorf("%s: %w", file, err)
 	}
 	if c.NodesMoveUS <= 0 || c.GatewayMoveUS <= 0 || c.MovesPerHand <= 0 {
 		return c, fmt.Errorf("%s has no costs: bench plan --measure --json FILE makes such a file", file)

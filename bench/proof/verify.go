@@ -1,14 +1,15 @@
 package proof
 
 import (
-	"bufio"
+	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"maps"
 	"slices"
+
+	"teahouse/pkg/textfile"
 )
 
 // maxLine bounds a line of input, in bytes; a record takes about 10,000.
@@ -18,22 +19,21 @@ const maxLine = 1 << 20
 // many hands were checked. It returns an error if anything was wrong, or if there was nothing to check. With
 // walls it also writes each wall, in drawing order.
 func Verify(ctx context.Context, in io.Reader, out io.Writer, walls bool) error {
-	lines := bufio.NewScanner(in)
-	lines.Buffer(nil, maxLine)
+	lines := textfile.NewScanner("", in, maxLine)
 	n, bad := 0, 0
 	unproven := make(map[string]int)
 	for at := 1; lines.Scan(); at++ {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		if len(lines.Bytes()) == 0 {
+		if len(bytes.TrimSpace(lines.Bytes())) == 0 {
 			continue
 		}
 		n++
 		var r Record
-		if err := json.Unmarshal(lines.Bytes(), &r); err != nil {
+		if err := lines.JSON(&r, textfile.JSONOptions{AllowUnknown: true}); err != nil {
 			bad++
-			fmt.Fprintf(out, "line %d: %v\n", at, err)
+			fmt.Fprintln(out, err)
 			continue
 		}
 		verdict := r.Check()

@@ -5,12 +5,13 @@ import (
 	"context"
 	"fmt"
 	"net"
-	"os"
+	"net/url"
 	"slices"
 	"strings"
 	"syscall"
 	"time"
 
+	"teahouse/pkg/admin"
 	"teahouse/pkg/link/linkpb"
 )
 
@@ -96,9 +97,9 @@ func (r roleSpec) adminAddress() string {
 // Dashboard is the URL of the first gateway's, with what it takes to come in; "" = none runs.
 func (s State) Dashboard() string {
 	for _, p := range s.Processes {
-		token, err := os.ReadFile(Keys(s.Data).Operators())
+		token, err := admin.FirstToken(Keys(s.Data).Operators())
 		if p.Role == roleGateway && p.Addresses["admin"] != "" && err == nil {
-			return playURL(p.Addresses["admin"]) + "/#token=" + strings.TrimSpace(string(token))
+			return playURL(p.Addresses["admin"]) + "/#token=" + url.QueryEscape(token)
 		}
 	}
 	return ""

@@ -79,7 +79,7 @@ func newOrders(cfg ACME) (*orders, error) {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}
 	if len(cfg.Domains) > maxDomains {
-		return nil, fmt.Errorf("%d domains, and %d are the most", len(cfg.Domains), maxDomains)
+		return nil, fmt.Errorf("%d domains are given, and the limit is %d", len(cfg.Domains), maxDomains)
 	}
 	o := &orders{cfg: cfg, now: make(chan struct{}, 1), faults: make(map[string]string)}
 	o.cfg.Domains = nil
@@ -94,14 +94,14 @@ func newOrders(cfg ACME) (*orders, error) {
 	}
 	for _, c := range cfg.Challenges {
 		if c != ByTLS && c != ByHTTP {
-			return nil, fmt.Errorf("there is no way %q to check a domain: want %s or %s", c, ByTLS, ByHTTP)
+			return nil, fmt.Errorf("unknown ACME challenge %q; use %s or %s", c, ByTLS, ByHTTP)
 		}
 	}
 	if at, err := url.Parse(cfg.Directory); cfg.Directory != "" && (err != nil || at.Scheme != "https" || at.Host == "") {
-		return nil, fmt.Errorf("%q is no directory of an ACME authority, which begins with https://", cfg.Directory)
+		return nil, fmt.Errorf("the ACME directory %q must be an https:// URL", cfg.Directory)
 	}
 	if to, err := mail.ParseAddress(cfg.Email); cfg.Email != "" && (err != nil || to.Address != cfg.Email) {
-		return nil, fmt.Errorf("%q is no address of e-mail", cfg.Email)
+		return nil, fmt.Errorf("%q is not an email address", cfg.Email)
 	}
 	issuer := certmagic.ACMEIssuer{CA: cfg.Directory, Email: cfg.Email, Agreed: true, Logger: zap.New(errorsOnly{log: cfg.Logger})}
 	if cfg.Authorities != "" {
@@ -141,9 +141,9 @@ func domainOf(text string) (string, error) {
 	name, err := idna.Lookup.ToASCII(text)
 	switch _, noIP := netip.ParseAddr(text); {
 	case strings.Contains(text, "*"):
-		return "", fmt.Errorf("%q is not one domain: name each of them", text)
+		return "", fmt.Errorf("%q is not a single domain; list each name separately", text)
 	case err != nil || noIP == nil || !strings.Contains(name, ".") || strings.HasSuffix(name, ".") || len(name) > 253 || strings.ContainsAny(name, ":/@"):
-		return "", fmt.Errorf("%q is no domain such as play.example.org", text)
+		return "", fmt.Errorf("%q is not a domain name such as play.example.org", text)
 	}
 	return name, nil
 }
@@ -152,7 +152,7 @@ func domainOf(text string) (string, error) {
 func (o *orders) reached(at net.Addr) error {
 	tcp, ok := at.(*net.TCPAddr)
 	if !ok {
-		return fmt.Errorf("%s is no address of TCP, and an authority asks at port 443 or 80", at)
+		return fmt.Errorf("%s is not a TCP address; ACME validation needs TCP port 443 or 80", at)
 	}
 	challenges := o.cfg.Challenges
 	if len(challenges) == 0 {
@@ -162,7 +162,7 @@ func (o *orders) reached(at net.Addr) error {
 		case 80:
 			challenges = []string{ByHTTP}
 		default:
-			return fmt.Errorf("who makes a certificate for %s asks at its port 443 or 80, and this gateway listens on port %d: listen on 443, or, if one of them is forwarded to this gateway, "+
+			return fmt.Errorf("to validate %s, the ACME server asks at its port 443 or 80, and this gateway listens on port %d: listen on 443, or, if one of them is forwarded to this gateway, "+
 				"say --acme-challenge %s (443) or %s (80)", o.cfg.Domains[0], tcp.Port, ByTLS, ByHTTP)
 		}
 	}
@@ -312,7 +312,7 @@ func (o *orders) challenge(hello *tls.ClientHelloInfo) *tls.Config {
 	}
 	return &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{acmeALPN}, GetCertificate: func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
 		if !slices.Contains(o.cfg.Domains, strings.ToLower(hello.ServerName)) {
-			return nil, errors.New("certs: nothing was ordered for this name")
+			return nil, errors.New("certs: no certificate was ordered for this name")
 		}
 		return o.answers.GetCertificate(hello)
 	}}

@@ -95,7 +95,7 @@ func Load(cfg Config) (*Keeper, error) {
 		return nil, errors.New("certs: no certificate")
 	}
 	if cfg.Required && cfg.Clients == "" {
-		return nil, errors.New("certs: clients need certificates, but of which authorities?")
+		return nil, errors.New("certs: requiring client certificates needs a CA file; set --tls-client-ca")
 	}
 	k := &Keeper{cfg: cfg, pairs: make([]tls.Certificate, len(cfg.Pairs))}
 	for i, p := range cfg.Pairs {
@@ -271,7 +271,7 @@ func (k *Keeper) look(log *slog.Logger, now time.Time) {
 		leaf := c.cert.Leaf
 		if leaf.NotAfter.Sub(now) < leaf.NotAfter.Sub(leaf.NotBefore)/10 && now.Sub(k.warned) >= warnEvery {
 			k.warned = now
-			log.Warn("a certificate ends soon, and then no client believes it any more", "file", c.file, "until", leaf.NotAfter)
+			log.Warn("TLS certificate expires soon; renew it before clients reject it", "file", c.file, "until", leaf.NotAfter)
 		}
 	}
 }
@@ -323,16 +323,16 @@ func (k *Keeper) Status() Status {
 }
 
 func readPair(p Pair) (c tls.Certificate, err error) {
-	cert, err := read(p.Cert, keyfile.ReadPublic)
+	cert, err := read(p.Cert, keyfile.ReadPublicPEM)
 	if err != nil {
 		return c, err
 	}
-	key, err := read(p.Key, keyfile.ReadPrivate)
+	key, err := read(p.Key, keyfile.ReadPrivatePEM)
 	if err != nil {
 		return c, err
 	}
 	if bytes.Contains(key, []byte("ENCRYPTED")) {
-		return c, fmt.Errorf("%s is encrypted: nobody is there to type its password", p.Key)
+		return c, fmt.Errorf("%s is encrypted; decrypt it first, for example with: openssl pkey -in KEY -out PLAIN", p.Key)
 	}
 	if c, err = tls.X509KeyPair(cert, key); err != nil {
 		return c, fmt.Errorf("%s and %s: %w", p.Cert, p.Key, err)
@@ -341,13 +341,13 @@ func readPair(p Pair) (c tls.Certificate, err error) {
 }
 
 func readAuthorities(file string) (*x509.CertPool, error) {
-	text, err := read(file, keyfile.ReadPublic)
+	text, err := read(file, keyfile.ReadPublicPEM)
 	if err != nil {
 		return nil, err
 	}
 	pool := x509.NewCertPool()
 	if !pool.AppendCertsFromPEM(text) {
-		return nil, fmt.Errorf("%s has no certificate", file)
+		return nil, fmt.Errorf("%s has no certificate in PEM format", file)
 	}
 	return pool, nil
 }

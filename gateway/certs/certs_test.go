@@ -157,7 +157,7 @@ func TestFilesAreReadAgain(t *testing.T) {
 	now = now.Add(localLife)
 	k.look(logger, now)
 	k.look(logger, now.Add(time.Minute))
-	if strings.Count(log.String(), "ends soon") != 1 {
+	if strings.Count(log.String(), "expires soon") != 1 {
 		t.Errorf("an end is announced: %s", &log)
 	}
 }
@@ -254,16 +254,16 @@ func TestBadFiles(t *testing.T) {
 	}
 	one := []Pair{pair}
 	for says, cfg := range map[string]Config{
-		"no certificate":      {},
-		"no such file":        {Pairs: []Pair{{pair.Cert, filepath.Join(dir, "none")}}},
-		"chmod 600":           {Pairs: []Pair{{pair.Cert, write("open", string(key), 0o644)}}},
-		"encrypted":           {Pairs: []Pair{{pair.Cert, write("locked", "-----BEGIN ENCRYPTED PRIVATE KEY-----", 0o600)}}},
-		"of which":            {Pairs: one, Required: true},
-		"has no certificate":  {Pairs: one, Clients: write("empty", "", 0o600)},
-		"line 2":              {Pairs: one, Tickets: write("short", "# keys\nYWJj\n", 0o600)},
-		"has 0 keys":          {Pairs: one, Tickets: write("none at all", "\n", 0o600)},
-		"has mode 0644":       {Pairs: one, Tickets: write("read by all", "", 0o644)},
-		"has more than 10485": {Pairs: one, Tickets: write("long", strings.Repeat("\n", maxFile+1), 0o600)},
+		"no certificate":     {},
+		"no such file":       {Pairs: []Pair{{pair.Cert, filepath.Join(dir, "none")}}},
+		"chmod 600":          {Pairs: []Pair{{pair.Cert, write("open", string(key), 0o644)}}},
+		"encrypted":          {Pairs: []Pair{{pair.Cert, write("locked", "-----BEGIN ENCRYPTED PRIVATE KEY-----\nYWJj\n-----END ENCRYPTED PRIVATE KEY-----", 0o600)}}},
+		"needs a CA file":    {Pairs: one, Required: true},
+		"has no certificate": {Pairs: one, Clients: write("empty", "", 0o600)},
+		"line 2":             {Pairs: one, Tickets: write("short", "# keys\nYWJj\n", 0o600)},
+		"has 0 keys":         {Pairs: one, Tickets: write("none at all", "\n", 0o600)},
+		"has mode 0644":      {Pairs: one, Tickets: write("read by all", "", 0o644)},
+		"limit of 10485":     {Pairs: one, Tickets: write("long", strings.Repeat("\n", maxFile+1), 0o600)},
 	} {
 		if _, err := Load(cfg); err == nil || !strings.Contains(err.Error(), says) || strings.Contains(err.Error(), "YWJj") {
 			t.Errorf("%v, want %q", err, says)

@@ -117,7 +117,7 @@ func localAuthority(dir string) (*x509.Certificate, *ecdsa.PrivateKey, error) {
 	}
 	key, ok := pair.PrivateKey.(*ecdsa.PrivateKey)
 	if !ok {
-		return nil, nil, fmt.Errorf("%s is not a key that was made here", files.Key)
+		return nil, nil, fmt.Errorf("%s is not a key that Teahouse generated", files.Key)
 	}
 	return pair.Leaf, key, nil
 }
@@ -168,7 +168,7 @@ func localNames(host string) ([]string, error) {
 			}
 		}
 	case !isPrivate(at.AsSlice()):
-		return nil, fmt.Errorf("%s is an address of the internet, and for that one needs a certificate that everybody trusts: give the gateway --tls-cert and --tls-key", host)
+		return nil, fmt.Errorf("%s is a public address, which needs a publicly trusted certificate; give the gateway --tls-cert and --tls-key", host)
 	default:
 		names = append(names, at.WithZone("").String())
 	}

@@ -12,6 +12,7 @@ import (
 
 	"teahouse/pkg/durable"
 	"teahouse/pkg/keyfile"
+	"teahouse/pkg/textfile"
 )
 
 // keptTickets is how many keys AddTicketKey leaves in a file, and maxTickets how many there may be.
@@ -43,6 +44,9 @@ func AddTicketKey(file string) error {
 // readTickets returns the newest key first.
 func readTickets(file string) (keys [][32]byte, err error) {
 	text, err := read(file, keyfile.ReadPrivate)
+	if err == nil {
+		text, err = textfile.Decode(file, text)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -60,7 +64,7 @@ func readTickets(file string) (keys [][32]byte, err error) {
 		keys = append(keys, [32]byte(key))
 	}
 	if len(keys) == 0 || len(keys) > maxTickets {
-		return nil, fmt.Errorf("%s has %d keys: want 1 to %d", file, len(keys), maxTickets)
+		return nil, fmt.Errorf("%s has %d keys; it must have 1 to %d", file, len(keys), maxTickets)
 	}
 	slices.Reverse(keys)
 	return keys, nil

@@ -4,9 +4,9 @@ package host
 
 import (
 	"net/http"
-	"time"
 
 	"teahouse/pkg/raftgroup/store"
+	"teahouse/pkg/value"
 )
 
 // faults lets whoever has the token of the status page inject faults into this node's log store:
@@ -20,7 +20,7 @@ func (n *node) faults() map[string]http.HandlerFunc {
 		fault.Kind = store.FaultKind(r.FormValue("kind"))
 		var err error
 		if text := r.FormValue("for"); text != "" {
-			fault.For, err = time.ParseDuration(text)
+			fault.For, err = value.Duration(text)
 		}
 		if err == nil {
 			err = fault.Validate()

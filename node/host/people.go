@@ -2,6 +2,7 @@ package host
 
 import (
 	"context"
+	"fmt"
 	"io/fs"
 	"os"
 	"sync/atomic"
@@ -91,10 +92,11 @@ func (h *hiddenWords) read() error {
 		return err
 	}
 	now, err := words.Parse(f)
-	if err == nil {
-		h.now.Store(now)
+	if err != nil {
+		return fmt.Errorf("%s: %w", h.path, err)
 	}
-	return err
+	h.now.Store(now)
+	return nil
 }
 
 // followWords reads the file again when it has changed. One that cannot be used changes nothing.
@@ -115,9 +117,9 @@ func (n *node) followWords(ctx context.Context) error {
 			continue // it may be about to be replaced
 		}
 		if err := n.words.read(); err != nil {
-			n.log.Error("hidden words stay as they were", "error", err)
+			n.log.Error("word list reload failed; keeping the current list", "error", err)
 			continue
 		}
-		n.log.Info("hidden words were read again", "file", n.words.path)
+		n.log.Info("word list reloaded", "file", n.words.path)
 	}
 }

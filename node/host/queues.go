@@ -2,13 +2,13 @@ package host
 
 import (
 	"fmt"
-	"os"
 
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/textfile"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -16,7 +16,7 @@ import (
 // coordinator's log from then on, and the cluster's own are changed by cluster.queues.
 func (n *node) queues() ([]state.Queue, error) {
 	if n.cfg.Queues != "" {
-		file, err := os.ReadFile(n.cfg.Queues)
+		file, err := textfile.Read(n.cfg.Queues, state.MaxQueueFile)
 		if err != nil {
 			return nil, fmt.Errorf("host: --queues: %w", err)
 		}
@@ -93,7 +93,7 @@ func (n *node) setQueues(req *linkpb.Request, reply func(*linkpb.Response)) {
 		return
 	}
 	if level := state.Level(n.coord.View().Members); level < state.LevelOwners {
-		refuse(wirepb.Code_UNAVAILABLE, fmt.Sprintf("the cluster runs at level %d; it has queues of its own from level %d on", level, state.LevelOwners))
+		refuse(wirepb.Code_UNAVAILABLE, fmt.Sprintf("the cluster is at level %d, and replacing queues needs level %d; upgrade every node, then run: admin level raise", level, state.LevelOwners))
 		return
 	}
 	queues, err := state.ReadQueues(m.File, n.complete)
@@ -109,7 +109,7 @@ func (n *node) setQueues(req *linkpb.Request, reply func(*linkpb.Response)) {
 				reply(r)
 				return
 			}
-			n.log.Warn("the cluster has other queues", "queues", len(queues))
+			n.log.Warn("queue configuration replaced", "queues", len(queues))
 			answer()
 		})
 	}

@@ -9,6 +9,7 @@ import (
 
 	"teahouse/pkg/mahjong/notation"
 	"teahouse/pkg/mahjong/tablegame"
+	"teahouse/pkg/textfile"
 )
 
 const scriptVariable = "TEAHOUSE_SCRIPT"
@@ -16,7 +17,7 @@ const scriptVariable = "TEAHOUSE_SCRIPT"
 // Script makes the nodes that this process starts deal every hand of mahjong as a file of notation.Scenario says.
 // It exists only in builds with the tag "scripted".
 func Script(file string) error {
-	text, err := os.ReadFile(file)
+	text, err := textfile.Read(file, 100<<10) // it must fit into an environment variable
 	if err != nil {
 		return err
 	}

@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/operator"
 	"teahouse/pkg/passage"
+	"teahouse/pkg/value"
 )
 
 // Prefix begins the paths of the API.
@@ -99,7 +101,7 @@ type (
 		Player game.PlayerID `json:"player,string"` // as text, because scripts of pages have no such large numbers
 	}
 	maintenance struct {
-		In      string   `json:"in,omitempty"` // as time.ParseDuration reads it
+		In      string   `json:"in,omitempty"` // as value.Duration reads it
 		End     bool     `json:"end,omitempty"`
 		Testers []string `json:"testers,omitempty"` // players, as text
 	}
@@ -160,13 +162,9 @@ func (s *Server) routes() *http.ServeMux {
 		return json.RawMessage(file), err
 	})
 	mux.HandleFunc("PUT "+prefix+"queues", func(w http.ResponseWriter, r *http.Request) {
-		var dryRun bool
-		switch r.URL.RawQuery {
-		case "", "dry_run=false":
-		case "dry_run=true":
-			dryRun = true
-		default:
-			answer(w, nil, badRequest("want ?dry_run=true, or nothing"))
+		dryRun, err := onlyFlag(r, "dry_run")
+		if err != nil {
+			answer(w, nil, err)
 			return
 		}
 		file, err := body(w, r)
@@ -186,7 +184,7 @@ func (s *Server) routes() *http.ServeMux {
 	mux.HandleFunc("GET "+prefix+"why/{player}", func(w http.ResponseWriter, r *http.Request) {
 		player, err := strconv.ParseUint(r.PathValue("player"), 10, 64)
 		if err != nil {
-			answer(w, nil, badRequest("want the id that clients are told"))
+			answer(w, nil, badRequest("the player must be a numeric player ID"))
 			return
 		}
 		out, err := c.Why(r.Context(), game.PlayerID(player))
@@ -197,7 +195,12 @@ func (s *Server) routes() *http.ServeMux {
 		answer(w, out, err)
 	})
 	mux.HandleFunc("GET "+prefix+"retention", func(w http.ResponseWriter, r *http.Request) {
-		kept, err := c.Retention(r.Context(), r.URL.Query().Get("due") == "true")
+		due, err := value.Bool(cmp.Or(r.URL.Query().Get("due"), "false"))
+		if err != nil {
+			answer(w, nil, badRequest("due: "+err.Error()))
+			return
+		}
+		kept, err := c.Retention(r.Context(), due)
 		answer(w, kept, err)
 	})
 	mux.HandleFunc("GET "+prefix+"audit", func(w http.ResponseWriter, r *http.Request) {
@@ -303,11 +306,11 @@ func (s *Server) routes() *http.ServeMux {
 		p := operator.Works{End: b.End, Testers: testers}
 		if b.In != "" && err == nil {
 			var in time.Duration
-			in, err = time.ParseDuration(b.In)
+			in, err = value.Duration(b.In)
 			p.In = &in
 		}
 		if err != nil || (b.In == "") != b.End {
-			return nil, badRequest(`want "in", a duration such as "10m", or "end", and players as text`)
+			return nil, badRequest(`give either "in" (a duration such as "10m") or "end", and player IDs as strings`)
 		}
 		return c.Maintenance(ctx, p)
 	})
@@ -418,3 +421,16 @@ func post[Body any](mux *http.ServeMux, path string, do func(context.Context, Bo
 }
 
 var _ Cluster = (*operator.Links)(nil)
+
+// onlyFlag reads a query that is empty or has one boolean. A misspelled dry_run must not be ignored.
+func onlyFlag(r *http.Request, name string) (bool, error) {
+	if r.URL.RawQuery == "" {
+		return false, nil
+	}
+	text, ok := strings.CutPrefix(r.URL.RawQuery, name+"=")
+	set, err := value.Bool(text)
+	if !ok || err != nil {
+		return false, badRequest("the only query parameter is " + name + "=true or " + name + "=false")
+	}
+	return set, nil
+}

@@ -1,12 +1,17 @@
 package admin
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"crypto/subtle"
+	"errors"
 	"fmt"
+	"regexp"
+	"slices"
 	"strings"
 
 	"teahouse/pkg/keyfile"
+	"teahouse/pkg/textfile"
 )
 
 const (
@@ -17,33 +22,83 @@ const (
 // held are the operators' names by the hashes of their tokens.
 type held map[[sha256.Size]byte]string
 
-// tokens reads a file with a token in each line, and before it perhaps its owner's name. It is read for each request, so who is taken
-// out of it is out.
+// tokens reads a file whose lines are "[NAME] TOKEN [# comment]". It is read for each request, so
+// removing a line takes effect at once.
 func tokens(file string) (held, error) {
+	all, _, err := readTokens(file)
+	return all, err
+}
+
+// FirstToken returns the first token of an admin token file, for a client on the same machine.
+func FirstToken(file string) (string, error) {
+	_, first, err := readTokens(file)
+	return first, err
+}
+
+func readTokens(file string) (all held, first string, err error) {
 	text, err := keyfile.ReadPrivate(file, maxTokenFile)
-	if err != nil {
-		return nil, fmt.Errorf("admin: tokens: %w", err)
+	if err == nil {
+		text, err = textfile.Decode(file, text)
 	}
-	all := make(held)
+	if err != nil {
+		return nil, "", fmt.Errorf("admin: tokens: %w", err)
+	}
+	all = make(held)
 	for i, line := range strings.Split(string(text), "\n") {
-		words := strings.Fields(line)
-		if len(words) == 0 || strings.HasPrefix(words[0], "#") {
-			continue
+		name, token, err := tokenLine(line)
+		sum := sha256.Sum256([]byte(token))
+		if other, twice := all[sum]; twice && other != name {
+			err = errors.New("an earlier line gives the same token to another name; give each operator a separate token")
 		}
-		token := words[len(words)-1]
-		if len(words) > 2 || len(token) < minToken {
-			return nil, fmt.Errorf("admin: %s, line %d: want a token of %d characters or more, and perhaps a name before it", file, i+1, minToken)
+		if err != nil {
+			return nil, "", fmt.Errorf("admin: %s, line %d: %w", file, i+1, err)
 		}
-		name := ""
-		if len(words) == 2 {
-			name = words[0]
+		if token != "" {
+			all[sum], first = name, cmp.Or(first, token)
 		}
-		all[sha256.Sum256([]byte(token))] = name
 	}
 	if len(all) == 0 {
-		return nil, fmt.Errorf("admin: there is no token in %s", file)
+		return nil, "", fmt.Errorf("admin: there is no token in %s", file)
 	}
-	return all, nil
+	return all, first, nil
+}
+
+var (
+	email = regexp.MustCompile(`^[\w.+-]+@(?:[\w-]+\.)+[A-Za-z]{2,}[,;.]?$`)
+	// prose matches a name or a remark, such as night-shift-operator-2, and no random token.
+	prose = regexp.MustCompile(`^(?:[A-Z]?[a-z]+){1,4}(?:[._-](?:(?:[A-Z]?[a-z]+){1,4}|\d{1,4}))*\d{0,2}:?$|[^ -~]`)
+	// remark matches what is bracketed or quoted, a URL, a comment of another syntax, a rule of dashes, or not ASCII.
+	remark    = regexp.MustCompile(`^(?:\(.*\)|<.*>|\[.*\]|".*"|'.*'|(?://|;|\w+://).*|[^A-Za-z0-9]*)$|[^ -~]`)
+	nameStart = regexp.MustCompile(`^[@_]?[\pL\pN]`)
+)
+
+// tokenLine returns no token for a blank line or a comment. It refuses a line in which anything other
+// than the secret could be taken for the token. Errors never quote the line.
+func tokenLine(line string) (name, token string, err error) {
+	words := strings.Fields(line)
+	if at := slices.IndexFunc(words, func(w string) bool { return w[0] == '#' }); at >= 0 {
+		if at == 1 && len(words) == 2 && len(words[1]) >= minToken {
+			return "", "", errors.New(`the word after # could be a comment or a token; write a space after #, or use a token that does not start with #`)
+		}
+		words = words[:at]
+	}
+	if len(words) == 0 {
+		return "", "", nil
+	}
+	if token = words[len(words)-1]; len(words) == 2 {
+		name = words[0]
+	}
+	switch {
+	case len(words) > 2 || len(token) < minToken:
+		err = fmt.Errorf("expected [NAME] TOKEN [# comment], with a token of at least %d characters", minToken)
+	case email.MatchString(token) || remark.MatchString(token):
+		err = errors.New("the last word looks like an email address or a remark, not a token; write [NAME] TOKEN [# comment]")
+	case name != "" && (!nameStart.MatchString(name) || name == "REM"):
+		err = errors.New("the first word is not a name; to disable a token, start its line with #")
+	case len(name) >= minToken && !email.MatchString(name) && (!prose.MatchString(name) || prose.MatchString(token)):
+		err = fmt.Errorf("either word could be the token; write NAME TOKEN with a name of fewer than %d characters", minToken)
+	}
+	return name, token, err
 }
 
 // owner finds whose token a header shows. It compares hashes, each of them, so that neither the time nor the length tells anything.

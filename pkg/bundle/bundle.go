@@ -85,7 +85,7 @@ func tail(file string) ([]byte, error) {
 		return nil, err
 	}
 	if !info.Mode().IsRegular() {
-		return nil, fmt.Errorf("%s is no file", file)
+		return nil, fmt.Errorf("%s is not a regular file", file)
 	}
 	return io.ReadAll(io.NewSectionReader(f, max(0, info.Size()-maxLog), maxLog))
 }

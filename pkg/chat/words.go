@@ -1,8 +1,6 @@
 package chat
 
 import (
-	"bufio"
-	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -12,6 +10,8 @@ import (
 	"github.com/rivo/uniseg"
 	"go.mau.fi/util/confusable"
 	"golang.org/x/text/unicode/norm"
+
+	"teahouse/pkg/textfile"
 )
 
 // Bounds of a list of words.
@@ -43,28 +43,24 @@ type node struct {
 	spaces uint64 // a bit for each letter before which the list has a space
 }
 
-// Parse reads a word or a phrase a line. Lines that begin with # say something about the list. A word of an alphabet is hidden where it stands by itself,
+// Parse reads a list with one word or phrase on each line, or several words separated by commas. A # starts a comment. A word of an alphabet is hidden where it stands by itself,
 // and with a * before or behind it also as a part of longer ones; one in Chinese, Japanese or Korean, which put no spaces, everywhere.
 func Parse(r io.Reader) (*Words, error) {
-	w := &Words{next: make(map[edge]int32), node: make([]node, 1)}
-	lines := bufio.NewScanner(r)
-	words := 0
-	for n := 1; lines.Scan(); n++ {
-		line := strings.TrimSpace(strings.TrimPrefix(lines.Text(), "\ufeff"))
-		if line == "" || line[0] == '#' {
-			continue
-		}
-		letters := fold(line)
-		if words++; words > maxWords {
-			return nil, fmt.Errorf("chat: more than %d words", maxWords)
-		}
-		if len(letters) == 0 || len(letters) > maxLetter {
-			return nil, fmt.Errorf("chat: line %d: a word has 1 to %d letters", n, maxLetter)
-		}
-		w.add(letters, strings.HasPrefix(line, "*") || strings.HasSuffix(line, "*"))
+	text, err := textfile.ReadAll("", r, maxList)
+	if err != nil {
+		return nil, err
 	}
-	if err := lines.Err(); err != nil {
-		return nil, fmt.Errorf("chat: words: %w", err)
+	list, err := readList(string(text))
+	if err != nil {
+		return nil, err
+	}
+	w := &Words{next: make(map[edge]int32), node: make([]node, 1)}
+	for _, word := range list {
+		letters := fold(word.text)
+		if len(letters) == 0 || len(letters) > maxLetter {
+			return nil, textfile.Errorf("", word.line, "a word must have 1 to %d letters or digits, and this one has %d", maxLetter, len(letters))
+		}
+		w.add(letters, strings.HasPrefix(word.text, "*") || strings.HasSuffix(word.text, "*"))
 	}
 	w.link()
 	return w, nil

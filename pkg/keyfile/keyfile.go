@@ -52,7 +52,7 @@ func read(path string, max int64, others fs.FileMode) ([]byte, error) {
 		return nil, err
 	}
 	if int64(len(content)) > max {
-		return nil, fmt.Errorf("%s has more than %d bytes: is it the right file?", path, max)
+		return nil, fmt.Errorf("%s is larger than the limit of %d bytes; check that it is the right file", path, max)
 	}
 	return content, nil
 }
@@ -62,13 +62,13 @@ func checkFile(path string, mode fs.FileMode, owner, me int, others fs.FileMode)
 		return fmt.Errorf("%w: %s is not a regular file", ErrUnsafe, path)
 	}
 	if owner != me && owner != 0 {
-		return fmt.Errorf("%w: %s belongs to user %d and not to user %d, as whom this runs: chown %[4]d %[2]s", ErrUnsafe, path, owner, me)
+		return fmt.Errorf("%w: %s belongs to user %d but this process runs as user %d: chown %[4]d %[2]s", ErrUnsafe, path, owner, me)
 	}
 	if owner != me {
 		others &^= 0o040
 	}
 	if mode&others != 0 {
-		return fmt.Errorf("%w: %s has mode %04o, which lets others in: chmod %o %[2]s", ErrUnsafe, path, mode.Perm(), mode.Perm()&^others)
+		return fmt.Errorf("%w: %s has mode %04o, which gives other users access: chmod %o %[2]s", ErrUnsafe, path, mode.Perm(), mode.Perm()&^others)
 	}
 	return nil
 }
@@ -81,10 +81,10 @@ func Folder(path string) error { return closed(path) }
 // checkFolder refuses what cannot be put right by closing the folder now.
 func checkFolder(path string, mode fs.FileMode, owner, me int) error {
 	if owner != me {
-		return fmt.Errorf("%w: folder %s belongs to user %d and not to user %d, as whom this runs: chown %[4]d %[2]s, or use one of its own inside it", ErrUnsafe, path, owner, me)
+		return fmt.Errorf("%w: folder %s belongs to user %d but this process runs as user %d: chown %[4]d %[2]s, or use a subdirectory that this user owns", ErrUnsafe, path, owner, me)
 	}
 	if mode&0o022 != 0 {
-		return fmt.Errorf("%w: others may write to folder %s (mode %04o), and may have done so: use a new one, or look through it and chmod 700 %[2]s", ErrUnsafe, path, mode)
+		return fmt.Errorf("%w: other users can write to folder %s (mode %04o): use a new one, or inspect its contents and chmod 700 %[2]s", ErrUnsafe, path, mode)
 	}
 	return nil
 }

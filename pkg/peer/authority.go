@@ -16,6 +16,7 @@ import (
 
 	"teahouse/pkg/durable"
 	"teahouse/pkg/keyfile"
+	"teahouse/pkg/textfile"
 )
 
 // AuthorityFile is the file of an Authority: its certificate and its private key, mode 0600.
@@ -142,7 +143,7 @@ func (a *Authority) Create(dir string) error {
 // LoadAuthority reads what Create has written. The error wraps fs.ErrNotExist if there is none.
 func LoadAuthority(dir string) (*Authority, error) {
 	file := filepath.Join(dir, AuthorityFile)
-	text, err := keyfile.ReadPrivate(file, maxFile)
+	text, err := keyfile.ReadPrivatePEM(file, maxFile)
 	if err != nil {
 		return nil, err
 	}
@@ -155,6 +156,10 @@ func LoadAuthority(dir string) (*Authority, error) {
 
 // ParseAuthority reads the text of a file that Create has written.
 func ParseAuthority(text []byte) (*Authority, error) {
+	text, err := textfile.PEM("", text)
+	if err != nil {
+		return nil, err
+	}
 	certs, err := parseCerts(text)
 	if err != nil {
 		return nil, err

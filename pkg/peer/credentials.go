@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"teahouse/pkg/keyfile"
+	"teahouse/pkg/textfile"
 )
 
 const (
@@ -93,7 +94,7 @@ func (c *Credentials) current() *material {
 	defer c.mu.Unlock()
 	if until := c.now.cert.Leaf.NotAfter; c.log != nil && time.Until(until) < endsSoon && time.Since(c.warned) > warnEvery {
 		c.warned = time.Now()
-		c.log.Warn("peer: the certificate ends soon, and then nobody connects to this process any more; make a new one with: teahouse-local certificate",
+		c.log.Warn("peer: the cluster certificate expires soon; renew it with: teahouse-local certificate",
 			"process", c.now.self.String(), "until", until)
 	}
 	if c.dir == "" || time.Since(c.looked) < lookEvery {
@@ -111,10 +112,10 @@ func (c *Credentials) current() *material {
 		m, err = b.parse()
 	}
 	if err == nil && m.self != c.now.self {
-		err = fmt.Errorf("they are those of %s", m.self)
+		err = fmt.Errorf("the files belong to %s", m.self)
 	}
 	if err != nil { // perhaps only some of them have been replaced so far
-		c.log.Warn("peer: new certificate files cannot be used, the old ones stay in force", "process", c.now.self.String(), "error", err)
+		c.log.Warn("peer: cannot load the new certificate files; keeping the current ones", "process", c.now.self.String(), "error", err)
 		return c.now
 	}
 	c.log.Info("peer: new certificate", "process", m.self.String(), "until", m.cert.Leaf.NotAfter)
@@ -148,20 +149,20 @@ func stampOf(dir string) (stamp string) {
 }
 
 func readBundle(dir string) (b Bundle, err error) {
-	if b.key, err = keyfile.ReadPrivate(filepath.Join(dir, keyFile), maxFile); err != nil {
+	if b.key, err = keyfile.ReadPrivatePEM(filepath.Join(dir, keyFile), maxFile); err != nil {
 		return b, err
 	}
-	if b.cert, err = keyfile.ReadPublic(filepath.Join(dir, certFile), maxFile); err != nil {
+	if b.cert, err = keyfile.ReadPublicPEM(filepath.Join(dir, certFile), maxFile); err != nil {
 		return b, err
 	}
-	b.roots, err = keyfile.ReadPublic(filepath.Join(dir, rootsFile), maxFile)
+	b.roots, err = keyfile.ReadPublicPEM(filepath.Join(dir, rootsFile), maxFile)
 	return b, err
 }
 
 // ReadMounted reads a folder as containers have their secrets: links, to files of somebody else. Load refuses those, so it is for making a copy.
 func ReadMounted(dir string) (b Bundle, err error) {
 	for name, to := range map[string]*[]byte{keyFile: &b.key, certFile: &b.cert, rootsFile: &b.roots} {
-		if *to, err = os.ReadFile(filepath.Join(dir, name)); err != nil {
+		if *to, err = textfile.ReadPEM(filepath.Join(dir, name)); err != nil {
 			return b, err
 		}
 	}
@@ -223,7 +224,7 @@ func (m *material) verify(chain []*x509.Certificate, cluster string) (Identity, 
 		Roots: m.roots, Intermediates: between, KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageAny},
 	})
 	if err != nil {
-		return id, fmt.Errorf("%w: whoever says to be %s: %w", ErrStranger, id, err)
+		return id, fmt.Errorf("%w: the peer claims to be %s: %w", ErrStranger, id, err)
 	}
 	return id, nil
 }
@@ -255,7 +256,7 @@ func parseKey(text []byte) (ed25519.PrivateKey, error) {
 		if key, ok := any.(ed25519.PrivateKey); ok && err == nil {
 			return key, nil
 		}
-		return nil, errors.New("the private key is no Ed25519 key")
+		return nil, errors.New("the private key is not an Ed25519 key")
 	}
 	return nil, fmt.Errorf("no PEM block %q", keyBlock)
 }

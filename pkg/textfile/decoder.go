@@ -108,6 +108,7 @@ func (d *decoder) char() (rune, error) {
 	}
 	c, n, err := d.in.ReadRune()
 	if c == utf8.RuneError && n == 1 {
+		d.afterCR = false
 		return 0, d.wrong(errEncoding)
 	}
 	return c, err

@@ -229,7 +229,7 @@ func (c *checker) object(path string, t reflect.Type, kind reflect.Kind, depth i
 		if _, twice := given[key]; twice {
 			return c.errorf(c.in.InputOffset(), "field %.80q is given twice; remove one", path+key)
 		}
-		null, err := c.value(path+fmt.Sprintf("%.80s", key), inner, depth+1)
+		null, err := c.value(fmt.Sprintf("%.200s", path+key), inner, depth+1)
 		if err != nil {
 			return err
 		}

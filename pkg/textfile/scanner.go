@@ -32,20 +32,20 @@ func (s *Scanner) Scan() bool {
 			return true
 		}
 		if s.text = utf8.AppendRune(s.text, c); len(s.text) > s.maxLine {
-			s.err = s.Errorf("%w: the limit is %s; check that it is the right file", ErrLongLine, size(int64(s.maxLine)))
+			s.err = s.Errorf("%w: the limit is %s; check that it is the right file", errLongLine, size(int64(s.maxLine)))
 		}
 	}
 	return false
 }
 
-// SkipLong discards the rest of the line if the scan stopped at ErrLongLine, so that Scan can
-// continue. It reports whether the scan stopped for that reason.
-func (s *Scanner) SkipLong() bool {
-	if !errors.Is(s.err, ErrLongLine) {
+// Skip lets Scan continue after a line that is too long or wrongly encoded, by discarding the rest
+// of it. It reports whether the scan stopped at such a line.
+func (s *Scanner) Skip() bool {
+	ofLine := func() bool { return errors.Is(s.err, errLongLine) || errors.Is(s.err, errEncoding) }
+	if !ofLine() {
 		return false
 	}
-	s.err = nil
-	for c := rune(0); c != '\n' && s.err == nil; {
+	for c := rune(0); c != '\n' && (s.err == nil || ofLine()); {
 		c, s.err = s.in.next()
 	}
 	return true

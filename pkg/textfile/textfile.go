@@ -50,9 +50,7 @@ var (
 	errNUL      = errors.New("the text contains a NUL byte (it may be binary, or UTF-16 without a byte order mark); save the file as UTF-8")
 	errUTF16    = errors.New("the text is truncated or invalid UTF-16; save the file as UTF-8")
 	errUTF32    = errors.New("the text is UTF-32, which is not supported; save the file as UTF-8")
-
-	// ErrLongLine is wrapped by the error of a Scanner for a line over its limit.
-	ErrLongLine = errors.New("the line is too long")
+	errLongLine = errors.New("the line is too long")
 )
 
 // Read returns the decoded content of a file. It refuses a file of more than max bytes, having read

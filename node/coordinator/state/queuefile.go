@@ -6,11 +6,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
-	"slices"
+	"strings"
 	"time"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/textfile"
+	"teahouse/pkg/value"
 )
 
 // queueFile is a queues.json.
@@ -24,7 +25,7 @@ type queueEntry struct {
 	Stakes []uint32    `json:"stakes,omitempty"`
 	Hands  []uint32    `json:"hands,omitempty"`
 
-	BotsAfter      string `json:"bots_after,omitempty"` // as time.ParseDuration reads it
+	BotsAfter      string `json:"bots_after,omitempty"` // as value.Duration reads it
 	Window         uint32 `json:"window,omitempty"`
 	WidenPerSecond uint32 `json:"widen_per_second,omitempty"`
 	MaxWindow      uint32 `json:"max_window,omitempty"`
@@ -43,36 +44,29 @@ type modeEntry struct {
 	Rules json.RawMessage `json:"rules,omitempty"`
 }
 
-// fields are those of a queues.json by the path of their object. What is below "rules" belongs to the game.
-var fields = map[string][]string{
-	"":                 {"queues"},
-	"queues[]":         {"name", "modes", "stakes", "hands", "bots_after", "window", "widen_per_second", "max_window", "alone", "untimed", "open_to_bots", "abandon_after", "abandon_wait", "conceal", "deserted_after"},
-	"queues[].modes[]": {"name", "game", "rules"},
-}
-
-// maxQueueFile bounds a queues.json, which has to fit into a link's frame and a log entry.
-const maxQueueFile = 256 << 10
+// MaxQueueFile bounds a queues.json, which has to fit into a link's frame and a log entry.
+const MaxQueueFile = 256 << 10
 
 // ReadQueues reads a queues.json. complete fills in what a mode's game says: the whole rules and the seats. An error names
 // the line and the field.
 func ReadQueues(file []byte, complete func(*Mode) error) ([]Queue, error) {
-	if len(file) > maxQueueFile {
-		return nil, fmt.Errorf("queues.json has %d bytes, %d at most", len(file), maxQueueFile)
+	if len(file) > MaxQueueFile {
+		return nil, fmt.Errorf("queues.json has %d bytes, and the limit is %d", len(file), MaxQueueFile)
 	}
-	r := &fieldReader{file: file, in: json.NewDecoder(bytes.NewReader(file)), lines: make(map[string]int)}
-	r.in.UseNumber() // else one that no float holds is refused here, without its line
-	if err := r.read(); err != nil {
+	file, err := textfile.Decode("", file)
+	if err != nil {
 		return nil, err
 	}
 	var in queueFile
-	if err := json.Unmarshal(file, &in); err != nil {
-		if wrong := (*json.UnmarshalTypeError)(nil); errors.As(err, &wrong) {
-			return nil, fmt.Errorf("line %d: %s: %s where %v belongs", r.line(wrong.Offset), wrong.Field, wrong.Value, wrong.Type)
-		}
+	if err := textfile.JSON("", file, &in, textfile.JSONOptions{}); err != nil {
+		return nil, err
+	}
+	r := &fieldReader{file: file, in: json.NewDecoder(bytes.NewReader(file)), offsets: make(map[string]int64)}
+	if err := r.value("", ""); err != nil {
 		return nil, err
 	}
 	if len(in.Queues) == 0 {
-		return nil, errors.New("line 1: queues: there must be one at least")
+		return nil, errors.New("line 1: queues: at least one queue is required")
 	}
 	var queues []Queue
 	names := make(map[string]bool)
@@ -87,9 +81,8 @@ func ReadQueues(file []byte, complete func(*Mode) error) ([]Queue, error) {
 			field, text string
 			to          *time.Duration
 		}{{".bots_after", e.BotsAfter, &q.BotsAfter}, {".abandon_wait", e.AbandonWait, &q.AbandonWait}, {".deserted_after", e.DesertedAfter, &q.DesertedAfter}} {
-			var err error
-			if *d.to, err = time.ParseDuration(cmp.Or(d.text, "0")); err != nil {
-				return nil, r.wrong(at+d.field, "%q is no duration such as 10s", d.text)
+			if *d.to, err = value.Duration(cmp.Or(d.text, "0")); err != nil {
+				return nil, r.wrong(at+d.field, "%v", err)
 			}
 		}
 		for j, m := range e.Modes {
@@ -104,7 +97,7 @@ func ReadQueues(file []byte, complete func(*Mode) error) ([]Queue, error) {
 			return nil, r.wrong(at+field, "%s", problem)
 		}
 		if names[q.Name] {
-			return nil, r.wrong(at+".name", "%q is there twice", q.Name)
+			return nil, r.wrong(at+".name", "%q is given twice", q.Name)
 		}
 		names[q.Name] = true
 		queues = append(queues, q)
@@ -139,82 +132,51 @@ func QueuesFile(queues []*coordpb.Queue) ([]byte, error) {
 	return append(data, '\n'), err
 }
 
-// fieldReader finds the line of each field, and fields that do not belong there or are there twice: encoding/json says
-// neither.
+// fieldReader finds the line of each field in a file that is known to be valid.
 type fieldReader struct {
-	file  []byte
-	in    *json.Decoder
-	lines map[string]int // by path, as queues[0].modes[1].game
-}
-
-func (r *fieldReader) line(offset int64) int {
-	return 1 + bytes.Count(r.file[:min(offset, int64(len(r.file)))], []byte{'\n'})
+	file    []byte
+	in      *json.Decoder
+	offsets map[string]int64 // by path, as queues[0].modes[1].game
 }
 
 // wrong says what is wrong with a field, or with the object where it is missing.
 func (r *fieldReader) wrong(path, format string, args ...any) error {
-	for at := path; ; at = at[:max(0, bytes.LastIndexAny([]byte(at), ".["))] {
-		if line, ok := r.lines[at]; ok || at == "" {
-			return fmt.Errorf("line %d: %s: %s", max(1, line), path, fmt.Sprintf(format, args...))
+	for at := path; ; at = at[:max(0, strings.LastIndexAny(at, ".["))] {
+		if offset, ok := r.offsets[at]; ok || at == "" {
+			return fmt.Errorf("line %d: %s: %s", 1+bytes.Count(r.file[:offset], []byte{'\n'}), path, fmt.Sprintf(format, args...))
 		}
 	}
 }
 
-func (r *fieldReader) read() error {
-	err := r.value("", "")
-	if err == nil {
-		if _, more := r.in.Token(); !errors.Is(more, io.EOF) {
-			return fmt.Errorf("line %d: there is something behind the end", r.line(r.in.InputOffset()))
-		}
-		return nil
+// value reads the value of a field. What is below "rules" belongs to the game, and is skipped.
+func (r *fieldReader) value(path, field string) error {
+	if field != "" && field != "queues" && field != "modes" {
+		return r.in.Decode(new(json.RawMessage))
 	}
-	if syntax := (*json.SyntaxError)(nil); errors.As(err, &syntax) {
-		return fmt.Errorf("line %d: %w", r.line(syntax.Offset), err)
-	}
-	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
-		return fmt.Errorf("line %d: it ends in the middle", r.line(int64(len(r.file))))
-	}
-	return err
-}
-
-// value reads one value; kind is its path without the numbers.
-func (r *fieldReader) value(path, kind string) error {
 	token, err := r.in.Token()
-	if err != nil {
+	if _, nested := token.(json.Delim); err != nil || !nested {
 		return err
 	}
-	r.lines[path] = r.line(r.in.InputOffset())
-	switch token {
-	case json.Delim('['):
-		for i := 0; r.in.More(); i++ {
-			if err := r.value(fmt.Sprintf("%s[%d]", path, i), kind+"[]"); err != nil {
-				return err
-			}
-		}
-	case json.Delim('{'):
-		for r.in.More() {
+	if field == "" {
+		r.offsets[path] = r.in.InputOffset()
+	}
+	for i := 0; r.in.More(); i++ {
+		at, name := fmt.Sprintf("%s[%d]", path, i), ""
+		if token == json.Delim('{') {
 			key, err := r.in.Token()
 			if err != nil {
 				return err
 			}
-			line := r.line(r.in.InputOffset())
-			at, below := fmt.Sprint(path, ".", key), fmt.Sprint(kind, ".", key)
-			if path == "" {
-				at, below = fmt.Sprint(key), fmt.Sprint(key)
+			name = fmt.Sprint(key)
+			at = strings.TrimPrefix(path+"."+name, ".")
+			r.offsets[at] = r.in.InputOffset()
+			if name != strings.ToLower(name) { // encoding/json accepts it, and other tools would not
+				return r.wrong(at, "there is no such field; names are in lower case")
 			}
-			if known := fields[kind]; known != nil && !slices.Contains(known, fmt.Sprint(key)) {
-				return fmt.Errorf("line %d: %s: there is no such field; known are %v", line, at, known)
-			}
-			if _, twice := r.lines[at]; twice {
-				return fmt.Errorf("line %d: %s: it is there twice", line, at)
-			}
-			if err := r.value(at, below); err != nil {
-				return err
-			}
-			r.lines[at] = line
 		}
-	default:
-		return nil
+		if err := r.value(at, name); err != nil {
+			return err
+		}
 	}
 	_, err = r.in.Token() // the closing bracket
 	return err

@@ -2,12 +2,14 @@ package state
 
 import (
 	"errors"
+	"os"
 	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/textfile/textfiletest"
 )
 
 // completed knows one game, whose only rule set is {}.
@@ -40,23 +42,26 @@ func TestReadQueues(t *testing.T) {
 	}
 	for name, c := range map[string]struct{ old, new, want string }{
 		"syntax":              {`"stakes": [1, 5],`, `"stakes": [1, 5]`, "line 7: "},
-		"cut off":             {"  ]\n}\n", "", "line 11: it ends"},
+		"cut off":             {"  ]\n}\n", "", "line 10: invalid JSON: the input ends"},
 		"more behind it":      {"  ]\n}\n", "  ]\n}\n{}", "line 13: "},
 		"a wrong type":        {`[1, 5]`, `[1, "5"]`, "line 6: "},
 		"an unknown field":    {`"hands"`, `"Hands"`, "line 7: queues[0].Hands: there is no such field"},
-		"of another object":   {`"game": "mahjong", "rules"`, `"game": "mahjong", "stakes": [1], "rules"`, "line 5: queues[0].modes[0].stakes: there is no such field"},
-		"a field twice":       {`"hands": [4, 1]`, `"stakes": [1]`, "line 7: queues[0].stakes: it is there twice"},
+		"of another object":   {`"game": "mahjong", "rules"`, `"game": "mahjong", "stakes": [1], "rules"`, "line 5: unknown field \"queues[].modes[].stakes\""},
+		"a field twice":       {`"hands": [4, 1]`, `"stakes": [1]`, "line 7: field \"queues[].stakes\" is given twice"},
 		"a stake of nothing":  {`[1, 5]`, `[1, 0]`, "line 6: queues[0].stakes: [1 0]"},
 		"a stake twice":       {`[1, 5]`, `[5, 5]`, "line 6: queues[0].stakes: "},
 		"too many hands":      {`[4, 1]`, `[4, 1001]`, "line 7: queues[0].hands: "},
+		"GBK":                 {`practice`, "\xc1\xb7\xcf\xb0", "line 10: the text is not valid UTF-8"},
+		"deep nesting":        {someQueues, `{"queues":` + strings.Repeat("[", 50_000) + strings.Repeat("]", 50_000) + "}", "nested deeper"},
+		"deep rules":          {`"game": "mahjong"}`, `"game": "mahjong", "rules":` + strings.Repeat("[", 99) + strings.Repeat("]", 99) + "}", "line 10: lists and objects are nested deeper"},
 		"no duration":         {`10s`, `ten`, "line 8: queues[0].bots_after: "},
 		"no name":             {`"name": "practice", `, ``, "line 10: queues[1].name: "},
-		"a name twice":        {`practice`, `standard`, `line 10: queues[1].name: "standard" is there twice`},
+		"a name twice":        {`practice`, `standard`, `line 10: queues[1].name: "standard" is given twice`},
 		"a game that is none": {`"game": "mahjong"}`, `"game": "go"}`, "line 10: queues[1].modes[0]: no such game"},
 		"alone with a wait":   {`"alone": true`, `"alone": true, "bots_after": "1s"`, "line 10: queues[1].bots_after: "},
 		"no queue":            {someQueues, `{"queues": []}`, "line 1: queues: "},
 		"nothing":             {someQueues, ``, "line 1: "},
-		"too long":            {someQueues, strings.Repeat(" ", maxQueueFile+1), "bytes"},
+		"too long":            {someQueues, strings.Repeat(" ", MaxQueueFile+1), "bytes"},
 	} {
 		file := strings.Replace(someQueues, c.old, c.new, 1)
 		if file == someQueues {
@@ -93,7 +98,7 @@ func FuzzReadQueues(f *testing.F) {
 	f.Fuzz(func(t *testing.T, file []byte) {
 		queues, err := ReadQueues(file, completed)
 		if err != nil {
-			if !strings.HasPrefix(err.Error(), "line ") && len(file) <= maxQueueFile {
+			if !strings.HasPrefix(err.Error(), "line ") && len(file) <= MaxQueueFile {
 				t.Errorf("an error without a line: %v", err)
 			}
 			return
@@ -175,4 +180,16 @@ func TestQueuesOwnTimes(t *testing.T) {
 			t.Errorf("level %d: %v", level, c)
 		}
 	}
+}
+
+func TestQueueFileEncodings(t *testing.T) {
+	file := strings.NewReplacer("practice", "练习", "10s", "1 min").Replace(someQueues)
+	textfiletest.Check(t, file, "练习 1m0s", func(path string) (string, error) {
+		raw, _ := os.ReadFile(path)
+		queues, err := ReadQueues(raw, completed)
+		if err != nil {
+			return "", err
+		}
+		return queues[1].Name + " " + queues[0].BotsAfter.String(), nil
+	})
 }

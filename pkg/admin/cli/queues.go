@@ -3,24 +3,28 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"os"
 
 	"github.com/spf13/cobra"
+
+	"teahouse/pkg/textfile"
 )
+
+// maxQueues is the size of the largest queues.json that nodes accept.
+const maxQueues = 256 << 10
 
 // queuesCommand shows the cluster's queues, or replaces them.
 func queuesCommand(t *target) *cobra.Command {
 	var dryRun bool
 	cmd := &cobra.Command{
-		Use: "queues [set FILE]", Short: "Show the queues and what players may choose in them, or replace them",
-		Long: `Shows the cluster's queues as a queues.json. "queues set FILE" replaces them by those of such a file, or refuses it
-as a whole and says what is wrong in which line. Who waits for a table that is no longer offered loses his ticket
-and is told; who sits at one plays on.`,
+		Use: "queues [set FILE]", Short: "Show or replace the matchmaking queues",
+		Long: `Prints the cluster's queues in the format of queues.json. "queues set FILE" replaces all of them, or changes
+nothing and names the line with the error. Players waiting for a table that is no longer offered lose their
+ticket and are notified. Running tables continue.`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) == 0 || len(args) == 2 && args[0] == "set" {
 				return nil
 			}
-			return errors.New(`want nothing, or "set FILE"`)
+			return errors.New(`expected no arguments, or "set FILE"`)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			asked, err := t.open(cmd.Context())
@@ -29,14 +33,17 @@ and is told; who sits at one plays on.`,
 			}
 			var file []byte
 			if len(args) == 2 {
-				if file, err = os.ReadFile(args[1]); err != nil {
+				if file, err = textfile.Read(args[1], maxQueues); err != nil {
 					return err
 				}
-				if len(file) == 0 {
-					return fmt.Errorf("%s is empty", args[1])
+				if err := textfile.JSON(args[1], file, nil, textfile.JSONOptions{}); err != nil {
+					return err
 				}
 			}
 			inForce, err := asked.Queues(cmd.Context(), file, dryRun)
+			if err != nil && file != nil {
+				return fmt.Errorf("%s: %w", args[1], err)
+			}
 			if err != nil {
 				return err
 			}

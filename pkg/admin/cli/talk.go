@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/value"
 )
 
 func muteCommand(t *target) *cobra.Command {
@@ -82,12 +83,12 @@ characters. Players see the language that they have chosen, or the other one if 
 
 // endOf reads a moment, or how long it is until then.
 func endOf(text string, now time.Time) (time.Time, error) {
-	if lasts, err := time.ParseDuration(text); err == nil && lasts > 0 {
+	if lasts, err := value.Duration(text); err == nil && lasts > 0 {
 		return now.Add(lasts), nil
 	}
 	end, err := time.Parse(time.RFC3339, text)
 	if err != nil || !end.After(now) {
-		return end, fmt.Errorf("--until %s: want a time to come, such as 2027-01-31T00:00:00Z or 12h", text)
+		return end, fmt.Errorf("--until %s: expected a future time such as 2027-01-31T00:00:00Z, or a duration such as 12h or 7d", text)
 	}
 	return end, nil
 }

@@ -17,10 +17,10 @@ import (
 	"fmt"
 	"net"
 	"net/url"
-	"os"
 	"strings"
 	"sync/atomic"
 
+	"teahouse/pkg/textfile"
 	"teahouse/pkg/wire"
 )
 
@@ -70,13 +70,13 @@ func New(addrs string, cfg Config) (*Dialer, error) {
 func parse(text string) (a address, err error) {
 	if !strings.Contains(text, "://") {
 		if _, _, err := net.SplitHostPort(text); err != nil {
-			return a, fmt.Errorf("address %q: want host:port, or a URL such as wss://play.example", text)
+			return a, fmt.Errorf("address %q: expected host:port, or a URL such as wss://play.example", text)
 		}
 		return address{URL: &url.URL{Scheme: "tcp", Host: text}}, nil
 	}
 	u, err := url.Parse(text)
 	if err != nil {
-		return a, fmt.Errorf("address %q is no URL", text)
+		return a, fmt.Errorf("address %q is not a valid URL", text)
 	}
 	port, known := ports[u.Scheme]
 	web, secure := u.Scheme == "ws" || u.Scheme == "wss", u.Scheme == "tls" || u.Scheme == "wss"
@@ -100,7 +100,7 @@ func parse(text string) (a address, err error) {
 	case !known:
 		return a, fmt.Errorf("address %q: the scheme is one of tcp, tls, ws and wss", u.Redacted())
 	case u.Hostname() == "" || u.User != nil || u.Fragment != "" || !web && (len(query) > 0 || strings.Trim(u.Path, "/") != ""):
-		return a, fmt.Errorf("address %q: want %s://host:port", u.Redacted(), u.Scheme)
+		return a, fmt.Errorf("address %q: expected %s://host:port", u.Redacted(), u.Scheme)
 	}
 	if u.Port() == "" {
 		u.Host = net.JoinHostPort(u.Hostname(), port)
@@ -141,13 +141,13 @@ func (d *Dialer) Dial(ctx context.Context) (_ net.Conn, err error) {
 
 // roots reads the authorities of a PEM file.
 func roots(file string) (*x509.CertPool, error) {
-	text, err := os.ReadFile(file)
+	text, err := textfile.ReadPEM(file)
 	if err != nil {
 		return nil, err
 	}
 	pool := x509.NewCertPool()
 	if !pool.AppendCertsFromPEM(text) {
-		return nil, fmt.Errorf("%s: there is no certificate in it", file)
+		return nil, fmt.Errorf("%s: the file contains no PEM certificate", file)
 	}
 	return pool, nil
 }
