@@ -21,7 +21,9 @@ ready, which tiles it waits for, and what to discard. Write the hand as one argu
   void=p       the player's void suit
   zimo         a situation: zimo gangshanghua gangshangpao qiangganghu haidilaoyue haidipao
                tianhu dihu
-  {"cap":6}    rule set options`,
+  {"cap":6}    rule set options
+
+Chinese notation (123万 45筒 6条, 缺条, 自摸), upper case and full-width characters are also accepted.`,
 		Example: `  bench explain "123m 456m 789m 11p 23p +1p void=s zimo"`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			l, err := game.ParseLanguage(lang)

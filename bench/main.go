@@ -57,8 +57,22 @@ a second Ctrl-C exits immediately.`,
 	)
 	for _, measurement := range root.Commands() {
 		measurement.PreRunE = aboveZero
+		count := 0
+		measurement.Flags().VisitAll(func(*pflag.Flag) { count++ })
+		if count > 8 {
+			process.GroupFlags(measurement, flagGroups...)
+		}
 	}
 	return root
+}
+
+// flagGroups are the help sections of commands with long flag lists.
+var flagGroups = []process.FlagGroup{
+	{Title: "Cluster", Flags: "state addr status* db redis nodes gateways gateway-* front sync dir from plain a b"},
+	{Title: "Load", Flags: "players clients connections load payload rate spawn-rate pace queue* mode hands cancel absent objects cores use"},
+	{Title: "Fault", Flags: "fault* role tries kill plan minutes for"},
+	{Title: "Run", Flags: "duration warmup grace calm pairs seed only workers measure*"},
+	{Title: "Output", Flags: "json html csv threshold gate moves proofs profile"},
 }
 
 // aboveZero refuses a number that is zero or less where the flag's help gives zero no meaning: measurements would take

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"sync"
 
 	"google.golang.org/protobuf/proto"
@@ -15,6 +16,7 @@ import (
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/textfile"
 )
 
 // Move is a move that a client knows to be accepted. The player identifies the seat.
@@ -65,16 +67,19 @@ func (l *Ledger) Flush() error {
 
 // ReadMoves reads what a Ledger has written.
 func ReadMoves(r io.Reader) (moves []Move, err error) {
-	for d := json.NewDecoder(r); ; {
+	lines := textfile.NewScanner("", r, 1<<20)
+	options := textfile.JSONOptions{Required: []string{"table", "player", "number", "prompt", "hash"}, AllowUnknown: true}
+	for lines.Scan() {
+		if strings.TrimSpace(lines.Text()) == "" {
+			continue
+		}
 		var m Move
-		switch err := d.Decode(&m); {
-		case errors.Is(err, io.EOF):
-			return moves, nil
-		case err != nil:
-			return nil, fmt.Errorf("logs: move %d: %w", len(moves)+1, err)
+		if err := lines.JSON(&m, options); err != nil {
+			return nil, err
 		}
 		moves = append(moves, m)
 	}
+	return moves, lines.Err()
 }
 
 // book finds acknowledged moves in entries.

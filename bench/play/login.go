@@ -14,6 +14,7 @@ import (
 	"teahouse/pkg/durable"
 	"teahouse/pkg/game"
 	"teahouse/pkg/keyfile"
+	"teahouse/pkg/textfile"
 )
 
 // login is who plays at a cluster, kept from one start of the program to the next.
@@ -55,7 +56,7 @@ func readLogin(file string) (l login, err error) {
 	if err != nil {
 		return l, err
 	}
-	if err := json.Unmarshal(text, &l); err != nil {
+	if err := textfile.JSON("", text, &l, textfile.JSONOptions{AllowUnknown: true}); err != nil {
 		return l, fmt.Errorf("%s: %w; delete the file to start as a new guest", file, err)
 	}
 	return l, nil

@@ -91,9 +91,9 @@ func TestWarnings(t *testing.T) {
 		"node-3": {Replicas: []host.GroupStatus{group(0, true, host.Settlement{}), group(5, true, host.Settlement{Unsettled: 3, Failures: 7})}},
 	})
 	want := []string{
-		"ALARM shard 3 on node-1: 2 times the database held another result of a hand",
-		"ALARM shard 4 on node-1: 1 tables were voided because their game broke",
-		"shard 1 on node-2: 9 hands wait for the database, so no more are dealt",
+		"ALARM shard 3 on node-1: 2 settlement conflicts: the database held a different result for a hand",
+		"ALARM shard 4 on node-1: 1 tables were voided because of a fault in their game",
+		"shard 1 on node-2: 9 hands are waiting for the database, so dealing is paused",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("%q", got)

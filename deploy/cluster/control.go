@@ -54,7 +54,7 @@ func (c *control) authorized(next http.Handler) http.Handler {
 	want := []byte("Bearer " + c.token)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if subtle.ConstantTimeCompare([]byte(r.Header.Get("Authorization")), want) != 1 {
-			http.Error(w, "the state file has the token", http.StatusUnauthorized)
+			http.Error(w, "the supervisor token from the state file is required", http.StatusUnauthorized)
 			return
 		}
 		next.ServeHTTP(w, r)
@@ -94,7 +94,7 @@ func (c *control) start(w http.ResponseWriter, r *http.Request) {
 func (c *control) add(w http.ResponseWriter, r *http.Request) {
 	n, err := strconv.Atoi(r.FormValue("number"))
 	if err != nil {
-		http.Error(w, "number: want one", http.StatusBadRequest)
+		http.Error(w, "number: want an integer", http.StatusBadRequest)
 		return
 	}
 	names, err := c.sup.Add(r.Context(), n, r.FormValue("zone"))
@@ -230,7 +230,7 @@ func (c *Client) Restart(ctx context.Context, name string) error {
 		select {
 		case <-tick.C:
 		case <-ctx.Done():
-			return fmt.Errorf("%s has not restarted, and goes on: its log says why (%w)", name, ctx.Err())
+			return fmt.Errorf("%s did not restart and the old process is still serving; see its log (%w)", name, ctx.Err())
 		}
 	}
 }
@@ -271,7 +271,7 @@ func (c *Client) Stop(ctx context.Context) error {
 		}
 		select {
 		case <-ctx.Done():
-			return fmt.Errorf("the cluster has not ended: %w", ctx.Err())
+			return fmt.Errorf("the cluster did not stop: %w", ctx.Err())
 		case <-tick.C:
 		}
 	}
@@ -289,7 +289,7 @@ func (c *Client) do(ctx context.Context, method, path string, form url.Values) (
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	resp, err := c.http.Do(req)
 	if err != nil {
-		return nil, fmt.Errorf("the supervisor does not answer: %w", err)
+		return nil, fmt.Errorf("the supervisor is unreachable: %w", err)
 	}
 	defer resp.Body.Close()
 	body, err := io.ReadAll(io.LimitReader(resp.Body, maxAnswer))

@@ -68,7 +68,7 @@ func (s *Supervisor) Wipe(ctx context.Context, name string) error {
 	case err != nil:
 		return err
 	case c.role != roleNode:
-		return fmt.Errorf("%s has no data folder: %w", name, ErrUnknownProcess)
+		return fmt.Errorf("%s has no data directory: %w", name, ErrUnknownProcess)
 	case len(s.nodes.Nodes) < minWipe:
 		return fmt.Errorf("a cluster of %d nodes cannot replace a lost disk: it needs %d", len(s.nodes.Nodes), minWipe)
 	}
@@ -85,7 +85,7 @@ func (s *Supervisor) Wipe(ctx context.Context, name string) error {
 			return err
 		}
 		if c.run != r {
-			return fmt.Errorf("%s is not wiped: it %w, another command has started it meanwhile", name, ErrRunning)
+			return fmt.Errorf("%s was not wiped: it %w, because another command restarted it", name, ErrRunning)
 		}
 	}
 	folder := filepath.Join(s.data, name)

@@ -50,14 +50,14 @@ func (s *Supervisor) admit(ctx context.Context, name string) {
 				return "", err
 			}
 			if !slices.ContainsFunc(now.Joins, func(j operator.Join) bool { return j.Name == name }) {
-				return name + " has not asked yet", nil
+				return name + " has not asked to join yet", nil
 			}
 			_, err = links.Nodes(ctx, &linkpb.Nodes{Admit: name})
 			return "", err
 		})
 	}
 	if err != nil && ctx.Err() == nil {
-		fmt.Fprintf(s.cfg.Output, "nobody lets %s in: %v\n", name, err)
+		fmt.Fprintf(s.cfg.Output, "cannot admit %s: %v\n", name, err)
 	}
 }
 
@@ -66,7 +66,7 @@ func (s *Supervisor) enter(n int, zone string) (added []*child, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if has := len(s.nodes.Nodes); n < 1 || has+n > MaxNodes {
-		return nil, fmt.Errorf("%d more nodes: %d run here, of %d that can", n, has, MaxNodes)
+		return nil, fmt.Errorf("cannot add %d nodes: %d are running, and a local cluster supports at most %d", n, has, MaxNodes)
 	}
 	after := slices.IndexFunc(s.children, func(c *child) bool { return c.role == roleGateway })
 	for range n {
@@ -115,7 +115,7 @@ func (s *Supervisor) forgetLocked(c *child) {
 		os.RemoveAll(Keys(s.data).Certs(c.name)),
 	)
 	if err != nil {
-		fmt.Fprintf(s.cfg.Output, "%s has left, but not without a trace: %v\n", c.name, err)
+		fmt.Fprintf(s.cfg.Output, "%s left the cluster, but cleanup failed: %v\n", c.name, err)
 	}
 	if !s.ended {
 		s.writeStateLocked()

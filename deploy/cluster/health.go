@@ -60,14 +60,14 @@ func (s State) Unhealthy(ctx context.Context) string {
 		case len(p.Addresses) == 0:
 			return p.Name + " has not started yet"
 		case p.Role == roleGateway && p.Runs() && s.hangs(ctx, p):
-			return p.Name + " does not answer"
+			return p.Name + " is unreachable"
 		case p.Role != roleNode || ok:
 		case p.PID == 0:
 			return p.Name + " is down"
 		case p.Ending:
-			return p.Name + " is ending"
+			return p.Name + " is shutting down"
 		default:
-			return p.Name + " does not answer"
+			return p.Name + " is unreachable"
 		}
 	}
 	leaders := make(map[uint32]host.GroupStatus)
@@ -89,7 +89,7 @@ func (s State) Unhealthy(ctx context.Context) string {
 		return "no node knows the groups yet"
 	}
 	if len(groups) < want {
-		return fmt.Sprintf("%d of %d groups run", len(groups), want)
+		return fmt.Sprintf("%d of %d groups are running", len(groups), want)
 	}
 	for name, status := range statuses {
 		for _, g := range status.Replicas {
@@ -120,13 +120,13 @@ func warnings(statuses map[string]host.Status) (lines []string) {
 		for _, g := range statuses[name].Replicas {
 			where := fmt.Sprintf("shard %d on %s: ", g.Group, name)
 			if g.Conflicts > 0 {
-				lines = append(lines, fmt.Sprintf("ALARM %s%d times the database held another result of a hand", where, g.Conflicts))
+				lines = append(lines, fmt.Sprintf("ALARM %s%d settlement conflicts: the database held a different result for a hand", where, g.Conflicts))
 			}
 			if g.Voided > 0 {
-				lines = append(lines, fmt.Sprintf("ALARM %s%d tables were voided because their game broke", where, g.Voided))
+				lines = append(lines, fmt.Sprintf("ALARM %s%d tables were voided because of a fault in their game", where, g.Voided))
 			}
 			if g.Serving && g.Delayed {
-				lines = append(lines, fmt.Sprintf("%s%d hands wait for the database, so no more are dealt", where, g.Unsettled))
+				lines = append(lines, fmt.Sprintf("%s%d hands are waiting for the database, so dealing is paused", where, g.Unsettled))
 			}
 		}
 	}

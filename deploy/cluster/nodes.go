@@ -71,7 +71,7 @@ func (c *Client) Scale(ctx context.Context, n int, zone string, say func(string)
 	}
 	stay := slices.DeleteFunc(now.Nodes, func(n operator.Node) bool { return n.Draining })
 	if n < 1 || n > MaxNodes {
-		return nil, nil, fmt.Errorf("%d nodes: 1 to %d can run here", n, MaxNodes)
+		return nil, nil, fmt.Errorf("%d nodes: a local cluster supports 1 to %d", n, MaxNodes)
 	}
 	if n > len(stay) {
 		came, err = c.Add(ctx, n-len(stay), zone)
@@ -102,7 +102,7 @@ func (c *Client) AwaitGone(ctx context.Context, name string, say func(string)) e
 			return missing, err
 		}
 		if slices.ContainsFunc(state.Processes, func(p Process) bool { return p.Name == name }) {
-			return "the process of " + name + " has not ended", nil
+			return "the process of " + name + " has not exited", nil
 		}
 		return "", nil
 	})

@@ -58,7 +58,7 @@ func RunRegistry(ctx context.Context, server *embedded.Server, pages status.Conf
 			if err := page.Serve(ctx, status.Source{Status: func() any {
 				return RegistryStatus{Registry: server.Addr(), Process: status.Now(), Page: page.Stats(), Stats: server.Stats()}
 			}}); err != nil {
-				logger.Warn("the status page has ended", slog.Any("error", err))
+				logger.Warn("the status endpoint stopped", slog.Any("error", err))
 			}
 		})
 	}

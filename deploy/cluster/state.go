@@ -9,6 +9,7 @@ import (
 	"syscall"
 	"time"
 
+	"teahouse/pkg/invocation"
 	"teahouse/pkg/keyfile"
 )
 
@@ -58,7 +59,7 @@ func ReadState(file string) (State, error) {
 	// Who can write it decides whose control port is asked to end a cluster.
 	text, err := keyfile.ReadPrivate(file, maxStateFile)
 	if os.IsNotExist(err) {
-		return s, fmt.Errorf("no cluster runs here (%s is not there); start one with: go run ./deploy/local", file)
+		return s, fmt.Errorf("no local cluster is running (%s does not exist); start one with: %s", file, invocation.Local())
 	}
 	if err != nil {
 		return s, err

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 	"text/tabwriter"
+
+	"teahouse/pkg/invocation"
 )
 
 // addressLine lists addresses in a stable order.
@@ -41,7 +43,7 @@ func (s State) Print(out io.Writer) error {
 			pid = fmt.Sprintf("pid %d", p.PID)
 		}
 		if p.Ending {
-			pid += " (ending)"
+			pid += " (stopping)"
 		}
 		fmt.Fprintf(w, "  %s\t%s\t%s\n", p.Name, pid, addressLine(p.Addresses))
 	}
@@ -67,7 +69,7 @@ func (s *Supervisor) explain() {
 	state.Print(out)
 	fate := ""
 	if s.cfg.Data == "" {
-		fate = " (removed at the end)"
+		fate = " (removed on exit)"
 	}
 	fmt.Fprintf(out, "  database  %s\n  data      %s%s\n  state     %s\n\n", redactDSN(state.Database), state.Data, fate, s.cfg.State)
 	if s.moved {
@@ -80,9 +82,9 @@ func (s *Supervisor) explain() {
 	if usual, err := StateFile(); err != nil || usual != s.cfg.State {
 		flag = " --state " + s.cfg.State
 	}
-	play, local := "go run ./bench swarm"+flag, "go run ./deploy/local"
+	play, local := invocation.Bench()+" swarm"+flag, invocation.Local()
 	if own, err := os.Executable(); err == nil && own != s.cfg.Executable { // somebody else's games, and his module
-		play, local = "your client, at "+state.Address, "go run teahouse/deploy/local"
+		play = "connect your client to " + state.Address
 	}
 	node := ""
 	for i, p := range slices.DeleteFunc(slices.Clone(state.Processes), func(p Process) bool { return p.Role != roleNode }) {
@@ -94,10 +96,10 @@ func (s *Supervisor) explain() {
 Next, in another terminal:
   %[2]s
 
-and while it plays:
+and while it runs:
   %[3]s kill %[4]s%[1]s
   %[3]s start %[4]s%[1]s
 
-Ctrl-C ends all of it.
+Ctrl-C stops the cluster.
 `, flag, play, local, node)
 }

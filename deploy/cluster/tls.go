@@ -45,7 +45,7 @@ func explainTLS(out io.Writer, s State) {
 	}
 	_, port, _ := net.SplitHostPort(s.Address)
 	fmt.Fprintf(out, `
-The same address speaks TLS, by an authority that can vouch for this machine and its private networks only:
+The same address accepts TLS. Its CA is valid only for this machine and its private networks:
   curl --cacert %s https://localhost:%s/version
 For a browser, import that file once: in Chrome at chrome://certificate-manager (Local certificates, Installed by you, Trusted
 certificates), in Firefox under Settings, Certificates, Authorities; on a Mac, open it and trust it in the keychain.

@@ -37,7 +37,7 @@ func (s *Supervisor) install(ctx context.Context, file string) error {
 	probe := exec.CommandContext(ctx, file, RoleArgument)
 	probe.Stdin = strings.NewReader(`{"Role":"` + roleProbe + `"}` + "\n")
 	if out, err := probe.CombinedOutput(); err != nil || !strings.HasPrefix(string(out), "{") {
-		return fmt.Errorf("%s is no program of a cluster's processes that runs here: %v: %.200q", file, cmp.Or(err, errors.New("it says something else")), out)
+		return fmt.Errorf("%s is not a Teahouse cluster binary that runs on this machine: %v: %.200q", file, cmp.Or(err, errors.New("unexpected output")), out)
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -85,7 +85,7 @@ func (c *Client) Upgrade(ctx context.Context, binary string, say func(string)) e
 		if err := c.Start(ctx, name); err != nil {
 			return err
 		}
-		say(fmt.Sprintf("%s has started anew, in %v", name, time.Since(began).Round(time.Millisecond)))
+		say(fmt.Sprintf("%s restarted in %v", name, time.Since(began).Round(time.Millisecond)))
 	}
 	if err := c.AwaitHealthy(ctx); err != nil {
 		return err
@@ -95,7 +95,7 @@ func (c *Client) Upgrade(ctx context.Context, binary string, say func(string)) e
 		if err := c.Restart(ctx, name); err != nil {
 			return err
 		}
-		say(fmt.Sprintf("%s has started anew with its clients, in %v", name, time.Since(began).Round(time.Millisecond)))
+		say(fmt.Sprintf("%s restarted with its clients in %v", name, time.Since(began).Round(time.Millisecond)))
 	}
 	return nil
 }

@@ -35,9 +35,9 @@ func addCommand(state *string) *cobra.Command {
 	var zone string
 	var wait, asJSON bool
 	cmd := &cobra.Command{
-		Use: "add [NUMBER]", Short: "Start one more node, or several, while people play", Args: cobra.MaximumNArgs(1),
-		Long: `Starts new nodes on this machine, with names that were never used, and returns once the cluster has taken them. It then moves shards to them
-by itself, and new tables land there; "local admin members" shows how far that is.`,
+		Use: "add [NUMBER]", Short: "Add one or more nodes, with no downtime", Args: cobra.MaximumNArgs(1),
+		Long: `Starts new nodes on this machine under unused names, and returns once they have joined. The cluster then moves shards to them
+automatically and places new tables there. "local admin members" shows the progress.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			n := 1
 			if len(args) == 1 {
@@ -65,7 +65,7 @@ by itself, and new tables land there; "local admin members" shows how far that i
 			return say(cmd, names, "joined")
 		},
 	}
-	cmd.Flags().StringVar(&zone, "zone", "", "failure domain of the new nodes: a shard's replicas are kept in different ones if possible")
+	cmd.Flags().StringVar(&zone, "zone", "", "failure domain of the new nodes; a shard's replicas are placed in different zones where possible")
 	waitFlag(cmd, &wait)
 	jsonFlag(cmd, &asJSON)
 	return cmd
@@ -92,9 +92,9 @@ func say(cmd *cobra.Command, names []string, what string) error {
 func scaleCommand(state *string) *cobra.Command {
 	var wait, asJSON bool
 	cmd := &cobra.Command{
-		Use: "scale NUMBER", Short: "Add or drain nodes until so many run", Args: cobra.ExactArgs(1),
-		Long: `Adds nodes, or drains the youngest ones, one after the other, while people play. With two nodes or one, shards have as many copies: then a node's death
-interrupts play until it is back.`,
+		Use: "scale NUMBER", Short: "Add or drain nodes until NUMBER are running", Args: cobra.ExactArgs(1),
+		Long: `Adds nodes, or drains the newest ones one at a time, with no downtime. With one or two nodes, shards have only that many replicas,
+so a node failure interrupts play until the node is back.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			n, err := strconv.Atoi(args[0])
 			if err != nil {
@@ -125,7 +125,7 @@ interrupts play until it is back.`,
 				return writeJSON(cmd.OutOrStdout(), changed{joined, leaving})
 			}
 			if len(joined)+len(leaving) == 0 {
-				_, err := fmt.Fprintf(cmd.OutOrStdout(), "%d nodes run already\n", n)
+				_, err := fmt.Fprintf(cmd.OutOrStdout(), "%d nodes are already running\n", n)
 				return err
 			}
 			if err := say(cmd, joined, "joined"); err != nil {

@@ -9,5 +9,5 @@ import (
 )
 
 func addScriptFlag(flags *pflag.FlagSet) {
-	flags.Func("script", "`FILE` such as those of pkg/mahjong/testdata/scenarios: every hand has its rules and its wall, and ten minutes for each question", host.Script)
+	flags.Func("script", "scenario `FILE`, as in pkg/mahjong/testdata/scenarios: every hand uses its rules and wall, with ten minutes per prompt", host.Script)
 }

@@ -13,7 +13,7 @@ import (
 // statusCommand prints what a process says of itself. The page wants a token, so a browser does not do.
 func statusCommand(state *string) *cobra.Command {
 	return &cobra.Command{
-		Use: "status NAME", Short: "Show the status page of a process, as JSON", Args: cobra.ExactArgs(1),
+		Use: "status NAME", Short: "Print a process's /status as JSON", Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			now, err := running(cmd.Context(), *state)
 			if err != nil {
@@ -25,7 +25,7 @@ func statusCommand(state *string) *cobra.Command {
 				}
 				addr := p.Addresses["status"]
 				if addr == "" || !p.Runs() {
-					return fmt.Errorf("%s has no status page now", p.Name)
+					return fmt.Errorf("%s has no status endpoint at the moment", p.Name)
 				}
 				var page json.RawMessage
 				ctx, cancel := context.WithTimeout(cmd.Context(), 5*time.Second)
@@ -41,7 +41,7 @@ func statusCommand(state *string) *cobra.Command {
 				_, err := text.WriteTo(cmd.OutOrStdout())
 				return err
 			}
-			return fmt.Errorf("no process %q; local ps lists them", args[0])
+			return fmt.Errorf("unknown process %q; local ps lists them", args[0])
 		},
 	}
 }

@@ -6,15 +6,17 @@ import (
 	"github.com/spf13/cobra"
 
 	"teahouse/deploy/cluster"
+	"teahouse/pkg/invocation"
 )
 
 func upgradeCommand(state *string) *cobra.Command {
 	var binary string
 	cmd := &cobra.Command{
-		Use: "upgrade", Short: "Start all nodes and gateways anew while people play", Args: cobra.NoArgs,
-		Long: `Starts the nodes anew, one after the other, each once the others could go on without it, and then the gateways, which keep their clients. With --binary they
-run another build of this program from then on, also when they are started later. With fewer than three nodes play waits while one starts. Registry, Redis and database stay as they are.`,
-		Example: "  go build -o /tmp/next ./deploy/local\n  go run ./deploy/local upgrade --binary /tmp/next",
+		Use: "upgrade", Short: "Restart or upgrade all nodes and gateways, with no downtime", Args: cobra.NoArgs,
+		Long: `Restarts the nodes one at a time, each once it is safe to stop, then hot-restarts the gateways, which keep their clients. With --binary, they
+run that build from then on, including after later restarts. With fewer than three nodes, play pauses while a node restarts.
+The registry, Redis and the database are not restarted.`,
+		Example: "  " + invocation.Local() + " upgrade --binary /path/to/new/teahouse-local",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			client, err := cluster.Open(*state)
 			if err != nil {
@@ -23,10 +25,10 @@ run another build of this program from then on, also when they are started later
 			if err := client.Upgrade(cmd.Context(), binary, progress(cmd)); err != nil {
 				return err
 			}
-			_, err = fmt.Fprintln(cmd.OutOrStdout(), "all nodes and gateways have started anew")
+			_, err = fmt.Fprintln(cmd.OutOrStdout(), "all nodes and gateways have restarted")
 			return err
 		},
 	}
-	cmd.Flags().StringVar(&binary, "binary", "", "`FILE` of the build to run (default: the one that runs, as it is on disk now)")
+	cmd.Flags().StringVar(&binary, "binary", "", "binary `FILE` to run (default: the current binary, as it is on disk now)")
 	return cmd
 }

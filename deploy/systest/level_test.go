@@ -55,9 +55,9 @@ func TestTwoBuilds(t *testing.T) {
 	}
 
 	t.Log("an older build blocks, alive and dead, and is named")
-	refused(2, nil, "node-3 knows 1")
+	refused(2, nil, "node-3 supports 1")
 	l.kill("node-3")
-	refused(2, nil, "node-3 knows 1", "node-3 does not answer")
+	refused(2, nil, "node-3 supports 1", "node-3 is unreachable")
 	refused(2, []string{"node-4"}, "BAD_REQUEST")
 	l.start("node-3")
 	l.whole()
@@ -82,7 +82,7 @@ func TestTwoBuilds(t *testing.T) {
 	if l.pid("node-3") != pid {
 		t.Error("its process has ended")
 	}
-	if n := strings.Count(l.log("node-3"), "halted: this replica stops"); n == 0 || n > len(l.status("node-3").Replicas) {
+	if n := strings.Count(l.log("node-3"), "halted: this replica needs"); n == 0 || n > len(l.status("node-3").Replicas) {
 		t.Errorf("its log says %d times that a replica halts", n)
 	}
 

@@ -251,12 +251,12 @@ func (b *Board) answered(h *heard, r *linkpb.Response, err error) {
 	case err != nil:
 		fails = err.Error()
 	case r.Code == wirepb.Code_UNKNOWN_METHOD:
-		fails = "its build is older than this gateway's, and does not tell"
+		fails = "its build is older than this gateway's and does not report this"
 	case r.Code != wirepb.Code_OK:
 		fails = r.Code.String()
 	default:
 		if proto.Unmarshal(r.Payload, said) != nil {
-			fails = "what it says is not to be understood"
+			fails = "its response cannot be parsed"
 		}
 	}
 	b.mu.Lock()

@@ -178,7 +178,7 @@ func (b *Board) stream(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-var errFull = errors.New("too many pages follow already: close one")
+var errFull = errors.New("too many dashboards are open: close one")
 
 // enter adds a stream. has is the number of the last sample that its page has; 0 = none of this process.
 func (b *Board) enter(last string) (wake chan struct{}, has uint64, err error) {

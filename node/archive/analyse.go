@@ -57,7 +57,7 @@ func (s *Service) Analyse(_ string, req *linkpb.Request, reply func(*linkpb.Resp
 		g, _ := s.games(told.Info.Opened.Game)
 		judge, can := g.(game.Reviewer)
 		if !can {
-			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "this game has no bot that could say")
+			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "this game has no bot that can analyse a hand")
 		}
 		of := analysis{reading{game.HandKey{Cluster: s.cluster, Table: game.TableID(want.Table), Hand: want.Hand}, player}, seat}
 		if known, there := s.analysed.GetIfPresent(of); there {
@@ -75,7 +75,7 @@ func (s *Service) Analyse(_ string, req *linkpb.Request, reply func(*linkpb.Resp
 			}
 			reply, err := analyse(ctx, record, s.games, judge, of.seat)
 			if _, told := errors.AsType[*game.Error](err); err != nil && !told {
-				s.calls.Logger().Error("a hand cannot be analysed", "table", of.key.Table, "hand", of.key.Hand, "err", err)
+				s.calls.Logger().Error("cannot analyse a hand", "table", of.key.Table, "hand", of.key.Hand, "err", err)
 				return nil, game.Errorf(wirepb.Code_INTERNAL, "")
 			}
 			return reply, err
@@ -93,7 +93,7 @@ func analyse(ctx context.Context, record []byte, games func(string) (game.Game, 
 	losses := make([]float64, len(decisions))
 	for i, d := range decisions {
 		if ctx.Err() != nil {
-			return nil, game.Errorf(wirepb.Code_BUSY, "this hand takes long: try again in a moment")
+			return nil, game.Errorf(wirepb.Code_BUSY, "the analysis is still running: retry shortly")
 		}
 		r, err := judge.Review(d.Rules, d.View, d.Prompt, d.Move)
 		if err != nil {

@@ -78,7 +78,7 @@ func (s *Service) told(ctx context.Context, id uint64, hand uint32, reader game.
 		s.reads.Add(1)
 		told, err := table.Retell(data, s.games)
 		if err != nil { // of a game or a version that this build does not have, or damaged
-			s.calls.Logger().Error("the record of a hand cannot be played again", "table", r.key.Table, "hand", r.key.Hand, "err", err)
+			s.calls.Logger().Error("cannot replay a hand's record", "table", r.key.Table, "hand", r.key.Hand, "err", err)
 			return nil, game.Errorf(wirepb.Code_INTERNAL, "")
 		}
 		return told, nil
@@ -101,7 +101,7 @@ func page(t *table.Told, from uint32, seat int) *wirepb.EventsReply {
 // key refuses numbers that no hand has.
 func (s *Service) key(id uint64, hand uint32) (game.HandKey, error) {
 	if id == 0 || hand == 0 {
-		return game.HandKey{}, game.Errorf(wirepb.Code_BAD_REQUEST, "table and hand count from 1")
+		return game.HandKey{}, game.Errorf(wirepb.Code_BAD_REQUEST, "table and hand numbers start at 1")
 	}
 	return game.HandKey{Cluster: s.cluster, Table: game.TableID(id), Hand: hand}, nil
 }

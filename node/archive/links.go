@@ -61,7 +61,7 @@ func (s *Service) Unshare(_ string, req *linkpb.Request, reply func(*linkpb.Resp
 	var want wirepb.UnshareRequest
 	s.calls.Answer(req, &want, reply, func(ctx context.Context) (proto.Message, error) {
 		if len(want.Link) > maxToken {
-			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "no link is that long")
+			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "the link is too long")
 		}
 		return &wirepb.UnshareReply{}, s.links.Unshare(ctx, game.PlayerID(req.Player), want.Link)
 	})
@@ -114,7 +114,7 @@ func refused(err error) error {
 	case errors.Is(err, game.ErrNotFound):
 		return game.Errorf(wirepb.Code_NOT_FOUND, "no such hand, or no such link")
 	case errors.Is(err, game.ErrNotOver):
-		return game.Errorf(wirepb.Code_NOT_OVER, "the round still runs, or the day")
+		return game.Errorf(wirepb.Code_NOT_OVER, "hand not available until its round ends (for a daily hand, until the day ends)")
 	}
 	return err
 }

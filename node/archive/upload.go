@@ -32,7 +32,7 @@ func (s *Service) Upload(_ string, req *linkpb.Request, reply func(*linkpb.Respo
 	want := new(wirepb.UploadRequest)
 	s.calls.Answer(req, want, reply, func(ctx context.Context) (proto.Message, error) {
 		if len(want.File) == 0 || len(want.File) > maxFile {
-			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "a hand has 1 to %d bytes", maxFile)
+			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "an uploaded hand must be 1 to %d bytes", maxFile)
 		}
 		leave, err := s.thinkers.Enter(ctx, game.PlayerID(req.Player))
 		if err != nil {
@@ -45,7 +45,7 @@ func (s *Service) Upload(_ string, req *linkpb.Request, reply func(*linkpb.Respo
 		}
 		switch err := s.results.Upload(ctx, hand, maxAnHour, maxUploads); {
 		case errors.Is(err, game.ErrTooOften):
-			return nil, game.Errorf(wirepb.Code_TOO_OFTEN, "%d hands an hour", maxAnHour)
+			return nil, game.Errorf(wirepb.Code_TOO_OFTEN, "rate limit: %d uploaded hands per hour", maxAnHour)
 		case err != nil:
 			return nil, err
 		}
@@ -80,7 +80,7 @@ func (s *Service) replayed(file []byte, player game.PlayerID) (hand game.HandRes
 		return err
 	})
 	if panic, is := errors.AsType[*panics.Panic](err); is {
-		s.calls.Logger().Warn("an uploaded hand is damaged in a way that was not thought of", "player", player, "err", panic)
+		s.calls.Logger().Warn("unexpected error while reading an uploaded hand", "player", player, "err", panic)
 		err = errors.New("the file is damaged")
 	}
 	if err != nil {
@@ -102,7 +102,7 @@ func (s *Service) read(file []byte) (game.Game, game.Recorded, error) {
 		}
 		if kept.Record == nil {
 			if kept.Opened != nil {
-				return nil, game.Recorded{}, errors.New("it tells what happened, but has no record")
+				return nil, game.Recorded{}, errors.New("the file has events but no replayable record")
 			}
 			return s.foreign(text)
 		}
@@ -114,14 +114,14 @@ func (s *Service) read(file []byte) (game.Game, game.Recorded, error) {
 	}
 	g, ok := s.games(name)
 	if !ok {
-		return nil, recorded, errors.New("it is of a game that is not played here")
+		return nil, recorded, errors.New("the file is for a game that this cluster does not offer")
 	}
 	return g, recorded, nil
 }
 
 // foreign asks the games that read what other programs write.
 func (s *Service) foreign(text []byte) (g game.Game, r game.Recorded, err error) {
-	err = errors.New("no game here reads such a file")
+	err = errors.New("no game in this cluster can read this file")
 	for _, name := range s.names {
 		g, _ = s.games(name)
 		if reader, can := g.(game.Reader); can {

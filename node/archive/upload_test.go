@@ -181,7 +181,7 @@ func TestUploadRefused(t *testing.T) {
 		"nothing":            {nil, wirepb.Code_BAD_REQUEST, "bytes"},
 		"a huge one":         {make([]byte, 40_001), wirepb.Code_BAD_REQUEST, "bytes"},
 		"no record":          {[]byte("\x1f\x8b compressed"), wirepb.Code_RECORD_INVALID, "archive"},
-		"only told":          {[]byte(`{"opened":{},"events":[]}`), wirepb.Code_RECORD_INVALID, "no record"},
+		"only told":          {[]byte(`{"opened":{},"events":[]}`), wirepb.Code_RECORD_INVALID, "no replayable record"},
 		"deep":               {[]byte(strings.Repeat(`{"a":`, 8000)), wirepb.Code_RECORD_INVALID, ""},
 		"a single hand":      {[]byte(`{"id":"a","conc":[15],"win":15,"melds":[],"rules":{}}`), wirepb.Code_RECORD_INVALID, "swap_dir"},
 		"a tile twice":       {with("wall", wall), wirepb.Code_RECORD_INVALID, "wall"},

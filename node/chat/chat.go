@@ -172,18 +172,18 @@ func (s *Service) often(who limiters, player game.PlayerID, every time.Duration,
 		return nil
 	}
 	s.refused.Add(1)
-	return game.Errorf(wirepb.Code_TOO_OFTEN, "say less, or wait a moment")
+	return game.Errorf(wirepb.Code_TOO_OFTEN, "chat rate limit exceeded: retry shortly")
 }
 
 func muted() error {
-	return game.Errorf(wirepb.Code_MUTED, "an operator does not let the player talk for now")
+	return game.Errorf(wirepb.Code_MUTED, "an operator has muted this player")
 }
 
 // say takes what is for the lobby to where it stands in line, and what is for one player to the database.
 func (s *Service) say(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
 	want := new(wirepb.SayRequest)
 	if err := proto.Unmarshal(req.Payload, want); err != nil || want.Key == 0 || want.To == req.Player {
-		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "want a line for the lobby or another player, with a key"})
+		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "want a message with a key, for the lobby or another player"})
 		return
 	}
 	player := game.PlayerID(req.Player)
@@ -229,7 +229,7 @@ func (s *Service) exists(ctx context.Context, player game.PlayerID) error {
 	if err != nil || names[player] != "" {
 		return err
 	}
-	return game.Errorf(wirepb.Code_BAD_REQUEST, "nobody has this id")
+	return game.Errorf(wirepb.Code_BAD_REQUEST, "no player has this ID")
 }
 
 // clean makes a line of what a player wants to say.
@@ -290,7 +290,7 @@ func (s *Service) lines(ctx context.Context, player game.PlayerID, want *wirepb.
 		return nil, err
 	}
 	if want.After > 0 && want.Before > 0 || want.With == uint64(player) {
-		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "want lines after one or before one, of the lobby or with another player")
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "want either after or before, for the lobby or a conversation with another player")
 	}
 	before := want.Before
 	if want.After == 0 && before == 0 {
@@ -341,7 +341,7 @@ func (s *Service) block(ctx context.Context, player game.PlayerID, want *wirepb.
 	}
 	err := s.cfg.Blocks.Block(ctx, player, game.PlayerID(want.Player), !want.Undo, maxBlocked, s.cfg.Now())
 	if errors.Is(err, game.ErrFull) {
-		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "at most %d players are blocked", maxBlocked)
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "at most %d players can be blocked", maxBlocked)
 	}
 	return new(wirepb.BlockReply), err
 }
@@ -361,7 +361,7 @@ func (s *Service) blocked(ctx context.Context, player game.PlayerID, _ *wirepb.B
 
 func (s *Service) report(ctx context.Context, player game.PlayerID, want *wirepb.ReportLineRequest) (*wirepb.ReportLineReply, error) {
 	if utf8.RuneCountInString(want.Text) > maxReason || want.With == uint64(player) {
-		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "a report has at most %d characters", maxReason)
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "the report exceeds %d characters", maxReason)
 	}
 	if err := s.often(s.speakers, player, linesEvery, freeLines); err != nil {
 		return nil, err
@@ -370,7 +370,7 @@ func (s *Service) report(ctx context.Context, player game.PlayerID, want *wirepb
 		By: player, With: game.PlayerID(want.With), Number: want.Number, Text: want.Text, At: s.cfg.Now(),
 	})
 	if errors.Is(err, game.ErrNotFound) {
-		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "another player's line is reported, while it is kept")
+		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "only another player's message can be reported, and only while it is retained")
 	}
 	return new(wirepb.ReportLineReply), err
 }

@@ -71,7 +71,7 @@ func (l *lobby) take(line spoken) {
 		}
 	}
 	l.s.refused.Add(1)
-	refuse(line.reply, game.Errorf(wirepb.Code_BUSY, "too many talk at once: wait a moment"))
+	refuse(line.reply, game.Errorf(wirepb.Code_BUSY, "the lobby's rate limit is exceeded: retry shortly"))
 }
 
 func (l *lobby) run(ctx context.Context) error {
@@ -177,7 +177,7 @@ func (l *lobby) rememberLocked(line game.Line) {
 // lost notes that the database does not answer.
 func (l *lobby) lost(err error) {
 	if !l.away.Swap(true) {
-		l.s.cfg.Logger.Warn("the lobby talks on without being kept", "error", err)
+		l.s.cfg.Logger.Warn("cannot save lobby messages; chat continues without history", "error", err)
 	}
 }
 
@@ -197,7 +197,7 @@ func (l *lobby) watch(ctx context.Context) {
 			l.muted = muted
 			l.mu.Unlock()
 			if l.away.Swap(false) {
-				l.s.cfg.Logger.Info("the lobby is kept again")
+				l.s.cfg.Logger.Info("lobby messages are being saved again")
 			}
 		}
 		select {
@@ -236,8 +236,8 @@ func (s *Service) Line(player game.PlayerID, text string, emote wirepb.ChatLine_
 		return err
 	})
 	if _, panicked := errors.AsType[*panics.Panic](err); panicked {
-		s.cfg.Logger.Error("a line cannot be read", "player", player, "error", err)
-		return nil, game.Errorf(wirepb.Code_INTERNAL, "the line cannot be read")
+		s.cfg.Logger.Error("cannot decode a chat message", "player", player, "error", err)
+		return nil, game.Errorf(wirepb.Code_INTERNAL, "the message cannot be decoded")
 	}
 	return line, err
 }

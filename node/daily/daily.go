@@ -108,7 +108,7 @@ func (s *Service) Run(ctx context.Context) error {
 		_, err := s.deal(asking, day+1)
 		done()
 		if err != nil && ctx.Err() == nil && s.cfg.Logger != nil {
-			s.cfg.Logger.Warn("tomorrow's hand is not made yet", "err", err)
+			s.cfg.Logger.Warn("cannot prepare tomorrow's daily hand", "err", err)
 		}
 		select {
 		case <-ctx.Done():
@@ -155,7 +155,7 @@ func (s *Service) get(ctx context.Context, wanted uint32, player game.PlayerID) 
 	day := today
 	if wanted != 0 {
 		if wanted > uint32(today) {
-			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "that day is still to come")
+			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "that day has not started yet")
 		}
 		day = int32(wanted)
 	}
@@ -260,7 +260,7 @@ func (s *Service) play(ctx context.Context, want *wirepb.DailyPlayRequest, playe
 	today, _ := s.today()
 	day := int32(want.Day)
 	if want.Day > uint32(today) || s.Open(day) {
-		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "that day is over, or has not begun")
+		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "that day is over or has not started yet")
 	}
 	a, err := s.cfg.Dailies.Attempt(ctx, day, player)
 	if errors.Is(err, game.ErrNotFound) && day == today && want.Number == 0 {
@@ -306,7 +306,7 @@ func (s *Service) back(a game.Attempt) (*solo, error) {
 		return g, ok
 	}, a.Player)
 	if err != nil { // a newer build has gone on with it, or it is damaged
-		s.calls.Logger().Error("a daily hand cannot be taken up", "day", a.Day, "player", a.Player, "err", err)
+		s.calls.Logger().Error("cannot resume a daily hand", "day", a.Day, "player", a.Player, "err", err)
 		return nil, game.Errorf(wirepb.Code_INTERNAL, "")
 	}
 	return at, nil
@@ -315,7 +315,7 @@ func (s *Service) back(a game.Attempt) (*solo, error) {
 // answer stores the player's answer, with all that follows from it. A repetition is answered as the first one was.
 func (s *Service) answer(ctx context.Context, want *wirepb.DailyPlayRequest, a *game.Attempt, at *solo) error {
 	if want.Prompt == 0 { // there is no auto-play, and the deal takes no nonce
-		return game.Errorf(wirepb.Code_NOT_OFFERED, "only answers count")
+		return game.Errorf(wirepb.Code_NOT_OFFERED, "only answers to prompts are accepted")
 	}
 	if err := at.answer(want.Number, want.Prompt, want.Move); err != nil || want.Number == uint64(a.Answers) {
 		return err
@@ -334,7 +334,7 @@ func (s *Service) answer(ctx context.Context, want *wirepb.DailyPlayRequest, a *
 	}
 	stored, err := s.cfg.Dailies.Answer(ctx, next)
 	if errors.Is(err, game.ErrReplaced) {
-		return game.Errorf(wirepb.Code_PROMPT_GONE, "it was answered from elsewhere")
+		return game.Errorf(wirepb.Code_PROMPT_GONE, "the prompt was answered from another session")
 	}
 	if err == nil {
 		*a = stored
@@ -361,7 +361,7 @@ func (s *Service) Record(ctx context.Context, day int32, player game.PlayerID) (
 
 func refused(err error) error {
 	if errors.Is(err, game.ErrNotFound) {
-		return game.Errorf(wirepb.Code_NOT_FOUND, "no hand of that day")
+		return game.Errorf(wirepb.Code_NOT_FOUND, "there is no hand for that day")
 	}
 	return err
 }

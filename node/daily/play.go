@@ -90,7 +90,7 @@ func (s *solo) goOn(ctx context.Context) error {
 			return nil
 		}
 		if ctx.Err() != nil {
-			return game.Errorf(wirepb.Code_BUSY, "the bots take long: try again in a moment")
+			return game.Errorf(wirepb.Code_BUSY, "the bots are still computing: retry shortly")
 		}
 		if asked := s.table.BotPrompts(); len(asked) > 0 {
 			bot := asked[0]

@@ -43,7 +43,7 @@ func (l *Line) GoOn(ctx context.Context) error {
 			return nil
 		}
 		if ctx.Err() != nil {
-			return game.Errorf(wirepb.Code_BUSY, "the bots take long: try again in a moment")
+			return game.Errorf(wirepb.Code_BUSY, "the bots are still computing: retry shortly")
 		}
 		bot := -1
 		for seat := range l.Game.Seats() {

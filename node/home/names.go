@@ -28,7 +28,7 @@ func (n Names) Of(ctx context.Context, players ...game.PlayerID) map[game.Player
 	}
 	stored, err := n.Stored(ctx, others)
 	if err != nil {
-		n.Logger.Warn("players are shown without their names", "error", err)
+		n.Logger.Warn("cannot load player names; showing players without them", "error", err)
 	}
 	for p, name := range stored {
 		names[p] = name

@@ -36,11 +36,11 @@ func NewThinkers() *Thinkers {
 // Enter waits for a player's turn. He has it until leave.
 func (t *Thinkers) Enter(ctx context.Context, player game.PlayerID) (leave func(), err error) {
 	if !t.count(player, 1) {
-		return nil, game.Errorf(wirepb.Code_BUSY, "too many let bots think at once: try again in a moment")
+		return nil, game.Errorf(wirepb.Code_BUSY, "too many concurrent bot requests: retry shortly")
 	}
 	if t.turns.Acquire(ctx, 1) != nil {
 		t.count(player, -1)
-		return nil, game.Errorf(wirepb.Code_BUSY, "the bots have too much to think about: try again in a moment")
+		return nil, game.Errorf(wirepb.Code_BUSY, "the bot compute limit is reached: retry shortly")
 	}
 	return func() {
 		t.turns.Release(1)

@@ -48,11 +48,11 @@ func (n *node) arrange(ctx context.Context) error {
 			done, err := n.aligned(ctx, group.ID, v)
 			if err != nil && said[group.ID] != err.Error() {
 				said[group.ID] = err.Error()
-				n.log.Info("a group does not have its nodes yet", "group", group.ID, "reason", err)
+				n.log.Info("a group has not reached its target membership yet", "group", group.ID, "reason", err)
 			}
 			if done {
 				delete(said, group.ID)
-				n.log.Info("a group has its nodes", "group", group.ID)
+				n.log.Info("a group reached its target membership", "group", group.ID)
 				// The outcomes show in the next view.
 				if group.Replaced {
 					n.coord.Replaced(v.Replacing.Server, group.ID, func(*linkpb.Response) {})
@@ -122,7 +122,7 @@ func (n *node) align(ctx context.Context, id game.GroupID) (*linkpb.AlignReply, 
 	v := n.roster.View()
 	want := v.Wanted(id)
 	if len(want) == 0 {
-		return nil, fmt.Errorf("host: nobody is to keep group %d", id)
+		return nil, fmt.Errorf("host: no node is assigned to group %d", id)
 	}
 	if level := state.Level(v.Members); level >= state.LevelLists || id != game.Coordinator && level >= state.LevelNodes {
 		if why := n.awaited(ctx, group, want, v.Members); why != "" {
@@ -160,7 +160,7 @@ func (n *node) handOn(ctx context.Context, group *raftgroup.Group, want []raftgr
 			return "the leadership has moved to " + t.name
 		}
 	}
-	return "nobody who stays can lead yet"
+	return "no remaining replica can lead yet"
 }
 
 // alignShard handles cluster.align for a shard. It refuses to act on a member list that is older than the

@@ -39,17 +39,17 @@ func (n *node) audited(from string, req *linkpb.Request, reply func(*linkpb.Resp
 			return
 		}
 		d.At, d.Outcome, d.Detail = time.Now(), r.Code.String(), r.Detail
-		n.log.Info("an operator asked", "who", d.Who, "from", d.From, "what", d.What, "outcome", d.Outcome)
+		n.log.Info("operator action", "who", d.Who, "from", d.From, "what", d.What, "outcome", d.Outcome)
 		err := n.pool.Submit(func() {
 			defer reply(r)
 			ctx, cancel := context.WithTimeout(context.Background(), noteWithin)
 			defer cancel()
 			if err := n.store.Note(ctx, d, deedsKept); err != nil {
-				n.log.Error("only this log knows what an operator asked for", "error", err)
+				n.log.Error("cannot write the audit log; this line is the only record of the action", "error", err)
 			}
 		})
 		if err != nil {
-			n.log.Error("only this log knows what an operator asked for", "error", err)
+			n.log.Error("cannot write the audit log; this line is the only record of the action", "error", err)
 			reply(r)
 		}
 	}
@@ -162,7 +162,7 @@ func (n *node) audit(req *linkpb.Request, reply func(*linkpb.Response)) {
 		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: fmt.Sprintf("at most %d bytes of what was done", mostDone)})
 		return
 	case err != nil || m.Limit > mostDeeds:
-		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: fmt.Sprintf("at most %d entries at a time", mostDeeds)})
+		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: fmt.Sprintf("at most %d entries per request", mostDeeds)})
 		return
 	case !n.servesCoordinator():
 		reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
@@ -182,13 +182,13 @@ func (n *node) audit(req *linkpb.Request, reply func(*linkpb.Response)) {
 		}
 		payload, encode := proto.Marshal(out)
 		if err != nil || encode != nil {
-			n.log.Warn("the list of what operators asked for cannot be read", "error", err, "encoding", encode)
-			reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "the database does not answer"})
+			n.log.Warn("cannot read the audit log", "error", err, "encoding", encode)
+			reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "the database is unavailable"})
 			return
 		}
 		reply(&linkpb.Response{Payload: payload})
 	})
 	if err != nil {
-		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "too many look-ups are under way"})
+		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "too many lookups in progress: retry shortly"})
 	}
 }

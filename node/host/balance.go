@@ -102,7 +102,7 @@ func (n *node) yield(from string, req *linkpb.Request, reply func(*linkpb.Respon
 		defer cancel()
 		n.moving(group, led.State().Term)
 		if err := led.Transfer(ctx, to); err != nil {
-			n.log.Warn("leadership not given", "group", group, "to", from, "error", err)
+			n.log.Warn("leadership transfer failed", "group", group, "to", from, "error", err)
 		}
 	})
 	if err != nil {

@@ -49,14 +49,14 @@ func (n *node) ban(req *linkpb.Request, reply func(*linkpb.Response)) {
 		case none:
 			reply(&linkpb.Response{Code: wirepb.Code_NOT_FOUND, Detail: "the player has no account"})
 		case err != nil || encode != nil:
-			n.log.Warn("an account cannot be changed", "player", m.Player, "error", errors.Join(err, encode))
+			n.log.Warn("cannot update an account", "player", m.Player, "error", errors.Join(err, encode))
 			reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "the account could not be changed"})
 		default:
 			reply(&linkpb.Response{Payload: payload})
 		}
 	})
 	if err != nil {
-		reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "too many look-ups"})
+		reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "too many lookups in progress: retry shortly"})
 	}
 }
 
@@ -97,13 +97,13 @@ func (n *node) announcement(req *linkpb.Request, reply func(*linkpb.Response)) {
 		}
 		payload, encode := proto.Marshal(&linkpb.AnnouncementReply{Id: a.ID})
 		if err := errors.Join(err, encode); err != nil {
-			n.log.Warn("an announcement was not kept", "error", err)
-			reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "the database does not answer"})
+			n.log.Warn("cannot save an announcement", "error", err)
+			reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "the database is unavailable"})
 			return
 		}
 		reply(&linkpb.Response{Payload: payload})
 	})
 	if err != nil {
-		reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "too many look-ups"})
+		reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "too many lookups in progress: retry shortly"})
 	}
 }

@@ -29,7 +29,7 @@ func awaitBirth(ctx context.Context, births game.Births, nodes <-chan registry.S
 			return birth, err
 		}
 		if expect == 0 {
-			return birth, fmt.Errorf("host: cluster %s has not started yet; its first nodes need --expect NUMBER, the number of them", cluster)
+			return birth, fmt.Errorf("host: cluster %s is not bootstrapped yet; start its first nodes with --expect NUMBER, the initial number of nodes", cluster)
 		}
 		select {
 		case <-ctx.Done():
@@ -42,7 +42,7 @@ func awaitBirth(ctx context.Context, births game.Births, nodes <-chan registry.S
 			voters, old := candidates(snapshot, expect)
 			if old != former {
 				if former = old; old != "" {
-					log.Warn("a node of before the cluster was begun anew still runs, or has just died: waiting until it is gone", "former", old)
+					log.Warn("a node from before the cluster was re-created is still registered; waiting for it to go", "former", old)
 				}
 			}
 			if voters != nil {

@@ -32,11 +32,11 @@ func (n *node) noteObjects(r *http.Request, what string, failed error) {
 	if failed != nil {
 		d.Outcome, d.Detail = wirepb.Code_BAD_REQUEST.String(), failed.Error()
 	}
-	n.log.Info("an operator asked", "who", d.Who, "from", d.From, "what", d.What, "outcome", d.Outcome)
+	n.log.Info("operator action", "who", d.Who, "from", d.From, "what", d.What, "outcome", d.Outcome)
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), noteWithin)
 	defer cancel()
 	if err := n.store.Note(ctx, d, deedsKept); err != nil {
-		n.log.Error("only this log knows what an operator asked for", "error", err)
+		n.log.Error("cannot write the audit log; this line is the only record of the action", "error", err)
 	}
 }
 

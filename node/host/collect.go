@@ -22,14 +22,14 @@ func (n *node) collect(_ string, _ *linkpb.Request, reply func(*linkpb.Response)
 		}
 		payload, err := proto.Marshal(out)
 		if err != nil {
-			n.log.Error("this node cannot say what is wrong with it", "error", err)
+			n.log.Error("cannot collect this node's support bundle", "error", err)
 			reply(&linkpb.Response{Code: wirepb.Code_INTERNAL})
 			return
 		}
 		reply(&linkpb.Response{Payload: payload})
 	})
 	if err != nil {
-		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "too many look-ups are under way"})
+		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "too many lookups in progress: retry shortly"})
 	}
 }
 

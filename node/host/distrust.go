@@ -20,7 +20,7 @@ func (n *node) distrust(req *linkpb.Request, reply func(*linkpb.Response)) {
 	}
 	n.coord.Distrust(m.Certificate, func(r *linkpb.Response) {
 		if r.Code == wirepb.Code_OK {
-			n.log.Warn("a certificate is revoked", "serial", m.Certificate.GetSerial())
+			n.log.Warn("certificate revoked", "serial", m.Certificate.GetSerial())
 		}
 		reply(r)
 	})

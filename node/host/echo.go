@@ -11,7 +11,7 @@ const maxEcho = 4096
 // echo is the method bench.echo: EchoRequest and EchoReply have the same bytes.
 func echo(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
 	if len(req.Payload) > maxEcho {
-		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "too long an echo"})
+		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "the echo payload is too long"})
 		return
 	}
 	reply(&linkpb.Response{Payload: req.Payload})

@@ -22,7 +22,7 @@ func gamesWith(own []game.Game) (map[string]game.Game, error) {
 	all := make(map[string]game.Game)
 	for _, g := range append([]game.Game{mahjong, gomoku.New()}, own...) {
 		if all[g.Name()] != nil {
-			return nil, fmt.Errorf("host: two games are called %q", g.Name())
+			return nil, fmt.Errorf("host: two games are named %q", g.Name())
 		}
 		all[g.Name()] = g
 	}

@@ -58,12 +58,12 @@ func (n *node) level(req *linkpb.Request, reply func(*linkpb.Response)) {
 		return
 	}
 	if m.Raise <= state.Level(list) {
-		refuse(wirepb.Code_BAD_REQUEST, "the cluster runs at level %d; a level is never lowered", state.Level(list))
+		refuse(wirepb.Code_BAD_REQUEST, "the cluster runs at level %d; the level cannot be lowered", state.Level(list))
 		return
 	}
 	for _, name := range m.Without {
 		if !slices.ContainsFunc(list.GetMembers(), func(m *linkpb.Member) bool { return m.Name == name }) {
-			refuse(wirepb.Code_BAD_REQUEST, "no member is called %q", name)
+			refuse(wirepb.Code_BAD_REQUEST, "unknown member %q", name)
 			return
 		}
 	}
@@ -72,12 +72,12 @@ func (n *node) level(req *linkpb.Request, reply func(*linkpb.Response)) {
 		if v := b.GetVersions(); v == nil {
 			blocks = append(blocks, b.Name+" has not reported its levels")
 		} else {
-			blocks = append(blocks, fmt.Sprintf("%s knows %v", b.Name, versions.Range{Min: v.MinLevel, Max: v.MaxLevel}))
+			blocks = append(blocks, fmt.Sprintf("%s supports %v", b.Name, versions.Range{Min: v.MinLevel, Max: v.MaxLevel}))
 		}
 	}
 	for _, name := range append(unheard, silent...) {
 		if !slices.Contains(m.Without, name) {
-			blocks = append(blocks, name+" does not answer")
+			blocks = append(blocks, name+" is unreachable")
 		}
 	}
 	if len(blocks) > 0 {
@@ -85,7 +85,7 @@ func (n *node) level(req *linkpb.Request, reply func(*linkpb.Response)) {
 		return
 	}
 	if own := n.cfg.levels(); !own.Holds(m.Raise) {
-		refuse(wirepb.Code_UNAVAILABLE, "level %d: %s, which leads, knows %v", m.Raise, n.name, own)
+		refuse(wirepb.Code_UNAVAILABLE, "level %d: the leader %s supports %v", m.Raise, n.name, own)
 		return
 	}
 	if m.DryRun {
@@ -97,7 +97,7 @@ func (n *node) level(req *linkpb.Request, reply func(*linkpb.Response)) {
 			reply(r)
 			return
 		}
-		n.log.Warn("the cluster's level is raised", "level", m.Raise, "without", m.Without)
+		n.log.Warn("cluster level raised", "level", m.Raise, "without", m.Without)
 		answerLevel(n.coord.View().Members, silent, reply)
 	})
 }

@@ -40,7 +40,7 @@ func (c Config) open(listen string) (listener, error) {
 	if host == "" {
 		if addr.IP.IsUnspecified() {
 			l.Close()
-			return listener{}, errors.New("host: a node that listens on all addresses must say under which host the others reach it: --advertise HOST")
+			return listener{}, errors.New("host: a node that listens on all addresses needs --advertise HOST, the host at which other processes reach it")
 		}
 		host = addr.AddrPort().Addr().Unmap().String() // includes an IPv6 zone
 	}
@@ -59,7 +59,7 @@ func advertised(s string) (string, error) {
 	if inner, found := strings.CutPrefix(s, "["); found {
 		if inner, found = strings.CutSuffix(inner, "]"); found {
 			if addr, err := netip.ParseAddr(inner); err != nil || !addr.Is6() {
-				return "", fmt.Errorf("host: --advertise %s: what is in brackets is not an IPv6 address", s)
+				return "", fmt.Errorf("host: --advertise %s: the text in brackets is not an IPv6 address", s)
 			}
 			host = inner
 		}
@@ -67,14 +67,14 @@ func advertised(s string) (string, error) {
 	addr, err := netip.ParseAddr(host)
 	switch {
 	case err == nil && (addr.IsUnspecified() || addr.IsMulticast()):
-		return "", fmt.Errorf("host: --advertise %s: nobody can call that; want an address of this machine", s)
+		return "", fmt.Errorf("host: --advertise %s: other processes cannot connect to that; want an address of this machine", s)
 	case err == nil:
 		return host, nil
 	case len(host) <= 253 && hostName.MatchString(host):
 		return host, nil
 	}
 	if host, port, err := net.SplitHostPort(s); err == nil {
-		return "", fmt.Errorf("host: --advertise %s: want the host alone, %s; the port %s is set where the node listens, with --link", s, host, port)
+		return "", fmt.Errorf("host: --advertise %s: want only the host, %s; set the port %s with --link", s, host, port)
 	}
 	return "", fmt.Errorf("host: --advertise %s: want a host name or an IP address", s)
 }

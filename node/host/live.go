@@ -27,14 +27,14 @@ func (n *node) live(from string, req *linkpb.Request, reply func(*linkpb.Respons
 	err := n.lookup.answer(reply, func(reply func(*linkpb.Response)) {
 		payload, err := proto.Marshal(n.lively(min(int(m.Tables), mostTold)))
 		if err != nil {
-			n.log.Error("this node cannot say how it does", "error", err)
+			n.log.Error("cannot collect this node's live status", "error", err)
 			reply(&linkpb.Response{Code: wirepb.Code_INTERNAL})
 			return
 		}
 		reply(&linkpb.Response{Payload: payload})
 	})
 	if err != nil {
-		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "too many look-ups are under way"})
+		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "too many lookups in progress: retry shortly"})
 	}
 }
 

@@ -37,7 +37,7 @@ func (n *node) refuseLost(id game.GroupID) string {
 	case leader != "":
 		return fmt.Sprintf("shard %d is not lost: %s leads it", id, leader)
 	case gone < n.cfg.GiveUpAfter:
-		return fmt.Sprintf("nobody has led shard %d for %v; after %v without a leader it can be given up", id, gone.Round(time.Second), n.cfg.GiveUpAfter)
+		return fmt.Sprintf("shard %d has had no leader for %v; it can be abandoned after %v without one", id, gone.Round(time.Second), n.cfg.GiveUpAfter)
 	}
 	return ""
 }
@@ -51,11 +51,11 @@ func (n *node) lose(id game.GroupID, done func(*linkpb.Response)) {
 		defer cancel()
 		defer time.AfterFunc(begunAfter, func() { answer(&linkpb.Response{}) }).Stop()
 		if err := panics.Try(func() error { return n.giveUp(ctx, id) }); err != nil {
-			n.log.Error("a shard is not given up yet: say it again", "shard", id, "error", err)
-			answer(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: fmt.Sprintf("shard %d is not given up yet: %v", id, err)})
+			n.log.Error("cannot abandon a shard yet; repeat admin lost", "shard", id, "error", err)
+			answer(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: fmt.Sprintf("shard %d is not abandoned yet: %v", id, err)})
 			return
 		}
-		n.log.Warn("a shard is given up", "shard", id)
+		n.log.Warn("shard abandoned", "shard", id)
 		answer(&linkpb.Response{})
 	})
 	if err != nil {

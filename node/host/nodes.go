@@ -48,13 +48,13 @@ func (n *node) nodes(req *linkpb.Request, reply func(*linkpb.Response)) {
 		n.answerNodes(group, reply)
 		return
 	}
-	n.log.Warn("an operator changes the nodes", "change", m)
+	n.log.Warn("operator changed the nodes", "change", m)
 	n.change(m, func(r *linkpb.Response) {
 		if r.Code != wirepb.Code_OK {
 			reply(r)
 			return
 		}
-		n.health.say("what was asked for is being planned") // else it would look done until the planner has seen it
+		n.health.say("the requested change is being planned") // else it would look done until the planner has seen it
 		n.answerNodes(group, reply)
 	})
 }
@@ -131,7 +131,7 @@ func (n *node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []st
 	}
 	switch {
 	case state.Level(members) < state.LevelNodes:
-		return wirepb.Code_UNAVAILABLE, fmt.Sprintf("the cluster runs at level %d; nodes come and go from level %d on", state.Level(members), state.LevelNodes)
+		return wirepb.Code_UNAVAILABLE, fmt.Sprintf("the cluster runs at level %d; adding and removing nodes requires level %d", state.Level(members), state.LevelNodes)
 	case len(set) > 1:
 		return wirepb.Code_BAD_REQUEST, "one change at a time"
 	case m.Successor != "":
@@ -141,11 +141,11 @@ func (n *node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []st
 	}
 	for _, name := range set {
 		if servers(members)[name] == "" && !(name == m.Drain && m.Successor != "" && replaced(members, name)) {
-			return wirepb.Code_NOT_FOUND, fmt.Sprintf("no node is called %q; there are %s", name, strings.Join(slices.Sorted(maps.Keys(servers(members))), ", "))
+			return wirepb.Code_NOT_FOUND, fmt.Sprintf("unknown node %q: want one of %s", name, strings.Join(slices.Sorted(maps.Keys(servers(members))), ", "))
 		}
 	}
 	if m.Successor != "" && (m.Successor == m.Drain || isDraining(members, m.Successor) || slices.Contains(silent, m.Successor)) {
-		return wirepb.Code_UNAVAILABLE, m.Successor + " cannot come in its place: it does not answer, or is leaving itself"
+		return wirepb.Code_UNAVAILABLE, m.Successor + " cannot be the replacement: it is unreachable or draining"
 	}
 	if m.Transfer != 0 {
 		if step, _ := n.lead(m); step.Empty() && step.Why != "" {
@@ -154,7 +154,7 @@ func (n *node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []st
 	}
 	if m.Lost != 0 {
 		if plan.Last < m.Lost {
-			return wirepb.Code_NOT_FOUND, fmt.Sprintf("there was never a shard %d", m.Lost)
+			return wirepb.Code_NOT_FOUND, fmt.Sprintf("shard %d has never existed", m.Lost)
 		}
 		if why := n.refuseLost(game.GroupID(m.Lost)); why != "" {
 			return wirepb.Code_UNAVAILABLE, why
@@ -162,15 +162,15 @@ func (n *node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []st
 	}
 	switch {
 	case m.Weigh != "" && (m.Weight < 1 || m.Weight > state.MaxWeight):
-		return wirepb.Code_BAD_REQUEST, fmt.Sprintf("a weight of %d: want 1 to %d", m.Weight, state.MaxWeight)
+		return wirepb.Code_BAD_REQUEST, fmt.Sprintf("weight %d: want 1 to %d", m.Weight, state.MaxWeight)
 	case m.Drain == "" || servers(members)[m.Drain] == "" || isDraining(members, m.Drain):
 		return wirepb.Code_OK, ""
 	case stay == 1:
 		return wirepb.Code_UNAVAILABLE, m.Drain + " is the last node"
 	case stay <= plan.Replicas && !m.Shrink:
-		return wirepb.Code_UNAVAILABLE, fmt.Sprintf("%d nodes would be left, and tables would have %d copies instead of %d: add a node first (--shrink makes do with fewer)", stay-1, stay-1, min(stay, plan.Replicas))
+		return wirepb.Code_UNAVAILABLE, fmt.Sprintf("%d nodes would remain, leaving tables with %d replicas instead of %d: add a node first, or use --shrink", stay-1, stay-1, min(stay, plan.Replicas))
 	case slices.Contains(silent, m.Drain) && !m.Dead && m.Successor == "":
-		return wirepb.Code_UNAVAILABLE, m.Drain + " does not answer: start it first (--dead if it will not come back)"
+		return wirepb.Code_UNAVAILABLE, m.Drain + " is unreachable: start it first, or use --dead if it will not come back"
 	}
 	return wirepb.Code_OK, ""
 }

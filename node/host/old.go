@@ -43,13 +43,13 @@ func (n *node) oldThings(req *linkpb.Request, reply func(*linkpb.Response)) {
 		}
 		payload, encode := proto.Marshal(out)
 		if err != nil || encode != nil {
-			n.log.Warn("what is old cannot be counted", "error", err, "encoding", encode)
-			reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "the database does not answer"})
+			n.log.Warn("cannot count expired data", "error", err, "encoding", encode)
+			reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "the database is unavailable"})
 			return
 		}
 		reply(&linkpb.Response{Payload: payload})
 	})
 	if err != nil {
-		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "too many look-ups are under way"})
+		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "too many lookups in progress: retry shortly"})
 	}
 }

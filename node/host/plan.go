@@ -98,20 +98,20 @@ func (n *node) plan(ctx context.Context, v coordinator.View) {
 	lost, knows := n.health.look(n.answering(group), v.Members, n.directory.shows, n.cfg.GiveUpAfter)
 	switch {
 	case v.Hold:
-		n.health.say("nothing: it is on hold")
+		n.health.say("nothing: rebalancing is on hold")
 		return
 	case !knows:
-		n.health.say("the coordinator's leader is new, and finds out who is fit")
+		n.health.say("the coordinator's new leader is checking the nodes' health")
 		return
 	case v.Replacing != nil && !isDraining(v.Members, v.Replacing.Node):
-		n.health.say(v.Replacing.Node + " has another disk, which gets its groups")
+		n.health.say(v.Replacing.Node + " has a new disk, which is receiving its replicas")
 		return
 	}
 	if lost != "" {
 		// Refused if shards would have fewer replicas.
 		n.coord.Tend(&coordpb.Tend{Node: lost, Drain: new(true)}, func(r *linkpb.Response) {
 			if r.Code == 0 {
-				n.log.Warn("a node is given up: it has not answered for long", "node", lost, "after", n.cfg.GiveUpAfter)
+				n.log.Warn("evicting a node that has been unreachable for too long", "node", lost, "after", n.cfg.GiveUpAfter)
 			}
 		})
 	}
@@ -123,7 +123,7 @@ func (n *node) plan(ctx context.Context, v coordinator.View) {
 	}
 	step := placement.Next(cluster)
 	if n.keepsObjects(ctx, step.Dismiss) {
-		step = placement.Step{Why: step.Dismiss + " hands its objects to others"}
+		step = placement.Step{Why: step.Dismiss + " is moving its objects to other nodes"}
 	}
 	if n.health.say(step.Why) && step.Why != "" {
 		n.log.Info("nodes and shards", "next", step.Why)
@@ -131,7 +131,7 @@ func (n *node) plan(ctx context.Context, v coordinator.View) {
 	if !step.Empty() {
 		n.coord.Arrange(step, number, func(r *linkpb.Response) { // the outcome shows in the next view
 			if r.Code == wirepb.Code_BAD_REQUEST {
-				n.log.Error("the planner's step does not fit the cluster", "step", step.Why)
+				n.log.Error("the planner's step is invalid for the current cluster", "step", step.Why)
 			}
 		})
 	}

@@ -78,7 +78,7 @@ func (n *node) forget(id raftgroup.GroupID) error {
 	delete(n.shards, game.GroupID(id))
 	n.mu.Unlock()
 	if id == raftgroup.Coordinator {
-		n.log.Info("the replica of the coordinator is deleted: this node has no vote")
+		n.log.Info("coordinator replica deleted: this node is no longer a voter")
 		defer n.coord.Forget()
 		return n.raft.Forget(id)
 	}
@@ -86,7 +86,7 @@ func (n *node) forget(id raftgroup.GroupID) error {
 	if r != nil {
 		r.stop()
 	}
-	n.log.Info("a replica is deleted: others keep the shard", "shard", id)
+	n.log.Info("replica deleted: other nodes host the shard", "shard", id)
 	return n.raft.Forget(id)
 }
 

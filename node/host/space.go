@@ -65,7 +65,7 @@ func (s *space) measure() {
 		return
 	}
 	if low {
-		s.log.Warn("the disk is nearly full: this node's shards take no new tables", "free", free, "min", s.min)
+		s.log.Warn("the disk is nearly full: this node's shards accept no new tables", "free", free, "min", s.min)
 	} else {
 		s.log.Info("the disk has enough free space again", "free", free)
 	}

@@ -62,9 +62,9 @@ func lacking(st raftgroup.Status, others []target, without raftgroup.ServerID) s
 	}
 	switch {
 	case left <= voters/2:
-		return fmt.Sprintf("%d of %d replicas would be left that are up to date", left, voters)
+		return fmt.Sprintf("only %d of %d replicas would remain up to date", left, voters)
 	case !leads:
-		return "no other node could lead it at once"
+		return "no other node could take over leadership immediately"
 	}
 	return ""
 }

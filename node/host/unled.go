@@ -47,5 +47,5 @@ func (n *node) ask(ctx context.Context, group game.GroupID) {
 	ctx, cancel := context.WithTimeout(ctx, yieldTimeout)
 	defer cancel()
 	err := n.call(ctx, group, link.MethodYield, 0, &linkpb.Yield{Gateways: n.in.Gateways()}, new(linkpb.YieldReply))
-	n.log.Info("leadership asked for", "group", group, "error", err)
+	n.log.Info("requested leadership", "group", group, "error", err)
 }

@@ -26,12 +26,12 @@ func (n *node) refuseWish(m *linkpb.Nodes, members *linkpb.Members) (wirepb.Code
 	}
 	if m.Voters == nil && m.Zone == nil && m.Retire == 0 && m.Manual == nil {
 		if m.Admit != "" && n.applicants.find(m.Admit) == nil && servers(members)[m.Admit] == "" {
-			return wirepb.Code_NOT_FOUND, m.Admit + " does not ask to be let in; admin joins shows who does"
+			return wirepb.Code_NOT_FOUND, m.Admit + " is not waiting to join; admin joins lists the nodes that are"
 		}
 		return wirepb.Code_OK, ""
 	}
 	if level := state.Level(members); level < state.LevelWishes {
-		return wirepb.Code_UNAVAILABLE, fmt.Sprintf("the cluster runs at level %d, and this needs level %d: admin level raise", level, state.LevelWishes)
+		return wirepb.Code_UNAVAILABLE, fmt.Sprintf("the cluster runs at level %d, and this needs level %d: run admin level raise", level, state.LevelWishes)
 	}
 	plan, _ := n.coord.Planned()
 	stay := 0
@@ -44,7 +44,7 @@ func (n *node) refuseWish(m *linkpb.Nodes, members *linkpb.Members) (wirepb.Code
 	case m.Voters != nil && votes != 0 && votes != 3 && votes != 5:
 		return wirepb.Code_BAD_REQUEST, fmt.Sprintf("%d voters: want 3 or 5", votes)
 	case votes > stay:
-		return wirepb.Code_UNAVAILABLE, fmt.Sprintf("%d voters take as many nodes, and there are %d", votes, stay)
+		return wirepb.Code_UNAVAILABLE, fmt.Sprintf("%d voters need as many nodes, but there are only %d", votes, stay)
 	case m.Retire != 0 && !slices.ContainsFunc(plan.Shards, func(s placement.Shard) bool { return s.ID == m.Retire }):
 		return wirepb.Code_NOT_FOUND, fmt.Sprintf("there is no shard %d", m.Retire)
 	}
@@ -71,7 +71,7 @@ func (n *node) admit(name string, done func(*linkpb.Response)) {
 	}
 	n.coord.Handle(name, &linkpb.Request{Method: link.MethodJoin, Payload: payload}, func(r *linkpb.Response) {
 		if r.Code == wirepb.Code_BAD_REQUEST {
-			r = &linkpb.Response{Code: r.Code, Detail: cmp.Or(r.Detail, "the program of "+name+" does not know the cluster's level, or a game that is offered")}
+			r = &linkpb.Response{Code: r.Code, Detail: cmp.Or(r.Detail, "the binary of "+name+" does not support the cluster's level or one of its games")}
 		}
 		done(r)
 	})

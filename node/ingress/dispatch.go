@@ -80,12 +80,12 @@ func (in *Ingress) route(from peer.Peer, req *linkpb.Request) (Handler, *linkpb.
 	if req.Epoch == 0 && !method.Login {
 		// It comes by a token alone. No session's end would stop it, so whether the login has ended is looked up here.
 		if method.HTTP == (wire.Route{}) {
-			return refuse(wirepb.Code_NOT_LOGGED_IN, "it takes a session")
+			return refuse(wirepb.Code_NOT_LOGGED_IN, "this method requires a session")
 		}
 		if req.Family != nil && in.cfg.GoesOn != nil {
 			switch in.cfg.GoesOn(req.Player, req.Family.Number) {
 			case wirepb.Code_LOGGED_OUT:
-				return refuse(wirepb.Code_LOGGED_OUT, "this login has been ended: log in anew")
+				return refuse(wirepb.Code_LOGGED_OUT, "this login has been revoked: log in again")
 			case wirepb.Code_UNAVAILABLE:
 				return refuse(wirepb.Code_BUSY, "this node has just started")
 			}
@@ -165,8 +165,8 @@ func (a *answer) send(m *linkpb.Response) {
 	err := a.c.Respond(a.req.Id, m)
 	if errors.Is(err, link.ErrTooLong) {
 		// Breaking the link would not help: the call would come again and break the next one.
-		a.fault("an answer is too long for a link", "error", err)
-		err = a.c.Respond(a.req.Id, &linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: "the answer is too long"})
+		a.fault("a reply exceeds the link's frame limit", "error", err)
+		err = a.c.Respond(a.req.Id, &linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: "the reply is too long"})
 	}
 	a.in.sent(a.c, err)
 }

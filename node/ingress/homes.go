@@ -58,7 +58,7 @@ func (in *Ingress) atHome(service Handler) Handler {
 func (in *Ingress) await(members uint64, again func(), reply func(*linkpb.Response)) {
 	refuse := func() {
 		in.counts.tooEarly.Add(1)
-		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "this node has not got the newest member list yet"})
+		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "this node does not have the latest member list yet"})
 	}
 	in.mu.Lock()
 	switch {

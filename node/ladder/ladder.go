@@ -99,7 +99,7 @@ func (s *Service) Play(_ string, req *linkpb.Request, reply func(*linkpb.Respons
 	s.calls.Answer(req, want, reply, func(ctx context.Context) (proto.Message, error) {
 		player, began := game.PlayerID(req.Player), time.Now()
 		if !s.enter(player) {
-			return nil, game.Errorf(wirepb.Code_BUSY, "too many play at once: try again in a moment")
+			return nil, game.Errorf(wirepb.Code_BUSY, "too many concurrent ladder games: retry shortly")
 		}
 		defer s.leave(player)
 		r, err := s.rung(ctx, player)
@@ -138,7 +138,7 @@ func (s *Service) rung(ctx context.Context, player game.PlayerID) (game.Rung, er
 	}
 	a, err := s.cfg.Account(ctx, player)
 	if errors.Is(err, game.ErrNotFound) || err == nil && a.Owner == 0 {
-		return r, game.Errorf(wirepb.Code_NOT_FOUND, "the ladder is for bots: log in as one")
+		return r, game.Errorf(wirepb.Code_NOT_FOUND, "the ladder is for bots: log in with a bot account")
 	}
 	return game.Rung{Player: player}, err
 }
@@ -148,7 +148,7 @@ func (s *Service) play(ctx context.Context, r game.Rung, want *wirepb.LadderPlay
 	if r.Turn > 0 {
 		hand, err := s.cfg.Game.Restore(r.Hand)
 		if err != nil { // it is a newer build's, or damaged. Without another deal the bot could never go on
-			s.calls.Logger().Error("a hand of the ladder cannot be taken up, and does not count", "player", r.Player, "err", err)
+			s.calls.Logger().Error("cannot resume a ladder hand; it does not count", "player", r.Player, "err", err)
 		} else {
 			line.Hand = hand
 		}
@@ -159,7 +159,7 @@ func (s *Service) play(ctx context.Context, r game.Rung, want *wirepb.LadderPlay
 		}
 		// Nothing is told that is not stored: else a bot could try two answers at two nodes.
 		if err := s.cfg.Ladder.Climb(ctx, r); errors.Is(err, game.ErrReplaced) {
-			return nil, game.Errorf(wirepb.Code_BUSY, "it was answered from elsewhere: ask again")
+			return nil, game.Errorf(wirepb.Code_BUSY, "the prompt was answered from another session: request the state again")
 		} else if err != nil {
 			return nil, err
 		}

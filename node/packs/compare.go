@@ -111,7 +111,7 @@ func (k *Keeper) compare(ctx context.Context, term uint64) error {
 				}
 				if gone {
 					lost++
-					k.cfg.Logger.Error("a part of somebody's object is missing in the object store", "object", blobstore.ID(theirs.id))
+					k.cfg.Logger.Error("part of a user's object is missing from the object store", "object", blobstore.ID(theirs.id))
 				}
 			}
 			if object != nil && theirs.id == object.ID {
@@ -152,7 +152,7 @@ func (k *Keeper) compare(ctx context.Context, term uint64) error {
 			}
 			if gone {
 				lost++
-				k.cfg.Logger.Error("archives are missing in the object store: put the object back from a backup", "object", blobstore.ID(id), "store", noted.Place, "made", noted.Made)
+				k.cfg.Logger.Error("archives are missing from the object store; restore the object from a backup", "object", blobstore.ID(id), "store", noted.Place, "made", noted.Made)
 			}
 		}
 		if object != nil {

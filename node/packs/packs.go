@@ -96,7 +96,7 @@ func New(cfg Config) (*Keeper, error) {
 		return nil, errors.New("packs: packs, objects and leads are required")
 	}
 	if cfg.After < 0 || cfg.Hands < 0 || cfg.Grace < 0 {
-		return nil, errors.New("packs: a time or number is below zero")
+		return nil, errors.New("packs: durations and counts must not be negative")
 	}
 	if cfg.After == 0 {
 		cfg.After = time.Hour
@@ -182,19 +182,19 @@ func (k *Keeper) Run(ctx context.Context) error {
 			compare = time.Now().Add(sweepEvery)
 			if err := k.compare(ctx, term); err != nil && ctx.Err() == nil && !errors.Is(err, game.ErrReplaced) {
 				compare = time.Now().Add(sweepAgain)
-				k.cfg.Logger.Warn("the object store is not compared with the database, will try again", "after", sweepAgain, "error", err)
+				k.cfg.Logger.Warn("cannot reconcile the object store with the database; will retry", "after", sweepAgain, "error", err)
 			}
 		}
 		switch {
 		case err == nil && failures > 0:
-			k.cfg.Logger.Info("archives are moved to the object store again", "after failures", failures)
+			k.cfg.Logger.Info("archives are moving to the object store again", "after failures", failures)
 			failures = 0
 		case err == nil:
 		case ctx.Err() != nil || errors.Is(err, game.ErrReplaced):
 			continue
 		default:
 			if failures++; failures == 1 {
-				k.cfg.Logger.Warn("archives stay in the database until the object store takes them", "store", k.cfg.Place, "error", err)
+				k.cfg.Logger.Warn("cannot move archives to the object store; they stay in the database", "store", k.cfg.Place, "error", err)
 			}
 			k.note(func(s *Stats) { s.Failed++ })
 			pause = min(lookEvery<<min(failures, 5), mostPause)

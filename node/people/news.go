@@ -27,7 +27,7 @@ func (s *Service) listNews(_ string, req *linkpb.Request, reply func(*linkpb.Res
 		case err != nil && s.news == nil:
 			return nil, err
 		case err != nil:
-			s.cfg.Logger.Warn("the news are old", "error", err)
+			s.cfg.Logger.Warn("cannot refresh announcements", "error", err)
 		default:
 			s.news = new(wirepb.NewsReply)
 			for _, a := range all {
@@ -51,7 +51,7 @@ func newsOf(a game.Announcement) *wirepb.News {
 func (s *Service) Announce(ctx context.Context, a game.Announcement) (game.Announcement, error) {
 	a.At = s.cfg.Now().Truncate(time.Millisecond)
 	if a.En == "" && a.Zh == "" || !a.Until.IsZero() && !a.Until.After(a.At) {
-		return a, game.Errorf(wirepb.Code_BAD_REQUEST, "an announcement has a text, and ends later")
+		return a, game.Errorf(wirepb.Code_BAD_REQUEST, "an announcement needs a text and an end time in the future")
 	}
 	for _, text := range []*string{&a.En, &a.Zh} {
 		if *text == "" {

@@ -22,7 +22,7 @@ func (p *planner) spread() Step {
 			if p.busy(next) {
 				return Step{Why: fmt.Sprintf("%s is next to get shard %d", next, s.ID)}
 			}
-			return p.replace(s, name, next, "instead of "+name+", in whose zone it has another replica")
+			return p.replace(s, name, next, "instead of "+name+", whose zone has another replica")
 		}
 	}
 	return Step{}
@@ -44,7 +44,7 @@ func (p *planner) balance() Step {
 			if p.busy(to) {
 				return Step{Why: fmt.Sprintf("%s is next to get shard %d", to, s.ID)}
 			}
-			return p.replace(s, from, to, "instead of "+from+", which keeps more")
+			return p.replace(s, from, to, "instead of "+from+", which hosts more")
 		}
 	}
 	return Step{}

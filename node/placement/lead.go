@@ -15,17 +15,17 @@ func Lead(c Cluster, shard uint32, name string) Step {
 	}
 	switch s := c.Shards[i]; {
 	case !slices.Contains(s.Replicas, name):
-		return Step{Why: fmt.Sprintf("%s does not keep shard %d; %s do", name, shard, strings.Join(s.Replicas, ", "))}
+		return Step{Why: fmt.Sprintf("%s does not host shard %d; %s do", name, shard, strings.Join(s.Replicas, ", "))}
 	case s.Replicas[0] == name:
 		return Step{}
 	case s.Moving || s.Retiring:
-		return Step{Why: fmt.Sprintf("shard %d is moving or ending", shard)}
+		return Step{Why: fmt.Sprintf("shard %d is moving or retiring", shard)}
 	case !newPlanner(c).fit(name):
-		return Step{Why: name + " is leaving, does not answer or is behind"}
+		return Step{Why: name + " is draining, unreachable or behind"}
 	}
 	step, stays := evened(c, Replicas{shard, led(c.Shards[i].Replicas, name)}, (*planner).lead)
 	if !stays {
-		return Step{Why: fmt.Sprintf("%s would lead more than its share, and shard %d would be taken back; another weight changes that", name, shard)}
+		return Step{Why: fmt.Sprintf("%s would lead more than its share, so rebalancing would move shard %d back; change its weight first", name, shard)}
 	}
 	step.Why = fmt.Sprintf("%s is to lead shard %d", name, shard)
 	return step
@@ -42,7 +42,7 @@ func Move(c Cluster, shard uint32, from, to string) Step {
 			return Step{Why: fmt.Sprintf("there is no shard %d", shard)}
 		}
 		if c.Shards[i].Retiring {
-			return Step{Why: fmt.Sprintf("shard %d is ending", shard)}
+			return Step{Why: fmt.Sprintf("shard %d is retiring", shard)}
 		}
 		nodes, what = c.Shards[i].Replicas, fmt.Sprint("shard ", shard)
 	}
@@ -52,9 +52,9 @@ func Move(c Cluster, shard uint32, from, to string) Step {
 	case slices.Contains(nodes, to):
 		return Step{Why: fmt.Sprintf("%s has %s already", to, what)}
 	case !p.fit(to):
-		return Step{Why: to + " is leaving, does not answer or is behind"}
+		return Step{Why: to + " is draining, unreachable or behind"}
 	case p.moving > 0 || p.Electing:
-		return Step{Why: "something else is on its way between nodes: wait until it has arrived"}
+		return Step{Why: "another move is in progress: wait until it finishes"}
 	}
 	why := fmt.Sprintf("%s gets %s instead of %s", to, what, from)
 	if shard == 0 {
@@ -65,7 +65,7 @@ func Move(c Cluster, shard uint32, from, to string) Step {
 	i := slices.IndexFunc(c.Shards, func(s Shard) bool { return s.ID == shard })
 	step, stays := evened(c, p.replace(c.Shards[i], from, to, "").Replicas[0], (*planner).spread, (*planner).balance, (*planner).lead)
 	if !stays || !fillable(c, step) {
-		return Step{Why: fmt.Sprintf("%s would keep more than its share, or two of a zone the same, and shard %d would be taken back; another weight or zone changes that", to, shard)}
+		return Step{Why: fmt.Sprintf("%s would host more than its share or duplicate a zone, so rebalancing would move shard %d back; change a weight or zone first", to, shard)}
 	}
 	step.Why = why
 	return step

@@ -33,7 +33,7 @@ func Next(c Cluster) Step {
 		return Step{Why: strings.Join(waits, "; ")}
 	}
 	if name := p.unfit(); name != "" {
-		return Step{Why: name + " does not answer, or is behind: nothing else is moved meanwhile"}
+		return Step{Why: name + " is unreachable or behind: other moves are paused"}
 	}
 	for _, rule := range []func() Step{p.count, p.shorten, p.spread, p.balance, p.lead} {
 		if s := rule(); !s.Empty() || s.Why != "" {
@@ -41,7 +41,7 @@ func Next(c Cluster) Step {
 		}
 	}
 	if p.moving > 0 || p.Electing {
-		return Step{Why: "what was begun is under way"}
+		return Step{Why: "a move is in progress"}
 	}
 	return Step{}
 }
@@ -67,10 +67,10 @@ func (p *planner) vote() Step {
 	if len(stay) < n { // whoever leaves votes until somebody else can
 		next := p.voter(stay)
 		if next == "" && gone >= 0 && planted.Is(planted.VotesTooFew) {
-			return Step{Why: "fewer vote", Replicas: []Replicas{{Nodes: stay}}}
+			return Step{Why: "fewer voters", Replicas: []Replicas{{Nodes: stay}}}
 		}
 		if next == "" {
-			return Step{Why: "nobody else is fit to vote in the coordinator's group"}
+			return Step{Why: "no other node is healthy enough to vote in the coordinator's group"}
 		}
 		return Step{Why: next + " votes in the coordinator's group", Replicas: []Replicas{{Nodes: append(slices.Clone(stay), next)}}}
 	}
@@ -80,7 +80,7 @@ func (p *planner) vote() Step {
 		})
 		stay = stay[:len(stay)-1]
 	}
-	return Step{Why: "fewer vote in the coordinator's group", Replicas: []Replicas{{Nodes: stay}}}
+	return Step{Why: "fewer voters in the coordinator's group", Replicas: []Replicas{{Nodes: stay}}}
 }
 
 // voter returns who should vote beside others, or "".
@@ -109,7 +109,7 @@ func (p *planner) refill() (wait Step) {
 				wait.Why = fmt.Sprintf("%s is next to get shard %d instead of %s", next, s.ID, name)
 				continue
 			case next != "":
-				return p.replace(s, name, next, "instead of "+name+", which does not answer")
+				return p.replace(s, name, next, "instead of "+name+", which is unreachable")
 			}
 			if !p.stays(name) && len(others) >= max(1, p.wanted) {
 				return p.set(s, others, fmt.Sprintf("%s does not get shard %d", name, s.ID))
@@ -127,7 +127,7 @@ func (p *planner) leave() (wait Step) {
 				continue
 			}
 			if s.Moving {
-				wait.Why = fmt.Sprintf("%s still keeps shard %d, which is moving", name, s.ID)
+				wait.Why = fmt.Sprintf("%s still hosts shard %d, which is moving", name, s.ID)
 				continue
 			}
 			others := without(s.Replicas, name)
@@ -136,9 +136,9 @@ func (p *planner) leave() (wait Step) {
 			case next == "" && len(others) >= max(1, p.wanted):
 				return p.set(s, others, fmt.Sprintf("%s leaves shard %d", name, s.ID))
 			case next == "":
-				wait.Why = fmt.Sprintf("no other node can keep shard %d instead of %s", s.ID, name)
+				wait.Why = fmt.Sprintf("no other node can host shard %d instead of %s", s.ID, name)
 			case p.busy(next):
-				wait.Why = fmt.Sprintf("%s still keeps shard %d: %s is next to get it", name, s.ID, next)
+				wait.Why = fmt.Sprintf("%s still hosts shard %d: %s is next to get it", name, s.ID, next)
 			default:
 				return p.replace(s, name, next, "instead of "+name)
 			}
@@ -163,11 +163,11 @@ func (p *planner) complete() (wait Step) {
 		more := nodes[len(s.Replicas):]
 		switch {
 		case len(more) == 0:
-			wait.Why = fmt.Sprintf("shard %d has %d of %d replicas, and no other node is fit", s.ID, len(s.Replicas), p.wanted)
+			wait.Why = fmt.Sprintf("shard %d has %d of %d replicas, and no other node is healthy", s.ID, len(s.Replicas), p.wanted)
 		case held != "":
 			wait.Why = fmt.Sprintf("shard %d lacks a replica: %s is next to get it", s.ID, held)
 		default:
-			return p.set(s, nodes, fmt.Sprintf("shard %d is kept by %s too", s.ID, strings.Join(more, " and ")))
+			return p.set(s, nodes, fmt.Sprintf("shard %d gets a replica on %s", s.ID, strings.Join(more, " and ")))
 		}
 	}
 	return wait
@@ -180,10 +180,10 @@ func (p *planner) dismiss() Step {
 			continue
 		}
 		if p.moving > 0 || p.Electing {
-			return Step{Why: m.Name + " is being emptied"}
+			return Step{Why: m.Name + " is draining"}
 		}
 		if p.keeps[m.Name].count == 0 && !slices.Contains(p.Voters, m.Name) {
-			return Step{Dismiss: m.Name, Why: m.Name + " keeps nothing any more"}
+			return Step{Dismiss: m.Name, Why: m.Name + " hosts no more replicas"}
 		}
 	}
 	return Step{}

@@ -130,7 +130,7 @@ func New(cfg Config) (*Keeper, error) {
 		k.kinds = append(k.kinds, one)
 	}
 	if days := k.Days(game.OldDays); days != 0 && days < k.Days(game.OldGuests) {
-		return nil, fmt.Errorf("retention: %s must be kept as long as %s: they tell who has played", game.OldDays, game.OldGuests)
+		return nil, fmt.Errorf("retention: %s must be kept at least as long as %s, because they record who played", game.OldDays, game.OldGuests)
 	}
 	if len(left) > 0 {
 		var known []string
@@ -139,16 +139,16 @@ func New(cfg Config) (*Keeper, error) {
 				known = append(known, one.what)
 			}
 		}
-		return nil, fmt.Errorf("retention: nothing is called %q: want one of %s", slices.Sorted(maps.Keys(left))[0], strings.Join(known, ", "))
+		return nil, fmt.Errorf("retention: unknown data kind %q: want one of %s", slices.Sorted(maps.Keys(left))[0], strings.Join(known, ", "))
 	}
 	return k, nil
 }
 
 func (k kind) wants() string {
 	if k.usual == 0 {
-		return "none: it goes when it has ended"
+		return "no value: it is deleted when it expires"
 	}
-	return fmt.Sprintf("%d or more, or 0 for good", k.least)
+	return fmt.Sprintf("%d or more, or 0 to keep it forever", k.least)
 }
 
 // Days is for how long something is kept; 0 = for good.
@@ -189,7 +189,7 @@ func (k *Keeper) Run(ctx context.Context) error {
 		}
 		if reign != term {
 			if err := k.cfg.Store.Reign(ctx, term); err != nil {
-				k.cfg.Logger.Debug("what is old is not deleted yet", "error", err)
+				k.cfg.Logger.Debug("expired data is not deleted yet", "error", err)
 				continue
 			}
 			reign, due = term, time.Now().Add(k.cfg.Delay)
@@ -201,7 +201,7 @@ func (k *Keeper) Run(ctx context.Context) error {
 		due = time.Now().Add(passEvery)
 		if err != nil && ctx.Err() == nil && !errors.Is(err, game.ErrReplaced) {
 			due = time.Now().Add(again)
-			k.cfg.Logger.Warn("what is old is not all deleted, will try again", "after", again, "error", err)
+			k.cfg.Logger.Warn("cannot delete all expired data; will retry", "after", again, "error", err)
 		}
 	}
 }
@@ -232,7 +232,7 @@ func (k *Keeper) pass(ctx context.Context, term uint64) error {
 	}
 	k.stats.Passes++
 	k.stats.Last = k.cfg.Now()
-	k.cfg.Logger.Info("what is old is deleted", "since the start", k.stats.Gone)
+	k.cfg.Logger.Info("expired data deleted", "since the start", k.stats.Gone)
 	return nil
 }
 

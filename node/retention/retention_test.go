@@ -170,7 +170,7 @@ func TestDays(t *testing.T) {
 		"too short":    {Days{game.OldGuests: 30}, "31 or more"},
 		"days too few": {Days{game.OldDays: 80}, "as long as guests"},
 		"unknown":      {Days{"scores": 5}, "archives, hands, dailies, days"},
-		"until it end": {Days{game.OldNames: 5}, "ended"},
+		"until it end": {Days{game.OldNames: 5}, "expires"},
 	} {
 		_, err := New(Config{Store: &shelf{}, Leads: func() (uint64, bool) { return 0, false }, Known: func(game.PlayerID) bool { return false }, Keep: c.keep})
 		if (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {

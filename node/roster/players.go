@@ -117,7 +117,7 @@ func (r *Roster) who(ctx context.Context, players []game.PlayerID) map[game.Play
 			ask.Players = append(ask.Players, uint64(p))
 		}
 		if err := r.cfg.Call(ctx, link.MethodWho, ask, answer); err != nil || len(answer.Players) != len(some) {
-			r.cfg.Logger.Warn("players are not looked up: the coordinator does not answer", "error", err)
+			r.cfg.Logger.Warn("cannot look up players: the coordinator is unreachable", "error", err)
 			break
 		}
 		for i, p := range answer.Players {

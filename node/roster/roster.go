@@ -92,7 +92,7 @@ func Open(cfg Config) (*Roster, error) {
 		err = proto.Unmarshal(data, kept)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("roster: %s cannot be read; if it is damaged, give the node an empty folder, and it gets its tables from the others: %w", cfg.File, err)
+		return nil, fmt.Errorf("roster: cannot read %s; if it is damaged, start the node with an empty data directory and it recovers from the other nodes: %w", cfg.File, err)
 	}
 	if kept.GetServer() == cfg.Server {
 		r.take(kept.GetView())
@@ -172,7 +172,7 @@ func (r *Roster) Run(ctx context.Context) error {
 	defer stale.Stop()
 	for {
 		if err := r.fetch(ctx); err != nil && ctx.Err() == nil {
-			r.cfg.Logger.Debug("nothing is heard from the coordinator", "error", err)
+			r.cfg.Logger.Debug("no updates from the coordinator", "error", err)
 		}
 		select {
 		case <-ctx.Done():

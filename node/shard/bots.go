@@ -31,7 +31,7 @@ func (l *reign) think(th botTurn) {
 			return err
 		})
 		if err != nil {
-			l.s.cfg.Logger.Error("bot has no answer", "table", th.table.String(), "seat", th.Seat, "error", err)
+			l.s.cfg.Logger.Error("bot returned no move", "table", th.table.String(), "seat", th.Seat, "error", err)
 			return
 		}
 		l.Post(func() {

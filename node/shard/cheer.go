@@ -45,7 +45,7 @@ func (s *Shard) cheer(id game.TableID, player game.PlayerID, line *wirepb.ChatLi
 	}
 	for _, seated := range t.Players() {
 		if seated == player {
-			return nil, game.Errorf(wirepb.Code_AT_TABLE, "who plays does not talk to those who watch")
+			return nil, game.Errorf(wirepb.Code_AT_TABLE, "players cannot post to spectator chat")
 		}
 	}
 	s.cheers.Keep(s.state.Counts().Tables, func(id game.TableID) bool { return s.state.Table(id) != nil })

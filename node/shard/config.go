@@ -130,7 +130,7 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	if c.Line == nil {
 		c.Line = func(game.PlayerID, string, wirepb.ChatLine_Emote) (*wirepb.ChatLine, error) {
-			return nil, game.Errorf(wirepb.Code_UNKNOWN_METHOD, "nobody says anything here")
+			return nil, game.Errorf(wirepb.Code_UNKNOWN_METHOD, "chat is not available here")
 		}
 	}
 	if c.Queues == nil {
@@ -165,7 +165,7 @@ func (c Config) withDefaults() (Config, error) {
 			*f.field = f.value
 		}
 		if *f.field < 0 {
-			return c, fmt.Errorf("shard: a negative bound: %d", *f.field)
+			return c, fmt.Errorf("shard: a negative limit: %d", *f.field)
 		}
 	}
 	return c, nil

@@ -112,7 +112,7 @@ func (s *Shard) handleMove(req *linkpb.Request, c *tablepb.Command, reply func(*
 		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "auto-play %d is not known", m.GetAutoPlay())
 	}
 	if m.GetReady() != 0 && s.cfg.Level() < levelClock {
-		return game.Errorf(wirepb.Code_NOT_OFFERED, "the cluster runs at level %d, which does not know this", s.cfg.Level())
+		return game.Errorf(wirepb.Code_NOT_OFFERED, "the cluster runs at level %d, which does not support this", s.cfg.Level())
 	}
 	c.Body = &tablepb.Command_Move{Move: &tablepb.Move{
 		Player: req.GetPlayer(), Epoch: req.GetEpoch(), Number: m.GetNumber(), Prompt: m.GetPrompt(),
@@ -146,16 +146,16 @@ func (s *Shard) handleCreate(req *linkpb.Request, reply func(*linkpb.Response)) 
 		return game.Errorf(wirepb.Code_UNAVAILABLE, "%s", what)
 	}
 	if spec.GetUntimed() && s.cfg.Level() < levelClock {
-		return game.Errorf(wirepb.Code_UNAVAILABLE, "untimed tables need level %d, which this node has not heard of", levelClock)
+		return game.Errorf(wirepb.Code_UNAVAILABLE, "untimed tables need level %d, which this node has not reached", levelClock)
 	}
 	if spec.GetUnrated() && s.cfg.Level() < levelUnrated {
-		return game.Errorf(wirepb.Code_UNAVAILABLE, "unrated tables need level %d, which this node has not heard of", levelUnrated)
+		return game.Errorf(wirepb.Code_UNAVAILABLE, "unrated tables need level %d, which this node has not reached", levelUnrated)
 	}
 	if s.cfg.Level() < levelWatchers && (spec.GetWatchS() != 0 || spec.GetUnwatched() || slices.ContainsFunc(spec.GetSeats(), func(s *linkpb.Seat) bool { return s.GetRating() != 0 })) {
-		return game.Errorf(wirepb.Code_UNAVAILABLE, "who may watch, and ratings, need level %d, which this node has not heard of", levelWatchers)
+		return game.Errorf(wirepb.Code_UNAVAILABLE, "spectator settings and ratings need level %d, which this node has not reached", levelWatchers)
 	}
 	if s.cfg.Level() < levelQueueTimes && (spec.Conceal != nil || spec.DesertedMs != 0) {
-		return game.Errorf(wirepb.Code_UNAVAILABLE, "a queue's own times need level %d, which this node has not heard of", levelQueueTimes)
+		return game.Errorf(wirepb.Code_UNAVAILABLE, "per-queue timing needs level %d, which this node has not reached", levelQueueTimes)
 	}
 	create := &tablepb.Create{Spec: &spec, Timing: s.cfg.timing(&spec)}
 	if s.cfg.Level() >= levelDeserted && s.cfg.table(&spec).Conceal && !spec.GetUntimed() {
@@ -191,7 +191,7 @@ func refused(code game.Code) error {
 	case wirepb.Code_NOT_LEADER:
 		return game.Errorf(code, "this node does not lead the shard")
 	case wirepb.Code_MOVE_IN_FLIGHT:
-		return game.Errorf(code, "another move of this seat has no answer yet")
+		return game.Errorf(code, "another move of this seat is still pending")
 	}
 	return game.Errorf(code, "too many requests are waiting")
 }

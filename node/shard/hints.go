@@ -52,14 +52,14 @@ func (l *reign) advise(id game.TableID, req *linkpb.Request, prompt uint64, repl
 		})
 		payload, failed := proto.Marshal(answer)
 		if err != nil || failed != nil {
-			l.s.cfg.Logger.Error("no hint", "table", id.String(), "error", err)
-			reply(response(internalError("no hint")))
+			l.s.cfg.Logger.Error("cannot compute a hint", "table", id.String(), "error", err)
+			reply(response(internalError("cannot compute a hint")))
 			return
 		}
 		reply(response(&table.Reply{Payload: payload}))
 	})
 	if err != nil {
-		return game.Errorf(wirepb.Code_BUSY, "too many bots think")
+		return game.Errorf(wirepb.Code_BUSY, "the bot compute limit is reached: retry shortly")
 	}
 	return nil
 }

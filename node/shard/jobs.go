@@ -41,7 +41,7 @@ type job struct {
 }
 
 func newJobs() jobs {
-	return jobs{known: make(map[jobKey]bool), settling: outage{what: "settlement"}, ending: outage{what: "telling of ended tables"}}
+	return jobs{known: make(map[jobKey]bool), settling: outage{what: "settlement"}, ending: outage{what: "reporting ended tables"}}
 }
 
 // find queues the jobs of table t that are not known yet. The caller holds Shard.mu.
@@ -138,7 +138,7 @@ func (l *reign) finishJob(one *job, err error) {
 		if !one.conflict {
 			one.conflict = true
 			l.s.conflicts.Add(1)
-			l.s.cfg.Logger.Error("ALARM: the database holds another result of this hand, will retry",
+			l.s.cfg.Logger.Error("ALARM: the database holds a different result for this hand; will retry",
 				"table", id.String(), "hand", one.key.hand, "every", l.s.cfg.ConflictPause)
 		}
 		l.rest(one)

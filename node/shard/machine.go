@@ -52,7 +52,7 @@ func (s *Shard) Apply(e raftgroup.Entry) any {
 func (s *Shard) deliver(t *table.Table, c *tablepb.Command, out table.Output, reply func(*table.Reply)) {
 	if out.Void != "" {
 		s.voided.Add(1)
-		s.cfg.Logger.Error("table is void", "table", t.ID().String(), "why", out.Void)
+		s.cfg.Logger.Error("table voided", "table", t.ID().String(), "why", out.Void)
 	}
 	if reply != nil {
 		if out.Reply == nil {
@@ -68,7 +68,7 @@ func (s *Shard) deliver(t *table.Table, c *tablepb.Command, out table.Output, re
 	}
 	if _, bot := c.GetBody().(*tablepb.Command_Bot); bot && out.Reply != nil &&
 		out.Reply.Code != wirepb.Code_OK && out.Reply.Code != wirepb.Code_PROMPT_GONE {
-		s.cfg.Logger.Error("bot's move was refused", "table", t.ID().String(), "code", out.Reply.Code)
+		s.cfg.Logger.Error("bot's move was rejected", "table", t.ID().String(), "code", out.Reply.Code)
 	}
 	for i := range out.Pushes {
 		p := &out.Pushes[i]

@@ -23,12 +23,12 @@ func (s *Shard) handleReport(req *linkpb.Request, reply func(*linkpb.Response)) 
 	}
 	text := strings.TrimSpace(m.GetText())
 	if text == "" || utf8.RuneCountInString(text) > maxReport {
-		return game.Errorf(wirepb.Code_BAD_REQUEST, "a report has 1 to %d characters", maxReport)
+		return game.Errorf(wirepb.Code_BAD_REQUEST, "a report must be 1 to %d characters", maxReport)
 	}
 	id := game.TableID(req.GetTable())
 	about := s.known.player(id, m.GetSeat())
 	if about == 0 || uint64(about) == req.GetPlayer() {
-		return game.Errorf(wirepb.Code_BAD_REQUEST, "no other person is at seat %d", m.GetSeat())
+		return game.Errorf(wirepb.Code_BAD_REQUEST, "seat %d is not another human player", m.GetSeat())
 	}
 	r := game.Report{
 		Cluster: s.cfg.Cluster, Table: id, Hand: m.GetHand(), By: game.PlayerID(req.GetPlayer()), About: about, Text: text, At: s.cfg.Now(),
@@ -37,14 +37,14 @@ func (s *Shard) handleReport(req *linkpb.Request, reply func(*linkpb.Response)) 
 		ctx, cancel := context.WithTimeout(context.Background(), s.cfg.JobTimeout)
 		defer cancel()
 		if err := panics.Try(func() error { return s.cfg.Reports.Report(ctx, r) }); err != nil {
-			s.cfg.Logger.Error("a report is lost", "table", id.String(), "about", about, "err", err)
+			s.cfg.Logger.Error("cannot save a player's report", "table", id.String(), "about", about, "err", err)
 			reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "the report could not be stored"})
 			return
 		}
 		reply(&linkpb.Response{})
 	})
 	if err != nil {
-		return game.Errorf(wirepb.Code_BUSY, "too much is under way")
+		return game.Errorf(wirepb.Code_BUSY, "too many requests in progress: retry shortly")
 	}
 	return nil
 }

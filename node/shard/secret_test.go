@@ -155,7 +155,7 @@ func TestSecretsStayInside(t *testing.T) {
 		if st := c.shards[0].Status(); st.Voided != 3 || st.Failures == 0 || st.Conflicts == 0 {
 			t.Errorf("not all went wrong that should: %+v", st)
 		}
-		for _, said := range []string{"table is void", "settlement fails", "ALARM", "an entry that is not a batch", "panicked with", "index out of range"} {
+		for _, said := range []string{"table voided", "settlement failed", "ALARM", "an entry that is not a batch", "panicked with", "index out of range"} {
 			if !strings.Contains(seen.String(), said) {
 				t.Errorf("nobody was told %q", said)
 			}

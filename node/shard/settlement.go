@@ -34,7 +34,7 @@ type outage struct {
 func (t *outage) failed(cfg *Config, key jobKey, err error) {
 	if t.failures++; t.failures == 1 {
 		t.since = cfg.Now()
-		cfg.Logger.Warn(t.what+" fails, will keep trying", "table", key.table.String(), "hand", key.hand, "error", err)
+		cfg.Logger.Warn(t.what+" failed; will retry", "table", key.table.String(), "hand", key.hand, "error", err)
 	}
 }
 
@@ -44,7 +44,7 @@ func (t *outage) over(cfg *Config) bool {
 	if t.failures == 0 {
 		return false
 	}
-	cfg.Logger.Info(t.what+" works again", "failures", t.failures, "after", cfg.Now().Sub(t.since))
+	cfg.Logger.Info(t.what+" recovered", "failures", t.failures, "after", cfg.Now().Sub(t.since))
 	long := t.failures >= cfg.SettleAtOnce
 	t.failures = 0
 	return long

@@ -97,7 +97,7 @@ func (l *reign) watch(id game.TableID, ask *linkpb.Watch, reply func(*linkpb.Res
 func (l *reign) playOn(id game.TableID, sh *show) {
 	now := l.now()
 	if now-sh.asked > uint64(unwatchedFor/time.Millisecond) {
-		l.endShow(id, sh, game.Errorf(wirepb.Code_UNAVAILABLE, "nobody watches"))
+		l.endShow(id, sh, game.Errorf(wirepb.Code_UNAVAILABLE, "the table has no spectators"))
 		return
 	}
 	l.s.mu.Lock()
@@ -118,7 +118,7 @@ func (l *reign) playOn(id game.TableID, sh *show) {
 		})
 		l.Post(func() {
 			if err != nil {
-				l.s.cfg.Logger.Error("a table cannot be watched", "table", id.String(), "error", err)
+				l.s.cfg.Logger.Error("cannot show a table to spectators", "table", id.String(), "error", err)
 				l.endShow(id, sh, game.Errorf(wirepb.Code_INTERNAL, "the table cannot be shown"))
 				return
 			}

@@ -87,7 +87,7 @@ func (t *Topics) ask(ctx context.Context, node string, m *linkpb.Tell) []*linkpb
 	r, err := t.cfg.Ask(ctx, node, &linkpb.Request{Method: link.MethodTell, Payload: payload})
 	reply := new(linkpb.TellReply)
 	if err != nil || r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, reply) != nil {
-		t.cfg.Logger.Debug("topic: a node does not tell its players", "node", node, "err", err)
+		t.cfg.Logger.Debug("topic: a node did not notify its players", "node", node, "err", err)
 		return nil
 	}
 	return reply.Here

@@ -87,7 +87,7 @@ func New(cfg Config) (*Topics, error) {
 func (t *Topics) SetMembers(list *linkpb.Members) {
 	homes, err := link.Homes(list)
 	if err != nil {
-		t.cfg.Logger.Error("topic: no homes by this member list", "err", err)
+		t.cfg.Logger.Error("topic: cannot build the hash ring from this member list", "err", err)
 		return
 	}
 	t.homes.Store(homes)
@@ -123,7 +123,7 @@ func (t *Topics) Publish(topic string, n *wirepb.Notice) {
 func (t *Topics) Tell(ctx context.Context, players []game.PlayerID, n *wirepb.Notice) (reached []game.PlayerID) {
 	notice, err := proto.Marshal(n)
 	if err != nil || len(notice) == 0 {
-		t.cfg.Logger.Error("topic: a notice cannot be encoded, or says nothing", "err", err)
+		t.cfg.Logger.Error("topic: a notice is empty or cannot be encoded", "err", err)
 		return nil
 	}
 	for _, f := range t.find(ctx, players, notice) {

@@ -1,7 +1,6 @@
 package admin
 
 import (
-	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -10,6 +9,7 @@ import (
 	"net/http"
 
 	"teahouse/pkg/operator"
+	"teahouse/pkg/textfile"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -56,15 +56,7 @@ func body(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 
 // decode refuses what it does not know: a misspelled dry_run must not do the thing.
 func decode(text []byte, to any) error {
-	d := json.NewDecoder(bytes.NewReader(text))
-	d.DisallowUnknownFields()
-	err := d.Decode(to)
-	if err == nil {
-		if _, more := d.Token(); more != io.EOF {
-			err = errors.New("unexpected data after the JSON object")
-		}
-	}
-	if err != nil {
+	if err := textfile.JSON("", text, to, textfile.JSONOptions{}); err != nil {
 		return badRequest(err.Error())
 	}
 	return nil

@@ -58,7 +58,7 @@ func (c *Circles[K]) Say(in K, line *wirepb.ChatLine, hearers []game.PlayerID, l
 		at.often[player] = rate.NewLimiter(rate.Every(circleEvery), circleBurst)
 	}
 	if !at.often[player].AllowN(now, 1) {
-		return nil, false, game.Errorf(wirepb.Code_TOO_OFTEN, "%d lines at once, then one every %v", circleBurst, circleEvery)
+		return nil, false, game.Errorf(wirepb.Code_TOO_OFTEN, "rate limit: a burst of %d messages, then one every %v", circleBurst, circleEvery)
 	}
 	line.Number = max(1, least)
 	if n := len(at.lines); n > 0 {

@@ -44,7 +44,7 @@ func Clean(text string) (string, error) {
 	}
 	switch n := uniseg.GraphemeClusterCount(text); {
 	case n == 0:
-		return "", game.Errorf(wirepb.Code_BAD_REQUEST, "there is nothing to be seen in the text")
+		return "", game.Errorf(wirepb.Code_BAD_REQUEST, "the text has no visible characters")
 	case n > MaxText || len([]rune(text)) > maxPoints:
 		return "", tooLong()
 	}
@@ -52,7 +52,7 @@ func Clean(text string) (string, error) {
 }
 
 func tooLong() error {
-	return game.Errorf(wirepb.Code_BAD_REQUEST, "a text has at most %d characters", MaxText)
+	return game.Errorf(wirepb.Code_BAD_REQUEST, "the text exceeds %d characters", MaxText)
 }
 
 // visible leaves out what shows nothing by itself but changes how other things look, and what takes the room of other lines.

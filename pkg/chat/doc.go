@@ -36,7 +36,7 @@ func (w *Words) Line(text string, emote wirepb.ChatLine_Emote) (*wirepb.ChatLine
 		}
 		return &wirepb.ChatLine{Text: w.Hide(clean)}, nil
 	case text != "" || Seal(emote) == "":
-		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "a line is a text, or one of the known emotes")
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "a message must be a text or a known emote")
 	}
 	return &wirepb.ChatLine{Emote: emote}, nil
 }

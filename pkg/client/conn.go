@@ -50,7 +50,7 @@ type conn struct {
 }
 
 // errIdle means that the gateway has been silent for too long.
-var errIdle = errors.New("client: the gateway is silent")
+var errIdle = errors.New("client: heartbeat timeout: the gateway stopped responding")
 
 func newConn(nc net.Conn, cfg Config) *conn {
 	now, timeout := time.Now(), cfg.ConnectTimeout
@@ -105,7 +105,7 @@ const (
 )
 
 // errDead means that a sign of life was asked for in vain.
-var errDead = errors.New("client: the line is dead")
+var errDead = errors.New("client: the connection is dead")
 
 // doubt looks whether what was sent should have had an echo by now. It returns when to look again; 0 = there is no need.
 //

@@ -70,7 +70,7 @@ func (d *departure) end(c *Client, err error) (*conn, error) {
 	var bye *engine.ByeError
 	if d.doubt && errors.As(err, &bye) && !bye.Bye.Reconnect {
 		// The client's own resume may have superseded it, so that is no reason to end.
-		err = fmt.Errorf("client: while it changed gateways: %v", err)
+		err = fmt.Errorf("client: while migrating to another gateway: %v", err)
 	}
 	return d.next, err
 }
@@ -88,7 +88,7 @@ func (d *departure) run(c *Client, at time.Time) {
 			d.old.nc.Close() // wakes its reader
 			return
 		}
-		c.cfg.Logger.Debug("no change to another gateway", "err", err)
+		c.cfg.Logger.Debug("migration to another gateway failed", "err", err)
 		if !time.Now().Before(at) {
 			return // the Bye is due
 		}
@@ -108,7 +108,7 @@ func (d *departure) try(c *Client) (err error) {
 		}
 	}()
 	if name := conn.welcome.Gateway; name != "" && name == d.old.welcome.Gateway {
-		return errors.New("client: it is the same gateway")
+		return errors.New("client: reached the same gateway again")
 	}
 	if err := d.hold(c); err != nil {
 		return err
@@ -143,7 +143,7 @@ func (d *departure) hold(c *Client) error {
 	}
 	if err != nil {
 		c.engine.Release()
-		return fmt.Errorf("client: calls are unanswered: %w", err)
+		return fmt.Errorf("client: calls are still pending: %w", err)
 	}
 	d.resuming = true
 	return nil

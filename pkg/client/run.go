@@ -35,7 +35,7 @@ func (c *Client) run(ctx context.Context, last *lastError) {
 		}
 		wait += jitter(c.rand, c.cfg, failures)
 		if !loggedIn {
-			c.cfg.Logger.Info("not let in", "err", err, "again after", wait)
+			c.cfg.Logger.Info("connection attempt failed", "err", err, "again after", wait)
 		}
 		if c.sleep(ctx, wait) != nil {
 			err = ErrClosed
@@ -115,7 +115,7 @@ func (c *Client) connect(life, ctx context.Context) (_ *conn, err error) {
 		return nil, err
 	}
 	if conn.welcome = e.GetWelcome(); conn.welcome == nil {
-		return nil, errors.New("client: the gateway did not say Welcome")
+		return nil, errors.New("client: the gateway did not send Welcome")
 	}
 	return conn, nil
 }

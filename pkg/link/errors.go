@@ -14,5 +14,5 @@ var (
 	// ErrBroken ends the open calls of a link that has ended: their outcome is unknown.
 	ErrBroken = errors.New("link: broken")
 	// ErrSilent ends a link whose peer said nothing for DeadAfter.
-	ErrSilent = errors.New("link: peer is silent")
+	ErrSilent = errors.New("link: heartbeat timeout")
 )

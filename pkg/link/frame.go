@@ -91,7 +91,7 @@ func (c *Conn) request(_ *Conn, m *linkpb.Request) {
 		return
 	}
 	c.ignored.Add(1)
-	refusal := &linkpb.Response{Code: wirepb.Code_UNKNOWN_METHOD, Detail: "this peer takes no requests"}
+	refusal := &linkpb.Response{Code: wirepb.Code_UNKNOWN_METHOD, Detail: "this peer does not accept requests"}
 	if err := c.Respond(m.Id, refusal); err != nil {
 		c.end(fmt.Errorf("%w: %w", ErrBroken, err))
 	}

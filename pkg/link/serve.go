@@ -65,7 +65,7 @@ func (s *server) serve(ctx context.Context, nc *peer.Conn) {
 	s.links[who] = append(stay, c)
 	s.mu.Unlock()
 	for _, o := range old {
-		s.cfg.Logger.Warn("link: replaced by a newer one", "peer", who.Name)
+		s.cfg.Logger.Warn("link: replaced by a newer connection", "peer", who.Name)
 		o.Close()
 		<-o.Done()
 	}

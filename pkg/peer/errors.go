@@ -12,5 +12,5 @@ var (
 	// version, or is out of date. The text names both.
 	ErrRefused = errors.New("peer: refused")
 	// ErrOutdated refuses a server that others have seen at a later start: its data folder is an older copy.
-	ErrOutdated = fmt.Errorf("%w: others have seen a later start of this server, so its data folder is an old copy", ErrRefused)
+	ErrOutdated = fmt.Errorf("%w: peers have seen a later start of this server, so its data directory is an outdated copy", ErrRefused)
 )

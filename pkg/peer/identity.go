@@ -38,11 +38,11 @@ func (i Identity) uri() *url.URL {
 func (i Identity) Validate() error {
 	switch {
 	case !validName(i.Cluster):
-		return fmt.Errorf("peer: cluster id %.*q: want 1 to %d of A-Z a-z 0-9 . _ -", MaxName, i.Cluster, MaxName)
+		return fmt.Errorf("peer: cluster id %.*q: want 1 to %d characters from A-Z a-z 0-9 . _ -", MaxName, i.Cluster, MaxName)
 	case !validRole(i.Role):
 		return fmt.Errorf("peer: unknown role %.*q", MaxName, i.Role)
 	case !validName(i.Name):
-		return fmt.Errorf("peer: name %.*q: want 1 to %d of A-Z a-z 0-9 . _ -", MaxName, i.Name, MaxName)
+		return fmt.Errorf("peer: name %.*q: want 1 to %d characters from A-Z a-z 0-9 . _ -", MaxName, i.Name, MaxName)
 	}
 	return nil
 }
@@ -77,7 +77,7 @@ func identityOf(c *x509.Certificate) (Identity, error) {
 		}
 	}
 	if len(found) != 1 || len(c.URIs) != 1 {
-		return Identity{}, fmt.Errorf("%w: its certificate has no single name such as %s://CLUSTER/ROLE/NAME", ErrStranger, scheme)
+		return Identity{}, fmt.Errorf("%w: its certificate must have exactly one name of the form %s://CLUSTER/ROLE/NAME", ErrStranger, scheme)
 	}
 	return found[0], nil
 }

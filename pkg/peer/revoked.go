@@ -32,7 +32,7 @@ func (t *Transport) Revoke(serials []string) {
 		t.cfg.Credentials.revoke(revoked)
 	}
 	for _, c := range end {
-		t.cfg.Logger.Warn("peer: connection ended, its certificate is revoked", "peer", c.Peer.String(), "serial", c.Peer.Serial)
+		t.cfg.Logger.Warn("peer: connection closed because its certificate is revoked", "peer", c.Peer.String(), "serial", c.Peer.Serial)
 		c.Close()
 	}
 }

@@ -40,7 +40,7 @@ func (c *Credentials) Check(purpose string, text []byte, s Signature) (Identity,
 	}
 	key, ok := chain[0].PublicKey.(ed25519.PublicKey)
 	if !ok || ed25519.VerifyWithOptions(key, text, s.Sum, &ed25519.Options{Context: purpose}) != nil {
-		return Identity{}, fmt.Errorf("%w: %s has not signed this", ErrStranger, id)
+		return Identity{}, fmt.Errorf("%w: the signature is not from %s", ErrStranger, id)
 	}
 	return id, nil
 }

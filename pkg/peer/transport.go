@@ -110,12 +110,12 @@ func New(cfg Config) (*Transport, error) {
 	case cfg.DialTimeout < 0 || cfg.HandshakeTimeout < 0:
 		return nil, errors.New("peer: times must be positive")
 	case cfg.Credentials != nil && cfg.Claim != Identity{}:
-		return nil, errors.New("peer: a process has credentials or a claim, not both")
+		return nil, errors.New("peer: set either credentials or a claim, not both")
 	case len(cfg.Server) > 2*MaxName:
 		return nil, errors.New("peer: Server is too long")
 	}
 	if cfg.Insecure {
-		cfg.Logger.Warn("INSECURE: this process talks to the others of its cluster in clear text, and believes whoever says to be one of them")
+		cfg.Logger.Warn("INSECURE: cluster traffic is not encrypted and peers are not authenticated")
 	}
 	return t, t.Self().Validate()
 }

@@ -73,6 +73,6 @@ func (g *Group) rise() error {
 		return err
 	}
 	g.buried.Store(nil)
-	g.host.cfg.Logger.Info("the replica has caught up with the one that was deleted here", "group", g.id)
+	g.host.cfg.Logger.Info("replica has caught up with the replica previously deleted here", "group", g.id)
 	return nil
 }

@@ -52,7 +52,7 @@ func (g *Group) halt(reason string) {
 	g.halting.once.Do(func() {
 		g.halting.reason.Store(&reason)
 		close(g.halting.done)
-		g.host.cfg.Logger.Error("halted: this replica stops until it is restarted with a binary that knows more",
+		g.host.cfg.Logger.Error("halted: this replica needs a newer binary",
 			"group", g.id, "applied", g.fsm.applied.Load(), "reason", reason)
 		g.notify()
 	})
@@ -90,7 +90,7 @@ func (h *Host) Level() uint32 { return max(versions.FirstLevel, h.level.Load()) 
 // checkLevel halts a group whose host does not know the cluster's level.
 func (g *Group) checkLevel() {
 	if level := g.host.level.Load(); level != 0 && !g.host.cfg.Levels.Holds(level) {
-		g.halt(fmt.Sprintf("the cluster runs at level %d, this binary knows %v", level, g.host.cfg.Levels))
+		g.halt(fmt.Sprintf("the cluster runs at level %d, this binary supports %v", level, g.host.cfg.Levels))
 	}
 }
 
@@ -99,5 +99,5 @@ func (g *Group) unknownLevel(level uint32) string {
 	if g.host.cfg.Levels.Holds(level) {
 		return ""
 	}
-	return fmt.Sprintf("level %d, this binary knows %v", level, g.host.cfg.Levels)
+	return fmt.Sprintf("level %d, this binary supports %v", level, g.host.cfg.Levels)
 }

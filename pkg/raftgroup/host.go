@@ -153,7 +153,7 @@ func (h *Host) Close() error {
 
 // rewound ends the connections with a server that has lost what it acknowledged.
 func (h *Host) rewound(id ServerID, group GroupID, last uint64) {
-	h.cfg.Logger.Error("ALARM: a server has lost entries that it had acknowledged; was its data folder replaced by an older copy?",
+	h.cfg.Logger.Error("ALARM: a server has lost acknowledged entries; its data directory may have been replaced by an older copy",
 		"server", id, "group", group, "last", last)
 	if h.cfg.Rewound != nil {
 		h.cfg.Rewound(id)

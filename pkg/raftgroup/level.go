@@ -62,7 +62,7 @@ func readSnapshotHead(r io.Reader) (h snapshotHead, raw []byte, err error) {
 	case snapshotLeveled:
 		rest = 4 + 8
 	default:
-		return h, raw, Halt{fmt.Sprintf("a snapshot of version %d, this binary knows %d and %d", raw[0], snapshotFirst, snapshotLeveled)}
+		return h, raw, Halt{fmt.Sprintf("a snapshot of version %d, this binary supports %d and %d", raw[0], snapshotFirst, snapshotLeveled)}
 	}
 	raw = raw[:1+rest]
 	if _, err := io.ReadFull(r, raw[1:]); err != nil {

@@ -118,7 +118,7 @@ func (t sender) refused(to ServerID, term uint64, next <-chan struct{}, err erro
 	if _, is := err.(transport.Final); !is {
 		return err
 	}
-	t.g.host.cfg.Logger.Warn("a member does not accept entries or snapshots until it runs a newer binary",
+	t.g.host.cfg.Logger.Warn("a member rejects entries and snapshots until it runs a newer binary",
 		"group", t.g.id, "member", to, "says", err.Error())
 	for {
 		changed := t.g.watch()

@@ -73,7 +73,7 @@ func (g *Group) adapt() {
 	conf.HeartbeatTimeout, conf.ElectionTimeout, conf.SnapshotThreshold = t.Heartbeat, t.Election, g.fsm.threshold()
 	if conf != before {
 		if err := g.raft.ReloadConfig(conf); err != nil {
-			g.host.cfg.Logger.Error("timeouts do not follow the round trip", "group", g.id, "error", err)
+			g.host.cfg.Logger.Error("cannot adapt Raft timeouts to the round-trip time", "group", g.id, "error", err)
 		}
 	}
 }

@@ -74,7 +74,7 @@ func (g *Group) handOver() {
 			continue
 		}
 		g.withheld.Store(true) // until the watchdog finds that the stall is over
-		g.host.cfg.Logger.Warn("log store is stalled, giving the leadership away", "group", g.id, "voter", id, "error", err)
+		g.host.cfg.Logger.Warn("log store is stalled; transferring leadership", "group", g.id, "voter", id, "error", err)
 		select {
 		case <-time.After(g.host.cfg.Timings.Stall):
 		case <-g.done:
@@ -85,5 +85,5 @@ func (g *Group) handOver() {
 		g.withheld.Store(true)
 		return
 	}
-	g.host.cfg.Logger.Warn("log store is stalled, like those of all who could lead instead", "group", g.id)
+	g.host.cfg.Logger.Warn("log store is stalled here and on every other candidate for leadership", "group", g.id)
 }

@@ -137,7 +137,7 @@ func TestNoKeyInTheLog(t *testing.T) {
 	}
 	tracer.Begin("table.move").End("OK")
 	tracer.Close()
-	if text := log.String(); strings.Contains(text, "hunter2") || !strings.Contains(text, "traces are lost") || !strings.Contains(text, "127.0.0.1") {
+	if text := log.String(); strings.Contains(text, "hunter2") || !strings.Contains(text, "cannot export traces") || !strings.Contains(text, "127.0.0.1") {
 		t.Errorf("the log says %s", text)
 	}
 }

@@ -42,11 +42,12 @@ const defaultShare = 0.01
 
 // AddFlags adds where spans go; AddShare, how many, which only gateways decide.
 func (c *Config) AddFlags(f *pflag.FlagSet) {
-	f.StringVar(&c.Collector, "traces", "", "`URL` of an OpenTelemetry collector that takes OTLP over HTTP, such as http://127.0.0.1:4318 (default: what OTEL_EXPORTER_OTLP_ENDPOINT says, else no traces)")
+	f.StringVar(&c.Collector, "traces", "", "`URL` of an OpenTelemetry collector (OTLP over HTTP), such as http://127.0.0.1:4318 (default: "+
+		"OTEL_EXPORTER_OTLP_ENDPOINT; tracing is off without either)")
 }
 
 func (c *Config) AddShare(f *pflag.FlagSet) {
-	f.Float64Var(&c.Share, "trace-share", 0, "`SHARE` of the clients' calls that are traced, from 0.000001 to 1 (default: what OTEL_TRACES_SAMPLER_ARG says, else 0.01)")
+	f.Float64Var(&c.Share, "trace-share", 0, "`FRACTION` of client calls to trace, from 0.000001 to 1 (default: OTEL_TRACES_SAMPLER_ARG, or 0.01)")
 }
 
 // Stats counts spans. What has ended and is neither sent nor lost waits, or was dropped because too much waited.
@@ -63,7 +64,7 @@ func Open(c Config) (*Tracer, error) {
 	}
 	to, err := endpoint(c.Collector, os.Getenv)
 	if err != nil && c.Collector == "" { // a variable that is meant for everybody here keeps nobody from playing
-		c.Logger.Warn("no traces are sent", "error", err)
+		c.Logger.Warn("tracing is disabled", "error", err)
 		return nil, nil
 	}
 	if to == "" || err != nil {
@@ -74,7 +75,7 @@ func Open(c Config) (*Tracer, error) {
 	}
 	c.Share = cmp.Or(c.Share, defaultShare)
 	if !(c.Share > 0 && c.Share <= 1) {
-		return nil, fmt.Errorf("traces: a share of %v: it must be above 0 and at most 1", c.Share)
+		return nil, fmt.Errorf("traces: sampling fraction %v: must be above 0 and at most 1", c.Share)
 	}
 	u := &uploads{to: to, headers: headers(os.Getenv), log: c.Logger, client: &http.Client{Timeout: uploadWithin}}
 	who, err := resource.New(context.Background(),
@@ -82,7 +83,7 @@ func Open(c Config) (*Tracer, error) {
 		resource.WithFromEnv(), // OTEL_RESOURCE_ATTRIBUTES, OTEL_SERVICE_NAME
 	)
 	if err != nil { // it has what could be read
-		c.Logger.Warn("OTEL_RESOURCE_ATTRIBUTES is not as it should be", "error", err)
+		c.Logger.Warn("OTEL_RESOURCE_ATTRIBUTES is malformed", "error", err)
 	}
 	exporter, err := otlptrace.New(context.Background(), u)
 	if err != nil {
@@ -94,7 +95,7 @@ func Open(c Config) (*Tracer, error) {
 		sdk.WithSpanProcessor(u),
 		sdk.WithBatcher(exporter, sdk.WithBatchTimeout(time.Second)),
 	)
-	c.Logger.Info("traces are sent", "to", plain(to), "share", c.Share)
+	c.Logger.Info("tracing is enabled", "to", plain(to), "share", c.Share)
 	return &Tracer{provider: provider, tracer: provider.Tracer("teahouse"), share: c.Share, uploads: u}, nil
 }
 
@@ -128,7 +129,7 @@ func endpoint(flag string, env func(string) string) (string, error) {
 	}
 	u, err := url.Parse(to)
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" {
-		return "", errors.New("traces: the collector's URL is none like http://127.0.0.1:4318") // it may hold a password
+		return "", errors.New("traces: invalid collector URL: want one such as http://127.0.0.1:4318") // it may hold a password
 	}
 	if flag != "" && strings.Trim(u.Path, "/") == "" || flag == "" && whole == "" {
 		u = u.JoinPath("v1/traces")
@@ -188,7 +189,7 @@ func (u *uploads) UploadTraces(ctx context.Context, spans []*tracepb.ResourceSpa
 	}
 	if err := u.post(ctx, spans); err != nil {
 		u.lost.Add(n)
-		u.log.Warn("traces are lost: the collector does not take them", "error", err)
+		u.log.Warn("cannot export traces to the collector; dropping them", "error", err)
 		return nil // it has been told
 	}
 	u.sent.Add(n)

@@ -31,7 +31,7 @@ func upgrade(conn net.Conn, u *url.URL) (net.Conn, error) {
 		return nil, err
 	}
 	if hs.Protocol != protocol {
-		return nil, fmt.Errorf("the server does not speak %s", protocol)
+		return nil, fmt.Errorf("the server does not support %s", protocol)
 	}
 	if in == nil {
 		in = bufio.NewReader(conn)
@@ -124,7 +124,7 @@ func (s *socket) header() error {
 		err = ws.CheckHeader(h, s.state.Set(ws.StateClientSide))
 	}
 	if err != nil {
-		return fmt.Errorf("not a frame of a WebSocket server: %w", err)
+		return fmt.Errorf("invalid WebSocket frame from the server: %w", err)
 	}
 	s.in.Discard(len(b))
 	s.frame, s.within = h, true
@@ -132,12 +132,12 @@ func (s *socket) header() error {
 	case h.OpCode.IsControl():
 		s.control = s.control[:0]
 	case h.OpCode == ws.OpText:
-		return errors.New("a text message where binary ones are spoken")
+		return errors.New("received a text message, want a binary one")
 	case h.OpCode == ws.OpBinary:
 		s.message = append(s.message[:0], make([]byte, wire.HeaderLen)...)
 	}
 	if !h.OpCode.IsControl() && h.Length > math.MaxInt32-int64(len(s.message)) {
-		return fmt.Errorf("a message of more than %d bytes", h.Length)
+		return fmt.Errorf("message exceeds %d bytes", h.Length)
 	}
 	return nil
 }

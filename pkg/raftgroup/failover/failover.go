@@ -115,7 +115,7 @@ func (d *Detector) Lost(id transport.ServerID) {
 		if !d.net.Peer(id).Gone() {
 			return
 		}
-		d.log.Warn("server does not listen any more, looking for new leaders", "server", id)
+		d.log.Warn("server stopped listening; looking for new leaders", "server", id)
 		for _, w := range d.ledBy(id) {
 			w.suspect(id)
 		}

@@ -20,11 +20,11 @@ const Coordinator GroupID = 0
 
 var (
 	// ErrOtherCluster: the data folder belongs to another cluster. Nothing in it has changed.
-	ErrOtherCluster = errors.New("raftgroup: data folder of another cluster")
+	ErrOtherCluster = errors.New("raftgroup: the data directory belongs to another cluster")
 
 	// ErrDiskPolicy: the data folder was made with the policy `sync`, with one store for all groups,
 	// and cannot be opened without syncing.
-	ErrDiskPolicy = errors.New("raftgroup: data folder was made with another sync policy")
+	ErrDiskPolicy = errors.New("raftgroup: the data directory was created with another sync policy")
 )
 
 // StatusDisk is the exit status of a process whose log store failed.
@@ -73,8 +73,8 @@ func (c Config) withDefaults() Config {
 		var once sync.Once // other callers wait here until the process ends
 		c.Fatal = func(err error) {
 			once.Do(func() {
-				logger.Error("log store failed, ending the process", "error", err)
-				exit(StatusDisk, fmt.Errorf("log store failed, ending the process: %w", err))
+				logger.Error("log store failed; exiting", "error", err)
+				exit(StatusDisk, fmt.Errorf("log store failed; exiting: %w", err))
 			})
 		}
 	}

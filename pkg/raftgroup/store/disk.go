@@ -84,11 +84,11 @@ func Open(dir string, cfg Config) (_ *Disk, err error) {
 	cfg = cfg.withDefaults()
 	// The log holds every hidden tile, in files that others could read if they got this far.
 	if err := keyfile.Folder(dir); err != nil {
-		return nil, fmt.Errorf("raftgroup: data folder: %w", err)
+		return nil, fmt.Errorf("raftgroup: data directory: %w", err)
 	}
 	d := &Disk{dir: dir, fs: cfg.FS, logger: cfg.Logger, fatal: cfg.Fatal}
 	if d.lock, err = vfs.Default.Lock(filepath.Join(dir, lockFile)); err != nil {
-		return nil, fmt.Errorf("raftgroup: data folder %s is in use: %w", dir, err)
+		return nil, fmt.Errorf("raftgroup: data directory %s is in use by another process: %w", dir, err)
 	}
 	defer func() {
 		if err != nil {
@@ -99,7 +99,7 @@ func Open(dir string, cfg Config) (_ *Disk, err error) {
 	boot := bootID()
 	switch err := d.readIdentity(); {
 	case errors.Is(err, fs.ErrNotExist):
-		d.fresh, d.reason = true, "new folder"
+		d.fresh, d.reason = true, "new directory"
 	case err != nil:
 		d.fresh, d.reason = true, fmt.Sprintf("unreadable identity: %v", err)
 	case d.id.Cluster != "" && cfg.Cluster != "" && d.id.Cluster != cfg.Cluster:
@@ -170,7 +170,7 @@ func (d *Disk) Fresh() (fresh bool, reason string) { return d.fresh, d.reason }
 func (d *Disk) Free() (uint64, error) {
 	usage, err := d.fs.GetDiskUsage(d.dir)
 	if errors.Is(err, fs.ErrNotExist) {
-		d.fatal(fmt.Errorf("raftgroup: the data folder is gone: %w", err))
+		d.fatal(fmt.Errorf("raftgroup: the data directory is missing: %w", err))
 	}
 	return usage.AvailBytes, err
 }

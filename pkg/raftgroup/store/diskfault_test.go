@@ -184,7 +184,7 @@ func runFailing(t *testing.T, fault, dir string) (last uint64) {
 		reason = "input/output error"
 	}
 	if end := said[len(said)-1]; cmd.ProcessState.ExitCode() != StatusDisk ||
-		!strings.HasPrefix(end, "log store failed, ending the process") || !strings.Contains(end, reason) {
+		!strings.HasPrefix(end, "log store failed; exiting") || !strings.Contains(end, reason) {
 		t.Fatalf("ended with %v, want status %d and the reason:\n%s", cmd.ProcessState, StatusDisk, log.String())
 	}
 	if len(said) > 20 {

@@ -45,7 +45,7 @@ type logReader struct {
 func OpenLogs(dir string) (_ *Logs, err error) {
 	d := &Disk{dir: dir, logger: slog.New(slog.DiscardHandler)}
 	if err := d.readIdentity(); err != nil {
-		return nil, fmt.Errorf("raftgroup: %s is not a data folder: %w", dir, err)
+		return nil, fmt.Errorf("raftgroup: %s is not a data directory: %w", dir, err)
 	}
 	l := &Logs{id: d.id.ID, snaps: make(map[GroupID]uint64)}
 	defer func() {
@@ -54,7 +54,7 @@ func OpenLogs(dir string) (_ *Logs, err error) {
 		}
 	}()
 	if l.lock, err = vfs.Default.Lock(filepath.Join(dir, lockFile)); err != nil {
-		return nil, fmt.Errorf("raftgroup: data folder %s is in use: %w", dir, err)
+		return nil, fmt.Errorf("raftgroup: data directory %s is in use by another process: %w", dir, err)
 	}
 	groups := logReader{last: ^GroupID(0)}
 	if d.id.Split {

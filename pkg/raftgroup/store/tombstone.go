@@ -57,7 +57,7 @@ func decodeTombstone(b []byte) (Tombstone, error) {
 func (d *Disk) Groups() []GroupID {
 	ids, err := d.groups()
 	if err != nil {
-		d.logger.Warn("reading the folder of snapshots", "error", err)
+		d.logger.Warn("cannot read the snapshot directory", "error", err)
 	}
 	return ids
 }

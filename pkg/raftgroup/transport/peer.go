@@ -27,7 +27,7 @@ const (
 )
 
 // ErrTimeout: a call has had no answer in the time that it was given.
-var ErrTimeout = errors.New("raftgroup: peer does not answer in time")
+var ErrTimeout = errors.New("raftgroup: peer timed out")
 
 var errCanceled = errors.New("raftgroup: call was canceled")
 
