@@ -3,6 +3,7 @@ package process
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -39,14 +40,14 @@ func (c *configFile) sections(text []byte) (map[string][]entry, error) {
 		if err := in.Decode(&document); errors.Is(err, io.EOF) {
 			return all, nil
 		} else if err != nil {
-			return nil, textfile.Errorf(c.name, 0, "invalid YAML: %s", strings.TrimPrefix(err.Error(), "yaml: "))
+			return nil, textfile.Errorf(c.name, 0, "invalid YAML: %s%s", strings.TrimPrefix(err.Error(), "yaml: "), syntaxHint(text))
 		}
 		if err := c.expand(&document, 0); err != nil {
 			return nil, err
 		}
 		top, err := c.entries(document.Content[0], "the file")
 		if err != nil {
-			return nil, err
+			return nil, fmt.Errorf("%w%s", err, syntaxHint(text))
 		}
 		for _, section := range top {
 			if !slices.Contains(append(sections(), forAll), section.key) {
@@ -54,7 +55,7 @@ func (c *configFile) sections(text []byte) (map[string][]entry, error) {
 			}
 			settings, err := c.entries(section.value, section.key)
 			if err != nil {
-				return nil, err
+				return nil, fmt.Errorf("%w%s", err, syntaxHint(text))
 			}
 			all[section.key] = append(all[section.key], settings...)
 			if err := c.unique(all[section.key]); err != nil {
@@ -62,6 +63,22 @@ func (c *configFile) sections(text []byte) (map[string][]entry, error) {
 			}
 		}
 	}
+}
+
+// syntaxHint names a likely cause of a syntax error that is hard to see in an editor.
+func syntaxHint(text []byte) string {
+	for i, line := range strings.Split(string(text), "\n") {
+		line, _, _ = strings.Cut(line, "#")
+		switch {
+		case strings.HasPrefix(strings.TrimLeft(line, " "), "\t"):
+			return fmt.Sprintf("; line %d is indented with a tab, and YAML needs spaces", i+1)
+		case strings.HasPrefix(line, "```"):
+			return fmt.Sprintf("; remove the Markdown fence on line %d", i+1)
+		case strings.ContainsAny(line, "\u00a0\u3000："):
+			return fmt.Sprintf("; line %d has a non-ASCII space or colon", i+1)
+		}
+	}
+	return ""
 }
 
 // expand replaces aliases with their targets, within the limits on nesting and size.

@@ -51,7 +51,10 @@ func TestConfigIsRefusedByLine(t *testing.T) {
 		"node:\n  keep: {a: 1, a: 2}":                                  "already defined",
 		"node: &a {data: *a}":                                          "nested deeper",
 		"node: " + strings.Repeat("[", 100) + strings.Repeat("]", 100): "nested deeper",
-		bomb: "expands to more than",
+		"node:\n\tlimit: 1":                                            "line 2 is indented with a tab",
+		"node:\n  limit：1":                                             "line 2 has a non-ASCII space or colon",
+		"```yaml\nnode:\n```":                                          "Markdown fence on line 1",
+		bomb:                                                           "expands to more than",
 	} {
 		if _, err := say(t, file, nil); err == nil || !strings.Contains(err.Error(), "teahouse.yaml: ") || !strings.Contains(err.Error(), want) {
 			t.Errorf("%.40q: %v, want %q", file, err, want)
