@@ -15,7 +15,7 @@ import (
 func fairCommand() *cobra.Command {
 	var walls bool
 	cmd := &cobra.Command{
-		Use: "fair FILE", Short: "Recompute the walls of played hands from the revealed seeds", Args: cobra.ExactArgs(1),
+		Use: "fair FILE", Short: "Verify shuffles by recomputing the walls from revealed seeds", Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in, err := os.Open(args[0])
 			if err != nil {
@@ -28,7 +28,7 @@ func fairCommand() *cobra.Command {
 			return nil
 		},
 	}
-	cmd.Flags().BoolVar(&walls, "walls", false, "print the walls, in the order in which they are drawn")
+	cmd.Flags().BoolVar(&walls, "walls", false, "print the walls in draw order")
 	return cmd
 }
 

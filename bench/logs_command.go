@@ -31,7 +31,7 @@ func logsCommand() *cobra.Command {
 					return fmt.Errorf("%s: %w", moves, err)
 				}
 				if len(cfg.Moves) == 0 {
-					return fmt.Errorf("there is no move in %s; bench swarm --moves FILE writes those that were acknowledged", moves)
+					return fmt.Errorf("%s contains no moves; write one with bench swarm --moves FILE", moves)
 				}
 			}
 			r, err := logs.Check(cmd.Context(), cfg)
@@ -51,19 +51,19 @@ func logsCommand() *cobra.Command {
 	flags.StringVar(&cfg.Data, "data", "", "data directory of a stopped cluster")
 	cmd.MarkFlagRequired("data")
 	flags.StringVar(&moves, "moves", "", "acknowledged moves to look for, as written by swarm or failover --moves")
-	flags.StringVar(&file, "json", "", "file for the report as JSON")
+	flags.StringVar(&file, "json", "", "write the report to this file as JSON")
 	return cmd
 }
 
 func printLogs(out io.Writer, r logs.Report) error {
 	w := tabwriter.NewWriter(out, 2, 8, 2, ' ', 0)
-	fmt.Fprintln(w, "group\treplicas\tentries\tcompared\ton all\tconflicts\tterms down\tmalformed\tapart at the end")
+	fmt.Fprintln(w, "group\treplicas\tentries\tcompared\ton all\tconflicts\tterm regressions\tmalformed\tdivergent tail")
 	for _, g := range r.Groups {
 		fmt.Fprintf(w, "%d\t%d\t%d\t%d\t%d to %d\t%d\t%d\t%d\t%d\n",
 			g.Group, g.Replicas, g.Entries, g.Compared, g.First, g.Last, g.Conflicts, g.TermsDown, g.Malformed, g.Apart)
 	}
 	m := r.Moves
-	fmt.Fprintf(w, "\nmoves: %d acknowledged, %d found, %d missing, %d not to be seen (compacted)\n", m.Acknowledged, m.Found, m.Missing, m.Unseen)
+	fmt.Fprintf(w, "\nmoves: %d acknowledged, %d found, %d missing, %d compacted (not checked)\n", m.Acknowledged, m.Found, m.Missing, m.Unseen)
 	for _, note := range r.Notes {
 		fmt.Fprintln(w, note)
 	}

@@ -13,7 +13,7 @@ func reconnectCommand() *cobra.Command {
 	var cfg reconnect.Config
 	var file string
 	cmd := &cobra.Command{
-		Use: "reconnect", Short: "Cut one player's connection again and again and look what is left behind", Args: cobra.NoArgs,
+		Use: "reconnect", Short: "Cut one player's connection repeatedly and check for leaks", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			r, err := reconnect.Run(cmd.Context(), cfg)
 			if err != nil {
@@ -42,7 +42,7 @@ func reconnectCommand() *cobra.Command {
 	targetFlags(cmd, &cfg.State, &cfg.Addr, &cfg.Status, &cfg.StatusToken)
 	fromFlag(cmd, &cfg.From)
 	flags.IntVar(&cfg.Times, "times", 100, "cuts")
-	flags.IntVar(&cfg.Warmup, "warmup", 20, "cuts before the first look")
-	flags.StringVar(&file, "json", "", "file for the result as JSON")
+	flags.IntVar(&cfg.Warmup, "warmup", 20, "connection cuts before the baseline is taken")
+	flags.StringVar(&file, "json", "", "write the result to this file as JSON")
 	return cmd
 }

@@ -72,10 +72,10 @@ func queueResult(s queue.Summary) result {
 	p := page.Page{
 		Title: fmt.Sprintf("%d players in queues, %.0f seconds", s.Players, s.DurationS), Held: s.Held(), Verdict: "All guarantees held", Run: s.Run, Timeline: s.Timeline, Asked: "Commands",
 		Tiles: []page.Tile{
-			{Name: "Commands per second", Value: report.Number(s.CommandsPerS), Note: fmt.Sprintf("%d were answered, %d joins", s.Commands, s.Joins)},
-			{Name: "Median command", Value: report.Number(s.CommandMS.P50) + " ms", Note: "from send to answer"},
-			{Name: "99 % of commands", Value: report.Number(s.CommandMS.P99) + " ms", Note: "or faster, the last " + report.Number(s.CommandMS.Max)},
-			{Name: "Median wait", Value: report.Number(s.MatchWaitMS.P50) + " ms", Note: "from the join to the table"},
+			{Name: "Commands per second", Value: report.Number(s.CommandsPerS), Note: fmt.Sprintf("%d answered, %d joins", s.Commands, s.Joins)},
+			{Name: "Median command", Value: report.Number(s.CommandMS.P50) + " ms", Note: "from send to reply"},
+			{Name: "99 % of commands", Value: report.Number(s.CommandMS.P99) + " ms", Note: "or faster; maximum " + report.Number(s.CommandMS.Max)},
+			{Name: "Median wait", Value: report.Number(s.MatchWaitMS.P50) + " ms", Note: "from joining to being seated"},
 			{Name: "Longest outage", Value: report.Number(s.LongestOutageMS) + " ms", Note: s.Outages.Cause},
 			{Name: "Tables", Value: fmt.Sprint(s.Tickets.Tables), Note: fmt.Sprintf("for %d of %d tickets", s.Tickets.Matched, s.Tickets.Tickets)},
 		},
@@ -88,7 +88,7 @@ func queueResult(s queue.Summary) result {
 		{"Still queued", fmt.Sprint(s.Tickets.Queued)}, {"Unmatched despite enough players", fmt.Sprint(s.Stuck)},
 	}}
 	if k := s.Kill; k != nil {
-		tickets.Rows = append(tickets.Rows, []string{"Killed " + k.Victim + ": new leader after", report.Number(k.LeaderMS) + " ms"}, []string{"longest answer around it", report.Number(k.GapMS) + " ms"})
+		tickets.Rows = append(tickets.Rows, []string{"Killed " + k.Victim + ": new leader after", report.Number(k.LeaderMS) + " ms"}, []string{"maximum latency around the kill", report.Number(k.GapMS) + " ms"})
 	}
 	refused := page.Table{Title: "Refused"}
 	for _, what := range slices.Sorted(maps.Keys(s.Refusals)) {

@@ -71,11 +71,11 @@ func pages(ctx context.Context, file string) ([]page, error) {
 			continue
 		}
 		if p.PID == 0 || p.Addresses["status"] == "" {
-			return nil, fmt.Errorf("%s does not run", p.Name)
+			return nil, fmt.Errorf("%s is not running", p.Name)
 		}
 		one := page{role: p.Role}
 		if err := get(ctx, p.Addresses["status"], s.StatusToken, &one); err != nil {
-			return nil, fmt.Errorf("%s does not answer: %w", p.Name, err)
+			return nil, fmt.Errorf("%s is unreachable: %w", p.Name, err)
 		}
 		all = append(all, one)
 	}
@@ -111,7 +111,7 @@ func unready(all []page) string {
 	}
 	switch {
 	case nodes == 0 || gateways == 0:
-		return "not everything runs"
+		return "not all processes are running"
 	case groups == 0:
 		return "no node knows the groups yet"
 	case len(serving) < groups:
@@ -119,7 +119,7 @@ func unready(all []page) string {
 	}
 	for group, served := range serving {
 		if !served {
-			return fmt.Sprintf("nobody serves group %d", group)
+			return fmt.Sprintf("group %d has no serving leader", group)
 		}
 	}
 	return ""

@@ -122,7 +122,7 @@ func TestPrint(t *testing.T) {
 	if err := run(t, bots.Config{A: "weak", B: "random", Hands: 12}).Print(&text); err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"weak against random", "95 % between", "deals in", "hands/s"} {
+	for _, want := range []string{"weak against random", "95 % confidence interval", "deals in", "hands/s"} {
 		if !strings.Contains(text.String(), want) {
 			t.Errorf("no %q in\n%s", want, text.String())
 		}

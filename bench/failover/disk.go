@@ -23,7 +23,7 @@ const (
 )
 
 // errNotSpoilable says how to get a cluster whose disks fail on demand.
-var errNotSpoilable = errors.New("the disks of this cluster do not fail on demand; start one with: go run -tags faults ./deploy/local")
+var errNotSpoilable = errors.New("this cluster cannot inject disk faults; build deploy/local with -tags faults")
 
 // parseDisk reads what follows "disk-": "error", "full" or "stall:DURATION".
 func parseDisk(s string) (Fault, error) {
@@ -96,7 +96,7 @@ func (f *Failover) mend(ctx context.Context, v victim) error {
 			return f.start(ctx, v.name)
 		}
 		if err := sleep(ctx, pollEvery); err != nil {
-			return fmt.Errorf("%s goes on with a broken disk: %w", v.name, err)
+			return fmt.Errorf("%s kept running with a broken disk: %w", v.name, err)
 		}
 	}
 }

@@ -215,10 +215,10 @@ func (c Config) withDefaults() (Config, error) {
 		return c.turnsWithDefaults()
 	}
 	if c.State == "" {
-		return c, errors.New("failover: name the state file of the cluster: --state FILE")
+		return c, errors.New("failover: set --state FILE to the cluster's state file")
 	}
 	if c.Tries < 0 || c.Fault.Stop < 0 || c.Fault.Down < 0 || c.Players < 0 || c.Pace < 0 || c.Warmup < 0 || c.Calm < 0 || c.Heal < 0 {
-		return c, errors.New("failover: nothing may be below zero")
+		return c, errors.New("failover: values must not be negative")
 	}
 	switch c.Role {
 	case "":
@@ -307,13 +307,13 @@ func (f *Failover) Run(ctx context.Context) (r Result, err error) {
 	}
 	f.pages = state.Pages()
 	if n := len(running(state, roleGateway)); f.cfg.Role == Gateway && n < 2 {
-		return r, fmt.Errorf("a gateway can only fail over to another one, and %d runs: start the cluster with --gateways 2", n)
+		return r, fmt.Errorf("gateway failover needs a second gateway, but %d is running: start the cluster with --gateways 2", n)
 	}
 	if f.cfg.Role.besides() && len(running(state, string(f.cfg.Role))) == 0 {
 		return r, fmt.Errorf("the cluster does not run its own %s: for a database start it with --db mariadb, for a registry without --registry or with --registry consul", f.cfg.Role)
 	}
 	if n := len(running(state, roleNode)); f.cfg.Role.node() && n < minNodes {
-		return r, fmt.Errorf("play goes on without a node from %d nodes on, and %d run", minNodes, n)
+		return r, fmt.Errorf("surviving the loss of a node requires %d nodes, and %d are running", minNodes, n)
 	}
 	if f.cfg.Fault.Disk != "" {
 		if err := spoilable(ctx, state); err != nil {
@@ -322,7 +322,7 @@ func (f *Failover) Run(ctx context.Context) (r Result, err error) {
 	}
 	for len(r.Tries) < f.cfg.Tries && !f.stopped() {
 		if len(r.Repeated) > maxRepeats*f.cfg.Tries {
-			return r, fmt.Errorf("%d faults hit no move in flight, or a node whose leaderships had just moved: more players or a shorter pace help", len(r.Repeated))
+			return r, fmt.Errorf("%d faults hit no move in flight, or hit a node that had just given up leadership: use more players or a shorter --pace", len(r.Repeated))
 		}
 		f.turn(len(r.Tries))
 		try, err := f.try(ctx, uint64(len(r.Tries)+len(r.Repeated)))

@@ -185,7 +185,7 @@ func (r *run) readReadiness(name string, stdout *bufio.Reader, log string) (addr
 	}
 	switch {
 	case errors.Is(err, io.EOF):
-		return nil, fmt.Errorf("%s ended before it was ready: %s", name, lastLine(log))
+		return nil, fmt.Errorf("%s exited before it was ready: %s", name, lastLine(log))
 	case err != nil:
 		return nil, fmt.Errorf("%s: %w", name, err)
 	case said.Error != "":
@@ -321,7 +321,7 @@ func (r *run) awaitEnd(ctx context.Context, name string) error {
 	case <-r.gone:
 		return nil
 	case <-ctx.Done():
-		return fmt.Errorf("%s was told to end and has not, paused perhaps: it %w (%w)", name, ErrRunning, ctx.Err())
+		return fmt.Errorf("%s did not exit when asked and may be paused: it %w (%w)", name, ErrRunning, ctx.Err())
 	}
 }
 

@@ -153,7 +153,7 @@ const RoleArgument = "role"
 func StateFile() (string, error) {
 	dir, err := os.UserCacheDir()
 	if err != nil {
-		return "", fmt.Errorf("there is no default folder for the state file (%w); name a file: --state FILE", err)
+		return "", fmt.Errorf("no default directory for the state file (%w); set --state FILE", err)
 	}
 	return filepath.Join(dir, "teahouse", "local.json"), nil
 }
@@ -163,13 +163,13 @@ func (c Config) withDefaults() (Config, error) {
 		return c, errors.New("cluster: Config.Executable is empty")
 	}
 	if c.Nodes < 0 || c.Nodes > MaxNodes {
-		return c, fmt.Errorf("cluster: %d nodes: 1 to %d can run here", c.Nodes, MaxNodes)
+		return c, fmt.Errorf("cluster: %d nodes: a local cluster supports 1 to %d", c.Nodes, MaxNodes)
 	}
 	if c.Gateways == 0 {
 		c.Gateways = 1
 	}
 	if c.Gateways < 1 || c.Gateways > MaxGateways {
-		return c, fmt.Errorf("cluster: %d gateways: 1 to %d can run here", c.Gateways, MaxGateways)
+		return c, fmt.Errorf("cluster: %d gateways: a local cluster supports 1 to %d", c.Gateways, MaxGateways)
 	}
 	if c.Listen == "" {
 		c.Listen = "127.0.0.1:7700"
@@ -188,10 +188,10 @@ func (c Config) withDefaults() (Config, error) {
 		c.Drain = 2 * time.Second
 	}
 	if c.Drain > MaxDrain {
-		return c, fmt.Errorf("cluster: gateways that are served for %v when they are to end: at most %v", c.Drain, MaxDrain)
+		return c, fmt.Errorf("cluster: gateway drain period %v: must be at most %v", c.Drain, MaxDrain)
 	}
 	if c.Unsettled < 0 {
-		return c, fmt.Errorf("cluster: a bound of %d unsettled hands: want one above zero", c.Unsettled)
+		return c, fmt.Errorf("cluster: limit of %d unsettled hands: must be greater than zero", c.Unsettled)
 	}
 	if c.Output == nil {
 		c.Output = io.Discard

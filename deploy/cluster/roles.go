@@ -233,7 +233,7 @@ func RunRole(ctx context.Context, stdin io.Reader, stdout io.Writer, games ...ga
 	if before != nil {
 		line = before.Setup
 	} else if line, err = bufio.NewReaderSize(io.LimitReader(stdin, maxSpec), 4096).ReadBytes('\n'); err != nil {
-		return fmt.Errorf("a role is started by its supervisor only: %w", err)
+		return fmt.Errorf("only the supervisor can start a role: %w", err)
 	}
 	var spec roleSpec
 	if err := json.Unmarshal(line, &spec); err != nil {
@@ -305,7 +305,7 @@ func (r roleSpec) serve(ctx context.Context, logger *slog.Logger, ready func(map
 	// A child that hangs must not outlive its supervisor.
 	grace := stopGrace + max(0, r.Drain)
 	context.AfterFunc(ctx, func() {
-		time.AfterFunc(grace, func() { r.exit(1, fmt.Errorf("the process did not end within %v", grace)) })
+		time.AfterFunc(grace, func() { r.exit(1, fmt.Errorf("the process did not exit within %v", grace)) })
 	})
 	return r.run(ctx, logger, ready)
 }
@@ -380,7 +380,7 @@ func (r roleSpec) run(ctx context.Context, logger *slog.Logger, ready func(map[s
 	case roleGateway:
 		return r.runGateway(ctx, logger, ready)
 	}
-	return fmt.Errorf("no role %q", r.Role)
+	return fmt.Errorf("unknown role %q", r.Role)
 }
 
 // awaitServer waits until ctx ends, or until the server ends, which is an error.
@@ -389,7 +389,7 @@ func awaitServer(ctx context.Context, d *daemon.Daemon) error {
 	case <-ctx.Done():
 		return nil
 	case <-d.Done():
-		return errors.New("the server has ended")
+		return errors.New("the server exited")
 	}
 }
 

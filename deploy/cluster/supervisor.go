@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"teahouse/pkg/daemon"
+	"teahouse/pkg/invocation"
 	"teahouse/pkg/keyfile"
 	"teahouse/pkg/redisstore"
 	"teahouse/registry/consul"
@@ -33,9 +34,9 @@ var (
 	// ErrUnknownProcess says that no child has this name.
 	ErrUnknownProcess = errors.New("no such process")
 	// ErrRunning says that a process to be started runs already.
-	ErrRunning = errors.New("runs already")
+	ErrRunning = errors.New("is already running")
 	// ErrNotRunning says that a process to be signalled does not run.
-	ErrNotRunning = errors.New("does not run")
+	ErrNotRunning = errors.New("is not running")
 )
 
 // Supervisor owns the processes of one cluster.
@@ -72,7 +73,7 @@ func New(cfg Config) (*Supervisor, error) {
 	}
 	if old, err := ReadState(cfg.State); err == nil {
 		if old.supervised() {
-			return nil, fmt.Errorf("a cluster runs already (pid %d, %s); end it with: go run ./deploy/local stop", old.Supervisor, cfg.State)
+			return nil, fmt.Errorf("a cluster is already running (pid %d, %s); stop it with: %s stop", old.Supervisor, cfg.State, invocation.Local())
 		}
 		// The old cluster's processes are ending. Wait, because one of them still has the clients'
 		// address, and the reaper would remove the new state file in place of the old one.
@@ -97,7 +98,7 @@ func (s *Supervisor) prepare() error {
 		return err
 	}
 	if err := keyfile.Folder(s.data); err != nil {
-		return fmt.Errorf("data folder: %w", err)
+		return fmt.Errorf("data directory: %w", err)
 	}
 	if err := os.MkdirAll(filepath.Join(s.data, "logs"), 0o700); err != nil {
 		return err
@@ -250,7 +251,7 @@ func (s *Supervisor) notServing() string {
 			return c.name + ": " + lastLine(filepath.Join(s.data, "logs", c.name+".log"))
 		}
 	}
-	return "all processes serve"
+	return "all processes are serving"
 }
 
 // setAddressesLocked records where a child serves, and sets the registry's address in the specs of all
@@ -270,7 +271,7 @@ func (s *Supervisor) setAddressesLocked(c *child, addresses map[string]string) {
 // held.
 func (s *Supervisor) launchLocked(c *child) error {
 	if s.ended {
-		return fmt.Errorf("%s does not start: the cluster is ending", c.name)
+		return fmt.Errorf("cannot start %s: the cluster is shutting down", c.name)
 	}
 	if !slices.Contains(s.children, c) {
 		return fmt.Errorf("%s: %w", c.name, errLeft)
@@ -320,7 +321,7 @@ func (s *Supervisor) exited(c *child, r *run) {
 		case r.err != nil && again: // otherwise the caller that has started it gets the error
 			fmt.Fprintln(s.cfg.Output, r.err)
 		case r.err == nil && r.endSignal == 0:
-			fmt.Fprintf(s.cfg.Output, "%s has ended (%v): %s\n", c.name, r.cmd.ProcessState, lastLine(filepath.Join(s.logs(), c.name+".log")))
+			fmt.Fprintf(s.cfg.Output, "%s exited (%v): %s\n", c.name, r.cmd.ProcessState, lastLine(filepath.Join(s.logs(), c.name+".log")))
 		}
 	}
 	s.mu.Unlock()
@@ -341,7 +342,7 @@ func (s *Supervisor) exited(c *child, r *run) {
 	}
 	c.respawning = false
 	if err := s.launchLocked(c); err != nil {
-		fmt.Fprintf(s.cfg.Output, "%s does not start again: %v\n", c.name, err)
+		fmt.Fprintf(s.cfg.Output, "cannot restart %s: %v\n", c.name, err)
 	}
 }
 

@@ -66,11 +66,11 @@ Give each process its own certificate directory, and keep the authority's file p
 			return err
 		},
 	}
-	cmd.Flags().StringVar(&dir, "dir", "", "`DIR` for the files, made if it does not exist (required)")
-	cmd.Flags().StringVar(&id, "cluster", "", "`ID` of a cluster that has one already (default: a new one)")
-	cmd.Flags().IntVar(&nodes, "nodes", 3, "number of nodes, called node-1, node-2 and so on")
-	cmd.Flags().IntVar(&gateways, "gateways", 1, "number of gateways, called gateway-1 and so on")
-	cmd.Flags().BoolVar(&missing, "if-missing", false, "succeed if DIR has a cluster's keys already, and change nothing")
+	cmd.Flags().StringVar(&dir, "dir", "", "output `DIR`, created if missing (required)")
+	cmd.Flags().StringVar(&id, "cluster", "", "`ID` of an existing cluster (default: a new ID)")
+	cmd.Flags().IntVar(&nodes, "nodes", 3, "number of nodes, named node-1, node-2 and so on")
+	cmd.Flags().IntVar(&gateways, "gateways", 1, "number of gateways, named gateway-1 and so on")
+	cmd.Flags().BoolVar(&missing, "if-missing", false, "succeed without changes if DIR already has a cluster's keys")
 	cmd.MarkFlagRequired("dir")
 	return cmd
 }
@@ -96,7 +96,7 @@ process loads it without dropping connections. Roles: node, gateway, registry, a
 			return err
 		},
 	}
-	cmd.Flags().StringVar(&dir, "dir", "", "`DIR` that keygen has filled (required)")
+	cmd.Flags().StringVar(&dir, "dir", "", "`DIR` created by keygen (required)")
 	cmd.Flags().IntVar(&days, "days", int(peer.Life/(24*time.Hour)), "validity in `DAYS`")
 	cmd.MarkFlagRequired("dir")
 	return cmd
@@ -181,7 +181,7 @@ func registryCommand(p *process.Process) *cobra.Command {
 	var certs string
 	var page status.Config
 	cmd := &cobra.Command{
-		Use: "registry --certs FOLDER --token-file FILE", Short: "Run only the embedded registry", Args: process.NoArgs,
+		Use: "registry --certs DIR --token-file FILE", Short: "Run only the embedded registry", Args: process.NoArgs,
 		Long: `Runs the service registry that nodes and gateways use with --registry teahouse://HOST:PORT. Only the cluster's processes
 can read it, and each may register only itself. It stores nothing on disk: after a restart all processes register again
 within seconds, and play continues meanwhile.`,
@@ -201,7 +201,7 @@ within seconds, and play continues meanwhile.`,
 		},
 	}
 	cmd.Flags().StringVar(&cfg.Addr, "listen", connect.DefaultListen, "`HOST:PORT` to listen on")
-	cmd.Flags().StringVar(&certs, "certs", "", "`FOLDER` with the registry's certificate: tls.crt, tls.key, ca.crt (required)")
+	cmd.Flags().StringVar(&certs, "certs", "", "`DIR` with the registry's certificate: tls.crt, tls.key, ca.crt (required)")
 	cmd.Flags().StringVar(&cfg.TokenFile, "token-file", "", "`FILE` with the registry's token, mode 0600 (required)")
 	cmd.Flags().BoolVar(&cfg.Insecure, "insecure-peers", false, "turn off mutual TLS, as nodes and gateways must too; only for benchmarks on one machine")
 	page.AddFlags(cmd.Flags())

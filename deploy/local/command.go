@@ -55,10 +55,10 @@ func command(p *process.Process) *cobra.Command {
 	var drain time.Duration
 	root := &cobra.Command{
 		Use:   "local",
-		Short: "A Teahouse cluster on this machine",
-		Long: `Starts a Teahouse cluster of real processes on this machine: registry, nodes and gateways. The first
-Ctrl-C ends all of it in order, a second one at once. Each process logs to a file of its own in the data
-folder's logs, or all of them to --log-file.`,
+		Short: "Run a Teahouse cluster on this machine",
+		Long: `Starts a Teahouse cluster on this machine, with the registry, nodes and gateways as separate processes. The first Ctrl-C
+shuts it down gracefully; a second one stops it immediately. Each process logs to its own file under logs in the data
+directory, unless --log-file is set.`,
 		Args: process.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if err := settle(&cfg, node); err != nil {
@@ -69,7 +69,7 @@ folder's logs, or all of them to --log-file.`,
 				return fmt.Errorf("%d nodes and %d gateways: want at least one of each", cfg.Nodes, cfg.Gateways)
 			}
 			if drain < 0 {
-				return fmt.Errorf("--drain %v: must not be below 0", drain)
+				return fmt.Errorf("--drain %v: must not be negative", drain)
 			}
 			if cfg.Drain = drain; drain == 0 {
 				cfg.Drain = -1 // for Config, 0 is its default
@@ -80,29 +80,31 @@ folder's logs, or all of them to --log-file.`,
 	stateFile, _ := cluster.StateFile() // on an error it is "", and the commands that need it report the error
 	root.PersistentFlags().StringVar(&cfg.State, "state", stateFile, "state file of the cluster")
 	flags := root.Flags()
-	flags.IntVar(&cfg.Nodes, "nodes", 0, "`NUMBER` of game nodes that a new cluster starts with (default 3, or those that --data has)")
-	flags.IntVar(&cfg.Gateways, "gateways", 1, "gateways, sharing the address")
-	flags.StringVar(&cfg.Engine, "engine", "", "`KIND` of engine that drives the gateways' clients: epoll (Linux), or std, which costs a goroutine for each (default epoll where there is one)")
-	flags.DurationVar(&drain, "drain", 2*time.Second, "when a gateway is told to end: `TIME` to serve its clients until they have gone to another one, 15s at most; 0 = send them away at once")
-	flags.StringVar(&cfg.Listen, "listen", "127.0.0.1:7700", "the clients' address; a free port is taken when it is busy")
-	flags.StringVar(&cfg.Data, "data", "", "data folder, kept between runs (default: a temporary one)")
+	flags.IntVar(&cfg.Nodes, "nodes", 0, "`NUMBER` of game nodes in a new cluster (default 3, or the number already in --data)")
+	flags.IntVar(&cfg.Gateways, "gateways", 1, "number of gateways, which share one address")
+	flags.StringVar(&cfg.Engine, "engine", "", "`KIND` of gateway I/O engine: epoll (Linux), or std, which uses a goroutine per client (default: epoll where available)")
+	flags.DurationVar(&drain, "drain", 2*time.Second, "`TIME` a stopping gateway keeps serving while its clients migrate, at most 15s; 0 = disconnect them immediately")
+	flags.StringVar(&cfg.Listen, "listen", "127.0.0.1:7700", "address for clients; if its port is busy, a free one is used")
+	flags.StringVar(&cfg.Data, "data", "", "data directory, kept between runs (default: a temporary one)")
 	flags.StringVar(&cfg.Registry, "registry", "", "address of a Consul agent, or \"consul\" to run one (default: the embedded registry)")
 	flags.StringVar(&cfg.RegistryTokenFile, "registry-token-file", "", "`FILE` with an ACL token of that Consul agent, mode 0600")
-	flags.StringVar(&cfg.Database, "db", "", "database: sqlite:FILE, mysql:DSN, or \"mariadb\" to run a server in the data folder (default: SQLite there)")
-	flags.StringVar(&cfg.Redis, "redis", "", "Redis for the leaderboards: its URL, as nodes take it, \"redis\" to run a server, or \"none\" (default: an embedded one, in memory)")
-	flags.StringVar(&cfg.RedisPasswordFile, "redis-password-file", "", "`FILE` with the password of the Redis at that URL, mode 0600")
+	flags.StringVar(&cfg.Database, "db", "", "database: sqlite:FILE, mysql:DSN, or \"mariadb\" to run a server in the data directory (default: SQLite in the data directory)")
+	flags.StringVar(&cfg.Redis, "redis", "", "Redis for the leaderboards: a URL as for nodes, \"redis\" to run a server, or \"none\" (default: embedded, in memory)")
+	flags.StringVar(&cfg.RedisPasswordFile, "redis-password-file", "", "`FILE` with the password for the --redis URL, mode 0600")
 	cfg.RedisAccess.AddFlags(flags)
 	node.AddTableFlags(flags)
 	addScriptFlag(flags)
-	flags.BoolVar(&cfg.TLS, "tls", false, "clients may speak TLS too, by a certificate of an authority that is made for this machine; the output says how to trust it")
-	flags.BoolVar(&cfg.InsecurePeers, "insecure-peers", false, "processes talk to each other in clear text, to measure what certificates and encryption cost")
-	flags.StringArrayVar(&cfg.GatewayFlags, "gateway-flag", nil, "`FLAG` for the gateways, such as --max-conns=20000, beside what is given here; may be repeated")
-	flags.StringVar(&cfg.Executable, "binary", "", "`FILE` of the build that processes run from, such as one with a game of your own: see deploy/example (default: this one)")
-	flags.BoolVar(&cfg.Respawn, "respawn", false, "start a process again that ended by itself")
-	flags.StringVar(&cfg.Profile, "cpuprofile", "", "folder for a CPU profile of each process")
-	root.AddCommand(cli.New(own(&cfg.State)), addCommand(&cfg.State), drainCommand(&cfg.State), scaleCommand(&cfg.State), upgradeCommand(&cfg.State),
-		psCommand(&cfg.State), killCommand(&cfg.State), startCommand(&cfg.State), wipeCommand(&cfg.State), statusCommand(&cfg.State), stopCommand(&cfg.State),
-		keygenCommand(), certificateCommand(), provisionCommand(), readyCommand(), ticketsCommand(), revokeCommand(&cfg.State), registryCommand(p))
+	flags.BoolVar(&cfg.TLS, "tls", false, "also accept TLS from clients, with a certificate from a local CA; the output explains how to trust it")
+	flags.BoolVar(&cfg.InsecurePeers, "insecure-peers", false, "disable mutual TLS between processes, to measure its cost")
+	flags.StringArrayVar(&cfg.GatewayFlags, "gateway-flag", nil, "extra `FLAG` to pass to the gateways, such as --max-conns=20000; repeatable")
+	flags.StringVar(&cfg.Executable, "binary", "", "binary `FILE` that the processes run, such as a build with your own game; see deploy/example (default: this binary)")
+	flags.BoolVar(&cfg.Respawn, "respawn", false, "restart processes that exit unexpectedly")
+	flags.StringVar(&cfg.Profile, "cpuprofile", "", "directory for a CPU profile of each process")
+	state := &cfg.State
+	cli.Group(root, "Manage the running cluster", psCommand(state), statusCommand(state), cli.New(own(state)), revokeCommand(state), stopCommand(state))
+	cli.Group(root, "Scale and upgrade", addCommand(state), drainCommand(state), scaleCommand(state), upgradeCommand(state))
+	cli.Group(root, "Inject faults", killCommand(state), startCommand(state), wipeCommand(state))
+	cli.Group(root, "Deploy on servers", keygenCommand(), certificateCommand(), provisionCommand(), readyCommand(), ticketsCommand(), registryCommand(p))
 	return root
 }
 
@@ -156,7 +158,7 @@ func running(ctx context.Context, stateFile string) (cluster.State, error) {
 
 func psCommand(state *string) *cobra.Command {
 	return &cobra.Command{
-		Use: "ps", Short: "Show what runs", Args: cobra.NoArgs,
+		Use: "ps", Short: "List the cluster's processes and its health", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			now, err := running(cmd.Context(), *state)
 			if err != nil {
@@ -195,7 +197,7 @@ func killCommand(state *string) *cobra.Command {
 			return client.Kill(cmd.Context(), args[0], signal)
 		},
 	}
-	cmd.Flags().StringVar(&name, "signal", "KILL", "KILL, TERM, STOP, CONT, USR2 (a gateway restarts and keeps its clients) or a number")
+	cmd.Flags().StringVar(&name, "signal", "KILL", "KILL, TERM, STOP, CONT, USR2 (hot-restarts a gateway) or a signal number")
 	return cmd
 }
 
@@ -221,7 +223,7 @@ func parseSignal(s string) (syscall.Signal, error) {
 
 func startCommand(state *string) *cobra.Command {
 	return &cobra.Command{
-		Use: "start NAME", Short: "Start a process that has ended, or all", Args: cobra.ExactArgs(1),
+		Use: "start NAME", Short: "Start a stopped process, or all of them", Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			client, err := cluster.Open(*state)
 			if err != nil {
@@ -234,7 +236,7 @@ func startCommand(state *string) *cobra.Command {
 
 func wipeCommand(state *string) *cobra.Command {
 	return &cobra.Command{
-		Use: "wipe NODE", Short: "Kill a node and delete its data folder, as if its disk was lost", Args: cobra.ExactArgs(1),
+		Use: "wipe NODE", Short: "Kill a node and delete its data directory, to simulate a lost disk", Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			client, err := cluster.Open(*state)
 			if err != nil {
@@ -247,7 +249,7 @@ func wipeCommand(state *string) *cobra.Command {
 
 func stopCommand(state *string) *cobra.Command {
 	return &cobra.Command{
-		Use: "stop", Short: "End the cluster", Args: cobra.NoArgs,
+		Use: "stop", Short: "Stop the cluster", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			client, err := cluster.Open(*state)
 			if err != nil {

@@ -73,7 +73,7 @@ func (c *Calls) Answer(req *linkpb.Request, want proto.Message, reply func(*link
 // Login is Answer for whoever has no player yet.
 func (c *Calls) Login(req *linkpb.Request, want proto.Message, reply func(*linkpb.Response), look func(context.Context) (proto.Message, error)) {
 	if err := proto.Unmarshal(req.Payload, want); err != nil {
-		refuse(reply, wirepb.Code_BAD_REQUEST, "the payload is no message of this method")
+		refuse(reply, wirepb.Code_BAD_REQUEST, "the payload is not a valid request for this method")
 		return
 	}
 	const busy = "the node is overloaded; retry in a second"
@@ -109,11 +109,11 @@ func (c *Calls) run(req *linkpb.Request, reply func(*linkpb.Response), look func
 	case told:
 		refuse(reply, refusal.Code, refusal.Detail)
 	case panicked:
-		c.cfg.Logger.Error("look-up failed", "method", req.Method, "session", req.Session, "player", req.Player, "err", err)
+		c.cfg.Logger.Error("database lookup failed", "method", req.Method, "session", req.Session, "player", req.Player, "err", err)
 		refuse(reply, wirepb.Code_INTERNAL, "")
 	default:
-		c.cfg.Logger.Warn("look-up failed", "method", req.Method, "session", req.Session, "player", req.Player, "err", err)
-		refuse(reply, wirepb.Code_UNAVAILABLE, "the database does not answer")
+		c.cfg.Logger.Warn("database lookup failed", "method", req.Method, "session", req.Session, "player", req.Player, "err", err)
+		refuse(reply, wirepb.Code_UNAVAILABLE, "the database is unavailable")
 	}
 }
 

@@ -42,7 +42,7 @@ func awaitBirth(ctx context.Context, births game.Births, nodes <-chan registry.S
 			voters, old := candidates(snapshot, expect)
 			if old != former {
 				if former = old; old != "" {
-					log.Warn("a node from before the cluster was re-created is still registered; waiting for it to go", "former", old)
+					log.Warn("a node from before the cluster was recreated is still registered; waiting for it to go", "former", old)
 				}
 			}
 			if voters != nil {

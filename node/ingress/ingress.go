@@ -228,7 +228,7 @@ func (in *Ingress) sent(c *link.Conn, err error) bool {
 	}
 	in.counts.unsent.Add(1)
 	if !errors.Is(err, link.ErrClosed) {
-		in.log.Warn("ingress: link broken on purpose", "peer", c.Peer().Name, "error", err)
+		in.log.Warn("ingress: closing the link of a gateway that is not reading", "peer", c.Peer().Name, "error", err)
 		c.Abort(err)
 	}
 	return false

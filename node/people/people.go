@@ -155,7 +155,7 @@ func (s *Service) often(player game.PlayerID) error {
 		return rate.NewLimiter(rate.Every(asksEvery), freeAsks)
 	})
 	if !limit.AllowN(s.cfg.Now(), 1) {
-		return game.Errorf(wirepb.Code_TOO_OFTEN, "too many requests and invitations: wait a moment")
+		return game.Errorf(wirepb.Code_TOO_OFTEN, "rate limit for friend requests and invitations exceeded: retry shortly")
 	}
 	return nil
 }
@@ -218,11 +218,11 @@ func (s *Service) ask(ctx context.Context, player game.PlayerID, want *wirepb.As
 			err = s.befriend(ctx, player, other)
 		}
 		if err != nil && !errors.Is(err, game.ErrNotFound) {
-			s.cfg.Logger.Warn("a player was not asked to be a friend", "by", player, "error", err)
+			s.cfg.Logger.Warn("cannot deliver a friend request", "by", player, "error", err)
 		}
 	})
 	if err != nil {
-		return nil, game.Errorf(wirepb.Code_BUSY, "too many ask at once: try again in a moment")
+		return nil, game.Errorf(wirepb.Code_BUSY, "too many concurrent requests: retry shortly")
 	}
 	return new(wirepb.AskFriendReply), nil
 }
@@ -282,7 +282,7 @@ func (s *Service) invite(ctx context.Context, player game.PlayerID, want *wirepb
 		return nil, err
 	}
 	if state != game.Friends {
-		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "only friends are invited")
+		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "only friends can be invited")
 	}
 	by := &wirepb.Person{Player: uint64(player), Name: s.cfg.Names.Of(ctx, player)[player]}
 	reached := s.cfg.Tell(ctx, []game.PlayerID{friend}, &wirepb.Notice{Body: &wirepb.Notice_Invited{Invited: &wirepb.Invited{By: by, Room: want.Room}}})
@@ -318,7 +318,7 @@ func (s *Service) person(ctx context.Context, player game.PlayerID, want *wirepb
 	}
 	name := s.cfg.Names.Of(ctx, other)[other]
 	if name == "" {
-		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "nobody has this id")
+		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "no player has this ID")
 	}
 	answer := &wirepb.PersonReply{Player: want.Player, Name: name, Rating: p.Rating, Score: p.Score, Hands: p.Hands}
 	standings, err := s.cfg.Results.Standings(ctx, []game.PlayerID{other}, 1<<30) // no single days

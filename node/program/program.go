@@ -29,17 +29,18 @@ func Command(games ...game.Game) func(*process.Process) *cobra.Command {
 		var async teardown.Options
 		p.Role, p.Renamed = peer.RoleNode, host.OldFlags()
 		cmd := &cobra.Command{
-			Use:   "node --certs FOLDER --data FOLDER --db DATABASE --token-key-file FILE",
-			Short: "A game node of a Teahouse cluster",
-			Long: `Runs a game node of a Teahouse cluster: it owns tables, and replicates them with the other nodes.
+			Use:   "node --certs DIR --data DIR --db DATABASE --token-key-file FILE",
+			Short: "Run a game node of a Teahouse cluster",
+			Long: `Runs a game node of a Teahouse cluster. It hosts tables and replicates them to the other nodes.
 
-The nodes find each other in the registry. As many as --expect says begin the cluster together, and a
-row in the database keeps who they are. Keys and certificates are made with "teahouse-local keygen".
-The first SIGTERM or SIGINT ends the node in order, a second one at once; SIGHUP opens the log file anew.`,
+Nodes find each other through the registry. The first --expect nodes bootstrap the cluster together and are
+recorded in the database. Generate keys and certificates with "teahouse-local keygen".
+The first SIGTERM or SIGINT shuts the node down gracefully; a second one stops it immediately. SIGHUP reopens the log file.`,
 			Args: process.NoArgs,
 			RunE: func(cmd *cobra.Command, _ []string) error {
 				if gormstore.ShowsPassword(cfg.Database) && strings.Contains(strings.Join(os.Args, " "), cfg.Database) {
-					return errors.New("--db has a password, which everybody on this machine can read in the list of processes: put the address into a file of mode 0600, and say --db file:FILE")
+					return errors.New("--db contains a password, which every user of this machine can read in the process list: put the address in a file " +
+						"with mode 0600 and use --db file:FILE")
 				}
 				process.SetMemory()
 				defer async.Start(p.Logger())()

@@ -214,7 +214,7 @@ func (s *Server) routes() *http.ServeMux {
 
 	change := func(ctx context.Context, says bool, change *linkpb.Nodes) (any, error) {
 		if !says { // else it would be a question
-			return nil, badRequest("the body does not say what to change")
+			return nil, badRequest("the body specifies no change")
 		}
 		return c.Nodes(ctx, change)
 	}
@@ -263,27 +263,27 @@ func (s *Server) routes() *http.ServeMux {
 	})
 	post(mux, "level/raise", func(ctx context.Context, b raise) (any, error) {
 		if b.Level == 0 {
-			return nil, badRequest("the body does not say to which level")
+			return nil, badRequest("the body specifies no level")
 		}
 		return c.Level(ctx, b.Level, b.Without, b.DryRun)
 	})
 	get(mux, "log-level", func(ctx context.Context) (any, error) { return c.LogLevels(ctx, operator.Verbosity{}) })
 	post(mux, "log-level", func(ctx context.Context, b logLevel) (any, error) {
 		if b.Level == "" || b.LastsMS < 0 || b.LastsMS > math.MaxUint32 {
-			return nil, badRequest("want a level, and a time below 49 days")
+			return nil, badRequest("want a level, and a duration below 49 days")
 		}
 		return c.LogLevels(ctx, operator.Verbosity{Level: b.Level, Lasts: time.Duration(b.LastsMS) * time.Millisecond, Processes: b.Processes})
 	})
 	post(mux, "mute", func(ctx context.Context, b mute) (any, error) {
 		if b.LastsMS < 0 || b.LastsMS > math.MaxInt64/int64(time.Millisecond) {
-			return nil, badRequest("the time is none")
+			return nil, badRequest("invalid time")
 		}
 		return banned{}, c.Mute(ctx, b.Player, time.Duration(b.LastsMS)*time.Millisecond)
 	})
 	post(mux, "revoke", func(ctx context.Context, b revoke) (any, error) {
 		serial, ok := new(big.Int).SetString(b.Serial, 16)
 		if !ok || b.Until.IsZero() {
-			return nil, badRequest("want the certificate's serial number, and when it ends")
+			return nil, badRequest("want the certificate's serial number and expiry time")
 		}
 		return struct{}{}, c.Revoke(ctx, serial.Text(16), b.Until) // as processes write it: others have capitals, and zeros in front
 	})
@@ -317,7 +317,7 @@ func (s *Server) routes() *http.ServeMux {
 	post(mux, "place", func(ctx context.Context, b place) (any, error) {
 		players, err := playerIDs(b.Players)
 		if err != nil || len(players) == 0 || b.Queue == "" {
-			return nil, badRequest("want players, as text, and a queue")
+			return nil, badRequest("want player IDs as strings, and a queue")
 		}
 		return c.Place(ctx, operator.Placement{Players: players, Queue: b.Queue, Mode: b.Mode, Stake: b.Stake, Hands: b.Hands})
 	})

@@ -169,7 +169,7 @@ func ParseAuthority(text []byte) (*Authority, error) {
 		return nil, err
 	}
 	if len(certs[0].Subject.Organization) != 1 || !key.Public().(ed25519.PublicKey).Equal(certs[0].PublicKey) {
-		return nil, errors.New("not the authority of a cluster")
+		return nil, errors.New("not a cluster CA")
 	}
 	return &Authority{cluster: certs[0].Subject.Organization[0], cert: certs[0], key: key}, nil
 }

@@ -67,7 +67,7 @@ func TestCommands(t *testing.T) {
 		{line: "hold on --wait", asks: "hold:true"}, // nothing comes to rest by it
 		{line: "hold perhaps", fails: "invalid argument"},
 		{line: "ban alice", fails: "not a player ID"},
-		{line: "mute 7 --for -1h", fails: "a time to come"},
+		{line: "mute 7 --for -1h", fails: "a positive duration"},
 		{line: "announce tea --until yesterday", fails: "--until yesterday"},
 		{line: "member", fails: "did you mean members"},
 		{line: "members node-1", fails: "unexpected argument"},

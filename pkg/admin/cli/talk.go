@@ -14,16 +14,16 @@ import (
 func muteCommand(t *target) *cobra.Command {
 	var lasts time.Duration
 	cmd := &cobra.Command{
-		Use: "mute PLAYER", Short: "Keep a player from talking to others", Args: cobra.ExactArgs(1),
-		Long: `Keeps a player, by the id that clients are told, from talking in the lobby and to single players: he is told so when he tries. He plays on.
-"unmute" ends it.`,
+		Use: "mute PLAYER", Short: "Mute a player in chat", Args: cobra.ExactArgs(1),
+		Long: `Stops a player, by player ID, from posting to the lobby and sending direct messages. The player is told why and can still play.
+"unmute" lifts it.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			player, err := playerID(args[0])
 			if err != nil {
 				return err
 			}
 			if lasts < 0 {
-				return errors.New("--for: want a time to come")
+				return errors.New("--for: want a positive duration")
 			}
 			asked, err := t.open(cmd.Context())
 			if err != nil {
@@ -32,15 +32,15 @@ func muteCommand(t *target) *cobra.Command {
 			if err := asked.Mute(cmd.Context(), player, lasts); err != nil {
 				return err
 			}
-			until := "until somebody unmutes him"
+			until := "until unmuted"
 			if lasts > 0 {
 				until = fmt.Sprint("for ", lasts)
 			}
-			_, err = fmt.Fprintf(cmd.OutOrStdout(), "player %d may not talk %s\n", player, until)
+			_, err = fmt.Fprintf(cmd.OutOrStdout(), "player %d is muted %s\n", player, until)
 			return err
 		},
 	}
-	cmd.Flags().DurationVar(&lasts, "for", 0, "`TIME` after which he may talk again, such as 24h (default: never)")
+	cmd.Flags().DurationVar(&lasts, "for", 0, "`TIME` until the mute expires, such as 24h (default: never)")
 	return cmd
 }
 
@@ -48,9 +48,9 @@ func announceCommand(t *target) *cobra.Command {
 	var what linkpb.Announcement
 	var until string
 	cmd := &cobra.Command{
-		Use: "announce TEXT", Short: "Tell all players something", Args: cobra.MaximumNArgs(1),
-		Long: `Shows a text to all players who are there, and keeps it among the news. With --at-login whoever comes later sees it too, once. A text has at most 200
-characters. Players see the language that they have chosen, or the other one if there is only that.`,
+		Use: "announce TEXT", Short: "Send an announcement to all players", Args: cobra.MaximumNArgs(1),
+		Long: `Shows a text of at most 200 characters to all connected players and adds it to the news. With --at-login, players who log in later
+also see it once. Players see it in their chosen language, or in the other one if only that is given.`,
 		Example: `  admin announce "The tea house closes at midnight for an hour." --zh "茶馆午夜休息一小时。" --at-login --until 2027-01-31T00:00:00Z`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) > 0 {
@@ -71,13 +71,13 @@ characters. Players see the language that they have chosen, or the other one if 
 			if err != nil {
 				return err
 			}
-			_, err = fmt.Fprintf(cmd.OutOrStdout(), "told, as news %d\n", id)
+			_, err = fmt.Fprintf(cmd.OutOrStdout(), "announced as news item %d\n", id)
 			return err
 		},
 	}
 	cmd.Flags().StringVar(&what.Zh, "zh", "", "the `TEXT` in Chinese")
-	cmd.Flags().BoolVar(&what.AtLogin, "at-login", false, "show it to whoever comes later, too")
-	cmd.Flags().StringVar(&until, "until", "", "`WHEN` it is over: a time such as 2027-01-31T00:00:00Z, or from now on, such as 12h (default: never)")
+	cmd.Flags().BoolVar(&what.AtLogin, "at-login", false, "also show it to players who log in later")
+	cmd.Flags().StringVar(&until, "until", "", "`WHEN` it expires: a time such as 2027-01-31T00:00:00Z, or a duration such as 12h (default: never)")
 	return cmd
 }
 
