@@ -18,7 +18,7 @@ var calendars = []string{
 	"node/account/account.go", "node/archive/links.go", "node/chat/chat.go", "node/coordinator/members.go", "node/daily/daily.go", "node/coordinator/operate.go", "node/host/audit.go", "node/host/connect.go", "node/host/old.go",
 	"node/host/serve.go", "node/people/news.go", "node/people/people.go", "node/rank/periods.go", "node/rank/rank.go", "node/shard/talk.go", "node/shard/cheer.go", "node/coordinator/roomtalk.go", "node/shard/settlement.go",
 	"node/login/bots.go", "node/login/login.go", "node/login/settings.go", "pkg/client/conn.go", "pkg/gormstore/account.go", "pkg/gormstore/birth.go", "pkg/gormstore/buckets.go", "pkg/gormstore/objects.go", "pkg/gormstore/deed.go", "pkg/gormstore/expire.go", "pkg/gormstore/link.go", "pkg/gormstore/packs.go", "pkg/gormstore/people.go", "pkg/gormstore/points.go", "pkg/gormstore/report.go", "pkg/gormstore/settle.go", "pkg/gormstore/standing.go", "pkg/gormstore/talk.go", "pkg/gormstore/upload.go", "node/objects/answer.go",
-	"pkg/admin/cli/talk.go", "pkg/metrics/metrics.go", "pkg/operator/links.go", "pkg/peer/credentials.go", "pkg/raftgroup/internal/hashicorp/time.go", "pkg/redisstore/boards.go", "pkg/storetest/daily.go", "pkg/storetest/retention.go", "pkg/storetest/standings.go", "registry/registrytest/suite.go", "registry/signed/entry.go",
+	"pkg/admin/cli/talk.go", "pkg/metrics/metrics.go", "pkg/operator/links.go", "pkg/peer/credentials.go", "pkg/raftgroup/internal/hashicorp/time.go", "pkg/redisstore/boards.go", "pkg/redisstore/inspect.go", "pkg/storetest/daily.go", "pkg/storetest/retention.go", "pkg/storetest/standings.go", "registry/registrytest/suite.go", "registry/signed/entry.go",
 }
 
 func TestSilenceIsNotMeasuredByTheWallClock(t *testing.T) {

@@ -93,9 +93,13 @@ func (a *ask) toHTTPS() {
 const warnEvery = time.Minute
 
 // throttle lets one event pass every warnEvery.
-type throttle struct{ next atomic.Int64 }
+type throttle struct{ next atomic.Pointer[time.Time] }
 
 func (t *throttle) due(now time.Time) bool {
 	next := t.next.Load()
-	return now.UnixNano() >= next && t.next.CompareAndSwap(next, now.Add(warnEvery).UnixNano())
+	if next != nil && now.Before(*next) {
+		return false
+	}
+	later := now.Add(warnEvery)
+	return t.next.CompareAndSwap(next, &later)
 }
