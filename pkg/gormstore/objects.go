@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	mysqldriver "github.com/go-sql-driver/mysql"
@@ -213,6 +215,24 @@ func (s *Store) OpenWithin(ctx context.Context, o game.Object, most game.Allowan
 	return row.object()
 }
 
+// refuseLateClip returns game.ErrNotFound for a clip whose uploader's account was deleted during the upload.
+func (s *Store) refuseLateClip(tx *gorm.DB, o game.Object) error {
+	owner, _, _ := strings.Cut(o.Name, "-")
+	player, err := strconv.ParseUint(owner, 10, 64)
+	if err != nil {
+		return nil // not a clip's name
+	}
+	var clips int64
+	if err := tx.Model(&bucket{}).Where("id = ? AND name = ?", int64(o.Bucket), game.ClipsBucket).Count(&clips).Error; err != nil || clips == 0 {
+		return err
+	}
+	deleted, err := s.anyDeleted(tx, game.PlayerID(player))
+	if deleted {
+		return game.ErrNotFound
+	}
+	return err
+}
+
 // endClips lets the time of a player's clips be over.
 func endClips(tx *gorm.DB, player game.PlayerID) error {
 	var in []int64
@@ -338,6 +358,9 @@ func (s *Store) publishObject(ctx context.Context, o game.Object, parts []uint64
 		return err
 	}
 	publish := func(tx *gorm.DB) error {
+		if err := s.refuseLateClip(tx, o); err != nil {
+			return err
+		}
 		if err := s.uploading(tx, row.ID); err != nil {
 			return err
 		}

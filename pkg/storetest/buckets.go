@@ -261,9 +261,11 @@ func testClips(t *testing.T, open Opener) {
 	wantError(t, "the fifth", begin(1), game.ErrAllowance)
 	wantError(t, "more than the bucket has", begin(81), game.ErrQuota)
 
-	if err := errors.Join(s.Register(ctx, someone(7, "Ann")), s.Delete(ctx, 7, "deleted")); err != nil {
+	late, part, err := s.Reserve(ctx, game.Object{Bucket: b.ID, Name: game.ClipsOf(7) + "late", At: finished, Ends: finished.Add(time.Hour)}, game.Part{Number: 1, At: finished}, piece(3, 1))
+	if err := errors.Join(err, s.Register(ctx, someone(7, "Ann")), s.Delete(ctx, 7, "deleted")); err != nil {
 		t.Fatal(err)
 	}
+	wantError(t, "an upload that outlasts its account", s.Publish(ctx, late, []uint64{part.ID}, finished), game.ErrNotFound)
 	if ended, err := s.EndedObjects(ctx, finished, 9); err != nil || len(ended) != 1 || ended[0].ID != own.ID {
 		t.Errorf("with the account have ended %+v, %v", ended, err)
 	}
