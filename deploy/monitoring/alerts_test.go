@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/knadh/koanf/parsers/yaml"
+	"go.yaml.in/yaml/v3"
 )
 
 // samples maps a series as a process exports it to its value. "+N" is a counter that grows by N each minute.
@@ -150,7 +150,8 @@ func load(t *testing.T, file string, into any) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	tree, err := yaml.Parser().Unmarshal(text)
+	var tree map[string]any
+	err = yaml.Unmarshal(text, &tree)
 	if err == nil {
 		text, err = json.Marshal(tree)
 	}

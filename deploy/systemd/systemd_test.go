@@ -11,8 +11,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/knadh/koanf/parsers/yaml"
 	"github.com/spf13/pflag"
+	"go.yaml.in/yaml/v3"
 
 	"teahouse/gateway/edge"
 	"teahouse/node/host"
@@ -66,7 +66,8 @@ func checkSettings(t *testing.T, file string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	all, err := yaml.Parser().Unmarshal(bytes.ReplaceAll(text, []byte("  # tls-"), []byte("  tls-"))) // the optional ones too
+	var all map[string]any
+	err = yaml.Unmarshal(bytes.ReplaceAll(text, []byte("  # tls-"), []byte("  tls-")), &all) // the optional ones too
 	if err != nil {
 		t.Fatal(err)
 	}
