@@ -276,7 +276,7 @@ func TestOutageIsLoggedTwice(t *testing.T) {
 		c.results.fail(nil)
 		time.Sleep(time.Minute)
 		c.close()
-		for _, once := range []string{"settlement fails", "settlement works again"} {
+		for _, once := range []string{"settlement failed", "settlement recovered"} {
 			if n := strings.Count(lines.String(), once); n != 1 {
 				t.Errorf("%q was logged %d times:\n%s", once, n, &lines)
 			}

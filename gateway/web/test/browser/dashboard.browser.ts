@@ -33,7 +33,7 @@ test("an operator kills a node, reads what it has cost, and starts it again", as
   await page.keyboard.press(":");
   await page.keyboard.type("drain node-1\n");
   await page.getByRole("button", { name: "Do it" }).click();
-  expect(await page.locator("dialog").getByRole("alert").textContent()).toMatch(/add a node first$/);
+  expect(await page.locator("dialog").getByRole("alert").textContent()).toMatch(/add a node first, or use --shrink$/);
   await page.getByRole("button", { name: "Cancel" }).click();
   await page.keyboard.press(":");
   await page.keyboard.type("audit\n");
