@@ -69,6 +69,9 @@ func testRedisOutage(t *testing.T, redis string) {
 		t.Errorf("%d disconnects", sum.Disconnects)
 	}
 	eventually(t, "boards that say what the database knows", even)
+	l.kill("redis") // with play over, only a rebuild from the database can bring the players back
+	l.start("redis")
+	eventually(t, "leaderboards rebuilt without play", even)
 	if err := operate(t, now).Rebuild(ctx); err != nil {
 		t.Error(err)
 	}

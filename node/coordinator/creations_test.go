@@ -138,9 +138,13 @@ func TestOldReignsAnswersAreIgnored(t *testing.T) {
 		cl.log.lead(nil)
 		pass(800 * time.Millisecond)
 		cl.log.lead(leader)
+		pass(500 * time.Millisecond) // the previous term's answers arrive, and must not free this term's slots
+		cl.shards.mu.Lock()
+		cl.shards.maxOpen = cl.shards.open
+		cl.shards.mu.Unlock()
 		pass(time.Minute)
 		checkSeats(t, cl, leader, 120)
-		if open := 2 * 3 * 2; cl.shards.maxOpen > open { // both leaderships, three shards, two each
+		if open := 3 * 2; cl.shards.maxOpen > open { // three shards, two each
 			t.Errorf("%d creations open at a time, want at most %d", cl.shards.maxOpen, open)
 		}
 	})
