@@ -1,6 +1,7 @@
 package coordinator
 
 import (
+	"slices"
 	"sync"
 
 	"teahouse/node/coordinator/coordpb"
@@ -68,16 +69,40 @@ func (c *Coordinator) putWithPoints(r request) {
 				join.Rating = &known[0].Rating
 			}
 		}
-		c.mu.Lock()
-		lacks := c.state.LacksPoints(r.command)
-		c.mu.Unlock()
-		switch {
-		case busy: // also at the lowest stake, which skips the check only while the database is down
+		if busy { // also at the lowest stake, which skips the check only while the database is down
 			r.refuse(wirepb.Code_BUSY)
-		case lacks:
-			r.refuse(wirepb.Code_UNAVAILABLE)
-		default:
-			c.put(r)
+			return
 		}
+		c.put(r)
 	})
+}
+
+// selectLocked splits the waiting requests into those for the next entry, those that lack points, and those that wait on. All earlier entries
+// are applied by now, so only this entry could still change which points a command needs: such a command waits for the next one.
+// The caller holds c.mu.
+func (c *Coordinator) selectLocked(own []*coordpb.Command, waiting []request) (selected, lacking, left []request) {
+	var queuesChange, roomsChange bool
+	note := func(command *coordpb.Command) {
+		a := command.GetRoom()
+		queuesChange = queuesChange || command.GetQueues() != nil || command.GetTookOver() != nil
+		roomsChange = roomsChange || a.GetCreate() != nil || a.GetChange() != nil || a.GetEnter() != 0
+	}
+	for _, command := range own {
+		note(command)
+	}
+	selected = waiting[:0]
+	for i, r := range waiting {
+		join, start := r.command.GetJoin(), r.command.GetRoom().GetStart()
+		mayLack := start || join != nil && join.Points == nil
+		switch {
+		case len(selected) == c.cfg.MaxBatch, mayLack && queuesChange, start && roomsChange:
+			return selected, lacking, slices.Clone(waiting[i:])
+		case mayLack && c.state.LacksPoints(r.command):
+			lacking = append(lacking, r)
+		default:
+			note(r.command)
+			selected = append(selected, r)
+		}
+	}
+	return selected, lacking, nil
 }

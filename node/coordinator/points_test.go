@@ -7,6 +7,7 @@ import (
 
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -55,5 +56,35 @@ func TestFailedLookupIsNotFinal(t *testing.T) {
 			failure = game.Errorf(wirepb.Code_UNAVAILABLE, "")
 			do(method, m, wirepb.Code_OK) // a decided command needs no database
 		}
+	}
+}
+
+// The stake rises after the points check has passed, in the previous entry or in the same one. The retry must still succeed.
+func TestStakeRisesAfterTheCheck(t *testing.T) {
+	for _, sameEntry := range []bool{false, true} {
+		var failure error
+		s := newStepped(t, func(cfg *Config) {
+			cfg.Queues = state.DefaultQueues()
+			cfg.Queues[0].Modes[0].Floor = 50
+			cfg.Lookup = func(_ game.PlayerID, _ int64, done func(int64, int64, error)) { done(game.StartPoints, 1000, failure) }
+		})
+		s.lead(true)
+		s.settle()
+		p := new(wirepb.LoginReply)
+		s.wants(requestOf("auth.guest", p, &wirepb.GuestRequest{}), wirepb.Code_OK, p)
+		s.wants(requestOf("room.create", p, &wirepb.RoomCreateRequest{Number: 1, Play: &wirepb.RoomPlay{Queue: "standard", Stake: 1}}), wirepb.Code_OK, new(wirepb.RoomReply))
+
+		failure = game.Errorf(wirepb.Code_UNAVAILABLE, "")
+		if sameEntry { // both wait behind this one
+			s.ask(&linkpb.Request{Method: "auth.guest", Session: 8})
+		}
+		s.ask(requestOf("room.change", p, &wirepb.RoomChangeRequest{Number: 2, Play: &wirepb.RoomPlay{Queue: "standard", Stake: 5}}))
+		start := requestOf("room.start", p, &wirepb.RoomStartRequest{Number: 3})
+		got := s.ask(start)
+		if s.settle(); len(*got) != 1 || (*got)[0].Code != wirepb.Code_UNAVAILABLE {
+			t.Fatalf("same entry %v: %v", sameEntry, *got)
+		}
+		failure = nil
+		s.wants(start, wirepb.Code_OK, new(wirepb.RoomReply))
 	}
 }

@@ -78,7 +78,7 @@ func (l *reign) Next() *leader.Entry {
 		commands = l.birth()
 	default:
 		commands = l.own(level)
-		first, requests = len(commands), l.take()
+		first, requests = len(commands), l.take(commands)
 		for _, r := range requests {
 			commands = append(commands, r.command)
 		}
@@ -128,13 +128,18 @@ func (l *reign) own(level uint32) (commands []*coordpb.Command) {
 	return commands
 }
 
-// take returns the requests for the next entry, oldest first.
-func (l *reign) take() (requests []request) {
-	l.c.runtime.Take(func(waiting []request) []request {
-		n := min(len(waiting), l.c.cfg.MaxBatch)
-		requests = waiting[:n:n]
-		return append([]request(nil), waiting[n:]...)
+// take returns the requests for the next entry, oldest first. They will follow the leader's own commands.
+func (l *reign) take(own []*coordpb.Command) (requests []request) {
+	var lacking []request
+	l.c.mu.Lock()
+	l.c.runtime.Take(func(waiting []request) (left []request) {
+		requests, lacking, left = l.c.selectLocked(own, waiting)
+		return left
 	})
+	l.c.mu.Unlock()
+	if len(lacking) > 0 {
+		l.c.respond(outcome{requests: lacking, code: wirepb.Code_UNAVAILABLE})
+	}
 	for i, r := range requests {
 		requests[i].span = r.span.Next(entryStep)
 		if join := r.command.GetJoin(); join != nil && r.trace != "" {
