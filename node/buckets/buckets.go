@@ -70,8 +70,8 @@ type extendedNames interface {
 // Server is safe for concurrent use.
 type Server struct {
 	cfg      Config
-	extended extendedNames                     // cfg.Names, or nil
-	places   *memo.Cache[uint64, []game.Piece] // of objects; they never change
+	extended extendedNames                      // cfg.Names, or nil
+	places   *memo.Cache[version, []game.Piece] // of objects; they never change
 	book     book
 	memory   memory
 
@@ -107,8 +107,8 @@ func New(cfg Config) (*Server, error) {
 	if cfg.Logger == nil {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}
-	places := memo.New(memo.Options[uint64, []game.Piece]{
-		MaximumWeight: known, Weigher: func(_ uint64, all []game.Piece) uint32 { return uint32(48*len(all)) + 100 },
+	places := memo.New(memo.Options[version, []game.Piece]{
+		MaximumWeight: known, Weigher: func(v version, all []game.Piece) uint32 { return uint32(48*len(all)+len(v.tag)) + 100 },
 	})
 	extended, _ := cfg.Names.(extendedNames)
 	return &Server{cfg: cfg, extended: extended, places: places, memory: memory{left: inMemory, of: make(map[string]int64), freed: make(chan struct{})}}, nil

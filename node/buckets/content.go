@@ -141,9 +141,18 @@ type content struct {
 	failed error
 }
 
+// version identifies an object's content. The id alone does not: a database that has gone back in time assigns ids again.
+type version struct {
+	id   uint64
+	atMs int64
+	tag  string
+}
+
 // open finds out where an object is.
 func (s *Server) open(ctx context.Context, o game.Object) (*content, error) {
-	pieces, err := s.places.Get(ctx, o.ID, s.cfg.Names.Pieces)
+	pieces, err := s.places.Get(ctx, version{o.ID, o.At.UnixMilli(), o.Tag}, func(ctx context.Context, v version) ([]game.Piece, error) {
+		return s.cfg.Names.Pieces(ctx, v.id)
+	})
 	if err != nil {
 		return nil, err
 	}
