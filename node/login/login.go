@@ -345,6 +345,9 @@ func (s *Service) admit(ctx context.Context, v visit, a game.Account) (*wirepb.L
 		s.begin(now, v, in)
 		return nil
 	})
+	if errors.Is(err, game.ErrNotFound) { // deleted meanwhile, and enter has given the coordinator its name again
+		err = errors.Join(wrong(), s.setName(ctx, a.Player, deleted))
+	}
 	if err != nil { // his list would lack a log-in that nobody could end
 		return nil, errors.Join(err, s.leave(ctx, a.Player, in.Epoch))
 	}

@@ -104,8 +104,19 @@ func (s *Service) rename(ctx context.Context, req *linkpb.Request, want *wirepb.
 	if err != nil {
 		return nil, err
 	}
-	err = s.ask(ctx, &linkpb.Request{Method: link.MethodRename, Player: uint64(a.Player)}, &linkpb.Rename{Name: a.Name}, nil)
-	return &wirepb.RenameReply{Name: a.Name}, err
+	if err := s.setName(ctx, a.Player, a.Name); err != nil {
+		return nil, err
+	}
+	// A concurrent deletion may have reached the coordinator first.
+	if _, err := s.cfg.Accounts.Account(ctx, a.Player); errors.Is(err, game.ErrNotFound) {
+		return nil, errors.Join(game.Errorf(wirepb.Code_NO_ACCOUNT, "the account has been deleted"), s.setName(ctx, a.Player, deleted))
+	}
+	return &wirepb.RenameReply{Name: a.Name}, nil
+}
+
+// setName changes the name that the coordinator has for a player.
+func (s *Service) setName(ctx context.Context, player game.PlayerID, name string) error {
+	return s.ask(ctx, &linkpb.Request{Method: link.MethodRename, Player: uint64(player)}, &linkpb.Rename{Name: name}, nil)
 }
 
 func (s *Service) password(ctx context.Context, req *linkpb.Request, want *wirepb.PasswordRequest) (*wirepb.PasswordReply, error) {
@@ -211,5 +222,5 @@ func (s *Service) remove(ctx context.Context, a game.Account) error {
 	if err := s.cfg.Accounts.Delete(ctx, a.Player, deleted); err != nil {
 		return err
 	}
-	return s.ask(ctx, &linkpb.Request{Method: link.MethodRename, Player: uint64(a.Player)}, &linkpb.Rename{Name: deleted}, nil)
+	return s.setName(ctx, a.Player, deleted)
 }
