@@ -82,7 +82,7 @@ func (s *Store) SetBucketCORS(ctx context.Context, id uint64, document string) e
 func (s *Store) DropBucket(ctx context.Context, name string) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		var row bucket
-		if err := s.held(tx).Where("name = ?", name).Take(&row).Error; err != nil {
+		if err := s.held(tx).Where("name = ?", asciiKey(name)).Take(&row).Error; err != nil {
 			return err
 		}
 		var one []int64
@@ -135,7 +135,7 @@ func (s *Store) AddBucketKey(ctx context.Context, k game.BucketKey) error {
 // DropBucketKey implements game.Buckets.
 func (s *Store) DropBucketKey(ctx context.Context, access string) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
-		done := tx.Where("access = ?", access).Delete(&bucketKey{})
+		done := tx.Where("access = ?", asciiKey(access)).Delete(&bucketKey{})
 		if done.Error == nil && done.RowsAffected == 0 {
 			return game.ErrNotFound
 		}

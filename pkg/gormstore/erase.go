@@ -1,7 +1,10 @@
 package gormstore
 
 import (
+	"encoding/json"
+	"fmt"
 	"math"
+	"regexp"
 	"slices"
 
 	"gorm.io/gorm"
@@ -75,8 +78,41 @@ func erase(tx *gorm.DB, player int64, anonymous string) error {
 	if err := upsert(tx, []erasure{e}); err != nil {
 		return err
 	}
-	_, err := e.step(tx, eraseAtOnce)
+	if _, err := e.step(tx, eraseAtOnce); err != nil {
+		return err
+	}
+	_, err := e.renameInReports(tx)
 	return err
+}
+
+// reportsAtOnce is how many chat reports one transaction rewrites, per role of the player.
+const reportsAtOnce = 100
+
+// renameInReports replaces the name in chat reports by and about the player. No others have it; see Complain.
+func (e *erasure) renameInReports(tx *gorm.DB) (more bool, err error) {
+	name, err := json.Marshal(e.Name)
+	if err != nil {
+		return false, err
+	}
+	// The start of a game.Line's name as JSON. A message's text cannot imitate it, because its quotes are escaped.
+	field := fmt.Sprintf(`"Player":%d,"Name":`, uint64(e.Player))
+	named, renamed := regexp.MustCompile(field+`"(?:[^"\\]|\\.)*"`), field+string(name)
+	for _, role := range []string{"player", "about"} {
+		var rows []chatReport
+		err := tx.Where(role+" = ? AND INSTR(around, ?) > 0 AND INSTR(around, ?) = 0", e.Player, field+`"`, renamed).Limit(reportsAtOnce).Find(&rows).Error
+		if err != nil {
+			return false, err
+		}
+		for _, r := range rows {
+			err := tx.Model(&chatReport{}).Where("player = ? AND other = ? AND number = ?", r.Player, r.Other, r.Number).
+				Update("around", named.ReplaceAllLiteralString(r.Around, renamed)).Error
+			if err != nil {
+				return false, err
+			}
+		}
+		more = more || len(rows) == reportsAtOnce
+	}
+	return more, nil
 }
 
 // step renames about so many hands and lines, and moves the keys behind them.
@@ -115,6 +151,9 @@ func expireErasures(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	var next []erasure
 	if err := unfinished(db).Where("player > ?", e.After).Order("player").Limit(1).Find(&next).Error; err != nil || len(next) == 0 {
 		return game.Expired{}, err
+	}
+	if more, err := next[0].renameInReports(db); err != nil || more {
+		return game.Expired{After: e.After, More: more}, err
 	}
 	switch more, err := next[0].step(db, e.Limit); {
 	case err != nil:

@@ -103,7 +103,7 @@ func shared(tx *gorm.DB, l game.Link) (int64, error) {
 
 // Linked implements game.Links.
 func (s *Store) Linked(ctx context.Context, token string) (game.Link, error) {
-	found, err := s.links(ctx, "links.token = ?", token)
+	found, err := s.links(ctx, "links.token = ?", asciiKey(token))
 	if err == nil && len(found) == 0 {
 		err = game.ErrNotFound
 	}
@@ -150,7 +150,7 @@ func (s *Store) links(ctx context.Context, where string, value any) (found []gam
 // Unshare implements game.Links.
 func (s *Store) Unshare(ctx context.Context, player game.PlayerID, token string) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
-		return tx.Where("token = ? AND player = ?", token, int64(player)).Delete(&link{}).Error
+		return tx.Where("token = ? AND player = ?", asciiKey(token), int64(player)).Delete(&link{}).Error
 	})
 	if err != nil {
 		return fmt.Errorf("gormstore: link of player %d: %w", player, err)

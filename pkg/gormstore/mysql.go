@@ -8,7 +8,9 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"strings"
 	"time"
+	"unicode"
 
 	mysqldriver "github.com/go-sql-driver/mysql"
 	"github.com/pressly/goose/v3"
@@ -68,6 +70,12 @@ func openMySQL(dsn string, cfg Config, p *primary) (*sql.DB, error) {
 		return nil, errors.New("gormstore: the DSN's parameters contradict each other")
 	}
 	return sql.OpenDB(p), nil
+}
+
+// asciiKey prepares a caller's text for comparison with an ASCII column. MySQL fails such a query for any other text, so that becomes NULL,
+// which equals nothing.
+func asciiKey(text string) sql.NullString {
+	return sql.NullString{String: text, Valid: !strings.ContainsFunc(text, func(r rune) bool { return r > unicode.MaxASCII })}
 }
 
 // mysqlDeadlock is the server's error number for a deadlock's victim.

@@ -323,8 +323,21 @@ func (s *Store) Complain(ctx context.Context, c game.Complaint) error {
 		if i < 0 {
 			return game.ErrNotFound
 		}
+		var speakers []game.PlayerID
+		for _, r := range rows {
+			speakers = append(speakers, game.PlayerID(r.Player))
+		}
+		who, err := s.identify(tx, speakers...)
+		if err != nil {
+			return err
+		}
 		var around []game.Line
 		for _, r := range rows {
+			// A deletion finds reports only by their two parties, so other accounts appear by id alone.
+			if r.Player != int64(c.By) && r.Player != rows[i].Player && who.current[r.Player] != "" {
+				r.Name = ""
+			}
+			r.Name = cmp.Or(who.deleted[r.Player], r.Name)
 			around = append(around, r.value(c.By))
 		}
 		text, err := json.Marshal(around)

@@ -2,6 +2,7 @@ package storetest
 
 import (
 	"errors"
+	"slices"
 	"sync"
 	"testing"
 
@@ -74,4 +75,49 @@ func testDeleteAndSettleAtOnce(t *testing.T, open Opener) {
 			t.Fatalf("the leaderboard shows %q, the hand %q, %v", names[p], seats[p], err)
 		}
 	}
+}
+
+// Chat reports keep no name of a deleted account, whether it reported, was reported or only spoke nearby.
+func testDeletedInReports(t *testing.T, open Opener) {
+	s, ctx := open(), t.Context()
+	names := map[game.PlayerID]string{1: `An"n`, 2: "Bob", 3: "Cai", 12: "Dee"}
+	for _, p := range []game.PlayerID{1, 2, 3, 12} {
+		said := game.Line{Player: p, Name: names[p], Text: `"Player":1,"Name":"x"`, At: finished, Key: 1}
+		if err := errors.Join(s.Register(ctx, someone(p, names[p])), second(s.Say(ctx, []game.Line{said}))); err != nil {
+			t.Fatal(err)
+		}
+	}
+	check := func(about game.PlayerID, want ...string) {
+		t.Helper()
+		all, err := s.Complaints(ctx, about, 10)
+		if err != nil || len(all) != 1 {
+			t.Fatal(all, err)
+		}
+		var got []string
+		for _, l := range all[0].Lines {
+			if got = append(got, l.Name); l.Text != `"Player":1,"Name":"x"` {
+				t.Errorf("text %q", l.Text)
+			}
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("the report about %d has the names %q, want %q", about, got, want)
+		}
+	}
+	if err := errors.Join(s.Complain(ctx, game.Complaint{By: 12, Number: 1, At: finished}), s.Complain(ctx, game.Complaint{By: 1, Number: 2, At: finished}),
+		s.Delete(ctx, 1, "deleted"), s.Complain(ctx, game.Complaint{By: 1, Number: 3, At: finished})); err != nil {
+		t.Fatal(err)
+	}
+	check(1, "deleted", "", "", "Dee")
+	check(2, "deleted", "Bob", "", "")
+	check(3, "deleted", "", "Cai", "")
+}
+
+// Text that no key can contain is not found. It is not a database failure, which callers would retry.
+func testNonASCIIKeys(t *testing.T, open Opener) {
+	s, ctx := open(), t.Context()
+	const key = "茶😀"
+	wantError(t, "a link", second(s.Linked(ctx, key)), game.ErrNotFound)
+	wantError(t, "revoking a link", s.Unshare(ctx, 1, key), nil)
+	wantError(t, "a bucket", s.DropBucket(ctx, key), game.ErrNotFound)
+	wantError(t, "an access key", s.DropBucketKey(ctx, key), game.ErrNotFound)
 }

@@ -79,6 +79,8 @@ func Run(t *testing.T, fresh func(*testing.T) Opener) {
 		{"Rename", testRename},
 		{"DeleteAccount", testDeleteAccount},
 		{"LateWrites", testLateWrites},
+		{"DeletedInReports", testDeletedInReports},
+		{"NonASCIIKeys", testNonASCIIKeys},
 		{"DeleteAndSettleAtOnce", testDeleteAndSettleAtOnce},
 		{"NameHeld", testNameHeld},
 		{"AccountsAtOnce", testAccountsAtOnce},
