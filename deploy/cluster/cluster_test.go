@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"teahouse/node/host"
+	"teahouse/pkg/gormstore"
+	"teahouse/pkg/redisstore"
 )
 
 func TestRedactDSN(t *testing.T) {
@@ -89,11 +91,14 @@ func TestWarnings(t *testing.T) {
 		}},
 		"node-1": {Replicas: []host.GroupStatus{group(3, true, host.Settlement{Conflicts: 2}), group(4, false, host.Settlement{Voided: 1})}},
 		"node-3": {Replicas: []host.GroupStatus{group(0, true, host.Settlement{}), group(5, true, host.Settlement{Unsettled: 3, Failures: 7})}},
+		"node-4": {Database: gormstore.Stats{Degraded: true, Problem: "read-only"}, Redis: redisstore.Stats{Degraded: true, Problem: "denied"}},
 	})
 	want := []string{
 		"ALARM shard 3 on node-1: 2 settlement conflicts: the database held a different result for a hand",
 		"ALARM shard 4 on node-1: 1 tables were voided because of a fault in their game",
 		"shard 1 on node-2: 9 hands are waiting for the database, so dealing is paused",
+		"the database is degraded on node-4: read-only",
+		"Redis is degraded on node-4: denied",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("%q", got)

@@ -13,6 +13,7 @@ import (
 	"net/http"
 	"net/url"
 	"strconv"
+	"sync"
 	"syscall"
 	"time"
 )
@@ -174,7 +175,7 @@ func Open(stateFile string) (*Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Client{file: stateFile, address: state.Control, token: state.Token, http: &http.Client{Timeout: 2 * readyTimeout}}, nil
+	return &Client{file: stateFile, address: state.Control, token: state.Token, http: new(http.Client)}, nil
 }
 
 // State returns the current state of the cluster.
@@ -245,7 +246,7 @@ func (c *Client) Wipe(ctx context.Context, name string) error {
 // serves. If it was told to end, Start first waits for its end. The error is ErrRunning if it serves
 // already, or was told to end and does not.
 func (c *Client) Start(ctx context.Context, name string) error {
-	_, err := c.do(ctx, http.MethodPost, "/start", url.Values{"name": {name}})
+	_, err := c.doWhileAlive(ctx, "/start", url.Values{"name": {name}})
 	return err
 }
 
@@ -280,7 +281,35 @@ func (c *Client) Stop(ctx context.Context) error {
 // maxAnswer bounds an answer of the supervisor, in bytes.
 const maxAnswer = 1 << 20
 
+// do sends a request that the supervisor answers within a fixed time.
 func (c *Client) do(ctx context.Context, method, path string, form url.Values) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, 2*readyTimeout)
+	defer cancel()
+	return c.send(ctx, method, path, form)
+}
+
+// doWhileAlive posts a request that starts nodes, which takes as long as their schema migration. It gives up if the supervisor stops responding.
+func (c *Client) doWhileAlive(ctx context.Context, path string, form url.Values) ([]byte, error) {
+	ctx, cancel := context.WithCancelCause(ctx)
+	var checking sync.WaitGroup
+	defer checking.Wait()
+	defer cancel(nil)
+	checking.Go(func() {
+		for {
+			select {
+			case <-ctx.Done():
+				return
+			case <-time.After(readyTimeout):
+			}
+			if _, err := c.State(ctx); err != nil {
+				cancel(err)
+			}
+		}
+	})
+	return c.send(ctx, http.MethodPost, path, form)
+}
+
+func (c *Client) send(ctx context.Context, method, path string, form url.Values) ([]byte, error) {
 	req, err := http.NewRequestWithContext(ctx, method, "http://"+c.address+path, bytes.NewBufferString(form.Encode()))
 	if err != nil {
 		return nil, err

@@ -109,14 +109,30 @@ func (s State) Unhealthy(ctx context.Context) string {
 	return ""
 }
 
+// Degraded reports whether any node has a problem with the database or with Redis. Unhealthy ignores that, because play continues.
+func (s State) Degraded(ctx context.Context) bool {
+	for _, status := range s.Statuses(ctx) {
+		if status.Database.Degraded || status.Redis.Degraded {
+			return true
+		}
+	}
+	return false
+}
+
 // Warnings returns the problems that an operator should look at: results that conflict with the database,
-// tables whose game broke, backlogs at their bound.
+// tables whose game broke, backlogs at their bound, degraded stores.
 func (s State) Warnings(ctx context.Context) []string {
 	return warnings(s.Statuses(ctx))
 }
 
 func warnings(statuses map[string]host.Status) (lines []string) {
 	for _, name := range slices.Sorted(maps.Keys(statuses)) {
+		if s := statuses[name].Database; s.Degraded {
+			lines = append(lines, fmt.Sprintf("the database is degraded on %s: %s", name, s.Problem))
+		}
+		if s := statuses[name].Redis; s.Degraded {
+			lines = append(lines, fmt.Sprintf("Redis is degraded on %s: %s", name, s.Problem))
+		}
 		for _, g := range statuses[name].Replicas {
 			where := fmt.Sprintf("shard %d on %s: ", g.Group, name)
 			if g.Conflicts > 0 {

@@ -31,7 +31,7 @@ func (c *Client) Nodes(ctx context.Context, change *linkpb.Nodes) (operator.Node
 // Add starts n more nodes on this machine, and waits until the cluster has taken them. It returns their names. zone is their failure
 // domain, which may be empty.
 func (c *Client) Add(ctx context.Context, n int, zone string) (names []string, err error) {
-	body, err := c.do(ctx, http.MethodPost, "/add", url.Values{"number": {strconv.Itoa(n)}, "zone": {zone}})
+	body, err := c.doWhileAlive(ctx, "/add", url.Values{"number": {strconv.Itoa(n)}, "zone": {zone}})
 	if err == nil {
 		err = json.Unmarshal(body, &names)
 	}

@@ -168,7 +168,9 @@ func psCommand(state *string) *cobra.Command {
 				return err
 			}
 			health := now.Unhealthy(cmd.Context())
-			if health == "" {
+			if health == "" && now.Degraded(cmd.Context()) {
+				health = "degraded: every group has a leader, but a store is failing"
+			} else if health == "" {
 				health = "healthy: every group has a leader, and all replicas are up to date"
 			}
 			for _, line := range append(now.Warnings(cmd.Context()), health) {
