@@ -125,7 +125,7 @@ func (s *Server) abandon(a *ask, o game.Object) {
 	}
 	ctx := context.WithoutCancel(a.r.Context())
 	if err := s.cfg.Names.Remove(ctx, o, s.cfg.Now().Add(grace)); err != nil {
-		s.cfg.Logger.Debug("an upload that broke off goes later", "object", o.ID, "error", err) // at its end
+		s.cfg.Logger.Debug("cannot delete an interrupted upload yet", "object", o.ID, "error", err) // at its end
 	}
 }
 

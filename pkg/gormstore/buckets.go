@@ -115,7 +115,7 @@ func (s *Store) BucketKeys(ctx context.Context) (all []game.BucketKey, err error
 		return db.Order("access").Limit(mostBuckets).Find(&rows).Error
 	})
 	if err != nil {
-		return nil, fmt.Errorf("gormstore: keys of buckets: %w", err)
+		return nil, fmt.Errorf("gormstore: access keys: %w", err)
 	}
 	for _, r := range rows {
 		all = append(all, r.key())
@@ -127,7 +127,7 @@ func (s *Store) BucketKeys(ctx context.Context) (all []game.BucketKey, err error
 func (s *Store) AddBucketKey(ctx context.Context, k game.BucketKey) error {
 	row := bucketKey{k.Access, k.Secret, k.Owner, k.ReadsOnly, k.Made.UnixMilli()}
 	if err := s.write(ctx, func(tx *gorm.DB) error { return tx.Create(&row).Error }); err != nil {
-		return fmt.Errorf("gormstore: key of buckets: %w", err)
+		return fmt.Errorf("gormstore: access key: %w", err)
 	}
 	return nil
 }
@@ -142,7 +142,7 @@ func (s *Store) DropBucketKey(ctx context.Context, access string) error {
 		return done.Error
 	})
 	if err != nil {
-		return fmt.Errorf("gormstore: key of buckets: %w", err)
+		return fmt.Errorf("gormstore: access key: %w", err)
 	}
 	return nil
 }

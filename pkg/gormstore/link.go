@@ -54,7 +54,7 @@ func (s *Store) Share(ctx context.Context, l game.Link, most int) (_ game.Link, 
 		}
 		i := slices.IndexFunc(all, func(old link) bool { return old.SettlementID == hand })
 		if i < 0 {
-			return errors.New("the token is another link's")
+			return errors.New("the token belongs to another link")
 		}
 		l.Token, l.Made, had = all[i].Token, time.UnixMilli(all[i].AtMs).UTC(), len(all)
 		for _, old := range all[min(most, len(all)):] {

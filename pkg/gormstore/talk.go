@@ -78,7 +78,7 @@ func (s *Store) Say(ctx context.Context, lines []game.Line) (said []game.Line, e
 		return err
 	})
 	if err != nil {
-		return nil, fmt.Errorf("gormstore: lines of the lobby: %w", err)
+		return nil, fmt.Errorf("gormstore: lobby messages: %w", err)
 	}
 	return said, nil
 }
@@ -86,7 +86,7 @@ func (s *Store) Say(ctx context.Context, lines []game.Line) (said []game.Line, e
 // Whisper implements game.Talks.
 func (s *Store) Whisper(ctx context.Context, l game.Line) (said game.Line, heard bool, err error) {
 	if l.To == 0 || l.To == l.Player {
-		return l, false, fmt.Errorf("gormstore: player %d talks to %d", l.Player, l.To)
+		return l, false, fmt.Errorf("gormstore: message from player %d to %d", l.Player, l.To)
 	}
 	low, high := pair(l.Player, l.To)
 	err = s.write(ctx, func(tx *gorm.DB) error {
@@ -120,7 +120,7 @@ func (s *Store) Whisper(ctx context.Context, l game.Line) (said game.Line, heard
 		return see(l.To, l.Player, 1)
 	})
 	if err != nil {
-		return l, false, fmt.Errorf("gormstore: player %d talks to %d: %w", l.Player, l.To, err)
+		return l, false, fmt.Errorf("gormstore: message from player %d to %d: %w", l.Player, l.To, err)
 	}
 	return said, heard, nil
 }
@@ -219,7 +219,7 @@ func (s *Store) Lines(ctx context.Context, player, with game.PlayerID, after, be
 		return err
 	})
 	if err != nil {
-		return nil, 0, fmt.Errorf("gormstore: lines of player %d with %d: %w", player, with, err)
+		return nil, 0, fmt.Errorf("gormstore: messages of player %d with %d: %w", player, with, err)
 	}
 	for _, r := range rows {
 		lines = append(lines, r.value(player))
@@ -236,7 +236,7 @@ func (s *Store) Said(ctx context.Context, player game.PlayerID, from uint64, lim
 		return db.Where("player = ? AND say_key >= ? AND high = 0", int64(player), int64(from^sign)).Order("say_key").Limit(limit + 1).Find(&rows).Error
 	})
 	if err != nil {
-		return nil, 0, fmt.Errorf("gormstore: lines of player %d: %w", player, err)
+		return nil, 0, fmt.Errorf("gormstore: messages of player %d: %w", player, err)
 	}
 	if len(rows) > limit {
 		rows, next = rows[:limit], uint64(rows[limit].SayKey)^sign
@@ -257,7 +257,7 @@ func (s *Store) Talks(ctx context.Context, player game.PlayerID, behind game.Tal
 		return db.Where("player = ? AND last > 0", int64(player)).Order("at_ms DESC, other DESC").Limit(limit).Find(&rows).Error
 	})
 	if err != nil {
-		return nil, fmt.Errorf("gormstore: talks of player %d: %w", player, err)
+		return nil, fmt.Errorf("gormstore: conversations of player %d: %w", player, err)
 	}
 	for _, r := range rows {
 		talks = append(talks, game.Talk{With: game.PlayerID(r.Other), Last: uint64(r.Last), Unread: r.Unread, At: time.UnixMilli(r.AtMs).UTC()})
@@ -271,7 +271,7 @@ func (s *Store) Read(ctx context.Context, player, with game.PlayerID) error {
 		return tx.Model(&chatTalk{}).Where("player = ? AND other = ?", int64(player), int64(with)).Update("unread", 0).Error
 	})
 	if err != nil {
-		return fmt.Errorf("gormstore: player %d has read: %w", player, err)
+		return fmt.Errorf("gormstore: read marker of player %d: %w", player, err)
 	}
 	return nil
 }
@@ -297,7 +297,7 @@ func (s *Store) Muted(ctx context.Context, now time.Time, limit int) (players []
 		return db.Where("until_ms > ?", now.UnixMilli()).Order("until_ms").Limit(limit).Find(&rows).Error
 	})
 	if err != nil {
-		return nil, fmt.Errorf("gormstore: who is muted: %w", err)
+		return nil, fmt.Errorf("gormstore: muted players: %w", err)
 	}
 	for _, r := range rows {
 		players = append(players, game.PlayerID(r.Player))
