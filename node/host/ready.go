@@ -53,7 +53,7 @@ func lagging(st raftgroup.Status) string {
 	case st.Leading, st.Leader == "", st.Halted != "": // unready covers these
 		return ""
 	case st.LeaderCommit == 0:
-		return fmt.Sprintf("group %d has not received the leader's commit index yet", st.ID)
+		return fmt.Sprintf("group %d has not caught up with its leader yet", st.ID)
 	case st.Applied+readyBehind < st.LeaderCommit:
 		return fmt.Sprintf("group %d is catching up: %d of the leader's %d entries applied", st.ID, st.Applied, st.LeaderCommit)
 	}

@@ -51,7 +51,7 @@ func TestLagging(t *testing.T) {
 		st   raftgroup.Status
 		want string
 	}{
-		{raftgroup.Status{State: follower, Applied: 100, LastIndex: 100}, "group 0 has not received the leader's commit index yet"},
+		{raftgroup.Status{State: follower, Applied: 100, LastIndex: 100}, "group 0 has not caught up with its leader yet"},
 		{raftgroup.Status{State: follower, Applied: 100, LastIndex: 100, LeaderCommit: 5000}, "group 0 is catching up: 100 of the leader's 5000 entries applied"},
 		{raftgroup.Status{State: follower, Applied: 100, LastIndex: 100, LeaderCommit: 100 + readyBehind}, ""},
 		{raftgroup.Status{State: raftgroup.State{Leader: "node-1-x", Leading: true}}, ""},

@@ -51,8 +51,9 @@ type Group struct {
 	withheld   atomic.Bool
 	yielding   atomic.Bool   // handOver runs
 	newestTerm atomic.Uint64 // highest term in requests of peers
-	// leaderCommit is the highest index that a leader has reported as committed.
+	// leaderCommit is the highest commit index that a leader has revealed; 0 = unknown. See noteCommit.
 	leaderCommit atomic.Uint64
+	appended     atomic.Bool // a request other than a heartbeat has arrived
 
 	roundTrip atomic.Int64 // to the farthest voter, see timings
 	failover  *failover.Watch
@@ -324,8 +325,8 @@ type Status struct {
 	InFlight           int    // proposals without an outcome
 	Level              uint32 // of new proposals
 	Halted             string // why the replica is halted, see Halt; "" = it is not
-	// LeaderCommit is the highest index that a leader has reported as committed since this replica started; 0 = no report yet.
-	// Unlike Commit it can exceed LastIndex, so it shows how far a follower lags.
+	// LeaderCommit is the leader's commit index. It is 0 while a follower does not know it: after its start, and
+	// while it catches up on a backlog, when Commit covers only the entries received so far.
 	LeaderCommit uint64
 }
 
@@ -346,7 +347,9 @@ func (g *Group) Status() Status {
 		Level:     g.entryLevel(),
 		Halted:    g.halting.why(),
 	}
-	s.LeaderCommit = max(g.leaderCommit.Load(), s.Commit)
+	if known := g.leaderCommit.Load(); known != 0 || s.Leading {
+		s.LeaderCommit = max(known, s.Commit)
+	}
 	if s.Leading {
 		s.Matched, s.Silent = g.answers(s.Term, s.Members)
 	}

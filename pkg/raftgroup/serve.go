@@ -55,8 +55,8 @@ func (h *Host) onRequest(r transport.Request) {
 		in.Command = &req.TimeoutNowRequest
 	case *raft.AppendEntriesRequest:
 		g.noteTerm(req.Term)
-		raise(&g.leaderCommit, req.LeaderCommitIndex)
 		if req.Term >= g.raft.CurrentTerm() {
+			g.noteCommit(req)
 			g.failover.Heard()
 		}
 		if why := g.appendRefusal(req.Entries); why != "" {
@@ -69,7 +69,7 @@ func (h *Host) onRequest(r transport.Request) {
 	case *raft.RequestVoteRequest:
 		g.noteTerm(req.Term)
 	case *raft.InstallSnapshotRequest:
-		raise(&g.leaderCommit, req.LastLogIndex)
+		g.leaderCommit.Store(0)
 		in.stream = h.net.Snapshot(r, g.done)
 	}
 	select {
@@ -83,6 +83,19 @@ func (h *Host) onRequest(r transport.Request) {
 }
 
 func (g *Group) noteTerm(term uint64) { raise(&g.newestTerm, term) }
+
+// noteCommit learns the leader's commit index. The transport caps it at a request's last entry, so a request that ends
+// at that index does not reveal it. If such a request is also full, this replica lags by an unknown amount.
+func (g *Group) noteCommit(req *raft.AppendEntriesRequest) {
+	switch n := uint64(len(req.Entries)); {
+	case isHeartbeat(req):
+	case !g.appended.Swap(true): // the leader may have built the first request long ago, and waited for this replica to start
+	case n == 0 || req.LeaderCommitIndex < req.PrevLogEntry+n:
+		raise(&g.leaderCommit, req.LeaderCommitIndex)
+	case n == transport.MaxAppend:
+		g.leaderCommit.Store(0)
+	}
+}
 
 // raise sets v to n if that is higher.
 func raise(v *atomic.Uint64, n uint64) {
