@@ -20,14 +20,14 @@ func command(p *process.Process) *cobra.Command {
 	var flags edge.Flags
 	p.Role, p.Renamed, p.Changed = peer.RoleGateway, edge.OldFlags(), flags.Adjust
 	cmd := &cobra.Command{
-		Use:   "gateway --certs FOLDER --token-public-file FILE",
+		Use:   "gateway --certs DIR --token-public-file FILE",
 		Short: "Accept Teahouse clients and route their calls to the nodes",
 		Long: `Runs a gateway. It accepts client connections and routes their calls to the nodes that it finds in the registry.
 A cluster can have several gateways. Create keys and certificates with "teahouse-local keygen".
 
 Signals:
   SIGTERM, SIGINT  shut down gracefully: notify clients and serve them for up to --drain; a second signal exits at once
-  SIGHUP           reopen the log file and reload the TLS certificates
+  SIGHUP           reopen the log file, and reload the TLS certificates and the rate limits in --config
   SIGUSR2          hot restart: start the binary on disk and hand it the clear-text connections; TLS clients have
                    --drain to reconnect. Refused when the gateway is a container's main process.`,
 		Args: process.NoArgs,

@@ -105,7 +105,7 @@ func unready(all []page) string {
 		for _, r := range p.Replicas {
 			serving[r.Group] = serving[r.Group] || r.Serving
 			if r.Preferred && !r.Serving {
-				return fmt.Sprintf("group %d is not served by the node that should", r.Group)
+				return fmt.Sprintf("group %d is not led by its preferred node", r.Group)
 			}
 		}
 	}

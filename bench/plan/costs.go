@@ -66,7 +66,7 @@ func Read(file string) (c Costs, err error) {
 		return c, err
 	}
 	if c.NodesMoveUS <= 0 || c.GatewayMoveUS <= 0 || c.MovesPerHand <= 0 {
-		return c, fmt.Errorf("%s has no costs: bench plan --measure --json FILE makes such a file", file)
+		return c, fmt.Errorf("%s contains no costs: create the file with bench plan --measure --json FILE", file)
 	}
 	return c, nil
 }

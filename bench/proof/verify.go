@@ -57,7 +57,7 @@ func Verify(ctx context.Context, in io.Reader, out io.Writer, walls bool) error 
 	}
 	fmt.Fprintf(out, "%d records checked, %d are not fair\n", n, bad)
 	if n == 0 {
-		return errors.New("there is no record in the file; bench swarm --proofs FILE writes them, for rounds that ended")
+		return errors.New("the file contains no records; bench swarm --proofs FILE writes them for finished rounds")
 	}
 	if bad > 0 {
 		return errors.New("not fair")

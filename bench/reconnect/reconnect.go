@@ -46,7 +46,7 @@ func (c Config) withDefaults() (Config, error) {
 		return c, err
 	}
 	if c.Times < 0 || c.Warmup < 0 || c.Quiet < 0 {
-		return c, errors.New("reconnect: nothing may be below zero")
+		return c, errors.New("reconnect: counts and durations must not be negative")
 	}
 	if c.Times == 0 {
 		c.Times = 100
@@ -151,7 +151,7 @@ func (c Config) notAudited() []string {
 	case len(c.Status) > 0:
 		return []string{"descriptors of nodes and gateways (need the state file of a local cluster)"}
 	}
-	return []string{"what is left in nodes and gateways (needs --status URL,…)"}
+	return []string{"resource leaks in nodes and gateways (needs --status URL,…)"}
 }
 
 // Run plays, cuts and looks. An error says that it could not.

@@ -36,7 +36,7 @@ type Target struct {
 // Check says what is missing. The error begins with the name of whoever asks.
 func (t Target) Check(who string) error {
 	if t.State == "" && t.Addr == "" {
-		return fmt.Errorf("%s: say where the cluster is: --addr HOST:PORT of a gateway, or --state FILE", who)
+		return fmt.Errorf("%s: no cluster given: pass --addr HOST:PORT of a gateway, or --state FILE", who)
 	}
 	if t.Addr != "" {
 		if _, err := endpoint.New(t.Addr, endpoint.Config{}); err != nil {
@@ -179,7 +179,7 @@ func (t Target) ask(ctx context.Context, page string) (l Look, err error) {
 	case said.Gateway != "":
 		l.Name, l.Role = said.Gateway, "gateway"
 	default:
-		return l, errors.New("neither a node nor a gateway answers there")
+		return l, errors.New("the response is not from a node or a gateway")
 	}
 	return l, nil
 }

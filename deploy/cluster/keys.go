@@ -169,7 +169,7 @@ func (k Keys) certificate(role, name string, life time.Duration) (peer.Bundle, e
 	}
 	authority, err := peer.ParseAuthority(text)
 	if err != nil {
-		return peer.Bundle{}, fmt.Errorf("the authority in %s: %w", k, err)
+		return peer.Bundle{}, fmt.Errorf("certificate authority in %s: %w", k, err)
 	}
 	return authority.Issue(role, name, life)
 }
@@ -238,8 +238,8 @@ func (s *Supervisor) bornAs() (string, error) {
 			return birth.Cluster, nil
 		}
 	}
-	return "", fmt.Errorf("%s holds a cluster without certificates, and its database does not tell its id (%w); its nodes have logged it, "+
-		"so make them with: local keygen --dir %[1]s --cluster ID", s.data, err)
+	return "", fmt.Errorf("%s holds a cluster without certificates, and its id cannot be read from the database (%w); find the id in the nodes' logs, "+
+		"then create the certificates with: local keygen --dir %[1]s --cluster ID", s.data, err)
 }
 
 // lockFolder takes a shared lock on the data folder. The lock ends with the process, however that ends.

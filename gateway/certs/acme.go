@@ -163,7 +163,7 @@ func (o *orders) reached(at net.Addr) error {
 			challenges = []string{ByHTTP}
 		default:
 			return fmt.Errorf("to validate %s, the ACME server asks at its port 443 or 80, and this gateway listens on port %d: listen on 443, or, if one of them is forwarded to this gateway, "+
-				"say --acme-challenge %s (443) or %s (80)", o.cfg.Domains[0], tcp.Port, ByTLS, ByHTTP)
+				"pass --acme-challenge %s (443) or %s (80)", o.cfg.Domains[0], tcp.Port, ByTLS, ByHTTP)
 		}
 	}
 	o.issuer.DisableTLSALPNChallenge = !slices.Contains(challenges, ByTLS)
@@ -187,7 +187,7 @@ func (o *orders) run(ctx context.Context) {
 	}
 	for ctx.Err() == nil { // the cache does it too, now and then
 		if err := o.cache.RenewManagedCertificates(ctx); err != nil {
-			o.cfg.Logger.Error("certificates are not renewed", "err", err)
+			o.cfg.Logger.Error("certificate renewal failed", "err", err)
 		}
 		select {
 		case <-o.now:
@@ -207,7 +207,7 @@ func (o *orders) lookNow() {
 func (o *orders) order(ctx context.Context, name string) {
 	removed := false
 	for {
-		o.cfg.Logger.Info("a certificate is ordered", "domain", name, "authority", o.issuer.CA)
+		o.cfg.Logger.Info("requesting a certificate", "domain", name, "authority", o.issuer.CA)
 		err := o.magic.ObtainCertAsync(ctx, name) // nothing if the folder has it; else again and again, ever more rarely
 		if err == nil {
 			_, err = o.magic.CacheManagedCertificate(ctx, name)
@@ -221,7 +221,7 @@ func (o *orders) order(ctx context.Context, name string) {
 		if found := new(fs.PathError); !removed && o.kept(ctx, name) && !errors.As(err, &found) {
 			// It was written when the power went, or the disk was full, and nothing would ever be ordered in its place. Once is enough: authorities count.
 			removed = true
-			o.cfg.Logger.Error("what is kept for a domain is no certificate, and is removed", "domain", name, "err", err)
+			o.cfg.Logger.Error("removing an invalid stored certificate", "domain", name, "err", err)
 			if o.magic.Storage.Delete(ctx, certmagic.StorageKeys.CertsSitePrefix(o.issuer.IssuerKey(), name)) == nil {
 				continue
 			}

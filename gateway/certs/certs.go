@@ -244,12 +244,12 @@ func (k *Keeper) look(log *slog.Logger, now time.Time) {
 		had := s.fault
 		if err := s.read(); err != nil {
 			if s.fault = err.Error(); s.fault != had {
-				log.Error("new files for TLS cannot be used, the old ones stay in force", "files", s.files, "error", err)
+				log.Error("cannot load the new TLS files; keeping the previous ones", "files", s.files, "error", err)
 			}
 			continue
 		}
 		s.fault, changed = "", true
-		log.Info("files for TLS were read again", "files", s.files)
+		log.Info("TLS files reloaded", "files", s.files)
 	}
 	if k.acme != nil {
 		if all := k.acme.all(); !sameMade(all, k.made) {
@@ -260,7 +260,7 @@ func (k *Keeper) look(log *slog.Logger, now time.Time) {
 					continue
 				}
 				k.acme.mended(m.cert.Leaf.DNSNames...)
-				log.Info("a domain has a certificate", "names", m.cert.Leaf.DNSNames, "until", m.cert.Leaf.NotAfter)
+				log.Info("certificate loaded", "names", m.cert.Leaf.DNSNames, "until", m.cert.Leaf.NotAfter)
 			}
 		}
 	}

@@ -37,6 +37,6 @@ func (c errorsOnly) Write(e zapcore.Entry, f []zapcore.Field) error {
 		}
 		f.AddTo(all)
 	}
-	c.log.Error("the client of ACME says: "+e.Message, "details", all.Fields)
+	c.log.Error("ACME client: "+e.Message, "details", all.Fields)
 	return nil
 }

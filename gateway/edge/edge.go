@@ -172,7 +172,7 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 		return nil, err
 	}
 	e.most = room.Most()
-	cfg.Logger.Info("room for clients", "clients", room.Clients, "open files", room.Descriptors)
+	cfg.Logger.Info("connection limit", "clients", room.Clients, "open files", room.Descriptors)
 	var secured *tls.Config
 	if cfg.TLS != nil {
 		secured = cfg.TLS.TLS()

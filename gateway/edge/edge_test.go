@@ -484,7 +484,7 @@ func TestFlags(t *testing.T) {
 		{filepath.Join(dir, "none"), public, "r:1", "keygen"},
 		{certs, filepath.Join(dir, "none"), "r:1", "keygen"},
 		{open, public, "r:1", "chmod 600"},
-		{certs, filepath.Join(dir, token.SecretFile), "r:1", "no PEM block"},
+		{certs, filepath.Join(dir, token.SecretFile), "r:1", "expected only PEM blocks"},
 		{certs, public, "teahouse://r:1", "--registry-token-file"},
 		{certs, public, "nowhere", "want host:port"},
 		{certs, public, "r:port", "want host:port"},

@@ -41,7 +41,7 @@ type Flags struct {
 func (f *Flags) Add(fs *pflag.FlagSet) {
 	f.adjusted = make(chan Bounds, 1)
 	f.cfg.Adjusted = f.adjusted
-	fs.StringVar(&f.certs, "certs", "", "`FOLDER` with this gateway's cluster certificate: tls.crt, tls.key, ca.crt (required)")
+	fs.StringVar(&f.certs, "certs", "", "`DIR` with this gateway's cluster certificate: tls.crt, tls.key, ca.crt (required)")
 	fs.BoolVar(&f.insecure, "insecure-peers", false, "connect to nodes without mutual TLS; the nodes need the same flag; for benchmarks on one machine")
 	fs.StringVar(&f.cfg.Listen, "listen", "127.0.0.1:7700", "`HOST:PORT` to listen on for clients")
 	fs.BoolVar(&f.cfg.ReusePort, "reuseport", false, "share the listen address with other gateways on this machine (SO_REUSEPORT)")
@@ -50,7 +50,7 @@ func (f *Flags) Add(fs *pflag.FlagSet) {
 	f.cfg.Traces.AddFlags(fs)
 	f.cfg.Traces.AddShare(fs)
 	fs.StringVar(&f.cfg.Admin.Listen, "admin", "", "`HOST:PORT` for the admin API and dashboard, see teahouse-node admin --help (default: off)")
-	fs.StringVar(&f.adminCert, "admin-cert", "", "`FOLDER` with the operator certificate that the admin API presents to nodes")
+	fs.StringVar(&f.adminCert, "admin-cert", "", "`DIR` with the operator certificate that the admin API presents to nodes")
 	fs.StringVar(&f.cfg.Admin.TokenFile, "admin-token-file", "", "`FILE` with admin tokens, mode 0600, one per line, each optionally preceded by its owner's name; required unless --admin is on loopback")
 	fs.StringArrayVar(&f.cfg.Admin.Names, "admin-name", nil, "`HOST` name that the admin API accepts in addition to localhost and IP addresses; may be repeated")
 	f.registry.AddFlags(fs)
@@ -73,7 +73,7 @@ func (f *Flags) addTLS(fs *pflag.FlagSet) {
 	fs.StringVar(&acme.Email, "acme-email", "", "contact `ADDRESS` for the ACME account")
 	fs.StringVar(&acme.Directory, "acme-directory", "", "directory `URL` of another ACME certificate authority")
 	fs.StringVar(&acme.Authorities, "acme-ca", "", "`FILE` with the CA certificates that verify --acme-directory (default: the system's)")
-	fs.StringVar(&acme.Folder, "acme-folder", "", "`FOLDER` for ACME certificates, mode 0700; gateways of one domain share it (default: acme in --certs)")
+	fs.StringVar(&acme.Folder, "acme-folder", "", "`DIR` for ACME certificates, mode 0700; gateways of one domain share it (default: acme in --certs)")
 	fs.StringArrayVar(&acme.Challenges, "acme-challenge", nil, "`KIND` of ACME challenge when the domain's port 443 (tls-alpn-01) or 80 (http-01) is forwarded to another port of this gateway; may be repeated")
 	fs.StringVar(&f.tls.Tickets, "tls-tickets", "", "`FILE` with TLS session ticket keys shared by all gateways, created with: teahouse-local tickets (default: keys private to this process)")
 	fs.StringVar(&f.tls.Clients, "tls-client-ca", "", "`FILE` with the CA certificates that verify client certificates")
@@ -164,7 +164,7 @@ func (f *Flags) Adjust(now *pflag.FlagSet) ([]string, error) {
 // operator is who asks the cluster for what operators want; nil = nobody.
 func (f *Flags) operator(logger *slog.Logger) (*peer.Transport, error) {
 	if (f.adminCert == "") != (f.cfg.Admin.Listen == "") {
-		return nil, errors.New("edge: --admin HOST:PORT and --admin-cert FOLDER go together")
+		return nil, errors.New("edge: --admin HOST:PORT and --admin-cert DIR must be given together")
 	}
 	if f.adminCert == "" {
 		return nil, nil
@@ -260,7 +260,7 @@ func (f *Flags) config(logger *slog.Logger) (Config, io.Closer, error) {
 	cfg.Logger = logger
 	switch {
 	case f.drain < 0:
-		return cfg, nil, fmt.Errorf("edge: --drain is %v, and must not be below 0", f.drain)
+		return cfg, nil, fmt.Errorf("edge: --drain is %v, but must not be negative", f.drain)
 	case f.drain == 0:
 		cfg.Drain = -1 // for Config, 0 is its default
 	default:
@@ -271,10 +271,10 @@ func (f *Flags) config(logger *slog.Logger) (Config, io.Closer, error) {
 	}
 	cfg.FlushWindow = cmp.Or(f.flushWindow, -1)
 	if f.certs == "" {
-		return cfg, nil, errors.New("edge: --certs is missing: the folder with this gateway's certificate, made with: teahouse-local keygen")
+		return cfg, nil, errors.New("edge: --certs is missing: it names the directory with this gateway's certificate, which teahouse-local keygen creates")
 	}
 	if f.publicFile == "" {
-		return cfg, nil, errors.New("edge: --token-public-file is missing: it is the public half of the nodes' --token-key-file, made with: teahouse-local keygen")
+		return cfg, nil, errors.New("edge: --token-public-file is missing: it names the public key for the nodes' --token-key-file, which teahouse-local keygen creates")
 	}
 	var err error
 	if cfg.TLS, err = f.keeper(logger); err != nil {

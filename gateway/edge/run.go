@@ -188,7 +188,7 @@ func (e *Edge) deregister(ctx context.Context, r registry.Registration) {
 	ctx, cancel := context.WithTimeout(ctx, farewell)
 	defer cancel()
 	if err := r.Close(ctx); err != nil {
-		e.cfg.Logger.Info("the registry's entry is left to expire", "error", err)
+		e.cfg.Logger.Info("cannot deregister; the registry entry will expire", "error", err)
 	}
 }
 

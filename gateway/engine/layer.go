@@ -34,7 +34,7 @@ const (
 	maxUnsent = 2 * maxRecord
 )
 
-var errUnsent = errors.New("engine: the client reads nothing")
+var errUnsent = errors.New("engine: the client is not reading")
 
 // layer stands between a connection on a loop, whose Client it is, and the client of a Layered one, whose Conn it is.
 type layer struct {

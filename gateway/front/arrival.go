@@ -130,7 +130,7 @@ func (d *Door) identify(ctx context.Context, raw net.Conn, visit *Visit) (speaks
 		}
 	} else if d.cfg.TLSOnly && !visit.secure && (speaks == isFrames || speaks == isHTTP && !visit.relay.IsValid()) {
 		return speaks, conn, &refusal{
-			bye:     never(wirepb.Code_BAD_FRAME, "this gateway is only spoken to over TLS"),
+			bye:     never(wirepb.Code_BAD_FRAME, "this gateway requires TLS"),
 			counter: func(s *Stats) *uint64 { return &s.NotUnderstood }, secured: true,
 		}
 	}
@@ -186,7 +186,7 @@ func misunderstood(speaks protocol) *refusal {
 		r.bye = never(wirepb.Code_BAD_FRAME, "A PROXY protocol header is not taken from this address: add the proxy to --proxy-from.")
 		r.counter = func(s *Stats) *uint64 { return &s.ProxiesRefused }
 	default: // Whatever it is, as a length it is beyond all limits.
-		r.bye = never(wirepb.Code_FRAME_TOO_LONG, "neither a frame nor HTTP nor TLS")
+		r.bye = never(wirepb.Code_FRAME_TOO_LONG, "unknown protocol: expected a Teahouse frame, HTTP or TLS")
 	}
 	return r
 }

@@ -391,7 +391,7 @@ func TestTLSOnly(t *testing.T) {
 	_, addr := echo(t, Config{TLS: server, TLSOnly: true})
 	plain := dialFrom(t, "127.0.0.1", addr)
 	plain.Write([]byte("\x00"))
-	if got, err := io.ReadAll(plain); err != nil || !strings.Contains(string(got), "only spoken to over TLS") {
+	if got, err := io.ReadAll(plain); err != nil || !strings.Contains(string(got), "requires TLS") {
 		t.Errorf("%q, %v", got, err)
 	}
 	web := &http.Client{

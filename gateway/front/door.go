@@ -133,7 +133,7 @@ func New(cfg Config) (*Door, error) {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}
 	if cfg.Listener == nil || cfg.Serve == nil || cfg.MaxConns < 1 || cfg.Memory < 0 || cfg.Handshake < 0 {
-		return nil, errors.New("front: Listener, Serve and MaxConns are required, and nothing may be below zero")
+		return nil, errors.New("front: Listener, Serve and MaxConns are required, and no limit may be negative")
 	}
 	return &Door{
 		cfg: cfg, told: make(chan struct{}, maxTold), places: places{free: max(1, runtime.GOMAXPROCS(0)/2)},

@@ -26,7 +26,7 @@ type ends struct {
 	secure   bool // the client speaks TLS with the proxy
 }
 
-var errProxyHeader = errors.New("a malformed header of the PROXY protocol")
+var errProxyHeader = errors.New("malformed PROXY protocol header")
 
 // parseProxy reads a header of the PROXY protocol, version 2, which begins b. If it is not all there, need is how
 // long b must be to go on.

@@ -158,7 +158,7 @@ func TestMistakesAreAnswered(t *testing.T) {
 		"PROXY TCP4 1.2.3.4 1.2.3.4 1 2\n": "PROXY protocol",
 		"\x16\x03\x01\x00\x05hello":        "\x15\x03\x01\x00\x02\x02\x28",
 		proxySignature:                     "PROXY protocol",
-		"\xff\xff\xff\xff":                 "neither a frame nor HTTP nor TLS",
+		"\xff\xff\xff\xff":                 "unknown protocol: expected a Teahouse frame, HTTP or TLS",
 	} {
 		c, err := net.Dial("tcp", addr)
 		if err != nil {

@@ -63,7 +63,7 @@ func (c channel) send(k kind, m proto.Message, fds ...int) error {
 }
 
 // errFew means that not all descriptors have come: this process has too many open files.
-var errFew = errors.New("handover: there is no room for all descriptors")
+var errFew = errors.New("handover: cannot receive all descriptors: too many open files")
 
 // receive waits for a message of one of the wanted kinds. The descriptors are the caller's, also with an error.
 func (c channel) receive(m proto.Message, want ...kind) (k kind, fds []int, err error) {

@@ -129,7 +129,7 @@ func (n *Next) Ready(ctx context.Context) (*handoverpb.Ready, error) {
 	case ctx.Err() != nil:
 		return nil, fmt.Errorf("handover: the new process is not ready: %w", context.Cause(ctx))
 	case err != nil:
-		return nil, fmt.Errorf("handover: the new process has ended, see its log or standard error: %w", err)
+		return nil, fmt.Errorf("handover: the new process exited, see its log or standard error: %w", err)
 	case m.Failed != "":
 		return nil, fmt.Errorf("handover: the new process has failed: %s", m.Failed)
 	}
@@ -146,7 +146,7 @@ type Client struct {
 }
 
 // ErrFull means that there is no room for clients in the other process, which lives: those stay who have not been passed on.
-var ErrFull = errors.New("handover: the new process has no room for more clients")
+var ErrFull = errors.New("handover: the new process is at its connection limit")
 
 // Pass passes clients on, at most MaxGroup. After an error they are still this process's, and the other one is dead, but for ErrFull. It may also die with them: then there is an error
 // the next time.

@@ -150,9 +150,9 @@ func (s *Server) serve(a *ask) {
 		}
 		a.allow(verbs)
 	case strings.HasPrefix(r.URL.Path, prefix):
-		a.refuse(wirepb.Code_UNKNOWN_METHOD, "nothing is at "+r.URL.Path)
+		a.refuse(wirepb.Code_UNKNOWN_METHOD, "no such route: "+r.URL.Path)
 	case s.cfg.Page == nil:
-		a.problem(http.StatusNotFound, "this gateway has no pages")
+		a.problem(http.StatusNotFound, "this gateway does not serve the web client")
 	case !reads:
 		a.allow(route{http.MethodGet: nil})
 	default:
@@ -240,7 +240,7 @@ func (a *ask) allow(verbs route) {
 	}
 	slices.Sort(all)
 	a.w.Header().Set("Allow", strings.Join(all, ", "))
-	a.problem(http.StatusMethodNotAllowed, "ask by "+strings.Join(all, " or "))
+	a.problem(http.StatusMethodNotAllowed, "method not allowed: use "+strings.Join(all, " or "))
 }
 
 // counted is a response that counts its status.

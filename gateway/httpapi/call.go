@@ -134,7 +134,7 @@ func (s *Server) reply(a *ask, m proto.Message) {
 	if a.r.Header.Get("Accept") == binary {
 		body, err := proto.Marshal(m)
 		if err != nil {
-			a.refuse(wirepb.Code_INTERNAL, "the answer cannot be written")
+			a.refuse(wirepb.Code_INTERNAL, "cannot encode the response")
 			return
 		}
 		a.write(http.StatusOK, binary, body)
@@ -146,7 +146,7 @@ func (s *Server) reply(a *ask, m proto.Message) {
 		err = json.Compact(&body, text) // protojson puts in spaces that differ from build to build
 	}
 	if err != nil {
-		a.refuse(wirepb.Code_INTERNAL, "the answer cannot be written")
+		a.refuse(wirepb.Code_INTERNAL, "cannot encode the response")
 		return
 	}
 	a.json(http.StatusOK, body.Bytes())

@@ -31,7 +31,7 @@ func (s *Server) clip(a *ask) {
 		refuse(wirepb.Code_UNAVAILABLE, "this gateway does not serve clips")
 		return
 	case !a.from.from.Hold(forwardRoom):
-		refuse(wirepb.Code_BUSY, "too much is under way from this address")
+		refuse(wirepb.Code_BUSY, "too many concurrent transfers from this address")
 		return
 	}
 	defer a.from.from.Hold(-forwardRoom)
@@ -44,8 +44,8 @@ func (s *Server) clip(a *ask) {
 		},
 		Answered: func(int) { a.sandbox() },
 		Failed: func(err error) {
-			s.cfg.Logger.Debug("no node answers a request for clips", "request", a.id, "error", err)
-			refuse(wirepb.Code_UNAVAILABLE, "the node that had the request does not answer: try again")
+			s.cfg.Logger.Debug("no node responded to a clip request", "request", a.id, "error", err)
+			refuse(wirepb.Code_UNAVAILABLE, "the node handling the request did not respond: try again")
 		},
 	}.Serve(a.w, a.r)
 }

@@ -84,7 +84,7 @@ func (s *Server) judge(a *ask, verify func(string, time.Time) (token.Claims, err
 	case errors.Is(err, token.ErrExpired):
 		return claims, &linkpb.Response{Code: wirepb.Code_TOKEN_EXPIRED, Detail: "renew the token with auth.resume, or log in again"}
 	case err != nil:
-		return claims, &linkpb.Response{Code: wirepb.Code_TOKEN_INVALID, Detail: "log in anew"}
+		return claims, &linkpb.Response{Code: wirepb.Code_TOKEN_INVALID, Detail: "log in again"}
 	case s.cfg.Logins.Ended(claims.Player, claims.Family):
 		return claims, &linkpb.Response{Code: wirepb.Code_LOGGED_OUT, Detail: "this login was revoked: log in again"}
 	}

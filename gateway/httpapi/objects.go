@@ -102,7 +102,7 @@ func (s *Server) object(a *ask) {
 			}
 		},
 		Failed: func(err error) {
-			s.cfg.Logger.Debug("no node answers a request for an object", "request", a.id, "error", err)
+			s.cfg.Logger.Debug("no node responded to an object request", "request", a.id, "error", err)
 			a.last()
 			h.Set("Retry-After", "1")
 			a.fault(http.StatusServiceUnavailable, "ServiceUnavailable", "no node answered the request; retry later")

@@ -88,17 +88,17 @@ func (s *session) admit(m wire.Method, req *linkpb.Request, now time.Time) (refu
 	}
 	switch {
 	case login && s.state != greeted:
-		return refuse(wirepb.Code_ALREADY_LOGGED_IN, "this connection has its player")
+		return refuse(wirepb.Code_ALREADY_LOGGED_IN, "this connection is already logged in")
 	case !login && s.state != open:
 		return refuse(wirepb.Code_NOT_LOGGED_IN, "log in first")
 	case s.calls >= s.hub.cfg.Limits.MaxCalls:
-		return refuse(wirepb.Code_BUSY, "too many calls are unanswered")
+		return refuse(wirepb.Code_BUSY, "too many calls in flight")
 	case byToken(method) && !s.from.Resume() || login && !byToken(method) && !s.from.Login():
 		return refuse(wirepb.Code_TOO_OFTEN, "too many logins from this address: wait a moment")
 	case login || s.from.Trusted():
 	case s.reading.behind():
 		s.hub.stats.unread.Add(1)
-		return refuse(wirepb.Code_BUSY, "read the answers first")
+		return refuse(wirepb.Code_BUSY, "too many unread replies: read them before sending more calls")
 	case !s.often.Take(s.hub.rates.Load().calls, now):
 		s.hub.stats.callsTooOften.Add(1)
 		return refuse(wirepb.Code_TOO_OFTEN, "too many calls: wait a moment")
@@ -109,7 +109,7 @@ func (s *session) admit(m wire.Method, req *linkpb.Request, now time.Time) (refu
 	}
 	if method == methodHints && !s.hints.Take(s.hub.cfg.Hints, now) {
 		s.hub.stats.hintsRefused.Add(1)
-		return refuse(wirepb.Code_TOO_OFTEN, "asked for hints too often: wait a moment")
+		return refuse(wirepb.Code_TOO_OFTEN, "too many hint requests: wait a moment")
 	}
 	s.calls++
 	switch {

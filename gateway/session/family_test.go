@@ -180,7 +180,7 @@ func TestWhoComesBack(t *testing.T) {
 	}
 	c := client()
 	c.call("auth.resume", &wirepb.ResumeRequest{Token: foreign})
-	if r := c.next().GetReply(); r.GetCode() != wirepb.Code_TOKEN_INVALID || r.GetDetail() != `token: made for another purpose: it is of cluster "elsewhere", this is ""` {
+	if r := c.next().GetReply(); r.GetCode() != wirepb.Code_TOKEN_INVALID || r.GetDetail() != `token: made for another purpose: issued for cluster "elsewhere", but this is cluster ""` {
 		t.Errorf("a token of another cluster: %v", r)
 	}
 }

@@ -58,13 +58,13 @@ func (s *session) judge(text string, late bool, now time.Time) (claims token.Cla
 	claims, err := verify(text, now)
 	switch {
 	case errors.Is(err, token.ErrExpired) && !late:
-		return claims, refuse(wirepb.Code_TOKEN_EXPIRED, "log in again by "+methodReturn)
+		return claims, refuse(wirepb.Code_TOKEN_EXPIRED, "log in again with "+methodReturn)
 	case errors.Is(err, token.ErrExpired):
-		return claims, refuse(wirepb.Code_TOKEN_EXPIRED, "log in anew")
+		return claims, refuse(wirepb.Code_TOKEN_EXPIRED, "log in again")
 	case errors.Is(err, token.ErrForeign):
 		return claims, refuse(wirepb.Code_TOKEN_INVALID, err.Error())
 	case err != nil:
-		return claims, refuse(wirepb.Code_TOKEN_INVALID, "log in anew")
+		return claims, refuse(wirepb.Code_TOKEN_INVALID, "log in again")
 	case s.hub.revoked.ended(claims.Player, claims.Family):
 		return claims, refuse(wirepb.Code_LOGGED_OUT, loggedOut)
 	}

@@ -372,7 +372,7 @@ func (s *session) sweep(now time.Time, paused time.Duration) (held holder) {
 	case s.begun != 0 && s.begun.since(at) >= limits.Frame:
 		s.byeLocked(wirepb.Code_IDLE_TIMEOUT, "a message was not finished", now)
 	case s.heard.since(at) >= limits.Idle:
-		s.byeLocked(wirepb.Code_IDLE_TIMEOUT, "nothing was heard", now)
+		s.byeLocked(wirepb.Code_IDLE_TIMEOUT, "no heartbeat received", now)
 	case s.state != fresh && s.out.said.since(at) >= s.quiet():
 		s.sendLocked(&wirepb.Envelope{Body: &wirepb.Envelope_Ping{Ping: &wirepb.Ping{}}}, now)
 	}

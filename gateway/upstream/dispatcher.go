@@ -78,7 +78,7 @@ func (d *Dispatcher) Call(now time.Time, req *linkpb.Request, scope wirepb.Scope
 		return
 	}
 	if scope == wirepb.Scope_TABLE && d.snapshot.Over(game.TableID(req.Table)) {
-		d.finish(c, &linkpb.Response{Code: wirepb.Code_TABLE_GONE, Detail: "its shard has ended"})
+		d.finish(c, &linkpb.Response{Code: wirepb.Code_TABLE_GONE, Detail: "the table's shard no longer exists"})
 		return
 	}
 	d.send(c)
@@ -274,7 +274,7 @@ func (d *Dispatcher) send(c *call) {
 	case errors.Is(err, link.ErrTooLong):
 		d.finish(c, &linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "request too long"})
 	default:
-		d.giveUp(c, "the link does not take it")
+		d.giveUp(c, "cannot send on the link to the node")
 	}
 }
 
@@ -319,7 +319,7 @@ func (d *Dispatcher) answered(c *call, attempt uint64, r *linkpb.Response, err e
 	case r.Code == wirepb.Code_OUTCOME_UNKNOWN && c.scope != wirepb.Scope_SESSION && d.snapshot.Leader(c.group) != c.route:
 		d.send(c) // it stepped down; the next leader knows the outcome
 	case r.Code == wirepb.Code_NOT_LEADER || r.Code == wirepb.Code_MOVED:
-		d.giveUp(c, "the node gave an answer that makes no sense for the method")
+		d.giveUp(c, "the node's reply is invalid for this method")
 	case c.inDoubt && wire.NoEffect(r.Code):
 		d.giveUp(c, r.Detail) // says nothing about the earlier attempts
 	default:

@@ -56,7 +56,7 @@ func (c locked) trace(req *linkpb.Request, done func(*linkpb.Response, error)) (
 // Forget ends the attempt's step too.
 func (c locked) Forget(id uint64) bool {
 	if which := (attempt{c.Conn, id}); c.u.attempts[which] != nil {
-		c.u.attempts[which].Text("error", "given up: another leader, or too late").End("")
+		c.u.attempts[which].Text("error", "abandoned: the leader changed or the call timed out").End("")
 		delete(c.u.attempts, which)
 	}
 	return c.Conn.Forget(id)

@@ -272,7 +272,7 @@ func (u *Upstream) SessionClosed(m *linkpb.SessionClosed) {
 	u.mu.Unlock()
 	if conn := u.pool.Conn(node); conn != nil {
 		if err := conn.SendSessionClosed(m); err != nil {
-			u.cfg.Logger.Debug("session's end not told", "node", node, "err", err)
+			u.cfg.Logger.Debug("cannot report a closed session", "node", node, "err", err)
 		}
 	}
 }

@@ -75,7 +75,7 @@ func (f *framer) check(h header) error {
 	case closing, ping, pong:
 	case continuation:
 		if !f.begun {
-			return f.refuse(protocolError, wirepb.Code_BAD_FRAME, "a fragment of no message")
+			return f.refuse(protocolError, wirepb.Code_BAD_FRAME, "a continuation frame outside a message")
 		}
 	case text, binaryData:
 		if f.begun {
@@ -85,7 +85,7 @@ func (f *framer) check(h header) error {
 			return f.refuse(unsupportedData, wirepb.Code_BAD_FRAME, "a %s message: the subprotocol has %s ones", h.op, f.data)
 		}
 	default:
-		return f.refuse(protocolError, wirepb.Code_BAD_FRAME, "a frame of no known kind")
+		return f.refuse(protocolError, wirepb.Code_BAD_FRAME, "a frame with an unknown opcode")
 	}
 	return nil
 }
@@ -138,7 +138,7 @@ func (f *framer) control(op opcode, payload, buf []byte) (wire.Frame, error) {
 		frame.Body = append(appendHeader(make([]byte, 0, 2+len(payload)), pong, len(payload)), payload...)
 	case closing:
 		if len(payload) == 1 || len(payload) > 1 && !mayBeSent(binary.BigEndian.Uint16(payload)) {
-			return wire.Frame{}, f.refuse(protocolError, wirepb.Code_BAD_FRAME, "closed with a status that there is not")
+			return wire.Frame{}, f.refuse(protocolError, wirepb.Code_BAD_FRAME, "closed with an invalid status code")
 		}
 		if len(payload) > 2 && !utf8.Valid(payload[2:]) {
 			return wire.Frame{}, f.refuse(invalidData, wirepb.Code_BAD_FRAME, "closed with a reason that is not UTF-8")

@@ -65,7 +65,7 @@ func New(cfg Config) (*Cache, error) {
 		return nil, errors.New("cache: source and tell are required")
 	}
 	if cfg.Size < 0 || cfg.Lifetime < 0 {
-		return nil, errors.New("cache: size and lifetime are not below zero")
+		return nil, errors.New("cache: size and lifetime must not be negative")
 	}
 	if cfg.Size == 0 {
 		cfg.Size = 50_000

@@ -21,7 +21,7 @@ func account(req *linkpb.Request, place *coordpb.Place, level uint32) (*coordpb.
 			return nil, err
 		}
 		if family.GetName() == "" || family.GetEndsUnix() == 0 || family.GetNumber() != 0 {
-			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "not a new login of an account")
+			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "invalid account login")
 		}
 		place.Gateway = m.GetGateway()
 		if player == 0 {

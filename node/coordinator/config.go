@@ -154,7 +154,7 @@ func (c Config) withDefaults() (Config, error) {
 	case c.MaxWaiting < 1 || c.MaxWaiting > 1<<20 || c.MaxBatch < 1 || c.MaxBatch > 1<<13 || c.MaxCreations < 1 || c.MaxCreations > 1<<10:
 		return c, fmt.Errorf("coordinator: Config.MaxWaiting, MaxBatch and MaxCreations are 1 to %d, %d and %d", 1<<20, 1<<13, 1<<10)
 	case min(c.MatchEvery, c.CreateWithin, c.RetryEvery) < time.Millisecond:
-		return c, errors.New("coordinator: MatchEvery, CreateWithin and RetryEvery are a millisecond at least")
+		return c, errors.New("coordinator: MatchEvery, CreateWithin and RetryEvery must be at least a millisecond")
 	}
 	return c, s.Validate()
 }

@@ -36,7 +36,7 @@ func (c *Coordinator) Ban(req *linkpb.Request, done func(*linkpb.Response)) {
 	}
 	reply := func(r *linkpb.Response) {
 		if r.Code == wirepb.Code_OK {
-			c.cfg.Logger.Warn("an operator has ended a player's logins", "player", m.GetPlayer())
+			c.cfg.Logger.Warn("an operator revoked a player's logins", "player", m.GetPlayer())
 		}
 		done(r)
 	}

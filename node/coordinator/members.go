@@ -55,7 +55,7 @@ func checkVersions(v *linkpb.Versions) error {
 	case v == nil:
 		return nil
 	case versions.Unknown(v) != "":
-		return game.Errorf(wirepb.Code_UNAVAILABLE, "this leader does not know all fields of the versions")
+		return game.Errorf(wirepb.Code_UNAVAILABLE, "the version report has fields that this leader's build does not know")
 	case !(versions.Range{Min: v.GetMinLevel(), Max: v.GetMaxLevel()}).Valid() || len(v.GetGames()) > maxGames:
 		return game.Errorf(wirepb.Code_BAD_REQUEST, "no valid versions")
 	}

@@ -56,7 +56,7 @@ func (c *Coordinator) answer(o outcome) {
 		}
 		out, err := c.response(r, o.results[i], c.cfg.Now())
 		if err != nil {
-			c.cfg.Logger.Error("cannot make an answer", "error", err)
+			c.cfg.Logger.Error("cannot encode a reply", "error", err)
 			out = &linkpb.Response{Code: wirepb.Code_UNAVAILABLE}
 		}
 		r.answer(out)

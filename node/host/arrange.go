@@ -172,7 +172,7 @@ func (n *node) alignShard(req *linkpb.Request, reply func(*linkpb.Response)) {
 		return
 	}
 	if n.roster.View().Members.GetNumber() < m.Members {
-		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "an older member list"})
+		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "stale member list"})
 		return
 	}
 	err := n.pool.Submit(func() {

@@ -88,7 +88,7 @@ func (n *node) yield(from string, req *linkpb.Request, reply func(*linkpb.Respon
 	st, to := led.Status(), servers(n.currentView().Members)[from]
 	if matched, heard := st.Matched[to]; !heard || !votes(st, to) || matched+maxLag < st.LastIndex ||
 		n.preferred(group) != from && missing(m.Gateways, gateways) == "" {
-		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "not for " + from})
+		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "not permitted for " + from})
 		return
 	}
 	// While the registry is down, gateways do not learn a node's new address, and could not reach the

@@ -55,7 +55,7 @@ func (n *node) servePassage(ctx context.Context) error {
 			case peer.RoleGateway:
 				clients.ServeHTTP(w, r)
 			default:
-				http.Error(w, "a "+who.Role+" may not ask", http.StatusForbidden)
+				http.Error(w, "a "+who.Role+" is not permitted to call this route", http.StatusForbidden)
 			}
 		}),
 	}

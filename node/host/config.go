@@ -143,7 +143,7 @@ func (c Config) withDefaults() (Config, error) {
 		{"Data", "data", c.Data}, {"TokenKeyFile", "token-key-file", c.TokenKeyFile},
 	} {
 		if required.value == "" {
-			return c, fmt.Errorf("host: %s (--%s) is missing", required.name, required.flag)
+			return c, fmt.Errorf("host: %s (--%s) is missing; --help describes the required settings", required.name, required.flag)
 		}
 	}
 	if c.Unsettled < 0 {

@@ -33,7 +33,7 @@ func (n *node) faults() map[string]http.HandlerFunc {
 		// Answer first, because the fault may end the process at once.
 		w.WriteHeader(http.StatusNoContent)
 		if err := http.NewResponseController(w).Flush(); err != nil {
-			n.log.Warn("the answer to a fault was not sent", "err", err)
+			n.log.Warn("cannot reply to a fault injection request", "err", err)
 		}
 		n.disk.Inject(fault)
 	}}

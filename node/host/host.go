@@ -317,7 +317,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 	closers = append(closers, n.raft.Close)
 	n.raft.SetLevel(birthLevel(n.birth)) // the first entries carry it too
 	if err = n.serve(ctx, reg, self); errors.Is(err, errOutdated) {
-		err = errors.Join(err, disk.Forsake("an older copy: others have newer data of it"))
+		err = errors.Join(err, disk.Forsake("an older copy: other nodes have seen newer data from this server"))
 	}
 	return err
 }

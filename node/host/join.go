@@ -74,7 +74,7 @@ func (n *node) keepMembership(ctx context.Context, register func() error) error 
 			case err == nil:
 				asked = true
 			case timed.Err() == nil:
-				n.log.Warn("the cluster does not know this disk", "server", n.server, "error", err)
+				n.log.Warn("the cluster does not recognize this data directory", "server", n.server, "error", err)
 			}
 			cancel()
 			if err == nil && displaced {
@@ -140,7 +140,7 @@ func (n *node) onMembers(m *linkpb.Members) {
 func (n *node) refuseJoin(from string, req *linkpb.Request) *linkpb.Response {
 	m := new(linkpb.Join)
 	if err := proto.Unmarshal(req.Payload, m); err != nil || m.Name != from {
-		return &linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "a node can only ask for itself"}
+		return &linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "a node can make this request only for itself"}
 	}
 	group, ok := n.raft.Group(raftgroup.Coordinator)
 	if !ok {

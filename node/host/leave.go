@@ -152,7 +152,7 @@ func (n *node) targets(ctx context.Context, group *raftgroup.Group, load map[str
 			continue
 		}
 		if t.ready = offers[i] == nil; !t.ready {
-			n.log.Info("not a good leader now", "group", group.ID(), "node", t.name, "error", offers[i])
+			n.log.Info("leadership transfer declined", "group", group.ID(), "node", t.name, "error", offers[i])
 		}
 		fit = append(fit, t)
 	}
@@ -246,7 +246,7 @@ func (n *node) give(ctx context.Context, group *raftgroup.Group, to target) bool
 	}
 	said := "leadership given"
 	if err != nil {
-		said = "leadership not given"
+		said = "leadership not transferred"
 	}
 	n.log.Info(said, "group", group.ID(), "to", to.name, "ready", to.ready, "elected_after", took, "serves_after", time.Since(began), "error", err)
 	return !group.State().Leading

@@ -125,7 +125,7 @@ func (n *node) object(_ string, req *linkpb.Request, reply func(*linkpb.Response
 		reply(&linkpb.Response{Payload: payload})
 	})
 	if err != nil {
-		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "too many objects are asked for"})
+		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "too many object requests"})
 	}
 }
 

@@ -133,7 +133,7 @@ func (l *loop[R]) land(now time.Time) {
 	case errors.Is(err, raftgroup.ErrBusy): // the lead may be about to move, or not
 		f.future, l.resume = nil, now.Add(l.rt.cfg.Pause)
 	default:
-		l.rt.cfg.Logger.Info("an entry has failed", "error", err)
+		l.rt.cfg.Logger.Info("a log entry failed", "error", err)
 		l.resume = now.Add(l.rt.cfg.Pause)
 		l.end()
 	}

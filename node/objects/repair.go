@@ -56,7 +56,7 @@ func (s *Store) runRepairs(ctx context.Context) error {
 		}
 		began := time.Now()
 		if err := s.repair(ctx); err != nil && ctx.Err() == nil {
-			s.cfg.Logger.Debug("objects are not repaired", "error", err)
+			s.cfg.Logger.Debug("object repair failed", "error", err)
 		}
 		pause = max(min(2*pause, s.cfg.Every), share*time.Since(began))
 	}
@@ -167,7 +167,7 @@ func (s *Store) bring(ctx context.Context, from []string, o blobstore.Info) {
 	}
 	if err != nil {
 		s.note(func(st *Stats) { st.Failed++ })
-		s.cfg.Logger.Debug("an object is not here yet", "object", o.ID, "error", err)
+		s.cfg.Logger.Debug("cannot fetch an object yet", "object", o.ID, "error", err)
 		return
 	}
 	s.note(func(st *Stats) { st.Fetched++ })

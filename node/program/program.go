@@ -35,7 +35,8 @@ func Command(games ...game.Game) func(*process.Process) *cobra.Command {
 
 Nodes find each other through the registry. The first --expect nodes bootstrap the cluster together and are
 recorded in the database. Generate keys and certificates with "teahouse-local keygen".
-The first SIGTERM or SIGINT shuts the node down gracefully; a second one stops it immediately. SIGHUP reopens the log file.`,
+The first SIGTERM or SIGINT shuts the node down gracefully; a second one stops it immediately. SIGHUP reopens the log file
+and rereads --config.`,
 			Args: process.NoArgs,
 			RunE: func(cmd *cobra.Command, _ []string) error {
 				if gormstore.ShowsPassword(cfg.Database) && strings.Contains(strings.Join(os.Args, " "), cfg.Database) {

@@ -153,7 +153,7 @@ func (l *reign) finishJob(one *job, err error) {
 			l.jobs.wake(func(j *job) bool { return (j.ended == nil) == (one.ended == nil) })
 		}
 		if one.conflict {
-			l.s.cfg.Logger.Info("the database holds this result now", "table", id.String(), "hand", one.key.hand)
+			l.s.cfg.Logger.Info("the result is now in the database", "table", id.String(), "hand", one.key.hand)
 		}
 		c := &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Freed{Freed: &tablepb.Freed{}}}
 		if one.ended == nil {

@@ -315,7 +315,7 @@ func TestConflictIsTriedAgain(t *testing.T) {
 			t.Errorf("%+v", st)
 		}
 		c.close()
-		for said, want := range map[string]int{"ALARM": 2, "holds this result now": 2} {
+		for said, want := range map[string]int{"ALARM": 2, "now in the database": 2} {
 			if n := strings.Count(lines.String(), said); n != want {
 				t.Errorf("%q is said %d times, want %d:\n%s", said, n, want, &lines)
 			}

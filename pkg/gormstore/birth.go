@@ -31,7 +31,7 @@ const renewed = 24 * 60 * 60 * 1000
 func (s *Store) Bear(ctx context.Context, proposal game.Birth) (game.Birth, error) {
 	voters, err := json.Marshal(proposal.Voters)
 	if err != nil {
-		return game.Birth{}, fmt.Errorf("gormstore: birth: %w", err)
+		return game.Birth{}, fmt.Errorf("gormstore: bootstrap record: %w", err)
 	}
 	row := birth{One: 1, Cluster: proposal.Cluster, Voters: string(voters), CreatedMs: proposal.Created.UnixMilli()}
 	err = s.settle(ctx, func(tx *gorm.DB) error {
@@ -41,7 +41,7 @@ func (s *Store) Bear(ctx context.Context, proposal game.Birth) (game.Birth, erro
 		return tx.Model(&birth{}).Where("one = 1 AND voters = ?", nobody).Updates(map[string]any{"voters": row.Voters, "created_ms": row.CreatedMs}).Error
 	})
 	if err != nil {
-		return game.Birth{}, fmt.Errorf("gormstore: birth: %w", s.unavailable(err))
+		return game.Birth{}, fmt.Errorf("gormstore: bootstrap record: %w", s.unavailable(err))
 	}
 	return s.Born(ctx)
 }
@@ -51,14 +51,14 @@ func (s *Store) Born(ctx context.Context) (game.Birth, error) {
 	var row birth
 	err := s.read(ctx, func(db *gorm.DB) error { return db.Take(&row).Error })
 	if err != nil {
-		return game.Birth{}, fmt.Errorf("gormstore: birth: %w", s.unavailable(notFound(err)))
+		return game.Birth{}, fmt.Errorf("gormstore: bootstrap record: %w", s.unavailable(notFound(err)))
 	}
 	if row.Voters == nobody {
-		return game.Birth{}, fmt.Errorf("gormstore: birth: cluster %s waits for its new nodes: %w", row.Cluster, game.ErrNotFound)
+		return game.Birth{}, fmt.Errorf("gormstore: bootstrap record: cluster %s waits for its new nodes: %w", row.Cluster, game.ErrNotFound)
 	}
 	b := game.Birth{Cluster: row.Cluster, Created: time.UnixMilli(row.CreatedMs).UTC(), Log: row.LogMs}
 	if err := json.Unmarshal([]byte(row.Voters), &b.Voters); err != nil {
-		return game.Birth{}, fmt.Errorf("gormstore: birth: %w", err)
+		return game.Birth{}, fmt.Errorf("gormstore: bootstrap record: %w", err)
 	}
 	return b, nil
 }
@@ -79,7 +79,7 @@ func (s *Store) Renew(ctx context.Context, now time.Time) (cluster string, err e
 		return tx.Model(&birth{}).Where("one = 1").Updates(map[string]any{"voters": nobody, "log_ms": row.LogMs}).Error
 	})
 	if err != nil {
-		return "", fmt.Errorf("gormstore: birth: %w", err)
+		return "", fmt.Errorf("gormstore: bootstrap record: %w", err)
 	}
 	return cluster, nil
 }

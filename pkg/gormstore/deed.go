@@ -44,7 +44,7 @@ func (s *Store) Note(ctx context.Context, d game.Deed, keep int) error {
 		return tx.Where("cluster = ? AND id <= ?", d.Cluster, old[0]).Delete(&deed{}).Error
 	})
 	if err != nil {
-		return fmt.Errorf("gormstore: deed of %s: %w", d.Who, err)
+		return fmt.Errorf("gormstore: audit log entry of %s: %w", d.Who, err)
 	}
 	return nil
 }
@@ -66,7 +66,7 @@ func (s *Store) Noted(ctx context.Context, cluster string, before uint64, limit 
 		return db.Where("cluster = ? AND id < ?", cluster, int64(before)).Order("id DESC").Limit(limit).Find(&rows).Error
 	})
 	if err != nil {
-		return nil, fmt.Errorf("gormstore: deeds: %w", err)
+		return nil, fmt.Errorf("gormstore: audit log: %w", err)
 	}
 	for _, r := range rows {
 		all = append(all, game.Deed{

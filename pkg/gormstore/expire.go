@@ -74,7 +74,7 @@ func (s *Store) Expire(ctx context.Context, e game.Expiry) (out game.Expired, er
 	}[e.What]
 	switch {
 	case find == nil:
-		err = errors.New("nothing of this kind is ever deleted")
+		err = errors.New("this kind of data has no retention period")
 	case e.DryRun:
 		err = s.read(ctx, func(db *gorm.DB) error {
 			out, err = find(db, e)
@@ -90,7 +90,7 @@ func (s *Store) Expire(ctx context.Context, e game.Expiry) (out game.Expired, er
 		})
 	}
 	if err != nil {
-		return game.Expired{}, fmt.Errorf("gormstore: old %s: %w", e.What, err)
+		return game.Expired{}, fmt.Errorf("gormstore: delete expired %s: %w", e.What, err)
 	}
 	return out, nil
 }

@@ -39,7 +39,7 @@ func (s *Store) Rung(ctx context.Context, player game.PlayerID) (game.Rung, erro
 	var row rung
 	err := s.read(ctx, func(db *gorm.DB) error { return db.Where("player = ?", int64(player)).Take(&row).Error })
 	if err != nil {
-		return game.Rung{}, fmt.Errorf("gormstore: rung of player %d: %w", player, notFound(err))
+		return game.Rung{}, fmt.Errorf("gormstore: ladder entry of player %d: %w", player, notFound(err))
 	}
 	return row.value(), nil
 }
@@ -64,7 +64,7 @@ func (s *Store) Climb(ctx context.Context, r game.Rung) error {
 		return stored.Error
 	})
 	if err != nil {
-		return fmt.Errorf("gormstore: rung of player %d: %w", r.Player, notFound(err))
+		return fmt.Errorf("gormstore: ladder entry of player %d: %w", r.Player, notFound(err))
 	}
 	return nil
 }

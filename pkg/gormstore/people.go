@@ -104,7 +104,7 @@ func (b between) set(own, others game.FriendState) error {
 // Ask implements game.People.
 func (s *Store) Ask(ctx context.Context, player, other game.PlayerID, most int, now time.Time) (state game.FriendState, fresh bool, err error) {
 	if other == 0 || other == player {
-		return game.NoFriend, false, fmt.Errorf("gormstore: player %d asks %d to be friends", player, other)
+		return game.NoFriend, false, fmt.Errorf("gormstore: player %d sends a friend request to %d", player, other)
 	}
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		if gone, err := s.anyDeleted(tx, player, other); err != nil || gone {
@@ -162,7 +162,7 @@ func (s *Store) Ask(ctx context.Context, player, other game.PlayerID, most int, 
 		return b.set(game.AskedFriend, others)
 	})
 	if err != nil {
-		return game.NoFriend, false, fmt.Errorf("gormstore: player %d asks %d to be friends: %w", player, other, err)
+		return game.NoFriend, false, fmt.Errorf("gormstore: player %d sends a friend request to %d: %w", player, other, err)
 	}
 	return state, fresh, nil
 }
@@ -204,7 +204,7 @@ func (s *Store) Drop(ctx context.Context, player, other game.PlayerID) error {
 		return b.set(game.NoFriend, game.NoFriend)
 	})
 	if err != nil {
-		return fmt.Errorf("gormstore: player %d drops %d: %w", player, other, err)
+		return fmt.Errorf("gormstore: player %d unfriends %d: %w", player, other, err)
 	}
 	return nil
 }
@@ -253,7 +253,7 @@ func (s *Store) Blocked(ctx context.Context, player game.PlayerID) ([]game.Playe
 		return db.Model(&block{}).Where("player = ?", int64(player)).Order("other").Pluck("other", &others).Error
 	})
 	if err != nil {
-		return nil, fmt.Errorf("gormstore: whom player %d blocks: %w", player, err)
+		return nil, fmt.Errorf("gormstore: block list of player %d: %w", player, err)
 	}
 	ids := make([]game.PlayerID, len(others))
 	for i, id := range others {

@@ -39,7 +39,7 @@ var (
 )
 
 // ErrUnreachable means that the database is down, overloaded or read-only, so that a later call may succeed. Open, Migrate, Born and Bear wrap it.
-var ErrUnreachable = errors.New("out of reach")
+var ErrUnreachable = errors.New("database unreachable")
 
 // Config says where the database is and sets bounds on its use.
 type Config struct {
@@ -261,6 +261,6 @@ func (s *Store) transact(ctx context.Context, wait time.Duration, f func(tx *gor
 		if err == nil || try == maxTries || !demoted && !s.dialect.retryable(err) || ctx.Err() != nil {
 			return err
 		}
-		s.cfg.Logger.DebugContext(ctx, "transaction runs again", "try", try, "err", err)
+		s.cfg.Logger.DebugContext(ctx, "retrying transaction", "try", try, "err", err)
 	}
 }

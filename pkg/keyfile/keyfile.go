@@ -81,10 +81,10 @@ func Folder(path string) error { return closed(path) }
 // checkFolder refuses what cannot be put right by closing the folder now.
 func checkFolder(path string, mode fs.FileMode, owner, me int) error {
 	if owner != me {
-		return fmt.Errorf("%w: folder %s belongs to user %d but this process runs as user %d: chown %[4]d %[2]s, or use a subdirectory that this user owns", ErrUnsafe, path, owner, me)
+		return fmt.Errorf("%w: directory %s belongs to user %d but this process runs as user %d: chown %[4]d %[2]s, or use a subdirectory that this user owns", ErrUnsafe, path, owner, me)
 	}
 	if mode&0o022 != 0 {
-		return fmt.Errorf("%w: other users can write to folder %s (mode %04o): use a new one, or inspect its contents and chmod 700 %[2]s", ErrUnsafe, path, mode)
+		return fmt.Errorf("%w: other users can write to directory %s (mode %04o): use a new one, or inspect its contents and chmod 700 %[2]s", ErrUnsafe, path, mode)
 	}
 	return nil
 }

@@ -17,7 +17,7 @@ func open(path string, flag int, others fs.FileMode) (*os.File, error) {
 	file, err := os.OpenFile(path, flag|syscall.O_NOFOLLOW|syscall.O_NONBLOCK, 0o600)
 	if err != nil {
 		if target, linked := os.Readlink(path); linked == nil {
-			return nil, fmt.Errorf("%w: %s is a symbolic link to %s: name the file itself", ErrUnsafe, path, target)
+			return nil, fmt.Errorf("%w: %s is a symbolic link to %s: pass the target's path", ErrUnsafe, path, target)
 		}
 		return nil, err
 	}
@@ -39,7 +39,7 @@ func closed(path string) error {
 	}
 	folder, err := os.OpenFile(path, os.O_RDONLY|syscall.O_DIRECTORY, 0)
 	if errors.Is(err, fs.ErrPermission) {
-		return fmt.Errorf("%w; use a folder that belongs to user %d", err, os.Geteuid())
+		return fmt.Errorf("%w; use a directory owned by user %d", err, os.Geteuid())
 	}
 	if err != nil {
 		return err
@@ -53,7 +53,7 @@ func closed(path string) error {
 		return err
 	}
 	if _, err := folder.Readdirnames(1); err != io.EOF {
-		return fmt.Errorf("%w: others may read folder %s (mode %04o): chmod 700 %[2]s", ErrUnsafe, path, info.Mode().Perm())
+		return fmt.Errorf("%w: other users can read directory %s (mode %04o): chmod 700 %[2]s", ErrUnsafe, path, info.Mode().Perm())
 	}
 	return folder.Chmod(0o700)
 }

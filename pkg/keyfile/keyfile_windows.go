@@ -40,7 +40,7 @@ func own(path string) error {
 		return err
 	}
 	if in, err := filepath.Rel(home, whole); err != nil || in == ".." || strings.HasPrefix(in, `..\`) {
-		return fmt.Errorf("%w: %s is outside of %s, so others may read it", ErrUnsafe, path, home)
+		return fmt.Errorf("%w: %s is outside %s, so other users may be able to read it", ErrUnsafe, path, home)
 	}
 	return nil
 }

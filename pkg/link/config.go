@@ -161,7 +161,7 @@ func (c Config) WithDefaults() (Config, error) {
 	case c.PingEvery < 0 || c.DeadAfter < 2*c.PingEvery:
 		return c, errors.New("link: DeadAfter must be at least twice PingEvery")
 	case c.MaxFrame < minFrame || c.QueueFrames < 1 || c.QueueBytes < 1 || c.MaxCalls < 1:
-		return c, errors.New("link: a bound is too small")
+		return c, errors.New("link: a limit is too small")
 	}
 	return c, nil
 }

@@ -68,7 +68,7 @@ func splitFrame(body []byte) (protowire.Number, []byte, error) {
 		return 0, nil, fmt.Errorf("link: not a frame: %w", protowire.ParseError(m))
 	}
 	if n+m != len(body) {
-		return 0, nil, fmt.Errorf("link: not a frame: %d bytes behind its field", len(body)-n-m)
+		return 0, nil, fmt.Errorf("link: not a frame: %d trailing bytes", len(body)-n-m)
 	}
 	return kind, inner, nil
 }

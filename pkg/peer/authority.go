@@ -61,7 +61,7 @@ func NewAuthority(cluster string) (*Authority, error) {
 	}
 	der, err := x509.CreateCertificate(rand.Reader, template, template, public, key)
 	if err != nil {
-		return nil, fmt.Errorf("peer: authority: %w", err)
+		return nil, fmt.Errorf("peer: certificate authority: %w", err)
 	}
 	cert, err := x509.ParseCertificate(der)
 	return &Authority{cluster: cluster, cert: cert, key: key}, err
@@ -131,7 +131,7 @@ func (Bundle) Files() []string { return []string{certFile, keyFile, rootsFile} }
 func (a *Authority) Create(dir string) error {
 	secret, err := x509.MarshalPKCS8PrivateKey(a.key)
 	if err != nil {
-		return fmt.Errorf("peer: authority: %w", err)
+		return fmt.Errorf("peer: certificate authority: %w", err)
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return fmt.Errorf("peer: %w", err)

@@ -62,7 +62,7 @@ func Load(dir string, log *slog.Logger) (*Credentials, error) {
 		c.now, err = b.parse()
 	}
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("peer: %w; make an identity with: teahouse-local keygen", err)
+		return nil, fmt.Errorf("peer: %w; create certificates with: teahouse-local keygen", err)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("peer: %s: %w", dir, err)
@@ -118,7 +118,7 @@ func (c *Credentials) current() *material {
 		c.log.Warn("peer: cannot load the new certificate files; keeping the current ones", "process", c.now.self.String(), "error", err)
 		return c.now
 	}
-	c.log.Info("peer: new certificate", "process", m.self.String(), "until", m.cert.Leaf.NotAfter)
+	c.log.Info("peer: certificate reloaded", "process", m.self.String(), "until", m.cert.Leaf.NotAfter)
 	c.now = m
 	return m
 }
@@ -181,7 +181,7 @@ func (b Bundle) parse() (*material, error) {
 		return nil, err
 	}
 	if !key.Public().(ed25519.PublicKey).Equal(certs[0].PublicKey) {
-		return nil, fmt.Errorf("%s does not belong to %s", keyFile, certFile)
+		return nil, fmt.Errorf("the key %s does not match the certificate %s", keyFile, certFile)
 	}
 	m := &material{cert: tls.Certificate{PrivateKey: key, Leaf: certs[0]}, roots: x509.NewCertPool()}
 	for _, c := range certs { // intermediate authorities follow the leaf
@@ -218,7 +218,7 @@ func (m *material) verify(chain []*x509.Certificate, cluster string) (Identity, 
 		return id, err
 	}
 	if id.Cluster != cluster {
-		return id, fmt.Errorf("%w: %s, and this is cluster %s", ErrStranger, id, cluster)
+		return id, fmt.Errorf("%w: the peer is %s, but this process belongs to cluster %s", ErrStranger, id, cluster)
 	}
 	_, err = chain[0].Verify(x509.VerifyOptions{
 		Roots: m.roots, Intermediates: between, KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageAny},

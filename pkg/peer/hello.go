@@ -42,7 +42,7 @@ func (t *Transport) greet(nc net.Conn, who Peer, p Protocol, want Target) (*Conn
 	case err != nil:
 		return nil, err
 	case want.Role != "" && peer.Role != want.Role, want.Name != "" && peer.Name != want.Name, want.Server != "" && peer.Server != want.Server:
-		return nil, fmt.Errorf("%w: %s answered, not %s", ErrRefused, peer, want)
+		return nil, fmt.Errorf("%w: connected to %s, expected %s", ErrRefused, peer, want)
 	}
 	return t.live.add(&Conn{Conn: nc, Peer: peer, transport: t})
 }
@@ -58,7 +58,7 @@ func (t *Transport) answer(nc net.Conn, who Peer, protocols func(name string) (P
 	}
 	p, known := protocols(theirs.Protocol)
 	if !known {
-		return nil, refuse(nc, fmt.Errorf("%w: %s takes no connections for %.32q", ErrRefused, t.Self(), theirs.Protocol))
+		return nil, refuse(nc, fmt.Errorf("%w: %s does not accept connections for protocol %.32q", ErrRefused, t.Self(), theirs.Protocol))
 	}
 	peer, err := t.meet(nc, who, p, theirs)
 	if self := t.Self(); err == nil && (theirs.Name != "" && theirs.Name != self.Name || theirs.Wanted != "" && theirs.Wanted != t.cfg.Server) {
@@ -96,7 +96,7 @@ func (t *Transport) meet(nc net.Conn, who Peer, p Protocol, h *peerpb.Hello) (Pe
 			return Peer{}, fmt.Errorf("%w: %w", ErrStranger, err)
 		}
 		if who.Cluster != self.Cluster {
-			return Peer{}, fmt.Errorf("%w: %s, and this is cluster %s", ErrStranger, who, self.Cluster)
+			return Peer{}, fmt.Errorf("%w: the peer is %s, but this process belongs to cluster %s", ErrStranger, who, self.Cluster)
 		}
 	}
 	peer := who
@@ -110,9 +110,9 @@ func (t *Transport) meet(nc net.Conn, who Peer, p Protocol, h *peerpb.Hello) (Pe
 	case t.live.isRevoked(who.Serial):
 		return peer, fmt.Errorf("%w: the certificate %s of %s is revoked", ErrStranger, who.Serial, who.Identity)
 	case who.Role == self.Role && who.Name == self.Name:
-		return peer, fmt.Errorf("%w: a process with the same name, %s", ErrRefused, who.Identity)
+		return peer, fmt.Errorf("%w: the peer has the same name as this process, %s", ErrRefused, who.Identity)
 	case h.Server != "" && (who.Role != RoleNode || !OwnsServer(who.Name, h.Server)):
-		return peer, fmt.Errorf("%w: %s is no server of %s", ErrRefused, h.Server[:min(len(h.Server), 2*MaxName)], who.Identity)
+		return peer, fmt.Errorf("%w: server id %s does not belong to %s", ErrRefused, h.Server[:min(len(h.Server), 2*MaxName)], who.Identity)
 	}
 	if t.cfg.Admit != nil {
 		return peer, t.cfg.Admit(peer)
@@ -158,7 +158,7 @@ func read(r io.Reader) (*peerpb.Hello, error) {
 	}
 	n := binary.BigEndian.Uint16(head[:])
 	if n > maxHello {
-		return nil, fmt.Errorf("%w: it speaks another protocol", ErrStranger)
+		return nil, fmt.Errorf("%w: the peer uses a different protocol", ErrStranger)
 	}
 	b := make([]byte, n)
 	if _, err := io.ReadFull(r, b); err != nil {
@@ -166,7 +166,7 @@ func read(r io.Reader) (*peerpb.Hello, error) {
 	}
 	h := new(peerpb.Hello)
 	if err := proto.Unmarshal(b, h); err != nil {
-		return nil, fmt.Errorf("%w: it speaks another protocol", ErrStranger)
+		return nil, fmt.Errorf("%w: the peer uses a different protocol", ErrStranger)
 	}
 	return h, nil
 }

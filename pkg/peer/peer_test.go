@@ -104,7 +104,7 @@ func TestHandshake(t *testing.T) {
 		{name: "another name", dialer: as(t, ours, RoleNode, "n1"), change: func(_ *Config, _ *Protocol, want *Target) { want.Name = "n3" },
 			want: ErrRefused, says: []string{"n2-disk", "not n3"}},
 		{name: "another role", dialer: as(t, ours, RoleNode, "n1"), change: func(_ *Config, _ *Protocol, want *Target) { want.Role = RoleRegistry },
-			want: ErrRefused, says: []string{"node/n2", "not registry"}},
+			want: ErrRefused, says: []string{"node/n2", "expected registry"}},
 		{name: "another disk", dialer: as(t, ours, RoleNode, "n1"), change: func(_ *Config, _ *Protocol, want *Target) { want.Server = "n2-old" },
 			want: ErrRefused, says: []string{"n2-disk", "not n2-old"}},
 		{name: "itself", dialer: as(t, ours, RoleNode, "n2"), want: ErrRefused, says: []string{"same name"}},

@@ -196,7 +196,7 @@ func (t *Transport) shake(ctx context.Context, nc net.Conn, run func(net.Conn) (
 func (t *Transport) secure(ctx context.Context, nc net.Conn, side func(net.Conn, *tls.Config) *tls.Conn) (net.Conn, Peer, error) {
 	if !t.Proven() {
 		if remote, err := netip.ParseAddrPort(nc.RemoteAddr().String()); err != nil || !remote.Addr().Unmap().IsLoopback() {
-			return nil, Peer{}, fmt.Errorf("%w: %s is not on this machine, and this process runs without certificates", ErrStranger, nc.RemoteAddr())
+			return nil, Peer{}, fmt.Errorf("%w: %s is not a local address, and this process has no certificates", ErrStranger, nc.RemoteAddr())
 		}
 		return nc, Peer{}, nil // known by its Hello
 	}

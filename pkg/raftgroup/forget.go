@@ -10,7 +10,7 @@ import (
 // never is a timeout that does not pass.
 const never = 365 * 24 * time.Hour
 
-var errNoVote = errors.New("this replica does not know enough to take part in an election")
+var errNoVote = errors.New("this replica has too little state to vote")
 
 // Forget stops the replica of a group, if it runs, and deletes its log and its snapshots. The server must not
 // be a member of the group any more. What remains, a few bytes, makes it safe to add it again: started

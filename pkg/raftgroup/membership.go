@@ -154,7 +154,7 @@ func NextChange(self ServerID, st Status, want []Member) Change {
 	switch {
 	case len(steps) > 0:
 		c := steps[0]
-		return Change{Kind: WaitToChange, Server: c.Server, Why: fmt.Sprintf("no majority would answer after this: %v", c)}
+		return Change{Kind: WaitToChange, Server: c.Server, Why: fmt.Sprintf("this change would lose the quorum: %v", c)}
 	case late != "":
 		return Change{Kind: WaitToChange, Server: late, Why: fmt.Sprintf("%s has not caught up", late)}
 	case leaves:
@@ -274,7 +274,7 @@ func (g *Group) hesitate(st Status, c Change) Change {
 	case st.Config == 0:
 		return Change{Kind: WaitToChange, Why: "the leader has just been elected"}
 	case !answers && st.votes(c.Server) && st.Silent[c.Server] < g.timings().answer():
-		return Change{Kind: WaitToChange, Server: c.Server, Why: fmt.Sprintf("%s may be about to answer the new leader", c.Server)}
+		return Change{Kind: WaitToChange, Server: c.Server, Why: fmt.Sprintf("%s has not had time to respond to the new leader", c.Server)}
 	}
 	return c
 }

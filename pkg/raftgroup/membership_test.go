@@ -95,16 +95,16 @@ func TestSteps(t *testing.T) {
 		{"a dead and a living one leave", "ABCDE", "ABE", "CE", "drop C, drop D, none"},
 		{"grow", "A", "ABC", "", "add B, add C, promote B, promote C, none"},
 		{"shrink", "ABC", "C", "", "move the leadership to C, drop A, drop B, none"},
-		{"shrink without a majority to spare", "ABC", "AC", "C", "wait: no majority would answer after this: drop B"},
+		{"shrink without a majority to spare", "ABC", "AC", "C", "wait: this change would lose the quorum: drop B"},
 		{"no wanted voter can lead", "AB", "B", "B", "wait: no wanted voter can lead instead of the leader"},
-		{"a majority only with the leader", "ABC", "BC", "C", "move the leadership to B, wait: no majority would answer after this: drop A"},
+		{"a majority only with the leader", "ABC", "BC", "C", "move the leadership to B, wait: this change would lose the quorum: drop A"},
 		{"roles are swapped", "ABc", "AbC", "", "promote C, demote B, none"},
 		{"the leader loses its vote", "ABc", "aBC", "", "move the leadership to B, promote C, demote A, none"},
 		{"a learner of no move", "ABCd", "ABC", "d", "drop D, none"},
 		{"listed twice", "ABC", "ABDbD", "", "add D, promote D, drop C, none"},
 		{"none wanted", "ABC", "", "", "wait: a group needs a voter, and none is wanted"},
-		{"no majority", "ABC", "ABCD", "BC", "wait: no majority would answer after this: add D"},
-		{"a majority only afterwards", "ABCD", "ABC", "CD", "wait: no majority would answer after this: drop D"},
+		{"no majority", "ABC", "ABCD", "BC", "wait: this change would lose the quorum: add D"},
+		{"a majority only afterwards", "ABCD", "ABC", "CD", "wait: this change would lose the quorum: drop D"},
 	} {
 		list := func(s string) (ms []Member) {
 			for _, r := range s {

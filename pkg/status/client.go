@@ -18,7 +18,7 @@ type Client struct {
 }
 
 // ErrNoSuch means that the page does not have what was asked for.
-var ErrNoSuch = errors.New("the page does not have that")
+var ErrNoSuch = errors.New("the status endpoint has no such route")
 
 // maxAnswer is far above the page of a node with all its groups and peers.
 const maxAnswer = 16 << 20

@@ -141,7 +141,7 @@ const maxKeys = 4
 func readKeyFile(path, block string, read func(path string, max int64) ([]byte, error)) (blocks [][]byte, err error) {
 	text, err := read(path, maxKeyFile)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("token: %w; take the cluster's file, or make a pair with: teahouse-local keygen", err)
+		return nil, fmt.Errorf("token: %w; copy the cluster's key file, or create a key pair with: teahouse-local keygen", err)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("token: %w", err)
@@ -149,7 +149,7 @@ func readKeyFile(path, block string, read func(path string, max int64) ([]byte, 
 	for len(bytes.TrimSpace(text)) > 0 {
 		var decoded *pem.Block
 		if decoded, text = pem.Decode(text); decoded == nil || decoded.Type != block {
-			return nil, fmt.Errorf("token: %s: something that is no PEM block %q; nodes have %s, gateways %s", path, block, SecretFile, PublicFile)
+			return nil, fmt.Errorf("token: %s: expected only PEM blocks of type %q; nodes use %s and gateways use %s", path, block, SecretFile, PublicFile)
 		}
 		blocks = append(blocks, decoded.Bytes)
 	}

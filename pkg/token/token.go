@@ -311,7 +311,7 @@ func (v *Verifier) meant(t *paseto.Token, audience string) error {
 		return fmt.Errorf("%w: it is for %.32q, not %q", ErrForeign, whose, audience)
 	}
 	if whose, err := t.GetString("cluster"); err != nil || whose != v.cluster {
-		return fmt.Errorf("%w: it is of cluster %.64q, this is %q", ErrForeign, whose, v.cluster)
+		return fmt.Errorf("%w: issued for cluster %.64q, but this is cluster %q", ErrForeign, whose, v.cluster)
 	}
 	return nil
 }

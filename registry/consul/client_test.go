@@ -234,7 +234,7 @@ func TestRegisterOutlastsAnOutage(t *testing.T) {
 			t.Errorf("last request is %q, want a heartbeat", last)
 		}
 		_ = r.Close()
-		if n := strings.Count(lines.String(), "out of reach"); n != 1 {
+		if n := strings.Count(lines.String(), "registry unreachable"); n != 1 {
 			t.Errorf("the outage was logged %d times:\n%s", n, &lines)
 		}
 		if n := strings.Count(lines.String(), "registry back"); n != 1 {

@@ -162,7 +162,7 @@ func (o *outage) failed(err error) {
 		o.log.Error("registry denied permission (403), retrying; check --registry-token-file, and on Consul that the token has service:write for the cluster's services and node:read", "addr", o.addr, "what", o.what, "err", err)
 		return
 	}
-	o.log.Warn("registry out of reach, retrying; check that it is running and that --registry is correct (teahouse://HOST:PORT for the embedded registry, HOST:PORT for a Consul agent)", "addr", o.addr, "what", o.what, "err", err)
+	o.log.Warn("registry unreachable, retrying; check that it is running and that --registry is correct (teahouse://HOST:PORT for the embedded registry, HOST:PORT for a Consul agent)", "addr", o.addr, "what", o.what, "err", err)
 }
 
 func (o *outage) recovered() {

@@ -121,9 +121,9 @@ func (b *book) expire(ctx context.Context) {
 		b.do(func(c *catalog, now time.Time) { events, next = c.advance(now) })
 		for _, e := range events {
 			if e.removed {
-				b.log.Info("instance removed, silent for too long", "service", e.serviceID)
+				b.log.Info("instance removed after its heartbeat timeout", "service", e.serviceID)
 			} else {
-				b.log.Info("instance is silent", "service", e.serviceID)
+				b.log.Info("instance missed its heartbeat", "service", e.serviceID)
 			}
 		}
 		var due <-chan time.Time

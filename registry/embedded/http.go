@@ -41,7 +41,7 @@ func (b *book) guard(next http.Handler) http.Handler {
 		why := ""
 		switch {
 		case r.Host != hostName || r.Header.Get("Origin") != "":
-			why = "this is no web server"
+			why = "the registry does not serve browsers"
 		case subtle.ConstantTimeCompare([]byte(r.Header.Get("X-Consul-Token")), []byte(b.cfg.Token)) != 1:
 			why = "wrong registry token"
 		}

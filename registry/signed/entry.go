@@ -23,9 +23,9 @@ const (
 // Why an entry proposes nothing.
 var (
 	errUnproven = errors.New("not signed by a process of this cluster")
-	errForeign  = errors.New("of another cluster, or of another instance than it stands for")
+	errForeign  = errors.New("signed for another cluster or another instance")
 	errExpired  = errors.New("expired, or its process's clock differs by more than 5 minutes")
-	errOutdated = errors.New("older than one that was seen before")
+	errOutdated = errors.New("older than a previously seen entry")
 )
 
 // seal returns the proof of an instance as of now. Its number is the time, unless the clock was put back. turn is held.

@@ -51,6 +51,6 @@ func (r *Registry) keep(role string, instances []registry.Instance) {
 		return
 	}
 	if err := durable.Replace(r.file, text, 0o600); err != nil {
-		r.log.Debug("the nodes' last addresses are not kept", "error", err) // the folder may be read-only
+		r.log.Debug("cannot save the nodes' last known addresses", "error", err) // the folder may be read-only
 	}
 }

@@ -49,7 +49,7 @@ func (f *follower) Told(event []byte) error {
 		return fmt.Errorf("dice: event: %w", err)
 	}
 	if e.Turn < 0 || e.Turn >= seats {
-		return errors.New("dice: event: it is nobody's turn")
+		return errors.New("dice: event: no seat is to move")
 	}
 	f.view.Turn = e.Turn
 	switch {

@@ -32,9 +32,9 @@ const nobody = 65532
 
 func main() {
 	out := flag.String("out", "", "`FILE` for docker load")
-	push := flag.String("push", "", "`IMAGE` with a registry to push to, by the rights of docker login")
+	push := flag.String("push", "", "`IMAGE` with a registry to push to, using the credentials of docker login")
 	arch := flag.String("arch", "amd64", "`ARCHITECTURE`: amd64 or arm64")
-	top := flag.String("source", "../..", "`FOLDER` of the repository")
+	top := flag.String("source", "../..", "root `DIR` of the repository")
 	flag.Parse()
 	if err := run(*top, *arch, *out, *push); err != nil {
 		fmt.Fprintln(os.Stderr, "error:", err)
@@ -44,7 +44,7 @@ func main() {
 
 func run(top, arch, out, push string) error {
 	if out == "" && push == "" {
-		return errors.New("say --out FILE or --push IMAGE")
+		return errors.New("pass --out FILE or --push IMAGE")
 	}
 	img, err := build(top, arch)
 	if err != nil {

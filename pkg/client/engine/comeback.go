@@ -13,7 +13,7 @@ import (
 type ByeError struct{ Bye *wirepb.Bye }
 
 func (e *ByeError) Error() string {
-	return fmt.Sprintf("the gateway said goodbye: %v %s", e.Bye.Code, e.Bye.Detail)
+	return fmt.Sprintf("the gateway closed the connection: %v %s", e.Bye.Code, e.Bye.Detail)
 }
 
 // ComeBack says whether to reconnect after a connection, or the attempt to get one, ended with err,

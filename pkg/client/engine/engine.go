@@ -136,7 +136,7 @@ func (e *Engine) Up(login *wirepb.LoginReply) (resumed bool) {
 	switch {
 	case e.up:
 		e.stats.Departures++
-		e.lose(errors.New("another one has taken its place"))
+		e.lose(errors.New("replaced by a newer connection"))
 	case resumed:
 		e.stats.Resumes++
 	}

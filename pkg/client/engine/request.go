@@ -63,7 +63,7 @@ func (r *Request) advance() {
 	}
 	if err != nil && r.unknown {
 		// Not a refusal, whatever code the end of the client or table carries.
-		err = fmt.Errorf("%w: %w", game.Errorf(wirepb.Code_OUTCOME_UNKNOWN, "%s was given up", r.method), err)
+		err = fmt.Errorf("%w: %w", game.Errorf(wirepb.Code_OUTCOME_UNKNOWN, "%s was abandoned", r.method), err)
 	}
 	if err != nil {
 		r.end(err)

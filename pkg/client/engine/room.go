@@ -25,7 +25,7 @@ func (e *Engine) RoomAsk(request proto.Message, done func(error)) *Request {
 	method, repeated := roomMethod(request)
 	reply := &wirepb.RoomReply{}
 	if method == "" {
-		e.later(func() { done(fmt.Errorf("engine: %T is nothing that is asked of a room", request)) })
+		e.later(func() { done(fmt.Errorf("engine: %T is not a room request", request)) })
 		return &Request{e: e, ended: true}
 	}
 	number := request.ProtoReflect().Descriptor().Fields().ByName("number")

@@ -17,8 +17,8 @@ import (
 const surveyTries = 3
 
 var (
-	errHeard = errors.New("this voter hears the leader")
-	errFull  = errors.New("too many surveys are under way")
+	errHeard = errors.New("this voter is still in contact with the leader")
+	errFull  = errors.New("too many leader checks in progress")
 )
 
 // Watch watches the leader of one group.
@@ -69,7 +69,7 @@ func (w *Watch) findSuccessor(s transport.Survey) {
 			return
 		}
 		if agreed && (first || yielded) {
-			w.d.log.Info("a majority has lost the leader: campaigning", "group", w.group, "term", s.Term+1)
+			w.d.log.Info("a quorum has lost contact with the leader; starting an election", "group", w.group, "term", s.Term+1)
 			w.replica.Campaign()
 			w.awaitSuccessor(s.Term) // so that no second search begins before raft has taken it up
 			return

@@ -107,7 +107,7 @@ func Open(dir string, cfg Config) (_ *Disk, err error) {
 	case d.id.Lost != "":
 		d.fresh, d.reason = true, d.id.Lost
 	case !d.id.Sync && !d.id.Clean && (boot == "" || boot != d.id.Boot):
-		d.fresh, d.reason = true, "unclean boot of a disk that was not synced"
+		d.fresh, d.reason = true, "unclean reboot while the log was not synced"
 	case !cfg.Sync && !d.id.Split:
 		return nil, ErrDiskPolicy
 	}
