@@ -81,6 +81,13 @@ func TestEmptyVariableKeepsTheFileValue(t *testing.T) {
 	}
 }
 
+func TestEmptyVariableClearsADefault(t *testing.T) {
+	got, err := say(t, "node: {limit: 1}", []string{"TEAHOUSE_DATA="})
+	if line := lineOf(got, "data"); err != nil || line != `"" # environment` {
+		t.Errorf("data is %s (%v)", line, err)
+	}
+}
+
 func TestFlagValues(t *testing.T) {
 	for arg, want := range map[string]string{ // "" = refused
 		"bytes=64MiB": "67108864", "bytes=1GB": "1000000000", "bytes=1,5GB": "", "count=1GB": "", "count=010": "10", "count=１２": "12",

@@ -96,17 +96,23 @@ func (s *settings) settle(environment []string) error {
 		}
 	}
 	file := s.flags.Lookup(configFlag).Value.String()
-	if file == "" {
-		return nil
-	}
-	err := s.read(file)
-	for _, name := range slices.Sorted(maps.Keys(empty)) {
-		if s.from[name] == file {
-			s.from[name] += " (" + empty[name] + " is empty and ignored)"
-			s.ignored = append(s.ignored, empty[name])
+	if file != "" {
+		if err := s.read(file); err != nil {
+			return err
 		}
 	}
-	return err
+	for _, name := range slices.Sorted(maps.Keys(empty)) {
+		switch f := s.flags.Lookup(name); {
+		case file != "" && s.from[name] == file:
+			s.from[name] += " (" + empty[name] + " is empty and ignored)"
+			s.ignored = append(s.ignored, empty[name])
+		case f.Value.Type() == "string": // TEAHOUSE_STATUS= turns the status listener off
+			if err := s.set(f, []string{""}, "environment"); err != nil {
+				return fmt.Errorf("%s: %w", empty[name], err)
+			}
+		}
+	}
+	return nil
 }
 
 // read takes the file's settings: those of this program, and those of all.
