@@ -38,7 +38,7 @@ type itemAnswer struct {
 func answerGame(line *textfile.Scanner) (any, error) {
 	var rec notation.Game
 	required := []string{"dealer", "wall", "inputs", "inputs[].i", "inputs[].s"}
-	if err := line.JSON(&rec, textfile.JSONOptions{Required: required, AllowUnknown: true}); err != nil {
+	if err := line.JSON(&rec, textfile.JSONOptions{Required: required, AllowUnknown: true, RefuseTypos: true}); err != nil {
 		return nil, err
 	}
 	if err := checkOperands(line.Bytes()); err != nil {

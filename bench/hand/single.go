@@ -53,7 +53,7 @@ type singleAnswer struct {
 
 func answerHand(line *textfile.Scanner) (any, error) {
 	var rec singleRecord
-	if err := line.JSON(&rec, textfile.JSONOptions{Required: []string{"conc", "win"}, AllowUnknown: true}); err != nil {
+	if err := line.JSON(&rec, textfile.JSONOptions{Required: []string{"conc", "win"}, AllowUnknown: true, RefuseTypos: true}); err != nil {
 		return nil, err
 	}
 	rules, err := mahjong.ParseRules(rec.Rules)

@@ -27,7 +27,8 @@ var (
 	numeric   = regexp.MustCompile(`^[-+]?\d+(?:\.\d+)?$`)
 	// Chinese needs no space within a phrase, so these are several words or a second column.
 	spacedHan = regexp.MustCompile(`\p{Han}{2}[ |]\p{Han}{2}|\p{Han}[ |:=]\d+(?: |$)`)
-	lastCount = regexp.MustCompile(`\pL[ |:=]\d+(?:\.\d+)?$`)
+	// annotated matches a word with a count, a label, a replacement or a row number.
+	annotated = regexp.MustCompile(`\pL[ |:=]\d+(?:\.\d+)?$|\pL{2}(?:[|:] ?\pL{2}| ?=.| - .| ?\(.+\)$)|^\d+[.)] `)
 
 	errColumns = errors.New("the line seems to have several columns or words; put one word or phrase on each line, and start a comment with #")
 )
@@ -59,7 +60,7 @@ func readList(text string) ([]listed, error) {
 		}
 		lines++
 		widths[len(words)]++
-		if lastCount.MatchString(words[len(words)-1]) {
+		if annotated.MatchString(words[len(words)-1]) {
 			counted++
 		}
 	}

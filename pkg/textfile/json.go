@@ -20,6 +20,9 @@ type JSONOptions struct {
 	Required []string
 	// AllowUnknown ignores fields that the target lacks, for files that a later release may have written.
 	AllowUnknown bool
+	// RefuseTypos limits AllowUnknown, for files that people write: it refuses an unknown field that
+	// resembles one that the object omits, whose default would otherwise be used silently.
+	RefuseTypos bool
 }
 
 // JSON decodes one JSON value into v. It first decodes raw as Decode does. Unlike json.Unmarshal, it
@@ -204,6 +207,7 @@ func (c *checker) object(path string, t reflect.Type, kind reflect.Kind, depth i
 		path += "."
 	}
 	start, given := c.in.InputOffset(), make(map[string]bool) // false for null
+	var unknown []string
 	for c.in.More() {
 		token, err := c.in.Token()
 		if err != nil {
@@ -224,6 +228,8 @@ func (c *checker) object(path string, t reflect.Type, kind reflect.Kind, depth i
 				key, inner = known[i].name, known[i].typ
 			} else if !c.options.AllowUnknown {
 				return c.errorf(c.in.InputOffset(), "unknown field %.80q; the fields are %v", path+key, known)
+			} else if c.options.RefuseTypos {
+				unknown = append(unknown, key)
 			}
 		}
 		if _, twice := given[key]; twice {
@@ -235,7 +241,33 @@ func (c *checker) object(path string, t reflect.Type, kind reflect.Kind, depth i
 		}
 		given[key] = !null
 	}
-	return c.missing(start, path, given)
+	if err := c.missing(start, path, given); err != nil {
+		return err
+	}
+	for _, key := range unknown {
+		for _, f := range c.fieldsOf(t) {
+			if _, present := given[f.name]; !present && resembles(strings.ToLower(key), f.name) {
+				return c.errorf(start, "unknown field %.80q; did you mean %q?", path+key, path+f.name)
+			}
+		}
+	}
+	return nil
+}
+
+// resembles reports whether key starts like name and has its letters in any order, with at most one
+// missing and a few added: rule for rules, viod for void, context for ctx.
+func resembles(key, name string) bool {
+	if len(name) < 3 || len(key) < 3 || len(key) > len(name)+5 || key[0] != name[0] {
+		return false
+	}
+	missing := 0
+	for _, letter := range name {
+		before, after, found := strings.Cut(key, string(letter))
+		if key = before + after; !found {
+			missing++
+		}
+	}
+	return missing == 0 || missing == 1 && len(name) > 3 && len(key) <= 1
 }
 
 func (c *checker) missing(offset int64, prefix string, given map[string]bool) error {
