@@ -5,6 +5,7 @@ import (
 	"encoding/xml"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -29,21 +30,33 @@ type listedBucket struct {
 }
 
 func (s *Server) listBuckets(a *ask) error {
+	most, err := a.limit("max-buckets")
+	if err != nil || most == 0 {
+		return invalid("max-buckets must be a number, 1 or greater")
+	}
 	all, err := s.cfg.Names.Buckets(a.r.Context())
 	if err != nil {
 		return err
 	}
+	slices.SortFunc(all, func(a, b game.Bucket) int { return strings.Compare(a.Name, b.Name) })
 	out := struct {
 		XMLName xml.Name `xml:"ListAllMyBucketsResult"`
 		Space   string   `xml:"xmlns,attr"`
 		Owner   struct{ ID, DisplayName string }
 		Buckets []listedBucket `xml:"Buckets>Bucket"`
-	}{Space: space}
+		// The token is the name of the last bucket listed.
+		Prefix, ContinuationToken string `xml:",omitempty"`
+	}{Space: space, Prefix: a.query.Get("prefix")}
 	out.Owner.ID, out.Owner.DisplayName = a.key.Owner, a.key.Owner
 	for _, b := range all {
-		if a.claim == nil || b.Owner == a.key.Owner {
-			out.Buckets = append(out.Buckets, listedBucket{b.Name, b.Made})
+		if a.claim != nil && b.Owner != a.key.Owner || !strings.HasPrefix(b.Name, out.Prefix) || b.Name <= a.query.Get("continuation-token") {
+			continue
 		}
+		if len(out.Buckets) == most {
+			out.ContinuationToken = out.Buckets[most-1].Name
+			break
+		}
+		out.Buckets = append(out.Buckets, listedBucket{b.Name, b.Made})
 	}
 	answer(a.w, http.StatusOK, out)
 	return nil
@@ -188,18 +201,18 @@ func (s *Server) list(a *ask) error {
 		Space                 string   `xml:"xmlns,attr"`
 		Name                  string
 		Prefix                string
-		Delimiter             string `xml:",omitempty"`
-		EncodingType          string `xml:",omitempty"`
-		StartAfter            string `xml:",omitempty"`
-		ContinuationToken     string `xml:",omitempty"`
-		NextContinuationToken string `xml:",omitempty"`
+		Delimiter             string   `xml:",omitempty"`
+		EncodingType          string   `xml:",omitempty"`
+		StartAfter            string   `xml:",omitempty"`
+		ContinuationToken     []string // the request's, even if empty
+		NextContinuationToken string   `xml:",omitempty"`
 		KeyCount, MaxKeys     int
 		IsTruncated           bool
 		Contents              []listed
 		CommonPrefixes        []listedPrefix
 	}{
 		Space: space, Name: a.in.Name, Prefix: a.shown(q.Get("prefix")), Delimiter: a.shown(q.Get("delimiter")), EncodingType: q.Get("encoding-type"),
-		StartAfter: a.shown(q.Get("start-after")), ContinuationToken: q.Get("continuation-token"),
+		StartAfter: a.shown(q.Get("start-after")), ContinuationToken: q["continuation-token"],
 		KeyCount: len(names) + len(prefixes), MaxKeys: most, IsTruncated: next != "",
 	}
 	if next != "" {

@@ -48,7 +48,7 @@ const (
 
 // operations is searched in order.
 var operations = []operation{
-	{name: "ListBuckets", scope: onService, method: "GET", serve: (*Server).listBuckets},
+	{name: "ListBuckets", scope: onService, method: "GET", query: "prefix max-buckets continuation-token", serve: (*Server).listBuckets},
 
 	{name: "HeadBucket", scope: onBucket, method: "HEAD", serve: func(*Server, *ask) error { return nil }},
 	{name: "GetBucketLocation", scope: onBucket, method: "GET", selector: "location", serve: (*Server).location},

@@ -71,13 +71,30 @@ func completion(extra string, parts ...string) string {
 
 func etag(content string) string { return fmt.Sprintf(`"%x"`, md5.Sum([]byte(content))) }
 
+func testListOptions(c caller) {
+	c.bucket("zz-1", "films", "")
+	c.bucket("zz-2", "films", "")
+	for query, want := range map[string]string{"prefix=zz-&max-buckets=1": "[zz-1] zz-1", "prefix=zz-&max-buckets=1&continuation-token=zz-1": "[zz-2] "} {
+		var out struct {
+			Names             []string `xml:"Buckets>Bucket>Name"`
+			ContinuationToken string
+		}
+		xml.Unmarshal(c.expect("200", "GET", "/?"+query, "").Body.Bytes(), &out)
+		if got := fmt.Sprint(out.Names, " ", out.ContinuationToken); got != want {
+			c.Errorf("%s: %s, want %s", query, got, want)
+		}
+	}
+	c.expect("400", "GET", "/?max-buckets=0", "")
+	c.expect("200 <ContinuationToken></ContinuationToken>", "GET", "/zz-1?list-type=2&continuation-token=", "")
+}
+
 func TestOperations(t *testing.T) {
 	w := newWorld(t, 0)
 	w.bucket("theirs", "others", "")
 	_, other := w.client("others", "")
 	client, key := w.client("films", "")
 	for name, test := range map[string]func(caller){
-		"allow": testAllowList, "conditions": testConditions, "race": testConditionalRace, "cors": testCORS, "checksums": testPartChecksums,
+		"allow": testAllowList, "conditions": testConditions, "race": testConditionalRace, "cors": testCORS, "checksums": testPartChecksums, "options": testListOptions,
 		"copy":      func(c caller) { testCopy(c, caller{c.world, other}) },
 		"list":      func(c caller) { testLists(c, minio.Core{Client: client}) },
 		"presigned": func(c caller) { testPresigned(c, client) },
