@@ -164,7 +164,9 @@ func parse(text string) (*redis.UniversalOptions, error) {
 	}
 	hosts, database, _ := strings.Cut(hosts, "/")
 	o := &redis.UniversalOptions{Addrs: strings.Split(hosts, ",")}
-	for _, addr := range o.Addrs {
+	for i, addr := range o.Addrs {
+		addr = strings.TrimSpace(addr)
+		o.Addrs[i] = addr
 		if host, port, err := net.SplitHostPort(addr); err != nil || host == "" || port == "" {
 			return wrong(fmt.Sprintf("%q is not HOST:PORT", addr))
 		}

@@ -221,6 +221,7 @@ func TestURLs(t *testing.T) {
 		"redis://h:1":                     "[h:1]  0  false",
 		"redis://me@h:1/2":                "[h:1]  2 me false",
 		"redis-sentinel://boss@h:1,i:2/1": "[h:1 i:2] boss 1  false",
+		"redis-cluster://h:1, i:2":        "[h:1 i:2]  0  true",
 		"redis-cluster://h:1":             "[h:1]  0  true",
 		"":                                "no URL",
 		"redis://h":                       "HOST:PORT",
