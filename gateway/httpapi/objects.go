@@ -60,9 +60,18 @@ func (w s3Writer) WriteHeader(status int) {
 
 func (w s3Writer) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
+// continueEmpty sends 100 Continue for an empty body, which net/http omits. Without it, botocore (the AWS CLI and boto3)
+// applies this response's status to the next one on the connection, and loses that one's headers.
+func (a *ask) continueEmpty() {
+	if w, ok := a.w.(*counted); ok && a.r.ContentLength == 0 && a.r.ProtoAtLeast(1, 1) && names(a.r.Header, "Expect", "100-continue") {
+		w.ResponseWriter.WriteHeader(http.StatusContinue) // only the final status is counted
+	}
+}
+
 // object passes a request for an object on to the nodes, which know the keys. What it has taken of its address is given back once they have let it in.
 func (s *Server) object(a *ask) {
 	h := a.w.Header()
+	a.continueEmpty()
 	a.sandbox()
 	chunked := len(a.r.TransferEncoding) > 0
 	switch {

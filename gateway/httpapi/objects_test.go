@@ -170,3 +170,16 @@ func TestS3Headers(t *testing.T) {
 		t.Errorf("%q, %v", head, err)
 	}
 }
+
+func TestEmptyUploadGetsContinue(t *testing.T) {
+	conn, err := net.Dial("tcp", newWorld(t, nil).addr)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close()
+	io.WriteString(conn, "PUT /objects/b/k HTTP/1.1\r\nHost: x\r\nExpect: 100-continue\r\nContent-Length: 0\r\nConnection: close\r\n\r\n")
+	got, _ := io.ReadAll(conn)
+	if !strings.HasPrefix(string(got), "HTTP/1.1 100 Continue\r\n") || !strings.Contains(string(got), "<Error>") {
+		t.Errorf("the client received %q", got)
+	}
+}
