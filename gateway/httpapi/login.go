@@ -1,7 +1,6 @@
 package httpapi
 
 import (
-	"cmp"
 	"errors"
 	"net/http"
 	"strings"
@@ -49,6 +48,11 @@ func (a *ask) shown() string {
 	return ""
 }
 
+// fromPage reports whether a browser sent the request. A script cannot remove these headers.
+func (a *ask) fromPage() bool {
+	return a.r.Header.Get("Origin") != "" || a.r.Header.Get("Sec-Fetch-Site") != ""
+}
+
 // cookie is the name of the one that the client's browser has for this gateway.
 func (a *ask) cookie() string {
 	if a.https {
@@ -75,7 +79,10 @@ func (s *Server) keep(a *ask, text string) {
 
 // judge says whose a token is, or refuses it.
 func (s *Server) judge(a *ask, verify func(string, time.Time) (token.Claims, error)) (token.Claims, *linkpb.Response) {
-	text := cmp.Or(a.shown(), a.bearer("")) // the latter is reported as invalid
+	text := a.shown()
+	if text == "" && !a.fromPage() { // pages use the cookie, so any other bearer token is a proxy's
+		text = a.bearer("") // reported as invalid
+	}
 	if text == "" {
 		return token.Claims{}, &linkpb.Response{Code: wirepb.Code_NOT_LOGGED_IN, Detail: "log in first"}
 	}
@@ -159,8 +166,7 @@ func (s *Server) resume(a *ask) {
 	}
 	s.keep(a, renewed.Token)
 	out := &wirepb.HttpLogin{Player: claims.Player, Name: renewed.Name, Guest: claims.Guest}
-	// A browser says where a request is from, and no script can keep it from that.
-	if page := a.r.Header.Get("Origin") != "" || a.r.Header.Get("Sec-Fetch-Site") != ""; !page && renewed.Access != "" {
+	if !a.fromPage() && renewed.Access != "" {
 		out.Access, out.AccessSeconds = &renewed.Access, proto.Uint32(uint32(token.AccessLifetime/time.Second))
 	}
 	s.reply(a, out)

@@ -221,6 +221,9 @@ func TestProxyCredentialsAreIgnored(t *testing.T) {
 		if got := w.ask("POST", "/api/v1/auth/resume", "", "Cookie", cookie, "Authorization", theirs); got.status != 200 {
 			t.Errorf("a resume with %q: %d %s", theirs, got.status, got.body)
 		}
+		if got := w.ask("POST", "/api/v1/auth/resume", "", "Sec-Fetch-Site", "same-origin", "Authorization", theirs).problem(t).Code; got != "NOT_LOGGED_IN" {
+			t.Errorf("a first visit with %q: %s", theirs, got)
+		}
 		w.nodes.answer(refusedByNodes)
 		if w.ask("POST", "/api/v1/auth/register", "", "Authorization", theirs); w.nodes.last().Method != "auth.register" {
 			t.Errorf("a registration with %q does not reach the nodes", theirs)
