@@ -48,7 +48,7 @@ func Await(ctx context.Context, addr string) error {
 			return ctx.Err()
 		}
 		return fmt.Errorf("no gateway responded at %s within %v (%w): start a cluster with %s, or set --addr HOST:PORT to a running gateway",
-addr, patience, err, invocation.Local())
+			addr, patience, err, invocation.Local())
 	}
 }
 

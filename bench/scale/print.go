@@ -9,8 +9,8 @@ import (
 )
 
 // Header stands above the lines of steps.
-const Header = `                           longest gap and outage, ms               CPU per move, µs    max/mean of the nodes
-nodes   moved s  settled s  during the step   quiet period  moves/s  nodes  gateway    tables  replicas  leaders`
+const Header = `                           longest gap and outage, ms               CPU a move, µs      max/mean of the nodes
+nodes   moved s  at rest s  during the step  quiet as long  moves/s  nodes  gateway    tables  replicas  leaders`
 
 // String is a line under Header.
 func (s Step) String() string {

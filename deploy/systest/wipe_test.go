@@ -42,7 +42,7 @@ func TestLostDisks(t *testing.T) {
 	l.kill("node-2")
 	l.move("node-2", "new")
 	l.move("old", "node-2")
-	if err := l.Start(t.Context(), "node-2"); err != nil && !strings.Contains(err.Error(), "taken the place") {
+	if err := l.Start(t.Context(), "node-2"); err != nil && !strings.Contains(err.Error(), "the cluster goes on without this disk") {
 		t.Errorf("the old disk is refused with %v", err)
 	}
 	eventually(t, "the end of the old server", func() bool { return l.pid("node-2") == 0 })

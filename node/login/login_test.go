@@ -312,7 +312,11 @@ func TestOneNameAtOnce(t *testing.T) {
 	for i := range 1000 {
 		all.Go(func() {
 			want := &wirepb.RegisterRequest{Name: "Ann", Password: strings.Repeat("p", minPassword+i%2)}
-			if code := w.call("auth.register", nil, uint64(i+1), want, nil); code != wirepb.Code_OK && code != wirepb.Code_NAME_TAKEN && code != wirepb.Code_TOO_OFTEN {
+			code := wirepb.Code_BUSY // if this goroutine is not scheduled within home.MaxWait; a client retries
+			for try := 0; code == wirepb.Code_BUSY && try < 10; try++ {
+				code = w.call("auth.register", nil, uint64(i+1), want, nil)
+			}
+			if code != wirepb.Code_OK && code != wirepb.Code_NAME_TAKEN && code != wirepb.Code_TOO_OFTEN {
 				t.Error(code)
 			}
 		})

@@ -48,6 +48,7 @@ func TestOnePolicyAtEveryEntryPoint(t *testing.T) {
 		"阿依·买买提": "阿依·买买提", "Bamboo Flute": "Bamboo Flute", "Stafford": "Stafford", "张\u3000三": "张 三", " Ａnn  Lee ": "Ann Lee",
 		"茶": "茶", "O'Brien": "O'Brien", "Mei❤\ufe0f": "Mei❤\ufe0f", "Badminton": "Badminton", "Systematic": "Systematic", "Ad Minh": "Ad Minh",
 		"Solar System": "Solar System", "Darnell": "Darnell", "علی\u200cرضا": "علی\u200cرضا",
+		"'; DROP TABLE accounts; --": "'; DROP TABLE accounts; --", `a" OR ""="`: `a" OR ""="`, "<script>alert(1)</script>": "<script>alert(1)</script>",
 		"admin": refused, "Administrator": refused, "[ADM1N]": refused, "аdmin": refused, "ⓐⓓⓜⓘⓝ": refused, "a d m i n": refused, "The Admin": refused,
 		"ad\ufe0fmin": refused, "管理员": refused, "Staff1": refused, "StaffBob": refused, "guest-12": refused, "bot-x": refused, "deleted": refused,
 		"darn": refused, "Darn it": refused, "BigDarn99": refused, "大坏蛋": refused,

@@ -58,10 +58,10 @@ func TestModuleFromGit(t *testing.T) {
 	// The URL leads to the local repository, and git may use no network protocol.
 	for key, value := range map[string]string{
 		"url.file://" + repository + ".insteadOf": "https://" + host + "/you/teahouse",
-		"protocol.allow":                          "never",
-		"protocol.file.allow":                     "always",
-		"user.name":                               "test",
-		"user.email":                              "test@" + host,
+		"protocol.allow":      "never",
+		"protocol.file.allow": "always",
+		"user.name":           "test",
+		"user.email":          "test@" + host,
 	} {
 		git("config", "--global", key, value)
 	}
