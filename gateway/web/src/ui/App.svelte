@@ -207,7 +207,7 @@
   {/if}
 
   {#snippet failed()}
-    <Notice title={t("INTERNAL")} says={t("broke")} does={t("reload")} act={() => location.reload()} />
+    <Notice title={t("broke")} says={t("brokeSays")} does={t("reload")} act={() => location.reload()} />
   {/snippet}
 </svelte:boundary>
 {#if entering && !player}<Later part={() => import("./account/Enter.svelte")} props={{ client, close: () => (entering = false) }} />{/if}

@@ -26,10 +26,10 @@ test("two meet in the lobby's chat, become friends and write to each other", asy
   await log(ann, "I am.");
 
   await bob.tap("[role=log] a:has-text('Ann of Chengdu')");
-  await bob.tap(".button:has-text('Ask to be friends')");
-  await ann.tap(".toast:has-text('Bob wants to be friends') .button");
-  await bob.page.locator(".toast", { hasText: "friends now" }).waitFor();
-  await bob.tap(".button:has-text('Write')");
+  await bob.tap(".button:has-text('Add friend')");
+  await ann.tap(".toast:has-text('Bob sent you a friend request') .button");
+  await bob.page.locator(".toast", { hasText: "now friends" }).waitFor();
+  await bob.tap(".button:has-text('Message')");
   await say(bob, "psst");
   await ann.tap(".toast:has-text('psst') .button");
   await log(ann, "psst");
@@ -40,8 +40,8 @@ test("two meet in the lobby's chat, become friends and write to each other", asy
   // She makes an account, and takes a copy of what is kept of her.
   await ann.page.request.post(`${on.cluster.url}/api/v1/auth/register`, { data: { name: "Ann", password: "correct horse" }, failOnStatusCode: true });
   await ann.page.goto(`${on.cluster.url}/?again#/profile`);
-  await ann.tap("details:has(button:has-text('Save it')) summary");
-  const [file] = await Promise.all([ann.page.waitForEvent("download"), ann.tap("button:has-text('Save it')")]);
+  await ann.tap("details:has(button:has-text('Download')) summary");
+  const [file] = await Promise.all([ann.page.waitForEvent("download"), ann.tap("button:has-text('Download')")]);
   const kept = JSON.parse(await readFile(await file.path(), "utf8")) as { friends: object };
   expect(kept).toMatchObject({ account: { name: "Ann" }, talks: [{ lines: [{ text: "psst" }, { text: "yes?" }] }], hands: [] });
   expect(JSON.stringify(kept.friends)).toContain("Bob");

@@ -79,7 +79,7 @@ test("a clip in step", async () => {
   await upload(readFileSync(new URL("../data/clip.webm", import.meta.url)));
   await host.page.locator("li a", { hasText: "Last night" }).waitFor();
   await upload(Buffer.from("<html>"));
-  await host.page.locator("[role=alert]", { hasText: "neither MP4" }).waitFor();
+  await host.page.locator("[role=alert]", { hasText: "Only MP4" }).waitFor();
   await host.check("clips");
   await host.tap("li a");
   await host.tap("[data-does=show]");

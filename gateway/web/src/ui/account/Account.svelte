@@ -40,7 +40,7 @@
 
   async function register() {
     const code = await client.enter("register", { name, password });
-    if (code === Code.OK) toast(t("welcome", { name }));
+    if (code === Code.OK) toast(t("welcome"));
     return code;
   }
   async function renew() {

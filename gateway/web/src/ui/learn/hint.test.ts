@@ -15,9 +15,9 @@ test.each(["en", "zh"] as const)("every reason is a sentence in %s", (language) 
   expect(new Set(said).size).toBe(all.length);
   for (const text of said) expect(text).not.toMatch(/undefined|[{}]/);
   if (language === "en") {
-    expect(sentence(hint({ why: Hint_Reason.READY }), 1)).toBe("Discard 9 tong: then you wait for 1 tong, 4 tong, 5 unseen.");
+    expect(sentence(hint({ why: Hint_Reason.READY }), 1)).toBe("Discard 9 Dots: you will be waiting for 1 Dots, 4 Dots (5 left).");
     expect(sentence(hint({ why: Hint_Reason.PLAY_ON, move: { answer: { case: "call", value: Call.PASS } } }), 20)).toBe(
-      "Pass: playing on brings about −25 on average, this win 50.",
+      "Pass: playing on averages about −25, while this win pays 50.",
     );
   }
 });
@@ -25,8 +25,8 @@ test.each(["en", "zh"] as const)("every reason is a sentence in %s", (language) 
 test("what comes before play", () => {
   settings.language = "en";
   const why = Hint_Reason.LEAST_SUIT;
-  expect(sentence(hint({ why, move: { answer: { case: "void", value: 1 } } }), 1)).toBe("Give up tong: you need tong least, and you hold 5.");
-  expect(sentence(hint({ why, move: { answer: { case: "swap", value: { tiles: [9, 10, 11] } } } }), 1)).toMatch(/^Give away 1 tong, 2 tong, 3 tong: /);
+  expect(sentence(hint({ why, move: { answer: { case: "void", value: 1 } } }), 1)).toBe("Void Dots: Dots is your weakest suit, with 5 in hand.");
+  expect(sentence(hint({ why, move: { answer: { case: "swap", value: { tiles: [9, 10, 11] } } } }), 1)).toMatch(/^Swap 1 Dots, 2 Dots, 3 Dots: /);
 });
 
 test("the tiles that an answer is about", () => {
