@@ -89,7 +89,7 @@ func (a *Attendance) Look(s *State, absence time.Duration) (*coordpb.Presence, [
 			if t.room != nil {
 				continue
 			}
-			epoch := s.players[t.players[0]].epoch
+			epoch := s.players.get(t.players[0]).epoch
 			v, ok := known[epoch]
 			if !ok { // of a new ticket, or of a new reign
 				v = visit{until: a.now + presentFor, gone: t.away}
@@ -123,14 +123,14 @@ func (a *Attendance) Look(s *State, absence time.Duration) (*coordpb.Presence, [
 // holds reports whether a session's player still has the ticket that he knows.
 func (s *State) holds(h *linkpb.Holder) bool {
 	t := s.tickets[h.GetTicket()]
-	return t != nil && slices.ContainsFunc(t.players, func(id game.PlayerID) bool { return s.players[id].epoch == h.GetEpoch() })
+	return t != nil && slices.ContainsFunc(t.players, func(id game.PlayerID) bool { return s.players.get(id).epoch == h.GetEpoch() })
 }
 
 // knows reports whether a session's player is in his room as he knows it.
 func (s *State) knows(h *linkpb.Holder) bool {
 	r := s.rooms[h.GetRoom()]
 	return r != nil && r.revision == h.GetRevision() &&
-		slices.ContainsFunc(r.members, func(m roomMember) bool { return s.players[m.player].epoch == h.GetEpoch() })
+		slices.ContainsFunc(r.members, func(m roomMember) bool { return s.players.get(m.player).epoch == h.GetEpoch() })
 }
 
 // lookRooms is look for those in rooms. It returns how much it has said, and the rooms with a ticket of which somebody is away.
@@ -141,7 +141,7 @@ func (a *Attendance) lookRooms(s *State, absence time.Duration, known map[uint64
 			silent = append(silent, r)
 		}
 		for _, one := range r.members {
-			epoch := s.players[one.player].epoch
+			epoch := s.players.get(one.player).epoch
 			v, ok := known[epoch]
 			if !ok { // he has just come, or it is a new reign
 				v = visit{until: a.now + presentFor, gone: one.away}

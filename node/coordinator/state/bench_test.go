@@ -46,8 +46,8 @@ func BenchmarkRound(b *testing.B) {
 			w.do(1, ends...)
 			w.do(1, matchWith(byte(number)))
 		}
-		if w.waiting != 0 || len(w.tables) != 0 {
-			b.Fatalf("%d wait, %d tables", w.waiting, len(w.tables))
+		if w.waiting != 0 || w.tables.len() != 0 {
+			b.Fatalf("%d wait, %d tables", w.waiting, w.tables.len())
 		}
 	}
 }

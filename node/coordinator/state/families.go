@@ -33,7 +33,7 @@ func (s *State) revoke(r *coordpb.Revoke, e *Effects) Result {
 	if all && s.revoked.Bans() >= token.MaxBans {
 		return Result{Code: wirepb.Code_UNAVAILABLE}
 	}
-	p := s.players[id]
+	p := s.players.get(id)
 	if !all {
 		if family = FamilyOf(r.GetFamily(), r.GetEpoch()); s.revoked.End(uint64(id), family) {
 			return Result{}

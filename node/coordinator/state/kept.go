@@ -79,7 +79,7 @@ func (s *State) placeTogether(m *coordpb.PlaceTogether, e *Effects) Result {
 	}
 	r := &room{code: s.freeCode(m.GetRandom()), play: play}
 	for i, id := range m.GetPlayers() {
-		p := s.players[game.PlayerID(id)]
+		p := s.players.get(game.PlayerID(id))
 		switch {
 		case p == nil || slices.Contains(m.GetPlayers()[:i], id):
 			return Result{Code: wirepb.Code_NOT_FOUND}
@@ -93,7 +93,7 @@ func (s *State) placeTogether(m *coordpb.PlaceTogether, e *Effects) Result {
 	}
 	s.rooms[r.code] = r
 	for _, one := range r.members {
-		p := s.players[one.player]
+		p := s.players.get(one.player)
 		p.room = r
 		s.touch(p)
 	}

@@ -55,7 +55,7 @@ func (s *State) raise(l *coordpb.Level, e *Effects) Result {
 	next.Number++
 	next.Level = l.GetLevel()
 	if Level(s.members) < LevelOwners && next.Level >= LevelOwners {
-		for _, p := range s.players { // nobody has noted their visits
+		for _, p := range s.players.all() { // nobody has noted their visits
 			p.seen = s.now
 		}
 	}

@@ -91,7 +91,7 @@ func (s *State) room() int {
 	if most == 0 { // below level 3
 		return math.MaxInt
 	}
-	n := len(s.tables)
+	n := s.tables.len()
 	for _, sh := range s.shards {
 		n += len(sh.outbox)
 	}
@@ -179,7 +179,7 @@ func (s *State) create(sh *shard, key queueKey, t match.Table, seed []byte) {
 		item.tickets = append(item.tickets, tk)
 		for _, id := range tk.players {
 			seat := &linkpb.Seat{Player: uint64(id)}
-			if p, ok := s.players[id]; ok {
+			if p := s.players.get(id); p != nil {
 				seat.Name, seat.Rating = p.name, p.rating
 			}
 			at = append(at, seat)

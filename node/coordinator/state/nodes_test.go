@@ -146,7 +146,7 @@ func TestNodesComeAndGo(t *testing.T) {
 	if got := w.one(draining("node-3", false)).Code; got != wirepb.Code_UNAVAILABLE {
 		t.Errorf("a second one, with three left: %v", got)
 	}
-	tables := len(w.tables)
+	tables := w.tables.len()
 	for range 100 { // two shards wait for their tables to end
 		step := w.nextStep()
 		if step.Empty() {
@@ -161,13 +161,13 @@ func TestNodesComeAndGo(t *testing.T) {
 	if v := w.View(); len(v.Members.Members) != 3 || !slices.Contains(v.Members.Retired, "node-2.disk") || slices.Contains(v.Voters, "node-2") {
 		t.Errorf("node-2 is still there: %+v", v)
 	}
-	if len(w.tables) != tables {
+	if w.tables.len() != tables {
 		t.Error("tables have ended")
 	}
 	if got := w.one(replace("node-2", "node-2.disk")).Code; got != wirepb.Code_SUPERSEDED {
 		t.Errorf("node-2 comes back: %v", got)
 	}
-	for id, table := range w.tables {
+	for id, table := range w.tables.all() {
 		w.one(ended(id, table.players...))
 	}
 	rest()
@@ -293,7 +293,7 @@ func TestCreationOnItsWay(t *testing.T) {
 	}
 	for _, id := range tables {
 		refused("with open tables")
-		w.one(ended(id, w.tables[id].players...))
+		w.one(ended(id, w.tables.get(id).players...))
 	}
 	if got := tell(placement.Step{Close: uint32(sh.id)}); got != wirepb.Code_OK {
 		t.Errorf("it does not end: %v", got)

@@ -36,7 +36,7 @@ func (s *State) created(c *coordpb.Created, e *Effects) Result {
 // seat binds the players of a confirmed item to their table.
 func (s *State) seat(item *pending, e *Effects) []notice {
 	id := item.table()
-	t := &roomTable{}
+	t := &roomTable{id: id}
 	if len(item.tickets) > 0 && Level(s.members) >= levelChoices {
 		t.modeKey = item.tickets[0].key.modeKey
 	}
@@ -47,8 +47,8 @@ func (s *State) seat(item *pending, e *Effects) []notice {
 			e.waits = append(e.waits, wait{waitKind{tk.key, len(tk.players)}, s.now - min(s.now, tk.joinedMs)})
 		}
 		for _, one := range tk.players {
-			p, ok := s.players[one]
-			if !ok || p.ticket != tk.id {
+			p := s.players.get(one)
+			if p == nil || p.ticket != tk.id {
 				continue
 			}
 			p.ticket, p.table = 0, id
@@ -64,7 +64,8 @@ func (s *State) seat(item *pending, e *Effects) []notice {
 		}
 	}
 	slices.Sort(t.players)
-	s.tables[id] = t
+	s.tables.put(id, t)
+	s.countSeated(t, len(t.players))
 	s.shard(id.Shard()).open++
 	return notices
 }
@@ -84,4 +85,11 @@ func (s *State) takePending(id game.TableID) *pending {
 	item := sh.outbox[i]
 	sh.outbox = slices.Delete(sh.outbox, i, i+1)
 	return item
+}
+
+// countSeated records that n players were bound to a confirmed table, or freed from it if n is negative.
+func (s *State) countSeated(t *roomTable, n int) {
+	if s.seated[t.modeKey] += n; s.seated[t.modeKey] == 0 {
+		delete(s.seated, t.modeKey)
+	}
 }

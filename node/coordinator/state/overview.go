@@ -2,6 +2,7 @@ package state
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -59,9 +60,7 @@ func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overvi
 			}
 		}
 	}
-	for _, t := range s.tables {
-		o.playing[t.modeKey] += len(t.players)
-	}
+	maps.Copy(o.playing, s.seated)
 	for _, sh := range s.shards {
 		for _, item := range sh.outbox { // matched, so they do not wait any more
 			for _, t := range item.tickets {
@@ -82,7 +81,7 @@ func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overvi
 			}
 			one := seeker{ticket: t.id, joinedMs: t.joinedMs, kind: len(o.kinds)}
 			for _, id := range t.players {
-				if p, ok := s.players[id]; ok {
+				if p := s.players.get(id); p != nil {
 					one.places = append(one.places, notice{gateway: p.gateway, session: p.session, epoch: p.epoch, ticket: t.id})
 				}
 			}

@@ -110,8 +110,8 @@ func TestTablesKnowTheirQueueFromLevelTwo(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, s := range []*State{w.State, back} {
-		if s.tables[old].modeKey != (modeKey{}) || s.tables[young].modeKey != (modeKey{"bench", "xuezhan"}) {
-			t.Errorf("%q, %q", s.tables[old].modeKey, s.tables[young].modeKey)
+		if s.tables.get(old).modeKey != (modeKey{}) || s.tables.get(young).modeKey != (modeKey{"bench", "xuezhan"}) {
+			t.Errorf("%q, %q", s.tables.get(old).modeKey, s.tables.get(young).modeKey)
 		}
 	}
 }

@@ -29,7 +29,8 @@ func (s *State) resume(r *coordpb.Resume, e *Effects) Result {
 	if !begins && s.revoked.End(uint64(id), r.GetFamily()) && !planted.Is(planted.EndedResumes) {
 		return Result{Code: wirepb.Code_LOGGED_OUT}
 	}
-	p, ok := s.players[id]
+	p := s.players.get(id)
+	ok := p != nil
 	if !ok {
 		p = &player{id: id, newcomer: Level(s.members) >= LevelOwners}
 	}
@@ -70,7 +71,7 @@ func (s *State) login(p *player, at *coordpb.Place, family uint64) Result {
 	if p.name == "" {
 		p.name = fmt.Sprintf("guest-%d", s.short(p.id))
 	}
-	s.players[p.id] = p
+	s.players.put(p.id, p)
 	s.touch(p)
 	r := Result{Player: p.id, Name: p.name, Epoch: p.epoch, Ticket: p.ticket, Table: p.table, Lost: p.lost}
 	if p.room != nil {
@@ -82,7 +83,7 @@ func (s *State) login(p *player, at *coordpb.Place, family uint64) Result {
 
 // rename gives a player another name, which tables that begin from now on show.
 func (s *State) rename(r *coordpb.Rename) Result {
-	if p := s.players[game.PlayerID(r.GetPlayer())]; p != nil {
+	if p := s.players.get(game.PlayerID(r.GetPlayer())); p != nil {
 		p.name = r.GetName()
 	}
 	return Result{}
@@ -91,9 +92,9 @@ func (s *State) rename(r *coordpb.Rename) Result {
 // session returns the player if epoch is that of its newest login. Otherwise code says whether the
 // session has a successor or the player was forgotten.
 func (s *State) session(id, epoch uint64) (p *player, code game.Code) {
-	p, ok := s.players[game.PlayerID(id)]
+	p = s.players.get(game.PlayerID(id))
 	switch {
-	case !ok:
+	case p == nil:
 		return nil, wirepb.Code_SESSION_FORGOTTEN
 	case p.epoch != epoch:
 		return nil, wirepb.Code_SUPERSEDED
@@ -146,8 +147,8 @@ func (s *State) ended(c *coordpb.Ended, e *Effects) Result {
 	if planted.Is(planted.UnbindsAnyone) {
 		s.unbind(c.GetPlayers())
 	}
-	t, ok := s.tables[id]
-	if !ok {
+	t := s.tables.get(id)
+	if t == nil {
 		return Result{}
 	}
 	for _, n := range c.GetPlayers() {
@@ -156,19 +157,20 @@ func (s *State) ended(c *coordpb.Ended, e *Effects) Result {
 			continue
 		}
 		t.players = slices.Delete(t.players, i, i+1)
-		if p, ok := s.players[game.PlayerID(n)]; ok && p.table == id {
+		s.countSeated(t, -1)
+		if p := s.players.get(game.PlayerID(n)); p != nil && p.table == id {
 			s.settleIn(p, t)
 			s.judge(p, t, slices.Contains(c.GetAbandoned(), n))
 			p.table = 0
 			s.touch(p)
 			if r := p.room; r != nil {
-				r.left(id, s.players)
+				r.left(id, s.players.get)
 				s.changed(r, e)
 			}
 		}
 	}
 	if len(t.players) == 0 {
-		delete(s.tables, id)
+		s.tables.delete(id)
 		if sh := s.shard(id.Shard()); sh != nil {
 			sh.open--
 		}
@@ -180,12 +182,13 @@ func (s *State) ended(c *coordpb.Ended, e *Effects) Result {
 // unbind is a planted bug: it does not check which table the players are at.
 func (s *State) unbind(players []uint64) {
 	for _, n := range players {
-		p, ok := s.players[game.PlayerID(n)]
-		if !ok || p.table == 0 {
+		p := s.players.get(game.PlayerID(n))
+		if p == nil || p.table == 0 {
 			continue
 		}
-		t := s.tables[p.table]
+		t := s.tables.get(p.table)
 		t.players = slices.DeleteFunc(t.players, func(id game.PlayerID) bool { return id == p.id })
+		s.countSeated(t, -1)
 		p.table = 0
 		s.touch(p)
 	}

@@ -58,7 +58,7 @@ func (s *State) held(h *coordpb.Holder) (*ticket, game.PlayerID) {
 	if t == nil || t.table != 0 {
 		return nil, 0
 	}
-	i := slices.IndexFunc(t.players, func(id game.PlayerID) bool { return s.players[id].epoch == h.GetEpoch() })
+	i := slices.IndexFunc(t.players, func(id game.PlayerID) bool { return s.players.get(id).epoch == h.GetEpoch() })
 	if i < 0 {
 		return nil, 0
 	}
@@ -67,7 +67,7 @@ func (s *State) held(h *coordpb.Holder) (*ticket, game.PlayerID) {
 
 // roommate returns the player of a session that is about his room; nil if he has a newer one, or has left.
 func (s *State) roommate(h *coordpb.Holder) *player {
-	if p := s.players[game.PlayerID(h.GetPlayer())]; p != nil && p.epoch == h.GetEpoch() && p.room != nil {
+	if p := s.players.get(game.PlayerID(h.GetPlayer())); p != nil && p.epoch == h.GetEpoch() && p.room != nil {
 		return p
 	}
 	return nil

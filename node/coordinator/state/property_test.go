@@ -125,7 +125,7 @@ func (m *model) actions() map[string]func(*rapid.T) {
 			}
 			p := m.session()
 			h := []*coordpb.Holder{{Ticket: m.ticket(), Epoch: p.Epoch}}
-			if held := m.state.players[p.Player]; held != nil && held.ticket != 0 {
+			if held := m.state.players.get(p.Player); held != nil && held.ticket != 0 {
 				h[0].Ticket = held.ticket
 			}
 			says := &coordpb.Presence{}
@@ -166,7 +166,7 @@ func (m *model) actions() map[string]func(*rapid.T) {
 			p := m.session()
 			m.numbers[p.Epoch]++
 			ticket := m.ticket()
-			if held := m.state.players[p.Player]; held != nil && held.ticket != 0 {
+			if held := m.state.players.get(p.Player); held != nil && held.ticket != 0 {
 				ticket = held.ticket
 			}
 			m.do(1, cancel(p, m.numbers[p.Epoch], ticket))
@@ -176,7 +176,7 @@ func (m *model) actions() map[string]func(*rapid.T) {
 				t.Skip("nobody logs out")
 			}
 			p, ticket := m.session(), uint64(0)
-			if held := m.state.players[p.Player]; held != nil {
+			if held := m.state.players.get(p.Player); held != nil {
 				ticket = held.ticket
 			}
 			for _, n := range m.do(1, revoke(p, p.Epoch, 0)).lost {
@@ -316,7 +316,7 @@ func (m *model) consistent(t *rapid.T, s *State) {
 	}
 	for _, sh := range s.shards {
 		open := 0
-		for id := range s.tables {
+		for id := range s.tables.all() {
 			if id.Shard() == sh.id {
 				open++
 			}
@@ -339,20 +339,29 @@ func (m *model) consistent(t *rapid.T, s *State) {
 	if len(s.queues) > int(s.settings.GetMaxQueues()) {
 		t.Fatalf("%d kinds of tables", len(s.queues))
 	}
-	for id, tb := range s.tables {
+	for id, tb := range s.tables.all() {
 		if tb.modeKey != (modeKey{}) && (Level(s.members) < levelChoices || tb.name == "" || tb.mode == "") {
 			t.Fatalf("table %v of %q at level %d", id, tb.modeKey, Level(s.members))
 		}
 	}
+	seated := map[modeKey]int{}
+	for _, tb := range s.tables.all() {
+		if len(tb.players) > 0 {
+			seated[tb.modeKey] += len(tb.players)
+		}
+	}
+	if !maps.Equal(seated, s.seated) {
+		t.Fatalf("seated players: counted %v, want %v", s.seated, seated)
+	}
 	idle, busy := 0, map[uint64]int{}
-	for id, p := range s.players {
+	for id, p := range s.players.all() {
 		if p.id != id || p.ticket != 0 && p.table != 0 {
 			t.Fatalf("player %+v", p)
 		}
 		if p.ticket != 0 && (s.tickets[p.ticket] == nil || !slices.Contains(s.tickets[p.ticket].players, id)) {
 			t.Fatalf("player %d lost ticket %d", id, p.ticket)
 		}
-		if p.table != 0 && (s.tables[p.table] == nil || m.over[p.table]) {
+		if p.table != 0 && (s.tables.get(p.table) == nil || m.over[p.table]) {
 			t.Fatalf("player %d is bound to %v, which is no more", id, p.table)
 		}
 		if (p.standing.idle != nil) != (p.ticket == 0 && p.table == 0 && p.room == nil) || (p.standing.own != nil) != (p.standing.idle != nil && p.origin != 0) {
@@ -382,7 +391,7 @@ func (m *model) consistent(t *rapid.T, s *State) {
 	}
 	for _, tk := range s.tickets {
 		for _, id := range tk.players {
-			if s.players[id] == nil || s.players[id].ticket != tk.id {
+			if s.players.get(id) == nil || s.players.get(id).ticket != tk.id {
 				t.Fatalf("ticket %+v without its player", tk)
 			}
 		}

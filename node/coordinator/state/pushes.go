@@ -48,7 +48,7 @@ func (s *State) roomNews(e *Effects) (all []Push) {
 		all = append(all, pushes(&wirepb.Notice{Body: &wirepb.Notice_Room{Room: m}}, to...)...)
 	}
 	for _, n := range e.out {
-		if p := s.players[n.player]; p == nil || p.room == nil { // or he is in another one by now
+		if p := s.players.get(n.player); p == nil || p.room == nil { // or he is in another one by now
 			tell(&wirepb.Room{Revision: n.revision, Left: n.code}, n)
 		}
 	}
@@ -58,7 +58,7 @@ func (s *State) roomNews(e *Effects) (all []Push) {
 		}
 		var to []notice
 		for _, m := range r.members {
-			p := s.players[m.player]
+			p := s.players.get(m.player)
 			to = append(to, notice{gateway: p.gateway, session: p.session, epoch: p.epoch})
 		}
 		tell(s.roomMessage(r), to...)

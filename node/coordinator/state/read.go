@@ -1,7 +1,6 @@
 package state
 
 import (
-	"maps"
 	"slices"
 
 	"teahouse/node/coordinator/coordpb"
@@ -53,7 +52,13 @@ func (s *State) Outbox(id game.GroupID) (tables []*linkpb.CreateTable) {
 
 // Tables lists the tables that a shard has or is to get, by id.
 func (s *State) Tables(group game.GroupID) []game.TableID {
-	ids := slices.DeleteFunc(slices.Sorted(maps.Keys(s.tables)), func(id game.TableID) bool { return id.Shard() != group })
+	var ids []game.TableID
+	for id := range s.tables.keys() {
+		if id.Shard() == group {
+			ids = append(ids, id)
+		}
+	}
+	slices.Sort(ids)
 	for _, t := range s.Outbox(group) {
 		ids = append(ids, game.TableID(t.GetTable()))
 	}
@@ -62,7 +67,7 @@ func (s *State) Tables(group game.GroupID) []game.TableID {
 
 // Ending returns the command that frees the players of a table, whether its shard has confirmed it or not.
 func (s *State) Ending(id game.TableID) *coordpb.Command {
-	t := s.tables[id]
+	t := s.tables.get(id)
 	if t == nil {
 		return &coordpb.Command{Body: &coordpb.Command_Created{Created: &coordpb.Created{Table: uint64(id), Refused: true}}}
 	}
@@ -82,7 +87,7 @@ type Who struct {
 
 // Who looks a player up.
 func (s *State) Who(id game.PlayerID) Who {
-	if p := s.players[id]; p != nil {
+	if p := s.players.get(id); p != nil {
 		return Who{p.name, p.table, p.origin}
 	}
 	return Who{}
@@ -110,8 +115,8 @@ func (s *State) Revocations(after uint64) *linkpb.RevokedReply {
 func (s *State) Maintenance() *linkpb.MaintainReply {
 	m := s.maintenance
 	out := &linkpb.MaintainReply{FromUnixMs: m.GetFromUnixMs(), Begun: m.GetBegun(), Testers: m.GetTesters(), Waiting: uint32(s.waiting)}
-	for _, t := range s.tables {
-		out.Playing += uint32(len(t.players))
+	for _, n := range s.seated {
+		out.Playing += uint32(n)
 	}
 	return out
 }
@@ -126,7 +131,7 @@ func (s *State) Least(j *coordpb.Join) uint64 {
 
 // Party returns who is in a player's room if that is to wait in a queue, and Least of it.
 func (s *State) Party(id game.PlayerID) (players []game.PlayerID, least uint64) {
-	p := s.players[id]
+	p := s.players.get(id)
 	if p == nil || p.room == nil || p.room.play.GetQueue() == "" {
 		return nil, 0
 	}
@@ -139,7 +144,7 @@ func (s *State) Party(id game.PlayerID) (players []game.PlayerID, least uint64) 
 
 // Room is a player's room as he is told it, also if he is in none.
 func (s *State) Room(id game.PlayerID) *wirepb.Room {
-	if p := s.players[id]; p != nil && p.room != nil {
+	if p := s.players.get(id); p != nil && p.room != nil {
 		return s.roomMessage(p.room)
 	}
 	return &wirepb.Room{Revision: s.lastRevision}
@@ -159,7 +164,7 @@ type Circle struct {
 
 // Circle returns that of a session. The error is for who is in no room, or no longer here.
 func (s *State) Circle(id game.PlayerID, epoch uint64) (Circle, error) {
-	p := s.players[id]
+	p := s.players.get(id)
 	switch {
 	case p == nil || p.room == nil:
 		return Circle{}, game.Errorf(wirepb.Code_NO_ROOM, "the player is in no room")
@@ -169,7 +174,7 @@ func (s *State) Circle(id game.PlayerID, epoch uint64) (Circle, error) {
 	c := Circle{Code: p.room.code, Room: p.room}
 	for _, m := range p.room.members {
 		c.Players = append(c.Players, m.player)
-		if other := s.players[m.player]; other != p {
+		if other := s.players.get(m.player); other != p {
 			c.others = append(c.others, notice{gateway: other.gateway, session: other.session, epoch: other.epoch})
 		}
 	}
@@ -195,7 +200,7 @@ func (s *State) News(m *linkpb.Present) *linkpb.PresentReply {
 
 // Whereabouts returns what is known of a player; nil = nothing.
 func (s *State) Whereabouts(id game.PlayerID) *linkpb.WhyReply {
-	p := s.players[id]
+	p := s.players.get(id)
 	if p == nil {
 		return nil
 	}

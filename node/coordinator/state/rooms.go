@@ -72,8 +72,8 @@ func (r *room) unready() {
 }
 
 // left forgets the table once nobody of the room is there.
-func (r *room) left(table game.TableID, players map[game.PlayerID]*player) {
-	if r.table == table && !slices.ContainsFunc(r.members, func(m roomMember) bool { return players[m.player].table == table }) {
+func (r *room) left(table game.TableID, players func(game.PlayerID) *player) {
+	if r.table == table && !slices.ContainsFunc(r.members, func(m roomMember) bool { return players(m.player).table == table }) {
 		r.table = 0
 	}
 }
@@ -236,7 +236,7 @@ func (s *State) inRoom(p *player, r *room, a *coordpb.RoomAct, e *Effects) game.
 		r.seen = r.revision
 		return wirepb.Code_OK
 	case *coordpb.RoomAct_Kick:
-		other := s.players[game.PlayerID(what.Kick)]
+		other := s.players.get(game.PlayerID(what.Kick))
 		switch {
 		case !host:
 			return wirepb.Code_NOT_HOST
@@ -295,7 +295,7 @@ func (s *State) start(r *room, purses []*coordpb.Purse) game.Code {
 		t.key = queueKey{modeKey: modeKey{play.GetQueue(), play.GetMode()}, stake: play.GetStake(), hands: play.GetHands()}
 	}
 	for i, m := range r.members {
-		p := s.players[m.player]
+		p := s.players.get(m.player)
 		if m.away || p.table != 0 || p.ticket != 0 || i > 0 && !m.ready {
 			return wirepb.Code_ROOM_UNREADY
 		}
@@ -331,7 +331,7 @@ func (s *State) start(r *room, purses []*coordpb.Purse) game.Code {
 	}
 	t.rating = s.partyRating(t.players, purses)
 	for _, has := range purses {
-		if p := s.players[game.PlayerID(has.GetPlayer())]; p != nil {
+		if p := s.players.get(game.PlayerID(has.GetPlayer())); p != nil {
 			s.rate(p, has.GetRating())
 		}
 	}
@@ -339,7 +339,7 @@ func (s *State) start(r *room, purses []*coordpb.Purse) game.Code {
 	t.id = s.lastTicket
 	s.tickets[t.id] = t
 	for _, id := range t.players {
-		p := s.players[id]
+		p := s.players.get(id)
 		p.ticket, p.lost = t.id, lost{}
 	}
 	r.ticket, r.table = t.id, 0
@@ -433,7 +433,7 @@ func (s *State) roomMessage(r *room) *wirepb.Room {
 		},
 	}
 	for _, one := range r.members {
-		p := s.players[one.player]
+		p := s.players.get(one.player)
 		m.Members = append(m.Members, &wirepb.RoomMember{
 			Player: uint64(p.id), Name: p.name, Ready: one.ready, Away: one.away, Playing: p.table != 0,
 		})

@@ -70,7 +70,7 @@ func (p *people) ask(i int, what func(*coordpb.RoomAct), want game.Code) *Effect
 	return e
 }
 
-func (p *people) room(i int) *room { return p.players[p.all[i].Player].room }
+func (p *people) room(i int) *room { return p.players.get(p.all[i].Player).room }
 
 // seated confirms the only table that is being made.
 func (p *people) seated() *pending {
@@ -189,7 +189,7 @@ func TestRoomsTicket(t *testing.T) {
 		if p.waiting != 0 || len(p.tickets) != 0 || told[wirepb.Code_PARTY_ENDED] != 1 || len(told) != want || c.code != 0 && told[c.code] != 1 {
 			t.Errorf("%s: %d tickets, told %v", name, len(p.tickets), told)
 		}
-		if p.players[p.all[0].Player].ticket != 0 || p.room(0).ticket != 0 {
+		if p.players.get(p.all[0].Player).ticket != 0 || p.room(0).ticket != 0 {
 			t.Errorf("%s: the other one still waits", name)
 		}
 	}
@@ -275,7 +275,7 @@ func TestParty(t *testing.T) {
 		t.Errorf("the table is %v", made.create)
 	}
 	for i := range 4 {
-		if p.players[p.all[i].Player].table != made.table() {
+		if p.players.get(p.all[i].Player).table != made.table() {
 			t.Errorf("player %d is not there", i)
 		}
 	}
@@ -314,7 +314,7 @@ func TestPartysPoints(t *testing.T) {
 func (m *model) room(t *rapid.T) {
 	p := m.session()
 	m.numbers[p.Epoch]++
-	held := m.state.players[p.Player]
+	held := m.state.players.get(p.Player)
 	code := rapid.Uint32Range(1, 3).Draw(t, "code")
 	if len(m.state.rooms) > 0 {
 		code = rapid.SampledFrom(m.state.sortedRooms()).Draw(t, "room").code
@@ -357,7 +357,7 @@ func checkRooms(t *rapid.T, s *State) {
 		}
 		var ids []game.PlayerID
 		for _, m := range r.members {
-			if slices.Contains(ids, m.player) || s.players[m.player] == nil || s.players[m.player].room != r {
+			if slices.Contains(ids, m.player) || s.players.get(m.player) == nil || s.players.get(m.player).room != r {
 				t.Fatalf("player %d in room %+v", m.player, r)
 			}
 			ids = append(ids, m.player)
@@ -367,7 +367,7 @@ func checkRooms(t *rapid.T, s *State) {
 			t.Fatalf("room %+v has ticket %+v", r, tk)
 		}
 	}
-	for _, p := range s.players {
+	for _, p := range s.players.all() {
 		if p.room != nil {
 			in--
 		}
@@ -490,7 +490,7 @@ func TestRatingsMatter(t *testing.T) {
 		p.one(c)
 	}
 	made := p.seated()
-	if len(made.tickets) != 4 || p.players[p.all[2].Player].table != 0 {
+	if len(made.tickets) != 4 || p.players.get(p.all[2].Player).table != 0 {
 		t.Errorf("the table has %v", made.create.Seats)
 	}
 }
@@ -568,7 +568,7 @@ func TestAbandoned(t *testing.T) {
 		t.Errorf("he may not practise: %+v", r)
 	}
 	p.one(cancel(p.all[0], number+1, r.Ticket))
-	p.one(cancel(p.all[0], number+2, p.players[p.all[0].Player].ticket))
+	p.one(cancel(p.all[0], number+2, p.players.get(p.all[0].Player).ticket))
 	number += 2
 	p.do(60_000)
 	round(true)
@@ -591,7 +591,7 @@ func TestPlaced(t *testing.T) {
 	}
 	place(wirepb.Code_NOT_FOUND, 0, 0)
 	placed := place(wirepb.Code_OK, 0, 1)
-	if placed.Ticket == 0 || p.room(1).code != placed.Room || p.players[p.all[1].Player].ticket != placed.Ticket {
+	if placed.Ticket == 0 || p.room(1).code != placed.Room || p.players.get(p.all[1].Player).ticket != placed.Ticket {
 		t.Errorf("%+v", placed)
 	}
 	place(wirepb.Code_IN_ROOM, 1, 2)

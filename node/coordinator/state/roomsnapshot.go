@@ -33,7 +33,7 @@ func (s *State) restoreRooms(in *coordpb.Snapshot) error {
 			return fmt.Errorf("room %d is empty, or is listed twice", r.code)
 		}
 		for _, one := range m.GetMembers() {
-			p := s.players[game.PlayerID(one.GetPlayer())]
+			p := s.players.get(game.PlayerID(one.GetPlayer()))
 			if p == nil || p.room != nil {
 				return fmt.Errorf("player %d cannot be in room %d", one.GetPlayer(), r.code)
 			}

@@ -1,11 +1,9 @@
 package state
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"slices"
 
 	"google.golang.org/protobuf/proto"
@@ -18,17 +16,8 @@ import (
 
 const snapshotVersion = 1
 
-// image is a copy of the state that can be written while the state changes. To keep the copying short,
-// the long lists are copied as they are and are sorted and encoded only by WriteTo.
-type image struct {
-	rest    *coordpb.Snapshot // all but players, waiting tickets and rooms
-	players []player
-	waiting []ticket
-	rooms   []room
-}
-
-// Snapshot copies the state. Values that are never modified (settings, members, creations, last
-// answers) are shared.
+// Snapshot captures the state in a time that does not depend on the number of players or tables: those are copied on
+// write. Values that are never modified (settings, members, creations, last answers) are shared.
 func (s *State) Snapshot() io.WriterTo {
 	out := &coordpb.Snapshot{
 		Version: snapshotVersion, NowMs: s.now, Cluster: s.cluster, Settings: s.settings, Members: s.members,
@@ -36,25 +25,12 @@ func (s *State) Snapshot() io.WriterTo {
 		Replacement: s.replacing.message(), LastRevocation: s.revoked.Last(),
 		Voters: s.voters, Arranging: s.arranging, Hold: s.hold, Votes: s.votes, Manual: s.manual, LastRevision: s.lastRevision, Maintenance: s.maintenance,
 	}
-	for _, r := range s.revoked.After(0, s.revoked.Len()) {
-		out.Revocations = append(out.Revocations, &coordpb.Revocation{
-			Number: r.Number, Player: r.Player, Family: r.Family, All: r.All, UntilMs: r.Until,
-		})
-	}
 	for _, sh := range s.shards {
 		out.Shards = append(out.Shards, sh.message())
 	}
-	out.Idle, out.Newcomers = idleIDs(s.visitors.regulars), idleIDs(s.visitors.newcomers)
-	for _, id := range slices.Sorted(maps.Keys(s.tables)) {
-		t := &coordpb.Table{Id: uint64(id), Queue: s.tables[id].name, Mode: s.tables[id].mode}
-		for _, p := range s.tables[id].players {
-			t.Players = append(t.Players, uint64(p))
-		}
-		out.Tables = append(out.Tables, t)
-	}
-	i := &image{rest: out, players: make([]player, 0, len(s.players)), waiting: make([]ticket, 0, s.waiting)}
-	for _, p := range s.players {
-		i.players = append(i.players, *p)
+	i := &image{
+		rest: out, players: s.players.freeze(), tables: s.tables.freeze(), revoked: slices.Clone(s.revoked.After(0, s.revoked.Len())),
+		waiting: make([]ticket, 0, s.waiting), rooms: make([]room, 0, len(s.rooms)),
 	}
 	for _, q := range s.queues {
 		for _, t := range q.tickets {
@@ -65,30 +41,6 @@ func (s *State) Snapshot() io.WriterTo {
 		i.rooms = append(i.rooms, *r)
 	}
 	return i
-}
-
-// WriteTo writes the image. Equal states give equal bytes.
-func (i *image) WriteTo(w io.Writer) (int64, error) {
-	slices.SortFunc(i.players, func(a, b player) int { return cmp.Compare(a.id, b.id) })
-	slices.SortFunc(i.waiting, func(a, b ticket) int { return cmp.Compare(a.id, b.id) })
-	slices.SortFunc(i.rooms, func(a, b room) int { return cmp.Compare(a.code, b.code) })
-	out := i.rest
-	out.Players, out.Waiting, out.Rooms = nil, nil, nil
-	for n := range i.rooms {
-		out.Rooms = append(out.Rooms, i.rooms[n].message())
-	}
-	for n := range i.players {
-		out.Players = append(out.Players, i.players[n].message())
-	}
-	for n := range i.waiting {
-		out.Waiting = append(out.Waiting, i.waiting[n].message())
-	}
-	data, err := proto.MarshalOptions{Deterministic: true}.Marshal(out)
-	if err != nil {
-		return 0, err
-	}
-	n, err := w.Write(data)
-	return int64(n), err
 }
 
 func (sh *shard) message() *coordpb.Shard {
@@ -120,20 +72,33 @@ func (t *ticket) message() *coordpb.Ticket {
 	return m
 }
 
-func (p *player) message() *coordpb.Player {
-	m := &coordpb.Player{
+// playerBuffer is reused for the messages of all players.
+type playerBuffer struct {
+	player coordpb.Player
+	place  coordpb.Place
+	played coordpb.Played
+	last   coordpb.Pair
+}
+
+// message is valid until the buffer's next use.
+func (p *player) message(b *playerBuffer) *coordpb.Player {
+	m := &b.player
+	b.place = coordpb.Place{Gateway: p.gateway, Session: p.session, Origin: p.origin}
+	*m = coordpb.Player{
 		Id: uint64(p.id), Name: p.name, Epoch: p.epoch,
-		Place:  &coordpb.Place{Gateway: p.gateway, Session: p.session, Origin: p.origin},
+		Place:  &b.place,
 		Device: p.device, Attempt: p.attempt, Family: p.family,
 		Ticket: p.ticket, Table: uint64(p.table),
 		SeenMs: p.seen, Newcomer: p.newcomer, LostTicket: p.lost.ticket, LostCode: uint32(p.lost.code),
 	}
 	if p.played != (played{}) {
-		m.Played = &coordpb.Played{Table: uint64(p.played.table), Queue: p.played.name, Mode: p.played.mode, Hands: p.played.hands}
+		m.Played = &b.played
+		b.played = coordpb.Played{Table: uint64(p.played.table), Queue: p.played.name, Mode: p.played.mode, Hands: p.played.hands}
 	}
 	m.Abandoned, m.BarredUntilMs, m.Rating = p.abandoned, p.barredUntil, p.rating
 	if p.last != nil {
-		m.Last = &coordpb.Pair{
+		m.Last = &b.last
+		b.last = coordpb.Pair{
 			Number: p.last.number, Hash: p.last.hash[:], Code: uint32(p.last.result.Code),
 			Ticket: p.last.result.Ticket, Table: uint64(p.last.result.Table),
 			Floor: p.last.result.Floor, Points: p.last.result.Points,
@@ -207,21 +172,21 @@ func (s *State) restorePlayers(in *coordpb.Snapshot) error {
 				Floor: last.GetFloor(), Points: last.GetPoints(),
 			}}
 		}
-		s.players[p.id] = p
+		s.players.put(p.id, p)
 	}
 	if err := s.restoreRooms(in); err != nil {
 		return err
 	}
 	for i, list := range [][]uint64{in.GetIdle(), in.GetNewcomers()} {
 		for _, id := range list {
-			p := s.players[game.PlayerID(id)]
+			p := s.players.get(game.PlayerID(id))
 			if p == nil || p.standing != (standing{}) || p.ticket != 0 || p.table != 0 || p.room != nil || p.newcomer != (i == 1) {
 				return fmt.Errorf("player %d cannot be idle", id)
 			}
 			s.visitors.enter(p)
 		}
 	}
-	for _, p := range s.players {
+	for _, p := range s.players.all() {
 		if p.ticket != 0 || p.table != 0 || p.room != nil {
 			s.visitors.enter(p)
 		}
@@ -281,7 +246,7 @@ func (s *State) restoreTicket(m *coordpb.Ticket) (*ticket, error) {
 		t.players = append(t.players, game.PlayerID(id))
 	}
 	for _, id := range t.players {
-		if p := s.players[id]; p == nil || p.ticket != t.id || s.tickets[t.id] != nil {
+		if p := s.players.get(id); p == nil || p.ticket != t.id || s.tickets[t.id] != nil {
 			return nil, fmt.Errorf("ticket %d and its players do not match", t.id)
 		}
 	}
@@ -296,14 +261,15 @@ func (s *State) restoreTables(in *coordpb.Snapshot) error {
 	for _, m := range in.GetTables() {
 		id := game.TableID(m.GetId())
 		sh := s.shard(id.Shard())
-		if sh == nil || s.tables[id] != nil {
+		if sh == nil || s.tables.get(id) != nil {
 			return fmt.Errorf("table %v has no shard or is listed twice", id)
 		}
-		t := &roomTable{modeKey: modeKey{m.GetQueue(), m.GetMode()}}
+		t := &roomTable{id: id, modeKey: modeKey{m.GetQueue(), m.GetMode()}}
 		for _, n := range m.GetPlayers() {
 			t.players = append(t.players, game.PlayerID(n))
 		}
-		s.tables[id] = t
+		s.tables.put(id, t)
+		s.countSeated(t, len(t.players))
 		sh.open++
 	}
 	return nil

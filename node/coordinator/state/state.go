@@ -39,12 +39,13 @@ type State struct {
 
 	// players are remembered from their login on, so a player that is not in the map was forgotten,
 	// and every epoch that it can name is too old.
-	players  map[game.PlayerID]*player
+	players  records[game.PlayerID, player, *player]
 	visitors visitors
 	tickets  map[uint64]*ticket
-	queues   map[queueKey]*queue         // each has a waiting ticket
-	tables   map[game.TableID]*roomTable // confirmed ones
-	waiting  int                         // tickets in queues
+	queues   map[queueKey]*queue                          // each has a waiting ticket
+	tables   records[game.TableID, roomTable, *roomTable] // confirmed ones
+	seated   map[modeKey]int                              // players bound to those tables; no entry is 0
+	waiting  int                                          // tickets in queues
 
 	// From level 6 on.
 	rooms        map[uint32]*room       // by code
@@ -157,6 +158,7 @@ func (p *pending) table() game.TableID { return game.TableID(p.create.Table) }
 
 // roomTable is a confirmed table.
 type roomTable struct {
+	id      game.TableID
 	modeKey                 // empty = confirmed at level 1
 	players []game.PlayerID // bound to it
 }
@@ -229,11 +231,10 @@ func (e *Effects) Unqueued() int { return len(e.lost) }
 func New() *State {
 	return &State{
 		members:  &linkpb.Members{},
-		players:  make(map[game.PlayerID]*player),
 		visitors: newVisitors(),
 		tickets:  make(map[uint64]*ticket),
 		queues:   make(map[queueKey]*queue),
-		tables:   make(map[game.TableID]*roomTable),
+		seated:   make(map[modeKey]int),
 
 		rooms: make(map[uint32]*room), rematches: make(map[game.TableID]*room),
 	}
@@ -336,8 +337,9 @@ func (s *State) ready() bool { return s.cluster != "" && s.settings != nil }
 // Counts returns what it holds now.
 func (s *State) Counts() Holds {
 	c := Holds{
-		NowMs: s.now, Players: len(s.players), Idle: s.visitors.idle(),
-		Waiting: s.waiting, Queues: len(s.queues), Tables: len(s.tables), Rooms: len(s.rooms), Revoked: s.revoked.Len(),
+		NowMs: s.now, Players: s.players.len(), Idle: s.visitors.idle(),
+		Waiting: s.waiting, Queues: len(s.queues), Tables: s.tables.len(), Rooms: len(s.rooms), Revoked: s.revoked.Len(),
+		MaxTables: int(s.settings.GetMaxTables()),
 	}
 	for _, sh := range s.shards {
 		c.Pending += len(sh.outbox)
@@ -378,4 +380,6 @@ type Holds struct {
 	Tables  int    // confirmed, not ended
 	Rooms   int
 	Revoked int // logins that were ended before their time
+
+	MaxTables int // limit on Pending + Tables that the leader has replicated; 0 = none
 }

@@ -11,8 +11,9 @@ import (
 // bounds least recently used first, newcomers and those who have played apart, so that cheap guests make the cluster
 // forget nobody who has played. An origin forgets its own players first.
 type visitors struct {
-	regulars, newcomers *list.List // of *player; those who are idle, least recently used first
+	regulars, newcomers *list.List // of game.PlayerID; those who are idle, least recently used first
 	origins             map[uint64]*origin
+	entered             uint64 // the latest standing.order
 }
 
 // origin is from where players come; bounds hold for each. Players of origin 0 (trusted, or logged in below level 3)
@@ -39,6 +40,7 @@ func (v *visitors) busy(id uint64) int {
 // standing is where a player is counted.
 type standing struct {
 	idle, own *list.Element // in the lists of visitors and of the origin
+	order     uint64        // rises along those lists, so a snapshot need not walk them; 0 = not idle
 	busy      bool
 }
 
@@ -52,9 +54,10 @@ func (v *visitors) enter(p *player) {
 	all, own := v.lists(o, p)
 	switch {
 	case p.ticket == 0 && p.table == 0 && p.room == nil:
-		p.standing.idle = all.PushBack(p)
+		v.entered++
+		p.standing.idle, p.standing.order = all.PushBack(p.id), v.entered
 		if o != nil {
-			p.standing.own = own.PushBack(p)
+			p.standing.own = own.PushBack(p.standing.idle.Value)
 		}
 	case o != nil:
 		p.standing.busy = true
@@ -114,26 +117,20 @@ func (s *State) forget() {
 		for l.Len() > int(s.settings.GetMaxIdle()) {
 			s.drop(l.Front())
 		}
-		for absence > 0 && l.Len() > 0 && s.now-min(s.now, l.Front().Value.(*player).seen) >= absence {
+		for absence > 0 && l.Len() > 0 && s.now-min(s.now, s.listed(l.Front()).seen) >= absence {
 			s.drop(l.Front())
 		}
 	}
 }
 
 func (s *State) drop(e *list.Element) {
-	p := e.Value.(*player)
+	p := s.listed(e)
 	s.visitors.leave(p)
-	delete(s.players, p.id)
+	s.players.delete(p.id)
 }
 
-// idleIDs lists the players of an idle list in its order.
-func idleIDs(l *list.List) []uint64 {
-	ids := make([]uint64, 0, l.Len())
-	for e := l.Front(); e != nil; e = e.Next() {
-		ids = append(ids, uint64(e.Value.(*player).id))
-	}
-	return ids
-}
+// listed returns the player of an element of an idle list.
+func (s *State) listed(e *list.Element) *player { return s.players.get(e.Value.(game.PlayerID)) }
 
 // settleIn records that a player's table has ended: he is no newcomer any more, unless it was for practice.
 func (s *State) settleIn(p *player, table *roomTable) {
@@ -150,7 +147,7 @@ func (s *State) lose(t *ticket, by game.PlayerID, code game.Code, e *Effects) {
 	s.dequeue(t)
 	delete(s.tickets, t.id)
 	for _, id := range t.players {
-		p, why := s.players[id], code
+		p, why := s.players.get(id), code
 		if by != 0 && by != id {
 			why = wirepb.Code_PARTY_ENDED
 		}
