@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"teahouse/node/host"
 	"teahouse/node/login"
 	"teahouse/pkg/gormstore"
 	"teahouse/pkg/logging"
@@ -77,6 +78,8 @@ type Config struct {
 	// Unsettled is the number of finished hands not in the database yet at which a shard accepts no
 	// tables and deals no hands; default 256.
 	Unsettled int
+
+	MaxTables, MaxShardTables int // as in host.Config
 
 	// MinFree is the number of free bytes on Data's file system below which nodes accept no new
 	// tables; default host.DefaultMinFree.
@@ -189,6 +192,9 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	if c.Drain > MaxDrain {
 		return c, fmt.Errorf("cluster: gateway drain period %v: must be at most %v", c.Drain, MaxDrain)
+	}
+	if err := host.CheckTableLimits(c.MaxTables, c.MaxShardTables); err != nil {
+		return c, fmt.Errorf("cluster: %w", err)
 	}
 	if c.Unsettled < 0 {
 		return c, fmt.Errorf("cluster: limit of %d unsettled hands: must be greater than zero", c.Unsettled)

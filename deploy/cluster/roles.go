@@ -58,54 +58,55 @@ const maxSpec = 64 << 10
 
 // roleSpec is the line that a child gets on its standard input.
 type roleSpec struct {
-	Name      string
-	Role      string
-	Data      string         // the cluster's folder
-	Host      string         // address to listen on
-	Registry  string         // address of the registry, see connect.Config; for the registry itself: where to listen
-	Token     string         // file with the registry's token, "" = none
-	Consul    bool           // the registry runs Consul
-	Listen    string         // clients' address of a gateway
-	Share     bool           // the gateways share Listen
-	Admin     string         `json:",omitempty"` // where operators have asked a gateway before
-	State     string         `json:",omitempty"` // the state file, for a gateway that may kill nodes for show
-	Flags     []string       // more flags of a gateway
-	Drain     time.Duration  // see Config, of a gateway
-	Engine    string         // the same
-	Trust     []netip.Prefix // see Config
-	TLS       string         `json:",omitempty"` // folder with a gateway's certificate for clients
-	Expect    int            // number of nodes that start the cluster; 0 = the node joins one
-	Zone      string         `json:",omitempty"` // of a node
-	Sync      bool
-	KeepLog   uint64
-	Database  string
-	Pool      gormstore.Pool
-	Archive   string
-	After     time.Duration     // see Config.ArchiveAfter
-	Keep      map[string]int    `json:",omitempty"`
-	Cost      login.Cost        // of passwords
-	Watch     time.Duration     `json:",omitempty"` // see Config.WatchDelay
-	Hidden    string            `json:",omitempty"` // see Config.HiddenWords
-	TimeZone  string            `json:",omitempty"`
-	Redis     string            `json:",omitempty"` // its URL
-	Password  string            `json:",omitempty"` // file with its password
-	Access    redisstore.Access `json:",omitzero"`  // to that Redis
-	RealRedis bool              `json:",omitempty"` // the server is the program from PATH
-	Queues    string            // a queues.json
-	Bots      time.Duration     // wait after which bots fill a table
-	Strength  string            // of bots
-	Pace      string            // of bots
-	Holds     string            // of tables
-	Deserted  time.Duration     // after this a table is
-	Unsettled int               // see Config
-	GiveUp    time.Duration     // see Config.GiveUpAfter
-	MinFree   int64             // see Config
-	MaxLevel  uint32            `json:",omitempty"` // see Config.MaxLevels
-	Insecure  bool              `json:",omitempty"` // see Config.InsecurePeers
-	Echo      bool              // see Config
-	Profile   string            `json:",omitempty"` // folder for a CPU profile
-	Reap      *reapSpec         `json:",omitempty"`
-	Log       logging.Config
+	Name                      string
+	Role                      string
+	Data                      string         // the cluster's folder
+	Host                      string         // address to listen on
+	Registry                  string         // address of the registry, see connect.Config; for the registry itself: where to listen
+	Token                     string         // file with the registry's token, "" = none
+	Consul                    bool           // the registry runs Consul
+	Listen                    string         // clients' address of a gateway
+	Share                     bool           // the gateways share Listen
+	Admin                     string         `json:",omitempty"` // where operators have asked a gateway before
+	State                     string         `json:",omitempty"` // the state file, for a gateway that may kill nodes for show
+	Flags                     []string       // more flags of a gateway
+	Drain                     time.Duration  // see Config, of a gateway
+	Engine                    string         // the same
+	Trust                     []netip.Prefix // see Config
+	TLS                       string         `json:",omitempty"` // folder with a gateway's certificate for clients
+	Expect                    int            // number of nodes that start the cluster; 0 = the node joins one
+	Zone                      string         `json:",omitempty"` // of a node
+	Sync                      bool
+	KeepLog                   uint64
+	Database                  string
+	Pool                      gormstore.Pool
+	Archive                   string
+	After                     time.Duration     // see Config.ArchiveAfter
+	Keep                      map[string]int    `json:",omitempty"`
+	Cost                      login.Cost        // of passwords
+	Watch                     time.Duration     `json:",omitempty"` // see Config.WatchDelay
+	Hidden                    string            `json:",omitempty"` // see Config.HiddenWords
+	TimeZone                  string            `json:",omitempty"`
+	Redis                     string            `json:",omitempty"` // its URL
+	Password                  string            `json:",omitempty"` // file with its password
+	Access                    redisstore.Access `json:",omitzero"`  // to that Redis
+	RealRedis                 bool              `json:",omitempty"` // the server is the program from PATH
+	Queues                    string            // a queues.json
+	Bots                      time.Duration     // wait after which bots fill a table
+	Strength                  string            // of bots
+	Pace                      string            // of bots
+	Holds                     string            // of tables
+	Deserted                  time.Duration     // after this a table is
+	Unsettled                 int               // see Config
+	MaxTables, MaxShardTables int
+	GiveUp                    time.Duration // see Config.GiveUpAfter
+	MinFree                   int64         // see Config
+	MaxLevel                  uint32        `json:",omitempty"` // see Config.MaxLevels
+	Insecure                  bool          `json:",omitempty"` // see Config.InsecurePeers
+	Echo                      bool          // see Config
+	Profile                   string        `json:",omitempty"` // folder for a CPU profile
+	Reap                      *reapSpec     `json:",omitempty"`
+	Log                       logging.Config
 
 	games   []game.Game                 // beside those of Teahouse
 	setup   []byte                      // the line itself
@@ -159,6 +160,7 @@ func (s *Supervisor) nodeSpec(n rosterNode) roleSpec {
 		Expect: s.nodes.expect(n), Sync: s.cfg.Sync, KeepLog: s.cfg.KeepLog, Database: s.dsn(), Redis: s.redis.URL, Password: s.redis.PasswordFile, Access: s.cfg.RedisAccess,
 		Holds: s.cfg.Holds, Deserted: s.cfg.DesertedAfter, Watch: s.cfg.WatchDelay,
 		Queues: s.cfg.Queues, Bots: s.cfg.BotsAfter, Strength: s.cfg.BotStrength, Pace: s.cfg.BotPace,
+		MaxTables: s.cfg.MaxTables, MaxShardTables: s.cfg.MaxShardTables,
 		Unsettled: s.cfg.Unsettled, GiveUp: s.cfg.GiveUpAfter, MinFree: s.cfg.MinFree, MaxLevel: s.cfg.MaxLevels[n.name()], Echo: s.cfg.Echo,
 		Archive: s.cfg.Archive, After: s.cfg.ArchiveAfter, Pool: s.cfg.Pool, Keep: s.cfg.Keep, Cost: s.cfg.PasswordCost, Hidden: s.cfg.HiddenWords, TimeZone: s.cfg.TimeZone,
 	}
@@ -371,6 +373,7 @@ func (r roleSpec) run(ctx context.Context, logger *slog.Logger, ready func(map[s
 		defer teardown.Async(logger)()
 		return host.Run(ctx, host.Config{
 			Certs: keys.Certs(r.Name), InsecurePeers: r.Insecure, Expect: r.Expect, Zone: r.Zone, Registry: connect.Config{Addr: r.Registry, TokenFile: r.Token}, Database: r.Database, Pool: r.Pool, Keep: r.Keep, PasswordCost: r.Cost, Redis: r.Redis, RedisPasswordFile: r.Password, RedisAccess: r.Access, Unsettled: r.Unsettled,
+			MaxTables: r.MaxTables, MaxShardTables: r.MaxShardTables,
 			Holds: r.Holds, DesertedAfter: r.Deserted, WatchDelay: r.Watch, GiveUpAfter: r.GiveUp, HiddenWords: r.Hidden, TimeZone: r.TimeZone,
 			Archive: r.Archive, ArchiveAfter: r.After,
 			LinkListen: r.at("0"), Data: filepath.Join(r.Data, r.Name), Sync: r.Sync, KeepLog: r.KeepLog, MinFree: r.MinFree, MaxLevel: r.MaxLevel, Queues: r.Queues, BotsAfter: r.Bots, BotStrength: r.Strength, BotPace: r.Pace,

@@ -78,6 +78,10 @@ type Config struct {
 	// tables and deals no hands; default 256.
 	Unsettled int
 
+	// MaxTables limits the cluster's tables while this node leads the coordinator; default 100,000. MaxShardTables limits those
+	// of each shard that it leads; default 4096.
+	MaxTables, MaxShardTables int
+
 	// KeepLog is how many entries before a snapshot each group keeps; 0 = the default. Tools that
 	// compare the replicas' logs need more.
 	KeepLog uint64
@@ -145,6 +149,9 @@ func (c Config) withDefaults() (Config, error) {
 		if required.value == "" {
 			return c, fmt.Errorf("host: %s (--%s) is missing; --help describes the required settings", required.name, required.flag)
 		}
+	}
+	if err := CheckTableLimits(c.MaxTables, c.MaxShardTables); err != nil {
+		return c, fmt.Errorf("host: %w", err)
 	}
 	if c.Unsettled < 0 {
 		return c, fmt.Errorf("host: --unsettled %d: must be greater than zero", c.Unsettled)
@@ -236,4 +243,16 @@ func (c Config) tables() (shard.QueueConfig, error) {
 	}
 	q.Conceal, q.Deserted = c.Holds == holdsConceal, c.DesertedAfter
 	return q, nil
+}
+
+// CheckTableLimits validates Config.MaxTables and Config.MaxShardTables.
+func CheckTableLimits(cluster, shard int) error {
+	const most = 1 << 24
+	switch {
+	case cluster < 0 || cluster > most:
+		return fmt.Errorf("--max-tables %d: must be between 1 and %d", cluster, most)
+	case shard < 0 || shard > most:
+		return fmt.Errorf("--max-shard-tables %d: must be between 1 and %d", shard, most)
+	}
+	return nil
 }

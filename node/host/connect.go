@@ -11,6 +11,7 @@ import (
 	"teahouse/node/account"
 	"teahouse/node/archive"
 	"teahouse/node/coordinator"
+	"teahouse/node/coordinator/state"
 	"teahouse/node/daily"
 	"teahouse/node/home"
 	"teahouse/node/ingress"
@@ -152,6 +153,7 @@ func (n *node) connect(cfg link.Config) error {
 		Signer:   n.signer.For(n.birth.Cluster),
 		Birth:    n.firstMembers,
 		Queues:   queues,
+		Limits:   state.Limits{Tables: n.cfg.MaxTables},
 		Line:     n.chat.Line,
 		Lookup:   accounts.Lookup,
 		Play:     n.play,

@@ -251,14 +251,15 @@ func (n *node) startShard(ctx context.Context, running *sync.WaitGroup, s coordi
 	sh, err := shard.New(shard.Config{
 		Group: s.ID, Cluster: n.birth.Cluster, Node: n.name, Games: n.games, DefaultQueue: tables, AttachWait: patience(), DetachAfter: patience(),
 		Results: n.cached, Reports: n.store, Unsettled: n.cfg.Unsettled, WatchDelay: n.cfg.WatchDelay, Ended: n.ended, Pool: pool{n.pool},
-		Push:     func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) },
-		Announce: func(term uint64, withdrawn bool) { n.announce(s.ID, term, !withdrawn) },
-		Refuse:   n.space.refuse,
-		Line:     n.chat.Line,
-		Name:     n.named,
-		Level:    n.raft.Level,
-		Tracer:   n.tracer,
-		Logger:   n.cfg.Logger,
+		Push:      func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) },
+		Announce:  func(term uint64, withdrawn bool) { n.announce(s.ID, term, !withdrawn) },
+		Refuse:    n.space.refuse,
+		MaxTables: n.cfg.MaxShardTables,
+		Line:      n.chat.Line,
+		Name:      n.named,
+		Level:     n.raft.Level,
+		Tracer:    n.tracer,
+		Logger:    n.cfg.Logger,
 	})
 	if err != nil {
 		return err

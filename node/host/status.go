@@ -77,6 +77,8 @@ type Status struct {
 type Queues struct {
 	Waiting int `json:"waiting"` // tickets
 	Tables  int `json:"tables"`  // in the whole cluster
+	// MaxTables is the replicated limit on Tables; 0 = none, or this node has no replica of the coordinator.
+	MaxTables int `json:"max_tables"`
 	// Lists counts the answers to queue.list, Progress the notices of a ticket's progress, Overviews how often the
 	// queues were looked through for both.
 	Lists     uint64 `json:"lists"`
@@ -202,7 +204,7 @@ func (n *node) status() Status {
 	s.Port, s.Insecure, s.CertificateUntil = n.port.Stats(), n.cfg.InsecurePeers, n.creds.Until()
 	s.Raft = Raft(n.raft.Counters())
 	counts := n.coord.Counts()
-	s.Queues = Queues{counts.Waiting, counts.Tables, counts.Lists, counts.Progress, counts.Overviews, n.coord.Waited()}
+	s.Queues = Queues{counts.Waiting, counts.Tables, counts.MaxTables, counts.Lists, counts.Progress, counts.Overviews, n.coord.Waited()}
 	s.Pools = n.pools.status()
 	if n.redis != nil {
 		s.Redis = n.redis.Stats()
