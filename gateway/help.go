@@ -5,7 +5,7 @@ import "teahouse/pkg/process"
 // flagGroups are the sections of --help.
 var flagGroups = []process.FlagGroup{
 	{Title: "Cluster", Flags: "certs token-* registry* consul* known-nodes insecure-peers"},
-	{Title: "Client listener", Flags: "listen origin reuseport proxy-* trusted-proxy *forwarded* engine flush-window"},
+	{Title: "Client listener", Flags: "listen web origin reuseport proxy-* trusted-proxy *forwarded* engine flush-window"},
 	{Title: "TLS", Flags: "tls-* domain acme-*"},
 	{Title: "Rate limit and timeout", Flags: "address-* client-* max-* trust *-timeout"},
 	{Title: "Shutdown", Flags: "drain*"},

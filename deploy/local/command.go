@@ -54,6 +54,7 @@ func command(p *process.Process) *cobra.Command {
 	var cfg cluster.Config
 	var node host.Config
 	var drain time.Duration
+	var author authorFlags
 	root := &cobra.Command{
 		Use:   "local",
 		Short: "Run a Teahouse cluster on this machine",
@@ -75,6 +76,11 @@ directory, unless --log-file is set.`,
 			if cfg.Drain = drain; drain == 0 {
 				cfg.Drain = -1 // for Config, 0 is its default
 			}
+			cleanup, err := author.apply(cmd.Context(), &cfg)
+			if err != nil {
+				return err
+			}
+			defer cleanup()
 			return run(cmd.Context(), cfg)
 		},
 	}
@@ -95,6 +101,7 @@ directory, unless --log-file is set.`,
 	cfg.RedisAccess.AddFlags(flags)
 	node.AddTableFlags(flags)
 	addScriptFlag(flags)
+	author.add(flags)
 	flags.BoolVar(&cfg.TLS, "tls", false, "also accept TLS from clients, with a certificate from a local CA; the output explains how to trust it")
 	flags.BoolVar(&cfg.InsecurePeers, "insecure-peers", false, "disable mutual TLS between processes, to measure its cost")
 	flags.StringArrayVar(&cfg.GatewayFlags, "gateway-flag", nil, "extra `FLAG` to pass to the gateways, such as --max-conns=20000; repeatable")

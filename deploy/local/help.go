@@ -4,8 +4,8 @@ import "teahouse/pkg/process"
 
 // flagGroups are the sections of --help.
 var flagGroups = []process.FlagGroup{
-	{Title: "Cluster", Flags: "nodes gateways data state binary respawn give-up-after max-tables max-shard-tables"},
-	{Title: "Gateway", Flags: "listen tls drain engine gateway-flag"},
+	{Title: "Cluster", Flags: "nodes gateways data state binary build respawn give-up-after max-tables max-shard-tables"},
+	{Title: "Gateway", Flags: "listen web origin tls drain engine gateway-flag"},
 	{Title: "Game", Flags: "queues bot-* bots-after holds deserted-after watch-delay hidden-words time-zone"},
 	{Title: "Account", Flags: "password-* guest* *-names"},
 	{Title: "Database", Flags: "db db-* keep unsettled"},

@@ -63,6 +63,8 @@ type Config struct {
 	Trust []netip.Prefix
 	// Origins are pages of other hosts that may use this gateway as its own page does, such as https://play.example.
 	Origins []string
+	// Web is a directory with an index.html that is served instead of the built-in client.
+	Web string
 	// MaxUnread bounds the bytes of messages that have begun and not ended, of all clients. Default 64 MiB.
 	MaxUnread int
 	// Limits of one client, and how many calls it may make and how much it may send at all. Defaults are

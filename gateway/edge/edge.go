@@ -103,6 +103,12 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 	if err != nil {
 		return nil, err
 	}
+	page := web.Handler()
+	if cfg.Web != "" {
+		if page, err = web.Dir(cfg.Web); err != nil {
+			return nil, fmt.Errorf("edge: --web: %w", err)
+		}
+	}
 	e := &Edge{cfg: cfg, name: cfg.Transport.Self().Name, asked: make(chan chan<- outcome)}
 	if cfg.Before != nil {
 		cfg.Transport.Succeed(cfg.Before.Run)
@@ -162,7 +168,7 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 		Proxies: cfg.TrustedProxies, ForwardedHeader: cfg.ForwardedHeader, TLSOnly: cfg.TLSOnly,
 		Socket:  func(c net.Conn, from httpapi.Visitor, via session.Via) { e.hub.Serve(c, from, via) },
 		Objects: passage.New(cfg.Transport, func() map[string]string { return late.Addresses() }),
-		Page:    e.pages(web.Handler()), Missing: e.missing, Version: build, Logger: cfg.Logger,
+		Page:    e.pages(page), Missing: e.missing, Version: build, Logger: cfg.Logger,
 	})
 	if err != nil {
 		return nil, err

@@ -60,6 +60,7 @@ func (f *Flags) Add(fs *pflag.FlagSet) {
 	fs.DurationVar(&f.drain, "drain", 10*time.Second, "at shutdown, `TIME` to keep serving clients while they move to other gateways; 0 = disconnect them at once")
 	fs.DurationVar(&f.cfg.DrainDelay, "drain-delay", 0, "at shutdown, `TIME` before --drain in which /readyz fails but new clients are still accepted; for load balancers")
 	fs.StringArrayVar(&f.cfg.Origins, "origin", nil, "`URL` of another origin, such as https://play.example, whose pages may use this gateway; may be repeated")
+	fs.StringVar(&f.cfg.Web, "web", "", "`DIR` with an index.html to serve instead of the built-in web client")
 	f.addTLS(fs)
 	f.addLimits(fs)
 }

@@ -6,7 +6,6 @@ import (
 	"sync/atomic"
 	"unicode/utf8"
 
-	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/game"
@@ -22,6 +21,8 @@ type framer struct {
 	begun bool
 	have  int // bytes
 	valid int // of these, checked to be UTF-8
+
+	calls jsonCalls // unused in the binary subprotocol
 
 	fault atomic.Uint32 // the status to close with, if the client broke the rules of WebSocket; 0 = it did not
 }
@@ -155,20 +156,12 @@ func (f *framer) Parse(message []byte) (*wirepb.Envelope, error) {
 	if f.data != text {
 		return wire.ParseEnvelope(message)
 	}
-	e := new(wirepb.Envelope)
-	// What a later version has added is left out, as in protobuf.
-	if err := (protojson.UnmarshalOptions{DiscardUnknown: true}).Unmarshal(message, e); err != nil {
-		return nil, game.Errorf(wirepb.Code_BAD_FRAME, "not the JSON of an Envelope: %v", err)
-	}
-	if e.Body == nil {
-		return nil, game.Errorf(wirepb.Code_BAD_FRAME, "an Envelope without a known body")
-	}
-	return e, nil
+	return f.calls.parse(message)
 }
 
 func (f *framer) Append(dst []byte, e *wirepb.Envelope) ([]byte, error) {
 	if f.data == text {
-		b, err := protojson.Marshal(e)
+		b, err := f.calls.marshal(e)
 		if err != nil {
 			return dst, fmt.Errorf("websocket: %w", err)
 		}

@@ -15,7 +15,7 @@ func (f *framer) MarshalBinary() ([]byte, error) {
 		b[1] = 1
 	}
 	b = binary.AppendUvarint(b, uint64(f.have))
-	return binary.AppendUvarint(b, uint64(f.valid)), nil
+	return f.calls.appendState(binary.AppendUvarint(b, uint64(f.valid)))
 }
 
 var errState = errors.New("websocket: not the state of a connection")
@@ -30,10 +30,14 @@ func Restore(state []byte) (wire.Framer, error) {
 		return nil, errState
 	}
 	valid, m := binary.Uvarint(state[2+n:])
-	if m <= 0 || 2+n+m != len(state) || valid > have || have > maxRestored || have > 0 && state[1] == 0 {
+	if m <= 0 || valid > have || have > maxRestored || have > 0 && state[1] == 0 {
 		return nil, errState
 	}
-	return &framer{data: opcode(state[0]), begun: state[1] == 1, have: int(have), valid: int(valid)}, nil
+	f := &framer{data: opcode(state[0]), begun: state[1] == 1, have: int(have), valid: int(valid)}
+	if !f.calls.restore(state[2+n+m:]) {
+		return nil, errState
+	}
+	return f, nil
 }
 
 // maxRestored is beyond any message that a gateway may allow.

@@ -30,10 +30,18 @@
 //	teahouse.v1.json  each text message is an Envelope in ProtoJSON
 //
 // In JSON, 64-bit integers are strings ("table": "2199023255553") but may be sent as numbers. Enums
-// are names, default values are omitted, and unknown fields are ignored. Payloads remain binary
-// protobuf messages, in base64: {"call": {"id": "1", "method": "auth.guest", "payload": "CgNBbm4="}}
-// logs in Ann. MaxFrame applies to the text that a client sends, and to the payload size of what the
-// gateway sends.
+// are names, default values are omitted, and unknown fields are ignored. MaxFrame applies to the text
+// that a client sends, and to the protobuf payload size of what the gateway sends.
+//
+// A payload is either a protobuf message in base64 or a ProtoJSON object. Both of these log in Ann:
+//
+//	{"call": {"id": "1", "method": "auth.guest", "payload": "CgNBbm4="}}
+//	{"call": {"id": "1", "method": "auth.guest", "payload": {"name": "Ann"}}}
+//
+// The gateway sends base64 until the connection's first call with an object. From then on, replies and
+// pushes have objects too and include default values. In an object, rules, the payloads of a JSON game
+// (game, summary, move) and the json field of a custom RPC are JSON values, or null if empty. A protobuf
+// game's payloads stay base64 strings, and its move is sent as moveBase64.
 //
 // Messages may be fragmented. Every frame counts against the client's rate limit, including control
 // frames. The gateway answers WebSocket pings. The client must still answer the protocol's own Pings.

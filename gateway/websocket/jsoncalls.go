@@ -1,0 +1,166 @@
+package websocket
+
+import (
+	"encoding/json"
+	"fmt"
+	"sync"
+
+	"google.golang.org/protobuf/encoding/protojson"
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire"
+	"teahouse/pkg/wire/wirepb"
+)
+
+var methods = sync.OnceValue(wire.NewMethods)
+
+// maxOpenCalls is far above a session's own limit, beyond which it answers BUSY at once.
+const maxOpenCalls = 1024
+
+// malformed is not a protobuf message, so the method that receives it answers BAD_REQUEST.
+var malformed = []byte{0xff}
+
+// jsonCalls encodes the envelopes of a connection in the JSON subprotocol. Payloads are base64 until the client sends one as a JSON
+// object, and JSON from then on.
+type jsonCalls struct {
+	mu   sync.Mutex
+	open map[uint64]openCall // by call id; nil = payloads are base64
+}
+
+// openCall is what is needed to encode a call's reply.
+type openCall struct {
+	Method  string `json:"method"`
+	Problem string `json:"problem,omitempty"` // why the payload is not the method's request
+}
+
+func (c *jsonCalls) parse(message []byte) (*wirepb.Envelope, error) {
+	e := new(wirepb.Envelope)
+	decode := protojson.UnmarshalOptions{DiscardUnknown: true}.Unmarshal // as in protobuf, fields of later versions are ignored
+	var payload json.RawMessage
+	if err := decode(message, e); err != nil {
+		var rest []byte
+		if rest, payload = cutPayload(message); payload != nil {
+			err = decode(rest, e)
+		}
+		if err != nil {
+			return nil, game.Errorf(wirepb.Code_BAD_FRAME, "not the JSON of an Envelope: %v", err)
+		}
+	}
+	if e.Body == nil {
+		return nil, game.Errorf(wirepb.Code_BAD_FRAME, "an Envelope without a known body")
+	}
+	call := e.GetCall()
+	if call == nil {
+		return e, nil
+	}
+	m, known := methods().Lookup(call.Method)
+	open := openCall{Method: m.Name}
+	if known && payload != nil {
+		var err error
+		if call.Payload, err = payloadFromJSON(m.Request, payload); err != nil {
+			call.Payload, open.Problem = malformed, fmt.Sprintf("the payload is not a valid %s: %.200s", m.Request.Name(), err)
+		}
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.open == nil && payload != nil {
+		c.open = map[uint64]openCall{}
+	}
+	if len(c.open) >= maxOpenCalls {
+		return nil, game.Errorf(wirepb.Code_BAD_FRAME, "more than %d unanswered calls", maxOpenCalls)
+	}
+	if c.open != nil {
+		c.open[call.Id] = open
+	}
+	return e, nil
+}
+
+// cutPayload splits a call whose payload is a JSON object into the payload and the rest. For other messages both are nil.
+func cutPayload(message []byte) (rest []byte, payload json.RawMessage) {
+	var envelope, call object
+	if json.Unmarshal(message, &envelope) != nil || json.Unmarshal(envelope["call"], &call) != nil {
+		return nil, nil
+	}
+	if payload = call["payload"]; len(payload) == 0 || payload[0] != '{' {
+		return nil, nil
+	}
+	delete(call, "payload")
+	var err error
+	if envelope["call"], err = json.Marshal(call); err != nil {
+		return nil, nil
+	}
+	if rest, err = json.Marshal(envelope); err != nil {
+		return nil, nil
+	}
+	return rest, payload
+}
+
+var pushed = map[wirepb.Push_Kind]protoreflect.MessageDescriptor{
+	wirepb.Push_EVENT:    (*wirepb.TableEvent)(nil).ProtoReflect().Descriptor(),
+	wirepb.Push_SNAPSHOT: (*wirepb.TableView)(nil).ProtoReflect().Descriptor(),
+	wirepb.Push_NOTICE:   (*wirepb.Notice)(nil).ProtoReflect().Descriptor(),
+}
+
+func (c *jsonCalls) marshal(e *wirepb.Envelope) ([]byte, error) {
+	reply, push := e.GetReply(), e.GetPush()
+	var call openCall
+	c.mu.Lock()
+	inline := c.open != nil
+	if reply != nil {
+		call = c.open[reply.Id]
+		delete(c.open, reply.Id)
+	}
+	c.mu.Unlock()
+	switch {
+	case inline && push != nil:
+		return withPayload("push", push, pushed[push.Kind], push.Payload)
+	case inline && reply != nil:
+		if call.Problem != "" && reply.Code == wirepb.Code_BAD_REQUEST {
+			reply = &wirepb.Reply{Id: reply.Id, Code: reply.Code, Detail: call.Problem}
+		}
+		m, _ := methods().Lookup(call.Method)
+		if reply.Code != wirepb.Code_OK && len(reply.Payload) == 0 {
+			m.Response = nil
+		}
+		return withPayload("reply", reply, m.Response, reply.Payload)
+	}
+	return protojson.Marshal(e)
+}
+
+// withPayload returns the envelope {kind: body} with a JSON payload of type d. A payload of unknown type stays in base64.
+func withPayload(kind string, body proto.Message, d protoreflect.MessageDescriptor, payload []byte) ([]byte, error) {
+	text, err := protojson.MarshalOptions{EmitDefaultValues: true}.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	var o object
+	if err := json.Unmarshal(text, &o); err != nil {
+		return nil, err
+	}
+	if d != nil {
+		if o["payload"], err = payloadToJSON(d, payload); err != nil {
+			return nil, err
+		}
+	} else if len(payload) == 0 {
+		delete(o, "payload")
+	}
+	return json.Marshal(map[string]object{kind: o})
+}
+
+// appendState appends the open calls, or nothing if payloads are base64.
+func (c *jsonCalls) appendState(b []byte) ([]byte, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.open == nil {
+		return b, nil
+	}
+	state, err := json.Marshal(c.open)
+	return append(b, state...), err
+}
+
+// restore reads what appendState has appended, and reports whether it is valid.
+func (c *jsonCalls) restore(state []byte) bool {
+	return len(state) == 0 || json.Unmarshal(state, &c.open) == nil && c.open != nil && len(c.open) <= maxOpenCalls
+}
