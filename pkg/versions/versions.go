@@ -22,7 +22,11 @@ const (
 	// FirstLevel is that of logs, snapshots and member lists that name none.
 	FirstLevel = 1
 
-	minLevel, maxLevel = FirstLevel, 9
+	// LevelOpen is the level that opens the cluster to third-party games and backends: seat ranges,
+	// point scores, resigning, contained game faults and state checksums.
+	LevelOpen = 10
+
+	minLevel, maxLevel = FirstLevel, LevelOpen
 	minLink, maxLink   = 5, 5 // pkg/link
 	minRaft, maxRaft   = 2, 4 // between the hosts of Raft groups, pkg/raftgroup
 	passage            = 1    // what is asked by HTTP, pkg/passage
