@@ -310,6 +310,8 @@ func eventExamples() []told {
 		{event: &wirepb.TableEvent{Body: &wirepb.TableEvent_AutoPlay{AutoPlay: &wirepb.AutoPlayChanged{
 			Seat: 3, On: true, Reason: wirepb.AutoPlayChanged_AWAY,
 		}}}},
+		{event: &wirepb.TableEvent{Body: &wirepb.TableEvent_Closed{Closed: &wirepb.Closed{Prompt: 9}}}},
+		{event: &wirepb.TableEvent{Body: &wirepb.TableEvent_Resigned{Resigned: &wirepb.Resigned{Seat: 3}}}},
 		{event: &wirepb.TableEvent{Body: &wirepb.TableEvent_HandEnded{HandEnded: &wirepb.HandEnded{
 			Hand: 1, Scores: []int64{6, -2, -2, -2}, Totals: []int64{6, -2, -2, -2}, Game: must(summary),
 		}}}, game: summary},

@@ -13,7 +13,7 @@ type Game interface {
 	// older binary could not read what a newer one writes. A table is played in the
 	// version that stands in its log; a game plays every version up to its own.
 	Version() uint32
-	// Seats is the number of players.
+	// Seats is the number of players: the maximum, if the game has Traits.MinSeats.
 	Seats() int
 	// Limits lists the kinds of questions with the time to answer each, as Prompt.Limit has it.
 	Limits() []Limit
@@ -69,6 +69,8 @@ type Setup struct {
 	Rules  []byte   // canonical, from Game.Rules
 	Seed   [32]byte // secret until the round is over
 	Dealer int      // seat
+	// Seats is the number of seats at this table, within the game's range (see Traits); 0 = Game.Seats.
+	Seats int
 	// Version is the one that is played: up to Game.Version, 0 = 1. A hand keeps to it, also when it is
 	// restored, because there may be replicas that know no later one.
 	Version uint32
@@ -173,7 +175,7 @@ const Public = -1
 
 // Result is how a hand ended.
 type Result struct {
-	Scores     []int64 // by seat, sum zero
+	Scores     []int64 // by seat; they sum to zero unless Traits.Scoring says otherwise
 	NextDealer int
 	Summary    []byte // game's own message: status, items, shown hands
 }

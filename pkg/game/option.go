@@ -22,14 +22,14 @@ func ParseLanguage(name string) (Language, error) {
 	return "", fmt.Errorf("game: language %q: want en or zh", name)
 }
 
-// Text is words in every language.
+// Text is words in every language. Chinese is optional, and English stands in for it.
 type Text struct {
 	English string `json:"en"`
 	Chinese string `json:"zh"`
 }
 
 func (t Text) In(l Language) string {
-	if l == Chinese {
+	if l == Chinese && t.Chinese != "" {
 		return t.Chinese
 	}
 	return t.English

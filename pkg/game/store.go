@@ -34,7 +34,7 @@ type HandResult struct {
 	Stake    uint32
 	Players  []PlayerID // by seat; 0 = a bot
 	Names    []string   // by seat
-	Scores   []int64    // by seat, sum zero
+	Scores   []int64    // by seat; they sum to zero unless Unstaked
 	Archive  []byte     // a HandArchive message
 	Last     bool       // last hand of the round: the table's archives may be read from now on
 	Practice bool       // it counts in nobody's standing
@@ -44,6 +44,12 @@ type HandResult struct {
 	Mode   string   // see ModeOf
 	Bots   Strength // how well the round's bots play
 	Totals []int64  // of the last hand: what each seat has won in the round, if that is rated
+	// RoundTotals is, in the last hand of a round, what each seat has won in it, whether or not it is rated.
+	RoundTotals []int64
+	// Places, if not nil, decides the ratings instead of Totals: by seat, 1 = best.
+	Places []int
+	// Unstaked means that the scores are not won from other seats. They count on leaderboards, but not in Profile.Points.
+	Unstaked bool
 }
 
 // HandLine is one line of a player's history.

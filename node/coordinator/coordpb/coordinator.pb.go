@@ -1615,8 +1615,11 @@ type RoomPlay struct {
 	Mode  string                 `protobuf:"bytes,7,opt,name=mode,proto3" json:"mode,omitempty"`
 	Stake uint32                 `protobuf:"varint,8,opt,name=stake,proto3" json:"stake,omitempty"`
 	// From level 7 on, and not with a queue: as in CreateTable.
-	WatchS        uint32 `protobuf:"varint,9,opt,name=watch_s,json=watchS,proto3" json:"watch_s,omitempty"`
-	Unwatched     bool   `protobuf:"varint,10,opt,name=unwatched,proto3" json:"unwatched,omitempty"`
+	WatchS    uint32 `protobuf:"varint,9,opt,name=watch_s,json=watchS,proto3" json:"watch_s,omitempty"`
+	Unwatched bool   `protobuf:"varint,10,opt,name=unwatched,proto3" json:"unwatched,omitempty"`
+	// From level 10 on:
+	MinSeats      uint32         `protobuf:"varint,20,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"` // 0 = seats
+	Timers        *linkpb.Timers `protobuf:"bytes,21,opt,name=timers,proto3" json:"timers,omitempty"`                      // of the queue whose table is rematched
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1719,6 +1722,20 @@ func (x *RoomPlay) GetUnwatched() bool {
 		return x.Unwatched
 	}
 	return false
+}
+
+func (x *RoomPlay) GetMinSeats() uint32 {
+	if x != nil {
+		return x.MinSeats
+	}
+	return 0
+}
+
+func (x *RoomPlay) GetTimers() *linkpb.Timers {
+	if x != nil {
+		return x.Timers
+	}
+	return nil
 }
 
 // Purse is what a player has.
@@ -2786,8 +2803,11 @@ type Queue struct {
 	AbandonAfter  uint32 `protobuf:"varint,15,opt,name=abandon_after,json=abandonAfter,proto3" json:"abandon_after,omitempty"`
 	AbandonWaitMs uint32 `protobuf:"varint,16,opt,name=abandon_wait_ms,json=abandonWaitMs,proto3" json:"abandon_wait_ms,omitempty"`
 	// From level 8 on, as in CreateTable.
-	Conceal       *bool  `protobuf:"varint,17,opt,name=conceal,proto3,oneof" json:"conceal,omitempty"`
-	DesertedMs    uint32 `protobuf:"varint,18,opt,name=deserted_ms,json=desertedMs,proto3" json:"deserted_ms,omitempty"`
+	Conceal    *bool  `protobuf:"varint,17,opt,name=conceal,proto3,oneof" json:"conceal,omitempty"`
+	DesertedMs uint32 `protobuf:"varint,18,opt,name=deserted_ms,json=desertedMs,proto3" json:"deserted_ms,omitempty"`
+	// From level 10 on:
+	StartAfterMs  uint32         `protobuf:"varint,20,opt,name=start_after_ms,json=startAfterMs,proto3" json:"start_after_ms,omitempty"` // wait before a table starts with Mode.min_seats; 0 = the default
+	Timers        *linkpb.Timers `protobuf:"bytes,21,opt,name=timers,proto3" json:"timers,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2941,15 +2961,34 @@ func (x *Queue) GetDesertedMs() uint32 {
 	return 0
 }
 
+func (x *Queue) GetStartAfterMs() uint32 {
+	if x != nil {
+		return x.StartAfterMs
+	}
+	return 0
+}
+
+func (x *Queue) GetTimers() *linkpb.Timers {
+	if x != nil {
+		return x.Timers
+	}
+	return nil
+}
+
 // Mode is one way to play in a queue.
 type Mode struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	Game          string                 `protobuf:"bytes,2,opt,name=game,proto3" json:"game,omitempty"`        // which game's rules
-	Rules         []byte                 `protobuf:"bytes,3,opt,name=rules,proto3" json:"rules,omitempty"`      // overrides of the game's default rules, or all of them, JSON
-	Seats         uint32                 `protobuf:"varint,4,opt,name=seats,proto3" json:"seats,omitempty"`     // of a table; 0 = Settings.seats
-	Version       uint32                 `protobuf:"varint,5,opt,name=version,proto3" json:"version,omitempty"` // the highest version of the game that is played, 0 = 1; without effect from level 3 on
-	Floor         uint32                 `protobuf:"varint,6,opt,name=floor,proto3" json:"floor,omitempty"`     // points that a player must have for each point of the stake, 0 = any number; from level 3 on
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Name    string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Game    string                 `protobuf:"bytes,2,opt,name=game,proto3" json:"game,omitempty"`        // which game's rules
+	Rules   []byte                 `protobuf:"bytes,3,opt,name=rules,proto3" json:"rules,omitempty"`      // overrides of the game's default rules, or all of them, JSON
+	Seats   uint32                 `protobuf:"varint,4,opt,name=seats,proto3" json:"seats,omitempty"`     // of a table; 0 = Settings.seats
+	Version uint32                 `protobuf:"varint,5,opt,name=version,proto3" json:"version,omitempty"` // the highest version of the game that is played, 0 = 1; without effect from level 3 on
+	Floor   uint32                 `protobuf:"varint,6,opt,name=floor,proto3" json:"floor,omitempty"`     // points that a player must have for each point of the stake, 0 = any number; from level 3 on
+	// From level 10 on, as in teahouse.v1.ModeInfo:
+	MinSeats      uint32 `protobuf:"varint,7,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`
+	Json          bool   `protobuf:"varint,8,opt,name=json,proto3" json:"json,omitempty"`
+	Scoring       string `protobuf:"bytes,9,opt,name=scoring,proto3" json:"scoring,omitempty"`
+	NoBots        bool   `protobuf:"varint,10,opt,name=no_bots,json=noBots,proto3" json:"no_bots,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3024,6 +3063,34 @@ func (x *Mode) GetFloor() uint32 {
 		return x.Floor
 	}
 	return 0
+}
+
+func (x *Mode) GetMinSeats() uint32 {
+	if x != nil {
+		return x.MinSeats
+	}
+	return 0
+}
+
+func (x *Mode) GetJson() bool {
+	if x != nil {
+		return x.Json
+	}
+	return false
+}
+
+func (x *Mode) GetScoring() string {
+	if x != nil {
+		return x.Scoring
+	}
+	return ""
+}
+
+func (x *Mode) GetNoBots() bool {
+	if x != nil {
+		return x.NoBots
+	}
+	return false
 }
 
 // Snapshot is the whole state; lists are sorted by id unless stated otherwise.
@@ -4847,7 +4914,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\arematch\x18\v \x01(\x04H\x00R\arematch\x12\x16\n" +
 	"\x06random\x18\f \x01(\x06R\x06random\x126\n" +
 	"\x06purses\x18\r \x03(\v2\x1e.teahouse.coordinator.v1.PurseR\x06pursesB\x06\n" +
-	"\x04what\"\xeb\x01\n" +
+	"\x04what\"\xba\x02\n" +
 	"\bRoomPlay\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12\x14\n" +
 	"\x05rules\x18\x02 \x01(\fR\x05rules\x12\x14\n" +
@@ -4859,7 +4926,9 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05stake\x18\b \x01(\rR\x05stake\x12\x17\n" +
 	"\awatch_s\x18\t \x01(\rR\x06watchS\x12\x1c\n" +
 	"\tunwatched\x18\n" +
-	" \x01(\bR\tunwatched\"O\n" +
+	" \x01(\bR\tunwatched\x12\x1b\n" +
+	"\tmin_seats\x18\x14 \x01(\rR\bminSeats\x120\n" +
+	"\x06timers\x18\x15 \x01(\v2\x18.teahouse.link.v1.TimersR\x06timers\"O\n" +
 	"\x05Purse\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
 	"\x06points\x18\x02 \x01(\x12R\x06points\x12\x16\n" +
@@ -4944,7 +5013,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\n" +
 	"led_shards\x18\x0e \x01(\rR\tledShards\x12\x1a\n" +
 	"\breplicas\x18\x0f \x01(\rR\breplicas\x12\x1b\n" +
-	"\tmax_rooms\x18\x10 \x01(\rR\bmaxRooms\"\xb0\x04\n" +
+	"\tmax_rooms\x18\x10 \x01(\rR\bmaxRooms\"\x88\x05\n" +
 	"\x05Queue\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x123\n" +
 	"\x05modes\x18\x02 \x03(\v2\x1d.teahouse.coordinator.v1.ModeR\x05modes\x12#\n" +
@@ -4966,16 +5035,23 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x0fabandon_wait_ms\x18\x10 \x01(\rR\rabandonWaitMs\x12\x1d\n" +
 	"\aconceal\x18\x11 \x01(\bH\x00R\aconceal\x88\x01\x01\x12\x1f\n" +
 	"\vdeserted_ms\x18\x12 \x01(\rR\n" +
-	"desertedMsB\n" +
+	"desertedMs\x12$\n" +
+	"\x0estart_after_ms\x18\x14 \x01(\rR\fstartAfterMs\x120\n" +
+	"\x06timers\x18\x15 \x01(\v2\x18.teahouse.link.v1.TimersR\x06timersB\n" +
 	"\n" +
-	"\b_conceal\"\x8a\x01\n" +
+	"\b_conceal\"\xee\x01\n" +
 	"\x04Mode\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04game\x18\x02 \x01(\tR\x04game\x12\x14\n" +
 	"\x05rules\x18\x03 \x01(\fR\x05rules\x12\x14\n" +
 	"\x05seats\x18\x04 \x01(\rR\x05seats\x12\x18\n" +
 	"\aversion\x18\x05 \x01(\rR\aversion\x12\x14\n" +
-	"\x05floor\x18\x06 \x01(\rR\x05floor\"\x9a\b\n" +
+	"\x05floor\x18\x06 \x01(\rR\x05floor\x12\x1b\n" +
+	"\tmin_seats\x18\a \x01(\rR\bminSeats\x12\x12\n" +
+	"\x04json\x18\b \x01(\bR\x04json\x12\x18\n" +
+	"\ascoring\x18\t \x01(\tR\ascoring\x12\x17\n" +
+	"\ano_bots\x18\n" +
+	" \x01(\bR\x06noBots\"\x9a\b\n" +
 	"\bSnapshot\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x15\n" +
 	"\x06now_ms\x18\x02 \x01(\x04R\x05nowMs\x12\x18\n" +
@@ -5209,10 +5285,11 @@ var file_node_coordinator_coordpb_coordinator_proto_goTypes = []any{
 	(*WhoReply_Player)(nil),     // 52: teahouse.coordinator.v1.WhoReply.Player
 	(*linkpb.Certificate)(nil),  // 53: teahouse.link.v1.Certificate
 	(*linkpb.Member)(nil),       // 54: teahouse.link.v1.Member
-	(*linkpb.Versions)(nil),     // 55: teahouse.link.v1.Versions
-	(*linkpb.Members)(nil),      // 56: teahouse.link.v1.Members
-	(*linkpb.CreateTable)(nil),  // 57: teahouse.link.v1.CreateTable
-	(*linkpb.RevokedReply)(nil), // 58: teahouse.link.v1.RevokedReply
+	(*linkpb.Timers)(nil),       // 55: teahouse.link.v1.Timers
+	(*linkpb.Versions)(nil),     // 56: teahouse.link.v1.Versions
+	(*linkpb.Members)(nil),      // 57: teahouse.link.v1.Members
+	(*linkpb.CreateTable)(nil),  // 58: teahouse.link.v1.CreateTable
+	(*linkpb.RevokedReply)(nil), // 59: teahouse.link.v1.RevokedReply
 }
 var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	2,  // 0: teahouse.coordinator.v1.Batch.commands:type_name -> teahouse.coordinator.v1.Command
@@ -5250,46 +5327,48 @@ var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	16, // 32: teahouse.coordinator.v1.RoomAct.create:type_name -> teahouse.coordinator.v1.RoomPlay
 	16, // 33: teahouse.coordinator.v1.RoomAct.change:type_name -> teahouse.coordinator.v1.RoomPlay
 	17, // 34: teahouse.coordinator.v1.RoomAct.purses:type_name -> teahouse.coordinator.v1.Purse
-	23, // 35: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
-	23, // 36: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
-	23, // 37: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
-	23, // 38: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
-	32, // 39: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
-	55, // 40: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
-	32, // 41: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
-	33, // 42: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
-	31, // 43: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
-	56, // 44: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
-	38, // 45: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
-	43, // 46: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
-	41, // 47: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
-	42, // 48: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
-	39, // 49: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	37, // 50: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
-	35, // 51: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
-	13, // 52: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
-	36, // 53: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
-	16, // 54: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	40, // 55: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
-	0,  // 56: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
-	57, // 57: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
-	41, // 58: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
-	16, // 59: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	9,  // 60: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
-	45, // 61: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
-	44, // 62: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
-	56, // 63: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
-	38, // 64: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
-	39, // 65: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	46, // 66: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
-	58, // 67: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
-	52, // 68: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
-	46, // 69: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
-	70, // [70:70] is the sub-list for method output_type
-	70, // [70:70] is the sub-list for method input_type
-	70, // [70:70] is the sub-list for extension type_name
-	70, // [70:70] is the sub-list for extension extendee
-	0,  // [0:70] is the sub-list for field type_name
+	55, // 35: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
+	23, // 36: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
+	23, // 37: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
+	23, // 38: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
+	23, // 39: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
+	32, // 40: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
+	56, // 41: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
+	32, // 42: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
+	33, // 43: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
+	55, // 44: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
+	31, // 45: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
+	57, // 46: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
+	38, // 47: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
+	43, // 48: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
+	41, // 49: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
+	42, // 50: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
+	39, // 51: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	37, // 52: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
+	35, // 53: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
+	13, // 54: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
+	36, // 55: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
+	16, // 56: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	40, // 57: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
+	0,  // 58: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
+	58, // 59: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
+	41, // 60: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
+	16, // 61: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	9,  // 62: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
+	45, // 63: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
+	44, // 64: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
+	57, // 65: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
+	38, // 66: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
+	39, // 67: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	46, // 68: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
+	59, // 69: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
+	52, // 70: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
+	46, // 71: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
+	72, // [72:72] is the sub-list for method output_type
+	72, // [72:72] is the sub-list for method input_type
+	72, // [72:72] is the sub-list for extension type_name
+	72, // [72:72] is the sub-list for extension extendee
+	0,  // [0:72] is the sub-list for field type_name
 }
 
 func init() { file_node_coordinator_coordpb_coordinator_proto_init() }

@@ -646,11 +646,15 @@ func (x *Cover) GetOpenMs() uint32 {
 // Clock is how a table times its questions and what it tells people around them. Tables without one, made at
 // level 1, know only a time limit per prompt, and none of the events of level 2.
 type Clock struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	ReserveMs     uint32                 `protobuf:"varint,1,opt,name=reserve_ms,json=reserveMs,proto3" json:"reserve_ms,omitempty"` // of a seat in a hand, after the limits of prompts that are not secret
-	Untimed       bool                   `protobuf:"varint,2,opt,name=untimed,proto3" json:"untimed,omitempty"`                      // prompts have no limit that a player notices
-	Strength      uint32                 `protobuf:"varint,3,opt,name=strength,proto3" json:"strength,omitempty"`                    // of the bots: game.Strength
-	Unrated       bool                   `protobuf:"varint,4,opt,name=unrated,proto3" json:"unrated,omitempty"`                      // the hands change nobody's standing; from level 6 on
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	ReserveMs uint32                 `protobuf:"varint,1,opt,name=reserve_ms,json=reserveMs,proto3" json:"reserve_ms,omitempty"` // of a seat in a hand, after the limits of prompts that are not secret
+	Untimed   bool                   `protobuf:"varint,2,opt,name=untimed,proto3" json:"untimed,omitempty"`                      // prompts have no limit that a player notices
+	Strength  uint32                 `protobuf:"varint,3,opt,name=strength,proto3" json:"strength,omitempty"`                    // of the bots: game.Strength
+	Unrated   bool                   `protobuf:"varint,4,opt,name=unrated,proto3" json:"unrated,omitempty"`                      // the hands change nobody's standing; from level 6 on
+	// From level 10 on, as in teahouse.link.v1.Timers:
+	TurnMs        uint32 `protobuf:"varint,5,opt,name=turn_ms,json=turnMs,proto3" json:"turn_ms,omitempty"`
+	NoAuto        bool   `protobuf:"varint,6,opt,name=no_auto,json=noAuto,proto3" json:"no_auto,omitempty"`
+	AutoAfter     uint32 `protobuf:"varint,7,opt,name=auto_after,json=autoAfter,proto3" json:"auto_after,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -711,6 +715,27 @@ func (x *Clock) GetUnrated() bool {
 		return x.Unrated
 	}
 	return false
+}
+
+func (x *Clock) GetTurnMs() uint32 {
+	if x != nil {
+		return x.TurnMs
+	}
+	return 0
+}
+
+func (x *Clock) GetNoAuto() bool {
+	if x != nil {
+		return x.NoAuto
+	}
+	return false
+}
+
+func (x *Clock) GetAutoAfter() uint32 {
+	if x != nil {
+		return x.AutoAfter
+	}
+	return 0
 }
 
 // TookOver is the first command of a leader's term.
@@ -916,6 +941,7 @@ type Move struct {
 	Hand          uint32                 `protobuf:"varint,8,opt,name=hand,proto3" json:"hand,omitempty"`                 // that the nonce is for
 	Ready         uint32                 `protobuf:"varint,9,opt,name=ready,proto3" json:"ready,omitempty"`               // number of the hand that need not wait for this seat
 	LagMs         uint32                 `protobuf:"varint,10,opt,name=lag_ms,json=lagMs,proto3" json:"lag_ms,omitempty"` // as in Attach; never in an archive
+	Resign        bool                   `protobuf:"varint,11,opt,name=resign,proto3" json:"resign,omitempty"`            // from level 10 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1018,6 +1044,13 @@ func (x *Move) GetLagMs() uint32 {
 		return x.LagMs
 	}
 	return 0
+}
+
+func (x *Move) GetResign() bool {
+	if x != nil {
+		return x.Resign
+	}
+	return false
 }
 
 type Leave struct {
@@ -1248,6 +1281,7 @@ func (x *Settled) GetHand() uint32 {
 // Freed says that the coordinator has freed the players' bindings.
 type Freed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"` // level 10: only this one, who has resigned; 0 = all
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1280,6 +1314,13 @@ func (x *Freed) ProtoReflect() protoreflect.Message {
 // Deprecated: Use Freed.ProtoReflect.Descriptor instead.
 func (*Freed) Descriptor() ([]byte, []int) {
 	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{14}
+}
+
+func (x *Freed) GetPlayer() uint64 {
+	if x != nil {
+		return x.Player
+	}
+	return 0
 }
 
 // Deal starts a hand. It occurs in archives only; in a log it has no effect.
@@ -1431,6 +1472,9 @@ type Table struct {
 	// Level 3.
 	Deserted      bool   `protobuf:"varint,28,opt,name=deserted,proto3" json:"deserted,omitempty"`                                  // the rest of the round is played at once
 	DesertedDueMs uint64 `protobuf:"varint,29,opt,name=deserted_due_ms,json=desertedDueMs,proto3" json:"deserted_due_ms,omitempty"` // log time of the next Deadline for that; 0 = none
+	// Level 10.
+	Scoring       string `protobuf:"bytes,40,opt,name=scoring,proto3" json:"scoring,omitempty"`                    // as in teahouse.v1.Opened
+	LastHand      uint32 `protobuf:"varint,41,opt,name=last_hand,json=lastHand,proto3" json:"last_hand,omitempty"` // with which a resignation has ended the round; 0 = none has
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1668,6 +1712,20 @@ func (x *Table) GetDesertedDueMs() uint64 {
 	return 0
 }
 
+func (x *Table) GetScoring() string {
+	if x != nil {
+		return x.Scoring
+	}
+	return ""
+}
+
+func (x *Table) GetLastHand() uint32 {
+	if x != nil {
+		return x.LastHand
+	}
+	return 0
+}
+
 // Turn is whom the table openly waits for, as its seats were told.
 type Turn struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1730,36 +1788,39 @@ func (x *Turn) GetLimitMs() uint32 {
 }
 
 type Seat struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
-	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
-	Total         int64                  `protobuf:"varint,3,opt,name=total,proto3" json:"total,omitempty"`
-	Auto          bool                   `protobuf:"varint,4,opt,name=auto,proto3" json:"auto,omitempty"`                             // auto-play is on
-	AutoShown     bool                   `protobuf:"varint,19,opt,name=auto_shown,json=autoShown,proto3" json:"auto_shown,omitempty"` // what the other seats were told about it
-	Timeouts      uint32                 `protobuf:"varint,5,opt,name=timeouts,proto3" json:"timeouts,omitempty"`                     // in a row
-	Unattended    uint32                 `protobuf:"varint,21,opt,name=unattended,proto3" json:"unattended,omitempty"`                // prompts that are not secret and timed out, in a row
-	Switches      uint32                 `protobuf:"varint,18,opt,name=switches,proto3" json:"switches,omitempty"`                    // requests to switch auto-play since the deal
-	Left          bool                   `protobuf:"varint,6,opt,name=left,proto3" json:"left,omitempty"`
-	Attached      bool                   `protobuf:"varint,7,opt,name=attached,proto3" json:"attached,omitempty"`
-	Attachment    uint64                 `protobuf:"varint,8,opt,name=attachment,proto3" json:"attachment,omitempty"` // counts attaches
-	Epoch         uint64                 `protobuf:"varint,9,opt,name=epoch,proto3" json:"epoch,omitempty"`
-	Gateway       string                 `protobuf:"bytes,10,opt,name=gateway,proto3" json:"gateway,omitempty"`
-	Session       uint64                 `protobuf:"varint,11,opt,name=session,proto3" json:"session,omitempty"`
-	Nonce         []byte                 `protobuf:"bytes,20,opt,name=nonce,proto3" json:"nonce,omitempty"`      // for the hand that was committed to last
-	Number        uint64                 `protobuf:"varint,12,opt,name=number,proto3" json:"number,omitempty"`   // of the last accepted move
-	Hash          uint64                 `protobuf:"varint,13,opt,name=hash,proto3" json:"hash,omitempty"`       // of its content
-	Dropped       uint64                 `protobuf:"varint,14,opt,name=dropped,proto3" json:"dropped,omitempty"` // number of the last event that is no longer kept
-	Events        [][]byte               `protobuf:"bytes,15,rep,name=events,proto3" json:"events,omitempty"`
-	HandEnd       uint64                 `protobuf:"varint,16,opt,name=hand_end,json=handEnd,proto3" json:"hand_end,omitempty"` // number of the last HandEnded event
-	Prompt        *Prompt                `protobuf:"bytes,17,opt,name=prompt,proto3" json:"prompt,omitempty"`
-	ReserveMs     uint32                 `protobuf:"varint,22,opt,name=reserve_ms,json=reserveMs,proto3" json:"reserve_ms,omitempty"` // left in this hand
-	GraceMs       uint32                 `protobuf:"varint,23,opt,name=grace_ms,json=graceMs,proto3" json:"grace_ms,omitempty"`       // of the newest lag
-	Ready         bool                   `protobuf:"varint,24,opt,name=ready,proto3" json:"ready,omitempty"`                          // for the next hand
-	Here          bool                   `protobuf:"varint,25,opt,name=here,proto3" json:"here,omitempty"`                            // what the seats were told about attached
-	Comings       uint32                 `protobuf:"varint,26,opt,name=comings,proto3" json:"comings,omitempty"`                      // how often they were told so since the deal
-	Happened      []uint64               `protobuf:"varint,27,rep,packed,name=happened,proto3" json:"happened,omitempty"`             // log time of each of events
-	Rating        int64                  `protobuf:"zigzag64,29,opt,name=rating,proto3" json:"rating,omitempty"`                      // as in teahouse.link.v1.Seat
-	PaceMs        uint32                 `protobuf:"varint,28,opt,name=pace_ms,json=paceMs,proto3" json:"pace_ms,omitempty"`          // level 3: how long the player takes lately when everybody sees him asked; 0 = not known yet
+	state      protoimpl.MessageState `protogen:"open.v1"`
+	Player     uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	Name       string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	Total      int64                  `protobuf:"varint,3,opt,name=total,proto3" json:"total,omitempty"`
+	Auto       bool                   `protobuf:"varint,4,opt,name=auto,proto3" json:"auto,omitempty"`                             // auto-play is on
+	AutoShown  bool                   `protobuf:"varint,19,opt,name=auto_shown,json=autoShown,proto3" json:"auto_shown,omitempty"` // what the other seats were told about it
+	Timeouts   uint32                 `protobuf:"varint,5,opt,name=timeouts,proto3" json:"timeouts,omitempty"`                     // in a row
+	Unattended uint32                 `protobuf:"varint,21,opt,name=unattended,proto3" json:"unattended,omitempty"`                // prompts that are not secret and timed out, in a row
+	Switches   uint32                 `protobuf:"varint,18,opt,name=switches,proto3" json:"switches,omitempty"`                    // requests to switch auto-play since the deal
+	Left       bool                   `protobuf:"varint,6,opt,name=left,proto3" json:"left,omitempty"`
+	Attached   bool                   `protobuf:"varint,7,opt,name=attached,proto3" json:"attached,omitempty"`
+	Attachment uint64                 `protobuf:"varint,8,opt,name=attachment,proto3" json:"attachment,omitempty"` // counts attaches
+	Epoch      uint64                 `protobuf:"varint,9,opt,name=epoch,proto3" json:"epoch,omitempty"`
+	Gateway    string                 `protobuf:"bytes,10,opt,name=gateway,proto3" json:"gateway,omitempty"`
+	Session    uint64                 `protobuf:"varint,11,opt,name=session,proto3" json:"session,omitempty"`
+	Nonce      []byte                 `protobuf:"bytes,20,opt,name=nonce,proto3" json:"nonce,omitempty"`      // for the hand that was committed to last
+	Number     uint64                 `protobuf:"varint,12,opt,name=number,proto3" json:"number,omitempty"`   // of the last accepted move
+	Hash       uint64                 `protobuf:"varint,13,opt,name=hash,proto3" json:"hash,omitempty"`       // of its content
+	Dropped    uint64                 `protobuf:"varint,14,opt,name=dropped,proto3" json:"dropped,omitempty"` // number of the last event that is no longer kept
+	Events     [][]byte               `protobuf:"bytes,15,rep,name=events,proto3" json:"events,omitempty"`
+	HandEnd    uint64                 `protobuf:"varint,16,opt,name=hand_end,json=handEnd,proto3" json:"hand_end,omitempty"` // number of the last HandEnded event
+	Prompt     *Prompt                `protobuf:"bytes,17,opt,name=prompt,proto3" json:"prompt,omitempty"`
+	ReserveMs  uint32                 `protobuf:"varint,22,opt,name=reserve_ms,json=reserveMs,proto3" json:"reserve_ms,omitempty"` // left in this hand
+	GraceMs    uint32                 `protobuf:"varint,23,opt,name=grace_ms,json=graceMs,proto3" json:"grace_ms,omitempty"`       // of the newest lag
+	Ready      bool                   `protobuf:"varint,24,opt,name=ready,proto3" json:"ready,omitempty"`                          // for the next hand
+	Here       bool                   `protobuf:"varint,25,opt,name=here,proto3" json:"here,omitempty"`                            // what the seats were told about attached
+	Comings    uint32                 `protobuf:"varint,26,opt,name=comings,proto3" json:"comings,omitempty"`                      // how often they were told so since the deal
+	Happened   []uint64               `protobuf:"varint,27,rep,packed,name=happened,proto3" json:"happened,omitempty"`             // log time of each of events
+	Rating     int64                  `protobuf:"zigzag64,29,opt,name=rating,proto3" json:"rating,omitempty"`                      // as in teahouse.link.v1.Seat
+	PaceMs     uint32                 `protobuf:"varint,28,opt,name=pace_ms,json=paceMs,proto3" json:"pace_ms,omitempty"`          // level 3: how long the player takes lately when everybody sees him asked; 0 = not known yet
+	// Level 10.
+	Resigned      uint32 `protobuf:"varint,40,opt,name=resigned,proto3" json:"resigned,omitempty"` // 1 for the first seat that resigned, 2 for the second, and so on; 0 = it has not
+	Released      uint64 `protobuf:"varint,41,opt,name=released,proto3" json:"released,omitempty"` // number of the Released event that it got while the others played on; 0 = none
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1997,6 +2058,20 @@ func (x *Seat) GetPaceMs() uint32 {
 	return 0
 }
 
+func (x *Seat) GetResigned() uint32 {
+	if x != nil {
+		return x.Resigned
+	}
+	return 0
+}
+
+func (x *Seat) GetReleased() uint64 {
+	if x != nil {
+		return x.Released
+	}
+	return 0
+}
+
 type Prompt struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
@@ -2199,13 +2274,17 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\n" +
 	"lengths_ms\x18\x01 \x03(\rR\tlengthsMs\x12#\n" +
 	"\rasked_percent\x18\x02 \x01(\rR\faskedPercent\x12\x17\n" +
-	"\aopen_ms\x18\x03 \x01(\rR\x06openMs\"v\n" +
+	"\aopen_ms\x18\x03 \x01(\rR\x06openMs\"\xc7\x01\n" +
 	"\x05Clock\x12\x1d\n" +
 	"\n" +
 	"reserve_ms\x18\x01 \x01(\rR\treserveMs\x12\x18\n" +
 	"\auntimed\x18\x02 \x01(\bR\auntimed\x12\x1a\n" +
 	"\bstrength\x18\x03 \x01(\rR\bstrength\x12\x18\n" +
-	"\aunrated\x18\x04 \x01(\bR\aunrated\"G\n" +
+	"\aunrated\x18\x04 \x01(\bR\aunrated\x12\x17\n" +
+	"\aturn_ms\x18\x05 \x01(\rR\x06turnMs\x12\x17\n" +
+	"\ano_auto\x18\x06 \x01(\bR\x06noAuto\x12\x1d\n" +
+	"\n" +
+	"auto_after\x18\a \x01(\rR\tautoAfter\"G\n" +
 	"\bTookOver\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\tR\x04node\x12'\n" +
 	"\x0funsettled_bound\x18\x02 \x01(\rR\x0eunsettledBound\"\xa0\x01\n" +
@@ -2221,7 +2300,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x04seat\x18\x01 \x01(\rR\x04seat\x12\x1e\n" +
 	"\n" +
 	"attachment\x18\x02 \x01(\x04R\n" +
-	"attachment\"\x83\x02\n" +
+	"attachment\"\x9b\x02\n" +
 	"\x04Move\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x16\n" +
@@ -2233,7 +2312,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x04hand\x18\b \x01(\rR\x04hand\x12\x14\n" +
 	"\x05ready\x18\t \x01(\rR\x05ready\x12\x15\n" +
 	"\x06lag_ms\x18\n" +
-	" \x01(\rR\x05lagMs\"5\n" +
+	" \x01(\rR\x05lagMs\x12\x16\n" +
+	"\x06resign\x18\v \x01(\bR\x06resign\"5\n" +
 	"\x05Leave\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\"h\n" +
@@ -2247,15 +2327,16 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x06prompt\x18\x02 \x01(\x04R\x06prompt\x12\x12\n" +
 	"\x04move\x18\x03 \x01(\fR\x04move\"\x1d\n" +
 	"\aSettled\x12\x12\n" +
-	"\x04hand\x18\x01 \x01(\rR\x04hand\"\a\n" +
-	"\x05Freed\"\x06\n" +
+	"\x04hand\x18\x01 \x01(\rR\x04hand\"\x1f\n" +
+	"\x05Freed\x12\x16\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\"\x06\n" +
 	"\x04Deal\"\x93\x01\n" +
 	"\x05Shard\x12\x15\n" +
 	"\x06now_ms\x18\x01 \x01(\x04R\x05nowMs\x12\x18\n" +
 	"\acreated\x18\x02 \x01(\x04R\acreated\x12\x18\n" +
 	"\arefused\x18\x03 \x03(\x04R\arefused\x12'\n" +
 	"\x0funsettled_bound\x18\x04 \x01(\rR\x0eunsettledBound\x12\x16\n" +
-	"\x06tables\x18\x05 \x01(\x04R\x06tables\"\x8d\a\n" +
+	"\x06tables\x18\x05 \x01(\x04R\x06tables\"\xc4\a\n" +
 	"\x05Table\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06secret\x18\x02 \x01(\fR\x06secret\x12\x12\n" +
@@ -2288,11 +2369,13 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\ftold_version\x18\x1a \x01(\rR\vtoldVersion\x12+\n" +
 	"\x04turn\x18\x1b \x01(\v2\x17.teahouse.table.v1.TurnR\x04turn\x12\x1a\n" +
 	"\bdeserted\x18\x1c \x01(\bR\bdeserted\x12&\n" +
-	"\x0fdeserted_due_ms\x18\x1d \x01(\x04R\rdesertedDueMs\"T\n" +
+	"\x0fdeserted_due_ms\x18\x1d \x01(\x04R\rdesertedDueMs\x12\x18\n" +
+	"\ascoring\x18( \x01(\tR\ascoring\x12\x1b\n" +
+	"\tlast_hand\x18) \x01(\rR\blastHand\"T\n" +
 	"\x04Turn\x12\x14\n" +
 	"\x05seats\x18\x01 \x03(\rR\x05seats\x12\x1b\n" +
 	"\topened_ms\x18\x02 \x01(\x04R\bopenedMs\x12\x19\n" +
-	"\blimit_ms\x18\x03 \x01(\rR\alimitMs\"\xfa\x05\n" +
+	"\blimit_ms\x18\x03 \x01(\rR\alimitMs\"\xb2\x06\n" +
 	"\x04Seat\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -2329,7 +2412,9 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\acomings\x18\x1a \x01(\rR\acomings\x12\x1a\n" +
 	"\bhappened\x18\x1b \x03(\x04R\bhappened\x12\x16\n" +
 	"\x06rating\x18\x1d \x01(\x12R\x06rating\x12\x17\n" +
-	"\apace_ms\x18\x1c \x01(\rR\x06paceMs\"\xbe\x01\n" +
+	"\apace_ms\x18\x1c \x01(\rR\x06paceMs\x12\x1a\n" +
+	"\bresigned\x18( \x01(\rR\bresigned\x12\x1a\n" +
+	"\breleased\x18) \x01(\x04R\breleased\"\xbe\x01\n" +
 	"\x06Prompt\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
 	"\x06serial\x18\x02 \x01(\rR\x06serial\x12\x1b\n" +

@@ -169,7 +169,7 @@ func (x Ban_What) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Ban_What.Descriptor instead.
 func (Ban_What) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{30, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{31, 0}
 }
 
 type Object_Verb int32
@@ -224,7 +224,7 @@ func (x Object_Verb) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Object_Verb.Descriptor instead.
 func (Object_Verb) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{67, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{68, 0}
 }
 
 type ObjectReply_Fault int32
@@ -279,7 +279,7 @@ func (x ObjectReply_Fault) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ObjectReply_Fault.Descriptor instead.
 func (ObjectReply_Fault) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{68, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{69, 0}
 }
 
 // Watch asks for what people who watch a table may know by now. It is answered once there is something new, or after some seconds, by a
@@ -365,6 +365,7 @@ type CreateTable struct {
 	Conceal       *bool                  `protobuf:"varint,16,opt,name=conceal,proto3,oneof" json:"conceal,omitempty"`                      // the time does not tell who was asked; absent = as the nodes have it; from level 8 on
 	DesertedMs    uint32                 `protobuf:"varint,17,opt,name=deserted_ms,json=desertedMs,proto3" json:"deserted_ms,omitempty"`    // without anybody at the table, until its round is played out; 0 = as the nodes have it; from level 8 on
 	After         *uint64                `protobuf:"varint,12,opt,name=after,proto3,oneof" json:"after,omitempty"`                          // level 3: sequence number of the shard's creation before this one; absent = one less
+	Timers        *Timers                `protobuf:"bytes,20,opt,name=timers,proto3" json:"timers,omitempty"`                               // absent = the defaults; from level 10 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -518,6 +519,90 @@ func (x *CreateTable) GetAfter() uint64 {
 	return 0
 }
 
+func (x *CreateTable) GetTimers() *Timers {
+	if x != nil {
+		return x.Timers
+	}
+	return nil
+}
+
+// Timers are a queue's overrides for its tables.
+type Timers struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	TurnMs        uint32                 `protobuf:"varint,1,opt,name=turn_ms,json=turnMs,proto3" json:"turn_ms,omitempty"`                // limit of every prompt that is not secret; 0 = the game's
+	ReserveMs     *uint32                `protobuf:"varint,2,opt,name=reserve_ms,json=reserveMs,proto3,oneof" json:"reserve_ms,omitempty"` // time bank per seat and hand; absent = the game's or the node's
+	NoAuto        bool                   `protobuf:"varint,3,opt,name=no_auto,json=noAuto,proto3" json:"no_auto,omitempty"`                // neither timeouts nor a disconnect turn auto-play on
+	AutoAfter     uint32                 `protobuf:"varint,4,opt,name=auto_after,json=autoAfter,proto3" json:"auto_after,omitempty"`       // consecutive timeouts that turn it on; 0 = 2
+	AutoMs        *uint32                `protobuf:"varint,5,opt,name=auto_ms,json=autoMs,proto3,oneof" json:"auto_ms,omitempty"`          // delay of its answers; absent = the node's
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Timers) Reset() {
+	*x = Timers{}
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Timers) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Timers) ProtoMessage() {}
+
+func (x *Timers) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Timers.ProtoReflect.Descriptor instead.
+func (*Timers) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Timers) GetTurnMs() uint32 {
+	if x != nil {
+		return x.TurnMs
+	}
+	return 0
+}
+
+func (x *Timers) GetReserveMs() uint32 {
+	if x != nil && x.ReserveMs != nil {
+		return *x.ReserveMs
+	}
+	return 0
+}
+
+func (x *Timers) GetNoAuto() bool {
+	if x != nil {
+		return x.NoAuto
+	}
+	return false
+}
+
+func (x *Timers) GetAutoAfter() uint32 {
+	if x != nil {
+		return x.AutoAfter
+	}
+	return 0
+}
+
+func (x *Timers) GetAutoMs() uint32 {
+	if x != nil && x.AutoMs != nil {
+		return *x.AutoMs
+	}
+	return 0
+}
+
 type Seat struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"` // 0 = a bot
@@ -529,7 +614,7 @@ type Seat struct {
 
 func (x *Seat) Reset() {
 	*x = Seat{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[2]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -541,7 +626,7 @@ func (x *Seat) String() string {
 func (*Seat) ProtoMessage() {}
 
 func (x *Seat) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[2]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -554,7 +639,7 @@ func (x *Seat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seat.ProtoReflect.Descriptor instead.
 func (*Seat) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{2}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Seat) GetPlayer() uint64 {
@@ -588,7 +673,7 @@ type CreateTableReply struct {
 
 func (x *CreateTableReply) Reset() {
 	*x = CreateTableReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[3]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -600,7 +685,7 @@ func (x *CreateTableReply) String() string {
 func (*CreateTableReply) ProtoMessage() {}
 
 func (x *CreateTableReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[3]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -613,7 +698,7 @@ func (x *CreateTableReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateTableReply.ProtoReflect.Descriptor instead.
 func (*CreateTableReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{3}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *CreateTableReply) GetRefused() bool {
@@ -643,7 +728,7 @@ type TableEnded struct {
 
 func (x *TableEnded) Reset() {
 	*x = TableEnded{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[4]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -655,7 +740,7 @@ func (x *TableEnded) String() string {
 func (*TableEnded) ProtoMessage() {}
 
 func (x *TableEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[4]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -668,7 +753,7 @@ func (x *TableEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableEnded.ProtoReflect.Descriptor instead.
 func (*TableEnded) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{4}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *TableEnded) GetTable() uint64 {
@@ -700,7 +785,7 @@ type TableEndedReply struct {
 
 func (x *TableEndedReply) Reset() {
 	*x = TableEndedReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[5]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -712,7 +797,7 @@ func (x *TableEndedReply) String() string {
 func (*TableEndedReply) ProtoMessage() {}
 
 func (x *TableEndedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[5]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -725,7 +810,7 @@ func (x *TableEndedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableEndedReply.ProtoReflect.Descriptor instead.
 func (*TableEndedReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{5}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{6}
 }
 
 // Yield asks a leader to transfer its leadership to the sender, which is the group's preferred leader, or has links to all the gateways
@@ -741,7 +826,7 @@ type Yield struct {
 
 func (x *Yield) Reset() {
 	*x = Yield{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[6]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -753,7 +838,7 @@ func (x *Yield) String() string {
 func (*Yield) ProtoMessage() {}
 
 func (x *Yield) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[6]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -766,7 +851,7 @@ func (x *Yield) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Yield.ProtoReflect.Descriptor instead.
 func (*Yield) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{6}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Yield) GetGateways() []string {
@@ -791,7 +876,7 @@ type YieldReply struct {
 
 func (x *YieldReply) Reset() {
 	*x = YieldReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[7]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -803,7 +888,7 @@ func (x *YieldReply) String() string {
 func (*YieldReply) ProtoMessage() {}
 
 func (x *YieldReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[7]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -816,7 +901,7 @@ func (x *YieldReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use YieldReply.ProtoReflect.Descriptor instead.
 func (*YieldReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{7}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{8}
 }
 
 // Join says on which disk a node runs. If the member list names another one, the node has lost that disk,
@@ -838,7 +923,7 @@ type Join struct {
 
 func (x *Join) Reset() {
 	*x = Join{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[8]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -850,7 +935,7 @@ func (x *Join) String() string {
 func (*Join) ProtoMessage() {}
 
 func (x *Join) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[8]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -863,7 +948,7 @@ func (x *Join) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Join.ProtoReflect.Descriptor instead.
 func (*Join) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{8}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Join) GetName() string {
@@ -909,7 +994,7 @@ type JoinReply struct {
 
 func (x *JoinReply) Reset() {
 	*x = JoinReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[9]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -921,7 +1006,7 @@ func (x *JoinReply) String() string {
 func (*JoinReply) ProtoMessage() {}
 
 func (x *JoinReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[9]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -934,7 +1019,7 @@ func (x *JoinReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinReply.ProtoReflect.Descriptor instead.
 func (*JoinReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{9}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{10}
 }
 
 // Distrust makes a certificate worthless for all processes, and ends its connections. Codes: OK, BAD_REQUEST, UNAVAILABLE (the
@@ -948,7 +1033,7 @@ type Distrust struct {
 
 func (x *Distrust) Reset() {
 	*x = Distrust{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[10]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -960,7 +1045,7 @@ func (x *Distrust) String() string {
 func (*Distrust) ProtoMessage() {}
 
 func (x *Distrust) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[10]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -973,7 +1058,7 @@ func (x *Distrust) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Distrust.ProtoReflect.Descriptor instead.
 func (*Distrust) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{10}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Distrust) GetCertificate() *Certificate {
@@ -991,7 +1076,7 @@ type DistrustReply struct {
 
 func (x *DistrustReply) Reset() {
 	*x = DistrustReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[11]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1003,7 +1088,7 @@ func (x *DistrustReply) String() string {
 func (*DistrustReply) ProtoMessage() {}
 
 func (x *DistrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[11]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1016,7 +1101,7 @@ func (x *DistrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DistrustReply.ProtoReflect.Descriptor instead.
 func (*DistrustReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{11}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{12}
 }
 
 // Level asks for the cluster's level, or raises it. The level is never lowered. Codes: OK, BAD_REQUEST (the
@@ -1033,7 +1118,7 @@ type Level struct {
 
 func (x *Level) Reset() {
 	*x = Level{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[12]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1045,7 +1130,7 @@ func (x *Level) String() string {
 func (*Level) ProtoMessage() {}
 
 func (x *Level) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[12]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1058,7 +1143,7 @@ func (x *Level) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Level.ProtoReflect.Descriptor instead.
 func (*Level) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{12}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Level) GetRaise() uint32 {
@@ -1092,7 +1177,7 @@ type LevelReply struct {
 
 func (x *LevelReply) Reset() {
 	*x = LevelReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[13]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1104,7 +1189,7 @@ func (x *LevelReply) String() string {
 func (*LevelReply) ProtoMessage() {}
 
 func (x *LevelReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[13]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1117,7 +1202,7 @@ func (x *LevelReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LevelReply.ProtoReflect.Descriptor instead.
 func (*LevelReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{13}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *LevelReply) GetMembers() *Members {
@@ -1146,7 +1231,7 @@ type Queues struct {
 
 func (x *Queues) Reset() {
 	*x = Queues{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[14]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1158,7 +1243,7 @@ func (x *Queues) String() string {
 func (*Queues) ProtoMessage() {}
 
 func (x *Queues) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[14]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1171,7 +1256,7 @@ func (x *Queues) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queues.ProtoReflect.Descriptor instead.
 func (*Queues) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{14}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Queues) GetFile() []byte {
@@ -1197,7 +1282,7 @@ type QueuesReply struct {
 
 func (x *QueuesReply) Reset() {
 	*x = QueuesReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[15]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1209,7 +1294,7 @@ func (x *QueuesReply) String() string {
 func (*QueuesReply) ProtoMessage() {}
 
 func (x *QueuesReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[15]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1222,7 +1307,7 @@ func (x *QueuesReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QueuesReply.ProtoReflect.Descriptor instead.
 func (*QueuesReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{15}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *QueuesReply) GetFile() []byte {
@@ -1243,7 +1328,7 @@ type Unled struct {
 
 func (x *Unled) Reset() {
 	*x = Unled{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[16]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1255,7 +1340,7 @@ func (x *Unled) String() string {
 func (*Unled) ProtoMessage() {}
 
 func (x *Unled) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[16]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1268,7 +1353,7 @@ func (x *Unled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unled.ProtoReflect.Descriptor instead.
 func (*Unled) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{16}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Unled) GetGroups() []uint32 {
@@ -1290,7 +1375,7 @@ type Present struct {
 
 func (x *Present) Reset() {
 	*x = Present{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1302,7 +1387,7 @@ func (x *Present) String() string {
 func (*Present) ProtoMessage() {}
 
 func (x *Present) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1315,7 +1400,7 @@ func (x *Present) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Present.ProtoReflect.Descriptor instead.
 func (*Present) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{17}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Present) GetHere() []*Holder {
@@ -1345,7 +1430,7 @@ type Holder struct {
 
 func (x *Holder) Reset() {
 	*x = Holder{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1357,7 +1442,7 @@ func (x *Holder) String() string {
 func (*Holder) ProtoMessage() {}
 
 func (x *Holder) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1370,7 +1455,7 @@ func (x *Holder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holder.ProtoReflect.Descriptor instead.
 func (*Holder) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{18}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Holder) GetTicket() uint64 {
@@ -1411,7 +1496,7 @@ type PresentReply struct {
 
 func (x *PresentReply) Reset() {
 	*x = PresentReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1423,7 +1508,7 @@ func (x *PresentReply) String() string {
 func (*PresentReply) ProtoMessage() {}
 
 func (x *PresentReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1436,7 +1521,7 @@ func (x *PresentReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PresentReply.ProtoReflect.Descriptor instead.
 func (*PresentReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{19}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *PresentReply) GetRooms() []uint64 {
@@ -1463,7 +1548,7 @@ type Align struct {
 
 func (x *Align) Reset() {
 	*x = Align{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1475,7 +1560,7 @@ func (x *Align) String() string {
 func (*Align) ProtoMessage() {}
 
 func (x *Align) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1488,7 +1573,7 @@ func (x *Align) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Align.ProtoReflect.Descriptor instead.
 func (*Align) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{20}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Align) GetMembers() uint64 {
@@ -1509,7 +1594,7 @@ type AlignReply struct {
 
 func (x *AlignReply) Reset() {
 	*x = AlignReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1521,7 +1606,7 @@ func (x *AlignReply) String() string {
 func (*AlignReply) ProtoMessage() {}
 
 func (x *AlignReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1534,7 +1619,7 @@ func (x *AlignReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlignReply.ProtoReflect.Descriptor instead.
 func (*AlignReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{21}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *AlignReply) GetDone() bool {
@@ -1568,7 +1653,7 @@ type Revoked struct {
 
 func (x *Revoked) Reset() {
 	*x = Revoked{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1580,7 +1665,7 @@ func (x *Revoked) String() string {
 func (*Revoked) ProtoMessage() {}
 
 func (x *Revoked) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1593,7 +1678,7 @@ func (x *Revoked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revoked.ProtoReflect.Descriptor instead.
 func (*Revoked) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{22}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Revoked) GetAfter() uint64 {
@@ -1614,7 +1699,7 @@ type RevokedReply struct {
 
 func (x *RevokedReply) Reset() {
 	*x = RevokedReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1626,7 +1711,7 @@ func (x *RevokedReply) String() string {
 func (*RevokedReply) ProtoMessage() {}
 
 func (x *RevokedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1639,7 +1724,7 @@ func (x *RevokedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokedReply.ProtoReflect.Descriptor instead.
 func (*RevokedReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{23}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *RevokedReply) GetMaintenanceUnixMs() int64 {
@@ -1677,7 +1762,7 @@ type Revocation struct {
 
 func (x *Revocation) Reset() {
 	*x = Revocation{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1689,7 +1774,7 @@ func (x *Revocation) String() string {
 func (*Revocation) ProtoMessage() {}
 
 func (x *Revocation) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1702,7 +1787,7 @@ func (x *Revocation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revocation.ProtoReflect.Descriptor instead.
 func (*Revocation) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{24}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Revocation) GetNumber() uint64 {
@@ -1749,7 +1834,7 @@ type Renew struct {
 
 func (x *Renew) Reset() {
 	*x = Renew{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1761,7 +1846,7 @@ func (x *Renew) String() string {
 func (*Renew) ProtoMessage() {}
 
 func (x *Renew) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1774,7 +1859,7 @@ func (x *Renew) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Renew.ProtoReflect.Descriptor instead.
 func (*Renew) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{25}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{26}
 }
 
 type RenewReply struct {
@@ -1788,7 +1873,7 @@ type RenewReply struct {
 
 func (x *RenewReply) Reset() {
 	*x = RenewReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1800,7 +1885,7 @@ func (x *RenewReply) String() string {
 func (*RenewReply) ProtoMessage() {}
 
 func (x *RenewReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1813,7 +1898,7 @@ func (x *RenewReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenewReply.ProtoReflect.Descriptor instead.
 func (*RenewReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{26}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *RenewReply) GetToken() string {
@@ -1849,7 +1934,7 @@ type Enter struct {
 
 func (x *Enter) Reset() {
 	*x = Enter{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1861,7 +1946,7 @@ func (x *Enter) String() string {
 func (*Enter) ProtoMessage() {}
 
 func (x *Enter) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1874,7 +1959,7 @@ func (x *Enter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Enter.ProtoReflect.Descriptor instead.
 func (*Enter) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{27}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Enter) GetGateway() string {
@@ -1893,7 +1978,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1905,7 +1990,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1918,7 +2003,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{28}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{29}
 }
 
 // Rename gives a player another name.
@@ -1931,7 +2016,7 @@ type Rename struct {
 
 func (x *Rename) Reset() {
 	*x = Rename{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1943,7 +2028,7 @@ func (x *Rename) String() string {
 func (*Rename) ProtoMessage() {}
 
 func (x *Rename) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1956,7 +2041,7 @@ func (x *Rename) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rename.ProtoReflect.Descriptor instead.
 func (*Rename) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{29}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Rename) GetName() string {
@@ -1979,7 +2064,7 @@ type Ban struct {
 
 func (x *Ban) Reset() {
 	*x = Ban{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1991,7 +2076,7 @@ func (x *Ban) String() string {
 func (*Ban) ProtoMessage() {}
 
 func (x *Ban) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2004,7 +2089,7 @@ func (x *Ban) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ban.ProtoReflect.Descriptor instead.
 func (*Ban) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{30}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Ban) GetPlayer() uint64 {
@@ -2037,7 +2122,7 @@ type BanReply struct {
 
 func (x *BanReply) Reset() {
 	*x = BanReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2049,7 +2134,7 @@ func (x *BanReply) String() string {
 func (*BanReply) ProtoMessage() {}
 
 func (x *BanReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2062,7 +2147,7 @@ func (x *BanReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BanReply.ProtoReflect.Descriptor instead.
 func (*BanReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{31}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *BanReply) GetCode() string {
@@ -2082,7 +2167,7 @@ type Boards struct {
 
 func (x *Boards) Reset() {
 	*x = Boards{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2094,7 +2179,7 @@ func (x *Boards) String() string {
 func (*Boards) ProtoMessage() {}
 
 func (x *Boards) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2107,7 +2192,7 @@ func (x *Boards) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Boards.ProtoReflect.Descriptor instead.
 func (*Boards) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{32}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{33}
 }
 
 type BoardsReply struct {
@@ -2118,7 +2203,7 @@ type BoardsReply struct {
 
 func (x *BoardsReply) Reset() {
 	*x = BoardsReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2130,7 +2215,7 @@ func (x *BoardsReply) String() string {
 func (*BoardsReply) ProtoMessage() {}
 
 func (x *BoardsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2143,7 +2228,7 @@ func (x *BoardsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoardsReply.ProtoReflect.Descriptor instead.
 func (*BoardsReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{33}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{34}
 }
 
 // Old asks what the database keeps for how long. Codes: OK, BUSY, UNAVAILABLE (the database does not answer).
@@ -2156,7 +2241,7 @@ type Old struct {
 
 func (x *Old) Reset() {
 	*x = Old{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2168,7 +2253,7 @@ func (x *Old) String() string {
 func (*Old) ProtoMessage() {}
 
 func (x *Old) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2181,7 +2266,7 @@ func (x *Old) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Old.ProtoReflect.Descriptor instead.
 func (*Old) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{34}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Old) GetDue() bool {
@@ -2201,7 +2286,7 @@ type OldReply struct {
 
 func (x *OldReply) Reset() {
 	*x = OldReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2213,7 +2298,7 @@ func (x *OldReply) String() string {
 func (*OldReply) ProtoMessage() {}
 
 func (x *OldReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2226,7 +2311,7 @@ func (x *OldReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OldReply.ProtoReflect.Descriptor instead.
 func (*OldReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{35}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *OldReply) GetKinds() []*OldReply_Kind {
@@ -2257,7 +2342,7 @@ type Announcement struct {
 
 func (x *Announcement) Reset() {
 	*x = Announcement{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2269,7 +2354,7 @@ func (x *Announcement) String() string {
 func (*Announcement) ProtoMessage() {}
 
 func (x *Announcement) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2282,7 +2367,7 @@ func (x *Announcement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Announcement.ProtoReflect.Descriptor instead.
 func (*Announcement) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{36}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Announcement) GetEn() string {
@@ -2322,7 +2407,7 @@ type AnnouncementReply struct {
 
 func (x *AnnouncementReply) Reset() {
 	*x = AnnouncementReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2334,7 +2419,7 @@ func (x *AnnouncementReply) String() string {
 func (*AnnouncementReply) ProtoMessage() {}
 
 func (x *AnnouncementReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2347,7 +2432,7 @@ func (x *AnnouncementReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AnnouncementReply.ProtoReflect.Descriptor instead.
 func (*AnnouncementReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{37}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *AnnouncementReply) GetId() uint64 {
@@ -2386,7 +2471,7 @@ type Nodes struct {
 
 func (x *Nodes) Reset() {
 	*x = Nodes{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2398,7 +2483,7 @@ func (x *Nodes) String() string {
 func (*Nodes) ProtoMessage() {}
 
 func (x *Nodes) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2411,7 +2496,7 @@ func (x *Nodes) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nodes.ProtoReflect.Descriptor instead.
 func (*Nodes) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{38}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Nodes) GetDrain() string {
@@ -2557,7 +2642,7 @@ type NodesReply struct {
 
 func (x *NodesReply) Reset() {
 	*x = NodesReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2569,7 +2654,7 @@ func (x *NodesReply) String() string {
 func (*NodesReply) ProtoMessage() {}
 
 func (x *NodesReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2582,7 +2667,7 @@ func (x *NodesReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodesReply.ProtoReflect.Descriptor instead.
 func (*NodesReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{39}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *NodesReply) GetMembers() *Members {
@@ -2660,7 +2745,7 @@ type Applicant struct {
 
 func (x *Applicant) Reset() {
 	*x = Applicant{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2672,7 +2757,7 @@ func (x *Applicant) String() string {
 func (*Applicant) ProtoMessage() {}
 
 func (x *Applicant) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2685,7 +2770,7 @@ func (x *Applicant) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Applicant.ProtoReflect.Descriptor instead.
 func (*Applicant) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{40}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Applicant) GetName() string {
@@ -2725,7 +2810,7 @@ type Placement struct {
 
 func (x *Placement) Reset() {
 	*x = Placement{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2737,7 +2822,7 @@ func (x *Placement) String() string {
 func (*Placement) ProtoMessage() {}
 
 func (x *Placement) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2750,7 +2835,7 @@ func (x *Placement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Placement.ProtoReflect.Descriptor instead.
 func (*Placement) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{41}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Placement) GetGroup() uint32 {
@@ -2812,7 +2897,7 @@ type Spare struct {
 
 func (x *Spare) Reset() {
 	*x = Spare{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2824,7 +2909,7 @@ func (x *Spare) String() string {
 func (*Spare) ProtoMessage() {}
 
 func (x *Spare) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2837,7 +2922,7 @@ func (x *Spare) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Spare.ProtoReflect.Descriptor instead.
 func (*Spare) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{42}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Spare) GetNode() string {
@@ -2856,7 +2941,7 @@ type SpareReply struct {
 
 func (x *SpareReply) Reset() {
 	*x = SpareReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2868,7 +2953,7 @@ func (x *SpareReply) String() string {
 func (*SpareReply) ProtoMessage() {}
 
 func (x *SpareReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2881,7 +2966,7 @@ func (x *SpareReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SpareReply.ProtoReflect.Descriptor instead.
 func (*SpareReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{43}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *SpareReply) GetLacks() string {
@@ -2904,7 +2989,7 @@ type Audit struct {
 
 func (x *Audit) Reset() {
 	*x = Audit{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2916,7 +3001,7 @@ func (x *Audit) String() string {
 func (*Audit) ProtoMessage() {}
 
 func (x *Audit) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2929,7 +3014,7 @@ func (x *Audit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Audit.ProtoReflect.Descriptor instead.
 func (*Audit) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{44}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Audit) GetBefore() uint64 {
@@ -2962,7 +3047,7 @@ type AuditReply struct {
 
 func (x *AuditReply) Reset() {
 	*x = AuditReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2974,7 +3059,7 @@ func (x *AuditReply) String() string {
 func (*AuditReply) ProtoMessage() {}
 
 func (x *AuditReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2987,7 +3072,7 @@ func (x *AuditReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditReply.ProtoReflect.Descriptor instead.
 func (*AuditReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{45}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *AuditReply) GetEntries() []*AuditEntry {
@@ -3012,7 +3097,7 @@ type AuditEntry struct {
 
 func (x *AuditEntry) Reset() {
 	*x = AuditEntry{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3024,7 +3109,7 @@ func (x *AuditEntry) String() string {
 func (*AuditEntry) ProtoMessage() {}
 
 func (x *AuditEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3037,7 +3122,7 @@ func (x *AuditEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditEntry.ProtoReflect.Descriptor instead.
 func (*AuditEntry) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{46}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *AuditEntry) GetId() uint64 {
@@ -3102,7 +3187,7 @@ type Maintain struct {
 
 func (x *Maintain) Reset() {
 	*x = Maintain{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3114,7 +3199,7 @@ func (x *Maintain) String() string {
 func (*Maintain) ProtoMessage() {}
 
 func (x *Maintain) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3127,7 +3212,7 @@ func (x *Maintain) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Maintain.ProtoReflect.Descriptor instead.
 func (*Maintain) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{47}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Maintain) GetInS() uint32 {
@@ -3164,7 +3249,7 @@ type MaintainReply struct {
 
 func (x *MaintainReply) Reset() {
 	*x = MaintainReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3176,7 +3261,7 @@ func (x *MaintainReply) String() string {
 func (*MaintainReply) ProtoMessage() {}
 
 func (x *MaintainReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3189,7 +3274,7 @@ func (x *MaintainReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MaintainReply.ProtoReflect.Descriptor instead.
 func (*MaintainReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{48}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *MaintainReply) GetFromUnixMs() int64 {
@@ -3242,7 +3327,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3254,7 +3339,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3267,7 +3352,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{49}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Place) GetPlayers() []uint64 {
@@ -3315,7 +3400,7 @@ type PlaceReply struct {
 
 func (x *PlaceReply) Reset() {
 	*x = PlaceReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3327,7 +3412,7 @@ func (x *PlaceReply) String() string {
 func (*PlaceReply) ProtoMessage() {}
 
 func (x *PlaceReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3340,7 +3425,7 @@ func (x *PlaceReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PlaceReply.ProtoReflect.Descriptor instead.
 func (*PlaceReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{50}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *PlaceReply) GetTicket() uint64 {
@@ -3367,7 +3452,7 @@ type Why struct {
 
 func (x *Why) Reset() {
 	*x = Why{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3379,7 +3464,7 @@ func (x *Why) String() string {
 func (*Why) ProtoMessage() {}
 
 func (x *Why) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3392,7 +3477,7 @@ func (x *Why) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Why.ProtoReflect.Descriptor instead.
 func (*Why) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{51}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Why) GetPlayer() uint64 {
@@ -3422,7 +3507,7 @@ type WhyReply struct {
 
 func (x *WhyReply) Reset() {
 	*x = WhyReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3434,7 +3519,7 @@ func (x *WhyReply) String() string {
 func (*WhyReply) ProtoMessage() {}
 
 func (x *WhyReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3447,7 +3532,7 @@ func (x *WhyReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhyReply.ProtoReflect.Descriptor instead.
 func (*WhyReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{52}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *WhyReply) GetName() string {
@@ -3544,7 +3629,7 @@ type Seated struct {
 
 func (x *Seated) Reset() {
 	*x = Seated{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3556,7 +3641,7 @@ func (x *Seated) String() string {
 func (*Seated) ProtoMessage() {}
 
 func (x *Seated) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3569,7 +3654,7 @@ func (x *Seated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seated.ProtoReflect.Descriptor instead.
 func (*Seated) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{53}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Seated) GetPlayer() uint64 {
@@ -3590,7 +3675,7 @@ type SeatedReply struct {
 
 func (x *SeatedReply) Reset() {
 	*x = SeatedReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3602,7 +3687,7 @@ func (x *SeatedReply) String() string {
 func (*SeatedReply) ProtoMessage() {}
 
 func (x *SeatedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3615,7 +3700,7 @@ func (x *SeatedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatedReply.ProtoReflect.Descriptor instead.
 func (*SeatedReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{54}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *SeatedReply) GetGateway() string {
@@ -3650,7 +3735,7 @@ type Verbose struct {
 
 func (x *Verbose) Reset() {
 	*x = Verbose{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3662,7 +3747,7 @@ func (x *Verbose) String() string {
 func (*Verbose) ProtoMessage() {}
 
 func (x *Verbose) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3675,7 +3760,7 @@ func (x *Verbose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verbose.ProtoReflect.Descriptor instead.
 func (*Verbose) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{55}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Verbose) GetLevel() string {
@@ -3702,7 +3787,7 @@ type VerboseReply struct {
 
 func (x *VerboseReply) Reset() {
 	*x = VerboseReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3714,7 +3799,7 @@ func (x *VerboseReply) String() string {
 func (*VerboseReply) ProtoMessage() {}
 
 func (x *VerboseReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3727,7 +3812,7 @@ func (x *VerboseReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerboseReply.ProtoReflect.Descriptor instead.
 func (*VerboseReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{56}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *VerboseReply) GetLevel() string {
@@ -3753,7 +3838,7 @@ type Collect struct {
 
 func (x *Collect) Reset() {
 	*x = Collect{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3765,7 +3850,7 @@ func (x *Collect) String() string {
 func (*Collect) ProtoMessage() {}
 
 func (x *Collect) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3778,7 +3863,7 @@ func (x *Collect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Collect.ProtoReflect.Descriptor instead.
 func (*Collect) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{57}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{58}
 }
 
 type CollectReply struct {
@@ -3790,7 +3875,7 @@ type CollectReply struct {
 
 func (x *CollectReply) Reset() {
 	*x = CollectReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3802,7 +3887,7 @@ func (x *CollectReply) String() string {
 func (*CollectReply) ProtoMessage() {}
 
 func (x *CollectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3815,7 +3900,7 @@ func (x *CollectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CollectReply.ProtoReflect.Descriptor instead.
 func (*CollectReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{58}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *CollectReply) GetFiles() []*CollectedFile {
@@ -3835,7 +3920,7 @@ type CollectedFile struct {
 
 func (x *CollectedFile) Reset() {
 	*x = CollectedFile{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3847,7 +3932,7 @@ func (x *CollectedFile) String() string {
 func (*CollectedFile) ProtoMessage() {}
 
 func (x *CollectedFile) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3860,7 +3945,7 @@ func (x *CollectedFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CollectedFile.ProtoReflect.Descriptor instead.
 func (*CollectedFile) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{59}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *CollectedFile) GetName() string {
@@ -3891,7 +3976,7 @@ type Follow struct {
 
 func (x *Follow) Reset() {
 	*x = Follow{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3903,7 +3988,7 @@ func (x *Follow) String() string {
 func (*Follow) ProtoMessage() {}
 
 func (x *Follow) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3916,7 +4001,7 @@ func (x *Follow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Follow.ProtoReflect.Descriptor instead.
 func (*Follow) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{60}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Follow) GetRun() uint64 {
@@ -3959,7 +4044,7 @@ type Follower struct {
 
 func (x *Follower) Reset() {
 	*x = Follower{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3971,7 +4056,7 @@ func (x *Follower) String() string {
 func (*Follower) ProtoMessage() {}
 
 func (x *Follower) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3984,7 +4069,7 @@ func (x *Follower) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Follower.ProtoReflect.Descriptor instead.
 func (*Follower) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{61}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Follower) GetPlayer() uint64 {
@@ -4025,7 +4110,7 @@ type FollowReply struct {
 
 func (x *FollowReply) Reset() {
 	*x = FollowReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4037,7 +4122,7 @@ func (x *FollowReply) String() string {
 func (*FollowReply) ProtoMessage() {}
 
 func (x *FollowReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4050,7 +4135,7 @@ func (x *FollowReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowReply.ProtoReflect.Descriptor instead.
 func (*FollowReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{62}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *FollowReply) GetTold() []*Told {
@@ -4079,7 +4164,7 @@ type Told struct {
 
 func (x *Told) Reset() {
 	*x = Told{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4091,7 +4176,7 @@ func (x *Told) String() string {
 func (*Told) ProtoMessage() {}
 
 func (x *Told) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4104,7 +4189,7 @@ func (x *Told) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Told.ProtoReflect.Descriptor instead.
 func (*Told) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{63}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Told) GetPlayers() []uint64 {
@@ -4139,7 +4224,7 @@ type Tell struct {
 
 func (x *Tell) Reset() {
 	*x = Tell{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4151,7 +4236,7 @@ func (x *Tell) String() string {
 func (*Tell) ProtoMessage() {}
 
 func (x *Tell) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4164,7 +4249,7 @@ func (x *Tell) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tell.ProtoReflect.Descriptor instead.
 func (*Tell) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{64}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Tell) GetPlayers() []uint64 {
@@ -4191,7 +4276,7 @@ type Stale struct {
 
 func (x *Stale) Reset() {
 	*x = Stale{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4203,7 +4288,7 @@ func (x *Stale) String() string {
 func (*Stale) ProtoMessage() {}
 
 func (x *Stale) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4216,7 +4301,7 @@ func (x *Stale) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stale.ProtoReflect.Descriptor instead.
 func (*Stale) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{65}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Stale) GetPlayers() []uint64 {
@@ -4235,7 +4320,7 @@ type TellReply struct {
 
 func (x *TellReply) Reset() {
 	*x = TellReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4247,7 +4332,7 @@ func (x *TellReply) String() string {
 func (*TellReply) ProtoMessage() {}
 
 func (x *TellReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4260,7 +4345,7 @@ func (x *TellReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TellReply.ProtoReflect.Descriptor instead.
 func (*TellReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{66}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *TellReply) GetHere() []*Follower {
@@ -4287,7 +4372,7 @@ type Object struct {
 
 func (x *Object) Reset() {
 	*x = Object{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4299,7 +4384,7 @@ func (x *Object) String() string {
 func (*Object) ProtoMessage() {}
 
 func (x *Object) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4312,7 +4397,7 @@ func (x *Object) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Object.ProtoReflect.Descriptor instead.
 func (*Object) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{67}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Object) GetVerb() Object_Verb {
@@ -4380,7 +4465,7 @@ type ObjectReply struct {
 
 func (x *ObjectReply) Reset() {
 	*x = ObjectReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4392,7 +4477,7 @@ func (x *ObjectReply) String() string {
 func (*ObjectReply) ProtoMessage() {}
 
 func (x *ObjectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4405,7 +4490,7 @@ func (x *ObjectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReply.ProtoReflect.Descriptor instead.
 func (*ObjectReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{68}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *ObjectReply) GetFault() ObjectReply_Fault {
@@ -4475,7 +4560,7 @@ type Live struct {
 
 func (x *Live) Reset() {
 	*x = Live{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4487,7 +4572,7 @@ func (x *Live) String() string {
 func (*Live) ProtoMessage() {}
 
 func (x *Live) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4500,7 +4585,7 @@ func (x *Live) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Live.ProtoReflect.Descriptor instead.
 func (*Live) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{69}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Live) GetTables() uint32 {
@@ -4535,7 +4620,7 @@ type LiveReply struct {
 
 func (x *LiveReply) Reset() {
 	*x = LiveReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4547,7 +4632,7 @@ func (x *LiveReply) String() string {
 func (*LiveReply) ProtoMessage() {}
 
 func (x *LiveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4560,7 +4645,7 @@ func (x *LiveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveReply.ProtoReflect.Descriptor instead.
 func (*LiveReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{70}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *LiveReply) GetGroups() []*LiveGroup {
@@ -4643,7 +4728,7 @@ type LiveGateway struct {
 
 func (x *LiveGateway) Reset() {
 	*x = LiveGateway{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4655,7 +4740,7 @@ func (x *LiveGateway) String() string {
 func (*LiveGateway) ProtoMessage() {}
 
 func (x *LiveGateway) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4668,7 +4753,7 @@ func (x *LiveGateway) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveGateway.ProtoReflect.Descriptor instead.
 func (*LiveGateway) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{71}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *LiveGateway) GetName() string {
@@ -4702,7 +4787,7 @@ type LiveGroup struct {
 
 func (x *LiveGroup) Reset() {
 	*x = LiveGroup{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4714,7 +4799,7 @@ func (x *LiveGroup) String() string {
 func (*LiveGroup) ProtoMessage() {}
 
 func (x *LiveGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4727,7 +4812,7 @@ func (x *LiveGroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveGroup.ProtoReflect.Descriptor instead.
 func (*LiveGroup) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{72}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *LiveGroup) GetGroup() uint32 {
@@ -4808,7 +4893,7 @@ type LiveTable struct {
 
 func (x *LiveTable) Reset() {
 	*x = LiveTable{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4820,7 +4905,7 @@ func (x *LiveTable) String() string {
 func (*LiveTable) ProtoMessage() {}
 
 func (x *LiveTable) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4833,7 +4918,7 @@ func (x *LiveTable) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveTable.ProtoReflect.Descriptor instead.
 func (*LiveTable) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{73}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *LiveTable) GetId() uint64 {
@@ -4895,7 +4980,7 @@ type LiveSeat struct {
 
 func (x *LiveSeat) Reset() {
 	*x = LiveSeat{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4907,7 +4992,7 @@ func (x *LiveSeat) String() string {
 func (*LiveSeat) ProtoMessage() {}
 
 func (x *LiveSeat) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4920,7 +5005,7 @@ func (x *LiveSeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveSeat.ProtoReflect.Descriptor instead.
 func (*LiveSeat) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{74}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *LiveSeat) GetPlayer() uint64 {
@@ -4950,7 +5035,7 @@ type OldReply_Kind struct {
 
 func (x *OldReply_Kind) Reset() {
 	*x = OldReply_Kind{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4962,7 +5047,7 @@ func (x *OldReply_Kind) String() string {
 func (*OldReply_Kind) ProtoMessage() {}
 
 func (x *OldReply_Kind) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4975,7 +5060,7 @@ func (x *OldReply_Kind) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OldReply_Kind.ProtoReflect.Descriptor instead.
 func (*OldReply_Kind) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{35, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{36, 0}
 }
 
 func (x *OldReply_Kind) GetWhat() string {
@@ -5025,7 +5110,7 @@ type Nodes_Move struct {
 
 func (x *Nodes_Move) Reset() {
 	*x = Nodes_Move{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5037,7 +5122,7 @@ func (x *Nodes_Move) String() string {
 func (*Nodes_Move) ProtoMessage() {}
 
 func (x *Nodes_Move) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5050,7 +5135,7 @@ func (x *Nodes_Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nodes_Move.ProtoReflect.Descriptor instead.
 func (*Nodes_Move) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{38, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{39, 0}
 }
 
 func (x *Nodes_Move) GetShard() uint32 {
@@ -5084,7 +5169,7 @@ type Nodes_Zone struct {
 
 func (x *Nodes_Zone) Reset() {
 	*x = Nodes_Zone{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5096,7 +5181,7 @@ func (x *Nodes_Zone) String() string {
 func (*Nodes_Zone) ProtoMessage() {}
 
 func (x *Nodes_Zone) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5109,7 +5194,7 @@ func (x *Nodes_Zone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nodes_Zone.ProtoReflect.Descriptor instead.
 func (*Nodes_Zone) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{38, 1}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{39, 1}
 }
 
 func (x *Nodes_Zone) GetNode() string {
@@ -5137,7 +5222,7 @@ type ObjectReply_Listed struct {
 
 func (x *ObjectReply_Listed) Reset() {
 	*x = ObjectReply_Listed{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5149,7 +5234,7 @@ func (x *ObjectReply_Listed) String() string {
 func (*ObjectReply_Listed) ProtoMessage() {}
 
 func (x *ObjectReply_Listed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5162,7 +5247,7 @@ func (x *ObjectReply_Listed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReply_Listed.ProtoReflect.Descriptor instead.
 func (*ObjectReply_Listed) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{68, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{69, 0}
 }
 
 func (x *ObjectReply_Listed) GetId() []byte {
@@ -5194,7 +5279,7 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x05Watch\x12\x12\n" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\x12\x12\n" +
 	"\x04from\x18\x02 \x01(\rR\x04from\x12\x12\n" +
-	"\x04said\x18\x03 \x01(\x04R\x04said\"\xec\x03\n" +
+	"\x04said\x18\x03 \x01(\x04R\x04said\"\x9e\x04\n" +
 	"\vCreateTable\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x16\n" +
 	"\x06secret\x18\x02 \x01(\fR\x06secret\x12\x12\n" +
@@ -5214,10 +5299,22 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\aconceal\x18\x10 \x01(\bH\x00R\aconceal\x88\x01\x01\x12\x1f\n" +
 	"\vdeserted_ms\x18\x11 \x01(\rR\n" +
 	"desertedMs\x12\x19\n" +
-	"\x05after\x18\f \x01(\x04H\x01R\x05after\x88\x01\x01B\n" +
+	"\x05after\x18\f \x01(\x04H\x01R\x05after\x88\x01\x01\x120\n" +
+	"\x06timers\x18\x14 \x01(\v2\x18.teahouse.link.v1.TimersR\x06timersB\n" +
 	"\n" +
 	"\b_concealB\b\n" +
-	"\x06_after\"J\n" +
+	"\x06_after\"\xb6\x01\n" +
+	"\x06Timers\x12\x17\n" +
+	"\aturn_ms\x18\x01 \x01(\rR\x06turnMs\x12\"\n" +
+	"\n" +
+	"reserve_ms\x18\x02 \x01(\rH\x00R\treserveMs\x88\x01\x01\x12\x17\n" +
+	"\ano_auto\x18\x03 \x01(\bR\x06noAuto\x12\x1d\n" +
+	"\n" +
+	"auto_after\x18\x04 \x01(\rR\tautoAfter\x12\x1c\n" +
+	"\aauto_ms\x18\x05 \x01(\rH\x01R\x06autoMs\x88\x01\x01B\r\n" +
+	"\v_reserve_msB\n" +
+	"\n" +
+	"\b_auto_ms\"J\n" +
 	"\x04Seat\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x16\n" +
@@ -5591,7 +5688,7 @@ func file_pkg_link_linkpb_cluster_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_link_linkpb_cluster_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 79)
+var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 80)
 var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(Doing)(0),                 // 0: teahouse.link.v1.Doing
 	(Ban_What)(0),              // 1: teahouse.link.v1.Ban.What
@@ -5599,125 +5696,127 @@ var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(ObjectReply_Fault)(0),     // 3: teahouse.link.v1.ObjectReply.Fault
 	(*Watch)(nil),              // 4: teahouse.link.v1.Watch
 	(*CreateTable)(nil),        // 5: teahouse.link.v1.CreateTable
-	(*Seat)(nil),               // 6: teahouse.link.v1.Seat
-	(*CreateTableReply)(nil),   // 7: teahouse.link.v1.CreateTableReply
-	(*TableEnded)(nil),         // 8: teahouse.link.v1.TableEnded
-	(*TableEndedReply)(nil),    // 9: teahouse.link.v1.TableEndedReply
-	(*Yield)(nil),              // 10: teahouse.link.v1.Yield
-	(*YieldReply)(nil),         // 11: teahouse.link.v1.YieldReply
-	(*Join)(nil),               // 12: teahouse.link.v1.Join
-	(*JoinReply)(nil),          // 13: teahouse.link.v1.JoinReply
-	(*Distrust)(nil),           // 14: teahouse.link.v1.Distrust
-	(*DistrustReply)(nil),      // 15: teahouse.link.v1.DistrustReply
-	(*Level)(nil),              // 16: teahouse.link.v1.Level
-	(*LevelReply)(nil),         // 17: teahouse.link.v1.LevelReply
-	(*Queues)(nil),             // 18: teahouse.link.v1.Queues
-	(*QueuesReply)(nil),        // 19: teahouse.link.v1.QueuesReply
-	(*Unled)(nil),              // 20: teahouse.link.v1.Unled
-	(*Present)(nil),            // 21: teahouse.link.v1.Present
-	(*Holder)(nil),             // 22: teahouse.link.v1.Holder
-	(*PresentReply)(nil),       // 23: teahouse.link.v1.PresentReply
-	(*Align)(nil),              // 24: teahouse.link.v1.Align
-	(*AlignReply)(nil),         // 25: teahouse.link.v1.AlignReply
-	(*Revoked)(nil),            // 26: teahouse.link.v1.Revoked
-	(*RevokedReply)(nil),       // 27: teahouse.link.v1.RevokedReply
-	(*Revocation)(nil),         // 28: teahouse.link.v1.Revocation
-	(*Renew)(nil),              // 29: teahouse.link.v1.Renew
-	(*RenewReply)(nil),         // 30: teahouse.link.v1.RenewReply
-	(*Enter)(nil),              // 31: teahouse.link.v1.Enter
-	(*Leave)(nil),              // 32: teahouse.link.v1.Leave
-	(*Rename)(nil),             // 33: teahouse.link.v1.Rename
-	(*Ban)(nil),                // 34: teahouse.link.v1.Ban
-	(*BanReply)(nil),           // 35: teahouse.link.v1.BanReply
-	(*Boards)(nil),             // 36: teahouse.link.v1.Boards
-	(*BoardsReply)(nil),        // 37: teahouse.link.v1.BoardsReply
-	(*Old)(nil),                // 38: teahouse.link.v1.Old
-	(*OldReply)(nil),           // 39: teahouse.link.v1.OldReply
-	(*Announcement)(nil),       // 40: teahouse.link.v1.Announcement
-	(*AnnouncementReply)(nil),  // 41: teahouse.link.v1.AnnouncementReply
-	(*Nodes)(nil),              // 42: teahouse.link.v1.Nodes
-	(*NodesReply)(nil),         // 43: teahouse.link.v1.NodesReply
-	(*Applicant)(nil),          // 44: teahouse.link.v1.Applicant
-	(*Placement)(nil),          // 45: teahouse.link.v1.Placement
-	(*Spare)(nil),              // 46: teahouse.link.v1.Spare
-	(*SpareReply)(nil),         // 47: teahouse.link.v1.SpareReply
-	(*Audit)(nil),              // 48: teahouse.link.v1.Audit
-	(*AuditReply)(nil),         // 49: teahouse.link.v1.AuditReply
-	(*AuditEntry)(nil),         // 50: teahouse.link.v1.AuditEntry
-	(*Maintain)(nil),           // 51: teahouse.link.v1.Maintain
-	(*MaintainReply)(nil),      // 52: teahouse.link.v1.MaintainReply
-	(*Place)(nil),              // 53: teahouse.link.v1.Place
-	(*PlaceReply)(nil),         // 54: teahouse.link.v1.PlaceReply
-	(*Why)(nil),                // 55: teahouse.link.v1.Why
-	(*WhyReply)(nil),           // 56: teahouse.link.v1.WhyReply
-	(*Seated)(nil),             // 57: teahouse.link.v1.Seated
-	(*SeatedReply)(nil),        // 58: teahouse.link.v1.SeatedReply
-	(*Verbose)(nil),            // 59: teahouse.link.v1.Verbose
-	(*VerboseReply)(nil),       // 60: teahouse.link.v1.VerboseReply
-	(*Collect)(nil),            // 61: teahouse.link.v1.Collect
-	(*CollectReply)(nil),       // 62: teahouse.link.v1.CollectReply
-	(*CollectedFile)(nil),      // 63: teahouse.link.v1.CollectedFile
-	(*Follow)(nil),             // 64: teahouse.link.v1.Follow
-	(*Follower)(nil),           // 65: teahouse.link.v1.Follower
-	(*FollowReply)(nil),        // 66: teahouse.link.v1.FollowReply
-	(*Told)(nil),               // 67: teahouse.link.v1.Told
-	(*Tell)(nil),               // 68: teahouse.link.v1.Tell
-	(*Stale)(nil),              // 69: teahouse.link.v1.Stale
-	(*TellReply)(nil),          // 70: teahouse.link.v1.TellReply
-	(*Object)(nil),             // 71: teahouse.link.v1.Object
-	(*ObjectReply)(nil),        // 72: teahouse.link.v1.ObjectReply
-	(*Live)(nil),               // 73: teahouse.link.v1.Live
-	(*LiveReply)(nil),          // 74: teahouse.link.v1.LiveReply
-	(*LiveGateway)(nil),        // 75: teahouse.link.v1.LiveGateway
-	(*LiveGroup)(nil),          // 76: teahouse.link.v1.LiveGroup
-	(*LiveTable)(nil),          // 77: teahouse.link.v1.LiveTable
-	(*LiveSeat)(nil),           // 78: teahouse.link.v1.LiveSeat
-	(*OldReply_Kind)(nil),      // 79: teahouse.link.v1.OldReply.Kind
-	(*Nodes_Move)(nil),         // 80: teahouse.link.v1.Nodes.Move
-	(*Nodes_Zone)(nil),         // 81: teahouse.link.v1.Nodes.Zone
-	(*ObjectReply_Listed)(nil), // 82: teahouse.link.v1.ObjectReply.Listed
-	(*Versions)(nil),           // 83: teahouse.link.v1.Versions
-	(*Certificate)(nil),        // 84: teahouse.link.v1.Certificate
-	(*Members)(nil),            // 85: teahouse.link.v1.Members
-	(*wirepb.Progress)(nil),    // 86: teahouse.v1.Progress
-	(*wirepb.Unqueued)(nil),    // 87: teahouse.v1.Unqueued
+	(*Timers)(nil),             // 6: teahouse.link.v1.Timers
+	(*Seat)(nil),               // 7: teahouse.link.v1.Seat
+	(*CreateTableReply)(nil),   // 8: teahouse.link.v1.CreateTableReply
+	(*TableEnded)(nil),         // 9: teahouse.link.v1.TableEnded
+	(*TableEndedReply)(nil),    // 10: teahouse.link.v1.TableEndedReply
+	(*Yield)(nil),              // 11: teahouse.link.v1.Yield
+	(*YieldReply)(nil),         // 12: teahouse.link.v1.YieldReply
+	(*Join)(nil),               // 13: teahouse.link.v1.Join
+	(*JoinReply)(nil),          // 14: teahouse.link.v1.JoinReply
+	(*Distrust)(nil),           // 15: teahouse.link.v1.Distrust
+	(*DistrustReply)(nil),      // 16: teahouse.link.v1.DistrustReply
+	(*Level)(nil),              // 17: teahouse.link.v1.Level
+	(*LevelReply)(nil),         // 18: teahouse.link.v1.LevelReply
+	(*Queues)(nil),             // 19: teahouse.link.v1.Queues
+	(*QueuesReply)(nil),        // 20: teahouse.link.v1.QueuesReply
+	(*Unled)(nil),              // 21: teahouse.link.v1.Unled
+	(*Present)(nil),            // 22: teahouse.link.v1.Present
+	(*Holder)(nil),             // 23: teahouse.link.v1.Holder
+	(*PresentReply)(nil),       // 24: teahouse.link.v1.PresentReply
+	(*Align)(nil),              // 25: teahouse.link.v1.Align
+	(*AlignReply)(nil),         // 26: teahouse.link.v1.AlignReply
+	(*Revoked)(nil),            // 27: teahouse.link.v1.Revoked
+	(*RevokedReply)(nil),       // 28: teahouse.link.v1.RevokedReply
+	(*Revocation)(nil),         // 29: teahouse.link.v1.Revocation
+	(*Renew)(nil),              // 30: teahouse.link.v1.Renew
+	(*RenewReply)(nil),         // 31: teahouse.link.v1.RenewReply
+	(*Enter)(nil),              // 32: teahouse.link.v1.Enter
+	(*Leave)(nil),              // 33: teahouse.link.v1.Leave
+	(*Rename)(nil),             // 34: teahouse.link.v1.Rename
+	(*Ban)(nil),                // 35: teahouse.link.v1.Ban
+	(*BanReply)(nil),           // 36: teahouse.link.v1.BanReply
+	(*Boards)(nil),             // 37: teahouse.link.v1.Boards
+	(*BoardsReply)(nil),        // 38: teahouse.link.v1.BoardsReply
+	(*Old)(nil),                // 39: teahouse.link.v1.Old
+	(*OldReply)(nil),           // 40: teahouse.link.v1.OldReply
+	(*Announcement)(nil),       // 41: teahouse.link.v1.Announcement
+	(*AnnouncementReply)(nil),  // 42: teahouse.link.v1.AnnouncementReply
+	(*Nodes)(nil),              // 43: teahouse.link.v1.Nodes
+	(*NodesReply)(nil),         // 44: teahouse.link.v1.NodesReply
+	(*Applicant)(nil),          // 45: teahouse.link.v1.Applicant
+	(*Placement)(nil),          // 46: teahouse.link.v1.Placement
+	(*Spare)(nil),              // 47: teahouse.link.v1.Spare
+	(*SpareReply)(nil),         // 48: teahouse.link.v1.SpareReply
+	(*Audit)(nil),              // 49: teahouse.link.v1.Audit
+	(*AuditReply)(nil),         // 50: teahouse.link.v1.AuditReply
+	(*AuditEntry)(nil),         // 51: teahouse.link.v1.AuditEntry
+	(*Maintain)(nil),           // 52: teahouse.link.v1.Maintain
+	(*MaintainReply)(nil),      // 53: teahouse.link.v1.MaintainReply
+	(*Place)(nil),              // 54: teahouse.link.v1.Place
+	(*PlaceReply)(nil),         // 55: teahouse.link.v1.PlaceReply
+	(*Why)(nil),                // 56: teahouse.link.v1.Why
+	(*WhyReply)(nil),           // 57: teahouse.link.v1.WhyReply
+	(*Seated)(nil),             // 58: teahouse.link.v1.Seated
+	(*SeatedReply)(nil),        // 59: teahouse.link.v1.SeatedReply
+	(*Verbose)(nil),            // 60: teahouse.link.v1.Verbose
+	(*VerboseReply)(nil),       // 61: teahouse.link.v1.VerboseReply
+	(*Collect)(nil),            // 62: teahouse.link.v1.Collect
+	(*CollectReply)(nil),       // 63: teahouse.link.v1.CollectReply
+	(*CollectedFile)(nil),      // 64: teahouse.link.v1.CollectedFile
+	(*Follow)(nil),             // 65: teahouse.link.v1.Follow
+	(*Follower)(nil),           // 66: teahouse.link.v1.Follower
+	(*FollowReply)(nil),        // 67: teahouse.link.v1.FollowReply
+	(*Told)(nil),               // 68: teahouse.link.v1.Told
+	(*Tell)(nil),               // 69: teahouse.link.v1.Tell
+	(*Stale)(nil),              // 70: teahouse.link.v1.Stale
+	(*TellReply)(nil),          // 71: teahouse.link.v1.TellReply
+	(*Object)(nil),             // 72: teahouse.link.v1.Object
+	(*ObjectReply)(nil),        // 73: teahouse.link.v1.ObjectReply
+	(*Live)(nil),               // 74: teahouse.link.v1.Live
+	(*LiveReply)(nil),          // 75: teahouse.link.v1.LiveReply
+	(*LiveGateway)(nil),        // 76: teahouse.link.v1.LiveGateway
+	(*LiveGroup)(nil),          // 77: teahouse.link.v1.LiveGroup
+	(*LiveTable)(nil),          // 78: teahouse.link.v1.LiveTable
+	(*LiveSeat)(nil),           // 79: teahouse.link.v1.LiveSeat
+	(*OldReply_Kind)(nil),      // 80: teahouse.link.v1.OldReply.Kind
+	(*Nodes_Move)(nil),         // 81: teahouse.link.v1.Nodes.Move
+	(*Nodes_Zone)(nil),         // 82: teahouse.link.v1.Nodes.Zone
+	(*ObjectReply_Listed)(nil), // 83: teahouse.link.v1.ObjectReply.Listed
+	(*Versions)(nil),           // 84: teahouse.link.v1.Versions
+	(*Certificate)(nil),        // 85: teahouse.link.v1.Certificate
+	(*Members)(nil),            // 86: teahouse.link.v1.Members
+	(*wirepb.Progress)(nil),    // 87: teahouse.v1.Progress
+	(*wirepb.Unqueued)(nil),    // 88: teahouse.v1.Unqueued
 }
 var file_pkg_link_linkpb_cluster_proto_depIdxs = []int32{
-	6,  // 0: teahouse.link.v1.CreateTable.seats:type_name -> teahouse.link.v1.Seat
-	83, // 1: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
-	84, // 2: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
-	85, // 3: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
-	22, // 4: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
-	22, // 5: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
-	28, // 6: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
-	1,  // 7: teahouse.link.v1.Ban.what:type_name -> teahouse.link.v1.Ban.What
-	79, // 8: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
-	80, // 9: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
-	81, // 10: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
-	85, // 11: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
-	45, // 12: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
-	44, // 13: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
-	50, // 14: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
-	86, // 15: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
-	87, // 16: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
-	63, // 17: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
-	65, // 18: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
-	0,  // 19: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
-	67, // 20: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
-	65, // 21: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
-	2,  // 22: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
-	3,  // 23: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
-	82, // 24: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
-	76, // 25: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
-	77, // 26: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
-	43, // 27: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
-	75, // 28: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
-	78, // 29: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
-	30, // [30:30] is the sub-list for method output_type
-	30, // [30:30] is the sub-list for method input_type
-	30, // [30:30] is the sub-list for extension type_name
-	30, // [30:30] is the sub-list for extension extendee
-	0,  // [0:30] is the sub-list for field type_name
+	7,  // 0: teahouse.link.v1.CreateTable.seats:type_name -> teahouse.link.v1.Seat
+	6,  // 1: teahouse.link.v1.CreateTable.timers:type_name -> teahouse.link.v1.Timers
+	84, // 2: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
+	85, // 3: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
+	86, // 4: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
+	23, // 5: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
+	23, // 6: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
+	29, // 7: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
+	1,  // 8: teahouse.link.v1.Ban.what:type_name -> teahouse.link.v1.Ban.What
+	80, // 9: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
+	81, // 10: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
+	82, // 11: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
+	86, // 12: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
+	46, // 13: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
+	45, // 14: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
+	51, // 15: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
+	87, // 16: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
+	88, // 17: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
+	64, // 18: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
+	66, // 19: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
+	0,  // 20: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
+	68, // 21: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
+	66, // 22: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
+	2,  // 23: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
+	3,  // 24: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
+	83, // 25: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
+	77, // 26: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
+	78, // 27: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
+	44, // 28: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
+	76, // 29: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
+	79, // 30: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
+	31, // [31:31] is the sub-list for method output_type
+	31, // [31:31] is the sub-list for method input_type
+	31, // [31:31] is the sub-list for extension type_name
+	31, // [31:31] is the sub-list for extension extendee
+	0,  // [0:31] is the sub-list for field type_name
 }
 
 func init() { file_pkg_link_linkpb_cluster_proto_init() }
@@ -5727,16 +5826,17 @@ func file_pkg_link_linkpb_cluster_proto_init() {
 	}
 	file_pkg_link_linkpb_link_proto_init()
 	file_pkg_link_linkpb_cluster_proto_msgTypes[1].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[38].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[47].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[71].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[2].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[39].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[48].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[72].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_link_linkpb_cluster_proto_rawDesc), len(file_pkg_link_linkpb_cluster_proto_rawDesc)),
 			NumEnums:      4,
-			NumMessages:   79,
+			NumMessages:   80,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

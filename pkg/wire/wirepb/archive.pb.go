@@ -192,6 +192,7 @@ type PlainHand struct {
 	Stake         uint32                 `protobuf:"varint,5,opt,name=stake,proto3" json:"stake,omitempty"`
 	Totals        []int64                `protobuf:"varint,6,rep,packed,name=totals,proto3" json:"totals,omitempty"` // round totals before this hand, by seat, without the stake
 	Wall          []byte                 `protobuf:"bytes,7,opt,name=wall,proto3" json:"wall,omitempty"`             // replaces the seed; in the game's own format
+	Seats         uint32                 `protobuf:"varint,8,opt,name=seats,proto3" json:"seats,omitempty"`          // 0 = the game's maximum
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -273,6 +274,13 @@ func (x *PlainHand) GetWall() []byte {
 		return x.Wall
 	}
 	return nil
+}
+
+func (x *PlainHand) GetSeats() uint32 {
+	if x != nil {
+		return x.Seats
+	}
+	return 0
 }
 
 // ArchiveEntry is one command that changed the table.
@@ -380,7 +388,7 @@ const file_pkg_wire_wirepb_archive_proto_rawDesc = "" +
 	"\bsnapshot\x18\x04 \x01(\fR\bsnapshot\x12\x12\n" +
 	"\x04seed\x18\x05 \x01(\fR\x04seed\x123\n" +
 	"\aentries\x18\x06 \x03(\v2\x19.teahouse.v1.ArchiveEntryR\aentries\x12,\n" +
-	"\x05plain\x18\a \x01(\v2\x16.teahouse.v1.PlainHandR\x05plain\"\xb2\x01\n" +
+	"\x05plain\x18\a \x01(\v2\x16.teahouse.v1.PlainHandR\x05plain\"\xc8\x01\n" +
 	"\tPlainHand\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12!\n" +
 	"\fgame_version\x18\x02 \x01(\rR\vgameVersion\x12\x14\n" +
@@ -388,7 +396,8 @@ const file_pkg_wire_wirepb_archive_proto_rawDesc = "" +
 	"\x06dealer\x18\x04 \x01(\rR\x06dealer\x12\x14\n" +
 	"\x05stake\x18\x05 \x01(\rR\x05stake\x12\x16\n" +
 	"\x06totals\x18\x06 \x03(\x03R\x06totals\x12\x12\n" +
-	"\x04wall\x18\a \x01(\fR\x04wall\"\xb9\x02\n" +
+	"\x04wall\x18\a \x01(\fR\x04wall\x12\x14\n" +
+	"\x05seats\x18\b \x01(\rR\x05seats\"\xb9\x02\n" +
 	"\fArchiveEntry\x122\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x1e.teahouse.v1.ArchiveEntry.KindR\x04kind\x12\x15\n" +
 	"\x06log_ms\x18\x02 \x01(\x04R\x05logMs\x12\x12\n" +

@@ -2095,13 +2095,14 @@ func (x *ListReply) GetQueues() []*QueueInfo {
 type QueueInfo struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	Modes         []*ModeInfo            `protobuf:"bytes,2,rep,name=modes,proto3" json:"modes,omitempty"`                                   // available modes; the first is the default
-	BotsAfterMs   uint32                 `protobuf:"varint,5,opt,name=bots_after_ms,json=botsAfterMs,proto3" json:"bots_after_ms,omitempty"` // wait before bots fill a table; 0 = never, or immediately if alone is set
-	Stakes        []uint32               `protobuf:"varint,6,rep,packed,name=stakes,proto3" json:"stakes,omitempty"`                         // available stakes, in points per base unit; the first is the default
-	Hands         []uint32               `protobuf:"varint,7,rep,packed,name=hands,proto3" json:"hands,omitempty"`                           // available numbers of hands per round; the first is the default
-	Alone         bool                   `protobuf:"varint,8,opt,name=alone,proto3" json:"alone,omitempty"`                                  // each player immediately gets a table with bots
-	Untimed       bool                   `protobuf:"varint,9,opt,name=untimed,proto3" json:"untimed,omitempty"`                              // prompts have no time limit, and the hands do not count in ProfileReply
-	OpenToBots    bool                   `protobuf:"varint,10,opt,name=open_to_bots,json=openToBots,proto3" json:"open_to_bots,omitempty"`   // player-owned bots may join
+	Modes         []*ModeInfo            `protobuf:"bytes,2,rep,name=modes,proto3" json:"modes,omitempty"`                                       // available modes; the first is the default
+	BotsAfterMs   uint32                 `protobuf:"varint,5,opt,name=bots_after_ms,json=botsAfterMs,proto3" json:"bots_after_ms,omitempty"`     // wait before bots fill a table; 0 = never, or immediately if alone is set
+	Stakes        []uint32               `protobuf:"varint,6,rep,packed,name=stakes,proto3" json:"stakes,omitempty"`                             // available stakes, in points per base unit; the first is the default
+	Hands         []uint32               `protobuf:"varint,7,rep,packed,name=hands,proto3" json:"hands,omitempty"`                               // available numbers of hands per round; the first is the default
+	Alone         bool                   `protobuf:"varint,8,opt,name=alone,proto3" json:"alone,omitempty"`                                      // each player immediately gets a table with bots
+	Untimed       bool                   `protobuf:"varint,9,opt,name=untimed,proto3" json:"untimed,omitempty"`                                  // prompts have no time limit, and the hands do not count in ProfileReply
+	OpenToBots    bool                   `protobuf:"varint,10,opt,name=open_to_bots,json=openToBots,proto3" json:"open_to_bots,omitempty"`       // player-owned bots may join
+	StartAfterMs  uint32                 `protobuf:"varint,11,opt,name=start_after_ms,json=startAfterMs,proto3" json:"start_after_ms,omitempty"` // wait before a table starts with at least ModeInfo.min_seats players
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2192,17 +2193,28 @@ func (x *QueueInfo) GetOpenToBots() bool {
 	return false
 }
 
+func (x *QueueInfo) GetStartAfterMs() uint32 {
+	if x != nil {
+		return x.StartAfterMs
+	}
+	return 0
+}
+
 // ModeInfo is one mode of a queue. Its counts are at most a second old.
 type ModeInfo struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
 	Game          string                 `protobuf:"bytes,2,opt,name=game,proto3" json:"game,omitempty"`
 	Seats         uint32                 `protobuf:"varint,3,opt,name=seats,proto3" json:"seats,omitempty"`
-	Rules         []byte                 `protobuf:"bytes,4,opt,name=rules,proto3" json:"rules,omitempty"`      // the complete rule set, JSON
-	Waiting       uint32                 `protobuf:"varint,5,opt,name=waiting,proto3" json:"waiting,omitempty"` // players waiting
-	Playing       uint32                 `protobuf:"varint,6,opt,name=playing,proto3" json:"playing,omitempty"` // players at tables
-	Forming       []*Forming             `protobuf:"bytes,7,rep,name=forming,proto3" json:"forming,omitempty"`  // by stake and hands; an omitted combination has no waiting players and no estimate
-	Floor         uint32                 `protobuf:"varint,8,opt,name=floor,proto3" json:"floor,omitempty"`     // points required to join, per point of stake; 0 = none
+	Rules         []byte                 `protobuf:"bytes,4,opt,name=rules,proto3" json:"rules,omitempty"`                        // the complete rule set, JSON
+	Waiting       uint32                 `protobuf:"varint,5,opt,name=waiting,proto3" json:"waiting,omitempty"`                   // players waiting
+	Playing       uint32                 `protobuf:"varint,6,opt,name=playing,proto3" json:"playing,omitempty"`                   // players at tables
+	Forming       []*Forming             `protobuf:"bytes,7,rep,name=forming,proto3" json:"forming,omitempty"`                    // by stake and hands; an omitted combination has no waiting players and no estimate
+	Floor         uint32                 `protobuf:"varint,8,opt,name=floor,proto3" json:"floor,omitempty"`                       // points required to join, per point of stake; 0 = none
+	MinSeats      uint32                 `protobuf:"varint,9,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"` // the smallest table, where seats is the largest; 0 = every table has seats
+	Json          bool                   `protobuf:"varint,10,opt,name=json,proto3" json:"json,omitempty"`                        // as in Opened
+	Scoring       string                 `protobuf:"bytes,11,opt,name=scoring,proto3" json:"scoring,omitempty"`                   // as in Opened
+	NoBots        bool                   `protobuf:"varint,12,opt,name=no_bots,json=noBots,proto3" json:"no_bots,omitempty"`      // the game has no bot
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2291,6 +2303,34 @@ func (x *ModeInfo) GetFloor() uint32 {
 		return x.Floor
 	}
 	return 0
+}
+
+func (x *ModeInfo) GetMinSeats() uint32 {
+	if x != nil {
+		return x.MinSeats
+	}
+	return 0
+}
+
+func (x *ModeInfo) GetJson() bool {
+	if x != nil {
+		return x.Json
+	}
+	return false
+}
+
+func (x *ModeInfo) GetScoring() string {
+	if x != nil {
+		return x.Scoring
+	}
+	return ""
+}
+
+func (x *ModeInfo) GetNoBots() bool {
+	if x != nil {
+		return x.NoBots
+	}
+	return false
 }
 
 // Forming describes the next table for one combination of stake and hands.
@@ -2477,12 +2517,13 @@ func (x *AttachReply) GetLastEvent() uint64 {
 type MoveRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"` // AttachReply.next_number, then one more for each accepted move
-	Prompt        uint64                 `protobuf:"varint,2,opt,name=prompt,proto3" json:"prompt,omitempty"` // number of the PROMPT event being answered; 0 with auto_play, nonce or ready
+	Prompt        uint64                 `protobuf:"varint,2,opt,name=prompt,proto3" json:"prompt,omitempty"` // number of the PROMPT event being answered; 0 with auto_play, nonce, ready or resign
 	Move          []byte                 `protobuf:"bytes,3,opt,name=move,proto3" json:"move,omitempty"`      // the game's move message
 	AutoPlay      AutoPlay               `protobuf:"varint,4,opt,name=auto_play,json=autoPlay,proto3,enum=teahouse.v1.AutoPlay" json:"auto_play,omitempty"`
-	Nonce         []byte                 `protobuf:"bytes,5,opt,name=nonce,proto3" json:"nonce,omitempty"`  // 1 to 32 bytes for the hand that the table has committed to, once per hand
-	Hand          uint32                 `protobuf:"varint,6,opt,name=hand,proto3" json:"hand,omitempty"`   // with a nonce: Committed.hand
-	Ready         uint32                 `protobuf:"varint,7,opt,name=ready,proto3" json:"ready,omitempty"` // sent alone: number of the next hand, which need not wait for this seat
+	Nonce         []byte                 `protobuf:"bytes,5,opt,name=nonce,proto3" json:"nonce,omitempty"`    // 1 to 32 bytes for the hand that the table has committed to, once per hand
+	Hand          uint32                 `protobuf:"varint,6,opt,name=hand,proto3" json:"hand,omitempty"`     // with a nonce: Committed.hand
+	Ready         uint32                 `protobuf:"varint,7,opt,name=ready,proto3" json:"ready,omitempty"`   // sent alone: number of the next hand, which need not wait for this seat
+	Resign        bool                   `protobuf:"varint,8,opt,name=resign,proto3" json:"resign,omitempty"` // sent alone: gives up the round, which cannot be undone; see Resigned
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2564,6 +2605,13 @@ func (x *MoveRequest) GetReady() uint32 {
 		return x.Ready
 	}
 	return 0
+}
+
+func (x *MoveRequest) GetResign() bool {
+	if x != nil {
+		return x.Resign
+	}
+	return false
 }
 
 type MoveReply struct {
@@ -3822,7 +3870,7 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\bunqueued\x18\x04 \x01(\v2\x15.teahouse.v1.UnqueuedR\bunqueued\"\r\n" +
 	"\vListRequest\";\n" +
 	"\tListReply\x12.\n" +
-	"\x06queues\x18\x01 \x03(\v2\x16.teahouse.v1.QueueInfoR\x06queues\"\xfc\x01\n" +
+	"\x06queues\x18\x01 \x03(\v2\x16.teahouse.v1.QueueInfoR\x06queues\"\xa2\x02\n" +
 	"\tQueueInfo\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12+\n" +
 	"\x05modes\x18\x02 \x03(\v2\x15.teahouse.v1.ModeInfoR\x05modes\x12\"\n" +
@@ -3833,7 +3881,8 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\auntimed\x18\t \x01(\bR\auntimed\x12 \n" +
 	"\fopen_to_bots\x18\n" +
 	" \x01(\bR\n" +
-	"openToBotsJ\x04\b\x03\x10\x04J\x04\b\x04\x10\x05\"\xd8\x01\n" +
+	"openToBots\x12$\n" +
+	"\x0estart_after_ms\x18\v \x01(\rR\fstartAfterMsJ\x04\b\x03\x10\x04J\x04\b\x04\x10\x05\"\xbc\x02\n" +
 	"\bModeInfo\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04game\x18\x02 \x01(\tR\x04game\x12\x14\n" +
@@ -3842,7 +3891,12 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\awaiting\x18\x05 \x01(\rR\awaiting\x12\x18\n" +
 	"\aplaying\x18\x06 \x01(\rR\aplaying\x12.\n" +
 	"\aforming\x18\a \x03(\v2\x14.teahouse.v1.FormingR\aforming\x12\x14\n" +
-	"\x05floor\x18\b \x01(\rR\x05floor\"\x80\x01\n" +
+	"\x05floor\x18\b \x01(\rR\x05floor\x12\x1b\n" +
+	"\tmin_seats\x18\t \x01(\rR\bminSeats\x12\x12\n" +
+	"\x04json\x18\n" +
+	" \x01(\bR\x04json\x12\x18\n" +
+	"\ascoring\x18\v \x01(\tR\ascoring\x12\x17\n" +
+	"\ano_bots\x18\f \x01(\bR\x06noBots\"\x80\x01\n" +
 	"\aForming\x12\x14\n" +
 	"\x05stake\x18\x01 \x01(\rR\x05stake\x12\x14\n" +
 	"\x05hands\x18\x02 \x01(\rR\x05hands\x12\x18\n" +
@@ -3857,7 +3911,7 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\vnext_number\x18\x02 \x01(\x04R\n" +
 	"nextNumber\x12\x1d\n" +
 	"\n" +
-	"last_event\x18\x03 \x01(\x04R\tlastEvent\"\xc5\x01\n" +
+	"last_event\x18\x03 \x01(\x04R\tlastEvent\"\xdd\x01\n" +
 	"\vMoveRequest\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
 	"\x06prompt\x18\x02 \x01(\x04R\x06prompt\x12\x12\n" +
@@ -3865,7 +3919,8 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\tauto_play\x18\x04 \x01(\x0e2\x15.teahouse.v1.AutoPlayR\bautoPlay\x12\x14\n" +
 	"\x05nonce\x18\x05 \x01(\fR\x05nonce\x12\x12\n" +
 	"\x04hand\x18\x06 \x01(\rR\x04hand\x12\x14\n" +
-	"\x05ready\x18\a \x01(\rR\x05ready\",\n" +
+	"\x05ready\x18\a \x01(\rR\x05ready\x12\x16\n" +
+	"\x06resign\x18\b \x01(\bR\x06resign\",\n" +
 	"\tMoveReply\x12\x1f\n" +
 	"\vnext_number\x18\x01 \x01(\x04R\n" +
 	"nextNumber\"K\n" +

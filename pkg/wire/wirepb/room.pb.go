@@ -208,13 +208,16 @@ type RoomPlay struct {
 	Rules []byte                 `protobuf:"bytes,2,opt,name=rules,proto3" json:"rules,omitempty"`  // JSON; in requests the differences from the defaults, in replies the complete set
 	Hands uint32                 `protobuf:"varint,3,opt,name=hands,proto3" json:"hands,omitempty"` // hands per round; 0 in a request = 4
 	Bots  bool                   `protobuf:"varint,4,opt,name=bots,proto3" json:"bots,omitempty"`   // fill empty seats with bots
-	Seats uint32                 `protobuf:"varint,5,opt,name=seats,proto3" json:"seats,omitempty"` // replies only
+	Seats uint32                 `protobuf:"varint,5,opt,name=seats,proto3" json:"seats,omitempty"` // the maximum; a request may lower it if the game has a seat range, 0 = the game's
 	Queue string                 `protobuf:"bytes,6,opt,name=queue,proto3" json:"queue,omitempty"`  // empty = a private table
 	Mode  string                 `protobuf:"bytes,7,opt,name=mode,proto3" json:"mode,omitempty"`
 	Stake uint32                 `protobuf:"varint,8,opt,name=stake,proto3" json:"stake,omitempty"`
 	// This field and the next apply to private tables only.
-	WatchS        uint32 `protobuf:"varint,9,opt,name=watch_s,json=watchS,proto3" json:"watch_s,omitempty"` // spectator delay in seconds, up to 3600; 0 = the cluster's default
-	Unwatched     bool   `protobuf:"varint,10,opt,name=unwatched,proto3" json:"unwatched,omitempty"`        // forbid spectators
+	WatchS    uint32 `protobuf:"varint,9,opt,name=watch_s,json=watchS,proto3" json:"watch_s,omitempty"` // spectator delay in seconds, up to 3600; 0 = the cluster's default
+	Unwatched bool   `protobuf:"varint,10,opt,name=unwatched,proto3" json:"unwatched,omitempty"`        // forbid spectators
+	// Players needed to start, and the number up to which bots fill. A request for a private table may raise it
+	// within the game's seat range. In replies, 0 = seats.
+	MinSeats      uint32 `protobuf:"varint,11,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -317,6 +320,13 @@ func (x *RoomPlay) GetUnwatched() bool {
 		return x.Unwatched
 	}
 	return false
+}
+
+func (x *RoomPlay) GetMinSeats() uint32 {
+	if x != nil {
+		return x.MinSeats
+	}
+	return 0
 }
 
 type RoomReply struct {
@@ -1000,7 +1010,7 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
 	"\x05ready\x18\x03 \x01(\bR\x05ready\x12\x12\n" +
 	"\x04away\x18\x04 \x01(\bR\x04away\x12\x18\n" +
-	"\aplaying\x18\x05 \x01(\bR\aplaying\"\xeb\x01\n" +
+	"\aplaying\x18\x05 \x01(\bR\aplaying\"\x88\x02\n" +
 	"\bRoomPlay\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12\x14\n" +
 	"\x05rules\x18\x02 \x01(\fR\x05rules\x12\x14\n" +
@@ -1012,7 +1022,8 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\x05stake\x18\b \x01(\rR\x05stake\x12\x17\n" +
 	"\awatch_s\x18\t \x01(\rR\x06watchS\x12\x1c\n" +
 	"\tunwatched\x18\n" +
-	" \x01(\bR\tunwatched\"2\n" +
+	" \x01(\bR\tunwatched\x12\x1b\n" +
+	"\tmin_seats\x18\v \x01(\rR\bminSeats\"2\n" +
 	"\tRoomReply\x12%\n" +
 	"\x04room\x18\x01 \x01(\v2\x11.teahouse.v1.RoomR\x04room\"V\n" +
 	"\x11RoomCreateRequest\x12\x16\n" +

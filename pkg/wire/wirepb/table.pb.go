@@ -76,7 +76,7 @@ func (x AutoPlayChanged_Reason) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AutoPlayChanged_Reason.Descriptor instead.
 func (AutoPlayChanged_Reason) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{24, 0}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{26, 0}
 }
 
 // Notice is an unnumbered push that may be lost. For tickets and tables, queue.binding is authoritative.
@@ -797,10 +797,12 @@ type Progress struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Ticket        uint64                 `protobuf:"varint,1,opt,name=ticket,proto3" json:"ticket,omitempty"`
 	WaitedMs      uint32                 `protobuf:"varint,2,opt,name=waited_ms,json=waitedMs,proto3" json:"waited_ms,omitempty"`
-	People        uint32                 `protobuf:"varint,3,opt,name=people,proto3" json:"people,omitempty"`                       // players who could be seated together now, including this one
-	Seats         uint32                 `protobuf:"varint,4,opt,name=seats,proto3" json:"seats,omitempty"`                         // seats at the table
-	BotsInMs      uint32                 `protobuf:"varint,5,opt,name=bots_in_ms,json=botsInMs,proto3" json:"bots_in_ms,omitempty"` // time until bots fill the table; 0 = never
-	WaitMs        uint32                 `protobuf:"varint,6,opt,name=wait_ms,json=waitMs,proto3" json:"wait_ms,omitempty"`         // estimated remaining wait; 0 = unknown
+	People        uint32                 `protobuf:"varint,3,opt,name=people,proto3" json:"people,omitempty"`                             // players who could be seated together now, including this one
+	Seats         uint32                 `protobuf:"varint,4,opt,name=seats,proto3" json:"seats,omitempty"`                               // seats at the table
+	BotsInMs      uint32                 `protobuf:"varint,5,opt,name=bots_in_ms,json=botsInMs,proto3" json:"bots_in_ms,omitempty"`       // time until bots fill the table; 0 = never
+	WaitMs        uint32                 `protobuf:"varint,6,opt,name=wait_ms,json=waitMs,proto3" json:"wait_ms,omitempty"`               // estimated remaining wait; 0 = unknown
+	MinSeats      uint32                 `protobuf:"varint,7,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`         // players with which a smaller table may start; 0 = only full tables start
+	StartsInMs    uint32                 `protobuf:"varint,8,opt,name=starts_in_ms,json=startsInMs,proto3" json:"starts_in_ms,omitempty"` // with min_seats: time until a smaller table may start, at least 1
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -873,6 +875,20 @@ func (x *Progress) GetBotsInMs() uint32 {
 func (x *Progress) GetWaitMs() uint32 {
 	if x != nil {
 		return x.WaitMs
+	}
+	return 0
+}
+
+func (x *Progress) GetMinSeats() uint32 {
+	if x != nil {
+		return x.MinSeats
+	}
+	return 0
+}
+
+func (x *Progress) GetStartsInMs() uint32 {
+	if x != nil {
+		return x.StartsInMs
 	}
 	return 0
 }
@@ -1056,6 +1072,8 @@ type TableEvent struct {
 	//	*TableEvent_SeatChanged
 	//	*TableEvent_Ready
 	//	*TableEvent_Prolonged
+	//	*TableEvent_Resigned
+	//	*TableEvent_Closed
 	Body          isTableEvent_Body `protobuf_oneof:"body"`
 	Turn          *Turn             `protobuf:"bytes,15,opt,name=turn,proto3" json:"turn,omitempty"` // what the table now waits for; set on the last event of a step, whose body may be absent
 	unknownFields protoimpl.UnknownFields
@@ -1225,6 +1243,24 @@ func (x *TableEvent) GetProlonged() *Prolonged {
 	return nil
 }
 
+func (x *TableEvent) GetResigned() *Resigned {
+	if x != nil {
+		if x, ok := x.Body.(*TableEvent_Resigned); ok {
+			return x.Resigned
+		}
+	}
+	return nil
+}
+
+func (x *TableEvent) GetClosed() *Closed {
+	if x != nil {
+		if x, ok := x.Body.(*TableEvent_Closed); ok {
+			return x.Closed
+		}
+	}
+	return nil
+}
+
 func (x *TableEvent) GetTurn() *Turn {
 	if x != nil {
 		return x.Turn
@@ -1292,6 +1328,14 @@ type TableEvent_Prolonged struct {
 	Prolonged *Prolonged `protobuf:"bytes,14,opt,name=prolonged,proto3,oneof"`
 }
 
+type TableEvent_Resigned struct {
+	Resigned *Resigned `protobuf:"bytes,16,opt,name=resigned,proto3,oneof"`
+}
+
+type TableEvent_Closed struct {
+	Closed *Closed `protobuf:"bytes,17,opt,name=closed,proto3,oneof"`
+}
+
 func (*TableEvent_Opened) isTableEvent_Body() {}
 
 func (*TableEvent_HandStarted) isTableEvent_Body() {}
@@ -1320,6 +1364,10 @@ func (*TableEvent_Ready) isTableEvent_Body() {}
 
 func (*TableEvent_Prolonged) isTableEvent_Body() {}
 
+func (*TableEvent_Resigned) isTableEvent_Body() {}
+
+func (*TableEvent_Closed) isTableEvent_Body() {}
+
 // Opened is the first event of every stream.
 type Opened struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1330,6 +1378,8 @@ type Opened struct {
 	Stake         uint32                 `protobuf:"varint,5,opt,name=stake,proto3" json:"stake,omitempty"`
 	Limits        []*Limit               `protobuf:"bytes,6,rep,name=limits,proto3" json:"limits,omitempty"`                         // by kind of prompt
 	ReserveMs     uint32                 `protobuf:"varint,7,opt,name=reserve_ms,json=reserveMs,proto3" json:"reserve_ms,omitempty"` // each seat's time bank per hand
+	Json          bool                   `protobuf:"varint,8,opt,name=json,proto3" json:"json,omitempty"`                            // the game's views, events, prompts, summaries and moves are JSON
+	Scoring       string                 `protobuf:"bytes,9,opt,name=scoring,proto3" json:"scoring,omitempty"`                       // "points" or "ranks"; empty = the scores of a hand sum to zero
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1411,6 +1461,20 @@ func (x *Opened) GetReserveMs() uint32 {
 		return x.ReserveMs
 	}
 	return 0
+}
+
+func (x *Opened) GetJson() bool {
+	if x != nil {
+		return x.Json
+	}
+	return false
+}
+
+func (x *Opened) GetScoring() string {
+	if x != nil {
+		return x.Scoring
+	}
+	return ""
 }
 
 // Limit is the time allowed for one kind of prompt.
@@ -1652,6 +1716,98 @@ func (x *Ready) GetHand() uint32 {
 	return 0
 }
 
+// Closed means that the seat's prompt has ended and no other follows yet. Only JSON games (Opened.json) send
+// it: their prompts stay open across game events.
+type Closed struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Prompt        uint64                 `protobuf:"varint,1,opt,name=prompt,proto3" json:"prompt,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Closed) Reset() {
+	*x = Closed{}
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Closed) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Closed) ProtoMessage() {}
+
+func (x *Closed) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Closed.ProtoReflect.Descriptor instead.
+func (*Closed) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{18}
+}
+
+func (x *Closed) GetPrompt() uint64 {
+	if x != nil {
+		return x.Prompt
+	}
+	return 0
+}
+
+// Resigned means that a seat has given up the round and takes last place. The round may end early. If it
+// continues, this seat alone gets Released, without RoundEnded.
+type Resigned struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Seat          uint32                 `protobuf:"varint,1,opt,name=seat,proto3" json:"seat,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Resigned) Reset() {
+	*x = Resigned{}
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Resigned) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Resigned) ProtoMessage() {}
+
+func (x *Resigned) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Resigned.ProtoReflect.Descriptor instead.
+func (*Resigned) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *Resigned) GetSeat() uint32 {
+	if x != nil {
+		return x.Seat
+	}
+	return 0
+}
+
 // Turn names the seats that the table publicly waits for. It is the same for all seats and gives the maximum
 // time that the rules allow, so it does not reveal how much time bank a seat has used.
 type Turn struct {
@@ -1665,7 +1821,7 @@ type Turn struct {
 
 func (x *Turn) Reset() {
 	*x = Turn{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1677,7 +1833,7 @@ func (x *Turn) String() string {
 func (*Turn) ProtoMessage() {}
 
 func (x *Turn) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1690,7 +1846,7 @@ func (x *Turn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Turn.ProtoReflect.Descriptor instead.
 func (*Turn) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{18}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Turn) GetSeats() []uint32 {
@@ -1726,7 +1882,7 @@ type Prolonged struct {
 
 func (x *Prolonged) Reset() {
 	*x = Prolonged{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1738,7 +1894,7 @@ func (x *Prolonged) String() string {
 func (*Prolonged) ProtoMessage() {}
 
 func (x *Prolonged) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1751,7 +1907,7 @@ func (x *Prolonged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prolonged.ProtoReflect.Descriptor instead.
 func (*Prolonged) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{19}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Prolonged) GetPrompt() uint64 {
@@ -1788,7 +1944,7 @@ type Committed struct {
 
 func (x *Committed) Reset() {
 	*x = Committed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1800,7 +1956,7 @@ func (x *Committed) String() string {
 func (*Committed) ProtoMessage() {}
 
 func (x *Committed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1813,7 +1969,7 @@ func (x *Committed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Committed.ProtoReflect.Descriptor instead.
 func (*Committed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{20}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Committed) GetHand() uint32 {
@@ -1847,7 +2003,7 @@ type Delayed struct {
 
 func (x *Delayed) Reset() {
 	*x = Delayed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1859,7 +2015,7 @@ func (x *Delayed) String() string {
 func (*Delayed) ProtoMessage() {}
 
 func (x *Delayed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1872,7 +2028,7 @@ func (x *Delayed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delayed.ProtoReflect.Descriptor instead.
 func (*Delayed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{21}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Delayed) GetCode() Code {
@@ -1892,7 +2048,7 @@ type HandStarted struct {
 
 func (x *HandStarted) Reset() {
 	*x = HandStarted{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1904,7 +2060,7 @@ func (x *HandStarted) String() string {
 func (*HandStarted) ProtoMessage() {}
 
 func (x *HandStarted) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1917,7 +2073,7 @@ func (x *HandStarted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandStarted.ProtoReflect.Descriptor instead.
 func (*HandStarted) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{22}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *HandStarted) GetHand() uint32 {
@@ -1946,7 +2102,7 @@ type Prompt struct {
 
 func (x *Prompt) Reset() {
 	*x = Prompt{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1958,7 +2114,7 @@ func (x *Prompt) String() string {
 func (*Prompt) ProtoMessage() {}
 
 func (x *Prompt) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1971,7 +2127,7 @@ func (x *Prompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prompt.ProtoReflect.Descriptor instead.
 func (*Prompt) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{23}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Prompt) GetLimitMs() uint32 {
@@ -2006,7 +2162,7 @@ type AutoPlayChanged struct {
 
 func (x *AutoPlayChanged) Reset() {
 	*x = AutoPlayChanged{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2018,7 +2174,7 @@ func (x *AutoPlayChanged) String() string {
 func (*AutoPlayChanged) ProtoMessage() {}
 
 func (x *AutoPlayChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2031,7 +2187,7 @@ func (x *AutoPlayChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AutoPlayChanged.ProtoReflect.Descriptor instead.
 func (*AutoPlayChanged) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{24}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *AutoPlayChanged) GetSeat() uint32 {
@@ -2061,13 +2217,14 @@ type HandEnded struct {
 	Scores        []int64                `protobuf:"varint,2,rep,packed,name=scores,proto3" json:"scores,omitempty"` // this hand's scores, by seat
 	Totals        []int64                `protobuf:"varint,3,rep,packed,name=totals,proto3" json:"totals,omitempty"` // round totals so far, by seat
 	Game          []byte                 `protobuf:"bytes,4,opt,name=game,proto3" json:"game,omitempty"`             // the game's Summary message
+	Ranks         []uint32               `protobuf:"varint,5,rep,packed,name=ranks,proto3" json:"ranks,omitempty"`   // with scoring "ranks": by seat, 1 = best; a score counts the seats ranked lower
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *HandEnded) Reset() {
 	*x = HandEnded{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2079,7 +2236,7 @@ func (x *HandEnded) String() string {
 func (*HandEnded) ProtoMessage() {}
 
 func (x *HandEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2092,7 +2249,7 @@ func (x *HandEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandEnded.ProtoReflect.Descriptor instead.
 func (*HandEnded) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{25}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *HandEnded) GetHand() uint32 {
@@ -2123,6 +2280,13 @@ func (x *HandEnded) GetGame() []byte {
 	return nil
 }
 
+func (x *HandEnded) GetRanks() []uint32 {
+	if x != nil {
+		return x.Ranks
+	}
+	return nil
+}
+
 // HandSettled means that the hand's result is stored in the database.
 type HandSettled struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2133,7 +2297,7 @@ type HandSettled struct {
 
 func (x *HandSettled) Reset() {
 	*x = HandSettled{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2145,7 +2309,7 @@ func (x *HandSettled) String() string {
 func (*HandSettled) ProtoMessage() {}
 
 func (x *HandSettled) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2158,7 +2322,7 @@ func (x *HandSettled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandSettled.ProtoReflect.Descriptor instead.
 func (*HandSettled) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{26}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *HandSettled) GetHand() uint32 {
@@ -2169,17 +2333,19 @@ func (x *HandSettled) GetHand() uint32 {
 }
 
 type RoundEnded struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Totals        []int64                `protobuf:"varint,1,rep,packed,name=totals,proto3" json:"totals,omitempty"`
-	Voided        bool                   `protobuf:"varint,2,opt,name=voided,proto3" json:"voided,omitempty"` // the round was aborted, and its unfinished hand does not count
-	Revealed      []*Revealed            `protobuf:"bytes,3,rep,name=revealed,proto3" json:"revealed,omitempty"`
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Totals   []int64                `protobuf:"varint,1,rep,packed,name=totals,proto3" json:"totals,omitempty"`
+	Voided   bool                   `protobuf:"varint,2,opt,name=voided,proto3" json:"voided,omitempty"` // the round was aborted, and its unfinished hand does not count
+	Revealed []*Revealed            `protobuf:"bytes,3,rep,name=revealed,proto3" json:"revealed,omitempty"`
+	// Final places by seat, 1 = best. Absent in a zero-sum round without resignations, which totals decide.
+	Places        []uint32 `protobuf:"varint,4,rep,packed,name=places,proto3" json:"places,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *RoundEnded) Reset() {
 	*x = RoundEnded{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2191,7 +2357,7 @@ func (x *RoundEnded) String() string {
 func (*RoundEnded) ProtoMessage() {}
 
 func (x *RoundEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2204,7 +2370,7 @@ func (x *RoundEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoundEnded.ProtoReflect.Descriptor instead.
 func (*RoundEnded) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{27}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *RoundEnded) GetTotals() []int64 {
@@ -2228,6 +2394,13 @@ func (x *RoundEnded) GetRevealed() []*Revealed {
 	return nil
 }
 
+func (x *RoundEnded) GetPlaces() []uint32 {
+	if x != nil {
+		return x.Places
+	}
+	return nil
+}
+
 // Revealed discloses the inputs of a hand's deal.
 type Revealed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2241,7 +2414,7 @@ type Revealed struct {
 
 func (x *Revealed) Reset() {
 	*x = Revealed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2253,7 +2426,7 @@ func (x *Revealed) String() string {
 func (*Revealed) ProtoMessage() {}
 
 func (x *Revealed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2266,7 +2439,7 @@ func (x *Revealed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revealed.ProtoReflect.Descriptor instead.
 func (*Revealed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{28}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Revealed) GetHand() uint32 {
@@ -2306,7 +2479,7 @@ type Released struct {
 
 func (x *Released) Reset() {
 	*x = Released{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2318,7 +2491,7 @@ func (x *Released) String() string {
 func (*Released) ProtoMessage() {}
 
 func (x *Released) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2331,7 +2504,7 @@ func (x *Released) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Released.ProtoReflect.Descriptor instead.
 func (*Released) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{29}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{31}
 }
 
 // TableView is the payload of a Push of kind SNAPSHOT.
@@ -2348,20 +2521,21 @@ type TableView struct {
 	Released      bool                   `protobuf:"varint,9,opt,name=released,proto3" json:"released,omitempty"`
 	Seat          uint32                 `protobuf:"varint,10,opt,name=seat,proto3" json:"seat,omitempty"`
 	NextNumber    uint64                 `protobuf:"varint,11,opt,name=next_number,json=nextNumber,proto3" json:"next_number,omitempty"`
-	Voided        bool                   `protobuf:"varint,12,opt,name=voided,proto3" json:"voided,omitempty"`      // as in RoundEnded
-	Committed     *Committed             `protobuf:"bytes,13,opt,name=committed,proto3" json:"committed,omitempty"` // for the next or current hand
-	Revealed      []*Revealed            `protobuf:"bytes,14,rep,name=revealed,proto3" json:"revealed,omitempty"`   // set once the round has ended
-	Delayed       *Delayed               `protobuf:"bytes,15,opt,name=delayed,proto3" json:"delayed,omitempty"`     // absent = the next hand is not delayed
-	Here          []bool                 `protobuf:"varint,16,rep,packed,name=here,proto3" json:"here,omitempty"`   // connected, by seat; always true for a bot
-	Ready         []bool                 `protobuf:"varint,17,rep,packed,name=ready,proto3" json:"ready,omitempty"` // by seat, for the next hand
-	Turn          *Turn                  `protobuf:"bytes,18,opt,name=turn,proto3" json:"turn,omitempty"`           // with the remaining times; absent = no public wait
+	Voided        bool                   `protobuf:"varint,12,opt,name=voided,proto3" json:"voided,omitempty"`            // as in RoundEnded
+	Committed     *Committed             `protobuf:"bytes,13,opt,name=committed,proto3" json:"committed,omitempty"`       // for the next or current hand
+	Revealed      []*Revealed            `protobuf:"bytes,14,rep,name=revealed,proto3" json:"revealed,omitempty"`         // set once the round has ended
+	Delayed       *Delayed               `protobuf:"bytes,15,opt,name=delayed,proto3" json:"delayed,omitempty"`           // absent = the next hand is not delayed
+	Here          []bool                 `protobuf:"varint,16,rep,packed,name=here,proto3" json:"here,omitempty"`         // connected, by seat; always true for a bot
+	Ready         []bool                 `protobuf:"varint,17,rep,packed,name=ready,proto3" json:"ready,omitempty"`       // by seat, for the next hand
+	Turn          *Turn                  `protobuf:"bytes,18,opt,name=turn,proto3" json:"turn,omitempty"`                 // with the remaining times; absent = no public wait
+	Resigned      []bool                 `protobuf:"varint,19,rep,packed,name=resigned,proto3" json:"resigned,omitempty"` // by seat; absent = no seat has resigned
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *TableView) Reset() {
 	*x = TableView{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2373,7 +2547,7 @@ func (x *TableView) String() string {
 func (*TableView) ProtoMessage() {}
 
 func (x *TableView) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2386,7 +2560,7 @@ func (x *TableView) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableView.ProtoReflect.Descriptor instead.
 func (*TableView) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{30}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *TableView) GetOpened() *Opened {
@@ -2515,6 +2689,13 @@ func (x *TableView) GetTurn() *Turn {
 	return nil
 }
 
+func (x *TableView) GetResigned() []bool {
+	if x != nil {
+		return x.Resigned
+	}
+	return nil
+}
+
 type OpenPrompt struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"` // the value for MoveRequest.prompt
@@ -2525,7 +2706,7 @@ type OpenPrompt struct {
 
 func (x *OpenPrompt) Reset() {
 	*x = OpenPrompt{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2537,7 +2718,7 @@ func (x *OpenPrompt) String() string {
 func (*OpenPrompt) ProtoMessage() {}
 
 func (x *OpenPrompt) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2550,7 +2731,7 @@ func (x *OpenPrompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPrompt.ProtoReflect.Descriptor instead.
 func (*OpenPrompt) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{31}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *OpenPrompt) GetNumber() uint64 {
@@ -2612,7 +2793,7 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x12\n" +
 	"\x04over\x18\x02 \x01(\bR\x04over\"\x1e\n" +
 	"\x06Moving\x12\x14\n" +
-	"\x05table\x18\x01 \x01(\x04R\x05table\"\xa4\x01\n" +
+	"\x05table\x18\x01 \x01(\x04R\x05table\"\xe3\x01\n" +
 	"\bProgress\x12\x16\n" +
 	"\x06ticket\x18\x01 \x01(\x04R\x06ticket\x12\x1b\n" +
 	"\twaited_ms\x18\x02 \x01(\rR\bwaitedMs\x12\x16\n" +
@@ -2620,7 +2801,10 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x05seats\x18\x04 \x01(\rR\x05seats\x12\x1c\n" +
 	"\n" +
 	"bots_in_ms\x18\x05 \x01(\rR\bbotsInMs\x12\x17\n" +
-	"\await_ms\x18\x06 \x01(\rR\x06waitMs\"7\n" +
+	"\await_ms\x18\x06 \x01(\rR\x06waitMs\x12\x1b\n" +
+	"\tmin_seats\x18\a \x01(\rR\bminSeats\x12 \n" +
+	"\fstarts_in_ms\x18\b \x01(\rR\n" +
+	"startsInMs\"7\n" +
 	"\aMatched\x12\x16\n" +
 	"\x06ticket\x18\x01 \x01(\x04R\x06ticket\x12\x14\n" +
 	"\x05table\x18\x02 \x01(\x04R\x05table\"I\n" +
@@ -2629,7 +2813,7 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x04code\x18\x02 \x01(\x0e2\x11.teahouse.v1.CodeR\x04code\"G\n" +
 	"\bDetached\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12%\n" +
-	"\x04code\x18\x02 \x01(\x0e2\x11.teahouse.v1.CodeR\x04code\"\xa1\x06\n" +
+	"\x04code\x18\x02 \x01(\x0e2\x11.teahouse.v1.CodeR\x04code\"\x85\a\n" +
 	"\n" +
 	"TableEvent\x12-\n" +
 	"\x06opened\x18\x01 \x01(\v2\x13.teahouse.v1.OpenedH\x00R\x06opened\x12=\n" +
@@ -2648,9 +2832,11 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\adelayed\x18\v \x01(\v2\x14.teahouse.v1.DelayedH\x00R\adelayed\x12=\n" +
 	"\fseat_changed\x18\f \x01(\v2\x18.teahouse.v1.SeatChangedH\x00R\vseatChanged\x12*\n" +
 	"\x05ready\x18\r \x01(\v2\x12.teahouse.v1.ReadyH\x00R\x05ready\x126\n" +
-	"\tprolonged\x18\x0e \x01(\v2\x16.teahouse.v1.ProlongedH\x00R\tprolonged\x12%\n" +
+	"\tprolonged\x18\x0e \x01(\v2\x16.teahouse.v1.ProlongedH\x00R\tprolonged\x123\n" +
+	"\bresigned\x18\x10 \x01(\v2\x15.teahouse.v1.ResignedH\x00R\bresigned\x12-\n" +
+	"\x06closed\x18\x11 \x01(\v2\x13.teahouse.v1.ClosedH\x00R\x06closed\x12%\n" +
 	"\x04turn\x18\x0f \x01(\v2\x11.teahouse.v1.TurnR\x04turnB\x06\n" +
-	"\x04body\"\xd6\x01\n" +
+	"\x04body\"\x84\x02\n" +
 	"\x06Opened\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12\x14\n" +
 	"\x05rules\x18\x02 \x01(\fR\x05rules\x12+\n" +
@@ -2659,7 +2845,9 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x05stake\x18\x05 \x01(\rR\x05stake\x12*\n" +
 	"\x06limits\x18\x06 \x03(\v2\x12.teahouse.v1.LimitR\x06limits\x12\x1d\n" +
 	"\n" +
-	"reserve_ms\x18\a \x01(\rR\treserveMs\"V\n" +
+	"reserve_ms\x18\a \x01(\rR\treserveMs\x12\x12\n" +
+	"\x04json\x18\b \x01(\bR\x04json\x12\x18\n" +
+	"\ascoring\x18\t \x01(\tR\ascoring\"V\n" +
 	"\x05Limit\x12\x1a\n" +
 	"\bquestion\x18\x01 \x01(\tR\bquestion\x12\x19\n" +
 	"\blimit_ms\x18\x02 \x01(\rR\alimitMs\x12\x16\n" +
@@ -2674,7 +2862,11 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x04here\x18\x02 \x01(\bR\x04here\"/\n" +
 	"\x05Ready\x12\x12\n" +
 	"\x04seat\x18\x01 \x01(\rR\x04seat\x12\x12\n" +
-	"\x04hand\x18\x02 \x01(\rR\x04hand\"V\n" +
+	"\x04hand\x18\x02 \x01(\rR\x04hand\" \n" +
+	"\x06Closed\x12\x16\n" +
+	"\x06prompt\x18\x01 \x01(\x04R\x06prompt\"\x1e\n" +
+	"\bResigned\x12\x12\n" +
+	"\x04seat\x18\x01 \x01(\rR\x04seat\"V\n" +
 	"\x04Turn\x12\x14\n" +
 	"\x05seats\x18\x01 \x03(\rR\x05seats\x12\x19\n" +
 	"\blimit_ms\x18\x02 \x01(\rR\alimitMs\x12\x1d\n" +
@@ -2710,26 +2902,28 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x05ASKED\x10\x01\x12\b\n" +
 	"\x04AWAY\x10\x02\x12\f\n" +
 	"\bTIMEOUTS\x10\x03\x12\f\n" +
-	"\bANSWERED\x10\x04\"c\n" +
+	"\bANSWERED\x10\x04\"y\n" +
 	"\tHandEnded\x12\x12\n" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\x12\x16\n" +
 	"\x06scores\x18\x02 \x03(\x03R\x06scores\x12\x16\n" +
 	"\x06totals\x18\x03 \x03(\x03R\x06totals\x12\x12\n" +
-	"\x04game\x18\x04 \x01(\fR\x04game\"!\n" +
+	"\x04game\x18\x04 \x01(\fR\x04game\x12\x14\n" +
+	"\x05ranks\x18\x05 \x03(\rR\x05ranks\"!\n" +
 	"\vHandSettled\x12\x12\n" +
-	"\x04hand\x18\x01 \x01(\rR\x04hand\"o\n" +
+	"\x04hand\x18\x01 \x01(\rR\x04hand\"\x87\x01\n" +
 	"\n" +
 	"RoundEnded\x12\x16\n" +
 	"\x06totals\x18\x01 \x03(\x03R\x06totals\x12\x16\n" +
 	"\x06voided\x18\x02 \x01(\bR\x06voided\x121\n" +
-	"\brevealed\x18\x03 \x03(\v2\x15.teahouse.v1.RevealedR\brevealed\"b\n" +
+	"\brevealed\x18\x03 \x03(\v2\x15.teahouse.v1.RevealedR\brevealed\x12\x16\n" +
+	"\x06places\x18\x04 \x03(\rR\x06places\"b\n" +
 	"\bRevealed\x12\x12\n" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\x12\x12\n" +
 	"\x04seed\x18\x02 \x01(\fR\x04seed\x12\x16\n" +
 	"\x06nonces\x18\x03 \x03(\fR\x06nonces\x12\x16\n" +
 	"\x06dealer\x18\x04 \x01(\rR\x06dealer\"\n" +
 	"\n" +
-	"\bReleased\"\xd2\x04\n" +
+	"\bReleased\"\xee\x04\n" +
 	"\tTableView\x12+\n" +
 	"\x06opened\x18\x01 \x01(\v2\x13.teahouse.v1.OpenedR\x06opened\x12\x12\n" +
 	"\x04hand\x18\x02 \x01(\rR\x04hand\x12\x16\n" +
@@ -2751,7 +2945,8 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\adelayed\x18\x0f \x01(\v2\x14.teahouse.v1.DelayedR\adelayed\x12\x12\n" +
 	"\x04here\x18\x10 \x03(\bR\x04here\x12\x14\n" +
 	"\x05ready\x18\x11 \x03(\bR\x05ready\x12%\n" +
-	"\x04turn\x18\x12 \x01(\v2\x11.teahouse.v1.TurnR\x04turn\"Q\n" +
+	"\x04turn\x18\x12 \x01(\v2\x11.teahouse.v1.TurnR\x04turn\x12\x1a\n" +
+	"\bresigned\x18\x13 \x03(\bR\bresigned\"Q\n" +
 	"\n" +
 	"OpenPrompt\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12+\n" +
@@ -2770,7 +2965,7 @@ func file_pkg_wire_wirepb_table_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_wire_wirepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_pkg_wire_wirepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 32)
+var file_pkg_wire_wirepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 34)
 var file_pkg_wire_wirepb_table_proto_goTypes = []any{
 	(AutoPlayChanged_Reason)(0), // 0: teahouse.v1.AutoPlayChanged.Reason
 	(*Notice)(nil),              // 1: teahouse.v1.Notice
@@ -2791,28 +2986,30 @@ var file_pkg_wire_wirepb_table_proto_goTypes = []any{
 	(*SeatInfo)(nil),            // 16: teahouse.v1.SeatInfo
 	(*SeatChanged)(nil),         // 17: teahouse.v1.SeatChanged
 	(*Ready)(nil),               // 18: teahouse.v1.Ready
-	(*Turn)(nil),                // 19: teahouse.v1.Turn
-	(*Prolonged)(nil),           // 20: teahouse.v1.Prolonged
-	(*Committed)(nil),           // 21: teahouse.v1.Committed
-	(*Delayed)(nil),             // 22: teahouse.v1.Delayed
-	(*HandStarted)(nil),         // 23: teahouse.v1.HandStarted
-	(*Prompt)(nil),              // 24: teahouse.v1.Prompt
-	(*AutoPlayChanged)(nil),     // 25: teahouse.v1.AutoPlayChanged
-	(*HandEnded)(nil),           // 26: teahouse.v1.HandEnded
-	(*HandSettled)(nil),         // 27: teahouse.v1.HandSettled
-	(*RoundEnded)(nil),          // 28: teahouse.v1.RoundEnded
-	(*Revealed)(nil),            // 29: teahouse.v1.Revealed
-	(*Released)(nil),            // 30: teahouse.v1.Released
-	(*TableView)(nil),           // 31: teahouse.v1.TableView
-	(*OpenPrompt)(nil),          // 32: teahouse.v1.OpenPrompt
-	(*Said)(nil),                // 33: teahouse.v1.Said
-	(*Room)(nil),                // 34: teahouse.v1.Room
-	(*Friend)(nil),              // 35: teahouse.v1.Friend
-	(*Invited)(nil),             // 36: teahouse.v1.Invited
-	(*News)(nil),                // 37: teahouse.v1.News
-	(*Screen)(nil),              // 38: teahouse.v1.Screen
-	(*ChatLine)(nil),            // 39: teahouse.v1.ChatLine
-	(Code)(0),                   // 40: teahouse.v1.Code
+	(*Closed)(nil),              // 19: teahouse.v1.Closed
+	(*Resigned)(nil),            // 20: teahouse.v1.Resigned
+	(*Turn)(nil),                // 21: teahouse.v1.Turn
+	(*Prolonged)(nil),           // 22: teahouse.v1.Prolonged
+	(*Committed)(nil),           // 23: teahouse.v1.Committed
+	(*Delayed)(nil),             // 24: teahouse.v1.Delayed
+	(*HandStarted)(nil),         // 25: teahouse.v1.HandStarted
+	(*Prompt)(nil),              // 26: teahouse.v1.Prompt
+	(*AutoPlayChanged)(nil),     // 27: teahouse.v1.AutoPlayChanged
+	(*HandEnded)(nil),           // 28: teahouse.v1.HandEnded
+	(*HandSettled)(nil),         // 29: teahouse.v1.HandSettled
+	(*RoundEnded)(nil),          // 30: teahouse.v1.RoundEnded
+	(*Revealed)(nil),            // 31: teahouse.v1.Revealed
+	(*Released)(nil),            // 32: teahouse.v1.Released
+	(*TableView)(nil),           // 33: teahouse.v1.TableView
+	(*OpenPrompt)(nil),          // 34: teahouse.v1.OpenPrompt
+	(*Said)(nil),                // 35: teahouse.v1.Said
+	(*Room)(nil),                // 36: teahouse.v1.Room
+	(*Friend)(nil),              // 37: teahouse.v1.Friend
+	(*Invited)(nil),             // 38: teahouse.v1.Invited
+	(*News)(nil),                // 39: teahouse.v1.News
+	(*Screen)(nil),              // 40: teahouse.v1.Screen
+	(*ChatLine)(nil),            // 41: teahouse.v1.ChatLine
+	(Code)(0),                   // 42: teahouse.v1.Code
 }
 var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
 	10, // 0: teahouse.v1.Notice.matched:type_name -> teahouse.v1.Matched
@@ -2822,52 +3019,54 @@ var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
 	8,  // 4: teahouse.v1.Notice.moving:type_name -> teahouse.v1.Moving
 	9,  // 5: teahouse.v1.Notice.progress:type_name -> teahouse.v1.Progress
 	6,  // 6: teahouse.v1.Notice.renewed:type_name -> teahouse.v1.Renewed
-	33, // 7: teahouse.v1.Notice.said:type_name -> teahouse.v1.Said
+	35, // 7: teahouse.v1.Notice.said:type_name -> teahouse.v1.Said
 	4,  // 8: teahouse.v1.Notice.missed:type_name -> teahouse.v1.Missed
-	34, // 9: teahouse.v1.Notice.room:type_name -> teahouse.v1.Room
-	35, // 10: teahouse.v1.Notice.friend:type_name -> teahouse.v1.Friend
-	36, // 11: teahouse.v1.Notice.invited:type_name -> teahouse.v1.Invited
-	37, // 12: teahouse.v1.Notice.news:type_name -> teahouse.v1.News
+	36, // 9: teahouse.v1.Notice.room:type_name -> teahouse.v1.Room
+	37, // 10: teahouse.v1.Notice.friend:type_name -> teahouse.v1.Friend
+	38, // 11: teahouse.v1.Notice.invited:type_name -> teahouse.v1.Invited
+	39, // 12: teahouse.v1.Notice.news:type_name -> teahouse.v1.News
 	5,  // 13: teahouse.v1.Notice.maintenance:type_name -> teahouse.v1.Maintenance
 	2,  // 14: teahouse.v1.Notice.watched:type_name -> teahouse.v1.Watched
-	38, // 15: teahouse.v1.Notice.screen:type_name -> teahouse.v1.Screen
+	40, // 15: teahouse.v1.Notice.screen:type_name -> teahouse.v1.Screen
 	3,  // 16: teahouse.v1.Watched.items:type_name -> teahouse.v1.WatchedItem
-	39, // 17: teahouse.v1.Watched.said:type_name -> teahouse.v1.ChatLine
-	31, // 18: teahouse.v1.WatchedItem.view:type_name -> teahouse.v1.TableView
+	41, // 17: teahouse.v1.Watched.said:type_name -> teahouse.v1.ChatLine
+	33, // 18: teahouse.v1.WatchedItem.view:type_name -> teahouse.v1.TableView
 	13, // 19: teahouse.v1.WatchedItem.event:type_name -> teahouse.v1.TableEvent
-	40, // 20: teahouse.v1.Unqueued.code:type_name -> teahouse.v1.Code
-	40, // 21: teahouse.v1.Detached.code:type_name -> teahouse.v1.Code
+	42, // 20: teahouse.v1.Unqueued.code:type_name -> teahouse.v1.Code
+	42, // 21: teahouse.v1.Detached.code:type_name -> teahouse.v1.Code
 	14, // 22: teahouse.v1.TableEvent.opened:type_name -> teahouse.v1.Opened
-	23, // 23: teahouse.v1.TableEvent.hand_started:type_name -> teahouse.v1.HandStarted
-	24, // 24: teahouse.v1.TableEvent.prompt:type_name -> teahouse.v1.Prompt
-	25, // 25: teahouse.v1.TableEvent.auto_play:type_name -> teahouse.v1.AutoPlayChanged
-	26, // 26: teahouse.v1.TableEvent.hand_ended:type_name -> teahouse.v1.HandEnded
-	27, // 27: teahouse.v1.TableEvent.hand_settled:type_name -> teahouse.v1.HandSettled
-	28, // 28: teahouse.v1.TableEvent.round_ended:type_name -> teahouse.v1.RoundEnded
-	30, // 29: teahouse.v1.TableEvent.released:type_name -> teahouse.v1.Released
-	21, // 30: teahouse.v1.TableEvent.committed:type_name -> teahouse.v1.Committed
-	22, // 31: teahouse.v1.TableEvent.delayed:type_name -> teahouse.v1.Delayed
+	25, // 23: teahouse.v1.TableEvent.hand_started:type_name -> teahouse.v1.HandStarted
+	26, // 24: teahouse.v1.TableEvent.prompt:type_name -> teahouse.v1.Prompt
+	27, // 25: teahouse.v1.TableEvent.auto_play:type_name -> teahouse.v1.AutoPlayChanged
+	28, // 26: teahouse.v1.TableEvent.hand_ended:type_name -> teahouse.v1.HandEnded
+	29, // 27: teahouse.v1.TableEvent.hand_settled:type_name -> teahouse.v1.HandSettled
+	30, // 28: teahouse.v1.TableEvent.round_ended:type_name -> teahouse.v1.RoundEnded
+	32, // 29: teahouse.v1.TableEvent.released:type_name -> teahouse.v1.Released
+	23, // 30: teahouse.v1.TableEvent.committed:type_name -> teahouse.v1.Committed
+	24, // 31: teahouse.v1.TableEvent.delayed:type_name -> teahouse.v1.Delayed
 	17, // 32: teahouse.v1.TableEvent.seat_changed:type_name -> teahouse.v1.SeatChanged
 	18, // 33: teahouse.v1.TableEvent.ready:type_name -> teahouse.v1.Ready
-	20, // 34: teahouse.v1.TableEvent.prolonged:type_name -> teahouse.v1.Prolonged
-	19, // 35: teahouse.v1.TableEvent.turn:type_name -> teahouse.v1.Turn
-	16, // 36: teahouse.v1.Opened.seats:type_name -> teahouse.v1.SeatInfo
-	15, // 37: teahouse.v1.Opened.limits:type_name -> teahouse.v1.Limit
-	40, // 38: teahouse.v1.Delayed.code:type_name -> teahouse.v1.Code
-	0,  // 39: teahouse.v1.AutoPlayChanged.reason:type_name -> teahouse.v1.AutoPlayChanged.Reason
-	29, // 40: teahouse.v1.RoundEnded.revealed:type_name -> teahouse.v1.Revealed
-	14, // 41: teahouse.v1.TableView.opened:type_name -> teahouse.v1.Opened
-	32, // 42: teahouse.v1.TableView.prompt:type_name -> teahouse.v1.OpenPrompt
-	21, // 43: teahouse.v1.TableView.committed:type_name -> teahouse.v1.Committed
-	29, // 44: teahouse.v1.TableView.revealed:type_name -> teahouse.v1.Revealed
-	22, // 45: teahouse.v1.TableView.delayed:type_name -> teahouse.v1.Delayed
-	19, // 46: teahouse.v1.TableView.turn:type_name -> teahouse.v1.Turn
-	24, // 47: teahouse.v1.OpenPrompt.prompt:type_name -> teahouse.v1.Prompt
-	48, // [48:48] is the sub-list for method output_type
-	48, // [48:48] is the sub-list for method input_type
-	48, // [48:48] is the sub-list for extension type_name
-	48, // [48:48] is the sub-list for extension extendee
-	0,  // [0:48] is the sub-list for field type_name
+	22, // 34: teahouse.v1.TableEvent.prolonged:type_name -> teahouse.v1.Prolonged
+	20, // 35: teahouse.v1.TableEvent.resigned:type_name -> teahouse.v1.Resigned
+	19, // 36: teahouse.v1.TableEvent.closed:type_name -> teahouse.v1.Closed
+	21, // 37: teahouse.v1.TableEvent.turn:type_name -> teahouse.v1.Turn
+	16, // 38: teahouse.v1.Opened.seats:type_name -> teahouse.v1.SeatInfo
+	15, // 39: teahouse.v1.Opened.limits:type_name -> teahouse.v1.Limit
+	42, // 40: teahouse.v1.Delayed.code:type_name -> teahouse.v1.Code
+	0,  // 41: teahouse.v1.AutoPlayChanged.reason:type_name -> teahouse.v1.AutoPlayChanged.Reason
+	31, // 42: teahouse.v1.RoundEnded.revealed:type_name -> teahouse.v1.Revealed
+	14, // 43: teahouse.v1.TableView.opened:type_name -> teahouse.v1.Opened
+	34, // 44: teahouse.v1.TableView.prompt:type_name -> teahouse.v1.OpenPrompt
+	23, // 45: teahouse.v1.TableView.committed:type_name -> teahouse.v1.Committed
+	31, // 46: teahouse.v1.TableView.revealed:type_name -> teahouse.v1.Revealed
+	24, // 47: teahouse.v1.TableView.delayed:type_name -> teahouse.v1.Delayed
+	21, // 48: teahouse.v1.TableView.turn:type_name -> teahouse.v1.Turn
+	26, // 49: teahouse.v1.OpenPrompt.prompt:type_name -> teahouse.v1.Prompt
+	50, // [50:50] is the sub-list for method output_type
+	50, // [50:50] is the sub-list for method input_type
+	50, // [50:50] is the sub-list for extension type_name
+	50, // [50:50] is the sub-list for extension extendee
+	0,  // [0:50] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_table_proto_init() }
@@ -2916,6 +3115,8 @@ func file_pkg_wire_wirepb_table_proto_init() {
 		(*TableEvent_SeatChanged)(nil),
 		(*TableEvent_Ready)(nil),
 		(*TableEvent_Prolonged)(nil),
+		(*TableEvent_Resigned)(nil),
+		(*TableEvent_Closed)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -2923,7 +3124,7 @@ func file_pkg_wire_wirepb_table_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_wire_wirepb_table_proto_rawDesc), len(file_pkg_wire_wirepb_table_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   32,
+			NumMessages:   34,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

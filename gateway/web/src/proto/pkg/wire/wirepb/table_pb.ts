@@ -20,7 +20,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file pkg/wire/wirepb/table.proto.
  */
 export const file_pkg_wire_wirepb_table: GenFile = /*@__PURE__*/
-  fileDesc("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxIpQFCgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IAEIGCgRib2R5IpABCgdXYXRjaGVkEg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEZnJvbRgDIAEoDRInCgVpdGVtcxgEIAMoCzIYLnRlYWhvdXNlLnYxLldhdGNoZWRJdGVtEgwKBG92ZXIYBSABKAgSIwoEc2FpZBgGIAMoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lImcKC1dhdGNoZWRJdGVtEiYKBHZpZXcYASABKAsyFi50ZWFob3VzZS52MS5UYWJsZVZpZXdIABIoCgVldmVudBgCIAEoCzIXLnRlYWhvdXNlLnYxLlRhYmxlRXZlbnRIAEIGCgRib2R5IggKBk1pc3NlZCIqCgtNYWludGVuYW5jZRINCgVpbl9tcxgBIAEoDRIMCgRvdmVyGAIgASgIIhgKB1JlbmV3ZWQSDQoFdG9rZW4YASABKAkiJgoHV2FpdGluZxINCgV0YWJsZRgBIAEoBBIMCgRvdmVyGAIgASgIIhcKBk1vdmluZxINCgV0YWJsZRgBIAEoBCJxCghQcm9ncmVzcxIOCgZ0aWNrZXQYASABKAQSEQoJd2FpdGVkX21zGAIgASgNEg4KBnBlb3BsZRgDIAEoDRINCgVzZWF0cxgEIAEoDRISCgpib3RzX2luX21zGAUgASgNEg8KB3dhaXRfbXMYBiABKA0iKAoHTWF0Y2hlZBIOCgZ0aWNrZXQYASABKAQSDQoFdGFibGUYAiABKAQiOwoIVW5xdWV1ZWQSDgoGdGlja2V0GAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIjoKCERldGFjaGVkEg0KBXRhYmxlGAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIo0FCgpUYWJsZUV2ZW50EiUKBm9wZW5lZBgBIAEoCzITLnRlYWhvdXNlLnYxLk9wZW5lZEgAEjAKDGhhbmRfc3RhcnRlZBgCIAEoCzIYLnRlYWhvdXNlLnYxLkhhbmRTdGFydGVkSAASDgoEZ2FtZRgDIAEoDEgAEiUKBnByb21wdBgEIAEoCzITLnRlYWhvdXNlLnYxLlByb21wdEgAEjEKCWF1dG9fcGxheRgFIAEoCzIcLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZEgAEiwKCmhhbmRfZW5kZWQYBiABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWRIABIwCgxoYW5kX3NldHRsZWQYByABKAsyGC50ZWFob3VzZS52MS5IYW5kU2V0dGxlZEgAEi4KC3JvdW5kX2VuZGVkGAggASgLMhcudGVhaG91c2UudjEuUm91bmRFbmRlZEgAEikKCHJlbGVhc2VkGAkgASgLMhUudGVhaG91c2UudjEuUmVsZWFzZWRIABIrCgljb21taXR0ZWQYCiABKAsyFi50ZWFob3VzZS52MS5Db21taXR0ZWRIABInCgdkZWxheWVkGAsgASgLMhQudGVhaG91c2UudjEuRGVsYXllZEgAEjAKDHNlYXRfY2hhbmdlZBgMIAEoCzIYLnRlYWhvdXNlLnYxLlNlYXRDaGFuZ2VkSAASIwoFcmVhZHkYDSABKAsyEi50ZWFob3VzZS52MS5SZWFkeUgAEisKCXByb2xvbmdlZBgOIAEoCzIWLnRlYWhvdXNlLnYxLlByb2xvbmdlZEgAEh8KBHR1cm4YDyABKAsyES50ZWFob3VzZS52MS5UdXJuQgYKBGJvZHkioQEKBk9wZW5lZBIMCgRnYW1lGAEgASgJEg0KBXJ1bGVzGAIgASgMEiQKBXNlYXRzGAMgAygLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDQoFaGFuZHMYBCABKA0SDQoFc3Rha2UYBSABKA0SIgoGbGltaXRzGAYgAygLMhIudGVhaG91c2UudjEuTGltaXQSEgoKcmVzZXJ2ZV9tcxgHIAEoDSI7CgVMaW1pdBIQCghxdWVzdGlvbhgBIAEoCRIQCghsaW1pdF9tcxgCIAEoDRIOCgZzZWNyZXQYAyABKAgiSgoIU2VhdEluZm8SDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIc3RyZW5ndGgYAyABKA0SDgoGcmF0aW5nGAQgASgDIikKC1NlYXRDaGFuZ2VkEgwKBHNlYXQYASABKA0SDAoEaGVyZRgCIAEoCCIjCgVSZWFkeRIMCgRzZWF0GAEgASgNEgwKBGhhbmQYAiABKA0iOwoEVHVybhINCgVzZWF0cxgBIAMoDRIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNIkEKCVByb2xvbmdlZBIOCgZwcm9tcHQYASABKAQSEAoIbGltaXRfbXMYAiABKA0SEgoKcmVzZXJ2ZV9tcxgDIAEoDSI+CglDb21taXR0ZWQSDAoEaGFuZBgBIAEoDRISCgpjb21taXRtZW50GAIgASgMEg8KB3dhaXRfbXMYAyABKA0iKgoHRGVsYXllZBIfCgRjb2RlGAEgASgOMhEudGVhaG91c2UudjEuQ29kZSIrCgtIYW5kU3RhcnRlZBIMCgRoYW5kGAEgASgNEg4KBmRlYWxlchgCIAEoDSI8CgZQcm9tcHQSEAoIbGltaXRfbXMYASABKA0SDAoEZ2FtZRgCIAEoDBISCgpyZXNlcnZlX21zGAMgASgNIrMBCg9BdXRvUGxheUNoYW5nZWQSDAoEc2VhdBgBIAEoDRIKCgJvbhgCIAEoCBIzCgZyZWFzb24YAyABKA4yIy50ZWFob3VzZS52MS5BdXRvUGxheUNoYW5nZWQuUmVhc29uIlEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABIJCgVBU0tFRBABEggKBEFXQVkQAhIMCghUSU1FT1VUUxADEgwKCEFOU1dFUkVEEAQiRwoJSGFuZEVuZGVkEgwKBGhhbmQYASABKA0SDgoGc2NvcmVzGAIgAygDEg4KBnRvdGFscxgDIAMoAxIMCgRnYW1lGAQgASgMIhsKC0hhbmRTZXR0bGVkEgwKBGhhbmQYASABKA0iVQoKUm91bmRFbmRlZBIOCgZ0b3RhbHMYASADKAMSDgoGdm9pZGVkGAIgASgIEicKCHJldmVhbGVkGAMgAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQiRgoIUmV2ZWFsZWQSDAoEaGFuZBgBIAEoDRIMCgRzZWVkGAIgASgMEg4KBm5vbmNlcxgDIAMoDBIOCgZkZWFsZXIYBCABKA0iCgoIUmVsZWFzZWQiuwMKCVRhYmxlVmlldxIjCgZvcGVuZWQYASABKAsyEy50ZWFob3VzZS52MS5PcGVuZWQSDAoEaGFuZBgCIAEoDRIOCgZkZWFsZXIYAyABKA0SDgoGdG90YWxzGAQgAygDEhEKCWF1dG9fcGxheRgFIAMoCBIMCgRnYW1lGAYgASgMEicKBnByb21wdBgHIAEoCzIXLnRlYWhvdXNlLnYxLk9wZW5Qcm9tcHQSEwoLcm91bmRfZW5kZWQYCCABKAgSEAoIcmVsZWFzZWQYCSABKAgSDAoEc2VhdBgKIAEoDRITCgtuZXh0X251bWJlchgLIAEoBBIOCgZ2b2lkZWQYDCABKAgSKQoJY29tbWl0dGVkGA0gASgLMhYudGVhaG91c2UudjEuQ29tbWl0dGVkEicKCHJldmVhbGVkGA4gAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSJQoHZGVsYXllZBgPIAEoCzIULnRlYWhvdXNlLnYxLkRlbGF5ZWQSDAoEaGVyZRgQIAMoCBINCgVyZWFkeRgRIAMoCBIfCgR0dXJuGBIgASgLMhEudGVhaG91c2UudjEuVHVybiJBCgpPcGVuUHJvbXB0Eg4KBm51bWJlchgBIAEoBBIjCgZwcm9tcHQYAiABKAsyEy50ZWFob3VzZS52MS5Qcm9tcHRCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [file_pkg_wire_wirepb_chat, file_pkg_wire_wirepb_envelope, file_pkg_wire_wirepb_people, file_pkg_wire_wirepb_room]);
+  fileDesc("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxIpQFCgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IAEIGCgRib2R5IpABCgdXYXRjaGVkEg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEZnJvbRgDIAEoDRInCgVpdGVtcxgEIAMoCzIYLnRlYWhvdXNlLnYxLldhdGNoZWRJdGVtEgwKBG92ZXIYBSABKAgSIwoEc2FpZBgGIAMoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lImcKC1dhdGNoZWRJdGVtEiYKBHZpZXcYASABKAsyFi50ZWFob3VzZS52MS5UYWJsZVZpZXdIABIoCgVldmVudBgCIAEoCzIXLnRlYWhvdXNlLnYxLlRhYmxlRXZlbnRIAEIGCgRib2R5IggKBk1pc3NlZCIqCgtNYWludGVuYW5jZRINCgVpbl9tcxgBIAEoDRIMCgRvdmVyGAIgASgIIhgKB1JlbmV3ZWQSDQoFdG9rZW4YASABKAkiJgoHV2FpdGluZxINCgV0YWJsZRgBIAEoBBIMCgRvdmVyGAIgASgIIhcKBk1vdmluZxINCgV0YWJsZRgBIAEoBCKaAQoIUHJvZ3Jlc3MSDgoGdGlja2V0GAEgASgEEhEKCXdhaXRlZF9tcxgCIAEoDRIOCgZwZW9wbGUYAyABKA0SDQoFc2VhdHMYBCABKA0SEgoKYm90c19pbl9tcxgFIAEoDRIPCgd3YWl0X21zGAYgASgNEhEKCW1pbl9zZWF0cxgHIAEoDRIUCgxzdGFydHNfaW5fbXMYCCABKA0iKAoHTWF0Y2hlZBIOCgZ0aWNrZXQYASABKAQSDQoFdGFibGUYAiABKAQiOwoIVW5xdWV1ZWQSDgoGdGlja2V0GAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIjoKCERldGFjaGVkEg0KBXRhYmxlGAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIt8FCgpUYWJsZUV2ZW50EiUKBm9wZW5lZBgBIAEoCzITLnRlYWhvdXNlLnYxLk9wZW5lZEgAEjAKDGhhbmRfc3RhcnRlZBgCIAEoCzIYLnRlYWhvdXNlLnYxLkhhbmRTdGFydGVkSAASDgoEZ2FtZRgDIAEoDEgAEiUKBnByb21wdBgEIAEoCzITLnRlYWhvdXNlLnYxLlByb21wdEgAEjEKCWF1dG9fcGxheRgFIAEoCzIcLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZEgAEiwKCmhhbmRfZW5kZWQYBiABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWRIABIwCgxoYW5kX3NldHRsZWQYByABKAsyGC50ZWFob3VzZS52MS5IYW5kU2V0dGxlZEgAEi4KC3JvdW5kX2VuZGVkGAggASgLMhcudGVhaG91c2UudjEuUm91bmRFbmRlZEgAEikKCHJlbGVhc2VkGAkgASgLMhUudGVhaG91c2UudjEuUmVsZWFzZWRIABIrCgljb21taXR0ZWQYCiABKAsyFi50ZWFob3VzZS52MS5Db21taXR0ZWRIABInCgdkZWxheWVkGAsgASgLMhQudGVhaG91c2UudjEuRGVsYXllZEgAEjAKDHNlYXRfY2hhbmdlZBgMIAEoCzIYLnRlYWhvdXNlLnYxLlNlYXRDaGFuZ2VkSAASIwoFcmVhZHkYDSABKAsyEi50ZWFob3VzZS52MS5SZWFkeUgAEisKCXByb2xvbmdlZBgOIAEoCzIWLnRlYWhvdXNlLnYxLlByb2xvbmdlZEgAEikKCHJlc2lnbmVkGBAgASgLMhUudGVhaG91c2UudjEuUmVzaWduZWRIABIlCgZjbG9zZWQYESABKAsyEy50ZWFob3VzZS52MS5DbG9zZWRIABIfCgR0dXJuGA8gASgLMhEudGVhaG91c2UudjEuVHVybkIGCgRib2R5IsABCgZPcGVuZWQSDAoEZ2FtZRgBIAEoCRINCgVydWxlcxgCIAEoDBIkCgVzZWF0cxgDIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEg0KBWhhbmRzGAQgASgNEg0KBXN0YWtlGAUgASgNEiIKBmxpbWl0cxgGIAMoCzISLnRlYWhvdXNlLnYxLkxpbWl0EhIKCnJlc2VydmVfbXMYByABKA0SDAoEanNvbhgIIAEoCBIPCgdzY29yaW5nGAkgASgJIjsKBUxpbWl0EhAKCHF1ZXN0aW9uGAEgASgJEhAKCGxpbWl0X21zGAIgASgNEg4KBnNlY3JldBgDIAEoCCJKCghTZWF0SW5mbxIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIQCghzdHJlbmd0aBgDIAEoDRIOCgZyYXRpbmcYBCABKAMiKQoLU2VhdENoYW5nZWQSDAoEc2VhdBgBIAEoDRIMCgRoZXJlGAIgASgIIiMKBVJlYWR5EgwKBHNlYXQYASABKA0SDAoEaGFuZBgCIAEoDSIYCgZDbG9zZWQSDgoGcHJvbXB0GAEgASgEIhgKCFJlc2lnbmVkEgwKBHNlYXQYASABKA0iOwoEVHVybhINCgVzZWF0cxgBIAMoDRIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNIkEKCVByb2xvbmdlZBIOCgZwcm9tcHQYASABKAQSEAoIbGltaXRfbXMYAiABKA0SEgoKcmVzZXJ2ZV9tcxgDIAEoDSI+CglDb21taXR0ZWQSDAoEaGFuZBgBIAEoDRISCgpjb21taXRtZW50GAIgASgMEg8KB3dhaXRfbXMYAyABKA0iKgoHRGVsYXllZBIfCgRjb2RlGAEgASgOMhEudGVhaG91c2UudjEuQ29kZSIrCgtIYW5kU3RhcnRlZBIMCgRoYW5kGAEgASgNEg4KBmRlYWxlchgCIAEoDSI8CgZQcm9tcHQSEAoIbGltaXRfbXMYASABKA0SDAoEZ2FtZRgCIAEoDBISCgpyZXNlcnZlX21zGAMgASgNIrMBCg9BdXRvUGxheUNoYW5nZWQSDAoEc2VhdBgBIAEoDRIKCgJvbhgCIAEoCBIzCgZyZWFzb24YAyABKA4yIy50ZWFob3VzZS52MS5BdXRvUGxheUNoYW5nZWQuUmVhc29uIlEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABIJCgVBU0tFRBABEggKBEFXQVkQAhIMCghUSU1FT1VUUxADEgwKCEFOU1dFUkVEEAQiVgoJSGFuZEVuZGVkEgwKBGhhbmQYASABKA0SDgoGc2NvcmVzGAIgAygDEg4KBnRvdGFscxgDIAMoAxIMCgRnYW1lGAQgASgMEg0KBXJhbmtzGAUgAygNIhsKC0hhbmRTZXR0bGVkEgwKBGhhbmQYASABKA0iZQoKUm91bmRFbmRlZBIOCgZ0b3RhbHMYASADKAMSDgoGdm9pZGVkGAIgASgIEicKCHJldmVhbGVkGAMgAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSDgoGcGxhY2VzGAQgAygNIkYKCFJldmVhbGVkEgwKBGhhbmQYASABKA0SDAoEc2VlZBgCIAEoDBIOCgZub25jZXMYAyADKAwSDgoGZGVhbGVyGAQgASgNIgoKCFJlbGVhc2VkIs0DCglUYWJsZVZpZXcSIwoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEgwKBGhhbmQYAiABKA0SDgoGZGVhbGVyGAMgASgNEg4KBnRvdGFscxgEIAMoAxIRCglhdXRvX3BsYXkYBSADKAgSDAoEZ2FtZRgGIAEoDBInCgZwcm9tcHQYByABKAsyFy50ZWFob3VzZS52MS5PcGVuUHJvbXB0EhMKC3JvdW5kX2VuZGVkGAggASgIEhAKCHJlbGVhc2VkGAkgASgIEgwKBHNlYXQYCiABKA0SEwoLbmV4dF9udW1iZXIYCyABKAQSDgoGdm9pZGVkGAwgASgIEikKCWNvbW1pdHRlZBgNIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZBInCghyZXZlYWxlZBgOIAMoCzIVLnRlYWhvdXNlLnYxLlJldmVhbGVkEiUKB2RlbGF5ZWQYDyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkEgwKBGhlcmUYECADKAgSDQoFcmVhZHkYESADKAgSHwoEdHVybhgSIAEoCzIRLnRlYWhvdXNlLnYxLlR1cm4SEAoIcmVzaWduZWQYEyADKAgiQQoKT3BlblByb21wdBIOCgZudW1iZXIYASABKAQSIwoGcHJvbXB0GAIgASgLMhMudGVhaG91c2UudjEuUHJvbXB0QiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [file_pkg_wire_wirepb_chat, file_pkg_wire_wirepb_envelope, file_pkg_wire_wirepb_people, file_pkg_wire_wirepb_room]);
 
 /**
  * Notice is an unnumbered push that may be lost. For tickets and tables, queue.binding is authoritative.
@@ -387,6 +387,20 @@ export type Progress = Message<"teahouse.v1.Progress"> & {
    * @generated from field: uint32 wait_ms = 6;
    */
   waitMs: number;
+
+  /**
+   * players with which a smaller table may start; 0 = only full tables start
+   *
+   * @generated from field: uint32 min_seats = 7;
+   */
+  minSeats: number;
+
+  /**
+   * with min_seats: time until a smaller table may start, at least 1
+   *
+   * @generated from field: uint32 starts_in_ms = 8;
+   */
+  startsInMs: number;
 };
 
 /**
@@ -568,6 +582,18 @@ export type TableEvent = Message<"teahouse.v1.TableEvent"> & {
      */
     value: Prolonged;
     case: "prolonged";
+  } | {
+    /**
+     * @generated from field: teahouse.v1.Resigned resigned = 16;
+     */
+    value: Resigned;
+    case: "resigned";
+  } | {
+    /**
+     * @generated from field: teahouse.v1.Closed closed = 17;
+     */
+    value: Closed;
+    case: "closed";
   } | { case: undefined; value?: undefined };
 
   /**
@@ -633,6 +659,20 @@ export type Opened = Message<"teahouse.v1.Opened"> & {
    * @generated from field: uint32 reserve_ms = 7;
    */
   reserveMs: number;
+
+  /**
+   * the game's views, events, prompts, summaries and moves are JSON
+   *
+   * @generated from field: bool json = 8;
+   */
+  json: boolean;
+
+  /**
+   * "points" or "ranks"; empty = the scores of a hand sum to zero
+   *
+   * @generated from field: string scoring = 9;
+   */
+  scoring: string;
 };
 
 /**
@@ -769,6 +809,46 @@ export const ReadySchema: GenMessage<Ready> = /*@__PURE__*/
   messageDesc(file_pkg_wire_wirepb_table, 17);
 
 /**
+ * Closed means that the seat's prompt has ended and no other follows yet. Only JSON games (Opened.json) send
+ * it: their prompts stay open across game events.
+ *
+ * @generated from message teahouse.v1.Closed
+ */
+export type Closed = Message<"teahouse.v1.Closed"> & {
+  /**
+   * @generated from field: uint64 prompt = 1;
+   */
+  prompt: bigint;
+};
+
+/**
+ * Describes the message teahouse.v1.Closed.
+ * Use `create(ClosedSchema)` to create a new message.
+ */
+export const ClosedSchema: GenMessage<Closed> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_table, 18);
+
+/**
+ * Resigned means that a seat has given up the round and takes last place. The round may end early. If it
+ * continues, this seat alone gets Released, without RoundEnded.
+ *
+ * @generated from message teahouse.v1.Resigned
+ */
+export type Resigned = Message<"teahouse.v1.Resigned"> & {
+  /**
+   * @generated from field: uint32 seat = 1;
+   */
+  seat: number;
+};
+
+/**
+ * Describes the message teahouse.v1.Resigned.
+ * Use `create(ResignedSchema)` to create a new message.
+ */
+export const ResignedSchema: GenMessage<Resigned> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_table, 19);
+
+/**
  * Turn names the seats that the table publicly waits for. It is the same for all seats and gives the maximum
  * time that the rules allow, so it does not reveal how much time bank a seat has used.
  *
@@ -800,7 +880,7 @@ export type Turn = Message<"teahouse.v1.Turn"> & {
  * Use `create(TurnSchema)` to create a new message.
  */
 export const TurnSchema: GenMessage<Turn> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 18);
+  messageDesc(file_pkg_wire_wirepb_table, 20);
 
 /**
  * Prolonged restores an open prompt's full time after a leader change.
@@ -831,7 +911,7 @@ export type Prolonged = Message<"teahouse.v1.Prolonged"> & {
  * Use `create(ProlongedSchema)` to create a new message.
  */
 export const ProlongedSchema: GenMessage<Prolonged> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 19);
+  messageDesc(file_pkg_wire_wirepb_table, 21);
 
 /**
  * Committed commits the table to a hand's seed. Until the deal, each seat may send a nonce
@@ -865,7 +945,7 @@ export type Committed = Message<"teahouse.v1.Committed"> & {
  * Use `create(CommittedSchema)` to create a new message.
  */
 export const CommittedSchema: GenMessage<Committed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 20);
+  messageDesc(file_pkg_wire_wirepb_table, 22);
 
 /**
  * Delayed means that the next hand is due but cannot be dealt yet.
@@ -886,7 +966,7 @@ export type Delayed = Message<"teahouse.v1.Delayed"> & {
  * Use `create(DelayedSchema)` to create a new message.
  */
 export const DelayedSchema: GenMessage<Delayed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 21);
+  messageDesc(file_pkg_wire_wirepb_table, 23);
 
 /**
  * @generated from message teahouse.v1.HandStarted
@@ -910,7 +990,7 @@ export type HandStarted = Message<"teahouse.v1.HandStarted"> & {
  * Use `create(HandStartedSchema)` to create a new message.
  */
 export const HandStartedSchema: GenMessage<HandStarted> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 22);
+  messageDesc(file_pkg_wire_wirepb_table, 24);
 
 /**
  * Prompt asks this seat to act. The number of its push identifies it.
@@ -945,7 +1025,7 @@ export type Prompt = Message<"teahouse.v1.Prompt"> & {
  * Use `create(PromptSchema)` to create a new message.
  */
 export const PromptSchema: GenMessage<Prompt> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 23);
+  messageDesc(file_pkg_wire_wirepb_table, 25);
 
 /**
  * @generated from message teahouse.v1.AutoPlayChanged
@@ -972,7 +1052,7 @@ export type AutoPlayChanged = Message<"teahouse.v1.AutoPlayChanged"> & {
  * Use `create(AutoPlayChangedSchema)` to create a new message.
  */
 export const AutoPlayChangedSchema: GenMessage<AutoPlayChanged> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 24);
+  messageDesc(file_pkg_wire_wirepb_table, 26);
 
 /**
  * Reason says why auto-play changed. The reason given to other seats never depends on hidden information.
@@ -1018,7 +1098,7 @@ export enum AutoPlayChanged_Reason {
  * Describes the enum teahouse.v1.AutoPlayChanged.Reason.
  */
 export const AutoPlayChanged_ReasonSchema: GenEnum<AutoPlayChanged_Reason> = /*@__PURE__*/
-  enumDesc(file_pkg_wire_wirepb_table, 24, 0);
+  enumDesc(file_pkg_wire_wirepb_table, 26, 0);
 
 /**
  * @generated from message teahouse.v1.HandEnded
@@ -1049,6 +1129,13 @@ export type HandEnded = Message<"teahouse.v1.HandEnded"> & {
    * @generated from field: bytes game = 4;
    */
   game: Uint8Array;
+
+  /**
+   * with scoring "ranks": by seat, 1 = best; a score counts the seats ranked lower
+   *
+   * @generated from field: repeated uint32 ranks = 5;
+   */
+  ranks: number[];
 };
 
 /**
@@ -1056,7 +1143,7 @@ export type HandEnded = Message<"teahouse.v1.HandEnded"> & {
  * Use `create(HandEndedSchema)` to create a new message.
  */
 export const HandEndedSchema: GenMessage<HandEnded> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 25);
+  messageDesc(file_pkg_wire_wirepb_table, 27);
 
 /**
  * HandSettled means that the hand's result is stored in the database.
@@ -1075,7 +1162,7 @@ export type HandSettled = Message<"teahouse.v1.HandSettled"> & {
  * Use `create(HandSettledSchema)` to create a new message.
  */
 export const HandSettledSchema: GenMessage<HandSettled> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 26);
+  messageDesc(file_pkg_wire_wirepb_table, 28);
 
 /**
  * @generated from message teahouse.v1.RoundEnded
@@ -1097,6 +1184,13 @@ export type RoundEnded = Message<"teahouse.v1.RoundEnded"> & {
    * @generated from field: repeated teahouse.v1.Revealed revealed = 3;
    */
   revealed: Revealed[];
+
+  /**
+   * Final places by seat, 1 = best. Absent in a zero-sum round without resignations, which totals decide.
+   *
+   * @generated from field: repeated uint32 places = 4;
+   */
+  places: number[];
 };
 
 /**
@@ -1104,7 +1198,7 @@ export type RoundEnded = Message<"teahouse.v1.RoundEnded"> & {
  * Use `create(RoundEndedSchema)` to create a new message.
  */
 export const RoundEndedSchema: GenMessage<RoundEnded> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 27);
+  messageDesc(file_pkg_wire_wirepb_table, 29);
 
 /**
  * Revealed discloses the inputs of a hand's deal.
@@ -1140,7 +1234,7 @@ export type Revealed = Message<"teahouse.v1.Revealed"> & {
  * Use `create(RevealedSchema)` to create a new message.
  */
 export const RevealedSchema: GenMessage<Revealed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 28);
+  messageDesc(file_pkg_wire_wirepb_table, 30);
 
 /**
  * Released is the last event. The players are no longer bound to the table and may queue again.
@@ -1155,7 +1249,7 @@ export type Released = Message<"teahouse.v1.Released"> & {
  * Use `create(ReleasedSchema)` to create a new message.
  */
 export const ReleasedSchema: GenMessage<Released> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 29);
+  messageDesc(file_pkg_wire_wirepb_table, 31);
 
 /**
  * TableView is the payload of a Push of kind SNAPSHOT.
@@ -1274,6 +1368,13 @@ export type TableView = Message<"teahouse.v1.TableView"> & {
    * @generated from field: teahouse.v1.Turn turn = 18;
    */
   turn?: Turn | undefined;
+
+  /**
+   * by seat; absent = no seat has resigned
+   *
+   * @generated from field: repeated bool resigned = 19;
+   */
+  resigned: boolean[];
 };
 
 /**
@@ -1281,7 +1382,7 @@ export type TableView = Message<"teahouse.v1.TableView"> & {
  * Use `create(TableViewSchema)` to create a new message.
  */
 export const TableViewSchema: GenMessage<TableView> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 30);
+  messageDesc(file_pkg_wire_wirepb_table, 32);
 
 /**
  * @generated from message teahouse.v1.OpenPrompt
@@ -1307,5 +1408,5 @@ export type OpenPrompt = Message<"teahouse.v1.OpenPrompt"> & {
  * Use `create(OpenPromptSchema)` to create a new message.
  */
 export const OpenPromptSchema: GenMessage<OpenPrompt> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 31);
+  messageDesc(file_pkg_wire_wirepb_table, 33);
 

@@ -1,0 +1,67 @@
+package game
+
+import (
+	"fmt"
+	"time"
+)
+
+// MaxSeats is the size of the largest table.
+const MaxSeats = 16
+
+// Described is a Game that departs from the defaults of Traits. A wrapper around a Game must forward it.
+type Described interface {
+	// Traits always returns the same value.
+	Traits() Traits
+}
+
+// Traits are a game's optional properties. The zero value describes a zero-sum game with a fixed number of seats, a
+// bot and a payload format of its own.
+type Traits struct {
+	// MinSeats is the size of the smallest table, where Game.Seats is that of the largest; 0 = Game.Seats.
+	// Setup.Seats gives the size of each table.
+	MinSeats int
+	// Scoring says what Result.Scores means; "" = ZeroSum.
+	Scoring Scoring
+	// JSON means that every event and summary is the whole view as a JSON object, that a prompt is a JSON object
+	// which may list the legal "moves", and that a move is a JSON value.
+	JSON bool
+	// NoBots means that Think does not work, so bots must not be seated.
+	NoBots bool
+	// Reserve is each seat's time bank per hand, unless the queue sets one; nil = the node's default.
+	Reserve *time.Duration
+}
+
+// TraitsOf returns the traits of g, with MinSeats and Scoring filled in.
+func TraitsOf(g Game) Traits {
+	var t Traits
+	if d, ok := g.(Described); ok {
+		t = d.Traits()
+	}
+	if t.MinSeats == 0 {
+		t.MinSeats = g.Seats()
+	}
+	if t.Scoring == "" {
+		t.Scoring = ZeroSum
+	}
+	return t
+}
+
+// CheckTraits reports why no table could run g.
+func CheckTraits(g Game) error {
+	switch t := TraitsOf(g); {
+	case t.MinSeats < 1 || t.MinSeats > g.Seats() || g.Seats() > MaxSeats:
+		return fmt.Errorf("game %q has %d to %d seats, want a range within 1 to %d", g.Name(), t.MinSeats, g.Seats(), MaxSeats)
+	case t.Scoring != ZeroSum && t.Scoring != Points && t.Scoring != Ranks:
+		return fmt.Errorf("game %q has the scoring %q, want %s, %s or %s", g.Name(), t.Scoring, ZeroSum, Points, Ranks)
+	case t.Reserve != nil && (*t.Reserve < 0 || *t.Reserve > 24*time.Hour):
+		return fmt.Errorf("game %q has a reserve of %v, want 0 to 24h", g.Name(), *t.Reserve)
+	}
+	return nil
+}
+
+// Resigner is a Hand that reacts when a player gives up the round. Without it, auto-play answers for the seat.
+type Resigner interface {
+	// Resign is called once per hand and resigned seat, also directly after later deals, and never after the hand is
+	// over. It must not fail. The hand may stop asking the seat, or end; then the round ends too.
+	Resign(seat int) (Step, error)
+}

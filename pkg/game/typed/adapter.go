@@ -1,0 +1,115 @@
+package typed
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"time"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/rulebook"
+)
+
+// adapter is the game.Game of an engine.
+type adapter struct {
+	engine             engine
+	name               string
+	version            uint32
+	minSeats, maxSeats int
+	scoring            game.Scoring
+	limit, reserve     time.Duration
+	bots               bool
+	options            game.Catalogue
+}
+
+func (g *adapter) Name() string    { return g.name }
+func (g *adapter) Version() uint32 { return g.version }
+func (g *adapter) Seats() int      { return g.maxSeats }
+
+func (g *adapter) Traits() game.Traits {
+	return game.Traits{MinSeats: g.minSeats, Scoring: g.scoring, JSON: true, NoBots: !g.bots, Reserve: new(g.reserve)}
+}
+
+func (g *adapter) Limits() []game.Limit { return []game.Limit{{Question: "turn", Limit: g.limit}} }
+
+func (g *adapter) Rules(overrides []byte) ([]byte, error) {
+	return rulebook.Complete(g.options, overrides)
+}
+
+func (g *adapter) Options() (c game.Catalogue) {
+	if err := json.Unmarshal(plainJSON(g.options), &c); err != nil {
+		panic(err) // build has encoded them
+	}
+	return c
+}
+
+func (g *adapter) Deal(s game.Setup) (game.Hand, error) {
+	rules, err := g.Rules(s.Rules)
+	if err != nil {
+		return nil, err
+	}
+	seats := s.Seats
+	if seats == 0 {
+		seats = g.maxSeats
+	}
+	if err := g.fits(seats, s.Dealer, s.Version); err != nil {
+		return nil, err
+	}
+	h := &hand{g: g, saved: saved{
+		Rules: rules, Seed: s.Seed[:], Dealer: s.Dealer, Version: max(s.Version, 1),
+		Serials: make([]uint32, seats), Asked: make([]uint32, seats),
+	}}
+	state, err := g.engine.setup(h.table())
+	if err != nil {
+		return nil, err
+	}
+	if _, err := h.advance(state, -1); err != nil {
+		return nil, err
+	}
+	if h.frame.over {
+		return nil, errors.New("typed: the hand is over before its first move")
+	}
+	return h, nil
+}
+
+// fits checks the table of a hand.
+func (g *adapter) fits(seats, dealer int, version uint32) error {
+	switch {
+	case seats < g.minSeats || seats > g.maxSeats:
+		return fmt.Errorf("typed: %d seats, want %d to %d", seats, g.minSeats, g.maxSeats)
+	case dealer < 0 || dealer >= seats:
+		return fmt.Errorf("typed: dealer %d of %d seats", dealer, seats)
+	case version > g.version:
+		return fmt.Errorf("typed: version %d, this binary knows up to %d", version, g.version)
+	}
+	return nil
+}
+
+func (g *adapter) Think(_, view, payload []byte, _ game.Strength) ([]byte, error) {
+	p, err := decode[prompt]("prompt", payload)
+	if err != nil {
+		return nil, err
+	}
+	return g.engine.think(view, *p)
+}
+
+func (g *adapter) Follow(seat int, _, view []byte) (game.Follower, error) {
+	if seat < game.Public || seat >= g.maxSeats {
+		return nil, fmt.Errorf("typed: there is no seat %d", seat)
+	}
+	return &follower{view: bytes.Clone(view)}, nil
+}
+
+// follower keeps the latest event, which is a whole view.
+type follower struct{ view []byte }
+
+func (f *follower) View() []byte { return f.view }
+
+func (f *follower) Told(event []byte) error {
+	if !json.Valid(event) {
+		return errors.New("typed: the event is not JSON")
+	}
+	f.view = bytes.Clone(event)
+	return nil
+}

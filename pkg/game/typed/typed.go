@@ -1,0 +1,109 @@
+// Package typed builds a game.Game from five functions over a JSON-serializable state:
+//
+//	typed.New(typed.Game[State, Move, View]{
+//		Name: "quiz", MinSeats: 2, MaxSeats: 12,
+//		Setup: setup, Active: active, Move: move, View: view, Result: result,
+//	})
+//
+// It supplies snapshots, events, prompts, a seeded random source, and, from a list of legal moves, a bot and a timeout
+// move. Clients get plain JSON. Package typedtest checks such a game; deploy/example/quiz is a whole one.
+//
+// Secret prompts, timed pauses and incremental events need game.Game itself.
+//
+// The package has two layers. An engine maps an encoded state and an action to the next frame, and knows the author's
+// types. A hand numbers prompts and derives events from successive frames, and sees only JSON.
+package typed
+
+import (
+	"encoding/json"
+	"math/rand/v2"
+	"time"
+
+	"teahouse/pkg/game"
+)
+
+// Game defines a game with the state S, the move M and the view V. All three go through encoding/json, and V must
+// encode as an object. The functions run on every replica and concurrently for different tables: they must depend only
+// on their arguments, and not on the clock, a global random source or the iteration order of a map.
+type Game[S, M, V any] struct {
+	// Name identifies the game and names its default queue: 1 to 32 letters, digits, hyphens and underscores.
+	Name string
+	// Version must rise when the same moves give another outcome; see Table.Version. Default 1.
+	Version uint32
+	// MinSeats and MaxSeats bound the size of a table, from 1 to game.MaxSeats. Either alone gives a fixed size.
+	MinSeats, MaxSeats int
+	// Scoring says what Result returns. Default game.Points.
+	Scoring game.Scoring
+	// Limit is the time for one move; default 30 s. Reserve is each seat's additional time bank per hand; default none.
+	// A queue can override both.
+	Limit, Reserve time.Duration
+	// Options are the rules that queues and rooms can set; see Number, Bool and Choice.
+	Options []game.Option
+
+	// Setup returns the state at the start of a hand.
+	Setup func(t Table) S
+	// Active reports whether a seat may move now. Several may, and one must until the hand is over.
+	Active func(s *S, seat int) bool
+	// Move applies the move of an active seat. If it returns an error, its changes are discarded and the player is
+	// shown the error's text.
+	Move func(t Table, s *S, seat int, move M) error
+	// View returns all that a seat may know. Spectators have the seat game.Public, which is -1.
+	View func(s *S, seat int) V
+	// Result returns the scores by seat, and whether the hand is over. Until then the scores are ignored.
+	Result func(s *S) (scores []int64, over bool)
+
+	// The remaining functions are optional.
+
+	// Moves lists the legal moves of an active seat. The seat is sent the list, and any other move is rejected before
+	// Move sees it. An empty list allows any move, as for free text.
+	Moves func(s *S, seat int) []M
+	// Bot chooses a move from what its seat may know. Default: one of Moves at random. Without either, the game has
+	// no bots.
+	Bot func(view V, moves []M, rng *rand.Rand) M
+	// Timeout acts for an active seat that has run out of time or is on auto-play. Default: the bot's move. If there is
+	// none, the seat forfeits the hand.
+	Timeout func(t Table, s *S, seat int)
+	// Resign is called when a player gives up the round, and after Setup in its later hands. Timeout acts for the
+	// seat whenever it is active afterwards.
+	Resign func(t Table, s *S, seat int)
+	// Stage numbers the steps of a hand in which a seat can stay active without moving, such as the questions of a
+	// race. When it changes, every active seat gets a new prompt with the full time, and late moves are rejected.
+	Stage func(s *S) int
+}
+
+// Table is what a function knows besides the state.
+type Table struct {
+	Seats   int
+	Dealer  int    // a seat that is random in the first hand and advances with each hand
+	Version uint32 // of the rules by which this hand is played, up to Game.Version
+	// Rand is the only source of randomness. It follows from the hand's secret seed. Do not keep it.
+	Rand *rand.Rand
+
+	rules []byte
+}
+
+// Int returns the value of a Number option. Like Bool and Choice, it panics if there is no such option.
+func (t Table) Int(key string) int { return option[int](t, key) }
+
+// Bool returns the value of a Bool option.
+func (t Table) Bool(key string) bool { return option[bool](t, key) }
+
+// Choice returns the value of a Choice option.
+func (t Table) Choice(key string) string { return option[string](t, key) }
+
+func option[T any](t Table, key string) (value T) {
+	var all map[string]json.RawMessage
+	if json.Unmarshal(t.rules, &all) != nil || json.Unmarshal(all[key], &value) != nil {
+		panic("typed: no option " + key + " of this kind")
+	}
+	return value
+}
+
+// New returns the game that def defines. It panics if the definition is incomplete or invalid.
+func New[S, M, V any](def Game[S, M, V]) game.Game {
+	g, err := build(def)
+	if err != nil {
+		panic("typed: game " + def.Name + ": " + err.Error())
+	}
+	return g
+}
