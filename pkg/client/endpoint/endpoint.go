@@ -15,6 +15,7 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/url"
 	"strings"
@@ -127,8 +128,8 @@ func (d *Dialer) Dial(ctx context.Context) (_ net.Conn, err error) {
 		}
 	}()
 	if a.tls != nil {
-		secure := tls.Client(conn, a.tls)
-		if err := secure.HandshakeContext(ctx); err != nil {
+		secure, err := handshake(ctx, conn, a.tls)
+		if err != nil {
 			return nil, err
 		}
 		conn = secure
@@ -137,6 +138,20 @@ func (d *Dialer) Dial(ctx context.Context) (_ net.Conn, err error) {
 		return upgrade(conn, a.URL)
 	}
 	return conn, nil
+}
+
+// handshake keeps the session ticket if the connection merely broke. Package tls drops it after any failure, so that a client which
+// an overloaded gateway has shed would come back with a more expensive, full handshake.
+func handshake(ctx context.Context, conn net.Conn, cfg *tls.Config) (*tls.Conn, error) {
+	ticket, _ := cfg.ClientSessionCache.Get(cfg.ServerName)
+	secure := tls.Client(conn, cfg)
+	err := secure.HandshakeContext(ctx)
+	var op *net.OpError // an alert is one too, with another Op
+	broke := errors.Is(err, io.EOF) || errors.As(err, &op) && (op.Op == "read" || op.Op == "write")
+	if ticket != nil && (broke || err != nil && ctx.Err() != nil) {
+		cfg.ClientSessionCache.Put(cfg.ServerName, ticket)
+	}
+	return secure, err
 }
 
 // roots reads the authorities of a PEM file.
