@@ -32,7 +32,7 @@ Signals:
                    --drain to reconnect. Refused when the gateway is a container's main process.`,
 		Args: process.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			process.SetMemory()
+			process.SetGatewayMemory()
 			cfg, registry, err := flags.Config(p.Logger())
 			if err != nil {
 				return err

@@ -291,7 +291,11 @@ func RunRole(ctx context.Context, stdin io.Reader, stdout io.Writer, games ...ga
 
 // serve prepares the process and runs the role until ctx ends.
 func (r roleSpec) serve(ctx context.Context, logger *slog.Logger, ready func(map[string]string)) error {
-	process.SetMemory()
+	if r.Role == roleGateway {
+		process.SetGatewayMemory()
+	} else {
+		process.SetMemory()
+	}
 	lock, err := lockFolder(r.Data)
 	if err != nil {
 		return err
