@@ -56,7 +56,7 @@ func (f *Flags) Add(fs *pflag.FlagSet) {
 	f.registry.AddFlags(fs)
 	fs.StringVar(&f.registry.Known, "known-nodes", "", "`FILE` that caches node addresses, so that the gateway can start while the registry is down (default: known-nodes.json in --certs, if writable)")
 	fs.StringVar(&f.publicFile, "token-public-file", "", "`FILE` with the public keys that verify session tokens; reloaded when it changes (required)")
-	fs.DurationVar(&f.flushWindow, "flush-window", link.DefaultFlushWindow, "`TIME` for which small writes to a busy node link are batched, which saves CPU; 0 = no batching")
+	fs.DurationVar(&f.flushWindow, "flush-window", link.DefaultFlushWindow, "`TIME` for which small writes to a busy node link are batched, at both ends, while a process is short of CPU; 0 = no batching")
 	fs.DurationVar(&f.drain, "drain", 10*time.Second, "at shutdown, `TIME` to keep serving clients while they move to other gateways; 0 = disconnect them at once")
 	fs.DurationVar(&f.cfg.DrainDelay, "drain-delay", 0, "at shutdown, `TIME` before --drain in which /readyz fails but new clients are still accepted; for load balancers")
 	fs.StringArrayVar(&f.cfg.Origins, "origin", nil, "`URL` of another origin, such as https://play.example, whose pages may use this gateway; may be repeated")

@@ -120,7 +120,8 @@ type Config struct {
 	// A node waits gatewayPace times as long for a gateway.
 	DeadAfter time.Duration
 
-	// FlushWindow is how long a write waits for more frames while the link is busy with small ones. Default 200 µs; below 0 = never.
+	// FlushWindow is how long a write waits for more frames while the link is busy with small ones and the process is short of CPU.
+	// The accepting end adopts the dialing end's value. Default 200 µs; below 0 = never.
 	FlushWindow time.Duration
 
 	// MaxFrame is the longest body of a frame in bytes, both ways. Default 4 MiB.

@@ -52,7 +52,9 @@ type Conn struct {
 	received atomic.Uint64 // reads that returned data, and writes while nothing is read
 	heard    atomic.Int64  // see Heard; nanoseconds since born, so that it is monotonic
 	ignored  atomic.Uint64
-	overdue  atomic.Bool // see Overdue
+	overdue  atomic.Bool          // see Overdue
+	window   atomic.Int64         // Config.FlushWindow, or the dialing end's
+	cpu      func() time.Duration // CPU time of this process
 
 	ending  sync.Once
 	err     error          // written before closing is closed
@@ -92,15 +94,26 @@ func newConn(cfg Config, nc *peer.Conn, h Handler) *Conn {
 		out: newQueue(cfg), calls: newCalls(cfg.MaxCalls),
 		closing: make(chan struct{}), done: make(chan struct{}),
 	}
+	c.cpu = processCPU
+	c.window.Store(int64(cfg.FlushWindow))
 	c.in = wire.NewReader(source{c}, cfg.MaxFrame, readBuffer)
 	return c
 }
 
 // start runs the link's goroutines; they end with the link.
 func (c *Conn) start() {
+	if c.dialed && c.cfg.FlushWindow != DefaultFlushWindow {
+		_ = c.out.add(kindPing, &linkpb.Ping{FlushWindowNs: int64(c.cfg.FlushWindow)}, 0) // the queue is open and empty
+	}
 	c.writers.Go(c.write)
 	c.writers.Go(c.keepAlive)
 	go c.read()
+}
+
+func (c *Conn) adoptWindow(p *linkpb.Ping) {
+	if p.FlushWindowNs != 0 {
+		c.window.Store(min(p.FlushWindowNs, int64(MaxFlushWindow)))
+	}
 }
 
 // Peer identifies the other end.
@@ -210,7 +223,8 @@ func (c *Conn) end(err error) {
 // write sends the queue, up to writePiece bytes with one system call.
 func (c *Conn) write() {
 	var buf []byte
-	w := window{length: c.cfg.FlushWindow}
+	var w window
+	process := load{cpu: c.cpu, used: c.cpu(), cores: runtime.GOMAXPROCS(0)}
 	for {
 		select {
 		case <-c.out.wake:
@@ -220,7 +234,9 @@ func (c *Conn) write() {
 		// Let other senders go first: under load this makes one system call out of thirty, and
 		// it costs an idle process nothing.
 		runtime.Gosched()
-		if before, _ := c.out.pending(); before > 0 && w.waits(time.Since(c.born), before) {
+		w.length = time.Duration(c.window.Load())
+		now := time.Since(c.born)
+		if before, _ := c.out.pending(); before > 0 && w.waits(now, before) && process.busy(now) {
 			time.Sleep(w.length)
 			after, _ := c.out.pending()
 			w.waited(after - before)

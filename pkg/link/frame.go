@@ -36,7 +36,10 @@ func (c *Conn) dispatch(body []byte) error {
 	}
 	switch kind {
 	case kindPing:
-		return nil
+		if len(inner) == 0 || c.dialed {
+			return nil
+		}
+		return handle(c, inner, new(linkpb.Ping), (*Conn).adoptWindow)
 	case kindResponse:
 		return c.response(inner)
 	case kindRequest:

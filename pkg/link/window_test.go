@@ -2,6 +2,7 @@ package link
 
 import (
 	"net"
+	"runtime"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -13,8 +14,18 @@ import (
 
 // memoryPair is startPair in memory.
 func memoryPair(t *testing.T, gateway, node Config, gatewayH, nodeH Handler) (g, n *Conn) {
+	return loadedPair(t, gateway, node, gatewayH, nodeH, 0)
+}
+
+// loadedPair is memoryPair in processes that use this share of their cores.
+func loadedPair(t *testing.T, gateway, node Config, gatewayH, nodeH Handler, cpuShare float64) (g, n *Conn) {
 	dialed, accepted := net.Pipe()
 	g, n = ends(gateway, node, dialed, accepted, gatewayH, nodeH)
+	for _, c := range []*Conn{g, n} {
+		c.cpu = func() time.Duration {
+			return time.Duration(cpuShare * float64(runtime.GOMAXPROCS(0)) * float64(time.Since(c.born)))
+		}
+	}
 	g.start()
 	n.start()
 	t.Cleanup(g.Close)
@@ -25,18 +36,23 @@ func TestFlushWindow(t *testing.T) {
 	const calls = 5000
 	for name, load := range map[string]struct {
 		window, every time.Duration
-		serial        bool
+		serial, idle  bool
 		writes, late  [2]uint64 // at least, at most
 	}{
 		"busy":                {every: 50 * time.Microsecond, writes: [2]uint64{1, calls / 3}, late: [2]uint64{calls / 2, calls}},
-		"busy, window off":    {window: -1, every: 50 * time.Microsecond, writes: [2]uint64{calls, calls}},
+		"busy, window off":    {window: -1, every: 50 * time.Microsecond, writes: [2]uint64{calls, calls + 1}},
+		"busy, CPU to spare":  {every: 50 * time.Microsecond, idle: true, writes: [2]uint64{calls, calls}},
 		"calm":                {every: time.Millisecond, writes: [2]uint64{calls, calls}},
 		"one after the other": {every: 50 * time.Microsecond, serial: true, writes: [2]uint64{calls, calls}, late: [2]uint64{0, calls / 25}},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			gateway, node := gatewayConfig(), nodeConfig()
-			gateway.FlushWindow, node.FlushWindow = load.window, load.window
-			g, _ := memoryPair(t, gateway, node, Handler{}, Handler{Request: echo})
+			gateway.FlushWindow = load.window // the node has to adopt it
+			cpuShare := 0.9
+			if load.idle {
+				cpuShare = 0.5
+			}
+			g, _ := loadedPair(t, gateway, node, Handler{}, Handler{Request: echo}, cpuShare)
 			var open sync.WaitGroup
 			var late atomic.Uint64
 			for range calls {

@@ -189,7 +189,10 @@ func (*Frame_SessionClosed) isFrame_Body() {}
 
 // Ping only shows that the sender is alive. Each side sends its own; there is no answer.
 type Ping struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The sender's flush window in nanoseconds, which the accepting end adopts for this link; negative = none. The dialing end sends it
+	// first if it is not the default. 0 = unchanged.
+	FlushWindowNs int64 `protobuf:"zigzag64,1,opt,name=flush_window_ns,json=flushWindowNs,proto3" json:"flush_window_ns,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -222,6 +225,13 @@ func (x *Ping) ProtoReflect() protoreflect.Message {
 // Deprecated: Use Ping.ProtoReflect.Descriptor instead.
 func (*Ping) Descriptor() ([]byte, []int) {
 	return file_pkg_link_linkpb_link_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *Ping) GetFlushWindowNs() int64 {
+	if x != nil {
+		return x.FlushWindowNs
+	}
+	return 0
 }
 
 // Request is a call for the node that executes it. The receiver trusts player and epoch because only
@@ -1140,8 +1150,9 @@ const file_pkg_link_linkpb_link_proto_rawDesc = "" +
 	"\amembers\x18\t \x01(\v2\x19.teahouse.link.v1.MembersH\x00R\amembers\x12H\n" +
 	"\x0esession_closed\x18\n" +
 	" \x01(\v2\x1f.teahouse.link.v1.SessionClosedH\x00R\rsessionClosedB\x06\n" +
-	"\x04bodyJ\x04\b\x01\x10\x02J\x04\b\x02\x10\x03J\x04\b\x04\x10\x05\"\x06\n" +
-	"\x04Ping\"\x8d\x03\n" +
+	"\x04bodyJ\x04\b\x01\x10\x02J\x04\b\x02\x10\x03J\x04\b\x04\x10\x05\".\n" +
+	"\x04Ping\x12&\n" +
+	"\x0fflush_window_ns\x18\x01 \x01(\x12R\rflushWindowNs\"\x8d\x03\n" +
 	"\aRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06method\x18\x02 \x01(\tR\x06method\x12\x14\n" +

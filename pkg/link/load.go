@@ -1,0 +1,35 @@
+package link
+
+import (
+	"syscall"
+	"time"
+)
+
+// loadPeriod is the time over which CPU use is averaged.
+const loadPeriod = 25 * time.Millisecond
+
+// load tells whether this process is short of CPU. Only then is a flush window worth its delay: an idle Go process also sleeps a whole
+// millisecond, whatever it asks for.
+type load struct {
+	cpu   func() time.Duration
+	cores int
+
+	at, used time.Duration // of the last sample
+	high     bool
+}
+
+// busy reports whether the process used two thirds of its cores between the last two samples.
+func (l *load) busy(now time.Duration) bool {
+	if elapsed := now - l.at; elapsed >= loadPeriod {
+		used := l.cpu()
+		l.high = 3*(used-l.used) >= 2*time.Duration(l.cores)*elapsed
+		l.at, l.used = now, used
+	}
+	return l.high
+}
+
+func processCPU() time.Duration {
+	var u syscall.Rusage
+	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &u) // fails only on wrong arguments
+	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
+}
