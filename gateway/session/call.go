@@ -231,8 +231,14 @@ func (s *session) learnLocked(c *wirepb.Call, from uint64, r *linkpb.Response, n
 	}
 	switch c.Method {
 	case methodAttach:
+		again := s.stream.table == game.TableID(c.Table)
 		if _, heard := s.stream.attached(game.TableID(c.Table), from, false, r.Code); heard {
 			s.waitingLocked(game.TableID(c.Table), true, now)
+		}
+		if attaches(r.Code) {
+			// A client that reconnects on the result screen resumes a table that its login did not name, and no
+			// further push will say that it is released.
+			s.stream.released = from > 0 && s.binding.told != s.stream.table || s.stream.released && again
 		}
 	case methodEnter:
 		if r.Code == wirepb.Code_OK {

@@ -11,7 +11,7 @@ import (
 
 // restLocked begins a rest, if only timers are left to look after.
 func (s *session) restLocked(now time.Time) {
-	if s.state != open || s.calls > 0 || s.begun != 0 || s.family.asking || s.room.code != 0 || s.doingLocked() != linkpb.Doing_IDLE {
+	if s.state != open || s.calls > 0 || s.begun != 0 || s.family.asking || s.room.code != 0 || s.stream.table != 0 || s.doingLocked() != linkpb.Doing_IDLE {
 		return
 	}
 	if s.hub.cfg.Nodes != nil && s.told != linkpb.Doing_IDLE {

@@ -418,6 +418,7 @@ func (s *session) push(p *linkpb.Push) {
 		switch s.stream.push(p.Kind, game.TableID(p.Table), p.Number) {
 		case forward:
 			send = true
+			s.stream.released = releases(p.Payload)
 			if s.stream.hear() {
 				s.waitingLocked(s.stream.table, true, now)
 			}

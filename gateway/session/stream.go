@@ -16,6 +16,8 @@ type stream struct {
 	opening game.TableID // the client's last attach, answered or not
 	wanted  bool         // attach again once none is in flight
 	waiting bool         // the client was told that nobody runs the table
+	// released means that the table has released the player, who may still be looking at the result.
+	released bool
 }
 
 // verdict is what to do with a push.

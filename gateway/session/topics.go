@@ -66,7 +66,7 @@ func (s *session) doingLocked() linkpb.Doing {
 	switch {
 	case s.state != open || s.out.closing:
 		return linkpb.Doing_AWAY
-	case s.stream.table != 0:
+	case s.stream.table != 0 && !s.stream.released:
 		return linkpb.Doing_PLAYING
 	case s.binding.ticket != 0:
 		return linkpb.Doing_WAITING

@@ -1,0 +1,22 @@
+package session
+
+import "google.golang.org/protobuf/encoding/protowire"
+
+// fieldReleased is the number of both TableEvent.released and TableView.released.
+const fieldReleased = 9
+
+// releases reports whether an event or a snapshot says that the table has released the player. It runs for every
+// forwarded push, so it only scans the top-level tags.
+func releases(payload []byte) bool {
+	for len(payload) > 0 {
+		number, _, n := protowire.ConsumeField(payload)
+		if n < 0 {
+			return false
+		}
+		if number == fieldReleased {
+			return true
+		}
+		payload = payload[n:]
+	}
+	return false
+}
