@@ -48,7 +48,7 @@ func TestPrint(t *testing.T) {
 		lines []string
 	}{
 		{rules.Config{Game: "mahjong", Language: game.English, Overrides: `{"mode":"xueliu","cap":5,"swap":false}`}, []string{
-			"Differs from the default:", "  Game: Xueliu: winners play on (default: Xuezhan: winners leave)", "  Cap: 5 fan (default: 6 fan)",
+			"Differs from the default:", "  Game: Blood River (default: Blood Battle)", "  Cap: 5 fan (default: 6 fan)",
 			"* Swap three: no", "  Tiles to swap: three of one suit (no effect here)",
 		}},
 		{rules.Config{Game: "mahjong", Language: game.Chinese, Preset: "sbr"}, []string{"  封顶：3 番（默认：4 番）", "* 呼叫转移：退还各家"}},
