@@ -48,13 +48,13 @@ var (
 	tutorialHands = [mahjong.Seats]string{
 		"159m 12345699p 38s",
 		"2378m 11p 2244677s",
-		"14689m 23689p 159s",
+		"14689m 22368p 159s",
 		"235599s 8881p 347p 9p",
 	}
 	tutorialSwaps = [mahjong.Seats]string{"159m", "237m", "159s", "347p"}
 	tutorialVoids = [mahjong.Seats]uint32{0, 0, 2, 0}
 	// Until the player has won. Then seat 1 draws wan, and the others what is left.
-	tutorialDraws = "5m 6s 3s 6m 5m 8s 6s 7p 5m 5p"
+	tutorialDraws = "5m 6s 3s 6m 5m 8s 6s 9p 7p 5m 5p"
 )
 
 // A lesson is a moment at which the tutorial stops: it says something, and waits for an answer or for the reader.
@@ -74,6 +74,7 @@ var tutorialAnswers = []struct {
 	{"peng", &mahjongpb.Move{Answer: &mahjongpb.Move_Call{Call: mahjongpb.Call_PENG}}},
 	{"loose", &mahjongpb.Move{Answer: &mahjongpb.Move_Discard{Discard: kindsOf("3s")[0]}}},
 	{"voidFirst", &mahjongpb.Move{Answer: &mahjongpb.Move_Discard{Discard: kindsOf("6m")[0]}}},
+	{"kong", &mahjongpb.Move{Answer: &mahjongpb.Move_BuGang{BuGang: kindsOf("9p")[0]}}},
 	{"ready", &mahjongpb.Move{Answer: &mahjongpb.Move_Discard{Discard: kindsOf("8s")[0]}}},
 	{"hu", &mahjongpb.Move{Answer: &mahjongpb.Move_Call{Call: mahjongpb.Call_HU}}},
 }
@@ -206,9 +207,12 @@ func TestTutorial(t *testing.T) {
 		answers = answers[1:]
 		switch next.text {
 		case "swap":
+			stop("suits")
 			stop("goal")
 		case "void":
 			stop("swapped")
+		case "ready":
+			stop("kongs")
 		}
 		move, err := proto.MarshalOptions{Deterministic: true}.Marshal(next.answer)
 		if err != nil {

@@ -18,6 +18,7 @@ export interface TableState {
   stake: number;
   hands: number; // of the round
   reserveMs: number; // of a seat in a hand, beyond the limits
+  untimed?: boolean; // no prompt has a time limit
   seats: Seat[];
 
   hand: number; // that is played, or was played last; 0 = none yet

@@ -51,6 +51,7 @@ function opened(t: TableState, o: Opened): TableState {
   const rules: unknown = o.rules.length > 0 ? JSON.parse(new TextDecoder().decode(o.rules)) : {};
   return {
     ...t, game: o.game, rules: rules as TableState["rules"], hands: o.hands, stake: o.stake, reserveMs: o.reserveMs,
+    untimed: o.limits.length > 0 && o.limits.every((l) => l.limitMs === 0),
     seats: o.seats.map((s, seat) => ({
       seat, player: s.player, name: s.name, strength: s.strength, rating: Number(s.rating), here: s.player === 0n, ready: false, autoPlay: false,
       autoPlayWhy: AutoPlayChanged_Reason.REASON_UNSPECIFIED, total: 0, score: 0,

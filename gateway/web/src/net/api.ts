@@ -13,7 +13,7 @@ export interface Known {
 
 /** What an account is asked for, by its path. */
 export interface Mine {
-  settings: { name: string; createdUnix: string; codes: number; devices: { id: string; name: string; sinceUnix: string; here: boolean }[] };
+  settings: { name: string; createdUnix: string; codes: number; external?: boolean; devices: { id: string; name: string; sinceUnix: string; here: boolean }[] };
   name: { name: string };
   codes: { codes: string[] };
   password: object;
@@ -32,7 +32,7 @@ export class Api {
     return this.login("guest", { name });
   }
 
-  enter(how: "login" | "register" | "recover", request: object): Promise<Known> {
+  enter(how: "login" | "register" | "recover" | "oidc", request: object): Promise<Known> {
     return this.login(how, request);
   }
 
@@ -61,6 +61,11 @@ export class Api {
     return new Uint8Array(await reply.arrayBuffer());
   }
 
+  /** What stands at a path, as JSON. */
+  async json(path: string): Promise<unknown> {
+    return (await this.ask(path, {})).json();
+  }
+
   /** Has something done at a path; a Refused says why not. */
   async change(path: string, request: object): Promise<unknown> {
     return (await this.ask(path, post(request))).json();
@@ -71,10 +76,12 @@ export class Api {
     return { ...known, id: BigInt(known.player) };
   }
 
-  /** Throws Refused if the cluster has answered, and something else if nobody has. */
+  /** Throws Refused: UNAVAILABLE if the cluster cannot be reached. */
   private async ask(path: string, request: RequestInit): Promise<Response> {
     const r = await fetch(`${this.base}/api/v1/${path}`, {
       ...request, credentials: "same-origin", cache: "no-store", signal: AbortSignal.timeout(15_000),
+    }).catch((cause) => {
+      throw new Refused(Code.UNAVAILABLE, path, { cause });
     });
     if (r.ok) return r;
     const problem = (await r.json().catch(() => ({}))) as { code?: string; detail?: string };
@@ -82,7 +89,7 @@ export class Api {
     if (code) throw new Refused(code, problem.detail);
     if (r.status === 401) throw new Refused(Code.TOKEN_INVALID);
     if (r.status === 403 && problem.detail) rejected(problem.detail);
-    throw new Error(`${path}: ${r.status}`);
+    throw new Refused(Code.UNAVAILABLE, `${path}: ${r.status}`);
   }
 }
 

@@ -50,7 +50,7 @@ export interface Connection {
   tries: number; // since then
   nextTry: number; // Date.now() of the next one; 0 = now
   code: Code; // why the last connection ended, or the session: SUPERSEDED, SHUTTING_DOWN, TOO_SLOW, …; OK = it just broke
-  ping: number; // shortest round trip lately in ms; 0 = not known
+  ping: number; // shortest round trip lately in ms; 0 = offline, or the gateway is not answering
 }
 
 export interface Ticket {
@@ -107,6 +107,8 @@ export interface Client {
    * No refusal is a notice. On a page only.
    */
   enter(how: "login" | "register" | "recover", request: { name: string; password: string; code?: string }): Promise<Code>;
+  /** Logs in with a JWT from the cluster's identity provider. On a page, `link` makes the current guest that account. */
+  enter(how: "oidc", request: { idToken: string; link?: boolean }): Promise<Code>;
   /** Reads the own account, or changes it: what it is answered, or Refused. On a page only. */
   mine<What extends keyof Mine>(what: What, request?: object): Promise<Mine[What]>;
   logout(): Promise<Code>;
@@ -138,6 +140,8 @@ export interface Client {
   ready(): Promise<Code>;
   /** Leaves a table that has ended; state.table is gone then. */
   leave(): Promise<Code>;
+  /** Gives up the round and leaves the table; a practice round ends at once. After a refusal state.table is back. */
+  resign(): Promise<Code>;
 
   /** Complains about who sits at a seat, to whoever runs the cluster; no refusal is a notice. */
   report(seat: number, text: string): Promise<Code>;

@@ -25,6 +25,7 @@ export interface Owner {
   answered(line: Line, reply: Reply): void;
   pushed(line: Line, push: Push): void;
   goingAway(line: Line): void; // see Line.away
+  doubted?(): void; // Line.doubtful has changed
   ended(line: Line, why: unknown): void;
 }
 
@@ -105,6 +106,7 @@ export class Line {
     if (since >= doubtAfter && (!this.probed || late)) {
       this.probed = now;
       ask = true;
+      this.owner.doubted?.();
     } else if (since >= doubtAfter && now - this.probed >= answerWithin) {
       this.end(new Error("the line is dead"));
       return;
@@ -113,6 +115,17 @@ export class Line {
     this.lookIn(this.every - Math.min(now - this.sent, this.every));
     if (this.probed) this.lookIn(this.probed + answerWithin - now);
     else if (this.open) this.lookIn(this.open + doubtAfter - now);
+  }
+
+  /** Whether the gateway has been asked for a sign of life and has not given one. */
+  get doubtful(): boolean {
+    return this.probed > 0 && this.open > 0;
+  }
+
+  /** Asks for a sign of life now, as when the machine's network has changed. */
+  probe(): void {
+    this.open ||= Date.now() - doubtAfter;
+    this.beat();
   }
 
   /** Looks again after so many milliseconds, unless that is to be earlier. */
@@ -162,8 +175,10 @@ export class Line {
 
   private received(data: Uint8Array): void {
     if (this.over) return;
+    const { doubtful } = this;
     this.heard = Date.now();
-    this.open = 0;
+    this.open = this.probed = 0;
+    if (doubtful) this.owner.doubted?.();
     let body: Envelope["body"];
     try {
       ({ body } = fromBinary(EnvelopeSchema, data));

@@ -215,7 +215,7 @@ test("a table that makes no sense is asked for anew", async () => {
     c.push(create(PushSchema, { kind: Push_Kind.SNAPSHOT, table, number: 9n })); // of no table
     await tick();
   }
-  expect(c.client.state).toMatchObject({ table: undefined, notices: [{ code: Code.INTERNAL, about: "table" }] });
+  expect(c.client.state).toMatchObject({ table: undefined, notices: [{ code: Code.BAD_FRAME, about: "table" }] });
   expect(c.calls.filter((q) => q.method === "table.attach").length).toBeLessThan(6);
   error.mockRestore();
 });
@@ -248,4 +248,26 @@ test("a maintenance that has ended while nobody listened is over", async () => {
   await vi.advanceTimersByTimeAsync(100);
   expect(c.client.state).toMatchObject({ connection: { stage: "online" } });
   expect(c.client.state.maintenance).toBeUndefined();
+});
+
+test("a refused resignation puts the table back on the screen", async () => {
+  const c = await Cluster.seated();
+  c.slow = "table.move";
+  const done = c.client.resign();
+  await tick();
+  expect(c.client.state).toMatchObject({ table: undefined, bound: 0n });
+  const call = c.calls.at(-1)!;
+  expect(fromBinary(MoveRequestSchema, call.payload).resign).toBe(true);
+  c.send({ case: "reply", value: { $typeName: "teahouse.v1.Reply", id: call.id, code: Code.NOT_OFFERED, detail: "", payload: new Uint8Array() } });
+  expect(await done).toBe(Code.NOT_OFFERED);
+  expect(c.client.state).toMatchObject({ table: { id: table }, bound: table });
+});
+
+test("no latency is shown while the gateway does not answer", async () => {
+  const c = await Cluster.seated();
+  expect(c.client.state.connection.ping).toBeGreaterThan(0);
+  c.client.now();
+  expect(c.client.state.connection).toMatchObject({ stage: "online", ping: 0 });
+  c.tell(asked + 2);
+  expect(c.client.state.connection.ping).toBeGreaterThan(0);
 });

@@ -59,7 +59,8 @@ class Playing implements Client {
   private loading = false;
   private table: TableState | undefined;
   private sending: { about: ClientState["sending"] & object; request?: Request } | undefined;
-  private leaving: { id: bigint; done: Promise<Code>; send?: () => void } | undefined;
+  private leaving: { id: bigint; done: Promise<Code>; send?: () => void; finish: (code: Code) => void } | undefined;
+  private entering = false; // a login or a registration is in flight, which may revoke the session's token
   private wish: (Wish & { since: number }) | undefined; // of the ticket
   private nonces = 0; // hand for which one was sent
   private watching = 0;
@@ -125,23 +126,26 @@ class Playing implements Client {
     }
   }
 
-  async enter(how: "login" | "register" | "recover", request: { name: string; password: string }): Promise<Code> {
+  async enter(how: "login" | "register" | "recover" | "oidc", request: { name?: string; password?: string; idToken?: string }): Promise<Code> {
     if (this.options.socket) {
       if (how !== "login") return Code.UNKNOWN_METHOD; // a program's account is made in a page, or by HTTP
       this.start(request.name, request.password);
       return Code.OK;
     }
-    const { session } = this;
-    this.session = undefined; // or its end would look as if somebody else had come
-    session?.close();
-    let code = Code.OK;
+    let player: Known;
+    this.entering = true;
     try {
-      this.show({ player: await this.api.enter(how, { ...request, device: thisDevice() }) });
+      player = await this.api.enter(how, { ...request, device: thisDevice() });
     } catch (err) {
-      code = codeOf(err) || Code.UNAVAILABLE;
+      this.entering = false;
+      if (this.session?.stage === "ended") this.start(); // the cookie decides who is logged in
+      return codeOf(err) || Code.UNAVAILABLE;
     }
-    if (code === Code.OK || session) this.start();
-    return code;
+    this.entering = false;
+    if (player.id !== this.state.player?.id) this.out(Code.OK); // the previous player's table, ticket and room must not remain
+    this.show({ player });
+    this.start();
+    return Code.OK;
   }
 
   async mine<What extends keyof Mine>(what: What, request?: object): Promise<Mine[What]> {
@@ -177,13 +181,21 @@ class Playing implements Client {
 
   /** Nobody is logged in any more. */
   private out(code: Code): Code {
-    this.session?.close();
-    this.session = this.seat = this.table = this.sending = this.leaving = this.wish = undefined;
+    this.drop();
+    this.table = this.wish = undefined;
     this.show({
       connection: { stage: "out", since: Date.now(), tries: 0, nextTry: 0, code, ping: 0 },
       player: undefined, table: undefined, ticket: undefined, unqueued: undefined, sending: undefined, bound: 0n, room: undefined,
     });
     return code === Code.OK ? Code.TOKEN_INVALID : code;
+  }
+
+  /** Closes the session. It is forgotten first, because closing runs its callbacks. */
+  private drop(): void {
+    const { session } = this;
+    this.session = this.seat = this.sending = undefined;
+    this.leaving?.finish(Code.OUTCOME_UNKNOWN);
+    session?.close();
   }
 
   async logout(): Promise<Code> {
@@ -211,8 +223,7 @@ class Playing implements Client {
 
   private start(name?: string, password?: string): void {
     const token = this.token;
-    this.session?.close();
-    this.session = this.seat = this.sending = undefined;
+    this.drop();
     this.logins = 0;
     this.show({ sending: undefined });
     this.session = new Session({
@@ -232,6 +243,10 @@ class Playing implements Client {
     const s = this.session!;
     const { engine } = s;
     const { queue } = engine;
+    if (s.stage === "ended" && this.entering) {
+      this.show({ connection: { ...this.state.connection, stage: "connecting", since: Date.now(), ping: 0 } });
+      return;
+    }
     if (s.stage === "ended") {
       const code = codeOf(engine.err);
       if (isNobody(code)) {
@@ -251,8 +266,15 @@ class Playing implements Client {
     this.show({
       connection: {
         stage: s.stage, since: s.since, tries: s.failures, nextTry: s.nextTry, code: ending(s.stage === "ended" ? engine.err : s.lastEnd),
-        ping: Math.round(s.ping),
+        ping: s.responsive ? Math.max(1, Math.round(s.ping)) : 0,
       },
+    });
+    if (engine.gen === 0) return; // a new session knows nothing before its first login: keep the table, ticket and room on screen
+    if (engine.online && queue.table === 0n && !this.seat && this.state.table) {
+      this.table = undefined; // it ended under an earlier session
+      this.show({ table: undefined });
+    }
+    this.show({
       player: engine.player.id ? { ...this.state.player, ...engine.player } : this.state.player,
       ticket: queue.ticket === 0n ? undefined : {
         id: queue.ticket, queue: w?.queue ?? "", mode: w?.mode ?? "", stake: w?.stake ?? 0, hands: w?.hands ?? 0,
@@ -260,7 +282,7 @@ class Playing implements Client {
         progress: queue.progress,
       },
       unqueued: queue.lost ? { code: queue.why } : undefined,
-      bound: queue.table, sending: sent?.about, room: engine.rooms.room,
+      bound: queue.table === this.leaving?.id ? 0n : queue.table, sending: sent?.about, room: engine.rooms.room,
     });
     if (before && !engine.rooms.room) this.notice(engine.rooms.left, "room");
     if (engine.online) void this.load();
@@ -323,7 +345,8 @@ class Playing implements Client {
         if (this.session!.engine.err) return; // the session has ended, and what was there stays on the screen
         this.seat = this.table = this.sending = undefined;
         this.show({ table: undefined, sending: undefined });
-        if (!(err instanceof Left)) this.notice(codeOf(err), "table");
+        if (!(err instanceof Left) && !this.leaving) this.notice(codeOf(err), "table");
+        this.leaving?.finish(Code.OK);
         return;
       }
       if (!push) return;
@@ -336,7 +359,7 @@ class Playing implements Client {
       } catch (err) {
         console.error("teahouse: the table does not make sense", err);
         if (++this.nonsense < mostNonsense) seat.startOver();
-        else seat.end(new Refused(Code.INTERNAL, "the table does not make sense", { cause: err }));
+        else seat.end(new Refused(Code.BAD_FRAME, "the table does not make sense", { cause: err }));
         continue;
       }
       this.nonsense = 0;
@@ -423,27 +446,46 @@ class Playing implements Client {
     const { seat, session, table } = this;
     if (this.leaving) return this.leaving.done;
     if (!seat || !session || !table) return Promise.resolve(Code.OK);
-    if (!table.ended) {
+    if (!table.ended && !table.released) {
       this.notice(Code.NOT_OVER, "table");
       return Promise.resolve(Code.NOT_OVER);
     }
-    const leaving: NonNullable<Playing["leaving"]> = { id: seat.id, done: Promise.resolve(Code.OK) };
-    leaving.done = new Promise((done) => {
-      leaving.send = () => {
-        leaving.send = undefined;
-        session.do((e) => {
-          seat.leave((err) => {
-            if (this.leaving === leaving) this.leaving = undefined;
-            done(outcome(err));
-          });
-          return e;
-        });
-      };
-    });
-    this.leaving = leaving; // the screen is rid of it now; the table itself once its results are kept
-    this.show({ table: undefined });
-    if (table.released) leaving.send?.();
+    return this.depart(seat, session, table).done;
+  }
+
+  async resign(): Promise<Code> {
+    const { seat, session, table } = this;
+    if (!seat || !session || !table || table.ended || table.released || table.id === this.leaving?.id) return this.leave();
+    const leaving = this.depart(seat, session, table);
+    const { code } = await this.move({ resign: true });
+    if (code !== Code.OK && this.leaving === leaving && this.table && !this.table.ended) {
+      leaving.finish(code); // the player is still seated
+      this.update(this.table);
+      this.changed();
+      this.notice(code, "table");
+    }
     return leaving.done;
+  }
+
+  /** Takes the table off the screen now, and leaves it once it has released the player. */
+  private depart(seat: SeatAt, session: Session, table: TableState): NonNullable<Playing["leaving"]> {
+    let resolve: (code: Code) => void;
+    const leaving: NonNullable<Playing["leaving"]> = {
+      id: seat.id,
+      done: new Promise((done) => (resolve = done)),
+      finish: (code) => {
+        if (this.leaving === leaving) this.leaving = undefined;
+        resolve(code);
+      },
+      send: () => {
+        leaving.send = undefined;
+        session.do(() => seat.leave((err) => leaving.finish(outcome(err))));
+      },
+    };
+    this.leaving = leaving;
+    this.show({ table: undefined, bound: 0n });
+    if (table.released) leaving.send?.();
+    return leaving;
   }
 
   verify(): Promise<Verdict[]> {
@@ -505,6 +547,7 @@ class Playing implements Client {
   }
 
   async room<What extends RoomAsk>(what: What, words: RoomWords<What>): Promise<Code> {
+    if (this.leaving) await this.leaving.done;
     const { session } = this;
     if (!session) return Code.NOT_LOGGED_IN;
     return new Promise((done) => {
@@ -548,6 +591,7 @@ class Playing implements Client {
     method: string, request: Q, about: MessageInitShape<Q>, reply: R, table = 0n,
   ): Promise<MessageShape<R>> {
     const payload = toBinary(request, create(request, about));
+    const player = this.state.player?.id;
     for (let tries = 1; ; tries++) {
       const { session } = this;
       if (!session) throw new Refused(Code.NOT_LOGGED_IN);
@@ -556,6 +600,7 @@ class Playing implements Client {
           session.do((e) => e.call(method, table, payload, reply, (err, r) => (r && err === undefined ? done(r) : refused(err))));
         });
       } catch (err) {
+        if (this.replaced(session, player)) continue;
         if (!inDoubt(codeOf(err)) || tries === mostTries) throw err;
       }
     }
@@ -567,15 +612,26 @@ class Playing implements Client {
   }
 
   /** Asks until the answer is definite. */
-  private repeat<Q extends DescMessage, R extends DescMessage>(
+  private async repeat<Q extends DescMessage, R extends DescMessage>(
     method: string, request: Q, about: MessageInitShape<Q>, reply: R, table = 0n,
   ): Promise<MessageShape<R>> {
     const { session } = this;
-    if (!session) return Promise.reject(new Refused(Code.NOT_LOGGED_IN));
-    return new Promise((done, refused) => {
-      session.do((e) =>
-        e.repeat(method, table, toBinary(request, create(request, about)), reply, (err, r) => (r && err === undefined ? done(r) : refused(err))));
-    });
+    if (!session) throw new Refused(Code.NOT_LOGGED_IN);
+    const player = this.state.player?.id;
+    try {
+      return await new Promise<MessageShape<R>>((done, refused) => {
+        session.do((e) =>
+          e.repeat(method, table, toBinary(request, create(request, about)), reply, (err, r) => (r && err === undefined ? done(r) : refused(err))));
+      });
+    } catch (err) {
+      if (this.replaced(session, player)) return this.repeat(method, request, about, reply, table);
+      throw err;
+    }
+  }
+
+  /** Whether the same player continues in a newer session, as after registering. */
+  private replaced(session: Session, player: bigint | undefined): boolean {
+    return this.session !== undefined && this.session !== session && this.state.player?.id === player;
   }
 
   close(): void {
@@ -592,9 +648,9 @@ function thisDevice(): string {
   return [of(/Edg|Firefox|Chrome|Safari/), of(/Android|iPhone|iPad|Windows|Mac|Linux/)].filter(Boolean).join(", ");
 }
 
-/** What a call came to, as a code. */
+/** The result of a call. An error without a code arose in this client, so it is not reported as a server fault. */
 function outcome(err: unknown): Code {
-  return err === undefined ? Code.OK : codeOf(err) || Code.INTERNAL;
+  return err === undefined ? Code.OK : codeOf(err) || Code.OUTCOME_UNKNOWN;
 }
 
 /** The code by which a connection has ended. */

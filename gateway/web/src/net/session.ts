@@ -69,10 +69,15 @@ export class Session {
     return this.line?.clock.roundTrip() ?? 0;
   }
 
+  /** Whether it is logged in and the gateway answers. */
+  get responsive(): boolean {
+    return this.stage === "online" && this.line?.doubtful === false;
+  }
+
   /** Connects at once if it waits, or looks whether the gateway is still there. */
   now(): void {
     if (this.nextTry > 0) this.connect();
-    else if (this.stage === "online") this.line?.beat();
+    else if (this.stage === "online") this.line?.probe();
   }
 
   close(): void {
@@ -131,6 +136,7 @@ export class Session {
         this.times.set(push, line.when(push));
         this.do((e) => e.push(push));
       },
+      doubted: () => this.cfg.changed(),
       goingAway: (line) => {
         if (line === this.line && this.stage === "online") this.departure ??= new Departure(this, line);
       },

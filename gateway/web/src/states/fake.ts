@@ -56,6 +56,7 @@ export function fake(state: ClientState): Fake {
     autoPlay: does("autoPlay"),
     ready: does("ready"),
     leave: does("leave"),
+    resign: does("resign"),
     room: does("room"),
     ask: async (method, _, about, reply) => {
       asked.push([method, about]);

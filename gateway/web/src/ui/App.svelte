@@ -3,6 +3,7 @@
   import { untrack } from "svelte";
   import type { Client } from "../net/client";
   import { Code } from "../proto/wire";
+  import { entry } from "./account/entry.svelte";
   import { Attention } from "./attention.svelte";
   import Door from "./door/Door.svelte";
   import Ended from "./Ended.svelte";
@@ -16,6 +17,7 @@
   import { read } from "./room/code";
   import { address, Route } from "./route.svelte";
   import { keep, settings, type Wish } from "./settings.svelte";
+  import { isOptional, isPractice, vacate } from "./table/leave";
   import { count, moment, says, t } from "./texts";
   import { follow } from "./theme.svelte";
   import { toast } from "./toasts.svelte";
@@ -26,13 +28,15 @@
   const games = ["mahjong", "gomoku"]; // that Table can show
   keep();
   follow();
-  const route = new Route();
+  const route = new Route((at) => at.page === "table" && !seated && online);
   const attention = new Attention();
 
   const connection = $derived($client.connection);
   const player = $derived($client.player);
+  const playerID = $derived(player?.id);
   const bound = $derived($client.bound);
   const seat = $derived($client.table);
+  const seated = $derived(bound !== 0n || seat !== undefined); // a released player may still be reading the result
   const notices = $derived($client.notices);
   const unqueued = $derived($client.unqueued);
   const page = $derived(route.at.page);
@@ -43,7 +47,7 @@
     const code = read(route.at.of);
     untrack(() => {
       route.go("room");
-      if (code !== 0 && $client.room?.code !== code) void client.room("enter", { code });
+      if (code !== 0 && $client.room?.code !== code) void vacate(client).then(() => client.room("enter", { code }));
     });
   });
   // Whoever gets a table goes there, also from a page that has just been loaded; who has none leaves its page.
@@ -53,10 +57,13 @@
     untrack(() => {
       if (now !== 0n && now !== before) {
         if (before === 0n && $client.connection.stage === "online") attention.call(t("found"), t("foundTitle"), settings);
-        route.go("table");
-      } else if (now === 0n && page === "table") route.go($client.room ? "room" : "lobby");
+        route.open("table");
+      }
       before = now;
     });
+  });
+  $effect(() => {
+    if (page === "table" && !seated && (online || met)) untrack(() => route.go($client.room ? "room" : "lobby"));
   });
   $effect(() => (bound !== 0n && !seat?.ended ? attention.wake() : undefined));
   $effect(() => (player && page !== "table" ? client.watchQueues() : undefined));
@@ -92,7 +99,7 @@
   const play = (wish: Wish) =>
     during(async () => {
       attention.allow(); // the tap lets the page make a sound later
-      if (seat?.ended) await client.leave();
+      await vacate(client);
       if ((await client.join(wish)) === Code.OK) settings.wish = wish;
     });
   const cancel = () =>
@@ -107,7 +114,7 @@
   });
 
   let keys = $state(false);
-  let entering = $state(false);
+  untrack(() => void entry.load(client));
   function press(e: KeyboardEvent) {
     if (e.key === "?" && !(e.target instanceof HTMLInputElement) && !e.defaultPrevented) keys = true;
   }
@@ -116,20 +123,22 @@
   let met = false;
   let offline = $state(false);
   const online = $derived(connection.stage === "online");
+  const out = $derived(connection.stage === "out");
   const since = $derived(connection.since);
   $effect(() => {
-    if (online) {
+    if (out) met = offline = false;
+    else if (online) {
       if (untrack(() => offline)) toast(t("back"), { ms: 2000 });
       met = true;
       offline = false;
-      return;
     }
+    if (online || out) return;
     const timer = setTimeout(() => (offline = met || connection.tries > 0), Math.max(0, since + 400 - Date.now()));
     return () => clearTimeout(timer);
   });
 </script>
 
-<svelte:window onkeydown={press} />
+<svelte:window onkeydown={press} ononline={() => client.now()} onoffline={() => client.now()} />
 <svelte:head
   ><title>{attention.title ?? `${t("teahouse")}${page === "lobby" || page === "table" || page === "replay" || page === "watch" ? "" : ` · ${t(page)}`}`}</title></svelte:head
 >
@@ -157,7 +166,7 @@
       {#if page === "rules" || page === "settings"}
         <Frame {page}>{@render common()}</Frame>
       {:else}
-        <Door {sit} login={() => (entering = true)} busy={asking} queues={$client.queues} code={connection.code} />
+        <Door {sit} busy={asking} queues={$client.queues} code={connection.code} />
       {/if}
     {/if}
   {:else if page === "watch"}
@@ -165,14 +174,16 @@
   {:else if page === "daily"}
     {#key route.at.of}<Later part={() => import("./daily/Daily.svelte")} props={{ client, player, of: route.at.of }} />{/key}
   {:else if page === "table" && bound !== 0n && !seat}
-    <Notice title={t("found")} says={t("loading")} />
-  {:else if page === "table" && bound !== 0n}
+    <Notice title={t("found")} says={t("loading")} does={t("reload")} act={() => location.reload()} />
+  {:else if page === "table" && seat}
     <Later part={table} props={{ client }} />
   {:else}
+    {#key playerID}
     <Frame {page} {player}>
-      {#if bound !== 0n}
+      {#if seated}
         <section class="card seated">
-          <p><b>{t(seat?.ended ? "roundOver" : "yourTable")}</b> {seat?.ended ? "" : t("yourTableSays")}</p>
+          <p><b>{t(seat?.ended ? "roundOver" : "yourTable")}</b> {isOptional(seat) ? "" : t("yourTableSays")}</p>
+          {#if isPractice(seat) && !seat?.ended}<button class="button" data-does="quit" onclick={() => void client.resign()}>{t("quitPractice")}</button>{/if}
           <a class="button accent" href={address("table")}>{t("toTable")}</a>
         </section>
       {/if}
@@ -196,23 +207,26 @@
       {:else if page === "rules" || page === "settings"}
         {@render common()}
       {:else}
-        <Lobby queues={$client.queues} {games} busy={asking || !!$client.ticket || (bound !== 0n && !seat?.ended)} {play}>
+        <Lobby queues={$client.queues} {games} busy={asking || !!$client.ticket || (bound !== 0n && !isOptional(seat))} {play}>
           {#snippet side()}<Later part={() => import("./lobby/Side.svelte")} props={{ client }} />{/snippet}
-          {#snippet below()}<Later part={() => import("./people/News.svelte")} props={{ client }} />{/snippet}
+          {#snippet below()}<Later quiet part={() => import("./people/News.svelte")} props={{ client }} />{/snippet}
         </Lobby>
       {/if}
     </Frame>
+    {/key}
     {#if $client.ticket}<QueueBar ticket={$client.ticket} canceling={asking} {cancel} />{/if}
-    {#if offline}<Offline {connection} now={() => client.now()} />{/if}
+  {/if}
+  {#if offline && connection.stage !== "ended" && !(page === "table" && seat) && page !== "learn"}
+    <Offline {connection} now={() => client.now()} />
   {/if}
 
   {#snippet failed()}
-    <Notice title={t("broke")} says={t("brokeSays")} does={t("reload")} act={() => location.reload()} />
+    <Notice lobby={false} title={t("broke")} says={t("brokeSays")} does={t("reload")} act={() => location.reload()} />
   {/snippet}
 </svelte:boundary>
-{#if entering && !player}<Later part={() => import("./account/Enter.svelte")} props={{ client, close: () => (entering = false) }} />{/if}
+{#if entry.form || entry.codes.length > 0}<Later part={() => import("./account/Enter.svelte")} props={{ client }} />{/if}
 {#if player && connection.stage !== "ended" && page !== "learn"}
-  <Later part={() => import("./people/Chat.svelte")} props={{ client, player }} />
+  <Later quiet part={() => import("./people/Chat.svelte")} props={{ client, player }} />
 {/if}
 {#if keys}<Later part={() => import("./Keys.svelte")} props={{ close: () => (keys = false) }} />{/if}
 <Toasts />
@@ -220,8 +234,8 @@
 <style>
   .seated {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    justify-content: space-between;
     gap: var(--s3) var(--s4);
     max-width: 1240px;
     margin: 0 auto var(--s4);
@@ -231,6 +245,9 @@
     max-width: 1240px;
     margin: 0 auto var(--s4);
     padding-block: var(--s3);
+  }
+  .seated p {
+    flex: 1 1 14em;
   }
   .seated .button {
     flex: none;

@@ -1,10 +1,13 @@
 <!-- A dialog that is open as long as it is there: {#if asking}<Dialog title=… close={() => (asking = false)}>…</Dialog>{/if} -->
 <script lang="ts">
   import type { Snippet } from "svelte";
+  import { closesOnBack } from "./history";
   import Icon from "./Icon.svelte";
   import { t } from "./texts";
 
   let { title, close, children }: { title: string; close: () => void; children: Snippet } = $props();
+
+  $effect(() => closesOnBack(() => close()));
 
   function open(dialog: HTMLDialogElement) {
     const before = document.activeElement;

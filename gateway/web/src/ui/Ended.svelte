@@ -9,9 +9,9 @@
 </script>
 
 {#if code === Code.SUPERSEDED}
-  <Notice title={t("elsewhere")} says={t("elsewhereSays")} does={t("takeOver")} act={takeOver} />
+  <Notice lobby={false} title={t("elsewhere")} says={t("elsewhereSays")} does={t("takeOver")} act={takeOver} />
 {:else if code === Code.VERSION_UNSUPPORTED}
-  <Notice title={t("newVersion")} says={t("newVersionSays")} does={t("reload")} act={reload} />
+  <Notice lobby={false} title={t("newVersion")} says={t("newVersionSays")} does={t("reload")} act={reload} />
 {:else}
-  <Notice title={t("ended")} says={says(code)} does={t("again")} act={reload} />
+  <Notice lobby={false} title={t("ended")} says={says(code)} does={t("again")} act={reload} />
 {/if}

@@ -1,8 +1,17 @@
 <!-- A whole page that says one thing and has one way on: ends of the connection, faults of the page. -->
 <script lang="ts">
   import Icon from "./Icon.svelte";
+  import { address } from "./route.svelte";
+  import { t } from "./texts";
 
-  let { title, says, does, act }: { title: string; says: string; does?: string; act?: () => void } = $props();
+  interface Props {
+    title: string;
+    says: string;
+    does?: string;
+    act?: () => void;
+    lobby?: boolean; // also link to the lobby
+  }
+  let { title, says, does, act, lobby = true }: Props = $props();
 </script>
 
 <main class="notice">
@@ -11,6 +20,7 @@
     <h1>{title}</h1>
     <p class="quiet">{says}</p>
     {#if act}<button class="button accent" onclick={act}>{does}</button>{/if}
+    {#if lobby}<a class="button" href={address("lobby")}>{t("toLobby")}</a>{/if}
   </div>
 </main>
 

@@ -1,5 +1,7 @@
 // Which page is shown stands behind the # of the address, so that the browser's Back works and the server needs to
 // know nothing of it. Any part of the page can lead elsewhere by a link: <a href={address("lobby")}>.
+import { push, rewrite, track } from "./history";
+
 export type Page = "lobby" | "learn" | "boards" | "rules" | "profile" | "settings" | "room" | "person" | "replay" | "clip" | "watch" | "daily" | "table";
 const pages: readonly Page[] = ["lobby", "learn", "boards", "rules", "profile", "settings", "room", "person", "replay", "clip", "watch", "daily", "table"];
 
@@ -32,15 +34,16 @@ export const address = (page: Page, of = "") => (page === "lobby" ? "#/" : `#/${
 export class Route {
   at: Place = $state(start(location));
 
-  constructor() {
-    $effect(() => {
-      const follow = () => {
-        if (this.#shared && location.hash.length > 1) history.replaceState(null, "", `/${location.hash}`);
-        this.at = start(location);
-      };
-      addEventListener("hashchange", follow);
-      return () => removeEventListener("hashchange", follow);
+  /** gone reports a screen that no longer exists, such as a table that was left. Back skips it. */
+  constructor(gone: (at: Place) => boolean) {
+    const stop = track(() => {
+      if (this.#shared && location.hash.length > 1) rewrite(`/${location.hash}`);
+      const [from, to] = [this.at, start(location)];
+      if (gone(to)) this.go(from.page, from.of);
+      else this.at = to;
+      return this.at.page !== from.page || this.at.of !== from.of;
     });
+    $effect(() => stop);
   }
 
   /** The path of a shared link must not stay in the address of what follows, which may be shared too. */
@@ -50,7 +53,22 @@ export class Route {
 
   /** go changes the page without a step that Back would return to. */
   go(page: Page, of = ""): void {
-    history.replaceState(null, "", `${this.#shared ? "/" : ""}${address(page, of)}`);
+    this.#move(rewrite, page, of);
+  }
+
+  /** open changes the page as a link would. */
+  open(page: Page): void {
+    if (page !== this.at.page) this.#move(push, page, "");
+  }
+
+  #move(write: (url: string) => void, page: Page, of: string): void {
+    write(`${this.#shared ? "/" : ""}${address(page, of)}`);
     this.at = place(location.hash);
   }
+}
+
+/** replace is Route.go for a component that has no Route. */
+export function replace(page: Page, of: string): void {
+  rewrite(`/${address(page, of)}`);
+  dispatchEvent(new PopStateEvent("popstate"));
 }

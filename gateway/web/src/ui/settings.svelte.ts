@@ -13,7 +13,7 @@ const choices = {
   effects: [true, false],
   voice: [false, true], // says the calls
   tiles: ["upright", "turned"], // the rivers of the others
-  marks: [false, true], // index marks on tiles
+  numerals: ["auto", true, false], // in the corner of each tile; auto = unless the page is in Chinese
   discard: ["auto", "once", "twice"], // taps; auto = two on a touch screen
   hints: [true, false],
   sort: [true, false],
@@ -50,6 +50,7 @@ export function read(stored: string | null): Settings {
     const share = typeof values[0] === "number" && typeof value === "number" && value >= 0 && value <= 100;
     result[key] = share || values.includes(value) ? value : values[0];
   }
+  if (given.marks === true) result.numerals = true; // its name in earlier releases
   result.name = typeof given.name === "string" ? given.name.slice(0, 32) : "";
   const wish = Object(given.wish) as Wish;
   const valid = typeof wish.queue === "string" && typeof wish.mode === "string" && wish.stake > 0 && wish.hands > 0;
@@ -72,6 +73,9 @@ export function speaks(): Language {
   if (settings.language !== "auto") return settings.language;
   return globalThis.navigator?.language?.startsWith("zh") ? "zh" : "en";
 }
+
+/** Whether tiles show their number. */
+export const numerals = (): boolean => (settings.numerals === "auto" ? speaks() !== "zh" : settings.numerals);
 
 /** keep stores the settings from now on, and follows other tabs; it belongs into one component's script. */
 export function keep(): void {

@@ -6,6 +6,7 @@ import { createServer, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import type { Page } from "playwright-core";
 import { artefacts } from "./browser.ts";
 
 const run = promisify(execFile);
@@ -48,6 +49,13 @@ export class Cluster {
   /** tell is a command of deploy/local: tell("kill", "node-2"). It returns what that prints. */
   async tell(...command: string[]): Promise<string> {
     return (await run(this.#program, [...command, "--state", this.state])).stdout;
+  }
+
+  /** whereabouts is what the server knows of the player who is logged in on a page. */
+  async whereabouts(page: Page): Promise<{ name: string; ticket: boolean; table: boolean }> {
+    const me = (await (await page.request.get(`${this.url}/api/v1/me`, { failOnStatusCode: true })).json()) as { player: string; name: string };
+    const why = JSON.parse(await this.tell("admin", "why", me.player, "--json")) as { ticket?: unknown; table?: unknown };
+    return { name: me.name, ticket: !!why.ticket, table: !!why.table };
   }
 
   /** hasten takes the pause out of new tables that follows each discard, which is most of a hand with bots that do not think. */

@@ -135,6 +135,8 @@ test.concurrent.for(looks)("the tutorial, $size, $theme, $language", async (by, 
     await page.getByRole("option").nth(position).click();
     if (touch(by)) await page.locator("[data-call=discard]").click();
   };
+  await look("suits");
+  await call("on");
   await look("goal");
   await call("on");
   await ready("[data-call=swap]");
@@ -150,6 +152,10 @@ test.concurrent.for(looks)("the tutorial, $size, $theme, $language", async (by, 
   await call("peng");
   await discard(9);
   await discard(10);
+  await ready("[data-call=bu17]");
+  await look("kong");
+  await call("bu17");
+  await call("on");
   await discard(9);
   await look("waits");
   await call("on");

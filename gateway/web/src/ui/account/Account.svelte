@@ -7,8 +7,12 @@
   import { moment, says } from "../texts";
   import { toast } from "../toasts.svelte";
   import Bots from "./Bots.svelte";
+  import Confirmed from "./Confirmed.svelte";
+  import { entry } from "./entry.svelte";
   import Field from "./Field.svelte";
   import Form from "./Form.svelte";
+  import { register } from "./register";
+  import Ways from "./Ways.svelte";
   import { t } from "./words";
 
   let { client, player }: { client: Client; player: Player } = $props();
@@ -32,20 +36,22 @@
   /** Changes the account, and shows what it is then. */
   async function change(what: "name" | "password" | "signout" | "delete", request: object) {
     await client.mine(what, request);
-    name = password = next = "";
+    name = next = "";
     load();
     toast(t("done"));
   }
   const signOut = (device?: string) => change("signout", { device }).catch(() => toast(says(Code.UNAVAILABLE)));
 
-  async function register() {
-    const code = await client.enter("register", { name, password });
-    if (code === Code.OK) toast(t("welcome"));
+  async function create() {
+    const code = await register(client, name, password);
+    if (code === Code.OK) {
+      name = password = "";
+      void load(); // it has recovery codes now
+    }
     return code;
   }
-  async function renew() {
+  async function renew(password: string) {
     ({ codes } = await client.mine("codes", { password }));
-    password = "";
     load();
   }
 
@@ -59,28 +65,28 @@
     URL.revokeObjectURL(link.href);
   }
 
-  async function remove() {
+  async function remove(password: string) {
     await client.mine("delete", { password });
     await client.logout();
   }
 </script>
 
-{#snippet known()}
-  <input hidden autocomplete="username" value={player.name} />
-  <Field label={t("password")} bind:value={password} type="password" autocomplete="current-password" />
-{/snippet}
-
 {#if player.guest}
-  <section class="card">
+  <section class="card" hidden={!entry.options.password && !entry.options.oidcLoginUrl}>
     <h2>{t("keep")}</h2>
     <p class="quiet">{t("keepSays")}</p>
-    <Form does={t("register")} send={register}>
+    {#if entry.options.password}
+    <Form does={t("register")} send={create}>
       <Field label={t("name")} bind:value={name} maxlength={32} autocomplete="username" />
       <Field label={t("password")} bind:value={password} type="password" minlength={8} maxlength={128} autocomplete="new-password" />
     </Form>
+    <p class="quiet">{t("haveAccount")}</p>
+    {/if}
+    <Ways register={false} />
   </section>
 {:else}
   {#if account}
+    {@const owner = { name: player.name, external: account.external }}
     <section class="card">
       <h2>{t("account")}</h2>
       <p class="quiet">{t("since", { when: moment(Number(account.createdUnix) * 1000) })}</p>
@@ -98,6 +104,7 @@
         {#if account.devices.length > 2}<button class="button small" onclick={() => signOut()}>{t("signOutAll")}</button>{/if}
       </details>
 
+      {#if !account.external}
       <details>
         <summary>{t("codes")}</summary>
         {#if codes.length > 0}
@@ -105,26 +112,25 @@
           <ol class="codes">{#each codes as code (code)}<li><code>{code}</code></li>{/each}</ol>
         {:else}
           <p class="quiet">{account.codes > 0 ? t("codesSays", { n: account.codes }) : t("noCodes")}</p>
-          <Form does={t("codesMake")} send={renew}>{@render known()}</Form>
+          <Confirmed {...owner} does={t("codesMake")} send={renew} />
         {/if}
       </details>
 
       <details>
         <summary>{t("change")}</summary>
         <p class="quiet">{t("changeSays")}</p>
-        <Form does={t("change")} send={() => change("password", { password, next })}>
-          {@render known()}
+        <Confirmed {...owner} does={t("change")} send={(password) => change("password", { password, next })}>
           <Field label={t("newPassword")} bind:value={next} type="password" minlength={8} maxlength={128} autocomplete="new-password" />
-        </Form>
+        </Confirmed>
       </details>
+      {/if}
 
       <details>
         <summary>{t("rename")}</summary>
         <p class="quiet">{t("renameSays")}</p>
-        <Form does={t("rename")} send={() => change("name", { name, password })}>
-          <Field label={t("name")} bind:value={name} maxlength={32} autocomplete="username" />
-          {@render known()}
-        </Form>
+        <Confirmed {...owner} does={t("rename")} send={(password) => change("name", { name, password })}>
+          <Field label={t("newName")} bind:value={name} maxlength={32} autocomplete="off" />
+        </Confirmed>
       </details>
 
       <Bots {client} />
@@ -138,7 +144,7 @@
       <details>
         <summary>{t("remove")}</summary>
         <p class="quiet">{t("removeSays")}</p>
-        <Form does={t("remove")} danger send={remove}>{@render known()}</Form>
+        <Confirmed {...owner} does={t("remove")} danger send={remove} />
       </details>
     </section>
   {:else if failed}
@@ -148,7 +154,7 @@
 {/if}
 
 <style>
-  .card,
+  .card:not([hidden]),
   .card :global(details[open]) {
     display: grid;
     gap: var(--s3);

@@ -2,8 +2,7 @@
 <script lang="ts">
   import type { Mine } from "../../net/api";
   import type { Client } from "../../net/client";
-  import { Code } from "../../proto/wire";
-  import { says } from "../texts";
+  import { explain } from "../texts";
   import { toast } from "../toasts.svelte";
   import Field from "./Field.svelte";
   import Form from "./Form.svelte";
@@ -21,7 +20,7 @@
     name = "";
     await load();
   }
-  const failed = () => toast(says(Code.UNAVAILABLE));
+  const failed = (err: unknown) => toast(explain(err));
   const drop = (player: string) => client.mine("bots/drop", { player }).then(load).catch(failed);
 </script>
 

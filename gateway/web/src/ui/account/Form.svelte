@@ -3,26 +3,28 @@
   import type { Snippet } from "svelte";
   import { codeOf } from "../../engine/outcome";
   import { Code } from "../../proto/wire";
-  import { says } from "../texts";
+  import { explain, says } from "../texts";
 
   interface Props {
     does: string; // on the button
     danger?: boolean;
+    wrong?: string; // shown for LOGIN_WRONG, where the form asks for no name and password
     send: () => Promise<Code | void>; // what it throws is a refusal too
     children?: Snippet;
   }
-  let { does, danger = false, send, children }: Props = $props();
+  let { does, danger = false, wrong, send, children }: Props = $props();
 
   let busy = $state(false);
-  let refusal: Code = $state(Code.OK);
+  let refusal = $state("");
+  const text = (code: Code) => (code === Code.OK ? "" : code === Code.LOGIN_WRONG && wrong ? wrong : says(code));
 
   async function submit(e: SubmitEvent) {
     e.preventDefault();
     busy = true;
     try {
-      refusal = (await send()) ?? Code.OK;
+      refusal = text((await send()) ?? Code.OK);
     } catch (err) {
-      refusal = codeOf(err) || Code.UNAVAILABLE;
+      refusal = text(codeOf(err)) || explain(err);
     } finally {
       busy = false;
     }
@@ -31,7 +33,7 @@
 
 <form onsubmit={submit}>
   {@render children?.()}
-  {#if refusal !== Code.OK}<p class="bad" role="alert">{says(refusal)}</p>{/if}
+  {#if refusal}<p class="bad" role="alert">{refusal}</p>{/if}
   <button class={["button", danger ? "danger" : "accent"]} disabled={busy}>{does}</button>
 </form>
 

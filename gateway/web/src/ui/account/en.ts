@@ -25,8 +25,6 @@ export const en = {
   register: "Create account",
   welcome: "Account created",
   offerSays: "Recovery codes let you reset your password if you forget it. Save them somewhere safe: they are shown only once.",
-  offerGet: "Get recovery codes",
-  offerSkip: "Not now",
   codesSaved: "I've saved them",
   copy: "Copy",
   copied: "Copied",
@@ -62,4 +60,7 @@ export const en = {
   remove: "Delete account",
   removeSays: "This permanently deletes your account and points. Your name is removed from other players' hands within a day. This can't be undone.",
   done: "Saved",
+  haveAccount: "Already have an account?",
+  newName: "New name",
+  loginAgain: "Log out and log in again to confirm this change.",
 };

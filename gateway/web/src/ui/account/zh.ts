@@ -26,8 +26,6 @@ export const zh: Record<keyof typeof en, Text> = {
   register: "注册账号",
   welcome: "注册成功",
   offerSays: "忘记密码时，可用恢复码重置。恢复码只显示一次，请妥善保存。",
-  offerGet: "获取恢复码",
-  offerSkip: "暂不需要",
   codesSaved: "我已保存",
   copy: "复制",
   copied: "已复制",
@@ -62,4 +60,7 @@ export const zh: Record<keyof typeof en, Text> = {
   remove: "注销账号",
   removeSays: "账号和积分将被永久删除，其他玩家对局记录中的用户名会在一天内移除。此操作无法撤销。",
   done: "已保存",
+  haveAccount: "已有账号？",
+  newName: "新用户名",
+  loginAgain: "请重新登录后再进行此操作。",
 };

@@ -1,13 +1,12 @@
 <!-- A film, #/clip/ID: alone, or in step with the room while that watches it. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { codeOf } from "../../engine/outcome";
   import type { Client } from "../../net/client";
   import type { Screen } from "../../proto/wire";
   import { inRoom, peopleOf } from "../people/people.svelte";
   import { ask } from "../room/screen";
   import { address } from "../route.svelte";
-  import { says, t as common } from "../texts";
+  import { explain, t as common } from "../texts";
   import { toast } from "../toasts.svelte";
   import { playhead, Step, type Playhead } from "./step";
   import { source } from "./store";
@@ -28,7 +27,7 @@
       peopleOf(client).screen = address("clip", of); // he need not be told
       return screen;
     } catch (err) {
-      toast(says(codeOf(err)));
+      toast(explain(err));
       throw err;
     }
   }

@@ -7,10 +7,11 @@
   import { DailyReplySchema, DailyRequestSchema, type DailyReply } from "../../proto/daily";
   import { Code } from "../../proto/wire";
   import Frame from "../Frame.svelte";
+  import { closesOnBack } from "../history";
   import Notice from "../Notice.svelte";
   import { address } from "../route.svelte";
   import Table from "../table/Table.svelte";
-  import { count, moment, says } from "../texts";
+  import { count, moment, explain } from "../texts";
   import { toast } from "../toasts.svelte";
   import { Today } from "./daily.svelte";
   import { date, t } from "./words";
@@ -29,7 +30,7 @@
       await next.begin();
       table = next;
     } catch (err) {
-      toast(says(codeOf(err)));
+      toast(explain(err));
       coming = asked();
     }
     busy = false;
@@ -43,6 +44,7 @@
     if (table?.done) untrack(leave);
   });
   $effect(() => () => table?.close());
+  $effect(() => (table ? closesOnBack(leave) : undefined));
 
   const hex = (bytes: Uint8Array) => Array.from(bytes, (b) => b.toString(16).padStart(2, "0")).join("");
   const percent = ({ field }: DailyReply) => (field && field.players > 1 ? Math.floor((100 * field.below) / (field.players - 1)) : undefined);
@@ -141,7 +143,7 @@
     {#if codeOf(err) === Code.NOT_FOUND}
       <Notice title={t("none")} says={t("noneSays")} does={t("toToday")} act={() => (location.hash = address("daily"))} />
     {:else}
-      <Notice title={t("failed")} says={t("loadingSays")} does={t("again")} act={() => (coming = asked())} />
+      <Notice title={t("failed")} says={explain(err)} does={t("again")} act={() => (coming = asked())} />
     {/if}
   {/await}
 </Frame>

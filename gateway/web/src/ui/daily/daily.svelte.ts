@@ -23,6 +23,7 @@ export class Today {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #state: ClientState;
   #lone: Lone;
+  #unsubscribe = () => {};
 
   constructor(real: Client, day: number) {
     [this.#real, this.#day] = [real, day];
@@ -30,6 +31,7 @@ export class Today {
     this.#state = { ...real.state, bound: BigInt(day), notices: [], sending: undefined, table: undefined, contest: true };
     this.#lone = new Lone({
       told: () => this.#state,
+      now: () => real.now(),
       answer: (answer) => this.#answer(answer),
       ready: async () => {
         this.done = true;
@@ -45,10 +47,15 @@ export class Today {
   /** begin sits down, or comes back; it throws what the cluster refuses. */
   async begin(): Promise<void> {
     this.#play(await this.#ask({}), true);
+    this.#unsubscribe = this.#real.subscribe(({ connection }) => {
+      this.#state = { ...this.#state, connection };
+      this.#lone.show(this.#state);
+    });
   }
 
   close(): void {
     clearTimeout(this.#timer);
+    this.#unsubscribe();
   }
 
   #ask(answer: { number?: bigint; prompt?: bigint; move?: Uint8Array<ArrayBuffer> }): Promise<DailyPlayReply> {

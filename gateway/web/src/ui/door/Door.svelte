@@ -1,6 +1,8 @@
 <!-- The front door: one tap and one sits in the lobby. -->
 <script lang="ts">
   import { Code, type QueueInfo } from "../../proto/wire";
+  import { entry } from "../account/entry.svelte";
+  import Ways from "../account/Ways.svelte";
   import Icon from "../Icon.svelte";
   import Fan from "../lobby/Fan.svelte";
   import { address } from "../route.svelte";
@@ -10,17 +12,18 @@
 
   interface Props {
     sit: (name: string) => void;
-    login: () => void;
     busy: boolean;
     queues: readonly QueueInfo[];
     code: Code;
   }
-  let { sit, login, busy, queues, code }: Props = $props();
+  let { sit, busy, queues, code }: Props = $props();
 
   const people = $derived(queues.flatMap((q) => (q.name === "bench" ? [] : q.modes)).reduce((n, m) => n + m.playing + m.waiting, 0));
   const names = $derived(t("guestNames").split("|"));
   const drawn = Math.random();
-  const suggested = $derived(names[Math.floor(drawn * names.length)]!);
+  const digits = 1000 + Math.floor(Math.random() * 9000); // so that guests who keep the suggestion can be told apart
+  const suggested = $derived(`${names[Math.floor(drawn * names.length)]} ${digits}`);
+  const { guest, password, oidcLoginUrl } = $derived(entry.options);
   let typed: string | null = $state(settings.name || null); // null = nothing yet, so the suggestion stands
   const name = $derived(typed ?? suggested);
 
@@ -38,7 +41,7 @@
 
 <main class="door">
   <header>
-    <button class="link" onclick={login}>{t("login")}</button>
+    {#if guest && password}<button class="link" data-does="login" onclick={() => (entry.form = "login")}>{t("login")}</button>{/if}
     <button class="link" onclick={() => (settings.language = speaks() === "zh" ? "en" : "zh")}>
       <span lang={speaks() === "zh" ? "en" : "zh"}>{t("otherLanguage")}</span>
     </button>
@@ -49,6 +52,7 @@
     <Fan kinds={[4, 14, 18, 10, 0]} />
     <h1><span><Glyph name="茶" /><Glyph name="馆" /></span><small>{t("subtitle")}</small></h1>
     <p>{code === Code.TOKEN_EXPIRED ? says(code) : code === Code.BAD_REQUEST ? t("nameRefused") : t("doorSays")}</p>
+    {#if guest}
     <form onsubmit={enter}>
       <button class="button main" disabled={busy}>{t(busy ? "sittingDown" : "sitDown")}</button>
       <label>
@@ -64,6 +68,9 @@
         />
       </label>
     </form>
+    {/if}
+    {#if !guest || oidcLoginUrl}<Ways passwords={!guest} />{/if}
+    {#if !guest && !password && !oidcLoginUrl}<p>{t("noLogin")}</p>{/if}
   </div>
 
   <footer>

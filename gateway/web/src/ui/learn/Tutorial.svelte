@@ -3,8 +3,11 @@
   import { onMount, tick } from "svelte";
   import { address } from "../route.svelte";
   import Table from "../table/Table.svelte";
+  import { suitName } from "../table/words";
+  import { spotlight } from "../tiles/spotlight.svelte";
+  import Tile from "../tiles/Tile.svelte";
   import { Lesson } from "./lesson.svelte";
-  import { stops } from "./script";
+  import { examples, mentioned, stops } from "./script";
   import { t } from "./words";
 
   const lesson = new Lesson();
@@ -12,7 +15,9 @@
 
   // What a text is about; by default the question.
   const about: Partial<Record<(typeof stops)[number]["text"], string>> = {
+    suits: ".mine",
     goal: ".mine",
+    kongs: ".laid",
     swapped: ".mine",
     waits: ".waits",
     onward: ".me .plate",
@@ -20,6 +25,13 @@
   };
   const stop = $derived(lesson.stop);
   const says = $derived(lesson.done ? t("done") : stop ? t(lesson.wrong ? (`${stop.text}Not` as "swapNot") : stop.text) : "");
+
+  const named = $derived((stop && mentioned[stop.text]) ?? []);
+  const groups = $derived(stop && !lesson.done ? (examples[stop.text] ?? named.map((kind) => [kind])) : []);
+  $effect(() => {
+    spotlight.kinds = named;
+    return () => (spotlight.kinds = []);
+  });
 
   let box: { top: number; left: number; width: number; height: number } | undefined = $state.raw();
   let room = $state(0); // from the lower edge of the window up to where the text may begin
@@ -52,6 +64,14 @@
 {#if says}
   <section class="teacher" aria-label={t("teacher")} style:bottom="{room}px">
     <p>{says}</p>
+    <div class="examples">
+      {#each groups as kinds, i (i)}
+        <figure>
+          {#each kinds as kind, j (j)}<Tile {kind} />{/each}
+          {#if stop?.text === "suits"}<figcaption>{suitName(i)}</figcaption>{/if}
+        </figure>
+      {/each}
+    </div>
     <footer>
       {#if !lesson.done}<a href={address("lobby")}>{t("skip")}</a>{/if}
       {#if lesson.at > 0}<button class="plain" onclick={() => lesson.begin(0)}>{t("again")}</button>{/if}
@@ -94,6 +114,24 @@
   p {
     font-size: 15px;
     line-height: 1.45;
+  }
+  .examples {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 14px;
+    --tile: 30px;
+  }
+  figure {
+    display: grid;
+    grid-auto-flow: column;
+    gap: 4px 1px;
+    margin: 10px 0 2px;
+  }
+  figcaption {
+    grid-area: 2 / 1 / 3 / 4;
+    font-size: 13px;
+    font-weight: 700;
+    text-align: center;
   }
   footer {
     display: flex;

@@ -8,7 +8,7 @@ import { t } from "./words";
 import { events, fits, stops, type Stop } from "./script";
 
 const storeName = "teahouse.lesson";
-const shown = new Set(["dealt", "swapped", "voids", "drew", "discarded", "peng", "won"]); // what one has to see happen
+const shown = new Set(["dealt", "swapped", "voids", "drew", "discarded", "peng", "gang", "won"]); // what one has to see happen
 
 /**
  * Lesson is the tutorial's table. Its client needs no cluster: it tells the written hand up to the next stop, takes the one answer
@@ -106,7 +106,7 @@ export class Lesson {
       told: () => this.#state,
       answer: async (answer) => {
         if (this.playing) return Code.PROMPT_GONE;
-        if (!this.stop?.answer) this.at++; // he did not wait to be asked
+        while (this.stop && !this.stop.answer) this.at++; // the player did not wait to be asked
         if (!fits(answer, this.stop?.answer)) {
           this.wrong = true;
           return Code.NOT_OFFERED;
@@ -123,7 +123,7 @@ export class Lesson {
         this.done = true;
         return Code.OK;
       },
-      hint: async () => this.stop?.hint ?? stops[this.at + 1]?.hint,
+      hint: async () => stops.slice(this.at).find((s) => s.answer)?.hint,
     });
   }
 }

@@ -3,7 +3,7 @@ import { hints } from "../../model/waits";
 import { sitDown, take } from "../../model/table";
 import { End_Status, Fan } from "../../proto/mahjong";
 import { en } from "./en";
-import { events, fits, stops } from "./script";
+import { events, fits, mentioned, stops } from "./script";
 
 /** The table as it stands at a stop. */
 const at = (text: string) => {
@@ -16,7 +16,7 @@ test("whoever stops is told why, and what speaks against another answer", () => 
   for (const { text, answer } of stops) {
     expect(en).toHaveProperty(text);
     if (answer) expect(en).toHaveProperty(`${text}Not`);
-    expect(at(text).question !== undefined, text).toBe(answer !== undefined || text === "goal" || text === "swapped");
+    expect(at(text).question !== undefined, text).toBe(answer !== undefined || ["suits", "goal", "swapped", "kongs"].includes(text));
   }
 });
 
@@ -30,8 +30,11 @@ test("what the texts say is so", () => {
   expect(at("voidFirst").question!.mahjong!.discard).toEqual([5]);
   expect([...hints(at("ready").mahjong!).discards.keys()]).toEqual([25]); // no other discard leaves a hand that is ready
   expect(hints(at("waits").mahjong!).waits.map(({ tile }) => tile)).toEqual([10, 13]);
+  expect(at("kong").question!.mahjong!.buGang).toEqual(mentioned.kong);
+  expect(at("kongs").seats[0]!.score).toBe(3);
+  expect([mentioned.swap, mentioned.swapped, mentioned.ready, mentioned.waits]).toEqual([[0, 4, 8], [11, 12, 15], [25], [10, 13]]);
   const [win] = at("hu").question!.mahjong!.previews;
-  expect([win!.fan, Number(win!.payers[0]!.points), win!.fans.at(-1)!.id]).toEqual([2, 4, Fan.QING_YI_SE]);
+  expect([win!.fan, Number(win!.payers[0]!.points), win!.fans.filter((f) => f.fan > 0).map((f) => f.id)]).toEqual([3, 8, [Fan.QING_YI_SE, Fan.GEN]]);
   expect(at("checks").mahjong!.wall).toBe(0);
   const end = events.reduce((t, p) => take(t, p, { at: 0, late: true }), sitDown(1n, 0));
   expect(end.mahjong!.end!.status).toEqual([End_Status.WON, End_Status.PIG, End_Status.NOT_READY, End_Status.READY]);

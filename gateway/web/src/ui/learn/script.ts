@@ -16,6 +16,28 @@ export interface Stop {
   hint?: Hint;
 }
 
+const [wan, tong, tiao] = [-1, 8, 17]; // plus a rank gives a kind
+
+/** The tiles that each text names. */
+export const mentioned: Partial<Record<Stop["text"], number[]>> = {
+  swap: [wan + 1, wan + 5, wan + 9],
+  swapped: [tong + 3, tong + 4, tong + 7],
+  peng: [tong + 9],
+  loose: [tiao + 3],
+  voidFirst: [wan + 6],
+  kong: [tong + 9],
+  ready: [tiao + 8],
+  waits: [tong + 2, tong + 5],
+  hu: [tong + 5],
+};
+
+/** Groups of tiles shown beside a text. */
+export const examples: Partial<Record<Stop["text"], number[][]>> = {
+  suits: [wan, tong, tiao].map((suit) => [suit + 1, suit + 5, suit + 9]),
+  goal: [[tong + 1, tong + 2, tong + 3], [tiao + 6, tiao + 6, tiao + 6], [tong + 9, tong + 9]],
+  kongs: [[tong + 9, tong + 9, tong + 9, tong + 9]],
+};
+
 const bytes = (base64: string) => Uint8Array.from(atob(base64), (c) => c.charCodeAt(0));
 
 export const stops: Stop[] = (hand.lessons as { text: string; after: number; answer?: string; hint?: string }[]).map((l) => ({

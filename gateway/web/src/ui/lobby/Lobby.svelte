@@ -45,6 +45,7 @@
     if (!waits) return people(o) === "" ? t("nobody") : "";
     return waits.ms === 0 ? t("atOnce") : t("about", { time: span(waits.ms) });
   }
+  const rated = (o: Offer) => t(o.queue.untimed ? "unrated" : "rated");
   function says(o: Offer): string {
     if (o.queue.openToBots) return t("arenaSays");
     return o.queue.alone ? t(newcomer ? "newcomerSays" : "practiceSays") : known(`${o.mode.name}Says`, "");
@@ -57,7 +58,7 @@
       <section class="hero" aria-labelledby="game">
         <div class="words">
           <h1 id="game">{known(offer.mode.name, offer.mode.name)}</h1>
-          <p class="says">{says(offer)}</p>
+          <p class="says"><b class="rated" data-rated={!offer.queue.untimed}>{rated(offer)}</b> {says(offer)}</p>
           <div class="choices">
             {#if alike.length > 1}
               <Choice
@@ -91,6 +92,7 @@
               <small>
                 {people(offer)}
                 <a href={address("rules", `${offer.queue.name}.${offer.mode.name}`)}>{t("rules")}<Icon name="right" size={12} /></a>
+                {#if offer.mode.game === "mahjong"}<a href={address("learn")}>{t("learn")}<Icon name="right" size={12} /></a>{/if}
               </small>
             </p>
           </div>
@@ -105,7 +107,7 @@
               <Picture of={o.queue.alone ? "practice" : o.mode.name} />
               <b>{apart(o.queue) ? known(o.queue.name, o.queue.name) : known(o.mode.name, o.mode.name)}</b>
               <span class="quiet">{says(o)}</span>
-              <span class="when">{[when(o, wished(o, picked)), people(o)].filter(Boolean).join(" · ")}</span>
+              <span class="when">{[rated(o), when(o, wished(o, picked)), people(o)].filter(Boolean).join(" · ")}</span>
             </button>
           </li>
         {/each}
@@ -166,6 +168,14 @@
     max-width: 36ch;
     margin-top: calc(-1 * var(--s2));
     color: var(--felt-text-2);
+  }
+  .rated {
+    padding: 1px var(--s2);
+    border: 1px solid currentColor;
+    border-radius: var(--r2);
+    color: var(--felt-text);
+    font-size: var(--fs-s);
+    white-space: nowrap;
   }
   .choices {
     display: flex;

@@ -1,6 +1,8 @@
 <!-- What the lobby tells of its own player. -->
 <script lang="ts">
   import type { Client } from "../../net/client";
+  import { entry } from "../account/entry.svelte";
+  import Ways from "../account/Ways.svelte";
   import Lines from "../boards/Lines.svelte";
   import Friends from "../people/Friends.svelte";
   import Hands from "../profile/Hands.svelte";
@@ -31,6 +33,17 @@
   <p class="quiet">{t("dailySays")}</p>
   <a class="button accent" href={address("daily")}>{t("toDaily")}</a>
 </section>
+<section class="card">
+  <h2>{t("learn")}</h2>
+  <p class="quiet">{t("learnSays")}</p>
+  <a class="button" href={address("learn")}>{t("toLearn")}</a>
+</section>
+{#if $client.player?.guest && (entry.options.password || entry.options.oidcLoginUrl)}
+  <section class="card">
+    <h2>{t("guestPlaying")}</h2>
+    <Ways />
+  </section>
+{/if}
 <Friends {client} />
 {#await own then [profile, hands]}
   <section class="card">

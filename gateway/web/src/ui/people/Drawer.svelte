@@ -7,7 +7,7 @@
   import Icon from "../Icon.svelte";
   import { address } from "../route.svelte";
   import { moment } from "../texts";
-  import Emotes, { seals } from "./Emotes.svelte";
+  import Emotes from "./Emotes.svelte";
   import { atTable, inRoom, peopleOf } from "./people.svelte";
   import { inWords, t } from "./words";
 
@@ -102,7 +102,7 @@
               <button class="plain" onclick={() => (reporting = line)}>{t("report")}</button>
             {/if}
           </p>
-          {#if line.emote}<span class="seal" role="img" aria-label={inWords(line.emote)}>{seals[line.emote] ?? "?"}</span>
+          {#if line.emote}<span class="seal">{inWords(line.emote) || "?"}</span>
           {:else}<p class="text" dir="auto">{line.text}</p>{/if}
         {/if}
       </div>
@@ -124,7 +124,7 @@
 
 {#if reporting}
   <Dialog title={t("reportLine", { name: reporting.name })} close={() => (reporting = undefined)}>
-    <blockquote dir="auto">{reporting.text || seals[reporting.emote]}</blockquote>
+    <blockquote dir="auto">{reporting.text || inWords(reporting.emote)}</blockquote>
     <p class="quiet">{t("reportSays")}</p>
     <form
       class="report"
@@ -267,14 +267,12 @@
     overflow-wrap: anywhere;
   }
   .seal {
-    display: inline-grid;
-    place-items: center;
-    width: 36px;
-    height: 36px;
+    display: inline-block;
+    padding: 2px var(--s3);
     border-radius: var(--r1);
     background: var(--cinnabar-deep);
     color: #fff;
-    font: 700 22px / 1 var(--serif);
+    font-weight: 700;
   }
   form {
     grid-row: 5;

@@ -1,43 +1,25 @@
-<script module lang="ts">
-  import { ChatLine_Emote } from "../../proto/people";
-
-  /** The characters of the seals, by number. */
-  export const seals = ["", "妙", "谢", "急", "茶", "笑", "憾"];
-  const emotes = seals.flatMap((_, i) => (i === 0 ? [] : [i as ChatLine_Emote]));
-</script>
-
 <script lang="ts">
+  import type { ChatLine_Emote } from "../../proto/people";
   import { inWords, t } from "./words";
 
   let { say, disabled }: { say: (emote: ChatLine_Emote) => void; disabled: boolean } = $props();
+  const emotes = [1, 2, 3, 4, 5, 6] as ChatLine_Emote[];
 </script>
 
 <div role="group" aria-label={t("emotes")}>
   {#each emotes as e (e)}
-    <button type="button" {disabled} aria-label={inWords(e)} title={inWords(e)} onclick={() => say(e)}>{seals[e]}</button>
+    <button type="button" class="button small" {disabled} onclick={() => say(e)}>{inWords(e)}</button>
   {/each}
 </div>
 
 <style>
   div {
-    display: flex;
-    gap: var(--s2);
+    display: grid;
+    grid-template-columns: repeat(3, 1fr);
+    gap: var(--s1);
   }
-  button {
-    flex: 1;
-    max-width: var(--hit);
-    height: var(--hit);
-    padding: 0;
-    border: 2px solid var(--seal);
-    border-radius: var(--r1);
-    background: none;
-    color: var(--seal);
-    font: 700 var(--fs-l) / 1 var(--serif);
-  }
-  button:hover:not(:disabled) {
-    background: var(--surface-2);
-  }
-  div {
-    --seal: color-mix(in srgb, var(--cinnabar) 55%, var(--text));
+  button.small {
+    padding: 0 var(--s1);
+    white-space: nowrap;
   }
 </style>

@@ -1,12 +1,11 @@
 <!-- What everybody may know of a player, and what one can do about him. -->
 <script lang="ts">
-  import { codeOf } from "../../engine/outcome";
   import type { Client, Player } from "../../net/client";
   import { Friend_State, type PersonReply } from "../../proto/people";
   import Avatar from "../Avatar.svelte";
   import Dialog from "../Dialog.svelte";
   import Hands from "../profile/Hands.svelte";
-  import { count, known, says, t as common } from "../texts";
+  import { count, known, explain, t as common } from "../texts";
   import { peopleOf } from "./people.svelte";
   import { t } from "./words";
 
@@ -22,7 +21,7 @@
       const next = await people.person(about);
       if (about === id) [person, failed] = [next, ""];
     } catch (err) {
-      if (about === id) [person, failed] = [undefined, says(codeOf(err))];
+      if (about === id) [person, failed] = [undefined, explain(err)];
     }
   }
   $effect(() => {

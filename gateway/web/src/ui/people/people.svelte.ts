@@ -17,7 +17,7 @@ import { spoken } from "../room/code";
 import { shownAt } from "../room/screen";
 import { address } from "../route.svelte";
 import { settings } from "../settings.svelte";
-import { says } from "../texts";
+import { explain } from "../texts";
 import { clear, toast } from "../toasts.svelte";
 import { heard, lacks, nothing, read, type Lines } from "./talk";
 import { inOwnWords, inWords, t } from "./words";
@@ -91,7 +91,7 @@ export class People {
     try {
       return await work;
     } catch (err) {
-      toast(says((err as { code?: Code }).code ?? Code.UNAVAILABLE));
+      toast(explain(err));
       return undefined;
     }
   }

@@ -1,14 +1,13 @@
 <!-- A hand that is played on from a moment of its replay; then both lines stand side by side. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { codeOf } from "../../engine/outcome";
   import { points, type Moment } from "../../model/replay";
   import type { Client } from "../../net/client";
   import type { HandInfo } from "../../proto/replay";
   import Dialog from "../Dialog.svelte";
   import Notice from "../Notice.svelte";
   import Table from "../table/Table.svelte";
-  import { count, says } from "../texts";
+  import { count, explain } from "../texts";
   import { Again } from "./again.svelte";
   import Points from "./Points.svelte";
   import { people } from "./told";
@@ -49,7 +48,7 @@
 {:then}
   <div class="again"><Table client={again.client} /></div>
 {:catch err}
-  <Notice title={t("playOn")} says={says(codeOf(err))} does={t("backToReplay")} act={close} />
+  <Notice title={t("playOn")} says={explain(err)} does={t("backToReplay")} act={close} />
 {/await}
 {#if again.done}
   <Dialog title={t("otherLine")} {close}>

@@ -5,8 +5,8 @@
   import type { Client } from "../../net/client";
   import type { HandInfo } from "../../proto/replay";
   import { address } from "../route.svelte";
-  import { codeOf } from "../../engine/outcome";
-  import { known, says } from "../texts";
+  import { back, closesOnBack } from "../history";
+  import { explain, known } from "../texts";
   import { toast } from "../toasts.svelte";
   import { onAsk } from "../table/seat";
   import { Sounds, type SoundName } from "../table/sound";
@@ -50,7 +50,9 @@
   untrack(() => together && new Together(client, play, together.link, together.lost));
   let shows = $state({ open: true, waits: true, sound: false });
   let sharing = $state(false);
-  let panel = $state(matchMedia("(min-width: 1100px)").matches);
+  const beside = matchMedia("(min-width: 1100px)"); // the panel; on smaller screens it takes room from the table
+  let panel = $state(beside.matches);
+  $effect(() => (panel && !beside.matches ? closesOnBack(() => (panel = false)) : undefined));
   onAsk((who) => (from = who));
 
   const now = $derived(play.now);
@@ -71,7 +73,7 @@
 
   // Where not all seats have room, the one that acts is shown.
   let felt = $state<HTMLElement>();
-  $effect(() => felt?.querySelector(`[data-seat="${now.by ?? from}"]`)?.scrollIntoView({ block: "nearest" }));
+  $effect(() => felt?.querySelector(`[data-seat="${panel && !beside.matches ? from : (now.by ?? from)}"]`)?.scrollIntoView({ block: "nearest" }));
 
   const sounds = new Sounds();
   const heard: Record<string, SoundName> = { drew: "draw", discarded: "discard", peng: "peng", gang: "gang", won: "hu", gomoku: "own" };
@@ -109,7 +111,7 @@
 
 <div class="replay" class:panel>
   <header>
-    <a class="icon" href={address("profile")} aria-label={t("back")} onclick={(e) => history.length > 1 && (e.preventDefault(), history.back())}>
+    <a class="icon" href={address("lobby")} aria-label={t("back")} onclick={(e) => (e.preventDefault(), back())}>
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M15 5.5 8.5 12l6.5 6.5" /></svg>
     </a>
     <h1>{known(mode, mode)} · {t("handOf", { hand: hand.hand, hands: hand.opened!.hands })}</h1>
@@ -164,7 +166,7 @@
       </section>
       <p class="files">
         {t("file")}
-        {#each keep as [kind, save] (kind)}<button class="button small" onclick={() => save().catch((err) => toast(says(codeOf(err))))}>{kind}</button>{/each}
+        {#each keep as [kind, save] (kind)}<button class="button small" onclick={() => save().catch((err) => toast(explain(err)))}>{kind}</button>{/each}
       </p>
       <p class="keys">{t("keys")}</p>
     </aside>
@@ -289,6 +291,15 @@
     }
     .keys {
       display: none;
+    }
+  }
+  /* With the panel open, a phone has room for one seat: the one under review. */
+  @media (max-width: 599px) {
+    .panel :global([data-seat]:not(.seen)) {
+      display: none;
+    }
+    aside {
+      max-height: 38dvh;
     }
   }
   @media (max-width: 599px), (max-height: 499px) {

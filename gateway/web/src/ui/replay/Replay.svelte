@@ -10,12 +10,13 @@
   import { Code, HandReplySchema, HandRequestSchema } from "../../proto/wire";
   import { EventsReplySchema, type HandEvent, type HandInfo } from "../../proto/replay";
   import type { Judged } from "./judged";
+  import { back, closesOnBack, rewrite } from "../history";
   import Later from "../Later.svelte";
   import Notice from "../Notice.svelte";
   import { ask } from "../room/screen";
-  import { address } from "../route.svelte";
+  import { address, replace } from "../route.svelte";
   import { inRoom, peopleOf } from "../people/people.svelte";
-  import { says } from "../texts";
+  import { explain } from "../texts";
   import { toast } from "../toasts.svelte";
   import Player from "./Player.svelte";
   import { people, tableName } from "./told";
@@ -48,6 +49,8 @@
 
   /** Where the hand is played on, and by whom. */
   let again: { at: number; seat: number } | undefined = $state.raw();
+
+  $effect(() => (again ? closesOnBack(() => (again = undefined)) : undefined));
 
   let coming = $state.raw(fetched());
   const asked = () => new URLSearchParams(number ? location.hash.split("?")[1] : location.search);
@@ -88,18 +91,18 @@
       from = step;
       shared = link;
     } catch (err) {
-      toast(says(codeOf(err)));
+      toast(explain(err));
     }
   }
   let from = $state(0); // moment at which the room begins
 
   /** The address follows, so that it can be copied or come back to. */
   function moved(step: number, seat: number) {
-    history.replaceState(null, "", `${number ? address("replay", of) : `/r/${of}`}?step=${step}&seat=${seat}`);
+    rewrite(`${number ? address("replay", of) : `/r/${of}`}?step=${step}&seat=${seat}`);
   }
   function another(by: 1 | -1, hand: HandInfo) {
     const next = hand.hand + by;
-    if (next >= 1 && next <= hand.opened!.hands) location.replace(address("replay", `${hand.table}.${next}`));
+    if (next >= 1 && next <= hand.opened!.hands) replace("replay", `${hand.table}.${next}`);
   }
 </script>
 
@@ -138,10 +141,10 @@
 {:catch err}
   {@const code = codeOf(err)}
   {#if code === Code.NOT_OVER}
-    <Notice title={t("notOver")} says={t("notOverSays")} does={t("back")} act={() => history.back()} />
+    <Notice title={t("notOver")} says={t("notOverSays")} does={t("back")} act={back} />
   {:else if code === Code.NOT_FOUND || code === Code.BAD_REQUEST || code === Code.TOKEN_INVALID}
-    <Notice title={t("none")} says={t("noneSays")} does={t("back")} act={() => history.back()} />
+    <Notice title={t("none")} says={t("noneSays")} does={t("back")} act={back} />
   {:else}
-    <Notice title={t("failed")} says={t("loadingSays")} does={t("again")} act={() => (coming = fetched())} />
+    <Notice title={t("failed")} says={explain(err)} does={t("again")} act={() => (coming = fetched())} />
   {/if}
 {/await}

@@ -1,11 +1,10 @@
 <!-- A link to a hand of one's own, for anybody; it is made when this opens. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { codeOf } from "../../engine/outcome";
   import { Api } from "../../net/api";
   import type { HandInfo } from "../../proto/replay";
   import Dialog from "../Dialog.svelte";
-  import { says } from "../texts";
+  import { explain } from "../texts";
   import { t } from "./words";
 
   let { hand, at, close }: { hand: HandInfo; at: string; close: () => void } = $props();
@@ -24,7 +23,7 @@
     try {
       await work();
     } catch (err) {
-      failed = says(codeOf(err));
+      failed = explain(err);
     }
   }
   void during(async () => {

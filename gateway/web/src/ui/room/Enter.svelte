@@ -3,6 +3,7 @@
   import type { Client } from "../../net/client";
   import { Code } from "../../proto/wire";
   import { address } from "../route.svelte";
+  import { vacate } from "../table/leave";
   import { t } from "../texts";
   import { read } from "./code";
 
@@ -13,6 +14,7 @@
   async function does(work: () => Promise<Code>) {
     busy = true;
     try {
+      await vacate(client);
       if ((await work()) === Code.OK) location.hash = address("room");
     } finally {
       busy = false;

@@ -187,6 +187,26 @@
   header h1 {
     letter-spacing: 0.04em;
   }
+  /* Ready and Start stay in view, above the navigation bar. */
+  @media (max-width: 599px) {
+    footer {
+      position: sticky;
+      bottom: calc(61px + env(safe-area-inset-bottom));
+      gap: var(--s2);
+      justify-content: space-between;
+      padding: var(--s2) 0 var(--s3);
+      border-top: 1px solid var(--line);
+      background: var(--bg);
+    }
+    footer p[role] {
+      flex-basis: 100%;
+      order: -1;
+      font-size: var(--fs-s);
+    }
+    footer .main {
+      min-height: var(--hit);
+    }
+  }
   footer p {
     flex: 1 1 12em;
   }

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Choice from "../lobby/Choice.svelte";
   import { install } from "../install.svelte";
-  import { settings } from "../settings.svelte";
+  import { numerals, settings } from "../settings.svelte";
   import { t as common } from "../texts";
   import Switch from "./Switch.svelte";
   import { t } from "./words";
@@ -47,7 +47,7 @@
     <Choice label={t("voids")} options={list({ right: "voidsRight", sorted: "voidsSorted" })} bind:value={settings.voids} />
     <Switch label={t("sort")} bind:on={settings.sort} />
     <Switch label={t("hints")} says={t("hintsSays")} bind:on={settings.hints} />
-    <Switch label={t("marks")} says={t("marksSays")} bind:on={settings.marks} />
+    <Switch label={t("marks")} says={t("marksSays")} bind:on={numerals, (on) => (settings.numerals = on)} />
   </section>
 
   <section class="card">

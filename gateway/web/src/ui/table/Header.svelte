@@ -5,6 +5,7 @@
   import { address } from "../route.svelte";
   import { settings } from "../settings.svelte";
   import { known } from "../texts";
+  import { exitOf } from "./exit";
   import { shape } from "./shape.svelte";
   import { t } from "./words";
 
@@ -20,6 +21,8 @@
   }
   let { table, ping, autoPlay = false, toggleAutoPlay, mute, talk, log = false, open }: Props = $props();
 
+  const exit = exitOf();
+  const leaves = $derived(t(exit.quits ? "quit" : "menu"));
   const mode = $derived(String(table.rules.mode ?? table.game));
   const cap = $derived(Number(table.rules.cap ?? -1));
   const facts = $derived(
@@ -47,19 +50,23 @@
 {/snippet}
 
 <header class={shape()}>
-  <a class="tool" href={address("lobby")} aria-label={t("menu")} title={t("menu")}><Icon name="menu" /></a>
+  <a class="tool" data-does="leave" href={address("lobby")} aria-label={leaves} title={leaves} onclick={() => exit.leave()}>
+    <Icon name={exit.quits ? "close" : "left"} />{#if wide && exit.quits}<span>{leaves}</span>{/if}
+  </a>
   <div class="what">
     <h1>{known(mode, mode)}</h1>
     <p>{facts.join(" · ")}</p>
   </div>
   <div class="tools">
-    {#if table.game === "mahjong"}
+    {#if table.game === "mahjong" && table.seat >= 0}
       {#if wide}{@render toggle("sort", t("sort"), settings.sort, () => (settings.sort = !settings.sort), "S")}{/if}
       {@render toggle("hints", t("hints"), settings.hints, () => (settings.hints = !settings.hints), "T")}
     {/if}
     {#if toggleAutoPlay}{@render toggle("auto", t("autoPlay"), autoPlay, toggleAutoPlay, "A")}{/if}
-    {#if ping > 0 && shape() !== "landscape"}
-      <span class="ping" class:slow={ping > 250} title={t("pingSays")}><i></i><span class:hidden={!wide}>{t("ping", { n: ping })}</span></span>
+    {#if !exit.local && shape() !== "landscape"}
+      <span class="ping" class:slow={ping === 0 || ping > 250} data-online={ping > 0} title={t("pingSays")}>
+        <i></i><span class:hidden={!wide}>{ping > 0 ? t("ping", { n: ping }) : t("disconnected")}</span>
+      </span>
     {/if}
     {#if wide}
       <button
@@ -72,7 +79,9 @@
         <Icon name={settings.sound > 0 ? "sound" : "mute"} />
       </button>
     {/if}
-    <button class="tool" aria-label={t("talk")} title="{t('talk')} (C)" aria-keyshortcuts="C" onclick={talk}><Icon name="chat" /></button>
+    {#if !exit.local}
+      <button class="tool" aria-label={t("talk")} title="{t('talk')} (C)" aria-keyshortcuts="C" onclick={talk}><Icon name="chat" /></button>
+    {/if}
     {#if log}<button class="tool" aria-label={t("log")} title={t("log")} onclick={open}><Icon name="log" /></button>{/if}
     <a class="tool" href={address("settings")} aria-label={t("settings")} title={t("settings")}><Icon name="settings" /></a>
   </div>

@@ -1,6 +1,6 @@
 <!-- A table of Sichuan mahjong, from the own seat. -->
 <script lang="ts">
-  import { untrack } from "svelte";
+  import { untrack, type Snippet } from "svelte";
   import { MediaQuery } from "svelte/reactivity";
   import type { Client, ClientState } from "../../net/client";
   import { hints, waits } from "../../model/waits";
@@ -11,6 +11,7 @@
   import { address } from "../route.svelte";
   import { settings } from "../settings.svelte";
   import { toast } from "../toasts.svelte";
+  import Tile from "../tiles/Tile.svelte";
   import Ask from "./Ask.svelte";
   import Banner from "./Banner.svelte";
   import Coins from "./Coins.svelte";
@@ -26,7 +27,7 @@
   import { Play } from "./play.svelte";
   import Question from "./Question.svelte";
   import { wayOf } from "./river";
-  import { laid, sitters, winTiles } from "./seat";
+  import { heldBack, laid, sitters, winTiles } from "./seat";
   import RoundEnd from "./RoundEnd.svelte";
   import Settlement from "./Settlement.svelte";
   import { brief, mid, shape } from "./shape.svelte";
@@ -40,7 +41,14 @@
   import Wins from "./Wins.svelte";
   import { t, tileNames } from "./words";
 
-  let { client, state: told, mute, talk }: { client: Client; state: ClientState; mute: () => void; talk: () => void } = $props();
+  interface Props {
+    client: Client;
+    state: ClientState;
+    mute: () => void;
+    talk: () => void;
+    spectator?: { status: Snippet<[showResult: (() => void) | undefined]>; side: Snippet }; // the viewer has no seat, and sits behind the first
+  }
+  let { client, state: told, mute, talk, spectator }: Props = $props();
 
   // svelte-ignore state_referenced_locally
   const play = new Play(client);
@@ -62,7 +70,8 @@
 
   const table = $derived(play.table);
   const view = $derived(play.view);
-  const own = $derived(table.seat);
+  const own = $derived(spectator ? 0 : table.seat);
+  let peeking = $state(false); // a spectator has opened the result of the hand
   const people = $derived(sitters(table));
   const mine = $derived(view?.seats[own]);
   const turn = $derived(table.turn?.seats ?? (view?.phase === View_Phase.TURN && view.turn !== undefined ? [view.turn] : []));
@@ -123,7 +132,7 @@
 
   // Hints follow from the own view alone: what the hand waits for, or would after the tile under the pointer.
   let over: number | undefined = $state();
-  const known = $derived(settings.hints && view ? hints(view) : undefined);
+  const known = $derived(settings.hints && view && !spectator ? hints(view) : undefined);
   const leaving = $derived(play.thrown?.kind ?? (play.discarding ? (over ?? play.pickedKinds[0]) : undefined));
   const awaited = $derived((leaving === undefined ? known?.waits : known?.discards.get(leaving)) ?? []);
   const readies = $derived(play.discarding ? [...(known?.discards.keys() ?? [])] : []);
@@ -154,7 +163,7 @@
   const ended = $derived(table.between && view?.end !== undefined);
   let closed = $state(0); // hand whose result is closed
   let final = $state(true); // the result of the round is open
-  const sheet = $derived(!show.quiet ? "" : ended && closed !== table.hand ? "hand" : table.ended && final ? "round" : "");
+  const sheet = $derived(spectator || !show.quiet ? "" : ended && closed !== table.hand ? "hand" : table.ended && final ? "round" : "");
   const nextIn = $derived(
     table.committed && table.committed.hand > table.hand
       ? Math.max(0, Math.ceil((table.committed.dealBy - clock.now) / 1000))
@@ -182,8 +191,8 @@
 {#snippet open()}
   {#if mine && mine.melds.length + mine.wins.length > 0}
     <div class="laid">
-      <Melds melds={laid(mine.melds)} compact={shape() === "portrait"} label={t("meldsOf", { name: t("you") })} />
-      <Wins wins={winTiles(mine.wins)} label={t("winsOf", { name: t("you") })} />
+      <Melds melds={laid(mine.melds)} compact={shape() === "portrait"} label={t("meldsOf", { name: people[own]!.name })} />
+      <Wins wins={winTiles(mine.wins)} label={t("winsOf", { name: people[own]!.name })} />
     </div>
   {/if}
 {/snippet}
@@ -203,7 +212,7 @@
     {table}
     ping={play.state.connection.ping}
     autoPlay={play.autoPlay}
-    toggleAutoPlay={told.contest ? undefined : () => play.toggleAutoPlay()}
+    toggleAutoPlay={told.contest || spectator ? undefined : () => play.toggleAutoPlay()}
     {mute}
     {talk}
     log={!room.current}
@@ -211,7 +220,7 @@
   />
   <main class="felt" oncontextmenu={pass}>
     <div class="rivers">
-      <Wheel {play} {people} {turn} now={clock.now} direction={show.direction} {origin} />
+      <Wheel {play} {own} {people} {turn} now={clock.now} direction={show.direction} {origin} />
     </div>
 
     {#each people as sitter (sitter.seat)}
@@ -230,7 +239,9 @@
     </div>
 
     <div class="question" class:brief={brief()} class:mid={mid()}>
-      {#if offline}
+      {#if spectator}
+        {@render spectator.status(ended ? () => (peeking = true) : undefined)}
+      {:else if offline}
         <LineDown connection={play.state.connection} now={clock.now} go={() => client.now()} />
       {:else if table.ended && show.quiet && sheet === ""}
         <Ask title={t("roundOver")} now={clock.now} calm>
@@ -245,6 +256,11 @@
     </div>
 
     <div class="mine" data-hand={own}>
+      {#if spectator}
+        <div class="backs" role="img" aria-label={mine?.hand.length ? tileNames(mine.hand) : t("concealed", { n: mine ? heldBack(mine) : 0 })}>
+          {#each mine?.hand.length ? mine.hand : Array.from<undefined>({ length: mine ? heldBack(mine) : 0 }) as kind, i (i)}<Tile {kind} />{/each}
+        </div>
+      {:else}
       <Hand
         bind:this={hand}
         bind:focus
@@ -261,6 +277,7 @@
         {tap}
         {fling}
       />
+      {/if}
       {#if shape() !== "portrait"}{@render open()}{/if}
     </div>
     {#if show.win}{#key show.win}<Banner win={show.win} {people} />{/key}{/if}
@@ -270,6 +287,7 @@
     <aside class="side">
       <h2>{t("log")}</h2>
       <Log {table} {people} />
+      {@render spectator?.side()}
     </aside>
   {:else}
     <div class="hidden" role="log">{lastLine}</div>
@@ -290,6 +308,10 @@
         {t(table.ended || table.hand === table.hands ? "toResult" : nextIn > 0 ? "nextHandIn" : "nextHand", { n: nextIn })}
       </button>
     {/snippet}
+  </Settlement>
+{:else if peeking && ended}
+  <Settlement {table} {people} waits={waitsOf} close={() => (peeking = false)}>
+    {#snippet buttons()}<button class="button accent" onclick={() => (peeking = false)}>{t("close")}</button>{/snippet}
   </Settlement>
 {:else if sheet === "round"}
   <RoundEnd {client} {table} {people} close={() => (final = false)} />
@@ -366,6 +388,12 @@
     display: flex;
     align-items: flex-end;
     justify-content: center;
+  }
+  .backs {
+    display: flex;
+    gap: 2px;
+    min-height: calc(var(--tile) * 1.5);
+    --tile: min(var(--hand), (100cqw - 14px) / 14 - 2px);
   }
   .laid {
     display: flex;

@@ -7,6 +7,7 @@
   import { address } from "../route.svelte";
   import { settings } from "../settings.svelte";
   import { count } from "../texts";
+  import Rating from "./Rating.svelte";
   import type { Sitter } from "./seat";
   import Sheet from "./Sheet.svelte";
   import { t } from "./words";
@@ -17,7 +18,7 @@
   const ranking = $derived([...people].sort((a, b) => b.score - a.score || a.seat - b.seat));
   const place = (score: number) => 1 + people.filter((other) => other.score > score).length;
   const room = $derived($client.room);
-  const strangers = $derived(people.some((p) => p.seat !== table.seat && p.player !== 0n));
+  const strangers = $derived(table.seats.some((s) => s.seat !== table.seat && s.player !== 0n));
   const verdicts = $derived(table.revealed.length > 0 ? client.verify() : undefined);
   let busy = $state(false);
 
@@ -55,6 +56,7 @@
       </li>
     {/each}
   </ol>
+  <Rating {client} {table} />
   {#if verdicts}
     {#await verdicts}
       <p>{t("checking")}</p>

@@ -77,7 +77,7 @@
     {/each}
   </ol>
   {#snippet foot()}
-    <span class="saved" role="status"><i class:yes={saved}></i>{t(saved ? "saved" : "saving")}</span>
+    <span class="saved" role="status" style:visibility={table.seat < 0 ? "hidden" : undefined}><i class:yes={saved}></i>{t(saved ? "saved" : "saving")}</span>
     {@render buttons()}
   {/snippet}
 </Sheet>

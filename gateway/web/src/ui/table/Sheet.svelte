@@ -1,6 +1,7 @@
 <!-- A large dialog over the felt, open as long as it is there. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
+  import { closesOnBack } from "../history";
 
   interface Props {
     title: string;
@@ -11,6 +12,8 @@
     foot: Snippet;
   }
   let { title, says = "", close, children, beside, foot }: Props = $props();
+
+  $effect(() => closesOnBack(() => close()));
 
   function open(dialog: HTMLDialogElement) {
     dialog.showModal();

@@ -4,6 +4,9 @@
   import { atTable, peopleOf } from "../people/people.svelte";
   import { settings } from "../settings.svelte";
   import Board from "./Board.svelte";
+  import { onExit } from "./exit";
+  import { isOptional, isPractice } from "./leave";
+  import { isLone } from "./lone";
   import Mahjong from "./Mahjong.svelte";
   import { onAsk, sitters } from "./seat";
   import Who from "./Who.svelte";
@@ -13,6 +16,16 @@
 
   let asked = $state.raw<number>(); // the seat that is looked at more closely
   onAsk((seat) => (asked = seat));
+
+  onExit({
+    get local() {
+      return isLone(client);
+    },
+    get quits() {
+      return !isLone(client) && isPractice(told.table) && !told.table?.ended;
+    },
+    leave: () => void (isOptional(told.table) && client.resign()),
+  });
 
   const talk = () => void peopleOf(client).open(atTable);
 

@@ -1,12 +1,15 @@
 <!-- A void suit. Suits differ in shape, not only in colour. -->
 <script lang="ts">
+  import { speaks } from "../settings.svelte";
   import Glyph from "../tiles/Glyph.svelte";
+  import { suitName } from "./words";
 
   let { suit, label = "" }: { suit: number; label?: string } = $props();
 </script>
 
 <span class="badge s{suit}">
-  <span class="shape"></span><Glyph name={"万筒条"[suit]!} />
+  <span class="shape"></span>
+  {#if speaks() === "zh"}<Glyph name={"万筒条"[suit]!} />{:else}<span class="letter" aria-hidden="true">{suitName(suit)[0]}</span>{/if}
   {#if label}<span class="hidden">{label}</span>{/if}
 </span>
 
@@ -39,6 +42,10 @@
   }
   .badge > :global(svg) {
     position: relative;
+  }
+  .letter {
+    position: relative;
+    font: 700 0.9em/1 var(--ui);
   }
   .s2 > :global(svg) {
     scale: 0.86;

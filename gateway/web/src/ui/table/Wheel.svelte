@@ -10,17 +10,17 @@
 
   interface Props {
     play: Play;
+    own: number; // the seat at the bottom
     people: readonly Sitter[];
     turn: readonly number[]; // seats
     now: number;
     direction: number; // in which tiles are being swapped; 0 = they are not
     origin: (seat: number) => DOMRect | undefined; // from where a discard of that seat comes
   }
-  let { play, people, turn, now, direction, origin }: Props = $props();
+  let { play, own, people, turn, now, direction, origin }: Props = $props();
 
   const table = $derived(play.table);
   const view = $derived(play.view);
-  const own = $derived(table.seat);
 
   const share = $derived.by(() => {
     const open = play.question ?? table.turn;

@@ -7,6 +7,8 @@
   import Dialog from "../Dialog.svelte";
   import { address } from "../route.svelte";
   import { count, says, t as common } from "../texts";
+  import { isPractice } from "./leave";
+  import { isLone } from "./lone";
   import type { Sitter } from "./seat";
   import { t } from "./words";
 
@@ -29,6 +31,7 @@
     await navigator.clipboard.writeText(text);
     copied = text;
   }
+  const watchable = $derived(!isLone(client) && !isPractice(table) && !table.ended && !$client.room?.play?.unwatched);
   const watch = $derived(`${location.origin}/${address("watch", String(table.id))}`);
 </script>
 
@@ -40,14 +43,14 @@
       <div><dt>{t("tier")}</dt><dd>{t(`tier${rank(rating) as 1}`)}</dd></div>
     {/if}
     <div><dt>{t("points")}</dt><dd class="score">{count(who.score, true)}</dd></div>
-    <div>
+    <div hidden={isLone(client)}>
       <dt>{t("tableNumber")}</dt>
       <dd>
         <code>{table.id}</code>
         {#if isSecureContext}<button class="button small" onclick={() => copy(String(table.id))}>{t(copied === String(table.id) ? "copied" : "copy")}</button>{/if}
       </dd>
     </div>
-    <div>
+    <div hidden={!watchable}>
       <dt>{t("watchers")}</dt>
       <dd>
         {#if isSecureContext}
@@ -60,7 +63,7 @@
   </dl>
   {#if answer === Code.OK}
     <p role="status">{t("reported")}</p>
-  {:else if who.seat !== table.seat && player !== 0n}
+  {:else if who.seat !== table.seat && player !== 0n && !isLone(client)}
     <form onsubmit={report}>
       <label for="report">{t("reportSays")}</label>
       <textarea id="report" rows="3" maxlength={most} bind:value={text}></textarea>
@@ -74,7 +77,7 @@
   dl {
     margin: 0 0 var(--s4);
   }
-  dl div {
+  dl div:not([hidden]) {
     display: flex;
     align-items: center;
     justify-content: space-between;

@@ -224,6 +224,8 @@ export const en = {
   roundOver: "Round over",
   voided: "Round canceled: the unfinished hand does not count",
   ratingChange: "Rating {rating} ({change})",
+  ratingNow: "Rating {rating}",
+  close: "Close",
   ratingPending: "Updating your rating…",
   unrated: "Unrated round",
   rank: "{n}.",

@@ -4,6 +4,11 @@ import { Code } from "../../proto/wire";
 /** What a table that no cluster runs does itself. */
 export type Own = Partial<Omit<Client, "state" | "subscribe">> & { told(): ClientState };
 
+const clients = new WeakSet<Client>();
+
+/** Whether the client's table exists in this page only: it has no ID, spectators or chat. */
+export const isLone = (client: Client) => clients.has(client);
+
 /** Lone is the client of such a table. */
 export class Lone {
   readonly client: Client;
@@ -24,12 +29,13 @@ export class Lone {
       },
       answer: nothing, place: nothing, autoPlay: nothing, ready: nothing, hint: async () => undefined,
       report: nothing, guest: nothing, enter: nothing, mine: absent, resume: nothing, logout: nothing, join: nothing, cancel: nothing, leave: nothing,
-      room: nothing, ask: absent, listen: () => () => {},
+      resign: nothing, room: nothing, ask: absent, listen: () => () => {},
       takeOver() {}, now() {}, dismiss() {}, close() {},
       watchQueues: () => () => {},
       profile: absent, hands: absent, board: absent, verify: async () => [],
       ...own,
     };
+    clients.add(this.client);
   }
 
   /** show tells whoever follows the client of a new state. */

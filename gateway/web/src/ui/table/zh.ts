@@ -218,6 +218,8 @@ export const zh: Record<keyof typeof en, Text> = {
   roundOver: "本场结束",
   voided: "本场已中止，未打完的一局不计分",
   ratingChange: "等级分 {rating}（{change}）",
+  ratingNow: "等级分 {rating}",
+  close: "关闭",
   ratingPending: "正在更新等级分…",
   unrated: "本场不计等级分",
   rank: "{n}.",

@@ -5,6 +5,7 @@
 //   t('waits', { n: 3 })
 //
 // What it returns follows the language of the settings, also while the page is shown.
+import { codeOf } from "../../engine/outcome";
 import { Code } from "../../proto/wire";
 import { speaks } from "../settings.svelte";
 import { en } from "./en";
@@ -28,6 +29,11 @@ export function known(key: string, otherwise: string): string {
 /** says is what a refusal, or an end of the connection, means for the player. */
 export function says(code: Code): string {
   return known(Code[code] ?? "", t("INTERNAL"));
+}
+
+/** explain describes a failed call. An error without a code is a fault of this page, not of the server. */
+export function explain(err: unknown): string {
+  return codeOf(err) === Code.OK ? t("broke") : says(codeOf(err));
 }
 
 /** count writes a number as the language does; signed ones always have their sign. */

@@ -1,6 +1,7 @@
 <!-- A tile, as wide as --tile says: <Tile kind={13} />. Without a kind it shows its back. -->
 <script lang="ts">
-  import { settings } from "../settings.svelte";
+  import { numerals } from "../settings.svelte";
+  import { spotlight } from "./spotlight.svelte";
   import { showFaces } from "./sprite";
 
   interface Props {
@@ -12,10 +13,10 @@
   let { kind, ask = false, dim = false, ghost = false }: Props = $props();
 
   void showFaces();
-  const mark = $derived(settings.marks && kind !== undefined ? `${(kind % 9) + 1}${"mps"[Math.floor(kind / 9)]}` : "");
+  const mark = $derived(numerals() && kind !== undefined ? (kind % 9) + 1 : 0);
 </script>
 
-<span class="tile" class:back={kind === undefined} class:ask class:dim class:ghost aria-hidden="true">
+<span class="tile" class:back={kind === undefined} class:ask={ask || (kind !== undefined && !ghost && spotlight.kinds.includes(kind))} class:dim class:ghost aria-hidden="true">
   {#if kind !== undefined}
     <svg viewBox="0 0 60 80"><use href="#k{kind}" /></svg>
     {#if mark}<i>{mark}</i>{/if}
@@ -74,6 +75,6 @@
     border-radius: 3px;
     background: rgb(251 246 234 / 0.85);
     color: var(--t-ink);
-    font: 700 max(9px, calc(var(--tile) * 0.24)) / 1.1 var(--num);
+    font: 700 max(9px, calc(var(--tile) * 0.28)) / 1.05 var(--num);
   }
 </style>

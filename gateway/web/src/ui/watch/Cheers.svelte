@@ -1,10 +1,9 @@
 <!-- What those who watch say to each other. Who plays does not see it. -->
 <script lang="ts">
-  import { codeOf } from "../../engine/outcome";
   import type { Client } from "../../net/client";
   import { TalkReplySchema, TalkRequestSchema, type ChatLine } from "../../proto/people";
   import { peopleOf } from "../people/people.svelte";
-  import { says } from "../texts";
+  import { explain } from "../texts";
   import { toast } from "../toasts.svelte";
   import { t } from "./words";
 
@@ -21,7 +20,7 @@
       await client.ask("table.cheer", TalkRequestSchema, { text, key }, TalkReplySchema, table);
       text = "";
     } catch (err) {
-      toast(says(codeOf(err)));
+      toast(explain(err));
     }
   }
   let log: HTMLElement;

@@ -8,7 +8,6 @@
   import Notice from "../Notice.svelte";
   import Felt from "../replay/Felt.svelte";
   import Goban from "../replay/Goban.svelte";
-  import Seat from "../replay/Seat.svelte";
   import { told } from "../replay/told";
   import { address } from "../route.svelte";
   import { known, says } from "../texts";
@@ -16,6 +15,7 @@
   import { onAsk, sitters } from "../table/seat";
   import { settings } from "../settings.svelte";
   import Cheers from "./Cheers.svelte";
+  import Seated from "./Seated.svelte";
   import { Watching } from "./watching.svelte";
   import { t } from "./words";
 
@@ -27,8 +27,7 @@
   );
   const table = $derived(watching.seen?.table);
   const people = $derived(table ? sitters(table) : []);
-  let from = $state(0);
-  onAsk((seat) => (from = seat));
+  onAsk(() => {});
 
   const begun: LogLine = { id: 0, at: 0, hand: 0, late: false, what: { kind: "unknown" }, items: [] };
   function at(line: LogLine): Moment {
@@ -45,20 +44,20 @@
       .map((line) => told(at(line), people, table.stake))
       .find(({ text }) => text !== ""),
   );
-  const rows = $derived((people.length === 4 ? [2, 3, 1, 0] : [1, 0]).map((n) => (from + n) % Math.max(1, people.length)));
   const mode = $derived(String(table?.rules.mode ?? table?.game ?? ""));
   const minutes = $derived(Math.round(watching.delay / 60_000));
+  const delay = $derived(minutes > 0 ? t("behind", { n: minutes }) : t("justBehind", { n: Math.round(watching.delay / 1000) }));
 </script>
 
 {#if watching.code !== Code.OK}
   <Notice
     title={watching.code === Code.TABLE_GONE || watching.code === Code.BAD_REQUEST ? t("gone") : t("cannot")}
-    says={watching.code === Code.TABLE_GONE || watching.code === Code.BAD_REQUEST ? t("goneSays") : says(watching.code)}
-    does={t("lobby")}
-    act={() => (location.hash = address("lobby"))}
+    says={watching.code === Code.TABLE_GONE || watching.code === Code.BAD_REQUEST ? t("goneSays") : watching.code === Code.NOT_SEATED ? t("closed") : says(watching.code)}
   />
 {:else if !table || !moment}
   <Notice title={t("coming")} says={t("comingSays")} />
+{:else if table.game === "mahjong"}
+  <Seated {client} {watching} {table} {delay} />
 {:else}
   <div class="watch">
     <header>
@@ -66,15 +65,11 @@
         <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M15 5.5 8.5 12l6.5 6.5" /></svg>
       </a>
       <h1>{[known(mode, mode), table.hand > 0 ? t("handOf", { hand: table.hand, hands: table.hands }) : ""].filter(Boolean).join(" · ")}</h1>
-      <p>{minutes > 0 ? t("behind", { n: minutes }) : t("justBehind", { n: Math.round(watching.delay / 1000) })}</p>
+      <p>{delay}</p>
     </header>
-    <Felt seats={table.mahjong ? t("seats") : ""}>
+    <Felt seats="">
       {#if table.gomoku}
         <Goban view={table.gomoku} {people} />
-      {:else if table.mahjong}
-        {#each rows as i (i)}
-          <Seat {table} who={people[i]!} {moment} seen={i === from} open waits={false} />
-        {/each}
       {:else}
         <div class="soon">
           <p>{t("soon")}</p>

@@ -4,7 +4,6 @@ export const en = {
   saySomething: "Type a message",
   send: "Send",
   lobby: "Back to lobby",
-  seats: "Players",
   handOf: "Hand {hand} of {hands}",
   behind: { one: "Delayed by up to {n} minute", other: "Delayed by up to {n} minutes" },
   justBehind: { one: "Delayed by {n} second", other: "Delayed by {n} seconds" },
@@ -15,4 +14,5 @@ export const en = {
   gone: "Table not found",
   goneSays: "The round has ended, or the link is wrong.",
   cannot: "Can't watch this table right now",
+  closed: "This is a practice or private table.",
 };

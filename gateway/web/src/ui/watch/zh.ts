@@ -6,7 +6,6 @@ export const zh: Record<keyof typeof en, string> = {
   saySomething: "输入消息",
   send: "发送",
   lobby: "返回大厅",
-  seats: "玩家",
   handOf: "第 {hand} 局，共 {hands} 局",
   behind: "最多延迟 {n} 分钟",
   justBehind: "延迟 {n} 秒",
@@ -17,4 +16,5 @@ export const zh: Record<keyof typeof en, string> = {
   gone: "牌桌不存在",
   goneSays: "对局已结束，或链接有误。",
   cannot: "暂时无法观战",
+  closed: "练习场和禁止观战的牌桌无法观战。",
 };

@@ -1,0 +1,32 @@
+<!-- A form that the current password confirms. Each form has its own password, which is cleared as soon as it is sent. -->
+<script lang="ts">
+  import type { Snippet } from "svelte";
+  import Field from "./Field.svelte";
+  import Form from "./Form.svelte";
+  import { t } from "./words";
+
+  interface Props {
+    name: string; // of the account
+    external?: boolean; // the account has no password: a recent login confirms the form
+    does: string;
+    danger?: boolean;
+    send: (password: string) => Promise<void>;
+    children?: Snippet;
+  }
+  let { name, external = false, does, danger, send, children }: Props = $props();
+
+  let password = $state("");
+  function submit() {
+    const typed = password;
+    password = "";
+    return send(typed);
+  }
+</script>
+
+<Form {does} {danger} send={submit} wrong={t(external ? "loginAgain" : "passwordWrong")}>
+  {#if !external}
+    <input hidden autocomplete="username" value={name} />
+    <Field label={t("password")} bind:value={password} type="password" autocomplete="current-password" />
+  {/if}
+  {@render children?.()}
+</Form>

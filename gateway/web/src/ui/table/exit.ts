@@ -1,0 +1,10 @@
+import { createContext } from "svelte";
+
+/** What the header needs to know about leaving its table. */
+export interface Exit {
+  readonly local: boolean; // the table exists in this page only
+  readonly quits: boolean; // leaving ends the round
+  leave(): void;
+}
+
+export const [exitOf, onExit] = createContext<Exit>();
