@@ -1,4 +1,4 @@
-// Command dice is a cluster's programs with one more game. Build it, and start a cluster of it:
+// Command dice is a cluster's programs with two more games, a quiz and liar's dice. Build it, and start a cluster of it:
 //
 //	go build -o /tmp/dice . && go run teahouse/deploy/local --binary /tmp/dice --queues queues.json
 //	go run ./play
@@ -9,8 +9,13 @@ package main
 import (
 	"teahouse/deploy/cluster"
 	"teahouse/node/program"
+	"teahouse/pkg/game"
 
 	"example.com/dice/dice"
+	"example.com/dice/quiz"
 )
 
-func main() { cluster.Main(program.Command(dice.New()), dice.New()) }
+func main() {
+	games := []game.Game{quiz.New(), dice.New()}
+	cluster.Main(program.Command(games...), games...)
+}

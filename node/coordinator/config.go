@@ -59,6 +59,8 @@ type Config struct {
 	// Play reads the rules of a game that a player has written: what differs from its defaults, JSON. It returns all of them and the
 	// number of seats, or an error for him. Default: no room plays anything.
 	Play func(game string, rules []byte) (whole []byte, seats int, err error)
+	// Traits returns the game.TraitsOf a game that Play has accepted. Default: every table has the seats that Play returns.
+	Traits func(game string) game.Traits
 
 	// Birth returns with what the cluster begins, or no members if they are not known yet. The leader
 	// of a cluster that has not started calls it. Default: the cluster never starts.

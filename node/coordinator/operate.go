@@ -60,7 +60,7 @@ func (c *Coordinator) maintained() *linkpb.MaintainReply {
 // place gives players a ticket whom a backend has brought together.
 func (c *Coordinator) place(req *linkpb.Request, reply func(*linkpb.Response)) {
 	m := &linkpb.Place{}
-	if err := decode(req, m); err != nil || len(m.GetPlayers()) == 0 || len(m.GetPlayers()) > state.MaxSeats || m.GetQueue() == "" ||
+	if err := decode(req, m); err != nil || len(m.GetPlayers()) == 0 || len(m.GetPlayers()) > game.MaxSeats || m.GetQueue() == "" ||
 		len(m.GetQueue()) > state.MaxQueueName || len(m.GetMode()) > state.MaxQueueName {
 		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "a queue and 1 to 8 players are required"})
 		return

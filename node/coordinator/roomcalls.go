@@ -1,6 +1,7 @@
 package coordinator
 
 import (
+	"cmp"
 	"encoding/binary"
 	"io"
 	"strings"
@@ -153,7 +154,28 @@ func (c *Coordinator) readPlay(m *wirepb.RoomPlay) (*coordpb.RoomPlay, error) {
 		return nil, game.Errorf(wirepb.Code_RULES_INVALID, "%v", err)
 	}
 	play.Rules, play.Seats = rules, uint32(seats)
-	return play, nil
+	if c.cfg.Traits == nil {
+		return play, nil
+	}
+	return play, c.readSeats(play, m, c.cfg.Traits(play.Game))
+}
+
+// readSeats applies a game's traits, and the part of its seat range that a room asks for.
+func (c *Coordinator) readSeats(play *coordpb.RoomPlay, m *wirepb.RoomPlay, t game.Traits) error {
+	least, most := uint32(t.MinSeats), play.Seats
+	switch {
+	case (least != most || most > state.MaxSeats || t.Scoring != game.ZeroSum) && state.Level(c.View().Members) < state.LevelWide:
+		return c.levelLow("this game", state.LevelWide)
+	case t.NoBots && play.Bots:
+		return game.Errorf(wirepb.Code_RULES_INVALID, "%s has no bots", play.Game)
+	case least == most:
+		return nil
+	}
+	play.MinSeats, play.Seats = cmp.Or(m.GetMinSeats(), least), cmp.Or(m.GetSeats(), most)
+	if play.MinSeats < least || play.MinSeats > play.Seats || play.Seats > most {
+		return game.Errorf(wirepb.Code_RULES_INVALID, "%d to %d seats, and %s has %d to %d", play.MinSeats, play.Seats, play.Game, least, most)
+	}
+	return nil
 }
 
 // roomOf is the room of the player of a command, for its answer.

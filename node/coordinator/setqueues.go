@@ -15,7 +15,7 @@ func (c *Coordinator) SetQueues(queues []state.Queue, done func(*linkpb.Response
 		return err
 	}
 	r := request{reply: done, command: &coordpb.Command{Body: &coordpb.Command_Queues{
-		Queues: &coordpb.Queues{Queues: state.QueueMessages(queues, state.LevelOwners)},
+		Queues: &coordpb.Queues{Queues: state.QueueMessages(queues, max(state.LevelOwners, state.Level(c.View().Members)))},
 	}}}
 	c.put(r)
 	return nil
@@ -25,7 +25,10 @@ func (c *Coordinator) SetQueues(queues []state.Queue, done func(*linkpb.Response
 func (c *Coordinator) CheckQueues(queues []state.Queue) error {
 	s := c.cfg.settings()
 	s.Queues = queues
-	return s.Validate()
+	if err := s.Validate(); err != nil {
+		return err
+	}
+	return state.CheckLevel(queues, state.Level(c.View().Members))
 }
 
 // QueuesFile returns the queues in force as a queues.json, as this replica knows them.

@@ -157,6 +157,7 @@ func (n *node) connect(cfg link.Config) error {
 		Line:     n.chat.Line,
 		Lookup:   accounts.Lookup,
 		Play:     n.play,
+		Traits:   func(name string) game.Traits { return game.TraitsOf(n.games[name]) },
 		OnView:   n.onView,
 		Tracer:   n.tracer,
 		Logger:   n.cfg.Logger,

@@ -24,6 +24,9 @@ func gamesWith(own []game.Game) (map[string]game.Game, error) {
 		if all[g.Name()] != nil {
 			return nil, fmt.Errorf("host: two games are named %q", g.Name())
 		}
+		if err := game.CheckTraits(g); err != nil {
+			return nil, fmt.Errorf("host: %w", err)
+		}
 		all[g.Name()] = g
 	}
 	return all, nil

@@ -26,7 +26,7 @@ func (n *node) queues() ([]state.Queue, error) {
 		}
 		return queues, nil
 	}
-	queues := state.DefaultQueues()
+	queues := state.WithGames(state.DefaultQueues(), n.cfg.Games)
 	for i := range queues {
 		q := &queues[i]
 		if q.BotsAfter > 0 {
@@ -55,6 +55,7 @@ func (n *node) complete(m *state.Mode) error {
 	if r, ok := g.(game.Risky); ok {
 		m.Floor = r.Risk(rules)
 	}
+	m.SetTraits(game.TraitsOf(g))
 	return nil
 }
 

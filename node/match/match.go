@@ -16,6 +16,8 @@
 // coordinator calls it; anybody may.
 package match
 
+import "cmp"
+
 // Ticket is one waiting player, or several who sit together. Earlier joiners come first; the lower id breaks ties.
 type Ticket struct {
 	ID       uint64
@@ -34,7 +36,18 @@ type Settings struct {
 	MaxWindow      uint32 // upper limit; Window if that is larger
 	BotsAfterMs    uint32 // wait after which bots fill a table; 0 = never
 	Alone          bool   // each ticket gets a table of its own at once, and bots fill it
+
+	// MinSeats, if not 0, is the size of the smallest table, where Seats is that of the largest. A ticket that has waited
+	// for StartAfterMs takes the largest table within its window that has at least as many people. Bots fill only up to it.
+	MinSeats     int
+	StartAfterMs uint32
 }
+
+// bots returns how many bots complete a table with this many people.
+func (s Settings) bots(people int) int { return max(0, cmp.Or(s.MinSeats, s.Seats)-people) }
+
+// ranged reports whether a table may start with empty seats.
+func (s Settings) ranged() bool { return s.MinSeats > 0 && s.MinSeats < s.Seats }
 
 // Table is a table to be made.
 type Table struct {
@@ -61,7 +74,7 @@ func Run(waiting []Ticket, nowMs uint64, s Settings) Plan {
 	if s.Alone {
 		for _, t := range p.tickets {
 			if t.people() <= s.Seats {
-				plan.Tables = append(plan.Tables, Table{Tickets: []uint64{t.ID}, Bots: s.Seats - t.people()})
+				plan.Tables = append(plan.Tables, Table{Tickets: []uint64{t.ID}, Bots: s.bots(t.people())})
 			}
 		}
 		return plan
@@ -74,11 +87,22 @@ func Run(waiting []Ticket, nowMs uint64, s Settings) Plan {
 			plan.Tables = append(plan.Tables, Table{Tickets: p.seat(g)})
 		}
 	}
-	// Bots come second, so that they never take a seat that a person would have had.
+	for i, t := range p.tickets {
+		if !s.ranged() || nowMs < t.JoinedMs+uint64(s.StartAfterMs) {
+			break // the remaining tickets are newer
+		}
+		if p.seated[i] || t.people() > s.Seats {
+			continue
+		}
+		if g := p.company(i, s.Seats, s.window(t, nowMs)); g.people >= s.MinSeats {
+			plan.Tables = append(plan.Tables, Table{Tickets: p.seat(g)})
+		}
+	}
+	// Bots come last, so that they never take a seat that a person would have had.
 	for i, t := range p.tickets {
 		if !p.seated[i] && s.botsDue(t, nowMs) && t.people() <= s.Seats {
 			g := p.company(i, s.Seats, s.window(t, nowMs))
-			plan.Tables = append(plan.Tables, Table{Tickets: p.seat(g), Bots: s.Seats - g.people})
+			plan.Tables = append(plan.Tables, Table{Tickets: p.seat(g), Bots: s.bots(g.people)})
 		}
 	}
 	for i, t := range p.tickets {
@@ -113,17 +137,35 @@ func (s Settings) due(p *pool, i int, t Ticket) uint64 {
 	if s.BotsAfterMs > 0 {
 		due = t.JoinedMs + uint64(s.BotsAfterMs)
 	}
-	g, ok := p.choose(i, s.Seats)
-	if !ok || s.WidenPerSecond == 0 || g.spread <= uint64(s.Window) || g.spread > s.top() {
-		return due
+	sooner := func(at uint64) {
+		if due == 0 || at < due {
+			due = at
+		}
 	}
-	wide := (g.spread - uint64(s.Window)) * 1000
-	wait := (wide + uint64(s.WidenPerSecond) - 1) / uint64(s.WidenPerSecond)
-	if wait > maxWidenMs {
-		return due
+	if g, ok := p.choose(i, s.Seats); ok && g.spread > uint64(s.Window) {
+		if wait, ok := s.widened(g.spread); ok {
+			sooner(t.JoinedMs + wait)
+		}
 	}
-	if at := t.JoinedMs + wait; due == 0 || at < due {
-		due = at
+	for people := max(s.MinSeats, t.people()); s.ranged() && people < s.Seats; people++ {
+		if g, ok := p.choose(i, people); ok {
+			if wait, ok := s.widened(g.spread); ok {
+				sooner(t.JoinedMs + max(wait, uint64(s.StartAfterMs)))
+			}
+		}
 	}
 	return due
+}
+
+// widened returns the wait after which a window admits a spread, if it ever does.
+func (s Settings) widened(spread uint64) (waitMs uint64, ok bool) {
+	switch {
+	case spread <= uint64(s.Window):
+		return 0, true
+	case s.WidenPerSecond == 0 || spread > s.top():
+		return 0, false
+	}
+	wide := (spread - uint64(s.Window)) * 1000
+	waitMs = (wide + uint64(s.WidenPerSecond) - 1) / uint64(s.WidenPerSecond)
+	return waitMs, waitMs <= maxWidenMs
 }

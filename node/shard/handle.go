@@ -114,10 +114,13 @@ func (s *Shard) handleMove(req *linkpb.Request, c *tablepb.Command, reply func(*
 	if m.GetReady() != 0 && s.cfg.Level() < levelClock {
 		return game.Errorf(wirepb.Code_NOT_OFFERED, "the cluster runs at level %d, which does not support this", s.cfg.Level())
 	}
+	if m.GetResign() && s.cfg.Level() < levelWide {
+		return game.Errorf(wirepb.Code_NOT_OFFERED, "resigning needs cluster level %d", levelWide)
+	}
 	c.Body = &tablepb.Command_Move{Move: &tablepb.Move{
 		Player: req.GetPlayer(), Epoch: req.GetEpoch(), Number: m.GetNumber(), Prompt: m.GetPrompt(),
 		Move: m.GetMove(), AutoPlay: m.GetAutoPlay(), Nonce: m.GetNonce(), Hand: m.GetHand(),
-		Ready: m.GetReady(), LagMs: s.cfg.lag(req),
+		Ready: m.GetReady(), Resign: m.GetResign(), LagMs: s.cfg.lag(req),
 	}}
 	raw, err := proto.Marshal(c)
 	if err != nil {
@@ -157,7 +160,11 @@ func (s *Shard) handleCreate(req *linkpb.Request, reply func(*linkpb.Response)) 
 	if s.cfg.Level() < levelQueueTimes && (spec.Conceal != nil || spec.DesertedMs != 0) {
 		return game.Errorf(wirepb.Code_UNAVAILABLE, "per-queue timing needs level %d, which this node has not reached", levelQueueTimes)
 	}
+	if s.cfg.Level() < levelWide && s.cfg.wide(&spec) {
+		return game.Errorf(wirepb.Code_UNAVAILABLE, "seat ranges, points and queue timers need level %d, which this node has not reached", levelWide)
+	}
 	create := &tablepb.Create{Spec: &spec, Timing: s.cfg.timing(&spec)}
+	s.cfg.override(create.Timing, &spec)
 	if s.cfg.Level() >= levelDeserted && s.cfg.table(&spec).Conceal && !spec.GetUntimed() {
 		s.mu.Lock()
 		create.Timing.Cover = s.habits.cover(spec.GetQueue(), usual())

@@ -28,6 +28,8 @@ type jobs struct {
 type jobKey struct {
 	table game.TableID
 	hand  uint32
+	// player, if not 0, has resigned and is freed ahead of the others.
+	player uint64
 }
 
 type job struct {
@@ -48,11 +50,16 @@ func newJobs() jobs {
 func (j *jobs) find(cluster string, t *table.Table) {
 	if t.Unsettled() > 0 {
 		for _, hand := range t.PendingHands() {
-			key := jobKey{t.ID(), hand}
+			key := jobKey{table: t.ID(), hand: hand}
 			if r, ok := t.Result(hand); ok && !j.known[key] {
 				r.Key.Cluster = cluster
 				j.add(&job{key: key, result: r})
 			}
+		}
+	}
+	for _, e := range t.Resigners() {
+		if key := (jobKey{table: t.ID(), player: e.GetPlayers()[0]}); !j.known[key] {
+			j.add(&job{key: key, ended: e})
 		}
 	}
 	if key := (jobKey{table: t.ID()}); !j.known[key] {
@@ -155,7 +162,7 @@ func (l *reign) finishJob(one *job, err error) {
 		if one.conflict {
 			l.s.cfg.Logger.Info("the result is now in the database", "table", id.String(), "hand", one.key.hand)
 		}
-		c := &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Freed{Freed: &tablepb.Freed{}}}
+		c := &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Freed{Freed: &tablepb.Freed{Player: one.key.player}}}
 		if one.ended == nil {
 			c.Body = &tablepb.Command_Settled{Settled: &tablepb.Settled{Hand: one.key.hand}}
 		}

@@ -18,6 +18,10 @@ func (t *Table) attach(a *tablepb.Attach) {
 		t.reply(nil, err)
 		return
 	}
+	if s.released != 0 {
+		t.attachReleased(i, a)
+		return
+	}
 	// The record of the hand needs only what affects the game. A client that attaches repeatedly,
 	// with a new epoch or not, must not make it grow.
 	t.out.changed = !s.attached
@@ -80,8 +84,10 @@ func (t *Table) detach(d *tablepb.Detach) {
 	}
 	if t.phase < tablepb.Phase_SETTLING {
 		t.tellHere(i)
-		t.setAuto(i, true, wirepb.AutoPlayChanged_AWAY)
-		t.broadcastAuto(i, true, wirepb.AutoPlayChanged_AWAY)
+		if !t.clock().GetNoAuto() {
+			t.setAuto(i, true, wirepb.AutoPlayChanged_AWAY)
+			t.broadcastAuto(i, true, wirepb.AutoPlayChanged_AWAY)
+		}
 	}
 }
 
@@ -93,7 +99,7 @@ func (t *Table) leave(l *tablepb.Leave) error {
 		return err
 	case l.GetEpoch() < s.epoch:
 		return game.Errorf(wirepb.Code_SUPERSEDED, "epoch %d, the seat is at %d", l.GetEpoch(), s.epoch)
-	case t.phase < tablepb.Phase_ENDED:
+	case t.phase < tablepb.Phase_ENDED && s.released == 0:
 		return game.Errorf(wirepb.Code_NOT_OVER, "the round still runs")
 	}
 	s.left = true
@@ -118,7 +124,7 @@ func (t *Table) forgetIfLeft() {
 // allAttached reports whether all players are attached; bots need not be.
 func (t *Table) allAttached() bool {
 	for _, s := range t.seats {
-		if !s.bot() && !s.attached {
+		if !s.bot() && !s.attached && s.resigned == 0 {
 			return false
 		}
 	}
@@ -131,7 +137,7 @@ func (t *Table) view(i int) *wirepb.TableView {
 	v := &wirepb.TableView{
 		Opened: t.opened, Hand: t.hand, Dealer: uint32(t.dealer),
 		RoundEnded: t.phase >= tablepb.Phase_ENDED, Released: t.phase >= tablepb.Phase_RELEASED,
-		Voided: t.voided, Seat: uint32(i), NextNumber: s.number + 1, Committed: t.commitment(),
+		Voided: t.voided, Seat: uint32(i), NextNumber: s.number + 1, Committed: t.commitment(), Resigned: t.resignedSeats(),
 	}
 	if v.RoundEnded {
 		v.Revealed = t.revealed()

@@ -1,6 +1,9 @@
 package table
 
 import (
+	"cmp"
+	"time"
+
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -26,6 +29,19 @@ const (
 // clock returns how the table times its questions; nil = as level 1 did.
 func (t *Table) clock() *tablepb.Clock { return t.timing.GetClock() }
 
+// limitOf returns the time for a prompt whose limit the game gives: the queue's, if it has one for open prompts.
+func (t *Table) limitOf(limit time.Duration, secret bool) time.Duration {
+	if ms := t.clock().GetTurnMs(); ms != 0 && !secret {
+		return time.Duration(ms) * time.Millisecond
+	}
+	return limit
+}
+
+// startsAuto reports whether this many timeouts in a row turn auto-play on.
+func (t *Table) startsAuto(timeouts uint32) bool {
+	return !t.clock().GetNoAuto() && timeouts >= cmp.Or(t.clock().GetAutoAfter(), timeoutsToAuto)
+}
+
 // hear takes the round trip that came with a seat's command.
 func (t *Table) hear(s *seat, lagMS uint32) {
 	if t.clock() != nil {
@@ -48,7 +64,7 @@ func (t *Table) graceOf(i int, secret bool) uint32 {
 // opens makes the prompt of a seat that the game asks now; its number is not known yet.
 func (t *Table) opens(i int, p game.Prompt) prompt {
 	s := t.seats[i]
-	q := prompt{serial: p.Serial, opened: t.now, limit: milliseconds(p.Limit)}
+	q := prompt{serial: p.Serial, opened: t.now, limit: milliseconds(t.limitOf(p.Limit, p.Secret))}
 	switch c := t.clock(); {
 	case c == nil || s.bot():
 		return q
@@ -129,7 +145,7 @@ func (t *Table) nextTurn() bool {
 		waits = true
 		if p.Serial != s.prompt.serial {
 			began.seats = append(began.seats, uint32(i))
-			began.limit = max(began.limit, milliseconds(p.Limit))
+			began.limit = max(began.limit, milliseconds(t.limitOf(p.Limit, false)))
 		}
 	}
 	if t.clock().GetUntimed() {
@@ -230,7 +246,7 @@ func (t *Table) beReady(i int, m *tablepb.Move) error {
 func (t *Table) allReady() bool {
 	ready := false
 	for _, s := range t.seats {
-		if s.attached && !s.ready {
+		if s.attached && !s.ready && s.resigned == 0 {
 			return false
 		}
 		ready = ready || s.ready

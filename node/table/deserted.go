@@ -26,6 +26,12 @@ func (t *Table) Deserted() bool { return t.deserted && t.phase < tablepb.Phase_S
 
 // visited counts anew how long nobody has been there: somebody was, or nobody could be.
 func (t *Table) visited() {
+	if t.forsaken() { // there is nobody to wait for
+		if !t.deserted {
+			t.deserted, t.desertedDue = true, 0
+		}
+		return
+	}
 	t.deserted, t.desertedDue = false, 0
 	if limit := t.timing.GetDesertedMs(); limit != 0 && t.people() > 0 && !t.anyAttached() {
 		t.desertedDue = t.now + uint64(limit)
@@ -34,7 +40,7 @@ func (t *Table) visited() {
 
 func (t *Table) anyAttached() bool {
 	for _, s := range t.seats {
-		if s.attached {
+		if s.attached && s.resigned == 0 {
 			return true
 		}
 	}

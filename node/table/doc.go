@@ -14,7 +14,7 @@
 //
 // # What a table keeps, and whose it is
 //
-//	seat               its player   one each, MaxSeats; ends with the table
+//	seat               its player   one each, game.MaxSeats; ends with the table
 //	events of a seat   the hand     what the rules tell, and of each player 40 switches of auto-play and 20 comings and goings;
 //	                                the next deal drops those before the end of the hand
 //	record of the hand the hand     an entry for each answer, time-out, switch, and for each time that a player was away for ten

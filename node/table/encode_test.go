@@ -6,6 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -17,7 +18,7 @@ func TestEncodedByHand(t *testing.T) {
 		if got := encodeGame(payload, nil); !bytes.Equal(got, want) {
 			t.Fatalf("game event %x, want %x", got, want)
 		}
-		seats := rapid.SliceOfN(rapid.Uint32Range(0, MaxSeats-1), 0, MaxSeats).Draw(t, "seats")
+		seats := rapid.SliceOfN(rapid.Uint32Range(0, game.MaxSeats-1), 0, game.MaxSeats).Draw(t, "seats")
 		want = encode(&wirepb.TableEvent{Turn: &wirepb.Turn{Seats: seats, LimitMs: limit, ReserveMs: reserve}})
 		if got := encodeTurn(seats, limit, reserve); !bytes.Equal(got, want) {
 			t.Fatalf("turn %x, want %x", got, want)

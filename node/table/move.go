@@ -35,6 +35,10 @@ func (t *Table) move(m *tablepb.Move) ([]byte, error) {
 		return nil, game.Errorf(wirepb.Code_NUMBER_GAP, "number %d, next is %d", n, s.number+1)
 	}
 	switch {
+	case s.resigned != 0:
+		err = game.Errorf(wirepb.Code_NOT_OFFERED, "the seat has resigned")
+	case m.GetResign():
+		err = t.resign(i, m)
 	case m.GetPrompt() != 0:
 		err = t.answer(i, m)
 	case m.GetReady() != 0:
@@ -136,6 +140,9 @@ func contentHash(m *tablepb.Move) uint64 {
 	}
 	if m.GetReady() != 0 { // nor does this
 		b = binary.BigEndian.AppendUint32(append(b, "ready"...), m.GetReady())
+	}
+	if m.GetResign() {
+		b = append(b, "resign"...)
 	}
 	return xxhash.Sum64(append(b, m.GetMove()...))
 }

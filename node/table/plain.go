@@ -1,6 +1,7 @@
 package table
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -43,6 +44,9 @@ func Recorded(archive []byte, games func(name string) (game.Game, bool)) (string
 	if err != nil {
 		return "", game.Recorded{}, err
 	}
+	if t.resignedSeats() != nil {
+		return "", game.Recorded{}, errors.New("a hand with a resigned seat cannot be replayed without its table")
+	}
 	s.Stake = t.stake
 	return t.game.Name(), s.Recorded, nil
 }
@@ -57,6 +61,8 @@ type scribed struct {
 	game.Game
 	s *scribe
 }
+
+func (g scribed) Traits() game.Traits { return game.TraitsOf(g.Game) }
 
 func (g scribed) Deal(setup game.Setup) (game.Hand, error) {
 	h, err := g.Game.Deal(setup)
@@ -150,6 +156,9 @@ func Plain(g game.Game, r game.Recorded) (*wirepb.HandArchive, error) {
 		Game: g.Name(), GameVersion: max(r.Setup.Version, 1), Rules: rules, Dealer: uint32(r.Setup.Dealer), Stake: max(r.Stake, 1),
 		Totals: r.Setup.Totals, Wall: r.Setup.Wall,
 	}}
+	if r.Setup.Seats != g.Seats() {
+		a.Plain.Seats = uint32(r.Setup.Seats)
+	}
 	now, last := uint64(stepMs), uint64(0) // so that none of its own is at 0
 	for i, c := range r.Calls {
 		switch {
@@ -185,6 +194,7 @@ func recorded(a *wirepb.HandArchive) game.Recorded {
 	p := a.GetPlain()
 	r := game.Recorded{Stake: p.GetStake(), Setup: game.Setup{
 		Rules: p.GetRules(), Seed: [32]byte(a.GetSeed()), Dealer: int(p.GetDealer()), Version: p.GetGameVersion(), Totals: p.GetTotals(), Wall: p.GetWall(),
+		Seats: int(p.GetSeats()),
 	}}
 	for _, e := range a.GetEntries() {
 		r.Calls = append(r.Calls, game.Call{What: calls[e.GetKind()], Seat: int(e.GetSeat()), Move: e.GetCommand(), AtMs: e.GetLogMs()})
@@ -195,8 +205,11 @@ func recorded(a *wirepb.HandArchive) game.Recorded {
 // playPlain plays the hand. see, if not nil, sees it before each call, and once more at its end, with what the one before has done.
 func playPlain(a *wirepb.HandArchive, g game.Game, see func(n int, h game.Hand, s game.Step)) (game.Hand, error) {
 	r := recorded(a)
+	seats := cmp.Or(r.Setup.Seats, g.Seats())
 	switch {
-	case r.Setup.Dealer >= g.Seats() || r.Setup.Version > g.Version() || len(r.Setup.Totals) > g.Seats():
+	case seats < game.TraitsOf(g).MinSeats || seats > g.Seats():
+		return nil, fmt.Errorf("%d seats", seats)
+	case r.Setup.Dealer >= seats || r.Setup.Version > g.Version() || len(r.Setup.Totals) > seats:
 		return nil, fmt.Errorf("dealer %d, version %d, %d totals", r.Setup.Dealer, r.Setup.Version, len(r.Setup.Totals))
 	case len(r.Calls) > maxCalls:
 		return nil, errLong
@@ -210,7 +223,7 @@ func playPlain(a *wirepb.HandArchive, g game.Game, see func(n int, h game.Hand, 
 		if see != nil {
 			see(n, h, step)
 		}
-		if c.Seat >= g.Seats() {
+		if c.Seat >= seats {
 			return nil, fmt.Errorf("answer %d is of seat %d", n+1, c.Seat+1)
 		}
 		switch c.What {
@@ -261,14 +274,19 @@ func retellPlain(a *wirepb.HandArchive, games func(string) (game.Game, bool)) (*
 	}
 	result, _ := h.Result()
 	p := a.GetPlain()
-	told.Players = make([]game.PlayerID, g.Seats())
+	traits := game.TraitsOf(g)
+	earned, err := traits.Scoring.Earned(result.Scores)
+	if err != nil {
+		return nil, err
+	}
+	told.Players = make([]game.PlayerID, len(earned))
 	told.Info = &wirepb.HandInfo{
 		Table: a.GetTable(), Hand: a.GetHand(), Dealer: p.GetDealer(), Summary: result.Summary,
-		Opened: &wirepb.Opened{Game: p.GetGame(), Rules: p.GetRules(), Hands: 1, Stake: p.GetStake()},
+		Opened: &wirepb.Opened{Game: p.GetGame(), Rules: p.GetRules(), Hands: 1, Stake: p.GetStake(), Json: traits.JSON, Scoring: traits.Scoring.Wire()},
 	}
 	for seat := range told.Players {
 		told.Info.Opened.Seats = append(told.Info.Opened.Seats, &wirepb.SeatInfo{})
-		told.Info.Scores = append(told.Info.Scores, result.Scores[seat]*int64(p.GetStake()))
+		told.Info.Scores = append(told.Info.Scores, earned[seat]*int64(p.GetStake()))
 	}
 	told.Info.Totals = told.Info.Scores
 	return told, nil

@@ -69,7 +69,7 @@ func (t *Table) deal(seed [32]byte) {
 		s.stream.trim()
 		s.switches = 0
 	}
-	setup := game.Setup{Rules: t.rules, Seed: seed, Dealer: t.dealer, Version: t.version}
+	setup := game.Setup{Rules: t.rules, Seed: seed, Dealer: t.dealer, Version: t.version, Seats: len(t.seats)}
 	for _, s := range t.seats {
 		setup.Totals = append(setup.Totals, s.total/int64(t.stake))
 	}
@@ -84,12 +84,13 @@ func (t *Table) deal(seed [32]byte) {
 	t.freshHand()
 	t.emitStep(game.Step{Events: play.Opening()})
 	for i, s := range t.seats {
-		if !s.attached && !s.bot() {
+		if !s.attached && !s.bot() && !t.clock().GetNoAuto() {
 			t.setAuto(i, true, wirepb.AutoPlayChanged_AWAY)
 			t.broadcastAuto(i, true, wirepb.AutoPlayChanged_AWAY)
 		}
 	}
 	t.updatePrompts()
+	t.resignAgain()
 	t.nextDeserted()
 }
 
@@ -97,7 +98,7 @@ func (t *Table) deal(seed [32]byte) {
 // it, whom the table openly waits for from now on.
 func (t *Table) emitStep(step game.Step) {
 	t.witness.sees(t, step)
-	var told [MaxSeats]int // by seat: its last event of the step, from 1; 0 = none
+	var told [game.MaxSeats]int // by seat: its last event of the step, from 1; 0 = none
 	var turn []byte
 	if t.nextTurn() {
 		limit, reserve := t.left(t.turn.opened, t.turn.limit, t.turnReserve())
@@ -148,8 +149,12 @@ func (t *Table) updatePrompts() {
 			continue
 		}
 		t.spend(s)
+		closed := s.prompt.number
 		s.prompt = prompt{}
 		if p.Serial == 0 {
+			if t.opened.GetJson() && closed != 0 {
+				t.emit(i, encode(&wirepb.TableEvent{Body: &wirepb.TableEvent_Closed{Closed: &wirepb.Closed{Prompt: closed}}}))
+			}
 			continue
 		}
 		q := t.opens(i, p)
@@ -188,7 +193,7 @@ func (t *Table) endHand() {
 		totals = append(totals, s.total)
 	}
 	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_HandEnded{HandEnded: &wirepb.HandEnded{
-		Hand: t.hand, Scores: scores, Totals: totals, Game: result.Summary,
+		Hand: t.hand, Scores: scores, Totals: totals, Game: result.Summary, Ranks: t.ranks(result),
 	}}})
 	for _, s := range t.seats {
 		s.stream.handEnd = s.stream.last()
@@ -197,29 +202,12 @@ func (t *Table) endHand() {
 	t.room--
 	t.next = result.NextDealer
 	t.timerDue = 0
-	if t.hand < t.hands && !(t.deserted && planted.Is(planted.DesertedCutShort)) {
+	if t.hand < t.finalHand() && !(t.deserted && planted.Is(planted.DesertedCutShort)) {
 		t.phase = tablepb.Phase_BETWEEN
 		t.arm(t.timing.GetIntermissionMs())
 		return
 	}
 	t.phase = tablepb.Phase_SETTLING
-}
-
-// scores converts a result's base units into points.
-func (t *Table) scores(r game.Result) ([]int64, error) {
-	if len(r.Scores) != len(t.seats) || r.NextDealer < 0 || r.NextDealer >= len(t.seats) {
-		return nil, game.Errorf(wirepb.Code_INTERNAL, "%d scores, next dealer %d", len(r.Scores), r.NextDealer)
-	}
-	scores := make([]int64, len(r.Scores))
-	sum := int64(0)
-	for i, s := range r.Scores {
-		scores[i] = s * int64(t.stake)
-		sum += scores[i]
-	}
-	if sum != 0 {
-		return nil, game.Errorf(wirepb.Code_INTERNAL, "scores sum to %d", sum)
-	}
-	return scores, nil
 }
 
 // milliseconds rounds up, so that a short time does not become none.

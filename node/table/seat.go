@@ -13,6 +13,9 @@ type seat struct {
 	total  int64 // points of the round's ended hands
 	left   bool  // the player needs nothing more from the table
 
+	resigned uint32 // 1 for the first seat that resigned, 2 for the second, and so on; 0 = it has not
+	released uint64 // number of the Released event that it got while the others played on; 0 = none
+
 	auto     bool   // auto-play is on
 	timeouts uint32 // in a row; two turn auto-play on
 	switches uint32 // requests to switch auto-play since the deal

@@ -33,15 +33,24 @@ func (t *Table) Result(hand uint32) (r game.HandResult, ok bool) {
 		Stake:   t.stake,
 		Scores:  t.pending[at].GetScores(),
 		Archive: t.pending[at].GetArchive(),
-		Last:    hand == t.hands,
+		Last:    hand == t.finalHand(),
 
 		Practice: t.clock().GetUntimed() || t.clock().GetUnrated(), // without time limits nobody can be compared, and friends play by their own rules
 		Mode:     game.ModeOf(t.game, t.rules),
 		Bots:     game.Strength(t.clock().GetStrength()),
+		Unstaked: t.scoring != "",
+	}
+	if r.Last {
+		for _, place := range t.places() {
+			r.Places = append(r.Places, int(place))
+		}
 	}
 	for _, s := range t.seats {
 		r.Players = append(r.Players, s.player)
 		r.Names = append(r.Names, s.name)
+		if r.Last {
+			r.RoundTotals = append(r.RoundTotals, s.total)
+		}
 		if r.Last && !r.Practice {
 			r.Totals = append(r.Totals, s.total)
 		}
@@ -72,7 +81,7 @@ func (t *Table) endRound() {
 		totals = append(totals, s.total)
 	}
 	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_RoundEnded{RoundEnded: &wirepb.RoundEnded{
-		Totals: totals, Voided: t.voided, Revealed: t.revealed(),
+		Totals: totals, Voided: t.voided, Revealed: t.revealed(), Places: t.places(),
 	}}})
 }
 

@@ -58,14 +58,14 @@ func (t *Table) message() *tablepb.Table {
 		Id: uint64(t.id), Game: t.game.Name(), GameVersion: t.version, Rules: t.rules, Hands: t.hands, Stake: t.stake, Queue: t.queue,
 		Timing: t.timing, Phase: t.phase, Hand: t.hand, Dealer: uint32(t.dealer), NextDealer: uint32(t.next),
 		Voided: t.voided, Timer: t.timer, TimerDueMs: t.timerDue,
-		Deserted: t.deserted, DesertedDueMs: t.desertedDue,
+		Deserted: t.deserted, DesertedDueMs: t.desertedDue, Scoring: t.scoring, LastHand: t.lastHand,
 	}
 	for _, s := range t.seats {
 		p := &tablepb.Seat{
 			Player: uint64(s.player), Name: s.name, Total: s.total, Left: s.left,
 			Auto: s.auto, AutoShown: s.autoShown, Unattended: s.unattended, Timeouts: s.timeouts, Switches: s.switches,
 			Attached: s.attached, Attachment: s.attachment, Epoch: s.epoch, Number: s.number, Hash: s.hash,
-			ReserveMs: s.reserve, Ready: s.ready, Here: s.here, Comings: s.comings,
+			ReserveMs: s.reserve, Ready: s.ready, Here: s.here, Comings: s.comings, Resigned: s.resigned, Released: s.released,
 		}
 		if s.prompt.number != 0 {
 			p.Prompt = &tablepb.Prompt{
@@ -97,9 +97,9 @@ func FromMessage(m *tablepb.Table, games func(name string) (game.Game, bool)) (*
 		return nil, fmt.Errorf("table %v: game %q is not known", id, m.GetGame())
 	case m.GetGameVersion() > g.Version():
 		return nil, fmt.Errorf("table %v: version %d of %s, this binary knows up to %d", id, m.GetGameVersion(), g.Name(), g.Version())
-	case len(m.GetSeats()) != g.Seats() || g.Seats() > MaxSeats:
+	case len(m.GetSeats()) < game.TraitsOf(g).MinSeats || len(m.GetSeats()) > min(g.Seats(), game.MaxSeats):
 		return nil, fmt.Errorf("table %v: %d seats", id, len(m.GetSeats()))
-	case int(m.GetDealer()) >= g.Seats() || int(m.GetNextDealer()) >= g.Seats():
+	case int(m.GetDealer()) >= len(m.GetSeats()) || int(m.GetNextDealer()) >= len(m.GetSeats()):
 		return nil, fmt.Errorf("table %v: dealers %d, %d", id, m.GetDealer(), m.GetNextDealer())
 	case m.GetPhase() == tablepb.Phase_PLAYING && m.GetPlay() == nil:
 		return nil, fmt.Errorf("table %v is in phase PLAYING without a hand", id)
@@ -111,6 +111,7 @@ func FromMessage(m *tablepb.Table, games func(name string) (game.Game, bool)) (*
 		timer: m.GetTimer(), timerDue: m.GetTimerDueMs(), pending: m.GetPending(),
 		committed: m.GetCommitted(), mixes: m.GetMixes(), delayed: m.GetDelayed(),
 		deserted: m.GetDeserted(), desertedDue: m.GetDesertedDueMs(),
+		scoring: m.GetScoring(), lastHand: m.GetLastHand(),
 		record: record{deal: m.GetDeal(), seed: m.GetSeed(), entries: m.GetEntries()},
 	}
 	if t.timing == nil {
@@ -129,7 +130,7 @@ func FromMessage(m *tablepb.Table, games func(name string) (game.Game, bool)) (*
 			auto: p.GetAuto(), autoShown: p.GetAutoShown(), unattended: p.GetUnattended(), timeouts: p.GetTimeouts(), switches: p.GetSwitches(),
 			attached: p.GetAttached(), attachment: p.GetAttachment(),
 			epoch: p.GetEpoch(), gateway: p.GetGateway(), session: p.GetSession(), number: p.GetNumber(), hash: p.GetHash(),
-			nonce:   p.GetNonce(),
+			nonce: p.GetNonce(), resigned: p.GetResigned(), released: p.GetReleased(),
 			reserve: p.GetReserveMs(), grace: p.GetGraceMs(), ready: p.GetReady(), here: p.GetHere(), comings: p.GetComings(), pace: p.GetPaceMs(),
 			stream: stream{dropped: p.GetDropped(), events: p.GetEvents(), handEnd: p.GetHandEnd()},
 		}

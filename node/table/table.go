@@ -15,7 +15,7 @@ import (
 // MaxHands is the longest round.
 const MaxHands = 16
 
-// MaxSeats is the most seats a game may have.
+// MaxSeats is the most seats of a table below cluster level 10. From then on it is game.MaxSeats.
 const MaxSeats = 8
 
 // secretBytes is the length of a table secret and of a hand's seed.
@@ -42,6 +42,9 @@ type Table struct {
 	dealer int    // of hand
 	next   int    // dealer of the next hand
 	voided bool
+
+	scoring  string // as in wirepb.Opened
+	lastHand uint32 // with which a resignation has ended the round; 0 = none has
 
 	committed uint32             // number of the last hand whose seed was committed to
 	mixes     []*wirepb.Revealed // nonces and dealers of the dealt hands, without seeds
@@ -119,26 +122,30 @@ type Push struct {
 func New(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 	spec := c.GetSpec()
 	rules, err := g.Rules(spec.GetRules())
+	traits, seats := game.TraitsOf(g), len(spec.GetSeats())
 	switch {
 	case err != nil:
 		return nil, game.Errorf(wirepb.Code_RULES_INVALID, "%v", err)
 	case spec.GetGameVersion() > g.Version():
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "version %d of %s, this binary knows up to %d", spec.GetGameVersion(), g.Name(), g.Version())
-	case len(spec.GetSeats()) != g.Seats():
-		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "%d seats, want %d", len(spec.GetSeats()), g.Seats())
-	case g.Seats() > MaxSeats:
-		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "%d seats are more than %d", g.Seats(), MaxSeats)
+	case traits.MinSeats == g.Seats() && seats != g.Seats():
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "%d seats, want %d", seats, g.Seats())
+	case seats < traits.MinSeats || seats > g.Seats():
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "%d seats, want %d to %d", seats, traits.MinSeats, g.Seats())
+	case seats > game.MaxSeats:
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "%d seats are more than %d", seats, game.MaxSeats)
 	case spec.GetHands() < 1 || spec.GetHands() > MaxHands:
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "%d hands, want 1 to %d", spec.GetHands(), MaxHands)
 	case len(spec.GetSecret()) != secretBytes:
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "a secret of %d bytes, want %d", len(spec.GetSecret()), secretBytes)
-	case int(spec.GetDealer()) >= g.Seats():
-		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "dealer %d of %d seats", spec.GetDealer(), g.Seats())
+	case int(spec.GetDealer()) >= seats:
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "dealer %d of %d seats", spec.GetDealer(), seats)
 	}
 	t := &Table{
 		game: g, version: spec.GetGameVersion(), id: game.TableID(spec.GetTable()), secret: spec.GetSecret(), rules: rules,
 		hands: spec.GetHands(), stake: max(spec.GetStake(), 1), queue: spec.GetQueue(),
 		timing: c.GetTiming(), next: int(spec.GetDealer()), phase: tablepb.Phase_WAITING, now: nowMS,
+		scoring: traits.Scoring.Wire(),
 	}
 	if t.timing == nil {
 		t.timing = &tablepb.Timing{}
@@ -165,7 +172,7 @@ func New(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 }
 
 func (t *Table) makeOpened() *wirepb.Opened {
-	o := &wirepb.Opened{Game: t.game.Name(), Rules: t.rules, Hands: t.hands, Stake: t.stake}
+	o := &wirepb.Opened{Game: t.game.Name(), Rules: t.rules, Hands: t.hands, Stake: t.stake, Json: game.TraitsOf(t.game).JSON, Scoring: t.scoring}
 	c := t.clock()
 	for _, s := range t.seats {
 		info := &wirepb.SeatInfo{Player: uint64(s.player), Name: s.name, Rating: s.rating}
@@ -179,7 +186,7 @@ func (t *Table) makeOpened() *wirepb.Opened {
 	}
 	o.ReserveMs = t.turnReserve()
 	for _, l := range t.game.Limits() {
-		limit := &wirepb.Limit{Question: l.Question, LimitMs: milliseconds(l.Limit), Secret: l.Secret}
+		limit := &wirepb.Limit{Question: l.Question, LimitMs: milliseconds(t.limitOf(l.Limit, l.Secret)), Secret: l.Secret}
 		if c.GetUntimed() {
 			limit.LimitMs = 0
 		}
@@ -212,7 +219,7 @@ func (t *Table) Apply(e Entry) Output {
 
 // guard runs f. If f panics, the events that f has added are removed and the table is voided.
 func (t *Table) guard(f func()) (ok bool) {
-	var marks [MaxSeats]uint64
+	var marks [game.MaxSeats]uint64
 	for i, s := range t.seats {
 		marks[i] = s.stream.last()
 	}
@@ -271,7 +278,11 @@ func (t *Table) dispatch(c *tablepb.Command) {
 	case *tablepb.Command_Settled:
 		t.settled(b.Settled.GetHand())
 	case *tablepb.Command_Freed:
-		t.freed()
+		if player := b.Freed.GetPlayer(); player != 0 {
+			t.release(player)
+		} else {
+			t.freed()
+		}
 	}
 }
 
@@ -319,7 +330,7 @@ func (t *Table) Ended() *linkpb.TableEnded {
 	for _, s := range t.seats {
 		if !s.bot() {
 			e.Players = append(e.Players, uint64(s.player))
-			if s.auto && !t.voided && !t.clock().GetUntimed() {
+			if s.auto && s.resigned == 0 && !t.voided && !t.clock().GetUntimed() {
 				e.Abandoned = append(e.Abandoned, uint64(s.player))
 			}
 		}
@@ -350,7 +361,7 @@ func (t *Table) BotPrompts() []BotPrompt {
 		if s.bot() && s.prompt.number != 0 {
 			p := t.play.Prompt(i)
 			open = append(open, BotPrompt{
-				Seat: i, Number: s.prompt.number, Payload: p.Payload, Limit: p.Limit, Secret: p.Secret, Hold: t.play.Hold(),
+				Seat: i, Number: s.prompt.number, Payload: p.Payload, Limit: t.limitOf(p.Limit, p.Secret), Secret: p.Secret, Hold: t.play.Hold(),
 			})
 		}
 	}

@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// timeoutsToAuto is how many time-outs in a row start auto-play.
+// timeoutsToAuto is how many time-outs in a row start auto-play, unless the queue says otherwise.
 const timeoutsToAuto = 2
 
 // NextDeadline returns the log time (milliseconds) at which the table needs its next Deadline command.
@@ -108,12 +108,12 @@ func (t *Table) answerByClock(i int) {
 		broken("time-out of seat %d: %v", i, err)
 	}
 	t.emitStep(step)
-	if s.timeouts >= timeoutsToAuto {
+	if t.startsAuto(s.timeouts) {
 		t.setAuto(i, true, wirepb.AutoPlayChanged_TIMEOUTS)
 	}
 	if !secret && !s.bot() {
 		s.unattended++
-		if s.unattended >= timeoutsToAuto {
+		if t.startsAuto(s.unattended) {
 			t.broadcastAuto(i, true, wirepb.AutoPlayChanged_TIMEOUTS)
 		}
 	}

@@ -141,6 +141,12 @@ func (t *Table) Ready(ctx context.Context, hand uint32) (number uint64, err erro
 	return t.move(ctx, &wirepb.MoveRequest{Ready: hand})
 }
 
+// Resign gives up the round, which cannot be undone. Released follows, without RoundEnded if the others play on.
+// Otherwise it is like Move.
+func (t *Table) Resign(ctx context.Context) (number uint64, err error) {
+	return t.move(ctx, &wirepb.MoveRequest{Resign: true})
+}
+
 // Leave confirms to an ended table that nothing more is needed of it, and forgets it.
 func (t *Table) Leave(ctx context.Context) error {
 	err, waited := wait(ctx, t.c, func(done func(error)) *engine.Request { return t.seat.Leave(done) })

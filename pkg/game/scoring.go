@@ -15,6 +15,14 @@ const (
 	Ranks Scoring = "ranks"
 )
 
+// Wire returns the scoring as the protocol has it, where ZeroSum is empty.
+func (s Scoring) Wire() string {
+	if s == ZeroSum {
+		return ""
+	}
+	return string(s)
+}
+
 // MaxPoints bounds the magnitude of a score under Points, so that totals cannot overflow.
 const MaxPoints = 1_000_000_000
 

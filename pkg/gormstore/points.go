@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -12,7 +14,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// refill is what a player was given in all.
+// refill is what a player was given in all, less the scores that do not count as points.
 type refill struct {
 	Player int64 `gorm:"primaryKey;autoIncrement:false"`
 	Points int64
@@ -56,6 +58,37 @@ func (s *Store) refill(ctx context.Context, id game.PlayerID, now time.Time) (po
 		return tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&given).Error
 	})
 	return points, err
+}
+
+// offsetUnstaked keeps scores that were not won from other players out of the balance, which follows the total score.
+// The caller holds the locks of the players' rows.
+func offsetUnstaked(tx *gorm.DB, hands []*unsettled) error {
+	scores := make(map[int64]int64)
+	for _, h := range hands {
+		for seat, id := range h.Players {
+			if h.Unstaked && id != 0 && h.Scores[seat] != 0 {
+				scores[int64(id)] += h.Scores[seat]
+			}
+		}
+	}
+	if len(scores) == 0 {
+		return nil
+	}
+	ids := slices.Sorted(maps.Keys(scores))
+	var old []refill
+	if err := tx.Where("player IN ?", ids).Find(&old).Error; err != nil {
+		return err
+	}
+	rows := make([]refill, len(ids))
+	for _, r := range old {
+		i, _ := slices.BinarySearch(ids, r.Player)
+		rows[i] = r
+	}
+	for i, id := range ids {
+		rows[i].Player = id
+		rows[i].Points -= scores[id]
+	}
+	return upsert(tx, rows)
 }
 
 // purse is what a player's points follow from. All zero is one who has played nothing.

@@ -64,6 +64,9 @@ func valid(r game.HandResult) error {
 	if n := len(r.Players); n == 0 || len(r.Names) != n || len(r.Scores) != n || len(r.Totals) != n && len(r.Totals) != 0 {
 		return fmt.Errorf("%d players, %d names, %d scores, %d totals", n, len(r.Names), len(r.Scores), len(r.Totals))
 	}
+	if r.Places != nil && len(r.Places) != len(r.Players) {
+		return fmt.Errorf("%d players, %d places", len(r.Players), len(r.Places))
+	}
 	for seat, id := range r.Players {
 		if id != 0 && !r.Practice && slices.Contains(r.Players[:seat], id) {
 			return fmt.Errorf("player %d sits twice", id)
@@ -238,6 +241,9 @@ func (s *Store) addTotals(tx *gorm.DB, hands []*unsettled, who identities) error
 		standings[i].Hands += won[p.Player].Hands
 	}
 	if err := upsert(tx, standings); err != nil {
+		return err
+	}
+	if err := offsetUnstaked(tx, hands); err != nil {
 		return err
 	}
 	if err := s.addGains(tx, hands, ids); err != nil {

@@ -88,6 +88,18 @@ func (s *Store) addGains(tx *gorm.DB, hands []*unsettled, ids []int64) error {
 	}))
 }
 
+// merits returns what orders the seats of a rated round; more is better.
+func merits(r game.HandResult) []int64 {
+	if r.Places == nil {
+		return r.Totals
+	}
+	all := make([]int64, len(r.Places))
+	for seat, place := range r.Places {
+		all[seat] = -int64(place)
+	}
+	return all
+}
+
 // rate counts the rounds that end with hands in their players' ratings. The caller holds the locks of their rows.
 func rate(tx *gorm.DB, hands []*unsettled) error {
 	type key struct {
@@ -131,7 +143,7 @@ func rate(tx *gorm.DB, hands []*unsettled) error {
 					before[seat] = known[key{int64(id), mode}].rating()
 				}
 			}
-			after := rating.Round(before, h.Totals)
+			after := rating.Round(before, merits(h.HandResult))
 			for seat, id := range h.Players {
 				if id == 0 {
 					continue

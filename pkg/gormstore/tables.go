@@ -29,7 +29,7 @@ func tables() []table {
 		{"packs", "an object in the archive store that holds the records of many hands", "the coordinator's leader", "as long as any of its records", "INSERT, DELETE", "*"},
 		{"players", "a player's totals over all hands", settling, guests + " (`--keep`)", "INSERT, UPDATE, DELETE", "*"},
 		{"voided_tables", "a table whose round ended without a last hand", "the shard's leader, or an operator who declares the shard lost", always, "INSERT, UPDATE", "*"},
-		{"refills", "the points granted to a player who had too few to play", "joining a queue", guests, "INSERT, UPDATE, DELETE", "*"},
+		{"refills", "the points granted to a player who had too few to play, less the scores of games without stakes", "joining a queue, and settlement", guests, "INSERT, UPDATE, DELETE", "*"},
 		{"skills", "a player's rating in a mode; '' = all modes", "the settlement of a round's last hand", guests, "INSERT, UPDATE, DELETE", "*"},
 		{"gains", "a player's score in a mode on one day, counted from 1970 (`--time-zone`); day 0 = all time", settling, kept + "; day 0 " + guests, "INSERT, UPDATE, DELETE", "*"},
 		{"changed_players", "a player whose leaderboard entries are out of date", settling, "until the coordinator's leader has updated them, about a second later", "INSERT, UPDATE, DELETE", "*"},

@@ -124,7 +124,7 @@ func validSettings(s *coordpb.Settings) bool {
 			return false
 		}
 		for _, m := range q.GetModes() {
-			if m.GetSeats() > MaxSeats {
+			if m.GetSeats() > game.MaxSeats || m.GetMinSeats() > m.GetSeats() {
 				return false
 			}
 		}

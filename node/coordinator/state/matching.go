@@ -108,7 +108,7 @@ func (s *State) plan(key queueKey, q *queue, now uint64) match.Plan {
 		var plan match.Plan
 		for _, t := range q.tickets {
 			if !t.away {
-				plan.Tables = append(plan.Tables, match.Table{Tickets: []uint64{t.id}, Bots: int(t.play.GetSeats()) - len(t.players)})
+				plan.Tables = append(plan.Tables, match.Table{Tickets: []uint64{t.id}, Bots: max(0, leastSeats(t.play)-len(t.players))})
 			}
 		}
 		return plan
@@ -139,6 +139,7 @@ func (s *State) matchSettings(key modeKey) match.Settings {
 		Seats:  int(cmp.Or(played.GetSeats(), s.settings.GetSeats())),
 		Window: rules.GetWindow(), WidenPerSecond: rules.GetWidenPerSecond(), MaxWindow: rules.GetMaxWindow(),
 		BotsAfterMs: rules.GetBotsAfterMs(), Alone: rules.GetAlone(),
+		MinSeats: int(played.GetMinSeats()), StartAfterMs: startAfter(rules, played),
 	}
 }
 
@@ -205,7 +206,9 @@ func (s *State) create(sh *shard, key queueKey, t match.Table, seed []byte) {
 		Unrated: own != nil, WatchS: own.GetWatchS(), Unwatched: own.GetUnwatched(),
 	}
 	if q := s.queueSettings(key.name); q != nil {
-		item.create.Conceal, item.create.DesertedMs = q.Conceal, q.DesertedMs
+		item.create.Conceal, item.create.DesertedMs, item.create.Timers = q.Conceal, q.DesertedMs, q.Timers
+	} else {
+		item.create.Timers = own.GetTimers()
 	}
 	if Level(s.members) >= LevelOwners {
 		item.create.After = &after

@@ -183,7 +183,9 @@ func (o *Overview) Reply() *wirepb.ListReply {
 			info.Modes = append(info.Modes, &wirepb.ModeInfo{
 				Name: mode.GetName(), Game: mode.GetGame(), Seats: cmp.Or(mode.GetSeats(), seats), Rules: mode.GetRules(),
 				Waiting: uint32(waiting[key]), Playing: uint32(o.playing[key]), Forming: lines, Floor: mode.GetFloor(),
+				MinSeats: mode.GetMinSeats(), Json: mode.GetJson(), Scoring: mode.GetScoring(), NoBots: mode.GetNoBots(),
 			})
+			info.StartAfterMs = max(info.StartAfterMs, startAfter(q, mode))
 		}
 		if len(info.Modes) > 0 {
 			m.Queues = append(m.Queues, info)

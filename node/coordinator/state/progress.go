@@ -78,6 +78,9 @@ func (o *Overview) progress(s *seeker, now time.Time) *wirepb.Progress {
 	if bots := uint64(k.settings.BotsAfterMs); bots > 0 || k.settings.Alone {
 		m.BotsInMs = uint32(max(1, bots-min(bots, waited)))
 	}
+	if start := uint64(k.settings.StartAfterMs); start > 0 {
+		m.MinSeats, m.StartsInMs = uint32(k.settings.MinSeats), uint32(max(1, start-min(start, waited)))
+	}
 	// Who has waited longer than others did is told when bots come, or nothing.
 	m.WaitMs = m.BotsInMs
 	if all := uint64(o.expectedOf(s)); all > waited {

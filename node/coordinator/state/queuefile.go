@@ -36,12 +36,22 @@ type queueEntry struct {
 	AbandonWait    string `json:"abandon_wait,omitempty"` // as BotsAfter
 	Conceal        *bool  `json:"conceal,omitempty"`
 	DesertedAfter  string `json:"deserted_after,omitempty"` // as BotsAfter
+
+	StartAfter    string `json:"start_after,omitempty"` // as BotsAfter, like the next three
+	TurnLimit     string `json:"turn_limit,omitempty"`
+	Reserve       string `json:"reserve,omitempty"`
+	AutoPlayDelay string `json:"auto_play_delay,omitempty"`
+	AutoPlay      *bool  `json:"auto_play,omitempty"`
+	AutoPlayAfter *int   `json:"auto_play_after,omitempty"`
 }
 
 type modeEntry struct {
 	Name  string          `json:"name"`
 	Game  string          `json:"game"`
 	Rules json.RawMessage `json:"rules,omitempty"`
+
+	MinSeats int `json:"min_seats,omitempty"`
+	MaxSeats int `json:"max_seats,omitempty"`
 }
 
 // MaxQueueFile bounds a queues.json, which has to fit into a link's frame and a log entry.
@@ -85,10 +95,16 @@ func ReadQueues(file []byte, complete func(*Mode) error) ([]Queue, error) {
 				return nil, r.wrong(at+d.field, "%v", err)
 			}
 		}
+		if field, err := e.readTimers(&q); err != nil {
+			return nil, r.wrong(at+field, "%v", err)
+		}
 		for j, m := range e.Modes {
 			mode := Mode{Name: m.Name, Game: m.Game, Rules: string(m.Rules)}
 			if err := complete(&mode); err != nil {
 				return nil, r.wrong(fmt.Sprintf("%s.modes[%d]", at, j), "%v", err)
+			}
+			if field, err := m.narrow(&mode); err != nil {
+				return nil, r.wrong(fmt.Sprintf("%s.modes[%d]%s", at, j, field), "%v", err)
 			}
 			q.Modes = append(q.Modes, mode)
 		}
@@ -125,7 +141,11 @@ func QueuesFile(queues []*coordpb.Queue) ([]byte, error) {
 		}
 		for _, m := range q.GetModes() {
 			e.Modes = append(e.Modes, modeEntry{Name: m.GetName(), Game: m.GetGame(), Rules: m.GetRules()})
+			if last := &e.Modes[len(e.Modes)-1]; m.GetMinSeats() != 0 {
+				last.MinSeats, last.MaxSeats = int(m.GetMinSeats()), int(m.GetSeats())
+			}
 		}
+		e.writeTimers(q)
 		out.Queues = append(out.Queues, e)
 	}
 	data, err := json.MarshalIndent(out, "", "  ")

@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/game"
 	"teahouse/pkg/versions"
 )
 
@@ -38,6 +39,11 @@ type Queue struct {
 	// to come back. Zero = as the nodes' settings say. From level 8 on.
 	Conceal       *bool
 	DesertedAfter time.Duration
+
+	// StartAfter is the wait after which a table starts with at least Mode.MinSeats players; default 5 s. Like Timers, it
+	// needs LevelWide.
+	StartAfter time.Duration
+	Timers     Timers
 }
 
 // from returns the cluster's level from which on the queue is offered.
@@ -57,6 +63,12 @@ type Mode struct {
 
 	Version uint32 // the highest game.Game.Version that is played; 0 = 1
 	Floor   uint32 // points that a player must have for each point of the stake; 0 = any number; from level 3 on
+
+	// As in game.Traits; a mode with one of the first three is offered from LevelWide on. MinSeats 0 = Seats.
+	MinSeats int
+	Scoring  game.Scoring
+	NoBots   bool
+	JSON     bool
 }
 
 // DefaultQueues are `standard` for people, `arena` for people and bots of theirs, `practice` for one person with bots, who has all the time
@@ -147,12 +159,12 @@ func (q Queue) problem() (field, text string) {
 			return at + ".name", fmt.Sprintf("required, at most %d bytes", MaxQueueName)
 		case names[m.Name]:
 			return at + ".name", fmt.Sprintf("%q is there twice", m.Name)
-		case m.Game == "" || m.Seats < 0 || m.Seats > MaxSeats:
+		case m.Game == "" || m.Seats < 0 || m.Seats > game.MaxSeats:
 			return at + ".game", fmt.Sprintf("%q with %d seats", m.Game, m.Seats)
 		}
 		names[m.Name] = true
 	}
-	return "", ""
+	return q.wideProblem()
 }
 
 // validChoices reports whether players can choose from a list: it is short, and each of its numbers is above 0,
@@ -178,9 +190,15 @@ func QueueMessages(queues []Queue, level uint32) (all []*coordpb.Queue) {
 			Window:      q.Window, WidenPerSecond: q.WidenPerSecond, MaxWindow: q.MaxWindow,
 		}
 		for _, mode := range q.Modes {
+			if mode.wide() && level < LevelWide {
+				continue
+			}
 			m.Modes = append(m.Modes, &coordpb.Mode{
 				Name: mode.Name, Game: mode.Game, Rules: []byte(mode.Rules), Seats: uint32(mode.Seats), Version: mode.Version,
 			})
+			if level >= LevelWide {
+				mode.widen(m.Modes[len(m.Modes)-1])
+			}
 			if level >= LevelOwners {
 				m.Modes[len(m.Modes)-1].Version = 0
 				if !q.Untimed { // its hands do not count
@@ -197,6 +215,12 @@ func QueueMessages(queues []Queue, level uint32) (all []*coordpb.Queue) {
 		}
 		if level >= LevelWishes {
 			m.Conceal, m.DesertedMs = q.Conceal, uint32(q.DesertedAfter.Milliseconds())
+		}
+		if level >= LevelWide {
+			m.StartAfterMs, m.Timers = uint32(q.StartAfter.Milliseconds()), q.Timers.message()
+		}
+		if len(m.Modes) == 0 && len(q.Modes) > 0 {
+			continue
 		}
 		all = append(all, m)
 	}

@@ -114,7 +114,11 @@ func fingerprint(a *coordpb.RoomAct) [32]byte {
 	if play == nil {
 		play = a.GetChange()
 	}
-	return sha256.Sum256(fmt.Appendf(nil, "room %v %d %v %d %v %d %v %d %q %q %d %v %q %q %d",
+	var seats []byte // empty below LevelWide
+	if play.GetMinSeats() != 0 {
+		seats = fmt.Appendf(nil, "%d-%d ", play.GetMinSeats(), play.GetSeats())
+	}
+	return sha256.Sum256(fmt.Appendf(seats, "room %v %d %v %d %v %d %v %d %q %q %d %v %q %q %d",
 		a.GetCreate() != nil, a.GetEnter(), a.GetLeave(), a.GetReady(), a.GetChange() != nil, a.GetKick(), a.GetStart(), a.GetRematch(),
 		play.GetGame(), play.GetRules(), play.GetHands(), play.GetBots(), play.GetQueue(), play.GetMode(), play.GetStake()))
 }
@@ -188,7 +192,10 @@ func (s *State) again(p *player, table game.TableID) *coordpb.RoomPlay {
 		return nil
 	}
 	seats := cmp.Or(m.GetSeats(), s.settings.GetSeats())
-	return &coordpb.RoomPlay{Game: m.GetGame(), Rules: m.GetRules(), Seats: seats, Hands: p.played.hands, Bots: true}
+	return &coordpb.RoomPlay{
+		Game: m.GetGame(), Rules: m.GetRules(), Seats: seats, Hands: p.played.hands, Bots: !m.GetNoBots(),
+		MinSeats: m.GetMinSeats(), Timers: q.GetTimers(),
+	}
 }
 
 // freeCode returns a code that no room has.
@@ -274,7 +281,7 @@ func (s *State) offer(play *coordpb.RoomPlay) (*coordpb.RoomPlay, game.Code) {
 	m := mode(q, key.mode)
 	return &coordpb.RoomPlay{
 		Queue: key.name, Mode: key.mode, Stake: key.stake, Hands: key.hands, Bots: q.GetBotsAfterMs() > 0,
-		Game: m.GetGame(), Rules: m.GetRules(), Seats: cmp.Or(m.GetSeats(), s.settings.GetSeats()),
+		Game: m.GetGame(), Rules: m.GetRules(), Seats: cmp.Or(m.GetSeats(), s.settings.GetSeats()), MinSeats: m.GetMinSeats(),
 	}, wirepb.Code_OK
 }
 
@@ -322,7 +329,7 @@ func (s *State) start(r *room, purses []*coordpb.Purse) game.Code {
 	switch {
 	case len(t.players) > int(play.GetSeats()):
 		return wirepb.Code_ROOM_FULL
-	case t.play != nil && len(t.players) < int(play.GetSeats()) && !play.GetBots():
+	case t.play != nil && len(t.players) < leastSeats(play) && !play.GetBots():
 		return wirepb.Code_ROOM_UNREADY
 	case !s.playable(play.GetGame()) || s.waiting >= int(s.settings.GetMaxTickets()):
 		return wirepb.Code_QUEUE_FULL
@@ -430,6 +437,7 @@ func (s *State) roomMessage(r *room) *wirepb.Room {
 		Play: &wirepb.RoomPlay{
 			Game: play.GetGame(), Rules: play.GetRules(), Hands: play.GetHands(), Bots: play.GetBots(), Seats: play.GetSeats(),
 			Queue: play.GetQueue(), Mode: play.GetMode(), Stake: play.GetStake(), WatchS: play.GetWatchS(), Unwatched: play.GetUnwatched(),
+			MinSeats: play.GetMinSeats(),
 		},
 	}
 	for _, one := range r.members {

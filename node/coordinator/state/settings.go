@@ -39,7 +39,7 @@ type Limits struct {
 
 const (
 	seats        = 4 // of a table whose mode has no number of seats
-	MaxSeats     = 8
+	MaxSeats     = 8 // below LevelWide; from then on game.MaxSeats
 	maxLed       = 8
 	maxReplicas  = 5
 	maxReplicate = 24 // shards that one node keeps
@@ -104,7 +104,7 @@ func (c Settings) Validate() error {
 		kinds += len(q.Modes) * len(q.Stakes) * len(q.Hands)
 	}
 	switch {
-	case !validSettings(c.Message(levelChoices)):
+	case !validSettings(c.Message(LevelWide)):
 		return errors.New("coordinator: Config.Queues: too many, or a name is used twice")
 	case kinds > c.Limits.Queues:
 		// Else players could use the bound up, and others would be refused.

@@ -97,14 +97,8 @@ func (s *suite) valid(r *game.Result) error {
 	if len(r.Scores) != s.g.Seats() || r.NextDealer < 0 || r.NextDealer >= s.g.Seats() {
 		return fmt.Errorf("%d seats, the scores %v and the next dealer %d", s.g.Seats(), r.Scores, r.NextDealer)
 	}
-	var sum int64
-	for _, score := range r.Scores {
-		sum += score
-	}
-	if sum != 0 {
-		return fmt.Errorf("the scores %v sum to %d", r.Scores, sum)
-	}
-	return nil
+	_, err := game.TraitsOf(s.g).Scoring.Earned(r.Scores)
+	return err
 }
 
 // checkResults plays to the end, and then tries to go on.

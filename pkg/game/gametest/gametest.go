@@ -57,9 +57,6 @@ func (b Bounds) withDefaults() Bounds {
 	}
 }
 
-// maxSeats is how many seats a table has room for.
-const maxSeats = 8
-
 // Run demands every promise of g, each as a subtest.
 func Run(t *testing.T, g game.Game, cfg Config) {
 	for _, p := range Promises() {
@@ -95,14 +92,28 @@ func Promises() []Promise {
 		{"answers", "a hand goes on until it is over, and takes every legal answer", checkAnswers},
 		{"refusals", "what is refused has a code and changes nothing", checkRefusals},
 		{"ends", "time-outs and releases end a hand, and so does auto-play", checkEnds},
-		{"results", "the scores of a hand sum to zero, and nothing follows its end", checkResults},
+		{"results", "the scores of a hand fit the game's scoring, and nothing follows its end", checkResults},
 	}
 }
 
 // Check returns how g breaks the promise, or nil. A panic of the game is an error too.
 func (p Promise) Check(g game.Game, cfg Config) error {
 	cfg.Bounds = cfg.Bounds.withDefaults()
-	return guarded(func() error { return p.check(&suite{g: g, cfg: cfg}) })
+	return guarded(func() error {
+		if _, ok := g.(game.Described); !ok || game.TraitsOf(g).MinSeats == g.Seats() {
+			return p.check(&suite{g: g, cfg: cfg})
+		}
+		least, most := game.TraitsOf(g).MinSeats, g.Seats()
+		if err := game.CheckTraits(g); err != nil {
+			return err
+		}
+		for _, seats := range slices.Compact([]int{least, (least + most) / 2, most}) {
+			if err := p.check(&suite{g: sized{g, seats}, cfg: cfg}); err != nil {
+				return fmt.Errorf("with %d seats: %w", seats, err)
+			}
+		}
+		return nil
+	})
 }
 
 type suite struct {

@@ -139,7 +139,7 @@ func (s *suite) answers(w *walk, seat int) error {
 	}
 	var middle []byte
 	for _, strength := range game.Strengths() {
-		if strength == game.Strong && w.rng.IntN(slowly(8, 2)) > 0 {
+		if s.noBots() || strength == game.Strong && w.rng.IntN(slowly(8, 2)) > 0 {
 			continue // it may think long
 		}
 		move, err := s.think(w, seat, strength)
@@ -150,7 +150,7 @@ func (s *suite) answers(w *walk, seat int) error {
 			middle = move
 		}
 	}
-	if unknown, err := s.think(w, seat, game.Strong+1); err != nil || !bytes.Equal(unknown, middle) {
+	if unknown, err := s.think(w, seat, game.Strong+1); !s.noBots() && (err != nil || !bytes.Equal(unknown, middle)) {
 		return fmt.Errorf("seat %d: a bot of an unknown strength plays %s, one of middle strength %s, %v", seat, text(unknown), text(middle), err)
 	}
 	for _, a := range acts {

@@ -128,6 +128,9 @@ func say(f *found, where string, t game.Text, level int) {
 		return
 	}
 	for _, l := range []game.Language{game.English, game.Chinese} {
+		if l == game.Chinese && t.Chinese == "" {
+			continue // it is optional
+		}
 		said := t.In(l)
 		han := strings.ContainsFunc(said, func(r rune) bool { return unicode.Is(unicode.Han, r) })
 		switch {

@@ -131,7 +131,7 @@ func (s *suite) deal(n int, salt uint64, rules []byte) (*walk, error) {
 			return nil, err
 		}
 	}
-	w.setup = game.Setup{Rules: w.rules, Version: s.g.Version(), Dealer: w.rng.IntN(s.g.Seats()), Totals: totals(s.g.Seats(), w.rng)}
+	w.setup = game.Setup{Rules: w.rules, Version: s.g.Version(), Seats: s.g.Seats(), Dealer: w.rng.IntN(s.g.Seats()), Totals: totals(s.g.Seats(), w.rng)}
 	for i := range w.setup.Seed {
 		w.setup.Seed[i] = byte(w.rng.Uint32())
 	}
@@ -212,7 +212,7 @@ func (w *walk) next() (act, error) {
 		return act{kind: 't', seat: seat}, nil
 	case n < style.timeout+style.auto:
 		return act{kind: 'a', seat: seat}, nil
-	case w.rng.IntN(100) < style.any && w.cfg.Legal != nil:
+	case (w.rng.IntN(100) < style.any || w.noBots()) && w.cfg.Legal != nil:
 		legal, err := w.legal(seat)
 		if err != nil {
 			return act{}, err

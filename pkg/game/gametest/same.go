@@ -16,8 +16,11 @@ func checkDeal(s *suite) error {
 	switch {
 	case s.g.Name() == "" || s.g.Version() < 1:
 		return fmt.Errorf("it is called %q, version %d", s.g.Name(), s.g.Version())
-	case s.g.Seats() < 1 || s.g.Seats() > maxSeats:
-		return fmt.Errorf("it has %d seats, and a table 1 to %d", s.g.Seats(), maxSeats)
+	case s.g.Seats() < 1 || s.g.Seats() > game.MaxSeats:
+		return fmt.Errorf("it has %d seats, and a table 1 to %d", s.g.Seats(), game.MaxSeats)
+	}
+	if err := game.CheckTraits(s.g); err != nil {
+		return err
 	}
 	standard, err := s.g.Rules(nil)
 	if err != nil {
@@ -104,7 +107,7 @@ func checkDeterminism(s *suite) error {
 // thinksTwice asks a bot twice.
 func (s *suite) thinksTwice(w *walk) error {
 	seats := s.asked(w.h)
-	if len(seats) == 0 || w.rng.IntN(4) > 0 {
+	if len(seats) == 0 || w.rng.IntN(4) > 0 || s.noBots() {
 		return nil
 	}
 	seat, strength := seats[w.rng.IntN(len(seats))], game.Strengths()[w.rng.IntN(2)]

@@ -1,0 +1,220 @@
+package state
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/value"
+	"teahouse/pkg/versions"
+)
+
+// LevelWide is the cluster level that allows seat ranges, points and ranks, and a queue's own timers.
+const LevelWide = versions.LevelOpen
+
+const defaultStartAfterMs = 5000
+
+// Timers are a queue's overrides for its tables. The zero value overrides nothing.
+type Timers struct {
+	TurnLimit     time.Duration  // for every prompt that is not secret
+	Reserve       *time.Duration // time bank per seat and hand
+	NoAutoPlay    bool           // neither timeouts nor a disconnect turn auto-play on
+	AutoPlayAfter int            // consecutive timeouts that turn it on
+	AutoPlayDelay *time.Duration // of its answers
+}
+
+func (t Timers) message() *linkpb.Timers {
+	if t == (Timers{}) {
+		return nil
+	}
+	ms := func(d *time.Duration) *uint32 {
+		if d == nil {
+			return nil
+		}
+		return new(uint32(d.Milliseconds()))
+	}
+	return &linkpb.Timers{
+		TurnMs: *ms(&t.TurnLimit), ReserveMs: ms(t.Reserve), NoAuto: t.NoAutoPlay, AutoAfter: uint32(t.AutoPlayAfter), AutoMs: ms(t.AutoPlayDelay),
+	}
+}
+
+// SetTraits fills in the traits of the mode's game, after Seats and Floor.
+func (m *Mode) SetTraits(t game.Traits) {
+	m.JSON, m.NoBots = t.JSON, t.NoBots
+	if t.MinSeats != m.Seats {
+		m.MinSeats = t.MinSeats
+	}
+	if t.Scoring.Wire() != "" {
+		m.Scoring, m.Floor = t.Scoring, 0 // no balance is at stake
+	}
+}
+
+func (m Mode) wide() bool {
+	return m.MinSeats != 0 || m.Seats > MaxSeats || m.Scoring.Wire() != "" || m.NoBots
+}
+
+func (m Mode) widen(out *coordpb.Mode) {
+	out.MinSeats, out.Json, out.Scoring, out.NoBots = uint32(m.MinSeats), m.JSON, m.Scoring.Wire(), m.NoBots
+}
+
+// wideProblem is the part of problem about the settings of LevelWide.
+func (q Queue) wideProblem() (field, text string) {
+	t := q.Timers
+	for _, d := range []struct {
+		field string
+		value *time.Duration
+	}{{".start_after", &q.StartAfter}, {".turn_limit", &t.TurnLimit}, {".reserve", t.Reserve}, {".auto_play_delay", t.AutoPlayDelay}} {
+		if v := d.value; v != nil && *v != 0 && (*v < time.Millisecond || *v > 24*time.Hour) {
+			return d.field, fmt.Sprintf("%v: want 1ms to 24h", *v)
+		}
+	}
+	switch {
+	case t.AutoPlayAfter < 0 || t.AutoPlayAfter > 1000:
+		return ".auto_play_after", fmt.Sprintf("%d: want 1 to 1000 timeouts", t.AutoPlayAfter)
+	case t.AutoPlayAfter != 0 && t.NoAutoPlay:
+		return ".auto_play_after", "not allowed when auto_play is false"
+	case q.Untimed && t.TurnLimit != 0:
+		return ".turn_limit", "not allowed with untimed"
+	case q.Untimed && t.Reserve != nil:
+		return ".reserve", "not allowed with untimed"
+	}
+	for i, m := range q.Modes {
+		at := fmt.Sprintf(".modes[%d]", i)
+		switch {
+		case m.MinSeats < 0 || m.MinSeats > m.Seats:
+			return at + ".min_seats", fmt.Sprintf("%d: want 1 to %d", m.MinSeats, m.Seats)
+		case m.NoBots && (q.Alone || q.BotsAfter > 0) && cmp.Or(m.MinSeats, m.Seats) != 1:
+			return at + ".game", fmt.Sprintf("%q has no bots, so its queue can have neither bots_after nor alone", m.Game)
+		}
+	}
+	return "", ""
+}
+
+// CheckLevel reports the first queue that needs LevelWide, if the cluster is below it.
+func CheckLevel(queues []Queue, level uint32) error {
+	for _, q := range queues {
+		if level < LevelWide && (q.Timers != Timers{} || slices.ContainsFunc(q.Modes, Mode.wide)) {
+			return fmt.Errorf("queue %q needs cluster level %d, and the cluster is at level %d; upgrade every node, then run: admin level raise", q.Name, LevelWide, level)
+		}
+	}
+	return nil
+}
+
+// startAfter returns the wait before a table of a mode starts with empty seats, in ms; 0 = it never does.
+func startAfter(q *coordpb.Queue, m *coordpb.Mode) uint32 {
+	if m.GetMinSeats() == 0 || m.GetMinSeats() == m.GetSeats() || q.GetAlone() {
+		return 0
+	}
+	return cmp.Or(q.GetStartAfterMs(), defaultStartAfterMs)
+}
+
+// leastSeats returns the size of a room's smallest table.
+func leastSeats(play *coordpb.RoomPlay) int { return int(cmp.Or(play.GetMinSeats(), play.GetSeats())) }
+
+// WithGames adds games to the default queues. Each gets a queue of its name, and a mode in "bench" and, if it can be
+// played alone, in "practice". The modes still lack what their games say.
+func WithGames(queues []Queue, games []game.Game) []Queue {
+	for _, g := range games {
+		name, t := g.Name(), game.TraitsOf(g)
+		mode := Mode{Name: name, Game: name}
+		own := Queue{Name: name, Modes: []Mode{mode}, Window: 200, WidenPerSecond: 50, MaxWindow: 2000}
+		if !t.NoBots {
+			own.BotsAfter = 10 * time.Second
+		}
+		taken := name == ownTables
+		for i := range queues {
+			q := &queues[i]
+			taken = taken || q.Name == name
+			wanted := q.Name == name || q.Name == "bench" || q.Name == "practice"
+			playable := !t.NoBots || t.MinSeats == 1 || !q.Alone && q.BotsAfter == 0
+			if wanted && playable && !slices.ContainsFunc(q.Modes, func(m Mode) bool { return m.Name == name }) {
+				q.Modes = append(q.Modes, mode)
+			}
+		}
+		if !taken {
+			queues = append(queues, own)
+		}
+	}
+	return queues
+}
+
+// readTimers reads the fields of LevelWide into q, or names the one that is wrong.
+func (e *queueEntry) readTimers(q *Queue) (field string, err error) {
+	var start, turn *time.Duration
+	for _, d := range []struct {
+		field, text string
+		to          **time.Duration
+	}{
+		{".start_after", e.StartAfter, &start}, {".turn_limit", e.TurnLimit, &turn},
+		{".reserve", e.Reserve, &q.Timers.Reserve}, {".auto_play_delay", e.AutoPlayDelay, &q.Timers.AutoPlayDelay},
+	} {
+		if d.text == "" {
+			continue
+		}
+		v, err := value.Duration(d.text)
+		if err != nil {
+			return d.field, err
+		}
+		*d.to = &v
+	}
+	if start != nil {
+		q.StartAfter = cmp.Or(*start, time.Millisecond) // 0 in a Queue is the default
+	}
+	if turn != nil {
+		if q.Timers.TurnLimit = *turn; *turn == 0 {
+			return ".turn_limit", errors.New("want 1ms to 24h; for no limit, set untimed")
+		}
+	}
+	if n := e.AutoPlayAfter; n != nil {
+		if q.Timers.AutoPlayAfter = *n; *n == 0 {
+			return ".auto_play_after", errors.New("want 1 to 1000 timeouts; for never, set auto_play to false")
+		}
+	}
+	q.Timers.NoAutoPlay = e.AutoPlay != nil && !*e.AutoPlay
+	return "", nil
+}
+
+// writeTimers is the inverse of readTimers.
+func (e *queueEntry) writeTimers(q *coordpb.Queue) {
+	text := func(ms uint32, set bool) string {
+		if !set {
+			return ""
+		}
+		return (time.Duration(ms) * time.Millisecond).String()
+	}
+	e.StartAfter = text(q.GetStartAfterMs(), q.GetStartAfterMs() != 0)
+	t := q.GetTimers()
+	if t == nil {
+		return
+	}
+	e.TurnLimit, e.Reserve, e.AutoPlayDelay = text(t.TurnMs, t.TurnMs != 0), text(t.GetReserveMs(), t.ReserveMs != nil), text(t.GetAutoMs(), t.AutoMs != nil)
+	if t.NoAuto {
+		e.AutoPlay = new(false)
+	}
+	if t.AutoAfter != 0 {
+		e.AutoPlayAfter = new(int(t.AutoAfter))
+	}
+}
+
+// narrow restricts a completed mode to the entry's part of its game's seat range, or names the field that is wrong.
+func (e *modeEntry) narrow(m *Mode) (field string, err error) {
+	if e.MinSeats == 0 && e.MaxSeats == 0 {
+		return "", nil
+	}
+	least := cmp.Or(m.MinSeats, m.Seats)
+	from, to := cmp.Or(e.MinSeats, least), cmp.Or(e.MaxSeats, m.Seats)
+	switch {
+	case to < least || to > m.Seats:
+		return ".max_seats", fmt.Errorf("%d: %s has %d to %d seats", to, m.Game, least, m.Seats)
+	case from < least || from > to:
+		return ".min_seats", fmt.Errorf("%d: want %d to %d", from, least, to)
+	case m.MinSeats != 0:
+		m.MinSeats, m.Seats = from, to
+	}
+	return "", nil
+}

@@ -1,0 +1,187 @@
+package table
+
+import (
+	"cmp"
+	"time"
+
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// resign gives up the round for a seat. One of three things follows:
+//
+//   - At an unrated table that no player is left at, the round ends at once and the open hand does not count.
+//   - If at most one seat is left, or the game ends the hand, that hand is the last.
+//   - Otherwise the others play on, auto-play answers for the seat, and its player is released early.
+func (t *Table) resign(i int, m *tablepb.Move) error {
+	switch {
+	case m.GetPrompt() != 0 || m.GetReady() != 0 || len(m.GetMove()) != 0 || len(m.GetNonce()) != 0 || m.GetAutoPlay() != wirepb.AutoPlay_AUTO_UNCHANGED:
+		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "resign must be sent alone")
+	case t.phase >= tablepb.Phase_SETTLING:
+		return game.Errorf(wirepb.Code_PROMPT_GONE, "the round is over")
+	}
+	t.seats[i].resigned = uint32(t.resignations()) + 1
+	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Resigned{Resigned: &wirepb.Resigned{Seat: uint32(i)}}})
+	if t.forsaken() && (t.clock().GetUntimed() || t.clock().GetUnrated()) {
+		t.void("") // no fault, so there is nothing to report
+		return nil
+	}
+	t.setAuto(i, true, wirepb.AutoPlayChanged_ASKED)
+	t.broadcastAuto(i, true, wirepb.AutoPlayChanged_ASKED)
+	if t.phase == tablepb.Phase_PLAYING {
+		t.withdraw(i)
+		t.forfeit()
+	} else if t.decided() { // the result needs a hand, which is dealt and forfeited at once
+		t.out.hurried = true
+	}
+	return nil
+}
+
+// resignAgain applies earlier resignations to a hand that has just been dealt.
+func (t *Table) resignAgain() {
+	if t.resignations() == 0 {
+		return
+	}
+	for i, s := range t.seats {
+		if s.resigned != 0 {
+			t.withdraw(i)
+		}
+	}
+	t.forfeit()
+	t.endHand()
+}
+
+// withdraw tells the open hand of a resignation, if it wants to know.
+func (t *Table) withdraw(i int) {
+	h, ok := t.play.(game.Resigner)
+	if _, over := t.play.Result(); over || !ok {
+		return
+	}
+	step, err := h.Resign(i)
+	if err != nil {
+		broken("resignation of seat %d: %v", i, err)
+	}
+	t.emitStep(step)
+	t.updatePrompts()
+}
+
+// forfeit ends the open hand if no contest is left, and makes a hand that resignations have ended the last.
+func (t *Table) forfeit() {
+	if _, over := t.play.Result(); !over {
+		if !t.decided() {
+			return
+		}
+		penalty := int64(1)
+		if r, ok := t.game.(game.Risky); ok {
+			penalty = max(penalty, int64(r.Risk(t.rules)))
+		}
+		result := game.Result{Scores: game.Scoring(t.scoring).Forfeit(t.resignedSeats(), penalty), NextDealer: t.dealer}
+		if t.opened.GetJson() {
+			result.Summary = t.play.View(game.Public)
+		}
+		t.play, t.turn = forfeited{t.play, result}, turn{}
+	}
+	t.lastHand = t.hand
+}
+
+// forfeited is a hand that the table has ended. Afterwards only its views are read, so a snapshot need not keep the result.
+type forfeited struct {
+	game.Hand
+	result game.Result
+}
+
+func (f forfeited) Result() (game.Result, bool) { return f.result, true }
+func (forfeited) Prompt(int) game.Prompt        { return game.Prompt{} }
+func (forfeited) Hold() time.Duration           { return 0 }
+
+// finalHand returns the number of the round's last hand.
+func (t *Table) finalHand() uint32 { return cmp.Or(t.lastHand, t.hands) }
+
+func (t *Table) resignations() (n int) {
+	for _, s := range t.seats {
+		if s.resigned != 0 {
+			n++
+		}
+	}
+	return n
+}
+
+// decided reports whether at most one seat has not resigned.
+func (t *Table) decided() bool { return len(t.seats)-t.resignations() <= 1 }
+
+// forsaken reports whether all players have resigned.
+func (t *Table) forsaken() bool {
+	n := t.resignations()
+	return n > 0 && n == t.people()
+}
+
+// resignedSeats says by seat which have resigned; nil = none has.
+func (t *Table) resignedSeats() (all []bool) {
+	if t.resignations() > 0 {
+		for _, s := range t.seats {
+			all = append(all, s.resigned != 0)
+		}
+	}
+	return all
+}
+
+// Resigners returns a message to the coordinator for each player who has resigned from a round that continues, and
+// whose binding is not freed yet.
+func (t *Table) Resigners() (all []*linkpb.TableEnded) {
+	if t.phase >= tablepb.Phase_SETTLING {
+		return nil
+	}
+	for _, s := range t.seats {
+		if s.resigned == 0 || s.released != 0 {
+			continue
+		}
+		e := &linkpb.TableEnded{Table: uint64(t.id), Players: []uint64{uint64(s.player)}}
+		if !t.clock().GetUntimed() && t.people() > 1 {
+			e.Abandoned = e.Players
+		}
+		all = append(all, e)
+	}
+	return all
+}
+
+// release records that the coordinator has freed a resigned player. Nothing more is pushed to the seat.
+func (t *Table) release(player uint64) {
+	i, s, err := t.seatOf(player)
+	if err != nil || s.resigned == 0 || s.released != 0 || t.phase >= tablepb.Phase_SETTLING {
+		return // at the end of the round, all seats are released together
+	}
+	t.out.changed = true
+	s.released = t.emit(i, encode(&wirepb.TableEvent{Body: &wirepb.TableEvent_Released{Released: &wirepb.Released{}}}))
+	s.attached, s.gateway, s.session = false, "", 0
+	t.tellHere(i)
+}
+
+// attachReleased sends a released seat its stream up to Released, and changes nothing.
+func (t *Table) attachReleased(i int, a *tablepb.Attach) {
+	s := t.seats[i]
+	t.reply(encode(&wirepb.AttachReply{Seat: uint32(i), NextNumber: s.number + 1, LastEvent: s.released}), nil)
+	if t.unheard {
+		return
+	}
+	push := func(kind wirepb.Push_Kind, number uint64, payload []byte) {
+		t.out.Pushes = append(t.out.Pushes, Push{
+			Seat: i, Gateway: a.GetGateway(), Session: a.GetSession(), Epoch: a.GetEpoch(), Kind: kind, Number: number, Payload: payload,
+		})
+	}
+	after := a.GetLastEvent()
+	if after > s.released {
+		t.out.Reply.Code = wirepb.Code_RESUME_INVALID
+	}
+	if after > s.released || after < min(s.stream.dropped, s.released) {
+		push(wirepb.Push_SNAPSHOT, s.released, encode(&wirepb.TableView{
+			Opened: t.opened, Seat: uint32(i), NextNumber: s.number + 1, Released: true, Resigned: t.resignedSeats(),
+			Totals: make([]int64, len(t.seats)), AutoPlay: make([]bool, len(t.seats)),
+		}))
+		return
+	}
+	for n := after + 1; n <= s.released; n++ {
+		push(wirepb.Push_EVENT, n, s.stream.at(n))
+	}
+}

@@ -1,0 +1,35 @@
+package gametest
+
+import (
+	"fmt"
+
+	"teahouse/pkg/game"
+)
+
+// sized is a game with a seat range at one size of table.
+type sized struct {
+	game.Game
+	seats int
+}
+
+func (g sized) Seats() int { return g.seats }
+
+func (g sized) Traits() game.Traits {
+	t := game.TraitsOf(g.Game)
+	t.MinSeats = g.seats
+	return t
+}
+
+func (g sized) Deal(s game.Setup) (game.Hand, error) {
+	s.Seats = g.seats
+	return g.Game.Deal(s)
+}
+
+func (g sized) Follow(seat int, rules, view []byte) (game.Follower, error) {
+	if seat >= g.seats && seat < g.Game.Seats() { // the game cannot know the size of the table
+		return nil, fmt.Errorf("no seat %d", seat)
+	}
+	return g.Game.Follow(seat, rules, view)
+}
+
+func (s *suite) noBots() bool { return game.TraitsOf(s.g).NoBots }

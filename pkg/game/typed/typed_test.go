@@ -1,0 +1,181 @@
+package typed_test
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"testing"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/typed"
+	"teahouse/pkg/game/typed/typedtest"
+	"teahouse/pkg/wire/wirepb"
+)
+
+func TestQuiz(t *testing.T) {
+	g := typedtest.Quiz()
+	h := deal(t, g, 12, `{"questions":1}`)
+	for seat := range 12 {
+		if _, err := h.Move(seat, fmt.Append(nil, 1+seat%10)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	r, over := h.Result()
+	var answer int
+	fmt.Sscanf(string(r.Summary), `{"answer":%d`, &answer)
+	want := make([]int64, 12)
+	for seat := range want {
+		if 1+seat%10 == answer {
+			want[seat] = 1
+		}
+	}
+	if !over || answer == 0 || !slices.Equal(r.Scores, want) {
+		t.Fatalf("over %v, scores %v, summary %s", over, r.Scores, r.Summary)
+	}
+}
+
+type race struct {
+	Cards []int // secret, by seat
+	Sum   int
+	Out   []int
+	Ratio float64
+}
+
+type add struct {
+	N int `json:"n"`
+}
+
+// racing has all seats add to a sum until it reaches 5. Its functions are as careless as the adapter allows.
+func racing() typed.Game[race, add, race] {
+	return typed.Game[race, add, race]{
+		Name: "race", MinSeats: 2, MaxSeats: 3,
+		Options: []game.Option{typed.Bool("fast_start", false), typed.Choice("deck", "small", "large")},
+		Setup: func(t typed.Table) race {
+			s := race{Cards: t.Rand.Perm(t.Seats)}
+			if t.Bool("fast_start") && t.Choice("deck") == "large" {
+				s.Sum = 2
+			}
+			return s
+		},
+		Active: func(s *race, seat int) bool { return !slices.Contains(s.Out, seat) },
+		Move: func(_ typed.Table, s *race, _ int, m add) error {
+			if s.Sum += m.N; m.N == 123456 {
+				s.Ratio = math.NaN()
+			} else if m.N < 1 || m.N > 2 {
+				return errors.New("add 1 or 2")
+			}
+			return nil
+		},
+		View: func(s *race, seat int) race {
+			for i := range s.Cards {
+				if i != seat {
+					s.Cards[i] = -1
+				}
+			}
+			return *s
+		},
+		Result: func(s *race) ([]int64, bool) { return make([]int64, len(s.Cards)), s.Sum >= 5 },
+	}
+}
+
+func deal(t *testing.T, g game.Game, seats int, rules string) game.Hand {
+	t.Helper()
+	h, err := g.Deal(game.Setup{Rules: []byte(rules), Seats: seats, Seed: [32]byte{1}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return h
+}
+
+func TestContract(t *testing.T) {
+	t.Run("without moves", func(t *testing.T) { typedtest.Run(t, typed.New(racing()), add{1}, add{2}) })
+	def := racing()
+	def.MinSeats = 3
+	def.Moves = func(s *race, _ int) []add { return []add{{1}, {2}}[:1+s.Sum%2] }
+	t.Run("with moves", func(t *testing.T) { typedtest.Run(t, typed.New(def)) })
+}
+
+func TestRejectedMovesChangeNothing(t *testing.T) {
+	h := deal(t, typed.New(racing()), 2, "")
+	before := h.Snapshot()
+	for move, want := range map[string]game.Code{
+		`{"n":3}`: wirepb.Code_NOT_OFFERED, `{"m":1}`: wirepb.Code_MOVE_MALFORMED, `null`: wirepb.Code_MOVE_MALFORMED,
+		`{"n":1} 1`: wirepb.Code_MOVE_MALFORMED, ``: wirepb.Code_MOVE_MALFORMED, `{"n":123456}`: wirepb.Code_INTERNAL,
+	} {
+		_, err := h.Move(0, []byte(move))
+		if err == nil || game.CodeOf(err, wirepb.Code_INTERNAL) != want || !bytes.Equal(h.Snapshot(), before) {
+			t.Errorf("%s: %v, want %v and no change", move, err, want)
+		}
+	}
+	if _, err := deal(t, typedtest.Quiz(), 2, "").Move(0, []byte("11")); game.CodeOf(err, 0) != wirepb.Code_NOT_OFFERED {
+		t.Errorf("a move that is not listed: %v", err)
+	}
+}
+
+func TestViewMayRedactInPlace(t *testing.T) {
+	h := deal(t, typed.New(racing()), 3, `{"fast_start":true,"deck":"large"}`)
+	for seat, hidden := range map[int]int{0: 2, 1: 2, 2: 2, game.Public: 3} {
+		if v := string(h.View(seat)); strings.Count(v, "-1") != hidden || !strings.Contains(v, `"Sum":2`) {
+			t.Errorf("seat %d sees %s", seat, v)
+		}
+	}
+}
+
+func TestPromptsOutliveOtherMovesUntilTheStageChanges(t *testing.T) {
+	def := racing()
+	def.Stage = func(s *race) int { return s.Sum / 2 }
+	h := deal(t, typed.New(def), 2, "")
+	for _, renewed := range []bool{false, true} {
+		own, other := h.Prompt(0).Serial, h.Prompt(1).Serial
+		if _, err := h.Move(0, []byte(`{"n":1}`)); err != nil || h.Prompt(0).Serial == own || (h.Prompt(1).Serial != other) != renewed {
+			t.Fatalf("%v: serials %d, %d became %d, %d", err, own, other, h.Prompt(0).Serial, h.Prompt(1).Serial)
+		}
+	}
+}
+
+func TestTimeoutAndResign(t *testing.T) {
+	def := racing()
+	g := typed.New(def)
+	h := deal(t, g, 3, "")
+	h.Timeout(1)
+	if r, over := h.Result(); !over || !slices.Equal(r.Scores, []int64{1, 0, 1}) || !game.TraitsOf(g).NoBots {
+		t.Errorf("a timeout without a move: over %v, %v", over, r.Scores)
+	}
+	def.Timeout = func(_ typed.Table, s *race, _ int) { s.Sum++ }
+	def.Resign = func(_ typed.Table, s *race, seat int) { s.Out = append(s.Out, seat) }
+	h = deal(t, typed.New(def), 3, "")
+	h.Timeout(1)
+	h.(game.Resigner).Resign(2)
+	if v := string(h.View(0)); !strings.Contains(v, `"Sum":1,"Out":[2]`) || h.Prompt(2).Serial != 0 {
+		t.Errorf("view %s, prompt %+v", v, h.Prompt(2))
+	}
+}
+
+func TestBadDefinitions(t *testing.T) {
+	type hidden struct{ Inner []struct{ secret int } }
+	edited := func(edit func(*typed.Game[race, add, race])) func() {
+		return func() { def := racing(); edit(&def); typed.New(def) }
+	}
+	r := racing()
+	for want, build := range map[string]func(){
+		"are required":   edited(func(d *typed.Game[race, add, race]) { d.View = nil }),
+		"within 1 to 16": edited(func(d *typed.Game[race, add, race]) { d.MaxSeats = 17 }),
+		"default of":     edited(func(d *typed.Game[race, add, race]) { d.Options = []game.Option{typed.Number("n", 0, 1, 2)} }),
+		"field secret": func() {
+			typed.New(typed.Game[race, add, hidden]{Name: "x", MinSeats: 2, Setup: r.Setup, Active: r.Active, Move: r.Move, Result: r.Result,
+				View: func(*race, int) hidden { return hidden{Inner: []struct{ secret int }{{secret: 1}}} }})
+		},
+	} {
+		func() {
+			defer func() {
+				if got := fmt.Sprint(recover()); !strings.Contains(got, want) {
+					t.Errorf("got %q, want %q in it", got, want)
+				}
+			}()
+			build()
+		}()
+	}
+}

@@ -1,0 +1,67 @@
+// Package typedtest runs the gametest suite on a game of package typed:
+//
+//	func TestGame(t *testing.T) { typedtest.Run(t, quiz.New()) }
+//
+// Only tests import it.
+package typedtest
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"testing"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/gametest"
+	"teahouse/pkg/game/typed"
+)
+
+// Run plays many seeded hands at the smallest, a middle and the largest table, and checks that the game is
+// deterministic, survives snapshots, accepts its legal moves and ends. It cannot know what a view must hide.
+//
+// Moves come from Game.Moves or Game.Bot. A game with neither needs examples: values of its move type that are legal
+// whenever a seat is active.
+func Run(t *testing.T, g game.Game, examples ...any) {
+	cfg := gametest.Config{
+		Bounds: gametest.Bounds{Prompt: typed.MaxPrompt, Event: typed.MaxView, View: typed.MaxView, Snapshot: 2 * typed.MaxState, Move: typed.MaxMove},
+	}
+	var moves [][]byte
+	for _, example := range examples {
+		move, err := json.Marshal(example)
+		if err != nil {
+			t.Fatal(err)
+		}
+		moves = append(moves, move)
+	}
+	cfg.Legal = func(rules, view, prompt []byte, _ *rand.Rand) (legal [][]byte, err error) {
+		var p struct{ Moves []json.RawMessage }
+		if err := json.Unmarshal(prompt, &p); err != nil {
+			return nil, err
+		}
+		for _, move := range p.Moves {
+			legal = append(legal, move)
+		}
+		if len(legal) > 0 {
+			return legal, nil
+		}
+		if len(moves) > 0 {
+			return append(legal, moves...), nil
+		}
+		move, err := g.Think(rules, view, prompt, game.Middle)
+		if err != nil {
+			return nil, errors.Join(fmt.Errorf("%s lists no moves: pass examples to typedtest.Run", g.Name()), err)
+		}
+		return [][]byte{move}, nil
+	}
+	for _, p := range gametest.Promises() {
+		if p.Name == "secrets" || p.Name == "public" { // these need gametest.Config.Twins
+			continue
+		}
+		t.Run(p.Name, func(t *testing.T) {
+			if err := p.Check(g, cfg); err != nil {
+				t.Errorf("%s: broken: %s\n%v", g.Name(), p.Says, err)
+			}
+		})
+	}
+}
