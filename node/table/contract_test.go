@@ -100,7 +100,7 @@ func TestGameThatBreaksItsContract(t *testing.T) {
 		"a score less":     {result(func(r *game.Result) { r.Scores = r.Scores[1:] }), "result"},
 		"no dealer below":  {result(func(r *game.Result) { r.NextDealer = -1 }), "result"},
 		"no dealer above":  {result(func(r *game.Result) { r.NextDealer = 4 }), "result"},
-		"points from air":  {result(func(r *game.Result) { r.Scores[2]++ }), "result: INTERNAL: scores sum to 5"},
+		"points from air":  {result(func(r *game.Result) { r.Scores[2]++ }), "result: INTERNAL: the scores [0 0 1 0] sum to 1"},
 		"asks nobody":      {faulty{hand: func(h game.Hand) game.Hand { return idleHand{h} }}, "the hand waits for nothing"},
 		"no time-out":      {faulty{hand: func(h game.Hand) game.Hand { return noTimeout{h} }}, "time-out of seat 0: no time-out here"},
 		"no end of a hold": {faulty{hand: func(h game.Hand) game.Hand { return noRelease{h} }}, "release: no release here"},
@@ -210,9 +210,9 @@ func TestHashCoversEveryField(t *testing.T) {
 	base := game.HandResult{
 		Key: game.HandKey{Table: 1, Hand: 2}, Game: "tiny", Queue: "standard", Stake: 5,
 		Players: []game.PlayerID{1, 2}, Names: []string{"one", "two"}, Scores: []int64{5, -5}, Archive: []byte("archive"), Last: true, Practice: true,
-		Mode: "tiny", Bots: game.Strong, Totals: []int64{7, -7},
+		Mode: "tiny", Bots: game.Strong, Totals: []int64{7, -7}, Unstaked: true,
 	}
-	aside := map[string]bool{"Key": true, "Hash": true, "Finished": true, "Mode": true, "Bots": true, "Totals": true}
+	aside := map[string]bool{"Key": true, "Hash": true, "Finished": true, "Mode": true, "Bots": true, "Totals": true, "RoundTotals": true, "Places": true, "Unstaked": true}
 	for i := range reflect.TypeOf(base).NumField() {
 		name := reflect.TypeOf(base).Field(i).Name
 		other := base
