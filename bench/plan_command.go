@@ -19,7 +19,7 @@ func planCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "plan", Short: "Estimate the cluster size for a number of players", Args: cobra.NoArgs,
 		Long: `Estimates the nodes, gateways, CPU, memory, network, disk and database needed for a number of seated players from measured unit costs,
-and states how far it extrapolates. With --measure, it first measures the costs on this machine (about four minutes; requires
+and states how far it extrapolates. With --measure, it first measures the costs on this machine (about 12 minutes; requires
 MariaDB), and --json saves them for later use with --costs.`,
 		Example: "  bench plan --players 10000\n  bench plan --measure --json costs.json\n  bench plan --players 10000 --costs costs.json",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
@@ -61,9 +61,12 @@ MariaDB), and --json saves them for later use with --costs.`,
 	flags.DurationVar(&load.Pace, "pace", 10*time.Second, "time between two moves of one player")
 	flags.IntVar(&load.Cores, "cores", 4, "CPU cores per machine")
 	flags.Float64Var(&load.Use, "use", 0.5, "maximum CPU utilization, as a fraction, while one machine is down")
+	flags.IntVar(&load.MaxTables, "max-tables", 0, "the nodes' limit on tables in a cluster (default 100000)")
+	flags.IntVar(&load.MaxShardTables, "max-shard-tables", 0, "the nodes' limit on tables in a shard (default 4096)")
 	flags.StringVar(&costs, "costs", "", "`FILE` with costs saved by --measure (default: built-in costs)")
 	flags.BoolVar(&measure, "measure", false, "measure the costs first")
-	flags.IntVar(&cfg.Players, "measure-players", 320, "number of players for --measure")
+	flags.IntVar(&cfg.Players, "measure-players", 320, "number of players for --measure, which repeats with three times as many to measure batching")
+	flags.StringVar(&cfg.Queue, "measure-queue", "standard", "queue for --measure")
 	flags.DurationVar(&cfg.Duration, "measure-duration", 30*time.Second, "duration of each --measure round")
 	flags.IntVar(&cfg.Rounds, "measure-rounds", 3, "number of --measure rounds; the medians are used")
 	flags.StringVar(&file, "json", "", "write the plan, or with --measure the costs, to `FILE` as JSON")

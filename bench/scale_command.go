@@ -25,12 +25,18 @@ func scaleCommand(p *process.Process) *cobra.Command {
 		Long: `Resizes a cluster step by step under load. Reports how long each step takes, its effect on players, and the cost of a move at
 each size. Each step is followed by an equally long quiet period, which serves as the baseline.
 
+With --players-per-node, the load grows with the cluster instead. Each size (default 3, 6 and 9) is measured for --calm with its
+own audited swarm, and the report compares the busiest node's CPU time, fsyncs and bytes between sizes.
+
 Without --state, the command starts and stops its own cluster on free ports of 127.0.0.1. If a check fails, its data and logs are kept.`,
-		Example: "  bench scale --plan 1,3,5,3,1\n  bench scale --plan 3,6 --for 30m --kill",
+		Example: "  bench scale --plan 1,3,5,3,1\n  bench scale --plan 3,6 --for 30m --kill\n  bench scale --players-per-node 100",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			cfg.Logger, cfg.Kill = p.Logger(), scale.Victim(kill)
 			if cfg.Calm == 0 {
 				cfg.Calm = -1 // for Config, 0 is its default
+			}
+			if cfg.PlayersPerNode > 0 && !cmd.Flags().Changed("plan") {
+				cfg.Plan = []int{3, 6, 9}
 			}
 			out := cmd.OutOrStdout()
 			cfg.Report = func(s scale.Step) { fmt.Fprintln(out, s) }
@@ -72,6 +78,8 @@ Without --state, the command starts and stops its own cluster on free ports of 1
 	flags.StringVar(&kill, "kill", "", "kill and restart a node during each step: any, mover (the joining or leaving node) or coordinator (its leader)")
 	flags.Lookup("kill").NoOptDefVal = string(scale.Any)
 	flags.IntVar(&cfg.Players, "players", 120, "players")
+	flags.IntVar(&cfg.PlayersPerNode, "players-per-node", 0, "hold the load per node constant at this many players, in place of --players")
+	cmd.MarkFlagsMutuallyExclusive("players", "players-per-node")
 	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean think time, exponentially distributed; 0 = no delay")
 	flags.DurationVar(&cfg.Calm, "calm", 10*time.Second, "minimum quiet period after each step; running tables do not move, so table counts even out only after about one hand; 0 = none")
 	flags.Uint64Var(&cfg.Seed, "seed", 1, "random seed for sizes, killed nodes and think times")
@@ -89,7 +97,7 @@ func ownCluster(ctx context.Context, cfg *scale.Config) (end func(error) error, 
 	if err != nil {
 		return nil, err
 	}
-	c, err := fresh.Start(ctx, dir, cluster.Config{Executable: executable, Nodes: cfg.Plan[0]})
+	c, err := fresh.Start(ctx, dir, cluster.Config{Executable: executable, Nodes: cfg.Plan[0], Sync: cfg.PlayersPerNode > 0})
 	if err != nil {
 		return nil, errors.Join(err, os.RemoveAll(dir))
 	}

@@ -3,7 +3,8 @@
 //	p, err := plan.Make(plan.Known(), plan.Load{Players: 10_000, Pace: 10 * time.Second, Cores: 4, Use: 0.5})
 //	p.Print(os.Stdout)
 //
-// It multiplies: each unit costs what it has cost in a measurement (costs.json, made by Measure), and what a plan goes beyond that is said.
+// It scales measured unit costs (costs.json, made by Measure) and reports how far it extrapolates. The nodes' costs are measured at
+// two loads, because moves share Raft rounds.
 // Only bench, and the test of the guide for operators, import it.
 package plan
 
@@ -22,6 +23,7 @@ type Costs struct {
 	Rounds    int        `json:"rounds"`
 	Players   int        `json:"players"` // in each round
 	MovesPerS float64    `json:"moves_per_s"`
+	Queue     string     `json:"queue"` // "" = bench
 
 	GatewayMoveUS  float64 `json:"gateway_us_per_move"` // processor time
 	NodesMoveUS    float64 `json:"nodes_us_per_move"`   // of all nodes together: three keep each table
@@ -42,6 +44,9 @@ type Costs struct {
 	RaftBytes    float64 `json:"raft_bytes_per_move"`    // between nodes
 	LogBytes     float64 `json:"log_bytes_per_move"`     // written by all nodes
 	Syncs        float64 `json:"log_syncs_per_move"`     // likewise; fewer with more moves at once
+	Entries      float64 `json:"log_entries_per_move"`   // in one replica of each group
+
+	Batched Batched `json:"batched"` // zero = not measured
 
 	MovesPerHand   float64 `json:"moves_per_hand"`
 	QueriesPerHand float64 `json:"queries_per_hand"`

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
@@ -21,8 +22,9 @@ import (
 
 // Config says how to measure.
 type Config struct {
-	Executable string // see cluster.Config
-	Players    int
+	Executable string        // see cluster.Config
+	Players    int           // at the lower load; the higher one has three times as many
+	Queue      string        // default "standard"
 	Duration   time.Duration // of a round
 	Rounds     int
 	Began      func(what string) // called before each step that takes a while
@@ -30,6 +32,7 @@ type Config struct {
 
 const (
 	nodes       = 3
+	heavier     = 3 // players at the higher load, relative to the lower
 	idleClients = 2000
 	calm        = 10 * time.Second // for what a start leaves behind, and again to see what processes take without players
 )
@@ -44,7 +47,8 @@ func Measure(ctx context.Context, cfg Config) (c Costs, err error) {
 		return c, err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	c = Costs{Run: *report.Begin(), Rounds: cfg.Rounds, Players: cfg.Players}
+	cfg.Queue = cmp.Or(cfg.Queue, "standard")
+	c = Costs{Run: *report.Begin(), Rounds: cfg.Rounds, Players: cfg.Players, Queue: cfg.Queue}
 	if err := c.play(ctx, cfg, filepath.Join(dir, "cluster")); err != nil {
 		return c, err
 	}
@@ -90,15 +94,21 @@ func (c *Costs) play(ctx context.Context, cfg Config, dir string) (err error) {
 	c.GatewayIdle, c.NodeIdle, c.DatabaseIdle = cores("gateway"), cores("node")/nodes, cores("database")
 	c.GatewayMB = idle.mb["gateway"]
 
-	for round := range cfg.Rounds {
-		cfg.Began(fmt.Sprintf("%d players, round %d of %d", cfg.Players, round+1, cfg.Rounds))
-		if err := c.round(ctx, cfg, home, round, note); err != nil {
-			return err
+	heavy := *c
+	heavy.Players *= heavier
+	for _, costs := range []*Costs{c, &heavy} {
+		cfg.Players = costs.Players
+		for round := range cfg.Rounds {
+			cfg.Began(fmt.Sprintf("%d players, round %d of %d", cfg.Players, round+1, cfg.Rounds))
+			if err := costs.round(ctx, cfg, home, round, note); err != nil {
+				return err
+			}
 		}
 	}
 	for to, all := range values {
 		*to = report.SpreadOf(all).Median
 	}
+	c.Batched = Batched{heavy.Players, heavy.MovesPerS, heavy.NodesMoveUS, heavy.RaftBytes, heavy.LogBytes, heavy.Syncs}
 	c.ArchiveBytes, err = archives(ctx, home.State.Database)
 	return err
 }
@@ -111,7 +121,10 @@ func (c *Costs) round(ctx context.Context, cfg Config, home *fresh.Cluster, numb
 	if err != nil {
 		return err
 	}
-	s, err := swarm.New(swarm.Config{State: home.File, Players: cfg.Players, Duration: cfg.Duration, Pace: 200 * time.Millisecond, Seed: uint64(number)})
+	s, err := swarm.New(swarm.Config{
+		State: home.File, Players: cfg.Players, Queue: cfg.Queue, Duration: cfg.Duration, Pace: 200 * time.Millisecond, Seed: uint64(number),
+		Grace: 5 * time.Minute, // timing padding also applies while hands are played out
+	})
 	if err != nil {
 		return err
 	}
@@ -149,6 +162,7 @@ func (c *Costs) round(ctx context.Context, cfg Config, home *fresh.Cluster, numb
 	note(&c.RaftBytes, (after.raft-before.raft)/w.moves)
 	note(&c.LogBytes, (after.log-before.log)/w.moves)
 	note(&c.Syncs, (after.syncs-before.syncs)/w.moves)
+	note(&c.Entries, (after.entries-before.entries)/nodes/w.moves)
 	note(&c.MovesPerHand, hand)
 	note(&c.QueriesPerHand, (after.queries-before.queries)/w.moves*hand)
 	return nil
@@ -201,7 +215,7 @@ type counted struct {
 	mb    map[string]float64 // now
 	moved map[string]float64 // bytes
 
-	raft, log, syncs, queries float64
+	raft, log, syncs, entries, queries float64
 }
 
 func look(ctx context.Context, state cluster.State) (counted, error) {
@@ -226,6 +240,7 @@ func look(ctx context.Context, state cluster.State) (counted, error) {
 		return c, fmt.Errorf("only %d of %d nodes reported their status", len(said), nodes)
 	}
 	for _, s := range said {
+		c.entries += float64(s.Raft.LogEntries)
 		c.raft, c.log, c.syncs, c.queries = c.raft+float64(s.Raft.SentBytes), c.log+float64(s.Raft.LogBytes), c.syncs+float64(s.Raft.Syncs), c.queries+float64(s.Database.Queries)
 	}
 	return c, nil

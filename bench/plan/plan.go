@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -17,6 +18,9 @@ type Load struct {
 	Pace    time.Duration `json:"pace"`    // between two moves of one player
 	Cores   int           `json:"cores"`   // processors of a machine
 	Use     float64       `json:"use"`     // share of them that may be busy with one machine of a kind away
+
+	MaxTables      int `json:"max_tables,omitempty"`       // the nodes' --max-tables; 0 = ClusterTables
+	MaxShardTables int `json:"max_shard_tables,omitempty"` // their --max-shard-tables; 0 = ShardTables
 }
 
 // The bounds of a cluster that a plan must respect, as the programs have them by default.
@@ -64,25 +68,28 @@ func Make(c Costs, l Load) (p Plan, err error) {
 	if l.Players < 1 || l.Pace <= 0 || l.Cores < 1 || !(l.Use > 0 && l.Use <= 1) {
 		return p, errors.New("plan: --players, --pace and --cores must be positive, and --use between 0 and 1")
 	}
-	p = Plan{Clusters: (l.Players-1)/(4*ClusterTables) + 1, Load: l, costs: c}
+	if l.MaxTables < 0 || l.MaxShardTables < 0 {
+		return p, errors.New("plan: --max-tables and --max-shard-tables must be positive")
+	}
+	p = Plan{Clusters: (l.Players-1)/4/cmp.Or(l.MaxTables, ClusterTables) + 1, Load: l, costs: c}
 	l.Players = (l.Players-1)/p.Clusters + 1
 	p.Tables, p.MovesPerS = (l.Players+3)/4, float64(l.Players)/l.Pace.Seconds()
-	p.HandsPerS, p.Beyond = p.MovesPerS/c.MovesPerHand, p.MovesPerS/c.MovesPerS
+	p.HandsPerS, p.Beyond = p.MovesPerS/c.MovesPerHand, p.MovesPerS/max(c.MovesPerS, c.Batched.MovesPerS)
 	room := float64(l.Cores) * l.Use // processors that a machine gives
 
 	// One machine of each kind may be away, and the others carry all of it.
-	work := p.MovesPerS * c.NodesMoveUS / 1e6
 	if room <= c.NodeIdle || room <= c.GatewayIdle {
 		return p, errors.New("plan: the idle load alone exceeds the CPU budget; increase --cores or --use")
 	}
-	byWork := math.Ceil(work/(room-c.NodeIdle)) + 1
-	byTables := math.Ceil(float64(p.Tables)/(full*ShardTables*ShardsPerNode)) + 1
+	byWork := math.Ceil(p.MovesPerS/c.nodeCPU().rateFor(room-c.NodeIdle)) + 1
+	byTables := math.Ceil(float64(p.Tables)/(full*float64(cmp.Or(l.MaxShardTables, ShardTables))*ShardsPerNode)) + 1
 	p.Nodes = int(max(minNodes, byWork, byTables))
 	p.Shards = ShardsPerNode * p.Nodes
-	p.NodeCores = work/float64(p.Nodes) + c.NodeIdle
+	rate := p.MovesPerS / float64(p.Nodes)
+	p.NodeCores = c.nodeCPU().at(rate) + c.NodeIdle
 	p.NodeMB = c.NodeMB + float64(p.Tables)*c.TableKB/1000/float64(p.Nodes-1)
 
-	work = p.MovesPerS*c.GatewayMoveUS/1e6 + float64(l.Players)*c.ClientUS/1e6
+	work := p.MovesPerS*c.GatewayMoveUS/1e6 + float64(l.Players)*c.ClientUS/1e6
 	byWork = math.Ceil(work/(room-c.GatewayIdle)) + 1
 	byClients := math.Ceil(float64(l.Players)/(full*GatewayClients)) + 1
 	p.Gateways = int(max(minGateways, byWork, byClients))
@@ -91,8 +98,10 @@ func Make(c Costs, l Load) (p Plan, err error) {
 
 	p.DataCores, p.DataMB = p.MovesPerS*c.DatabaseMoveUS/1e6+c.DatabaseIdle, c.DatabaseMB
 	p.QueriesS, p.ArchiveGB = p.HandsPerS*c.QueriesPerHand, p.HandsPerS*c.ArchiveBytes*86400/1e9
-	p.ClientMbit, p.RaftMbit = p.MovesPerS*c.GatewayBytes*8/1e6, p.MovesPerS*c.RaftBytes*8/1e6
-	p.LogMB, p.Syncs = p.MovesPerS*c.LogBytes/1e6/float64(p.Nodes), p.MovesPerS*c.Syncs/float64(p.Nodes)
+	p.ClientMbit = p.MovesPerS * c.GatewayBytes * 8 / 1e6
+	p.RaftMbit = c.curve(c.RaftBytes, c.Batched.RaftBytes, 0.5).at(rate) * float64(p.Nodes) * 8 / 1e6
+	p.LogMB = c.curve(c.LogBytes, c.Batched.LogBytes, 0.5).at(rate) / 1e6
+	p.Syncs = c.curve(c.Syncs, c.Batched.Syncs, 0).at(rate)
 	return p, nil
 }
 
@@ -102,7 +111,7 @@ func (p Plan) Rows() [][3]string {
 	return [][3]string{
 		{"nodes", fmt.Sprintf("%d with %d cores", p.Nodes, p.Load.Cores), fmt.Sprintf("%s in use on each; with one node down the others stay below %.0f %%", n(p.NodeCores), 100*p.Load.Use)},
 		{"memory per node", n(p.NodeMB) + " MB", fmt.Sprintf("%d tables, each replicated on three nodes", p.Tables)},
-		{"disk per node", n(p.LogMB) + " MB/s", fmt.Sprintf("at most %s fsyncs per second; at higher load, more moves share each one", n(p.Syncs))},
+		{"disk per node", n(p.LogMB) + " MB/s", fmt.Sprintf("about %s fsyncs per second", n(p.Syncs))},
 		{"shards", fmt.Sprint(p.Shards), "created automatically, two per node"},
 		{"gateways", fmt.Sprintf("%d with %d cores", p.Gateways, p.Load.Cores), n(p.GateCores) + " in use on each"},
 		{"memory per gateway", n(p.GateMB) + " MB", "TLS clients, including those of one failed gateway"},
@@ -116,7 +125,8 @@ func (p Plan) Rows() [][3]string {
 // Print writes the table, and what was measured and what not.
 func (p Plan) Print(out io.Writer) error {
 	if p.Clusters > 1 {
-		fmt.Fprintf(out, "A cluster runs at most %d tables, so %d players need %d separate clusters; players cannot meet across clusters. Per cluster:\n", ClusterTables, p.Load.Players, p.Clusters)
+		fmt.Fprintf(out, "At %d tables per cluster, %d players need %d separate clusters, and players cannot meet across clusters.\n"+
+			"To plan one cluster, raise --max-tables. Per cluster:\n", cmp.Or(p.Load.MaxTables, ClusterTables), p.Load.Players, p.Clusters)
 	}
 	fmt.Fprintf(out, "%d players at %d tables, each moving every %v: %s moves per second\n\n", (p.Load.Players-1)/p.Clusters+1, p.Tables, p.Load.Pace, report.Number(p.MovesPerS))
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
@@ -133,8 +143,12 @@ func (p Plan) Print(out io.Writer) error {
 // Basis says plainly what stands behind the figures.
 func (p Plan) Basis() string {
 	c := p.costs
-	text := fmt.Sprintf("Based on a measurement of %d players at %s moves per second (medians of %d rounds, %s), all on one machine.",
-		c.Players, report.Number(c.MovesPerS), c.Rounds, c.Run.Machine)
+	load := fmt.Sprintf("%d players at %s moves per second", c.Players, report.Number(c.MovesPerS))
+	if c.Batched.Players > 0 {
+		load += fmt.Sprintf(" and %d at %s", c.Batched.Players, report.Number(c.Batched.MovesPerS))
+	}
+	text := fmt.Sprintf("Based on a measurement of %s in the queue %q (medians of %d rounds, %s), all on one machine.",
+		load, cmp.Or(c.Queue, "bench"), c.Rounds, c.Run.Machine)
 	if p.Beyond > 1 {
 		text += fmt.Sprintf(" This is EXTRAPOLATED to %s times the measured move rate.", report.Number(p.Beyond))
 	} else {
@@ -150,6 +164,8 @@ func (c Costs) Units() [][2]string {
 	n := report.Number
 	return [][2]string{
 		{"per move: CPU time of all nodes, gateways, database", fmt.Sprintf("%s, %s, %s µs", n(c.NodesMoveUS), n(c.GatewayMoveUS), n(c.DatabaseMoveUS))},
+		{"per further move at higher load, where it joins a batch: CPU time of all nodes", n(c.nodeCPU().marginal*1e6) + " µs"},
+		{"per move: Raft log entries, fsyncs of all nodes", fmt.Sprintf("%s, %s", n(c.Entries), n(c.Syncs))},
 		{"per move: bytes between nodes, written to all Raft logs, through a gateway (in and out, both sides)", fmt.Sprintf("%s, %s, %s", n(c.RaftBytes), n(c.LogBytes), n(c.GatewayBytes))},
 		{"per idle TLS client: gateway memory, CPU time per second", fmt.Sprintf("%s KB, %s µs", n(c.ClientKB), n(c.ClientUS))},
 		{"per table: total memory on its three nodes", n(c.TableKB) + " KB"},

@@ -37,12 +37,12 @@ func TestPlan(t *testing.T) {
 		nodes, shards, gateways int
 		beyond                  float64
 	}{
-		{Load{4, 10 * time.Second, 4, 0.5}, 3, 6, 2, 0.004},
-		{Load{1000, 10 * time.Second, 4, 0.5}, 3, 6, 2, 1},
+		{Load{Players: 4, Pace: 10 * time.Second, Cores: 4, Use: 0.5}, 3, 6, 2, 0.004},
+		{Load{Players: 1000, Pace: 10 * time.Second, Cores: 4, Use: 0.5}, 3, 6, 2, 1},
 		// 10 processors for nodes, of which each machine gives 1.9; 2 for gateways; and one more of each.
-		{Load{100_000, 10 * time.Second, 4, 0.5}, 7, 14, 4, 100},
+		{Load{Players: 100_000, Pace: 10 * time.Second, Cores: 4, Use: 0.5}, 7, 14, 4, 100},
 		// As many tables as the shards of all but one can take.
-		{Load{100_000, time.Hour, 4, 0.5}, 5, 10, 4, 0.2777777777777778},
+		{Load{Players: 100_000, Pace: time.Hour, Cores: 4, Use: 0.5}, 5, 10, 4, 0.2777777777777778},
 	} {
 		p, err := Make(c, w.load)
 		if err != nil || p.Nodes != w.nodes || p.Shards != w.shards || p.Gateways != w.gateways || p.Beyond != w.beyond {
@@ -82,7 +82,7 @@ func TestOneAway(t *testing.T) {
 			return false
 		}
 		room := float64(l.Cores)*l.Use + 1e-9
-		nodes := (p.NodeCores-c.NodeIdle)*float64(p.Nodes)/float64(p.Nodes-1) + c.NodeIdle
+		nodes := c.nodeCPU().at(p.MovesPerS/float64(p.Nodes-1)) + c.NodeIdle
 		gateways := (p.GateCores-c.GatewayIdle)*float64(p.Gateways)/float64(p.Gateways-1) + c.GatewayIdle
 		l.Players *= 2
 		more, err := Make(c, l)
@@ -128,5 +128,33 @@ func TestRead(t *testing.T) {
 		if _, err := Read(file); err == nil || !strings.Contains(err.Error(), "costs.json") {
 			t.Errorf("%q: %v", text, err)
 		}
+	}
+}
+
+func TestBatching(t *testing.T) {
+	// Each node spends 0.05 cores and 50 fsyncs a second on batches, and 100 µs on each move of its share.
+	c := Costs{
+		MovesPerS: 300, NodesMoveUS: 600, Syncs: 0.5, GatewayMoveUS: 1, MovesPerHand: 50,
+		Batched: Batched{MovesPerS: 3000, NodesMoveUS: 150, Syncs: 0.05},
+	}
+	load := Load{Players: 1000, Pace: 10 * time.Millisecond, Cores: 4, Use: 0.5}
+	p, err := Make(c, load)
+	if want := 0.05 + 10.0/7; err != nil || p.Nodes != 7 || math.Abs(p.NodeCores-want) > 1e-9 || math.Abs(p.Syncs-50) > 1e-6 {
+		t.Errorf("%v: %d nodes with %v cores and %v fsyncs, want 7 with %v and 50", err, p.Nodes, p.NodeCores, p.Syncs, want)
+	}
+	c.Batched.NodesMoveUS = 50 // noise: more moves seem to take less CPU time in total
+	if got := c.nodeCPU().marginal; math.Abs(got-25e-6) > 1e-12 {
+		t.Errorf("marginal cost %v", got)
+	}
+	c.Batched = Batched{} // costs saved by an older release
+	if p, err := Make(c, load); err != nil || p.Nodes < 31 || p.Nodes > 32 {
+		t.Errorf("%v: %d nodes at a linear cost of 60 cores", err, p.Nodes)
+	}
+}
+
+func TestRaisedLimits(t *testing.T) {
+	p, err := Make(Known(), Load{Players: 1_000_000, Pace: time.Hour, Cores: 16, Use: 0.5, MaxTables: 250_000, MaxShardTables: 200_000})
+	if err != nil || p.Clusters != 1 || p.Tables != 250_000 || p.Nodes != 3 {
+		t.Errorf("%v: %d clusters with %d tables on %d nodes", err, p.Clusters, p.Tables, p.Nodes)
 	}
 }

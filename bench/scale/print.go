@@ -37,6 +37,9 @@ func (f Felt) String() string { return fmt.Sprintf("%.0f  %4.0f", f.GapMS, f.Out
 // Print writes what nodes held, the first time that there were so many, midway and the last time, and the swarm's summary. The first
 // time is often lowest: two nodes connect for Raft when they first share a group, and stay connected.
 func (r Result) Print(out io.Writer) error {
+	if err := r.printWork(out); err != nil {
+		return err
+	}
 	held := make(map[int][]Usage)
 	for _, s := range r.Steps {
 		held[s.To] = append(held[s.To], s.Usage)

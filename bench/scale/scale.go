@@ -40,6 +40,10 @@ type Config struct {
 	Pace    time.Duration // mean thinking time; 0 = at once
 	Seed    uint64        // chooses numbers, victims and thinking times
 
+	// PlayersPerNode, if not 0, replaces Players and holds the load per node constant. Each size is then measured with its own
+	// swarm, and the cluster is resized while nobody plays.
+	PlayersPerNode int
+
 	Calm time.Duration // least time without a change after each step; default 10 s; below zero = none, and nothing is measured then
 	Heal time.Duration // bounds each step; default 10 min, since tables of a shard that ends are played out
 
@@ -65,8 +69,11 @@ func (c Config) withDefaults() (Config, error) {
 	if err := c.Kill.check(); err != nil {
 		return c, err
 	}
-	if c.For < 0 || c.Players < 0 || c.Pace < 0 || c.Heal < 0 {
+	if c.For < 0 || c.Players < 0 || c.PlayersPerNode < 0 || c.Pace < 0 || c.Heal < 0 {
 		return c, errors.New("scale: values must not be negative")
+	}
+	if c.PlayersPerNode > 0 && (c.For > 0 || c.Kill != "" || c.Calm < 0) {
+		return c, errors.New("scale: --players-per-node cannot be combined with --for, --kill or --calm 0")
 	}
 	if c.Players == 0 {
 		c.Players = 120
@@ -89,7 +96,7 @@ func (c Config) withDefaults() (Config, error) {
 // Result is what scale prints with --json.
 type Result struct {
 	Steps []Step         `json:"steps"`
-	Swarm report.Summary `json:"swarm"` // of the whole play; its longest gap and outage are those since the last step
+	Swarm report.Summary `json:"swarm"` // of the whole play; its longest gap and outage are those since the last step. With PlayersPerNode, of the last size
 }
 
 // Held says whether every promise held and nobody lost his connection.
@@ -140,6 +147,9 @@ func (s *Scale) Stop() { close(s.stop) }
 func (s *Scale) Run(ctx context.Context) (r Result, err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+	if s.cfg.PlayersPerNode > 0 {
+		return s.constantLoad(ctx)
+	}
 	if err := s.bring(ctx, s.cfg.Plan[0]); err != nil {
 		return r, err
 	}

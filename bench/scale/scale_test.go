@@ -17,13 +17,15 @@ func TestCheck(t *testing.T) {
 		cfg  Config
 		fine bool
 	}{
-		"a plan":          {Config{Plan: []int{1, 3}}, true},
-		"with a victim":   {Config{Plan: []int{3}, Kill: Mover}, true},
-		"no plan":         {Config{}, false},
-		"no nodes":        {Config{Plan: []int{3, 0}}, false},
-		"too many nodes":  {Config{Plan: []int{cluster.MaxNodes + 1}}, false},
-		"unknown victim":  {Config{Plan: []int{3}, Kill: "gateway"}, false},
-		"negative length": {Config{Plan: []int{3}, For: -1}, false},
+		"a plan":                 {Config{Plan: []int{1, 3}}, true},
+		"with a victim":          {Config{Plan: []int{3}, Kill: Mover}, true},
+		"constant load":          {Config{Plan: []int{3, 9}, PlayersPerNode: 8}, true},
+		"kills at constant load": {Config{Plan: []int{3, 9}, PlayersPerNode: 8, Kill: Any}, false},
+		"no plan":                {Config{}, false},
+		"no nodes":               {Config{Plan: []int{3, 0}}, false},
+		"too many nodes":         {Config{Plan: []int{cluster.MaxNodes + 1}}, false},
+		"unknown victim":         {Config{Plan: []int{3}, Kill: "gateway"}, false},
+		"negative length":        {Config{Plan: []int{3}, For: -1}, false},
 	} {
 		if err := c.cfg.Check(); (err == nil) != c.fine {
 			t.Errorf("%s: %v", name, err)

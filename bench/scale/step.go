@@ -34,6 +34,9 @@ type Step struct {
 	Replicas   float64 `json:"replicas_max_mean"` // like Tables
 	Leaders    float64 `json:"leaders_max_mean"`  // likewise
 	Usage      Usage   `json:"usage"`             // of the node that has the most of each
+
+	Busiest Work `json:"busiest_node"` // in the quiet period; the maximum of each figure
+	Mean    Work `json:"mean_node"`
 }
 
 // Felt is what players noticed in some time.
@@ -59,7 +62,8 @@ func (s *Scale) step(ctx context.Context, from, to int) (step Step, err error) {
 		return step, nil
 	}
 	s.swarm.Lap()
-	began, before, moves, terms := time.Now(), s.spent(ctx), s.swarm.Moves(), s.target.Terms(ctx)
+	terms, totals := s.target.Terms(ctx), s.totals(ctx)
+	began, before, moves := time.Now(), s.spent(ctx), s.swarm.Moves()
 	if err := sleep(ctx, max(s.cfg.Calm, time.Duration(step.RestS*float64(time.Second)))); err != nil {
 		return step, err
 	}
@@ -74,6 +78,7 @@ func (s *Scale) step(ctx context.Context, from, to int) (step Step, err error) {
 			Swarm:   float64((after.Swarm - before.Swarm).Microseconds()) / float64(moves),
 		}
 	}
+	step.Busiest, step.Mean = workBetween(totals, s.totals(ctx))
 	if n := target.Elections(terms, s.target.Terms(ctx)); n != nil {
 		step.Elections = *n
 	}
