@@ -51,6 +51,9 @@ const patience = 2 * time.Minute
 
 // world is a cluster with all around it. Only the test's goroutine may use it.
 type world struct {
+	players int // of the next play
+	pace    time.Duration
+
 	t        *testing.T
 	net      *simnet.Net
 	rand     *rand.Rand
@@ -91,7 +94,7 @@ func (l *log) Write(p []byte) (int, error) {
 func simulate(t *testing.T, seed uint64, nodes, gateways int, tune func(*host.Config), play func(*world)) {
 	bubble(t, func(t *testing.T) {
 		w := &world{
-			t: t, net: simnet.New(seed), rand: rand.New(rand.NewPCG(seed, 1)), dir: t.TempDir(), founders: nodes, tune: tune,
+			t: t, net: simnet.New(seed), rand: rand.New(rand.NewPCG(seed, 1)), dir: t.TempDir(), founders: nodes, tune: tune, players: players, pace: pace,
 			running: make(map[string]*process), disks: make(map[string]*vfs.MemFS),
 		}
 		defer w.close()
@@ -367,7 +370,7 @@ func (w *world) play(faults func()) report.Summary {
 	clients := w.net.Start(chaos.Clients)
 	defer clients.Kill()
 	s, err := swarm.New(swarm.Config{
-		Addr: strings.Join(gateways, ","), Dial: clients.Dial, DB: w.database(), Players: players, Pace: pace, Duration: time.Hour, Seed: w.rand.Uint64(),
+		Addr: strings.Join(gateways, ","), Dial: clients.Dial, DB: w.database(), Players: w.players, Pace: w.pace, Duration: time.Hour, Seed: w.rand.Uint64(),
 		Logger: w.logger(chaos.Clients),
 	})
 	w.must(err)
