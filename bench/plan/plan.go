@@ -162,10 +162,8 @@ func (p Plan) Basis() string {
 // Units are the costs as a table: what, how much.
 func (c Costs) Units() [][2]string {
 	n := report.Number
-	return [][2]string{
+	units := [][2]string{
 		{"per move: CPU time of all nodes, gateways, database", fmt.Sprintf("%s, %s, %s µs", n(c.NodesMoveUS), n(c.GatewayMoveUS), n(c.DatabaseMoveUS))},
-		{"per further move at higher load, where it joins a batch: CPU time of all nodes", n(c.nodeCPU().marginal*1e6) + " µs"},
-		{"per move: Raft log entries, fsyncs of all nodes", fmt.Sprintf("%s, %s", n(c.Entries), n(c.Syncs))},
 		{"per move: bytes between nodes, written to all Raft logs, through a gateway (in and out, both sides)", fmt.Sprintf("%s, %s, %s", n(c.RaftBytes), n(c.LogBytes), n(c.GatewayBytes))},
 		{"per idle TLS client: gateway memory, CPU time per second", fmt.Sprintf("%s KB, %s µs", n(c.ClientKB), n(c.ClientUS))},
 		{"per table: total memory on its three nodes", n(c.TableKB) + " KB"},
@@ -173,4 +171,11 @@ func (c Costs) Units() [][2]string {
 		{"idle node: cores in use, memory", fmt.Sprintf("%s, %s MB", n(c.NodeIdle), n(c.NodeMB))},
 		{"idle gateway: cores in use, memory", fmt.Sprintf("%s, %s MB", n(c.GatewayIdle), n(c.GatewayMB))},
 	}
+	if c.Batched.Players == 0 {
+		return units
+	}
+	return append(units, [][2]string{
+		{"per further move at higher load, where it joins a batch: CPU time of all nodes", n(c.nodeCPU().marginal*1e6) + " µs"},
+		{"per move: Raft log entries, fsyncs of all nodes", fmt.Sprintf("%s, %s", n(c.Entries), n(c.Syncs))},
+	}...)
 }
