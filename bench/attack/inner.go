@@ -131,16 +131,22 @@ func forged(cluster, name string) (cert tls.Certificate, err error) {
 
 // RogueGateway has the key of a gateway and wants to be more.
 func RogueGateway(ctx context.Context, target Target) (Seen, error) {
-	return target.rogue(ctx, peer.RoleGateway, []string{
-		link.MethodCreate, link.MethodEnded, link.MethodYield, link.MethodOffer, link.MethodJoin, link.MethodAlign, link.MethodFetch, link.MethodWho, link.MethodRelay,
-		link.MethodEnter, link.MethodLeave, link.MethodRename, link.MethodTell, link.MethodStale, link.MethodObject,
-		link.MethodLevel, link.MethodQueues, link.MethodBan, link.MethodBoards, link.MethodOld, link.MethodMaintain, link.MethodPlace, link.MethodAnnounce, link.MethodNodes, link.MethodDistrust, link.MethodAudit, link.MethodWhy, link.MethodSeat, link.MethodSpare, link.MethodCollect, link.MethodVerbose,
-	})
+	return target.rogue(ctx, peer.RoleGateway, forbidden(peer.RoleGateway))
+}
+
+// forbidden lists the cluster methods that a role may not call.
+func forbidden(role string) (names []string) {
+	for _, m := range link.Methods() {
+		if m.Caller != role {
+			names = append(names, m.Name)
+		}
+	}
+	return names
 }
 
 // RogueNode has the key of a node and wants to play for others.
 func RogueNode(ctx context.Context, target Target) (Seen, error) {
-	methods := []string{link.MethodPresent, link.MethodRevoked, link.MethodRenew, link.MethodFollow, link.MethodWatch, link.MethodLive, link.MethodLevel, link.MethodQueues, link.MethodBan, link.MethodBoards, link.MethodOld, link.MethodMaintain, link.MethodPlace, link.MethodAnnounce, link.MethodNodes, link.MethodDistrust, link.MethodAudit, link.MethodWhy, link.MethodSeat, link.MethodSpare, link.MethodCollect, link.MethodVerbose}
+	methods := forbidden(peer.RoleNode)
 	for _, m := range wire.NewMethods().All() {
 		methods = append(methods, m.Name)
 	}

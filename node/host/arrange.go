@@ -7,10 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/state"
+	"teahouse/node/internal/service"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
@@ -165,12 +164,8 @@ func (n *node) handOn(ctx context.Context, group *raftgroup.Group, want []raftgr
 
 // alignShard handles cluster.align for a shard. It refuses to act on a member list that is older than the
 // caller's.
-func (n *node) alignShard(req *linkpb.Request, reply func(*linkpb.Response)) {
-	m := new(linkpb.Align)
-	if err := proto.Unmarshal(req.Payload, m); err != nil {
-		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: err.Error()})
-		return
-	}
+func (n *node) alignShard(c service.Call[linkpb.Align]) {
+	m, reply := c.Body, c.Reply
 	if n.roster.View().Members.GetNumber() < m.Members {
 		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "stale member list"})
 		return
@@ -180,7 +175,7 @@ func (n *node) alignShard(req *linkpb.Request, reply func(*linkpb.Response)) {
 		defer cancel()
 		var out *linkpb.AlignReply
 		err := panics.Try(func() (err error) {
-			out, err = n.align(ctx, game.GroupID(req.Group))
+			out, err = n.align(ctx, game.GroupID(c.Request.Group))
 			return err
 		})
 		switch {
@@ -189,12 +184,7 @@ func (n *node) alignShard(req *linkpb.Request, reply func(*linkpb.Response)) {
 		case err != nil:
 			reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: err.Error()})
 		default:
-			payload, err := proto.Marshal(out)
-			if err != nil {
-				reply(&linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: err.Error()})
-				return
-			}
-			reply(&linkpb.Response{Payload: payload})
+			reply(service.OK(out))
 		}
 	})
 	if err != nil {

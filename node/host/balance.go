@@ -5,8 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
+	"teahouse/node/internal/service"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
@@ -68,13 +67,10 @@ func votes(st raftgroup.Status, server raftgroup.ServerID) bool {
 }
 
 // yield transfers a leadership to the node that asks for it, if that is ready and the preferred leader, or reaches more gateways.
-func (n *node) yield(from string, req *linkpb.Request, reply func(*linkpb.Response)) {
-	group := game.GroupID(req.Group)
-	m := new(linkpb.Yield)
-	if err := proto.Unmarshal(req.Payload, m); err != nil {
-		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: err.Error()})
-		return
-	}
+func (n *node) yield(c service.Call[linkpb.Yield]) {
+	m, reply := c.Body, c.Reply
+	from := c.From
+	group := game.GroupID(c.Request.Group)
 	if n.leaving.Load() { // leave transfers all leaderships, and chooses the targets itself
 		reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "this node is leaving"})
 		return

@@ -3,16 +3,12 @@ package host
 import (
 	"errors"
 
-	"google.golang.org/protobuf/proto"
-
 	"teahouse/node/home"
 	"teahouse/node/login"
 	"teahouse/node/rank"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/redisstore"
-	"teahouse/pkg/wire/wirepb"
 )
 
 // The services find these abilities by type assertion.
@@ -56,23 +52,4 @@ func (n *node) leadsCoordinator() (term uint64, leading bool) {
 		return 0, false
 	}
 	return group.Status().Term, true
-}
-
-// rebuildBoards has all leaderboards made anew.
-func (n *node) rebuildBoards(reply func(*linkpb.Response)) {
-	switch {
-	case !n.servesCoordinator():
-		reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
-		return
-	case n.boards.Keeper == nil:
-		reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "leaderboards are disabled; start the nodes with --redis"})
-		return
-	}
-	n.boards.Keeper.Rebuild()
-	payload, err := proto.Marshal(&linkpb.BoardsReply{})
-	if err != nil {
-		reply(&linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: err.Error()})
-		return
-	}
-	reply(&linkpb.Response{Payload: payload})
 }

@@ -1,7 +1,6 @@
 package host
 
 import (
-	"cmp"
 	"context"
 	"io"
 	"log"
@@ -9,11 +8,10 @@ import (
 	"time"
 
 	"teahouse/node/buckets"
+	"teahouse/node/internal/admin"
 	"teahouse/pkg/blobstore"
-	"teahouse/pkg/game"
 	"teahouse/pkg/passage"
 	"teahouse/pkg/peer"
-	"teahouse/pkg/wire/wirepb"
 )
 
 // makeBuckets makes the door for other projects' objects, if there is a store for them.
@@ -21,30 +19,15 @@ func (n *node) makeBuckets(store blobstore.Store) (err error) {
 	if store == nil {
 		return nil
 	}
-	n.buckets, err = buckets.New(buckets.Config{Names: n.store, Objects: store, Leads: n.leadsCoordinator, Note: n.noteObjects, Logger: n.log})
+	n.buckets, err = buckets.New(buckets.Config{Names: n.store, Objects: store, Leads: n.leadsCoordinator, Note: admin.Describe, Logger: n.log})
 	return err
-}
-
-// noteObjects notes what an operator has changed, as audited does for links.
-func (n *node) noteObjects(r *http.Request, what string, failed error) {
-	who := passage.From(r.Context())
-	d := game.Deed{Cluster: n.birth.Cluster, At: time.Now(), Who: who.Name, From: cmp.Or(r.Header.Get(passage.Asker), who.Addr), What: what, Outcome: wirepb.Code_OK.String()}
-	if failed != nil {
-		d.Outcome, d.Detail = wirepb.Code_BAD_REQUEST.String(), failed.Error()
-	}
-	n.log.Info("operator action", "who", d.Who, "from", d.From, "what", d.What, "outcome", d.Outcome)
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), noteWithin)
-	defer cancel()
-	if err := n.store.Note(ctx, d, deedsKept); err != nil {
-		n.log.Error("cannot write the audit log; this line is the only record of the action", "error", err)
-	}
 }
 
 // servePassage answers what is too large for links.
 func (n *node) servePassage(ctx context.Context) error {
 	clients, operators := buckets.Closed(), buckets.Closed()
 	if n.buckets != nil {
-		clients, operators = n.buckets.Serve(false), n.buckets.Serve(true)
+		clients, operators = n.buckets.Serve(false), n.admin.AuditedHTTP(n.buckets.Serve(true))
 	}
 	server := &http.Server{
 		ReadHeaderTimeout: 10 * time.Second, IdleTimeout: time.Minute, ConnContext: passage.Context, ErrorLog: log.New(io.Discard, "", 0),

@@ -27,7 +27,6 @@ import (
 	"teahouse/pkg/peer"
 	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/wire"
-	"teahouse/pkg/wire/wirepb"
 )
 
 // connect makes the ingress, the links to the other nodes, and the coordinator's replica.
@@ -58,25 +57,6 @@ func (n *node) connect(cfg link.Config) error {
 	if err != nil {
 		return err
 	}
-	services := map[string]ingress.Handler{
-		"account.profile": accounts.Profile,
-		"account.hands":   accounts.Hands,
-		"archive.hand":    n.archives.Hand,
-		"archive.events":  n.archives.Events,
-		"archive.analyse": n.archives.Analyse,
-		"archive.again":   n.archives.Again,
-		"archive.share":   n.archives.Share,
-		"archive.links":   n.archives.Links,
-		"archive.unshare": n.archives.Unshare,
-		"archive.shared":  n.archives.Shared,
-		"archive.hide":    n.archives.Hide,
-		"archive.upload":  n.archives.Upload,
-		"board.show":      n.boards.Show,
-		"daily.get":       n.daily.Get,
-		"daily.play":      n.daily.Play,
-		"ladder.show":     bots.Show,
-		"ladder.play":     bots.Play,
-	}
 	n.accounts, err = login.New(login.Config{
 		Accounts: n.cached, Pool: n.logins, Cost: n.cfg.PasswordCost, Tries: n.tries, Logger: n.cfg.Logger,
 		Coordinator: func(ctx context.Context, req *linkpb.Request) (*linkpb.Response, error) {
@@ -91,11 +71,6 @@ func (n *node) connect(cfg link.Config) error {
 	if err := n.makePeople(); err != nil {
 		return err
 	}
-	for _, handlers := range []map[string]login.Handler{n.accounts.Handlers(), n.chat.Handlers(), n.people.Handlers()} {
-		for method, handler := range handlers {
-			services[method] = handler
-		}
-	}
 	n.topics, err = topic.New(topic.Config{
 		Node: n.name, Logger: n.cfg.Logger,
 		Ask: func(ctx context.Context, node string, req *linkpb.Request) (*linkpb.Response, error) {
@@ -108,28 +83,6 @@ func (n *node) connect(cfg link.Config) error {
 		return err
 	}
 	n.signer.Once(n.topics.Accepted)
-	services[link.MethodFollow], services[link.MethodTell] = n.topics.Follow, n.topics.Told
-	services[link.MethodRenew] = n.accounts.Renew(n.renew)
-	if n.objects != nil {
-		services[link.MethodObject] = n.object
-	}
-	services[link.MethodStale] = n.cached.stale
-	services[link.MethodUnled] = n.unled
-	services[link.MethodCollect] = n.collect
-	services[link.MethodVerbose] = n.verbose
-	services[link.MethodLive] = n.live
-	if n.cfg.Echo {
-		services["bench.echo"] = echo
-	}
-	n.in, err = ingress.New(ingress.Config{
-		Link: cfg, Methods: wire.NewMethods(), Services: services,
-		GoesOn: n.goesOn,
-		OnPeer: n.onPeer, Tracer: n.tracer,
-		OnEnd: func(process string) { n.topics.Unlinked(process) },
-	})
-	if err != nil {
-		return err
-	}
 	n.peers, err = remote.New(remote.Config{Link: cfg, Local: n.local, Lost: n.lost, Members: n.onMembers})
 	if err != nil {
 		return err
@@ -170,6 +123,22 @@ func (n *node) connect(cfg link.Config) error {
 		Call: func(ctx context.Context, method string, ask, answer proto.Message) error {
 			return n.call(ctx, game.Coordinator, method, 0, ask, answer)
 		},
+	})
+	if err != nil {
+		return err
+	}
+	if err := n.makeServices(accounts, bots); err != nil {
+		return fmt.Errorf("host: %w", err)
+	}
+	services := make(map[string]ingress.Handler)
+	for method, handler := range n.services.Handlers {
+		services[method] = handler
+	}
+	n.in, err = ingress.New(ingress.Config{
+		Link: cfg, Methods: wire.NewMethods(), Services: services,
+		GoesOn: n.goesOn,
+		OnPeer: n.onPeer, Tracer: n.tracer,
+		OnEnd: func(process string) { n.topics.Unlinked(process) },
 	})
 	return err
 }
@@ -233,11 +202,3 @@ func (f failed) Done() <-chan struct{} {
 }
 
 func (f failed) Result() (any, uint64, uint64, error) { return nil, 0, 0, f.err }
-
-// refusal turns a response that is not OK into an error.
-func refusal(method string, r *linkpb.Response) error {
-	if r.Code == wirepb.Code_OK {
-		return nil
-	}
-	return fmt.Errorf("%s: %w", method, game.Errorf(r.Code, "%s", r.Detail))
-}

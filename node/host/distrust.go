@@ -1,19 +1,14 @@
 package host
 
 import (
-	"google.golang.org/protobuf/proto"
-
+	"teahouse/node/internal/service"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // distrust makes a certificate worthless for the whole cluster.
-func (n *node) distrust(req *linkpb.Request, reply func(*linkpb.Response)) {
-	m := new(linkpb.Distrust)
-	if err := proto.Unmarshal(req.Payload, m); err != nil {
-		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: err.Error()})
-		return
-	}
+func (n *node) distrust(c service.Call[linkpb.Distrust]) {
+	m, reply := c.Body, c.Reply
 	if !n.servesCoordinator() {
 		reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
 		return

@@ -2,11 +2,12 @@ package host
 
 import (
 	"teahouse/node/coordinator"
+	"teahouse/node/internal/service"
 	"teahouse/node/remote"
 	"teahouse/node/shard"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // coordinatorGroup adapts the coordinator to the ingress.
@@ -16,58 +17,9 @@ type coordinatorGroup struct {
 }
 
 func (g coordinatorGroup) Request(from string, req *linkpb.Request, reply func(*linkpb.Response)) {
-	reply = g.node.audited(from, req, reply)
-	switch req.Method {
-	case link.MethodAudit:
-		g.node.audit(req, reply)
+	if handle := g.node.services.Handlers[req.Method]; handle != nil {
+		handle(from, req, reply)
 		return
-	case link.MethodOffer:
-		reply(g.node.offered(req))
-		return
-	case link.MethodYield:
-		g.node.yield(from, req, reply)
-		return
-	case link.MethodSpare:
-		g.node.spare(req, reply)
-		return
-	case link.MethodLevel:
-		g.node.level(req, reply)
-		return
-	case link.MethodNodes:
-		g.node.nodes(req, reply)
-		return
-	case link.MethodQueues:
-		g.node.setQueues(req, reply)
-		return
-	case link.MethodBan:
-		g.node.ban(req, reply)
-		return
-	case link.MethodAnnounce:
-		g.node.announcement(req, reply)
-		return
-	case "auth.guest":
-		g.node.accounts.Guest(g.node.lookup, g.Handle)(from, req, reply)
-		return
-	case link.MethodBoards:
-		g.node.rebuildBoards(reply)
-		return
-	case link.MethodOld:
-		g.node.oldThings(req, reply)
-		return
-	case link.MethodFetch:
-		reply(g.node.fetched(from, req))
-		return
-	case link.MethodPresent:
-		g.node.present(from, req, reply)
-		return
-	case link.MethodDistrust:
-		g.node.distrust(req, reply)
-		return
-	case link.MethodJoin:
-		if refusal := g.node.refuseJoin(from, req); refusal != nil {
-			reply(refusal)
-			return
-		}
 	}
 	g.Handle(from, req, reply)
 }
@@ -82,18 +34,33 @@ type shardGroup struct {
 }
 
 func (g shardGroup) Request(from string, req *linkpb.Request, reply func(*linkpb.Response)) {
-	switch req.Method {
-	case link.MethodYield:
-		g.node.yield(from, req, reply)
-	case link.MethodOffer:
-		reply(g.node.offered(req))
-	case link.MethodSpare:
-		g.node.spare(req, reply)
-	case link.MethodAlign:
-		g.node.alignShard(req, reply)
-	default:
-		g.Handle(from, req, reply)
+	if handle := g.node.services.Handlers[req.Method]; handle != nil {
+		handle(from, req, reply)
+		return
 	}
+	g.Handle(from, req, reply)
+}
+
+// toShard passes a request to this node's replica of the shard that it addresses.
+func (n *node) toShard(from string, req *linkpb.Request, reply service.Reply) {
+	id := game.GroupID(req.Group)
+	if req.Table != 0 {
+		id = game.TableID(req.Table).Shard()
+	}
+	if sh := n.shard(id); sh != nil {
+		sh.Handle(from, req, reply)
+		return
+	}
+	reply(service.Refuse(wirepb.Code_NOT_LEADER, "no such group on this node"))
+}
+
+func (n *node) shard(id game.GroupID) *shard.Shard {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if r := n.shards[id]; r != nil {
+		return r.shard
+	}
+	return nil
 }
 
 func (g shardGroup) SessionClosed(_ string, m *linkpb.SessionClosed) { g.Shard.SessionClosed(m) }
@@ -103,10 +70,8 @@ func (n *node) local(group game.GroupID) remote.Handler {
 	if group == game.Coordinator {
 		return coordinatorGroup{n.coord, n}.Request
 	}
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	if r := n.shards[group]; r != nil {
-		return shardGroup{r.shard, n}.Request
+	if sh := n.shard(group); sh != nil {
+		return shardGroup{sh, n}.Request
 	}
 	return nil
 }

@@ -18,6 +18,9 @@ import (
 	"teahouse/node/coordinator"
 	"teahouse/node/daily"
 	"teahouse/node/ingress"
+	"teahouse/node/internal/admin"
+	"teahouse/node/internal/service"
+	"teahouse/node/internal/workers"
 	"teahouse/node/login"
 	"teahouse/node/objects"
 	"teahouse/node/packs"
@@ -63,23 +66,23 @@ type node struct {
 	cached   *cached // the same, with what is read often in memory
 	signer   *token.Signer
 	redis    *redisstore.Store // nil = there is none
-	pools    pools
-	pool     *workers
-	lookup   *workers
+	pools    workers.Pools
+	pool     *workers.Pool
+	lookup   *workers.Pool
 	clients  clients // of the gateways
 	boards   *rank.Service
 	old      *retention.Keeper
 	packs    *packs.Keeper   // nil = archives stay in the database
 	objects  *objects.Store  // nil = the cluster keeps none itself
 	buckets  *buckets.Server // nil = there is no store for them
-	asked    *workers        // what others ask of it
-	logins   *workers
+	asked    *workers.Pool   // what others ask of it
+	logins   *workers.Pool
 	accounts *login.Service
 	archives *archive.Service
 	daily    *daily.Service
 	tries    login.Tries // nil = each node counts by itself
 	topics   *topic.Topics
-	talks    *workers
+	talks    *workers.Pool
 	chat     *chat.Service
 	people   *people.Service
 	words    hiddenWords
@@ -94,6 +97,8 @@ type node struct {
 	peers     *remote.Peers
 	coord     *coordinator.Coordinator
 	roster    *roster.Roster
+	admin     *admin.Service
+	services  *service.Set[Status]
 	page      page
 
 	keeping    sync.Mutex // held while a replica of a shard is begun or deleted
@@ -223,10 +228,10 @@ func run(ctx context.Context, settings *Config) (err error) {
 	if err := errors.Join(n.makePacks(archives), n.makeBuckets(archives)); err != nil {
 		return err
 	}
-	if n.pools, err = newPools(cfg.Workers, n.log); err != nil {
+	if n.pools, err = workers.New(cfg.Workers, n.log); err != nil {
 		return err
 	}
-	closers = append(closers, n.pools.close)
+	closers = append(closers, n.pools.Close)
 	n.pool, n.lookup, n.logins, n.talks, n.asked = n.pools["tables"], n.pools["lookups"], n.pools["logins"], n.pools["talks"], n.pools["objects"]
 
 	if n.words.path = cfg.HiddenWords; n.words.path != "" {

@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/state"
+	"teahouse/node/internal/service"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
@@ -178,4 +179,26 @@ func servers(members *linkpb.Members) map[string]raftgroup.ServerID {
 		ids[m.Name] = raftgroup.ServerID(m.Server)
 	}
 	return ids
+}
+
+// memberMethods returns the handlers of the methods that concern members, replicas and leaderships.
+func (n *node) memberMethods() service.Methods {
+	return service.Methods{
+		link.MethodJoin: func(from string, req *linkpb.Request, reply service.Reply) {
+			if refusal := n.refuseJoin(from, req); refusal != nil {
+				reply(refusal)
+				return
+			}
+			n.coord.Handle(from, req, reply)
+		},
+		link.MethodOffer:    func(_ string, req *linkpb.Request, reply service.Reply) { reply(n.offered(req)) },
+		link.MethodFetch:    func(from string, req *linkpb.Request, reply service.Reply) { reply(n.fetched(from, req)) },
+		link.MethodAlign:    service.Typed(n.alignShard),
+		link.MethodYield:    service.Typed(n.yield),
+		link.MethodUnled:    service.Typed(n.unled),
+		link.MethodSpare:    service.Typed(n.spare),
+		link.MethodLevel:    service.Typed(n.level),
+		link.MethodNodes:    service.Typed(n.nodes),
+		link.MethodDistrust: service.Typed(n.distrust),
+	}
 }

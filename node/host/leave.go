@@ -12,6 +12,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/internal/service"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
@@ -190,7 +191,7 @@ func (n *node) offer(ctx context.Context, to string, group game.GroupID, what *l
 	if err != nil {
 		return err
 	}
-	return refusal(link.MethodOffer, r)
+	return service.Refusal(link.MethodOffer, r)
 }
 
 // offered handles cluster.offer. Only the node itself knows how much of the group's log it has applied and to

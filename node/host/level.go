@@ -6,9 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"google.golang.org/protobuf/proto"
-
 	"teahouse/node/coordinator/state"
+	"teahouse/node/internal/service"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/versions"
@@ -37,14 +36,10 @@ func (n *node) versions() *linkpb.Versions {
 // level reports the cluster's level, or raises it. It checks here, because the log cannot, that every member
 // answers now: one that does not could come back with an older binary than the one whose versions it
 // has reported.
-func (n *node) level(req *linkpb.Request, reply func(*linkpb.Response)) {
+func (n *node) level(c service.Call[linkpb.Level]) {
+	m, reply := c.Body, c.Reply
 	refuse := func(code wirepb.Code, format string, args ...any) {
 		reply(&linkpb.Response{Code: code, Detail: fmt.Sprintf(format, args...)})
-	}
-	m := new(linkpb.Level)
-	if err := proto.Unmarshal(req.Payload, m); err != nil {
-		refuse(wirepb.Code_BAD_REQUEST, "%v", err)
-		return
 	}
 	group, ok := n.raft.Group(raftgroup.Coordinator)
 	if !ok || !n.servesCoordinator() {
@@ -116,12 +111,7 @@ func (n *node) heardLevel(level uint32) {
 }
 
 func answerLevel(list *linkpb.Members, silent []string, reply func(*linkpb.Response)) {
-	payload, err := proto.Marshal(&linkpb.LevelReply{Members: list, Silent: silent})
-	if err != nil {
-		reply(&linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: err.Error()})
-		return
-	}
-	reply(&linkpb.Response{Payload: payload})
+	reply(service.OK(&linkpb.LevelReply{Members: list, Silent: silent}))
 }
 
 // unanswered returns the names of the members that do not answer the coordinator's leader now: those that are silent, and those of which that says

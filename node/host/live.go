@@ -7,6 +7,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/internal/service"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/status"
@@ -24,14 +25,8 @@ func (n *node) live(from string, req *linkpb.Request, reply func(*linkpb.Respons
 		return
 	}
 	n.clients.set(from, m.Clients, n.in.Gateways())
-	err := n.lookup.answer(reply, func(reply func(*linkpb.Response)) {
-		payload, err := proto.Marshal(n.lively(min(int(m.Tables), mostTold)))
-		if err != nil {
-			n.log.Error("cannot collect this node's live status", "error", err)
-			reply(&linkpb.Response{Code: wirepb.Code_INTERNAL})
-			return
-		}
-		reply(&linkpb.Response{Payload: payload})
+	err := n.lookup.Answer(reply, func(reply func(*linkpb.Response)) {
+		reply(service.OK(n.lively(min(int(m.Tables), mostTold))))
 	})
 	if err != nil {
 		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "too many lookups in progress: retry shortly"})

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"teahouse/node/coordinator"
+	"teahouse/node/internal/service"
 	"teahouse/node/placement"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -113,7 +114,7 @@ func logged(ctx context.Context, put func(done func(*linkpb.Response))) error {
 	put(func(r *linkpb.Response) { outcome <- r })
 	select {
 	case r := <-outcome:
-		return refusal("the coordinator's log", r)
+		return service.Refusal("the coordinator's log", r)
 	case <-ctx.Done():
 		return ctx.Err()
 	}

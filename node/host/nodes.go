@@ -6,32 +6,28 @@ import (
 	"slices"
 	"strings"
 
-	"google.golang.org/protobuf/proto"
-
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
+	"teahouse/node/internal/service"
 	"teahouse/node/placement"
 	"teahouse/pkg/game"
+	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // nodes reports which nodes there are and who keeps which shard, or notes what the operator wants of them.
-func (n *node) nodes(req *linkpb.Request, reply func(*linkpb.Response)) {
+func (n *node) nodes(c service.Call[linkpb.Nodes]) {
+	m, reply := c.Body, c.Reply
 	refuse := func(code wirepb.Code, detail string) { reply(&linkpb.Response{Code: code, Detail: detail}) }
-	m := new(linkpb.Nodes)
-	if err := proto.Unmarshal(req.Payload, m); err != nil {
-		refuse(wirepb.Code_BAD_REQUEST, err.Error())
-		return
-	}
 	group, ok := n.raft.Group(raftgroup.Coordinator)
 	if !ok || !n.servesCoordinator() {
 		refuse(wirepb.Code_NOT_LEADER, "")
 		return
 	}
 	v := n.coord.View()
-	if ordered(m) == "" {
+	if link.NodesChange(m) == "" {
 		n.answerNodes(group, reply)
 		return
 	}
@@ -176,12 +172,7 @@ func (n *node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []st
 }
 
 func (n *node) answerNodes(group *raftgroup.Group, reply func(*linkpb.Response)) {
-	payload, err := proto.Marshal(n.placed(group))
-	if err != nil {
-		reply(&linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: err.Error()})
-		return
-	}
-	reply(&linkpb.Response{Payload: payload})
+	reply(service.OK(n.placed(group)))
 }
 
 // placed is who keeps what, as the coordinator's leader knows it.

@@ -10,6 +10,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/internal/service"
 	"teahouse/node/objects"
 	"teahouse/node/packs"
 	"teahouse/pkg/blobstore"
@@ -100,7 +101,7 @@ func (n *node) askObject(ctx context.Context, node string, m *linkpb.Object) (*l
 	}
 	r, err := n.peers.Ask(ctx, node, &linkpb.Request{Method: link.MethodObject, Payload: payload})
 	if err == nil {
-		err = refusal(link.MethodObject, r)
+		err = service.Refusal(link.MethodObject, r)
 	}
 	if err != nil {
 		return nil, err
@@ -116,13 +117,8 @@ func (n *node) object(_ string, req *linkpb.Request, reply func(*linkpb.Response
 		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST})
 		return
 	}
-	err := n.asked.answer(reply, func(reply func(*linkpb.Response)) {
-		payload, err := proto.Marshal(n.objects.Answer(context.Background(), m))
-		if err != nil {
-			reply(&linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: err.Error()})
-			return
-		}
-		reply(&linkpb.Response{Payload: payload})
+	err := n.asked.Answer(reply, func(reply func(*linkpb.Response)) {
+		reply(service.OK(n.objects.Answer(context.Background(), m)))
 	})
 	if err != nil {
 		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "too many object requests"})

@@ -2,9 +2,12 @@ package host
 
 import (
 	"context"
+	"path/filepath"
 	"sync"
 	"sync/atomic"
 
+	"teahouse/pkg/bundle"
+	"teahouse/pkg/process"
 	"teahouse/pkg/status"
 )
 
@@ -51,4 +54,11 @@ func (p *page) watch(ctx context.Context) error {
 // source is what this node's page shows.
 func (n *node) source() status.Source {
 	return status.Source{Status: func() any { return n.status() }, Missing: n.missing, More: n.faults()}
+}
+
+func (n *node) report() bundle.Process {
+	return bundle.Process{
+		Name: n.name, Version: process.Version(), Settings: n.cfg, Status: n.status(), LogFile: n.cfg.LogFile,
+		KeyFiles: []string{n.cfg.TokenKeyFile, n.cfg.Registry.TokenFile, n.cfg.Status.TokenFile, filepath.Join(n.cfg.Certs, "tls.key")},
+	}
 }

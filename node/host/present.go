@@ -21,7 +21,7 @@ func (n *node) present(from string, req *linkpb.Request, reply func(*linkpb.Resp
 			reply(refusal)
 			return
 		}
-		err := n.pool.answer(reply, func(reply func(*linkpb.Response)) {
+		err := n.pool.Answer(reply, func(reply func(*linkpb.Response)) {
 			ctx, cancel := context.WithTimeout(context.Background(), relayWithin)
 			defer cancel()
 			r, err := n.peers.Call(ctx, game.Coordinator, &linkpb.Request{Method: link.MethodRelay, Payload: req.Payload})

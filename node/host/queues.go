@@ -6,6 +6,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/state"
+	"teahouse/node/internal/service"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/textfile"
@@ -70,7 +71,8 @@ func (n *node) play(name string, overrides []byte) (rules []byte, seats int, err
 }
 
 // setQueues reports the cluster's queues, or replaces them. What cannot be used is refused as a whole.
-func (n *node) setQueues(req *linkpb.Request, reply func(*linkpb.Response)) {
+func (n *node) setQueues(c service.Call[linkpb.Queues]) {
+	m, reply := c.Body, c.Reply
 	refuse := func(code wirepb.Code, detail string) { reply(&linkpb.Response{Code: code, Detail: detail}) }
 	answer := func() {
 		file, err := n.coord.QueuesFile()
@@ -81,11 +83,7 @@ func (n *node) setQueues(req *linkpb.Request, reply func(*linkpb.Response)) {
 		}
 		reply(&linkpb.Response{Payload: payload})
 	}
-	m := new(linkpb.Queues)
-	switch err := proto.Unmarshal(req.Payload, m); {
-	case err != nil:
-		refuse(wirepb.Code_BAD_REQUEST, err.Error())
-		return
+	switch {
 	case !n.servesCoordinator():
 		refuse(wirepb.Code_NOT_LEADER, "")
 		return

@@ -12,6 +12,7 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/state"
+	"teahouse/node/internal/service"
 	"teahouse/node/leader"
 	"teahouse/node/shard"
 	"teahouse/pkg/game"
@@ -69,29 +70,14 @@ func (n *node) serve(asked context.Context, reg registry.Registry, self registry
 		}
 	}
 	run(func(ctx context.Context) error { return n.watch(ctx, nodes) })
-	run(n.coord.Run)
 	run(n.balance)
 	run(n.arrange)
 	run(n.awaitReplaced)
-	run(n.space.watch)
-	run(n.topics.Run)
-	run(n.old.Run)
-	run(n.daily.Run)
-	if n.objects != nil {
-		run(n.objects.Run)
+	for _, s := range n.services.Running {
+		if s.Run != nil {
+			run(s.Run)
+		}
 	}
-	if n.packs != nil {
-		run(n.packs.Run)
-	}
-	if n.buckets != nil {
-		run(n.buckets.Run)
-	}
-	if n.boards.Keeper != nil {
-		run(n.boards.Keeper.Run)
-	}
-	run(n.chat.Run)
-	run(n.followWords)
-	run(func(ctx context.Context) error { n.signer.Follow(ctx, n.log); return nil })
 	n.page.started()
 	run(n.page.watch)
 
@@ -316,7 +302,7 @@ func (n *node) call(ctx context.Context, group game.GroupID, method string, tabl
 	if err != nil {
 		return err
 	}
-	if err := refusal(method, r); err != nil {
+	if err := service.Refusal(method, r); err != nil {
 		return err
 	}
 	return proto.Unmarshal(r.Payload, resp)

@@ -4,36 +4,26 @@ import (
 	"context"
 	"fmt"
 
-	"google.golang.org/protobuf/proto"
-
+	"teahouse/node/internal/service"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // spare tells an operator whether a group that this node leads would go on at once without a node, which may be this one.
-func (n *node) spare(req *linkpb.Request, reply func(*linkpb.Response)) {
-	m := new(linkpb.Spare)
-	if err := proto.Unmarshal(req.Payload, m); err != nil {
-		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: err.Error()})
-		return
-	}
-	group, ok := n.raft.Group(raftgroup.GroupID(req.Group))
+func (n *node) spare(c service.Call[linkpb.Spare]) {
+	m, reply := c.Body, c.Reply
+	group, ok := n.raft.Group(raftgroup.GroupID(c.Request.Group))
 	if !ok || !n.serves(group) {
 		reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
 		return
 	}
-	err := n.lookup.answer(reply, func(reply func(*linkpb.Response)) {
+	err := n.lookup.Answer(reply, func(reply func(*linkpb.Response)) {
 		ctx, cancel := context.WithTimeout(context.Background(), offerTimeout)
 		defer cancel()
 		others := n.targets(ctx, group, nil)
 		lacks := lacking(group.Status(), others, servers(n.currentView().Members)[m.Node])
-		payload, err := proto.Marshal(&linkpb.SpareReply{Lacks: lacks})
-		if err != nil {
-			reply(&linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: err.Error()})
-			return
-		}
-		reply(&linkpb.Response{Payload: payload})
+		reply(service.OK(&linkpb.SpareReply{Lacks: lacks}))
 	})
 	if err != nil {
 		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: err.Error()})

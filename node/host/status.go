@@ -72,6 +72,16 @@ type Status struct {
 	Traces    *tracing.Stats   `json:"traces,omitempty"`
 }
 
+// PoolStatus is a pool of workers.
+type PoolStatus struct {
+	Name    string `json:"name" metric:"label=pool"`
+	Size    int    `json:"size"`
+	Workers int    `json:"workers"` // that have had a job within the last second or two
+	Jobs    uint64 `json:"jobs"`
+	Refused uint64 `json:"refused"`
+	Queued  int    `json:"queued" help:"Jobs waiting for a worker of the pool."`
+}
+
 // Queues are the coordinator's queues as this node's replica has them, and what showing them to players has cost
 // this process since its start.
 type Queues struct {
@@ -203,23 +213,14 @@ func (n *node) status() Status {
 	s.Registry = n.proposals()
 	s.Port, s.Insecure, s.CertificateUntil = n.port.Stats(), n.cfg.InsecurePeers, n.creds.Until()
 	s.Raft = Raft(n.raft.Counters())
-	counts := n.coord.Counts()
-	s.Queues = Queues{counts.Waiting, counts.Tables, counts.MaxTables, counts.Lists, counts.Progress, counts.Overviews, n.coord.Waited()}
-	s.Pools = n.pools.status()
+	n.services.Status(&s)
+	for _, p := range n.pools.Status() {
+		s.Pools = append(s.Pools, PoolStatus(p))
+	}
 	if n.redis != nil {
 		s.Redis = n.redis.Stats()
 	}
-	s.Boards, s.Database, s.Cache, s.Retention = n.boards.Stats(), n.store.Stats(), n.cached.known.Stats(), n.old.Stats()
-	s.Topics, s.Chat, s.Archives = n.topics.Stats(), n.chat.Stats(), n.archives.Stats()
-	if n.objects != nil {
-		s.Objects = n.objects.Stats()
-	}
-	if n.packs != nil {
-		s.Packs = n.packs.Stats()
-	}
-	if n.buckets != nil {
-		s.Buckets = n.buckets.Stats()
-	}
+	s.Database = n.store.Stats()
 	s.Disk = Space{Free: n.space.last.Load(), Min: n.space.min, Low: n.space.low.Load(), StalledMS: n.disk.StalledFor().Milliseconds()}
 	s.Level = state.Level(view.Members)
 	var others []string

@@ -3,23 +3,17 @@ package host
 import (
 	"context"
 
-	"google.golang.org/protobuf/proto"
-
+	"teahouse/node/internal/service"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/wire/wirepb"
 )
 
 // unled hears from a gateway of groups whose leader it does not know. Mostly an election is under way. But if a group has a leader that only
 // this gateway does not reach, its players would stand still for as long as that lasts: then this node asks for the lead.
-func (n *node) unled(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
-	m := new(linkpb.Unled)
-	if err := proto.Unmarshal(req.Payload, m); err != nil {
-		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: err.Error()})
-		return
-	}
+func (n *node) unled(c service.Call[linkpb.Unled]) {
+	m, reply := c.Body, c.Reply
 	reply(&linkpb.Response{})
 	for _, id := range m.Groups {
 		group, ok := n.raft.Group(raftgroup.GroupID(id))

@@ -53,26 +53,15 @@ func (in *Ingress) traced(req *linkpb.Request, answer *answer, handle func(reply
 
 // route finds the handler of a request; if nil, it returns the refusal.
 func (in *Ingress) route(from peer.Peer, req *linkpb.Request) (Handler, *linkpb.Response) {
-	if role := link.CallerOf(req.Method); role != from.Role {
-		return refuse(wirepb.Code_UNKNOWN_METHOD, "only a "+role+" may call it")
-	}
-	switch req.Method {
-	case link.MethodEnter, link.MethodLeave, link.MethodRename, link.MethodEnded, link.MethodJoin, link.MethodPresent, link.MethodRelay, link.MethodRevoked, link.MethodFetch, link.MethodWho,
-		link.MethodLevel, link.MethodQueues, link.MethodBan, link.MethodBoards, link.MethodOld, link.MethodMaintain, link.MethodPlace, link.MethodAnnounce, link.MethodDistrust, link.MethodNodes, link.MethodAudit, link.MethodWhy:
-		return in.group(game.Coordinator)
-	case link.MethodRenew, link.MethodUnled, link.MethodLive, link.MethodCollect, link.MethodVerbose, link.MethodFollow, link.MethodTell, link.MethodStale, link.MethodObject:
-		return in.service(req.Method)
-	case link.MethodOffer, link.MethodYield, link.MethodSpare:
-		return in.group(game.GroupID(req.Group))
-	case link.MethodCreate, link.MethodAlign, link.MethodSeat, link.MethodWatch:
-		if req.Table == 0 {
-			return in.shard(game.GroupID(req.Group))
-		}
-		return in.shard(game.TableID(req.Table).Shard())
+	if m, ok := link.LookupMethod(req.Method); ok {
+		return in.routeCluster(from, m, req)
 	}
 	method, known := in.cfg.Methods.Lookup(req.Method)
 	if !known {
 		return refuse(wirepb.Code_UNKNOWN_METHOD, "")
+	}
+	if from.Role != peer.RoleGateway {
+		return refuse(wirepb.Code_UNKNOWN_METHOD, "only a gateway may call it")
 	}
 	if req.Player == 0 && !method.Login && !method.HTTP.Anybody {
 		return refuse(wirepb.Code_NOT_LOGGED_IN, "")
@@ -97,10 +86,27 @@ func (in *Ingress) route(from peer.Peer, req *linkpb.Request) (Handler, *linkpb.
 	case wirepb.Scope_CLUSTER:
 		return in.group(game.Coordinator)
 	}
-	if service := in.atHomes[req.Method]; service != nil {
+	if service := in.atHomes[method.Name]; service != nil {
 		return service, nil
 	}
-	return in.service(req.Method)
+	return in.service(method.Name)
+}
+
+// routeCluster is route for the methods that no player calls.
+func (in *Ingress) routeCluster(from peer.Peer, m link.Method, req *linkpb.Request) (Handler, *linkpb.Response) {
+	switch {
+	case m.Caller != from.Role:
+		return refuse(wirepb.Code_UNKNOWN_METHOD, "only a "+m.Caller+" may call it")
+	case m.Target == link.ToCoordinator:
+		return in.group(game.Coordinator)
+	case m.Target == link.ToGroup:
+		return in.group(game.GroupID(req.Group))
+	case m.Target == link.ToShard && req.Table == 0:
+		return in.shard(game.GroupID(req.Group))
+	case m.Target == link.ToShard:
+		return in.shard(game.TableID(req.Table).Shard())
+	}
+	return in.service(m.Name)
 }
 
 func (in *Ingress) service(method string) (Handler, *linkpb.Response) {

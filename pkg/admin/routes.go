@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/operator"
 	"teahouse/pkg/passage"
@@ -326,6 +327,9 @@ func (s *Server) routes() *http.ServeMux {
 			pid, err := s.cfg.Restart(ctx)
 			return restarted{pid}, err
 		})
+	}
+	if asker, ok := c.(Asker); ok {
+		rpcRoutes(mux, asker, link.Methods())
 	}
 	if s.cfg.Also != nil {
 		s.cfg.Also(mux)

@@ -11,67 +11,8 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// Methods that no player calls; cluster.proto has their messages.
-const (
-	MethodCreate   = "cluster.create"   // CreateTable, to the shard's leader
-	MethodEnded    = "cluster.ended"    // TableEnded, to the coordinator's leader
-	MethodYield    = "cluster.yield"    // Yield, to the leader of Request.group
-	MethodOffer    = "cluster.offer"    // Yield with who is linked to the caller, to a replica of Request.group: would it serve at once?
-	MethodJoin     = "cluster.join"     // Join, to the coordinator's leader
-	MethodAlign    = "cluster.align"    // Align, to the leader of Request.group
-	MethodLevel    = "cluster.level"    // Level, to the coordinator's leader
-	MethodQueues   = "cluster.queues"   // Queues, to the coordinator's leader
-	MethodDistrust = "cluster.distrust" // Distrust, to the coordinator's leader
-	MethodNodes    = "cluster.nodes"    // Nodes, to the coordinator's leader
-	MethodAudit    = "cluster.audit"    // Audit, to the coordinator's leader
-	MethodWhy      = "cluster.why"      // Why, to the coordinator's leader
-	MethodCollect  = "cluster.collect"  // Collect, to any node
-	MethodVerbose  = "cluster.verbose"  // Verbose, to any node
-	MethodSpare    = "cluster.spare"    // Spare, to the leader of Request.group
-	MethodSeat     = "cluster.seat"     // Seated, to the leader of the shard of Request.table
-
-	MethodPresent = "cluster.present" // Present, from a gateway to any node
-	MethodUnled   = "cluster.unled"   // Unled, from a gateway to any node
-	MethodLive    = "cluster.live"    // Live, from a gateway to any node
-	MethodRelay   = "cluster.relay"   // the same, from that node to the coordinator's leader
-	MethodRevoked = "cluster.revoked" // Revoked, from a gateway to the coordinator's leader
-	MethodRenew   = "cluster.renew"   // Renew, from a gateway to a home node of the player
-	MethodFollow  = "cluster.follow"  // Follow, from a gateway to every node
-	MethodWatch   = "cluster.watch"   // Watch, from a gateway to the leader of the shard of Request.table
-	MethodStale   = "cluster.stale"   // Stale, to every other node
-	MethodTell    = "cluster.tell"    // Tell, to a home node of the players in it
-	MethodObject  = "cluster.object"  // Object, to every other node
-	MethodBan     = "cluster.ban"     // Ban, to the coordinator's leader
-	MethodBoards  = "cluster.boards"  // Boards, to the coordinator's leader
-	MethodOld     = "cluster.old"     // Old, to the coordinator's leader
-
-	MethodMaintain = "cluster.maintain" // Maintain, to the coordinator's leader
-	MethodPlace    = "cluster.place"    // Place, to the coordinator's leader
-	MethodAnnounce = "cluster.announce" // Announcement, to the coordinator's leader
-
-	// From any node to the coordinator's leader; their messages are the coordinator's:
-	MethodFetch = "cluster.fetch" // Fetch
-	MethodWho   = "cluster.who"   // Who
-
-	// From a home node to the coordinator's leader, about Request.player:
-	MethodEnter  = "cluster.enter"  // Enter
-	MethodLeave  = "cluster.leave"  // Leave
-	MethodRename = "cluster.rename" // Rename
-)
-
 // TopicKey and a key's id is a topic on which nothing is ever said. Gateways follow those of the keys whose session tokens they accept.
 const TopicKey = "key "
-
-// CallerOf is the role of the processes that may call a method.
-func CallerOf(method string) string {
-	switch method {
-	case MethodCreate, MethodEnded, MethodYield, MethodOffer, MethodJoin, MethodAlign, MethodRelay, MethodEnter, MethodLeave, MethodRename, MethodTell, MethodStale, MethodObject, MethodFetch, MethodWho:
-		return peer.RoleNode
-	case MethodLevel, MethodQueues, MethodBan, MethodBoards, MethodOld, MethodMaintain, MethodPlace, MethodAnnounce, MethodDistrust, MethodNodes, MethodAudit, MethodWhy, MethodSeat, MethodSpare, MethodCollect, MethodVerbose:
-		return peer.RoleAdmin
-	}
-	return peer.RoleGateway // for a player
-}
 
 // Revoked are the serial numbers of the certificates that a member list revokes, for peer.Transport.Revoke.
 func Revoked(m *linkpb.Members) (serials []string) {

@@ -1,4 +1,5 @@
-package host
+// Package workers has the bounded pools in which a node runs what blocks or needs much CPU.
+package workers
 
 import (
 	"cmp"
@@ -39,10 +40,10 @@ const (
 	stalledAfter = 2 * time.Second
 )
 
-// workers queues the jobs beyond its size and runs them in order. It refuses a job only if the queue is full or has stalled, for which a player
+// Pool queues the jobs beyond its size and runs them in order. It refuses a job only if the queue is full or has stalled, for which a player
 // is told BUSY; an accepted job always runs. If somebody waits for a job, its submitter must turn a panic into a failure of the job, as answer
 // does; any other panic ends only the job and is logged.
-type workers struct {
+type Pool struct {
 	pool              *ants.Pool
 	log               *slog.Logger
 	accepted, refused atomic.Uint64
@@ -57,7 +58,7 @@ type queuedJob struct {
 	since time.Time
 }
 
-func (w *workers) Submit(job func()) error {
+func (w *Pool) Submit(job func()) error {
 	start, err := w.admit(job)
 	if start {
 		// This waits at most for a worker that has just found the queue empty.
@@ -74,7 +75,7 @@ func (w *workers) Submit(job func()) error {
 }
 
 // admit reserves a worker for the job, or else queues it.
-func (w *workers) admit(job func()) (start bool, err error) {
+func (w *Pool) admit(job func()) (start bool, err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	switch size := w.pool.Cap(); {
@@ -90,13 +91,13 @@ func (w *workers) admit(job func()) (start bool, err error) {
 	return false, nil
 }
 
-func (w *workers) work(job func()) {
+func (w *Pool) work(job func()) {
 	for ; job != nil; job = w.next() {
 		w.run(job)
 	}
 }
 
-func (w *workers) run(job func()) {
+func (w *Pool) run(job func()) {
 	defer func() {
 		if value := recover(); value != nil {
 			w.log.Error("a job panicked", "with", panics.Describe(value))
@@ -106,7 +107,7 @@ func (w *workers) run(job func()) {
 }
 
 // next returns the oldest queued job, or nil, which frees the caller's worker.
-func (w *workers) next() (job func()) {
+func (w *Pool) next() (job func()) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if len(w.queue) == 0 {
@@ -118,9 +119,9 @@ func (w *workers) next() (job func()) {
 	return job
 }
 
-// answer submits a job that answers a request, by the function that it is given. If it panics before, the answer is INTERNAL.
+// Answer submits a job that answers a request, by the function that it is given. If it panics before, the answer is INTERNAL.
 // If it has waited too long for a worker, it does not run and the answer is BUSY.
-func (w *workers) answer(reply func(*linkpb.Response), job func(reply func(*linkpb.Response))) error {
+func (w *Pool) Answer(reply func(*linkpb.Response), job func(reply func(*linkpb.Response))) error {
 	var answered atomic.Bool
 	once := func(r *linkpb.Response) {
 		if !answered.Swap(true) {
@@ -144,53 +145,52 @@ func (w *workers) answer(reply func(*linkpb.Response), job func(reply func(*link
 	})
 }
 
-// pools are by name.
-type pools map[string]*workers
+// Pools are by name.
+type Pools map[string]*Pool
 
-// newPools takes sizes as Config.Workers has them.
-func newPools(sizes map[string]int, log *slog.Logger) (pools, error) {
+// New takes sizes as Config.Workers has them.
+func New(sizes map[string]int, log *slog.Logger) (Pools, error) {
 	usual := usualWorkers()
 	for name, size := range sizes {
 		if usual[name] == 0 || size < 1 {
 			return nil, fmt.Errorf("host: --workers %s=%d: the size must be positive and the pool one of %s", name, size, strings.Join(slices.Sorted(maps.Keys(usual)), ", "))
 		}
 	}
-	all := make(pools)
+	all := make(Pools)
 	for name, size := range usual {
 		p, err := ants.NewPool(cmp.Or(sizes[name], size))
 		if err != nil {
-			all.close()
+			all.Close()
 			return nil, err
 		}
-		all[name] = &workers{pool: p, log: log}
+		all[name] = &Pool{pool: p, log: log}
 	}
 	return all, nil
 }
 
-func (p pools) close() error {
+func (p Pools) Close() error {
 	for _, w := range p {
 		w.pool.Release()
 	}
 	return nil
 }
 
-// PoolStatus is a pool of workers.
-type PoolStatus struct {
-	Name    string `json:"name" metric:"label=pool"`
-	Size    int    `json:"size"`
-	Workers int    `json:"workers"` // that have had a job within the last second or two
-	Jobs    uint64 `json:"jobs"`
-	Refused uint64 `json:"refused"`
-	Queued  int    `json:"queued" help:"Jobs waiting for a worker of the pool."`
+// Status describes a pool. host.PoolStatus is its published form.
+type Status struct {
+	Name          string
+	Size, Workers int
+	Jobs, Refused uint64
+	Queued        int
 }
 
-func (p pools) status() (all []PoolStatus) {
+// Status lists the pools by name.
+func (p Pools) Status() (all []Status) {
 	for _, name := range slices.Sorted(maps.Keys(p)) {
 		w := p[name]
 		w.mu.Lock()
 		queued := len(w.queue)
 		w.mu.Unlock()
-		all = append(all, PoolStatus{name, w.pool.Cap(), w.pool.Running(), w.accepted.Load(), w.refused.Load(), queued})
+		all = append(all, Status{name, w.pool.Cap(), w.pool.Running(), w.accepted.Load(), w.refused.Load(), queued})
 	}
 	return all
 }

@@ -1,4 +1,4 @@
-package host
+package link_test
 
 import (
 	"strings"
@@ -58,8 +58,52 @@ func TestOrders(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := order(&linkpb.Request{Method: c.method, Payload: payload}); got != c.want {
+		m, _ := link.LookupMethod(c.method)
+		if got := m.Action(payload); got != c.want {
 			t.Errorf("%s %v is %q, want %q", c.method, c.body, got, c.want)
 		}
+	}
+}
+
+// The matrix is written out so that a change of authorization or routing is deliberate.
+func TestMethodMatrix(t *testing.T) {
+	for _, c := range []struct {
+		caller string
+		target link.Target
+		names  string
+	}{
+		{"node", link.ToCoordinator, "ended join relay enter leave rename fetch who"},
+		{"node", link.ToGroup, "yield offer"},
+		{"node", link.ToShard, "create align"},
+		{"node", link.ToNode, "tell stale object"},
+		{"gateway", link.ToCoordinator, "present revoked"},
+		{"gateway", link.ToShard, "watch"},
+		{"gateway", link.ToNode, "renew unled live follow"},
+		{"admin", link.ToCoordinator, "level queues ban boards old maintain place announce distrust nodes audit why"},
+		{"admin", link.ToGroup, "spare"},
+		{"admin", link.ToShard, "seat"},
+		{"admin", link.ToNode, "collect verbose"},
+	} {
+		for name := range strings.FieldsSeq(c.names) {
+			if m, _ := link.LookupMethod("cluster." + name); m.Target != c.target || link.CallerOf(m.Name) != c.caller {
+				t.Errorf("%s: caller %q and target %d, want %q and %d", name, m.Caller, m.Target, c.caller, c.target)
+			}
+		}
+	}
+	for name, want := range map[string]string{"queue.join": "gateway", "cluster.undeclared": "", "no.such": "", "": ""} {
+		if got := link.CallerOf(name); got != want {
+			t.Errorf("%q may be called by %q, want %q", name, got, want)
+		}
+	}
+	seen := make(map[string]bool)
+	for _, m := range link.Methods() {
+		published := m.Request != nil
+		if seen[m.Name] || m.Caller == "" || m.Target == 0 || published != (m.Reply != nil) || published && (m.Caller != "admin" || m.Target != link.ToCoordinator) {
+			t.Errorf("duplicate or incomplete declaration: %+v", m)
+		}
+		seen[m.Name] = true
+	}
+	if got := (link.Method{Name: "cluster.new", Caller: "admin", Mutates: true}).Action(nil); got != "cluster.new" {
+		t.Errorf("a mutating method without a description is audited as %q", got)
 	}
 }

@@ -1,4 +1,4 @@
-package host
+package workers
 
 import (
 	"go/ast"
@@ -20,15 +20,15 @@ import (
 func TestFullPoolTakesNothingOfOthers(t *testing.T) {
 	log := slog.New(slog.DiscardHandler)
 	for _, wrong := range []map[string]int{{"login": 1}, {"logins": 0}} {
-		if _, err := newPools(wrong, log); err == nil {
+		if _, err := New(wrong, log); err == nil {
 			t.Errorf("%v is taken", wrong)
 		}
 	}
-	all, err := newPools(map[string]int{"logins": 2}, log)
+	all, err := New(map[string]int{"logins": 2}, log)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer all.close()
+	defer all.Close()
 	hang := func() { <-t.Context().Done() }
 	const holds = 2 + 2*queuePerWorker
 	var ran sync.WaitGroup
@@ -41,22 +41,22 @@ func TestFullPoolTakesNothingOfOthers(t *testing.T) {
 	}
 	defer ran.Wait() // each accepted job runs
 	defer close(release)
-	if err := all["tables"].Submit(hang); err != nil || !slices.Contains(all.status(), PoolStatus{Name: "logins", Size: 2, Workers: 2, Jobs: holds, Refused: 3, Queued: holds - 2}) {
-		t.Errorf("%+v, %v", all.status(), err)
+	if err := all["tables"].Submit(hang); err != nil || !slices.Contains(all.Status(), Status{Name: "logins", Size: 2, Workers: 2, Jobs: holds, Refused: 3, Queued: holds - 2}) {
+		t.Errorf("%+v, %v", all.Status(), err)
 	}
 }
 
 // Behind a worker that hangs, requests expire and no further backlog builds up.
 func TestStalledPool(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		all, err := newPools(map[string]int{"lookups": 1}, slog.New(slog.DiscardHandler))
+		all, err := New(map[string]int{"lookups": 1}, slog.New(slog.DiscardHandler))
 		if err != nil {
 			t.Fatal(err)
 		}
-		defer all.close()
+		defer all.Close()
 		pool, answers := all["lookups"], make(chan wirepb.Code, 1)
 		ask := func() error {
-			return pool.answer(func(r *linkpb.Response) { answers <- r.Code }, func(reply func(*linkpb.Response)) { reply(new(linkpb.Response)) })
+			return pool.Answer(func(r *linkpb.Response) { answers <- r.Code }, func(reply func(*linkpb.Response)) { reply(new(linkpb.Response)) })
 		}
 		pool.Submit(func() { time.Sleep(2 * stalledAfter) })
 		if err := ask(); err != nil {
@@ -86,11 +86,11 @@ func (l lines) Write(p []byte) (int, error) {
 // A panic that was not recovered ends only its job, and its value is not logged.
 func TestPoolPanics(t *testing.T) {
 	said := make(lines, 1)
-	all, err := newPools(map[string]int{"tables": 1}, slog.New(slog.NewTextHandler(said, nil)))
+	all, err := New(map[string]int{"tables": 1}, slog.New(slog.NewTextHandler(said, nil)))
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer all.close()
+	defer all.Close()
 	pool := all["tables"]
 	if err := pool.Submit(func() { panic("tiles 9m9m9m") }); err != nil {
 		t.Fatal(err)
@@ -107,14 +107,14 @@ func TestPoolPanics(t *testing.T) {
 // A request gets one answer, whenever its job panics.
 func TestAnswer(t *testing.T) {
 	said := make(lines, 1)
-	all, err := newPools(nil, slog.New(slog.NewTextHandler(said, nil)))
+	all, err := New(nil, slog.New(slog.NewTextHandler(said, nil)))
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer all.close()
+	defer all.Close()
 	answers := make(chan *linkpb.Response, 2)
 	submit := func(job func(reply func(*linkpb.Response))) {
-		if err := all["lookups"].answer(func(r *linkpb.Response) { answers <- r }, job); err != nil {
+		if err := all["lookups"].Answer(func(r *linkpb.Response) { answers <- r }, job); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -136,7 +136,9 @@ func TestAnswer(t *testing.T) {
 
 // No job that owes somebody a reply is submitted without a care for its panic.
 func TestJobsOweNoReply(t *testing.T) {
-	files, _ := filepath.Glob("*.go")
+	files, _ := filepath.Glob("../*/*.go")
+	host, _ := filepath.Glob("../../host/*.go")
+	files = slices.DeleteFunc(append(files, host...), func(name string) bool { return filepath.Base(name) == "workers.go" })
 	set, jobs := token.NewFileSet(), 0
 	for _, name := range slices.DeleteFunc(files, func(name string) bool { return strings.HasSuffix(name, "_test.go") }) {
 		file, err := parser.ParseFile(set, name, nil, 0)
@@ -149,7 +151,7 @@ func TestJobsOweNoReply(t *testing.T) {
 				continue
 			}
 			if jobs++; mentions(call, "reply") && !mentions(call, "Try") {
-				t.Errorf("%v: use workers.answer", set.Position(call.Pos()))
+				t.Errorf("%v: use Pool.Answer", set.Position(call.Pos()))
 			}
 		}
 	}

@@ -1,0 +1,80 @@
+package host
+
+import (
+	"context"
+
+	"teahouse/node/account"
+	"teahouse/node/internal/admin"
+	"teahouse/node/internal/service"
+	"teahouse/node/ladder"
+	"teahouse/pkg/link"
+	"teahouse/pkg/wire"
+)
+
+// makeServices lists the node's services. It fails if a declared method has no handler, or two.
+func (n *node) makeServices(profiles *account.Service, bots *ladder.Service) (err error) {
+	operators := admin.Config{
+		Cluster: n.birth.Cluster, Node: n.name, Leads: n.servesCoordinator, Lookups: n.lookup, Writes: n.pool, Log: n.store,
+		Accounts: n.accounts, Mute: n.chat.Mute, EndLogins: n.coord.Ban, Announce: n.people.Announce, Retention: n.old,
+		Report: n.report, Root: n.cfg.Logger, Logger: n.log,
+	}
+	if n.boards.Keeper != nil {
+		operators.RebuildBoards = n.boards.Keeper.Rebuild
+	}
+	n.admin = admin.New(operators)
+	all := []service.Service[Status]{
+		{
+			Name: "coordinator", Run: n.coord.Run,
+			Methods: service.All(n.coord.Handle,
+				link.MethodEnded, link.MethodRelay, link.MethodEnter, link.MethodLeave, link.MethodRename, link.MethodWho, link.MethodRevoked,
+				link.MethodWhy, link.MethodMaintain, link.MethodPlace),
+			Status: func(s *Status) {
+				c := n.coord.Counts()
+				s.Queues = Queues{c.Waiting, c.Tables, c.MaxTables, c.Lists, c.Progress, c.Overviews, n.coord.Waited()}
+			},
+		},
+		{Name: "shards", Methods: service.All(n.toShard, link.MethodCreate, link.MethodSeat, link.MethodWatch), Run: n.space.watch},
+		{Name: "membership", Methods: n.memberMethods()},
+		{Name: "admin", Methods: n.admin.Methods()},
+		{Name: "queues", Methods: service.Methods{link.MethodQueues: service.Typed(n.setQueues)}},
+		{Name: "gateways", Methods: service.Methods{link.MethodPresent: n.present, link.MethodLive: n.live}},
+		{Name: "login", Methods: n.accounts.Handlers()},
+		{
+			Name:    "tokens",
+			Methods: service.Methods{"auth.guest": n.accounts.Guest(n.lookup, n.coord.Handle), link.MethodRenew: n.accounts.Renew(n.renew)},
+			Run:     func(ctx context.Context) error { n.signer.Follow(ctx, n.log); return nil },
+		},
+		{Name: "profiles", Methods: service.Methods{"account.profile": profiles.Profile, "account.hands": profiles.Hands}},
+		{Name: "cache", Methods: service.Methods{link.MethodStale: n.cached.stale}, Status: func(s *Status) { s.Cache = n.cached.known.Stats() }},
+		{
+			Name: "archive", Status: func(s *Status) { s.Archives = n.archives.Stats() },
+			Methods: service.Methods{
+				"archive.hand": n.archives.Hand, "archive.events": n.archives.Events, "archive.analyse": n.archives.Analyse,
+				"archive.again": n.archives.Again, "archive.share": n.archives.Share, "archive.links": n.archives.Links,
+				"archive.unshare": n.archives.Unshare, "archive.shared": n.archives.Shared, "archive.hide": n.archives.Hide,
+				"archive.upload": n.archives.Upload,
+			},
+		},
+		{Name: "leaderboards", Methods: service.Methods{"board.show": n.boards.Show}, Status: func(s *Status) { s.Boards = n.boards.Stats() }},
+		{Name: "leaderboard updates", Off: n.boards.Keeper == nil, Run: n.boards.Keeper.Run},
+		{Name: "daily", Methods: service.Methods{"daily.get": n.daily.Get, "daily.play": n.daily.Play}, Run: n.daily.Run},
+		{Name: "ladder", Methods: service.Methods{"ladder.show": bots.Show, "ladder.play": bots.Play}},
+		{Name: "chat", Methods: n.chat.Handlers(), Run: n.chat.Run, Status: func(s *Status) { s.Chat = n.chat.Stats() }},
+		{Name: "blocklist", Run: n.followWords},
+		{Name: "people", Methods: n.people.Handlers()},
+		{
+			Name: "topics", Methods: service.Methods{link.MethodFollow: n.topics.Follow, link.MethodTell: n.topics.Told},
+			Run: n.topics.Run, Status: func(s *Status) { s.Topics = n.topics.Stats() },
+		},
+		{Name: "retention", Run: n.old.Run, Status: func(s *Status) { s.Retention = n.old.Stats() }},
+		{
+			Name: "the object store", Off: n.objects == nil, Methods: service.Methods{link.MethodObject: n.object},
+			Run: n.objects.Run, Status: func(s *Status) { s.Objects = n.objects.Stats() },
+		},
+		{Name: "packs", Off: n.packs == nil, Run: n.packs.Run, Status: func(s *Status) { s.Packs = n.packs.Stats() }},
+		{Name: "buckets", Off: n.buckets == nil, Run: n.buckets.Run, Status: func(s *Status) { s.Buckets = n.buckets.Stats() }},
+		{Name: "echo", Off: !n.cfg.Echo, Methods: service.Methods{"bench.echo": echo}},
+	}
+	n.services, err = service.New(link.Methods(), wire.NewMethods().All(), n.admin.Audited, all...)
+	return err
+}

@@ -1,0 +1,16 @@
+package host
+
+import (
+	"testing"
+
+	"teahouse/node/login"
+	"teahouse/node/rank"
+)
+
+// A node with a missing or duplicate handler does not start.
+func TestEveryMethodHasOneHandler(t *testing.T) {
+	n := &node{boards: new(rank.Service), accounts: new(login.Service), cached: new(cached)}
+	if err := n.makeServices(nil, nil); err != nil {
+		t.Error(err)
+	}
+}

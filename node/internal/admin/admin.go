@@ -1,0 +1,98 @@
+// Package admin handles the operator's methods for players, stored data and diagnostics, and keeps the audit log. The methods that
+// change nodes and shards are in node/internal/membership. It needs no cluster: node/host supplies everything through Config.
+package admin
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/internal/service"
+	"teahouse/node/internal/workers"
+	"teahouse/node/retention"
+	"teahouse/pkg/bundle"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// queryTimeout bounds the database work of one call. A database that is down must not keep a node from being drained.
+const queryTimeout = 2 * time.Second
+
+// Config is what the handlers act on.
+type Config struct {
+	Cluster, Node   string
+	Leads           func() bool   // whether this node serves as the coordinator's leader
+	Lookups, Writes *workers.Pool // for queries, and for audit entries
+	Log             AuditLog
+	Accounts        Accounts
+	Mute            func(ctx context.Context, player game.PlayerID, until time.Time) error
+	EndLogins       func(*linkpb.Request, service.Reply) // passes cluster.ban to the coordinator
+	Announce        func(context.Context, game.Announcement) (game.Announcement, error)
+	RebuildBoards   func() // nil = there are no leaderboards
+	Retention       *retention.Keeper
+	Report          func() bundle.Process
+	Root            *slog.Logger // the process's logger, whose level cluster.verbose changes
+	Logger          *slog.Logger
+}
+
+// Service is safe for concurrent use.
+type Service struct{ cfg Config }
+
+// New returns the service.
+func New(cfg Config) *Service { return &Service{cfg} }
+
+// Methods returns the handlers.
+func (s *Service) Methods() service.Methods {
+	return service.Methods{
+		link.MethodAudit:    s.atLeader(service.Typed(s.audit)),
+		link.MethodBan:      s.atLeader(service.Typed(s.ban)),
+		link.MethodAnnounce: s.atLeader(service.Typed(s.announce)),
+		link.MethodBoards:   s.atLeader(service.Typed(s.rebuildBoards)),
+		link.MethodOld:      s.atLeader(service.Typed(s.retention)),
+		link.MethodCollect:  service.Typed(s.collect),
+		link.MethodVerbose:  service.Typed(s.verbose),
+	}
+}
+
+// atLeader sends the caller to another node unless this one leads the coordinator.
+func (s *Service) atLeader(handle service.Handler) service.Handler {
+	return func(from string, req *linkpb.Request, reply service.Reply) {
+		if !s.cfg.Leads() {
+			reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
+			return
+		}
+		handle(from, req, reply)
+	}
+}
+
+// query answers with the result of a blocking function. The operator sees a *game.Error; any other error goes to the log.
+func (s *Service) query(reply service.Reply, run func(context.Context) (proto.Message, error)) {
+	s.work(reply, func(ctx context.Context, reply service.Reply) { reply(s.response(run(ctx))) })
+}
+
+func (s *Service) work(reply service.Reply, job func(context.Context, service.Reply)) {
+	err := s.cfg.Lookups.Answer(reply, func(reply service.Reply) {
+		ctx, cancel := context.WithTimeout(context.Background(), queryTimeout)
+		defer cancel()
+		job(ctx, reply)
+	})
+	if err != nil {
+		reply(service.Refuse(wirepb.Code_BUSY, "too many lookups in progress: retry shortly"))
+	}
+}
+
+func (s *Service) response(out proto.Message, err error) *linkpb.Response {
+	if refused, ok := errors.AsType[*game.Error](err); ok {
+		return &linkpb.Response{Code: refused.Code, Detail: refused.Detail}
+	}
+	if err != nil {
+		s.cfg.Logger.Warn("an operator's request failed in the database", "error", err)
+		return service.Refuse(wirepb.Code_UNAVAILABLE, "the database is unavailable")
+	}
+	return service.OK(out)
+}

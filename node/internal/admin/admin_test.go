@@ -1,0 +1,89 @@
+package admin
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/internal/workers"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+type fake struct {
+	Accounts
+	AuditLog
+	leads   bool
+	closing error
+	ended   int
+	entries []string
+}
+
+func (f *fake) Close(context.Context, game.PlayerID, bool) error { return f.closing }
+
+func (f *fake) Note(_ context.Context, d game.Deed, _ int) error {
+	f.entries = append(f.entries, strings.TrimSpace(d.What+": "+d.Outcome+" "+d.Detail))
+	return nil
+}
+
+func (f *fake) service(t *testing.T) *Service {
+	log := slog.New(slog.DiscardHandler)
+	pools, err := workers.New(nil, log)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { pools.Close() })
+	return New(Config{
+		Leads: func() bool { return f.leads }, Lookups: pools["lookups"], Writes: pools["tables"], Log: f, Accounts: f, Logger: log,
+		EndLogins: func(_ *linkpb.Request, reply func(*linkpb.Response)) { f.ended++; reply(&linkpb.Response{}) },
+	})
+}
+
+func TestBan(t *testing.T) {
+	for name, c := range map[string]struct {
+		fake
+		code    wirepb.Code
+		logins  int
+		audited string
+	}{
+		"account":       {fake{leads: true}, wirepb.Code_OK, 1, "[ban 7: OK]"},
+		"guest":         {fake{leads: true, closing: game.ErrNotFound}, wirepb.Code_OK, 1, "[ban 7: OK]"},
+		"database down": {fake{leads: true, closing: errors.New("secret")}, wirepb.Code_UNAVAILABLE, 0, "[ban 7: UNAVAILABLE the database is unavailable]"},
+		"follower":      {fake{}, wirepb.Code_NOT_LEADER, 0, "[]"},
+	} {
+		s := c.service(t)
+		m, _ := link.LookupMethod(link.MethodBan)
+		payload, _ := proto.Marshal(&linkpb.Ban{Player: 7})
+		answer := make(chan *linkpb.Response, 1)
+		s.Audited(m, s.Methods()[m.Name])("operator", &linkpb.Request{Payload: payload}, func(r *linkpb.Response) { answer <- r })
+		if r := <-answer; r.Code != c.code || c.ended != c.logins || fmt.Sprint(c.entries) != c.audited {
+			t.Errorf("%s: %v, logins ended %d times, audit log %v", name, r, c.ended, c.entries)
+		}
+	}
+}
+
+// A route is audited whether or not its handler knows about the audit log.
+func TestAuditedHTTP(t *testing.T) {
+	f := new(fake)
+	h := f.service(t).AuditedHTTP(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/described" {
+			Describe(r, "objects bucket drop a", errors.New("not empty"))
+			http.Error(w, "no", http.StatusConflict)
+		}
+	}))
+	for _, r := range [][2]string{{"GET", "/a/b"}, {"PUT", "/a/b"}, {"DELETE", "/described"}} {
+		h.ServeHTTP(httptest.NewRecorder(), httptest.NewRequest(r[0], r[1], nil))
+	}
+	if got, want := fmt.Sprint(f.entries), "[objects PUT /a/b: OK objects bucket drop a: BAD_REQUEST not empty]"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}

@@ -1,0 +1,149 @@
+package admin
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/internal/service"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/passage"
+	"teahouse/pkg/wire/wirepb"
+)
+
+const (
+	entriesKept                = 10_000
+	defaultEntries, maxEntries = 100, 1000 // per request
+)
+
+// AuditLog stores operator actions.
+type AuditLog interface {
+	Note(ctx context.Context, d game.Deed, keep int) error
+	Noted(ctx context.Context, cluster string, before uint64, limit int) ([]game.Deed, error)
+}
+
+// Audited is a service.Auditor: it records the outcome of a call before the operator receives it. NOT_LEADER is not recorded,
+// because the operator repeats the call at another node.
+func (s *Service) Audited(m link.Method, handle service.Handler) service.Handler {
+	return func(from string, req *linkpb.Request, reply service.Reply) {
+		d := game.Deed{Who: from, From: req.Asker, What: m.Action(req.Payload)}
+		if d.What == "" {
+			handle(from, req, reply)
+			return
+		}
+		if m.Target == link.ToNode {
+			d.What += " " + s.cfg.Node
+		}
+		handle(from, req, func(r *linkpb.Response) {
+			if r.Code == wirepb.Code_NOT_LEADER {
+				reply(r)
+				return
+			}
+			d.Outcome, d.Detail = r.Code.String(), r.Detail
+			if s.begin(&d); m.LogOnly {
+				reply(r)
+			} else if err := s.cfg.Writes.Submit(func() { defer reply(r); s.store(d) }); err != nil {
+				s.unstored(err)
+				reply(r)
+			}
+		})
+	}
+}
+
+// AuditedHTTP records every request that is not a read. The handler may improve the entry with Describe.
+func (s *Service) AuditedHTTP(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodGet || r.Method == http.MethodHead || r.Method == http.MethodOptions {
+			next.ServeHTTP(w, r)
+			return
+		}
+		who := passage.From(r.Context())
+		d := &game.Deed{Who: who.Name, From: cmp.Or(r.Header.Get(passage.Asker), who.Addr), What: "objects " + r.Method + " " + r.URL.EscapedPath()}
+		out := &auditedWriter{ResponseWriter: w, record: func(status int) {
+			d.Outcome = wirepb.Code_OK.String()
+			if status >= http.StatusBadRequest {
+				d.Outcome, d.Detail = wirepb.Code_BAD_REQUEST.String(), cmp.Or(d.Detail, http.StatusText(status))
+			}
+			s.begin(d)
+			s.store(*d)
+		}}
+		next.ServeHTTP(out, r.WithContext(context.WithValue(r.Context(), entryKey{}, d)))
+		out.once(http.StatusOK)
+	})
+}
+
+type entryKey struct{}
+
+// Describe sets the text and the error of the entry that AuditedHTTP records for a request. It must precede the response.
+func Describe(r *http.Request, what string, failed error) {
+	if d, ok := r.Context().Value(entryKey{}).(*game.Deed); ok {
+		if d.What = what; failed != nil {
+			d.Detail = failed.Error()
+		}
+	}
+}
+
+// auditedWriter records a request when its response begins.
+type auditedWriter struct {
+	http.ResponseWriter
+	record func(status int) // nil once called
+}
+
+func (w *auditedWriter) once(status int) {
+	if record := w.record; record != nil && status >= http.StatusOK {
+		w.record = nil
+		record(status)
+	}
+}
+
+func (w *auditedWriter) WriteHeader(status int) { w.once(status); w.ResponseWriter.WriteHeader(status) }
+
+func (w *auditedWriter) Write(p []byte) (int, error) {
+	w.once(http.StatusOK)
+	return w.ResponseWriter.Write(p)
+}
+
+func (w *auditedWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
+
+// begin completes an entry and logs it.
+func (s *Service) begin(d *game.Deed) {
+	d.Cluster, d.At = s.cfg.Cluster, time.Now()
+	s.cfg.Logger.Info("operator action", "who", d.Who, "from", d.From, "what", d.What, "outcome", d.Outcome)
+}
+
+func (s *Service) store(d game.Deed) {
+	ctx, cancel := context.WithTimeout(context.Background(), queryTimeout)
+	defer cancel()
+	if err := s.cfg.Log.Note(ctx, d, entriesKept); err != nil {
+		s.unstored(err)
+	}
+}
+
+func (s *Service) unstored(err error) {
+	s.cfg.Logger.Error("cannot write the audit log; this line is the only record of the action", "error", err)
+}
+
+// audit lists entries, newest first.
+func (s *Service) audit(c service.Call[linkpb.Audit]) {
+	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
+		switch {
+		case len(c.Body.Done) > link.MaxAuditNote:
+			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "at most %d bytes of what was done", link.MaxAuditNote)
+		case c.Body.Limit > maxEntries:
+			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "at most %d entries per request", maxEntries)
+		}
+		deeds, err := s.cfg.Log.Noted(ctx, s.cfg.Cluster, c.Body.Before, int(cmp.Or(c.Body.Limit, defaultEntries)))
+		out := new(linkpb.AuditReply)
+		for _, d := range deeds {
+			out.Entries = append(out.Entries, &linkpb.AuditEntry{
+				Id: d.ID, AtUnixMs: d.At.UnixMilli(), Who: d.Who, From: d.From, What: d.What, Outcome: d.Outcome, Detail: d.Detail,
+			})
+		}
+		return out, err
+	})
+}

@@ -1,0 +1,108 @@
+// Package service collects the parts of a node that answer calls or run in the background.
+//
+// New fails unless every declared method has exactly one handler, and wraps the handlers of mutating operator methods for the
+// audit log. Authorization and routing are in node/ingress.
+package service
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// Reply answers a request. It is called once, from any goroutine.
+type Reply = func(*linkpb.Response)
+
+// Handler executes a request from the named peer. It must not block.
+type Handler = func(from string, req *linkpb.Request, reply Reply)
+
+// Methods are handlers by method name.
+type Methods = map[string]Handler
+
+// Service is one part of a node whose status has the type S. All fields but Name are optional.
+type Service[S any] struct {
+	Name    string
+	Methods Methods
+	Run     func(context.Context) error // until the context ends; an error stops the node
+	Status  func(*S)                    // fills in the service's part
+	// Off makes the service's methods answer UNKNOWN_METHOD. Run and Status are not called.
+	Off bool
+}
+
+// Auditor wraps the handler of an operator's method that can change something.
+type Auditor func(link.Method, Handler) Handler
+
+// Set is a node's services. It is immutable.
+type Set[S any] struct {
+	Handlers Methods
+	Running  []Service[S] // those that are not off
+}
+
+// New checks the services against the declared methods. The coordinator and the shards execute the client methods of scope
+// CLUSTER and TABLE that no service takes.
+func New[S any](cluster []link.Method, clients []wire.Method, audit Auditor, services ...Service[S]) (*Set[S], error) {
+	set, owners := &Set[S]{Handlers: make(Methods)}, make(map[string]string)
+	var errs []error
+	for _, s := range services {
+		for name, handler := range s.Methods {
+			if owner, taken := owners[name]; taken {
+				errs = append(errs, fmt.Errorf("services %s and %s both handle %s", owner, s.Name, name))
+			}
+			if s.Off {
+				handler = disabled(s.Name)
+			}
+			owners[name], set.Handlers[name] = s.Name, handler
+		}
+		if !s.Off {
+			set.Running = append(set.Running, s)
+		}
+	}
+	declared := func(name string, required bool) {
+		if required && set.Handlers[name] == nil {
+			errs = append(errs, fmt.Errorf("no service handles %s", name))
+		}
+		delete(owners, name)
+	}
+	for _, m := range cluster {
+		declared(m.Name, true)
+		if m.Audited() {
+			set.Handlers[m.Name] = audit(m, set.Handlers[m.Name])
+		}
+	}
+	for _, m := range clients {
+		declared(m.Name, m.Scope == wirepb.Scope_SESSION)
+	}
+	for name, owner := range owners {
+		errs = append(errs, fmt.Errorf("service %s handles %s, which is not declared", owner, name))
+	}
+	return set, errors.Join(errs...)
+}
+
+// Status lets each service fill in its part.
+func (set *Set[S]) Status(status *S) {
+	for _, s := range set.Running {
+		if s.Status != nil {
+			s.Status(status)
+		}
+	}
+}
+
+// All gives several methods the same handler.
+func All(handler Handler, names ...string) Methods {
+	all := make(Methods)
+	for _, name := range names {
+		all[name] = handler
+	}
+	return all
+}
+
+func disabled(name string) Handler {
+	return func(_ string, _ *linkpb.Request, reply Reply) {
+		reply(&linkpb.Response{Code: wirepb.Code_UNKNOWN_METHOD, Detail: name + " is disabled on this server"})
+	}
+}

@@ -1,0 +1,104 @@
+package link
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/pkg/link/linkpb"
+)
+
+// MaxAuditNote bounds linkpb.Audit.Done, in bytes.
+const MaxAuditNote = 200
+
+// described adapts a function that writes a request as the operator's command. It returns "" for a request that changes nothing.
+func described[T any, P interface {
+	*T
+	proto.Message
+}](describe func(P) string) func([]byte) string {
+	return func(payload []byte) string {
+		if m := P(new(T)); proto.Unmarshal(payload, m) == nil {
+			return describe(m)
+		}
+		return "" // the handler rejects it
+	}
+}
+
+func levelAction(m *linkpb.Level) string {
+	return option(m.Raise != 0 && !m.DryRun, fmt.Sprint("level raise, to ", m.Raise)+option(len(m.Without) > 0, " --without "+strings.Join(m.Without, ",")))
+}
+
+func queuesAction(m *linkpb.Queues) string {
+	return option(len(m.File) > 0 && !m.DryRun, fmt.Sprintf("queues set, a file of %d bytes", len(m.File)))
+}
+
+func banAction(m *linkpb.Ban) string {
+	return fmt.Sprint(strings.ToLower(m.What.String()), " ", m.Player) + option(m.LastsMs > 0, fmt.Sprint(" --for ", time.Duration(m.LastsMs)*time.Millisecond))
+}
+
+func announceAction(m *linkpb.Announcement) string {
+	return fmt.Sprintf("announce %q", cmp.Or(m.En, m.Zh))
+}
+
+func maintainAction(m *linkpb.Maintain) string {
+	return option(m.End, "maintenance off") + option(!m.End && m.InS != nil, fmt.Sprintf("maintenance on, in %d s", m.GetInS()))
+}
+
+func placeAction(m *linkpb.Place) string {
+	return fmt.Sprintf("place %d, in %.64q", m.Players, m.Queue)
+}
+
+func verboseAction(m *linkpb.Verbose) string {
+	return option(m.Level != "", fmt.Sprintf("log-level %.8s --for %v", m.Level, time.Duration(m.LastsMs)*time.Millisecond))
+}
+
+func auditAction(m *linkpb.Audit) string { return option(len(m.Done) <= MaxAuditNote, m.Done) }
+
+func distrustAction(m *linkpb.Distrust) string {
+	return "revoke, the certificate " + m.Certificate.GetSerial()
+}
+
+func nodesAction(m *linkpb.Nodes) string { return option(!m.DryRun, NodesChange(m)) }
+
+// NodesChange says what is to be changed of the nodes, as the command is written; "" = nothing.
+func NodesChange(m *linkpb.Nodes) string {
+	switch {
+	case m.Successor != "":
+		return fmt.Sprintf("replace %s %s", m.Drain, m.Successor)
+	case m.Lost != 0:
+		return fmt.Sprint("lost ", m.Lost)
+	case m.Transfer != 0:
+		return fmt.Sprintf("transfer %d %s", m.Transfer, m.Leader)
+	case m.Drain != "":
+		return "drain " + m.Drain + option(m.Shrink, " --shrink") + option(m.Dead, " --dead")
+	case m.Undrain != "":
+		return "undrain " + m.Undrain
+	case m.Weigh != "":
+		return fmt.Sprintf("weigh %s %d", m.Weigh, m.Weight)
+	case m.Hold != nil:
+		return "hold " + option(*m.Hold, "on") + option(!*m.Hold, "off")
+	case m.Move != nil:
+		return "move " + option(m.Move.Shard == 0, "coordinator") + option(m.Move.Shard != 0, fmt.Sprint(m.Move.Shard)) + " " + m.Move.From + " " + m.Move.To
+	case m.Voters != nil:
+		return "voters " + option(*m.Voters == 0, "auto") + option(*m.Voters != 0, fmt.Sprint(*m.Voters))
+	case m.Zone != nil:
+		return fmt.Sprintf("zone %s %s", m.Zone.Node, cmp.Or(m.Zone.Name, "none"))
+	case m.Retire != 0:
+		return fmt.Sprint("retire ", m.Retire)
+	case m.Manual != nil:
+		return "admission " + option(*m.Manual, "manual") + option(!*m.Manual, "open")
+	case m.Admit != "":
+		return "admit " + m.Admit
+	}
+	return ""
+}
+
+func option(holds bool, text string) string {
+	if holds {
+		return text
+	}
+	return ""
+}

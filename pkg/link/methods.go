@@ -1,0 +1,173 @@
+package link
+
+import (
+	"slices"
+	"sync"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/peer"
+	"teahouse/pkg/wire"
+)
+
+// Methods that no player calls; cluster.proto has their messages.
+const (
+	MethodCreate   = "cluster.create"   // CreateTable, to the shard's leader
+	MethodEnded    = "cluster.ended"    // TableEnded, to the coordinator's leader
+	MethodYield    = "cluster.yield"    // Yield, to the leader of Request.group
+	MethodOffer    = "cluster.offer"    // Yield with who is linked to the caller, to a replica of Request.group: would it serve at once?
+	MethodJoin     = "cluster.join"     // Join, to the coordinator's leader
+	MethodAlign    = "cluster.align"    // Align, to the leader of Request.group
+	MethodLevel    = "cluster.level"    // Level, to the coordinator's leader
+	MethodQueues   = "cluster.queues"   // Queues, to the coordinator's leader
+	MethodDistrust = "cluster.distrust" // Distrust, to the coordinator's leader
+	MethodNodes    = "cluster.nodes"    // Nodes, to the coordinator's leader
+	MethodAudit    = "cluster.audit"    // Audit, to the coordinator's leader
+	MethodWhy      = "cluster.why"      // Why, to the coordinator's leader
+	MethodCollect  = "cluster.collect"  // Collect, to any node
+	MethodVerbose  = "cluster.verbose"  // Verbose, to any node
+	MethodSpare    = "cluster.spare"    // Spare, to the leader of Request.group
+	MethodSeat     = "cluster.seat"     // Seated, to the leader of the shard of Request.table
+
+	MethodPresent = "cluster.present" // Present, from a gateway to any node
+	MethodUnled   = "cluster.unled"   // Unled, from a gateway to any node
+	MethodLive    = "cluster.live"    // Live, from a gateway to any node
+	MethodRelay   = "cluster.relay"   // the same, from that node to the coordinator's leader
+	MethodRevoked = "cluster.revoked" // Revoked, from a gateway to the coordinator's leader
+	MethodRenew   = "cluster.renew"   // Renew, from a gateway to a home node of the player
+	MethodFollow  = "cluster.follow"  // Follow, from a gateway to every node
+	MethodWatch   = "cluster.watch"   // Watch, from a gateway to the leader of the shard of Request.table
+	MethodStale   = "cluster.stale"   // Stale, to every other node
+	MethodTell    = "cluster.tell"    // Tell, to a home node of the players in it
+	MethodObject  = "cluster.object"  // Object, to every other node
+	MethodBan     = "cluster.ban"     // Ban, to the coordinator's leader
+	MethodBoards  = "cluster.boards"  // Boards, to the coordinator's leader
+	MethodOld     = "cluster.old"     // Old, to the coordinator's leader
+
+	MethodMaintain = "cluster.maintain" // Maintain, to the coordinator's leader
+	MethodPlace    = "cluster.place"    // Place, to the coordinator's leader
+	MethodAnnounce = "cluster.announce" // Announcement, to the coordinator's leader
+
+	// From any node to the coordinator's leader; their messages are the coordinator's:
+	MethodFetch = "cluster.fetch" // Fetch
+	MethodWho   = "cluster.who"   // Who
+
+	// From a home node to the coordinator's leader, about Request.player:
+	MethodEnter  = "cluster.enter"  // Enter
+	MethodLeave  = "cluster.leave"  // Leave
+	MethodRename = "cluster.rename" // Rename
+)
+
+// methods declares every cluster method. Authorization, routing, the audit log and a node's startup check all read it.
+var methods = []Method{
+	{Name: MethodCreate, Caller: peer.RoleNode, Target: ToShard, Mutates: true},
+	{Name: MethodAlign, Caller: peer.RoleNode, Target: ToShard, Mutates: true},
+	{Name: MethodYield, Caller: peer.RoleNode, Target: ToGroup, Mutates: true},
+	{Name: MethodOffer, Caller: peer.RoleNode, Target: ToGroup},
+	{Name: MethodEnded, Caller: peer.RoleNode, Target: ToCoordinator, Mutates: true},
+	{Name: MethodJoin, Caller: peer.RoleNode, Target: ToCoordinator, Mutates: true},
+	{Name: MethodRelay, Caller: peer.RoleNode, Target: ToCoordinator, Mutates: true},
+	{Name: MethodEnter, Caller: peer.RoleNode, Target: ToCoordinator, Mutates: true},
+	{Name: MethodLeave, Caller: peer.RoleNode, Target: ToCoordinator, Mutates: true},
+	{Name: MethodRename, Caller: peer.RoleNode, Target: ToCoordinator, Mutates: true},
+	{Name: MethodFetch, Caller: peer.RoleNode, Target: ToCoordinator},
+	{Name: MethodWho, Caller: peer.RoleNode, Target: ToCoordinator},
+	{Name: MethodTell, Caller: peer.RoleNode, Target: ToNode, Mutates: true},
+	{Name: MethodStale, Caller: peer.RoleNode, Target: ToNode, Mutates: true},
+	{Name: MethodObject, Caller: peer.RoleNode, Target: ToNode, Mutates: true},
+
+	{Name: MethodPresent, Caller: peer.RoleGateway, Target: ToCoordinator, Mutates: true},
+	{Name: MethodRevoked, Caller: peer.RoleGateway, Target: ToCoordinator},
+	{Name: MethodWatch, Caller: peer.RoleGateway, Target: ToShard},
+	{Name: MethodRenew, Caller: peer.RoleGateway, Target: ToNode, Mutates: true},
+	{Name: MethodUnled, Caller: peer.RoleGateway, Target: ToNode, Mutates: true},
+	{Name: MethodFollow, Caller: peer.RoleGateway, Target: ToNode, Mutates: true},
+	{Name: MethodLive, Caller: peer.RoleGateway, Target: ToNode},
+
+	{Name: MethodLevel, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: described(levelAction)},
+	{Name: MethodQueues, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: described(queuesAction)},
+	{Name: MethodBan, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: described(banAction)},
+	{Name: MethodBoards, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: func([]byte) string { return "boards rebuild" }},
+	{Name: MethodMaintain, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: described(maintainAction)},
+	{Name: MethodPlace, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: described(placeAction)},
+	{Name: MethodAnnounce, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: described(announceAction)},
+	{Name: MethodDistrust, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: described(distrustAction)},
+	{Name: MethodNodes, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: described(nodesAction)},
+	{Name: MethodAudit, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: described(auditAction)},
+	{Name: MethodOld, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.Old), Reply: new(linkpb.OldReply)},
+	{Name: MethodWhy, Caller: peer.RoleAdmin, Target: ToCoordinator},
+	{Name: MethodSeat, Caller: peer.RoleAdmin, Target: ToShard},
+	{Name: MethodSpare, Caller: peer.RoleAdmin, Target: ToGroup},
+	{Name: MethodCollect, Caller: peer.RoleAdmin, Target: ToNode},
+	{Name: MethodVerbose, Caller: peer.RoleAdmin, Target: ToNode, Mutates: true, action: described(verboseAction)},
+}
+
+// Target is the part of a node that executes a method.
+type Target int
+
+const (
+	ToNode        Target = iota + 1 // the node that receives the call
+	ToCoordinator                   // its replica of the coordinator
+	ToGroup                         // its replica of Request.group, which may be the coordinator
+	ToShard                         // its replica of the shard of Request.table or, without a table, of Request.group
+)
+
+// Method declares a cluster method.
+type Method struct {
+	Name   string
+	Caller string // the only peer role that may call it
+	Target Target
+	// Mutates reports whether a call can change something. An operator's call of such a method is audited.
+	Mutates bool
+	// LogOnly sends the audit entries to the node's log alone, so that a frequent call does not displace other entries.
+	LogOnly bool
+	// Request and Reply, if set, publish an operator's method of the coordinator at POST /admin/api/v1/rpc/NAME. They are prototypes.
+	Request, Reply proto.Message
+
+	action func(payload []byte) string // see Action; nil = the method's name
+}
+
+// Audited reports whether calls of the method go into the audit log.
+func (m Method) Audited() bool { return m.Caller == peer.RoleAdmin && m.Mutates }
+
+// Action describes an operator's call for the audit log. It is "" for a query, a dry run, or a method of another role.
+func (m Method) Action(payload []byte) string {
+	switch {
+	case !m.Audited():
+		return ""
+	case m.action == nil:
+		return m.Name
+	}
+	return m.action(payload)
+}
+
+// Methods returns all cluster methods.
+func Methods() []Method { return slices.Clone(methods) }
+
+var methodsByName = sync.OnceValue(func() map[string]Method {
+	all := make(map[string]Method, len(methods))
+	for _, m := range methods {
+		all[m.Name] = m
+	}
+	return all
+})
+
+// LookupMethod finds a cluster method. The methods of clients are in wire.Methods.
+func LookupMethod(name string) (Method, bool) {
+	m, ok := methodsByName()[name]
+	return m, ok
+}
+
+var clientMethods = sync.OnceValue(wire.NewMethods)
+
+// CallerOf is the role of the processes that may call a method; "" if the method is not declared.
+func CallerOf(method string) string {
+	if m, ok := LookupMethod(method); ok {
+		return m.Caller
+	}
+	if _, ok := clientMethods().Lookup(method); ok {
+		return peer.RoleGateway // on behalf of a player
+	}
+	return ""
+}
