@@ -7,7 +7,6 @@ import (
 	"teahouse/node/login"
 	"teahouse/node/rank"
 	"teahouse/pkg/game"
-	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/redisstore"
 )
 
@@ -36,20 +35,11 @@ func (c Config) openRedis(cluster string) (*redisstore.Store, error) {
 func (n *node) makeBoards(redis *redisstore.Store, looking home.Pool) (err error) {
 	cfg := rank.Config{
 		Standings: n.cached, Pool: looking, Logger: n.log,
-		Leads: n.leadsCoordinator, TimeZone: n.cfg.timeZone, Friends: n.store.Friends, Days: n.old.Days(game.OldDays),
+		Leads: n.member.LeadsCoordinator, TimeZone: n.cfg.timeZone, Friends: n.store.Friends, Days: n.old.Days(game.OldDays),
 	}
 	if redis != nil {
 		cfg.Boards = redis
 	}
 	n.boards, err = rank.New(cfg)
 	return err
-}
-
-// leadsCoordinator says whether this node leads the coordinator, and since which term.
-func (n *node) leadsCoordinator() (term uint64, leading bool) {
-	group, ok := n.raft.Group(raftgroup.Coordinator)
-	if !ok || !n.serves(group) {
-		return 0, false
-	}
-	return group.Status().Term, true
 }

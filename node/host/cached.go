@@ -36,7 +36,7 @@ func (n *node) tellStale(players []game.PlayerID) {
 	if err != nil || len(m.Players) == 0 {
 		return
 	}
-	for _, member := range n.currentView().Members.GetMembers() {
+	for _, member := range n.member.View().Members.GetMembers() {
 		if member.Name == n.name || !n.peers.Linked(member.Name) {
 			continue
 		}

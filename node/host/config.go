@@ -17,6 +17,7 @@ import (
 	"teahouse/pkg/redisstore"
 	"teahouse/pkg/status"
 	"teahouse/pkg/tracing"
+	"teahouse/pkg/versions"
 	"teahouse/registry/connect"
 )
 
@@ -255,4 +256,13 @@ func CheckTableLimits(cluster, shard int) error {
 		return fmt.Errorf("--max-shard-tables %d: must be between 1 and %d", shard, most)
 	}
 	return nil
+}
+
+// levels returns the cluster levels that this node can run at.
+func (c Config) levels() versions.Range {
+	r := versions.Levels()
+	if c.MaxLevel != 0 {
+		r.Max = c.MaxLevel
+	}
+	return r
 }

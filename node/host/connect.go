@@ -15,6 +15,7 @@ import (
 	"teahouse/node/daily"
 	"teahouse/node/home"
 	"teahouse/node/ingress"
+	"teahouse/node/internal/membership"
 	"teahouse/node/ladder"
 	"teahouse/node/leader"
 	"teahouse/node/login"
@@ -83,7 +84,7 @@ func (n *node) connect(cfg link.Config) error {
 		return err
 	}
 	n.signer.Once(n.topics.Accepted)
-	n.peers, err = remote.New(remote.Config{Link: cfg, Local: n.local, Lost: n.lost, Members: n.onMembers})
+	n.peers, err = remote.New(remote.Config{Link: cfg, Local: n.member.Local, Lost: n.lost, Members: n.member.OnMembers})
 	if err != nil {
 		return err
 	}
@@ -102,16 +103,16 @@ func (n *node) connect(cfg link.Config) error {
 		},
 		Create:   n.create,
 		Push:     func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) },
-		Announce: func(term uint64, leading bool) { n.announce(game.Coordinator, term, leading) },
+		Announce: func(term uint64, leading bool) { n.member.Announce(game.Coordinator, term, leading) },
 		Signer:   n.signer.For(n.birth.Cluster),
-		Birth:    n.firstMembers,
+		Birth:    n.member.FirstMembers,
 		Queues:   queues,
 		Limits:   state.Limits{Tables: n.cfg.MaxTables},
 		Line:     n.chat.Line,
 		Lookup:   accounts.Lookup,
 		Play:     n.play,
 		Traits:   func(name string) game.Traits { return game.TraitsOf(n.games[name]) },
-		OnView:   n.onView,
+		OnView:   n.member.OnView,
 		Tracer:   n.tracer,
 		Logger:   n.cfg.Logger,
 	})
@@ -119,9 +120,9 @@ func (n *node) connect(cfg link.Config) error {
 		return err
 	}
 	n.roster, err = roster.Open(roster.Config{
-		Node: n.name, Server: string(n.server), File: filepath.Join(n.cfg.Data, viewFile), Level: birthLevel(n.birth), Levels: n.cfg.levels(), Replica: n.coord, Logger: n.log,
+		Node: n.name, Server: string(n.server), File: filepath.Join(n.cfg.Data, viewFile), Level: membership.BirthLevel(n.birth), Levels: n.cfg.levels(), Replica: n.coord, Logger: n.log,
 		Call: func(ctx context.Context, method string, ask, answer proto.Message) error {
-			return n.call(ctx, game.Coordinator, method, 0, ask, answer)
+			return n.member.Call(ctx, game.Coordinator, method, 0, ask, answer)
 		},
 	})
 	if err != nil {
@@ -143,28 +144,19 @@ func (n *node) connect(cfg link.Config) error {
 	return err
 }
 
-// firstMembers returns what the coordinator's leader proposes for a cluster that has no members yet.
-func (n *node) firstMembers() coordinator.Birth {
-	b := coordinator.Birth{Cluster: n.birth.Cluster, Level: birthLevel(n.birth), Log: n.birth.Log}
-	for _, s := range n.birth.Voters {
-		b.Members = append(b.Members, &linkpb.Member{Name: s.Name, Server: s.ID, Weight: 1, Zone: s.Zone})
-	}
-	return b
-}
-
 // create sends one item of the coordinator's outbox to its shard. The coordinator has only one in flight to
 // each shard, so they arrive in order.
 func (n *node) create(ctx context.Context, table *linkpb.CreateTable, done func(*linkpb.CreateTableReply, error)) {
 	go func() { // ends with ctx
 		reply := new(linkpb.CreateTableReply)
-		err := n.call(ctx, game.TableID(table.Table).Shard(), link.MethodCreate, table.Table, table, reply)
+		err := n.member.Call(ctx, game.TableID(table.Table).Shard(), link.MethodCreate, table.Table, table, reply)
 		done(reply, err)
 	}()
 }
 
 // ended sends one item of a shard's outbox to the coordinator.
 func (n *node) ended(ctx context.Context, m *linkpb.TableEnded) error {
-	return n.call(ctx, game.Coordinator, link.MethodEnded, m.Table, m, new(linkpb.TableEndedReply))
+	return n.member.Call(ctx, game.Coordinator, link.MethodEnded, m.Table, m, new(linkpb.TableEndedReply))
 }
 
 // lost is called when the link to another node has broken. If the node also refuses a new connection, its
@@ -172,13 +164,8 @@ func (n *node) ended(ctx context.Context, m *linkpb.TableEnded) error {
 func (n *node) lost(l link.Loss) {
 	n.losses.add(Loss{Node: l.Name, AtUS: l.At.UnixMicro(), Refused: l.Refused})
 	n.log.Warn("link to a node broke", "peer", l.Name, "refused", l.Refused)
-	if !l.Refused {
-		return
-	}
-	for _, m := range n.currentView().Members.GetMembers() {
-		if m.Name == l.Name {
-			n.raft.PeerLost(raftgroup.ServerID(m.Server))
-		}
+	if l.Refused {
+		n.member.PeerDied(l.Name)
 	}
 }
 
@@ -187,8 +174,8 @@ func (n *node) onPeer(name, role string, up bool) {
 	if role != peer.RoleGateway || up {
 		return
 	}
-	for _, r := range n.replicas() {
-		r.shard.GatewayDown(name)
+	for _, r := range n.member.Replicas() {
+		r.Shard.GatewayDown(name)
 	}
 }
 

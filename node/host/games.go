@@ -2,9 +2,12 @@ package host
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/gomoku"
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/mahjong/tablegame"
 )
 
@@ -30,4 +33,14 @@ func gamesWith(own []game.Game) (map[string]game.Game, error) {
 		all[g.Name()] = g
 	}
 	return all, nil
+}
+
+// versions returns what this binary knows, in the form that is reported to the others.
+func (n *node) versions() *linkpb.Versions {
+	levels := n.cfg.levels()
+	v := &linkpb.Versions{MinLevel: levels.Min, MaxLevel: levels.Max}
+	for _, name := range slices.Sorted(maps.Keys(n.games)) {
+		v.Games = append(v.Games, &linkpb.GameVersion{Name: name, Newest: n.games[name].Version()})
+	}
+	return v
 }

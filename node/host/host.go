@@ -5,12 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"maps"
 	"path/filepath"
-	"slices"
-	"strconv"
 	"sync"
-	"sync/atomic"
 
 	"teahouse/node/archive"
 	"teahouse/node/buckets"
@@ -19,6 +15,7 @@ import (
 	"teahouse/node/daily"
 	"teahouse/node/ingress"
 	"teahouse/node/internal/admin"
+	"teahouse/node/internal/membership"
 	"teahouse/node/internal/service"
 	"teahouse/node/internal/workers"
 	"teahouse/node/login"
@@ -33,7 +30,6 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/gormstore"
 	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/peer"
 	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/raftgroup/store"
@@ -60,7 +56,6 @@ type node struct {
 	name     string // as in the certificate
 	log      *slog.Logger
 	server   raftgroup.ServerID
-	used     bool // groups have been started on this disk
 	birth    game.Birth
 	store    *gormstore.Store
 	cached   *cached // the same, with what is read often in memory
@@ -101,29 +96,12 @@ type node struct {
 	services  *service.Set[Status]
 	page      page
 
-	keeping    sync.Mutex // held while a replica of a shard is begun or deleted
-	asking     sync.Map   // ids of groups whose lead is being asked for, see unled
-	dialing    sync.Mutex // held while the directory changes and the links follow it
-	directory  *directory
-	proposals  func() signed.Stats // what the registry lists in vain
-	losses     losses
-	health     health
-	applicants applicants
-	contacts   link.Contacts
-	disk       *store.Disk
-	space      *space
-	roll       roster.Roll
-	newLevel   chan uint32 // capacity 1: highest level in member lists from links
-	replaced   chan error  // capacity 1: errReplaced or errLetGo, from a member list that a link has brought, or errOutdated
-	displaced  atomic.Bool // the registry shows another server under this name
-	leaving    atomic.Bool // the node gives its leaderships away and accepts no more
-
-	registered registered
-
-	mu           sync.Mutex
-	view         coordinator.View
-	shards       map[game.GroupID]*replica
-	servingSince map[game.GroupID]int64 // when this node started to serve a group as leader, Unix µs
+	member    *membership.Node
+	proposals func() signed.Stats // what the registry lists in vain
+	losses    losses
+	contacts  link.Contacts
+	disk      *store.Disk
+	space     *space
 }
 
 // Run runs a node. When ctx ends, the node transfers its leaderships and leaves, within five seconds. When
@@ -138,11 +116,11 @@ func Run(ctx context.Context, cfg Config) error {
 	cfg.Ready = func(addresses map[string]string) { once.Do(func() { ready(addresses) }) }
 	for {
 		err := run(ctx, &cfg)
-		if errors.Is(err, errLetGo) {
+		if errors.Is(err, membership.ErrLetGo) {
 			cfg.Logger.Warn("the node is stopping", "reason", err)
 			return nil
 		}
-		if !errors.Is(err, errOutdated) || ctx.Err() != nil {
+		if !errors.Is(err, membership.ErrOutdated) || ctx.Err() != nil {
 			return err
 		}
 		cfg.Logger.Warn("the node is restarting with an empty data directory", "node", cfg.Certs, "error", err)
@@ -181,18 +159,19 @@ func run(ctx context.Context, settings *Config) (err error) {
 		return err
 	}
 	n := &node{
-		cfg: cfg, creds: creds, name: who.Name, signer: signer, directory: newDirectory(), used: disk.Used(), disk: disk,
-		server:       raftgroup.ServerID(who.Name + "-" + disk.ID()),
-		log:          cfg.Logger.With("node", who.Name),
-		replaced:     make(chan error, 1),
-		newLevel:     make(chan uint32, 1),
-		shards:       make(map[game.GroupID]*replica),
-		servingSince: make(map[game.GroupID]int64),
+		cfg: cfg, creds: creds, name: who.Name, signer: signer, disk: disk,
+		server: raftgroup.ServerID(who.Name + "-" + disk.ID()),
+		log:    cfg.Logger.With("node", who.Name),
 	}
 	n.space = newSpace(disk, cfg.MinFree, n.log)
 	if n.games, err = gamesWith(cfg.Games); err != nil {
 		return errors.Join(err, disk.Close())
 	}
+	n.member = membership.New(membership.Config{
+		Name: n.name, Server: n.server, Zone: cfg.Zone, Data: cfg.Data, Disk: disk, Expect: cfg.Expect, GiveUpAfter: cfg.GiveUpAfter,
+		Levels: cfg.levels(), Versions: n.versions, NewShard: n.newShard, OnMembers: n.onMembers, KeepsObjects: n.keepsObjects,
+		Waits: n.page.waits, Logger: n.log,
+	})
 
 	// Bind the ports before their addresses are published.
 	links, err := n.listen(ctx)
@@ -254,7 +233,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 	}
 
 	n.old, err = retention.New(retention.Config{
-		Store: n.store, Leads: n.leadsCoordinator, Keep: cfg.Keep, Logger: n.log,
+		Store: n.store, Leads: n.member.LeadsCoordinator, Keep: cfg.Keep, Logger: n.log,
 		Known: func(player game.PlayerID) bool { return n.coord.Who(player).Name != "" }, // made below, before anybody leads
 	})
 	if err != nil {
@@ -279,9 +258,9 @@ func run(ctx context.Context, settings *Config) (err error) {
 		// the killed process has left.
 		ID: who.Name, Name: who.Name, Role: registry.RoleNode,
 		LinkAddr: links.address, Server: string(n.server), Boot: disk.Boots(),
-		Meta: n.meta(),
+		Meta: n.member.Meta(),
 	}
-	if n.birth, err = n.awaitBirthRecord(ctx, reg, self, who.Cluster); err != nil {
+	if n.birth, err = n.member.AwaitBirthRecord(ctx, n.births(), reg, self, who.Cluster); err != nil {
 		return err
 	}
 
@@ -293,14 +272,12 @@ func run(ctx context.Context, settings *Config) (err error) {
 
 	// Links in both directions, then the groups that use them.
 	n.page.waits("opening its log")
-	started, err := openBoots(cfg.Data, func(server string, run uint64) bool { return n.contacts.Another(server, run, aliveWithin) })
-	if err != nil {
+	if err := n.member.OpenBoots(&n.contacts); err != nil {
 		return err
 	}
-	started.occupied = n.occupied
 	proven, err := peer.New(peer.Config{
 		Credentials: creds, Insecure: cfg.InsecurePeers, Server: string(n.server), Boot: disk.Boots(),
-		Admit: started.admit, Outdated: n.isOutdated, Connect: cfg.Machine.Connect, Logger: cfg.Logger,
+		Admit: n.member.AdmitPeer, Outdated: n.member.IsOutdated, Connect: cfg.Machine.Connect, Logger: cfg.Logger,
 	})
 	if err != nil {
 		return err
@@ -311,8 +288,8 @@ func run(ctx context.Context, settings *Config) (err error) {
 	}
 	closers = append(closers, func() error { n.peers.Close(); return nil })
 	n.raft, err = raftgroup.Open(raftgroup.Config{
-		Disk: disk, Peers: transport.Addressed{Transport: proven, Port: n.port, Resolve: n.directory.raft},
-		Rewound:         func(id raftgroup.ServerID) { n.rewound(started, id) },
+		Disk: disk, Peers: transport.Addressed{Transport: proven, Port: n.port, Resolve: n.member.Resolve},
+		Rewound:         n.member.Rewound,
 		TrailingEntries: cfg.KeepLog, Levels: cfg.levels(), Logger: cfg.Logger,
 	})
 	if err != nil {
@@ -320,71 +297,11 @@ func run(ctx context.Context, settings *Config) (err error) {
 	}
 	owned = true
 	closers = append(closers, n.raft.Close)
-	n.raft.SetLevel(birthLevel(n.birth)) // the first entries carry it too
-	if err = n.serve(ctx, reg, self); errors.Is(err, errOutdated) {
+	n.raft.SetLevel(membership.BirthLevel(n.birth)) // the first entries carry it too
+	if err = n.serve(ctx, reg, self); errors.Is(err, membership.ErrOutdated) {
 		err = errors.Join(err, disk.Forsake("an older copy: other nodes have seen newer data from this server"))
 	}
 	return err
-}
-
-// meta returns what the registry shows of this node beside its addresses.
-func (n *node) meta() map[string]string {
-	return map[string]string{
-		metaZone: n.cfg.Zone, metaLevel: strconv.FormatUint(uint64(n.cfg.levels().Max), 10),
-	}
-}
-
-// awaitBirthRecord returns the cluster's birth record. If there is none yet, it registers this node and
-// waits for the record.
-//
-// Certificate, data folder and database must belong to the same cluster; where they do not, nothing changes.
-func (n *node) awaitBirthRecord(ctx context.Context, reg registry.Registry, self registry.Instance, cluster string) (game.Birth, error) {
-	birth, err := n.births().Born(ctx)
-	if err != nil && !errors.Is(err, game.ErrNotFound) {
-		return birth, err
-	}
-	if err != nil && n.used {
-		return birth, fmt.Errorf("host: %s holds tables of cluster %s, and the database has no such cluster; is --db right? (%w)", n.cfg.Data, cluster, err)
-	}
-	if err != nil {
-		ctx, cancel := context.WithCancel(ctx)
-		defer cancel()
-		nodes, err := reg.Watch(ctx, registry.RoleNode)
-		if err != nil {
-			return birth, err
-		}
-		waiting := self
-		waiting.Meta = maps.Clone(self.Meta)
-		waiting.Meta[metaUnborn] = "1"
-		if err := n.registered.begin(ctx, reg, waiting); err != nil {
-			return birth, err
-		}
-		n.log.Info("waiting for the nodes that start the cluster", "expect", n.cfg.Expect)
-		if birth, err = awaitBirth(ctx, n.births(), nodes, cluster, n.cfg.Expect, n.log); err != nil {
-			return birth, err
-		}
-		if err := n.registered.begin(ctx, reg, self); err != nil { // at once: should it die now, it is not waited for again
-			return birth, err
-		}
-	}
-	n.log.Info("cluster", "id", birth.Cluster, "server", n.server)
-	if err := checkBirth(birth, cluster); err != nil {
-		return birth, err
-	}
-	if n.disk.Cluster() != "" && (n.used || n.disk.Begun() == birth.Log) {
-		if n.disk.Begun() != birth.Log {
-			return birth, fmt.Errorf("host: %s has data from before the cluster was recreated (database renew): start %s with an empty data directory", n.cfg.Data, n.name)
-		}
-		return birth, nil
-	}
-	if !n.used {
-		return birth, n.disk.Adopt(cluster, birth.Log)
-	}
-	// The folder of an earlier build says only on which disk it is. The record names that only if it is its cluster's.
-	if !slices.ContainsFunc(birth.Voters, func(s game.Server) bool { return s.ID == string(n.server) }) {
-		return birth, fmt.Errorf("host: %s has data but no cluster id: start %s with an empty data directory, and it copies its tables from the other nodes", n.cfg.Data, n.name)
-	}
-	return birth, n.disk.Adopt(cluster, birth.Log)
 }
 
 func (n *node) listen(ctx context.Context) (links listener, err error) {
@@ -401,17 +318,4 @@ func (n *node) listen(ctx context.Context) (links listener, err error) {
 		return links, errors.Join(fmt.Errorf("host: %s: %w", n.cfg.LinkListen, err), n.page.Close())
 	}
 	return links, nil
-}
-
-// moving tells the gateways that this node is about to give a group's leadership away.
-func (n *node) moving(group game.GroupID, term uint64) {
-	n.in.Announce(&linkpb.Announce{Group: uint32(group), Term: term, Moving: true})
-}
-
-// announce tells all peers, and this node's own callers, whether this node leads a group.
-func (n *node) announce(group game.GroupID, term uint64, leading bool) {
-	a := &linkpb.Announce{Group: uint32(group), Term: term, Withdrawn: !leading}
-	n.serving(group, leading)
-	n.peers.Announce(a)
-	n.in.Announce(a)
 }

@@ -7,6 +7,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/internal/membership"
 	"teahouse/node/internal/service"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
@@ -44,20 +45,20 @@ func (n *node) lively(tables int) *linkpb.LiveReply {
 	live := func(group *raftgroup.Group) *linkpb.LiveGroup {
 		st := group.Status()
 		return &linkpb.LiveGroup{
-			Group: uint32(st.ID), Term: st.Term, Applied: st.Applied, Last: st.LastIndex, Serves: st.Leading && n.serves(group), Votes: votes(st, n.server), Halted: st.Halted != "",
+			Group: uint32(st.ID), Term: st.Term, Applied: st.Applied, Last: st.LastIndex, Serves: st.Leading && n.member.Serves(group), Votes: membership.Votes(st, n.server), Halted: st.Halted != "",
 		}
 	}
 	if group, ok := n.raft.Group(raftgroup.Coordinator); ok {
 		g := live(group)
 		if out.Groups = append(out.Groups, g); g.Serves {
-			out.Waiting, out.Nodes = uint32(n.coord.Counts().Waiting), n.placed(group)
+			out.Waiting, out.Nodes = uint32(n.coord.Counts().Waiting), n.member.Placed(group)
 		}
 	}
-	for _, r := range n.replicas() {
-		g, own := live(r.group), r.shard.Status()
+	for _, r := range n.member.Replicas() {
+		g, own := live(r.Group), r.Shard.Status()
 		g.Tables, g.Unsettled = uint32(own.Tables), uint32(own.Unsettled)
 		if out.Groups = append(out.Groups, g); g.Serves {
-			out.Tables = append(out.Tables, r.shard.Live(tables)...)
+			out.Tables = append(out.Tables, r.Shard.Live(tables)...)
 		}
 	}
 	return out

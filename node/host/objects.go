@@ -140,7 +140,7 @@ func (n *node) makePacks(store blobstore.Store) (err error) {
 		return nil
 	}
 	n.packs, err = packs.New(packs.Config{
-		Packs: n.store, Objects: store, Place: n.cfg.Archive, After: n.cfg.ArchiveAfter, Leads: n.leadsCoordinator, Others: n.store.KnownPieces, Logger: n.log,
+		Packs: n.store, Objects: store, Place: n.cfg.Archive, After: n.cfg.ArchiveAfter, Leads: n.member.LeadsCoordinator, Others: n.store.KnownPieces, Logger: n.log,
 	})
 	return err
 }

@@ -3,14 +3,9 @@ package host
 import (
 	"fmt"
 
-	"google.golang.org/protobuf/proto"
-
 	"teahouse/node/coordinator/state"
-	"teahouse/node/internal/service"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/textfile"
-	"teahouse/pkg/wire/wirepb"
 )
 
 // queues returns the queues with which a cluster begins: those of the file, or the defaults. They stand in the
@@ -68,51 +63,4 @@ func (n *node) play(name string, overrides []byte) (rules []byte, seats int, err
 	}
 	rules, err = g.Rules(overrides)
 	return rules, g.Seats(), err
-}
-
-// setQueues reports the cluster's queues, or replaces them. What cannot be used is refused as a whole.
-func (n *node) setQueues(c service.Call[linkpb.Queues]) {
-	m, reply := c.Body, c.Reply
-	refuse := func(code wirepb.Code, detail string) { reply(&linkpb.Response{Code: code, Detail: detail}) }
-	answer := func() {
-		file, err := n.coord.QueuesFile()
-		payload, encode := proto.Marshal(&linkpb.QueuesReply{File: file})
-		if err != nil || encode != nil {
-			refuse(wirepb.Code_INTERNAL, fmt.Sprint(err, encode))
-			return
-		}
-		reply(&linkpb.Response{Payload: payload})
-	}
-	switch {
-	case !n.servesCoordinator():
-		refuse(wirepb.Code_NOT_LEADER, "")
-		return
-	case len(m.File) == 0:
-		answer()
-		return
-	}
-	if level := state.Level(n.coord.View().Members); level < state.LevelOwners {
-		refuse(wirepb.Code_UNAVAILABLE, fmt.Sprintf("the cluster is at level %d, and replacing queues needs level %d; upgrade every node, then run: admin level raise", level, state.LevelOwners))
-		return
-	}
-	queues, err := state.ReadQueues(m.File, n.complete)
-	if err == nil && m.DryRun {
-		if err = n.coord.CheckQueues(queues); err == nil {
-			answer()
-			return
-		}
-	}
-	if err == nil {
-		err = n.coord.SetQueues(queues, func(r *linkpb.Response) {
-			if r.Code != wirepb.Code_OK {
-				reply(r)
-				return
-			}
-			n.log.Warn("queue configuration replaced", "queues", len(queues))
-			answer()
-		})
-	}
-	if err != nil {
-		refuse(wirepb.Code_BAD_REQUEST, err.Error())
-	}
 }

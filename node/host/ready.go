@@ -22,12 +22,12 @@ func (n *node) missing() []string {
 		leader = n.peers.Leader(game.Coordinator)
 	}
 	linked := leader == n.name || leader != "" && n.peers.Linked(leader)
-	reasons := unready(n.status(), n.leaving.Load(), leader, linked)
+	reasons := unready(n.status(), n.member.Leaving(), leader, linked)
 	if !n.roster.Informed() {
 		reasons = append(reasons, "the list of revoked logins has not been received yet")
 	}
 	var assigned []game.GroupID
-	view := n.currentView()
+	view := n.member.View()
 	if view.Cluster != "" && view.KeptBy(n.name, false) {
 		assigned = append(assigned, game.Coordinator)
 	}

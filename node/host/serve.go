@@ -2,243 +2,51 @@ package host
 
 import (
 	"context"
-	"maps"
-	"slices"
-	"sync"
-	"sync/atomic"
-	"time"
 
-	"google.golang.org/protobuf/proto"
-
-	"teahouse/node/coordinator"
-	"teahouse/node/coordinator/state"
-	"teahouse/node/internal/service"
-	"teahouse/node/leader"
+	"teahouse/node/internal/membership"
 	"teahouse/node/shard"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/tracing"
 	"teahouse/registry"
 )
 
-// replica is this node's replica of one shard.
-type replica struct {
-	shard *shard.Shard
-	group *raftgroup.Group
-	stop  func() // ends what runs for it, and waits for that
-
-	aligning atomic.Bool // its members are being changed
-}
-
-// serve runs the groups until asked ends, and then leaves in order, or until one part fails.
-func (n *node) serve(asked context.Context, reg registry.Registry, self registry.Instance) error {
-	ctx, stop := context.WithCancelCause(context.WithoutCancel(asked))
-	defer stop(nil)
-	var running sync.WaitGroup
-	run := func(part func(context.Context) error) {
-		running.Go(func() {
-			if err := part(ctx); err != nil && ctx.Err() == nil {
-				stop(err)
-			}
-		})
+// serve runs the node until ctx ends or a part fails.
+func (n *node) serve(ctx context.Context, reg registry.Registry, self registry.Instance) error {
+	n.member.Attach(membership.Parts{
+		Raft: n.raft, Ingress: n.in, Peers: n.peers, Coordinator: n.coord, Roster: n.roster, Transport: n.transport, Port: n.port,
+		Work: n.pool, Lookups: n.lookup, Handlers: n.services.Handlers, Void: n.store.Void,
+	})
+	tasks := membership.Tasks{
+		Services: []func(context.Context) error{n.page.watch}, Started: n.page.started, AsMember: n.servePassage,
+		Ready: func() { n.cfg.Ready(map[string]string{"link": self.LinkAddr, "status": n.page.Addr()}) },
 	}
-	nodes, err := reg.Watch(ctx, registry.RoleNode)
-	if err != nil {
-		return err
-	}
-	starting, cancel := until(ctx, asked)
-	defer cancel()
-	abort := func(err error) error {
-		stop(err)
-		running.Wait()
-		if asked.Err() != nil {
-			return nil
-		}
-		return context.Cause(ctx)
-	}
-	restarted := self.Boot > 1 // or a copy, see admission.go
-	if restarted {
-		run(n.port.Run) // answers probes: two nodes may have swapped addresses
-		s, err := n.awaitSole(starting, nodes, self.LinkAddr)
-		if err != nil {
-			return abort(err)
-		}
-		if s != nil {
-			n.learn(*s)
-		}
-	}
-	run(func(ctx context.Context) error { return n.watch(ctx, nodes) })
-	run(n.balance)
-	run(n.arrange)
-	run(n.awaitReplaced)
 	for _, s := range n.services.Running {
 		if s.Run != nil {
-			run(s.Run)
+			tasks.Services = append(tasks.Services, s.Run)
 		}
 	}
-	n.page.started()
-	run(n.page.watch)
-
-	if newcomer(n.birth, string(n.server), n.used) {
-		n.log.Warn("this disk is new: waiting for a quorum of the cluster to admit it; one of two nodes is not a quorum", "server", n.server)
-		if err := n.join(starting, !n.used); err != nil {
-			return abort(err)
-		}
-	}
-	if asked.Err() == nil {
-		n.log.Info("member of the cluster", "server", n.server)
-	}
-	n.in.SetGroup(game.Coordinator, coordinatorGroup{n.coord, n})
-	if n.beginsWithReplica() {
-		err = n.startCoordinator()
-	}
-	if err == nil {
-		run(n.follow)
-		run(n.roster.Run)
-		run(n.releaser())
-		run(func(ctx context.Context) error { return n.in.Serve(ctx, n.port) })
-		run(n.servePassage)
-		if !restarted {
-			run(n.port.Run)
-		} else if err := n.awaitAdmission(starting, self.LinkAddr); err != nil {
-			if asked.Err() != nil {
-				n.leave()
-			}
-			return abort(err)
-		}
-		if err := n.writeNote(addressFile, self.LinkAddr); err != nil { // a full disk must not keep the node down
-			n.log.Warn("cannot record this node's address in its data directory; check the disk", "error", err)
-		}
-		register := func() error { return n.registered.begin(ctx, reg, self) }
-		if err = register(); err == nil {
-			run(func(ctx context.Context) error { return n.keepMembership(ctx, register) })
-		}
-	}
-	if err != nil {
-		stop(err)
-	} else {
-		n.cfg.Ready(map[string]string{
-			"link": self.LinkAddr, "status": n.page.Addr(),
-		})
-	}
-	select {
-	case <-asked.Done():
-		n.leave()
-		stop(nil)
-	case <-ctx.Done():
-	}
-	running.Wait()
-	if asked.Err() == nil {
-		return context.Cause(ctx)
-	}
-	return nil
+	return n.member.Serve(ctx, reg, self, tasks)
 }
 
-// watch follows the registry. The registry only provides the nodes' addresses; the member list decides which
-// nodes are members.
-func (n *node) watch(ctx context.Context, nodes <-chan registry.Snapshot) error {
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case s, open := <-nodes:
-			if !open {
-				return nil
-			}
-			n.learn(s)
-		}
+// onMembers passes the member list of a new view to the services that place data by it.
+func (n *node) onMembers(m *linkpb.Members) {
+	n.topics.SetMembers(m)
+	if n.objects != nil {
+		n.objects.SetMembers(m)
 	}
 }
 
-func (n *node) learn(s registry.Snapshot) {
-	n.dial(func() { n.directory.learn(s) })
-	n.displaced.Store(displaced(s, n.name, n.server))
-}
-
-// dial changes what the directory knows, and whom this node connects to.
-func (n *node) dial(change func()) {
-	n.dialing.Lock()
-	defer n.dialing.Unlock()
-	change()
-	n.peers.SetTargets(n.directory.addresses())
-}
-
-// onView passes a view to follow. It is called while an entry is being applied, so it must not block. The level
-// is set at once: what this node proposes next may be of the new level, and must say so.
-func (n *node) onView(v coordinator.View) {
-	if v.Cluster != "" {
-		n.raft.SetLevel(state.Level(v.Members))
-	}
-	n.roster.Offer(v)
-}
-
-// follow starts the replicas that the placement assigns to this node, and sends new member lists over the
-// links.
-func (n *node) follow(ctx context.Context) error {
-	var running sync.WaitGroup
-	defer running.Wait()
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel() // an error here ends the shards, too
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case level := <-n.newLevel:
-			n.raft.SetLevel(level)
-		case <-n.roster.Changed():
-			v, err := n.roster.Take()
-			if err != nil {
-				return err
-			}
-			n.raft.SetLevel(state.Level(v.Members))
-			n.mu.Lock()
-			n.view = v
-			n.mu.Unlock()
-			if err := n.retired(v.Members); err != nil {
-				return err
-			}
-			n.in.SetMembers(v.Members)
-			n.topics.SetMembers(v.Members)
-			if n.objects != nil {
-				n.objects.SetMembers(v.Members)
-			}
-			n.dial(func() { n.directory.keep(v.Members) })
-			n.transport.Revoke(link.Revoked(v.Members))
-			if v.KeptBy(n.name, false) { // else it runs since the start, for as long as the others need it
-				if err := n.startCoordinator(); err != nil {
-					return err
-				}
-			}
-			for _, s := range v.Shards {
-				if err := n.startShard(ctx, &running, s); err != nil {
-					return err
-				}
-			}
-		}
-	}
-}
-
-// startShard starts this node's replica of a shard, unless it has none or the replica runs already.
-func (n *node) startShard(ctx context.Context, running *sync.WaitGroup, s coordinator.Shard) error {
-	n.keeping.Lock()
-	defer n.keeping.Unlock()
-	n.mu.Lock()
-	_, runs := n.shards[s.ID]
-	n.mu.Unlock()
-	if runs || !s.KeptBy(n.name, s.Arranging != 0 && n.onDisk(s.ID)) {
-		return nil
-	}
+// newShard makes the state machine of a shard's replica.
+func (n *node) newShard(id game.GroupID) (*shard.Shard, error) {
 	tables, err := n.cfg.tables()
 	if err != nil {
-		return err
+		return nil, err
 	}
-	sh, err := shard.New(shard.Config{
-		Group: s.ID, Cluster: n.birth.Cluster, Node: n.name, Games: n.games, DefaultQueue: tables, AttachWait: patience(), DetachAfter: patience(),
+	return shard.New(shard.Config{
+		Group: id, Cluster: n.birth.Cluster, Node: n.name, Games: n.games, DefaultQueue: tables, AttachWait: patience(), DetachAfter: patience(),
 		Results: n.cached, Reports: n.store, Unsettled: n.cfg.Unsettled, WatchDelay: n.cfg.WatchDelay, Ended: n.ended, Pool: pool{n.pool},
 		Push:      func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) },
-		Announce:  func(term uint64, withdrawn bool) { n.announce(s.ID, term, !withdrawn) },
+		Announce:  func(term uint64, withdrawn bool) { n.member.Announce(id, term, !withdrawn) },
 		Refuse:    n.space.refuse,
 		MaxTables: n.cfg.MaxShardTables,
 		Line:      n.chat.Line,
@@ -247,65 +55,6 @@ func (n *node) startShard(ctx context.Context, running *sync.WaitGroup, s coordi
 		Tracer:    n.tracer,
 		Logger:    n.cfg.Logger,
 	})
-	if err != nil {
-		return err
-	}
-	group, err := n.raft.Start(raftgroup.GroupConfig{
-		ID: raftgroup.GroupID(s.ID), Machine: sh, Bootstrap: n.first(s), After: n.birth.Log,
-		OnState: func(st raftgroup.State) { sh.OnState(st.Leading, st.Term) },
-	})
-	if err != nil {
-		return err
-	}
-	ctx, cancel := context.WithCancel(ctx)
-	ended := make(chan struct{})
-	running.Go(func() {
-		defer close(ended)
-		sh.Run(ctx, func(data []byte) leader.Future { return group.Propose(data) })
-	})
-	n.mu.Lock()
-	n.shards[s.ID] = &replica{shard: sh, group: group, stop: func() { cancel(); <-ended }}
-	n.mu.Unlock()
-	n.in.SetGroup(s.ID, shardGroup{sh, n})
-	return nil
-}
-
-// first returns the members with which a shard's group begins. Only the servers that are listed there do begin it, and only on a
-// disk that has nothing of it; every other one waits to be added.
-func (n *node) first(s coordinator.Shard) (members []raftgroup.Member) {
-	for _, server := range s.First {
-		if i := slices.IndexFunc(n.birth.Voters, func(s game.Server) bool { return s.Name == server }); i >= 0 {
-			server = n.birth.Voters[i].ID
-		}
-		members = append(members, raftgroup.Member{ID: raftgroup.ServerID(server), Voter: true})
-	}
-	return members
-}
-
-// preferred returns the name of the node that leads a shard by preference, or "".
-func (n *node) preferred(id game.GroupID) string {
-	for _, s := range n.currentView().Shards {
-		if s.ID == id {
-			return s.Replicas[0]
-		}
-	}
-	return ""
-}
-
-// call sends a request to a group's leader and decodes the answer.
-func (n *node) call(ctx context.Context, group game.GroupID, method string, table uint64, req, resp proto.Message) error {
-	payload, err := proto.Marshal(req)
-	if err != nil {
-		return err
-	}
-	r, err := n.peers.Call(ctx, group, &linkpb.Request{Method: method, Table: table, Group: uint32(group), Payload: payload, Trace: tracing.From(ctx)})
-	if err != nil {
-		return err
-	}
-	if err := service.Refusal(method, r); err != nil {
-		return err
-	}
-	return proto.Unmarshal(r.Payload, resp)
 }
 
 // pool adapts the worker pool to the shards.
@@ -314,31 +63,3 @@ type pool struct{ submitter }
 type submitter interface{ Submit(func()) error }
 
 func (p pool) Go(f func()) error { return p.Submit(f) }
-
-// serving records that this node has started, or stopped, to serve a group as its leader.
-func (n *node) serving(group game.GroupID, leading bool) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	if leading {
-		n.servingSince[group] = time.Now().UnixMicro()
-	} else {
-		delete(n.servingSince, group)
-	}
-}
-
-func (n *node) currentView() coordinator.View {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return n.view
-}
-
-// replicas returns this node's replicas of shards, by id.
-func (n *node) replicas() []*replica {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	var all []*replica
-	for _, id := range slices.Sorted(maps.Keys(n.shards)) {
-		all = append(all, n.shards[id])
-	}
-	return all
-}

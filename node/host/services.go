@@ -14,9 +14,9 @@ import (
 // makeServices lists the node's services. It fails if a declared method has no handler, or two.
 func (n *node) makeServices(profiles *account.Service, bots *ladder.Service) (err error) {
 	operators := admin.Config{
-		Cluster: n.birth.Cluster, Node: n.name, Leads: n.servesCoordinator, Lookups: n.lookup, Writes: n.pool, Log: n.store,
+		Cluster: n.birth.Cluster, Node: n.name, Leads: n.member.ServesCoordinator, Lookups: n.lookup, Writes: n.pool, Log: n.store,
 		Accounts: n.accounts, Mute: n.chat.Mute, EndLogins: n.coord.Ban, Announce: n.people.Announce, Retention: n.old,
-		Report: n.report, Root: n.cfg.Logger, Logger: n.log,
+		Queues: n.coord, CompleteMode: n.complete, Report: n.report, Root: n.cfg.Logger, Logger: n.log,
 	}
 	if n.boards.Keeper != nil {
 		operators.RebuildBoards = n.boards.Keeper.Rebuild
@@ -33,10 +33,9 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service) (er
 				s.Queues = Queues{c.Waiting, c.Tables, c.MaxTables, c.Lists, c.Progress, c.Overviews, n.coord.Waited()}
 			},
 		},
-		{Name: "shards", Methods: service.All(n.toShard, link.MethodCreate, link.MethodSeat, link.MethodWatch), Run: n.space.watch},
-		{Name: "membership", Methods: n.memberMethods()},
+		{Name: "shards", Methods: service.All(n.member.ToShard, link.MethodCreate, link.MethodSeat, link.MethodWatch), Run: n.space.watch},
+		{Name: "membership", Methods: n.member.Methods()},
 		{Name: "admin", Methods: n.admin.Methods()},
-		{Name: "queues", Methods: service.Methods{link.MethodQueues: service.Typed(n.setQueues)}},
 		{Name: "gateways", Methods: service.Methods{link.MethodPresent: n.present, link.MethodLive: n.live}},
 		{Name: "login", Methods: n.accounts.Handlers()},
 		{

@@ -9,6 +9,7 @@ import (
 	"teahouse/node/cache"
 	"teahouse/node/chat"
 	"teahouse/node/coordinator/state"
+	"teahouse/node/internal/membership"
 	"teahouse/node/objects"
 	"teahouse/node/packs"
 	"teahouse/node/rank"
@@ -205,7 +206,7 @@ func (l *losses) all() []Loss {
 
 // status returns this node's current status.
 func (n *node) status() Status {
-	view := n.currentView()
+	view := n.member.View()
 	s := Status{Node: n.name, Server: string(n.server), Cluster: view.Cluster, Losses: n.losses.all(), Replicas: []GroupStatus{}, Members: []MemberStatus{}, Process: status.Now(), Page: n.page.Stats(), Traces: n.tracer.Stats()}
 	if view.Cluster != "" {
 		s.Groups = 1 + len(view.Shards)
@@ -237,9 +238,9 @@ func (n *node) status() Status {
 	if group, ok := n.raft.Group(raftgroup.Coordinator); ok {
 		s.Replicas = append(s.Replicas, n.groupStatus(group, false))
 	}
-	for _, r := range n.replicas() {
-		g := n.groupStatus(r.group, n.preferred(game.GroupID(r.group.ID())) == n.name)
-		own := r.shard.Status()
+	for _, r := range n.member.Replicas() {
+		g := n.groupStatus(r.Group, n.member.Preferred(game.GroupID(r.Group.ID())) == n.name)
+		own := r.Shard.Status()
 		g.Tables, g.Refused = own.Tables, own.Refused
 		g.Settlement = Settlement{own.Unsettled, own.Delayed, own.Failures, own.Conflicts, own.Voided}
 		s.Replicas = append(s.Replicas, g)
@@ -249,12 +250,10 @@ func (n *node) status() Status {
 
 func (n *node) groupStatus(group *raftgroup.Group, preferred bool) GroupStatus {
 	st := group.Status()
-	n.mu.Lock()
-	since := n.servingSince[game.GroupID(st.ID)]
-	n.mu.Unlock()
+	since := n.member.ServingSince(game.GroupID(st.ID))
 	return GroupStatus{
 		Halted: st.Halted,
-		Group:  uint32(st.ID), Members: len(st.Members), Voting: votes(st, n.server), Term: st.Term, Leader: string(st.Leader),
+		Group:  uint32(st.ID), Members: len(st.Members), Voting: membership.Votes(st, n.server), Term: st.Term, Leader: string(st.Leader),
 		Leading: st.Leading, Serving: st.Leading && since != 0, Preferred: preferred,
 		Applied: st.Applied, Last: st.LastIndex, ServingSince: since,
 		RoundTripMS: st.RoundTrip.Milliseconds(), TimeoutMS: st.Timeout.Milliseconds(), Steady: group.Steady(),

@@ -10,6 +10,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/service"
 	"teahouse/node/internal/workers"
 	"teahouse/node/retention"
@@ -34,6 +35,8 @@ type Config struct {
 	EndLogins       func(*linkpb.Request, service.Reply) // passes cluster.ban to the coordinator
 	Announce        func(context.Context, game.Announcement) (game.Announcement, error)
 	RebuildBoards   func() // nil = there are no leaderboards
+	Queues          Queues
+	CompleteMode    func(*state.Mode) error // fills in a mode from its game
 	Retention       *retention.Keeper
 	Report          func() bundle.Process
 	Root            *slog.Logger // the process's logger, whose level cluster.verbose changes
@@ -54,6 +57,7 @@ func (s *Service) Methods() service.Methods {
 		link.MethodAnnounce: s.atLeader(service.Typed(s.announce)),
 		link.MethodBoards:   s.atLeader(service.Typed(s.rebuildBoards)),
 		link.MethodOld:      s.atLeader(service.Typed(s.retention)),
+		link.MethodQueues:   s.atLeader(service.Typed(s.setQueues)),
 		link.MethodCollect:  service.Typed(s.collect),
 		link.MethodVerbose:  service.Typed(s.verbose),
 	}

@@ -1,4 +1,4 @@
-package host
+package membership
 
 import (
 	"context"
@@ -28,7 +28,7 @@ const (
 // arrange brings every group to the nodes that the coordinator's log wants for it, and has the planner say what it should want:
 // after a node has come, is to go, or has got another disk. What is still to be done is in that log, and what was done is in the
 // groups' own configurations, so the next leader can continue.
-func (n *node) arrange(ctx context.Context) error {
+func (n *Node) arrange(ctx context.Context) error {
 	tick := time.NewTicker(arrangeEvery)
 	defer tick.Stop()
 	said := make(map[game.GroupID]string) // log each reason once: a node may be away for long
@@ -38,7 +38,7 @@ func (n *node) arrange(ctx context.Context) error {
 			return nil
 		case <-tick.C:
 		}
-		if !n.servesCoordinator() {
+		if !n.ServesCoordinator() {
 			n.health.forget()
 			continue
 		}
@@ -68,32 +68,32 @@ func (n *node) arrange(ctx context.Context) error {
 	}
 }
 
-// servesCoordinator reports whether this node leads the coordinator and its member list is not an old one.
-func (n *node) servesCoordinator() bool {
+// ServesCoordinator reports whether this node leads the coordinator and its member list is not an old one.
+func (n *Node) ServesCoordinator() bool {
 	group, ok := n.raft.Group(raftgroup.Coordinator)
-	return ok && n.serves(group)
+	return ok && n.Serves(group)
 }
 
-// serves reports whether this node leads a group and has applied all earlier entries.
-func (n *node) serves(group *raftgroup.Group) bool {
+// Serves reports whether this node leads a group and has applied all earlier entries.
+func (n *Node) Serves(group *raftgroup.Group) bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.servingSince[game.GroupID(group.ID())] != 0 && group.State().Leading
 }
 
 // stepped makes a group's leader take one step, and returns what it says.
-func (n *node) stepped(ctx context.Context, group game.GroupID, v coordinator.View) (*linkpb.AlignReply, error) {
+func (n *Node) stepped(ctx context.Context, group game.GroupID, v coordinator.View) (*linkpb.AlignReply, error) {
 	ctx, cancel := context.WithTimeout(ctx, alignTimeout)
 	defer cancel()
 	if group == game.Coordinator {
 		return n.align(ctx, group)
 	}
 	reply := new(linkpb.AlignReply)
-	return reply, n.call(ctx, group, link.MethodAlign, 0, &linkpb.Align{Members: v.Members.GetNumber()}, reply)
+	return reply, n.Call(ctx, group, link.MethodAlign, 0, &linkpb.Align{Members: v.Members.GetNumber()}, reply)
 }
 
 // aligned makes a group's leader take one step, and reports whether none is left.
-func (n *node) aligned(ctx context.Context, group game.GroupID, v coordinator.View) (bool, error) {
+func (n *Node) aligned(ctx context.Context, group game.GroupID, v coordinator.View) (bool, error) {
 	reply, err := n.stepped(ctx, group, v)
 	if err == nil && reply.Waiting != "" {
 		err = errors.New(reply.Waiting)
@@ -102,7 +102,7 @@ func (n *node) aligned(ctx context.Context, group game.GroupID, v coordinator.Vi
 }
 
 // align takes one step towards the wanted members in a group that this node leads.
-func (n *node) align(ctx context.Context, id game.GroupID) (*linkpb.AlignReply, error) {
+func (n *Node) align(ctx context.Context, id game.GroupID) (*linkpb.AlignReply, error) {
 	group, ok := n.raft.Group(raftgroup.GroupID(id))
 	if !ok {
 		return nil, raftgroup.ErrNotLeader
@@ -143,14 +143,14 @@ func (n *node) align(ctx context.Context, id game.GroupID) (*linkpb.AlignReply, 
 	}
 	reply := &linkpb.AlignReply{Done: change.Kind == raftgroup.NoChange, Waiting: change.Why}
 	if r != nil {
-		st := r.shard.Status()
+		st := r.Shard.Status()
 		reply.Busy = st.Tables > 0 || st.Unsettled > 0 || st.Waiting > 0
 	}
 	return reply, nil
 }
 
 // handOn gives the leadership of a group that this node is to leave to one of those that stay, and says what came of it.
-func (n *node) handOn(ctx context.Context, group *raftgroup.Group, want []raftgroup.Member) string {
+func (n *Node) handOn(ctx context.Context, group *raftgroup.Group, want []raftgroup.Member) string {
 	for _, t := range n.targets(ctx, group, nil) {
 		if !slices.Contains(want, raftgroup.Member{ID: t.server, Voter: true}) || !t.ready {
 			continue
@@ -164,7 +164,7 @@ func (n *node) handOn(ctx context.Context, group *raftgroup.Group, want []raftgr
 
 // alignShard handles cluster.align for a shard. It refuses to act on a member list that is older than the
 // caller's.
-func (n *node) alignShard(c service.Call[linkpb.Align]) {
+func (n *Node) alignShard(c service.Call[linkpb.Align]) {
 	m, reply := c.Body, c.Reply
 	if n.roster.View().Members.GetNumber() < m.Members {
 		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: "stale member list"})

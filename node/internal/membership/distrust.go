@@ -1,4 +1,4 @@
-package host
+package membership
 
 import (
 	"teahouse/node/internal/service"
@@ -7,9 +7,9 @@ import (
 )
 
 // distrust makes a certificate worthless for the whole cluster.
-func (n *node) distrust(c service.Call[linkpb.Distrust]) {
+func (n *Node) distrust(c service.Call[linkpb.Distrust]) {
 	m, reply := c.Body, c.Reply
-	if !n.servesCoordinator() {
+	if !n.ServesCoordinator() {
 		reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
 		return
 	}

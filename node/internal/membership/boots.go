@@ -1,4 +1,4 @@
-package host
+package membership
 
 import (
 	"encoding/json"
@@ -12,6 +12,7 @@ import (
 
 	"teahouse/pkg/durable"
 	"teahouse/pkg/keyfile"
+	"teahouse/pkg/link"
 	"teahouse/pkg/peer"
 	"teahouse/pkg/raftgroup"
 )
@@ -26,8 +27,8 @@ const (
 // aliveWithin is how long ago a process was heard that counts as alive: longer than the pause between two pings of a node.
 const aliveWithin = 600 * time.Millisecond
 
-// errOutdated ends a node whose data folder is an older copy.
-var errOutdated = errors.New("host: the data directory is older than what peers have seen from this server; it is set aside and the node restarts on an empty one")
+// ErrOutdated ends a node whose data folder is an older copy.
+var ErrOutdated = errors.New("host: the data directory is older than what peers have seen from this server; it is set aside and the node restarts on an empty one")
 
 // boots remembers the newest start of every server that this node has talked to, so that an older copy of a data folder is
 // noticed before it can vote or acknowledge anything. Servers that were replaced stay known.
@@ -118,18 +119,30 @@ func (b *boots) setLocked(server string, boot uint64) error {
 	return nil
 }
 
-// isOutdated ends this process, whose data folder is an older copy, as others say who have proved that they are of this cluster.
-func (n *node) isOutdated(by peer.Peer) {
+// IsOutdated ends this process, whose data folder is an older copy, as others say who have proved that they are of this cluster.
+func (n *Node) IsOutdated(by peer.Peer) {
 	n.log.Error("ALARM: the data directory is an older copy of this node's data; the node will set it aside and rejoin empty", "says", by.String(), "folder", n.cfg.Data)
 	select {
-	case n.replaced <- errOutdated:
+	case n.replaced <- ErrOutdated:
 	default: // one is enough
 	}
 }
 
-// rewound shuts out a server that has lost what it had acknowledged, until it comes back on another disk.
-func (n *node) rewound(b *boots, id raftgroup.ServerID) {
-	if err := b.outdate(string(id)); err != nil {
+// Rewound shuts out a server that has lost what it had acknowledged, until it comes back on another disk.
+func (n *Node) Rewound(id raftgroup.ServerID) {
+	if err := n.boots.outdate(string(id)); err != nil {
 		n.log.Error("cannot record that a server has lost data; check this node's disk, and restart that server on an empty data directory", "server", id, "error", err)
 	}
 }
+
+// OpenBoots reads the record of the peers' starts. It precedes AdmitPeer and Rewound.
+func (n *Node) OpenBoots(contacts *link.Contacts) (err error) {
+	n.boots, err = openBoots(n.cfg.Data, func(server string, run uint64) bool { return contacts.Another(server, run, aliveWithin) })
+	if err == nil {
+		n.boots.occupied = n.occupied
+	}
+	return err
+}
+
+// AdmitPeer is peer.Config.Admit.
+func (n *Node) AdmitPeer(p peer.Peer) error { return n.boots.admit(p) }

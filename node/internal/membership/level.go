@@ -1,8 +1,7 @@
-package host
+package membership
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -14,35 +13,16 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// levels returns the cluster levels that this node can run at.
-func (c Config) levels() versions.Range {
-	r := versions.Levels()
-	if c.MaxLevel != 0 {
-		r.Max = c.MaxLevel
-	}
-	return r
-}
-
-// versions returns what this binary knows, in the form that is reported to the others.
-func (n *node) versions() *linkpb.Versions {
-	levels := n.cfg.levels()
-	v := &linkpb.Versions{MinLevel: levels.Min, MaxLevel: levels.Max}
-	for _, name := range slices.Sorted(maps.Keys(n.games)) {
-		v.Games = append(v.Games, &linkpb.GameVersion{Name: name, Newest: n.games[name].Version()})
-	}
-	return v
-}
-
 // level reports the cluster's level, or raises it. It checks here, because the log cannot, that every member
 // answers now: one that does not could come back with an older binary than the one whose versions it
 // has reported.
-func (n *node) level(c service.Call[linkpb.Level]) {
+func (n *Node) level(c service.Call[linkpb.Level]) {
 	m, reply := c.Body, c.Reply
 	refuse := func(code wirepb.Code, format string, args ...any) {
 		reply(&linkpb.Response{Code: code, Detail: fmt.Sprintf(format, args...)})
 	}
 	group, ok := n.raft.Group(raftgroup.Coordinator)
-	if !ok || !n.servesCoordinator() {
+	if !ok || !n.ServesCoordinator() {
 		refuse(wirepb.Code_NOT_LEADER, "")
 		return
 	}
@@ -79,7 +59,7 @@ func (n *node) level(c service.Call[linkpb.Level]) {
 		refuse(wirepb.Code_UNAVAILABLE, "level %d: %s", m.Raise, strings.Join(blocks, "; "))
 		return
 	}
-	if own := n.cfg.levels(); !own.Holds(m.Raise) {
+	if own := n.cfg.Levels; !own.Holds(m.Raise) {
 		refuse(wirepb.Code_UNAVAILABLE, "level %d: the leader %s supports %v", m.Raise, n.name, own)
 		return
 	}
@@ -99,7 +79,7 @@ func (n *node) level(c service.Call[linkpb.Level]) {
 
 // heardLevel handles the cluster's level in a member list from a link. That is needed because a node that does
 // not know the level gets no entries, and so does not learn it from its own log.
-func (n *node) heardLevel(level uint32) {
+func (n *Node) heardLevel(level uint32) {
 	for {
 		select {
 		case n.newLevel <- level:

@@ -1,4 +1,4 @@
-package host
+package membership
 
 import (
 	"teahouse/node/coordinator"
@@ -13,11 +13,11 @@ import (
 // coordinatorGroup adapts the coordinator to the ingress.
 type coordinatorGroup struct {
 	*coordinator.Coordinator
-	node *node
+	node *Node
 }
 
 func (g coordinatorGroup) Request(from string, req *linkpb.Request, reply func(*linkpb.Response)) {
-	if handle := g.node.services.Handlers[req.Method]; handle != nil {
+	if handle := g.node.handlers[req.Method]; handle != nil {
 		handle(from, req, reply)
 		return
 	}
@@ -30,19 +30,19 @@ func (g coordinatorGroup) SessionClosed(string, *linkpb.SessionClosed) {}
 // shardGroup adapts a shard to the ingress.
 type shardGroup struct {
 	*shard.Shard
-	node *node
+	node *Node
 }
 
 func (g shardGroup) Request(from string, req *linkpb.Request, reply func(*linkpb.Response)) {
-	if handle := g.node.services.Handlers[req.Method]; handle != nil {
+	if handle := g.node.handlers[req.Method]; handle != nil {
 		handle(from, req, reply)
 		return
 	}
 	g.Handle(from, req, reply)
 }
 
-// toShard passes a request to this node's replica of the shard that it addresses.
-func (n *node) toShard(from string, req *linkpb.Request, reply service.Reply) {
+// ToShard passes a request to this node's replica of the shard that it addresses.
+func (n *Node) ToShard(from string, req *linkpb.Request, reply service.Reply) {
 	id := game.GroupID(req.Group)
 	if req.Table != 0 {
 		id = game.TableID(req.Table).Shard()
@@ -54,19 +54,19 @@ func (n *node) toShard(from string, req *linkpb.Request, reply service.Reply) {
 	reply(service.Refuse(wirepb.Code_NOT_LEADER, "no such group on this node"))
 }
 
-func (n *node) shard(id game.GroupID) *shard.Shard {
+func (n *Node) shard(id game.GroupID) *shard.Shard {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if r := n.shards[id]; r != nil {
-		return r.shard
+		return r.Shard
 	}
 	return nil
 }
 
 func (g shardGroup) SessionClosed(_ string, m *linkpb.SessionClosed) { g.Shard.SessionClosed(m) }
 
-// local returns a group's handler on this node, for calls that need no link; nil if there is none.
-func (n *node) local(group game.GroupID) remote.Handler {
+// Local returns a group's handler on this node, for calls that need no link; nil if there is none.
+func (n *Node) Local(group game.GroupID) remote.Handler {
 	if group == game.Coordinator {
 		return coordinatorGroup{n.coord, n}.Request
 	}

@@ -1,4 +1,4 @@
-package host
+package membership
 
 import (
 	"context"
@@ -156,7 +156,7 @@ func TestBirthLevel(t *testing.T) {
 			s.Instances[i].Meta[metaLevel] = level
 		}
 		voters, _ := candidates(s, 3)
-		if got := birthLevel(game.Birth{Voters: voters}); got != test.want {
+		if got := BirthLevel(game.Birth{Voters: voters}); got != test.want {
 			t.Errorf("levels %q: born at %d, want %d", test.says, got, test.want)
 		}
 	}

@@ -1,4 +1,4 @@
-package host
+package membership
 
 import (
 	"context"
@@ -10,7 +10,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/state"
-	"teahouse/node/internal/service"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
@@ -22,8 +21,8 @@ import (
 // errReplaced ends a node whose disk is no member's any more.
 var errReplaced = errors.New("the cluster goes on without this disk: it was replaced, or the node was decommissioned; start the node on its newest data directory or on an empty one")
 
-// errLetGo ends a node that has been emptied.
-var errLetGo = errors.New("the node was decommissioned and hosts no replicas")
+// ErrLetGo ends a node that has been emptied.
+var ErrLetGo = errors.New("the node was decommissioned and hosts no replicas")
 
 const (
 	// membershipEvery is how often a node that knows no leader asks whether it is still a member.
@@ -43,9 +42,9 @@ func newcomer(birth game.Birth, server string, used bool) bool {
 }
 
 // join asks the coordinator's leader to accept this disk, and waits for the answer. A fresh one may make the node a new member.
-func (n *node) join(ctx context.Context, fresh bool) error {
-	req := &linkpb.Join{Name: n.name, Server: string(n.server), Versions: n.versions(), Fresh: fresh, Zone: n.cfg.Zone}
-	err := n.call(ctx, game.Coordinator, link.MethodJoin, 0, req, new(linkpb.JoinReply))
+func (n *Node) join(ctx context.Context, fresh bool) error {
+	req := &linkpb.Join{Name: n.name, Server: string(n.server), Versions: n.cfg.Versions(), Fresh: fresh, Zone: n.cfg.Zone}
+	err := n.Call(ctx, game.Coordinator, link.MethodJoin, 0, req, new(linkpb.JoinReply))
 	switch game.CodeOf(err, wirepb.Code_OK) {
 	case wirepb.Code_SUPERSEDED:
 		return fmt.Errorf("host: %s: %w", n.server, errReplaced)
@@ -59,7 +58,7 @@ func (n *node) join(ctx context.Context, fresh bool) error {
 // the coordinator's group knows no leader, because a removed server is not notified; and when another
 // process has registered under this node's name. If that process is not the member, register replaces its
 // entry: it may have ended long ago, and the other nodes would keep dialing its address.
-func (n *node) keepMembership(ctx context.Context, register func() error) error {
+func (n *Node) keepMembership(ctx context.Context, register func() error) error {
 	tick := time.NewTicker(membershipEvery)
 	defer tick.Stop()
 	for asked := false; ; {
@@ -101,7 +100,7 @@ func displaced(s registry.Snapshot, name string, server raftgroup.ServerID) bool
 }
 
 // awaitReplaced waits until a member list from a link says that this disk was replaced.
-func (n *node) awaitReplaced(ctx context.Context) error {
+func (n *Node) awaitReplaced(ctx context.Context) error {
 	select {
 	case <-ctx.Done():
 		return nil
@@ -112,19 +111,19 @@ func (n *node) awaitReplaced(ctx context.Context) error {
 
 // retired returns an error if a member list, from the node's own log or from a link, says that this disk
 // was replaced, although the node is alive, or that the node was let go.
-func (n *node) retired(m *linkpb.Members) error {
+func (n *Node) retired(m *linkpb.Members) error {
 	if !slices.Contains(m.GetRetired(), string(n.server)) {
 		return nil
 	}
 	if servers(m)[n.name] == "" {
-		return fmt.Errorf("host: %s: %w", n.server, errLetGo)
+		return fmt.Errorf("host: %s: %w", n.server, ErrLetGo)
 	}
 	return fmt.Errorf("host: %s: %w", n.server, errReplaced)
 }
 
-// onMembers handles a member list from a link. A node that was paused and replaced meanwhile learns it here:
+// OnMembers handles a member list from a link. A node that was paused and replaced meanwhile learns it here:
 // while another process uses the same name, the links of both break before a call could be answered.
-func (n *node) onMembers(m *linkpb.Members) {
+func (n *Node) OnMembers(m *linkpb.Members) {
 	n.heardLevel(state.Level(m))
 	n.roster.Heard(m)
 	n.in.SetMembers(m) // homes go by it, also at a node that does not reach the coordinator
@@ -138,7 +137,7 @@ func (n *node) onMembers(m *linkpb.Members) {
 
 // refuseJoin checks what cannot be decided in the log: whether the old server still answers. If it does, its
 // disk is not lost, and two nodes use the same name. It returns nil if the join may proceed.
-func (n *node) refuseJoin(from string, req *linkpb.Request) *linkpb.Response {
+func (n *Node) refuseJoin(from string, req *linkpb.Request) *linkpb.Response {
 	m := new(linkpb.Join)
 	if err := proto.Unmarshal(req.Payload, m); err != nil || m.Name != from {
 		return &linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "a node can make this request only for itself"}
@@ -179,26 +178,4 @@ func servers(members *linkpb.Members) map[string]raftgroup.ServerID {
 		ids[m.Name] = raftgroup.ServerID(m.Server)
 	}
 	return ids
-}
-
-// memberMethods returns the handlers of the methods that concern members, replicas and leaderships.
-func (n *node) memberMethods() service.Methods {
-	return service.Methods{
-		link.MethodJoin: func(from string, req *linkpb.Request, reply service.Reply) {
-			if refusal := n.refuseJoin(from, req); refusal != nil {
-				reply(refusal)
-				return
-			}
-			n.coord.Handle(from, req, reply)
-		},
-		link.MethodOffer:    func(_ string, req *linkpb.Request, reply service.Reply) { reply(n.offered(req)) },
-		link.MethodFetch:    func(from string, req *linkpb.Request, reply service.Reply) { reply(n.fetched(from, req)) },
-		link.MethodAlign:    service.Typed(n.alignShard),
-		link.MethodYield:    service.Typed(n.yield),
-		link.MethodUnled:    service.Typed(n.unled),
-		link.MethodSpare:    service.Typed(n.spare),
-		link.MethodLevel:    service.Typed(n.level),
-		link.MethodNodes:    service.Typed(n.nodes),
-		link.MethodDistrust: service.Typed(n.distrust),
-	}
 }

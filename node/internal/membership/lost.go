@@ -1,4 +1,4 @@
-package host
+package membership
 
 import (
 	"cmp"
@@ -30,7 +30,7 @@ const (
 )
 
 // refuseLost says why a shard is not given up; "" = it can be. Its replicas could still come back with all that they have acknowledged.
-func (n *node) refuseLost(id game.GroupID) string {
+func (n *Node) refuseLost(id game.GroupID) string {
 	leader, gone := n.peers.Leader(id), n.health.unled(id)
 	switch {
 	case !slices.ContainsFunc(n.coord.View().Shards, func(s coordinator.Shard) bool { return s.ID == id }):
@@ -44,7 +44,7 @@ func (n *node) refuseLost(id game.GroupID) string {
 }
 
 // lose gives a shard up whose disks are gone, in a job of its own. done is called once that is over, or after begunAfter.
-func (n *node) lose(id game.GroupID, done func(*linkpb.Response)) {
+func (n *Node) lose(id game.GroupID, done func(*linkpb.Response)) {
 	var once sync.Once
 	answer := func(r *linkpb.Response) { once.Do(func() { done(r) }) }
 	err := n.pool.Submit(func() {
@@ -66,7 +66,7 @@ func (n *node) lose(id game.GroupID, done func(*linkpb.Response)) {
 
 // giveUp ends all tables of a shard as void and then the shard, step by step by what the log says, so whoever leads next can continue. The error says what is left when
 // ctx ends. The database comes first: if replicas come back, they can settle nothing that their players do not know of.
-func (n *node) giveUp(ctx context.Context, id game.GroupID) error {
+func (n *Node) giveUp(ctx context.Context, id game.GroupID) error {
 	tick := time.NewTicker(arrangeEvery)
 	defer tick.Stop()
 	for {
@@ -83,14 +83,14 @@ func (n *node) giveUp(ctx context.Context, id game.GroupID) error {
 			case <-ctx.Done():
 			}
 		}
-		if ctx.Err() != nil || !n.servesCoordinator() {
+		if ctx.Err() != nil || !n.ServesCoordinator() {
 			return fmt.Errorf("%d tables are left: %w", len(tables), cmp.Or(err, ctx.Err(), raftgroup.ErrNotLeader))
 		}
 	}
 }
 
 // giveUpMore takes the next step.
-func (n *node) giveUpMore(ctx context.Context, v coordinator.View, s coordinator.Shard, tables []game.TableID) error {
+func (n *Node) giveUpMore(ctx context.Context, v coordinator.View, s coordinator.Shard, tables []game.TableID) error {
 	plan, members := n.coord.Planned()
 	open := slices.ContainsFunc(plan.Shards, func(p placement.Shard) bool { return p.ID == uint32(s.ID) && !p.Retiring })
 	switch {
@@ -121,12 +121,12 @@ func logged(ctx context.Context, put func(done func(*linkpb.Response))) error {
 }
 
 // voidTables ends tables, several at a time.
-func (n *node) voidTables(ctx context.Context, tables []game.TableID) error {
+func (n *Node) voidTables(ctx context.Context, tables []game.TableID) error {
 	var running errgroup.Group
 	running.SetLimit(losesAtOnce)
 	for _, id := range tables {
 		running.Go(func() error {
-			if err := n.store.Void(ctx, n.birth.Cluster, id); err != nil {
+			if err := n.void(ctx, n.birth.Cluster, id); err != nil {
 				return err
 			}
 			return logged(ctx, func(done func(*linkpb.Response)) { n.coord.GiveUp(id, done) })

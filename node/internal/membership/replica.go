@@ -1,7 +1,6 @@
-package host
+package membership
 
 import (
-	"context"
 	"slices"
 	"time"
 
@@ -20,7 +19,7 @@ import (
 func founders(birth game.Birth) (members []raftgroup.Member) {
 	voters := placement.Voters(len(birth.Voters), 0)
 	for i, s := range birth.Voters {
-		if i < voters || birthLevel(birth) < state.LevelLists {
+		if i < voters || BirthLevel(birth) < state.LevelLists {
 			members = append(members, raftgroup.Member{ID: raftgroup.ServerID(s.ID), Voter: i < voters})
 		}
 	}
@@ -28,17 +27,17 @@ func founders(birth game.Birth) (members []raftgroup.Member) {
 }
 
 // beginsWithReplica reports whether this node runs a replica of the coordinator before a view says so. One too many is deleted again.
-func (n *node) beginsWithReplica() bool {
+func (n *Node) beginsWithReplica() bool {
 	founder := slices.ContainsFunc(founders(n.birth), func(m raftgroup.Member) bool { return m.ID == n.server })
 	return n.onDisk(game.Coordinator) || n.roster.View().Cluster == "" && (founder || n.raft.Level() < state.LevelLists)
 }
 
-func (n *node) onDisk(id game.GroupID) bool {
+func (n *Node) onDisk(id game.GroupID) bool {
 	return slices.Contains(n.disk.Groups(), raftgroup.GroupID(id))
 }
 
 // startCoordinator starts this node's replica of the coordinator, unless it runs.
-func (n *node) startCoordinator() error {
+func (n *Node) startCoordinator() error {
 	n.keeping.Lock()
 	defer n.keeping.Unlock()
 	if _, runs := n.raft.Group(raftgroup.Coordinator); runs {
@@ -52,12 +51,12 @@ func (n *node) startCoordinator() error {
 }
 
 // fetched answers cluster.fetch. A disk that is no member's learns nothing by it, so it starts no replica before it is let in.
-func (n *node) fetched(from string, req *linkpb.Request) *linkpb.Response {
+func (n *Node) fetched(from string, req *linkpb.Request) *linkpb.Response {
 	m := new(coordpb.Fetch)
 	if err := proto.Unmarshal(req.Payload, m); err != nil {
 		return &linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: err.Error()}
 	}
-	term, leads := n.leadsCoordinator()
+	term, leads := n.LeadsCoordinator()
 	if !leads {
 		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
 	}
@@ -70,42 +69,10 @@ func (n *node) fetched(from string, req *linkpb.Request) *linkpb.Response {
 }
 
 // answering is the status of the coordinator's leader, with all members of the cluster in it.
-func (n *node) answering(group *raftgroup.Group) raftgroup.Status {
+func (n *Node) answering(group *raftgroup.Group) raftgroup.Status {
 	list := n.coord.View().Members
 	if state.Level(list) < state.LevelLists {
 		return group.Status()
 	}
 	return n.roll.Complete(group.Status(), list, n.peers.Linked, time.Now())
-}
-
-// named calls then with a player's name, "" = it is not known: at once, or from a worker that has asked for it.
-func (n *node) named(player game.PlayerID, then func(name string)) {
-	name, known := n.roster.Name(player)
-	ask := func() {
-		defer func() { then(name) }() // after a panic too
-		name = n.roster.Names(context.Background(), player)[player]
-	}
-	if known || n.lookup.Submit(ask) != nil {
-		then(name)
-	}
-}
-
-// goesOn is OK for a login that has not ended.
-func (n *node) goesOn(player, family uint64) game.Code {
-	switch {
-	case n.roster.Ended(player, family):
-		return wirepb.Code_LOGGED_OUT
-	case !n.roster.Informed():
-		return wirepb.Code_UNAVAILABLE
-	}
-	return wirepb.Code_OK
-}
-
-// renew answers cluster.renew.
-func (n *node) renew(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
-	if code := n.goesOn(req.Player, req.Family.GetNumber()); code != wirepb.Code_OK {
-		reply(&linkpb.Response{Code: code})
-		return
-	}
-	n.named(game.PlayerID(req.Player), func(name string) { reply(n.coord.Renew(req, name)) })
 }

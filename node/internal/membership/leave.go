@@ -1,4 +1,4 @@
-package host
+package membership
 
 import (
 	"cmp"
@@ -46,7 +46,7 @@ const (
 // leave transfers the leadership of each group that this node leads, the coordinator's last, because the
 // shards' outboxes need the coordinator. It withdraws its announcement for groups that no node takes. Then it
 // deregisters. The node stays a member.
-func (n *node) leave() {
+func (n *Node) leave() {
 	n.leaving.Store(true)
 	began := time.Now()
 	ctx, cancel := context.WithTimeout(context.Background(), leaveWithin)
@@ -63,7 +63,7 @@ func (n *node) leave() {
 	for _, group := range append(shards, coordinator...) {
 		st := group.State()
 		n.log.Warn("no node accepted this leadership; the group has no leader until the next election", "group", group.ID(), "term", st.Term)
-		n.announce(game.GroupID(group.ID()), st.Term, false)
+		n.Announce(game.GroupID(group.ID()), st.Term, false)
 	}
 	n.log.Info("leaving", "given", given, "after", time.Since(began))
 	if !n.displaced.Load() { // otherwise the entry belongs to another process
@@ -72,10 +72,10 @@ func (n *node) leave() {
 }
 
 // led returns the groups that this node leads.
-func (n *node) led() (shards, coordinator []*raftgroup.Group) {
-	for _, r := range n.replicas() {
-		if r.group.State().Leading {
-			shards = append(shards, r.group)
+func (n *Node) led() (shards, coordinator []*raftgroup.Group) {
+	for _, r := range n.Replicas() {
+		if r.Group.State().Leading {
+			shards = append(shards, r.Group)
 		}
 	}
 	if group, ok := n.raft.Group(raftgroup.Coordinator); ok && group.State().Leading {
@@ -86,7 +86,7 @@ func (n *node) led() (shards, coordinator []*raftgroup.Group) {
 
 // giveAll transfers the leaderships of groups and returns how many it has transferred; given counts the
 // leaderships that each node has received.
-func (n *node) giveAll(ctx context.Context, groups []*raftgroup.Group, given map[string]int) (count int) {
+func (n *Node) giveAll(ctx context.Context, groups []*raftgroup.Group, given map[string]int) (count int) {
 	var mu sync.Mutex // guards given and count
 	var running sync.WaitGroup
 	for _, group := range groups {
@@ -128,13 +128,13 @@ type target struct {
 }
 
 // targets returns the voters that answer and are not leaving themselves, the best first.
-func (n *node) targets(ctx context.Context, group *raftgroup.Group, load map[string]int) []target {
+func (n *Node) targets(ctx context.Context, group *raftgroup.Group, load map[string]int) []target {
 	st := group.Status()
-	preferred := n.preferred(game.GroupID(group.ID()))
+	preferred := n.Preferred(game.GroupID(group.ID()))
 	var all []target
-	for name, server := range servers(n.currentView().Members) {
+	for name, server := range servers(n.View().Members) {
 		matched, answers := st.Matched[server]
-		if server == n.server || !answers || !votes(st, server) {
+		if server == n.server || !answers || !Votes(st, server) {
 			continue
 		}
 		all = append(all, target{name: name, server: server, preferred: name == preferred, given: load[name], matched: matched})
@@ -180,7 +180,7 @@ func better(a, b target) int {
 }
 
 // offer asks a node whether it could lead a group at once, or keep a replica of it; nil means yes.
-func (n *node) offer(ctx context.Context, to string, group game.GroupID, what *linkpb.Yield) error {
+func (n *Node) offer(ctx context.Context, to string, group game.GroupID, what *linkpb.Yield) error {
 	payload, err := proto.Marshal(what)
 	if err != nil {
 		return err
@@ -196,7 +196,7 @@ func (n *node) offer(ctx context.Context, to string, group game.GroupID, what *l
 
 // offered handles cluster.offer. Only the node itself knows how much of the group's log it has applied and to
 // which gateways it has links.
-func (n *node) offered(req *linkpb.Request) *linkpb.Response {
+func (n *Node) offered(req *linkpb.Request) *linkpb.Response {
 	m := new(linkpb.Yield)
 	if err := proto.Unmarshal(req.Payload, m); err != nil {
 		return &linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: err.Error()}
@@ -217,7 +217,7 @@ func (n *node) offered(req *linkpb.Request) *linkpb.Response {
 	switch st, far := group.Status(), missing(m.Gateways, n.in.Gateways()); {
 	case n.leaving.Load():
 		return &linkpb.Response{Code: wirepb.Code_SHUTTING_DOWN, Detail: "this node is leaving as well"}
-	case !votes(st, n.server):
+	case !Votes(st, n.server):
 		return no("it is not a voter")
 	case !level(st):
 		return no("it has not applied all entries yet")
@@ -231,7 +231,7 @@ func (n *node) offered(req *linkpb.Request) *linkpb.Response {
 
 // give transfers the leadership of a group to a node and waits until the node serves. It reports whether this
 // node no longer leads the group, even if another node than the target leads it.
-func (n *node) give(ctx context.Context, group *raftgroup.Group, to target) bool {
+func (n *Node) give(ctx context.Context, group *raftgroup.Group, to target) bool {
 	st := group.State()
 	if !st.Leading {
 		return true // another node has been elected meanwhile

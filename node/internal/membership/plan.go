@@ -1,4 +1,4 @@
-package host
+package membership
 
 import (
 	"context"
@@ -89,7 +89,7 @@ func (h *health) says() string {
 }
 
 // plan asks the planner for one step and puts that into the log.
-func (n *node) plan(ctx context.Context, v coordinator.View) {
+func (n *Node) plan(ctx context.Context, v coordinator.View) {
 	group, ok := n.raft.Group(raftgroup.Coordinator)
 	if !ok || state.Level(v.Members) < state.LevelNodes {
 		return
@@ -122,7 +122,7 @@ func (n *node) plan(ctx context.Context, v coordinator.View) {
 		}
 	}
 	step := placement.Next(cluster)
-	if n.keepsObjects(ctx, step.Dismiss) {
+	if n.cfg.KeepsObjects(ctx, step.Dismiss) {
 		step = placement.Step{Why: step.Dismiss + " is moving its objects to other nodes"}
 	}
 	if n.health.say(step.Why) && step.Why != "" {
@@ -138,7 +138,7 @@ func (n *node) plan(ctx context.Context, v coordinator.View) {
 }
 
 // planned returns the cluster for the planner, and the number of the member list that it is true for.
-func (n *node) planned() (placement.Cluster, uint64) {
+func (n *Node) planned() (placement.Cluster, uint64) {
 	cluster, number := n.coord.Planned()
 	for i, m := range cluster.Members {
 		cluster.Members[i].Fit = n.health.isFit(m.Name)
@@ -151,7 +151,7 @@ func isDraining(members *linkpb.Members, name string) bool {
 }
 
 // isIdle reports whether a shard has nothing left to do: the coordinator hears of a table's end before its players do.
-func (n *node) isIdle(ctx context.Context, id game.GroupID, v coordinator.View) bool {
+func (n *Node) isIdle(ctx context.Context, id game.GroupID, v coordinator.View) bool {
 	reply, err := n.stepped(ctx, id, v)
 	return err == nil && reply.Done && !reply.Busy
 }

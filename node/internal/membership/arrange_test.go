@@ -1,4 +1,4 @@
-package host
+package membership
 
 import (
 	"testing"
@@ -80,10 +80,10 @@ func TestKeeps(t *testing.T) {
 	view := func(number uint64, nodes ...string) coordinator.View {
 		return coordinator.View{Cluster: "c", Members: &linkpb.Members{Number: number}, Shards: []coordinator.Shard{{ID: 3, Replicas: nodes}}}
 	}
-	runs := map[game.GroupID]*replica{3: {}}
+	runs := map[game.GroupID]*Replica{3: {}}
 	for name, c := range map[string]struct {
 		view   coordinator.View
-		shards map[game.GroupID]*replica
+		shards map[game.GroupID]*Replica
 		can    bool
 	}{
 		"an older list":               {view(6, "a"), runs, false},
@@ -92,7 +92,7 @@ func TestKeeps(t *testing.T) {
 		"wanted, and runs":            {view(7, "a"), runs, true},
 		"still wanted by a newer one": {view(8, "b", "a"), runs, true},
 	} {
-		n := &node{name: "a", view: c.view, shards: c.shards}
+		n := &Node{name: "a", view: c.view, shards: c.shards}
 		if why := n.keeps(3, 7); (why == "") != c.can {
 			t.Errorf("%s: %q", name, why)
 		}

@@ -1,4 +1,4 @@
-package host
+package membership
 
 import (
 	"context"
@@ -12,7 +12,7 @@ import (
 
 // unled hears from a gateway of groups whose leader it does not know. Mostly an election is under way. But if a group has a leader that only
 // this gateway does not reach, its players would stand still for as long as that lasts: then this node asks for the lead.
-func (n *node) unled(c service.Call[linkpb.Unled]) {
+func (n *Node) unled(c service.Call[linkpb.Unled]) {
 	m, reply := c.Body, c.Reply
 	reply(&linkpb.Response{})
 	for _, id := range m.Groups {
@@ -20,7 +20,7 @@ func (n *node) unled(c service.Call[linkpb.Unled]) {
 		if !ok || n.leaving.Load() {
 			continue
 		}
-		if st := group.Status(); st.Leading || st.Leader == "" || !level(st) || !votes(st, n.server) {
+		if st := group.Status(); st.Leading || st.Leader == "" || !level(st) || !Votes(st, n.server) {
 			continue
 		}
 		if _, asks := n.asking.LoadOrStore(id, true); asks {
@@ -37,9 +37,9 @@ func (n *node) unled(c service.Call[linkpb.Unled]) {
 }
 
 // ask asks a group's leader for the lead. That one decides, see yield.
-func (n *node) ask(ctx context.Context, group game.GroupID) {
+func (n *Node) ask(ctx context.Context, group game.GroupID) {
 	ctx, cancel := context.WithTimeout(ctx, yieldTimeout)
 	defer cancel()
-	err := n.call(ctx, group, link.MethodYield, 0, &linkpb.Yield{Gateways: n.in.Gateways()}, new(linkpb.YieldReply))
+	err := n.Call(ctx, group, link.MethodYield, 0, &linkpb.Yield{Gateways: n.in.Gateways()}, new(linkpb.YieldReply))
 	n.log.Info("requested leadership", "group", group, "error", err)
 }

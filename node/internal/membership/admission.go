@@ -1,4 +1,4 @@
-package host
+package membership
 
 import (
 	"context"
@@ -43,7 +43,7 @@ const (
 
 // awaitSole returns once no other process seems to run on this server's data. For a copy of a live node it returns only when
 // ctx ends. It reads snapshots from nodes and returns the last one, or nil if there was none.
-func (n *node) awaitSole(ctx context.Context, nodes <-chan registry.Snapshot, own string) (*registry.Snapshot, error) {
+func (n *Node) awaitSole(ctx context.Context, nodes <-chan registry.Snapshot, own string) (*registry.Snapshot, error) {
 	if original, marked, err := n.readNote(copyFile); err != nil || marked {
 		if err == nil {
 			err = n.park(ctx, original)
@@ -94,14 +94,14 @@ func (n *node) awaitSole(ctx context.Context, nodes <-chan registry.Snapshot, ow
 		if !warned && ctx.Err() == nil {
 			warned = true
 			n.log.Warn("not starting yet: this node may still be running at its previous address; stop that process, or this one if its data directory is a copy", "address", suspect)
-			n.page.waits("waiting for the process at this node's previous address, " + suspect + ", to stop")
+			n.cfg.Waits("waiting for the process at this node's previous address, " + suspect + ", to stop")
 		}
 	}
 }
 
 // awaitAdmission returns once a peer has accepted a link from this process, or no known peer is running, as after a restart of
 // the whole cluster. For a copy of a live node it returns only when ctx ends.
-func (n *node) awaitAdmission(ctx context.Context, own string) error {
+func (n *Node) awaitAdmission(ctx context.Context, own string) error {
 	probing, cancel := context.WithCancel(ctx)
 	var running sync.WaitGroup
 	defer running.Wait()
@@ -144,7 +144,7 @@ func (n *node) awaitAdmission(ctx context.Context, own string) error {
 }
 
 // othersRun reports whether a known peer answers at its address, or the original of this node at the address that both advertise.
-func (n *node) othersRun(ctx context.Context, own string) bool {
+func (n *Node) othersRun(ctx context.Context, own string) bool {
 	known := n.directory.addresses()
 	known[n.name] = own
 	for addr, found := range n.probe(ctx, slices.Collect(maps.Values(known))) {
@@ -156,7 +156,7 @@ func (n *node) othersRun(ctx context.Context, own string) bool {
 }
 
 // occupied reports whether a process other than the given run answers for a server at its known address, or may be paused there.
-func (n *node) occupied(server string, run uint64) bool {
+func (n *Node) occupied(server string, run uint64) bool {
 	addr, known := n.directory.raft(raftgroup.ServerID(server))
 	if !known {
 		return false
@@ -172,7 +172,7 @@ type probed struct {
 }
 
 // probe probes addresses concurrently.
-func (n *node) probe(ctx context.Context, addresses []string) map[string]probed {
+func (n *Node) probe(ctx context.Context, addresses []string) map[string]probed {
 	var mu sync.Mutex
 	var running sync.WaitGroup
 	all := make(map[string]probed)
@@ -188,13 +188,13 @@ func (n *node) probe(ctx context.Context, addresses []string) map[string]probed 
 	return all
 }
 
-func (n *node) isOriginal(p probed) bool {
+func (n *Node) isOriginal(p probed) bool {
 	return p.Server == string(n.server) && p.Run != n.transport.Run()
 }
 
 // markCopy records that the original is alive, and parks. Without the record the copy would take over, with stale data, during
 // the original's next restart.
-func (n *node) markCopy(ctx context.Context, original string) error {
+func (n *Node) markCopy(ctx context.Context, original string) error {
 	if err := n.writeNote(copyFile, original); err != nil {
 		return err
 	}
@@ -202,16 +202,16 @@ func (n *node) markCopy(ctx context.Context, original string) error {
 }
 
 // park keeps a copy idle and not ready until ctx ends. Exiting would only make a supervisor restart it in a loop.
-func (n *node) park(ctx context.Context, original string) error {
+func (n *Node) park(ctx context.Context, original string) error {
 	n.log.Error("ALARM: two processes run on copies of one data folder: this one is the copy and will not join; stop it, and give a new node its own certificate and an empty data directory",
 		"original", original, "marker", filepath.Join(n.cfg.Data, copyFile))
-	n.page.waits("the data directory is a copy of the node that ran at " + original + "; this process will not join")
+	n.cfg.Waits("the data directory is a copy of the node that ran at " + original + "; this process will not join")
 	<-ctx.Done()
 	return ctx.Err()
 }
 
 // readNote reads a one-line file of the data directory.
-func (n *node) readNote(name string) (line string, exists bool, err error) {
+func (n *Node) readNote(name string) (line string, exists bool, err error) {
 	text, err := keyfile.ReadPublic(filepath.Join(n.cfg.Data, name), 2*registry.MaxAddrLen)
 	if errors.Is(err, fs.ErrNotExist) {
 		return "", false, nil
@@ -223,7 +223,7 @@ func (n *node) readNote(name string) (line string, exists bool, err error) {
 }
 
 // writeNote writes a one-line file of the data directory, unless it has that content already.
-func (n *node) writeNote(name, line string) error {
+func (n *Node) writeNote(name, line string) error {
 	if old, _, err := n.readNote(name); err == nil && old == line {
 		return nil
 	}

@@ -1,4 +1,4 @@
-package host
+package membership
 
 import (
 	"fmt"
@@ -18,11 +18,11 @@ import (
 )
 
 // nodes reports which nodes there are and who keeps which shard, or notes what the operator wants of them.
-func (n *node) nodes(c service.Call[linkpb.Nodes]) {
+func (n *Node) nodes(c service.Call[linkpb.Nodes]) {
 	m, reply := c.Body, c.Reply
 	refuse := func(code wirepb.Code, detail string) { reply(&linkpb.Response{Code: code, Detail: detail}) }
 	group, ok := n.raft.Group(raftgroup.Coordinator)
-	if !ok || !n.servesCoordinator() {
+	if !ok || !n.ServesCoordinator() {
 		refuse(wirepb.Code_NOT_LEADER, "")
 		return
 	}
@@ -56,7 +56,7 @@ func (n *node) nodes(c service.Call[linkpb.Nodes]) {
 }
 
 // change puts into the log what an operator wants; done is called exactly once.
-func (n *node) change(m *linkpb.Nodes, done func(*linkpb.Response)) {
+func (n *Node) change(m *linkpb.Nodes, done func(*linkpb.Response)) {
 	t := &coordpb.Tend{
 		Node: m.Drain + m.Undrain + m.Weigh + m.Zone.GetNode(), Shrink: m.Shrink, Weight: m.Weight, Hold: m.Hold,
 		Votes: m.Voters, Manual: m.Manual, Retire: m.Retire,
@@ -102,7 +102,7 @@ func (n *node) change(m *linkpb.Nodes, done func(*linkpb.Response)) {
 }
 
 // lead returns the step by which a shard gets the leader that an operator wants, and the number of the member list that it is for.
-func (n *node) lead(m *linkpb.Nodes) (placement.Step, uint64) {
+func (n *Node) lead(m *linkpb.Nodes) (placement.Step, uint64) {
 	cluster, number := n.planned()
 	return placement.Lead(cluster, m.Transfer, m.Leader), number
 }
@@ -116,7 +116,7 @@ func replaced(members *linkpb.Members, name string) bool {
 }
 
 // refuseNodes says why a change cannot be, before the log is asked, which gives no reasons. silent are the members that do not answer.
-func (n *node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []string) (wirepb.Code, string) {
+func (n *Node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []string) (wirepb.Code, string) {
 	set := slices.DeleteFunc([]string{m.Drain, m.Undrain, m.Weigh, m.Leader, m.Zone.GetNode()}, func(s string) bool { return s == "" })
 	plan, _ := n.coord.Planned()
 	stay := 0
@@ -171,12 +171,12 @@ func (n *node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []st
 	return wirepb.Code_OK, ""
 }
 
-func (n *node) answerNodes(group *raftgroup.Group, reply func(*linkpb.Response)) {
-	reply(service.OK(n.placed(group)))
+func (n *Node) answerNodes(group *raftgroup.Group, reply func(*linkpb.Response)) {
+	reply(service.OK(n.Placed(group)))
 }
 
-// placed is who keeps what, as the coordinator's leader knows it.
-func (n *node) placed(group *raftgroup.Group) *linkpb.NodesReply {
+// Placed is who keeps what, as the coordinator's leader knows it.
+func (n *Node) Placed(group *raftgroup.Group) *linkpb.NodesReply {
 	v := n.coord.View()
 	plan, _ := n.coord.Planned()
 	out := &linkpb.NodesReply{

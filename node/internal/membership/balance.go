@@ -1,4 +1,4 @@
-package host
+package membership
 
 import (
 	"context"
@@ -29,22 +29,22 @@ const (
 // because only it knows how much of its log it has applied: a node that has just restarted has the whole
 // log on its disk, and its players would have to wait while it replays the log. And only it knows whether its lines
 // lose packets, so that it would lose the leadership again.
-func (n *node) balance(ctx context.Context) error {
+func (n *Node) balance(ctx context.Context) error {
 	tick := time.NewTicker(balanceEvery)
 	defer tick.Stop()
-	checks := make(map[*replica]int)
+	checks := make(map[*Replica]int)
 	for {
 		select {
 		case <-ctx.Done():
 			return nil
 		case <-tick.C:
 		}
-		for _, r := range n.replicas() {
-			if n.leaving.Load() || n.preferred(game.GroupID(r.group.ID())) != n.name {
+		for _, r := range n.Replicas() {
+			if n.leaving.Load() || n.Preferred(game.GroupID(r.Group.ID())) != n.name {
 				continue
 			}
-			st := r.group.Status()
-			if st.Leading || st.Leader == "" || !level(st) || !r.group.Steady() {
+			st := r.Group.Status()
+			if st.Leading || st.Leader == "" || !level(st) || !r.Group.Steady() {
 				checks[r] = 0
 				continue
 			}
@@ -61,13 +61,13 @@ func level(st raftgroup.Status) bool {
 	return st.Commit > 0 && st.Commit+maxLag >= st.LastIndex && st.Applied+maxLag >= st.Commit
 }
 
-// votes reports whether a server is a voter, and so may lead.
-func votes(st raftgroup.Status, server raftgroup.ServerID) bool {
+// Votes reports whether a server is a voter, and so may lead.
+func Votes(st raftgroup.Status, server raftgroup.ServerID) bool {
 	return slices.Contains(st.Members, raftgroup.Member{ID: server, Voter: true})
 }
 
 // yield transfers a leadership to the node that asks for it, if that is ready and the preferred leader, or reaches more gateways.
-func (n *node) yield(c service.Call[linkpb.Yield]) {
+func (n *Node) yield(c service.Call[linkpb.Yield]) {
 	m, reply := c.Body, c.Reply
 	from := c.From
 	group := game.GroupID(c.Request.Group)
@@ -76,14 +76,14 @@ func (n *node) yield(c service.Call[linkpb.Yield]) {
 		return
 	}
 	led, ok := n.raft.Group(raftgroup.GroupID(group))
-	if !ok || !n.serves(led) {
+	if !ok || !n.Serves(led) {
 		reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
 		return
 	}
 	gateways := n.in.Gateways()
-	st, to := led.Status(), servers(n.currentView().Members)[from]
-	if matched, heard := st.Matched[to]; !heard || !votes(st, to) || matched+maxLag < st.LastIndex ||
-		n.preferred(group) != from && missing(m.Gateways, gateways) == "" {
+	st, to := led.Status(), servers(n.View().Members)[from]
+	if matched, heard := st.Matched[to]; !heard || !Votes(st, to) || matched+maxLag < st.LastIndex ||
+		n.Preferred(group) != from && missing(m.Gateways, gateways) == "" {
 		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "not permitted for " + from})
 		return
 	}

@@ -1,4 +1,4 @@
-package host
+package membership
 
 import (
 	"cmp"
@@ -18,7 +18,7 @@ import (
 )
 
 // refuseWish says why a change cannot be that node/placement or state.LevelWishes has to allow.
-func (n *node) refuseWish(m *linkpb.Nodes, members *linkpb.Members) (wirepb.Code, string) {
+func (n *Node) refuseWish(m *linkpb.Nodes, members *linkpb.Members) (wirepb.Code, string) {
 	if m.Move != nil {
 		if step, _ := n.move(m.Move); step.Empty() {
 			return wirepb.Code_UNAVAILABLE, step.Why
@@ -52,13 +52,13 @@ func (n *node) refuseWish(m *linkpb.Nodes, members *linkpb.Members) (wirepb.Code
 }
 
 // move returns the step by which a node keeps a shard in the place of another one, and the number of the member list that it is for.
-func (n *node) move(m *linkpb.Nodes_Move) (placement.Step, uint64) {
+func (n *Node) move(m *linkpb.Nodes_Move) (placement.Step, uint64) {
 	cluster, number := n.planned()
 	return placement.Move(cluster, m.Shard, m.From, m.To), number
 }
 
 // admit lets a node in that waits for it. What it has asked for goes into the log, so its next question finds that it is a member.
-func (n *node) admit(name string, done func(*linkpb.Response)) {
+func (n *Node) admit(name string, done func(*linkpb.Response)) {
 	join := n.applicants.find(name)
 	if join == nil { // it is a member already
 		done(&linkpb.Response{})

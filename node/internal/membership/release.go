@@ -1,4 +1,4 @@
-package host
+package membership
 
 import (
 	"context"
@@ -21,20 +21,20 @@ const (
 
 // releaser returns release for a replica of the coordinator that has just started. Below state.LevelLists no view is on the disk, and while the node replays its log the
 // lists in it are old ones, by which a replica may be another's that is this node's by now: so it waits until all is applied that is in the log now.
-func (n *node) releaser() func(context.Context) error {
+func (n *Node) releaser() func(context.Context) error {
 	replayed := func() bool { return true }
 	if coord, runs := n.raft.Group(raftgroup.Coordinator); runs {
 		known := coord.Status().LastIndex
 		replayed = func() bool {
 			st := coord.Status()
-			return state.Level(n.currentView().Members) >= state.LevelLists || st.Leader != "" && st.Applied >= max(known, st.Commit)
+			return state.Level(n.View().Members) >= state.LevelLists || st.Leader != "" && st.Applied >= max(known, st.Commit)
 		}
 	}
 	return func(ctx context.Context) error { return n.release(ctx, replayed) }
 }
 
 // release ends the replicas that this node is to keep no longer, and deletes them.
-func (n *node) release(ctx context.Context, replayed func() bool) error {
+func (n *Node) release(ctx context.Context, replayed func() bool) error {
 	tick := time.NewTicker(releaseEvery)
 	defer tick.Stop()
 	seen := make(map[raftgroup.GroupID]int)
@@ -47,7 +47,7 @@ func (n *node) release(ctx context.Context, replayed func() bool) error {
 		if !replayed() {
 			continue
 		}
-		surplus := n.currentView().Surplus(n.disk.Groups(), n.name)
+		surplus := n.View().Surplus(n.disk.Groups(), n.name)
 		for id := range seen {
 			if !slices.Contains(surplus, id) {
 				delete(seen, id)
@@ -66,7 +66,7 @@ func (n *node) release(ctx context.Context, replayed func() bool) error {
 }
 
 // forget ends a replica and deletes it, unless the newest list gives it back to this node.
-func (n *node) forget(id raftgroup.GroupID) error {
+func (n *Node) forget(id raftgroup.GroupID) error {
 	n.keeping.Lock()
 	defer n.keeping.Unlock()
 	n.mu.Lock()
@@ -92,7 +92,7 @@ func (n *node) forget(id raftgroup.GroupID) error {
 
 // keeps says why this node cannot be given a replica yet that the member list with this number wants here; "" = it can. It has read that
 // list and has not deleted what it had of the shard before, nor will it: else the shard's leader would count on entries that are about to go.
-func (n *node) keeps(id game.GroupID, members uint64) string {
+func (n *Node) keeps(id game.GroupID, members uint64) string {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	runs := n.shards[id] != nil
@@ -109,7 +109,7 @@ func (n *node) keeps(id game.GroupID, members uint64) string {
 }
 
 // awaited says who of the wanted members is to be added to a shard and cannot be yet, and why; "" = nobody.
-func (n *node) awaited(ctx context.Context, group *raftgroup.Group, want []raftgroup.Member, members *linkpb.Members) string {
+func (n *Node) awaited(ctx context.Context, group *raftgroup.Group, want []raftgroup.Member, members *linkpb.Members) string {
 	st := group.Status()
 	if !st.Leading {
 		return "" // Align says so

@@ -1,4 +1,4 @@
-package host
+package membership
 
 import (
 	"context"
@@ -11,10 +11,10 @@ import (
 )
 
 // spare tells an operator whether a group that this node leads would go on at once without a node, which may be this one.
-func (n *node) spare(c service.Call[linkpb.Spare]) {
+func (n *Node) spare(c service.Call[linkpb.Spare]) {
 	m, reply := c.Body, c.Reply
 	group, ok := n.raft.Group(raftgroup.GroupID(c.Request.Group))
-	if !ok || !n.serves(group) {
+	if !ok || !n.Serves(group) {
 		reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
 		return
 	}
@@ -22,7 +22,7 @@ func (n *node) spare(c service.Call[linkpb.Spare]) {
 		ctx, cancel := context.WithTimeout(context.Background(), offerTimeout)
 		defer cancel()
 		others := n.targets(ctx, group, nil)
-		lacks := lacking(group.Status(), others, servers(n.currentView().Members)[m.Node])
+		lacks := lacking(group.Status(), others, servers(n.View().Members)[m.Node])
 		reply(service.OK(&linkpb.SpareReply{Lacks: lacks}))
 	})
 	if err != nil {
@@ -32,7 +32,7 @@ func (n *node) spare(c service.Call[linkpb.Spare]) {
 
 // lacking says what a leader's group would lack to go on without a server; "" = nothing. others are the voters that answer, but the leader.
 func lacking(st raftgroup.Status, others []target, without raftgroup.ServerID) string {
-	if !votes(st, without) {
+	if !Votes(st, without) {
 		return ""
 	}
 	voters, left, leads := 0, 0, false

@@ -1,0 +1,41 @@
+package host
+
+import (
+	"context"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// named calls then with a player's name, "" = it is not known: at once, or from a worker that has asked for it.
+func (n *node) named(player game.PlayerID, then func(name string)) {
+	name, known := n.roster.Name(player)
+	ask := func() {
+		defer func() { then(name) }() // after a panic too
+		name = n.roster.Names(context.Background(), player)[player]
+	}
+	if known || n.lookup.Submit(ask) != nil {
+		then(name)
+	}
+}
+
+// goesOn is OK for a login that has not ended.
+func (n *node) goesOn(player, family uint64) game.Code {
+	switch {
+	case n.roster.Ended(player, family):
+		return wirepb.Code_LOGGED_OUT
+	case !n.roster.Informed():
+		return wirepb.Code_UNAVAILABLE
+	}
+	return wirepb.Code_OK
+}
+
+// renew answers cluster.renew.
+func (n *node) renew(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
+	if code := n.goesOn(req.Player, req.Family.GetNumber()); code != wirepb.Code_OK {
+		reply(&linkpb.Response{Code: code})
+		return
+	}
+	n.named(game.PlayerID(req.Player), func(name string) { reply(n.coord.Renew(req, name)) })
+}

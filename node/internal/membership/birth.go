@@ -1,0 +1,169 @@
+package membership
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"maps"
+	"slices"
+	"strconv"
+	"time"
+
+	"teahouse/node/coordinator"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
+	"teahouse/registry"
+)
+
+// bornEvery is how often a waiting node checks whether another one has started the cluster.
+const bornEvery = 500 * time.Millisecond
+
+// awaitBirth returns the birth record. If there is none yet, it waits for expect nodes in the registry and
+// proposes them as those of cluster; the first proposal of all nodes becomes the record.
+func awaitBirth(ctx context.Context, births game.Births, nodes <-chan registry.Snapshot, cluster string, expect int, log *slog.Logger) (game.Birth, error) {
+	tick := time.NewTicker(bornEvery)
+	defer tick.Stop()
+	for former := ""; ; {
+		birth, err := births.Born(ctx)
+		if err == nil || !errors.Is(err, game.ErrNotFound) {
+			return birth, err
+		}
+		if expect == 0 {
+			return birth, fmt.Errorf("host: cluster %s is not bootstrapped yet; start its first nodes with --expect NUMBER, the initial number of nodes", cluster)
+		}
+		select {
+		case <-ctx.Done():
+			return game.Birth{}, ctx.Err()
+		case <-tick.C:
+		case snapshot, open := <-nodes:
+			if !open {
+				return game.Birth{}, registry.ErrClosed
+			}
+			voters, old := candidates(snapshot, expect)
+			if old != former {
+				if former = old; old != "" {
+					log.Warn("a node from before the cluster was recreated is still registered; waiting for it to go", "former", old)
+				}
+			}
+			if voters != nil {
+				return births.Bear(ctx, game.Birth{Cluster: cluster, Voters: voters, Created: time.Now()})
+			}
+		}
+	}
+}
+
+// candidates returns the first expect nodes by name, or nil if there are fewer. Nor are there any while the registry still shows a node of a
+// cluster that was there before (database renew): its disk would be counted and never come, and if it runs, it writes into the same database.
+func candidates(s registry.Snapshot, expect int) (_ []game.Server, former string) {
+	var servers []game.Server
+	for _, i := range s.Instances {
+		if i.Server != "" {
+			if i.Meta[metaUnborn] == "" {
+				return nil, i.Name
+			}
+			level, _ := strconv.ParseUint(i.Meta[metaLevel], 10, 32) // a binary that does not say knows the first one
+			servers = append(servers, game.Server{Name: i.Name, ID: i.Server, Zone: i.Meta[metaZone], Level: uint32(level)})
+		}
+	}
+	slices.SortFunc(servers, func(a, b game.Server) int { return cmp.Compare(a.Name, b.Name) })
+	servers = slices.CompactFunc(servers, func(a, b game.Server) bool { return a.Name == b.Name })
+	if len(servers) < expect {
+		return nil, ""
+	}
+	return servers[:expect], ""
+}
+
+// BirthLevel returns the level that a cluster with this birth record begins with: the highest that the binaries
+// of all its first members knew. It depends on the record alone.
+func BirthLevel(birth game.Birth) uint32 {
+	if len(birth.Voters) == 0 {
+		return versions.FirstLevel
+	}
+	level := birth.Voters[0].Level
+	for _, s := range birth.Voters {
+		level = min(level, s.Level)
+	}
+	return max(versions.FirstLevel, level)
+}
+
+// checkBirth returns an error if this node cannot be a member of the cluster with this birth record. Which nodes are members by now says
+// the coordinator's log.
+func checkBirth(birth game.Birth, cluster string) error {
+	if birth.Cluster != cluster {
+		return fmt.Errorf("host: the database belongs to cluster %s, this node's certificate to cluster %s", birth.Cluster, cluster)
+	}
+	return nil
+}
+
+// Meta returns what the registry shows of this node beside its addresses.
+func (n *Node) Meta() map[string]string {
+	return map[string]string{
+		metaZone: n.cfg.Zone, metaLevel: strconv.FormatUint(uint64(n.cfg.Levels.Max), 10),
+	}
+}
+
+// AwaitBirthRecord returns the cluster's birth record. If there is none yet, it registers this node and
+// waits for the record.
+//
+// Certificate, data folder and database must belong to the same cluster; where they do not, nothing changes.
+func (n *Node) AwaitBirthRecord(ctx context.Context, births game.Births, reg registry.Registry, self registry.Instance, cluster string) (birth game.Birth, err error) {
+	defer func() { n.birth = birth }()
+	birth, err = births.Born(ctx)
+	if err != nil && !errors.Is(err, game.ErrNotFound) {
+		return birth, err
+	}
+	if err != nil && n.used {
+		return birth, fmt.Errorf("host: %s holds tables of cluster %s, and the database has no such cluster; is --db right? (%w)", n.cfg.Data, cluster, err)
+	}
+	if err != nil {
+		ctx, cancel := context.WithCancel(ctx)
+		defer cancel()
+		nodes, err := reg.Watch(ctx, registry.RoleNode)
+		if err != nil {
+			return birth, err
+		}
+		waiting := self
+		waiting.Meta = maps.Clone(self.Meta)
+		waiting.Meta[metaUnborn] = "1"
+		if err := n.registered.begin(ctx, reg, waiting); err != nil {
+			return birth, err
+		}
+		n.log.Info("waiting for the nodes that start the cluster", "expect", n.cfg.Expect)
+		if birth, err = awaitBirth(ctx, births, nodes, cluster, n.cfg.Expect, n.log); err != nil {
+			return birth, err
+		}
+		if err := n.registered.begin(ctx, reg, self); err != nil { // at once: should it die now, it is not waited for again
+			return birth, err
+		}
+	}
+	n.log.Info("cluster", "id", birth.Cluster, "server", n.server)
+	if err := checkBirth(birth, cluster); err != nil {
+		return birth, err
+	}
+	if n.disk.Cluster() != "" && (n.used || n.disk.Begun() == birth.Log) {
+		if n.disk.Begun() != birth.Log {
+			return birth, fmt.Errorf("host: %s has data from before the cluster was recreated (database renew): start %s with an empty data directory", n.cfg.Data, n.name)
+		}
+		return birth, nil
+	}
+	if !n.used {
+		return birth, n.disk.Adopt(cluster, birth.Log)
+	}
+	// The folder of an earlier build says only on which disk it is. The record names that only if it is its cluster's.
+	if !slices.ContainsFunc(birth.Voters, func(s game.Server) bool { return s.ID == string(n.server) }) {
+		return birth, fmt.Errorf("host: %s has data but no cluster id: start %s with an empty data directory, and it copies its tables from the other nodes", n.cfg.Data, n.name)
+	}
+	return birth, n.disk.Adopt(cluster, birth.Log)
+}
+
+// FirstMembers returns what the coordinator's leader proposes for a cluster that has no members yet.
+func (n *Node) FirstMembers() coordinator.Birth {
+	b := coordinator.Birth{Cluster: n.birth.Cluster, Level: BirthLevel(n.birth), Log: n.birth.Log}
+	for _, s := range n.birth.Voters {
+		b.Members = append(b.Members, &linkpb.Member{Name: s.Name, Server: s.ID, Weight: 1, Zone: s.Zone})
+	}
+	return b
+}

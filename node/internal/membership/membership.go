@@ -1,0 +1,159 @@
+// Package membership keeps a node a member of its cluster: bootstrap, joining, the replicas that it hosts, leadership transfers,
+// rebalancing and leaving. It also handles the methods that inspect or change nodes and shards.
+//
+// The order of use is New, AwaitBirthRecord, OpenBoots, Attach, Serve. Only node/host imports it.
+package membership
+
+import (
+	"context"
+	"log/slog"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"teahouse/node/coordinator"
+	"teahouse/node/ingress"
+	"teahouse/node/internal/service"
+	"teahouse/node/internal/workers"
+	"teahouse/node/remote"
+	"teahouse/node/roster"
+	"teahouse/node/shard"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/peer"
+	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/raftgroup/store"
+	"teahouse/pkg/versions"
+)
+
+// Config is what is known before the node has any connection.
+type Config struct {
+	Name        string // as in the certificate
+	Server      raftgroup.ServerID
+	Zone, Data  string
+	Disk        *store.Disk
+	Expect      int           // nodes that bootstrap the cluster
+	GiveUpAfter time.Duration // until an unreachable node is evicted
+	Levels      versions.Range
+	Versions    func() *linkpb.Versions
+
+	NewShard     func(game.GroupID) (*shard.Shard, error)
+	OnMembers    func(*linkpb.Members)                       // called with each new view
+	KeepsObjects func(ctx context.Context, node string) bool // whether a node still has to hand over objects
+	Waits        func(what string)                           // reports what the start waits for
+	Logger       *slog.Logger
+}
+
+// Parts are built after New, because they call back into the Node.
+type Parts struct {
+	Raft          *raftgroup.Host
+	Ingress       *ingress.Ingress
+	Peers         *remote.Peers
+	Coordinator   *coordinator.Coordinator
+	Roster        *roster.Roster
+	Transport     *peer.Transport
+	Port          *peer.Port
+	Work, Lookups *workers.Pool
+	Handlers      service.Methods // take precedence over a group's own
+	Void          func(ctx context.Context, cluster string, table game.TableID) error
+}
+
+// Tasks are what Serve runs besides its own loops. A task that fails stops the node.
+type Tasks struct {
+	Services []func(context.Context) error // start before the node joins
+	Started  func()                        // called after that
+	AsMember func(context.Context) error   // starts once the node is a member
+	Ready    func()                        // called once the node is registered
+}
+
+// Node is this node as a member of the cluster.
+type Node struct {
+	// Immutable once Serve runs.
+	cfg          Config
+	name         string
+	server       raftgroup.ServerID
+	log          *slog.Logger
+	disk         *store.Disk
+	used         bool // groups have been started on this disk
+	birth        game.Birth
+	boots        *boots
+	raft         *raftgroup.Host
+	in           *ingress.Ingress
+	peers        *remote.Peers
+	coord        *coordinator.Coordinator
+	roster       *roster.Roster
+	transport    *peer.Transport
+	port         *peer.Port
+	pool, lookup *workers.Pool
+	handlers     service.Methods
+	void         func(context.Context, string, game.TableID) error
+
+	keeping    sync.Mutex // held while a replica of a shard is started or deleted
+	asking     sync.Map   // ids of groups whose leadership is being requested, see unled
+	dialing    sync.Mutex // held while the directory changes and the links follow it
+	directory  *directory
+	health     health
+	applicants applicants
+	roll       roster.Roll
+	newLevel   chan uint32 // capacity 1: highest level in member lists from links
+	replaced   chan error  // capacity 1: errReplaced or ErrLetGo, from a member list that a link has brought, or ErrOutdated
+	displaced  atomic.Bool // the registry shows another server under this name
+	leaving    atomic.Bool // the node transfers its leaderships and accepts no more
+	registered registered
+
+	mu           sync.Mutex
+	view         coordinator.View
+	shards       map[game.GroupID]*Replica
+	servingSince map[game.GroupID]int64 // when this node started to serve a group as leader, Unix µs
+}
+
+// New returns a node that has not joined yet.
+func New(cfg Config) *Node {
+	return &Node{
+		cfg: cfg, name: cfg.Name, server: cfg.Server, log: cfg.Logger, disk: cfg.Disk, used: cfg.Disk.Used(), directory: newDirectory(),
+		replaced: make(chan error, 1), newLevel: make(chan uint32, 1),
+		shards: make(map[game.GroupID]*Replica), servingSince: make(map[game.GroupID]int64),
+	}
+}
+
+// Attach supplies the parts.
+func (n *Node) Attach(p Parts) {
+	n.raft, n.in, n.peers, n.coord, n.roster = p.Raft, p.Ingress, p.Peers, p.Coordinator, p.Roster
+	n.transport, n.port, n.pool, n.lookup, n.handlers, n.void = p.Transport, p.Port, p.Work, p.Lookups, p.Handlers, p.Void
+}
+
+// Leaving reports whether the node is shutting down.
+func (n *Node) Leaving() bool { return n.leaving.Load() }
+
+// Resolve returns a server's last known address.
+func (n *Node) Resolve(id raftgroup.ServerID) (addr string, ok bool) { return n.directory.raft(id) }
+
+// ServingSince is when this node started to serve a group as its leader, in Unix microseconds; 0 = it does not.
+func (n *Node) ServingSince(id game.GroupID) int64 {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.servingSince[id]
+}
+
+// Methods returns the handlers of the methods that concern members, replicas and leaderships.
+func (n *Node) Methods() service.Methods {
+	return service.Methods{
+		link.MethodJoin: func(from string, req *linkpb.Request, reply service.Reply) {
+			if refusal := n.refuseJoin(from, req); refusal != nil {
+				reply(refusal)
+				return
+			}
+			n.coord.Handle(from, req, reply)
+		},
+		link.MethodOffer:    func(_ string, req *linkpb.Request, reply service.Reply) { reply(n.offered(req)) },
+		link.MethodFetch:    func(from string, req *linkpb.Request, reply service.Reply) { reply(n.fetched(from, req)) },
+		link.MethodAlign:    service.Typed(n.alignShard),
+		link.MethodYield:    service.Typed(n.yield),
+		link.MethodUnled:    service.Typed(n.unled),
+		link.MethodSpare:    service.Typed(n.spare),
+		link.MethodLevel:    service.Typed(n.level),
+		link.MethodNodes:    service.Typed(n.nodes),
+		link.MethodDistrust: service.Typed(n.distrust),
+	}
+}
