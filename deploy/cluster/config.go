@@ -85,6 +85,7 @@ type Config struct {
 	// tables; default host.DefaultMinFree.
 	MinFree int64
 
+	Disable []string // as in host.Config
 	// GiveUpAfter, HiddenWords and TimeZone are as in host.Config; 0 = its default.
 	GiveUpAfter           time.Duration
 	HiddenWords, TimeZone string

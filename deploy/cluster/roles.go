@@ -85,6 +85,7 @@ type roleSpec struct {
 	Keep                      map[string]int    `json:",omitempty"`
 	Cost                      login.Cost        // of passwords
 	Watch                     time.Duration     `json:",omitempty"` // see Config.WatchDelay
+	Disable                   []string          `json:",omitempty"`
 	Hidden                    string            `json:",omitempty"` // see Config.HiddenWords
 	TimeZone                  string            `json:",omitempty"`
 	Redis                     string            `json:",omitempty"` // its URL
@@ -162,7 +163,7 @@ func (s *Supervisor) nodeSpec(n rosterNode) roleSpec {
 		Queues: s.cfg.Queues, Bots: s.cfg.BotsAfter, Strength: s.cfg.BotStrength, Pace: s.cfg.BotPace,
 		MaxTables: s.cfg.MaxTables, MaxShardTables: s.cfg.MaxShardTables,
 		Unsettled: s.cfg.Unsettled, GiveUp: s.cfg.GiveUpAfter, MinFree: s.cfg.MinFree, MaxLevel: s.cfg.MaxLevels[n.name()], Echo: s.cfg.Echo,
-		Archive: s.cfg.Archive, After: s.cfg.ArchiveAfter, Pool: s.cfg.Pool, Keep: s.cfg.Keep, Cost: s.cfg.PasswordCost, Hidden: s.cfg.HiddenWords, TimeZone: s.cfg.TimeZone,
+		Archive: s.cfg.Archive, After: s.cfg.ArchiveAfter, Pool: s.cfg.Pool, Keep: s.cfg.Keep, Cost: s.cfg.PasswordCost, Hidden: s.cfg.HiddenWords, TimeZone: s.cfg.TimeZone, Disable: s.cfg.Disable,
 	}
 	if s.cfg.Database == MariaDB { // no node needs what its administrator may
 		spec.Database = "file:" + filepath.Join(spec.accounts(), gormstore.Service+".dsn")
@@ -378,7 +379,7 @@ func (r roleSpec) run(ctx context.Context, logger *slog.Logger, ready func(map[s
 		return host.Run(ctx, host.Config{
 			Certs: keys.Certs(r.Name), InsecurePeers: r.Insecure, Expect: r.Expect, Zone: r.Zone, Registry: connect.Config{Addr: r.Registry, TokenFile: r.Token}, Database: r.Database, Pool: r.Pool, Keep: r.Keep, PasswordCost: r.Cost, Redis: r.Redis, RedisPasswordFile: r.Password, RedisAccess: r.Access, Unsettled: r.Unsettled,
 			MaxTables: r.MaxTables, MaxShardTables: r.MaxShardTables,
-			Holds: r.Holds, DesertedAfter: r.Deserted, WatchDelay: r.Watch, GiveUpAfter: r.GiveUp, HiddenWords: r.Hidden, TimeZone: r.TimeZone,
+			Holds: r.Holds, DesertedAfter: r.Deserted, WatchDelay: r.Watch, GiveUpAfter: r.GiveUp, HiddenWords: r.Hidden, TimeZone: r.TimeZone, Disable: r.Disable,
 			Archive: r.Archive, ArchiveAfter: r.After,
 			LinkListen: r.at("0"), Data: filepath.Join(r.Data, r.Name), Sync: r.Sync, KeepLog: r.KeepLog, MinFree: r.MinFree, MaxLevel: r.MaxLevel, Queues: r.Queues, BotsAfter: r.Bots, BotStrength: r.Strength, BotPace: r.Pace,
 			TokenKeyFile: keys.Token(), Echo: r.Echo, Games: r.games,

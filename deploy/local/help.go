@@ -6,7 +6,7 @@ import "teahouse/pkg/process"
 var flagGroups = []process.FlagGroup{
 	{Title: "Cluster", Flags: "nodes gateways data state binary build respawn give-up-after max-tables max-shard-tables"},
 	{Title: "Gateway", Flags: "listen web origin tls drain engine gateway-flag"},
-	{Title: "Game", Flags: "queues bot-* bots-after holds deserted-after watch-delay hidden-words time-zone"},
+	{Title: "Game", Flags: "queues bot-* bots-after holds deserted-after watch-delay hidden-words time-zone disable"},
 	{Title: "Account", Flags: "password-* guest* *-names"},
 	{Title: "Database", Flags: "db db-* keep unsettled"},
 	{Title: "Redis and registry", Flags: "redis* registry* consul*"},

@@ -217,7 +217,7 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 			Gateway: e.name, Own: e.own, Nodes: e.up, Audit: links.Audit, Note: e.note(links), Settings: e.settings, Play: cfg.Admin.Play, Demo: cfg.Admin.Demo,
 		})
 		e.ops, err = admin.New(ctx, admin.Config{
-			Listen: cfg.Admin.Listen, Listener: cfg.Before.Listener(forOperators, cfg.Admin.Listen).Listener, TokenFile: cfg.Admin.TokenFile, Names: cfg.Admin.Names, Restart: e.restartNow,
+			Listen: cfg.Admin.Listen, Listener: cfg.Before.Listener(forOperators, cfg.Admin.Listen).Listener, TokenFile: cfg.Admin.TokenFile, Names: cfg.Admin.Names, Restart: e.auditedRestart(links),
 			Cluster: links, Also: e.board.Routes, Page: web.Dashboard(), Logger: cfg.Logger,
 		})
 		if err != nil {

@@ -5,6 +5,7 @@ import (
 	"io"
 	"log"
 	"net/http"
+	"slices"
 	"time"
 
 	"teahouse/node/buckets"
@@ -29,6 +30,8 @@ func (n *node) servePassage(ctx context.Context) error {
 	if n.buckets != nil {
 		clients, operators = n.buckets.Serve(false), n.admin.AuditedHTTP(n.buckets.Serve(true))
 	}
+	off := buckets.Off{Clips: slices.Contains(n.cfg.Disable, "clips"), Buckets: slices.Contains(n.cfg.Disable, "buckets")}
+	clients, operators = off.Guard(clients, false), off.Guard(operators, true)
 	server := &http.Server{
 		ReadHeaderTimeout: 10 * time.Second, IdleTimeout: time.Minute, ConnContext: passage.Context, ErrorLog: log.New(io.Discard, "", 0),
 		Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -117,6 +117,9 @@ type Config struct {
 	// 10 min. It happens only while all others answer and are enough for all replicas, to one node at a time.
 	GiveUpAfter time.Duration
 
+	// Disable names the features that are switched off: chat, friends, clips, daily, ladder, buckets. Their stored data stays.
+	Disable []string
+
 	// Echo adds the method bench.echo, for measurements.
 	Echo bool
 
@@ -153,6 +156,9 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	if err := CheckTableLimits(c.MaxTables, c.MaxShardTables); err != nil {
 		return c, fmt.Errorf("host: %w", err)
+	}
+	if err := checkFeatures(c.Disable); err != nil {
+		return c, err
 	}
 	if c.Unsettled < 0 {
 		return c, fmt.Errorf("host: --unsettled %d: must be greater than zero", c.Unsettled)

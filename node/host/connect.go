@@ -77,8 +77,12 @@ func (n *node) connect(cfg link.Config) error {
 		Ask: func(ctx context.Context, node string, req *linkpb.Request) (*linkpb.Response, error) {
 			return n.peers.Ask(ctx, node, req) // made below, before any link
 		},
-		Linked:  func(node string) bool { return n.peers.Linked(node) },
-		Changed: func(player game.PlayerID, doing linkpb.Doing) { n.people.Moved(player, presence(doing)) },
+		Linked: func(node string) bool { return n.peers.Linked(node) },
+		Changed: func(player game.PlayerID, doing linkpb.Doing) {
+			if !n.off("friends") {
+				n.people.Moved(player, presence(doing))
+			}
+		},
 	})
 	if err != nil {
 		return err
@@ -108,7 +112,7 @@ func (n *node) connect(cfg link.Config) error {
 		Birth:    n.member.FirstMembers,
 		Queues:   queues,
 		Limits:   state.Limits{Tables: n.cfg.MaxTables},
-		Line:     n.chat.Line,
+		Line:     n.line,
 		Lookup:   accounts.Lookup,
 		Play:     n.play,
 		Traits:   func(name string) game.Traits { return game.TraitsOf(n.games[name]) },

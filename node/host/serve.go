@@ -49,7 +49,7 @@ func (n *node) newShard(id game.GroupID) (*shard.Shard, error) {
 		Announce:  func(term uint64, withdrawn bool) { n.member.Announce(id, term, !withdrawn) },
 		Refuse:    n.space.refuse,
 		MaxTables: n.cfg.MaxShardTables,
-		Line:      n.chat.Line,
+		Line:      n.line,
 		Name:      n.named,
 		Level:     n.raft.Level,
 		Tracer:    n.tracer,

@@ -22,6 +22,8 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service) (er
 		operators.RebuildBoards = n.boards.Keeper.Rebuild
 	}
 	n.admin = admin.New(operators)
+	blocks, messages := split(n.chat.Handlers(), "chat.block", "chat.report") // blocks also stop friend requests
+	friends, others := split(n.people.Handlers(), "friend.")
 	all := []service.Service[Status]{
 		{
 			Name: "coordinator", Run: n.coord.Run,
@@ -56,11 +58,13 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service) (er
 		},
 		{Name: "leaderboards", Methods: service.Methods{"board.show": n.boards.Show}, Status: func(s *Status) { s.Boards = n.boards.Stats() }},
 		{Name: "leaderboard updates", Off: n.boards.Keeper == nil, Run: n.boards.Keeper.Run},
-		{Name: "daily", Methods: service.Methods{"daily.get": n.daily.Get, "daily.play": n.daily.Play}, Run: n.daily.Run},
-		{Name: "ladder", Methods: service.Methods{"ladder.show": bots.Show, "ladder.play": bots.Play}},
-		{Name: "chat", Methods: n.chat.Handlers(), Run: n.chat.Run, Status: func(s *Status) { s.Chat = n.chat.Stats() }},
+		{Name: "daily", Off: n.off("daily"), Methods: service.Methods{"daily.get": n.daily.Get, "daily.play": n.daily.Play}, Run: n.daily.Run},
+		{Name: "ladder", Off: n.off("ladder"), Methods: service.Methods{"ladder.show": bots.Show, "ladder.play": bots.Play}},
+		{Name: "blocks", Methods: blocks},
+		{Name: "chat", Off: n.off("chat"), Methods: messages, Run: n.chat.Run, Status: func(s *Status) { s.Chat = n.chat.Stats() }},
 		{Name: "blocklist", Run: n.followWords},
-		{Name: "people", Methods: n.people.Handlers()},
+		{Name: "people", Methods: others},
+		{Name: "friends", Off: n.off("friends"), Methods: friends},
 		{
 			Name: "topics", Methods: service.Methods{link.MethodFollow: n.topics.Follow, link.MethodTell: n.topics.Told},
 			Run: n.topics.Run, Status: func(s *Status) { s.Topics = n.topics.Stats() },

@@ -1,11 +1,15 @@
 package host
 
 import (
+	"fmt"
 	"testing"
 
 	"teahouse/node/internal/membership"
 	"teahouse/node/login"
 	"teahouse/node/rank"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // A node with a missing or duplicate handler does not start.
@@ -13,5 +17,29 @@ func TestEveryMethodHasOneHandler(t *testing.T) {
 	n := &node{boards: new(rank.Service), accounts: new(login.Service), cached: new(cached), member: new(membership.Node)}
 	if err := n.makeServices(nil, nil); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestDisable(t *testing.T) {
+	if err := checkFeatures([]string{"chat", "frends"}); err == nil {
+		t.Error("an unknown feature is accepted")
+	}
+	n := &node{boards: new(rank.Service), accounts: new(login.Service), cached: new(cached), member: new(membership.Node)}
+	n.cfg.Disable = []string{"friends", "chat"} // without mahjong, daily and ladder are off too
+	if err := n.makeServices(nil, nil); err != nil {
+		t.Fatal(err)
+	}
+	if got := fmt.Sprint(n.disabled()); got != "[chat friends daily ladder]" {
+		t.Errorf("disabled: %s", got)
+	}
+	for _, method := range []string{"chat.say", "chat.enter", "friend.ask", "daily.play", "ladder.show"} {
+		var got *linkpb.Response
+		n.services.Handlers[method]("", &linkpb.Request{Player: 1}, func(r *linkpb.Response) { got = r })
+		if got.GetCode() != wirepb.Code_UNKNOWN_METHOD {
+			t.Errorf("%s: %v", method, got)
+		}
+	}
+	if _, err := n.line(1, "hello", 0); game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_UNKNOWN_METHOD {
+		t.Errorf("table chat: %v", err)
 	}
 }

@@ -67,7 +67,7 @@ func (l *Links) LogLevels(ctx context.Context, w Verbosity) ([]LogLevel, error) 
 			if addr := addresses[name]; addr != "" {
 				level, left, err = l.logLevel(ctx, addr, w)
 			} else {
-				level, left, err = l.Log(w.Level, w.Lasts)
+				level, left, err = l.ownLogLevel(ctx, w)
 			}
 			if out[i] = (LogLevel{Process: name, Level: level, LeftMS: left.Milliseconds()}); err != nil {
 				out[i].Failed = err.Error()
@@ -95,4 +95,15 @@ func (l *Links) logLevel(ctx context.Context, addr string, w Verbosity) (level s
 	reply := new(linkpb.VerboseReply)
 	err = proto.Unmarshal(r.Payload, reply)
 	return reply.Level, time.Duration(reply.LeftMs) * time.Millisecond, err
+}
+
+// ownLogLevel is logLevel for this process. Nodes audit their own changes; this one is reported to the coordinator.
+func (l *Links) ownLogLevel(ctx context.Context, w Verbosity) (level string, left time.Duration, err error) {
+	if level, left, err = l.Log(w.Level, w.Lasts); err == nil && w.Level != "" {
+		ctx, cancel := context.WithTimeout(ctx, answersWithin)
+		defer cancel()
+		done := fmt.Sprintf("log-level %.8s --for %v %s", w.Level, w.Lasts, l.Name)
+		_ = l.askOnce(ctx, link.MethodAudit, &linkpb.Audit{Done: done, Limit: 1}, new(linkpb.AuditReply)) // the level has changed either way
+	}
+	return level, left, err
 }

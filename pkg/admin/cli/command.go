@@ -39,7 +39,7 @@ func New(own func(context.Context) (admin.Cluster, error)) *cobra.Command {
 	Group(cmd, "Players and queues", append(playerCommands(t), whyCommand(t), muteCommand(t), announceCommand(t), placeCommand(t), queuesCommand(t))...)
 	Group(cmd, "Stored data", boardsCommand(t), retentionCommand(t), objectsCommand(t))
 	Group(cmd, "Maintenance and diagnostics", maintenanceCommand(t), levelCommand(t), gatewayCommand(t), revokeCommand(t),
-		logLevelCommand(t), auditCommand(t), bundleCommand(t))
+		logLevelCommand(t), auditCommand(t), bundleCommand(t), rpcCommand(t))
 	return cmd
 }
 

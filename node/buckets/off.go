@@ -1,0 +1,22 @@
+package buckets
+
+import "net/http"
+
+// Off says which of the two uses of the store are switched off.
+type Off struct{ Clips, Buckets bool }
+
+// Guard rejects the requests for what is off. An operator can still list, download and delete what was stored before.
+func (o Off) Guard(next http.Handler, operator bool) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		_, clip := forPlayer(r)
+		clip = clip && !operator
+		switch {
+		case clip && o.Clips:
+			problem(w, fault{http.StatusNotFound, "UNKNOWN_METHOD", "clips are disabled on this server"})
+		case !clip && o.Buckets && (!operator || r.Method == http.MethodPut || r.Method == http.MethodPost):
+			refusal(w, fault{http.StatusNotImplemented, "NotImplemented", "object storage is disabled because the nodes run with --disable buckets"})
+		default:
+			next.ServeHTTP(w, r)
+		}
+	})
+}
