@@ -12,6 +12,7 @@ export const reader =
       const wait = Number(r.headers.get("Retry-After") ?? (r.status === 503 ? 1 : 0));
       if (r.ok) return r.json();
       if (r.status === 507) return undefined;
+      if (r.status === 404 && (await r.text()).includes("UNKNOWN_METHOD")) return undefined; // switched off
       if (!wait || tries === 10) throw new Error(`${path}: ${r.status}`);
       await new Promise((go) => setTimeout(go, wait * 1000));
     }
@@ -32,7 +33,7 @@ export async function ownData(read: Read) {
   type Talk = { with: string; timeMs: string };
   const talks: (Talk & { lines: unknown[] })[] = [];
   for (let behind = ""; ; ) {
-    const page = ((await api(`chat/talks${behind}`)) as { talks: Talk[] }).talks;
+    const page = ((await api(`chat/talks${behind}`)) as { talks: Talk[] } | undefined)?.talks ?? [];
     for (const talk of page) {
       const pages = await backwards<{ number: string }>(`chat/lines?with=${talk.with}&`, "lines", (page) => page[0]!.number);
       talks.push({ ...talk, lines: pages.reverse().flat() });
@@ -43,9 +44,9 @@ export async function ownData(read: Read) {
   const lobby: { number: string }[] = [];
   let from = "0";
   do {
-    const page = (await api(`chat/said?from=${from}`)) as { lines: typeof lobby; next: string };
-    lobby.push(...page.lines);
-    from = page.next;
+    const page = (await api(`chat/said?from=${from}`)) as { lines: typeof lobby; next: string } | undefined;
+    lobby.push(...(page?.lines ?? []));
+    from = page?.next ?? "0";
   } while (from !== "0");
   return {
     account: await api("me/settings"),

@@ -39,7 +39,9 @@
   const seated = $derived(bound !== 0n || seat !== undefined); // a released player may still be reading the result
   const notices = $derived($client.notices);
   const unqueued = $derived($client.unqueued);
-  const page = $derived(route.at.page);
+  // The page of a feature that is off leads to the lobby.
+  const hidden = $derived((route.at.page === "daily" && !entry.has("daily")) || (route.at.page === "clip" && !entry.has("clips")));
+  const page = $derived(hidden ? "lobby" : route.at.page);
 
   // An invitation is an address with a code: #/room/123456. It counts once the player is there, and only once, also if he is then led to his table.
   $effect(() => {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { entry } from "./account/entry.svelte";
   import Dialog from "./Dialog.svelte";
   import { t } from "./settings/words";
 
@@ -12,7 +13,7 @@
     [["S", "T", "A"], t("keysSwitches")],
     [["R"], t("keysRead")],
     [["M"], t("keysSound")],
-    [["C"], t("keysChat")],
+    ...(entry.has("chat") ? [[["C"], t("keysChat")] as const] : []),
     [["Esc"], t("keysClose")],
     [["?"], t("keysHelp")],
   ] as const);

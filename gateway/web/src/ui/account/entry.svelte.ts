@@ -7,12 +7,18 @@ export interface Options {
   password: boolean;
   oidcLabel?: string;
   oidcLoginUrl?: string;
+  disabled?: string[];
 }
 
 class Entry {
   options: Options = $state.raw({ guest: true, password: true }); // also those of a server that cannot say
   form: "login" | "register" | "recover" | undefined = $state();
   codes: string[] = $state.raw([]); // recovery codes of a new account, until they are dismissed
+
+  /** Whether the operator has left a feature on. */
+  has(feature: "chat" | "friends" | "clips" | "daily" | "ladder"): boolean {
+    return !this.options.disabled?.includes(feature);
+  }
 
   /** Reads the options, and completes a login if the identity provider has just sent the player back. */
   async load(client: Client): Promise<void> {

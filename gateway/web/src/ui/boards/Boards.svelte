@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Client, Player } from "../../net/client";
   import type { BoardReply } from "../../proto/wire";
+  import { entry } from "../account/entry.svelte";
   import Choice from "../lobby/Choice.svelte";
   import { speaks } from "../settings.svelte";
   import { count, known, moment, t as common } from "../texts";
@@ -19,7 +20,7 @@
     { value: "points", label: t("pointsWon") },
     { value: "week", label: t("week") },
     { value: "month", label: t("month") },
-    { value: "ladder", label: t("bots") },
+    ...(entry.has("ladder") ? [{ value: "ladder", label: t("bots") }] : []),
   ]);
   let board = $state("rating");
   let mode = $state("");
@@ -63,11 +64,13 @@
   {#if board === "ladder"}
     <section class="card"><Ladder {client} own={player.id} /></section>
   {:else}
-    <Choice
-      label={t("who")}
-      options={[{ value: false, label: t("everybody") }, { value: true, label: t("meAndFriends") }]}
-      bind:value={() => friends, (f) => ((friends = f), void load())}
-    />
+    {#if entry.has("friends")}
+      <Choice
+        label={t("who")}
+        options={[{ value: false, label: t("everybody") }, { value: true, label: t("meAndFriends") }]}
+        bind:value={() => friends, (f) => ((friends = f), void load())}
+      />
+    {/if}
     {#if modes.length > 2}<Choice label={common("game")} options={modes} bind:value={() => mode, (m) => choose(board, m)} />{/if}
     {#if seasons.length > 1}
       <label>

@@ -28,11 +28,13 @@
     <Enter {client} />
   {/if}
 </section>
-<section class="card">
-  <h2>{t("daily")}</h2>
-  <p class="quiet">{t("dailySays")}</p>
-  <a class="button accent" href={address("daily")}>{t("toDaily")}</a>
-</section>
+{#if entry.has("daily")}
+  <section class="card">
+    <h2>{t("daily")}</h2>
+    <p class="quiet">{t("dailySays")}</p>
+    <a class="button accent" href={address("daily")}>{t("toDaily")}</a>
+  </section>
+{/if}
 <section class="card">
   <h2>{t("learn")}</h2>
   <p class="quiet">{t("learnSays")}</p>
@@ -44,7 +46,7 @@
     <Ways />
   </section>
 {/if}
-<Friends {client} />
+{#if entry.has("friends") || entry.has("chat")}<Friends {client} />{/if}
 {#await own then [profile, hands]}
   <section class="card">
     <h2>{t("standing")}</h2>

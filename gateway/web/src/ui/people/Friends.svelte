@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Client } from "../../net/client";
   import { Friend_Presence, Friend_State } from "../../proto/people";
+  import { entry } from "../account/entry.svelte";
   import Avatar from "../Avatar.svelte";
   import { address } from "../route.svelte";
   import { toast } from "../toasts.svelte";
@@ -33,17 +34,19 @@
 
 <section class="card" aria-labelledby="friends">
   <header>
-    <h2 id="friends">{t("friends")}</h2>
+    <h2 id="friends">{t(entry.has("friends") ? "friends" : "chat")}</h2>
     {#if here > 0}<span class="quiet">{t("online", { n: here })}</span>{/if}
-    <button class="button small" onclick={() => people.open(people.talks.find((k) => k.unread > 0)?.with ?? 0n)}
-      >{t("chat")}{#if people.unread > 0}<b class="unread"><span aria-hidden="true">{people.unread}</span><span class="hidden"> {t("unread", { n: people.unread })}</span></b
-        >{/if}</button
-    >
+    {#if entry.has("chat")}
+      <button class="button small" onclick={() => people.open(people.talks.find((k) => k.unread > 0)?.with ?? 0n)}
+        >{t("chat")}{#if people.unread > 0}<b class="unread"><span aria-hidden="true">{people.unread}</span><span class="hidden"> {t("unread", { n: people.unread })}</span></b
+          >{/if}</button
+      >
+    {/if}
   </header>
   {#if people.failed}
     <p class="quiet">{t("tryAgain")}</p>
     <button class="button small" onclick={() => people.load()}>{t("again")}</button>
-  {:else}
+  {:else if entry.has("friends")}
     {#if friends.length > 0}
       <ul>
         {#each friends as f (f.player)}

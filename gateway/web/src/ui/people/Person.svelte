@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Client, Player } from "../../net/client";
   import { Friend_State, type PersonReply } from "../../proto/people";
+  import { entry } from "../account/entry.svelte";
   import Avatar from "../Avatar.svelte";
   import Dialog from "../Dialog.svelte";
   import Hands from "../profile/Hands.svelte";
@@ -53,10 +54,10 @@
         {#if person.blocked}
           <button class="button" onclick={() => does(people.block(id, true))}>{t("unblock")}</button>
         {:else}
-          <button class="button accent" onclick={() => people.open(id, person!.name)}>{t("message")}</button>
-          {#if stands === Friend_State.NONE || stands === Friend_State.ASKS}
+          {#if entry.has("chat")}<button class="button accent" onclick={() => people.open(id, person!.name)}>{t("message")}</button>{/if}
+          {#if entry.has("friends") && (stands === Friend_State.NONE || stands === Friend_State.ASKS)}
             <button class="button" onclick={() => does(people.befriend({ player: id }))}>{t(stands === Friend_State.ASKS ? "accept" : "befriend")}</button>
-          {:else}
+          {:else if entry.has("friends")}
             <button class="button" onclick={() => does(people.drop(id))}>{t(stands === Friend_State.ASKED ? "takeBack" : "unfriend")}</button>
           {/if}
           <button class="button" onclick={() => (blocking = true)}>{t("block")}</button>

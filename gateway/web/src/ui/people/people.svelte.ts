@@ -13,6 +13,7 @@ import {
   SayRequestSchema, TalkReplySchema, TalkRequestSchema, TalksReplySchema, TalksRequestSchema, type ChatLine, type ChatLine_Emote, type Friend, type News, type Person, type PersonReply,
 } from "../../proto/people";
 import { Code } from "../../proto/wire";
+import { entry } from "../account/entry.svelte";
 import { spoken } from "../room/code";
 import { shownAt } from "../room/screen";
 import { address } from "../route.svelte";
@@ -116,8 +117,8 @@ export class People {
       try {
         const all = await answer;
         if (player === this.#player) into(all);
-      } catch {
-        failed = true;
+      } catch (err) {
+        if (codeOf(err) !== Code.UNKNOWN_METHOD) failed = true; // otherwise the feature is off
       }
     };
     await Promise.all([
@@ -299,7 +300,7 @@ export class People {
 
   /** Opens the drawer at a talk, 0 = the lobby. */
   async open(who: bigint, name = ""): Promise<void> {
-    if (this.at === who) return;
+    if (this.at === who || !entry.has("chat")) return;
     if (this.at === 0n) this.#leave();
     this.at = who;
     this.lines = nothing;

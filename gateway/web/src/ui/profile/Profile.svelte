@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Client, Player } from "../../net/client";
   import type { HandLine } from "../../proto/wire";
+  import { entry } from "../account/entry.svelte";
   import Account from "../account/Account.svelte";
   import Avatar from "../Avatar.svelte";
   import Dialog from "../Dialog.svelte";
@@ -61,7 +62,7 @@
     <Later part={() => import("../replay/Upload.svelte")} props={{ uploaded }} />
   </section>
 
-  {#if !player.guest}<a class="button clips" href={address("clip")}>{t("clip")}</a>{/if}
+  {#if !player.guest && entry.has("clips")}<a class="button clips" href={address("clip")}>{t("clip")}</a>{/if}
 
   <Account {client} {player} />
   <Later part={() => import("../people/Blocked.svelte")} props={{ client }} />

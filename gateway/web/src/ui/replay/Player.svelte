@@ -4,6 +4,7 @@
   import { points, type Moment } from "../../model/replay";
   import type { Client } from "../../net/client";
   import type { HandInfo } from "../../proto/replay";
+  import { entry } from "../account/entry.svelte";
   import { address } from "../route.svelte";
   import { back, closesOnBack } from "../history";
   import { explain, known } from "../texts";
@@ -118,7 +119,7 @@
     <p>{uploaded(hand.table) ? t("uploaded") : t("table", { id: tableName(hand.table) })}</p>
     {#if together}
       <span class="together" role="status">{t("together")}</span>
-      <button class="button small" onclick={talk}>{t("talk")}</button>
+      {#if entry.has("chat")}<button class="button small" onclick={talk}>{t("talk")}</button>{/if}
     {:else if show}
       <button class="button small" data-does="show" title={t("showSays")} onclick={() => show(play.at + 1)}>{t("show")}</button>
     {/if}

@@ -1,5 +1,6 @@
 <!-- The player's room: who is there, what is played, and when it begins. Without one, the way into one. -->
 <script lang="ts">
+  import { entry } from "../account/entry.svelte";
   import { inRoom, peopleOf } from "../people/people.svelte";
   import type { Client, Player } from "../../net/client";
   import type { RoomMember } from "../../proto/wire";
@@ -82,8 +83,8 @@
     <header>
       <h1>{t("room", { code: spoken(room.code) })}</h1>
       <button class="button" onclick={invite}>{t("invite")}</button>
-      <button class="button" onclick={() => void peopleOf(client).open(inRoom)}>{t("talk")}</button>
-      <a class="button" href={address("clip")}>{common("clip")}</a>
+      {#if entry.has("chat")}<button class="button" onclick={() => void peopleOf(client).open(inRoom)}>{t("talk")}</button>{/if}
+      {#if entry.has("clips")}<a class="button" href={address("clip")}>{common("clip")}</a>{/if}
       {#await watched(room.code) then link}
         {#if people.screen || link}<a class="button accent" href={people.screen || link}>{t("watchAlong")}</a>{/if}
       {:catch}{/await}

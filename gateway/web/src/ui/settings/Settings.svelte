@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { entry } from "../account/entry.svelte";
   import Choice from "../lobby/Choice.svelte";
   import { install } from "../install.svelte";
   import { numerals, settings } from "../settings.svelte";
@@ -52,7 +53,7 @@
 
   <section class="card">
     <h2>{t("device")}</h2>
-    <Switch label={t("chat")} says={t("chatSays")} bind:on={settings.chat} />
+    {#if entry.has("chat")}<Switch label={t("chat")} says={t("chatSays")} bind:on={settings.chat} />{/if}
     {#if notifications}
       <Switch label={t("notify")} says={t(denied ? "notifyDenied" : "notifySays")} bind:on={() => settings.notify && !denied, notify} />
     {/if}

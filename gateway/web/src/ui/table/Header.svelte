@@ -1,6 +1,7 @@
 <!-- What is played, and the switches of the table. -->
 <script lang="ts">
   import type { TableState } from "../../model/state";
+  import { entry } from "../account/entry.svelte";
   import Icon, { type IconName } from "../Icon.svelte";
   import { address } from "../route.svelte";
   import { settings } from "../settings.svelte";
@@ -79,7 +80,7 @@
         <Icon name={settings.sound > 0 ? "sound" : "mute"} />
       </button>
     {/if}
-    {#if !exit.local}
+    {#if !exit.local && entry.has("chat")}
       <button class="tool" aria-label={t("talk")} title="{t('talk')} (C)" aria-keyshortcuts="C" onclick={talk}><Icon name="chat" /></button>
     {/if}
     {#if log}<button class="tool" aria-label={t("log")} title={t("log")} onclick={open}><Icon name="log" /></button>{/if}

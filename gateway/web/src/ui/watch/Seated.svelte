@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { TableState } from "../../model/state";
   import type { Client } from "../../net/client";
+  import { entry } from "../account/entry.svelte";
   import Dialog from "../Dialog.svelte";
   import { address } from "../route.svelte";
   import { settings } from "../settings.svelte";
@@ -32,10 +33,10 @@
   </Ask>
 {/snippet}
 {#snippet side()}
-  {#if settings.chat && !over && !chatting}<Cheers {client} table={table.id} lines={watching.said} />{/if}
+  {#if settings.chat && entry.has("chat") && !over && !chatting}<Cheers {client} table={table.id} lines={watching.said} />{/if}
 {/snippet}
 
-<Mahjong client={lone.client} state={told} {mute} talk={() => (chatting = true)} spectator={{ status, side }} />
+<Mahjong client={lone.client} state={told} {mute} talk={() => (chatting = entry.has("chat"))} spectator={{ status, side }} />
 {#if chatting}
   <Dialog title={t("watchers")} close={() => (chatting = false)}><Cheers {client} table={table.id} lines={watching.said} /></Dialog>
 {/if}

@@ -5,6 +5,7 @@
   import type { LogLine } from "../../model/state";
   import type { Client } from "../../net/client";
   import { Code } from "../../proto/wire";
+  import { entry } from "../account/entry.svelte";
   import Notice from "../Notice.svelte";
   import Felt from "../replay/Felt.svelte";
   import Goban from "../replay/Goban.svelte";
@@ -87,7 +88,7 @@
         {#if news.tile !== undefined}<span class="tile-of"><Tile kind={news.tile} /></span>{/if}
       {/if}
     </div>
-    {#if settings.chat && !watching.seen?.over}<Cheers {client} table={table.id} lines={watching.said} />{/if}
+    {#if settings.chat && entry.has("chat") && !watching.seen?.over}<Cheers {client} table={table.id} lines={watching.said} />{/if}
   </div>
 {/if}
 
