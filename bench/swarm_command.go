@@ -84,6 +84,7 @@ func swarmCommand(p *process.Process) *cobra.Command {
 	fromFlag(cmd, &cfg.From)
 	flags.IntVar(&cfg.Players, "players", 200, "players")
 	flags.DurationVar(&cfg.Duration, "duration", 30*time.Second, "how long to keep starting rounds, counted from when all players have logged in")
+	flags.BoolVar(&cfg.Ranked, "ranked", false, "let the simulated clients appear on the leaderboards; for test clusters")
 	flags.StringVar(&cfg.Queue, "queue", "bench", "queue to join")
 	flags.StringVar(&cfg.Mode, "mode", "", "mode to play: xuezhan, xueliu, gomoku (default: the queue's first)")
 	flags.Uint32Var(&cfg.Hands, "hands", 1, "hands per round")

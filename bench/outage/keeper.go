@@ -228,7 +228,9 @@ func (k *Keeper) Recent(now time.Time) Span {
 
 // Forget lets Longest begin anew: nothing before now counts any more, and of what lasts only
 // the rest.
-func (k *Keeper) Forget(now time.Time) { k.floor, k.longest, k.ever = now, Span{}, Span{} }
+func (k *Keeper) Forget(now time.Time) {
+	k.floor, k.longest, k.ever, k.recent = now, Span{}, Span{}, Span{}
+}
 
 // Lap lets Longest begin anew, and not Ever. An outage that lasts counts whole.
 func (k *Keeper) Lap() { k.longest = Span{} }

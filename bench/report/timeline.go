@@ -114,6 +114,15 @@ func (r *Recorder) Add(s Step) {
 	r.steps = append(r.steps, s)
 }
 
+// PlayedOut adds to the last point an outage that came after it, so that the timeline's longest outage is the summary's.
+func (r *Recorder) PlayedOut(outage time.Duration) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if n := len(r.steps); n > 0 {
+		r.steps[n-1].Outage = max(r.steps[n-1].Outage, outage)
+	}
+}
+
 func (r *Recorder) begin(at time.Time) {
 	if r.began.IsZero() {
 		r.began, r.step = at, firstStep

@@ -75,8 +75,12 @@ func (p *player) login(ctx context.Context) error {
 	if dial == nil {
 		dial = p.s.cfg.From.Dialer()
 	}
+	name := game.LoadTestName(p.s.run, p.index+1)
+	if p.s.cfg.Ranked {
+		name = ""
+	}
 	c, err := client.Dial(ctx, client.Config{
-		Addr: p.s.addr, Program: "teahouse-bench", Games: p.s.games, Logger: p.s.cfg.Logger, Dial: dial,
+		Addr: p.s.addr, Name: name, Program: "teahouse-bench", Games: p.s.games, Logger: p.s.cfg.Logger, Dial: dial,
 		Hooks: client.Hooks{
 			Received: p.received, Sent: p.sent, Noticed: p.s.meter.noticed,
 			MoveAnswered: func(_ game.TableID, _ uint64, code wirepb.Code, took time.Duration) {

@@ -20,6 +20,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"math/rand/v2"
 	"net"
 	"runtime/pprof"
 	"sync"
@@ -40,6 +41,7 @@ import (
 // Swarm is one run.
 type Swarm struct {
 	// immutable
+	run     uint16 // tells this swarm's player names from those of others
 	cfg     Config
 	target  target.Target
 	addr    string
@@ -86,7 +88,7 @@ func New(cfg Config) (*Swarm, error) {
 		seen = watchProcesses(cfg.Timeline)
 	}
 	s := &Swarm{
-		cfg: cfg, target: t, games: known, addr: addr, made: time.Now(), ours: make(map[game.PlayerID]bool),
+		run: uint16(rand.Uint32()), cfg: cfg, target: t, games: known, addr: addr, made: time.Now(), ours: make(map[game.PlayerID]bool),
 		playing: make(chan struct{}), ended: make(chan struct{}), cpu: newCPUMeter(t, seen),
 	}
 	if cfg.Rate > 0 {
@@ -205,12 +207,14 @@ func (s *Swarm) await(ctx context.Context) {
 
 // summary is what the players lived through. Their clients still run.
 func (s *Swarm) summary(played time.Duration) report.Summary {
+	now := time.Now()
+	s.cfg.Timeline.PlayedOut(s.unsampled(now))
 	sum := report.Summary{Players: len(s.players), DurationS: played.Seconds(), Elections: s.elections, Timeline: s.cfg.Timeline.Timeline()}
 	s.meter.into(&sum)
 	if s.rate != nil {
 		sum.Open = s.meter.open(s.cfg.Rate)
 	}
-	sum.Outages = s.outages(time.Now(), (*outage.Keeper).Ever)
+	sum.Outages = s.outages(now, (*outage.Keeper).Ever)
 	sum.LongestOutageMS = sum.Outages.LongestMS
 	for _, p := range s.players {
 		stats := p.client.Stats()
@@ -359,6 +363,9 @@ type Config struct {
 	SpawnRate float64       // logins a second; 0 = as fast as it goes
 	Seed      uint64        // of thinking times and of what players leave to chance
 	Grace     time.Duration // to play the open hands out; players then answer at once; default 60 s
+
+	// Ranked lets the players appear on the leaderboards like any other guests.
+	Ranked bool
 
 	LoginTimeout time.Duration // for all together; default 60 s
 	Memory       int           // bytes of received messages that wait for their audit; default 1 GiB

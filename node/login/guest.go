@@ -24,7 +24,7 @@ const guestWithin = 2 * time.Second
 func (s *Service) Guest(pool home.Pool, admit Handler) Handler {
 	return func(gateway string, req *linkpb.Request, reply func(*linkpb.Response)) {
 		want := new(wirepb.GuestRequest)
-		if proto.Unmarshal(req.Payload, want) != nil || want.Name == "" {
+		if proto.Unmarshal(req.Payload, want) != nil || want.Name == "" || game.IsLoadTest(want.Name) { // no account can hold that
 			admit(gateway, req, reply)
 			return
 		}

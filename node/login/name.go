@@ -26,8 +26,8 @@ const (
 
 // Names that only the cluster and its operators use. All are compared by appearance.
 var (
-	reservedStarts     = []string{"guest-", game.BotName, "teahouse"} // of the name
-	reservedWordStarts = []string{"admin", "管理员", "管理員"}              // of any word
+	reservedStarts     = []string{"guest-", game.LoadTestPrefix, game.BotName, "teahouse"} // of the name
+	reservedWordStarts = []string{"admin", "管理员", "管理員"}                                   // of any word
 	reservedFirstWords = []string{"staff", "system", "moderator", deleted, "系统", "系統", "客服"}
 )
 

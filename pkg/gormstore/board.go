@@ -3,6 +3,7 @@ package gormstore
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -46,7 +47,7 @@ func (s *Store) Shown(ctx context.Context, changed []game.Changed) error {
 	return nil
 }
 
-// Standings implements game.Standings.
+// Standings implements game.Standings. The guests of load tests have none, which keeps them off the leaderboards.
 func (s *Store) Standings(ctx context.Context, players []game.PlayerID, since int) ([]game.Standing, error) {
 	var totals []player
 	var skills []skill
@@ -64,6 +65,7 @@ func (s *Store) Standings(ctx context.Context, players []game.PlayerID, since in
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: standings: %w", err)
 	}
+	totals = slices.DeleteFunc(totals, func(p player) bool { return game.IsLoadTest(p.Name) })
 	all := make([]game.Standing, len(totals))
 	at := make(map[int64]*game.Standing, len(totals))
 	for i, p := range totals {

@@ -1,6 +1,9 @@
 package state
 
-import "teahouse/pkg/game"
+import (
+	"teahouse/pkg/game"
+	"teahouse/pkg/versions"
+)
 
 // perMillisecond is how many numbers of a kind there are in a millisecond of log time.
 const perMillisecond = 16
@@ -15,9 +18,9 @@ func (s *State) fresh(last uint64) uint64 {
 	return max(last+1, s.now*perMillisecond)
 }
 
-// short returns what a guest without a name is called by; it need not be unique.
+// short returns what a guest without a name is called by. From versions.LevelOpen on it is the id, which is unique.
 func (s *State) short(id game.PlayerID) uint64 {
-	if Level(s.members) < LevelOwners {
+	if level := Level(s.members); level < LevelOwners || level >= versions.LevelOpen {
 		return uint64(id)
 	}
 	return uint64(id)/perMillisecond%100_000 + 1
