@@ -41,7 +41,7 @@ type reign struct {
 	commands []item // the leader's own; they are proposed before requests
 	timers   timers
 	detachAt uint64                                   // log time of the latest detaches among them
-	thinking map[game.TableID]*[table.MaxSeats]uint64 // prompts that bots were given, by seat
+	thinking map[game.TableID]*[game.MaxSeats]uint64 // prompts that bots were given, by seat
 	jobs     jobs
 	shows    map[game.TableID]*show
 
@@ -53,7 +53,7 @@ type reign struct {
 func (s *Shard) begin(ctx context.Context, r *leader.Reign) leader.Work {
 	l := &reign{
 		Reign: r, s: s, ctx: ctx,
-		thinking: make(map[game.TableID]*[table.MaxSeats]uint64), jobs: newJobs(), shows: make(map[game.TableID]*show),
+		thinking: make(map[game.TableID]*[game.MaxSeats]uint64), jobs: newJobs(), shows: make(map[game.TableID]*show),
 	}
 	l.command(&tablepb.Command{Body: &tablepb.Command_TookOver{
 		TookOver: &tablepb.TookOver{Node: s.cfg.Node, UnsettledBound: uint32(s.cfg.Unsettled)},
@@ -217,7 +217,7 @@ func (l *reign) findWork() {
 		}
 		busy := l.thinking[id]
 		if busy == nil {
-			busy = new([table.MaxSeats]uint64)
+			busy = new([game.MaxSeats]uint64)
 			l.thinking[id] = busy
 		}
 		for _, p := range t.BotPrompts() {
