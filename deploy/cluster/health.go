@@ -141,6 +141,9 @@ func warnings(statuses map[string]host.Status) (lines []string) {
 			if g.Voided > 0 {
 				lines = append(lines, fmt.Sprintf("ALARM %s%d tables were voided because of a fault in their game", where, g.Voided))
 			}
+			if g.Diverged > 0 {
+				lines = append(lines, fmt.Sprintf("ALARM %s%d tables differed from the leader's: a game is not deterministic", where, g.Diverged))
+			}
 			if g.Serving && g.Delayed {
 				lines = append(lines, fmt.Sprintf("%s%d hands are waiting for the database, so dealing is paused", where, g.Unsettled))
 			}

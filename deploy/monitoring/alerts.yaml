@@ -41,6 +41,10 @@ groups:
         expr: increase(teahouse_replicas_voided_total[10m]) > 0
         labels: {severity: ticket}
         annotations: {summary: "A game failed in group {{ $labels.group }} and its table was voided"}
+      - alert: TableDiverged
+        expr: increase(teahouse_replicas_diverged_total[10m]) > 0
+        labels: {severity: page}
+        annotations: {summary: "The replicas of group {{ $labels.group }} computed different states for a table"}
       - alert: SettlementDelayed
         expr: max by (group) (teahouse_replicas_settlement_delayed) == 1
         for: 1m

@@ -38,6 +38,7 @@ func healthy() cluster {
 			}
 		}
 		c[name][`replicas_voided_total{group="1"}`], c[name][`replicas_settlement_conflicts_total{group="1"}`] = "2", "2" // long ago
+		c[name][`replicas_diverged_total{group="1"}`] = "2"
 	}
 	for _, name := range []string{"gateway-1", "gateway-2"} {
 		c[name] = samples{
@@ -77,6 +78,7 @@ var scenarios = []struct {
 	{set("node-1", `replicas_halted{group="1"}`, "1"), 1, "ReplicaHalted@node-1"},
 	{set("node-2", `replicas_settlement_conflicts_total{group="1"}`, "+1"), 2, "SettlementConflict@node-2"},
 	{set("node-2", `replicas_voided_total{group="1"}`, "+1"), 2, "TableBroken@node-2"},
+	{set("node-2", `replicas_diverged_total{group="1"}`, "+1"), 2, "TableDiverged@node-2"},
 	{set("node-2", `replicas_settlement_delayed{group="1"}`, "1"), 2, "SettlementDelayed"},
 	{set("node-1", `database_degraded{}`, "1"), 0, ""}, // a switchover that recovers in time
 	{set("node-1", `database_degraded{}`, "1"), 2, "DatabaseDegraded@node-1"},

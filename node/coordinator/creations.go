@@ -8,15 +8,19 @@ import (
 	"time"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
 )
 
 // answer is the outcome of one call of Config.Create.
 type answer struct {
-	table   game.TableID
-	refused bool
-	err     error
+	table     game.TableID
+	refused   bool
+	permanent bool // the refusal
+	why       string
+	err       error
 }
 
 // stream sends one shard's outbox to the shard's leader, in order and several at a time. After an
@@ -103,7 +107,7 @@ func (cr *creations) create(ctx context.Context, item *linkpb.CreateTable, now t
 		once.Do(func() {
 			cancel()
 			traced(err)
-			cr.answered(answer{table: game.TableID(item.Table), refused: reply.GetRefused(), err: err})
+			cr.answered(answer{table: game.TableID(item.Table), refused: reply.GetRefused(), permanent: reply.GetPermanent(), why: reply.GetWhy(), err: err})
 		})
 	})
 }
@@ -118,7 +122,12 @@ func (cr *creations) settle(a answer, now time.Time) []*coordpb.Command {
 		return nil
 	}
 	st.answered[a.table] = struct{}{}
-	return []*coordpb.Command{{Body: &coordpb.Command_Created{Created: &coordpb.Created{Table: uint64(a.table), Refused: a.refused}}}}
+	created := &coordpb.Created{Table: uint64(a.table), Refused: a.refused}
+	if a.permanent {
+		cr.c.cfg.Logger.Error("table cannot be created with these settings", "table", a.table.String(), "why", a.why)
+		created.Permanent = state.Level(cr.c.View().Members) >= versions.LevelOpen
+	}
+	return []*coordpb.Command{{Body: &coordpb.Command_Created{Created: created}}}
 }
 
 // logged forgets an answer that has been applied: its item has left the outbox.

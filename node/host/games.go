@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"teahouse/node/internal/guard"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gomoku"
 	"teahouse/pkg/link/linkpb"
@@ -23,7 +24,15 @@ func gamesWith(own []game.Game) (map[string]game.Game, error) {
 		return nil, err
 	}
 	all := make(map[string]game.Game)
-	for _, g := range append([]game.Game{mahjong, gomoku.New()}, own...) {
+	games := []game.Game{mahjong, gomoku.New()}
+	for _, g := range own {
+		guarded, err := guard.Wrap(g)
+		if err != nil {
+			return nil, fmt.Errorf("host: %w", err)
+		}
+		games = append(games, guarded)
+	}
+	for _, g := range games {
 		if all[g.Name()] != nil {
 			return nil, fmt.Errorf("host: two games are named %q", g.Name())
 		}

@@ -1,10 +1,13 @@
 package host
 
 import (
+	"errors"
 	"fmt"
 
 	"teahouse/node/coordinator/state"
+	"teahouse/node/internal/guard"
 	"teahouse/pkg/game"
+	"teahouse/pkg/panics"
 	"teahouse/pkg/textfile"
 )
 
@@ -43,13 +46,15 @@ func (n *node) complete(m *state.Mode) error {
 	if g == nil {
 		return fmt.Errorf("mode %q: no game %q", m.Name, m.Game)
 	}
-	rules, err := g.Rules([]byte(m.Rules))
+	rules, err := guard.Rules(g, []byte(m.Rules))
 	if err != nil {
 		return fmt.Errorf("mode %q: %w", m.Name, err)
 	}
 	m.Rules, m.Seats, m.Version, m.Floor = string(rules), g.Seats(), g.Version(), 1
 	if r, ok := g.(game.Risky); ok {
-		m.Floor = r.Risk(rules)
+		if err := panics.Try(func() error { m.Floor = r.Risk(rules); return nil }); err != nil {
+			return fmt.Errorf("mode %q: %w", m.Name, err)
+		}
 	}
 	m.SetTraits(game.TraitsOf(g))
 	return nil
@@ -61,6 +66,10 @@ func (n *node) play(name string, overrides []byte) (rules []byte, seats int, err
 	if g == nil {
 		return nil, 0, fmt.Errorf("no game %.64q", name)
 	}
-	rules, err = g.Rules(overrides)
+	rules, err = guard.Rules(g, overrides)
+	if _, failed := errors.AsType[*panics.Panic](err); failed { // the stack is for the operator
+		n.log.Error("game failed to read a room's rules", "game", name, "error", err)
+		err = errors.New("the game failed to read these rules")
+	}
 	return rules, g.Seats(), err
 }

@@ -171,6 +171,7 @@ type Settlement struct {
 	Failures  uint64 `json:"settlement_failures"`
 	Conflicts uint64 `json:"settlement_conflicts"` // ALARM: hands for which the database holds a different result
 	Voided    uint64 `json:"voided"`               // ALARM: tables whose game broke
+	Diverged  uint64 `json:"diverged"`             // ALARM: tables that differ from the leader's on this replica
 }
 
 // Loss is the loss of a link to another node.
@@ -242,7 +243,7 @@ func (n *node) status() Status {
 		g := n.groupStatus(r.Group, n.member.Preferred(game.GroupID(r.Group.ID())) == n.name)
 		own := r.Shard.Status()
 		g.Tables, g.Refused = own.Tables, own.Refused
-		g.Settlement = Settlement{own.Unsettled, own.Delayed, own.Failures, own.Conflicts, own.Voided}
+		g.Settlement = Settlement{own.Unsettled, own.Delayed, own.Failures, own.Conflicts, own.Voided, own.Diverged}
 		s.Replicas = append(s.Replicas, g)
 	}
 	return s

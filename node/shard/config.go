@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"time"
 
+	"teahouse/node/internal/guard"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
@@ -226,6 +227,7 @@ func (c *Config) timing(spec *linkpb.CreateTable) *tablepb.Timing {
 	if c.Level() >= levelDeserted {
 		t.DesertedMs = ms(q.Deserted)
 	}
+	t.Checked = c.Level() >= versions.LevelOpen && guard.Wrapped(c.Games[spec.GetGame()])
 	return t
 }
 

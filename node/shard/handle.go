@@ -174,6 +174,9 @@ func (s *Shard) handleCreate(req *linkpb.Request, reply func(*linkpb.Response)) 
 		create.Refuse = "too many tables"
 	} else if what := state.Games(s.cfg.Games).UnknownPlay(&spec); what != "" {
 		create.Refuse = "not known here: " + what
+		// Another leader may know the game or its version, but not other rules for the same version.
+		g := s.cfg.Games[spec.GetGame()]
+		create.Permanent = g != nil && spec.GetGameVersion() <= g.Version() && s.cfg.Level() >= versions.LevelOpen
 	} else if s.cfg.Refuse != nil {
 		create.Refuse = s.cfg.Refuse()
 	}

@@ -36,7 +36,11 @@ func (l *reign) advise(id game.TableID, req *linkpb.Request, prompt uint64, repl
 		return game.Errorf(wirepb.Code_TABLE_GONE, "the table is over")
 	}
 	adviser, can := t.Game().(game.Adviser)
-	q, err := t.Practised(game.PlayerID(req.GetPlayer()), req.GetEpoch(), prompt)
+	var q table.Question
+	err := l.s.inspectLocked(t, func() (err error) {
+		q, err = t.Practised(game.PlayerID(req.GetPlayer()), req.GetEpoch(), prompt)
+		return err
+	})
 	l.s.mu.Unlock()
 	switch {
 	case err != nil:

@@ -50,6 +50,9 @@ func newJobs() jobs {
 func (j *jobs) find(cluster string, t *table.Table) {
 	if t.Unsettled() > 0 {
 		for _, hand := range t.PendingHands() {
+			if !t.Confirmed(hand) {
+				break
+			}
 			key := jobKey{table: t.ID(), hand: hand}
 			if r, ok := t.Result(hand); ok && !j.known[key] {
 				r.Key.Cluster = cluster

@@ -52,7 +52,7 @@ func (s *Shard) Apply(e raftgroup.Entry) any {
 func (s *Shard) deliver(t *table.Table, c *tablepb.Command, out table.Output, reply func(*table.Reply)) {
 	if out.Void != "" {
 		s.voided.Add(1)
-		s.cfg.Logger.Error("table voided", "table", t.ID().String(), "why", out.Void)
+		s.cfg.Logger.Error("table voided", "game", t.Game().Name(), "table", t.ID().String(), "why", out.Void)
 	}
 	if reply != nil {
 		if out.Reply == nil {
@@ -76,7 +76,7 @@ func (s *Shard) deliver(t *table.Table, c *tablepb.Command, out table.Output, re
 			Session: p.Session, Epoch: p.Epoch, Kind: p.Kind, Table: uint64(t.ID()), Number: p.Number, Payload: p.Payload, AgeMs: p.AgeMS,
 		})
 	}
-	if t.Unsettled() > 0 || t.Phase() >= tablepb.Phase_ENDED || t.HasBots() {
+	if t.Unsettled() > 0 || t.Phase() >= tablepb.Phase_ENDED || t.HasBots() || t.Changed() {
 		s.touched = append(s.touched, t.ID())
 	}
 }
@@ -89,6 +89,7 @@ func (s *Shard) Snapshot() (io.WriterTo, error) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		f()
+		s.reportFaultsLocked()
 	}), nil
 }
 
@@ -111,6 +112,9 @@ func (s *Shard) Restore(r io.Reader) error {
 
 // learn brings up to date what is read without the lock.
 func (s *Shard) learn() {
-	s.tables.Store(int64(s.state.Counts().Tables))
+	counts := s.state.Counts()
+	s.tables.Store(int64(counts.Tables))
+	s.progress.set(counts, s.state.Now(), s.applied)
+	s.reportFaultsLocked()
 	s.known.learn(s.state)
 }

@@ -45,6 +45,8 @@ type reign struct {
 	jobs     jobs
 	shows    map[game.TableID]*show
 
+	supervision supervision
+
 	lookups []lookup
 	looking bool      // an entry for them is on its way
 	looked  time.Time // when the last one was applied
@@ -54,6 +56,7 @@ func (s *Shard) begin(ctx context.Context, r *leader.Reign) leader.Work {
 	l := &reign{
 		Reign: r, s: s, ctx: ctx,
 		thinking: make(map[game.TableID]*[game.MaxSeats]uint64), jobs: newJobs(), shows: make(map[game.TableID]*show),
+		supervision: supervision{changed: make(map[game.TableID]bool), voiding: make(map[game.TableID]bool)},
 	}
 	l.command(&tablepb.Command{Body: &tablepb.Command_TookOver{
 		TookOver: &tablepb.TookOver{Node: s.cfg.Node, UnsettledBound: uint32(s.cfg.Unsettled)},
@@ -205,34 +208,23 @@ func (l *reign) findWork() {
 	}
 	var turns []botTurn
 	l.s.mu.Lock()
-	for _, id := range l.s.touched {
+	for i := 0; i < len(l.s.touched); i++ { // a table whose game fails here is appended again
+		id := l.s.touched[i]
 		t := l.s.state.Table(id)
 		if t == nil {
 			delete(l.thinking, id)
 			continue
 		}
-		l.jobs.find(l.s.cfg.Cluster, t)
-		if !t.HasBots() {
-			continue
-		}
-		busy := l.thinking[id]
-		if busy == nil {
-			busy = new([game.MaxSeats]uint64)
-			l.thinking[id] = busy
-		}
-		for _, p := range t.BotPrompts() {
-			if busy[p.Seat] != p.Number {
-				busy[p.Seat] = p.Number
-				q := l.s.cfg.queue(t.Queue())
-				pause := q.Pace.pause(id, p, l.s.state.Now())
-				if t.Deserted() {
-					pause = time.Duration(l.s.state.Counts().Deserted) * table.DesertedPause
-				}
-				turns = append(turns, botTurn{id, t.Game(), p, t.Rules(), t.Hand().View(p.Seat), q.Bots, pause})
-			}
+		if l.supervise(t) {
+			_ = l.s.inspectLocked(t, func() error {
+				l.jobs.find(l.s.cfg.Cluster, t)
+				turns = l.appendBotTurns(turns, t)
+				return nil
+			})
 		}
 	}
 	l.s.touched = l.s.touched[:0]
+	l.queueChecks()
 	l.s.mu.Unlock()
 	for _, th := range turns {
 		if th.pause > 0 {
@@ -242,4 +234,29 @@ func (l *reign) findWork() {
 		}
 	}
 	l.startJobs(l.ctx)
+}
+
+// appendBotTurns appends the prompts of t that no bot has been given yet. The caller holds Shard.mu.
+func (l *reign) appendBotTurns(turns []botTurn, t *table.Table) []botTurn {
+	id := t.ID()
+	if !t.HasBots() {
+		return turns
+	}
+	busy := l.thinking[id]
+	if busy == nil {
+		busy = new([game.MaxSeats]uint64)
+		l.thinking[id] = busy
+	}
+	for _, p := range t.BotPrompts() {
+		if busy[p.Seat] != p.Number {
+			busy[p.Seat] = p.Number
+			q := l.s.cfg.queue(t.Queue())
+			pause := q.Pace.pause(id, p, l.s.state.Now())
+			if t.Deserted() {
+				pause = time.Duration(l.s.state.Counts().Deserted) * table.DesertedPause
+			}
+			turns = append(turns, botTurn{id, t.Game(), p, t.Rules(), t.Hand().View(p.Seat), q.Bots, pause})
+		}
+	}
+	return turns
 }

@@ -37,11 +37,26 @@ type Shard struct {
 	moves    moves
 	proposed proposed
 	known    known
+	progress progress
 
 	tables    atomic.Int64 // copy of the number of tables, for callers that must not lock mu
 	failures  atomic.Uint64
 	conflicts atomic.Uint64
 	voided    atomic.Uint64
+	diverged  atomic.Uint64
+}
+
+// progress is a copy of the state's figures, so that Status does not wait for a game that holds up an entry.
+type progress struct {
+	mu           sync.Mutex
+	counts       state.Counts
+	now, applied uint64
+}
+
+func (p *progress) set(counts state.Counts, now, applied uint64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.counts, p.now, p.applied = counts, now, applied
 }
 
 var _ raftgroup.Machine = (*Shard)(nil)
@@ -81,17 +96,18 @@ type Status struct {
 	Conflicts uint64        // hands for which the database holds a different result: an alarm
 	Refused   uint64        // new tables refused in entries that this process applied
 	Voided    uint64        // tables voided in entries that this process applied: an alarm
+	Diverged  uint64        // tables that this replica found to differ from the leader's: an alarm
 }
 
 // Status returns the replica's current status.
 func (s *Shard) Status() Status {
-	s.mu.Lock()
-	c, now, applied := s.state.Counts(), s.state.Now(), s.applied
-	s.mu.Unlock()
+	s.progress.mu.Lock()
+	c, now, applied := s.progress.counts, s.progress.now, s.progress.applied
+	s.progress.mu.Unlock()
 	rt := s.runtime.Status()
 	return Status{
 		Leading: rt.Announced != 0, Term: rt.Announced, Tables: c.Tables, Unsettled: c.Unsettled, Delayed: c.Delayed,
 		Applied: applied, Now: time.Duration(now) * time.Millisecond, Waiting: rt.Waiting + s.proposed.items(), Busy: rt.Busy + s.moves.busy.Load(),
-		Failures: s.failures.Load(), Conflicts: s.conflicts.Load(), Refused: c.Refusals, Voided: s.voided.Load(),
+		Failures: s.failures.Load(), Conflicts: s.conflicts.Load(), Refused: c.Refusals, Voided: s.voided.Load(), Diverged: s.diverged.Load(),
 	}
 }

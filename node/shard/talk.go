@@ -45,7 +45,12 @@ func (s *Shard) talk(id game.TableID, player game.PlayerID, epoch uint64, m *wir
 	if t == nil {
 		return game.Errorf(wirepb.Code_TABLE_GONE, "the table is over")
 	}
-	name, hearers, err := t.Hearers(player, epoch)
+	var name string
+	var hearers []game.PlayerID
+	err := s.inspectLocked(t, func() (err error) {
+		name, hearers, err = t.Hearers(player, epoch)
+		return err
+	})
 	if err != nil {
 		return err
 	}

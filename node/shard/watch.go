@@ -79,7 +79,11 @@ func (l *reign) watch(id game.TableID, ask *linkpb.Watch, reply func(*linkpb.Res
 			l.s.mu.Unlock()
 			return game.Errorf(wirepb.Code_TABLE_GONE, "the table is over")
 		}
-		made, err := table.NewShow(t)
+		var made *table.Show
+		err := l.s.inspectLocked(t, func() (err error) {
+			made, err = table.NewShow(t)
+			return err
+		})
 		l.s.mu.Unlock()
 		if err != nil {
 			return err
@@ -103,11 +107,18 @@ func (l *reign) playOn(id game.TableID, sh *show) {
 	l.s.mu.Lock()
 	ended, open := sh.table.Watch()
 	var last *wirepb.TableView
-	if sh.table.Phase() >= tablepb.Phase_ENDED {
-		last = sh.table.PublicView()
-	}
+	err := l.s.inspectLocked(sh.table, func() error {
+		if sh.table.Phase() >= tablepb.Phase_ENDED {
+			last = sh.table.PublicView()
+		}
+		return nil
+	})
 	l.s.mu.Unlock()
-	err := l.pooled(func() {
+	if err != nil {
+		l.endShow(id, sh, err)
+		return
+	}
+	err = l.pooled(func() {
 		err := panics.Try(func() error {
 			sh.show.Hear(ended, open)
 			err := sh.show.Play(now - min(now, uint64(sh.delay/time.Millisecond)))

@@ -18,6 +18,7 @@ func (t *Table) Message() *tablepb.Table {
 	if t.play != nil {
 		m.Play = t.play.Snapshot()
 	}
+	m.Commands, m.Confirmed, m.Quarantine = t.commands, t.confirmed, t.quarantine
 	m.Deal, m.Seed = t.record.deal, t.record.seed
 	m.Entries = t.record.entries[:len(t.record.entries):len(t.record.entries)]
 	m.Pending = t.pending[:len(t.pending):len(t.pending)]
@@ -101,7 +102,7 @@ func FromMessage(m *tablepb.Table, games func(name string) (game.Game, bool)) (*
 		return nil, fmt.Errorf("table %v: %d seats", id, len(m.GetSeats()))
 	case int(m.GetDealer()) >= len(m.GetSeats()) || int(m.GetNextDealer()) >= len(m.GetSeats()):
 		return nil, fmt.Errorf("table %v: dealers %d, %d", id, m.GetDealer(), m.GetNextDealer())
-	case m.GetPhase() == tablepb.Phase_PLAYING && m.GetPlay() == nil:
+	case m.GetPhase() == tablepb.Phase_PLAYING && m.GetPlay() == nil && m.GetQuarantine() == nil:
 		return nil, fmt.Errorf("table %v is in phase PLAYING without a hand", id)
 	}
 	t := &Table{
@@ -112,17 +113,11 @@ func FromMessage(m *tablepb.Table, games func(name string) (game.Game, bool)) (*
 		committed: m.GetCommitted(), mixes: m.GetMixes(), delayed: m.GetDelayed(),
 		deserted: m.GetDeserted(), desertedDue: m.GetDesertedDueMs(),
 		scoring: m.GetScoring(), lastHand: m.GetLastHand(),
+		commands: m.GetCommands(), confirmed: m.GetConfirmed(), quarantine: m.GetQuarantine(),
 		record: record{deal: m.GetDeal(), seed: m.GetSeed(), entries: m.GetEntries()},
 	}
 	if t.timing == nil {
 		t.timing = &tablepb.Timing{}
-	}
-	if m.GetPlay() != nil {
-		play, err := g.Restore(m.GetPlay())
-		if err != nil {
-			return nil, fmt.Errorf("table %v: %w", id, err)
-		}
-		t.play = play
 	}
 	for _, p := range m.GetSeats() {
 		s := &seat{
@@ -155,5 +150,10 @@ func FromMessage(m *tablepb.Table, games func(name string) (game.Game, bool)) (*
 		t.turn = turn{seats: q.GetSeats(), opened: q.GetOpenedMs(), limit: q.GetLimitMs()}
 	}
 	t.opened = t.makeOpened()
+	if m.GetPlay() != nil {
+		if err := t.restorePlay(m.GetPlay()); err != nil {
+			return nil, fmt.Errorf("table %v: %w", id, err)
+		}
+	}
 	return t, nil
 }

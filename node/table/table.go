@@ -68,6 +68,12 @@ type Table struct {
 	witness witness            // of a replay
 	pending []*tablepb.Pending // oldest first
 
+	commands   uint64              // applied to a checked table
+	confirmed  uint32              // the last finished hand that a Check has covered
+	verified   uint64              // commands at the last Check that matched; not in snapshots
+	quarantine *tablepb.Quarantine // nil = the table runs on this replica
+	fault      *Fault              // until TakeFault
+
 	// For the command being applied.
 	now     uint64
 	term    uint64
@@ -121,7 +127,7 @@ type Push struct {
 // New makes a table as c describes and starts the seats' streams. A refusal's error carries a Code.
 func New(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 	spec := c.GetSpec()
-	rules, err := g.Rules(spec.GetRules())
+	rules, hang, err := readRules(g, spec.GetRules())
 	traits, seats := game.TraitsOf(g), len(spec.GetSeats())
 	switch {
 	case err != nil:
@@ -168,6 +174,9 @@ func New(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 	}
 	t.visited()
 	t.out = Output{} // nobody is attached yet
+	if hang != nil {
+		t.stop(hang.What)
+	}
 	return t, nil
 }
 
@@ -196,9 +205,12 @@ func (t *Table) makeOpened() *wirepb.Opened {
 }
 
 // Apply applies one command. It never panics: if the game does, the table is
-// voided, in the same way on every replica.
+// voided, in the same way on every replica. If the game hangs, the table is quarantined.
 func (t *Table) Apply(e Entry) Output {
 	t.now, t.term, t.room, t.others, t.unheard, t.out = e.NowMS, e.Term, e.Room, e.Others, e.Unheard, Output{}
+	if t.supervise(e.Command) {
+		return t.output()
+	}
 	ok := t.guard(func() {
 		t.dispatch(e.Command)
 		if t.out.changed {
@@ -208,10 +220,17 @@ func (t *Table) Apply(e Entry) Output {
 	})
 	if ok {
 		t.guard(t.nextHand)
+	} else if t.quarantine != nil {
+		t.refuseQuarantined(e.Command)
 	} else if answers(e.Command) && !e.Unheard {
 		t.out.Reply = &Reply{Code: wirepb.Code_INTERNAL, Detail: "the table is void"}
 	}
 	t.nextDeserted()
+	return t.output()
+}
+
+// output ends a command.
+func (t *Table) output() Output {
 	out := t.out
 	t.out, t.unheard = Output{}, false
 	return out
@@ -233,11 +252,11 @@ func (t *Table) guard(f func()) (ok bool) {
 		for i, s := range t.seats {
 			s.stream.rollBack(marks[i])
 		}
-		why := "panicked with " + panics.Describe(p)
-		if b, is := p.(brokenGame); is {
-			why = string(b)
+		if _, hung := p.(*panics.Hang); hung && t.secret != nil { // a replay has no other replicas
+			t.stop(describe(p))
+			return
 		}
-		t.void(why)
+		t.void(describe(p))
 	}()
 	f()
 	return true

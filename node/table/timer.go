@@ -12,6 +12,9 @@ const timeoutsToAuto = 2
 
 // NextDeadline returns the log time (milliseconds) at which the table needs its next Deadline command.
 func (t *Table) NextDeadline() (ms uint64, ok bool) {
+	if t.quarantine != nil {
+		return 0, false
+	}
 	ms = t.timerDue
 	for _, s := range t.seats {
 		if d := s.prompt.due; s.prompt.number != 0 && (ms == 0 || d < ms) {

@@ -133,7 +133,9 @@ func TestRanksBecomePoints(t *testing.T) {
 	if !slices.Equal(end.Totals, []int64{2, 6, 2, 0}) || !slices.Equal(r.Places, []int{2, 1, 2, 4}) || !r.Unstaked || !r.Last {
 		t.Fatalf("%v, places %v", end, r.Places)
 	}
-	if !slices.ContainsFunc(p.events[0], func(e *wirepb.TableEvent) bool { return slices.Equal(e.GetHandEnded().GetRanks(), []uint32{2, 1, 2, 4}) }) {
+	if !slices.ContainsFunc(p.events[0], func(e *wirepb.TableEvent) bool {
+		return slices.Equal(e.GetHandEnded().GetRanks(), []uint32{2, 1, 2, 4})
+	}) {
 		t.Error("no event has the ranks")
 	}
 	if p = newParty(t, g, 16, 0, 1, &tablepb.Clock{}); len(p.events[15][0].GetOpened().GetSeats()) != 16 {

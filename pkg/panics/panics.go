@@ -35,7 +35,15 @@ func Try(f func() error) (err error) {
 // Describe says of what kind a panic's value is, and behind it, a line each, which
 // functions it came through. Call it where the value was recovered, in the deferred
 // function or below it.
-func Describe(value any) string { return kind(value) + stack() }
+func Describe(value any) string {
+	switch v := value.(type) {
+	case *Panic: // caught on another goroutine and raised again
+		return v.what
+	case *Hang:
+		return "a timeout: " + v.What
+	}
+	return kind(value) + stack()
+}
 
 // kind is all that may be said of a value. What the runtime itself panics with is about
 // types, indexes and lengths.

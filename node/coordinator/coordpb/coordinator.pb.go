@@ -2323,6 +2323,7 @@ type Created struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
 	Refused       bool                   `protobuf:"varint,2,opt,name=refused,proto3" json:"refused,omitempty"`
+	Permanent     bool                   `protobuf:"varint,3,opt,name=permanent,proto3" json:"permanent,omitempty"` // as in CreateTableReply; from level 10 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2367,6 +2368,13 @@ func (x *Created) GetTable() uint64 {
 func (x *Created) GetRefused() bool {
 	if x != nil {
 		return x.Refused
+	}
+	return false
+}
+
+func (x *Created) GetPermanent() bool {
+	if x != nil {
+		return x.Permanent
 	}
 	return false
 }
@@ -4970,10 +4978,11 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x06Queues\x126\n" +
 	"\x06queues\x18\x01 \x03(\v2\x1e.teahouse.coordinator.v1.QueueR\x06queues\"\x1b\n" +
 	"\x05Match\x12\x12\n" +
-	"\x04seed\x18\x01 \x01(\fR\x04seed\"9\n" +
+	"\x04seed\x18\x01 \x01(\fR\x04seed\"W\n" +
 	"\aCreated\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x18\n" +
-	"\arefused\x18\x02 \x01(\bR\arefused\"U\n" +
+	"\arefused\x18\x02 \x01(\bR\arefused\x12\x1c\n" +
+	"\tpermanent\x18\x03 \x01(\bR\tpermanent\"U\n" +
 	"\x05Ended\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x18\n" +
 	"\aplayers\x18\x02 \x03(\x04R\aplayers\x12\x1c\n" +

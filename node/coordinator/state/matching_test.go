@@ -96,6 +96,24 @@ func TestRefusedTicketsKeepTheirPlaces(t *testing.T) {
 	}
 }
 
+func TestPermanentRefusalEndsTheTickets(t *testing.T) {
+	w := newWorld(t, nil)
+	players := w.queued(4, "bench")
+	w.do(0, matchWith(1))
+	table := w.unconfirmed()[0].table()
+	refusal := created(table, true)
+	refusal.GetCreated().Permanent = true
+	w.do(0, refusal)
+	if w.waiting != 0 || len(w.tickets) != 0 || w.shard(table.Shard()).refusedUntil != 0 {
+		t.Errorf("%d waiting, %d tickets, the shard is passed over until %d", w.waiting, len(w.tickets), w.shard(table.Shard()).refusedUntil)
+	}
+	for _, p := range players {
+		if got := w.players.get(p.Player).lost; got != (lost{p.Ticket, wirepb.Code_QUEUE_CLOSED}) {
+			t.Errorf("player %d: %+v", p.Player, got)
+		}
+	}
+}
+
 func TestCancelledTicketNeverMatches(t *testing.T) {
 	w := newWorld(t, nil)
 	p := w.queued(4, "bench")

@@ -15,6 +15,13 @@ func (s *State) created(c *coordpb.Created, e *Effects) Result {
 	item := s.takePending(game.TableID(c.GetTable()))
 	switch {
 	case item == nil:
+	case c.GetRefused() && c.GetPermanent(): // the shard is not at fault, and another attempt would fail too
+		for _, t := range item.tickets {
+			t.table = 0
+			s.enqueue(t)
+			s.lose(t, 0, wirepb.Code_QUEUE_CLOSED, e)
+			s.forget()
+		}
 	case c.GetRefused():
 		for _, t := range item.tickets {
 			t.table = 0

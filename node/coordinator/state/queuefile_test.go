@@ -50,7 +50,7 @@ func TestReadQueues(t *testing.T) {
 		"a field twice":       {`"hands": [4, 1]`, `"stakes": [1]`, "line 7: field \"queues[].stakes\" is given twice"},
 		"a stake of nothing":  {`[1, 5]`, `[1, 0]`, "line 6: queues[0].stakes: [1 0]"},
 		"a stake twice":       {`[1, 5]`, `[5, 5]`, "line 6: queues[0].stakes: "},
-		"too many hands":      {`[4, 1]`, `[4, 1001]`, "line 7: queues[0].hands: "},
+		"too many hands":      {`[4, 1]`, `[4, 17]`, "line 7: queues[0].hands: "},
 		"GBK":                 {`practice`, "\xc1\xb7\xcf\xb0", "line 10: the text is not valid UTF-8"},
 		"deep nesting":        {someQueues, `{"queues":` + strings.Repeat("[", 50_000) + strings.Repeat("]", 50_000) + "}", "nested deeper"},
 		"deep rules":          {`"game": "mahjong"}`, `"game": "mahjong", "rules":` + strings.Repeat("[", 99) + strings.Repeat("]", 99) + "}", "line 10: lists and objects are nested deeper"},

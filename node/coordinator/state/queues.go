@@ -107,8 +107,11 @@ func upTo(n uint32) (all []uint32) {
 const (
 	MaxQueueName = 64 // bytes, also of a mode
 	maxQueues    = 1000
-	maxChoices   = 64 // stakes, or numbers of hands, of one queue
-	maxHands     = 1000
+	maxChoices   = 64   // stakes, or numbers of hands, of one queue
+	maxHands     = 1000 // that the log accepts; earlier releases wrote up to this
+
+	// MaxHands is the longest round that a table plays (table.MaxHands), and so the limit of a configuration.
+	MaxHands = 16
 )
 
 func (q Queue) complete() Queue {
@@ -140,8 +143,8 @@ func (q Queue) problem() (field, text string) {
 		return ".modes", "at least one is required"
 	case !validChoices(q.Stakes, maxStake):
 		return ".stakes", fmt.Sprintf("%v: want up to %d different numbers from 1 to %d", q.Stakes, maxChoices, maxStake)
-	case !validChoices(q.Hands, maxHands):
-		return ".hands", fmt.Sprintf("%v: want up to %d different numbers from 1 to %d", q.Hands, maxChoices, maxHands)
+	case !validChoices(q.Hands, MaxHands):
+		return ".hands", fmt.Sprintf("%v: want up to %d different numbers from 1 to %d", q.Hands, maxChoices, MaxHands)
 	case q.BotsAfter < 0 || q.BotsAfter > 24*time.Hour:
 		return ".bots_after", fmt.Sprintf("%v: want up to 24h", q.BotsAfter)
 	case q.AbandonAfter < 0 || q.AbandonAfter > 1000 || q.AbandonWait < 0 || q.AbandonWait > 24*time.Hour || (q.AbandonAfter == 0) != (q.AbandonWait == 0):

@@ -20,7 +20,8 @@ import (
 // snapshot is the state at one moment, copied on write: a table is copied when it is about to change or its turn comes to be
 // written, so no move waits for more than one copy.
 type snapshot struct {
-	head *tablepb.Shard
+	state *State
+	head  *tablepb.Shard
 
 	guard    func(func()) // see Snapshot
 	uncopied map[game.TableID]*table.Table
@@ -36,7 +37,7 @@ func (st *State) Snapshot(guard func(func())) io.WriterTo {
 		}
 	}
 	st.snapshot = &snapshot{
-		guard: guard, uncopied: maps.Clone(st.tables), copies: make(map[game.TableID]*tablepb.Table),
+		state: st, guard: guard, uncopied: maps.Clone(st.tables), copies: make(map[game.TableID]*tablepb.Table),
 		head: &tablepb.Shard{
 			NowMs: st.now, Created: st.created, Refused: slices.Clone(st.refused),
 			UnsettledBound: uint32(st.bound), Tables: uint64(len(st.tables)),
@@ -57,7 +58,13 @@ func (s *snapshot) copy(id game.TableID) {
 		}
 	}()
 	delete(s.uncopied, id)
-	s.copies[id] = t.Message()
+	switch {
+	case t.Checked() && s.state.Inspect(t, func() { s.copies[id] = t.Message() }):
+	case t.Quarantined() && !t.Checked(): // it may date from a level at which builds do not know Quarantine
+		s.err = fmt.Errorf("shard: snapshot: table %v is quarantined and not voided yet", id)
+	default:
+		s.copies[id] = t.Message()
+	}
 }
 
 func (s *snapshot) take(id game.TableID) (m *tablepb.Table, err error) {
@@ -120,6 +127,7 @@ func (st *State) Restore(r io.Reader) (unknown string, err error) {
 		if err != nil { // not corruption: raft has verified the checksum. The error text may show tiles, so it is left out.
 			return fmt.Sprintf("table %v of the game %.64q cannot be read", game.TableID(m.GetId()), m.GetGame()), nil
 		}
+		st.noteFault(t)
 		st.tables[t.ID()] = t
 		st.came = append(st.came, t.ID())
 		st.unsettled += t.Unsettled()

@@ -49,6 +49,7 @@ type State struct {
 	snapshot  *snapshot      // the newest; nil = none was taken
 	deadlines deadlines      // index over tables
 	came      []game.TableID // made or removed since Came
+	faults    []Fault        // found since Faults
 }
 
 // New makes the state before the first entry.
@@ -136,6 +137,7 @@ func (st *State) applyTable(t *table.Table, term uint64, c *tablepb.Command, raw
 	out := t.Apply(table.Entry{
 		NowMS: st.now, Term: term, Room: st.bound - st.unsettled, Others: st.deserted, Command: c, Raw: raw, Unheard: unheard,
 	})
+	st.noteFault(t)
 	st.unsettled += t.Unsettled() - before
 	if t.Deserted() {
 		st.deserted++
@@ -159,15 +161,15 @@ func (st *State) create(id game.TableID, c *tablepb.Create) (*table.Table, table
 	case seq <= st.created && planted.Is(planted.CreatedAgain) && st.tables[id] == nil:
 		st.created = previous(c.GetSpec()) // go on below as if it were new
 	case seq <= st.created && planted.Is(planted.RefusalForgot):
-		return nil, created(false, "")
+		return nil, created(false, "", false)
 	case seq <= st.created:
 		_, was := slices.BinarySearch(st.refused, seq)
-		return nil, created(was, "refused before")
+		return nil, created(was, "refused before", false)
 	case previous(c.GetSpec()) != st.created:
 		return nil, refusal(wirepb.Code_NUMBER_GAP, "an earlier creation is missing")
 	}
 	st.created = id.Seq()
-	why := c.GetRefuse()
+	why, permanent := c.GetRefuse(), c.GetPermanent()
 	if why == "" && st.unsettled >= st.bound {
 		why = "too many unsettled hands"
 	}
@@ -175,19 +177,20 @@ func (st *State) create(id game.TableID, c *tablepb.Create) (*table.Table, table
 	if why == "" {
 		var err error
 		if t, err = newTable(st.games[c.GetSpec().GetGame()], c, st.now); err != nil {
-			why = err.Error()
+			why, permanent = err.Error(), true
 		}
 	}
 	if why != "" {
 		st.refusals++
 		st.refused = append(st.refused, id.Seq())
 		st.refused = st.refused[max(0, len(st.refused)-keptRefusals):]
-		return nil, created(true, why)
+		return nil, created(true, why, permanent)
 	}
 	st.tables[id] = t
 	st.came = append(st.came, id)
 	st.deadlines.set(t)
-	return t, created(false, "")
+	st.noteFault(t)
+	return t, created(false, "", false)
 }
 
 // previous returns the number of the shard's creation before this one. Numbers follow the coordinator's time, so that
@@ -210,14 +213,14 @@ func newTable(g game.Game, c *tablepb.Create, now uint64) (t *table.Table, err e
 	return table.New(g, c, now)
 }
 
-func created(refused bool, why string) table.Output {
-	r := &linkpb.CreateTableReply{Refused: refused}
+func created(refused bool, why string, permanent bool) table.Output {
+	r := &linkpb.CreateTableReply{Refused: refused, Permanent: permanent}
 	if refused {
 		r.Why = why
 	}
 	payload, err := proto.Marshal(r)
 	if err != nil { // why is not valid UTF-8
-		payload, _ = proto.Marshal(&linkpb.CreateTableReply{Refused: refused})
+		payload, _ = proto.Marshal(&linkpb.CreateTableReply{Refused: refused, Permanent: permanent})
 	}
 	return table.Output{Reply: &table.Reply{Payload: payload}}
 }

@@ -177,6 +177,8 @@ type Command struct {
 	//	*Command_Settled
 	//	*Command_Freed
 	//	*Command_Deal
+	//	*Command_Check
+	//	*Command_Void
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -325,6 +327,24 @@ func (x *Command) GetDeal() *Deal {
 	return nil
 }
 
+func (x *Command) GetCheck() *Check {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Check); ok {
+			return x.Check
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetVoid() *Void {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Void); ok {
+			return x.Void
+		}
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -373,6 +393,14 @@ type Command_Deal struct {
 	Deal *Deal `protobuf:"bytes,12,opt,name=deal,proto3,oneof"`
 }
 
+type Command_Check struct {
+	Check *Check `protobuf:"bytes,13,opt,name=check,proto3,oneof"` // level 10
+}
+
+type Command_Void struct {
+	Void *Void `protobuf:"bytes,14,opt,name=void,proto3,oneof"` // level 10
+}
+
 func (*Command_Create) isCommand_Body() {}
 
 func (*Command_TookOver) isCommand_Body() {}
@@ -395,13 +423,18 @@ func (*Command_Freed) isCommand_Body() {}
 
 func (*Command_Deal) isCommand_Body() {}
 
+func (*Command_Check) isCommand_Body() {}
+
+func (*Command_Void) isCommand_Body() {}
+
 // Create makes a table. The leader that proposes it writes all settings into it that may differ between
 // the nodes' configurations.
 type Create struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Spec          *linkpb.CreateTable    `protobuf:"bytes,1,opt,name=spec,proto3" json:"spec,omitempty"`
 	Timing        *Timing                `protobuf:"bytes,2,opt,name=timing,proto3" json:"timing,omitempty"`
-	Refuse        string                 `protobuf:"bytes,3,opt,name=refuse,proto3" json:"refuse,omitempty"` // why the leader refuses the table; empty = it does not
+	Refuse        string                 `protobuf:"bytes,3,opt,name=refuse,proto3" json:"refuse,omitempty"`        // why the leader refuses the table; empty = it does not
+	Permanent     bool                   `protobuf:"varint,4,opt,name=permanent,proto3" json:"permanent,omitempty"` // level 10: every leader would refuse it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -457,6 +490,13 @@ func (x *Create) GetRefuse() string {
 	return ""
 }
 
+func (x *Create) GetPermanent() bool {
+	if x != nil {
+		return x.Permanent
+	}
+	return false
+}
+
 // Timing holds a table's own periods in log time.
 type Timing struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
@@ -471,6 +511,7 @@ type Timing struct {
 	DesertedMs     uint32                 `protobuf:"varint,9,opt,name=deserted_ms,json=desertedMs,proto3" json:"deserted_ms,omitempty"`             // level 3: a table that nobody has been at for this long is played to its end at once; 0 = never
 	WatchS         uint32                 `protobuf:"varint,10,opt,name=watch_s,json=watchS,proto3" json:"watch_s,omitempty"`                        // as in CreateTable, both
 	Unwatched      bool                   `protobuf:"varint,11,opt,name=unwatched,proto3" json:"unwatched,omitempty"`
+	Checked        bool                   `protobuf:"varint,12,opt,name=checked,proto3" json:"checked,omitempty"` // level 10: the replicas compare checksums, and a hand is settled only after its Check
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -578,6 +619,13 @@ func (x *Timing) GetWatchS() uint32 {
 func (x *Timing) GetUnwatched() bool {
 	if x != nil {
 		return x.Unwatched
+	}
+	return false
+}
+
+func (x *Timing) GetChecked() bool {
+	if x != nil {
+		return x.Checked
 	}
 	return false
 }
@@ -1323,6 +1371,157 @@ func (x *Freed) GetPlayer() uint64 {
 	return 0
 }
 
+// Check carries the leader's checksum of a table. It has no effect if the table has had other commands since.
+type Check struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Commands      uint64                 `protobuf:"varint,1,opt,name=commands,proto3" json:"commands,omitempty"` // as in Table
+	Sum           uint64                 `protobuf:"fixed64,2,opt,name=sum,proto3" json:"sum,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Check) Reset() {
+	*x = Check{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Check) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Check) ProtoMessage() {}
+
+func (x *Check) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Check.ProtoReflect.Descriptor instead.
+func (*Check) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{15}
+}
+
+func (x *Check) GetCommands() uint64 {
+	if x != nil {
+		return x.Commands
+	}
+	return 0
+}
+
+func (x *Check) GetSum() uint64 {
+	if x != nil {
+		return x.Sum
+	}
+	return 0
+}
+
+// Void voids a table that the leader has quarantined. Every replica continues from the leader's copy.
+type Void struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Table         *Table                 `protobuf:"bytes,1,opt,name=table,proto3" json:"table,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Void) Reset() {
+	*x = Void{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Void) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Void) ProtoMessage() {}
+
+func (x *Void) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Void.ProtoReflect.Descriptor instead.
+func (*Void) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{16}
+}
+
+func (x *Void) GetTable() *Table {
+	if x != nil {
+		return x.Table
+	}
+	return nil
+}
+
+// Quarantine says why a replica has stopped running a table. Replicas need not agree on it.
+type Quarantine struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Why           []byte                 `protobuf:"bytes,1,opt,name=why,proto3" json:"why,omitempty"`            // for the operator
+	Diverged      bool                   `protobuf:"varint,2,opt,name=diverged,proto3" json:"diverged,omitempty"` // the table differs from a leader's
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Quarantine) Reset() {
+	*x = Quarantine{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Quarantine) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Quarantine) ProtoMessage() {}
+
+func (x *Quarantine) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Quarantine.ProtoReflect.Descriptor instead.
+func (*Quarantine) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *Quarantine) GetWhy() []byte {
+	if x != nil {
+		return x.Why
+	}
+	return nil
+}
+
+func (x *Quarantine) GetDiverged() bool {
+	if x != nil {
+		return x.Diverged
+	}
+	return false
+}
+
 // Deal starts a hand. It occurs in archives only; in a log it has no effect.
 type Deal struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1332,7 +1531,7 @@ type Deal struct {
 
 func (x *Deal) Reset() {
 	*x = Deal{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1344,7 +1543,7 @@ func (x *Deal) String() string {
 func (*Deal) ProtoMessage() {}
 
 func (x *Deal) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1357,7 +1556,7 @@ func (x *Deal) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Deal.ProtoReflect.Descriptor instead.
 func (*Deal) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{15}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{18}
 }
 
 // Shard is the head of a snapshot; its Table messages follow it.
@@ -1374,7 +1573,7 @@ type Shard struct {
 
 func (x *Shard) Reset() {
 	*x = Shard{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1386,7 +1585,7 @@ func (x *Shard) String() string {
 func (*Shard) ProtoMessage() {}
 
 func (x *Shard) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1399,7 +1598,7 @@ func (x *Shard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Shard.ProtoReflect.Descriptor instead.
 func (*Shard) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{16}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Shard) GetNowMs() uint64 {
@@ -1473,15 +1672,19 @@ type Table struct {
 	Deserted      bool   `protobuf:"varint,28,opt,name=deserted,proto3" json:"deserted,omitempty"`                                  // the rest of the round is played at once
 	DesertedDueMs uint64 `protobuf:"varint,29,opt,name=deserted_due_ms,json=desertedDueMs,proto3" json:"deserted_due_ms,omitempty"` // log time of the next Deadline for that; 0 = none
 	// Level 10.
-	Scoring       string `protobuf:"bytes,40,opt,name=scoring,proto3" json:"scoring,omitempty"`                    // as in teahouse.v1.Opened
-	LastHand      uint32 `protobuf:"varint,41,opt,name=last_hand,json=lastHand,proto3" json:"last_hand,omitempty"` // with which a resignation has ended the round; 0 = none has
+	Scoring  string `protobuf:"bytes,40,opt,name=scoring,proto3" json:"scoring,omitempty"`                    // as in teahouse.v1.Opened
+	LastHand uint32 `protobuf:"varint,41,opt,name=last_hand,json=lastHand,proto3" json:"last_hand,omitempty"` // with which a resignation has ended the round; 0 = none has
+	// Level 10.
+	Commands      uint64      `protobuf:"varint,35,opt,name=commands,proto3" json:"commands,omitempty"`   // applied to a checked table, without Check and Void
+	Confirmed     uint32      `protobuf:"varint,36,opt,name=confirmed,proto3" json:"confirmed,omitempty"` // the last finished hand that a Check has covered
+	Quarantine    *Quarantine `protobuf:"bytes,37,opt,name=quarantine,proto3" json:"quarantine,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Table) Reset() {
 	*x = Table{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1493,7 +1696,7 @@ func (x *Table) String() string {
 func (*Table) ProtoMessage() {}
 
 func (x *Table) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1506,7 +1709,7 @@ func (x *Table) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Table.ProtoReflect.Descriptor instead.
 func (*Table) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{17}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Table) GetId() uint64 {
@@ -1726,6 +1929,27 @@ func (x *Table) GetLastHand() uint32 {
 	return 0
 }
 
+func (x *Table) GetCommands() uint64 {
+	if x != nil {
+		return x.Commands
+	}
+	return 0
+}
+
+func (x *Table) GetConfirmed() uint32 {
+	if x != nil {
+		return x.Confirmed
+	}
+	return 0
+}
+
+func (x *Table) GetQuarantine() *Quarantine {
+	if x != nil {
+		return x.Quarantine
+	}
+	return nil
+}
+
 // Turn is whom the table openly waits for, as its seats were told.
 type Turn struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1738,7 +1962,7 @@ type Turn struct {
 
 func (x *Turn) Reset() {
 	*x = Turn{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1750,7 +1974,7 @@ func (x *Turn) String() string {
 func (*Turn) ProtoMessage() {}
 
 func (x *Turn) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1763,7 +1987,7 @@ func (x *Turn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Turn.ProtoReflect.Descriptor instead.
 func (*Turn) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{18}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Turn) GetSeats() []uint32 {
@@ -1827,7 +2051,7 @@ type Seat struct {
 
 func (x *Seat) Reset() {
 	*x = Seat{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1839,7 +2063,7 @@ func (x *Seat) String() string {
 func (*Seat) ProtoMessage() {}
 
 func (x *Seat) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1852,7 +2076,7 @@ func (x *Seat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seat.ProtoReflect.Descriptor instead.
 func (*Seat) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{19}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Seat) GetPlayer() uint64 {
@@ -2087,7 +2311,7 @@ type Prompt struct {
 
 func (x *Prompt) Reset() {
 	*x = Prompt{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2099,7 +2323,7 @@ func (x *Prompt) String() string {
 func (*Prompt) ProtoMessage() {}
 
 func (x *Prompt) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2112,7 +2336,7 @@ func (x *Prompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prompt.ProtoReflect.Descriptor instead.
 func (*Prompt) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{20}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Prompt) GetNumber() uint64 {
@@ -2176,7 +2400,7 @@ type Pending struct {
 
 func (x *Pending) Reset() {
 	*x = Pending{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2188,7 +2412,7 @@ func (x *Pending) String() string {
 func (*Pending) ProtoMessage() {}
 
 func (x *Pending) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2201,7 +2425,7 @@ func (x *Pending) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pending.ProtoReflect.Descriptor instead.
 func (*Pending) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{21}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Pending) GetHand() uint32 {
@@ -2235,7 +2459,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"advance_ms\x18\x01 \x01(\x04R\tadvanceMs\x12\x16\n" +
 	"\x06origin\x18\x02 \x01(\x04R\x06origin\x12\x16\n" +
 	"\x06number\x18\x03 \x01(\x04R\x06number\x12\x1a\n" +
-	"\bcommands\x18\x04 \x03(\fR\bcommands\"\xe3\x04\n" +
+	"\bcommands\x18\x04 \x03(\fR\bcommands\"\xc4\x05\n" +
 	"\aCommand\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x123\n" +
 	"\x06create\x18\x02 \x01(\v2\x19.teahouse.table.v1.CreateH\x00R\x06create\x12:\n" +
@@ -2249,12 +2473,15 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\asettled\x18\n" +
 	" \x01(\v2\x1a.teahouse.table.v1.SettledH\x00R\asettled\x120\n" +
 	"\x05freed\x18\v \x01(\v2\x18.teahouse.table.v1.FreedH\x00R\x05freed\x12-\n" +
-	"\x04deal\x18\f \x01(\v2\x17.teahouse.table.v1.DealH\x00R\x04dealB\x06\n" +
-	"\x04body\"\x86\x01\n" +
+	"\x04deal\x18\f \x01(\v2\x17.teahouse.table.v1.DealH\x00R\x04deal\x120\n" +
+	"\x05check\x18\r \x01(\v2\x18.teahouse.table.v1.CheckH\x00R\x05check\x12-\n" +
+	"\x04void\x18\x0e \x01(\v2\x17.teahouse.table.v1.VoidH\x00R\x04voidB\x06\n" +
+	"\x04body\"\xa4\x01\n" +
 	"\x06Create\x121\n" +
 	"\x04spec\x18\x01 \x01(\v2\x1d.teahouse.link.v1.CreateTableR\x04spec\x121\n" +
 	"\x06timing\x18\x02 \x01(\v2\x19.teahouse.table.v1.TimingR\x06timing\x12\x16\n" +
-	"\x06refuse\x18\x03 \x01(\tR\x06refuse\"\xfc\x02\n" +
+	"\x06refuse\x18\x03 \x01(\tR\x06refuse\x12\x1c\n" +
+	"\tpermanent\x18\x04 \x01(\bR\tpermanent\"\x96\x03\n" +
 	"\x06Timing\x12\x1b\n" +
 	"\tattach_ms\x18\x01 \x01(\rR\battachMs\x12'\n" +
 	"\x0fintermission_ms\x18\x02 \x01(\rR\x0eintermissionMs\x12\x17\n" +
@@ -2269,7 +2496,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"desertedMs\x12\x17\n" +
 	"\awatch_s\x18\n" +
 	" \x01(\rR\x06watchS\x12\x1c\n" +
-	"\tunwatched\x18\v \x01(\bR\tunwatched\"d\n" +
+	"\tunwatched\x18\v \x01(\bR\tunwatched\x12\x18\n" +
+	"\achecked\x18\f \x01(\bR\achecked\"d\n" +
 	"\x05Cover\x12\x1d\n" +
 	"\n" +
 	"lengths_ms\x18\x01 \x03(\rR\tlengthsMs\x12#\n" +
@@ -2329,14 +2557,23 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\aSettled\x12\x12\n" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\"\x1f\n" +
 	"\x05Freed\x12\x16\n" +
-	"\x06player\x18\x01 \x01(\x04R\x06player\"\x06\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\"5\n" +
+	"\x05Check\x12\x1a\n" +
+	"\bcommands\x18\x01 \x01(\x04R\bcommands\x12\x10\n" +
+	"\x03sum\x18\x02 \x01(\x06R\x03sum\"6\n" +
+	"\x04Void\x12.\n" +
+	"\x05table\x18\x01 \x01(\v2\x18.teahouse.table.v1.TableR\x05table\":\n" +
+	"\n" +
+	"Quarantine\x12\x10\n" +
+	"\x03why\x18\x01 \x01(\fR\x03why\x12\x1a\n" +
+	"\bdiverged\x18\x02 \x01(\bR\bdiverged\"\x06\n" +
 	"\x04Deal\"\x93\x01\n" +
 	"\x05Shard\x12\x15\n" +
 	"\x06now_ms\x18\x01 \x01(\x04R\x05nowMs\x12\x18\n" +
 	"\acreated\x18\x02 \x01(\x04R\acreated\x12\x18\n" +
 	"\arefused\x18\x03 \x03(\x04R\arefused\x12'\n" +
 	"\x0funsettled_bound\x18\x04 \x01(\rR\x0eunsettledBound\x12\x16\n" +
-	"\x06tables\x18\x05 \x01(\x04R\x06tables\"\xc4\a\n" +
+	"\x06tables\x18\x05 \x01(\x04R\x06tables\"\xbd\b\n" +
 	"\x05Table\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06secret\x18\x02 \x01(\fR\x06secret\x12\x12\n" +
@@ -2371,7 +2608,12 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\bdeserted\x18\x1c \x01(\bR\bdeserted\x12&\n" +
 	"\x0fdeserted_due_ms\x18\x1d \x01(\x04R\rdesertedDueMs\x12\x18\n" +
 	"\ascoring\x18( \x01(\tR\ascoring\x12\x1b\n" +
-	"\tlast_hand\x18) \x01(\rR\blastHand\"T\n" +
+	"\tlast_hand\x18) \x01(\rR\blastHand\x12\x1a\n" +
+	"\bcommands\x18# \x01(\x04R\bcommands\x12\x1c\n" +
+	"\tconfirmed\x18$ \x01(\rR\tconfirmed\x12=\n" +
+	"\n" +
+	"quarantine\x18% \x01(\v2\x1d.teahouse.table.v1.QuarantineR\n" +
+	"quarantine\"T\n" +
 	"\x04Turn\x12\x14\n" +
 	"\x05seats\x18\x01 \x03(\rR\x05seats\x12\x1b\n" +
 	"\topened_ms\x18\x02 \x01(\x04R\bopenedMs\x12\x19\n" +
@@ -2451,7 +2693,7 @@ func file_node_table_tablepb_table_proto_rawDescGZIP() []byte {
 }
 
 var file_node_table_tablepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 22)
+var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 25)
 var file_node_table_tablepb_table_proto_goTypes = []any{
 	(Phase)(0),                  // 0: teahouse.table.v1.Phase
 	(*Batch)(nil),               // 1: teahouse.table.v1.Batch
@@ -2469,17 +2711,20 @@ var file_node_table_tablepb_table_proto_goTypes = []any{
 	(*Bot)(nil),                 // 13: teahouse.table.v1.Bot
 	(*Settled)(nil),             // 14: teahouse.table.v1.Settled
 	(*Freed)(nil),               // 15: teahouse.table.v1.Freed
-	(*Deal)(nil),                // 16: teahouse.table.v1.Deal
-	(*Shard)(nil),               // 17: teahouse.table.v1.Shard
-	(*Table)(nil),               // 18: teahouse.table.v1.Table
-	(*Turn)(nil),                // 19: teahouse.table.v1.Turn
-	(*Seat)(nil),                // 20: teahouse.table.v1.Seat
-	(*Prompt)(nil),              // 21: teahouse.table.v1.Prompt
-	(*Pending)(nil),             // 22: teahouse.table.v1.Pending
-	(*linkpb.CreateTable)(nil),  // 23: teahouse.link.v1.CreateTable
-	(wirepb.AutoPlay)(0),        // 24: teahouse.v1.AutoPlay
-	(*wirepb.ArchiveEntry)(nil), // 25: teahouse.v1.ArchiveEntry
-	(*wirepb.Revealed)(nil),     // 26: teahouse.v1.Revealed
+	(*Check)(nil),               // 16: teahouse.table.v1.Check
+	(*Void)(nil),                // 17: teahouse.table.v1.Void
+	(*Quarantine)(nil),          // 18: teahouse.table.v1.Quarantine
+	(*Deal)(nil),                // 19: teahouse.table.v1.Deal
+	(*Shard)(nil),               // 20: teahouse.table.v1.Shard
+	(*Table)(nil),               // 21: teahouse.table.v1.Table
+	(*Turn)(nil),                // 22: teahouse.table.v1.Turn
+	(*Seat)(nil),                // 23: teahouse.table.v1.Seat
+	(*Prompt)(nil),              // 24: teahouse.table.v1.Prompt
+	(*Pending)(nil),             // 25: teahouse.table.v1.Pending
+	(*linkpb.CreateTable)(nil),  // 26: teahouse.link.v1.CreateTable
+	(wirepb.AutoPlay)(0),        // 27: teahouse.v1.AutoPlay
+	(*wirepb.ArchiveEntry)(nil), // 28: teahouse.v1.ArchiveEntry
+	(*wirepb.Revealed)(nil),     // 29: teahouse.v1.Revealed
 }
 var file_node_table_tablepb_table_proto_depIdxs = []int32{
 	3,  // 0: teahouse.table.v1.Command.create:type_name -> teahouse.table.v1.Create
@@ -2492,25 +2737,29 @@ var file_node_table_tablepb_table_proto_depIdxs = []int32{
 	13, // 7: teahouse.table.v1.Command.bot:type_name -> teahouse.table.v1.Bot
 	14, // 8: teahouse.table.v1.Command.settled:type_name -> teahouse.table.v1.Settled
 	15, // 9: teahouse.table.v1.Command.freed:type_name -> teahouse.table.v1.Freed
-	16, // 10: teahouse.table.v1.Command.deal:type_name -> teahouse.table.v1.Deal
-	23, // 11: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
-	4,  // 12: teahouse.table.v1.Create.timing:type_name -> teahouse.table.v1.Timing
-	6,  // 13: teahouse.table.v1.Timing.clock:type_name -> teahouse.table.v1.Clock
-	5,  // 14: teahouse.table.v1.Timing.cover:type_name -> teahouse.table.v1.Cover
-	24, // 15: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
-	4,  // 16: teahouse.table.v1.Table.timing:type_name -> teahouse.table.v1.Timing
-	20, // 17: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
-	0,  // 18: teahouse.table.v1.Table.phase:type_name -> teahouse.table.v1.Phase
-	25, // 19: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
-	22, // 20: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
-	26, // 21: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
-	19, // 22: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
-	21, // 23: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
-	24, // [24:24] is the sub-list for method output_type
-	24, // [24:24] is the sub-list for method input_type
-	24, // [24:24] is the sub-list for extension type_name
-	24, // [24:24] is the sub-list for extension extendee
-	0,  // [0:24] is the sub-list for field type_name
+	19, // 10: teahouse.table.v1.Command.deal:type_name -> teahouse.table.v1.Deal
+	16, // 11: teahouse.table.v1.Command.check:type_name -> teahouse.table.v1.Check
+	17, // 12: teahouse.table.v1.Command.void:type_name -> teahouse.table.v1.Void
+	26, // 13: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
+	4,  // 14: teahouse.table.v1.Create.timing:type_name -> teahouse.table.v1.Timing
+	6,  // 15: teahouse.table.v1.Timing.clock:type_name -> teahouse.table.v1.Clock
+	5,  // 16: teahouse.table.v1.Timing.cover:type_name -> teahouse.table.v1.Cover
+	27, // 17: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
+	21, // 18: teahouse.table.v1.Void.table:type_name -> teahouse.table.v1.Table
+	4,  // 19: teahouse.table.v1.Table.timing:type_name -> teahouse.table.v1.Timing
+	23, // 20: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
+	0,  // 21: teahouse.table.v1.Table.phase:type_name -> teahouse.table.v1.Phase
+	28, // 22: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
+	25, // 23: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
+	29, // 24: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
+	22, // 25: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
+	18, // 26: teahouse.table.v1.Table.quarantine:type_name -> teahouse.table.v1.Quarantine
+	24, // 27: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
+	28, // [28:28] is the sub-list for method output_type
+	28, // [28:28] is the sub-list for method input_type
+	28, // [28:28] is the sub-list for extension type_name
+	28, // [28:28] is the sub-list for extension extendee
+	0,  // [0:28] is the sub-list for field type_name
 }
 
 func init() { file_node_table_tablepb_table_proto_init() }
@@ -2530,6 +2779,8 @@ func file_node_table_tablepb_table_proto_init() {
 		(*Command_Settled)(nil),
 		(*Command_Freed)(nil),
 		(*Command_Deal)(nil),
+		(*Command_Check)(nil),
+		(*Command_Void)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -2537,7 +2788,7 @@ func file_node_table_tablepb_table_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_node_table_tablepb_table_proto_rawDesc), len(file_node_table_tablepb_table_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   22,
+			NumMessages:   25,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

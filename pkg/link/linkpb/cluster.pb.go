@@ -665,8 +665,9 @@ func (x *Seat) GetRating() int64 {
 
 type CreateTableReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Refused       bool                   `protobuf:"varint,1,opt,name=refused,proto3" json:"refused,omitempty"` // the number is used up all the same; the tickets go back to their queue
-	Why           string                 `protobuf:"bytes,2,opt,name=why,proto3" json:"why,omitempty"`          // for the operator
+	Refused       bool                   `protobuf:"varint,1,opt,name=refused,proto3" json:"refused,omitempty"`     // the number is used up all the same; the tickets go back to their queue
+	Why           string                 `protobuf:"bytes,2,opt,name=why,proto3" json:"why,omitempty"`              // for the operator
+	Permanent     bool                   `protobuf:"varint,3,opt,name=permanent,proto3" json:"permanent,omitempty"` // no shard would accept such a table, so its tickets end
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -713,6 +714,13 @@ func (x *CreateTableReply) GetWhy() string {
 		return x.Why
 	}
 	return ""
+}
+
+func (x *CreateTableReply) GetPermanent() bool {
+	if x != nil {
+		return x.Permanent
+	}
+	return false
 }
 
 // TableEnded is one item of a shard's outbox: the round is over and settled, so the players' bindings
@@ -5318,10 +5326,11 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x04Seat\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x16\n" +
-	"\x06rating\x18\x03 \x01(\x12R\x06rating\">\n" +
+	"\x06rating\x18\x03 \x01(\x12R\x06rating\"\\\n" +
 	"\x10CreateTableReply\x12\x18\n" +
 	"\arefused\x18\x01 \x01(\bR\arefused\x12\x10\n" +
-	"\x03why\x18\x02 \x01(\tR\x03why\"Z\n" +
+	"\x03why\x18\x02 \x01(\tR\x03why\x12\x1c\n" +
+	"\tpermanent\x18\x03 \x01(\bR\tpermanent\"Z\n" +
 	"\n" +
 	"TableEnded\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x18\n" +

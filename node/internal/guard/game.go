@@ -1,0 +1,196 @@
+package guard
+
+import (
+	"fmt"
+	"slices"
+	"sync/atomic"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/panics"
+)
+
+// guarded wraps a game. The game's constant properties are read once, so asking for them cannot fail.
+type guarded struct {
+	inner game.Game
+
+	name    string
+	version uint32
+	seats   int
+	limits  []game.Limit
+	traits  game.Traits
+
+	// Abandoned calls that are still running.
+	reading, thinking, helping atomic.Int32
+}
+
+// Wrap returns g with a time limit on its methods and those of its hands. The result implements the same optional
+// interfaces as g. The error reports a game that fails to describe itself.
+func Wrap(g game.Game) (game.Game, error) {
+	w := &guarded{inner: g}
+	err := panics.Try(func() error {
+		must("reading the game's properties", Limit, nil, func() {
+			w.name, w.version, w.seats, w.limits, w.traits = g.Name(), g.Version(), g.Seats(), g.Limits(), game.TraitsOf(g)
+		})
+		return nil
+	})
+	if err != nil {
+		return nil, fmt.Errorf("game %T %w", g, err)
+	}
+	_, advises := g.(game.Adviser)
+	_, reviews := g.(game.Reviewer)
+	_, reads := g.(game.Reader)
+	a, v, r := adviser{w}, reviewer{w}, reader{w}
+	switch {
+	case advises && reviews && reads:
+		return struct {
+			*guarded
+			adviser
+			reviewer
+			reader
+		}{w, a, v, r}, nil
+	case advises && reviews:
+		return struct {
+			*guarded
+			adviser
+			reviewer
+		}{w, a, v}, nil
+	case advises && reads:
+		return struct {
+			*guarded
+			adviser
+			reader
+		}{w, a, r}, nil
+	case reviews && reads:
+		return struct {
+			*guarded
+			reviewer
+			reader
+		}{w, v, r}, nil
+	case advises:
+		return struct {
+			*guarded
+			adviser
+		}{w, a}, nil
+	case reviews:
+		return struct {
+			*guarded
+			reviewer
+		}{w, v}, nil
+	case reads:
+		return struct {
+			*guarded
+			reader
+		}{w, r}, nil
+	}
+	return w, nil
+}
+
+type wrapper interface{ self() *guarded }
+
+func (g *guarded) self() *guarded { return g }
+
+// Wrapped reports whether g is a result of Wrap.
+func Wrapped(g game.Game) bool {
+	_, is := g.(wrapper)
+	return is
+}
+
+// Rules calls g.Rules with a player's overrides and turns a panic or a hang into a *panics.Panic. It refuses while
+// several earlier calls still hang, so that players cannot pile them up.
+func Rules(g game.Game, overrides []byte) (rules []byte, err error) {
+	if w, is := g.(wrapper); is && w.self().reading.Load() >= maxAbandoned {
+		return nil, errAbandoned("Rules")
+	}
+	err = panics.Try(func() (err error) {
+		rules, err = g.Rules(overrides)
+		return err
+	})
+	return rules, err
+}
+
+func errAbandoned(method string) error {
+	return fmt.Errorf("the game's %s is disabled on this node: %d earlier calls have not returned", method, maxAbandoned)
+}
+
+// work runs a method that a worker calls and whose caller can do without the result.
+func work[T any](method string, abandoned *atomic.Int32, f func() (T, error)) (v T, err error) {
+	if abandoned.Load() >= maxAbandoned {
+		return v, errAbandoned(method)
+	}
+	var result T
+	var failed error
+	must(method, WorkerLimit, abandoned, func() { result, failed = f() })
+	return result, failed
+}
+
+func (g *guarded) Name() string         { return g.name }
+func (g *guarded) Version() uint32      { return g.version }
+func (g *guarded) Seats() int           { return g.seats }
+func (g *guarded) Limits() []game.Limit { return slices.Clone(g.limits) }
+func (g *guarded) Traits() game.Traits  { return g.traits }
+
+func (g *guarded) Rules(overrides []byte) ([]byte, error) {
+	var rules []byte
+	var err error
+	must("Rules", Limit, &g.reading, func() { rules, err = g.inner.Rules(overrides) })
+	return rules, err
+}
+
+func (g *guarded) Options() game.Catalogue {
+	var c game.Catalogue
+	must("Options", Limit, nil, func() { c = g.inner.Options() })
+	return c
+}
+
+// Mode implements game.Varied.
+func (g *guarded) Mode(rules []byte) string {
+	mode := g.name
+	if v, is := g.inner.(game.Varied); is {
+		must("Mode", Limit, nil, func() { mode = v.Mode(rules) })
+	}
+	return mode
+}
+
+// Risk implements game.Risky; 1 is the risk of a game that states none.
+func (g *guarded) Risk(rules []byte) uint32 {
+	risk := uint32(1)
+	if r, is := g.inner.(game.Risky); is {
+		must("Risk", Limit, nil, func() { risk = r.Risk(rules) })
+	}
+	return risk
+}
+
+func (g *guarded) Deal(s game.Setup) (game.Hand, error) {
+	return begin("Deal", func() (game.Hand, error) { return g.inner.Deal(s) })
+}
+
+func (g *guarded) Restore(snapshot []byte) (game.Hand, error) {
+	return begin("Restore", func() (game.Hand, error) { return g.inner.Restore(snapshot) })
+}
+
+func (g *guarded) Think(rules, view, prompt []byte, s game.Strength) ([]byte, error) {
+	return work("Think", &g.thinking, func() ([]byte, error) { return g.inner.Think(rules, view, prompt, s) })
+}
+
+// Follow is not limited: only clients call it.
+func (g *guarded) Follow(seat int, rules, view []byte) (game.Follower, error) {
+	return g.inner.Follow(seat, rules, view)
+}
+
+type (
+	adviser  struct{ g *guarded }
+	reviewer struct{ g *guarded }
+	reader   struct{ g *guarded }
+)
+
+func (a adviser) Advise(rules, view, prompt []byte) ([]byte, error) {
+	return work("Advise", &a.g.helping, func() ([]byte, error) { return a.g.inner.(game.Adviser).Advise(rules, view, prompt) })
+}
+
+func (r reviewer) Review(rules, view, prompt, move []byte) (game.Review, error) {
+	return work("Review", &r.g.helping, func() (game.Review, error) { return r.g.inner.(game.Reviewer).Review(rules, view, prompt, move) })
+}
+
+func (r reader) Read(record []byte) (game.Recorded, error) {
+	return work("Read", &r.g.helping, func() (game.Recorded, error) { return r.g.inner.(game.Reader).Read(record) })
+}

@@ -1,0 +1,114 @@
+package guard
+
+import (
+	"time"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/panics"
+)
+
+// hand wraps a game's hand.
+type hand struct {
+	inner game.Hand
+	hung  *panics.Hang // once set, an abandoned call owns inner and every method panics with it
+}
+
+// begin makes a hand and wraps it with the optional interfaces that it implements.
+func begin(method string, f func() (game.Hand, error)) (game.Hand, error) {
+	var inner game.Hand
+	var err error
+	must(method, Limit, nil, func() { inner, err = f() })
+	if err != nil {
+		return nil, err
+	}
+	h := &hand{inner: inner}
+	_, conceals := inner.(game.Concealer)
+	_, resigns := inner.(game.Resigner)
+	switch {
+	case conceals && resigns:
+		return struct {
+			*hand
+			concealer
+			resigner
+		}{h, concealer{h}, resigner{h}}, nil
+	case conceals:
+		return struct {
+			*hand
+			concealer
+		}{h, concealer{h}}, nil
+	case resigns:
+		return struct {
+			*hand
+			resigner
+		}{h, resigner{h}}, nil
+	}
+	return h, nil
+}
+
+// ask calls a method of the hand.
+func ask[T any](h *hand, method string, f func() T) T {
+	if h.hung != nil {
+		panic(h.hung)
+	}
+	var v T
+	if failure := run(method, Limit, nil, func() { v = f() }); failure != nil {
+		h.hung, _ = failure.(*panics.Hang)
+		panic(failure)
+	}
+	return v
+}
+
+// ask2 is ask for a method with two results.
+func ask2[A, B any](h *hand, method string, f func() (A, B)) (A, B) {
+	var second B
+	first := ask(h, method, func() (first A) {
+		first, second = f()
+		return first
+	})
+	return first, second
+}
+
+func (h *hand) Prompt(seat int) game.Prompt {
+	return ask(h, "Prompt", func() game.Prompt { return h.inner.Prompt(seat) })
+}
+
+func (h *hand) Move(seat int, move []byte) (game.Step, error) {
+	return ask2(h, "Move", func() (game.Step, error) { return h.inner.Move(seat, move) })
+}
+
+func (h *hand) Timeout(seat int) (game.Step, error) {
+	return ask2(h, "Timeout", func() (game.Step, error) { return h.inner.Timeout(seat) })
+}
+
+func (h *hand) Auto(seat int) (game.Step, error) {
+	return ask2(h, "Auto", func() (game.Step, error) { return h.inner.Auto(seat) })
+}
+
+func (h *hand) View(seat int) []byte {
+	return ask(h, "View", func() []byte { return h.inner.View(seat) })
+}
+
+func (h *hand) Hold() time.Duration         { return ask(h, "Hold", h.inner.Hold) }
+func (h *hand) Release() (game.Step, error) { return ask2(h, "Release", h.inner.Release) }
+func (h *hand) Opening() []game.Event       { return ask(h, "Opening", h.inner.Opening) }
+func (h *hand) Result() (game.Result, bool) { return ask2(h, "Result", h.inner.Result) }
+func (h *hand) Snapshot() []byte            { return ask(h, "Snapshot", h.inner.Snapshot) }
+
+// Left implements game.Leaver; no seat leaves a hand that does not implement it.
+func (h *hand) Left(seat int) bool {
+	l, is := h.inner.(game.Leaver)
+	return is && ask(h, "Left", func() bool { return l.Left(seat) })
+}
+
+type (
+	concealer struct{ h *hand }
+	resigner  struct{ h *hand }
+)
+
+func (c concealer) Conceals(seat int) uint32 {
+	return ask(c.h, "Conceals", func() uint32 { return c.h.inner.(game.Concealer).Conceals(seat) })
+}
+
+func (r resigner) Resign(seat int) (game.Step, error) {
+	return ask2(r.h, "Resign", func() (game.Step, error) { return r.h.inner.(game.Resigner).Resign(seat) })
+}

@@ -1,0 +1,97 @@
+package shard
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"teahouse/node/table"
+	"teahouse/pkg/game"
+	"teahouse/pkg/versions"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// checkEvery is the longest that a change to a checked table waits for its checksum. A finished hand gets one at once.
+const checkEvery = 200 * time.Millisecond
+
+// inspectLocked runs f, which calls the game of t outside a command. The caller holds mu.
+func (s *Shard) inspectLocked(t *table.Table, f func() error) (err error) {
+	if t.Quarantined() || !s.state.Inspect(t, func() { err = f() }) {
+		s.reportFaultsLocked()
+		return game.Errorf(wirepb.Code_INTERNAL, "the game failed at this table")
+	}
+	return err
+}
+
+// reportFaultsLocked logs the state's findings and passes their tables to the leader's loop. The caller holds mu.
+func (s *Shard) reportFaultsLocked() {
+	for _, f := range s.state.Faults() {
+		if f.Diverged {
+			s.diverged.Add(1)
+			s.cfg.Logger.Error("ALARM: a table differs from the leader's", "game", f.Game, "table", f.Table.String(), "why", f.Why)
+		} else {
+			s.cfg.Logger.Error("game failed; table quarantined", "game", f.Game, "table", f.Table.String(), "why", f.Why)
+		}
+		if s.pushing != 0 {
+			s.touched = append(s.touched, f.Table)
+			_ = s.put(item{after: func(*reign) {}}) // wakes the loop; the next leader finds the table by itself
+		}
+	}
+}
+
+// supervision is the leader's record of the tables that need a Check or a Void.
+type supervision struct {
+	changed map[game.TableID]bool // checked tables that have changed since their last Check
+	voiding map[game.TableID]bool // a Void is queued, or is waiting for the cluster level
+	armed   bool                  // a timer will set due
+	due     bool                  // the next batch checks all of changed
+}
+
+// supervise notes what a touched table needs, and reports whether the table is running. The caller holds Shard.mu.
+func (l *reign) supervise(t *table.Table) (running bool) {
+	id, v := t.ID(), &l.supervision
+	switch {
+	case t.Quarantined() && v.voiding[id]:
+	case t.Quarantined() && l.s.cfg.Level() < versions.LevelOpen:
+		v.voiding[id] = true
+		l.after(time.Second, func() {
+			delete(v.voiding, id)
+			l.s.mu.Lock()
+			defer l.s.mu.Unlock()
+			l.s.touched = append(l.s.touched, id)
+		})
+	case t.Quarantined():
+		v.voiding[id] = true
+		l.command(t.Voiding(), func(*reign) { delete(v.voiding, id) })
+	case t.Changed():
+		v.changed[id] = true
+		if !v.armed {
+			v.armed = true
+			l.after(checkEvery, func() { v.armed, v.due = false, true })
+		}
+	}
+	return !t.Quarantined()
+}
+
+// queueChecks puts the checks that are due in front of the leader's other commands: a checksum holds only until the
+// table's next command. The caller holds Shard.mu.
+func (l *reign) queueChecks() {
+	v := &l.supervision
+	due := v.due
+	if v.due = false; len(v.changed) == 0 {
+		return
+	}
+	others := l.commands
+	l.commands = nil
+	for _, id := range slices.Sorted(maps.Keys(v.changed)) {
+		t := l.s.state.Table(id)
+		if t != nil && !due && !t.Unconfirmed() {
+			continue
+		}
+		delete(v.changed, id)
+		if t != nil && t.Changed() {
+			_ = l.s.inspectLocked(t, func() error { l.command(t.Checking(), nil); return nil }) // a failure quarantines the table
+		}
+	}
+	l.commands = append(l.commands, others...)
+}

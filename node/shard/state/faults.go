@@ -1,0 +1,38 @@
+package state
+
+import (
+	"teahouse/node/table"
+	"teahouse/pkg/game"
+)
+
+// Fault is what this replica has found wrong with a table. It is not replicated.
+type Fault struct {
+	Table game.TableID
+	Game  string
+	table.Fault
+}
+
+// Faults returns the findings since the last call.
+func (st *State) Faults() []Fault {
+	faults := st.faults
+	st.faults = nil
+	return faults
+}
+
+// Inspect is table.Table.Inspect for a table of this state, or one that has left it.
+func (st *State) Inspect(t *table.Table, f func()) (ok bool) {
+	if t.Inspect(f) {
+		return true
+	}
+	if st.tables[t.ID()] == t {
+		st.deadlines.set(t)
+	}
+	st.noteFault(t)
+	return false
+}
+
+func (st *State) noteFault(t *table.Table) {
+	if f := t.TakeFault(); f != nil {
+		st.faults = append(st.faults, Fault{t.ID(), t.Game().Name(), *f})
+	}
+}

@@ -1,0 +1,194 @@
+package table
+
+import (
+	"slices"
+
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/panics"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// A replica quarantines a table when it finds a fault that other replicas may not have seen: a call that timed out, a
+// panic outside a command, or a state that differs from the leader's. The table then runs no game code and accepts no
+// commands on this replica. Nothing is decided until a leader with such a table proposes Void.
+
+// Fault is a finding of this replica, for the operator.
+type Fault struct {
+	Why      string
+	Diverged bool // the leader's table has a different state
+}
+
+// Quarantined reports whether this replica has stopped running the table.
+func (t *Table) Quarantined() bool { return t.quarantine != nil }
+
+// TakeFault returns the newest finding, once.
+func (t *Table) TakeFault() *Fault {
+	f := t.fault
+	t.fault = nil
+	return f
+}
+
+// Inspect runs f, which may call the game but must not change the table. If the game panics or hangs, the table is
+// quarantined and Inspect returns false.
+func (t *Table) Inspect(f func()) (ok bool) {
+	defer func() {
+		if p := recover(); p != nil {
+			t.stop(describe(p))
+		}
+	}()
+	f()
+	return true
+}
+
+// readRules calls g.Rules for a new table. A timeout must not refuse the table on one replica only, so then the rules
+// are taken as they are and the caller quarantines the table.
+func readRules(g game.Game, overrides []byte) (rules []byte, hang *panics.Hang, err error) {
+	defer func() {
+		if p := recover(); p != nil {
+			if hang, _ = p.(*panics.Hang); hang == nil {
+				panic(p)
+			}
+			rules = overrides
+		}
+	}()
+	rules, err = g.Rules(overrides)
+	return rules, nil, err
+}
+
+// restorePlay restores the hand. If the game fails at that, a checked table is quarantined, so that the shard's other
+// tables still run.
+func (t *Table) restorePlay(snapshot []byte) error {
+	err := panics.Try(func() (err error) {
+		t.play, err = t.game.Restore(snapshot)
+		return err
+	})
+	if err == nil || !t.Checked() {
+		return err
+	}
+	if _, panicked := err.(*panics.Panic); panicked {
+		t.stop("Restore " + err.Error())
+	} else {
+		t.stop("Restore rejected the game's own snapshot") // the error's text may reveal hidden state
+	}
+	return nil
+}
+
+// describe says what a recovered value means. Call it in the deferred function.
+func describe(p any) string {
+	switch v := p.(type) {
+	case brokenGame:
+		return string(v)
+	case *panics.Hang:
+		return v.What
+	}
+	return "panicked with " + panics.Describe(p)
+}
+
+// stop quarantines the table because its game failed. A round that has ended only loses its last view.
+func (t *Table) stop(why string) {
+	t.fault = &Fault{Why: why}
+	t.play = nil
+	if t.phase < tablepb.Phase_ENDED && t.quarantine == nil {
+		t.isolate(why)
+	}
+}
+
+// diverge quarantines the table because it differs from the leader's.
+func (t *Table) diverge(why string) {
+	if t.quarantine.GetDiverged() {
+		return
+	}
+	t.fault = &Fault{Why: why, Diverged: true}
+	t.isolate(why)
+	t.quarantine.Diverged = true
+}
+
+func (t *Table) isolate(why string) {
+	t.quarantine = &tablepb.Quarantine{Why: []byte(why)}
+	t.play, t.record, t.turn = nil, record{}, turn{}
+	for _, s := range t.seats {
+		s.prompt = prompt{}
+		s.stream.forget() // keeps Void small; a client that is behind gets a view
+	}
+}
+
+// supervise handles the commands that concern the replicas rather than the game, and all commands of a quarantined
+// table. It reports whether it has dealt with c.
+func (t *Table) supervise(c *tablepb.Command) (done bool) {
+	switch b := c.GetBody().(type) {
+	case *tablepb.Command_Void:
+		t.adopt(b.Void.GetTable())
+		return true
+	case *tablepb.Command_Check:
+		t.verify(b.Check)
+		return true
+	case *tablepb.Command_Freed:
+		if b.Freed.GetPlayer() != 0 {
+			break
+		}
+		if t.Checked() && t.phase < tablepb.Phase_ENDED {
+			t.diverge("the leader has ended a round that is still open on this replica")
+		}
+		if t.quarantine != nil {
+			t.phase, t.pending = tablepb.Phase_GONE, nil
+			return true
+		}
+	}
+	if t.quarantine != nil {
+		t.refuseQuarantined(c)
+		return true
+	}
+	if t.Checked() {
+		t.commands++
+	}
+	return false
+}
+
+// refuseQuarantined answers with a code that clients retry: by then the table is void.
+func (t *Table) refuseQuarantined(c *tablepb.Command) {
+	if answers(c) {
+		t.reply(nil, game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "the game failed at this table"))
+	}
+}
+
+// Voiding returns the command with which a leader voids its quarantined table.
+func (t *Table) Voiding() *tablepb.Command {
+	return &tablepb.Command{Table: uint64(t.id), Body: &tablepb.Command_Void{Void: &tablepb.Void{Table: t.Message()}}}
+}
+
+// adopt replaces the table with the leader's quarantined copy and voids it. All replicas are equal afterwards, whatever
+// each of them had computed.
+func (t *Table) adopt(m *tablepb.Table) {
+	if m.GetQuarantine() == nil || game.TableID(m.GetId()) != t.id {
+		return // not a command that Voiding makes
+	}
+	next, err := FromMessage(m, func(string) (game.Game, bool) { return t.game, true })
+	if err != nil {
+		return
+	}
+	next.now, next.term, next.room, next.others, next.unheard = t.now, t.term, t.room, t.others, t.unheard
+	*t = *next
+	t.quarantine = nil
+	switch {
+	case m.GetQuarantine().GetDiverged():
+		t.discardAfter(t.confirmed)
+	case t.voided: // the game has failed again, with only results left: they cannot be settled
+		t.discardAfter(0)
+	}
+	t.void(string(m.GetQuarantine().GetWhy()))
+	t.endRound()
+}
+
+// discardAfter drops the unsettled results of the hands after the given one.
+func (t *Table) discardAfter(hand uint32) {
+	t.pending = slices.DeleteFunc(slices.Clone(t.pending), func(p *tablepb.Pending) bool {
+		if p.GetHand() <= hand {
+			return false
+		}
+		for i, score := range p.GetScores() {
+			t.seats[i].total -= score
+		}
+		return true
+	})
+}
