@@ -3,7 +3,9 @@ package swarm
 import (
 	"slices"
 	"testing"
+	"time"
 
+	"teahouse/bench/outage"
 	"teahouse/bench/report"
 	"teahouse/bench/target"
 )
@@ -45,5 +47,24 @@ func TestGroupNames(t *testing.T) {
 		if got := groupNames(groups); got != want {
 			t.Errorf("%v: %s, want %s", groups, got, want)
 		}
+	}
+}
+
+// The chart's maximum is the headline: it leaves out the logins, and includes the play-out after the last sample.
+func TestOutageChartAgreesWithSummary(t *testing.T) {
+	s := &Swarm{cfg: Config{Timeline: new(report.Recorder)}}
+	s.players = []*player{newPlayer(s, 0)}
+	at := func(second int64) time.Time { return time.Unix(1000+second, 0) }
+	late := func(from, to int64) { s.players[0].watch.do(func(k *outage.Keeper) { k.Late(at(from), at(to)) }) }
+	late(0, 9)
+	s.forget(at(10))
+	late(10, 11)
+	longest, _ := s.recent(at(12))
+	s.cfg.Timeline.Add(report.Step{End: at(12), Length: 2 * time.Second, Outage: longest})
+	late(12, 15)
+	s.cfg.Timeline.PlayedOut(s.unsampled(at(16)))
+	point, _ := s.cfg.Timeline.Newest(0)
+	if headline := s.outages(at(16), (*outage.Keeper).Ever).LongestMS; headline != 3000 || point.OutageMS != headline {
+		t.Errorf("headline %v ms, chart %v ms, want 3000", headline, point.OutageMS)
 	}
 }

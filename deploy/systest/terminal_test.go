@@ -102,8 +102,8 @@ func advised(screen string) string {
 	}
 	key := "s"
 	for _, a := range [...][2]string{
-		{"would discard", "Enter"}, {"would choose: Hu", "h"}, {"would choose: Gang", "g"},
-		{"would choose: Peng", "p"}, {"would choose: Pass", "x"}, {"y  yes", "y"},
+		{"Hint: discard", "Enter"}, {"Hint: Win", "h"}, {"Hint: Self-draw", "h"}, {"Hint: Rob", "h"}, {"Hint: Kong", "g"},
+		{"Hint: Pung", "p"}, {"Hint: Pass", "x"}, {"y  yes", "y"},
 	} {
 		if strings.Contains(screen, a[0]) {
 			key = a[1]
@@ -129,9 +129,9 @@ func TestTerminal(t *testing.T) {
 
 	term.shows("Your name:")
 	term.press("T", "i", "n", "g", "Enter")
-	term.shows("> Xuezhan                practice")
+	term.shows("> Blood Battle           practice")
 	term.press("Enter")
-	term.plays("Which suit do you give up?")
+	term.plays("Choose your void suit.")
 
 	term.press("C-c")
 	term.shows("LEFT 0")
@@ -148,7 +148,7 @@ func TestTerminal(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	term.plays("to the lobby")
+	term.plays("back to lobby")
 	for _, want := range []string{"The round is over", "Ting", "Deals checked: "} {
 		if now := term.screen(); !strings.Contains(now, want) {
 			t.Errorf("want %q:\n%s", want, now)
@@ -186,7 +186,7 @@ func TestTerminalAccount(t *testing.T) {
 		term.shows("LEFT " + status)
 		term.press("Enter")
 	}
-	const password, lobby = "correct-horse", "> Xuezhan                practice"
+	const password, lobby = "correct-horse", "> Blood Battle           practice"
 	term.shows("Your name:")
 	term.press("T", "i", "n", "g", "Enter")
 	term.shows(lobby)

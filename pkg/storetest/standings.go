@@ -87,3 +87,17 @@ func testStandings(t *testing.T, open Opener) {
 		t.Errorf("names %v, %v", names, err)
 	}
 }
+
+// testLoadTestStandings: a load test's hand is settled in full, and only its guests lack a standing for the leaderboards.
+func testLoadTestStandings(t *testing.T, open Opener) {
+	s := open()
+	r := result(game.MakeTableID(1, 1), 1, 1, 2, 0, 3)
+	r.Names[0], r.Names[1] = game.LoadTestName(7, 1), game.LoadTestName(7, 2)
+	mustSettle(t, s, r)
+	if p, err := s.Profile(t.Context(), 1); err != nil || p.Hands != 1 || p.Score != r.Scores[0] {
+		t.Errorf("profile %+v, %v", p, err)
+	}
+	if all, err := s.Standings(t.Context(), []game.PlayerID{1, 2, 3}, 0); err != nil || len(all) != 1 || all[0].Player != 3 {
+		t.Errorf("standings %+v, %v; want only that of player 3", all, err)
+	}
+}

@@ -71,6 +71,7 @@ func Run(t *testing.T, fresh func(*testing.T) Opener) {
 		{"Practice", testPractice},
 		{"Ratings", testRatings},
 		{"Standings", testStandings},
+		{"LoadTestStandings", testLoadTestStandings},
 		{"LargeIDs", testLargeIDs},
 		{"Reports", testReports},
 		{"Deeds", testDeeds},

@@ -30,11 +30,11 @@ func (m *Model) pressBoard(k Key) []any {
 	case "down":
 		m.point[1] = min(size-1, m.point[1]+1)
 	case "g":
-		m.play.sure.why = m.say("Resign this game?", "这一盘认输吗？")
+		m.play.sure.why = m.say("Resign this game?", "确定认输？")
 	case "enter", "space":
 		x, y := uint32(m.point[0]), uint32(m.point[1])
 		if slices.ContainsFunc(v.Stones, func(p *gomokupb.Point) bool { return p.X == x && p.Y == y }) {
-			m.notice, m.noticed = m.say("There is a stone already.", "这里已经有子了。"), m.now
+			m.notice, m.noticed = m.say("That point is taken.", "此处已有棋子。"), m.now
 			return nil
 		}
 		return m.stone(&gomokupb.Move{Answer: &gomokupb.Move_Place{Place: &gomokupb.Point{X: x, Y: y}}})
@@ -72,7 +72,7 @@ func (m *Model) stone(move *gomokupb.Move) []any {
 func (m *Model) boardView() string {
 	t, v := m.t, m.t.Gomoku
 	if v == nil {
-		return m.centred([]string{m.say("The board is being set up..", "正在摆棋盘..")})
+		return m.centred([]string{m.say("Setting up the board..", "正在摆棋盘..")})
 	}
 	size := int(v.Size)
 	stones := make(map[[2]int]string)
@@ -142,15 +142,15 @@ func (m *Model) boardSide() (lines []string) {
 	lines = append(lines, "")
 	switch over := v.Over; {
 	case over == nil && m.play.sure.why != "":
-		lines = append(lines, inverse(" "+m.play.sure.why+" "), m.say("y  yes", "y  是的"))
+		lines = append(lines, inverse(" "+m.play.sure.why+" "), m.say("y  yes", "y  确定"))
 	case over == nil && m.t.Seats[t.Own].Auto:
-		lines = append(lines, m.say("Auto-play is on", "托管中"), m.say("a  I'm back", "a  我回来了"))
+		lines = append(lines, m.say("Auto-play is on", "托管中"), m.say("a  resume", "a  取消托管"))
 	case over == nil && m.question() != nil:
 		lines = append(lines, bold(m.say("Place a stone", "轮到你落子")), m.clock(t.Question.Clock))
 	case over == nil && t.Turn != nil:
-		lines = append(lines, m.say("The other thinks..", "对方在想.."), m.clock(t.Turn.Clock))
+		lines = append(lines, m.say("Opponent's turn..", "对方思考中.."), m.clock(t.Turn.Clock))
 	case over != nil && over.Winner == nil:
-		lines = append(lines, bold(m.say("A draw", "平局")))
+		lines = append(lines, bold(m.say("Draw", "平局")))
 	case over != nil:
 		why := m.say("five in a row", "五子连珠")
 		switch over.Reason {

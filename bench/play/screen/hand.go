@@ -120,19 +120,19 @@ func (m *Model) choices(p *mahjongpb.Prompt) (all []choice) {
 	}
 	own := p.Kind == mahjongpb.Prompt_TURN
 	if p.Hu {
-		label := m.say("Hu", "胡")
+		label := m.say("Win", "胡")
 		switch {
 		case own:
-			label = m.say("Hu, self-drawn", "自摸")
+			label = m.say("Self-draw", "自摸")
 		case p.Kind == mahjongpb.Prompt_ROB:
-			label = m.say("Hu, rob the gang", "抢杠胡")
+			label = m.say("Rob the kong", "抢杠胡")
 		}
 		all = append(all, choice{"h", label, preview(mahjongpb.Preview_HU, 0), call(mahjongpb.Call_HU)})
 	}
 	gangs := []string{"g", "f", "v", "b"} // a hand has room for no more
 	gang := func(a mahjongpb.Preview_Answer, kind uint32, move *mahjongpb.Move) {
 		if len(gangs) > 0 {
-			all = append(all, choice{gangs[0], m.say("Gang ", "杠") + m.tile(kind), preview(a, kind), move})
+			all = append(all, choice{gangs[0], m.say("Kong ", "杠") + m.tile(kind), preview(a, kind), move})
 			gangs = gangs[1:]
 		}
 	}
@@ -146,7 +146,7 @@ func (m *Model) choices(p *mahjongpb.Prompt) (all []choice) {
 		gang(mahjongpb.Preview_BU_GANG, k, &mahjongpb.Move{Answer: &mahjongpb.Move_BuGang{BuGang: k}})
 	}
 	if p.Peng {
-		all = append(all, choice{"p", m.say("Peng ", "碰") + m.tile(p.GetTile()), "", call(mahjongpb.Call_PENG)})
+		all = append(all, choice{"p", m.say("Pung ", "碰") + m.tile(p.GetTile()), "", call(mahjongpb.Call_PENG)})
 	}
 	if !own && len(all) > 0 {
 		all = append(all, choice{"x", m.say("Pass", "过"), "", call(mahjongpb.Call_PASS)})
@@ -278,7 +278,7 @@ func (m *Model) pick(k Key, may func(kind uint32) bool, n int) {
 	case n == 1 && may(h.tiles[at]):
 		h.picked = []int{at}
 	case n == 1:
-		m.notice, m.noticed = m.say("Tiles of your void suit must go first.", "要先打缺门的牌。"), m.now
+		m.notice, m.noticed = m.say("Discard your void suit first.", "请先打出缺门的牌。"), m.now
 	case !may(h.tiles[at]): // another suit: begin anew
 		h.picked = []int{at}
 	case len(h.picked) < n:
@@ -293,10 +293,10 @@ func (m *Model) consider(move *mahjongpb.Move, p *mahjongpb.Prompt) []any {
 	switch {
 	case move.GetCall() == mahjongpb.Call_HU:
 	case p.Hu:
-		m.play.sure = answer{move, m.say("You could win now. Not take it?", "现在可以胡，真的不胡？")}
+		m.play.sure = answer{move, m.say("You can win. Skip the win?", "可以胡牌，确定放弃？")}
 		return nil
 	case move.GetCall() == mahjongpb.Call_PASS && p.Gang:
-		m.play.sure = answer{move, m.say("You could gang. Let it go?", "现在可以杠，真的不杠？")}
+		m.play.sure = answer{move, m.say("You can kong. Skip the kong?", "可以杠牌，确定放弃？")}
 		return nil
 	}
 	return m.answer(move)
@@ -341,12 +341,12 @@ func (m *Model) suggest(p *mahjongpb.Prompt) {
 	case *mahjongpb.Move_Discard:
 		if i := slices.Index(h.tiles, a.Discard); i >= 0 {
 			h.picked = []int{i}
-			h.hint = m.say("A strong bot would discard %s.", "高手会打%s。", m.tile(a.Discard))
+			h.hint = m.say("Hint: discard %s.", "提示：打%s。", m.tile(a.Discard))
 		}
 	default:
 		for _, c := range m.choices(p) {
 			if proto.Equal(c.move, move) {
-				h.hint = m.say("A strong bot would choose: %s.", "高手会选：%s。", c.label)
+				h.hint = m.say("Hint: %s.", "提示：%s。", c.label)
 			}
 		}
 	}

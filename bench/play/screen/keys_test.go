@@ -194,7 +194,7 @@ func TestLobby(t *testing.T) {
 		t.Errorf("%v", w)
 	}
 	m.Told(screen.In{})
-	shows("on its way")
+	shows("Loading games")
 	g := games(t)("mahjong")
 	standard, err := g.Rules(nil)
 	if err != nil {
@@ -208,9 +208,9 @@ func TestLobby(t *testing.T) {
 		{Name: "standard", Modes: []*wirepb.ModeInfo{mode("xuezhan", "mahjong"), mode("go", "go")}, Stakes: []uint32{1, 5}, Hands: []uint32{4, 8}, BotsAfterMs: 10_000},
 		{Name: "practice", Modes: []*wirepb.ModeInfo{mode("xuezhan", "mahjong")}, Alone: true, Untimed: true},
 	}})
-	shows("> Xuezhan                practice")
+	shows("> Blood Battle           practice")
 	press(m, "up", "up", "s", "h")
-	shows("stake 5   hands 8   takes 120 points")
+	shows("stake 5   hands 8   needs 120 points")
 	press(m, "r")
 	shows("Four sets and a pair win")
 	press(m, "esc")
@@ -222,7 +222,7 @@ func TestLobby(t *testing.T) {
 		t.Errorf("joined twice: %v", w)
 	}
 	m.Told(screen.Answered{Code: wirepb.Code_POINTS_LOW})
-	shows("too few points")
+	shows("Not enough points")
 	press(m, "enter")
 	m.Told(screen.Waiting{Progress: &wirepb.Progress{People: 2, Seats: 4, BotsInMs: 3000}})
 	shows("2 of 4 seats filled")
@@ -230,7 +230,7 @@ func TestLobby(t *testing.T) {
 		t.Errorf("%v", w)
 	}
 	m.Told(screen.Seated{Table: 1})
-	shows("being opened")
+	shows("Joining the table")
 	m.Told(screen.In{})
 	shows("Enter play")
 	m.Told(screen.Seated{Table: 1})

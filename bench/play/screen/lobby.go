@@ -77,16 +77,16 @@ const maxName = 32
 func (m *Model) doorView() string {
 	lines := []string{
 		bold(m.say("Teahouse", "茶馆")),
-		m.say("Sichuan mahjong with people or bots.", "四川麻将，和路人或机器人打几圈。"),
+		m.say("Sichuan mahjong against other players or bots.", "四川麻将，与真人或机器人对战。"),
 		"",
-		m.say("Your name: ", "你的名字：") + inverse(" "+m.typed+"_ "),
+		m.say("Your name: ", "昵称：") + inverse(" "+m.typed+"_ "),
 		"",
-		m.say("Enter  sit down as a guest (no name: one is made up)", "回车  游客入座（不填就随便起一个）"),
+		m.say("Enter  play as a guest (the name is optional)", "回车  游客登录（昵称可不填）"),
 		m.say("Tab    ", "Tab   ") + m.other(),
 		m.say("Esc    quit", "Esc   退出"),
 	}
 	if m.busy {
-		lines[len(lines)-3] = m.say("One moment..", "请稍等..")
+		lines[len(lines)-3] = m.say("Loading..", "加载中..")
 	}
 	return m.centred(lines)
 }
@@ -140,7 +140,7 @@ func (m *Model) modeName(mode, of string) (label, help string) {
 func (m *Model) queueName(q *wirepb.QueueInfo) string {
 	switch q.Name {
 	case "standard":
-		return m.say("with people", "真人对局")
+		return m.say("multiplayer", "真人对局")
 	case "practice":
 		return m.say("practice", "练习场")
 	}
@@ -151,7 +151,7 @@ func (m *Model) queueName(q *wirepb.QueueInfo) string {
 func (m *Model) wait(o offer) string {
 	stake, hands := m.chosen(o)
 	if o.queue.Alone {
-		return m.say("bots, at once", "机器人，马上开始")
+		return m.say("bots, no wait", "人机对战，立即开始")
 	}
 	for _, f := range o.mode.Forming {
 		if f.Stake == stake && f.Hands == hands && f.WaitMs > 0 {
@@ -181,7 +181,7 @@ func (m *Model) lobbyView() string {
 	body := []string{}
 	for i, o := range m.offers {
 		label, says := m.modeName(o.mode.Name, o.mode.Game)
-		people := m.say("%d waiting, %d playing", "%d 人在等，%d 人在玩", o.mode.Waiting, o.mode.Playing)
+		people := m.say("%d waiting, %d playing", "%d 人匹配中，%d 人游戏中", o.mode.Waiting, o.mode.Playing)
 		line := fit(label, 22) + " " + fit(m.queueName(o.queue), 12) + " " + fit(people, 22) + " " + m.wait(o)
 		if i != m.at {
 			body = append(body, "   "+line)
@@ -191,10 +191,10 @@ func (m *Model) lobbyView() string {
 		stake, hands := m.chosen(o)
 		detail := m.say("stake %d   hands %d", "底分 %d   局数 %d", stake, hands)
 		if floor := uint64(o.mode.Floor) * uint64(stake); floor > 0 && !o.queue.Untimed {
-			detail += m.say("   takes %d points", "   需要 %d 分", floor)
+			detail += m.say("   needs %d points", "   需要 %d 分", floor)
 		}
 		if o.queue.Untimed {
-			detail += m.say("   no clock, nothing counts", "   不限时，不计分")
+			detail += m.say("   no timer, unrated", "   不限时，不计等级分")
 		}
 		body = append(body, "     "+detail)
 		if says != "" {
@@ -202,23 +202,23 @@ func (m *Model) lobbyView() string {
 		}
 	}
 	if len(m.offers) == 0 {
-		body = []string{"   " + m.say("The tea is on its way..", "茶马上就来..")}
+		body = []string{"   " + m.say("Loading games..", "正在加载玩法..")}
 	}
 	foot := []string{
 		" " + m.state(),
-		" " + faint(m.say("Enter play   up, down choose   s stake   h hands   r rules   p standing", "回车 开始   上下键 选择   s 底分   h 局数   r 规则   p 战绩")),
+		" " + faint(m.say("Enter play   up, down select   s stake   h hands   r rules   p stats", "回车 开始   上下键 选择   s 底分   h 局数   r 规则   p 战绩")),
 		" " + faint(m.say("L ", "L ")+m.other()+m.say("   ? keys   q quit", "   ? 按键   q 退出")),
 	}
 	return page([]string{ends(left, standing, m.width), ""}, body, foot, m.width, m.height)
 }
 
 func (m *Model) queueView() string {
-	lines := []string{bold(m.say("Looking for a table..", "正在找桌..")), ""}
+	lines := []string{bold(m.say("Finding a table..", "正在匹配..")), ""}
 	if p := m.waiting; p != nil {
 		ms := func(n uint32) string { return m.span(time.Duration(n) * time.Millisecond) }
 		lines = append(lines, m.say("%d of %d seats filled", "%[2]d 个座位已有 %[1]d 人", p.People, p.Seats))
 		if p.WaitMs > 0 {
-			lines = append(lines, m.say("usually about ", "一般约 ")+ms(p.WaitMs))
+			lines = append(lines, m.say("usually about ", "预计 ")+ms(p.WaitMs))
 		}
 		if p.BotsInMs > 0 {
 			lines = append(lines, m.say("bots fill the table in ", "机器人补位还有 ")+ms(p.BotsInMs))
@@ -242,7 +242,7 @@ func (m *Model) ruleLines() (lines []string) {
 	}
 	g := m.games(of)
 	if g == nil {
-		add(m.say("This program does not know the game.", "这个程序不认识这个游戏。"))
+		add(m.say("This client does not support this game.", "当前客户端不支持此游戏。"))
 		return lines
 	}
 	for _, s := range m.howTo(of) {
@@ -268,35 +268,35 @@ func (m *Model) ruleLines() (lines []string) {
 
 func (m *Model) howTo(of string) []string {
 	if of == "gomoku" {
-		return []string{m.say("Black and white take turns. Who has five stones in a row, in any direction, wins.", "黑白轮流落子，横、竖、斜先连成五子者胜。")}
+		return []string{m.say("Black and White take turns. The first to get five stones in a row, in any direction, wins.", "黑白轮流落子，横、竖、斜先连成五子者胜。")}
 	}
 	if m.Language == game.Chinese {
 		return []string{
 			"万、筒、条各九种，每种四张。四副加一对将，或七对，就能胡。",
 			"开局定缺。缺门的牌要先打，手里还有缺门就不能胡。",
-			"别人打的牌可以碰、可以杠，杠了马上收钱。不能吃。",
-			"有人胡了牌局不停，直到三家胡牌或牌墙摸完。流局时花猪赔钱，没叫的赔有叫的。",
+			"别人打的牌可以碰、可以杠，杠牌立即结算。不能吃。",
+			"有人胡了牌局不停，直到三家胡牌或牌墙摸完。流局时花猪受罚，未听牌的玩家赔付听牌的玩家。",
 		}
 	}
 	return []string{
 		"Three suits of nine, four tiles of each. Four sets and a pair win, or seven pairs.",
-		"Name a void suit at the start: its tiles must go first, and nobody wins with one.",
-		"Peng takes a discard for three of a kind, gang for four; a gang is paid at once. There is no chow.",
-		"A win does not end the hand: the others play on until three have won or the wall is empty. Then whoever still " +
-			"holds void tiles (a pig) pays, and who is not ready pays who is.",
+		"Choose a void suit at the start. Discard its tiles first: you cannot win while you hold one.",
+		"Claim a discard to make a pung (three of a kind) or a kong (four). Kongs pay at once. There are no chows.",
+		"A win does not end the hand: play continues until three players have won or the wall is empty. Then players who " +
+			"still hold their void suit pay a penalty, and those who are not ready pay those who are.",
 	}
 }
 
 func (m *Model) recordLines() (lines []string) {
 	p := m.profile
 	if p == nil {
-		return []string{"  " + m.say("No answer yet.", "还没有回应。")}
+		return []string{"  " + m.say("Loading..", "加载中..")}
 	}
 	lines = append(lines,
 		"  "+bold(m.own()),
 		"  "+m.say("points %d   score %+d   rating %d   hands %d", "积分 %d   总得分 %+d   等级分 %d   局数 %d", p.Points, p.Score, p.Rating, p.Hands), "")
 	if len(m.past) == 0 {
-		lines = append(lines, "  "+m.say("Hands that you have played stand here.", "打过的牌局会列在这里。"))
+		lines = append(lines, "  "+m.say("No hands played yet.", "暂无对局记录。"))
 	}
 	for _, h := range m.past {
 		when := time.UnixMilli(h.FinishedUnixMs).In(m.now.Location()).Format("01-02 15:04")

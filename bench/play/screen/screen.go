@@ -340,7 +340,7 @@ const minWidth, minHeight = 80, 24
 // View is the screen: lines of at most its width, and no more than its height.
 func (m *Model) View() string {
 	if m.width < minWidth || m.height < minHeight {
-		return page(wrap(m.say("This needs %d x %d cells, and the terminal has %d x %d.", "需要 %d x %d 的终端，现在是 %d x %d。",
+		return page(wrap(m.say("Enlarge the terminal to %d x %d. It is now %d x %d.", "需要 %d x %d 的终端，现在是 %d x %d。",
 			minWidth, minHeight, m.width, m.height), max(1, m.width)), nil, nil, max(1, m.width), max(1, m.height))
 	}
 	switch m.sheet {
@@ -349,7 +349,7 @@ func (m *Model) View() string {
 	case rules:
 		return m.long(m.say("Rules", "规则"), m.ruleLines())
 	case record:
-		return m.long(m.say("Your standing", "我的战绩"), m.recordLines())
+		return m.long(m.say("Your stats", "我的战绩"), m.recordLines())
 	}
 	switch m.place {
 	case door:
@@ -361,9 +361,9 @@ func (m *Model) View() string {
 	case table:
 		return m.tableView()
 	case over:
-		return m.centred([]string{bold(m.code(m.ending)), "", m.say("Enter  take the seat back here", "回车  在这里接着玩"), m.say("q      quit", "q     退出")})
+		return m.centred([]string{bold(m.code(m.ending)), "", m.say("Enter  continue here", "回车  在此继续"), m.say("q      quit", "q     退出")})
 	}
-	return m.centred([]string{bold(m.say("Teahouse", "茶馆")), "", m.say("One moment..", "请稍等..")})
+	return m.centred([]string{bold(m.say("Teahouse", "茶馆")), "", m.say("Loading..", "加载中..")})
 }
 
 // long shows lines that may be more than there is room for.
@@ -397,9 +397,9 @@ func (m *Model) centred(lines []string) string {
 func (m *Model) state() string {
 	switch {
 	case !m.down.IsZero():
-		return inverse(" " + m.say("The line is down. Coming back.. (%v) Nothing acknowledged is lost.", "断线了，正在回来.. (%v) 已确认的不会丢。", m.span(m.now.Sub(m.down))) + " ")
+		return inverse(" " + m.say("Reconnecting.. (%v)", "正在重连.. (%v)", m.span(m.now.Sub(m.down))) + " ")
 	case m.place == table && m.alone:
-		return inverse(" " + m.say("One moment: the table changes its server.", "稍等：牌桌正在换服务器。") + " ")
+		return inverse(" " + m.say("Switching servers..", "正在切换服务器..") + " ")
 	case m.notice != "":
 		return bold(clean(m.notice))
 	}

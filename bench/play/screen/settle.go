@@ -41,15 +41,15 @@ func (m *Model) settlementView() string {
 	case mahjongpb.End_WALL_EMPTY:
 		title += m.say(": the wall is empty", "：流局")
 	case mahjongpb.End_THREE_WON:
-		title += m.say(": three have won", "：三家胡了")
+		title += m.say(": three players won", "：三家胡了")
 	case mahjongpb.End_ONE_LEFT:
-		title += m.say(": one is left", "：只剩一家")
+		title += m.say(": one player left", "：只剩一家")
 	}
 	if t.Ended {
-		title = m.say("The round is over", "整场结束")
+		title = m.say("The round is over", "本场结束")
 	}
 	if t.Voided {
-		title = m.say("This round was broken off: the unfinished hand does not count", "这一场中断了，没打完的一局不计分")
+		title = m.say("Round canceled: the unfinished hand does not count", "本场已中止，未完成的一局不计分")
 	}
 	saved := ""
 	if t.Result != nil && t.Result.Hand == t.Hand && !t.Voided {
@@ -75,24 +75,24 @@ func (m *Model) betweenFoot() []string {
 	t := m.t
 	state := m.state()
 	if state == "" && t.Delayed {
-		state = m.say("The result waits for the database. Play goes on by itself.", "结算排队中，牌局会自动继续。")
+		state = m.say("Saving the result. Play will resume automatically.", "结算排队中，牌局会自动继续。")
 	}
 	if c := m.checked; state == "" && c != nil && c.Deals > 0 {
-		state = m.say("Deals checked: %d. Each wall was what the table had committed to.", "已核对 %d 局：牌墙都和承诺一致。", c.Deals)
+		state = m.say("Deals checked: %d. All were verified as fair.", "已验证 %d 局，发牌公平。", c.Deals)
 		if c.Wrong > 0 {
-			state = inverse(m.say(" %d of %d deals do not match what was committed to! ", " %d 局（共 %d 局）的牌墙和承诺不符！ ", c.Wrong, c.Deals))
+			state = inverse(m.say(" %d of %d deals failed the fairness check! ", " %d 局（共 %d 局）未通过公平性验证！ ", c.Wrong, c.Deals))
 		}
 	}
 	keys := ""
 	switch {
 	case t.Released:
-		keys = m.say("Enter  to the lobby   r rules   q quit", "回车  回大厅   r 规则   q 退出")
+		keys = m.say("Enter  back to lobby   r rules   q quit", "回车  回大厅   r 规则   q 退出")
 	case t.Ended:
-		keys = m.say("Your seat is being freed..", "正在离座..")
+		keys = m.say("Leaving the table..", "正在离座..")
 	case t.Hand >= t.Hands:
-		keys = m.say("The round is being counted..", "正在算总分..")
+		keys = m.say("Calculating scores..", "正在结算..")
 	case t.Seats[t.Own].Ready:
-		keys = m.say("Waiting for the others", "等其他人") + m.nextDeal()
+		keys = m.say("Waiting for other players", "等待其他玩家") + m.nextDeal()
 	default:
 		keys = m.say("Enter  next hand", "回车  下一局") + m.nextDeal() + m.say("   r rules   ? keys   q leave", "   r 规则   ? 按键   q 离开")
 	}
@@ -211,13 +211,13 @@ func (m *Model) found(at int, end *mahjongpb.End) string {
 	}
 	switch end.Status[at] {
 	case mahjongpb.End_PIG:
-		return m.say("pig: still holds its void suit", "花猪：还有缺门的牌")
+		return m.say("void suit not cleared", "花猪：还有缺门的牌")
 	case mahjongpb.End_READY:
-		return m.say("ready", "有叫")
+		return m.say("ready", "听牌")
 	case mahjongpb.End_NOT_READY:
-		return m.say("not ready", "没叫")
+		return m.say("not ready", "未听牌")
 	case mahjongpb.End_OUT:
-		return m.say("nothing left", "输光出局")
+		return m.say("out of points", "积分不足")
 	}
 	return m.say("no win", "未胡")
 }
@@ -270,19 +270,19 @@ func (m *Model) why(w mahjongpb.Item_Why) string {
 	case mahjongpb.Item_WIN:
 		return m.say("win", "胡牌")
 	case mahjongpb.Item_ZHI_GANG:
-		return m.say("gang", "直杠")
+		return m.say("kong", "直杠")
 	case mahjongpb.Item_BU_GANG:
-		return m.say("added gang (wind)", "补杠刮风")
+		return m.say("added kong", "补杠")
 	case mahjongpb.Item_AN_GANG:
-		return m.say("hidden gang (rain)", "暗杠下雨")
+		return m.say("concealed kong", "暗杠")
 	case mahjongpb.Item_TRANSFER:
-		return m.say("gang money moves", "呼叫转移")
+		return m.say("kong transfer", "呼叫转移")
 	case mahjongpb.Item_HUA_ZHU:
-		return m.say("pig check", "查花猪")
+		return m.say("void suit penalty", "查花猪")
 	case mahjongpb.Item_TUI_SHUI:
-		return m.say("gang money back", "退税")
+		return m.say("kong refund", "退税")
 	case mahjongpb.Item_DA_JIAO:
-		return m.say("readiness", "查大叫")
+		return m.say("not-ready penalty", "查大叫")
 	}
 	return strings.ToLower(w.String())
 }

@@ -20,13 +20,13 @@ func (m *Model) tableView() string {
 	if m.sheet == leave {
 		return m.centred([]string{
 			bold(m.say("Leave the table?", "离开牌桌？")), "",
-			m.say("Auto-play keeps your seat, and you find it again when you come back.", "托管替你守座，回来时接着玩。"), "",
-			m.say("y  leave      any other key: play on", "y  离开      其他键：接着玩"),
+			m.say("Auto-play takes over until you return.", "离开后将自动托管，返回后可继续。"), "",
+			m.say("y  leave      any other key: stay", "y  离开      其他键：取消"),
 		})
 	}
 	switch {
 	case len(t.Seats) == 0:
-		return m.centred([]string{m.say("Your table is being opened..", "牌桌正在打开..")})
+		return m.centred([]string{m.say("Joining the table..", "正在进入牌桌..")})
 	case t.Game == "gomoku":
 		return m.boardView()
 	case t.Game != tablegame.Name:
@@ -34,19 +34,19 @@ func (m *Model) tableView() string {
 	case t.Between && t.Hand > 0 && t.Mahjong.GetEnd() != nil || t.Ended:
 		return m.settlementView()
 	case t.Mahjong == nil || len(t.Mahjong.Seats) != len(t.Seats):
-		lines := []string{m.say("The tiles are being shuffled..", "正在洗牌.."), ""}
+		lines := []string{m.say("Shuffling..", "正在洗牌.."), ""}
 		if t.Hand == 0 {
-			lines[0] = m.say("Waiting for the others to sit down..", "等其他人入座..")
+			lines[0] = m.say("Waiting for other players to join..", "等待其他玩家入座..")
 		}
-		return m.centred(append(lines, faint(m.say("The wall is fixed before it is dealt, and every seat adds to it.", "牌墙在发牌前就定好，每家都参与洗牌。"))))
+		return m.centred(append(lines, faint(m.say("The wall is fixed before the deal, and every player helps shuffle it.", "牌墙在发牌前就定好，每家都参与洗牌。"))))
 	}
 	return m.mahjongView()
 }
 
 func (m *Model) unknownView() string {
 	return m.centred([]string{
-		bold(m.say("This terminal has no table for %q.", "终端里没有 %q 的牌桌。", clean(m.t.Game))), "",
-		m.say("Auto-play answers for you. In the browser you can play it yourself.", "托管会替你玩；在浏览器里可以自己玩。"), "",
+		bold(m.say("The terminal client cannot show %q.", "终端客户端不支持 %q。", clean(m.t.Game))), "",
+		m.say("Auto-play is on. Use the web client to play this game.", "已自动托管，请使用网页版进行游戏。"), "",
 		m.say("q  quit", "q  退出"),
 	})
 }
@@ -277,11 +277,11 @@ func (m *Model) handLines() []string {
 		tiles, keys = tiles+fit(text, len(cell)), keys+fit(key, len(cell))
 	}
 	if own := v.Seats[m.t.Own]; own.Out && len(own.Wins) > 0 {
-		keys = " " + m.say("You have won. The others play on.", "你胡了，其他人继续打。")
+		keys = " " + m.say("You won. The other players continue.", "你已胡牌，其他玩家继续。")
 	} else if own.Out {
-		keys = " " + m.say("You have nothing left and are out for this hand.", "你输光了，这一局出局。")
+		keys = " " + m.say("You are out of points for this hand.", "积分不足，本局出局。")
 	} else if own.Locked {
-		keys = " " + m.say("You have won. Your hand is fixed and plays on by itself.", "你胡了，手牌锁定，自动接着打。")
+		keys = " " + m.say("You won. Your hand is locked and plays automatically.", "你已胡牌，手牌锁定，自动出牌。")
 	}
 	return []string{tiles, faint(keys)}
 }
@@ -311,16 +311,16 @@ func (m *Model) questionLines(w int) []string {
 	p := m.prompt()
 	switch {
 	case t.Seats[t.Own].Auto:
-		title = bold(m.say("Auto-play answers for you.   a  I'm back", "托管替你出牌。   a  我回来了"))
+		title = bold(m.say("Auto-play is on.   a  resume", "托管中。   a  取消托管"))
 	case p == nil && t.Turn != nil && len(t.Turn.Seats) > 0:
 		names := make([]string, len(t.Turn.Seats))
 		for i, s := range t.Turn.Seats {
 			names[i] = m.name(int(s))
 		}
 		if len(names) == 1 && int(t.Turn.Seats[0]) != t.Own {
-			title = m.say("%s thinks..", "%s 在想..", names[0])
+			title = m.say("Waiting for %s..", "%s 思考中..", names[0])
 		} else {
-			title = m.say("Waiting for the others..", "等其他人..")
+			title = m.say("Waiting for other players..", "等待其他玩家..")
 		}
 		time = m.clock(t.Turn.Clock)
 	}
@@ -333,7 +333,7 @@ func (m *Model) questionLines(w int) []string {
 		}
 	}
 	if h.sure.move != nil {
-		body = []string{inverse(" "+h.sure.why+" ") + m.say("   y  yes      any other key: no", "   y  是的      其他键：不")}
+		body = []string{inverse(" "+h.sure.why+" ") + m.say("   y  yes      any other key: no", "   y  确定      其他键：取消")}
 	} else if h.hint != "" && p != nil {
 		body = append(body, faint(h.hint))
 	}
@@ -360,8 +360,8 @@ func (m *Model) asks(p *mahjongpb.Prompt, w int) (title string, body []string) {
 			title = m.say("Swap any three tiles", "换三张：任意三张")
 		}
 		return bold(title), []string{
-			m.say("Pick them by their keys, then Enter.   s  suggest", "按数字键选牌，回车换出。   s  推荐"),
-			faint(m.say("They go to a seat that is drawn when all have chosen.", "等所有人选好，再抽方向。")),
+			m.say("Select tiles by key, then Enter.   s  suggest", "按数字键选牌，回车换出。   s  推荐"),
+			faint(m.say("The direction is drawn once everyone has chosen.", "所有人选好后随机决定方向。")),
 		}
 	case mahjongpb.Prompt_VOID:
 		var suits []string
@@ -384,11 +384,11 @@ func (m *Model) asks(p *mahjongpb.Prompt, w int) (title string, body []string) {
 		if len(v.Received) > 0 {
 			body = append(body, m.say("You gave %s and received %s.", "换出 %s，换来 %s。", m.tiles(v.Given), m.tiles(v.Received)))
 		}
-		return bold(m.say("Which suit do you give up? Its tiles must go first.", "定缺哪一门？缺门的牌要先打完。")), body
+		return bold(m.say("Choose your void suit. You must discard it first.", "定缺哪一门？缺门的牌要先打完。")), body
 	case mahjongpb.Prompt_CLAIM:
 		title = m.say("%s discards %s", "%s 打出 %s", m.name(int(p.GetFrom())), m.tile(p.GetTile()))
 	case mahjongpb.Prompt_ROB:
-		title = m.say("%s adds %s to a peng: rob it?", "%s 补杠 %s，抢不抢？", m.name(int(p.GetFrom())), m.tile(p.GetTile()))
+		title = m.say("%s adds %s to a pung. Rob the kong?", "%s 补杠 %s，抢不抢？", m.name(int(p.GetFrom())), m.tile(p.GetTile()))
 	default:
 		title = m.say("Your turn", "轮到你了")
 		if v.Drawn != nil {
@@ -405,7 +405,7 @@ func (m *Model) asks(p *mahjongpb.Prompt, w int) (title string, body []string) {
 	}
 	body = flow(parts, "   ", w-3, "")
 	if p.Kind == mahjongpb.Prompt_TURN && len(body) < 2 {
-		body = append(body, m.say("Discard: its key twice, or arrows and Enter.   d  the drawn tile", "打牌：按两次它的键，或方向键加回车。   d  刚摸的牌"))
+		body = append(body, m.say("Discard: press a key twice, or arrows and Enter.   d  drawn tile", "出牌：连按两次对应键，或方向键加回车。   d  刚摸的牌"))
 	}
 	return bold(title), body
 }
@@ -440,7 +440,7 @@ func (m *Model) waits() string {
 	if len(all) == 0 {
 		return ""
 	}
-	return m.say("You wait for ", "听 ") + bold(m.list(all)) + faint(m.say("  (so many are unseen)", "  括号里是没见的张数"))
+	return m.say("Waiting on ", "听 ") + bold(m.list(all)) + faint(m.say("  (tiles left)", "  括号内为剩余张数"))
 }
 
 // unseen is how many tiles of a kind the player cannot see.

@@ -41,7 +41,7 @@ func (w words) suitName(s uint32) string {
 	if w.Language == game.Chinese {
 		return w.suit(s)
 	}
-	return []string{"m wan", "p tong", "s tiao"}[min(s, 2)]
+	return []string{"m Characters", "p Dots", "s Bamboo"}[min(s, 2)]
 }
 
 func (w words) tile(kind uint32) string { return fmt.Sprintf("%d%s", kind%9+1, w.suit(kind/9)) }
@@ -115,7 +115,7 @@ func titleOf(id string) (english, chinese string) {
 	case "pinghu":
 		english, chinese = "plain win", "平胡"
 	case "duiduihu":
-		english, chinese = "all triplets", "对对胡"
+		english, chinese = "all pungs", "对对胡"
 	case "qidui":
 		english, chinese = "seven pairs", "七对"
 	case "longqidui":
@@ -137,13 +137,13 @@ func titleOf(id string) (english, chinese string) {
 	case "jiangjingoudiao":
 		english, chinese = "golden hook of 2-5-8", "将金钩钓"
 	case "jiangdui":
-		english, chinese = "triplets of 2-5-8", "将对"
+		english, chinese = "pungs of 2-5-8", "将对"
 	case "daiyaojiu":
 		english, chinese = "1 or 9 in every set", "带幺九"
 	case "qingyaojiu":
 		english, chinese = "flush, 1 or 9 in every set", "清幺九"
 	case "qingdui":
-		english, chinese = "flush of triplets", "清对"
+		english, chinese = "flush of pungs", "清对"
 	case "qingyise":
 		english, chinese = "full flush", "清一色"
 	}
@@ -158,7 +158,7 @@ func (w words) fan(id mahjongpb.Fan) string {
 	case mahjong.PingHu:
 		return w.say("plain", "平胡")
 	case mahjong.DuiDuiHu:
-		return w.say("triplets", "对对胡")
+		return w.say("pungs", "对对胡")
 	case mahjong.QiDui:
 		return w.say("seven pairs", "七对")
 	case mahjong.DaiYaoJiu:
@@ -172,17 +172,17 @@ func (w words) fan(id mahjongpb.Fan) string {
 	case mahjong.Gen:
 		return w.say("root", "根")
 	case mahjong.MenQing:
-		return w.say("closed hand", "门清")
+		return w.say("concealed hand", "门清")
 	case mahjong.ZhongZhang:
 		return w.say("no 1 or 9", "中张")
 	case mahjong.ZimoFan:
 		return w.say("self-draw", "自摸")
 	case mahjong.GangShangHua:
-		return w.say("gang replacement", "杠上花")
+		return w.say("win after a kong", "杠上花")
 	case mahjong.GangShangPao:
-		return w.say("discard after a gang", "杠上炮")
+		return w.say("discard after a kong", "杠上炮")
 	case mahjong.QiangGangHu:
-		return w.say("robbed gang", "抢杠胡")
+		return w.say("robbing a kong", "抢杠胡")
 	case mahjong.HaiDiLaoYue:
 		return w.say("last tile drawn", "海底捞月")
 	case mahjong.HaiDiPao:
@@ -213,33 +213,33 @@ func (w words) sum(fans []*mahjongpb.FanItem, total int32) string {
 func (w words) code(c wirepb.Code) string {
 	switch c {
 	case wirepb.Code_PROMPT_GONE:
-		return w.say("Somebody was quicker.", "有人更快。")
+		return w.say("Too late: play has moved on.", "操作已失效。")
 	case wirepb.Code_MUST_DISCARD_VOID:
-		return w.say("Tiles of your void suit must go first.", "要先打缺门的牌。")
+		return w.say("Discard your void suit first.", "请先打出缺门的牌。")
 	case wirepb.Code_NOT_OFFERED:
-		return w.say("That is not possible now.", "现在不能这样做。")
+		return w.say("That move is not available.", "当前无法进行此操作。")
 	case wirepb.Code_POINTS_LOW:
-		return w.say("You have too few points for this stake.", "积分不够这个底分。")
+		return w.say("Not enough points for this stake.", "积分不足，无法选择此底分。")
 	case wirepb.Code_QUEUE_UNKNOWN, wirepb.Code_QUEUE_CLOSED, wirepb.Code_STAKE_UNKNOWN, wirepb.Code_HANDS_UNKNOWN:
-		return w.say("This is not offered any more.", "这个玩法不再开放。")
+		return w.say("This mode is no longer available.", "该玩法已关闭。")
 	case wirepb.Code_QUEUE_FULL, wirepb.Code_SERVER_FULL, wirepb.Code_BUSY, wirepb.Code_TOO_OFTEN:
-		return w.say("It is full at the moment. Try again soon.", "现在人满，请稍后再试。")
+		return w.say("The server is busy. Please try again later.", "服务器繁忙，请稍后再试。")
 	case wirepb.Code_WAS_AWAY:
-		return w.say("You were away, so your place in the queue is gone.", "你离开了一会儿，排队已取消。")
+		return w.say("You were offline, so matchmaking was canceled.", "你已离线，匹配已取消。")
 	case wirepb.Code_NO_TICKET:
-		return w.say("That round is over already.", "那一轮已经结束了。")
+		return w.say("That round has ended.", "本场已结束。")
 	case wirepb.Code_TABLE_GONE:
-		return w.say("That table is over.", "牌局已结束。")
+		return w.say("That table has closed.", "牌局已结束。")
 	case wirepb.Code_SUPERSEDED:
-		return w.say("You play in another window now. One at a time has your seat.", "你在另一个窗口里玩。座位同时只能在一个窗口里。")
+		return w.say("You are playing in another window.", "你已在另一个窗口登录。")
 	case wirepb.Code_TOKEN_INVALID, wirepb.Code_TOKEN_EXPIRED, wirepb.Code_LOGGED_OUT:
-		return w.say("Your seat is not known here any more. Sit down again.", "这里不认识你的座位了，请重新入座。")
+		return w.say("Your session has expired. Please log in again.", "登录已失效，请重新登录。")
 	case wirepb.Code_BAD_REQUEST:
-		return w.say("That is not possible. The name may be registered or not allowed.", "这样不行。这个名字可能已被注册，或不能使用。")
+		return w.say("That name is taken or not allowed.", "该昵称已被注册或不可用。")
 	case wirepb.Code_VERSION_UNSUPPORTED:
-		return w.say("The cluster speaks another version. Get a newer program.", "服务器版本不同，请更新程序。")
+		return w.say("This client is out of date. Please update it.", "客户端版本过旧，请更新。")
 	case wirepb.Code_UNAVAILABLE, wirepb.Code_TABLE_UNAVAILABLE:
-		return w.say("No answer at the moment. Try again soon.", "暂时没有回应，请稍后再试。")
+		return w.say("The server is not responding. Please try again later.", "服务器无响应，请稍后再试。")
 	}
-	return w.say("That did not work: %v.", "没有成功：%v。", c)
+	return w.say("Something went wrong (%v).", "操作失败（%v）。", c)
 }
