@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"teahouse/node/backend"
 	"teahouse/node/host"
 	"teahouse/node/login"
 	"teahouse/pkg/gormstore"
@@ -89,6 +90,9 @@ type Config struct {
 	// GiveUpAfter, HiddenWords and TimeZone are as in host.Config; 0 = its default.
 	GiveUpAfter           time.Duration
 	HiddenWords, TimeZone string
+
+	// Backend is as in host.Config.
+	Backend backend.Config
 
 	// InsecurePeers leaves out certificates and encryption between the processes, to measure what they cost.
 	InsecurePeers bool
@@ -195,6 +199,9 @@ func (c Config) withDefaults() (Config, error) {
 		return c, fmt.Errorf("cluster: gateway drain period %v: must be at most %v", c.Drain, MaxDrain)
 	}
 	if err := host.CheckTableLimits(c.MaxTables, c.MaxShardTables); err != nil {
+		return c, fmt.Errorf("cluster: %w", err)
+	}
+	if err := c.Backend.Validate(); err != nil {
 		return c, fmt.Errorf("cluster: %w", err)
 	}
 	if c.Unsettled < 0 {

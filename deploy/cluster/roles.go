@@ -23,6 +23,8 @@ import (
 	"teahouse/gateway/certs"
 	"teahouse/gateway/edge"
 	"teahouse/gateway/handover"
+	"teahouse/node/app"
+	"teahouse/node/backend"
 	"teahouse/node/host"
 	"teahouse/node/login"
 	"teahouse/pkg/daemon"
@@ -109,7 +111,10 @@ type roleSpec struct {
 	Reap                      *reapSpec     `json:",omitempty"`
 	Log                       logging.Config
 
-	games   []game.Game                 // beside those of Teahouse
+	Backend backend.Config `json:",omitzero"`
+
+	games   []game.Game // beside those of Teahouse
+	rpcs    app.Handlers
 	setup   []byte                      // the line itself
 	before  *handover.Before            // the process whose place it takes, of a gateway; nil = none
 	follows func(pid int)               // tells the supervisor which process has taken its place
@@ -162,6 +167,7 @@ func (s *Supervisor) nodeSpec(n rosterNode) roleSpec {
 		Holds: s.cfg.Holds, Deserted: s.cfg.DesertedAfter, Watch: s.cfg.WatchDelay,
 		Queues: s.cfg.Queues, Bots: s.cfg.BotsAfter, Strength: s.cfg.BotStrength, Pace: s.cfg.BotPace,
 		MaxTables: s.cfg.MaxTables, MaxShardTables: s.cfg.MaxShardTables,
+		Backend:   s.cfg.Backend,
 		Unsettled: s.cfg.Unsettled, GiveUp: s.cfg.GiveUpAfter, MinFree: s.cfg.MinFree, MaxLevel: s.cfg.MaxLevels[n.name()], Echo: s.cfg.Echo,
 		Archive: s.cfg.Archive, After: s.cfg.ArchiveAfter, Pool: s.cfg.Pool, Keep: s.cfg.Keep, Cost: s.cfg.PasswordCost, Hidden: s.cfg.HiddenWords, TimeZone: s.cfg.TimeZone, Disable: s.cfg.Disable,
 	}
@@ -215,11 +221,16 @@ func makeAccounts(ctx context.Context, dsn, folder string) error {
 // Main is process.Main for a program that is also every process of the clusters that it starts: Config.Executable can be its
 // own. Their tables can run these games too.
 func Main(command func(*process.Process) *cobra.Command, games ...game.Game) {
+	MainWith(command, nil, games...)
+}
+
+// MainWith is Main for a program that also has custom RPCs.
+func MainWith(command func(*process.Process) *cobra.Command, rpcs app.Handlers, games ...game.Game) {
 	if len(os.Args) != 2 || os.Args[1] != RoleArgument {
 		process.Main(command) // if a second Ctrl-C ends it at once, the children end because their pipes close
 	}
 	if err := process.Run(context.Background(), nil, func(ctx context.Context) error {
-		return RunRole(ctx, os.Stdin, os.Stdout, games...)
+		return runRole(ctx, os.Stdin, os.Stdout, rpcs, games)
 	}); err != nil {
 		os.Exit(1) // the supervisor has been told why
 	}
@@ -228,6 +239,10 @@ func Main(command func(*process.Process) *cobra.Command, games ...game.Game) {
 // RunRole is the main function of a child: it reads its spec from stdin, serves, writes one line with its
 // addresses (or an error) to stdout, and returns when stdin closes.
 func RunRole(ctx context.Context, stdin io.Reader, stdout io.Writer, games ...game.Game) error {
+	return runRole(ctx, stdin, stdout, nil, games)
+}
+
+func runRole(ctx context.Context, stdin io.Reader, stdout io.Writer, rpcs app.Handlers, games []game.Game) error {
 	before, err := handover.Inherited()
 	if err != nil {
 		return err
@@ -274,6 +289,7 @@ func RunRole(ctx context.Context, stdin io.Reader, stdout io.Writer, games ...ga
 		return reap(*spec.Reap, lock)
 	}
 	spec.hurry, spec.setup, spec.before, spec.games = hurry, line, before, games
+	spec.rpcs = rpcs
 	spec.follows = func(pid int) { say(readiness{PID: pid}) }
 	spec.exit = func(status int, why error) { process.Exit(log, status, why) }
 	err = spec.serve(ctx, logger, func(addresses map[string]string) { say(readiness{Addresses: addresses}) })
@@ -382,6 +398,7 @@ func (r roleSpec) run(ctx context.Context, logger *slog.Logger, ready func(map[s
 			Holds: r.Holds, DesertedAfter: r.Deserted, WatchDelay: r.Watch, GiveUpAfter: r.GiveUp, HiddenWords: r.Hidden, TimeZone: r.TimeZone, Disable: r.Disable,
 			Archive: r.Archive, ArchiveAfter: r.After,
 			LinkListen: r.at("0"), Data: filepath.Join(r.Data, r.Name), Sync: r.Sync, KeepLog: r.KeepLog, MinFree: r.MinFree, MaxLevel: r.MaxLevel, Queues: r.Queues, BotsAfter: r.Bots, BotStrength: r.Strength, BotPace: r.Pace,
+			Backend: r.Backend, RPCs: r.rpcs,
 			TokenKeyFile: keys.Token(), Echo: r.Echo, Games: r.games,
 			Status: r.page(), Logger: logger, LogFile: r.Log.File, Ready: ready, Exit: r.exit,
 		})

@@ -22,10 +22,11 @@ import (
 func settle(cfg *cluster.Config, node host.Config) error {
 	cfg.Sync, cfg.KeepLog, cfg.MinFree, cfg.Unsettled = node.Sync, node.KeepLog, node.MinFree, node.Unsettled
 	cfg.MaxTables, cfg.MaxShardTables = node.MaxTables, node.MaxShardTables
+	cfg.Backend = node.Backend
 	for _, file := range []struct {
 		of string
 		to *string
-	}{{node.Queues, &cfg.Queues}, {node.HiddenWords, &cfg.HiddenWords}} {
+	}{{node.Queues, &cfg.Queues}, {node.HiddenWords, &cfg.HiddenWords}, {node.Backend.SecretFile, &cfg.Backend.SecretFile}} {
 		if file.of == "" {
 			continue
 		}

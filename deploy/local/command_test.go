@@ -16,7 +16,7 @@ func TestNodesGetTheirFlags(t *testing.T) {
 	flags := pflag.NewFlagSet("nodes", pflag.ContinueOnError)
 	node.AddTableFlags(flags)
 	usual := node
-	values := map[string]string{"sync": "nosync", "bot-strength": "weak", "bot-pace": "none", "holds": "short", "queues": "/queues.json", "hidden-words": "/words", "time-zone": "Asia/Shanghai", "keep": "chat=7"}
+	values := map[string]string{"sync": "nosync", "bot-strength": "weak", "bot-pace": "none", "holds": "short", "queues": "/queues.json", "hidden-words": "/words", "backend-secret-file": "/secret", "time-zone": "Asia/Shanghai", "keep": "chat=7"}
 	flags.VisitAll(func(f *pflag.Flag) {
 		value, special := values[f.Name]
 		switch {

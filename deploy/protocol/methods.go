@@ -58,7 +58,7 @@ func (d *document) methodTable() {
 var areas = map[string]string{
 	"auth": "Authentication", "account": "Accounts", "bot": "Accounts", "queue": "Queues", "table": "Tables", "room": "Rooms",
 	"chat": "Chat and friends", "friend": "Chat and friends", "player": "Chat and friends", "news": "Chat and friends",
-	"board": "Rankings", "daily": "Rankings", "ladder": "Rankings", "archive": "Replays", "bench": "Calls",
+	"board": "Rankings", "daily": "Rankings", "ladder": "Rankings", "archive": "Replays", "bench": "Calls", "app": "Calls",
 }
 
 // methods describes each method on its area's page, with the messages that are not described yet.

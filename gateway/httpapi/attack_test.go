@@ -33,6 +33,8 @@ var attacks = map[string][]attack{
 	},
 	"auth.login":       {{query: "?name=Ann&password=correct+horse", want: 400}, {body: `{"name":{"$ne":null}}`, want: 400}, {body: `{"player":"8"}`, want: 400}},
 	"auth.recover":     {{query: "?name=Ann&code=AAAA", want: 400}, {body: `{"code":{"$gt":""}}`, want: 400}, {body: `{"player":"8"}`, want: 400}},
+	"auth.oidc":        {{query: "?idToken=a.b.c", want: 400}, {body: `{"idToken":"a.b.c","token":"v4.public.x"}`, want: 400}, {body: `{"player":"8"}`, want: 400}},
+	"auth.options":     {{query: "?player=8", want: 400}},
 	"account.settings": {{query: "?player=8", want: 400}},
 	"account.rename":   {{body: `{"name":"Ann","player":"8"}`, want: 400}, {query: "?name=Ann", want: 400}},
 	"account.password": {{body: `{"next":"correct horse","player":"8"}`, want: 400}, {query: "?next=correct+horse", want: 400}},

@@ -43,6 +43,9 @@ func (s *Server) method(m wire.Method) func(*ask) {
 			}
 			most = maxFile
 		}
+		if m.Name == "auth.oidc" {
+			most = maxIDToken
+		}
 		in := request.New().Interface()
 		if err := a.read(in, most); err != nil {
 			a.unread(err)
@@ -62,7 +65,8 @@ func (s *Server) method(m wire.Method) func(*ask) {
 			return
 		}
 		if m.Login {
-			s.login(a, m, payload)
+			oidc, _ := in.(*wirepb.HttpOidc)
+			s.login(a, m, payload, oidc.GetLink() || m.Name == "auth.register" && a.shown() != "")
 			return
 		}
 		if !m.HTTP.Anybody && !file && !s.known(a, m, req) {

@@ -115,14 +115,15 @@ func (s *Server) reader(text string, now time.Time) (token.Claims, error) {
 	return claims, err
 }
 
-// login logs a player in who shows no token for it: a new one, or by his password.
-func (s *Server) login(a *ask, m wire.Method, payload []byte) {
+// login logs a player in who shows no token for it: a new one, or by his password. With convert, the request's token names the
+// player who gets the account.
+func (s *Server) login(a *ask, m wire.Method, payload []byte, convert bool) {
 	if !a.from.from.Login() {
 		a.refuse(wirepb.Code_TOO_OFTEN, "too many logins from this address: wait a moment")
 		return
 	}
 	req := &linkpb.Request{Method: m.Name, Session: a.from.id, Payload: payload}
-	if m.Name == "auth.register" && a.shown() != "" { // the guest who has played here becomes the account
+	if convert {
 		claims, refusal := s.judge(a, s.cfg.Verifier.VerifyLate)
 		if refusal != nil {
 			s.end(a, refusal)

@@ -29,6 +29,8 @@ const (
 	// single sign-on cookies come close to that.
 	maxHeader = 32 << 10
 	maxBody   = 4 << 10
+	// maxIDToken limits the body of auth.oidc. ID tokens that list groups or roles exceed maxBody.
+	maxIDToken = 16 << 10
 	// maxFile is that of a body with a recorded hand, and maxFiles how many of these are read and answered at once.
 	maxFile  = 56 << 10
 	maxFiles = 64

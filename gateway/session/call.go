@@ -19,6 +19,7 @@ const (
 	methodReturn   = "auth.return"
 	methodLogout   = "auth.logout"
 	methodRegister = "auth.register"
+	methodOidc     = "auth.oidc"
 	methodJoin     = "queue.join"
 	methodCancel   = "queue.cancel"
 	methodBinding  = "queue.binding"
@@ -60,7 +61,7 @@ func (s *session) call(c *wirepb.Call, now time.Time) {
 	if refusal == nil {
 		refusal = s.admit(method, req, now)
 	}
-	if refusal == nil && (byToken(c.Method) || c.Method == methodRegister) {
+	if refusal == nil && (byToken(c.Method) || c.Method == methodRegister || c.Method == methodOidc) {
 		// Only after admit: verifying a signature is costly, and a login in flight gets no second one.
 		s.hub.verifySoon(verification{s, c, method.Scope, req}, now)
 		return

@@ -71,20 +71,24 @@ func (s *session) judge(text string, late bool, now time.Time) (claims token.Cla
 	return claims, nil
 }
 
-// register finds out which guest is to become an account, if one is.
+// register finds out which player auth.register or auth.oidc is to convert or link, if any.
 func (s *session) register(req *linkpb.Request, now time.Time) (refusal *linkpb.Response) {
-	m := &wirepb.RegisterRequest{}
-	if err := proto.Unmarshal(req.Payload, m); err != nil {
-		return refuse(wirepb.Code_BAD_REQUEST, "not a RegisterRequest")
+	register, oidc := &wirepb.RegisterRequest{}, &wirepb.OidcRequest{}
+	m, text := proto.Message(register), &register.Token
+	if req.Method == methodOidc {
+		m, text = oidc, &oidc.Token
 	}
-	if m.Token == "" {
+	if err := proto.Unmarshal(req.Payload, m); err != nil {
+		return refuse(wirepb.Code_BAD_REQUEST, "not a "+string(proto.MessageName(m).Name()))
+	}
+	if *text == "" {
 		return nil
 	}
-	claims, refusal := s.judge(m.Token, true, now)
+	claims, refusal := s.judge(*text, true, now)
 	if refusal != nil {
 		return refusal
 	}
-	m.Token = ""
+	*text = ""
 	var err error
 	if req.Payload, err = proto.Marshal(m); err != nil {
 		return refuse(wirepb.Code_INTERNAL, "cannot register")

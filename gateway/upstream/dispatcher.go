@@ -300,6 +300,9 @@ func (d *Dispatcher) answered(c *call, attempt uint64, r *linkpb.Response, err e
 	c.inFlight = false
 	c.inDoubt = c.inDoubt || err != nil || wire.SendAgain(r.Code)
 	switch {
+	case err != nil && wire.IsApp(c.req.Method): // its handler need not be idempotent
+		d.stats.Broken++
+		d.giveUp(c, "the connection to the node was lost")
 	case err != nil:
 		d.stats.Broken++
 		d.park(c)

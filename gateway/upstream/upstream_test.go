@@ -272,6 +272,30 @@ func TestSessionCallsFollowTheRing(t *testing.T) {
 }
 
 // A call for a player's home whose node dies is executed by the next node on the ring.
+func TestCustomRPCsAreNotResent(t *testing.T) {
+	r := newRig(t, nil)
+	a, b := startNode(t, "a", "127.0.0.1:0"), startNode(t, "b", "127.0.0.1:0")
+	r.reg.show(a, b)
+	conn := b.link()
+	a.link()
+	if err := conn.SendMembers(&linkpb.Members{Number: 1, Members: []*linkpb.Member{{Name: "a", Weight: 1}, {Name: "b", Weight: 1}}}); err != nil {
+		t.Fatal(err)
+	}
+	receive(t, r.sink.members)
+	answers := make(chan *linkpb.Response, 1)
+	r.up.Call(&linkpb.Request{Method: "app.buy", Player: 7}, wirepb.Scope_SESSION, func(resp *linkpb.Response) { answers <- resp })
+	select {
+	case <-a.requests:
+		a.kill()
+	case <-b.requests:
+		b.kill()
+	}
+	expect(t, answers, wirepb.Code_OUTCOME_UNKNOWN, "")
+	if resent := r.up.Stats().Resent; resent != 0 {
+		t.Errorf("the call was resent %d times", resent)
+	}
+}
+
 func TestSessionCallsSkipADeadNode(t *testing.T) {
 	r := newRig(t, nil)
 	a, b := startNode(t, "a", "127.0.0.1:0"), startNode(t, "b", "127.0.0.1:0")

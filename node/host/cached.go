@@ -89,6 +89,11 @@ func (c *cached) Register(ctx context.Context, a game.Account) error {
 	return c.Store.Register(ctx, a)
 }
 
+func (c *cached) RegisterExternal(ctx context.Context, a game.Account, l game.ExternalLogin) error {
+	defer c.known.Changed(a.Player)
+	return c.Store.RegisterExternal(ctx, a, l)
+}
+
 func (c *cached) Change(ctx context.Context, player game.PlayerID, now time.Time, f func(*game.Account) error) (game.Account, error) {
 	renamed := false
 	a, err := c.Store.Change(ctx, player, now, func(a *game.Account) error {

@@ -10,6 +10,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"teahouse/node/app"
+	"teahouse/node/backend"
 	"teahouse/node/login"
 	"teahouse/node/shard"
 	"teahouse/pkg/game"
@@ -36,6 +38,9 @@ type Config struct {
 	Workers map[string]int
 	// Games are those that tables can run beside Teahouse's own. All nodes of a cluster need the same ones.
 	Games []game.Game
+	// RPCs are the custom RPCs written in Go, and Backend the operator's other systems. All nodes need the same ones.
+	RPCs    app.Handlers
+	Backend backend.Config
 	// Certs is the folder with the certificate that says which node of which cluster this is, see peer.Load.
 	Certs  string
 	Zone   string // failure domain; a shard's replicas are placed in different zones if possible
@@ -159,6 +164,9 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	if err := checkFeatures(c.Disable); err != nil {
 		return c, err
+	}
+	if err := c.Backend.Validate(); err != nil {
+		return c, fmt.Errorf("host: %w", err)
 	}
 	if c.Unsettled < 0 {
 		return c, fmt.Errorf("host: --unsettled %d: must be greater than zero", c.Unsettled)

@@ -10,6 +10,7 @@ import (
 
 	"teahouse/node/account"
 	"teahouse/node/archive"
+	"teahouse/node/backend"
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/daily"
@@ -58,8 +59,17 @@ func (n *node) connect(cfg link.Config) error {
 	if err != nil {
 		return err
 	}
+	n.backend, err = backend.New(n.cfg.Backend, backend.Node{
+		Store: n.cached, RPCs: n.cfg.RPCs, Leads: n.member.ServesCoordinator, Logger: n.log,
+		OpenTable: func(ctx context.Context, m *linkpb.OpenTable, players []uint64) (*linkpb.OpenTableReply, error) {
+			return n.coord.OpenTable(ctx, m, players) // made below
+		},
+	})
+	if err != nil {
+		return fmt.Errorf("host: %w", err)
+	}
 	n.accounts, err = login.New(login.Config{
-		Accounts: n.cached, Pool: n.logins, Cost: n.cfg.PasswordCost, Tries: n.tries, Logger: n.cfg.Logger,
+		Accounts: n.cached, Pool: n.logins, Cost: n.cfg.PasswordCost, Tries: n.tries, Ways: n.backend.Ways(), Disabled: n.disabled(), Logger: n.cfg.Logger,
 		Coordinator: func(ctx context.Context, req *linkpb.Request) (*linkpb.Response, error) {
 			return n.peers.Call(ctx, game.Coordinator, req) // made below, before any link
 		},

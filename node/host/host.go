@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"teahouse/node/archive"
+	"teahouse/node/backend"
 	"teahouse/node/buckets"
 	"teahouse/node/chat"
 	"teahouse/node/coordinator"
@@ -72,6 +73,7 @@ type node struct {
 	buckets  *buckets.Server // nil = there is no store for them
 	asked    *workers.Pool   // what others ask of it
 	logins   *workers.Pool
+	backend  *backend.Service
 	accounts *login.Service
 	archives *archive.Service
 	daily    *daily.Service

@@ -45,6 +45,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service) (er
 			Methods: service.Methods{"auth.guest": n.accounts.Guest(n.lookup, n.coord.Handle), link.MethodRenew: n.accounts.Renew(n.renew)},
 			Run:     func(ctx context.Context) error { n.signer.Follow(ctx, n.log); return nil },
 		},
+		{Name: "backend", Methods: n.backend.Handlers(), Run: n.backend.Run, Status: func(s *Status) { s.Backend = n.backend.Stats() }},
 		{Name: "profiles", Methods: service.Methods{"account.profile": profiles.Profile, "account.hands": profiles.Hands}},
 		{Name: "cache", Methods: service.Methods{link.MethodStale: n.cached.stale}, Status: func(s *Status) { s.Cache = n.cached.known.Stats() }},
 		{

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"teahouse/node/archive"
+	"teahouse/node/backend"
 	"teahouse/node/buckets"
 	"teahouse/node/cache"
 	"teahouse/node/chat"
@@ -55,6 +56,7 @@ type Status struct {
 	Registry signed.Stats `json:"registry"`
 
 	Queues    Queues           `json:"queues"`
+	Backend   backend.Stats    `json:"backend"`
 	Boards    rank.Stats       `json:"boards"`
 	Chat      chat.Stats       `json:"chat"`
 	Topics    topic.Stats      `json:"topics"`

@@ -23,14 +23,18 @@ const guestWithin = 2 * time.Second
 // Every refusal is BAD_REQUEST, the only code for a guest's name that all released clients treat as final.
 func (s *Service) Guest(pool home.Pool, admit Handler) Handler {
 	return func(gateway string, req *linkpb.Request, reply func(*linkpb.Response)) {
+		refuse := func(err error) {
+			refusal, _ := errors.AsType[*game.Error](err)
+			reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: refusal.Detail})
+		}
+		if s.cfg.Ways.NoGuests {
+			refuse(disabled("guest"))
+			return
+		}
 		want := new(wirepb.GuestRequest)
 		if proto.Unmarshal(req.Payload, want) != nil || want.Name == "" || game.IsLoadTest(want.Name) { // no account can hold that
 			admit(gateway, req, reply)
 			return
-		}
-		refuse := func(err error) {
-			refusal, _ := errors.AsType[*game.Error](err)
-			reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: refusal.Detail})
 		}
 		admitAs := func(name string) {
 			renamed := proto.CloneOf(req)

@@ -32,10 +32,13 @@ type Config struct {
 	Pool     home.Pool     // required
 	// Coordinator asks the coordinator's leader, and waits for its answer. Required.
 	Coordinator func(context.Context, *linkpb.Request) (*linkpb.Response, error)
+	// Disabled names the features that are switched off, for auth.options.
+	Disabled []string
 	// Ended reports whether a log-in is known to have been ended before its time. Default: none is. It must not block.
 	Ended func(player, family uint64) bool
 	// Blocked reports whether a name contains a word from the blocklist. Default: none does. It must not block.
 	Blocked func(name string) bool
+	Ways    Ways             // of logging in
 	Cost    Cost             // of a password's hash
 	Tries   Tries            // counts failures for all nodes; nil = each counts by itself
 	Timeout time.Duration    // of one call, default 5 s
@@ -91,6 +94,8 @@ func (s *Service) Handlers() map[string]Handler {
 		"auth.register":    entry(s, s.register),
 		"auth.login":       entry(s, s.login),
 		"auth.recover":     entry(s, s.recover),
+		"auth.oidc":        s.oidc,
+		"auth.options":     s.options,
 		"account.settings": setting(s, s.settings),
 		"account.rename":   setting(s, s.rename),
 		"account.password": setting(s, s.password),
@@ -129,6 +134,9 @@ func entry[Q any, P interface {
 
 // register makes an account: of the guest whose token the gateway has seen, or of a new player.
 func (s *Service) register(ctx context.Context, v visit, want *wirepb.RegisterRequest) (*wirepb.LoginReply, error) {
+	if s.cfg.Ways.NoPasswords {
+		return nil, disabled("password")
+	}
 	name, key, err := s.personName(want.Name)
 	if err != nil {
 		return nil, err
@@ -200,6 +208,9 @@ func (s *Service) login(ctx context.Context, v visit, want *wirepb.LoginRequest)
 	if strings.HasPrefix(strings.TrimSpace(want.Name), game.BotName) {
 		return s.bot(ctx, v, want)
 	}
+	if s.cfg.Ways.NoPasswords {
+		return nil, disabled("password")
+	}
 	password, err := cleanPassword(want.Password, "")
 	if err != nil {
 		password = "" // no account has it, which is to take as long as any other wrong one
@@ -270,6 +281,9 @@ func from(v visit, key string, a game.Account) who {
 
 // recover lets in who has a recovery code. It is used up, and all other log-ins end.
 func (s *Service) recover(ctx context.Context, v visit, want *wirepb.RecoverRequest) (*wirepb.LoginReply, error) {
+	if s.cfg.Ways.NoPasswords {
+		return nil, disabled("password")
+	}
 	name := typed(want.Name)
 	password, err := cleanPassword(want.Password, want.Name)
 	if err != nil {

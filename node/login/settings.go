@@ -54,6 +54,9 @@ func (s *Service) sure(ctx context.Context, req *linkpb.Request, password string
 	if err != nil {
 		return a, err
 	}
+	if passwordless(a) {
+		return a, s.recent(a, req)
+	}
 	clean, err := cleanPassword(password, "")
 	if err != nil {
 		return a, wrong()
@@ -69,7 +72,7 @@ func (s *Service) settings(ctx context.Context, req *linkpb.Request, _ *wirepb.S
 	if err != nil {
 		return nil, err
 	}
-	out := &wirepb.SettingsReply{Name: a.Name, CreatedUnix: a.Created.Unix(), Codes: uint32(len(a.Codes))}
+	out := &wirepb.SettingsReply{Name: a.Name, CreatedUnix: a.Created.Unix(), Codes: uint32(len(a.Codes)), External: passwordless(a)}
 	for _, l := range slices.Backward(s.good(a)) {
 		out.Devices = append(out.Devices, &wirepb.Device{
 			Id: l.Family, Name: l.Device, SinceUnix: l.Since.Unix(), Here: l.Family == req.Family.GetNumber(),
@@ -124,6 +127,9 @@ func (s *Service) password(ctx context.Context, req *linkpb.Request, want *wirep
 	if err != nil {
 		return nil, err
 	}
+	if passwordless(a) {
+		return nil, noPassword()
+	}
 	next, err := cleanPassword(want.Next, a.Name)
 	if err != nil {
 		return nil, err
@@ -163,6 +169,9 @@ func (s *Service) codes(ctx context.Context, req *linkpb.Request, want *wirepb.C
 	a, err := s.sure(ctx, req, want.Password)
 	if err != nil {
 		return nil, err
+	}
+	if passwordless(a) {
+		return nil, noPassword()
 	}
 	out := new(wirepb.CodesReply)
 	var hashes [][]byte

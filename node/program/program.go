@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"teahouse/node/app"
 	"teahouse/node/host"
 	"teahouse/pkg/admin/cli"
 	"teahouse/pkg/game"
@@ -24,8 +25,13 @@ import (
 
 // Command returns the program's command for process.Main. Its tables can run these games beside those of Teahouse; all nodes of a cluster need the same ones.
 func Command(games ...game.Game) func(*process.Process) *cobra.Command {
+	return CommandWith(nil, games...)
+}
+
+// CommandWith is Command for a program that also has custom RPCs.
+func CommandWith(rpcs app.Handlers, games ...game.Game) func(*process.Process) *cobra.Command {
 	return func(p *process.Process) *cobra.Command {
-		cfg := host.Config{Games: games}
+		cfg := host.Config{RPCs: rpcs, Games: games}
 		var async teardown.Options
 		p.Role, p.Renamed = peer.RoleNode, host.OldFlags()
 		cmd := &cobra.Command{

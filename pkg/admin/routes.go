@@ -322,6 +322,7 @@ func (s *Server) routes() *http.ServeMux {
 		}
 		return c.Place(ctx, operator.Placement{Players: players, Queue: b.Queue, Mode: b.Mode, Stake: b.Stake, Hands: b.Hands})
 	})
+	s.backendRoutes(mux)
 	if s.cfg.Restart != nil {
 		post(mux, restartPath, func(ctx context.Context, _ struct{}) (any, error) {
 			pid, err := s.cfg.Restart(ctx)

@@ -165,12 +165,15 @@ func (s *Server) admit(r *http.Request) (who string, p problem) {
 		s.cfg.Logger.Error("admin: cannot read token file; rejecting requests", "error", err)
 		return "", problem{Status: http.StatusServiceUnavailable, Detail: "the gateway cannot read its --admin-token-file; check its log"}
 	}
-	name, ok := all.owner(r.Header.Get("Authorization"))
+	owner, ok := all.owner(r.Header.Get("Authorization"))
 	if !ok {
 		return "", problem{Status: http.StatusUnauthorized, Detail: "a valid admin token is required: use --token-file FILE, or the header Authorization: Bearer TOKEN"}
 	}
-	if name != "" {
-		who = name + " at " + who
+	if owner.tablesOnly && !createsTable(r) {
+		return "", problem{Status: http.StatusForbidden, Detail: "this token has " + scopeTables + " and may only POST " + prefix + "tables"}
+	}
+	if owner.name != "" {
+		who = owner.name + " at " + who
 	}
 	return who, p
 }

@@ -19,17 +19,23 @@ const (
 	maxTokenFile = 64 << 10
 )
 
-// held are the operators' names by the hashes of their tokens.
-type held map[[sha256.Size]byte]string
+// holder is the owner of a token.
+type holder struct {
+	name       string
+	tablesOnly bool // see scopeTables
+}
 
-// tokens reads a file whose lines are "[NAME] TOKEN [# comment]". It is read for each request, so
+// held are the holders by the hashes of their tokens.
+type held map[[sha256.Size]byte]holder
+
+// tokens reads a file whose lines are "[NAME] TOKEN [scope=tables] [# comment]". It is read for each request, so
 // removing a line takes effect at once.
 func tokens(file string) (held, error) {
 	all, _, err := readTokens(file)
 	return all, err
 }
 
-// FirstToken returns the first token of an admin token file, for a client on the same machine.
+// FirstToken returns the first unscoped token of an admin token file, for a client on the same machine.
 func FirstToken(file string) (string, error) {
 	_, first, err := readTokens(file)
 	return first, err
@@ -45,16 +51,21 @@ func readTokens(file string) (all held, first string, err error) {
 	}
 	all = make(held)
 	for i, line := range strings.Split(string(text), "\n") {
+		line, scoped, badScope := cutScope(line)
 		name, token, err := tokenLine(line)
+		err = cmp.Or(badScope, err)
 		sum := sha256.Sum256([]byte(token))
-		if other, twice := all[sum]; twice && other != name {
+		if other, twice := all[sum]; twice && other != (holder{name, scoped}) {
 			err = errors.New("an earlier line gives the same token to another name; give each operator a separate token")
 		}
 		if err != nil {
 			return nil, "", fmt.Errorf("admin: %s, line %d: %w", file, i+1, err)
 		}
 		if token != "" {
-			all[sum], first = name, cmp.Or(first, token)
+			all[sum] = holder{name, scoped}
+		}
+		if !scoped {
+			first = cmp.Or(first, token)
 		}
 	}
 	if len(all) == 0 {
@@ -71,6 +82,20 @@ var (
 	remark    = regexp.MustCompile(`^(?:\(.*\)|<.*>|\[.*\]|".*"|'.*'|(?://|;|\w+://).*|[^A-Za-z0-9]*)$|[^ -~]`)
 	nameStart = regexp.MustCompile(`^[@_]?[\pL\pN]`)
 )
+
+// cutScope removes the scope from a line. A misspelled one must not become a token, or leave one with full rights.
+func cutScope(line string) (rest string, scoped bool, err error) {
+	words := strings.Fields(line)
+	end := slices.IndexFunc(append(words, "#"), func(w string) bool { return w[0] == '#' })
+	at := slices.IndexFunc(words[:end], func(w string) bool { return strings.HasPrefix(strings.ToLower(w), "scope=") })
+	switch {
+	case at < 0:
+		return line, false, nil
+	case at == 0 || at != end-1 || words[at] != scopeTables:
+		return "", false, errors.New("expected [NAME] TOKEN " + scopeTables + " [# comment]; there is no other scope")
+	}
+	return strings.Join(words[:at], " "), true, nil
+}
 
 // tokenLine returns no token for a blank line or a comment. It refuses a line in which anything other
 // than the secret could be taken for the token. Errors never quote the line.
@@ -102,13 +127,13 @@ func tokenLine(line string) (name, token string, err error) {
 }
 
 // owner finds whose token a header shows. It compares hashes, each of them, so that neither the time nor the length tells anything.
-func (h held) owner(authorization string) (name string, ok bool) {
+func (h held) owner(authorization string) (who holder, ok bool) {
 	scheme, token, _ := strings.Cut(authorization, " ")
 	sum := sha256.Sum256([]byte(token))
 	for known, owner := range h {
 		if subtle.ConstantTimeCompare(sum[:], known[:]) == 1 {
-			name, ok = owner, strings.EqualFold(scheme, "Bearer")
+			who, ok = owner, strings.EqualFold(scheme, "Bearer")
 		}
 	}
-	return name, ok
+	return who, ok
 }

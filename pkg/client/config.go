@@ -30,6 +30,9 @@ type Config struct {
 	// Token resumes the session of a player, or, once it has expired, logs him in again; empty = a new guest. It is a
 	// secret.
 	Token string
+	// IDToken is a JWT from the cluster's OIDC provider, for the first login; it takes precedence over Password. With Guest,
+	// that player is linked to the token's user. It is a secret.
+	IDToken string
 	// Program is the program and version shown in the operator's logs. Default: "teahouse-go".
 	Program string
 
@@ -106,7 +109,7 @@ func (c Config) withDefaults() (Config, error) {
 	if c.Addr == "" {
 		return c, errors.New("client: Addr is empty")
 	}
-	for _, text := range []struct{ name, value string }{{"Name", c.Name}, {"Token", c.Token}, {"Program", c.Program}} {
+	for _, text := range []struct{ name, value string }{{"Name", c.Name}, {"Token", c.Token}, {"IDToken", c.IDToken}, {"Program", c.Program}} {
 		if !utf8.ValidString(text.value) {
 			return c, fmt.Errorf("client: %s is not UTF-8", text.name)
 		}

@@ -63,27 +63,28 @@ func accountOf(v game.Account) account {
 
 // Register implements game.Accounts.
 func (s *Store) Register(ctx context.Context, a game.Account) error {
-	err := s.write(ctx, func(tx *gorm.DB) error {
-		if a.Owner != 0 {
-			if err := s.roomForBot(tx, a.Owner); err != nil {
-				return err
-			}
-		}
-		row := accountOf(a)
-		inserted := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row)
-		if inserted.Error != nil {
-			return inserted.Error
-		}
-		var erased int64 // the insert has waited for a deletion in progress
-		if err := tx.Model(&erasure{}).Where("player = ?", row.Player).Count(&erased).Error; err != nil {
+	return accountError("register", a.Player, s.write(ctx, func(tx *gorm.DB) error { return s.register(tx, a) }))
+}
+
+func (s *Store) register(tx *gorm.DB, a game.Account) error {
+	if a.Owner != 0 {
+		if err := s.roomForBot(tx, a.Owner); err != nil {
 			return err
 		}
-		if inserted.RowsAffected == 0 || erased > 0 {
-			return game.ErrHasAccount
-		}
-		return errors.Join(s.takeKeys(tx, a, row.CreatedMs), call(tx, row.Player, row.Name))
-	})
-	return accountError("register", a.Player, err)
+	}
+	row := accountOf(a)
+	inserted := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row)
+	if inserted.Error != nil {
+		return inserted.Error
+	}
+	var erased int64 // the insert has waited for a deletion in progress
+	if err := tx.Model(&erasure{}).Where("player = ?", row.Player).Count(&erased).Error; err != nil {
+		return err
+	}
+	if inserted.RowsAffected == 0 || erased > 0 {
+		return game.ErrHasAccount
+	}
+	return errors.Join(s.takeKeys(tx, a, row.CreatedMs), call(tx, row.Player, row.Name))
 }
 
 // roomForBot holds the owner's row, so that his bots are made one at a time.
@@ -212,6 +213,7 @@ func (s *Store) Delete(ctx context.Context, id game.PlayerID, anonymous string) 
 		return errors.Join(
 			tx.Delete(&a).Error,
 			tx.Where("player = ?", a.Player).Delete(&name{}).Error,
+			tx.Where("player = ?", a.Player).Delete(&externalLogin{}).Error,
 			erase(tx, a.Player, anonymous),
 			call(tx, a.Player, anonymous),
 			forget(tx, a.Player),

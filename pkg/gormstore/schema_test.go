@@ -147,6 +147,7 @@ const versions = "goose_db_version"
 func furnish(t *testing.T, s *gormstore.Store) {
 	t.Helper()
 	ctx, now := t.Context(), time.Unix(1_700_000_000, 0)
+	s.EnableWebhooks()
 	hand := handOf(5)
 	hand.Totals, hand.Mode, hand.Scores, hand.Finished = []int64{-2000, 0, 0, 2000}, "xuezhan", []int64{-2000, 0, 0, 2000}, now
 	_, born := s.Bear(ctx, game.Birth{Cluster: "c", Created: now})
@@ -169,6 +170,7 @@ func furnish(t *testing.T, s *gormstore.Store) {
 	}
 	err = errors.Join(err, shared, dealt, begun, s.Hide(ctx, 3, true), said, asked, told, s.Complain(ctx, game.Complaint{By: 2, Number: 1, At: now}))
 	err = errors.Join(err, s.SetBucket(ctx, game.Bucket{Name: "clips", Owner: "films", Made: now}), s.AddBucketKey(ctx, game.BucketKey{Access: "A", Made: now}))
+	err = errors.Join(err, s.LinkExternal(ctx, 2, game.ExternalLogin{Issuer: "https://id.example", Subject: "bo"}))
 	err = errors.Join(err, s.Register(ctx, game.Account{Player: 77, Name: "Cy", Key: "cy", Created: now}), s.Delete(ctx, 77, "deleted"))
 	if err := s.Climb(ctx, game.Rung{Player: 2, Turn: 1, Hand: []byte("h")}); err != nil && !errors.Is(err, game.ErrReplaced) {
 		t.Fatal(err)

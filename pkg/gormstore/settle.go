@@ -131,6 +131,9 @@ func (s *Store) settleIn(ctx context.Context, hands []*unsettled) error {
 		if err := tx.Create(&archives).Error; err != nil {
 			return err
 		}
+		if err := s.enqueueResults(tx, fresh); err != nil {
+			return err
+		}
 		return s.addTotals(tx, counting, who)
 	})
 }
@@ -161,11 +164,14 @@ var errVoid = errors.New("the table is void")
 // under way: so of a table that was given up nothing is settled behind Void's back.
 func (s *Store) Void(ctx context.Context, cluster string, table game.TableID) error {
 	err := s.settle(ctx, func(tx *gorm.DB) error {
-		if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&voidedTable{cluster, int64(table)}).Error; err != nil {
+		inserted := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&voidedTable{cluster, int64(table)})
+		if inserted.Error != nil {
+			return inserted.Error
+		}
+		if _, err := s.listed(tx, &settlement{}, cluster, table); err != nil || inserted.RowsAffected == 0 {
 			return err
 		}
-		_, err := s.listed(tx, &settlement{}, cluster, table)
-		return err
+		return s.enqueueVoid(tx, cluster, table)
 	})
 	if err != nil {
 		return fmt.Errorf("gormstore: void table %v: %w", table, err)

@@ -107,6 +107,7 @@ type Store struct {
 	unsettled                          queue
 	waited, waitedMS, refused, queries atomic.Int64
 	health                             health
+	webhooks                           atomic.Bool // see EnableWebhooks
 }
 
 // Open connects. It does not migrate. The error wraps ErrUnreachable if waiting may help.

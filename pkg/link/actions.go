@@ -51,6 +51,16 @@ func placeAction(m *linkpb.Place) string {
 	return fmt.Sprintf("place %d, in %.64q", m.Players, m.Queue)
 }
 
+func openAction(m *linkpb.OpenTable) string {
+	return fmt.Sprintf("create a table of %.64q for %.64q, key %.64q", m.Game, m.Players[:min(len(m.Players), 16)], m.Key)
+}
+
+func redeliverAction(m *linkpb.Redeliver) string {
+	return "webhooks redeliver" + option(m.Id != "", fmt.Sprintf(" --event %.64q", m.Id)) + option(m.Table != 0, fmt.Sprint(" --table ", m.Table)) +
+		option(m.State != "", fmt.Sprintf(" --state %.16q", m.State)) +
+		option(m.SinceUnixMs != 0, ", since "+time.UnixMilli(m.SinceUnixMs).UTC().Format(time.RFC3339))
+}
+
 func verboseAction(m *linkpb.Verbose) string {
 	return option(m.Level != "", fmt.Sprintf("log-level %.8s --for %v", m.Level, time.Duration(m.LastsMs)*time.Millisecond))
 }

@@ -49,6 +49,11 @@ const (
 	MethodPlace    = "cluster.place"    // Place, to the coordinator's leader
 	MethodAnnounce = "cluster.announce" // Announcement, to the coordinator's leader
 
+	// To the coordinator's leader; backend.proto has their messages:
+	MethodOpen      = "cluster.open"      // OpenTable
+	MethodWebhooks  = "cluster.webhooks"  // Webhooks
+	MethodRedeliver = "cluster.redeliver" // Redeliver
+
 	// From any node to the coordinator's leader; their messages are the coordinator's:
 	MethodFetch = "cluster.fetch" // Fetch
 	MethodWho   = "cluster.who"   // Who
@@ -96,6 +101,9 @@ var methods = []Method{
 	{Name: MethodNodes, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: described(nodesAction)},
 	{Name: MethodAudit, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: described(auditAction)},
 	{Name: MethodOld, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.Old), Reply: new(linkpb.OldReply)},
+	{Name: MethodOpen, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, LogOnly: true, action: described(openAction)},
+	{Name: MethodRedeliver, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: described(redeliverAction)},
+	{Name: MethodWebhooks, Caller: peer.RoleAdmin, Target: ToCoordinator},
 	{Name: MethodWhy, Caller: peer.RoleAdmin, Target: ToCoordinator},
 	{Name: MethodSeat, Caller: peer.RoleAdmin, Target: ToShard},
 	{Name: MethodSpare, Caller: peer.RoleAdmin, Target: ToGroup},

@@ -79,7 +79,7 @@ func TestMethodMatrix(t *testing.T) {
 		{"gateway", link.ToCoordinator, "present revoked"},
 		{"gateway", link.ToShard, "watch"},
 		{"gateway", link.ToNode, "renew unled live follow"},
-		{"admin", link.ToCoordinator, "level queues ban boards old maintain place announce distrust nodes audit why"},
+		{"admin", link.ToCoordinator, "level queues ban boards old maintain place announce distrust nodes audit why open webhooks redeliver"},
 		{"admin", link.ToGroup, "spare"},
 		{"admin", link.ToShard, "seat"},
 		{"admin", link.ToNode, "collect verbose"},

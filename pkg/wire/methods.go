@@ -68,8 +68,11 @@ func NewMethods() *Methods {
 	return m
 }
 
-// Lookup finds a method by its name.
+// Lookup finds a method by its name. Every custom RPC is the method named MethodApp.
 func (m *Methods) Lookup(name string) (Method, bool) {
+	if IsApp(name) {
+		name = MethodApp
+	}
 	method, ok := m.byName[name]
 	return method, ok
 }

@@ -83,7 +83,7 @@ func (s *State) placeTogether(m *coordpb.PlaceTogether, e *Effects) Result {
 		switch {
 		case p == nil || slices.Contains(m.GetPlayers()[:i], id):
 			return Result{Code: wirepb.Code_NOT_FOUND}
-		case p.room != nil:
+		case p.room != nil && !s.vacates(p.room, m.GetPlayers()):
 			return Result{Code: wirepb.Code_IN_ROOM}
 		}
 		r.members = append(r.members, roomMember{player: p.id, ready: true})
@@ -94,6 +94,9 @@ func (s *State) placeTogether(m *coordpb.PlaceTogether, e *Effects) Result {
 	s.rooms[r.code] = r
 	for _, one := range r.members {
 		p := s.players.get(one.player)
+		if p.room != nil {
+			s.exit(p, wirepb.Code_OK, e)
+		}
 		p.room = r
 		s.touch(p)
 	}

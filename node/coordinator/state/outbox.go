@@ -26,7 +26,9 @@ func (s *State) created(c *coordpb.Created, e *Effects) Result {
 		for _, t := range item.tickets {
 			t.table = 0
 			s.enqueue(t)
-			if Level(s.members) >= LevelOwners && !s.offered(t.key) { // no longer, since it was matched
+			if t.play.GetOrder() != nil { // the leader orders another table while the backend waits
+				s.lose(t, 0, wirepb.Code_OK, e)
+			} else if Level(s.members) >= LevelOwners && !s.offered(t.key) { // no longer, since it was matched
 				s.lose(t, 0, wirepb.Code_QUEUE_CLOSED, e)
 			} else if !s.admitsAll(t) {
 				s.lose(t, 0, wirepb.Code_MAINTENANCE, e)
@@ -46,6 +48,9 @@ func (s *State) seat(item *pending, e *Effects) []notice {
 	t := &roomTable{id: id}
 	if len(item.tickets) > 0 && Level(s.members) >= levelChoices {
 		t.modeKey = item.tickets[0].key.modeKey
+	}
+	if r := s.receiptOf(item); r != nil {
+		s.receipts.add(r)
 	}
 	var notices []notice
 	for _, tk := range item.tickets {

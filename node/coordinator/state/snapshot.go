@@ -25,6 +25,7 @@ func (s *State) Snapshot() io.WriterTo {
 		Replacement: s.replacing.message(), LastRevocation: s.revoked.Last(),
 		Voters: s.voters, Arranging: s.arranging, Hold: s.hold, Votes: s.votes, Manual: s.manual, LastRevision: s.lastRevision, Maintenance: s.maintenance,
 	}
+	out.Receipts = slices.Clip(s.receipts.list)
 	for _, sh := range s.shards {
 		out.Shards = append(out.Shards, sh.message())
 	}
@@ -134,6 +135,9 @@ func Restore(data []byte) (*State, error) {
 		s.revoked.Add(token.Revocation{
 			Number: r.GetNumber(), Player: r.GetPlayer(), Family: r.GetFamily(), All: r.GetAll(), Until: r.GetUntilMs(),
 		})
+	}
+	for _, r := range in.GetReceipts() {
+		s.receipts.add(r)
 	}
 	s.revoked.Reach(in.GetLastRevocation())
 	if in.GetMembers() != nil {

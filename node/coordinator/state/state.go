@@ -58,6 +58,8 @@ type State struct {
 	// good any more, at the full hours of log time.
 	revoked token.Revocations
 
+	receipts receipts // from level 10 on
+
 	waits waits // soft: in no snapshot
 }
 
@@ -321,6 +323,8 @@ func (s *State) command(c *coordpb.Command, e *Effects) Result {
 		return s.maintain(c.Maintenance, e)
 	case *coordpb.Command_Place:
 		return s.placeTogether(c.Place, e)
+	case *coordpb.Command_Open:
+		return s.openTable(c.Open, e)
 	case *coordpb.Command_Arrange:
 		return s.arrange(c.Arrange, e)
 	case *coordpb.Command_Arranged:

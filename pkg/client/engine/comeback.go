@@ -30,7 +30,7 @@ func (e *Engine) ComeBack(err error) (wait time.Duration, final error) {
 	case wirepb.Code_TOO_OFTEN: // others log in from the same address
 		return time.Second, nil
 	case wirepb.Code_TOKEN_EXPIRED:
-		if !e.late {
+		if !e.late && e.login.Token != "" {
 			e.late = true
 			return 0, nil
 		}

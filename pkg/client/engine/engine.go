@@ -34,6 +34,7 @@ type Config struct {
 	Password  string // of the account; empty = a guest
 	Register  bool   // make the account if there is none
 	Guest     string // token of the guest who becomes that account; empty = a new player
+	IDToken   string // of the cluster's OIDC provider; replaces Password
 	Token     string // resumes the session of a player; empty = a new guest
 	Device    uint64 // random, identifies this program; 0 = its logins cannot be ordered
 	MaxEvents int    // received events of a table kept for Receive; any more are fetched again
@@ -114,6 +115,8 @@ func (e *Engine) Login() (*wirepb.Call, error) {
 			method = "auth.return"
 		}
 		req = &wirepb.ResumeRequest{Token: e.login.Token, Device: e.cfg.Device, Attempt: e.logins}
+	case e.cfg.IDToken != "":
+		method, req = "auth.oidc", &wirepb.OidcRequest{IdToken: e.cfg.IDToken, Token: e.cfg.Guest}
 	case e.cfg.Register:
 		method, req = "auth.register", &wirepb.RegisterRequest{Name: e.cfg.Name, Password: e.cfg.Password, Token: e.cfg.Guest}
 	case e.cfg.Password != "":

@@ -108,6 +108,7 @@ const (
 	Code_RECORD_INVALID      Code = 78  // the uploaded file is not a legal, finished hand; the detail says where
 	Code_MUTED               Code = 90  // an operator has muted the player
 	Code_FRIENDS_FULL        Code = 91  // one of the two players has reached the limit of friends and requests
+	Code_APP_REFUSED         Code = 120 // the RPC's handler rejected the call; the detail is its message
 )
 
 // Enum value maps for Code.
@@ -192,6 +193,7 @@ var (
 		78:  "RECORD_INVALID",
 		90:  "MUTED",
 		91:  "FRIENDS_FULL",
+		120: "APP_REFUSED",
 	}
 	Code_value = map[string]int32{
 		"OK":                  0,
@@ -273,6 +275,7 @@ var (
 		"RECORD_INVALID":      78,
 		"MUTED":               90,
 		"FRIENDS_FULL":        91,
+		"APP_REFUSED":         120,
 	}
 )
 
@@ -1588,7 +1591,7 @@ const file_pkg_wire_wirepb_envelope_proto_rawDesc = "" +
 	"\arequest\x18\x03 \x01(\tR\arequest\x12\x14\n" +
 	"\x05reply\x18\x04 \x01(\tR\x05reply\x12\x18\n" +
 	"\aanybody\x18\x05 \x01(\bR\aanybodyB\x06\n" +
-	"\x04verb*\xaa\f\n" +
+	"\x04verb*\xbb\f\n" +
 	"\x04Code\x12\x06\n" +
 	"\x02OK\x10\x00\x12\x14\n" +
 	"\bINTERNAL\x10\x01\x1a\x06\xaa\xb6\x18\x02\x01\x02\x12\x14\n" +
@@ -1681,7 +1684,8 @@ const file_pkg_wire_wirepb_envelope_proto_rawDesc = "" +
 	"\fNOT_PRACTICE\x10M\x12\x12\n" +
 	"\x0eRECORD_INVALID\x10N\x12\t\n" +
 	"\x05MUTED\x10Z\x12\x10\n" +
-	"\fFRIENDS_FULL\x10[*v\n" +
+	"\fFRIENDS_FULL\x10[\x12\x0f\n" +
+	"\vAPP_REFUSED\x10x*v\n" +
 	"\x05Where\x12\x15\n" +
 	"\x11WHERE_UNSPECIFIED\x10\x00\x12\n" +
 	"\n" +

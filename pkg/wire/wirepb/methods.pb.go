@@ -373,6 +373,335 @@ func (x *RecoverRequest) GetDevice() string {
 	return ""
 }
 
+type OidcRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	IdToken       string                 `protobuf:"bytes,1,opt,name=id_token,json=idToken,proto3" json:"id_token,omitempty"` // a JWT
+	Device        string                 `protobuf:"bytes,2,opt,name=device,proto3" json:"device,omitempty"`                  // as in RegisterRequest
+	Token         string                 `protobuf:"bytes,3,opt,name=token,proto3" json:"token,omitempty"`                    // session token of the guest or account to link; empty = link no existing player
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *OidcRequest) Reset() {
+	*x = OidcRequest{}
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *OidcRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*OidcRequest) ProtoMessage() {}
+
+func (x *OidcRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use OidcRequest.ProtoReflect.Descriptor instead.
+func (*OidcRequest) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *OidcRequest) GetIdToken() string {
+	if x != nil {
+		return x.IdToken
+	}
+	return ""
+}
+
+func (x *OidcRequest) GetDevice() string {
+	if x != nil {
+		return x.Device
+	}
+	return ""
+}
+
+func (x *OidcRequest) GetToken() string {
+	if x != nil {
+		return x.Token
+	}
+	return ""
+}
+
+// HttpOidc logs in with an ID token over HTTP.
+type HttpOidc struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	IdToken       string                 `protobuf:"bytes,1,opt,name=id_token,json=idToken,proto3" json:"id_token,omitempty"`
+	Device        string                 `protobuf:"bytes,2,opt,name=device,proto3" json:"device,omitempty"`
+	Link          bool                   `protobuf:"varint,4,opt,name=link,proto3" json:"link,omitempty"` // link the player identified by the cookie or a bearer token
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HttpOidc) Reset() {
+	*x = HttpOidc{}
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HttpOidc) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HttpOidc) ProtoMessage() {}
+
+func (x *HttpOidc) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HttpOidc.ProtoReflect.Descriptor instead.
+func (*HttpOidc) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *HttpOidc) GetIdToken() string {
+	if x != nil {
+		return x.IdToken
+	}
+	return ""
+}
+
+func (x *HttpOidc) GetDevice() string {
+	if x != nil {
+		return x.Device
+	}
+	return ""
+}
+
+func (x *HttpOidc) GetLink() bool {
+	if x != nil {
+		return x.Link
+	}
+	return false
+}
+
+type AuthOptionsRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AuthOptionsRequest) Reset() {
+	*x = AuthOptionsRequest{}
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AuthOptionsRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AuthOptionsRequest) ProtoMessage() {}
+
+func (x *AuthOptionsRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AuthOptionsRequest.ProtoReflect.Descriptor instead.
+func (*AuthOptionsRequest) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{7}
+}
+
+type AuthOptionsReply struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Guest         bool                   `protobuf:"varint,1,opt,name=guest,proto3" json:"guest,omitempty"`                                    // auth.guest is enabled
+	Password      bool                   `protobuf:"varint,2,opt,name=password,proto3" json:"password,omitempty"`                              // auth.register, auth.login and auth.recover are enabled
+	Oidc          bool                   `protobuf:"varint,3,opt,name=oidc,proto3" json:"oidc,omitempty"`                                      // auth.oidc is enabled
+	OidcLabel     string                 `protobuf:"bytes,4,opt,name=oidc_label,json=oidcLabel,proto3" json:"oidc_label,omitempty"`            // the provider's name, for a button
+	OidcLoginUrl  string                 `protobuf:"bytes,5,opt,name=oidc_login_url,json=oidcLoginUrl,proto3" json:"oidc_login_url,omitempty"` // where a browser gets an ID token; empty = not configured
+	Disabled      []string               `protobuf:"bytes,6,rep,name=disabled,proto3" json:"disabled,omitempty"`                               // features that the operator has switched off: chat, friends, clips, daily, ladder, buckets
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AuthOptionsReply) Reset() {
+	*x = AuthOptionsReply{}
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AuthOptionsReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AuthOptionsReply) ProtoMessage() {}
+
+func (x *AuthOptionsReply) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AuthOptionsReply.ProtoReflect.Descriptor instead.
+func (*AuthOptionsReply) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *AuthOptionsReply) GetGuest() bool {
+	if x != nil {
+		return x.Guest
+	}
+	return false
+}
+
+func (x *AuthOptionsReply) GetPassword() bool {
+	if x != nil {
+		return x.Password
+	}
+	return false
+}
+
+func (x *AuthOptionsReply) GetOidc() bool {
+	if x != nil {
+		return x.Oidc
+	}
+	return false
+}
+
+func (x *AuthOptionsReply) GetOidcLabel() string {
+	if x != nil {
+		return x.OidcLabel
+	}
+	return ""
+}
+
+func (x *AuthOptionsReply) GetOidcLoginUrl() string {
+	if x != nil {
+		return x.OidcLoginUrl
+	}
+	return ""
+}
+
+func (x *AuthOptionsReply) GetDisabled() []string {
+	if x != nil {
+		return x.Disabled
+	}
+	return nil
+}
+
+type AppRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Json          string                 `protobuf:"bytes,1,opt,name=json,proto3" json:"json,omitempty"` // the argument, as JSON text; empty = null
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AppRequest) Reset() {
+	*x = AppRequest{}
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AppRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AppRequest) ProtoMessage() {}
+
+func (x *AppRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AppRequest.ProtoReflect.Descriptor instead.
+func (*AppRequest) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *AppRequest) GetJson() string {
+	if x != nil {
+		return x.Json
+	}
+	return ""
+}
+
+type AppReply struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Json          string                 `protobuf:"bytes,1,opt,name=json,proto3" json:"json,omitempty"` // the result, as JSON text
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AppReply) Reset() {
+	*x = AppReply{}
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[10]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AppReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AppReply) ProtoMessage() {}
+
+func (x *AppReply) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[10]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AppReply.ProtoReflect.Descriptor instead.
+func (*AppReply) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{10}
+}
+
+func (x *AppReply) GetJson() string {
+	if x != nil {
+		return x.Json
+	}
+	return ""
+}
+
 type LoginReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
@@ -390,7 +719,7 @@ type LoginReply struct {
 
 func (x *LoginReply) Reset() {
 	*x = LoginReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[5]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -402,7 +731,7 @@ func (x *LoginReply) String() string {
 func (*LoginReply) ProtoMessage() {}
 
 func (x *LoginReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[5]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -415,7 +744,7 @@ func (x *LoginReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LoginReply.ProtoReflect.Descriptor instead.
 func (*LoginReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{5}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *LoginReply) GetPlayer() uint64 {
@@ -491,7 +820,7 @@ type HttpResume struct {
 
 func (x *HttpResume) Reset() {
 	*x = HttpResume{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[6]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -503,7 +832,7 @@ func (x *HttpResume) String() string {
 func (*HttpResume) ProtoMessage() {}
 
 func (x *HttpResume) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[6]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -516,7 +845,7 @@ func (x *HttpResume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HttpResume.ProtoReflect.Descriptor instead.
 func (*HttpResume) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{6}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{12}
 }
 
 // HttpRegister creates an account over HTTP, converting the guest identified by the cookie or a bearer token.
@@ -531,7 +860,7 @@ type HttpRegister struct {
 
 func (x *HttpRegister) Reset() {
 	*x = HttpRegister{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[7]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -543,7 +872,7 @@ func (x *HttpRegister) String() string {
 func (*HttpRegister) ProtoMessage() {}
 
 func (x *HttpRegister) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[7]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -556,7 +885,7 @@ func (x *HttpRegister) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HttpRegister.ProtoReflect.Descriptor instead.
 func (*HttpRegister) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{7}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *HttpRegister) GetName() string {
@@ -594,7 +923,7 @@ type HttpLogin struct {
 
 func (x *HttpLogin) Reset() {
 	*x = HttpLogin{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[8]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -606,7 +935,7 @@ func (x *HttpLogin) String() string {
 func (*HttpLogin) ProtoMessage() {}
 
 func (x *HttpLogin) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[8]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -619,7 +948,7 @@ func (x *HttpLogin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HttpLogin.ProtoReflect.Descriptor instead.
 func (*HttpLogin) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{8}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *HttpLogin) GetPlayer() uint64 {
@@ -665,7 +994,7 @@ type SettingsRequest struct {
 
 func (x *SettingsRequest) Reset() {
 	*x = SettingsRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[9]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -677,7 +1006,7 @@ func (x *SettingsRequest) String() string {
 func (*SettingsRequest) ProtoMessage() {}
 
 func (x *SettingsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[9]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -690,22 +1019,25 @@ func (x *SettingsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SettingsRequest.ProtoReflect.Descriptor instead.
 func (*SettingsRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{9}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{15}
 }
 
 type SettingsReply struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	CreatedUnix   int64                  `protobuf:"varint,2,opt,name=created_unix,json=createdUnix,proto3" json:"created_unix,omitempty"`
-	Codes         uint32                 `protobuf:"varint,3,opt,name=codes,proto3" json:"codes,omitempty"`    // number of unused recovery codes
-	Devices       []*Device              `protobuf:"bytes,4,rep,name=devices,proto3" json:"devices,omitempty"` // newest first
+	state       protoimpl.MessageState `protogen:"open.v1"`
+	Name        string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	CreatedUnix int64                  `protobuf:"varint,2,opt,name=created_unix,json=createdUnix,proto3" json:"created_unix,omitempty"`
+	Codes       uint32                 `protobuf:"varint,3,opt,name=codes,proto3" json:"codes,omitempty"`    // number of unused recovery codes
+	Devices     []*Device              `protobuf:"bytes,4,rep,name=devices,proto3" json:"devices,omitempty"` // newest first
+	// The account has no password and logs in with auth.oidc. Renaming or deleting it needs a login that is at
+	// most 10 minutes old instead.
+	External      bool `protobuf:"varint,5,opt,name=external,proto3" json:"external,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *SettingsReply) Reset() {
 	*x = SettingsReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[10]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -717,7 +1049,7 @@ func (x *SettingsReply) String() string {
 func (*SettingsReply) ProtoMessage() {}
 
 func (x *SettingsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[10]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -730,7 +1062,7 @@ func (x *SettingsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SettingsReply.ProtoReflect.Descriptor instead.
 func (*SettingsReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{10}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *SettingsReply) GetName() string {
@@ -761,6 +1093,13 @@ func (x *SettingsReply) GetDevices() []*Device {
 	return nil
 }
 
+func (x *SettingsReply) GetExternal() bool {
+	if x != nil {
+		return x.External
+	}
+	return false
+}
+
 // Device is one login of an account.
 type Device struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -774,7 +1113,7 @@ type Device struct {
 
 func (x *Device) Reset() {
 	*x = Device{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[11]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -786,7 +1125,7 @@ func (x *Device) String() string {
 func (*Device) ProtoMessage() {}
 
 func (x *Device) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[11]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -799,7 +1138,7 @@ func (x *Device) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Device.ProtoReflect.Descriptor instead.
 func (*Device) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{11}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Device) GetId() uint64 {
@@ -840,7 +1179,7 @@ type RenameRequest struct {
 
 func (x *RenameRequest) Reset() {
 	*x = RenameRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[12]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -852,7 +1191,7 @@ func (x *RenameRequest) String() string {
 func (*RenameRequest) ProtoMessage() {}
 
 func (x *RenameRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[12]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -865,7 +1204,7 @@ func (x *RenameRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenameRequest.ProtoReflect.Descriptor instead.
 func (*RenameRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{12}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *RenameRequest) GetName() string {
@@ -891,7 +1230,7 @@ type RenameReply struct {
 
 func (x *RenameReply) Reset() {
 	*x = RenameReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[13]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -903,7 +1242,7 @@ func (x *RenameReply) String() string {
 func (*RenameReply) ProtoMessage() {}
 
 func (x *RenameReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[13]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -916,7 +1255,7 @@ func (x *RenameReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenameReply.ProtoReflect.Descriptor instead.
 func (*RenameReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{13}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *RenameReply) GetName() string {
@@ -936,7 +1275,7 @@ type PasswordRequest struct {
 
 func (x *PasswordRequest) Reset() {
 	*x = PasswordRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[14]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -948,7 +1287,7 @@ func (x *PasswordRequest) String() string {
 func (*PasswordRequest) ProtoMessage() {}
 
 func (x *PasswordRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[14]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -961,7 +1300,7 @@ func (x *PasswordRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PasswordRequest.ProtoReflect.Descriptor instead.
 func (*PasswordRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{14}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *PasswordRequest) GetPassword() string {
@@ -986,7 +1325,7 @@ type PasswordReply struct {
 
 func (x *PasswordReply) Reset() {
 	*x = PasswordReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[15]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -998,7 +1337,7 @@ func (x *PasswordReply) String() string {
 func (*PasswordReply) ProtoMessage() {}
 
 func (x *PasswordReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[15]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1011,7 +1350,7 @@ func (x *PasswordReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PasswordReply.ProtoReflect.Descriptor instead.
 func (*PasswordReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{15}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{21}
 }
 
 type CodesRequest struct {
@@ -1023,7 +1362,7 @@ type CodesRequest struct {
 
 func (x *CodesRequest) Reset() {
 	*x = CodesRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[16]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1035,7 +1374,7 @@ func (x *CodesRequest) String() string {
 func (*CodesRequest) ProtoMessage() {}
 
 func (x *CodesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[16]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1048,7 +1387,7 @@ func (x *CodesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CodesRequest.ProtoReflect.Descriptor instead.
 func (*CodesRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{16}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *CodesRequest) GetPassword() string {
@@ -1067,7 +1406,7 @@ type CodesReply struct {
 
 func (x *CodesReply) Reset() {
 	*x = CodesReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[17]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1079,7 +1418,7 @@ func (x *CodesReply) String() string {
 func (*CodesReply) ProtoMessage() {}
 
 func (x *CodesReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[17]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1092,7 +1431,7 @@ func (x *CodesReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CodesReply.ProtoReflect.Descriptor instead.
 func (*CodesReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{17}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *CodesReply) GetCodes() []string {
@@ -1111,7 +1450,7 @@ type SignOutRequest struct {
 
 func (x *SignOutRequest) Reset() {
 	*x = SignOutRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[18]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1123,7 +1462,7 @@ func (x *SignOutRequest) String() string {
 func (*SignOutRequest) ProtoMessage() {}
 
 func (x *SignOutRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[18]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1136,7 +1475,7 @@ func (x *SignOutRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOutRequest.ProtoReflect.Descriptor instead.
 func (*SignOutRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{18}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *SignOutRequest) GetDevice() uint64 {
@@ -1154,7 +1493,7 @@ type SignOutReply struct {
 
 func (x *SignOutReply) Reset() {
 	*x = SignOutReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[19]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1166,7 +1505,7 @@ func (x *SignOutReply) String() string {
 func (*SignOutReply) ProtoMessage() {}
 
 func (x *SignOutReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[19]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1179,7 +1518,7 @@ func (x *SignOutReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOutReply.ProtoReflect.Descriptor instead.
 func (*SignOutReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{19}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{25}
 }
 
 type DeleteRequest struct {
@@ -1191,7 +1530,7 @@ type DeleteRequest struct {
 
 func (x *DeleteRequest) Reset() {
 	*x = DeleteRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[20]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1203,7 +1542,7 @@ func (x *DeleteRequest) String() string {
 func (*DeleteRequest) ProtoMessage() {}
 
 func (x *DeleteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[20]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1216,7 +1555,7 @@ func (x *DeleteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteRequest.ProtoReflect.Descriptor instead.
 func (*DeleteRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{20}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *DeleteRequest) GetPassword() string {
@@ -1234,7 +1573,7 @@ type DeleteReply struct {
 
 func (x *DeleteReply) Reset() {
 	*x = DeleteReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[21]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1246,7 +1585,7 @@ func (x *DeleteReply) String() string {
 func (*DeleteReply) ProtoMessage() {}
 
 func (x *DeleteReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[21]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1259,7 +1598,7 @@ func (x *DeleteReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteReply.ProtoReflect.Descriptor instead.
 func (*DeleteReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{21}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{27}
 }
 
 type BotsRequest struct {
@@ -1270,7 +1609,7 @@ type BotsRequest struct {
 
 func (x *BotsRequest) Reset() {
 	*x = BotsRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[22]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1282,7 +1621,7 @@ func (x *BotsRequest) String() string {
 func (*BotsRequest) ProtoMessage() {}
 
 func (x *BotsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[22]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1295,7 +1634,7 @@ func (x *BotsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotsRequest.ProtoReflect.Descriptor instead.
 func (*BotsRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{22}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{28}
 }
 
 type BotsReply struct {
@@ -1307,7 +1646,7 @@ type BotsReply struct {
 
 func (x *BotsReply) Reset() {
 	*x = BotsReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[23]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1319,7 +1658,7 @@ func (x *BotsReply) String() string {
 func (*BotsReply) ProtoMessage() {}
 
 func (x *BotsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[23]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1332,7 +1671,7 @@ func (x *BotsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotsReply.ProtoReflect.Descriptor instead.
 func (*BotsReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{23}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *BotsReply) GetBots() []*Bot {
@@ -1354,7 +1693,7 @@ type Bot struct {
 
 func (x *Bot) Reset() {
 	*x = Bot{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[24]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1366,7 +1705,7 @@ func (x *Bot) String() string {
 func (*Bot) ProtoMessage() {}
 
 func (x *Bot) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[24]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1379,7 +1718,7 @@ func (x *Bot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Bot.ProtoReflect.Descriptor instead.
 func (*Bot) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{24}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Bot) GetPlayer() uint64 {
@@ -1419,7 +1758,7 @@ type MakeBotRequest struct {
 
 func (x *MakeBotRequest) Reset() {
 	*x = MakeBotRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[25]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1431,7 +1770,7 @@ func (x *MakeBotRequest) String() string {
 func (*MakeBotRequest) ProtoMessage() {}
 
 func (x *MakeBotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[25]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1444,7 +1783,7 @@ func (x *MakeBotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MakeBotRequest.ProtoReflect.Descriptor instead.
 func (*MakeBotRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{25}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *MakeBotRequest) GetName() string {
@@ -1464,7 +1803,7 @@ type MakeBotReply struct {
 
 func (x *MakeBotReply) Reset() {
 	*x = MakeBotReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[26]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1476,7 +1815,7 @@ func (x *MakeBotReply) String() string {
 func (*MakeBotReply) ProtoMessage() {}
 
 func (x *MakeBotReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[26]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1489,7 +1828,7 @@ func (x *MakeBotReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MakeBotReply.ProtoReflect.Descriptor instead.
 func (*MakeBotReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{26}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *MakeBotReply) GetName() string {
@@ -1515,7 +1854,7 @@ type DropBotRequest struct {
 
 func (x *DropBotRequest) Reset() {
 	*x = DropBotRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[27]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1527,7 +1866,7 @@ func (x *DropBotRequest) String() string {
 func (*DropBotRequest) ProtoMessage() {}
 
 func (x *DropBotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[27]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1540,7 +1879,7 @@ func (x *DropBotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropBotRequest.ProtoReflect.Descriptor instead.
 func (*DropBotRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{27}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *DropBotRequest) GetPlayer() uint64 {
@@ -1558,7 +1897,7 @@ type DropBotReply struct {
 
 func (x *DropBotReply) Reset() {
 	*x = DropBotReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[28]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1570,7 +1909,7 @@ func (x *DropBotReply) String() string {
 func (*DropBotReply) ProtoMessage() {}
 
 func (x *DropBotReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[28]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1583,7 +1922,7 @@ func (x *DropBotReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropBotReply.ProtoReflect.Descriptor instead.
 func (*DropBotReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{28}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{34}
 }
 
 type LogoutRequest struct {
@@ -1594,7 +1933,7 @@ type LogoutRequest struct {
 
 func (x *LogoutRequest) Reset() {
 	*x = LogoutRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[29]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1606,7 +1945,7 @@ func (x *LogoutRequest) String() string {
 func (*LogoutRequest) ProtoMessage() {}
 
 func (x *LogoutRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[29]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1619,7 +1958,7 @@ func (x *LogoutRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LogoutRequest.ProtoReflect.Descriptor instead.
 func (*LogoutRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{29}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{35}
 }
 
 type LogoutReply struct {
@@ -1630,7 +1969,7 @@ type LogoutReply struct {
 
 func (x *LogoutReply) Reset() {
 	*x = LogoutReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[30]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1642,7 +1981,7 @@ func (x *LogoutReply) String() string {
 func (*LogoutReply) ProtoMessage() {}
 
 func (x *LogoutReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[30]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1655,7 +1994,7 @@ func (x *LogoutReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LogoutReply.ProtoReflect.Descriptor instead.
 func (*LogoutReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{30}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{36}
 }
 
 // JoinRequest asks for a seat. Players are matched with others who chose the same queue, mode, stake and
@@ -1673,7 +2012,7 @@ type JoinRequest struct {
 
 func (x *JoinRequest) Reset() {
 	*x = JoinRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[31]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1685,7 +2024,7 @@ func (x *JoinRequest) String() string {
 func (*JoinRequest) ProtoMessage() {}
 
 func (x *JoinRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[31]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1698,7 +2037,7 @@ func (x *JoinRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRequest.ProtoReflect.Descriptor instead.
 func (*JoinRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{31}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *JoinRequest) GetNumber() uint64 {
@@ -1749,7 +2088,7 @@ type JoinReply struct {
 
 func (x *JoinReply) Reset() {
 	*x = JoinReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[32]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1761,7 +2100,7 @@ func (x *JoinReply) String() string {
 func (*JoinReply) ProtoMessage() {}
 
 func (x *JoinReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[32]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1774,7 +2113,7 @@ func (x *JoinReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinReply.ProtoReflect.Descriptor instead.
 func (*JoinReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{32}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *JoinReply) GetTicket() uint64 {
@@ -1822,7 +2161,7 @@ type CancelRequest struct {
 
 func (x *CancelRequest) Reset() {
 	*x = CancelRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[33]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1834,7 +2173,7 @@ func (x *CancelRequest) String() string {
 func (*CancelRequest) ProtoMessage() {}
 
 func (x *CancelRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[33]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1847,7 +2186,7 @@ func (x *CancelRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelRequest.ProtoReflect.Descriptor instead.
 func (*CancelRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{33}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *CancelRequest) GetNumber() uint64 {
@@ -1873,7 +2212,7 @@ type CancelReply struct {
 
 func (x *CancelReply) Reset() {
 	*x = CancelReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[34]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1885,7 +2224,7 @@ func (x *CancelReply) String() string {
 func (*CancelReply) ProtoMessage() {}
 
 func (x *CancelReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[34]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1898,7 +2237,7 @@ func (x *CancelReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelReply.ProtoReflect.Descriptor instead.
 func (*CancelReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{34}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *CancelReply) GetTable() uint64 {
@@ -1916,7 +2255,7 @@ type BindingRequest struct {
 
 func (x *BindingRequest) Reset() {
 	*x = BindingRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[35]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1928,7 +2267,7 @@ func (x *BindingRequest) String() string {
 func (*BindingRequest) ProtoMessage() {}
 
 func (x *BindingRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[35]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1941,7 +2280,7 @@ func (x *BindingRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BindingRequest.ProtoReflect.Descriptor instead.
 func (*BindingRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{35}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{41}
 }
 
 type BindingReply struct {
@@ -1956,7 +2295,7 @@ type BindingReply struct {
 
 func (x *BindingReply) Reset() {
 	*x = BindingReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[36]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1968,7 +2307,7 @@ func (x *BindingReply) String() string {
 func (*BindingReply) ProtoMessage() {}
 
 func (x *BindingReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[36]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1981,7 +2320,7 @@ func (x *BindingReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BindingReply.ProtoReflect.Descriptor instead.
 func (*BindingReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{36}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *BindingReply) GetTicket() uint64 {
@@ -2020,7 +2359,7 @@ type ListRequest struct {
 
 func (x *ListRequest) Reset() {
 	*x = ListRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[37]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2032,7 +2371,7 @@ func (x *ListRequest) String() string {
 func (*ListRequest) ProtoMessage() {}
 
 func (x *ListRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[37]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2045,7 +2384,7 @@ func (x *ListRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListRequest.ProtoReflect.Descriptor instead.
 func (*ListRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{37}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{43}
 }
 
 type ListReply struct {
@@ -2057,7 +2396,7 @@ type ListReply struct {
 
 func (x *ListReply) Reset() {
 	*x = ListReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[38]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2069,7 +2408,7 @@ func (x *ListReply) String() string {
 func (*ListReply) ProtoMessage() {}
 
 func (x *ListReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[38]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2082,7 +2421,7 @@ func (x *ListReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReply.ProtoReflect.Descriptor instead.
 func (*ListReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{38}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *ListReply) GetQueues() []*QueueInfo {
@@ -2109,7 +2448,7 @@ type QueueInfo struct {
 
 func (x *QueueInfo) Reset() {
 	*x = QueueInfo{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[39]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2121,7 +2460,7 @@ func (x *QueueInfo) String() string {
 func (*QueueInfo) ProtoMessage() {}
 
 func (x *QueueInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[39]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2134,7 +2473,7 @@ func (x *QueueInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QueueInfo.ProtoReflect.Descriptor instead.
 func (*QueueInfo) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{39}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *QueueInfo) GetName() string {
@@ -2221,7 +2560,7 @@ type ModeInfo struct {
 
 func (x *ModeInfo) Reset() {
 	*x = ModeInfo{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[40]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2233,7 +2572,7 @@ func (x *ModeInfo) String() string {
 func (*ModeInfo) ProtoMessage() {}
 
 func (x *ModeInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[40]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2246,7 +2585,7 @@ func (x *ModeInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ModeInfo.ProtoReflect.Descriptor instead.
 func (*ModeInfo) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{40}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *ModeInfo) GetName() string {
@@ -2347,7 +2686,7 @@ type Forming struct {
 
 func (x *Forming) Reset() {
 	*x = Forming{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[41]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2359,7 +2698,7 @@ func (x *Forming) String() string {
 func (*Forming) ProtoMessage() {}
 
 func (x *Forming) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[41]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2372,7 +2711,7 @@ func (x *Forming) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Forming.ProtoReflect.Descriptor instead.
 func (*Forming) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{41}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Forming) GetStake() uint32 {
@@ -2419,7 +2758,7 @@ type AttachRequest struct {
 
 func (x *AttachRequest) Reset() {
 	*x = AttachRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[42]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2431,7 +2770,7 @@ func (x *AttachRequest) String() string {
 func (*AttachRequest) ProtoMessage() {}
 
 func (x *AttachRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[42]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2444,7 +2783,7 @@ func (x *AttachRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachRequest.ProtoReflect.Descriptor instead.
 func (*AttachRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{42}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *AttachRequest) GetLastEvent() uint64 {
@@ -2465,7 +2804,7 @@ type AttachReply struct {
 
 func (x *AttachReply) Reset() {
 	*x = AttachReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[43]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2477,7 +2816,7 @@ func (x *AttachReply) String() string {
 func (*AttachReply) ProtoMessage() {}
 
 func (x *AttachReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[43]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2490,7 +2829,7 @@ func (x *AttachReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachReply.ProtoReflect.Descriptor instead.
 func (*AttachReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{43}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *AttachReply) GetSeat() uint32 {
@@ -2530,7 +2869,7 @@ type MoveRequest struct {
 
 func (x *MoveRequest) Reset() {
 	*x = MoveRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[44]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2542,7 +2881,7 @@ func (x *MoveRequest) String() string {
 func (*MoveRequest) ProtoMessage() {}
 
 func (x *MoveRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[44]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2555,7 +2894,7 @@ func (x *MoveRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRequest.ProtoReflect.Descriptor instead.
 func (*MoveRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{44}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *MoveRequest) GetNumber() uint64 {
@@ -2623,7 +2962,7 @@ type MoveReply struct {
 
 func (x *MoveReply) Reset() {
 	*x = MoveReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[45]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2635,7 +2974,7 @@ func (x *MoveReply) String() string {
 func (*MoveReply) ProtoMessage() {}
 
 func (x *MoveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[45]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2648,7 +2987,7 @@ func (x *MoveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveReply.ProtoReflect.Descriptor instead.
 func (*MoveReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{45}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *MoveReply) GetNextNumber() uint64 {
@@ -2671,7 +3010,7 @@ type ReportRequest struct {
 
 func (x *ReportRequest) Reset() {
 	*x = ReportRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[46]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2683,7 +3022,7 @@ func (x *ReportRequest) String() string {
 func (*ReportRequest) ProtoMessage() {}
 
 func (x *ReportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[46]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2696,7 +3035,7 @@ func (x *ReportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportRequest.ProtoReflect.Descriptor instead.
 func (*ReportRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{46}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *ReportRequest) GetSeat() uint32 {
@@ -2728,7 +3067,7 @@ type ReportReply struct {
 
 func (x *ReportReply) Reset() {
 	*x = ReportReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[47]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2740,7 +3079,7 @@ func (x *ReportReply) String() string {
 func (*ReportReply) ProtoMessage() {}
 
 func (x *ReportReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[47]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2753,7 +3092,7 @@ func (x *ReportReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportReply.ProtoReflect.Descriptor instead.
 func (*ReportReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{47}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{53}
 }
 
 type WatchRequest struct {
@@ -2764,7 +3103,7 @@ type WatchRequest struct {
 
 func (x *WatchRequest) Reset() {
 	*x = WatchRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[48]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2776,7 +3115,7 @@ func (x *WatchRequest) String() string {
 func (*WatchRequest) ProtoMessage() {}
 
 func (x *WatchRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[48]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2789,7 +3128,7 @@ func (x *WatchRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchRequest.ProtoReflect.Descriptor instead.
 func (*WatchRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{48}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{54}
 }
 
 type WatchReply struct {
@@ -2802,7 +3141,7 @@ type WatchReply struct {
 
 func (x *WatchReply) Reset() {
 	*x = WatchReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[49]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2814,7 +3153,7 @@ func (x *WatchReply) String() string {
 func (*WatchReply) ProtoMessage() {}
 
 func (x *WatchReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[49]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2827,7 +3166,7 @@ func (x *WatchReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchReply.ProtoReflect.Descriptor instead.
 func (*WatchReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{49}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *WatchReply) GetWatched() *Watched {
@@ -2852,7 +3191,7 @@ type UnwatchRequest struct {
 
 func (x *UnwatchRequest) Reset() {
 	*x = UnwatchRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[50]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2864,7 +3203,7 @@ func (x *UnwatchRequest) String() string {
 func (*UnwatchRequest) ProtoMessage() {}
 
 func (x *UnwatchRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[50]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2877,7 +3216,7 @@ func (x *UnwatchRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnwatchRequest.ProtoReflect.Descriptor instead.
 func (*UnwatchRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{50}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{56}
 }
 
 type UnwatchReply struct {
@@ -2888,7 +3227,7 @@ type UnwatchReply struct {
 
 func (x *UnwatchReply) Reset() {
 	*x = UnwatchReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[51]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2900,7 +3239,7 @@ func (x *UnwatchReply) String() string {
 func (*UnwatchReply) ProtoMessage() {}
 
 func (x *UnwatchReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[51]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2913,7 +3252,7 @@ func (x *UnwatchReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnwatchReply.ProtoReflect.Descriptor instead.
 func (*UnwatchReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{51}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{57}
 }
 
 type LeaveRequest struct {
@@ -2924,7 +3263,7 @@ type LeaveRequest struct {
 
 func (x *LeaveRequest) Reset() {
 	*x = LeaveRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[52]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2936,7 +3275,7 @@ func (x *LeaveRequest) String() string {
 func (*LeaveRequest) ProtoMessage() {}
 
 func (x *LeaveRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[52]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2949,7 +3288,7 @@ func (x *LeaveRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveRequest.ProtoReflect.Descriptor instead.
 func (*LeaveRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{52}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{58}
 }
 
 type LeaveReply struct {
@@ -2960,7 +3299,7 @@ type LeaveReply struct {
 
 func (x *LeaveReply) Reset() {
 	*x = LeaveReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[53]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2972,7 +3311,7 @@ func (x *LeaveReply) String() string {
 func (*LeaveReply) ProtoMessage() {}
 
 func (x *LeaveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[53]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2985,7 +3324,7 @@ func (x *LeaveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveReply.ProtoReflect.Descriptor instead.
 func (*LeaveReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{53}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{59}
 }
 
 type ProfileRequest struct {
@@ -2996,7 +3335,7 @@ type ProfileRequest struct {
 
 func (x *ProfileRequest) Reset() {
 	*x = ProfileRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[54]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3008,7 +3347,7 @@ func (x *ProfileRequest) String() string {
 func (*ProfileRequest) ProtoMessage() {}
 
 func (x *ProfileRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[54]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3021,7 +3360,7 @@ func (x *ProfileRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProfileRequest.ProtoReflect.Descriptor instead.
 func (*ProfileRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{54}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{60}
 }
 
 type ProfileReply struct {
@@ -3038,7 +3377,7 @@ type ProfileReply struct {
 
 func (x *ProfileReply) Reset() {
 	*x = ProfileReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[55]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3050,7 +3389,7 @@ func (x *ProfileReply) String() string {
 func (*ProfileReply) ProtoMessage() {}
 
 func (x *ProfileReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[55]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3063,7 +3402,7 @@ func (x *ProfileReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProfileReply.ProtoReflect.Descriptor instead.
 func (*ProfileReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{55}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *ProfileReply) GetPlayer() uint64 {
@@ -3118,7 +3457,7 @@ type HandsRequest struct {
 
 func (x *HandsRequest) Reset() {
 	*x = HandsRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[56]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3130,7 +3469,7 @@ func (x *HandsRequest) String() string {
 func (*HandsRequest) ProtoMessage() {}
 
 func (x *HandsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[56]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3143,7 +3482,7 @@ func (x *HandsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandsRequest.ProtoReflect.Descriptor instead.
 func (*HandsRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{56}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *HandsRequest) GetLimit() uint32 {
@@ -3169,7 +3508,7 @@ type HandsReply struct {
 
 func (x *HandsReply) Reset() {
 	*x = HandsReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[57]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3181,7 +3520,7 @@ func (x *HandsReply) String() string {
 func (*HandsReply) ProtoMessage() {}
 
 func (x *HandsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[57]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3194,7 +3533,7 @@ func (x *HandsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandsReply.ProtoReflect.Descriptor instead.
 func (*HandsReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{57}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *HandsReply) GetHands() []*HandLine {
@@ -3219,7 +3558,7 @@ type HandLine struct {
 
 func (x *HandLine) Reset() {
 	*x = HandLine{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[58]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3231,7 +3570,7 @@ func (x *HandLine) String() string {
 func (*HandLine) ProtoMessage() {}
 
 func (x *HandLine) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[58]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3244,7 +3583,7 @@ func (x *HandLine) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandLine.ProtoReflect.Descriptor instead.
 func (*HandLine) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{58}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *HandLine) GetId() uint64 {
@@ -3315,7 +3654,7 @@ type BoardRequest struct {
 
 func (x *BoardRequest) Reset() {
 	*x = BoardRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[59]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3327,7 +3666,7 @@ func (x *BoardRequest) String() string {
 func (*BoardRequest) ProtoMessage() {}
 
 func (x *BoardRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[59]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3340,7 +3679,7 @@ func (x *BoardRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoardRequest.ProtoReflect.Descriptor instead.
 func (*BoardRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{59}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *BoardRequest) GetBoard() string {
@@ -3408,7 +3747,7 @@ type BoardReply struct {
 
 func (x *BoardReply) Reset() {
 	*x = BoardReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[60]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3420,7 +3759,7 @@ func (x *BoardReply) String() string {
 func (*BoardReply) ProtoMessage() {}
 
 func (x *BoardReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[60]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3433,7 +3772,7 @@ func (x *BoardReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoardReply.ProtoReflect.Descriptor instead.
 func (*BoardReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{60}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *BoardReply) GetLines() []*BoardLine {
@@ -3504,7 +3843,7 @@ type BoardLine struct {
 
 func (x *BoardLine) Reset() {
 	*x = BoardLine{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[61]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3516,7 +3855,7 @@ func (x *BoardLine) String() string {
 func (*BoardLine) ProtoMessage() {}
 
 func (x *BoardLine) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[61]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3529,7 +3868,7 @@ func (x *BoardLine) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoardLine.ProtoReflect.Descriptor instead.
 func (*BoardLine) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{61}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *BoardLine) GetPlace() uint64 {
@@ -3570,7 +3909,7 @@ type HandRequest struct {
 
 func (x *HandRequest) Reset() {
 	*x = HandRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[62]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3582,7 +3921,7 @@ func (x *HandRequest) String() string {
 func (*HandRequest) ProtoMessage() {}
 
 func (x *HandRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[62]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3595,7 +3934,7 @@ func (x *HandRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandRequest.ProtoReflect.Descriptor instead.
 func (*HandRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{62}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *HandRequest) GetTable() uint64 {
@@ -3621,7 +3960,7 @@ type HandReply struct {
 
 func (x *HandReply) Reset() {
 	*x = HandReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[63]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3633,7 +3972,7 @@ func (x *HandReply) String() string {
 func (*HandReply) ProtoMessage() {}
 
 func (x *HandReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[63]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3646,7 +3985,7 @@ func (x *HandReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandReply.ProtoReflect.Descriptor instead.
 func (*HandReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{63}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *HandReply) GetArchive() []byte {
@@ -3665,7 +4004,7 @@ type EchoRequest struct {
 
 func (x *EchoRequest) Reset() {
 	*x = EchoRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[64]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3677,7 +4016,7 @@ func (x *EchoRequest) String() string {
 func (*EchoRequest) ProtoMessage() {}
 
 func (x *EchoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[64]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3690,7 +4029,7 @@ func (x *EchoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EchoRequest.ProtoReflect.Descriptor instead.
 func (*EchoRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{64}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *EchoRequest) GetData() []byte {
@@ -3709,7 +4048,7 @@ type EchoReply struct {
 
 func (x *EchoReply) Reset() {
 	*x = EchoReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[65]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3721,7 +4060,7 @@ func (x *EchoReply) String() string {
 func (*EchoReply) ProtoMessage() {}
 
 func (x *EchoReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[65]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3734,7 +4073,7 @@ func (x *EchoReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EchoReply.ProtoReflect.Descriptor instead.
 func (*EchoReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{65}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *EchoReply) GetData() []byte {
@@ -3768,7 +4107,29 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04code\x18\x02 \x01(\tR\x04code\x12\x1a\n" +
 	"\bpassword\x18\x03 \x01(\tR\bpassword\x12\x16\n" +
-	"\x06device\x18\x04 \x01(\tR\x06device\"\xf6\x01\n" +
+	"\x06device\x18\x04 \x01(\tR\x06device\"V\n" +
+	"\vOidcRequest\x12\x19\n" +
+	"\bid_token\x18\x01 \x01(\tR\aidToken\x12\x16\n" +
+	"\x06device\x18\x02 \x01(\tR\x06device\x12\x14\n" +
+	"\x05token\x18\x03 \x01(\tR\x05token\"Q\n" +
+	"\bHttpOidc\x12\x19\n" +
+	"\bid_token\x18\x01 \x01(\tR\aidToken\x12\x16\n" +
+	"\x06device\x18\x02 \x01(\tR\x06device\x12\x12\n" +
+	"\x04link\x18\x04 \x01(\bR\x04link\"\x14\n" +
+	"\x12AuthOptionsRequest\"\xb9\x01\n" +
+	"\x10AuthOptionsReply\x12\x14\n" +
+	"\x05guest\x18\x01 \x01(\bR\x05guest\x12\x1a\n" +
+	"\bpassword\x18\x02 \x01(\bR\bpassword\x12\x12\n" +
+	"\x04oidc\x18\x03 \x01(\bR\x04oidc\x12\x1d\n" +
+	"\n" +
+	"oidc_label\x18\x04 \x01(\tR\toidcLabel\x12$\n" +
+	"\x0eoidc_login_url\x18\x05 \x01(\tR\foidcLoginUrl\x12\x1a\n" +
+	"\bdisabled\x18\x06 \x03(\tR\bdisabled\" \n" +
+	"\n" +
+	"AppRequest\x12\x12\n" +
+	"\x04json\x18\x01 \x01(\tR\x04json\"\x1e\n" +
+	"\bAppReply\x12\x12\n" +
+	"\x04json\x18\x01 \x01(\tR\x04json\"\xf6\x01\n" +
 	"\n" +
 	"LoginReply\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
@@ -3795,12 +4156,13 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x05guest\x18\x05 \x01(\bR\x05guestB\t\n" +
 	"\a_accessB\x11\n" +
 	"\x0f_access_seconds\"\x11\n" +
-	"\x0fSettingsRequest\"\x8b\x01\n" +
+	"\x0fSettingsRequest\"\xa7\x01\n" +
 	"\rSettingsReply\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12!\n" +
 	"\fcreated_unix\x18\x02 \x01(\x03R\vcreatedUnix\x12\x14\n" +
 	"\x05codes\x18\x03 \x01(\rR\x05codes\x12-\n" +
-	"\adevices\x18\x04 \x03(\v2\x13.teahouse.v1.DeviceR\adevices\"_\n" +
+	"\adevices\x18\x04 \x03(\v2\x13.teahouse.v1.DeviceR\adevices\x12\x1a\n" +
+	"\bexternal\x18\x05 \x01(\bR\bexternal\"_\n" +
 	"\x06Device\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1d\n" +
@@ -3996,7 +4358,7 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\bAutoPlay\x12\x12\n" +
 	"\x0eAUTO_UNCHANGED\x10\x00\x12\v\n" +
 	"\aAUTO_ON\x10\x01\x12\f\n" +
-	"\bAUTO_OFF\x10\x022\xdf\x0e\n" +
+	"\bAUTO_OFF\x10\x022\x82\x13\n" +
 	"\x04Auth\x12\xdb\x02\n" +
 	"\x05Guest\x12\x19.teahouse.v1.GuestRequest\x1a\x17.teahouse.v1.LoginReply\"\x9d\x02\x88\xb5\x18\x03\x92\xb5\x18\n" +
 	"auth.guest\x98\xb5\x18\x01\xa2\xb5\x18\xdd\x01\n" +
@@ -4012,7 +4374,11 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"auth.login\x98\xb5\x18\x01\xa2\xb5\x18\xd9\x01\n" +
 	"\x0358!\x12\xd1\x01After 10 wrong passwords an account allows one attempt a minute (TOO_OFTEN). Addresses from which its owner has logged in are counted separately. Per address: a burst of 30 password logins, then one every 2 s.\xaa\xb5\x18!\"\tHttpLogin(\x01\x12\x12/api/v1/auth/login\x12\x9e\x01\n" +
 	"\aRecover\x12\x1b.teahouse.v1.RecoverRequest\x1a\x17.teahouse.v1.LoginReply\"]\x88\xb5\x18\x01\x92\xb5\x18\fauth.recover\x98\xb5\x18\x01\xa2\xb5\x18\x1a\n" +
-	"\x04548!\x12\x12As for auth.login.\xaa\xb5\x18#\"\tHttpLogin(\x01\x12\x14/api/v1/auth/recover\x12\xb7\x01\n" +
+	"\x04548!\x12\x12As for auth.login.\xaa\xb5\x18#\"\tHttpLogin(\x01\x12\x14/api/v1/auth/recover\x12\xe6\x02\n" +
+	"\x04Oidc\x12\x18.teahouse.v1.OidcRequest\x1a\x17.teahouse.v1.LoginReply\"\xaa\x02\x88\xb5\x18\x01\x92\xb5\x18\tauth.oidc\x98\xb5\x18\x01\xa2\xb5\x18\xe2\x01\n" +
+	"\a\x18\x19$568!\x12\xd6\x01The request has at most 16 KiB over HTTP, and must fit a frame before login (4 KiB by default) on a socket. BAD_REQUEST if the cluster has no identity provider. Per address: a burst of 200 logins, then 20 a second.\xaa\xb5\x18*\x1a\bHttpOidc\"\tHttpLogin(\x01\x12\x11/api/v1/auth/oidc\x12\xb7\x01\n" +
+	"\aOptions\x12\x1f.teahouse.v1.AuthOptionsRequest\x1a\x1d.teahouse.v1.AuthOptionsReply\"l\x88\xb5\x18\x01\x92\xb5\x18\fauth.options\xa2\xb5\x185\x123None. Before login, it is available over HTTP only.\xaa\xb5\x18\x18(\x01\n" +
+	"\x14/api/v1/auth/options\x90\x02\x01\x12\xb7\x01\n" +
 	"\x06Logout\x12\x1a.teahouse.v1.LogoutRequest\x1a\x18.teahouse.v1.LogoutReply\"w\x88\xb5\x18\x03\x92\xb5\x18\vauth.logout\xa2\xb5\x18D\n" +
 	"\x02\x1a!\x12>A guest who logs out cannot return, and loses points and seat.\xaa\xb5\x18\x15\x12\x13/api/v1/auth/logout\x90\x02\x022\xce\x05\n" +
 	"\x05Queue\x12\xeb\x01\n" +
@@ -4163,7 +4529,10 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x01!\x12\x17As for account.profile.\xaa\xb5\x18\x10\n" +
 	"\x0e/api/v1/ladder\x90\x02\x01\x12\xf2\x01\n" +
 	"\x04Play\x12\x1e.teahouse.v1.LadderPlayRequest\x1a\x1c.teahouse.v1.LadderPlayReply\"\xab\x01\x88\xb5\x18\x01\x92\xb5\x18\vladder.play\xa2\xb5\x18x\n" +
-	"\x06 GFHI!\x12nOne call per bot at a time, padded to a multiple of 50 ms. NOT_FOUND if the player is not a bot: see bot.make.\xaa\xb5\x18\x15\x12\x13/api/v1/ladder/play\x90\x02\x022\xb3\x01\n" +
+	"\x06 GFHI!\x12nOne call per bot at a time, padded to a multiple of 50 ms. NOT_FOUND if the player is not a bot: see bot.make.\xaa\xb5\x18\x15\x12\x13/api/v1/ladder/play\x90\x02\x022\xbc\x02\n" +
+	"\x03App\x12\xb4\x02\n" +
+	"\x04Call\x12\x17.teahouse.v1.AppRequest\x1a\x15.teahouse.v1.AppReply\"\xfb\x01\x88\xb5\x18\x01\x92\xb5\x18\x05app.*\xa2\xb5\x18\xe9\x01\n" +
+	"\x02x!\x12\xe2\x01A name has 1 to 60 of the characters a-z, 0-9, _, - and the dot. Request and reply have at most 32 KiB each. Per player: 8 calls in flight, and by default a burst of 20, then 10 a second. A call times out after 5 s by default.2\xb3\x01\n" +
 	"\x05Bench\x12\xa9\x01\n" +
 	"\x04Echo\x12\x18.teahouse.v1.EchoRequest\x1a\x16.teahouse.v1.EchoReply\"o\x88\xb5\x18\x01\x92\xb5\x18\n" +
 	"bench.echo\xa2\xb5\x18V\x12TThe request has at most 4096 bytes. UNKNOWN_METHOD unless the nodes run with --echo.\x90\x02\x01B!Z\x1fteahouse/pkg/wire/wirepb;wirepbb\x06proto3"
@@ -4181,282 +4550,294 @@ func file_pkg_wire_wirepb_methods_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_wire_wirepb_methods_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_pkg_wire_wirepb_methods_proto_msgTypes = make([]protoimpl.MessageInfo, 66)
+var file_pkg_wire_wirepb_methods_proto_msgTypes = make([]protoimpl.MessageInfo, 72)
 var file_pkg_wire_wirepb_methods_proto_goTypes = []any{
-	(AutoPlay)(0),             // 0: teahouse.v1.AutoPlay
-	(*GuestRequest)(nil),      // 1: teahouse.v1.GuestRequest
-	(*ResumeRequest)(nil),     // 2: teahouse.v1.ResumeRequest
-	(*RegisterRequest)(nil),   // 3: teahouse.v1.RegisterRequest
-	(*LoginRequest)(nil),      // 4: teahouse.v1.LoginRequest
-	(*RecoverRequest)(nil),    // 5: teahouse.v1.RecoverRequest
-	(*LoginReply)(nil),        // 6: teahouse.v1.LoginReply
-	(*HttpResume)(nil),        // 7: teahouse.v1.HttpResume
-	(*HttpRegister)(nil),      // 8: teahouse.v1.HttpRegister
-	(*HttpLogin)(nil),         // 9: teahouse.v1.HttpLogin
-	(*SettingsRequest)(nil),   // 10: teahouse.v1.SettingsRequest
-	(*SettingsReply)(nil),     // 11: teahouse.v1.SettingsReply
-	(*Device)(nil),            // 12: teahouse.v1.Device
-	(*RenameRequest)(nil),     // 13: teahouse.v1.RenameRequest
-	(*RenameReply)(nil),       // 14: teahouse.v1.RenameReply
-	(*PasswordRequest)(nil),   // 15: teahouse.v1.PasswordRequest
-	(*PasswordReply)(nil),     // 16: teahouse.v1.PasswordReply
-	(*CodesRequest)(nil),      // 17: teahouse.v1.CodesRequest
-	(*CodesReply)(nil),        // 18: teahouse.v1.CodesReply
-	(*SignOutRequest)(nil),    // 19: teahouse.v1.SignOutRequest
-	(*SignOutReply)(nil),      // 20: teahouse.v1.SignOutReply
-	(*DeleteRequest)(nil),     // 21: teahouse.v1.DeleteRequest
-	(*DeleteReply)(nil),       // 22: teahouse.v1.DeleteReply
-	(*BotsRequest)(nil),       // 23: teahouse.v1.BotsRequest
-	(*BotsReply)(nil),         // 24: teahouse.v1.BotsReply
-	(*Bot)(nil),               // 25: teahouse.v1.Bot
-	(*MakeBotRequest)(nil),    // 26: teahouse.v1.MakeBotRequest
-	(*MakeBotReply)(nil),      // 27: teahouse.v1.MakeBotReply
-	(*DropBotRequest)(nil),    // 28: teahouse.v1.DropBotRequest
-	(*DropBotReply)(nil),      // 29: teahouse.v1.DropBotReply
-	(*LogoutRequest)(nil),     // 30: teahouse.v1.LogoutRequest
-	(*LogoutReply)(nil),       // 31: teahouse.v1.LogoutReply
-	(*JoinRequest)(nil),       // 32: teahouse.v1.JoinRequest
-	(*JoinReply)(nil),         // 33: teahouse.v1.JoinReply
-	(*CancelRequest)(nil),     // 34: teahouse.v1.CancelRequest
-	(*CancelReply)(nil),       // 35: teahouse.v1.CancelReply
-	(*BindingRequest)(nil),    // 36: teahouse.v1.BindingRequest
-	(*BindingReply)(nil),      // 37: teahouse.v1.BindingReply
-	(*ListRequest)(nil),       // 38: teahouse.v1.ListRequest
-	(*ListReply)(nil),         // 39: teahouse.v1.ListReply
-	(*QueueInfo)(nil),         // 40: teahouse.v1.QueueInfo
-	(*ModeInfo)(nil),          // 41: teahouse.v1.ModeInfo
-	(*Forming)(nil),           // 42: teahouse.v1.Forming
-	(*AttachRequest)(nil),     // 43: teahouse.v1.AttachRequest
-	(*AttachReply)(nil),       // 44: teahouse.v1.AttachReply
-	(*MoveRequest)(nil),       // 45: teahouse.v1.MoveRequest
-	(*MoveReply)(nil),         // 46: teahouse.v1.MoveReply
-	(*ReportRequest)(nil),     // 47: teahouse.v1.ReportRequest
-	(*ReportReply)(nil),       // 48: teahouse.v1.ReportReply
-	(*WatchRequest)(nil),      // 49: teahouse.v1.WatchRequest
-	(*WatchReply)(nil),        // 50: teahouse.v1.WatchReply
-	(*UnwatchRequest)(nil),    // 51: teahouse.v1.UnwatchRequest
-	(*UnwatchReply)(nil),      // 52: teahouse.v1.UnwatchReply
-	(*LeaveRequest)(nil),      // 53: teahouse.v1.LeaveRequest
-	(*LeaveReply)(nil),        // 54: teahouse.v1.LeaveReply
-	(*ProfileRequest)(nil),    // 55: teahouse.v1.ProfileRequest
-	(*ProfileReply)(nil),      // 56: teahouse.v1.ProfileReply
-	(*HandsRequest)(nil),      // 57: teahouse.v1.HandsRequest
-	(*HandsReply)(nil),        // 58: teahouse.v1.HandsReply
-	(*HandLine)(nil),          // 59: teahouse.v1.HandLine
-	(*BoardRequest)(nil),      // 60: teahouse.v1.BoardRequest
-	(*BoardReply)(nil),        // 61: teahouse.v1.BoardReply
-	(*BoardLine)(nil),         // 62: teahouse.v1.BoardLine
-	(*HandRequest)(nil),       // 63: teahouse.v1.HandRequest
-	(*HandReply)(nil),         // 64: teahouse.v1.HandReply
-	(*EchoRequest)(nil),       // 65: teahouse.v1.EchoRequest
-	(*EchoReply)(nil),         // 66: teahouse.v1.EchoReply
-	(*Unqueued)(nil),          // 67: teahouse.v1.Unqueued
-	(*Progress)(nil),          // 68: teahouse.v1.Progress
-	(*Watched)(nil),           // 69: teahouse.v1.Watched
-	(*HintsRequest)(nil),      // 70: teahouse.v1.HintsRequest
-	(*TalkRequest)(nil),       // 71: teahouse.v1.TalkRequest
-	(*EnterChatRequest)(nil),  // 72: teahouse.v1.EnterChatRequest
-	(*LeaveChatRequest)(nil),  // 73: teahouse.v1.LeaveChatRequest
-	(*SayRequest)(nil),        // 74: teahouse.v1.SayRequest
-	(*LinesRequest)(nil),      // 75: teahouse.v1.LinesRequest
-	(*SaidRequest)(nil),       // 76: teahouse.v1.SaidRequest
-	(*TalksRequest)(nil),      // 77: teahouse.v1.TalksRequest
-	(*ReadTalkRequest)(nil),   // 78: teahouse.v1.ReadTalkRequest
-	(*BlockRequest)(nil),      // 79: teahouse.v1.BlockRequest
-	(*BlockedRequest)(nil),    // 80: teahouse.v1.BlockedRequest
-	(*ReportLineRequest)(nil), // 81: teahouse.v1.ReportLineRequest
-	(*FriendsRequest)(nil),    // 82: teahouse.v1.FriendsRequest
-	(*AskFriendRequest)(nil),  // 83: teahouse.v1.AskFriendRequest
-	(*DropFriendRequest)(nil), // 84: teahouse.v1.DropFriendRequest
-	(*InviteRequest)(nil),     // 85: teahouse.v1.InviteRequest
-	(*PersonRequest)(nil),     // 86: teahouse.v1.PersonRequest
-	(*NewsRequest)(nil),       // 87: teahouse.v1.NewsRequest
-	(*EventsRequest)(nil),     // 88: teahouse.v1.EventsRequest
-	(*AnalyseRequest)(nil),    // 89: teahouse.v1.AnalyseRequest
-	(*AgainRequest)(nil),      // 90: teahouse.v1.AgainRequest
-	(*ShareRequest)(nil),      // 91: teahouse.v1.ShareRequest
-	(*LinksRequest)(nil),      // 92: teahouse.v1.LinksRequest
-	(*UnshareRequest)(nil),    // 93: teahouse.v1.UnshareRequest
-	(*SharedRequest)(nil),     // 94: teahouse.v1.SharedRequest
-	(*UploadRequest)(nil),     // 95: teahouse.v1.UploadRequest
-	(*HideRequest)(nil),       // 96: teahouse.v1.HideRequest
-	(*DailyRequest)(nil),      // 97: teahouse.v1.DailyRequest
-	(*DailyPlayRequest)(nil),  // 98: teahouse.v1.DailyPlayRequest
-	(*LadderRequest)(nil),     // 99: teahouse.v1.LadderRequest
-	(*LadderPlayRequest)(nil), // 100: teahouse.v1.LadderPlayRequest
-	(*HintsReply)(nil),        // 101: teahouse.v1.HintsReply
-	(*TalkReply)(nil),         // 102: teahouse.v1.TalkReply
-	(*EnterChatReply)(nil),    // 103: teahouse.v1.EnterChatReply
-	(*LeaveChatReply)(nil),    // 104: teahouse.v1.LeaveChatReply
-	(*SayReply)(nil),          // 105: teahouse.v1.SayReply
-	(*LinesReply)(nil),        // 106: teahouse.v1.LinesReply
-	(*SaidReply)(nil),         // 107: teahouse.v1.SaidReply
-	(*TalksReply)(nil),        // 108: teahouse.v1.TalksReply
-	(*ReadTalkReply)(nil),     // 109: teahouse.v1.ReadTalkReply
-	(*BlockReply)(nil),        // 110: teahouse.v1.BlockReply
-	(*BlockedReply)(nil),      // 111: teahouse.v1.BlockedReply
-	(*ReportLineReply)(nil),   // 112: teahouse.v1.ReportLineReply
-	(*FriendsReply)(nil),      // 113: teahouse.v1.FriendsReply
-	(*AskFriendReply)(nil),    // 114: teahouse.v1.AskFriendReply
-	(*DropFriendReply)(nil),   // 115: teahouse.v1.DropFriendReply
-	(*InviteReply)(nil),       // 116: teahouse.v1.InviteReply
-	(*PersonReply)(nil),       // 117: teahouse.v1.PersonReply
-	(*NewsReply)(nil),         // 118: teahouse.v1.NewsReply
-	(*EventsReply)(nil),       // 119: teahouse.v1.EventsReply
-	(*AnalyseReply)(nil),      // 120: teahouse.v1.AnalyseReply
-	(*AgainReply)(nil),        // 121: teahouse.v1.AgainReply
-	(*ShareReply)(nil),        // 122: teahouse.v1.ShareReply
-	(*LinksReply)(nil),        // 123: teahouse.v1.LinksReply
-	(*UnshareReply)(nil),      // 124: teahouse.v1.UnshareReply
-	(*UploadReply)(nil),       // 125: teahouse.v1.UploadReply
-	(*HideReply)(nil),         // 126: teahouse.v1.HideReply
-	(*DailyReply)(nil),        // 127: teahouse.v1.DailyReply
-	(*DailyPlayReply)(nil),    // 128: teahouse.v1.DailyPlayReply
-	(*LadderReply)(nil),       // 129: teahouse.v1.LadderReply
-	(*LadderPlayReply)(nil),   // 130: teahouse.v1.LadderPlayReply
+	(AutoPlay)(0),              // 0: teahouse.v1.AutoPlay
+	(*GuestRequest)(nil),       // 1: teahouse.v1.GuestRequest
+	(*ResumeRequest)(nil),      // 2: teahouse.v1.ResumeRequest
+	(*RegisterRequest)(nil),    // 3: teahouse.v1.RegisterRequest
+	(*LoginRequest)(nil),       // 4: teahouse.v1.LoginRequest
+	(*RecoverRequest)(nil),     // 5: teahouse.v1.RecoverRequest
+	(*OidcRequest)(nil),        // 6: teahouse.v1.OidcRequest
+	(*HttpOidc)(nil),           // 7: teahouse.v1.HttpOidc
+	(*AuthOptionsRequest)(nil), // 8: teahouse.v1.AuthOptionsRequest
+	(*AuthOptionsReply)(nil),   // 9: teahouse.v1.AuthOptionsReply
+	(*AppRequest)(nil),         // 10: teahouse.v1.AppRequest
+	(*AppReply)(nil),           // 11: teahouse.v1.AppReply
+	(*LoginReply)(nil),         // 12: teahouse.v1.LoginReply
+	(*HttpResume)(nil),         // 13: teahouse.v1.HttpResume
+	(*HttpRegister)(nil),       // 14: teahouse.v1.HttpRegister
+	(*HttpLogin)(nil),          // 15: teahouse.v1.HttpLogin
+	(*SettingsRequest)(nil),    // 16: teahouse.v1.SettingsRequest
+	(*SettingsReply)(nil),      // 17: teahouse.v1.SettingsReply
+	(*Device)(nil),             // 18: teahouse.v1.Device
+	(*RenameRequest)(nil),      // 19: teahouse.v1.RenameRequest
+	(*RenameReply)(nil),        // 20: teahouse.v1.RenameReply
+	(*PasswordRequest)(nil),    // 21: teahouse.v1.PasswordRequest
+	(*PasswordReply)(nil),      // 22: teahouse.v1.PasswordReply
+	(*CodesRequest)(nil),       // 23: teahouse.v1.CodesRequest
+	(*CodesReply)(nil),         // 24: teahouse.v1.CodesReply
+	(*SignOutRequest)(nil),     // 25: teahouse.v1.SignOutRequest
+	(*SignOutReply)(nil),       // 26: teahouse.v1.SignOutReply
+	(*DeleteRequest)(nil),      // 27: teahouse.v1.DeleteRequest
+	(*DeleteReply)(nil),        // 28: teahouse.v1.DeleteReply
+	(*BotsRequest)(nil),        // 29: teahouse.v1.BotsRequest
+	(*BotsReply)(nil),          // 30: teahouse.v1.BotsReply
+	(*Bot)(nil),                // 31: teahouse.v1.Bot
+	(*MakeBotRequest)(nil),     // 32: teahouse.v1.MakeBotRequest
+	(*MakeBotReply)(nil),       // 33: teahouse.v1.MakeBotReply
+	(*DropBotRequest)(nil),     // 34: teahouse.v1.DropBotRequest
+	(*DropBotReply)(nil),       // 35: teahouse.v1.DropBotReply
+	(*LogoutRequest)(nil),      // 36: teahouse.v1.LogoutRequest
+	(*LogoutReply)(nil),        // 37: teahouse.v1.LogoutReply
+	(*JoinRequest)(nil),        // 38: teahouse.v1.JoinRequest
+	(*JoinReply)(nil),          // 39: teahouse.v1.JoinReply
+	(*CancelRequest)(nil),      // 40: teahouse.v1.CancelRequest
+	(*CancelReply)(nil),        // 41: teahouse.v1.CancelReply
+	(*BindingRequest)(nil),     // 42: teahouse.v1.BindingRequest
+	(*BindingReply)(nil),       // 43: teahouse.v1.BindingReply
+	(*ListRequest)(nil),        // 44: teahouse.v1.ListRequest
+	(*ListReply)(nil),          // 45: teahouse.v1.ListReply
+	(*QueueInfo)(nil),          // 46: teahouse.v1.QueueInfo
+	(*ModeInfo)(nil),           // 47: teahouse.v1.ModeInfo
+	(*Forming)(nil),            // 48: teahouse.v1.Forming
+	(*AttachRequest)(nil),      // 49: teahouse.v1.AttachRequest
+	(*AttachReply)(nil),        // 50: teahouse.v1.AttachReply
+	(*MoveRequest)(nil),        // 51: teahouse.v1.MoveRequest
+	(*MoveReply)(nil),          // 52: teahouse.v1.MoveReply
+	(*ReportRequest)(nil),      // 53: teahouse.v1.ReportRequest
+	(*ReportReply)(nil),        // 54: teahouse.v1.ReportReply
+	(*WatchRequest)(nil),       // 55: teahouse.v1.WatchRequest
+	(*WatchReply)(nil),         // 56: teahouse.v1.WatchReply
+	(*UnwatchRequest)(nil),     // 57: teahouse.v1.UnwatchRequest
+	(*UnwatchReply)(nil),       // 58: teahouse.v1.UnwatchReply
+	(*LeaveRequest)(nil),       // 59: teahouse.v1.LeaveRequest
+	(*LeaveReply)(nil),         // 60: teahouse.v1.LeaveReply
+	(*ProfileRequest)(nil),     // 61: teahouse.v1.ProfileRequest
+	(*ProfileReply)(nil),       // 62: teahouse.v1.ProfileReply
+	(*HandsRequest)(nil),       // 63: teahouse.v1.HandsRequest
+	(*HandsReply)(nil),         // 64: teahouse.v1.HandsReply
+	(*HandLine)(nil),           // 65: teahouse.v1.HandLine
+	(*BoardRequest)(nil),       // 66: teahouse.v1.BoardRequest
+	(*BoardReply)(nil),         // 67: teahouse.v1.BoardReply
+	(*BoardLine)(nil),          // 68: teahouse.v1.BoardLine
+	(*HandRequest)(nil),        // 69: teahouse.v1.HandRequest
+	(*HandReply)(nil),          // 70: teahouse.v1.HandReply
+	(*EchoRequest)(nil),        // 71: teahouse.v1.EchoRequest
+	(*EchoReply)(nil),          // 72: teahouse.v1.EchoReply
+	(*Unqueued)(nil),           // 73: teahouse.v1.Unqueued
+	(*Progress)(nil),           // 74: teahouse.v1.Progress
+	(*Watched)(nil),            // 75: teahouse.v1.Watched
+	(*HintsRequest)(nil),       // 76: teahouse.v1.HintsRequest
+	(*TalkRequest)(nil),        // 77: teahouse.v1.TalkRequest
+	(*EnterChatRequest)(nil),   // 78: teahouse.v1.EnterChatRequest
+	(*LeaveChatRequest)(nil),   // 79: teahouse.v1.LeaveChatRequest
+	(*SayRequest)(nil),         // 80: teahouse.v1.SayRequest
+	(*LinesRequest)(nil),       // 81: teahouse.v1.LinesRequest
+	(*SaidRequest)(nil),        // 82: teahouse.v1.SaidRequest
+	(*TalksRequest)(nil),       // 83: teahouse.v1.TalksRequest
+	(*ReadTalkRequest)(nil),    // 84: teahouse.v1.ReadTalkRequest
+	(*BlockRequest)(nil),       // 85: teahouse.v1.BlockRequest
+	(*BlockedRequest)(nil),     // 86: teahouse.v1.BlockedRequest
+	(*ReportLineRequest)(nil),  // 87: teahouse.v1.ReportLineRequest
+	(*FriendsRequest)(nil),     // 88: teahouse.v1.FriendsRequest
+	(*AskFriendRequest)(nil),   // 89: teahouse.v1.AskFriendRequest
+	(*DropFriendRequest)(nil),  // 90: teahouse.v1.DropFriendRequest
+	(*InviteRequest)(nil),      // 91: teahouse.v1.InviteRequest
+	(*PersonRequest)(nil),      // 92: teahouse.v1.PersonRequest
+	(*NewsRequest)(nil),        // 93: teahouse.v1.NewsRequest
+	(*EventsRequest)(nil),      // 94: teahouse.v1.EventsRequest
+	(*AnalyseRequest)(nil),     // 95: teahouse.v1.AnalyseRequest
+	(*AgainRequest)(nil),       // 96: teahouse.v1.AgainRequest
+	(*ShareRequest)(nil),       // 97: teahouse.v1.ShareRequest
+	(*LinksRequest)(nil),       // 98: teahouse.v1.LinksRequest
+	(*UnshareRequest)(nil),     // 99: teahouse.v1.UnshareRequest
+	(*SharedRequest)(nil),      // 100: teahouse.v1.SharedRequest
+	(*UploadRequest)(nil),      // 101: teahouse.v1.UploadRequest
+	(*HideRequest)(nil),        // 102: teahouse.v1.HideRequest
+	(*DailyRequest)(nil),       // 103: teahouse.v1.DailyRequest
+	(*DailyPlayRequest)(nil),   // 104: teahouse.v1.DailyPlayRequest
+	(*LadderRequest)(nil),      // 105: teahouse.v1.LadderRequest
+	(*LadderPlayRequest)(nil),  // 106: teahouse.v1.LadderPlayRequest
+	(*HintsReply)(nil),         // 107: teahouse.v1.HintsReply
+	(*TalkReply)(nil),          // 108: teahouse.v1.TalkReply
+	(*EnterChatReply)(nil),     // 109: teahouse.v1.EnterChatReply
+	(*LeaveChatReply)(nil),     // 110: teahouse.v1.LeaveChatReply
+	(*SayReply)(nil),           // 111: teahouse.v1.SayReply
+	(*LinesReply)(nil),         // 112: teahouse.v1.LinesReply
+	(*SaidReply)(nil),          // 113: teahouse.v1.SaidReply
+	(*TalksReply)(nil),         // 114: teahouse.v1.TalksReply
+	(*ReadTalkReply)(nil),      // 115: teahouse.v1.ReadTalkReply
+	(*BlockReply)(nil),         // 116: teahouse.v1.BlockReply
+	(*BlockedReply)(nil),       // 117: teahouse.v1.BlockedReply
+	(*ReportLineReply)(nil),    // 118: teahouse.v1.ReportLineReply
+	(*FriendsReply)(nil),       // 119: teahouse.v1.FriendsReply
+	(*AskFriendReply)(nil),     // 120: teahouse.v1.AskFriendReply
+	(*DropFriendReply)(nil),    // 121: teahouse.v1.DropFriendReply
+	(*InviteReply)(nil),        // 122: teahouse.v1.InviteReply
+	(*PersonReply)(nil),        // 123: teahouse.v1.PersonReply
+	(*NewsReply)(nil),          // 124: teahouse.v1.NewsReply
+	(*EventsReply)(nil),        // 125: teahouse.v1.EventsReply
+	(*AnalyseReply)(nil),       // 126: teahouse.v1.AnalyseReply
+	(*AgainReply)(nil),         // 127: teahouse.v1.AgainReply
+	(*ShareReply)(nil),         // 128: teahouse.v1.ShareReply
+	(*LinksReply)(nil),         // 129: teahouse.v1.LinksReply
+	(*UnshareReply)(nil),       // 130: teahouse.v1.UnshareReply
+	(*UploadReply)(nil),        // 131: teahouse.v1.UploadReply
+	(*HideReply)(nil),          // 132: teahouse.v1.HideReply
+	(*DailyReply)(nil),         // 133: teahouse.v1.DailyReply
+	(*DailyPlayReply)(nil),     // 134: teahouse.v1.DailyPlayReply
+	(*LadderReply)(nil),        // 135: teahouse.v1.LadderReply
+	(*LadderPlayReply)(nil),    // 136: teahouse.v1.LadderPlayReply
 }
 var file_pkg_wire_wirepb_methods_proto_depIdxs = []int32{
-	67,  // 0: teahouse.v1.LoginReply.unqueued:type_name -> teahouse.v1.Unqueued
-	12,  // 1: teahouse.v1.SettingsReply.devices:type_name -> teahouse.v1.Device
-	25,  // 2: teahouse.v1.BotsReply.bots:type_name -> teahouse.v1.Bot
-	68,  // 3: teahouse.v1.BindingReply.progress:type_name -> teahouse.v1.Progress
-	67,  // 4: teahouse.v1.BindingReply.unqueued:type_name -> teahouse.v1.Unqueued
-	40,  // 5: teahouse.v1.ListReply.queues:type_name -> teahouse.v1.QueueInfo
-	41,  // 6: teahouse.v1.QueueInfo.modes:type_name -> teahouse.v1.ModeInfo
-	42,  // 7: teahouse.v1.ModeInfo.forming:type_name -> teahouse.v1.Forming
+	73,  // 0: teahouse.v1.LoginReply.unqueued:type_name -> teahouse.v1.Unqueued
+	18,  // 1: teahouse.v1.SettingsReply.devices:type_name -> teahouse.v1.Device
+	31,  // 2: teahouse.v1.BotsReply.bots:type_name -> teahouse.v1.Bot
+	74,  // 3: teahouse.v1.BindingReply.progress:type_name -> teahouse.v1.Progress
+	73,  // 4: teahouse.v1.BindingReply.unqueued:type_name -> teahouse.v1.Unqueued
+	46,  // 5: teahouse.v1.ListReply.queues:type_name -> teahouse.v1.QueueInfo
+	47,  // 6: teahouse.v1.QueueInfo.modes:type_name -> teahouse.v1.ModeInfo
+	48,  // 7: teahouse.v1.ModeInfo.forming:type_name -> teahouse.v1.Forming
 	0,   // 8: teahouse.v1.MoveRequest.auto_play:type_name -> teahouse.v1.AutoPlay
-	69,  // 9: teahouse.v1.WatchReply.watched:type_name -> teahouse.v1.Watched
-	59,  // 10: teahouse.v1.HandsReply.hands:type_name -> teahouse.v1.HandLine
-	62,  // 11: teahouse.v1.BoardReply.lines:type_name -> teahouse.v1.BoardLine
-	62,  // 12: teahouse.v1.BoardReply.own:type_name -> teahouse.v1.BoardLine
+	75,  // 9: teahouse.v1.WatchReply.watched:type_name -> teahouse.v1.Watched
+	65,  // 10: teahouse.v1.HandsReply.hands:type_name -> teahouse.v1.HandLine
+	68,  // 11: teahouse.v1.BoardReply.lines:type_name -> teahouse.v1.BoardLine
+	68,  // 12: teahouse.v1.BoardReply.own:type_name -> teahouse.v1.BoardLine
 	1,   // 13: teahouse.v1.Auth.Guest:input_type -> teahouse.v1.GuestRequest
 	2,   // 14: teahouse.v1.Auth.Resume:input_type -> teahouse.v1.ResumeRequest
 	2,   // 15: teahouse.v1.Auth.Return:input_type -> teahouse.v1.ResumeRequest
 	3,   // 16: teahouse.v1.Auth.Register:input_type -> teahouse.v1.RegisterRequest
 	4,   // 17: teahouse.v1.Auth.Login:input_type -> teahouse.v1.LoginRequest
 	5,   // 18: teahouse.v1.Auth.Recover:input_type -> teahouse.v1.RecoverRequest
-	30,  // 19: teahouse.v1.Auth.Logout:input_type -> teahouse.v1.LogoutRequest
-	32,  // 20: teahouse.v1.Queue.Join:input_type -> teahouse.v1.JoinRequest
-	34,  // 21: teahouse.v1.Queue.Cancel:input_type -> teahouse.v1.CancelRequest
-	36,  // 22: teahouse.v1.Queue.Binding:input_type -> teahouse.v1.BindingRequest
-	38,  // 23: teahouse.v1.Queue.List:input_type -> teahouse.v1.ListRequest
-	43,  // 24: teahouse.v1.Table.Attach:input_type -> teahouse.v1.AttachRequest
-	45,  // 25: teahouse.v1.Table.Move:input_type -> teahouse.v1.MoveRequest
-	70,  // 26: teahouse.v1.Table.Hints:input_type -> teahouse.v1.HintsRequest
-	47,  // 27: teahouse.v1.Table.Report:input_type -> teahouse.v1.ReportRequest
-	71,  // 28: teahouse.v1.Table.Talk:input_type -> teahouse.v1.TalkRequest
-	49,  // 29: teahouse.v1.Table.Watch:input_type -> teahouse.v1.WatchRequest
-	71,  // 30: teahouse.v1.Table.Cheer:input_type -> teahouse.v1.TalkRequest
-	51,  // 31: teahouse.v1.Table.Unwatch:input_type -> teahouse.v1.UnwatchRequest
-	53,  // 32: teahouse.v1.Table.Leave:input_type -> teahouse.v1.LeaveRequest
-	55,  // 33: teahouse.v1.Account.Profile:input_type -> teahouse.v1.ProfileRequest
-	57,  // 34: teahouse.v1.Account.Hands:input_type -> teahouse.v1.HandsRequest
-	60,  // 35: teahouse.v1.Board.Show:input_type -> teahouse.v1.BoardRequest
-	72,  // 36: teahouse.v1.Chat.Enter:input_type -> teahouse.v1.EnterChatRequest
-	73,  // 37: teahouse.v1.Chat.Leave:input_type -> teahouse.v1.LeaveChatRequest
-	74,  // 38: teahouse.v1.Chat.Say:input_type -> teahouse.v1.SayRequest
-	75,  // 39: teahouse.v1.Chat.Lines:input_type -> teahouse.v1.LinesRequest
-	76,  // 40: teahouse.v1.Chat.Said:input_type -> teahouse.v1.SaidRequest
-	77,  // 41: teahouse.v1.Chat.Talks:input_type -> teahouse.v1.TalksRequest
-	78,  // 42: teahouse.v1.Chat.Read:input_type -> teahouse.v1.ReadTalkRequest
-	79,  // 43: teahouse.v1.Chat.Block:input_type -> teahouse.v1.BlockRequest
-	80,  // 44: teahouse.v1.Chat.Blocked:input_type -> teahouse.v1.BlockedRequest
-	81,  // 45: teahouse.v1.Chat.Report:input_type -> teahouse.v1.ReportLineRequest
-	82,  // 46: teahouse.v1.People.Friends:input_type -> teahouse.v1.FriendsRequest
-	83,  // 47: teahouse.v1.People.Ask:input_type -> teahouse.v1.AskFriendRequest
-	84,  // 48: teahouse.v1.People.Drop:input_type -> teahouse.v1.DropFriendRequest
-	85,  // 49: teahouse.v1.People.Invite:input_type -> teahouse.v1.InviteRequest
-	86,  // 50: teahouse.v1.People.Person:input_type -> teahouse.v1.PersonRequest
-	87,  // 51: teahouse.v1.People.News:input_type -> teahouse.v1.NewsRequest
-	10,  // 52: teahouse.v1.Settings.Read:input_type -> teahouse.v1.SettingsRequest
-	13,  // 53: teahouse.v1.Settings.Rename:input_type -> teahouse.v1.RenameRequest
-	15,  // 54: teahouse.v1.Settings.Password:input_type -> teahouse.v1.PasswordRequest
-	17,  // 55: teahouse.v1.Settings.Codes:input_type -> teahouse.v1.CodesRequest
-	19,  // 56: teahouse.v1.Settings.SignOut:input_type -> teahouse.v1.SignOutRequest
-	21,  // 57: teahouse.v1.Settings.Delete:input_type -> teahouse.v1.DeleteRequest
-	23,  // 58: teahouse.v1.Bots.List:input_type -> teahouse.v1.BotsRequest
-	26,  // 59: teahouse.v1.Bots.Make:input_type -> teahouse.v1.MakeBotRequest
-	28,  // 60: teahouse.v1.Bots.Drop:input_type -> teahouse.v1.DropBotRequest
-	63,  // 61: teahouse.v1.Archive.Hand:input_type -> teahouse.v1.HandRequest
-	88,  // 62: teahouse.v1.Archive.Events:input_type -> teahouse.v1.EventsRequest
-	89,  // 63: teahouse.v1.Archive.Analyse:input_type -> teahouse.v1.AnalyseRequest
-	90,  // 64: teahouse.v1.Archive.Again:input_type -> teahouse.v1.AgainRequest
-	91,  // 65: teahouse.v1.Archive.Share:input_type -> teahouse.v1.ShareRequest
-	92,  // 66: teahouse.v1.Archive.Links:input_type -> teahouse.v1.LinksRequest
-	93,  // 67: teahouse.v1.Archive.Unshare:input_type -> teahouse.v1.UnshareRequest
-	94,  // 68: teahouse.v1.Archive.Shared:input_type -> teahouse.v1.SharedRequest
-	95,  // 69: teahouse.v1.Archive.Upload:input_type -> teahouse.v1.UploadRequest
-	96,  // 70: teahouse.v1.Archive.Hide:input_type -> teahouse.v1.HideRequest
-	97,  // 71: teahouse.v1.Daily.Get:input_type -> teahouse.v1.DailyRequest
-	98,  // 72: teahouse.v1.Daily.Play:input_type -> teahouse.v1.DailyPlayRequest
-	99,  // 73: teahouse.v1.Ladder.Show:input_type -> teahouse.v1.LadderRequest
-	100, // 74: teahouse.v1.Ladder.Play:input_type -> teahouse.v1.LadderPlayRequest
-	65,  // 75: teahouse.v1.Bench.Echo:input_type -> teahouse.v1.EchoRequest
-	6,   // 76: teahouse.v1.Auth.Guest:output_type -> teahouse.v1.LoginReply
-	6,   // 77: teahouse.v1.Auth.Resume:output_type -> teahouse.v1.LoginReply
-	6,   // 78: teahouse.v1.Auth.Return:output_type -> teahouse.v1.LoginReply
-	6,   // 79: teahouse.v1.Auth.Register:output_type -> teahouse.v1.LoginReply
-	6,   // 80: teahouse.v1.Auth.Login:output_type -> teahouse.v1.LoginReply
-	6,   // 81: teahouse.v1.Auth.Recover:output_type -> teahouse.v1.LoginReply
-	31,  // 82: teahouse.v1.Auth.Logout:output_type -> teahouse.v1.LogoutReply
-	33,  // 83: teahouse.v1.Queue.Join:output_type -> teahouse.v1.JoinReply
-	35,  // 84: teahouse.v1.Queue.Cancel:output_type -> teahouse.v1.CancelReply
-	37,  // 85: teahouse.v1.Queue.Binding:output_type -> teahouse.v1.BindingReply
-	39,  // 86: teahouse.v1.Queue.List:output_type -> teahouse.v1.ListReply
-	44,  // 87: teahouse.v1.Table.Attach:output_type -> teahouse.v1.AttachReply
-	46,  // 88: teahouse.v1.Table.Move:output_type -> teahouse.v1.MoveReply
-	101, // 89: teahouse.v1.Table.Hints:output_type -> teahouse.v1.HintsReply
-	48,  // 90: teahouse.v1.Table.Report:output_type -> teahouse.v1.ReportReply
-	102, // 91: teahouse.v1.Table.Talk:output_type -> teahouse.v1.TalkReply
-	50,  // 92: teahouse.v1.Table.Watch:output_type -> teahouse.v1.WatchReply
-	102, // 93: teahouse.v1.Table.Cheer:output_type -> teahouse.v1.TalkReply
-	52,  // 94: teahouse.v1.Table.Unwatch:output_type -> teahouse.v1.UnwatchReply
-	54,  // 95: teahouse.v1.Table.Leave:output_type -> teahouse.v1.LeaveReply
-	56,  // 96: teahouse.v1.Account.Profile:output_type -> teahouse.v1.ProfileReply
-	58,  // 97: teahouse.v1.Account.Hands:output_type -> teahouse.v1.HandsReply
-	61,  // 98: teahouse.v1.Board.Show:output_type -> teahouse.v1.BoardReply
-	103, // 99: teahouse.v1.Chat.Enter:output_type -> teahouse.v1.EnterChatReply
-	104, // 100: teahouse.v1.Chat.Leave:output_type -> teahouse.v1.LeaveChatReply
-	105, // 101: teahouse.v1.Chat.Say:output_type -> teahouse.v1.SayReply
-	106, // 102: teahouse.v1.Chat.Lines:output_type -> teahouse.v1.LinesReply
-	107, // 103: teahouse.v1.Chat.Said:output_type -> teahouse.v1.SaidReply
-	108, // 104: teahouse.v1.Chat.Talks:output_type -> teahouse.v1.TalksReply
-	109, // 105: teahouse.v1.Chat.Read:output_type -> teahouse.v1.ReadTalkReply
-	110, // 106: teahouse.v1.Chat.Block:output_type -> teahouse.v1.BlockReply
-	111, // 107: teahouse.v1.Chat.Blocked:output_type -> teahouse.v1.BlockedReply
-	112, // 108: teahouse.v1.Chat.Report:output_type -> teahouse.v1.ReportLineReply
-	113, // 109: teahouse.v1.People.Friends:output_type -> teahouse.v1.FriendsReply
-	114, // 110: teahouse.v1.People.Ask:output_type -> teahouse.v1.AskFriendReply
-	115, // 111: teahouse.v1.People.Drop:output_type -> teahouse.v1.DropFriendReply
-	116, // 112: teahouse.v1.People.Invite:output_type -> teahouse.v1.InviteReply
-	117, // 113: teahouse.v1.People.Person:output_type -> teahouse.v1.PersonReply
-	118, // 114: teahouse.v1.People.News:output_type -> teahouse.v1.NewsReply
-	11,  // 115: teahouse.v1.Settings.Read:output_type -> teahouse.v1.SettingsReply
-	14,  // 116: teahouse.v1.Settings.Rename:output_type -> teahouse.v1.RenameReply
-	16,  // 117: teahouse.v1.Settings.Password:output_type -> teahouse.v1.PasswordReply
-	18,  // 118: teahouse.v1.Settings.Codes:output_type -> teahouse.v1.CodesReply
-	20,  // 119: teahouse.v1.Settings.SignOut:output_type -> teahouse.v1.SignOutReply
-	22,  // 120: teahouse.v1.Settings.Delete:output_type -> teahouse.v1.DeleteReply
-	24,  // 121: teahouse.v1.Bots.List:output_type -> teahouse.v1.BotsReply
-	27,  // 122: teahouse.v1.Bots.Make:output_type -> teahouse.v1.MakeBotReply
-	29,  // 123: teahouse.v1.Bots.Drop:output_type -> teahouse.v1.DropBotReply
-	64,  // 124: teahouse.v1.Archive.Hand:output_type -> teahouse.v1.HandReply
-	119, // 125: teahouse.v1.Archive.Events:output_type -> teahouse.v1.EventsReply
-	120, // 126: teahouse.v1.Archive.Analyse:output_type -> teahouse.v1.AnalyseReply
-	121, // 127: teahouse.v1.Archive.Again:output_type -> teahouse.v1.AgainReply
-	122, // 128: teahouse.v1.Archive.Share:output_type -> teahouse.v1.ShareReply
-	123, // 129: teahouse.v1.Archive.Links:output_type -> teahouse.v1.LinksReply
-	124, // 130: teahouse.v1.Archive.Unshare:output_type -> teahouse.v1.UnshareReply
-	119, // 131: teahouse.v1.Archive.Shared:output_type -> teahouse.v1.EventsReply
-	125, // 132: teahouse.v1.Archive.Upload:output_type -> teahouse.v1.UploadReply
-	126, // 133: teahouse.v1.Archive.Hide:output_type -> teahouse.v1.HideReply
-	127, // 134: teahouse.v1.Daily.Get:output_type -> teahouse.v1.DailyReply
-	128, // 135: teahouse.v1.Daily.Play:output_type -> teahouse.v1.DailyPlayReply
-	129, // 136: teahouse.v1.Ladder.Show:output_type -> teahouse.v1.LadderReply
-	130, // 137: teahouse.v1.Ladder.Play:output_type -> teahouse.v1.LadderPlayReply
-	66,  // 138: teahouse.v1.Bench.Echo:output_type -> teahouse.v1.EchoReply
-	76,  // [76:139] is the sub-list for method output_type
-	13,  // [13:76] is the sub-list for method input_type
+	6,   // 19: teahouse.v1.Auth.Oidc:input_type -> teahouse.v1.OidcRequest
+	8,   // 20: teahouse.v1.Auth.Options:input_type -> teahouse.v1.AuthOptionsRequest
+	36,  // 21: teahouse.v1.Auth.Logout:input_type -> teahouse.v1.LogoutRequest
+	38,  // 22: teahouse.v1.Queue.Join:input_type -> teahouse.v1.JoinRequest
+	40,  // 23: teahouse.v1.Queue.Cancel:input_type -> teahouse.v1.CancelRequest
+	42,  // 24: teahouse.v1.Queue.Binding:input_type -> teahouse.v1.BindingRequest
+	44,  // 25: teahouse.v1.Queue.List:input_type -> teahouse.v1.ListRequest
+	49,  // 26: teahouse.v1.Table.Attach:input_type -> teahouse.v1.AttachRequest
+	51,  // 27: teahouse.v1.Table.Move:input_type -> teahouse.v1.MoveRequest
+	76,  // 28: teahouse.v1.Table.Hints:input_type -> teahouse.v1.HintsRequest
+	53,  // 29: teahouse.v1.Table.Report:input_type -> teahouse.v1.ReportRequest
+	77,  // 30: teahouse.v1.Table.Talk:input_type -> teahouse.v1.TalkRequest
+	55,  // 31: teahouse.v1.Table.Watch:input_type -> teahouse.v1.WatchRequest
+	77,  // 32: teahouse.v1.Table.Cheer:input_type -> teahouse.v1.TalkRequest
+	57,  // 33: teahouse.v1.Table.Unwatch:input_type -> teahouse.v1.UnwatchRequest
+	59,  // 34: teahouse.v1.Table.Leave:input_type -> teahouse.v1.LeaveRequest
+	61,  // 35: teahouse.v1.Account.Profile:input_type -> teahouse.v1.ProfileRequest
+	63,  // 36: teahouse.v1.Account.Hands:input_type -> teahouse.v1.HandsRequest
+	66,  // 37: teahouse.v1.Board.Show:input_type -> teahouse.v1.BoardRequest
+	78,  // 38: teahouse.v1.Chat.Enter:input_type -> teahouse.v1.EnterChatRequest
+	79,  // 39: teahouse.v1.Chat.Leave:input_type -> teahouse.v1.LeaveChatRequest
+	80,  // 40: teahouse.v1.Chat.Say:input_type -> teahouse.v1.SayRequest
+	81,  // 41: teahouse.v1.Chat.Lines:input_type -> teahouse.v1.LinesRequest
+	82,  // 42: teahouse.v1.Chat.Said:input_type -> teahouse.v1.SaidRequest
+	83,  // 43: teahouse.v1.Chat.Talks:input_type -> teahouse.v1.TalksRequest
+	84,  // 44: teahouse.v1.Chat.Read:input_type -> teahouse.v1.ReadTalkRequest
+	85,  // 45: teahouse.v1.Chat.Block:input_type -> teahouse.v1.BlockRequest
+	86,  // 46: teahouse.v1.Chat.Blocked:input_type -> teahouse.v1.BlockedRequest
+	87,  // 47: teahouse.v1.Chat.Report:input_type -> teahouse.v1.ReportLineRequest
+	88,  // 48: teahouse.v1.People.Friends:input_type -> teahouse.v1.FriendsRequest
+	89,  // 49: teahouse.v1.People.Ask:input_type -> teahouse.v1.AskFriendRequest
+	90,  // 50: teahouse.v1.People.Drop:input_type -> teahouse.v1.DropFriendRequest
+	91,  // 51: teahouse.v1.People.Invite:input_type -> teahouse.v1.InviteRequest
+	92,  // 52: teahouse.v1.People.Person:input_type -> teahouse.v1.PersonRequest
+	93,  // 53: teahouse.v1.People.News:input_type -> teahouse.v1.NewsRequest
+	16,  // 54: teahouse.v1.Settings.Read:input_type -> teahouse.v1.SettingsRequest
+	19,  // 55: teahouse.v1.Settings.Rename:input_type -> teahouse.v1.RenameRequest
+	21,  // 56: teahouse.v1.Settings.Password:input_type -> teahouse.v1.PasswordRequest
+	23,  // 57: teahouse.v1.Settings.Codes:input_type -> teahouse.v1.CodesRequest
+	25,  // 58: teahouse.v1.Settings.SignOut:input_type -> teahouse.v1.SignOutRequest
+	27,  // 59: teahouse.v1.Settings.Delete:input_type -> teahouse.v1.DeleteRequest
+	29,  // 60: teahouse.v1.Bots.List:input_type -> teahouse.v1.BotsRequest
+	32,  // 61: teahouse.v1.Bots.Make:input_type -> teahouse.v1.MakeBotRequest
+	34,  // 62: teahouse.v1.Bots.Drop:input_type -> teahouse.v1.DropBotRequest
+	69,  // 63: teahouse.v1.Archive.Hand:input_type -> teahouse.v1.HandRequest
+	94,  // 64: teahouse.v1.Archive.Events:input_type -> teahouse.v1.EventsRequest
+	95,  // 65: teahouse.v1.Archive.Analyse:input_type -> teahouse.v1.AnalyseRequest
+	96,  // 66: teahouse.v1.Archive.Again:input_type -> teahouse.v1.AgainRequest
+	97,  // 67: teahouse.v1.Archive.Share:input_type -> teahouse.v1.ShareRequest
+	98,  // 68: teahouse.v1.Archive.Links:input_type -> teahouse.v1.LinksRequest
+	99,  // 69: teahouse.v1.Archive.Unshare:input_type -> teahouse.v1.UnshareRequest
+	100, // 70: teahouse.v1.Archive.Shared:input_type -> teahouse.v1.SharedRequest
+	101, // 71: teahouse.v1.Archive.Upload:input_type -> teahouse.v1.UploadRequest
+	102, // 72: teahouse.v1.Archive.Hide:input_type -> teahouse.v1.HideRequest
+	103, // 73: teahouse.v1.Daily.Get:input_type -> teahouse.v1.DailyRequest
+	104, // 74: teahouse.v1.Daily.Play:input_type -> teahouse.v1.DailyPlayRequest
+	105, // 75: teahouse.v1.Ladder.Show:input_type -> teahouse.v1.LadderRequest
+	106, // 76: teahouse.v1.Ladder.Play:input_type -> teahouse.v1.LadderPlayRequest
+	10,  // 77: teahouse.v1.App.Call:input_type -> teahouse.v1.AppRequest
+	71,  // 78: teahouse.v1.Bench.Echo:input_type -> teahouse.v1.EchoRequest
+	12,  // 79: teahouse.v1.Auth.Guest:output_type -> teahouse.v1.LoginReply
+	12,  // 80: teahouse.v1.Auth.Resume:output_type -> teahouse.v1.LoginReply
+	12,  // 81: teahouse.v1.Auth.Return:output_type -> teahouse.v1.LoginReply
+	12,  // 82: teahouse.v1.Auth.Register:output_type -> teahouse.v1.LoginReply
+	12,  // 83: teahouse.v1.Auth.Login:output_type -> teahouse.v1.LoginReply
+	12,  // 84: teahouse.v1.Auth.Recover:output_type -> teahouse.v1.LoginReply
+	12,  // 85: teahouse.v1.Auth.Oidc:output_type -> teahouse.v1.LoginReply
+	9,   // 86: teahouse.v1.Auth.Options:output_type -> teahouse.v1.AuthOptionsReply
+	37,  // 87: teahouse.v1.Auth.Logout:output_type -> teahouse.v1.LogoutReply
+	39,  // 88: teahouse.v1.Queue.Join:output_type -> teahouse.v1.JoinReply
+	41,  // 89: teahouse.v1.Queue.Cancel:output_type -> teahouse.v1.CancelReply
+	43,  // 90: teahouse.v1.Queue.Binding:output_type -> teahouse.v1.BindingReply
+	45,  // 91: teahouse.v1.Queue.List:output_type -> teahouse.v1.ListReply
+	50,  // 92: teahouse.v1.Table.Attach:output_type -> teahouse.v1.AttachReply
+	52,  // 93: teahouse.v1.Table.Move:output_type -> teahouse.v1.MoveReply
+	107, // 94: teahouse.v1.Table.Hints:output_type -> teahouse.v1.HintsReply
+	54,  // 95: teahouse.v1.Table.Report:output_type -> teahouse.v1.ReportReply
+	108, // 96: teahouse.v1.Table.Talk:output_type -> teahouse.v1.TalkReply
+	56,  // 97: teahouse.v1.Table.Watch:output_type -> teahouse.v1.WatchReply
+	108, // 98: teahouse.v1.Table.Cheer:output_type -> teahouse.v1.TalkReply
+	58,  // 99: teahouse.v1.Table.Unwatch:output_type -> teahouse.v1.UnwatchReply
+	60,  // 100: teahouse.v1.Table.Leave:output_type -> teahouse.v1.LeaveReply
+	62,  // 101: teahouse.v1.Account.Profile:output_type -> teahouse.v1.ProfileReply
+	64,  // 102: teahouse.v1.Account.Hands:output_type -> teahouse.v1.HandsReply
+	67,  // 103: teahouse.v1.Board.Show:output_type -> teahouse.v1.BoardReply
+	109, // 104: teahouse.v1.Chat.Enter:output_type -> teahouse.v1.EnterChatReply
+	110, // 105: teahouse.v1.Chat.Leave:output_type -> teahouse.v1.LeaveChatReply
+	111, // 106: teahouse.v1.Chat.Say:output_type -> teahouse.v1.SayReply
+	112, // 107: teahouse.v1.Chat.Lines:output_type -> teahouse.v1.LinesReply
+	113, // 108: teahouse.v1.Chat.Said:output_type -> teahouse.v1.SaidReply
+	114, // 109: teahouse.v1.Chat.Talks:output_type -> teahouse.v1.TalksReply
+	115, // 110: teahouse.v1.Chat.Read:output_type -> teahouse.v1.ReadTalkReply
+	116, // 111: teahouse.v1.Chat.Block:output_type -> teahouse.v1.BlockReply
+	117, // 112: teahouse.v1.Chat.Blocked:output_type -> teahouse.v1.BlockedReply
+	118, // 113: teahouse.v1.Chat.Report:output_type -> teahouse.v1.ReportLineReply
+	119, // 114: teahouse.v1.People.Friends:output_type -> teahouse.v1.FriendsReply
+	120, // 115: teahouse.v1.People.Ask:output_type -> teahouse.v1.AskFriendReply
+	121, // 116: teahouse.v1.People.Drop:output_type -> teahouse.v1.DropFriendReply
+	122, // 117: teahouse.v1.People.Invite:output_type -> teahouse.v1.InviteReply
+	123, // 118: teahouse.v1.People.Person:output_type -> teahouse.v1.PersonReply
+	124, // 119: teahouse.v1.People.News:output_type -> teahouse.v1.NewsReply
+	17,  // 120: teahouse.v1.Settings.Read:output_type -> teahouse.v1.SettingsReply
+	20,  // 121: teahouse.v1.Settings.Rename:output_type -> teahouse.v1.RenameReply
+	22,  // 122: teahouse.v1.Settings.Password:output_type -> teahouse.v1.PasswordReply
+	24,  // 123: teahouse.v1.Settings.Codes:output_type -> teahouse.v1.CodesReply
+	26,  // 124: teahouse.v1.Settings.SignOut:output_type -> teahouse.v1.SignOutReply
+	28,  // 125: teahouse.v1.Settings.Delete:output_type -> teahouse.v1.DeleteReply
+	30,  // 126: teahouse.v1.Bots.List:output_type -> teahouse.v1.BotsReply
+	33,  // 127: teahouse.v1.Bots.Make:output_type -> teahouse.v1.MakeBotReply
+	35,  // 128: teahouse.v1.Bots.Drop:output_type -> teahouse.v1.DropBotReply
+	70,  // 129: teahouse.v1.Archive.Hand:output_type -> teahouse.v1.HandReply
+	125, // 130: teahouse.v1.Archive.Events:output_type -> teahouse.v1.EventsReply
+	126, // 131: teahouse.v1.Archive.Analyse:output_type -> teahouse.v1.AnalyseReply
+	127, // 132: teahouse.v1.Archive.Again:output_type -> teahouse.v1.AgainReply
+	128, // 133: teahouse.v1.Archive.Share:output_type -> teahouse.v1.ShareReply
+	129, // 134: teahouse.v1.Archive.Links:output_type -> teahouse.v1.LinksReply
+	130, // 135: teahouse.v1.Archive.Unshare:output_type -> teahouse.v1.UnshareReply
+	125, // 136: teahouse.v1.Archive.Shared:output_type -> teahouse.v1.EventsReply
+	131, // 137: teahouse.v1.Archive.Upload:output_type -> teahouse.v1.UploadReply
+	132, // 138: teahouse.v1.Archive.Hide:output_type -> teahouse.v1.HideReply
+	133, // 139: teahouse.v1.Daily.Get:output_type -> teahouse.v1.DailyReply
+	134, // 140: teahouse.v1.Daily.Play:output_type -> teahouse.v1.DailyPlayReply
+	135, // 141: teahouse.v1.Ladder.Show:output_type -> teahouse.v1.LadderReply
+	136, // 142: teahouse.v1.Ladder.Play:output_type -> teahouse.v1.LadderPlayReply
+	11,  // 143: teahouse.v1.App.Call:output_type -> teahouse.v1.AppReply
+	72,  // 144: teahouse.v1.Bench.Echo:output_type -> teahouse.v1.EchoReply
+	79,  // [79:145] is the sub-list for method output_type
+	13,  // [13:79] is the sub-list for method input_type
 	13,  // [13:13] is the sub-list for extension type_name
 	13,  // [13:13] is the sub-list for extension extendee
 	0,   // [0:13] is the sub-list for field type_name
@@ -4475,16 +4856,16 @@ func file_pkg_wire_wirepb_methods_proto_init() {
 	file_pkg_wire_wirepb_replay_proto_init()
 	file_pkg_wire_wirepb_social_proto_init()
 	file_pkg_wire_wirepb_table_proto_init()
-	file_pkg_wire_wirepb_methods_proto_msgTypes[8].OneofWrappers = []any{}
+	file_pkg_wire_wirepb_methods_proto_msgTypes[14].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_wire_wirepb_methods_proto_rawDesc), len(file_pkg_wire_wirepb_methods_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   66,
+			NumMessages:   72,
 			NumExtensions: 0,
-			NumServices:   13,
+			NumServices:   14,
 		},
 		GoTypes:           file_pkg_wire_wirepb_methods_proto_goTypes,
 		DependencyIndexes: file_pkg_wire_wirepb_methods_proto_depIdxs,

@@ -79,4 +79,5 @@ export enum Code {
   RECORD_INVALID = 78,
   MUTED = 90,
   FRIENDS_FULL = 91,
+  APP_REFUSED = 120,
 }

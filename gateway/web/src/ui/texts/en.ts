@@ -201,6 +201,7 @@ export const en = {
   BANNED: "This account has been banned.",
   MUTED: "You have been muted by a moderator.",
   FRIENDS_FULL: "Friend limit reached.",
+  APP_REFUSED: "The request was declined.",
   LEVEL_LOW: "This feature is not available on this server yet.",
   BOTS_FULL: "Bot limit reached.",
   POINTS_LOW: "Not enough points for this stake.",

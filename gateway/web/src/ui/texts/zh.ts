@@ -191,6 +191,7 @@ export const zh: Record<keyof typeof en, Text> = {
   BANNED: "该账号已被封禁。",
   MUTED: "你已被管理员禁言。",
   FRIENDS_FULL: "好友数量已达上限。",
+  APP_REFUSED: "请求被拒绝。",
   LEVEL_LOW: "当前服务器暂未开放此功能。",
   BOTS_FULL: "机器人数量已达上限。",
   POINTS_LOW: "积分不足，无法选择该底分。",

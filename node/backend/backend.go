@@ -1,0 +1,168 @@
+package backend
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"sync"
+
+	"teahouse/node/app"
+	"teahouse/node/home"
+	"teahouse/node/internal/idp"
+	"teahouse/node/internal/webhook"
+	"teahouse/node/login"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire"
+)
+
+// Store is the database.
+type Store interface {
+	game.ExternalLogins
+	game.Webhooks
+}
+
+// Node is what the service needs from its node. Only RPCs is optional.
+type Node struct {
+	Store Store
+	RPCs  app.Handlers
+	// Leads reports whether this node leads the coordinator.
+	Leads func() bool
+	// OpenTable is coordinator.Coordinator.OpenTable.
+	OpenTable func(ctx context.Context, m *linkpb.OpenTable, players []uint64) (*linkpb.OpenTableReply, error)
+	Logger    *slog.Logger
+}
+
+// Service is safe for concurrent use.
+type Service struct {
+	cfg      Config
+	node     Node
+	client   *http.Client
+	admin    *home.Calls
+	rpcs     *rpcs
+	provider *idp.Provider    // nil = no external login
+	secrets  *webhook.Secrets // nil = nothing is signed
+	sender   *webhook.Sender  // nil = no webhooks
+}
+
+// New must run before the node settles a hand, because it turns the outbox on. It contacts no server.
+func New(cfg Config, node Node) (s *Service, err error) {
+	if err := cfg.Validate(); err != nil {
+		return nil, err
+	}
+	transport := http.DefaultTransport.(*http.Transport).Clone()
+	transport.MaxIdleConnsPerHost, transport.MaxResponseHeaderBytes = 64, 64<<10
+	s = &Service{cfg: cfg.withDefaults(), node: node, client: &http.Client{
+		Transport: transport,
+		// Only the operator chooses where requests go.
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+	}}
+	if s.admin, err = home.New(home.Config{Pool: make(slots, maxAdminCalls), Timeout: adminWithin, Logger: node.Logger}); err != nil {
+		return nil, err
+	}
+	if cfg.Issuer != "" {
+		s.provider = idp.New(idp.Config{Issuer: cfg.Issuer, Audiences: cfg.Audiences, JWKS: cfg.JWKS, NameClaim: cfg.NameClaim, Client: s.client, Logger: node.Logger})
+	}
+	if cfg.SecretFile != "" {
+		if s.secrets, err = webhook.LoadSecrets(cfg.SecretFile, node.Logger); err != nil {
+			return nil, fmt.Errorf("--backend-secret-file: %w", err)
+		}
+	}
+	if s.rpcs, err = newRPCs(s); err != nil {
+		return nil, err
+	}
+	if cfg.WebhookURL != "" {
+		node.Store.EnableWebhooks()
+		s.sender = webhook.NewSender(webhook.Config{
+			Outbox: node.Store, Endpoint: s.endpoint(cfg.WebhookURL), Subjects: s.subjects, Leads: node.Leads, Backlog: s.cfg.WebhookBacklog, Logger: node.Logger,
+		})
+	}
+	return s, nil
+}
+
+func (s *Service) endpoint(url string) webhook.Endpoint {
+	return webhook.Endpoint{URL: url, Secrets: s.secrets, Client: s.client}
+}
+
+func (s *Service) subjects(ctx context.Context, players []game.PlayerID) (map[game.PlayerID]string, error) {
+	if s.provider == nil {
+		return nil, nil
+	}
+	return s.node.Store.Subjects(ctx, s.cfg.Issuer, players)
+}
+
+// Ways returns the login settings for node/login.
+func (s *Service) Ways() login.Ways {
+	w := login.Ways{NoGuests: s.cfg.NoGuests, NoPasswords: s.cfg.NoPasswords, Users: s.node.Store, Label: s.cfg.Label, LoginURL: s.cfg.LoginURL}
+	if s.provider != nil {
+		w.Verify = func(ctx context.Context, idToken string) (game.ExternalLogin, string, error) {
+			user, err := s.provider.Verify(ctx, idToken)
+			return user.ExternalLogin, user.Name, err
+		}
+	}
+	return w
+}
+
+// Handlers are by method.
+func (s *Service) Handlers() map[string]login.Handler {
+	return map[string]login.Handler{
+		wire.MethodApp:       func(_ string, req *linkpb.Request, reply func(*linkpb.Response)) { s.rpcs.handle(req, reply) },
+		link.MethodOpen:      adminCall(s, s.openTable),
+		link.MethodWebhooks:  adminCall(s, s.webhooks),
+		link.MethodRedeliver: adminCall(s, s.redeliver),
+	}
+}
+
+// Run refreshes keys and delivers webhooks until ctx ends.
+func (s *Service) Run(ctx context.Context) error {
+	defer s.client.CloseIdleConnections()
+	var running sync.WaitGroup
+	if s.provider != nil {
+		running.Go(func() { s.provider.Run(ctx) })
+	}
+	if s.secrets != nil {
+		running.Go(func() { s.secrets.Run(ctx) })
+	}
+	if s.sender != nil {
+		running.Go(func() { s.sender.Run(ctx) })
+	}
+	running.Wait()
+	<-ctx.Done()
+	return nil
+}
+
+// Stats describes the service on one node since its start.
+type Stats struct {
+	ProviderDown bool          `json:"provider_down" help:"1 if the last attempt to fetch the OIDC provider's keys failed."`
+	AppCalls     uint64        `json:"app_calls" help:"Custom RPCs passed to a handler or to --app-url."`
+	AppFailures  uint64        `json:"app_failures" help:"Custom RPCs that timed out, panicked or failed, not counting refusals by their handler."`
+	Webhooks     webhook.Stats `json:"webhooks"`
+}
+
+// Stats may be called at any time.
+func (s *Service) Stats() Stats {
+	out := Stats{ProviderDown: s.provider != nil && !s.provider.Reachable(), AppCalls: s.rpcs.calls.Load(), AppFailures: s.rpcs.failures.Load()}
+	if s.sender != nil {
+		out.Webhooks = s.sender.Stats()
+	}
+	return out
+}
+
+// slots runs a limited number of tasks at once and queues none, so slow calls take no worker from players.
+type slots chan struct{}
+
+func (s slots) Submit(task func()) error {
+	select {
+	case s <- struct{}{}:
+	default:
+		return errors.New("backend: too many calls in flight")
+	}
+	go func() { // ends with the task's timeout
+		defer func() { <-s }()
+		task()
+	}()
+	return nil
+}

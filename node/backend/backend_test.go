@@ -1,0 +1,149 @@
+package backend
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/app"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+	"teahouse/pkg/wire/wiretest"
+)
+
+func newService(t *testing.T, cfg Config, rpcs app.Handlers) *Service {
+	s, err := New(cfg, Node{RPCs: rpcs, Logger: slog.New(slog.DiscardHandler)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(s.client.CloseIdleConnections)
+	return s
+}
+
+func (s *Service) begin(player uint64, method, request string) <-chan *linkpb.Response {
+	payload, _ := proto.Marshal(&wirepb.AppRequest{Json: request})
+	answers := make(chan *linkpb.Response, 1)
+	s.rpcs.handle(&linkpb.Request{Method: method, Player: player, Payload: payload}, func(r *linkpb.Response) { answers <- r })
+	return answers
+}
+
+// expect compares the reply's JSON, or a refusal's detail.
+func expect(t *testing.T, answers <-chan *linkpb.Response, code wirepb.Code, text string) {
+	t.Helper()
+	r, reply := <-answers, new(wirepb.AppReply)
+	wiretest.Answered(t, "app.*", r.Code)
+	if err := proto.Unmarshal(r.Payload, reply); err != nil || r.Code != code || !strings.Contains(reply.Json+r.Detail, text) || strings.Contains(r.Detail, "secret") {
+		t.Errorf("got %v %q %.80q, want %v with %q", r.Code, r.Detail, reply.Json, code, text)
+	}
+}
+
+func TestAFailureCostsOneCall(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		release := make(chan struct{})
+		defer close(release)
+		does := func(f func() (any, error)) app.Handler {
+			return func(context.Context, app.Caller, json.RawMessage) (any, error) { return f() }
+		}
+		s := newService(t, Config{}, app.Handlers{
+			"app.add":    app.Func(func(_ context.Context, c app.Caller, n uint64) (uint64, error) { return uint64(c.Player) + n, nil }),
+			"app.refuse": does(func() (any, error) { return nil, app.Refuse("sold out\xff") }),
+			"app.fail":   does(func() (any, error) { return nil, game.Errorf(wirepb.Code_LOGGED_OUT, "secret") }),
+			"app.panic":  does(func() (any, error) { panic("secret") }),
+			"app.exit":   does(func() (any, error) { runtime.Goexit(); return nil, nil }),
+			"app.long":   does(func() (any, error) { return strings.Repeat("a", maxJSON), nil }),
+			"app.hang":   does(func() (any, error) { <-release; return nil, errors.New("late") }),
+		})
+		expect(t, s.begin(1, "app.refuse", ""), wirepb.Code_APP_REFUSED, "sold out?")
+		for _, method := range []string{"app.fail", "app.panic", "app.exit", "app.long"} {
+			expect(t, s.begin(1, method, ""), wirepb.Code_INTERNAL, "")
+		}
+		expect(t, s.begin(1, "app.other", ""), wirepb.Code_UNKNOWN_METHOD, "")
+		expect(t, s.begin(1, "app.add", "{"), wirepb.Code_BAD_REQUEST, "valid JSON")
+		expect(t, s.begin(1, "app.add", `"2"`), wirepb.Code_BAD_REQUEST, "cannot unmarshal")
+
+		var hanging []<-chan *linkpb.Response
+		for i := range uint64(perHandler) {
+			hanging = append(hanging, s.begin(100+i/perPlayer, "app.hang", ""))
+		}
+		expect(t, s.begin(100, "app.add", "2"), wirepb.Code_BUSY, "")
+		expect(t, s.begin(1, "app.hang", ""), wirepb.Code_BUSY, "")
+		expect(t, s.begin(1, "app.add", "2"), wirepb.Code_OK, "3")
+		for _, answers := range hanging {
+			expect(t, answers, wirepb.Code_OUTCOME_UNKNOWN, "timed out")
+		}
+
+		for range 2 * defaultAppRate {
+			expect(t, s.begin(100, "app.add", "2"), wirepb.Code_OK, "102")
+		}
+		expect(t, s.begin(100, "app.add", "2"), wirepb.Code_TOO_OFTEN, "")
+	})
+}
+
+func TestHTTPBackend(t *testing.T) {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		body, _ := io.ReadAll(r.Body)
+		var m struct {
+			Data struct {
+				Request struct {
+					Status int
+					Body   string
+				}
+			}
+		}
+		json.Unmarshal(body, &m)
+		if want := m.Data.Request; want.Status != 0 {
+			w.Header().Set("Location", "/elsewhere")
+			w.WriteHeader(want.Status)
+			body = []byte(strings.ReplaceAll(want.Body, "LONG", strings.Repeat("1", maxJSON+1)))
+		}
+		w.Write(body)
+	}))
+	defer server.Close()
+	secret := filepath.Join(t.TempDir(), "secret")
+	if err := os.WriteFile(secret, []byte("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	s := newService(t, Config{AppURL: server.URL, SecretFile: secret, AppTimeout: maxAppTimeout}, nil)
+	expect(t, s.begin(7, "app.echo", `{"player":"8"}`), wirepb.Code_OK, `"data":{"player":"7","guest":true,"request":{"player":"8"}}`)
+	expect(t, s.begin(7, "app.x", `{"status":204}`), wirepb.Code_OK, "null")
+	expect(t, s.begin(7, "app.x", `{"status":402,"body":"{\"error\":\"no gold\"}"}`), wirepb.Code_APP_REFUSED, "no gold")
+	expect(t, s.begin(7, "app.x", `{"status":404}`), wirepb.Code_UNKNOWN_METHOD, "")
+	expect(t, s.begin(7, "app.x", `{"status":200,"body":"LONG"}`), wirepb.Code_INTERNAL, "32 KiB")
+	for _, answer := range []string{`{"status":200,"body":"<secret>"}`, `{"status":500,"body":"{\"error\":\"secret\"}"}`, `{"status":307}`} {
+		expect(t, s.begin(7, "app.x", answer), wirepb.Code_INTERNAL, "")
+	}
+	s.client.CloseIdleConnections()
+	server.Close()
+	expect(t, s.begin(7, "app.x", ""), wirepb.Code_UNAVAILABLE, "")
+}
+
+func TestInvalidSettings(t *testing.T) {
+	for flag, cfg := range map[string]Config{
+		"--oidc-audience":       {Issuer: "https://id.example"},
+		"need --oidc-issuer":    {Audiences: []string{"game"}},
+		"must use https":        {Issuer: "http://id.example", Audiences: []string{"game"}},
+		"--oidc-login-url":      {Issuer: "https://id.example", Audiences: []string{"game"}, LoginURL: "javascript:alert(1)"},
+		"no way to log in":      {NoGuests: true, NoPasswords: true},
+		"--backend-secret-file": {WebhookURL: "https://backend.example"},
+		"password":              {AppURL: "https://me:hidden@backend.example", SecretFile: "f"},
+		"--app-timeout":         {AppTimeout: time.Minute},
+	} {
+		if err := cfg.Validate(); err == nil || !strings.Contains(err.Error(), flag) || strings.Contains(err.Error(), "hidden") {
+			t.Errorf("%+v: got %v, want an error about %s", cfg, err, flag)
+		}
+	}
+}

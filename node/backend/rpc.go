@@ -1,0 +1,234 @@
+package backend
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+	"unicode/utf8"
+
+	"golang.org/x/time/rate"
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/app"
+	"teahouse/node/internal/memo"
+	"teahouse/node/internal/webhook"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/panics"
+	"teahouse/pkg/wire"
+	"teahouse/pkg/wire/wirepb"
+)
+
+const (
+	maxJSON   = 32 << 10 // bytes of a request or a reply
+	maxDetail = 500      // characters of a refusal
+
+	// Limits of calls in flight. Each Go handler has its own, so one that hangs does not take the others down.
+	perPlayer, perHandler, perBackend = 8, 256, 1024
+
+	maxCallers = 100_000 // players whose limits are remembered
+)
+
+// unavailable marks the failure of a call that no handler has seen.
+type unavailable struct{ error }
+
+// rpcs runs the custom RPCs.
+type rpcs struct {
+	s               *Service
+	routes          map[string]route
+	backend         slots // calls to Config.AppURL; nil = there is none
+	callers         *memo.Cache[game.PlayerID, *caller]
+	calls, failures atomic.Uint64
+}
+
+type route struct {
+	handler app.Handler
+	slots   slots
+}
+
+// caller is a player's state on its home node.
+type caller struct {
+	rate    *rate.Limiter
+	open    atomic.Int32
+	subject atomic.Pointer[string] // nil = none was found yet; it never changes once the player has one
+}
+
+func newRPCs(s *Service) (*rpcs, error) {
+	r := &rpcs{s: s, routes: make(map[string]route), callers: memo.New(memo.Options[game.PlayerID, *caller]{MaximumSize: maxCallers})}
+	for name, handler := range s.node.RPCs {
+		if !wire.IsApp(name) || handler == nil {
+			return nil, fmt.Errorf("custom RPC %q needs a handler, and a name of app. followed by 1 to 60 of a-z, 0-9, _, - and the dot", name)
+		}
+		r.routes[name] = route{handler, make(slots, perHandler)}
+	}
+	if s.cfg.AppURL != "" {
+		r.backend = make(slots, perBackend)
+	}
+	return r, nil
+}
+
+// handle answers a call at its timeout at the latest, even if the handler never returns.
+func (r *rpcs) handle(req *linkpb.Request, reply func(*linkpb.Response)) {
+	refuse := func(code wirepb.Code, detail string) { reply(&linkpb.Response{Code: code, Detail: detail}) }
+	to, known := r.routes[req.Method]
+	if !known && r.backend != nil && wire.IsApp(req.Method) {
+		to, known = route{r.forward(req.Method), r.backend}, true
+	}
+	if !known {
+		refuse(wirepb.Code_UNKNOWN_METHOD, "no such custom RPC")
+		return
+	}
+	cfg := r.s.cfg
+	c := r.callers.GetOrCreate(game.PlayerID(req.Player), func() *caller { return &caller{rate: rate.NewLimiter(rate.Limit(cfg.AppRate), 2*cfg.AppRate)} })
+	if !c.rate.Allow() {
+		refuse(wirepb.Code_TOO_OFTEN, "too many custom RPCs: wait a moment")
+		return
+	}
+	want := new(wirepb.AppRequest)
+	err := proto.Unmarshal(req.Payload, want)
+	request := json.RawMessage(cmp.Or(want.Json, "null"))
+	if err != nil || len(request) > maxJSON || !json.Valid(request) {
+		refuse(wirepb.Code_BAD_REQUEST, "the request must be valid JSON of at most 32 KiB")
+		return
+	}
+	if c.open.Add(1) > perPlayer || to.slots.Submit(func() { r.run(to.handler, c, req, request, reply) }) != nil {
+		c.open.Add(-1)
+		refuse(wirepb.Code_BUSY, "too many custom RPCs in flight")
+	}
+}
+
+func (r *rpcs) run(handler app.Handler, c *caller, req *linkpb.Request, request json.RawMessage, reply func(*linkpb.Response)) {
+	r.calls.Add(1)
+	var once sync.Once
+	finish := func(payload []byte, err error) {
+		once.Do(func() {
+			c.open.Add(-1)
+			reply(r.response(req, payload, err))
+		})
+	}
+	defer finish(nil, errors.New("the handler exited its goroutine"))
+	ctx, cancel := context.WithTimeout(context.Background(), r.s.cfg.AppTimeout)
+	defer cancel()
+	defer context.AfterFunc(ctx, func() { finish(nil, ctx.Err()) })()
+	var payload []byte
+	err := panics.Try(func() error {
+		who, err := r.identify(ctx, c, req)
+		if err != nil {
+			return unavailable{err}
+		}
+		result, err := handler(ctx, who, request)
+		if err != nil {
+			return err
+		}
+		text, err := json.Marshal(result)
+		if len(text) > maxJSON {
+			return errTooLong
+		}
+		if err == nil {
+			payload, err = proto.Marshal(&wirepb.AppReply{Json: string(text)})
+		}
+		return err
+	})
+	finish(payload, err)
+}
+
+var errTooLong = errors.New("the reply exceeds 32 KiB")
+
+func (r *rpcs) identify(ctx context.Context, c *caller, req *linkpb.Request) (app.Caller, error) {
+	who := app.Caller{Player: game.PlayerID(req.Player), Guest: req.Family.GetEndsUnix() == 0}
+	if known := c.subject.Load(); known != nil {
+		who.Subject = *known
+	} else if !who.Guest {
+		subjects, err := r.s.subjects(ctx, []game.PlayerID{who.Player})
+		if err != nil {
+			return who, err
+		}
+		if who.Subject = subjects[who.Player]; who.Subject != "" {
+			c.subject.Store(new(who.Subject))
+		}
+	}
+	return who, nil
+}
+
+// response shows the client only what a handler has meant for it. A handler cannot choose a code that ends the session.
+func (r *rpcs) response(req *linkpb.Request, payload []byte, err error) *linkpb.Response {
+	if err == nil {
+		return &linkpb.Response{Payload: payload}
+	}
+	if refusal, ok := errors.AsType[*app.Refusal](err); ok && refusal != nil {
+		out := &linkpb.Response{Code: wirepb.Code_APP_REFUSED, Detail: fmt.Sprintf("%.*s", maxDetail, strings.ToValidUTF8(refusal.Message, "?"))}
+		if refusal.BadRequest {
+			out.Code = wirepb.Code_BAD_REQUEST
+		}
+		return out
+	}
+	if errors.Is(err, errNoSuchRPC) {
+		return &linkpb.Response{Code: wirepb.Code_UNKNOWN_METHOD, Detail: err.Error()}
+	}
+	r.failures.Add(1)
+	r.s.node.Logger.Warn("a custom RPC failed", "method", req.Method, "player", req.Player, "error", err)
+	switch _, unseen := errors.AsType[unavailable](err); {
+	case unseen:
+		return &linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "the backend is unavailable"}
+	case errors.Is(err, context.DeadlineExceeded):
+		return &linkpb.Response{Code: wirepb.Code_OUTCOME_UNKNOWN, Detail: "the custom RPC timed out"}
+	case errors.Is(err, errTooLong):
+		return &linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: errTooLong.Error()}
+	}
+	return &linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: "the custom RPC failed"}
+}
+
+var errNoSuchRPC = errors.New("the backend has no such custom RPC")
+
+// forward is the handler that asks the HTTP backend.
+func (r *rpcs) forward(method string) app.Handler {
+	type call struct {
+		Player  game.PlayerID   `json:"player,string"`
+		Guest   bool            `json:"guest"`
+		Subject string          `json:"subject,omitempty"`
+		Request json.RawMessage `json:"request"`
+	}
+	return func(ctx context.Context, who app.Caller, request json.RawMessage) (any, error) {
+		resp, err := r.s.endpoint(r.s.cfg.AppURL).Post(ctx, "call_"+rand.Text(), webhook.Message{
+			Type: method, Timestamp: time.Now().UTC(), Data: call{who.Player, who.Guest, who.Subject, request},
+		})
+		if op, ok := errors.AsType[*net.OpError](err); ok && op.Op == "dial" {
+			return nil, unavailable{err}
+		}
+		if err != nil {
+			return nil, err
+		}
+		defer resp.Body.Close()
+		body, err := io.ReadAll(io.LimitReader(resp.Body, maxJSON+1))
+		var refusal struct{ Error string }
+		switch status := resp.StatusCode; {
+		case err != nil:
+			return nil, err
+		case status/100 == 2 && len(body) > maxJSON:
+			return nil, errTooLong
+		case status/100 == 2 && len(body) == 0:
+			return nil, nil
+		case status/100 == 2 && json.Valid(body) && utf8.Valid(body):
+			return json.RawMessage(body), nil
+		case status/100 == 2:
+			return nil, errors.New("the backend's reply is not JSON")
+		case status/100 == 4 && json.Unmarshal(body, &refusal) == nil && refusal.Error != "":
+			return nil, &app.Refusal{Message: refusal.Error}
+		case status == http.StatusNotFound:
+			return nil, errNoSuchRPC
+		case status == http.StatusServiceUnavailable:
+			return nil, unavailable{errors.New("HTTP 503")}
+		}
+		return nil, fmt.Errorf("HTTP %d", resp.StatusCode)
+	}
+}

@@ -1,0 +1,151 @@
+package state
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/match"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/ring"
+	"teahouse/pkg/versions"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// An idempotency key is remembered for receiptsLast of log time, while it is among the newest maxReceipts.
+const (
+	receiptsLast = 24 * 3600 * 1000 // ms
+	maxReceipts  = 100_000
+)
+
+// receipts are the confirmed tables of backends.
+type receipts struct {
+	list  []*coordpb.Receipt // oldest first; no element is ever overwritten, so snapshots share it
+	byKey map[string]*coordpb.Receipt
+}
+
+func (r *receipts) add(m *coordpb.Receipt) {
+	if r.byKey == nil {
+		r.byKey = make(map[string]*coordpb.Receipt)
+	}
+	r.list, r.byKey[string(m.GetKey())] = append(r.list, m), m
+}
+
+func (r *receipts) expire(now uint64) {
+	for len(r.list) > maxReceipts || len(r.list) > 0 && now-r.list[0].GetAtMs() > receiptsLast {
+		delete(r.byKey, string(r.list[0].GetKey()))
+		r.list = r.list[1:]
+	}
+}
+
+// Receipt returns the table of an idempotency key, or nil, and whether its shard has confirmed it.
+func (s *State) Receipt(key []byte) (r *coordpb.Receipt, confirmed bool) {
+	if r := s.receipts.byKey[string(key)]; r != nil {
+		return r, true
+	}
+	for _, sh := range s.shards {
+		for _, item := range sh.outbox {
+			if r := s.receiptOf(item); r != nil && bytes.Equal(r.GetKey(), key) {
+				return r, false
+			}
+		}
+	}
+	return nil, false
+}
+
+// receiptOf returns nil unless a backend has ordered the table.
+func (s *State) receiptOf(item *pending) *coordpb.Receipt {
+	if len(item.tickets) == 0 || item.tickets[0].play.GetOrder() == nil {
+		return nil
+	}
+	t := item.tickets[0]
+	return &coordpb.Receipt{Key: t.play.Order.GetKey(), Digest: t.play.Order.GetDigest(), Table: uint64(item.table()), Ticket: t.id, AtMs: s.now}
+}
+
+// RefuseOrder says why an order cannot be seated now; nil = it can, if a shard has room.
+func (s *State) RefuseOrder(o *coordpb.Order) error {
+	for seat, id := range o.GetSeats() {
+		switch p := s.players.get(game.PlayerID(id)); {
+		case id == 0:
+		case slices.Contains(o.GetSeats()[:seat], id):
+			return game.Errorf(wirepb.Code_BAD_REQUEST, "player %d is listed twice", id)
+		case p == nil:
+			return game.Errorf(wirepb.Code_NOT_FOUND, "player %d is unknown or has not logged in recently", id)
+		case p.table != 0:
+			return game.Errorf(wirepb.Code_AT_TABLE, "player %d is at table %d", id, uint64(p.table))
+		case p.ticket != 0:
+			return game.Errorf(wirepb.Code_ALREADY_QUEUED, "player %d is waiting for another table", id)
+		case !s.admits(p.id):
+			return game.Errorf(wirepb.Code_MAINTENANCE, "no new tables start during maintenance")
+		}
+	}
+	if !slices.ContainsFunc(o.GetSeats(), func(id uint64) bool { return id != 0 }) {
+		return game.Errorf(wirepb.Code_BAD_REQUEST, "a table needs at least one player who is not a bot")
+	}
+	return nil
+}
+
+// openTable puts a backend's table straight into a shard's outbox. Its ticket never waits in a queue.
+func (s *State) openTable(m *coordpb.OpenTable, e *Effects) Result {
+	play, order := m.GetPlay(), m.GetPlay().GetOrder()
+	if Level(s.members) < versions.LevelOpen || len(m.GetSeed()) != SeedLen || len(order.GetKey()) == 0 || len(order.GetSeats()) >= SeedLen {
+		return Result{Code: wirepb.Code_BAD_REQUEST}
+	}
+	s.receipts.expire(s.now)
+	if r, _ := s.Receipt(order.GetKey()); r != nil {
+		return Result{Code: wirepb.Code_ALREADY_DECIDED}
+	}
+	if err := s.RefuseOrder(order); err != nil {
+		return Result{Code: game.CodeOf(err, wirepb.Code_INTERNAL)}
+	}
+	t := &ticket{
+		id: s.fresh(s.lastTicket), joinedMs: s.now, play: play,
+		key: queueKey{modeKey: modeKey{ownTables, play.GetGame()}, stake: 1, hands: play.GetHands()},
+	}
+	id, ok := ring.Place(t.id, s.loads(s.now), s.settings.GetSlackPercent())
+	if !ok || s.room() == 0 || !s.playable(play.GetGame()) {
+		return Result{Code: wirepb.Code_QUEUE_FULL}
+	}
+	s.lastTicket, s.tickets[t.id] = t.id, t
+	var seats []*linkpb.Seat
+	for _, id := range order.GetSeats() {
+		p := s.players.get(game.PlayerID(id))
+		if id == 0 {
+			seats = append(seats, &linkpb.Seat{Name: fmt.Sprintf("bot-%d", len(seats)-len(t.players)+1)})
+			continue
+		}
+		seats, t.players = append(seats, &linkpb.Seat{Player: id, Name: p.name, Rating: p.rating}), append(t.players, p.id)
+		p.ticket, p.lost = t.id, lost{}
+		s.touch(p)
+	}
+	sh := s.shard(game.GroupID(id))
+	s.waiting++ // create takes the ticket out of this count
+	s.create(sh, t.key, match.Table{Tickets: []uint64{t.id}, Bots: len(seats) - len(t.players)}, m.GetSeed())
+	create := sh.outbox[len(sh.outbox)-1].create
+	create.Seats, create.Unrated = seats, !order.GetRated()
+	if !slices.Contains(e.Outbox, sh.id) {
+		e.Outbox = append(e.Outbox, sh.id)
+	}
+	return Result{}
+}
+
+// Reminders repeats the notice of a backend's table for the players who are at it. Nothing polls for a player without a
+// ticket, so the notice would be lost with a leader that fails.
+func (s *State) Reminders(r *coordpb.Receipt) []Push {
+	var e Effects
+	if t := s.tables.get(game.TableID(r.GetTable())); t != nil {
+		for _, id := range t.players {
+			p := s.players.get(id)
+			e.notices = append(e.notices, notice{gateway: p.gateway, session: p.session, epoch: p.epoch, ticket: r.GetTicket(), table: t.id})
+		}
+	}
+	return s.Pushes(&e)
+}
+
+// vacates reports whether placing these players may close a room: it waits for nothing, and has no other member.
+func (s *State) vacates(r *room, players []uint64) bool {
+	return Level(s.members) >= versions.LevelOpen && r.ticket == 0 &&
+		!slices.ContainsFunc(r.members, func(m roomMember) bool { return !slices.Contains(players, uint64(m.player)) })
+}

@@ -1,0 +1,151 @@
+package webhook
+
+import (
+	"context"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"teahouse/pkg/game"
+)
+
+// The example of the Standard Webhooks libraries.
+const exampleSecret = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"
+
+func secretsOf(t *testing.T, text string) *Secrets {
+	keys, err := parseSecrets(text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := new(Secrets)
+	s.keys.Store(&keys)
+	return s
+}
+
+func TestSignature(t *testing.T) {
+	s := secretsOf(t, "# rotation\nwhsec_"+base64.StdEncoding.EncodeToString(make([]byte, 32))+"\r\n"+exampleSecret+" # old\n")
+	got := strings.Fields(s.sign("msg_p5jXN8AQM9LWM0D4loKWxJek", "1614265330", []byte(`{"test": 2432232314}`)))
+	if len(got) != 2 || got[1] != "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=" {
+		t.Errorf("signatures %q", got)
+	}
+	for _, bad := range []string{"", "# none", exampleSecret[6:], "whsec_c2hvcnQ=", exampleSecret + "!"} {
+		if _, err := parseSecrets(bad); err == nil || strings.Contains(err.Error(), "MfKQ") {
+			t.Errorf("%q: %v", bad, err)
+		}
+	}
+}
+
+// world is an outbox and a receiver in memory.
+type world struct {
+	game.Webhooks
+	mu       sync.Mutex
+	events   []game.Webhook
+	status   func(id string) int // 0 = the connection fails
+	requests int
+}
+
+func (w *world) RoundTrip(r *http.Request) (*http.Response, error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.requests++
+	status := w.status(r.Header.Get("Webhook-Id"))
+	if status == 0 {
+		return nil, errors.New("connection refused")
+	}
+	answer := httptest.NewRecorder()
+	answer.WriteHeader(status)
+	return answer.Result(), nil
+}
+
+func (w *world) in(state game.WebhookState) (all []game.Webhook) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for _, e := range w.events {
+		if e.State == state {
+			all = append(all, e)
+		}
+	}
+	return all
+}
+
+func (w *world) DueWebhooks(_ context.Context, now time.Time, limit int) (due []game.Webhook, _ error) {
+	for _, e := range w.in(game.WebhookPending) {
+		if !e.Due.After(now) && len(due) < limit {
+			due = append(due, e)
+		}
+	}
+	return due, nil
+}
+
+func (w *world) RecordWebhooks(_ context.Context, _ time.Time, attempts []game.Webhook) error {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for _, a := range attempts {
+		e := &w.events[a.Number]
+		if e.Attempts, e.Due, e.Failure = e.Attempts+1, a.Due, a.Failure; a.Failure == "" {
+			e.State = game.WebhookDelivered
+		}
+	}
+	return nil
+}
+
+func (w *world) WebhookBacklog(context.Context) (game.WebhookBacklog, error) {
+	return game.WebhookBacklog{Pending: int64(len(w.in(game.WebhookPending)))}, nil
+}
+
+func (w *world) DropWebhooks(_ context.Context, _ time.Time, n int) (int, error) {
+	oldest := w.in(game.WebhookPending)[:n]
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for _, e := range oldest {
+		w.events[e.Number].State = game.WebhookDropped
+	}
+	return n, nil
+}
+
+func (w *world) ExpireWebhooks(context.Context, time.Time, int) (int, error) { return 0, nil }
+
+func TestOutageOfTheReceiver(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := &world{status: func(string) int { return 0 }}
+		for i := range uint64(1000) {
+			w.events = append(w.events, game.Webhook{Number: i, ID: fmt.Sprint("evt_", i), Type: game.RoundVoided})
+		}
+		s := NewSender(Config{
+			Outbox: w, Endpoint: Endpoint{"http://backend.example/?key=hidden", secretsOf(t, exampleSecret), &http.Client{Transport: w}},
+			Subjects: func(context.Context, []game.PlayerID) (map[game.PlayerID]string, error) { return nil, nil },
+			Leads:    func() bool { return true }, Backlog: 900, Logger: slog.New(slog.DiscardHandler),
+		})
+		go s.Run(t.Context())
+		time.Sleep(time.Minute)
+		synctest.Wait()
+		if got := s.Stats(); got.Pending != 900 || got.Dropped != 100 || got.Failed == 0 || got.Failed > 10*2*atOnce {
+			t.Errorf("during the outage: %+v", got)
+		}
+
+		w.mu.Lock()
+		if failure := w.events[0].Failure; failure != "connection refused" {
+			t.Errorf("the failure is recorded as %q", failure)
+		}
+		w.status = func(id string) int {
+			if id == "evt_100" {
+				return http.StatusInternalServerError
+			}
+			return http.StatusNoContent
+		}
+		w.mu.Unlock()
+		time.Sleep(10 * time.Minute)
+		synctest.Wait()
+		if left := w.in(game.WebhookPending); len(left) != 1 || left[0].Failure != "HTTP 500" || left[0].Attempts > 12 || s.Stats().Delivered != 899 {
+			t.Errorf("%d events are left: %+v; %+v", len(left), left[:min(len(left), 1)], s.Stats())
+		}
+	})
+}

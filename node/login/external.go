@@ -1,0 +1,178 @@
+package login
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+const (
+	// recentLogin is how old a login may be to stand in for a password.
+	recentLogin = 10 * time.Minute
+	// nameTries limits the names that are tried for a new external account.
+	nameTries = 5
+)
+
+// Ways says how players may log in. The zero value offers guests and passwords.
+type Ways struct {
+	NoGuests, NoPasswords bool
+
+	// Verify checks an ID token, and returns its user and a suggested name. Its errors are for the client. nil = there
+	// is no identity provider.
+	Verify   func(ctx context.Context, idToken string) (user game.ExternalLogin, name string, err error)
+	Users    game.ExternalLogins // required with Verify
+	Label    string              // see wirepb.AuthOptionsReply
+	LoginURL string
+}
+
+// disabled has the code BAD_REQUEST because all released clients treat that as final.
+func disabled(way string) error {
+	return game.Errorf(wirepb.Code_BAD_REQUEST, "%s login is disabled on this server", way)
+}
+
+// options handles auth.options.
+func (s *Service) options(_ string, _ *linkpb.Request, reply func(*linkpb.Response)) {
+	w := s.cfg.Ways
+	payload, err := proto.Marshal(&wirepb.AuthOptionsReply{
+		Guest: !w.NoGuests, Password: !w.NoPasswords, Oidc: w.Verify != nil, OidcLabel: w.Label, OidcLoginUrl: w.LoginURL,
+		Disabled: s.cfg.Disabled,
+	})
+	if err != nil {
+		reply(&linkpb.Response{Code: wirepb.Code_INTERNAL})
+		return
+	}
+	reply(&linkpb.Response{Payload: payload})
+}
+
+// oidc handles auth.oidc. It hashes no password, so only the gateway's login limit applies.
+func (s *Service) oidc(gateway string, req *linkpb.Request, reply func(*linkpb.Response)) {
+	want := new(wirepb.OidcRequest)
+	s.calls.Login(req, want, reply, func(ctx context.Context) (proto.Message, error) {
+		if s.cfg.Ways.Verify == nil {
+			return nil, disabled("OIDC")
+		}
+		user, name, err := s.cfg.Ways.Verify(ctx, strings.TrimSpace(want.IdToken))
+		if err != nil {
+			return nil, err
+		}
+		v := visit{req, gateway, cleanDevice(want.Device)}
+		in, err := s.external(ctx, v, user, name)
+		if errors.Is(err, game.ErrLinked) { // a concurrent first login was faster
+			in, err = s.external(ctx, v, user, name)
+		}
+		if errors.Is(err, game.ErrLinked) || errors.Is(err, game.ErrHasAccount) {
+			return nil, game.Errorf(wirepb.Code_HAS_ACCOUNT, "this player is already linked to another login")
+		}
+		return in, err
+	})
+}
+
+// external logs a verified user in. v.Player is the player to link, if any.
+func (s *Service) external(ctx context.Context, v visit, user game.ExternalLogin, name string) (*wirepb.LoginReply, error) {
+	guest := v.Player != 0 && v.Family.GetEndsUnix() == 0
+	a, err := s.cfg.Ways.Users.External(ctx, user)
+	switch unknown := errors.Is(err, game.ErrNotFound); {
+	case unknown && v.Player == 0:
+		return s.newExternal(ctx, v, user, name)
+	case unknown && guest:
+		a, err = s.registerExternal(ctx, game.Account{Player: game.PlayerID(v.Player)}, user, name)
+	case unknown:
+		if a, err = s.own(ctx, v.Request); err == nil {
+			err = s.recent(a, v.Request) // else a stolen session could add a permanent way in
+		}
+		if err == nil {
+			err = s.cfg.Ways.Users.LinkExternal(ctx, a.Player, user)
+		}
+	case err == nil && v.Player != 0 && a.Player != game.PlayerID(v.Player):
+		err = game.Errorf(wirepb.Code_HAS_ACCOUNT, "this user already has another player; log in without linking to switch to it")
+	}
+	if err != nil {
+		return nil, err
+	}
+	if a.Banned {
+		return nil, game.Errorf(wirepb.Code_BANNED, "this account is banned")
+	}
+	in, err := s.admit(ctx, v, a)
+	if err != nil || !guest {
+		return in, err
+	}
+	return in, s.leave(ctx, a.Player, v.Family.GetNumber()) // revokes the guest's token
+}
+
+// newExternal creates a player and its account. The coordinator assigns the id with the first login.
+func (s *Service) newExternal(ctx context.Context, v visit, user game.ExternalLogin, name string) (*wirepb.LoginReply, error) {
+	a := game.Account{Name: s.externalName(name, 0)}
+	for try := 1; try < nameTries && s.registered(ctx, a.Name) == nil; try++ {
+		a.Name = s.externalName(name, try)
+	}
+	in, err := s.enter(ctx, v, a)
+	if err != nil {
+		return nil, err
+	}
+	a.Player = game.PlayerID(in.Player)
+	s.begin(&a, v, in)
+	if a, err = s.registerExternal(ctx, a, user, name); err != nil || a.Name == in.Name {
+		return in, err // on an error, the coordinator forgets the unused player like a guest who left
+	}
+	// The name was taken meanwhile, and a token carries the name.
+	if err := s.end(ctx, a.Player, a.Logins...); err != nil {
+		return nil, err
+	}
+	return s.admit(ctx, v, a)
+}
+
+// registerExternal stores a under a free name. If a has a name, that is tried first.
+func (s *Service) registerExternal(ctx context.Context, a game.Account, user game.ExternalLogin, name string) (game.Account, error) {
+	for try := range nameTries {
+		if try > 0 || a.Name == "" {
+			a.Name = s.externalName(name, try)
+		}
+		a.Key, a.Look, a.Created = keyOf(a.Name), lookOf(a.Name), s.cfg.Now()
+		if err := s.cfg.Ways.Users.RegisterExternal(ctx, a, user); !errors.Is(err, game.ErrNameTaken) {
+			return a, err
+		}
+	}
+	return a, game.Errorf(wirepb.Code_BUSY, "no free name was found; try again")
+}
+
+// externalName returns a name that the policy allows, because a login must not fail over the name that a provider
+// suggests. Every try after the first adds more random digits.
+func (s *Service) externalName(suggested string, try int) string {
+	digits := func(n int) string { return fmt.Sprint(1e15 + rand.N[int64](9e15))[:n] }
+	name := suggested
+	if try > 0 {
+		runes := []rune(normalize(suggested))
+		name = string(runes[:min(len(runes), maxName-nameTries-4)]) + "-" + digits(try+3)
+	}
+	if shown, _, err := s.personName(name); err == nil && suggested != "" {
+		return shown
+	}
+	return "player-" + digits(try+6)
+}
+
+// passwordless reports whether an account logs in through an identity provider only.
+func passwordless(a game.Account) bool { return a.Password == "" }
+
+func noPassword() error {
+	return game.Errorf(wirepb.Code_BAD_REQUEST, "this account logs in through an identity provider and has no password")
+}
+
+// recent refuses a request whose login is older than recentLogin.
+func (s *Service) recent(a game.Account, req *linkpb.Request) error {
+	if !slices.ContainsFunc(a.Logins, func(l game.Login) bool {
+		return l.Family == req.Family.GetNumber() && s.cfg.Now().Sub(l.Since) <= recentLogin
+	}) {
+		return game.Errorf(wirepb.Code_LOGIN_WRONG, "this needs a recent login: log in again, and retry within %d minutes", int(recentLogin.Minutes()))
+	}
+	return nil
+}

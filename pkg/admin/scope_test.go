@@ -1,0 +1,46 @@
+package admin
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"testing"
+)
+
+func TestScopedTokens(t *testing.T) {
+	const scoped, full = "AAAABBBBCCCCDDDD1", "AAAABBBBCCCCDDDD2"
+	file := filepath.Join(t.TempDir(), "tokens")
+	write := func(text string) {
+		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	write("shop " + scoped + " scope=tables # the backend\n" + full + " # scope=tables\n")
+	if first, err := FirstToken(file); first != full || err != nil {
+		t.Errorf("the first token is %q, %v", first, err)
+	}
+	s := &Server{cfg: Config{TokenFile: file}}
+	for _, c := range []struct {
+		token, verb, path string
+		want              int
+	}{
+		{scoped, "POST", "tables", 0}, {full, "POST", "tables", 0}, {full, "POST", "ban", 0},
+		{scoped, "GET", "tables", http.StatusForbidden}, {scoped, "POST", "ban", http.StatusForbidden},
+		{scoped, "POST", "tables/../ban", http.StatusForbidden}, {scoped, "GET", "objects/x", http.StatusForbidden},
+	} {
+		r := httptest.NewRequest(c.verb, "http://localhost"+prefix+c.path, nil)
+		r.Header.Set("Authorization", "Bearer "+c.token)
+		if _, p := s.admit(r); p.Status != c.want {
+			t.Errorf("%+v: status %d", c, p.Status)
+		}
+	}
+	for _, bad := range []string{
+		scoped + " scope=everything-else", scoped + " Scope=tables", "scope=tables " + scoped, scoped + " scope=tables\n" + scoped,
+	} {
+		write(bad)
+		if _, err := tokens(file); err == nil {
+			t.Errorf("%q is accepted", bad)
+		}
+	}
+}

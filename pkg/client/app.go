@@ -1,0 +1,30 @@
+package client
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"teahouse/pkg/wire"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// App calls a custom RPC, named with or without the prefix "app.". It encodes request as JSON and decodes the result
+// into result, which may be nil. The call is sent once: after OUTCOME_UNKNOWN its handler may or may not have run. A
+// handler's own refusal has the code APP_REFUSED.
+func (c *Client) App(ctx context.Context, name string, request, result any) error {
+	method := wire.AppPrefix + strings.TrimPrefix(name, wire.AppPrefix)
+	text, err := json.Marshal(request)
+	if err != nil {
+		return fmt.Errorf("client: %s: %w", method, err)
+	}
+	reply := new(wirepb.AppReply)
+	if err := c.Call(ctx, method, 0, &wirepb.AppRequest{Json: string(text)}, reply); err != nil || result == nil {
+		return err
+	}
+	if err := json.Unmarshal([]byte(reply.Json), result); err != nil {
+		return fmt.Errorf("client: %s: %w", method, err)
+	}
+	return nil
+}

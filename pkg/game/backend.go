@@ -1,0 +1,103 @@
+package game
+
+import (
+	"context"
+	"errors"
+	"time"
+)
+
+// ErrLinked means that the subject already has an account, or that the account already has a subject of this issuer.
+var ErrLinked = errors.New("game: the subject or the account is already linked")
+
+// ExternalLogin is a user of an OIDC provider.
+type ExternalLogin struct{ Issuer, Subject string }
+
+// ExternalLogins maps the users of OIDC providers to accounts. Deleting an account removes its mappings.
+type ExternalLogins interface {
+	// External returns the account of a user, or ErrNotFound.
+	External(context.Context, ExternalLogin) (Account, error)
+	// RegisterExternal is Accounts.Register and LinkExternal in one transaction.
+	RegisterExternal(context.Context, Account, ExternalLogin) error
+	// LinkExternal maps a user to an existing account. The error is ErrLinked, or ErrNotFound without the account.
+	LinkExternal(context.Context, PlayerID, ExternalLogin) error
+	// Subjects returns the subjects of those players who have one at the issuer.
+	Subjects(ctx context.Context, issuer string, players []PlayerID) (map[PlayerID]string, error)
+}
+
+// The types of a Webhook.
+const (
+	HandSettled = "hand.settled"
+	RoundEnded  = "round.ended"
+	RoundVoided = "round.voided"
+)
+
+// WebhookState says what has become of a Webhook. The values are stored.
+type WebhookState uint32
+
+const (
+	WebhookPending WebhookState = iota
+	WebhookDelivered
+	WebhookDropped // the backlog exceeded its limit
+)
+
+// Webhook is an event in the outbox.
+type Webhook struct {
+	Number   uint64 // rises with each event
+	ID       string // the same for every delivery
+	Type     string
+	Table    TableID
+	Result   WebhookResult // empty for RoundVoided
+	Created  time.Time
+	State    WebhookState
+	Due      time.Time // the next attempt while pending; otherwise when the state was reached
+	Attempts uint32
+	Failure  string // of the last attempt; "" = none
+}
+
+// WebhookResult is the result of a hand or a round. It has no names, so deleting an account leaves none in the outbox.
+// It is stored as JSON.
+type WebhookResult struct {
+	Game, Mode, Queue string
+	Stake, Hand       uint32
+	Rated             bool
+	Players           []PlayerID // by seat; 0 = a bot
+	Scores            []int64    // by seat; for RoundEnded, the totals
+	Places            []int      `json:",omitempty"` // of RoundEnded, as in HandResult
+}
+
+// WebhookBacklog summarizes the outbox.
+type WebhookBacklog struct {
+	Pending, Dropped int64
+	Oldest           time.Time // creation of the first pending event; zero = there is none
+}
+
+// WebhookFilter selects events by its first field that is set.
+type WebhookFilter struct {
+	ID    string
+	Table TableID
+	Since time.Time
+	State WebhookState
+}
+
+// Webhooks is a transactional outbox for results. Implementations are safe for concurrent use.
+type Webhooks interface {
+	// EnableWebhooks makes Results.Settle and Results.Void of this handle write their events, in the same transaction.
+	EnableWebhooks()
+	// DueWebhooks lists pending events that are due, the longest due first.
+	DueWebhooks(ctx context.Context, now time.Time, limit int) ([]Webhook, error)
+	// RecordWebhooks stores the outcome of one attempt for each event: delivered at now if Failure is empty, otherwise
+	// to be retried at Due. A failure changes only an event that is still pending.
+	RecordWebhooks(ctx context.Context, now time.Time, attempts []Webhook) error
+	// WebhookBacklog counts the events that are not delivered.
+	WebhookBacklog(context.Context) (WebhookBacklog, error)
+	// DropWebhooks marks up to n of the oldest pending events as dropped; it may do so in batches.
+	DropWebhooks(ctx context.Context, now time.Time, n int) (dropped int, err error)
+	// ExpireWebhooks deletes a batch of events that were delivered or dropped before the given time, or that
+	// are more than keep numbers behind the newest. It never deletes a pending event.
+	ExpireWebhooks(ctx context.Context, before time.Time, keep int) (deleted int, err error)
+	// ListWebhooks lists the events in a state with numbers below before (0 = all), newest first.
+	ListWebhooks(ctx context.Context, state WebhookState, before uint64, limit int) ([]Webhook, error)
+	// RedeliverWebhooks makes a batch of the selected events with numbers above after pending and due now. next is
+	// the value of after for the next batch; 0 = there is none.
+	RedeliverWebhooks(ctx context.Context, now time.Time, f WebhookFilter, after uint64) (queued int, next uint64, err error)
+}

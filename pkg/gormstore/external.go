@@ -1,0 +1,83 @@
+package gormstore
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"teahouse/pkg/game"
+)
+
+var _ game.ExternalLogins = (*Store)(nil)
+
+// externalLogin maps a user of an OIDC provider to an account.
+type externalLogin struct {
+	LoginKey        []byte `gorm:"primaryKey"`
+	Player          int64
+	Issuer, Subject string
+}
+
+func externalKey(l game.ExternalLogin) []byte {
+	sum := sha256.Sum256(fmt.Appendf(nil, "%d:%s%s", len(l.Issuer), l.Issuer, l.Subject))
+	return sum[:]
+}
+
+// External implements game.ExternalLogins.
+func (s *Store) External(ctx context.Context, l game.ExternalLogin) (game.Account, error) {
+	var a account
+	err := s.read(ctx, func(db *gorm.DB) error {
+		return db.Joins("JOIN external_logins ON external_logins.player = accounts.player").
+			Where("external_logins.login_key = ?", externalKey(l)).Take(&a).Error
+	})
+	return a.value(), accountError("look up", 0, err)
+}
+
+// RegisterExternal implements game.ExternalLogins.
+func (s *Store) RegisterExternal(ctx context.Context, a game.Account, l game.ExternalLogin) error {
+	return accountError("register", a.Player, s.write(ctx, func(tx *gorm.DB) error {
+		if err := linkExternal(tx, a.Player, l); err != nil {
+			return err
+		}
+		return s.register(tx, a)
+	}))
+}
+
+// LinkExternal implements game.ExternalLogins.
+func (s *Store) LinkExternal(ctx context.Context, player game.PlayerID, l game.ExternalLogin) error {
+	return accountError("link", player, s.write(ctx, func(tx *gorm.DB) error {
+		if err := s.lockAccount(tx, player, new(account)); err != nil { // against a concurrent deletion
+			return err
+		}
+		return linkExternal(tx, player, l)
+	}))
+}
+
+func linkExternal(tx *gorm.DB, player game.PlayerID, l game.ExternalLogin) error {
+	inserted := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&externalLogin{externalKey(l), int64(player), l.Issuer, l.Subject})
+	if inserted.Error == nil && inserted.RowsAffected == 0 {
+		return game.ErrLinked
+	}
+	return inserted.Error
+}
+
+// Subjects implements game.ExternalLogins.
+func (s *Store) Subjects(ctx context.Context, issuer string, players []game.PlayerID) (map[game.PlayerID]string, error) {
+	if len(players) == 0 {
+		return nil, nil
+	}
+	var rows []externalLogin
+	err := s.read(ctx, func(db *gorm.DB) error {
+		return db.Where("player IN ? AND issuer = ?", signed(players), issuer).Find(&rows).Error
+	})
+	if err != nil {
+		return nil, fmt.Errorf("gormstore: look up subjects: %w", err)
+	}
+	subjects := make(map[game.PlayerID]string, len(rows))
+	for _, r := range rows {
+		subjects[game.PlayerID(r.Player)] = r.Subject
+	}
+	return subjects, nil
+}

@@ -1,0 +1,243 @@
+package gormstore
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"math"
+	"time"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"teahouse/pkg/game"
+)
+
+var _ game.Webhooks = (*Store)(nil)
+
+// webhook is an event in the outbox.
+type webhook struct {
+	ID        int64 `gorm:"primaryKey;autoIncrement"`
+	EventID   string
+	Type      string
+	TableID   int64
+	Data      game.WebhookResult `gorm:"serializer:json"`
+	CreatedMs int64
+	State     game.WebhookState
+	DueMs     int64
+	Attempts  uint32
+	Failure   string
+}
+
+// webhookBatch limits the rows that one statement changes.
+const webhookBatch = 1000
+
+// eventPrefix begins the ids of all events of a table.
+func eventPrefix(table game.TableID) string { return fmt.Sprintf("evt_%d_", uint64(table)) }
+
+// newWebhook makes an event that is due at once, whichever node's clock is asked. Its id ends in a hash of the
+// cluster's id, because several clusters may share a receiver.
+func newWebhook(kind, cluster string, table game.TableID, which string, at time.Time) webhook {
+	id := fmt.Sprintf("%s%s_%.6x", eventPrefix(table), which, sha256.Sum256([]byte(cluster)))
+	return webhook{EventID: id, Type: kind, TableID: int64(table), CreatedMs: at.UnixMilli()}
+}
+
+// EnableWebhooks implements game.Webhooks.
+func (s *Store) EnableWebhooks() { s.webhooks.Store(true) }
+
+// enqueueResults writes the events of hands that tx settles for the first time.
+func (s *Store) enqueueResults(tx *gorm.DB, hands []*unsettled) error {
+	if !s.webhooks.Load() {
+		return nil
+	}
+	var rows []webhook
+	for _, h := range hands {
+		hand := newWebhook(game.HandSettled, h.Key.Cluster, h.Key.Table, fmt.Sprint(h.Key.Hand), h.Finished)
+		hand.Data = game.WebhookResult{
+			Game: h.Game, Mode: h.Mode, Queue: h.Queue, Stake: h.Stake, Hand: h.Key.Hand, Rated: !h.Practice, Players: h.Players, Scores: h.Scores,
+		}
+		rows = append(rows, hand)
+		if h.Last {
+			round := newWebhook(game.RoundEnded, h.Key.Cluster, h.Key.Table, "end", h.Finished)
+			round.Data = hand.Data
+			round.Data.Scores, round.Data.Places = h.RoundTotals, h.Places
+			rows = append(rows, round)
+		}
+	}
+	return tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&rows).Error
+}
+
+// enqueueVoid writes the event of a table that tx voids, unless its round has ended: a lost shard voids those too.
+func (s *Store) enqueueVoid(tx *gorm.DB, cluster string, table game.TableID) error {
+	if !s.webhooks.Load() {
+		return nil
+	}
+	var ended int64
+	err := tx.Model(&settlement{}).Where("cluster = ? AND table_id = ? AND last", cluster, int64(table)).Count(&ended).Error
+	if err != nil || ended > 0 {
+		return err
+	}
+	row := newWebhook(game.RoundVoided, cluster, table, "void", time.Now())
+	return tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error
+}
+
+func (s *Store) findWebhooks(ctx context.Context, query func(*gorm.DB) *gorm.DB) (all []game.Webhook, err error) {
+	var rows []webhook
+	err = s.read(ctx, func(db *gorm.DB) error { return query(db).Find(&rows).Error })
+	for _, r := range rows {
+		all = append(all, game.Webhook{
+			Number: uint64(r.ID), ID: r.EventID, Type: r.Type, Table: game.TableID(r.TableID), Result: r.Data,
+			Created: time.UnixMilli(r.CreatedMs).UTC(), State: r.State, Due: time.UnixMilli(r.DueMs).UTC(), Attempts: r.Attempts, Failure: r.Failure,
+		})
+	}
+	return all, webhookError(err)
+}
+
+// DueWebhooks implements game.Webhooks.
+func (s *Store) DueWebhooks(ctx context.Context, now time.Time, limit int) ([]game.Webhook, error) {
+	return s.findWebhooks(ctx, func(db *gorm.DB) *gorm.DB {
+		return db.Where("state = ? AND due_ms <= ?", game.WebhookPending, now.UnixMilli()).Order("due_ms, id").Limit(limit)
+	})
+}
+
+// ListWebhooks implements game.Webhooks.
+func (s *Store) ListWebhooks(ctx context.Context, state game.WebhookState, before uint64, limit int) ([]game.Webhook, error) {
+	if before == 0 || before > math.MaxInt64 {
+		before = math.MaxInt64
+	}
+	return s.findWebhooks(ctx, func(db *gorm.DB) *gorm.DB {
+		return db.Where("state = ? AND id < ?", state, int64(before)).Order("id DESC").Limit(limit)
+	})
+}
+
+// RecordWebhooks implements game.Webhooks.
+func (s *Store) RecordWebhooks(ctx context.Context, now time.Time, attempts []game.Webhook) error {
+	counted := gorm.Expr("attempts + 1")
+	return webhookError(s.write(ctx, func(tx *gorm.DB) error {
+		var delivered []int64
+		for _, a := range attempts {
+			if a.Failure == "" {
+				delivered = append(delivered, int64(a.Number))
+				continue
+			}
+			err := tx.Model(&webhook{}).Where("id = ? AND state = ?", int64(a.Number), game.WebhookPending).
+				Updates(map[string]any{"due_ms": a.Due.UnixMilli(), "attempts": counted, "failure": cut(a.Failure)}).Error
+			if err != nil {
+				return err
+			}
+		}
+		if len(delivered) == 0 {
+			return nil
+		}
+		return tx.Model(&webhook{}).Where("id IN ?", delivered).
+			Updates(map[string]any{"state": game.WebhookDelivered, "due_ms": now.UnixMilli(), "attempts": counted, "failure": ""}).Error
+	}))
+}
+
+// WebhookBacklog implements game.Webhooks.
+func (s *Store) WebhookBacklog(ctx context.Context) (b game.WebhookBacklog, err error) {
+	err = s.read(ctx, func(db *gorm.DB) error {
+		var oldest []int64
+		if err := inState(db, game.WebhookPending).Order("id").Limit(1).Pluck("created_ms", &oldest).Error; err != nil {
+			return err
+		}
+		if len(oldest) > 0 {
+			b.Oldest = time.UnixMilli(oldest[0]).UTC()
+		}
+		if err := inState(db, game.WebhookPending).Count(&b.Pending).Error; err != nil {
+			return err
+		}
+		return inState(db, game.WebhookDropped).Count(&b.Dropped).Error
+	})
+	return b, webhookError(err)
+}
+
+func inState(db *gorm.DB, state game.WebhookState) *gorm.DB {
+	return db.Model(&webhook{}).Where("state = ?", state)
+}
+
+// DropWebhooks implements game.Webhooks.
+func (s *Store) DropWebhooks(ctx context.Context, now time.Time, n int) (dropped int, err error) {
+	err = s.write(ctx, func(tx *gorm.DB) error {
+		var ids []int64
+		if err := inState(tx, game.WebhookPending).Order("id").Limit(min(n, webhookBatch)).Pluck("id", &ids).Error; err != nil || len(ids) == 0 {
+			return err
+		}
+		done := inState(tx, game.WebhookPending).Where("id IN ?", ids).Updates(map[string]any{"state": game.WebhookDropped, "due_ms": now.UnixMilli()})
+		dropped = int(done.RowsAffected)
+		return done.Error
+	})
+	return dropped, webhookError(err)
+}
+
+// ExpireWebhooks implements game.Webhooks.
+func (s *Store) ExpireWebhooks(ctx context.Context, before time.Time, keep int) (deleted int, err error) {
+	var ids []int64
+	err = s.read(ctx, func(db *gorm.DB) error {
+		var newest []int64
+		if err := db.Model(&webhook{}).Order("id DESC").Limit(1).Pluck("id", &newest).Error; err != nil || len(newest) == 0 {
+			return err
+		}
+		for _, state := range []game.WebhookState{game.WebhookDelivered, game.WebhookDropped} {
+			for _, old := range []*gorm.DB{
+				inState(db, state).Where("due_ms < ?", before.UnixMilli()), inState(db, state).Where("id <= ?", newest[0]-int64(keep)),
+			} {
+				if err := old.Limit(webhookBatch).Pluck("id", &ids).Error; err != nil || len(ids) > 0 {
+					return err
+				}
+			}
+		}
+		return nil
+	})
+	if err == nil && len(ids) > 0 {
+		err = s.write(ctx, func(tx *gorm.DB) error {
+			done := tx.Where("id IN ? AND state <> ?", ids, game.WebhookPending).Delete(&webhook{})
+			deleted = int(done.RowsAffected)
+			return done.Error
+		})
+	}
+	return deleted, webhookError(err)
+}
+
+// RedeliverWebhooks implements game.Webhooks.
+func (s *Store) RedeliverWebhooks(ctx context.Context, now time.Time, f game.WebhookFilter, after uint64) (queued int, next uint64, err error) {
+	err = s.write(ctx, func(tx *gorm.DB) error {
+		query := tx.Select("id, created_ms").Where("id > ?", int64(after))
+		since := int64(math.MinInt64)
+		switch {
+		case f.ID != "":
+			query = query.Where("event_id = ?", f.ID)
+		case f.Table != 0:
+			query = query.Where("event_id BETWEEN ? AND ?", eventPrefix(f.Table), eventPrefix(f.Table)+"~")
+		case !f.Since.IsZero(): // no index has it, so the batch is filtered here
+			since = f.Since.UnixMilli()
+		default:
+			query = query.Where("state = ?", f.State)
+		}
+		var rows []webhook
+		if err := query.Order("id").Limit(webhookBatch).Find(&rows).Error; err != nil {
+			return err
+		}
+		var ids []int64
+		for _, r := range rows {
+			if r.CreatedMs >= since {
+				ids = append(ids, r.ID)
+			}
+		}
+		if queued, next = len(ids), 0; len(rows) == webhookBatch {
+			next = uint64(rows[len(rows)-1].ID)
+		}
+		if len(ids) == 0 {
+			return nil
+		}
+		return tx.Model(&webhook{}).Where("id IN ?", ids).Updates(map[string]any{"state": game.WebhookPending, "due_ms": now.UnixMilli(), "attempts": 0, "failure": ""}).Error
+	})
+	return queued, next, webhookError(err)
+}
+
+func webhookError(err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("gormstore: webhook outbox: %w", err)
+}

@@ -1,0 +1,201 @@
+package storetest
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"sync"
+	"testing"
+	"time"
+
+	"teahouse/pkg/game"
+)
+
+// optional returns the store as a contract that Store does not require.
+func optional[Contract any](t *testing.T, s Store) Contract {
+	c, ok := s.(Contract)
+	if !ok {
+		t.Skipf("the store does not implement %v", reflect.TypeFor[Contract]())
+	}
+	return c
+}
+
+func testExternalLogins(t *testing.T, open Opener) {
+	ctx, s := t.Context(), open()
+	logins := optional[game.ExternalLogins](t, s)
+	user := func(subject string) game.ExternalLogin {
+		return game.ExternalLogin{Issuer: "https://id.example", Subject: subject}
+	}
+	account := func(id game.PlayerID) game.Account {
+		return game.Account{Player: id, Name: fmt.Sprint("P", id), Key: fmt.Sprint("p", id), Created: finished}
+	}
+	expect := func(what string, err, want error) {
+		t.Helper()
+		if !errors.Is(err, want) {
+			t.Fatalf("%s: got %v, want %v", what, err, want)
+		}
+	}
+	users := []game.ExternalLogin{user("ann"), user("Ann"), user("ann "), {Issuer: "https://id.examplea", Subject: "nn"}}
+	for i, u := range users {
+		expect("register", logins.RegisterExternal(ctx, account(game.PlayerID(i+1)), u), nil)
+	}
+	for i, u := range users {
+		if a, err := logins.External(ctx, u); err != nil || a.Player != game.PlayerID(i+1) {
+			t.Fatalf("%+v has player %d, %v; want %d", u, a.Player, err, i+1)
+		}
+	}
+
+	expect("a second account for a subject", logins.RegisterExternal(ctx, account(5), user("ann")), game.ErrLinked)
+	_, err := s.Account(ctx, 5)
+	expect("the account of a failed registration", err, game.ErrNotFound)
+	taken := account(5)
+	taken.Key = "p1"
+	expect("a taken name", logins.RegisterExternal(ctx, taken, user("bo")), game.ErrNameTaken)
+	expect("linking a missing account", logins.LinkExternal(ctx, 5, user("bo")), game.ErrNotFound)
+	expect("a second subject for an account", logins.LinkExternal(ctx, 1, user("bo")), game.ErrLinked)
+	expect("a subject of another issuer", logins.LinkExternal(ctx, 4, user("bo")), nil)
+
+	expect("delete", s.Delete(ctx, 2, "deleted"), nil)
+	subjects, err := logins.Subjects(ctx, "https://id.example", []game.PlayerID{0, 1, 2, 4, 9})
+	if want := map[game.PlayerID]string{1: "ann", 4: "bo"}; err != nil || !maps.Equal(subjects, want) {
+		t.Errorf("subjects %v, %v; want %v", subjects, err, want)
+	}
+	expect("registering after deletion", logins.RegisterExternal(ctx, account(6), user("Ann")), nil)
+
+	var racing sync.WaitGroup
+	errs := make([]error, 4)
+	for i := range errs {
+		other := optional[game.ExternalLogins](t, open())
+		racing.Go(func() { errs[i] = other.RegisterExternal(ctx, account(game.PlayerID(10+i)), user("cy")) })
+	}
+	racing.Wait()
+	if rest := slices.DeleteFunc(slices.Clone(errs), func(err error) bool { return errors.Is(err, game.ErrLinked) }); len(rest) != 1 || rest[0] != nil {
+		t.Errorf("concurrent registrations of one subject: %v; want one success", errs)
+	}
+}
+
+// eventsIn describes the events in a state, oldest first.
+func eventsIn(t *testing.T, outbox game.Webhooks, state game.WebhookState) (all []string) {
+	t.Helper()
+	events, err := outbox.ListWebhooks(t.Context(), state, 0, 100)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, e := range slices.Backward(events) {
+		all = append(all, fmt.Sprintf("%s %d/%d", e.Type, uint64(e.Table), e.Result.Hand))
+	}
+	return all
+}
+
+func testWebhooksAreWrittenOnce(t *testing.T, open Opener) {
+	ctx, s := t.Context(), open()
+	outbox := optional[game.Webhooks](t, s)
+	if err := s.Settle(ctx, result(9, 1, 1, 2, 0, 4)); err != nil { // before they are enabled
+		t.Fatal(err)
+	}
+	outbox.EnableWebhooks()
+	first, last := result(1, 1, 1, 2, 0, 4), result(1, 2, 1, 2, 0, 4)
+	last.Last, last.Practice, last.RoundTotals = true, true, []int64{12, -2, -4, -6}
+	for range 2 {
+		if err := errors.Join(s.Settle(ctx, first), s.Settle(ctx, last), s.Void(ctx, "c1", 1), s.Void(ctx, "c1", 2)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if s.Settle(ctx, result(2, 1, 1, 2, 0, 4)) == nil {
+		t.Fatal("a hand of a void table was settled")
+	}
+	if got, want := eventsIn(t, outbox, game.WebhookPending), []string{"hand.settled 1/1", "hand.settled 1/2", "round.ended 1/2", "round.voided 2/0"}; !slices.Equal(got, want) {
+		t.Fatalf("events %q, want %q", got, want)
+	}
+	due, err := outbox.DueWebhooks(ctx, finished, 10)
+	if err != nil || len(due) != 4 {
+		t.Fatalf("%d events are due, %v; want 4", len(due), err)
+	}
+	want := game.WebhookResult{Game: "mahjong", Queue: "standard", Stake: 1, Hand: 2, Players: last.Players, Scores: last.RoundTotals}
+	if round := due[2]; !reflect.DeepEqual(round.Result, want) || !round.Created.Equal(finished) {
+		t.Errorf("the round's event is %+v, want %+v", round, want)
+	}
+	if hand := due[0].Result; !hand.Rated || !slices.Equal(hand.Scores, first.Scores) {
+		t.Errorf("the first hand's event is %+v", hand)
+	}
+}
+
+func testWebhookDelivery(t *testing.T, open Opener) {
+	ctx, s := t.Context(), open()
+	outbox := optional[game.Webhooks](t, s)
+	outbox.EnableWebhooks()
+	for i, table := range []game.TableID{1, 10, 2, 3} {
+		r := result(table, 1, 1, 2, 3, 4)
+		r.Finished = finished.Add(time.Duration(i) * time.Second)
+		if err := s.Settle(ctx, r); err != nil {
+			t.Fatal(err)
+		}
+	}
+	now := finished.Add(time.Minute)
+	due := func(at time.Time, want ...game.TableID) []game.Webhook {
+		t.Helper()
+		events, err := outbox.DueWebhooks(ctx, at, 10)
+		if err != nil || !slices.EqualFunc(events, want, func(e game.Webhook, id game.TableID) bool { return e.Table == id }) {
+			t.Fatalf("due: %+v, %v; want tables %d", events, err, want)
+		}
+		return events
+	}
+	events := due(now, 1, 10, 2, 3)
+	events[1].Failure, events[1].Due = "HTTP 500", now.Add(time.Second)
+	if err := outbox.RecordWebhooks(ctx, now, events[:2]); err != nil {
+		t.Fatal(err)
+	}
+	due(now, 2, 3)
+	if failed := due(now.Add(time.Second), 2, 3, 10)[2]; failed.Attempts != 1 || failed.Failure != "HTTP 500" || failed.ID != events[1].ID {
+		t.Errorf("after a failure: %+v", failed)
+	}
+
+	if n, err := outbox.DropWebhooks(ctx, now, 1); n != 1 || err != nil {
+		t.Fatalf("dropped %d, %v; want 1", n, err)
+	}
+	b, err := outbox.WebhookBacklog(ctx)
+	if want := (game.WebhookBacklog{Pending: 2, Dropped: 1, Oldest: finished.Add(2 * time.Second)}); b != want || err != nil {
+		t.Errorf("backlog %+v, %v; want %+v", b, err, want)
+	}
+
+	for _, c := range []struct {
+		filter game.WebhookFilter
+		want   []game.TableID
+	}{
+		{game.WebhookFilter{State: game.WebhookDropped}, []game.TableID{2, 3, 10}},
+		{game.WebhookFilter{ID: events[2].ID}, []game.TableID{2}},
+		{game.WebhookFilter{Table: 1}, []game.TableID{1}},
+		{game.WebhookFilter{Since: finished.Add(2 * time.Second)}, []game.TableID{2, 3}},
+		{game.WebhookFilter{ID: "evt_unknown"}, nil},
+	} {
+		if n, next, err := outbox.RedeliverWebhooks(ctx, now, c.filter, 0); err != nil || next != 0 || (n == 0) != (c.want == nil) {
+			t.Fatalf("redeliver %+v: %d, %d, %v", c.filter, n, next, err)
+		}
+		if err := outbox.RecordWebhooks(ctx, now, due(now, c.want...)); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	if _, _, err := outbox.RedeliverWebhooks(ctx, now, game.WebhookFilter{Table: 1}, 0); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		before time.Time
+		keep   int
+		left   []string
+	}{
+		{now, 100, []string{"hand.settled 10/1", "hand.settled 2/1", "hand.settled 3/1"}},
+		{now, 1, []string{"hand.settled 3/1"}},
+		{now.Add(time.Second), 100, nil},
+	} {
+		if _, err := outbox.ExpireWebhooks(ctx, c.before, c.keep); err != nil {
+			t.Fatal(err)
+		}
+		if left := eventsIn(t, outbox, game.WebhookDelivered); !slices.Equal(left, c.left) {
+			t.Errorf("after expiry before %v, keeping %d: %q, want %q", c.before, c.keep, left, c.left)
+		}
+	}
+	due(now, 1)
+}
