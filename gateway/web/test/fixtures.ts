@@ -130,7 +130,7 @@ export function fakeClient(state: Partial<ClientState> = {}): FakeClient {
       return () => runs.delete(run);
     },
     guest: did("guest"), enter: did("enter"), mine: nothing, resume: did("resume"), logout: did("logout"), join: did("join"), cancel: did("cancel"), answer: did("answer"),
-    place: did("place"), autoPlay: did("autoPlay"), ready: did("ready"), leave: did("leave"), resign: did("resign"), room: did("room"), ask: nothing, listen: () => () => {}, report: did("report"),
+    place: did("place"), play: async (move) => void calls.push(["play", move]), app: nothing, autoPlay: did("autoPlay"), ready: did("ready"), leave: did("leave"), resign: did("resign"), room: did("room"), ask: nothing, listen: () => () => {}, report: did("report"),
     takeOver: () => void calls.push(["takeOver"]), now: () => void calls.push(["now"]), close: () => void calls.push(["close"]),
     watchQueues: () => () => undefined,
     profile: nothing, hands: nothing, board: nothing, hint: () => Promise.resolve(undefined), verify: () => Promise.resolve([]),

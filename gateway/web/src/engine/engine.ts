@@ -9,7 +9,7 @@
 
 import { create, fromBinary, toBinary, type DescMessage, type MessageShape } from "@bufbuild/protobuf";
 import {
-  CallSchema, Code, GuestRequestSchema, LoginReplySchema, LoginRequestSchema, NoticeSchema, Push_Kind, ResumeRequestSchema,
+  CallSchema, Code, GuestRequestSchema, LoginReplySchema, LoginRequestSchema, OidcRequestSchema, NoticeSchema, Push_Kind, ResumeRequestSchema,
   type Bye, type Call, type LoginReply, type Notice, type Push, type Reply,
 } from "../proto/wire";
 import { codeOf, Refused } from "./outcome";
@@ -21,6 +21,7 @@ import { SeatAt } from "./seat";
 export interface Config {
   name?: string; // of a new guest; empty = made up by the cluster
   password?: string; // of the account, or the bot, with this name
+  idToken?: string; // a JWT from the cluster's identity provider, for the first login
   token?: string; // resumes the session of a player
   cookie?: boolean; // the connection says who the player is: resume with an empty token
   device?: bigint; // random, identifies this program; 0 = its logins cannot be ordered
@@ -95,8 +96,11 @@ export class Engine {
   /** The call that logs in on a new connection. Its answer comes before all others. */
   loginCall(): Call {
     this.logins++;
-    const { name, password } = this.cfg;
-    if (this.login.token === "" && password) {
+    const { name, password, idToken } = this.cfg;
+    if (this.login.token === "" && idToken !== undefined) {
+      return create(CallSchema, { method: "auth.oidc", payload: toBinary(OidcRequestSchema, create(OidcRequestSchema, { idToken })) });
+    }
+    if (this.login.token === "" && password !== undefined) {
       return create(CallSchema, { method: "auth.login", payload: toBinary(LoginRequestSchema, create(LoginRequestSchema, { name, password })) });
     }
     if (!this.cfg.cookie && this.login.token === "") {
@@ -256,13 +260,18 @@ export class Engine {
       case Code.TOO_OFTEN: // others log in from the same address
         return { wait: 1000 };
       case Code.TOKEN_EXPIRED:
-        if (this.late) return { wait: 0, final: err };
+        if (this.late || (this.login.token === "" && !this.cfg.cookie)) return { wait: 0, final: err }; // an expired ID token
         this.late = true;
         return { wait: 0 };
       case Code.TOKEN_INVALID:
       case Code.BAD_REQUEST:
       case Code.SUPERSEDED:
       case Code.LOGGED_OUT:
+      case Code.LOGIN_WRONG:
+      case Code.BANNED:
+      case Code.HAS_ACCOUNT:
+      case Code.NAME_TAKEN:
+      case Code.NAME_INVALID:
       case Code.VERSION_UNSUPPORTED:
       case Code.UNKNOWN_METHOD: // an earlier gateway knows no late login
         return { wait: 0, final: err };

@@ -35,7 +35,7 @@ export function moments(hand: HandInfo, events: readonly HandEvent[]): Moment[] 
       continue;
     }
     // Who alone is told something knows most of it.
-    const knows = e.told.toSorted((a, b) => (a.seats.length || 9) - (b.seats.length || 9))[0]?.seats[0] ?? 0;
+    const knows = e.told.toSorted((a, b) => (a.seats.length || 99) - (b.seats.length || 99))[0]?.seats[0] ?? 0;
     for (const { seats: whom, game } of e.told) {
       seats = seats.map((t, i) => (whom.length === 0 || whom.includes(i) ? tell(t, { case: "game", value: game }, e.atMs) : t));
     }

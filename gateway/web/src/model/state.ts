@@ -26,6 +26,10 @@ export interface TableState {
   between: boolean; // no hand is being played: before the first, between two, after the last
   mahjong?: View; // of the hand; after it until the next deal. Absent before the first one and in other games
   gomoku?: GomokuView;
+  json?: boolean; // the game's views and moves are JSON
+  view?: unknown; // of a JSON game: what this seat sees of the hand
+  scoring?: string; // "points" or "ranks"; absent = zero-sum
+  places?: number[]; // final, by seat, 1 = best; absent = the totals decide
   lastDiscard?: Discarded; // newest tile in any river that nobody has taken
   log: LogLine[]; // of this hand and the one before, oldest first; at most 400
 
@@ -53,6 +57,7 @@ export interface Seat {
   rating: number; // when he last queued; 0 = not known, or a bot
   here: boolean; // a bot always is
   ready: boolean; // for the next hand
+  resigned?: boolean;
   autoPlay: boolean;
   autoPlayWhy: AutoPlayChanged_Reason; // as far as others may know it
   total: number; // points of the round, by the hands that are over
@@ -64,6 +69,7 @@ export interface Question {
   number: bigint; // what an answer names
   mahjong?: Prompt;
   gomoku?: boolean; // any free point, or to resign
+  moves?: unknown[]; // the legal moves of a JSON game that lists them
   askedAt: number;
   deadline: number; // end of its limit; 0 = no limit
   reserveUntil: number; // end of the seat's reserve behind it; equal to deadline if there is none
@@ -139,6 +145,8 @@ export type Happening =
   | { kind: "left"; seat: number } // nothing left to lose
   | { kind: "over"; end: End } // of the hand
   | { kind: "gomoku"; event: GomokuEvent }
+  | { kind: "view" } // of a JSON game has changed
+  | { kind: "resigned"; seat: number }
   | { kind: "auto-play"; seat: number; on: boolean; why: AutoPlayChanged_Reason }
   | { kind: "here"; seat: number; here: boolean }
   | { kind: "ready"; seat: number; hand: number }

@@ -47,11 +47,14 @@ export function heard(t: TableState, e: TableEvent, number: bigint, when: When):
   return e.turn ? { ...t, turn: waitsFor(e.turn, when.at) } : t;
 }
 
+const parse = (text: Uint8Array): unknown => JSON.parse(new TextDecoder().decode(text));
+
 function opened(t: TableState, o: Opened): TableState {
-  const rules: unknown = o.rules.length > 0 ? JSON.parse(new TextDecoder().decode(o.rules)) : {};
+  const rules: unknown = o.rules.length > 0 ? parse(o.rules) : {};
   return {
     ...t, game: o.game, rules: rules as TableState["rules"], hands: o.hands, stake: o.stake, reserveMs: o.reserveMs,
     untimed: o.limits.length > 0 && o.limits.every((l) => l.limitMs === 0),
+    ...(o.json && { json: true }), ...(o.scoring && { scoring: o.scoring }),
     seats: o.seats.map((s, seat) => ({
       seat, player: s.player, name: s.name, strength: s.strength, rating: Number(s.rating), here: s.player === 0n, ready: false, autoPlay: false,
       autoPlayWhy: AutoPlayChanged_Reason.REASON_UNSPECIFIED, total: 0, score: 0,
@@ -74,7 +77,14 @@ export function happened(t: TableState, e: TableEvent, number: bigint, when: Whe
     case "game":
       return played(t, b.value, when);
     case "prompt":
-      return { ...t, question: asked(t.game, number, b.value, when.at) };
+      return { ...t, question: asked(t, number, b.value, when.at) };
+    case "closed":
+      return t.question?.number === b.value.prompt ? { ...t, question: undefined } : t;
+    case "resigned": {
+      const { seat } = b.value;
+      t = seated(seat === t.seat ? { ...t, question: undefined } : t, seat, { resigned: true });
+      return logged(t, when, { kind: "resigned", seat });
+    }
     case "autoPlay": {
       const { seat, on, reason } = b.value;
       t = seated(t, seat, { autoPlay: on, autoPlayWhy: reason });
@@ -150,10 +160,11 @@ function waitsFor(m: TurnMessage, at: number): Turn {
   return { seats: m.seats, since: at, ...until(at, m.limitMs, m.reserveMs) };
 }
 
-function asked(game: string, number: bigint, p: Prompt, at: number): Question {
+function asked({ game, json }: TableState, number: bigint, p: Prompt, at: number): Question {
   const q: Question = { number, askedAt: at, ...until(at, p.limitMs, p.reserveMs) };
   if (game === "mahjong") q.mahjong = fromBinary(mj.PromptSchema, p.game);
   if (game === "gomoku") q.gomoku = true;
+  if (json) q.moves = (parse(p.game) as { moves?: unknown[] }).moves;
   return q;
 }
 
@@ -161,6 +172,7 @@ function roundEnded(t: TableState, r: RoundEnded, when: When): TableState {
   const totals = r.totals.map(Number);
   t = {
     ...t, ended: true, voided: r.voided, between: true, revealed: r.revealed, question: undefined, turn: undefined, delayed: undefined,
+    ...(r.places.length > 0 && { places: r.places }),
     seats: t.seats.map((s, i) => ({ ...s, total: totals[i] ?? s.total, score: 0 })),
   };
   return logged(t, when, { kind: "ended", totals, voided: r.voided });
@@ -168,6 +180,7 @@ function roundEnded(t: TableState, r: RoundEnded, when: When): TableState {
 
 /** An event of the game. It ends the question, and the turn but for secret answers, of which the others do not learn. */
 function played(t: TableState, payload: Uint8Array, when: When): TableState {
+  if (t.json) return logged({ ...t, view: parse(payload) }, when, { kind: "view" }); // prompt and turn stay open
   if (t.game === "gomoku") {
     const event = fromBinary(five.EventSchema, payload);
     const view = gomoku.told(t.gomoku, event, t.rules["exact"] === true);
@@ -251,10 +264,12 @@ export function shown(t: TableState, v: TableView, when: When): TableState {
   t = opened(sitDown(t.id, t.seat === nowhere ? nowhere : v.seat), v.opened);
   t = {
     ...t, hand: v.hand, dealer: v.dealer, log: old.log, results: old.results, waiting: old.waiting, moving: old.moving,
+    ...(old.places && { places: old.places }),
     deals: old.deals.map((d) => (d.events ? { ...d, gap: true } : d)),
     ended: v.roundEnded, voided: v.voided, released: v.released, revealed: v.revealed, delayed: v.delayed?.code,
     seats: t.seats.map((s, i) => ({
       ...s, total: Number(v.totals[i] ?? 0n), autoPlay: v.autoPlay[i] ?? false, here: v.here[i] ?? true, ready: v.ready[i] ?? false,
+      ...(v.resigned[i] && { resigned: true }),
       autoPlayWhy: v.autoPlay[i] && old.seats[i]?.autoPlay ? old.seats[i].autoPlayWhy : AutoPlayChanged_Reason.REASON_UNSPECIFIED,
     })),
   };
@@ -271,10 +286,13 @@ export function shown(t: TableState, v: TableView, when: When): TableState {
   } else if (v.game.length > 0 && t.game === "gomoku") {
     t.gomoku = fromBinary(five.ViewSchema, v.game);
     t.between = t.gomoku.over !== undefined;
+  } else if (v.game.length > 0 && t.json) {
+    t.view = parse(v.game);
+    t.between = v.roundEnded || (v.committed?.hand ?? 0) > v.hand;
   } else {
     t.between = v.hand === 0 || v.roundEnded;
   }
-  if (v.prompt?.prompt) t.question = asked(t.game, v.prompt.number, v.prompt.prompt, when.at);
+  if (v.prompt?.prompt) t.question = asked(t, v.prompt.number, v.prompt.prompt, when.at);
   if (v.turn) t.turn = waitsFor(v.turn, when.at);
   return t;
 }

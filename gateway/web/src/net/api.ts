@@ -79,7 +79,7 @@ export class Api {
   /** Throws Refused: UNAVAILABLE if the cluster cannot be reached. */
   private async ask(path: string, request: RequestInit): Promise<Response> {
     const r = await fetch(`${this.base}/api/v1/${path}`, {
-      ...request, credentials: "same-origin", cache: "no-store", signal: AbortSignal.timeout(15_000),
+      ...request, credentials: "include", cache: "no-store", signal: AbortSignal.timeout(15_000),
     }).catch((cause) => {
       throw new Refused(Code.UNAVAILABLE, path, { cause });
     });

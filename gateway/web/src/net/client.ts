@@ -50,6 +50,7 @@ export interface Connection {
   tries: number; // since then
   nextTry: number; // Date.now() of the next one; 0 = now
   code: Code; // why the last connection ended, or the session: SUPERSEDED, SHUTTING_DOWN, TOO_SLOW, …; OK = it just broke
+  detail?: string; // the cluster's explanation of a failed login, or of the end of the session
   ping: number; // shortest round trip lately in ms; 0 = offline, or the gateway is not answering
 }
 
@@ -131,6 +132,10 @@ export interface Client {
 
   /** Answers state.table.question. PROMPT_GONE (somebody else's answer closed it) is no notice. */
   answer(answer: Answer): Promise<Code>;
+  /** Answers state.table.question in a JSON game. A rejection is thrown as Refused, with the game's reason as its detail. */
+  play(move: unknown): Promise<void>;
+  /** Calls the custom RPC app.NAME once, without retries, and returns its JSON result. A rejection is thrown as Refused. */
+  app(name: string, argument?: unknown): Promise<unknown>;
   /** Gomoku: a stone, or without a point to resign. */
   place(point?: { x: number; y: number }): Promise<Code>;
   /** What the strong bot would answer to state.table.question, and why: in practice only, else undefined. */

@@ -10,7 +10,7 @@ import type { Verdict } from "../model/fair";
 import type { Hint } from "../model/hint";
 import type { Answer, TableState } from "../model/state";
 import {
-  AutoPlay, BoardReplySchema, BoardRequestSchema, Code, HandsReplySchema, HandsRequestSchema, JoinRequestSchema, ListReplySchema, ListRequestSchema, LogoutReplySchema, LogoutRequestSchema, MoveRequestSchema,
+  AppReplySchema, AppRequestSchema, AutoPlay, BoardReplySchema, BoardRequestSchema, Code, HandsReplySchema, HandsRequestSchema, JoinRequestSchema, ListReplySchema, ListRequestSchema, LogoutReplySchema, LogoutRequestSchema, MoveRequestSchema,
   ProfileReplySchema, ProfileRequestSchema, ReportReplySchema, ReportRequestSchema, type BoardReply, type HandLine, type Notice as Told, type ProfileReply,
 } from "../proto/wire";
 import { Api, type Known, type Mine } from "./api";
@@ -46,6 +46,12 @@ const mostNonsense = 3; // views of a table in a row that cannot be understood, 
 
 /** Refusals that are nobody's fault, or that the screen shows in another way. */
 const silent = new Set([Code.OK, Code.PROMPT_GONE, Code.SUPERSEDED, Code.LOGGED_OUT]);
+
+interface Credentials {
+  name?: string;
+  password?: string;
+  idToken?: string;
+}
 
 type Move = MessageInitShape<typeof MoveRequestSchema>;
 
@@ -112,7 +118,7 @@ class Playing implements Client {
 
   async guest(name: string): Promise<Code> {
     if (this.options.socket) {
-      this.start(name);
+      this.start({ name });
       return Code.OK;
     }
     try {
@@ -120,16 +126,21 @@ class Playing implements Client {
       this.start();
       return Code.OK;
     } catch (err) {
-      const code = codeOf(err) || Code.UNAVAILABLE;
+      const code = this.loginFailed(err);
       this.notice(code, "login");
       return code;
     }
   }
 
-  async enter(how: "login" | "register" | "recover" | "oidc", request: { name?: string; password?: string; idToken?: string }): Promise<Code> {
+  private loginFailed(err: unknown): Code {
+    this.show({ connection: { ...this.state.connection, detail: detailOf(err) } });
+    return codeOf(err) || Code.UNAVAILABLE;
+  }
+
+  async enter(how: "login" | "register" | "recover" | "oidc", request: Credentials): Promise<Code> {
     if (this.options.socket) {
-      if (how !== "login") return Code.UNKNOWN_METHOD; // a program's account is made in a page, or by HTTP
-      this.start(request.name, request.password);
+      if (how !== "login" && how !== "oidc") return Code.UNKNOWN_METHOD; // a program's account is made in a page, or by HTTP
+      this.start(request);
       return Code.OK;
     }
     let player: Known;
@@ -139,7 +150,7 @@ class Playing implements Client {
     } catch (err) {
       this.entering = false;
       if (this.session?.stage === "ended") this.start(); // the cookie decides who is logged in
-      return codeOf(err) || Code.UNAVAILABLE;
+      return this.loginFailed(err);
     }
     this.entering = false;
     if (player.id !== this.state.player?.id) this.out(Code.OK); // the previous player's table, ticket and room must not remain
@@ -180,11 +191,11 @@ class Playing implements Client {
   }
 
   /** Nobody is logged in any more. */
-  private out(code: Code): Code {
+  private out(code: Code, detail?: string): Code {
     this.drop();
     this.table = this.wish = undefined;
     this.show({
-      connection: { stage: "out", since: Date.now(), tries: 0, nextTry: 0, code, ping: 0 },
+      connection: { stage: "out", since: Date.now(), tries: 0, nextTry: 0, code, detail, ping: 0 },
       player: undefined, table: undefined, ticket: undefined, unqueued: undefined, sending: undefined, bound: 0n, room: undefined,
     });
     return code === Code.OK ? Code.TOKEN_INVALID : code;
@@ -221,13 +232,14 @@ class Playing implements Client {
     this.session?.now();
   }
 
-  private start(name?: string, password?: string): void {
+  private start(login?: Credentials): void {
     const token = this.token;
     this.drop();
     this.logins = 0;
     this.show({ sending: undefined });
     this.session = new Session({
-      program: this.options.program ?? "teahouse-web", name, password, token: name === undefined ? token : "", cookie: !this.options.socket,
+      program: this.options.program ?? "teahouse-web", name: login?.name, password: login?.password, idToken: login?.idToken,
+      token: login ? "" : token, cookie: !this.options.socket,
       open: this.options.socket ?? diagnosed(this.options.url, webSocket(`${this.options.url.replace(/^http/, "ws")}/ws`)),
       changed: () => {
         if (this.session) this.changed();
@@ -250,7 +262,7 @@ class Playing implements Client {
     if (s.stage === "ended") {
       const code = codeOf(engine.err);
       if (isNobody(code)) {
-        this.out(code);
+        this.out(code, detailOf(engine.err));
         return;
       }
     }
@@ -266,6 +278,7 @@ class Playing implements Client {
     this.show({
       connection: {
         stage: s.stage, since: s.since, tries: s.failures, nextTry: s.nextTry, code: ending(s.stage === "ended" ? engine.err : s.lastEnd),
+        detail: detailOf(engine.err),
         ping: s.responsive ? Math.max(1, Math.round(s.ping)) : 0,
       },
     });
@@ -381,12 +394,12 @@ class Playing implements Client {
     });
   }
 
-  private move(m: Move): Promise<{ code: Code; request?: Request }> {
+  private move(m: Move): Promise<{ code: Code; detail?: string }> {
     const { seat, session } = this;
     if (!seat || !session) return Promise.resolve({ code: Code.NOT_SEATED });
     return new Promise((done) => {
       session.do((e) => {
-        const request = seat.move(create(MoveRequestSchema, m), (_, err) => done({ code: outcome(err) }));
+        const request = seat.move(create(MoveRequestSchema, m), (_, err) => done({ code: outcome(err), detail: detailOf(err) }));
         if (this.sending && !this.sending.request && !m.nonce) this.sending.request = request;
         return e;
       });
@@ -396,16 +409,44 @@ class Playing implements Client {
   /** Sends a move that the player has made. He makes one at a time. */
   private async send(m: Move, about: Partial<ClientState["sending"]>): Promise<Code> {
     if (this.sending) return Code.MOVE_IN_FLIGHT;
+    const { code } = await this.submit(m, about);
+    this.notice(code, "move");
+    return code;
+  }
+
+  /** Sends a move and shows it in state.sending until it is answered. */
+  private async submit(m: Move, about: Partial<ClientState["sending"]>): Promise<{ code: Code; detail?: string }> {
     const sending = { about: { since: Date.now(), unsure: false, ...about } };
     this.sending = sending;
     this.show({ sending: sending.about });
-    const { code } = await this.move(m);
+    const result = await this.move(m);
     if (this.sending === sending) {
       this.sending = undefined;
       this.show({ sending: undefined });
     }
-    this.notice(code, "move");
-    return code;
+    return result;
+  }
+
+  async play(move: unknown): Promise<void> {
+    const text = JSON.stringify(move) as string | undefined;
+    if (text === undefined) throw new Refused(Code.MOVE_MALFORMED, "a move must be a JSON value");
+    const question = this.table?.question;
+    if (!question) throw new Refused(Code.PROMPT_GONE, "no prompt is open");
+    // The next prompt can arrive before the reply to the last move; the seat then queues this one.
+    const { code, detail } = await this.submit({ prompt: question.number, move: new TextEncoder().encode(text) }, {});
+    if (code !== Code.OK) throw new Refused(code, detail);
+  }
+
+  async app(name: string, argument?: unknown): Promise<unknown> {
+    const { session } = this;
+    if (!session) throw new Refused(Code.NOT_LOGGED_IN);
+    const payload = toBinary(AppRequestSchema, create(AppRequestSchema, { json: JSON.stringify(argument) }));
+    const json = await new Promise<string>((done, refused) => {
+      session.do((e) =>
+        e.call(`app.${name}`, 0n, payload, AppReplySchema, (err, reply) =>
+          reply && err === undefined ? done(reply.json) : refused(new Refused(outcome(err), detailOf(err), { cause: err }))));
+    });
+    return JSON.parse(json || "null");
   }
 
   answer(answer: Answer): Promise<Code> {
@@ -646,6 +687,12 @@ class Playing implements Client {
 function thisDevice(): string {
   const of = (names: RegExp) => names.exec(navigator.userAgent)?.[0] ?? "";
   return [of(/Edg|Firefox|Chrome|Safari/), of(/Android|iPhone|iPad|Windows|Mac|Linux/)].filter(Boolean).join(", ");
+}
+
+/** The explanation in an error, without the name of the call that the engine has put before it. */
+function detailOf(err: unknown): string | undefined {
+  if (err instanceof Refused) return err.detail.replace(/^(\w+\.[\w.-]+|the login): /, "");
+  return err instanceof Error ? err.message : undefined;
 }
 
 /** The result of a call. An error without a code arose in this client, so it is not reported as a server fault. */

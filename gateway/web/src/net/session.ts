@@ -17,6 +17,7 @@ export interface SessionConfig {
   program: string; // name and version, for the operator's logs
   name?: string; // of a new guest
   password?: string; // of the account, or the bot, with this name
+  idToken?: string; // a JWT from the cluster's identity provider
   token?: string; // goes on as a player
   cookie?: boolean; // the address knows who the player is
   maxEvents?: number; // of a table that wait to be received
@@ -48,7 +49,7 @@ export class Session {
   constructor(cfg: SessionConfig) {
     this.cfg = { connectTimeout: 20_000, random: Math.random, ...cfg };
     const device = BigInt(Math.floor(this.cfg.random() * 2 ** 52)) + 1n;
-    this.engine = new Engine({ name: cfg.name, password: cfg.password, token: cfg.token, cookie: cfg.cookie, device, maxEvents: cfg.maxEvents ?? 1024 });
+    this.engine = new Engine({ name: cfg.name, password: cfg.password, idToken: cfg.idToken, token: cfg.token, cookie: cfg.cookie, device, maxEvents: cfg.maxEvents ?? 1024 });
     this.connect();
   }
 

@@ -51,6 +51,8 @@ export function fake(state: ClientState): Fake {
     cancel: does("cancel"),
     answer: does("answer"),
     place: does("place"),
+    play: does("play"),
+    app: does("app"),
     hint: async () =>
       create(HintSchema, { move: { answer: { case: "discard", value: 14 } }, why: Hint_Reason.READY, waits: [9, 12, 15, 17], tiles: 7 }),
     autoPlay: does("autoPlay"),

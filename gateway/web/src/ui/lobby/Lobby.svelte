@@ -97,14 +97,14 @@
             </p>
           </div>
         </div>
-        <Fan kinds={[0, 13, 18, 26, 8]} />
+        {#if !offer.mode.json}<Fan kinds={[0, 13, 18, 26, 8]} />{/if}
       </section>
 
       <ul class="cards" aria-label={t("alsoHere")}>
         {#each others(all, offer) as o (o)}
           <li>
             <button class="card" onclick={() => pick(o)}>
-              <Picture of={o.queue.alone ? "practice" : o.mode.name} />
+              <Picture of={o.mode.json ? "json" : o.queue.alone ? "practice" : o.mode.name} />
               <b>{apart(o.queue) ? known(o.queue.name, o.queue.name) : known(o.mode.name, o.mode.name)}</b>
               <span class="quiet">{says(o)}</span>
               <span class="when">{[rated(o), when(o, wished(o, picked)), people(o)].filter(Boolean).join(" · ")}</span>

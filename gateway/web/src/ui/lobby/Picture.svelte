@@ -12,6 +12,11 @@
     <g class="black"><circle cx="20" cy="42" r="7" /><circle cx="52" cy="26" r="7" /><circle cx="68" cy="10" r="7" /></g>
     <g class="white"><circle cx="52" cy="42" r="7" /><circle cx="68" cy="26" r="7" /></g>
   </svg>
+{:else if of === "json"}
+  <svg viewBox="0 0 104 52" preserveAspectRatio="xMinYMid" aria-hidden="true">
+    <g class="white"><rect x="2" y="4" width="44" height="44" rx="9" /></g>
+    <g class="black"><circle cx="13" cy="37" r="4" /><circle cx="24" cy="26" r="4" /><circle cx="35" cy="15" r="4" /></g>
+  </svg>
 {:else}
   <span aria-hidden="true"
     >{#each hands[of] ?? [2, 13, 24] as kind (kind)}<Tile {kind} />{/each}</span

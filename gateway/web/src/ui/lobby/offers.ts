@@ -17,6 +17,9 @@ interface Mode {
   playing: number;
   forming: Forming[];
   floor: number;
+  json?: boolean; // the generic table can show it
+  noBots?: boolean;
+  rules?: Uint8Array;
 }
 
 export interface Queue<M extends Mode = Mode> {
@@ -40,7 +43,15 @@ export interface Offer<M extends Mode = Mode> {
 export function offers<M extends Mode>(queues: readonly Queue<M>[], games: readonly string[]): Offer<M>[] {
   return queues
     .filter((queue) => queue.name !== "bench")
-    .flatMap((queue) => queue.modes.filter((m) => games.includes(m.game)).map((mode) => ({ queue, mode })));
+    .flatMap((queue) => queue.modes.filter((m) => m.json || games.includes(m.game)).map((mode) => ({ queue, mode })));
+}
+
+/** The games that a room can play: the built-in ones unless the cluster lists none of them, then each JSON game. */
+export function roomGames(queues: readonly Queue[]): string[] {
+  const modes = queues.flatMap((queue) => queue.modes);
+  const json = [...new Set(modes.filter((m) => m.json).map((m) => m.game))];
+  const builtIn = ["mahjong", "gomoku"];
+  return json.length === 0 || modes.some((m) => builtIn.includes(m.game)) ? [...builtIn, ...json] : json;
 }
 
 /**
@@ -79,5 +90,5 @@ export function wait(of: Offer, wish: Wish): { ms: number; bots: boolean } | nul
   if (of.queue.alone) return { ms: 0, bots: true };
   const ms = of.mode.forming.find((f) => f.stake === wish.stake && f.hands === wish.hands)?.waitMs ?? 0;
   if (ms > 0) return { ms, bots: false };
-  return of.queue.botsAfterMs > 0 ? { ms: of.queue.botsAfterMs, bots: true } : null;
+  return of.queue.botsAfterMs > 0 && !of.mode.noBots ? { ms: of.queue.botsAfterMs, bots: true } : null;
 }

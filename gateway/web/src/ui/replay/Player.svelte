@@ -10,6 +10,7 @@
   import { explain, known } from "../texts";
   import { toast } from "../toasts.svelte";
   import { onAsk } from "../table/seat";
+  import Scene from "../generic/Scene.svelte";
   import { Sounds, type SoundName } from "../table/sound";
   import Analysis from "./Analysis.svelte";
   import Bar from "./Bar.svelte";
@@ -132,9 +133,11 @@
     </button>
   </header>
 
-  <Felt bind:felt seats={now.seats[0]!.gomoku ? "" : t("hand")}>
+  <Felt bind:felt seats={now.seats[0]!.gomoku || now.seats[0]!.json ? "" : t("hand")}>
     {#if now.seats[0]!.gomoku}
       <Goban view={now.seats[0]!.gomoku} {people} />
+    {:else if now.seats[0]!.json}
+      <Scene table={now.seats[from]!} {people} />
     {:else}
       {#each rows as i (i)}
         <Seat table={now.seats[i]!} who={people[i]!} moment={now} seen={i === from} open={shows.open || i === from} waits={shows.waits} />

@@ -1,8 +1,9 @@
 <!-- Rules to choose from: of a known way to play, and then option by option. -->
 <script lang="ts">
   import type { RoomPlay } from "../../proto/wire";
+  import Options from "../generic/Options.svelte";
   import Choice from "../lobby/Choice.svelte";
-  import { chosen, offers, wished as complete, type Queue } from "../lobby/offers";
+  import { chosen, offers, roomGames, wished as complete, type Queue } from "../lobby/offers";
   import { catalogues } from "../rules/catalogues";
   import { said, sheet, type Line, type Value } from "../rules/sheet";
   import { speaks, type Wish } from "../settings.svelte";
@@ -29,7 +30,7 @@
   type Rules = Record<string, Value>;
   /** Only what differs is kept, since a default may follow from another option. */
   const differing = (game: string, rules: Rules): Rules =>
-    Object.fromEntries(
+    !catalogues[game] ? rules : Object.fromEntries(
       sheet(catalogues[game]!, rules)
         .groups.flatMap((g) => g.lines)
         .filter((l) => l.differs)
@@ -47,10 +48,11 @@
   // svelte-ignore state_referenced_locally
   let rules: Rules = $state.raw(differing(play.game, JSON.parse(new TextDecoder().decode(play.rules) || "{}")));
 
-  const catalogue = $derived(catalogues[game]!);
-  const groups = $derived(sheet(catalogue, rules).groups);
-  const games = Object.keys(catalogues).sort().reverse();
-  const presets = $derived(catalogue.presets ?? []);
+  const catalogue = $derived(catalogues[game]);
+  const mode = $derived(queues.flatMap((queue) => queue.modes).find((m) => m.game === game));
+  const groups = $derived(catalogue ? sheet(catalogue, rules).groups : []);
+  const games = $derived(roomGames(queues));
+  const presets = $derived(catalogue?.presets ?? []);
   const text = (r: Rules) => JSON.stringify(Object.entries(r).sort());
   const preset = $derived(presets.find((p) => text(differing(game, p.rules)) === text(rules))?.name ?? "");
 
@@ -62,7 +64,7 @@
       if (wished) save(wished);
       return;
     }
-    save({ game, rules: new TextEncoder().encode(JSON.stringify(rules)), hands, bots, watchS: Math.max(0, behind), unwatched: behind < 0 });
+    save({ game, rules: new TextEncoder().encode(JSON.stringify(rules)), hands, bots: bots && !mode?.noBots, watchS: Math.max(0, behind), unwatched: behind < 0 });
   }
 </script>
 
@@ -105,7 +107,7 @@
       () => game,
       (g) => {
         game = g;
-        rules = {};
+        rules = catalogues[g] ? {} : JSON.parse(new TextDecoder().decode(mode?.rules) || "{}");
       }
     }
   />
@@ -120,7 +122,7 @@
     />
   {/if}
   <Choice label={common("hands")} options={[1, 4, 8, 16].map((n) => ({ value: n, label: count(n) }))} bind:value={hands} />
-  <label class="one"><input type="checkbox" bind:checked={bots} /><span>{t("bots")}</span></label>
+  {#if !mode?.noBots}<label class="one"><input type="checkbox" bind:checked={bots} /><span>{t("bots")}</span></label>{/if}
   <Choice
     label={t("watch")}
     options={[
@@ -130,7 +132,8 @@
     ]}
     bind:value={behind}
   />
-  <details>
+  {#if !catalogue}<Options {rules} set={(key, value) => (rules = { ...rules, [key]: value })} />{/if}
+  <details hidden={!catalogue}>
     <summary>{t("each")}</summary>
     {#each groups as group (group.label.en)}
       <fieldset>

@@ -2,12 +2,19 @@
 <script lang="ts">
   import type { Client } from "../../net/client";
   import { Code } from "../../proto/wire";
+  import { roomGames } from "../lobby/offers";
   import { address } from "../route.svelte";
   import { vacate } from "../table/leave";
   import { t } from "../texts";
   import { read } from "./code";
 
   let { client }: { client: Client } = $props();
+
+  const play = $derived.by(() => {
+    const game = roomGames($client.queues)[0]!;
+    const mode = $client.queues.flatMap((queue) => queue.modes).find((m) => m.game === game);
+    return { game, hands: mode?.json ? 1 : 4, bots: !mode?.noBots };
+  });
 
   let typed = $state("");
   let busy = $state(false);
@@ -43,7 +50,7 @@
 <button
   class="button"
   disabled={busy}
-  onclick={() => does(() => client.room("create", { play: { game: "mahjong", hands: 4, bots: true } }))}>{t("openRoom")}</button
+  onclick={() => does(() => client.room("create", { play }))}>{t("openRoom")}</button
 >
 
 <style>

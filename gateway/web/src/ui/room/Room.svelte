@@ -5,6 +5,8 @@
   import type { Client, Player } from "../../net/client";
   import type { RoomMember } from "../../proto/wire";
   import Avatar from "../Avatar.svelte";
+  import Value from "../generic/Value.svelte";
+  import { t as generic } from "../generic/words";
   import { catalogues } from "../rules/catalogues";
   import Row from "../rules/Row.svelte";
   import { sheet } from "../rules/sheet";
@@ -26,7 +28,7 @@
   const rules = $derived(play && (JSON.parse(new TextDecoder().decode(play.rules) || "{}") as Record<string, string>));
   const read = $derived(play && catalogues[play.game] && sheet(catalogues[play.game]!, rules!));
   const differs = $derived(read?.groups.flatMap((g) => g.lines).filter((l) => l.differs) ?? []);
-  const empty = $derived(play && room ? Math.max(0, play.seats - room.members.length) : 0);
+  const empty = $derived(play && room ? Math.max(0, (play.minSeats || play.seats) - room.members.length) : 0); // needed to start
   const lacks = $derived(room?.members.filter((m, i) => m.away || m.playing || (i > 0 && !m.ready)) ?? []);
   const playing = $derived(room?.members.some((m) => m.playing) ?? false);
 
@@ -111,11 +113,12 @@
           <li class="dim"><span class="seat" aria-hidden="true"></span><p>{t(play.queue ? "stranger" : play.bots ? "bot" : "free")}</p></li>
         {/each}
       </ul>
+      {#if play.minSeats > 0}<p class="quiet">{generic("seatRange", { min: play.minSeats, max: play.seats })}</p>{/if}
     </section>
     <section class="card">
       <h2>{t("what")}</h2>
       <p>
-        <b>{known(rules?.mode ?? play.game, play.game)}</b> · {t("rounds", { n: play.hands })}
+        <b>{known((read && rules?.mode) || play.game, play.game)}</b> · {t("rounds", { n: play.hands })}
         · {play.queue ? t("stakeWith", { stake: count(play.stake) }) : t(play.bots ? "withBots" : "withoutBots")}
         {#if play.unwatched}· {t("unseen")}{:else if play.watchS}· {t("seenSoon")}{/if}
       </p>
@@ -129,6 +132,7 @@
       {:else}
         {#if differs.length > 0}
           <dl>{#each differs as line (line.option.key)}<Row {line} />{/each}</dl>
+        {:else if !read && Object.keys(rules ?? {}).length > 0}<Value value={rules} />
         {:else}<p class="quiet">{t("byDefault")}</p>{/if}
         {#if read}
           <details>

@@ -24,12 +24,12 @@
 
   const exit = exitOf();
   const leaves = $derived(t(exit.quits ? "quit" : "menu"));
-  const mode = $derived(String(table.rules.mode ?? table.game));
+  const mode = $derived(String((!table.json && table.rules.mode) || table.game));
   const cap = $derived(Number(table.rules.cap ?? -1));
   const facts = $derived(
     [
       table.hand > 0 ? t("handOf", { hand: table.hand, hands: table.hands }) : "",
-      t("base", { n: Number(table.rules.base ?? 1) * table.stake }),
+      table.json ? "" : t("base", { n: Number(table.rules.base ?? 1) * table.stake }),
       shape() === "wide" && cap > 0 ? t("cap", { n: cap }) : "",
     ].filter(Boolean),
   );

@@ -1,5 +1,6 @@
 <!-- The end of a round: who stands where, and whether the deals were what the table had committed to. -->
 <script lang="ts">
+  import { placeOf } from "../../model/standings";
   import type { TableState } from "../../model/state";
   import type { Client } from "../../net/client";
   import { Code } from "../../proto/wire";
@@ -15,8 +16,7 @@
   let { client, table, people, close }: { client: Client; table: TableState; people: readonly Sitter[]; close: () => void } =
     $props();
 
-  const ranking = $derived([...people].sort((a, b) => b.score - a.score || a.seat - b.seat));
-  const place = (score: number) => 1 + people.filter((other) => other.score > score).length;
+  const ranking = $derived([...people].sort((a, b) => placeOf(table, a.seat) - placeOf(table, b.seat) || a.seat - b.seat));
   const room = $derived($client.room);
   const strangers = $derived(table.seats.some((s) => s.seat !== table.seat && s.player !== 0n));
   const verdicts = $derived(table.revealed.length > 0 ? client.verify() : undefined);
@@ -49,10 +49,10 @@
   <ol class:void={table.voided}>
     {#each ranking as sitter (sitter.seat)}
       <li class:own={sitter.seat === table.seat}>
-        <b class="place">{t("rank", { n: place(sitter.score) })}</b>
+        <b class="place">{t("rank", { n: placeOf(table, sitter.seat) })}</b>
         <Avatar name={sitter.name} id={sitter.player} size={44} />
         <b class="name">{sitter.name}</b>
-        <span class="score" class:good={sitter.score > 0} class:bad={sitter.score < 0}>{count(sitter.score, true)}</span>
+        <span class="score" class:good={sitter.score > 0} class:bad={sitter.score < 0}>{count(sitter.score, !table.scoring)}</span>
       </li>
     {/each}
   </ol>

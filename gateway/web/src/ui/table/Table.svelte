@@ -1,6 +1,7 @@
 <!-- Everything of a table on the screen: <Table {client} />. There must be one: $client.table. -->
 <script lang="ts">
   import type { Client } from "../../net/client";
+  import Generic from "../generic/Generic.svelte";
   import { atTable, peopleOf } from "../people/people.svelte";
   import { settings } from "../settings.svelte";
   import Board from "./Board.svelte";
@@ -40,6 +41,8 @@
   <Mahjong {client} state={told} {mute} {talk} />
 {:else if told.table?.game === "gomoku"}
   <Board {client} state={told} {mute} {talk} />
+{:else if told.table?.json}
+  <Generic {client} state={told} {mute} {talk} />
 {/if}
 {#if told.table && asked !== undefined}
   <Who {client} table={told.table} who={sitters(told.table)[asked]!} close={() => (asked = undefined)} />

@@ -6,6 +6,7 @@
   import type { Client } from "../../net/client";
   import { Code } from "../../proto/wire";
   import { entry } from "../account/entry.svelte";
+  import Scene from "../generic/Scene.svelte";
   import Notice from "../Notice.svelte";
   import Felt from "../replay/Felt.svelte";
   import Goban from "../replay/Goban.svelte";
@@ -71,6 +72,8 @@
     <Felt seats="">
       {#if table.gomoku}
         <Goban view={table.gomoku} {people} />
+      {:else if table.json}
+        <Scene {table} {people} />
       {:else}
         <div class="soon">
           <p>{t("soon")}</p>

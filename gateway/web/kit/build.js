@@ -1,0 +1,33 @@
+// Builds the npm package into dist; npm pack runs it. dist/teahouse.js has no imports, so a page can load it without a bundler.
+import { execFileSync } from "node:child_process";
+import { copyFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+const kit = fileURLToPath(new URL(".", import.meta.url));
+const [web, dist] = [join(kit, ".."), join(kit, "dist")];
+const run = (program, ...args) => execFileSync(program, args, { cwd: web, stdio: ["ignore", 2, 2] }); // npm pack prints the file's name on stdout
+
+if (!existsSync(join(web, "node_modules/vite"))) run("npm", "ci", "--include=dev", "--prefix", web);
+const { build } = await import("vite");
+rmSync(dist, { recursive: true, force: true });
+for (const [entry, name] of [["index.ts", "teahouse.js"], ["node.ts", "node.js"]]) {
+  await build({
+    configFile: false, root: kit, logLevel: "error",
+    build: {
+      target: "es2022", emptyOutDir: false, minify: name !== "node.js",
+      lib: { entry, formats: ["es"], fileName: () => name },
+      rolldownOptions: { external: ["ws"], output: { codeSplitting: false } },
+    },
+  });
+}
+
+const types = join(dist, "types");
+run(process.execPath, "node_modules/typescript/bin/tsc", "--ignoreConfig", "kit/index.ts", "--declaration", "--emitDeclarationOnly", "--noCheck",
+  "--strict", "--target", "es2023", "--module", "preserve", "--rootDir", ".", "--outDir", types);
+// TypeScript's node16 module resolution needs file extensions in imports.
+for (const name of readdirSync(types, { recursive: true }).filter((f) => f.endsWith(".d.ts"))) {
+  const file = join(types, name);
+  writeFileSync(file, readFileSync(file, "utf8").replace(/((?:from |import\()"\.[^"]*?)(?:\.js)?"/g, '$1.js"'));
+}
+copyFileSync(join(web, "../../LICENSE"), join(dist, "LICENSE"));

@@ -1,0 +1,76 @@
+// The entry point of the npm package. README.md describes its use.
+
+import { Refused } from "../src/engine/outcome";
+import { openClient } from "../src/net/client";
+import { webSocket } from "../src/net/websocket";
+import { Code } from "../src/proto/wire";
+import { GameClient } from "./game";
+
+export { Code, GameClient, openClient, Refused, webSocket };
+export type { Events, Prompt, Result, Standing } from "./game";
+export type { Seat, TableState } from "../src/model/state";
+export type { Client, ClientState, Connection, Options, Player, Wish } from "../src/net/client";
+
+/** How to log in. The first that is given applies: token, idToken, name with password, then a guest. */
+export interface ConnectOptions {
+  /** GameClient.token of an earlier session. */
+  token?: string;
+  /** A JWT from the cluster's identity provider. */
+  idToken?: string;
+  /** The name of the account, or of a new guest. */
+  name?: string;
+  password?: string;
+  /**
+   * Keep the login in an HttpOnly cookie, so that a reload continues as the same player. Default: true in a browser unless `token`
+   * is given. Set it to false on a page of another site, to which browsers do not give the cookie.
+   */
+  cookie?: boolean;
+  /** Milliseconds to wait for the first login. Default: 30,000. */
+  timeout?: number;
+  /** Name and version of your program, for the operator's logs. */
+  program?: string;
+  /** Default: the global WebSocket, or in Node.js that of the package ws. */
+  WebSocket?: new (url: string, protocol: string) => unknown;
+}
+
+/** Connects to a gateway, such as http://127.0.0.1:7700, and logs in. Throws Refused if the login fails or times out. */
+export async function connect<View = unknown, Move = unknown>(url: string, options: ConnectOptions = {}): Promise<GameClient<View, Move>> {
+  if (!/^(http|ws)s?:\/\//.test(url)) throw new TypeError(`"${url}" is not a gateway URL such as http://127.0.0.1:7700`);
+  url = new URL(url.replace(/^ws/, "http")).origin;
+  const { token, idToken, name = "", password, timeout = 30_000, program = "teahouse-client" } = options;
+  const inPage = typeof location !== "undefined";
+  const cookie = options.cookie ?? (inPage && !token);
+  const Socket = options.WebSocket ?? WebSocket;
+  const socket = cookie ? undefined : webSocket(`${url.replace(/^http/, "ws")}/ws`, (u, protocol) => new Socket(u, protocol) as never);
+  const core = openClient({ url, program, token, socket });
+
+  async function login(): Promise<Code> {
+    if (token && !cookie) return core.resume();
+    if (idToken !== undefined) return core.enter("oidc", { idToken });
+    if (password !== undefined) return core.enter("login", { name, password });
+    return cookie && (await core.resume()) === Code.OK ? Code.OK : core.guest(name);
+  }
+
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let unsubscribe: (() => void) | undefined;
+  try {
+    await new Promise<void>((online, failed) => {
+      const hint = inPage && location.origin !== url ? `; does the gateway have --origin ${location.origin}?` : "";
+      timer = setTimeout(() => failed(new Refused(Code.UNAVAILABLE, `no login at ${url} within ${timeout} ms${hint}`)), timeout);
+      login().then((code) => {
+        if (code !== Code.OK) return failed(new Refused(code, core.state.connection.detail ?? "the login failed"));
+        unsubscribe = core.subscribe(({ connection: { stage, code, detail } }) => {
+          if (stage === "online") online();
+          if (stage === "out" || stage === "ended") failed(new Refused(code, detail || "the login failed"));
+        });
+      }, failed);
+    });
+  } catch (err) {
+    core.close();
+    throw err;
+  } finally {
+    clearTimeout(timer);
+    unsubscribe?.();
+  }
+  return new GameClient(core);
+}

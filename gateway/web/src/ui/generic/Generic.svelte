@@ -1,0 +1,151 @@
+<!-- The table of any JSON game: its view, and its legal moves as buttons. -->
+<script lang="ts">
+  import { codeOf, Refused } from "../../engine/outcome";
+  import type { Client, ClientState } from "../../net/client";
+  import { Code } from "../../proto/wire";
+  import Clock from "../table/Clock.svelte";
+  import Header from "../table/Header.svelte";
+  import LineDown from "../table/LineDown.svelte";
+  import RoundEnd from "../table/RoundEnd.svelte";
+  import { sitters } from "../table/seat";
+  import { ticks } from "../table/ticks.svelte";
+  import { t as common } from "../table/words";
+  import { says } from "../texts";
+  import { label, parse } from "./moves";
+  import Scene from "./Scene.svelte";
+  import { t } from "./words";
+
+  let { client, state: current, mute, talk }: { client: Client; state: ClientState; mute: () => void; talk: () => void } = $props();
+
+  const maxButtons = 400;
+
+  const table = $derived(current.table!);
+  const people = $derived(sitters(table));
+  const own = $derived(table.seats[table.seat]);
+  const question = $derived(table.question);
+  const moves = $derived(question?.moves ?? []);
+  const down = $derived(!["online", "ended"].includes(current.connection.stage));
+  const clock = ticks(() => question !== undefined || down);
+
+  const status = $derived.by(() => {
+    if (table.ended) return common("roundOver");
+    if (own?.resigned) return t("youResigned");
+    if (table.waiting || table.moving) return common("noLeader");
+    if (table.hand === 0) return common("sitting");
+    if (table.between) return t("handOver");
+    if (question) return t("yourTurn");
+    const others = people.filter((p) => p.seat !== table.seat && table.turn?.seats.includes(p.seat));
+    return others.length > 0 ? t("waitingFor", { names: others.map((p) => p.name).join(common("listed")) }) : t("waiting");
+  });
+
+  let typed = $state("");
+  let rejected = $state.raw<{ prompt: bigint; why: string }>();
+  let resigning = $state(false);
+  let results = $state(true);
+
+  async function play(move: unknown) {
+    const prompt = question!.number;
+    rejected = undefined;
+    try {
+      await client.play(move);
+      typed = "";
+    } catch (err) {
+      if (codeOf(err) === Code.PROMPT_GONE) return;
+      const fromGame = err instanceof Refused && [Code.NOT_OFFERED, Code.MOVE_MALFORMED].includes(err.code) && err.detail;
+      rejected = { prompt, why: fromGame || says(codeOf(err)) };
+    }
+  }
+</script>
+
+<div class="generic">
+  <Header {table} ping={current.connection.ping} autoPlay={own?.autoPlay} toggleAutoPlay={() => void client.autoPlay(!own?.autoPlay)} {mute} {talk} />
+  <main>
+    <Scene {table} {people}>
+      {#if down && clock.now - current.connection.since > 400}
+        <LineDown connection={current.connection} now={clock.now} go={() => client.now()} />
+      {/if}
+      <section class="card" aria-label={t("moves")}>
+        <div class="row status">
+          <h2 aria-live="polite">{status}</h2>
+          {#if question}<Clock {question} now={clock.now} />{/if}
+        </div>
+        {#if question}
+          <div class="row">
+            {#each moves.slice(0, maxButtons) as move, i (i)}
+              <button class="button" data-move disabled={!!current.sending} onclick={() => play(move)}>{label(move)}</button>
+            {/each}
+          </div>
+          {#if moves.length > maxButtons}<p class="quiet">{t("more", { n: moves.length - maxButtons })}</p>{/if}
+          {#if moves.length === 0 || moves.length > maxButtons}
+            <form
+              class="row"
+              onsubmit={(e) => {
+                e.preventDefault();
+                void play(parse(typed));
+              }}
+            >
+              <input class="field" bind:value={typed} required autocomplete="off" aria-label={t("moveAsJson")} placeholder={t("moveAsJson")} />
+              <button class="button accent" disabled={!!current.sending}>{t("send")}</button>
+            </form>
+          {/if}
+          {#if rejected?.prompt === question.number}<p class="bad" role="alert">{rejected.why}</p>{/if}
+        {/if}
+        <div class="row">
+          {#if table.ended}
+            <button class="button accent" onclick={() => (results = true)}>{common("toResult")}</button>
+          {:else if own?.resigned}
+            <button class="button accent" disabled={!table.released} onclick={() => void client.leave()}>{common("toLobby")}</button>
+          {:else if resigning}
+            <p>{common("resignSure")}</p>
+            <button class="button small" onclick={() => (resigning = false)}>{common("keepPlaying")}</button>
+            <button class="button small accent" data-call="resign" onclick={() => void client.resign().then(() => (resigning = false))}>{common("resign")}</button>
+          {:else}
+            {#if own?.autoPlay}<button class="button accent" onclick={() => void client.autoPlay(false)}>{common("back")}</button>{/if}
+            {#if table.between && table.hand > 0 && table.hand < table.hands}
+              <button class="button accent" data-call="next" disabled={own?.ready} onclick={() => void client.ready()}>{common("nextHand")}</button>
+            {/if}
+            <button class="button small" data-call="quit" onclick={() => (resigning = true)}>{common("resign")}</button>
+          {/if}
+        </div>
+      </section>
+    </Scene>
+  </main>
+</div>
+{#if table.ended && results}<RoundEnd {client} {table} {people} close={() => (results = false)} />{/if}
+
+<style>
+  .generic {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    height: 100dvh;
+  }
+  main {
+    overflow-y: auto;
+    background: radial-gradient(ellipse at 50% 45%, var(--felt-1), var(--felt-2) 55%, var(--felt-3));
+  }
+  section {
+    display: grid;
+    gap: var(--s3);
+  }
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s2);
+  }
+  .status {
+    justify-content: space-between;
+  }
+  h2 {
+    font-size: var(--fs-l);
+  }
+  [data-move] {
+    min-width: var(--hit);
+    max-width: 100%;
+    white-space: normal;
+    overflow-wrap: anywhere;
+  }
+  input {
+    flex: 1;
+  }
+</style>

@@ -1,0 +1,15 @@
+export const en = {
+  players: "Players",
+  view: "Game state",
+  moves: "Your moves",
+  yourTurn: "Your turn",
+  waitingFor: "Waiting for {names}",
+  waiting: "Waiting for the other players",
+  handOver: "Hand over",
+  resigned: "Resigned",
+  youResigned: "You resigned",
+  moveAsJson: "Your move, as JSON or text",
+  seatRange: "{min} to {max} players",
+  send: "Send",
+  more: "{n} more moves are not shown. Type one below.",
+};

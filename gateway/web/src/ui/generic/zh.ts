@@ -1,0 +1,15 @@
+export const zh = {
+  players: "玩家",
+  view: "游戏状态",
+  moves: "可选操作",
+  yourTurn: "轮到你了",
+  waitingFor: "等待 {names}",
+  waiting: "等待其他玩家",
+  handOver: "本局结束",
+  resigned: "已认输",
+  youResigned: "你已认输",
+  moveAsJson: "你的操作（JSON 或文本）",
+  seatRange: "{min} 至 {max} 人",
+  send: "发送",
+  more: "还有 {n} 个操作未显示，可在下方输入。",
+};
