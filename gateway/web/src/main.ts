@@ -2,6 +2,7 @@ import { mount } from "svelte";
 import { Api } from "./net/api";
 import { late } from "./net/late";
 import { onRejected } from "./net/origin";
+import { entry } from "./ui/account/entry.svelte";
 import App from "./ui/App.svelte";
 import "./ui/base.css";
 import { install } from "./ui/install.svelte";
@@ -20,3 +21,4 @@ const client = late(known, async () => {
   return real;
 });
 mount(App, { target: document.getElementById("app")!, props: { client } });
+void entry.load(client);

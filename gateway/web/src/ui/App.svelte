@@ -116,7 +116,6 @@
   });
 
   let keys = $state(false);
-  untrack(() => void entry.load(client));
   function press(e: KeyboardEvent) {
     if (e.key === "?" && !(e.target instanceof HTMLInputElement) && !e.defaultPrevented) keys = true;
   }

@@ -26,7 +26,7 @@ test("a replay in step", async () => {
   await host.page.locator(".mine").waitFor();
   await expect.poll(() => table).not.toBe(0n);
   await guest.page.evaluate((id) => (location.hash = `#/watch/${id}`), String(table));
-  await guest.page.locator(".felt .backs").waitFor();
+  await guest.page.locator(".felt .backs .tile").first().waitFor();
   await guest.check("watch-table");
   await guest.tap("header [aria-keyshortcuts=C]");
   await guest.page.locator("section input").fill("好牌！");

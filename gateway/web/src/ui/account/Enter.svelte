@@ -18,7 +18,7 @@
   let copied = $state(false);
   const how = $derived(entry.form ?? "login");
 
-  const close = () => ((entry.form = undefined), (entry.codes = []));
+  const saved = () => (entry.codes = []);
   async function send() {
     const result = await (how === "register" ? register(client, name, password) : client.enter(how, how === "recover" ? { name, code, password } : { name, password }));
     if (result === Code.OK) entry.form = undefined;
@@ -35,14 +35,14 @@
 {/snippet}
 
 {#if entry.codes.length > 0}
-<Dialog title={t("welcome")} {close}>
+<Dialog title={t("welcome")} close={saved}>
   <p>{t("offerSays")}</p>
   <ul class="codes">{#each entry.codes as one (one)}<li><code>{one}</code></li>{/each}</ul>
   {#if isSecureContext}<button class="button" onclick={copy}>{t(copied ? "copied" : "copy")}</button>{/if}
-  <button class="button accent" data-does="saved" onclick={close}>{t("codesSaved")}</button>
+  <button class="button accent" data-does="saved" onclick={saved}>{t("codesSaved")}</button>
 </Dialog>
 {:else}
-<Dialog title={t(`${how}Title`)} {close}>
+<Dialog title={t(`${how}Title`)} close={() => (entry.form = undefined)}>
   <Form does={t(how)} {send} wrong={how === "recover" ? t("codeWrong") : undefined}>
     {#if $client.player?.guest && how !== "register"}<p class="quiet">{t("guestLost")}</p>{/if}
     <Field label={t("name")} bind:value={name} autocomplete="username" />

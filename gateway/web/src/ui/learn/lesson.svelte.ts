@@ -88,7 +88,7 @@ export class Lesson {
   }
 
   #show(): void {
-    const seats = this.#table.seats.map((s) => (s.seat === 0 ? s : { ...s, name: t(`name${s.seat as 1}`) }));
+    const seats = this.#table.seats.map((s) => (s.seat === 0 ? s : { ...s, name: t(`name${s.seat as 1}`), strength: 0 }));
     this.#state = { ...this.#state, table: { ...this.#table, seats, committed: undefined, deals: [] } };
     this.#lone.show(this.#state);
   }

@@ -21,7 +21,7 @@
   onblur={() => look([])}
 >
   <span class="sign" class:with={tile !== undefined}>
-    <Glyph name={choice.glyph} />{#if tile !== undefined}<Tile kind={tile} /><span class="hidden">{tileName(tile)}</span>{/if}
+    {#if tile === undefined || !brief() || choice.label === choice.glyph}<Glyph name={choice.glyph} />{/if}{#if tile !== undefined}<Tile kind={tile} /><span class="hidden">{tileName(tile)}</span>{/if}
   </span>
   <b class:hidden={choice.label === choice.glyph}>{choice.label}</b>
   {#if detail}<small>{detail}</small>{/if}
@@ -140,9 +140,6 @@
   :global(.brief) b:nth-last-child(2) {
     grid-row: span 2;
     align-self: center;
-  }
-  :global(.brief) .with + b {
-    display: none;
   }
   :global(.brief) small {
     font-size: 11px;

@@ -30,7 +30,7 @@
   <button class="about" aria-haspopup="dialog" aria-label={t("about", { name: sitter.name })} onclick={() => ask(sitter.seat)}></button>
   <span class="face">
     <Avatar name={sitter.name} id={sitter.player} size={small ? 32 : 44} />
-    {#if sitter.dealer}<span class="dealer"><Glyph name="庄" /><span class="hidden">{t("dealer")}</span></span>{/if}
+    {#if sitter.dealer}<span class="dealer">{#if speaks() === "zh"}<Glyph name="庄" />{:else}<span class="star" aria-hidden="true"></span>{/if}<span class="hidden">{t("dealer")}</span></span>{/if}
   </span>
   <span class="who">
     <b>{sitter.name}</b>
@@ -89,6 +89,12 @@
     color: #241a08;
     font-size: 14px;
   }
+  .star {
+    width: 80%;
+    height: 80%;
+    background: currentColor;
+    clip-path: polygon(50% 0, 62% 35%, 98% 35%, 69% 57%, 79% 91%, 50% 70%, 21% 91%, 31% 57%, 2% 35%, 38% 35%);
+  }
   .who {
     flex: 1;
     min-width: 0;
@@ -102,6 +108,7 @@
     white-space: nowrap;
   }
   .score {
+    display: block;
     font: 700 14px/1.2 var(--num);
     white-space: nowrap;
   }
@@ -170,6 +177,7 @@
     .small b,
     .small .score {
       font-size: 11px;
+      line-height: 13px;
     }
     .small .dealer {
       right: -2px;

@@ -99,11 +99,11 @@ export const en = {
   // questions
   swapThree: "Swap 3 tiles of one suit",
   swapAny: "Swap any 3 tiles",
-  swapSays: "They go to a random player.",
+  swapSays: "Passed at random.",
   swapThese: "Swap",
   swapSuggest: "Suggest",
   chooseVoid: "Choose your void suit",
-  chooseVoidSays: "You must discard all of it before you can win.",
+  chooseVoidSays: "You can't win holding it.",
   held: { one: "{n} tile", other: "{n} tiles" },
   yourTurn: "Your turn",
   yourTurnSays: "Pick a tile to discard.",

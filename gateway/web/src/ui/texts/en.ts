@@ -12,7 +12,7 @@ export const en = {
   xuezhanSays: "Swap three tiles, choose a void suit, and play until three players win.",
   xueliuSays: "Winners stay in the hand and can win again.",
   gomokuSays: "Two players, five in a row.",
-  practiceSays: "Play against bots with no time limit.",
+  practiceSays: "Practice against bots with no time limit.",
   arenaSays: "Play against people and player-made bots.",
   newcomerSays: "Start with a practice game: three bots and no time limit.",
   rated: "Rated",

@@ -14,9 +14,9 @@ export const zh: Record<keyof typeof en, Text> = {
   xuezhanSays: "换三张、定缺，打到三家胡牌为止。",
   xueliuSays: "胡牌后不离场，可以多次胡牌。",
   gomokuSays: "两人对弈，五子连珠。",
-  practiceSays: "与机器人对局，不限时，不计分。",
+  practiceSays: "与机器人练习，不限时。",
   arenaSays: "与真人或玩家编写的机器人对局。",
-  newcomerSays: "先来一场练习：三个机器人陪你，不限时，不计分。",
+  newcomerSays: "先来一场练习：三个机器人陪你，不限时。",
   rated: "计等级分",
   unrated: "不计等级分",
 
