@@ -93,6 +93,7 @@ export class Queue {
         this.bound(reply?.table ?? 0n);
       }
       if (doubt && (code === Code.ALREADY_QUEUED || code === Code.AT_TABLE)) err = undefined;
+      this.e.out.changed = true;
       this.e.later(() => done(err, reply));
     });
   }
@@ -105,6 +106,7 @@ export class Queue {
       if (code === Code.AT_TABLE) this.bound(reply?.table ?? 0n);
       else if (err === undefined || code === Code.NO_TICKET) this.ticket = 0n;
       if (doubt && code === Code.NO_TICKET) err = undefined;
+      this.e.out.changed = true;
       this.e.later(() => done(err));
     });
   }

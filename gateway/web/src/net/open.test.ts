@@ -2,7 +2,7 @@ import { create, fromBinary, toBinary, type DescMessage, type MessageInitShape }
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
 import { recorded } from "../../test/fixtures";
 import {
-  AttachReplySchema, AttachRequestSchema, Code, EnvelopeSchema, LoginReplySchema, MoveReplySchema, MoveRequestSchema, NoticeSchema, Push_Kind,
+  AttachReplySchema, AttachRequestSchema, CancelReplySchema, Code, EnvelopeSchema, LoginReplySchema, MoveReplySchema, MoveRequestSchema, NoticeSchema, Push_Kind,
   PushSchema, RoomReplySchema, type Call, type Envelope, type LoginReply, type Push,
 } from "../proto/wire";
 import type { Ears } from "./line";
@@ -75,6 +75,7 @@ class Cluster {
       reply(AttachReplySchema, { seat: 0, nextNumber: 1n, lastEvent: BigInt(this.told) });
       for (const p of hand.slice(Math.min(Number(lastEvent), this.told), this.told)) this.push(p, socket);
     }
+    if (call.method === "queue.cancel") reply(CancelReplySchema, {});
     if (call.method === "table.move") reply(MoveReplySchema, { nextNumber: fromBinary(MoveRequestSchema, call.payload).number + 1n });
   }
 
@@ -270,4 +271,14 @@ test("no latency is shown while the gateway does not answer", async () => {
   expect(c.client.state.connection).toMatchObject({ stage: "online", ping: 0 });
   c.tell(asked + 2);
   expect(c.client.state.connection.ping).toBeGreaterThan(0);
+});
+
+test("a canceled ticket leaves the screen", async () => {
+  const c = new Cluster();
+  c.login.ticket = 5n;
+  await c.client.resume();
+  await tick();
+  expect(c.client.state.ticket?.id).toBe(5n);
+  expect(await c.client.cancel()).toBe(Code.OK);
+  expect(c.client.state.ticket).toBeUndefined();
 });

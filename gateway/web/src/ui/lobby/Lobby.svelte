@@ -265,7 +265,7 @@
       right: -58px;
     }
     .says {
-      max-width: calc(100% - 150px);
+      max-width: calc(100% - 165px);
     }
     .cards {
       grid-template-columns: repeat(auto-fit, minmax(104px, 1fr));
