@@ -48,7 +48,7 @@ type Config struct {
 // Stats describes one node's sender. Only the coordinator's leader reports a backlog.
 type Stats struct {
 	Pending       int64  `json:"pending" help:"Webhook events waiting for delivery, as the coordinator's leader counts them."`
-	OldestSeconds int64  `json:"oldest_seconds" help:"Age of the oldest webhook event that waits for delivery."`
+	OldestSeconds int64  `json:"oldest_seconds" help:"Age in seconds of the oldest webhook event that waits for delivery."`
 	Delivered     uint64 `json:"delivered" help:"Webhook events that the receiver acknowledged."`
 	Failed        uint64 `json:"failed" help:"Webhook delivery attempts that failed."`
 	Dropped       uint64 `json:"dropped" help:"Webhook events dropped because the backlog exceeded --webhook-backlog."`
