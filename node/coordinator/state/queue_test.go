@@ -12,7 +12,7 @@ import (
 func TestEveryLoginGetsTheNextEpoch(t *testing.T) {
 	w := newWorld(t, nil)
 	a, b := w.one(guest("Ann")), w.one(guest(""))
-	if a.Epoch != 1 || b.Epoch != 2 || a.Name != "Ann" || b.Name != "guest-1" || a.Player == b.Player {
+	if a.Epoch != 1 || b.Epoch != 2 || a.Name != "Ann" || b.Name != "guest-2" || a.Player == b.Player {
 		t.Fatalf("guests: %+v %+v", a, b)
 	}
 	again := w.one(resume(a.Player))
