@@ -46,7 +46,7 @@
     state: ClientState;
     mute: () => void;
     talk: () => void;
-    spectator?: { status: Snippet<[showResult: (() => void) | undefined]>; side: Snippet }; // the viewer has no seat, and sits behind the first
+    spectator?: { seat: number; status: Snippet<[showResult: (() => void) | undefined]>; side: Snippet }; // the viewer has no seat, and looks from this one
   }
   let { client, state: told, mute, talk, spectator }: Props = $props();
 
@@ -70,7 +70,7 @@
 
   const table = $derived(play.table);
   const view = $derived(play.view);
-  const own = $derived(spectator ? 0 : table.seat);
+  const own = $derived(spectator?.seat ?? table.seat);
   let peeking = $state(false); // a spectator has opened the result of the hand
   const people = $derived(sitters(table));
   const mine = $derived(view?.seats[own]);

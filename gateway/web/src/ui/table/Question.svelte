@@ -161,4 +161,19 @@
     min-height: 44px;
     font-size: 14px;
   }
+  /* The English suit names are long, and all three must fit in one row. */
+  .suit:lang(en) {
+    flex-basis: auto;
+    gap: 4px;
+    padding: 0 4px;
+    font-size: 14px;
+  }
+  :global(.brief) .suit:lang(en) {
+    font-size: 12px;
+  }
+  @media (min-width: 600px) and (max-width: 1279px) {
+    .suit:lang(en) > :global(.badge) {
+      display: none;
+    }
+  }
 </style>

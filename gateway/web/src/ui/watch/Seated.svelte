@@ -10,6 +10,7 @@
   import { onExit } from "../table/exit";
   import { Lone } from "../table/lone";
   import Mahjong from "../table/Mahjong.svelte";
+  import { onAsk } from "../table/seat";
   import { t as atTable } from "../table/words";
   import Cheers from "./Cheers.svelte";
   import type { Watching } from "./watching.svelte";
@@ -20,6 +21,11 @@
   const told = $derived({ ...$client, table, sending: undefined });
   const lone = new Lone({ told: () => told }); // keys and taps must not reach the spectator's own table
   onExit({ local: false, quits: false, leave() {} });
+
+  // Tapping a plate moves the spectator behind that player.
+  let chosen: number | undefined = $state();
+  onAsk((tapped) => (chosen = tapped));
+  const seat = $derived(chosen ?? table.seats.find((s) => s.player !== 0n)?.seat ?? 0);
 
   let chatting = $state(false);
   const over = $derived(watching.seen?.over);
@@ -36,7 +42,7 @@
   {#if settings.chat && entry.has("chat") && !over && !chatting}<Cheers {client} table={table.id} lines={watching.said} />{/if}
 {/snippet}
 
-<Mahjong client={lone.client} state={told} {mute} talk={() => (chatting = entry.has("chat"))} spectator={{ status, side }} />
+<Mahjong client={lone.client} state={told} {mute} talk={() => (chatting = entry.has("chat"))} spectator={{ seat, status, side }} />
 {#if chatting}
   <Dialog title={t("watchers")} close={() => (chatting = false)}><Cheers {client} table={table.id} lines={watching.said} /></Dialog>
 {/if}
