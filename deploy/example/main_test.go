@@ -57,6 +57,8 @@ func TestRound(t *testing.T) {
 		t.Fatal("the cluster has not begun")
 	}
 
+	playQuiz(t, address)
+
 	player := exec.Command("bin/play", "--addr", address)
 	player.Dir, player.Stdin = dir, strings.NewReader("lair\n99 9\nliar\n") // a slip is no move, and nobody can say the second; then a bot goes on
 	said, err := player.CombinedOutput()
