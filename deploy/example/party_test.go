@@ -57,7 +57,9 @@ func playQuiz(t *testing.T, address string) {
 
 	until(2, prompted)
 	must(tables[2].Resign(ctx))
-	until(2, func(e *wirepb.TableEvent) bool { return e.GetReleased() != nil })
+	if _, e := until(2, func(e *wirepb.TableEvent) bool { return e.GetReleased() != nil || e.GetHandEnded() != nil }); e.GetReleased() == nil {
+		t.Fatal("the player who resigned had to wait for the end of the hand")
+	}
 	must(nil, tables[2].Leave(ctx))
 	must(clients[2].AskRoom(ctx, &wirepb.RoomLeaveRequest{}))
 	ticket, err := clients[2].Join(ctx, &wirepb.JoinRequest{Queue: "quiz"})

@@ -14,7 +14,7 @@ import (
 // checkBounds weighs all that a hand gives out.
 func checkBounds(s *suite) error {
 	b := &s.cfg.Bounds
-	return each(slowly(16, 600), func(n int) error {
+	return s.each(slowly(16, 600), func(n int) error {
 		return s.play(n, 11, func(w *walk) error {
 			limits := []struct {
 				what  string
@@ -59,7 +59,7 @@ func checkBounds(s *suite) error {
 
 // checkEnds lets hands be ended by the clock alone, or by auto-play, from any moment on.
 func checkEnds(s *suite) error {
-	return each(slowly(24, 800), func(n int) error {
+	return s.each(slowly(24, 800), func(n int) error {
 		rng := rand.New(rand.NewPCG(uint64(n), 12))
 		until := []int{0, rng.IntN(8), rng.IntN(200)}[n%3] // how many acts are made before
 		kind := byte('t')
@@ -103,7 +103,7 @@ func (s *suite) valid(r *game.Result) error {
 
 // checkResults plays to the end, and then tries to go on.
 func checkResults(s *suite) error {
-	return each(slowly(24, 800), func(n int) error {
+	return s.each(slowly(24, 800), func(n int) error {
 		return s.play(n, 13, func(w *walk) error {
 			r, over := w.h.Result()
 			if !over {

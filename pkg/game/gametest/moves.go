@@ -20,7 +20,7 @@ func checkAnswers(s *suite) error {
 	if err != nil {
 		return err
 	}
-	return each(slowly(20, 400), func(n int) error {
+	return s.each(slowly(20, 400), func(n int) error {
 		open := make(map[int]game.Prompt) // by seat
 		var highest uint32
 		return s.play(n, 9, func(w *walk) error {
@@ -163,7 +163,7 @@ func (s *suite) answers(w *walk, seat int) error {
 
 // checkRefusals tries, at every moment, what must be refused or may be. What is refused leaves no trace, now or later.
 func checkRefusals(s *suite) error {
-	return each(slowly(12, 300), func(n int) error {
+	return s.each(slowly(12, 300), func(n int) error {
 		var tried game.Hand // beside w.h: the same, but for what it refused
 		var old [][]byte    // moves that were made before
 		return s.play(n, 10, func(w *walk) (err error) {

@@ -39,7 +39,7 @@ func checkDeal(s *suite) error {
 			return fmt.Errorf("dealt by the rules %s: %v", bad, err)
 		}
 	}
-	return each(slowly(60, 1000), func(n int) error {
+	return s.each(slowly(60, 1000), func(n int) error {
 		w, err := s.deal(n, 2, nil)
 		if err != nil {
 			return err
@@ -64,7 +64,7 @@ func checkDeal(s *suite) error {
 
 // checkDeterminism plays a hand, and then its acts again, twice at the same time.
 func checkDeterminism(s *suite) error {
-	return each(slowly(12, 300), func(n int) error {
+	return s.each(slowly(12, 300), func(n int) error {
 		var tape [][]entry
 		var first *walk
 		err := s.play(n, 3, func(w *walk) error {
@@ -140,7 +140,7 @@ func (s *suite) think(w *walk, seat int, strength game.Strength) ([]byte, error)
 // checkSnapshots goes on from restored hands beside the one that was never restored: from one that is restored after each act,
 // and from one that is restored now and then.
 func checkSnapshots(s *suite) error {
-	return each(slowly(12, 400), func(n int) error {
+	return s.each(slowly(12, 400), func(n int) error {
 		var always, sometimes game.Hand
 		var kept, before []byte
 		return s.play(n, 4, func(w *walk) (err error) {
@@ -194,7 +194,7 @@ func checkDamage(s *suite) error {
 			return err
 		}
 	}
-	return each(slowly(8, 200), func(n int) error {
+	return s.each(slowly(8, 200), func(n int) error {
 		var last []byte
 		return s.play(n, 5, func(w *walk) error {
 			snapshot := w.h.Snapshot()

@@ -18,7 +18,7 @@ func checkViews(s *suite) error {
 			return fmt.Errorf("there is no seat %d, and Follow keeps its view", seat)
 		}
 	}
-	return each(slowly(24, 600), func(n int) error {
+	return s.each(slowly(24, 600), func(n int) error {
 		var all history
 		var followers [][2]game.Follower // by seat, the public last; from the deal on, and from later on
 		return s.play(n, 6, func(w *walk) (err error) {
@@ -176,7 +176,7 @@ func checkSecrets(s *suite) error {
 
 // checkPublic compares twins for the public: what one seat cannot know it must not know either.
 func checkPublic(s *suite) error {
-	err := each(slowly(8, 200), func(n int) error {
+	err := s.each(slowly(8, 200), func(n int) error {
 		return s.play(n, 8, func(w *walk) error {
 			if err := s.shape(w.events); err != nil {
 				return err
@@ -311,7 +311,7 @@ func (s *suite) unheld(h game.Hand) bool {
 
 // open demands that nothing is hidden: all are told the same, and see the same.
 func (s *suite) open(salt uint64) error {
-	return each(slowly(8, 200), func(n int) error {
+	return s.each(slowly(8, 200), func(n int) error {
 		return s.play(n, salt, func(w *walk) error {
 			for i := range w.events {
 				for seat := range s.g.Seats() {

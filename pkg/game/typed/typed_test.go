@@ -93,7 +93,6 @@ func deal(t *testing.T, g game.Game, seats int, rules string) game.Hand {
 func TestContract(t *testing.T) {
 	t.Run("without moves", func(t *testing.T) { typedtest.Run(t, typed.New(racing()), add{1}, add{2}) })
 	def := racing()
-	def.MinSeats = 3
 	def.Moves = func(s *race, _ int) []add { return []add{{1}, {2}}[:1+s.Sum%2] }
 	t.Run("with moves", func(t *testing.T) { typedtest.Run(t, typed.New(def)) })
 }
