@@ -1,0 +1,27 @@
+package httpapi
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// A cookie alone must not link its player: a browser sends it with every request.
+func TestOidcLinksOnlyOnRequest(t *testing.T) {
+	w := newWorld(t, nil)
+	cookie := w.login()
+	w.nodes.answer(&linkpb.Response{Code: wirepb.Code_TOKEN_EXPIRED})
+	long := strings.Repeat("a", 2*maxBody)
+	for link, want := range map[string]uint64{"false": 0, "true": player} {
+		got := w.ask("POST", "/api/v1/auth/oidc", `{"idToken":"`+long+`","link":`+link+`}`, "Cookie", cookie)
+		if last := w.nodes.last(); last.Method != "auth.oidc" || last.Player != want {
+			t.Errorf("link %s: %s for player %d, want auth.oidc for %d", link, last.Method, last.Player, want)
+		}
+		if got.status != http.StatusUnauthorized || got.header.Get("Set-Cookie") != "" {
+			t.Errorf("link %s: an expired ID token gives status %d and the cookie %q", link, got.status, got.header.Get("Set-Cookie"))
+		}
+	}
+}
