@@ -76,7 +76,7 @@ func (s *Shard) deliver(t *table.Table, c *tablepb.Command, out table.Output, re
 			Session: p.Session, Epoch: p.Epoch, Kind: p.Kind, Table: uint64(t.ID()), Number: p.Number, Payload: p.Payload, AgeMs: p.AgeMS,
 		})
 	}
-	if t.Unsettled() > 0 || t.Phase() >= tablepb.Phase_ENDED || t.HasBots() || t.Changed() {
+	if t.Unsettled() > 0 || t.Phase() >= tablepb.Phase_ENDED || t.HasBots() || t.Changed() || len(t.Resigners()) > 0 {
 		s.touched = append(s.touched, t.ID())
 	}
 }
