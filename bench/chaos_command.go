@@ -39,7 +39,7 @@ process faults from a plan. Requires Linux, root and MariaDB. A plan is a file o
 			if again {
 				os.Exit(status)
 			}
-			if cfg.Executable, err = os.Executable(); err != nil {
+			if cfg.Executable, err = clusterBinary(cfg.Play); err != nil {
 				return err
 			}
 			if cfg.Dir = keep; keep == "" {
@@ -94,6 +94,8 @@ process faults from a plan. Requires Linux, root and MariaDB. A plan is a file o
 	flags.IntVar(&cfg.Gateways, "gateways", 2, "number of gateways, each with its own address")
 	flags.StringVar(&cfg.Front, "front", "", "`KIND` of shared address in front of two gateways: haproxy, address (a virtual IP that plan steps move) or name (a "+
 		"DNS name with both addresses)")
+	playFlags(cmd, &cfg.Play.Queue, &cfg.Play.Mode, &cfg.Play.Binary, startedBinary)
+	queuesFlag(cmd, &cfg.Queues)
 	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean think time, exponentially distributed; 0 = no delay")
 	flags.Uint64Var(&cfg.Seed, "seed", 1, "random seed for the network and think times")
 	flags.BoolVar(&cfg.Objects, "objects", false, "also write and read objects through the first gateway, and audit every acknowledged object")
@@ -142,7 +144,9 @@ func printChaos(out io.Writer, r chaos.Result) error {
 	}
 	err := errors.Join(w.Flush(), r.Summary.Print(out))
 	verdict := "linearizable"
-	if !r.Tickets.Audit.Clean() || r.Stuck > 0 {
+	if r.TicketsSkipped {
+		verdict = "not audited"
+	} else if !r.Tickets.Audit.Clean() || r.Stuck > 0 {
 		verdict = fmt.Sprintf("BROKEN: %d stuck, %+v", r.Stuck, r.Tickets.Audit)
 	}
 	fmt.Fprintf(out, "tickets         %d (%d matched, %d cancelled): %s\n", r.Tickets.Tickets, r.Tickets.Matched, r.Tickets.Cancelled, verdict)

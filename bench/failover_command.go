@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -74,6 +75,7 @@ func failoverCommand(p *process.Process) *cobra.Command {
 	flags.StringVar(&role, "role", "any", "process to fail: any (node), leader (of a shard), coordinator, follower (created by restarting a node first), "+
 		"gateway, database, registry or all (at once)")
 	flags.IntVar(&cfg.Players, "players", 200, "players")
+	playFlags(cmd, &cfg.Play.Queue, &cfg.Play.Mode, &cfg.Play.Binary, runningBinary)
 	flags.Uint32Var(&cfg.Hands, "hands", 1, "hands per round; no round can finish while the database is down")
 	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean think time, exponentially distributed; 0 = no delay")
 	flags.Uint64Var(&cfg.Seed, "seed", 1, "random seed for the choice of process and think times")
@@ -121,5 +123,13 @@ func printResult(out io.Writer, r failover.Result) {
 		r.Detection, r.Leader, r.All, r.Gap, r.FaultGap, r.BackGap, r.Longest)
 	for _, t := range r.Turns {
 		fmt.Fprintln(out, t)
+	}
+	var skipped []string
+	for _, t := range r.Tries {
+		skipped = append(skipped, t.NotAudited...)
+	}
+	slices.Sort(skipped)
+	for _, what := range slices.Compact(skipped) {
+		fmt.Fprintf(out, "not audited  %s\n", what)
 	}
 }

@@ -68,7 +68,7 @@ a second Ctrl-C exits immediately.`,
 
 // flagGroups are the help sections of commands with long flag lists.
 var flagGroups = []process.FlagGroup{
-	{Title: "Cluster", Flags: "state addr status* db redis nodes gateways gateway-* front sync dir from plain a b"},
+	{Title: "Cluster", Flags: "state addr status* db redis nodes gateways gateway-* front sync dir binary from plain a b"},
 	{Title: "Load", Flags: "players clients connections load payload rate spawn-rate pace queue* mode hands cancel absent objects cores use"},
 	{Title: "Fault", Flags: "fault* role tries kill plan minutes for"},
 	{Title: "Run", Flags: "duration warmup grace calm pairs seed only workers measure*"},

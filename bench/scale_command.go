@@ -19,7 +19,7 @@ import (
 
 func scaleCommand(p *process.Process) *cobra.Command {
 	var cfg scale.Config
-	var kill, file string
+	var kill, file, queues string
 	cmd := &cobra.Command{
 		Use: "scale", Short: "Add and drain nodes under load", Args: cobra.NoArgs,
 		Long: `Resizes a cluster step by step under load. Reports how long each step takes, its effect on players, and the cost of a move at
@@ -44,7 +44,7 @@ Without --state, the command starts and stops its own cluster on free ports of 1
 				return err
 			}
 			if cfg.State == "" {
-				end, failed := ownCluster(cmd.Context(), &cfg)
+				end, failed := ownCluster(cmd.Context(), &cfg, queues)
 				if failed != nil {
 					return failed
 				}
@@ -80,6 +80,8 @@ Without --state, the command starts and stops its own cluster on free ports of 1
 	flags.IntVar(&cfg.Players, "players", 120, "players")
 	flags.IntVar(&cfg.PlayersPerNode, "players-per-node", 0, "hold the load per node constant at this many players, in place of --players")
 	cmd.MarkFlagsMutuallyExclusive("players", "players-per-node")
+	playFlags(cmd, &cfg.Play.Queue, &cfg.Play.Mode, &cfg.Play.Binary, startedBinary)
+	queuesFlag(cmd, &queues)
 	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean think time, exponentially distributed; 0 = no delay")
 	flags.DurationVar(&cfg.Calm, "calm", 10*time.Second, "minimum quiet period after each step; running tables do not move, so table counts even out only after about one hand; 0 = none")
 	flags.Uint64Var(&cfg.Seed, "seed", 1, "random seed for sizes, killed nodes and think times")
@@ -88,8 +90,8 @@ Without --state, the command starts and stops its own cluster on free ports of 1
 }
 
 // ownCluster starts one of the plan's first size. end ends it, and keeps its folder if there was an error, which it returns.
-func ownCluster(ctx context.Context, cfg *scale.Config) (end func(error) error, err error) {
-	executable, err := os.Executable()
+func ownCluster(ctx context.Context, cfg *scale.Config, queues string) (end func(error) error, err error) {
+	executable, err := clusterBinary(cfg.Play)
 	if err != nil {
 		return nil, err
 	}
@@ -97,7 +99,7 @@ func ownCluster(ctx context.Context, cfg *scale.Config) (end func(error) error, 
 	if err != nil {
 		return nil, err
 	}
-	c, err := fresh.Start(ctx, dir, cluster.Config{Executable: executable, Nodes: cfg.Plan[0], Sync: cfg.PlayersPerNode > 0})
+	c, err := fresh.Start(ctx, dir, cluster.Config{Executable: executable, Queues: queues, Nodes: cfg.Plan[0], Sync: cfg.PlayersPerNode > 0})
 	if err != nil {
 		return nil, errors.Join(err, os.RemoveAll(dir))
 	}

@@ -85,8 +85,7 @@ func swarmCommand(p *process.Process) *cobra.Command {
 	flags.IntVar(&cfg.Players, "players", 200, "players")
 	flags.DurationVar(&cfg.Duration, "duration", 30*time.Second, "how long to keep starting rounds, counted from when all players have logged in")
 	flags.BoolVar(&cfg.Ranked, "ranked", false, "let the simulated clients appear on the leaderboards; for test clusters")
-	flags.StringVar(&cfg.Queue, "queue", "bench", "queue to join")
-	flags.StringVar(&cfg.Mode, "mode", "", "mode to play: xuezhan, xueliu, gomoku (default: the queue's first)")
+	playFlags(cmd, &cfg.Queue, &cfg.Mode, &cfg.Binary, runningBinary)
 	flags.Uint32Var(&cfg.Hands, "hands", 1, "hands per round")
 	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean think time, exponentially distributed; 0 = no delay")
 	flags.Float64Var(&cfg.Rate, "rate", 0, "total moves per second, instead of --pace (open loop; latency counts from the scheduled time)")
@@ -161,6 +160,6 @@ func progress(out *os.File) func(swarm.Progress) {
 	}
 	return func(p swarm.Progress) {
 		fmt.Fprintf(out, "%s%4.0fs left  %d players  %d tables  %5.0f moves/s  %d hands  longest gap %.0f ms  longest outage %.0f ms  %d out  %d disconnects%s",
-			before, p.Left.Seconds(), p.Players, p.Seats/4, p.MovesPerS, p.Hands, p.GapMS, p.OutageMS, p.Out, p.Disconnects, after)
+			before, p.Left.Seconds(), p.Players, p.Tables(), p.MovesPerS, p.Hands, p.GapMS, p.OutageMS, p.Out, p.Disconnects, after)
 	}
 }

@@ -20,6 +20,9 @@ type Table struct {
 	Hands map[uint32]Hand // what the database has, by hand
 	// Unscored says that nobody could ask the database: there are archives, but no scores.
 	Unscored bool
+	// Games returns the rules of a third-party game, or nil; it may be nil itself. Without rules no hand is replayed, so
+	// events and views go unchecked.
+	Games func(name string) game.Game
 }
 
 // Hand is what the database has about a hand.
@@ -86,11 +89,12 @@ func Check(t Table) (Result, error) {
 // checker is the audit of one table.
 type checker struct {
 	Result
-	table Table
-	seats []*seatCheck
-	game  game.Game
-	open  bool            // the game hides nothing
-	known tablegame.Audit // follows the replayed hand, unless open
+	table   Table
+	seats   []*seatCheck
+	game    game.Game // nil = its rules are not available
+	zeroSum bool
+	open    bool            // the game hides nothing, or the audit cannot tell what
+	known   tablegame.Audit // follows the replayed hand, unless open
 
 	promised uint32             // hands of the round
 	ended    map[uint32][]int64 // scores of the hands whose end our seats saw
@@ -188,7 +192,7 @@ func (c *checker) settlement(hand uint32) {
 	for _, s := range scores[0] {
 		sum += s
 	}
-	if sum != 0 || !slices.Equal(scores[0], c.ended[hand]) {
+	if sum != 0 && c.zeroSum || !slices.Equal(scores[0], c.ended[hand]) {
 		c.ScoreSumNonzero++
 		c.note("table %v hand %d: the database has %v, but the players saw %v", c.table.ID, hand, scores[0], c.ended[hand])
 	}
@@ -220,7 +224,7 @@ func (c *checker) rest() {
 			continue
 		}
 		for i, e := range s.Stream.events {
-			if !s.covers(e.number) && (whole || e.number < end) {
+			if c.game != nil && !s.covers(e.number) && (whole || e.number < end) {
 				c.between(s, e.number, s.Stream.payload(i))
 			}
 		}
@@ -243,7 +247,7 @@ func (c *checker) between(s *seatCheck, number uint64, payload []byte) {
 	switch m.Body.(type) {
 	case *wirepb.TableEvent_Opened, *wirepb.TableEvent_AutoPlay, *wirepb.TableEvent_HandSettled,
 		*wirepb.TableEvent_RoundEnded, *wirepb.TableEvent_Released, *wirepb.TableEvent_Committed, *wirepb.TableEvent_Delayed,
-		*wirepb.TableEvent_SeatChanged, *wirepb.TableEvent_Ready:
+		*wirepb.TableEvent_SeatChanged, *wirepb.TableEvent_Ready, *wirepb.TableEvent_Resigned:
 		return
 	}
 	c.EventsWrong++

@@ -34,6 +34,36 @@ func TestCleanRound(t *testing.T) {
 	}
 }
 
+// Without the rules of a game, moves and settlements are still checked.
+func TestUnknownGame(t *testing.T) {
+	s := simulate(t, 1)
+	s.Seats = s.Seats[:1]
+	open := func(scoring string) {
+		s.edit(t, 0, 1, func(e *wirepb.TableEvent) { e.GetOpened().Game, e.GetOpened().Scoring = "quiz", scoring })
+	}
+	open("")
+	if r := check(t, s); !r.Clean() || r.HandsFinished != 1 {
+		t.Errorf("%+v, %q", r.Audit, r.Notes)
+	}
+	points := []int64{3, 1, 0, 0}
+	s.Hands[1].Scores[0] = points
+	for _, e := range s.Seats[0].Stream.events {
+		s.edit(t, 0, e.number, func(e *wirepb.TableEvent) {
+			if ended := e.GetHandEnded(); ended != nil {
+				ended.Scores = points
+			}
+		})
+	}
+	if r := check(t, s); r.Audit != (report.Audit{ScoreSumNonzero: 1}) {
+		t.Errorf("points in a zero-sum game: %+v", r.Audit)
+	}
+	open("points")
+	s.Seats[0].Moves = append(s.Seats[0].Moves, Move{Prompt: 1, Number: 999})
+	if r := check(t, s); r.Audit != (report.Audit{LostMoves: 1}) {
+		t.Errorf("a lost move in a game of points: %+v, %q", r.Audit, r.Notes)
+	}
+}
+
 // A client at a table with strangers sees only a part of it.
 func TestStrangers(t *testing.T) {
 	s := simulate(t, 1)

@@ -1,8 +1,6 @@
 package audit
 
 import (
-	"fmt"
-
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/gomoku"
@@ -10,35 +8,38 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// played is the game that a table was opened with, according to its seats; "" if they were told
+// played is what a table was opened with, according to its seats; nil if they were told
 // nothing.
-func played(t Table) string {
+func played(t Table) *wirepb.Opened {
 	for _, s := range t.Seats {
 		if payload, ok := s.Stream.at(1); ok {
 			var m wirepb.TableEvent
 			if proto.Unmarshal(payload, &m) == nil && m.GetOpened() != nil {
-				return m.GetOpened().GetGame()
+				return m.GetOpened()
 			}
 		}
 		for _, snap := range s.Stream.snapshots {
 			var m wirepb.TableView
 			if proto.Unmarshal(snap.payload, &m) == nil && m.GetOpened() != nil {
-				return m.GetOpened().GetGame()
+				return m.GetOpened()
 			}
 		}
 	}
-	return ""
+	return nil
 }
 
 // choose picks the rules to replay with.
-func (c *checker) choose(name string) (err error) {
-	switch name {
+func (c *checker) choose(o *wirepb.Opened) (err error) {
+	c.zeroSum = o.GetScoring() == ""
+	switch name := o.GetGame(); name {
 	case tablegame.Name, "":
 		c.game, err = tablegame.New(tablegame.Config{Observe: c.known.Observe})
 	case gomoku.Name:
 		c.game, c.open = gomoku.New(), true
 	default:
-		err = fmt.Errorf("audit: unknown game %q", name)
+		if c.open = true; c.table.Games != nil {
+			c.game = c.table.Games(name)
+		}
 	}
 	return err
 }

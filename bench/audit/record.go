@@ -22,6 +22,8 @@ type Seat struct {
 	Out    func(from, to time.Time) time.Duration
 	Stream Stream
 	Moves  []Move
+	// AutoPlay says that the client could not choose moves and left the seat to auto-play.
+	AutoPlay bool
 }
 
 // Move is a move that the client has sent.

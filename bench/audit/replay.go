@@ -29,7 +29,11 @@ func (c *checker) replay(hand uint32) {
 	}
 	r := &replayed{c: c, hand: hand}
 	err := r.begin(archive)
-	if err == nil {
+	switch {
+	case err != nil:
+	case c.game == nil:
+		err = r.read(archive)
+	default:
 		_, err = table.Replay(archive, c.game, r.entry)
 	}
 	if err != nil {
@@ -86,11 +90,14 @@ func (r *replayed) begin(archive []byte) error {
 		}
 		last := before.GetSeats()[seat].GetDropped()
 		p := &place{seatCheck: s, seat: seat, reach: reach{last + 1, last}}
+		r.seats = append(r.seats, p)
+		if r.c.game == nil {
+			continue
+		}
 		var err error
 		if p.keeps, err = r.c.game.Follow(seat, before.GetRules(), nil); err != nil {
 			return err
 		}
-		r.seats = append(r.seats, p)
 		for _, snap := range s.Stream.snapshots {
 			m := new(wirepb.TableView)
 			if err := proto.Unmarshal(snap.payload, m); err != nil {
@@ -107,13 +114,7 @@ func (r *replayed) begin(archive []byte) error {
 // entry checks what one entry of the archive has done.
 func (r *replayed) entry(e *wirepb.ArchiveEntry, t *table.Table) {
 	for _, p := range r.seats {
-		switch {
-		case int(e.GetSeat()) != p.seat:
-		case e.GetKind() == wirepb.ArchiveEntry_MOVE:
-			r.move(p, e)
-		case e.GetKind() == wirepb.ArchiveEntry_TIMER && e.GetPrompt() != 0:
-			r.timedOut(p, e.GetPrompt())
-		}
+		r.answer(p, e)
 		for _, told := range t.Events(p.seat, p.reach.last) {
 			p.reach.last = told.Number
 			r.event(p, told)
@@ -127,6 +128,35 @@ func (r *replayed) entry(e *wirepb.ArchiveEntry, t *table.Table) {
 	}
 	for i := range r.views {
 		r.look(&r.views[i], t)
+	}
+}
+
+// read checks the moves of an archive without replaying them.
+func (r *replayed) read(archive []byte) error {
+	var a wirepb.HandArchive
+	if err := proto.Unmarshal(archive, &a); err != nil {
+		return err
+	}
+	for _, e := range a.GetEntries() {
+		for _, p := range r.seats {
+			if int(e.GetSeat()) == p.seat {
+				p.reach.last = max(p.reach.last, e.GetPrompt()) // the stream reaches at least this far
+			}
+			r.answer(p, e)
+		}
+	}
+	return nil
+}
+
+// answer checks an entry if it answers a prompt of the seat.
+func (r *replayed) answer(p *place, e *wirepb.ArchiveEntry) {
+	switch {
+	case int(e.GetSeat()) != p.seat:
+	case p.AutoPlay && (e.GetKind() != wirepb.ArchiveEntry_MOVE || e.GetPrompt() == 0): // auto-play's answers, and the request for it
+	case e.GetKind() == wirepb.ArchiveEntry_MOVE:
+		r.move(p, e)
+	case e.GetKind() == wirepb.ArchiveEntry_TIMER && e.GetPrompt() != 0:
+		r.timedOut(p, e.GetPrompt())
 	}
 }
 

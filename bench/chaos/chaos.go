@@ -34,6 +34,8 @@ type Config struct {
 	Executable string // see cluster.Config
 	Dir        string // an empty folder
 	Plan       Plan
+	Play       swarm.Play
+	Queues     string // see cluster.Config
 
 	Front           string        // what gives the gateways one address, such as FrontProxy; "" = nothing, and players know all of them
 	Nodes, Gateways int           // default 3 and 2
@@ -63,7 +65,9 @@ type Result struct {
 	Sections []Section      `json:"sections"`
 	Summary  report.Summary `json:"summary"`
 	Moving   string         `json:"moving"` // why nodes and shards had not come to rest a minute after the last player had left; "" = they had
-	Objects  objects.Audit  `json:"objects,omitzero"`
+	// TicketsSkipped says that the cluster had no queue for the audit of tickets.
+	TicketsSkipped bool          `json:"tickets_skipped,omitempty"`
+	Objects        objects.Audit `json:"objects,omitzero"`
 	// Tickets is what became of those who joined queues and cancelled meanwhile, see package history; Stuck is as in queue.Summary.
 	Tickets history.Result `json:"tickets"`
 	Stuck   int            `json:"tickets_stuck"`
@@ -129,8 +133,8 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 		return r, err
 	}
 	c, err := fresh.Start(ctx, cfg.Dir, cluster.Config{
-		GatewayFlags: front.flags,
-		Executable:   cfg.Executable, Nodes: cfg.Nodes, Gateways: cfg.Gateways, Database: cluster.MariaDB, Sync: true,
+		GatewayFlags: front.flags, Queues: cfg.Queues,
+		Executable: cfg.Executable, Nodes: cfg.Nodes, Gateways: cfg.Gateways, Database: cluster.MariaDB, Sync: true,
 		Hosts: hosts{lab}, Trust: []netip.Prefix{netip.PrefixFrom(here.Addr(), 32)},
 	})
 	if err != nil {
@@ -149,7 +153,7 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	last := cfg.Plan.Steps[len(cfg.Plan.Steps)-1].At
 	timeline := new(report.Recorder)
 	s, err := swarm.New(swarm.Config{
-		Timeline: timeline, Progress: cfg.Progress,
+		Timeline: timeline, Progress: cfg.Progress, Queue: cfg.Play.Queue, Mode: cfg.Play.Mode, Binary: cfg.Play.Binary,
 		State: c.File, Addr: front.addr, Players: cfg.Players, Pace: cfg.Pace, Seed: cfg.Seed, Duration: last + Calm, UntilStop: true, Logger: cfg.Logger,
 	})
 	if err != nil {
@@ -187,6 +191,10 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	queueing.Go(func() { queued, unqueued = queuers.Run(ctx) })
 	p := play{cfg: cfg, lab: lab, client: client, swarm: s, watch: &watch, timeline: timeline}
 	p.crowd.cfg = swarm.Config{State: c.File, Addr: front.addr, Players: 9 * cfg.Players, Hands: crowdHands, Pace: cfg.Pace, Duration: last + Calm}
+	p.crowd.cfg.Queue, p.crowd.cfg.Mode, p.crowd.cfg.Binary = cfg.Play.Queue, cfg.Play.Mode, cfg.Play.Binary
+	if cfg.Queues != "" || cmp.Or(cfg.Play.Queue, "bench") != "bench" {
+		p.crowd.cfg.Hands = 1 // as the players: other queues need not offer longer rounds
+	}
 	go func() {
 		defer close(broken)
 		defer s.Stop() // by the plan's clock: on the swarm's own, a slow start would cost the plan its last steps
@@ -210,6 +218,10 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	keeping.Wait()
 	r.Summary, r.Tickets, r.Stuck, r.Unexplained = summary, queued.Tickets, queued.Stuck, p.faults.unexplained(summary.Unreachable)
 	r.Summary.RecoveryMS = float64(p.crowd.recovery().Milliseconds())
+	if errors.Is(unqueued, queue.ErrNotOffered) {
+		unqueued, r.TicketsSkipped = nil, true
+		r.Summary.NotAudited = append(r.Summary.NotAudited, "ticket histories (need a queue named bench with a four-seat mode and long rounds)")
+	}
 	if err := failure(err, failed, unqueued); err != nil {
 		return r, err
 	}

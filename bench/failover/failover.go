@@ -141,6 +141,7 @@ type Try struct {
 	Departures  int          `json:"departures"` // to another gateway, as planned
 	Snapshots   int          `json:"snapshots"`  // that somebody got instead of the single events
 	Audit       report.Audit `json:"audit"`
+	NotAudited  []string     `json:"not_audited,omitempty"` // checks that could not be made
 
 	Outage *Outage `json:"outage,omitempty"` // of the database
 }
@@ -194,6 +195,7 @@ type Config struct {
 	Turns []Fault
 	Role  Role // default Any
 
+	Play    swarm.Play
 	Players int           // default 200
 	Hands   uint32        // a round; default 1. A round does not end without the database
 	Pace    time.Duration // mean thinking time; 0 = at once

@@ -30,7 +30,7 @@ func (f *Failover) try(ctx context.Context, number uint64) (Try, error) {
 	s, err := swarm.New(swarm.Config{
 		State: f.cfg.State, Addr: f.cfg.Addr, Players: f.cfg.Players, Hands: f.cfg.Hands, Pace: f.cfg.Pace,
 		Seed: f.cfg.Seed + number, Duration: longPlay, Acknowledged: f.cfg.Acknowledged, Logger: f.cfg.Logger,
-		Timeline: &f.timeline, Progress: f.cfg.Progress,
+		Timeline: &f.timeline, Progress: f.cfg.Progress, Queue: f.cfg.Play.Queue, Mode: f.cfg.Play.Mode, Binary: f.cfg.Play.Binary,
 	})
 	if err != nil {
 		return Try{}, err
@@ -63,7 +63,7 @@ func (f *Failover) try(ctx context.Context, number uint64) (Try, error) {
 	try.Resumes, try.Departures, try.Snapshots = o.sum.Resumes, o.sum.Departures, o.sum.Snapshots
 	try.GapMS, try.Disconnects, try.Audit = o.sum.LongestGapMS, o.sum.Disconnects, o.sum.Audit
 	try.OutageMS, try.OutageCause, try.Felt = o.sum.LongestOutageMS, o.sum.Outages.Cause, o.sum.Outages.Felt
-	try.Unreachable = o.sum.PromptsUnreachable
+	try.Unreachable, try.NotAudited = o.sum.PromptsUnreachable, o.sum.NotAudited
 	try.Moves, try.Hands = o.sum.MovesAcked, o.sum.HandsFinished
 	return try, nil
 }

@@ -22,6 +22,13 @@ func (k kind) request() *wirepb.JoinRequest {
 	return &wirepb.JoinRequest{Queue: queueName, Mode: k.mode, Stake: k.stake, Hands: k.hands}
 }
 
+// ErrNotOffered means that the cluster has no queue that this test can use.
+var ErrNotOffered = fmt.Errorf("the cluster has no queue %q with a mode of exactly %d seats and long enough rounds", queueName, seats)
+
+func fourSeats(m *wirepb.ModeInfo) bool {
+	return m.Seats == seats && cmp.Or(m.MinSeats, seats) == seats
+}
+
 // listEvery is how old a list of queues may be.
 const listEvery = time.Second
 
@@ -29,12 +36,20 @@ const listEvery = time.Second
 // who waited in a run just before, so it asks again.
 func (b *Bench) offered(ctx context.Context) error {
 	var free []kind
+	offered := false
 	for range 3 {
 		list := &wirepb.ListReply{}
 		if err := b.players[0].client.Repeat(ctx, "queue.list", 0, &wirepb.ListRequest{}, list); err != nil {
 			return fmt.Errorf("cannot list the queues: %w", err)
 		}
 		free = slices.DeleteFunc(freeKinds(list), func(k kind) bool { return k.hands < b.cfg.MinHands })
+		for _, q := range list.Queues {
+			offered = offered || q.Name == queueName && slices.ContainsFunc(q.Modes, fourSeats) &&
+				slices.ContainsFunc(q.Hands, func(hands uint32) bool { return hands >= b.cfg.MinHands })
+		}
+		if !offered {
+			return ErrNotOffered
+		}
 		if len(free) >= b.cfg.Queues {
 			break
 		}
@@ -59,7 +74,7 @@ func freeKinds(list *wirepb.ListReply) (free []kind) {
 			continue
 		}
 		for _, m := range q.Modes {
-			if m.Seats != seats {
+			if !fourSeats(m) {
 				continue
 			}
 			for _, stake := range q.Stakes {

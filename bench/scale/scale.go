@@ -36,6 +36,7 @@ type Config struct {
 	For  time.Duration // so long random numbers between the plan's least and most follow; 0 = none do
 	Kill Victim        // who is killed during each step, and started again; "" = nobody
 
+	Play    swarm.Play
 	Players int           // default 120
 	Pace    time.Duration // mean thinking time; 0 = at once
 	Seed    uint64        // chooses numbers, victims and thinking times
@@ -133,6 +134,7 @@ func New(cfg Config) (*Scale, error) {
 	}
 	s.swarm, err = swarm.New(swarm.Config{
 		State: cfg.State, Players: cfg.Players, Pace: cfg.Pace, Seed: cfg.Seed, Duration: longPlay, Logger: cfg.Logger,
+		Queue: cfg.Play.Queue, Mode: cfg.Play.Mode, Binary: cfg.Play.Binary,
 	})
 	return s, err
 }

@@ -15,7 +15,8 @@ import (
 // the oldest tables at once when more than its bound waits.
 type book struct {
 	ledger records
-	bound  int // bytes
+	bound  int                         // bytes
+	games  func(name string) game.Game // as in audit.Table
 
 	mu      sync.Mutex
 	cond    sync.Cond // on mu: queue, size or finishing has changed
@@ -96,7 +97,7 @@ func (b *book) audit(ctx context.Context, c *chapter) {
 	_, unscored := b.ledger.(asked)
 	var r audit.Result
 	if err == nil {
-		r, err = audit.Check(audit.Table{ID: c.id, Seats: c.seats, Hands: hands, Unscored: unscored})
+		r, err = audit.Check(audit.Table{ID: c.id, Seats: c.seats, Hands: hands, Unscored: unscored, Games: b.games})
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -12,20 +12,30 @@ import (
 	"teahouse/pkg/mahjong"
 	"teahouse/pkg/mahjong/tablegame"
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
+	"teahouse/pkg/wire/wirepb"
 )
 
-// decide answers a prompt of the named game by the seat's view.
-func decide(name string, r *rand.Rand, view *engine.View, prompt []byte) ([]byte, error) {
-	switch name {
+// decide answers a prompt by the seat's view. It returns nil if the swarm has no way to choose a move in this game.
+func decide(table *wirepb.Opened, r *rand.Rand, view *engine.View, prompt []byte) ([]byte, error) {
+	switch table.GetGame() {
 	case tablegame.Name:
 		return decideMahjong(r, view.Game(), prompt)
 	case gomoku.Name:
 		return view.Think(prompt, game.Middle)
 	}
-	return nil, fmt.Errorf("swarm: no simulated player for game %q", name)
+	if table.GetJson() {
+		if move := listedMove(r, prompt); move != nil {
+			return move, nil
+		}
+	}
+	move, err := view.Think(prompt, game.Middle)
+	if err != nil { // the game's rules are not available, or it has no bot
+		return nil, nil
+	}
+	return move, nil
 }
 
-// games are those that players of the swarm know.
+// games are the built-in games.
 func games() (func(name string) game.Game, error) {
 	mahjong, err := tablegame.New(tablegame.Config{})
 	if err != nil {

@@ -1,6 +1,7 @@
 package swarm
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -18,6 +19,7 @@ import (
 type Progress struct {
 	Players     int
 	Seats       int     // taken
+	TableSize   int     // 0 = 4
 	MovesPerS   float64 // since the last one
 	Hands       int
 	GapMS       float64 // longest answered move so far
@@ -30,6 +32,9 @@ type Progress struct {
 	Last        report.Point  // the last step; zero before the play
 	Marks       []report.Mark // what has happened since the last Progress
 }
+
+// Tables is the number of full tables that the taken seats amount to.
+func (p Progress) Tables() int { return p.Seats / cmp.Or(p.TableSize, 4) }
 
 // step is how often the timeline gets a point.
 const step = 500 * time.Millisecond
@@ -132,7 +137,7 @@ func (o *observer) step(now time.Time) {
 	moves, hands, lost := s.meter.acked(), int(s.meter.hands.Load()), int(s.meter.disconnects.Load())
 	next := report.Step{
 		End: now, Length: now.Sub(o.at), Took: s.meter.since(), Moves: moves - o.moves, Hands: hands - o.hands, Disconnects: lost - o.lost,
-		Terms: o.terms.take(), Players: int(s.meter.players.Load()), Tables: int(s.meter.tables.Load()) / 4,
+		Terms: o.terms.take(), Players: int(s.meter.players.Load()), Tables: Progress{Seats: int(s.meter.tables.Load()), TableSize: int(s.tableSize.Load())}.Tables(),
 	}
 	next.Outage, next.Out = s.recent(now)
 	next.Cores, next.Memory = s.cpu.now()
@@ -150,7 +155,7 @@ func (o *observer) report(now time.Time, left time.Duration) {
 		Players: int(s.meter.players.Load()), Seats: int(s.meter.tables.Load()), Hands: int(s.meter.hands.Load()),
 		MovesPerS: float64(acked-o.before) / now.Sub(o.said).Seconds(),
 		GapMS:     float64(s.meter.gap.Load()) / 1e6, Disconnects: int(s.meter.disconnects.Load()),
-		Left: left, Playing: !o.at.IsZero(), Over: s.over(),
+		TableSize: int(s.tableSize.Load()), Left: left, Playing: !o.at.IsZero(), Over: s.over(),
 	}
 	outages := s.outages(now, (*outage.Keeper).Longest)
 	p.OutageMS, p.Out = outages.LongestMS, outages.Open

@@ -24,6 +24,8 @@ func (s *Swarm) offered(ctx context.Context, c *client.Client) error {
 				if !slices.Contains(q.Hands, s.cfg.Hands) {
 					return fmt.Errorf("queue %s offers rounds of %v hands, not %d: use --hands", q.Name, q.Hands, s.cfg.Hands)
 				}
+				s.mode = m
+				s.tableSize.Store(int64(m.Seats))
 				return nil
 			}
 			names = append(names, q.Name+"/"+m.Name)

@@ -38,7 +38,7 @@ func (s *Swarm) notAudited() []string {
 	if !s.target.Visible() {
 		not = append(not, "elections, CPU of nodes and gateways (need --status URL,…)")
 	}
-	return not
+	return append(not, s.ownNotAudited()...)
 }
 
 // asked gets archives by archive.hand.

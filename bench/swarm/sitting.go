@@ -16,8 +16,8 @@ type sitting struct {
 	*player
 	seat       *seat
 	table      *client.Table
-	companions int            // how many of ours sit at the table, as it opened
-	game       string         // that is played
+	companions int // how many of ours sit at the table, as it opened
+	opening    *wirepb.Opened
 	witness    *proof.Witness // nil = nobody wants proofs
 }
 
@@ -73,7 +73,7 @@ func (s *sitting) play(ctx context.Context) error {
 
 // opened counts who of the table is ours.
 func (s *sitting) opened(o *wirepb.Opened) {
-	s.companions, s.game = 0, o.GetGame()
+	s.companions, s.opening = 0, o
 	for _, seat := range o.GetSeats() {
 		if s.s.ours[game.PlayerID(seat.Player)] {
 			s.companions++
@@ -83,10 +83,21 @@ func (s *sitting) opened(o *wirepb.Opened) {
 
 // answer moves.
 func (s *sitting) answer(ctx context.Context, number uint64, p *wirepb.Prompt) error {
+	if s.seat.AutoPlay {
+		return nil
+	}
 	due := s.think(ctx, time.Duration(p.LimitMs)*time.Millisecond)
-	move, err := decide(s.game, s.rand, s.table.View(), p.Game)
+	move, err := decide(s.opening, s.rand, s.table.View(), p.Game)
 	if err != nil {
 		return err
+	}
+	if move == nil {
+		s.seat.AutoPlay = true
+		s.s.autoPlayed.Store(true)
+		if _, err = s.table.AutoPlay(ctx, true); game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_OK {
+			return err
+		}
+		return nil // counted by the meter; the prompts time out
 	}
 	sent := audit.Move{Prompt: number, Hash: audit.HashMove(move), Sent: time.Since(s.s.made)}
 	s.moving.Store(uint64(s.table.ID()))

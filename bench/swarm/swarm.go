@@ -36,6 +36,7 @@ import (
 	"teahouse/bench/report"
 	"teahouse/bench/target"
 	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // Swarm is one run.
@@ -47,7 +48,8 @@ type Swarm struct {
 	addr    string
 	made    time.Time // from which the times of moves count
 	players []*player
-	games   func(name string) game.Game
+	builtIn func(name string) game.Game
+	mode    *wirepb.ModeInfo       // what is played; set before playing is closed
 	ours    map[game.PlayerID]bool // set before playing is closed
 	playing chan struct{}          // closed when the clock starts
 	ended   chan struct{}          // closed when the play is over and hands are played out
@@ -61,6 +63,10 @@ type Swarm struct {
 	unscored bool               // nobody can ask the database: archives come from the gateways
 	sittings atomic.Uint64      // at a first seat
 	deaf     atomic.Bool        // set when nothing that is said counts any more
+
+	own        atomic.Pointer[game.Game] // a third-party game; nil = its rules are not available
+	autoPlayed atomic.Bool               // some player could not choose a move
+	tableSize  atomic.Int64              // the most seats of mode
 
 	// owned by play
 	terms     map[uint32]uint64 // when the clock started
@@ -88,7 +94,7 @@ func New(cfg Config) (*Swarm, error) {
 		seen = watchProcesses(cfg.Timeline)
 	}
 	s := &Swarm{
-		run: uint16(rand.Uint32()), cfg: cfg, target: t, games: known, addr: addr, made: time.Now(), ours: make(map[game.PlayerID]bool),
+		run: uint16(rand.Uint32()), cfg: cfg, target: t, builtIn: known, addr: addr, made: time.Now(), ours: make(map[game.PlayerID]bool),
 		playing: make(chan struct{}), ended: make(chan struct{}), cpu: newCPUMeter(t, seen),
 	}
 	if cfg.Rate > 0 {
@@ -123,6 +129,7 @@ func (s *Swarm) Run(ctx context.Context) (report.Summary, error) {
 	}
 	defer done()
 	s.book = newBook(records, s.cfg.Memory)
+	s.book.games = s.games
 	auditing := s.book.start(ctx, s.cfg.Auditors)
 	defer auditing.Wait()
 	defer s.book.finish() // so that the auditors end, whatever happens below
@@ -133,6 +140,11 @@ func (s *Swarm) Run(ctx context.Context) (report.Summary, error) {
 	if err := s.login(ctx); err != nil {
 		return report.Summary{}, err
 	}
+	stopGame, err := s.findGame(ctx)
+	if err != nil {
+		return report.Summary{}, err
+	}
+	defer stopGame()
 	played := s.play(ctx)
 	observed()
 	if err := ctx.Err(); err != nil {
@@ -357,6 +369,7 @@ type Config struct {
 	UntilStop bool          // the play lasts until Stop, and Duration is only what Progress expects
 	Queue     string        // default "bench"
 	Mode      string        // of the queue; "" = its first
+	Binary    string        // node binary with the mode's game, if that is not built in; default: that of the state file
 	Hands     uint32        // a round; default 1
 	Pace      time.Duration // mean thinking time, exponential; 0 = at once
 	Rate      float64       // moves a second of all players together, instead of Pace: an open loop; 0 = none

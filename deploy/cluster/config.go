@@ -157,6 +157,9 @@ const NoRedis = "none"
 // RoleArgument is the argument that makes the executable a child.
 const RoleArgument = "role"
 
+// GamesArgument is the argument that makes the executable serve its games to a load test; see package gamepipe.
+const GamesArgument = "serve-games"
+
 // StateFile returns the default path of the state file.
 func StateFile() (string, error) {
 	dir, err := os.UserCacheDir()

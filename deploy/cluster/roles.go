@@ -11,6 +11,7 @@ import (
 	"net"
 	"net/netip"
 	"os"
+	"os/signal"
 	"path/filepath"
 	"runtime/pprof"
 	"strconv"
@@ -29,6 +30,7 @@ import (
 	"teahouse/node/login"
 	"teahouse/pkg/daemon"
 	"teahouse/pkg/game"
+	"teahouse/pkg/gamepipe"
 	"teahouse/pkg/gormstore"
 	"teahouse/pkg/logging"
 	"teahouse/pkg/peer"
@@ -226,6 +228,16 @@ func Main(command func(*process.Process) *cobra.Command, games ...game.Game) {
 
 // MainWith is Main for a program that also has custom RPCs.
 func MainWith(command func(*process.Process) *cobra.Command, rpcs app.Handlers, games ...game.Game) {
+	if len(os.Args) == 2 && os.Args[1] == GamesArgument {
+		signal.Ignore(os.Interrupt) // a load test audits after Ctrl-C, and then closes the pipe
+		out := os.Stdout
+		os.Stdout = os.Stderr // what a game prints must not reach the pipe
+		if err := gamepipe.Serve(os.Stdin, out, games); err != nil {
+			fmt.Fprintln(os.Stderr, err)
+			os.Exit(1)
+		}
+		os.Exit(0)
+	}
 	if len(os.Args) != 2 || os.Args[1] != RoleArgument {
 		process.Main(command) // if a second Ctrl-C ends it at once, the children end because their pipes close
 	}

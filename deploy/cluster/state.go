@@ -30,6 +30,8 @@ type State struct {
 	Insecure    bool   `json:"insecure_peers"` // see Config.InsecurePeers
 	// Authority is the file with what clients must trust to speak TLS; "" = the gateways do not.
 	Authority string `json:"tls_authority,omitempty"`
+	// Binary is the executable of the processes, from which a load test gets the rules of third-party games.
+	Binary string `json:"binary,omitempty"`
 }
 
 // Process is one child.
@@ -106,4 +108,12 @@ func (s State) write(file string) error {
 		return err
 	}
 	return os.Rename(tmp.Name(), file)
+}
+
+// absolute returns a path to an executable that is valid from any directory. A bare name is left for $PATH.
+func absolute(executable string) string {
+	if abs, err := filepath.Abs(executable); err == nil && filepath.Base(executable) != executable {
+		return abs
+	}
+	return executable
 }

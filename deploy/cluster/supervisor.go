@@ -390,6 +390,7 @@ func (s *Supervisor) State() State {
 
 func (s *Supervisor) stateLocked() State {
 	state := State{
+		Binary:  absolute(s.cfg.Executable),
 		Address: s.listen, Control: s.control.address(), Token: s.control.token, StatusToken: s.statusToken,
 		Supervisor: os.Getpid(), Database: s.dsn(), Data: s.data, Sync: s.cfg.Sync, Services: s.services, Insecure: s.cfg.InsecurePeers,
 		Authority: s.authority(),

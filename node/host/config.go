@@ -122,7 +122,7 @@ type Config struct {
 	// 10 min. It happens only while all others answer and are enough for all replicas, to one node at a time.
 	GiveUpAfter time.Duration
 
-	// Disable names the features that are switched off: chat, friends, clips, daily, ladder, buckets. Their stored data stays.
+	// Disable names the features that are switched off: chat, friends, clips, daily, ladder, buckets, mahjong, gomoku. Their stored data stays.
 	Disable []string
 
 	// Echo adds the method bench.echo, for measurements.

@@ -11,7 +11,7 @@ import (
 )
 
 // features are what Config.Disable can name.
-var features = []string{"chat", "friends", "clips", "daily", "ladder", "buckets"}
+var features = []string{"chat", "friends", "clips", "daily", "ladder", "buckets", "mahjong", "gomoku"}
 
 func checkFeatures(names []string) error {
 	for _, name := range names {
@@ -28,7 +28,7 @@ func (n *node) off(feature string) bool {
 	case slices.Contains(n.cfg.Disable, feature):
 		return true
 	case feature == "daily", feature == "ladder":
-		return n.games["mahjong"] == nil
+		return n.games["mahjong"] == nil || n.noMahjongQueue
 	case feature == "clips", feature == "buckets":
 		return n.cfg.Archive == inDatabase
 	}

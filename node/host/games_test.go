@@ -2,11 +2,16 @@ package host
 
 import (
 	"encoding/json"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
 	"teahouse/node/coordinator/state"
+	"teahouse/node/table"
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/typed/typedtest"
 )
 
 func TestQueuesAreWhole(t *testing.T) {
@@ -40,5 +45,40 @@ func TestQueuesAreWhole(t *testing.T) {
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%+v: %v", m, err)
 		}
+	}
+}
+
+func TestClusterWithOnlyItsOwnGame(t *testing.T) {
+	own := []game.Game{typedtest.Quiz()}
+	all, err := gamesWith(own)
+	if err != nil {
+		t.Fatal(err)
+	}
+	file := filepath.Join(t.TempDir(), "queues.json")
+	if err := os.WriteFile(file, []byte(`{"queues":[{"name":"q","modes":[{"name":"m","game":"quiz"}]}]}`), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for name, c := range map[string]struct {
+		cfg            Config
+		mahjong, rooms bool
+	}{
+		"default":    {Config{Games: own}, true, true},
+		"queue file": {Config{Games: own, Queues: file}, false, true},
+		"disabled":   {Config{Games: own, Disable: []string{"mahjong", "gomoku"}}, false, false},
+	} {
+		n := &node{games: all, cfg: c.cfg}
+		if err := n.readOffer(); err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		_, _, err := n.play("mahjong", nil)
+		if n.noMahjongQueue == c.mahjong || n.off("daily") == c.mahjong || n.off("ladder") == c.mahjong || (err == nil) != c.rooms {
+			t.Errorf("%s: disabled %v, a room: %v", name, n.disabled(), err)
+		}
+	}
+}
+
+func TestHandLimitIsTheTables(t *testing.T) {
+	if state.MaxHands != table.MaxHands {
+		t.Errorf("queues may offer %d hands, tables play %d", state.MaxHands, table.MaxHands)
 	}
 }

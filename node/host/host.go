@@ -87,6 +87,8 @@ type node struct {
 	creds    *peer.Credentials
 	port     *peer.Port // for links and Raft
 
+	noMahjongQueue bool // see readOffer
+
 	transport *peer.Transport
 	tracer    *tracing.Tracer // nil = off
 	raft      *raftgroup.Host
@@ -167,6 +169,9 @@ func run(ctx context.Context, settings *Config) (err error) {
 	}
 	n.space = newSpace(disk, cfg.MinFree, n.log)
 	if n.games, err = gamesWith(cfg.Games); err != nil {
+		return errors.Join(err, disk.Close())
+	}
+	if err := n.readOffer(); err != nil {
 		return errors.Join(err, disk.Close())
 	}
 	n.member = membership.New(membership.Config{

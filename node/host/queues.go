@@ -3,6 +3,7 @@ package host
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/guard"
@@ -27,6 +28,13 @@ func (n *node) queues() ([]state.Queue, error) {
 	}
 	queues := state.WithGames(state.DefaultQueues(), n.cfg.Games)
 	for i := range queues {
+		queues[i].Modes = slices.DeleteFunc(queues[i].Modes, func(m state.Mode) bool { return n.gameOff(m.Game) })
+	}
+	queues = slices.DeleteFunc(queues, func(q state.Queue) bool { return len(q.Modes) == 0 })
+	if len(queues) == 0 {
+		return nil, errors.New("host: --disable leaves no game to play")
+	}
+	for i := range queues {
 		q := &queues[i]
 		if q.BotsAfter > 0 {
 			q.BotsAfter = n.cfg.BotsAfter
@@ -40,10 +48,24 @@ func (n *node) queues() ([]state.Queue, error) {
 	return queues, nil
 }
 
+// gameOff reports whether a built-in game is disabled. Its running tables and its replays still work.
+func (n *node) gameOff(name string) bool {
+	return (name == "mahjong" || name == "gomoku") && n.off(name)
+}
+
+// readOffer notes whether this node's queues offer mahjong. If none does, the features that consist of mahjong are off.
+func (n *node) readOffer() error {
+	queues, err := n.queues()
+	n.noMahjongQueue = !slices.ContainsFunc(queues, func(q state.Queue) bool {
+		return slices.ContainsFunc(q.Modes, func(m state.Mode) bool { return m.Game == "mahjong" })
+	})
+	return err
+}
+
 // complete fills in the whole rules of a mode, so that players and tables see all of them, and what its game says.
 func (n *node) complete(m *state.Mode) error {
 	g := n.games[m.Game]
-	if g == nil {
+	if g == nil || n.gameOff(m.Game) {
 		return fmt.Errorf("mode %q: no game %q", m.Name, m.Game)
 	}
 	rules, err := guard.Rules(g, []byte(m.Rules))
@@ -63,7 +85,7 @@ func (n *node) complete(m *state.Mode) error {
 // play reads the rules that people have agreed on for a room.
 func (n *node) play(name string, overrides []byte) (rules []byte, seats int, err error) {
 	g := n.games[name]
-	if g == nil {
+	if g == nil || n.gameOff(name) {
 		return nil, 0, fmt.Errorf("no game %.64q", name)
 	}
 	rules, err = guard.Rules(g, overrides)

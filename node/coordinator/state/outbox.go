@@ -19,7 +19,11 @@ func (s *State) created(c *coordpb.Created, e *Effects) Result {
 		for _, t := range item.tickets {
 			t.table = 0
 			s.enqueue(t)
-			s.lose(t, 0, wirepb.Code_QUEUE_CLOSED, e)
+			if t.play.GetOrder() != nil { // its players never queued
+				s.lose(t, 0, wirepb.Code_OK, e)
+			} else {
+				s.lose(t, 0, wirepb.Code_QUEUE_CLOSED, e)
+			}
 			s.forget()
 		}
 	case c.GetRefused():

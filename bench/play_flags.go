@@ -1,0 +1,37 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"teahouse/bench/swarm"
+)
+
+// playFlags choose what simulated players play. binaryUse ends the help of --binary.
+func playFlags(cmd *cobra.Command, queue, mode, binary *string, binaryUse string) {
+	flags := cmd.Flags()
+	flags.StringVar(queue, "queue", "bench", "queue to join")
+	flags.StringVar(mode, "mode", "", "mode to play, such as xuezhan, xueliu, gomoku or your own game's (default: the queue's first)")
+	flags.StringVar(binary, "binary", "", "node binary `FILE` with your own game, whose rules choose moves and replay hands"+binaryUse)
+}
+
+// Endings of the help of --binary.
+const (
+	runningBinary = " (default: from the state file)"
+	startedBinary = "; a cluster that this command starts runs it"
+)
+
+// queuesFlag is for commands that start a cluster.
+func queuesFlag(cmd *cobra.Command, file *string) {
+	cmd.Flags().StringVar(file, "queues", "", "queues.json `FILE` for a cluster that this command starts (default: the standard queues)")
+}
+
+// clusterBinary returns the executable for a cluster that a command starts.
+func clusterBinary(play swarm.Play) (string, error) {
+	if play.Binary == "" {
+		return os.Executable()
+	}
+	return filepath.Abs(play.Binary)
+}

@@ -1,0 +1,118 @@
+package swarm
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"os/exec"
+	"slices"
+	"time"
+
+	"teahouse/deploy/cluster"
+	"teahouse/pkg/game"
+	"teahouse/pkg/gamepipe"
+)
+
+// Play says what a swarm plays, for commands that run one.
+type Play struct {
+	Queue, Mode, Binary string // as in Config
+}
+
+// binaryTimeout bounds the wait for a binary's list of games.
+const binaryTimeout = 10 * time.Second
+
+// findGame gets the rules of a third-party game from the cluster's binary, which runs until stop is called. Without a
+// binary the swarm plays on, and the summary names the checks that it could not make.
+func (s *Swarm) findGame(ctx context.Context) (stop func(), err error) {
+	name := s.mode.GetGame()
+	if s.builtIn(name) != nil {
+		return func() {}, nil
+	}
+	binary := s.cfg.Binary
+	if binary == "" && s.cfg.State != "" {
+		state, err := cluster.ReadState(s.cfg.State)
+		if err != nil {
+			return nil, err
+		}
+		binary = state.Binary
+	}
+	if binary == "" {
+		return func() {}, nil
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	cmd := exec.CommandContext(ctx, binary, cluster.GamesArgument)
+	stop = func() {
+		cancel()
+		_ = cmd.Wait() // it was killed, or never started
+	}
+	slow := time.AfterFunc(binaryTimeout, cancel)
+	defer slow.Stop()
+	g, err := gameOf(cmd, name)
+	if err == nil {
+		s.own.Store(&g)
+		return stop, nil
+	}
+	stop()
+	if s.cfg.Binary != "" {
+		return nil, fmt.Errorf("--binary %s: %w; its main must pass the game to cluster.Main", binary, err)
+	}
+	s.cfg.Logger.Warn("cannot use the game of the cluster's binary", "binary", binary, "err", err)
+	return func() {}, nil
+}
+
+func gameOf(cmd *exec.Cmd, name string) (game.Game, error) {
+	in, inErr := cmd.StdinPipe()
+	out, outErr := cmd.StdoutPipe()
+	if err := cmp.Or(inErr, outErr); err != nil {
+		return nil, err
+	}
+	if err := cmd.Start(); err != nil {
+		return nil, err
+	}
+	games, err := gamepipe.Connect(out, in)
+	if err != nil {
+		return nil, err
+	}
+	at := slices.IndexFunc(games, func(g game.Game) bool { return g.Name() == name })
+	if at < 0 {
+		return nil, fmt.Errorf("it has no game %q", name)
+	}
+	return games[at], nil
+}
+
+// games returns the rules of a game, or nil.
+func (s *Swarm) games(name string) game.Game {
+	if g := s.own.Load(); g != nil && (*g).Name() == name {
+		return *g
+	}
+	return s.builtIn(name)
+}
+
+// listedMove picks one of the moves that the prompt of a JSON game lists; nil if it lists none.
+func listedMove(r *rand.Rand, prompt []byte) []byte {
+	var p struct {
+		Moves []json.RawMessage `json:"moves"`
+	}
+	if json.Unmarshal(prompt, &p) != nil || len(p.Moves) == 0 {
+		return nil
+	}
+	return p.Moves[r.IntN(len(p.Moves))]
+}
+
+// ownNotAudited names the checks that a third-party game rules out.
+func (s *Swarm) ownNotAudited() (not []string) {
+	name := s.mode.GetGame()
+	if s.builtIn(name) != nil {
+		return nil
+	}
+	not = append(not, fmt.Sprintf("that %s shows no seat hidden information (only the game's own tests can)", name))
+	if s.own.Load() == nil {
+		not = append(not, fmt.Sprintf("that events and views equal a replay of each hand (needs --binary FILE with the game %s)", name))
+	}
+	if s.autoPlayed.Load() {
+		not = append(not, "moves and timeouts of seats left to auto-play (needs prompts that list their moves, or --binary FILE with a bot)")
+	}
+	return not
+}

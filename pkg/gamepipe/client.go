@@ -1,0 +1,145 @@
+package gamepipe
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"sync"
+	"time"
+
+	"teahouse/pkg/game"
+)
+
+type conn struct {
+	mu        sync.Mutex
+	requests  *json.Encoder
+	responses *json.Decoder
+}
+
+// Connect returns the games of the server at the other end. Closing the pipes ends any call that is waiting.
+func Connect(in io.Reader, out io.Writer) ([]game.Game, error) {
+	c := &conn{requests: json.NewEncoder(out), responses: json.NewDecoder(in)}
+	r, err := c.call(request{Method: "Games"})
+	var games []game.Game
+	for _, d := range r.Games {
+		games = append(games, &remote{c, d})
+	}
+	return games, err
+}
+
+func (c *conn) call(req request) (r response, err error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if err = c.requests.Encode(&req); err == nil {
+		err = c.responses.Decode(&r)
+	}
+	if err == nil && r.Error != "" {
+		err = errors.New(r.Error)
+	}
+	if err != nil {
+		return response{}, fmt.Errorf("gamepipe: %w", err)
+	}
+	return r, nil
+}
+
+// remote is a game of the server.
+type remote struct {
+	c *conn
+	d description
+}
+
+func (g *remote) Name() string         { return g.d.Name }
+func (g *remote) Version() uint32      { return g.d.Version }
+func (g *remote) Seats() int           { return g.d.Seats }
+func (g *remote) Limits() []game.Limit { return slices.Clone(g.d.Limits) }
+func (g *remote) Traits() game.Traits  { return g.d.Traits }
+
+// Options is empty: the catalogue is for user interfaces.
+func (g *remote) Options() game.Catalogue { return game.Catalogue{} }
+
+func (g *remote) call(req request) (response, error) {
+	req.Game = g.d.Name
+	return g.c.call(req)
+}
+
+func (g *remote) Rules(overrides []byte) ([]byte, error) {
+	r, err := g.call(request{Method: "Rules", Payload: overrides})
+	return r.Payload, err
+}
+
+func (g *remote) Think(rules, view, prompt []byte, strength game.Strength) ([]byte, error) {
+	r, err := g.call(request{Method: "Think", Rules: rules, View: view, Payload: prompt, Strength: strength})
+	return r.Payload, err
+}
+
+func (g *remote) Deal(s game.Setup) (game.Hand, error) {
+	r, err := g.call(request{Method: "Deal", Setup: &s})
+	if err != nil {
+		return nil, err
+	}
+	h := &hand{g, r.Step.Events, r.Hand}
+	if r.Hand.Conceals != nil {
+		return concealer{h}, nil
+	}
+	return h, nil
+}
+
+// Restore is not supported, because a snapshot does not tell the number of seats. Replays start from the deal.
+func (g *remote) Restore([]byte) (game.Hand, error) { return nil, errors.ErrUnsupported }
+
+func (g *remote) Follow(seat int, rules, view []byte) (game.Follower, error) {
+	return &follower{g: g, seat: seat, rules: rules, view: slices.Clone(view)}, nil
+}
+
+// follower collects events and sends them when the view is needed. If the game rejects one, the view is nil.
+type follower struct {
+	g           *remote
+	seat        int
+	rules, view []byte
+	events      [][]byte
+}
+
+func (f *follower) Told(event []byte) error {
+	f.events = append(f.events, slices.Clone(event))
+	return nil
+}
+
+func (f *follower) View() []byte {
+	if len(f.events) > 0 {
+		r, _ := f.g.call(request{Method: "Follow", Seat: f.seat, Rules: f.rules, View: f.view, Events: f.events})
+		f.view, f.events = r.Payload, nil
+	}
+	return f.view
+}
+
+type hand struct {
+	g       *remote
+	opening []game.Event
+	now     *observation
+}
+
+func (h *hand) step(method string, seat int, move []byte) (game.Step, error) {
+	r, err := h.g.call(request{Method: method, Snapshot: h.now.Snapshot, Seats: len(h.now.Prompts), Seat: seat, Payload: move})
+	if err == nil {
+		h.now = r.Hand
+	}
+	return r.Step, err
+}
+
+func (h *hand) Move(seat int, move []byte) (game.Step, error) { return h.step("Move", seat, move) }
+func (h *hand) Timeout(seat int) (game.Step, error)           { return h.step("Timeout", seat, nil) }
+func (h *hand) Auto(seat int) (game.Step, error)              { return h.step("Auto", seat, nil) }
+func (h *hand) Release() (game.Step, error)                   { return h.step("Release", 0, nil) }
+
+func (h *hand) Prompt(seat int) game.Prompt { return h.now.Prompts[seat] }
+func (h *hand) View(seat int) []byte        { return h.now.Views[seat-game.Public] }
+func (h *hand) Hold() time.Duration         { return h.now.Hold }
+func (h *hand) Opening() []game.Event       { return h.opening }
+func (h *hand) Result() (game.Result, bool) { return h.now.Result, h.now.Over }
+func (h *hand) Snapshot() []byte            { return h.now.Snapshot }
+
+type concealer struct{ *hand }
+
+func (c concealer) Conceals(seat int) uint32 { return c.now.Conceals[seat] }

@@ -1,0 +1,66 @@
+package gamepipe
+
+import (
+	"bytes"
+	"io"
+	"reflect"
+	"testing"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/typed/typedtest"
+	"teahouse/pkg/gomoku"
+)
+
+func TestRemoteGamePlaysLikeTheLocalOne(t *testing.T) {
+	local := []game.Game{typedtest.Quiz(), gomoku.New()}
+	requests, client := io.Pipe()
+	responses, server := io.Pipe()
+	served := make(chan error)
+	go func() { served <- Serve(requests, server, local) }()
+	games, err := Connect(responses, client)
+	if err != nil || len(games) != len(local) {
+		t.Fatal(games, err)
+	}
+	for i, g := range games {
+		rules, err := g.Rules(nil)
+		if err != nil || !reflect.DeepEqual(game.TraitsOf(g), game.TraitsOf(local[i])) {
+			t.Fatalf("%s: %v, traits %+v", g.Name(), err, game.TraitsOf(g))
+		}
+		setup := game.Setup{Rules: rules, Seats: min(g.Seats(), 3)}
+		want, _ := local[i].Deal(setup)
+		got, err := g.Deal(setup)
+		if err != nil || !reflect.DeepEqual(got.Opening(), want.Opening()) {
+			t.Fatalf("%s: the opening differs: %v", g.Name(), err)
+		}
+		for n := range 12 {
+			seat := n % setup.Seats
+			if got.Prompt(seat).Serial == 0 {
+				continue
+			}
+			if _, err := got.Move(seat, []byte("nonsense")); err == nil {
+				t.Errorf("%s accepted nonsense", g.Name())
+			}
+			f, _ := g.Follow(seat, rules, got.View(seat))
+			move, err := g.Think(rules, got.View(seat), got.Prompt(seat).Payload, game.Middle)
+			if err != nil {
+				t.Fatal(err)
+			}
+			step, err := got.Move(seat, move)
+			if wantStep, _ := want.Move(seat, move); err != nil || !reflect.DeepEqual(step, wantStep) {
+				t.Fatalf("%s, move %d: %v", g.Name(), n, err)
+			}
+			for _, e := range step.Events {
+				if e.Seats[seat] != nil {
+					_ = f.Told(e.Seats[seat])
+				}
+			}
+			if !bytes.Equal(f.View(), want.View(seat)) || !bytes.Equal(got.View(game.Public), want.View(game.Public)) {
+				t.Fatalf("%s, move %d: a view differs", g.Name(), n)
+			}
+		}
+	}
+	client.Close()
+	if err := <-served; err != nil {
+		t.Error(err)
+	}
+}

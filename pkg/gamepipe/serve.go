@@ -1,0 +1,166 @@
+// Package gamepipe lets a load test use the games that are compiled into another program.
+//
+//	err := gamepipe.Serve(os.Stdin, os.Stdout, games) // in the author's binary
+//	games, err := gamepipe.Connect(stdout, stdin)     // in the load generator
+//
+// Requests and responses are JSON values, one at a time. The server keeps no state: a hand travels as its snapshot. The
+// client's games can deal, replay, follow and think, which is what simulated players and audits need.
+package gamepipe
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/panics"
+)
+
+type request struct {
+	Method string // "Games", or a method of game.Game or game.Hand
+	Game   string
+
+	Setup    *game.Setup `json:",omitempty"`
+	Snapshot []byte
+	Seats    int // of the hand
+	Seat     int
+
+	Rules, View, Payload []byte // Payload is a move, a prompt or rule overrides
+	Events               [][]byte
+	Strength             game.Strength
+}
+
+type response struct {
+	Error   string
+	Games   []description
+	Payload []byte
+	Step    game.Step
+	Hand    *observation
+}
+
+// description holds a game's constant properties.
+type description struct {
+	Name    string
+	Version uint32
+	Seats   int
+	Limits  []game.Limit
+	Traits  game.Traits
+}
+
+// observation is all that can be asked of a hand until its next step.
+type observation struct {
+	Snapshot []byte
+	Prompts  []game.Prompt // by seat
+	Views    [][]byte      // by seat, after that of game.Public
+	Conceals []uint32      // by seat; nil = the hand is not a game.Concealer
+	Hold     time.Duration
+	Result   game.Result
+	Over     bool
+}
+
+// Serve answers requests until in ends.
+func Serve(in io.Reader, out io.Writer, games []game.Game) error {
+	requests, responses := json.NewDecoder(in), json.NewEncoder(out)
+	for {
+		var req request
+		if err := requests.Decode(&req); errors.Is(err, io.EOF) {
+			return nil
+		} else if err != nil {
+			return err
+		}
+		var r response
+		if err := panics.Try(func() error { return answer(games, &req, &r) }); err != nil {
+			r = response{Error: fmt.Sprintf("%s: %v", req.Method, err)}
+		}
+		if err := responses.Encode(&r); err != nil {
+			return err
+		}
+	}
+}
+
+func answer(games []game.Game, req *request, r *response) error {
+	for _, g := range games {
+		if req.Method == "Games" {
+			r.Games = append(r.Games, description{g.Name(), g.Version(), g.Seats(), g.Limits(), game.TraitsOf(g)})
+		} else if g.Name() == req.Game {
+			return call(g, req, r)
+		}
+	}
+	if req.Method != "Games" {
+		return fmt.Errorf("no game %q", req.Game)
+	}
+	return nil
+}
+
+func call(g game.Game, req *request, r *response) (err error) {
+	switch req.Method {
+	case "Rules":
+		r.Payload, err = g.Rules(req.Payload)
+	case "Think":
+		r.Payload, err = g.Think(req.Rules, req.View, req.Payload, req.Strength)
+	case "Follow":
+		r.Payload, err = follow(g, req)
+	case "Deal":
+		h, err := g.Deal(*req.Setup)
+		if err != nil {
+			return err
+		}
+		r.Step.Events, r.Hand = h.Opening(), observe(h, cmp.Or(req.Setup.Seats, g.Seats()))
+	default:
+		h, err := g.Restore(req.Snapshot)
+		if err != nil {
+			return err
+		}
+		if r.Step, err = step(h, req); err != nil {
+			return err
+		}
+		r.Hand = observe(h, req.Seats)
+	}
+	return err
+}
+
+func follow(g game.Game, req *request) ([]byte, error) {
+	f, err := g.Follow(req.Seat, req.Rules, req.View)
+	if err != nil {
+		return nil, err
+	}
+	for _, e := range req.Events {
+		if err := f.Told(e); err != nil {
+			return nil, err
+		}
+	}
+	return f.View(), nil
+}
+
+func step(h game.Hand, req *request) (game.Step, error) {
+	switch req.Method {
+	case "Move":
+		return h.Move(req.Seat, req.Payload)
+	case "Timeout":
+		return h.Timeout(req.Seat)
+	case "Auto":
+		return h.Auto(req.Seat)
+	case "Release":
+		return h.Release()
+	}
+	return game.Step{}, errors.ErrUnsupported
+}
+
+func observe(h game.Hand, seats int) *observation {
+	o := &observation{Snapshot: h.Snapshot(), Views: [][]byte{h.View(game.Public)}, Hold: h.Hold()}
+	o.Result, o.Over = h.Result()
+	concealer, conceals := h.(game.Concealer)
+	if conceals {
+		o.Conceals = make([]uint32, seats)
+	}
+	for seat := range seats {
+		o.Prompts, o.Views = append(o.Prompts, h.Prompt(seat)), append(o.Views, h.View(seat))
+		if conceals && o.Hold > 0 {
+			o.Conceals[seat] = concealer.Conceals(seat)
+		}
+	}
+	return o
+}
