@@ -15,6 +15,7 @@ var wallClock = regexp.MustCompile(`\.Unix(Nano|Micro|Milli)?\(\)`)
 // calendars are the files that need one, because others read it: people, databases, tokens, certificates, other processes.
 var calendars = []string{
 	"node/backend/admin.go", "node/internal/webhook/endpoint.go", "pkg/gormstore/webhook.go", "pkg/operator/backend.go",
+	"node/internal/admin/moderation.go", "pkg/gormstore/cases.go", "pkg/gormstore/search.go",
 	"gateway/certs/certs.go", "gateway/dashboard/board.go", "gateway/dashboard/story.go", "gateway/session/family.go", "gateway/session/maintenance.go", "gateway/session/session.go",
 	"node/account/account.go", "node/archive/links.go", "node/buckets/content.go", "node/chat/chat.go", "node/coordinator/members.go", "node/daily/daily.go", "node/coordinator/operate.go", "node/internal/admin/audit.go", "node/internal/admin/data.go", "node/host/connect.go",
 	"node/internal/membership/serve.go", "node/people/news.go", "node/people/people.go", "node/rank/periods.go", "node/rank/rank.go", "node/shard/talk.go", "node/shard/cheer.go", "node/coordinator/roomtalk.go", "node/shard/settlement.go",

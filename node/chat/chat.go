@@ -62,6 +62,8 @@ type Config struct {
 	Blocks Blocks     // required
 	Pool   home.Pool  // required; for what waits for the database
 	Names  home.Names // required
+	// ComplainNearby stores reports of messages at tables and in rooms. Default: they are refused.
+	ComplainNearby func(context.Context, game.NearbyComplaint) error
 	// Words are hidden from everybody. Default: none. It is called for each line.
 	Words func() *chat.Words
 	// Tell brings a notice to players who are there, Publish to all who follow a topic; that must not wait. Default: nobody hears, and all ask.

@@ -73,6 +73,8 @@ type Config struct {
 
 	// Line returns what others see of what a player says in his room, or why they see nothing. It must not block. Default: nobody says anything.
 	Line func(player game.PlayerID, text string, emote wirepb.ChatLine_Emote) (*wirepb.ChatLine, error)
+	// ReportLine answers a request that reports one of lines, the messages that its player has received. It must not block. Optional.
+	ReportLine func(req *linkpb.Request, table game.TableID, room uint32, lines []*wirepb.ChatLine, reply func(*linkpb.Response))
 
 	// LedShards is how many shards each member leads by preference (1 to 8, default 2), Replicas
 	// how many nodes keep a shard (default 3, fewer in a smaller cluster). They matter only when

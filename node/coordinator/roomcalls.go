@@ -27,6 +27,9 @@ func (c *Coordinator) room(req *linkpb.Request, reply func(*linkpb.Response)) {
 	c.attend(func(a *state.Attendance) { a.Here(req.GetEpoch()) })
 	switch req.GetMethod() {
 	case "room.talk":
+		if c.reportLine(req, reply) {
+			return
+		}
 		converse(reply, func() (proto.Message, error) { return c.talked(req) })
 		return
 	case "room.screen":

@@ -45,15 +45,16 @@ func (n *node) newShard(id game.GroupID) (*shard.Shard, error) {
 	return shard.New(shard.Config{
 		Group: id, Cluster: n.birth.Cluster, Node: n.name, Games: n.games, DefaultQueue: tables, AttachWait: patience(), DetachAfter: patience(),
 		Results: n.cached, Reports: n.store, Unsettled: n.cfg.Unsettled, WatchDelay: n.cfg.WatchDelay, Ended: n.ended, Pool: pool{n.pool},
-		Push:      func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) },
-		Announce:  func(term uint64, withdrawn bool) { n.member.Announce(id, term, !withdrawn) },
-		Refuse:    n.space.refuse,
-		MaxTables: n.cfg.MaxShardTables,
-		Line:      n.line,
-		Name:      n.named,
-		Level:     n.raft.Level,
-		Tracer:    n.tracer,
-		Logger:    n.cfg.Logger,
+		Push:       func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) },
+		Announce:   func(term uint64, withdrawn bool) { n.member.Announce(id, term, !withdrawn) },
+		Refuse:     n.space.refuse,
+		MaxTables:  n.cfg.MaxShardTables,
+		Line:       n.line,
+		ReportLine: n.chat.ReportNearby,
+		Name:       n.named,
+		Level:      n.raft.Level,
+		Tracer:     n.tracer,
+		Logger:     n.cfg.Logger,
 	})
 }
 

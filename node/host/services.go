@@ -7,6 +7,7 @@ import (
 	"teahouse/node/internal/admin"
 	"teahouse/node/internal/service"
 	"teahouse/node/ladder"
+	"teahouse/node/login"
 	"teahouse/pkg/link"
 	"teahouse/pkg/wire"
 )
@@ -15,7 +16,8 @@ import (
 func (n *node) makeServices(profiles *account.Service, bots *ladder.Service) (err error) {
 	operators := admin.Config{
 		Cluster: n.birth.Cluster, Node: n.name, Leads: n.member.ServesCoordinator, Lookups: n.lookup, Writes: n.pool, Log: n.store,
-		Accounts: n.accounts, Mute: n.chat.Mute, EndLogins: n.coord.Ban, Announce: n.people.Announce, Retention: n.old,
+		Moderation: admin.Moderation{Store: n.store, Names: n.names().Of, NameKey: login.SearchKey, Seated: n.coord.Seated},
+		Accounts:   n.accounts, Mute: n.chat.Mute, EndLogins: n.coord.Ban, Announce: n.people.Announce, Retention: n.old,
 		Queues: n.coord, CompleteMode: n.complete, Report: n.report, Root: n.cfg.Logger, Logger: n.log,
 	}
 	if n.boards.Keeper != nil {

@@ -73,6 +73,8 @@ type Config struct {
 	Refuse func() string
 	// Line returns what others see of what a player says, or why they see nothing. It must not block. Default: nobody says anything.
 	Line func(player game.PlayerID, text string, emote wirepb.ChatLine_Emote) (*wirepb.ChatLine, error)
+	// ReportLine answers a request that reports one of lines, the messages that its player has received. It must not block. Optional.
+	ReportLine func(req *linkpb.Request, table game.TableID, room uint32, lines []*wirepb.ChatLine, reply func(*linkpb.Response))
 	// Name finds out what a player is called who sits nowhere, and calls then once, from any goroutine. It must not block. Default: nobody has a name.
 	Name   func(player game.PlayerID, then func(name string))
 	Pool   Pool

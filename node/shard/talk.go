@@ -19,6 +19,13 @@ func (s *Shard) handleTalk(req *linkpb.Request, reply func(*linkpb.Response)) er
 	}
 	player := game.PlayerID(req.GetPlayer())
 	answer := &wirepb.TalkReply{}
+	if id := game.TableID(req.GetTable()); m.Report != 0 && s.cfg.ReportLine != nil {
+		if err := s.talk(id, player, req.GetEpoch(), &wirepb.TalkRequest{}, answer); err != nil {
+			return err
+		}
+		s.cfg.ReportLine(req, id, 0, answer.Lines, reply)
+		return nil
+	}
 	if m.Text != "" || m.Emote != 0 {
 		line, err := s.cfg.Line(player, m.Text, m.Emote)
 		if err != nil {

@@ -49,6 +49,7 @@ func TestMySQL(t *testing.T) {
 	asked := queries(t, root)
 	t.Run("Explain", func(t *testing.T) { testExplain(t, crowd(t, fresh(t)), asked) })
 	t.Run("Rights", func(t *testing.T) { testRights(t, asked) })
+	t.Run("Moderation", func(t *testing.T) { testModeration(t, fresh(t)) })
 	t.Run("Accounts", func(t *testing.T) { testDatabaseAccounts(t, fresh(t)) })
 	t.Run("MigrateAtOnce", func(t *testing.T) { testMigrateAtOnce(t, fresh(t)) })
 	t.Run("UpAndDown", func(t *testing.T) { testUpAndDown(t, fresh(t)) })

@@ -20,11 +20,13 @@ type report struct {
 	Hand    uint32
 	Text    string
 	AtMs    int64
+
+	Verdict verdict `gorm:"embedded"`
 }
 
 // Report implements game.Reports.
 func (s *Store) Report(ctx context.Context, r game.Report) error {
-	row := report{r.Cluster, int64(r.Table), int64(r.About), int64(r.By), r.Hand, r.Text, r.At.UnixMilli()}
+	row := report{r.Cluster, int64(r.Table), int64(r.About), int64(r.By), r.Hand, r.Text, r.At.UnixMilli(), verdict{}}
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		return tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row).Error
 	})

@@ -43,7 +43,7 @@ func tables() []table {
 		{"blocks", "one player's block of another", "node/people", accounted, "INSERT, UPDATE, DELETE", ""},
 		{"chat_lines", "a chat message, in the lobby (`low` and `high` are 0) or private (`low` is the smaller player id)", "node/chat", kept, "INSERT, UPDATE, DELETE", ""},
 		{"chat_talks", "one player's view of a private conversation, with its last message number", "node/chat", kept + " after its last message, and as long as any of its messages", "INSERT, UPDATE, DELETE", ""},
-		{"chat_reports", "a report of a chat message, with the surrounding messages", "node/chat", kept, "INSERT, UPDATE, DELETE", "*"},
+		{"chat_reports", "a report of a chat message, with the surrounding messages; `other` is 0 in the lobby, the other player in a private conversation, or minus the table id or room code", "node/chat", kept, "INSERT, UPDATE, DELETE", "*"},
 		{"mutes", "a muted player and the mute's expiry", "operators", ended, "INSERT, UPDATE, DELETE", "*"},
 		{"announcements", "an announcement to all players", "operators", ended, "INSERT, DELETE", "*"},
 		{"reports", "one player's report of another", "the shard's leader", kept, "INSERT, UPDATE, DELETE", "*"},

@@ -57,6 +57,8 @@ type chatReport struct {
 	Text   string
 	Around string
 	AtMs   int64
+
+	Verdict verdict `gorm:"embedded"`
 }
 
 // pair is a talk's key.
@@ -319,37 +321,44 @@ func (s *Store) Complain(ctx context.Context, c game.Complaint) error {
 		if err != nil {
 			return err
 		}
-		i := slices.IndexFunc(rows, func(r chatLine) bool { return r.Number == number && r.Player != int64(c.By) })
-		if i < 0 {
-			return game.ErrNotFound
-		}
-		var speakers []game.PlayerID
-		for _, r := range rows {
-			speakers = append(speakers, game.PlayerID(r.Player))
-		}
-		who, err := s.identify(tx, speakers...)
-		if err != nil {
-			return err
-		}
-		var around []game.Line
-		for _, r := range rows {
-			// A deletion finds reports only by their two parties, so other accounts appear by id alone.
-			if r.Player != int64(c.By) && r.Player != rows[i].Player && who.current[r.Player] != "" {
-				r.Name = ""
-			}
-			r.Name = cmp.Or(who.deleted[r.Player], r.Name)
-			around = append(around, r.value(c.By))
-		}
-		text, err := json.Marshal(around)
-		if err != nil {
-			return err
-		}
-		return upsert(tx, []chatReport{{int64(c.By), int64(c.With), number, rows[i].Player, c.Text, string(text), c.At.UnixMilli()}})
+		return s.fileReport(tx, chatReport{Player: int64(c.By), Other: int64(c.With), Number: number, Text: c.Text, AtMs: c.At.UnixMilli()}, rows)
 	})
 	if err != nil {
 		return fmt.Errorf("gormstore: complaint of player %d: %w", c.By, err)
 	}
 	return nil
+}
+
+// fileReport stores a report with the messages around the reported one, which must be among rows and another player's.
+func (s *Store) fileReport(tx *gorm.DB, report chatReport, rows []chatLine) error {
+	i := slices.IndexFunc(rows, func(r chatLine) bool { return r.Number == report.Number && r.Player != report.Player })
+	if i < 0 {
+		return game.ErrNotFound
+	}
+	report.About, rows = rows[i].Player, rows[max(0, i-linesAround):min(len(rows), i+linesAround+1)]
+	var speakers []game.PlayerID
+	for _, r := range rows {
+		speakers = append(speakers, game.PlayerID(r.Player))
+	}
+	who, err := s.identify(tx, speakers...)
+	if err != nil {
+		return err
+	}
+	var around []game.Line
+	for _, r := range rows {
+		// A deletion finds reports only by their two parties, so other accounts appear by id alone.
+		if r.Player != report.Player && r.Player != report.About && who.current[r.Player] != "" {
+			r.Name = ""
+		}
+		r.Name = cmp.Or(who.deleted[r.Player], r.Name)
+		around = append(around, r.value(game.PlayerID(report.Player)))
+	}
+	text, err := json.Marshal(around)
+	if err != nil {
+		return err
+	}
+	report.Around = string(text)
+	return upsert(tx, []chatReport{report})
 }
 
 // Complaints lists at most limit complaints about a player, newest first.

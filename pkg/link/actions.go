@@ -112,3 +112,9 @@ func option(holds bool, text string) string {
 	}
 	return ""
 }
+
+func resolveAction(m *linkpb.ResolveReport) string {
+	return option(m.Reopen, "reports reopen") + option(!m.Reopen, "reports resolve") + fmt.Sprintf(" %.80q", m.Id)
+}
+
+func removeClipAction(m *linkpb.RemoveClip) string { return fmt.Sprintf("clips remove %.80q", m.Id) }

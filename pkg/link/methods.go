@@ -54,6 +54,14 @@ const (
 	MethodWebhooks  = "cluster.webhooks"  // Webhooks
 	MethodRedeliver = "cluster.redeliver" // Redeliver
 
+	// From an operator to the coordinator's leader; moderation.proto has their messages:
+	MethodSearch     = "cluster.search"      // Search
+	MethodPlayer     = "cluster.player"      // ShowPlayer
+	MethodReports    = "cluster.reports"     // ListReports
+	MethodResolve    = "cluster.resolve"     // ResolveReport
+	MethodClips      = "cluster.clips"       // ListClips
+	MethodRemoveClip = "cluster.remove-clip" // RemoveClip
+
 	// From any node to the coordinator's leader; their messages are the coordinator's:
 	MethodFetch = "cluster.fetch" // Fetch
 	MethodWho   = "cluster.who"   // Who
@@ -104,6 +112,13 @@ var methods = []Method{
 	{Name: MethodOpen, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, LogOnly: true, action: described(openAction)},
 	{Name: MethodRedeliver, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: described(redeliverAction)},
 	{Name: MethodWebhooks, Caller: peer.RoleAdmin, Target: ToCoordinator},
+
+	{Name: MethodSearch, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.Search), Reply: new(linkpb.SearchReply)},
+	{Name: MethodPlayer, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.ShowPlayer), Reply: new(linkpb.ShowPlayerReply)},
+	{Name: MethodReports, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.ListReports), Reply: new(linkpb.ListReportsReply)},
+	{Name: MethodResolve, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.ResolveReport), Reply: new(linkpb.ResolveReportReply), Mutates: true, action: described(resolveAction)},
+	{Name: MethodClips, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.ListClips), Reply: new(linkpb.ListClipsReply)},
+	{Name: MethodRemoveClip, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.RemoveClip), Reply: new(linkpb.RemoveClipReply), Mutates: true, action: described(removeClipAction)},
 	{Name: MethodWhy, Caller: peer.RoleAdmin, Target: ToCoordinator},
 	{Name: MethodSeat, Caller: peer.RoleAdmin, Target: ToShard},
 	{Name: MethodSpare, Caller: peer.RoleAdmin, Target: ToGroup},

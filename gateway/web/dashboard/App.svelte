@@ -2,18 +2,24 @@
   import Icon from "../src/ui/Icon.svelte";
   import { keep, settings, speaks } from "../src/ui/settings.svelte";
   import { follow } from "../src/ui/theme.svelte";
+  import Clips from "./Clips.svelte";
   import Cluster from "./Cluster.svelte";
   import { read, verbs, type Verb } from "./command";
   import Confirm from "./Confirm.svelte";
   import Figures from "./Figures.svelte";
   import Listed from "./Listed.svelte";
   import { Live } from "./live.svelte";
+  import type { Desk, Question, Sanction } from "./moderation";
   import Nodes from "./Nodes.svelte";
+  import Notices from "./Notices.svelte";
+  import Player from "./Player.svelte";
   import Players from "./Players.svelte";
   import Queues from "./Queues.svelte";
+  import Reports from "./Reports.svelte";
+  import Search from "./Search.svelte";
   import Story from "./Story.svelte";
   import Tables from "./Tables.svelte";
-  import { t } from "./words";
+  import { lengths, t } from "./words";
 
   keep();
   follow();
@@ -21,10 +27,12 @@
   $effect(() => live.follow());
   const view = $derived(live.view);
 
-  const tabs = ["overview", "tables", "players", "queues", "nodes", "audit", "config"] as const;
+  const tabs = ["overview", "tables", "players", "queues", "nodes", "audit", "config", "reports", "clips", "notices"] as const;
   type Tab = (typeof tabs)[number];
-  const at = () => tabs.find((x) => location.hash === `#${x}`) ?? "overview";
+  const at = () => tabs.find((x) => location.hash.split("/")[0] === `#${x}`) ?? "overview";
+  const subject = () => /^#\w+\/(\d+)$/.exec(location.hash)?.[1] ?? ""; // a player's or a table's ID
   let tab: Tab = $state(at());
+  let id = $state(subject());
 
   let chosen: boolean | undefined = $state();
   const readOnly = $derived(chosen ?? !view?.demo); // a cluster to play with is there to be played with
@@ -36,14 +44,33 @@
   let mistaken = $state("");
   const fits = (...texts: string[]) => commands || texts.some((text) => text.toLowerCase().includes(filter.trim().toLowerCase()));
 
-  let asking: { title: string; says: string; act: () => Promise<unknown> } | undefined = $state();
+  let asking: Question | undefined = $state.raw();
   let done = $state(0);
-  function ask(what: "drain" | "undrain" | "kick" | "ban" | "mute", of: string, name = of) {
+  function confirm(question: Question) {
+    asking = { ...question, act: (value) => question.act(value).finally(() => done++) };
+  }
+  function ask(what: "drain" | "undrain" | Sanction, of: string, name = of) {
     const node = what === "drain" || what === "undrain";
     const path = what === "drain" && view?.demo ? "demo/drain" : what;
-    const body = path === "demo/drain" ? { name: of } : node ? { node: of } : { player: of, ...(what === "mute" && { lasts_ms: 3_600_000 }) };
-    asking = { title: `${t(what)}: ${name || of}`, says: t(`${what}Says`, { name: name || of }), act: () => live.post(path, body).finally(() => done++) };
+    const body = path === "demo/drain" ? { name: of } : node ? { node: of } : { player: of };
+    confirm({
+      title: t("titled", { what: t(what), name: name || of }),
+      says: t(`${what}Says`, { name: name || of }),
+      ...(what === "mute" && { field: { label: t("length"), choices: lengths() } }),
+      ...(what === "reset" && { reveal: (result) => (result as { code: string }).code }),
+      act: (lasts) => live.post(path, what === "mute" ? { ...body, lasts_ms: Number(lasts) } : body),
+    });
   }
+  const desk: Desk = {
+    get acts() {
+      return !readOnly;
+    },
+    get done() {
+      return done;
+    },
+    confirm,
+    sanction: ask,
+  };
 
   /** command does what was typed behind a colon, as the buttons do. */
   function command() {
@@ -73,8 +100,8 @@
       search?.blur();
       return;
     }
-    if (e.target instanceof HTMLInputElement) return;
-    const go = tabs[Number(e.key) - 1];
+    if (e.target instanceof HTMLInputElement || e.target instanceof HTMLSelectElement) return;
+    const go = e.key === "0" ? tabs[9] : tabs[Number(e.key) - 1];
     if (go) location.hash = go;
     else if (e.key === "/") search?.focus();
     else if (e.key === ":") {
@@ -92,7 +119,7 @@
 
 <svelte:window onkeydown={key} onhashchange={() => {
     live.addressed();
-    tab = at();
+    [tab, id] = [at(), subject()];
   }} />
 <svelte:head><title>{t("title")} · {t(tab)}</title></svelte:head>
 
@@ -115,6 +142,7 @@
 </header>
 {#if keys}<p class="note">{t("keysSay")}</p>{/if}
 {#if commands}<p class="note" role="status">{mistaken} {t("commands", { all: verbs(view?.demo ?? false).join(" · ") })}</p>{/if}
+{#if readOnly && view && ["players", "reports", "clips", "notices"].includes(tab)}<p class="note">{t("readOnlySays")}</p>{/if}
 {#if live.state === "full"}<p class="note" role="alert">{t("full")}</p>{/if}
 
 {#if live.state === "token"}
@@ -139,8 +167,21 @@
       <Story events={view.events} />
       <Tables {live} {view} {fits} most={8} />
       <Queues {live} {view} {fits} few />
-    {:else if tab === "tables"}<Tables {live} {view} {fits} most={500} />
-    {:else if tab === "players"}<Players {live} {view} {fits} acts={!readOnly} {ask} />
+    {:else if tab === "tables"}
+      <Search {live} label={t("tableID")} initial={id} />
+      <Tables {live} {view} {fits} most={500} />
+    {:else if tab === "players" && id}
+      {#key id}
+        <Player {live} {desk} player={id} />
+        <Reports {live} {desk} about={id} />
+        <Clips {live} {desk} play={view.play} player={id} />
+      {/key}
+    {:else if tab === "players"}
+      <Search {live} label={t("nameOrID")} />
+      <Players {live} {view} {fits} />
+    {:else if tab === "reports"}<Reports {live} {desk} />
+    {:else if tab === "clips"}<Clips {live} {desk} play={view.play} />
+    {:else if tab === "notices"}<Notices {live} {desk} />
     {:else if tab === "queues"}<Queues {live} {view} {fits} few={false} />
     {:else if tab === "nodes"}<Nodes {live} {view} {fits} />
     {:else if tab === "audit"}<Listed {live} what="audit" {fits} {done} />

@@ -1,16 +1,20 @@
 <!-- Asks before something is done, and says why it was refused. -->
 <script lang="ts">
+  import type { Question } from "./moderation";
   import { t } from "./words";
 
-  let { title, says, act, close }: { title: string; says: string; act: () => Promise<unknown>; close: () => void } = $props();
+  let { title, says, field, act, reveal, close }: Question & { close: () => void } = $props();
 
+  let value = $derived(field?.choices?.[0]?.[0] ?? "");
   let busy = $state(false);
   let refused = $state("");
+  let secret = $state("");
   async function go() {
-    busy = true;
+    [busy, refused] = [true, ""];
     try {
-      await act();
-      close();
+      const result = await act(value);
+      if (reveal) secret = reveal(result);
+      else close();
     } catch (err) {
       refused = t("failed", { why: (err as Error).message });
     }
@@ -28,10 +32,16 @@
 <dialog {@attach open} aria-label={title} onclose={close} onkeydown={(e) => e.stopPropagation()}>
   <h2>{title}</h2>
   <p>{says}</p>
+  {#if field?.choices}
+    <label class="stack">{field.label} <select class="field" bind:value>{#each field.choices as [choice, label] (choice)}<option value={choice}>{label}</option>{/each}</select></label>
+  {:else if field}
+    <label class="stack">{field.label} <input class="field" bind:value maxlength="500" /></label>
+  {/if}
+  {#if secret}<p role="status"><code>{secret}</code></p>{/if}
   {#if refused}<p class="bad" role="alert">{refused}</p>{/if}
   <div>
-    <button class="button" onclick={close}>{t("cancel")}</button>
-    <button class="button danger" disabled={busy} onclick={go}>{t("doIt")}</button>
+    <button class="button" onclick={close}>{t(secret ? "close" : "cancel")}</button>
+    {#if !secret}<button class="button danger" disabled={busy} onclick={go}>{t("doIt")}</button>{/if}
   </div>
 </dialog>
 
@@ -52,7 +62,12 @@
     margin: var(--s3) 0;
     overflow-wrap: anywhere;
   }
+  code {
+    font-size: var(--fs-l);
+    user-select: all;
+  }
   div {
+    margin-top: var(--s3);
     display: flex;
     justify-content: end;
     gap: var(--s2);

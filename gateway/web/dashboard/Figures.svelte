@@ -1,5 +1,6 @@
 <!-- Six figures, each with its last minute or quarter of an hour, and a mark at each fault. -->
 <script lang="ts">
+  import { axisTop } from "./axis";
   import type { Sample, View } from "./types";
   import { t, took } from "./words";
 
@@ -11,11 +12,7 @@
   const until = $derived(last?.at_ms ?? 0);
   const x = (at: number) => 100 - ((until - at) / span) * 100;
 
-  /** The line of a figure, from the first sample to now; the top is the highest, or a little above nothing. */
-  function line(of: (s: Sample) => number): string {
-    const top = Math.max(...shown.map(of), 1) * 1.15;
-    return shown.map((s) => `${x(s.at_ms).toFixed(2)},${(40 - (of(s) / top) * 34).toFixed(2)}`).join(" ");
-  }
+  const line = (of: (s: Sample) => number, top: number) => shown.map((s) => `${x(s.at_ms).toFixed(2)},${(40 - (of(s) / top) * 40).toFixed(2)}`).join(" ");
   const faults = $derived(view.events.filter((e) => (e.kind === "killed" || (e.kind === "link lost" && e.took_us === 0)) && x(e.at_ms) > 0 && x(e.at_ms) <= 100));
   const wait = $derived(Math.max(0, ...view.queues.filter((q) => q.waiting > 0).map((q) => q.wait_ms)));
   const resent = $derived(shown.reduce((sum, s) => sum + s.resent, 0));
@@ -23,12 +20,12 @@
   const figures = $derived(
     last
       ? [
-          { name: t("clients"), value: last.clients.toLocaleString(), says: t("ofMost", { n: view.most * view.gateways.length }), of: (s: Sample) => s.clients },
-          { name: t("calls"), value: last.calls.toLocaleString(), says: t("sentAgain", { n: resent }), of: (s: Sample) => s.calls },
-          { name: t("latency"), value: last.p99_us ? took(last.p99_us) : "–", says: last.p50_us ? t("median", { ms: took(last.p50_us) }) : "", of: (s: Sample) => s.p99_us },
-          { name: t("tablesLive"), value: last.tables.toLocaleString(), says: t("byNodes", { n: view.nodes.filter((n) => n.linked).length }), of: (s: Sample) => s.tables },
-          { name: t("inQueue"), value: last.waiting.toLocaleString(), says: wait ? t("longestWait", { s: Math.ceil(wait / 1000) }) : last.waiting ? "" : t("nobodyWaits"), of: (s: Sample) => s.waiting },
-          { name: t("unsettled"), value: last.unsettled.toLocaleString(), says: t("unsettledSays"), of: (s: Sample) => s.unsettled },
+          { name: t("clients"), value: last.clients.toLocaleString(), says: t("ofMost", { n: view.most * view.gateways.length }), of: (s: Sample) => s.clients, label: (n: number) => t("u_players", { n }) },
+          { name: t("calls"), value: last.calls.toLocaleString(), says: t("sentAgain", { n: resent }), of: (s: Sample) => s.calls, label: (n: number) => t("u_calls", { n }) },
+          { name: t("latency"), value: last.p99_us ? took(last.p99_us) : "–", says: last.p50_us ? t("median", { ms: took(last.p50_us) }) : "", of: (s: Sample) => s.p99_us, label: took },
+          { name: t("tablesLive"), value: last.tables.toLocaleString(), says: t("byNodes", { n: view.nodes.filter((n) => n.linked).length }), of: (s: Sample) => s.tables, label: (n: number) => t("u_tables", { n }) },
+          { name: t("inQueue"), value: last.waiting.toLocaleString(), says: wait ? t("longestWait", { s: Math.ceil(wait / 1000) }) : last.waiting ? "" : t("nobodyWaits"), of: (s: Sample) => s.waiting, label: (n: number) => t("u_players", { n }) },
+          { name: t("unsettled"), value: last.unsettled.toLocaleString(), says: t("unsettledSays"), of: (s: Sample) => s.unsettled, label: (n: number) => t("u_hands", { n }) },
         ]
       : [],
   );
@@ -36,17 +33,23 @@
 
 <dl class="wide">
   {#each figures as f (f.name)}
-    {@const points = line(f.of)}
+    {@const top = axisTop(Math.max(0, ...shown.map(f.of)))}
+    {@const points = line(f.of, top)}
     <div>
       <dt>{f.name}</dt>
       <dd><b>{f.value}</b> <small>{f.says}</small></dd>
-      <svg viewBox="0 0 100 40" preserveAspectRatio="none" aria-hidden="true">
-        {#if shown.length > 1}
-          <polygon points={`${x(shown[0]!.at_ms).toFixed(2)},40 ${points} 100,40`} />
-          <polyline {points} />
-        {/if}
-        {#each faults as e (e.number)}<line x1={x(e.at_ms)} x2={x(e.at_ms)} y1="2" y2="40" />{/each}
-      </svg>
+      <dd class="chart" aria-hidden="true">
+        <small class="top">{f.label(top)}</small>
+        <small class="zero">0</small>
+        <svg viewBox="0 0 100 40" preserveAspectRatio="none">
+          {#if shown.length > 1}
+            <polygon points={`${x(shown[0]!.at_ms).toFixed(2)},40 ${points} 100,40`} />
+            <polyline {points} />
+          {/if}
+          {#each faults as e (e.number)}<line x1={x(e.at_ms)} x2={x(e.at_ms)} y1="0" y2="40" />{/each}
+        </svg>
+        <span class="times"><small>−{long ? t("quarter") : t("minute")}</small><small>{t("now")}</small></span>
+      </dd>
     </div>
   {/each}
 </dl>
@@ -85,9 +88,30 @@
     color: var(--text-2);
     font-size: var(--fs-xs);
   }
+  .chart {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    column-gap: var(--s1);
+    padding-bottom: var(--s1);
+  }
+  .top {
+    grid-column: 1 / -1;
+  }
+  .zero {
+    align-self: end;
+    line-height: 1;
+  }
+  .times {
+    grid-column: 2;
+    display: flex;
+    justify-content: space-between;
+  }
   svg {
     width: 100%;
-    height: 38px;
+    height: 44px;
+    border: 1px solid var(--line-2);
+    border-top-style: dotted;
+    border-right: 0;
   }
   polygon {
     fill: var(--celadon);

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Snippet } from "svelte";
   import type { Live } from "./live.svelte";
+  import Rows from "./Rows.svelte";
 
   interface Props {
     live: Live;
@@ -30,14 +31,6 @@
   {#if empty}
     <p class="quiet">{empty}</p>
   {:else}
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex -- it scrolls -->
-    <div class="scroll" tabindex="0" role="group" aria-label={title}>
-      <table>
-        <thead>
-          <tr>{#each head as name, i (i)}<th>{#if name}{name}{:else}<span class="hidden">…</span>{/if}</th>{/each}</tr>
-        </thead>
-        <tbody>{@render children()}</tbody>
-      </table>
-    </div>
+    <Rows label={title} {head} {children} />
   {/if}
 </section>

@@ -1,6 +1,7 @@
 <!-- What anybody may know of the tables that are played. -->
 <script lang="ts">
   import type { Live } from "./live.svelte";
+  import { tablePage } from "./moderation";
   import Sheet from "./Sheet.svelte";
   import type { View } from "./types";
   import { named, place, t } from "./words";
@@ -8,7 +9,7 @@
   let { live, view, fits, most }: { live: Live; view: View; fits: (...texts: string[]) => boolean; most: number } = $props();
 
   const playing = $derived(live.samples.at(-1)?.tables ?? view.tables.length);
-  const all = $derived(view.tables.filter((x) => fits(place(x.id), x.node, x.queue, named(x.game), ...x.seats.map((s) => s.name))));
+  const all = $derived(view.tables.filter((x) => fits(x.id, place(x.id), x.node, x.queue, named(x.game), ...x.seats.map((s) => s.name))));
 </script>
 
 <Sheet
@@ -21,7 +22,7 @@
 >
   {#each all.slice(0, most) as x (x.id)}
     <tr>
-      <td>{place(x.id)}</td>
+      <td><a href={tablePage(x.id)}>{place(x.id)}</a></td>
       <td>{named(x.game)} · {named(x.queue)}</td>
       <td>{x.hand}/{x.hands}</td>
       <td><span class="tag" class:on={x.phase === "playing"}>{named("p_" + x.phase)}</span></td>

@@ -1,7 +1,7 @@
 // What is typed behind a colon: the name of a page, or something to do with a node or a player.
 
 export const onNodes = ["drain", "undrain"] as const;
-export const onPlayers = ["kick", "ban", "mute"] as const;
+export const onPlayers = ["kick", "ban", "unban", "mute", "unmute", "reset"] as const;
 /** Only where processes may be killed for show. */
 export const forShow = ["kill", "start", "add"] as const;
 

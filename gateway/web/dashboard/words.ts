@@ -38,3 +38,11 @@ export function place(id: string): string {
   const n = BigInt(id);
   return `${n >> 40n}-${n & 0xffffffffffn}`;
 }
+
+/** moment is a date and time in the page's language. */
+export const moment = (unixMs: number | string): string =>
+  new Date(Number(unixMs)).toLocaleString(speaks() === "zh" ? "zh-CN" : "en-GB", { dateStyle: "medium", timeStyle: "short" });
+
+/** lengths are the choices for how long something lasts, in ms; 0 = no end. */
+export const lengths = () =>
+  [["3600000", t("hours", { n: 1 })], ["86400000", t("days", { n: 1 })], ["604800000", t("days", { n: 7 })], ["2592000000", t("days", { n: 30 })], ["0", t("indefinitely")]] as const;

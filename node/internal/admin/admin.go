@@ -31,6 +31,7 @@ type Config struct {
 	Lookups, Writes *workers.Pool // for queries, and for audit entries
 	Log             AuditLog
 	Accounts        Accounts
+	Moderation      Moderation
 	Mute            func(ctx context.Context, player game.PlayerID, until time.Time) error
 	EndLogins       func(*linkpb.Request, service.Reply) // passes cluster.ban to the coordinator
 	Announce        func(context.Context, game.Announcement) (game.Announcement, error)
@@ -60,6 +61,13 @@ func (s *Service) Methods() service.Methods {
 		link.MethodQueues:   s.atLeader(service.Typed(s.setQueues)),
 		link.MethodCollect:  service.Typed(s.collect),
 		link.MethodVerbose:  service.Typed(s.verbose),
+
+		link.MethodSearch:     s.atLeader(service.Typed(s.search)),
+		link.MethodPlayer:     s.atLeader(service.Typed(s.showPlayer)),
+		link.MethodReports:    s.atLeader(service.Typed(s.listReports)),
+		link.MethodResolve:    s.atLeader(service.Typed(s.resolveReport)),
+		link.MethodClips:      s.atLeader(service.Typed(s.listClips)),
+		link.MethodRemoveClip: s.atLeader(service.Typed(s.removeClip)),
 	}
 }
 

@@ -38,6 +38,7 @@ func New(own func(context.Context) (admin.Cluster, error)) *cobra.Command {
 	Group(cmd, "Shards and the coordinator", transferCommand(t), moveCommand(t), retireCommand(t), lostCommand(t), holdCommand(t), votersCommand(t))
 	Group(cmd, "Players and queues", append(playerCommands(t), whyCommand(t), muteCommand(t), announceCommand(t), placeCommand(t), queuesCommand(t))...)
 	Group(cmd, "Stored data", boardsCommand(t), retentionCommand(t), webhooksCommand(t), objectsCommand(t))
+	Group(cmd, "Moderation", moderationCommands(t)...)
 	Group(cmd, "Maintenance and diagnostics", maintenanceCommand(t), levelCommand(t), gatewayCommand(t), revokeCommand(t),
 		logLevelCommand(t), auditCommand(t), bundleCommand(t), rpcCommand(t))
 	return cmd

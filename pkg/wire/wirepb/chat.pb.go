@@ -302,13 +302,15 @@ func (*Said_Table) isSaid_Place() {}
 
 func (*Said_Room) isSaid_Place() {}
 
-// TalkRequest sends a message to a table or room, or fetches its recent messages.
+// TalkRequest sends a message to a table or room, fetches its recent messages, or reports one.
 type TalkRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"` // set either text or emote
 	Emote         ChatLine_Emote         `protobuf:"varint,2,opt,name=emote,proto3,enum=teahouse.v1.ChatLine_Emote" json:"emote,omitempty"`
-	Key           uint64                 `protobuf:"fixed64,3,opt,name=key,proto3" json:"key,omitempty"`    // random idempotency key: a retry is posted only once
-	After         uint64                 `protobuf:"varint,4,opt,name=after,proto3" json:"after,omitempty"` // when fetching: number of the last message that the client has
+	Key           uint64                 `protobuf:"fixed64,3,opt,name=key,proto3" json:"key,omitempty"`      // random idempotency key: a retry is posted only once
+	After         uint64                 `protobuf:"varint,4,opt,name=after,proto3" json:"after,omitempty"`   // when fetching: number of the last message that the client has
+	Report        uint64                 `protobuf:"varint,5,opt,name=report,proto3" json:"report,omitempty"` // number of another player's recent message to report to the moderators; NOT_FOUND if there is none
+	Reason        string                 `protobuf:"bytes,6,opt,name=reason,proto3" json:"reason,omitempty"`  // for the report, at most 500 characters; may be empty
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -371,10 +373,25 @@ func (x *TalkRequest) GetAfter() uint64 {
 	return 0
 }
 
+func (x *TalkRequest) GetReport() uint64 {
+	if x != nil {
+		return x.Report
+	}
+	return 0
+}
+
+func (x *TalkRequest) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
 type TalkReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Line          *ChatLine              `protobuf:"bytes,1,opt,name=line,proto3" json:"line,omitempty"`   // the message as others see it
-	Lines         []*ChatLine            `protobuf:"bytes,2,rep,name=lines,proto3" json:"lines,omitempty"` // the fetched messages
+	Line          *ChatLine              `protobuf:"bytes,1,opt,name=line,proto3" json:"line,omitempty"`          // the message as others see it
+	Lines         []*ChatLine            `protobuf:"bytes,2,rep,name=lines,proto3" json:"lines,omitempty"`        // the fetched messages
+	Reported      bool                   `protobuf:"varint,3,opt,name=reported,proto3" json:"reported,omitempty"` // the report is stored; a node of an earlier release ignores it and leaves this false
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -423,6 +440,13 @@ func (x *TalkReply) GetLines() []*ChatLine {
 	return nil
 }
 
+func (x *TalkReply) GetReported() bool {
+	if x != nil {
+		return x.Reported
+	}
+	return false
+}
+
 var File_pkg_wire_wirepb_chat_proto protoreflect.FileDescriptor
 
 const file_pkg_wire_wirepb_chat_proto_rawDesc = "" +
@@ -452,15 +476,18 @@ const file_pkg_wire_wirepb_chat_proto_rawDesc = "" +
 	"\aprivate\x18\x03 \x01(\x04H\x00R\aprivate\x12\x16\n" +
 	"\x05table\x18\x04 \x01(\x04H\x00R\x05table\x12\x14\n" +
 	"\x04room\x18\x05 \x01(\rH\x00R\x04roomB\a\n" +
-	"\x05place\"|\n" +
+	"\x05place\"\xac\x01\n" +
 	"\vTalkRequest\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x121\n" +
 	"\x05emote\x18\x02 \x01(\x0e2\x1b.teahouse.v1.ChatLine.EmoteR\x05emote\x12\x10\n" +
 	"\x03key\x18\x03 \x01(\x06R\x03key\x12\x14\n" +
-	"\x05after\x18\x04 \x01(\x04R\x05after\"c\n" +
+	"\x05after\x18\x04 \x01(\x04R\x05after\x12\x16\n" +
+	"\x06report\x18\x05 \x01(\x04R\x06report\x12\x16\n" +
+	"\x06reason\x18\x06 \x01(\tR\x06reason\"\x7f\n" +
 	"\tTalkReply\x12)\n" +
 	"\x04line\x18\x01 \x01(\v2\x15.teahouse.v1.ChatLineR\x04line\x12+\n" +
-	"\x05lines\x18\x02 \x03(\v2\x15.teahouse.v1.ChatLineR\x05linesB!Z\x1fteahouse/pkg/wire/wirepb;wirepbb\x06proto3"
+	"\x05lines\x18\x02 \x03(\v2\x15.teahouse.v1.ChatLineR\x05lines\x12\x1a\n" +
+	"\breported\x18\x03 \x01(\bR\breportedB!Z\x1fteahouse/pkg/wire/wirepb;wirepbb\x06proto3"
 
 var (
 	file_pkg_wire_wirepb_chat_proto_rawDescOnce sync.Once

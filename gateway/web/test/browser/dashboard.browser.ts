@@ -20,19 +20,19 @@ test("an operator kills a node, reads what it has cost, and starts it again", as
   expect(await page.getByText("killed by you").count()).toBe(0);
   await page.keyboard.press("Enter");
   await page.getByText("node-2 killed by you").waitFor();
-  await page.getByText(/all led again: nobody waited longer than [\d.]+ m?s/).waitFor();
+  await page.getByText(/All groups recovered: longest wait [\d.]+ m?s/).waitFor();
   await shoot(page, `dashboard-killed-${named(look)}`);
   await node.getByRole("button", { name: "Start node-2" }).click();
-  await page.getByText(/node-2 serves again \([\d.]+ m?s\)/).waitFor();
+  await page.getByText(/node-2 is back up \([\d.]+ m?s\)/).waitFor();
 
   // The same by a command, which asks first; what was done to processes stands in the audit log.
   await page.keyboard.press(":");
   await page.keyboard.type("nonsense\n");
-  await page.getByText("There is no such command").waitFor();
+  await page.getByText("Unknown command").waitFor();
   await page.keyboard.press("Escape");
   await page.keyboard.press(":");
   await page.keyboard.type("drain node-1\n");
-  await page.getByRole("button", { name: "Do it" }).click();
+  await page.getByRole("button", { name: "Confirm" }).click();
   expect(await page.locator("dialog").getByRole("alert").textContent()).toMatch(/add a node first, or use --shrink$/);
   await page.getByRole("button", { name: "Cancel" }).click();
   await page.keyboard.press(":");
@@ -40,9 +40,9 @@ test("an operator kills a node, reads what it has cost, and starts it again", as
   for (const done of ["demo: kill node-2", "demo: start node-2"]) await page.getByText(done).waitFor();
 
   // Every page, in the other theme and language, and on a small screen.
-  await page.getByRole("button", { name: "Light or dark" }).click();
+  await page.getByRole("button", { name: "Switch theme" }).click();
   await page.getByRole("button", { name: "中文" }).click();
-  for (const tab of ["overview", "tables", "players", "queues", "nodes", "audit", "config"]) {
+  for (const tab of ["overview", "tables", "players", "queues", "nodes", "audit", "config", "reports", "clips", "notices"]) {
     await page.evaluate((to) => (location.hash = to), tab);
     await page.locator("main section").first().waitFor();
     expect(await faults(page), tab).toEqual([]);
@@ -56,7 +56,7 @@ test("an operator kills a node, reads what it has cost, and starts it again", as
 
   // Its gateway goes, and the page says how old it is; it comes back to the same address.
   await on.cluster.tell("kill", "gateway-1");
-  await page.getByText(/^\d+ 秒前的数据$/).waitFor();
+  await page.getByText(/^\d+ 秒前更新$/).waitFor();
   await on.cluster.tell("start", "gateway-1");
   await page.getByText("实时", { exact: true }).waitFor();
   expect(errors).toEqual([]);
@@ -67,8 +67,8 @@ test("without a token nothing is shown", async () => {
   const { page, errors } = await open(on.browser, { size: "1024x768", theme: "night", language: "en" });
   await page.goto(on.cluster.dashboard.replace(/#.*/, ""));
   await page.getByLabel("Token").fill("0123456789abcdef");
-  await page.getByRole("button", { name: "Enter" }).click();
-  await page.getByText("Who are you?").waitFor();
+  await page.getByRole("button", { name: "Log in" }).click();
+  await page.getByRole("heading", { name: "Log in" }).waitFor();
   expect(await page.locator("main section").count()).toBe(0);
   expect(await faults(page)).toEqual([]);
   expect(errors).toEqual([]);
@@ -98,7 +98,7 @@ test("a huge cluster is shown, and names are text", async () => {
   expect(await page.locator(".danger").count()).toBe(0); // it is read-only, and none to play with
   await page.getByRole("button", { name: "and 88 more" }).click();
   expect(await page.locator("tbody tr").count()).toBe(100);
-  await page.getByLabel("filter by node").fill("node-42");
+  await page.getByLabel("Filter by node").fill("node-42");
   await page.locator("tbody tr").nth(1).waitFor({ state: "detached" });
   expect(errors).toEqual([]);
   await page.context().close();

@@ -98,7 +98,7 @@
           <p class="who">
             <a href={address("person", String(line.player))} onclick={() => covers() && people.close()}><bdi>{line.name || t("nameless")}</bdi></a>
             <time>{moment(Number(line.timeMs))}</time>
-            {#if line.player !== player.id && line.number > 0n && people.at! >= 0n}
+            {#if line.player !== player.id && line.number > 0n}
               <button class="plain" onclick={() => (reporting = line)}>{t("report")}</button>
             {/if}
           </p>

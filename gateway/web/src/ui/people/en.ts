@@ -57,6 +57,7 @@ export const en = {
   reportLine: "Report message from {name}",
   reportSays: "Moderators will see this message and the ones around it. Other players won't see your report.",
   why: "Reason",
+  reportUnavailable: "This message can't be reported right now. Please try again later.",
   reported: "Report sent. A moderator will review it.",
   record: "Stats",
   recent: "Recent rated hands",

@@ -351,7 +351,13 @@ export class People {
   }
 
   async report(line: ChatLine, text: string): Promise<boolean> {
-    const done = await this.#try(this.#ask("chat.report", ReportLineRequestSchema, { with: this.at ?? 0n, number: line.number, text }, ReportLineReplySchema));
+    const at = this.at ?? 0n;
+    if (near(at)) {
+      const reply = await this.#try(this.#talk(at, { report: line.number, reason: text }));
+      if (reply) toast(t(reply.reported ? "reported" : "reportUnavailable"));
+      return reply?.reported ?? false;
+    }
+    const done = await this.#try(this.#ask("chat.report", ReportLineRequestSchema, { with: at, number: line.number, text }, ReportLineReplySchema));
     if (done) toast(t("reported"));
     return done !== undefined;
   }

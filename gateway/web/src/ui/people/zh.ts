@@ -59,6 +59,7 @@ export const zh: Record<keyof typeof en, string> = {
   reportLine: "举报 {name} 的消息",
   reportSays: "管理员会看到这条消息及其上下文，其他玩家不会看到你的举报。",
   why: "举报原因",
+  reportUnavailable: "暂时无法举报这条消息，请稍后再试。",
   reported: "举报已提交，管理员会进行审核。",
   record: "战绩",
   recent: "最近对局",

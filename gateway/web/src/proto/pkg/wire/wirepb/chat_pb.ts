@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file pkg/wire/wirepb/chat.proto.
  */
 export const file_pkg_wire_wirepb_chat: GenFile = /*@__PURE__*/
-  fileDesc("Chpwa2cvd2lyZS93aXJlcGIvY2hhdC5wcm90bxILdGVhaG91c2UudjEi8QEKCENoYXRMaW5lEg4KBm51bWJlchgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRIMCgR0ZXh0GAQgASgJEioKBWVtb3RlGAUgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSDwoHdGltZV9tcxgGIAEoAxILCgNrZXkYByABKAYiXwoFRW1vdGUSFQoRRU1PVEVfVU5TUEVDSUZJRUQQABIKCgZQUkFJU0UQARIKCgZUSEFOS1MQAhIJCgVIVVJSWRADEgcKA1RFQRAEEgkKBUxBVUdIEAUSCAoEUElUWRAGInkKBFNhaWQSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEg8KBWxvYmJ5GAIgASgISAASEQoHcHJpdmF0ZRgDIAEoBEgAEg8KBXRhYmxlGAQgASgESAASDgoEcm9vbRgFIAEoDUgAQgcKBXBsYWNlImMKC1RhbGtSZXF1ZXN0EgwKBHRleHQYASABKAkSKgoFZW1vdGUYAiABKA4yGy50ZWFob3VzZS52MS5DaGF0TGluZS5FbW90ZRILCgNrZXkYAyABKAYSDQoFYWZ0ZXIYBCABKAQiVgoJVGFsa1JlcGx5EiMKBGxpbmUYASABKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZRIkCgVsaW5lcxgCIAMoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw");
+  fileDesc("Chpwa2cvd2lyZS93aXJlcGIvY2hhdC5wcm90bxILdGVhaG91c2UudjEi8QEKCENoYXRMaW5lEg4KBm51bWJlchgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRIMCgR0ZXh0GAQgASgJEioKBWVtb3RlGAUgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSDwoHdGltZV9tcxgGIAEoAxILCgNrZXkYByABKAYiXwoFRW1vdGUSFQoRRU1PVEVfVU5TUEVDSUZJRUQQABIKCgZQUkFJU0UQARIKCgZUSEFOS1MQAhIJCgVIVVJSWRADEgcKA1RFQRAEEgkKBUxBVUdIEAUSCAoEUElUWRAGInkKBFNhaWQSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEg8KBWxvYmJ5GAIgASgISAASEQoHcHJpdmF0ZRgDIAEoBEgAEg8KBXRhYmxlGAQgASgESAASDgoEcm9vbRgFIAEoDUgAQgcKBXBsYWNlIoMBCgtUYWxrUmVxdWVzdBIMCgR0ZXh0GAEgASgJEioKBWVtb3RlGAIgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSCwoDa2V5GAMgASgGEg0KBWFmdGVyGAQgASgEEg4KBnJlcG9ydBgFIAEoBBIOCgZyZWFzb24YBiABKAkiaAoJVGFsa1JlcGx5EiMKBGxpbmUYASABKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZRIkCgVsaW5lcxgCIAMoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEhAKCHJlcG9ydGVkGAMgASgIQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw");
 
 /**
  * ChatLine is one chat message. Its text is plain, and clients must not interpret it as markup.
@@ -185,7 +185,7 @@ export const SaidSchema: GenMessage<Said> = /*@__PURE__*/
   messageDesc(file_pkg_wire_wirepb_chat, 1);
 
 /**
- * TalkRequest sends a message to a table or room, or fetches its recent messages.
+ * TalkRequest sends a message to a table or room, fetches its recent messages, or reports one.
  *
  * @generated from message teahouse.v1.TalkRequest
  */
@@ -215,6 +215,20 @@ export type TalkRequest = Message<"teahouse.v1.TalkRequest"> & {
    * @generated from field: uint64 after = 4;
    */
   after: bigint;
+
+  /**
+   * number of another player's recent message to report to the moderators; NOT_FOUND if there is none
+   *
+   * @generated from field: uint64 report = 5;
+   */
+  report: bigint;
+
+  /**
+   * for the report, at most 500 characters; may be empty
+   *
+   * @generated from field: string reason = 6;
+   */
+  reason: string;
 };
 
 /**
@@ -241,6 +255,13 @@ export type TalkReply = Message<"teahouse.v1.TalkReply"> & {
    * @generated from field: repeated teahouse.v1.ChatLine lines = 2;
    */
   lines: ChatLine[];
+
+  /**
+   * the report is stored; a node of an earlier release ignores it and leaves this false
+   *
+   * @generated from field: bool reported = 3;
+   */
+  reported: boolean;
 };
 
 /**

@@ -1,0 +1,63 @@
+<!-- Finds players by name or ID, and a table by the ID that a player has copied. -->
+<script lang="ts">
+  import type { Live } from "./live.svelte";
+  import { playerPage, type Found, type Match } from "./moderation";
+  import Rows from "./Rows.svelte";
+  import { moment, place, t } from "./words";
+
+  let { live, label, initial = "" }: { live: Live; label: string; initial?: string } = $props();
+
+  let query = $derived(initial);
+  let found: Found | undefined = $state.raw();
+  let refused = $state("");
+  let latest = 0;
+  async function search(text: string) {
+    const turn = ++latest;
+    [found, refused] = [undefined, ""];
+    if (!text) return;
+    try {
+      const reply = await live.post<Found>("rpc/search", { query: text });
+      if (turn === latest) found = reply;
+    } catch (err) {
+      if (turn === latest) refused = (err as Error).message;
+    }
+  }
+  $effect(() => void search(initial));
+</script>
+
+{#snippet link(p: Pick<Match, "player" | "name">)}
+  {#if p.player === "0"}{t("bot")}{:else}<a href={playerPage(p.player)}><bdi>{p.name || p.player}</bdi></a>{/if}
+{/snippet}
+
+<section class="card stack" aria-label={t("search")}>
+  <form
+    class="row"
+    onsubmit={(e) => {
+      e.preventDefault();
+      void search(query.trim());
+    }}
+  >
+    <label class="row">{label} <input class="field" bind:value={query} maxlength="64" required /></label>
+    <button class="button small accent">{t("search")}</button>
+  </form>
+  {#if refused}<p class="bad" role="alert">{refused}</p>{/if}
+  {#if found?.players.length}
+    <Rows label={t("results")} head={[t("player"), t("playerID"), t("status")]}>
+      {#each found.players as p (p.player)}
+        <tr><td>{@render link(p)}</td><td>{p.player}</td><td>{t(p.banned ? "banned" : p.account ? "account" : "guest")}</td></tr>
+      {/each}
+    </Rows>
+    {#if found.more}<p class="quiet">{t("moreMatches")}</p>{/if}
+  {/if}
+  {#if found?.table}
+    {@const x = found.table}
+    <h2>{t("table")} {place(x.table)} <span class="tag" class:on={x.seated.length > 0}>{t(x.seated.length > 0 ? "p_playing" : "p_ended")}</span></h2>
+    {#if x.seated.length > 0}<p class="row">{#each x.seated as p (p.player)}{@render link(p)}{/each}</p>{/if}
+    {#if x.scores.length > 0}
+      <Rows label={t("hands")} head={[t("hand"), t("player"), t("score"), t("when")]}>
+        {#each x.scores as s, i (i)}<tr><td>{s.hand}</td><td>{@render link(s)}</td><td>{s.score}</td><td>{moment(s.finished_unix_ms)}</td></tr>{/each}
+      </Rows>
+    {/if}
+  {/if}
+  {#if found && !found.table && found.players.length === 0}<p class="quiet" role="status">{t("noResults")}</p>{/if}
+</section>

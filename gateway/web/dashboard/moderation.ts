@@ -1,0 +1,59 @@
+// The messages of pkg/link/linkpb/moderation.proto as JSON, in which 64-bit numbers are strings.
+
+export interface Match { player: string; name: string; account: boolean; banned: boolean }
+export interface Score { table: string; hand: number; player: string; name: string; score: string; queue: string; finished_unix_ms: string }
+export interface Found { players: Match[]; more: boolean; table?: { table: string; seated: Match[]; scores: Score[] } }
+
+export interface Details {
+  player: Match;
+  registered_unix_ms: string;
+  muted_until_unix_ms: string;
+  muted_indefinitely: boolean;
+  rating: string;
+  score: string;
+  hands_played: string;
+  hands: Score[];
+  next_hands: string;
+  sanctions: { at_unix_ms: string; operator: string; action: string }[];
+}
+
+export interface Report {
+  id: string;
+  kind: "lobby" | "direct" | "table" | "room" | "play";
+  at_unix_ms: string;
+  by: string;
+  by_name: string;
+  about: string;
+  about_name: string;
+  reason: string;
+  table: string;
+  hand: number;
+  room: number;
+  lines: { player: string; name: string; text: string; emote: string; at_unix_ms: string; reported: boolean }[];
+  resolved_unix_ms: string;
+  resolution: string;
+}
+
+export interface Clip { id: string; player: string; name: string; title: string; bytes: string; at_unix_ms: string }
+
+/** A request for confirmation. act receives the value of the optional field, and may return a secret to show once. */
+export interface Question {
+  title: string;
+  says: string;
+  field?: { label: string; choices?: readonly (readonly [value: string, label: string])[] };
+  act: (value: string) => Promise<unknown>;
+  reveal?: (result: unknown) => string;
+}
+
+export type Sanction = "kick" | "ban" | "unban" | "mute" | "unmute" | "reset";
+
+/** What the moderation pages need from the app. */
+export interface Desk {
+  acts: boolean; // false in read-only mode
+  done: number; // rises after each action, so that pages reload
+  confirm: (question: Question) => void;
+  sanction: (what: Sanction, player: string, name: string) => void;
+}
+
+export const playerPage = (player: string) => `#players/${player}`;
+export const tablePage = (table: string) => `#tables/${table}`;

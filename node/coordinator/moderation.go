@@ -1,0 +1,34 @@
+package coordinator
+
+import (
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// Seated lists the players who are bound to a table, as this replica has them.
+func (c *Coordinator) Seated(table game.TableID) (players []game.PlayerID) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, id := range c.state.Ending(table).GetEnded().GetPlayers() {
+		players = append(players, game.PlayerID(id))
+	}
+	return players
+}
+
+// reportLine takes a room.talk request that reports a message, and reports whether the request was one.
+func (c *Coordinator) reportLine(req *linkpb.Request, reply func(*linkpb.Response)) bool {
+	var m wirepb.TalkRequest
+	if decode(req, &m) != nil || m.Report == 0 || c.cfg.ReportLine == nil || !c.leads() {
+		return false
+	}
+	id := game.PlayerID(req.GetPlayer())
+	c.mu.Lock()
+	circle, err := c.state.Circle(id, req.GetEpoch())
+	lines := c.said.After(circle.Code, id, 0)
+	c.mu.Unlock()
+	if err == nil {
+		c.cfg.ReportLine(req, 0, circle.Code, lines, reply)
+	}
+	return err == nil
+}

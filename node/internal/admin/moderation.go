@@ -1,0 +1,174 @@
+package admin
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/internal/service"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// Moderation is what the search, the player page, the reports inbox and the list of clips read.
+type Moderation struct {
+	Store   ModerationStore
+	Names   func(context.Context, ...game.PlayerID) map[game.PlayerID]string
+	NameKey func(prefix string) string         // see login.SearchKey
+	Seated  func(game.TableID) []game.PlayerID // at a running table
+}
+
+// ModerationStore is the database.
+type ModerationStore interface {
+	SearchPlayers(ctx context.Context, key, prefix string, limit int) ([]game.Listing, error)
+	TableResults(ctx context.Context, cluster string, table game.TableID) ([]game.SeatResult, error)
+	Account(context.Context, game.PlayerID) (game.Account, error)
+	Profile(context.Context, game.PlayerID) (game.Profile, error)
+	Hands(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]game.HandLine, error)
+	MutedUntil(ctx context.Context, player game.PlayerID, now time.Time) (time.Time, error)
+	Sanctions(ctx context.Context, cluster string, player game.PlayerID, limit int) ([]game.Deed, error)
+	Cases(context.Context, game.CaseQuery) ([]game.Case, time.Time, error)
+	Resolve(ctx context.Context, id, note string, at time.Time) error
+	Buckets(context.Context) ([]game.Bucket, error)
+	Objects(ctx context.Context, bucket uint64, prefix, from string, limit int) ([]game.Object, error)
+	Object(ctx context.Context, bucket uint64, name string) (game.Object, error)
+	Remove(ctx context.Context, o game.Object, gone time.Time) error
+}
+
+const (
+	pageSize = 20 // of every list
+	maxQuery = 64 // characters
+)
+
+// search treats the query as the start of a name, as a player ID and as a table ID, because a name may consist of digits.
+func (s *Service) search(c service.Call[linkpb.Search]) {
+	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
+		query, m := strings.TrimSpace(c.Body.Query), s.cfg.Moderation
+		if query == "" || utf8.RuneCountInString(query) > maxQuery {
+			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "search for a name or an ID of 1 to %d characters", maxQuery)
+		}
+		out := new(linkpb.SearchReply)
+		number, _ := strconv.ParseUint(query, 10, 63)
+		if number != 0 {
+			match, _, err := s.identify(ctx, game.PlayerID(number))
+			if err != nil {
+				return nil, err
+			}
+			if match.Name != "" {
+				out.Players = append(out.Players, match)
+			}
+		}
+		named, err := m.Store.SearchPlayers(ctx, m.NameKey(query), query, pageSize+1)
+		if err != nil {
+			return nil, err
+		}
+		out.More = len(named) > pageSize
+		for _, p := range named[:min(len(named), pageSize)] {
+			if uint64(p.Player) != number {
+				out.Players = append(out.Players, &linkpb.PlayerMatch{Player: uint64(p.Player), Name: p.Name, Account: p.Account, Banned: p.Banned})
+			}
+		}
+		table, err := game.ParseTableID(query)
+		if err != nil {
+			table = game.TableID(number)
+		}
+		if table.Shard() == 0 {
+			return out, nil
+		}
+		out.Table, err = s.table(ctx, table)
+		return out, err
+	})
+}
+
+// table returns nil for a table that neither runs nor has a settled hand.
+func (s *Service) table(ctx context.Context, id game.TableID) (*linkpb.TableMatch, error) {
+	m := s.cfg.Moderation
+	seated := m.Seated(id)
+	results, err := m.Store.TableResults(ctx, s.cfg.Cluster, id)
+	if err != nil || len(seated)+len(results) == 0 {
+		return nil, err
+	}
+	out, names := &linkpb.TableMatch{Table: uint64(id)}, m.Names(ctx, seated...)
+	for _, p := range seated {
+		out.Seated = append(out.Seated, &linkpb.PlayerMatch{Player: uint64(p), Name: names[p]})
+	}
+	for _, r := range results {
+		out.Scores = append(out.Scores, &linkpb.SettledSeat{
+			Table: uint64(id), Hand: r.Hand, Player: uint64(r.Player), Name: r.Name, Score: r.Score, Queue: r.Queue, FinishedUnixMs: unixMs(r.Finished),
+		})
+	}
+	return out, nil
+}
+
+// identify looks a player up. The name is empty if the player is unknown.
+func (s *Service) identify(ctx context.Context, id game.PlayerID) (match *linkpb.PlayerMatch, registered time.Time, err error) {
+	a, err := s.cfg.Moderation.Store.Account(ctx, id)
+	if errors.Is(err, game.ErrNotFound) {
+		return &linkpb.PlayerMatch{Player: uint64(id), Name: s.cfg.Moderation.Names(ctx, id)[id]}, registered, nil
+	}
+	return &linkpb.PlayerMatch{Player: uint64(id), Name: a.Name, Account: true, Banned: a.Banned}, a.Created, err
+}
+
+func (s *Service) showPlayer(c service.Call[linkpb.ShowPlayer]) {
+	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
+		id, store, now := game.PlayerID(c.Body.Player), s.cfg.Moderation.Store, time.Now()
+		if id == 0 { // the scores of all bots have this ID
+			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "want a player ID")
+		}
+		match, registered, err := s.identify(ctx, id)
+		if err != nil {
+			return nil, err
+		}
+		profile, err := store.Profile(ctx, id)
+		if errors.Is(err, game.ErrNotFound) {
+			err = nil
+		}
+		muted, muteErr := store.MutedUntil(ctx, id, now)
+		hands, handsErr := store.Hands(ctx, id, c.Body.HandsBefore, pageSize+1)
+		sanctions, sanctionsErr := store.Sanctions(ctx, s.cfg.Cluster, id, pageSize)
+		if err := cmp.Or(err, muteErr, handsErr, sanctionsErr); err != nil {
+			return nil, err
+		}
+		if match.Name == "" && muted.IsZero() && len(hands)+len(sanctions) == 0 {
+			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "no player has the ID %d", uint64(id))
+		}
+		out := &linkpb.ShowPlayerReply{
+			Player: match, RegisteredUnixMs: unixMs(registered), MutedUntilUnixMs: unixMs(muted), MutedIndefinitely: muted.After(now.AddDate(50, 0, 0)),
+			Rating: profile.Rating, Score: profile.Score, HandsPlayed: profile.Hands,
+		}
+		if len(hands) > pageSize {
+			hands, out.NextHands = hands[:pageSize], hands[pageSize-1].ID
+		}
+		for _, h := range hands {
+			out.Hands = append(out.Hands, &linkpb.SettledSeat{
+				Table: uint64(h.Table), Hand: h.Hand, Player: uint64(id), Score: h.Score, Queue: h.Queue, FinishedUnixMs: unixMs(h.Finished),
+			})
+		}
+		for _, d := range sanctions {
+			out.Sanctions = append(out.Sanctions, &linkpb.Sanction{AtUnixMs: unixMs(d.At), Operator: d.Who, Action: d.What})
+		}
+		return out, nil
+	})
+}
+
+// names returns the current names of players, which may be listed more than once.
+func (s *Service) names(ctx context.Context, players []game.PlayerID) map[game.PlayerID]string {
+	slices.Sort(players)
+	return s.cfg.Moderation.Names(ctx, slices.Compact(players)...)
+}
+
+// unixMs is 0 for the zero time.
+func unixMs(t time.Time) int64 {
+	if t.IsZero() {
+		return 0
+	}
+	return t.UnixMilli()
+}

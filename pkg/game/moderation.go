@@ -1,0 +1,68 @@
+package game
+
+import "time"
+
+// NearbyComplaint reports a message at a table or in a room. The store does not have such messages, so the complaint carries them.
+type NearbyComplaint struct {
+	By     PlayerID
+	Table  TableID // or
+	Room   uint32
+	Number uint64 // of the reported message, which is another player's
+	Lines  []Line // that By has received
+	Text   string
+	At     time.Time
+}
+
+// CaseKind says what was reported.
+type CaseKind string
+
+// The kinds of a Case.
+const (
+	CaseLobby  CaseKind = "lobby"
+	CaseDirect CaseKind = "direct"
+	CaseTable  CaseKind = "table"
+	CaseRoom   CaseKind = "room"
+	CasePlay   CaseKind = "play" // a Report; the others are messages
+)
+
+// Case is a Report or a complaint as a moderator sees it.
+type Case struct {
+	ID        string
+	Kind      CaseKind
+	By, About PlayerID
+	Text      string
+	At        time.Time
+	Table     TableID
+	Hand      uint32
+	Room      uint32
+	Number    uint64 // of the reported message among Lines
+	Lines     []Line
+
+	Resolved   time.Time // zero = open
+	Resolution string
+}
+
+// CaseQuery selects a page of cases, newest first.
+type CaseQuery struct {
+	About    PlayerID // if not 0, Resolved is ignored
+	Resolved bool
+	Before   time.Time // zero = no limit
+	Limit    int
+}
+
+// Listing is a player in a moderator's search results.
+type Listing struct {
+	Player          PlayerID
+	Name            string
+	Account, Banned bool
+}
+
+// SeatResult is one seat of a settled hand.
+type SeatResult struct {
+	Hand     uint32
+	Player   PlayerID // 0 = a bot
+	Name     string
+	Score    int64
+	Queue    string
+	Finished time.Time
+}

@@ -1,0 +1,107 @@
+package gormstore_test
+
+import (
+	"errors"
+	"slices"
+	"testing"
+	"time"
+
+	"teahouse/pkg/game"
+)
+
+func TestModeration(t *testing.T) { testModeration(t, sqliteDSN(t)) }
+
+func testModeration(t *testing.T, dsn string) {
+	s, ctx, now := open(t, dsn), t.Context(), time.Unix(1_700_000_000, 0).UTC()
+	must(t, s.Migrate(ctx))
+	hand := handOf(5)
+	hand.Names, hand.Totals, hand.Mode, hand.Finished = []string{"Bob", "bo_x", "Bonny", "小明"}, hand.Scores, "xuezhan", now
+	table := hand.Key.Table
+	must(t, s.Register(ctx, game.Account{Player: 1, Name: "Bob", Key: "bob", Created: now, Banned: true}))
+	must(t, s.Settle(ctx, hand))
+
+	t.Run("Search", func(t *testing.T) {
+		for prefix, want := range map[string][]game.PlayerID{"bo": {1, 2, 3}, "bo_": {2}, "%": nil, "小": {4}, "ob": nil} {
+			found, err := s.SearchPlayers(ctx, prefix, prefix, 10)
+			must(t, err)
+			var got []game.PlayerID
+			for _, p := range found {
+				if got = append(got, p.Player); p.Account != (p.Player == 1) || p.Banned != p.Account || p.Name != hand.Names[p.Player-1] {
+					t.Errorf("%q finds %+v", prefix, p)
+				}
+			}
+			if slices.Sort(got); !slices.Equal(got, want) {
+				t.Errorf("%q finds %v, want %v", prefix, got, want)
+			}
+		}
+		seats, err := s.TableResults(ctx, "c", table)
+		if err != nil || len(seats) != 4 || seats[3] != (game.SeatResult{Hand: 5, Player: 4, Name: "小明", Score: 3, Finished: now}) {
+			t.Errorf("results: %+v, %v", seats, err)
+		}
+	})
+
+	t.Run("Sanctions", func(t *testing.T) {
+		for _, d := range [][2]string{{"mute 1 --for 1h0m0s", "OK"}, {"ban 12", "OK"}, {"ban 1", "UNAVAILABLE"}, {"unmute 1", "OK"}} {
+			must(t, s.Note(ctx, game.Deed{Cluster: "c", At: now, Who: "op", What: d[0], Outcome: d[1]}, 10))
+		}
+		if all, err := s.Sanctions(ctx, "c", 1, 10); err != nil || len(all) != 2 || all[0].What != "unmute 1" || all[1].What != "mute 1 --for 1h0m0s" {
+			t.Errorf("%+v, %v", all, err)
+		}
+		end := now.Add(time.Hour)
+		must(t, s.Mute(ctx, 1, end))
+		for at, want := range map[time.Time]time.Time{now: end, end: {}} {
+			if until, err := s.MutedUntil(ctx, 1, at); err != nil || !until.Equal(want) {
+				t.Errorf("at %v muted until %v, %v", at, until, err)
+			}
+		}
+	})
+
+	t.Run("Inbox", func(t *testing.T) {
+		lines := []game.Line{{Number: 70, Player: 3, Name: "Bonny", Text: "hello"}, {Number: 90, Player: 2, Name: "bo_x", Text: "rude"}}
+		for _, number := range []uint64{70, 80} { // the reporter's own message, and none
+			if err := s.ComplainNearby(ctx, game.NearbyComplaint{By: 3, Room: 7, Number: number, Lines: lines}); !errors.Is(err, game.ErrNotFound) {
+				t.Errorf("message %d: %v", number, err)
+			}
+		}
+		_, err := s.Say(ctx, []game.Line{{Player: 2, Text: "spam", At: now, Key: 1}})
+		must(t, errors.Join(err,
+			s.Complain(ctx, game.Complaint{By: 3, Number: 1, At: now}),
+			s.ComplainNearby(ctx, game.NearbyComplaint{By: 3, Room: 7, Number: 90, Lines: lines, At: now.Add(time.Second)}),
+			s.ComplainNearby(ctx, game.NearbyComplaint{By: 3, Table: table, Number: 90, Lines: lines, At: now.Add(time.Second)}),
+			s.Report(ctx, game.Report{Cluster: "c", Table: table, By: 3, About: 4, Text: "slow", At: now.Add(time.Minute)}),
+		))
+		list := func(q game.CaseQuery, want ...game.CaseKind) (all []game.Case) {
+			t.Helper()
+			for q.Limit = 2; ; {
+				page, next, err := s.Cases(ctx, q)
+				must(t, err)
+				if all, q.Before = append(all, page...), next; next.IsZero() {
+					break
+				}
+			}
+			if !slices.EqualFunc(all, want, func(c game.Case, k game.CaseKind) bool { return c.Kind == k }) {
+				t.Fatalf("%+v, want %v", all, want)
+			}
+			return all
+		}
+		all := list(game.CaseQuery{}, game.CasePlay, game.CaseTable, game.CaseRoom, game.CaseLobby)
+		if c := all[1]; c.Table != table || c.About != 2 || len(c.Lines) != 2 || c.Lines[1].Text != "rude" || all[2].Room != 7 {
+			t.Errorf("%+v, %+v", c, all[2])
+		}
+		for _, c := range []game.Case{all[0], all[2], all[2]} {
+			must(t, s.Resolve(ctx, c.ID, "已禁言", now))
+		}
+		list(game.CaseQuery{}, game.CaseTable, game.CaseLobby)
+		if c := list(game.CaseQuery{Resolved: true}, game.CasePlay, game.CaseRoom)[1]; c.Resolution != "已禁言" || !c.Resolved.Equal(now) {
+			t.Errorf("%+v", c)
+		}
+		list(game.CaseQuery{About: 2}, game.CaseTable, game.CaseRoom, game.CaseLobby)
+		must(t, s.Resolve(ctx, all[0].ID, "", time.Time{}))
+		list(game.CaseQuery{Resolved: true}, game.CaseRoom)
+		for _, id := range []string{"", "chat:1:2:3", all[1].ID + "x"} {
+			if err := s.Resolve(ctx, id, "", now); !errors.Is(err, game.ErrNotFound) {
+				t.Errorf("resolving %q: %v", id, err)
+			}
+		}
+	})
+}
