@@ -82,6 +82,8 @@ type Config struct {
 
 	MaxTables, MaxShardTables int // as in host.Config
 
+	Commit host.Commit
+
 	// MinFree is the number of free bytes on Data's file system below which nodes accept no new
 	// tables; default host.DefaultMinFree.
 	MinFree int64
@@ -205,6 +207,9 @@ func (c Config) withDefaults() (Config, error) {
 		return c, fmt.Errorf("cluster: %w", err)
 	}
 	if err := c.Backend.Validate(); err != nil {
+		return c, fmt.Errorf("cluster: %w", err)
+	}
+	if err := c.Commit.Check(); err != nil {
 		return c, fmt.Errorf("cluster: %w", err)
 	}
 	if c.Unsettled < 0 {

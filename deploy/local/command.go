@@ -22,6 +22,7 @@ import (
 func settle(cfg *cluster.Config, node host.Config) error {
 	cfg.Sync, cfg.KeepLog, cfg.MinFree, cfg.Unsettled = node.Sync, node.KeepLog, node.MinFree, node.Unsettled
 	cfg.MaxTables, cfg.MaxShardTables = node.MaxTables, node.MaxShardTables
+	cfg.Commit = node.Commit
 	cfg.Backend = node.Backend
 	for _, file := range []struct {
 		of string

@@ -4,7 +4,7 @@ import "teahouse/pkg/process"
 
 // flagGroups are the sections of --help.
 var flagGroups = []process.FlagGroup{
-	{Title: "Cluster", Flags: "nodes gateways data state binary build respawn give-up-after max-tables max-shard-tables"},
+	{Title: "Cluster", Flags: "nodes gateways data state binary build respawn give-up-after max-tables max-shard-tables shards-per-node commit-interval"},
 	{Title: "Gateway", Flags: "listen web origin tls drain engine gateway-flag"},
 	{Title: "Game", Flags: "queues bot-* bots-after holds deserted-after watch-delay hidden-words time-zone disable"},
 	{Title: "Account", Flags: "password-* guest* *-names no-*-login oidc-*"},

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"teahouse/deploy/cluster"
+	"teahouse/node/host"
 	"teahouse/pkg/admin"
 	"teahouse/pkg/client"
 	"teahouse/pkg/link/linkpb"
@@ -187,7 +188,7 @@ func TestWishes(t *testing.T) {
 	slow(t)
 	t.Parallel()
 	l := lossy{T: t, data: t.TempDir()}
-	l.Client = start(t, cluster.Config{Nodes: 3, Data: l.data})
+	l.Client = start(t, cluster.Config{Nodes: 3, Data: l.data, Commit: host.Commit{ShardsPerNode: 2}})
 	now := func() operator.Nodes {
 		t.Helper()
 		n, err := operate(t, l.state()).Nodes(t.Context(), nil)

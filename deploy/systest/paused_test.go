@@ -99,8 +99,8 @@ func sameLogs(t *testing.T, c *cluster.Client, data string, acknowledged io.Read
 	if !r.Clean() || len(moves) == 0 || r.Moves.Found != len(moves) {
 		t.Errorf("%d moves: %+v", len(moves), r)
 	}
-	if len(r.Groups) != 7 {
-		t.Errorf("%d groups, want the coordinator's and two of each node", len(r.Groups))
+	if len(r.Groups) != 4 {
+		t.Errorf("%d groups, want the coordinator's and one of each node", len(r.Groups))
 	}
 	for _, g := range r.Groups {
 		// While the nodes end another one may begin to lead, and write what nobody has any more.

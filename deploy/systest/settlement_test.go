@@ -44,7 +44,7 @@ func TestDatabaseOutage(t *testing.T) {
 	slow(t)
 	t.Parallel()
 	needMariaDB(t).Stop() // the cluster runs its own
-	const bound, players, shards = 2, 48, 6
+	const bound, players, shards = 2, 48, 3
 	state := filepath.Join(t.TempDir(), "state.json")
 	c := start(t, cluster.Config{Nodes: 3, State: state, Database: cluster.MariaDB, Unsettled: bound})
 	for _, fault := range []func(time.Duration) failover.Fault{

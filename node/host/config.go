@@ -85,8 +85,10 @@ type Config struct {
 	Unsettled int
 
 	// MaxTables limits the cluster's tables while this node leads the coordinator; default 100,000. MaxShardTables limits those
-	// of each shard that it leads; default 4096.
+	// of each shard that it leads; default 8192 with one shard per node, otherwise 4096.
 	MaxTables, MaxShardTables int
+
+	Commit Commit // group commit; on by default
 
 	// KeepLog is how many entries before a snapshot each group keeps; 0 = the default. Tools that
 	// compare the replicas' logs need more.
@@ -166,6 +168,9 @@ func (c Config) withDefaults() (Config, error) {
 		return c, err
 	}
 	if err := c.Backend.Validate(); err != nil {
+		return c, fmt.Errorf("host: %w", err)
+	}
+	if err := c.Commit.Check(); err != nil {
 		return c, fmt.Errorf("host: %w", err)
 	}
 	if c.Unsettled < 0 {

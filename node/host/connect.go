@@ -107,7 +107,7 @@ func (n *node) connect(cfg link.Config) error {
 		return err
 	}
 	n.coord, err = coordinator.New(coordinator.Config{
-		Node: n.name,
+		Node: n.name, LedShards: n.cfg.Commit.shards(n.birth),
 		Propose: func(data []byte) leader.Future {
 			group, ok := n.raft.Group(raftgroup.Coordinator)
 			if !ok {

@@ -34,6 +34,7 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 func (c *Config) AddTableFlags(f *pflag.FlagSet) {
 	c.Sync = true
 	c.Pool.AddFlags(f)
+	c.Commit.AddFlags(f)
 	c.Backend.AddFlags(f)
 	f.IntVar(&c.PasswordCost.MiB, "password-memory", 0, "`MIB` of memory for one password hash (argon2id; default 19); an existing password is rehashed at its next login")
 	f.IntVar(&c.PasswordCost.Passes, "password-passes", 0, "`NUMBER` of argon2id passes for one password hash (default 2)")
@@ -47,7 +48,7 @@ func (c *Config) AddTableFlags(f *pflag.FlagSet) {
 	f.Int64Var(&c.MinFree, "min-free", DefaultMinFree, "free bytes on the data directory's file system below which the node accepts no new tables")
 	f.IntVar(&c.Unsettled, "unsettled", 0, "backpressure limit: a shard deals no new hands while this many finished hands wait for the database (default 256)")
 	f.IntVar(&c.MaxTables, "max-tables", 0, "maximum `NUMBER` of tables in the cluster; the coordinator's leader replicates its value to all replicas (default 100000)")
-	f.IntVar(&c.MaxShardTables, "max-shard-tables", 0, "maximum `NUMBER` of tables in a shard that this node leads (default 4096)")
+	f.IntVar(&c.MaxShardTables, "max-shard-tables", 0, "maximum `NUMBER` of tables in a shard that this node leads (default 8192 with one shard per node, otherwise 4096)")
 	f.StringVar(&c.Queues, "queues", "", "queues.json `FILE` with the initial queues of a new cluster; change a running cluster's with admin queues")
 	f.DurationVar(&c.BotsAfter, "bots-after", 10*time.Second, "time that a player waits in a queue before bots fill the table, in a new cluster without --queues")
 	f.StringVar(&c.BotStrength, "bot-strength", "strong", "strength of the bots that play with people: weak, middle or strong")

@@ -57,6 +57,7 @@ type Runtime[R any] struct {
 	announced uint64 // term; 0 = none
 	closed    bool   // Run has ended
 	waiting   []R
+	wakeAt    int // see WakeAt
 	busy      uint64
 }
 
@@ -118,12 +119,23 @@ func (rt *Runtime[R]) withdrawLocked(term uint64) {
 }
 
 // Put queues a request. The code is OK, NOT_LEADER or BUSY.
-func (rt *Runtime[R]) Put(r R) game.Code { return rt.put(r, true) }
+func (rt *Runtime[R]) Put(r R) game.Code { return rt.put(r, true, true) }
+
+// PutLazy is Put for a request that need not cause a turn of its own, see WakeAt.
+func (rt *Runtime[R]) PutLazy(r R) game.Code { return rt.put(r, true, false) }
+
+// WakeAt makes PutLazy cause a turn only once n requests are waiting, until the next call or the end of the Work. A Work that sets
+// n above 1 must schedule its next turn itself.
+func (rt *Runtime[R]) WakeAt(n int) {
+	rt.mu.Lock()
+	defer rt.mu.Unlock()
+	rt.wakeAt = n
+}
 
 // Note is Put without the bound, for what must not get lost and is bounded by its sender.
-func (rt *Runtime[R]) Note(r R) game.Code { return rt.put(r, false) }
+func (rt *Runtime[R]) Note(r R) game.Code { return rt.put(r, false, true) }
 
-func (rt *Runtime[R]) put(r R, bounded bool) game.Code {
+func (rt *Runtime[R]) put(r R, bounded, urgent bool) game.Code {
 	rt.mu.Lock()
 	defer rt.mu.Unlock()
 	switch {
@@ -134,7 +146,9 @@ func (rt *Runtime[R]) put(r R, bounded bool) game.Code {
 		return wirepb.Code_BUSY
 	}
 	rt.waiting = append(rt.waiting, r)
-	rt.notify()
+	if urgent || len(rt.waiting) >= rt.wakeAt {
+		rt.notify()
+	}
 	return wirepb.Code_OK
 }
 

@@ -151,6 +151,7 @@ func (l *loop[R]) end() {
 	r := l.reign
 	l.rt.mu.Lock()
 	l.rt.withdrawLocked(r.Term)
+	l.rt.wakeAt = 0
 	l.rt.mu.Unlock()
 	l.cancel()
 	l.work.End()

@@ -4,7 +4,7 @@ import "teahouse/pkg/process"
 
 // flagGroups are the sections of --help.
 var flagGroups = []process.FlagGroup{
-	{Title: "Cluster", Flags: "certs token-* registry* consul* link advertise expect zone give-up-after max-tables max-shard-tables async-teardown"},
+	{Title: "Cluster", Flags: "certs token-* registry* consul* link advertise expect zone give-up-after max-tables max-shard-tables shards-per-node commit-interval async-teardown"},
 	{Title: "Storage", Flags: "data sync min-free archive*"},
 	{Title: "Database", Flags: "db db-* keep unsettled workers"},
 	{Title: "Redis", Flags: "redis*"},

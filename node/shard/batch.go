@@ -15,6 +15,7 @@ import (
 // have been applied.
 type item struct {
 	command []byte
+	source  uint64             // the table of a command that may wait for the commit tick; 0 = urgent
 	answer  func(*table.Reply) // nil = nobody waits; called at most once
 	after   func(*reign)       // called on the loop
 	barrier bool               // of a function: it is also called before any later command is applied
@@ -61,6 +62,9 @@ func (s *Shard) put(it item) game.Code {
 	if it.command == nil {
 		return s.runtime.Note(it)
 	}
+	if it.source != 0 {
+		return s.runtime.PutLazy(it)
+	}
 	return s.runtime.Put(it)
 }
 
@@ -87,7 +91,7 @@ func (s *Shard) putMove(key moveKey, m *openMove, command []byte) game.Code {
 	open := s.moves.open[key]
 	switch {
 	case open == nil:
-		code := s.put(item{command: command, span: m.span, answer: func(r *table.Reply) { s.moves.finish(key, m, r) }})
+		code := s.put(item{command: command, source: key.table, span: m.span, answer: func(r *table.Reply) { s.moves.finish(key, m, r) }})
 		if code == wirepb.Code_OK {
 			s.moves.open[key] = m
 		}

@@ -12,6 +12,7 @@ import (
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/tracing"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
@@ -76,7 +77,9 @@ type Config struct {
 	// ReportLine answers a request that reports one of lines, the messages that its player has received. It must not block. Optional.
 	ReportLine func(req *linkpb.Request, table game.TableID, room uint32, lines []*wirepb.ChatLine, reply func(*linkpb.Response))
 	// Name finds out what a player is called who sits nowhere, and calls then once, from any goroutine. It must not block. Default: nobody has a name.
-	Name   func(player game.PlayerID, then func(name string))
+	Name func(player game.PlayerID, then func(name string))
+	// Pacer is shared by the node's shards, and makes them batch moves under load. Default: every command is proposed at once.
+	Pacer  *raftgroup.Pacer
 	Pool   Pool
 	Tracer *tracing.Tracer  // default: no traces
 	Logger *slog.Logger     // default: discard
@@ -94,7 +97,7 @@ type Config struct {
 	Retention    time.Duration // how long a released table stays readable; default 2 min
 	DetachAfter  time.Duration // a seat whose session is gone is detached after this; default 10 s
 	Unsettled    int           // with this many unsettled hands no table is made and no hand dealt; default 256
-	MaxTables    int           // more are refused; default 4096
+	MaxTables    int           // more are refused; default 8192
 	Mailbox      int           // requests waiting for a batch; more get BUSY; default 8192
 	BatchItems   int           // commands in one entry; default 1024
 	BatchBytes   int           // default 1 MiB
@@ -161,7 +164,7 @@ func (c Config) withDefaults() (Config, error) {
 		field *int
 		value int
 	}{
-		{&c.Unsettled, 256}, {&c.MaxTables, 4096}, {&c.Mailbox, 8192}, {&c.BatchItems, 1024},
+		{&c.Unsettled, 256}, {&c.MaxTables, 8192}, {&c.Mailbox, 8192}, {&c.BatchItems, 1024},
 		{&c.BatchBytes, 1 << 20}, {&c.SettleAtOnce, 8},
 	} {
 		if *f.field == 0 {

@@ -38,6 +38,8 @@ type reign struct {
 	tookOver bool   // TookOver is applied
 	base     uint64 // log time once all proposals are applied
 
+	tick time.Time // the next commit tick; zero while the shard does not batch
+
 	commands []item // the leader's own; they are proposed before requests
 	timers   timers
 	detachAt uint64                                   // log time of the latest detaches among them
@@ -91,14 +93,18 @@ func (l *reign) Wait() time.Duration {
 	l.s.mu.Lock()
 	due, some := l.s.state.NextDeadline()
 	l.s.mu.Unlock()
+	idle := leader.Idle
+	if !l.tick.IsZero() { // deadlines wait for the tick too
+		idle, some = l.tick.Sub(l.Now()), false
+	}
 	if some && l.tookOver && (!ok || due < next) {
 		next, ok = due, true
 	}
 	if !ok {
-		return leader.Idle
+		return idle
 	}
 	left := time.Duration(next)*time.Millisecond - time.Duration(l.base)*time.Millisecond - l.Passed()
-	return min(max(left, 0), leader.TickEvery)
+	return min(max(left, 0), leader.TickEvery, idle)
 }
 
 // command queues one of the leader's own commands; done is called once it is applied.
@@ -108,12 +114,15 @@ func (l *reign) command(c *tablepb.Command, done func(*reign)) {
 		l.s.cfg.Logger.Error("command cannot be encoded", "error", err)
 		return
 	}
-	l.commands = append(l.commands, item{command: raw, after: done})
+	l.commands = append(l.commands, item{command: raw, source: c.GetTable(), after: done})
 }
 
 // Next implements leader.Work: the waiting commands are one entry.
 func (l *reign) Next() *leader.Entry {
 	l.findWork()
+	if l.holding() {
+		return nil
+	}
 	var own []item
 	if n := min(len(l.commands), l.s.cfg.BatchItems); n > 0 {
 		own = slices.Clone(l.commands[:n])
@@ -130,6 +139,7 @@ func (l *reign) Next() *leader.Entry {
 			f(l)
 		}
 	}
+	l.noteLoad(batch)
 	commands := make([][]byte, len(batch))
 	for i, it := range batch {
 		commands[i] = it.command

@@ -42,6 +42,9 @@ func (g *Group) sendAhead(entries []*raft.Log) {
 	term, prev := entries[0].Term, entries[0].Index-1
 	voters, _ := g.otherVoters()
 	for _, id := range voters {
+		if g.defers(id, term) {
+			continue
+		}
 		e := &early{term: term, prev: prev, offered: len(entries), done: make(chan struct{})}
 		if !g.noteEarly(id, e) {
 			continue

@@ -80,6 +80,9 @@ type Config struct {
 
 	Timings Timings // zero fields take the values of DefaultTimings
 
+	// CommitInterval is the tick of the host's Pacer, at most MaxCommitInterval. 0 turns off group commit and deferred replication.
+	CommitInterval time.Duration
+
 	// SnapshotBytes is how much log makes a group take a snapshot (default 1 MiB); more if its snapshots are large, see fsm.threshold.
 	SnapshotBytes int64
 	// TrailingEntries is how many entries before a snapshot stay in the log, so that a replica that
@@ -94,7 +97,7 @@ type Config struct {
 // Timings are the timeouts and periods of all groups of a host. In a group whose voters are far apart, Heartbeat, Election
 // and Lease become up to four times as long, and Survey and Stagger grow by some round trips.
 type Timings struct {
-	Heartbeat time.Duration // a follower campaigns after this time without its leader; heartbeats are sent ten times as often
+	Heartbeat time.Duration // a follower campaigns after this time without its leader; heartbeats are sent five times as often
 	Election  time.Duration // a candidate retries after this time, or up to twice as much
 	Lease     time.Duration // a leader steps down after this time without a majority
 	Commit    time.Duration // a silent leader sends its commit index after this time; the main cost of an idle group
@@ -155,6 +158,9 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	if c.Versions = c.Versions.Or(versions.Raft()); !c.Versions.Valid() {
 		return c, fmt.Errorf("raftgroup: Config.Versions is %v", c.Versions)
+	}
+	if c.CommitInterval < 0 || c.CommitInterval > MaxCommitInterval {
+		return c, fmt.Errorf("raftgroup: Config.CommitInterval is %v", c.CommitInterval)
 	}
 	c.Timings = c.Timings.withDefaults()
 	if c.SnapshotBytes == 0 {

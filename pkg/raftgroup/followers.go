@@ -29,6 +29,9 @@ func (g *Group) noteMatched(id ServerID, term, index uint64, sent time.Time) {
 	}
 	if term == g.matchedTerm {
 		m := g.matched[id]
+		if index > g.matched[g.fastest].index {
+			g.fastest = id
+		}
 		g.matched[id] = match{max(index, m.index), sent, m.early}
 	}
 }

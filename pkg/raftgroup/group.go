@@ -35,6 +35,8 @@ type Group struct {
 	trailing *trailingLog // the same as raft sees it
 	raft     *raft.Raft   // set before started is closed
 
+	deferral deferral
+
 	halting halting
 	endRaft func() error // shuts raft down once and waits for it
 
@@ -76,6 +78,7 @@ type Group struct {
 	changed      chan struct{}      // closed and replaced at every change of leadership
 	matched      map[ServerID]match // leader only
 	matchedTerm  uint64
+	fastest      ServerID               // the first follower to acknowledge the newest acknowledged entry
 	matchedSince time.Time              // first answer in matchedTerm
 	added        map[ServerID]time.Time // members that were added in matchedTerm
 	accepted     map[ServerID]acceptance
@@ -114,6 +117,7 @@ func (g *Group) start(bootstrap []Member, after uint64) error {
 	if err != nil {
 		return err
 	}
+	g.deferral.init(cache)
 	conf := g.raftConfig()
 	switch t, found, err := g.log.Tombstone(); {
 	case err != nil:
@@ -213,6 +217,7 @@ func (g *Group) shutdown() error {
 	g.stopping = true
 	g.proposing.Unlock()
 	close(g.futures)
+	g.deferral.suspend()
 	// Raft forgets the futures in its queue when it shuts down, so wait until they have an outcome:
 	// committed, or refused because the leader's lease has expired.
 	select {
@@ -395,6 +400,7 @@ func (g *Group) Transfer(ctx context.Context, to ServerID) error {
 	if !g.host.net.Peer(to).Reachable() {
 		return fmt.Errorf("%w: %s is not connected", ErrBusy, to)
 	}
+	g.deferral.suspend()
 	if !g.mayOffer(to, before.Term) {
 		return fmt.Errorf("%w: %s has not caught up since the last attempt", ErrBusy, to)
 	}
@@ -405,6 +411,7 @@ func (g *Group) Transfer(ctx context.Context, to ServerID) error {
 	defer again.Stop()
 	for {
 		changed := g.watch()
+		g.deferral.suspend()
 		// The result is who leads in the end, so do not wait for raft's answer. Raft refuses a
 		// transfer for a moment after an earlier one, so retry, but only while an attempt begun at
 		// start would still be running: a second attempt with a peer that hangs would block all
@@ -455,6 +462,7 @@ func (g *Group) change(ctx context.Context, run func() error) error {
 		g.proposing.RUnlock()
 		return ErrNotLeader
 	}
+	g.deferral.suspend() // a new configuration may need the deferred follower for its quorum
 	result := make(chan error, 1)
 	g.wg.Go(func() { result <- run() })
 	g.proposing.RUnlock()

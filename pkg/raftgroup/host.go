@@ -18,6 +18,7 @@ type Host struct {
 	cfg      Config
 	net      *transport.Transport
 	detector *failover.Detector
+	pacer    *Pacer
 
 	leftBehind atomic.Uint64
 	ahead      atomic.Uint64
@@ -36,7 +37,7 @@ func Open(cfg Config) (*Host, error) {
 	if err != nil {
 		return nil, err
 	}
-	h := &Host{self: cfg.Peers.Self(), cfg: cfg, groups: make(map[GroupID]*Group)}
+	h := &Host{self: cfg.Peers.Self(), cfg: cfg, pacer: NewPacer(cfg.CommitInterval), groups: make(map[GroupID]*Group)}
 	h.net = transport.New(transport.Config{
 		Peers: cfg.Peers, Versions: cfg.Versions, Timeout: cfg.Timings.Heartbeat, Logger: cfg.Logger,
 		Handler: transport.Handler{Request: h.onRequest, Broken: h.PeerLost},
@@ -99,6 +100,9 @@ func (h *Host) reserve(id GroupID) error {
 
 // Self returns the server's id.
 func (h *Host) Self() ServerID { return h.self }
+
+// Pacer returns the Pacer that the proposers of all groups share; nil if Config.CommitInterval is 0.
+func (h *Host) Pacer() *Pacer { return h.pacer }
 
 // Group returns a running group.
 func (h *Host) Group(id GroupID) (*Group, bool) {

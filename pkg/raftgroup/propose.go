@@ -76,10 +76,12 @@ func (g *Group) Propose(data []byte) *Future {
 	if g.halting.halted() || g.raft.State() != raft.Leader {
 		return failed(ErrNotLeader)
 	}
-	if g.inFlight.Add(1) > maxInFlight {
+	inFlight := g.inFlight.Add(1)
+	if inFlight > maxInFlight {
 		g.inFlight.Add(-1)
 		return failed(ErrBusy)
 	}
+	g.deferral.proposed(g.batching(), inFlight == 1)
 	f := &Future{done: make(chan struct{}), began: time.Now(), raft: g.raft.ApplyLog(raft.Log{Data: data, Extensions: store.Extensions(g.entryLevel())}, 0)}
 	g.futures <- f // has room for maxInFlight
 	return f
@@ -92,6 +94,7 @@ func (g *Group) resolveLoop() {
 		g.resolving.Store(f)
 		err := f.raft.Error()
 		g.inFlight.Add(-1)
+		g.deferral.resolved(g.inFlight.Load)
 		switch {
 		case err == nil:
 			o := f.raft.Response().(outcome) // fsm.Apply returns one for every command

@@ -61,9 +61,14 @@ func (t sender) AppendEntries(to raft.ServerID, _ raft.ServerAddress, req *raft.
 	if t.g.answerEarly(ServerID(to), req, resp) {
 		return nil
 	}
+	t.g.deferAppend(ServerID(to), req)
+	if t.g.halting.halted() {
+		return errEnded
+	}
 	_, next := p.Ready()
 	sent := time.Now()
 	if err := p.Append(uint32(t.g.id), req, resp, t.g.done); err != nil {
+		t.g.deferral.suspend()
 		return t.refused(ServerID(to), req.Term, next, err)
 	}
 	if !resp.Success && resp.Term <= req.Term && resp.LastLog < t.g.matchOf(ServerID(to), req.Term).index {
@@ -80,6 +85,8 @@ func (t sender) AppendEntries(to raft.ServerID, _ raft.ServerAddress, req *raft.
 // of an earlier answer: nothing is read under a lease, and raft's VerifyLeader is not used.
 func (t sender) heartbeat(to raft.ServerID, term uint64, resp *raft.AppendEntriesResponse) error {
 	g := t.g
+	// The heartbeats of all groups leave together, so that they share wake-ups and writes.
+	awaitTick(g.host.cfg.Timings.Heartbeat/5, g.done)
 	if g.withheld.Load() {
 		return errWithheld
 	}
@@ -159,6 +166,7 @@ func (t sender) awaitPeer(to ServerID, term uint64) error {
 		if _, ok := t.g.member(to); !ok {
 			return ErrNotMember
 		}
+		t.g.deferral.suspend()
 		p.Kick()
 		select {
 		case <-next:

@@ -25,7 +25,8 @@ func (t Timings) tick() time.Duration { return t.Heartbeat / 10 }
 
 // monitor watches the host's lines until it closes.
 func (h *Host) monitor() {
-	const adaptEvery = 5 // ticks
+	const adaptEvery = 5                          // ticks
+	awaitTick(h.cfg.Timings.tick(), h.net.Done()) // in phase with the watchdog and the heartbeats
 	ticker := time.NewTicker(h.cfg.Timings.tick())
 	defer ticker.Stop()
 	for n, last := 0, time.Now(); ; n++ {

@@ -18,6 +18,7 @@ var errStalledToo = errors.New("the log store of this voter is stalled as well")
 // If the voters' stores are stalled as well, as on a machine that all share, nothing is gained by another leader:
 // each would wait for its disk, and then for elections. Then the leader stays.
 func (h *Host) watchdog() {
+	awaitTick(h.cfg.Timings.Stall/5, h.net.Done())
 	tick := time.NewTicker(h.cfg.Timings.Stall / 5)
 	defer tick.Stop()
 	last := time.Now()

@@ -1,0 +1,83 @@
+package host
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/spf13/pflag"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/versions"
+)
+
+// maxShardsPerNode is the coordinator's limit.
+const maxShardsPerNode = 8
+
+// Commit configures group commit. The zero value selects the defaults.
+type Commit struct {
+	// Interval is the longest time that a busy node delays a move to batch it with others; default 20 ms. A negative value turns
+	// group commit off.
+	Interval time.Duration
+	// ShardsPerNode is the number of shards that each node leads, which the cluster adopts while this node leads the coordinator.
+	// The default is 1, or 2 in a cluster that was created below level 10.
+	ShardsPerNode int
+}
+
+// AddFlags adds --commit-interval and --shards-per-node.
+func (c *Commit) AddFlags(f *pflag.FlagSet) {
+	f.Var((*commitInterval)(c), "commit-interval", "longest `TIME` that a busy node delays a move to commit it together with others, at most 100ms; a lightly loaded node commits at once; 0 turns group commit off")
+	f.IntVar(&c.ShardsPerNode, "shards-per-node", 0, "`NUMBER` of shards that each node leads, 1 to 8, the same on all nodes; fewer shards make larger commits, more shards use more cores (default 1, or 2 in a cluster created below level 10)")
+}
+
+// Check validates the settings.
+func (c Commit) Check() error {
+	switch {
+	case c.Interval > raftgroup.MaxCommitInterval || c.Interval > 0 && c.Interval < time.Millisecond:
+		return fmt.Errorf("--commit-interval %v: must be 0, or between 1ms and %v", c.Interval, raftgroup.MaxCommitInterval)
+	case c.ShardsPerNode < 0 || c.ShardsPerNode > maxShardsPerNode:
+		return fmt.Errorf("--shards-per-node %d: must be between 1 and %d", c.ShardsPerNode, maxShardsPerNode)
+	}
+	return nil
+}
+
+// interval returns the value for raftgroup.Config.CommitInterval.
+func (c Commit) interval() time.Duration {
+	if c.Interval == 0 {
+		return raftgroup.DefaultCommitInterval
+	}
+	return max(c.Interval, 0)
+}
+
+// shards returns the number of shards per node. The default depends on the cluster's creation, so an upgrade retires no shard.
+func (c Commit) shards(birth game.Birth) int {
+	switch {
+	case c.ShardsPerNode != 0:
+		return c.ShardsPerNode
+	case birthLevel(birth) < versions.LevelOpen:
+		return 2
+	}
+	return 1
+}
+
+// commitInterval is the flag for Commit.Interval. On the command line, 0 means off.
+type commitInterval Commit
+
+func (c *commitInterval) String() string { return Commit(*c).interval().String() }
+
+func (c *commitInterval) Set(s string) error {
+	d, err := time.ParseDuration(s)
+	switch {
+	case err != nil:
+		return err
+	case d < 0:
+		return errors.New("must not be negative")
+	case d == 0:
+		d = -1
+	}
+	c.Interval = d
+	return nil
+}
+
+func (c *commitInterval) Type() string { return "duration" }

@@ -1,0 +1,140 @@
+package raftgroup
+
+import (
+	"sync"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"teahouse/pkg/raftgroup/transport"
+)
+
+// Deferred replication. With three voters, the leader and its faster follower are a quorum. While the Pacer batches a group, the
+// leader sends the other follower its entries in larger requests, which saves an RPC and a sync for most entries. Requests are only
+// delayed and extended; Raft still commits on real acknowledgements.
+const (
+	// The deferred follower gets a request after maxDeferral or maxDeferredEntries, whichever comes first.
+	maxDeferral        = 200 * time.Millisecond
+	maxDeferredEntries = transport.MaxAppend / 2
+
+	// A proposal that is not committed after lateCommit suspends deferral for deferralPause, as does a failed request.
+	lateCommit    = 20 * time.Millisecond
+	deferralPause = 500 * time.Millisecond
+)
+
+// deferral is the state of deferred replication in one group.
+type deferral struct {
+	log  raft.LogStore
+	late *time.Timer // runs while a proposal may depend on the fast follower alone
+
+	mu      sync.Mutex
+	resume  time.Time     // nothing is deferred before
+	release chan struct{} // closed to send the held request; nil = none is held
+	room    int           // proposals until the held request is sent
+}
+
+func (d *deferral) init(log raft.LogStore) {
+	d.log, d.late = log, time.AfterFunc(never, d.suspend)
+	d.late.Stop()
+}
+
+// suspend sends the held request, and replicates to both followers at once for deferralPause.
+func (d *deferral) suspend() {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.resume = time.Now().Add(deferralPause)
+	d.releaseLocked()
+}
+
+func (d *deferral) releaseLocked() {
+	if d.release != nil {
+		close(d.release)
+		d.release = nil
+	}
+}
+
+// proposed counts a proposal against the held request, and starts to time it unless an earlier one is being timed.
+func (d *deferral) proposed(batching, first bool) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.room--; d.room <= 0 || !batching {
+		d.releaseLocked()
+	}
+	if batching && first {
+		d.late.Reset(lateCommit)
+	}
+}
+
+// resolved times the next proposal, if there is one.
+func (d *deferral) resolved(inFlight func() int32) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.late.Stop() && inFlight() > 0 {
+		d.late.Reset(lateCommit)
+	}
+}
+
+// hold registers a held request and returns the channel that releases it, or nil if deferral is suspended.
+func (d *deferral) hold(room int) <-chan struct{} {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if room <= 0 || time.Now().Before(d.resume) {
+		return nil
+	}
+	d.releaseLocked() // never hold both followers
+	d.release, d.room = make(chan struct{}), room
+	return d.release
+}
+
+func (d *deferral) suspended() bool {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return time.Now().Before(d.resume)
+}
+
+func (g *Group) batching() bool { return g.host.pacer.Batch(g.id, time.Now()) > 0 }
+
+// defers reports whether the quorum can do without a follower for now.
+func (g *Group) defers(id ServerID, term uint64) bool {
+	g.mu.Lock()
+	fast, known := g.fastest, g.matchedTerm == term
+	g.mu.Unlock()
+	if !known || fast == id || !g.batching() || g.deferral.suspended() {
+		return false
+	}
+	others, voting := g.otherVoters()
+	return voting && len(others) == 2 && (others[0] == id && others[1] == fast || others[0] == fast && others[1] == id) &&
+		g.host.net.Peer(fast).Connected()
+}
+
+// deferAppend holds a request to the deferred follower, then adds the entries that the leader has stored meanwhile. A follower that
+// is catching up is not deferred.
+func (g *Group) deferAppend(to ServerID, req *raft.AppendEntriesRequest) {
+	if req.PrevLogTerm != req.Term || !g.defers(to, req.Term) || g.matchOf(to, req.Term).index != req.PrevLogEntry {
+		return
+	}
+	release := g.deferral.hold(maxDeferredEntries - int(g.raft.LastIndex()-req.PrevLogEntry))
+	if release == nil {
+		return
+	}
+	select {
+	case <-time.After(untilTick(time.Now(), maxDeferral)):
+	case <-release:
+	case <-g.done:
+		return
+	}
+	// This replica may have lost the leadership by now. Entries of its own term are still those that it wrote as the leader, and the
+	// commit index is its own if the term has not changed after reading it.
+	commit, last := g.raft.CommitIndex(), g.raft.LastIndex()
+	if g.raft.CurrentTerm() != req.Term {
+		return
+	}
+	req.LeaderCommitIndex = commit
+	for next := req.PrevLogEntry + uint64(len(req.Entries)) + 1; next <= last && len(req.Entries) < transport.MaxAppend; next++ {
+		e := new(raft.Log)
+		if g.deferral.log.GetLog(next, e) != nil || e.Term != req.Term {
+			return
+		}
+		req.Entries = append(req.Entries, e)
+	}
+}

@@ -1,0 +1,158 @@
+package raftgroup
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"teahouse/pkg/simnet"
+)
+
+func withGroupCommit(c *Config) { c.CommitInterval = DefaultCommitInterval }
+
+// busy commits n entries, one every pause, as a busy leader would, and calls each after every one.
+func (c *cluster) busy(leader *node, prefix string, n int, pause time.Duration, each func()) (entries []string) {
+	for i := range n {
+		for id := range uint64(busySources) {
+			leader.host.Pacer().Note(1, id, time.Now())
+		}
+		entries = append(entries, fmt.Sprint(prefix, i))
+		if _, err := leader.group(1).Propose([]byte(entries[i])).Wait(c.t.Context()); err != nil {
+			c.t.Fatal(err)
+		}
+		if each != nil {
+			each()
+		}
+		time.Sleep(pause)
+	}
+	return entries
+}
+
+// lagging makes the leader defer a follower, and returns when that follower lacks acknowledged entries.
+func (c *cluster) lagging(leader *node, prefix string) (fast, deferred *node, entries []string) {
+	entries = c.busy(leader, prefix, 50, DefaultCommitInterval, nil)
+	for i := range 50 {
+		entries = append(entries, c.busy(leader, fmt.Sprint(prefix, "more ", i, " "), 1, time.Millisecond, nil)...)
+		others := c.others(leader)
+		for j, nd := range others {
+			if nd.group(1).Status().LastIndex+2 < leader.group(1).Status().LastIndex {
+				return others[1-j], nd, entries
+			}
+		}
+	}
+	c.t.Fatal("no follower is deferred")
+	return nil, nil, nil
+}
+
+func TestDeferredFollowerLagIsBounded(t *testing.T) {
+	for pause, most := range map[time.Duration]uint64{
+		DefaultCommitInterval: uint64(maxDeferral/DefaultCommitInterval) + 1,
+		time.Millisecond:      maxDeferredEntries + 1,
+	} {
+		simulated(t, 1, withGroupCommit, func(t *testing.T, c *cluster, nodes []*node) {
+			const entries = 100
+			c.lagging(nodes[0], "warm ")
+			time.Sleep(maxDeferral)
+			before := nodes[0].host.Counters().Appends
+			c.busy(nodes[0], "e", entries, pause, func() {
+				last, a, b := nodes[0].group(1).Status().LastIndex, nodes[1].group(1).Status().LastIndex, nodes[2].group(1).Status().LastIndex
+				if max(a, b) < last || min(a, b)+most < last {
+					t.Fatalf("an entry every %v: %d is acknowledged, and the followers have %d and %d", pause, last, a, b)
+				}
+			})
+			if sent := nodes[0].host.Counters().Appends - before; sent > entries*5/4 {
+				t.Errorf("an entry every %v: %d appends for %d entries", pause, sent, entries)
+			}
+			time.Sleep(maxDeferral)
+			synctest.Wait()
+			for _, nd := range nodes[1:] {
+				if got, want := nd.group(1).Status().LastIndex, nodes[0].group(1).Status().LastIndex; got != want {
+					t.Errorf("a follower has %d of %d entries after %v", got, want, maxDeferral)
+				}
+			}
+		})
+	}
+}
+
+func TestDeferredFollowerReplacesTheFastOne(t *testing.T) {
+	for kind, longest := range map[simnet.Break]time.Duration{simnet.Reset: time.Millisecond, simnet.Vanish: lateCommit + time.Millisecond} {
+		simulated(t, 1, withGroupCommit, func(t *testing.T, c *cluster, nodes []*node) {
+			fast, _, _ := c.lagging(nodes[0], "warm ")
+			c.around(fast, simnet.Line{Break: kind})
+			began := time.Now()
+			c.busy(nodes[0], "e", 5, 0, nil)
+			if took := time.Since(began); took > longest {
+				t.Errorf("break %d: commits paused for %v", kind, took)
+			}
+		})
+	}
+}
+
+func TestTransferToTheDeferredFollower(t *testing.T) {
+	simulated(t, 1, withGroupCommit, func(t *testing.T, c *cluster, nodes []*node) {
+		_, deferred, _ := c.lagging(nodes[0], "warm ")
+		began := time.Now()
+		if err := nodes[0].group(1).Transfer(t.Context(), deferred.id); err != nil || time.Since(began) > time.Millisecond {
+			t.Errorf("after %v: %v", time.Since(began), err)
+		}
+	})
+}
+
+// The leader, the fast follower or both lose power while the third replica lacks acknowledged entries.
+func TestPowerCutsWithADeferredFollower(t *testing.T) {
+	t.Parallel()
+	for seed := range uint64(max(*powerCuts/60, 1)) {
+		simulated(t, seed, withGroupCommit, func(t *testing.T, c *cluster, _ []*node) {
+			dice := rand.New(rand.NewPCG(seed, 0))
+			var acknowledged []string
+			for cut := range 6 {
+				c.propose(1, fmt.Sprint("before ", cut))
+				time.Sleep(time.Second) // restarted replicas catch up
+				leader := c.leader(1)
+				fast, _, entries := c.lagging(leader, fmt.Sprint(cut, "."))
+				acknowledged = append(acknowledged, entries...)
+				for _, nd := range c.nodes {
+					nd.syncsTake(time.Duration(dice.Int64N(int64(5 * time.Millisecond))))
+				}
+				entry := fmt.Sprint("in flight ", cut)
+				f := leader.group(1).Propose([]byte(entry))
+				time.Sleep(time.Duration(dice.Int64N(int64(5 * time.Millisecond))))
+				if synctest.Wait(); f.resolved.Load() && f.err == nil {
+					acknowledged = append(acknowledged, entry)
+				}
+				for _, nd := range c.nodes {
+					nd.syncsTake(0)
+				}
+				dead := [][]*node{{leader}, {fast}, {leader, fast}}[cut%3]
+				c.powerCut(dead...)
+				for i, nd := range dead {
+					if i == len(dead)-1 { // two replicas, the deferred one among them, must be enough
+						c.propose(1, fmt.Sprint("with two ", cut))
+					}
+					for _, other := range c.others(nd) {
+						if other.host != nil {
+							c.net.Between(string(nd.id), string(other.id), simnet.Line{})
+						}
+					}
+					nd.open()
+					nd.start(1, c.members())
+				}
+			}
+			c.propose(1, "last")
+			for _, nd := range c.nodes {
+				nd.machines[1].awaitEntry(t, "last")
+				if got, want := nd.machines[1].entries(), c.nodes[0].machines[1].entries(); !slices.Equal(got, want) {
+					t.Fatalf("seed %d: replicas differ:\n%q\n%q", seed, got, want)
+				}
+			}
+			for _, entry := range acknowledged {
+				if !c.nodes[0].machines[1].has(entry) {
+					t.Errorf("seed %d: %s was acknowledged, and is lost", seed, entry)
+				}
+			}
+		})
+	}
+}

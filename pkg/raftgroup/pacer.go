@@ -1,0 +1,110 @@
+package raftgroup
+
+import (
+	"sync"
+	"time"
+)
+
+// DefaultCommitInterval and MaxCommitInterval are the recommended and the largest Config.CommitInterval.
+const (
+	DefaultCommitInterval = 20 * time.Millisecond
+	MaxCommitInterval     = 100 * time.Millisecond
+)
+
+const (
+	// loadWindow is the period over which a Pacer counts active sources.
+	loadWindow = 250 * time.Millisecond
+	// Batching starts at busySources active sources on the host, and stops below calmSources.
+	busySources, calmSources = 16, 10
+	// A batch is full at a third of its group's active sources, within these limits.
+	minBatch, maxBatch = 8, 64
+)
+
+// Pacer decides when the groups of one host batch their commands (group commit), and gives them a common tick.
+//
+// It measures load as the number of distinct sources, such as tables, that had a command in the last window. A command rate would
+// mislead: a few clients that each wait for a reply can produce a high rate, and a delay would only slow them down.
+//
+// A nil Pacer never batches. Its methods are safe for concurrent use.
+type Pacer struct {
+	interval time.Duration
+
+	mu     sync.Mutex
+	began  time.Time // of the current window
+	seen   map[source]struct{}
+	active map[GroupID]int // sources in the previous window
+	busy   bool
+}
+
+type source struct {
+	group GroupID
+	id    uint64
+}
+
+// NewPacer returns a Pacer that delays a command by at most interval, or nil if interval is not positive.
+func NewPacer(interval time.Duration) *Pacer {
+	if interval <= 0 {
+		return nil
+	}
+	return &Pacer{interval: interval, seen: make(map[source]struct{}), active: make(map[GroupID]int)}
+}
+
+// Note records that a group has proposed a command from a source.
+func (p *Pacer) Note(group GroupID, id uint64, now time.Time) {
+	if p == nil {
+		return
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.advanceLocked(now)
+	p.seen[source{group, id}] = struct{}{}
+}
+
+// Batch returns how many commands a group may collect before it proposes them ahead of the tick. It returns 0 if the group should
+// propose each command at once: under light load, and just after it has got a new leader.
+func (p *Pacer) Batch(group GroupID, now time.Time) int {
+	if p == nil {
+		return 0
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.advanceLocked(now)
+	if !p.busy || p.active[group] == 0 {
+		return 0
+	}
+	return min(max(p.active[group]/3, minBatch), maxBatch)
+}
+
+// Tick returns the time of the first tick after now.
+func (p *Pacer) Tick(now time.Time) time.Time { return now.Add(untilTick(now, p.interval)) }
+
+func (p *Pacer) advanceLocked(now time.Time) {
+	age := now.Sub(p.began)
+	if age < loadWindow {
+		return
+	}
+	if age >= 2*loadWindow { // the previous window was empty
+		clear(p.seen)
+	}
+	clear(p.active)
+	for s := range p.seen {
+		p.active[s.group]++
+	}
+	p.busy = len(p.seen) >= busySources || p.busy && len(p.seen) >= calmSources
+	p.began = now
+	clear(p.seen)
+}
+
+// untilTick returns the time from now to the next multiple of period on the wall clock, so that periodic work shares wake-ups and
+// syncs across groups and servers. The result is in (0, period] however the clock jumps.
+func untilTick(now time.Time, period time.Duration) time.Duration {
+	return period - now.Sub(now.Truncate(period))
+}
+
+// awaitTick waits for the next multiple of period, or until done is closed.
+func awaitTick(period time.Duration, done <-chan struct{}) {
+	select {
+	case <-time.After(untilTick(time.Now(), period)):
+	case <-done:
+	}
+}
