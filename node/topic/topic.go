@@ -13,6 +13,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/phase"
 	"teahouse/pkg/ring"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -146,13 +147,11 @@ const sweepEvery = 250 * time.Millisecond
 
 // Run tells what players do until ctx ends.
 func (t *Topics) Run(ctx context.Context) error {
-	tick := time.NewTicker(sweepEvery)
-	defer tick.Stop()
 	for {
 		select {
 		case <-ctx.Done():
 			return nil
-		case now := <-tick.C:
+		case now := <-phase.Next(sweepEvery):
 			for id, doing := range t.changes(now) {
 				t.cfg.Changed(id, doing)
 			}

@@ -13,6 +13,7 @@ import (
 
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/peer"
+	"teahouse/pkg/phase"
 	"teahouse/pkg/rawio"
 	"teahouse/pkg/wire"
 )
@@ -266,13 +267,11 @@ func (c *Conn) keepAlive() {
 	case own == peer.RoleNode && other == peer.RoleGateway:
 		deadAfter *= gatewayPace
 	}
-	ticker := time.NewTicker(every)
-	defer ticker.Stop()
 	sender := quiet{every: every, deadAfter: deadAfter, last: time.Now()}
 	ping := new(linkpb.Ping)
 	for {
 		select {
-		case <-ticker.C:
+		case <-phase.Next(every):
 		case <-c.closing:
 			c.hear(time.Now(), sender.heard)
 			return

@@ -6,6 +6,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"teahouse/pkg/phase"
 	"teahouse/pkg/raftgroup/transport"
 )
 
@@ -118,7 +119,7 @@ func (g *Group) deferAppend(to ServerID, req *raft.AppendEntriesRequest) {
 		return
 	}
 	select {
-	case <-time.After(untilTick(time.Now(), maxDeferral)):
+	case <-phase.Next(maxDeferral):
 	case <-release:
 	case <-g.done:
 		return

@@ -3,6 +3,8 @@ package raftgroup
 import (
 	"sync"
 	"time"
+
+	"teahouse/pkg/phase"
 )
 
 // DefaultCommitInterval and MaxCommitInterval are the recommended and the largest Config.CommitInterval.
@@ -76,7 +78,7 @@ func (p *Pacer) Batch(group GroupID, now time.Time) int {
 }
 
 // Tick returns the time of the first tick after now.
-func (p *Pacer) Tick(now time.Time) time.Time { return now.Add(untilTick(now, p.interval)) }
+func (p *Pacer) Tick(now time.Time) time.Time { return now.Add(phase.Until(now, p.interval)) }
 
 func (p *Pacer) advanceLocked(now time.Time) {
 	age := now.Sub(p.began)
@@ -93,18 +95,4 @@ func (p *Pacer) advanceLocked(now time.Time) {
 	p.busy = len(p.seen) >= busySources || p.busy && len(p.seen) >= calmSources
 	p.began = now
 	clear(p.seen)
-}
-
-// untilTick returns the time from now to the next multiple of period on the wall clock, so that periodic work shares wake-ups and
-// syncs across groups and servers. The result is in (0, period] however the clock jumps.
-func untilTick(now time.Time, period time.Duration) time.Duration {
-	return period - now.Sub(now.Truncate(period))
-}
-
-// awaitTick waits for the next multiple of period, or until done is closed.
-func awaitTick(period time.Duration, done <-chan struct{}) {
-	select {
-	case <-time.After(untilTick(time.Now(), period)):
-	case <-done:
-	}
 }

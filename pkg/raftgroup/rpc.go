@@ -5,6 +5,7 @@ import (
 	"io"
 	"time"
 
+	"teahouse/pkg/phase"
 	"teahouse/pkg/raftgroup/transport"
 
 	"github.com/hashicorp/raft"
@@ -86,7 +87,10 @@ func (t sender) AppendEntries(to raft.ServerID, _ raft.ServerAddress, req *raft.
 func (t sender) heartbeat(to raft.ServerID, term uint64, resp *raft.AppendEntriesResponse) error {
 	g := t.g
 	// The heartbeats of all groups leave together, so that they share wake-ups and writes.
-	awaitTick(g.host.cfg.Timings.Heartbeat/5, g.done)
+	select {
+	case <-phase.Next(g.host.cfg.Timings.Heartbeat / 5):
+	case <-g.done:
+	}
 	if g.withheld.Load() {
 		return errWithheld
 	}

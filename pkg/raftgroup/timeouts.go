@@ -3,6 +3,7 @@ package raftgroup
 import (
 	"time"
 
+	"teahouse/pkg/phase"
 	"teahouse/pkg/planted"
 	"teahouse/pkg/raftgroup/transport"
 )
@@ -25,13 +26,10 @@ func (t Timings) tick() time.Duration { return t.Heartbeat / 10 }
 
 // monitor watches the host's lines until it closes.
 func (h *Host) monitor() {
-	const adaptEvery = 5                          // ticks
-	awaitTick(h.cfg.Timings.tick(), h.net.Done()) // in phase with the watchdog and the heartbeats
-	ticker := time.NewTicker(h.cfg.Timings.tick())
-	defer ticker.Stop()
+	const adaptEvery = 5 // ticks
 	for n, last := 0, time.Now(); ; n++ {
 		select {
-		case <-ticker.C:
+		case <-phase.Next(h.cfg.Timings.tick()):
 		case <-h.net.Done():
 			return
 		}

@@ -5,6 +5,8 @@ import (
 	"sort"
 	"strings"
 	"time"
+
+	"teahouse/pkg/phase"
 )
 
 // errStalledToo is what a voter says that is asked to lead.
@@ -18,14 +20,11 @@ var errStalledToo = errors.New("the log store of this voter is stalled as well")
 // If the voters' stores are stalled as well, as on a machine that all share, nothing is gained by another leader:
 // each would wait for its disk, and then for elections. Then the leader stays.
 func (h *Host) watchdog() {
-	awaitTick(h.cfg.Timings.Stall/5, h.net.Done())
-	tick := time.NewTicker(h.cfg.Timings.Stall / 5)
-	defer tick.Stop()
 	last := time.Now()
 	awake := last // when the process last resumed from a pause, during which no write could finish
 	for {
 		select {
-		case <-tick.C:
+		case <-phase.Next(h.cfg.Timings.Stall / 5):
 		case <-h.net.Done():
 			return
 		}

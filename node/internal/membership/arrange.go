@@ -14,6 +14,7 @@ import (
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/panics"
+	"teahouse/pkg/phase"
 	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -29,14 +30,12 @@ const (
 // after a node has come, is to go, or has got another disk. What is still to be done is in that log, and what was done is in the
 // groups' own configurations, so the next leader can continue.
 func (n *Node) arrange(ctx context.Context) error {
-	tick := time.NewTicker(arrangeEvery)
-	defer tick.Stop()
 	said := make(map[game.GroupID]string) // log each reason once: a node may be away for long
 	for {
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-tick.C:
+		case <-phase.Next(arrangeEvery):
 		}
 		if !n.ServesCoordinator() {
 			n.health.forget()

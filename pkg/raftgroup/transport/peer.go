@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"teahouse/pkg/peer"
+	"teahouse/pkg/phase"
 )
 
 const (
@@ -123,8 +124,6 @@ func (p *Peer) paced(call func(share int) (int, error)) error {
 
 // ping measures the round trip as long as the link lasts.
 func (p *Peer) ping(bulk *link) {
-	tick := time.NewTicker(p.net.timeout / 2)
-	defer tick.Stop()
 	for {
 		began, late := time.Now(), p.net.clock.late.Load()
 		err := p.quickest(bulk).call(kindPing, 0, emptyMsg{}, emptyMsg{}, nil, bulk.done)
@@ -136,7 +135,7 @@ func (p *Peer) ping(bulk *link) {
 			p.roundTrips.add(took)
 		}
 		select {
-		case <-tick.C:
+		case <-phase.Next(p.net.timeout / 2):
 		case <-bulk.done:
 			return
 		}
