@@ -62,7 +62,7 @@ MariaDB), and --json saves them for later use with --costs.`,
 	flags.IntVar(&load.Cores, "cores", 4, "CPU cores per machine")
 	flags.Float64Var(&load.Use, "use", 0.5, "maximum CPU utilization, as a fraction, while one machine is down")
 	flags.IntVar(&load.MaxTables, "max-tables", 0, "the nodes' limit on tables in a cluster (default 100000)")
-	flags.IntVar(&load.MaxShardTables, "max-shard-tables", 0, "the nodes' limit on tables in a shard (default 4096)")
+	flags.IntVar(&load.MaxShardTables, "max-shard-tables", 0, "the nodes' limit on tables in a shard (default 8192)")
 	flags.StringVar(&costs, "costs", "", "`FILE` with costs saved by --measure (default: built-in costs)")
 	flags.BoolVar(&measure, "measure", false, "measure the costs first")
 	flags.IntVar(&cfg.Players, "measure-players", 320, "number of players for --measure, which repeats with three times as many to measure batching")

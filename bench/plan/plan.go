@@ -20,13 +20,13 @@ type Load struct {
 	Use     float64       `json:"use"`     // share of them that may be busy with one machine of a kind away
 
 	MaxTables      int `json:"max_tables,omitempty"`       // the nodes' --max-tables; 0 = ClusterTables
-	MaxShardTables int `json:"max_shard_tables,omitempty"` // their --max-shard-tables; 0 = ShardTables
+	MaxShardTables int `json:"max_shard_tables,omitempty"` // their --max-shard-tables; 0 = the default
 }
 
 // The bounds of a cluster that a plan must respect, as the programs have them by default.
 const (
-	ShardTables    = 4096    // tables of a shard
-	ShardsPerNode  = 2       // that lead at a node
+	ShardTables    = 4096    // tables of a shard; twice as many if it is the only one of its node
+	ShardsPerNode  = 2       // that lead at a node of a cluster created below level 10; a plan is for a new cluster, which has one
 	ClusterTables  = 100_000 // in all
 	GatewayClients = 50_000  // of a gateway
 )
@@ -82,9 +82,9 @@ func Make(c Costs, l Load) (p Plan, err error) {
 		return p, errors.New("plan: the idle load alone exceeds the CPU budget; increase --cores or --use")
 	}
 	byWork := math.Ceil(p.MovesPerS/c.nodeCPU().rateFor(room-c.NodeIdle)) + 1
-	byTables := math.Ceil(float64(p.Tables)/(full*float64(cmp.Or(l.MaxShardTables, ShardTables))*ShardsPerNode)) + 1
+	byTables := math.Ceil(float64(p.Tables)/(full*float64(cmp.Or(l.MaxShardTables, ShardsPerNode*ShardTables)))) + 1
 	p.Nodes = int(max(minNodes, byWork, byTables))
-	p.Shards = ShardsPerNode * p.Nodes
+	p.Shards = p.Nodes
 	rate := p.MovesPerS / float64(p.Nodes)
 	p.NodeCores = c.nodeCPU().at(rate) + c.NodeIdle
 	p.NodeMB = c.NodeMB + float64(p.Tables)*c.TableKB/1000/float64(p.Nodes-1)
@@ -112,7 +112,7 @@ func (p Plan) Rows() [][3]string {
 		{"nodes", fmt.Sprintf("%d with %d cores", p.Nodes, p.Load.Cores), fmt.Sprintf("%s in use on each; with one node down the others stay below %.0f %%", n(p.NodeCores), 100*p.Load.Use)},
 		{"memory per node", n(p.NodeMB) + " MB", fmt.Sprintf("%d tables, each replicated on three nodes", p.Tables)},
 		{"disk per node", n(p.LogMB) + " MB/s", fmt.Sprintf("about %s fsyncs per second", n(p.Syncs))},
-		{"shards", fmt.Sprint(p.Shards), "created automatically, two per node"},
+		{"shards", fmt.Sprint(p.Shards), "created automatically, one per node"},
 		{"gateways", fmt.Sprintf("%d with %d cores", p.Gateways, p.Load.Cores), n(p.GateCores) + " in use on each"},
 		{"memory per gateway", n(p.GateMB) + " MB", "TLS clients, including those of one failed gateway"},
 		{"database", fmt.Sprintf("%s cores, %s MB or more", n(p.DataCores), n(p.DataMB)), fmt.Sprintf("%s hands and %s queries per second", n(p.HandsPerS), n(p.QueriesS))},

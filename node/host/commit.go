@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"teahouse/node/internal/membership"
 	"teahouse/pkg/game"
 	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/versions"
@@ -55,10 +56,18 @@ func (c Commit) shards(birth game.Birth) int {
 	switch {
 	case c.ShardsPerNode != 0:
 		return c.ShardsPerNode
-	case birthLevel(birth) < versions.LevelOpen:
+	case membership.BirthLevel(birth) < versions.LevelOpen:
 		return 2
 	}
 	return 1
+}
+
+// shardTables returns the limit on a shard's tables; 0 = the shard's default. A node's only shard holds as many as two.
+func (n *node) shardTables() int {
+	if n.cfg.MaxShardTables == 0 && n.cfg.Commit.shards(n.birth) == 1 {
+		return 8192
+	}
+	return n.cfg.MaxShardTables
 }
 
 // commitInterval is the flag for Commit.Interval. On the command line, 0 means off.

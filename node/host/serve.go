@@ -49,7 +49,7 @@ func (n *node) newShard(id game.GroupID) (*shard.Shard, error) {
 		Announce:   func(term uint64, withdrawn bool) { n.member.Announce(id, term, !withdrawn) },
 		Refuse:     n.space.refuse,
 		Pacer:     n.raft.Pacer(),
-		MaxTables:  n.cfg.MaxShardTables,
+		MaxTables:  n.shardTables(),
 		Line:       n.line,
 		ReportLine: n.chat.ReportNearby,
 		Name:       n.named,
