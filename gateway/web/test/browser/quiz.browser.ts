@@ -163,5 +163,22 @@ test("two browsers, a Node.js client and a JSON client play the quiz, and a swar
   expect(scores(await own.page.locator("#results li").allInnerTexts())).toEqual(want);
   expect(scores(await generic.page.locator("dialog .score").allInnerTexts())).toEqual(want);
   expect([...own.errors, ...generic.errors]).toEqual([]);
-  // SWARM
+
+  await sh(`go build -o "${dir}/bench" ./bench`, checkout);
+  const flags = "swarm --state state.json --mode quiz --players 26 --duration 1h --proofs proofs.json";
+  const swarm = promisify(exec)(`exec ./bench ${flags}`, { cwd: dir });
+  onTestFinished(() => void swarm.child.kill("SIGKILL"));
+  const hands = async () => (await readFile(join(dir, "proofs.json"), "utf8").catch(() => "")).split("\n").slice(0, -1).map((line) => JSON.parse(line));
+  const killDuringPlay = async () => {
+    await expect.poll(async () => (await hands()).length).toBeGreaterThan(0);
+    await sh("go run teahouse/deploy/local kill node-2 --state state.json");
+    const before = (await hands()).length;
+    await expect.poll(async () => (await hands()).length).toBeGreaterThan(before + 52); // two more rounds each
+    swarm.child.kill("SIGINT"); // it finishes its rounds and audits them
+  };
+  const [{ stdout }] = await Promise.all([swarm, killDuringPlay()]); // rejects unless every check passes
+  expect(stdout).not.toMatch(/not audited.*replay/);
+  const sizes = (await hands()).map((hand) => hand.players.length);
+  expect(Math.max(...sizes)).toBe(12);
+  expect(Math.min(...sizes)).toBeLessThan(12);
 });
