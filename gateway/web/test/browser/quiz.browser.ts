@@ -72,7 +72,7 @@ function playInJSON(url: string): Promise<string[]> {
       if (welcome) call("auth.guest", { name: "Jason" });
       if (ping) send({ pong: ping });
       if (reply && reply.code !== "OK") failed(new Error(String(data)));
-      if (methods[reply?.id - 1] === "auth.guest") call("queue.join", { queue: "quiz" });
+      if (methods[reply?.id - 1] === "auth.guest") call("queue.join", { number: 1, queue: "quiz" });
       if (matched && table === "0") {
         table = matched.table;
         call("table.attach", {});
@@ -146,7 +146,7 @@ test("two browsers, a Node.js client and a JSON client play the quiz, and a swar
   await generic.page.click("form .main");
   await generic.page.click(".hero .main");
   const others = Promise.all([sh(`node play.mjs ${url}`), playInJSON(url)]);
-  await generic.page.locator("[data-move]").first().waitFor();
+  await Promise.race([others, generic.page.locator("[data-move]").first().waitFor()]); // a client that fails ends the wait
   expect(await generic.page.locator("[data-plate]").count()).toBe(4);
   expect(await generic.page.locator("[data-view]").innerText()).toContain("points");
   await shoot(generic.page, "quiz");

@@ -67,7 +67,7 @@
       <section class="card" aria-label={t("moves")}>
         <div class="row status">
           <h2 aria-live="polite">{status}</h2>
-          {#if question}<Clock {question} now={clock.now} />{/if}
+          {#if question?.deadline}<span class="time"><Clock {question} now={clock.now} /></span>{/if}
         </div>
         {#if question}
           <div class="row">
@@ -135,6 +135,12 @@
   }
   .status {
     justify-content: space-between;
+  }
+  .time {
+    padding: var(--s1) var(--s3);
+    border-radius: var(--r2);
+    background: var(--felt-3);
+    color: var(--felt-text);
   }
   h2 {
     font-size: var(--fs-l);
