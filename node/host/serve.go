@@ -48,7 +48,7 @@ func (n *node) newShard(id game.GroupID) (*shard.Shard, error) {
 		Push:       func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) },
 		Announce:   func(term uint64, withdrawn bool) { n.member.Announce(id, term, !withdrawn) },
 		Refuse:     n.space.refuse,
-		Pacer:     n.raft.Pacer(),
+		Pacer:      n.raft.Pacer(),
 		MaxTables:  n.shardTables(),
 		Line:       n.line,
 		ReportLine: n.chat.ReportNearby,
