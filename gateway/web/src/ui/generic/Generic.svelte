@@ -139,8 +139,7 @@
   .time {
     padding: var(--s1) var(--s3);
     border-radius: var(--r2);
-    background: var(--felt-3);
-    color: var(--felt-text);
+    background: var(--jade-deep); /* the clock's digits are light in both themes */
   }
   h2 {
     font-size: var(--fs-l);

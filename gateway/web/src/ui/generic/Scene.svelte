@@ -4,6 +4,7 @@
   import type { TableState } from "../../model/state";
   import Plate from "../table/Plate.svelte";
   import type { Sitter } from "../table/seat";
+  import { shape } from "../table/shape.svelte";
   import Value from "./Value.svelte";
   import { t } from "./words";
 
@@ -14,7 +15,7 @@
   <ol aria-label={t("players")}>
     {#each people as sitter (sitter.seat)}
       <li>
-        <Plate sitter={table.seats[sitter.seat]?.resigned ? { ...sitter, state: t("resigned") } : sitter} turn={table.turn?.seats.includes(sitter.seat)} />
+        <Plate sitter={table.seats[sitter.seat]?.resigned ? { ...sitter, state: t("resigned") } : sitter} small={shape() !== "wide"} turn={table.turn?.seats.includes(sitter.seat)} />
       </li>
     {/each}
   </ol>
