@@ -42,7 +42,7 @@ type reign struct {
 
 	commands []item // the leader's own; they are proposed before requests
 	timers   timers
-	detachAt uint64                                   // log time of the latest detaches among them
+	detachAt uint64                                  // log time of the latest detaches among them
 	thinking map[game.TableID]*[game.MaxSeats]uint64 // prompts that bots were given, by seat
 	jobs     jobs
 	shows    map[game.TableID]*show
