@@ -35,10 +35,13 @@
   ol {
     display: flex;
     flex-wrap: wrap;
-    gap: var(--s2);
+    gap: var(--s4) var(--s2);
     margin: 0;
     padding: 0;
     list-style: none;
+  }
+  li {
+    min-width: 112px;
   }
   section {
     color: var(--text);
