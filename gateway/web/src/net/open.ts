@@ -689,9 +689,9 @@ function thisDevice(): string {
   return [of(/Edg|Firefox|Chrome|Safari/), of(/Android|iPhone|iPad|Windows|Mac|Linux/)].filter(Boolean).join(", ");
 }
 
-/** The explanation in an error, without the name of the call that the engine has put before it. */
+/** The explanation in an error, without the call's name and the code that precede it. */
 function detailOf(err: unknown): string | undefined {
-  if (err instanceof Refused) return err.detail.replace(/^(\w+\.[\w.-]+|the login): /, "");
+  if (err instanceof Refused) return err.detail.replace(/^(\w+\.[\w.-]+|the login): /, "").replace(`${Code[err.code]}: `, "");
   return err instanceof Error ? err.message : undefined;
 }
 

@@ -16,7 +16,7 @@ class Entry {
   codes: string[] = $state.raw([]); // recovery codes of a new account, until they are dismissed
 
   /** Whether the operator has left a feature on. */
-  has(feature: "chat" | "friends" | "clips" | "daily" | "ladder"): boolean {
+  has(feature: "chat" | "friends" | "clips" | "daily" | "ladder" | "mahjong"): boolean {
     return !this.options.disabled?.includes(feature);
   }
 

@@ -75,7 +75,7 @@
 
   <footer>
     {#if queues.length > 0}<span class="people">{people > 0 ? t("playing", { n: people }) : t("nobody")}</span>{/if}
-    <a class="link" href={address("learn")}>{t("learn")}</a>
+    {#if entry.has("mahjong")}<a class="link" href={address("learn")}>{t("learn")}</a>{/if}
     <a class="link" href={address("rules")}>{t("rules")}</a>
   </footer>
 </main>

@@ -48,7 +48,7 @@
   const rated = (o: Offer) => t(o.queue.untimed ? "unrated" : "rated");
   function says(o: Offer): string {
     if (o.queue.openToBots) return t("arenaSays");
-    return o.queue.alone ? t(newcomer ? "newcomerSays" : "practiceSays") : known(`${o.mode.name}Says`, "");
+    return o.queue.alone ? t(newcomer && !o.mode.json ? "newcomerSays" : "practiceSays") : known(`${o.mode.name}Says`, "");
   }
 </script>
 

@@ -11,6 +11,7 @@
   import Enter from "../room/Enter.svelte";
   import { address } from "../route.svelte";
   import { t } from "../texts";
+  import { roomGames } from "./offers";
 
   let { client }: { client: Client } = $props();
   const room = $derived($client.room);
@@ -35,11 +36,13 @@
     <a class="button accent" href={address("daily")}>{t("toDaily")}</a>
   </section>
 {/if}
-<section class="card">
-  <h2>{t("learn")}</h2>
-  <p class="quiet">{t("learnSays")}</p>
-  <a class="button" href={address("learn")}>{t("toLearn")}</a>
-</section>
+{#if entry.has("mahjong") && roomGames($client.queues).includes("mahjong")}
+  <section class="card">
+    <h2>{t("learn")}</h2>
+    <p class="quiet">{t("learnSays")}</p>
+    <a class="button" href={address("learn")}>{t("toLearn")}</a>
+  </section>
+{/if}
 {#if $client.player?.guest && (entry.options.password || entry.options.oidcLoginUrl)}
   <section class="card">
     <h2>{t("guestPlaying")}</h2>

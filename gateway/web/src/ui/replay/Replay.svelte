@@ -131,7 +131,7 @@
       ...(hand.opened!.game === "mahjong" ? [["SVG", () => shoot(hand, moments)] as const] : []),
       ...(number ? [["Protobuf", () => record(hand)] as const] : []),
     ]}
-    again={number ? (at, seat) => {
+    again={number && !hand.opened!.json ? (at, seat) => {
       moved(at + 1, seat + 1); // it goes on here after the other line
       again = { at, seat };
     } : undefined}

@@ -1,5 +1,6 @@
 <!-- The rules of what is played here, from the mode's own rule set; it brings the catalogues, so it is loaded when it is asked for. -->
 <script lang="ts">
+  import Value from "../generic/Value.svelte";
   import Choice from "../lobby/Choice.svelte";
   import type { Offer } from "../lobby/offers";
   import { address } from "../route.svelte";
@@ -65,13 +66,17 @@
     {/if}
   </div>
   <h1>{t("rulesOf", { mode: known(shown.mode, shown.mode) })}</h1>
-  <section class="card">
-    <h2>{t("howTo")}</h2>
-    {#if shown.game === "mahjong"}<a class="button" href={address("learn")}>{common("learn")}</a>{/if}
-    <ul>
-      {#each how[shown.game as keyof typeof how] ?? [] as key (key)}<li>{t(key)}</li>{/each}
-    </ul>
-  </section>
+  {#if read}
+    <section class="card">
+      <h2>{t("howTo")}</h2>
+      {#if shown.game === "mahjong"}<a class="button" href={address("learn")}>{common("learn")}</a>{/if}
+      <ul>
+        {#each how[shown.game as keyof typeof how] ?? [] as key (key)}<li>{t(key)}</li>{/each}
+      </ul>
+    </section>
+  {:else}
+    <section class="card"><Value value={JSON.parse(shown.rules || "{}")} /></section>
+  {/if}
   {#if read}
     {#if differs.length > 0 || read.unknown.length > 0}
       <section class="card">
