@@ -11,6 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/peer"
 )
 
@@ -285,6 +286,26 @@ func TestServeReplacesOlderLink(t *testing.T) {
 	second.Close()
 	<-second.Done()
 	expect(t, events, "down gateway-1")
+}
+
+// Concurrent admin API requests use the same certificate, and must not close each other's links.
+func TestServeKeepsOperatorLinks(t *testing.T) {
+	ln := listen(t)
+	serve(t, ln, nodeConfig(), Handler{Request: echo})
+	var links []*Conn
+	for range 3 {
+		c, err := Dial(t.Context(), testConfig("operator", peer.RoleAdmin), ln.Addr().String(), peer.Target{}, Handler{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer func() { c.Close(); <-c.Done() }()
+		links = append(links, c)
+		for i, c := range slices.Backward(links) {
+			if _, err := c.Call(t.Context(), &linkpb.Request{Method: MethodWhy}); err != nil {
+				t.Fatalf("link %d of %d: %v", i+1, len(links), err)
+			}
+		}
+	}
 }
 
 func TestServeEnds(t *testing.T) {

@@ -11,8 +11,8 @@ import (
 )
 
 // Serve accepts links on the port until ctx ends or the port does, then closes all links and waits for them. There is at most
-// one link per peer: a newer one replaces the older, whose Handler.Down comes before the newer's Up, unless one of both processes takes the other's place (peer.Twins). The error is nil
-// if ctx ended it.
+// one link per peer: a newer one replaces the older, whose Handler.Down comes before the newer's Up, unless one of both processes takes the other's place (peer.Twins). An operator
+// opens a link for each call, and may have maxOperatorLinks at once. The error is nil if ctx ended it.
 func Serve(ctx context.Context, port *peer.Port, cfg Config, h Handler) error {
 	cfg, err := cfg.WithDefaults()
 	if err != nil {
@@ -39,6 +39,9 @@ func Serve(ctx context.Context, port *peer.Port, cfg Config, h Handler) error {
 	}
 }
 
+// maxOperatorLinks bounds the concurrent links of one operator certificate. A further one replaces the oldest.
+const maxOperatorLinks = 256
+
 // server is one run of Serve.
 type server struct {
 	cfg     Config
@@ -46,7 +49,7 @@ type server struct {
 	running sync.WaitGroup
 
 	mu    sync.Mutex
-	links map[peer.Identity][]*Conn // running or about to; two are twins
+	links map[peer.Identity][]*Conn // running or about to; oldest first; several are twins or an operator's
 }
 
 // serve runs one link to its end.
@@ -55,8 +58,8 @@ func (s *server) serve(ctx context.Context, nc *peer.Conn) {
 	who := c.Peer().Identity
 	s.mu.Lock()
 	var old, stay []*Conn
-	for _, o := range s.links[who] {
-		if peer.Twins(o.Peer(), c.Peer()) {
+	for i, o := range s.links[who] {
+		if peer.Twins(o.Peer(), c.Peer()) || who.Role == peer.RoleAdmin && len(s.links[who])-i < maxOperatorLinks {
 			stay = append(stay, o)
 		} else {
 			old = append(old, o)
