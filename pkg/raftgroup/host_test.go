@@ -422,7 +422,7 @@ func TestOnState(t *testing.T) {
 
 // A heartbeat is skipped only if an append request has just had the same effect.
 func TestHeartbeatLeftOut(t *testing.T) {
-	c := newCluster(t, 1, false, nil)
+	c := newCluster(t, 1, false, func(cfg *Config) { cfg.Timings.Stall = 1000 * time.Hour }) // or the watchdog resets withheld
 	c.startAll(1)
 	g := c.leader(1).group(1)
 	term := g.State().Term
