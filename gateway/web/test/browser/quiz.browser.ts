@@ -17,11 +17,12 @@ const env = { ...process.env, TEAHOUSE: checkout, npm_config_prefer_offline: "tr
 let dir = "";
 let guide = "";
 let browser: Browser;
+let running = new AbortController(); // ends the commands that a failed test leaves behind
 let cluster: ChildProcess | undefined;
 
 async function sh(command: string, cwd = dir): Promise<string> {
   try {
-    return (await promisify(exec)(command, { cwd, env })).stdout;
+    return (await promisify(exec)(`exec ${command}`, { cwd, env, signal: running.signal })).stdout;
   } catch (cause) {
     throw new Error(`${command}\n${(cause as { stdout: string }).stdout}`, { cause });
   }
@@ -95,6 +96,8 @@ beforeAll(async () => {
 });
 
 afterEach(async () => {
+  running.abort();
+  running = new AbortController();
   for (const context of browser.contexts()) await context.close();
   if (cluster?.exitCode !== null || cluster.signalCode) return;
   const closed = once(cluster, "close"); // of its output, which the cluster holds open until it has stopped
