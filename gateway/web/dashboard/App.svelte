@@ -200,8 +200,8 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: var(--s2);
-    padding: 0 var(--s4);
+    gap: var(--s1) var(--s2);
+    padding: 0 var(--s4) var(--s1);
     border-bottom: 1px solid var(--line);
     background: var(--bg-2);
   }

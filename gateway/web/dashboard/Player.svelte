@@ -10,7 +10,7 @@
   let { live, desk, player }: { live: Live; desk: Desk; player: string } = $props();
 
   let details: Details | undefined = $state.raw();
-  let where = $state("");
+  let where: { ticket: { queue: string } | null; table: { id: string } | null } | undefined = $state.raw();
   const hands = new Paged<Score>();
   $effect(() => {
     void desk.done;
@@ -20,7 +20,7 @@
       details = reply;
       return { items: reply.hands, next: reply.next_hands };
     });
-    live.get<{ says: string }>(`why/${encodeURIComponent(id)}`).then((w) => (where = w.says), () => (where = ""));
+    live.get<typeof where>(`why/${encodeURIComponent(id)}`).then((w) => (where = w), () => (where = undefined));
   });
 
   const muted = $derived(details !== undefined && details.muted_until_unix_ms !== "0");
@@ -39,6 +39,7 @@
     <div class="row">
       <h2><bdi>{p.name || p.player}</bdi></h2>
       <span class="tag">{t(p.account ? "account" : "guest")}</span>
+      {#if where?.table}<a href={tablePage(where.table.id)}>{t("atTable")}</a>{:else if where?.ticket}<span class="tag">{t("inQueue")} · {where.ticket.queue}</span>{/if}
       {#if p.banned}<span class="tag bad">{t("banned")}</span>{/if}
       {#if muted}<span class="tag bad">{details.muted_indefinitely ? t("mutedIndefinitely") : t("mutedUntil", { when: moment(details.muted_until_unix_ms) })}</span>{/if}
     </div>
@@ -49,7 +50,6 @@
       <div><dt>{t("rating")}</dt><dd>{details.hands_played === "0" ? "–" : details.rating}</dd></div>
       <div><dt>{t("score")}</dt><dd>{details.score}</dd></div>
     </dl>
-    {#if where}<p class="quiet" lang="en">{where}</p>{/if}
     {#if desk.acts}
       <div class="row">
         {#each actions as what (what)}<button class="button small" class:danger={what === "ban"} onclick={() => desk.sanction(what, p.player, p.name)}>{t(what)}</button>{/each}

@@ -182,6 +182,7 @@ export const zh: Record<keyof typeof en, Text> = {
   mutedIndefinitely: "永久禁言",
   registered: "注册时间",
   handsPlayed: "总局数",
+  atTable: "对局中",
   rating: "等级分",
   score: "得分",
   hands: "对局记录",
