@@ -5,7 +5,7 @@
   let { label, head, children }: { label: string; head: readonly string[]; children: Snippet } = $props();
 </script>
 
-<!-- svelte-ignore a11y_no_noninteractive_tabindex -- it scrolls -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
 <div class="scroll" tabindex="0" role="group" aria-label={label}>
   <table>
     <thead>
