@@ -30,6 +30,9 @@ var notStored = map[string]string{
 
 	"Table.record.keep":  "what is kept for those who watch belongs to this replica",
 	"Table.record.ended": "the same",
+
+	"Table.verified": "a restored table is checked again",
+	"Table.fault":    "reported by this replica only",
 }
 
 // The test finds a field that the snapshot leaves out or confuses with another, also one that is added
