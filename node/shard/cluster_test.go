@@ -231,7 +231,10 @@ func (c *cluster) leading() int {
 
 // call sends to the leader and waits.
 func (c *cluster) call(method string, table game.TableID, player, epoch uint64, m proto.Message) *linkpb.Response {
-	return <-c.send(c.leading(), method, table, player, epoch, m)
+	r := <-c.send(c.leading(), method, table, player, epoch, m)
+	c.mu.Lock() // the answer comes in the middle of Apply, and Status shows the entry only after it
+	defer c.mu.Unlock()
+	return r
 }
 
 func (c *cluster) want(r *linkpb.Response, code game.Code) {
