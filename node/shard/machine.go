@@ -37,6 +37,9 @@ func (s *Shard) Apply(e raftgroup.Entry) any {
 		}
 		c := &commands[i]
 		s.state.Apply(e.Term, c, raw, reply == nil && s.pushing == 0, func(t *table.Table, out table.Output) {
+			if reply != nil || s.pushing != 0 { // Status must not lag behind what a client has been sent
+				s.progress.set(s.state.Counts(), s.state.Now(), s.applied)
+			}
 			s.deliver(t, c, out, reply)
 		})
 		if _, is := c.GetBody().(*tablepb.Command_TookOver); is && ours && s.runtime.Announce(e.Term) {
