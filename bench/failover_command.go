@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -126,7 +127,9 @@ func printResult(out io.Writer, r failover.Result) {
 	}
 	var skipped []string
 	for _, t := range r.Tries {
-		skipped = append(skipped, t.NotAudited...)
+		if t.NotAudited != "" {
+			skipped = append(skipped, strings.Split(t.NotAudited, "\n")...)
+		}
 	}
 	slices.Sort(skipped)
 	for _, what := range slices.Compact(skipped) {

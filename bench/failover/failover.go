@@ -141,7 +141,7 @@ type Try struct {
 	Departures  int          `json:"departures"` // to another gateway, as planned
 	Snapshots   int          `json:"snapshots"`  // that somebody got instead of the single events
 	Audit       report.Audit `json:"audit"`
-	NotAudited  []string     `json:"not_audited,omitempty"` // checks that could not be made
+	NotAudited  string       `json:"not_audited,omitempty"` // checks that could not be made, one per line
 
 	Outage *Outage `json:"outage,omitempty"` // of the database
 }

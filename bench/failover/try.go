@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"syscall"
 	"time"
 
@@ -63,7 +64,7 @@ func (f *Failover) try(ctx context.Context, number uint64) (Try, error) {
 	try.Resumes, try.Departures, try.Snapshots = o.sum.Resumes, o.sum.Departures, o.sum.Snapshots
 	try.GapMS, try.Disconnects, try.Audit = o.sum.LongestGapMS, o.sum.Disconnects, o.sum.Audit
 	try.OutageMS, try.OutageCause, try.Felt = o.sum.LongestOutageMS, o.sum.Outages.Cause, o.sum.Outages.Felt
-	try.Unreachable, try.NotAudited = o.sum.PromptsUnreachable, o.sum.NotAudited
+	try.Unreachable, try.NotAudited = o.sum.PromptsUnreachable, strings.Join(o.sum.NotAudited, "\n")
 	try.Moves, try.Hands = o.sum.MovesAcked, o.sum.HandsFinished
 	return try, nil
 }
