@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -23,11 +24,21 @@ const issuer = "https://id.example"
 
 // server is a provider in memory.
 type server struct {
+	mu        sync.Mutex
 	published []jose.JSONWebKey // nil = it is down
 	fetches   int
 }
 
+// publish replaces the keys. Without any, the provider is down.
+func (s *server) publish(keys ...jose.JSONWebKey) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.published = keys
+}
+
 func (s *server) RoundTrip(r *http.Request) (*http.Response, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	w := httptest.NewRecorder()
 	switch {
 	case s.published == nil:
@@ -114,10 +125,10 @@ func TestRotationAndOutage(t *testing.T) {
 			}
 		}
 		expect("the provider is down from the start", old, wirepb.Code_UNAVAILABLE)
-		s.published = []jose.JSONWebKey{old}
+		s.publish(old)
 		time.Sleep(retryAfter)
 		expect("the provider is up", old, wirepb.Code_OK)
-		s.published = []jose.JSONWebKey{old, next}
+		s.publish(old, next)
 		expect("a new key", next, wirepb.Code_OK)
 
 		s.fetches = 0
@@ -128,7 +139,7 @@ func TestRotationAndOutage(t *testing.T) {
 			t.Errorf("forged tokens caused %d fetches", s.fetches)
 		}
 
-		s.published = nil
+		s.publish()
 		go p.Run(t.Context())
 		time.Sleep(time.Hour)
 		synctest.Wait()
@@ -136,7 +147,7 @@ func TestRotationAndOutage(t *testing.T) {
 		if p.Reachable() {
 			t.Error("the outage is not reported")
 		}
-		s.published = []jose.JSONWebKey{next}
+		s.publish(next)
 		time.Sleep(refreshEvery + time.Second)
 		synctest.Wait()
 		expect("a withdrawn key", old, wirepb.Code_TOKEN_INVALID)
