@@ -77,8 +77,9 @@ test.each(journeys)("report, inbox, mute, unmute and password reset: $look.langu
   await press("unmute");
   await press("doIt", "dialog");
   await page.locator("main").getByRole("button", { name: word("mute"), exact: true }).waitFor();
-  await say("sorry");
-  await bob.page.locator("[role=log] .text", { hasText: "sorry" }).waitFor();
+  const apology = `sorry (${look.language})`; // the journeys share one lobby
+  await say(apology);
+  await bob.page.locator("[role=log] .text", { hasText: apology }).waitFor();
 
   await press("reset");
   await press("doIt", "dialog");
