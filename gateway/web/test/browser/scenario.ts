@@ -43,7 +43,7 @@ export class Actor {
 
   /** question is there while the seat is asked something. */
   get question(): Locator {
-    return this.page.locator(".question .ask:has(> i)");
+    return this.page.locator(".question .ask:not(.tile):has(> i)");
   }
 
   /** does is a step without its seat: does("discard", "4m"). */
