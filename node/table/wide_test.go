@@ -194,7 +194,7 @@ func TestResignerIsReleasedWhileOthersPlayOn(t *testing.T) {
 	}
 }
 
-// Whoever resigns whenever, the round ends with exactly one last hand, and the first to resign is placed last.
+// In any order of resignations, the round ends with exactly one last hand, and the first to resign is placed last.
 func TestRandomResignations(t *testing.T) {
 	for seed := range uint64(40) {
 		rng := rand.New(rand.NewPCG(seed, 0))
