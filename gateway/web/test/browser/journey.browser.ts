@@ -1,4 +1,4 @@
-import { beforeAll, expect, test } from "vitest";
+import { beforeAll, test } from "vitest";
 import type { Look } from "./browser.ts";
 import { stage, swift } from "./cluster.ts";
 import { Player } from "./player.ts";
@@ -11,8 +11,16 @@ const looks: Look[] = [
   { size: "1440x900", theme: "day", language: "zh", still: true },
 ];
 
-/** Finishes the tutorial using only the highlighted tiles and the offered calls. */
-async function learn(p: Player) {
+let lastInQueue: Promise<unknown> = Promise.resolve();
+/** Lets one journey at a time use the rated queue. Two at once would be matched with each other instead of with bots. */
+function aloneInQueue(sit: () => Promise<void>): Promise<void> {
+  const seated = lastInQueue.then(sit);
+  lastInQueue = seated.catch(() => {});
+  return seated;
+}
+
+/** Finishes the tutorial using only the highlighted tiles and the offered calls. Returns whether it taught a kong. */
+async function learn(p: Player): Promise<boolean> {
   const first = (name: string) => `[data-call=${name}]:enabled`;
   const steps = [...["next", "on", "swap", "void0", "peng", "bu17", "hu", "discard"].map(first), ".mine .live:not(.picked):has(.tile.ask)"];
   let kong = false;
@@ -23,19 +31,21 @@ async function learn(p: Player) {
     if (step) await p.page.evaluate((s) => document.querySelector<HTMLElement>(s)?.click(), step);
     await p.page.waitForTimeout(100);
   }
-  expect(kong).toBe(true);
+  return kong;
 }
 
-test.concurrent.for(looks)("tutorial, practice, quit, register while seated, rated game: $size, $language", async (look) => {
+// Concurrent tests need their own expect: the global one belongs to whichever test started last.
+test.concurrent.for(looks)("tutorial, practice, quit, register while seated, rated game: $size, $language", async (look, { expect }) => {
   const p = await Player.enter(on, look);
   const { page } = p;
   const name = `Carol ${look.language}`;
   await p.tap("form .main");
   await p.tap(".hero a[href='#/learn']");
   await page.locator(".teacher figcaption").first().waitFor();
+  await page.locator(".mine .tile").first().waitFor();
   expect((await page.locator(".mine .tile i").count()) > 0, "numerals").toBe(look.language === "en");
   await p.check("journey-suits");
-  await learn(p);
+  expect(await learn(p), "kong").toBe(true);
   await p.tap(".teacher .accent");
 
   // Practice can be quit, and Back closes a panel before it leaves the table.
@@ -75,8 +85,10 @@ test.concurrent.for(looks)("tutorial, practice, quit, register while seated, rat
   await p.tap(".cards .card");
   await p.tap(".choices fieldset:last-child label:has-text('1')");
   await p.check("journey-rated");
-  await p.tap(".hero:has([data-rated=true]) .main");
-  await page.locator(".mine").waitFor();
+  await aloneInQueue(async () => {
+    await p.tap(".hero:has([data-rated=true]) .main");
+    await page.locator(".mine").waitFor();
+  });
   await p.hurry();
   await page.locator("dialog .place").first().waitFor({ timeout: 600_000 });
   const { rating } = (await (await page.request.get(`${on.cluster.url}/api/v1/me`)).json()) as { rating: string };
@@ -89,8 +101,11 @@ test.concurrent.for(looks)("tutorial, practice, quit, register while seated, rat
   await page.locator("[data-seat]").first().waitFor();
   if (look.size === "390x664") await p.tap("header [aria-pressed]");
   await page.locator("aside .accuracy").waitFor();
-  const [hand, felt] = [(await page.locator(".seen .hand").boundingBox())!, (await page.locator("main").boundingBox())!];
-  expect(hand.y >= felt.y && hand.y + hand.height <= felt.y + felt.height, "the hand is visible beside the review").toBe(true);
+  const handVisible = async () => {
+    const [hand, felt] = [(await page.locator(".seen .hand").boundingBox())!, (await page.locator("main").boundingBox())!];
+    return hand.y >= felt.y && hand.y + hand.height <= felt.y + felt.height;
+  };
+  await expect.poll(handVisible, { message: "the hand is visible beside the review" }).toBe(true);
   await p.check("journey-review");
   expect(p.wrong).toEqual({});
   await page.context().close();

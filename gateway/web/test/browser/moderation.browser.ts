@@ -64,8 +64,7 @@ test.each(journeys)("report, inbox, mute, unmute and password reset: $look.langu
   await page.getByText(word("noReports")).waitFor();
   // Room chat learns of a mute only after some seconds; the lobby does at once.
   if (chat === "room") await bob.page.locator("aside nav button").nth(1).click();
-  await say("again");
-  await bob.page.getByText(muted).first().waitFor();
+  await bob.sees(muted, () => say("again"));
 
   await page.getByRole("link", { name: word("players") }).click();
   await page.getByLabel(word("nameOrID")).fill(names[1].slice(0, 2).toUpperCase());
@@ -94,8 +93,7 @@ test.each(journeys)("report, inbox, mute, unmute and password reset: $look.langu
   await page.getByRole("link", { name: word("notices") }).click();
   await page.getByLabel(word("inEnglish")).fill(`Back soon (${chat})`);
   await press("announce");
-  await press("doIt", "dialog");
-  await ann.page.getByText(`Back soon (${chat})`).first().waitFor();
+  await ann.sees(`Back soon (${chat})`, () => press("doIt", "dialog"));
   await press("schedule");
   await press("doIt", "dialog");
   await page.getByRole("button", { name: word("endMaintenance") }).waitFor();

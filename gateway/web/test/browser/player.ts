@@ -58,6 +58,17 @@ export class Player {
     await (touch(this.look) ? target.tap() : target.click());
   }
 
+  /** sees runs an action and waits for a text, even one that a toast shows too briefly for a busy machine to poll. */
+  async sees(text: string, action: () => Promise<unknown>): Promise<void> {
+    const watch = await this.page.evaluateHandle((wanted) => {
+      const state = { seen: false };
+      new MutationObserver(() => (state.seen ||= document.body.textContent.includes(wanted))).observe(document.body, { subtree: true, childList: true, characterData: true });
+      return state;
+    }, text);
+    await action();
+    await this.page.waitForFunction((state) => state.seen, watch);
+  }
+
   /** act does the best that can be done now; false = nothing, or it was gone before the tap. */
   async act(): Promise<boolean> {
     const best = await this.page.evaluateHandle((selectors) => {

@@ -117,7 +117,7 @@ test("the README's example type-checks against the installed package, and a wron
 });
 
 test("--web serves the author's page", async () => {
-  const url = await start(`${fromGuide("go run teahouse/deploy/local --build . --web web")} --nodes 1`);
+  const url = await start(`${fromGuide("go run teahouse/deploy/local --build . --web web")} --nodes 1 --bots-after 1h`);
   const { page, errors } = await open(browser, looks[0]!);
   await page.goto(url);
   const node = sh(`${fromGuide("node play.mjs")} ${url}`);
@@ -173,15 +173,14 @@ test("two browsers, a Node.js client and a JSON client play the quiz, and a swar
   onTestFinished(() => void swarm.child.kill("SIGKILL"));
   const hands = async () => (await readFile(join(dir, "proofs.json"), "utf8").catch(() => "")).split("\n").slice(0, -1).map((line) => JSON.parse(line));
   const killDuringPlay = async () => {
-    await expect.poll(async () => (await hands()).length).toBeGreaterThan(0);
+    // Which players meet depends on timing, so the swarm plays until both a full and a partial table have finished.
+    await expect.poll(async () => new Set((await hands()).map((hand) => hand.players.length === 12)).size, { timeout: 600_000 }).toBe(2);
     await sh("go run teahouse/deploy/local kill node-2 --state state.json");
     const before = (await hands()).length;
-    await expect.poll(async () => (await hands()).length).toBeGreaterThan(before + 52); // two more rounds each
+    await expect.poll(async () => (await hands()).length, { timeout: 600_000 }).toBeGreaterThan(before + 52); // two more rounds each
     swarm.child.kill("SIGINT"); // it finishes its rounds and audits them
   };
   const [{ stdout }] = await Promise.all([swarm, killDuringPlay()]); // rejects unless every check passes
   expect(stdout).not.toMatch(/not audited.*replay/);
-  const sizes = (await hands()).map((hand) => hand.players.length);
-  expect(Math.max(...sizes)).toBe(12);
-  expect(Math.min(...sizes)).toBeLessThan(12);
+  expect(Math.max(...(await hands()).map((hand) => hand.players.length))).toBe(12);
 });

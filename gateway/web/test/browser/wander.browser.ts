@@ -6,8 +6,11 @@ import { rounds, shoot } from "./browser.ts";
 import { stage, swift } from "./cluster.ts";
 import { Player } from "./player.ts";
 
-const on = stage("--nodes", "1", "--gateways", "1", "--bots-after", "10m", ...swift);
+const on = stage("--nodes", "1", "--gateways", "1", "--bots-after", "1h", "--deserted-after", "1h", ...swift);
 beforeAll(() => on.cluster.hasten());
+
+/** How long the server keeps an absent player's ticket and place in a room, in ms, less a margin. */
+const expiry: Record<string, number> = { queue: 8_000, room: 100_000 };
 
 const seed = Number(process.env.TEAHOUSE_SEED ?? 1);
 
@@ -63,6 +66,7 @@ test(`no dead ends, seed ${seed}`, async () => {
       sockets.clear();
       await there(".offline, .ping[data-online=false]");
       await go("#/boards");
+      await there("nav [aria-current][href='#/boards']");
       await there(".offline");
       expect(await shows("[data-failed=newVersion]")).toBe(false);
       const reloads = await page.locator("main h1, [data-failed]").first().getAttribute("data-failed");
@@ -92,11 +96,19 @@ test(`no dead ends, seed ${seed}`, async () => {
     },
   };
 
-  /** The lobby shows the name, ticket and table that the server has, and the room that the walk is in. */
-  async function agrees(state: string, what: string) {
+  /**
+   * The lobby shows the name, ticket and table that the server has, and the room that the walk is in. Returns the state, which is the lobby
+   * if the step that began at `since` was slow enough for the server to expire an absent player's ticket or room.
+   */
+  async function agrees(expected: string, what: string, since = Date.now()) {
+    let state = expected;
+    let away: boolean | undefined;
     const compare = async () => {
       await toLobby();
+      away ??= Date.now() - since >= (expiry[expected] ?? Infinity);
       const { name, ticket, table } = await on.cluster.whereabouts(page);
+      const lost = expected === "queue" ? !ticket : expected === "room" && !(await shows(".side a[href='#/room']"));
+      state = lost && away ? "lobby" : expected;
       const server = { name, ticket, table, room: state === "room" };
       const shown = {
         name: await page.locator("nav .me b").textContent({ timeout: 2000 }).catch(() => ""),
@@ -107,6 +119,7 @@ test(`no dead ends, seed ${seed}`, async () => {
       return JSON.stringify(shown) === JSON.stringify(server) && ticket === (state === "queue") && table === (state === "table") ? "" : JSON.stringify({ shown, server });
     };
     await expect.poll(compare, { message: what }).toBe("");
+    return state;
   }
 
   const practise = async () => {
@@ -166,8 +179,9 @@ test(`no dead ends, seed ${seed}`, async () => {
     await enter?.();
     for (const step of shuffled(Object.keys(steps))) {
       try {
+        const since = Date.now();
         await steps[step]!();
-        await agrees(state, `${state}, after ${step}`);
+        if ((await agrees(state, `${state}, after ${step}`, since)) !== state) await enter?.();
         await show?.();
       } catch (cause) {
         await shoot(page, "wander-failed");
