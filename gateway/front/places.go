@@ -5,26 +5,32 @@ import (
 	"sync"
 )
 
-// places limits how many TLS handshakes use the CPU at once. A free place goes to a started handshake before a new one: otherwise a
+// stage is how far a handshake has come, most advanced first.
+type stage int
+
+const (
+	signed   stage = iota // the server has sent its first flight
+	greeting              // the ClientHello is being read
+	fresh                 // nothing has been read
+)
+
+// places limits how many TLS handshakes use the CPU at once. A free place goes to the most advanced handshake: otherwise a
 // storm signs every handshake and completes none in time. The number of waiters is limited by the number of connections.
 type places struct {
-	mu             sync.Mutex
-	free           int
-	started, fresh list.List // of chan struct{}, closed to hand over a place; oldest first
+	mu      sync.Mutex
+	free    int
+	waiting [fresh + 1]list.List // of chan struct{}, closed to hand over a place; oldest first
 }
 
 // take waits for a place. It returns false, without one, once late is closed.
-func (p *places) take(started bool, late <-chan struct{}) bool {
+func (p *places) take(at stage, late <-chan struct{}) bool {
 	p.mu.Lock()
 	if p.free > 0 {
 		p.free--
 		p.mu.Unlock()
 		return true
 	}
-	queue, placed := &p.fresh, make(chan struct{})
-	if started {
-		queue = &p.started
-	}
+	queue, placed := &p.waiting[at], make(chan struct{})
 	waiter := queue.PushBack(placed)
 	p.mu.Unlock()
 	select {
@@ -50,7 +56,8 @@ func (p *places) give() {
 }
 
 func (p *places) giveLocked() {
-	for _, queue := range []*list.List{&p.started, &p.fresh} {
+	for at := range p.waiting {
+		queue := &p.waiting[at]
 		if first := queue.Front(); first != nil {
 			close(queue.Remove(first).(chan struct{}))
 			return

@@ -68,7 +68,8 @@ type below struct {
 	// During the handshake, and owned by it: a place among those who compute is only held while there is something
 	// to compute, so whoever lets it wait takes nothing from others. nil = the handshake is over.
 	places *places
-	late   <-chan struct{}
+	stage  stage
+	late   [fresh]<-chan struct{} // by stage: closed when waiting for a place is pointless
 	placed bool
 }
 
@@ -83,7 +84,7 @@ func (b *below) give() {
 func (b *below) waiting(do func([]byte) (int, error), p []byte) (int, error) {
 	b.give()
 	n, err := do(p)
-	if b.placed = b.places.take(true, b.late); !b.placed {
+	if b.placed = b.places.take(b.stage, b.late[b.stage]); !b.placed {
 		return n, os.ErrDeadlineExceeded
 	}
 	return n, err
@@ -118,6 +119,7 @@ func (b *below) Write(p []byte) (int, error) {
 	case b.ending.Load():
 		return writeNow(b.Conn, p)
 	case b.places != nil:
+		b.stage = signed
 		return b.waiting(b.Conn.Write, p)
 	}
 	return b.Conn.Write(p)
@@ -143,15 +145,18 @@ func (d *Door) shake(ctx context.Context, conn net.Conn, visit *Visit) (*secured
 	if !d.mayShake(visit) {
 		return nil, &refusal{bye: refused(limit.Full)}
 	}
-	end, ok := d.begin(ctx)
+	// A handshake that is not signed within four fifths of the remaining time would be signed and then time out.
+	deadline, _ := ctx.Deadline()
+	signBy, cancel := context.WithTimeout(ctx, time.Until(deadline)/5*4)
+	defer cancel()
+	shed := func(s *Stats) *uint64 { return &s.HandshakesShed }
+	end, ok := d.begin(signBy)
 	if !ok {
-		return nil, &refusal{
-			bye:     later(wirepb.Code_SERVER_FULL, "too many TLS handshakes at once", time.Second),
-			counter: func(s *Stats) *uint64 { return &s.HandshakesShed },
-		}
+		return nil, &refusal{bye: later(wirepb.Code_SERVER_FULL, "too many TLS handshakes at once", time.Second), counter: shed}
 	}
 	defer end()
-	b := &below{Conn: conn, places: &d.places, late: ctx.Done(), placed: true}
+	b := &below{Conn: conn, places: &d.places, stage: greeting, placed: true}
+	b.late[greeting], b.late[signed] = signBy.Done(), ctx.Done()
 	defer b.give()
 	if !visit.Hold(handshakeMemory) {
 		return nil, &refusal{bye: later(wirepb.Code_SERVER_FULL, "too much memory is held by incomplete messages", time.Second)}
@@ -159,32 +164,32 @@ func (d *Door) shake(ctx context.Context, conn net.Conn, visit *Visit) (*secured
 	defer visit.Hold(-handshakeMemory)
 	s := &secured{Conn: tls.Server(b, d.cfg.TLS), below: b}
 	if err := s.Handshake(); err != nil {
+		if b.stage == greeting && !b.placed {
+			return nil, &refusal{counter: shed}
+		}
 		// Package tls has told the client why, if it was not the client who did not like something.
 		return nil, &refusal{counter: func(s *Stats) *uint64 { return &s.HandshakesFailed }}
 	}
 	b.give()
-	b.places, b.late, b.records.idle = nil, nil, 0
+	b.places, b.late, b.records.idle = nil, [fresh]<-chan struct{}{}, 0
 	b.flooded = func() { d.count(func(s *Stats) *uint64 { return &s.NotUnderstood }) }
 	d.count(func(s *Stats) *uint64 { return &s.Handshakes })
 	return s, nil
 }
 
-// begin waits until a new handshake may start, and takes a place for it. It gives up once four fifths of the remaining time have
-// passed: a handshake that starts later would be signed and then time out. end must be called when the handshake is over.
+// begin waits until a new handshake may start, and takes a place for it. It gives up when ctx is done. end must be called when the
+// handshake is over.
 //
 // The window makes a storm queue here, where it costs nothing, instead of exhausting Config.Memory. A client that stalls its
 // handshake leaves the window after a fifth of Config.Handshake.
 func (d *Door) begin(ctx context.Context) (end func(), ok bool) {
-	deadline, _ := ctx.Deadline()
-	ctx, cancel := context.WithTimeout(ctx, time.Until(deadline)/5*4)
-	defer cancel()
 	select {
 	case d.window <- struct{}{}:
 	case <-ctx.Done():
 		return nil, false
 	}
 	leave := sync.OnceFunc(func() { <-d.window })
-	if !d.places.take(false, ctx.Done()) {
+	if !d.places.take(fresh, ctx.Done()) {
 		leave()
 		return nil, false
 	}

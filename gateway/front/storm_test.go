@@ -15,6 +15,11 @@ import (
 
 // In fake time each signature takes a quarter of a second, so 20 fit into the handshake timeout, and 60 clients arrive at once.
 func TestSignedHandshakesComplete(t *testing.T) {
+	t.Run("prompt ClientHello", func(t *testing.T) { storm(t, 0) })
+	t.Run("delayed ClientHello", func(t *testing.T) { storm(t, time.Millisecond) })
+}
+
+func storm(t *testing.T, delay time.Duration) {
 	server, client := credentials(t)
 	client.InsecureSkipVerify = true // the fake time is before the certificate's
 	synctest.Test(t, func(t *testing.T) {
@@ -39,7 +44,10 @@ func TestSignedHandshakesComplete(t *testing.T) {
 		for range clients {
 			ours, theirs := net.Pipe()
 			visit, _ := d.enter(&net.TCPAddr{})
-			all.Go(func() { tls.Client(ours, client).Handshake() })
+			all.Go(func() {
+				time.Sleep(delay)
+				tls.Client(ours, client).Handshake()
+			})
 			all.Go(func() {
 				defer theirs.Close()
 				d.shake(ctx, theirs, visit)
