@@ -48,7 +48,7 @@ func (c *Coordinator) who(req *linkpb.Request) *linkpb.Response {
 	}
 	for _, id := range m.GetPlayers() {
 		p := c.Who(game.PlayerID(id))
-		out.Players = append(out.Players, &coordpb.WhoReply_Player{Name: p.Name, Table: uint64(p.Table)})
+		out.Players = append(out.Players, &coordpb.WhoReply_Player{Name: p.Name, Table: uint64(p.Table), Unwatched: p.Unwatched})
 	}
 	return encoded(out)
 }

@@ -83,11 +83,11 @@ func (r *Roster) Names(ctx context.Context, players ...game.PlayerID) map[game.P
 	return names
 }
 
-// Tables returns where players sit. Who sits nowhere is missing, as are all while the coordinator does not answer.
+// Tables returns the tables at which players can be watched. It omits a player who is at no such table, and all players while the coordinator is unreachable.
 func (r *Roster) Tables(ctx context.Context, players ...game.PlayerID) map[game.PlayerID]game.TableID {
 	tables := make(map[game.PlayerID]game.TableID)
 	for p, who := range r.who(ctx, players) {
-		if who.Table != 0 {
+		if who.Table != 0 && !who.Unwatched {
 			tables[p] = who.Table
 		}
 	}
@@ -122,7 +122,7 @@ func (r *Roster) who(ctx context.Context, players []game.PlayerID) map[game.Play
 		}
 		for i, p := range answer.Players {
 			if p.Name != "" {
-				all[some[i]] = state.Who{Name: p.Name, Table: game.TableID(p.Table)}
+				all[some[i]] = state.Who{Name: p.Name, Table: game.TableID(p.Table), Unwatched: p.Unwatched}
 			}
 		}
 	}

@@ -4986,8 +4986,9 @@ func (x *KeptView) GetView() *View {
 
 type WhoReply_Player struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`    // empty = he is not remembered
-	Table         uint64                 `protobuf:"varint,2,opt,name=table,proto3" json:"table,omitempty"` // 0 = he sits nowhere
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`            // empty = he is not remembered
+	Table         uint64                 `protobuf:"varint,2,opt,name=table,proto3" json:"table,omitempty"`         // 0 = he sits nowhere
+	Unwatched     bool                   `protobuf:"varint,3,opt,name=unwatched,proto3" json:"unwatched,omitempty"` // the table admits no spectators
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5034,6 +5035,13 @@ func (x *WhoReply_Player) GetTable() uint64 {
 		return x.Table
 	}
 	return 0
+}
+
+func (x *WhoReply_Player) GetUnwatched() bool {
+	if x != nil {
+		return x.Unwatched
+	}
+	return false
 }
 
 var File_node_coordinator_coordpb_coordinator_proto protoreflect.FileDescriptor
@@ -5462,12 +5470,13 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\arevoked\x18\x02 \x01(\v2\x1e.teahouse.link.v1.RevokedReplyR\arevoked\x12#\n" +
 	"\rpublic_queues\x18\x03 \x03(\tR\fpublicQueues\"\x1f\n" +
 	"\x03Who\x12\x18\n" +
-	"\aplayers\x18\x01 \x03(\x04R\aplayers\"\x82\x01\n" +
+	"\aplayers\x18\x01 \x03(\x04R\aplayers\"\xa0\x01\n" +
 	"\bWhoReply\x12B\n" +
-	"\aplayers\x18\x01 \x03(\v2(.teahouse.coordinator.v1.WhoReply.PlayerR\aplayers\x1a2\n" +
+	"\aplayers\x18\x01 \x03(\v2(.teahouse.coordinator.v1.WhoReply.PlayerR\aplayers\x1aP\n" +
 	"\x06Player\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
-	"\x05table\x18\x02 \x01(\x04R\x05table\"U\n" +
+	"\x05table\x18\x02 \x01(\x04R\x05table\x12\x1c\n" +
+	"\tunwatched\x18\x03 \x01(\bR\tunwatched\"U\n" +
 	"\bKeptView\x12\x16\n" +
 	"\x06server\x18\x01 \x01(\tR\x06server\x121\n" +
 	"\x04view\x18\x02 \x01(\v2\x1d.teahouse.coordinator.v1.ViewR\x04viewB+Z)teahouse/node/coordinator/coordpb;coordpbb\x06proto3"

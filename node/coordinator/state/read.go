@@ -83,14 +83,28 @@ type Who struct {
 	Name   string       // "" = he is not remembered
 	Table  game.TableID // 0 = he sits nowhere
 	Origin uint64       // of his newest login; 0 = not counted
+
+	Unwatched bool // Table admits no spectators
 }
 
 // Who looks a player up.
 func (s *State) Who(id game.PlayerID) Who {
 	if p := s.players.get(id); p != nil {
-		return Who{p.name, p.table, p.origin}
+		return Who{p.name, p.table, p.origin, s.unwatched(p)}
 	}
 	return Who{}
+}
+
+// unwatched reports whether a player sits at a practice table, or at that of a room which forbids spectators.
+func (s *State) unwatched(p *player) bool {
+	t := s.tables.get(p.table)
+	if t == nil {
+		return false
+	}
+	if r := p.room; r != nil && r.table == t.id && t.name == ownTables {
+		return r.play.GetUnwatched()
+	}
+	return len(t.players) == 1 && s.queueSettings(t.name).GetUntimed()
 }
 
 // Ended reports whether a login has ended before its time.
