@@ -48,11 +48,11 @@ func TestPrint(t *testing.T) {
 		lines []string
 	}{
 		{rules.Config{Game: "mahjong", Language: game.English, Overrides: `{"mode":"xueliu","cap":5,"swap":false}`}, []string{
-			"Differs from the default:", "  Game: Blood River (default: Blood Battle)", "  Cap: 5 fan (default: 6 fan)",
-			"* Swap three: no", "  Tiles to swap: three of one suit (no effect here)",
+			"Changed from default:", "  Game: Blood River (default: Blood Battle)", "  Cap: 5 fan (default: 6 fan)",
+			"* Swap three: no", "  Tiles to swap: three of one suit (not applicable)",
 		}},
 		{rules.Config{Game: "mahjong", Language: game.Chinese, Preset: "sbr"}, []string{"  封顶：3 番（默认：4 番）", "* 呼叫转移：退还各家"}},
-		{rules.Config{Game: "gomoku", Language: game.English, Overrides: "{}"}, []string{"All as by default.", "  Lines: 15"}},
+		{rules.Config{Game: "gomoku", Language: game.English, Overrides: "{}"}, []string{"Default rules.", "  Board size: 15"}},
 	} {
 		out, err := printed(c.cfg)
 		if err != nil {

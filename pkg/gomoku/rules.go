@@ -26,17 +26,17 @@ func (gomoku) Options() game.Catalogue {
 		{Name: "board", Label: say("Board", "棋盘"), Options: []game.Option{
 			{
 				Key: "size", Kind: game.OptionNumber, Default: json.RawMessage("15"), Range: game.Range{Min: minSize, Max: maxSize},
-				Label: say("Lines", "路数"), Help: say("How many lines the board has each way.", "棋盘横竖各有几路。"),
+				Label: say("Board size", "棋盘大小"), Help: say("Number of rows and columns.", "棋盘的行数和列数。"),
 			},
 			{
 				Key: "exact", Kind: game.OptionBool, Default: json.RawMessage("false"),
-				Label: say("Exactly five", "长连不算"), Help: say("Only exactly five in a row win, six or more do not.", "恰好五子连珠才赢，六子以上不算。"),
+				Label: say("Exactly five", "长连不胜"), Help: say("Six or more stones in a row do not win.", "必须恰好五子连珠，六子及以上不算获胜。"),
 			},
 		}},
-		{Name: "stake", Label: say("Stake", "输赢"), Options: []game.Option{
+		{Name: "stake", Label: say("Scoring", "计分"), Options: []game.Option{
 			{
 				Key: "base", Kind: game.OptionNumber, Default: json.RawMessage("1"), Range: game.Range{Min: 1, Max: maxBase},
-				Label: say("Points", "底分"), Help: say("What a game is worth.", "一局值多少分。"),
+				Label: say("Stake", "底分"), Help: say("Points that the loser pays the winner.", "每局输家付给赢家的分数。"),
 			},
 		}},
 	}}

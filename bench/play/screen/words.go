@@ -113,7 +113,7 @@ func titleOf(id string) (english, chinese string) {
 	}
 	switch id {
 	case "pinghu":
-		english, chinese = "plain win", "平胡"
+		english, chinese = "basic hand", "平胡"
 	case "duiduihu":
 		english, chinese = "all pungs", "对对胡"
 	case "qidui":
@@ -125,30 +125,30 @@ func titleOf(id string) (english, chinese string) {
 	case "sanlongqidui":
 		english, chinese = "triple dragon pairs", "三龙七对"
 	case "jiangqidui":
-		english, chinese = "pairs of 2-5-8", "将七对"
+		english, chinese = "2-5-8 pairs", "将七对"
 	case "jiangshuanglongqidui":
-		english, chinese = "double dragon pairs of 2-5-8", "将双龙七对"
+		english, chinese = "2-5-8 double dragon pairs", "将双龙七对"
 	case "jiangsanlongqidui":
-		english, chinese = "triple dragon pairs of 2-5-8", "将三龙七对"
+		english, chinese = "2-5-8 triple dragon pairs", "将三龙七对"
 	case "shibaluohan":
-		english, chinese = "eighteen arhats", "十八罗汉"
+		english, chinese = "four kongs", "十八罗汉"
 	case "jingoudiao":
 		english, chinese = "golden hook", "金钩钓"
 	case "jiangjingoudiao":
-		english, chinese = "golden hook of 2-5-8", "将金钩钓"
+		english, chinese = "2-5-8 golden hook", "将金钩钓"
 	case "jiangdui":
-		english, chinese = "pungs of 2-5-8", "将对"
+		english, chinese = "2-5-8 pungs", "将对"
 	case "daiyaojiu":
 		english, chinese = "1 or 9 in every set", "带幺九"
 	case "qingyaojiu":
 		english, chinese = "flush, 1 or 9 in every set", "清幺九"
 	case "qingdui":
-		english, chinese = "flush of pungs", "清对"
+		english, chinese = "flush, all pungs", "清对"
 	case "qingyise":
 		english, chinese = "full flush", "清一色"
 	}
 	if flush != "" && english != "" {
-		return "flush of " + english, "清" + chinese
+		return "flush, " + english, "清" + chinese
 	}
 	return english, chinese
 }
@@ -156,9 +156,9 @@ func titleOf(id string) (english, chinese string) {
 func (w words) fan(id mahjongpb.Fan) string {
 	switch mahjong.FanID(id) {
 	case mahjong.PingHu:
-		return w.say("plain", "平胡")
+		return w.say("basic", "平胡")
 	case mahjong.DuiDuiHu:
-		return w.say("pungs", "对对胡")
+		return w.say("all pungs", "对对胡")
 	case mahjong.QiDui:
 		return w.say("seven pairs", "七对")
 	case mahjong.DaiYaoJiu:
@@ -170,11 +170,11 @@ func (w words) fan(id mahjongpb.Fan) string {
 	case mahjong.QingYiSe:
 		return w.say("flush", "清一色")
 	case mahjong.Gen:
-		return w.say("root", "根")
+		return w.say("four of a kind", "根")
 	case mahjong.MenQing:
 		return w.say("concealed hand", "门清")
 	case mahjong.ZhongZhang:
-		return w.say("no 1 or 9", "中张")
+		return w.say("all simples", "中张")
 	case mahjong.ZimoFan:
 		return w.say("self-draw", "自摸")
 	case mahjong.GangShangHua:
@@ -188,9 +188,9 @@ func (w words) fan(id mahjongpb.Fan) string {
 	case mahjong.HaiDiPao:
 		return w.say("last discard", "海底炮")
 	case mahjong.TianHu:
-		return w.say("heavenly win", "天胡")
+		return w.say("heavenly hand", "天胡")
 	case mahjong.DiHu:
-		return w.say("earthly win", "地胡")
+		return w.say("earthly hand", "地胡")
 	}
 	return id.String()
 }

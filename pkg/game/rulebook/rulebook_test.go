@@ -106,7 +106,7 @@ func TestSheet(t *testing.T) {
 		lang  game.Language
 		want  string
 	}{
-		{`{}`, game.English, `All as by default.
+		{`{}`, game.English, `Default rules.
 
 Play
   Kind: a short game
@@ -114,7 +114,7 @@ Play
 
 Money
   Double: no
-  Stakes: 0, 0 (no effect here)
+  Stakes: 0, 0 (not applicable)
 `},
 		{`{"kind":"long","turns":4,"double":true,"stakes":[1,-1]}`, game.Chinese, `与默认不同：
   种类：长局（默认：短局）
@@ -128,13 +128,13 @@ Money
 
 输赢
 * 加倍：是
-* 注：1、-1（在此不起作用）
+* 注：1、-1（不适用）
 `},
-		{`{"kind":"own","turns":0,"stakes":[1,-1],"swing":{"a":1}}`, game.English, `Differs from the default:
+		{`{"kind":"own","turns":0,"stakes":[1,-1],"swing":{"a":1}}`, game.English, `Changed from default:
   Kind: one of one's own (default: a short game)
   Turns: no limit (default: 4 turns)
   Stakes: 1, -1 (default: 0, 0)
-  swing: {"a":1} (unknown to this program)
+  swing: {"a":1} (unknown option)
 
 Play
 * Kind: one of one's own
@@ -174,7 +174,7 @@ Money
           Twice.
   stakes  Stakes: 2 numbers, each -5 to 5; default: [0,0]
           By seat.
-          Has an effect only where kind is "own".
+          Applies only if kind is "own".
 
 Presets
   long    Long: Takes long.

@@ -148,14 +148,14 @@ type words struct {
 func wordsOf(l game.Language) *words {
 	if l == game.Chinese {
 		return &words{
-			allDefault: "全部为默认。", differs: "与默认不同：", standard: "默认：%s", unknown: "此程序不认识", idle: "在此不起作用",
+			allDefault: "使用默认规则。", differs: "与默认不同：", standard: "默认：%s", unknown: "未知选项", idle: "不适用",
 			yes: "是", no: "否", colon: "：", comma: "、", semicolon: "；", open: "（", close: "）",
 			to: "%d 到 %d", list: "%d 个数，各为 %s", only: "仅当 %s 为 %s 时起作用。", or: " 或 ", needs: "须同时给出 %s", presets: "预设",
 		}
 	}
 	return &words{
-		allDefault: "All as by default.", differs: "Differs from the default:", standard: "default: %s", unknown: "unknown to this program", idle: "no effect here",
+		allDefault: "Default rules.", differs: "Changed from default:", standard: "default: %s", unknown: "unknown option", idle: "not applicable",
 		yes: "yes", no: "no", colon: ": ", comma: ", ", semicolon: "; ", open: " (", close: ")",
-		to: "%d to %d", list: "%d numbers, each %s", only: "Has an effect only where %s is %s.", or: " or ", needs: "needs %s too", presets: "Presets",
+		to: "%d to %d", list: "%d numbers, each %s", only: "Applies only if %s is %s.", or: " or ", needs: "needs %s too", presets: "Presets",
 	}
 }
