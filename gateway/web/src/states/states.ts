@@ -116,6 +116,25 @@ function own() {
   return { seats: [0], since: now - 3_000, deadline: now + 12_000, reserveUntil: now + 32_000 };
 }
 
+/** The table of a JSON game with this many seats. */
+function generic(n: number): ClientState {
+  const state = table(null, {
+    ...fresh,
+    game: "quiz",
+    json: true,
+    rules: {},
+    hand: 1,
+    hands: 1,
+    between: false,
+    view: { left: 2, points: Array.from({ length: n }, (_, i) => i % 3) },
+    turn: own(),
+    question: { ...question({}), mahjong: undefined, moves: [1, 2, 3, 4, 5] },
+  });
+  const one = state.table!.seats[0]!;
+  const all = Array.from({ length: n }, (_, i) => ({ ...one, seat: i, player: BigInt(41 + i), name: i ? `${names[i % 4]} ${i}` : one.name }));
+  return { ...state, table: { ...state.table!, seats: all } };
+}
+
 function table(view: ViewInit | null, more: Partial<TableState> = {}): ClientState {
   const now = Date.now();
   return {
@@ -444,6 +463,8 @@ export const states: Record<string, () => ClientState> = {
       revealed: [create(RevealedSchema, { hand: 3 })],
     }),
   voided: () => table(middle(), { ...fresh, between: true, ended: true, voided: true, released: true }),
+  solo: () => generic(1),
+  sixteen: () => generic(16),
   gomoku: () => {
     const points = [77, 78, 92, 93, 107, 108, 122, 63, 91, 106, 76];
     const state = table(null, {
