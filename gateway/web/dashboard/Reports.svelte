@@ -4,7 +4,7 @@
   import { playerPage, tablePage, type Desk, type Report } from "./moderation";
   import More from "./More.svelte";
   import { Paged } from "./paged.svelte";
-  import { moment, place, t } from "./words";
+  import { moment, named, place, t } from "./words";
 
   let { live, desk, about = "0" }: { live: Live; desk: Desk; about?: string } = $props();
 
@@ -50,7 +50,7 @@
           {#each r.lines as line, i (i)}
             <li class:reported={line.reported}>
               <b><bdi>{line.name || line.player}</bdi></b>
-              <bdi>{line.emote ? `[${line.emote}]` : line.text}</bdi>
+              <bdi>{line.emote ? `[${named(`e_${line.emote}`)}]` : line.text}</bdi>
               {#if line.reported}<span class="tag">{t("reportedLine")}</span>{/if}
             </li>
           {/each}

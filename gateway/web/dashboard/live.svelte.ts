@@ -1,6 +1,9 @@
 // The connection to the gateway: what it sends, how old that is, and what it is asked to do.
+import { speaks } from "../src/ui/settings.svelte";
+import { refusal, type Problem } from "./refusal";
 import { join, Messages } from "./stream";
 import type { Sample, View } from "./types";
+import { t } from "./words";
 
 const api = "/admin/api/v1/";
 const stored = "teahouse.operator";
@@ -110,10 +113,11 @@ export class Live {
   }
 
   async #ask(path: string, init: RequestInit = {}): Promise<Response> {
-    const response = await fetch(api + path, { ...init, headers: this.#headers({ "Content-Type": "application/json" }) });
+    const response = await fetch(api + path, { ...init, headers: this.#headers({ "Content-Type": "application/json" }) }).catch(() => undefined);
+    if (!response) throw new Refused(t("unreachable"));
     if (!response.ok) {
-      const why = (await response.json().catch(() => ({}))) as { detail?: string };
-      throw new Refused((why.detail ?? response.statusText).replace(/ \(--[^)]*\)/g, "")); // what is in such brackets is for the command line
+      const why = (await response.json().catch(() => ({}))) as Partial<Problem>;
+      throw new Refused(refusal({ ...why, status: response.status }, speaks()));
     }
     return response;
   }

@@ -18,21 +18,21 @@ const eye = await page.context().newCDPSession(page);
 
 const frames: string[] = [];
 const says: string[] = [];
-let saying = "People play, through one address. Three nodes keep every table three times.";
+let saying = "Players connect through one address. Every table is replicated on three nodes.";
 const acts: [number, () => Promise<unknown>][] = [
   [2, async () => {
-    saying = "Node 2 is about to die: kill -9, in the midst of their hands.";
+    saying = "Killing node-2 with kill -9 while hands are in progress.";
     const box = (await page.locator('[data-name="node-2"] .danger').boundingBox())!;
     await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);
     await page.mouse.down();
   }],
   [3.5, async () => {
-    saying = "It is dead. Others lead its tables, nobody was disconnected, and no move is lost.";
+    saying = "Other nodes take over its tables. No player is disconnected and no move is lost.";
     await page.mouse.up();
     await page.mouse.move(5, height - 5);
   }],
   [8.5, async () => {
-    saying = "It is started again, and catches up.";
+    saying = "node-2 restarts and catches up.";
     await page.getByRole("button", { name: "Start node-2" }).click();
     await page.mouse.move(5, height - 5);
   }],
@@ -55,7 +55,7 @@ const images = frames.map((data, i) => {
 });
 await writeFile(
   file,
-  `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height + strip}" role="img" aria-label="The dashboard while people play: node-2 is killed, others go on with its tables, and it comes back">
+  `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height + strip}" role="img" aria-label="The dashboard: node-2 is killed, the other nodes take over its tables, and it rejoins">
 <style>g{visibility:hidden;animation:f ${seconds}s step-end infinite}@keyframes f{0%{visibility:visible}${part.toFixed(4)}%{visibility:hidden}}text{font:600 24px system-ui,sans-serif;fill:#f4ecd8}@media(prefers-reduced-motion:reduce){g{animation:none}.last{visibility:visible}}</style>
 <rect width="100%" height="100%" fill="#17130e"/>
 ${images.join("\n")}

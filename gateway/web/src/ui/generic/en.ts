@@ -5,7 +5,7 @@ export const en = {
   yourTurn: "Your turn",
   waitingFor: "Waiting for {names}",
   waiting: "Waiting for the other players",
-  handOver: "Hand over",
+  handOver: "End of hand",
   resigned: "Resigned",
   youResigned: "You resigned",
   moveAsJson: "Your move, as JSON or text",

@@ -59,7 +59,7 @@ export const en = {
   hu: "Old Zhou discarded the 5 of Dots. Choose Win! Each bonus, called a fan, doubles your score: 2 fan for one suit and 1 for four of a kind make 8 points.",
   huNot: "You can pass and hope for a bigger win, but take this one. Choose Win.",
   onward: "You won 8 points and can sit back. In Blood Battle the others play on until three have won or the tiles run out.",
-  checks: "The tiles have run out. A Zhen still holds her void suit and pays the biggest penalty. Old Zhou is not ready, so he pays Xiaomei, who is.",
+  checks: "The tiles have run out. A Zhen still holds void-suit tiles and pays the biggest penalty. Xiaomei is ready and Old Zhou is not, so Old Zhou pays Xiaomei.",
   done: "That's a full hand! Try a practice game next. There is no time limit, and the teacup button gives you a hint.",
   suits: "There are three suits, each numbered 1 to 9, with four copies of every tile. Characters have a red symbol at the bottom. The 1 of Bamboo is a bird.",
 };

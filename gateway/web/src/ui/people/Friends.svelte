@@ -63,7 +63,7 @@
               <button class="button small" onclick={() => people.invite(f, room.code)}>{t("invite")}</button>
             {:else if f.table !== 0n}
               <a class="button small" href={address("watch", String(f.table))}>{t("watch")}</a>
-            {:else}
+            {:else if entry.has("chat")}
               <button class="button small" onclick={() => people.open(f.player, f.name)}>{t("message")}</button>
             {/if}
           </li>

@@ -1,13 +1,13 @@
 <!-- The bar to drag with its calls as marks, and the buttons below it. -->
 <script lang="ts">
-  import Glyph from "../tiles/Glyph.svelte";
+  import Sign from "../tiles/Sign.svelte";
   import { speeds, type Playback } from "./playback.svelte";
   import { t } from "./words";
 
   let { play, says }: { play: Playback; says: string } = $props();
   const last = $derived(play.moments.length - 1);
   const part = (at: number) => (last > 0 ? at / last : 0);
-  const signs = { peng: "碰", gang: "杠", won: "胡" };
+  const signs = { peng: { zh: "碰", en: "P" }, gang: { zh: "杠", en: "K" }, won: { zh: "胡", en: "W" } };
   const speedOf = (speed: number) => (speed === 0.5 ? "½×" : `${speed}×`);
 </script>
 
@@ -17,7 +17,7 @@
   <div class="line" style:--at={part(play.at)}>
     <span class="track"><span></span></span>
     {#each play.calls as { at, call } (at)}
-      <i class={call} class:past={at <= play.at} style:--x={part(at)}><Glyph name={signs[call]} /></i>
+      <i class={call} class:past={at <= play.at} style:--x={part(at)}><Sign {...signs[call]} /></i>
     {/each}
     <input
       type="range"

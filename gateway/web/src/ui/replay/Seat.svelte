@@ -11,7 +11,7 @@
   import { shape } from "../table/shape.svelte";
   import Wins from "../table/Wins.svelte";
   import { t as said, tileName, tileNames } from "../table/words";
-  import Glyph from "../tiles/Glyph.svelte";
+  import Sign from "../tiles/Sign.svelte";
   import Tile from "../tiles/Tile.svelte";
   import { t } from "./words";
 
@@ -72,10 +72,10 @@
   </div>
   <div class="stands">
     {#if who.won !== 0}
-      <span class="won"><Glyph name="胡" />{who.won > 0 ? said(`place${who.won as 1}`) : said("won")}</span>
+      <span class="won"><Sign zh="胡" />{who.won > 0 ? said(`place${who.won as 1}`) : said("won")}</span>
     {:else if waits && waiting.length > 0}
       <span class="waits" role="img" aria-label={t("waitsFor", { tiles: tileNames(waiting.map((w) => w.tile)) })}>
-        <Glyph name="听" />
+        <Sign zh="听" en="Needs" />
         {#each waiting as { tile } (tile)}<Tile kind={tile} />{/each}
       </span>
     {:else if waits && distance > 0}

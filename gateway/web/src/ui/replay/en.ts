@@ -35,7 +35,7 @@ export const en = {
   swapped3: "Tiles passed to the left",
   voids: "Void suits revealed",
   declared: "{name}: added kong of {tile}",
-  over: "Hand over",
+  over: "End of hand",
   stone: "{name}: row {y}, column {x}",
   begun: "Game start",
   keys: "← → move · Shift + ← → call · ↑ ↓ hand · Space play · + − speed · V seat · O show hands · I panel",

@@ -1,7 +1,7 @@
 <!-- Who has just won, and with what. -->
 <script lang="ts">
   import { Win_How, type Win } from "../../proto/mahjong";
-  import Glyph from "../tiles/Glyph.svelte";
+  import Sign from "../tiles/Sign.svelte";
   import Tile from "../tiles/Tile.svelte";
   import { pace } from "./motion";
   import type { Sitter } from "./seat";
@@ -23,7 +23,7 @@
 </script>
 
 <div class="banner" in:come>
-  <Glyph name="胡" />
+  <Sign zh="胡" en="Win" />
   <div>
     <b>{people[win.seat]?.name}</b>
     <strong>{titleName(win.title)}</strong>

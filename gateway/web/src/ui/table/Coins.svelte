@@ -1,7 +1,7 @@
 <!-- Points that fly from who pays to who gets them. -->
 <script lang="ts">
   import { count } from "../texts";
-  import Glyph from "../tiles/Glyph.svelte";
+  import Sign from "../tiles/Sign.svelte";
   import { pace } from "./motion";
   import type { Paid } from "./show.svelte";
 
@@ -32,7 +32,7 @@
 <div class="coins" aria-hidden="true">
   {#each paid as one (one.id)}
     <span class={one.why} in:fly={one}>
-      {#if one.why === "rain"}<Glyph name="雨" />{:else if one.why === "wind"}<Glyph name="风" />{/if}{count(one.points)}
+      {#if one.why === "rain"}<Sign zh="雨" />{:else if one.why === "wind"}<Sign zh="风" />{/if}{count(one.points)}
     </span>
   {/each}
 </div>

@@ -10,7 +10,7 @@
   let { client, table }: { client: Client; table: TableState } = $props();
 
   async function result(): Promise<string> {
-    if (table.untimed || table.voided) return t("unrated");
+    if (table.untimed) return t("unrated");
     const [profile, [last], { queues }] = await Promise.all([client.profile(), client.hands(1), client.ask("queue.list", ListRequestSchema, {}, ListReplySchema)]);
     if (last?.table !== table.id) return "";
     if (!queues.some((q) => q.name === last.queue)) return t("unrated"); // a private table

@@ -4,7 +4,7 @@
   import type { TableState } from "../../model/state";
   import Avatar from "../Avatar.svelte";
   import { count } from "../texts";
-  import Glyph from "../tiles/Glyph.svelte";
+  import Sign from "../tiles/Sign.svelte";
   import Tile from "../tiles/Tile.svelte";
   import type { Sitter } from "./seat";
   import { heading, settled } from "./settle";
@@ -39,7 +39,7 @@
         <div class="who">
           <b>{people[row.seat]!.name}</b>
           <span class="badge">
-            {#if signs[row.rank]}<Glyph name={signs[row.rank]} />{/if}{row.badge}
+            {#if signs[row.rank]}<Sign zh={signs[row.rank]} />{/if}{row.badge}
           </span>
         </div>
         <div class="held">

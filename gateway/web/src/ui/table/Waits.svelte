@@ -1,6 +1,6 @@
 <!-- What the own hand waits for, and how many of each are unseen. -->
 <script lang="ts">
-  import Glyph from "../tiles/Glyph.svelte";
+  import Sign from "../tiles/Sign.svelte";
   import Tile from "../tiles/Tile.svelte";
   import type { Wait } from "../../model/waits";
   import { t, tileName } from "./words";
@@ -9,7 +9,7 @@
 </script>
 
 <div class="waits" role="group" aria-label={t(after ? "waitsAfter" : "waits")}>
-  <Glyph name="听" />
+  <Sign zh="听" en="Needs" />
   <ul>
     {#each waits as { tile: kind, unseen } (kind)}
       <li>

@@ -27,7 +27,7 @@ export const zh: Record<keyof typeof en, Text> = {
   name: "昵称",
   theme: "切换主题",
   otherLanguage: "English",
-  guestNames: "飘叶|静鹤|春雨|玉杯|老松|纸灯笼|晨雾|竹笛|暖壶|喜雀|河石|梅花",
+  guestNames: "飘叶|静鹤|春雨|玉杯|老松|纸灯笼|晨雾|竹笛|暖壶|喜鹊|河石|梅花",
 
   lobby: "大厅",
   boards: "排行榜",

@@ -14,5 +14,5 @@ export const en = {
   gone: "Table not found",
   goneSays: "The round has ended, or the link is wrong.",
   cannot: "Can't watch this table right now",
-  closed: "This is a practice or private table.",
+  closed: "This table does not allow spectators.",
 };

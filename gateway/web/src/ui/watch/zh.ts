@@ -16,5 +16,5 @@ export const zh: Record<keyof typeof en, string> = {
   gone: "牌桌不存在",
   goneSays: "对局已结束，或链接有误。",
   cannot: "暂时无法观战",
-  closed: "练习场和禁止观战的牌桌无法观战。",
+  closed: "该牌桌不允许观战。",
 };
