@@ -47,6 +47,7 @@ func (n *node) newShard(id game.GroupID) (*shard.Shard, error) {
 		Results: n.cached, Reports: n.store, Unsettled: n.cfg.Unsettled, WatchDelay: n.cfg.WatchDelay, Ended: n.ended, Pool: pool{n.pool},
 		Push:       func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) },
 		Announce:   func(term uint64, withdrawn bool) { n.member.Announce(id, term, !withdrawn) },
+		Voters:     func() []shard.Voter { return n.member.OtherVoters(id) },
 		Refuse:     n.space.refuse,
 		Pacer:      n.raft.Pacer(),
 		MaxTables:  n.shardTables(),

@@ -70,6 +70,8 @@ type Config struct {
 	// Level returns the cluster's level, which bounds what may be written into the log. It must not
 	// block. Default: the highest that this binary knows.
 	Level func() uint32
+	// Voters returns the shard's other voting replicas, which confirm the results of third-party games. Called in Pool. Default: none.
+	Voters func() []Voter
 	// Refuse returns a reason to accept no new tables now, or "". It must not block. Optional.
 	Refuse func() string
 	// Line returns what others see of what a player says, or why they see nothing. It must not block. Default: nobody says anything.
@@ -130,6 +132,9 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	if c.Level == nil {
 		c.Level = func() uint32 { return versions.Levels().Max }
+	}
+	if c.Voters == nil {
+		c.Voters = func() []Voter { return nil }
 	}
 	if c.Name == nil {
 		c.Name = func(_ game.PlayerID, then func(string)) { then("") }

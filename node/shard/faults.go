@@ -90,7 +90,11 @@ func (l *reign) queueChecks() {
 		}
 		delete(v.changed, id)
 		if t != nil && t.Changed() {
-			_ = l.s.inspectLocked(t, func() error { l.command(t.Checking(), nil); return nil }) // a failure quarantines the table
+			var applied func(*reign)
+			if t.Unconfirmed() {
+				applied = func(l *reign) { l.announceCommit(id) }
+			}
+			_ = l.s.inspectLocked(t, func() error { l.command(t.Checking(), applied); return nil }) // a failure quarantines the table
 		}
 	}
 	l.commands = append(l.commands, others...)

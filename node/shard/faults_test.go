@@ -89,7 +89,10 @@ func guarded(t *testing.T, g game.Game) game.Game {
 // faultCluster starts one replica for each game. The first one leads.
 func faultCluster(t *testing.T, level *atomic.Uint32, games ...game.Game) (*cluster, *shownLog) {
 	log := new(shownLog)
-	c := newCluster(t, len(games), func(cfg *Config) {
+	var c *cluster
+	c = newCluster(t, len(games), func(cfg *Config) {
+		node := cfg.Node
+		cfg.Voters = func() []Voter { return c.votersOf(node) }
 		cfg.Games, games = map[string]game.Game{"tiny": games[0]}, games[1:]
 		cfg.Logger = slog.New(slog.NewTextHandler(log, nil))
 		if level != nil {

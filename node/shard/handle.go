@@ -38,6 +38,8 @@ func (s *Shard) handle(from string, req *linkpb.Request, reply func(*linkpb.Resp
 	switch req.GetMethod() {
 	case link.MethodCreate:
 		return s.handleCreate(req, reply)
+	case link.MethodConfirm:
+		return s.handleConfirm(req, reply)
 	case link.MethodSeat:
 		return s.handleSeat(req, reply)
 	case link.MethodWatch:

@@ -38,6 +38,8 @@ type job struct {
 	ended  *linkpb.TableEnded
 	voided bool // the ended table was voided; its round had no last hand
 	tries  int
+	// unconfirmed: a majority of the replicas has yet to confirm the result.
+	unconfirmed bool
 	// conflict: the last try found a different result in the database.
 	conflict bool
 }
@@ -56,7 +58,10 @@ func (j *jobs) find(cluster string, t *table.Table) {
 			key := jobKey{table: t.ID(), hand: hand}
 			if r, ok := t.Result(hand); ok && !j.known[key] {
 				r.Key.Cluster = cluster
-				j.add(&job{key: key, result: r})
+				j.add(&job{key: key, result: r, unconfirmed: t.Checked()})
+			}
+			if t.Checked() { // one at a time, because a dispute also discards the later hands
+				break
 			}
 		}
 	}
@@ -121,6 +126,12 @@ func (l *reign) startJobs(ctx context.Context) {
 func (s *Shard) do(ctx context.Context, one *job) error {
 	ctx, cancel := context.WithTimeout(ctx, s.cfg.JobTimeout)
 	defer cancel()
+	if one.unconfirmed {
+		if err := s.confirm(ctx, one.key); err != nil {
+			return err
+		}
+		one.unconfirmed = false
+	}
 	if one.ended != nil {
 		// The database first: players are freed only once their table is marked void there.
 		if one.voided {
@@ -142,6 +153,7 @@ func (l *reign) finishJob(one *job, err error) {
 		outage = &l.jobs.ending
 	}
 	switch {
+	case one.unconfirmed && l.dropUnconfirmed(one, err):
 	case errors.Is(err, game.ErrResultConflict):
 		// A retry succeeds only once a person has corrected the database; until then the hand stays
 		// unsettled. Only the first conflict is logged, not every retry.

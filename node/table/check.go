@@ -28,6 +28,13 @@ func (t *Table) Checking() *tablepb.Command {
 	return &tablepb.Command{Table: uint64(t.id), Body: &tablepb.Command_Check{Check: &tablepb.Check{Commands: t.commands, Sum: t.checksum()}}}
 }
 
+// Dispute quarantines the leader's table because its followers do not confirm a hand. Voiding then discards the results from
+// that hand on.
+func (t *Table) Dispute(hand uint32) {
+	t.confirmed = min(t.confirmed, hand-1)
+	t.diverge(fmt.Sprintf("no majority of the replicas has computed the leader's state for hand %d: the game is not deterministic", hand))
+}
+
 // verify compares the table with the leader's.
 func (t *Table) verify(c *tablepb.Check) {
 	if t.quarantine != nil {

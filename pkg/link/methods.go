@@ -15,6 +15,7 @@ import (
 const (
 	MethodCreate   = "cluster.create"   // CreateTable, to the shard's leader
 	MethodEnded    = "cluster.ended"    // TableEnded, to the coordinator's leader
+	MethodConfirm  = "cluster.confirm"  // Confirm, to a follower of the shard of Request.table
 	MethodYield    = "cluster.yield"    // Yield, to the leader of Request.group
 	MethodOffer    = "cluster.offer"    // Yield with who is linked to the caller, to a replica of Request.group: would it serve at once?
 	MethodJoin     = "cluster.join"     // Join, to the coordinator's leader
@@ -76,6 +77,7 @@ const (
 var methods = []Method{
 	{Name: MethodCreate, Caller: peer.RoleNode, Target: ToShard, Mutates: true},
 	{Name: MethodAlign, Caller: peer.RoleNode, Target: ToShard, Mutates: true},
+	{Name: MethodConfirm, Caller: peer.RoleNode, Target: ToShard},
 	{Name: MethodYield, Caller: peer.RoleNode, Target: ToGroup, Mutates: true},
 	{Name: MethodOffer, Caller: peer.RoleNode, Target: ToGroup},
 	{Name: MethodEnded, Caller: peer.RoleNode, Target: ToCoordinator, Mutates: true},
@@ -109,7 +111,7 @@ var methods = []Method{
 	{Name: MethodNodes, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: described(nodesAction)},
 	{Name: MethodAudit, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: described(auditAction)},
 	{Name: MethodOld, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.Old), Reply: new(linkpb.OldReply)},
-	{Name: MethodOpen, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, LogOnly: true, action: described(openAction)},
+	{Name: MethodOpen, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, Frequent: true, action: described(openAction)},
 	{Name: MethodRedeliver, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: described(redeliverAction)},
 	{Name: MethodWebhooks, Caller: peer.RoleAdmin, Target: ToCoordinator},
 
@@ -143,8 +145,8 @@ type Method struct {
 	Target Target
 	// Mutates reports whether a call can change something. An operator's call of such a method is audited.
 	Mutates bool
-	// LogOnly sends the audit entries to the node's log alone, so that a frequent call does not displace other entries.
-	LogOnly bool
+	// Frequent gives the method's audit entries a limit of their own, so that they do not displace the others.
+	Frequent bool
 	// Request and Reply, if set, publish an operator's method of the coordinator at POST /admin/api/v1/rpc/NAME. They are prototypes.
 	Request, Reply proto.Message
 

@@ -76,7 +76,7 @@ func TestMethodMatrix(t *testing.T) {
 	}{
 		{"node", link.ToCoordinator, "ended join relay enter leave rename fetch who"},
 		{"node", link.ToGroup, "yield offer"},
-		{"node", link.ToShard, "create align"},
+		{"node", link.ToShard, "create align confirm"},
 		{"node", link.ToNode, "tell stale object"},
 		{"gateway", link.ToCoordinator, "present revoked"},
 		{"gateway", link.ToShard, "watch"},

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 
@@ -85,5 +86,50 @@ func TestAuditedHTTP(t *testing.T) {
 	}
 	if got, want := fmt.Sprint(f.entries), "[objects PUT /a/b: OK objects bucket drop a: BAD_REQUEST not empty]"; got != want {
 		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+// memoryLog keeps all entries, oldest first.
+type memoryLog []game.Deed
+
+func (l *memoryLog) Note(_ context.Context, d game.Deed, _ int) error {
+	d.ID = uint64(len(*l)) + 1
+	*l = append(*l, d)
+	return nil
+}
+
+func (l *memoryLog) Noted(_ context.Context, cluster string, before uint64, limit int) (found []game.Deed, _ error) {
+	for _, d := range slices.Backward(*l) {
+		if d.Cluster == cluster && (before == 0 || d.ID < before) && len(found) < limit {
+			found = append(found, d)
+		}
+	}
+	return found, nil
+}
+
+func TestCreatedTablesAreAuditedUnderTheirOwnLimit(t *testing.T) {
+	s, log := (&fake{leads: true}).service(t), new(memoryLog)
+	s.cfg.Log = log
+	call := func(method string, body proto.Message) []byte {
+		m, _ := link.LookupMethod(method)
+		handle := s.Methods()[method]
+		if handle == nil {
+			handle = func(_ string, _ *linkpb.Request, reply func(*linkpb.Response)) { reply(&linkpb.Response{}) }
+		}
+		payload, _ := proto.Marshal(body)
+		answer := make(chan *linkpb.Response, 1)
+		s.Audited(m, handle)("backend", &linkpb.Request{Payload: payload}, func(r *linkpb.Response) { answer <- r })
+		return (<-answer).Payload
+	}
+	call(link.MethodOpen, &linkpb.OpenTable{Key: "first"})
+	call(link.MethodBan, &linkpb.Ban{Player: 7})
+	call(link.MethodOpen, &linkpb.OpenTable{Key: "second"})
+	var got linkpb.AuditReply
+	err := proto.Unmarshal(call(link.MethodAudit, &linkpb.Audit{Limit: 2}), &got)
+	if e := got.Entries; err != nil || len(e) != 2 || !strings.HasSuffix(e[0].What, `key "second"`) || e[1].What != "ban 7" {
+		t.Fatalf("%v, %v", &got, err)
+	}
+	if (*log)[0].Cluster == (*log)[1].Cluster {
+		t.Error("created tables count against the limit of the operators' entries")
 	}
 }

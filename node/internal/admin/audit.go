@@ -3,7 +3,9 @@ package admin
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"net/http"
+	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -19,6 +21,9 @@ import (
 const (
 	entriesKept                = 10_000
 	defaultEntries, maxEntries = 100, 1000 // per request
+
+	// frequentTimeout is short so that a backend still gets its tables in time while the database hangs.
+	frequentTimeout = 500 * time.Millisecond
 )
 
 // AuditLog stores operator actions.
@@ -45,9 +50,11 @@ func (s *Service) Audited(m link.Method, handle service.Handler) service.Handler
 				return
 			}
 			d.Outcome, d.Detail = r.Code.String(), r.Detail
-			if s.begin(&d); m.LogOnly {
-				reply(r)
-			} else if err := s.cfg.Writes.Submit(func() { defer reply(r); s.store(d) }); err != nil {
+			within := queryTimeout
+			if s.begin(&d); m.Frequent {
+				d.Cluster, within = s.frequentLog(), frequentTimeout
+			}
+			if err := s.cfg.Writes.Submit(func() { defer reply(r); s.store(d, within) }); err != nil {
 				s.unstored(err)
 				reply(r)
 			}
@@ -70,7 +77,7 @@ func (s *Service) AuditedHTTP(next http.Handler) http.Handler {
 				d.Outcome, d.Detail = wirepb.Code_BAD_REQUEST.String(), cmp.Or(d.Detail, http.StatusText(status))
 			}
 			s.begin(d)
-			s.store(*d)
+			s.store(*d, queryTimeout)
 		}}
 		next.ServeHTTP(out, r.WithContext(context.WithValue(r.Context(), entryKey{}, d)))
 		out.once(http.StatusOK)
@@ -116,8 +123,11 @@ func (s *Service) begin(d *game.Deed) {
 	s.cfg.Logger.Info("operator action", "who", d.Who, "from", d.From, "what", d.What, "outcome", d.Outcome)
 }
 
-func (s *Service) store(d game.Deed) {
-	ctx, cancel := context.WithTimeout(context.Background(), queryTimeout)
+// frequentLog is the cluster id under which the entries of frequent methods are stored. The column holds 64 bytes.
+func (s *Service) frequentLog() string { return fmt.Sprintf("%.64s", "frequent/"+s.cfg.Cluster) }
+
+func (s *Service) store(d game.Deed, within time.Duration) {
+	ctx, cancel := context.WithTimeout(context.Background(), within)
 	defer cancel()
 	if err := s.cfg.Log.Note(ctx, d, entriesKept); err != nil {
 		s.unstored(err)
@@ -137,13 +147,22 @@ func (s *Service) audit(c service.Call[linkpb.Audit]) {
 		case c.Body.Limit > maxEntries:
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "at most %d entries per request", maxEntries)
 		}
-		deeds, err := s.cfg.Log.Noted(ctx, s.cfg.Cluster, c.Body.Before, int(cmp.Or(c.Body.Limit, defaultEntries)))
+		limit := int(cmp.Or(c.Body.Limit, defaultEntries))
+		var deeds []game.Deed
+		for _, log := range []string{s.cfg.Cluster, s.frequentLog()} {
+			some, err := s.cfg.Log.Noted(ctx, log, c.Body.Before, limit)
+			if err != nil {
+				return nil, err
+			}
+			deeds = append(deeds, some...)
+		}
+		slices.SortFunc(deeds, func(a, b game.Deed) int { return cmp.Compare(b.ID, a.ID) })
 		out := new(linkpb.AuditReply)
-		for _, d := range deeds {
+		for _, d := range deeds[:min(len(deeds), limit)] {
 			out.Entries = append(out.Entries, &linkpb.AuditEntry{
 				Id: d.ID, AtUnixMs: d.At.UnixMilli(), Who: d.Who, From: d.From, What: d.What, Outcome: d.Outcome, Detail: d.Detail,
 			})
 		}
-		return out, err
+		return out, nil
 	})
 }

@@ -31,6 +31,13 @@ func (st *State) Inspect(t *table.Table, f func()) (ok bool) {
 	return false
 }
 
+// Dispute is table.Table.Dispute for a table of this state.
+func (st *State) Dispute(t *table.Table, hand uint32) {
+	t.Dispute(hand)
+	st.deadlines.set(t)
+	st.noteFault(t)
+}
+
 func (st *State) noteFault(t *table.Table) {
 	if f := t.TakeFault(); f != nil {
 		st.faults = append(st.faults, Fault{t.ID(), t.Game().Name(), *f})

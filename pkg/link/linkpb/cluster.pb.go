@@ -10,6 +10,7 @@
 //
 //   cluster.create  CreateTable  the leader of the table's shard
 //   cluster.ended   TableEnded   the coordinator's leader
+//   cluster.confirm Confirm      a follower of the table's shard
 //   cluster.join    Join         the coordinator's leader
 //   cluster.level   Level        the coordinator's leader
 //   cluster.queues  Queues       the coordinator's leader
@@ -169,7 +170,7 @@ func (x Ban_What) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Ban_What.Descriptor instead.
 func (Ban_What) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{31, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{33, 0}
 }
 
 type Object_Verb int32
@@ -224,7 +225,7 @@ func (x Object_Verb) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Object_Verb.Descriptor instead.
 func (Object_Verb) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{68, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{70, 0}
 }
 
 type ObjectReply_Fault int32
@@ -279,7 +280,7 @@ func (x ObjectReply_Fault) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ObjectReply_Fault.Descriptor instead.
 func (ObjectReply_Fault) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{69, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{71, 0}
 }
 
 // Watch asks for what people who watch a table may know by now. It is answered once there is something new, or after some seconds, by a
@@ -821,6 +822,96 @@ func (*TableEndedReply) Descriptor() ([]byte, []int) {
 	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{6}
 }
 
+// Confirm asks a follower whether the request's table matched the leader's checksum of a finished hand. UNAVAILABLE: the follower
+// has not applied that checksum yet. From level 10 on.
+type Confirm struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Hand          uint32                 `protobuf:"varint,1,opt,name=hand,proto3" json:"hand,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Confirm) Reset() {
+	*x = Confirm{}
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Confirm) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Confirm) ProtoMessage() {}
+
+func (x *Confirm) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Confirm.ProtoReflect.Descriptor instead.
+func (*Confirm) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *Confirm) GetHand() uint32 {
+	if x != nil {
+		return x.Hand
+	}
+	return 0
+}
+
+type ConfirmReply struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Same          bool                   `protobuf:"varint,1,opt,name=same,proto3" json:"same,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ConfirmReply) Reset() {
+	*x = ConfirmReply{}
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConfirmReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConfirmReply) ProtoMessage() {}
+
+func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConfirmReply.ProtoReflect.Descriptor instead.
+func (*ConfirmReply) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *ConfirmReply) GetSame() bool {
+	if x != nil {
+		return x.Same
+	}
+	return false
+}
+
 // Yield asks a leader to transfer its leadership to the sender, which is the group's preferred leader, or has links to all the gateways
 // that the leader has and to one more; and which has applied about all committed entries. As cluster.offer, it asks a node whether
 // it could serve the group at once if the sender transferred its leadership to it.
@@ -834,7 +925,7 @@ type Yield struct {
 
 func (x *Yield) Reset() {
 	*x = Yield{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[7]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -846,7 +937,7 @@ func (x *Yield) String() string {
 func (*Yield) ProtoMessage() {}
 
 func (x *Yield) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[7]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -859,7 +950,7 @@ func (x *Yield) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Yield.ProtoReflect.Descriptor instead.
 func (*Yield) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{7}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Yield) GetGateways() []string {
@@ -884,7 +975,7 @@ type YieldReply struct {
 
 func (x *YieldReply) Reset() {
 	*x = YieldReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[8]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -896,7 +987,7 @@ func (x *YieldReply) String() string {
 func (*YieldReply) ProtoMessage() {}
 
 func (x *YieldReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[8]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -909,7 +1000,7 @@ func (x *YieldReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use YieldReply.ProtoReflect.Descriptor instead.
 func (*YieldReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{8}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{10}
 }
 
 // Join says on which disk a node runs. If the member list names another one, the node has lost that disk,
@@ -931,7 +1022,7 @@ type Join struct {
 
 func (x *Join) Reset() {
 	*x = Join{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[9]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -943,7 +1034,7 @@ func (x *Join) String() string {
 func (*Join) ProtoMessage() {}
 
 func (x *Join) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[9]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -956,7 +1047,7 @@ func (x *Join) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Join.ProtoReflect.Descriptor instead.
 func (*Join) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{9}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Join) GetName() string {
@@ -1002,7 +1093,7 @@ type JoinReply struct {
 
 func (x *JoinReply) Reset() {
 	*x = JoinReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[10]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1014,7 +1105,7 @@ func (x *JoinReply) String() string {
 func (*JoinReply) ProtoMessage() {}
 
 func (x *JoinReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[10]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1027,7 +1118,7 @@ func (x *JoinReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinReply.ProtoReflect.Descriptor instead.
 func (*JoinReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{10}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{12}
 }
 
 // Distrust makes a certificate worthless for all processes, and ends its connections. Codes: OK, BAD_REQUEST, UNAVAILABLE (the
@@ -1041,7 +1132,7 @@ type Distrust struct {
 
 func (x *Distrust) Reset() {
 	*x = Distrust{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[11]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1053,7 +1144,7 @@ func (x *Distrust) String() string {
 func (*Distrust) ProtoMessage() {}
 
 func (x *Distrust) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[11]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1066,7 +1157,7 @@ func (x *Distrust) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Distrust.ProtoReflect.Descriptor instead.
 func (*Distrust) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{11}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Distrust) GetCertificate() *Certificate {
@@ -1084,7 +1175,7 @@ type DistrustReply struct {
 
 func (x *DistrustReply) Reset() {
 	*x = DistrustReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[12]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1096,7 +1187,7 @@ func (x *DistrustReply) String() string {
 func (*DistrustReply) ProtoMessage() {}
 
 func (x *DistrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[12]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1109,7 +1200,7 @@ func (x *DistrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DistrustReply.ProtoReflect.Descriptor instead.
 func (*DistrustReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{12}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{14}
 }
 
 // Level asks for the cluster's level, or raises it. The level is never lowered. Codes: OK, BAD_REQUEST (the
@@ -1126,7 +1217,7 @@ type Level struct {
 
 func (x *Level) Reset() {
 	*x = Level{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[13]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1138,7 +1229,7 @@ func (x *Level) String() string {
 func (*Level) ProtoMessage() {}
 
 func (x *Level) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[13]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1151,7 +1242,7 @@ func (x *Level) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Level.ProtoReflect.Descriptor instead.
 func (*Level) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{13}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Level) GetRaise() uint32 {
@@ -1185,7 +1276,7 @@ type LevelReply struct {
 
 func (x *LevelReply) Reset() {
 	*x = LevelReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[14]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1197,7 +1288,7 @@ func (x *LevelReply) String() string {
 func (*LevelReply) ProtoMessage() {}
 
 func (x *LevelReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[14]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1210,7 +1301,7 @@ func (x *LevelReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LevelReply.ProtoReflect.Descriptor instead.
 func (*LevelReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{14}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *LevelReply) GetMembers() *Members {
@@ -1239,7 +1330,7 @@ type Queues struct {
 
 func (x *Queues) Reset() {
 	*x = Queues{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[15]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1251,7 +1342,7 @@ func (x *Queues) String() string {
 func (*Queues) ProtoMessage() {}
 
 func (x *Queues) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[15]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1264,7 +1355,7 @@ func (x *Queues) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queues.ProtoReflect.Descriptor instead.
 func (*Queues) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{15}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Queues) GetFile() []byte {
@@ -1290,7 +1381,7 @@ type QueuesReply struct {
 
 func (x *QueuesReply) Reset() {
 	*x = QueuesReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[16]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1302,7 +1393,7 @@ func (x *QueuesReply) String() string {
 func (*QueuesReply) ProtoMessage() {}
 
 func (x *QueuesReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[16]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1315,7 +1406,7 @@ func (x *QueuesReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QueuesReply.ProtoReflect.Descriptor instead.
 func (*QueuesReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{16}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *QueuesReply) GetFile() []byte {
@@ -1336,7 +1427,7 @@ type Unled struct {
 
 func (x *Unled) Reset() {
 	*x = Unled{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1348,7 +1439,7 @@ func (x *Unled) String() string {
 func (*Unled) ProtoMessage() {}
 
 func (x *Unled) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1361,7 +1452,7 @@ func (x *Unled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unled.ProtoReflect.Descriptor instead.
 func (*Unled) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{17}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Unled) GetGroups() []uint32 {
@@ -1383,7 +1474,7 @@ type Present struct {
 
 func (x *Present) Reset() {
 	*x = Present{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1395,7 +1486,7 @@ func (x *Present) String() string {
 func (*Present) ProtoMessage() {}
 
 func (x *Present) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1408,7 +1499,7 @@ func (x *Present) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Present.ProtoReflect.Descriptor instead.
 func (*Present) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{18}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Present) GetHere() []*Holder {
@@ -1438,7 +1529,7 @@ type Holder struct {
 
 func (x *Holder) Reset() {
 	*x = Holder{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1450,7 +1541,7 @@ func (x *Holder) String() string {
 func (*Holder) ProtoMessage() {}
 
 func (x *Holder) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1463,7 +1554,7 @@ func (x *Holder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holder.ProtoReflect.Descriptor instead.
 func (*Holder) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{19}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Holder) GetTicket() uint64 {
@@ -1504,7 +1595,7 @@ type PresentReply struct {
 
 func (x *PresentReply) Reset() {
 	*x = PresentReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1516,7 +1607,7 @@ func (x *PresentReply) String() string {
 func (*PresentReply) ProtoMessage() {}
 
 func (x *PresentReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1529,7 +1620,7 @@ func (x *PresentReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PresentReply.ProtoReflect.Descriptor instead.
 func (*PresentReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{20}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *PresentReply) GetRooms() []uint64 {
@@ -1556,7 +1647,7 @@ type Align struct {
 
 func (x *Align) Reset() {
 	*x = Align{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1568,7 +1659,7 @@ func (x *Align) String() string {
 func (*Align) ProtoMessage() {}
 
 func (x *Align) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1581,7 +1672,7 @@ func (x *Align) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Align.ProtoReflect.Descriptor instead.
 func (*Align) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{21}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Align) GetMembers() uint64 {
@@ -1602,7 +1693,7 @@ type AlignReply struct {
 
 func (x *AlignReply) Reset() {
 	*x = AlignReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1614,7 +1705,7 @@ func (x *AlignReply) String() string {
 func (*AlignReply) ProtoMessage() {}
 
 func (x *AlignReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1627,7 +1718,7 @@ func (x *AlignReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlignReply.ProtoReflect.Descriptor instead.
 func (*AlignReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{22}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *AlignReply) GetDone() bool {
@@ -1661,7 +1752,7 @@ type Revoked struct {
 
 func (x *Revoked) Reset() {
 	*x = Revoked{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1673,7 +1764,7 @@ func (x *Revoked) String() string {
 func (*Revoked) ProtoMessage() {}
 
 func (x *Revoked) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1686,7 +1777,7 @@ func (x *Revoked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revoked.ProtoReflect.Descriptor instead.
 func (*Revoked) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{23}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Revoked) GetAfter() uint64 {
@@ -1707,7 +1798,7 @@ type RevokedReply struct {
 
 func (x *RevokedReply) Reset() {
 	*x = RevokedReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1719,7 +1810,7 @@ func (x *RevokedReply) String() string {
 func (*RevokedReply) ProtoMessage() {}
 
 func (x *RevokedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1732,7 +1823,7 @@ func (x *RevokedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokedReply.ProtoReflect.Descriptor instead.
 func (*RevokedReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{24}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *RevokedReply) GetMaintenanceUnixMs() int64 {
@@ -1770,7 +1861,7 @@ type Revocation struct {
 
 func (x *Revocation) Reset() {
 	*x = Revocation{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1782,7 +1873,7 @@ func (x *Revocation) String() string {
 func (*Revocation) ProtoMessage() {}
 
 func (x *Revocation) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1795,7 +1886,7 @@ func (x *Revocation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revocation.ProtoReflect.Descriptor instead.
 func (*Revocation) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{25}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Revocation) GetNumber() uint64 {
@@ -1842,7 +1933,7 @@ type Renew struct {
 
 func (x *Renew) Reset() {
 	*x = Renew{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1854,7 +1945,7 @@ func (x *Renew) String() string {
 func (*Renew) ProtoMessage() {}
 
 func (x *Renew) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1867,7 +1958,7 @@ func (x *Renew) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Renew.ProtoReflect.Descriptor instead.
 func (*Renew) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{26}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{28}
 }
 
 type RenewReply struct {
@@ -1881,7 +1972,7 @@ type RenewReply struct {
 
 func (x *RenewReply) Reset() {
 	*x = RenewReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1893,7 +1984,7 @@ func (x *RenewReply) String() string {
 func (*RenewReply) ProtoMessage() {}
 
 func (x *RenewReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1906,7 +1997,7 @@ func (x *RenewReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenewReply.ProtoReflect.Descriptor instead.
 func (*RenewReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{27}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *RenewReply) GetToken() string {
@@ -1942,7 +2033,7 @@ type Enter struct {
 
 func (x *Enter) Reset() {
 	*x = Enter{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1954,7 +2045,7 @@ func (x *Enter) String() string {
 func (*Enter) ProtoMessage() {}
 
 func (x *Enter) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1967,7 +2058,7 @@ func (x *Enter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Enter.ProtoReflect.Descriptor instead.
 func (*Enter) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{28}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Enter) GetGateway() string {
@@ -1986,7 +2077,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1998,7 +2089,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2011,7 +2102,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{29}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{31}
 }
 
 // Rename gives a player another name.
@@ -2024,7 +2115,7 @@ type Rename struct {
 
 func (x *Rename) Reset() {
 	*x = Rename{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2036,7 +2127,7 @@ func (x *Rename) String() string {
 func (*Rename) ProtoMessage() {}
 
 func (x *Rename) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2049,7 +2140,7 @@ func (x *Rename) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rename.ProtoReflect.Descriptor instead.
 func (*Rename) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{30}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Rename) GetName() string {
@@ -2072,7 +2163,7 @@ type Ban struct {
 
 func (x *Ban) Reset() {
 	*x = Ban{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2084,7 +2175,7 @@ func (x *Ban) String() string {
 func (*Ban) ProtoMessage() {}
 
 func (x *Ban) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2097,7 +2188,7 @@ func (x *Ban) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ban.ProtoReflect.Descriptor instead.
 func (*Ban) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{31}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Ban) GetPlayer() uint64 {
@@ -2130,7 +2221,7 @@ type BanReply struct {
 
 func (x *BanReply) Reset() {
 	*x = BanReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2142,7 +2233,7 @@ func (x *BanReply) String() string {
 func (*BanReply) ProtoMessage() {}
 
 func (x *BanReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2155,7 +2246,7 @@ func (x *BanReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BanReply.ProtoReflect.Descriptor instead.
 func (*BanReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{32}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *BanReply) GetCode() string {
@@ -2175,7 +2266,7 @@ type Boards struct {
 
 func (x *Boards) Reset() {
 	*x = Boards{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2187,7 +2278,7 @@ func (x *Boards) String() string {
 func (*Boards) ProtoMessage() {}
 
 func (x *Boards) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2200,7 +2291,7 @@ func (x *Boards) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Boards.ProtoReflect.Descriptor instead.
 func (*Boards) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{33}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{35}
 }
 
 type BoardsReply struct {
@@ -2211,7 +2302,7 @@ type BoardsReply struct {
 
 func (x *BoardsReply) Reset() {
 	*x = BoardsReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2223,7 +2314,7 @@ func (x *BoardsReply) String() string {
 func (*BoardsReply) ProtoMessage() {}
 
 func (x *BoardsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2236,7 +2327,7 @@ func (x *BoardsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoardsReply.ProtoReflect.Descriptor instead.
 func (*BoardsReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{34}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{36}
 }
 
 // Old asks what the database keeps for how long. Codes: OK, BUSY, UNAVAILABLE (the database does not answer).
@@ -2249,7 +2340,7 @@ type Old struct {
 
 func (x *Old) Reset() {
 	*x = Old{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2261,7 +2352,7 @@ func (x *Old) String() string {
 func (*Old) ProtoMessage() {}
 
 func (x *Old) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2274,7 +2365,7 @@ func (x *Old) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Old.ProtoReflect.Descriptor instead.
 func (*Old) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{35}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Old) GetDue() bool {
@@ -2294,7 +2385,7 @@ type OldReply struct {
 
 func (x *OldReply) Reset() {
 	*x = OldReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2306,7 +2397,7 @@ func (x *OldReply) String() string {
 func (*OldReply) ProtoMessage() {}
 
 func (x *OldReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2319,7 +2410,7 @@ func (x *OldReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OldReply.ProtoReflect.Descriptor instead.
 func (*OldReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{36}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *OldReply) GetKinds() []*OldReply_Kind {
@@ -2350,7 +2441,7 @@ type Announcement struct {
 
 func (x *Announcement) Reset() {
 	*x = Announcement{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2362,7 +2453,7 @@ func (x *Announcement) String() string {
 func (*Announcement) ProtoMessage() {}
 
 func (x *Announcement) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2375,7 +2466,7 @@ func (x *Announcement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Announcement.ProtoReflect.Descriptor instead.
 func (*Announcement) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{37}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Announcement) GetEn() string {
@@ -2415,7 +2506,7 @@ type AnnouncementReply struct {
 
 func (x *AnnouncementReply) Reset() {
 	*x = AnnouncementReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2427,7 +2518,7 @@ func (x *AnnouncementReply) String() string {
 func (*AnnouncementReply) ProtoMessage() {}
 
 func (x *AnnouncementReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2440,7 +2531,7 @@ func (x *AnnouncementReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AnnouncementReply.ProtoReflect.Descriptor instead.
 func (*AnnouncementReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{38}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *AnnouncementReply) GetId() uint64 {
@@ -2479,7 +2570,7 @@ type Nodes struct {
 
 func (x *Nodes) Reset() {
 	*x = Nodes{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2491,7 +2582,7 @@ func (x *Nodes) String() string {
 func (*Nodes) ProtoMessage() {}
 
 func (x *Nodes) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2504,7 +2595,7 @@ func (x *Nodes) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nodes.ProtoReflect.Descriptor instead.
 func (*Nodes) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{39}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Nodes) GetDrain() string {
@@ -2650,7 +2741,7 @@ type NodesReply struct {
 
 func (x *NodesReply) Reset() {
 	*x = NodesReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2662,7 +2753,7 @@ func (x *NodesReply) String() string {
 func (*NodesReply) ProtoMessage() {}
 
 func (x *NodesReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2675,7 +2766,7 @@ func (x *NodesReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodesReply.ProtoReflect.Descriptor instead.
 func (*NodesReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{40}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *NodesReply) GetMembers() *Members {
@@ -2753,7 +2844,7 @@ type Applicant struct {
 
 func (x *Applicant) Reset() {
 	*x = Applicant{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2765,7 +2856,7 @@ func (x *Applicant) String() string {
 func (*Applicant) ProtoMessage() {}
 
 func (x *Applicant) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2778,7 +2869,7 @@ func (x *Applicant) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Applicant.ProtoReflect.Descriptor instead.
 func (*Applicant) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{41}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Applicant) GetName() string {
@@ -2818,7 +2909,7 @@ type Placement struct {
 
 func (x *Placement) Reset() {
 	*x = Placement{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2830,7 +2921,7 @@ func (x *Placement) String() string {
 func (*Placement) ProtoMessage() {}
 
 func (x *Placement) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2843,7 +2934,7 @@ func (x *Placement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Placement.ProtoReflect.Descriptor instead.
 func (*Placement) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{42}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Placement) GetGroup() uint32 {
@@ -2905,7 +2996,7 @@ type Spare struct {
 
 func (x *Spare) Reset() {
 	*x = Spare{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2917,7 +3008,7 @@ func (x *Spare) String() string {
 func (*Spare) ProtoMessage() {}
 
 func (x *Spare) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2930,7 +3021,7 @@ func (x *Spare) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Spare.ProtoReflect.Descriptor instead.
 func (*Spare) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{43}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Spare) GetNode() string {
@@ -2949,7 +3040,7 @@ type SpareReply struct {
 
 func (x *SpareReply) Reset() {
 	*x = SpareReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2961,7 +3052,7 @@ func (x *SpareReply) String() string {
 func (*SpareReply) ProtoMessage() {}
 
 func (x *SpareReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2974,7 +3065,7 @@ func (x *SpareReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SpareReply.ProtoReflect.Descriptor instead.
 func (*SpareReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{44}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *SpareReply) GetLacks() string {
@@ -2997,7 +3088,7 @@ type Audit struct {
 
 func (x *Audit) Reset() {
 	*x = Audit{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3009,7 +3100,7 @@ func (x *Audit) String() string {
 func (*Audit) ProtoMessage() {}
 
 func (x *Audit) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3022,7 +3113,7 @@ func (x *Audit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Audit.ProtoReflect.Descriptor instead.
 func (*Audit) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{45}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Audit) GetBefore() uint64 {
@@ -3055,7 +3146,7 @@ type AuditReply struct {
 
 func (x *AuditReply) Reset() {
 	*x = AuditReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3067,7 +3158,7 @@ func (x *AuditReply) String() string {
 func (*AuditReply) ProtoMessage() {}
 
 func (x *AuditReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3080,7 +3171,7 @@ func (x *AuditReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditReply.ProtoReflect.Descriptor instead.
 func (*AuditReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{46}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *AuditReply) GetEntries() []*AuditEntry {
@@ -3105,7 +3196,7 @@ type AuditEntry struct {
 
 func (x *AuditEntry) Reset() {
 	*x = AuditEntry{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3117,7 +3208,7 @@ func (x *AuditEntry) String() string {
 func (*AuditEntry) ProtoMessage() {}
 
 func (x *AuditEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3130,7 +3221,7 @@ func (x *AuditEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditEntry.ProtoReflect.Descriptor instead.
 func (*AuditEntry) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{47}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *AuditEntry) GetId() uint64 {
@@ -3195,7 +3286,7 @@ type Maintain struct {
 
 func (x *Maintain) Reset() {
 	*x = Maintain{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3207,7 +3298,7 @@ func (x *Maintain) String() string {
 func (*Maintain) ProtoMessage() {}
 
 func (x *Maintain) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3220,7 +3311,7 @@ func (x *Maintain) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Maintain.ProtoReflect.Descriptor instead.
 func (*Maintain) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{48}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Maintain) GetInS() uint32 {
@@ -3257,7 +3348,7 @@ type MaintainReply struct {
 
 func (x *MaintainReply) Reset() {
 	*x = MaintainReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3269,7 +3360,7 @@ func (x *MaintainReply) String() string {
 func (*MaintainReply) ProtoMessage() {}
 
 func (x *MaintainReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3282,7 +3373,7 @@ func (x *MaintainReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MaintainReply.ProtoReflect.Descriptor instead.
 func (*MaintainReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{49}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *MaintainReply) GetFromUnixMs() int64 {
@@ -3335,7 +3426,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3347,7 +3438,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3360,7 +3451,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{50}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Place) GetPlayers() []uint64 {
@@ -3408,7 +3499,7 @@ type PlaceReply struct {
 
 func (x *PlaceReply) Reset() {
 	*x = PlaceReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3420,7 +3511,7 @@ func (x *PlaceReply) String() string {
 func (*PlaceReply) ProtoMessage() {}
 
 func (x *PlaceReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3433,7 +3524,7 @@ func (x *PlaceReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PlaceReply.ProtoReflect.Descriptor instead.
 func (*PlaceReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{51}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *PlaceReply) GetTicket() uint64 {
@@ -3460,7 +3551,7 @@ type Why struct {
 
 func (x *Why) Reset() {
 	*x = Why{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3472,7 +3563,7 @@ func (x *Why) String() string {
 func (*Why) ProtoMessage() {}
 
 func (x *Why) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3485,7 +3576,7 @@ func (x *Why) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Why.ProtoReflect.Descriptor instead.
 func (*Why) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{52}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Why) GetPlayer() uint64 {
@@ -3515,7 +3606,7 @@ type WhyReply struct {
 
 func (x *WhyReply) Reset() {
 	*x = WhyReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3527,7 +3618,7 @@ func (x *WhyReply) String() string {
 func (*WhyReply) ProtoMessage() {}
 
 func (x *WhyReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3540,7 +3631,7 @@ func (x *WhyReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhyReply.ProtoReflect.Descriptor instead.
 func (*WhyReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{53}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *WhyReply) GetName() string {
@@ -3637,7 +3728,7 @@ type Seated struct {
 
 func (x *Seated) Reset() {
 	*x = Seated{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3649,7 +3740,7 @@ func (x *Seated) String() string {
 func (*Seated) ProtoMessage() {}
 
 func (x *Seated) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3662,7 +3753,7 @@ func (x *Seated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seated.ProtoReflect.Descriptor instead.
 func (*Seated) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{54}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Seated) GetPlayer() uint64 {
@@ -3683,7 +3774,7 @@ type SeatedReply struct {
 
 func (x *SeatedReply) Reset() {
 	*x = SeatedReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3695,7 +3786,7 @@ func (x *SeatedReply) String() string {
 func (*SeatedReply) ProtoMessage() {}
 
 func (x *SeatedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3708,7 +3799,7 @@ func (x *SeatedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatedReply.ProtoReflect.Descriptor instead.
 func (*SeatedReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{55}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *SeatedReply) GetGateway() string {
@@ -3743,7 +3834,7 @@ type Verbose struct {
 
 func (x *Verbose) Reset() {
 	*x = Verbose{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3755,7 +3846,7 @@ func (x *Verbose) String() string {
 func (*Verbose) ProtoMessage() {}
 
 func (x *Verbose) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3768,7 +3859,7 @@ func (x *Verbose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verbose.ProtoReflect.Descriptor instead.
 func (*Verbose) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{56}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Verbose) GetLevel() string {
@@ -3795,7 +3886,7 @@ type VerboseReply struct {
 
 func (x *VerboseReply) Reset() {
 	*x = VerboseReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3807,7 +3898,7 @@ func (x *VerboseReply) String() string {
 func (*VerboseReply) ProtoMessage() {}
 
 func (x *VerboseReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3820,7 +3911,7 @@ func (x *VerboseReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerboseReply.ProtoReflect.Descriptor instead.
 func (*VerboseReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{57}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *VerboseReply) GetLevel() string {
@@ -3846,7 +3937,7 @@ type Collect struct {
 
 func (x *Collect) Reset() {
 	*x = Collect{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3858,7 +3949,7 @@ func (x *Collect) String() string {
 func (*Collect) ProtoMessage() {}
 
 func (x *Collect) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3871,7 +3962,7 @@ func (x *Collect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Collect.ProtoReflect.Descriptor instead.
 func (*Collect) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{58}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{60}
 }
 
 type CollectReply struct {
@@ -3883,7 +3974,7 @@ type CollectReply struct {
 
 func (x *CollectReply) Reset() {
 	*x = CollectReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3895,7 +3986,7 @@ func (x *CollectReply) String() string {
 func (*CollectReply) ProtoMessage() {}
 
 func (x *CollectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3908,7 +3999,7 @@ func (x *CollectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CollectReply.ProtoReflect.Descriptor instead.
 func (*CollectReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{59}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *CollectReply) GetFiles() []*CollectedFile {
@@ -3928,7 +4019,7 @@ type CollectedFile struct {
 
 func (x *CollectedFile) Reset() {
 	*x = CollectedFile{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3940,7 +4031,7 @@ func (x *CollectedFile) String() string {
 func (*CollectedFile) ProtoMessage() {}
 
 func (x *CollectedFile) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3953,7 +4044,7 @@ func (x *CollectedFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CollectedFile.ProtoReflect.Descriptor instead.
 func (*CollectedFile) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{60}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *CollectedFile) GetName() string {
@@ -3984,7 +4075,7 @@ type Follow struct {
 
 func (x *Follow) Reset() {
 	*x = Follow{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3996,7 +4087,7 @@ func (x *Follow) String() string {
 func (*Follow) ProtoMessage() {}
 
 func (x *Follow) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4009,7 +4100,7 @@ func (x *Follow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Follow.ProtoReflect.Descriptor instead.
 func (*Follow) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{61}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Follow) GetRun() uint64 {
@@ -4052,7 +4143,7 @@ type Follower struct {
 
 func (x *Follower) Reset() {
 	*x = Follower{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4064,7 +4155,7 @@ func (x *Follower) String() string {
 func (*Follower) ProtoMessage() {}
 
 func (x *Follower) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4077,7 +4168,7 @@ func (x *Follower) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Follower.ProtoReflect.Descriptor instead.
 func (*Follower) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{62}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Follower) GetPlayer() uint64 {
@@ -4118,7 +4209,7 @@ type FollowReply struct {
 
 func (x *FollowReply) Reset() {
 	*x = FollowReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4130,7 +4221,7 @@ func (x *FollowReply) String() string {
 func (*FollowReply) ProtoMessage() {}
 
 func (x *FollowReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4143,7 +4234,7 @@ func (x *FollowReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowReply.ProtoReflect.Descriptor instead.
 func (*FollowReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{63}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *FollowReply) GetTold() []*Told {
@@ -4172,7 +4263,7 @@ type Told struct {
 
 func (x *Told) Reset() {
 	*x = Told{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4184,7 +4275,7 @@ func (x *Told) String() string {
 func (*Told) ProtoMessage() {}
 
 func (x *Told) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4197,7 +4288,7 @@ func (x *Told) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Told.ProtoReflect.Descriptor instead.
 func (*Told) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{64}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Told) GetPlayers() []uint64 {
@@ -4232,7 +4323,7 @@ type Tell struct {
 
 func (x *Tell) Reset() {
 	*x = Tell{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4244,7 +4335,7 @@ func (x *Tell) String() string {
 func (*Tell) ProtoMessage() {}
 
 func (x *Tell) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4257,7 +4348,7 @@ func (x *Tell) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tell.ProtoReflect.Descriptor instead.
 func (*Tell) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{65}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Tell) GetPlayers() []uint64 {
@@ -4284,7 +4375,7 @@ type Stale struct {
 
 func (x *Stale) Reset() {
 	*x = Stale{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4296,7 +4387,7 @@ func (x *Stale) String() string {
 func (*Stale) ProtoMessage() {}
 
 func (x *Stale) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4309,7 +4400,7 @@ func (x *Stale) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stale.ProtoReflect.Descriptor instead.
 func (*Stale) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{66}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Stale) GetPlayers() []uint64 {
@@ -4328,7 +4419,7 @@ type TellReply struct {
 
 func (x *TellReply) Reset() {
 	*x = TellReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4340,7 +4431,7 @@ func (x *TellReply) String() string {
 func (*TellReply) ProtoMessage() {}
 
 func (x *TellReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4353,7 +4444,7 @@ func (x *TellReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TellReply.ProtoReflect.Descriptor instead.
 func (*TellReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{67}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *TellReply) GetHere() []*Follower {
@@ -4380,7 +4471,7 @@ type Object struct {
 
 func (x *Object) Reset() {
 	*x = Object{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4392,7 +4483,7 @@ func (x *Object) String() string {
 func (*Object) ProtoMessage() {}
 
 func (x *Object) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4405,7 +4496,7 @@ func (x *Object) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Object.ProtoReflect.Descriptor instead.
 func (*Object) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{68}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Object) GetVerb() Object_Verb {
@@ -4473,7 +4564,7 @@ type ObjectReply struct {
 
 func (x *ObjectReply) Reset() {
 	*x = ObjectReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4485,7 +4576,7 @@ func (x *ObjectReply) String() string {
 func (*ObjectReply) ProtoMessage() {}
 
 func (x *ObjectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4498,7 +4589,7 @@ func (x *ObjectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReply.ProtoReflect.Descriptor instead.
 func (*ObjectReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{69}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *ObjectReply) GetFault() ObjectReply_Fault {
@@ -4568,7 +4659,7 @@ type Live struct {
 
 func (x *Live) Reset() {
 	*x = Live{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4580,7 +4671,7 @@ func (x *Live) String() string {
 func (*Live) ProtoMessage() {}
 
 func (x *Live) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4593,7 +4684,7 @@ func (x *Live) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Live.ProtoReflect.Descriptor instead.
 func (*Live) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{70}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Live) GetTables() uint32 {
@@ -4628,7 +4719,7 @@ type LiveReply struct {
 
 func (x *LiveReply) Reset() {
 	*x = LiveReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4640,7 +4731,7 @@ func (x *LiveReply) String() string {
 func (*LiveReply) ProtoMessage() {}
 
 func (x *LiveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4653,7 +4744,7 @@ func (x *LiveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveReply.ProtoReflect.Descriptor instead.
 func (*LiveReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{71}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *LiveReply) GetGroups() []*LiveGroup {
@@ -4736,7 +4827,7 @@ type LiveGateway struct {
 
 func (x *LiveGateway) Reset() {
 	*x = LiveGateway{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4748,7 +4839,7 @@ func (x *LiveGateway) String() string {
 func (*LiveGateway) ProtoMessage() {}
 
 func (x *LiveGateway) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4761,7 +4852,7 @@ func (x *LiveGateway) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveGateway.ProtoReflect.Descriptor instead.
 func (*LiveGateway) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{72}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *LiveGateway) GetName() string {
@@ -4795,7 +4886,7 @@ type LiveGroup struct {
 
 func (x *LiveGroup) Reset() {
 	*x = LiveGroup{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4807,7 +4898,7 @@ func (x *LiveGroup) String() string {
 func (*LiveGroup) ProtoMessage() {}
 
 func (x *LiveGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4820,7 +4911,7 @@ func (x *LiveGroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveGroup.ProtoReflect.Descriptor instead.
 func (*LiveGroup) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{73}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *LiveGroup) GetGroup() uint32 {
@@ -4901,7 +4992,7 @@ type LiveTable struct {
 
 func (x *LiveTable) Reset() {
 	*x = LiveTable{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4913,7 +5004,7 @@ func (x *LiveTable) String() string {
 func (*LiveTable) ProtoMessage() {}
 
 func (x *LiveTable) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4926,7 +5017,7 @@ func (x *LiveTable) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveTable.ProtoReflect.Descriptor instead.
 func (*LiveTable) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{74}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *LiveTable) GetId() uint64 {
@@ -4988,7 +5079,7 @@ type LiveSeat struct {
 
 func (x *LiveSeat) Reset() {
 	*x = LiveSeat{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5000,7 +5091,7 @@ func (x *LiveSeat) String() string {
 func (*LiveSeat) ProtoMessage() {}
 
 func (x *LiveSeat) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5013,7 +5104,7 @@ func (x *LiveSeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveSeat.ProtoReflect.Descriptor instead.
 func (*LiveSeat) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{75}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *LiveSeat) GetPlayer() uint64 {
@@ -5043,7 +5134,7 @@ type OldReply_Kind struct {
 
 func (x *OldReply_Kind) Reset() {
 	*x = OldReply_Kind{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5055,7 +5146,7 @@ func (x *OldReply_Kind) String() string {
 func (*OldReply_Kind) ProtoMessage() {}
 
 func (x *OldReply_Kind) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5068,7 +5159,7 @@ func (x *OldReply_Kind) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OldReply_Kind.ProtoReflect.Descriptor instead.
 func (*OldReply_Kind) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{36, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{38, 0}
 }
 
 func (x *OldReply_Kind) GetWhat() string {
@@ -5118,7 +5209,7 @@ type Nodes_Move struct {
 
 func (x *Nodes_Move) Reset() {
 	*x = Nodes_Move{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5130,7 +5221,7 @@ func (x *Nodes_Move) String() string {
 func (*Nodes_Move) ProtoMessage() {}
 
 func (x *Nodes_Move) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5143,7 +5234,7 @@ func (x *Nodes_Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nodes_Move.ProtoReflect.Descriptor instead.
 func (*Nodes_Move) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{39, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{41, 0}
 }
 
 func (x *Nodes_Move) GetShard() uint32 {
@@ -5177,7 +5268,7 @@ type Nodes_Zone struct {
 
 func (x *Nodes_Zone) Reset() {
 	*x = Nodes_Zone{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5189,7 +5280,7 @@ func (x *Nodes_Zone) String() string {
 func (*Nodes_Zone) ProtoMessage() {}
 
 func (x *Nodes_Zone) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5202,7 +5293,7 @@ func (x *Nodes_Zone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nodes_Zone.ProtoReflect.Descriptor instead.
 func (*Nodes_Zone) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{39, 1}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{41, 1}
 }
 
 func (x *Nodes_Zone) GetNode() string {
@@ -5230,7 +5321,7 @@ type ObjectReply_Listed struct {
 
 func (x *ObjectReply_Listed) Reset() {
 	*x = ObjectReply_Listed{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5242,7 +5333,7 @@ func (x *ObjectReply_Listed) String() string {
 func (*ObjectReply_Listed) ProtoMessage() {}
 
 func (x *ObjectReply_Listed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5255,7 +5346,7 @@ func (x *ObjectReply_Listed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReply_Listed.ProtoReflect.Descriptor instead.
 func (*ObjectReply_Listed) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{69, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{71, 0}
 }
 
 func (x *ObjectReply_Listed) GetId() []byte {
@@ -5336,7 +5427,11 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x18\n" +
 	"\aplayers\x18\x02 \x03(\x04R\aplayers\x12\x1c\n" +
 	"\tabandoned\x18\x03 \x03(\x04R\tabandoned\"\x11\n" +
-	"\x0fTableEndedReply\"=\n" +
+	"\x0fTableEndedReply\"\x1d\n" +
+	"\aConfirm\x12\x12\n" +
+	"\x04hand\x18\x01 \x01(\rR\x04hand\"\"\n" +
+	"\fConfirmReply\x12\x12\n" +
+	"\x04same\x18\x01 \x01(\bR\x04same\"=\n" +
 	"\x05Yield\x12\x1a\n" +
 	"\bgateways\x18\x01 \x03(\tR\bgateways\x12\x18\n" +
 	"\amembers\x18\x02 \x01(\x04R\amembers\"\f\n" +
@@ -5697,7 +5792,7 @@ func file_pkg_link_linkpb_cluster_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_link_linkpb_cluster_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 80)
+var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 82)
 var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(Doing)(0),                 // 0: teahouse.link.v1.Doing
 	(Ban_What)(0),              // 1: teahouse.link.v1.Ban.What
@@ -5710,117 +5805,119 @@ var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(*CreateTableReply)(nil),   // 8: teahouse.link.v1.CreateTableReply
 	(*TableEnded)(nil),         // 9: teahouse.link.v1.TableEnded
 	(*TableEndedReply)(nil),    // 10: teahouse.link.v1.TableEndedReply
-	(*Yield)(nil),              // 11: teahouse.link.v1.Yield
-	(*YieldReply)(nil),         // 12: teahouse.link.v1.YieldReply
-	(*Join)(nil),               // 13: teahouse.link.v1.Join
-	(*JoinReply)(nil),          // 14: teahouse.link.v1.JoinReply
-	(*Distrust)(nil),           // 15: teahouse.link.v1.Distrust
-	(*DistrustReply)(nil),      // 16: teahouse.link.v1.DistrustReply
-	(*Level)(nil),              // 17: teahouse.link.v1.Level
-	(*LevelReply)(nil),         // 18: teahouse.link.v1.LevelReply
-	(*Queues)(nil),             // 19: teahouse.link.v1.Queues
-	(*QueuesReply)(nil),        // 20: teahouse.link.v1.QueuesReply
-	(*Unled)(nil),              // 21: teahouse.link.v1.Unled
-	(*Present)(nil),            // 22: teahouse.link.v1.Present
-	(*Holder)(nil),             // 23: teahouse.link.v1.Holder
-	(*PresentReply)(nil),       // 24: teahouse.link.v1.PresentReply
-	(*Align)(nil),              // 25: teahouse.link.v1.Align
-	(*AlignReply)(nil),         // 26: teahouse.link.v1.AlignReply
-	(*Revoked)(nil),            // 27: teahouse.link.v1.Revoked
-	(*RevokedReply)(nil),       // 28: teahouse.link.v1.RevokedReply
-	(*Revocation)(nil),         // 29: teahouse.link.v1.Revocation
-	(*Renew)(nil),              // 30: teahouse.link.v1.Renew
-	(*RenewReply)(nil),         // 31: teahouse.link.v1.RenewReply
-	(*Enter)(nil),              // 32: teahouse.link.v1.Enter
-	(*Leave)(nil),              // 33: teahouse.link.v1.Leave
-	(*Rename)(nil),             // 34: teahouse.link.v1.Rename
-	(*Ban)(nil),                // 35: teahouse.link.v1.Ban
-	(*BanReply)(nil),           // 36: teahouse.link.v1.BanReply
-	(*Boards)(nil),             // 37: teahouse.link.v1.Boards
-	(*BoardsReply)(nil),        // 38: teahouse.link.v1.BoardsReply
-	(*Old)(nil),                // 39: teahouse.link.v1.Old
-	(*OldReply)(nil),           // 40: teahouse.link.v1.OldReply
-	(*Announcement)(nil),       // 41: teahouse.link.v1.Announcement
-	(*AnnouncementReply)(nil),  // 42: teahouse.link.v1.AnnouncementReply
-	(*Nodes)(nil),              // 43: teahouse.link.v1.Nodes
-	(*NodesReply)(nil),         // 44: teahouse.link.v1.NodesReply
-	(*Applicant)(nil),          // 45: teahouse.link.v1.Applicant
-	(*Placement)(nil),          // 46: teahouse.link.v1.Placement
-	(*Spare)(nil),              // 47: teahouse.link.v1.Spare
-	(*SpareReply)(nil),         // 48: teahouse.link.v1.SpareReply
-	(*Audit)(nil),              // 49: teahouse.link.v1.Audit
-	(*AuditReply)(nil),         // 50: teahouse.link.v1.AuditReply
-	(*AuditEntry)(nil),         // 51: teahouse.link.v1.AuditEntry
-	(*Maintain)(nil),           // 52: teahouse.link.v1.Maintain
-	(*MaintainReply)(nil),      // 53: teahouse.link.v1.MaintainReply
-	(*Place)(nil),              // 54: teahouse.link.v1.Place
-	(*PlaceReply)(nil),         // 55: teahouse.link.v1.PlaceReply
-	(*Why)(nil),                // 56: teahouse.link.v1.Why
-	(*WhyReply)(nil),           // 57: teahouse.link.v1.WhyReply
-	(*Seated)(nil),             // 58: teahouse.link.v1.Seated
-	(*SeatedReply)(nil),        // 59: teahouse.link.v1.SeatedReply
-	(*Verbose)(nil),            // 60: teahouse.link.v1.Verbose
-	(*VerboseReply)(nil),       // 61: teahouse.link.v1.VerboseReply
-	(*Collect)(nil),            // 62: teahouse.link.v1.Collect
-	(*CollectReply)(nil),       // 63: teahouse.link.v1.CollectReply
-	(*CollectedFile)(nil),      // 64: teahouse.link.v1.CollectedFile
-	(*Follow)(nil),             // 65: teahouse.link.v1.Follow
-	(*Follower)(nil),           // 66: teahouse.link.v1.Follower
-	(*FollowReply)(nil),        // 67: teahouse.link.v1.FollowReply
-	(*Told)(nil),               // 68: teahouse.link.v1.Told
-	(*Tell)(nil),               // 69: teahouse.link.v1.Tell
-	(*Stale)(nil),              // 70: teahouse.link.v1.Stale
-	(*TellReply)(nil),          // 71: teahouse.link.v1.TellReply
-	(*Object)(nil),             // 72: teahouse.link.v1.Object
-	(*ObjectReply)(nil),        // 73: teahouse.link.v1.ObjectReply
-	(*Live)(nil),               // 74: teahouse.link.v1.Live
-	(*LiveReply)(nil),          // 75: teahouse.link.v1.LiveReply
-	(*LiveGateway)(nil),        // 76: teahouse.link.v1.LiveGateway
-	(*LiveGroup)(nil),          // 77: teahouse.link.v1.LiveGroup
-	(*LiveTable)(nil),          // 78: teahouse.link.v1.LiveTable
-	(*LiveSeat)(nil),           // 79: teahouse.link.v1.LiveSeat
-	(*OldReply_Kind)(nil),      // 80: teahouse.link.v1.OldReply.Kind
-	(*Nodes_Move)(nil),         // 81: teahouse.link.v1.Nodes.Move
-	(*Nodes_Zone)(nil),         // 82: teahouse.link.v1.Nodes.Zone
-	(*ObjectReply_Listed)(nil), // 83: teahouse.link.v1.ObjectReply.Listed
-	(*Versions)(nil),           // 84: teahouse.link.v1.Versions
-	(*Certificate)(nil),        // 85: teahouse.link.v1.Certificate
-	(*Members)(nil),            // 86: teahouse.link.v1.Members
-	(*wirepb.Progress)(nil),    // 87: teahouse.v1.Progress
-	(*wirepb.Unqueued)(nil),    // 88: teahouse.v1.Unqueued
+	(*Confirm)(nil),            // 11: teahouse.link.v1.Confirm
+	(*ConfirmReply)(nil),       // 12: teahouse.link.v1.ConfirmReply
+	(*Yield)(nil),              // 13: teahouse.link.v1.Yield
+	(*YieldReply)(nil),         // 14: teahouse.link.v1.YieldReply
+	(*Join)(nil),               // 15: teahouse.link.v1.Join
+	(*JoinReply)(nil),          // 16: teahouse.link.v1.JoinReply
+	(*Distrust)(nil),           // 17: teahouse.link.v1.Distrust
+	(*DistrustReply)(nil),      // 18: teahouse.link.v1.DistrustReply
+	(*Level)(nil),              // 19: teahouse.link.v1.Level
+	(*LevelReply)(nil),         // 20: teahouse.link.v1.LevelReply
+	(*Queues)(nil),             // 21: teahouse.link.v1.Queues
+	(*QueuesReply)(nil),        // 22: teahouse.link.v1.QueuesReply
+	(*Unled)(nil),              // 23: teahouse.link.v1.Unled
+	(*Present)(nil),            // 24: teahouse.link.v1.Present
+	(*Holder)(nil),             // 25: teahouse.link.v1.Holder
+	(*PresentReply)(nil),       // 26: teahouse.link.v1.PresentReply
+	(*Align)(nil),              // 27: teahouse.link.v1.Align
+	(*AlignReply)(nil),         // 28: teahouse.link.v1.AlignReply
+	(*Revoked)(nil),            // 29: teahouse.link.v1.Revoked
+	(*RevokedReply)(nil),       // 30: teahouse.link.v1.RevokedReply
+	(*Revocation)(nil),         // 31: teahouse.link.v1.Revocation
+	(*Renew)(nil),              // 32: teahouse.link.v1.Renew
+	(*RenewReply)(nil),         // 33: teahouse.link.v1.RenewReply
+	(*Enter)(nil),              // 34: teahouse.link.v1.Enter
+	(*Leave)(nil),              // 35: teahouse.link.v1.Leave
+	(*Rename)(nil),             // 36: teahouse.link.v1.Rename
+	(*Ban)(nil),                // 37: teahouse.link.v1.Ban
+	(*BanReply)(nil),           // 38: teahouse.link.v1.BanReply
+	(*Boards)(nil),             // 39: teahouse.link.v1.Boards
+	(*BoardsReply)(nil),        // 40: teahouse.link.v1.BoardsReply
+	(*Old)(nil),                // 41: teahouse.link.v1.Old
+	(*OldReply)(nil),           // 42: teahouse.link.v1.OldReply
+	(*Announcement)(nil),       // 43: teahouse.link.v1.Announcement
+	(*AnnouncementReply)(nil),  // 44: teahouse.link.v1.AnnouncementReply
+	(*Nodes)(nil),              // 45: teahouse.link.v1.Nodes
+	(*NodesReply)(nil),         // 46: teahouse.link.v1.NodesReply
+	(*Applicant)(nil),          // 47: teahouse.link.v1.Applicant
+	(*Placement)(nil),          // 48: teahouse.link.v1.Placement
+	(*Spare)(nil),              // 49: teahouse.link.v1.Spare
+	(*SpareReply)(nil),         // 50: teahouse.link.v1.SpareReply
+	(*Audit)(nil),              // 51: teahouse.link.v1.Audit
+	(*AuditReply)(nil),         // 52: teahouse.link.v1.AuditReply
+	(*AuditEntry)(nil),         // 53: teahouse.link.v1.AuditEntry
+	(*Maintain)(nil),           // 54: teahouse.link.v1.Maintain
+	(*MaintainReply)(nil),      // 55: teahouse.link.v1.MaintainReply
+	(*Place)(nil),              // 56: teahouse.link.v1.Place
+	(*PlaceReply)(nil),         // 57: teahouse.link.v1.PlaceReply
+	(*Why)(nil),                // 58: teahouse.link.v1.Why
+	(*WhyReply)(nil),           // 59: teahouse.link.v1.WhyReply
+	(*Seated)(nil),             // 60: teahouse.link.v1.Seated
+	(*SeatedReply)(nil),        // 61: teahouse.link.v1.SeatedReply
+	(*Verbose)(nil),            // 62: teahouse.link.v1.Verbose
+	(*VerboseReply)(nil),       // 63: teahouse.link.v1.VerboseReply
+	(*Collect)(nil),            // 64: teahouse.link.v1.Collect
+	(*CollectReply)(nil),       // 65: teahouse.link.v1.CollectReply
+	(*CollectedFile)(nil),      // 66: teahouse.link.v1.CollectedFile
+	(*Follow)(nil),             // 67: teahouse.link.v1.Follow
+	(*Follower)(nil),           // 68: teahouse.link.v1.Follower
+	(*FollowReply)(nil),        // 69: teahouse.link.v1.FollowReply
+	(*Told)(nil),               // 70: teahouse.link.v1.Told
+	(*Tell)(nil),               // 71: teahouse.link.v1.Tell
+	(*Stale)(nil),              // 72: teahouse.link.v1.Stale
+	(*TellReply)(nil),          // 73: teahouse.link.v1.TellReply
+	(*Object)(nil),             // 74: teahouse.link.v1.Object
+	(*ObjectReply)(nil),        // 75: teahouse.link.v1.ObjectReply
+	(*Live)(nil),               // 76: teahouse.link.v1.Live
+	(*LiveReply)(nil),          // 77: teahouse.link.v1.LiveReply
+	(*LiveGateway)(nil),        // 78: teahouse.link.v1.LiveGateway
+	(*LiveGroup)(nil),          // 79: teahouse.link.v1.LiveGroup
+	(*LiveTable)(nil),          // 80: teahouse.link.v1.LiveTable
+	(*LiveSeat)(nil),           // 81: teahouse.link.v1.LiveSeat
+	(*OldReply_Kind)(nil),      // 82: teahouse.link.v1.OldReply.Kind
+	(*Nodes_Move)(nil),         // 83: teahouse.link.v1.Nodes.Move
+	(*Nodes_Zone)(nil),         // 84: teahouse.link.v1.Nodes.Zone
+	(*ObjectReply_Listed)(nil), // 85: teahouse.link.v1.ObjectReply.Listed
+	(*Versions)(nil),           // 86: teahouse.link.v1.Versions
+	(*Certificate)(nil),        // 87: teahouse.link.v1.Certificate
+	(*Members)(nil),            // 88: teahouse.link.v1.Members
+	(*wirepb.Progress)(nil),    // 89: teahouse.v1.Progress
+	(*wirepb.Unqueued)(nil),    // 90: teahouse.v1.Unqueued
 }
 var file_pkg_link_linkpb_cluster_proto_depIdxs = []int32{
 	7,  // 0: teahouse.link.v1.CreateTable.seats:type_name -> teahouse.link.v1.Seat
 	6,  // 1: teahouse.link.v1.CreateTable.timers:type_name -> teahouse.link.v1.Timers
-	84, // 2: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
-	85, // 3: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
-	86, // 4: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
-	23, // 5: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
-	23, // 6: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
-	29, // 7: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
+	86, // 2: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
+	87, // 3: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
+	88, // 4: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
+	25, // 5: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
+	25, // 6: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
+	31, // 7: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
 	1,  // 8: teahouse.link.v1.Ban.what:type_name -> teahouse.link.v1.Ban.What
-	80, // 9: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
-	81, // 10: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
-	82, // 11: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
-	86, // 12: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
-	46, // 13: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
-	45, // 14: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
-	51, // 15: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
-	87, // 16: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
-	88, // 17: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
-	64, // 18: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
-	66, // 19: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
+	82, // 9: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
+	83, // 10: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
+	84, // 11: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
+	88, // 12: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
+	48, // 13: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
+	47, // 14: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
+	53, // 15: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
+	89, // 16: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
+	90, // 17: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
+	66, // 18: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
+	68, // 19: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
 	0,  // 20: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
-	68, // 21: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
-	66, // 22: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
+	70, // 21: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
+	68, // 22: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
 	2,  // 23: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
 	3,  // 24: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
-	83, // 25: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
-	77, // 26: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
-	78, // 27: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
-	44, // 28: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
-	76, // 29: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
-	79, // 30: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
+	85, // 25: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
+	79, // 26: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
+	80, // 27: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
+	46, // 28: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
+	78, // 29: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
+	81, // 30: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
 	31, // [31:31] is the sub-list for method output_type
 	31, // [31:31] is the sub-list for method input_type
 	31, // [31:31] is the sub-list for extension type_name
@@ -5836,16 +5933,16 @@ func file_pkg_link_linkpb_cluster_proto_init() {
 	file_pkg_link_linkpb_link_proto_init()
 	file_pkg_link_linkpb_cluster_proto_msgTypes[1].OneofWrappers = []any{}
 	file_pkg_link_linkpb_cluster_proto_msgTypes[2].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[39].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[48].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[72].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[41].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[50].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[74].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_link_linkpb_cluster_proto_rawDesc), len(file_pkg_link_linkpb_cluster_proto_rawDesc)),
 			NumEnums:      4,
-			NumMessages:   80,
+			NumMessages:   82,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

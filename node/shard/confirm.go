@@ -1,0 +1,124 @@
+package shard
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// A hand of a checked table is settled only after a majority of the voters has computed the leader's checksum for it.
+
+// Voter sends a request to another voting replica of the shard.
+type Voter = func(context.Context, *linkpb.Request) (*linkpb.Response, error)
+
+// The pause before a voter without an answer is asked again doubles between these.
+const firstConfirmPause, lastConfirmPause = 2 * time.Millisecond, 200 * time.Millisecond
+
+// errDisputed means that no majority has confirmed a hand, and that a voter has a different state.
+var errDisputed = errors.New("the replicas disagree")
+
+// handleConfirm tells the leader whether this replica's table matched the checksum that covers a hand.
+func (s *Shard) handleConfirm(req *linkpb.Request, reply func(*linkpb.Response)) error {
+	var m linkpb.Confirm
+	if err := decode(req, &m); err != nil {
+		return err
+	}
+	var same, differs bool
+	if s.mu.TryLock() { // a game that hangs must not block the link
+		if t := s.state.Table(game.TableID(req.GetTable())); t != nil {
+			same, differs = t.Confirmed(m.GetHand()), t.Quarantined()
+		}
+		s.mu.Unlock()
+	}
+	if !same && !differs {
+		return game.Errorf(wirepb.Code_UNAVAILABLE, "the checksum is not applied yet")
+	}
+	payload, err := proto.Marshal(&linkpb.ConfirmReply{Same: same})
+	if err == nil {
+		reply(&linkpb.Response{Payload: payload})
+	}
+	return err
+}
+
+// announceCommit proposes a command without an effect. Followers apply an entry only once the next one tells them that it is
+// committed, and an idle leader would send none for hundreds of milliseconds.
+func (l *reign) announceCommit(id game.TableID) {
+	l.command(&tablepb.Command{Body: &tablepb.Command_Deadline{Deadline: &tablepb.Deadline{}}}, nil)
+	l.commands[len(l.commands)-1].source = uint64(id) // it may wait for the commit tick
+}
+
+// confirm returns nil once a majority has confirmed a hand. It waits for voters that are down or behind until ctx ends.
+func (s *Shard) confirm(ctx context.Context, key jobKey) error {
+	voters := s.cfg.Voters()
+	missing := (len(voters) + 1) / 2 // the leader completes the majority
+	ctx, cancel := context.WithCancel(ctx)
+	var asking sync.WaitGroup
+	defer asking.Wait()
+	defer cancel()
+	answers := make(chan error, len(voters))
+	for _, v := range voters {
+		asking.Go(func() { answers <- askVoter(ctx, v, key) })
+	}
+	var failed error
+	for left := len(voters); missing > 0; left-- {
+		if left == 0 || left < missing && failed == errDisputed {
+			return failed
+		}
+		if err := <-answers; err == nil {
+			missing--
+		} else if failed != errDisputed {
+			failed = err
+		}
+	}
+	return nil
+}
+
+// askVoter returns nil if a voter confirms a hand, errDisputed if it does not, and another error if ctx ends first.
+func askVoter(ctx context.Context, ask Voter, key jobKey) error {
+	payload, err := proto.Marshal(&linkpb.Confirm{Hand: key.hand})
+	if err != nil {
+		return err
+	}
+	for pause := firstConfirmPause; ; pause = min(2*pause, lastConfirmPause) {
+		var m linkpb.ConfirmReply
+		r, err := ask(ctx, &linkpb.Request{Method: link.MethodConfirm, Table: uint64(key.table), Payload: payload})
+		if err == nil && r.GetCode() == wirepb.Code_OK && proto.Unmarshal(r.GetPayload(), &m) == nil {
+			if m.GetSame() {
+				return nil
+			}
+			return errDisputed
+		}
+		select {
+		case <-ctx.Done():
+			return fmt.Errorf("no majority of the replicas has confirmed the result: %w", ctx.Err())
+		case <-time.After(pause):
+		}
+	}
+}
+
+// dropUnconfirmed handles a job whose hand was not confirmed, and reports whether the job is over: the table is to be voided, or
+// no longer has the hand.
+func (l *reign) dropUnconfirmed(one *job, err error) bool {
+	l.s.mu.Lock()
+	defer l.s.mu.Unlock()
+	if t := l.s.state.Table(one.key.table); t != nil && slices.Contains(t.PendingHands(), one.key.hand) {
+		if !errors.Is(err, errDisputed) {
+			return false
+		}
+		l.s.state.Dispute(t, one.key.hand)
+		l.s.reportFaultsLocked()
+	}
+	delete(l.jobs.known, one.key)
+	return true
+}
