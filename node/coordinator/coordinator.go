@@ -42,10 +42,11 @@ type Coordinator struct {
 	attendance state.Attendance
 
 	mu      sync.Mutex
-	state   *state.State         // guarded by mu; only Apply and Restore change it
-	said    chat.Circles[uint32] // in rooms, by code; guarded by mu
-	screens map[uint32]*screen   // what rooms watch together, by code; guarded by mu
-	applied time.Time            // when the last entry was, by this process's clock; guarded by mu
+	state   *state.State             // guarded by mu; only Apply and Restore change it
+	said    chat.Circles[uint32]     // in rooms, by code; guarded by mu
+	screens map[uint32]*screen       // what rooms watch together, by code; guarded by mu
+	orders  map[*coordpb.Order]error // of the OpenTable calls in progress, with a shard's permanent refusal; guarded by mu
+	applied time.Time                // when the last entry was, by this process's clock; guarded by mu
 }
 
 var (
@@ -59,7 +60,7 @@ func New(cfg Config) (*Coordinator, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &Coordinator{cfg: cfg, state: state.New()}
+	c := &Coordinator{cfg: cfg, state: state.New(), orders: make(map[*coordpb.Order]error)}
 	c.runtime = leader.New(leader.Config[request]{
 		Mailbox: cfg.MaxWaiting, Pause: cfg.RetryEvery, Begin: c.begin, Announce: cfg.Announce, Now: cfg.Now,
 		Refuse: func(r request) { r.refuse(wirepb.Code_NOT_LEADER) }, Logger: cfg.Logger.With("group", game.Coordinator),

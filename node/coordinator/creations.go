@@ -125,6 +125,7 @@ func (cr *creations) settle(a answer, now time.Time) []*coordpb.Command {
 	created := &coordpb.Created{Table: uint64(a.table), Refused: a.refused}
 	if a.permanent {
 		cr.c.cfg.Logger.Error("table cannot be created with these settings", "table", a.table.String(), "why", a.why)
+		cr.c.refuseOrders(a.table, a.why)
 		created.Permanent = state.Level(cr.c.View().Members) >= versions.LevelOpen
 	}
 	return []*coordpb.Command{{Body: &coordpb.Command_Created{Created: created}}}

@@ -36,12 +36,21 @@ func (c *Coordinator) OpenTable(ctx context.Context, m *linkpb.OpenTable, player
 	if err != nil {
 		return nil, err
 	}
+	c.mu.Lock()
+	c.orders[play.Order] = nil
+	c.mu.Unlock()
+	defer func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		delete(c.orders, play.Order)
+	}()
 	tick := time.NewTicker(openPoll)
 	defer tick.Stop()
 	for began, created := time.Now(), false; ; {
 		c.mu.Lock()
 		receipt, confirmed := c.state.Receipt(play.Order.Key)
 		reminders, refusal := c.state.Reminders(receipt), c.state.RefuseOrder(play.Order)
+		impossible := c.orders[play.Order]
 		c.mu.Unlock()
 		switch {
 		case !c.leads():
@@ -52,7 +61,9 @@ func (c *Coordinator) OpenTable(ctx context.Context, m *linkpb.OpenTable, player
 			c.push(reminders)
 			return &linkpb.OpenTableReply{Table: receipt.Table, Created: created}, nil
 		case receipt != nil:
-		case refusal == nil: // also after a shard has refused the table
+		case impossible != nil:
+			return nil, impossible
+		case refusal == nil: // also after a shard had no room for the table
 			code := c.order(ctx, play)
 			created = created || code == wirepb.Code_OK
 			if code == wirepb.Code_QUEUE_FULL {
@@ -70,6 +81,17 @@ func (c *Coordinator) OpenTable(ctx context.Context, m *linkpb.OpenTable, player
 		case <-tick.C:
 		case <-ctx.Done():
 			return nil, game.Errorf(wirepb.Code_OUTCOME_UNKNOWN, "the table is not confirmed yet; retry with the same idempotency key")
+		}
+	}
+}
+
+// refuseOrders ends the OpenTable calls that wait for a table which no shard would create.
+func (c *Coordinator) refuseOrders(table game.TableID, why string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for order := range c.orders {
+		if r, _ := c.state.Receipt(order.Key); r.GetTable() == uint64(table) && r.GetDigest() == order.Digest {
+			c.orders[order] = game.Errorf(wirepb.Code_RULES_INVALID, "the table cannot be created with these settings: %s", why)
 		}
 	}
 }

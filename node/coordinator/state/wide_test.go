@@ -81,3 +81,35 @@ func TestRoomWithSeatRange(t *testing.T) {
 		}
 	}
 }
+
+// described is a game of which only the name and the traits are read.
+type described struct {
+	game.Game
+	name   string
+	traits game.Traits
+}
+
+func (g described) Name() string        { return g.name }
+func (g described) Seats() int          { return 4 }
+func (g described) Traits() game.Traits { return g.traits }
+
+func TestWithGames(t *testing.T) {
+	queues := WithGames([]Queue{{Name: "standard"}, {Name: "bench"}, {Name: "practice", Alone: true}}, []game.Game{
+		described{name: "quiz", traits: game.Traits{MinSeats: 2}},
+		described{name: "essay", traits: game.Traits{MinSeats: 2, NoBots: true}},
+		described{name: "solo", traits: game.Traits{MinSeats: 1, NoBots: true}},
+		described{name: "standard", traits: game.Traits{MinSeats: 2}},
+	})
+	var got []string
+	for _, q := range queues {
+		line := q.Name + " " + q.BotsAfter.String() + ":"
+		for _, m := range q.Modes {
+			line += " " + m.Game
+		}
+		got = append(got, line)
+	}
+	want := "standard 0s: standard; bench 0s: quiz essay solo standard; practice 0s: quiz solo standard; quiz 10s: quiz; essay 0s: essay; solo 0s: solo"
+	if got := strings.Join(got, "; "); got != want {
+		t.Errorf("got  %s\nwant %s", got, want)
+	}
+}

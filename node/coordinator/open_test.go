@@ -1,0 +1,79 @@
+package coordinator
+
+import (
+	"context"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"teahouse/node/coordinator/state"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// withQuiz offers a game for 2 to 12 players, without bots, at a cluster level.
+func withQuiz(level uint32) func(*Config) {
+	return func(c *Config) {
+		c.Birth = func() Birth { return Birth{Cluster: "c1", Members: members("node-1"), Level: level} }
+		c.Play = func(string, []byte) ([]byte, int, error) { return []byte("{}"), 12, nil }
+		c.Traits = func(string) game.Traits { return game.Traits{MinSeats: 2, Scoring: game.Points, NoBots: true} }
+	}
+}
+
+func TestRoomSeatRange(t *testing.T) {
+	for _, level := range []uint32{state.LevelWide - 1, state.LevelWide} {
+		bubble(t, 1, withQuiz(level), func(t *testing.T, cl *cluster) {
+			cl.log.lead(cl.nodes[0])
+			synctest.Wait()
+			for _, c := range []struct {
+				asked       *wirepb.RoomPlay
+				least, most uint32 // 0 = refused
+			}{
+				{&wirepb.RoomPlay{}, 2, 12}, {&wirepb.RoomPlay{MinSeats: 3}, 3, 12}, {&wirepb.RoomPlay{Seats: 2}, 2, 2},
+				{&wirepb.RoomPlay{MinSeats: 1}, 0, 0}, {&wirepb.RoomPlay{Seats: 13}, 0, 0}, {&wirepb.RoomPlay{Seats: 1}, 0, 0},
+				{&wirepb.RoomPlay{MinSeats: 5, Seats: 4}, 0, 0}, {&wirepb.RoomPlay{Bots: true}, 0, 0},
+			} {
+				want := wirepb.Code_OK
+				if level < state.LevelWide {
+					want = wirepb.Code_LEVEL_LOW
+				} else if c.most == 0 {
+					want = wirepb.Code_RULES_INVALID
+				}
+				play, err := cl.nodes[0].c.readPlay(c.asked)
+				if (err == nil) != (want == wirepb.Code_OK) || err != nil && game.CodeOf(err, 0) != want || err == nil && (play.MinSeats != c.least || play.Seats != c.most) {
+					t.Errorf("level %d, %v: got %v, %v; want %v", level, c.asked, play, err, want)
+				}
+			}
+		})
+	}
+}
+
+func TestImpossibleTableIsOrderedOnce(t *testing.T) {
+	for level, want := range map[uint32]struct {
+		code      game.Code
+		creations int32
+	}{state.LevelWide - 1: {wirepb.Code_LEVEL_LOW, 0}, state.LevelWide: {wirepb.Code_RULES_INVALID, 1}} {
+		var creations atomic.Int32
+		bubble(t, 1, func(c *Config) {
+			withQuiz(level)(c)
+			c.Create = func(_ context.Context, _ *linkpb.CreateTable, done func(*linkpb.CreateTableReply, error)) {
+				creations.Add(1)
+				go done(&linkpb.CreateTableReply{Refused: true, Permanent: true, Why: "the reason"}, nil)
+			}
+		}, func(t *testing.T, cl *cluster) {
+			r := cl.nodes[0]
+			cl.log.lead(r)
+			synctest.Wait()
+			players := []uint64{r.guest(t).Player, r.guest(t).Player}
+			ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+			defer cancel()
+			_, err := r.c.OpenTable(ctx, &linkpb.OpenTable{Key: "k", Game: "quiz"}, players)
+			if game.CodeOf(err, 0) != want.code || creations.Load() != want.creations || want.creations > 0 && !strings.Contains(err.Error(), "the reason") {
+				t.Errorf("level %d: %v after %d creations", level, err, creations.Load())
+			}
+		})
+	}
+}
