@@ -177,13 +177,8 @@ func psCommand(state *string) *cobra.Command {
 			if err := now.Print(cmd.OutOrStdout()); err != nil {
 				return err
 			}
-			health := now.Unhealthy(cmd.Context())
-			if health == "" && now.Degraded(cmd.Context()) {
-				health = "degraded: every group has a leader, but a store is failing"
-			} else if health == "" {
-				health = "healthy: every group has a leader, and all replicas are up to date"
-			}
-			for _, line := range append(now.Warnings(cmd.Context()), health) {
+			warnings := now.Warnings(cmd.Context())
+			for _, line := range append(warnings, verdict(now.Unhealthy(cmd.Context()), now.Degraded(cmd.Context()), warnings)) {
 				if _, err := fmt.Fprintln(cmd.OutOrStdout(), line); err != nil {
 					return err
 				}
@@ -191,6 +186,19 @@ func psCommand(state *string) *cobra.Command {
 			return nil
 		},
 	}
+}
+
+// verdict is the last line of ps.
+func verdict(unhealthy string, degraded bool, warnings []string) string {
+	switch {
+	case unhealthy != "":
+		return unhealthy
+	case degraded:
+		return "degraded: every group has a leader, but a store is failing"
+	case len(warnings) > 0:
+		return "needs attention: every group has a leader, but see the lines above; an ALARM stays until its node restarts"
+	}
+	return "healthy: every group has a leader, and all replicas are up to date"
 }
 
 func killCommand(state *string) *cobra.Command {

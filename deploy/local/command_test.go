@@ -2,6 +2,7 @@ package main
 
 import (
 	"reflect"
+	"strings"
 	"testing"
 
 	"github.com/spf13/pflag"
@@ -49,5 +50,17 @@ func TestNodesGetTheirFlags(t *testing.T) {
 	}
 	if changed < 15 {
 		t.Errorf("only %d settings were changed", changed)
+	}
+}
+
+func TestVerdictIsHealthyOnlyWithoutWarnings(t *testing.T) {
+	alarm := []string{"ALARM shard 1 on node-1: 1 tables differed from the leader's"}
+	for want, got := range map[string]string{
+		"healthy:": verdict("", false, nil), "needs attention:": verdict("", false, alarm),
+		"degraded:": verdict("", true, alarm), "node-2 is down": verdict("node-2 is down", true, alarm),
+	} {
+		if !strings.HasPrefix(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
 	}
 }
