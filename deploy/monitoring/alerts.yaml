@@ -90,6 +90,20 @@ groups:
         for: 1m
         labels: {severity: page}
         annotations: {summary: "{{ $labels.instance }} is above 90% of its connection limit"}
+      # max(), because the series moves with the coordinator's leader.
+      - alert: WebhooksDelayed
+        expr: max(teahouse_backend_webhooks_oldest_seconds) > 600
+        labels: {severity: ticket}
+        annotations: {summary: "A webhook event has been waiting for delivery for over 10 minutes"}
+      - alert: WebhooksDropped
+        expr: increase(teahouse_backend_webhooks_dropped_total[10m]) > 0
+        labels: {severity: page}
+        annotations: {summary: "The webhook backlog is full, and {{ $labels.instance }} is dropping the oldest events"}
+      - alert: IdentityProviderDown
+        expr: teahouse_backend_provider_down == 1
+        for: 5m
+        labels: {severity: ticket}
+        annotations: {summary: "{{ $labels.instance }} cannot fetch the OIDC provider's keys"}
       - alert: ArchivesMissing
         expr: teahouse_packs_missing > 0
         labels: {severity: page}

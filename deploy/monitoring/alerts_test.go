@@ -27,6 +27,7 @@ func healthy() cluster {
 		c[name] = samples{
 			`groups{}`: "3", `disk_low{}`: "0", `packs_missing{}`: "0", `objects_thin{}`: "0",
 			`database_degraded{}`: "0", `redis_degraded{}`: "0", `database_refused_total{}`: "+30",
+			`backend_webhooks_oldest_seconds{}`: "600", `backend_webhooks_dropped_total{}`: "2", `backend_provider_down{}`: "0",
 			`certificate_until_timestamp_seconds{}`:    fmt.Sprint(31 * 86400),
 			`peers_linked{peer="node-9",role="node"}`:  "1",
 			`peers_linked{peer="gone",role="gateway"}`: "0", // a stopped gateway stays listed for ten minutes
@@ -90,6 +91,10 @@ var scenarios = []struct {
 	{set("gateway-1", `peers_linked{peer="node-1",role="node"}`, "0"), 2, "NodeUnlinked@gateway-1"},
 	{set("gateway-1", `nodes_took_seconds_bucket{le="0.25"}`, "+900"), 12, "MovesSlow"},
 	{set("gateway-1", `door_conns{}`, "901"), 2, "GatewayFull@gateway-1"},
+	{set("node-2", `backend_webhooks_oldest_seconds{}`, "601"), 1, "WebhooksDelayed"},
+	{set("node-2", `backend_webhooks_dropped_total{}`, "+1"), 2, "WebhooksDropped@node-2"},
+	{set("node-2", `backend_provider_down{}`, "1"), 2, ""},
+	{set("node-2", `backend_provider_down{}`, "1"), 6, "IdentityProviderDown@node-2"},
 	{set("node-1", `packs_missing{}`, "1"), 1, "ArchivesMissing@node-1"},
 	{set("node-1", `objects_thin{}`, "1"), 50, ""},
 	{set("node-1", `objects_thin{}`, "1"), 70, "ObjectsThin@node-1"},
