@@ -5,6 +5,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
@@ -43,4 +44,24 @@ func TestScopedTokens(t *testing.T) {
 			t.Errorf("%q is accepted", bad)
 		}
 	}
+}
+
+// A line that names a scope never yields a token with full rights.
+func FuzzScope(f *testing.F) {
+	f.Add("backend AAAABBBBCCCCDDDD scope=tables # remark")
+	f.Add("AAAABBBBCCCCDDDD Scope=Tables")
+	f.Add("AAAABBBBCCCCDDDD # scope=tables")
+	f.Fuzz(func(t *testing.T, line string) {
+		named := false
+		for word := range strings.FieldsSeq(line) {
+			if word[0] == '#' {
+				break
+			}
+			named = named || strings.HasPrefix(strings.ToLower(word), "scope=")
+		}
+		rest, scoped, err := cutScope(line)
+		if err == nil && (scoped != named || !scoped && rest != line) {
+			t.Errorf("%q gives %q, scoped %t", line, rest, scoped)
+		}
+	})
 }

@@ -149,3 +149,24 @@ func TestOutageOfTheReceiver(t *testing.T) {
 		}
 	})
 }
+
+func FuzzSecrets(f *testing.F) {
+	f.Add("# old\r\nwhsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw # new\r\n")
+	f.Add("MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw")
+	f.Fuzz(func(t *testing.T, text string) {
+		keys, err := parseSecrets(text)
+		if (err == nil) != (len(keys) > 0) {
+			t.Fatalf("%d keys and the error %v", len(keys), err)
+		}
+		var again strings.Builder
+		for _, key := range keys {
+			if len(key) < minSecret || len(key) > maxSecret {
+				t.Errorf("a key of %d bytes", len(key))
+			}
+			fmt.Fprintln(&again, secretPrefix+base64.StdEncoding.EncodeToString(key))
+		}
+		if read, _ := parseSecrets(again.String()); fmt.Sprint(read) != fmt.Sprint(keys) {
+			t.Errorf("%x reads back as %x", keys, read)
+		}
+	})
+}
