@@ -1,0 +1,1 @@
+export{r as judge}from"./Replay-CMPDkt4j.js";
