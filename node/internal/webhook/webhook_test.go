@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -132,8 +133,13 @@ func TestOutageOfTheReceiver(t *testing.T) {
 		}
 
 		w.mu.Lock()
-		if failure := w.events[0].Failure; failure != "connection refused" {
-			t.Errorf("the failure is recorded as %q", failure)
+		for _, e := range w.events { // The scheduler decides which events of a batch were attempted.
+			if (e.Attempts > 0) != (e.Failure == "connection refused") {
+				t.Errorf("after %d attempts, the failure is recorded as %q", e.Attempts, e.Failure)
+			}
+		}
+		if !slices.ContainsFunc(w.events, func(e game.Webhook) bool { return e.Attempts > 0 }) {
+			t.Error("no attempt was recorded")
 		}
 		w.status = func(id string) int {
 			if id == "evt_100" {
