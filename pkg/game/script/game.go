@@ -1,0 +1,124 @@
+package script
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/typed"
+)
+
+// maxDescription bounds an encoded description, which every table and archive of the game holds.
+const maxDescription = 16 << 10
+
+// Game is the game.Game of one description.
+type Game struct {
+	game.Game // a typed game without rules, for the settings and options
+
+	description Description
+	encoded     []byte
+	worker      Worker // nil in a table's copy
+}
+
+// New returns the game of a worker's current description, or says what is wrong with that.
+func New(w Worker) (*Game, error) {
+	g, err := build(*w.Describe())
+	if err != nil {
+		return nil, err
+	}
+	g.worker = w
+	return g, nil
+}
+
+// Validate reports why New would reject the description.
+func (d *Description) Validate() error {
+	_, err := build(*d)
+	return err
+}
+
+// Decode is the inverse of Game.Encoded. The result has no worker.
+func Decode(encoded []byte) (*Game, error) {
+	var d Description
+	if err := json.Unmarshal(encoded, &d); err != nil {
+		return nil, fmt.Errorf("script: description: %w", err)
+	}
+	return build(d)
+}
+
+func build(d Description) (g *Game, err error) {
+	const day = 24 * 60 * 60 * 1000
+	switch {
+	case d.Protocol != 1:
+		return nil, fmt.Errorf("script: the worker speaks protocol %d, and this node speaks 1", d.Protocol)
+	case d.LimitMS < 0 || d.LimitMS > day || d.ReserveMS < 0 || d.ReserveMS > day:
+		return nil, fmt.Errorf("script: limit_ms is %d and reserve_ms is %d, want at most %d each", d.LimitMS, d.ReserveMS, day)
+	}
+	type none = struct{}
+	def := typed.Game[none, none, none]{
+		Name: d.Name, Version: d.Version, MinSeats: d.MinSeats, MaxSeats: d.MaxSeats, Scoring: d.scoring(),
+		Limit: time.Duration(d.LimitMS) * time.Millisecond, Reserve: time.Duration(d.ReserveMS) * time.Millisecond,
+		// Never called, because Game has its own Deal, Restore and Think.
+		Setup:  func(typed.Table) none { return none{} },
+		Active: func(*none, int) bool { return false },
+		Move:   func(typed.Table, *none, int, none) error { return nil },
+		View:   func(*none, int) none { return none{} },
+		Result: func(*none) ([]int64, bool) { return nil, false },
+	}
+	if d.Moves || d.Bot {
+		def.Moves = func(*none, int) []none { return nil }
+	}
+	for _, o := range d.Options {
+		option, err := o.build()
+		if err != nil {
+			return nil, fmt.Errorf("script: option %.64q: %w", o.Key, err)
+		}
+		def.Options = append(def.Options, option)
+	}
+	g = &Game{description: d}
+	if g.encoded, err = json.Marshal(&d); err != nil || len(g.encoded) > maxDescription {
+		return nil, fmt.Errorf("script: the description must be JSON of at most %d bytes", maxDescription)
+	}
+	defer func() {
+		if p := recover(); p != nil { // how typed.New reports an invalid definition
+			g, err = nil, fmt.Errorf("script: %s", bytes.TrimPrefix(fmt.Append(nil, p), []byte("typed: ")))
+		}
+	}()
+	g.Game = typed.New(def)
+	return g, nil
+}
+
+func (o Option) build() (out game.Option, err error) {
+	var number int64
+	var flag bool
+	var text string
+	switch {
+	case o.Key == "" || absent(o.Default):
+		return out, errors.New("a key and a default are required")
+	case json.Unmarshal(o.Default, &flag) == nil:
+		out = typed.Bool(o.Key, flag)
+	case json.Unmarshal(o.Default, &number) == nil && o.Min != nil && o.Max != nil:
+		out = typed.Number(o.Key, number, *o.Min, *o.Max)
+	case json.Unmarshal(o.Default, &text) == nil && slices.Contains(o.Choices, text):
+		out = typed.Choice(o.Key, o.Choices[0], o.Choices[1:]...)
+		out.Default = out.Values[slices.Index(o.Choices, text)].Value
+	default:
+		return out, errors.New("the default must be a boolean, a whole number with min and max, or a string among the choices")
+	}
+	out.Label.English = cmp.Or(o.Label, out.Label.English)
+	out.Help.English = out.Label.English + "."
+	return out, nil
+}
+
+// Traits implements game.Described.
+func (g *Game) Traits() game.Traits { return game.TraitsOf(g.Game) }
+
+// Encoded returns the description as a table stores it. It must not be modified.
+func (g *Game) Encoded() []byte { return g.encoded }
+
+// Worker returns the worker that New was given.
+func (g *Game) Worker() Worker { return g.worker }

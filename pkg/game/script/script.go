@@ -1,0 +1,115 @@
+// Package script is the replicated side of a game whose rules run in worker processes.
+//
+//	g, err := script.New(pool) // a game.Game for host.Config.Games
+//
+// Only a shard's leader calls the Worker, outside the log, and proposes the position that it returns. A Hand installs
+// positions and never runs rules, so replicas, replays and audits need no worker.
+//
+// The JSON tags are those of the worker protocol.
+package script
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+)
+
+// Worker runs the rules of one game. It is safe for concurrent use.
+type Worker interface {
+	// Describe returns the rules that new tables get. It must not block, and the caller must not modify the result.
+	Describe() *Description
+	// Call runs a request, and retries it if its process is killed. It waits for a free process until ctx ends, and then
+	// for the worker's own time limit. The reply has passed Description.Check, and the caller owns its bytes. An error
+	// wraps ErrUnavailable or ErrFailed, and the Worker has logged its details.
+	Call(ctx context.Context, r *Request) (*Reply, error)
+}
+
+var (
+	// ErrUnavailable means that the request is not at fault: no process is ready, or none plays the request's version.
+	// It never counts against the table.
+	ErrUnavailable = errors.New("no worker is available")
+	// ErrFailed means an exception in the rules, an exceeded limit, a malformed reply, or a process that exited on
+	// every attempt. It counts against the table.
+	ErrFailed = errors.New("the script failed")
+)
+
+// Description is a worker's first line. A table keeps the one that it was created with.
+type Description struct {
+	Protocol     int      `json:"protocol"`
+	Name         string   `json:"name"`
+	MinSeats     int      `json:"min_seats,omitempty"`
+	MaxSeats     int      `json:"max_seats,omitempty"`
+	Version      uint32   `json:"version,omitempty"` // 0 = 1
+	Scoring      string   `json:"scoring,omitempty"`
+	LimitMS      int64    `json:"limit_ms,omitempty"`
+	ReserveMS    int64    `json:"reserve_ms,omitempty"`
+	Options      []Option `json:"options,omitempty"`
+	Moves        bool     `json:"moves,omitempty"`
+	PartialMoves bool     `json:"partial_moves,omitempty"`
+	Bot          bool     `json:"bot,omitempty"`
+	Timeout      bool     `json:"timeout,omitempty"`
+	Resign       bool     `json:"resign,omitempty"`
+
+	// Build is set by the Worker, not by the script. It identifies the script as it was loaded, and returns in
+	// Request.Build, so that a table can stay with its rules after a reload. It may be empty.
+	Build string `json:"build,omitempty"`
+}
+
+// Option is a rule that queues and rooms can set. The type of Default decides its kind.
+type Option struct {
+	Key     string          `json:"key"`
+	Label   string          `json:"label,omitempty"`
+	Default json.RawMessage `json:"default"`
+	Min     *int64          `json:"min,omitempty"`
+	Max     *int64          `json:"max,omitempty"`
+	Choices []string        `json:"choices,omitempty"`
+}
+
+// Op is the function that a request calls.
+type Op string
+
+// The functions of a worker.
+const (
+	Setup   Op = "setup"
+	Move    Op = "move"
+	Timeout Op = "timeout"
+	Resign  Op = "resign"
+	Bot     Op = "bot"
+)
+
+// Request is one call. Its raw values are valid JSON without a newline, or nil where Op has no such key. The Worker
+// must not modify them.
+type Request struct {
+	Table string `json:"-"` // for the log
+	Build string `json:"-"` // of the table's description; a Worker that lacks it uses its current one
+
+	Op      Op              `json:"op"`
+	Seats   int             `json:"seats"`
+	Dealer  int             `json:"dealer"`
+	Version uint32          `json:"version"` // from 1
+	Options json.RawMessage `json:"options"`
+	Seed    string          `json:"seed"` // hex
+	Seat    int             `json:"seat"`
+	Move    json.RawMessage `json:"move,omitempty"`
+	State   json.RawMessage `json:"state,omitempty"`
+	View    json.RawMessage `json:"view,omitempty"`
+	Moves   json.RawMessage `json:"moves,omitempty"` // an array
+}
+
+// Reply is a position, or for Move a rejection, or for Bot a move.
+type Reply struct {
+	Position
+	Reject *string         `json:"reject"`
+	Move   json.RawMessage `json:"move"`
+}
+
+// Position is a state and all that follows from it.
+type Position struct {
+	State  json.RawMessage   `json:"state"`
+	Public json.RawMessage   `json:"public"`
+	Views  []json.RawMessage `json:"views"` // by seat; nil or null = Public
+	Active []int             `json:"active"`
+	Moves  []json.RawMessage `json:"moves"` // by seat, an array; nil, null or [] = any move
+	Stage  int64             `json:"stage"`
+	Result []int64           `json:"result"` // nil until the hand is over
+}
