@@ -51,15 +51,10 @@ func (c *Coordinator) putWithPoints(r request) {
 		r.refuse(wirepb.Code_NOT_LEADER)
 		return
 	}
-	var all []game.PlayerID
-	var least uint64
 	c.mu.Lock()
-	if join != nil {
-		all, least = []game.PlayerID{game.PlayerID(join.GetPlayer())}, c.state.Least(join)
-	} else {
-		all, least = c.state.Party(game.PlayerID(start.GetPlayer()))
-	}
+	all, least := c.stakeLocked(r.command)
 	c.mu.Unlock()
+	r.checked = least > 0
 	c.purses(all, least, func(known []*coordpb.Purse, busy bool) {
 		if join == nil {
 			start.Purses = known
@@ -75,6 +70,25 @@ func (c *Coordinator) putWithPoints(r request) {
 		}
 		c.put(r)
 	})
+}
+
+// stakeLocked returns the players that a join or a room's start would seat, and the points that each needs. The caller holds c.mu.
+func (c *Coordinator) stakeLocked(command *coordpb.Command) (players []game.PlayerID, least uint64) {
+	if join := command.GetJoin(); join != nil {
+		return []game.PlayerID{game.PlayerID(join.GetPlayer())}, c.state.Least(join)
+	}
+	return c.state.Party(game.PlayerID(command.GetRoom().GetPlayer()))
+}
+
+// lacksPointsLocked reports whether a join or a start must be sent again for a new lookup. One that arrived before its room or queue
+// existed has had none, and at the lowest stake the state would mistake that for a database outage. The caller holds c.mu.
+func (c *Coordinator) lacksPointsLocked(r request) bool {
+	if !r.checked {
+		if _, least := c.stakeLocked(r.command); least > 0 {
+			return true
+		}
+	}
+	return c.state.LacksPoints(r.command)
 }
 
 // selectLocked splits the waiting requests into those for the next entry, those that lack points, and those that wait on. All earlier entries
@@ -97,7 +111,7 @@ func (c *Coordinator) selectLocked(own []*coordpb.Command, waiting []request) (s
 		switch {
 		case len(selected) == c.cfg.MaxBatch, mayLack && queuesChange, start && roomsChange:
 			return selected, lacking, slices.Clone(waiting[i:])
-		case mayLack && c.state.LacksPoints(r.command):
+		case mayLack && c.lacksPointsLocked(r):
 			lacking = append(lacking, r)
 		default:
 			note(r.command)

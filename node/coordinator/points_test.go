@@ -88,3 +88,23 @@ func TestStakeRisesAfterTheCheck(t *testing.T) {
 		s.wants(start, wirepb.Code_OK, new(wirepb.RoomReply))
 	}
 }
+
+// A start that is sent before its room exists does not skip the check, even at the lowest stake.
+func TestPipelinedStartIsChecked(t *testing.T) {
+	s := newStepped(t, func(cfg *Config) {
+		cfg.Queues = state.DefaultQueues()
+		cfg.Queues[0].Modes[0].Floor = 50
+		cfg.Lookup = func(_ game.PlayerID, _ int64, done func(int64, int64, error)) { done(3, 1000, nil) }
+	})
+	s.lead(true)
+	s.settle()
+	p := new(wirepb.LoginReply)
+	s.wants(requestOf("auth.guest", p, &wirepb.GuestRequest{}), wirepb.Code_OK, p)
+	s.ask(requestOf("room.create", p, &wirepb.RoomCreateRequest{Number: 1, Play: &wirepb.RoomPlay{Queue: "standard", Stake: 1}}))
+	for _, want := range []game.Code{wirepb.Code_UNAVAILABLE, wirepb.Code_POINTS_LOW} {
+		got := s.ask(requestOf("room.start", p, &wirepb.RoomStartRequest{Number: 2}))
+		if s.settle(); len(*got) != 1 || (*got)[0].Code != want {
+			t.Fatalf("%v, want %v", *got, want)
+		}
+	}
+}

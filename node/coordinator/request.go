@@ -13,6 +13,7 @@ type request struct {
 	command *coordpb.Command
 	family  *linkpb.Family // of the session's tokens, as the gateway knows it
 	room    bool           // the answer is a RoomReply
+	checked bool           // the points that its stake needs were looked up, with or without success
 	reply   func(*linkpb.Response)
 	trace   string        // empty = it is not traced
 	span    *tracing.Span // what it waits for

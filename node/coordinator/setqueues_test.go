@@ -1,0 +1,50 @@
+package coordinator
+
+import (
+	"encoding/json"
+	"reflect"
+	"testing"
+
+	"teahouse/node/coordinator/state"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// everyKey sets each key of queues.json to something other than its default.
+const everyKey = `{"queues": [{
+	"name": "blitz", "stakes": [2, 3], "hands": [1, 5], "bots_after": "7s", "window": 10, "widen_per_second": 20, "max_window": 30,
+	"open_to_bots": true, "abandon_after": 4, "abandon_wait": "9m0s", "conceal": false, "deserted_after": "1h0m0s",
+	"start_after": "2s", "turn_limit": "50ms", "reserve": "0s", "auto_play": true, "auto_play_after": 3, "auto_play_delay": "10ms",
+	"modes": [{"name": "long", "game": "quiz", "rules": {"questions": 9}, "min_seats": 3, "max_seats": 6}]
+}]}`
+
+func TestSetQueuesKeepsEveryKey(t *testing.T) {
+	s := newStepped(t, nil)
+	s.lead(true)
+	s.settle()
+	queues, err := state.ReadQueues([]byte(everyKey), func(m *state.Mode) error {
+		m.Seats = 12
+		m.SetTraits(game.Traits{MinSeats: 2, Scoring: game.Points})
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var answer *linkpb.Response
+	if err := s.c.SetQueues(queues, func(r *linkpb.Response) { answer = r }); err != nil {
+		t.Fatal(err)
+	}
+	if s.settle(); answer == nil || answer.Code != wirepb.Code_OK {
+		t.Fatalf("the answer is %v", answer)
+	}
+	queues[0].Hands = []uint32{1, 20}
+	if s.c.SetQueues(queues, nil) == nil {
+		t.Error("20 hands are accepted")
+	}
+	file, err := s.c.QueuesFile()
+	var got, want any
+	if err != nil || json.Unmarshal(file, &got) != nil || json.Unmarshal([]byte(everyKey), &want) != nil || !reflect.DeepEqual(got, want) {
+		t.Errorf("%v: the queues are %s", err, file)
+	}
+}
