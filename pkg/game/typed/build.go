@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"reflect"
 	"regexp"
+	"strings"
 	"time"
 
 	"teahouse/pkg/game"
@@ -54,28 +55,44 @@ func build[S, M, V any](def Game[S, M, V]) (*adapter, error) {
 	seen := make(map[reflect.Type]bool)
 	return g, errors.Join(
 		game.CheckTraits(g),
-		survivesJSON(reflect.TypeFor[S](), seen), survivesJSON(reflect.TypeFor[M](), seen), survivesJSON(reflect.TypeFor[V](), seen),
+		survivesJSON(reflect.TypeFor[S](), true, seen), survivesJSON(reflect.TypeFor[M](), true, seen),
+		survivesJSON(reflect.TypeFor[V](), def.Bot != nil, seen), // only a bot decodes a view
 		isObject(reflect.TypeFor[V]()),
 	)
 }
 
+func has[I any](t reflect.Type) bool { return reflect.PointerTo(t).Implements(reflect.TypeFor[I]()) }
+
 func encodesItself(t reflect.Type) bool {
-	p := reflect.PointerTo(t)
-	return p.Implements(reflect.TypeFor[json.Marshaler]()) || p.Implements(reflect.TypeFor[encoding.TextMarshaler]())
+	return has[json.Marshaler](t) || has[encoding.TextMarshaler](t)
 }
 
-// survivesJSON finds the parts of a type that encoding/json would drop silently or cannot encode.
-func survivesJSON(t reflect.Type, seen map[reflect.Type]bool) error {
-	if seen[t] || encodesItself(t) {
+// survivesJSON finds the parts of a type that encoding/json would drop silently or cannot encode, and, if the type is
+// decoded again, those that it cannot decode.
+func survivesJSON(t reflect.Type, decoded bool, seen map[reflect.Type]bool) error {
+	switch decodesItself := has[json.Unmarshaler](t) || has[encoding.TextUnmarshaler](t); {
+	case seen[t], encodesItself(t) && (decodesItself || !decoded):
 		return nil
+	case has[encoding.TextMarshaler](t) && !has[json.Marshaler](t) && t.Kind() != reflect.String:
+		return fmt.Errorf("%v has MarshalText, but no UnmarshalText", t)
 	}
 	seen[t] = true
 	switch t.Kind() {
-	case reflect.Pointer, reflect.Slice, reflect.Array, reflect.Map:
-		return survivesJSON(t.Elem(), seen)
+	case reflect.Map:
+		if !isKey(t.Key(), decoded) {
+			return fmt.Errorf("JSON cannot hold a %v: its keys must be strings or integers, or have MarshalText and UnmarshalText", t)
+		}
+		fallthrough
+	case reflect.Pointer, reflect.Slice, reflect.Array:
+		return survivesJSON(t.Elem(), decoded, seen)
+	case reflect.Interface:
+		if decoded && t.NumMethod() > 0 {
+			return fmt.Errorf("JSON cannot restore the interface %v; use a concrete type", t)
+		}
 	case reflect.Func, reflect.Chan, reflect.Complex64, reflect.Complex128, reflect.UnsafePointer:
 		return fmt.Errorf("JSON cannot hold a %v", t)
 	case reflect.Struct:
+		names := make(map[string]bool)
 		for f := range t.Fields() {
 			if f.Tag.Get("json") == "-" {
 				continue
@@ -83,12 +100,25 @@ func survivesJSON(t reflect.Type, seen map[reflect.Type]bool) error {
 			if !f.IsExported() && !(f.Anonymous && f.Type.Kind() == reflect.Struct) {
 				return fmt.Errorf("the field %s of %v is not exported, so JSON would lose it", f.Name, t)
 			}
-			if err := survivesJSON(f.Type, seen); err != nil {
+			name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
+			if name = cmp.Or(name, f.Name); names[name] {
+				return fmt.Errorf("two fields of %v have the JSON name %q, so JSON would lose data", t, name)
+			}
+			names[name] = true
+			if err := survivesJSON(f.Type, decoded, seen); err != nil {
 				return err
 			}
 		}
 	}
 	return nil
+}
+
+// isKey reports whether encoding/json accepts a type as a map key.
+func isKey(t reflect.Type, decoded bool) bool {
+	if t.Kind() != reflect.String && t.Implements(reflect.TypeFor[encoding.TextMarshaler]()) {
+		return !decoded || has[encoding.TextUnmarshaler](t)
+	}
+	return t.Kind() == reflect.String || reflect.Zero(t).CanInt() || reflect.Zero(t).CanUint()
 }
 
 // isObject rejects a view type that never encodes as a JSON object.

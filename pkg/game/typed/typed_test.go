@@ -5,9 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"math/big"
+	"net/netip"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
@@ -176,5 +179,56 @@ func TestBadDefinitions(t *testing.T) {
 			}()
 			build()
 		}()
+	}
+}
+
+// card encodes itself and cannot be decoded.
+type card int
+
+func (card) MarshalText() ([]byte, error) { return []byte("ace"), nil }
+
+// complaint returns why New rejects the state S or the view V.
+func complaint[S, V any]() (why string) {
+	defer func() {
+		if r := recover(); r != nil {
+			why = fmt.Sprint(r)
+		}
+	}()
+	typed.New(typed.Game[S, int, V]{
+		Name: "x", MinSeats: 2, Setup: func(typed.Table) (s S) { return s }, Active: func(*S, int) bool { return true },
+		Move: func(typed.Table, *S, int, int) error { return nil }, View: func(*S, int) (v V) { return v },
+		Result: func(*S) ([]int64, bool) { return nil, false },
+	})
+	return ""
+}
+
+func TestStateMustSurviveJSON(t *testing.T) {
+	type point struct{ X, Y int }
+	type twice struct {
+		A int `json:"B"`
+		B int
+	}
+	type fine struct {
+		point
+		Next  *fine
+		At    *time.Time
+		Big   big.Int
+		ByInt map[uint8]any
+		ByKey map[netip.Addr]bool
+	}
+	for i, c := range [][2]string{
+		{complaint[map[point]int, any](), "its keys"},
+		{complaint[[]map[float64]int, any](), "its keys"},
+		{complaint[int, map[bool]int](), "its keys"},
+		{complaint[[]card, any](), "no UnmarshalText"},
+		{complaint[map[card]bool, any](), "its keys"},
+		{complaint[struct{ Piece fmt.Stringer }, any](), "the interface fmt.Stringer"},
+		{complaint[twice, any](), `JSON name "B"`},
+		{complaint[fine, map[string]card](), ""},
+		{complaint[int, struct{ Piece fmt.Stringer }](), ""},
+	} {
+		if got, want := c[0], c[1]; !strings.Contains(got, want) || want == "" && got != "" {
+			t.Errorf("case %d: got %q, want %q", i, got, want)
+		}
 	}
 }
