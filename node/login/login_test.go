@@ -180,6 +180,12 @@ func TestRecover(t *testing.T) {
 	w.enter("auth.login", &wirepb.LoginRequest{Name: "Ann", Password: "another secret"}, 1)
 }
 
+func TestCodeMayBeMisread(t *testing.T) {
+	if got := cleanCode("5052-l1８7－ｏｉ２ｂ\n"); got != "5O52LIB7OI2B" {
+		t.Error(got)
+	}
+}
+
 // Seventeen log-ins end the oldest. One that has ended by its age is forgotten.
 func TestLoginsAreBounded(t *testing.T) {
 	w := newWorld(t)

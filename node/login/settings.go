@@ -6,7 +6,9 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
+	"golang.org/x/text/width"
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/game"
@@ -190,11 +192,14 @@ func (s *Service) codes(ctx context.Context, req *linkpb.Request, want *wirepb.C
 // cleanCode takes a recovery code as people type it.
 func cleanCode(code string) string {
 	return strings.Map(func(r rune) rune {
-		if r == '-' || r == ' ' {
+		if r == '-' || unicode.IsSpace(r) {
 			return -1
 		}
+		if i := strings.IndexRune("018", r); i >= 0 { // codes are base32, which has only the letters that look like these
+			return rune("OIB"[i])
+		}
 		return r
-	}, strings.ToUpper(code))
+	}, strings.ToUpper(width.Fold.String(code)))
 }
 
 func (s *Service) delete(ctx context.Context, req *linkpb.Request, want *wirepb.DeleteRequest) (*wirepb.DeleteReply, error) {
