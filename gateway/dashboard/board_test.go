@@ -96,7 +96,7 @@ func three() (*cluster, *Board) {
 				Groups: []*linkpb.LiveGroup{group(0, false, 50), group(1, true, 5000)},
 				Tables: []*linkpb.LiveTable{{Id: uint64(game.MakeTableID(1, 9)), Queue: "standard", Seats: []*linkpb.LiveSeat{{Player: 7, Name: `=<b onclick=alert(1)>"`}, {Name: "Old Zhou"}}}},
 			}),
-			"node-3": says(&linkpb.LiveReply{Groups: []*linkpb.LiveGroup{group(0, false, 50), group(1, false, 10)}}),
+			"node-3": says(&linkpb.LiveReply{Groups: []*linkpb.LiveGroup{group(0, false, 50), group(1, false, 10)}, Stores: &linkpb.Stores{Database: "read-only"}}),
 		},
 	}
 	for i := range 3 {
@@ -157,6 +157,9 @@ func TestView(t *testing.T) {
 		}
 		if len(v.Gateways) != 2 || v.Gateways[0].Clients != 3 || v.Gateways[1].Clients != 5 || v.Next != "a move" || len(v.Tables) != 1 || v.Tables[0].Node != "node-2" {
 			t.Errorf("%+v", v)
+		}
+		if v.Nodes[0].DatabaseProblem != "" || v.Nodes[2].DatabaseProblem != "read-only" || v.Nodes[2].RedisProblem != "" {
+			t.Errorf("%+v", v.Nodes)
 		}
 		if s := b.after(0)[0]; s.Clients != 8 && s.Clients != 5 || s.Tables != 4 || s.Unsettled != 1 || s.Waiting != 7 {
 			t.Errorf("%+v", s)

@@ -66,6 +66,9 @@ type Node struct {
 	SyncUS   uint64  `json:"sync_us"`    // what a write to the disk takes; 0 = there was none
 	Tables   int     `json:"tables"`     // of the shards that it leads
 	Groups   []Group `json:"groups"`
+	// DatabaseProblem and RedisProblem say why the node cannot use a store, such as "unreachable"; "" = it can.
+	DatabaseProblem string `json:"database_problem"`
+	RedisProblem    string `json:"redis_problem"`
 }
 
 // Group is a node's part of a Raft group; group 0 is the coordinator.
@@ -231,6 +234,7 @@ func (b *Board) nodesLocked(contacts []link.Contact) []Node {
 // figures are what follows from a node's last two answers.
 func (n *Node) figures(said, older *linkpb.LiveReply, between time.Duration) {
 	n.Heap, n.Free = said.HeapBytes, said.FreeBytes
+	n.DatabaseProblem, n.RedisProblem = said.Stores.GetDatabase(), said.Stores.GetRedis()
 	for _, g := range said.Groups {
 		if g.Serves {
 			n.Tables += int(g.Tables)

@@ -177,7 +177,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 	n.member = membership.New(membership.Config{
 		Name: n.name, Server: n.server, Zone: cfg.Zone, Data: cfg.Data, Disk: disk, Expect: cfg.Expect, GiveUpAfter: cfg.GiveUpAfter,
 		Levels: cfg.levels(), Versions: n.versions, NewShard: n.newShard, OnMembers: n.onMembers, KeepsObjects: n.keepsObjects,
-		Waits: n.page.waits, Logger: n.log,
+		Waits: n.page.waits, Stores: n.stores, Logger: n.log,
 	})
 
 	// Bind the ports before their addresses are published.

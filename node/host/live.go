@@ -38,6 +38,7 @@ func (n *node) lively(tables int) *linkpb.LiveReply {
 	process, raft := status.Now(), n.raft.Counters()
 	out := &linkpb.LiveReply{
 		CpuMs: uint64(process.CPUMS), HeapBytes: process.HeapBytes, Syncs: raft.Syncs, SyncedUs: raft.Synced.SumUS, FreeBytes: n.space.last.Load(),
+		Stores: n.stores(),
 	}
 	for _, name := range n.in.Gateways() {
 		out.Gateways = append(out.Gateways, &linkpb.LiveGateway{Name: name, Clients: n.clients.of(name)})
@@ -60,6 +61,14 @@ func (n *node) lively(tables int) *linkpb.LiveReply {
 		if out.Groups = append(out.Groups, g); g.Serves {
 			out.Tables = append(out.Tables, r.Shard.Live(tables)...)
 		}
+	}
+	return out
+}
+
+func (n *node) stores() *linkpb.Stores {
+	out := &linkpb.Stores{Database: n.store.Stats().Problem}
+	if n.redis != nil {
+		out.Redis = n.redis.Stats().Problem
 	}
 	return out
 }

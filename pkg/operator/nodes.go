@@ -14,6 +14,9 @@ type Nodes struct {
 	Shards []Shard `json:"shards"` // by id; 0 is the coordinator
 	Plan
 	Admission
+	// DatabaseProblem and RedisProblem say why that leader cannot use a store, such as "unreachable"; "" = it can.
+	DatabaseProblem string `json:"database_problem,omitempty"`
+	RedisProblem    string `json:"redis_problem,omitempty"`
 }
 
 // Admission says how new nodes join.
@@ -81,6 +84,7 @@ func (n Nodes) Find(name string) (node Node, ok bool) {
 
 func newNodes(r *linkpb.NodesReply) Nodes {
 	n := Nodes{Plan: Plan{Hold: r.Hold, Next: r.Next, Voters: r.Voters}, Admission: Admission{Manual: r.Manual, Joins: []Join{}}, Nodes: []Node{}, Shards: []Shard{}}
+	n.DatabaseProblem, n.RedisProblem = r.Stores.GetDatabase(), r.Stores.GetRedis()
 	for _, a := range r.Applicants {
 		n.Joins = append(n.Joins, Join{a.Name, a.Server, a.Zone})
 	}

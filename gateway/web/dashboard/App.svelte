@@ -129,16 +129,18 @@
   <nav aria-label={t("title")}>
     {#each tabs as x (x)}<a href={`#${x}`} aria-current={x === tab ? "page" : undefined}>{t(x)}</a>{/each}
   </nav>
-  <span class="state" class:lost={live.state !== "live" || live.age > 5} role="status">
-    {#if live.state === "live" && live.age <= 5}{t("live")}{:else if live.heard}{t("old", { n: live.age })}{:else}{t("connecting")}{/if}
-  </span>
-  <input type="search" bind:this={search} bind:value={filter} placeholder="/" aria-label={t("filter")} oninput={() => (mistaken = "")} onkeydown={entered} />
-  {#if view?.play}<a class="button small accent" href={view.play} target="_blank" rel="noopener">{t("play")}</a>{/if}
-  <button class="button small" aria-pressed={readOnly} onclick={() => (chosen = !readOnly)}>{readOnly ? t("readOnly") : t("acting")}</button>
-  <button class="button small" aria-pressed={long} aria-label={`${t("range")}: ${long ? t("quarter") : t("minute")}`} onclick={() => (long = !long)}>{long ? t("quarter") : t("minute")}</button>
-  <button class="button small" aria-label={t("theme")} onclick={() => (settings.theme = document.documentElement.dataset.theme === "day" ? "night" : "day")}><Icon name="theme" size={16} /></button>
-  <button class="button small" lang={speaks() === "zh" ? "en" : "zh-CN"} onclick={() => (settings.language = speaks() === "zh" ? "en" : "zh")}>{t("otherLanguage")}</button>
-  <button class="button small" aria-label={t("keys")} aria-expanded={keys} onclick={() => (keys = !keys)}><Icon name="keyboard" size={16} /></button>
+  <div class="tools">
+    <span class="state" class:lost={live.state !== "live" || live.age > 5} role="status">
+      {#if live.state === "live" && live.age <= 5}{t("live")}{:else if live.heard}{t("old", { n: live.age })}{:else}{t("connecting")}{/if}
+    </span>
+    <input type="search" bind:this={search} bind:value={filter} placeholder={t("filterHint")} aria-label={t("filter")} oninput={() => (mistaken = "")} onkeydown={entered} />
+    {#if view?.play}<a class="button small accent" href={view.play} target="_blank" rel="noopener">{t("play")}</a>{/if}
+    <button class="button small" aria-pressed={readOnly} onclick={() => (chosen = !readOnly)}>{readOnly ? t("readOnly") : t("acting")}</button>
+    <button class="button small" aria-pressed={long} aria-label={`${t("range")}: ${long ? t("quarter") : t("minute")}`} onclick={() => (long = !long)}>{long ? t("quarter") : t("minute")}</button>
+    <button class="button small" aria-label={t("theme")} onclick={() => (settings.theme = document.documentElement.dataset.theme === "day" ? "night" : "day")}><Icon name="theme" size={16} /></button>
+    <button class="button small" lang={speaks() === "zh" ? "en" : "zh-CN"} onclick={() => (settings.language = speaks() === "zh" ? "en" : "zh")}>{t("otherLanguage")}</button>
+    <button class="button small" aria-label={t("keys")} aria-expanded={keys} onclick={() => (keys = !keys)}><Icon name="keyboard" size={16} /></button>
+  </div>
 </header>
 {#if keys}<p class="note">{t("keysSay")}</p>{/if}
 {#if commands}<p class="note" role="status">{mistaken} {t("commands", { all: verbs(view?.demo ?? false).join(" · ") })}</p>{/if}
@@ -234,6 +236,12 @@
   nav a[aria-current] {
     border-color: var(--accent);
     color: var(--accent);
+  }
+  .tools {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s1) var(--s2);
   }
   .state {
     font-size: var(--fs-s);

@@ -4,13 +4,13 @@
   import Hold from "./Hold.svelte";
   import type { Live } from "./live.svelte";
   import type { Node, View } from "./types";
-  import { bytes, t, took } from "./words";
+  import { bytes, storeProblems, t, took } from "./words";
 
   let { live, view, acts, ask, all }: { live: Live; view: View; acts: boolean; ask: (what: "drain" | "undrain", node: string) => void; all: () => void } = $props();
 
   // Of many nodes those come first with which something is wrong.
   const most = 12;
-  const odd = (n: Node) => !n.linked || n.draining || n.groups.some((g) => g.does !== "leads" && g.does !== "follows");
+  const odd = (n: Node) => !n.linked || n.draining || storeProblems(n).length > 0 || n.groups.some((g) => g.does !== "leads" && g.does !== "follows");
   const nodes = $derived(view.nodes.length <= most ? view.nodes : [...view.nodes].sort((a, b) => Number(odd(b)) - Number(odd(a))).slice(0, most));
   const shards = $derived(new Set(view.nodes.flatMap((n) => n.groups.map((g) => g.group))).size - 1);
 
@@ -49,7 +49,7 @@
 <section class="card" aria-labelledby="cluster">
   <header>
     <h2 id="cluster">{t("cluster")}</h2>
-    <small>{t("clusterSays", { n: view.nodes.length, shards: Math.max(0, shards) })}</small>
+    <small>{t("clusterSays", { n: view.nodes.length, shards: t("shards", { n: Math.max(0, shards) }) })}</small>
     {#if view.hold}<span class="tag">{t("held")}</span>{:else if view.next}<small>{t("next", { next: view.next })}</small>{/if}
     {#if view.demo && acts}
       <span class="right"><button class="button small" disabled={busy[""]} onclick={() => act("", "add")}>{busy[""] ? t("adding") : t("addNode")}</button></span>
@@ -82,6 +82,7 @@
               {:else}{t("leadsOf", { n: led.filter((g) => g.group).length })}{led.some((g) => !g.group) ? " · " + t("coordinates") : ""}{/if}
             </small>
             {#if n.linked && n.why}<small class="bad" title={n.why}>{t("saysNothing")}</small>{/if}
+            {#each storeProblems(n) as problem (problem)}<small class="bad">{problem}</small>{/each}
           </div>
           <Cells groups={n.groups} />
           <dl>

@@ -79,6 +79,8 @@
     margin: 0;
     padding: 0 var(--s3);
     min-height: 40px;
+  }
+  dd > * {
     white-space: nowrap;
   }
   b {
@@ -89,6 +91,7 @@
     font-size: var(--fs-xs);
   }
   .chart {
+    margin-top: auto;
     display: grid;
     grid-template-columns: auto minmax(0, 1fr);
     column-gap: var(--s1);

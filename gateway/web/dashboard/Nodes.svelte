@@ -3,7 +3,7 @@
   import type { Live } from "./live.svelte";
   import Sheet from "./Sheet.svelte";
   import type { View } from "./types";
-  import { bytes, t, took } from "./words";
+  import { bytes, storeProblems, t, took } from "./words";
 
   let { live, view, fits }: { live: Live; view: View; fits: (...texts: string[]) => boolean } = $props();
 
@@ -19,7 +19,7 @@
 >
   {#each all as n (n.name)}
     <tr>
-      <td><b>{n.name}</b><br /><span class={n.linked ? "good" : "bad"}>{n.linked ? (n.draining ? t("draining") : t("linked")) : t("unlinked")}</span>{#if n.why}<br /><small>{n.why}</small>{/if}</td>
+      <td><b>{n.name}</b><br /><span class={n.linked ? "good" : "bad"}>{n.linked ? (n.draining ? t("draining") : t("linked")) : t("unlinked")}</span>{#if n.why}<br /><small>{n.why}</small>{/if}{#each storeProblems(n) as problem (problem)}<br /><span class="bad">{problem}</span>{/each}</td>
       <td>{n.zone || "–"}</td>
       <td><Cells groups={n.groups} /></td>
       <td>{n.tables}</td>

@@ -41,6 +41,8 @@ export interface Node {
   sync_us: number;
   tables: number;
   groups: Group[];
+  database_problem?: string;
+  redis_problem?: string;
 }
 
 export interface Group {

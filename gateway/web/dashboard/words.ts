@@ -1,6 +1,7 @@
 import { say, type Values } from "../src/ui/texts/say";
 import { speaks } from "../src/ui/settings.svelte";
 import { en } from "./en";
+import type { Node } from "./types";
 import { zh } from "./zh";
 
 export type Key = keyof typeof en;
@@ -12,6 +13,13 @@ export const t = (key: Key, values?: Values): string => {
 
 /** named is the text of a name that came from the cluster, or the name itself. */
 export const named = (key: string): string => (Object.hasOwn(en, key) ? t(key as Key) : key);
+
+/** storeProblems says why a node cannot use the database or Redis. */
+export const storeProblems = (node: Node): string[] =>
+  (["database", "redis"] as const).flatMap((store) => {
+    const why = node.linked && node[`${store}_problem`];
+    return why ? [t(`${store}Problem`, { why: named(`s_${why}`) })] : [];
+  });
 
 /** took says a time as people measure it: 850 µs, 14 ms, 2.3 s. */
 export function took(us: number): string {

@@ -42,6 +42,7 @@ type Config struct {
 	OnMembers    func(*linkpb.Members)                       // called with each new view
 	KeepsObjects func(ctx context.Context, node string) bool // whether a node still has to hand over objects
 	Waits        func(what string)                           // reports what the start waits for
+	Stores       func() *linkpb.Stores
 	Logger       *slog.Logger
 }
 

@@ -181,6 +181,7 @@ func (n *Node) Placed(group *raftgroup.Group) *linkpb.NodesReply {
 	plan, _ := n.coord.Planned()
 	out := &linkpb.NodesReply{
 		Members: v.Members, Hold: v.Hold, Next: n.health.says(), Voters: v.Votes, Manual: v.Manual, Applicants: n.applicants.all(v.Members),
+		Stores: n.cfg.Stores(),
 	}
 	out.Silent, out.Unheard = unanswered(n.answering(group), v.Members)
 	out.Shards = append(out.Shards, &linkpb.Placement{Replicas: plan.Voters, Leader: n.name, Moving: plan.Electing})

@@ -24,7 +24,7 @@ func (s *small) Nodes(_ context.Context, change *linkpb.Nodes) (operator.Nodes, 
 			{Replicas: []string{"node-1"}, Leader: "node-1"},
 			{Group: 3, Replicas: []string{"node-2", "node-1"}, Leader: "node-1", Filling: []string{"node-2"}, Moving: true},
 		},
-		Plan: operator.Plan{Next: "a move"},
+		Plan: operator.Plan{Next: "a move"}, RedisProblem: "full",
 	}
 	if change != nil {
 		s.asked = append(s.asked, change)
@@ -48,7 +48,7 @@ func TestCommands(t *testing.T) {
 		says  string
 		fails string
 	}{
-		{line: "members", says: "node-2  -     1       0      0         0       not seen yet\nnext: a move"},
+		{line: "members", says: "node-2  -     1       0      0         0       not seen yet\nRedis is degraded on the coordinator's leader: full\nnext: a move"},
 		{line: "members --json", says: `"unheard": true`},
 		{line: "shards", says: "coordinator  0       node-1  node-1"},
 		{line: "moves", says: "shard 3 is being copied to node-2"},

@@ -96,6 +96,11 @@ func printMembers(w io.Writer, n operator.Nodes) {
 		fmt.Fprintf(w, "%s\t%s\t%d\t%d\t%d\t%d\t%s\n", m.Name, cmp.Or(m.Zone, "-"), m.Weight, m.Leads, m.Keeps, m.Tables,
 			marks("up", mark{m.Draining, "draining"}, mark{m.Silent, "silent"}, mark{m.Unheard, "not seen yet"}))
 	}
+	for _, store := range [][2]string{{"the database", n.DatabaseProblem}, {"Redis", n.RedisProblem}} {
+		if store[1] != "" {
+			fmt.Fprintf(w, "%s is degraded on the coordinator's leader: %s\n", store[0], store[1])
+		}
+	}
 	printPlan(w, n)
 }
 

@@ -2735,6 +2735,7 @@ type NodesReply struct {
 	Manual        bool                   `protobuf:"varint,8,opt,name=manual,proto3" json:"manual,omitempty"`
 	Applicants    []*Applicant           `protobuf:"bytes,9,rep,name=applicants,proto3" json:"applicants,omitempty"` // who wait to be let in, by name
 	Unheard       []string               `protobuf:"bytes,6,rep,name=unheard,proto3" json:"unheard,omitempty"`       // names of those that have not answered it for so short a time that it says nothing, as when it has just been elected
+	Stores        *Stores                `protobuf:"bytes,10,opt,name=stores,proto3" json:"stores,omitempty"`        // as that leader sees them
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2828,6 +2829,13 @@ func (x *NodesReply) GetApplicants() []*Applicant {
 func (x *NodesReply) GetUnheard() []string {
 	if x != nil {
 		return x.Unheard
+	}
+	return nil
+}
+
+func (x *NodesReply) GetStores() *Stores {
+	if x != nil {
+		return x.Stores
 	}
 	return nil
 }
@@ -4713,6 +4721,7 @@ type LiveReply struct {
 	SyncedUs      uint64                 `protobuf:"varint,8,opt,name=synced_us,json=syncedUs,proto3" json:"synced_us,omitempty"`    // how long they took, all together
 	FreeBytes     uint64                 `protobuf:"varint,9,opt,name=free_bytes,json=freeBytes,proto3" json:"free_bytes,omitempty"` // on the disk
 	Gateways      []*LiveGateway         `protobuf:"bytes,10,rep,name=gateways,proto3" json:"gateways,omitempty"`                    // that have a link to the node
+	Stores        *Stores                `protobuf:"bytes,11,opt,name=stores,proto3" json:"stores,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4817,6 +4826,66 @@ func (x *LiveReply) GetGateways() []*LiveGateway {
 	return nil
 }
 
+func (x *LiveReply) GetStores() *Stores {
+	if x != nil {
+		return x.Stores
+	}
+	return nil
+}
+
+// Stores says why a node cannot use the database or Redis, as /status does. Empty = no problem.
+type Stores struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Database      string                 `protobuf:"bytes,1,opt,name=database,proto3" json:"database,omitempty"`
+	Redis         string                 `protobuf:"bytes,2,opt,name=redis,proto3" json:"redis,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Stores) Reset() {
+	*x = Stores{}
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Stores) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Stores) ProtoMessage() {}
+
+func (x *Stores) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Stores.ProtoReflect.Descriptor instead.
+func (*Stores) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{74}
+}
+
+func (x *Stores) GetDatabase() string {
+	if x != nil {
+		return x.Database
+	}
+	return ""
+}
+
+func (x *Stores) GetRedis() string {
+	if x != nil {
+		return x.Redis
+	}
+	return ""
+}
+
 type LiveGateway struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
@@ -4827,7 +4896,7 @@ type LiveGateway struct {
 
 func (x *LiveGateway) Reset() {
 	*x = LiveGateway{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4839,7 +4908,7 @@ func (x *LiveGateway) String() string {
 func (*LiveGateway) ProtoMessage() {}
 
 func (x *LiveGateway) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4852,7 +4921,7 @@ func (x *LiveGateway) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveGateway.ProtoReflect.Descriptor instead.
 func (*LiveGateway) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{74}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *LiveGateway) GetName() string {
@@ -4886,7 +4955,7 @@ type LiveGroup struct {
 
 func (x *LiveGroup) Reset() {
 	*x = LiveGroup{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4898,7 +4967,7 @@ func (x *LiveGroup) String() string {
 func (*LiveGroup) ProtoMessage() {}
 
 func (x *LiveGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4911,7 +4980,7 @@ func (x *LiveGroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveGroup.ProtoReflect.Descriptor instead.
 func (*LiveGroup) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{75}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *LiveGroup) GetGroup() uint32 {
@@ -4992,7 +5061,7 @@ type LiveTable struct {
 
 func (x *LiveTable) Reset() {
 	*x = LiveTable{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5004,7 +5073,7 @@ func (x *LiveTable) String() string {
 func (*LiveTable) ProtoMessage() {}
 
 func (x *LiveTable) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5017,7 +5086,7 @@ func (x *LiveTable) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveTable.ProtoReflect.Descriptor instead.
 func (*LiveTable) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{76}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *LiveTable) GetId() uint64 {
@@ -5079,7 +5148,7 @@ type LiveSeat struct {
 
 func (x *LiveSeat) Reset() {
 	*x = LiveSeat{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5091,7 +5160,7 @@ func (x *LiveSeat) String() string {
 func (*LiveSeat) ProtoMessage() {}
 
 func (x *LiveSeat) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5104,7 +5173,7 @@ func (x *LiveSeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveSeat.ProtoReflect.Descriptor instead.
 func (*LiveSeat) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{77}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *LiveSeat) GetPlayer() uint64 {
@@ -5134,7 +5203,7 @@ type OldReply_Kind struct {
 
 func (x *OldReply_Kind) Reset() {
 	*x = OldReply_Kind{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5146,7 +5215,7 @@ func (x *OldReply_Kind) String() string {
 func (*OldReply_Kind) ProtoMessage() {}
 
 func (x *OldReply_Kind) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5209,7 +5278,7 @@ type Nodes_Move struct {
 
 func (x *Nodes_Move) Reset() {
 	*x = Nodes_Move{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5221,7 +5290,7 @@ func (x *Nodes_Move) String() string {
 func (*Nodes_Move) ProtoMessage() {}
 
 func (x *Nodes_Move) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5268,7 +5337,7 @@ type Nodes_Zone struct {
 
 func (x *Nodes_Zone) Reset() {
 	*x = Nodes_Zone{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5280,7 +5349,7 @@ func (x *Nodes_Zone) String() string {
 func (*Nodes_Zone) ProtoMessage() {}
 
 func (x *Nodes_Zone) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5321,7 +5390,7 @@ type ObjectReply_Listed struct {
 
 func (x *ObjectReply_Listed) Reset() {
 	*x = ObjectReply_Listed{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5333,7 +5402,7 @@ func (x *ObjectReply_Listed) String() string {
 func (*ObjectReply_Listed) ProtoMessage() {}
 
 func (x *ObjectReply_Listed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5567,7 +5636,7 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x04name\x18\x02 \x01(\tR\x04nameB\a\n" +
 	"\x05_holdB\t\n" +
 	"\a_votersB\t\n" +
-	"\a_manual\"\xbd\x02\n" +
+	"\a_manual\"\xef\x02\n" +
 	"\n" +
 	"NodesReply\x123\n" +
 	"\amembers\x18\x01 \x01(\v2\x19.teahouse.link.v1.MembersR\amembers\x123\n" +
@@ -5580,7 +5649,9 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\n" +
 	"applicants\x18\t \x03(\v2\x1b.teahouse.link.v1.ApplicantR\n" +
 	"applicants\x12\x18\n" +
-	"\aunheard\x18\x06 \x03(\tR\aunheard\"K\n" +
+	"\aunheard\x18\x06 \x03(\tR\aunheard\x120\n" +
+	"\x06stores\x18\n" +
+	" \x01(\v2\x18.teahouse.link.v1.StoresR\x06stores\"K\n" +
 	"\tApplicant\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
 	"\x06server\x18\x02 \x01(\tR\x06server\x12\x12\n" +
@@ -5732,7 +5803,7 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x06FAILED\x10\x04\"8\n" +
 	"\x04Live\x12\x16\n" +
 	"\x06tables\x18\x01 \x01(\rR\x06tables\x12\x18\n" +
-	"\aclients\x18\x02 \x01(\rR\aclients\"\x86\x03\n" +
+	"\aclients\x18\x02 \x01(\rR\aclients\"\xb8\x03\n" +
 	"\tLiveReply\x123\n" +
 	"\x06groups\x18\x01 \x03(\v2\x1b.teahouse.link.v1.LiveGroupR\x06groups\x123\n" +
 	"\x06tables\x18\x02 \x03(\v2\x1b.teahouse.link.v1.LiveTableR\x06tables\x12\x18\n" +
@@ -5746,7 +5817,11 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\n" +
 	"free_bytes\x18\t \x01(\x04R\tfreeBytes\x129\n" +
 	"\bgateways\x18\n" +
-	" \x03(\v2\x1d.teahouse.link.v1.LiveGatewayR\bgateways\"L\n" +
+	" \x03(\v2\x1d.teahouse.link.v1.LiveGatewayR\bgateways\x120\n" +
+	"\x06stores\x18\v \x01(\v2\x18.teahouse.link.v1.StoresR\x06stores\":\n" +
+	"\x06Stores\x12\x1a\n" +
+	"\bdatabase\x18\x01 \x01(\tR\bdatabase\x12\x14\n" +
+	"\x05redis\x18\x02 \x01(\tR\x05redis\"L\n" +
 	"\vLiveGateway\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1d\n" +
 	"\aclients\x18\x02 \x01(\rH\x00R\aclients\x88\x01\x01B\n" +
@@ -5792,7 +5867,7 @@ func file_pkg_link_linkpb_cluster_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_link_linkpb_cluster_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 82)
+var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 83)
 var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(Doing)(0),                 // 0: teahouse.link.v1.Doing
 	(Ban_What)(0),              // 1: teahouse.link.v1.Ban.What
@@ -5872,57 +5947,60 @@ var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(*ObjectReply)(nil),        // 75: teahouse.link.v1.ObjectReply
 	(*Live)(nil),               // 76: teahouse.link.v1.Live
 	(*LiveReply)(nil),          // 77: teahouse.link.v1.LiveReply
-	(*LiveGateway)(nil),        // 78: teahouse.link.v1.LiveGateway
-	(*LiveGroup)(nil),          // 79: teahouse.link.v1.LiveGroup
-	(*LiveTable)(nil),          // 80: teahouse.link.v1.LiveTable
-	(*LiveSeat)(nil),           // 81: teahouse.link.v1.LiveSeat
-	(*OldReply_Kind)(nil),      // 82: teahouse.link.v1.OldReply.Kind
-	(*Nodes_Move)(nil),         // 83: teahouse.link.v1.Nodes.Move
-	(*Nodes_Zone)(nil),         // 84: teahouse.link.v1.Nodes.Zone
-	(*ObjectReply_Listed)(nil), // 85: teahouse.link.v1.ObjectReply.Listed
-	(*Versions)(nil),           // 86: teahouse.link.v1.Versions
-	(*Certificate)(nil),        // 87: teahouse.link.v1.Certificate
-	(*Members)(nil),            // 88: teahouse.link.v1.Members
-	(*wirepb.Progress)(nil),    // 89: teahouse.v1.Progress
-	(*wirepb.Unqueued)(nil),    // 90: teahouse.v1.Unqueued
+	(*Stores)(nil),             // 78: teahouse.link.v1.Stores
+	(*LiveGateway)(nil),        // 79: teahouse.link.v1.LiveGateway
+	(*LiveGroup)(nil),          // 80: teahouse.link.v1.LiveGroup
+	(*LiveTable)(nil),          // 81: teahouse.link.v1.LiveTable
+	(*LiveSeat)(nil),           // 82: teahouse.link.v1.LiveSeat
+	(*OldReply_Kind)(nil),      // 83: teahouse.link.v1.OldReply.Kind
+	(*Nodes_Move)(nil),         // 84: teahouse.link.v1.Nodes.Move
+	(*Nodes_Zone)(nil),         // 85: teahouse.link.v1.Nodes.Zone
+	(*ObjectReply_Listed)(nil), // 86: teahouse.link.v1.ObjectReply.Listed
+	(*Versions)(nil),           // 87: teahouse.link.v1.Versions
+	(*Certificate)(nil),        // 88: teahouse.link.v1.Certificate
+	(*Members)(nil),            // 89: teahouse.link.v1.Members
+	(*wirepb.Progress)(nil),    // 90: teahouse.v1.Progress
+	(*wirepb.Unqueued)(nil),    // 91: teahouse.v1.Unqueued
 }
 var file_pkg_link_linkpb_cluster_proto_depIdxs = []int32{
 	7,  // 0: teahouse.link.v1.CreateTable.seats:type_name -> teahouse.link.v1.Seat
 	6,  // 1: teahouse.link.v1.CreateTable.timers:type_name -> teahouse.link.v1.Timers
-	86, // 2: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
-	87, // 3: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
-	88, // 4: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
+	87, // 2: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
+	88, // 3: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
+	89, // 4: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
 	25, // 5: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
 	25, // 6: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
 	31, // 7: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
 	1,  // 8: teahouse.link.v1.Ban.what:type_name -> teahouse.link.v1.Ban.What
-	82, // 9: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
-	83, // 10: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
-	84, // 11: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
-	88, // 12: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
+	83, // 9: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
+	84, // 10: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
+	85, // 11: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
+	89, // 12: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
 	48, // 13: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
 	47, // 14: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
-	53, // 15: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
-	89, // 16: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
-	90, // 17: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
-	66, // 18: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
-	68, // 19: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
-	0,  // 20: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
-	70, // 21: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
-	68, // 22: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
-	2,  // 23: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
-	3,  // 24: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
-	85, // 25: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
-	79, // 26: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
-	80, // 27: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
-	46, // 28: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
-	78, // 29: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
-	81, // 30: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
-	31, // [31:31] is the sub-list for method output_type
-	31, // [31:31] is the sub-list for method input_type
-	31, // [31:31] is the sub-list for extension type_name
-	31, // [31:31] is the sub-list for extension extendee
-	0,  // [0:31] is the sub-list for field type_name
+	78, // 15: teahouse.link.v1.NodesReply.stores:type_name -> teahouse.link.v1.Stores
+	53, // 16: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
+	90, // 17: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
+	91, // 18: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
+	66, // 19: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
+	68, // 20: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
+	0,  // 21: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
+	70, // 22: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
+	68, // 23: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
+	2,  // 24: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
+	3,  // 25: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
+	86, // 26: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
+	80, // 27: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
+	81, // 28: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
+	46, // 29: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
+	79, // 30: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
+	78, // 31: teahouse.link.v1.LiveReply.stores:type_name -> teahouse.link.v1.Stores
+	82, // 32: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
+	33, // [33:33] is the sub-list for method output_type
+	33, // [33:33] is the sub-list for method input_type
+	33, // [33:33] is the sub-list for extension type_name
+	33, // [33:33] is the sub-list for extension extendee
+	0,  // [0:33] is the sub-list for field type_name
 }
 
 func init() { file_pkg_link_linkpb_cluster_proto_init() }
@@ -5935,14 +6013,14 @@ func file_pkg_link_linkpb_cluster_proto_init() {
 	file_pkg_link_linkpb_cluster_proto_msgTypes[2].OneofWrappers = []any{}
 	file_pkg_link_linkpb_cluster_proto_msgTypes[41].OneofWrappers = []any{}
 	file_pkg_link_linkpb_cluster_proto_msgTypes[50].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[74].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[75].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_link_linkpb_cluster_proto_rawDesc), len(file_pkg_link_linkpb_cluster_proto_rawDesc)),
 			NumEnums:      4,
-			NumMessages:   82,
+			NumMessages:   83,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -82,7 +82,7 @@ test("a huge cluster is shown, and names are text", async () => {
   const node = { zone: "B", linked: true, draining: false, silent_ms: 9, old_ms: 9, why: "", cpu: 1, heap_bytes: 1e9, free_bytes: 1e12, sync_us: 900, tables: 50, groups };
   const view = {
     gateway: "gateway-1", most: 1, demo: false, hold: false, next: name, queues: [], gateways: [{ name: "gateway-1", clients: 3, down: "node-7" }],
-    nodes: Array.from({ length: 100 }, (_, i) => ({ ...node, name: `node-${i + 1}`, linked: i !== 90 })),
+    nodes: Array.from({ length: 100 }, (_, i) => ({ ...node, name: `node-${i + 1}`, linked: i !== 90, database_problem: i === 95 ? "read-only" : "" })),
     tables: [{ id: "1099511627777", shard: 1, node: "node-1", queue: name, game: "mahjong", hand: 1, hands: 8, phase: "playing", seats: [{ player: "7", name }] }],
     events: [],
   };
@@ -93,6 +93,7 @@ test("a huge cluster is shown, and names are text", async () => {
   await page.goto(on.cluster.dashboard);
   await page.getByRole("button", { name: "and 88 more" }).waitFor();
   expect(await page.locator("[data-name]").nth(1).getAttribute("data-name")).toBe("node-91"); // first the one that is down
+  expect(await page.locator("[data-name]").nth(2).innerText()).toMatch(/node-96[^]*Database: read-only/);
   expect(await page.getByText(name).count()).toBeGreaterThan(1);
   expect(await page.locator("img").count()).toBe(0);
   expect(await page.locator(".danger").count()).toBe(0); // it is read-only, and none to play with
