@@ -1,10 +1,14 @@
 // Where features meet, on a real cluster: friends and spectators, the moderator's search and clips, external login and features that are off.
-import { generateKeyPairSync, sign } from "node:crypto";
+import { generateKeyPairSync, randomBytes, sign } from "node:crypto";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { json } from "node:stream/consumers";
 import { afterAll, describe, expect, test } from "vitest";
+import { Code, connect } from "../../kit/node.ts";
 import { looks, open, type Look } from "./browser.ts";
 import { stage } from "./cluster.ts";
 import { Player } from "./player.ts";
@@ -46,6 +50,7 @@ describe("with every feature", () => {
     await other.locator(".about").click();
     await expect.poll(near).toBe(name);
     await bob.check("spectator");
+    expect(await bob.page.locator(".side form button").evaluate((send) => send.getBoundingClientRect().right - innerWidth)).toBeLessThan(0);
 
     await ann.tap(".me .about");
     const id = await ann.page.locator("dialog code").innerText();
@@ -84,10 +89,11 @@ describe("with every feature", () => {
   });
 });
 
-// An identity provider that logs every visitor in as Dora.
+// An identity provider that logs every visitor in as Dora, and a backend that echoes calls.
 const keys = generateKeyPairSync("rsa", { modulusLength: 2048 });
 const provider = createServer((request, response) => {
   const { pathname, searchParams: asked } = new URL(request.url!, issuer);
+  if (pathname === "/app") return void json(request).then((call) => response.end(JSON.stringify(call)));
   if (pathname === "/keys") return void response.end(JSON.stringify({ keys: [{ ...keys.publicKey.export({ format: "jwk" }), kid: "1" }] }));
   const now = Math.floor(Date.now() / 1000);
   const claims = { iss: issuer, aud: "game", sub: "7", name: "Dora", nonce: asked.get("nonce"), iat: now, exp: now + 3600 };
@@ -101,7 +107,26 @@ afterAll(() => void provider.close());
 
 describe("with external login only, and optional features off", () => {
   const oidc = ["--oidc-issuer", issuer, "--oidc-jwks", `${issuer}/keys`, "--oidc-audience", "game", "--oidc-login-url", `${issuer}/login`, "--oidc-label", "Studio"];
-  const on = stage("--nodes", "1", "--gateways", "1", "--no-guest-login", "--no-password-login", "--disable", "chat,friends,clips,daily,ladder", ...oidc);
+  const dir = mkdtempSync(join(tmpdir(), "teahouse-backend-"));
+  afterAll(() => rmSync(dir, { recursive: true }));
+  writeFileSync(join(dir, "secret"), `whsec_${randomBytes(32).toString("base64")}`, { mode: 0o600 });
+  const backend = ["--app-url", `${issuer}/app`, "--backend-secret-file", join(dir, "secret")];
+  const on = stage("--nodes", "1", "--gateways", "1", "--no-guest-login", "--no-password-login", "--disable", "chat,friends,clips,daily,ladder", ...oidc, ...backend);
+
+  test("the npm package logs in with a JWT, calls the backend and resigns", async () => {
+    const redirect = await fetch(`${issuer}/login?redirect_uri=${on.cluster.url}`, { redirect: "manual" });
+    const idToken = /id_token=([^&]+)/.exec(redirect.headers.get("Location")!)![1]!;
+    await expect(connect(on.cluster.url, { idToken: idToken.replace(/[^.]+$/, "AAAA") })).rejects.toMatchObject({ code: Code.TOKEN_INVALID });
+    const client = await connect(on.cluster.url, { idToken });
+    expect(client.player?.name).toBe("Dora");
+    expect(await client.app("echo", { page: 1 })).toMatchObject({ type: "app.echo", data: { subject: "7", request: { page: 1 } } });
+    await client.join({ queue: "practice", mode: "gomoku" });
+    await new Promise<void>((asked) => client.on("prompt", (prompt) => prompt && asked()));
+    await client.resign();
+    const table = async () => JSON.parse(await on.cluster.tell("admin", "why", String(client.player!.id), "--json")).table;
+    await expect.poll(table).toBeFalsy();
+    client.close();
+  });
 
   test("the client offers only what works", async () => {
     const p = await Player.enter(on, { ...phone, language: "en" });

@@ -63,7 +63,7 @@ export const en = {
   bestPlayed: "played · best",
   danger: "Discard risk for {name}",
   worst: "Biggest mistakes",
-  worstMove: "{played} cost about {points}. {hint}",
+  worstMove: "{played} (about {points} points lost). Better: {hint}",
   noneWorst: "None. Every move matched the bot's.",
   noAnalysis: "Analysis is temporarily unavailable.",
   thinks: "Analyzing…",

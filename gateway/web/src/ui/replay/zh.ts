@@ -63,7 +63,7 @@ export const zh = {
   bestPlayed: "实际 · 最佳",
   danger: "{name}的点炮风险",
   worst: "主要失误",
-  worstMove: "{played}，损失约 {points} 分。{hint}",
+  worstMove: "{played}，损失约 {points} 分。建议{hint}",
   noneWorst: "没有失误，每一步都与机器人一致。",
   noAnalysis: "分析暂不可用。",
   thinks: "正在分析…",

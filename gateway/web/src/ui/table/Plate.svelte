@@ -39,7 +39,7 @@
   </span>
   {#if sitter.void !== undefined}<VoidBadge suit={sitter.void} label={t("voidSuit", { suit: suitName(sitter.void) })} />{/if}
   {#if sitter.won !== 0}
-    <span class="state won"><Sign zh="胡" en="Won" /><span class="hidden">{t("hasWon")}</span>{sitter.won > 0 ? sitter.won : ""}</span>
+    <span class="state won"><Sign zh="胡" en="Winner" /><span class="hidden">{t("hasWon")}</span>{sitter.won > 0 ? sitter.won : ""}</span>
   {:else if sitter.state}
     <span class="state">{sitter.state}</span>
   {/if}

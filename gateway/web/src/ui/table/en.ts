@@ -35,8 +35,8 @@ export const en = {
   settings: "Settings",
 
   // the table
-  left: "left",
-  swapped: "swapped",
+  left: "Wall",
+  swapped: "Swapped",
   you: "You",
   whomYou: "you",
   dealer: "dealer",
@@ -99,7 +99,7 @@ export const en = {
   // questions
   swapThree: "Swap 3 tiles of one suit",
   swapAny: "Swap any 3 tiles",
-  swapSays: "Passed at random.",
+  swapSays: "The direction is random.",
   swapThese: "Swap",
   swapSuggest: "Suggest",
   chooseVoid: "Choose your void suit",
@@ -281,8 +281,8 @@ export const en = {
   jingoudiao: "Golden hook",
   jiangjingoudiao: "2-5-8 golden hook",
   jiangdui: "2-5-8 pungs",
-  daiyaojiu: "Terminal in every set",
-  qingyaojiu: "Flush, terminal in every set",
+  daiyaojiu: "1 or 9 in every set",
+  qingyaojiu: "Flush, 1 or 9 in every set",
   qingdui: "Flush, all pungs",
   qingyise: "Full flush",
   qingqidui: "Flush, seven pairs",

@@ -46,7 +46,7 @@
 <style>
   section {
     display: grid;
-    grid-template-rows: minmax(0, 1fr) auto;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
     gap: var(--s2);
     width: 100%;
     height: 132px;
