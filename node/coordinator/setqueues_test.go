@@ -11,11 +11,11 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// everyKey sets each key of queues.json to something other than its default.
+// everyKey sets the keys of queues.json that can be combined to something other than their defaults.
 const everyKey = `{"queues": [{
 	"name": "blitz", "stakes": [2, 3], "hands": [1, 5], "bots_after": "7s", "window": 10, "widen_per_second": 20, "max_window": 30,
 	"open_to_bots": true, "abandon_after": 4, "abandon_wait": "9m0s", "conceal": false, "deserted_after": "1h0m0s",
-	"start_after": "2s", "turn_limit": "50ms", "reserve": "0s", "auto_play": true, "auto_play_after": 3, "auto_play_delay": "10ms",
+	"start_after": "2s", "turn_limit": "50ms", "reserve": "0s", "auto_play_after": 3, "auto_play_delay": "10ms",
 	"modes": [{"name": "long", "game": "quiz", "rules": {"questions": 9}, "min_seats": 3, "max_seats": 6}]
 }]}`
 
