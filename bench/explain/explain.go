@@ -106,9 +106,8 @@ func (e *explainer) why() {
 }
 
 func (e *explainer) win(score *mahjong.Score) {
-	_, chinese := score.Title()
 	e.line("%s: %s", e.words.reading, e.reading(score))
-	e.line("%s: %s", e.words.title, chinese)
+	e.line("%s: %s", e.words.title, e.words.name(score))
 	pairs := slices.ContainsFunc(score.Items(), func(item mahjong.FanItem) bool { return item.ID == mahjong.QiDui })
 	for _, item := range score.Items() {
 		name := e.words.fan(item.ID)
@@ -152,8 +151,7 @@ func (e *explainer) waits() {
 		e.shape.Concealed[k]++
 		score, _ := e.shape.Best(&e.rules, 0)
 		e.shape.Concealed[k]--
-		_, chinese := score.Title()
-		e.line("  "+e.words.waitFan, e.words.tile(k), chinese, score.Raw, e.rules.Base<<score.Fan)
+		e.line("  "+e.words.waitFan, e.words.tile(k), e.words.name(&score), score.Raw, e.rules.Base<<score.Fan)
 	}
 }
 

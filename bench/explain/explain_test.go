@@ -61,24 +61,24 @@ func TestSaysWaitsOnlyWhereItWaits(t *testing.T) {
 			}
 		}
 		english, chinese := out[0].String(), out[1].String()
-		for _, said := range [][2]string{{"It waits for:", "\n听牌:\n"}, {"no tile can come", "无牌可听"}, {"once its tiles of the third suit", "打完第三门"}} {
+		for _, said := range [][2]string{{"Waiting for:", "\n听牌:\n"}, {"holds all four", "无牌可听"}, {"once the third suit", "打完第三门"}} {
 			if strings.Count(english, said[0]) != strings.Count(chinese, said[1]) {
 				t.Fatalf("%q but not %q:\n%s%s", said[0], said[1], english, chinese)
 			}
 		}
 		if !fourteen {
-			if waits := s.Waits() != 0; waits != strings.Contains(english, "It waits for:") || strings.Contains(english, "then it waits") {
+			if waits := s.Waits() != 0; waits != strings.Contains(english, "Waiting for:") || strings.Contains(english, "ready to win") {
 				t.Fatalf("waits %v:\n%s", waits, english)
 			}
 		}
 		for line := range strings.Lines(english) {
 			name, what, _ := strings.Cut(strings.TrimSpace(line), ": ")
-			for _, phrase := range []string{"then it waits", "no tile can come", "it waits once", "(0 tiles)"} {
+			for _, phrase := range []string{"ready to win", "holds all four", "ready once", "(0 tiles)"} {
 				if strings.Contains(line, phrase) {
 					said[phrase]++
 				}
 			}
-			if strings.HasPrefix(what, "then it waits") {
+			if strings.HasPrefix(what, "ready to win") {
 				rest := s
 				for k := range mahjong.Kind(mahjong.NumKinds) {
 					if k.String() == name {
@@ -91,7 +91,7 @@ func TestSaysWaitsOnlyWhereItWaits(t *testing.T) {
 			}
 		}
 	}
-	if said["then it waits"] == 0 || said["no tile can come"] == 0 || said["it waits once"] == 0 || said["(0 tiles)"] > 0 {
+	if said["ready to win"] == 0 || said["holds all four"] == 0 || said["ready once"] == 0 || said["(0 tiles)"] > 0 {
 		t.Errorf("said %v", said)
 	}
 }

@@ -91,7 +91,7 @@ var directions = []struct {
 		why: "HTTP is one way to speak to a gateway, and knows nothing of the others"},
 	{from: "pkg/admin", never: []string{"registry", "pkg/client"},
 		why: "operators are no clients"},
-	{from: "bench/play/screen", never: []string{""}, except: []string{"bench/play/seat", "pkg"},
+	{from: "bench/play/screen", never: []string{""}, except: []string{"bench/internal/handname", "bench/play/seat", "pkg"},
 		why: "screens are pure: news go in, wishes come out"},
 	{from: "bench/play/seat", never: []string{""}, except: []string{"pkg"},
 		why: "what a player knows follows from what he is told"},

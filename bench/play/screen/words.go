@@ -1,10 +1,12 @@
 package screen
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
 
+	"teahouse/bench/internal/handname"
 	"teahouse/pkg/game"
 	"teahouse/pkg/mahjong"
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
@@ -95,7 +97,7 @@ func (w words) span(d time.Duration) string {
 
 // title is the name of a winning hand, by Win.title: its parts say it in English, and the rules know the Chinese.
 func (w words) title(id string, fans []*mahjongpb.FanItem) string {
-	english, chinese := titleOf(id)
+	english, chinese := handname.Title(id)
 	if english == "" {
 		var all []string
 		for _, f := range fans {
@@ -106,93 +108,8 @@ func (w words) title(id string, fans []*mahjongpb.FanItem) string {
 	return w.say(english, chinese)
 }
 
-func titleOf(id string) (english, chinese string) {
-	flush := ""
-	if rest, ok := strings.CutPrefix(id, "qing"); ok && id != "qingyise" && id != "qingdui" && id != "qingyaojiu" {
-		id, flush = rest, "qing"
-	}
-	switch id {
-	case "pinghu":
-		english, chinese = "basic hand", "平胡"
-	case "duiduihu":
-		english, chinese = "all pungs", "对对胡"
-	case "qidui":
-		english, chinese = "seven pairs", "七对"
-	case "longqidui":
-		english, chinese = "dragon pairs", "龙七对"
-	case "shuanglongqidui":
-		english, chinese = "double dragon pairs", "双龙七对"
-	case "sanlongqidui":
-		english, chinese = "triple dragon pairs", "三龙七对"
-	case "jiangqidui":
-		english, chinese = "2-5-8 pairs", "将七对"
-	case "jiangshuanglongqidui":
-		english, chinese = "2-5-8 double dragon pairs", "将双龙七对"
-	case "jiangsanlongqidui":
-		english, chinese = "2-5-8 triple dragon pairs", "将三龙七对"
-	case "shibaluohan":
-		english, chinese = "four kongs", "十八罗汉"
-	case "jingoudiao":
-		english, chinese = "golden hook", "金钩钓"
-	case "jiangjingoudiao":
-		english, chinese = "2-5-8 golden hook", "将金钩钓"
-	case "jiangdui":
-		english, chinese = "2-5-8 pungs", "将对"
-	case "daiyaojiu":
-		english, chinese = "1 or 9 in every set", "带幺九"
-	case "qingyaojiu":
-		english, chinese = "flush, 1 or 9 in every set", "清幺九"
-	case "qingdui":
-		english, chinese = "flush, all pungs", "清对"
-	case "qingyise":
-		english, chinese = "full flush", "清一色"
-	}
-	if flush != "" && english != "" {
-		return "flush, " + english, "清" + chinese
-	}
-	return english, chinese
-}
-
 func (w words) fan(id mahjongpb.Fan) string {
-	switch mahjong.FanID(id) {
-	case mahjong.PingHu:
-		return w.say("basic", "平胡")
-	case mahjong.DuiDuiHu:
-		return w.say("all pungs", "对对胡")
-	case mahjong.QiDui:
-		return w.say("seven pairs", "七对")
-	case mahjong.DaiYaoJiu:
-		return w.say("1 or 9 in every set", "带幺九")
-	case mahjong.JiangDui:
-		return w.say("all 2-5-8", "将对")
-	case mahjong.JinGouDiao:
-		return w.say("golden hook", "金钩钓")
-	case mahjong.QingYiSe:
-		return w.say("flush", "清一色")
-	case mahjong.Gen:
-		return w.say("four of a kind", "根")
-	case mahjong.MenQing:
-		return w.say("concealed hand", "门清")
-	case mahjong.ZhongZhang:
-		return w.say("all simples", "中张")
-	case mahjong.ZimoFan:
-		return w.say("self-draw", "自摸")
-	case mahjong.GangShangHua:
-		return w.say("win after a kong", "杠上花")
-	case mahjong.GangShangPao:
-		return w.say("discard after a kong", "杠上炮")
-	case mahjong.QiangGangHu:
-		return w.say("robbing a kong", "抢杠胡")
-	case mahjong.HaiDiLaoYue:
-		return w.say("last tile drawn", "海底捞月")
-	case mahjong.HaiDiPao:
-		return w.say("last discard", "海底炮")
-	case mahjong.TianHu:
-		return w.say("heavenly hand", "天胡")
-	case mahjong.DiHu:
-		return w.say("earthly hand", "地胡")
-	}
-	return id.String()
+	return cmp.Or(w.say(handname.Fan(mahjong.FanID(id))), id.String())
 }
 
 // sum writes what a hand is worth as the sum that it is.
