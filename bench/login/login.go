@@ -134,7 +134,7 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	if cfg.Clients == 0 {
 		return r, nil
 	}
-	s := &storm{cluster: c, result: Storm{Transport: cfg.Transport}, clients: make([]visitor, cfg.Clients)}
+	s := &storm{cluster: c, dialer: newDialer(), result: Storm{Transport: cfg.Transport}, clients: make([]visitor, cfg.Clients)}
 	defer s.close()
 	if err := s.gather(ctx); err != nil {
 		return r, fmt.Errorf("login: before the storm: %w", err)

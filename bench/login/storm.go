@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
+	"sync"
 	"sync/atomic"
 	"syscall"
 	"time"
@@ -28,8 +28,8 @@ const gatherers = 64
 type storm struct {
 	cluster *fresh.Cluster
 	clients []visitor
-	dials   atomic.Int64
-	result  Storm
+	*dialer
+	result Storm
 }
 
 // Storm is what happened between the kill of a gateway and the return of its last client.
@@ -72,11 +72,6 @@ func (s *storm) read(ctx context.Context, victim string) (r reading, err error) 
 	return r, nil
 }
 
-func (s *storm) dial(ctx context.Context, addr string) (net.Conn, error) {
-	s.dials.Add(1)
-	return new(net.Dialer).DialContext(ctx, "tcp", addr)
-}
-
 type visitor struct {
 	worker
 	gateway atomic.Pointer[string] // that has welcomed him last
@@ -93,7 +88,7 @@ func (s *storm) gather(ctx context.Context) error {
 		all.Go(func() error {
 			ctx, cancel := context.WithTimeout(ctx, patience)
 			defer cancel()
-			return v.enter(ctx, client.Config{Dial: s.dial, Hooks: client.Hooks{Received: v.received, Resumed: v.back}})
+			return v.enter(ctx, client.Config{Dial: s.dial, ConnectTimeout: patience, Hooks: client.Hooks{Received: v.received, Resumed: v.back}})
 		})
 	}
 	return all.Wait()
@@ -180,8 +175,11 @@ func (s *storm) kill(ctx context.Context, control *cluster.Client, victim string
 	return nil
 }
 
+// close stops all clients at once: those that still reconnect would slow down the closing of the others.
 func (s *storm) close() {
+	var closing sync.WaitGroup
 	for i := range s.clients {
-		s.clients[i].close()
+		closing.Go(s.clients[i].close)
 	}
+	closing.Wait()
 }

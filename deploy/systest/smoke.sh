@@ -27,7 +27,7 @@ grep -q '^Play: ' "$dir/local.log"
 "$dir/bench" echo --state "$state" --connections 20 --duration 500ms
 "$dir/bench" edge --load 20,20@200 --pairs 1 --duration 200ms # fails unless everything that was sent has come back
 "$dir/bench" bots --state "$state" --ladder 1
-"$dir/bench" login --players 8 --pace 20ms --duration 200ms --workers 2 --clients 40
+"$dir/bench" login --players 8 --pace 20ms --duration 200ms --workers 2 --clients 40 --transport tls
 "$dir/bench" attack --state "$state" --players 20 --size 30 --calm 3s --duration 2s
 "$dir/bench" swarm --state "$state" --players 100 --duration 20s --pace 20ms --proofs "$dir/proofs" &
 swarm=$!
