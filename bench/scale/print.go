@@ -42,9 +42,13 @@ func (r Result) Print(out io.Writer) error {
 	}
 	held := make(map[int][]Usage)
 	for _, s := range r.Steps {
-		held[s.To] = append(held[s.To], s.Usage)
+		if s.Usage != (Usage{}) { // it is measured in the quiet period, if there is one
+			held[s.To] = append(held[s.To], s.Usage)
+		}
 	}
-	fmt.Fprintln(out, "\npeak usage of a node:")
+	if len(held) > 0 {
+		fmt.Fprintln(out, "\npeak usage of a node:")
+	}
 	for _, n := range slices.Sorted(maps.Keys(held)) {
 		times := held[n]
 		fmt.Fprintf(out, "%2d nodes         %v\n", n, times[0])
