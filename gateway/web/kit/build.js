@@ -21,9 +21,18 @@ for (const [entry, name] of [["index.ts", "teahouse.js"], ["node.ts", "node.js"]
     },
   });
 }
+// One build, so that the entry points share the class Reject.
+await build({
+  configFile: false, root: kit, logLevel: "error",
+  build: {
+    target: "es2022", emptyOutDir: false, minify: false,
+    lib: { entry: ["worker.ts", "boardgame.ts", "resolve.ts"], formats: ["es"] },
+    rolldownOptions: { external: [/^node:/] },
+  },
+});
 
 const types = join(dist, "types");
-run(process.execPath, "node_modules/typescript/bin/tsc", "--ignoreConfig", "kit/index.ts", "--declaration", "--emitDeclarationOnly", "--noCheck",
+run(process.execPath, "node_modules/typescript/bin/tsc", "--ignoreConfig", "kit/index.ts", "kit/worker.ts", "kit/boardgame.ts", "--declaration", "--emitDeclarationOnly", "--noCheck",
   "--strict", "--target", "es2023", "--module", "preserve", "--rootDir", ".", "--outDir", types);
 // TypeScript's node16 module resolution needs file extensions in imports.
 for (const name of readdirSync(types, { recursive: true }).filter((f) => f.endsWith(".d.ts"))) {

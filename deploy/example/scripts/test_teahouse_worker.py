@@ -1,0 +1,103 @@
+"""Runs workers as processes, the way a node does: python3 -m unittest"""
+
+import json
+import os
+import subprocess
+import sys
+import unittest
+from pathlib import Path
+from typing import Any
+
+NOISY = """
+import os
+from teahouse_worker import Game, Reject, serve
+
+class Noisy(Game):
+    name, min_seats = "noisy", 2
+    def setup(self, table): return {"hands": ["", ""]}
+    def active(self, state, seat): return not state["hands"][seat]
+    def move(self, table, state, seat, move): exec(move)
+    def result(self, state): return state.get("result")
+    def stage(self, state): return 4
+    def bot(self, view, moves, random): return moves[-1]
+    def timeout(self, table, state, seat): state["hands"][seat] = "late"
+    def view(self, state, seat):
+        state["hands"] = [h if i == seat or not h else "?" for i, h in enumerate(state["hands"])]
+        return state
+
+serve(Noisy())
+"""
+
+
+def run(arguments: list[str], *requests: dict[str, Any]) -> tuple[list[Any], str]:
+    """Return the description and the replies, and what the worker printed."""
+    usual = {"id": 7, "seats": 2, "dealer": 0, "version": 1, "seed": "01", "seat": 0}
+    done = subprocess.run(
+        ["sh", "-c", 'exec "$@" 3<&0 4>&1 1>&2', "sh", sys.executable, "-B", *arguments],
+        input="".join(json.dumps(usual | r, ensure_ascii=False) + "\n" for r in requests),
+        cwd=Path(__file__).parent,
+        env=os.environ | {"TEAHOUSE_WORKER": "1", "PYTHONIOENCODING": "ascii"},
+        capture_output=True,
+        encoding="utf-8",
+        check=False,
+    )
+    return [json.loads(line) for line in done.stdout.splitlines()], done.stderr
+
+
+def move(code: str) -> dict[str, Any]:
+    return {"op": "move", "state": {"hands": ["", ""]}, "move": code}
+
+
+class WorkerTest(unittest.TestCase):
+    def test_quiz(self) -> None:
+        state = {"left": 1, "guesses": [0, 5], "points": [0, 2], "answer": 0}
+        (description, first, last), printed = run(
+            ["quiz.py"],
+            {"op": "setup", "options": {"questions": 2}},
+            {"op": "move", "state": state, "move": 5},
+        )
+        self.assertEqual(printed, "")
+        option = {"key": "questions", "default": 3, "min": 1, "max": 20}
+        self.assertEqual(description["options"], [option])
+        self.assertEqual((description["moves"], description["bot"]), (True, False))
+        self.assertEqual(first["public"], {"left": 2, "points": [0, 0], "answer": 0})
+        self.assertEqual((first["active"], first["moves"]), ([0, 1], [list(range(1, 11))] * 2))
+        self.assertEqual((last["active"], last["result"]), ([], [1, 3]))
+
+    def test_prints_and_redaction(self) -> None:
+        code = "print('茶'); os.write(1, b'{'); state['hands'][0] = '碰'"
+        (_, reply), printed = run(["-c", NOISY], move(code))
+        self.assertEqual(printed, "茶\n{")
+        own, public = {"hands": ["碰", ""]}, {"hands": ["?", ""]}
+        expected = {"state": own, "public": public, "views": [own, None], "active": [1]}
+        self.assertEqual(reply, {"id": 7, "stage": 4, **expected})
+
+    def test_bot_timeout_and_reject(self) -> None:
+        (_, bot, timeout, reject), _ = run(
+            ["-c", NOISY],
+            {"op": "bot", "view": {}, "moves": [1, 2]},
+            move("") | {"op": "timeout"},
+            move("raise Reject('taken')"),
+        )
+        self.assertEqual(bot, {"id": 7, "move": 2})
+        self.assertEqual(timeout["state"], {"hands": ["late", ""]})
+        self.assertEqual(reject, {"id": 7, "reject": "taken"})
+
+    def test_errors_name_the_value(self) -> None:
+        cases = {
+            "1 / 0": "ZeroDivisionError",
+            "state['x'] = [float('nan')]": "state['x'][0] is nan",
+            "state['x'] = {1}": "state['x'] is an instance of set",
+            "state['x'] = {1: 2}": "state['x'] has the non-string key 1",
+            "state['x'] = state": "is circular",
+            "state['result'] = [0.5, 1]": "result must return None or 2 ints",
+            "state['hands'] = ['a', 'b']": "no seat is active",
+        }
+        (_, *replies), _ = run(["-c", NOISY], *map(move, cases))
+        for message, reply in zip(cases.values(), replies, strict=True):
+            self.assertIn(message, reply["error"])
+
+    def test_async_is_refused_at_startup(self) -> None:
+        replies, printed = run(["-c", NOISY.replace("def move", "async def move")])
+        self.assertEqual(replies, [])
+        self.assertIn("move must not be async", printed)

@@ -1,0 +1,83 @@
+import { expect, test } from "vitest";
+import { answer, description, PUBLIC, Reject, type Game } from "./rules";
+
+type State = { hands: string[]; extra?: unknown };
+
+const base: Game<State, string> = {
+  name: "test", minSeats: 2,
+  setup: ({ seats }) => ({ hands: Array(seats).fill("") }),
+  active: (state, seat) => state.hands[seat] === "",
+  move(_table, state, seat, move) {
+    state.hands[seat] = move;
+  },
+  view(state, seat) {
+    state.hands = state.hands.map((hand, owner) => (owner === seat || !hand ? hand : "?"));
+    return state;
+  },
+  result: (state) => state.hands.every(Boolean) && state.hands.map((hand) => hand.length),
+};
+
+async function ask(changes: Partial<typeof base>, request: object = {}) {
+  const usual = { id: 7, op: "move", seats: 2, dealer: 0, version: 1, options: {}, seed: "00", state: { hands: ["", ""] }, seat: 0, move: "茶\n🀄" };
+  return JSON.parse(await answer({ ...base, ...changes }, JSON.stringify({ ...usual, ...request })));
+}
+const store = (value: unknown): Partial<typeof base> => ({ move: (_table, state) => void (state.extra = value) });
+
+test("the description lists settings and optional functions", () => {
+  expect(JSON.parse(description({ ...base, limitMs: 5, options: { n: { default: 1, min: 0, max: 2 } }, moves: () => [] }))).toEqual({
+    protocol: 1, name: "test", min_seats: 2, limit_ms: 5, options: [{ key: "n", default: 1, min: 0, max: 2 }],
+    moves: true, partial_moves: false, bot: false, timeout: false, resign: false,
+  });
+  expect(() => description({ ...base, view: undefined as never })).toThrow('needs a function "view"');
+});
+
+test("a view may redact its state in place", async () => {
+  expect(await ask({ moves: async () => ["a"], stage: () => 4 })).toEqual({
+    id: 7, state: { hands: ["茶\n🀄", ""] }, public: { hands: ["?", ""] }, views: [{ hands: ["茶\n🀄", ""] }, null], active: [1], moves: [null, ["a"]], stage: 4,
+  });
+});
+
+test("a result ends the hand", async () => {
+  expect(await ask({}, { state: { hands: ["", "bb"] }, move: "a" })).toMatchObject({ active: [], result: [1, 2] });
+});
+
+test("bot, timeout and resign reach their functions", async () => {
+  expect(await ask({ bot: (_view, moves) => moves[1]! }, { op: "bot", view: {}, moves: ["a", "b"] })).toEqual({ id: 7, move: "b" });
+  for (const op of ["timeout", "resign"]) {
+    expect((await ask({ [op]: (_: unknown, state: State, seat: number) => (state.hands[seat] = op) }, { op, seat: 1 })).state).toEqual({ hands: ["", op] });
+    expect((await ask({}, { op })).error).toContain("unsupported request");
+  }
+});
+
+test("only a Reject in a move is shown to the player", async () => {
+  const refuse = () => Promise.reject(new Reject("taken"));
+  expect(await ask({ move: refuse })).toEqual({ id: 7, reject: "taken" });
+  expect(await ask({ setup: refuse }, { op: "setup" })).toEqual({ id: 7, error: expect.stringContaining("taken") });
+  expect(await ask({ move: () => Promise.reject(new Error("secret")) })).toEqual({ id: 7, error: expect.stringMatching(/secret\n.*rules\.test/) });
+});
+
+const circular: unknown[] = [];
+circular.push(circular);
+
+test.each<[Partial<typeof base>, string]>([
+  [store(NaN), "state.extra is NaN"],
+  [store({ a: [1, undefined] }), "state.extra.a[1] is undefined"],
+  [store(new Set()), "state.extra is an instance of Set"],
+  [store(new Date()), "state.extra is an instance of Date"],
+  [store(1n), "state.extra is 1n"],
+  [store(circular), "is circular"],
+  [{ view: (_state, seat) => (seat === PUBLIC ? [] : {}) }, "view of seat -1 must be an object"],
+  [{ result: () => [0.5, 1] }, "result must return 2 whole numbers"],
+  [{ active: () => false }, "no seat is active"],
+])("a value that cannot be sent is named (%#)", async (changes, message) => {
+  expect((await ask(changes)).error).toContain(message);
+});
+
+test("random numbers follow from the seed and are uniform", async () => {
+  const draw = async (seed: string): Promise<string[]> =>
+    (await ask({ move: ({ random }, state) => void (state.extra = Array.from({ length: 3000 }, () => random.shuffle([1, 2, 3]).join(""))) }, { seed })).state.extra;
+  const orders = await draw("01");
+  expect(await draw("01")).toEqual(orders);
+  expect(await draw("02")).not.toEqual(orders);
+  for (const order of ["123", "132", "213", "231", "312", "321"]) expect(Math.abs(orders.filter((o) => o === order).length - 500)).toBeLessThan(100);
+});

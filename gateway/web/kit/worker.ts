@@ -1,0 +1,38 @@
+// The entry point teahouse-client/worker: game rules in JavaScript, run by a node with --game.
+
+import { Socket } from "node:net";
+import { answer, description, type Game, type Options } from "./rules";
+
+export { PUBLIC, Reject } from "./rules";
+export type { Game, Option, Options, OptionValues, Random, Settings, Table } from "./rules";
+
+const [REQUESTS, REPLIES] = [3, 4]; // file descriptors
+
+/** Answers the node's requests with the game's functions, and exits the process when the node closes the pipe. */
+export function serve<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>): void {
+  const first = description(game);
+  if (!process.env.TEAHOUSE_WORKER) {
+    console.error(`This script is a Teahouse game. Start it with: teahouse-local --game "node ${process.argv[1]}"`);
+    process.exit(2);
+  }
+  let requests: Socket, replies: Socket;
+  try {
+    requests = new Socket({ fd: REQUESTS, readable: true, writable: false });
+    replies = new Socket({ fd: REPLIES, readable: false, writable: true });
+  } catch (cause) {
+    throw new Error("file descriptors 3 and 4 are not pipes; --game must run node directly, because npm and npx close them", { cause });
+  }
+  replies.on("error", () => process.exit(0)); // the node is gone
+  replies.write(`${first}\n`);
+
+  let partial = "";
+  let previous: Promise<unknown> = Promise.resolve();
+  requests.setEncoding("utf8").on("data", (chunk: string) => {
+    const lines = chunk.split("\n");
+    lines[0] = partial + lines[0];
+    partial = lines.pop()!;
+    for (const line of lines) previous = previous.then(async () => replies.write(`${await answer(game, line)}\n`));
+  });
+  // Exit even if the game has timers or connections open, or a function of it never returns.
+  requests.on("close", () => process.exit(0));
+}
