@@ -11,6 +11,7 @@ command -v mariadbd >/dev/null || missing+=(mariadb-server)    # the stores' con
 command -v redis-server >/dev/null || missing+=(redis-server)      # the boards' contract on a real server
 command -v npm >/dev/null || missing+=(nodejs npm)                # the browser client
 command -v "${CHROMIUM:-/usr/bin/chromium}" >/dev/null || missing+=(chromium fonts-noto-cjk)
+command -v python3 >/dev/null || missing+=(python3)               # the Python example game
 command -v tmux >/dev/null || missing+=(tmux)                     # the game in a terminal
 for program in nftables:nft sqlite3:sqlite3 curl:curl iproute2:ip haproxy:haproxy nginx:nginx prometheus:promtool rclone:rclone s3cmd:s3cmd; do # what the documents for operators use
   command -v "${program#*:}" >/dev/null || missing+=("${program%:*}")
@@ -43,7 +44,7 @@ trap 'rm -rf "$bin"' EXIT
 (cd deploy/tools/consul && go build -o "$bin/" tool)           # the registry's contract on the real one; minutes when cold
 export PATH="$bin:$PATH"
 export CGO_ENABLED=0                                            # as releases are built, so that all steps but race share one build
-[ -x gateway/web/node_modules/.bin/eslint ] || npm ci --silent --prefix gateway/web
+[ -d gateway/web/node_modules/boardgame.io ] || npm ci --silent --prefix gateway/web
 
 # browsers runs tests of the browser client in real browsers, all or those named; screenshots and the cluster's log stay in a folder that it names.
 browsers() {
