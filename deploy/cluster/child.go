@@ -79,6 +79,7 @@ func closed(c <-chan struct{}) bool {
 // run is one process of a child, from its start to its end.
 type run struct {
 	cmd      *exec.Cmd
+	notice   func(string)  // gets readiness.Notice
 	stdin    io.Closer     // closing it ends the process
 	reported chan struct{} // closed once it has reported where it serves, or an error, or has ended
 	ready    chan struct{} // closed once the supervisor has recorded that
@@ -111,13 +112,15 @@ type readiness struct {
 	PID       int               `json:"pid,omitempty"` // of the process that has taken its place
 	// Migrating says only that the child runs a schema migration or waits for one; its report is still to come.
 	Migrating bool `json:"migrating,omitempty"`
+	// Notice is a message for the author of a scripted game. It may come at any time.
+	Notice string `json:"notice,omitempty"`
 }
 
 // errLeft says that a node is no longer one of the cluster's.
 var errLeft = errors.New("has left the cluster")
 
 // launch runs the executable as this child, by start. It returns once the process exists.
-func (c *child) launch(executable, logDir string, start func(*exec.Cmd) error) error {
+func (c *child) launch(executable, logDir string, start func(*exec.Cmd) error, notice func(string)) error {
 	log, err := os.OpenFile(filepath.Join(logDir, c.name+".log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
 		return err
@@ -140,7 +143,7 @@ func (c *child) launch(executable, logDir string, start func(*exec.Cmd) error) e
 	if err := start(cmd); err != nil {
 		return err
 	}
-	r := &run{cmd: cmd, stdin: stdin, reported: make(chan struct{}), ready: make(chan struct{}), exited: make(chan struct{}), gone: make(chan struct{}), followed: make(chan struct{}, 1)}
+	r := &run{cmd: cmd, notice: notice, stdin: stdin, reported: make(chan struct{}), ready: make(chan struct{}), exited: make(chan struct{}), gone: make(chan struct{}), followed: make(chan struct{}, 1)}
 	c.spec.Admin = c.addresses["admin"]
 	c.run, c.addresses, c.respawning = r, nil, false
 	if err := json.NewEncoder(stdin).Encode(c.spec); err != nil {
@@ -159,6 +162,9 @@ func (c *child) launch(executable, logDir string, start func(*exec.Cmd) error) e
 				continue
 			}
 			r.left = r.left || later.Left
+			if later.Notice != "" {
+				r.notice(later.Notice)
+			}
 			if later.PID != 0 {
 				r.follow(later.PID)
 			}
@@ -177,6 +183,10 @@ func (r *run) readReadiness(name string, stdout *bufio.Reader, log string) (addr
 		if line, err = stdout.ReadBytes('\n'); err == nil {
 			said = readiness{}
 			err = json.Unmarshal(line, &said)
+		}
+		if err == nil && said.Notice != "" {
+			r.notice(said.Notice)
+			continue
 		}
 		if err != nil || !said.Migrating {
 			break

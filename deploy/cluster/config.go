@@ -96,6 +96,9 @@ type Config struct {
 	// Backend is as in host.Config.
 	Backend backend.Config
 
+	// Scripts is as in host.Config. With Watch, its notices go to Output.
+	Scripts host.Scripts
+
 	// InsecurePeers leaves out certificates and encryption between the processes, to measure what they cost.
 	InsecurePeers bool
 
@@ -210,6 +213,9 @@ func (c Config) withDefaults() (Config, error) {
 		return c, fmt.Errorf("cluster: %w", err)
 	}
 	if err := c.Commit.Check(); err != nil {
+		return c, fmt.Errorf("cluster: %w", err)
+	}
+	if err := c.Scripts.Check(); err != nil {
 		return c, fmt.Errorf("cluster: %w", err)
 	}
 	if c.Unsettled < 0 {

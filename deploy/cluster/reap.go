@@ -20,7 +20,7 @@ func (s *Supervisor) startReaper() (*child, error) {
 		spec.Data = s.data
 	}
 	c := &child{name: roleReaper, role: roleReaper, spec: roleSpec{Name: roleReaper, Role: roleReaper, Data: s.data, Reap: &spec}}
-	if err := c.launch(s.cfg.Executable, s.logs(), (*exec.Cmd).Start); err != nil {
+	if err := c.launch(s.cfg.Executable, s.logs(), (*exec.Cmd).Start, s.notice); err != nil {
 		return nil, err
 	}
 	return c, nil

@@ -115,6 +115,7 @@ type roleSpec struct {
 	Log                       logging.Config
 
 	Backend backend.Config `json:",omitzero"`
+	Scripts host.Scripts   `json:",omitzero"`
 
 	games   []game.Game // beside those of Teahouse
 	rpcs    app.Handlers
@@ -170,7 +171,7 @@ func (s *Supervisor) nodeSpec(n rosterNode) roleSpec {
 		Holds: s.cfg.Holds, Deserted: s.cfg.DesertedAfter, Watch: s.cfg.WatchDelay,
 		Queues: s.cfg.Queues, Bots: s.cfg.BotsAfter, Strength: s.cfg.BotStrength, Pace: s.cfg.BotPace,
 		MaxTables: s.cfg.MaxTables, MaxShardTables: s.cfg.MaxShardTables, Commit: s.cfg.Commit,
-		Backend:   s.cfg.Backend,
+		Backend: s.cfg.Backend, Scripts: s.cfg.Scripts,
 		Unsettled: s.cfg.Unsettled, GiveUp: s.cfg.GiveUpAfter, MinFree: s.cfg.MinFree, MaxLevel: s.cfg.MaxLevels[n.name()], Echo: s.cfg.Echo,
 		Archive: s.cfg.Archive, After: s.cfg.ArchiveAfter, Pool: s.cfg.Pool, Keep: s.cfg.Keep, Cost: s.cfg.PasswordCost, Hidden: s.cfg.HiddenWords, TimeZone: s.cfg.TimeZone, Disable: s.cfg.Disable,
 	}
@@ -303,6 +304,9 @@ func runRole(ctx context.Context, stdin io.Reader, stdout io.Writer, rpcs app.Ha
 	}
 	spec.hurry, spec.setup, spec.before, spec.games = hurry, line, before, games
 	spec.rpcs = rpcs
+	if spec.Scripts.Watch {
+		spec.Scripts.Notice = func(text string) { say(readiness{Notice: text}) }
+	}
 	spec.follows = func(pid int) { say(readiness{PID: pid}) }
 	spec.exit = func(status int, why error) { process.Exit(log, status, why) }
 	err = spec.serve(ctx, logger, func(addresses map[string]string) { say(readiness{Addresses: addresses}) })
@@ -411,7 +415,7 @@ func (r roleSpec) run(ctx context.Context, logger *slog.Logger, ready func(map[s
 			Holds: r.Holds, DesertedAfter: r.Deserted, WatchDelay: r.Watch, GiveUpAfter: r.GiveUp, HiddenWords: r.Hidden, TimeZone: r.TimeZone, Disable: r.Disable,
 			Archive: r.Archive, ArchiveAfter: r.After,
 			LinkListen: r.at("0"), Data: filepath.Join(r.Data, r.Name), Sync: r.Sync, KeepLog: r.KeepLog, MinFree: r.MinFree, MaxLevel: r.MaxLevel, Queues: r.Queues, BotsAfter: r.Bots, BotStrength: r.Strength, BotPace: r.Pace,
-			Backend: r.Backend, RPCs: r.rpcs,
+			Backend: r.Backend, RPCs: r.rpcs, Scripts: r.Scripts,
 			TokenKeyFile: keys.Token(), Echo: r.Echo, Games: r.games,
 			Status: r.page(), Logger: logger, LogFile: r.Log.File, Ready: ready, Exit: r.exit,
 		})

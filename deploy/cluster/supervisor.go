@@ -63,6 +63,9 @@ type Supervisor struct {
 	ended    bool
 	ending   chan struct{}  // closed when ended is set
 	watchers sync.WaitGroup // one per started process
+
+	lastNotice string
+	noticedAt  time.Time
 }
 
 // New prepares the data folder and chooses the clients' address; it starts no process yet.
@@ -276,7 +279,7 @@ func (s *Supervisor) launchLocked(c *child) error {
 	if !slices.Contains(s.children, c) {
 		return fmt.Errorf("%s: %w", c.name, errLeft)
 	}
-	if err := c.launch(s.cfg.Executable, s.logs(), s.start(c.name)); err != nil {
+	if err := c.launch(s.cfg.Executable, s.logs(), s.start(c.name), s.notice); err != nil {
 		return fmt.Errorf("%s: %w", c.name, err)
 	}
 	r := c.run
@@ -302,6 +305,16 @@ func (s *Supervisor) launchLocked(c *child) error {
 	})
 	s.writeStateLocked()
 	return nil
+}
+
+// notice prints a node's message, unless another node has just sent the same.
+func (s *Supervisor) notice(text string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if text != s.lastNotice || time.Since(s.noticedAt) > 5*time.Second {
+		s.lastNotice, s.noticedAt = text, time.Now()
+		fmt.Fprintln(s.cfg.Output, text)
+	}
 }
 
 func (s *Supervisor) logs() string { return filepath.Join(s.data, "logs") }

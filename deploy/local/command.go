@@ -24,6 +24,7 @@ func settle(cfg *cluster.Config, node host.Config) error {
 	cfg.MaxTables, cfg.MaxShardTables = node.MaxTables, node.MaxShardTables
 	cfg.Commit = node.Commit
 	cfg.Backend = node.Backend
+	cfg.Scripts = node.Scripts
 	for _, file := range []struct {
 		of string
 		to *string
@@ -68,7 +69,7 @@ directory, unless --log-file is set.`,
 			if err := settle(&cfg, node); err != nil {
 				return err
 			}
-			cfg.Log = p.Log
+			cfg.Log, cfg.Scripts.Watch = p.Log, true
 			if cmd.Flags().Changed("nodes") && cfg.Nodes < 1 || cfg.Gateways < 1 { // 0 would mean the default
 				return fmt.Errorf("%d nodes and %d gateways: want at least one of each", cfg.Nodes, cfg.Gateways)
 			}

@@ -38,6 +38,8 @@ type Config struct {
 	Workers map[string]int
 	// Games are those that tables can run beside Teahouse's own. All nodes of a cluster need the same ones.
 	Games []game.Game
+	// Scripts are further games, whose rules run in worker processes. All nodes need the same ones.
+	Scripts Scripts
 	// RPCs are the custom RPCs written in Go, and Backend the operator's other systems. All nodes need the same ones.
 	RPCs    app.Handlers
 	Backend backend.Config
@@ -171,6 +173,9 @@ func (c Config) withDefaults() (Config, error) {
 		return c, fmt.Errorf("host: %w", err)
 	}
 	if err := c.Commit.Check(); err != nil {
+		return c, fmt.Errorf("host: %w", err)
+	}
+	if err := c.Scripts.Check(); err != nil {
 		return c, fmt.Errorf("host: %w", err)
 	}
 	if c.Unsettled < 0 {

@@ -84,6 +84,7 @@ type node struct {
 	people   *people.Service
 	words    hiddenWords
 	games    map[string]game.Game
+	scripts  scripts
 	creds    *peer.Credentials
 	port     *peer.Port // for links and Raft
 
@@ -169,6 +170,10 @@ func run(ctx context.Context, settings *Config) (err error) {
 	}
 	n.space = newSpace(disk, cfg.MinFree, n.log)
 	if n.games, err = gamesWith(cfg.Games); err != nil {
+		return errors.Join(err, disk.Close())
+	}
+	closers = append(closers, n.scripts.Close)
+	if err := n.startScripts(ctx); err != nil {
 		return errors.Join(err, disk.Close())
 	}
 	if err := n.readOffer(); err != nil {

@@ -63,6 +63,7 @@ type Status struct {
 	Database  gormstore.Stats  `json:"database"`
 	Redis     redisstore.Stats `json:"redis"`
 	Pools     []PoolStatus     `json:"pools"`
+	Scripts   []ScriptStatus   `json:"scripts,omitempty"`
 	Cache     cache.Stats      `json:"cache"`
 	Archives  archive.Stats    `json:"archives"`
 	Retention retention.Stats  `json:"retention"`
@@ -224,7 +225,7 @@ func (n *node) status() Status {
 	if n.redis != nil {
 		s.Redis = n.redis.Stats()
 	}
-	s.Database = n.store.Stats()
+	s.Database, s.Scripts = n.store.Stats(), n.scripts.status()
 	s.Disk = Space{Free: n.space.last.Load(), Min: n.space.min, Low: n.space.low.Load(), StalledMS: n.disk.StalledFor().Milliseconds()}
 	s.Level = state.Level(view.Members)
 	var others []string

@@ -1,0 +1,137 @@
+package host
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"runtime"
+	"time"
+
+	"github.com/spf13/pflag"
+
+	"teahouse/node/internal/scriptpool"
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/script"
+	"teahouse/pkg/latency"
+)
+
+const (
+	defaultScriptTimeout = 2 * time.Second
+	defaultScriptMiB     = 512
+)
+
+// Scripts configures the games whose rules run in worker processes. Zero values select the defaults.
+type Scripts struct {
+	// Commands start one game's worker each, in the node's working directory. They are split into words as by a shell.
+	Commands  []string
+	Workers   int           // processes per game; default: the number of cores, but from 2 to 4
+	Timeout   time.Duration // of one request; default 2 s
+	MemoryMiB int           // resident, of one worker; default 512
+
+	// Watch applies a saved script to new tables. It is for development.
+	Watch bool
+	// Notice, if set, is told of reloads and of the scripts' failures, in text that is safe for a terminal.
+	Notice func(text string) `json:"-"`
+}
+
+// AddFlags adds --game and its limits.
+func (s *Scripts) AddFlags(f *pflag.FlagSet) {
+	f.StringArrayVar(&s.Commands, "game", nil, "`COMMAND` that runs a game written in JavaScript or Python, such as \"node quiz.js\"; repeatable")
+	f.IntVar(&s.Workers, "game-workers", 0, "`NUMBER` of worker processes for each --game, at most 64 (default: the number of cores, but from 2 to 4)")
+	f.DurationVar(&s.Timeout, "game-timeout", defaultScriptTimeout, "`TIME` that a --game worker may take for one request before it is replaced, from 10ms to 30s")
+	f.IntVar(&s.MemoryMiB, "game-memory", defaultScriptMiB, "`MIB` of resident memory that a --game worker may use before it is replaced")
+}
+
+// Check validates the settings.
+func (s Scripts) Check() error {
+	switch {
+	case s.Workers < 0 || s.Workers > 64:
+		return fmt.Errorf("--game-workers %d: must be between 1 and 64", s.Workers)
+	case s.Timeout != 0 && (s.Timeout < 10*time.Millisecond || s.Timeout > 30*time.Second):
+		return fmt.Errorf("--game-timeout %v: must be between 10ms and 30s", s.Timeout)
+	case s.MemoryMiB < 0 || s.MemoryMiB > 1<<20:
+		return fmt.Errorf("--game-memory %d: must be between 1 and %d MiB", s.MemoryMiB, 1<<20)
+	}
+	for _, text := range s.Commands {
+		if _, err := scriptpool.ParseCommand(text); err != nil {
+			return fmt.Errorf("--game: %w", err)
+		}
+	}
+	return nil
+}
+
+// ScriptStatus describes the workers of one scripted game on this node.
+type ScriptStatus struct {
+	Game         string            `json:"game" metric:"label=game"`
+	Workers      int               `json:"workers" help:"Worker processes of a scripted game that are ready or answering."`
+	Queued       int               `json:"queued" help:"Requests waiting for a worker of a scripted game."`
+	Requests     uint64            `json:"requests" help:"Requests for a scripted game's workers: setups, moves, timeouts, resignations and bot moves."`
+	Failures     uint64            `json:"failures" help:"Requests that failed through a script's exception, crash or exceeded limit."`
+	Unavailable  uint64            `json:"unavailable" help:"Requests that got no worker in time, or needed a newer version of the script."`
+	FailedStarts uint64            `json:"failed_starts" help:"Attempts to start a worker that failed."`
+	DroppedLines uint64            `json:"dropped_lines" help:"Lines of worker output left out of the log by its rate limit."`
+	Restarts     map[string]uint64 `json:"restarts" metric:"label=reason" help:"Workers that ended and were replaced, by reason: exit, signal, timeout, memory or protocol."`
+	Took         latency.Snapshot  `json:"took" help:"Time from sending a request to a worker until its reply, in seconds."`
+}
+
+// scripts are a node's worker pools.
+type scripts []*scriptpool.Pool
+
+func (all *scripts) Close() error {
+	for _, pool := range *all {
+		pool.Close()
+	}
+	return nil
+}
+
+func (all scripts) status() (list []ScriptStatus) {
+	for _, pool := range all {
+		list = append(list, ScriptStatus(pool.Stats()))
+	}
+	return list
+}
+
+// startScripts starts a pool for each command, and adds its game to the node's. Even after an error, n.scripts must be closed.
+func (n *node) startScripts(ctx context.Context) error {
+	s := n.cfg.Scripts
+	for _, text := range s.Commands {
+		command, err := scriptpool.ParseCommand(text)
+		if err == nil {
+			err = n.startScript(ctx, scriptpool.Config{
+				Command: command, Workers: cmp.Or(s.Workers, min(max(runtime.GOMAXPROCS(0), 2), 4)),
+				Timeout: cmp.Or(s.Timeout, defaultScriptTimeout), Memory: int64(cmp.Or(s.MemoryMiB, defaultScriptMiB)) << 20,
+				Watch: s.Watch, Notice: s.Notice, Logger: n.log,
+			})
+		}
+		if err != nil {
+			return cmp.Or(ctx.Err(), fmt.Errorf("--game %q: %w", command, err))
+		}
+	}
+	return nil
+}
+
+func (n *node) startScript(ctx context.Context, cfg scriptpool.Config) error {
+	pool, err := scriptpool.Start(ctx, cfg)
+	if err != nil {
+		return err
+	}
+	n.scripts = append(n.scripts, pool)
+	g, err := script.New(pool)
+	if err != nil {
+		return err
+	}
+	if n.games[g.Name()] != nil {
+		return fmt.Errorf("the node already has a game named %q; change the script's name setting", g.Name())
+	}
+	n.games[g.Name()] = g
+	return nil
+}
+
+// ownGames returns the games that are not built in.
+func (n *node) ownGames() []game.Game {
+	own := append([]game.Game(nil), n.cfg.Games...)
+	for _, pool := range n.scripts {
+		own = append(own, n.games[pool.Describe().Name])
+	}
+	return own
+}

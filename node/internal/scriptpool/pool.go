@@ -1,0 +1,226 @@
+// Package scriptpool supervises the worker processes of one scripted game:
+//
+//	pool, err := scriptpool.Start(ctx, scriptpool.Config{Command: command, Workers: 2, Timeout: time.Second, Memory: 512 << 20, Logger: log})
+//	defer pool.Close()
+//	g, err := script.New(pool)
+//
+// A worker that exits, hangs, uses too much memory or breaks the protocol is replaced. Workers are the operator's trusted
+// code: this is not a sandbox. Only node/host imports the package.
+package scriptpool
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"maps"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"teahouse/pkg/game/script"
+	"teahouse/pkg/latency"
+)
+
+// maxQueued bounds the requests that wait for a worker.
+const maxQueued = 4096
+
+// Config describes a pool. Only Watch and Notice are optional.
+type Config struct {
+	Command Command
+	Workers int
+	Timeout time.Duration // of one request
+	Memory  int64         // resident bytes of a worker with its children
+	// Watch reloads the script when it is saved.
+	Watch bool
+	// Notice tells the script's author of reloads and failures, in text that is safe for a terminal.
+	Notice func(text string)
+	Logger *slog.Logger
+}
+
+// Pool is a script.Worker.
+type Pool struct {
+	cfg   Config
+	env   []string
+	log   *slog.Logger
+	stop  context.CancelFunc
+	tasks sync.WaitGroup
+
+	current atomic.Pointer[generation] // for new tables; written under mu
+
+	requests, failures, unavailable, failedStarts, dropped atomic.Uint64
+	took                                                   latency.Histogram
+
+	mu        sync.Mutex
+	earlier   []*generation    // replaced by a reload, and kept for their tables
+	processes map[*worker]bool // also those that are starting
+	restarts  map[string]uint64
+}
+
+// generation is the workers that have loaded the same script. Without Config.Watch there is only one.
+type generation struct {
+	description *script.Description
+	retire      context.CancelFunc
+
+	// Guarded by Pool.mu.
+	retired  bool
+	live     int
+	idle     []*worker      // the most recently used last, because its caches are warm
+	queue    []chan *worker // oldest first; each gets one worker, or nil if the generation retires
+	lastUsed time.Time
+}
+
+// Describe implements script.Worker.
+func (p *Pool) Describe() *script.Description { return p.current.Load().description }
+
+// Call implements script.Worker.
+func (p *Pool) Call(ctx context.Context, r *script.Request) (*script.Reply, error) {
+	p.requests.Add(1)
+	for patience := 3; ; {
+		g, w, err := p.take(ctx, r)
+		if err != nil {
+			p.unavailable.Add(1)
+			p.log.Warn("no game worker is available", "error", err)
+			return nil, fmt.Errorf("%w: %v", script.ErrUnavailable, err)
+		}
+		start := time.Now()
+		reply, err := w.call(r, p.cfg.Timeout)
+		p.took.Observe(time.Since(start))
+		p.put(g, w)
+		if err == nil {
+			return reply, nil
+		}
+		// A worker's end may not be this request's fault, and workers are stateless, so another one gets a try. A hang is not
+		// repeated, because it blocks a worker for so long.
+		if d, died := errors.AsType[*death](err); died && d.reason != timedOut {
+			if patience--; d.reason != killed {
+				patience--
+			}
+			if patience > 0 {
+				continue
+			}
+		}
+		p.failures.Add(1)
+		p.log.Error("game script failed", "table", r.Table, "op", r.Op, "error", err)
+		p.cfg.Notice(fmt.Sprintf("%s: %s failed at table %s:%s", g.description.Name, r.Op, r.Table, indented(err.Error())))
+		return nil, script.ErrFailed
+	}
+}
+
+// take waits for a worker of the request's generation.
+func (p *Pool) take(ctx context.Context, r *script.Request) (*generation, *worker, error) {
+	for {
+		p.mu.Lock()
+		g := p.current.Load()
+		if i := slices.IndexFunc(p.earlier, func(g *generation) bool { return g.description.Build == r.Build }); i >= 0 {
+			g = p.earlier[i]
+		}
+		w, turn, err := g.takeLocked(r.Version)
+		p.mu.Unlock()
+		if turn != nil {
+			select {
+			case w = <-turn:
+			case <-ctx.Done():
+				p.leave(g, turn)
+				return nil, nil, errors.New("all workers are busy or restarting")
+			}
+		}
+		if err != nil || w != nil && w.death.Load() == nil {
+			return g, w, err
+		}
+	}
+}
+
+// takeLocked returns an idle worker, or else a place in the queue.
+func (g *generation) takeLocked(version uint32) (*worker, chan *worker, error) {
+	switch own := max(g.description.Version, 1); {
+	case g.retired:
+		return nil, nil, errors.New("the node is stopping")
+	case version > own:
+		return nil, nil, fmt.Errorf("a table needs version %d of the game, and this node has version %d", version, own)
+	case len(g.queue) >= maxQueued:
+		return nil, nil, errors.New("too many requests are waiting")
+	}
+	g.lastUsed = time.Now()
+	if last := len(g.idle) - 1; last >= 0 {
+		w := g.idle[last]
+		g.idle = g.idle[:last]
+		return w, nil, nil
+	}
+	turn := make(chan *worker, 1)
+	g.queue = append(g.queue, turn)
+	return nil, turn, nil
+}
+
+// leave gives up a place in the queue, and passes on the worker that it may have received meanwhile.
+func (p *Pool) leave(g *generation, turn chan *worker) {
+	p.mu.Lock()
+	if i := slices.Index(g.queue, turn); i >= 0 {
+		g.queue = slices.Delete(g.queue, i, i+1)
+		turn <- nil
+	}
+	p.mu.Unlock()
+	if w := <-turn; w != nil {
+		p.put(g, w)
+	}
+}
+
+// put hands a worker to the oldest waiting request, or leaves it idle.
+func (p *Pool) put(g *generation, w *worker) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	switch {
+	case w.death.Load() != nil:
+	case len(g.queue) > 0:
+		g.queue[0] <- w
+		g.queue = g.queue[1:]
+	default:
+		g.idle = append(g.idle, w)
+	}
+}
+
+// retireLocked stops a generation's workers. Its waiting requests look for another generation.
+func (p *Pool) retireLocked(g *generation) {
+	p.earlier = slices.DeleteFunc(p.earlier, func(other *generation) bool { return other == g })
+	for _, turn := range g.queue {
+		turn <- nil
+	}
+	g.queue, g.retired = nil, true
+	g.retire()
+}
+
+// Close stops all workers, and returns when they have ended.
+func (p *Pool) Close() error {
+	p.mu.Lock()
+	for _, g := range append(slices.Clone(p.earlier), p.current.Load()) {
+		if g != nil {
+			p.retireLocked(g)
+		}
+	}
+	p.stop()
+	p.mu.Unlock()
+	p.tasks.Wait()
+	return nil
+}
+
+// Stats describes a pool. host.ScriptStatus is its published form.
+type Stats struct {
+	Game                                                        string
+	Workers, Queued                                             int
+	Requests, Failures, Unavailable, FailedStarts, DroppedLines uint64
+	Restarts                                                    map[string]uint64
+	Took                                                        latency.Snapshot
+}
+
+// Stats returns the current figures.
+func (p *Pool) Stats() Stats {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	g := p.current.Load()
+	return Stats{
+		Game: g.description.Name, Workers: g.live, Queued: len(g.queue),
+		Requests: p.requests.Load(), Failures: p.failures.Load(), Unavailable: p.unavailable.Load(),
+		FailedStarts: p.failedStarts.Load(), DroppedLines: p.dropped.Load(), Restarts: maps.Clone(p.restarts), Took: p.took.Snapshot(),
+	}
+}

@@ -1,0 +1,93 @@
+package scriptpool
+
+import (
+	"bufio"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"teahouse/pkg/game/script"
+)
+
+// The messages of deploy/docs/en/reference/worker-protocol.md.
+
+const maxLine = 2 << 20
+
+// violation is output that the protocol does not allow.
+type violation struct{ error }
+
+// exception is a worker's error reply. The worker stays usable.
+type exception string
+
+func (e exception) Error() string { return string(e) }
+
+// readLine returns a line that is valid until the next read.
+func readLine(in *bufio.Reader) ([]byte, error) {
+	line, err := in.ReadSlice('\n')
+	if err == bufio.ErrBufferFull {
+		line = slices.Clone(line)
+	}
+	for err == bufio.ErrBufferFull {
+		var more []byte
+		more, err = in.ReadSlice('\n')
+		if line = append(line, more...); len(line) > maxLine {
+			return nil, violation{fmt.Errorf("a line is longer than %d bytes", maxLine)}
+		}
+	}
+	return line, err
+}
+
+func parseDescription(line []byte) (*script.Description, error) {
+	d := new(script.Description)
+	if err := json.Unmarshal(line, d); err != nil {
+		return nil, violation{fmt.Errorf("the first line is not a description: %w", err)}
+	}
+	d.Build = ""
+	if err := d.Validate(); err != nil {
+		return nil, violation{err}
+	}
+	return d, nil
+}
+
+// appendRequest appends a request's line. Unlike json.Marshal, it does not scan the state.
+func appendRequest(b []byte, id uint64, r *script.Request) []byte {
+	b = strconv.AppendUint(append(b, `{"id":`...), id, 10)
+	b = append(append(b, `,"op":"`...), r.Op...)
+	b = append(append(b, `","seed":"`...), r.Seed...)
+	b = strconv.AppendInt(append(b, `","seats":`...), int64(r.Seats), 10)
+	b = strconv.AppendInt(append(b, `,"dealer":`...), int64(r.Dealer), 10)
+	b = strconv.AppendInt(append(b, `,"version":`...), int64(r.Version), 10)
+	b = strconv.AppendInt(append(b, `,"seat":`...), int64(r.Seat), 10)
+	for _, member := range [...]struct {
+		key   string
+		value []byte
+	}{{`,"options":`, r.Options}, {`,"move":`, r.Move}, {`,"moves":`, r.Moves}, {`,"view":`, r.View}, {`,"state":`, r.State}} {
+		if len(member.value) > 0 {
+			b = append(append(b, member.key...), member.value...)
+		}
+	}
+	return append(b, "}\n"...)
+}
+
+// parseReply returns the checked reply to request id, or an exception or a violation. It keeps no part of line.
+func parseReply(line []byte, id uint64, d *script.Description, r *script.Request) (*script.Reply, error) {
+	var reply struct {
+		script.Reply
+		ID    uint64  `json:"id"`
+		Error *string `json:"error"`
+	}
+	switch err := json.Unmarshal(line, &reply); {
+	case err != nil:
+		return nil, violation{fmt.Errorf("malformed reply: %w", err)}
+	case reply.ID != id:
+		return nil, violation{errors.New("the reply does not have the request's id")}
+	case reply.Error != nil:
+		return nil, exception(fmt.Sprintf("%.4000s", *reply.Error))
+	}
+	if err := d.Check(r, &reply.Reply); err != nil {
+		return nil, violation{err}
+	}
+	return &reply.Reply, nil
+}
