@@ -182,7 +182,8 @@ def _perform(game: Game[S, M], request: dict[str, Any]) -> str:
     if op == "bot":
         move = game.bot(request["view"], request.get("moves") or [], Random(request["seed"]))
         return '"move":' + _encode("move", move)
-    options = request.get("options") or {}
+    # The table may be older than an option.
+    options = {o.key: o.default for o in game.options} | (request.get("options") or {})
     table = Table(request["seats"], request["dealer"], request["version"], options, request["seed"])
     if op == "setup":
         return _position(game, table.seats, game.setup(table))

@@ -51,11 +51,13 @@ def move(code: str) -> dict[str, Any]:
 class WorkerTest(unittest.TestCase):
     def test_quiz(self) -> None:
         state = {"left": 1, "guesses": [0, 5], "points": [0, 2], "answer": 0}
-        (description, first, last), printed = run(
+        (description, first, last, older), printed = run(
             ["quiz.py"],
             {"op": "setup", "options": {"questions": 2}},
             {"op": "move", "state": state, "move": 5},
+            {"op": "setup", "options": {}},
         )
+        self.assertEqual(older["state"]["left"], 3)
         self.assertEqual(printed, "")
         option = {"key": "questions", "default": 3, "min": 1, "max": 20}
         self.assertEqual(description["options"], [option])

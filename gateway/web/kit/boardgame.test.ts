@@ -118,7 +118,7 @@ test("clients can call enabled events", async () => {
 
 test.each<[unknown, number[]]>([
   [{ winner: 0 }, [1, 0, 0]], ["1", [0, 1, 0]], [{ winners: ["0", "2"] }, [1, 0, 1]], [{ loser: "1" }, [1, 0, 1]],
-  [{ scores: { 0: 4, 2: -1 } }, [4, 0, -1]], [{ draw: true }, [0, 0, 0]], [true, [0, 0, 0]],
+  [{ scores: { 0: 4, 2: -1 } }, [4, 0, -1]], [{ scores: [2.6, {}, 1] }, [3, 0, 1]], [{ draw: true }, [0, 0, 0]], [true, [0, 0, 0]],
 ])("gameover %j scores %j", async (gameover, scores) => {
   const t = await table({ moves: { end: ({ events }) => events.endGame(gameover) } });
   expect((await t.send(0, { move: "end" })).result).toEqual(scores);

@@ -165,7 +165,7 @@ function scores(ctx: Ctx): number[] {
   const [won, lost] = [named(over.winner ?? over.winners), named(over.loser)];
   if (won.includes(true)) return won.map(Number);
   if (lost.includes(true)) return lost.map((is) => Number(!is));
-  return seats.map((seat) => over.scores?.[seat] ?? 0);
+  return seats.map((seat) => (Number.isFinite(over.scores?.[seat]) ? Math.round(over.scores[seat]) : 0));
 }
 
 const everySeat = (ctx: Ctx): number[] => Array.from({ length: ctx.numPlayers }, (_, seat) => seat);

@@ -1,21 +1,22 @@
 // Builds the npm package into dist; npm pack runs it. dist/teahouse.js has no imports, so a page can load it without a bundler.
+// Tests pass another directory as the argument, which gets no type declarations.
 import { execFileSync } from "node:child_process";
 import { copyFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const kit = fileURLToPath(new URL(".", import.meta.url));
-const [web, dist] = [join(kit, ".."), join(kit, "dist")];
+const [web, dist] = [join(kit, ".."), resolve(process.argv[2] ?? join(kit, "dist"))];
 const run = (program, ...args) => execFileSync(program, args, { cwd: web, stdio: ["ignore", 2, 2] }); // npm pack prints the file's name on stdout
 
 if (!existsSync(join(web, "node_modules/vite"))) run("npm", "ci", "--include=dev", "--prefix", web);
 const { build } = await import("vite");
-rmSync(dist, { recursive: true, force: true });
+if (!process.argv[2]) rmSync(dist, { recursive: true, force: true });
 for (const [entry, name] of [["index.ts", "teahouse.js"], ["node.ts", "node.js"]]) {
   await build({
     configFile: false, root: kit, logLevel: "error",
     build: {
-      target: "es2022", emptyOutDir: false, minify: name !== "node.js",
+      target: "es2022", outDir: dist, emptyOutDir: false, minify: name !== "node.js",
       lib: { entry, formats: ["es"], fileName: () => name },
       rolldownOptions: { external: ["ws"], output: { codeSplitting: false } },
     },
@@ -25,11 +26,13 @@ for (const [entry, name] of [["index.ts", "teahouse.js"], ["node.ts", "node.js"]
 await build({
   configFile: false, root: kit, logLevel: "error",
   build: {
-    target: "es2022", emptyOutDir: false, minify: false,
+    target: "es2022", outDir: dist, emptyOutDir: false, minify: false,
     lib: { entry: ["worker.ts", "boardgame.ts", "resolve.ts"], formats: ["es"] },
     rolldownOptions: { external: [/^node:/] },
   },
 });
+
+if (process.argv[2]) process.exit();
 
 const types = join(dist, "types");
 run(process.execPath, "node_modules/typescript/bin/tsc", "--ignoreConfig", "kit/index.ts", "kit/worker.ts", "kit/boardgame.ts", "--declaration", "--emitDeclarationOnly", "--noCheck",

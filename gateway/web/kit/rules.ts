@@ -120,8 +120,10 @@ export async function answer<S extends object, M, V extends object, O extends Op
 
 /** Returns the members of a reply other than its id. */
 async function perform<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, request: Request<S, M, V, O>): Promise<string> {
-  const { op, seats, dealer, version, options, state, seat } = request;
-  const table = { seats, dealer, version, options, random: seeded(request.seed) };
+  const { op, seats, dealer, version, state, seat } = request;
+  const options: Record<string, unknown> = request.options ?? {};
+  for (const key in game.options) options[key] ??= game.options[key]!.default; // the table may be older than the option
+  const table = { seats, dealer, version, options: options as OptionValues<O>, random: seeded(request.seed) };
   if (op === "setup") return position(game, seats, await game.setup(table));
   if (op === "bot" && game.bot) return `"move":${encode("move", await game.bot(request.view, request.moves ?? [], table.random))}`;
   if (op === "move") await game.move(table, state, seat, request.move);

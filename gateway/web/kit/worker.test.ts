@@ -13,9 +13,9 @@ const kit = import.meta.dirname;
 const dir = mkdtempSync(join(tmpdir(), "teahouse-worker-"));
 
 beforeAll(() => {
-  execFileSync(process.execPath, [join(kit, "build.js")]);
+  execFileSync(process.execPath, [join(kit, "build.js"), join(dir, "node_modules/teahouse-client/dist")]);
   cpSync(join(kit, "../../../deploy/example/scripts"), dir, { recursive: true, filter: (path) => !path.endsWith("node_modules") });
-  for (const name of ["package.json", "dist"]) cpSync(join(kit, name), join(dir, "node_modules/teahouse-client", name), { recursive: true });
+  cpSync(join(kit, "package.json"), join(dir, "node_modules/teahouse-client/package.json"));
   symlinkSync(join(kit, "../node_modules/boardgame.io"), join(dir, "node_modules/boardgame.io"));
 }, 300_000);
 afterAll(() => rmSync(dir, { recursive: true }));
@@ -48,6 +48,7 @@ test.each(["quiz.js", "boardgame.js"])("%s plays a hand", async (script) => {
   let now = await worker.ask({ op: "setup" });
   for (let i = 0; i < 6; i++) now = await worker.ask({ op: "move", state: now.state, seat: now.active[0], move: now.moves[now.active[0]][4] });
   expect(now.result).toEqual([2, 2, 2]);
+  expect(JSON.stringify((await worker.ask({ op: "setup", options: {} })).public)).toContain('"left":3');
   expect(await worker.stop()).toEqual({ code: 0, printed: "" });
 });
 
