@@ -21,7 +21,7 @@ type Table struct {
 	// Unscored says that nobody could ask the database: there are archives, but no scores.
 	Unscored bool
 	// Games returns the rules of a third-party game, or nil; it may be nil itself. Without rules no hand is replayed, so
-	// events and views go unchecked.
+	// events and views go unchecked. A scripted game needs none.
 	Games func(name string) game.Game
 }
 
@@ -37,6 +37,7 @@ type Result struct {
 	HandsFinished int
 	Unreachable   []report.Period // of each prompt that timed out while its client could not answer
 	Notes         []string        // what was found, at most maxNotes
+	Scripted      bool            // hands of a scripted game were replayed from their recorded positions
 }
 
 // maxNotes bounds the notes of a Result. The counts go on.
@@ -56,6 +57,7 @@ func (r *Result) Add(o Result) {
 	a.PromptsTimedOut += b.PromptsTimedOut
 	a.HiddenTilesSeen += b.HiddenTilesSeen
 	r.HandsFinished += o.HandsFinished
+	r.Scripted = r.Scripted || o.Scripted
 	r.Unreachable = append(r.Unreachable, o.Unreachable...)
 	r.Notes = append(r.Notes, o.Notes[:min(len(o.Notes), maxNotes-len(r.Notes))]...)
 }

@@ -3,6 +3,8 @@ package audit
 import (
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game/script"
 	"teahouse/pkg/gomoku"
 	"teahouse/pkg/mahjong/tablegame"
 	"teahouse/pkg/wire/wirepb"
@@ -37,9 +39,25 @@ func (c *checker) choose(o *wirepb.Opened) (err error) {
 	case gomoku.Name:
 		c.game, c.open = gomoku.New(), true
 	default:
-		if c.open = true; c.table.Games != nil {
+		c.open = true
+		if description := scripted(c.table); description != nil {
+			c.Scripted = true
+			c.game, err = script.Decode(description)
+		} else if c.table.Games != nil {
 			c.game = c.table.Games(name)
 		}
 	}
 	return err
+}
+
+// scripted returns the description of a scripted game, which its archives carry; nil for other games.
+func scripted(t Table) []byte {
+	for _, h := range t.Hands {
+		var a wirepb.HandArchive
+		var before tablepb.Table
+		if proto.Unmarshal(h.Archive, &a) == nil && proto.Unmarshal(a.GetSnapshot(), &before) == nil && len(before.GetScript()) > 0 {
+			return before.GetScript()
+		}
+	}
+	return nil
 }

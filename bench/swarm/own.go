@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"os/exec"
@@ -22,6 +23,8 @@ type Play struct {
 
 // binaryTimeout bounds the wait for a binary's list of games.
 const binaryTimeout = 10 * time.Second
+
+var errNoGame = errors.New("it has no game")
 
 // findGame gets the rules of a third-party game from the cluster's binary, which runs until stop is called. Without a
 // binary the swarm plays on, and the summary names the checks that it could not make.
@@ -58,7 +61,9 @@ func (s *Swarm) findGame(ctx context.Context) (stop func(), err error) {
 	if s.cfg.Binary != "" {
 		return nil, fmt.Errorf("--binary %s: %w; its main must pass the game to cluster.Main", binary, err)
 	}
-	s.cfg.Logger.Warn("cannot use the game of the cluster's binary", "binary", binary, "err", err)
+	if !errors.Is(err, errNoGame) { // else it is a script
+		s.cfg.Logger.Warn("cannot use the game of the cluster's binary", "binary", binary, "err", err)
+	}
 	return func() {}, nil
 }
 
@@ -77,7 +82,7 @@ func gameOf(cmd *exec.Cmd, name string) (game.Game, error) {
 	}
 	at := slices.IndexFunc(games, func(g game.Game) bool { return g.Name() == name })
 	if at < 0 {
-		return nil, fmt.Errorf("it has no game %q", name)
+		return nil, fmt.Errorf("%w %q", errNoGame, name)
 	}
 	return games[at], nil
 }
@@ -102,13 +107,15 @@ func listedMove(r *rand.Rand, prompt []byte) []byte {
 }
 
 // ownNotAudited names the checks that a third-party game rules out.
-func (s *Swarm) ownNotAudited() (not []string) {
+func (s *Swarm) ownNotAudited(scripted bool) (not []string) {
 	name := s.mode.GetGame()
 	if s.builtIn(name) != nil {
 		return nil
 	}
 	not = append(not, fmt.Sprintf("that %s shows no seat hidden information (only the game's own tests can)", name))
-	if s.own.Load() == nil {
+	if scripted {
+		not = append(not, fmt.Sprintf("that the recorded positions follow the rules of %s (the audit does not run its script)", name))
+	} else if s.own.Load() == nil {
 		not = append(not, fmt.Sprintf("that events and views equal a replay of each hand (needs --binary FILE with the game %s)", name))
 	}
 	if s.autoPlayed.Load() {

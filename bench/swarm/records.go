@@ -30,7 +30,7 @@ func (s *Swarm) records(ctx context.Context) (r records, done func(), err error)
 }
 
 // notAudited names what nobody could look at.
-func (s *Swarm) notAudited() []string {
+func (s *Swarm) notAudited(scripted bool) []string {
 	not := []string{}
 	if s.unscored {
 		not = append(not, "that each hand is in the database once, with its scores (needs --db DSN)")
@@ -38,7 +38,7 @@ func (s *Swarm) notAudited() []string {
 	if !s.target.Visible() {
 		not = append(not, "elections, CPU of nodes and gateways (need --status URL,…)")
 	}
-	return append(not, s.ownNotAudited()...)
+	return append(not, s.ownNotAudited(scripted)...)
 }
 
 // asked gets archives by archive.hand.

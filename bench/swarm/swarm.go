@@ -242,7 +242,7 @@ func (s *Swarm) summary(played time.Duration) report.Summary {
 
 // judge adds the audit.
 func (s *Swarm) judge(sum *report.Summary, r audit.Result) {
-	sum.Audit, sum.NotAudited = r.Audit, s.notAudited()
+	sum.Audit, sum.NotAudited = r.Audit, s.notAudited(r.Scripted)
 	sum.HandsFinished, sum.HandsUnfinished, sum.PromptsUnreachable = r.HandsFinished, r.HandsUnfinished, len(r.Unreachable)
 	sum.Unreachable = r.Unreachable
 	for _, note := range r.Notes {

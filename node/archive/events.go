@@ -17,6 +17,8 @@ import (
 const (
 	// pageEvents is how many events an answer has.
 	pageEvents = 200
+	// pageBytes bounds them too, so that an answer with a JSON game's whole views fits into a client's frame.
+	pageBytes = 60 << 10
 	// retoldBytes bounds the hands that are kept as they were retold. They never change.
 	retoldBytes = 32 << 20
 	// eventBytes is what an event takes in memory beside what was told.
@@ -93,6 +95,13 @@ func page(t *table.Told, from uint32, seat int) *wirepb.EventsReply {
 		reply.Hand = &wirepb.HandInfo{
 			Table: t.Info.Table, Hand: t.Info.Hand, Opened: t.Info.Opened, Dealer: t.Info.Dealer,
 			Scores: t.Info.Scores, Totals: t.Info.Totals, Summary: t.Info.Summary, Seat: uint32(seat),
+		}
+	}
+	size := proto.Size(reply.Hand)
+	for i, e := range reply.Events {
+		if size += proto.Size(e) + 4; size > pageBytes && i > 0 {
+			reply.Events = reply.Events[:i]
+			break
 		}
 	}
 	return reply

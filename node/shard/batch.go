@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 
 	"teahouse/node/table"
+	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/tracing"
@@ -46,6 +47,8 @@ type openMove struct {
 	payload string
 	replies []func(*linkpb.Response)
 	span    *tracing.Span // of the first of them; nil = it is not traced
+
+	scripted *tablepb.Command // the move, if it needs a worker; then putMove gets no bytes
 }
 
 // The steps of a traced command.
@@ -88,10 +91,13 @@ type moves struct {
 func (s *Shard) putMove(key moveKey, m *openMove, command []byte) game.Code {
 	s.moves.mu.Lock()
 	defer s.moves.mu.Unlock()
-	open := s.moves.open[key]
+	open, put := s.moves.open[key], s.put
+	if m.scripted != nil {
+		put = func(it item) game.Code { return s.scripts.Load().add(m.scripted, it) }
+	}
 	switch {
 	case open == nil:
-		code := s.put(item{command: command, source: key.table, span: m.span, answer: func(r *table.Reply) { s.moves.finish(key, m, r) }})
+		code := put(item{command: command, source: key.table, span: m.span, answer: func(r *table.Reply) { s.moves.finish(key, m, r) }})
 		if code == wirepb.Code_OK {
 			s.moves.open[key] = m
 		}
@@ -102,7 +108,7 @@ func (s *Shard) putMove(key moveKey, m *openMove, command []byte) game.Code {
 		return wirepb.Code_MOVE_IN_FLIGHT
 	case open.epoch != m.epoch:
 		// It needs an answer of its own: the older epoch's may be SUPERSEDED.
-		return s.put(item{command: command, span: m.span, answer: func(r *table.Reply) { s.moves.finish(moveKey{}, m, r) }})
+		return put(item{command: command, span: m.span, answer: func(r *table.Reply) { s.moves.finish(moveKey{}, m, r) }})
 	case len(open.replies) >= maxJoined:
 		s.moves.busy.Add(1)
 		return wirepb.Code_BUSY

@@ -6,6 +6,7 @@ import (
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/script"
 	"teahouse/pkg/panics"
 )
 
@@ -24,6 +25,10 @@ type botTurn struct {
 
 // think lets a bot answer its prompt. If the bot fails, the prompt's deadline answers.
 func (l *reign) think(th botTurn) {
+	if _, is := th.game.(*script.Game); is {
+		l.thinkScripted(th)
+		return
+	}
 	err := l.pooled(func() {
 		var move []byte
 		err := panics.Try(func() (err error) {

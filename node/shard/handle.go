@@ -10,6 +10,7 @@ import (
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/fair"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/script"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/versions"
@@ -124,14 +125,18 @@ func (s *Shard) handleMove(req *linkpb.Request, c *tablepb.Command, reply func(*
 		Move: m.GetMove(), AutoPlay: m.GetAutoPlay(), Nonce: m.GetNonce(), Hand: m.GetHand(),
 		Ready: m.GetReady(), Resign: m.GetResign(), LagMs: s.cfg.lag(req),
 	}}
-	raw, err := proto.Marshal(c)
-	if err != nil {
-		return game.Errorf(wirepb.Code_BAD_REQUEST, "%v", err)
-	}
 	key := moveKey{table: req.GetTable(), player: req.GetPlayer()}
 	open := &openMove{
 		epoch: req.GetEpoch(), number: m.GetNumber(), payload: string(req.GetPayload()),
 		replies: []func(*linkpb.Response){reply}, span: s.cfg.Tracer.Join(req.GetTrace(), waitStep),
+	}
+	if m.GetPrompt() != 0 && s.known.isScripted(game.TableID(req.GetTable())) {
+		open.scripted = c
+		return refused(s.putMove(key, open, nil))
+	}
+	raw, err := proto.Marshal(c)
+	if err != nil {
+		return game.Errorf(wirepb.Code_BAD_REQUEST, "%v", err)
 	}
 	return refused(s.putMove(key, open, raw))
 }
@@ -166,6 +171,10 @@ func (s *Shard) handleCreate(req *linkpb.Request, reply func(*linkpb.Response)) 
 		return game.Errorf(wirepb.Code_UNAVAILABLE, "seat ranges, points and queue timers need level %d, which this node has not reached", levelWide)
 	}
 	create := &tablepb.Create{Spec: &spec, Timing: s.cfg.timing(&spec)}
+	g := s.cfg.game(spec.GetGame())
+	if scripted, is := g.(*script.Game); is {
+		create.Script = scripted.Encoded()
+	}
 	s.cfg.override(create.Timing, &spec)
 	if s.cfg.Level() >= levelDeserted && s.cfg.table(&spec).Conceal && !spec.GetUntimed() {
 		s.mu.Lock()
@@ -174,10 +183,9 @@ func (s *Shard) handleCreate(req *linkpb.Request, reply func(*linkpb.Response)) 
 	}
 	if int(s.tables.Load()) >= s.cfg.MaxTables {
 		create.Refuse = "too many tables"
-	} else if what := state.Games(s.cfg.Games).UnknownPlay(&spec); what != "" {
+	} else if what := (state.Games{spec.GetGame(): g}).UnknownPlay(&spec); what != "" {
 		create.Refuse = "not known here: " + what
 		// Another leader may know the game or its version, but not other rules for the same version.
-		g := s.cfg.Games[spec.GetGame()]
 		create.Permanent = g != nil && spec.GetGameVersion() <= g.Version() && s.cfg.Level() >= versions.LevelOpen
 	} else if s.cfg.Refuse != nil {
 		create.Refuse = s.cfg.Refuse()

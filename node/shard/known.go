@@ -16,9 +16,10 @@ import (
 // were created. With it a leader refuses strangers without an entry, also one that does not know yet that it has
 // been replaced. Handle reads it while entries are applied.
 type known struct {
-	mu      sync.RWMutex
-	created uint64
-	players map[game.TableID][]game.PlayerID
+	mu       sync.RWMutex
+	created  uint64
+	players  map[game.TableID][]game.PlayerID
+	scripted map[game.TableID]bool
 }
 
 // learn takes over what has changed in the state.
@@ -33,8 +34,10 @@ func (k *known) learn(st *state.State) {
 	for _, id := range came {
 		if t := st.Table(id); t != nil {
 			k.players[id] = t.Players()
+			k.scripted[id] = t.Scripted()
 		} else {
 			delete(k.players, id)
+			delete(k.scripted, id)
 		}
 	}
 }
@@ -64,6 +67,12 @@ func (k *known) has(id game.TableID) (now, before bool) {
 	defer k.mu.RUnlock()
 	_, now = k.players[id]
 	return now, !now && id.Seq() <= k.created
+}
+
+func (k *known) isScripted(id game.TableID) bool {
+	k.mu.RLock()
+	defer k.mu.RUnlock()
+	return k.scripted[id]
 }
 
 // player is who sits at a seat of a table; 0 = nobody, or a bot.

@@ -69,7 +69,7 @@ func (s *Shard) deliver(t *table.Table, c *tablepb.Command, out table.Output, re
 	if s.pushing == 0 || t == nil {
 		return
 	}
-	if _, bot := c.GetBody().(*tablepb.Command_Bot); bot && out.Reply != nil &&
+	if _, bot := c.GetBody().(*tablepb.Command_Bot); bot && out.Reply != nil && !t.Scripted() &&
 		out.Reply.Code != wirepb.Code_OK && out.Reply.Code != wirepb.Code_PROMPT_GONE {
 		s.cfg.Logger.Error("bot's move was rejected", "table", t.ID().String(), "code", out.Reply.Code)
 	}
@@ -79,7 +79,7 @@ func (s *Shard) deliver(t *table.Table, c *tablepb.Command, out table.Output, re
 			Session: p.Session, Epoch: p.Epoch, Kind: p.Kind, Table: uint64(t.ID()), Number: p.Number, Payload: p.Payload, AgeMs: p.AgeMS,
 		})
 	}
-	if t.Unsettled() > 0 || t.Phase() >= tablepb.Phase_ENDED || t.HasBots() || t.Changed() || len(t.Resigners()) > 0 {
+	if t.Unsettled() > 0 || t.Phase() >= tablepb.Phase_ENDED || t.HasBots() || t.Changed() || t.Waiting() || len(t.Resigners()) > 0 {
 		s.touched = append(s.touched, t.ID())
 	}
 }

@@ -49,6 +49,9 @@ type reign struct {
 
 	supervision supervision
 
+	scripts  *scripts
+	deferred bool // a deadline that is due waits for a scripted move
+
 	lookups []lookup
 	looking bool      // an entry for them is on its way
 	looked  time.Time // when the last one was applied
@@ -59,7 +62,9 @@ func (s *Shard) begin(ctx context.Context, r *leader.Reign) leader.Work {
 		Reign: r, s: s, ctx: ctx,
 		thinking: make(map[game.TableID]*[game.MaxSeats]uint64), jobs: newJobs(), shows: make(map[game.TableID]*show),
 		supervision: supervision{changed: make(map[game.TableID]bool), voiding: make(map[game.TableID]bool)},
+		scripts:     &scripts{s: s, ctx: ctx, lanes: make(map[game.TableID]*lane)},
 	}
+	s.scripts.Store(l.scripts)
 	l.command(&tablepb.Command{Body: &tablepb.Command_TookOver{
 		TookOver: &tablepb.TookOver{Node: s.cfg.Node, UnsettledBound: uint32(s.cfg.Unsettled)},
 	}}, nil)
@@ -72,6 +77,7 @@ func (l *reign) End() {
 		refuse(item{answer: k.answer})
 	}
 	l.endShows()
+	l.scripts.end()
 }
 
 // now returns the log time as it will be once the next batch is applied.
@@ -93,6 +99,9 @@ func (l *reign) Wait() time.Duration {
 	l.s.mu.Lock()
 	due, some := l.s.state.NextDeadline()
 	l.s.mu.Unlock()
+	if l.deferred {
+		due = max(due, l.now()+deferredPollMS)
+	}
 	idle := leader.Idle
 	if !l.tick.IsZero() { // deadlines wait for the tick too
 		idle, some = l.tick.Sub(l.Now()), false
@@ -168,8 +177,13 @@ func (l *reign) dueCommands() [][]byte {
 	defer l.s.mu.Unlock()
 	now := l.now()
 	var due [][]byte
+	l.deferred = false
 	for _, t := range l.s.state.Due(now, deadlinesAtOnce) {
-		for _, d := range t.Due(now) {
+		at := now
+		if t.Scripted() && l.scripts.moving(t.ID()) { // a move that came in time must not lose to a slow worker
+			at, l.deferred = now-min(now, deadlineGraceMS), true
+		}
+		for _, d := range t.Due(at) {
 			raw, err := proto.Marshal(&tablepb.Command{Table: uint64(t.ID()), Body: &tablepb.Command_Deadline{Deadline: d}})
 			if err == nil {
 				due = append(due, raw)
@@ -228,6 +242,9 @@ func (l *reign) findWork() {
 		if l.supervise(t) {
 			_ = l.s.inspectLocked(t, func() error {
 				l.jobs.find(l.s.cfg.Cluster, t)
+				if t.Waiting() {
+					l.scripts.poke(id)
+				}
 				turns = l.appendBotTurns(turns, t)
 				return nil
 			})

@@ -38,6 +38,7 @@ type Shard struct {
 	proposed proposed
 	known    known
 	progress progress
+	scripts  atomic.Pointer[scripts] // of the newest reign
 
 	tables    atomic.Int64 // copy of the number of tables, for callers that must not lock mu
 	failures  atomic.Uint64
@@ -72,7 +73,7 @@ func New(cfg Config) (*Shard, error) {
 		return nil, err
 	}
 	s := &Shard{cfg: cfg, origin: binary.BigEndian.Uint64(origin[:]), state: state.New(cfg.Group, cfg.Games), habits: make(habits)}
-	s.known.players = make(map[game.TableID][]game.PlayerID)
+	s.known.players, s.known.scripted = make(map[game.TableID][]game.PlayerID), make(map[game.TableID]bool)
 	s.moves.open, s.proposed.batches = make(map[moveKey]*openMove), make(map[uint64][]item)
 	s.runtime = leader.New(leader.Config[item]{
 		Mailbox: cfg.Mailbox, Pause: busyRetry, Begin: s.begin, Refuse: refuse, Now: cfg.Now, Logger: cfg.Logger,

@@ -6,6 +6,7 @@ import (
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/script"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/versions"
 )
@@ -24,7 +25,8 @@ func (c *Config) wide(spec *linkpb.CreateTable) bool {
 		return false
 	}
 	t := game.TraitsOf(g)
-	return t.Scoring != game.ZeroSum || t.MinSeats != g.Seats()
+	_, scripted := g.(*script.Game)
+	return scripted || t.Scoring != game.ZeroSum || t.MinSeats != g.Seats()
 }
 
 // override replaces the node's times for a new table with those of its game, and both with those of its queue.
@@ -32,7 +34,7 @@ func (c *Config) override(t *tablepb.Timing, spec *linkpb.CreateTable) {
 	if t.Clock == nil {
 		return
 	}
-	if g := c.Games[spec.GetGame()]; g != nil {
+	if g := c.game(spec.GetGame()); g != nil {
 		if reserve := game.TraitsOf(g).Reserve; reserve != nil {
 			t.Clock.ReserveMs = uint32(*reserve / time.Millisecond)
 		}

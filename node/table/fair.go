@@ -90,7 +90,7 @@ func (t *Table) recordMix() {
 
 // revealed returns the seeds of the dealt hands. Only for a round that is over: seeds tell the walls.
 func (t *Table) revealed() []*wirepb.Revealed {
-	if t.secret == nil {
+	if t.secret == nil || t.Scripted() { // a script does not deal from these seeds, so they prove nothing
 		return nil
 	}
 	var all []*wirepb.Revealed

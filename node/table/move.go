@@ -73,7 +73,7 @@ func (t *Table) answer(i int, m *tablepb.Move) error {
 		return game.Errorf(wirepb.Code_PROMPT_GONE, "prompt %d is closed", m.GetPrompt())
 	}
 	secret := t.play.Prompt(i).Secret
-	step, err := t.play.Move(i, m.GetMove())
+	step, err := t.playMove(i, m.GetMove())
 	if err != nil {
 		return err
 	}
@@ -119,7 +119,7 @@ func (t *Table) bot(b *tablepb.Bot) error {
 	case b.GetPrompt() == 0 || b.GetPrompt() != t.seats[i].prompt.number:
 		return game.Errorf(wirepb.Code_PROMPT_GONE, "prompt %d is closed", b.GetPrompt())
 	}
-	step, err := t.play.Move(i, b.GetMove())
+	step, err := t.playMove(i, b.GetMove())
 	if err != nil {
 		return err
 	}

@@ -39,7 +39,8 @@ func Recorded(archive []byte, games func(name string) (game.Game, bool)) (string
 		g, ok := games(name)
 		return scribed{g, s}, ok
 	}, witness{
-		before: func(_ *Table, e *wirepb.ArchiveEntry, _ *tablepb.Command) { s.now = e.GetLogMs() },
+		needsRules: true,
+		before:     func(_ *Table, e *wirepb.ArchiveEntry, _ *tablepb.Command) { s.now = e.GetLogMs() },
 	}, nil)
 	if err != nil {
 		return "", game.Recorded{}, err

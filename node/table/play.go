@@ -77,7 +77,7 @@ func (t *Table) deal(seed [32]byte) {
 	if err != nil {
 		broken("deal: %v", err)
 	}
-	t.play = play
+	t.play, t.use = play, scriptUse{}
 	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_HandStarted{
 		HandStarted: &wirepb.HandStarted{Hand: t.hand, Dealer: uint32(t.dealer)},
 	}})
@@ -167,7 +167,7 @@ func (t *Table) updatePrompts() {
 		t.arm(t.holdFor(milliseconds(hold)))
 	case hold <= 0:
 		t.timerDue = 0
-		if _, over := t.play.Result(); !over && !waiting {
+		if _, over := t.play.Result(); !over && !waiting && !t.Waiting() {
 			broken("the hand waits for nothing")
 		}
 	}

@@ -35,6 +35,9 @@ func (r *record) add(t *Table, e Entry) {
 		return
 	}
 	a := &wirepb.ArchiveEntry{LogMs: e.NowMS, Term: e.Term, Command: e.Raw}
+	if e.Command.GetOutcome() != nil { // players may read archives, and must not learn a script's state
+		e.Command, a.Command = withoutState(e.Command), nil
+	}
 	switch b := e.Command.GetBody().(type) {
 	case *tablepb.Command_Move:
 		i, _, _ := t.seatOf(b.Move.GetPlayer())
@@ -42,7 +45,7 @@ func (r *record) add(t *Table, e Entry) {
 		if b.Move.GetLagMs() != 0 { // a seat's line is nobody else's business
 			m := proto.CloneOf(b.Move)
 			m.LagMs = 0
-			a.Command = encode(&tablepb.Command{Table: uint64(t.id), Body: &tablepb.Command_Move{Move: m}})
+			a.Command = encode(&tablepb.Command{Table: uint64(t.id), Body: &tablepb.Command_Move{Move: m}, Outcome: e.Command.GetOutcome()})
 		}
 	case *tablepb.Command_Deadline:
 		a.Kind, a.Seat, a.Prompt = wirepb.ArchiveEntry_TIMER, b.Deadline.GetSeat(), b.Deadline.GetPrompt()

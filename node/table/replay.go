@@ -45,6 +45,9 @@ func replay(archive []byte, games func(string) (game.Game, bool), w witness, hoo
 	if uint64(t.id) != a.GetTable() || t.hand+1 != a.GetHand() || t.secret != nil {
 		return nil, nil, fmt.Errorf("archive of table %v hand %d has a snapshot of another hand", game.TableID(a.GetTable()), a.GetHand())
 	}
+	if w.needsRules && t.Scripted() {
+		return nil, nil, errNeedsRules
+	}
 	t.witness = w
 	before := make([]uint64, len(t.seats))
 	for i, s := range t.seats {

@@ -70,7 +70,7 @@ func (t *Table) withdraw(i int) {
 // forfeit ends the open hand if no contest is left, and makes a hand that resignations have ended the last.
 func (t *Table) forfeit() {
 	if _, over := t.play.Result(); !over {
-		if !t.decided() {
+		if !t.decided() || t.Waiting() { // forfeitLate follows a Step
 			return
 		}
 		penalty := int64(1)

@@ -109,7 +109,7 @@ func HandAt(archive []byte, games func(name string) (game.Game, bool), step uint
 	var stood []byte
 	var of game.Game
 	n := uint32(0)
-	_, _, err := replay(archive, games, witness{}, func(_ *wirepb.ArchiveEntry, t *Table) {
+	_, _, err := replay(archive, games, witness{needsRules: true}, func(_ *wirepb.ArchiveEntry, t *Table) {
 		if n++; n == step && t.phase == tablepb.Phase_PLAYING {
 			stood, of = t.play.Snapshot(), t.game
 		}
@@ -135,6 +135,8 @@ type witness struct {
 	open func(event []byte)                    // a TableEvent that everybody may know
 
 	before func(*Table, *wirepb.ArchiveEntry, *tablepb.Command) // with the table as the entry finds it
+
+	needsRules bool // the replay fails for a scripted game
 }
 
 func (w witness) sees(t *Table, s game.Step) {

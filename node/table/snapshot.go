@@ -7,6 +7,7 @@ import (
 
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/script"
 	"teahouse/pkg/planted"
 )
 
@@ -19,6 +20,7 @@ func (t *Table) Message() *tablepb.Table {
 		m.Play = t.play.Snapshot()
 	}
 	m.Commands, m.Confirmed, m.Quarantine = t.commands, t.confirmed, t.quarantine
+	m.ScriptFailures, m.ScriptRecorded, m.ScriptStreamed = t.use.failures, t.use.recorded, t.use.streamed
 	m.Deal, m.Seed = t.record.deal, t.record.seed
 	m.Entries = t.record.entries[:len(t.record.entries):len(t.record.entries)]
 	m.Pending = t.pending[:len(t.pending):len(t.pending)]
@@ -59,7 +61,7 @@ func (t *Table) message() *tablepb.Table {
 		Id: uint64(t.id), Game: t.game.Name(), GameVersion: t.version, Rules: t.rules, Hands: t.hands, Stake: t.stake, Queue: t.queue,
 		Timing: t.timing, Phase: t.phase, Hand: t.hand, Dealer: uint32(t.dealer), NextDealer: uint32(t.next),
 		Voided: t.voided, Timer: t.timer, TimerDueMs: t.timerDue,
-		Deserted: t.deserted, DesertedDueMs: t.desertedDue, Scoring: t.scoring, LastHand: t.lastHand,
+		Deserted: t.deserted, DesertedDueMs: t.desertedDue, Scoring: t.scoring, LastHand: t.lastHand, Script: t.description(),
 	}
 	for _, s := range t.seats {
 		p := &tablepb.Seat{
@@ -80,7 +82,7 @@ func (t *Table) message() *tablepb.Table {
 	return m
 }
 
-// Restore makes a table from a marshalled Message. games finds a game by name.
+// Restore makes a table from a marshalled Message. games finds a game by name; a scripted table carries its own.
 func Restore(snapshot []byte, games func(name string) (game.Game, bool)) (*Table, error) {
 	var m tablepb.Table
 	if err := proto.Unmarshal(snapshot, &m); err != nil {
@@ -92,7 +94,13 @@ func Restore(snapshot []byte, games func(name string) (game.Game, bool)) (*Table
 // FromMessage is the inverse of Message. The table keeps parts of m.
 func FromMessage(m *tablepb.Table, games func(name string) (game.Game, bool)) (*Table, error) {
 	id := game.TableID(m.GetId())
-	g, ok := games(m.GetGame())
+	var g game.Game
+	var ok bool
+	if len(m.GetScript()) == 0 {
+		g, ok = games(m.GetGame())
+	} else if described, err := script.Decode(m.GetScript()); err == nil {
+		g, ok = described, true
+	}
 	switch {
 	case !ok || g.Name() != m.GetGame():
 		return nil, fmt.Errorf("table %v: game %q is not known", id, m.GetGame())
@@ -114,6 +122,7 @@ func FromMessage(m *tablepb.Table, games func(name string) (game.Game, bool)) (*
 		deserted: m.GetDeserted(), desertedDue: m.GetDesertedDueMs(),
 		scoring: m.GetScoring(), lastHand: m.GetLastHand(),
 		commands: m.GetCommands(), confirmed: m.GetConfirmed(), quarantine: m.GetQuarantine(),
+		use:    scriptUse{m.GetScriptFailures(), m.GetScriptRecorded(), m.GetScriptStreamed()},
 		record: record{deal: m.GetDeal(), seed: m.GetSeed(), entries: m.GetEntries()},
 	}
 	if t.timing == nil {

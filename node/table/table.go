@@ -54,6 +54,8 @@ type Table struct {
 	// attaches late sees how it ended. The hand is open while phase is PLAYING.
 	play game.Hand
 
+	use scriptUse // of a scripted hand
+
 	turn turn // with a clock only
 
 	timer    uint64 // number of the newest timer
@@ -80,6 +82,7 @@ type Table struct {
 	room    int
 	others  int
 	unheard bool
+	outcome *tablepb.Outcome
 	out     Output
 }
 
@@ -211,9 +214,11 @@ func (t *Table) Apply(e Entry) Output {
 	if t.supervise(e.Command) {
 		return t.output()
 	}
+	t.outcome = e.Command.GetOutcome()
 	ok := t.guard(func() {
 		t.dispatch(e.Command)
 		if t.out.changed {
+			t.forfeitLate()
 			t.record.add(t, e)
 		}
 		t.endHand()
@@ -232,7 +237,7 @@ func (t *Table) Apply(e Entry) Output {
 // output ends a command.
 func (t *Table) output() Output {
 	out := t.out
-	t.out, t.unheard = Output{}, false
+	t.out, t.unheard, t.outcome = Output{}, false, nil
 	return out
 }
 
@@ -284,6 +289,8 @@ func (t *Table) dispatch(c *tablepb.Command) {
 		t.reply(t.move(b.Move))
 	case *tablepb.Command_Bot:
 		t.reply(nil, t.bot(b.Bot))
+	case *tablepb.Command_Step:
+		t.reply(nil, t.step())
 	case *tablepb.Command_Deadline:
 		t.deadline(b.Deadline)
 	case *tablepb.Command_Attach:

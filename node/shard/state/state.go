@@ -176,7 +176,7 @@ func (st *State) create(id game.TableID, c *tablepb.Create) (*table.Table, table
 	var t *table.Table
 	if why == "" {
 		var err error
-		if t, err = newTable(st.games[c.GetSpec().GetGame()], c, st.now); err != nil {
+		if t, err = newTable(st.games.forTable(c.GetSpec().GetGame(), c.GetScript())[c.GetSpec().GetGame()], c, st.now); err != nil {
 			why, permanent = err.Error(), true
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/script"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
@@ -50,6 +51,8 @@ func (gs Games) unknown(c *tablepb.Command) string {
 		body = b.Move
 	case *tablepb.Command_Bot:
 		body = b.Bot
+	case *tablepb.Command_Step:
+		body = b.Step
 	case *tablepb.Command_Deadline:
 		body = b.Deadline
 	case *tablepb.Command_Attach:
@@ -57,12 +60,15 @@ func (gs Games) unknown(c *tablepb.Command) string {
 	case *tablepb.Command_Create:
 		// A refused creation never uses its game.
 		if spec := b.Create.GetSpec(); b.Create.GetRefuse() == "" {
-			if what := gs.UnknownPlay(spec); what != "" {
+			if what := gs.forTable(spec.GetGame(), b.Create.GetScript()).UnknownPlay(spec); what != "" {
 				return what
 			}
 		}
 	case nil:
 		return "a command without a known body"
+	}
+	if o := c.GetOutcome(); o != nil && len(o.ProtoReflect().GetUnknown()) > 0 {
+		known = false
 	}
 	if body != nil && known && len(c.ProtoReflect().GetUnknown())+len(body.ProtoReflect().GetUnknown()) == 0 {
 		return ""
@@ -70,9 +76,24 @@ func (gs Games) unknown(c *tablepb.Command) string {
 	return versions.Unknown(c)
 }
 
+// forTable returns the games that can play a table. A scripted table carries its game's description, so every replica can
+// follow it. A script never stands in for a Go game of the same name.
+func (gs Games) forTable(name string, description []byte) Games {
+	if len(description) > 0 {
+		if g, err := script.Decode(description); err == nil {
+			return Games{g.Name(): g}
+		}
+		return nil
+	}
+	if _, scripted := gs[name].(*script.Game); scripted {
+		return nil
+	}
+	return gs
+}
+
 // unknownTable does the same for a table in a snapshot.
 func (gs Games) unknownTable(m *tablepb.Table) string {
-	if what := gs.unknownGame(m.GetGame(), m.GetGameVersion()); what != "" {
+	if what := gs.forTable(m.GetGame(), m.GetScript()).unknownGame(m.GetGame(), m.GetGameVersion()); what != "" {
 		return what
 	}
 	return versions.Unknown(m)

@@ -179,7 +179,9 @@ type Command struct {
 	//	*Command_Deal
 	//	*Command_Check
 	//	*Command_Void
+	//	*Command_Step
 	Body          isCommand_Body `protobuf_oneof:"body"`
+	Outcome       *Outcome       `protobuf:"bytes,16,opt,name=outcome,proto3" json:"outcome,omitempty"` // level 10: with a Move, Bot or Step of a scripted game
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -345,6 +347,22 @@ func (x *Command) GetVoid() *Void {
 	return nil
 }
 
+func (x *Command) GetStep() *Step {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Step); ok {
+			return x.Step
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetOutcome() *Outcome {
+	if x != nil {
+		return x.Outcome
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -401,6 +419,10 @@ type Command_Void struct {
 	Void *Void `protobuf:"bytes,14,opt,name=void,proto3,oneof"` // level 10
 }
 
+type Command_Step struct {
+	Step *Step `protobuf:"bytes,15,opt,name=step,proto3,oneof"` // level 10
+}
+
 func (*Command_Create) isCommand_Body() {}
 
 func (*Command_TookOver) isCommand_Body() {}
@@ -427,6 +449,138 @@ func (*Command_Check) isCommand_Body() {}
 
 func (*Command_Void) isCommand_Body() {}
 
+func (*Command_Step) isCommand_Body() {}
+
+// Step carries out the oldest pending action of a scripted hand: its setup, a timeout or a resignation.
+type Step struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Step) Reset() {
+	*x = Step{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Step) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Step) ProtoMessage() {}
+
+func (x *Step) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Step.ProtoReflect.Descriptor instead.
+func (*Step) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{2}
+}
+
+// Outcome is what the leader's worker has computed for a command. It applies only to the position that it started from.
+type Outcome struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Base          uint64                 `protobuf:"varint,1,opt,name=base,proto3" json:"base,omitempty"`           // the hand's number << 32 | the positions installed in it
+	Delta         []byte                 `protobuf:"bytes,2,opt,name=delta,proto3" json:"delta,omitempty"`          // views, prompts and result, relative to the base
+	State         []byte                 `protobuf:"bytes,3,opt,name=state,proto3" json:"state,omitempty"`          // never in an archive
+	Rejection     uint32                 `protobuf:"varint,4,opt,name=rejection,proto3" json:"rejection,omitempty"` // a teahouse.v1.Code; 0 = the move is accepted
+	Detail        string                 `protobuf:"bytes,5,opt,name=detail,proto3" json:"detail,omitempty"`        // of the rejection
+	Failed        bool                   `protobuf:"varint,6,opt,name=failed,proto3" json:"failed,omitempty"`       // the script failed
+	Abandoned     bool                   `protobuf:"varint,7,opt,name=abandoned,proto3" json:"abandoned,omitempty"` // the leader has had no worker for too long, which voids the table
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Outcome) Reset() {
+	*x = Outcome{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Outcome) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Outcome) ProtoMessage() {}
+
+func (x *Outcome) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
+func (*Outcome) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *Outcome) GetBase() uint64 {
+	if x != nil {
+		return x.Base
+	}
+	return 0
+}
+
+func (x *Outcome) GetDelta() []byte {
+	if x != nil {
+		return x.Delta
+	}
+	return nil
+}
+
+func (x *Outcome) GetState() []byte {
+	if x != nil {
+		return x.State
+	}
+	return nil
+}
+
+func (x *Outcome) GetRejection() uint32 {
+	if x != nil {
+		return x.Rejection
+	}
+	return 0
+}
+
+func (x *Outcome) GetDetail() string {
+	if x != nil {
+		return x.Detail
+	}
+	return ""
+}
+
+func (x *Outcome) GetFailed() bool {
+	if x != nil {
+		return x.Failed
+	}
+	return false
+}
+
+func (x *Outcome) GetAbandoned() bool {
+	if x != nil {
+		return x.Abandoned
+	}
+	return false
+}
+
 // Create makes a table. The leader that proposes it writes all settings into it that may differ between
 // the nodes' configurations.
 type Create struct {
@@ -435,13 +589,14 @@ type Create struct {
 	Timing        *Timing                `protobuf:"bytes,2,opt,name=timing,proto3" json:"timing,omitempty"`
 	Refuse        string                 `protobuf:"bytes,3,opt,name=refuse,proto3" json:"refuse,omitempty"`        // why the leader refuses the table; empty = it does not
 	Permanent     bool                   `protobuf:"varint,4,opt,name=permanent,proto3" json:"permanent,omitempty"` // level 10: every leader would refuse it
+	Script        []byte                 `protobuf:"bytes,5,opt,name=script,proto3" json:"script,omitempty"`        // level 10: the description of a scripted game
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Create) Reset() {
 	*x = Create{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[2]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -453,7 +608,7 @@ func (x *Create) String() string {
 func (*Create) ProtoMessage() {}
 
 func (x *Create) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[2]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -466,7 +621,7 @@ func (x *Create) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Create.ProtoReflect.Descriptor instead.
 func (*Create) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{2}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Create) GetSpec() *linkpb.CreateTable {
@@ -497,6 +652,13 @@ func (x *Create) GetPermanent() bool {
 	return false
 }
 
+func (x *Create) GetScript() []byte {
+	if x != nil {
+		return x.Script
+	}
+	return nil
+}
+
 // Timing holds a table's own periods in log time.
 type Timing struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
@@ -518,7 +680,7 @@ type Timing struct {
 
 func (x *Timing) Reset() {
 	*x = Timing{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[3]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -530,7 +692,7 @@ func (x *Timing) String() string {
 func (*Timing) ProtoMessage() {}
 
 func (x *Timing) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[3]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -543,7 +705,7 @@ func (x *Timing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timing.ProtoReflect.Descriptor instead.
 func (*Timing) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{3}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Timing) GetAttachMs() uint32 {
@@ -642,7 +804,7 @@ type Cover struct {
 
 func (x *Cover) Reset() {
 	*x = Cover{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[4]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -654,7 +816,7 @@ func (x *Cover) String() string {
 func (*Cover) ProtoMessage() {}
 
 func (x *Cover) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[4]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -667,7 +829,7 @@ func (x *Cover) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cover.ProtoReflect.Descriptor instead.
 func (*Cover) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{4}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Cover) GetLengthsMs() []uint32 {
@@ -709,7 +871,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[5]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -721,7 +883,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[5]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -734,7 +896,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{5}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Clock) GetReserveMs() uint32 {
@@ -797,7 +959,7 @@ type TookOver struct {
 
 func (x *TookOver) Reset() {
 	*x = TookOver{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[6]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -809,7 +971,7 @@ func (x *TookOver) String() string {
 func (*TookOver) ProtoMessage() {}
 
 func (x *TookOver) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[6]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -822,7 +984,7 @@ func (x *TookOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TookOver.ProtoReflect.Descriptor instead.
 func (*TookOver) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{6}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *TookOver) GetNode() string {
@@ -853,7 +1015,7 @@ type Attach struct {
 
 func (x *Attach) Reset() {
 	*x = Attach{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[7]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -865,7 +1027,7 @@ func (x *Attach) String() string {
 func (*Attach) ProtoMessage() {}
 
 func (x *Attach) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[7]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -878,7 +1040,7 @@ func (x *Attach) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Attach.ProtoReflect.Descriptor instead.
 func (*Attach) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{7}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Attach) GetPlayer() uint64 {
@@ -935,7 +1097,7 @@ type Detach struct {
 
 func (x *Detach) Reset() {
 	*x = Detach{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[8]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -947,7 +1109,7 @@ func (x *Detach) String() string {
 func (*Detach) ProtoMessage() {}
 
 func (x *Detach) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[8]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -960,7 +1122,7 @@ func (x *Detach) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Detach.ProtoReflect.Descriptor instead.
 func (*Detach) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{8}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Detach) GetSeat() uint32 {
@@ -996,7 +1158,7 @@ type Move struct {
 
 func (x *Move) Reset() {
 	*x = Move{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[9]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1008,7 +1170,7 @@ func (x *Move) String() string {
 func (*Move) ProtoMessage() {}
 
 func (x *Move) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[9]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1021,7 +1183,7 @@ func (x *Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Move.ProtoReflect.Descriptor instead.
 func (*Move) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{9}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Move) GetPlayer() uint64 {
@@ -1111,7 +1273,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[10]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1123,7 +1285,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[10]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1136,7 +1298,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{10}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Leave) GetPlayer() uint64 {
@@ -1166,7 +1328,7 @@ type Deadline struct {
 
 func (x *Deadline) Reset() {
 	*x = Deadline{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[11]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1178,7 +1340,7 @@ func (x *Deadline) String() string {
 func (*Deadline) ProtoMessage() {}
 
 func (x *Deadline) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[11]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1191,7 +1353,7 @@ func (x *Deadline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Deadline.ProtoReflect.Descriptor instead.
 func (*Deadline) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{11}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Deadline) GetSeat() uint32 {
@@ -1233,7 +1395,7 @@ type Bot struct {
 
 func (x *Bot) Reset() {
 	*x = Bot{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1245,7 +1407,7 @@ func (x *Bot) String() string {
 func (*Bot) ProtoMessage() {}
 
 func (x *Bot) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1258,7 +1420,7 @@ func (x *Bot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Bot.ProtoReflect.Descriptor instead.
 func (*Bot) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{12}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Bot) GetSeat() uint32 {
@@ -1291,7 +1453,7 @@ type Settled struct {
 
 func (x *Settled) Reset() {
 	*x = Settled{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1303,7 +1465,7 @@ func (x *Settled) String() string {
 func (*Settled) ProtoMessage() {}
 
 func (x *Settled) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1316,7 +1478,7 @@ func (x *Settled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Settled.ProtoReflect.Descriptor instead.
 func (*Settled) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{13}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Settled) GetHand() uint32 {
@@ -1336,7 +1498,7 @@ type Freed struct {
 
 func (x *Freed) Reset() {
 	*x = Freed{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1348,7 +1510,7 @@ func (x *Freed) String() string {
 func (*Freed) ProtoMessage() {}
 
 func (x *Freed) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1361,7 +1523,7 @@ func (x *Freed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Freed.ProtoReflect.Descriptor instead.
 func (*Freed) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{14}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Freed) GetPlayer() uint64 {
@@ -1382,7 +1544,7 @@ type Check struct {
 
 func (x *Check) Reset() {
 	*x = Check{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1394,7 +1556,7 @@ func (x *Check) String() string {
 func (*Check) ProtoMessage() {}
 
 func (x *Check) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1407,7 +1569,7 @@ func (x *Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check.ProtoReflect.Descriptor instead.
 func (*Check) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{15}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Check) GetCommands() uint64 {
@@ -1434,7 +1596,7 @@ type Void struct {
 
 func (x *Void) Reset() {
 	*x = Void{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1446,7 +1608,7 @@ func (x *Void) String() string {
 func (*Void) ProtoMessage() {}
 
 func (x *Void) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1459,7 +1621,7 @@ func (x *Void) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Void.ProtoReflect.Descriptor instead.
 func (*Void) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{16}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Void) GetTable() *Table {
@@ -1480,7 +1642,7 @@ type Quarantine struct {
 
 func (x *Quarantine) Reset() {
 	*x = Quarantine{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1492,7 +1654,7 @@ func (x *Quarantine) String() string {
 func (*Quarantine) ProtoMessage() {}
 
 func (x *Quarantine) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1505,7 +1667,7 @@ func (x *Quarantine) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Quarantine.ProtoReflect.Descriptor instead.
 func (*Quarantine) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{17}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Quarantine) GetWhy() []byte {
@@ -1531,7 +1693,7 @@ type Deal struct {
 
 func (x *Deal) Reset() {
 	*x = Deal{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1543,7 +1705,7 @@ func (x *Deal) String() string {
 func (*Deal) ProtoMessage() {}
 
 func (x *Deal) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1556,7 +1718,7 @@ func (x *Deal) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Deal.ProtoReflect.Descriptor instead.
 func (*Deal) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{18}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{20}
 }
 
 // Shard is the head of a snapshot; its Table messages follow it.
@@ -1573,7 +1735,7 @@ type Shard struct {
 
 func (x *Shard) Reset() {
 	*x = Shard{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1585,7 +1747,7 @@ func (x *Shard) String() string {
 func (*Shard) ProtoMessage() {}
 
 func (x *Shard) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1598,7 +1760,7 @@ func (x *Shard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Shard.ProtoReflect.Descriptor instead.
 func (*Shard) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{19}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Shard) GetNowMs() uint64 {
@@ -1675,16 +1837,21 @@ type Table struct {
 	Scoring  string `protobuf:"bytes,40,opt,name=scoring,proto3" json:"scoring,omitempty"`                    // as in teahouse.v1.Opened
 	LastHand uint32 `protobuf:"varint,41,opt,name=last_hand,json=lastHand,proto3" json:"last_hand,omitempty"` // with which a resignation has ended the round; 0 = none has
 	// Level 10.
-	Commands      uint64      `protobuf:"varint,35,opt,name=commands,proto3" json:"commands,omitempty"`   // applied to a checked table, without Check and Void
-	Confirmed     uint32      `protobuf:"varint,36,opt,name=confirmed,proto3" json:"confirmed,omitempty"` // the last finished hand that a Check has covered
-	Quarantine    *Quarantine `protobuf:"bytes,37,opt,name=quarantine,proto3" json:"quarantine,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Commands   uint64      `protobuf:"varint,35,opt,name=commands,proto3" json:"commands,omitempty"`   // applied to a checked table, without Check and Void
+	Confirmed  uint32      `protobuf:"varint,36,opt,name=confirmed,proto3" json:"confirmed,omitempty"` // the last finished hand that a Check has covered
+	Quarantine *Quarantine `protobuf:"bytes,37,opt,name=quarantine,proto3" json:"quarantine,omitempty"`
+	// Level 10, for a scripted game.
+	Script         []byte `protobuf:"bytes,42,opt,name=script,proto3" json:"script,omitempty"`                                        // as in Create
+	ScriptFailures uint32 `protobuf:"varint,43,opt,name=script_failures,json=scriptFailures,proto3" json:"script_failures,omitempty"` // in a row
+	ScriptRecorded uint32 `protobuf:"varint,44,opt,name=script_recorded,json=scriptRecorded,proto3" json:"script_recorded,omitempty"` // bytes of the open hand's positions in its archive
+	ScriptStreamed uint32 `protobuf:"varint,45,opt,name=script_streamed,json=scriptStreamed,proto3" json:"script_streamed,omitempty"` // bytes of its views and prompts in the streams
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Table) Reset() {
 	*x = Table{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1696,7 +1863,7 @@ func (x *Table) String() string {
 func (*Table) ProtoMessage() {}
 
 func (x *Table) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1709,7 +1876,7 @@ func (x *Table) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Table.ProtoReflect.Descriptor instead.
 func (*Table) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{20}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Table) GetId() uint64 {
@@ -1950,6 +2117,34 @@ func (x *Table) GetQuarantine() *Quarantine {
 	return nil
 }
 
+func (x *Table) GetScript() []byte {
+	if x != nil {
+		return x.Script
+	}
+	return nil
+}
+
+func (x *Table) GetScriptFailures() uint32 {
+	if x != nil {
+		return x.ScriptFailures
+	}
+	return 0
+}
+
+func (x *Table) GetScriptRecorded() uint32 {
+	if x != nil {
+		return x.ScriptRecorded
+	}
+	return 0
+}
+
+func (x *Table) GetScriptStreamed() uint32 {
+	if x != nil {
+		return x.ScriptStreamed
+	}
+	return 0
+}
+
 // Turn is whom the table openly waits for, as its seats were told.
 type Turn struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1962,7 +2157,7 @@ type Turn struct {
 
 func (x *Turn) Reset() {
 	*x = Turn{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1974,7 +2169,7 @@ func (x *Turn) String() string {
 func (*Turn) ProtoMessage() {}
 
 func (x *Turn) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1987,7 +2182,7 @@ func (x *Turn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Turn.ProtoReflect.Descriptor instead.
 func (*Turn) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{21}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Turn) GetSeats() []uint32 {
@@ -2051,7 +2246,7 @@ type Seat struct {
 
 func (x *Seat) Reset() {
 	*x = Seat{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2063,7 +2258,7 @@ func (x *Seat) String() string {
 func (*Seat) ProtoMessage() {}
 
 func (x *Seat) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2076,7 +2271,7 @@ func (x *Seat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seat.ProtoReflect.Descriptor instead.
 func (*Seat) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{22}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Seat) GetPlayer() uint64 {
@@ -2311,7 +2506,7 @@ type Prompt struct {
 
 func (x *Prompt) Reset() {
 	*x = Prompt{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2323,7 +2518,7 @@ func (x *Prompt) String() string {
 func (*Prompt) ProtoMessage() {}
 
 func (x *Prompt) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2336,7 +2531,7 @@ func (x *Prompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prompt.ProtoReflect.Descriptor instead.
 func (*Prompt) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{23}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Prompt) GetNumber() uint64 {
@@ -2400,7 +2595,7 @@ type Pending struct {
 
 func (x *Pending) Reset() {
 	*x = Pending{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2412,7 +2607,7 @@ func (x *Pending) String() string {
 func (*Pending) ProtoMessage() {}
 
 func (x *Pending) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2425,7 +2620,7 @@ func (x *Pending) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pending.ProtoReflect.Descriptor instead.
 func (*Pending) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{24}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Pending) GetHand() uint32 {
@@ -2459,7 +2654,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"advance_ms\x18\x01 \x01(\x04R\tadvanceMs\x12\x16\n" +
 	"\x06origin\x18\x02 \x01(\x04R\x06origin\x12\x16\n" +
 	"\x06number\x18\x03 \x01(\x04R\x06number\x12\x1a\n" +
-	"\bcommands\x18\x04 \x03(\fR\bcommands\"\xc4\x05\n" +
+	"\bcommands\x18\x04 \x03(\fR\bcommands\"\xa9\x06\n" +
 	"\aCommand\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x123\n" +
 	"\x06create\x18\x02 \x01(\v2\x19.teahouse.table.v1.CreateH\x00R\x06create\x12:\n" +
@@ -2475,13 +2670,25 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x05freed\x18\v \x01(\v2\x18.teahouse.table.v1.FreedH\x00R\x05freed\x12-\n" +
 	"\x04deal\x18\f \x01(\v2\x17.teahouse.table.v1.DealH\x00R\x04deal\x120\n" +
 	"\x05check\x18\r \x01(\v2\x18.teahouse.table.v1.CheckH\x00R\x05check\x12-\n" +
-	"\x04void\x18\x0e \x01(\v2\x17.teahouse.table.v1.VoidH\x00R\x04voidB\x06\n" +
-	"\x04body\"\xa4\x01\n" +
+	"\x04void\x18\x0e \x01(\v2\x17.teahouse.table.v1.VoidH\x00R\x04void\x12-\n" +
+	"\x04step\x18\x0f \x01(\v2\x17.teahouse.table.v1.StepH\x00R\x04step\x124\n" +
+	"\aoutcome\x18\x10 \x01(\v2\x1a.teahouse.table.v1.OutcomeR\aoutcomeB\x06\n" +
+	"\x04body\"\x06\n" +
+	"\x04Step\"\xb5\x01\n" +
+	"\aOutcome\x12\x12\n" +
+	"\x04base\x18\x01 \x01(\x04R\x04base\x12\x14\n" +
+	"\x05delta\x18\x02 \x01(\fR\x05delta\x12\x14\n" +
+	"\x05state\x18\x03 \x01(\fR\x05state\x12\x1c\n" +
+	"\trejection\x18\x04 \x01(\rR\trejection\x12\x16\n" +
+	"\x06detail\x18\x05 \x01(\tR\x06detail\x12\x16\n" +
+	"\x06failed\x18\x06 \x01(\bR\x06failed\x12\x1c\n" +
+	"\tabandoned\x18\a \x01(\bR\tabandoned\"\xbc\x01\n" +
 	"\x06Create\x121\n" +
 	"\x04spec\x18\x01 \x01(\v2\x1d.teahouse.link.v1.CreateTableR\x04spec\x121\n" +
 	"\x06timing\x18\x02 \x01(\v2\x19.teahouse.table.v1.TimingR\x06timing\x12\x16\n" +
 	"\x06refuse\x18\x03 \x01(\tR\x06refuse\x12\x1c\n" +
-	"\tpermanent\x18\x04 \x01(\bR\tpermanent\"\x96\x03\n" +
+	"\tpermanent\x18\x04 \x01(\bR\tpermanent\x12\x16\n" +
+	"\x06script\x18\x05 \x01(\fR\x06script\"\x96\x03\n" +
 	"\x06Timing\x12\x1b\n" +
 	"\tattach_ms\x18\x01 \x01(\rR\battachMs\x12'\n" +
 	"\x0fintermission_ms\x18\x02 \x01(\rR\x0eintermissionMs\x12\x17\n" +
@@ -2573,7 +2780,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\acreated\x18\x02 \x01(\x04R\acreated\x12\x18\n" +
 	"\arefused\x18\x03 \x03(\x04R\arefused\x12'\n" +
 	"\x0funsettled_bound\x18\x04 \x01(\rR\x0eunsettledBound\x12\x16\n" +
-	"\x06tables\x18\x05 \x01(\x04R\x06tables\"\xbd\b\n" +
+	"\x06tables\x18\x05 \x01(\x04R\x06tables\"\xd0\t\n" +
 	"\x05Table\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06secret\x18\x02 \x01(\fR\x06secret\x12\x12\n" +
@@ -2613,7 +2820,11 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\tconfirmed\x18$ \x01(\rR\tconfirmed\x12=\n" +
 	"\n" +
 	"quarantine\x18% \x01(\v2\x1d.teahouse.table.v1.QuarantineR\n" +
-	"quarantine\"T\n" +
+	"quarantine\x12\x16\n" +
+	"\x06script\x18* \x01(\fR\x06script\x12'\n" +
+	"\x0fscript_failures\x18+ \x01(\rR\x0escriptFailures\x12'\n" +
+	"\x0fscript_recorded\x18, \x01(\rR\x0escriptRecorded\x12'\n" +
+	"\x0fscript_streamed\x18- \x01(\rR\x0escriptStreamed\"T\n" +
 	"\x04Turn\x12\x14\n" +
 	"\x05seats\x18\x01 \x03(\rR\x05seats\x12\x1b\n" +
 	"\topened_ms\x18\x02 \x01(\x04R\bopenedMs\x12\x19\n" +
@@ -2693,73 +2904,77 @@ func file_node_table_tablepb_table_proto_rawDescGZIP() []byte {
 }
 
 var file_node_table_tablepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 25)
+var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 27)
 var file_node_table_tablepb_table_proto_goTypes = []any{
 	(Phase)(0),                  // 0: teahouse.table.v1.Phase
 	(*Batch)(nil),               // 1: teahouse.table.v1.Batch
 	(*Command)(nil),             // 2: teahouse.table.v1.Command
-	(*Create)(nil),              // 3: teahouse.table.v1.Create
-	(*Timing)(nil),              // 4: teahouse.table.v1.Timing
-	(*Cover)(nil),               // 5: teahouse.table.v1.Cover
-	(*Clock)(nil),               // 6: teahouse.table.v1.Clock
-	(*TookOver)(nil),            // 7: teahouse.table.v1.TookOver
-	(*Attach)(nil),              // 8: teahouse.table.v1.Attach
-	(*Detach)(nil),              // 9: teahouse.table.v1.Detach
-	(*Move)(nil),                // 10: teahouse.table.v1.Move
-	(*Leave)(nil),               // 11: teahouse.table.v1.Leave
-	(*Deadline)(nil),            // 12: teahouse.table.v1.Deadline
-	(*Bot)(nil),                 // 13: teahouse.table.v1.Bot
-	(*Settled)(nil),             // 14: teahouse.table.v1.Settled
-	(*Freed)(nil),               // 15: teahouse.table.v1.Freed
-	(*Check)(nil),               // 16: teahouse.table.v1.Check
-	(*Void)(nil),                // 17: teahouse.table.v1.Void
-	(*Quarantine)(nil),          // 18: teahouse.table.v1.Quarantine
-	(*Deal)(nil),                // 19: teahouse.table.v1.Deal
-	(*Shard)(nil),               // 20: teahouse.table.v1.Shard
-	(*Table)(nil),               // 21: teahouse.table.v1.Table
-	(*Turn)(nil),                // 22: teahouse.table.v1.Turn
-	(*Seat)(nil),                // 23: teahouse.table.v1.Seat
-	(*Prompt)(nil),              // 24: teahouse.table.v1.Prompt
-	(*Pending)(nil),             // 25: teahouse.table.v1.Pending
-	(*linkpb.CreateTable)(nil),  // 26: teahouse.link.v1.CreateTable
-	(wirepb.AutoPlay)(0),        // 27: teahouse.v1.AutoPlay
-	(*wirepb.ArchiveEntry)(nil), // 28: teahouse.v1.ArchiveEntry
-	(*wirepb.Revealed)(nil),     // 29: teahouse.v1.Revealed
+	(*Step)(nil),                // 3: teahouse.table.v1.Step
+	(*Outcome)(nil),             // 4: teahouse.table.v1.Outcome
+	(*Create)(nil),              // 5: teahouse.table.v1.Create
+	(*Timing)(nil),              // 6: teahouse.table.v1.Timing
+	(*Cover)(nil),               // 7: teahouse.table.v1.Cover
+	(*Clock)(nil),               // 8: teahouse.table.v1.Clock
+	(*TookOver)(nil),            // 9: teahouse.table.v1.TookOver
+	(*Attach)(nil),              // 10: teahouse.table.v1.Attach
+	(*Detach)(nil),              // 11: teahouse.table.v1.Detach
+	(*Move)(nil),                // 12: teahouse.table.v1.Move
+	(*Leave)(nil),               // 13: teahouse.table.v1.Leave
+	(*Deadline)(nil),            // 14: teahouse.table.v1.Deadline
+	(*Bot)(nil),                 // 15: teahouse.table.v1.Bot
+	(*Settled)(nil),             // 16: teahouse.table.v1.Settled
+	(*Freed)(nil),               // 17: teahouse.table.v1.Freed
+	(*Check)(nil),               // 18: teahouse.table.v1.Check
+	(*Void)(nil),                // 19: teahouse.table.v1.Void
+	(*Quarantine)(nil),          // 20: teahouse.table.v1.Quarantine
+	(*Deal)(nil),                // 21: teahouse.table.v1.Deal
+	(*Shard)(nil),               // 22: teahouse.table.v1.Shard
+	(*Table)(nil),               // 23: teahouse.table.v1.Table
+	(*Turn)(nil),                // 24: teahouse.table.v1.Turn
+	(*Seat)(nil),                // 25: teahouse.table.v1.Seat
+	(*Prompt)(nil),              // 26: teahouse.table.v1.Prompt
+	(*Pending)(nil),             // 27: teahouse.table.v1.Pending
+	(*linkpb.CreateTable)(nil),  // 28: teahouse.link.v1.CreateTable
+	(wirepb.AutoPlay)(0),        // 29: teahouse.v1.AutoPlay
+	(*wirepb.ArchiveEntry)(nil), // 30: teahouse.v1.ArchiveEntry
+	(*wirepb.Revealed)(nil),     // 31: teahouse.v1.Revealed
 }
 var file_node_table_tablepb_table_proto_depIdxs = []int32{
-	3,  // 0: teahouse.table.v1.Command.create:type_name -> teahouse.table.v1.Create
-	7,  // 1: teahouse.table.v1.Command.took_over:type_name -> teahouse.table.v1.TookOver
-	8,  // 2: teahouse.table.v1.Command.attach:type_name -> teahouse.table.v1.Attach
-	9,  // 3: teahouse.table.v1.Command.detach:type_name -> teahouse.table.v1.Detach
-	10, // 4: teahouse.table.v1.Command.move:type_name -> teahouse.table.v1.Move
-	11, // 5: teahouse.table.v1.Command.leave:type_name -> teahouse.table.v1.Leave
-	12, // 6: teahouse.table.v1.Command.deadline:type_name -> teahouse.table.v1.Deadline
-	13, // 7: teahouse.table.v1.Command.bot:type_name -> teahouse.table.v1.Bot
-	14, // 8: teahouse.table.v1.Command.settled:type_name -> teahouse.table.v1.Settled
-	15, // 9: teahouse.table.v1.Command.freed:type_name -> teahouse.table.v1.Freed
-	19, // 10: teahouse.table.v1.Command.deal:type_name -> teahouse.table.v1.Deal
-	16, // 11: teahouse.table.v1.Command.check:type_name -> teahouse.table.v1.Check
-	17, // 12: teahouse.table.v1.Command.void:type_name -> teahouse.table.v1.Void
-	26, // 13: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
-	4,  // 14: teahouse.table.v1.Create.timing:type_name -> teahouse.table.v1.Timing
-	6,  // 15: teahouse.table.v1.Timing.clock:type_name -> teahouse.table.v1.Clock
-	5,  // 16: teahouse.table.v1.Timing.cover:type_name -> teahouse.table.v1.Cover
-	27, // 17: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
-	21, // 18: teahouse.table.v1.Void.table:type_name -> teahouse.table.v1.Table
-	4,  // 19: teahouse.table.v1.Table.timing:type_name -> teahouse.table.v1.Timing
-	23, // 20: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
-	0,  // 21: teahouse.table.v1.Table.phase:type_name -> teahouse.table.v1.Phase
-	28, // 22: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
-	25, // 23: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
-	29, // 24: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
-	22, // 25: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
-	18, // 26: teahouse.table.v1.Table.quarantine:type_name -> teahouse.table.v1.Quarantine
-	24, // 27: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
-	28, // [28:28] is the sub-list for method output_type
-	28, // [28:28] is the sub-list for method input_type
-	28, // [28:28] is the sub-list for extension type_name
-	28, // [28:28] is the sub-list for extension extendee
-	0,  // [0:28] is the sub-list for field type_name
+	5,  // 0: teahouse.table.v1.Command.create:type_name -> teahouse.table.v1.Create
+	9,  // 1: teahouse.table.v1.Command.took_over:type_name -> teahouse.table.v1.TookOver
+	10, // 2: teahouse.table.v1.Command.attach:type_name -> teahouse.table.v1.Attach
+	11, // 3: teahouse.table.v1.Command.detach:type_name -> teahouse.table.v1.Detach
+	12, // 4: teahouse.table.v1.Command.move:type_name -> teahouse.table.v1.Move
+	13, // 5: teahouse.table.v1.Command.leave:type_name -> teahouse.table.v1.Leave
+	14, // 6: teahouse.table.v1.Command.deadline:type_name -> teahouse.table.v1.Deadline
+	15, // 7: teahouse.table.v1.Command.bot:type_name -> teahouse.table.v1.Bot
+	16, // 8: teahouse.table.v1.Command.settled:type_name -> teahouse.table.v1.Settled
+	17, // 9: teahouse.table.v1.Command.freed:type_name -> teahouse.table.v1.Freed
+	21, // 10: teahouse.table.v1.Command.deal:type_name -> teahouse.table.v1.Deal
+	18, // 11: teahouse.table.v1.Command.check:type_name -> teahouse.table.v1.Check
+	19, // 12: teahouse.table.v1.Command.void:type_name -> teahouse.table.v1.Void
+	3,  // 13: teahouse.table.v1.Command.step:type_name -> teahouse.table.v1.Step
+	4,  // 14: teahouse.table.v1.Command.outcome:type_name -> teahouse.table.v1.Outcome
+	28, // 15: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
+	6,  // 16: teahouse.table.v1.Create.timing:type_name -> teahouse.table.v1.Timing
+	8,  // 17: teahouse.table.v1.Timing.clock:type_name -> teahouse.table.v1.Clock
+	7,  // 18: teahouse.table.v1.Timing.cover:type_name -> teahouse.table.v1.Cover
+	29, // 19: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
+	23, // 20: teahouse.table.v1.Void.table:type_name -> teahouse.table.v1.Table
+	6,  // 21: teahouse.table.v1.Table.timing:type_name -> teahouse.table.v1.Timing
+	25, // 22: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
+	0,  // 23: teahouse.table.v1.Table.phase:type_name -> teahouse.table.v1.Phase
+	30, // 24: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
+	27, // 25: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
+	31, // 26: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
+	24, // 27: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
+	20, // 28: teahouse.table.v1.Table.quarantine:type_name -> teahouse.table.v1.Quarantine
+	26, // 29: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
+	30, // [30:30] is the sub-list for method output_type
+	30, // [30:30] is the sub-list for method input_type
+	30, // [30:30] is the sub-list for extension type_name
+	30, // [30:30] is the sub-list for extension extendee
+	0,  // [0:30] is the sub-list for field type_name
 }
 
 func init() { file_node_table_tablepb_table_proto_init() }
@@ -2781,6 +2996,7 @@ func file_node_table_tablepb_table_proto_init() {
 		(*Command_Deal)(nil),
 		(*Command_Check)(nil),
 		(*Command_Void)(nil),
+		(*Command_Step)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -2788,7 +3004,7 @@ func file_node_table_tablepb_table_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_node_table_tablepb_table_proto_rawDesc), len(file_node_table_tablepb_table_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   25,
+			NumMessages:   27,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -22,6 +22,7 @@ type Game struct {
 
 	description Description
 	encoded     []byte
+	limit       time.Duration
 	worker      Worker // nil in a table's copy
 }
 
@@ -89,6 +90,7 @@ func build(d Description) (g *Game, err error) {
 		}
 	}()
 	g.Game = typed.New(def)
+	g.limit = g.Limits()[0].Limit
 	return g, nil
 }
 
@@ -116,6 +118,17 @@ func (o Option) build() (out game.Option, err error) {
 
 // Traits implements game.Described.
 func (g *Game) Traits() game.Traits { return game.TraitsOf(g.Game) }
+
+// Current returns the game as its worker describes it now, which differs after a reload.
+func (g *Game) Current() *Game {
+	if g.worker == nil || g.worker.Describe().Build == g.description.Build {
+		return g
+	}
+	if reloaded, err := New(g.worker); err == nil {
+		return reloaded
+	}
+	return g
+}
 
 // Encoded returns the description as a table stores it. It must not be modified.
 func (g *Game) Encoded() []byte { return g.encoded }

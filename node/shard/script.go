@@ -1,0 +1,265 @@
+package shard
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/table"
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/script"
+	"teahouse/pkg/wire/wirepb"
+)
+
+const (
+	// maxQueued bounds the moves that wait for a worker at one table.
+	maxQueued = 4 * game.MaxSeats
+	// workerWait is the longest wait for a free worker.
+	workerWait = 5 * time.Second
+	// workerRetry is the pause before a step or a bot's move is tried again without one.
+	workerRetry = 250 * time.Millisecond
+	// abandonAfter is how long a step waits for a worker before its table is voided.
+	abandonAfter = time.Minute
+	// deadlineGraceMS is the longest that a table's deadlines wait for moves that have reached the leader.
+	deadlineGraceMS = 3000
+	// deferredPollMS is how often such deadlines are looked at.
+	deferredPollMS = 10
+)
+
+// scripts is one leader's work for the tables of scripted games. Each table has at most one command between a worker
+// and the log, so every call starts from the committed position.
+type scripts struct {
+	s   *Shard
+	ctx context.Context // ends with the leadership
+
+	mu    sync.Mutex             // locked after Shard.mu and moves.mu
+	lanes map[game.TableID]*lane // the tables with work; nil once the leadership has ended
+}
+
+// lane is the work of one table. The goroutine or the log entry that is working on it calls next when it is done.
+type lane struct {
+	queue  []scriptedMove
+	moving bool // a player's move has left the queue and has no answer yet
+	poked  bool // the table may need a Step
+}
+
+// scriptedMove is a Move or Bot that still lacks its outcome. The item lacks its bytes.
+type scriptedMove struct {
+	command *tablepb.Command
+	item
+}
+
+var unavailable = &table.Reply{Code: wirepb.Code_TABLE_UNAVAILABLE, Detail: "no worker is available for this game"}
+
+func (m scriptedMove) refuse(r *table.Reply) {
+	m.span.End(r.Code.String())
+	m.answer(r)
+}
+
+// add queues a move. The code is OK, NOT_LEADER or BUSY.
+func (sc *scripts) add(c *tablepb.Command, it item) game.Code {
+	if sc == nil {
+		return wirepb.Code_NOT_LEADER
+	}
+	sc.mu.Lock()
+	defer sc.mu.Unlock()
+	l := sc.laneLocked(game.TableID(c.GetTable()))
+	switch {
+	case l == nil:
+		return wirepb.Code_NOT_LEADER
+	case len(l.queue) >= maxQueued:
+		sc.s.moves.busy.Add(1)
+		return wirepb.Code_BUSY
+	}
+	l.queue = append(l.queue, scriptedMove{c, it})
+	return wirepb.Code_OK
+}
+
+// poke notes that a table needs a Step.
+func (sc *scripts) poke(id game.TableID) {
+	sc.mu.Lock()
+	defer sc.mu.Unlock()
+	if l := sc.laneLocked(id); l != nil {
+		l.poked = true
+	}
+}
+
+// laneLocked returns a table's lane, and starts it if it is new; nil after the leadership.
+func (sc *scripts) laneLocked(id game.TableID) *lane {
+	l := sc.lanes[id]
+	if l == nil && sc.lanes != nil {
+		l = new(lane)
+		sc.lanes[id] = l
+		sc.s.workers.Go(func() { sc.run(id, l) })
+	}
+	return l
+}
+
+// next continues with a lane, or ends it.
+func (sc *scripts) next(id game.TableID, l *lane) {
+	sc.mu.Lock()
+	defer sc.mu.Unlock()
+	l.moving = false
+	if sc.lanes != nil && (l.poked || len(l.queue) > 0) {
+		sc.s.workers.Go(func() { sc.run(id, l) })
+	} else {
+		delete(sc.lanes, id)
+	}
+}
+
+// moving reports whether a player's move is on its way at a table.
+func (sc *scripts) moving(id game.TableID) bool {
+	sc.mu.Lock()
+	defer sc.mu.Unlock()
+	l := sc.lanes[id]
+	return l != nil && (l.moving || slices.ContainsFunc(l.queue, func(m scriptedMove) bool { return m.command.GetMove() != nil }))
+}
+
+// end refuses the queued moves.
+func (sc *scripts) end() {
+	sc.mu.Lock()
+	lanes := sc.lanes
+	sc.lanes = nil
+	sc.mu.Unlock()
+	for _, l := range lanes {
+		sc.flush(l, &table.Reply{Code: wirepb.Code_NOT_LEADER, Detail: "leadership lost before the proposal"})
+	}
+}
+
+func (sc *scripts) flush(l *lane, r *table.Reply) {
+	sc.mu.Lock()
+	queue := l.queue
+	l.queue = nil
+	sc.mu.Unlock()
+	for _, m := range queue {
+		m.refuse(r)
+	}
+}
+
+// take returns a lane's next command, if there is one: a Step goes before the moves. The task is nil if the command
+// needs no worker.
+func (sc *scripts) take(id game.TableID, l *lane) (m scriptedMove, task *script.Task, base uint64, w script.Worker) {
+	sc.s.mu.Lock()
+	defer sc.s.mu.Unlock()
+	sc.mu.Lock()
+	defer sc.mu.Unlock()
+	l.poked = false
+	t := sc.s.state.Table(id)
+	switch {
+	case t != nil && t.Waiting():
+		m.command = &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Step{Step: &tablepb.Step{}}}
+		m.answer = func(*table.Reply) {} // a table that still waits is poked again
+	case len(l.queue) > 0:
+		m, l.queue = l.queue[0], l.queue[1:]
+		l.moving = m.command.GetMove() != nil
+	}
+	if m.command != nil && t != nil {
+		task, base = t.Task(m.command)
+		if g, is := sc.s.cfg.Games[t.Game().Name()].(*script.Game); is {
+			w = g.Worker()
+		}
+	}
+	return m, task, base, w
+}
+
+// run computes and proposes one command of a lane.
+func (sc *scripts) run(id game.TableID, l *lane) {
+	m, task, base, w := sc.take(id, l)
+	if m.command == nil {
+		sc.next(id, l)
+		return
+	}
+	answer := m.answer
+	m.answer = func(r *table.Reply) {
+		answer(r)
+		sc.next(id, l)
+	}
+	if task != nil {
+		if m.command.Outcome = sc.outcome(l, m.command, task, w); m.command.Outcome == nil {
+			if sc.ctx.Err() != nil {
+				refuse(m.item)
+			} else {
+				m.refuse(unavailable)
+			}
+			return
+		}
+		m.command.Outcome.Base = base
+	}
+	raw, err := proto.Marshal(m.command)
+	if err != nil {
+		m.refuse(internalError("the command cannot be encoded"))
+		return
+	}
+	m.item.command, m.source = raw, uint64(id)
+	code := sc.s.put(m.item)
+	if code == wirepb.Code_BUSY { // the work is done, and there is one such command per table
+		code = sc.s.runtime.Note(m.item)
+	}
+	if code != wirepb.Code_OK {
+		refuse(m.item)
+	}
+}
+
+// outcome asks a worker. It returns nil if none is available for a move, or the leadership has ended. A Step waits for one.
+func (sc *scripts) outcome(l *lane, c *tablepb.Command, task *script.Task, w script.Worker) *tablepb.Outcome {
+	id := game.TableID(c.GetTable())
+	for began := sc.s.cfg.Now(); sc.ctx.Err() == nil; {
+		ctx, cancel := context.WithTimeout(sc.ctx, workerWait)
+		r, err := task.Run(ctx, w)
+		cancel()
+		rejection, rejected := errors.AsType[*game.Error](err)
+		switch {
+		case err == nil:
+			if bot := c.GetBot(); bot != nil {
+				bot.Move = r.Move
+			}
+			return &tablepb.Outcome{Delta: r.Delta, State: r.State}
+		case rejected:
+			return &tablepb.Outcome{Rejection: uint32(rejection.Code), Detail: rejection.Detail}
+		case errors.Is(err, script.ErrFailed):
+			sc.s.cfg.Logger.Warn("a scripted table's call failed", "table", id.String(), "error", err)
+			return &tablepb.Outcome{Failed: true}
+		}
+		if sc.ctx.Err() == nil {
+			sc.flush(l, unavailable) // they would wait as long again
+		}
+		switch {
+		case c.GetStep() == nil:
+			return nil
+		case sc.s.cfg.Now().Sub(began) >= abandonAfter:
+			return &tablepb.Outcome{Abandoned: true}
+		}
+		select {
+		case <-sc.ctx.Done():
+		case <-time.After(workerRetry):
+		}
+	}
+	return nil
+}
+
+// thinkScripted queues a bot's move. If the script fails, the prompt's deadline answers.
+func (l *reign) thinkScripted(th botTurn) {
+	retry := func() { l.after(workerRetry, func() { l.thinkScripted(th) }) }
+	c := &tablepb.Command{Table: uint64(th.table), Body: &tablepb.Command_Bot{Bot: &tablepb.Bot{Seat: uint32(th.Seat), Prompt: th.Number}}}
+	code := l.scripts.add(c, item{answer: func(r *table.Reply) {
+		if r.Code == wirepb.Code_TABLE_UNAVAILABLE {
+			l.Post(retry)
+		}
+	}})
+	if code == wirepb.Code_BUSY {
+		retry()
+	}
+}
+
+// game returns the game for a new table, or nil.
+func (c *Config) game(name string) game.Game {
+	if g, is := c.Games[name].(*script.Game); is {
+		return g.Current()
+	}
+	return c.Games[name]
+}

@@ -1,0 +1,170 @@
+package table
+
+import (
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/script"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// A table of a scripted game runs no rules. The leader asks a worker and attaches the Outcome to a Move, Bot or Step.
+
+const (
+	// maxFailures is how many failed calls in a row void a table.
+	maxFailures = 3
+	// maxRecorded bounds the bytes that a hand's positions add to its archive.
+	maxRecorded = 2 << 20
+	// entryBytes is about what an entry takes in an archive besides its move and position.
+	entryBytes = 64
+	// maxStreamed bounds the bytes of views and prompts that the seats' streams keep. A client that is further behind
+	// gets a snapshot.
+	maxStreamed = 8 << 20
+)
+
+// scriptUse is what a scripted hand has used of these limits.
+type scriptUse struct{ failures, recorded, streamed uint32 }
+
+// errStale answers a command whose outcome was computed from another position. Clients retry.
+var errStale = game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "the table has changed meanwhile")
+
+// errNeedsRules is for uses of an archive that would run the rules outside a table.
+var errNeedsRules = game.Errorf(wirepb.Code_NOT_FOUND, "a hand of a scripted game can only be watched")
+
+// Scripted reports whether the table's rules run in a worker.
+func (t *Table) Scripted() bool {
+	_, is := t.game.(*script.Game)
+	return is
+}
+
+// description returns that of a scripted game, otherwise nil.
+func (t *Table) description() []byte {
+	if g, is := t.game.(*script.Game); is {
+		return g.Encoded()
+	}
+	return nil
+}
+
+// scriptedHand returns the open hand of a scripted game, otherwise nil.
+func (t *Table) scriptedHand() *script.Hand {
+	if h, is := t.play.(*script.Hand); is && t.phase == tablepb.Phase_PLAYING {
+		return h
+	}
+	return nil
+}
+
+// Waiting reports whether the open hand needs a Step.
+func (t *Table) Waiting() (waiting bool) {
+	if h := t.scriptedHand(); h != nil {
+		_, waiting = h.Pending()
+	}
+	return waiting
+}
+
+// revision identifies the position of a scripted hand within the round.
+func (t *Table) revision(h *script.Hand) uint64 { return uint64(t.hand)<<32 | uint64(h.Revision()) }
+
+// Task returns what a worker must compute for a Move, Bot or Step, and the Base of its Outcome. It returns nil if the table
+// would decide the command without an outcome.
+func (t *Table) Task(c *tablepb.Command) (task *script.Task, base uint64) {
+	h := t.scriptedHand()
+	if h == nil {
+		return nil, 0
+	}
+	asked := func(i int, prompt uint64) bool {
+		return i < len(t.seats) && prompt != 0 && t.seats[i].prompt.number == prompt
+	}
+	a, ok := h.Pending()
+	switch b := c.GetBody().(type) {
+	case *tablepb.Command_Move:
+		i, s, err := t.seatOf(b.Move.GetPlayer())
+		a = script.Action{Op: script.Move, Seat: i}
+		ok = err == nil && asked(i, b.Move.GetPrompt()) && b.Move.GetNumber() == s.number+1 && b.Move.GetEpoch() >= s.epoch && s.resigned == 0
+	case *tablepb.Command_Bot:
+		a = script.Action{Op: script.Bot, Seat: int(b.Bot.GetSeat())}
+		ok = asked(a.Seat, b.Bot.GetPrompt())
+	}
+	if !ok {
+		return nil, 0
+	}
+	return h.Task(t.id.String(), a, c.GetMove().GetMove()), t.revision(h)
+}
+
+// playMove passes a seat's move to the hand.
+func (t *Table) playMove(i int, move []byte) (game.Step, error) {
+	if h := t.scriptedHand(); h != nil {
+		return t.install(h, script.Action{Op: script.Move, Seat: i}, len(move))
+	}
+	return t.play.Move(i, move)
+}
+
+// step carries out the oldest pending action of a scripted hand.
+func (t *Table) step() error {
+	if !t.Waiting() {
+		return errStale
+	}
+	h := t.scriptedHand()
+	a, _ := h.Pending()
+	step, err := t.install(h, a, 0)
+	if err != nil {
+		return err
+	}
+	t.out.changed = true
+	t.emitStep(step)
+	t.updatePrompts()
+	if a.Op == script.Resign {
+		t.forfeit()
+	}
+	return nil
+}
+
+// forfeitLate decides a round whose resignations had to wait for a worker.
+func (t *Table) forfeitLate() {
+	if t.scriptedHand() != nil && t.resignations() > 0 && t.decided() {
+		t.forfeit()
+	}
+}
+
+// install applies the outcome of the command.
+func (t *Table) install(h *script.Hand, a script.Action, moveBytes int) (game.Step, error) {
+	o := t.outcome
+	switch {
+	case o == nil || o.GetBase() != t.revision(h):
+		return game.Step{}, errStale
+	case o.GetAbandoned():
+		broken("the leader has no worker for version %d of the game", max(t.version, 1))
+	case o.GetFailed():
+		if t.use.failures++; t.use.failures >= maxFailures {
+			broken("the script failed %d times in a row", maxFailures)
+		}
+		return game.Step{}, game.Errorf(wirepb.Code_INTERNAL, "the game's script failed on this move; the table is unchanged")
+	case o.GetRejection() != 0:
+		return game.Step{}, game.Errorf(game.Code(o.GetRejection()), "%s", o.GetDetail())
+	}
+	step, err := h.Install(a, o.GetDelta(), o.GetState())
+	if err != nil {
+		broken("%v", err)
+	}
+	t.use.failures = 0
+	if t.use.recorded += uint32(entryBytes + moveBytes + len(o.GetDelta())); t.use.recorded > maxRecorded {
+		broken("the hand's record exceeds %d bytes", maxRecorded)
+	}
+	if t.use.streamed > maxStreamed {
+		t.use.streamed = 0
+		for _, s := range t.seats {
+			s.stream.forget()
+		}
+	}
+	for i := range t.seats { // an upper bound
+		t.use.streamed += uint32(len(h.View(i)) + len(h.Prompt(i).Payload))
+	}
+	return step, nil
+}
+
+// withoutState returns a command as archives and spectators' recordings hold it.
+func withoutState(c *tablepb.Command) *tablepb.Command {
+	out := &tablepb.Command{Table: c.GetTable(), Body: c.GetBody()}
+	if o := c.GetOutcome(); o != nil {
+		out.Outcome = &tablepb.Outcome{Base: o.GetBase(), Delta: o.GetDelta()}
+	}
+	return out
+}
