@@ -72,7 +72,7 @@ func (h *Hub) watch(s *session, c *wirepb.Call) {
 	if st.seen == nil {
 		st.first = append(st.first, waiter{s, c})
 	} else {
-		payload, err := proto.Marshal(st.seen)
+		payload, err := proto.Marshal(&wirepb.WatchReply{Watched: link.ThinWatched(st.seen.Watched, st.seen.Watched.Items), DelayMs: st.seen.DelayMs})
 		if err != nil {
 			panic(err) // it was read from the like
 		}
@@ -146,7 +146,7 @@ func (h *Hub) catchUp(st *stand, v viewer) {
 		news = &wirepb.Watched{Table: all.Table, Hand: all.Hand, From: uint32(from), Items: all.Items[from:], Over: all.Over}
 	}
 	if len(news.Items) > 0 || news.Over {
-		h.tellWatchers([]*session{v.s}, news)
+		h.tellWatchers([]*session{v.s}, link.ThinWatched(news, all.Items))
 	}
 }
 

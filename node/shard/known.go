@@ -8,6 +8,7 @@ import (
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/script"
 	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -20,10 +21,11 @@ type known struct {
 	created  uint64
 	players  map[game.TableID][]game.PlayerID
 	scripted map[game.TableID]bool
+	lacking  map[game.TableID]bool // the scripted tables whose game or version this node does not have
 }
 
 // learn takes over what has changed in the state.
-func (k *known) learn(st *state.State) {
+func (k *known) learn(st *state.State, games map[string]game.Game) {
 	came := st.Came()
 	if len(came) == 0 && st.Created() == k.created {
 		return
@@ -35,9 +37,13 @@ func (k *known) learn(st *state.State) {
 		if t := st.Table(id); t != nil {
 			k.players[id] = t.Players()
 			k.scripted[id] = t.Scripted()
+			if g, has := games[t.Game().Name()].(*script.Game); t.Scripted() && (!has || g.Version() < t.GameVersion()) {
+				k.lacking[id] = true
+			}
 		} else {
 			delete(k.players, id)
 			delete(k.scripted, id)
+			delete(k.lacking, id)
 		}
 	}
 }
@@ -73,6 +79,14 @@ func (k *known) isScripted(id game.TableID) bool {
 	k.mu.RLock()
 	defer k.mu.RUnlock()
 	return k.scripted[id]
+}
+
+// LacksScript reports whether the shard has a table whose scripted game, or version of it, this node does not have. The
+// replica follows such a table, but could not play it as leader.
+func (s *Shard) LacksScript() bool {
+	s.known.mu.RLock()
+	defer s.known.mu.RUnlock()
+	return len(s.known.lacking) > 0
 }
 
 // player is who sits at a seat of a table; 0 = nobody, or a bot.

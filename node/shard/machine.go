@@ -119,5 +119,5 @@ func (s *Shard) learn() {
 	s.tables.Store(int64(counts.Tables))
 	s.progress.set(counts, s.state.Now(), s.applied)
 	s.reportFaultsLocked()
-	s.known.learn(s.state)
+	s.known.learn(s.state, s.cfg.Games)
 }

@@ -420,6 +420,9 @@ func TestScriptVersions(t *testing.T) {
 			m := createTable(2, "bench", ``, 1, 3, 4)
 			m.GameVersion = 2
 			c.seatScripted(m)
+			if c.shards[1].LacksScript() || !c.shards[2].LacksScript() {
+				t.Error("the replicas do not know which of them can lead")
+			}
 			c.lead(2)
 			time.Sleep(10 * time.Millisecond)
 			c.want(c.call("table.move", tableID(2), 3, 1, c.scriptedMove(3, 1, "5")), wirepb.Code_TABLE_UNAVAILABLE)
@@ -427,6 +430,9 @@ func TestScriptVersions(t *testing.T) {
 			c.create(m, true)
 			time.Sleep(10 * time.Minute)
 			wantOutcome(t, c, 1, 1)
+			if c.shards[2].LacksScript() {
+				t.Error("the replica still lacks a script without tables")
+			}
 		})
 	}
 }

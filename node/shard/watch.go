@@ -9,6 +9,7 @@ import (
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/panics"
 	"teahouse/pkg/wire/wirepb"
@@ -153,6 +154,7 @@ func (l *reign) tellWatchers(id game.TableID, sh *show) {
 			continue
 		}
 		m.Table = uint64(id)
+		m = link.ThinWatched(m, sh.show.After(m.Hand, 0).Items)
 		payload, err := proto.Marshal(&wirepb.WatchReply{Watched: m, DelayMs: uint32(sh.delay / time.Millisecond)})
 		if err != nil {
 			end(err, a.reply)

@@ -36,6 +36,9 @@ func (t *Table) Scripted() bool {
 	return is
 }
 
+// GameVersion returns the version of the rules that is played, from 1.
+func (t *Table) GameVersion() uint32 { return max(t.version, 1) }
+
 // description returns that of a scripted game, otherwise nil.
 func (t *Table) description() []byte {
 	if g, is := t.game.(*script.Game); is {
@@ -131,7 +134,7 @@ func (t *Table) install(h *script.Hand, a script.Action, moveBytes int) (game.St
 	case o == nil || o.GetBase() != t.revision(h):
 		return game.Step{}, errStale
 	case o.GetAbandoned():
-		broken("the leader has no worker for version %d of the game", max(t.version, 1))
+		broken("the leader has no worker for version %d of the game", t.GameVersion())
 	case o.GetFailed():
 		if t.use.failures++; t.use.failures >= maxFailures {
 			broken("the script failed %d times in a row", maxFailures)

@@ -40,6 +40,11 @@ func (n *Node) balance(ctx context.Context) error {
 		case <-tick.C:
 		}
 		for _, r := range n.Replicas() {
+			if r.Shard.LacksScript() {
+				checks[r] = 0
+				n.stepAside(ctx, r.Group)
+				continue
+			}
 			if n.leaving.Load() || n.Preferred(game.GroupID(r.Group.ID())) != n.name {
 				continue
 			}
@@ -53,6 +58,16 @@ func (n *Node) balance(ctx context.Context) error {
 				n.ask(ctx, game.GroupID(st.ID))
 			}
 		}
+	}
+}
+
+// stepAside transfers the leadership of a shard whose scripted tables this node cannot play, if another voter can.
+func (n *Node) stepAside(ctx context.Context, group *raftgroup.Group) {
+	if n.leaving.Load() || !n.Serves(group) {
+		return
+	}
+	if targets := n.targets(ctx, group, nil); len(targets) > 0 && targets[0].ready {
+		n.give(ctx, group, targets[0])
 	}
 }
 

@@ -223,6 +223,8 @@ func (n *Node) offered(req *linkpb.Request) *linkpb.Response {
 		return no("it has not applied all entries yet")
 	case n.disk.StalledFor() > stalledTooLong:
 		return no("its log store is stalled")
+	case slices.ContainsFunc(n.Replicas(), func(r *Replica) bool { return r.Group == group && r.Shard.LacksScript() }):
+		return no("it lacks the script of a running table")
 	case far != "":
 		return no("it has no link to " + far)
 	}
