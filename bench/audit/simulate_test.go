@@ -36,8 +36,13 @@ func simulateSlow(t testing.TB, hands uint32, lazy int) *simulated {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return simulateGame(t, g, `{"min_claim_ms":0}`, hands, lazy)
+}
+
+func simulateGame(t testing.TB, g game.Game, rules string, hands uint32, lazy int) *simulated {
+	t.Helper()
 	id := game.MakeTableID(1, 7)
-	spec := &linkpb.CreateTable{Table: uint64(id), Game: g.Name(), Hands: hands, Queue: "bench", Secret: make([]byte, 32), Rules: []byte(`{"min_claim_ms":0}`)}
+	spec := &linkpb.CreateTable{Table: uint64(id), Game: g.Name(), Hands: hands, Queue: "bench", Secret: make([]byte, 32), Rules: []byte(rules)}
 	s := &simulated{Table: Table{ID: id, Hands: map[uint32]Hand{}}}
 	for i := range 4 {
 		player := game.PlayerID(100 + i)
@@ -53,6 +58,13 @@ func simulateSlow(t testing.TB, hands uint32, lazy int) *simulated {
 	asked := map[int]*wirepb.Push{}
 	apply := func(c *tablepb.Command) {
 		s.entries++
+		if task, base := live.Task(c); task != nil {
+			r, err := task.Run(t.Context(), countdown{})
+			if err != nil {
+				t.Fatal(err)
+			}
+			c.Outcome = &tablepb.Outcome{Base: base, Delta: r.Delta, State: r.State}
+		}
 		out := live.Apply(table.Entry{NowMS: now, Term: 1, Room: 100, Command: c})
 		if out.Reply != nil && out.Reply.Code != wirepb.Code_OK {
 			t.Fatalf("%v: %s", out.Reply.Code, out.Reply.Detail)
@@ -85,6 +97,9 @@ func simulateSlow(t testing.TB, hands uint32, lazy int) *simulated {
 		if s.entries > 10000 {
 			t.Fatal("the round does not end")
 		}
+		for live.Waiting() {
+			apply(&tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Step{Step: &tablepb.Step{}}})
+		}
 		moved := false
 		for i := range 4 {
 			p := asked[i]
@@ -94,7 +109,9 @@ func simulateSlow(t testing.TB, hands uint32, lazy int) *simulated {
 			moved = true
 			delete(asked, i)
 			move, err := g.Think(live.Rules(), live.Hand().View(i), p.Payload, game.Middle)
-			if err != nil {
+			if live.Scripted() {
+				move = []byte("1")
+			} else if err != nil {
 				t.Fatal(err)
 			}
 			seat := s.Seats[i]

@@ -222,7 +222,9 @@ func (sc *scripts) outcome(l *lane, c *tablepb.Command, task *script.Task, w scr
 		case rejected:
 			return &tablepb.Outcome{Rejection: uint32(rejection.Code), Detail: rejection.Detail}
 		case errors.Is(err, script.ErrFailed):
-			sc.s.cfg.Logger.Warn("a scripted table's call failed", "table", id.String(), "error", err)
+			if err != script.ErrFailed { // else the worker has logged all that is known
+				sc.s.cfg.Logger.Warn("a scripted table's call failed", "table", id.String(), "error", err)
+			}
 			return &tablepb.Outcome{Failed: true}
 		}
 		if sc.ctx.Err() == nil {

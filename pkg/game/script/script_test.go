@@ -126,8 +126,11 @@ func TestBotSeesNoState(t *testing.T) {
 	w, h := dealt(t, `{"state":"secret","public":{},"views":[null,{"mine":1},null],"active":[1]}`)
 	w.d.Bot, w.requests, w.reply = true, nil, `{"move":5,"reject":"no"}`
 	_, err := h.Task("", Action{Bot, 1}, nil).Run(t.Context(), w)
-	if r := w.requests; !errors.Is(err, ErrFailed) || len(r) != 2 || r[0].State != nil || string(r[0].View) != `{"mine":1}` || string(r[1].Move) != "5" || r[0].Seed == r[1].Seed {
+	if r := w.requests; !rejected(err) || len(r) != 2*botTries || r[0].State != nil || string(r[0].View) != `{"mine":1}` || string(r[1].Move) != "5" || r[0].Seed == r[1].Seed {
 		t.Errorf("%v after %+v", err, r)
+	}
+	if _, err := h.Task("", Action{Timeout, 1}, nil).Run(t.Context(), w); !errors.Is(err, ErrFailed) {
+		t.Errorf("a timeout without a legal move: %v", err)
 	}
 }
 

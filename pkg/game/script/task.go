@@ -18,6 +18,9 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
+// botTries is how many moves a bot may choose for one prompt if the rules reject them.
+const botTries = 4
+
 // Task is an action together with the position that it starts from. It stays valid while its hand changes.
 type Task struct {
 	description *Description
@@ -41,7 +44,7 @@ func (h *Hand) Task(table string, a Action, move []byte) *Task {
 }
 
 // Run calls the worker, which may be nil. The error wraps ErrUnavailable or ErrFailed, or is a *game.Error that rejects
-// a player's move.
+// a player's or a bot's move.
 func (t *Task) Run(ctx context.Context, w Worker) (Result, error) {
 	if w == nil {
 		return Result{}, fmt.Errorf("%w: this node does not have the game", ErrUnavailable)
@@ -67,11 +70,16 @@ func (t *Task) Run(ctx context.Context, w Worker) (Result, error) {
 		p = t.frame.position(t.request.State)
 		p.Result = t.description.scoring().Forfeit(lost, 1)
 	case op == Bot, op == Timeout && !d.Timeout:
-		if move, err = t.choose(ctx, w, d); err == nil {
-			p, err = t.position(ctx, w, Move, move)
+		for range botTries {
+			if move, err = t.choose(ctx, w, d); err == nil {
+				p, err = t.position(ctx, w, Move, move)
+			}
+			if !rejected(err) {
+				break
+			}
 		}
-		if rejection, is := errors.AsType[*game.Error](err); is {
-			err = fmt.Errorf("%w: the bot's move was rejected with %v", ErrFailed, rejection.Code)
+		if rejected(err) && op == Timeout { // nothing else would answer the prompt
+			err = fmt.Errorf("%w: the rules rejected %d moves of the bot for a seat that timed out", ErrFailed, botTries)
 		}
 	default:
 		p, err = t.position(ctx, w, op, nil)
@@ -80,6 +88,11 @@ func (t *Task) Run(ctx context.Context, w Worker) (Result, error) {
 		return Result{}, err
 	}
 	return Result{Delta: diff(t.frame.raw, p.encode(t.request.Seats, len(t.frame.raw))), State: p.State, Move: move}, nil
+}
+
+func rejected(err error) bool {
+	_, is := errors.AsType[*game.Error](err)
+	return is
 }
 
 func (t *Task) moves() []byte { return t.frame.seats[t.request.Seat].moves }
@@ -109,7 +122,7 @@ func (t *Task) choose(ctx context.Context, w Worker, d *Description) ([]byte, er
 	if !d.Bot {
 		var listed []json.RawMessage
 		if json.Unmarshal(t.moves(), &listed) != nil || len(listed) == 0 {
-			return nil, fmt.Errorf("%w: there is neither a bot function nor a list of moves", ErrFailed)
+			return nil, game.Errorf(wirepb.Code_NOT_OFFERED, "there is neither a bot function nor a list of moves")
 		}
 		return listed[mathrand.IntN(len(listed))], nil
 	}
