@@ -23,12 +23,13 @@ var writing = []string{"WriteFile", "Create", "OpenFile", "Rename", "Link", "Sym
 
 // inPlace is what may use them all the same: file and function, and why.
 var inPlace = map[string]string{
-	"deploy/cluster/child.go OpenFile":    "logs are appended to",
-	"deploy/cluster/keys.go OpenFile":     "a lock without content",
-	"deploy/cluster/roles.go OpenFile":    "a profile",
-	"deploy/cluster/state.go Rename":      "the state file means nothing once the machine has stopped: it is put in place whole, but not synced",
-	"pkg/gormstore/sqlite.go OpenPrivate": "SQLite's own files, which it only wants to find with their modes",
-	"pkg/raftgroup/store/disk.go Rename":  "what counts as lost is set aside, name by name",
+	"deploy/cluster/child.go OpenFile":               "logs are appended to",
+	"deploy/cluster/keys.go OpenFile":                "a lock without content",
+	"deploy/cluster/roles.go OpenFile":               "a profile",
+	"deploy/cluster/state.go Rename":                 "the state file means nothing once the machine has stopped: it is put in place whole, but not synced",
+	"node/internal/scriptpool/os_linux.go WriteFile": "a setting of the kernel in /proc",
+	"pkg/gormstore/sqlite.go OpenPrivate":            "SQLite's own files, which it only wants to find with their modes",
+	"pkg/raftgroup/store/disk.go Rename":             "what counts as lost is set aside, name by name",
 }
 
 // writes reads every .go file of the writers below root, and lists who writes how.
