@@ -145,6 +145,16 @@ test("ai.enumerate sees secrets only on a timeout", async () => {
   expect((await t.send(0, undefined, "timeout")).state.G.opened).toBe(42);
 });
 
+test("a playerView that needs a playerID shows spectators nothing", async () => {
+  const t = await table<{ hands: number[][] }>({ setup: () => ({ hands: [[7], [8], [9]] }), playerView: ({ G, playerID }) => ({ card: G.hands[playerID as never]![0] }) });
+  expect([t.now.public.G, t.now.public.ctx.turn, t.now.views[1].G]).toEqual([{}, 1, { card: 8 }]);
+});
+
+test.each([["points", [0, 1, 1]], ["ranks", [3, 1, 1]], ["zero_sum", [-2, 1, 1]]] as const)("a timeout without a valid move forfeits in %s", async (scoring, result) => {
+  const t = await table({ turn: { minMoves: 1 }, ai: { enumerate: () => [] } }, { scoring, result: () => [0, 0, 0] });
+  expect(await t.send(0, undefined, "timeout")).toMatchObject({ result });
+});
+
 test("a long list of moves is thinned to fit, and the others stay legal", async () => {
   const t = await table({ moves: { pick: (_, n) => ({ n }) }, ai: { enumerate: () => Array.from({ length: 5000 }, (_, n) => ({ move: "pick", args: [n] })) } });
   expect(t.now.moves[0]).toHaveLength(625);

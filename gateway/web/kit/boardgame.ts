@@ -28,7 +28,10 @@ export interface BoardgameSettings<G, O extends Options> extends Partial<Setting
 }
 
 /** The part of boardgame.io's state that lasts between moves: no log and no undo stack. */
-type Saved = Pick<State, "G" | "ctx" | "plugins" | "_stateID">;
+type Saved = Pick<State, "G" | "ctx" | "plugins" | "_stateID"> & {
+  /** The seat that has lost the hand, because nothing could be played for it after a timeout. */
+  forfeit?: number;
+};
 
 const MAX_LISTED_BYTES = 20 << 10; // below the protocol's limit for a list of moves
 
@@ -69,8 +72,25 @@ export function fromBoardgame<G, P extends Record<string, unknown>, D, O extends
     return saved(next);
   }
 
+  const warned = new Set<string>();
+  function warnOnce(text: string, err: unknown): void {
+    if (!warned.has(text)) console.error(text, err);
+    warned.add(text);
+  }
+
+  /** Applies playerView. Many games never had a spectator, and their playerView throws without a playerID. */
+  function filtered(state: Saved, seat: number): Pick<State, "G" | "ctx" | "plugins"> {
+    try {
+      return filter(seat === PUBLIC ? null : `${seat}`, { type: "update", args: ["", restored(state)] }).args[1] as State;
+    } catch (err) {
+      if (seat !== PUBLIC) throw err;
+      warnOnce("playerView failed for playerID null, so spectators see an empty G:", err);
+      return { G: {}, ctx: state.ctx, plugins: {} };
+    }
+  }
+
   function view(state: Saved, seat: number): View<G> {
-    const { G, ctx, plugins } = filter(seat === PUBLIC ? null : `${seat}`, { type: "update", args: ["", restored(state)] }).args[1] as State;
+    const { G, ctx, plugins } = filtered(state, seat);
     const { numPlayers, playOrder, playOrderPos, activePlayers, currentPlayer, numMoves, gameover, turn, phase } = ctx;
     return copy({
       G, ctx: { numPlayers, playOrder, playOrderPos, activePlayers, currentPlayer, numMoves, gameover, turn, phase },
@@ -88,15 +108,13 @@ export function fromBoardgame<G, P extends Record<string, unknown>, D, O extends
     return copy(actions.filter((action) => allowed(state, seat, action)));
   }
 
-  let warned = false;
   /** The seat is sent this list, so it must follow from the seat's view alone. */
   function moves(state: Saved, seat: number): Action[] {
     let actions: Action[];
     try {
       actions = enumerate(state, game.playerView!({ G: copy(state.G), ctx: state.ctx, playerID: `${seat}` }), seat);
     } catch (err) {
-      if (!warned) console.error("ai.enumerate failed on a player's view of G, so the player gets no list of moves:", err);
-      warned = true;
+      warnOnce("ai.enumerate failed on a player's view of G, so the player gets no list of moves:", err);
       return [];
     }
     while (Buffer.byteLength(JSON.stringify(actions)) > MAX_LISTED_BYTES) actions = actions.filter((_, i) => i % 2 === 1);
@@ -131,7 +149,11 @@ export function fromBoardgame<G, P extends Record<string, unknown>, D, O extends
       }
     },
     view,
-    result: ({ G, ctx }) => ctx.gameover !== undefined && (result ? result({ G, ctx }) : scores(ctx)),
+    result({ G, ctx, forfeit }) {
+      if (forfeit === undefined) return ctx.gameover !== undefined && (result ? result({ G, ctx }) : scores(ctx));
+      const [win, lose] = ({ points: [1, 0], ranks: [1, ctx.numPlayers], zero_sum: [1, 1 - ctx.numPlayers] } as const)[settings.scoring ?? "points"];
+      return everySeat(ctx).map((seat) => (seat === forfeit ? lose : win));
+    },
     stage: ({ ctx }) => ctx.turn,
     partialMoves: true,
     moves: ai && moves,
@@ -145,7 +167,9 @@ export function fromBoardgame<G, P extends Record<string, unknown>, D, O extends
           if (!(err instanceof Reject)) throw err;
         }
       }
-      throw new Error(`ai.enumerate lists no valid move for player ${seat}, and ${skip.event} is not possible`);
+      // An exception would let a losing player void the table by waiting in a phase that ai.enumerate does not cover.
+      console.error(`player ${seat} forfeits: ai.enumerate lists no valid move, and ${skip.event} is not possible`);
+      state.forfeit = seat;
     }),
   };
 }
