@@ -180,8 +180,9 @@ func (l *reign) dueCommands() [][]byte {
 	l.deferred = false
 	for _, t := range l.s.state.Due(now, deadlinesAtOnce) {
 		at := now
-		if t.Scripted() && l.scripts.moving(t.ID()) { // a move that came in time must not lose to a slow worker
-			at, l.deferred = now-min(now, deadlineGraceMS), true
+		if t.Scripted() {
+			at -= min(now, l.scripts.delay(t.ID()))
+			l.deferred = l.deferred || at < now
 		}
 		for _, d := range t.Due(at) {
 			raw, err := proto.Marshal(&tablepb.Command{Table: uint64(t.ID()), Body: &tablepb.Command_Deadline{Deadline: d}})

@@ -3,7 +3,6 @@ package shard
 import (
 	"context"
 	"errors"
-	"slices"
 	"sync"
 	"time"
 
@@ -44,13 +43,14 @@ type scripts struct {
 // lane is the work of one table. The goroutine or the log entry that is working on it calls next when it is done.
 type lane struct {
 	queue  []scriptedMove
-	moving bool // a player's move has left the queue and has no answer yet
-	poked  bool // the table may need a Step
+	moving time.Time // of the player's move that has left the queue and has no answer yet
+	poked  bool      // the table may need a Step
 }
 
 // scriptedMove is a Move or Bot that still lacks its outcome. The item lacks its bytes.
 type scriptedMove struct {
 	command *tablepb.Command
+	arrived time.Time // zero unless it is a player's
 	item
 }
 
@@ -76,7 +76,11 @@ func (sc *scripts) add(c *tablepb.Command, it item) game.Code {
 		sc.s.moves.busy.Add(1)
 		return wirepb.Code_BUSY
 	}
-	l.queue = append(l.queue, scriptedMove{c, it})
+	m := scriptedMove{command: c, item: it}
+	if c.GetMove() != nil {
+		m.arrived = sc.s.cfg.Now()
+	}
+	l.queue = append(l.queue, m)
 	return wirepb.Code_OK
 }
 
@@ -104,7 +108,7 @@ func (sc *scripts) laneLocked(id game.TableID) *lane {
 func (sc *scripts) next(id game.TableID, l *lane) {
 	sc.mu.Lock()
 	defer sc.mu.Unlock()
-	l.moving = false
+	l.moving = time.Time{}
 	if sc.lanes != nil && (l.poked || len(l.queue) > 0) {
 		sc.s.workers.Go(func() { sc.run(id, l) })
 	} else {
@@ -112,12 +116,23 @@ func (sc *scripts) next(id game.TableID, l *lane) {
 	}
 }
 
-// moving reports whether a player's move is on its way at a table.
-func (sc *scripts) moving(id game.TableID) bool {
+// delay returns by how many milliseconds a table's deadlines are put off: the age of its oldest unanswered move. A move
+// that came in time then cannot lose to a slow worker, and a series of rejected moves gains no time.
+func (sc *scripts) delay(id game.TableID) uint64 {
 	sc.mu.Lock()
 	defer sc.mu.Unlock()
 	l := sc.lanes[id]
-	return l != nil && (l.moving || slices.ContainsFunc(l.queue, func(m scriptedMove) bool { return m.command.GetMove() != nil }))
+	if l == nil {
+		return 0
+	}
+	oldest := l.moving
+	for i := 0; oldest.IsZero() && i < len(l.queue); i++ {
+		oldest = l.queue[i].arrived
+	}
+	if oldest.IsZero() {
+		return 0
+	}
+	return uint64(min(max(sc.s.cfg.Now().Sub(oldest).Milliseconds(), 0)+1, deadlineGraceMS))
 }
 
 // end refuses the queued moves.
@@ -156,7 +171,7 @@ func (sc *scripts) take(id game.TableID, l *lane) (m scriptedMove, task *script.
 		m.answer = func(*table.Reply) {} // a table that still waits is poked again
 	case len(l.queue) > 0:
 		m, l.queue = l.queue[0], l.queue[1:]
-		l.moving = m.command.GetMove() != nil
+		l.moving = m.arrived
 	}
 	if m.command != nil && t != nil {
 		task, base = t.Task(m.command)
@@ -221,8 +236,10 @@ func (sc *scripts) outcome(l *lane, c *tablepb.Command, task *script.Task, w scr
 			return &tablepb.Outcome{Delta: r.Delta, State: r.State}
 		case rejected:
 			return &tablepb.Outcome{Rejection: uint32(rejection.Code), Detail: rejection.Detail}
+		case err == script.ErrStrike:
+			return &tablepb.Outcome{Failed: true, Rejection: uint32(wirepb.Code_INTERNAL)}
 		case errors.Is(err, script.ErrFailed):
-			if err != script.ErrFailed { // else the worker has logged all that is known
+			if err != script.ErrFailed && err != script.ErrException { // else the worker has logged all that is known
 				sc.s.cfg.Logger.Warn("a scripted table's call failed", "table", id.String(), "error", err)
 			}
 			return &tablepb.Outcome{Failed: true}

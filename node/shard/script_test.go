@@ -79,7 +79,9 @@ func (w *tally) Call(_ context.Context, r *script.Request) (*script.Reply, error
 	case err != nil:
 		return nil, err
 	case string(r.Move) == `"throw"`:
-		return nil, fmt.Errorf("%w: %s", script.ErrFailed, hiddenState)
+		return nil, fmt.Errorf("%w: %s", script.ErrException, hiddenState)
+	case string(r.Move) == `"hang"`:
+		return nil, script.ErrFailed
 	case string(r.Move) == `"wrong"`:
 		return &script.Reply{Reject: new("not that")}, nil
 	case r.Op == script.Resign:
@@ -342,18 +344,34 @@ func TestScriptFailuresVoidOnlyTheirTable(t *testing.T) {
 				t.Fatalf("move %s: %v", move, r)
 			}
 		}
-		for range 2 {
+		for range 5 { // unlisted moves never void the table
 			move(1, `"throw"`, wirepb.Code_INTERNAL, "the table is unchanged")
 			move(1, `"wrong"`, wirepb.Code_NOT_OFFERED, "not that")
 			move(1, `{`, wirepb.Code_MOVE_MALFORMED, "JSON")
 		}
-		move(1, "5", wirepb.Code_OK, "")
-		c.wantLog("setup0 move0")
-		move(2, `"throw"`, wirepb.Code_INTERNAL, "unchanged")
-		move(2, `"throw"`, wirepb.Code_INTERNAL, "unchanged")
+		for range 3 {
+			move(1, `"hang"`, wirepb.Code_INTERNAL, "the table is unchanged")
+		}
+		if err := c.shards[1].Restore(bytes.NewReader(dump(t, c.shards[0]))); err != nil {
+			t.Fatal(err)
+		}
 		c.equal()
-		move(2, `"throw"`, wirepb.Code_INTERNAL, "void")
+		calls := len(w.calls())
+		if move(1, `"hang"`, wirepb.Code_NOT_OFFERED, "only a listed move"); len(w.calls()) != calls {
+			t.Error("the seat can still end workers")
+		}
+		w.fail(script.ErrException)
+		move(1, "1", wirepb.Code_INTERNAL, "unchanged")
+		move(1, "1", wirepb.Code_INTERNAL, "unchanged")
+		w.fail(nil)
+		move(1, "1", wirepb.Code_OK, "")
+		c.wantLog("setup0 move0")
+		move(2, `"wrong"`, wirepb.Code_NOT_OFFERED, "not that")
 		w.fail(script.ErrFailed)
+		move(2, "1", wirepb.Code_INTERNAL, "unchanged")
+		move(2, "1", wirepb.Code_INTERNAL, "unchanged")
+		c.equal()
+		move(2, "1", wirepb.Code_INTERNAL, "void")
 		c.create(botTable(3, 1), false) // its setup fails
 		time.Sleep(time.Second)
 		w.fail(nil)
@@ -374,6 +392,26 @@ func TestDeadlineWaitsForAMoveInTheWorker(t *testing.T) {
 		c.want(c.call("table.move", tableID(1), 1, 1, c.scriptedMove(1, 1, "5")), wirepb.Code_OK)
 		time.Sleep(time.Second)
 		c.wantLog("setup0 move0 move1")
+	})
+}
+
+func TestRejectedMovesGainNoTime(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := scriptCluster(t, newTally(1))
+		defer c.close()
+		c.seatScripted(createTable(1, "bench", ``, 1, 1, 2))
+		time.Sleep(28500 * time.Millisecond)
+		moves := []*wirepb.MoveRequest{c.scriptedMove(1, 1, `"wrong"`), c.scriptedMove(2, 1, `"wrong"`)}
+		open := c.send(0, "table.move", tableID(1), 2, 1, moves[1])
+		for i, began := 0, time.Now(); ; i++ { // one of the two always has a move at the leader
+			next := c.send(0, "table.move", tableID(1), uint64(1+i%2), 1, moves[i%2])
+			if r := <-open; r.Code == wirepb.Code_PROMPT_GONE {
+				break
+			} else if time.Since(began) > 2*time.Second {
+				t.Fatalf("the prompt is still open: %v", r)
+			}
+			open = next
+		}
 	})
 }
 

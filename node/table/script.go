@@ -135,11 +135,14 @@ func (t *Table) install(h *script.Hand, a script.Action, moveBytes int) (game.St
 		return game.Step{}, errStale
 	case o.GetAbandoned():
 		broken("the leader has no worker for version %d of the game", t.GameVersion())
+	case o.GetFailed() && o.GetRejection() != 0:
+		h.Strike(a.Seat)
+		return game.Step{}, script.ErrMoveFailed
 	case o.GetFailed():
 		if t.use.failures++; t.use.failures >= maxFailures {
 			broken("the script failed %d times in a row", maxFailures)
 		}
-		return game.Step{}, game.Errorf(wirepb.Code_INTERNAL, "the game's script failed on this move; the table is unchanged")
+		return game.Step{}, script.ErrMoveFailed
 	case o.GetRejection() != 0:
 		return game.Step{}, game.Errorf(game.Code(o.GetRejection()), "%s", o.GetDetail())
 	}

@@ -77,9 +77,12 @@ func (p *Pool) Describe() *script.Description { return p.current.Load().descript
 // Call implements script.Worker.
 func (p *Pool) Call(ctx context.Context, r *script.Request) (*script.Reply, error) {
 	p.requests.Add(1)
+	var fatal *death // of an earlier attempt
 	for patience := 3; ; {
 		g, w, err := p.take(ctx, r)
-		if err != nil {
+		if err != nil && fatal != nil { // clients resend after ErrUnavailable, which would end workers without limit
+			return nil, p.failed(r, fatal)
+		} else if err != nil {
 			p.unavailable.Add(1)
 			p.log.Warn("no game worker is available", "error", err)
 			return nil, fmt.Errorf("%w: %v", script.ErrUnavailable, err)
@@ -95,17 +98,25 @@ func (p *Pool) Call(ctx context.Context, r *script.Request) (*script.Reply, erro
 		// repeated, because it blocks a worker for so long.
 		if d, died := errors.AsType[*death](err); died && d.reason != timedOut {
 			if patience--; d.reason != killed {
-				patience--
+				patience, fatal = patience-1, d
 			}
 			if patience > 0 {
 				continue
 			}
 		}
-		p.failures.Add(1)
-		p.log.Error("game script failed", "table", r.Table, "op", r.Op, "error", err)
-		p.cfg.Notice(fmt.Sprintf("%s: %s failed at table %s:%s", g.description.Name, r.Op, r.Table, indented(err.Error())))
-		return nil, script.ErrFailed
+		return nil, p.failed(r, err)
 	}
+}
+
+// failed reports the cause of a failed request, and returns the error for its caller.
+func (p *Pool) failed(r *script.Request, cause error) error {
+	p.failures.Add(1)
+	p.log.Error("game script failed", "table", r.Table, "op", r.Op, "error", cause)
+	p.cfg.Notice(fmt.Sprintf("%s: %s failed at table %s:%s", p.Describe().Name, r.Op, r.Table, indented(cause.Error())))
+	if _, is := errors.AsType[exception](cause); is {
+		return script.ErrException
+	}
+	return script.ErrFailed
 }
 
 // take waits for a worker of the request's generation.

@@ -205,6 +205,18 @@ func TestRepliesReachTheirCallers(t *testing.T) {
 	callers.Wait()
 }
 
+func TestCrashCountsWithoutAWorkerForTheRetry(t *testing.T) {
+	t.Parallel()
+	f := running(t, nil)
+	f.state(request(""))
+	f.save("no replacement starts")
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel() // an idle worker is taken all the same
+	if _, err := f.Call(ctx, request("exit")); !errors.Is(err, script.ErrFailed) || !f.said("exit status 1") {
+		t.Errorf("got %v, want ErrFailed", err)
+	}
+}
+
 func TestFailures(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
@@ -225,8 +237,8 @@ func TestFailures(t *testing.T) {
 		t.Run(c.move, func(t *testing.T) {
 			t.Parallel()
 			f := running(t, c.change)
-			if _, err := f.Call(t.Context(), request(c.move)); !errors.Is(err, script.ErrFailed) {
-				t.Fatalf("got %v, want ErrFailed", err)
+			if _, err := f.Call(t.Context(), request(c.move)); !errors.Is(err, script.ErrFailed) || errors.Is(err, script.ErrException) != (c.restarts == 0) {
+				t.Fatalf("got %v after %d restarts", err, c.restarts)
 			}
 			eventually(t, "the restarts", func() bool { return f.Stats().Restarts[string(c.reason)] == c.restarts })
 			if !f.said(c.logged) || !f.said("table=1-7") || f.said("\x1b") || f.Stats().Failures != 1 {

@@ -12,6 +12,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 )
 
 // Worker runs the rules of one game. It is safe for concurrent use.
@@ -29,8 +30,10 @@ var (
 	// It never counts against the table.
 	ErrUnavailable = errors.New("no worker is available")
 	// ErrFailed means an exception in the rules, an exceeded limit, a malformed reply, or a process that exited on
-	// every attempt. It counts against the table.
+	// every attempt. It counts against the table, unless a player's unlisted move caused it: see Task.Run.
 	ErrFailed = errors.New("the script failed")
+	// ErrException is the kind of ErrFailed that leaves the process usable.
+	ErrException = fmt.Errorf("%w with an exception", ErrFailed)
 )
 
 // Description is a worker's first line. A table keeps the one that it was created with.

@@ -134,6 +134,16 @@ func TestBotSeesNoState(t *testing.T) {
 	}
 }
 
+func TestBotWithoutAMoveUsesTheTimeoutFunction(t *testing.T) {
+	const unlisted = `{"state":0,"public":{},"active":[1]}`
+	w, h := dealt(t, unlisted)
+	w.d.Timeout, w.requests = true, nil
+	w.play(t, h, Action{Bot, 1}, unlisted)
+	if r := w.requests; len(r) != 1 || r[0].Op != Timeout || r[0].Seat != 1 {
+		t.Errorf("the worker got %+v", r)
+	}
+}
+
 func TestPendingTimeoutsEndWithTheirPrompts(t *testing.T) {
 	const all = `{"state":0,"public":{},"active":[0,1,2],"moves":[[1],[1],[1]]`
 	w, h := dealt(t, all+`}`)
