@@ -22,6 +22,7 @@ import (
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/client"
 	"teahouse/pkg/daemon"
+	"teahouse/pkg/gamepipe"
 	"teahouse/pkg/operator"
 )
 
@@ -36,6 +37,8 @@ func TestMain(m *testing.M) {
 	switch {
 	case len(os.Args) == 2 && os.Args[1] == cluster.RoleArgument:
 		err = cluster.RunRole(ctx, os.Stdin, os.Stdout)
+	case len(os.Args) == 2 && os.Args[1] == cluster.GamesArgument:
+		err = gamepipe.Serve(os.Stdin, os.Stdout, nil)
 	case len(os.Args) == 3 && os.Args[1] == superviseArgument:
 		err = supervise(ctx, os.Args[2])
 	case len(os.Args) >= 4 && os.Args[1] == terminalArgument:
