@@ -156,16 +156,21 @@ const (
 	common              // to every seat, in the same order
 )
 
-// The fields of wirepb.TableEvent.
+// The fields of wirepb.TableEvent that can go to every seat. Any other field counts as private: otherwise an event for one seat
+// would look like an outage of the others.
 const (
-	fieldOpened = 1 + iota
-	fieldHandStarted
-	fieldGame
-	fieldPrompt
-	fieldAutoPlay // is not told to the seat itself
-
-	fieldProlonged = 14
-	fieldTurn      = 15 // first only where nothing else happened that this seat is told
+	fieldOpened      = 1
+	fieldHandStarted = 2
+	fieldGame        = 3
+	fieldHandEnded   = 6
+	fieldHandSettled = 7
+	fieldRoundEnded  = 8
+	fieldReleased    = 9
+	fieldCommitted   = 10
+	fieldDelayed     = 11
+	fieldSeatChanged = 12
+	fieldReady       = 13
+	fieldResigned    = 16
 )
 
 // fieldAnswered is the field of mahjongpb.Event that only its own seat is told.
@@ -183,8 +188,8 @@ func (t *Table) weigh(payload []byte, ours func(game.PlayerID) bool) (s step, ha
 		return private, 0
 	}
 	switch field {
-	case fieldPrompt, fieldAutoPlay, fieldProlonged, fieldTurn:
-		return private, 0
+	case fieldHandEnded, fieldHandSettled, fieldRoundEnded, fieldReleased, fieldCommitted, fieldDelayed, fieldSeatChanged, fieldReady, fieldResigned:
+		return common, 0
 	case fieldGame:
 		return t.weighGame(body), 0
 	case fieldHandStarted:
@@ -199,8 +204,9 @@ func (t *Table) weigh(payload []byte, ours func(game.PlayerID) bool) (s step, ha
 			return private, 0
 		}
 		t.open(&o, ours)
+		return common, 0
 	}
-	return common, 0
+	return private, 0
 }
 
 func (t *Table) weighGame(event []byte) step {

@@ -31,6 +31,7 @@ func TestTable(t *testing.T) {
 		return event(t, wirepb.Push_EVENT, &wirepb.TableEvent{Body: &wirepb.TableEvent_HandStarted{HandStarted: &wirepb.HandStarted{Hand: n}}})
 	}
 	settled := event(t, wirepb.Push_EVENT, &wirepb.TableEvent{Body: &wirepb.TableEvent_HandSettled{HandSettled: &wirepb.HandSettled{Hand: 1}}})
+	closed := event(t, wirepb.Push_EVENT, &wirepb.TableEvent{Body: &wirepb.TableEvent_Closed{Closed: &wirepb.Closed{Prompt: 2}}})
 	view := &wirepb.Push{Kind: wirepb.Push_SNAPSHOT}
 	ours := func(id game.PlayerID) bool { return id < 3 }
 	type step struct {
@@ -45,6 +46,7 @@ func TestTable(t *testing.T) {
 		"both hear it":                      {[]step{{1, opened, 0}, {2, opened, 1}}, 0},
 		"one has never come":                {[]step{{1, opened, 0}, {1, hand(1), 0}}, 1},
 		"a prompt is for one":               {[]step{{1, opened, 0}, {2, opened, 1}, {1, prompt, 0}}, 0},
+		"a closed prompt is for one":        {[]step{{1, opened, 0}, {2, opened, 1}, {1, closed, 0}}, 0},
 		"auto-play is told to the others":   {[]step{{1, opened, 0}, {2, opened, 1}, {1, auto, 0}}, 0},
 		"one is left behind":                {[]step{{1, opened, 0}, {2, opened, 1}, {1, hand(1), 0}, {1, settled, 0}}, 3},
 		"and comes after":                   {[]step{{1, opened, 0}, {2, opened, 1}, {1, hand(1), 0}, {1, settled, 0}, {2, hand(1), 2}, {2, settled, 2}}, 0},
