@@ -90,6 +90,10 @@ test.each<[number, unknown, string]>([
   [0, { event: "constructor" }, "not allowed"],
   [0, { event: "endGame", args: [{ winner: "0" }] }, "not allowed"],
   [0, { event: "setPhase", args: ["fight"] }, "not allowed"],
+  [0, { event: "setStage", args: ["x"] }, "not allowed"],
+  [0, { event: "endPhase" }, "not allowed"],
+  [0, { event: "pass" }, "not allowed"],
+  [0, { event: "endTurn", args: [{ next: "0" }] }, "not allowed"],
   [0, { event: "endTurn" }, "no effect"],
   [0, { event: "setActivePlayers", args: [["7"]] }, "no player active"],
   [0, { event: "setActivePlayers" }, "invalid move"],
@@ -97,7 +101,7 @@ test.each<[number, unknown, string]>([
   [0, { move: "draw", args: 1 }, "a move is"],
   [0, null, "a move is"],
 ])("seat %d cannot send %j", async (seat, move, reason) => {
-  const t = await table({ ...cards(), events: { setPhase: false } });
+  const t = await table({ ...cards(), events: { setPhase: false, setActivePlayers: true } });
   expect((await t.send(seat, move)).reject).toContain(reason);
 });
 
@@ -114,6 +118,12 @@ test("clients can call enabled events", async () => {
   const t = await table({ events: { endGame: true } });
   expect(await t.send(0, { event: "endTurn" })).toMatchObject({ active: [1], stage: 2 });
   expect(await t.send(1, { event: "endGame", args: [{ winner: "2" }] })).toMatchObject({ result: [0, 0, 1] });
+});
+
+test("clients can call the events that ai.enumerate lists", async () => {
+  const t = await table({ ai: { enumerate: () => [{ event: "setStage", args: ["a"] }] } });
+  expect((await t.send(0, { event: "setStage", args: ["b"] })).reject).toContain("not allowed");
+  expect((await t.send(0, t.now.moves[0][0])).public.ctx.activePlayers).toEqual({ 0: "a" });
 });
 
 test.each<[unknown, number[]]>([

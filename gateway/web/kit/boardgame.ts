@@ -49,8 +49,7 @@ export function fromBoardgame<G, P extends Record<string, unknown>, D, O extends
   const reduce = CreateGameReducer({ game });
   const filter = getFilterPlayerView(game);
   const { flow, ai } = game;
-  // boardgame.io checks Game.events only in its client. With endGame a player could declare any result, so it is opt-in.
-  const events = flow.enabledEventNames.filter((name: string) => name !== "endGame" || game.events?.endGame === true);
+  const events: string[] = flow.enabledEventNames; // boardgame.io checks these only in its client
 
   const active = ({ G, ctx }: Saved, seat: number): boolean => flow.isPlayerActive(G, ctx, `${seat}`);
 
@@ -121,6 +120,17 @@ export function fromBoardgame<G, P extends Record<string, unknown>, D, O extends
     return actions;
   }
 
+  /**
+   * Reports whether a player may send an event. boardgame.io enables them all by default, but with endGame a player could declare
+   * any result, and with setStage or endTurn({ next }) keep the turn forever.
+   */
+  function offered(state: Saved, seat: number, { event, args = [] }: { event: string; args?: unknown[] }): boolean {
+    if ((game.events as Record<string, unknown> | undefined)?.[event] === true) return true;
+    if (args.length === 0 && (event === "endTurn" || event === "endStage")) return true;
+    const text = JSON.stringify(args);
+    return !!ai && moves(state, seat).some((listed) => "event" in listed && listed.event === event && JSON.stringify(listed.args ?? []) === text);
+  }
+
   const { setupData, result, ...common } = settings;
   const minSeats = settings.minSeats ?? game.minPlayers ?? Math.min(2, settings.maxSeats ?? game.maxPlayers ?? 2);
   return {
@@ -139,6 +149,7 @@ export function fromBoardgame<G, P extends Record<string, unknown>, D, O extends
     active,
     move(_table, state, seat, input) {
       const action = parse(input);
+      if ("event" in action && !offered(state, seat, action)) throw new Reject(`${action.event} is not allowed unless the game's events enable it or ai.enumerate lists it`);
       try {
         Object.assign(state, apply(state, seat, action));
       } catch (err) {
