@@ -236,8 +236,6 @@ func (sc *scripts) outcome(l *lane, c *tablepb.Command, task *script.Task, w scr
 			return &tablepb.Outcome{Delta: r.Delta, State: r.State}
 		case rejected:
 			return &tablepb.Outcome{Rejection: uint32(rejection.Code), Detail: rejection.Detail}
-		case err == script.ErrStrike:
-			return &tablepb.Outcome{Failed: true, Rejection: uint32(wirepb.Code_INTERNAL)}
 		case errors.Is(err, script.ErrFailed):
 			if err != script.ErrFailed && err != script.ErrException { // else the worker has logged all that is known
 				sc.s.cfg.Logger.Warn("a scripted table's call failed", "table", id.String(), "error", err)

@@ -344,21 +344,10 @@ func TestScriptFailuresVoidOnlyTheirTable(t *testing.T) {
 				t.Fatalf("move %s: %v", move, r)
 			}
 		}
-		for range 5 { // unlisted moves never void the table
+		for range 5 { // exceptions on unlisted moves do not count
 			move(1, `"throw"`, wirepb.Code_INTERNAL, "the table is unchanged")
 			move(1, `"wrong"`, wirepb.Code_NOT_OFFERED, "not that")
 			move(1, `{`, wirepb.Code_MOVE_MALFORMED, "JSON")
-		}
-		for range 3 {
-			move(1, `"hang"`, wirepb.Code_INTERNAL, "the table is unchanged")
-		}
-		if err := c.shards[1].Restore(bytes.NewReader(dump(t, c.shards[0]))); err != nil {
-			t.Fatal(err)
-		}
-		c.equal()
-		calls := len(w.calls())
-		if move(1, `"hang"`, wirepb.Code_NOT_OFFERED, "only a listed move"); len(w.calls()) != calls {
-			t.Error("the seat can still end workers")
 		}
 		w.fail(script.ErrException)
 		move(1, "1", wirepb.Code_INTERNAL, "unchanged")
@@ -366,11 +355,10 @@ func TestScriptFailuresVoidOnlyTheirTable(t *testing.T) {
 		w.fail(nil)
 		move(1, "1", wirepb.Code_OK, "")
 		c.wantLog("setup0 move0")
-		move(2, `"wrong"`, wirepb.Code_NOT_OFFERED, "not that")
-		w.fail(script.ErrFailed)
-		move(2, "1", wirepb.Code_INTERNAL, "unchanged")
-		move(2, "1", wirepb.Code_INTERNAL, "unchanged")
+		move(2, `"hang"`, wirepb.Code_INTERNAL, "unchanged")
+		move(2, `"hang"`, wirepb.Code_INTERNAL, "unchanged")
 		c.equal()
+		w.fail(script.ErrException)
 		move(2, "1", wirepb.Code_INTERNAL, "void")
 		c.create(botTable(3, 1), false) // its setup fails
 		time.Sleep(time.Second)

@@ -135,9 +135,6 @@ func (t *Table) install(h *script.Hand, a script.Action, moveBytes int) (game.St
 		return game.Step{}, errStale
 	case o.GetAbandoned():
 		broken("the leader has no worker for version %d of the game", t.GameVersion())
-	case o.GetFailed() && o.GetRejection() != 0:
-		h.Strike(a.Seat)
-		return game.Step{}, script.ErrMoveFailed
 	case o.GetFailed():
 		if t.use.failures++; t.use.failures >= maxFailures {
 			broken("the script failed %d times in a row", maxFailures)

@@ -496,7 +496,7 @@ type Outcome struct {
 	State         []byte                 `protobuf:"bytes,3,opt,name=state,proto3" json:"state,omitempty"`          // never in an archive
 	Rejection     uint32                 `protobuf:"varint,4,opt,name=rejection,proto3" json:"rejection,omitempty"` // a teahouse.v1.Code; 0 = the move is accepted
 	Detail        string                 `protobuf:"bytes,5,opt,name=detail,proto3" json:"detail,omitempty"`        // of the rejection
-	Failed        bool                   `protobuf:"varint,6,opt,name=failed,proto3" json:"failed,omitempty"`       // the script failed; with a rejection, this counts against the seat instead of the table
+	Failed        bool                   `protobuf:"varint,6,opt,name=failed,proto3" json:"failed,omitempty"`       // the script failed
 	Abandoned     bool                   `protobuf:"varint,7,opt,name=abandoned,proto3" json:"abandoned,omitempty"` // the leader has had no worker for too long, which voids the table
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -26,7 +26,6 @@ type Hand struct {
 	revision uint32   // positions installed
 	serial   uint32   // of the newest prompt
 	serials  []uint32 // by seat: of its open prompt; 0 = none
-	strikes  []uint32 // by seat: at its open prompt
 	pending  []Action // oldest first
 	state    []byte   // nil in a replay
 	frame    frame
@@ -55,7 +54,7 @@ func (h *Hand) sized(seats int) (game.Hand, error) {
 	if seats < h.g.Traits().MinSeats || seats > h.g.Seats() || h.dealer < 0 || h.dealer >= seats {
 		return nil, fmt.Errorf("script: %d seats with the dealer %d do not fit the game", seats, h.dealer)
 	}
-	h.serials, h.strikes, h.prompts = make([]uint32, seats), make([]uint32, seats), make([][]byte, seats)
+	h.serials, h.prompts = make([]uint32, seats), make([][]byte, seats)
 	return h, nil
 }
 
@@ -95,7 +94,7 @@ func (h *Hand) Install(a Action, delta, state []byte) (game.Step, error) {
 			continue // its prompt, or the timeout of that, still applies
 		}
 		h.drop(Action{Timeout, seat})
-		h.serials[seat], h.strikes[seat], h.prompts[seat] = 0, 0, nil
+		h.serials[seat], h.prompts[seat] = 0, nil
 		if now.active {
 			h.serial++
 			h.serials[seat] = h.serial
@@ -106,10 +105,6 @@ func (h *Hand) Install(a Action, delta, state []byte) (game.Step, error) {
 	}
 	return game.Step{Events: next.events(&before)}, nil
 }
-
-// Strike records an ErrStrike. After a few, the seat's prompt takes only listed moves, so that the player cannot keep the
-// workers from other tables.
-func (h *Hand) Strike(seat int) { h.strikes[seat]++ }
 
 func (h *Hand) drop(a Action) {
 	h.pending = slices.DeleteFunc(h.pending, func(p Action) bool { return p == a })
@@ -204,7 +199,7 @@ func (h *Hand) Result() (game.Result, bool) {
 func (h *Hand) Snapshot() []byte {
 	var b []byte
 	numbers := []uint32{uint32(h.dealer), h.version, h.revision, h.serial, uint32(len(h.serials))}
-	numbers = append(slices.Concat(numbers, h.serials, h.strikes), uint32(len(h.pending)))
+	numbers = append(append(numbers, h.serials...), uint32(len(h.pending)))
 	for _, a := range h.pending {
 		numbers = append(numbers, uint32(slices.Index(pendingOps, a.Op)), uint32(a.Seat))
 	}
@@ -225,9 +220,6 @@ func (g *Game) Restore(snapshot []byte) (game.Hand, error) {
 	}
 	for seat := range h.serials {
 		h.serials[seat] = number()
-	}
-	for seat := range h.strikes {
-		h.strikes[seat] = number()
 	}
 	for range r.uint(1 + 2*game.MaxSeats) {
 		h.pending = append(h.pending, Action{pendingOps[r.uint(uint64(len(pendingOps)-1))], int(r.uint(uint64(seats - 1)))})

@@ -30,9 +30,9 @@ var (
 	// It never counts against the table.
 	ErrUnavailable = errors.New("no worker is available")
 	// ErrFailed means an exception in the rules, an exceeded limit, a malformed reply, or a process that exited on
-	// every attempt. It counts against the table, unless a player's unlisted move caused it: see Task.Run.
+	// every attempt. It counts against the table.
 	ErrFailed = errors.New("the script failed")
-	// ErrException is the kind of ErrFailed that leaves the process usable.
+	// ErrException is the kind of ErrFailed that leaves the process usable. It does not count if a player's unlisted move caused it.
 	ErrException = fmt.Errorf("%w with an exception", ErrFailed)
 )
 

@@ -21,22 +21,14 @@ import (
 // botTries is how many moves a bot may choose for one prompt if the rules reject them.
 const botTries = 4
 
-// maxStrikes is how many unlisted moves may cost a worker its process at one prompt.
-const maxStrikes = 3
-
-var (
-	// ErrMoveFailed is what a player is told if the script fails on a move.
-	ErrMoveFailed = game.Errorf(wirepb.Code_INTERNAL, "the game's script failed on this move; the table is unchanged")
-	// ErrStrike means that a player's unlisted move cost a worker its process. It counts against the seat: see Hand.Strike.
-	ErrStrike = errors.New("an unlisted move ended the worker")
-)
+// ErrMoveFailed is what a player is told if the script fails on a move.
+var ErrMoveFailed = game.Errorf(wirepb.Code_INTERNAL, "the game's script failed on this move; the table is unchanged")
 
 // Task is an action together with the position that it starts from. It stays valid while its hand changes.
 type Task struct {
 	description *Description
 	request     Request
 	frame       frame
-	strikes     uint32 // of the request's seat
 }
 
 // Result is what a Task has computed, for Hand.Install.
@@ -48,14 +40,14 @@ type Result struct {
 // Task returns the work for an action. move is a player's, for Move. Bot chooses a move and makes it.
 func (h *Hand) Task(table string, a Action, move []byte) *Task {
 	d := &h.g.description
-	return &Task{description: d, frame: h.frame, strikes: h.strikes[a.Seat], request: Request{
+	return &Task{description: d, frame: h.frame, request: Request{
 		Table: table, Build: d.Build, Op: a.Op, Seats: len(h.serials), Dealer: h.dealer, Version: h.version,
 		Options: h.rules, Seat: a.Seat, Move: move, State: h.state,
 	}}
 }
 
-// Run calls the worker, which may be nil. The error wraps ErrUnavailable or ErrFailed, or is ErrStrike, or is a
-// *game.Error that rejects a player's or a bot's move.
+// Run calls the worker, which may be nil. The error wraps ErrUnavailable or ErrFailed, or is a *game.Error that rejects
+// a player's or a bot's move.
 func (t *Task) Run(ctx context.Context, w Worker) (Result, error) {
 	if w == nil {
 		return Result{}, fmt.Errorf("%w: this node does not have the game", ErrUnavailable)
@@ -71,7 +63,11 @@ func (t *Task) Run(ctx context.Context, w Worker) (Result, error) {
 	switch op := t.request.Op; {
 	case op == Move:
 		if move, err = t.legal(t.request.Move, d); err == nil {
-			p, err = t.playerMove(ctx, w, move)
+			p, err = t.position(ctx, w, Move, move)
+		}
+		// An unlisted move is arbitrary JSON. If its exception counted against the table, a losing player could void that.
+		if errors.Is(err, ErrException) && t.listed(move) == nil {
+			err = ErrMoveFailed
 		}
 	case op == Resign && !d.Resign:
 		p = t.frame.position(t.request.State)
@@ -102,22 +98,6 @@ func (t *Task) Run(ctx context.Context, w Worker) (Result, error) {
 		return Result{}, err
 	}
 	return Result{Delta: diff(t.frame.raw, p.encode(t.request.Seats, len(t.frame.raw))), State: p.State, Move: move}, nil
-}
-
-// playerMove makes a player's move. The script answers only for the moves that it has listed. Any other is arbitrary JSON,
-// and if its failure counted against the table, a losing player could void that.
-func (t *Task) playerMove(ctx context.Context, w Worker, move []byte) (*Position, error) {
-	if t.strikes >= maxStrikes && t.listed(move) == nil {
-		return nil, game.Errorf(wirepb.Code_NOT_OFFERED, "the game's script failed on %d of your moves; only a listed move is accepted for this prompt", maxStrikes)
-	}
-	p, err := t.position(ctx, w, Move, move)
-	switch {
-	case !errors.Is(err, ErrFailed) || t.listed(move) != nil:
-		return p, err
-	case errors.Is(err, ErrException):
-		return nil, ErrMoveFailed
-	}
-	return nil, ErrStrike
 }
 
 func rejected(err error) bool {
