@@ -41,7 +41,7 @@ func (p *play) run(ctx context.Context) ([]Section, error) {
 	}
 	begun := time.Now()
 	p.faults.begun = begun
-	p.begin("the begin")
+	p.begin("the start")
 	defer p.end()
 	defer p.crowd.leave()
 	tick := time.NewTicker(time.Second)
