@@ -1,3 +1,4 @@
+import { create } from "@bufbuild/protobuf";
 import { expect, test } from "vitest";
 import { delimited, unzipped } from "../../../test/recorded";
 import { EventsReplySchema } from "../../proto/replay";
@@ -12,6 +13,12 @@ test("a hand as JSON says everything in words", () => {
   expect(file.events[0]!.told.map((t) => Object.keys(t.event))).toEqual([["deal"], ["deal"], ["deal"], ["deal"]]);
   expect(file.events.at(-1)!.told[0]!.event).toHaveProperty("handOver");
   expect(JSON.parse(JSON.stringify(file))).toEqual(file);
+});
+
+test("a hand of a JSON game keeps its views", () => {
+  const game = new TextEncoder().encode('{"hand":[7]}');
+  const { hand, events } = create(EventsReplySchema, { hand: { opened: { game: "cards", json: true } }, events: [{ told: [{ seats: [1], game }] }] });
+  expect(readable(hand!, events)).toMatchObject({ events: [{ told: [{ seats: [1], event: { hand: [7] } }] }] });
 });
 
 test("a file has one hand, or one a line", () => {

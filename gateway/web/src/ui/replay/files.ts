@@ -7,9 +7,12 @@ import { HandInfoSchema, type HandEvent, type HandInfo } from "../../proto/repla
 /** readable is the hand without anything that only the protocol's definitions explain. By its record, if it has one, it can be uploaded again. */
 export function readable(hand: HandInfo, events: readonly HandEvent[], record?: Uint8Array): JsonValue {
   const mahjong = hand.opened!.game === "mahjong";
-  const event = (game: Uint8Array) => (mahjong ? toJson(EventSchema, fromBinary(EventSchema, game)) : toJson(GomokuSchema, fromBinary(GomokuSchema, game)));
+  const json = (bytes: Uint8Array) => JSON.parse(new TextDecoder().decode(bytes)) as JsonValue;
+  const event = hand.opened!.json
+    ? json
+    : (game: Uint8Array) => (mahjong ? toJson(EventSchema, fromBinary(EventSchema, game)) : toJson(GomokuSchema, fromBinary(GomokuSchema, game)));
   const info = toJson(HandInfoSchema, hand) as Record<string, JsonValue>;
-  const rules: JsonValue = hand.opened!.rules.length > 0 ? (JSON.parse(new TextDecoder().decode(hand.opened!.rules)) as JsonValue) : {};
+  const rules: JsonValue = hand.opened!.rules.length > 0 ? json(hand.opened!.rules) : {};
   return {
     ...info,
     opened: { ...(info["opened"] as Record<string, JsonValue>), rules },
