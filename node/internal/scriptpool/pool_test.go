@@ -372,7 +372,11 @@ func TestReload(t *testing.T) {
 	f.save(described + "\nv2")
 	eventually(t, "the reload", func() bool { return f.said("fake: reloaded") })
 	second := f.Describe().Build
-	for text, notice := range map[string]string{"SyntaxError": "    SyntaxError", strings.Replace(described, ":1}", ":2}", 1): "game's seats, so restart"} {
+	for text, notice := range map[string]string{
+		"SyntaxError": "    SyntaxError",
+		strings.Replace(described, ":1}", ":2}", 1):         "game's seats, so restart",
+		strings.Replace(described, "}", `,"version":2}`, 1): "game's version, so restart",
+	} {
 		f.save(text)
 		eventually(t, notice, func() bool { return f.said(notice) })
 	}

@@ -69,7 +69,7 @@ func fixedChange(a, b *script.Description) string {
 		return "scoring"
 	case !reflect.DeepEqual(a.Options, b.Options):
 		return "options"
-	case max(b.Version, 1) < a.Version:
+	case max(a.Version, 1) != max(b.Version, 1): // a node reports it at its start, and new tables get that one
 		return "version"
 	case (a.Moves || a.Bot) != (b.Moves || b.Bot):
 		return "bots"
