@@ -1,21 +1,29 @@
 package script
 
-import "encoding/binary"
+import (
+	"encoding/binary"
+	"math/bits"
+)
 
 // A delta encodes a frame by the one before it, so that the log and the archive do not repeat every view at every move.
 // It is LZ77 with the old frame as dictionary: the new length, then pairs of a literal and a copy (length, and unless that
 // is 0 the offset in the old frame followed by the new one). compress/flate would reset about 1 MB of tables per move.
 
 const (
-	minCopy  = 8
-	hashBits = 11
+	minCopy = 8
+	// minHashBits sizes the index of a small frame, which stays on the stack.
+	minHashBits = 11
 	// stride is the distance between the indexed offsets of the old frame.
 	stride = 4
 )
 
 func diff(old, now []byte) []byte {
 	all := append(append(make([]byte, 0, len(old)+len(now)), old...), now...)
-	var seen [1 << hashBits]int32 // by hash: an offset in all
+	var small [1 << minHashBits]int32
+	seen, hashBits := small[:], max(minHashBits, bits.Len(uint(len(all)/(2*stride)))) // by hash: an offset in all
+	if hashBits > minHashBits {
+		seen = make([]int32, 1<<hashBits)
+	}
 	word := func(at int) uint64 { return binary.LittleEndian.Uint64(all[at:]) }
 	slot := func(at int) *int32 { return &seen[word(at)*0x9E3779B97F4A7C15>>(64-hashBits)] }
 	for at := 0; at+minCopy <= len(old); at += stride {

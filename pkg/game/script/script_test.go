@@ -6,7 +6,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -181,6 +183,28 @@ func board(move int) []byte {
 
 func TestDeltaIsSmall(t *testing.T) {
 	if old, now := board(9), board(10); len(diff(old, now)) > len(now)/20 {
+		t.Errorf("%d bytes for a frame of %d", len(diff(old, now)), len(now))
+	}
+}
+
+// Unique ids give the encoder no repetition within a view, so it must find the same cards in the old frame.
+func TestDeltaOfLargeViewsIsSmall(t *testing.T) {
+	r := rand.New(rand.NewPCG(1, 2))
+	var cards []string
+	for range 1600 {
+		cards = append(cards, fmt.Sprintf(`"%016x%016x"`, r.Uint64(), r.Uint64()))
+	}
+	frame := func() []byte {
+		p := Position{Public: []byte("{}"), Active: []int{0}}
+		for own := range slices.Chunk(cards, len(cards)/2) {
+			p.Views = append(p.Views, fmt.Appendf(nil, `{"hand":[%s]}`, strings.Join(own, ",")))
+		}
+		return p.encode(2, 0)
+	}
+	old := frame()
+	r.Shuffle(len(cards)/10, func(i, j int) { cards[i], cards[j] = cards[j], cards[i] })
+	cards = slices.Delete(cards, 0, 2)
+	if now := frame(); len(diff(old, now)) > len(now)/25 {
 		t.Errorf("%d bytes for a frame of %d", len(diff(old, now)), len(now))
 	}
 }
