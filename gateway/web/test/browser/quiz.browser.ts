@@ -152,6 +152,10 @@ test("two browsers, a Node.js client and a JSON client play the quiz, and a swar
   await Promise.race([others, generic.page.locator("[data-move]").first().waitFor()]); // a client that fails ends the wait
   expect(await generic.page.locator("[data-plate]").count()).toBe(4);
   expect(await generic.page.locator("[data-view]").innerText()).toContain("points");
+  await generic.page.click("summary");
+  await generic.page.fill("details input", "11");
+  await generic.page.keyboard.press("Enter");
+  await generic.page.locator("main [role=alert]").waitFor(); // not a legal guess
   await shoot(generic.page, "quiz");
   expect(await faults(generic.page)).toEqual([]);
   await own.page.locator("#moves button").first().waitFor();
@@ -165,6 +169,10 @@ test("two browsers, a Node.js client and a JSON client play the quiz, and a swar
   expect(scores(printed.trim().split("\n"))).toEqual(want);
   expect(scores(await own.page.locator("#results li").allInnerTexts())).toEqual(want);
   expect(scores(await generic.page.locator("dialog .score").allInnerTexts())).toEqual(want);
+  await generic.page.click(".replays a");
+  await generic.page.click(".replay header [aria-pressed]");
+  expect(await generic.page.locator("aside").innerText()).not.toMatch(/accuracy|waits|show (all )?hands/i);
+  await shoot(generic.page, "quiz-replay");
   expect([...own.errors, ...generic.errors]).toEqual([]);
 
   await sh(`go build -o "${dir}/bench" ./bench`, checkout);

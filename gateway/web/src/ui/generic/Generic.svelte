@@ -51,11 +51,24 @@
       typed = "";
     } catch (err) {
       if (codeOf(err) === Code.PROMPT_GONE) return;
-      const fromGame = err instanceof Refused && [Code.NOT_OFFERED, Code.MOVE_MALFORMED].includes(err.code) && err.detail;
+      const fromGame = err instanceof Refused && [Code.NOT_OFFERED, Code.MOVE_MALFORMED, Code.INTERNAL].includes(err.code) && err.detail;
       rejected = { prompt, why: fromGame || says(codeOf(err)) };
     }
   }
 </script>
+
+{#snippet moveField()}
+  <form
+    class="row"
+    onsubmit={(e) => {
+      e.preventDefault();
+      void play(parse(typed));
+    }}
+  >
+    <input class="field" bind:value={typed} required autocomplete="off" aria-label={t("moveAsJson")} placeholder={t("moveAsJson")} />
+    <button class="button accent" disabled={!!current.sending}>{t("send")}</button>
+  </form>
+{/snippet}
 
 <div class="generic">
   <Header {table} ping={current.connection.ping} autoPlay={own?.autoPlay} toggleAutoPlay={() => void client.autoPlay(!own?.autoPlay)} {mute} {talk} />
@@ -77,16 +90,10 @@
           </div>
           {#if moves.length > maxButtons}<p class="quiet">{t("more", { n: moves.length - maxButtons })}</p>{/if}
           {#if moves.length === 0 || moves.length > maxButtons}
-            <form
-              class="row"
-              onsubmit={(e) => {
-                e.preventDefault();
-                void play(parse(typed));
-              }}
-            >
-              <input class="field" bind:value={typed} required autocomplete="off" aria-label={t("moveAsJson")} placeholder={t("moveAsJson")} />
-              <button class="button accent" disabled={!!current.sending}>{t("send")}</button>
-            </form>
+            {@render moveField()}
+          {:else}
+            <!-- A scripted game may list only some of its legal moves. -->
+            <details><summary>{t("otherMove")}</summary>{@render moveField()}</details>
           {/if}
           {#if rejected?.prompt === question.number}<p class="bad" role="alert">{rejected.why}</p>{/if}
         {/if}
@@ -149,6 +156,11 @@
     max-width: 100%;
     white-space: normal;
     overflow-wrap: anywhere;
+  }
+  summary {
+    padding: var(--s2) 0;
+    color: var(--text-2);
+    cursor: pointer;
   }
   input {
     flex: 1;

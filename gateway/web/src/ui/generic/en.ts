@@ -9,6 +9,7 @@ export const en = {
   resigned: "Resigned",
   youResigned: "You resigned",
   moveAsJson: "Your move, as JSON or text",
+  otherMove: "Type a move",
   seatRange: "{min} to {max} players",
   send: "Send",
   more: "{n} more moves are not shown. Type one below.",

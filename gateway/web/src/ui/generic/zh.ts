@@ -9,6 +9,7 @@ export const zh = {
   resigned: "已认输",
   youResigned: "你已认输",
   moveAsJson: "你的操作（JSON 或文本）",
+  otherMove: "手动输入操作",
   seatRange: "{min} 至 {max} 人",
   send: "发送",
   more: "还有 {n} 个操作未显示，可在下方输入。",

@@ -90,7 +90,7 @@
             <p>
               <b>{when(offer, wish)}</b>
               <small>
-                {people(offer)}
+                {#if people(offer)}<span>{people(offer)}</span>{/if}
                 <a href={address("rules", `${offer.queue.name}.${offer.mode.name}`)}>{t("rules")}<Icon name="right" size={12} /></a>
                 {#if offer.mode.game === "mahjong"}<a href={address("learn")}>{t("learn")}<Icon name="right" size={12} /></a>{/if}
               </small>
@@ -194,7 +194,8 @@
     white-space: nowrap;
   }
   .go b,
-  .go small {
+  .go small,
+  .go small span {
     display: block;
   }
   .go small {

@@ -64,7 +64,7 @@
     inset: 16px 0;
     overflow: hidden;
     border-radius: 4px;
-    background: var(--surface-2);
+    background: var(--line);
   }
   .track span {
     position: absolute;

@@ -58,6 +58,8 @@
   onAsk((who) => (from = who));
 
   const now = $derived(play.now);
+  const json = $derived(hand.opened!.json);
+  const mahjong = $derived(hand.opened!.game === "mahjong");
   const people = $derived(at(now, hand.seat - 1));
   const stake = $derived(hand.opened!.stake);
   const news = $derived(told(now, people, stake));
@@ -133,10 +135,10 @@
     </button>
   </header>
 
-  <Felt bind:felt seats={now.seats[0]!.gomoku || now.seats[0]!.json ? "" : t("hand")}>
+  <Felt bind:felt seats={mahjong ? t("hand") : ""}>
     {#if now.seats[0]!.gomoku}
       <Goban view={now.seats[0]!.gomoku} {people} />
-    {:else if now.seats[0]!.json}
+    {:else if json}
       <Scene table={now.seats[from]!} {people} />
     {:else}
       {#each rows as i (i)}
@@ -149,30 +151,34 @@
 
   {#if panel}
     <aside aria-label={t("panel")}>
-      <section>
-        <h2>{t("justNow")}</h2>
-        <p class="news" role="status">
-          <span>{news.text}</span>
-          {#if news.tile !== undefined}<span class="tile-of"><Tile kind={news.tile} /></span>{/if}
-        </p>
-      </section>
-      {#if judged && !now.seats[0]!.gomoku}<Analysis {judged} {people} {from} {play} {stake} />{/if}
+      {#if !json}
+        <section>
+          <h2>{t("justNow")}</h2>
+          <p class="news" role="status">
+            <span>{news.text}</span>
+            {#if news.tile !== undefined}<span class="tile-of"><Tile kind={news.tile} /></span>{/if}
+          </p>
+        </section>
+      {/if}
+      {#if judged && mahjong}<Analysis {judged} {people} {from} {play} {stake} />{/if}
       <section>
         <h2>{t("points")}</h2>
         <Points {lines} at={play.at} go={(to) => play.go(to)} />
       </section>
-      <section class="switches">
-        {#if !now.seats[0]!.gomoku}
-          <label><input type="checkbox" bind:checked={shows.open} />{t("openHands")}</label>
-          <label><input type="checkbox" bind:checked={shows.waits} />{t("waits")}</label>
-        {/if}
-        <label><input type="checkbox" bind:checked={shows.sound} onchange={() => shows.sound && sounds.wake()} />{t("sound")}</label>
-      </section>
+      {#if !json}
+        <section class="switches">
+          {#if mahjong}
+            <label><input type="checkbox" bind:checked={shows.open} />{t("openHands")}</label>
+            <label><input type="checkbox" bind:checked={shows.waits} />{t("waits")}</label>
+          {/if}
+          <label><input type="checkbox" bind:checked={shows.sound} onchange={() => shows.sound && sounds.wake()} />{t("sound")}</label>
+        </section>
+      {/if}
       <p class="files">
         {t("file")}
         {#each keep as [kind, save] (kind)}<button class="button small" onclick={() => save().catch((err) => toast(explain(err)))}>{kind}</button>{/each}
       </p>
-      <p class="keys">{t("keys")}</p>
+      <p class="keys">{t(mahjong ? "keys" : "basicKeys")}</p>
     </aside>
   {/if}
 </div>

@@ -39,6 +39,7 @@ export const en = {
   stone: "{name}: row {y}, column {x}",
   begun: "Game start",
   keys: "← → move · Shift + ← → call · ↑ ↓ hand · Space play · + − speed · V seat · O show hands · I panel",
+  basicKeys: "← → move · ↑ ↓ hand · Space play · + − speed · V seat · I panel",
   somebody: "Player {n}",
   together: "Watching together",
   talk: "Chat",

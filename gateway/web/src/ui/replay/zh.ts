@@ -39,6 +39,7 @@ export const zh = {
   stone: "{name}：第 {y} 行，第 {x} 列",
   begun: "对局开始",
   keys: "← → 单步 · Shift + ← → 碰杠胡 · ↑ ↓ 换局 · 空格 播放 · + − 速度 · V 视角 · O 亮牌 · I 面板",
+  basicKeys: "← → 单步 · ↑ ↓ 换局 · 空格 播放 · + − 速度 · V 视角 · I 面板",
   somebody: "玩家 {n}",
   together: "一起看",
   talk: "聊天",

@@ -99,7 +99,7 @@ export const en = {
   // questions
   swapThree: "Swap 3 tiles of one suit",
   swapAny: "Swap any 3 tiles",
-  swapSays: "The direction is random.",
+  swapSays: "Random direction",
   swapThese: "Swap",
   swapSuggest: "Suggest",
   chooseVoid: "Choose your void suit",
