@@ -2,7 +2,7 @@
 
 import { createRequire } from "node:module";
 import type { Ctx, Game as BoardGame, State } from "boardgame.io";
-import { PUBLIC, Reject, type Game, type Options, type OptionValues, type Settings } from "./rules";
+import { notJSON, PUBLIC, Reject, type Game, type Options, type OptionValues, type Settings } from "./rules";
 import { serve } from "./worker";
 
 // Node.js cannot import boardgame.io's subpaths, which are directories.
@@ -91,7 +91,7 @@ export function fromBoardgame<G, P extends Record<string, unknown>, D, O extends
   function view(state: Saved, seat: number): View<G> {
     const { G, ctx, plugins } = filtered(state, seat);
     const { numPlayers, playOrder, playOrderPos, activePlayers, currentPlayer, numMoves, gameover, turn, phase } = ctx;
-    return copy({
+    return plain({
       G, ctx: { numPlayers, playOrder, playOrderPos, activePlayers, currentPlayer, numMoves, gameover, turn, phase },
       plugins: game.pluginNames.length > 0 ? Object.fromEntries(game.pluginNames.map((name) => [name, plugins[name]?.data])) : undefined,
     });
@@ -104,7 +104,7 @@ export function fromBoardgame<G, P extends Record<string, unknown>, D, O extends
       if ("payload" in entry) return entry.type === "MAKE_MOVE" ? { move: entry.payload.type, ...rest } : { event: entry.payload.type, ...rest };
       return "move" in entry ? { move: entry.move, ...rest } : { event: entry.event, ...rest };
     });
-    return copy(actions.filter((action) => allowed(state, seat, action)));
+    return plain(actions.filter((action) => allowed(state, seat, action)));
   }
 
   /** The seat is sent this list, so it must follow from the seat's view alone. */
@@ -209,3 +209,6 @@ const saved = ({ G, ctx, plugins, _stateID }: State): Saved => copy({ G, ctx, pl
 
 /** Converts as boardgame.io's transport does: undefined in an array and NaN become null. */
 const copy = <T>(value: T): T => (value === undefined ? value : JSON.parse(JSON.stringify(value)));
+
+/** The same for a value that will not be changed, so that it is copied only if necessary. */
+const plain = <T>(value: T): T => (notJSON(value) ? copy(value) : value);

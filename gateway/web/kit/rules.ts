@@ -178,7 +178,7 @@ async function position<S extends object, M, V extends object, O extends Options
 
 /** JSON.stringify for values that survive it unchanged, apart from undefined properties. */
 function encode(name: string, value: unknown): string {
-  const problem = notJSON(value, 0);
+  const problem = notJSON(value);
   if (problem) throw new TypeError(`${name}${problem}, which JSON cannot hold`);
   return JSON.stringify(value);
 }
@@ -186,7 +186,7 @@ function encode(name: string, value: unknown): string {
 const MAX_DEPTH = 200;
 
 /** Returns the path and kind of the first part of value that JSON would change, or "". */
-function notJSON(value: unknown, depth: number): string {
+export function notJSON(value: unknown, depth = 0): string {
   if (value === null || typeof value === "string" || typeof value === "boolean" || Number.isFinite(value)) return "";
   if (typeof value !== "object") return ` is ${inspect(value)}`;
   if (depth > MAX_DEPTH) return ` is circular or more than ${MAX_DEPTH} levels deep`;

@@ -3,14 +3,19 @@ package scriptpool
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"os"
+	"slices"
 	"strconv"
 	"time"
 
 	"golang.org/x/sys/unix"
 )
 
-const memoryInterval = 200 * time.Millisecond
+const (
+	memoryInterval   = 200 * time.Millisecond
+	samplesPerSearch = 10
+)
 
 // tether makes the kernel kill a worker's process group when the node dies, or when release is called.
 //
@@ -33,29 +38,46 @@ func tether(group int) (release func(), err error) {
 	return func() { unix.Close(ends[0]); unix.Close(ends[1]) }, err
 }
 
+// memoryMeter measures process groups. Listing a host's processes is expensive, so it looks for new children only now and then.
+type memoryMeter struct {
+	samples  int
+	children []int
+}
+
 // addResident adds the resident memory of each process, in bytes, to the entry of its process group, if there is one.
-func addResident(groups map[int]int64) {
-	proc, err := os.Open("/proc")
-	if err != nil {
-		return
+func (m *memoryMeter) addResident(groups map[int]int64) {
+	if m.samples++; m.samples%samplesPerSearch == 0 {
+		m.children = members(groups)
 	}
-	defer proc.Close()
-	names, _ := proc.Readdirnames(-1)
-	for _, name := range names {
-		if name[0] > '9' {
-			continue
-		}
-		pid, err := strconv.Atoi(name)
-		if err != nil {
-			continue
-		}
+	for _, pid := range slices.AppendSeq(slices.Clone(m.children), maps.Keys(groups)) {
 		group, _ := unix.Getpgid(pid)
 		if _, wanted := groups[group]; !wanted {
 			continue
 		}
 		var size, pages int64
-		text, _ := os.ReadFile("/proc/" + name + "/statm") // the process may have exited
+		text, _ := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/statm") // the process may have exited
 		fmt.Sscan(string(text), &size, &pages)
 		groups[group] += pages * int64(os.Getpagesize())
 	}
+}
+
+// members lists the processes of the groups, other than their leaders.
+func members(groups map[int]int64) (pids []int) {
+	proc, err := os.Open("/proc")
+	if err != nil {
+		return nil
+	}
+	defer proc.Close()
+	names, _ := proc.Readdirnames(-1)
+	for _, name := range names {
+		pid, err := strconv.Atoi(name)
+		if err != nil {
+			continue
+		}
+		group, _ := unix.Getpgid(pid)
+		if _, wanted := groups[group]; wanted && pid != group {
+			pids = append(pids, pid)
+		}
+	}
+	return pids
 }

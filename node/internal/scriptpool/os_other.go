@@ -28,8 +28,11 @@ func tether(group int) (release func(), err error) {
 	return func() { pipe.Close(); guard.Wait() }, nil
 }
 
+// memoryMeter measures process groups.
+type memoryMeter struct{}
+
 // addResident adds the resident memory of each process, in bytes, to the entry of its process group, if there is one.
-func addResident(groups map[int]int64) {
+func (memoryMeter) addResident(groups map[int]int64) {
 	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
 	defer cancel()
 	list, _ := exec.CommandContext(ctx, "ps", "-A", "-o", "pgid=", "-o", "rss=").Output()

@@ -32,6 +32,8 @@ func TestMain(m *testing.M) {
 	switch role := os.Args[len(os.Args)-1]; {
 	case role == "sleep":
 		time.Sleep(time.Hour)
+	case role == "allocate":
+		allocate()
 	case os.Getenv("TEAHOUSE_WORKER") != "":
 		fakeWorker(role)
 	case os.Getenv("SCRIPTPOOL_NODE") != "":
@@ -44,6 +46,12 @@ func TestMain(m *testing.M) {
 	default:
 		goleak.VerifyTestMain(m)
 	}
+}
+
+func allocate() {
+	block := bytes.Repeat([]byte{1}, 200<<20)
+	time.Sleep(time.Hour)
+	runtime.KeepAlive(block)
 }
 
 // fakeWorker loads a file whose first line is its description, and does what each move says. Its state is the rest of the file.
@@ -77,9 +85,9 @@ func fakeWorker(file string) {
 		case "grow":
 			state = strings.Repeat("x", 257<<10)
 		case "allocate":
-			block := bytes.Repeat([]byte{1}, 200<<20)
-			time.Sleep(time.Hour)
-			runtime.KeepAlive(block)
+			allocate()
+		case "delegate":
+			exec.Command(os.Args[0], "allocate").Run()
 		case "fork":
 			child := exec.Command(os.Args[0], "sleep")
 			child.Start()
@@ -233,6 +241,7 @@ func TestFailures(t *testing.T) {
 		{"grow", "the state has", violated, 2, nil},
 		{"hang", "did not answer within", timedOut, 1, func(c *Config) { c.Timeout = 50 * time.Millisecond }},
 		{"allocate", "--game-memory", outOfMemory, 2, func(c *Config) { c.Memory = 150 << 20 }},
+		{"delegate", "--game-memory", outOfMemory, 2, func(c *Config) { c.Memory = 150 << 20 }},
 	} {
 		t.Run(c.move, func(t *testing.T) {
 			t.Parallel()

@@ -165,6 +165,7 @@ func (p *Pool) serve(ctx context.Context, g *generation, w *worker) (stable bool
 // limitMemory kills the workers that exceed Config.Memory. An address-space limit would not do, because V8 reserves
 // gigabytes that it never touches.
 func (p *Pool) limitMemory(ctx context.Context) {
+	var meter memoryMeter
 	for sleep(ctx, memoryInterval) {
 		p.mu.Lock()
 		workers := slices.Collect(maps.Keys(p.processes))
@@ -173,7 +174,7 @@ func (p *Pool) limitMemory(ctx context.Context) {
 		for _, w := range workers {
 			resident[w.pid] = 0
 		}
-		addResident(resident)
+		meter.addResident(resident)
 		for _, w := range workers {
 			if resident[w.pid] > p.cfg.Memory {
 				w.kill(outOfMemory, fmt.Sprintf("the worker used more than %d MiB of memory (--game-memory)", p.cfg.Memory>>20))

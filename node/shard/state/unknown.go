@@ -1,6 +1,7 @@
 package state
 
 import (
+	"bytes"
 	"fmt"
 
 	"google.golang.org/protobuf/proto"
@@ -79,13 +80,17 @@ func (gs Games) unknown(c *tablepb.Command) string {
 // forTable returns the games that can play a table. A scripted table carries its game's description, so every replica can
 // follow it. A script never stands in for a Go game of the same name.
 func (gs Games) forTable(name string, description []byte) Games {
+	own, scripted := gs[name].(*script.Game)
+	if scripted && bytes.Equal(own.Encoded(), description) { // the usual case, which needs no decoding
+		return gs
+	}
 	if len(description) > 0 {
 		if g, err := script.Decode(description); err == nil {
 			return Games{g.Name(): g}
 		}
 		return nil
 	}
-	if _, scripted := gs[name].(*script.Game); scripted {
+	if scripted {
 		return nil
 	}
 	return gs
