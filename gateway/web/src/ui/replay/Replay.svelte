@@ -63,7 +63,7 @@
 
   const file = (hand: HandInfo, end: string) => `teahouse-${tableName(hand.table)}-${hand.hand}.${end}`;
   async function keep(hand: HandInfo, events: readonly HandEvent[]) {
-    const [files, record] = await Promise.all([import("./files"), number ? recorded(hand) : undefined]);
+    const [files, record] = await Promise.all([import("./files"), number ? recorded(hand).catch(() => undefined) : undefined]); // a long record does not fit into a frame
     files.keep(file(hand, "json"), "application/json", JSON.stringify(files.readable(hand, events, record), null, 1));
   }
   /** A film that any browser plays. */
