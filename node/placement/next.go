@@ -33,7 +33,7 @@ func Next(c Cluster) Step {
 		return Step{Why: strings.Join(waits, "; ")}
 	}
 	if name := p.unfit(); name != "" {
-		return Step{Why: name + " is unreachable or behind: other moves are paused"}
+		return Step{Why: name + " is unreachable or behind: rebalancing is paused"}
 	}
 	for _, rule := range []func() Step{p.count, p.shorten, p.spread, p.balance, p.lead} {
 		if s := rule(); !s.Empty() || s.Why != "" {

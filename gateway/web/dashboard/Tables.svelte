@@ -22,14 +22,20 @@
 >
   {#each all.slice(0, most) as x (x.id)}
     <tr>
-      <td><a href={tablePage(x.id)}>{place(x.id)}</a></td>
+      <td class="whole"><a href={tablePage(x.id)}>{place(x.id)}</a></td>
       <td>{named(x.game)} · {named(x.queue)}</td>
       <td>{x.hand}/{x.hands}</td>
       <td><span class="tag" class:on={x.phase === "playing"}>{named("p_" + x.phase)}</span></td>
       <td>{#each x.seats as s, i (i)}{i ? ", " : ""}<bdi>{s.player === "0" ? t("bot") : s.name}</bdi>{/each}</td>
-      <td>{x.node}</td>
-      <td>{#if view.play}<a href={`${view.play}/#/watch/${x.id}`} target="_blank" rel="noopener">{t("watch")} ›</a>{/if}</td>
+      <td class="whole">{x.node}</td>
+      <td class="whole">{#if view.play}<a href={`${view.play}/#/watch/${x.id}`} target="_blank" rel="noopener">{t("watch")} ›</a>{/if}</td>
     </tr>
   {/each}
   {#if playing > Math.min(most, all.length)}<tr><td colspan="7" class="quiet">{t("more", { n: playing - Math.min(most, all.length) })}</td></tr>{/if}
 </Sheet>
+
+<style>
+  .whole {
+    white-space: nowrap;
+  }
+</style>
