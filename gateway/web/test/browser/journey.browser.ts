@@ -91,7 +91,7 @@ test.concurrent.for(looks)("tutorial, practice, quit, register while seated, rat
   });
   await p.hurry();
   await page.locator("dialog .place").first().waitFor({ timeout: 600_000 });
-  const { rating } = (await (await page.request.get(`${on.cluster.url}/api/v1/me`)).json()) as { rating: string };
+  const { rating } = (await (await on.cluster.request(page, "/api/v1/me")).json()) as { rating: string };
   const figures = async () => (await page.locator("[data-rating]").innerText()).replace(/,/g, "").replace("−", "-").match(/-?\d+/g)?.map(Number);
   await expect.poll(figures).toEqual([Number(rating), Number(rating) - 1000]);
   expect(await page.locator("dialog footer button").count(), "no rematch with bots").toBe(2);

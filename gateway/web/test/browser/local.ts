@@ -6,7 +6,7 @@ import { createServer, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import type { Page } from "playwright-core";
+import type { APIResponse, Page } from "playwright-core";
 import { artefacts } from "./browser.ts";
 
 const run = promisify(execFile);
@@ -51,9 +51,17 @@ export class Cluster {
     return (await run(this.#program, [...command, "--state", this.state])).stdout;
   }
 
+  /**
+   * request sends a GET, or a POST of data, with a page's cookies. Each request has its own connection: Playwright would reuse one at the
+   * moment when the gateway's idle timeout closes it, and unlike a browser it does not retry.
+   */
+  request(page: Page, path: string, options: { data?: object; failOnStatusCode?: boolean } = {}): Promise<APIResponse> {
+    return page.request.fetch(this.url + path, { method: options.data ? "POST" : "GET", headers: { Connection: "close" }, ...options });
+  }
+
   /** whereabouts is what the server knows of the player who is logged in on a page. */
   async whereabouts(page: Page): Promise<{ name: string; ticket: boolean; table: boolean }> {
-    const me = (await (await page.request.get(`${this.url}/api/v1/me`, { failOnStatusCode: true })).json()) as { player: string; name: string };
+    const me = (await (await this.request(page, "/api/v1/me", { failOnStatusCode: true })).json()) as { player: string; name: string };
     const why = JSON.parse(await this.tell("admin", "why", me.player, "--json")) as { ticket?: unknown; table?: unknown };
     return { name: me.name, ticket: !!why.ticket, table: !!why.table };
   }

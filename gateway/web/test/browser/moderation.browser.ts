@@ -19,7 +19,7 @@ test.each(journeys)("report, inbox, mute, unmute and password reset: $look.langu
     await player.tap("form .main");
     await player.page.locator("[aria-labelledby=friends]").waitFor();
   }
-  await bob.page.request.post(`${on.cluster.url}/api/v1/auth/register`, { data: { name: names[1], password: "correct horse" }, failOnStatusCode: true });
+  await on.cluster.request(bob.page, "/api/v1/auth/register", { data: { name: names[1], password: "correct horse" }, failOnStatusCode: true });
   await bob.page.reload();
   if (chat === "room") {
     await ann.tap(".side form + .button");
@@ -85,7 +85,7 @@ test.each(journeys)("report, inbox, mute, unmute and password reset: $look.langu
   const code = await page.locator("dialog code").textContent();
   await check("reset");
   await press("close", "dialog");
-  const recovered = await bob.page.request.post(`${on.cluster.url}/api/v1/auth/recover`, { data: { name: names[1], code, password: "battery staple" } });
+  const recovered = await on.cluster.request(bob.page, "/api/v1/auth/recover", { data: { name: names[1], code, password: "battery staple" } });
   expect(recovered.status()).toBe(200);
   expect(await on.cluster.tell("admin", "search", names[1])).toContain("account");
   expect(await on.cluster.tell("admin", "reports", "--resolved")).toContain(`): ${rude}`);

@@ -20,7 +20,7 @@ describe("with every feature", () => {
 
   async function register(name: string): Promise<Player> {
     const p = await Player.enter(on, desktop);
-    await p.page.request.post(`${on.cluster.url}/api/v1/auth/register`, { data: { name, password: "correct horse" }, failOnStatusCode: true });
+    await on.cluster.request(p.page, "/api/v1/auth/register", { data: { name, password: "correct horse" }, failOnStatusCode: true });
     await p.page.reload();
     await p.page.locator("[aria-labelledby=friends]").waitFor();
     return p;
@@ -70,8 +70,8 @@ describe("with every feature", () => {
     await cat.page.evaluate(() => (location.hash = "#/clip"));
     const buffer = readFileSync(new URL("../data/clip.webm", import.meta.url));
     await cat.page.locator("input[type=file]").setInputFiles({ name: "昨晚 <b>.webm", mimeType: "video/webm", buffer });
-    const clip = (await cat.page.locator("li a", { hasText: "昨晚" }).getAttribute("href"))!.replace("#/clip", `${on.cluster.url}/clips`);
-    const status = async () => (await cat.page.request.get(clip)).status();
+    const clip = (await cat.page.locator("li a", { hasText: "昨晚" }).getAttribute("href"))!.replace("#/clip", "/clips");
+    const status = async () => (await on.cluster.request(cat.page, clip)).status();
     expect(await status()).toBe(200);
     expect(await on.cluster.tell("admin", "clips")).toContain("昨晚 <b>");
 

@@ -38,7 +38,7 @@ test("two meet in the lobby's chat, become friends and write to each other", asy
   for (const player of [ann, bob]) await player.check("people");
 
   // She makes an account, and takes a copy of what is kept of her.
-  await ann.page.request.post(`${on.cluster.url}/api/v1/auth/register`, { data: { name: "Ann", password: "correct horse" }, failOnStatusCode: true });
+  await on.cluster.request(ann.page, "/api/v1/auth/register", { data: { name: "Ann", password: "correct horse" }, failOnStatusCode: true });
   await ann.page.goto(`${on.cluster.url}/?again#/profile`);
   await ann.tap("details:has(button:has-text('Download')) summary");
   const [file] = await Promise.all([ann.page.waitForEvent("download"), ann.tap("button:has-text('Download')")]);

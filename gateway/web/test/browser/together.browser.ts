@@ -68,7 +68,7 @@ test("a clip in step", async () => {
   const host = await Player.enter(on, { size: "1440x900", theme: "night", language: "en", still: true });
   const guest = await Player.enter(on, { size: "390x844", theme: "day", language: "zh", still: true });
   await guest.tap("form .main");
-  await host.page.request.post(`${on.cluster.url}/api/v1/auth/register`, { data: { name: "Zhou", password: "correct horse" }, failOnStatusCode: true });
+  await on.cluster.request(host.page, "/api/v1/auth/register", { data: { name: "Zhou", password: "correct horse" }, failOnStatusCode: true });
   await host.page.goto(on.cluster.url);
   await host.tap(".side form + .button"); // opens a room
   const code = (await host.page.locator("header h1", { hasText: /\d{3}/ }).textContent())!.replace(/\D/g, "");
