@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"net/http"
 	"sync"
+	"time"
 
 	"teahouse/node/app"
 	"teahouse/node/home"
@@ -18,6 +19,10 @@ import (
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire"
 )
+
+// maxIdle is how long an unused connection to the backend is kept. A call that crosses the backend's own idle timeout fails and
+// cannot be retried safely, so the node closes first. Common servers wait only 2 to 5 seconds.
+const maxIdle = time.Second
 
 // Store is the database.
 type Store interface {
@@ -55,6 +60,7 @@ func New(cfg Config, node Node) (s *Service, err error) {
 	}
 	transport := http.DefaultTransport.(*http.Transport).Clone()
 	transport.MaxIdleConnsPerHost, transport.MaxResponseHeaderBytes = 64, 64<<10
+	transport.IdleConnTimeout = maxIdle
 	s = &Service{cfg: cfg.withDefaults(), node: node, client: &http.Client{
 		Transport: transport,
 		// Only the operator chooses where requests go.

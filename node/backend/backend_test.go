@@ -1,17 +1,20 @@
 package backend
 
 import (
+	"bufio"
 	"context"
 	"encoding/json"
 	"errors"
 	"io"
 	"log/slog"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"runtime"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -32,6 +35,14 @@ func newService(t *testing.T, cfg Config, rpcs app.Handlers) *Service {
 	}
 	t.Cleanup(s.client.CloseIdleConnections)
 	return s
+}
+
+func secretFile(t *testing.T) string {
+	name := filepath.Join(t.TempDir(), "secret")
+	if err := os.WriteFile(name, []byte("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return name
 }
 
 func (s *Service) begin(player uint64, method, request string) <-chan *linkpb.Response {
@@ -113,11 +124,7 @@ func TestHTTPBackend(t *testing.T) {
 		w.Write(body)
 	}))
 	defer server.Close()
-	secret := filepath.Join(t.TempDir(), "secret")
-	if err := os.WriteFile(secret, []byte("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	s := newService(t, Config{AppURL: server.URL, SecretFile: secret, AppTimeout: maxAppTimeout}, nil)
+	s := newService(t, Config{AppURL: server.URL, SecretFile: secretFile(t), AppTimeout: maxAppTimeout}, nil)
 	expect(t, s.begin(7, "app.echo", `{"player":"8"}`), wirepb.Code_OK, `"data":{"player":"7","guest":true,"request":{"player":"8"}}`)
 	expect(t, s.begin(7, "app.x", `{"status":204}`), wirepb.Code_OK, "null")
 	expect(t, s.begin(7, "app.x", `{"status":402,"body":"{\"error\":\"no gold\"}"}`), wirepb.Code_APP_REFUSED, "no gold")
@@ -129,6 +136,40 @@ func TestHTTPBackend(t *testing.T) {
 	s.client.CloseIdleConnections()
 	server.Close()
 	expect(t, s.begin(7, "app.x", ""), wirepb.Code_UNAVAILABLE, "")
+}
+
+// The backend's idle timeout and a call can cross on the network. This backend always loses that race.
+func TestCallsAvoidConnectionsThatTheBackendMayBeClosing(t *testing.T) {
+	const backendIdleTimeout = 2 * time.Second
+	secret := secretFile(t)
+	synctest.Test(t, func(t *testing.T) {
+		s := newService(t, Config{AppURL: "http://127.0.0.1", SecretFile: secret}, nil)
+		var dials atomic.Int32
+		s.client.Transport.(*http.Transport).DialContext = func(context.Context, string, string) (net.Conn, error) {
+			dials.Add(1)
+			client, server := net.Pipe()
+			go func() {
+				defer server.Close()
+				for in := bufio.NewReader(server); ; {
+					idleSince := time.Now()
+					r, err := http.ReadRequest(in)
+					if err != nil || time.Since(idleSince) >= backendIdleTimeout {
+						return
+					}
+					io.Copy(io.Discard, r.Body)
+					io.WriteString(server, "HTTP/1.1 204 No Content\r\n\r\n")
+				}
+			}()
+			return client, nil
+		}
+		for _, pause := range []time.Duration{0, 100 * time.Millisecond, backendIdleTimeout} {
+			time.Sleep(pause)
+			expect(t, s.begin(7, "app.x", ""), wirepb.Code_OK, "null")
+		}
+		if n := dials.Load(); n != 2 {
+			t.Errorf("%d connections, want one before the long pause and one after it", n)
+		}
+	})
 }
 
 func TestInvalidSettings(t *testing.T) {

@@ -259,6 +259,7 @@ func (c Client) send(ctx context.Context, method, path string, body []byte) (*ht
 	if body != nil {
 		req.Header.Set("Content-Type", "application/json")
 	}
+	req.Close = true // a pooled connection could meet the server's idle timeout, and net/http does not retry a POST
 	c.authorize(req)
 	resp, err := http.DefaultClient.Do(req)
 	if err != nil || resp.StatusCode == http.StatusOK {

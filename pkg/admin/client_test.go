@@ -1,0 +1,32 @@
+package admin
+
+import (
+	"context"
+	"io"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"sync/atomic"
+	"testing"
+)
+
+// The server's idle timeout and a request can cross on the network. This server always loses that race.
+func TestCommandsAvoidConnectionsThatTheServerMayBeClosing(t *testing.T) {
+	type usedKey struct{}
+	server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Context().Value(usedKey{}).(*atomic.Bool).Swap(true) {
+			panic(http.ErrAbortHandler)
+		}
+		io.WriteString(w, "{}")
+	}))
+	server.Config.ConnContext = func(ctx context.Context, _ net.Conn) context.Context {
+		return context.WithValue(ctx, usedKey{}, new(atomic.Bool))
+	}
+	server.Start()
+	defer server.Close()
+	for i := range 3 {
+		if err := (Client{Addr: server.URL}).Rebuild(t.Context()); err != nil {
+			t.Fatalf("command %d: %v", i+1, err)
+		}
+	}
+}
