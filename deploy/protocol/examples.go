@@ -180,6 +180,18 @@ func exchanges() map[string]exchange {
 		},
 		"table.report": {request: &wirepb.ReportRequest{Seat: 1, Hand: 2, Text: "plays slowly on purpose"}, reply: &wirepb.ReportReply{}},
 		"table.leave":  {request: &wirepb.LeaveRequest{}, reply: &wirepb.LeaveReply{}},
+		"table.detach": {request: &wirepb.DetachRequest{}, reply: &wirepb.DetachReply{}},
+		"match.list": {request: &wirepb.MatchListRequest{}, reply: &wirepb.MatchListReply{Matches: []*wirepb.Match{{
+			Id: exampleTable, Table: exampleTable, State: wirepb.Match_OPEN, Game: "gomoku", Queue: "correspondence",
+			Seats: []*wirepb.SeatInfo{{Player: examplePlayer, Name: "Li"}, {Player: exampleFriend, Name: "Zhou"}},
+			Hand:  1, Hands: 1, Totals: []int64{0, 0}, YourTurn: true, Turn: []uint32{0}, DeadlineUnixMs: exampleTime,
+		}}}},
+		"match.join":   {request: &wirepb.MatchJoinRequest{Key: 7_340_981_266, Queue: "correspondence"}, reply: &wirepb.MatchJoinReply{Ticket: exampleTicket}},
+		"match.cancel": {request: &wirepb.MatchCancelRequest{Ticket: exampleTicket}, reply: &wirepb.MatchCancelReply{}},
+		"match.result": {request: &wirepb.MatchResultRequest{Id: exampleTable}, reply: &wirepb.MatchResultReply{View: &wirepb.TableView{
+			Hand: 1, Totals: []int64{1, -1}, RoundEnded: true, Ending: wirepb.Ending_ENDING_PLAYED,
+		}}},
+		"match.seen": {request: &wirepb.MatchSeenRequest{Id: exampleTable}, reply: &wirepb.MatchSeenReply{}},
 		"account.profile": {request: &wirepb.ProfileRequest{}, reply: &wirepb.ProfileReply{
 			Player: examplePlayer, Name: "Li", Rating: 984, Score: -12, Hands: 3,
 		}},
@@ -323,6 +335,7 @@ func eventExamples() []told {
 			Seat: 3, On: true, Reason: wirepb.AutoPlayChanged_AWAY,
 		}}}},
 		{event: &wirepb.TableEvent{Body: &wirepb.TableEvent_Closed{Closed: &wirepb.Closed{Prompt: 9}}}},
+		{event: &wirepb.TableEvent{Body: &wirepb.TableEvent_Paused{Paused: &wirepb.Paused{}}}},
 		{event: &wirepb.TableEvent{Body: &wirepb.TableEvent_Resigned{Resigned: &wirepb.Resigned{Seat: 3}}}},
 		{event: &wirepb.TableEvent{Body: &wirepb.TableEvent_HandEnded{HandEnded: &wirepb.HandEnded{
 			Hand: 1, Scores: []int64{6, -2, -2, -2}, Totals: []int64{6, -2, -2, -2}, Game: must(summary),
@@ -379,6 +392,9 @@ func noticeExamples() []*wirepb.Notice {
 		{Body: &wirepb.Notice_News{News: &wirepb.News{Id: 4, En: "Xueliu tables are open.", Zh: "血流成河已开放。", TimeMs: exampleTime}}},
 		{Body: &wirepb.Notice_Removed{Removed: &wirepb.Removed{News: 4}}},
 		{Body: &wirepb.Notice_Moderated{Moderated: &wirepb.Moderated{Action: &wirepb.Moderated_MutedUntilMs{MutedUntilMs: exampleTime}}}},
+		{Body: &wirepb.Notice_MatchChanged{MatchChanged: &wirepb.MatchChanged{
+			Kind: wirepb.MatchChanged_YOUR_TURN, Id: exampleTable, Table: exampleTable, DeadlineUnixMs: exampleTime,
+		}}},
 		{Body: &wirepb.Notice_Maintenance{Maintenance: &wirepb.Maintenance{InMs: 600_000}}},
 		{Body: &wirepb.Notice_Watched{Watched: &wirepb.Watched{Table: exampleTable, Hand: 1, From: 92, Items: []*wirepb.WatchedItem{
 			{Body: &wirepb.WatchedItem_Event{Event: &wirepb.TableEvent{Body: &wirepb.TableEvent_HandEnded{HandEnded: &wirepb.HandEnded{

@@ -62,6 +62,11 @@ const (
 
 	MethodPeek = "cluster.peek" // no payload, from the coordinator's leader to the leader of the shard of Request.table
 
+	// Between nodes; correspondence.proto has their messages:
+	MethodPlayerMatches = "cluster.player-matches" // PlayerMatches, to the coordinator's leader
+	MethodReadMatches   = "cluster.read-matches"   // ReadMatches, to a shard's leader
+	MethodForfeit       = "cluster.forfeit"        // Forfeit, to the leader of the shard of Request.table
+
 	// From an operator to the coordinator's leader; moderation.proto has their messages:
 	MethodSearch     = "cluster.search"      // Search
 	MethodPlayer     = "cluster.player"      // ShowPlayer

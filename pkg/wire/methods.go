@@ -61,7 +61,8 @@ type Methods struct {
 // NewMethods reads the table from the compiled protocol definition. It panics on a definition that
 // lacks a name or a scope: a fault of the build, not of the caller.
 func NewMethods() *Methods {
-	m, err := methodsOf(wirepb.File_pkg_wire_wirepb_methods_proto.Services(), wirepb.File_pkg_wire_wirepb_room_proto.Services())
+	m, err := methodsOf(wirepb.File_pkg_wire_wirepb_methods_proto.Services(), wirepb.File_pkg_wire_wirepb_room_proto.Services(),
+		wirepb.File_pkg_wire_wirepb_correspondence_proto.Services())
 	if err != nil {
 		panic(err)
 	}

@@ -199,6 +199,8 @@ type Command struct {
 	//	*Command_Step
 	//	*Command_Budget
 	//	*Command_End
+	//	*Command_Saved
+	//	*Command_Forfeit
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	Outcome       *Outcome       `protobuf:"bytes,16,opt,name=outcome,proto3" json:"outcome,omitempty"` // level 10: with a Move, Bot or Step of a scripted game
 	unknownFields protoimpl.UnknownFields
@@ -393,6 +395,24 @@ func (x *Command) GetEnd() *End {
 	return nil
 }
 
+func (x *Command) GetSaved() *Saved {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Saved); ok {
+			return x.Saved
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetForfeit() *linkpb.Forfeit {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Forfeit); ok {
+			return x.Forfeit
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetOutcome() *Outcome {
 	if x != nil {
 		return x.Outcome
@@ -468,6 +488,14 @@ type Command_End struct {
 	End *End `protobuf:"bytes,60,opt,name=end,proto3,oneof"` // level 11
 }
 
+type Command_Saved struct {
+	Saved *Saved `protobuf:"bytes,80,opt,name=saved,proto3,oneof"` // level 11
+}
+
+type Command_Forfeit struct {
+	Forfeit *linkpb.Forfeit `protobuf:"bytes,81,opt,name=forfeit,proto3,oneof"` // level 11
+}
+
 func (*Command_Create) isCommand_Body() {}
 
 func (*Command_TookOver) isCommand_Body() {}
@@ -500,6 +528,55 @@ func (*Command_Budget) isCommand_Body() {}
 
 func (*Command_End) isCommand_Body() {}
 
+func (*Command_Saved) isCommand_Body() {}
+
+func (*Command_Forfeit) isCommand_Body() {}
+
+// Saved says that the database has a correspondence match's checkpoint and turns up to this number of changes.
+type Saved struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Changes       uint64                 `protobuf:"varint,1,opt,name=changes,proto3" json:"changes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Saved) Reset() {
+	*x = Saved{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Saved) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Saved) ProtoMessage() {}
+
+func (x *Saved) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Saved.ProtoReflect.Descriptor instead.
+func (*Saved) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Saved) GetChanges() uint64 {
+	if x != nil {
+		return x.Changes
+	}
+	return 0
+}
+
 // End voids a round that is still open.
 type End struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -510,7 +587,7 @@ type End struct {
 
 func (x *End) Reset() {
 	*x = End{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[2]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -522,7 +599,7 @@ func (x *End) String() string {
 func (*End) ProtoMessage() {}
 
 func (x *End) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[2]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -535,7 +612,7 @@ func (x *End) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use End.ProtoReflect.Descriptor instead.
 func (*End) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{2}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *End) GetReason() string {
@@ -554,7 +631,7 @@ type Budget struct {
 
 func (x *Budget) Reset() {
 	*x = Budget{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[3]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -566,7 +643,7 @@ func (x *Budget) String() string {
 func (*Budget) ProtoMessage() {}
 
 func (x *Budget) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[3]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -579,7 +656,7 @@ func (x *Budget) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Budget.ProtoReflect.Descriptor instead.
 func (*Budget) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{3}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{4}
 }
 
 // Step carries out the oldest pending action of a scripted hand: its setup, a timeout or a resignation.
@@ -591,7 +668,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[4]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -603,7 +680,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[4]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -616,7 +693,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{4}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{5}
 }
 
 // Outcome is what the leader's worker has computed for a command. It applies only to the position that it started from.
@@ -638,7 +715,7 @@ type Outcome struct {
 
 func (x *Outcome) Reset() {
 	*x = Outcome{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[5]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -650,7 +727,7 @@ func (x *Outcome) String() string {
 func (*Outcome) ProtoMessage() {}
 
 func (x *Outcome) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[5]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -663,7 +740,7 @@ func (x *Outcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
 func (*Outcome) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{5}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Outcome) GetBase() uint64 {
@@ -732,19 +809,21 @@ func (x *Outcome) GetExceeded() string {
 // Create makes a table. The leader that proposes it writes all settings into it that may differ between
 // the nodes' configurations.
 type Create struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Spec          *linkpb.CreateTable    `protobuf:"bytes,1,opt,name=spec,proto3" json:"spec,omitempty"`
-	Timing        *Timing                `protobuf:"bytes,2,opt,name=timing,proto3" json:"timing,omitempty"`
-	Refuse        string                 `protobuf:"bytes,3,opt,name=refuse,proto3" json:"refuse,omitempty"`        // why the leader refuses the table; empty = it does not
-	Permanent     bool                   `protobuf:"varint,4,opt,name=permanent,proto3" json:"permanent,omitempty"` // level 10: every leader would refuse it
-	Script        []byte                 `protobuf:"bytes,5,opt,name=script,proto3" json:"script,omitempty"`        // level 10: the description of a scripted game
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state            protoimpl.MessageState `protogen:"open.v1"`
+	Spec             *linkpb.CreateTable    `protobuf:"bytes,1,opt,name=spec,proto3" json:"spec,omitempty"`
+	Timing           *Timing                `protobuf:"bytes,2,opt,name=timing,proto3" json:"timing,omitempty"`
+	Refuse           string                 `protobuf:"bytes,3,opt,name=refuse,proto3" json:"refuse,omitempty"`          // why the leader refuses the table; empty = it does not
+	Permanent        bool                   `protobuf:"varint,4,opt,name=permanent,proto3" json:"permanent,omitempty"`   // level 10: every leader would refuse it
+	Script           []byte                 `protobuf:"bytes,5,opt,name=script,proto3" json:"script,omitempty"`          // level 10: the description of a scripted game
+	Checkpoint       []byte                 `protobuf:"bytes,80,opt,name=checkpoint,proto3" json:"checkpoint,omitempty"` // level 11, with CreateTable.restores
+	CheckpointUnixMs int64                  `protobuf:"varint,81,opt,name=checkpoint_unix_ms,json=checkpointUnixMs,proto3" json:"checkpoint_unix_ms,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *Create) Reset() {
 	*x = Create{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[6]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -756,7 +835,7 @@ func (x *Create) String() string {
 func (*Create) ProtoMessage() {}
 
 func (x *Create) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[6]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -769,7 +848,7 @@ func (x *Create) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Create.ProtoReflect.Descriptor instead.
 func (*Create) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{6}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Create) GetSpec() *linkpb.CreateTable {
@@ -807,6 +886,20 @@ func (x *Create) GetScript() []byte {
 	return nil
 }
 
+func (x *Create) GetCheckpoint() []byte {
+	if x != nil {
+		return x.Checkpoint
+	}
+	return nil
+}
+
+func (x *Create) GetCheckpointUnixMs() int64 {
+	if x != nil {
+		return x.CheckpointUnixMs
+	}
+	return 0
+}
+
 // Timing holds a table's own periods in log time.
 type Timing struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
@@ -830,7 +923,7 @@ type Timing struct {
 
 func (x *Timing) Reset() {
 	*x = Timing{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[7]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -842,7 +935,7 @@ func (x *Timing) String() string {
 func (*Timing) ProtoMessage() {}
 
 func (x *Timing) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[7]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -855,7 +948,7 @@ func (x *Timing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timing.ProtoReflect.Descriptor instead.
 func (*Timing) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{7}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Timing) GetAttachMs() uint32 {
@@ -968,7 +1061,7 @@ type Pinned struct {
 
 func (x *Pinned) Reset() {
 	*x = Pinned{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[8]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -980,7 +1073,7 @@ func (x *Pinned) String() string {
 func (*Pinned) ProtoMessage() {}
 
 func (x *Pinned) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[8]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -993,7 +1086,7 @@ func (x *Pinned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pinned.ProtoReflect.Descriptor instead.
 func (*Pinned) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{8}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Pinned) GetScoring() string {
@@ -1029,7 +1122,7 @@ type Cover struct {
 
 func (x *Cover) Reset() {
 	*x = Cover{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[9]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1041,7 +1134,7 @@ func (x *Cover) String() string {
 func (*Cover) ProtoMessage() {}
 
 func (x *Cover) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[9]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1054,7 +1147,7 @@ func (x *Cover) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cover.ProtoReflect.Descriptor instead.
 func (*Cover) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{9}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Cover) GetLengthsMs() []uint32 {
@@ -1091,17 +1184,18 @@ type Clock struct {
 	NoAuto    bool   `protobuf:"varint,6,opt,name=no_auto,json=noAuto,proto3" json:"no_auto,omitempty"`
 	AutoAfter uint32 `protobuf:"varint,7,opt,name=auto_after,json=autoAfter,proto3" json:"auto_after,omitempty"`
 	// From level 11 on:
-	Declared      bool   `protobuf:"varint,8,opt,name=declared,proto3" json:"declared,omitempty"`                              // the table follows the clock and absence rules of a declared policy
-	IncrementMs   uint32 `protobuf:"varint,9,opt,name=increment_ms,json=incrementMs,proto3" json:"increment_ms,omitempty"`     // as in game.Policy
-	HiddenClocks  bool   `protobuf:"varint,10,opt,name=hidden_clocks,json=hiddenClocks,proto3" json:"hidden_clocks,omitempty"` // the same
-	NoTurnLimit   bool   `protobuf:"varint,11,opt,name=no_turn_limit,json=noTurnLimit,proto3" json:"no_turn_limit,omitempty"`  // public prompts have only the time bank, unless the rules give one its own limit
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Declared       bool   `protobuf:"varint,8,opt,name=declared,proto3" json:"declared,omitempty"`                              // the table follows the clock and absence rules of a declared policy
+	IncrementMs    uint32 `protobuf:"varint,9,opt,name=increment_ms,json=incrementMs,proto3" json:"increment_ms,omitempty"`     // as in game.Policy
+	HiddenClocks   bool   `protobuf:"varint,10,opt,name=hidden_clocks,json=hiddenClocks,proto3" json:"hidden_clocks,omitempty"` // the same
+	NoTurnLimit    bool   `protobuf:"varint,11,opt,name=no_turn_limit,json=noTurnLimit,proto3" json:"no_turn_limit,omitempty"`  // public prompts have only the time bank, unless the rules give one its own limit
+	Correspondence bool   `protobuf:"varint,12,opt,name=correspondence,proto3" json:"correspondence,omitempty"`                 // as in teahouse.link.v1.Timers
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[10]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1113,7 +1207,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[10]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1126,7 +1220,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{10}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Clock) GetReserveMs() uint32 {
@@ -1206,6 +1300,13 @@ func (x *Clock) GetNoTurnLimit() bool {
 	return false
 }
 
+func (x *Clock) GetCorrespondence() bool {
+	if x != nil {
+		return x.Correspondence
+	}
+	return false
+}
+
 // TookOver is the first command of a leader's term.
 type TookOver struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
@@ -1219,7 +1320,7 @@ type TookOver struct {
 
 func (x *TookOver) Reset() {
 	*x = TookOver{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[11]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1231,7 +1332,7 @@ func (x *TookOver) String() string {
 func (*TookOver) ProtoMessage() {}
 
 func (x *TookOver) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[11]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1244,7 +1345,7 @@ func (x *TookOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TookOver.ProtoReflect.Descriptor instead.
 func (*TookOver) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{11}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *TookOver) GetNode() string {
@@ -1282,7 +1383,7 @@ type Attach struct {
 
 func (x *Attach) Reset() {
 	*x = Attach{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1294,7 +1395,7 @@ func (x *Attach) String() string {
 func (*Attach) ProtoMessage() {}
 
 func (x *Attach) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1307,7 +1408,7 @@ func (x *Attach) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Attach.ProtoReflect.Descriptor instead.
 func (*Attach) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{12}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Attach) GetPlayer() uint64 {
@@ -1364,7 +1465,7 @@ type Detach struct {
 
 func (x *Detach) Reset() {
 	*x = Detach{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1376,7 +1477,7 @@ func (x *Detach) String() string {
 func (*Detach) ProtoMessage() {}
 
 func (x *Detach) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1389,7 +1490,7 @@ func (x *Detach) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Detach.ProtoReflect.Descriptor instead.
 func (*Detach) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{13}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Detach) GetSeat() uint32 {
@@ -1425,7 +1526,7 @@ type Move struct {
 
 func (x *Move) Reset() {
 	*x = Move{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1437,7 +1538,7 @@ func (x *Move) String() string {
 func (*Move) ProtoMessage() {}
 
 func (x *Move) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1450,7 +1551,7 @@ func (x *Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Move.ProtoReflect.Descriptor instead.
 func (*Move) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{14}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Move) GetPlayer() uint64 {
@@ -1540,7 +1641,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1552,7 +1653,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1565,7 +1666,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{15}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Leave) GetPlayer() uint64 {
@@ -1597,7 +1698,7 @@ type Deadline struct {
 
 func (x *Deadline) Reset() {
 	*x = Deadline{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1609,7 +1710,7 @@ func (x *Deadline) String() string {
 func (*Deadline) ProtoMessage() {}
 
 func (x *Deadline) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1622,7 +1723,7 @@ func (x *Deadline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Deadline.ProtoReflect.Descriptor instead.
 func (*Deadline) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{16}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Deadline) GetSeat() uint32 {
@@ -1678,7 +1779,7 @@ type Bot struct {
 
 func (x *Bot) Reset() {
 	*x = Bot{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1690,7 +1791,7 @@ func (x *Bot) String() string {
 func (*Bot) ProtoMessage() {}
 
 func (x *Bot) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1703,7 +1804,7 @@ func (x *Bot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Bot.ProtoReflect.Descriptor instead.
 func (*Bot) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{17}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Bot) GetSeat() uint32 {
@@ -1736,7 +1837,7 @@ type Settled struct {
 
 func (x *Settled) Reset() {
 	*x = Settled{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1748,7 +1849,7 @@ func (x *Settled) String() string {
 func (*Settled) ProtoMessage() {}
 
 func (x *Settled) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1761,7 +1862,7 @@ func (x *Settled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Settled.ProtoReflect.Descriptor instead.
 func (*Settled) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{18}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Settled) GetHand() uint32 {
@@ -1781,7 +1882,7 @@ type Freed struct {
 
 func (x *Freed) Reset() {
 	*x = Freed{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1793,7 +1894,7 @@ func (x *Freed) String() string {
 func (*Freed) ProtoMessage() {}
 
 func (x *Freed) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1806,7 +1907,7 @@ func (x *Freed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Freed.ProtoReflect.Descriptor instead.
 func (*Freed) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{19}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Freed) GetPlayer() uint64 {
@@ -1832,7 +1933,7 @@ type Check struct {
 
 func (x *Check) Reset() {
 	*x = Check{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1844,7 +1945,7 @@ func (x *Check) String() string {
 func (*Check) ProtoMessage() {}
 
 func (x *Check) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1857,7 +1958,7 @@ func (x *Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check.ProtoReflect.Descriptor instead.
 func (*Check) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{20}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Check) GetCommands() uint64 {
@@ -1912,7 +2013,7 @@ type Void struct {
 
 func (x *Void) Reset() {
 	*x = Void{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1924,7 +2025,7 @@ func (x *Void) String() string {
 func (*Void) ProtoMessage() {}
 
 func (x *Void) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1937,7 +2038,7 @@ func (x *Void) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Void.ProtoReflect.Descriptor instead.
 func (*Void) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{21}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Void) GetTable() *Table {
@@ -1961,7 +2062,7 @@ type Quarantine struct {
 
 func (x *Quarantine) Reset() {
 	*x = Quarantine{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1973,7 +2074,7 @@ func (x *Quarantine) String() string {
 func (*Quarantine) ProtoMessage() {}
 
 func (x *Quarantine) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1986,7 +2087,7 @@ func (x *Quarantine) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Quarantine.ProtoReflect.Descriptor instead.
 func (*Quarantine) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{22}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Quarantine) GetWhy() []byte {
@@ -2026,7 +2127,7 @@ type Deal struct {
 
 func (x *Deal) Reset() {
 	*x = Deal{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2038,7 +2139,7 @@ func (x *Deal) String() string {
 func (*Deal) ProtoMessage() {}
 
 func (x *Deal) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2051,7 +2152,7 @@ func (x *Deal) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Deal.ProtoReflect.Descriptor instead.
 func (*Deal) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{23}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{24}
 }
 
 // Shard is the head of a snapshot; its Table messages follow it.
@@ -2068,7 +2169,7 @@ type Shard struct {
 
 func (x *Shard) Reset() {
 	*x = Shard{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2080,7 +2181,7 @@ func (x *Shard) String() string {
 func (*Shard) ProtoMessage() {}
 
 func (x *Shard) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2093,7 +2194,7 @@ func (x *Shard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Shard.ProtoReflect.Descriptor instead.
 func (*Shard) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{24}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Shard) GetNowMs() uint64 {
@@ -2185,20 +2286,21 @@ type Table struct {
 	Reason    string `protobuf:"bytes,60,opt,name=reason,proto3" json:"reason,omitempty"`        // as in teahouse.v1.RoundEnded
 	Inherited bool   `protobuf:"varint,61,opt,name=inherited,proto3" json:"inherited,omitempty"` // on this replica, a build with another version of the game has computed part of the hand
 	// Level 11, for a declared table.
-	Data          []byte        `protobuf:"bytes,70,opt,name=data,proto3" json:"data,omitempty"`                              // as in CreateTable, both
-	Key           string        `protobuf:"bytes,71,opt,name=key,proto3" json:"key,omitempty"`                                // never in an archive
-	Period        *Period       `protobuf:"bytes,72,opt,name=period,proto3" json:"period,omitempty"`                          // absent = the game is in no timed phase
-	Ending        wirepb.Ending `protobuf:"varint,73,opt,name=ending,proto3,enum=teahouse.v1.Ending" json:"ending,omitempty"` // of the last finished hand
-	FinalView     []byte        `protobuf:"bytes,74,opt,name=final_view,json=finalView,proto3" json:"final_view,omitempty"`   // as in teahouse.v1.TableView, both
-	Unrated       bool          `protobuf:"varint,75,opt,name=unrated,proto3" json:"unrated,omitempty"`
-	DataWithheld  bool          `protobuf:"varint,76,opt,name=data_withheld,json=dataWithheld,proto3" json:"data_withheld,omitempty"` // in a downloaded archive: setup data has been removed
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Data           []byte          `protobuf:"bytes,70,opt,name=data,proto3" json:"data,omitempty"`                              // as in CreateTable, both
+	Key            string          `protobuf:"bytes,71,opt,name=key,proto3" json:"key,omitempty"`                                // never in an archive
+	Period         *Period         `protobuf:"bytes,72,opt,name=period,proto3" json:"period,omitempty"`                          // absent = the game is in no timed phase
+	Ending         wirepb.Ending   `protobuf:"varint,73,opt,name=ending,proto3,enum=teahouse.v1.Ending" json:"ending,omitempty"` // of the last finished hand
+	FinalView      []byte          `protobuf:"bytes,74,opt,name=final_view,json=finalView,proto3" json:"final_view,omitempty"`   // as in teahouse.v1.TableView, both
+	Unrated        bool            `protobuf:"varint,75,opt,name=unrated,proto3" json:"unrated,omitempty"`
+	DataWithheld   bool            `protobuf:"varint,76,opt,name=data_withheld,json=dataWithheld,proto3" json:"data_withheld,omitempty"` // in a downloaded archive: setup data has been removed
+	Correspondence *Correspondence `protobuf:"bytes,80,opt,name=correspondence,proto3" json:"correspondence,omitempty"`                  // level 11; absent = a live table
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Table) Reset() {
 	*x = Table{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2210,7 +2312,7 @@ func (x *Table) String() string {
 func (*Table) ProtoMessage() {}
 
 func (x *Table) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2223,7 +2325,7 @@ func (x *Table) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Table.ProtoReflect.Descriptor instead.
 func (*Table) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{25}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Table) GetId() uint64 {
@@ -2569,6 +2671,191 @@ func (x *Table) GetDataWithheld() bool {
 	return false
 }
 
+func (x *Table) GetCorrespondence() *Correspondence {
+	if x != nil {
+		return x.Correspondence
+	}
+	return nil
+}
+
+// Correspondence is what a correspondence match has beyond a live table.
+type Correspondence struct {
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Match          uint64                 `protobuf:"varint,1,opt,name=match,proto3" json:"match,omitempty"`                                           // the id of its first table, which keys its hands, commitments and webhooks
+	Owner          string                 `protobuf:"bytes,2,opt,name=owner,proto3" json:"owner,omitempty"`                                            // as in CreateTable
+	Changes        uint64                 `protobuf:"varint,3,opt,name=changes,proto3" json:"changes,omitempty"`                                       // counts the commands that need a new checkpoint
+	Saved          uint64                 `protobuf:"varint,4,opt,name=saved,proto3" json:"saved,omitempty"`                                           // changes, as of the last Saved
+	Turns          []*TurnStart           `protobuf:"bytes,5,rep,name=turns,proto3" json:"turns,omitempty"`                                            // not yet saved, oldest first
+	RestoredUnixMs int64                  `protobuf:"varint,6,opt,name=restored_unix_ms,json=restoredUnixMs,proto3" json:"restored_unix_ms,omitempty"` // as in teahouse.v1.TableView
+	Unaware        uint32                 `protobuf:"varint,7,opt,name=unaware,proto3" json:"unaware,omitempty"`                                       // bit set of the seats that have not moved since the restore
+	PausedMs       uint64                 `protobuf:"varint,8,opt,name=paused_ms,json=pausedMs,proto3" json:"paused_ms,omitempty"`                     // log time at which the script began to fail; 0 = the match is not paused
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
+}
+
+func (x *Correspondence) Reset() {
+	*x = Correspondence{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Correspondence) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Correspondence) ProtoMessage() {}
+
+func (x *Correspondence) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Correspondence.ProtoReflect.Descriptor instead.
+func (*Correspondence) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{27}
+}
+
+func (x *Correspondence) GetMatch() uint64 {
+	if x != nil {
+		return x.Match
+	}
+	return 0
+}
+
+func (x *Correspondence) GetOwner() string {
+	if x != nil {
+		return x.Owner
+	}
+	return ""
+}
+
+func (x *Correspondence) GetChanges() uint64 {
+	if x != nil {
+		return x.Changes
+	}
+	return 0
+}
+
+func (x *Correspondence) GetSaved() uint64 {
+	if x != nil {
+		return x.Saved
+	}
+	return 0
+}
+
+func (x *Correspondence) GetTurns() []*TurnStart {
+	if x != nil {
+		return x.Turns
+	}
+	return nil
+}
+
+func (x *Correspondence) GetRestoredUnixMs() int64 {
+	if x != nil {
+		return x.RestoredUnixMs
+	}
+	return 0
+}
+
+func (x *Correspondence) GetUnaware() uint32 {
+	if x != nil {
+		return x.Unaware
+	}
+	return 0
+}
+
+func (x *Correspondence) GetPausedMs() uint64 {
+	if x != nil {
+		return x.PausedMs
+	}
+	return 0
+}
+
+// TurnStart is a prompt that the backend has yet to be told of.
+type TurnStart struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Changes       uint64                 `protobuf:"varint,1,opt,name=changes,proto3" json:"changes,omitempty"` // Correspondence.changes after the command that opened it
+	Seat          uint32                 `protobuf:"varint,2,opt,name=seat,proto3" json:"seat,omitempty"`
+	Prompt        uint64                 `protobuf:"varint,3,opt,name=prompt,proto3" json:"prompt,omitempty"`
+	Hand          uint32                 `protobuf:"varint,4,opt,name=hand,proto3" json:"hand,omitempty"`
+	DueMs         uint64                 `protobuf:"varint,5,opt,name=due_ms,json=dueMs,proto3" json:"due_ms,omitempty"` // log time
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TurnStart) Reset() {
+	*x = TurnStart{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TurnStart) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TurnStart) ProtoMessage() {}
+
+func (x *TurnStart) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TurnStart.ProtoReflect.Descriptor instead.
+func (*TurnStart) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{28}
+}
+
+func (x *TurnStart) GetChanges() uint64 {
+	if x != nil {
+		return x.Changes
+	}
+	return 0
+}
+
+func (x *TurnStart) GetSeat() uint32 {
+	if x != nil {
+		return x.Seat
+	}
+	return 0
+}
+
+func (x *TurnStart) GetPrompt() uint64 {
+	if x != nil {
+		return x.Prompt
+	}
+	return 0
+}
+
+func (x *TurnStart) GetHand() uint32 {
+	if x != nil {
+		return x.Hand
+	}
+	return 0
+}
+
+func (x *TurnStart) GetDueMs() uint64 {
+	if x != nil {
+		return x.DueMs
+	}
+	return 0
+}
+
 // Period is a running game.Phase.
 type Period struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2581,7 +2868,7 @@ type Period struct {
 
 func (x *Period) Reset() {
 	*x = Period{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2593,7 +2880,7 @@ func (x *Period) String() string {
 func (*Period) ProtoMessage() {}
 
 func (x *Period) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2606,7 +2893,7 @@ func (x *Period) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Period.ProtoReflect.Descriptor instead.
 func (*Period) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{26}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Period) GetSerial() uint32 {
@@ -2642,7 +2929,7 @@ type Timer struct {
 
 func (x *Timer) Reset() {
 	*x = Timer{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2654,7 +2941,7 @@ func (x *Timer) String() string {
 func (*Timer) ProtoMessage() {}
 
 func (x *Timer) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2667,7 +2954,7 @@ func (x *Timer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timer.ProtoReflect.Descriptor instead.
 func (*Timer) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{27}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Timer) GetOpenedMs() uint64 {
@@ -2706,7 +2993,7 @@ type Turn struct {
 
 func (x *Turn) Reset() {
 	*x = Turn{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2718,7 +3005,7 @@ func (x *Turn) String() string {
 func (*Turn) ProtoMessage() {}
 
 func (x *Turn) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2731,7 +3018,7 @@ func (x *Turn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Turn.ProtoReflect.Descriptor instead.
 func (*Turn) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{28}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Turn) GetSeats() []uint32 {
@@ -2813,7 +3100,7 @@ type Seat struct {
 
 func (x *Seat) Reset() {
 	*x = Seat{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2825,7 +3112,7 @@ func (x *Seat) String() string {
 func (*Seat) ProtoMessage() {}
 
 func (x *Seat) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2838,7 +3125,7 @@ func (x *Seat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seat.ProtoReflect.Descriptor instead.
 func (*Seat) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{29}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Seat) GetPlayer() uint64 {
@@ -3099,7 +3386,7 @@ type Prompt struct {
 
 func (x *Prompt) Reset() {
 	*x = Prompt{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3111,7 +3398,7 @@ func (x *Prompt) String() string {
 func (*Prompt) ProtoMessage() {}
 
 func (x *Prompt) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3124,7 +3411,7 @@ func (x *Prompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prompt.ProtoReflect.Descriptor instead.
 func (*Prompt) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{30}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Prompt) GetNumber() uint64 {
@@ -3216,7 +3503,7 @@ type Pending struct {
 
 func (x *Pending) Reset() {
 	*x = Pending{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3228,7 +3515,7 @@ func (x *Pending) String() string {
 func (*Pending) ProtoMessage() {}
 
 func (x *Pending) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3241,7 +3528,7 @@ func (x *Pending) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pending.ProtoReflect.Descriptor instead.
 func (*Pending) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{31}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Pending) GetHand() uint32 {
@@ -3269,7 +3556,7 @@ var File_node_table_tablepb_table_proto protoreflect.FileDescriptor
 
 const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\n" +
-	"\x1enode/table/tablepb/table.proto\x12\x11teahouse.table.v1\x1a\x1dpkg/link/linkpb/cluster.proto\x1a\x1dpkg/wire/wirepb/archive.proto\x1a\x1dpkg/wire/wirepb/methods.proto\x1a\x1bpkg/wire/wirepb/table.proto\"\xc6\x01\n" +
+	"\x1enode/table/tablepb/table.proto\x12\x11teahouse.table.v1\x1a\x1dpkg/link/linkpb/cluster.proto\x1a$pkg/link/linkpb/correspondence.proto\x1a\x1dpkg/wire/wirepb/archive.proto\x1a\x1dpkg/wire/wirepb/methods.proto\x1a\x1bpkg/wire/wirepb/table.proto\"\xc6\x01\n" +
 	"\x05Batch\x12\x1d\n" +
 	"\n" +
 	"advance_ms\x18\x01 \x01(\x04R\tadvanceMs\x12\x16\n" +
@@ -3277,7 +3564,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x06number\x18\x03 \x01(\x04R\x06number\x12\x1a\n" +
 	"\bcommands\x18\x04 \x03(\fR\bcommands\x12)\n" +
 	"\x10pinned_unsettled\x18< \x01(\rR\x0fpinnedUnsettled\x12'\n" +
-	"\x0fpinned_deserted\x18= \x01(\rR\x0epinnedDeserted\"\x8a\a\n" +
+	"\x0fpinned_deserted\x18= \x01(\rR\x0epinnedDeserted\"\xf3\a\n" +
 	"\aCommand\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x123\n" +
 	"\x06create\x18\x02 \x01(\v2\x19.teahouse.table.v1.CreateH\x00R\x06create\x12:\n" +
@@ -3296,9 +3583,13 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x04void\x18\x0e \x01(\v2\x17.teahouse.table.v1.VoidH\x00R\x04void\x12-\n" +
 	"\x04step\x18\x0f \x01(\v2\x17.teahouse.table.v1.StepH\x00R\x04step\x123\n" +
 	"\x06budget\x182 \x01(\v2\x19.teahouse.table.v1.BudgetH\x00R\x06budget\x12*\n" +
-	"\x03end\x18< \x01(\v2\x16.teahouse.table.v1.EndH\x00R\x03end\x124\n" +
+	"\x03end\x18< \x01(\v2\x16.teahouse.table.v1.EndH\x00R\x03end\x120\n" +
+	"\x05saved\x18P \x01(\v2\x18.teahouse.table.v1.SavedH\x00R\x05saved\x125\n" +
+	"\aforfeit\x18Q \x01(\v2\x19.teahouse.link.v1.ForfeitH\x00R\aforfeit\x124\n" +
 	"\aoutcome\x18\x10 \x01(\v2\x1a.teahouse.table.v1.OutcomeR\aoutcomeB\x06\n" +
-	"\x04body\"\x1d\n" +
+	"\x04body\"!\n" +
+	"\x05Saved\x12\x18\n" +
+	"\achanges\x18\x01 \x01(\x04R\achanges\"\x1d\n" +
 	"\x03End\x12\x16\n" +
 	"\x06reason\x18\x01 \x01(\tR\x06reason\"\b\n" +
 	"\x06Budget\"\x06\n" +
@@ -3313,13 +3604,17 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\tabandoned\x18\a \x01(\bR\tabandoned\x12\x1f\n" +
 	"\vstate_delta\x182 \x01(\fR\n" +
 	"stateDelta\x12\x1a\n" +
-	"\bexceeded\x183 \x01(\tR\bexceeded\"\xbc\x01\n" +
+	"\bexceeded\x183 \x01(\tR\bexceeded\"\x8a\x02\n" +
 	"\x06Create\x121\n" +
 	"\x04spec\x18\x01 \x01(\v2\x1d.teahouse.link.v1.CreateTableR\x04spec\x121\n" +
 	"\x06timing\x18\x02 \x01(\v2\x19.teahouse.table.v1.TimingR\x06timing\x12\x16\n" +
 	"\x06refuse\x18\x03 \x01(\tR\x06refuse\x12\x1c\n" +
 	"\tpermanent\x18\x04 \x01(\bR\tpermanent\x12\x16\n" +
-	"\x06script\x18\x05 \x01(\fR\x06script\"\xe5\x03\n" +
+	"\x06script\x18\x05 \x01(\fR\x06script\x12\x1e\n" +
+	"\n" +
+	"checkpoint\x18P \x01(\fR\n" +
+	"checkpoint\x12,\n" +
+	"\x12checkpoint_unix_ms\x18Q \x01(\x03R\x10checkpointUnixMs\"\xe5\x03\n" +
 	"\x06Timing\x12\x1b\n" +
 	"\tattach_ms\x18\x01 \x01(\rR\battachMs\x12'\n" +
 	"\x0fintermission_ms\x18\x02 \x01(\rR\x0eintermissionMs\x12\x17\n" +
@@ -3346,7 +3641,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\n" +
 	"lengths_ms\x18\x01 \x03(\rR\tlengthsMs\x12#\n" +
 	"\rasked_percent\x18\x02 \x01(\rR\faskedPercent\x12\x17\n" +
-	"\aopen_ms\x18\x03 \x01(\rR\x06openMs\"\xcf\x02\n" +
+	"\aopen_ms\x18\x03 \x01(\rR\x06openMs\"\xf7\x02\n" +
 	"\x05Clock\x12\x1d\n" +
 	"\n" +
 	"reserve_ms\x18\x01 \x01(\rR\treserveMs\x12\x18\n" +
@@ -3361,7 +3656,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\fincrement_ms\x18\t \x01(\rR\vincrementMs\x12#\n" +
 	"\rhidden_clocks\x18\n" +
 	" \x01(\bR\fhiddenClocks\x12\"\n" +
-	"\rno_turn_limit\x18\v \x01(\bR\vnoTurnLimit\"c\n" +
+	"\rno_turn_limit\x18\v \x01(\bR\vnoTurnLimit\x12&\n" +
+	"\x0ecorrespondence\x18\f \x01(\bR\x0ecorrespondence\"c\n" +
 	"\bTookOver\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\tR\x04node\x12'\n" +
 	"\x0funsettled_bound\x18\x02 \x01(\rR\x0eunsettledBound\x12\x1a\n" +
@@ -3433,7 +3729,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\acreated\x18\x02 \x01(\x04R\acreated\x12\x18\n" +
 	"\arefused\x18\x03 \x03(\x04R\arefused\x12'\n" +
 	"\x0funsettled_bound\x18\x04 \x01(\rR\x0eunsettledBound\x12\x16\n" +
-	"\x06tables\x18\x05 \x01(\x04R\x06tables\"\xa1\f\n" +
+	"\x06tables\x18\x05 \x01(\x04R\x06tables\"\xec\f\n" +
 	"\x05Table\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06secret\x18\x02 \x01(\fR\x06secret\x12\x12\n" +
@@ -3490,7 +3786,23 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\n" +
 	"final_view\x18J \x01(\fR\tfinalView\x12\x18\n" +
 	"\aunrated\x18K \x01(\bR\aunrated\x12#\n" +
-	"\rdata_withheld\x18L \x01(\bR\fdataWithheld\"g\n" +
+	"\rdata_withheld\x18L \x01(\bR\fdataWithheld\x12I\n" +
+	"\x0ecorrespondence\x18P \x01(\v2!.teahouse.table.v1.CorrespondenceR\x0ecorrespondence\"\x81\x02\n" +
+	"\x0eCorrespondence\x12\x14\n" +
+	"\x05match\x18\x01 \x01(\x04R\x05match\x12\x14\n" +
+	"\x05owner\x18\x02 \x01(\tR\x05owner\x12\x18\n" +
+	"\achanges\x18\x03 \x01(\x04R\achanges\x12\x14\n" +
+	"\x05saved\x18\x04 \x01(\x04R\x05saved\x122\n" +
+	"\x05turns\x18\x05 \x03(\v2\x1c.teahouse.table.v1.TurnStartR\x05turns\x12(\n" +
+	"\x10restored_unix_ms\x18\x06 \x01(\x03R\x0erestoredUnixMs\x12\x18\n" +
+	"\aunaware\x18\a \x01(\rR\aunaware\x12\x1b\n" +
+	"\tpaused_ms\x18\b \x01(\x04R\bpausedMs\"|\n" +
+	"\tTurnStart\x12\x18\n" +
+	"\achanges\x18\x01 \x01(\x04R\achanges\x12\x12\n" +
+	"\x04seat\x18\x02 \x01(\rR\x04seat\x12\x16\n" +
+	"\x06prompt\x18\x03 \x01(\x04R\x06prompt\x12\x12\n" +
+	"\x04hand\x18\x04 \x01(\rR\x04hand\x12\x15\n" +
+	"\x06due_ms\x18\x05 \x01(\x04R\x05dueMs\"g\n" +
 	"\x06Period\x12\x16\n" +
 	"\x06serial\x18\x01 \x01(\rR\x06serial\x12.\n" +
 	"\x05timer\x18\x02 \x01(\v2\x18.teahouse.table.v1.TimerR\x05timer\x12\x15\n" +
@@ -3590,91 +3902,99 @@ func file_node_table_tablepb_table_proto_rawDescGZIP() []byte {
 }
 
 var file_node_table_tablepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 32)
+var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 35)
 var file_node_table_tablepb_table_proto_goTypes = []any{
 	(Phase)(0),                  // 0: teahouse.table.v1.Phase
 	(*Batch)(nil),               // 1: teahouse.table.v1.Batch
 	(*Command)(nil),             // 2: teahouse.table.v1.Command
-	(*End)(nil),                 // 3: teahouse.table.v1.End
-	(*Budget)(nil),              // 4: teahouse.table.v1.Budget
-	(*Step)(nil),                // 5: teahouse.table.v1.Step
-	(*Outcome)(nil),             // 6: teahouse.table.v1.Outcome
-	(*Create)(nil),              // 7: teahouse.table.v1.Create
-	(*Timing)(nil),              // 8: teahouse.table.v1.Timing
-	(*Pinned)(nil),              // 9: teahouse.table.v1.Pinned
-	(*Cover)(nil),               // 10: teahouse.table.v1.Cover
-	(*Clock)(nil),               // 11: teahouse.table.v1.Clock
-	(*TookOver)(nil),            // 12: teahouse.table.v1.TookOver
-	(*Attach)(nil),              // 13: teahouse.table.v1.Attach
-	(*Detach)(nil),              // 14: teahouse.table.v1.Detach
-	(*Move)(nil),                // 15: teahouse.table.v1.Move
-	(*Leave)(nil),               // 16: teahouse.table.v1.Leave
-	(*Deadline)(nil),            // 17: teahouse.table.v1.Deadline
-	(*Bot)(nil),                 // 18: teahouse.table.v1.Bot
-	(*Settled)(nil),             // 19: teahouse.table.v1.Settled
-	(*Freed)(nil),               // 20: teahouse.table.v1.Freed
-	(*Check)(nil),               // 21: teahouse.table.v1.Check
-	(*Void)(nil),                // 22: teahouse.table.v1.Void
-	(*Quarantine)(nil),          // 23: teahouse.table.v1.Quarantine
-	(*Deal)(nil),                // 24: teahouse.table.v1.Deal
-	(*Shard)(nil),               // 25: teahouse.table.v1.Shard
-	(*Table)(nil),               // 26: teahouse.table.v1.Table
-	(*Period)(nil),              // 27: teahouse.table.v1.Period
-	(*Timer)(nil),               // 28: teahouse.table.v1.Timer
-	(*Turn)(nil),                // 29: teahouse.table.v1.Turn
-	(*Seat)(nil),                // 30: teahouse.table.v1.Seat
-	(*Prompt)(nil),              // 31: teahouse.table.v1.Prompt
-	(*Pending)(nil),             // 32: teahouse.table.v1.Pending
-	(*linkpb.CreateTable)(nil),  // 33: teahouse.link.v1.CreateTable
-	(wirepb.AutoPlay)(0),        // 34: teahouse.v1.AutoPlay
-	(*wirepb.ArchiveEntry)(nil), // 35: teahouse.v1.ArchiveEntry
-	(*wirepb.Revealed)(nil),     // 36: teahouse.v1.Revealed
-	(wirepb.Ending)(0),          // 37: teahouse.v1.Ending
+	(*Saved)(nil),               // 3: teahouse.table.v1.Saved
+	(*End)(nil),                 // 4: teahouse.table.v1.End
+	(*Budget)(nil),              // 5: teahouse.table.v1.Budget
+	(*Step)(nil),                // 6: teahouse.table.v1.Step
+	(*Outcome)(nil),             // 7: teahouse.table.v1.Outcome
+	(*Create)(nil),              // 8: teahouse.table.v1.Create
+	(*Timing)(nil),              // 9: teahouse.table.v1.Timing
+	(*Pinned)(nil),              // 10: teahouse.table.v1.Pinned
+	(*Cover)(nil),               // 11: teahouse.table.v1.Cover
+	(*Clock)(nil),               // 12: teahouse.table.v1.Clock
+	(*TookOver)(nil),            // 13: teahouse.table.v1.TookOver
+	(*Attach)(nil),              // 14: teahouse.table.v1.Attach
+	(*Detach)(nil),              // 15: teahouse.table.v1.Detach
+	(*Move)(nil),                // 16: teahouse.table.v1.Move
+	(*Leave)(nil),               // 17: teahouse.table.v1.Leave
+	(*Deadline)(nil),            // 18: teahouse.table.v1.Deadline
+	(*Bot)(nil),                 // 19: teahouse.table.v1.Bot
+	(*Settled)(nil),             // 20: teahouse.table.v1.Settled
+	(*Freed)(nil),               // 21: teahouse.table.v1.Freed
+	(*Check)(nil),               // 22: teahouse.table.v1.Check
+	(*Void)(nil),                // 23: teahouse.table.v1.Void
+	(*Quarantine)(nil),          // 24: teahouse.table.v1.Quarantine
+	(*Deal)(nil),                // 25: teahouse.table.v1.Deal
+	(*Shard)(nil),               // 26: teahouse.table.v1.Shard
+	(*Table)(nil),               // 27: teahouse.table.v1.Table
+	(*Correspondence)(nil),      // 28: teahouse.table.v1.Correspondence
+	(*TurnStart)(nil),           // 29: teahouse.table.v1.TurnStart
+	(*Period)(nil),              // 30: teahouse.table.v1.Period
+	(*Timer)(nil),               // 31: teahouse.table.v1.Timer
+	(*Turn)(nil),                // 32: teahouse.table.v1.Turn
+	(*Seat)(nil),                // 33: teahouse.table.v1.Seat
+	(*Prompt)(nil),              // 34: teahouse.table.v1.Prompt
+	(*Pending)(nil),             // 35: teahouse.table.v1.Pending
+	(*linkpb.Forfeit)(nil),      // 36: teahouse.link.v1.Forfeit
+	(*linkpb.CreateTable)(nil),  // 37: teahouse.link.v1.CreateTable
+	(wirepb.AutoPlay)(0),        // 38: teahouse.v1.AutoPlay
+	(*wirepb.ArchiveEntry)(nil), // 39: teahouse.v1.ArchiveEntry
+	(*wirepb.Revealed)(nil),     // 40: teahouse.v1.Revealed
+	(wirepb.Ending)(0),          // 41: teahouse.v1.Ending
 }
 var file_node_table_tablepb_table_proto_depIdxs = []int32{
-	7,  // 0: teahouse.table.v1.Command.create:type_name -> teahouse.table.v1.Create
-	12, // 1: teahouse.table.v1.Command.took_over:type_name -> teahouse.table.v1.TookOver
-	13, // 2: teahouse.table.v1.Command.attach:type_name -> teahouse.table.v1.Attach
-	14, // 3: teahouse.table.v1.Command.detach:type_name -> teahouse.table.v1.Detach
-	15, // 4: teahouse.table.v1.Command.move:type_name -> teahouse.table.v1.Move
-	16, // 5: teahouse.table.v1.Command.leave:type_name -> teahouse.table.v1.Leave
-	17, // 6: teahouse.table.v1.Command.deadline:type_name -> teahouse.table.v1.Deadline
-	18, // 7: teahouse.table.v1.Command.bot:type_name -> teahouse.table.v1.Bot
-	19, // 8: teahouse.table.v1.Command.settled:type_name -> teahouse.table.v1.Settled
-	20, // 9: teahouse.table.v1.Command.freed:type_name -> teahouse.table.v1.Freed
-	24, // 10: teahouse.table.v1.Command.deal:type_name -> teahouse.table.v1.Deal
-	21, // 11: teahouse.table.v1.Command.check:type_name -> teahouse.table.v1.Check
-	22, // 12: teahouse.table.v1.Command.void:type_name -> teahouse.table.v1.Void
-	5,  // 13: teahouse.table.v1.Command.step:type_name -> teahouse.table.v1.Step
-	4,  // 14: teahouse.table.v1.Command.budget:type_name -> teahouse.table.v1.Budget
-	3,  // 15: teahouse.table.v1.Command.end:type_name -> teahouse.table.v1.End
-	6,  // 16: teahouse.table.v1.Command.outcome:type_name -> teahouse.table.v1.Outcome
-	33, // 17: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
-	8,  // 18: teahouse.table.v1.Create.timing:type_name -> teahouse.table.v1.Timing
-	11, // 19: teahouse.table.v1.Timing.clock:type_name -> teahouse.table.v1.Clock
-	10, // 20: teahouse.table.v1.Timing.cover:type_name -> teahouse.table.v1.Cover
-	9,  // 21: teahouse.table.v1.Timing.pinned:type_name -> teahouse.table.v1.Pinned
-	34, // 22: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
-	26, // 23: teahouse.table.v1.Check.checkpoint:type_name -> teahouse.table.v1.Table
-	26, // 24: teahouse.table.v1.Void.table:type_name -> teahouse.table.v1.Table
-	8,  // 25: teahouse.table.v1.Table.timing:type_name -> teahouse.table.v1.Timing
-	30, // 26: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
-	0,  // 27: teahouse.table.v1.Table.phase:type_name -> teahouse.table.v1.Phase
-	35, // 28: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
-	32, // 29: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
-	36, // 30: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
-	29, // 31: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
-	23, // 32: teahouse.table.v1.Table.quarantine:type_name -> teahouse.table.v1.Quarantine
-	27, // 33: teahouse.table.v1.Table.period:type_name -> teahouse.table.v1.Period
-	37, // 34: teahouse.table.v1.Table.ending:type_name -> teahouse.v1.Ending
-	28, // 35: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
-	28, // 36: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
-	31, // 37: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
-	38, // [38:38] is the sub-list for method output_type
-	38, // [38:38] is the sub-list for method input_type
-	38, // [38:38] is the sub-list for extension type_name
-	38, // [38:38] is the sub-list for extension extendee
-	0,  // [0:38] is the sub-list for field type_name
+	8,  // 0: teahouse.table.v1.Command.create:type_name -> teahouse.table.v1.Create
+	13, // 1: teahouse.table.v1.Command.took_over:type_name -> teahouse.table.v1.TookOver
+	14, // 2: teahouse.table.v1.Command.attach:type_name -> teahouse.table.v1.Attach
+	15, // 3: teahouse.table.v1.Command.detach:type_name -> teahouse.table.v1.Detach
+	16, // 4: teahouse.table.v1.Command.move:type_name -> teahouse.table.v1.Move
+	17, // 5: teahouse.table.v1.Command.leave:type_name -> teahouse.table.v1.Leave
+	18, // 6: teahouse.table.v1.Command.deadline:type_name -> teahouse.table.v1.Deadline
+	19, // 7: teahouse.table.v1.Command.bot:type_name -> teahouse.table.v1.Bot
+	20, // 8: teahouse.table.v1.Command.settled:type_name -> teahouse.table.v1.Settled
+	21, // 9: teahouse.table.v1.Command.freed:type_name -> teahouse.table.v1.Freed
+	25, // 10: teahouse.table.v1.Command.deal:type_name -> teahouse.table.v1.Deal
+	22, // 11: teahouse.table.v1.Command.check:type_name -> teahouse.table.v1.Check
+	23, // 12: teahouse.table.v1.Command.void:type_name -> teahouse.table.v1.Void
+	6,  // 13: teahouse.table.v1.Command.step:type_name -> teahouse.table.v1.Step
+	5,  // 14: teahouse.table.v1.Command.budget:type_name -> teahouse.table.v1.Budget
+	4,  // 15: teahouse.table.v1.Command.end:type_name -> teahouse.table.v1.End
+	3,  // 16: teahouse.table.v1.Command.saved:type_name -> teahouse.table.v1.Saved
+	36, // 17: teahouse.table.v1.Command.forfeit:type_name -> teahouse.link.v1.Forfeit
+	7,  // 18: teahouse.table.v1.Command.outcome:type_name -> teahouse.table.v1.Outcome
+	37, // 19: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
+	9,  // 20: teahouse.table.v1.Create.timing:type_name -> teahouse.table.v1.Timing
+	12, // 21: teahouse.table.v1.Timing.clock:type_name -> teahouse.table.v1.Clock
+	11, // 22: teahouse.table.v1.Timing.cover:type_name -> teahouse.table.v1.Cover
+	10, // 23: teahouse.table.v1.Timing.pinned:type_name -> teahouse.table.v1.Pinned
+	38, // 24: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
+	27, // 25: teahouse.table.v1.Check.checkpoint:type_name -> teahouse.table.v1.Table
+	27, // 26: teahouse.table.v1.Void.table:type_name -> teahouse.table.v1.Table
+	9,  // 27: teahouse.table.v1.Table.timing:type_name -> teahouse.table.v1.Timing
+	33, // 28: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
+	0,  // 29: teahouse.table.v1.Table.phase:type_name -> teahouse.table.v1.Phase
+	39, // 30: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
+	35, // 31: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
+	40, // 32: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
+	32, // 33: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
+	24, // 34: teahouse.table.v1.Table.quarantine:type_name -> teahouse.table.v1.Quarantine
+	30, // 35: teahouse.table.v1.Table.period:type_name -> teahouse.table.v1.Period
+	41, // 36: teahouse.table.v1.Table.ending:type_name -> teahouse.v1.Ending
+	28, // 37: teahouse.table.v1.Table.correspondence:type_name -> teahouse.table.v1.Correspondence
+	29, // 38: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
+	31, // 39: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
+	31, // 40: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
+	34, // 41: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
+	42, // [42:42] is the sub-list for method output_type
+	42, // [42:42] is the sub-list for method input_type
+	42, // [42:42] is the sub-list for extension type_name
+	42, // [42:42] is the sub-list for extension extendee
+	0,  // [0:42] is the sub-list for field type_name
 }
 
 func init() { file_node_table_tablepb_table_proto_init() }
@@ -3699,6 +4019,8 @@ func file_node_table_tablepb_table_proto_init() {
 		(*Command_Step)(nil),
 		(*Command_Budget)(nil),
 		(*Command_End)(nil),
+		(*Command_Saved)(nil),
+		(*Command_Forfeit)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -3706,7 +4028,7 @@ func file_node_table_tablepb_table_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_node_table_tablepb_table_proto_rawDesc), len(file_node_table_tablepb_table_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   32,
+			NumMessages:   35,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

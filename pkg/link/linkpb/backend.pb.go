@@ -35,17 +35,18 @@ type OpenTable struct {
 	Hands   uint32                 `protobuf:"varint,5,opt,name=hands,proto3" json:"hands,omitempty"` // 0 = the game's, else 1
 	Rated   bool                   `protobuf:"varint,6,opt,name=rated,proto3" json:"rated,omitempty"` // the hands count in ratings, points and leaderboards
 	// These need cluster level 11. An absent setting is the game's.
-	Data          []byte   `protobuf:"bytes,7,opt,name=data,proto3" json:"data,omitempty"`                         // private JSON for the game's setup
-	SeatData      [][]byte `protobuf:"bytes,8,rep,name=seat_data,json=seatData,proto3" json:"seat_data,omitempty"` // the same by seat; none, or one for each player
-	Untimed       bool     `protobuf:"varint,9,opt,name=untimed,proto3" json:"untimed,omitempty"`
-	TurnMs        *uint32  `protobuf:"varint,10,opt,name=turn_ms,json=turnMs,proto3,oneof" json:"turn_ms,omitempty"` // as in teahouse.v1.RoomPlay, like the next two
-	ReserveMs     *uint32  `protobuf:"varint,11,opt,name=reserve_ms,json=reserveMs,proto3,oneof" json:"reserve_ms,omitempty"`
-	IncrementMs   *uint32  `protobuf:"varint,12,opt,name=increment_ms,json=incrementMs,proto3,oneof" json:"increment_ms,omitempty"`
-	AutoPlay      *bool    `protobuf:"varint,13,opt,name=auto_play,json=autoPlay,proto3,oneof" json:"auto_play,omitempty"`
-	Spectators    *bool    `protobuf:"varint,14,opt,name=spectators,proto3,oneof" json:"spectators,omitempty"`
-	Owner         string   `protobuf:"bytes,15,opt,name=owner,proto3" json:"owner,omitempty"` // as in OwnTable
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Data           []byte   `protobuf:"bytes,7,opt,name=data,proto3" json:"data,omitempty"`                         // private JSON for the game's setup
+	SeatData       [][]byte `protobuf:"bytes,8,rep,name=seat_data,json=seatData,proto3" json:"seat_data,omitempty"` // the same by seat; none, or one for each player
+	Untimed        bool     `protobuf:"varint,9,opt,name=untimed,proto3" json:"untimed,omitempty"`
+	TurnMs         *uint32  `protobuf:"varint,10,opt,name=turn_ms,json=turnMs,proto3,oneof" json:"turn_ms,omitempty"` // as in teahouse.v1.RoomPlay, like the next two
+	ReserveMs      *uint32  `protobuf:"varint,11,opt,name=reserve_ms,json=reserveMs,proto3,oneof" json:"reserve_ms,omitempty"`
+	IncrementMs    *uint32  `protobuf:"varint,12,opt,name=increment_ms,json=incrementMs,proto3,oneof" json:"increment_ms,omitempty"`
+	AutoPlay       *bool    `protobuf:"varint,13,opt,name=auto_play,json=autoPlay,proto3,oneof" json:"auto_play,omitempty"`
+	Spectators     *bool    `protobuf:"varint,14,opt,name=spectators,proto3,oneof" json:"spectators,omitempty"`
+	Owner          string   `protobuf:"bytes,15,opt,name=owner,proto3" json:"owner,omitempty"`                    // as in OwnTable
+	Correspondence bool     `protobuf:"varint,16,opt,name=correspondence,proto3" json:"correspondence,omitempty"` // adds the codes MATCHES_FULL and MATCHES_CLUSTER_FULL
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *OpenTable) Reset() {
@@ -181,6 +182,13 @@ func (x *OpenTable) GetOwner() string {
 		return x.Owner
 	}
 	return ""
+}
+
+func (x *OpenTable) GetCorrespondence() bool {
+	if x != nil {
+		return x.Correspondence
+	}
+	return false
 }
 
 // OwnTable names a table that a backend has created from cluster level 11 on. It is the request of cluster.read-table and of
@@ -773,7 +781,7 @@ var File_pkg_link_linkpb_backend_proto protoreflect.FileDescriptor
 
 const file_pkg_link_linkpb_backend_proto_rawDesc = "" +
 	"\n" +
-	"\x1dpkg/link/linkpb/backend.proto\x12\x10teahouse.link.v1\"\xe8\x03\n" +
+	"\x1dpkg/link/linkpb/backend.proto\x12\x10teahouse.link.v1\"\x90\x04\n" +
 	"\tOpenTable\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x18\n" +
 	"\aplayers\x18\x02 \x03(\tR\aplayers\x12\x12\n" +
@@ -793,7 +801,8 @@ const file_pkg_link_linkpb_backend_proto_rawDesc = "" +
 	"\n" +
 	"spectators\x18\x0e \x01(\bH\x04R\n" +
 	"spectators\x88\x01\x01\x12\x14\n" +
-	"\x05owner\x18\x0f \x01(\tR\x05ownerB\n" +
+	"\x05owner\x18\x0f \x01(\tR\x05owner\x12&\n" +
+	"\x0ecorrespondence\x18\x10 \x01(\bR\x0ecorrespondenceB\n" +
 	"\n" +
 	"\b_turn_msB\r\n" +
 	"\v_reserve_msB\x0f\n" +

@@ -460,8 +460,10 @@ type CreateTable struct {
 	After       *uint64                `protobuf:"varint,12,opt,name=after,proto3,oneof" json:"after,omitempty"`                          // level 3: sequence number of the shard's creation before this one; absent = one less
 	Timers      *Timers                `protobuf:"bytes,20,opt,name=timers,proto3" json:"timers,omitempty"`                               // absent = the defaults; from level 10 on
 	// From level 11 on:
-	Data          []byte `protobuf:"bytes,21,opt,name=data,proto3" json:"data,omitempty"` // private JSON for the game's setup
-	Key           string `protobuf:"bytes,22,opt,name=key,proto3" json:"key,omitempty"`   // the backend's key, for its webhooks
+	Data          []byte `protobuf:"bytes,21,opt,name=data,proto3" json:"data,omitempty"`          // private JSON for the game's setup
+	Key           string `protobuf:"bytes,22,opt,name=key,proto3" json:"key,omitempty"`            // the backend's key, for its webhooks
+	Restores      uint64 `protobuf:"varint,23,opt,name=restores,proto3" json:"restores,omitempty"` // the id of the correspondence match whose checkpoint the table continues; 0 = a new table
+	Owner         string `protobuf:"bytes,24,opt,name=owner,proto3" json:"owner,omitempty"`        // of a correspondence match: as in OwnTable, for its checkpoints
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -636,6 +638,20 @@ func (x *CreateTable) GetKey() string {
 	return ""
 }
 
+func (x *CreateTable) GetRestores() uint64 {
+	if x != nil {
+		return x.Restores
+	}
+	return 0
+}
+
+func (x *CreateTable) GetOwner() string {
+	if x != nil {
+		return x.Owner
+	}
+	return ""
+}
+
 // Timers are a queue's, a room's or a backend's overrides of a game's policy.
 type Timers struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -645,12 +661,13 @@ type Timers struct {
 	AutoAfter uint32                 `protobuf:"varint,4,opt,name=auto_after,json=autoAfter,proto3" json:"auto_after,omitempty"`       // consecutive timeouts that turn it on; 0 = 2
 	AutoMs    *uint32                `protobuf:"varint,5,opt,name=auto_ms,json=autoMs,proto3,oneof" json:"auto_ms,omitempty"`          // delay of its answers; absent = the node's
 	// From level 11 on:
-	IncrementMs   *uint32 `protobuf:"varint,6,opt,name=increment_ms,json=incrementMs,proto3,oneof" json:"increment_ms,omitempty"` // absent = the game's
-	NoTurnLimit   bool    `protobuf:"varint,7,opt,name=no_turn_limit,json=noTurnLimit,proto3" json:"no_turn_limit,omitempty"`     // only the time bank runs
-	Auto          bool    `protobuf:"varint,8,opt,name=auto,proto3" json:"auto,omitempty"`                                        // auto-play also applies to a game that would wait, if it has a bot
-	Spectators    *bool   `protobuf:"varint,9,opt,name=spectators,proto3,oneof" json:"spectators,omitempty"`                      // absent = as the game declares
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	IncrementMs    *uint32 `protobuf:"varint,6,opt,name=increment_ms,json=incrementMs,proto3,oneof" json:"increment_ms,omitempty"` // absent = the game's
+	NoTurnLimit    bool    `protobuf:"varint,7,opt,name=no_turn_limit,json=noTurnLimit,proto3" json:"no_turn_limit,omitempty"`     // only the time bank runs
+	Auto           bool    `protobuf:"varint,8,opt,name=auto,proto3" json:"auto,omitempty"`                                        // auto-play also applies to a game that would wait, if it has a bot
+	Spectators     *bool   `protobuf:"varint,9,opt,name=spectators,proto3,oneof" json:"spectators,omitempty"`                      // absent = as the game declares
+	Correspondence bool    `protobuf:"varint,10,opt,name=correspondence,proto3" json:"correspondence,omitempty"`                   // the table is a correspondence match; turn_ms 0 = game.DefaultCorrespondenceTurn
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Timers) Reset() {
@@ -742,6 +759,13 @@ func (x *Timers) GetAuto() bool {
 func (x *Timers) GetSpectators() bool {
 	if x != nil && x.Spectators != nil {
 		return *x.Spectators
+	}
+	return false
+}
+
+func (x *Timers) GetCorrespondence() bool {
+	if x != nil {
+		return x.Correspondence
 	}
 	return false
 }
@@ -5883,7 +5907,7 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"last_event\x18\x05 \x01(\x04R\tlastEvent\"0\n" +
 	"\rReattachReply\x12\x1f\n" +
 	"\vnext_events\x18\x01 \x03(\x04R\n" +
-	"nextEvents\"\xc4\x04\n" +
+	"nextEvents\"\xf6\x04\n" +
 	"\vCreateTable\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x16\n" +
 	"\x06secret\x18\x02 \x01(\fR\x06secret\x12\x12\n" +
@@ -5906,10 +5930,12 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x05after\x18\f \x01(\x04H\x01R\x05after\x88\x01\x01\x120\n" +
 	"\x06timers\x18\x14 \x01(\v2\x18.teahouse.link.v1.TimersR\x06timers\x12\x12\n" +
 	"\x04data\x18\x15 \x01(\fR\x04data\x12\x10\n" +
-	"\x03key\x18\x16 \x01(\tR\x03keyB\n" +
+	"\x03key\x18\x16 \x01(\tR\x03key\x12\x1a\n" +
+	"\brestores\x18\x17 \x01(\x04R\brestores\x12\x14\n" +
+	"\x05owner\x18\x18 \x01(\tR\x05ownerB\n" +
 	"\n" +
 	"\b_concealB\b\n" +
-	"\x06_after\"\xdb\x02\n" +
+	"\x06_after\"\x83\x03\n" +
 	"\x06Timers\x12\x17\n" +
 	"\aturn_ms\x18\x01 \x01(\rR\x06turnMs\x12\"\n" +
 	"\n" +
@@ -5923,7 +5949,9 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x04auto\x18\b \x01(\bR\x04auto\x12#\n" +
 	"\n" +
 	"spectators\x18\t \x01(\bH\x03R\n" +
-	"spectators\x88\x01\x01B\r\n" +
+	"spectators\x88\x01\x01\x12&\n" +
+	"\x0ecorrespondence\x18\n" +
+	" \x01(\bR\x0ecorrespondenceB\r\n" +
 	"\v_reserve_msB\n" +
 	"\n" +
 	"\b_auto_msB\x0f\n" +

@@ -29,86 +29,89 @@ const (
 type Code int32
 
 const (
-	Code_OK                  Code = 0   // success
-	Code_INTERNAL            Code = 1   // an internal error, which is also visible to operators
-	Code_BAD_FRAME           Code = 2   // the frame is not an Envelope, or is not allowed at this point
-	Code_FRAME_TOO_LONG      Code = 3   // the frame's announced length exceeds the limit
-	Code_VERSION_UNSUPPORTED Code = 4   // the client's protocol version is no longer supported: update the client
-	Code_HANDSHAKE_TIMEOUT   Code = 5   // Hello or the login did not arrive in time
-	Code_IDLE_TIMEOUT        Code = 6   // the heartbeat timed out, or a message was not completed in time
-	Code_TOO_SLOW            Code = 7   // the client reads too slowly and its outbound queue is full
-	Code_SHUTTING_DOWN       Code = 8   // this gateway is shutting down: reconnect
-	Code_SERVER_FULL         Code = 9   // this gateway has reached its limit of connections or of buffered input
-	Code_BAD_REQUEST         Code = 20  // the payload is not the method's request message, or exceeds one of its limits
-	Code_UNKNOWN_METHOD      Code = 21  // no method has this name
-	Code_NOT_LOGGED_IN       Code = 22  // log in first
-	Code_ALREADY_LOGGED_IN   Code = 23  // this connection is already logged in, or a login is in flight
-	Code_TOKEN_INVALID       Code = 24  // the token is not valid: log in again
-	Code_TOKEN_EXPIRED       Code = 25  // the token has expired: use auth.return, or log in again if that fails too
-	Code_SUPERSEDED          Code = 26  // the player has a newer login or resume
-	Code_BUSY                Code = 27  // too many open calls, from this client or overall: retry in a second
-	Code_OUTCOME_UNKNOWN     Code = 28  // the call may have taken effect: retry it unchanged until the outcome is definite
-	Code_NOT_SENT            Code = 29  // a limit was reached before the call was forwarded; it had no effect
-	Code_NOT_LEADER          Code = 30  // internal: the node is not the group's leader
-	Code_MOVED               Code = 31  // internal: the node is not the player's home node
-	Code_NOT_FOUND           Code = 32  // the item does not exist, or does not belong to the player
-	Code_UNAVAILABLE         Code = 33  // a store is not responding: retry later; in a Bye, this gateway is cut off and another one is not
-	Code_SESSION_FORGOTTEN   Code = 34  // the cluster no longer remembers this session: resume
-	Code_TOO_OFTEN           Code = 35  // rate limit exceeded for this client or its address: retry later
-	Code_LOGGED_OUT          Code = 36  // this login was revoked by a logout or an operator: log in again
-	Code_LEVEL_LOW           Code = 37  // this feature is unavailable until the operator raises the cluster level
-	Code_QUEUE_UNKNOWN       Code = 40  // no such queue, or no such mode in it
-	Code_ALREADY_QUEUED      Code = 41  // the player already has a ticket, which the payload names
-	Code_AT_TABLE            Code = 42  // the player is already at a table, which the payload names
-	Code_NO_TICKET           Code = 43  // the player does not hold this ticket
-	Code_QUEUE_FULL          Code = 44  // too many tickets are waiting: retry later
-	Code_STAKE_UNKNOWN       Code = 45  // the queue does not offer this stake: see queue.list
-	Code_HANDS_UNKNOWN       Code = 46  // the queue does not offer this number of hands: see queue.list
-	Code_WAS_AWAY            Code = 47  // the ticket expired because its player was disconnected for 10 seconds
-	Code_QUEUE_CLOSED        Code = 48  // the ticket was canceled because the queue no longer offers this kind of table
-	Code_POINTS_LOW          Code = 49  // the player has too few points for the stake; the payload gives both amounts
-	Code_ROOM_UNKNOWN        Code = 80  // no room has this code
-	Code_ROOM_FULL           Code = 81  // the room has no free seat, or has too many members for that game
-	Code_IN_ROOM             Code = 82  // the player must leave the current room first
-	Code_NO_ROOM             Code = 83  // the player is not in a room
-	Code_NOT_HOST            Code = 84  // only the room's host may do this
-	Code_ROOM_UNREADY        Code = 85  // a member is not ready, disconnected or still at a table, or a seat is empty
-	Code_ROOM_CHANGED        Code = 86  // the room's settings have changed: review them first
-	Code_ROOM_TRIES          Code = 87  // too many room codes were tried: wait a minute
-	Code_KICKED              Code = 88  // the host removed the player from the room
-	Code_PARTY_ENDED         Code = 89  // the ticket was canceled because another room member canceled it, left or disconnected
-	Code_MAINTENANCE         Code = 110 // no new tables start during maintenance: see the Maintenance notice
-	Code_BARRED              Code = 111 // the player abandoned too many rounds; the payload gives the remaining wait
-	Code_NAME_TAKEN          Code = 50  // an account already has this name or a lookalike
-	Code_NAME_INVALID        Code = 51  // the name is not allowed; the detail says why
-	Code_PASSWORD_WEAK       Code = 52  // the password is too short, too long or equal to the name
-	Code_LOGIN_WRONG         Code = 53  // wrong name, password or recovery code
-	Code_HAS_ACCOUNT         Code = 54  // the player already has an account
-	Code_NO_ACCOUNT          Code = 55  // the player is a guest, and this needs an account
-	Code_BANNED              Code = 56  // an operator has banned this account
-	Code_BOTS_FULL           Code = 57  // the player has reached the limit of bots
-	Code_TABLE_GONE          Code = 60  // the table has closed: read queue.binding
-	Code_TABLE_UNAVAILABLE   Code = 61  // the table does not exist yet: retry later
-	Code_NOT_SEATED          Code = 62  // the player has no seat at this table
-	Code_NUMBER_REUSED       Code = 63  // the move has the previous move's number but different content
-	Code_ALREADY_DECIDED     Code = 64  // the move number is lower than the last one
-	Code_NUMBER_GAP          Code = 65  // the move number is higher than the next one
-	Code_PROMPT_UNKNOWN      Code = 66  // no such prompt was issued
-	Code_PROMPT_GONE         Code = 67  // the prompt is closed
-	Code_RESUME_INVALID      Code = 68  // last_event is beyond the stream; the payload is as for OK, and a SNAPSHOT push follows
-	Code_MOVE_IN_FLIGHT      Code = 69  // the seat already has an unanswered move
-	Code_MOVE_MALFORMED      Code = 70  // the move is not valid for this game, or combines several actions
-	Code_NOT_OFFERED         Code = 71  // the move is not among the prompt's legal answers
-	Code_TILE_NOT_HELD       Code = 72  // the seat does not hold the tile
-	Code_MUST_DISCARD_VOID   Code = 73  // tiles of the void suit must be discarded first
-	Code_SETTLEMENT_DELAYED  Code = 74  // too many results are waiting for the database, so no hand is dealt
-	Code_RULES_INVALID       Code = 75  // the rule set is invalid; the detail names the option
-	Code_NOT_OVER            Code = 76  // the round is still running
-	Code_NOT_PRACTICE        Code = 77  // hints are available only at an untimed table with one human
-	Code_RECORD_INVALID      Code = 78  // the uploaded file is not a legal, finished hand; the detail says where
-	Code_MUTED               Code = 90  // an operator has muted the player
-	Code_FRIENDS_FULL        Code = 91  // one of the two players has reached the limit of friends and requests
-	Code_APP_REFUSED         Code = 120 // the RPC's handler rejected the call; the detail is its message
+	Code_OK                   Code = 0   // success
+	Code_INTERNAL             Code = 1   // an internal error, which is also visible to operators
+	Code_BAD_FRAME            Code = 2   // the frame is not an Envelope, or is not allowed at this point
+	Code_FRAME_TOO_LONG       Code = 3   // the frame's announced length exceeds the limit
+	Code_VERSION_UNSUPPORTED  Code = 4   // the client's protocol version is no longer supported: update the client
+	Code_HANDSHAKE_TIMEOUT    Code = 5   // Hello or the login did not arrive in time
+	Code_IDLE_TIMEOUT         Code = 6   // the heartbeat timed out, or a message was not completed in time
+	Code_TOO_SLOW             Code = 7   // the client reads too slowly and its outbound queue is full
+	Code_SHUTTING_DOWN        Code = 8   // this gateway is shutting down: reconnect
+	Code_SERVER_FULL          Code = 9   // this gateway has reached its limit of connections or of buffered input
+	Code_BAD_REQUEST          Code = 20  // the payload is not the method's request message, or exceeds one of its limits
+	Code_UNKNOWN_METHOD       Code = 21  // no method has this name
+	Code_NOT_LOGGED_IN        Code = 22  // log in first
+	Code_ALREADY_LOGGED_IN    Code = 23  // this connection is already logged in, or a login is in flight
+	Code_TOKEN_INVALID        Code = 24  // the token is not valid: log in again
+	Code_TOKEN_EXPIRED        Code = 25  // the token has expired: use auth.return, or log in again if that fails too
+	Code_SUPERSEDED           Code = 26  // the player has a newer login or resume
+	Code_BUSY                 Code = 27  // too many open calls, from this client or overall: retry in a second
+	Code_OUTCOME_UNKNOWN      Code = 28  // the call may have taken effect: retry it unchanged until the outcome is definite
+	Code_NOT_SENT             Code = 29  // a limit was reached before the call was forwarded; it had no effect
+	Code_NOT_LEADER           Code = 30  // internal: the node is not the group's leader
+	Code_MOVED                Code = 31  // internal: the node is not the player's home node
+	Code_NOT_FOUND            Code = 32  // the item does not exist, or does not belong to the player
+	Code_UNAVAILABLE          Code = 33  // a store is not responding: retry later; in a Bye, this gateway is cut off and another one is not
+	Code_SESSION_FORGOTTEN    Code = 34  // the cluster no longer remembers this session: resume
+	Code_TOO_OFTEN            Code = 35  // rate limit exceeded for this client or its address: retry later
+	Code_LOGGED_OUT           Code = 36  // this login was revoked by a logout or an operator: log in again
+	Code_LEVEL_LOW            Code = 37  // this feature is unavailable until the operator raises the cluster level
+	Code_QUEUE_UNKNOWN        Code = 40  // no such queue, or no such mode in it
+	Code_ALREADY_QUEUED       Code = 41  // the player already has a ticket, which the payload names
+	Code_AT_TABLE             Code = 42  // the player is already at a table, which the payload names
+	Code_NO_TICKET            Code = 43  // the player does not hold this ticket
+	Code_QUEUE_FULL           Code = 44  // too many tickets are waiting: retry later
+	Code_STAKE_UNKNOWN        Code = 45  // the queue does not offer this stake: see queue.list
+	Code_HANDS_UNKNOWN        Code = 46  // the queue does not offer this number of hands: see queue.list
+	Code_WAS_AWAY             Code = 47  // the ticket expired because its player was disconnected for 10 seconds
+	Code_QUEUE_CLOSED         Code = 48  // the ticket was canceled because the queue no longer offers this kind of table
+	Code_POINTS_LOW           Code = 49  // the player has too few points for the stake; the payload gives both amounts
+	Code_ROOM_UNKNOWN         Code = 80  // no room has this code
+	Code_ROOM_FULL            Code = 81  // the room has no free seat, or has too many members for that game
+	Code_IN_ROOM              Code = 82  // the player must leave the current room first
+	Code_NO_ROOM              Code = 83  // the player is not in a room
+	Code_NOT_HOST             Code = 84  // only the room's host may do this
+	Code_ROOM_UNREADY         Code = 85  // a member is not ready, disconnected or still at a table, or a seat is empty
+	Code_ROOM_CHANGED         Code = 86  // the room's settings have changed: review them first
+	Code_ROOM_TRIES           Code = 87  // too many room codes were tried: wait a minute
+	Code_KICKED               Code = 88  // the host removed the player from the room
+	Code_PARTY_ENDED          Code = 89  // the ticket was canceled because another room member canceled it, left or disconnected
+	Code_MAINTENANCE          Code = 110 // no new tables start during maintenance: see the Maintenance notice
+	Code_BARRED               Code = 111 // the player abandoned too many rounds; the payload gives the remaining wait
+	Code_NAME_TAKEN           Code = 50  // an account already has this name or a lookalike
+	Code_NAME_INVALID         Code = 51  // the name is not allowed; the detail says why
+	Code_PASSWORD_WEAK        Code = 52  // the password is too short, too long or equal to the name
+	Code_LOGIN_WRONG          Code = 53  // wrong name, password or recovery code
+	Code_HAS_ACCOUNT          Code = 54  // the player already has an account
+	Code_NO_ACCOUNT           Code = 55  // the player is a guest, and this needs an account
+	Code_BANNED               Code = 56  // an operator has banned this account
+	Code_BOTS_FULL            Code = 57  // the player has reached the limit of bots
+	Code_TABLE_GONE           Code = 60  // the table has closed: read queue.binding
+	Code_TABLE_UNAVAILABLE    Code = 61  // the table does not exist yet: retry later
+	Code_NOT_SEATED           Code = 62  // the player has no seat at this table
+	Code_NUMBER_REUSED        Code = 63  // the move has the previous move's number but different content
+	Code_ALREADY_DECIDED      Code = 64  // the move number is lower than the last one
+	Code_NUMBER_GAP           Code = 65  // the move number is higher than the next one
+	Code_PROMPT_UNKNOWN       Code = 66  // no such prompt was issued
+	Code_PROMPT_GONE          Code = 67  // the prompt is closed
+	Code_RESUME_INVALID       Code = 68  // last_event is beyond the stream; the payload is as for OK, and a SNAPSHOT push follows
+	Code_MOVE_IN_FLIGHT       Code = 69  // the seat already has an unanswered move
+	Code_MOVE_MALFORMED       Code = 70  // the move is not valid for this game, or combines several actions
+	Code_NOT_OFFERED          Code = 71  // the move is not among the prompt's legal answers
+	Code_TILE_NOT_HELD        Code = 72  // the seat does not hold the tile
+	Code_MUST_DISCARD_VOID    Code = 73  // tiles of the void suit must be discarded first
+	Code_SETTLEMENT_DELAYED   Code = 74  // too many results are waiting for the database, so no hand is dealt
+	Code_RULES_INVALID        Code = 75  // the rule set is invalid; the detail names the option
+	Code_NOT_OVER             Code = 76  // the round is still running
+	Code_NOT_PRACTICE         Code = 77  // hints are available only at an untimed table with one human
+	Code_RECORD_INVALID       Code = 78  // the uploaded file is not a legal, finished hand; the detail says where
+	Code_MUTED                Code = 90  // an operator has muted the player
+	Code_FRIENDS_FULL         Code = 91  // one of the two players has reached the limit of friends and requests
+	Code_MATCHES_FULL         Code = 130 // a player already has 32 correspondence matches and tickets
+	Code_MATCHES_ADDRESS_FULL Code = 131 // the players of this client address have reached their limit of them
+	Code_MATCHES_CLUSTER_FULL Code = 132 // the cluster has reached its limit of them
+	Code_APP_REFUSED          Code = 120 // the RPC's handler rejected the call; the detail is its message
 )
 
 // Enum value maps for Code.
@@ -193,89 +196,95 @@ var (
 		78:  "RECORD_INVALID",
 		90:  "MUTED",
 		91:  "FRIENDS_FULL",
+		130: "MATCHES_FULL",
+		131: "MATCHES_ADDRESS_FULL",
+		132: "MATCHES_CLUSTER_FULL",
 		120: "APP_REFUSED",
 	}
 	Code_value = map[string]int32{
-		"OK":                  0,
-		"INTERNAL":            1,
-		"BAD_FRAME":           2,
-		"FRAME_TOO_LONG":      3,
-		"VERSION_UNSUPPORTED": 4,
-		"HANDSHAKE_TIMEOUT":   5,
-		"IDLE_TIMEOUT":        6,
-		"TOO_SLOW":            7,
-		"SHUTTING_DOWN":       8,
-		"SERVER_FULL":         9,
-		"BAD_REQUEST":         20,
-		"UNKNOWN_METHOD":      21,
-		"NOT_LOGGED_IN":       22,
-		"ALREADY_LOGGED_IN":   23,
-		"TOKEN_INVALID":       24,
-		"TOKEN_EXPIRED":       25,
-		"SUPERSEDED":          26,
-		"BUSY":                27,
-		"OUTCOME_UNKNOWN":     28,
-		"NOT_SENT":            29,
-		"NOT_LEADER":          30,
-		"MOVED":               31,
-		"NOT_FOUND":           32,
-		"UNAVAILABLE":         33,
-		"SESSION_FORGOTTEN":   34,
-		"TOO_OFTEN":           35,
-		"LOGGED_OUT":          36,
-		"LEVEL_LOW":           37,
-		"QUEUE_UNKNOWN":       40,
-		"ALREADY_QUEUED":      41,
-		"AT_TABLE":            42,
-		"NO_TICKET":           43,
-		"QUEUE_FULL":          44,
-		"STAKE_UNKNOWN":       45,
-		"HANDS_UNKNOWN":       46,
-		"WAS_AWAY":            47,
-		"QUEUE_CLOSED":        48,
-		"POINTS_LOW":          49,
-		"ROOM_UNKNOWN":        80,
-		"ROOM_FULL":           81,
-		"IN_ROOM":             82,
-		"NO_ROOM":             83,
-		"NOT_HOST":            84,
-		"ROOM_UNREADY":        85,
-		"ROOM_CHANGED":        86,
-		"ROOM_TRIES":          87,
-		"KICKED":              88,
-		"PARTY_ENDED":         89,
-		"MAINTENANCE":         110,
-		"BARRED":              111,
-		"NAME_TAKEN":          50,
-		"NAME_INVALID":        51,
-		"PASSWORD_WEAK":       52,
-		"LOGIN_WRONG":         53,
-		"HAS_ACCOUNT":         54,
-		"NO_ACCOUNT":          55,
-		"BANNED":              56,
-		"BOTS_FULL":           57,
-		"TABLE_GONE":          60,
-		"TABLE_UNAVAILABLE":   61,
-		"NOT_SEATED":          62,
-		"NUMBER_REUSED":       63,
-		"ALREADY_DECIDED":     64,
-		"NUMBER_GAP":          65,
-		"PROMPT_UNKNOWN":      66,
-		"PROMPT_GONE":         67,
-		"RESUME_INVALID":      68,
-		"MOVE_IN_FLIGHT":      69,
-		"MOVE_MALFORMED":      70,
-		"NOT_OFFERED":         71,
-		"TILE_NOT_HELD":       72,
-		"MUST_DISCARD_VOID":   73,
-		"SETTLEMENT_DELAYED":  74,
-		"RULES_INVALID":       75,
-		"NOT_OVER":            76,
-		"NOT_PRACTICE":        77,
-		"RECORD_INVALID":      78,
-		"MUTED":               90,
-		"FRIENDS_FULL":        91,
-		"APP_REFUSED":         120,
+		"OK":                   0,
+		"INTERNAL":             1,
+		"BAD_FRAME":            2,
+		"FRAME_TOO_LONG":       3,
+		"VERSION_UNSUPPORTED":  4,
+		"HANDSHAKE_TIMEOUT":    5,
+		"IDLE_TIMEOUT":         6,
+		"TOO_SLOW":             7,
+		"SHUTTING_DOWN":        8,
+		"SERVER_FULL":          9,
+		"BAD_REQUEST":          20,
+		"UNKNOWN_METHOD":       21,
+		"NOT_LOGGED_IN":        22,
+		"ALREADY_LOGGED_IN":    23,
+		"TOKEN_INVALID":        24,
+		"TOKEN_EXPIRED":        25,
+		"SUPERSEDED":           26,
+		"BUSY":                 27,
+		"OUTCOME_UNKNOWN":      28,
+		"NOT_SENT":             29,
+		"NOT_LEADER":           30,
+		"MOVED":                31,
+		"NOT_FOUND":            32,
+		"UNAVAILABLE":          33,
+		"SESSION_FORGOTTEN":    34,
+		"TOO_OFTEN":            35,
+		"LOGGED_OUT":           36,
+		"LEVEL_LOW":            37,
+		"QUEUE_UNKNOWN":        40,
+		"ALREADY_QUEUED":       41,
+		"AT_TABLE":             42,
+		"NO_TICKET":            43,
+		"QUEUE_FULL":           44,
+		"STAKE_UNKNOWN":        45,
+		"HANDS_UNKNOWN":        46,
+		"WAS_AWAY":             47,
+		"QUEUE_CLOSED":         48,
+		"POINTS_LOW":           49,
+		"ROOM_UNKNOWN":         80,
+		"ROOM_FULL":            81,
+		"IN_ROOM":              82,
+		"NO_ROOM":              83,
+		"NOT_HOST":             84,
+		"ROOM_UNREADY":         85,
+		"ROOM_CHANGED":         86,
+		"ROOM_TRIES":           87,
+		"KICKED":               88,
+		"PARTY_ENDED":          89,
+		"MAINTENANCE":          110,
+		"BARRED":               111,
+		"NAME_TAKEN":           50,
+		"NAME_INVALID":         51,
+		"PASSWORD_WEAK":        52,
+		"LOGIN_WRONG":          53,
+		"HAS_ACCOUNT":          54,
+		"NO_ACCOUNT":           55,
+		"BANNED":               56,
+		"BOTS_FULL":            57,
+		"TABLE_GONE":           60,
+		"TABLE_UNAVAILABLE":    61,
+		"NOT_SEATED":           62,
+		"NUMBER_REUSED":        63,
+		"ALREADY_DECIDED":      64,
+		"NUMBER_GAP":           65,
+		"PROMPT_UNKNOWN":       66,
+		"PROMPT_GONE":          67,
+		"RESUME_INVALID":       68,
+		"MOVE_IN_FLIGHT":       69,
+		"MOVE_MALFORMED":       70,
+		"NOT_OFFERED":          71,
+		"TILE_NOT_HELD":        72,
+		"MUST_DISCARD_VOID":    73,
+		"SETTLEMENT_DELAYED":   74,
+		"RULES_INVALID":        75,
+		"NOT_OVER":             76,
+		"NOT_PRACTICE":         77,
+		"RECORD_INVALID":       78,
+		"MUTED":                90,
+		"FRIENDS_FULL":         91,
+		"MATCHES_FULL":         130,
+		"MATCHES_ADDRESS_FULL": 131,
+		"MATCHES_CLUSTER_FULL": 132,
+		"APP_REFUSED":          120,
 	}
 )
 
@@ -1666,7 +1675,7 @@ const file_pkg_wire_wirepb_envelope_proto_rawDesc = "" +
 	"\arequest\x18\x03 \x01(\tR\arequest\x12\x14\n" +
 	"\x05reply\x18\x04 \x01(\tR\x05reply\x12\x18\n" +
 	"\aanybody\x18\x05 \x01(\bR\aanybodyB\x06\n" +
-	"\x04verb*\xbb\f\n" +
+	"\x04verb*\x84\r\n" +
 	"\x04Code\x12\x06\n" +
 	"\x02OK\x10\x00\x12\x14\n" +
 	"\bINTERNAL\x10\x01\x1a\x06\xaa\xb6\x18\x02\x01\x02\x12\x14\n" +
@@ -1759,7 +1768,10 @@ const file_pkg_wire_wirepb_envelope_proto_rawDesc = "" +
 	"\fNOT_PRACTICE\x10M\x12\x12\n" +
 	"\x0eRECORD_INVALID\x10N\x12\t\n" +
 	"\x05MUTED\x10Z\x12\x10\n" +
-	"\fFRIENDS_FULL\x10[\x12\x0f\n" +
+	"\fFRIENDS_FULL\x10[\x12\x11\n" +
+	"\fMATCHES_FULL\x10\x82\x01\x12\x19\n" +
+	"\x14MATCHES_ADDRESS_FULL\x10\x83\x01\x12\x19\n" +
+	"\x14MATCHES_CLUSTER_FULL\x10\x84\x01\x12\x0f\n" +
 	"\vAPP_REFUSED\x10x*v\n" +
 	"\x05Where\x12\x15\n" +
 	"\x11WHERE_UNSPECIFIED\x10\x00\x12\n" +

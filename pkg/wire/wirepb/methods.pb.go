@@ -2701,10 +2701,11 @@ func (*ListRequest) Descriptor() ([]byte, []int) {
 }
 
 type ListReply struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Queues        []*QueueInfo           `protobuf:"bytes,1,rep,name=queues,proto3" json:"queues,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Queues         []*QueueInfo           `protobuf:"bytes,1,rep,name=queues,proto3" json:"queues,omitempty"`
+	Correspondence []*QueueInfo           `protobuf:"bytes,2,rep,name=correspondence,proto3" json:"correspondence,omitempty"` // the queues that start correspondence matches: enter them with match.join
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *ListReply) Reset() {
@@ -2744,6 +2745,13 @@ func (x *ListReply) GetQueues() []*QueueInfo {
 	return nil
 }
 
+func (x *ListReply) GetCorrespondence() []*QueueInfo {
+	if x != nil {
+		return x.Correspondence
+	}
+	return nil
+}
+
 type QueueInfo struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
@@ -2755,6 +2763,7 @@ type QueueInfo struct {
 	Untimed       bool                   `protobuf:"varint,9,opt,name=untimed,proto3" json:"untimed,omitempty"`                                  // prompts have no time limit, and the hands do not count in ProfileReply
 	OpenToBots    bool                   `protobuf:"varint,10,opt,name=open_to_bots,json=openToBots,proto3" json:"open_to_bots,omitempty"`       // player-owned bots may join
 	StartAfterMs  uint32                 `protobuf:"varint,11,opt,name=start_after_ms,json=startAfterMs,proto3" json:"start_after_ms,omitempty"` // wait before a table starts with at least ModeInfo.min_seats players
+	TurnMs        uint32                 `protobuf:"varint,12,opt,name=turn_ms,json=turnMs,proto3" json:"turn_ms,omitempty"`                     // of a correspondence queue: the time for a turn
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2848,6 +2857,13 @@ func (x *QueueInfo) GetOpenToBots() bool {
 func (x *QueueInfo) GetStartAfterMs() uint32 {
 	if x != nil {
 		return x.StartAfterMs
+	}
+	return 0
+}
+
+func (x *QueueInfo) GetTurnMs() uint32 {
+	if x != nil {
+		return x.TurnMs
 	}
 	return 0
 }
@@ -3222,6 +3238,78 @@ func (x *AttachReply) GetLastEvent() uint64 {
 	return 0
 }
 
+type DetachRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DetachRequest) Reset() {
+	*x = DetachRequest{}
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[55]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DetachRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DetachRequest) ProtoMessage() {}
+
+func (x *DetachRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[55]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DetachRequest.ProtoReflect.Descriptor instead.
+func (*DetachRequest) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{55}
+}
+
+type DetachReply struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DetachReply) Reset() {
+	*x = DetachReply{}
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[56]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DetachReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DetachReply) ProtoMessage() {}
+
+func (x *DetachReply) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[56]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DetachReply.ProtoReflect.Descriptor instead.
+func (*DetachReply) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{56}
+}
+
 type MoveRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"` // AttachReply.next_number, then one more for each accepted move
@@ -3238,7 +3326,7 @@ type MoveRequest struct {
 
 func (x *MoveRequest) Reset() {
 	*x = MoveRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[55]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3250,7 +3338,7 @@ func (x *MoveRequest) String() string {
 func (*MoveRequest) ProtoMessage() {}
 
 func (x *MoveRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[55]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3263,7 +3351,7 @@ func (x *MoveRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRequest.ProtoReflect.Descriptor instead.
 func (*MoveRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{55}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *MoveRequest) GetNumber() uint64 {
@@ -3331,7 +3419,7 @@ type MoveReply struct {
 
 func (x *MoveReply) Reset() {
 	*x = MoveReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[56]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3343,7 +3431,7 @@ func (x *MoveReply) String() string {
 func (*MoveReply) ProtoMessage() {}
 
 func (x *MoveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[56]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3356,7 +3444,7 @@ func (x *MoveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveReply.ProtoReflect.Descriptor instead.
 func (*MoveReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{56}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *MoveReply) GetNextNumber() uint64 {
@@ -3379,7 +3467,7 @@ type ReportRequest struct {
 
 func (x *ReportRequest) Reset() {
 	*x = ReportRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[57]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3391,7 +3479,7 @@ func (x *ReportRequest) String() string {
 func (*ReportRequest) ProtoMessage() {}
 
 func (x *ReportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[57]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3404,7 +3492,7 @@ func (x *ReportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportRequest.ProtoReflect.Descriptor instead.
 func (*ReportRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{57}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *ReportRequest) GetSeat() uint32 {
@@ -3436,7 +3524,7 @@ type ReportReply struct {
 
 func (x *ReportReply) Reset() {
 	*x = ReportReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[58]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3448,7 +3536,7 @@ func (x *ReportReply) String() string {
 func (*ReportReply) ProtoMessage() {}
 
 func (x *ReportReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[58]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3461,7 +3549,7 @@ func (x *ReportReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportReply.ProtoReflect.Descriptor instead.
 func (*ReportReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{58}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{60}
 }
 
 type WatchRequest struct {
@@ -3472,7 +3560,7 @@ type WatchRequest struct {
 
 func (x *WatchRequest) Reset() {
 	*x = WatchRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[59]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3484,7 +3572,7 @@ func (x *WatchRequest) String() string {
 func (*WatchRequest) ProtoMessage() {}
 
 func (x *WatchRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[59]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3497,7 +3585,7 @@ func (x *WatchRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchRequest.ProtoReflect.Descriptor instead.
 func (*WatchRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{59}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{61}
 }
 
 type WatchReply struct {
@@ -3510,7 +3598,7 @@ type WatchReply struct {
 
 func (x *WatchReply) Reset() {
 	*x = WatchReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[60]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3522,7 +3610,7 @@ func (x *WatchReply) String() string {
 func (*WatchReply) ProtoMessage() {}
 
 func (x *WatchReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[60]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3535,7 +3623,7 @@ func (x *WatchReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchReply.ProtoReflect.Descriptor instead.
 func (*WatchReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{60}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *WatchReply) GetWatched() *Watched {
@@ -3560,7 +3648,7 @@ type UnwatchRequest struct {
 
 func (x *UnwatchRequest) Reset() {
 	*x = UnwatchRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[61]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3572,7 +3660,7 @@ func (x *UnwatchRequest) String() string {
 func (*UnwatchRequest) ProtoMessage() {}
 
 func (x *UnwatchRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[61]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3585,7 +3673,7 @@ func (x *UnwatchRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnwatchRequest.ProtoReflect.Descriptor instead.
 func (*UnwatchRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{61}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{63}
 }
 
 type UnwatchReply struct {
@@ -3596,7 +3684,7 @@ type UnwatchReply struct {
 
 func (x *UnwatchReply) Reset() {
 	*x = UnwatchReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[62]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3608,7 +3696,7 @@ func (x *UnwatchReply) String() string {
 func (*UnwatchReply) ProtoMessage() {}
 
 func (x *UnwatchReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[62]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3621,7 +3709,7 @@ func (x *UnwatchReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnwatchReply.ProtoReflect.Descriptor instead.
 func (*UnwatchReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{62}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{64}
 }
 
 type LeaveRequest struct {
@@ -3632,7 +3720,7 @@ type LeaveRequest struct {
 
 func (x *LeaveRequest) Reset() {
 	*x = LeaveRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[63]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3644,7 +3732,7 @@ func (x *LeaveRequest) String() string {
 func (*LeaveRequest) ProtoMessage() {}
 
 func (x *LeaveRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[63]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3657,7 +3745,7 @@ func (x *LeaveRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveRequest.ProtoReflect.Descriptor instead.
 func (*LeaveRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{63}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{65}
 }
 
 type LeaveReply struct {
@@ -3668,7 +3756,7 @@ type LeaveReply struct {
 
 func (x *LeaveReply) Reset() {
 	*x = LeaveReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[64]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3680,7 +3768,7 @@ func (x *LeaveReply) String() string {
 func (*LeaveReply) ProtoMessage() {}
 
 func (x *LeaveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[64]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3693,7 +3781,7 @@ func (x *LeaveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveReply.ProtoReflect.Descriptor instead.
 func (*LeaveReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{64}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{66}
 }
 
 type ProfileRequest struct {
@@ -3704,7 +3792,7 @@ type ProfileRequest struct {
 
 func (x *ProfileRequest) Reset() {
 	*x = ProfileRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[65]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3716,7 +3804,7 @@ func (x *ProfileRequest) String() string {
 func (*ProfileRequest) ProtoMessage() {}
 
 func (x *ProfileRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[65]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3729,7 +3817,7 @@ func (x *ProfileRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProfileRequest.ProtoReflect.Descriptor instead.
 func (*ProfileRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{65}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{67}
 }
 
 type ProfileReply struct {
@@ -3746,7 +3834,7 @@ type ProfileReply struct {
 
 func (x *ProfileReply) Reset() {
 	*x = ProfileReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[66]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3758,7 +3846,7 @@ func (x *ProfileReply) String() string {
 func (*ProfileReply) ProtoMessage() {}
 
 func (x *ProfileReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[66]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3771,7 +3859,7 @@ func (x *ProfileReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProfileReply.ProtoReflect.Descriptor instead.
 func (*ProfileReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{66}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *ProfileReply) GetPlayer() uint64 {
@@ -3826,7 +3914,7 @@ type HandsRequest struct {
 
 func (x *HandsRequest) Reset() {
 	*x = HandsRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[67]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3838,7 +3926,7 @@ func (x *HandsRequest) String() string {
 func (*HandsRequest) ProtoMessage() {}
 
 func (x *HandsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[67]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3851,7 +3939,7 @@ func (x *HandsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandsRequest.ProtoReflect.Descriptor instead.
 func (*HandsRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{67}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *HandsRequest) GetLimit() uint32 {
@@ -3877,7 +3965,7 @@ type HandsReply struct {
 
 func (x *HandsReply) Reset() {
 	*x = HandsReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[68]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3889,7 +3977,7 @@ func (x *HandsReply) String() string {
 func (*HandsReply) ProtoMessage() {}
 
 func (x *HandsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[68]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3902,7 +3990,7 @@ func (x *HandsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandsReply.ProtoReflect.Descriptor instead.
 func (*HandsReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{68}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *HandsReply) GetHands() []*HandLine {
@@ -3927,7 +4015,7 @@ type HandLine struct {
 
 func (x *HandLine) Reset() {
 	*x = HandLine{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[69]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3939,7 +4027,7 @@ func (x *HandLine) String() string {
 func (*HandLine) ProtoMessage() {}
 
 func (x *HandLine) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[69]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3952,7 +4040,7 @@ func (x *HandLine) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandLine.ProtoReflect.Descriptor instead.
 func (*HandLine) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{69}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *HandLine) GetId() uint64 {
@@ -4023,7 +4111,7 @@ type BoardRequest struct {
 
 func (x *BoardRequest) Reset() {
 	*x = BoardRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[70]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4035,7 +4123,7 @@ func (x *BoardRequest) String() string {
 func (*BoardRequest) ProtoMessage() {}
 
 func (x *BoardRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[70]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4048,7 +4136,7 @@ func (x *BoardRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoardRequest.ProtoReflect.Descriptor instead.
 func (*BoardRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{70}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *BoardRequest) GetBoard() string {
@@ -4116,7 +4204,7 @@ type BoardReply struct {
 
 func (x *BoardReply) Reset() {
 	*x = BoardReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[71]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4128,7 +4216,7 @@ func (x *BoardReply) String() string {
 func (*BoardReply) ProtoMessage() {}
 
 func (x *BoardReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[71]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4141,7 +4229,7 @@ func (x *BoardReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoardReply.ProtoReflect.Descriptor instead.
 func (*BoardReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{71}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *BoardReply) GetLines() []*BoardLine {
@@ -4212,7 +4300,7 @@ type BoardLine struct {
 
 func (x *BoardLine) Reset() {
 	*x = BoardLine{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[72]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4224,7 +4312,7 @@ func (x *BoardLine) String() string {
 func (*BoardLine) ProtoMessage() {}
 
 func (x *BoardLine) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[72]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4237,7 +4325,7 @@ func (x *BoardLine) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoardLine.ProtoReflect.Descriptor instead.
 func (*BoardLine) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{72}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *BoardLine) GetPlace() uint64 {
@@ -4279,7 +4367,7 @@ type HandRequest struct {
 
 func (x *HandRequest) Reset() {
 	*x = HandRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[73]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4291,7 +4379,7 @@ func (x *HandRequest) String() string {
 func (*HandRequest) ProtoMessage() {}
 
 func (x *HandRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[73]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4304,7 +4392,7 @@ func (x *HandRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandRequest.ProtoReflect.Descriptor instead.
 func (*HandRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{73}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *HandRequest) GetTable() uint64 {
@@ -4339,7 +4427,7 @@ type HandReply struct {
 
 func (x *HandReply) Reset() {
 	*x = HandReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[74]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4351,7 +4439,7 @@ func (x *HandReply) String() string {
 func (*HandReply) ProtoMessage() {}
 
 func (x *HandReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[74]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4364,7 +4452,7 @@ func (x *HandReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandReply.ProtoReflect.Descriptor instead.
 func (*HandReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{74}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *HandReply) GetArchive() []byte {
@@ -4397,7 +4485,7 @@ type EchoRequest struct {
 
 func (x *EchoRequest) Reset() {
 	*x = EchoRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[75]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4409,7 +4497,7 @@ func (x *EchoRequest) String() string {
 func (*EchoRequest) ProtoMessage() {}
 
 func (x *EchoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[75]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4422,7 +4510,7 @@ func (x *EchoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EchoRequest.ProtoReflect.Descriptor instead.
 func (*EchoRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{75}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *EchoRequest) GetData() []byte {
@@ -4441,7 +4529,7 @@ type EchoReply struct {
 
 func (x *EchoReply) Reset() {
 	*x = EchoReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[76]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4453,7 +4541,7 @@ func (x *EchoReply) String() string {
 func (*EchoReply) ProtoMessage() {}
 
 func (x *EchoReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[76]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4466,7 +4554,7 @@ func (x *EchoReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EchoReply.ProtoReflect.Descriptor instead.
 func (*EchoReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{76}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *EchoReply) GetData() []byte {
@@ -4645,9 +4733,10 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x05table\x18\x02 \x01(\x04R\x05table\x121\n" +
 	"\bprogress\x18\x03 \x01(\v2\x15.teahouse.v1.ProgressR\bprogress\x121\n" +
 	"\bunqueued\x18\x04 \x01(\v2\x15.teahouse.v1.UnqueuedR\bunqueued\"\r\n" +
-	"\vListRequest\";\n" +
+	"\vListRequest\"{\n" +
 	"\tListReply\x12.\n" +
-	"\x06queues\x18\x01 \x03(\v2\x16.teahouse.v1.QueueInfoR\x06queues\"\xa2\x02\n" +
+	"\x06queues\x18\x01 \x03(\v2\x16.teahouse.v1.QueueInfoR\x06queues\x12>\n" +
+	"\x0ecorrespondence\x18\x02 \x03(\v2\x16.teahouse.v1.QueueInfoR\x0ecorrespondence\"\xbb\x02\n" +
 	"\tQueueInfo\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12+\n" +
 	"\x05modes\x18\x02 \x03(\v2\x15.teahouse.v1.ModeInfoR\x05modes\x12\"\n" +
@@ -4659,7 +4748,8 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\fopen_to_bots\x18\n" +
 	" \x01(\bR\n" +
 	"openToBots\x12$\n" +
-	"\x0estart_after_ms\x18\v \x01(\rR\fstartAfterMsJ\x04\b\x03\x10\x04J\x04\b\x04\x10\x05\"\xf7\x03\n" +
+	"\x0estart_after_ms\x18\v \x01(\rR\fstartAfterMs\x12\x17\n" +
+	"\aturn_ms\x18\f \x01(\rR\x06turnMsJ\x04\b\x03\x10\x04J\x04\b\x04\x10\x05\"\xf7\x03\n" +
 	"\bModeInfo\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04game\x18\x02 \x01(\tR\x04game\x12\x14\n" +
@@ -4697,7 +4787,9 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\vnext_number\x18\x02 \x01(\x04R\n" +
 	"nextNumber\x12\x1d\n" +
 	"\n" +
-	"last_event\x18\x03 \x01(\x04R\tlastEvent\"\xdd\x01\n" +
+	"last_event\x18\x03 \x01(\x04R\tlastEvent\"\x0f\n" +
+	"\rDetachRequest\"\r\n" +
+	"\vDetachReply\"\xdd\x01\n" +
 	"\vMoveRequest\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
 	"\x06prompt\x18\x02 \x01(\x04R\x06prompt\x12\x12\n" +
@@ -4823,10 +4915,11 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x02\x1a!\x12GNone. The gateway polls the binding for its clients and pushes changes.\x90\x02\x01\x12\xa7\x01\n" +
 	"\x04List\x12\x18.teahouse.v1.ListRequest\x1a\x16.teahouse.v1.ListReply\"m\x88\xb5\x18\x03\x92\xb5\x18\n" +
 	"queue.list\xa2\xb5\x18>\x12<None. The counts are computed once a second for all callers.\xaa\xb5\x18\x12(\x01\n" +
-	"\x0e/api/v1/queues\x90\x02\x012\xd2\r\n" +
+	"\x0e/api/v1/queues\x90\x02\x012\xee\x0e\n" +
 	"\x05Table\x12\xe3\x01\n" +
 	"\x06Attach\x12\x1a.teahouse.v1.AttachRequest\x1a\x18.teahouse.v1.AttachReply\"\xa2\x01\x88\xb5\x18\x02\x92\xb5\x18\ftable.attach\xa2\xb5\x18\x86\x01\n" +
-	"\x05\x1a<=>D\x12}A burst of 16 attaches, then one every 500 ms. A session has one stream, so attaching to another table ends the previous one.\x90\x02\x02\x12\x83\x02\n" +
+	"\x05\x1a<=>D\x12}A burst of 16 attaches, then one every 500 ms. A session has one stream, so attaching to another table ends the previous one.\x90\x02\x02\x12\x99\x01\n" +
+	"\x06Detach\x12\x1a.teahouse.v1.DetachRequest\x1a\x18.teahouse.v1.DetachReply\"Y\x88\xb5\x18\x02\x92\xb5\x18\ftable.detach\xa2\xb5\x18>\x12<None. It has no effect if the session is attached elsewhere.\x90\x02\x02\x12\x83\x02\n" +
 	"\x04Move\x12\x18.teahouse.v1.MoveRequest\x1a\x16.teahouse.v1.MoveReply\"\xc8\x01\x88\xb5\x18\x02\x92\xb5\x18\n" +
 	"table.move\xa2\xb5\x18\xae\x01\n" +
 	"\x0e\x1a<=>?@ABCEFGHI\x12\x9b\x01One unanswered move per seat. The game's message has at most 16,384 bytes and a nonce 32. Per hand: at most 40 auto-play switches, one nonce and one ready.\x90\x02\x02\x12\xd5\x01\n" +
@@ -4982,7 +5075,7 @@ func file_pkg_wire_wirepb_methods_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_wire_wirepb_methods_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_pkg_wire_wirepb_methods_proto_msgTypes = make([]protoimpl.MessageInfo, 77)
+var file_pkg_wire_wirepb_methods_proto_msgTypes = make([]protoimpl.MessageInfo, 79)
 var file_pkg_wire_wirepb_methods_proto_goTypes = []any{
 	(AutoPlay)(0),              // 0: teahouse.v1.AutoPlay
 	(*GuestRequest)(nil),       // 1: teahouse.v1.GuestRequest
@@ -5040,249 +5133,254 @@ var file_pkg_wire_wirepb_methods_proto_goTypes = []any{
 	(*Forming)(nil),            // 53: teahouse.v1.Forming
 	(*AttachRequest)(nil),      // 54: teahouse.v1.AttachRequest
 	(*AttachReply)(nil),        // 55: teahouse.v1.AttachReply
-	(*MoveRequest)(nil),        // 56: teahouse.v1.MoveRequest
-	(*MoveReply)(nil),          // 57: teahouse.v1.MoveReply
-	(*ReportRequest)(nil),      // 58: teahouse.v1.ReportRequest
-	(*ReportReply)(nil),        // 59: teahouse.v1.ReportReply
-	(*WatchRequest)(nil),       // 60: teahouse.v1.WatchRequest
-	(*WatchReply)(nil),         // 61: teahouse.v1.WatchReply
-	(*UnwatchRequest)(nil),     // 62: teahouse.v1.UnwatchRequest
-	(*UnwatchReply)(nil),       // 63: teahouse.v1.UnwatchReply
-	(*LeaveRequest)(nil),       // 64: teahouse.v1.LeaveRequest
-	(*LeaveReply)(nil),         // 65: teahouse.v1.LeaveReply
-	(*ProfileRequest)(nil),     // 66: teahouse.v1.ProfileRequest
-	(*ProfileReply)(nil),       // 67: teahouse.v1.ProfileReply
-	(*HandsRequest)(nil),       // 68: teahouse.v1.HandsRequest
-	(*HandsReply)(nil),         // 69: teahouse.v1.HandsReply
-	(*HandLine)(nil),           // 70: teahouse.v1.HandLine
-	(*BoardRequest)(nil),       // 71: teahouse.v1.BoardRequest
-	(*BoardReply)(nil),         // 72: teahouse.v1.BoardReply
-	(*BoardLine)(nil),          // 73: teahouse.v1.BoardLine
-	(*HandRequest)(nil),        // 74: teahouse.v1.HandRequest
-	(*HandReply)(nil),          // 75: teahouse.v1.HandReply
-	(*EchoRequest)(nil),        // 76: teahouse.v1.EchoRequest
-	(*EchoReply)(nil),          // 77: teahouse.v1.EchoReply
-	(*Unqueued)(nil),           // 78: teahouse.v1.Unqueued
-	(*Progress)(nil),           // 79: teahouse.v1.Progress
-	(*Watched)(nil),            // 80: teahouse.v1.Watched
-	(*HintsRequest)(nil),       // 81: teahouse.v1.HintsRequest
-	(*TalkRequest)(nil),        // 82: teahouse.v1.TalkRequest
-	(*EnterChatRequest)(nil),   // 83: teahouse.v1.EnterChatRequest
-	(*LeaveChatRequest)(nil),   // 84: teahouse.v1.LeaveChatRequest
-	(*SayRequest)(nil),         // 85: teahouse.v1.SayRequest
-	(*LinesRequest)(nil),       // 86: teahouse.v1.LinesRequest
-	(*SaidRequest)(nil),        // 87: teahouse.v1.SaidRequest
-	(*TalksRequest)(nil),       // 88: teahouse.v1.TalksRequest
-	(*ReadTalkRequest)(nil),    // 89: teahouse.v1.ReadTalkRequest
-	(*BlockRequest)(nil),       // 90: teahouse.v1.BlockRequest
-	(*BlockedRequest)(nil),     // 91: teahouse.v1.BlockedRequest
-	(*ReportLineRequest)(nil),  // 92: teahouse.v1.ReportLineRequest
-	(*FriendsRequest)(nil),     // 93: teahouse.v1.FriendsRequest
-	(*AskFriendRequest)(nil),   // 94: teahouse.v1.AskFriendRequest
-	(*DropFriendRequest)(nil),  // 95: teahouse.v1.DropFriendRequest
-	(*InviteRequest)(nil),      // 96: teahouse.v1.InviteRequest
-	(*PersonRequest)(nil),      // 97: teahouse.v1.PersonRequest
-	(*NewsRequest)(nil),        // 98: teahouse.v1.NewsRequest
-	(*EventsRequest)(nil),      // 99: teahouse.v1.EventsRequest
-	(*AnalyseRequest)(nil),     // 100: teahouse.v1.AnalyseRequest
-	(*AgainRequest)(nil),       // 101: teahouse.v1.AgainRequest
-	(*ShareRequest)(nil),       // 102: teahouse.v1.ShareRequest
-	(*LinksRequest)(nil),       // 103: teahouse.v1.LinksRequest
-	(*UnshareRequest)(nil),     // 104: teahouse.v1.UnshareRequest
-	(*SharedRequest)(nil),      // 105: teahouse.v1.SharedRequest
-	(*UploadRequest)(nil),      // 106: teahouse.v1.UploadRequest
-	(*HideRequest)(nil),        // 107: teahouse.v1.HideRequest
-	(*DailyRequest)(nil),       // 108: teahouse.v1.DailyRequest
-	(*DailyPlayRequest)(nil),   // 109: teahouse.v1.DailyPlayRequest
-	(*LadderRequest)(nil),      // 110: teahouse.v1.LadderRequest
-	(*LadderPlayRequest)(nil),  // 111: teahouse.v1.LadderPlayRequest
-	(*HintsReply)(nil),         // 112: teahouse.v1.HintsReply
-	(*TalkReply)(nil),          // 113: teahouse.v1.TalkReply
-	(*EnterChatReply)(nil),     // 114: teahouse.v1.EnterChatReply
-	(*LeaveChatReply)(nil),     // 115: teahouse.v1.LeaveChatReply
-	(*SayReply)(nil),           // 116: teahouse.v1.SayReply
-	(*LinesReply)(nil),         // 117: teahouse.v1.LinesReply
-	(*SaidReply)(nil),          // 118: teahouse.v1.SaidReply
-	(*TalksReply)(nil),         // 119: teahouse.v1.TalksReply
-	(*ReadTalkReply)(nil),      // 120: teahouse.v1.ReadTalkReply
-	(*BlockReply)(nil),         // 121: teahouse.v1.BlockReply
-	(*BlockedReply)(nil),       // 122: teahouse.v1.BlockedReply
-	(*ReportLineReply)(nil),    // 123: teahouse.v1.ReportLineReply
-	(*FriendsReply)(nil),       // 124: teahouse.v1.FriendsReply
-	(*AskFriendReply)(nil),     // 125: teahouse.v1.AskFriendReply
-	(*DropFriendReply)(nil),    // 126: teahouse.v1.DropFriendReply
-	(*InviteReply)(nil),        // 127: teahouse.v1.InviteReply
-	(*PersonReply)(nil),        // 128: teahouse.v1.PersonReply
-	(*NewsReply)(nil),          // 129: teahouse.v1.NewsReply
-	(*EventsReply)(nil),        // 130: teahouse.v1.EventsReply
-	(*AnalyseReply)(nil),       // 131: teahouse.v1.AnalyseReply
-	(*AgainReply)(nil),         // 132: teahouse.v1.AgainReply
-	(*ShareReply)(nil),         // 133: teahouse.v1.ShareReply
-	(*LinksReply)(nil),         // 134: teahouse.v1.LinksReply
-	(*UnshareReply)(nil),       // 135: teahouse.v1.UnshareReply
-	(*UploadReply)(nil),        // 136: teahouse.v1.UploadReply
-	(*HideReply)(nil),          // 137: teahouse.v1.HideReply
-	(*DailyReply)(nil),         // 138: teahouse.v1.DailyReply
-	(*DailyPlayReply)(nil),     // 139: teahouse.v1.DailyPlayReply
-	(*LadderReply)(nil),        // 140: teahouse.v1.LadderReply
-	(*LadderPlayReply)(nil),    // 141: teahouse.v1.LadderPlayReply
+	(*DetachRequest)(nil),      // 56: teahouse.v1.DetachRequest
+	(*DetachReply)(nil),        // 57: teahouse.v1.DetachReply
+	(*MoveRequest)(nil),        // 58: teahouse.v1.MoveRequest
+	(*MoveReply)(nil),          // 59: teahouse.v1.MoveReply
+	(*ReportRequest)(nil),      // 60: teahouse.v1.ReportRequest
+	(*ReportReply)(nil),        // 61: teahouse.v1.ReportReply
+	(*WatchRequest)(nil),       // 62: teahouse.v1.WatchRequest
+	(*WatchReply)(nil),         // 63: teahouse.v1.WatchReply
+	(*UnwatchRequest)(nil),     // 64: teahouse.v1.UnwatchRequest
+	(*UnwatchReply)(nil),       // 65: teahouse.v1.UnwatchReply
+	(*LeaveRequest)(nil),       // 66: teahouse.v1.LeaveRequest
+	(*LeaveReply)(nil),         // 67: teahouse.v1.LeaveReply
+	(*ProfileRequest)(nil),     // 68: teahouse.v1.ProfileRequest
+	(*ProfileReply)(nil),       // 69: teahouse.v1.ProfileReply
+	(*HandsRequest)(nil),       // 70: teahouse.v1.HandsRequest
+	(*HandsReply)(nil),         // 71: teahouse.v1.HandsReply
+	(*HandLine)(nil),           // 72: teahouse.v1.HandLine
+	(*BoardRequest)(nil),       // 73: teahouse.v1.BoardRequest
+	(*BoardReply)(nil),         // 74: teahouse.v1.BoardReply
+	(*BoardLine)(nil),          // 75: teahouse.v1.BoardLine
+	(*HandRequest)(nil),        // 76: teahouse.v1.HandRequest
+	(*HandReply)(nil),          // 77: teahouse.v1.HandReply
+	(*EchoRequest)(nil),        // 78: teahouse.v1.EchoRequest
+	(*EchoReply)(nil),          // 79: teahouse.v1.EchoReply
+	(*Unqueued)(nil),           // 80: teahouse.v1.Unqueued
+	(*Progress)(nil),           // 81: teahouse.v1.Progress
+	(*Watched)(nil),            // 82: teahouse.v1.Watched
+	(*HintsRequest)(nil),       // 83: teahouse.v1.HintsRequest
+	(*TalkRequest)(nil),        // 84: teahouse.v1.TalkRequest
+	(*EnterChatRequest)(nil),   // 85: teahouse.v1.EnterChatRequest
+	(*LeaveChatRequest)(nil),   // 86: teahouse.v1.LeaveChatRequest
+	(*SayRequest)(nil),         // 87: teahouse.v1.SayRequest
+	(*LinesRequest)(nil),       // 88: teahouse.v1.LinesRequest
+	(*SaidRequest)(nil),        // 89: teahouse.v1.SaidRequest
+	(*TalksRequest)(nil),       // 90: teahouse.v1.TalksRequest
+	(*ReadTalkRequest)(nil),    // 91: teahouse.v1.ReadTalkRequest
+	(*BlockRequest)(nil),       // 92: teahouse.v1.BlockRequest
+	(*BlockedRequest)(nil),     // 93: teahouse.v1.BlockedRequest
+	(*ReportLineRequest)(nil),  // 94: teahouse.v1.ReportLineRequest
+	(*FriendsRequest)(nil),     // 95: teahouse.v1.FriendsRequest
+	(*AskFriendRequest)(nil),   // 96: teahouse.v1.AskFriendRequest
+	(*DropFriendRequest)(nil),  // 97: teahouse.v1.DropFriendRequest
+	(*InviteRequest)(nil),      // 98: teahouse.v1.InviteRequest
+	(*PersonRequest)(nil),      // 99: teahouse.v1.PersonRequest
+	(*NewsRequest)(nil),        // 100: teahouse.v1.NewsRequest
+	(*EventsRequest)(nil),      // 101: teahouse.v1.EventsRequest
+	(*AnalyseRequest)(nil),     // 102: teahouse.v1.AnalyseRequest
+	(*AgainRequest)(nil),       // 103: teahouse.v1.AgainRequest
+	(*ShareRequest)(nil),       // 104: teahouse.v1.ShareRequest
+	(*LinksRequest)(nil),       // 105: teahouse.v1.LinksRequest
+	(*UnshareRequest)(nil),     // 106: teahouse.v1.UnshareRequest
+	(*SharedRequest)(nil),      // 107: teahouse.v1.SharedRequest
+	(*UploadRequest)(nil),      // 108: teahouse.v1.UploadRequest
+	(*HideRequest)(nil),        // 109: teahouse.v1.HideRequest
+	(*DailyRequest)(nil),       // 110: teahouse.v1.DailyRequest
+	(*DailyPlayRequest)(nil),   // 111: teahouse.v1.DailyPlayRequest
+	(*LadderRequest)(nil),      // 112: teahouse.v1.LadderRequest
+	(*LadderPlayRequest)(nil),  // 113: teahouse.v1.LadderPlayRequest
+	(*HintsReply)(nil),         // 114: teahouse.v1.HintsReply
+	(*TalkReply)(nil),          // 115: teahouse.v1.TalkReply
+	(*EnterChatReply)(nil),     // 116: teahouse.v1.EnterChatReply
+	(*LeaveChatReply)(nil),     // 117: teahouse.v1.LeaveChatReply
+	(*SayReply)(nil),           // 118: teahouse.v1.SayReply
+	(*LinesReply)(nil),         // 119: teahouse.v1.LinesReply
+	(*SaidReply)(nil),          // 120: teahouse.v1.SaidReply
+	(*TalksReply)(nil),         // 121: teahouse.v1.TalksReply
+	(*ReadTalkReply)(nil),      // 122: teahouse.v1.ReadTalkReply
+	(*BlockReply)(nil),         // 123: teahouse.v1.BlockReply
+	(*BlockedReply)(nil),       // 124: teahouse.v1.BlockedReply
+	(*ReportLineReply)(nil),    // 125: teahouse.v1.ReportLineReply
+	(*FriendsReply)(nil),       // 126: teahouse.v1.FriendsReply
+	(*AskFriendReply)(nil),     // 127: teahouse.v1.AskFriendReply
+	(*DropFriendReply)(nil),    // 128: teahouse.v1.DropFriendReply
+	(*InviteReply)(nil),        // 129: teahouse.v1.InviteReply
+	(*PersonReply)(nil),        // 130: teahouse.v1.PersonReply
+	(*NewsReply)(nil),          // 131: teahouse.v1.NewsReply
+	(*EventsReply)(nil),        // 132: teahouse.v1.EventsReply
+	(*AnalyseReply)(nil),       // 133: teahouse.v1.AnalyseReply
+	(*AgainReply)(nil),         // 134: teahouse.v1.AgainReply
+	(*ShareReply)(nil),         // 135: teahouse.v1.ShareReply
+	(*LinksReply)(nil),         // 136: teahouse.v1.LinksReply
+	(*UnshareReply)(nil),       // 137: teahouse.v1.UnshareReply
+	(*UploadReply)(nil),        // 138: teahouse.v1.UploadReply
+	(*HideReply)(nil),          // 139: teahouse.v1.HideReply
+	(*DailyReply)(nil),         // 140: teahouse.v1.DailyReply
+	(*DailyPlayReply)(nil),     // 141: teahouse.v1.DailyPlayReply
+	(*LadderReply)(nil),        // 142: teahouse.v1.LadderReply
+	(*LadderPlayReply)(nil),    // 143: teahouse.v1.LadderPlayReply
 }
 var file_pkg_wire_wirepb_methods_proto_depIdxs = []int32{
 	12,  // 0: teahouse.v1.AuthOptionsReply.providers:type_name -> teahouse.v1.OidcProvider
-	78,  // 1: teahouse.v1.LoginReply.unqueued:type_name -> teahouse.v1.Unqueued
+	80,  // 1: teahouse.v1.LoginReply.unqueued:type_name -> teahouse.v1.Unqueued
 	23,  // 2: teahouse.v1.SettingsReply.devices:type_name -> teahouse.v1.Device
 	36,  // 3: teahouse.v1.BotsReply.bots:type_name -> teahouse.v1.Bot
-	79,  // 4: teahouse.v1.BindingReply.progress:type_name -> teahouse.v1.Progress
-	78,  // 5: teahouse.v1.BindingReply.unqueued:type_name -> teahouse.v1.Unqueued
+	81,  // 4: teahouse.v1.BindingReply.progress:type_name -> teahouse.v1.Progress
+	80,  // 5: teahouse.v1.BindingReply.unqueued:type_name -> teahouse.v1.Unqueued
 	51,  // 6: teahouse.v1.ListReply.queues:type_name -> teahouse.v1.QueueInfo
-	52,  // 7: teahouse.v1.QueueInfo.modes:type_name -> teahouse.v1.ModeInfo
-	53,  // 8: teahouse.v1.ModeInfo.forming:type_name -> teahouse.v1.Forming
-	0,   // 9: teahouse.v1.MoveRequest.auto_play:type_name -> teahouse.v1.AutoPlay
-	80,  // 10: teahouse.v1.WatchReply.watched:type_name -> teahouse.v1.Watched
-	70,  // 11: teahouse.v1.HandsReply.hands:type_name -> teahouse.v1.HandLine
-	73,  // 12: teahouse.v1.BoardReply.lines:type_name -> teahouse.v1.BoardLine
-	73,  // 13: teahouse.v1.BoardReply.own:type_name -> teahouse.v1.BoardLine
-	1,   // 14: teahouse.v1.Auth.Guest:input_type -> teahouse.v1.GuestRequest
-	2,   // 15: teahouse.v1.Auth.Resume:input_type -> teahouse.v1.ResumeRequest
-	2,   // 16: teahouse.v1.Auth.Return:input_type -> teahouse.v1.ResumeRequest
-	3,   // 17: teahouse.v1.Auth.Register:input_type -> teahouse.v1.RegisterRequest
-	4,   // 18: teahouse.v1.Auth.Login:input_type -> teahouse.v1.LoginRequest
-	5,   // 19: teahouse.v1.Auth.Recover:input_type -> teahouse.v1.RecoverRequest
-	6,   // 20: teahouse.v1.Auth.Oidc:input_type -> teahouse.v1.OidcRequest
-	8,   // 21: teahouse.v1.Auth.Authorize:input_type -> teahouse.v1.AuthorizeRequest
-	10,  // 22: teahouse.v1.Auth.Exchange:input_type -> teahouse.v1.ExchangeRequest
-	13,  // 23: teahouse.v1.Auth.Options:input_type -> teahouse.v1.AuthOptionsRequest
-	41,  // 24: teahouse.v1.Auth.Logout:input_type -> teahouse.v1.LogoutRequest
-	43,  // 25: teahouse.v1.Queue.Join:input_type -> teahouse.v1.JoinRequest
-	45,  // 26: teahouse.v1.Queue.Cancel:input_type -> teahouse.v1.CancelRequest
-	47,  // 27: teahouse.v1.Queue.Binding:input_type -> teahouse.v1.BindingRequest
-	49,  // 28: teahouse.v1.Queue.List:input_type -> teahouse.v1.ListRequest
-	54,  // 29: teahouse.v1.Table.Attach:input_type -> teahouse.v1.AttachRequest
-	56,  // 30: teahouse.v1.Table.Move:input_type -> teahouse.v1.MoveRequest
-	81,  // 31: teahouse.v1.Table.Hints:input_type -> teahouse.v1.HintsRequest
-	58,  // 32: teahouse.v1.Table.Report:input_type -> teahouse.v1.ReportRequest
-	82,  // 33: teahouse.v1.Table.Talk:input_type -> teahouse.v1.TalkRequest
-	60,  // 34: teahouse.v1.Table.Watch:input_type -> teahouse.v1.WatchRequest
-	82,  // 35: teahouse.v1.Table.Cheer:input_type -> teahouse.v1.TalkRequest
-	62,  // 36: teahouse.v1.Table.Unwatch:input_type -> teahouse.v1.UnwatchRequest
-	64,  // 37: teahouse.v1.Table.Leave:input_type -> teahouse.v1.LeaveRequest
-	66,  // 38: teahouse.v1.Account.Profile:input_type -> teahouse.v1.ProfileRequest
-	68,  // 39: teahouse.v1.Account.Hands:input_type -> teahouse.v1.HandsRequest
-	71,  // 40: teahouse.v1.Board.Show:input_type -> teahouse.v1.BoardRequest
-	83,  // 41: teahouse.v1.Chat.Enter:input_type -> teahouse.v1.EnterChatRequest
-	84,  // 42: teahouse.v1.Chat.Leave:input_type -> teahouse.v1.LeaveChatRequest
-	85,  // 43: teahouse.v1.Chat.Say:input_type -> teahouse.v1.SayRequest
-	86,  // 44: teahouse.v1.Chat.Lines:input_type -> teahouse.v1.LinesRequest
-	87,  // 45: teahouse.v1.Chat.Said:input_type -> teahouse.v1.SaidRequest
-	88,  // 46: teahouse.v1.Chat.Talks:input_type -> teahouse.v1.TalksRequest
-	89,  // 47: teahouse.v1.Chat.Read:input_type -> teahouse.v1.ReadTalkRequest
-	90,  // 48: teahouse.v1.Chat.Block:input_type -> teahouse.v1.BlockRequest
-	91,  // 49: teahouse.v1.Chat.Blocked:input_type -> teahouse.v1.BlockedRequest
-	92,  // 50: teahouse.v1.Chat.Report:input_type -> teahouse.v1.ReportLineRequest
-	93,  // 51: teahouse.v1.People.Friends:input_type -> teahouse.v1.FriendsRequest
-	94,  // 52: teahouse.v1.People.Ask:input_type -> teahouse.v1.AskFriendRequest
-	95,  // 53: teahouse.v1.People.Drop:input_type -> teahouse.v1.DropFriendRequest
-	96,  // 54: teahouse.v1.People.Invite:input_type -> teahouse.v1.InviteRequest
-	97,  // 55: teahouse.v1.People.Person:input_type -> teahouse.v1.PersonRequest
-	98,  // 56: teahouse.v1.People.News:input_type -> teahouse.v1.NewsRequest
-	21,  // 57: teahouse.v1.Settings.Read:input_type -> teahouse.v1.SettingsRequest
-	24,  // 58: teahouse.v1.Settings.Rename:input_type -> teahouse.v1.RenameRequest
-	26,  // 59: teahouse.v1.Settings.Password:input_type -> teahouse.v1.PasswordRequest
-	28,  // 60: teahouse.v1.Settings.Codes:input_type -> teahouse.v1.CodesRequest
-	30,  // 61: teahouse.v1.Settings.SignOut:input_type -> teahouse.v1.SignOutRequest
-	32,  // 62: teahouse.v1.Settings.Delete:input_type -> teahouse.v1.DeleteRequest
-	34,  // 63: teahouse.v1.Bots.List:input_type -> teahouse.v1.BotsRequest
-	37,  // 64: teahouse.v1.Bots.Make:input_type -> teahouse.v1.MakeBotRequest
-	39,  // 65: teahouse.v1.Bots.Drop:input_type -> teahouse.v1.DropBotRequest
-	74,  // 66: teahouse.v1.Archive.Hand:input_type -> teahouse.v1.HandRequest
-	99,  // 67: teahouse.v1.Archive.Events:input_type -> teahouse.v1.EventsRequest
-	100, // 68: teahouse.v1.Archive.Analyse:input_type -> teahouse.v1.AnalyseRequest
-	101, // 69: teahouse.v1.Archive.Again:input_type -> teahouse.v1.AgainRequest
-	102, // 70: teahouse.v1.Archive.Share:input_type -> teahouse.v1.ShareRequest
-	103, // 71: teahouse.v1.Archive.Links:input_type -> teahouse.v1.LinksRequest
-	104, // 72: teahouse.v1.Archive.Unshare:input_type -> teahouse.v1.UnshareRequest
-	105, // 73: teahouse.v1.Archive.Shared:input_type -> teahouse.v1.SharedRequest
-	106, // 74: teahouse.v1.Archive.Upload:input_type -> teahouse.v1.UploadRequest
-	107, // 75: teahouse.v1.Archive.Hide:input_type -> teahouse.v1.HideRequest
-	108, // 76: teahouse.v1.Daily.Get:input_type -> teahouse.v1.DailyRequest
-	109, // 77: teahouse.v1.Daily.Play:input_type -> teahouse.v1.DailyPlayRequest
-	110, // 78: teahouse.v1.Ladder.Show:input_type -> teahouse.v1.LadderRequest
-	111, // 79: teahouse.v1.Ladder.Play:input_type -> teahouse.v1.LadderPlayRequest
-	15,  // 80: teahouse.v1.App.Call:input_type -> teahouse.v1.AppRequest
-	76,  // 81: teahouse.v1.Bench.Echo:input_type -> teahouse.v1.EchoRequest
-	17,  // 82: teahouse.v1.Auth.Guest:output_type -> teahouse.v1.LoginReply
-	17,  // 83: teahouse.v1.Auth.Resume:output_type -> teahouse.v1.LoginReply
-	17,  // 84: teahouse.v1.Auth.Return:output_type -> teahouse.v1.LoginReply
-	17,  // 85: teahouse.v1.Auth.Register:output_type -> teahouse.v1.LoginReply
-	17,  // 86: teahouse.v1.Auth.Login:output_type -> teahouse.v1.LoginReply
-	17,  // 87: teahouse.v1.Auth.Recover:output_type -> teahouse.v1.LoginReply
-	17,  // 88: teahouse.v1.Auth.Oidc:output_type -> teahouse.v1.LoginReply
-	9,   // 89: teahouse.v1.Auth.Authorize:output_type -> teahouse.v1.AuthorizeReply
-	11,  // 90: teahouse.v1.Auth.Exchange:output_type -> teahouse.v1.ExchangeReply
-	14,  // 91: teahouse.v1.Auth.Options:output_type -> teahouse.v1.AuthOptionsReply
-	42,  // 92: teahouse.v1.Auth.Logout:output_type -> teahouse.v1.LogoutReply
-	44,  // 93: teahouse.v1.Queue.Join:output_type -> teahouse.v1.JoinReply
-	46,  // 94: teahouse.v1.Queue.Cancel:output_type -> teahouse.v1.CancelReply
-	48,  // 95: teahouse.v1.Queue.Binding:output_type -> teahouse.v1.BindingReply
-	50,  // 96: teahouse.v1.Queue.List:output_type -> teahouse.v1.ListReply
-	55,  // 97: teahouse.v1.Table.Attach:output_type -> teahouse.v1.AttachReply
-	57,  // 98: teahouse.v1.Table.Move:output_type -> teahouse.v1.MoveReply
-	112, // 99: teahouse.v1.Table.Hints:output_type -> teahouse.v1.HintsReply
-	59,  // 100: teahouse.v1.Table.Report:output_type -> teahouse.v1.ReportReply
-	113, // 101: teahouse.v1.Table.Talk:output_type -> teahouse.v1.TalkReply
-	61,  // 102: teahouse.v1.Table.Watch:output_type -> teahouse.v1.WatchReply
-	113, // 103: teahouse.v1.Table.Cheer:output_type -> teahouse.v1.TalkReply
-	63,  // 104: teahouse.v1.Table.Unwatch:output_type -> teahouse.v1.UnwatchReply
-	65,  // 105: teahouse.v1.Table.Leave:output_type -> teahouse.v1.LeaveReply
-	67,  // 106: teahouse.v1.Account.Profile:output_type -> teahouse.v1.ProfileReply
-	69,  // 107: teahouse.v1.Account.Hands:output_type -> teahouse.v1.HandsReply
-	72,  // 108: teahouse.v1.Board.Show:output_type -> teahouse.v1.BoardReply
-	114, // 109: teahouse.v1.Chat.Enter:output_type -> teahouse.v1.EnterChatReply
-	115, // 110: teahouse.v1.Chat.Leave:output_type -> teahouse.v1.LeaveChatReply
-	116, // 111: teahouse.v1.Chat.Say:output_type -> teahouse.v1.SayReply
-	117, // 112: teahouse.v1.Chat.Lines:output_type -> teahouse.v1.LinesReply
-	118, // 113: teahouse.v1.Chat.Said:output_type -> teahouse.v1.SaidReply
-	119, // 114: teahouse.v1.Chat.Talks:output_type -> teahouse.v1.TalksReply
-	120, // 115: teahouse.v1.Chat.Read:output_type -> teahouse.v1.ReadTalkReply
-	121, // 116: teahouse.v1.Chat.Block:output_type -> teahouse.v1.BlockReply
-	122, // 117: teahouse.v1.Chat.Blocked:output_type -> teahouse.v1.BlockedReply
-	123, // 118: teahouse.v1.Chat.Report:output_type -> teahouse.v1.ReportLineReply
-	124, // 119: teahouse.v1.People.Friends:output_type -> teahouse.v1.FriendsReply
-	125, // 120: teahouse.v1.People.Ask:output_type -> teahouse.v1.AskFriendReply
-	126, // 121: teahouse.v1.People.Drop:output_type -> teahouse.v1.DropFriendReply
-	127, // 122: teahouse.v1.People.Invite:output_type -> teahouse.v1.InviteReply
-	128, // 123: teahouse.v1.People.Person:output_type -> teahouse.v1.PersonReply
-	129, // 124: teahouse.v1.People.News:output_type -> teahouse.v1.NewsReply
-	22,  // 125: teahouse.v1.Settings.Read:output_type -> teahouse.v1.SettingsReply
-	25,  // 126: teahouse.v1.Settings.Rename:output_type -> teahouse.v1.RenameReply
-	27,  // 127: teahouse.v1.Settings.Password:output_type -> teahouse.v1.PasswordReply
-	29,  // 128: teahouse.v1.Settings.Codes:output_type -> teahouse.v1.CodesReply
-	31,  // 129: teahouse.v1.Settings.SignOut:output_type -> teahouse.v1.SignOutReply
-	33,  // 130: teahouse.v1.Settings.Delete:output_type -> teahouse.v1.DeleteReply
-	35,  // 131: teahouse.v1.Bots.List:output_type -> teahouse.v1.BotsReply
-	38,  // 132: teahouse.v1.Bots.Make:output_type -> teahouse.v1.MakeBotReply
-	40,  // 133: teahouse.v1.Bots.Drop:output_type -> teahouse.v1.DropBotReply
-	75,  // 134: teahouse.v1.Archive.Hand:output_type -> teahouse.v1.HandReply
-	130, // 135: teahouse.v1.Archive.Events:output_type -> teahouse.v1.EventsReply
-	131, // 136: teahouse.v1.Archive.Analyse:output_type -> teahouse.v1.AnalyseReply
-	132, // 137: teahouse.v1.Archive.Again:output_type -> teahouse.v1.AgainReply
-	133, // 138: teahouse.v1.Archive.Share:output_type -> teahouse.v1.ShareReply
-	134, // 139: teahouse.v1.Archive.Links:output_type -> teahouse.v1.LinksReply
-	135, // 140: teahouse.v1.Archive.Unshare:output_type -> teahouse.v1.UnshareReply
-	130, // 141: teahouse.v1.Archive.Shared:output_type -> teahouse.v1.EventsReply
-	136, // 142: teahouse.v1.Archive.Upload:output_type -> teahouse.v1.UploadReply
-	137, // 143: teahouse.v1.Archive.Hide:output_type -> teahouse.v1.HideReply
-	138, // 144: teahouse.v1.Daily.Get:output_type -> teahouse.v1.DailyReply
-	139, // 145: teahouse.v1.Daily.Play:output_type -> teahouse.v1.DailyPlayReply
-	140, // 146: teahouse.v1.Ladder.Show:output_type -> teahouse.v1.LadderReply
-	141, // 147: teahouse.v1.Ladder.Play:output_type -> teahouse.v1.LadderPlayReply
-	16,  // 148: teahouse.v1.App.Call:output_type -> teahouse.v1.AppReply
-	77,  // 149: teahouse.v1.Bench.Echo:output_type -> teahouse.v1.EchoReply
-	82,  // [82:150] is the sub-list for method output_type
-	14,  // [14:82] is the sub-list for method input_type
-	14,  // [14:14] is the sub-list for extension type_name
-	14,  // [14:14] is the sub-list for extension extendee
-	0,   // [0:14] is the sub-list for field type_name
+	51,  // 7: teahouse.v1.ListReply.correspondence:type_name -> teahouse.v1.QueueInfo
+	52,  // 8: teahouse.v1.QueueInfo.modes:type_name -> teahouse.v1.ModeInfo
+	53,  // 9: teahouse.v1.ModeInfo.forming:type_name -> teahouse.v1.Forming
+	0,   // 10: teahouse.v1.MoveRequest.auto_play:type_name -> teahouse.v1.AutoPlay
+	82,  // 11: teahouse.v1.WatchReply.watched:type_name -> teahouse.v1.Watched
+	72,  // 12: teahouse.v1.HandsReply.hands:type_name -> teahouse.v1.HandLine
+	75,  // 13: teahouse.v1.BoardReply.lines:type_name -> teahouse.v1.BoardLine
+	75,  // 14: teahouse.v1.BoardReply.own:type_name -> teahouse.v1.BoardLine
+	1,   // 15: teahouse.v1.Auth.Guest:input_type -> teahouse.v1.GuestRequest
+	2,   // 16: teahouse.v1.Auth.Resume:input_type -> teahouse.v1.ResumeRequest
+	2,   // 17: teahouse.v1.Auth.Return:input_type -> teahouse.v1.ResumeRequest
+	3,   // 18: teahouse.v1.Auth.Register:input_type -> teahouse.v1.RegisterRequest
+	4,   // 19: teahouse.v1.Auth.Login:input_type -> teahouse.v1.LoginRequest
+	5,   // 20: teahouse.v1.Auth.Recover:input_type -> teahouse.v1.RecoverRequest
+	6,   // 21: teahouse.v1.Auth.Oidc:input_type -> teahouse.v1.OidcRequest
+	8,   // 22: teahouse.v1.Auth.Authorize:input_type -> teahouse.v1.AuthorizeRequest
+	10,  // 23: teahouse.v1.Auth.Exchange:input_type -> teahouse.v1.ExchangeRequest
+	13,  // 24: teahouse.v1.Auth.Options:input_type -> teahouse.v1.AuthOptionsRequest
+	41,  // 25: teahouse.v1.Auth.Logout:input_type -> teahouse.v1.LogoutRequest
+	43,  // 26: teahouse.v1.Queue.Join:input_type -> teahouse.v1.JoinRequest
+	45,  // 27: teahouse.v1.Queue.Cancel:input_type -> teahouse.v1.CancelRequest
+	47,  // 28: teahouse.v1.Queue.Binding:input_type -> teahouse.v1.BindingRequest
+	49,  // 29: teahouse.v1.Queue.List:input_type -> teahouse.v1.ListRequest
+	54,  // 30: teahouse.v1.Table.Attach:input_type -> teahouse.v1.AttachRequest
+	56,  // 31: teahouse.v1.Table.Detach:input_type -> teahouse.v1.DetachRequest
+	58,  // 32: teahouse.v1.Table.Move:input_type -> teahouse.v1.MoveRequest
+	83,  // 33: teahouse.v1.Table.Hints:input_type -> teahouse.v1.HintsRequest
+	60,  // 34: teahouse.v1.Table.Report:input_type -> teahouse.v1.ReportRequest
+	84,  // 35: teahouse.v1.Table.Talk:input_type -> teahouse.v1.TalkRequest
+	62,  // 36: teahouse.v1.Table.Watch:input_type -> teahouse.v1.WatchRequest
+	84,  // 37: teahouse.v1.Table.Cheer:input_type -> teahouse.v1.TalkRequest
+	64,  // 38: teahouse.v1.Table.Unwatch:input_type -> teahouse.v1.UnwatchRequest
+	66,  // 39: teahouse.v1.Table.Leave:input_type -> teahouse.v1.LeaveRequest
+	68,  // 40: teahouse.v1.Account.Profile:input_type -> teahouse.v1.ProfileRequest
+	70,  // 41: teahouse.v1.Account.Hands:input_type -> teahouse.v1.HandsRequest
+	73,  // 42: teahouse.v1.Board.Show:input_type -> teahouse.v1.BoardRequest
+	85,  // 43: teahouse.v1.Chat.Enter:input_type -> teahouse.v1.EnterChatRequest
+	86,  // 44: teahouse.v1.Chat.Leave:input_type -> teahouse.v1.LeaveChatRequest
+	87,  // 45: teahouse.v1.Chat.Say:input_type -> teahouse.v1.SayRequest
+	88,  // 46: teahouse.v1.Chat.Lines:input_type -> teahouse.v1.LinesRequest
+	89,  // 47: teahouse.v1.Chat.Said:input_type -> teahouse.v1.SaidRequest
+	90,  // 48: teahouse.v1.Chat.Talks:input_type -> teahouse.v1.TalksRequest
+	91,  // 49: teahouse.v1.Chat.Read:input_type -> teahouse.v1.ReadTalkRequest
+	92,  // 50: teahouse.v1.Chat.Block:input_type -> teahouse.v1.BlockRequest
+	93,  // 51: teahouse.v1.Chat.Blocked:input_type -> teahouse.v1.BlockedRequest
+	94,  // 52: teahouse.v1.Chat.Report:input_type -> teahouse.v1.ReportLineRequest
+	95,  // 53: teahouse.v1.People.Friends:input_type -> teahouse.v1.FriendsRequest
+	96,  // 54: teahouse.v1.People.Ask:input_type -> teahouse.v1.AskFriendRequest
+	97,  // 55: teahouse.v1.People.Drop:input_type -> teahouse.v1.DropFriendRequest
+	98,  // 56: teahouse.v1.People.Invite:input_type -> teahouse.v1.InviteRequest
+	99,  // 57: teahouse.v1.People.Person:input_type -> teahouse.v1.PersonRequest
+	100, // 58: teahouse.v1.People.News:input_type -> teahouse.v1.NewsRequest
+	21,  // 59: teahouse.v1.Settings.Read:input_type -> teahouse.v1.SettingsRequest
+	24,  // 60: teahouse.v1.Settings.Rename:input_type -> teahouse.v1.RenameRequest
+	26,  // 61: teahouse.v1.Settings.Password:input_type -> teahouse.v1.PasswordRequest
+	28,  // 62: teahouse.v1.Settings.Codes:input_type -> teahouse.v1.CodesRequest
+	30,  // 63: teahouse.v1.Settings.SignOut:input_type -> teahouse.v1.SignOutRequest
+	32,  // 64: teahouse.v1.Settings.Delete:input_type -> teahouse.v1.DeleteRequest
+	34,  // 65: teahouse.v1.Bots.List:input_type -> teahouse.v1.BotsRequest
+	37,  // 66: teahouse.v1.Bots.Make:input_type -> teahouse.v1.MakeBotRequest
+	39,  // 67: teahouse.v1.Bots.Drop:input_type -> teahouse.v1.DropBotRequest
+	76,  // 68: teahouse.v1.Archive.Hand:input_type -> teahouse.v1.HandRequest
+	101, // 69: teahouse.v1.Archive.Events:input_type -> teahouse.v1.EventsRequest
+	102, // 70: teahouse.v1.Archive.Analyse:input_type -> teahouse.v1.AnalyseRequest
+	103, // 71: teahouse.v1.Archive.Again:input_type -> teahouse.v1.AgainRequest
+	104, // 72: teahouse.v1.Archive.Share:input_type -> teahouse.v1.ShareRequest
+	105, // 73: teahouse.v1.Archive.Links:input_type -> teahouse.v1.LinksRequest
+	106, // 74: teahouse.v1.Archive.Unshare:input_type -> teahouse.v1.UnshareRequest
+	107, // 75: teahouse.v1.Archive.Shared:input_type -> teahouse.v1.SharedRequest
+	108, // 76: teahouse.v1.Archive.Upload:input_type -> teahouse.v1.UploadRequest
+	109, // 77: teahouse.v1.Archive.Hide:input_type -> teahouse.v1.HideRequest
+	110, // 78: teahouse.v1.Daily.Get:input_type -> teahouse.v1.DailyRequest
+	111, // 79: teahouse.v1.Daily.Play:input_type -> teahouse.v1.DailyPlayRequest
+	112, // 80: teahouse.v1.Ladder.Show:input_type -> teahouse.v1.LadderRequest
+	113, // 81: teahouse.v1.Ladder.Play:input_type -> teahouse.v1.LadderPlayRequest
+	15,  // 82: teahouse.v1.App.Call:input_type -> teahouse.v1.AppRequest
+	78,  // 83: teahouse.v1.Bench.Echo:input_type -> teahouse.v1.EchoRequest
+	17,  // 84: teahouse.v1.Auth.Guest:output_type -> teahouse.v1.LoginReply
+	17,  // 85: teahouse.v1.Auth.Resume:output_type -> teahouse.v1.LoginReply
+	17,  // 86: teahouse.v1.Auth.Return:output_type -> teahouse.v1.LoginReply
+	17,  // 87: teahouse.v1.Auth.Register:output_type -> teahouse.v1.LoginReply
+	17,  // 88: teahouse.v1.Auth.Login:output_type -> teahouse.v1.LoginReply
+	17,  // 89: teahouse.v1.Auth.Recover:output_type -> teahouse.v1.LoginReply
+	17,  // 90: teahouse.v1.Auth.Oidc:output_type -> teahouse.v1.LoginReply
+	9,   // 91: teahouse.v1.Auth.Authorize:output_type -> teahouse.v1.AuthorizeReply
+	11,  // 92: teahouse.v1.Auth.Exchange:output_type -> teahouse.v1.ExchangeReply
+	14,  // 93: teahouse.v1.Auth.Options:output_type -> teahouse.v1.AuthOptionsReply
+	42,  // 94: teahouse.v1.Auth.Logout:output_type -> teahouse.v1.LogoutReply
+	44,  // 95: teahouse.v1.Queue.Join:output_type -> teahouse.v1.JoinReply
+	46,  // 96: teahouse.v1.Queue.Cancel:output_type -> teahouse.v1.CancelReply
+	48,  // 97: teahouse.v1.Queue.Binding:output_type -> teahouse.v1.BindingReply
+	50,  // 98: teahouse.v1.Queue.List:output_type -> teahouse.v1.ListReply
+	55,  // 99: teahouse.v1.Table.Attach:output_type -> teahouse.v1.AttachReply
+	57,  // 100: teahouse.v1.Table.Detach:output_type -> teahouse.v1.DetachReply
+	59,  // 101: teahouse.v1.Table.Move:output_type -> teahouse.v1.MoveReply
+	114, // 102: teahouse.v1.Table.Hints:output_type -> teahouse.v1.HintsReply
+	61,  // 103: teahouse.v1.Table.Report:output_type -> teahouse.v1.ReportReply
+	115, // 104: teahouse.v1.Table.Talk:output_type -> teahouse.v1.TalkReply
+	63,  // 105: teahouse.v1.Table.Watch:output_type -> teahouse.v1.WatchReply
+	115, // 106: teahouse.v1.Table.Cheer:output_type -> teahouse.v1.TalkReply
+	65,  // 107: teahouse.v1.Table.Unwatch:output_type -> teahouse.v1.UnwatchReply
+	67,  // 108: teahouse.v1.Table.Leave:output_type -> teahouse.v1.LeaveReply
+	69,  // 109: teahouse.v1.Account.Profile:output_type -> teahouse.v1.ProfileReply
+	71,  // 110: teahouse.v1.Account.Hands:output_type -> teahouse.v1.HandsReply
+	74,  // 111: teahouse.v1.Board.Show:output_type -> teahouse.v1.BoardReply
+	116, // 112: teahouse.v1.Chat.Enter:output_type -> teahouse.v1.EnterChatReply
+	117, // 113: teahouse.v1.Chat.Leave:output_type -> teahouse.v1.LeaveChatReply
+	118, // 114: teahouse.v1.Chat.Say:output_type -> teahouse.v1.SayReply
+	119, // 115: teahouse.v1.Chat.Lines:output_type -> teahouse.v1.LinesReply
+	120, // 116: teahouse.v1.Chat.Said:output_type -> teahouse.v1.SaidReply
+	121, // 117: teahouse.v1.Chat.Talks:output_type -> teahouse.v1.TalksReply
+	122, // 118: teahouse.v1.Chat.Read:output_type -> teahouse.v1.ReadTalkReply
+	123, // 119: teahouse.v1.Chat.Block:output_type -> teahouse.v1.BlockReply
+	124, // 120: teahouse.v1.Chat.Blocked:output_type -> teahouse.v1.BlockedReply
+	125, // 121: teahouse.v1.Chat.Report:output_type -> teahouse.v1.ReportLineReply
+	126, // 122: teahouse.v1.People.Friends:output_type -> teahouse.v1.FriendsReply
+	127, // 123: teahouse.v1.People.Ask:output_type -> teahouse.v1.AskFriendReply
+	128, // 124: teahouse.v1.People.Drop:output_type -> teahouse.v1.DropFriendReply
+	129, // 125: teahouse.v1.People.Invite:output_type -> teahouse.v1.InviteReply
+	130, // 126: teahouse.v1.People.Person:output_type -> teahouse.v1.PersonReply
+	131, // 127: teahouse.v1.People.News:output_type -> teahouse.v1.NewsReply
+	22,  // 128: teahouse.v1.Settings.Read:output_type -> teahouse.v1.SettingsReply
+	25,  // 129: teahouse.v1.Settings.Rename:output_type -> teahouse.v1.RenameReply
+	27,  // 130: teahouse.v1.Settings.Password:output_type -> teahouse.v1.PasswordReply
+	29,  // 131: teahouse.v1.Settings.Codes:output_type -> teahouse.v1.CodesReply
+	31,  // 132: teahouse.v1.Settings.SignOut:output_type -> teahouse.v1.SignOutReply
+	33,  // 133: teahouse.v1.Settings.Delete:output_type -> teahouse.v1.DeleteReply
+	35,  // 134: teahouse.v1.Bots.List:output_type -> teahouse.v1.BotsReply
+	38,  // 135: teahouse.v1.Bots.Make:output_type -> teahouse.v1.MakeBotReply
+	40,  // 136: teahouse.v1.Bots.Drop:output_type -> teahouse.v1.DropBotReply
+	77,  // 137: teahouse.v1.Archive.Hand:output_type -> teahouse.v1.HandReply
+	132, // 138: teahouse.v1.Archive.Events:output_type -> teahouse.v1.EventsReply
+	133, // 139: teahouse.v1.Archive.Analyse:output_type -> teahouse.v1.AnalyseReply
+	134, // 140: teahouse.v1.Archive.Again:output_type -> teahouse.v1.AgainReply
+	135, // 141: teahouse.v1.Archive.Share:output_type -> teahouse.v1.ShareReply
+	136, // 142: teahouse.v1.Archive.Links:output_type -> teahouse.v1.LinksReply
+	137, // 143: teahouse.v1.Archive.Unshare:output_type -> teahouse.v1.UnshareReply
+	132, // 144: teahouse.v1.Archive.Shared:output_type -> teahouse.v1.EventsReply
+	138, // 145: teahouse.v1.Archive.Upload:output_type -> teahouse.v1.UploadReply
+	139, // 146: teahouse.v1.Archive.Hide:output_type -> teahouse.v1.HideReply
+	140, // 147: teahouse.v1.Daily.Get:output_type -> teahouse.v1.DailyReply
+	141, // 148: teahouse.v1.Daily.Play:output_type -> teahouse.v1.DailyPlayReply
+	142, // 149: teahouse.v1.Ladder.Show:output_type -> teahouse.v1.LadderReply
+	143, // 150: teahouse.v1.Ladder.Play:output_type -> teahouse.v1.LadderPlayReply
+	16,  // 151: teahouse.v1.App.Call:output_type -> teahouse.v1.AppReply
+	79,  // 152: teahouse.v1.Bench.Echo:output_type -> teahouse.v1.EchoReply
+	84,  // [84:153] is the sub-list for method output_type
+	15,  // [15:84] is the sub-list for method input_type
+	15,  // [15:15] is the sub-list for extension type_name
+	15,  // [15:15] is the sub-list for extension extendee
+	0,   // [0:15] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_methods_proto_init() }
@@ -5299,14 +5397,14 @@ func file_pkg_wire_wirepb_methods_proto_init() {
 	file_pkg_wire_wirepb_social_proto_init()
 	file_pkg_wire_wirepb_table_proto_init()
 	file_pkg_wire_wirepb_methods_proto_msgTypes[19].OneofWrappers = []any{}
-	file_pkg_wire_wirepb_methods_proto_msgTypes[73].OneofWrappers = []any{}
+	file_pkg_wire_wirepb_methods_proto_msgTypes[75].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_wire_wirepb_methods_proto_rawDesc), len(file_pkg_wire_wirepb_methods_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   77,
+			NumMessages:   79,
 			NumExtensions: 0,
 			NumServices:   14,
 		},

@@ -227,17 +227,18 @@ type RoomPlay struct {
 	// within the game's seat range. In replies, 0 = seats.
 	MinSeats uint32 `protobuf:"varint,11,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`
 	// The remaining fields apply to private tables only. An absent time is the game's.
-	Untimed       *bool    `protobuf:"varint,12,opt,name=untimed,proto3,oneof" json:"untimed,omitempty"`
-	TurnMs        *uint32  `protobuf:"varint,13,opt,name=turn_ms,json=turnMs,proto3,oneof" json:"turn_ms,omitempty"`                // limit of each prompt; 0 = only the time bank runs
-	ReserveMs     *uint32  `protobuf:"varint,14,opt,name=reserve_ms,json=reserveMs,proto3,oneof" json:"reserve_ms,omitempty"`       // time bank per seat and hand
-	IncrementMs   *uint32  `protobuf:"varint,15,opt,name=increment_ms,json=incrementMs,proto3,oneof" json:"increment_ms,omitempty"` // added to the time bank after each move
-	Data          []byte   `protobuf:"bytes,16,opt,name=data,proto3" json:"data,omitempty"`                                         // requests only: JSON for the game's setup, which the game validates
-	Teams         []uint32 `protobuf:"varint,17,rep,packed,name=teams,proto3" json:"teams,omitempty"`                               // replies only: as in ModeInfo, like the next two
-	Title         string   `protobuf:"bytes,18,opt,name=title,proto3" json:"title,omitempty"`
-	Help          string   `protobuf:"bytes,19,opt,name=help,proto3" json:"help,omitempty"`
-	HasData       bool     `protobuf:"varint,20,opt,name=has_data,json=hasData,proto3" json:"has_data,omitempty"` // replies only: the host has passed data; room.change without data clears it
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Untimed        *bool    `protobuf:"varint,12,opt,name=untimed,proto3,oneof" json:"untimed,omitempty"`
+	TurnMs         *uint32  `protobuf:"varint,13,opt,name=turn_ms,json=turnMs,proto3,oneof" json:"turn_ms,omitempty"`                // limit of each prompt; 0 = only the time bank runs
+	ReserveMs      *uint32  `protobuf:"varint,14,opt,name=reserve_ms,json=reserveMs,proto3,oneof" json:"reserve_ms,omitempty"`       // time bank per seat and hand
+	IncrementMs    *uint32  `protobuf:"varint,15,opt,name=increment_ms,json=incrementMs,proto3,oneof" json:"increment_ms,omitempty"` // added to the time bank after each move
+	Data           []byte   `protobuf:"bytes,16,opt,name=data,proto3" json:"data,omitempty"`                                         // requests only: JSON for the game's setup, which the game validates
+	Teams          []uint32 `protobuf:"varint,17,rep,packed,name=teams,proto3" json:"teams,omitempty"`                               // replies only: as in ModeInfo, like the next two
+	Title          string   `protobuf:"bytes,18,opt,name=title,proto3" json:"title,omitempty"`
+	Help           string   `protobuf:"bytes,19,opt,name=help,proto3" json:"help,omitempty"`
+	HasData        bool     `protobuf:"varint,20,opt,name=has_data,json=hasData,proto3" json:"has_data,omitempty"` // replies only: the host has passed data; room.change without data clears it
+	Correspondence bool     `protobuf:"varint,21,opt,name=correspondence,proto3" json:"correspondence,omitempty"`  // the room starts a correspondence match, announced by MatchChanged instead of Matched
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *RoomPlay) Reset() {
@@ -406,6 +407,13 @@ func (x *RoomPlay) GetHelp() string {
 func (x *RoomPlay) GetHasData() bool {
 	if x != nil {
 		return x.HasData
+	}
+	return false
+}
+
+func (x *RoomPlay) GetCorrespondence() bool {
+	if x != nil {
+		return x.Correspondence
 	}
 	return false
 }
@@ -603,12 +611,13 @@ func (x *RoomLeaveRequest) GetNumber() uint64 {
 }
 
 type RoomReadyRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
-	PlayRevision  uint64                 `protobuf:"varint,2,opt,name=play_revision,json=playRevision,proto3" json:"play_revision,omitempty"` // the Room.play_revision that the player saw
-	Not           bool                   `protobuf:"varint,3,opt,name=not,proto3" json:"not,omitempty"`                                       // withdraw readiness
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Number         uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
+	PlayRevision   uint64                 `protobuf:"varint,2,opt,name=play_revision,json=playRevision,proto3" json:"play_revision,omitempty"` // the Room.play_revision that the player saw
+	Not            bool                   `protobuf:"varint,3,opt,name=not,proto3" json:"not,omitempty"`                                       // withdraw readiness
+	Correspondence bool                   `protobuf:"varint,4,opt,name=correspondence,proto3" json:"correspondence,omitempty"`                 // must be set to accept RoomPlay.correspondence
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *RoomReadyRequest) Reset() {
@@ -658,6 +667,13 @@ func (x *RoomReadyRequest) GetPlayRevision() uint64 {
 func (x *RoomReadyRequest) GetNot() bool {
 	if x != nil {
 		return x.Not
+	}
+	return false
+}
+
+func (x *RoomReadyRequest) GetCorrespondence() bool {
+	if x != nil {
+		return x.Correspondence
 	}
 	return false
 }
@@ -819,10 +835,11 @@ func (x *RoomKickRequest) GetPlayer() uint64 {
 }
 
 type RoomStartRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Number         uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
+	Correspondence bool                   `protobuf:"varint,2,opt,name=correspondence,proto3" json:"correspondence,omitempty"` // as in RoomReadyRequest
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *RoomStartRequest) Reset() {
@@ -860,6 +877,13 @@ func (x *RoomStartRequest) GetNumber() uint64 {
 		return x.Number
 	}
 	return 0
+}
+
+func (x *RoomStartRequest) GetCorrespondence() bool {
+	if x != nil {
+		return x.Correspondence
+	}
+	return false
 }
 
 type RoomRematchRequest struct {
@@ -1145,7 +1169,7 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\x04away\x18\x04 \x01(\bR\x04away\x12\x18\n" +
 	"\aplaying\x18\x05 \x01(\bR\aplaying\x12\x17\n" +
 	"\x04seat\x18\x06 \x01(\rH\x00R\x04seat\x88\x01\x01B\a\n" +
-	"\x05_seat\"\xb8\x04\n" +
+	"\x05_seat\"\xe0\x04\n" +
 	"\bRoomPlay\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12\x14\n" +
 	"\x05rules\x18\x02 \x01(\fR\x05rules\x12\x14\n" +
@@ -1168,7 +1192,8 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\x05teams\x18\x11 \x03(\rR\x05teams\x12\x14\n" +
 	"\x05title\x18\x12 \x01(\tR\x05title\x12\x12\n" +
 	"\x04help\x18\x13 \x01(\tR\x04help\x12\x19\n" +
-	"\bhas_data\x18\x14 \x01(\bR\ahasDataB\n" +
+	"\bhas_data\x18\x14 \x01(\bR\ahasData\x12&\n" +
+	"\x0ecorrespondence\x18\x15 \x01(\bR\x0ecorrespondenceB\n" +
 	"\n" +
 	"\b_untimedB\n" +
 	"\n" +
@@ -1184,11 +1209,12 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x12\n" +
 	"\x04code\x18\x02 \x01(\rR\x04code\"*\n" +
 	"\x10RoomLeaveRequest\x12\x16\n" +
-	"\x06number\x18\x01 \x01(\x04R\x06number\"a\n" +
+	"\x06number\x18\x01 \x01(\x04R\x06number\"\x89\x01\n" +
 	"\x10RoomReadyRequest\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12#\n" +
 	"\rplay_revision\x18\x02 \x01(\x04R\fplayRevision\x12\x10\n" +
-	"\x03not\x18\x03 \x01(\bR\x03not\"V\n" +
+	"\x03not\x18\x03 \x01(\bR\x03not\x12&\n" +
+	"\x0ecorrespondence\x18\x04 \x01(\bR\x0ecorrespondence\"V\n" +
 	"\x11RoomChangeRequest\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12)\n" +
 	"\x04play\x18\x02 \x01(\v2\x15.teahouse.v1.RoomPlayR\x04play\"K\n" +
@@ -1198,9 +1224,10 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\x05_seat\"A\n" +
 	"\x0fRoomKickRequest\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
-	"\x06player\x18\x02 \x01(\x04R\x06player\"*\n" +
+	"\x06player\x18\x02 \x01(\x04R\x06player\"R\n" +
 	"\x10RoomStartRequest\x12\x16\n" +
-	"\x06number\x18\x01 \x01(\x04R\x06number\"B\n" +
+	"\x06number\x18\x01 \x01(\x04R\x06number\x12&\n" +
+	"\x0ecorrespondence\x18\x02 \x01(\bR\x0ecorrespondence\"B\n" +
 	"\x12RoomRematchRequest\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x14\n" +
 	"\x05table\x18\x02 \x01(\x04R\x05table\"\x11\n" +
@@ -1215,7 +1242,7 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\rScreenRequest\x12+\n" +
 	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen\":\n" +
 	"\vScreenReply\x12+\n" +
-	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen2\xc9\x11\n" +
+	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen2\xcf\x11\n" +
 	"\x05Rooms\x12\x8a\x02\n" +
 	"\x06Create\x12\x1e.teahouse.v1.RoomCreateRequest\x1a\x16.teahouse.v1.RoomReply\"\xc7\x01\x88\xb5\x18\x03\x92\xb5\x18\vroom.create\xa2\xb5\x18\xaf\x01\n" +
 	"\f\x1a?@R)K(-.,%!\x12\x9e\x01Room commands are numbered with queue commands, and only one may be in flight. Rules have at most 4096 bytes, data at most 8192, and a round at most 16 hands.\x12\xbe\x01\n" +
@@ -1233,10 +1260,10 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\x04Seat\x12\x1c.teahouse.v1.RoomSeatRequest\x1a\x16.teahouse.v1.RoomReply\"\xde\x01\x88\xb5\x18\x03\x92\xb5\x18\troom.seat\xa2\xb5\x18\xc8\x01\n" +
 	"\t\x1a?@S*)Q%!\x12\xba\x01ROOM_FULL means that another member has the seat. Bots fill the table up to the highest chosen seat; without bots, room.start refuses such a gap. A change of the game clears all choices.\x12\x8c\x01\n" +
 	"\x04Kick\x12\x1c.teahouse.v1.RoomKickRequest\x1a\x16.teahouse.v1.RoomReply\"N\x88\xb5\x18\x03\x92\xb5\x18\troom.kick\xa2\xb5\x189\n" +
-	"\t\x1a?@S*T %!\x12,A room remembers the last 16 kicked players.\x12\xb6\x01\n" +
-	"\x05Start\x12\x1d.teahouse.v1.RoomStartRequest\x1a\x16.teahouse.v1.RoomReply\"v\x88\xb5\x18\x03\x92\xb5\x18\n" +
-	"room.start\xa2\xb5\x18`\n" +
-	"\x12\x1a?@S*TU)(-.K1on,%!\x12JAny member can withdraw the ticket with queue.cancel until it has a table.\x12\x9a\x01\n" +
+	"\t\x1a?@S*T %!\x12,A room remembers the last 16 kicked players.\x12\xbc\x01\n" +
+	"\x05Start\x12\x1d.teahouse.v1.RoomStartRequest\x1a\x16.teahouse.v1.RoomReply\"|\x88\xb5\x18\x03\x92\xb5\x18\n" +
+	"room.start\xa2\xb5\x18f\n" +
+	"\x18\x1a?@S*TU)(-.K1on,%!\x82\x01\x83\x01\x84\x01\x12JAny member can withdraw the ticket with queue.cancel until it has a table.\x12\x9a\x01\n" +
 	"\aRematch\x12\x1f.teahouse.v1.RoomRematchRequest\x1a\x16.teahouse.v1.RoomReply\"V\x88\xb5\x18\x03\x92\xb5\x18\froom.rematch\xa2\xb5\x18>\n" +
 	"\n" +
 	"\x1a?@R) Q,%!\x120Players must call within 2 minutes of the first.\x12\x9f\x01\n" +

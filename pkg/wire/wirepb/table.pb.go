@@ -79,6 +79,61 @@ func (Ending) EnumDescriptor() ([]byte, []int) {
 	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{0}
 }
 
+type MatchChanged_Kind int32
+
+const (
+	MatchChanged_KIND_UNSPECIFIED MatchChanged_Kind = 0
+	MatchChanged_STARTED          MatchChanged_Kind = 1 // the match has been created, or restored at another table
+	MatchChanged_YOUR_TURN        MatchChanged_Kind = 2 // the player has a new prompt
+	MatchChanged_FINISHED         MatchChanged_Kind = 3 // the result is in match.list
+	MatchChanged_UNQUEUED         MatchChanged_Kind = 4 // the ticket has ended without a match
+)
+
+// Enum value maps for MatchChanged_Kind.
+var (
+	MatchChanged_Kind_name = map[int32]string{
+		0: "KIND_UNSPECIFIED",
+		1: "STARTED",
+		2: "YOUR_TURN",
+		3: "FINISHED",
+		4: "UNQUEUED",
+	}
+	MatchChanged_Kind_value = map[string]int32{
+		"KIND_UNSPECIFIED": 0,
+		"STARTED":          1,
+		"YOUR_TURN":        2,
+		"FINISHED":         3,
+		"UNQUEUED":         4,
+	}
+)
+
+func (x MatchChanged_Kind) Enum() *MatchChanged_Kind {
+	p := new(MatchChanged_Kind)
+	*p = x
+	return p
+}
+
+func (x MatchChanged_Kind) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (MatchChanged_Kind) Descriptor() protoreflect.EnumDescriptor {
+	return file_pkg_wire_wirepb_table_proto_enumTypes[1].Descriptor()
+}
+
+func (MatchChanged_Kind) Type() protoreflect.EnumType {
+	return &file_pkg_wire_wirepb_table_proto_enumTypes[1]
+}
+
+func (x MatchChanged_Kind) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use MatchChanged_Kind.Descriptor instead.
+func (MatchChanged_Kind) EnumDescriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{1, 0}
+}
+
 // Reason says why auto-play changed. The reason given to other seats never depends on hidden information.
 type AutoPlayChanged_Reason int32
 
@@ -119,11 +174,11 @@ func (x AutoPlayChanged_Reason) String() string {
 }
 
 func (AutoPlayChanged_Reason) Descriptor() protoreflect.EnumDescriptor {
-	return file_pkg_wire_wirepb_table_proto_enumTypes[1].Descriptor()
+	return file_pkg_wire_wirepb_table_proto_enumTypes[2].Descriptor()
 }
 
 func (AutoPlayChanged_Reason) Type() protoreflect.EnumType {
-	return &file_pkg_wire_wirepb_table_proto_enumTypes[1]
+	return &file_pkg_wire_wirepb_table_proto_enumTypes[2]
 }
 
 func (x AutoPlayChanged_Reason) Number() protoreflect.EnumNumber {
@@ -132,7 +187,7 @@ func (x AutoPlayChanged_Reason) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AutoPlayChanged_Reason.Descriptor instead.
 func (AutoPlayChanged_Reason) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{27, 0}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{29, 0}
 }
 
 // Notice is an unnumbered push that may be lost. For tickets and tables, queue.binding is authoritative.
@@ -158,6 +213,7 @@ type Notice struct {
 	//	*Notice_Screen
 	//	*Notice_Removed
 	//	*Notice_Moderated
+	//	*Notice_MatchChanged
 	Body          isNotice_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -362,6 +418,15 @@ func (x *Notice) GetModerated() *Moderated {
 	return nil
 }
 
+func (x *Notice) GetMatchChanged() *MatchChanged {
+	if x != nil {
+		if x, ok := x.Body.(*Notice_MatchChanged); ok {
+			return x.MatchChanged
+		}
+	}
+	return nil
+}
+
 type isNotice_Body interface {
 	isNotice_Body()
 }
@@ -438,6 +503,10 @@ type Notice_Moderated struct {
 	Moderated *Moderated `protobuf:"bytes,21,opt,name=moderated,proto3,oneof"`
 }
 
+type Notice_MatchChanged struct {
+	MatchChanged *MatchChanged `protobuf:"bytes,22,opt,name=match_changed,json=matchChanged,proto3,oneof"`
+}
+
 func (*Notice_Matched) isNotice_Body() {}
 
 func (*Notice_Detached) isNotice_Body() {}
@@ -474,6 +543,93 @@ func (*Notice_Removed) isNotice_Body() {}
 
 func (*Notice_Moderated) isNotice_Body() {}
 
+func (*Notice_MatchChanged) isNotice_Body() {}
+
+// MatchChanged reports news about a correspondence match or ticket, wherever the session is attached. match.list is authoritative.
+type MatchChanged struct {
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Kind           MatchChanged_Kind      `protobuf:"varint,1,opt,name=kind,proto3,enum=teahouse.v1.MatchChanged_Kind" json:"kind,omitempty"`
+	Id             uint64                 `protobuf:"varint,2,opt,name=id,proto3" json:"id,omitempty"` // as in Match, like table and deadline_unix_ms
+	Table          uint64                 `protobuf:"varint,3,opt,name=table,proto3" json:"table,omitempty"`
+	DeadlineUnixMs int64                  `protobuf:"varint,4,opt,name=deadline_unix_ms,json=deadlineUnixMs,proto3" json:"deadline_unix_ms,omitempty"` // with YOUR_TURN
+	Ticket         uint64                 `protobuf:"varint,5,opt,name=ticket,proto3" json:"ticket,omitempty"`                                         // with STARTED or UNQUEUED; 0 = the match is not from a queue
+	Code           Code                   `protobuf:"varint,6,opt,name=code,proto3,enum=teahouse.v1.Code" json:"code,omitempty"`                       // with UNQUEUED: QUEUE_CLOSED, or WAS_AWAY if the ticket has expired
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
+}
+
+func (x *MatchChanged) Reset() {
+	*x = MatchChanged{}
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MatchChanged) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MatchChanged) ProtoMessage() {}
+
+func (x *MatchChanged) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MatchChanged.ProtoReflect.Descriptor instead.
+func (*MatchChanged) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *MatchChanged) GetKind() MatchChanged_Kind {
+	if x != nil {
+		return x.Kind
+	}
+	return MatchChanged_KIND_UNSPECIFIED
+}
+
+func (x *MatchChanged) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *MatchChanged) GetTable() uint64 {
+	if x != nil {
+		return x.Table
+	}
+	return 0
+}
+
+func (x *MatchChanged) GetDeadlineUnixMs() int64 {
+	if x != nil {
+		return x.DeadlineUnixMs
+	}
+	return 0
+}
+
+func (x *MatchChanged) GetTicket() uint64 {
+	if x != nil {
+		return x.Ticket
+	}
+	return 0
+}
+
+func (x *MatchChanged) GetCode() Code {
+	if x != nil {
+		return x.Code
+	}
+	return Code_OK
+}
+
 // Watched delivers the next part of the latest hand to a spectator. If from exceeds the number of items that
 // the client has for this hand, there is a gap: call table.watch again, as after Missed.
 type Watched struct {
@@ -490,7 +646,7 @@ type Watched struct {
 
 func (x *Watched) Reset() {
 	*x = Watched{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[1]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -502,7 +658,7 @@ func (x *Watched) String() string {
 func (*Watched) ProtoMessage() {}
 
 func (x *Watched) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[1]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -515,7 +671,7 @@ func (x *Watched) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watched.ProtoReflect.Descriptor instead.
 func (*Watched) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{1}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *Watched) GetTable() uint64 {
@@ -574,7 +730,7 @@ type WatchedItem struct {
 
 func (x *WatchedItem) Reset() {
 	*x = WatchedItem{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[2]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -586,7 +742,7 @@ func (x *WatchedItem) String() string {
 func (*WatchedItem) ProtoMessage() {}
 
 func (x *WatchedItem) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[2]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -599,7 +755,7 @@ func (x *WatchedItem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchedItem.ProtoReflect.Descriptor instead.
 func (*WatchedItem) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{2}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *WatchedItem) GetBody() isWatchedItem_Body {
@@ -653,7 +809,7 @@ type Missed struct {
 
 func (x *Missed) Reset() {
 	*x = Missed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[3]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -665,7 +821,7 @@ func (x *Missed) String() string {
 func (*Missed) ProtoMessage() {}
 
 func (x *Missed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[3]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -678,7 +834,7 @@ func (x *Missed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Missed.ProtoReflect.Descriptor instead.
 func (*Missed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{3}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{4}
 }
 
 // Maintenance announces that no new tables will start. Running rounds play to their end.
@@ -692,7 +848,7 @@ type Maintenance struct {
 
 func (x *Maintenance) Reset() {
 	*x = Maintenance{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[4]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -704,7 +860,7 @@ func (x *Maintenance) String() string {
 func (*Maintenance) ProtoMessage() {}
 
 func (x *Maintenance) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[4]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -717,7 +873,7 @@ func (x *Maintenance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Maintenance.ProtoReflect.Descriptor instead.
 func (*Maintenance) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{4}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Maintenance) GetInMs() uint32 {
@@ -746,7 +902,7 @@ type Renewed struct {
 
 func (x *Renewed) Reset() {
 	*x = Renewed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[5]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -758,7 +914,7 @@ func (x *Renewed) String() string {
 func (*Renewed) ProtoMessage() {}
 
 func (x *Renewed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[5]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -771,7 +927,7 @@ func (x *Renewed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Renewed.ProtoReflect.Descriptor instead.
 func (*Renewed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{5}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Renewed) GetToken() string {
@@ -793,7 +949,7 @@ type Waiting struct {
 
 func (x *Waiting) Reset() {
 	*x = Waiting{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[6]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -805,7 +961,7 @@ func (x *Waiting) String() string {
 func (*Waiting) ProtoMessage() {}
 
 func (x *Waiting) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[6]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -818,7 +974,7 @@ func (x *Waiting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Waiting.ProtoReflect.Descriptor instead.
 func (*Waiting) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{6}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Waiting) GetTable() uint64 {
@@ -845,7 +1001,7 @@ type Moving struct {
 
 func (x *Moving) Reset() {
 	*x = Moving{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[7]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -857,7 +1013,7 @@ func (x *Moving) String() string {
 func (*Moving) ProtoMessage() {}
 
 func (x *Moving) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[7]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -870,7 +1026,7 @@ func (x *Moving) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Moving.ProtoReflect.Descriptor instead.
 func (*Moving) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{7}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Moving) GetTable() uint64 {
@@ -897,7 +1053,7 @@ type Progress struct {
 
 func (x *Progress) Reset() {
 	*x = Progress{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[8]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -909,7 +1065,7 @@ func (x *Progress) String() string {
 func (*Progress) ProtoMessage() {}
 
 func (x *Progress) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[8]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -922,7 +1078,7 @@ func (x *Progress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Progress.ProtoReflect.Descriptor instead.
 func (*Progress) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{8}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Progress) GetTicket() uint64 {
@@ -992,7 +1148,7 @@ type Matched struct {
 
 func (x *Matched) Reset() {
 	*x = Matched{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[9]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1004,7 +1160,7 @@ func (x *Matched) String() string {
 func (*Matched) ProtoMessage() {}
 
 func (x *Matched) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[9]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1017,7 +1173,7 @@ func (x *Matched) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Matched.ProtoReflect.Descriptor instead.
 func (*Matched) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{9}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Matched) GetTicket() uint64 {
@@ -1045,7 +1201,7 @@ type Unqueued struct {
 
 func (x *Unqueued) Reset() {
 	*x = Unqueued{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[10]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1057,7 +1213,7 @@ func (x *Unqueued) String() string {
 func (*Unqueued) ProtoMessage() {}
 
 func (x *Unqueued) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[10]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1070,7 +1226,7 @@ func (x *Unqueued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unqueued.ProtoReflect.Descriptor instead.
 func (*Unqueued) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{10}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Unqueued) GetTicket() uint64 {
@@ -1099,7 +1255,7 @@ type Detached struct {
 
 func (x *Detached) Reset() {
 	*x = Detached{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[11]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1111,7 +1267,7 @@ func (x *Detached) String() string {
 func (*Detached) ProtoMessage() {}
 
 func (x *Detached) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[11]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1124,7 +1280,7 @@ func (x *Detached) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Detached.ProtoReflect.Descriptor instead.
 func (*Detached) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{11}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Detached) GetTable() uint64 {
@@ -1162,6 +1318,7 @@ type TableEvent struct {
 	//	*TableEvent_Prolonged
 	//	*TableEvent_Resigned
 	//	*TableEvent_Closed
+	//	*TableEvent_Paused
 	Body          isTableEvent_Body `protobuf_oneof:"body"`
 	Turn          *Turn             `protobuf:"bytes,15,opt,name=turn,proto3" json:"turn,omitempty"` // what the table now waits for; set on the last event of a step, whose body may be absent
 	unknownFields protoimpl.UnknownFields
@@ -1170,7 +1327,7 @@ type TableEvent struct {
 
 func (x *TableEvent) Reset() {
 	*x = TableEvent{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[12]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1182,7 +1339,7 @@ func (x *TableEvent) String() string {
 func (*TableEvent) ProtoMessage() {}
 
 func (x *TableEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[12]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1195,7 +1352,7 @@ func (x *TableEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableEvent.ProtoReflect.Descriptor instead.
 func (*TableEvent) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{12}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *TableEvent) GetBody() isTableEvent_Body {
@@ -1349,6 +1506,15 @@ func (x *TableEvent) GetClosed() *Closed {
 	return nil
 }
 
+func (x *TableEvent) GetPaused() *Paused {
+	if x != nil {
+		if x, ok := x.Body.(*TableEvent_Paused); ok {
+			return x.Paused
+		}
+	}
+	return nil
+}
+
 func (x *TableEvent) GetTurn() *Turn {
 	if x != nil {
 		return x.Turn
@@ -1424,6 +1590,10 @@ type TableEvent_Closed struct {
 	Closed *Closed `protobuf:"bytes,17,opt,name=closed,proto3,oneof"`
 }
 
+type TableEvent_Paused struct {
+	Paused *Paused `protobuf:"bytes,18,opt,name=paused,proto3,oneof"`
+}
+
 func (*TableEvent_Opened) isTableEvent_Body() {}
 
 func (*TableEvent_HandStarted) isTableEvent_Body() {}
@@ -1456,6 +1626,8 @@ func (*TableEvent_Resigned) isTableEvent_Body() {}
 
 func (*TableEvent_Closed) isTableEvent_Body() {}
 
+func (*TableEvent_Paused) isTableEvent_Body() {}
+
 // Opened is the first event of every stream.
 type Opened struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1471,13 +1643,14 @@ type Opened struct {
 	IncrementMs   uint32                 `protobuf:"varint,10,opt,name=increment_ms,json=incrementMs,proto3" json:"increment_ms,omitempty"` // added to a seat's time bank after each of its moves
 	Title         string                 `protobuf:"bytes,11,opt,name=title,proto3" json:"title,omitempty"`                                 // the game's name for players; empty = game
 	Waits         bool                   `protobuf:"varint,12,opt,name=waits,proto3" json:"waits,omitempty"`                                // auto-play does not start for a player who is absent or times out
+	Match         uint64                 `protobuf:"varint,13,opt,name=match,proto3" json:"match,omitempty"`                                // Match.id of a correspondence match, which is the table in its commitments; 0 = a live table
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Opened) Reset() {
 	*x = Opened{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[13]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1489,7 +1662,7 @@ func (x *Opened) String() string {
 func (*Opened) ProtoMessage() {}
 
 func (x *Opened) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[13]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1502,7 +1675,7 @@ func (x *Opened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Opened.ProtoReflect.Descriptor instead.
 func (*Opened) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{13}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Opened) GetGame() string {
@@ -1589,6 +1762,13 @@ func (x *Opened) GetWaits() bool {
 	return false
 }
 
+func (x *Opened) GetMatch() uint64 {
+	if x != nil {
+		return x.Match
+	}
+	return 0
+}
+
 // Limit is the time allowed for one kind of prompt.
 type Limit struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1601,7 +1781,7 @@ type Limit struct {
 
 func (x *Limit) Reset() {
 	*x = Limit{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[14]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1613,7 +1793,7 @@ func (x *Limit) String() string {
 func (*Limit) ProtoMessage() {}
 
 func (x *Limit) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[14]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1626,7 +1806,7 @@ func (x *Limit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Limit.ProtoReflect.Descriptor instead.
 func (*Limit) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{14}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Limit) GetQuestion() string {
@@ -1667,7 +1847,7 @@ type SeatInfo struct {
 
 func (x *SeatInfo) Reset() {
 	*x = SeatInfo{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[15]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1679,7 +1859,7 @@ func (x *SeatInfo) String() string {
 func (*SeatInfo) ProtoMessage() {}
 
 func (x *SeatInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[15]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1692,7 +1872,7 @@ func (x *SeatInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatInfo.ProtoReflect.Descriptor instead.
 func (*SeatInfo) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{15}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *SeatInfo) GetPlayer() uint64 {
@@ -1741,7 +1921,7 @@ type SeatChanged struct {
 
 func (x *SeatChanged) Reset() {
 	*x = SeatChanged{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[16]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1753,7 +1933,7 @@ func (x *SeatChanged) String() string {
 func (*SeatChanged) ProtoMessage() {}
 
 func (x *SeatChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[16]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1766,7 +1946,7 @@ func (x *SeatChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatChanged.ProtoReflect.Descriptor instead.
 func (*SeatChanged) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{16}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *SeatChanged) GetSeat() uint32 {
@@ -1794,7 +1974,7 @@ type Ready struct {
 
 func (x *Ready) Reset() {
 	*x = Ready{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[17]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1806,7 +1986,7 @@ func (x *Ready) String() string {
 func (*Ready) ProtoMessage() {}
 
 func (x *Ready) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[17]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1819,7 +1999,7 @@ func (x *Ready) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ready.ProtoReflect.Descriptor instead.
 func (*Ready) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{17}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Ready) GetSeat() uint32 {
@@ -1847,7 +2027,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1859,7 +2039,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1872,7 +2052,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{18}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Closed) GetPrompt() uint64 {
@@ -1880,6 +2060,51 @@ func (x *Closed) GetPrompt() uint64 {
 		return x.Prompt
 	}
 	return 0
+}
+
+// Paused means that a correspondence match waits for its game's script to work again. Its clocks stand still meanwhile.
+type Paused struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Over          bool                   `protobuf:"varint,1,opt,name=over,proto3" json:"over,omitempty"` // the match continues
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Paused) Reset() {
+	*x = Paused{}
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Paused) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Paused) ProtoMessage() {}
+
+func (x *Paused) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Paused.ProtoReflect.Descriptor instead.
+func (*Paused) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{20}
+}
+
+func (x *Paused) GetOver() bool {
+	if x != nil {
+		return x.Over
+	}
+	return false
 }
 
 // Resigned means that a seat has given up the round and takes last place. The round may end early. If it
@@ -1893,7 +2118,7 @@ type Resigned struct {
 
 func (x *Resigned) Reset() {
 	*x = Resigned{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1905,7 +2130,7 @@ func (x *Resigned) String() string {
 func (*Resigned) ProtoMessage() {}
 
 func (x *Resigned) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1918,7 +2143,7 @@ func (x *Resigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resigned.ProtoReflect.Descriptor instead.
 func (*Resigned) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{19}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Resigned) GetSeat() uint32 {
@@ -1944,7 +2169,7 @@ type Turn struct {
 
 func (x *Turn) Reset() {
 	*x = Turn{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1956,7 +2181,7 @@ func (x *Turn) String() string {
 func (*Turn) ProtoMessage() {}
 
 func (x *Turn) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1969,7 +2194,7 @@ func (x *Turn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Turn.ProtoReflect.Descriptor instead.
 func (*Turn) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{20}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Turn) GetSeats() []uint32 {
@@ -2019,7 +2244,7 @@ type SeatClock struct {
 
 func (x *SeatClock) Reset() {
 	*x = SeatClock{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2031,7 +2256,7 @@ func (x *SeatClock) String() string {
 func (*SeatClock) ProtoMessage() {}
 
 func (x *SeatClock) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2044,7 +2269,7 @@ func (x *SeatClock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatClock.ProtoReflect.Descriptor instead.
 func (*SeatClock) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{21}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *SeatClock) GetLimitMs() uint32 {
@@ -2080,7 +2305,7 @@ type Prolonged struct {
 
 func (x *Prolonged) Reset() {
 	*x = Prolonged{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2092,7 +2317,7 @@ func (x *Prolonged) String() string {
 func (*Prolonged) ProtoMessage() {}
 
 func (x *Prolonged) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2105,7 +2330,7 @@ func (x *Prolonged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prolonged.ProtoReflect.Descriptor instead.
 func (*Prolonged) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{22}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Prolonged) GetPrompt() uint64 {
@@ -2142,7 +2367,7 @@ type Committed struct {
 
 func (x *Committed) Reset() {
 	*x = Committed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2154,7 +2379,7 @@ func (x *Committed) String() string {
 func (*Committed) ProtoMessage() {}
 
 func (x *Committed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2167,7 +2392,7 @@ func (x *Committed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Committed.ProtoReflect.Descriptor instead.
 func (*Committed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{23}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Committed) GetHand() uint32 {
@@ -2201,7 +2426,7 @@ type Delayed struct {
 
 func (x *Delayed) Reset() {
 	*x = Delayed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2213,7 +2438,7 @@ func (x *Delayed) String() string {
 func (*Delayed) ProtoMessage() {}
 
 func (x *Delayed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2226,7 +2451,7 @@ func (x *Delayed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delayed.ProtoReflect.Descriptor instead.
 func (*Delayed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{24}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Delayed) GetCode() Code {
@@ -2246,7 +2471,7 @@ type HandStarted struct {
 
 func (x *HandStarted) Reset() {
 	*x = HandStarted{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2258,7 +2483,7 @@ func (x *HandStarted) String() string {
 func (*HandStarted) ProtoMessage() {}
 
 func (x *HandStarted) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2271,7 +2496,7 @@ func (x *HandStarted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandStarted.ProtoReflect.Descriptor instead.
 func (*HandStarted) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{25}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *HandStarted) GetHand() uint32 {
@@ -2301,7 +2526,7 @@ type Prompt struct {
 
 func (x *Prompt) Reset() {
 	*x = Prompt{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2313,7 +2538,7 @@ func (x *Prompt) String() string {
 func (*Prompt) ProtoMessage() {}
 
 func (x *Prompt) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2326,7 +2551,7 @@ func (x *Prompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prompt.ProtoReflect.Descriptor instead.
 func (*Prompt) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{26}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Prompt) GetLimitMs() uint32 {
@@ -2368,7 +2593,7 @@ type AutoPlayChanged struct {
 
 func (x *AutoPlayChanged) Reset() {
 	*x = AutoPlayChanged{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2380,7 +2605,7 @@ func (x *AutoPlayChanged) String() string {
 func (*AutoPlayChanged) ProtoMessage() {}
 
 func (x *AutoPlayChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2393,7 +2618,7 @@ func (x *AutoPlayChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AutoPlayChanged.ProtoReflect.Descriptor instead.
 func (*AutoPlayChanged) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{27}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *AutoPlayChanged) GetSeat() uint32 {
@@ -2430,7 +2655,7 @@ type HandEnded struct {
 
 func (x *HandEnded) Reset() {
 	*x = HandEnded{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2442,7 +2667,7 @@ func (x *HandEnded) String() string {
 func (*HandEnded) ProtoMessage() {}
 
 func (x *HandEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2455,7 +2680,7 @@ func (x *HandEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandEnded.ProtoReflect.Descriptor instead.
 func (*HandEnded) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{28}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *HandEnded) GetHand() uint32 {
@@ -2503,7 +2728,7 @@ type HandSettled struct {
 
 func (x *HandSettled) Reset() {
 	*x = HandSettled{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2515,7 +2740,7 @@ func (x *HandSettled) String() string {
 func (*HandSettled) ProtoMessage() {}
 
 func (x *HandSettled) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2528,7 +2753,7 @@ func (x *HandSettled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandSettled.ProtoReflect.Descriptor instead.
 func (*HandSettled) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{29}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *HandSettled) GetHand() uint32 {
@@ -2555,7 +2780,7 @@ type RoundEnded struct {
 
 func (x *RoundEnded) Reset() {
 	*x = RoundEnded{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2567,7 +2792,7 @@ func (x *RoundEnded) String() string {
 func (*RoundEnded) ProtoMessage() {}
 
 func (x *RoundEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2580,7 +2805,7 @@ func (x *RoundEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoundEnded.ProtoReflect.Descriptor instead.
 func (*RoundEnded) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{30}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *RoundEnded) GetTotals() []int64 {
@@ -2652,7 +2877,7 @@ type Revealed struct {
 
 func (x *Revealed) Reset() {
 	*x = Revealed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2664,7 +2889,7 @@ func (x *Revealed) String() string {
 func (*Revealed) ProtoMessage() {}
 
 func (x *Revealed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2677,7 +2902,7 @@ func (x *Revealed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revealed.ProtoReflect.Descriptor instead.
 func (*Revealed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{31}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Revealed) GetHand() uint32 {
@@ -2717,7 +2942,7 @@ type Released struct {
 
 func (x *Released) Reset() {
 	*x = Released{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[32]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2729,7 +2954,7 @@ func (x *Released) String() string {
 func (*Released) ProtoMessage() {}
 
 func (x *Released) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[32]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2742,43 +2967,46 @@ func (x *Released) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Released.ProtoReflect.Descriptor instead.
 func (*Released) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{32}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{34}
 }
 
 // TableView is the payload of a Push of kind SNAPSHOT.
 type TableView struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Opened        *Opened                `protobuf:"bytes,1,opt,name=opened,proto3" json:"opened,omitempty"`
-	Hand          uint32                 `protobuf:"varint,2,opt,name=hand,proto3" json:"hand,omitempty"` // 0 = not yet dealt
-	Dealer        uint32                 `protobuf:"varint,3,opt,name=dealer,proto3" json:"dealer,omitempty"`
-	Totals        []int64                `protobuf:"varint,4,rep,packed,name=totals,proto3" json:"totals,omitempty"`
-	AutoPlay      []bool                 `protobuf:"varint,5,rep,packed,name=auto_play,json=autoPlay,proto3" json:"auto_play,omitempty"` // by seat
-	Game          []byte                 `protobuf:"bytes,6,opt,name=game,proto3" json:"game,omitempty"`                                 // the game's View message
-	Prompt        *OpenPrompt            `protobuf:"bytes,7,opt,name=prompt,proto3" json:"prompt,omitempty"`                             // absent = this seat has no open prompt
-	RoundEnded    bool                   `protobuf:"varint,8,opt,name=round_ended,json=roundEnded,proto3" json:"round_ended,omitempty"`
-	Released      bool                   `protobuf:"varint,9,opt,name=released,proto3" json:"released,omitempty"`
-	Seat          uint32                 `protobuf:"varint,10,opt,name=seat,proto3" json:"seat,omitempty"`
-	NextNumber    uint64                 `protobuf:"varint,11,opt,name=next_number,json=nextNumber,proto3" json:"next_number,omitempty"`
-	Voided        bool                   `protobuf:"varint,12,opt,name=voided,proto3" json:"voided,omitempty"`                         // as in RoundEnded
-	Committed     *Committed             `protobuf:"bytes,13,opt,name=committed,proto3" json:"committed,omitempty"`                    // for the next or current hand
-	Revealed      []*Revealed            `protobuf:"bytes,14,rep,name=revealed,proto3" json:"revealed,omitempty"`                      // set once the round has ended
-	Delayed       *Delayed               `protobuf:"bytes,15,opt,name=delayed,proto3" json:"delayed,omitempty"`                        // absent = the next hand is not delayed
-	Here          []bool                 `protobuf:"varint,16,rep,packed,name=here,proto3" json:"here,omitempty"`                      // connected, by seat; always true for a bot
-	Ready         []bool                 `protobuf:"varint,17,rep,packed,name=ready,proto3" json:"ready,omitempty"`                    // by seat, for the next hand
-	Turn          *Turn                  `protobuf:"bytes,18,opt,name=turn,proto3" json:"turn,omitempty"`                              // with the remaining times; absent = no public wait
-	Resigned      []bool                 `protobuf:"varint,19,rep,packed,name=resigned,proto3" json:"resigned,omitempty"`              // by seat; absent = no seat has resigned
-	Reason        string                 `protobuf:"bytes,20,opt,name=reason,proto3" json:"reason,omitempty"`                          // as in RoundEnded
-	Ending        Ending                 `protobuf:"varint,21,opt,name=ending,proto3,enum=teahouse.v1.Ending" json:"ending,omitempty"` // as in RoundEnded
-	Places        []uint32               `protobuf:"varint,22,rep,packed,name=places,proto3" json:"places,omitempty"`                  // the same
-	FinalView     []byte                 `protobuf:"bytes,23,opt,name=final_view,json=finalView,proto3" json:"final_view,omitempty"`   // RoundEnded.view; absent if a spectator has it in game, or if it does not fit the frame
-	Unrated       bool                   `protobuf:"varint,24,opt,name=unrated,proto3" json:"unrated,omitempty"`                       // as in RoundEnded
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state      protoimpl.MessageState `protogen:"open.v1"`
+	Opened     *Opened                `protobuf:"bytes,1,opt,name=opened,proto3" json:"opened,omitempty"`
+	Hand       uint32                 `protobuf:"varint,2,opt,name=hand,proto3" json:"hand,omitempty"` // 0 = not yet dealt
+	Dealer     uint32                 `protobuf:"varint,3,opt,name=dealer,proto3" json:"dealer,omitempty"`
+	Totals     []int64                `protobuf:"varint,4,rep,packed,name=totals,proto3" json:"totals,omitempty"`
+	AutoPlay   []bool                 `protobuf:"varint,5,rep,packed,name=auto_play,json=autoPlay,proto3" json:"auto_play,omitempty"` // by seat
+	Game       []byte                 `protobuf:"bytes,6,opt,name=game,proto3" json:"game,omitempty"`                                 // the game's View message
+	Prompt     *OpenPrompt            `protobuf:"bytes,7,opt,name=prompt,proto3" json:"prompt,omitempty"`                             // absent = this seat has no open prompt
+	RoundEnded bool                   `protobuf:"varint,8,opt,name=round_ended,json=roundEnded,proto3" json:"round_ended,omitempty"`
+	Released   bool                   `protobuf:"varint,9,opt,name=released,proto3" json:"released,omitempty"`
+	Seat       uint32                 `protobuf:"varint,10,opt,name=seat,proto3" json:"seat,omitempty"`
+	NextNumber uint64                 `protobuf:"varint,11,opt,name=next_number,json=nextNumber,proto3" json:"next_number,omitempty"`
+	Voided     bool                   `protobuf:"varint,12,opt,name=voided,proto3" json:"voided,omitempty"`                         // as in RoundEnded
+	Committed  *Committed             `protobuf:"bytes,13,opt,name=committed,proto3" json:"committed,omitempty"`                    // for the next or current hand
+	Revealed   []*Revealed            `protobuf:"bytes,14,rep,name=revealed,proto3" json:"revealed,omitempty"`                      // set once the round has ended
+	Delayed    *Delayed               `protobuf:"bytes,15,opt,name=delayed,proto3" json:"delayed,omitempty"`                        // absent = the next hand is not delayed
+	Here       []bool                 `protobuf:"varint,16,rep,packed,name=here,proto3" json:"here,omitempty"`                      // connected, by seat; always true for a bot
+	Ready      []bool                 `protobuf:"varint,17,rep,packed,name=ready,proto3" json:"ready,omitempty"`                    // by seat, for the next hand
+	Turn       *Turn                  `protobuf:"bytes,18,opt,name=turn,proto3" json:"turn,omitempty"`                              // with the remaining times; absent = no public wait
+	Resigned   []bool                 `protobuf:"varint,19,rep,packed,name=resigned,proto3" json:"resigned,omitempty"`              // by seat; absent = no seat has resigned
+	Reason     string                 `protobuf:"bytes,20,opt,name=reason,proto3" json:"reason,omitempty"`                          // as in RoundEnded
+	Ending     Ending                 `protobuf:"varint,21,opt,name=ending,proto3,enum=teahouse.v1.Ending" json:"ending,omitempty"` // as in RoundEnded
+	Places     []uint32               `protobuf:"varint,22,rep,packed,name=places,proto3" json:"places,omitempty"`                  // the same
+	FinalView  []byte                 `protobuf:"bytes,23,opt,name=final_view,json=finalView,proto3" json:"final_view,omitempty"`   // RoundEnded.view; absent if a spectator has it in game, or if it does not fit the frame
+	Unrated    bool                   `protobuf:"varint,24,opt,name=unrated,proto3" json:"unrated,omitempty"`                       // as in RoundEnded
+	// The match was restored to its position at this time, and any later moves are lost. 0 = it was not, or the seat has moved since.
+	RestoredUnixMs int64 `protobuf:"varint,25,opt,name=restored_unix_ms,json=restoredUnixMs,proto3" json:"restored_unix_ms,omitempty"`
+	Paused         bool  `protobuf:"varint,26,opt,name=paused,proto3" json:"paused,omitempty"` // as in Paused
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *TableView) Reset() {
 	*x = TableView{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[33]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2790,7 +3018,7 @@ func (x *TableView) String() string {
 func (*TableView) ProtoMessage() {}
 
 func (x *TableView) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[33]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2803,7 +3031,7 @@ func (x *TableView) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableView.ProtoReflect.Descriptor instead.
 func (*TableView) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{33}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *TableView) GetOpened() *Opened {
@@ -2974,6 +3202,20 @@ func (x *TableView) GetUnrated() bool {
 	return false
 }
 
+func (x *TableView) GetRestoredUnixMs() int64 {
+	if x != nil {
+		return x.RestoredUnixMs
+	}
+	return 0
+}
+
+func (x *TableView) GetPaused() bool {
+	if x != nil {
+		return x.Paused
+	}
+	return false
+}
+
 type OpenPrompt struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"` // the value for MoveRequest.prompt
@@ -2984,7 +3226,7 @@ type OpenPrompt struct {
 
 func (x *OpenPrompt) Reset() {
 	*x = OpenPrompt{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[34]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2996,7 +3238,7 @@ func (x *OpenPrompt) String() string {
 func (*OpenPrompt) ProtoMessage() {}
 
 func (x *OpenPrompt) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[34]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3009,7 +3251,7 @@ func (x *OpenPrompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPrompt.ProtoReflect.Descriptor instead.
 func (*OpenPrompt) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{34}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *OpenPrompt) GetNumber() uint64 {
@@ -3030,7 +3272,7 @@ var File_pkg_wire_wirepb_table_proto protoreflect.FileDescriptor
 
 const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\n" +
-	"\x1bpkg/wire/wirepb/table.proto\x12\vteahouse.v1\x1a\x1apkg/wire/wirepb/chat.proto\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1cpkg/wire/wirepb/people.proto\x1a\x1apkg/wire/wirepb/room.proto\"\x88\a\n" +
+	"\x1bpkg/wire/wirepb/table.proto\x12\vteahouse.v1\x1a\x1apkg/wire/wirepb/chat.proto\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1cpkg/wire/wirepb/people.proto\x1a\x1apkg/wire/wirepb/room.proto\"\xca\a\n" +
 	"\x06Notice\x120\n" +
 	"\amatched\x18\x01 \x01(\v2\x14.teahouse.v1.MatchedH\x00R\amatched\x123\n" +
 	"\bdetached\x18\x02 \x01(\v2\x15.teahouse.v1.DetachedH\x00R\bdetached\x123\n" +
@@ -3050,8 +3292,22 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\awatched\x18\x0f \x01(\v2\x14.teahouse.v1.WatchedH\x00R\awatched\x12-\n" +
 	"\x06screen\x18\x10 \x01(\v2\x13.teahouse.v1.ScreenH\x00R\x06screen\x120\n" +
 	"\aremoved\x18\x14 \x01(\v2\x14.teahouse.v1.RemovedH\x00R\aremoved\x126\n" +
-	"\tmoderated\x18\x15 \x01(\v2\x16.teahouse.v1.ModeratedH\x00R\tmoderatedB\x06\n" +
-	"\x04body\"\xb6\x01\n" +
+	"\tmoderated\x18\x15 \x01(\v2\x16.teahouse.v1.ModeratedH\x00R\tmoderated\x12@\n" +
+	"\rmatch_changed\x18\x16 \x01(\v2\x19.teahouse.v1.MatchChangedH\x00R\fmatchChangedB\x06\n" +
+	"\x04body\"\xa7\x02\n" +
+	"\fMatchChanged\x122\n" +
+	"\x04kind\x18\x01 \x01(\x0e2\x1e.teahouse.v1.MatchChanged.KindR\x04kind\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\x04R\x02id\x12\x14\n" +
+	"\x05table\x18\x03 \x01(\x04R\x05table\x12(\n" +
+	"\x10deadline_unix_ms\x18\x04 \x01(\x03R\x0edeadlineUnixMs\x12\x16\n" +
+	"\x06ticket\x18\x05 \x01(\x04R\x06ticket\x12%\n" +
+	"\x04code\x18\x06 \x01(\x0e2\x11.teahouse.v1.CodeR\x04code\"T\n" +
+	"\x04Kind\x12\x14\n" +
+	"\x10KIND_UNSPECIFIED\x10\x00\x12\v\n" +
+	"\aSTARTED\x10\x01\x12\r\n" +
+	"\tYOUR_TURN\x10\x02\x12\f\n" +
+	"\bFINISHED\x10\x03\x12\f\n" +
+	"\bUNQUEUED\x10\x04\"\xb6\x01\n" +
 	"\aWatched\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x12\n" +
 	"\x04hand\x18\x02 \x01(\rR\x04hand\x12\x12\n" +
@@ -3093,7 +3349,7 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x04code\x18\x02 \x01(\x0e2\x11.teahouse.v1.CodeR\x04code\"G\n" +
 	"\bDetached\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12%\n" +
-	"\x04code\x18\x02 \x01(\x0e2\x11.teahouse.v1.CodeR\x04code\"\x85\a\n" +
+	"\x04code\x18\x02 \x01(\x0e2\x11.teahouse.v1.CodeR\x04code\"\xb4\a\n" +
 	"\n" +
 	"TableEvent\x12-\n" +
 	"\x06opened\x18\x01 \x01(\v2\x13.teahouse.v1.OpenedH\x00R\x06opened\x12=\n" +
@@ -3114,9 +3370,10 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x05ready\x18\r \x01(\v2\x12.teahouse.v1.ReadyH\x00R\x05ready\x126\n" +
 	"\tprolonged\x18\x0e \x01(\v2\x16.teahouse.v1.ProlongedH\x00R\tprolonged\x123\n" +
 	"\bresigned\x18\x10 \x01(\v2\x15.teahouse.v1.ResignedH\x00R\bresigned\x12-\n" +
-	"\x06closed\x18\x11 \x01(\v2\x13.teahouse.v1.ClosedH\x00R\x06closed\x12%\n" +
+	"\x06closed\x18\x11 \x01(\v2\x13.teahouse.v1.ClosedH\x00R\x06closed\x12-\n" +
+	"\x06paused\x18\x12 \x01(\v2\x13.teahouse.v1.PausedH\x00R\x06paused\x12%\n" +
 	"\x04turn\x18\x0f \x01(\v2\x11.teahouse.v1.TurnR\x04turnB\x06\n" +
-	"\x04body\"\xd3\x02\n" +
+	"\x04body\"\xe9\x02\n" +
 	"\x06Opened\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12\x14\n" +
 	"\x05rules\x18\x02 \x01(\fR\x05rules\x12+\n" +
@@ -3131,7 +3388,8 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\fincrement_ms\x18\n" +
 	" \x01(\rR\vincrementMs\x12\x14\n" +
 	"\x05title\x18\v \x01(\tR\x05title\x12\x14\n" +
-	"\x05waits\x18\f \x01(\bR\x05waits\"V\n" +
+	"\x05waits\x18\f \x01(\bR\x05waits\x12\x14\n" +
+	"\x05match\x18\r \x01(\x04R\x05match\"V\n" +
 	"\x05Limit\x12\x1a\n" +
 	"\bquestion\x18\x01 \x01(\tR\bquestion\x12\x19\n" +
 	"\blimit_ms\x18\x02 \x01(\rR\alimitMs\x12\x16\n" +
@@ -3149,7 +3407,9 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x04seat\x18\x01 \x01(\rR\x04seat\x12\x12\n" +
 	"\x04hand\x18\x02 \x01(\rR\x04hand\" \n" +
 	"\x06Closed\x12\x16\n" +
-	"\x06prompt\x18\x01 \x01(\x04R\x06prompt\"\x1e\n" +
+	"\x06prompt\x18\x01 \x01(\x04R\x06prompt\"\x1c\n" +
+	"\x06Paused\x12\x12\n" +
+	"\x04over\x18\x01 \x01(\bR\x04over\"\x1e\n" +
 	"\bResigned\x12\x12\n" +
 	"\x04seat\x18\x01 \x01(\rR\x04seat\"\xa1\x01\n" +
 	"\x04Turn\x12\x14\n" +
@@ -3220,7 +3480,7 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x06nonces\x18\x03 \x03(\fR\x06nonces\x12\x16\n" +
 	"\x06dealer\x18\x04 \x01(\rR\x06dealer\"\n" +
 	"\n" +
-	"\bReleased\"\x84\x06\n" +
+	"\bReleased\"\xc6\x06\n" +
 	"\tTableView\x12+\n" +
 	"\x06opened\x18\x01 \x01(\v2\x13.teahouse.v1.OpenedR\x06opened\x12\x12\n" +
 	"\x04hand\x18\x02 \x01(\rR\x04hand\x12\x16\n" +
@@ -3249,7 +3509,9 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x06places\x18\x16 \x03(\rR\x06places\x12\x1d\n" +
 	"\n" +
 	"final_view\x18\x17 \x01(\fR\tfinalView\x12\x18\n" +
-	"\aunrated\x18\x18 \x01(\bR\aunrated\"Q\n" +
+	"\aunrated\x18\x18 \x01(\bR\aunrated\x12(\n" +
+	"\x10restored_unix_ms\x18\x19 \x01(\x03R\x0erestoredUnixMs\x12\x16\n" +
+	"\x06paused\x18\x1a \x01(\bR\x06paused\"Q\n" +
 	"\n" +
 	"OpenPrompt\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12+\n" +
@@ -3273,118 +3535,125 @@ func file_pkg_wire_wirepb_table_proto_rawDescGZIP() []byte {
 	return file_pkg_wire_wirepb_table_proto_rawDescData
 }
 
-var file_pkg_wire_wirepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_pkg_wire_wirepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 35)
+var file_pkg_wire_wirepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
+var file_pkg_wire_wirepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 37)
 var file_pkg_wire_wirepb_table_proto_goTypes = []any{
 	(Ending)(0),                 // 0: teahouse.v1.Ending
-	(AutoPlayChanged_Reason)(0), // 1: teahouse.v1.AutoPlayChanged.Reason
-	(*Notice)(nil),              // 2: teahouse.v1.Notice
-	(*Watched)(nil),             // 3: teahouse.v1.Watched
-	(*WatchedItem)(nil),         // 4: teahouse.v1.WatchedItem
-	(*Missed)(nil),              // 5: teahouse.v1.Missed
-	(*Maintenance)(nil),         // 6: teahouse.v1.Maintenance
-	(*Renewed)(nil),             // 7: teahouse.v1.Renewed
-	(*Waiting)(nil),             // 8: teahouse.v1.Waiting
-	(*Moving)(nil),              // 9: teahouse.v1.Moving
-	(*Progress)(nil),            // 10: teahouse.v1.Progress
-	(*Matched)(nil),             // 11: teahouse.v1.Matched
-	(*Unqueued)(nil),            // 12: teahouse.v1.Unqueued
-	(*Detached)(nil),            // 13: teahouse.v1.Detached
-	(*TableEvent)(nil),          // 14: teahouse.v1.TableEvent
-	(*Opened)(nil),              // 15: teahouse.v1.Opened
-	(*Limit)(nil),               // 16: teahouse.v1.Limit
-	(*SeatInfo)(nil),            // 17: teahouse.v1.SeatInfo
-	(*SeatChanged)(nil),         // 18: teahouse.v1.SeatChanged
-	(*Ready)(nil),               // 19: teahouse.v1.Ready
-	(*Closed)(nil),              // 20: teahouse.v1.Closed
-	(*Resigned)(nil),            // 21: teahouse.v1.Resigned
-	(*Turn)(nil),                // 22: teahouse.v1.Turn
-	(*SeatClock)(nil),           // 23: teahouse.v1.SeatClock
-	(*Prolonged)(nil),           // 24: teahouse.v1.Prolonged
-	(*Committed)(nil),           // 25: teahouse.v1.Committed
-	(*Delayed)(nil),             // 26: teahouse.v1.Delayed
-	(*HandStarted)(nil),         // 27: teahouse.v1.HandStarted
-	(*Prompt)(nil),              // 28: teahouse.v1.Prompt
-	(*AutoPlayChanged)(nil),     // 29: teahouse.v1.AutoPlayChanged
-	(*HandEnded)(nil),           // 30: teahouse.v1.HandEnded
-	(*HandSettled)(nil),         // 31: teahouse.v1.HandSettled
-	(*RoundEnded)(nil),          // 32: teahouse.v1.RoundEnded
-	(*Revealed)(nil),            // 33: teahouse.v1.Revealed
-	(*Released)(nil),            // 34: teahouse.v1.Released
-	(*TableView)(nil),           // 35: teahouse.v1.TableView
-	(*OpenPrompt)(nil),          // 36: teahouse.v1.OpenPrompt
-	(*Said)(nil),                // 37: teahouse.v1.Said
-	(*Room)(nil),                // 38: teahouse.v1.Room
-	(*Friend)(nil),              // 39: teahouse.v1.Friend
-	(*Invited)(nil),             // 40: teahouse.v1.Invited
-	(*News)(nil),                // 41: teahouse.v1.News
-	(*Screen)(nil),              // 42: teahouse.v1.Screen
-	(*Removed)(nil),             // 43: teahouse.v1.Removed
-	(*Moderated)(nil),           // 44: teahouse.v1.Moderated
-	(*ChatLine)(nil),            // 45: teahouse.v1.ChatLine
-	(Code)(0),                   // 46: teahouse.v1.Code
+	(MatchChanged_Kind)(0),      // 1: teahouse.v1.MatchChanged.Kind
+	(AutoPlayChanged_Reason)(0), // 2: teahouse.v1.AutoPlayChanged.Reason
+	(*Notice)(nil),              // 3: teahouse.v1.Notice
+	(*MatchChanged)(nil),        // 4: teahouse.v1.MatchChanged
+	(*Watched)(nil),             // 5: teahouse.v1.Watched
+	(*WatchedItem)(nil),         // 6: teahouse.v1.WatchedItem
+	(*Missed)(nil),              // 7: teahouse.v1.Missed
+	(*Maintenance)(nil),         // 8: teahouse.v1.Maintenance
+	(*Renewed)(nil),             // 9: teahouse.v1.Renewed
+	(*Waiting)(nil),             // 10: teahouse.v1.Waiting
+	(*Moving)(nil),              // 11: teahouse.v1.Moving
+	(*Progress)(nil),            // 12: teahouse.v1.Progress
+	(*Matched)(nil),             // 13: teahouse.v1.Matched
+	(*Unqueued)(nil),            // 14: teahouse.v1.Unqueued
+	(*Detached)(nil),            // 15: teahouse.v1.Detached
+	(*TableEvent)(nil),          // 16: teahouse.v1.TableEvent
+	(*Opened)(nil),              // 17: teahouse.v1.Opened
+	(*Limit)(nil),               // 18: teahouse.v1.Limit
+	(*SeatInfo)(nil),            // 19: teahouse.v1.SeatInfo
+	(*SeatChanged)(nil),         // 20: teahouse.v1.SeatChanged
+	(*Ready)(nil),               // 21: teahouse.v1.Ready
+	(*Closed)(nil),              // 22: teahouse.v1.Closed
+	(*Paused)(nil),              // 23: teahouse.v1.Paused
+	(*Resigned)(nil),            // 24: teahouse.v1.Resigned
+	(*Turn)(nil),                // 25: teahouse.v1.Turn
+	(*SeatClock)(nil),           // 26: teahouse.v1.SeatClock
+	(*Prolonged)(nil),           // 27: teahouse.v1.Prolonged
+	(*Committed)(nil),           // 28: teahouse.v1.Committed
+	(*Delayed)(nil),             // 29: teahouse.v1.Delayed
+	(*HandStarted)(nil),         // 30: teahouse.v1.HandStarted
+	(*Prompt)(nil),              // 31: teahouse.v1.Prompt
+	(*AutoPlayChanged)(nil),     // 32: teahouse.v1.AutoPlayChanged
+	(*HandEnded)(nil),           // 33: teahouse.v1.HandEnded
+	(*HandSettled)(nil),         // 34: teahouse.v1.HandSettled
+	(*RoundEnded)(nil),          // 35: teahouse.v1.RoundEnded
+	(*Revealed)(nil),            // 36: teahouse.v1.Revealed
+	(*Released)(nil),            // 37: teahouse.v1.Released
+	(*TableView)(nil),           // 38: teahouse.v1.TableView
+	(*OpenPrompt)(nil),          // 39: teahouse.v1.OpenPrompt
+	(*Said)(nil),                // 40: teahouse.v1.Said
+	(*Room)(nil),                // 41: teahouse.v1.Room
+	(*Friend)(nil),              // 42: teahouse.v1.Friend
+	(*Invited)(nil),             // 43: teahouse.v1.Invited
+	(*News)(nil),                // 44: teahouse.v1.News
+	(*Screen)(nil),              // 45: teahouse.v1.Screen
+	(*Removed)(nil),             // 46: teahouse.v1.Removed
+	(*Moderated)(nil),           // 47: teahouse.v1.Moderated
+	(Code)(0),                   // 48: teahouse.v1.Code
+	(*ChatLine)(nil),            // 49: teahouse.v1.ChatLine
 }
 var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
-	11, // 0: teahouse.v1.Notice.matched:type_name -> teahouse.v1.Matched
-	13, // 1: teahouse.v1.Notice.detached:type_name -> teahouse.v1.Detached
-	12, // 2: teahouse.v1.Notice.unqueued:type_name -> teahouse.v1.Unqueued
-	8,  // 3: teahouse.v1.Notice.waiting:type_name -> teahouse.v1.Waiting
-	9,  // 4: teahouse.v1.Notice.moving:type_name -> teahouse.v1.Moving
-	10, // 5: teahouse.v1.Notice.progress:type_name -> teahouse.v1.Progress
-	7,  // 6: teahouse.v1.Notice.renewed:type_name -> teahouse.v1.Renewed
-	37, // 7: teahouse.v1.Notice.said:type_name -> teahouse.v1.Said
-	5,  // 8: teahouse.v1.Notice.missed:type_name -> teahouse.v1.Missed
-	38, // 9: teahouse.v1.Notice.room:type_name -> teahouse.v1.Room
-	39, // 10: teahouse.v1.Notice.friend:type_name -> teahouse.v1.Friend
-	40, // 11: teahouse.v1.Notice.invited:type_name -> teahouse.v1.Invited
-	41, // 12: teahouse.v1.Notice.news:type_name -> teahouse.v1.News
-	6,  // 13: teahouse.v1.Notice.maintenance:type_name -> teahouse.v1.Maintenance
-	3,  // 14: teahouse.v1.Notice.watched:type_name -> teahouse.v1.Watched
-	42, // 15: teahouse.v1.Notice.screen:type_name -> teahouse.v1.Screen
-	43, // 16: teahouse.v1.Notice.removed:type_name -> teahouse.v1.Removed
-	44, // 17: teahouse.v1.Notice.moderated:type_name -> teahouse.v1.Moderated
-	4,  // 18: teahouse.v1.Watched.items:type_name -> teahouse.v1.WatchedItem
-	45, // 19: teahouse.v1.Watched.said:type_name -> teahouse.v1.ChatLine
-	35, // 20: teahouse.v1.WatchedItem.view:type_name -> teahouse.v1.TableView
-	14, // 21: teahouse.v1.WatchedItem.event:type_name -> teahouse.v1.TableEvent
-	46, // 22: teahouse.v1.Unqueued.code:type_name -> teahouse.v1.Code
-	46, // 23: teahouse.v1.Detached.code:type_name -> teahouse.v1.Code
-	15, // 24: teahouse.v1.TableEvent.opened:type_name -> teahouse.v1.Opened
-	27, // 25: teahouse.v1.TableEvent.hand_started:type_name -> teahouse.v1.HandStarted
-	28, // 26: teahouse.v1.TableEvent.prompt:type_name -> teahouse.v1.Prompt
-	29, // 27: teahouse.v1.TableEvent.auto_play:type_name -> teahouse.v1.AutoPlayChanged
-	30, // 28: teahouse.v1.TableEvent.hand_ended:type_name -> teahouse.v1.HandEnded
-	31, // 29: teahouse.v1.TableEvent.hand_settled:type_name -> teahouse.v1.HandSettled
-	32, // 30: teahouse.v1.TableEvent.round_ended:type_name -> teahouse.v1.RoundEnded
-	34, // 31: teahouse.v1.TableEvent.released:type_name -> teahouse.v1.Released
-	25, // 32: teahouse.v1.TableEvent.committed:type_name -> teahouse.v1.Committed
-	26, // 33: teahouse.v1.TableEvent.delayed:type_name -> teahouse.v1.Delayed
-	18, // 34: teahouse.v1.TableEvent.seat_changed:type_name -> teahouse.v1.SeatChanged
-	19, // 35: teahouse.v1.TableEvent.ready:type_name -> teahouse.v1.Ready
-	24, // 36: teahouse.v1.TableEvent.prolonged:type_name -> teahouse.v1.Prolonged
-	21, // 37: teahouse.v1.TableEvent.resigned:type_name -> teahouse.v1.Resigned
-	20, // 38: teahouse.v1.TableEvent.closed:type_name -> teahouse.v1.Closed
-	22, // 39: teahouse.v1.TableEvent.turn:type_name -> teahouse.v1.Turn
-	17, // 40: teahouse.v1.Opened.seats:type_name -> teahouse.v1.SeatInfo
-	16, // 41: teahouse.v1.Opened.limits:type_name -> teahouse.v1.Limit
-	23, // 42: teahouse.v1.Turn.clocks:type_name -> teahouse.v1.SeatClock
-	46, // 43: teahouse.v1.Delayed.code:type_name -> teahouse.v1.Code
-	1,  // 44: teahouse.v1.AutoPlayChanged.reason:type_name -> teahouse.v1.AutoPlayChanged.Reason
-	33, // 45: teahouse.v1.RoundEnded.revealed:type_name -> teahouse.v1.Revealed
-	0,  // 46: teahouse.v1.RoundEnded.ending:type_name -> teahouse.v1.Ending
-	15, // 47: teahouse.v1.TableView.opened:type_name -> teahouse.v1.Opened
-	36, // 48: teahouse.v1.TableView.prompt:type_name -> teahouse.v1.OpenPrompt
-	25, // 49: teahouse.v1.TableView.committed:type_name -> teahouse.v1.Committed
-	33, // 50: teahouse.v1.TableView.revealed:type_name -> teahouse.v1.Revealed
-	26, // 51: teahouse.v1.TableView.delayed:type_name -> teahouse.v1.Delayed
-	22, // 52: teahouse.v1.TableView.turn:type_name -> teahouse.v1.Turn
-	0,  // 53: teahouse.v1.TableView.ending:type_name -> teahouse.v1.Ending
-	28, // 54: teahouse.v1.OpenPrompt.prompt:type_name -> teahouse.v1.Prompt
-	55, // [55:55] is the sub-list for method output_type
-	55, // [55:55] is the sub-list for method input_type
-	55, // [55:55] is the sub-list for extension type_name
-	55, // [55:55] is the sub-list for extension extendee
-	0,  // [0:55] is the sub-list for field type_name
+	13, // 0: teahouse.v1.Notice.matched:type_name -> teahouse.v1.Matched
+	15, // 1: teahouse.v1.Notice.detached:type_name -> teahouse.v1.Detached
+	14, // 2: teahouse.v1.Notice.unqueued:type_name -> teahouse.v1.Unqueued
+	10, // 3: teahouse.v1.Notice.waiting:type_name -> teahouse.v1.Waiting
+	11, // 4: teahouse.v1.Notice.moving:type_name -> teahouse.v1.Moving
+	12, // 5: teahouse.v1.Notice.progress:type_name -> teahouse.v1.Progress
+	9,  // 6: teahouse.v1.Notice.renewed:type_name -> teahouse.v1.Renewed
+	40, // 7: teahouse.v1.Notice.said:type_name -> teahouse.v1.Said
+	7,  // 8: teahouse.v1.Notice.missed:type_name -> teahouse.v1.Missed
+	41, // 9: teahouse.v1.Notice.room:type_name -> teahouse.v1.Room
+	42, // 10: teahouse.v1.Notice.friend:type_name -> teahouse.v1.Friend
+	43, // 11: teahouse.v1.Notice.invited:type_name -> teahouse.v1.Invited
+	44, // 12: teahouse.v1.Notice.news:type_name -> teahouse.v1.News
+	8,  // 13: teahouse.v1.Notice.maintenance:type_name -> teahouse.v1.Maintenance
+	5,  // 14: teahouse.v1.Notice.watched:type_name -> teahouse.v1.Watched
+	45, // 15: teahouse.v1.Notice.screen:type_name -> teahouse.v1.Screen
+	46, // 16: teahouse.v1.Notice.removed:type_name -> teahouse.v1.Removed
+	47, // 17: teahouse.v1.Notice.moderated:type_name -> teahouse.v1.Moderated
+	4,  // 18: teahouse.v1.Notice.match_changed:type_name -> teahouse.v1.MatchChanged
+	1,  // 19: teahouse.v1.MatchChanged.kind:type_name -> teahouse.v1.MatchChanged.Kind
+	48, // 20: teahouse.v1.MatchChanged.code:type_name -> teahouse.v1.Code
+	6,  // 21: teahouse.v1.Watched.items:type_name -> teahouse.v1.WatchedItem
+	49, // 22: teahouse.v1.Watched.said:type_name -> teahouse.v1.ChatLine
+	38, // 23: teahouse.v1.WatchedItem.view:type_name -> teahouse.v1.TableView
+	16, // 24: teahouse.v1.WatchedItem.event:type_name -> teahouse.v1.TableEvent
+	48, // 25: teahouse.v1.Unqueued.code:type_name -> teahouse.v1.Code
+	48, // 26: teahouse.v1.Detached.code:type_name -> teahouse.v1.Code
+	17, // 27: teahouse.v1.TableEvent.opened:type_name -> teahouse.v1.Opened
+	30, // 28: teahouse.v1.TableEvent.hand_started:type_name -> teahouse.v1.HandStarted
+	31, // 29: teahouse.v1.TableEvent.prompt:type_name -> teahouse.v1.Prompt
+	32, // 30: teahouse.v1.TableEvent.auto_play:type_name -> teahouse.v1.AutoPlayChanged
+	33, // 31: teahouse.v1.TableEvent.hand_ended:type_name -> teahouse.v1.HandEnded
+	34, // 32: teahouse.v1.TableEvent.hand_settled:type_name -> teahouse.v1.HandSettled
+	35, // 33: teahouse.v1.TableEvent.round_ended:type_name -> teahouse.v1.RoundEnded
+	37, // 34: teahouse.v1.TableEvent.released:type_name -> teahouse.v1.Released
+	28, // 35: teahouse.v1.TableEvent.committed:type_name -> teahouse.v1.Committed
+	29, // 36: teahouse.v1.TableEvent.delayed:type_name -> teahouse.v1.Delayed
+	20, // 37: teahouse.v1.TableEvent.seat_changed:type_name -> teahouse.v1.SeatChanged
+	21, // 38: teahouse.v1.TableEvent.ready:type_name -> teahouse.v1.Ready
+	27, // 39: teahouse.v1.TableEvent.prolonged:type_name -> teahouse.v1.Prolonged
+	24, // 40: teahouse.v1.TableEvent.resigned:type_name -> teahouse.v1.Resigned
+	22, // 41: teahouse.v1.TableEvent.closed:type_name -> teahouse.v1.Closed
+	23, // 42: teahouse.v1.TableEvent.paused:type_name -> teahouse.v1.Paused
+	25, // 43: teahouse.v1.TableEvent.turn:type_name -> teahouse.v1.Turn
+	19, // 44: teahouse.v1.Opened.seats:type_name -> teahouse.v1.SeatInfo
+	18, // 45: teahouse.v1.Opened.limits:type_name -> teahouse.v1.Limit
+	26, // 46: teahouse.v1.Turn.clocks:type_name -> teahouse.v1.SeatClock
+	48, // 47: teahouse.v1.Delayed.code:type_name -> teahouse.v1.Code
+	2,  // 48: teahouse.v1.AutoPlayChanged.reason:type_name -> teahouse.v1.AutoPlayChanged.Reason
+	36, // 49: teahouse.v1.RoundEnded.revealed:type_name -> teahouse.v1.Revealed
+	0,  // 50: teahouse.v1.RoundEnded.ending:type_name -> teahouse.v1.Ending
+	17, // 51: teahouse.v1.TableView.opened:type_name -> teahouse.v1.Opened
+	39, // 52: teahouse.v1.TableView.prompt:type_name -> teahouse.v1.OpenPrompt
+	28, // 53: teahouse.v1.TableView.committed:type_name -> teahouse.v1.Committed
+	36, // 54: teahouse.v1.TableView.revealed:type_name -> teahouse.v1.Revealed
+	29, // 55: teahouse.v1.TableView.delayed:type_name -> teahouse.v1.Delayed
+	25, // 56: teahouse.v1.TableView.turn:type_name -> teahouse.v1.Turn
+	0,  // 57: teahouse.v1.TableView.ending:type_name -> teahouse.v1.Ending
+	31, // 58: teahouse.v1.OpenPrompt.prompt:type_name -> teahouse.v1.Prompt
+	59, // [59:59] is the sub-list for method output_type
+	59, // [59:59] is the sub-list for method input_type
+	59, // [59:59] is the sub-list for extension type_name
+	59, // [59:59] is the sub-list for extension extendee
+	0,  // [0:59] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_table_proto_init() }
@@ -3415,12 +3684,13 @@ func file_pkg_wire_wirepb_table_proto_init() {
 		(*Notice_Screen)(nil),
 		(*Notice_Removed)(nil),
 		(*Notice_Moderated)(nil),
+		(*Notice_MatchChanged)(nil),
 	}
-	file_pkg_wire_wirepb_table_proto_msgTypes[2].OneofWrappers = []any{
+	file_pkg_wire_wirepb_table_proto_msgTypes[3].OneofWrappers = []any{
 		(*WatchedItem_View)(nil),
 		(*WatchedItem_Event)(nil),
 	}
-	file_pkg_wire_wirepb_table_proto_msgTypes[12].OneofWrappers = []any{
+	file_pkg_wire_wirepb_table_proto_msgTypes[13].OneofWrappers = []any{
 		(*TableEvent_Opened)(nil),
 		(*TableEvent_HandStarted)(nil),
 		(*TableEvent_Game)(nil),
@@ -3437,14 +3707,15 @@ func file_pkg_wire_wirepb_table_proto_init() {
 		(*TableEvent_Prolonged)(nil),
 		(*TableEvent_Resigned)(nil),
 		(*TableEvent_Closed)(nil),
+		(*TableEvent_Paused)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_wire_wirepb_table_proto_rawDesc), len(file_pkg_wire_wirepb_table_proto_rawDesc)),
-			NumEnums:      2,
-			NumMessages:   35,
+			NumEnums:      3,
+			NumMessages:   37,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

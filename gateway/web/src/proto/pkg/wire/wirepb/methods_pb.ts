@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file pkg/wire/wirepb/methods.proto.
  */
 export const file_pkg_wire_wirepb_methods: GenFile = /*@__PURE__*/
-  fileDesc("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiPgoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJIjoKCEh0dHBPaWRjEhAKCGlkX3Rva2VuGAEgASgJEg4KBmRldmljZRgCIAEoCRIMCgRsaW5rGAQgASgIIlAKEEF1dGhvcml6ZVJlcXVlc3QSDgoGaXNzdWVyGAEgASgJEhQKDHJlZGlyZWN0X3VyaRgCIAEoCRIWCg5yZWF1dGhlbnRpY2F0ZRgDIAEoCCIvCg5BdXRob3JpemVSZXBseRILCgN1cmwYASABKAkSEAoIdmVyaWZpZXIYAiABKAkiWwoPRXhjaGFuZ2VSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSEAoIdmVyaWZpZXIYAyABKAkSEAoIcmVzcG9uc2UYBCABKAkiIQoNRXhjaGFuZ2VSZXBseRIQCghpZF90b2tlbhgBIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAkisQEKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMiDAoKSHR0cFJlc3VtZSI+CgxIdHRwUmVnaXN0ZXISDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiiAEKCUh0dHBMb2dpbhIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRITCgZhY2Nlc3MYAyABKAlIAIgBARIbCg5hY2Nlc3Nfc2Vjb25kcxgEIAEoDUgBiAEBEg0KBWd1ZXN0GAUgASgIQgkKB19hY2Nlc3NCEQoPX2FjY2Vzc19zZWNvbmRzIg8KDUxvZ291dFJlcXVlc3QiDQoLTG9nb3V0UmVwbHkiWAoLSm9pblJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFc3Rha2UYBCABKA0SDQoFaGFuZHMYBSABKA0iWgoJSm9pblJlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBINCgVmbG9vchgDIAEoBBIOCgZwb2ludHMYBCABKAMSDwoHd2FpdF9tcxgFIAEoDSIvCg1DYW5jZWxSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZ0aWNrZXQYAiABKAQiHAoLQ2FuY2VsUmVwbHkSDQoFdGFibGUYASABKAQiEAoOQmluZGluZ1JlcXVlc3QifwoMQmluZGluZ1JlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCghwcm9ncmVzcxgDIAEoCzIVLnRlYWhvdXNlLnYxLlByb2dyZXNzEicKCHVucXVldWVkGAQgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQiDQoLTGlzdFJlcXVlc3QiMwoJTGlzdFJlcGx5EiYKBnF1ZXVlcxgBIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbyLPAQoJUXVldWVJbmZvEgwKBG5hbWUYASABKAkSJAoFbW9kZXMYAiADKAsyFS50ZWFob3VzZS52MS5Nb2RlSW5mbxIVCg1ib3RzX2FmdGVyX21zGAUgASgNEg4KBnN0YWtlcxgGIAMoDRINCgVoYW5kcxgHIAMoDRINCgVhbG9uZRgIIAEoCBIPCgd1bnRpbWVkGAkgASgIEhQKDG9wZW5fdG9fYm90cxgKIAEoCBIWCg5zdGFydF9hZnRlcl9tcxgLIAEoDUoECAMQBEoECAQQBSLaAgoITW9kZUluZm8SDAoEbmFtZRgBIAEoCRIMCgRnYW1lGAIgASgJEg0KBXNlYXRzGAMgASgNEg0KBXJ1bGVzGAQgASgMEg8KB3dhaXRpbmcYBSABKA0SDwoHcGxheWluZxgGIAEoDRIlCgdmb3JtaW5nGAcgAygLMhQudGVhaG91c2UudjEuRm9ybWluZxINCgVmbG9vchgIIAEoDRIRCgltaW5fc2VhdHMYCSABKA0SDAoEanNvbhgKIAEoCBIPCgdzY29yaW5nGAsgASgJEg8KB25vX2JvdHMYDCABKAgSDQoFdGl0bGUYDSABKAkSDAoEaGVscBgOIAEoCRINCgVoYW5kcxgPIAEoDRINCgV0ZWFtcxgQIAMoDRIVCg11bnRpbWVkX3Jvb21zGBEgASgIEhIKCnRha2VzX2RhdGEYEiABKAgSEwoLcmF0aW5nX21vZGUYEyABKAkiWQoHRm9ybWluZxINCgVzdGFrZRgBIAEoDRINCgVoYW5kcxgCIAEoDRIPCgd3YWl0aW5nGAMgASgNEg4KBnBlb3BsZRgEIAEoDRIPCgd3YWl0X21zGAUgASgNIiMKDUF0dGFjaFJlcXVlc3QSEgoKbGFzdF9ldmVudBgBIAEoBCJECgtBdHRhY2hSZXBseRIMCgRzZWF0GAEgASgNEhMKC25leHRfbnVtYmVyGAIgASgEEhIKCmxhc3RfZXZlbnQYAyABKAQioQEKC01vdmVSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZwcm9tcHQYAiABKAQSDAoEbW92ZRgDIAEoDBIoCglhdXRvX3BsYXkYBCABKA4yFS50ZWFob3VzZS52MS5BdXRvUGxheRINCgVub25jZRgFIAEoDBIMCgRoYW5kGAYgASgNEg0KBXJlYWR5GAcgASgNEg4KBnJlc2lnbhgIIAEoCCIgCglNb3ZlUmVwbHkSEwoLbmV4dF9udW1iZXIYASABKAQiOQoNUmVwb3J0UmVxdWVzdBIMCgRzZWF0GAEgASgNEgwKBGhhbmQYAiABKA0SDAoEdGV4dBgDIAEoCSINCgtSZXBvcnRSZXBseSIOCgxXYXRjaFJlcXVlc3QiRQoKV2F0Y2hSZXBseRIlCgd3YXRjaGVkGAEgASgLMhQudGVhaG91c2UudjEuV2F0Y2hlZBIQCghkZWxheV9tcxgCIAEoDSIQCg5VbndhdGNoUmVxdWVzdCIOCgxVbndhdGNoUmVwbHkiDgoMTGVhdmVSZXF1ZXN0IgwKCkxlYXZlUmVwbHkiEAoOUHJvZmlsZVJlcXVlc3QiagoMUHJvZmlsZVJlcGx5Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg4KBnJhdGluZxgDIAEoAxINCgVzY29yZRgEIAEoAxINCgVoYW5kcxgFIAEoBBIOCgZwb2ludHMYBiABKAMiLQoMSGFuZHNSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNEg4KBmJlZm9yZRgCIAEoBCIyCgpIYW5kc1JlcGx5EiQKBWhhbmRzGAEgAygLMhUudGVhaG91c2UudjEuSGFuZExpbmUieQoISGFuZExpbmUSCgoCaWQYASABKAQSDQoFdGFibGUYAiABKAQSDAoEaGFuZBgDIAEoDRIMCgRzZWF0GAQgASgNEg0KBXNjb3JlGAUgASgDEhgKEGZpbmlzaGVkX3VuaXhfbXMYBiABKAMSDQoFcXVldWUYByABKAkidwoMQm9hcmRSZXF1ZXN0Eg0KBWJvYXJkGAEgASgJEgwKBG1vZGUYAiABKAkSDAoEZnJvbRgDIAEoDRINCgVsaW1pdBgEIAEoDRIOCgZhcm91bmQYBSABKA0SDQoFYW1vbmcYBiABKAkSDgoGYmVmb3JlGAcgASgNIsQBCgpCb2FyZFJlcGx5EiUKBWxpbmVzGAEgAygLMhYudGVhaG91c2UudjEuQm9hcmRMaW5lEg8KB3BsYXllcnMYAiABKAQSIwoDb3duGAMgASgLMhYudGVhaG91c2UudjEuQm9hcmRMaW5lEg0KBW1vZGVzGAQgAygJEhUKDXVudGlsX3VuaXhfbXMYBSABKAMSDwoHcGFydGlhbBgGIAEoCBIPCgdlYXJsaWVyGAcgASgNEhEKCWZpcnN0X2RheRgIIAEoDSJHCglCb2FyZExpbmUSDQoFcGxhY2UYASABKAQSDgoGcGxheWVyGAIgASgEEgwKBG5hbWUYAyABKAkSDQoFdmFsdWUYBCABKAMiSgoLSGFuZFJlcXVlc3QSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRITCgZvZmZzZXQYAyABKA1IAIgBAUIJCgdfb2Zmc2V0IjoKCUhhbmRSZXBseRIPCgdhcmNoaXZlGAEgASgMEgwKBHNpemUYAiABKA0SDgoGc2hhMjU2GAMgASgMKjkKCEF1dG9QbGF5EhIKDkFVVE9fVU5DSEFOR0VEEAASCwoHQVVUT19PThABEgwKCEFVVE9fT0ZGEAIySAoFQm9hcmQSPwoEU2hvdxIZLnRlYWhvdXNlLnYxLkJvYXJkUmVxdWVzdBoXLnRlYWhvdXNlLnYxLkJvYXJkUmVwbHkiA5ACATI9CgNBcHASNgoEQ2FsbBIXLnRlYWhvdXNlLnYxLkFwcFJlcXVlc3QaFS50ZWFob3VzZS52MS5BcHBSZXBseUIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [file_pkg_wire_wirepb_table]);
+  fileDesc("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiPgoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJIjoKCEh0dHBPaWRjEhAKCGlkX3Rva2VuGAEgASgJEg4KBmRldmljZRgCIAEoCRIMCgRsaW5rGAQgASgIIlAKEEF1dGhvcml6ZVJlcXVlc3QSDgoGaXNzdWVyGAEgASgJEhQKDHJlZGlyZWN0X3VyaRgCIAEoCRIWCg5yZWF1dGhlbnRpY2F0ZRgDIAEoCCIvCg5BdXRob3JpemVSZXBseRILCgN1cmwYASABKAkSEAoIdmVyaWZpZXIYAiABKAkiWwoPRXhjaGFuZ2VSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSEAoIdmVyaWZpZXIYAyABKAkSEAoIcmVzcG9uc2UYBCABKAkiIQoNRXhjaGFuZ2VSZXBseRIQCghpZF90b2tlbhgBIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAkisQEKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMiDAoKSHR0cFJlc3VtZSI+CgxIdHRwUmVnaXN0ZXISDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiiAEKCUh0dHBMb2dpbhIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRITCgZhY2Nlc3MYAyABKAlIAIgBARIbCg5hY2Nlc3Nfc2Vjb25kcxgEIAEoDUgBiAEBEg0KBWd1ZXN0GAUgASgIQgkKB19hY2Nlc3NCEQoPX2FjY2Vzc19zZWNvbmRzIg8KDUxvZ291dFJlcXVlc3QiDQoLTG9nb3V0UmVwbHkiWAoLSm9pblJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFc3Rha2UYBCABKA0SDQoFaGFuZHMYBSABKA0iWgoJSm9pblJlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBINCgVmbG9vchgDIAEoBBIOCgZwb2ludHMYBCABKAMSDwoHd2FpdF9tcxgFIAEoDSIvCg1DYW5jZWxSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZ0aWNrZXQYAiABKAQiHAoLQ2FuY2VsUmVwbHkSDQoFdGFibGUYASABKAQiEAoOQmluZGluZ1JlcXVlc3QifwoMQmluZGluZ1JlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCghwcm9ncmVzcxgDIAEoCzIVLnRlYWhvdXNlLnYxLlByb2dyZXNzEicKCHVucXVldWVkGAQgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQiDQoLTGlzdFJlcXVlc3QiYwoJTGlzdFJlcGx5EiYKBnF1ZXVlcxgBIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbxIuCg5jb3JyZXNwb25kZW5jZRgCIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbyLgAQoJUXVldWVJbmZvEgwKBG5hbWUYASABKAkSJAoFbW9kZXMYAiADKAsyFS50ZWFob3VzZS52MS5Nb2RlSW5mbxIVCg1ib3RzX2FmdGVyX21zGAUgASgNEg4KBnN0YWtlcxgGIAMoDRINCgVoYW5kcxgHIAMoDRINCgVhbG9uZRgIIAEoCBIPCgd1bnRpbWVkGAkgASgIEhQKDG9wZW5fdG9fYm90cxgKIAEoCBIWCg5zdGFydF9hZnRlcl9tcxgLIAEoDRIPCgd0dXJuX21zGAwgASgNSgQIAxAESgQIBBAFItoCCghNb2RlSW5mbxIMCgRuYW1lGAEgASgJEgwKBGdhbWUYAiABKAkSDQoFc2VhdHMYAyABKA0SDQoFcnVsZXMYBCABKAwSDwoHd2FpdGluZxgFIAEoDRIPCgdwbGF5aW5nGAYgASgNEiUKB2Zvcm1pbmcYByADKAsyFC50ZWFob3VzZS52MS5Gb3JtaW5nEg0KBWZsb29yGAggASgNEhEKCW1pbl9zZWF0cxgJIAEoDRIMCgRqc29uGAogASgIEg8KB3Njb3JpbmcYCyABKAkSDwoHbm9fYm90cxgMIAEoCBINCgV0aXRsZRgNIAEoCRIMCgRoZWxwGA4gASgJEg0KBWhhbmRzGA8gASgNEg0KBXRlYW1zGBAgAygNEhUKDXVudGltZWRfcm9vbXMYESABKAgSEgoKdGFrZXNfZGF0YRgSIAEoCBITCgtyYXRpbmdfbW9kZRgTIAEoCSJZCgdGb3JtaW5nEg0KBXN0YWtlGAEgASgNEg0KBWhhbmRzGAIgASgNEg8KB3dhaXRpbmcYAyABKA0SDgoGcGVvcGxlGAQgASgNEg8KB3dhaXRfbXMYBSABKA0iIwoNQXR0YWNoUmVxdWVzdBISCgpsYXN0X2V2ZW50GAEgASgEIkQKC0F0dGFjaFJlcGx5EgwKBHNlYXQYASABKA0SEwoLbmV4dF9udW1iZXIYAiABKAQSEgoKbGFzdF9ldmVudBgDIAEoBCIPCg1EZXRhY2hSZXF1ZXN0Ig0KC0RldGFjaFJlcGx5IqEBCgtNb3ZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcHJvbXB0GAIgASgEEgwKBG1vdmUYAyABKAwSKAoJYXV0b19wbGF5GAQgASgOMhUudGVhaG91c2UudjEuQXV0b1BsYXkSDQoFbm9uY2UYBSABKAwSDAoEaGFuZBgGIAEoDRINCgVyZWFkeRgHIAEoDRIOCgZyZXNpZ24YCCABKAgiIAoJTW92ZVJlcGx5EhMKC25leHRfbnVtYmVyGAEgASgEIjkKDVJlcG9ydFJlcXVlc3QSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNEgwKBHRleHQYAyABKAkiDQoLUmVwb3J0UmVwbHkiDgoMV2F0Y2hSZXF1ZXN0IkUKCldhdGNoUmVwbHkSJQoHd2F0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWQSEAoIZGVsYXlfbXMYAiABKA0iEAoOVW53YXRjaFJlcXVlc3QiDgoMVW53YXRjaFJlcGx5Ig4KDExlYXZlUmVxdWVzdCIMCgpMZWF2ZVJlcGx5IhAKDlByb2ZpbGVSZXF1ZXN0ImoKDFByb2ZpbGVSZXBseRIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIOCgZyYXRpbmcYAyABKAMSDQoFc2NvcmUYBCABKAMSDQoFaGFuZHMYBSABKAQSDgoGcG9pbnRzGAYgASgDIi0KDEhhbmRzUmVxdWVzdBINCgVsaW1pdBgBIAEoDRIOCgZiZWZvcmUYAiABKAQiMgoKSGFuZHNSZXBseRIkCgVoYW5kcxgBIAMoCzIVLnRlYWhvdXNlLnYxLkhhbmRMaW5lInkKCEhhbmRMaW5lEgoKAmlkGAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBGhhbmQYAyABKA0SDAoEc2VhdBgEIAEoDRINCgVzY29yZRgFIAEoAxIYChBmaW5pc2hlZF91bml4X21zGAYgASgDEg0KBXF1ZXVlGAcgASgJIncKDEJvYXJkUmVxdWVzdBINCgVib2FyZBgBIAEoCRIMCgRtb2RlGAIgASgJEgwKBGZyb20YAyABKA0SDQoFbGltaXQYBCABKA0SDgoGYXJvdW5kGAUgASgNEg0KBWFtb25nGAYgASgJEg4KBmJlZm9yZRgHIAEoDSLEAQoKQm9hcmRSZXBseRIlCgVsaW5lcxgBIAMoCzIWLnRlYWhvdXNlLnYxLkJvYXJkTGluZRIPCgdwbGF5ZXJzGAIgASgEEiMKA293bhgDIAEoCzIWLnRlYWhvdXNlLnYxLkJvYXJkTGluZRINCgVtb2RlcxgEIAMoCRIVCg11bnRpbF91bml4X21zGAUgASgDEg8KB3BhcnRpYWwYBiABKAgSDwoHZWFybGllchgHIAEoDRIRCglmaXJzdF9kYXkYCCABKA0iRwoJQm9hcmRMaW5lEg0KBXBsYWNlGAEgASgEEg4KBnBsYXllchgCIAEoBBIMCgRuYW1lGAMgASgJEg0KBXZhbHVlGAQgASgDIkoKC0hhbmRSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SEwoGb2Zmc2V0GAMgASgNSACIAQFCCQoHX29mZnNldCI6CglIYW5kUmVwbHkSDwoHYXJjaGl2ZRgBIAEoDBIMCgRzaXplGAIgASgNEg4KBnNoYTI1NhgDIAEoDCo5CghBdXRvUGxheRISCg5BVVRPX1VOQ0hBTkdFRBAAEgsKB0FVVE9fT04QARIMCghBVVRPX09GRhACMkgKBUJvYXJkEj8KBFNob3cSGS50ZWFob3VzZS52MS5Cb2FyZFJlcXVlc3QaFy50ZWFob3VzZS52MS5Cb2FyZFJlcGx5IgOQAgEyPQoDQXBwEjYKBENhbGwSFy50ZWFob3VzZS52MS5BcHBSZXF1ZXN0GhUudGVhaG91c2UudjEuQXBwUmVwbHlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [file_pkg_wire_wirepb_table]);
 
 /**
  * @generated from message teahouse.v1.GuestRequest
@@ -833,6 +833,13 @@ export type ListReply = Message<"teahouse.v1.ListReply"> & {
    * @generated from field: repeated teahouse.v1.QueueInfo queues = 1;
    */
   queues: QueueInfo[];
+
+  /**
+   * the queues that start correspondence matches: enter them with match.join
+   *
+   * @generated from field: repeated teahouse.v1.QueueInfo correspondence = 2;
+   */
+  correspondence: QueueInfo[];
 };
 
 /**
@@ -906,6 +913,13 @@ export type QueueInfo = Message<"teahouse.v1.QueueInfo"> & {
    * @generated from field: uint32 start_after_ms = 11;
    */
   startAfterMs: number;
+
+  /**
+   * of a correspondence queue: the time for a turn
+   *
+   * @generated from field: uint32 turn_ms = 12;
+   */
+  turnMs: number;
 };
 
 /**
@@ -1152,6 +1166,32 @@ export const AttachReplySchema: GenMessage<AttachReply> = /*@__PURE__*/
   messageDesc(file_pkg_wire_wirepb_methods, 32);
 
 /**
+ * @generated from message teahouse.v1.DetachRequest
+ */
+export type DetachRequest = Message<"teahouse.v1.DetachRequest"> & {
+};
+
+/**
+ * Describes the message teahouse.v1.DetachRequest.
+ * Use `create(DetachRequestSchema)` to create a new message.
+ */
+export const DetachRequestSchema: GenMessage<DetachRequest> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_methods, 33);
+
+/**
+ * @generated from message teahouse.v1.DetachReply
+ */
+export type DetachReply = Message<"teahouse.v1.DetachReply"> & {
+};
+
+/**
+ * Describes the message teahouse.v1.DetachReply.
+ * Use `create(DetachReplySchema)` to create a new message.
+ */
+export const DetachReplySchema: GenMessage<DetachReply> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_methods, 34);
+
+/**
  * @generated from message teahouse.v1.MoveRequest
  */
 export type MoveRequest = Message<"teahouse.v1.MoveRequest"> & {
@@ -1215,7 +1255,7 @@ export type MoveRequest = Message<"teahouse.v1.MoveRequest"> & {
  * Use `create(MoveRequestSchema)` to create a new message.
  */
 export const MoveRequestSchema: GenMessage<MoveRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 33);
+  messageDesc(file_pkg_wire_wirepb_methods, 35);
 
 /**
  * @generated from message teahouse.v1.MoveReply
@@ -1232,7 +1272,7 @@ export type MoveReply = Message<"teahouse.v1.MoveReply"> & {
  * Use `create(MoveReplySchema)` to create a new message.
  */
 export const MoveReplySchema: GenMessage<MoveReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 34);
+  messageDesc(file_pkg_wire_wirepb_methods, 36);
 
 /**
  * @generated from message teahouse.v1.ReportRequest
@@ -1263,7 +1303,7 @@ export type ReportRequest = Message<"teahouse.v1.ReportRequest"> & {
  * Use `create(ReportRequestSchema)` to create a new message.
  */
 export const ReportRequestSchema: GenMessage<ReportRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 35);
+  messageDesc(file_pkg_wire_wirepb_methods, 37);
 
 /**
  * @generated from message teahouse.v1.ReportReply
@@ -1276,7 +1316,7 @@ export type ReportReply = Message<"teahouse.v1.ReportReply"> & {
  * Use `create(ReportReplySchema)` to create a new message.
  */
 export const ReportReplySchema: GenMessage<ReportReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 36);
+  messageDesc(file_pkg_wire_wirepb_methods, 38);
 
 /**
  * @generated from message teahouse.v1.WatchRequest
@@ -1289,7 +1329,7 @@ export type WatchRequest = Message<"teahouse.v1.WatchRequest"> & {
  * Use `create(WatchRequestSchema)` to create a new message.
  */
 export const WatchRequestSchema: GenMessage<WatchRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 37);
+  messageDesc(file_pkg_wire_wirepb_methods, 39);
 
 /**
  * @generated from message teahouse.v1.WatchReply
@@ -1315,7 +1355,7 @@ export type WatchReply = Message<"teahouse.v1.WatchReply"> & {
  * Use `create(WatchReplySchema)` to create a new message.
  */
 export const WatchReplySchema: GenMessage<WatchReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 38);
+  messageDesc(file_pkg_wire_wirepb_methods, 40);
 
 /**
  * @generated from message teahouse.v1.UnwatchRequest
@@ -1328,7 +1368,7 @@ export type UnwatchRequest = Message<"teahouse.v1.UnwatchRequest"> & {
  * Use `create(UnwatchRequestSchema)` to create a new message.
  */
 export const UnwatchRequestSchema: GenMessage<UnwatchRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 39);
+  messageDesc(file_pkg_wire_wirepb_methods, 41);
 
 /**
  * @generated from message teahouse.v1.UnwatchReply
@@ -1341,7 +1381,7 @@ export type UnwatchReply = Message<"teahouse.v1.UnwatchReply"> & {
  * Use `create(UnwatchReplySchema)` to create a new message.
  */
 export const UnwatchReplySchema: GenMessage<UnwatchReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 40);
+  messageDesc(file_pkg_wire_wirepb_methods, 42);
 
 /**
  * @generated from message teahouse.v1.LeaveRequest
@@ -1354,7 +1394,7 @@ export type LeaveRequest = Message<"teahouse.v1.LeaveRequest"> & {
  * Use `create(LeaveRequestSchema)` to create a new message.
  */
 export const LeaveRequestSchema: GenMessage<LeaveRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 41);
+  messageDesc(file_pkg_wire_wirepb_methods, 43);
 
 /**
  * @generated from message teahouse.v1.LeaveReply
@@ -1367,7 +1407,7 @@ export type LeaveReply = Message<"teahouse.v1.LeaveReply"> & {
  * Use `create(LeaveReplySchema)` to create a new message.
  */
 export const LeaveReplySchema: GenMessage<LeaveReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 42);
+  messageDesc(file_pkg_wire_wirepb_methods, 44);
 
 /**
  * @generated from message teahouse.v1.ProfileRequest
@@ -1380,7 +1420,7 @@ export type ProfileRequest = Message<"teahouse.v1.ProfileRequest"> & {
  * Use `create(ProfileRequestSchema)` to create a new message.
  */
 export const ProfileRequestSchema: GenMessage<ProfileRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 43);
+  messageDesc(file_pkg_wire_wirepb_methods, 45);
 
 /**
  * @generated from message teahouse.v1.ProfileReply
@@ -1430,7 +1470,7 @@ export type ProfileReply = Message<"teahouse.v1.ProfileReply"> & {
  * Use `create(ProfileReplySchema)` to create a new message.
  */
 export const ProfileReplySchema: GenMessage<ProfileReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 44);
+  messageDesc(file_pkg_wire_wirepb_methods, 46);
 
 /**
  * @generated from message teahouse.v1.HandsRequest
@@ -1456,7 +1496,7 @@ export type HandsRequest = Message<"teahouse.v1.HandsRequest"> & {
  * Use `create(HandsRequestSchema)` to create a new message.
  */
 export const HandsRequestSchema: GenMessage<HandsRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 45);
+  messageDesc(file_pkg_wire_wirepb_methods, 47);
 
 /**
  * @generated from message teahouse.v1.HandsReply
@@ -1473,7 +1513,7 @@ export type HandsReply = Message<"teahouse.v1.HandsReply"> & {
  * Use `create(HandsReplySchema)` to create a new message.
  */
 export const HandsReplySchema: GenMessage<HandsReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 46);
+  messageDesc(file_pkg_wire_wirepb_methods, 48);
 
 /**
  * @generated from message teahouse.v1.HandLine
@@ -1524,7 +1564,7 @@ export type HandLine = Message<"teahouse.v1.HandLine"> & {
  * Use `create(HandLineSchema)` to create a new message.
  */
 export const HandLineSchema: GenMessage<HandLine> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 47);
+  messageDesc(file_pkg_wire_wirepb_methods, 49);
 
 /**
  * @generated from message teahouse.v1.BoardRequest
@@ -1587,7 +1627,7 @@ export type BoardRequest = Message<"teahouse.v1.BoardRequest"> & {
  * Use `create(BoardRequestSchema)` to create a new message.
  */
 export const BoardRequestSchema: GenMessage<BoardRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 48);
+  messageDesc(file_pkg_wire_wirepb_methods, 50);
 
 /**
  * @generated from message teahouse.v1.BoardReply
@@ -1655,7 +1695,7 @@ export type BoardReply = Message<"teahouse.v1.BoardReply"> & {
  * Use `create(BoardReplySchema)` to create a new message.
  */
 export const BoardReplySchema: GenMessage<BoardReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 49);
+  messageDesc(file_pkg_wire_wirepb_methods, 51);
 
 /**
  * @generated from message teahouse.v1.BoardLine
@@ -1691,7 +1731,7 @@ export type BoardLine = Message<"teahouse.v1.BoardLine"> & {
  * Use `create(BoardLineSchema)` to create a new message.
  */
 export const BoardLineSchema: GenMessage<BoardLine> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 50);
+  messageDesc(file_pkg_wire_wirepb_methods, 52);
 
 /**
  * @generated from message teahouse.v1.HandRequest
@@ -1720,7 +1760,7 @@ export type HandRequest = Message<"teahouse.v1.HandRequest"> & {
  * Use `create(HandRequestSchema)` to create a new message.
  */
 export const HandRequestSchema: GenMessage<HandRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 51);
+  messageDesc(file_pkg_wire_wirepb_methods, 53);
 
 /**
  * @generated from message teahouse.v1.HandReply
@@ -1753,7 +1793,7 @@ export type HandReply = Message<"teahouse.v1.HandReply"> & {
  * Use `create(HandReplySchema)` to create a new message.
  */
 export const HandReplySchema: GenMessage<HandReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 52);
+  messageDesc(file_pkg_wire_wirepb_methods, 54);
 
 /**
  * @generated from enum teahouse.v1.AutoPlay

@@ -20,7 +20,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file pkg/wire/wirepb/table.proto.
  */
 export const file_pkg_wire_wirepb_table: GenFile = /*@__PURE__*/
-  fileDesc("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxIuoFCgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAQgYKBGJvZHkikAEKB1dhdGNoZWQSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRIMCgRmcm9tGAMgASgNEicKBWl0ZW1zGAQgAygLMhgudGVhaG91c2UudjEuV2F0Y2hlZEl0ZW0SDAoEb3ZlchgFIAEoCBIjCgRzYWlkGAYgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUiZwoLV2F0Y2hlZEl0ZW0SJgoEdmlldxgBIAEoCzIWLnRlYWhvdXNlLnYxLlRhYmxlVmlld0gAEigKBWV2ZW50GAIgASgLMhcudGVhaG91c2UudjEuVGFibGVFdmVudEgAQgYKBGJvZHkiCAoGTWlzc2VkIioKC01haW50ZW5hbmNlEg0KBWluX21zGAEgASgNEgwKBG92ZXIYAiABKAgiGAoHUmVuZXdlZBINCgV0b2tlbhgBIAEoCSImCgdXYWl0aW5nEg0KBXRhYmxlGAEgASgEEgwKBG92ZXIYAiABKAgiFwoGTW92aW5nEg0KBXRhYmxlGAEgASgEIpoBCghQcm9ncmVzcxIOCgZ0aWNrZXQYASABKAQSEQoJd2FpdGVkX21zGAIgASgNEg4KBnBlb3BsZRgDIAEoDRINCgVzZWF0cxgEIAEoDRISCgpib3RzX2luX21zGAUgASgNEg8KB3dhaXRfbXMYBiABKA0SEQoJbWluX3NlYXRzGAcgASgNEhQKDHN0YXJ0c19pbl9tcxgIIAEoDSIoCgdNYXRjaGVkEg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBCI7CghVbnF1ZXVlZBIOCgZ0aWNrZXQYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiOgoIRGV0YWNoZWQSDQoFdGFibGUYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUi3wUKClRhYmxlRXZlbnQSJQoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkSAASMAoMaGFuZF9zdGFydGVkGAIgASgLMhgudGVhaG91c2UudjEuSGFuZFN0YXJ0ZWRIABIOCgRnYW1lGAMgASgMSAASJQoGcHJvbXB0GAQgASgLMhMudGVhaG91c2UudjEuUHJvbXB0SAASMQoJYXV0b19wbGF5GAUgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkSAASLAoKaGFuZF9lbmRlZBgGIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZEgAEjAKDGhhbmRfc2V0dGxlZBgHIAEoCzIYLnRlYWhvdXNlLnYxLkhhbmRTZXR0bGVkSAASLgoLcm91bmRfZW5kZWQYCCABKAsyFy50ZWFob3VzZS52MS5Sb3VuZEVuZGVkSAASKQoIcmVsZWFzZWQYCSABKAsyFS50ZWFob3VzZS52MS5SZWxlYXNlZEgAEisKCWNvbW1pdHRlZBgKIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZEgAEicKB2RlbGF5ZWQYCyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkSAASMAoMc2VhdF9jaGFuZ2VkGAwgASgLMhgudGVhaG91c2UudjEuU2VhdENoYW5nZWRIABIjCgVyZWFkeRgNIAEoCzISLnRlYWhvdXNlLnYxLlJlYWR5SAASKwoJcHJvbG9uZ2VkGA4gASgLMhYudGVhaG91c2UudjEuUHJvbG9uZ2VkSAASKQoIcmVzaWduZWQYECABKAsyFS50ZWFob3VzZS52MS5SZXNpZ25lZEgAEiUKBmNsb3NlZBgRIAEoCzITLnRlYWhvdXNlLnYxLkNsb3NlZEgAEh8KBHR1cm4YDyABKAsyES50ZWFob3VzZS52MS5UdXJuQgYKBGJvZHki9AEKBk9wZW5lZBIMCgRnYW1lGAEgASgJEg0KBXJ1bGVzGAIgASgMEiQKBXNlYXRzGAMgAygLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDQoFaGFuZHMYBCABKA0SDQoFc3Rha2UYBSABKA0SIgoGbGltaXRzGAYgAygLMhIudGVhaG91c2UudjEuTGltaXQSEgoKcmVzZXJ2ZV9tcxgHIAEoDRIMCgRqc29uGAggASgIEg8KB3Njb3JpbmcYCSABKAkSFAoMaW5jcmVtZW50X21zGAogASgNEg0KBXRpdGxlGAsgASgJEg0KBXdhaXRzGAwgASgIIjsKBUxpbWl0EhAKCHF1ZXN0aW9uGAEgASgJEhAKCGxpbWl0X21zGAIgASgNEg4KBnNlY3JldBgDIAEoCCJYCghTZWF0SW5mbxIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIQCghzdHJlbmd0aBgDIAEoDRIOCgZyYXRpbmcYBCABKAMSDAoEdGVhbRgFIAEoDSIpCgtTZWF0Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgwKBGhlcmUYAiABKAgiIwoFUmVhZHkSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNIhgKBkNsb3NlZBIOCgZwcm9tcHQYASABKAQiGAoIUmVzaWduZWQSDAoEc2VhdBgBIAEoDSJ1CgRUdXJuEg0KBXNlYXRzGAEgAygNEhAKCGxpbWl0X21zGAIgASgNEhIKCnJlc2VydmVfbXMYAyABKA0SJgoGY2xvY2tzGAQgAygLMhYudGVhaG91c2UudjEuU2VhdENsb2NrEhAKCHBoYXNlX21zGAUgASgNIkIKCVNlYXRDbG9jaxIQCghsaW1pdF9tcxgBIAEoDRISCgpyZXNlcnZlX21zGAIgASgNEg8KB3J1bm5pbmcYAyABKAgiQQoJUHJvbG9uZ2VkEg4KBnByb21wdBgBIAEoBBIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNIj4KCUNvbW1pdHRlZBIMCgRoYW5kGAEgASgNEhIKCmNvbW1pdG1lbnQYAiABKAwSDwoHd2FpdF9tcxgDIAEoDSIqCgdEZWxheWVkEh8KBGNvZGUYASABKA4yES50ZWFob3VzZS52MS5Db2RlIisKC0hhbmRTdGFydGVkEgwKBGhhbmQYASABKA0SDgoGZGVhbGVyGAIgASgNIk4KBlByb21wdBIQCghsaW1pdF9tcxgBIAEoDRIMCgRnYW1lGAIgASgMEhIKCnJlc2VydmVfbXMYAyABKA0SEAoIb3B0aW9uYWwYBCABKAgiswEKD0F1dG9QbGF5Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgoKAm9uGAIgASgIEjMKBnJlYXNvbhgDIAEoDjIjLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZC5SZWFzb24iUQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEgkKBUFTS0VEEAESCAoEQVdBWRACEgwKCFRJTUVPVVRTEAMSDAoIQU5TV0VSRUQQBCJWCglIYW5kRW5kZWQSDAoEaGFuZBgBIAEoDRIOCgZzY29yZXMYAiADKAMSDgoGdG90YWxzGAMgAygDEgwKBGdhbWUYBCABKAwSDQoFcmFua3MYBSADKA0iGwoLSGFuZFNldHRsZWQSDAoEaGFuZBgBIAEoDSK5AQoKUm91bmRFbmRlZBIOCgZ0b3RhbHMYASADKAMSDgoGdm9pZGVkGAIgASgIEicKCHJldmVhbGVkGAMgAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSDgoGcGxhY2VzGAQgAygNEg4KBnJlYXNvbhgFIAEoCRIjCgZlbmRpbmcYBiABKA4yEy50ZWFob3VzZS52MS5FbmRpbmcSDAoEdmlldxgHIAEoDBIPCgd1bnJhdGVkGAggASgIIkYKCFJldmVhbGVkEgwKBGhhbmQYASABKA0SDAoEc2VlZBgCIAEoDBIOCgZub25jZXMYAyADKAwSDgoGZGVhbGVyGAQgASgNIgoKCFJlbGVhc2VkIrcECglUYWJsZVZpZXcSIwoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEgwKBGhhbmQYAiABKA0SDgoGZGVhbGVyGAMgASgNEg4KBnRvdGFscxgEIAMoAxIRCglhdXRvX3BsYXkYBSADKAgSDAoEZ2FtZRgGIAEoDBInCgZwcm9tcHQYByABKAsyFy50ZWFob3VzZS52MS5PcGVuUHJvbXB0EhMKC3JvdW5kX2VuZGVkGAggASgIEhAKCHJlbGVhc2VkGAkgASgIEgwKBHNlYXQYCiABKA0SEwoLbmV4dF9udW1iZXIYCyABKAQSDgoGdm9pZGVkGAwgASgIEikKCWNvbW1pdHRlZBgNIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZBInCghyZXZlYWxlZBgOIAMoCzIVLnRlYWhvdXNlLnYxLlJldmVhbGVkEiUKB2RlbGF5ZWQYDyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkEgwKBGhlcmUYECADKAgSDQoFcmVhZHkYESADKAgSHwoEdHVybhgSIAEoCzIRLnRlYWhvdXNlLnYxLlR1cm4SEAoIcmVzaWduZWQYEyADKAgSDgoGcmVhc29uGBQgASgJEiMKBmVuZGluZxgVIAEoDjITLnRlYWhvdXNlLnYxLkVuZGluZxIOCgZwbGFjZXMYFiADKA0SEgoKZmluYWxfdmlldxgXIAEoDBIPCgd1bnJhdGVkGBggASgIIkEKCk9wZW5Qcm9tcHQSDgoGbnVtYmVyGAEgASgEEiMKBnByb21wdBgCIAEoCzITLnRlYWhvdXNlLnYxLlByb21wdCpyCgZFbmRpbmcSFgoSRU5ESU5HX1VOU1BFQ0lGSUVEEAASEQoNRU5ESU5HX1BMQVlFRBABEhIKDkVORElOR19USU1FT1VUEAISFgoSRU5ESU5HX1JFU0lHTkFUSU9OEAMSEQoNRU5ESU5HX1ZPSURFRBAEQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [file_pkg_wire_wirepb_chat, file_pkg_wire_wirepb_envelope, file_pkg_wire_wirepb_people, file_pkg_wire_wirepb_room]);
+  fileDesc("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxIp4GCgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAEjIKDW1hdGNoX2NoYW5nZWQYFiABKAsyGS50ZWFob3VzZS52MS5NYXRjaENoYW5nZWRIAEIGCgRib2R5IvgBCgxNYXRjaENoYW5nZWQSLAoEa2luZBgBIAEoDjIeLnRlYWhvdXNlLnYxLk1hdGNoQ2hhbmdlZC5LaW5kEgoKAmlkGAIgASgEEg0KBXRhYmxlGAMgASgEEhgKEGRlYWRsaW5lX3VuaXhfbXMYBCABKAMSDgoGdGlja2V0GAUgASgEEh8KBGNvZGUYBiABKA4yES50ZWFob3VzZS52MS5Db2RlIlQKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgsKB1NUQVJURUQQARINCglZT1VSX1RVUk4QAhIMCghGSU5JU0hFRBADEgwKCFVOUVVFVUVEEAQikAEKB1dhdGNoZWQSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRIMCgRmcm9tGAMgASgNEicKBWl0ZW1zGAQgAygLMhgudGVhaG91c2UudjEuV2F0Y2hlZEl0ZW0SDAoEb3ZlchgFIAEoCBIjCgRzYWlkGAYgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUiZwoLV2F0Y2hlZEl0ZW0SJgoEdmlldxgBIAEoCzIWLnRlYWhvdXNlLnYxLlRhYmxlVmlld0gAEigKBWV2ZW50GAIgASgLMhcudGVhaG91c2UudjEuVGFibGVFdmVudEgAQgYKBGJvZHkiCAoGTWlzc2VkIioKC01haW50ZW5hbmNlEg0KBWluX21zGAEgASgNEgwKBG92ZXIYAiABKAgiGAoHUmVuZXdlZBINCgV0b2tlbhgBIAEoCSImCgdXYWl0aW5nEg0KBXRhYmxlGAEgASgEEgwKBG92ZXIYAiABKAgiFwoGTW92aW5nEg0KBXRhYmxlGAEgASgEIpoBCghQcm9ncmVzcxIOCgZ0aWNrZXQYASABKAQSEQoJd2FpdGVkX21zGAIgASgNEg4KBnBlb3BsZRgDIAEoDRINCgVzZWF0cxgEIAEoDRISCgpib3RzX2luX21zGAUgASgNEg8KB3dhaXRfbXMYBiABKA0SEQoJbWluX3NlYXRzGAcgASgNEhQKDHN0YXJ0c19pbl9tcxgIIAEoDSIoCgdNYXRjaGVkEg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBCI7CghVbnF1ZXVlZBIOCgZ0aWNrZXQYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiOgoIRGV0YWNoZWQSDQoFdGFibGUYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUihgYKClRhYmxlRXZlbnQSJQoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkSAASMAoMaGFuZF9zdGFydGVkGAIgASgLMhgudGVhaG91c2UudjEuSGFuZFN0YXJ0ZWRIABIOCgRnYW1lGAMgASgMSAASJQoGcHJvbXB0GAQgASgLMhMudGVhaG91c2UudjEuUHJvbXB0SAASMQoJYXV0b19wbGF5GAUgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkSAASLAoKaGFuZF9lbmRlZBgGIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZEgAEjAKDGhhbmRfc2V0dGxlZBgHIAEoCzIYLnRlYWhvdXNlLnYxLkhhbmRTZXR0bGVkSAASLgoLcm91bmRfZW5kZWQYCCABKAsyFy50ZWFob3VzZS52MS5Sb3VuZEVuZGVkSAASKQoIcmVsZWFzZWQYCSABKAsyFS50ZWFob3VzZS52MS5SZWxlYXNlZEgAEisKCWNvbW1pdHRlZBgKIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZEgAEicKB2RlbGF5ZWQYCyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkSAASMAoMc2VhdF9jaGFuZ2VkGAwgASgLMhgudGVhaG91c2UudjEuU2VhdENoYW5nZWRIABIjCgVyZWFkeRgNIAEoCzISLnRlYWhvdXNlLnYxLlJlYWR5SAASKwoJcHJvbG9uZ2VkGA4gASgLMhYudGVhaG91c2UudjEuUHJvbG9uZ2VkSAASKQoIcmVzaWduZWQYECABKAsyFS50ZWFob3VzZS52MS5SZXNpZ25lZEgAEiUKBmNsb3NlZBgRIAEoCzITLnRlYWhvdXNlLnYxLkNsb3NlZEgAEiUKBnBhdXNlZBgSIAEoCzITLnRlYWhvdXNlLnYxLlBhdXNlZEgAEh8KBHR1cm4YDyABKAsyES50ZWFob3VzZS52MS5UdXJuQgYKBGJvZHkigwIKBk9wZW5lZBIMCgRnYW1lGAEgASgJEg0KBXJ1bGVzGAIgASgMEiQKBXNlYXRzGAMgAygLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDQoFaGFuZHMYBCABKA0SDQoFc3Rha2UYBSABKA0SIgoGbGltaXRzGAYgAygLMhIudGVhaG91c2UudjEuTGltaXQSEgoKcmVzZXJ2ZV9tcxgHIAEoDRIMCgRqc29uGAggASgIEg8KB3Njb3JpbmcYCSABKAkSFAoMaW5jcmVtZW50X21zGAogASgNEg0KBXRpdGxlGAsgASgJEg0KBXdhaXRzGAwgASgIEg0KBW1hdGNoGA0gASgEIjsKBUxpbWl0EhAKCHF1ZXN0aW9uGAEgASgJEhAKCGxpbWl0X21zGAIgASgNEg4KBnNlY3JldBgDIAEoCCJYCghTZWF0SW5mbxIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIQCghzdHJlbmd0aBgDIAEoDRIOCgZyYXRpbmcYBCABKAMSDAoEdGVhbRgFIAEoDSIpCgtTZWF0Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgwKBGhlcmUYAiABKAgiIwoFUmVhZHkSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNIhgKBkNsb3NlZBIOCgZwcm9tcHQYASABKAQiFgoGUGF1c2VkEgwKBG92ZXIYASABKAgiGAoIUmVzaWduZWQSDAoEc2VhdBgBIAEoDSJ1CgRUdXJuEg0KBXNlYXRzGAEgAygNEhAKCGxpbWl0X21zGAIgASgNEhIKCnJlc2VydmVfbXMYAyABKA0SJgoGY2xvY2tzGAQgAygLMhYudGVhaG91c2UudjEuU2VhdENsb2NrEhAKCHBoYXNlX21zGAUgASgNIkIKCVNlYXRDbG9jaxIQCghsaW1pdF9tcxgBIAEoDRISCgpyZXNlcnZlX21zGAIgASgNEg8KB3J1bm5pbmcYAyABKAgiQQoJUHJvbG9uZ2VkEg4KBnByb21wdBgBIAEoBBIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNIj4KCUNvbW1pdHRlZBIMCgRoYW5kGAEgASgNEhIKCmNvbW1pdG1lbnQYAiABKAwSDwoHd2FpdF9tcxgDIAEoDSIqCgdEZWxheWVkEh8KBGNvZGUYASABKA4yES50ZWFob3VzZS52MS5Db2RlIisKC0hhbmRTdGFydGVkEgwKBGhhbmQYASABKA0SDgoGZGVhbGVyGAIgASgNIk4KBlByb21wdBIQCghsaW1pdF9tcxgBIAEoDRIMCgRnYW1lGAIgASgMEhIKCnJlc2VydmVfbXMYAyABKA0SEAoIb3B0aW9uYWwYBCABKAgiswEKD0F1dG9QbGF5Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgoKAm9uGAIgASgIEjMKBnJlYXNvbhgDIAEoDjIjLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZC5SZWFzb24iUQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEgkKBUFTS0VEEAESCAoEQVdBWRACEgwKCFRJTUVPVVRTEAMSDAoIQU5TV0VSRUQQBCJWCglIYW5kRW5kZWQSDAoEaGFuZBgBIAEoDRIOCgZzY29yZXMYAiADKAMSDgoGdG90YWxzGAMgAygDEgwKBGdhbWUYBCABKAwSDQoFcmFua3MYBSADKA0iGwoLSGFuZFNldHRsZWQSDAoEaGFuZBgBIAEoDSK5AQoKUm91bmRFbmRlZBIOCgZ0b3RhbHMYASADKAMSDgoGdm9pZGVkGAIgASgIEicKCHJldmVhbGVkGAMgAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSDgoGcGxhY2VzGAQgAygNEg4KBnJlYXNvbhgFIAEoCRIjCgZlbmRpbmcYBiABKA4yEy50ZWFob3VzZS52MS5FbmRpbmcSDAoEdmlldxgHIAEoDBIPCgd1bnJhdGVkGAggASgIIkYKCFJldmVhbGVkEgwKBGhhbmQYASABKA0SDAoEc2VlZBgCIAEoDBIOCgZub25jZXMYAyADKAwSDgoGZGVhbGVyGAQgASgNIgoKCFJlbGVhc2VkIuEECglUYWJsZVZpZXcSIwoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEgwKBGhhbmQYAiABKA0SDgoGZGVhbGVyGAMgASgNEg4KBnRvdGFscxgEIAMoAxIRCglhdXRvX3BsYXkYBSADKAgSDAoEZ2FtZRgGIAEoDBInCgZwcm9tcHQYByABKAsyFy50ZWFob3VzZS52MS5PcGVuUHJvbXB0EhMKC3JvdW5kX2VuZGVkGAggASgIEhAKCHJlbGVhc2VkGAkgASgIEgwKBHNlYXQYCiABKA0SEwoLbmV4dF9udW1iZXIYCyABKAQSDgoGdm9pZGVkGAwgASgIEikKCWNvbW1pdHRlZBgNIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZBInCghyZXZlYWxlZBgOIAMoCzIVLnRlYWhvdXNlLnYxLlJldmVhbGVkEiUKB2RlbGF5ZWQYDyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkEgwKBGhlcmUYECADKAgSDQoFcmVhZHkYESADKAgSHwoEdHVybhgSIAEoCzIRLnRlYWhvdXNlLnYxLlR1cm4SEAoIcmVzaWduZWQYEyADKAgSDgoGcmVhc29uGBQgASgJEiMKBmVuZGluZxgVIAEoDjITLnRlYWhvdXNlLnYxLkVuZGluZxIOCgZwbGFjZXMYFiADKA0SEgoKZmluYWxfdmlldxgXIAEoDBIPCgd1bnJhdGVkGBggASgIEhgKEHJlc3RvcmVkX3VuaXhfbXMYGSABKAMSDgoGcGF1c2VkGBogASgIIkEKCk9wZW5Qcm9tcHQSDgoGbnVtYmVyGAEgASgEEiMKBnByb21wdBgCIAEoCzITLnRlYWhvdXNlLnYxLlByb21wdCpyCgZFbmRpbmcSFgoSRU5ESU5HX1VOU1BFQ0lGSUVEEAASEQoNRU5ESU5HX1BMQVlFRBABEhIKDkVORElOR19USU1FT1VUEAISFgoSRU5ESU5HX1JFU0lHTkFUSU9OEAMSEQoNRU5ESU5HX1ZPSURFRBAEQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [file_pkg_wire_wirepb_chat, file_pkg_wire_wirepb_envelope, file_pkg_wire_wirepb_people, file_pkg_wire_wirepb_room]);
 
 /**
  * Notice is an unnumbered push that may be lost. For tickets and tables, queue.binding is authoritative.
@@ -145,6 +145,12 @@ export type Notice = Message<"teahouse.v1.Notice"> & {
      */
     value: Moderated;
     case: "moderated";
+  } | {
+    /**
+     * @generated from field: teahouse.v1.MatchChanged match_changed = 22;
+     */
+    value: MatchChanged;
+    case: "matchChanged";
   } | { case: undefined; value?: undefined };
 };
 
@@ -154,6 +160,102 @@ export type Notice = Message<"teahouse.v1.Notice"> & {
  */
 export const NoticeSchema: GenMessage<Notice> = /*@__PURE__*/
   messageDesc(file_pkg_wire_wirepb_table, 0);
+
+/**
+ * MatchChanged reports news about a correspondence match or ticket, wherever the session is attached. match.list is authoritative.
+ *
+ * @generated from message teahouse.v1.MatchChanged
+ */
+export type MatchChanged = Message<"teahouse.v1.MatchChanged"> & {
+  /**
+   * @generated from field: teahouse.v1.MatchChanged.Kind kind = 1;
+   */
+  kind: MatchChanged_Kind;
+
+  /**
+   * as in Match, like table and deadline_unix_ms
+   *
+   * @generated from field: uint64 id = 2;
+   */
+  id: bigint;
+
+  /**
+   * @generated from field: uint64 table = 3;
+   */
+  table: bigint;
+
+  /**
+   * with YOUR_TURN
+   *
+   * @generated from field: int64 deadline_unix_ms = 4;
+   */
+  deadlineUnixMs: bigint;
+
+  /**
+   * with STARTED or UNQUEUED; 0 = the match is not from a queue
+   *
+   * @generated from field: uint64 ticket = 5;
+   */
+  ticket: bigint;
+
+  /**
+   * with UNQUEUED: QUEUE_CLOSED, or WAS_AWAY if the ticket has expired
+   *
+   * @generated from field: teahouse.v1.Code code = 6;
+   */
+  code: Code;
+};
+
+/**
+ * Describes the message teahouse.v1.MatchChanged.
+ * Use `create(MatchChangedSchema)` to create a new message.
+ */
+export const MatchChangedSchema: GenMessage<MatchChanged> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_table, 1);
+
+/**
+ * @generated from enum teahouse.v1.MatchChanged.Kind
+ */
+export enum MatchChanged_Kind {
+  /**
+   * @generated from enum value: KIND_UNSPECIFIED = 0;
+   */
+  KIND_UNSPECIFIED = 0,
+
+  /**
+   * the match has been created, or restored at another table
+   *
+   * @generated from enum value: STARTED = 1;
+   */
+  STARTED = 1,
+
+  /**
+   * the player has a new prompt
+   *
+   * @generated from enum value: YOUR_TURN = 2;
+   */
+  YOUR_TURN = 2,
+
+  /**
+   * the result is in match.list
+   *
+   * @generated from enum value: FINISHED = 3;
+   */
+  FINISHED = 3,
+
+  /**
+   * the ticket has ended without a match
+   *
+   * @generated from enum value: UNQUEUED = 4;
+   */
+  UNQUEUED = 4,
+}
+
+/**
+ * Describes the enum teahouse.v1.MatchChanged.Kind.
+ */
+export const MatchChanged_KindSchema: GenEnum<MatchChanged_Kind> = /*@__PURE__*/
+  enumDesc(file_pkg_wire_wirepb_table, 1, 0);
 
 /**
  * Watched delivers the next part of the latest hand to a spectator. If from exceeds the number of items that
@@ -206,7 +308,7 @@ export type Watched = Message<"teahouse.v1.Watched"> & {
  * Use `create(WatchedSchema)` to create a new message.
  */
 export const WatchedSchema: GenMessage<Watched> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 1);
+  messageDesc(file_pkg_wire_wirepb_table, 2);
 
 /**
  * WatchedItem is public information about a hand. It contains no hidden tiles.
@@ -241,7 +343,7 @@ export type WatchedItem = Message<"teahouse.v1.WatchedItem"> & {
  * Use `create(WatchedItemSchema)` to create a new message.
  */
 export const WatchedItemSchema: GenMessage<WatchedItem> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 2);
+  messageDesc(file_pkg_wire_wirepb_table, 3);
 
 /**
  * Missed means that notices may have been lost. Fetch chat, friends and the room again. Table events are
@@ -257,7 +359,7 @@ export type Missed = Message<"teahouse.v1.Missed"> & {
  * Use `create(MissedSchema)` to create a new message.
  */
 export const MissedSchema: GenMessage<Missed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 3);
+  messageDesc(file_pkg_wire_wirepb_table, 4);
 
 /**
  * Maintenance announces that no new tables will start. Running rounds play to their end.
@@ -285,7 +387,7 @@ export type Maintenance = Message<"teahouse.v1.Maintenance"> & {
  * Use `create(MaintenanceSchema)` to create a new message.
  */
 export const MaintenanceSchema: GenMessage<Maintenance> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 4);
+  messageDesc(file_pkg_wire_wirepb_table, 5);
 
 /**
  * Renewed delivers a token that replaces the client's. Losing it is harmless, because the next login also
@@ -308,7 +410,7 @@ export type Renewed = Message<"teahouse.v1.Renewed"> & {
  * Use `create(RenewedSchema)` to create a new message.
  */
 export const RenewedSchema: GenMessage<Renewed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 5);
+  messageDesc(file_pkg_wire_wirepb_table, 6);
 
 /**
  * Waiting means that the table has no leader at present. Calls already sent are not lost, and are answered
@@ -335,7 +437,7 @@ export type Waiting = Message<"teahouse.v1.Waiting"> & {
  * Use `create(WaitingSchema)` to create a new message.
  */
 export const WaitingSchema: GenMessage<Waiting> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 6);
+  messageDesc(file_pkg_wire_wirepb_table, 7);
 
 /**
  * Moving announces a planned transfer of the table to another node, which pauses it for some milliseconds.
@@ -354,7 +456,7 @@ export type Moving = Message<"teahouse.v1.Moving"> & {
  * Use `create(MovingSchema)` to create a new message.
  */
 export const MovingSchema: GenMessage<Moving> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 7);
+  messageDesc(file_pkg_wire_wirepb_table, 8);
 
 /**
  * Progress reports the state of a waiting ticket.
@@ -420,7 +522,7 @@ export type Progress = Message<"teahouse.v1.Progress"> & {
  * Use `create(ProgressSchema)` to create a new message.
  */
 export const ProgressSchema: GenMessage<Progress> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 8);
+  messageDesc(file_pkg_wire_wirepb_table, 9);
 
 /**
  * Matched means that the ticket has a table. Attach to it.
@@ -444,7 +546,7 @@ export type Matched = Message<"teahouse.v1.Matched"> & {
  * Use `create(MatchedSchema)` to create a new message.
  */
 export const MatchedSchema: GenMessage<Matched> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 9);
+  messageDesc(file_pkg_wire_wirepb_table, 10);
 
 /**
  * Unqueued means that the ticket has ended and the player is at no table.
@@ -470,7 +572,7 @@ export type Unqueued = Message<"teahouse.v1.Unqueued"> & {
  * Use `create(UnqueuedSchema)` to create a new message.
  */
 export const UnqueuedSchema: GenMessage<Unqueued> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 10);
+  messageDesc(file_pkg_wire_wirepb_table, 11);
 
 /**
  * Detached means that the gateway could not reattach to the table, so its events have stopped. Read
@@ -497,7 +599,7 @@ export type Detached = Message<"teahouse.v1.Detached"> & {
  * Use `create(DetachedSchema)` to create a new message.
  */
 export const DetachedSchema: GenMessage<Detached> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 11);
+  messageDesc(file_pkg_wire_wirepb_table, 12);
 
 /**
  * TableEvent is the payload of a Push of kind EVENT.
@@ -606,6 +708,12 @@ export type TableEvent = Message<"teahouse.v1.TableEvent"> & {
      */
     value: Closed;
     case: "closed";
+  } | {
+    /**
+     * @generated from field: teahouse.v1.Paused paused = 18;
+     */
+    value: Paused;
+    case: "paused";
   } | { case: undefined; value?: undefined };
 
   /**
@@ -621,7 +729,7 @@ export type TableEvent = Message<"teahouse.v1.TableEvent"> & {
  * Use `create(TableEventSchema)` to create a new message.
  */
 export const TableEventSchema: GenMessage<TableEvent> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 12);
+  messageDesc(file_pkg_wire_wirepb_table, 13);
 
 /**
  * Opened is the first event of every stream.
@@ -706,6 +814,13 @@ export type Opened = Message<"teahouse.v1.Opened"> & {
    * @generated from field: bool waits = 12;
    */
   waits: boolean;
+
+  /**
+   * Match.id of a correspondence match, which is the table in its commitments; 0 = a live table
+   *
+   * @generated from field: uint64 match = 13;
+   */
+  match: bigint;
 };
 
 /**
@@ -713,7 +828,7 @@ export type Opened = Message<"teahouse.v1.Opened"> & {
  * Use `create(OpenedSchema)` to create a new message.
  */
 export const OpenedSchema: GenMessage<Opened> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 13);
+  messageDesc(file_pkg_wire_wirepb_table, 14);
 
 /**
  * Limit is the time allowed for one kind of prompt.
@@ -748,7 +863,7 @@ export type Limit = Message<"teahouse.v1.Limit"> & {
  * Use `create(LimitSchema)` to create a new message.
  */
 export const LimitSchema: GenMessage<Limit> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 14);
+  messageDesc(file_pkg_wire_wirepb_table, 15);
 
 /**
  * SeatInfo describes a seat's player. Clients derive the avatar and rank from it. The avatar is the first
@@ -798,7 +913,7 @@ export type SeatInfo = Message<"teahouse.v1.SeatInfo"> & {
  * Use `create(SeatInfoSchema)` to create a new message.
  */
 export const SeatInfoSchema: GenMessage<SeatInfo> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 15);
+  messageDesc(file_pkg_wire_wirepb_table, 16);
 
 /**
  * SeatChanged reports whether a player is connected. The first one for a seat reports its arrival.
@@ -822,7 +937,7 @@ export type SeatChanged = Message<"teahouse.v1.SeatChanged"> & {
  * Use `create(SeatChangedSchema)` to create a new message.
  */
 export const SeatChangedSchema: GenMessage<SeatChanged> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 16);
+  messageDesc(file_pkg_wire_wirepb_table, 17);
 
 /**
  * Ready means that a seat wants to skip the rest of the pause before a hand.
@@ -846,7 +961,7 @@ export type Ready = Message<"teahouse.v1.Ready"> & {
  * Use `create(ReadySchema)` to create a new message.
  */
 export const ReadySchema: GenMessage<Ready> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 17);
+  messageDesc(file_pkg_wire_wirepb_table, 18);
 
 /**
  * Closed means that the seat's prompt has ended and no other follows yet. Only JSON games (Opened.json) send
@@ -866,7 +981,28 @@ export type Closed = Message<"teahouse.v1.Closed"> & {
  * Use `create(ClosedSchema)` to create a new message.
  */
 export const ClosedSchema: GenMessage<Closed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 18);
+  messageDesc(file_pkg_wire_wirepb_table, 19);
+
+/**
+ * Paused means that a correspondence match waits for its game's script to work again. Its clocks stand still meanwhile.
+ *
+ * @generated from message teahouse.v1.Paused
+ */
+export type Paused = Message<"teahouse.v1.Paused"> & {
+  /**
+   * the match continues
+   *
+   * @generated from field: bool over = 1;
+   */
+  over: boolean;
+};
+
+/**
+ * Describes the message teahouse.v1.Paused.
+ * Use `create(PausedSchema)` to create a new message.
+ */
+export const PausedSchema: GenMessage<Paused> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_table, 20);
 
 /**
  * Resigned means that a seat has given up the round and takes last place. The round may end early. If it
@@ -886,7 +1022,7 @@ export type Resigned = Message<"teahouse.v1.Resigned"> & {
  * Use `create(ResignedSchema)` to create a new message.
  */
 export const ResignedSchema: GenMessage<Resigned> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 19);
+  messageDesc(file_pkg_wire_wirepb_table, 21);
 
 /**
  * Turn names the seats that the table publicly waits for, and replaces the last Turn. It is the same for all seats. It omits
@@ -935,7 +1071,7 @@ export type Turn = Message<"teahouse.v1.Turn"> & {
  * Use `create(TurnSchema)` to create a new message.
  */
 export const TurnSchema: GenMessage<Turn> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 20);
+  messageDesc(file_pkg_wire_wirepb_table, 22);
 
 /**
  * SeatClock is a seat's remaining time. If it runs, limit_ms is used up first and then reserve_ms.
@@ -964,7 +1100,7 @@ export type SeatClock = Message<"teahouse.v1.SeatClock"> & {
  * Use `create(SeatClockSchema)` to create a new message.
  */
 export const SeatClockSchema: GenMessage<SeatClock> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 21);
+  messageDesc(file_pkg_wire_wirepb_table, 23);
 
 /**
  * Prolonged gives the remaining time of an open prompt that a leader change has extended.
@@ -995,7 +1131,7 @@ export type Prolonged = Message<"teahouse.v1.Prolonged"> & {
  * Use `create(ProlongedSchema)` to create a new message.
  */
 export const ProlongedSchema: GenMessage<Prolonged> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 22);
+  messageDesc(file_pkg_wire_wirepb_table, 24);
 
 /**
  * Committed commits the table to a hand's seed. Until the deal, each seat may send a nonce
@@ -1029,7 +1165,7 @@ export type Committed = Message<"teahouse.v1.Committed"> & {
  * Use `create(CommittedSchema)` to create a new message.
  */
 export const CommittedSchema: GenMessage<Committed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 23);
+  messageDesc(file_pkg_wire_wirepb_table, 25);
 
 /**
  * Delayed means that the next hand is due but cannot be dealt yet.
@@ -1050,7 +1186,7 @@ export type Delayed = Message<"teahouse.v1.Delayed"> & {
  * Use `create(DelayedSchema)` to create a new message.
  */
 export const DelayedSchema: GenMessage<Delayed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 24);
+  messageDesc(file_pkg_wire_wirepb_table, 26);
 
 /**
  * @generated from message teahouse.v1.HandStarted
@@ -1074,7 +1210,7 @@ export type HandStarted = Message<"teahouse.v1.HandStarted"> & {
  * Use `create(HandStartedSchema)` to create a new message.
  */
 export const HandStartedSchema: GenMessage<HandStarted> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 25);
+  messageDesc(file_pkg_wire_wirepb_table, 27);
 
 /**
  * Prompt asks this seat to act. The number of its push identifies it.
@@ -1116,7 +1252,7 @@ export type Prompt = Message<"teahouse.v1.Prompt"> & {
  * Use `create(PromptSchema)` to create a new message.
  */
 export const PromptSchema: GenMessage<Prompt> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 26);
+  messageDesc(file_pkg_wire_wirepb_table, 28);
 
 /**
  * @generated from message teahouse.v1.AutoPlayChanged
@@ -1143,7 +1279,7 @@ export type AutoPlayChanged = Message<"teahouse.v1.AutoPlayChanged"> & {
  * Use `create(AutoPlayChangedSchema)` to create a new message.
  */
 export const AutoPlayChangedSchema: GenMessage<AutoPlayChanged> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 27);
+  messageDesc(file_pkg_wire_wirepb_table, 29);
 
 /**
  * Reason says why auto-play changed. The reason given to other seats never depends on hidden information.
@@ -1189,7 +1325,7 @@ export enum AutoPlayChanged_Reason {
  * Describes the enum teahouse.v1.AutoPlayChanged.Reason.
  */
 export const AutoPlayChanged_ReasonSchema: GenEnum<AutoPlayChanged_Reason> = /*@__PURE__*/
-  enumDesc(file_pkg_wire_wirepb_table, 27, 0);
+  enumDesc(file_pkg_wire_wirepb_table, 29, 0);
 
 /**
  * @generated from message teahouse.v1.HandEnded
@@ -1234,7 +1370,7 @@ export type HandEnded = Message<"teahouse.v1.HandEnded"> & {
  * Use `create(HandEndedSchema)` to create a new message.
  */
 export const HandEndedSchema: GenMessage<HandEnded> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 28);
+  messageDesc(file_pkg_wire_wirepb_table, 30);
 
 /**
  * HandSettled means that the hand's result is stored in the database.
@@ -1253,7 +1389,7 @@ export type HandSettled = Message<"teahouse.v1.HandSettled"> & {
  * Use `create(HandSettledSchema)` to create a new message.
  */
 export const HandSettledSchema: GenMessage<HandSettled> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 29);
+  messageDesc(file_pkg_wire_wirepb_table, 31);
 
 /**
  * @generated from message teahouse.v1.RoundEnded
@@ -1315,7 +1451,7 @@ export type RoundEnded = Message<"teahouse.v1.RoundEnded"> & {
  * Use `create(RoundEndedSchema)` to create a new message.
  */
 export const RoundEndedSchema: GenMessage<RoundEnded> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 30);
+  messageDesc(file_pkg_wire_wirepb_table, 32);
 
 /**
  * Revealed discloses the inputs of a hand's deal.
@@ -1351,7 +1487,7 @@ export type Revealed = Message<"teahouse.v1.Revealed"> & {
  * Use `create(RevealedSchema)` to create a new message.
  */
 export const RevealedSchema: GenMessage<Revealed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 31);
+  messageDesc(file_pkg_wire_wirepb_table, 33);
 
 /**
  * Released is the last event. The players are no longer bound to the table and may queue again.
@@ -1366,7 +1502,7 @@ export type Released = Message<"teahouse.v1.Released"> & {
  * Use `create(ReleasedSchema)` to create a new message.
  */
 export const ReleasedSchema: GenMessage<Released> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 32);
+  messageDesc(file_pkg_wire_wirepb_table, 34);
 
 /**
  * TableView is the payload of a Push of kind SNAPSHOT.
@@ -1527,6 +1663,20 @@ export type TableView = Message<"teahouse.v1.TableView"> & {
    * @generated from field: bool unrated = 24;
    */
   unrated: boolean;
+
+  /**
+   * The match was restored to its position at this time, and any later moves are lost. 0 = it was not, or the seat has moved since.
+   *
+   * @generated from field: int64 restored_unix_ms = 25;
+   */
+  restoredUnixMs: bigint;
+
+  /**
+   * as in Paused
+   *
+   * @generated from field: bool paused = 26;
+   */
+  paused: boolean;
 };
 
 /**
@@ -1534,7 +1684,7 @@ export type TableView = Message<"teahouse.v1.TableView"> & {
  * Use `create(TableViewSchema)` to create a new message.
  */
 export const TableViewSchema: GenMessage<TableView> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 33);
+  messageDesc(file_pkg_wire_wirepb_table, 35);
 
 /**
  * @generated from message teahouse.v1.OpenPrompt
@@ -1560,7 +1710,7 @@ export type OpenPrompt = Message<"teahouse.v1.OpenPrompt"> & {
  * Use `create(OpenPromptSchema)` to create a new message.
  */
 export const OpenPromptSchema: GenMessage<OpenPrompt> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 34);
+  messageDesc(file_pkg_wire_wirepb_table, 36);
 
 /**
  * Ending says why a round ended.

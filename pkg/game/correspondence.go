@@ -1,0 +1,69 @@
+package game
+
+import (
+	"context"
+	"time"
+)
+
+// Limits of correspondence matches.
+const (
+	MaxMatches                = 32 // open matches and tickets of one player
+	MaxCorrespondenceTurn     = 14 * 24 * time.Hour
+	DefaultCorrespondenceTurn = 3 * 24 * time.Hour
+)
+
+// TurnStarted is the type of the Webhook that announces a turn in a correspondence match.
+const TurnStarted = "turn.started"
+
+// Checkpoint is the saved state of an open correspondence match.
+type Checkpoint struct {
+	Match   TableID // the id of its first table
+	Table   TableID // the table that wrote it
+	Changes uint64  // rises with each checkpoint of the match, also across a restore
+	Saved   time.Time
+	Spec    []byte // a linkpb.CreateTable without secrets, from which the coordinator binds the players again
+	State   []byte // contains hidden state, and must reach no player
+}
+
+// Turn is a prompt in a correspondence match.
+type Turn struct {
+	Match, Table            TableID
+	Game, Queue, BackendKey string
+	Hand                    uint32
+	Seat                    int
+	Player                  PlayerID
+	Prompt                  uint64 // with Table and Seat, it determines the webhook's id
+	Deadline                time.Time
+}
+
+// MatchResult is a finished correspondence match. It holds only what all seats may see.
+type MatchResult struct {
+	Match   TableID
+	Ended   time.Time
+	Players []PlayerID // by seat; 0 = a bot
+	Summary []byte     // a wirepb.Match
+	View    []byte     // a wirepb.TableView
+}
+
+// Checkpoints stores open correspondence matches. Only shards and the restore use it. Implementations are safe for concurrent use.
+type Checkpoints interface {
+	// SaveMatches stores checkpoints, and the webhooks of turns, in one transaction. It skips a checkpoint that is older than the stored
+	// one or whose match is finished, and a turn that it already has.
+	SaveMatches(ctx context.Context, cluster string, checkpoints []Checkpoint, turns []Turn) error
+	// FinishMatch replaces a match's checkpoint with its result, unseen by all players. A repetition has no effect.
+	FinishMatch(ctx context.Context, cluster string, result MatchResult) error
+	// OpenMatches lists the checkpoints of matches with ids above after, by id and without State.
+	OpenMatches(ctx context.Context, cluster string, after TableID, limit int) ([]Checkpoint, error)
+	// Checkpoint returns the checkpoint of an open match, or ErrNotFound.
+	Checkpoint(ctx context.Context, cluster string, match TableID) (Checkpoint, error)
+}
+
+// MatchResults is the players' side of finished correspondence matches. It cannot read a checkpoint.
+type MatchResults interface {
+	// UnseenMatches lists a player's unseen results, newest first and without View.
+	UnseenMatches(ctx context.Context, player PlayerID, limit int) ([]MatchResult, error)
+	// UnseenMatch returns one of them with its View, or ErrNotFound.
+	UnseenMatch(ctx context.Context, player PlayerID, match TableID) (MatchResult, error)
+	// SeeMatch removes a result from the player's list, if it is there.
+	SeeMatch(ctx context.Context, player PlayerID, match TableID) error
+}
