@@ -100,11 +100,8 @@ func TestLongMatches(t *testing.T) {
 	for _, lt := range m.long {
 		m.replays(lt, 1)
 	}
-	// A script's record holds its views. A Go game's holds only moves, and its replay needs the version's code.
-	m.replays(finished[1], 2)
-	m.downloads(finished[0])
-	if _, err := m.page(finished[0], 0); game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_NOT_FOUND {
-		t.Errorf("the replay of a withdrawn Go version: %v", err)
+	for _, lt := range finished { // no node has their version any more
+		m.replays(lt, 2)
 	}
 	logs, _ := filepath.Glob(filepath.Join(data, "logs", "node-*.log"))
 	for _, log := range logs {

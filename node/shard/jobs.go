@@ -42,6 +42,9 @@ type job struct {
 	unconfirmed bool
 	// conflict: the last try found a different result in the database.
 	conflict bool
+
+	transcribe  game.Game // not nil = the archive has yet to get a transcript
+	transcribed []byte    // the archive to store; nil = the result's own
 }
 
 func newJobs() jobs {
@@ -58,7 +61,11 @@ func (j *jobs) find(cluster string, t *table.Table) {
 			key := jobKey{table: t.ID(), hand: hand}
 			if r, ok := t.Result(hand); ok && !j.known[key] {
 				r.Key.Cluster, r.JSON = cluster, game.TraitsOf(t.Game()).JSON
-				j.add(&job{key: key, result: r, unconfirmed: t.Checked()})
+				one := &job{key: key, result: r, unconfirmed: t.Checked()}
+				if t.NeedsTranscript() {
+					one.transcribe = t.Game()
+				}
+				j.add(one)
 			}
 			if t.Checked() { // one at a time, because a dispute also discards the later hands
 				break
@@ -124,6 +131,7 @@ func (l *reign) startJobs(ctx context.Context) {
 
 // do tries a job once, in the pool.
 func (s *Shard) do(ctx context.Context, one *job) error {
+	s.transcribe(ctx, one)
 	ctx, cancel := context.WithTimeout(ctx, s.cfg.JobTimeout)
 	defer cancel()
 	if one.unconfirmed {
@@ -141,7 +149,7 @@ func (s *Shard) do(ctx context.Context, one *job) error {
 		}
 		return s.cfg.Ended(ctx, one.ended)
 	}
-	return s.settle(ctx, one.result)
+	return s.settle(ctx, one.result, one.transcribed)
 }
 
 // finishJob handles a job's outcome, on the loop.

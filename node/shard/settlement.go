@@ -9,9 +9,11 @@ import (
 	"teahouse/pkg/planted"
 )
 
-// settle writes a finished hand to the database; it is idempotent.
-func (s *Shard) settle(ctx context.Context, r game.HandResult) error {
-	r.Hash = table.Hash(r)
+// settle writes a finished hand to the database; it is idempotent. transcribed, if not nil, is stored instead of the archive.
+func (s *Shard) settle(ctx context.Context, r game.HandResult, transcribed []byte) error {
+	if r.Hash = table.Hash(r); transcribed != nil {
+		r.Archive = transcribed
+	}
 	r.Finished = s.cfg.Now()
 	if planted.Is(planted.SettleTimeInSum) {
 		r.Hash[0] = byte(r.Finished.UnixMilli())

@@ -5,16 +5,19 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/table"
 	"teahouse/node/table/tabletest"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/typed"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
@@ -309,6 +312,47 @@ func TestRollbackCostsOnlyOpenHands(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestRolledBackHandsReplay(t *testing.T) {
+	v1, v2 := firstRelease(), secondRelease(countMoves)
+	only := func(g game.Game) func(string) (game.Game, bool) {
+		return func(string) (game.Game, bool) { return g, g != nil }
+	}
+	rollouts(t, v2, func(t *testing.T, r *rollout) {
+		r.open(1, 2, 1, "")
+		r.play(1, 4)
+		r.deploy(v1, 0, 0, 1, 2)
+		r.finish(v2, 1, 0)
+		for _, stored := range r.results.all() {
+			download, err := table.Withhold(stored.Archive)
+			if err != nil {
+				t.Fatal(err)
+			}
+			// The hash must not cover the transcript, or a retry by a leader without the version would conflict.
+			bare := stored
+			if bare.Archive = download; table.Hash(bare) != stored.Hash {
+				t.Error("the download is not the archive that was hashed")
+			}
+			want, err := table.Retell(download, only(v2))
+			if err != nil || len(want.Events) < 4 {
+				t.Fatalf("the replay by the rules: %v, %v", want, err)
+			}
+			full := protowire.AppendBytes(protowire.AppendTag(slices.Clone(download), 999, protowire.BytesType), make([]byte, budget.Record-len(download)-20))
+			if long, err := table.Transcribe(full, v2, t.Context().Err); err == nil {
+				t.Errorf("a record of %d bytes", len(long))
+			}
+			// A later version may have dropped the code of the one that was rolled back.
+			changed := secondRelease(func(s *secondState) { s.Extra += 7 })
+			for name, g := range map[string]game.Game{"older version": v1, "no game": nil, "other rules": changed} {
+				got, err := table.Retell(stored.Archive, only(g))
+				if err != nil || !slices.Equal(got.Players, want.Players) ||
+					!proto.Equal(&wirepb.EventsReply{Hand: got.Info, Events: got.Events}, &wirepb.EventsReply{Hand: want.Info, Events: want.Events}) {
+					t.Errorf("%s: the replay is %v, %v; want %v", name, got, err, want)
+				}
+			}
+		}
+	})
 }
 
 // A replica that has quarantined a table does not see its unsettled hands, which delay the other tables.

@@ -20,7 +20,7 @@ func Renamed(archive []byte, names map[game.PlayerID]string) ([]byte, error) {
 	if len(names) == 0 {
 		return archive, nil
 	}
-	return edit(archive, func(m *tablepb.Table) (changed bool) {
+	return edit(archive, func(_ *wirepb.HandArchive, m *tablepb.Table) (changed bool) {
 		for _, s := range m.GetSeats() {
 			if name := names[game.PlayerID(s.GetPlayer())]; name != "" && name != s.GetName() {
 				s.Name, changed = name, true
@@ -30,28 +30,30 @@ func Renamed(archive []byte, names map[game.PlayerID]string) ([]byte, error) {
 	})
 }
 
-// Withhold returns an archive without the private setup data of the table and of its seats. Only the rules decide what a
-// player sees of that, even of the own seat's. Only a table's archive can have such data; a damaged one is an error.
+// Withhold returns an archive without its transcript and the private setup data of the table and its seats. The rules alone
+// decide what a player sees of that data. Only a table's archive can have such data; a damaged one is an error.
 func Withhold(archive []byte) ([]byte, error) {
 	if !bytes.HasPrefix(archive, encode(&wirepb.HandArchive{Version: archiveVersion})) {
 		return archive, nil
 	}
-	return edit(archive, func(m *tablepb.Table) bool {
+	return edit(archive, func(a *wirepb.HandArchive, m *tablepb.Table) bool {
+		transcribed := len(a.Transcript) > 0
+		a.Transcript = nil
 		m.DataWithheld, m.Data = len(m.Data) > 0, nil
 		for _, s := range m.GetSeats() {
 			m.DataWithheld, s.Data = m.DataWithheld || len(s.Data) > 0, nil
 		}
-		return m.DataWithheld
+		return m.DataWithheld || transcribed
 	})
 }
 
-// edit returns an archive whose snapshot f has changed, or the same bytes if f reports no change.
-func edit(archive []byte, f func(*tablepb.Table) (changed bool)) ([]byte, error) {
+// edit returns an archive after f has changed it or its snapshot, or the same bytes if f reports no change.
+func edit(archive []byte, f func(*wirepb.HandArchive, *tablepb.Table) (changed bool)) ([]byte, error) {
 	a, before := new(wirepb.HandArchive), new(tablepb.Table)
 	if err := errors.Join(proto.Unmarshal(archive, a), proto.Unmarshal(a.GetSnapshot(), before)); err != nil {
 		return nil, fmt.Errorf("archive: %w", err)
 	}
-	if !f(before) {
+	if !f(a, before) {
 		return archive, nil
 	}
 	a.Snapshot = encode(before)

@@ -3,6 +3,8 @@ package table
 import (
 	"slices"
 
+	"google.golang.org/protobuf/proto"
+
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -48,10 +50,13 @@ func (t *Teller) Next() ([]*wirepb.HandEvent, *Told, error) {
 	return t.events, told, err
 }
 
-// NewTeller starts before the deal. Its arguments are those of Retell.
+// NewTeller starts before the deal. Its arguments are those of Retell. An archive with a transcript needs no game.
 func NewTeller(archive []byte, games func(name string) (game.Game, bool)) (*Teller, error) {
 	if a := plain(archive); a != nil {
 		return plainTeller(a, games)
+	}
+	if a := new(wirepb.HandArchive); proto.Unmarshal(archive, a) == nil && len(a.GetTranscript()) > 0 {
+		return transcriptTeller(a.GetTranscript())
 	}
 	r, err := newReplayer(archive, games, witness{})
 	if err != nil {
