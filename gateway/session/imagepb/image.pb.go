@@ -402,14 +402,15 @@ func (x *Watching) GetItems() uint32 {
 
 // Stream is what the client gets of a table.
 type Stream struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`       // 0 = none
-	Last          uint64                 `protobuf:"varint,2,opt,name=last,proto3" json:"last,omitempty"`         // number of the last event or snapshot that was forwarded
-	Rewind        bool                   `protobuf:"varint,3,opt,name=rewind,proto3" json:"rewind,omitempty"`     // the next snapshot is taken whatever its number
-	Waiting       bool                   `protobuf:"varint,4,opt,name=waiting,proto3" json:"waiting,omitempty"`   // the client was told that nobody runs the table
-	Released      bool                   `protobuf:"varint,5,opt,name=released,proto3" json:"released,omitempty"` // the table has released the player
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Table          uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`                   // 0 = none
+	Last           uint64                 `protobuf:"varint,2,opt,name=last,proto3" json:"last,omitempty"`                     // number of the last event or snapshot that was forwarded
+	Rewind         bool                   `protobuf:"varint,3,opt,name=rewind,proto3" json:"rewind,omitempty"`                 // the next snapshot is taken whatever its number
+	Waiting        bool                   `protobuf:"varint,4,opt,name=waiting,proto3" json:"waiting,omitempty"`               // the client was told that nobody runs the table
+	Released       bool                   `protobuf:"varint,5,opt,name=released,proto3" json:"released,omitempty"`             // the table has released the player
+	Correspondence bool                   `protobuf:"varint,6,opt,name=correspondence,proto3" json:"correspondence,omitempty"` // the table is a correspondence match
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Stream) Reset() {
@@ -473,6 +474,13 @@ func (x *Stream) GetWaiting() bool {
 func (x *Stream) GetReleased() bool {
 	if x != nil {
 		return x.Released
+	}
+	return false
+}
+
+func (x *Stream) GetCorrespondence() bool {
+	if x != nil {
+		return x.Correspondence
 	}
 	return false
 }
@@ -727,13 +735,14 @@ const file_gateway_session_imagepb_image_proto_rawDesc = "" +
 	"\bWatching\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x12\n" +
 	"\x04hand\x18\x02 \x01(\rR\x04hand\x12\x14\n" +
-	"\x05items\x18\x03 \x01(\rR\x05items\"\x80\x01\n" +
+	"\x05items\x18\x03 \x01(\rR\x05items\"\xa8\x01\n" +
 	"\x06Stream\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x12\n" +
 	"\x04last\x18\x02 \x01(\x04R\x04last\x12\x16\n" +
 	"\x06rewind\x18\x03 \x01(\bR\x06rewind\x12\x18\n" +
 	"\awaiting\x18\x04 \x01(\bR\awaiting\x12\x1a\n" +
-	"\breleased\x18\x05 \x01(\bR\breleased\"a\n" +
+	"\breleased\x18\x05 \x01(\bR\breleased\x12&\n" +
+	"\x0ecorrespondence\x18\x06 \x01(\bR\x0ecorrespondence\"a\n" +
 	"\aBinding\x12\x16\n" +
 	"\x06ticket\x18\x01 \x01(\x04R\x06ticket\x12\x16\n" +
 	"\x06newest\x18\x02 \x01(\x04R\x06newest\x12\x12\n" +

@@ -74,7 +74,7 @@ func (x Shard_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Shard_State.Descriptor instead.
 func (Shard_State) EnumDescriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{42, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{48, 0}
 }
 
 // Batch is one log entry: log time advances, then the commands run in order.
@@ -159,6 +159,9 @@ type Command struct {
 	//	*Command_Maintenance
 	//	*Command_Place
 	//	*Command_Open
+	//	*Command_MatchJoin
+	//	*Command_MatchCancel
+	//	*Command_MatchTickets
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -426,6 +429,33 @@ func (x *Command) GetOpen() *OpenTable {
 	return nil
 }
 
+func (x *Command) GetMatchJoin() *MatchJoin {
+	if x != nil {
+		if x, ok := x.Body.(*Command_MatchJoin); ok {
+			return x.MatchJoin
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetMatchCancel() *MatchCancel {
+	if x != nil {
+		if x, ok := x.Body.(*Command_MatchCancel); ok {
+			return x.MatchCancel
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetMatchTickets() *MatchTickets {
+	if x != nil {
+		if x, ok := x.Body.(*Command_MatchTickets); ok {
+			return x.MatchTickets
+		}
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -530,6 +560,19 @@ type Command_Open struct {
 	Open *OpenTable `protobuf:"bytes,40,opt,name=open,proto3,oneof"` // from level 10 on
 }
 
+type Command_MatchJoin struct {
+	// From level 11 on:
+	MatchJoin *MatchJoin `protobuf:"bytes,60,opt,name=match_join,json=matchJoin,proto3,oneof"`
+}
+
+type Command_MatchCancel struct {
+	MatchCancel *MatchCancel `protobuf:"bytes,61,opt,name=match_cancel,json=matchCancel,proto3,oneof"`
+}
+
+type Command_MatchTickets struct {
+	MatchTickets *MatchTickets `protobuf:"bytes,62,opt,name=match_tickets,json=matchTickets,proto3,oneof"`
+}
+
 func (*Command_Birth) isCommand_Body() {}
 
 func (*Command_TookOver) isCommand_Body() {}
@@ -580,6 +623,459 @@ func (*Command_Place) isCommand_Body() {}
 
 func (*Command_Open) isCommand_Body() {}
 
+func (*Command_MatchJoin) isCommand_Body() {}
+
+func (*Command_MatchCancel) isCommand_Body() {}
+
+func (*Command_MatchTickets) isCommand_Body() {}
+
+// MatchJoin asks for a ticket in a correspondence queue, at most once per key.
+type MatchJoin struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	Epoch         uint64                 `protobuf:"varint,2,opt,name=epoch,proto3" json:"epoch,omitempty"`
+	Key           uint64                 `protobuf:"fixed64,3,opt,name=key,proto3" json:"key,omitempty"`
+	Queue         string                 `protobuf:"bytes,4,opt,name=queue,proto3" json:"queue,omitempty"`
+	Mode          string                 `protobuf:"bytes,5,opt,name=mode,proto3" json:"mode,omitempty"`
+	Hands         uint32                 `protobuf:"varint,6,opt,name=hands,proto3" json:"hands,omitempty"`
+	Rating        int64                  `protobuf:"zigzag64,7,opt,name=rating,proto3" json:"rating,omitempty"`             // as the player is shown it; 0 = not known
+	UnixMs        uint64                 `protobuf:"varint,8,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"` // by the leader's clock, because log time stands still while only such tickets wait
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MatchJoin) Reset() {
+	*x = MatchJoin{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MatchJoin) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MatchJoin) ProtoMessage() {}
+
+func (x *MatchJoin) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MatchJoin.ProtoReflect.Descriptor instead.
+func (*MatchJoin) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *MatchJoin) GetPlayer() uint64 {
+	if x != nil {
+		return x.Player
+	}
+	return 0
+}
+
+func (x *MatchJoin) GetEpoch() uint64 {
+	if x != nil {
+		return x.Epoch
+	}
+	return 0
+}
+
+func (x *MatchJoin) GetKey() uint64 {
+	if x != nil {
+		return x.Key
+	}
+	return 0
+}
+
+func (x *MatchJoin) GetQueue() string {
+	if x != nil {
+		return x.Queue
+	}
+	return ""
+}
+
+func (x *MatchJoin) GetMode() string {
+	if x != nil {
+		return x.Mode
+	}
+	return ""
+}
+
+func (x *MatchJoin) GetHands() uint32 {
+	if x != nil {
+		return x.Hands
+	}
+	return 0
+}
+
+func (x *MatchJoin) GetRating() int64 {
+	if x != nil {
+		return x.Rating
+	}
+	return 0
+}
+
+func (x *MatchJoin) GetUnixMs() uint64 {
+	if x != nil {
+		return x.UnixMs
+	}
+	return 0
+}
+
+// MatchCancel withdraws a waiting correspondence ticket.
+type MatchCancel struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	Epoch         uint64                 `protobuf:"varint,2,opt,name=epoch,proto3" json:"epoch,omitempty"`
+	Ticket        uint64                 `protobuf:"varint,3,opt,name=ticket,proto3" json:"ticket,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MatchCancel) Reset() {
+	*x = MatchCancel{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MatchCancel) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MatchCancel) ProtoMessage() {}
+
+func (x *MatchCancel) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MatchCancel.ProtoReflect.Descriptor instead.
+func (*MatchCancel) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *MatchCancel) GetPlayer() uint64 {
+	if x != nil {
+		return x.Player
+	}
+	return 0
+}
+
+func (x *MatchCancel) GetEpoch() uint64 {
+	if x != nil {
+		return x.Epoch
+	}
+	return 0
+}
+
+func (x *MatchCancel) GetTicket() uint64 {
+	if x != nil {
+		return x.Ticket
+	}
+	return 0
+}
+
+// MatchTickets ends the correspondence tickets that have expired, and runs the matcher over the others.
+type MatchTickets struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Seed          []byte                 `protobuf:"bytes,1,opt,name=seed,proto3" json:"seed,omitempty"`                    // as in Match
+	UnixMs        uint64                 `protobuf:"varint,2,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"` // as in MatchJoin
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MatchTickets) Reset() {
+	*x = MatchTickets{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MatchTickets) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MatchTickets) ProtoMessage() {}
+
+func (x *MatchTickets) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MatchTickets.ProtoReflect.Descriptor instead.
+func (*MatchTickets) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *MatchTickets) GetSeed() []byte {
+	if x != nil {
+		return x.Seed
+	}
+	return nil
+}
+
+func (x *MatchTickets) GetUnixMs() uint64 {
+	if x != nil {
+		return x.UnixMs
+	}
+	return 0
+}
+
+// OpenMatch is a correspondence match that has players.
+type OpenMatch struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Id    uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`       // of its first table
+	Table uint64                 `protobuf:"varint,2,opt,name=table,proto3" json:"table,omitempty"` // confirmed or in an outbox; 0 = it waits for a restore
+	Seats []*MatchSeat           `protobuf:"bytes,3,rep,name=seats,proto3" json:"seats,omitempty"`  // of the players who are still bound to it
+	Queue string                 `protobuf:"bytes,4,opt,name=queue,proto3" json:"queue,omitempty"`
+	Mode  string                 `protobuf:"bytes,5,opt,name=mode,proto3" json:"mode,omitempty"` // empty after a restore from the database
+	// Of a backend's match:
+	Owner         string `protobuf:"bytes,6,opt,name=owner,proto3" json:"owner,omitempty"`
+	Key           string `protobuf:"bytes,7,opt,name=key,proto3" json:"key,omitempty"`         // Order.key_text
+	Digest        uint64 `protobuf:"fixed64,8,opt,name=digest,proto3" json:"digest,omitempty"` // as in Order; 0 after a restore from the database
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *OpenMatch) Reset() {
+	*x = OpenMatch{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *OpenMatch) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*OpenMatch) ProtoMessage() {}
+
+func (x *OpenMatch) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use OpenMatch.ProtoReflect.Descriptor instead.
+func (*OpenMatch) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *OpenMatch) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *OpenMatch) GetTable() uint64 {
+	if x != nil {
+		return x.Table
+	}
+	return 0
+}
+
+func (x *OpenMatch) GetSeats() []*MatchSeat {
+	if x != nil {
+		return x.Seats
+	}
+	return nil
+}
+
+func (x *OpenMatch) GetQueue() string {
+	if x != nil {
+		return x.Queue
+	}
+	return ""
+}
+
+func (x *OpenMatch) GetMode() string {
+	if x != nil {
+		return x.Mode
+	}
+	return ""
+}
+
+func (x *OpenMatch) GetOwner() string {
+	if x != nil {
+		return x.Owner
+	}
+	return ""
+}
+
+func (x *OpenMatch) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *OpenMatch) GetDigest() uint64 {
+	if x != nil {
+		return x.Digest
+	}
+	return 0
+}
+
+// MatchSeat is a player's place in a correspondence match or ticket.
+type MatchSeat struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	Origin        uint64                 `protobuf:"fixed64,2,opt,name=origin,proto3" json:"origin,omitempty"`  // that it counts against; 0 = none
+	Forfeit       bool                   `protobuf:"varint,3,opt,name=forfeit,proto3" json:"forfeit,omitempty"` // the leader is to resign it
+	Rating        int64                  `protobuf:"zigzag64,4,opt,name=rating,proto3" json:"rating,omitempty"` // in a ticket: as in MatchJoin
+	Chosen        uint32                 `protobuf:"varint,5,opt,name=chosen,proto3" json:"chosen,omitempty"`   // in a room's ticket: as in SeatChoice
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MatchSeat) Reset() {
+	*x = MatchSeat{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MatchSeat) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MatchSeat) ProtoMessage() {}
+
+func (x *MatchSeat) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MatchSeat.ProtoReflect.Descriptor instead.
+func (*MatchSeat) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *MatchSeat) GetPlayer() uint64 {
+	if x != nil {
+		return x.Player
+	}
+	return 0
+}
+
+func (x *MatchSeat) GetOrigin() uint64 {
+	if x != nil {
+		return x.Origin
+	}
+	return 0
+}
+
+func (x *MatchSeat) GetForfeit() bool {
+	if x != nil {
+		return x.Forfeit
+	}
+	return false
+}
+
+func (x *MatchSeat) GetRating() int64 {
+	if x != nil {
+		return x.Rating
+	}
+	return 0
+}
+
+func (x *MatchSeat) GetChosen() uint32 {
+	if x != nil {
+		return x.Chosen
+	}
+	return 0
+}
+
+// MatchKey is the ticket that the key of a MatchJoin has got.
+type MatchKey struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Key           uint64                 `protobuf:"fixed64,1,opt,name=key,proto3" json:"key,omitempty"`
+	Ticket        uint64                 `protobuf:"varint,2,opt,name=ticket,proto3" json:"ticket,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MatchKey) Reset() {
+	*x = MatchKey{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MatchKey) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MatchKey) ProtoMessage() {}
+
+func (x *MatchKey) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MatchKey.ProtoReflect.Descriptor instead.
+func (*MatchKey) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *MatchKey) GetKey() uint64 {
+	if x != nil {
+		return x.Key
+	}
+	return 0
+}
+
+func (x *MatchKey) GetTicket() uint64 {
+	if x != nil {
+		return x.Ticket
+	}
+	return 0
+}
+
 // Replicas says which nodes are to keep a group.
 type Replicas struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -591,7 +1087,7 @@ type Replicas struct {
 
 func (x *Replicas) Reset() {
 	*x = Replicas{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[2]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -603,7 +1099,7 @@ func (x *Replicas) String() string {
 func (*Replicas) ProtoMessage() {}
 
 func (x *Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[2]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -616,7 +1112,7 @@ func (x *Replicas) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replicas.ProtoReflect.Descriptor instead.
 func (*Replicas) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{2}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Replicas) GetGroup() uint32 {
@@ -648,7 +1144,7 @@ type Arrange struct {
 
 func (x *Arrange) Reset() {
 	*x = Arrange{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[3]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -660,7 +1156,7 @@ func (x *Arrange) String() string {
 func (*Arrange) ProtoMessage() {}
 
 func (x *Arrange) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[3]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -673,7 +1169,7 @@ func (x *Arrange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Arrange.ProtoReflect.Descriptor instead.
 func (*Arrange) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{3}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Arrange) GetMembers() uint64 {
@@ -729,7 +1225,7 @@ type Arranged struct {
 
 func (x *Arranged) Reset() {
 	*x = Arranged{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[4]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -741,7 +1237,7 @@ func (x *Arranged) String() string {
 func (*Arranged) ProtoMessage() {}
 
 func (x *Arranged) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[4]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -754,7 +1250,7 @@ func (x *Arranged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Arranged.ProtoReflect.Descriptor instead.
 func (*Arranged) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{4}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Arranged) GetGroup() uint32 {
@@ -790,7 +1286,7 @@ type Tend struct {
 
 func (x *Tend) Reset() {
 	*x = Tend{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[5]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -802,7 +1298,7 @@ func (x *Tend) String() string {
 func (*Tend) ProtoMessage() {}
 
 func (x *Tend) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[5]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -815,7 +1311,7 @@ func (x *Tend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tend.ProtoReflect.Descriptor instead.
 func (*Tend) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{5}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Tend) GetNode() string {
@@ -896,7 +1392,7 @@ type Birth struct {
 
 func (x *Birth) Reset() {
 	*x = Birth{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[6]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -908,7 +1404,7 @@ func (x *Birth) String() string {
 func (*Birth) ProtoMessage() {}
 
 func (x *Birth) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[6]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -921,7 +1417,7 @@ func (x *Birth) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Birth.ProtoReflect.Descriptor instead.
 func (*Birth) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{6}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Birth) GetCluster() string {
@@ -978,7 +1474,7 @@ type TookOver struct {
 
 func (x *TookOver) Reset() {
 	*x = TookOver{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[7]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -990,7 +1486,7 @@ func (x *TookOver) String() string {
 func (*TookOver) ProtoMessage() {}
 
 func (x *TookOver) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[7]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1003,7 +1499,7 @@ func (x *TookOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TookOver.ProtoReflect.Descriptor instead.
 func (*TookOver) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{7}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *TookOver) GetNode() string {
@@ -1032,7 +1528,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[8]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1044,7 +1540,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[8]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1057,7 +1553,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{8}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Place) GetGateway() string {
@@ -1091,7 +1587,7 @@ type Guest struct {
 
 func (x *Guest) Reset() {
 	*x = Guest{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[9]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1103,7 +1599,7 @@ func (x *Guest) String() string {
 func (*Guest) ProtoMessage() {}
 
 func (x *Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[9]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1116,7 +1612,7 @@ func (x *Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Guest.ProtoReflect.Descriptor instead.
 func (*Guest) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{9}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Guest) GetName() string {
@@ -1148,7 +1644,7 @@ type Resume struct {
 
 func (x *Resume) Reset() {
 	*x = Resume{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[10]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1160,7 +1656,7 @@ func (x *Resume) String() string {
 func (*Resume) ProtoMessage() {}
 
 func (x *Resume) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[10]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1173,7 +1669,7 @@ func (x *Resume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resume.ProtoReflect.Descriptor instead.
 func (*Resume) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{10}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Resume) GetPlayer() uint64 {
@@ -1230,13 +1726,14 @@ type Rename struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
 	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	Resign        bool                   `protobuf:"varint,3,opt,name=resign,proto3" json:"resign,omitempty"` // as in teahouse.link.v1.Rename; from level 11 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Rename) Reset() {
 	*x = Rename{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[11]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1248,7 +1745,7 @@ func (x *Rename) String() string {
 func (*Rename) ProtoMessage() {}
 
 func (x *Rename) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[11]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1261,7 +1758,7 @@ func (x *Rename) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rename.ProtoReflect.Descriptor instead.
 func (*Rename) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{11}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Rename) GetPlayer() uint64 {
@@ -1278,6 +1775,13 @@ func (x *Rename) GetName() string {
 	return ""
 }
 
+func (x *Rename) GetResign() bool {
+	if x != nil {
+		return x.Resign
+	}
+	return false
+}
+
 // Maintenance takes the place of the one before.
 type Maintenance struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1290,7 +1794,7 @@ type Maintenance struct {
 
 func (x *Maintenance) Reset() {
 	*x = Maintenance{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[12]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1302,7 +1806,7 @@ func (x *Maintenance) String() string {
 func (*Maintenance) ProtoMessage() {}
 
 func (x *Maintenance) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[12]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1315,7 +1819,7 @@ func (x *Maintenance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Maintenance.ProtoReflect.Descriptor instead.
 func (*Maintenance) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{12}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Maintenance) GetFromUnixMs() int64 {
@@ -1352,7 +1856,7 @@ type PlaceTogether struct {
 
 func (x *PlaceTogether) Reset() {
 	*x = PlaceTogether{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[13]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1364,7 +1868,7 @@ func (x *PlaceTogether) String() string {
 func (*PlaceTogether) ProtoMessage() {}
 
 func (x *PlaceTogether) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[13]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1377,7 +1881,7 @@ func (x *PlaceTogether) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PlaceTogether.ProtoReflect.Descriptor instead.
 func (*PlaceTogether) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{13}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *PlaceTogether) GetPlayers() []uint64 {
@@ -1420,7 +1924,7 @@ type OpenTable struct {
 
 func (x *OpenTable) Reset() {
 	*x = OpenTable{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1432,7 +1936,7 @@ func (x *OpenTable) String() string {
 func (*OpenTable) ProtoMessage() {}
 
 func (x *OpenTable) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1445,7 +1949,7 @@ func (x *OpenTable) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTable.ProtoReflect.Descriptor instead.
 func (*OpenTable) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{14}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *OpenTable) GetPlay() *RoomPlay {
@@ -1480,13 +1984,14 @@ type Order struct {
 	KeyText       string   `protobuf:"bytes,5,opt,name=key_text,json=keyText,proto3" json:"key_text,omitempty"`    // the idempotency key, for webhooks
 	Owner         string   `protobuf:"bytes,6,opt,name=owner,proto3" json:"owner,omitempty"`                       // the backend that may read and cancel the table
 	SeatData      [][]byte `protobuf:"bytes,7,rep,name=seat_data,json=seatData,proto3" json:"seat_data,omitempty"` // by seat, as in teahouse.link.v1.Seat
+	Names         []string `protobuf:"bytes,8,rep,name=names,proto3" json:"names,omitempty"`                       // by seat, for a correspondence match: of players that the coordinator may have forgotten
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Order) Reset() {
 	*x = Order{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1498,7 +2003,7 @@ func (x *Order) String() string {
 func (*Order) ProtoMessage() {}
 
 func (x *Order) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1511,7 +2016,7 @@ func (x *Order) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Order.ProtoReflect.Descriptor instead.
 func (*Order) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{15}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Order) GetKey() []byte {
@@ -1563,6 +2068,13 @@ func (x *Order) GetSeatData() [][]byte {
 	return nil
 }
 
+func (x *Order) GetNames() []string {
+	if x != nil {
+		return x.Names
+	}
+	return nil
+}
+
 // Receipt records the table that an Order got, once its shard has confirmed it.
 type Receipt struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1578,7 +2090,7 @@ type Receipt struct {
 
 func (x *Receipt) Reset() {
 	*x = Receipt{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1590,7 +2102,7 @@ func (x *Receipt) String() string {
 func (*Receipt) ProtoMessage() {}
 
 func (x *Receipt) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1603,7 +2115,7 @@ func (x *Receipt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receipt.ProtoReflect.Descriptor instead.
 func (*Receipt) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{16}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Receipt) GetKey() []byte {
@@ -1665,16 +2177,19 @@ type RoomAct struct {
 	//	*RoomAct_Start
 	//	*RoomAct_Rematch
 	//	*RoomAct_Seat
-	What          isRoomAct_What `protobuf_oneof:"what"`
-	Random        uint64         `protobuf:"fixed64,12,opt,name=random,proto3" json:"random,omitempty"` // of which a new room's code is made
-	Purses        []*Purse       `protobuf:"bytes,13,rep,name=purses,proto3" json:"purses,omitempty"`   // with start: of those in the room whose points are known
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	What   isRoomAct_What `protobuf_oneof:"what"`
+	Random uint64         `protobuf:"fixed64,12,opt,name=random,proto3" json:"random,omitempty"` // of which a new room's code is made
+	Purses []*Purse       `protobuf:"bytes,13,rep,name=purses,proto3" json:"purses,omitempty"`   // with start: of those in the room whose points are known
+	// From level 11 on:
+	Correspondence bool   `protobuf:"varint,60,opt,name=correspondence,proto3" json:"correspondence,omitempty"` // with ready or start: the client can play a correspondence match
+	UnixMs         uint64 `protobuf:"varint,61,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"`   // with both start and correspondence: as in MatchJoin
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *RoomAct) Reset() {
 	*x = RoomAct{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1686,7 +2201,7 @@ func (x *RoomAct) String() string {
 func (*RoomAct) ProtoMessage() {}
 
 func (x *RoomAct) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1699,7 +2214,7 @@ func (x *RoomAct) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomAct.ProtoReflect.Descriptor instead.
 func (*RoomAct) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{17}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *RoomAct) GetPlayer() uint64 {
@@ -1825,6 +2340,20 @@ func (x *RoomAct) GetPurses() []*Purse {
 	return nil
 }
 
+func (x *RoomAct) GetCorrespondence() bool {
+	if x != nil {
+		return x.Correspondence
+	}
+	return false
+}
+
+func (x *RoomAct) GetUnixMs() uint64 {
+	if x != nil {
+		return x.UnixMs
+	}
+	return 0
+}
+
 type isRoomAct_What interface {
 	isRoomAct_What()
 }
@@ -1892,7 +2421,7 @@ type SeatChoice struct {
 
 func (x *SeatChoice) Reset() {
 	*x = SeatChoice{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1904,7 +2433,7 @@ func (x *SeatChoice) String() string {
 func (*SeatChoice) ProtoMessage() {}
 
 func (x *SeatChoice) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1917,7 +2446,7 @@ func (x *SeatChoice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatChoice.ProtoReflect.Descriptor instead.
 func (*SeatChoice) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{18}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *SeatChoice) GetSeat() uint32 {
@@ -1956,7 +2485,7 @@ type RoomPlay struct {
 
 func (x *RoomPlay) Reset() {
 	*x = RoomPlay{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1968,7 +2497,7 @@ func (x *RoomPlay) String() string {
 func (*RoomPlay) ProtoMessage() {}
 
 func (x *RoomPlay) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1981,7 +2510,7 @@ func (x *RoomPlay) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomPlay.ProtoReflect.Descriptor instead.
 func (*RoomPlay) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{19}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *RoomPlay) GetGame() string {
@@ -2115,7 +2644,7 @@ type Purse struct {
 
 func (x *Purse) Reset() {
 	*x = Purse{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2127,7 +2656,7 @@ func (x *Purse) String() string {
 func (*Purse) ProtoMessage() {}
 
 func (x *Purse) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2140,7 +2669,7 @@ func (x *Purse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Purse.ProtoReflect.Descriptor instead.
 func (*Purse) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{20}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Purse) GetPlayer() uint64 {
@@ -2174,13 +2703,14 @@ type Revoke struct {
 	BanEndsUnixMs int64                  `protobuf:"varint,5,opt,name=ban_ends_unix_ms,json=banEndsUnixMs,proto3" json:"ban_ends_unix_ms,omitempty"` // see token.Ban; from level 11 on
 	Restorable    bool                   `protobuf:"varint,6,opt,name=restorable,proto3" json:"restorable,omitempty"`
 	Lift          bool                   `protobuf:"varint,7,opt,name=lift,proto3" json:"lift,omitempty"`
+	Guest         bool                   `protobuf:"varint,8,opt,name=guest,proto3" json:"guest,omitempty"` // a guest logs out, and can never return; from level 11 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Revoke) Reset() {
 	*x = Revoke{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2192,7 +2722,7 @@ func (x *Revoke) String() string {
 func (*Revoke) ProtoMessage() {}
 
 func (x *Revoke) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2205,7 +2735,7 @@ func (x *Revoke) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revoke.ProtoReflect.Descriptor instead.
 func (*Revoke) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{21}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Revoke) GetPlayer() uint64 {
@@ -2257,6 +2787,13 @@ func (x *Revoke) GetLift() bool {
 	return false
 }
 
+func (x *Revoke) GetGuest() bool {
+	if x != nil {
+		return x.Guest
+	}
+	return false
+}
+
 type Join struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
@@ -2274,7 +2811,7 @@ type Join struct {
 
 func (x *Join) Reset() {
 	*x = Join{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2286,7 +2823,7 @@ func (x *Join) String() string {
 func (*Join) ProtoMessage() {}
 
 func (x *Join) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2299,7 +2836,7 @@ func (x *Join) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Join.ProtoReflect.Descriptor instead.
 func (*Join) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{22}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Join) GetPlayer() uint64 {
@@ -2377,7 +2914,7 @@ type Cancel struct {
 
 func (x *Cancel) Reset() {
 	*x = Cancel{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2389,7 +2926,7 @@ func (x *Cancel) String() string {
 func (*Cancel) ProtoMessage() {}
 
 func (x *Cancel) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2402,7 +2939,7 @@ func (x *Cancel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cancel.ProtoReflect.Descriptor instead.
 func (*Cancel) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{23}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Cancel) GetPlayer() uint64 {
@@ -2443,7 +2980,7 @@ type Binding struct {
 
 func (x *Binding) Reset() {
 	*x = Binding{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2455,7 +2992,7 @@ func (x *Binding) String() string {
 func (*Binding) ProtoMessage() {}
 
 func (x *Binding) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2468,7 +3005,7 @@ func (x *Binding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Binding.ProtoReflect.Descriptor instead.
 func (*Binding) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{24}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Binding) GetPlayer() uint64 {
@@ -2499,7 +3036,7 @@ type Presence struct {
 
 func (x *Presence) Reset() {
 	*x = Presence{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2511,7 +3048,7 @@ func (x *Presence) String() string {
 func (*Presence) ProtoMessage() {}
 
 func (x *Presence) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2524,7 +3061,7 @@ func (x *Presence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Presence.ProtoReflect.Descriptor instead.
 func (*Presence) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{25}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Presence) GetAway() []*Holder {
@@ -2567,7 +3104,7 @@ type Holder struct {
 
 func (x *Holder) Reset() {
 	*x = Holder{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2579,7 +3116,7 @@ func (x *Holder) String() string {
 func (*Holder) ProtoMessage() {}
 
 func (x *Holder) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2592,7 +3129,7 @@ func (x *Holder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holder.ProtoReflect.Descriptor instead.
 func (*Holder) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{26}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Holder) GetTicket() uint64 {
@@ -2626,7 +3163,7 @@ type Queues struct {
 
 func (x *Queues) Reset() {
 	*x = Queues{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2638,7 +3175,7 @@ func (x *Queues) String() string {
 func (*Queues) ProtoMessage() {}
 
 func (x *Queues) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2651,7 +3188,7 @@ func (x *Queues) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queues.ProtoReflect.Descriptor instead.
 func (*Queues) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{27}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Queues) GetQueues() []*Queue {
@@ -2672,7 +3209,7 @@ type Match struct {
 
 func (x *Match) Reset() {
 	*x = Match{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2684,7 +3221,7 @@ func (x *Match) String() string {
 func (*Match) ProtoMessage() {}
 
 func (x *Match) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2697,7 +3234,7 @@ func (x *Match) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Match.ProtoReflect.Descriptor instead.
 func (*Match) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{28}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Match) GetSeed() []byte {
@@ -2719,7 +3256,7 @@ type Created struct {
 
 func (x *Created) Reset() {
 	*x = Created{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2731,7 +3268,7 @@ func (x *Created) String() string {
 func (*Created) ProtoMessage() {}
 
 func (x *Created) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2744,7 +3281,7 @@ func (x *Created) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Created.ProtoReflect.Descriptor instead.
 func (*Created) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{29}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Created) GetTable() uint64 {
@@ -2779,7 +3316,7 @@ type Ended struct {
 
 func (x *Ended) Reset() {
 	*x = Ended{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2791,7 +3328,7 @@ func (x *Ended) String() string {
 func (*Ended) ProtoMessage() {}
 
 func (x *Ended) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2804,7 +3341,7 @@ func (x *Ended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ended.ProtoReflect.Descriptor instead.
 func (*Ended) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{30}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Ended) GetTable() uint64 {
@@ -2844,7 +3381,7 @@ type Replace struct {
 
 func (x *Replace) Reset() {
 	*x = Replace{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2856,7 +3393,7 @@ func (x *Replace) String() string {
 func (*Replace) ProtoMessage() {}
 
 func (x *Replace) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2869,7 +3406,7 @@ func (x *Replace) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replace.ProtoReflect.Descriptor instead.
 func (*Replace) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{31}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Replace) GetName() string {
@@ -2918,7 +3455,7 @@ type Level struct {
 
 func (x *Level) Reset() {
 	*x = Level{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2930,7 +3467,7 @@ func (x *Level) String() string {
 func (*Level) ProtoMessage() {}
 
 func (x *Level) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2943,7 +3480,7 @@ func (x *Level) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Level.ProtoReflect.Descriptor instead.
 func (*Level) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{32}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Level) GetLevel() uint32 {
@@ -2971,7 +3508,7 @@ type Replaced struct {
 
 func (x *Replaced) Reset() {
 	*x = Replaced{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2983,7 +3520,7 @@ func (x *Replaced) String() string {
 func (*Replaced) ProtoMessage() {}
 
 func (x *Replaced) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2996,7 +3533,7 @@ func (x *Replaced) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replaced.ProtoReflect.Descriptor instead.
 func (*Replaced) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{33}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Replaced) GetServer() string {
@@ -3031,17 +3568,21 @@ type Settings struct {
 	MaxOriginBusy uint32 `protobuf:"varint,12,opt,name=max_origin_busy,json=maxOriginBusy,proto3" json:"max_origin_busy,omitempty"` // players of one origin with a ticket or a table
 	MaxAbsenceS   uint32 `protobuf:"varint,13,opt,name=max_absence_s,json=maxAbsenceS,proto3" json:"max_absence_s,omitempty"`       // after which players without ticket and table are forgotten
 	// From level 4 on:
-	LedShards     uint32         `protobuf:"varint,14,opt,name=led_shards,json=ledShards,proto3" json:"led_shards,omitempty"` // for each member
-	Replicas      uint32         `protobuf:"varint,15,opt,name=replicas,proto3" json:"replicas,omitempty"`                    // of each shard, fewer in a smaller cluster
-	MaxRooms      uint32         `protobuf:"varint,16,opt,name=max_rooms,json=maxRooms,proto3" json:"max_rooms,omitempty"`    // from level 6 on
-	Games         []*Declaration `protobuf:"bytes,17,rep,name=games,proto3" json:"games,omitempty"`                           // by name; from level 11 on
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	LedShards uint32         `protobuf:"varint,14,opt,name=led_shards,json=ledShards,proto3" json:"led_shards,omitempty"` // for each member
+	Replicas  uint32         `protobuf:"varint,15,opt,name=replicas,proto3" json:"replicas,omitempty"`                    // of each shard, fewer in a smaller cluster
+	MaxRooms  uint32         `protobuf:"varint,16,opt,name=max_rooms,json=maxRooms,proto3" json:"max_rooms,omitempty"`    // from level 6 on
+	Games     []*Declaration `protobuf:"bytes,17,rep,name=games,proto3" json:"games,omitempty"`                           // by name; from level 11 on
+	// From level 11 on, of correspondence matches; 0 = no limit:
+	MaxMatches       uint32 `protobuf:"varint,60,opt,name=max_matches,json=maxMatches,proto3" json:"max_matches,omitempty"`
+	MaxShardMatches  uint32 `protobuf:"varint,61,opt,name=max_shard_matches,json=maxShardMatches,proto3" json:"max_shard_matches,omitempty"`
+	MaxOriginMatches uint32 `protobuf:"varint,62,opt,name=max_origin_matches,json=maxOriginMatches,proto3" json:"max_origin_matches,omitempty"` // seats and tickets that the players of one origin have asked for
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *Settings) Reset() {
 	*x = Settings{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3053,7 +3594,7 @@ func (x *Settings) String() string {
 func (*Settings) ProtoMessage() {}
 
 func (x *Settings) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3066,7 +3607,7 @@ func (x *Settings) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Settings.ProtoReflect.Descriptor instead.
 func (*Settings) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{34}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Settings) GetQueues() []*Queue {
@@ -3188,6 +3729,27 @@ func (x *Settings) GetGames() []*Declaration {
 	return nil
 }
 
+func (x *Settings) GetMaxMatches() uint32 {
+	if x != nil {
+		return x.MaxMatches
+	}
+	return 0
+}
+
+func (x *Settings) GetMaxShardMatches() uint32 {
+	if x != nil {
+		return x.MaxShardMatches
+	}
+	return 0
+}
+
+func (x *Settings) GetMaxOriginMatches() uint32 {
+	if x != nil {
+		return x.MaxOriginMatches
+	}
+	return 0
+}
+
 // Declaration is the part of a game.Policy that seating, queue lists and rooms need.
 type Declaration struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -3204,7 +3766,7 @@ type Declaration struct {
 
 func (x *Declaration) Reset() {
 	*x = Declaration{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3216,7 +3778,7 @@ func (x *Declaration) String() string {
 func (*Declaration) ProtoMessage() {}
 
 func (x *Declaration) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3229,7 +3791,7 @@ func (x *Declaration) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Declaration.ProtoReflect.Descriptor instead.
 func (*Declaration) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{35}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Declaration) GetGame() string {
@@ -3313,7 +3875,7 @@ type Queue struct {
 
 func (x *Queue) Reset() {
 	*x = Queue{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3325,7 +3887,7 @@ func (x *Queue) String() string {
 func (*Queue) ProtoMessage() {}
 
 func (x *Queue) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3338,7 +3900,7 @@ func (x *Queue) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queue.ProtoReflect.Descriptor instead.
 func (*Queue) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{36}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Queue) GetName() string {
@@ -3502,7 +4064,7 @@ type Mode struct {
 
 func (x *Mode) Reset() {
 	*x = Mode{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3514,7 +4076,7 @@ func (x *Mode) String() string {
 func (*Mode) ProtoMessage() {}
 
 func (x *Mode) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3527,7 +4089,7 @@ func (x *Mode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mode.ProtoReflect.Descriptor instead.
 func (*Mode) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{37}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Mode) GetName() string {
@@ -3628,23 +4190,27 @@ type Snapshot struct {
 	LastRevocation uint64                 `protobuf:"varint,17,opt,name=last_revocation,json=lastRevocation,proto3" json:"last_revocation,omitempty"`
 	Revocations    []*Revocation          `protobuf:"bytes,18,rep,name=revocations,proto3" json:"revocations,omitempty"` // by number
 	// From level 4 on:
-	Voters    []string `protobuf:"bytes,19,rep,name=voters,proto3" json:"voters,omitempty"`        // names of the nodes that vote in the coordinator's group; none = the first by name
-	Arranging uint64   `protobuf:"varint,20,opt,name=arranging,proto3" json:"arranging,omitempty"` // as Shard.arranging, of that group
-	Hold      bool     `protobuf:"varint,21,opt,name=hold,proto3" json:"hold,omitempty"`           // the planner does nothing
-	Votes     uint32   `protobuf:"varint,25,opt,name=votes,proto3" json:"votes,omitempty"`         // as in Tend, like manual; from level 8 on
-	Manual    bool     `protobuf:"varint,26,opt,name=manual,proto3" json:"manual,omitempty"`
+	Voters       []string `protobuf:"bytes,19,rep,name=voters,proto3" json:"voters,omitempty"`                                  // names of the nodes that vote in the coordinator's group; none = the first by name
+	Arranging    uint64   `protobuf:"varint,20,opt,name=arranging,proto3" json:"arranging,omitempty"`                           // as Shard.arranging, of that group
+	Hold         bool     `protobuf:"varint,21,opt,name=hold,proto3" json:"hold,omitempty"`                                     // the planner does nothing
+	MatchesFound bool     `protobuf:"varint,80,opt,name=matches_found,json=matchesFound,proto3" json:"matches_found,omitempty"` // a renewed cluster has bound the players of all checkpoints; from level 11 on
+	Votes        uint32   `protobuf:"varint,25,opt,name=votes,proto3" json:"votes,omitempty"`                                   // as in Tend, like manual; from level 8 on
+	Manual       bool     `protobuf:"varint,26,opt,name=manual,proto3" json:"manual,omitempty"`
 	// From level 6 on:
-	Rooms         []*Room      `protobuf:"bytes,22,rep,name=rooms,proto3" json:"rooms,omitempty"`
-	LastRevision  uint64       `protobuf:"varint,23,opt,name=last_revision,json=lastRevision,proto3" json:"last_revision,omitempty"` // of all rooms
-	Maintenance   *Maintenance `protobuf:"bytes,24,opt,name=maintenance,proto3" json:"maintenance,omitempty"`
-	Receipts      []*Receipt   `protobuf:"bytes,40,rep,name=receipts,proto3" json:"receipts,omitempty"` // oldest first; from level 10 on
+	Rooms        []*Room      `protobuf:"bytes,22,rep,name=rooms,proto3" json:"rooms,omitempty"`
+	LastRevision uint64       `protobuf:"varint,23,opt,name=last_revision,json=lastRevision,proto3" json:"last_revision,omitempty"` // of all rooms
+	Maintenance  *Maintenance `protobuf:"bytes,24,opt,name=maintenance,proto3" json:"maintenance,omitempty"`
+	Receipts     []*Receipt   `protobuf:"bytes,40,rep,name=receipts,proto3" json:"receipts,omitempty"` // oldest first; from level 10 on
+	// From level 11 on:
+	Matches       []*OpenMatch `protobuf:"bytes,60,rep,name=matches,proto3" json:"matches,omitempty"`
+	MatchTickets  []*Ticket    `protobuf:"bytes,61,rep,name=match_tickets,json=matchTickets,proto3" json:"match_tickets,omitempty"` // waiting
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3656,7 +4222,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3669,7 +4235,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{38}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Snapshot) GetVersion() uint32 {
@@ -3812,6 +4378,13 @@ func (x *Snapshot) GetHold() bool {
 	return false
 }
 
+func (x *Snapshot) GetMatchesFound() bool {
+	if x != nil {
+		return x.MatchesFound
+	}
+	return false
+}
+
 func (x *Snapshot) GetVotes() uint32 {
 	if x != nil {
 		return x.Votes
@@ -3854,6 +4427,20 @@ func (x *Snapshot) GetReceipts() []*Receipt {
 	return nil
 }
 
+func (x *Snapshot) GetMatches() []*OpenMatch {
+	if x != nil {
+		return x.Matches
+	}
+	return nil
+}
+
+func (x *Snapshot) GetMatchTickets() []*Ticket {
+	if x != nil {
+		return x.MatchTickets
+	}
+	return nil
+}
+
 // Room is one in which people meet.
 type Room struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
@@ -3873,7 +4460,7 @@ type Room struct {
 
 func (x *Room) Reset() {
 	*x = Room{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3885,7 +4472,7 @@ func (x *Room) String() string {
 func (*Room) ProtoMessage() {}
 
 func (x *Room) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3898,7 +4485,7 @@ func (x *Room) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Room.ProtoReflect.Descriptor instead.
 func (*Room) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{39}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Room) GetCode() uint32 {
@@ -3983,7 +4570,7 @@ type RoomMember struct {
 
 func (x *RoomMember) Reset() {
 	*x = RoomMember{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3995,7 +4582,7 @@ func (x *RoomMember) String() string {
 func (*RoomMember) ProtoMessage() {}
 
 func (x *RoomMember) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4008,7 +4595,7 @@ func (x *RoomMember) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomMember.ProtoReflect.Descriptor instead.
 func (*RoomMember) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{40}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *RoomMember) GetPlayer() uint64 {
@@ -4056,7 +4643,7 @@ type Revocation struct {
 
 func (x *Revocation) Reset() {
 	*x = Revocation{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4068,7 +4655,7 @@ func (x *Revocation) String() string {
 func (*Revocation) ProtoMessage() {}
 
 func (x *Revocation) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4081,7 +4668,7 @@ func (x *Revocation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revocation.ProtoReflect.Descriptor instead.
 func (*Revocation) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{41}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Revocation) GetNumber() uint64 {
@@ -4149,18 +4736,19 @@ type Shard struct {
 	Outbox         []*Pending             `protobuf:"bytes,5,rep,name=outbox,proto3" json:"outbox,omitempty"` // by number
 	// From level 4 on:
 	// Raft server ids with which its group begins. A name stands for the node's disk at the cluster's birth. None = the replicas.
-	First         []string    `protobuf:"bytes,6,rep,name=first,proto3" json:"first,omitempty"`
-	Arranging     uint64      `protobuf:"varint,7,opt,name=arranging,proto3" json:"arranging,omitempty"` // number of the member list whose nodes its group is to get; 0 = it has them
-	Filling       []string    `protobuf:"bytes,8,rep,name=filling,proto3" json:"filling,omitempty"`      // replicas that are to be added with it
-	State         Shard_State `protobuf:"varint,9,opt,name=state,proto3,enum=teahouse.coordinator.v1.Shard_State" json:"state,omitempty"`
-	Ending        bool        `protobuf:"varint,10,opt,name=ending,proto3" json:"ending,omitempty"` // retires because an operator wants it, and gets no tables again; from level 8 on
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	First                 []string    `protobuf:"bytes,6,rep,name=first,proto3" json:"first,omitempty"`
+	Arranging             uint64      `protobuf:"varint,7,opt,name=arranging,proto3" json:"arranging,omitempty"` // number of the member list whose nodes its group is to get; 0 = it has them
+	Filling               []string    `protobuf:"bytes,8,rep,name=filling,proto3" json:"filling,omitempty"`      // replicas that are to be added with it
+	State                 Shard_State `protobuf:"varint,9,opt,name=state,proto3,enum=teahouse.coordinator.v1.Shard_State" json:"state,omitempty"`
+	Ending                bool        `protobuf:"varint,10,opt,name=ending,proto3" json:"ending,omitempty"`                                                                // retires because an operator wants it, and gets no tables again; from level 8 on
+	MatchesRefusedUntilMs uint64      `protobuf:"varint,60,opt,name=matches_refused_until_ms,json=matchesRefusedUntilMs,proto3" json:"matches_refused_until_ms,omitempty"` // as refused_until_ms, for correspondence matches; from level 11 on
+	unknownFields         protoimpl.UnknownFields
+	sizeCache             protoimpl.SizeCache
 }
 
 func (x *Shard) Reset() {
 	*x = Shard{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4172,7 +4760,7 @@ func (x *Shard) String() string {
 func (*Shard) ProtoMessage() {}
 
 func (x *Shard) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4185,7 +4773,7 @@ func (x *Shard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Shard.ProtoReflect.Descriptor instead.
 func (*Shard) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{42}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Shard) GetId() uint32 {
@@ -4258,6 +4846,13 @@ func (x *Shard) GetEnding() bool {
 	return false
 }
 
+func (x *Shard) GetMatchesRefusedUntilMs() uint64 {
+	if x != nil {
+		return x.MatchesRefusedUntilMs
+	}
+	return 0
+}
+
 // Replacement is a node whose new disk is not yet a member of all its groups.
 type Replacement struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4270,7 +4865,7 @@ type Replacement struct {
 
 func (x *Replacement) Reset() {
 	*x = Replacement{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4282,7 +4877,7 @@ func (x *Replacement) String() string {
 func (*Replacement) ProtoMessage() {}
 
 func (x *Replacement) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4295,7 +4890,7 @@ func (x *Replacement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replacement.ProtoReflect.Descriptor instead.
 func (*Replacement) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{43}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Replacement) GetName() string {
@@ -4331,7 +4926,7 @@ type Pending struct {
 
 func (x *Pending) Reset() {
 	*x = Pending{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4343,7 +4938,7 @@ func (x *Pending) String() string {
 func (*Pending) ProtoMessage() {}
 
 func (x *Pending) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4356,7 +4951,7 @@ func (x *Pending) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pending.ProtoReflect.Descriptor instead.
 func (*Pending) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{44}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Pending) GetCreate() *linkpb.CreateTable {
@@ -4392,16 +4987,17 @@ type Ticket struct {
 	Hands    uint32                 `protobuf:"varint,8,opt,name=hands,proto3" json:"hands,omitempty"`
 	Away     bool                   `protobuf:"varint,9,opt,name=away,proto3" json:"away,omitempty"` // the player is not there now; from level 3 on
 	// From level 6 on:
-	Room          uint32    `protobuf:"varint,10,opt,name=room,proto3" json:"room,omitempty"`            // whose ticket it is; 0 = one player's
-	Others        []uint64  `protobuf:"varint,11,rep,packed,name=others,proto3" json:"others,omitempty"` // players besides the first
-	Play          *RoomPlay `protobuf:"bytes,12,opt,name=play,proto3" json:"play,omitempty"`             // what a room plays at a table of its own; absent = of the queue
+	Room          uint32       `protobuf:"varint,10,opt,name=room,proto3" json:"room,omitempty"`            // whose ticket it is; 0 = one player's
+	Others        []uint64     `protobuf:"varint,11,rep,packed,name=others,proto3" json:"others,omitempty"` // players besides the first
+	Play          *RoomPlay    `protobuf:"bytes,12,opt,name=play,proto3" json:"play,omitempty"`             // what a room plays at a table of its own; absent = of the queue
+	Seats         []*MatchSeat `protobuf:"bytes,60,rep,name=seats,proto3" json:"seats,omitempty"`           // of a correspondence ticket, by player; then joined_ms is Unix time. From level 11 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Ticket) Reset() {
 	*x = Ticket{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4413,7 +5009,7 @@ func (x *Ticket) String() string {
 func (*Ticket) ProtoMessage() {}
 
 func (x *Ticket) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4426,7 +5022,7 @@ func (x *Ticket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ticket.ProtoReflect.Descriptor instead.
 func (*Ticket) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{45}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Ticket) GetId() uint64 {
@@ -4513,6 +5109,13 @@ func (x *Ticket) GetPlay() *RoomPlay {
 	return nil
 }
 
+func (x *Ticket) GetSeats() []*MatchSeat {
+	if x != nil {
+		return x.Seats
+	}
+	return nil
+}
+
 // Table is a confirmed table with the players that are bound to it.
 type Table struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -4530,7 +5133,7 @@ type Table struct {
 
 func (x *Table) Reset() {
 	*x = Table{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4542,7 +5145,7 @@ func (x *Table) String() string {
 func (*Table) ProtoMessage() {}
 
 func (x *Table) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4555,7 +5158,7 @@ func (x *Table) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Table.ProtoReflect.Descriptor instead.
 func (*Table) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{46}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Table) GetId() uint64 {
@@ -4629,13 +5232,16 @@ type Player struct {
 	BarredUntilMs uint64   `protobuf:"varint,17,opt,name=barred_until_ms,json=barredUntilMs,proto3" json:"barred_until_ms,omitempty"`
 	Rating        int64    `protobuf:"zigzag64,18,opt,name=rating,proto3" json:"rating,omitempty"`             // as others see it, when he last queued; 0 = not known; from level 7 on
 	Displaced     []uint64 `protobuf:"fixed64,19,rep,packed,name=displaced,proto3" json:"displaced,omitempty"` // devices whose sessions were superseded, newest first; from level 11 on
+	// From level 11 on:
+	MatchKeys     []*MatchKey `protobuf:"bytes,60,rep,name=match_keys,json=matchKeys,proto3" json:"match_keys,omitempty"` // oldest first
+	Revoked       bool        `protobuf:"varint,61,opt,name=revoked,proto3" json:"revoked,omitempty"`                     // family has been revoked
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Player) Reset() {
 	*x = Player{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4647,7 +5253,7 @@ func (x *Player) String() string {
 func (*Player) ProtoMessage() {}
 
 func (x *Player) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4660,7 +5266,7 @@ func (x *Player) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Player.ProtoReflect.Descriptor instead.
 func (*Player) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{47}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Player) GetId() uint64 {
@@ -4796,6 +5402,20 @@ func (x *Player) GetDisplaced() []uint64 {
 	return nil
 }
 
+func (x *Player) GetMatchKeys() []*MatchKey {
+	if x != nil {
+		return x.MatchKeys
+	}
+	return nil
+}
+
+func (x *Player) GetRevoked() bool {
+	if x != nil {
+		return x.Revoked
+	}
+	return false
+}
+
 // Played is a table of a queue at which a player has sat.
 type Played struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4810,7 +5430,7 @@ type Played struct {
 
 func (x *Played) Reset() {
 	*x = Played{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4822,7 +5442,7 @@ func (x *Played) String() string {
 func (*Played) ProtoMessage() {}
 
 func (x *Played) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4835,7 +5455,7 @@ func (x *Played) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Played.ProtoReflect.Descriptor instead.
 func (*Played) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{48}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Played) GetTable() uint64 {
@@ -4889,7 +5509,7 @@ type Pair struct {
 
 func (x *Pair) Reset() {
 	*x = Pair{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4901,7 +5521,7 @@ func (x *Pair) String() string {
 func (*Pair) ProtoMessage() {}
 
 func (x *Pair) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4914,7 +5534,7 @@ func (x *Pair) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pair.ProtoReflect.Descriptor instead.
 func (*Pair) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{49}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Pair) GetNumber() uint64 {
@@ -4985,7 +5605,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4997,7 +5617,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5010,7 +5630,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{50}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *View) GetCluster() string {
@@ -5089,7 +5709,7 @@ type Fetch struct {
 
 func (x *Fetch) Reset() {
 	*x = Fetch{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5101,7 +5721,7 @@ func (x *Fetch) String() string {
 func (*Fetch) ProtoMessage() {}
 
 func (x *Fetch) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5114,7 +5734,7 @@ func (x *Fetch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Fetch.ProtoReflect.Descriptor instead.
 func (*Fetch) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{51}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Fetch) GetServer() string {
@@ -5149,7 +5769,7 @@ type FetchReply struct {
 
 func (x *FetchReply) Reset() {
 	*x = FetchReply{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5161,7 +5781,7 @@ func (x *FetchReply) String() string {
 func (*FetchReply) ProtoMessage() {}
 
 func (x *FetchReply) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5174,7 +5794,7 @@ func (x *FetchReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FetchReply.ProtoReflect.Descriptor instead.
 func (*FetchReply) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{52}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *FetchReply) GetView() *View {
@@ -5208,7 +5828,7 @@ type Who struct {
 
 func (x *Who) Reset() {
 	*x = Who{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5220,7 +5840,7 @@ func (x *Who) String() string {
 func (*Who) ProtoMessage() {}
 
 func (x *Who) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5233,7 +5853,7 @@ func (x *Who) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Who.ProtoReflect.Descriptor instead.
 func (*Who) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{53}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Who) GetPlayers() []uint64 {
@@ -5252,7 +5872,7 @@ type WhoReply struct {
 
 func (x *WhoReply) Reset() {
 	*x = WhoReply{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5264,7 +5884,7 @@ func (x *WhoReply) String() string {
 func (*WhoReply) ProtoMessage() {}
 
 func (x *WhoReply) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5277,7 +5897,7 @@ func (x *WhoReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhoReply.ProtoReflect.Descriptor instead.
 func (*WhoReply) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{54}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *WhoReply) GetPlayers() []*WhoReply_Player {
@@ -5298,7 +5918,7 @@ type KeptView struct {
 
 func (x *KeptView) Reset() {
 	*x = KeptView{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5310,7 +5930,7 @@ func (x *KeptView) String() string {
 func (*KeptView) ProtoMessage() {}
 
 func (x *KeptView) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5323,7 +5943,7 @@ func (x *KeptView) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptView.ProtoReflect.Descriptor instead.
 func (*KeptView) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{55}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *KeptView) GetServer() string {
@@ -5351,7 +5971,7 @@ type WhoReply_Player struct {
 
 func (x *WhoReply_Player) Reset() {
 	*x = WhoReply_Player{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5363,7 +5983,7 @@ func (x *WhoReply_Player) String() string {
 func (*WhoReply_Player) ProtoMessage() {}
 
 func (x *WhoReply_Player) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5376,7 +5996,7 @@ func (x *WhoReply_Player) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhoReply_Player.ProtoReflect.Descriptor instead.
 func (*WhoReply_Player) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{54, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{60, 0}
 }
 
 func (x *WhoReply_Player) GetName() string {
@@ -5408,7 +6028,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05Batch\x12\x1d\n" +
 	"\n" +
 	"advance_ms\x18\x01 \x01(\rR\tadvanceMs\x12<\n" +
-	"\bcommands\x18\x02 \x03(\v2 .teahouse.coordinator.v1.CommandR\bcommands\"\xf0\v\n" +
+	"\bcommands\x18\x02 \x03(\v2 .teahouse.coordinator.v1.CommandR\bcommands\"\xce\r\n" +
 	"\aCommand\x126\n" +
 	"\x05birth\x18\x01 \x01(\v2\x1e.teahouse.coordinator.v1.BirthH\x00R\x05birth\x12@\n" +
 	"\ttook_over\x18\x02 \x01(\v2!.teahouse.coordinator.v1.TookOverH\x00R\btookOver\x126\n" +
@@ -5435,8 +6055,46 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x04room\x18\x16 \x01(\v2 .teahouse.coordinator.v1.RoomActH\x00R\x04room\x12H\n" +
 	"\vmaintenance\x18\x17 \x01(\v2$.teahouse.coordinator.v1.MaintenanceH\x00R\vmaintenance\x12>\n" +
 	"\x05place\x18\x18 \x01(\v2&.teahouse.coordinator.v1.PlaceTogetherH\x00R\x05place\x128\n" +
-	"\x04open\x18( \x01(\v2\".teahouse.coordinator.v1.OpenTableH\x00R\x04openB\x06\n" +
-	"\x04body\"6\n" +
+	"\x04open\x18( \x01(\v2\".teahouse.coordinator.v1.OpenTableH\x00R\x04open\x12C\n" +
+	"\n" +
+	"match_join\x18< \x01(\v2\".teahouse.coordinator.v1.MatchJoinH\x00R\tmatchJoin\x12I\n" +
+	"\fmatch_cancel\x18= \x01(\v2$.teahouse.coordinator.v1.MatchCancelH\x00R\vmatchCancel\x12L\n" +
+	"\rmatch_tickets\x18> \x01(\v2%.teahouse.coordinator.v1.MatchTicketsH\x00R\fmatchTicketsB\x06\n" +
+	"\x04body\"\xbc\x01\n" +
+	"\tMatchJoin\x12\x16\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
+	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x10\n" +
+	"\x03key\x18\x03 \x01(\x06R\x03key\x12\x14\n" +
+	"\x05queue\x18\x04 \x01(\tR\x05queue\x12\x12\n" +
+	"\x04mode\x18\x05 \x01(\tR\x04mode\x12\x14\n" +
+	"\x05hands\x18\x06 \x01(\rR\x05hands\x12\x16\n" +
+	"\x06rating\x18\a \x01(\x12R\x06rating\x12\x17\n" +
+	"\aunix_ms\x18\b \x01(\x04R\x06unixMs\"S\n" +
+	"\vMatchCancel\x12\x16\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
+	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x16\n" +
+	"\x06ticket\x18\x03 \x01(\x04R\x06ticket\";\n" +
+	"\fMatchTickets\x12\x12\n" +
+	"\x04seed\x18\x01 \x01(\fR\x04seed\x12\x17\n" +
+	"\aunix_ms\x18\x02 \x01(\x04R\x06unixMs\"\xd5\x01\n" +
+	"\tOpenMatch\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x14\n" +
+	"\x05table\x18\x02 \x01(\x04R\x05table\x128\n" +
+	"\x05seats\x18\x03 \x03(\v2\".teahouse.coordinator.v1.MatchSeatR\x05seats\x12\x14\n" +
+	"\x05queue\x18\x04 \x01(\tR\x05queue\x12\x12\n" +
+	"\x04mode\x18\x05 \x01(\tR\x04mode\x12\x14\n" +
+	"\x05owner\x18\x06 \x01(\tR\x05owner\x12\x10\n" +
+	"\x03key\x18\a \x01(\tR\x03key\x12\x16\n" +
+	"\x06digest\x18\b \x01(\x06R\x06digest\"\x85\x01\n" +
+	"\tMatchSeat\x12\x16\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
+	"\x06origin\x18\x02 \x01(\x06R\x06origin\x12\x18\n" +
+	"\aforfeit\x18\x03 \x01(\bR\aforfeit\x12\x16\n" +
+	"\x06rating\x18\x04 \x01(\x12R\x06rating\x12\x16\n" +
+	"\x06chosen\x18\x05 \x01(\rR\x06chosen\"4\n" +
+	"\bMatchKey\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\x06R\x03key\x12\x16\n" +
+	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\"6\n" +
 	"\bReplicas\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x14\n" +
 	"\x05nodes\x18\x02 \x03(\tR\x05nodes\"\xc4\x01\n" +
@@ -5490,10 +6148,11 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\aattempt\x18\x04 \x01(\x04R\aattempt\x12\x16\n" +
 	"\x06family\x18\x05 \x01(\x04R\x06family\x12\x12\n" +
 	"\x04name\x18\x06 \x01(\tR\x04name\x12\x14\n" +
-	"\x05epoch\x18\a \x01(\x04R\x05epoch\"4\n" +
+	"\x05epoch\x18\a \x01(\x04R\x05epoch\"L\n" +
 	"\x06Rename\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
-	"\x04name\x18\x02 \x01(\tR\x04name\"_\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12\x16\n" +
+	"\x06resign\x18\x03 \x01(\bR\x06resign\"_\n" +
 	"\vMaintenance\x12 \n" +
 	"\ffrom_unix_ms\x18\x01 \x01(\x03R\n" +
 	"fromUnixMs\x12\x14\n" +
@@ -5507,7 +6166,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\tOpenTable\x125\n" +
 	"\x04play\x18\x01 \x01(\v2!.teahouse.coordinator.v1.RoomPlayR\x04play\x12\x12\n" +
 	"\x04seed\x18\x02 \x01(\fR\x04seed\x126\n" +
-	"\x06purses\x18\x03 \x03(\v2\x1e.teahouse.coordinator.v1.PurseR\x06purses\"\xab\x01\n" +
+	"\x06purses\x18\x03 \x03(\v2\x1e.teahouse.coordinator.v1.PurseR\x06purses\"\xc1\x01\n" +
 	"\x05Order\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\fR\x03key\x12\x16\n" +
 	"\x06digest\x18\x02 \x01(\x06R\x06digest\x12\x14\n" +
@@ -5515,14 +6174,15 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05rated\x18\x04 \x01(\bR\x05rated\x12\x19\n" +
 	"\bkey_text\x18\x05 \x01(\tR\akeyText\x12\x14\n" +
 	"\x05owner\x18\x06 \x01(\tR\x05owner\x12\x1b\n" +
-	"\tseat_data\x18\a \x03(\fR\bseatData\"\x8c\x01\n" +
+	"\tseat_data\x18\a \x03(\fR\bseatData\x12\x14\n" +
+	"\x05names\x18\b \x03(\tR\x05names\"\x8c\x01\n" +
 	"\aReceipt\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\fR\x03key\x12\x16\n" +
 	"\x06digest\x18\x02 \x01(\x06R\x06digest\x12\x14\n" +
 	"\x05table\x18\x03 \x01(\x04R\x05table\x12\x16\n" +
 	"\x06ticket\x18\x04 \x01(\x04R\x06ticket\x12\x13\n" +
 	"\x05at_ms\x18\x05 \x01(\x04R\x04atMs\x12\x14\n" +
-	"\x05owner\x18\x06 \x01(\tR\x05owner\"\xee\x03\n" +
+	"\x05owner\x18\x06 \x01(\tR\x05owner\"\xaf\x04\n" +
 	"\aRoomAct\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x16\n" +
@@ -5538,7 +6198,9 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\arematch\x18\v \x01(\x04H\x00R\arematch\x129\n" +
 	"\x04seat\x18\x0e \x01(\v2#.teahouse.coordinator.v1.SeatChoiceH\x00R\x04seat\x12\x16\n" +
 	"\x06random\x18\f \x01(\x06R\x06random\x126\n" +
-	"\x06purses\x18\r \x03(\v2\x1e.teahouse.coordinator.v1.PurseR\x06pursesB\x06\n" +
+	"\x06purses\x18\r \x03(\v2\x1e.teahouse.coordinator.v1.PurseR\x06purses\x12&\n" +
+	"\x0ecorrespondence\x18< \x01(\bR\x0ecorrespondence\x12\x17\n" +
+	"\aunix_ms\x18= \x01(\x04R\x06unixMsB\x06\n" +
 	"\x04what\" \n" +
 	"\n" +
 	"SeatChoice\x12\x12\n" +
@@ -5568,7 +6230,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05Purse\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
 	"\x06points\x18\x02 \x01(\x12R\x06points\x12\x16\n" +
-	"\x06rating\x18\x03 \x01(\x12R\x06rating\"\xc6\x01\n" +
+	"\x06rating\x18\x03 \x01(\x12R\x06rating\"\xdc\x01\n" +
 	"\x06Revoke\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x16\n" +
@@ -5578,7 +6240,8 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\n" +
 	"restorable\x18\x06 \x01(\bR\n" +
 	"restorable\x12\x12\n" +
-	"\x04lift\x18\a \x01(\bR\x04lift\"\xf2\x01\n" +
+	"\x04lift\x18\a \x01(\bR\x04lift\x12\x14\n" +
+	"\x05guest\x18\b \x01(\bR\x05guest\"\xf2\x01\n" +
 	"\x04Join\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x16\n" +
@@ -5631,7 +6294,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\awithout\x18\x02 \x03(\tR\awithout\"8\n" +
 	"\bReplaced\x12\x16\n" +
 	"\x06server\x18\x01 \x01(\tR\x06server\x12\x14\n" +
-	"\x05group\x18\x02 \x01(\rR\x05group\"\xdd\x04\n" +
+	"\x05group\x18\x02 \x01(\rR\x05group\"\xd8\x05\n" +
 	"\bSettings\x126\n" +
 	"\x06queues\x18\x01 \x03(\v2\x1e.teahouse.coordinator.v1.QueueR\x06queues\x12\x14\n" +
 	"\x05seats\x18\x02 \x01(\rR\x05seats\x12\x1f\n" +
@@ -5656,7 +6319,11 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"led_shards\x18\x0e \x01(\rR\tledShards\x12\x1a\n" +
 	"\breplicas\x18\x0f \x01(\rR\breplicas\x12\x1b\n" +
 	"\tmax_rooms\x18\x10 \x01(\rR\bmaxRooms\x12:\n" +
-	"\x05games\x18\x11 \x03(\v2$.teahouse.coordinator.v1.DeclarationR\x05games\"\xca\x01\n" +
+	"\x05games\x18\x11 \x03(\v2$.teahouse.coordinator.v1.DeclarationR\x05games\x12\x1f\n" +
+	"\vmax_matches\x18< \x01(\rR\n" +
+	"maxMatches\x12*\n" +
+	"\x11max_shard_matches\x18= \x01(\rR\x0fmaxShardMatches\x12,\n" +
+	"\x12max_origin_matches\x18> \x01(\rR\x10maxOriginMatches\"\xca\x01\n" +
 	"\vDeclaration\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12\x14\n" +
 	"\x05title\x18\x02 \x01(\tR\x05title\x12\x12\n" +
@@ -5706,7 +6373,8 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\ascoring\x18\t \x01(\tR\ascoring\x12\x17\n" +
 	"\ano_bots\x18\n" +
 	" \x01(\bR\x06noBots\x12\x14\n" +
-	"\x05hands\x18\v \x01(\rR\x05hands\"\xd8\b\n" +
+	"\x05hands\x18\v \x01(\rR\x05hands\"\x81\n" +
+	"\n" +
 	"\bSnapshot\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x15\n" +
 	"\x06now_ms\x18\x02 \x01(\x04R\x05nowMs\x12\x18\n" +
@@ -5731,13 +6399,16 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\vrevocations\x18\x12 \x03(\v2#.teahouse.coordinator.v1.RevocationR\vrevocations\x12\x16\n" +
 	"\x06voters\x18\x13 \x03(\tR\x06voters\x12\x1c\n" +
 	"\tarranging\x18\x14 \x01(\x04R\tarranging\x12\x12\n" +
-	"\x04hold\x18\x15 \x01(\bR\x04hold\x12\x14\n" +
+	"\x04hold\x18\x15 \x01(\bR\x04hold\x12#\n" +
+	"\rmatches_found\x18P \x01(\bR\fmatchesFound\x12\x14\n" +
 	"\x05votes\x18\x19 \x01(\rR\x05votes\x12\x16\n" +
 	"\x06manual\x18\x1a \x01(\bR\x06manual\x123\n" +
 	"\x05rooms\x18\x16 \x03(\v2\x1d.teahouse.coordinator.v1.RoomR\x05rooms\x12#\n" +
 	"\rlast_revision\x18\x17 \x01(\x04R\flastRevision\x12F\n" +
 	"\vmaintenance\x18\x18 \x01(\v2$.teahouse.coordinator.v1.MaintenanceR\vmaintenance\x12<\n" +
-	"\breceipts\x18( \x03(\v2 .teahouse.coordinator.v1.ReceiptR\breceiptsJ\x04\b\x0f\x10\x10\"\xdb\x02\n" +
+	"\breceipts\x18( \x03(\v2 .teahouse.coordinator.v1.ReceiptR\breceipts\x12<\n" +
+	"\amatches\x18< \x03(\v2\".teahouse.coordinator.v1.OpenMatchR\amatches\x12D\n" +
+	"\rmatch_tickets\x18= \x03(\v2\x1f.teahouse.coordinator.v1.TicketR\fmatchTicketsJ\x04\b\x0f\x10\x10\"\xdb\x02\n" +
 	"\x04Room\x12\x12\n" +
 	"\x04code\x18\x01 \x01(\rR\x04code\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x12=\n" +
@@ -5767,7 +6438,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\n" +
 	"restorable\x18\a \x01(\bR\n" +
 	"restorable\x12\x12\n" +
-	"\x04lift\x18\b \x01(\bR\x04lift\"\x8e\x03\n" +
+	"\x04lift\x18\b \x01(\bR\x04lift\"\xc7\x03\n" +
 	"\x05Shard\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\rR\x02id\x12\x1a\n" +
 	"\breplicas\x18\x02 \x03(\tR\breplicas\x12\x19\n" +
@@ -5779,7 +6450,8 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\afilling\x18\b \x03(\tR\afilling\x12:\n" +
 	"\x05state\x18\t \x01(\x0e2$.teahouse.coordinator.v1.Shard.StateR\x05state\x12\x16\n" +
 	"\x06ending\x18\n" +
-	" \x01(\bR\x06ending\"8\n" +
+	" \x01(\bR\x06ending\x127\n" +
+	"\x18matches_refused_until_ms\x18< \x01(\x04R\x15matchesRefusedUntilMs\"8\n" +
 	"\x05State\x12\b\n" +
 	"\x04OPEN\x10\x00\x12\v\n" +
 	"\aOPENING\x10\x01\x12\f\n" +
@@ -5793,7 +6465,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\aPending\x125\n" +
 	"\x06create\x18\x01 \x01(\v2\x1d.teahouse.link.v1.CreateTableR\x06create\x129\n" +
 	"\atickets\x18\x02 \x03(\v2\x1f.teahouse.coordinator.v1.TicketR\atickets\x12\x19\n" +
-	"\bsince_ms\x18\x03 \x01(\x04R\asinceMs\"\xb2\x02\n" +
+	"\bsince_ms\x18\x03 \x01(\x04R\asinceMs\"\xec\x02\n" +
 	"\x06Ticket\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06player\x18\x02 \x01(\x04R\x06player\x12\x16\n" +
@@ -5807,7 +6479,8 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x04room\x18\n" +
 	" \x01(\rR\x04room\x12\x16\n" +
 	"\x06others\x18\v \x03(\x04R\x06others\x125\n" +
-	"\x04play\x18\f \x01(\v2!.teahouse.coordinator.v1.RoomPlayR\x04play\"\xa1\x01\n" +
+	"\x04play\x18\f \x01(\v2!.teahouse.coordinator.v1.RoomPlayR\x04play\x128\n" +
+	"\x05seats\x18< \x03(\v2\".teahouse.coordinator.v1.MatchSeatR\x05seats\"\xa1\x01\n" +
 	"\x05Table\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x18\n" +
 	"\aplayers\x18\x02 \x03(\x04R\aplayers\x12\x14\n" +
@@ -5815,7 +6488,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x04mode\x18\x04 \x01(\tR\x04mode\x12\x14\n" +
 	"\x05owner\x18\x05 \x01(\tR\x05owner\x12\x1c\n" +
 	"\tunwatched\x18\x06 \x01(\bR\tunwatched\x12\x10\n" +
-	"\x03key\x18\a \x01(\tR\x03key\"\xcb\x04\n" +
+	"\x03key\x18\a \x01(\tR\x03key\"\xa7\x05\n" +
 	"\x06Player\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -5837,7 +6510,10 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\tabandoned\x18\x10 \x01(\rR\tabandoned\x12&\n" +
 	"\x0fbarred_until_ms\x18\x11 \x01(\x04R\rbarredUntilMs\x12\x16\n" +
 	"\x06rating\x18\x12 \x01(\x12R\x06rating\x12\x1c\n" +
-	"\tdisplaced\x18\x13 \x03(\x06R\tdisplaced\"r\n" +
+	"\tdisplaced\x18\x13 \x03(\x06R\tdisplaced\x12@\n" +
+	"\n" +
+	"match_keys\x18< \x03(\v2!.teahouse.coordinator.v1.MatchKeyR\tmatchKeys\x12\x18\n" +
+	"\arevoked\x18= \x01(\bR\arevoked\"r\n" +
 	"\x06Played\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\tR\x05queue\x12\x12\n" +
@@ -5896,159 +6572,173 @@ func file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP() []byte {
 }
 
 var file_node_coordinator_coordpb_coordinator_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_node_coordinator_coordpb_coordinator_proto_msgTypes = make([]protoimpl.MessageInfo, 57)
+var file_node_coordinator_coordpb_coordinator_proto_msgTypes = make([]protoimpl.MessageInfo, 63)
 var file_node_coordinator_coordpb_coordinator_proto_goTypes = []any{
 	(Shard_State)(0),            // 0: teahouse.coordinator.v1.Shard.State
 	(*Batch)(nil),               // 1: teahouse.coordinator.v1.Batch
 	(*Command)(nil),             // 2: teahouse.coordinator.v1.Command
-	(*Replicas)(nil),            // 3: teahouse.coordinator.v1.Replicas
-	(*Arrange)(nil),             // 4: teahouse.coordinator.v1.Arrange
-	(*Arranged)(nil),            // 5: teahouse.coordinator.v1.Arranged
-	(*Tend)(nil),                // 6: teahouse.coordinator.v1.Tend
-	(*Birth)(nil),               // 7: teahouse.coordinator.v1.Birth
-	(*TookOver)(nil),            // 8: teahouse.coordinator.v1.TookOver
-	(*Place)(nil),               // 9: teahouse.coordinator.v1.Place
-	(*Guest)(nil),               // 10: teahouse.coordinator.v1.Guest
-	(*Resume)(nil),              // 11: teahouse.coordinator.v1.Resume
-	(*Rename)(nil),              // 12: teahouse.coordinator.v1.Rename
-	(*Maintenance)(nil),         // 13: teahouse.coordinator.v1.Maintenance
-	(*PlaceTogether)(nil),       // 14: teahouse.coordinator.v1.PlaceTogether
-	(*OpenTable)(nil),           // 15: teahouse.coordinator.v1.OpenTable
-	(*Order)(nil),               // 16: teahouse.coordinator.v1.Order
-	(*Receipt)(nil),             // 17: teahouse.coordinator.v1.Receipt
-	(*RoomAct)(nil),             // 18: teahouse.coordinator.v1.RoomAct
-	(*SeatChoice)(nil),          // 19: teahouse.coordinator.v1.SeatChoice
-	(*RoomPlay)(nil),            // 20: teahouse.coordinator.v1.RoomPlay
-	(*Purse)(nil),               // 21: teahouse.coordinator.v1.Purse
-	(*Revoke)(nil),              // 22: teahouse.coordinator.v1.Revoke
-	(*Join)(nil),                // 23: teahouse.coordinator.v1.Join
-	(*Cancel)(nil),              // 24: teahouse.coordinator.v1.Cancel
-	(*Binding)(nil),             // 25: teahouse.coordinator.v1.Binding
-	(*Presence)(nil),            // 26: teahouse.coordinator.v1.Presence
-	(*Holder)(nil),              // 27: teahouse.coordinator.v1.Holder
-	(*Queues)(nil),              // 28: teahouse.coordinator.v1.Queues
-	(*Match)(nil),               // 29: teahouse.coordinator.v1.Match
-	(*Created)(nil),             // 30: teahouse.coordinator.v1.Created
-	(*Ended)(nil),               // 31: teahouse.coordinator.v1.Ended
-	(*Replace)(nil),             // 32: teahouse.coordinator.v1.Replace
-	(*Level)(nil),               // 33: teahouse.coordinator.v1.Level
-	(*Replaced)(nil),            // 34: teahouse.coordinator.v1.Replaced
-	(*Settings)(nil),            // 35: teahouse.coordinator.v1.Settings
-	(*Declaration)(nil),         // 36: teahouse.coordinator.v1.Declaration
-	(*Queue)(nil),               // 37: teahouse.coordinator.v1.Queue
-	(*Mode)(nil),                // 38: teahouse.coordinator.v1.Mode
-	(*Snapshot)(nil),            // 39: teahouse.coordinator.v1.Snapshot
-	(*Room)(nil),                // 40: teahouse.coordinator.v1.Room
-	(*RoomMember)(nil),          // 41: teahouse.coordinator.v1.RoomMember
-	(*Revocation)(nil),          // 42: teahouse.coordinator.v1.Revocation
-	(*Shard)(nil),               // 43: teahouse.coordinator.v1.Shard
-	(*Replacement)(nil),         // 44: teahouse.coordinator.v1.Replacement
-	(*Pending)(nil),             // 45: teahouse.coordinator.v1.Pending
-	(*Ticket)(nil),              // 46: teahouse.coordinator.v1.Ticket
-	(*Table)(nil),               // 47: teahouse.coordinator.v1.Table
-	(*Player)(nil),              // 48: teahouse.coordinator.v1.Player
-	(*Played)(nil),              // 49: teahouse.coordinator.v1.Played
-	(*Pair)(nil),                // 50: teahouse.coordinator.v1.Pair
-	(*View)(nil),                // 51: teahouse.coordinator.v1.View
-	(*Fetch)(nil),               // 52: teahouse.coordinator.v1.Fetch
-	(*FetchReply)(nil),          // 53: teahouse.coordinator.v1.FetchReply
-	(*Who)(nil),                 // 54: teahouse.coordinator.v1.Who
-	(*WhoReply)(nil),            // 55: teahouse.coordinator.v1.WhoReply
-	(*KeptView)(nil),            // 56: teahouse.coordinator.v1.KeptView
-	(*WhoReply_Player)(nil),     // 57: teahouse.coordinator.v1.WhoReply.Player
-	(*linkpb.Certificate)(nil),  // 58: teahouse.link.v1.Certificate
-	(*linkpb.Member)(nil),       // 59: teahouse.link.v1.Member
-	(*linkpb.Timers)(nil),       // 60: teahouse.link.v1.Timers
-	(*linkpb.Versions)(nil),     // 61: teahouse.link.v1.Versions
-	(*linkpb.Members)(nil),      // 62: teahouse.link.v1.Members
-	(*linkpb.CreateTable)(nil),  // 63: teahouse.link.v1.CreateTable
-	(*linkpb.RevokedReply)(nil), // 64: teahouse.link.v1.RevokedReply
+	(*MatchJoin)(nil),           // 3: teahouse.coordinator.v1.MatchJoin
+	(*MatchCancel)(nil),         // 4: teahouse.coordinator.v1.MatchCancel
+	(*MatchTickets)(nil),        // 5: teahouse.coordinator.v1.MatchTickets
+	(*OpenMatch)(nil),           // 6: teahouse.coordinator.v1.OpenMatch
+	(*MatchSeat)(nil),           // 7: teahouse.coordinator.v1.MatchSeat
+	(*MatchKey)(nil),            // 8: teahouse.coordinator.v1.MatchKey
+	(*Replicas)(nil),            // 9: teahouse.coordinator.v1.Replicas
+	(*Arrange)(nil),             // 10: teahouse.coordinator.v1.Arrange
+	(*Arranged)(nil),            // 11: teahouse.coordinator.v1.Arranged
+	(*Tend)(nil),                // 12: teahouse.coordinator.v1.Tend
+	(*Birth)(nil),               // 13: teahouse.coordinator.v1.Birth
+	(*TookOver)(nil),            // 14: teahouse.coordinator.v1.TookOver
+	(*Place)(nil),               // 15: teahouse.coordinator.v1.Place
+	(*Guest)(nil),               // 16: teahouse.coordinator.v1.Guest
+	(*Resume)(nil),              // 17: teahouse.coordinator.v1.Resume
+	(*Rename)(nil),              // 18: teahouse.coordinator.v1.Rename
+	(*Maintenance)(nil),         // 19: teahouse.coordinator.v1.Maintenance
+	(*PlaceTogether)(nil),       // 20: teahouse.coordinator.v1.PlaceTogether
+	(*OpenTable)(nil),           // 21: teahouse.coordinator.v1.OpenTable
+	(*Order)(nil),               // 22: teahouse.coordinator.v1.Order
+	(*Receipt)(nil),             // 23: teahouse.coordinator.v1.Receipt
+	(*RoomAct)(nil),             // 24: teahouse.coordinator.v1.RoomAct
+	(*SeatChoice)(nil),          // 25: teahouse.coordinator.v1.SeatChoice
+	(*RoomPlay)(nil),            // 26: teahouse.coordinator.v1.RoomPlay
+	(*Purse)(nil),               // 27: teahouse.coordinator.v1.Purse
+	(*Revoke)(nil),              // 28: teahouse.coordinator.v1.Revoke
+	(*Join)(nil),                // 29: teahouse.coordinator.v1.Join
+	(*Cancel)(nil),              // 30: teahouse.coordinator.v1.Cancel
+	(*Binding)(nil),             // 31: teahouse.coordinator.v1.Binding
+	(*Presence)(nil),            // 32: teahouse.coordinator.v1.Presence
+	(*Holder)(nil),              // 33: teahouse.coordinator.v1.Holder
+	(*Queues)(nil),              // 34: teahouse.coordinator.v1.Queues
+	(*Match)(nil),               // 35: teahouse.coordinator.v1.Match
+	(*Created)(nil),             // 36: teahouse.coordinator.v1.Created
+	(*Ended)(nil),               // 37: teahouse.coordinator.v1.Ended
+	(*Replace)(nil),             // 38: teahouse.coordinator.v1.Replace
+	(*Level)(nil),               // 39: teahouse.coordinator.v1.Level
+	(*Replaced)(nil),            // 40: teahouse.coordinator.v1.Replaced
+	(*Settings)(nil),            // 41: teahouse.coordinator.v1.Settings
+	(*Declaration)(nil),         // 42: teahouse.coordinator.v1.Declaration
+	(*Queue)(nil),               // 43: teahouse.coordinator.v1.Queue
+	(*Mode)(nil),                // 44: teahouse.coordinator.v1.Mode
+	(*Snapshot)(nil),            // 45: teahouse.coordinator.v1.Snapshot
+	(*Room)(nil),                // 46: teahouse.coordinator.v1.Room
+	(*RoomMember)(nil),          // 47: teahouse.coordinator.v1.RoomMember
+	(*Revocation)(nil),          // 48: teahouse.coordinator.v1.Revocation
+	(*Shard)(nil),               // 49: teahouse.coordinator.v1.Shard
+	(*Replacement)(nil),         // 50: teahouse.coordinator.v1.Replacement
+	(*Pending)(nil),             // 51: teahouse.coordinator.v1.Pending
+	(*Ticket)(nil),              // 52: teahouse.coordinator.v1.Ticket
+	(*Table)(nil),               // 53: teahouse.coordinator.v1.Table
+	(*Player)(nil),              // 54: teahouse.coordinator.v1.Player
+	(*Played)(nil),              // 55: teahouse.coordinator.v1.Played
+	(*Pair)(nil),                // 56: teahouse.coordinator.v1.Pair
+	(*View)(nil),                // 57: teahouse.coordinator.v1.View
+	(*Fetch)(nil),               // 58: teahouse.coordinator.v1.Fetch
+	(*FetchReply)(nil),          // 59: teahouse.coordinator.v1.FetchReply
+	(*Who)(nil),                 // 60: teahouse.coordinator.v1.Who
+	(*WhoReply)(nil),            // 61: teahouse.coordinator.v1.WhoReply
+	(*KeptView)(nil),            // 62: teahouse.coordinator.v1.KeptView
+	(*WhoReply_Player)(nil),     // 63: teahouse.coordinator.v1.WhoReply.Player
+	(*linkpb.Certificate)(nil),  // 64: teahouse.link.v1.Certificate
+	(*linkpb.Member)(nil),       // 65: teahouse.link.v1.Member
+	(*linkpb.Timers)(nil),       // 66: teahouse.link.v1.Timers
+	(*linkpb.Versions)(nil),     // 67: teahouse.link.v1.Versions
+	(*linkpb.Members)(nil),      // 68: teahouse.link.v1.Members
+	(*linkpb.CreateTable)(nil),  // 69: teahouse.link.v1.CreateTable
+	(*linkpb.RevokedReply)(nil), // 70: teahouse.link.v1.RevokedReply
 }
 var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	2,  // 0: teahouse.coordinator.v1.Batch.commands:type_name -> teahouse.coordinator.v1.Command
-	7,  // 1: teahouse.coordinator.v1.Command.birth:type_name -> teahouse.coordinator.v1.Birth
-	8,  // 2: teahouse.coordinator.v1.Command.took_over:type_name -> teahouse.coordinator.v1.TookOver
-	10, // 3: teahouse.coordinator.v1.Command.guest:type_name -> teahouse.coordinator.v1.Guest
-	11, // 4: teahouse.coordinator.v1.Command.resume:type_name -> teahouse.coordinator.v1.Resume
-	23, // 5: teahouse.coordinator.v1.Command.join:type_name -> teahouse.coordinator.v1.Join
-	24, // 6: teahouse.coordinator.v1.Command.cancel:type_name -> teahouse.coordinator.v1.Cancel
-	25, // 7: teahouse.coordinator.v1.Command.binding:type_name -> teahouse.coordinator.v1.Binding
-	29, // 8: teahouse.coordinator.v1.Command.match:type_name -> teahouse.coordinator.v1.Match
-	30, // 9: teahouse.coordinator.v1.Command.created:type_name -> teahouse.coordinator.v1.Created
-	31, // 10: teahouse.coordinator.v1.Command.ended:type_name -> teahouse.coordinator.v1.Ended
-	32, // 11: teahouse.coordinator.v1.Command.replace:type_name -> teahouse.coordinator.v1.Replace
-	34, // 12: teahouse.coordinator.v1.Command.replaced:type_name -> teahouse.coordinator.v1.Replaced
-	33, // 13: teahouse.coordinator.v1.Command.level:type_name -> teahouse.coordinator.v1.Level
-	26, // 14: teahouse.coordinator.v1.Command.presence:type_name -> teahouse.coordinator.v1.Presence
-	28, // 15: teahouse.coordinator.v1.Command.queues:type_name -> teahouse.coordinator.v1.Queues
-	22, // 16: teahouse.coordinator.v1.Command.revoke:type_name -> teahouse.coordinator.v1.Revoke
-	58, // 17: teahouse.coordinator.v1.Command.distrust:type_name -> teahouse.link.v1.Certificate
-	4,  // 18: teahouse.coordinator.v1.Command.arrange:type_name -> teahouse.coordinator.v1.Arrange
-	5,  // 19: teahouse.coordinator.v1.Command.arranged:type_name -> teahouse.coordinator.v1.Arranged
-	6,  // 20: teahouse.coordinator.v1.Command.tend:type_name -> teahouse.coordinator.v1.Tend
-	12, // 21: teahouse.coordinator.v1.Command.rename:type_name -> teahouse.coordinator.v1.Rename
-	18, // 22: teahouse.coordinator.v1.Command.room:type_name -> teahouse.coordinator.v1.RoomAct
-	13, // 23: teahouse.coordinator.v1.Command.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
-	14, // 24: teahouse.coordinator.v1.Command.place:type_name -> teahouse.coordinator.v1.PlaceTogether
-	15, // 25: teahouse.coordinator.v1.Command.open:type_name -> teahouse.coordinator.v1.OpenTable
-	3,  // 26: teahouse.coordinator.v1.Arrange.replicas:type_name -> teahouse.coordinator.v1.Replicas
-	59, // 27: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
-	35, // 28: teahouse.coordinator.v1.TookOver.settings:type_name -> teahouse.coordinator.v1.Settings
-	9,  // 29: teahouse.coordinator.v1.Guest.place:type_name -> teahouse.coordinator.v1.Place
-	9,  // 30: teahouse.coordinator.v1.Resume.place:type_name -> teahouse.coordinator.v1.Place
-	20, // 31: teahouse.coordinator.v1.PlaceTogether.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	21, // 32: teahouse.coordinator.v1.PlaceTogether.purses:type_name -> teahouse.coordinator.v1.Purse
-	20, // 33: teahouse.coordinator.v1.OpenTable.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	21, // 34: teahouse.coordinator.v1.OpenTable.purses:type_name -> teahouse.coordinator.v1.Purse
-	20, // 35: teahouse.coordinator.v1.RoomAct.create:type_name -> teahouse.coordinator.v1.RoomPlay
-	20, // 36: teahouse.coordinator.v1.RoomAct.change:type_name -> teahouse.coordinator.v1.RoomPlay
-	19, // 37: teahouse.coordinator.v1.RoomAct.seat:type_name -> teahouse.coordinator.v1.SeatChoice
-	21, // 38: teahouse.coordinator.v1.RoomAct.purses:type_name -> teahouse.coordinator.v1.Purse
-	60, // 39: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
-	16, // 40: teahouse.coordinator.v1.RoomPlay.order:type_name -> teahouse.coordinator.v1.Order
-	27, // 41: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
-	27, // 42: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
-	27, // 43: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
-	27, // 44: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
-	37, // 45: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
-	61, // 46: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
-	37, // 47: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
-	36, // 48: teahouse.coordinator.v1.Settings.games:type_name -> teahouse.coordinator.v1.Declaration
-	38, // 49: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
-	60, // 50: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
-	35, // 51: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
-	62, // 52: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
-	43, // 53: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
-	48, // 54: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
-	46, // 55: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
-	47, // 56: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
-	44, // 57: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	42, // 58: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
-	40, // 59: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
-	13, // 60: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
-	17, // 61: teahouse.coordinator.v1.Snapshot.receipts:type_name -> teahouse.coordinator.v1.Receipt
-	41, // 62: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
-	20, // 63: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	45, // 64: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
-	0,  // 65: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
-	63, // 66: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
-	46, // 67: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
-	20, // 68: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	9,  // 69: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
-	50, // 70: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
-	49, // 71: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
-	62, // 72: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
-	43, // 73: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
-	44, // 74: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	51, // 75: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
-	64, // 76: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
-	57, // 77: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
-	51, // 78: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
-	79, // [79:79] is the sub-list for method output_type
-	79, // [79:79] is the sub-list for method input_type
-	79, // [79:79] is the sub-list for extension type_name
-	79, // [79:79] is the sub-list for extension extendee
-	0,  // [0:79] is the sub-list for field type_name
+	13, // 1: teahouse.coordinator.v1.Command.birth:type_name -> teahouse.coordinator.v1.Birth
+	14, // 2: teahouse.coordinator.v1.Command.took_over:type_name -> teahouse.coordinator.v1.TookOver
+	16, // 3: teahouse.coordinator.v1.Command.guest:type_name -> teahouse.coordinator.v1.Guest
+	17, // 4: teahouse.coordinator.v1.Command.resume:type_name -> teahouse.coordinator.v1.Resume
+	29, // 5: teahouse.coordinator.v1.Command.join:type_name -> teahouse.coordinator.v1.Join
+	30, // 6: teahouse.coordinator.v1.Command.cancel:type_name -> teahouse.coordinator.v1.Cancel
+	31, // 7: teahouse.coordinator.v1.Command.binding:type_name -> teahouse.coordinator.v1.Binding
+	35, // 8: teahouse.coordinator.v1.Command.match:type_name -> teahouse.coordinator.v1.Match
+	36, // 9: teahouse.coordinator.v1.Command.created:type_name -> teahouse.coordinator.v1.Created
+	37, // 10: teahouse.coordinator.v1.Command.ended:type_name -> teahouse.coordinator.v1.Ended
+	38, // 11: teahouse.coordinator.v1.Command.replace:type_name -> teahouse.coordinator.v1.Replace
+	40, // 12: teahouse.coordinator.v1.Command.replaced:type_name -> teahouse.coordinator.v1.Replaced
+	39, // 13: teahouse.coordinator.v1.Command.level:type_name -> teahouse.coordinator.v1.Level
+	32, // 14: teahouse.coordinator.v1.Command.presence:type_name -> teahouse.coordinator.v1.Presence
+	34, // 15: teahouse.coordinator.v1.Command.queues:type_name -> teahouse.coordinator.v1.Queues
+	28, // 16: teahouse.coordinator.v1.Command.revoke:type_name -> teahouse.coordinator.v1.Revoke
+	64, // 17: teahouse.coordinator.v1.Command.distrust:type_name -> teahouse.link.v1.Certificate
+	10, // 18: teahouse.coordinator.v1.Command.arrange:type_name -> teahouse.coordinator.v1.Arrange
+	11, // 19: teahouse.coordinator.v1.Command.arranged:type_name -> teahouse.coordinator.v1.Arranged
+	12, // 20: teahouse.coordinator.v1.Command.tend:type_name -> teahouse.coordinator.v1.Tend
+	18, // 21: teahouse.coordinator.v1.Command.rename:type_name -> teahouse.coordinator.v1.Rename
+	24, // 22: teahouse.coordinator.v1.Command.room:type_name -> teahouse.coordinator.v1.RoomAct
+	19, // 23: teahouse.coordinator.v1.Command.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
+	20, // 24: teahouse.coordinator.v1.Command.place:type_name -> teahouse.coordinator.v1.PlaceTogether
+	21, // 25: teahouse.coordinator.v1.Command.open:type_name -> teahouse.coordinator.v1.OpenTable
+	3,  // 26: teahouse.coordinator.v1.Command.match_join:type_name -> teahouse.coordinator.v1.MatchJoin
+	4,  // 27: teahouse.coordinator.v1.Command.match_cancel:type_name -> teahouse.coordinator.v1.MatchCancel
+	5,  // 28: teahouse.coordinator.v1.Command.match_tickets:type_name -> teahouse.coordinator.v1.MatchTickets
+	7,  // 29: teahouse.coordinator.v1.OpenMatch.seats:type_name -> teahouse.coordinator.v1.MatchSeat
+	9,  // 30: teahouse.coordinator.v1.Arrange.replicas:type_name -> teahouse.coordinator.v1.Replicas
+	65, // 31: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
+	41, // 32: teahouse.coordinator.v1.TookOver.settings:type_name -> teahouse.coordinator.v1.Settings
+	15, // 33: teahouse.coordinator.v1.Guest.place:type_name -> teahouse.coordinator.v1.Place
+	15, // 34: teahouse.coordinator.v1.Resume.place:type_name -> teahouse.coordinator.v1.Place
+	26, // 35: teahouse.coordinator.v1.PlaceTogether.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	27, // 36: teahouse.coordinator.v1.PlaceTogether.purses:type_name -> teahouse.coordinator.v1.Purse
+	26, // 37: teahouse.coordinator.v1.OpenTable.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	27, // 38: teahouse.coordinator.v1.OpenTable.purses:type_name -> teahouse.coordinator.v1.Purse
+	26, // 39: teahouse.coordinator.v1.RoomAct.create:type_name -> teahouse.coordinator.v1.RoomPlay
+	26, // 40: teahouse.coordinator.v1.RoomAct.change:type_name -> teahouse.coordinator.v1.RoomPlay
+	25, // 41: teahouse.coordinator.v1.RoomAct.seat:type_name -> teahouse.coordinator.v1.SeatChoice
+	27, // 42: teahouse.coordinator.v1.RoomAct.purses:type_name -> teahouse.coordinator.v1.Purse
+	66, // 43: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
+	22, // 44: teahouse.coordinator.v1.RoomPlay.order:type_name -> teahouse.coordinator.v1.Order
+	33, // 45: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
+	33, // 46: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
+	33, // 47: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
+	33, // 48: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
+	43, // 49: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
+	67, // 50: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
+	43, // 51: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
+	42, // 52: teahouse.coordinator.v1.Settings.games:type_name -> teahouse.coordinator.v1.Declaration
+	44, // 53: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
+	66, // 54: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
+	41, // 55: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
+	68, // 56: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
+	49, // 57: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
+	54, // 58: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
+	52, // 59: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
+	53, // 60: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
+	50, // 61: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	48, // 62: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
+	46, // 63: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
+	19, // 64: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
+	23, // 65: teahouse.coordinator.v1.Snapshot.receipts:type_name -> teahouse.coordinator.v1.Receipt
+	6,  // 66: teahouse.coordinator.v1.Snapshot.matches:type_name -> teahouse.coordinator.v1.OpenMatch
+	52, // 67: teahouse.coordinator.v1.Snapshot.match_tickets:type_name -> teahouse.coordinator.v1.Ticket
+	47, // 68: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
+	26, // 69: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	51, // 70: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
+	0,  // 71: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
+	69, // 72: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
+	52, // 73: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
+	26, // 74: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	7,  // 75: teahouse.coordinator.v1.Ticket.seats:type_name -> teahouse.coordinator.v1.MatchSeat
+	15, // 76: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
+	56, // 77: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
+	55, // 78: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
+	8,  // 79: teahouse.coordinator.v1.Player.match_keys:type_name -> teahouse.coordinator.v1.MatchKey
+	68, // 80: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
+	49, // 81: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
+	50, // 82: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	57, // 83: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
+	70, // 84: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
+	63, // 85: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
+	57, // 86: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
+	87, // [87:87] is the sub-list for method output_type
+	87, // [87:87] is the sub-list for method input_type
+	87, // [87:87] is the sub-list for extension type_name
+	87, // [87:87] is the sub-list for extension extendee
+	0,  // [0:87] is the sub-list for field type_name
 }
 
 func init() { file_node_coordinator_coordpb_coordinator_proto_init() }
@@ -6082,9 +6772,12 @@ func file_node_coordinator_coordpb_coordinator_proto_init() {
 		(*Command_Maintenance)(nil),
 		(*Command_Place)(nil),
 		(*Command_Open)(nil),
+		(*Command_MatchJoin)(nil),
+		(*Command_MatchCancel)(nil),
+		(*Command_MatchTickets)(nil),
 	}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[5].OneofWrappers = []any{}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[17].OneofWrappers = []any{
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[11].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[23].OneofWrappers = []any{
 		(*RoomAct_Create)(nil),
 		(*RoomAct_Enter)(nil),
 		(*RoomAct_Leave)(nil),
@@ -6095,16 +6788,16 @@ func file_node_coordinator_coordpb_coordinator_proto_init() {
 		(*RoomAct_Rematch)(nil),
 		(*RoomAct_Seat)(nil),
 	}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[19].OneofWrappers = []any{}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[22].OneofWrappers = []any{}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[36].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[25].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[28].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[42].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_node_coordinator_coordpb_coordinator_proto_rawDesc), len(file_node_coordinator_coordpb_coordinator_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   57,
+			NumMessages:   63,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

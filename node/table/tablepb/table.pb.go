@@ -197,10 +197,13 @@ type Command struct {
 	//	*Command_Check
 	//	*Command_Void
 	//	*Command_Step
+	//	*Command_Pause
 	//	*Command_Budget
 	//	*Command_End
 	//	*Command_Saved
 	//	*Command_Forfeit
+	//	*Command_Restored
+	//	*Command_Part
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	Outcome       *Outcome       `protobuf:"bytes,16,opt,name=outcome,proto3" json:"outcome,omitempty"` // level 10: with a Move, Bot or Step of a scripted game
 	unknownFields protoimpl.UnknownFields
@@ -377,6 +380,15 @@ func (x *Command) GetStep() *Step {
 	return nil
 }
 
+func (x *Command) GetPause() *Pause {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Pause); ok {
+			return x.Pause
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetBudget() *Budget {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Budget); ok {
@@ -408,6 +420,24 @@ func (x *Command) GetForfeit() *linkpb.Forfeit {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Forfeit); ok {
 			return x.Forfeit
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetRestored() *Restored {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Restored); ok {
+			return x.Restored
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetPart() *Part {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Part); ok {
+			return x.Part
 		}
 	}
 	return nil
@@ -480,6 +510,10 @@ type Command_Step struct {
 	Step *Step `protobuf:"bytes,15,opt,name=step,proto3,oneof"` // level 10
 }
 
+type Command_Pause struct {
+	Pause *Pause `protobuf:"bytes,90,opt,name=pause,proto3,oneof"` // level 11
+}
+
 type Command_Budget struct {
 	Budget *Budget `protobuf:"bytes,50,opt,name=budget,proto3,oneof"` // level 11
 }
@@ -494,6 +528,14 @@ type Command_Saved struct {
 
 type Command_Forfeit struct {
 	Forfeit *linkpb.Forfeit `protobuf:"bytes,81,opt,name=forfeit,proto3,oneof"` // level 11
+}
+
+type Command_Restored struct {
+	Restored *Restored `protobuf:"bytes,82,opt,name=restored,proto3,oneof"` // level 11
+}
+
+type Command_Part struct {
+	Part *Part `protobuf:"bytes,83,opt,name=part,proto3,oneof"` // level 11
 }
 
 func (*Command_Create) isCommand_Body() {}
@@ -524,6 +566,8 @@ func (*Command_Void) isCommand_Body() {}
 
 func (*Command_Step) isCommand_Body() {}
 
+func (*Command_Pause) isCommand_Body() {}
+
 func (*Command_Budget) isCommand_Body() {}
 
 func (*Command_End) isCommand_Body() {}
@@ -531,6 +575,10 @@ func (*Command_End) isCommand_Body() {}
 func (*Command_Saved) isCommand_Body() {}
 
 func (*Command_Forfeit) isCommand_Body() {}
+
+func (*Command_Restored) isCommand_Body() {}
+
+func (*Command_Part) isCommand_Body() {}
 
 // Saved says that the database has a correspondence match's checkpoint and turns up to this number of changes.
 type Saved struct {
@@ -577,6 +625,96 @@ func (x *Saved) GetChanges() uint64 {
 	return 0
 }
 
+// Restored continues a match from its checkpoint, at a new table. It occurs in archives only; a log has Create.checkpoint.
+type Restored struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Restored) Reset() {
+	*x = Restored{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Restored) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Restored) ProtoMessage() {}
+
+func (x *Restored) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Restored.ProtoReflect.Descriptor instead.
+func (*Restored) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{3}
+}
+
+// Part carries the next bytes of a checkpoint that is too large for one entry. The table's Create carries the last ones.
+type Part struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Offset        uint64                 `protobuf:"varint,1,opt,name=offset,proto3" json:"offset,omitempty"`
+	Data          []byte                 `protobuf:"bytes,2,opt,name=data,proto3" json:"data,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Part) Reset() {
+	*x = Part{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Part) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Part) ProtoMessage() {}
+
+func (x *Part) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Part.ProtoReflect.Descriptor instead.
+func (*Part) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *Part) GetOffset() uint64 {
+	if x != nil {
+		return x.Offset
+	}
+	return 0
+}
+
+func (x *Part) GetData() []byte {
+	if x != nil {
+		return x.Data
+	}
+	return nil
+}
+
 // End voids a round that is still open.
 type End struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -587,7 +725,7 @@ type End struct {
 
 func (x *End) Reset() {
 	*x = End{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[3]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -599,7 +737,7 @@ func (x *End) String() string {
 func (*End) ProtoMessage() {}
 
 func (x *End) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[3]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -612,7 +750,7 @@ func (x *End) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use End.ProtoReflect.Descriptor instead.
 func (*End) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{3}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *End) GetReason() string {
@@ -620,6 +758,67 @@ func (x *End) GetReason() string {
 		return x.Reason
 	}
 	return ""
+}
+
+// Pause stops the clocks of a correspondence match whose script is failing, or whose game is missing.
+type Pause struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Over          bool                   `protobuf:"varint,1,opt,name=over,proto3" json:"over,omitempty"`                           // the script works again, and the clocks continue
+	Failed        *Move                  `protobuf:"bytes,2,opt,name=failed,proto3" json:"failed,omitempty"`                        // the move on which the script has failed; absent = there is none
+	FailedBot     *Bot                   `protobuf:"bytes,3,opt,name=failed_bot,json=failedBot,proto3" json:"failed_bot,omitempty"` // the same for a bot
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Pause) Reset() {
+	*x = Pause{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Pause) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Pause) ProtoMessage() {}
+
+func (x *Pause) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Pause.ProtoReflect.Descriptor instead.
+func (*Pause) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *Pause) GetOver() bool {
+	if x != nil {
+		return x.Over
+	}
+	return false
+}
+
+func (x *Pause) GetFailed() *Move {
+	if x != nil {
+		return x.Failed
+	}
+	return nil
+}
+
+func (x *Pause) GetFailedBot() *Bot {
+	if x != nil {
+		return x.FailedBot
+	}
+	return nil
 }
 
 // Budget sets Timing.budgeted of a table that was created below level 11.
@@ -631,7 +830,7 @@ type Budget struct {
 
 func (x *Budget) Reset() {
 	*x = Budget{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[4]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -643,7 +842,7 @@ func (x *Budget) String() string {
 func (*Budget) ProtoMessage() {}
 
 func (x *Budget) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[4]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -656,7 +855,7 @@ func (x *Budget) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Budget.ProtoReflect.Descriptor instead.
 func (*Budget) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{4}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{7}
 }
 
 // Step carries out the oldest pending action of a scripted hand: its setup, a timeout or a resignation.
@@ -668,7 +867,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[5]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -680,7 +879,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[5]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -693,7 +892,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{5}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{8}
 }
 
 // Outcome is what the leader's worker has computed for a command. It applies only to the position that it started from.
@@ -715,7 +914,7 @@ type Outcome struct {
 
 func (x *Outcome) Reset() {
 	*x = Outcome{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[6]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -727,7 +926,7 @@ func (x *Outcome) String() string {
 func (*Outcome) ProtoMessage() {}
 
 func (x *Outcome) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[6]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -740,7 +939,7 @@ func (x *Outcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
 func (*Outcome) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{6}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Outcome) GetBase() uint64 {
@@ -817,13 +1016,14 @@ type Create struct {
 	Script           []byte                 `protobuf:"bytes,5,opt,name=script,proto3" json:"script,omitempty"`          // level 10: the description of a scripted game
 	Checkpoint       []byte                 `protobuf:"bytes,80,opt,name=checkpoint,proto3" json:"checkpoint,omitempty"` // level 11, with CreateTable.restores
 	CheckpointUnixMs int64                  `protobuf:"varint,81,opt,name=checkpoint_unix_ms,json=checkpointUnixMs,proto3" json:"checkpoint_unix_ms,omitempty"`
+	CheckpointOffset uint64                 `protobuf:"varint,82,opt,name=checkpoint_offset,json=checkpointOffset,proto3" json:"checkpoint_offset,omitempty"` // the bytes that Part commands have carried
 	unknownFields    protoimpl.UnknownFields
 	sizeCache        protoimpl.SizeCache
 }
 
 func (x *Create) Reset() {
 	*x = Create{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[7]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -835,7 +1035,7 @@ func (x *Create) String() string {
 func (*Create) ProtoMessage() {}
 
 func (x *Create) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[7]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -848,7 +1048,7 @@ func (x *Create) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Create.ProtoReflect.Descriptor instead.
 func (*Create) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{7}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Create) GetSpec() *linkpb.CreateTable {
@@ -900,6 +1100,13 @@ func (x *Create) GetCheckpointUnixMs() int64 {
 	return 0
 }
 
+func (x *Create) GetCheckpointOffset() uint64 {
+	if x != nil {
+		return x.CheckpointOffset
+	}
+	return 0
+}
+
 // Timing holds a table's own periods in log time.
 type Timing struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
@@ -923,7 +1130,7 @@ type Timing struct {
 
 func (x *Timing) Reset() {
 	*x = Timing{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[8]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -935,7 +1142,7 @@ func (x *Timing) String() string {
 func (*Timing) ProtoMessage() {}
 
 func (x *Timing) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[8]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -948,7 +1155,7 @@ func (x *Timing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timing.ProtoReflect.Descriptor instead.
 func (*Timing) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{8}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Timing) GetAttachMs() uint32 {
@@ -1061,7 +1268,7 @@ type Pinned struct {
 
 func (x *Pinned) Reset() {
 	*x = Pinned{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[9]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1073,7 +1280,7 @@ func (x *Pinned) String() string {
 func (*Pinned) ProtoMessage() {}
 
 func (x *Pinned) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[9]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1086,7 +1293,7 @@ func (x *Pinned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pinned.ProtoReflect.Descriptor instead.
 func (*Pinned) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{9}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Pinned) GetScoring() string {
@@ -1122,7 +1329,7 @@ type Cover struct {
 
 func (x *Cover) Reset() {
 	*x = Cover{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[10]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1134,7 +1341,7 @@ func (x *Cover) String() string {
 func (*Cover) ProtoMessage() {}
 
 func (x *Cover) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[10]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1147,7 +1354,7 @@ func (x *Cover) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cover.ProtoReflect.Descriptor instead.
 func (*Cover) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{10}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Cover) GetLengthsMs() []uint32 {
@@ -1195,7 +1402,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[11]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1207,7 +1414,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[11]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1220,7 +1427,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{11}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Clock) GetReserveMs() uint32 {
@@ -1320,7 +1527,7 @@ type TookOver struct {
 
 func (x *TookOver) Reset() {
 	*x = TookOver{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1332,7 +1539,7 @@ func (x *TookOver) String() string {
 func (*TookOver) ProtoMessage() {}
 
 func (x *TookOver) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1345,7 +1552,7 @@ func (x *TookOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TookOver.ProtoReflect.Descriptor instead.
 func (*TookOver) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{12}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *TookOver) GetNode() string {
@@ -1383,7 +1590,7 @@ type Attach struct {
 
 func (x *Attach) Reset() {
 	*x = Attach{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1395,7 +1602,7 @@ func (x *Attach) String() string {
 func (*Attach) ProtoMessage() {}
 
 func (x *Attach) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1408,7 +1615,7 @@ func (x *Attach) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Attach.ProtoReflect.Descriptor instead.
 func (*Attach) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{13}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Attach) GetPlayer() uint64 {
@@ -1465,7 +1672,7 @@ type Detach struct {
 
 func (x *Detach) Reset() {
 	*x = Detach{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1477,7 +1684,7 @@ func (x *Detach) String() string {
 func (*Detach) ProtoMessage() {}
 
 func (x *Detach) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1490,7 +1697,7 @@ func (x *Detach) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Detach.ProtoReflect.Descriptor instead.
 func (*Detach) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{14}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Detach) GetSeat() uint32 {
@@ -1526,7 +1733,7 @@ type Move struct {
 
 func (x *Move) Reset() {
 	*x = Move{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1538,7 +1745,7 @@ func (x *Move) String() string {
 func (*Move) ProtoMessage() {}
 
 func (x *Move) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1551,7 +1758,7 @@ func (x *Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Move.ProtoReflect.Descriptor instead.
 func (*Move) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{15}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Move) GetPlayer() uint64 {
@@ -1641,7 +1848,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1653,7 +1860,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1666,7 +1873,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{16}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Leave) GetPlayer() uint64 {
@@ -1698,7 +1905,7 @@ type Deadline struct {
 
 func (x *Deadline) Reset() {
 	*x = Deadline{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1710,7 +1917,7 @@ func (x *Deadline) String() string {
 func (*Deadline) ProtoMessage() {}
 
 func (x *Deadline) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1723,7 +1930,7 @@ func (x *Deadline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Deadline.ProtoReflect.Descriptor instead.
 func (*Deadline) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{17}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Deadline) GetSeat() uint32 {
@@ -1779,7 +1986,7 @@ type Bot struct {
 
 func (x *Bot) Reset() {
 	*x = Bot{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1791,7 +1998,7 @@ func (x *Bot) String() string {
 func (*Bot) ProtoMessage() {}
 
 func (x *Bot) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1804,7 +2011,7 @@ func (x *Bot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Bot.ProtoReflect.Descriptor instead.
 func (*Bot) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{18}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Bot) GetSeat() uint32 {
@@ -1837,7 +2044,7 @@ type Settled struct {
 
 func (x *Settled) Reset() {
 	*x = Settled{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1849,7 +2056,7 @@ func (x *Settled) String() string {
 func (*Settled) ProtoMessage() {}
 
 func (x *Settled) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1862,7 +2069,7 @@ func (x *Settled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Settled.ProtoReflect.Descriptor instead.
 func (*Settled) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{19}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Settled) GetHand() uint32 {
@@ -1882,7 +2089,7 @@ type Freed struct {
 
 func (x *Freed) Reset() {
 	*x = Freed{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1894,7 +2101,7 @@ func (x *Freed) String() string {
 func (*Freed) ProtoMessage() {}
 
 func (x *Freed) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1907,7 +2114,7 @@ func (x *Freed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Freed.ProtoReflect.Descriptor instead.
 func (*Freed) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{20}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Freed) GetPlayer() uint64 {
@@ -1933,7 +2140,7 @@ type Check struct {
 
 func (x *Check) Reset() {
 	*x = Check{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1945,7 +2152,7 @@ func (x *Check) String() string {
 func (*Check) ProtoMessage() {}
 
 func (x *Check) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1958,7 +2165,7 @@ func (x *Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check.ProtoReflect.Descriptor instead.
 func (*Check) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{21}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Check) GetCommands() uint64 {
@@ -2013,7 +2220,7 @@ type Void struct {
 
 func (x *Void) Reset() {
 	*x = Void{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2025,7 +2232,7 @@ func (x *Void) String() string {
 func (*Void) ProtoMessage() {}
 
 func (x *Void) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2038,7 +2245,7 @@ func (x *Void) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Void.ProtoReflect.Descriptor instead.
 func (*Void) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{22}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Void) GetTable() *Table {
@@ -2062,7 +2269,7 @@ type Quarantine struct {
 
 func (x *Quarantine) Reset() {
 	*x = Quarantine{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2074,7 +2281,7 @@ func (x *Quarantine) String() string {
 func (*Quarantine) ProtoMessage() {}
 
 func (x *Quarantine) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2087,7 +2294,7 @@ func (x *Quarantine) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Quarantine.ProtoReflect.Descriptor instead.
 func (*Quarantine) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{23}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Quarantine) GetWhy() []byte {
@@ -2118,6 +2325,129 @@ func (x *Quarantine) GetIncompatible() uint32 {
 	return 0
 }
 
+// Kept is the history of a correspondence match since this replica's build has been unable to play it. A build that can play it
+// recovers the match from this.
+type Kept struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Table         []byte                 `protobuf:"bytes,1,opt,name=table,proto3" json:"table,omitempty"` // a Table; absent = the first command creates it
+	Commands      []*Applied             `protobuf:"bytes,2,rep,name=commands,proto3" json:"commands,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Kept) Reset() {
+	*x = Kept{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Kept) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Kept) ProtoMessage() {}
+
+func (x *Kept) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Kept.ProtoReflect.Descriptor instead.
+func (*Kept) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{27}
+}
+
+func (x *Kept) GetTable() []byte {
+	if x != nil {
+		return x.Table
+	}
+	return nil
+}
+
+func (x *Kept) GetCommands() []*Applied {
+	if x != nil {
+		return x.Commands
+	}
+	return nil
+}
+
+// Applied is a command with what it was applied with.
+type Applied struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	NowMs         uint64                 `protobuf:"varint,1,opt,name=now_ms,json=nowMs,proto3" json:"now_ms,omitempty"`
+	Term          uint64                 `protobuf:"varint,2,opt,name=term,proto3" json:"term,omitempty"`
+	Others        uint32                 `protobuf:"varint,3,opt,name=others,proto3" json:"others,omitempty"` // deserted tables
+	Command       []byte                 `protobuf:"bytes,4,opt,name=command,proto3" json:"command,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Applied) Reset() {
+	*x = Applied{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Applied) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Applied) ProtoMessage() {}
+
+func (x *Applied) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Applied.ProtoReflect.Descriptor instead.
+func (*Applied) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{28}
+}
+
+func (x *Applied) GetNowMs() uint64 {
+	if x != nil {
+		return x.NowMs
+	}
+	return 0
+}
+
+func (x *Applied) GetTerm() uint64 {
+	if x != nil {
+		return x.Term
+	}
+	return 0
+}
+
+func (x *Applied) GetOthers() uint32 {
+	if x != nil {
+		return x.Others
+	}
+	return 0
+}
+
+func (x *Applied) GetCommand() []byte {
+	if x != nil {
+		return x.Command
+	}
+	return nil
+}
+
 // Deal starts a hand. It occurs in archives only; in a log it has no effect.
 type Deal struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2127,7 +2457,7 @@ type Deal struct {
 
 func (x *Deal) Reset() {
 	*x = Deal{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2139,7 +2469,7 @@ func (x *Deal) String() string {
 func (*Deal) ProtoMessage() {}
 
 func (x *Deal) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2152,7 +2482,7 @@ func (x *Deal) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Deal.ProtoReflect.Descriptor instead.
 func (*Deal) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{24}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{29}
 }
 
 // Shard is the head of a snapshot; its Table messages follow it.
@@ -2163,13 +2493,14 @@ type Shard struct {
 	Refused        []uint64               `protobuf:"varint,3,rep,packed,name=refused,proto3" json:"refused,omitempty"` // refused creations, the newest ones, ascending
 	UnsettledBound uint32                 `protobuf:"varint,4,opt,name=unsettled_bound,json=unsettledBound,proto3" json:"unsettled_bound,omitempty"`
 	Tables         uint64                 `protobuf:"varint,5,opt,name=tables,proto3" json:"tables,omitempty"` // number of Table messages that follow
+	Parts          []byte                 `protobuf:"bytes,80,opt,name=parts,proto3" json:"parts,omitempty"`   // level 11: what Part commands have carried since the last creation
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Shard) Reset() {
 	*x = Shard{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2181,7 +2512,7 @@ func (x *Shard) String() string {
 func (*Shard) ProtoMessage() {}
 
 func (x *Shard) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2194,7 +2525,7 @@ func (x *Shard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Shard.ProtoReflect.Descriptor instead.
 func (*Shard) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{25}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Shard) GetNowMs() uint64 {
@@ -2230,6 +2561,13 @@ func (x *Shard) GetTables() uint64 {
 		return x.Tables
 	}
 	return 0
+}
+
+func (x *Shard) GetParts() []byte {
+	if x != nil {
+		return x.Parts
+	}
+	return nil
 }
 
 // Table is the exact state of one table.
@@ -2274,6 +2612,7 @@ type Table struct {
 	Commands   uint64      `protobuf:"varint,35,opt,name=commands,proto3" json:"commands,omitempty"`   // applied to a checked table, without Check and Void
 	Confirmed  uint32      `protobuf:"varint,36,opt,name=confirmed,proto3" json:"confirmed,omitempty"` // the last finished hand that a Check has covered
 	Quarantine *Quarantine `protobuf:"bytes,37,opt,name=quarantine,proto3" json:"quarantine,omitempty"`
+	Kept       *Kept       `protobuf:"bytes,90,opt,name=kept,proto3" json:"kept,omitempty"` // level 11, in a snapshot only
 	// Level 10, for a scripted game.
 	Script         []byte `protobuf:"bytes,42,opt,name=script,proto3" json:"script,omitempty"`                                        // as in Create
 	ScriptFailures uint32 `protobuf:"varint,43,opt,name=script_failures,json=scriptFailures,proto3" json:"script_failures,omitempty"` // in a row
@@ -2300,7 +2639,7 @@ type Table struct {
 
 func (x *Table) Reset() {
 	*x = Table{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2312,7 +2651,7 @@ func (x *Table) String() string {
 func (*Table) ProtoMessage() {}
 
 func (x *Table) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2325,7 +2664,7 @@ func (x *Table) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Table.ProtoReflect.Descriptor instead.
 func (*Table) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{26}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Table) GetId() uint64 {
@@ -2566,6 +2905,13 @@ func (x *Table) GetQuarantine() *Quarantine {
 	return nil
 }
 
+func (x *Table) GetKept() *Kept {
+	if x != nil {
+		return x.Kept
+	}
+	return nil
+}
+
 func (x *Table) GetScript() []byte {
 	if x != nil {
 		return x.Script
@@ -2689,13 +3035,14 @@ type Correspondence struct {
 	RestoredUnixMs int64                  `protobuf:"varint,6,opt,name=restored_unix_ms,json=restoredUnixMs,proto3" json:"restored_unix_ms,omitempty"` // as in teahouse.v1.TableView
 	Unaware        uint32                 `protobuf:"varint,7,opt,name=unaware,proto3" json:"unaware,omitempty"`                                       // bit set of the seats that have not moved since the restore
 	PausedMs       uint64                 `protobuf:"varint,8,opt,name=paused_ms,json=pausedMs,proto3" json:"paused_ms,omitempty"`                     // log time at which the script began to fail; 0 = the match is not paused
+	Pause          *Pause                 `protobuf:"bytes,20,opt,name=pause,proto3" json:"pause,omitempty"`                                           // the command that has paused it; never in a deal's snapshot
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Correspondence) Reset() {
 	*x = Correspondence{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2707,7 +3054,7 @@ func (x *Correspondence) String() string {
 func (*Correspondence) ProtoMessage() {}
 
 func (x *Correspondence) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2720,7 +3067,7 @@ func (x *Correspondence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Correspondence.ProtoReflect.Descriptor instead.
 func (*Correspondence) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{27}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Correspondence) GetMatch() uint64 {
@@ -2779,6 +3126,13 @@ func (x *Correspondence) GetPausedMs() uint64 {
 	return 0
 }
 
+func (x *Correspondence) GetPause() *Pause {
+	if x != nil {
+		return x.Pause
+	}
+	return nil
+}
+
 // TurnStart is a prompt that the backend has yet to be told of.
 type TurnStart struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2793,7 +3147,7 @@ type TurnStart struct {
 
 func (x *TurnStart) Reset() {
 	*x = TurnStart{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2805,7 +3159,7 @@ func (x *TurnStart) String() string {
 func (*TurnStart) ProtoMessage() {}
 
 func (x *TurnStart) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2818,7 +3172,7 @@ func (x *TurnStart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TurnStart.ProtoReflect.Descriptor instead.
 func (*TurnStart) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{28}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *TurnStart) GetChanges() uint64 {
@@ -2868,7 +3222,7 @@ type Period struct {
 
 func (x *Period) Reset() {
 	*x = Period{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2880,7 +3234,7 @@ func (x *Period) String() string {
 func (*Period) ProtoMessage() {}
 
 func (x *Period) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2893,7 +3247,7 @@ func (x *Period) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Period.ProtoReflect.Descriptor instead.
 func (*Period) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{29}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Period) GetSerial() uint32 {
@@ -2929,7 +3283,7 @@ type Timer struct {
 
 func (x *Timer) Reset() {
 	*x = Timer{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2941,7 +3295,7 @@ func (x *Timer) String() string {
 func (*Timer) ProtoMessage() {}
 
 func (x *Timer) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2954,7 +3308,7 @@ func (x *Timer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timer.ProtoReflect.Descriptor instead.
 func (*Timer) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{30}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Timer) GetOpenedMs() uint64 {
@@ -2993,7 +3347,7 @@ type Turn struct {
 
 func (x *Turn) Reset() {
 	*x = Turn{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3005,7 +3359,7 @@ func (x *Turn) String() string {
 func (*Turn) ProtoMessage() {}
 
 func (x *Turn) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3018,7 +3372,7 @@ func (x *Turn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Turn.ProtoReflect.Descriptor instead.
 func (*Turn) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{31}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Turn) GetSeats() []uint32 {
@@ -3100,7 +3454,7 @@ type Seat struct {
 
 func (x *Seat) Reset() {
 	*x = Seat{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[32]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3112,7 +3466,7 @@ func (x *Seat) String() string {
 func (*Seat) ProtoMessage() {}
 
 func (x *Seat) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[32]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3125,7 +3479,7 @@ func (x *Seat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seat.ProtoReflect.Descriptor instead.
 func (*Seat) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{32}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Seat) GetPlayer() uint64 {
@@ -3386,7 +3740,7 @@ type Prompt struct {
 
 func (x *Prompt) Reset() {
 	*x = Prompt{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[33]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3398,7 +3752,7 @@ func (x *Prompt) String() string {
 func (*Prompt) ProtoMessage() {}
 
 func (x *Prompt) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[33]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3411,7 +3765,7 @@ func (x *Prompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prompt.ProtoReflect.Descriptor instead.
 func (*Prompt) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{33}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Prompt) GetNumber() uint64 {
@@ -3491,6 +3845,59 @@ func (x *Prompt) GetForfeits() bool {
 	return false
 }
 
+// Transcript is teahouse.v1.HandArchive.transcript: a hand's replay, for builds that lack its version of the game.
+type Transcript struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Hand          *wirepb.HandInfo       `protobuf:"bytes,1,opt,name=hand,proto3" json:"hand,omitempty"`
+	Events        [][]byte               `protobuf:"bytes,2,rep,name=events,proto3" json:"events,omitempty"` // teahouse.v1.HandEvent messages whose payloads are all deltas
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Transcript) Reset() {
+	*x = Transcript{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Transcript) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Transcript) ProtoMessage() {}
+
+func (x *Transcript) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
+func (*Transcript) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{39}
+}
+
+func (x *Transcript) GetHand() *wirepb.HandInfo {
+	if x != nil {
+		return x.Hand
+	}
+	return nil
+}
+
+func (x *Transcript) GetEvents() [][]byte {
+	if x != nil {
+		return x.Events
+	}
+	return nil
+}
+
 // Pending is a finished hand that is not known to be in the database.
 type Pending struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -3503,7 +3910,7 @@ type Pending struct {
 
 func (x *Pending) Reset() {
 	*x = Pending{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3515,7 +3922,7 @@ func (x *Pending) String() string {
 func (*Pending) ProtoMessage() {}
 
 func (x *Pending) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3528,7 +3935,7 @@ func (x *Pending) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pending.ProtoReflect.Descriptor instead.
 func (*Pending) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{34}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Pending) GetHand() uint32 {
@@ -3556,7 +3963,7 @@ var File_node_table_tablepb_table_proto protoreflect.FileDescriptor
 
 const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\n" +
-	"\x1enode/table/tablepb/table.proto\x12\x11teahouse.table.v1\x1a\x1dpkg/link/linkpb/cluster.proto\x1a$pkg/link/linkpb/correspondence.proto\x1a\x1dpkg/wire/wirepb/archive.proto\x1a\x1dpkg/wire/wirepb/methods.proto\x1a\x1bpkg/wire/wirepb/table.proto\"\xc6\x01\n" +
+	"\x1enode/table/tablepb/table.proto\x12\x11teahouse.table.v1\x1a\x1dpkg/link/linkpb/cluster.proto\x1a$pkg/link/linkpb/correspondence.proto\x1a\x1dpkg/wire/wirepb/archive.proto\x1a\x1dpkg/wire/wirepb/methods.proto\x1a\x1cpkg/wire/wirepb/replay.proto\x1a\x1bpkg/wire/wirepb/table.proto\"\xc6\x01\n" +
 	"\x05Batch\x12\x1d\n" +
 	"\n" +
 	"advance_ms\x18\x01 \x01(\x04R\tadvanceMs\x12\x16\n" +
@@ -3564,7 +3971,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x06number\x18\x03 \x01(\x04R\x06number\x12\x1a\n" +
 	"\bcommands\x18\x04 \x03(\fR\bcommands\x12)\n" +
 	"\x10pinned_unsettled\x18< \x01(\rR\x0fpinnedUnsettled\x12'\n" +
-	"\x0fpinned_deserted\x18= \x01(\rR\x0epinnedDeserted\"\xf3\a\n" +
+	"\x0fpinned_deserted\x18= \x01(\rR\x0epinnedDeserted\"\x8f\t\n" +
 	"\aCommand\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x123\n" +
 	"\x06create\x18\x02 \x01(\v2\x19.teahouse.table.v1.CreateH\x00R\x06create\x12:\n" +
@@ -3581,17 +3988,30 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x04deal\x18\f \x01(\v2\x17.teahouse.table.v1.DealH\x00R\x04deal\x120\n" +
 	"\x05check\x18\r \x01(\v2\x18.teahouse.table.v1.CheckH\x00R\x05check\x12-\n" +
 	"\x04void\x18\x0e \x01(\v2\x17.teahouse.table.v1.VoidH\x00R\x04void\x12-\n" +
-	"\x04step\x18\x0f \x01(\v2\x17.teahouse.table.v1.StepH\x00R\x04step\x123\n" +
+	"\x04step\x18\x0f \x01(\v2\x17.teahouse.table.v1.StepH\x00R\x04step\x120\n" +
+	"\x05pause\x18Z \x01(\v2\x18.teahouse.table.v1.PauseH\x00R\x05pause\x123\n" +
 	"\x06budget\x182 \x01(\v2\x19.teahouse.table.v1.BudgetH\x00R\x06budget\x12*\n" +
 	"\x03end\x18< \x01(\v2\x16.teahouse.table.v1.EndH\x00R\x03end\x120\n" +
 	"\x05saved\x18P \x01(\v2\x18.teahouse.table.v1.SavedH\x00R\x05saved\x125\n" +
-	"\aforfeit\x18Q \x01(\v2\x19.teahouse.link.v1.ForfeitH\x00R\aforfeit\x124\n" +
+	"\aforfeit\x18Q \x01(\v2\x19.teahouse.link.v1.ForfeitH\x00R\aforfeit\x129\n" +
+	"\brestored\x18R \x01(\v2\x1b.teahouse.table.v1.RestoredH\x00R\brestored\x12-\n" +
+	"\x04part\x18S \x01(\v2\x17.teahouse.table.v1.PartH\x00R\x04part\x124\n" +
 	"\aoutcome\x18\x10 \x01(\v2\x1a.teahouse.table.v1.OutcomeR\aoutcomeB\x06\n" +
 	"\x04body\"!\n" +
 	"\x05Saved\x12\x18\n" +
-	"\achanges\x18\x01 \x01(\x04R\achanges\"\x1d\n" +
+	"\achanges\x18\x01 \x01(\x04R\achanges\"\n" +
+	"\n" +
+	"\bRestored\"2\n" +
+	"\x04Part\x12\x16\n" +
+	"\x06offset\x18\x01 \x01(\x04R\x06offset\x12\x12\n" +
+	"\x04data\x18\x02 \x01(\fR\x04data\"\x1d\n" +
 	"\x03End\x12\x16\n" +
-	"\x06reason\x18\x01 \x01(\tR\x06reason\"\b\n" +
+	"\x06reason\x18\x01 \x01(\tR\x06reason\"\x83\x01\n" +
+	"\x05Pause\x12\x12\n" +
+	"\x04over\x18\x01 \x01(\bR\x04over\x12/\n" +
+	"\x06failed\x18\x02 \x01(\v2\x17.teahouse.table.v1.MoveR\x06failed\x125\n" +
+	"\n" +
+	"failed_bot\x18\x03 \x01(\v2\x16.teahouse.table.v1.BotR\tfailedBot\"\b\n" +
 	"\x06Budget\"\x06\n" +
 	"\x04Step\"\xf2\x01\n" +
 	"\aOutcome\x12\x12\n" +
@@ -3604,7 +4024,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\tabandoned\x18\a \x01(\bR\tabandoned\x12\x1f\n" +
 	"\vstate_delta\x182 \x01(\fR\n" +
 	"stateDelta\x12\x1a\n" +
-	"\bexceeded\x183 \x01(\tR\bexceeded\"\x8a\x02\n" +
+	"\bexceeded\x183 \x01(\tR\bexceeded\"\xb7\x02\n" +
 	"\x06Create\x121\n" +
 	"\x04spec\x18\x01 \x01(\v2\x1d.teahouse.link.v1.CreateTableR\x04spec\x121\n" +
 	"\x06timing\x18\x02 \x01(\v2\x19.teahouse.table.v1.TimingR\x06timing\x12\x16\n" +
@@ -3614,7 +4034,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\n" +
 	"checkpoint\x18P \x01(\fR\n" +
 	"checkpoint\x12,\n" +
-	"\x12checkpoint_unix_ms\x18Q \x01(\x03R\x10checkpointUnixMs\"\xe5\x03\n" +
+	"\x12checkpoint_unix_ms\x18Q \x01(\x03R\x10checkpointUnixMs\x12+\n" +
+	"\x11checkpoint_offset\x18R \x01(\x04R\x10checkpointOffset\"\xe5\x03\n" +
 	"\x06Timing\x12\x1b\n" +
 	"\tattach_ms\x18\x01 \x01(\rR\battachMs\x12'\n" +
 	"\x0fintermission_ms\x18\x02 \x01(\rR\x0eintermissionMs\x12\x17\n" +
@@ -3722,14 +4143,23 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x03why\x18\x01 \x01(\fR\x03why\x12\x1a\n" +
 	"\bdiverged\x18\x02 \x01(\bR\bdiverged\x12\x1c\n" +
 	"\tfollowing\x18\x03 \x01(\bR\tfollowing\x12\"\n" +
-	"\fincompatible\x18\x04 \x01(\rR\fincompatible\"\x06\n" +
-	"\x04Deal\"\x93\x01\n" +
+	"\fincompatible\x18\x04 \x01(\rR\fincompatible\"T\n" +
+	"\x04Kept\x12\x14\n" +
+	"\x05table\x18\x01 \x01(\fR\x05table\x126\n" +
+	"\bcommands\x18\x02 \x03(\v2\x1a.teahouse.table.v1.AppliedR\bcommands\"f\n" +
+	"\aApplied\x12\x15\n" +
+	"\x06now_ms\x18\x01 \x01(\x04R\x05nowMs\x12\x12\n" +
+	"\x04term\x18\x02 \x01(\x04R\x04term\x12\x16\n" +
+	"\x06others\x18\x03 \x01(\rR\x06others\x12\x18\n" +
+	"\acommand\x18\x04 \x01(\fR\acommand\"\x06\n" +
+	"\x04Deal\"\xa9\x01\n" +
 	"\x05Shard\x12\x15\n" +
 	"\x06now_ms\x18\x01 \x01(\x04R\x05nowMs\x12\x18\n" +
 	"\acreated\x18\x02 \x01(\x04R\acreated\x12\x18\n" +
 	"\arefused\x18\x03 \x03(\x04R\arefused\x12'\n" +
 	"\x0funsettled_bound\x18\x04 \x01(\rR\x0eunsettledBound\x12\x16\n" +
-	"\x06tables\x18\x05 \x01(\x04R\x06tables\"\xec\f\n" +
+	"\x06tables\x18\x05 \x01(\x04R\x06tables\x12\x14\n" +
+	"\x05parts\x18P \x01(\fR\x05parts\"\x99\r\n" +
 	"\x05Table\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06secret\x18\x02 \x01(\fR\x06secret\x12\x12\n" +
@@ -3769,7 +4199,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\tconfirmed\x18$ \x01(\rR\tconfirmed\x12=\n" +
 	"\n" +
 	"quarantine\x18% \x01(\v2\x1d.teahouse.table.v1.QuarantineR\n" +
-	"quarantine\x12\x16\n" +
+	"quarantine\x12+\n" +
+	"\x04kept\x18Z \x01(\v2\x17.teahouse.table.v1.KeptR\x04kept\x12\x16\n" +
 	"\x06script\x18* \x01(\fR\x06script\x12'\n" +
 	"\x0fscript_failures\x18+ \x01(\rR\x0escriptFailures\x12'\n" +
 	"\x0fscript_recorded\x18, \x01(\rR\x0escriptRecorded\x12'\n" +
@@ -3787,7 +4218,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"final_view\x18J \x01(\fR\tfinalView\x12\x18\n" +
 	"\aunrated\x18K \x01(\bR\aunrated\x12#\n" +
 	"\rdata_withheld\x18L \x01(\bR\fdataWithheld\x12I\n" +
-	"\x0ecorrespondence\x18P \x01(\v2!.teahouse.table.v1.CorrespondenceR\x0ecorrespondence\"\x81\x02\n" +
+	"\x0ecorrespondence\x18P \x01(\v2!.teahouse.table.v1.CorrespondenceR\x0ecorrespondence\"\xb1\x02\n" +
 	"\x0eCorrespondence\x12\x14\n" +
 	"\x05match\x18\x01 \x01(\x04R\x05match\x12\x14\n" +
 	"\x05owner\x18\x02 \x01(\tR\x05owner\x12\x18\n" +
@@ -3796,7 +4227,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x05turns\x18\x05 \x03(\v2\x1c.teahouse.table.v1.TurnStartR\x05turns\x12(\n" +
 	"\x10restored_unix_ms\x18\x06 \x01(\x03R\x0erestoredUnixMs\x12\x18\n" +
 	"\aunaware\x18\a \x01(\rR\aunaware\x12\x1b\n" +
-	"\tpaused_ms\x18\b \x01(\x04R\bpausedMs\"|\n" +
+	"\tpaused_ms\x18\b \x01(\x04R\bpausedMs\x12.\n" +
+	"\x05pause\x18\x14 \x01(\v2\x18.teahouse.table.v1.PauseR\x05pause\"|\n" +
 	"\tTurnStart\x12\x18\n" +
 	"\achanges\x18\x01 \x01(\x04R\achanges\x12\x12\n" +
 	"\x04seat\x18\x02 \x01(\rR\x04seat\x12\x16\n" +
@@ -3875,6 +4307,10 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\aends_ms\x18\n" +
 	" \x01(\x04R\x06endsMs\x12\x1a\n" +
 	"\bforfeits\x18\v \x01(\bR\bforfeits\"O\n" +
+	"\n" +
+	"Transcript\x12)\n" +
+	"\x04hand\x18\x01 \x01(\v2\x15.teahouse.v1.HandInfoR\x04hand\x12\x16\n" +
+	"\x06events\x18\x02 \x03(\fR\x06events\"O\n" +
 	"\aPending\x12\x12\n" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\x12\x16\n" +
 	"\x06scores\x18\x02 \x03(\x03R\x06scores\x12\x18\n" +
@@ -3902,99 +4338,115 @@ func file_node_table_tablepb_table_proto_rawDescGZIP() []byte {
 }
 
 var file_node_table_tablepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 35)
+var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 41)
 var file_node_table_tablepb_table_proto_goTypes = []any{
 	(Phase)(0),                  // 0: teahouse.table.v1.Phase
 	(*Batch)(nil),               // 1: teahouse.table.v1.Batch
 	(*Command)(nil),             // 2: teahouse.table.v1.Command
 	(*Saved)(nil),               // 3: teahouse.table.v1.Saved
-	(*End)(nil),                 // 4: teahouse.table.v1.End
-	(*Budget)(nil),              // 5: teahouse.table.v1.Budget
-	(*Step)(nil),                // 6: teahouse.table.v1.Step
-	(*Outcome)(nil),             // 7: teahouse.table.v1.Outcome
-	(*Create)(nil),              // 8: teahouse.table.v1.Create
-	(*Timing)(nil),              // 9: teahouse.table.v1.Timing
-	(*Pinned)(nil),              // 10: teahouse.table.v1.Pinned
-	(*Cover)(nil),               // 11: teahouse.table.v1.Cover
-	(*Clock)(nil),               // 12: teahouse.table.v1.Clock
-	(*TookOver)(nil),            // 13: teahouse.table.v1.TookOver
-	(*Attach)(nil),              // 14: teahouse.table.v1.Attach
-	(*Detach)(nil),              // 15: teahouse.table.v1.Detach
-	(*Move)(nil),                // 16: teahouse.table.v1.Move
-	(*Leave)(nil),               // 17: teahouse.table.v1.Leave
-	(*Deadline)(nil),            // 18: teahouse.table.v1.Deadline
-	(*Bot)(nil),                 // 19: teahouse.table.v1.Bot
-	(*Settled)(nil),             // 20: teahouse.table.v1.Settled
-	(*Freed)(nil),               // 21: teahouse.table.v1.Freed
-	(*Check)(nil),               // 22: teahouse.table.v1.Check
-	(*Void)(nil),                // 23: teahouse.table.v1.Void
-	(*Quarantine)(nil),          // 24: teahouse.table.v1.Quarantine
-	(*Deal)(nil),                // 25: teahouse.table.v1.Deal
-	(*Shard)(nil),               // 26: teahouse.table.v1.Shard
-	(*Table)(nil),               // 27: teahouse.table.v1.Table
-	(*Correspondence)(nil),      // 28: teahouse.table.v1.Correspondence
-	(*TurnStart)(nil),           // 29: teahouse.table.v1.TurnStart
-	(*Period)(nil),              // 30: teahouse.table.v1.Period
-	(*Timer)(nil),               // 31: teahouse.table.v1.Timer
-	(*Turn)(nil),                // 32: teahouse.table.v1.Turn
-	(*Seat)(nil),                // 33: teahouse.table.v1.Seat
-	(*Prompt)(nil),              // 34: teahouse.table.v1.Prompt
-	(*Pending)(nil),             // 35: teahouse.table.v1.Pending
-	(*linkpb.Forfeit)(nil),      // 36: teahouse.link.v1.Forfeit
-	(*linkpb.CreateTable)(nil),  // 37: teahouse.link.v1.CreateTable
-	(wirepb.AutoPlay)(0),        // 38: teahouse.v1.AutoPlay
-	(*wirepb.ArchiveEntry)(nil), // 39: teahouse.v1.ArchiveEntry
-	(*wirepb.Revealed)(nil),     // 40: teahouse.v1.Revealed
-	(wirepb.Ending)(0),          // 41: teahouse.v1.Ending
+	(*Restored)(nil),            // 4: teahouse.table.v1.Restored
+	(*Part)(nil),                // 5: teahouse.table.v1.Part
+	(*End)(nil),                 // 6: teahouse.table.v1.End
+	(*Pause)(nil),               // 7: teahouse.table.v1.Pause
+	(*Budget)(nil),              // 8: teahouse.table.v1.Budget
+	(*Step)(nil),                // 9: teahouse.table.v1.Step
+	(*Outcome)(nil),             // 10: teahouse.table.v1.Outcome
+	(*Create)(nil),              // 11: teahouse.table.v1.Create
+	(*Timing)(nil),              // 12: teahouse.table.v1.Timing
+	(*Pinned)(nil),              // 13: teahouse.table.v1.Pinned
+	(*Cover)(nil),               // 14: teahouse.table.v1.Cover
+	(*Clock)(nil),               // 15: teahouse.table.v1.Clock
+	(*TookOver)(nil),            // 16: teahouse.table.v1.TookOver
+	(*Attach)(nil),              // 17: teahouse.table.v1.Attach
+	(*Detach)(nil),              // 18: teahouse.table.v1.Detach
+	(*Move)(nil),                // 19: teahouse.table.v1.Move
+	(*Leave)(nil),               // 20: teahouse.table.v1.Leave
+	(*Deadline)(nil),            // 21: teahouse.table.v1.Deadline
+	(*Bot)(nil),                 // 22: teahouse.table.v1.Bot
+	(*Settled)(nil),             // 23: teahouse.table.v1.Settled
+	(*Freed)(nil),               // 24: teahouse.table.v1.Freed
+	(*Check)(nil),               // 25: teahouse.table.v1.Check
+	(*Void)(nil),                // 26: teahouse.table.v1.Void
+	(*Quarantine)(nil),          // 27: teahouse.table.v1.Quarantine
+	(*Kept)(nil),                // 28: teahouse.table.v1.Kept
+	(*Applied)(nil),             // 29: teahouse.table.v1.Applied
+	(*Deal)(nil),                // 30: teahouse.table.v1.Deal
+	(*Shard)(nil),               // 31: teahouse.table.v1.Shard
+	(*Table)(nil),               // 32: teahouse.table.v1.Table
+	(*Correspondence)(nil),      // 33: teahouse.table.v1.Correspondence
+	(*TurnStart)(nil),           // 34: teahouse.table.v1.TurnStart
+	(*Period)(nil),              // 35: teahouse.table.v1.Period
+	(*Timer)(nil),               // 36: teahouse.table.v1.Timer
+	(*Turn)(nil),                // 37: teahouse.table.v1.Turn
+	(*Seat)(nil),                // 38: teahouse.table.v1.Seat
+	(*Prompt)(nil),              // 39: teahouse.table.v1.Prompt
+	(*Transcript)(nil),          // 40: teahouse.table.v1.Transcript
+	(*Pending)(nil),             // 41: teahouse.table.v1.Pending
+	(*linkpb.Forfeit)(nil),      // 42: teahouse.link.v1.Forfeit
+	(*linkpb.CreateTable)(nil),  // 43: teahouse.link.v1.CreateTable
+	(wirepb.AutoPlay)(0),        // 44: teahouse.v1.AutoPlay
+	(*wirepb.ArchiveEntry)(nil), // 45: teahouse.v1.ArchiveEntry
+	(*wirepb.Revealed)(nil),     // 46: teahouse.v1.Revealed
+	(wirepb.Ending)(0),          // 47: teahouse.v1.Ending
+	(*wirepb.HandInfo)(nil),     // 48: teahouse.v1.HandInfo
 }
 var file_node_table_tablepb_table_proto_depIdxs = []int32{
-	8,  // 0: teahouse.table.v1.Command.create:type_name -> teahouse.table.v1.Create
-	13, // 1: teahouse.table.v1.Command.took_over:type_name -> teahouse.table.v1.TookOver
-	14, // 2: teahouse.table.v1.Command.attach:type_name -> teahouse.table.v1.Attach
-	15, // 3: teahouse.table.v1.Command.detach:type_name -> teahouse.table.v1.Detach
-	16, // 4: teahouse.table.v1.Command.move:type_name -> teahouse.table.v1.Move
-	17, // 5: teahouse.table.v1.Command.leave:type_name -> teahouse.table.v1.Leave
-	18, // 6: teahouse.table.v1.Command.deadline:type_name -> teahouse.table.v1.Deadline
-	19, // 7: teahouse.table.v1.Command.bot:type_name -> teahouse.table.v1.Bot
-	20, // 8: teahouse.table.v1.Command.settled:type_name -> teahouse.table.v1.Settled
-	21, // 9: teahouse.table.v1.Command.freed:type_name -> teahouse.table.v1.Freed
-	25, // 10: teahouse.table.v1.Command.deal:type_name -> teahouse.table.v1.Deal
-	22, // 11: teahouse.table.v1.Command.check:type_name -> teahouse.table.v1.Check
-	23, // 12: teahouse.table.v1.Command.void:type_name -> teahouse.table.v1.Void
-	6,  // 13: teahouse.table.v1.Command.step:type_name -> teahouse.table.v1.Step
-	5,  // 14: teahouse.table.v1.Command.budget:type_name -> teahouse.table.v1.Budget
-	4,  // 15: teahouse.table.v1.Command.end:type_name -> teahouse.table.v1.End
-	3,  // 16: teahouse.table.v1.Command.saved:type_name -> teahouse.table.v1.Saved
-	36, // 17: teahouse.table.v1.Command.forfeit:type_name -> teahouse.link.v1.Forfeit
-	7,  // 18: teahouse.table.v1.Command.outcome:type_name -> teahouse.table.v1.Outcome
-	37, // 19: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
-	9,  // 20: teahouse.table.v1.Create.timing:type_name -> teahouse.table.v1.Timing
-	12, // 21: teahouse.table.v1.Timing.clock:type_name -> teahouse.table.v1.Clock
-	11, // 22: teahouse.table.v1.Timing.cover:type_name -> teahouse.table.v1.Cover
-	10, // 23: teahouse.table.v1.Timing.pinned:type_name -> teahouse.table.v1.Pinned
-	38, // 24: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
-	27, // 25: teahouse.table.v1.Check.checkpoint:type_name -> teahouse.table.v1.Table
-	27, // 26: teahouse.table.v1.Void.table:type_name -> teahouse.table.v1.Table
-	9,  // 27: teahouse.table.v1.Table.timing:type_name -> teahouse.table.v1.Timing
-	33, // 28: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
-	0,  // 29: teahouse.table.v1.Table.phase:type_name -> teahouse.table.v1.Phase
-	39, // 30: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
-	35, // 31: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
-	40, // 32: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
-	32, // 33: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
-	24, // 34: teahouse.table.v1.Table.quarantine:type_name -> teahouse.table.v1.Quarantine
-	30, // 35: teahouse.table.v1.Table.period:type_name -> teahouse.table.v1.Period
-	41, // 36: teahouse.table.v1.Table.ending:type_name -> teahouse.v1.Ending
-	28, // 37: teahouse.table.v1.Table.correspondence:type_name -> teahouse.table.v1.Correspondence
-	29, // 38: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
-	31, // 39: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
-	31, // 40: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
-	34, // 41: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
-	42, // [42:42] is the sub-list for method output_type
-	42, // [42:42] is the sub-list for method input_type
-	42, // [42:42] is the sub-list for extension type_name
-	42, // [42:42] is the sub-list for extension extendee
-	0,  // [0:42] is the sub-list for field type_name
+	11, // 0: teahouse.table.v1.Command.create:type_name -> teahouse.table.v1.Create
+	16, // 1: teahouse.table.v1.Command.took_over:type_name -> teahouse.table.v1.TookOver
+	17, // 2: teahouse.table.v1.Command.attach:type_name -> teahouse.table.v1.Attach
+	18, // 3: teahouse.table.v1.Command.detach:type_name -> teahouse.table.v1.Detach
+	19, // 4: teahouse.table.v1.Command.move:type_name -> teahouse.table.v1.Move
+	20, // 5: teahouse.table.v1.Command.leave:type_name -> teahouse.table.v1.Leave
+	21, // 6: teahouse.table.v1.Command.deadline:type_name -> teahouse.table.v1.Deadline
+	22, // 7: teahouse.table.v1.Command.bot:type_name -> teahouse.table.v1.Bot
+	23, // 8: teahouse.table.v1.Command.settled:type_name -> teahouse.table.v1.Settled
+	24, // 9: teahouse.table.v1.Command.freed:type_name -> teahouse.table.v1.Freed
+	30, // 10: teahouse.table.v1.Command.deal:type_name -> teahouse.table.v1.Deal
+	25, // 11: teahouse.table.v1.Command.check:type_name -> teahouse.table.v1.Check
+	26, // 12: teahouse.table.v1.Command.void:type_name -> teahouse.table.v1.Void
+	9,  // 13: teahouse.table.v1.Command.step:type_name -> teahouse.table.v1.Step
+	7,  // 14: teahouse.table.v1.Command.pause:type_name -> teahouse.table.v1.Pause
+	8,  // 15: teahouse.table.v1.Command.budget:type_name -> teahouse.table.v1.Budget
+	6,  // 16: teahouse.table.v1.Command.end:type_name -> teahouse.table.v1.End
+	3,  // 17: teahouse.table.v1.Command.saved:type_name -> teahouse.table.v1.Saved
+	42, // 18: teahouse.table.v1.Command.forfeit:type_name -> teahouse.link.v1.Forfeit
+	4,  // 19: teahouse.table.v1.Command.restored:type_name -> teahouse.table.v1.Restored
+	5,  // 20: teahouse.table.v1.Command.part:type_name -> teahouse.table.v1.Part
+	10, // 21: teahouse.table.v1.Command.outcome:type_name -> teahouse.table.v1.Outcome
+	19, // 22: teahouse.table.v1.Pause.failed:type_name -> teahouse.table.v1.Move
+	22, // 23: teahouse.table.v1.Pause.failed_bot:type_name -> teahouse.table.v1.Bot
+	43, // 24: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
+	12, // 25: teahouse.table.v1.Create.timing:type_name -> teahouse.table.v1.Timing
+	15, // 26: teahouse.table.v1.Timing.clock:type_name -> teahouse.table.v1.Clock
+	14, // 27: teahouse.table.v1.Timing.cover:type_name -> teahouse.table.v1.Cover
+	13, // 28: teahouse.table.v1.Timing.pinned:type_name -> teahouse.table.v1.Pinned
+	44, // 29: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
+	32, // 30: teahouse.table.v1.Check.checkpoint:type_name -> teahouse.table.v1.Table
+	32, // 31: teahouse.table.v1.Void.table:type_name -> teahouse.table.v1.Table
+	29, // 32: teahouse.table.v1.Kept.commands:type_name -> teahouse.table.v1.Applied
+	12, // 33: teahouse.table.v1.Table.timing:type_name -> teahouse.table.v1.Timing
+	38, // 34: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
+	0,  // 35: teahouse.table.v1.Table.phase:type_name -> teahouse.table.v1.Phase
+	45, // 36: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
+	41, // 37: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
+	46, // 38: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
+	37, // 39: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
+	27, // 40: teahouse.table.v1.Table.quarantine:type_name -> teahouse.table.v1.Quarantine
+	28, // 41: teahouse.table.v1.Table.kept:type_name -> teahouse.table.v1.Kept
+	35, // 42: teahouse.table.v1.Table.period:type_name -> teahouse.table.v1.Period
+	47, // 43: teahouse.table.v1.Table.ending:type_name -> teahouse.v1.Ending
+	33, // 44: teahouse.table.v1.Table.correspondence:type_name -> teahouse.table.v1.Correspondence
+	34, // 45: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
+	7,  // 46: teahouse.table.v1.Correspondence.pause:type_name -> teahouse.table.v1.Pause
+	36, // 47: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
+	36, // 48: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
+	39, // 49: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
+	48, // 50: teahouse.table.v1.Transcript.hand:type_name -> teahouse.v1.HandInfo
+	51, // [51:51] is the sub-list for method output_type
+	51, // [51:51] is the sub-list for method input_type
+	51, // [51:51] is the sub-list for extension type_name
+	51, // [51:51] is the sub-list for extension extendee
+	0,  // [0:51] is the sub-list for field type_name
 }
 
 func init() { file_node_table_tablepb_table_proto_init() }
@@ -4017,10 +4469,13 @@ func file_node_table_tablepb_table_proto_init() {
 		(*Command_Check)(nil),
 		(*Command_Void)(nil),
 		(*Command_Step)(nil),
+		(*Command_Pause)(nil),
 		(*Command_Budget)(nil),
 		(*Command_End)(nil),
 		(*Command_Saved)(nil),
 		(*Command_Forfeit)(nil),
+		(*Command_Restored)(nil),
+		(*Command_Part)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -4028,7 +4483,7 @@ func file_node_table_tablepb_table_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_node_table_tablepb_table_proto_rawDesc), len(file_node_table_tablepb_table_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   35,
+			NumMessages:   41,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -226,7 +226,7 @@ func (x Object_Verb) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Object_Verb.Descriptor instead.
 func (Object_Verb) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{73, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{75, 0}
 }
 
 type ObjectReply_Fault int32
@@ -281,7 +281,7 @@ func (x ObjectReply_Fault) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ObjectReply_Fault.Descriptor instead.
 func (ObjectReply_Fault) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{74, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{76, 0}
 }
 
 // Watch asks for what people who watch a table may know by now. It is answered once there is something new, or after some seconds, by a
@@ -2324,6 +2324,7 @@ func (*Leave) Descriptor() ([]byte, []int) {
 type Rename struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Resign        bool                   `protobuf:"varint,2,opt,name=resign,proto3" json:"resign,omitempty"` // the account is being deleted or banned: also resign its correspondence matches and withdraw their tickets
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2363,6 +2364,13 @@ func (x *Rename) GetName() string {
 		return x.Name
 	}
 	return ""
+}
+
+func (x *Rename) GetResign() bool {
+	if x != nil {
+		return x.Resign
+	}
+	return false
 }
 
 // Ban is what an operator does with a player. Codes: OK, NOT_FOUND (there was never such a player, or he has no account),
@@ -2961,6 +2969,8 @@ type NodesReply struct {
 	Stores        *Stores                `protobuf:"bytes,10,opt,name=stores,proto3" json:"stores,omitempty"`        // as that leader sees them
 	Halted        []string               `protobuf:"bytes,11,rep,name=halted,proto3" json:"halted,omitempty"`        // names of the members on which a replica has halted
 	Behind        []string               `protobuf:"bytes,12,rep,name=behind,proto3" json:"behind,omitempty"`        // names of those that have just started, or have a replica that is not in sync
+	Restoring     *Restoring             `protobuf:"bytes,80,opt,name=restoring,proto3" json:"restoring,omitempty"`  // absent = no correspondence match waits for a restore
+	Loss          *Loss                  `protobuf:"bytes,81,opt,name=loss,proto3" json:"loss,omitempty"`            // with Nodes.lost and dry_run
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3079,6 +3089,150 @@ func (x *NodesReply) GetBehind() []string {
 	return nil
 }
 
+func (x *NodesReply) GetRestoring() *Restoring {
+	if x != nil {
+		return x.Restoring
+	}
+	return nil
+}
+
+func (x *NodesReply) GetLoss() *Loss {
+	if x != nil {
+		return x.Loss
+	}
+	return nil
+}
+
+// Restoring is the progress of bringing correspondence matches back from their checkpoints.
+type Restoring struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Waiting       uint32                 `protobuf:"varint,1,opt,name=waiting,proto3" json:"waiting,omitempty"`     // matches without a table, including the failed ones
+	Failed        uint32                 `protobuf:"varint,2,opt,name=failed,proto3" json:"failed,omitempty"`       // whose last attempt was refused
+	Failures      []*Restoring_Failure   `protobuf:"bytes,3,rep,name=failures,proto3" json:"failures,omitempty"`    // the first ten, by id
+	Searching     bool                   `protobuf:"varint,4,opt,name=searching,proto3" json:"searching,omitempty"` // the database has not been read to its end, so there may be more
+	Problem       string                 `protobuf:"bytes,5,opt,name=problem,proto3" json:"problem,omitempty"`      // why the restore makes no progress
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Restoring) Reset() {
+	*x = Restoring{}
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Restoring) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Restoring) ProtoMessage() {}
+
+func (x *Restoring) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Restoring.ProtoReflect.Descriptor instead.
+func (*Restoring) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{45}
+}
+
+func (x *Restoring) GetWaiting() uint32 {
+	if x != nil {
+		return x.Waiting
+	}
+	return 0
+}
+
+func (x *Restoring) GetFailed() uint32 {
+	if x != nil {
+		return x.Failed
+	}
+	return 0
+}
+
+func (x *Restoring) GetFailures() []*Restoring_Failure {
+	if x != nil {
+		return x.Failures
+	}
+	return nil
+}
+
+func (x *Restoring) GetSearching() bool {
+	if x != nil {
+		return x.Searching
+	}
+	return false
+}
+
+func (x *Restoring) GetProblem() string {
+	if x != nil {
+		return x.Problem
+	}
+	return ""
+}
+
+// Loss is what giving up a shard would do.
+type Loss struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Voided        uint32                 `protobuf:"varint,1,opt,name=voided,proto3" json:"voided,omitempty"`     // live tables, and matches without a checkpoint
+	Restored      uint32                 `protobuf:"varint,2,opt,name=restored,proto3" json:"restored,omitempty"` // correspondence matches
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Loss) Reset() {
+	*x = Loss{}
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Loss) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Loss) ProtoMessage() {}
+
+func (x *Loss) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Loss.ProtoReflect.Descriptor instead.
+func (*Loss) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{46}
+}
+
+func (x *Loss) GetVoided() uint32 {
+	if x != nil {
+		return x.Voided
+	}
+	return 0
+}
+
+func (x *Loss) GetRestored() uint32 {
+	if x != nil {
+		return x.Restored
+	}
+	return 0
+}
+
 // ReplicasReply is a node's report on itself, for the planner and for the readiness of starting nodes.
 type ReplicasReply struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
@@ -3097,7 +3251,7 @@ type ReplicasReply struct {
 
 func (x *ReplicasReply) Reset() {
 	*x = ReplicasReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3109,7 +3263,7 @@ func (x *ReplicasReply) String() string {
 func (*ReplicasReply) ProtoMessage() {}
 
 func (x *ReplicasReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3122,7 +3276,7 @@ func (x *ReplicasReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplicasReply.ProtoReflect.Descriptor instead.
 func (*ReplicasReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{45}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *ReplicasReply) GetServer() string {
@@ -3200,7 +3354,7 @@ type Applicant struct {
 
 func (x *Applicant) Reset() {
 	*x = Applicant{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3212,7 +3366,7 @@ func (x *Applicant) String() string {
 func (*Applicant) ProtoMessage() {}
 
 func (x *Applicant) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3225,7 +3379,7 @@ func (x *Applicant) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Applicant.ProtoReflect.Descriptor instead.
 func (*Applicant) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{46}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Applicant) GetName() string {
@@ -3265,7 +3419,7 @@ type Placement struct {
 
 func (x *Placement) Reset() {
 	*x = Placement{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3277,7 +3431,7 @@ func (x *Placement) String() string {
 func (*Placement) ProtoMessage() {}
 
 func (x *Placement) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3290,7 +3444,7 @@ func (x *Placement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Placement.ProtoReflect.Descriptor instead.
 func (*Placement) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{47}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Placement) GetGroup() uint32 {
@@ -3352,7 +3506,7 @@ type Spare struct {
 
 func (x *Spare) Reset() {
 	*x = Spare{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3364,7 +3518,7 @@ func (x *Spare) String() string {
 func (*Spare) ProtoMessage() {}
 
 func (x *Spare) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3377,7 +3531,7 @@ func (x *Spare) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Spare.ProtoReflect.Descriptor instead.
 func (*Spare) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{48}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Spare) GetNode() string {
@@ -3396,7 +3550,7 @@ type SpareReply struct {
 
 func (x *SpareReply) Reset() {
 	*x = SpareReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3408,7 +3562,7 @@ func (x *SpareReply) String() string {
 func (*SpareReply) ProtoMessage() {}
 
 func (x *SpareReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3421,7 +3575,7 @@ func (x *SpareReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SpareReply.ProtoReflect.Descriptor instead.
 func (*SpareReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{49}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *SpareReply) GetLacks() string {
@@ -3444,7 +3598,7 @@ type Audit struct {
 
 func (x *Audit) Reset() {
 	*x = Audit{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3456,7 +3610,7 @@ func (x *Audit) String() string {
 func (*Audit) ProtoMessage() {}
 
 func (x *Audit) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3469,7 +3623,7 @@ func (x *Audit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Audit.ProtoReflect.Descriptor instead.
 func (*Audit) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{50}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Audit) GetBefore() uint64 {
@@ -3502,7 +3656,7 @@ type AuditReply struct {
 
 func (x *AuditReply) Reset() {
 	*x = AuditReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3514,7 +3668,7 @@ func (x *AuditReply) String() string {
 func (*AuditReply) ProtoMessage() {}
 
 func (x *AuditReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3527,7 +3681,7 @@ func (x *AuditReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditReply.ProtoReflect.Descriptor instead.
 func (*AuditReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{51}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *AuditReply) GetEntries() []*AuditEntry {
@@ -3552,7 +3706,7 @@ type AuditEntry struct {
 
 func (x *AuditEntry) Reset() {
 	*x = AuditEntry{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3564,7 +3718,7 @@ func (x *AuditEntry) String() string {
 func (*AuditEntry) ProtoMessage() {}
 
 func (x *AuditEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3577,7 +3731,7 @@ func (x *AuditEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditEntry.ProtoReflect.Descriptor instead.
 func (*AuditEntry) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{52}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *AuditEntry) GetId() uint64 {
@@ -3642,7 +3796,7 @@ type Maintain struct {
 
 func (x *Maintain) Reset() {
 	*x = Maintain{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3654,7 +3808,7 @@ func (x *Maintain) String() string {
 func (*Maintain) ProtoMessage() {}
 
 func (x *Maintain) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3667,7 +3821,7 @@ func (x *Maintain) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Maintain.ProtoReflect.Descriptor instead.
 func (*Maintain) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{53}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Maintain) GetInS() uint32 {
@@ -3704,7 +3858,7 @@ type MaintainReply struct {
 
 func (x *MaintainReply) Reset() {
 	*x = MaintainReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3716,7 +3870,7 @@ func (x *MaintainReply) String() string {
 func (*MaintainReply) ProtoMessage() {}
 
 func (x *MaintainReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3729,7 +3883,7 @@ func (x *MaintainReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MaintainReply.ProtoReflect.Descriptor instead.
 func (*MaintainReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{54}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *MaintainReply) GetFromUnixMs() int64 {
@@ -3782,7 +3936,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3794,7 +3948,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3807,7 +3961,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{55}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Place) GetPlayers() []uint64 {
@@ -3855,7 +4009,7 @@ type PlaceReply struct {
 
 func (x *PlaceReply) Reset() {
 	*x = PlaceReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3867,7 +4021,7 @@ func (x *PlaceReply) String() string {
 func (*PlaceReply) ProtoMessage() {}
 
 func (x *PlaceReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3880,7 +4034,7 @@ func (x *PlaceReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PlaceReply.ProtoReflect.Descriptor instead.
 func (*PlaceReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{56}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *PlaceReply) GetTicket() uint64 {
@@ -3907,7 +4061,7 @@ type Why struct {
 
 func (x *Why) Reset() {
 	*x = Why{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3919,7 +4073,7 @@ func (x *Why) String() string {
 func (*Why) ProtoMessage() {}
 
 func (x *Why) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3932,7 +4086,7 @@ func (x *Why) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Why.ProtoReflect.Descriptor instead.
 func (*Why) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{57}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Why) GetPlayer() uint64 {
@@ -3943,26 +4097,27 @@ func (x *Why) GetPlayer() uint64 {
 }
 
 type WhyReply struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	Gateway       string                 `protobuf:"bytes,2,opt,name=gateway,proto3" json:"gateway,omitempty"` // of his newest session
-	Ticket        uint64                 `protobuf:"varint,3,opt,name=ticket,proto3" json:"ticket,omitempty"`  // 0 = none
-	Queue         string                 `protobuf:"bytes,4,opt,name=queue,proto3" json:"queue,omitempty"`
-	Mode          string                 `protobuf:"bytes,5,opt,name=mode,proto3" json:"mode,omitempty"`
-	Stake         uint32                 `protobuf:"varint,6,opt,name=stake,proto3" json:"stake,omitempty"`
-	Hands         uint32                 `protobuf:"varint,7,opt,name=hands,proto3" json:"hands,omitempty"`
-	Away          bool                   `protobuf:"varint,8,opt,name=away,proto3" json:"away,omitempty"`            // his ticket keeps its place and gets no table
-	Progress      *wirepb.Progress       `protobuf:"bytes,9,opt,name=progress,proto3" json:"progress,omitempty"`     // of the ticket while it waits
-	Table         uint64                 `protobuf:"varint,10,opt,name=table,proto3" json:"table,omitempty"`         // 0 = none
-	Confirmed     bool                   `protobuf:"varint,11,opt,name=confirmed,proto3" json:"confirmed,omitempty"` // its shard has it
-	Unqueued      *wirepb.Unqueued       `protobuf:"bytes,12,opt,name=unqueued,proto3" json:"unqueued,omitempty"`    // why his last ticket has ended; absent = it has not, or by his own will
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Name           string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Gateway        string                 `protobuf:"bytes,2,opt,name=gateway,proto3" json:"gateway,omitempty"` // of his newest session
+	Ticket         uint64                 `protobuf:"varint,3,opt,name=ticket,proto3" json:"ticket,omitempty"`  // 0 = none
+	Queue          string                 `protobuf:"bytes,4,opt,name=queue,proto3" json:"queue,omitempty"`
+	Mode           string                 `protobuf:"bytes,5,opt,name=mode,proto3" json:"mode,omitempty"`
+	Stake          uint32                 `protobuf:"varint,6,opt,name=stake,proto3" json:"stake,omitempty"`
+	Hands          uint32                 `protobuf:"varint,7,opt,name=hands,proto3" json:"hands,omitempty"`
+	Away           bool                   `protobuf:"varint,8,opt,name=away,proto3" json:"away,omitempty"`                     // his ticket keeps its place and gets no table
+	Progress       *wirepb.Progress       `protobuf:"bytes,9,opt,name=progress,proto3" json:"progress,omitempty"`              // of the ticket while it waits
+	Table          uint64                 `protobuf:"varint,10,opt,name=table,proto3" json:"table,omitempty"`                  // 0 = none
+	Confirmed      bool                   `protobuf:"varint,11,opt,name=confirmed,proto3" json:"confirmed,omitempty"`          // its shard has it
+	Unqueued       *wirepb.Unqueued       `protobuf:"bytes,12,opt,name=unqueued,proto3" json:"unqueued,omitempty"`             // why his last ticket has ended; absent = it has not, or by his own will
+	Correspondence *PlayerMatchesReply    `protobuf:"bytes,13,opt,name=correspondence,proto3" json:"correspondence,omitempty"` // absent = the player has no such match or ticket
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *WhyReply) Reset() {
 	*x = WhyReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3974,7 +4129,7 @@ func (x *WhyReply) String() string {
 func (*WhyReply) ProtoMessage() {}
 
 func (x *WhyReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3987,7 +4142,7 @@ func (x *WhyReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhyReply.ProtoReflect.Descriptor instead.
 func (*WhyReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{58}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *WhyReply) GetName() string {
@@ -4074,6 +4229,13 @@ func (x *WhyReply) GetUnqueued() *wirepb.Unqueued {
 	return nil
 }
 
+func (x *WhyReply) GetCorrespondence() *PlayerMatchesReply {
+	if x != nil {
+		return x.Correspondence
+	}
+	return nil
+}
+
 // Seated asks how a player sits at the table in the request. Codes: OK, TABLE_GONE.
 type Seated struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4084,7 +4246,7 @@ type Seated struct {
 
 func (x *Seated) Reset() {
 	*x = Seated{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4096,7 +4258,7 @@ func (x *Seated) String() string {
 func (*Seated) ProtoMessage() {}
 
 func (x *Seated) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4109,7 +4271,7 @@ func (x *Seated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seated.ProtoReflect.Descriptor instead.
 func (*Seated) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{59}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Seated) GetPlayer() uint64 {
@@ -4130,7 +4292,7 @@ type SeatedReply struct {
 
 func (x *SeatedReply) Reset() {
 	*x = SeatedReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4142,7 +4304,7 @@ func (x *SeatedReply) String() string {
 func (*SeatedReply) ProtoMessage() {}
 
 func (x *SeatedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4155,7 +4317,7 @@ func (x *SeatedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatedReply.ProtoReflect.Descriptor instead.
 func (*SeatedReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{60}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *SeatedReply) GetGateway() string {
@@ -4190,7 +4352,7 @@ type Verbose struct {
 
 func (x *Verbose) Reset() {
 	*x = Verbose{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4202,7 +4364,7 @@ func (x *Verbose) String() string {
 func (*Verbose) ProtoMessage() {}
 
 func (x *Verbose) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4215,7 +4377,7 @@ func (x *Verbose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verbose.ProtoReflect.Descriptor instead.
 func (*Verbose) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{61}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Verbose) GetLevel() string {
@@ -4242,7 +4404,7 @@ type VerboseReply struct {
 
 func (x *VerboseReply) Reset() {
 	*x = VerboseReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4254,7 +4416,7 @@ func (x *VerboseReply) String() string {
 func (*VerboseReply) ProtoMessage() {}
 
 func (x *VerboseReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4267,7 +4429,7 @@ func (x *VerboseReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerboseReply.ProtoReflect.Descriptor instead.
 func (*VerboseReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{62}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *VerboseReply) GetLevel() string {
@@ -4293,7 +4455,7 @@ type Collect struct {
 
 func (x *Collect) Reset() {
 	*x = Collect{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4305,7 +4467,7 @@ func (x *Collect) String() string {
 func (*Collect) ProtoMessage() {}
 
 func (x *Collect) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4318,7 +4480,7 @@ func (x *Collect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Collect.ProtoReflect.Descriptor instead.
 func (*Collect) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{63}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{65}
 }
 
 type CollectReply struct {
@@ -4330,7 +4492,7 @@ type CollectReply struct {
 
 func (x *CollectReply) Reset() {
 	*x = CollectReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4342,7 +4504,7 @@ func (x *CollectReply) String() string {
 func (*CollectReply) ProtoMessage() {}
 
 func (x *CollectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4355,7 +4517,7 @@ func (x *CollectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CollectReply.ProtoReflect.Descriptor instead.
 func (*CollectReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{64}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *CollectReply) GetFiles() []*CollectedFile {
@@ -4375,7 +4537,7 @@ type CollectedFile struct {
 
 func (x *CollectedFile) Reset() {
 	*x = CollectedFile{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4387,7 +4549,7 @@ func (x *CollectedFile) String() string {
 func (*CollectedFile) ProtoMessage() {}
 
 func (x *CollectedFile) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4400,7 +4562,7 @@ func (x *CollectedFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CollectedFile.ProtoReflect.Descriptor instead.
 func (*CollectedFile) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{65}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *CollectedFile) GetName() string {
@@ -4431,7 +4593,7 @@ type Follow struct {
 
 func (x *Follow) Reset() {
 	*x = Follow{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4443,7 +4605,7 @@ func (x *Follow) String() string {
 func (*Follow) ProtoMessage() {}
 
 func (x *Follow) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4456,7 +4618,7 @@ func (x *Follow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Follow.ProtoReflect.Descriptor instead.
 func (*Follow) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{66}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Follow) GetRun() uint64 {
@@ -4499,7 +4661,7 @@ type Follower struct {
 
 func (x *Follower) Reset() {
 	*x = Follower{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4511,7 +4673,7 @@ func (x *Follower) String() string {
 func (*Follower) ProtoMessage() {}
 
 func (x *Follower) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4524,7 +4686,7 @@ func (x *Follower) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Follower.ProtoReflect.Descriptor instead.
 func (*Follower) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{67}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Follower) GetPlayer() uint64 {
@@ -4565,7 +4727,7 @@ type FollowReply struct {
 
 func (x *FollowReply) Reset() {
 	*x = FollowReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4577,7 +4739,7 @@ func (x *FollowReply) String() string {
 func (*FollowReply) ProtoMessage() {}
 
 func (x *FollowReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4590,7 +4752,7 @@ func (x *FollowReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowReply.ProtoReflect.Descriptor instead.
 func (*FollowReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{68}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *FollowReply) GetTold() []*Told {
@@ -4619,7 +4781,7 @@ type Told struct {
 
 func (x *Told) Reset() {
 	*x = Told{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4631,7 +4793,7 @@ func (x *Told) String() string {
 func (*Told) ProtoMessage() {}
 
 func (x *Told) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4644,7 +4806,7 @@ func (x *Told) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Told.ProtoReflect.Descriptor instead.
 func (*Told) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{69}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Told) GetPlayers() []uint64 {
@@ -4679,7 +4841,7 @@ type Tell struct {
 
 func (x *Tell) Reset() {
 	*x = Tell{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4691,7 +4853,7 @@ func (x *Tell) String() string {
 func (*Tell) ProtoMessage() {}
 
 func (x *Tell) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4704,7 +4866,7 @@ func (x *Tell) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tell.ProtoReflect.Descriptor instead.
 func (*Tell) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{70}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Tell) GetPlayers() []uint64 {
@@ -4732,7 +4894,7 @@ type Stale struct {
 
 func (x *Stale) Reset() {
 	*x = Stale{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4744,7 +4906,7 @@ func (x *Stale) String() string {
 func (*Stale) ProtoMessage() {}
 
 func (x *Stale) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4757,7 +4919,7 @@ func (x *Stale) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stale.ProtoReflect.Descriptor instead.
 func (*Stale) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{71}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Stale) GetPlayers() []uint64 {
@@ -4783,7 +4945,7 @@ type TellReply struct {
 
 func (x *TellReply) Reset() {
 	*x = TellReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4795,7 +4957,7 @@ func (x *TellReply) String() string {
 func (*TellReply) ProtoMessage() {}
 
 func (x *TellReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4808,7 +4970,7 @@ func (x *TellReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TellReply.ProtoReflect.Descriptor instead.
 func (*TellReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{72}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *TellReply) GetHere() []*Follower {
@@ -4835,7 +4997,7 @@ type Object struct {
 
 func (x *Object) Reset() {
 	*x = Object{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4847,7 +5009,7 @@ func (x *Object) String() string {
 func (*Object) ProtoMessage() {}
 
 func (x *Object) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4860,7 +5022,7 @@ func (x *Object) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Object.ProtoReflect.Descriptor instead.
 func (*Object) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{73}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Object) GetVerb() Object_Verb {
@@ -4928,7 +5090,7 @@ type ObjectReply struct {
 
 func (x *ObjectReply) Reset() {
 	*x = ObjectReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4940,7 +5102,7 @@ func (x *ObjectReply) String() string {
 func (*ObjectReply) ProtoMessage() {}
 
 func (x *ObjectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4953,7 +5115,7 @@ func (x *ObjectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReply.ProtoReflect.Descriptor instead.
 func (*ObjectReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{74}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *ObjectReply) GetFault() ObjectReply_Fault {
@@ -5023,7 +5185,7 @@ type Live struct {
 
 func (x *Live) Reset() {
 	*x = Live{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5035,7 +5197,7 @@ func (x *Live) String() string {
 func (*Live) ProtoMessage() {}
 
 func (x *Live) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5048,7 +5210,7 @@ func (x *Live) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Live.ProtoReflect.Descriptor instead.
 func (*Live) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{75}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Live) GetTables() uint32 {
@@ -5084,7 +5246,7 @@ type LiveReply struct {
 
 func (x *LiveReply) Reset() {
 	*x = LiveReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5096,7 +5258,7 @@ func (x *LiveReply) String() string {
 func (*LiveReply) ProtoMessage() {}
 
 func (x *LiveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5109,7 +5271,7 @@ func (x *LiveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveReply.ProtoReflect.Descriptor instead.
 func (*LiveReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{76}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *LiveReply) GetGroups() []*LiveGroup {
@@ -5200,7 +5362,7 @@ type Stores struct {
 
 func (x *Stores) Reset() {
 	*x = Stores{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5212,7 +5374,7 @@ func (x *Stores) String() string {
 func (*Stores) ProtoMessage() {}
 
 func (x *Stores) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5225,7 +5387,7 @@ func (x *Stores) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stores.ProtoReflect.Descriptor instead.
 func (*Stores) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{77}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Stores) GetDatabase() string {
@@ -5252,7 +5414,7 @@ type LiveGateway struct {
 
 func (x *LiveGateway) Reset() {
 	*x = LiveGateway{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5264,7 +5426,7 @@ func (x *LiveGateway) String() string {
 func (*LiveGateway) ProtoMessage() {}
 
 func (x *LiveGateway) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5277,7 +5439,7 @@ func (x *LiveGateway) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveGateway.ProtoReflect.Descriptor instead.
 func (*LiveGateway) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{78}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *LiveGateway) GetName() string {
@@ -5305,13 +5467,14 @@ type LiveGroup struct {
 	Halted        bool                   `protobuf:"varint,7,opt,name=halted,proto3" json:"halted,omitempty"` // its log has what the binary does not know
 	Tables        uint32                 `protobuf:"varint,8,opt,name=tables,proto3" json:"tables,omitempty"`
 	Unsettled     uint32                 `protobuf:"varint,9,opt,name=unsettled,proto3" json:"unsettled,omitempty"` // finished hands that are not in the database yet
+	Matches       uint32                 `protobuf:"varint,10,opt,name=matches,proto3" json:"matches,omitempty"`    // correspondence matches, which tables does not count
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *LiveGroup) Reset() {
 	*x = LiveGroup{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5323,7 +5486,7 @@ func (x *LiveGroup) String() string {
 func (*LiveGroup) ProtoMessage() {}
 
 func (x *LiveGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5336,7 +5499,7 @@ func (x *LiveGroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveGroup.ProtoReflect.Descriptor instead.
 func (*LiveGroup) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{79}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *LiveGroup) GetGroup() uint32 {
@@ -5402,24 +5565,32 @@ func (x *LiveGroup) GetUnsettled() uint32 {
 	return 0
 }
 
+func (x *LiveGroup) GetMatches() uint32 {
+	if x != nil {
+		return x.Matches
+	}
+	return 0
+}
+
 type LiveTable struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
-	Queue         string                 `protobuf:"bytes,2,opt,name=queue,proto3" json:"queue,omitempty"`
-	Game          string                 `protobuf:"bytes,3,opt,name=game,proto3" json:"game,omitempty"`
-	Hand          uint32                 `protobuf:"varint,4,opt,name=hand,proto3" json:"hand,omitempty"`   // number of the present or last one; 0 = none yet
-	Hands         uint32                 `protobuf:"varint,5,opt,name=hands,proto3" json:"hands,omitempty"` // of the round
-	Phase         string                 `protobuf:"bytes,6,opt,name=phase,proto3" json:"phase,omitempty"`  // such as playing; never whom the table waits for
-	Seats         []*LiveSeat            `protobuf:"bytes,7,rep,name=seats,proto3" json:"seats,omitempty"`
-	Unwatched     bool                   `protobuf:"varint,20,opt,name=unwatched,proto3" json:"unwatched,omitempty"` // a practice table, or one that admits no spectators
-	Version       uint32                 `protobuf:"varint,8,opt,name=version,proto3" json:"version,omitempty"`      // of the game
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Id             uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
+	Queue          string                 `protobuf:"bytes,2,opt,name=queue,proto3" json:"queue,omitempty"`
+	Game           string                 `protobuf:"bytes,3,opt,name=game,proto3" json:"game,omitempty"`
+	Hand           uint32                 `protobuf:"varint,4,opt,name=hand,proto3" json:"hand,omitempty"`   // number of the present or last one; 0 = none yet
+	Hands          uint32                 `protobuf:"varint,5,opt,name=hands,proto3" json:"hands,omitempty"` // of the round
+	Phase          string                 `protobuf:"bytes,6,opt,name=phase,proto3" json:"phase,omitempty"`  // such as playing; never whom the table waits for
+	Seats          []*LiveSeat            `protobuf:"bytes,7,rep,name=seats,proto3" json:"seats,omitempty"`
+	Unwatched      bool                   `protobuf:"varint,20,opt,name=unwatched,proto3" json:"unwatched,omitempty"` // a practice table, or one that admits no spectators
+	Version        uint32                 `protobuf:"varint,8,opt,name=version,proto3" json:"version,omitempty"`      // of the game
+	Correspondence bool                   `protobuf:"varint,21,opt,name=correspondence,proto3" json:"correspondence,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *LiveTable) Reset() {
 	*x = LiveTable{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5431,7 +5602,7 @@ func (x *LiveTable) String() string {
 func (*LiveTable) ProtoMessage() {}
 
 func (x *LiveTable) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5444,7 +5615,7 @@ func (x *LiveTable) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveTable.ProtoReflect.Descriptor instead.
 func (*LiveTable) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{80}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *LiveTable) GetId() uint64 {
@@ -5510,6 +5681,13 @@ func (x *LiveTable) GetVersion() uint32 {
 	return 0
 }
 
+func (x *LiveTable) GetCorrespondence() bool {
+	if x != nil {
+		return x.Correspondence
+	}
+	return false
+}
+
 type LiveSeat struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"` // 0 = a bot
@@ -5520,7 +5698,7 @@ type LiveSeat struct {
 
 func (x *LiveSeat) Reset() {
 	*x = LiveSeat{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5532,7 +5710,7 @@ func (x *LiveSeat) String() string {
 func (*LiveSeat) ProtoMessage() {}
 
 func (x *LiveSeat) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5545,7 +5723,7 @@ func (x *LiveSeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveSeat.ProtoReflect.Descriptor instead.
 func (*LiveSeat) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{81}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *LiveSeat) GetPlayer() uint64 {
@@ -5575,7 +5753,7 @@ type Reattach_Session struct {
 
 func (x *Reattach_Session) Reset() {
 	*x = Reattach_Session{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5587,7 +5765,7 @@ func (x *Reattach_Session) String() string {
 func (*Reattach_Session) ProtoMessage() {}
 
 func (x *Reattach_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5651,7 +5829,7 @@ type OldReply_Kind struct {
 
 func (x *OldReply_Kind) Reset() {
 	*x = OldReply_Kind{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5663,7 +5841,7 @@ func (x *OldReply_Kind) String() string {
 func (*OldReply_Kind) ProtoMessage() {}
 
 func (x *OldReply_Kind) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5726,7 +5904,7 @@ type Nodes_Move struct {
 
 func (x *Nodes_Move) Reset() {
 	*x = Nodes_Move{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5738,7 +5916,7 @@ func (x *Nodes_Move) String() string {
 func (*Nodes_Move) ProtoMessage() {}
 
 func (x *Nodes_Move) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5785,7 +5963,7 @@ type Nodes_Zone struct {
 
 func (x *Nodes_Zone) Reset() {
 	*x = Nodes_Zone{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5797,7 +5975,7 @@ func (x *Nodes_Zone) String() string {
 func (*Nodes_Zone) ProtoMessage() {}
 
 func (x *Nodes_Zone) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5827,6 +6005,58 @@ func (x *Nodes_Zone) GetName() string {
 	return ""
 }
 
+type Restoring_Failure struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Match         uint64                 `protobuf:"varint,1,opt,name=match,proto3" json:"match,omitempty"`
+	Why           string                 `protobuf:"bytes,2,opt,name=why,proto3" json:"why,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Restoring_Failure) Reset() {
+	*x = Restoring_Failure{}
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[88]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Restoring_Failure) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Restoring_Failure) ProtoMessage() {}
+
+func (x *Restoring_Failure) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[88]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Restoring_Failure.ProtoReflect.Descriptor instead.
+func (*Restoring_Failure) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{45, 0}
+}
+
+func (x *Restoring_Failure) GetMatch() uint64 {
+	if x != nil {
+		return x.Match
+	}
+	return 0
+}
+
+func (x *Restoring_Failure) GetWhy() string {
+	if x != nil {
+		return x.Why
+	}
+	return ""
+}
+
 type ObjectReply_Listed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -5838,7 +6068,7 @@ type ObjectReply_Listed struct {
 
 func (x *ObjectReply_Listed) Reset() {
 	*x = ObjectReply_Listed{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5850,7 +6080,7 @@ func (x *ObjectReply_Listed) String() string {
 func (*ObjectReply_Listed) ProtoMessage() {}
 
 func (x *ObjectReply_Listed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5863,7 +6093,7 @@ func (x *ObjectReply_Listed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReply_Listed.ProtoReflect.Descriptor instead.
 func (*ObjectReply_Listed) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{74, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{76, 0}
 }
 
 func (x *ObjectReply_Listed) GetId() []byte {
@@ -5891,7 +6121,7 @@ var File_pkg_link_linkpb_cluster_proto protoreflect.FileDescriptor
 
 const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\n" +
-	"\x1dpkg/link/linkpb/cluster.proto\x12\x10teahouse.link.v1\x1a\x1apkg/link/linkpb/link.proto\x1a\x1cpkg/wire/wirepb/people.proto\x1a\x1bpkg/wire/wirepb/table.proto\"C\n" +
+	"\x1dpkg/link/linkpb/cluster.proto\x12\x10teahouse.link.v1\x1a$pkg/link/linkpb/correspondence.proto\x1a\x1apkg/link/linkpb/link.proto\x1a\x1cpkg/wire/wirepb/people.proto\x1a\x1bpkg/wire/wirepb/table.proto\"C\n" +
 	"\x05Watch\x12\x12\n" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\x12\x12\n" +
 	"\x04from\x18\x02 \x01(\rR\x04from\x12\x12\n" +
@@ -6052,9 +6282,10 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x04name\x18\x03 \x01(\tR\x04name\"!\n" +
 	"\x05Enter\x12\x18\n" +
 	"\agateway\x18\x01 \x01(\tR\agateway\"\a\n" +
-	"\x05Leave\"\x1c\n" +
+	"\x05Leave\"4\n" +
 	"\x06Rename\x12\x12\n" +
-	"\x04name\x18\x01 \x01(\tR\x04name\"\xaf\x01\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
+	"\x06resign\x18\x02 \x01(\bR\x06resign\"\xaf\x01\n" +
 	"\x03Ban\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12.\n" +
 	"\x04what\x18\x02 \x01(\x0e2\x1a.teahouse.link.v1.Ban.WhatR\x04what\x12\x19\n" +
@@ -6119,7 +6350,7 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x04name\x18\x02 \x01(\tR\x04nameB\a\n" +
 	"\x05_holdB\t\n" +
 	"\a_votersB\t\n" +
-	"\a_manual\"\x9f\x03\n" +
+	"\a_manual\"\x86\x04\n" +
 	"\n" +
 	"NodesReply\x123\n" +
 	"\amembers\x18\x01 \x01(\v2\x19.teahouse.link.v1.MembersR\amembers\x123\n" +
@@ -6136,7 +6367,21 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x06stores\x18\n" +
 	" \x01(\v2\x18.teahouse.link.v1.StoresR\x06stores\x12\x16\n" +
 	"\x06halted\x18\v \x03(\tR\x06halted\x12\x16\n" +
-	"\x06behind\x18\f \x03(\tR\x06behind\"\x97\x02\n" +
+	"\x06behind\x18\f \x03(\tR\x06behind\x129\n" +
+	"\trestoring\x18P \x01(\v2\x1b.teahouse.link.v1.RestoringR\trestoring\x12*\n" +
+	"\x04loss\x18Q \x01(\v2\x16.teahouse.link.v1.LossR\x04loss\"\xe9\x01\n" +
+	"\tRestoring\x12\x18\n" +
+	"\awaiting\x18\x01 \x01(\rR\awaiting\x12\x16\n" +
+	"\x06failed\x18\x02 \x01(\rR\x06failed\x12?\n" +
+	"\bfailures\x18\x03 \x03(\v2#.teahouse.link.v1.Restoring.FailureR\bfailures\x12\x1c\n" +
+	"\tsearching\x18\x04 \x01(\bR\tsearching\x12\x18\n" +
+	"\aproblem\x18\x05 \x01(\tR\aproblem\x1a1\n" +
+	"\aFailure\x12\x14\n" +
+	"\x05match\x18\x01 \x01(\x04R\x05match\x12\x10\n" +
+	"\x03why\x18\x02 \x01(\tR\x03why\":\n" +
+	"\x04Loss\x12\x16\n" +
+	"\x06voided\x18\x01 \x01(\rR\x06voided\x12\x1a\n" +
+	"\brestored\x18\x02 \x01(\rR\brestored\"\x97\x02\n" +
 	"\rReplicasReply\x12\x16\n" +
 	"\x06server\x18\x01 \x01(\tR\x06server\x12\x18\n" +
 	"\amembers\x18\x02 \x01(\x04R\amembers\x12\x17\n" +
@@ -6206,7 +6451,7 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x06ticket\x18\x01 \x01(\x04R\x06ticket\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\rR\x04room\"\x1d\n" +
 	"\x03Why\x12\x16\n" +
-	"\x06player\x18\x01 \x01(\x04R\x06player\"\xd4\x02\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\"\xa2\x03\n" +
 	"\bWhyReply\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x18\n" +
 	"\agateway\x18\x02 \x01(\tR\agateway\x12\x16\n" +
@@ -6220,7 +6465,8 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x05table\x18\n" +
 	" \x01(\x04R\x05table\x12\x1c\n" +
 	"\tconfirmed\x18\v \x01(\bR\tconfirmed\x121\n" +
-	"\bunqueued\x18\f \x01(\v2\x15.teahouse.v1.UnqueuedR\bunqueued\" \n" +
+	"\bunqueued\x18\f \x01(\v2\x15.teahouse.v1.UnqueuedR\bunqueued\x12L\n" +
+	"\x0ecorrespondence\x18\r \x01(\v2$.teahouse.link.v1.PlayerMatchesReplyR\x0ecorrespondence\" \n" +
 	"\x06Seated\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\"[\n" +
 	"\vSeatedReply\x12\x18\n" +
@@ -6324,7 +6570,7 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1d\n" +
 	"\aclients\x18\x02 \x01(\rH\x00R\aclients\x88\x01\x01B\n" +
 	"\n" +
-	"\b_clients\"\xdf\x01\n" +
+	"\b_clients\"\xf9\x01\n" +
 	"\tLiveGroup\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x12\n" +
 	"\x04term\x18\x02 \x01(\x04R\x04term\x12\x18\n" +
@@ -6334,7 +6580,9 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x05votes\x18\x06 \x01(\bR\x05votes\x12\x16\n" +
 	"\x06halted\x18\a \x01(\bR\x06halted\x12\x16\n" +
 	"\x06tables\x18\b \x01(\rR\x06tables\x12\x1c\n" +
-	"\tunsettled\x18\t \x01(\rR\tunsettled\"\xef\x01\n" +
+	"\tunsettled\x18\t \x01(\rR\tunsettled\x12\x18\n" +
+	"\amatches\x18\n" +
+	" \x01(\rR\amatches\"\x97\x02\n" +
 	"\tLiveTable\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\tR\x05queue\x12\x12\n" +
@@ -6344,7 +6592,8 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x05phase\x18\x06 \x01(\tR\x05phase\x120\n" +
 	"\x05seats\x18\a \x03(\v2\x1a.teahouse.link.v1.LiveSeatR\x05seats\x12\x1c\n" +
 	"\tunwatched\x18\x14 \x01(\bR\tunwatched\x12\x18\n" +
-	"\aversion\x18\b \x01(\rR\aversion\"6\n" +
+	"\aversion\x18\b \x01(\rR\aversion\x12&\n" +
+	"\x0ecorrespondence\x18\x15 \x01(\bR\x0ecorrespondence\"6\n" +
 	"\bLiveSeat\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name*5\n" +
@@ -6367,7 +6616,7 @@ func file_pkg_link_linkpb_cluster_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_link_linkpb_cluster_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 87)
+var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 90)
 var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(Doing)(0),                 // 0: teahouse.link.v1.Doing
 	(Ban_What)(0),              // 1: teahouse.link.v1.Ban.What
@@ -6418,96 +6667,104 @@ var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(*AnnouncementReply)(nil),  // 46: teahouse.link.v1.AnnouncementReply
 	(*Nodes)(nil),              // 47: teahouse.link.v1.Nodes
 	(*NodesReply)(nil),         // 48: teahouse.link.v1.NodesReply
-	(*ReplicasReply)(nil),      // 49: teahouse.link.v1.ReplicasReply
-	(*Applicant)(nil),          // 50: teahouse.link.v1.Applicant
-	(*Placement)(nil),          // 51: teahouse.link.v1.Placement
-	(*Spare)(nil),              // 52: teahouse.link.v1.Spare
-	(*SpareReply)(nil),         // 53: teahouse.link.v1.SpareReply
-	(*Audit)(nil),              // 54: teahouse.link.v1.Audit
-	(*AuditReply)(nil),         // 55: teahouse.link.v1.AuditReply
-	(*AuditEntry)(nil),         // 56: teahouse.link.v1.AuditEntry
-	(*Maintain)(nil),           // 57: teahouse.link.v1.Maintain
-	(*MaintainReply)(nil),      // 58: teahouse.link.v1.MaintainReply
-	(*Place)(nil),              // 59: teahouse.link.v1.Place
-	(*PlaceReply)(nil),         // 60: teahouse.link.v1.PlaceReply
-	(*Why)(nil),                // 61: teahouse.link.v1.Why
-	(*WhyReply)(nil),           // 62: teahouse.link.v1.WhyReply
-	(*Seated)(nil),             // 63: teahouse.link.v1.Seated
-	(*SeatedReply)(nil),        // 64: teahouse.link.v1.SeatedReply
-	(*Verbose)(nil),            // 65: teahouse.link.v1.Verbose
-	(*VerboseReply)(nil),       // 66: teahouse.link.v1.VerboseReply
-	(*Collect)(nil),            // 67: teahouse.link.v1.Collect
-	(*CollectReply)(nil),       // 68: teahouse.link.v1.CollectReply
-	(*CollectedFile)(nil),      // 69: teahouse.link.v1.CollectedFile
-	(*Follow)(nil),             // 70: teahouse.link.v1.Follow
-	(*Follower)(nil),           // 71: teahouse.link.v1.Follower
-	(*FollowReply)(nil),        // 72: teahouse.link.v1.FollowReply
-	(*Told)(nil),               // 73: teahouse.link.v1.Told
-	(*Tell)(nil),               // 74: teahouse.link.v1.Tell
-	(*Stale)(nil),              // 75: teahouse.link.v1.Stale
-	(*TellReply)(nil),          // 76: teahouse.link.v1.TellReply
-	(*Object)(nil),             // 77: teahouse.link.v1.Object
-	(*ObjectReply)(nil),        // 78: teahouse.link.v1.ObjectReply
-	(*Live)(nil),               // 79: teahouse.link.v1.Live
-	(*LiveReply)(nil),          // 80: teahouse.link.v1.LiveReply
-	(*Stores)(nil),             // 81: teahouse.link.v1.Stores
-	(*LiveGateway)(nil),        // 82: teahouse.link.v1.LiveGateway
-	(*LiveGroup)(nil),          // 83: teahouse.link.v1.LiveGroup
-	(*LiveTable)(nil),          // 84: teahouse.link.v1.LiveTable
-	(*LiveSeat)(nil),           // 85: teahouse.link.v1.LiveSeat
-	(*Reattach_Session)(nil),   // 86: teahouse.link.v1.Reattach.Session
-	(*OldReply_Kind)(nil),      // 87: teahouse.link.v1.OldReply.Kind
-	(*Nodes_Move)(nil),         // 88: teahouse.link.v1.Nodes.Move
-	(*Nodes_Zone)(nil),         // 89: teahouse.link.v1.Nodes.Zone
-	(*ObjectReply_Listed)(nil), // 90: teahouse.link.v1.ObjectReply.Listed
-	(*Versions)(nil),           // 91: teahouse.link.v1.Versions
-	(*Certificate)(nil),        // 92: teahouse.link.v1.Certificate
-	(*Members)(nil),            // 93: teahouse.link.v1.Members
-	(*wirepb.Progress)(nil),    // 94: teahouse.v1.Progress
-	(*wirepb.Unqueued)(nil),    // 95: teahouse.v1.Unqueued
-	(*wirepb.Removed)(nil),     // 96: teahouse.v1.Removed
+	(*Restoring)(nil),          // 49: teahouse.link.v1.Restoring
+	(*Loss)(nil),               // 50: teahouse.link.v1.Loss
+	(*ReplicasReply)(nil),      // 51: teahouse.link.v1.ReplicasReply
+	(*Applicant)(nil),          // 52: teahouse.link.v1.Applicant
+	(*Placement)(nil),          // 53: teahouse.link.v1.Placement
+	(*Spare)(nil),              // 54: teahouse.link.v1.Spare
+	(*SpareReply)(nil),         // 55: teahouse.link.v1.SpareReply
+	(*Audit)(nil),              // 56: teahouse.link.v1.Audit
+	(*AuditReply)(nil),         // 57: teahouse.link.v1.AuditReply
+	(*AuditEntry)(nil),         // 58: teahouse.link.v1.AuditEntry
+	(*Maintain)(nil),           // 59: teahouse.link.v1.Maintain
+	(*MaintainReply)(nil),      // 60: teahouse.link.v1.MaintainReply
+	(*Place)(nil),              // 61: teahouse.link.v1.Place
+	(*PlaceReply)(nil),         // 62: teahouse.link.v1.PlaceReply
+	(*Why)(nil),                // 63: teahouse.link.v1.Why
+	(*WhyReply)(nil),           // 64: teahouse.link.v1.WhyReply
+	(*Seated)(nil),             // 65: teahouse.link.v1.Seated
+	(*SeatedReply)(nil),        // 66: teahouse.link.v1.SeatedReply
+	(*Verbose)(nil),            // 67: teahouse.link.v1.Verbose
+	(*VerboseReply)(nil),       // 68: teahouse.link.v1.VerboseReply
+	(*Collect)(nil),            // 69: teahouse.link.v1.Collect
+	(*CollectReply)(nil),       // 70: teahouse.link.v1.CollectReply
+	(*CollectedFile)(nil),      // 71: teahouse.link.v1.CollectedFile
+	(*Follow)(nil),             // 72: teahouse.link.v1.Follow
+	(*Follower)(nil),           // 73: teahouse.link.v1.Follower
+	(*FollowReply)(nil),        // 74: teahouse.link.v1.FollowReply
+	(*Told)(nil),               // 75: teahouse.link.v1.Told
+	(*Tell)(nil),               // 76: teahouse.link.v1.Tell
+	(*Stale)(nil),              // 77: teahouse.link.v1.Stale
+	(*TellReply)(nil),          // 78: teahouse.link.v1.TellReply
+	(*Object)(nil),             // 79: teahouse.link.v1.Object
+	(*ObjectReply)(nil),        // 80: teahouse.link.v1.ObjectReply
+	(*Live)(nil),               // 81: teahouse.link.v1.Live
+	(*LiveReply)(nil),          // 82: teahouse.link.v1.LiveReply
+	(*Stores)(nil),             // 83: teahouse.link.v1.Stores
+	(*LiveGateway)(nil),        // 84: teahouse.link.v1.LiveGateway
+	(*LiveGroup)(nil),          // 85: teahouse.link.v1.LiveGroup
+	(*LiveTable)(nil),          // 86: teahouse.link.v1.LiveTable
+	(*LiveSeat)(nil),           // 87: teahouse.link.v1.LiveSeat
+	(*Reattach_Session)(nil),   // 88: teahouse.link.v1.Reattach.Session
+	(*OldReply_Kind)(nil),      // 89: teahouse.link.v1.OldReply.Kind
+	(*Nodes_Move)(nil),         // 90: teahouse.link.v1.Nodes.Move
+	(*Nodes_Zone)(nil),         // 91: teahouse.link.v1.Nodes.Zone
+	(*Restoring_Failure)(nil),  // 92: teahouse.link.v1.Restoring.Failure
+	(*ObjectReply_Listed)(nil), // 93: teahouse.link.v1.ObjectReply.Listed
+	(*Versions)(nil),           // 94: teahouse.link.v1.Versions
+	(*Certificate)(nil),        // 95: teahouse.link.v1.Certificate
+	(*Members)(nil),            // 96: teahouse.link.v1.Members
+	(*wirepb.Progress)(nil),    // 97: teahouse.v1.Progress
+	(*wirepb.Unqueued)(nil),    // 98: teahouse.v1.Unqueued
+	(*PlayerMatchesReply)(nil), // 99: teahouse.link.v1.PlayerMatchesReply
+	(*wirepb.Removed)(nil),     // 100: teahouse.v1.Removed
 }
 var file_pkg_link_linkpb_cluster_proto_depIdxs = []int32{
-	86, // 0: teahouse.link.v1.Reattach.sessions:type_name -> teahouse.link.v1.Reattach.Session
-	9,  // 1: teahouse.link.v1.CreateTable.seats:type_name -> teahouse.link.v1.Seat
-	8,  // 2: teahouse.link.v1.CreateTable.timers:type_name -> teahouse.link.v1.Timers
-	91, // 3: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
-	92, // 4: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
-	93, // 5: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
-	27, // 6: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
-	27, // 7: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
-	33, // 8: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
-	1,  // 9: teahouse.link.v1.Ban.what:type_name -> teahouse.link.v1.Ban.What
-	87, // 10: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
-	88, // 11: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
-	89, // 12: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
-	93, // 13: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
-	51, // 14: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
-	50, // 15: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
-	81, // 16: teahouse.link.v1.NodesReply.stores:type_name -> teahouse.link.v1.Stores
-	56, // 17: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
-	94, // 18: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
-	95, // 19: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
-	69, // 20: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
-	71, // 21: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
-	0,  // 22: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
-	73, // 23: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
-	96, // 24: teahouse.link.v1.Stale.removed:type_name -> teahouse.v1.Removed
-	71, // 25: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
-	2,  // 26: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
-	3,  // 27: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
-	90, // 28: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
-	83, // 29: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
-	84, // 30: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
-	48, // 31: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
-	82, // 32: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
-	81, // 33: teahouse.link.v1.LiveReply.stores:type_name -> teahouse.link.v1.Stores
-	85, // 34: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
-	35, // [35:35] is the sub-list for method output_type
-	35, // [35:35] is the sub-list for method input_type
-	35, // [35:35] is the sub-list for extension type_name
-	35, // [35:35] is the sub-list for extension extendee
-	0,  // [0:35] is the sub-list for field type_name
+	88,  // 0: teahouse.link.v1.Reattach.sessions:type_name -> teahouse.link.v1.Reattach.Session
+	9,   // 1: teahouse.link.v1.CreateTable.seats:type_name -> teahouse.link.v1.Seat
+	8,   // 2: teahouse.link.v1.CreateTable.timers:type_name -> teahouse.link.v1.Timers
+	94,  // 3: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
+	95,  // 4: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
+	96,  // 5: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
+	27,  // 6: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
+	27,  // 7: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
+	33,  // 8: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
+	1,   // 9: teahouse.link.v1.Ban.what:type_name -> teahouse.link.v1.Ban.What
+	89,  // 10: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
+	90,  // 11: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
+	91,  // 12: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
+	96,  // 13: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
+	53,  // 14: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
+	52,  // 15: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
+	83,  // 16: teahouse.link.v1.NodesReply.stores:type_name -> teahouse.link.v1.Stores
+	49,  // 17: teahouse.link.v1.NodesReply.restoring:type_name -> teahouse.link.v1.Restoring
+	50,  // 18: teahouse.link.v1.NodesReply.loss:type_name -> teahouse.link.v1.Loss
+	92,  // 19: teahouse.link.v1.Restoring.failures:type_name -> teahouse.link.v1.Restoring.Failure
+	58,  // 20: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
+	97,  // 21: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
+	98,  // 22: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
+	99,  // 23: teahouse.link.v1.WhyReply.correspondence:type_name -> teahouse.link.v1.PlayerMatchesReply
+	71,  // 24: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
+	73,  // 25: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
+	0,   // 26: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
+	75,  // 27: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
+	100, // 28: teahouse.link.v1.Stale.removed:type_name -> teahouse.v1.Removed
+	73,  // 29: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
+	2,   // 30: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
+	3,   // 31: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
+	93,  // 32: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
+	85,  // 33: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
+	86,  // 34: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
+	48,  // 35: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
+	84,  // 36: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
+	83,  // 37: teahouse.link.v1.LiveReply.stores:type_name -> teahouse.link.v1.Stores
+	87,  // 38: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
+	39,  // [39:39] is the sub-list for method output_type
+	39,  // [39:39] is the sub-list for method input_type
+	39,  // [39:39] is the sub-list for extension type_name
+	39,  // [39:39] is the sub-list for extension extendee
+	0,   // [0:39] is the sub-list for field type_name
 }
 
 func init() { file_pkg_link_linkpb_cluster_proto_init() }
@@ -6515,19 +6772,20 @@ func file_pkg_link_linkpb_cluster_proto_init() {
 	if File_pkg_link_linkpb_cluster_proto != nil {
 		return
 	}
+	file_pkg_link_linkpb_correspondence_proto_init()
 	file_pkg_link_linkpb_link_proto_init()
 	file_pkg_link_linkpb_cluster_proto_msgTypes[3].OneofWrappers = []any{}
 	file_pkg_link_linkpb_cluster_proto_msgTypes[4].OneofWrappers = []any{}
 	file_pkg_link_linkpb_cluster_proto_msgTypes[43].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[53].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[78].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[55].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[80].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_link_linkpb_cluster_proto_rawDesc), len(file_pkg_link_linkpb_cluster_proto_rawDesc)),
 			NumEnums:      4,
-			NumMessages:   87,
+			NumMessages:   90,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -34,6 +34,7 @@ const (
 	ArchiveEntry_DETACH           ArchiveEntry_Kind = 5
 	ArchiveEntry_TOOK_OVER        ArchiveEntry_Kind = 6
 	ArchiveEntry_OTHER            ArchiveEntry_Kind = 7 // deal, settlement, release
+	ArchiveEntry_RESTORED         ArchiveEntry_Kind = 8 // a correspondence match continues from its checkpoint; log_ms jumps to another shard's time
 )
 
 // Enum value maps for ArchiveEntry_Kind.
@@ -47,6 +48,7 @@ var (
 		5: "DETACH",
 		6: "TOOK_OVER",
 		7: "OTHER",
+		8: "RESTORED",
 	}
 	ArchiveEntry_Kind_value = map[string]int32{
 		"KIND_UNSPECIFIED": 0,
@@ -57,6 +59,7 @@ var (
 		"DETACH":           5,
 		"TOOK_OVER":        6,
 		"OTHER":            7,
+		"RESTORED":         8,
 	}
 )
 
@@ -96,7 +99,8 @@ type HandArchive struct {
 	Snapshot      []byte                 `protobuf:"bytes,4,opt,name=snapshot,proto3" json:"snapshot,omitempty"` // the table just before the deal, without its secret
 	Seed          []byte                 `protobuf:"bytes,5,opt,name=seed,proto3" json:"seed,omitempty"`         // the seed of this hand's deal, 32 bytes
 	Entries       []*ArchiveEntry        `protobuf:"bytes,6,rep,name=entries,proto3" json:"entries,omitempty"`
-	Plain         *PlainHand             `protobuf:"bytes,7,opt,name=plain,proto3" json:"plain,omitempty"` // replaces snapshot in version 2
+	Plain         *PlainHand             `protobuf:"bytes,7,opt,name=plain,proto3" json:"plain,omitempty"`           // replaces snapshot in version 2
+	Transcript    []byte                 `protobuf:"bytes,8,opt,name=transcript,proto3" json:"transcript,omitempty"` // the cluster's own copy of the events; never in a download
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -176,6 +180,13 @@ func (x *HandArchive) GetEntries() []*ArchiveEntry {
 func (x *HandArchive) GetPlain() *PlainHand {
 	if x != nil {
 		return x.Plain
+	}
+	return nil
+}
+
+func (x *HandArchive) GetTranscript() []byte {
+	if x != nil {
+		return x.Transcript
 	}
 	return nil
 }
@@ -380,7 +391,7 @@ var File_pkg_wire_wirepb_archive_proto protoreflect.FileDescriptor
 
 const file_pkg_wire_wirepb_archive_proto_rawDesc = "" +
 	"\n" +
-	"\x1dpkg/wire/wirepb/archive.proto\x12\vteahouse.v1\"\xe4\x01\n" +
+	"\x1dpkg/wire/wirepb/archive.proto\x12\vteahouse.v1\"\x84\x02\n" +
 	"\vHandArchive\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x14\n" +
 	"\x05table\x18\x02 \x01(\x04R\x05table\x12\x12\n" +
@@ -388,7 +399,10 @@ const file_pkg_wire_wirepb_archive_proto_rawDesc = "" +
 	"\bsnapshot\x18\x04 \x01(\fR\bsnapshot\x12\x12\n" +
 	"\x04seed\x18\x05 \x01(\fR\x04seed\x123\n" +
 	"\aentries\x18\x06 \x03(\v2\x19.teahouse.v1.ArchiveEntryR\aentries\x12,\n" +
-	"\x05plain\x18\a \x01(\v2\x16.teahouse.v1.PlainHandR\x05plain\"\xc8\x01\n" +
+	"\x05plain\x18\a \x01(\v2\x16.teahouse.v1.PlainHandR\x05plain\x12\x1e\n" +
+	"\n" +
+	"transcript\x18\b \x01(\fR\n" +
+	"transcript\"\xc8\x01\n" +
 	"\tPlainHand\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12!\n" +
 	"\fgame_version\x18\x02 \x01(\rR\vgameVersion\x12\x14\n" +
@@ -397,7 +411,7 @@ const file_pkg_wire_wirepb_archive_proto_rawDesc = "" +
 	"\x05stake\x18\x05 \x01(\rR\x05stake\x12\x16\n" +
 	"\x06totals\x18\x06 \x03(\x03R\x06totals\x12\x12\n" +
 	"\x04wall\x18\a \x01(\fR\x04wall\x12\x14\n" +
-	"\x05seats\x18\b \x01(\rR\x05seats\"\xb9\x02\n" +
+	"\x05seats\x18\b \x01(\rR\x05seats\"\xc7\x02\n" +
 	"\fArchiveEntry\x122\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x1e.teahouse.v1.ArchiveEntry.KindR\x04kind\x12\x15\n" +
 	"\x06log_ms\x18\x02 \x01(\x04R\x05logMs\x12\x12\n" +
@@ -405,7 +419,7 @@ const file_pkg_wire_wirepb_archive_proto_rawDesc = "" +
 	"\x04seat\x18\x04 \x01(\rR\x04seat\x12\x16\n" +
 	"\x06number\x18\x05 \x01(\x04R\x06number\x12\x16\n" +
 	"\x06prompt\x18\x06 \x01(\x04R\x06prompt\x12\x18\n" +
-	"\acommand\x18\a \x01(\fR\acommand\"l\n" +
+	"\acommand\x18\a \x01(\fR\acommand\"z\n" +
 	"\x04Kind\x12\x14\n" +
 	"\x10KIND_UNSPECIFIED\x10\x00\x12\b\n" +
 	"\x04MOVE\x10\x01\x12\t\n" +
@@ -416,7 +430,8 @@ const file_pkg_wire_wirepb_archive_proto_rawDesc = "" +
 	"\n" +
 	"\x06DETACH\x10\x05\x12\r\n" +
 	"\tTOOK_OVER\x10\x06\x12\t\n" +
-	"\x05OTHER\x10\aB!Z\x1fteahouse/pkg/wire/wirepb;wirepbb\x06proto3"
+	"\x05OTHER\x10\a\x12\f\n" +
+	"\bRESTORED\x10\bB!Z\x1fteahouse/pkg/wire/wirepb;wirepbb\x06proto3"
 
 var (
 	file_pkg_wire_wirepb_archive_proto_rawDescOnce sync.Once

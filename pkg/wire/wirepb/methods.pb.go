@@ -3183,6 +3183,7 @@ type AttachReply struct {
 	Seat          uint32                 `protobuf:"varint,1,opt,name=seat,proto3" json:"seat,omitempty"`
 	NextNumber    uint64                 `protobuf:"varint,2,opt,name=next_number,json=nextNumber,proto3" json:"next_number,omitempty"` // number of the seat's next move
 	LastEvent     uint64                 `protobuf:"varint,3,opt,name=last_event,json=lastEvent,proto3" json:"last_event,omitempty"`    // number of the stream's latest event
+	Match         uint64                 `protobuf:"varint,4,opt,name=match,proto3" json:"match,omitempty"`                             // as in Opened
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3234,6 +3235,13 @@ func (x *AttachReply) GetNextNumber() uint64 {
 func (x *AttachReply) GetLastEvent() uint64 {
 	if x != nil {
 		return x.LastEvent
+	}
+	return 0
+}
+
+func (x *AttachReply) GetMatch() uint64 {
+	if x != nil {
+		return x.Match
 	}
 	return 0
 }
@@ -4781,13 +4789,14 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\await_ms\x18\x05 \x01(\rR\x06waitMs\".\n" +
 	"\rAttachRequest\x12\x1d\n" +
 	"\n" +
-	"last_event\x18\x01 \x01(\x04R\tlastEvent\"a\n" +
+	"last_event\x18\x01 \x01(\x04R\tlastEvent\"w\n" +
 	"\vAttachReply\x12\x12\n" +
 	"\x04seat\x18\x01 \x01(\rR\x04seat\x12\x1f\n" +
 	"\vnext_number\x18\x02 \x01(\x04R\n" +
 	"nextNumber\x12\x1d\n" +
 	"\n" +
-	"last_event\x18\x03 \x01(\x04R\tlastEvent\"\x0f\n" +
+	"last_event\x18\x03 \x01(\x04R\tlastEvent\x12\x14\n" +
+	"\x05match\x18\x04 \x01(\x04R\x05match\"\x0f\n" +
 	"\rDetachRequest\"\r\n" +
 	"\vDetachReply\"\xdd\x01\n" +
 	"\vMoveRequest\x12\x16\n" +

@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file pkg/wire/wirepb/archive.proto.
  */
 export const file_pkg_wire_wirepb_archive: GenFile = /*@__PURE__*/
-  fileDesc("Ch1wa2cvd2lyZS93aXJlcGIvYXJjaGl2ZS5wcm90bxILdGVhaG91c2UudjEirgEKC0hhbmRBcmNoaXZlEg8KB3ZlcnNpb24YASABKA0SDQoFdGFibGUYAiABKAQSDAoEaGFuZBgDIAEoDRIQCghzbmFwc2hvdBgEIAEoDBIMCgRzZWVkGAUgASgMEioKB2VudHJpZXMYBiADKAsyGS50ZWFob3VzZS52MS5BcmNoaXZlRW50cnkSJQoFcGxhaW4YByABKAsyFi50ZWFob3VzZS52MS5QbGFpbkhhbmQiigEKCVBsYWluSGFuZBIMCgRnYW1lGAEgASgJEhQKDGdhbWVfdmVyc2lvbhgCIAEoDRINCgVydWxlcxgDIAEoDBIOCgZkZWFsZXIYBCABKA0SDQoFc3Rha2UYBSABKA0SDgoGdG90YWxzGAYgAygDEgwKBHdhbGwYByABKAwSDQoFc2VhdHMYCCABKA0ihwIKDEFyY2hpdmVFbnRyeRIsCgRraW5kGAEgASgOMh4udGVhaG91c2UudjEuQXJjaGl2ZUVudHJ5LktpbmQSDgoGbG9nX21zGAIgASgEEgwKBHRlcm0YAyABKAQSDAoEc2VhdBgEIAEoDRIOCgZudW1iZXIYBSABKAQSDgoGcHJvbXB0GAYgASgEEg8KB2NvbW1hbmQYByABKAwibAoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCAoETU9WRRABEgkKBVRJTUVSEAISBwoDQk9UEAMSCgoGQVRUQUNIEAQSCgoGREVUQUNIEAUSDQoJVE9PS19PVkVSEAYSCQoFT1RIRVIQB0IhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM");
+  fileDesc("Ch1wa2cvd2lyZS93aXJlcGIvYXJjaGl2ZS5wcm90bxILdGVhaG91c2UudjEiwgEKC0hhbmRBcmNoaXZlEg8KB3ZlcnNpb24YASABKA0SDQoFdGFibGUYAiABKAQSDAoEaGFuZBgDIAEoDRIQCghzbmFwc2hvdBgEIAEoDBIMCgRzZWVkGAUgASgMEioKB2VudHJpZXMYBiADKAsyGS50ZWFob3VzZS52MS5BcmNoaXZlRW50cnkSJQoFcGxhaW4YByABKAsyFi50ZWFob3VzZS52MS5QbGFpbkhhbmQSEgoKdHJhbnNjcmlwdBgIIAEoDCKKAQoJUGxhaW5IYW5kEgwKBGdhbWUYASABKAkSFAoMZ2FtZV92ZXJzaW9uGAIgASgNEg0KBXJ1bGVzGAMgASgMEg4KBmRlYWxlchgEIAEoDRINCgVzdGFrZRgFIAEoDRIOCgZ0b3RhbHMYBiADKAMSDAoEd2FsbBgHIAEoDBINCgVzZWF0cxgIIAEoDSKVAgoMQXJjaGl2ZUVudHJ5EiwKBGtpbmQYASABKA4yHi50ZWFob3VzZS52MS5BcmNoaXZlRW50cnkuS2luZBIOCgZsb2dfbXMYAiABKAQSDAoEdGVybRgDIAEoBBIMCgRzZWF0GAQgASgNEg4KBm51bWJlchgFIAEoBBIOCgZwcm9tcHQYBiABKAQSDwoHY29tbWFuZBgHIAEoDCJ6CgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIICgRNT1ZFEAESCQoFVElNRVIQAhIHCgNCT1QQAxIKCgZBVFRBQ0gQBBIKCgZERVRBQ0gQBRINCglUT09LX09WRVIQBhIJCgVPVEhFUhAHEgwKCFJFU1RPUkVEEAhCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z");
 
 /**
  * HandArchive contains every hidden tile of its hand, so it is released only after the round.
@@ -62,6 +62,13 @@ export type HandArchive = Message<"teahouse.v1.HandArchive"> & {
    * @generated from field: teahouse.v1.PlainHand plain = 7;
    */
   plain?: PlainHand | undefined;
+
+  /**
+   * the cluster's own copy of the events; never in a download
+   *
+   * @generated from field: bytes transcript = 8;
+   */
+  transcript: Uint8Array;
 };
 
 /**
@@ -245,6 +252,13 @@ export enum ArchiveEntry_Kind {
    * @generated from enum value: OTHER = 7;
    */
   OTHER = 7,
+
+  /**
+   * a correspondence match continues from its checkpoint; log_ms jumps to another shard's time
+   *
+   * @generated from enum value: RESTORED = 8;
+   */
+  RESTORED = 8,
 }
 
 /**
