@@ -41,10 +41,11 @@ type kind struct {
 func kinds() []kind {
 	return []kind{
 		{what: game.OldArchives, usual: 90, least: 1},
-		{what: game.OldHands, usual: 400, least: 30}, // a shard that comes back must find what it has settled
-		{what: game.OldDailies, usual: 90, least: 2}, // one that is begun today is played on tomorrow, and says how many days in a row it were
-		{what: game.OldDays, usual: 400, least: 70},  // boards show the last month at least
-		{what: game.OldGuests, usual: 90, least: 31}, // their tokens last for 30 days
+		{what: game.OldHands, usual: 400, least: 30},  // a shard that comes back must find what it has settled
+		{what: game.OldMatches, usual: 90, least: 30}, // likewise, or it would reopen a finished match
+		{what: game.OldDailies, usual: 90, least: 2},  // one that is begun today is played on tomorrow, and says how many days in a row it were
+		{what: game.OldDays, usual: 400, least: 70},   // boards show the last month at least
+		{what: game.OldGuests, usual: 90, least: 31},  // their tokens last for 30 days
 		{what: game.OldLogins, lasts: token.AccountLifetime},
 		{what: game.OldNames},
 		{what: game.OldAccounts},

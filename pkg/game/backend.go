@@ -67,7 +67,7 @@ type Webhook struct {
 	Failure  string // of the last attempt; "" = none
 }
 
-// WebhookResult is the result of a hand or a round. It has no names, and is stored as JSON.
+// WebhookResult is the result of a hand or a round, or describes a turn. It has no names, and is stored as JSON.
 type WebhookResult struct {
 	Game, Mode, Queue string
 	Stake, Hand       uint32
@@ -81,6 +81,10 @@ type WebhookResult struct {
 	Ending     string `json:",omitempty"` // of a round: played, timeout, resignation or voided
 	Reason     string `json:",omitempty"` // why the round was voided
 	ViewFormat string `json:",omitempty"` // of Webhook.View: ViewJSON or ViewBinary; "" = there is none
+
+	// A TurnStarted event has these, with Game, Queue, Hand, BackendKey, and its one player in Players.
+	Seat       int   `json:",omitempty"`
+	DeadlineMs int64 `json:",omitempty"` // Unix time
 }
 
 // The formats of a final view.

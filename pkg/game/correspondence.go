@@ -48,8 +48,9 @@ type MatchResult struct {
 // Checkpoints stores open correspondence matches. Only shards and the restore use it. Implementations are safe for concurrent use.
 type Checkpoints interface {
 	// SaveMatches stores checkpoints, and the webhooks of turns, in one transaction. It skips a checkpoint that is older than the stored
-	// one or whose match is finished, and a turn that it already has.
-	SaveMatches(ctx context.Context, cluster string, checkpoints []Checkpoint, turns []Turn) error
+	// one or whose match is finished, and a turn that it already has. It returns the tables whose match another table has continued or
+	// finished, and skips their turns.
+	SaveMatches(ctx context.Context, cluster string, checkpoints []Checkpoint, turns []Turn) (superseded []TableID, err error)
 	// FinishMatch replaces a match's checkpoint with its result, unseen by all players. A repetition has no effect.
 	FinishMatch(ctx context.Context, cluster string, result MatchResult) error
 	// OpenMatches lists the checkpoints of matches with ids above after, by id and without State.

@@ -23,6 +23,7 @@ const (
 	OldComplaints    = "chat-reports"  // about such lines
 	OldMutes         = "mutes"         // that ended before
 	OldAnnouncements = "announcements" // that ended before
+	OldMatches       = "matches"       // results of correspondence matches, seen or not
 )
 
 // Expiry asks for one batch of it.

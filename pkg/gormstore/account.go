@@ -224,6 +224,7 @@ func (s *Store) Delete(ctx context.Context, id game.PlayerID, anonymous string) 
 			tx.Where("player = ?", a.Player).Delete(&replacedName{}).Error,
 			erase(tx, a.Player, anonymous),
 			call(tx, a.Player, anonymous),
+			renameInMatches(tx, a.Player, anonymous),
 			forget(tx, a.Player),
 			endClips(tx, id),
 		)

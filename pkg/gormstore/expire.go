@@ -69,6 +69,7 @@ func (s *Store) Expire(ctx context.Context, e game.Expiry) (out game.Expired, er
 		game.OldTalks:         s.expireTalks,
 		game.OldAccounts:      expireErasures,
 		game.OldComplaints:    byTime(&chatReport{}, "at_ms"),
+		game.OldMatches:       expireMatches,
 		game.OldMutes:         byTime(&mute{}, "until_ms"),
 		game.OldAnnouncements: byTime(&announcement{}, "until_ms"),
 	}[e.What]

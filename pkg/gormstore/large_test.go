@@ -29,4 +29,12 @@ func testLargestRecords(t *testing.T, dsn string) {
 		})
 	}
 	all.Wait()
+
+	c := game.Checkpoint{Match: 1, Table: 1, Changes: 1, State: bytes.Repeat(record, 3)} // an open hand and two unsettled ones
+	if _, err := s.SaveMatches(t.Context(), "c", []game.Checkpoint{c}, nil); err != nil {
+		t.Error(err)
+	}
+	if got, err := s.Checkpoint(t.Context(), "c", 1); err != nil || !bytes.Equal(got.State, c.State) {
+		t.Errorf("read %d bytes of the checkpoint: %v", len(got.State), err)
+	}
 }

@@ -176,6 +176,8 @@ func furnish(t *testing.T, s *gormstore.Store) {
 	if err := s.Climb(ctx, game.Rung{Player: 2, Turn: 1, Hand: []byte("h")}); err != nil && !errors.Is(err, game.ErrReplaced) {
 		t.Fatal(err)
 	}
+	_, saved := s.SaveMatches(ctx, "c", []game.Checkpoint{{Match: 8, Table: 8, Changes: 1, Saved: now, State: []byte("s")}}, nil)
+	err = errors.Join(err, saved, s.FinishMatch(ctx, "c", game.MatchResult{Match: 9, Ended: now, Players: []game.PlayerID{1}}))
 	all, listed := s.Buckets(ctx)
 	if err = errors.Join(err, listed); err != nil {
 		t.Fatal(err)

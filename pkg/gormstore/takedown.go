@@ -32,6 +32,7 @@ func (s *Store) ReplaceName(ctx context.Context, player game.PlayerID, withdrawn
 			tx.Model(&name{}).Where("player = ? AND name_key IN ?", id, keys).Update("until_ms", int64(withdrawnName)).Error,
 			tx.Model(&ban{}).Where("player = ?", id).Update("name", replacement).Error,
 			call(tx, id, replacement),
+			renameInMatches(tx, id, replacement),
 		)
 	})
 	for done, more := (erasure{id, replacement, math.MaxInt64, math.MaxInt64}), true; more && err == nil; {

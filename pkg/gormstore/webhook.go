@@ -117,9 +117,30 @@ func (s *Store) enqueueVoid(tx *gorm.DB, r game.VoidedRound) error {
 	return tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error
 }
 
+// enqueueTurns writes the events of turns, unless they exist. An id begins with the match, sorts before the round's last event, and
+// hashes the table, whose prompt numbers may repeat after a restore.
+func (s *Store) enqueueTurns(tx *gorm.DB, cluster string, turns []game.Turn) error {
+	if !s.webhooks.Load() {
+		return nil
+	}
+	for some := range slices.Chunk(turns, statementRows) {
+		rows := make([]webhook, len(some))
+		for i, t := range some {
+			rows[i] = newWebhook(game.TurnStarted, fmt.Sprintf("%s/%d", cluster, t.Table), t.Match, fmt.Sprintf("act%d-%d", t.Seat, t.Prompt), time.Now())
+			rows[i].Data = game.WebhookResult{
+				Game: t.Game, Queue: t.Queue, Hand: t.Hand, BackendKey: t.BackendKey, Players: []game.PlayerID{t.Player}, Seat: t.Seat, DeadlineMs: t.Deadline.UnixMilli(),
+			}
+		}
+		if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&rows).Error; err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // RoundEvent implements game.Rounds.
 func (s *Store) RoundEvent(ctx context.Context, table game.TableID) (game.Webhook, error) {
-	all, err := s.findWebhooks(ctx, func(db *gorm.DB) *gorm.DB { // the ids of hands continue with digits, which sort first
+	all, err := s.findWebhooks(ctx, func(db *gorm.DB) *gorm.DB { // the ids of hands and turns sort before these
 		return db.Where("event_id BETWEEN ? AND ?", eventPrefix(table)+"end", eventPrefix(table)+"~").Order("event_id").Limit(1)
 	})
 	if len(all) == 0 {

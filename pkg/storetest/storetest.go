@@ -4,7 +4,7 @@
 //	storetest.Run(t, func(t *testing.T) storetest.Opener { … })
 //
 // It knows nothing of how a store works; faults that only one database can have are tested next to
-// its adapter. Only tests import it.
+// its adapter. Only tests and simulations import it.
 package storetest
 
 import (
@@ -80,6 +80,12 @@ func Run(t *testing.T, fresh func(*testing.T) Opener) {
 		{"WebhooksAreWrittenOnce", testWebhooksAreWrittenOnce},
 		{"RoundEvents", testRoundEvents},
 		{"WebhookDelivery", testWebhookDelivery},
+		{"Checkpoints", func(t *testing.T, open Opener) { testCheckpoints(t, optional[matchStore](t, open())) }},
+		{"MatchResults", func(t *testing.T, open Opener) { testMatchResults(t, optional[matchStore](t, open())) }},
+		{"SaveAndFinishAtOnce", testSaveAndFinishAtOnce},
+		{"TurnEvents", testTurnEvents},
+		{"DeletedInMatches", testDeletedInMatches},
+		{"OldMatches", testOldMatches},
 		{"BotsAtOnce", testBotsAtOnce},
 		{"Rename", testRename},
 		{"DeleteAccount", testDeleteAccount},

@@ -2,6 +2,7 @@ package webhook
 
 import (
 	"encoding/json"
+	"time"
 
 	"teahouse/pkg/game"
 )
@@ -69,6 +70,27 @@ func ResultOf(e game.Webhook, users subjects) Result {
 	return data
 }
 
+// turn is the data of a turn.started event.
+type turn struct {
+	Table    game.TableID  `json:"table,string"` // the match id
+	Key      string        `json:"idempotency_key,omitempty"`
+	Game     string        `json:"game"`
+	Queue    string        `json:"queue"`
+	Hand     uint32        `json:"hand"`
+	Seat     int           `json:"seat"`
+	Player   game.PlayerID `json:"player,string"`
+	Issuer   string        `json:"issuer,omitempty"`
+	Subject  string        `json:"subject,omitempty"`
+	Deadline time.Time     `json:"deadline"`
+}
+
 func messageOf(e game.Webhook, users subjects) Message {
+	if r := e.Result; e.Type == game.TurnStarted {
+		id := r.Players[0]
+		return Message{Type: e.Type, Timestamp: e.Created, Data: turn{
+			Table: e.Table, Key: r.BackendKey, Game: r.Game, Queue: r.Queue, Hand: r.Hand, Seat: r.Seat,
+			Player: id, Issuer: users[id].Issuer, Subject: users[id].Subject, Deadline: time.UnixMilli(r.DeadlineMs).UTC(),
+		}}
+	}
 	return Message{Type: e.Type, Timestamp: e.Created, Data: ResultOf(e, users)}
 }

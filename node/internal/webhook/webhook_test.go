@@ -3,6 +3,7 @@ package webhook
 import (
 	"context"
 	"encoding/base64"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -41,6 +42,18 @@ func TestSignature(t *testing.T) {
 		if _, err := parseSecrets(bad); err == nil || strings.Contains(err.Error(), "MfKQ") {
 			t.Errorf("%q: %v", bad, err)
 		}
+	}
+}
+
+func TestTurnEvent(t *testing.T) {
+	e := game.Webhook{Type: game.TurnStarted, Table: 1 << 60, Result: game.WebhookResult{
+		Game: "gomoku", Queue: "q", BackendKey: "k", Hand: 1, Players: []game.PlayerID{7}, DeadlineMs: 1_800_000_000_500,
+	}}
+	got, err := json.Marshal(messageOf(e, subjects{7: {Issuer: "https://id.example", Subject: "ann"}}).Data)
+	want := `{"table":"1152921504606846976","idempotency_key":"k","game":"gomoku","queue":"q","hand":1,"seat":0,"player":"7",` +
+		`"issuer":"https://id.example","subject":"ann","deadline":"2027-01-15T08:00:00.5Z"}`
+	if err != nil || string(got) != want {
+		t.Errorf("%s, %v", got, err)
 	}
 }
 

@@ -1,0 +1,175 @@
+package gormstore
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+	"gorm.io/gorm"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+var _ game.MatchResults = (*Store)(nil)
+
+// matchSeat is a seat of a finished correspondence match. Names are kept here and not in the result's blobs, so that one statement
+// can erase them. Player 0 is a bot.
+type matchSeat struct {
+	MatchID int64  `gorm:"primaryKey;autoIncrement:false"`
+	Cluster string `gorm:"primaryKey"`
+	Seat    int    `gorm:"primaryKey;autoIncrement:false"`
+	Player  int64
+	Name    string
+	Unseen  bool
+	EndedMs int64
+}
+
+// swapNames returns a result whose seats have the given names, and the names that they had.
+func swapNames(r game.MatchResult, names []string) (_ game.MatchResult, old []string, err error) {
+	summary, view := new(wirepb.Match), new(wirepb.TableView)
+	if err := errors.Join(proto.Unmarshal(r.Summary, summary), proto.Unmarshal(r.View, view)); err != nil {
+		return r, nil, err
+	}
+	old = make([]string, len(names))
+	for _, seats := range [][]*wirepb.SeatInfo{view.GetOpened().GetSeats(), summary.GetSeats()} {
+		for i, seat := range seats[:min(len(seats), len(names))] {
+			old[i], seat.Name = seat.Name, names[i]
+		}
+	}
+	if r.Summary, err = proto.Marshal(summary); err == nil && len(r.View) > 0 {
+		r.View, err = proto.Marshal(view)
+	}
+	return r, old, err
+}
+
+// FinishMatch implements game.Checkpoints.
+func (s *Store) FinishMatch(ctx context.Context, cluster string, r game.MatchResult) error {
+	r, names, err := swapNames(r, make([]string, len(r.Players)))
+	if err == nil {
+		err = s.write(ctx, func(tx *gorm.DB) error { return s.finishMatch(tx, cluster, r, names) })
+	}
+	if err != nil {
+		return fmt.Errorf("gormstore: finish match %v: %w", r.Match, err)
+	}
+	return nil
+}
+
+func (s *Store) finishMatch(tx *gorm.DB, cluster string, r game.MatchResult, names []string) error {
+	who, err := s.identify(tx, r.Players...)
+	if err != nil {
+		return err
+	}
+	stored, err := s.lockMatches(tx, cluster, []int64{int64(r.Match)})
+	m := stored[int64(r.Match)]
+	if err != nil || m.EndedMs != 0 {
+		return err
+	}
+	m.EndedMs, m.Parts, m.Summary, m.FinalView = max(r.Ended.UnixMilli(), 1), 0, r.Summary, r.View
+	if err := errors.Join(upsert(tx, []match{m}), dropParts(tx, m, 0)); err != nil || len(r.Players) == 0 {
+		return err
+	}
+	seats := make([]matchSeat, len(r.Players))
+	for i, id := range signed(r.Players) {
+		anonymous, deleted := who.deleted[id]
+		seats[i] = matchSeat{m.MatchID, cluster, i, id, cmp.Or(anonymous, who.current[id], who.replaced[id], names[i]), id != 0 && !deleted, m.EndedMs}
+	}
+	return tx.Create(&seats).Error
+}
+
+// UnseenMatches implements game.MatchResults.
+func (s *Store) UnseenMatches(ctx context.Context, player game.PlayerID, limit int) ([]game.MatchResult, error) {
+	return s.unseenMatches(ctx, player, "", func(db *gorm.DB) *gorm.DB { return db.Order("s.ended_ms DESC").Limit(limit) })
+}
+
+// UnseenMatch implements game.MatchResults.
+func (s *Store) UnseenMatch(ctx context.Context, player game.PlayerID, id game.TableID) (game.MatchResult, error) {
+	found, err := s.unseenMatches(ctx, player, ", m.final_view", func(db *gorm.DB) *gorm.DB { return db.Where("s.match_id = ?", int64(id)) })
+	if len(found) == 0 {
+		return game.MatchResult{}, cmp.Or(err, game.ErrNotFound)
+	}
+	return found[0], nil
+}
+
+// unseenMatches reads the summaries and further columns of the results that pick selects, and restores their names.
+func (s *Store) unseenMatches(ctx context.Context, player game.PlayerID, columns string, pick func(*gorm.DB) *gorm.DB) (results []game.MatchResult, err error) {
+	var rows []match
+	var seats []matchSeat
+	err = s.read(ctx, func(db *gorm.DB) error {
+		err := pick(db.Table("match_seats s").Joins("JOIN matches m ON m.match_id = s.match_id AND m.cluster = s.cluster").
+			Select("m.match_id, m.cluster, m.ended_ms, m.summary"+columns).Where("s.player = ? AND s.unseen = ?", int64(player), true)).Find(&rows).Error
+		if err != nil || len(rows) == 0 {
+			return err
+		}
+		var ids []int64
+		for _, m := range rows {
+			ids = append(ids, m.MatchID)
+		}
+		return db.Where("match_id IN ?", ids).Order("match_id, cluster, seat").Find(&seats).Error
+	})
+	for i := 0; err == nil && i < len(rows); i++ {
+		m := rows[i]
+		r := game.MatchResult{Match: game.TableID(m.MatchID), Ended: time.UnixMilli(m.EndedMs).UTC(), Summary: m.Summary, View: m.FinalView}
+		var names []string
+		for _, seat := range seats {
+			if seat.MatchID == m.MatchID && seat.Cluster == m.Cluster {
+				r.Players, names = append(r.Players, game.PlayerID(seat.Player)), append(names, seat.Name)
+			}
+		}
+		if r, _, err = swapNames(r, names); slices.Contains(r.Players, player) { // else it has expired between the two queries
+			results = append(results, r)
+		}
+	}
+	if err != nil {
+		return nil, fmt.Errorf("gormstore: match results of player %d: %w", player, err)
+	}
+	return results, nil
+}
+
+// SeeMatch implements game.MatchResults. The last player to see a result frees the space of its view.
+func (s *Store) SeeMatch(ctx context.Context, player game.PlayerID, id game.TableID) error {
+	err := s.write(ctx, func(tx *gorm.DB) error {
+		unseen := func() *gorm.DB { return tx.Model(&matchSeat{}).Where("match_id = ? AND unseen = ?", int64(id), true) }
+		if seen := unseen().Where("player = ?", int64(player)).Update("unseen", false); seen.Error != nil || seen.RowsAffected == 0 {
+			return seen.Error
+		}
+		var others int64
+		if err := unseen().Count(&others).Error; err != nil || others > 0 {
+			return err
+		}
+		return tx.Model(&match{}).Where("match_id = ?", int64(id)).Update("final_view", nil).Error
+	})
+	if err != nil {
+		return fmt.Errorf("gormstore: mark match %v as seen: %w", id, err)
+	}
+	return nil
+}
+
+// renameInMatches replaces a player's name in the results of correspondence matches.
+func renameInMatches(tx *gorm.DB, player int64, name string) error {
+	return tx.Model(&matchSeat{}).Where("player = ?", player).Update("name", name).Error
+}
+
+// expireMatches deletes finished matches with their seats. Open ones have ended_ms 0, which no batch includes.
+func expireMatches(db *gorm.DB, e game.Expiry) (game.Expired, error) {
+	counting := e
+	counting.DryRun = true
+	out, err := byTime(&match{}, "ended_ms")(db, counting)
+	if err != nil || e.DryRun || out.Gone == 0 {
+		return out, err
+	}
+	var ids []int64
+	if err := db.Model(&match{}).Where("ended_ms > ? AND ended_ms <= ?", e.After, out.After).Pluck("match_id", &ids).Error; err != nil {
+		return out, err
+	}
+	for _, row := range []any{&match{}, &matchSeat{}} {
+		if err := db.Where("match_id IN ? AND ended_ms > 0 AND ended_ms <= ?", ids, out.After).Delete(row).Error; err != nil {
+			return out, err
+		}
+	}
+	return out, nil
+}

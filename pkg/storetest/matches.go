@@ -1,0 +1,234 @@
+package storetest
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// matchStore is both sides of correspondence matches.
+type matchStore interface {
+	game.Checkpoints
+	game.MatchResults
+}
+
+func checkpoint(match, table game.TableID, changes uint64, size int) game.Checkpoint {
+	state := bytes.Repeat(fmt.Appendf(nil, "%7d", changes%1e7), size/7+1)[:size]
+	return game.Checkpoint{Match: match, Table: table, Changes: changes, Saved: finished, Spec: fmt.Appendf(nil, "spec %d", changes), State: state}
+}
+
+// matchResult names its players "player 1" and so on.
+func matchResult(match game.TableID, ended time.Time, players ...game.PlayerID) game.MatchResult {
+	var seats []*wirepb.SeatInfo
+	for _, p := range players {
+		seats = append(seats, &wirepb.SeatInfo{Player: uint64(p), Name: fmt.Sprint("player ", p)})
+	}
+	r := game.MatchResult{Match: match, Ended: ended, Players: players}
+	r.Summary, _ = proto.Marshal(&wirepb.Match{Id: uint64(match), Seats: seats})
+	r.View, _ = proto.Marshal(&wirepb.TableView{Opened: &wirepb.Opened{Seats: seats}, FinalView: []byte("the board")})
+	return r
+}
+
+func mustSave(t *testing.T, s game.Checkpoints, c game.Checkpoint, superseded bool, turns ...game.Turn) {
+	t.Helper()
+	got, err := s.SaveMatches(t.Context(), "c1", []game.Checkpoint{c}, turns)
+	if err != nil || slices.Equal(got, []game.TableID{c.Table}) != superseded || len(got) > 1 {
+		t.Fatalf("change %d of table %d: superseded %v, %v; want %t", c.Changes, c.Table, got, err, superseded)
+	}
+}
+
+func mustFinish(t *testing.T, s game.Checkpoints, r game.MatchResult) {
+	t.Helper()
+	if err := s.FinishMatch(t.Context(), "c1", r); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func testCheckpoints(t *testing.T, s matchStore) {
+	ctx := t.Context()
+	stored := func(want game.Checkpoint) {
+		t.Helper()
+		if got, err := s.Checkpoint(ctx, "c1", want.Match); err != nil || !reflect.DeepEqual(got, want) {
+			t.Fatalf("change %d of table %d with %d bytes, %v; want change %d", got.Changes, got.Table, len(got.State), err, want.Changes)
+		}
+	}
+	large, small, restored := checkpoint(1, 1, 2, 2<<20+1), checkpoint(1, 1, 3, 10), checkpoint(1, 9, 1<<32, 10)
+	mustSave(t, s, large, false)
+	mustSave(t, s, checkpoint(1, 1, 1, 10), false) // late
+	stored(large)
+	mustSave(t, s, small, false)
+	mustSave(t, s, small, false)
+	stored(small)
+	mustSave(t, s, restored, false)
+	mustSave(t, s, checkpoint(1, 1, 4, 10), true)
+	stored(restored)
+
+	var many []game.Checkpoint
+	for id := game.TableID(300); id > 1; id-- {
+		many = append(many, checkpoint(id, id, 1, 10))
+	}
+	if superseded, err := s.SaveMatches(ctx, "c1", many, nil); err != nil || superseded != nil {
+		t.Fatal(superseded, err)
+	}
+	mustFinish(t, s, matchResult(1, finished, 1, 2))
+	mustFinish(t, s, matchResult(3, finished, 1, 2))
+	mustFinish(t, s, matchResult(400, finished, 1, 2)) // it has no checkpoint
+	mustSave(t, s, checkpoint(1, 9, 1<<33, 10), false)
+	mustSave(t, s, checkpoint(1, 1, 1<<33, 10), true)
+	mustSave(t, s, checkpoint(400, 400, 1, 10), true)
+	for _, id := range []game.TableID{1, 3, 400, 401} {
+		wantError(t, fmt.Sprint("the checkpoint of match ", id), errorOf(s.Checkpoint(ctx, "c1", id)), game.ErrNotFound)
+	}
+	for after, want := range map[game.TableID][]game.TableID{0: {2, 4}, 4: {5, 6}, 299: {300}, 300: nil} {
+		var heads []game.Checkpoint
+		for _, id := range want {
+			c := checkpoint(id, id, 1, 0)
+			c.State = nil
+			heads = append(heads, c)
+		}
+		if got, err := s.OpenMatches(ctx, "c1", after, 2); err != nil || !reflect.DeepEqual(got, heads) {
+			t.Errorf("open after %d: %v, %v; want %v", after, got, err, want)
+		}
+	}
+}
+
+func testMatchResults(t *testing.T, s matchStore) {
+	ctx := t.Context()
+	older, newer := matchResult(2, finished, 1, 0, 2), matchResult(1, finished.Add(time.Hour), 3, 1)
+	unseen := func(player game.PlayerID, limit int, want ...game.MatchResult) {
+		t.Helper()
+		for i := range want {
+			want[i].View = nil
+		}
+		if got, err := s.UnseenMatches(ctx, player, limit); err != nil || !reflect.DeepEqual(got, want) {
+			t.Fatalf("player %d: %v, %v; want %v", player, got, err, want)
+		}
+	}
+	see := func(player game.PlayerID, id game.TableID) {
+		t.Helper()
+		if err := s.SeeMatch(ctx, player, id); err != nil {
+			t.Fatal(err)
+		}
+	}
+	mustSave(t, s, checkpoint(2, 2, 1, 10), false)
+	see(1, 2) // too early
+	unseen(1, 9)
+	mustFinish(t, s, older)
+	mustFinish(t, s, newer)
+	unseen(1, 9, newer, older)
+	unseen(1, 1, newer)
+	unseen(0, 9)
+	see(3, 2) // a stranger
+	see(1, 2)
+	mustFinish(t, s, matchResult(2, finished.Add(time.Minute), 1, 0, 2))
+	unseen(1, 9, newer)
+	if got, err := s.UnseenMatch(ctx, 2, 2); err != nil || !reflect.DeepEqual(got, older) {
+		t.Errorf("the opponent's result is %v, %v", got, err)
+	}
+	see(2, 2)
+	for player := range game.PlayerID(4) {
+		wantError(t, fmt.Sprint("the result for player ", player), errorOf(s.UnseenMatch(ctx, player, 2)), game.ErrNotFound)
+	}
+}
+
+// A checkpoint that races with the end of its match must not reopen it.
+func testSaveAndFinishAtOnce(t *testing.T, open Opener) {
+	a, b, ctx := optional[matchStore](t, open()), optional[matchStore](t, open()), t.Context()
+	for id := game.TableID(1); id <= 20; id++ {
+		var both sync.WaitGroup
+		var saved, ended error
+		both.Go(func() { _, saved = a.SaveMatches(ctx, "c1", []game.Checkpoint{checkpoint(id, id, 1, 10)}, nil) })
+		both.Go(func() { ended = b.FinishMatch(ctx, "c1", matchResult(id, finished, 1, 2)) })
+		both.Wait()
+		_, read := a.Checkpoint(ctx, "c1", id)
+		left, listed := a.OpenMatches(ctx, "c1", 0, 9)
+		if err := errors.Join(saved, ended, listed); err != nil || len(left) > 0 || !errors.Is(read, game.ErrNotFound) {
+			t.Fatalf("match %d: open %v, checkpoint %v, error %v", id, left, read, err)
+		}
+	}
+}
+
+func testTurnEvents(t *testing.T, open Opener) {
+	s, ctx := open(), t.Context()
+	matches, outbox := optional[matchStore](t, s), optional[game.Webhooks](t, s)
+	match := game.MakeTableID(1<<23-1, 1<<40-1) // the longest id
+	turn := func(table game.TableID, seat int, prompt uint64) game.Turn {
+		return game.Turn{Match: match, Table: table, Game: "go", Queue: "q", BackendKey: "k", Hand: 1, Seat: seat, Player: 7, Prompt: prompt, Deadline: finished}
+	}
+	mustSave(t, matches, checkpoint(match, match, 1, 10), false, turn(match, 0, 1)) // before webhooks are enabled
+	outbox.EnableWebhooks()
+	for range 2 {
+		mustSave(t, matches, checkpoint(match, match, 2, 10), false, turn(match, 15, 1<<34), turn(match, 0, 5), turn(match, 1, 5))
+	}
+	mustSave(t, matches, checkpoint(match, 9, 1<<32, 10), false, turn(9, 0, 5))
+	mustSave(t, matches, checkpoint(match, match, 3, 10), true, turn(match, 0, 6))
+	rounds := optional[game.Rounds](t, s)
+	wantError(t, "the last event of an open match", errorOf(rounds.RoundEvent(ctx, match)), game.ErrNotFound)
+	mustFinish(t, matches, matchResult(match, finished, 7, 8))
+	mustSave(t, matches, checkpoint(match, 9, 1<<33, 10), false, turn(9, 0, 7))
+
+	due, err := outbox.DueWebhooks(ctx, finished, 9)
+	if err != nil || len(due) != 4 {
+		t.Fatalf("events %+v, %v; want 4", due, err)
+	}
+	want := game.WebhookResult{Game: "go", Queue: "q", BackendKey: "k", Hand: 1, Seat: 15, Players: []game.PlayerID{7}, DeadlineMs: finished.UnixMilli()}
+	if e := due[0]; e.Type != game.TurnStarted || e.Table != match || !reflect.DeepEqual(e.Result, want) || len(e.ID) > 64 {
+		t.Errorf("the event is %+v, want %+v", e, want)
+	}
+	if n, _, err := outbox.RedeliverWebhooks(ctx, finished, game.WebhookFilter{Table: match}, 0); err != nil || n != 4 {
+		t.Errorf("%d events of the match are redelivered, %v", n, err)
+	}
+}
+
+func testDeletedInMatches(t *testing.T, open Opener) {
+	s, ctx := open(), t.Context()
+	matches := optional[matchStore](t, s)
+	if err := s.Register(ctx, someone(1, "player 1")); err != nil {
+		t.Fatal(err)
+	}
+	mustFinish(t, matches, matchResult(1, finished, 1, 2))
+	if err := s.Delete(ctx, 1, "deleted"); err != nil {
+		t.Fatal(err)
+	}
+	mustFinish(t, matches, matchResult(2, finished, 1, 2)) // the deletion has resigned it
+	for _, id := range []game.TableID{1, 2} {
+		r, err := matches.UnseenMatch(ctx, 2, id)
+		for _, text := range []string{string(r.Summary), string(r.View)} {
+			if err != nil || strings.Contains(text, "player 1") || !strings.Contains(text, "deleted") || !strings.Contains(text, "player 2") {
+				t.Errorf("match %d: %q, %v", id, text, err)
+			}
+		}
+	}
+}
+
+func testOldMatches(t *testing.T, open Opener) {
+	s, ctx, late := open(), t.Context(), finished.Add(time.Hour)
+	matches := optional[matchStore](t, s)
+	mustSave(t, matches, checkpoint(1, 1, 1, 10), false)
+	for i, at := range []time.Time{finished, finished, finished.Add(time.Second), late} {
+		mustFinish(t, matches, matchResult(game.TableID(2+i), at, 1, 2))
+	}
+	for i, want := range []int64{3, 3, 0} {
+		if got := expire(t, s, game.Expiry{What: game.OldMatches, Before: late, Limit: 1, DryRun: i == 0}); got != want {
+			t.Errorf("pass %d deletes %d matches, want %d", i, got, want)
+		}
+	}
+	left, listed := matches.UnseenMatches(ctx, 1, 9)
+	if _, err := matches.Checkpoint(ctx, "c1", 1); errors.Join(err, listed) != nil || len(left) != 1 || left[0].Match != 5 {
+		t.Errorf("results %v, %v; the open match: %v", left, listed, err)
+	}
+	mustFinish(t, matches, matchResult(2, late, 1, 2)) // fails if its seats were left behind
+}
+
+func errorOf[T any](_ T, err error) error { return err }

@@ -1,0 +1,144 @@
+package storetest
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"sync"
+
+	"teahouse/pkg/game"
+)
+
+// Matches is a game.Checkpoints and game.MatchResults in memory, for one cluster. It is safe for concurrent use.
+type Matches struct {
+	mu      sync.Mutex
+	latest  map[game.TableID]game.Checkpoint // also of finished matches
+	results map[game.TableID]game.MatchResult
+	seen    map[seenMatch]bool
+	turns   []game.Turn
+	known   map[turnKey]bool
+}
+
+type seenMatch struct {
+	player game.PlayerID
+	match  game.TableID
+}
+
+type turnKey struct {
+	table  game.TableID
+	seat   int
+	prompt uint64
+}
+
+// NewMatches returns an empty store.
+func NewMatches() *Matches {
+	return &Matches{
+		latest: make(map[game.TableID]game.Checkpoint), results: make(map[game.TableID]game.MatchResult),
+		seen: make(map[seenMatch]bool), known: make(map[turnKey]bool),
+	}
+}
+
+// Turns returns the stored turns, each once, in the order of their arrival.
+func (m *Matches) Turns() []game.Turn {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return slices.Clone(m.turns)
+}
+
+// SaveMatches implements game.Checkpoints.
+func (m *Matches) SaveMatches(_ context.Context, _ string, checkpoints []game.Checkpoint, turns []game.Turn) (superseded []game.TableID, err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, c := range checkpoints {
+		if !m.finished(c.Match) && c.Changes > m.latest[c.Match].Changes {
+			m.latest[c.Match] = c
+		}
+		if m.latest[c.Match].Table != c.Table {
+			superseded = append(superseded, c.Table)
+		}
+	}
+	for _, t := range turns {
+		if key := (turnKey{t.Table, t.Seat, t.Prompt}); !m.known[key] && !m.finished(t.Match) && !slices.Contains(superseded, t.Table) {
+			m.known[key], m.turns = true, append(m.turns, t)
+		}
+	}
+	return superseded, nil
+}
+
+func (m *Matches) finished(id game.TableID) bool {
+	_, is := m.results[id]
+	return is
+}
+
+// FinishMatch implements game.Checkpoints.
+func (m *Matches) FinishMatch(_ context.Context, _ string, r game.MatchResult) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if !m.finished(r.Match) {
+		m.results[r.Match] = r
+	}
+	return nil
+}
+
+// OpenMatches implements game.Checkpoints.
+func (m *Matches) OpenMatches(_ context.Context, _ string, after game.TableID, limit int) (open []game.Checkpoint, err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, id := range slices.Sorted(maps.Keys(m.latest)) {
+		if c := m.latest[id]; id > after && !m.finished(id) && len(open) < limit {
+			c.State = nil
+			open = append(open, c)
+		}
+	}
+	return open, nil
+}
+
+// Checkpoint implements game.Checkpoints.
+func (m *Matches) Checkpoint(_ context.Context, _ string, id game.TableID) (game.Checkpoint, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if c, ok := m.latest[id]; ok && !m.finished(id) {
+		return c, nil
+	}
+	return game.Checkpoint{}, game.ErrNotFound
+}
+
+func (m *Matches) unseen(player game.PlayerID, id game.TableID) bool {
+	return player != 0 && slices.Contains(m.results[id].Players, player) && !m.seen[seenMatch{player, id}]
+}
+
+// UnseenMatches implements game.MatchResults.
+func (m *Matches) UnseenMatches(_ context.Context, player game.PlayerID, limit int) (results []game.MatchResult, err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for id, r := range m.results {
+		if r.View = nil; m.unseen(player, id) {
+			results = append(results, r)
+		}
+	}
+	slices.SortFunc(results, func(a, b game.MatchResult) int {
+		return cmp.Or(b.Ended.Compare(a.Ended), cmp.Compare(b.Match, a.Match))
+	})
+	return results[:min(len(results), limit)], nil
+}
+
+// UnseenMatch implements game.MatchResults.
+func (m *Matches) UnseenMatch(_ context.Context, player game.PlayerID, id game.TableID) (game.MatchResult, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if !m.unseen(player, id) {
+		return game.MatchResult{}, game.ErrNotFound
+	}
+	return m.results[id], nil
+}
+
+// SeeMatch implements game.MatchResults.
+func (m *Matches) SeeMatch(_ context.Context, player game.PlayerID, id game.TableID) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.unseen(player, id) {
+		m.seen[seenMatch{player, id}] = true
+	}
+	return nil
+}
