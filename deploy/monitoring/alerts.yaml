@@ -41,6 +41,11 @@ groups:
         expr: increase(teahouse_replicas_voided_total[10m]) > 0
         labels: {severity: ticket}
         annotations: {summary: "A game failed in group {{ $labels.group }} and its table was voided"}
+      - alert: MatchesPaused
+        expr: max by (group) (teahouse_replicas_paused_matches and teahouse_replicas_serving == 1) > 0
+        for: 1m
+        labels: {severity: page}
+        annotations: {summary: "{{ $value }} correspondence matches of group {{ $labels.group }} are paused: their game is failing or missing"}
       - alert: TableDiverged
         expr: increase(teahouse_replicas_diverged_total[10m]) > 0
         labels: {severity: page}

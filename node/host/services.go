@@ -39,7 +39,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service) (er
 				s.Queues = Queues{c.Waiting, c.Tables, c.MaxTables, c.Lists, c.Progress, c.Overviews, n.coord.Waited()}
 			},
 		},
-		{Name: "shards", Methods: service.All(n.member.ToShard, link.MethodCreate, link.MethodConfirm, link.MethodAbort, link.MethodPeek, link.MethodCensus, link.MethodSeat, link.MethodWatch, link.MethodReattach), Run: n.space.watch},
+		{Name: "shards", Methods: service.All(n.member.ToShard, link.MethodCreate, link.MethodConfirm, link.MethodAbort, link.MethodForfeit, link.MethodPeek, link.MethodCensus, link.MethodSeat, link.MethodWatch, link.MethodReattach), Run: n.space.watch},
 		{Name: "membership", Methods: n.member.Methods()},
 		{Name: "admin", Methods: n.admin.Methods(), Run: n.admin.Run},
 		{Name: "gateways", Methods: service.Methods{link.MethodPresent: n.present, link.MethodLive: n.live}},

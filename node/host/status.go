@@ -168,6 +168,9 @@ type GroupStatus struct {
 	// CatchingUp is true for a follower that has not heard from its leader since it started, or is far behind.
 	CatchingUp   bool `json:"catching_up" metric:"-"`
 	Incompatible int  `json:"incompatible_tables" help:"Open tables of an earlier game version that this node's build has failed to continue."`
+
+	Matches int `json:"matches" help:"Correspondence matches in the shard. They do not count as tables."`
+	Paused  int `json:"paused_matches" help:"Correspondence matches that are paused because their script is failing or their game is missing."`
 }
 
 // Settlement describes the settlement of a shard's results. The counters start with this process.
@@ -251,6 +254,7 @@ func (n *node) status() Status {
 		g := n.groupStatus(r.Group, n.member.Preferred(game.GroupID(r.Group.ID())) == n.name)
 		own := r.Shard.Status()
 		g.Tables, g.Refused, g.Incompatible = own.Tables, own.Refused, r.Shard.Incompatible()
+		g.Matches, g.Paused = own.Matches, own.Paused
 		g.Settlement = Settlement{own.Unsettled, own.Delayed, own.Failures, own.Conflicts, own.Voided, own.Diverged, own.OldestUnsettled.Seconds()}
 		s.Replicas = append(s.Replicas, g)
 	}

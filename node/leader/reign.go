@@ -51,6 +51,7 @@ type Reign struct {
 
 	now    time.Time
 	passed time.Duration
+	asleep time.Duration // see Sleep
 	flying *flight
 	wake   func()
 
@@ -71,6 +72,12 @@ func (r *Reign) Advance() (ms uint64) {
 	return uint64(whole.Milliseconds())
 }
 
+// Sleep makes a wait of up to d count as log time in the next turn, for a Work that waits longer than TickEvery. It returns d.
+func (r *Reign) Sleep(d time.Duration) time.Duration {
+	r.asleep = max(d-TickEvery, 0)
+	return d
+}
+
 // Proposing reports whether an entry is on its way.
 func (r *Reign) Proposing() bool { return r.flying != nil }
 
@@ -85,8 +92,8 @@ func (r *Reign) Post(f func()) {
 
 // tick begins a turn, and returns the log time since the last one.
 func (r *Reign) tick(now time.Time) time.Duration {
-	passed := min(max(now.Sub(r.now), 0), maxTick)
-	r.now, r.passed = now, r.passed+passed
+	passed := min(max(now.Sub(r.now), 0), maxTick+r.asleep)
+	r.now, r.passed, r.asleep = now, r.passed+passed, 0
 	r.mu.Lock()
 	posts := r.posts
 	r.posts = nil

@@ -31,7 +31,7 @@ func (s *Shard) GatewayDown(gateway string) {
 	// A barrier, because attaches on the gateway's next link must not match.
 	_ = s.put(item{barrier: true, after: func(l *reign) {
 		l.seats.breaks++
-		l.awaitReturn(l.tableIDs(), l.seats.breaks, func(a table.Attachment) bool { return a.Gateway == gateway })
+		l.awaitReturn(append(l.tableIDs(), l.awakeMatches()...), l.seats.breaks, func(a table.Attachment) bool { return a.Gateway == gateway })
 	}})
 }
 
@@ -110,11 +110,18 @@ type watched struct {
 	number uint64
 }
 
-// tableIDs lists the shard's tables in order.
+// tableIDs lists the shard's live tables in order.
 func (l *reign) tableIDs() []game.TableID {
 	l.s.mu.Lock()
 	defer l.s.mu.Unlock()
-	return l.s.state.IDs()
+	return l.s.state.Live()
+}
+
+// awakeMatches lists the correspondence matches that may have an attachment or work for the leader.
+func (l *reign) awakeMatches() []game.TableID {
+	l.s.mu.Lock()
+	defer l.s.mu.Unlock()
+	return l.s.state.Awake()
 }
 
 // awaitReturn detaches the matching attachments of some tables after DetachAfter. It spares those that have been replaced by then, and those

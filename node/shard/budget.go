@@ -23,7 +23,7 @@ func (l *reign) budgetOldTables() {
 	l.budgeted = true
 	l.s.mu.Lock()
 	defer l.s.mu.Unlock()
-	for _, id := range l.s.state.IDs() {
+	for _, id := range l.s.state.Live() {
 		if !l.s.state.Table(id).Budgeted() {
 			l.command(&tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Budget{Budget: &tablepb.Budget{}}}, nil)
 		}

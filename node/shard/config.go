@@ -99,7 +99,7 @@ type Config struct {
 	Retention    time.Duration // how long a released table stays readable; default 2 min
 	DetachAfter  time.Duration // a seat whose session is gone is detached after this; default 10 s
 	Unsettled    int           // with this many unsettled hands no table is made and no hand dealt; default 256
-	MaxTables    int           // more are refused; default 4096
+	MaxTables    int           // live tables; more are refused; default 4096
 	Mailbox      int           // requests waiting for a batch; more get BUSY; default 8192
 	BatchItems   int           // commands in one entry; default 1024
 	BatchBytes   int           // default 1 MiB

@@ -14,6 +14,8 @@
 // # What a shard keeps, and whose it is
 //
 //	tables             the coordinator   Config.MaxTables, more are refused; a table ends with its round and Config.Retention
+//	matches            the coordinator   its own limit for correspondence matches; they are outside MaxTables and Unsettled
+//	kept matches       the matches       of a Go game that this build lacks: 4 MiB of commands each, beyond it the open hand is lost here
 //	refused creations  the coordinator   the newest 1024
 //	unsettled hands    the tables        Config.Unsettled, beyond it nothing is dealt
 //	seat notes (soft)  the tables        whether a gateway has confirmed each attachment; they end with the table or the leadership

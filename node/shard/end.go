@@ -24,7 +24,21 @@ func (s *Shard) handleAbort(req *linkpb.Request, reply func(*linkpb.Response)) e
 	if now, _ := s.known.has(game.TableID(req.GetTable())); !now && s.runtime.Status().Announced != 0 {
 		return game.Errorf(wirepb.Code_TABLE_GONE, "there is no such table")
 	}
-	return s.propose(ending(game.TableID(req.GetTable()), m.GetReason()), req, reply)
+	return s.propose(s.aborting(game.TableID(req.GetTable()), m.GetReason()), req, reply)
+}
+
+// aborting returns the command that ends a table. A match that this replica only keeps accepts no End.
+func (s *Shard) aborting(id game.TableID, reason string) *tablepb.Command {
+	if s.known.isKept(id) {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if s.state.Keeps(id) {
+			c := s.state.Table(id).Voiding()
+			c.GetVoid().GetTable().Reason = reason
+			return c
+		}
+	}
+	return ending(id, reason)
 }
 
 // handlePeek answers with a table's public summary, as the leader has it.

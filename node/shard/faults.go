@@ -44,6 +44,7 @@ func (s *Shard) reportFaultsLocked() {
 type supervision struct {
 	changed map[game.TableID]bool // checked tables that have changed since their last Check
 	voiding map[game.TableID]bool // a Void is queued, or is waiting for the cluster level or another leader
+	pausing map[game.TableID]bool // kept matches whose Pause is scheduled or logged
 	armed   bool                  // a timer will set due
 	due     bool                  // the next batch checks all of changed
 }
@@ -53,6 +54,9 @@ func (l *reign) supervise(t *table.Table) (running bool) {
 	id, v := t.ID(), &l.supervision
 	switch {
 	case t.Quarantined() && v.voiding[id]:
+	case l.s.state.Keeps(id):
+		l.pauseKept(id)
+	case t.Correspondence() && t.Scripted() && !t.Quarantined(): // a missing script pauses it
 	case !v.voiding[id] && lacks(l.s.cfg.Games, t) && (t.Pinned() || l.s.cfg.Level() >= versions.LevelBudgets):
 		l.withdraw(t)
 	case t.Quarantined() && l.s.cfg.Level() < versions.LevelOpen:

@@ -41,6 +41,8 @@ func (s *Shard) handle(from string, req *linkpb.Request, reply func(*linkpb.Resp
 		return s.handleConfirm(req, reply)
 	case link.MethodAbort:
 		return s.handleAbort(req, reply)
+	case link.MethodForfeit:
+		return s.handleForfeit(req, reply)
 	case link.MethodPeek:
 		return s.handlePeek(req, reply)
 	case link.MethodCensus:
@@ -79,6 +81,9 @@ func (s *Shard) handleTable(from string, req *linkpb.Request, reply func(*linkpb
 			func() { end(s.handleTable(from, req, reply, true), reply) },
 			func(r *table.Reply) { reply(response(r)) },
 		)
+	}
+	if s.known.isKept(id) {
+		return errKept
 	}
 	switch req.GetMethod() {
 	case "table.move":
@@ -180,7 +185,7 @@ func (s *Shard) handleCreate(req *linkpb.Request, reply func(*linkpb.Response)) 
 		return game.Errorf(wirepb.Code_UNAVAILABLE, "seat ranges, points and queue timers need level %d, which this node has not reached", levelWide)
 	}
 	if s.cfg.Level() < levelPolicy && needsPolicy(&spec) {
-		return game.Errorf(wirepb.Code_UNAVAILABLE, "teams, setup data and increments need level %d, which this node has not reached", levelPolicy)
+		return game.Errorf(wirepb.Code_UNAVAILABLE, "teams, setup data, increments and correspondence matches need level %d, which this node has not reached", levelPolicy)
 	}
 	create := &tablepb.Create{Spec: &spec, Timing: s.cfg.timing(&spec)}
 	g := s.cfg.game(spec.GetGame())
@@ -189,13 +194,14 @@ func (s *Shard) handleCreate(req *linkpb.Request, reply func(*linkpb.Response)) 
 	} else if is {
 		create.Script = scripted.Encoded()
 	}
-	if s.cfg.Level() >= levelDeserted && s.cfg.table(&spec).Conceal && !spec.GetUntimed() {
+	live := !spec.GetTimers().GetCorrespondence()
+	if s.cfg.Level() >= levelDeserted && s.cfg.table(&spec).Conceal && !spec.GetUntimed() && live {
 		s.mu.Lock()
 		create.Timing.Cover = s.habits.cover(spec.GetQueue(), usual())
 		s.mu.Unlock()
 	}
-	// Creations are pipelined, so the limit also counts those that are not applied yet.
-	if pending := s.creating.Load(); int(pending+s.tables.Load()) >= s.cfg.MaxTables {
+	// Creations are pipelined, so the limit also counts those that are not applied yet. The coordinator limits the matches.
+	if pending := s.creating.Load(); live && int(pending+s.tables.Load()) >= s.cfg.MaxTables {
 		create.Refuse = "too many tables"
 	} else if what := s.cfg.prepare(g, create); what != "" {
 		create.Refuse = "not known here: " + what
@@ -203,6 +209,9 @@ func (s *Shard) handleCreate(req *linkpb.Request, reply func(*linkpb.Response)) 
 		create.Permanent = g != nil && spec.GetGameVersion() <= g.Version() && s.cfg.Level() >= versions.LevelOpen
 	} else if s.cfg.Refuse != nil {
 		create.Refuse = s.cfg.Refuse()
+	}
+	if !live {
+		return s.propose(&tablepb.Command{Table: spec.GetTable(), Body: &tablepb.Command_Create{Create: create}}, req, reply)
 	}
 	s.creating.Add(1)
 	answer := func(r *linkpb.Response) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"teahouse/pkg/game"
 	"teahouse/pkg/raftgroup"
 )
 
@@ -31,10 +32,11 @@ func (l *reign) holding() (hold bool) {
 	return hold
 }
 
-// noteLoad tells the Pacer which tables a batch comes from.
+// noteLoad tells the Pacer which live tables a batch comes from.
 func (l *reign) noteLoad(batch []item) {
+	matches := l.s.matches.Load() > 0
 	for _, it := range batch {
-		if it.source != 0 {
+		if it.source != 0 && !(matches && l.s.known.isMatch(game.TableID(it.source))) {
 			l.s.cfg.Pacer.Note(raftgroup.GroupID(l.s.cfg.Group), it.source, l.Now())
 		}
 	}

@@ -22,6 +22,9 @@ type known struct {
 	scripted map[game.TableID]bool
 	lacking  map[game.TableID]bool        // the tables that this node could not play as leader; true = see table.Table.Incompatible
 	open     map[game.TableID]gameVersion // the tables that are not over
+	matches  map[game.TableID]bool        // the correspondence matches
+	kept     map[game.TableID]bool        // see state.State.Keeps
+	tended   map[gameVersion]tendedMatches
 }
 
 // learn takes over what has changed in the state.
@@ -36,6 +39,7 @@ func (k *known) learn(st *state.State, games map[string]game.Game) {
 	for _, id := range came {
 		delete(k.lacking, id)
 		delete(k.open, id)
+		k.indexMatch(st, id)
 		if t := st.Table(id); t != nil {
 			k.players[id] = t.Players()
 			k.scripted[id] = t.Scripted()
@@ -43,7 +47,7 @@ func (k *known) learn(st *state.State, games map[string]game.Game) {
 				k.lacking[id] = t.Incompatible()
 			}
 			if !t.Over() {
-				k.open[id] = gameVersion{t.Game().Name(), t.GameVersion()}
+				k.open[id] = versionOf(t)
 			}
 		} else {
 			delete(k.players, id)

@@ -7,11 +7,11 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// Live returns what anybody may know of the newest tables, at most of so many.
+// Live returns what anybody may know of the newest live tables, at most of so many.
 func (s *Shard) Live(most int) []*linkpb.LiveTable {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	ids := s.state.IDs()
+	ids := s.state.Live()
 	slices.Reverse(ids)
 	all := make([]*linkpb.LiveTable, 0, min(most, len(ids)))
 	for _, id := range ids[:min(most, len(ids))] {

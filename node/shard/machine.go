@@ -54,7 +54,7 @@ func (s *Shard) Apply(e raftgroup.Entry) any {
 		case s.runtime.Announce(e.Term):
 			s.pushing, s.touched = e.Term, nil
 			if !took.GetDeferred() {
-				s.touched = s.state.IDs()
+				s.touched = s.state.Live()
 			}
 		}
 	}
@@ -135,6 +135,7 @@ func (s *Shard) Restore(r io.Reader) error {
 func (s *Shard) learn() {
 	counts := s.state.Counts()
 	s.tables.Store(int64(counts.Tables))
+	s.matches.Store(int64(counts.Matches))
 	s.progress.set(counts, s.state.Now(), s.applied)
 	s.reportFaultsLocked()
 	s.known.learn(s.state, s.cfg.Games)

@@ -47,6 +47,8 @@ func (c *Config) timing(spec *linkpb.CreateTable) *tablepb.Timing {
 	t.Clock.Declared, t.Clock.HiddenClocks, t.Clock.NoTurnLimit = true, declared.HiddenClocks, over.NoTurnLimit
 	t.Clock.IncrementMs = *cmp.Or(over.IncrementMs, new(ms(declared.Increment)))
 	switch {
+	case over.Correspondence:
+		correspond(t, over)
 	case over.NoAuto:
 	case (over.Auto || over.AutoAfter != 0) && !traits.NoBots: // without a bot, auto-play would forfeit before the deadline
 	case declared.Absence != "":
@@ -57,9 +59,20 @@ func (c *Config) timing(spec *linkpb.CreateTable) *tablepb.Timing {
 	return t
 }
 
+// correspond makes a policy that of a correspondence match. The times of the game and the node are meant for live play, so only the
+// overrides count, and the first deal waits for nobody.
+func correspond(t *tablepb.Timing, over *linkpb.Timers) {
+	t.AttachMs, t.NonceMs, t.DesertedMs = 0, 0, 0
+	c := t.Clock
+	c.Correspondence, c.NoAuto, c.AutoAfter = true, true, 0
+	c.TurnMs = cmp.Or(over.TurnMs, uint32(game.DefaultCorrespondenceTurn.Milliseconds()))
+	c.ReserveMs, c.IncrementMs = over.GetReserveMs(), over.GetIncrementMs()
+	c.NoTurnLimit = over.NoTurnLimit && c.ReserveMs > 0
+}
+
 // needsPolicy reports whether a creation has fields of levelPolicy.
 func needsPolicy(spec *linkpb.CreateTable) bool {
 	t := cmp.Or(spec.Timers, &linkpb.Timers{})
-	return len(spec.Data) > 0 || spec.Key != "" || t.IncrementMs != nil || t.NoTurnLimit || t.Auto || t.Spectators != nil ||
+	return len(spec.Data) > 0 || spec.Key != "" || t.IncrementMs != nil || t.NoTurnLimit || t.Auto || t.Spectators != nil || t.Correspondence ||
 		slices.ContainsFunc(spec.Seats, func(s *linkpb.Seat) bool { return s.GetTeam() != 0 || len(s.GetData()) > 0 })
 }

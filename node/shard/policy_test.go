@@ -36,6 +36,7 @@ func TestPolicy(t *testing.T) {
 		"overridden with zeros":     {chess, &timers{ReserveMs: new(uint32(0)), IncrementMs: new(uint32(0)), TurnMs: 9}, &clock{TurnMs: 9}},
 		"only a reserve":            {game.Traits{}, &timers{NoTurnLimit: true, ReserveMs: new(uint32(7))}, &clock{NoTurnLimit: true, ReserveMs: 7}},
 		"waits with hidden clocks":  {game.Traits{Policy: &game.Policy{Absence: game.AbsenceWait, HiddenClocks: true}}, nil, &clock{ReserveMs: 5000, NoAuto: true, HiddenClocks: true}},
+		"correspondence":            {chess, &timers{Correspondence: true, NoTurnLimit: true}, &clock{Correspondence: true, TurnMs: 259_200_000, NoAuto: true}},
 		"auto-play, but turned off": {game.TraitsOf(gomoku.New()), &timers{NoAuto: true}, &clock{ReserveMs: 5000, NoAuto: true}},
 	} {
 		level := uint32(levelPolicy)

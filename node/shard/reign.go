@@ -53,6 +53,7 @@ type reign struct {
 	supervision supervision
 
 	scripts  *scripts
+	tending  tending
 	deferred bool // a deadline that is due waits for a scripted move
 
 	lookups []lookup
@@ -64,7 +65,7 @@ func (s *Shard) begin(ctx context.Context, r *leader.Reign) leader.Work {
 	l := &reign{
 		Reign: r, s: s, ctx: ctx,
 		thinking: make(map[game.TableID]*[game.MaxSeats]uint64), jobs: newJobs(), shows: make(map[game.TableID]*show),
-		supervision: supervision{changed: make(map[game.TableID]bool), voiding: make(map[game.TableID]bool)},
+		supervision: supervision{changed: make(map[game.TableID]bool), voiding: make(map[game.TableID]bool), pausing: make(map[game.TableID]bool)},
 		scripts:     &scripts{s: s, ctx: ctx, began: s.cfg.Now(), lanes: make(map[game.TableID]*lane)},
 	}
 	s.scripts.Store(l.scripts)
@@ -117,7 +118,7 @@ func (l *reign) Wait() time.Duration {
 		return idle
 	}
 	left := time.Duration(next)*time.Millisecond - time.Duration(l.base)*time.Millisecond - l.Passed()
-	return min(max(left, 0), leader.TickEvery, idle)
+	return l.Sleep(min(max(left, 0), l.doze(), idle))
 }
 
 // command queues one of the leader's own commands; done is called once it is applied.
@@ -133,6 +134,7 @@ func (l *reign) command(c *tablepb.Command, done func(*reign)) {
 // Next implements leader.Work: the waiting commands are one entry.
 func (l *reign) Next() *leader.Entry {
 	l.budgetOldTables()
+	l.tendScripts(tendEvery)
 	l.findWork()
 	if l.holding() {
 		return nil
@@ -164,7 +166,7 @@ func (l *reign) Next() *leader.Entry {
 		commands[i] = it.command
 	}
 	commands = append(commands, deadlines...)
-	if len(commands) == 0 && l.Passed() < maxIdle {
+	if len(commands) == 0 && l.Passed() < max(maxIdle, l.doze()) {
 		return nil
 	}
 	number, advance := l.s.proposed.add(batch), l.Advance()
@@ -191,6 +193,11 @@ func (l *reign) dueCommands() [][]byte {
 	var due [][]byte
 	l.deferred = false
 	for _, t := range l.s.state.Due(now, deadlinesAtOnce) {
+		if t.Pausable() && t.Scripted() && l.s.cfg.worker(versionOf(t)) == nil { // the seat could not have moved
+			raw, _ := proto.Marshal(pausing(t.ID(), &tablepb.Pause{})) // it has no text
+			due = append(due, raw)
+			continue
+		}
 		at := now
 		if t.Scripted() {
 			at -= min(now, l.scripts.delay(t.ID()))
@@ -281,6 +288,10 @@ func (l *reign) findWork() {
 func (l *reign) appendBotTurns(turns []botTurn, t *table.Table) []botTurn {
 	id := t.ID()
 	if !t.HasBots() {
+		return turns
+	}
+	if t.Paused() { // the bots think again afterwards
+		delete(l.thinking, id)
 		return turns
 	}
 	busy := l.thinking[id]

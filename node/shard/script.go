@@ -56,6 +56,9 @@ type lane struct {
 type scriptedMove struct {
 	command *tablepb.Command
 	arrived time.Time // zero unless it is a player's
+	// Of its table, when it left the queue:
+	match, paused bool
+	blocked       bool // the command cannot be computed before the pause ends
 	item
 }
 
@@ -187,7 +190,7 @@ func (sc *scripts) take(id game.TableID, l *lane) (m scriptedMove, task *script.
 	l.poked = false
 	t := sc.s.state.Table(id)
 	switch {
-	case t != nil && t.Waiting():
+	case t != nil && t.Waiting() && !t.Paused():
 		m.command = &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Step{Step: &tablepb.Step{}}}
 		m.answer = func(*table.Reply) {} // a table that still waits is poked again
 	case len(l.queue) > 0:
@@ -195,6 +198,8 @@ func (sc *scripts) take(id game.TableID, l *lane) (m scriptedMove, task *script.
 		l.moving = m.arrived
 	}
 	if m.command != nil && t != nil {
+		m.match, m.paused = t.Correspondence(), t.Paused()
+		m.blocked = m.paused && (t.Waiting() || m.command.GetBot() != nil)
 		if task, base = t.Task(m.command); task != nil && m.command.GetStep() == nil {
 			task.Elapsed = t.Elapsed(task.Seat(), sc.logTime(m.arrived)) // a slow worker costs a player no time
 		}
@@ -217,16 +222,29 @@ func (sc *scripts) run(id game.TableID, l *lane) {
 		answer(r)
 		sc.next(id, l)
 	}
+	if task != nil && m.blocked {
+		m.refuse(errPaused)
+		return
+	}
 	if task != nil {
-		if m.command.Outcome = sc.outcome(l, m.command, task, w); m.command.Outcome == nil {
-			if sc.ctx.Err() != nil {
-				refuse(m.item)
-			} else {
-				m.refuse(unavailable)
-			}
+		outcome, err := sc.outcome(l, m, task, w)
+		// Without a worker a move is retried, until the leadership has moved or tend has paused the match.
+		failing := m.match && (outcome != nil || m.paused || m.command.GetStep() != nil) && sc.failing(id, task, w, err)
+		switch {
+		case (outcome == nil || failing) && sc.ctx.Err() != nil:
+			refuse(m.item)
 			return
+		case failing && m.paused:
+			m.refuse(errPaused)
+			return
+		case failing:
+			m.pausing()
+		case outcome == nil:
+			m.refuse(unavailable)
+			return
+		default:
+			outcome.Base, m.command.Outcome = base, outcome
 		}
-		m.command.Outcome.Base = base
 	}
 	raw, err := proto.Marshal(m.command)
 	if err != nil {
@@ -243,9 +261,10 @@ func (sc *scripts) run(id game.TableID, l *lane) {
 	}
 }
 
-// outcome asks a worker. It returns nil if none is available for a move, or the leadership has ended. A Step waits for one.
-func (sc *scripts) outcome(l *lane, c *tablepb.Command, task *script.Task, w script.Worker) *tablepb.Outcome {
-	id := game.TableID(c.GetTable())
+// outcome asks a worker. It returns nil if none is available for a move, or the leadership has ended. A Step of a live table
+// waits for one. The error is that of the last call.
+func (sc *scripts) outcome(l *lane, m scriptedMove, task *script.Task, w script.Worker) (*tablepb.Outcome, error) {
+	c, id := m.command, game.TableID(m.command.GetTable())
 	for last, waited := sc.s.cfg.Now(), time.Duration(0); sc.ctx.Err() == nil; {
 		ctx, cancel := context.WithTimeout(sc.ctx, workerWait)
 		r, err := task.Run(ctx, w)
@@ -258,18 +277,18 @@ func (sc *scripts) outcome(l *lane, c *tablepb.Command, task *script.Task, w scr
 				bot.Move = r.Move
 			}
 			if task.OldLimits {
-				return &tablepb.Outcome{Delta: r.Delta, State: r.State}
+				return &tablepb.Outcome{Delta: r.Delta, State: r.State}, err
 			}
-			return &tablepb.Outcome{Delta: r.Delta, StateDelta: task.StateDelta(r.State)}
+			return &tablepb.Outcome{Delta: r.Delta, StateDelta: task.StateDelta(r.State)}, err
 		case large && !task.OldLimits:
-			return &tablepb.Outcome{Exceeded: exceeded.Error()}
+			return &tablepb.Outcome{Exceeded: exceeded.Error()}, err
 		case rejected:
-			return &tablepb.Outcome{Rejection: uint32(rejection.Code), Detail: rejection.Detail}
+			return &tablepb.Outcome{Rejection: uint32(rejection.Code), Detail: rejection.Detail}, err
 		case errors.Is(err, script.ErrFailed):
 			if err != script.ErrFailed && err != script.ErrException { // else the worker has logged all that is known
 				sc.s.cfg.Logger.Warn("a scripted table's call failed", "table", id.String(), "error", err)
 			}
-			return &tablepb.Outcome{Failed: true}
+			return &tablepb.Outcome{Failed: true}, err
 		}
 		if sc.ctx.Err() == nil {
 			sc.flush(l, unavailable) // they would wait as long again
@@ -277,17 +296,17 @@ func (sc *scripts) outcome(l *lane, c *tablepb.Command, task *script.Task, w scr
 		now := sc.s.cfg.Now()
 		last, waited = now, waited+min(now.Sub(last), workerWait+workerRetry) // more than that is a pause of the machine
 		switch {
-		case c.GetStep() == nil:
-			return nil
+		case c.GetStep() == nil || m.match:
+			return nil, err
 		case waited >= abandonAfter:
-			return &tablepb.Outcome{Abandoned: true}
+			return &tablepb.Outcome{Abandoned: true}, err
 		}
 		select {
 		case <-sc.ctx.Done():
 		case <-time.After(workerRetry):
 		}
 	}
-	return nil
+	return nil, sc.ctx.Err()
 }
 
 // thinkScripted queues a bot's move. If the script fails, the prompt's deadline answers.

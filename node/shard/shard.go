@@ -42,7 +42,8 @@ type Shard struct {
 	scripts  atomic.Pointer[scripts] // of the newest reign
 
 	unsettled unsettledHands
-	tables    atomic.Int64 // copy of the number of tables, for callers that must not lock mu
+	tables    atomic.Int64 // copy of the number of live tables, for callers that must not lock mu
+	matches   atomic.Int64 // the same for correspondence matches
 	creating  atomic.Int64 // creations without an answer
 	failures  atomic.Uint64
 	conflicts atomic.Uint64
@@ -78,7 +79,8 @@ func New(cfg Config) (*Shard, error) {
 	s := &Shard{cfg: cfg, origin: binary.BigEndian.Uint64(origin[:]), state: state.New(cfg.Group, cfg.Games), habits: make(habits)}
 	s.known.players = make(map[game.TableID][]game.PlayerID)
 	s.known.scripted, s.known.lacking = make(map[game.TableID]bool), make(map[game.TableID]bool)
-	s.known.open = make(map[game.TableID]gameVersion)
+	s.known.open, s.known.tended = make(map[game.TableID]gameVersion), make(map[gameVersion]tendedMatches)
+	s.known.matches, s.known.kept = make(map[game.TableID]bool), make(map[game.TableID]bool)
 	s.moves.open, s.proposed.batches = make(map[moveKey]*openMove), make(map[uint64][]item)
 	s.runtime = leader.New(leader.Config[item]{
 		Mailbox: cfg.Mailbox, Pause: busyRetry, Begin: s.begin, Refuse: refuse, Now: cfg.Now, Logger: cfg.Logger,
@@ -89,9 +91,11 @@ func New(cfg Config) (*Shard, error) {
 
 // Status describes a replica for health pages, metrics and tests.
 type Status struct {
-	Leading   bool   // its TookOver is applied and it has not stepped down
-	Term      uint64 // of the leadership, 0 without one
-	Tables    int
+	Leading   bool          // its TookOver is applied and it has not stepped down
+	Term      uint64        // of the leadership, 0 without one
+	Tables    int           // live ones
+	Matches   int           // correspondence matches
+	Paused    int           // of those, the ones that wait for their game
 	Unsettled int           // finished hands not known to be in the database
 	Delayed   bool          // Unsettled is at its bound: no table is created and no hand dealt
 	Applied   uint64        // index of the last entry
@@ -116,6 +120,7 @@ func (s *Shard) Status() Status {
 	rt := s.runtime.Status()
 	return Status{
 		Leading: rt.Announced != 0, Term: rt.Announced, Tables: c.Tables, Unsettled: c.Unsettled, Delayed: c.Delayed,
+		Matches: c.Matches, Paused: s.known.pausedMatches(rt.Announced != 0),
 		OldestUnsettled: s.unsettled.oldest(s.cfg.Now()),
 		Applied:         applied, Now: time.Duration(now) * time.Millisecond, Waiting: rt.Waiting + s.proposed.items(), Busy: rt.Busy + s.moves.busy.Load(),
 		Failures: s.failures.Load(), Conflicts: s.conflicts.Load(), Refused: c.Refusals, Voided: s.voided.Load(), Diverged: s.diverged.Load(),

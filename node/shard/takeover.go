@@ -41,8 +41,13 @@ func (l *reign) beginTakeover() {
 	}}, nil)
 }
 
-// continueTakeover runs once that command is applied.
+// continueTakeover runs once that command is applied. Correspondence matches need no TookOver, and the sleeping ones are not visited.
 func (l *reign) continueTakeover() {
+	awake := l.awakeMatches()
+	l.awaitReturn(awake, 0, anyAttachment)
+	l.s.mu.Lock()
+	l.s.touched = append(l.s.touched, awake...)
+	l.s.mu.Unlock()
 	o := &l.takeover
 	if !o.deferred {
 		l.awaitReturn(l.tableIDs(), 0, anyAttachment)
@@ -64,7 +69,7 @@ func (l *reign) takeTablesOver(batch []item, deadlines [][]byte) []item {
 	}
 	var ids []game.TableID
 	reach := func(id game.TableID) {
-		if id != 0 && id.Seq() <= o.created && !o.reached[id] {
+		if id != 0 && id.Seq() <= o.created && !o.reached[id] && !l.s.known.isMatch(id) {
 			o.reached[id] = true
 			ids = append(ids, id)
 		}

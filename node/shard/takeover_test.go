@@ -288,57 +288,72 @@ func TestPipelinedCreationsRespectMaxTables(t *testing.T) {
 // BenchmarkTakeover measures the time from a new term to the first answered move, without Raft and links. The other tables are idle.
 func BenchmarkTakeover(b *testing.B) {
 	for _, tables := range []uint64{80, 8000} {
-		b.Run(fmt.Sprint(tables), func(b *testing.B) {
-			announced := make(chan struct{}, 1)
-			var prompts [4]uint64 // of table 1
-			s, err := New(Config{
-				Group: 7, Cluster: "c", Node: "n", Games: map[string]game.Game{"tiny": tabletest.Game{}}, MaxTables: 8192,
-				Results: &fakeResults{}, Reports: &fakeResults{}, Pool: goPool{}, DetachAfter: time.Hour,
-				Ended: func(context.Context, *linkpb.TableEnded) error { return nil },
-				Announce: func(_ uint64, withdrawn bool) {
-					if !withdrawn {
-						announced <- struct{}{}
-					}
-				},
-				Push: func(_ string, p *linkpb.Push) {
-					if p.GetSession() < 8 && len(p.GetPayload()) > 0 && p.GetPayload()[0] == 4<<3|2 { // TableEvent.prompt
-						prompts[p.GetSession()-4] = p.GetNumber()
-					}
-				},
-			})
-			if err != nil {
-				b.Fatal(err)
+		b.Run(fmt.Sprint(tables), func(b *testing.B) { benchmarkTakeover(b, tables, 0) })
+	}
+}
+
+// BenchmarkSleepingLeaderChange is BenchmarkTakeover for 80 live tables beside correspondence matches.
+func BenchmarkSleepingLeaderChange(b *testing.B) {
+	for _, matches := range []uint64{0, 8000} {
+		b.Run(fmt.Sprint(matches), func(b *testing.B) { benchmarkTakeover(b, 80, matches) })
+	}
+}
+
+func benchmarkTakeover(b *testing.B, tables, matches uint64) {
+	announced := make(chan struct{}, 1)
+	var prompts [4]uint64 // of table 1
+	s, err := New(Config{
+		Group: 7, Cluster: "c", Node: "n", Games: map[string]game.Game{"tiny": tabletest.Game{}}, MaxTables: 8192,
+		Results: &fakeResults{}, Reports: &fakeResults{}, Pool: goPool{}, DetachAfter: time.Hour,
+		Ended: func(context.Context, *linkpb.TableEnded) error { return nil },
+		Announce: func(_ uint64, withdrawn bool) {
+			if !withdrawn {
+				announced <- struct{}{}
 			}
-			ctx, cancel := context.WithCancel(b.Context())
-			var run sync.WaitGroup
-			defer run.Wait()
-			defer cancel()
-			run.Go(func() { _ = s.Run(ctx, (&directLog{s: s}).Propose) })
-			answered := make(chan *linkpb.Response, 1)
-			call := func(method string, table game.TableID, player uint64, m proto.Message) {
-				payload, _ := proto.Marshal(m)
-				req := &linkpb.Request{Method: method, Table: uint64(table), Player: player, Epoch: 1, Session: player, Payload: payload}
-				s.Handle("gw", req, func(r *linkpb.Response) { answered <- r })
-				if r := <-answered; r.GetCode() != wirepb.Code_OK {
-					b.Fatal(r)
-				}
+		},
+		Push: func(_ string, p *linkpb.Push) {
+			if p.GetSession() < 8 && len(p.GetPayload()) > 0 && p.GetPayload()[0] == 4<<3|2 { // TableEvent.prompt
+				prompts[p.GetSession()-4] = p.GetNumber()
 			}
-			s.OnState(true, 1)
-			<-announced
-			for seq := uint64(1); seq <= tables; seq++ {
-				call(link.MethodCreate, 0, 0, createTable(seq, "bench", `{"turns":1000000000,"limit_ms":100000000}`, 1, seq*4, seq*4+1, seq*4+2, seq*4+3))
-				for i := range uint64(4) {
-					call("table.attach", tableID(seq), seq*4+i, &wirepb.AttachRequest{})
-				}
-			}
-			for n := uint64(0); b.Loop(); n++ {
-				s.mu.Lock()
-				move := &wirepb.MoveRequest{Number: n/4 + 1, Prompt: prompts[n%4], Move: []byte{2}}
-				s.mu.Unlock()
-				s.OnState(true, n+2)
-				<-announced
-				call("table.move", tableID(1), 4+n%4, move)
-			}
-		})
+		},
+	})
+	if err != nil {
+		b.Fatal(err)
+	}
+	ctx, cancel := context.WithCancel(b.Context())
+	var run sync.WaitGroup
+	defer run.Wait()
+	defer cancel()
+	run.Go(func() { _ = s.Run(ctx, (&directLog{s: s}).Propose) })
+	answered := make(chan *linkpb.Response, 1)
+	call := func(method string, table game.TableID, player uint64, m proto.Message) {
+		payload, _ := proto.Marshal(m)
+		req := &linkpb.Request{Method: method, Table: uint64(table), Player: player, Epoch: 1, Session: player, Payload: payload}
+		s.Handle("gw", req, func(r *linkpb.Response) { answered <- r })
+		if r := <-answered; r.GetCode() != wirepb.Code_OK {
+			b.Fatal(r)
+		}
+	}
+	s.OnState(true, 1)
+	<-announced
+	for seq := uint64(1); seq <= tables; seq++ {
+		call(link.MethodCreate, 0, 0, createTable(seq, "bench", `{"turns":1000000000,"limit_ms":100000000}`, 1, seq*4, seq*4+1, seq*4+2, seq*4+3))
+		for i := range uint64(4) {
+			call("table.attach", tableID(seq), seq*4+i, &wirepb.AttachRequest{})
+		}
+	}
+	for seq := tables + 1; seq <= tables+matches; seq++ {
+		call(link.MethodCreate, 0, 0, matchSpec(seq, 0, 1, 2, 3, 4))
+	}
+	if matches > 0 {
+		time.Sleep(5 * time.Second) // their first deals and checkpoints
+	}
+	for n := uint64(0); b.Loop(); n++ {
+		s.mu.Lock()
+		move := &wirepb.MoveRequest{Number: n/4 + 1, Prompt: prompts[n%4], Move: []byte{2}}
+		s.mu.Unlock()
+		s.OnState(true, n+2)
+		<-announced
+		call("table.move", tableID(1), 4+n%4, move)
 	}
 }

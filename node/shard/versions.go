@@ -77,6 +77,8 @@ type gameVersion struct {
 	version uint32
 }
 
+func versionOf(t *table.Table) gameVersion { return gameVersion{t.Game().Name(), t.GameVersion()} }
+
 // Games counts this replica's open tables by game version, in no order.
 func (s *Shard) Games() (all []*linkpb.GameUse) {
 	s.known.mu.RLock()

@@ -25,7 +25,7 @@ func (t *Table) attach(a *tablepb.Attach) {
 	}
 	// The record of the hand needs only what affects the game. A client that attaches repeatedly,
 	// with a new epoch or not, must not make it grow.
-	t.out.changed = !s.Attached
+	t.out.changed = !s.Attached && t.match == nil
 	s.Attached, s.left = true, false
 	s.attachment++
 	s.epoch, s.gateway, s.session = a.GetEpoch(), a.GetGateway(), a.GetSession()
@@ -79,7 +79,7 @@ func (t *Table) detach(d *tablepb.Detach) {
 		return
 	}
 	s.Attached, s.gateway, s.session = false, "", 0
-	t.out.changed = true
+	t.out.changed = t.match == nil
 	if !t.clock.Present() {
 		t.clock.Visit(t.now)
 	}
@@ -129,7 +129,7 @@ func (t *Table) view(i int) *wirepb.TableView {
 		RoundEnded: t.phase >= tablepb.Phase_ENDED, Released: t.phase >= tablepb.Phase_RELEASED,
 		Voided: t.voided, Reason: t.reason, Seat: uint32(i), NextNumber: s.number + 1, Committed: t.commitment(), Resigned: t.resignedSeats(),
 	}
-	if v.RoundEnded {
+	if v.Paused = t.Paused(); v.RoundEnded {
 		v.Revealed = t.revealed()
 		t.conclude(v)
 	} else if t.delayed {

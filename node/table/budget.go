@@ -88,7 +88,7 @@ func (t *Table) measure() {
 		return
 	}
 	t.limit("the hand's record", t.record.size(), budget.Record)
-	if !t.Checked() || len(t.record.entries)%measureEvery != 0 {
+	if !t.Checked() || t.record.count()%measureEvery != 0 {
 		return
 	}
 	t.used.stateBytes = len(t.play.Snapshot())
@@ -99,8 +99,11 @@ func (t *Table) measure() {
 }
 
 // Backlog returns the table's share of the shard's limit on unsettled hands. A large record counts as several hands, so
-// that the limit also bounds bytes.
+// that the limit also bounds bytes. A correspondence match has no share: it holds at most one round.
 func (t *Table) Backlog() int {
+	if t.match != nil {
+		return 0
+	}
 	n := len(t.pending)
 	if t.Budgeted() {
 		for _, p := range t.pending {
@@ -116,7 +119,7 @@ func (t *Table) mayDeal() bool {
 	for _, p := range t.pending {
 		size += len(p.GetArchive())
 	}
-	return t.room > 0 && (size < budget.Record || !t.enforced())
+	return (t.room > 0 || t.match != nil && t.secret != nil) && (size < budget.Record || !t.enforced())
 }
 
 // shrinkStreams drops the events that a snapshot replaces more cheaply.

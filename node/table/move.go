@@ -80,7 +80,7 @@ func (t *Table) answer(i int, m *tablepb.Move) error {
 	if err != nil {
 		return err
 	}
-	if !s.Prompt.Optional {
+	if t.resumeAfterMove(i); !s.Prompt.Optional && t.match == nil {
 		t.out.Answer = Answer{MS: t.clock.Answered(i, secret, t.now), Secret: secret, Declined: step.Declined}
 	}
 	t.clock.Credit(i)
@@ -107,6 +107,8 @@ func (t *Table) switchAuto(i int, m *tablepb.Move) error {
 		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "prompt 0 only switches auto-play or brings a nonce")
 	case t.phase >= tablepb.Phase_SETTLING:
 		return game.Errorf(wirepb.Code_PROMPT_GONE, "the round is over")
+	case on && t.match != nil:
+		return game.Errorf(wirepb.Code_NOT_OFFERED, "a correspondence match has no auto-play")
 	}
 	// Every request goes into the hand's record, even one without effect, so their number is bounded.
 	s := t.seats[i]

@@ -213,6 +213,7 @@ func (t *Table) endHand() {
 		broken("result: %v", err)
 	}
 	t.clock.Stop()
+	t.resume()
 	t.noteEnding(result, scores)
 	var totals []int64
 	for i, s := range t.seats {

@@ -9,10 +9,10 @@ import (
 // maxComings bounds the SeatChanged events for one seat in one hand.
 const maxComings = 20
 
-// tellHere broadcasts a change in whether a seat's player is attached.
+// tellHere broadcasts a change in whether a seat's player is attached. A correspondence match shows no presence.
 func (t *Table) tellHere(i int) {
 	s := t.seats[i]
-	if t.settings() == nil || s.Bot || s.here == s.Attached || s.comings >= maxComings {
+	if t.settings() == nil || t.match != nil || s.Bot || s.here == s.Attached || s.comings >= maxComings {
 		return
 	}
 	s.here = s.Attached

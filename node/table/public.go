@@ -24,6 +24,7 @@ type Recording struct {
 // Watch returns the recordings of the last hand that has ended and of the open one. The former is kept from the first call on.
 func (t *Table) Watch() (ended, open Recording) {
 	t.record.keep = true
+	t.record.unpack()
 	if t.phase == tablepb.Phase_PLAYING {
 		open = t.record.recording(t.hand)
 	}
@@ -31,7 +32,11 @@ func (t *Table) Watch() (ended, open Recording) {
 }
 
 // Unwatch ends what Watch has begun.
-func (t *Table) Unwatch() { t.record.keep, t.record.ended = false, Recording{} }
+func (t *Table) Unwatch() {
+	if t.record.keep, t.record.ended = false, (Recording{}); t.match != nil {
+		t.record.pack()
+	}
+}
 
 func (r *record) recording(hand uint32) Recording {
 	return Recording{hand: hand, deal: r.deal, seed: r.seed, entries: r.entries[:len(r.entries):len(r.entries)]}
@@ -56,7 +61,7 @@ func (t *Table) Summary() *wirepb.TableView {
 	v := &wirepb.TableView{
 		Opened: t.opened, Hand: t.hand, Dealer: uint32(t.dealer),
 		RoundEnded: t.phase >= tablepb.Phase_ENDED, Released: t.phase >= tablepb.Phase_RELEASED, Voided: t.voided,
-		Resigned: t.resignedSeats(), Reason: t.reason,
+		Resigned: t.resignedSeats(), Reason: t.reason, Paused: t.Paused(),
 	}
 	for _, s := range t.seats {
 		v.Totals = append(v.Totals, s.total)

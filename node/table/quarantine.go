@@ -121,6 +121,7 @@ func (t *Table) supervise(c *tablepb.Command) (done bool) {
 	switch b := c.GetBody().(type) {
 	case *tablepb.Command_Void:
 		t.adopt(b.Void.GetTable())
+		t.reply(nil, nil)
 		return true
 	case *tablepb.Command_Check:
 		t.verify(b.Check)

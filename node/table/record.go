@@ -14,7 +14,8 @@ const archiveVersion = 1
 type record struct {
 	deal    []byte // the table right before the deal, without secrets; nil = no open hand
 	seed    []byte
-	entries []*wirepb.ArchiveEntry // append only; an entry is never modified
+	packed  packed
+	entries []*wirepb.ArchiveEntry // after the packed ones; append only, and an entry is never modified
 
 	measured, bytes int // the entries that size has seen, and their size
 
@@ -98,7 +99,7 @@ func (r *record) finish(t *Table) []byte {
 	}
 	a := &wirepb.HandArchive{
 		Version: archiveVersion, Table: uint64(t.id), Hand: t.hand,
-		Snapshot: r.deal, Seed: r.seed, Entries: r.entries,
+		Snapshot: r.deal, Seed: r.seed, Entries: r.all(),
 	}
 	*r = kept
 	return encode(a)

@@ -12,11 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// resign gives up the round for a seat. One of three things follows:
-//
-//   - At an unrated table that no player is left at, the round ends at once and the open hand does not count.
-//   - If at most one seat or team is left, or the game ends the hand, that hand is the last.
-//   - Otherwise the others play on, auto-play answers for the seat, and its player is released early.
+// resign applies a player's resignation.
 func (t *Table) resign(i int, m *tablepb.Move) error {
 	switch {
 	case m.GetPrompt() != 0 || m.GetReady() != 0 || len(m.GetMove()) != 0 || len(m.GetNonce()) != 0 || m.GetAutoPlay() != wirepb.AutoPlay_AUTO_UNCHANGED:
@@ -24,20 +20,50 @@ func (t *Table) resign(i int, m *tablepb.Move) error {
 	case t.phase >= tablepb.Phase_SETTLING:
 		return game.Errorf(wirepb.Code_PROMPT_GONE, "the round is over")
 	}
-	t.seats[i].Resigned = uint32(t.resignations()) + 1
-	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Resigned{Resigned: &wirepb.Resigned{Seat: uint32(i)}}})
+	t.giveUp(wirepb.AutoPlayChanged_ASKED, i)
+	return nil
+}
+
+// expel resigns a banned or deleted player, unless there is nothing left to give up.
+func (t *Table) expel(player uint64) {
+	if i, s, err := t.seatOf(player); err == nil && s.Resigned == 0 && !t.Over() {
+		t.out.changed = true
+		t.giveUp(wirepb.AutoPlayChanged_AWAY, i)
+		t.clock.Visit(t.now)
+	}
+}
+
+// giveUp gives up the round for seats, which then share their place. One of three things follows:
+//
+//   - At an unrated table that no player is left at, the round ends at once and the open hand does not count.
+//   - If at most one seat or team is left, or the game ends the hand, that hand is the last.
+//   - Otherwise the others play on, auto-play answers for the seat, and its player is released early.
+func (t *Table) giveUp(why wirepb.AutoPlayChanged_Reason, seats ...int) {
+	order := uint32(t.resignations()) + 1
+	for _, i := range seats {
+		t.seats[i].Resigned = order
+		t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Resigned{Resigned: &wirepb.Resigned{Seat: uint32(i)}}})
+	}
 	if t.clock.Forsaken() && (t.settings().GetUntimed() || t.settings().GetUnrated()) {
 		t.void("") // no fault, so there is nothing to report
-		return nil
+		return
 	}
-	t.switchTo(i, true, wirepb.AutoPlayChanged_ASKED)
-	if t.phase == tablepb.Phase_PLAYING {
-		t.withdraw(i)
-		t.forfeit()
-	} else if t.decided() { // the result needs a hand, which is dealt and forfeited at once
-		t.out.hurried = true
+	final := t.match != nil && t.decided() // then no move is made for any seat
+	for _, i := range seats {
+		if !final {
+			t.switchTo(i, true, why)
+		}
+		if t.phase == tablepb.Phase_PLAYING && (!final || len(seats) == 1) { // the game would let the first of several lose
+			t.withdraw(i)
+		}
 	}
-	return nil
+	if t.phase != tablepb.Phase_PLAYING {
+		t.out.hurried = t.decided() // the result needs a hand, which is dealt and forfeited at once
+		return
+	}
+	if t.forfeit(); final {
+		t.clock.Stop() // no deadline passes while a script reacts
+	}
 }
 
 // resignAgain applies earlier resignations to a hand that has just been dealt.
@@ -142,7 +168,7 @@ func (t *Table) Resigners() (all []*linkpb.TableEnded) {
 			continue
 		}
 		e := &linkpb.TableEnded{Table: uint64(t.id), Players: []uint64{uint64(s.player)}}
-		if !t.settings().GetUntimed() && t.clock.People() > 1 {
+		if !t.settings().GetUntimed() && t.match == nil && t.clock.People() > 1 {
 			e.Abandoned = e.Players
 		}
 		all = append(all, e)

@@ -23,7 +23,7 @@ func (t *Table) Message() *tablepb.Table {
 	m.Reason, m.Inherited = t.reason, t.Pinned() && t.comparison.inherited
 	m.Events, m.IdleSteps = t.used.events, t.used.idleSteps
 	m.Deal, m.Seed = t.record.deal, t.record.seed
-	m.Entries = t.record.entries[:len(t.record.entries):len(t.record.entries)]
+	m.Entries, m.Correspondence = t.record.all(), proto.CloneOf(t.match)
 	m.Pending = t.pending[:len(t.pending):len(t.pending)]
 	m.Committed, m.Mixes, m.Delayed = t.committed, t.mixes[:len(t.mixes):len(t.mixes)], t.delayed
 	m.Key, m.Ending, m.FinalView, m.Unrated = t.key, t.ending, t.finalView, t.unrated
@@ -45,6 +45,9 @@ func (t *Table) Message() *tablepb.Table {
 // gateways, sessions and the backend's key, and with empty streams that keep their numbers.
 func (t *Table) withoutSecrets() *tablepb.Table {
 	m := t.message()
+	if t.match != nil {
+		m.Correspondence = &tablepb.Correspondence{Match: t.match.GetMatch()}
+	}
 	for _, p := range t.pending {
 		m.Pending = append(m.Pending, &tablepb.Pending{Hand: p.GetHand()})
 	}
@@ -107,7 +110,7 @@ func FromMessage(m *tablepb.Table, games func(name string) (game.Game, bool)) (*
 		timer: m.GetTimer(), timerDue: m.GetTimerDueMs(), pending: m.GetPending(),
 		committed: m.GetCommitted(), mixes: m.GetMixes(), delayed: m.GetDelayed(),
 		data: m.GetData(), key: m.GetKey(), ending: m.GetEnding(), finalView: m.GetFinalView(), unrated: m.GetUnrated(),
-		scoring: m.GetScoring(), lastHand: m.GetLastHand(),
+		scoring: m.GetScoring(), lastHand: m.GetLastHand(), match: proto.CloneOf(m.GetCorrespondence()),
 		commands: m.GetCommands(), confirmed: m.GetConfirmed(), quarantine: m.GetQuarantine(),
 		use:    scriptUse{m.GetScriptFailures(), m.GetScriptRecorded(), m.GetScriptStreamed()},
 		used:   handUse{events: m.GetEvents(), idleSteps: m.GetIdleSteps()},
@@ -141,6 +144,9 @@ func FromMessage(m *tablepb.Table, games func(name string) (game.Game, bool)) (*
 		}
 	}
 	t.opened = t.makeOpened()
+	if t.match != nil {
+		t.record.pack()
+	}
 	if b.lacks != nil {
 		t.standAside(b.lacks)
 	} else if m.GetPlay() != nil {

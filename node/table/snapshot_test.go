@@ -21,6 +21,7 @@ var notStored = map[string]string{
 	"Table.opened":  "made of the rest",
 	"Table.play":    "compared by its own snapshot",
 	"Table.now":     "of the command being applied",
+	"Table.behind":  "of the command being applied",
 	"Table.term":    "of the command being applied",
 	"Table.room":    "of the command being applied",
 	"Table.others":  "of the command being applied",
@@ -46,6 +47,7 @@ var notStored = map[string]string{
 	"Table.used.stateBytes": "the same",
 	"Table.record.measured": "made of the entries",
 	"Table.record.bytes":    "the same",
+	"Table.record.packed":   "the same",
 }
 
 // The test finds a field that the snapshot leaves out or confuses with another, also one that is added
@@ -62,6 +64,7 @@ func TestSnapshotHoldsEveryField(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
+		got.record.unpack()
 		var differ []string
 		leaves("Table", reflect.ValueOf(tb).Elem(), func(path string, v reflect.Value) {
 			if paths++; strings.HasSuffix(path, ".stream.bytes") || strings.HasSuffix(path, ".Bot") { // made of the events, and of the player

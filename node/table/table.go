@@ -40,6 +40,8 @@ type Table struct {
 	opened *wirepb.Opened // the first event of every stream
 	seats  []*seat
 
+	match *tablepb.Correspondence // nil = a live table; changed in place, so messages get a copy
+
 	phase  tablepb.Phase
 	hand   uint32 // number of the current or last hand, 0 before the first
 	dealer int    // of hand
@@ -84,6 +86,7 @@ type Table struct {
 
 	// For the command being applied.
 	now     uint64
+	behind  uint64 // how far now is behind log time, in a paused match
 	term    uint64
 	room    int
 	others  int
@@ -184,6 +187,9 @@ func New(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 		seated[s.GetPlayer()] = true
 		t.seats = append(t.seats, &seat{player: game.PlayerID(s.GetPlayer()), name: s.GetName(), rating: s.GetRating(), team: s.GetTeam(), data: s.GetData()})
 	}
+	if err := t.beginMatch(spec); err != nil {
+		return nil, err
+	}
 	t.startClock()
 	t.opened = t.makeOpened()
 	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Opened{Opened: t.opened}})
@@ -214,6 +220,7 @@ func (t *Table) startClock() {
 
 func (t *Table) makeOpened() *wirepb.Opened {
 	o := &wirepb.Opened{Game: t.game.Name(), Rules: t.stored, Hands: t.hands, Stake: t.stake, Json: game.TraitsOf(t.game).JSON, Scoring: t.scoring}
+	o.Match = t.match.GetMatch()
 	c := t.settings()
 	for _, s := range t.seats {
 		info := &wirepb.SeatInfo{Player: uint64(s.player), Name: s.name, Rating: s.rating, Team: s.team}
@@ -244,7 +251,8 @@ func (t *Table) makeOpened() *wirepb.Opened {
 // Apply applies one command. It never panics: if the game does, the table is
 // voided, in the same way on every replica. If the game hangs, the table is quarantined.
 func (t *Table) Apply(e Entry) Output {
-	t.now, t.term, t.room, t.others, t.unheard, t.out = e.NowMS, e.Term, e.Room, e.Others, e.Unheard, Output{}
+	t.now, t.term, t.room, t.others, t.unheard, t.out = t.ownTime(e.NowMS), e.Term, e.Room, e.Others, e.Unheard, Output{}
+	t.behind = e.NowMS - t.now
 	if t.supervise(e.Command) {
 		return t.output()
 	}
@@ -272,6 +280,7 @@ func (t *Table) Apply(e Entry) Output {
 	if t.enforced() {
 		t.shrinkStreams()
 	}
+	t.compact()
 	return t.output()
 }
 
@@ -323,7 +332,7 @@ func broken(format string, args ...any) {
 // answers reports whether somebody waits for a reply to c.
 func answers(c *tablepb.Command) bool {
 	switch c.GetBody().(type) {
-	case *tablepb.Command_Attach, *tablepb.Command_Move, *tablepb.Command_Leave, *tablepb.Command_End:
+	case *tablepb.Command_Attach, *tablepb.Command_Move, *tablepb.Command_Leave, *tablepb.Command_End, *tablepb.Command_Forfeit:
 		return true
 	}
 	return false
@@ -347,6 +356,12 @@ func (t *Table) dispatch(c *tablepb.Command) {
 		t.reply(nil, t.leave(b.Leave))
 	case *tablepb.Command_End:
 		t.reply(nil, t.applyEnd(b.End))
+	case *tablepb.Command_Forfeit:
+		t.expel(b.Forfeit.GetPlayer())
+		t.reply(nil, nil)
+	case *tablepb.Command_Pause:
+		t.pause(b.Pause)
+		t.reply(nil, nil)
 	case *tablepb.Command_Budget:
 		t.adoptBudget()
 	case *tablepb.Command_TookOver:
@@ -379,6 +394,7 @@ func (t *Table) void(why string) {
 	t.voided = true
 	t.play, t.record = nil, record{}
 	t.clock.Stop()
+	t.resume()
 	if t.phase < tablepb.Phase_SETTLING {
 		t.phase = tablepb.Phase_SETTLING
 		t.timerDue = 0

@@ -25,11 +25,13 @@ func (t *Table) settings() *tablepb.Clock { return t.timing.GetClock() }
 func (t *Table) Declared() bool { return t.clock.Declared() }
 
 // Elapsed returns how long a seat's prompt has been open at a log time.
-func (t *Table) Elapsed(seat int, nowMS uint64) time.Duration { return t.clock.Elapsed(seat, nowMS) }
+func (t *Table) Elapsed(seat int, nowMS uint64) time.Duration {
+	return t.clock.Elapsed(seat, t.ownTime(nowMS))
+}
 
 // NextDeadline returns the log time (milliseconds) at which the table needs its next Deadline command.
 func (t *Table) NextDeadline() (ms uint64, ok bool) {
-	if t.quarantine != nil {
+	if t.quarantine != nil || t.Paused() {
 		return 0, false
 	}
 	if ms = clock.Sooner(t.timerDue, t.clock.Next()); !t.Over() {
@@ -62,6 +64,7 @@ func (t *Table) arm(ms uint32) {
 // deadline has an effect only if it names a prompt, phase or timer that is open and due. Whatever ended earlier times out first.
 func (t *Table) deadline(d *tablepb.Deadline) {
 	switch {
+	case t.Paused():
 	case d.GetDeserted():
 		t.desert(d.GetSteps())
 	case d.GetTimer() == 0:
@@ -72,6 +75,8 @@ func (t *Table) deadline(d *tablepb.Deadline) {
 			t.out.changed = true
 			if seats, early := t.clock.Late(d); seats == nil {
 				t.expire()
+			} else if !early && t.resignLate(seats) {
+				return // the hand may be over
 			} else if t.timeOut(seats, early); early {
 				return
 			}
@@ -174,25 +179,30 @@ func (t *Table) missed(i int, secret bool) {
 	}
 }
 
-// tookOver begins a leader's term.
+// tookOver begins a leader's term. It does not change a correspondence match, whose record would grow with each deploy.
 func (t *Table) tookOver() {
+	if t.match != nil {
+		return
+	}
 	if planted.Is(planted.TimeCarriedOver) {
 		t.out.changed = true
 		return
 	}
 	e := t.clock.TakeOver(t.now)
 	t.out.changed = e.Changed
-	prolonged := func(prompt uint64, timer clock.Timer) *wirepb.TableEvent {
-		limit, reserve := timer.Left(t.now)
-		return &wirepb.TableEvent{Body: &wirepb.TableEvent_Prolonged{Prolonged: &wirepb.Prolonged{Prompt: prompt, LimitMs: limit, ReserveMs: reserve}}}
-	}
 	for _, i := range e.Seats {
 		p := &t.seats[i].Prompt
-		t.emit(i, encode(prolonged(p.Number, p.Timer)))
+		t.emit(i, encode(t.prolonged(p.Number, p.Timer)))
 	}
 	if e.Turn && t.Declared() {
 		t.broadcast(&wirepb.TableEvent{Turn: t.clock.Message(t.now)})
 	} else if e.Turn {
-		t.broadcast(prolonged(0, t.clock.Turn.Timer))
+		t.broadcast(t.prolonged(0, t.clock.Turn.Timer))
 	}
+}
+
+// prolonged returns the event that states the remaining time of a prompt, or of the turn if prompt is 0.
+func (t *Table) prolonged(prompt uint64, timer clock.Timer) *wirepb.TableEvent {
+	limit, reserve := timer.Left(t.now)
+	return &wirepb.TableEvent{Body: &wirepb.TableEvent_Prolonged{Prolonged: &wirepb.Prolonged{Prompt: prompt, LimitMs: limit, ReserveMs: reserve}}}
 }

@@ -29,6 +29,9 @@ type Traits struct {
 	NoBots bool
 	// Forfeits means that a seat loses by a timeout, so auto-play must not answer for it before its deadline.
 	Forfeits bool
+	// NoTimeout means that Hand.Timeout is no rule of the game: it makes a bot's move or forfeits. In a correspondence match, a
+	// seat that misses its deadline then resigns instead.
+	NoTimeout bool
 	// Reserve is each seat's time bank per hand, unless the queue sets one; nil = the node's default.
 	Reserve *time.Duration
 	// Policy is the game's declaration about its tables; nil = the zero Policy. The caller must not modify it.

@@ -171,7 +171,7 @@ func (h *hand) Result() (game.Result, bool) {
 	if over == nil {
 		return game.Result{}, false
 	}
-	r := game.Result{Scores: make([]int64, seats), NextDealer: 1 - h.dealer, Summary: marshal(over)}
+	r := game.Result{Scores: make([]int64, seats), NextDealer: 1 - h.dealer, Summary: marshal(over), TimedOut: h.givenUp == gomokupb.Over_TIMED_OUT}
 	if over.Winner != nil {
 		r.Scores[*over.Winner] = h.rules.Base
 		r.Scores[1-*over.Winner] = -h.rules.Base

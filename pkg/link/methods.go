@@ -106,6 +106,7 @@ var methods = []Method{
 	{Name: MethodConfirm, Caller: peer.RoleNode, Target: ToShard},
 	{Name: MethodAbort, Caller: peer.RoleNode, Target: ToShard, Mutates: true},
 	{Name: MethodPeek, Caller: peer.RoleNode, Target: ToShard},
+	{Name: MethodForfeit, Caller: peer.RoleNode, Target: ToShard, Mutates: true},
 	{Name: MethodCensus, Caller: peer.RoleNode, Target: ToShard},
 	{Name: MethodYield, Caller: peer.RoleNode, Target: ToGroup, Mutates: true},
 	{Name: MethodOffer, Caller: peer.RoleNode, Target: ToGroup},

@@ -31,6 +31,9 @@ func (liar) Version() uint32      { return 1 }
 func (liar) Seats() int           { return seats }
 func (liar) Limits() []game.Limit { return []game.Limit{{Question: "turn", Limit: limit}} }
 
+// Traits says that Timeout only plays like a bot, so a seat that is late in a correspondence match resigns instead.
+func (liar) Traits() game.Traits { return game.Traits{NoTimeout: true} }
+
 // rules are what Options says, in its order.
 type rules struct {
 	Dice int   `json:"dice"`

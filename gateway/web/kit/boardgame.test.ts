@@ -6,6 +6,7 @@ import { adapt } from "./bgio/adapter";
 import { loadEngine } from "./bgio/engine";
 import { engines, forVersion, games, PACKAGES, seat } from "./bgio/games.fixture";
 import { fromBoardgame } from "./boardgame";
+import { description } from "./rules";
 
 beforeEach(() => void vi.spyOn(console, "error").mockImplementation(() => {}).mockClear());
 
@@ -175,6 +176,12 @@ test("ai.enumerate sees secrets only on a timeout", async () => {
 test("a playerView that needs a playerID shows spectators nothing", async () => {
   const t = await table<{ hands: number[][] }>({ setup: () => ({ hands: [[7], [8], [9]] }), playerView: ({ G, playerID }) => ({ card: G.hands[playerID as never]![0] }) });
   expect([t.now.public.G, t.now.public.ctx.turn, t.now.views[1].G]).toEqual([{}, 1, { card: 8 }]);
+});
+
+test("a random move is not the game's own timeout", () => {
+  const game = fromBoardgame({ ...cards(), ai: { enumerate: () => [] } });
+  expect(JSON.parse(description(game))).toMatchObject({ timeout: true, bot_timeout: true });
+  expect(JSON.parse(description({ ...game, timeout() {} })).bot_timeout).toBeUndefined();
 });
 
 test("a timeout without a valid move forfeits", async () => {

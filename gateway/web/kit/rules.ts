@@ -206,6 +206,11 @@ function defines(game: Partial<Record<Newer, unknown>>, name: Newer): boolean {
   return names.every((each) => typeof game[each] === "function" && game[each].length <= NEWER[each].length);
 }
 
+/** @internal For adapters: marks a timeout function that plays for the seat, so that a correspondence match resigns the seat instead. */
+export function asBot<S extends object, O extends Options>(timeout: (table: Table<O>, state: S, seat: number) => void): typeof timeout {
+  return Object.assign(timeout, { playsAsBot: true });
+}
+
 const snakeCase = (name: string): string => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 
 /** Returns the first line that a worker writes. The node validates the settings. */
@@ -229,6 +234,7 @@ export function description<S extends object, M, V extends object, O extends Opt
     protocol: 1, ...Object.fromEntries(settings.map((name) => [snakeCase(name), game[name]])),
     options: Object.entries(game.options ?? {}).map(([key, option]) => ({ key, ...option })),
     moves: !!game.moves, partial_moves: !!game.partialMoves, bot: !!game.bot, timeout: !!game.timeout, resign: !!game.resign,
+    bot_timeout: (typeof game.timeout === "function" && "playsAsBot" in game.timeout) || undefined,
     validate: defines(game, "validate") || undefined, warnings: warnings.length > 0 ? warnings : undefined,
   });
 }

@@ -146,7 +146,7 @@ func (n *Node) align(ctx context.Context, id game.GroupID) (*linkpb.AlignReply, 
 	reply := &linkpb.AlignReply{Done: change.Kind == raftgroup.NoChange, Waiting: change.Why}
 	if r != nil {
 		st := r.Shard.Status()
-		reply.Busy = st.Tables > 0 || st.Unsettled > 0 || st.Waiting > 0
+		reply.Busy = st.Tables > 0 || st.Matches > 0 || st.Unsettled > 0 || st.Waiting > 0
 	}
 	return reply, nil
 }

@@ -20,6 +20,9 @@ const (
 	// need a moment to find a node that has just started, and a failed attempt must not be repeated
 	// at once.
 	balanceChecks = 4
+	// asideChecks is for how many checks in a row a leader that lacks a game looks for a successor. Later it does so once in
+	// asideEvery checks, because paused correspondence matches may wait for days.
+	asideChecks, asideEvery = 120, 20
 	// yieldTimeout bounds one request for a leadership.
 	yieldTimeout = 2 * time.Second
 	// maxLag is how many entries a replica may be behind and still count as up to date.
@@ -31,7 +34,7 @@ const (
 // log on its disk, and its players would have to wait while it replays the log. And only it knows whether its lines
 // lose packets, so that it would lose the leadership again.
 func (n *Node) balance(ctx context.Context) error {
-	checks := make(map[*Replica]int)
+	checks, lacking := make(map[*Replica]int), make(map[*Replica]int)
 	for {
 		select {
 		case <-ctx.Done():
@@ -40,10 +43,14 @@ func (n *Node) balance(ctx context.Context) error {
 		}
 		for _, r := range n.Replicas() {
 			if r.Shard.LacksScript() {
-				checks[r] = 0
-				n.stepAside(ctx, r.Group)
+				if checks[r] = 0; !n.Serves(r.Group) {
+					delete(lacking, r)
+				} else if lacking[r]++; lacking[r] <= asideChecks || lacking[r]%asideEvery == 0 {
+					n.stepAside(ctx, r.Group)
+				}
 				continue
 			}
+			delete(lacking, r)
 			if n.leaving.Load() || n.contact.cutOff.Load() || n.Preferred(game.GroupID(r.Group.ID())) != n.name {
 				continue
 			}

@@ -79,6 +79,13 @@ type generation struct {
 // Describe implements script.Worker.
 func (p *Pool) Describe() *script.Description { return p.current.Load().description }
 
+// Running implements script.Supervised.
+func (p *Pool) Running() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.current.Load().live > 0
+}
+
 // Call implements script.Worker.
 func (p *Pool) Call(ctx context.Context, r *script.Request) (*script.Reply, error) {
 	p.requests.Add(1)

@@ -25,7 +25,7 @@ func (st *State) Inspect(t *table.Table, f func()) (ok bool) {
 		return true
 	}
 	if st.tables[t.ID()] == t {
-		st.deadlines.set(t)
+		st.index(t)
 	}
 	st.noteFault(t)
 	return false
@@ -34,7 +34,7 @@ func (st *State) Inspect(t *table.Table, f func()) (ok bool) {
 // Dispute is table.Table.Dispute for a table of this state.
 func (st *State) Dispute(t *table.Table, hand uint32) {
 	t.Dispute(hand)
-	st.deadlines.set(t)
+	st.index(t)
 	st.noteFault(t)
 }
 

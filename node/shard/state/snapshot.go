@@ -66,6 +66,9 @@ func (s *snapshot) copy(id game.TableID) {
 	default:
 		s.copies[id] = t.Message()
 	}
+	if m := s.copies[id]; m != nil {
+		m.Kept = s.state.kept[id].message()
+	}
 }
 
 func (s *snapshot) take(id game.TableID) (m *tablepb.Table, err error) {
@@ -138,15 +141,11 @@ func (st *State) Restore(r io.Reader) (unknown string, err error) {
 		if what := st.games.unknownTable(&m); what != "" {
 			return what, nil
 		}
-		t, err := table.FromMessage(&m, func(name string) (game.Game, bool) { g, ok := st.games[name]; return g, ok })
+		t, err := st.fromSnapshot(&m)
 		if err != nil { // not corruption: raft has verified the checksum. The error text may show tiles, so it is left out.
 			return fmt.Sprintf("table %v of the game %.64q cannot be read", game.TableID(m.GetId()), m.GetGame()), nil
 		}
-		st.noteFault(t)
-		st.tables[t.ID()] = t
-		st.came = append(st.came, t.ID())
-		st.count(t, 1)
-		st.deadlines.set(t)
+		st.insert(t)
 	}
 	return "", nil
 }

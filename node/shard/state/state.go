@@ -48,6 +48,10 @@ type State struct {
 	hands    int    // unsettled, whatever their size
 	refusals uint64 // counted since the process started; not in snapshots
 
+	live  map[game.TableID]bool // the tables that are not correspondence matches
+	awake map[game.TableID]bool // the matches that are not table.Table.Asleep on this replica
+	kept  map[game.TableID]*kept
+
 	snapshot  *snapshot      // the newest; nil = none was taken
 	deadlines deadlines      // index over tables
 	came      []game.TableID // see Came
@@ -56,7 +60,10 @@ type State struct {
 
 // New makes the state before the first entry.
 func New(group game.GroupID, games Games) *State {
-	return &State{group: group, games: games, tables: make(map[game.TableID]*table.Table), deadlines: newDeadlines()}
+	return &State{
+		group: group, games: games, tables: make(map[game.TableID]*table.Table), deadlines: newDeadlines(),
+		live: make(map[game.TableID]bool), awake: make(map[game.TableID]bool), kept: make(map[game.TableID]*kept),
+	}
 }
 
 // Now is the log time, in milliseconds.
@@ -68,10 +75,10 @@ func (st *State) Created() uint64 { return st.created }
 // Table returns a table, or nil. Only Apply may change it.
 func (st *State) Table(id game.TableID) *table.Table { return st.tables[id] }
 
-// IDs lists the tables in order.
+// IDs lists all tables in order, including the sleeping matches, which may be very many.
 func (st *State) IDs() []game.TableID { return slices.Sorted(maps.Keys(st.tables)) }
 
-// Came returns the tables that were created or removed since the last call, or whose Over or Unplayable has changed. The list
+// Came returns the tables that were created or removed since the last call, or whose Over, Unplayable or Paused has changed. The list
 // is valid until the next entry.
 func (st *State) Came() []game.TableID {
 	came := st.came
@@ -87,21 +94,22 @@ func (st *State) Due(now uint64, n int) []*table.Table { return st.deadlines.due
 
 // Counts describe a State.
 type Counts struct {
-	Tables, Deserted int
+	Tables, Deserted int    // Tables are the live ones
 	Unsettled        int    // finished hands that are not known to be in the database
 	Delayed          bool   // these are at their bound
 	Refusals         uint64 // of creations, since the process started
+	Matches          int    // correspondence matches
 }
 
 // Counts returns the current ones.
 func (st *State) Counts() Counts {
-	return Counts{len(st.tables), st.deserted, st.hands, st.bound > 0 && st.unsettled >= st.bound, st.refusals}
+	return Counts{len(st.live), st.deserted, st.hands, st.bound > 0 && st.unsettled >= st.bound, st.refusals, len(st.tables) - len(st.live)}
 }
 
 // Advance adds an entry's time, before its commands are applied.
 func (st *State) Advance(ms uint64) { st.now += min(ms, MaxAdvanceMS) }
 
-// Apply applies one command, to a single table or to all; done is called for each table. Unheard is that of
+// Apply applies one command, to a single table or to all live ones; done is called for each table. Unheard is that of
 // table.Entry.
 func (st *State) Apply(term uint64, c *tablepb.Command, raw []byte, unheard bool, done func(*table.Table, table.Output)) {
 	switch b := c.GetBody().(type) {
@@ -114,7 +122,7 @@ func (st *State) Apply(term uint64, c *tablepb.Command, raw []byte, unheard bool
 			return
 		}
 		// In a fixed order, because the tables share how many more hands may be dealt.
-		for _, id := range st.IDs() {
+		for _, id := range st.Live() {
 			st.applyTable(st.tables[id], term, c, raw, unheard, done)
 		}
 		return
@@ -139,26 +147,24 @@ func (st *State) applyTable(t *table.Table, term uint64, c *tablepb.Command, raw
 	if st.snapshot != nil {
 		st.snapshot.copy(t.ID())
 	}
-	over, unplayable := t.Over(), t.Unplayable()
+	over, unplayable, paused := t.Over(), t.Unplayable(), t.Paused()
 	shared := st.shared()
 	if t.Deserted() {
 		shared.deserted = max(shared.deserted-1, 0)
 	}
 	st.count(t, -1)
-	out := t.Apply(table.Entry{
-		NowMS: st.now, Term: term, Room: st.bound - shared.unsettled, Others: shared.deserted, Command: c, Raw: raw, Unheard: unheard,
-	})
+	e := table.Entry{NowMS: st.now, Term: term, Room: st.bound - shared.unsettled, Others: shared.deserted, Command: c, Raw: raw, Unheard: unheard}
+	out := t.Apply(e)
+	st.keepCommand(t, e)
 	st.noteFault(t)
 	st.count(t, 1)
-	if over != t.Over() || unplayable != t.Unplayable() {
+	if over != t.Over() || unplayable != t.Unplayable() || paused != t.Paused() {
 		st.came = append(st.came, t.ID())
 	}
 	if t.Phase() == tablepb.Phase_GONE {
-		delete(st.tables, t.ID())
-		st.came = append(st.came, t.ID())
-		st.deadlines.remove(t.ID())
+		st.remove(t.ID())
 	} else {
-		st.deadlines.set(t)
+		st.index(t)
 	}
 	done(t, out)
 }
@@ -181,7 +187,7 @@ func (st *State) create(id game.TableID, c *tablepb.Create) (*table.Table, table
 	}
 	st.created = id.Seq()
 	why, permanent := c.GetRefuse(), c.GetPermanent()
-	if why == "" && st.shared().unsettled >= st.bound {
+	if why == "" && st.shared().unsettled >= st.bound && !c.GetTiming().GetClock().GetCorrespondence() {
 		why = "too many unsettled hands"
 	}
 	var t *table.Table
@@ -197,10 +203,8 @@ func (st *State) create(id game.TableID, c *tablepb.Create) (*table.Table, table
 		st.refused = st.refused[max(0, len(st.refused)-keptRefusals):]
 		return nil, created(true, why, permanent)
 	}
-	st.tables[id] = t
-	st.came = append(st.came, id)
-	st.deadlines.set(t)
-	st.noteFault(t)
+	st.keepCreation(t, c, st.now)
+	st.insert(t)
 	return t, created(false, "", false)
 }
 

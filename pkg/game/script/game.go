@@ -135,7 +135,11 @@ func (o Option) build() (out game.Option, err error) {
 }
 
 // Traits implements game.Described.
-func (g *Game) Traits() game.Traits { return game.TraitsOf(g.Game) }
+func (g *Game) Traits() game.Traits {
+	t := game.TraitsOf(g.Game)
+	t.NoTimeout = t.NoTimeout || g.description.BotTimeout
+	return t
+}
 
 // Current returns the game as its worker describes it now, which differs after a reload.
 func (g *Game) Current() *Game {

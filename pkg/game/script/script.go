@@ -25,6 +25,12 @@ type Worker interface {
 	Call(ctx context.Context, r *Request) (*Reply, error)
 }
 
+// Supervised is a Worker that knows whether it can take calls.
+type Supervised interface {
+	// Running reports whether a process is up, idle or not. It must not block.
+	Running() bool
+}
+
 var (
 	// ErrUnavailable means that the request is not at fault: no process is ready, or none plays the request's version.
 	// It never counts against the table.
@@ -74,6 +80,7 @@ type Declaration struct {
 	NoSpectators bool    `json:"no_spectators,omitempty"`
 	Teams        [][]int `json:"teams,omitempty"`
 	Validates    bool    `json:"validate,omitempty"`
+	BotTimeout   bool    `json:"bot_timeout,omitempty"` // as game.Traits.NoTimeout, for a script that has a timeout function
 }
 
 // Option is a rule that queues and rooms can set. The type of Default decides its kind.

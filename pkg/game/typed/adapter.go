@@ -37,7 +37,7 @@ func (g *adapter) Seats() int      { return g.maxSeats }
 func (g *adapter) Traits() game.Traits {
 	return game.Traits{
 		MinSeats: g.minSeats, Scoring: g.scoring, JSON: true, NoBots: !g.bots, Forfeits: !g.bots && !g.timeouts,
-		Reserve: new(g.reserve), Policy: &g.policy,
+		NoTimeout: !g.timeouts, Reserve: new(g.reserve), Policy: &g.policy,
 	}
 }
 

@@ -70,7 +70,7 @@ type Game[S, M, V any] struct {
 	// no bots.
 	Bot func(view V, moves []M, rng *rand.Rand) M
 	// Timeout acts for an active seat that has run out of time or is on auto-play. Default: the bot's move. If there is
-	// none, or a chess clock has run out, the seat forfeits the hand.
+	// none, or a chess clock has run out, the seat forfeits the hand. In a correspondence match the default is to resign.
 	Timeout func(t Table, s *S, seat int)
 	// Resign is called when a player gives up the round, and after Setup in its later hands. Timeout acts for the
 	// seat whenever it is active afterwards. It is also called for a seat that forfeits while the others play on.

@@ -2,7 +2,7 @@
 
 import { inspect } from "node:util";
 import type { Game as BoardGame } from "boardgame.io";
-import { notJSON, PUBLIC, Reject, type Game, type Options, type OptionValues } from "../rules";
+import { asBot, notJSON, PUBLIC, Reject, type Game, type Options, type OptionValues } from "../rules";
 import { trySetup, type Engine } from "./engine";
 import { everySeat, Master, nameOf, parse } from "./master";
 import { inScoring, scoresOf } from "./result";
@@ -167,7 +167,7 @@ export function adapt<G, O extends Options>(engine: Engine, original: BoardGame,
     expire: (_table, state) => void (state.idle = true),
     partialMoves: true,
     moves: ai && moves,
-    timeout: ai && ((table, state, seat) => {
+    timeout: ai && asBot<Saved, O>((table, state, seat) => {
       const late = required(state).includes(seat); // otherwise a bot has found no move, and may wait
       const skip = { event: state.ctx.activePlayers ? "endStage" : "endTurn" };
       for (const action of [...table.random.shuffle(enumerate(state, copy(state.G), seat)), ...(late ? [skip] : [])]) {

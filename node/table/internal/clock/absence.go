@@ -112,12 +112,15 @@ func (s *Seat) Thinks() bool { return s.Bot && s.Prompt.Number != 0 && !(s.Promp
 // botTime is the limit by which a bot paces itself if its prompt has none.
 const botTime = 15_000
 
-// BotLimit returns the time by which a bot paces its answer. It spares a chess clock, and fits into the phase.
+// BotLimit returns the time by which a bot paces its answer. It spares a chess clock, fits into the phase, and never takes days.
 func (c *Clock) BotLimit(seat int) uint32 {
 	p := &c.Seats[seat].Prompt
 	limit := p.Limit
 	if limit <= 1 && c.Declared() {
 		limit = min(botTime, cmp.Or(p.Reserve/10, botTime))
+	}
+	if c.correspondence() {
+		limit = min(limit, botTime)
 	}
 	if left, _ := c.Phase.Left(p.Opened); left != 0 {
 		limit = min(limit, left)

@@ -118,10 +118,10 @@ func (c *Clock) rules() *tablepb.Clock { return c.Timing.GetClock() }
 func (c *Clock) Declared() bool { return c.rules().GetDeclared() }
 
 // Limit returns the limit of a prompt after the table's overrides. They leave the short secret prompts of a game such as
-// mahjong alone, but a JSON game has one default for all its prompts.
+// mahjong alone, but a JSON game has one default for all its prompts. In a correspondence match every prompt has the turn's time.
 func (c *Clock) Limit(p game.Prompt) uint32 {
 	switch r := c.rules(); {
-	case r.GetDeclared() && p.OwnLimit, p.Secret && !(r.GetDeclared() && c.Traits.JSON):
+	case !c.correspondence() && (r.GetDeclared() && p.OwnLimit || p.Secret && !(r.GetDeclared() && c.Traits.JSON)):
 	case r.GetNoTurnLimit() && !p.Secret:
 		return 0
 	case r.GetTurnMs() != 0:

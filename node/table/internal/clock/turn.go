@@ -26,7 +26,7 @@ func (c *Clock) Step(prompts []game.Prompt, phase game.Phase, over bool, now uin
 	if c.rules() == nil {
 		return false
 	}
-	tell, waits, stopped := c.Enter(phase, now), false, false
+	tell, waits, stopped := c.Enter(c.stretch(phase, prompts), now), false, false
 	began := Turn{Timer: Timer{Opened: now, Reserve: c.FullReserve()}}
 	for i, p := range prompts {
 		if !c.public(p) {

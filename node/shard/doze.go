@@ -1,0 +1,37 @@
+package shard
+
+import (
+	"time"
+
+	"teahouse/node/leader"
+)
+
+const (
+	// A leader whose shard has only correspondence matches sleeps for 1/dozeShare of the time until the next deadline, and at most for
+	// maxDoze. That is also the most that a leader change adds to their clocks, and that a pause of the process takes from them.
+	dozeShare = 100
+	maxDoze   = 10 * time.Second
+)
+
+// doze returns the longest wait between two turns while log time must pass.
+func (l *reign) doze() time.Duration {
+	if !l.tookOver || l.s.tables.Load() > 0 || l.s.matches.Load() == 0 {
+		return leader.TickEvery
+	}
+	l.s.mu.Lock()
+	due, some := l.s.state.NextDeadline()
+	l.s.mu.Unlock()
+	if !some {
+		return maxDoze
+	}
+	left := time.Duration(due-min(due, l.now())) * time.Millisecond
+	return min(max(left/dozeShare, leader.TickEvery), maxDoze)
+}
+
+// logNow returns the present log time on a leader, including the time that is in no entry yet. The caller holds mu.
+func (s *Shard) logNow() uint64 {
+	if sc := s.scripts.Load(); sc != nil {
+		return max(sc.logTime(time.Time{}), s.state.Now())
+	}
+	return s.state.Now()
+}

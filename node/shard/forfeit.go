@@ -1,0 +1,25 @@
+package shard
+
+import (
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// handleForfeit resigns a banned or deleted player for the coordinator.
+func (s *Shard) handleForfeit(req *linkpb.Request, reply func(*linkpb.Response)) error {
+	var m linkpb.Forfeit
+	if err := decode(req, &m); err != nil {
+		return err
+	}
+	if s.cfg.Level() < versions.LevelBudgets {
+		return game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "a forfeit needs level %d, which this node has not reached", versions.LevelBudgets)
+	}
+	if s.runtime.Term() != 0 && s.known.isKept(game.TableID(req.GetTable())) {
+		return errKept
+	}
+	forfeit := &linkpb.Forfeit{Player: m.GetPlayer()} // a field that this binary does not know would halt the replicas
+	return s.propose(&tablepb.Command{Table: req.GetTable(), Body: &tablepb.Command_Forfeit{Forfeit: forfeit}}, req, reply)
+}

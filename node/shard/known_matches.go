@@ -1,0 +1,79 @@
+package shard
+
+import (
+	"teahouse/node/shard/state"
+	"teahouse/pkg/game"
+)
+
+// tendedMatches are the open matches of one game version that the leader may have to pause or resume: all of a script, and the paused
+// ones of a Go game.
+type tendedMatches struct {
+	scripted        bool
+	running, paused map[game.TableID]bool
+}
+
+// indexMatch follows a table that has come, gone or changed, if it is a correspondence match. The caller holds mu.
+func (k *known) indexMatch(st *state.State, id game.TableID) {
+	if k.matches[id] {
+		delete(k.matches, id)
+		delete(k.kept, id)
+		for v, m := range k.tended {
+			delete(m.running, id)
+			if delete(m.paused, id); len(m.running)+len(m.paused) == 0 {
+				delete(k.tended, v)
+			}
+		}
+	}
+	t := st.Table(id)
+	if t == nil || !t.Correspondence() {
+		return
+	}
+	if k.matches[id] = true; st.Keeps(id) {
+		k.kept[id] = true
+		return
+	}
+	if t.Over() || !t.Scripted() && !t.Paused() {
+		return
+	}
+	m, has := k.tended[versionOf(t)]
+	if !has {
+		m = tendedMatches{t.Scripted(), make(map[game.TableID]bool), make(map[game.TableID]bool)}
+		k.tended[versionOf(t)] = m
+	}
+	if t.Paused() {
+		m.paused[id] = true
+	} else {
+		m.running[id] = true
+	}
+}
+
+func (k *known) isMatch(id game.TableID) bool {
+	k.mu.RLock()
+	defer k.mu.RUnlock()
+	return k.matches[id]
+}
+
+func (k *known) isKept(id game.TableID) bool {
+	k.mu.RLock()
+	defer k.mu.RUnlock()
+	return k.kept[id]
+}
+
+func (k *known) hasTended() bool {
+	k.mu.RLock()
+	defer k.mu.RUnlock()
+	return len(k.tended) > 0
+}
+
+// pausedMatches counts the paused matches. A match that this replica only keeps stands still while the replica leads.
+func (k *known) pausedMatches(leading bool) (n int) {
+	k.mu.RLock()
+	defer k.mu.RUnlock()
+	for _, m := range k.tended {
+		n += len(m.paused)
+	}
+	if leading {
+		n += len(k.kept)
+	}
+	return n
+}

@@ -1,0 +1,217 @@
+package shard
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"time"
+
+	"teahouse/node/table"
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/script"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// The leader pauses a correspondence match when a call of its script fails, and all matches of a script that has no running worker.
+// It resumes a match once the failed call works again. Only the pause and its end are logged. A leader whose build lacks a Go game
+// pauses its matches too, and the next leader that has the game resumes them.
+
+const (
+	// tendEvery is how often the leader looks at the scripts of its matches.
+	tendEvery = time.Second
+	// tendAtOnce bounds the matches of a script that one step pauses or resumes, and tendPause separates such steps, so that live
+	// tables do not wait behind thousands of commands.
+	tendAtOnce = 128
+	tendPause  = 20 * time.Millisecond
+	// maxProbePause bounds the wait after a failed probe, which doubles from tendEvery.
+	maxProbePause = 10 * time.Second
+)
+
+// tending is the leader's record of the scripts of its matches.
+type tending struct {
+	armed   bool // a step is scheduled, or its commands are on their way
+	scripts map[gameVersion]*scriptHealth
+}
+
+type scriptHealth struct {
+	down    time.Time // since when no worker has been running; zero = one is
+	probing bool
+	probed  game.TableID  // the last match whose probe has failed; the next probe starts after it
+	wait    time.Duration // after that failure
+	next    time.Time     // of the next probe
+}
+
+func pausing(id game.TableID, p *tablepb.Pause) *tablepb.Command {
+	return &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Pause{Pause: p}}
+}
+
+// worker returns the worker for a version of a script, or nil if this node lacks it or has no running process for it.
+func (c *Config) worker(v gameVersion) script.Worker {
+	g, has := c.Games[v.name].(*script.Game)
+	if !has || g.Version() < v.version {
+		return nil
+	}
+	if s, is := g.Worker().(script.Supervised); is && !s.Running() {
+		return nil
+	}
+	return g.Worker()
+}
+
+// tendScripts schedules the next step while the shard has scripted or paused matches.
+func (l *reign) tendScripts(after time.Duration) {
+	if l.tookOver && !l.tending.armed && l.s.matches.Load() > 0 && l.s.known.hasTended() {
+		l.tending.armed = true
+		l.after(after, l.tend)
+	}
+}
+
+// tend pauses the matches whose script has had no worker for versionGrace, and resumes or probes the paused matches of the others.
+func (l *reign) tend() {
+	l.s.mu.Lock() // the only writer of known.tended holds it too
+	defer l.s.mu.Unlock()
+	var commands []*tablepb.Command
+	health := make(map[gameVersion]*scriptHealth)
+	for v, matches := range l.s.known.tended {
+		h := l.tending.scripts[v]
+		if h == nil {
+			h = new(scriptHealth)
+		}
+		health[v] = h
+		switch w := l.s.cfg.worker(v); {
+		case w != nil || !matches.scripted:
+			h.down = time.Time{}
+			commands = append(commands, l.recover(h, w, matches.paused)...)
+		case h.down.IsZero():
+			h.down = l.Now()
+		case l.Now().Sub(h.down) >= versionGrace:
+			for _, id := range l.some(matches.running, (*table.Table).Pausable) {
+				commands = append(commands, pausing(id, &tablepb.Pause{}))
+			}
+		}
+	}
+	l.tending = tending{armed: len(commands) > 0, scripts: health}
+	for i, c := range commands {
+		if i < len(commands)-1 {
+			l.command(c, nil)
+		} else {
+			l.command(c, func(l *reign) { l.tending.armed = false; l.tendScripts(tendPause) })
+		}
+	}
+}
+
+// some returns up to tendAtOnce tables that match. The caller holds Shard.mu.
+func (l *reign) some(ids map[game.TableID]bool, match func(*table.Table) bool) (found []game.TableID) {
+	for id := range ids {
+		if t := l.s.state.Table(id); t != nil && !t.Quarantined() && match(t) {
+			if found = append(found, id); len(found) == tendAtOnce {
+				break
+			}
+		}
+	}
+	return found
+}
+
+// recover returns the commands that resume matches which have only lacked a worker, and starts probing the others. The caller holds Shard.mu.
+func (l *reign) recover(h *scriptHealth, w script.Worker, paused map[game.TableID]bool) (commands []*tablepb.Command) {
+	for _, id := range l.some(paused, func(t *table.Table) bool { return t.Probe() == nil }) {
+		commands = append(commands, pausing(id, &tablepb.Pause{Over: true}))
+	}
+	if len(commands) > 0 || len(paused) == 0 || w == nil || h.probing || l.Now().Before(h.next) {
+		return commands
+	}
+	ids := slices.Sorted(maps.Keys(paused))
+	first, _ := slices.BinarySearch(ids, h.probed+1)
+	h.probing = true
+	l.s.workers.Go(func() {
+		failed := l.probe(w, slices.Concat(ids[first:], ids[:first]), func() { h.wait = 0 })
+		l.Post(func() {
+			if h.probing = false; failed != 0 {
+				h.wait = min(max(2*h.wait, tendEvery), maxProbePause)
+				h.probed, h.next = failed, l.Now().Add(h.wait)
+			}
+		})
+	})
+	return nil
+}
+
+// probe repeats the failed calls of paused matches, and resumes each match whose call works. It stops at the first that does not, and
+// returns it; 0 = there is none. So a broken script gets one call per wait, however many matches it has. worked runs on the loop.
+func (l *reign) probe(w script.Worker, ids []game.TableID, worked func()) (failed game.TableID) {
+	for _, id := range ids {
+		task := l.scripts.task(id, (*table.Table).Probe)
+		if task == nil {
+			continue
+		}
+		if l.ctx.Err() != nil || l.scripts.failing(id, task, w, l.scripts.try(task, w)) {
+			return id
+		}
+		l.Post(func() {
+			worked()
+			l.command(pausing(id, &tablepb.Pause{Over: true}), nil)
+		})
+	}
+	return 0
+}
+
+// task returns what f makes of a table, or nil if that is gone.
+func (sc *scripts) task(id game.TableID, f func(*table.Table) *script.Task) *script.Task {
+	sc.s.mu.Lock()
+	defer sc.s.mu.Unlock()
+	if t := sc.s.state.Table(id); t != nil {
+		return f(t)
+	}
+	return nil
+}
+
+// try runs a task and discards its position.
+func (sc *scripts) try(task *script.Task, w script.Worker) error {
+	ctx, cancel := context.WithTimeout(sc.ctx, workerWait)
+	defer cancel()
+	_, err := task.Run(ctx, w)
+	return err
+}
+
+// failing reports whether a task's error shows that a match's script is broken. An exception on an unlisted move does so only if a
+// control fails too: otherwise a losing player could stop the clock with a malformed move.
+func (sc *scripts) failing(id game.TableID, task *script.Task, w script.Worker, err error) bool {
+	if errors.Is(err, script.ErrMoveFailed) {
+		control := sc.task(id, func(t *table.Table) *script.Task { return t.Control(task.Seat()) })
+		if control == nil {
+			return false
+		}
+		err = sc.try(control, w)
+	}
+	_, rejected := errors.AsType[*game.Error](err)
+	return err != nil && !rejected || errors.Is(err, script.ErrMoveFailed)
+}
+
+// errPaused answers a move at a match whose script is broken. Clients do not retry it.
+var errPaused = &table.Reply{Code: wirepb.Code_INTERNAL, Detail: "the game's script is failing; the match and its clocks are paused until it works again"}
+
+// pausing turns a command on which the script has failed into a Pause. A player's move is refused once that is applied.
+func (m *scriptedMove) pausing() {
+	p := &tablepb.Pause{FailedBot: m.command.GetBot()}
+	if move, answer := m.command.GetMove(), m.answer; move != nil {
+		p.Failed = &tablepb.Move{Player: move.GetPlayer(), Prompt: move.GetPrompt(), Move: move.GetMove()}
+		m.answer = func(r *table.Reply) {
+			if r.Code == wirepb.Code_OK {
+				r = errPaused
+			}
+			answer(r)
+		}
+	}
+	m.command = pausing(game.TableID(m.command.GetTable()), p)
+}
+
+// errKept refuses a request for a match that this leader cannot play. Logging it would only add to what the replicas keep.
+var errKept = game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "this node does not have the game's version; the match is paused until a node does")
+
+// pauseKept pauses a match that this leader cannot play, unless the leadership moves first. The caller holds Shard.mu.
+func (l *reign) pauseKept(id game.TableID) {
+	if !l.supervision.pausing[id] {
+		l.supervision.pausing[id] = true
+		l.after(versionGrace, func() { l.command(pausing(id, &tablepb.Pause{}), nil) })
+	}
+}

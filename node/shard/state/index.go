@@ -1,0 +1,47 @@
+package state
+
+import (
+	"maps"
+	"slices"
+
+	"teahouse/node/table"
+	"teahouse/pkg/game"
+)
+
+// Live lists the tables that are not correspondence matches, in order.
+func (st *State) Live() []game.TableID { return slices.Sorted(maps.Keys(st.live)) }
+
+// Awake lists the correspondence matches that a new leader must look at, in order. Replicas need not agree on them.
+func (st *State) Awake() []game.TableID { return slices.Sorted(maps.Keys(st.awake)) }
+
+// insert adds a new or restored table.
+func (st *State) insert(t *table.Table) {
+	st.tables[t.ID()] = t
+	if !t.Correspondence() {
+		st.live[t.ID()] = true
+	}
+	st.came = append(st.came, t.ID())
+	st.count(t, 1)
+	st.index(t)
+	st.noteFault(t)
+}
+
+// index follows a change of a table.
+func (st *State) index(t *table.Table) {
+	st.deadlines.set(t)
+	if t.Asleep() {
+		delete(st.awake, t.ID())
+	} else if t.Correspondence() {
+		st.awake[t.ID()] = true
+	}
+}
+
+// remove forgets a table that is gone.
+func (st *State) remove(id game.TableID) {
+	delete(st.tables, id)
+	delete(st.live, id)
+	delete(st.awake, id)
+	delete(st.kept, id)
+	st.deadlines.remove(id)
+	st.came = append(st.came, id)
+}

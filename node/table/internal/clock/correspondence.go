@@ -1,0 +1,53 @@
+package clock
+
+import (
+	"slices"
+	"time"
+
+	"teahouse/pkg/game"
+)
+
+// correspondence reports whether the table is a correspondence match.
+func (c *Clock) correspondence() bool { return c.rules().GetCorrespondence() }
+
+// stretch gives the turn's time to a phase of a correspondence match that starts with a prompt. A pause keeps its own limit.
+func (c *Clock) stretch(phase game.Phase, prompts []game.Prompt) game.Phase {
+	if c.correspondence() && slices.ContainsFunc(prompts, func(p game.Prompt) bool { return p.Serial != 0 }) {
+		phase.Limit = time.Duration(c.rules().GetTurnMs()) * time.Millisecond
+	}
+	return phase
+}
+
+// Deadline returns when a seat's required prompt ends, or for game.Public the public turn, or the phase if that ends earlier. It
+// includes no grace period; 0 = there is none.
+func (c *Clock) Deadline(seat int) (end uint64) {
+	switch {
+	case seat == game.Public && len(c.Turn.Seats) > 0:
+		end = c.Turn.end()
+	case seat == game.Public:
+	case c.Seats[seat].Prompt.Required():
+		end = c.Seats[seat].Prompt.end()
+	default:
+		return 0
+	}
+	if c.Phase.Due != 0 {
+		end = Sooner(end, c.Phase.end())
+	}
+	return end
+}
+
+// Postpone moves all that is running to a later time.
+func (c *Clock) Postpone(ms uint64) {
+	times := []*uint64{&c.Turn.Opened, &c.Phase.Opened, &c.Phase.Due, &c.DesertedDue}
+	for i := range c.Turn.Clocks {
+		times = append(times, &c.Turn.Clocks[i].Opened)
+	}
+	for _, s := range c.Seats {
+		times = append(times, &s.Prompt.Opened, &s.Prompt.Ends, &s.Prompt.Due)
+	}
+	for _, at := range times {
+		if *at != 0 {
+			*at += ms
+		}
+	}
+}

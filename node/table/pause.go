@@ -1,0 +1,115 @@
+package table
+
+import (
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game/script"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// A failing script or a missing game pauses a correspondence match, where it would void a live table. The table's time then stands at
+// the start of the pause, and the end of the pause postpones everything by its length.
+
+// Paused reports whether the match waits for its game to work again.
+func (t *Table) Paused() bool { return t.match.GetPausedMs() != 0 }
+
+// Pausable reports whether a Pause command would pause the table.
+func (t *Table) Pausable() bool {
+	return t.match != nil && !t.Paused() && t.phase == tablepb.Phase_PLAYING
+}
+
+// ownTime returns the table's time at a log time.
+func (t *Table) ownTime(nowMS uint64) uint64 {
+	if t.Paused() {
+		return min(nowMS, t.match.GetPausedMs())
+	}
+	return nowMS
+}
+
+// pause applies a Pause command.
+func (t *Table) pause(p *tablepb.Pause) {
+	switch {
+	case p.GetOver() && t.Paused():
+		t.resume()
+	case !p.GetOver() && t.Pausable():
+		t.match.PausedMs, t.match.Pause = t.now, p
+		t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Paused{Paused: &wirepb.Paused{}}})
+	default:
+		return
+	}
+	t.out.changed = true
+}
+
+// resume ends a pause, if there is one, and tells the seats their remaining times.
+func (t *Table) resume() {
+	if !t.Paused() {
+		return
+	}
+	t.match.PausedMs, t.match.Pause = 0, nil
+	t.clock.Postpone(t.behind)
+	t.now, t.behind = t.now+t.behind, 0
+	t.clock.TakeOver(t.now) // a deadline may have been due when the pause began
+	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Paused{Paused: &wirepb.Paused{Over: true}}, Turn: t.clock.Message(t.now)})
+	for i, s := range t.seats {
+		if p := &s.Prompt; p.Required() && !s.Bot {
+			t.emit(i, encode(t.prolonged(p.Number, p.Timer)))
+		}
+	}
+}
+
+// resumeAfterMove ends a pause because the script has accepted a seat's move, unless it has failed on another seat's.
+func (t *Table) resumeAfterMove(seat int) {
+	if p := t.match.GetPause(); p.GetFailedBot() == nil && (p.GetFailed() == nil || p.GetFailed().GetPlayer() == uint64(t.seats[seat].player)) {
+		t.resume()
+	}
+}
+
+// Probe returns the task that must stop failing before a paused match continues. It returns nil if any running worker will do.
+func (t *Table) Probe() *script.Task {
+	h := t.scriptedHand()
+	if h == nil {
+		return nil
+	}
+	if a, ok := h.Pending(); ok {
+		return h.Task(t.id.String(), a, nil)
+	}
+	move, bot := t.match.GetPause().GetFailed(), t.match.GetPause().GetFailedBot()
+	for i, s := range t.seats {
+		switch number := s.Prompt.Number; {
+		case number == 0 || s.Resigned != 0:
+		case number == move.GetPrompt() && uint64(s.player) == move.GetPlayer():
+			return h.Task(t.id.String(), script.Action{Op: script.Move, Seat: i}, move.GetMove())
+		case number == bot.GetPrompt() && i == int(bot.GetSeat()):
+			return h.Task(t.id.String(), script.Action{Op: script.Bot, Seat: i}, nil)
+		}
+	}
+	return nil
+}
+
+// Control returns a task that tells a broken script from a malformed move, after a seat's unlisted move has caused an exception. It
+// repeats the hand's last accepted move, which a working script accepts or rejects. Before the first move it repeats the setup.
+func (t *Table) Control(seat int) *script.Task {
+	h := t.scriptedHand()
+	if h == nil {
+		return nil
+	}
+	var last *wirepb.ArchiveEntry
+	for _, e := range slices.Backward(t.record.all()) {
+		if e.GetKind() != wirepb.ArchiveEntry_MOVE || e.GetPrompt() == 0 {
+			continue
+		}
+		if own := int(e.GetSeat()) == seat; last == nil || own { // another seat's moves may have another form
+			if last = e; own {
+				break
+			}
+		}
+	}
+	var c tablepb.Command
+	if last == nil || proto.Unmarshal(last.GetCommand(), &c) != nil {
+		return h.Task(t.id.String(), script.Action{Op: script.Setup}, nil)
+	}
+	return h.Task(t.id.String(), script.Action{Op: script.Move, Seat: seat}, c.GetMove().GetMove())
+}
