@@ -2,6 +2,7 @@ package proof
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"maps"
 	"slices"
@@ -95,7 +96,7 @@ func (w *Witness) committed(c *wirepb.Committed) {
 	}
 	r := &Record{
 		Version: version,
-		Table:   uint64(w.table), Hand: c.GetHand(), Seat: w.seat, Game: w.opened.GetGame(),
+		Table:   cmp.Or(w.opened.GetMatch(), uint64(w.table)), Hand: c.GetHand(), Seat: w.seat, Game: w.opened.GetGame(),
 		Rules: json.RawMessage(w.opened.GetRules()), Commitments: []Hex{c.GetCommitment()},
 	}
 	for _, s := range w.opened.GetSeats() {

@@ -129,6 +129,7 @@ func (t *Table) view(i int) *wirepb.TableView {
 		RoundEnded: t.phase >= tablepb.Phase_ENDED, Released: t.phase >= tablepb.Phase_RELEASED,
 		Voided: t.voided, Reason: t.reason, Seat: uint32(i), NextNumber: s.number + 1, Committed: t.commitment(), Resigned: t.resignedSeats(),
 	}
+	v.RestoredUnixMs = t.restoredAt(i)
 	if v.Paused = t.Paused(); v.RoundEnded {
 		v.Revealed = t.revealed()
 		t.conclude(v)

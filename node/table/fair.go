@@ -35,7 +35,7 @@ func (t *Table) commitment() *wirepb.Committed {
 	if t.secret == nil || t.committed == 0 {
 		return nil
 	}
-	hash := fair.Commitment(HandSeed(t.secret, t.committed), uint64(t.id), t.committed)
+	hash := fair.Commitment(HandSeed(t.secret, t.committed), uint64(t.MatchID()), t.committed)
 	c := &wirepb.Committed{Hand: t.committed, Commitment: hash[:], WaitMs: t.timing.GetIntermissionMs()}
 	if t.committed == 1 {
 		c.WaitMs = t.timing.GetNonceMs()

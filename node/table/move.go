@@ -85,6 +85,7 @@ func (t *Table) answer(i int, m *tablepb.Move) error {
 	}
 	t.clock.Credit(i)
 	t.used.idleSteps = 0
+	t.acknowledgeRestore(i)
 	t.emitStep(step)
 	if !t.clock.Conceals(secret) {
 		t.setAuto(i, false, wirepb.AutoPlayChanged_ANSWERED)

@@ -74,16 +74,16 @@ func (t *Table) Probe() *script.Task {
 		return nil
 	}
 	if a, ok := h.Pending(); ok {
-		return h.Task(t.id.String(), a, nil)
+		return h.Task(t.MatchID().String(), a, nil)
 	}
 	move, bot := t.match.GetPause().GetFailed(), t.match.GetPause().GetFailedBot()
 	for i, s := range t.seats {
 		switch number := s.Prompt.Number; {
 		case number == 0 || s.Resigned != 0:
 		case number == move.GetPrompt() && uint64(s.player) == move.GetPlayer():
-			return h.Task(t.id.String(), script.Action{Op: script.Move, Seat: i}, move.GetMove())
+			return h.Task(t.MatchID().String(), script.Action{Op: script.Move, Seat: i}, move.GetMove())
 		case number == bot.GetPrompt() && i == int(bot.GetSeat()):
-			return h.Task(t.id.String(), script.Action{Op: script.Bot, Seat: i}, nil)
+			return h.Task(t.MatchID().String(), script.Action{Op: script.Bot, Seat: i}, nil)
 		}
 	}
 	return nil
@@ -109,7 +109,7 @@ func (t *Table) Control(seat int) *script.Task {
 	}
 	var c tablepb.Command
 	if last == nil || proto.Unmarshal(last.GetCommand(), &c) != nil {
-		return h.Task(t.id.String(), script.Action{Op: script.Setup}, nil)
+		return h.Task(t.MatchID().String(), script.Action{Op: script.Setup}, nil)
 	}
-	return h.Task(t.id.String(), script.Action{Op: script.Move, Seat: seat}, c.GetMove().GetMove())
+	return h.Task(t.MatchID().String(), script.Action{Op: script.Move, Seat: seat}, c.GetMove().GetMove())
 }

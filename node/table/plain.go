@@ -42,7 +42,7 @@ func Recorded(archive []byte, games func(name string) (game.Game, bool)) (string
 		return scribed{g, s}, ok
 	}, witness{
 		needsRules: true,
-		before:     func(_ *Table, e *wirepb.ArchiveEntry, _ *tablepb.Command) { s.now = e.GetLogMs() },
+		before:     func(t *Table, e *wirepb.ArchiveEntry, _ *tablepb.Command) { s.now = e.GetLogMs() + t.witness.skew },
 	}, nil)
 	if err != nil && s.timed {
 		return "", game.Recorded{}, errNeedsTable

@@ -144,6 +144,14 @@ func (s *Show) Hear(ended, open Recording) {
 // Play goes on to what happened at a log time, or to the end of a hand that is over: nobody can be helped in it any more. It ends with a hand, so that the
 // next one does not take its place unseen. A large game may need several calls to get there.
 func (s *Show) Play(until uint64) error {
+	restored := 0 // earlier entries have another shard's log time, so they take that of the restore
+	if len(s.hands) > 0 {
+		for i, e := range s.hands[0].entries[s.applied:] {
+			if e.GetKind() == wirepb.ArchiveEntry_RESTORED {
+				restored = s.applied + i
+			}
+		}
+	}
 	for s.worked = 0; len(s.hands) > 0 && s.worked < showBytes; {
 		r := s.hands[0]
 		if s.applied == len(r.entries) {
@@ -153,7 +161,7 @@ func (s *Show) Play(until uint64) error {
 			return nil
 		}
 		e := r.entries[s.applied]
-		if e.GetLogMs() > until && !r.over {
+		if r.entries[max(s.applied, restored)].GetLogMs() > until && !r.over {
 			return nil
 		}
 		if s.t == nil {

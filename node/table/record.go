@@ -68,6 +68,8 @@ func (r *record) add(t *Table, e Entry) {
 		}})
 	case *tablepb.Command_TookOver:
 		a.Kind = wirepb.ArchiveEntry_TOOK_OVER
+	case *tablepb.Command_Restored:
+		a.Kind = wirepb.ArchiveEntry_RESTORED
 	default:
 		a.Kind = wirepb.ArchiveEntry_OTHER
 	}
@@ -98,7 +100,7 @@ func (r *record) finish(t *Table) []byte {
 		return nil // a replay needs no archive
 	}
 	a := &wirepb.HandArchive{
-		Version: archiveVersion, Table: uint64(t.id), Hand: t.hand,
+		Version: archiveVersion, Table: uint64(t.MatchID()), Hand: t.hand,
 		Snapshot: r.deal, Seed: r.seed, Entries: r.all(),
 	}
 	*r = kept

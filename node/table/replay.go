@@ -23,13 +23,21 @@ func Replay(archive []byte, g game.Game, hook func(e *wirepb.ArchiveEntry, t *Ta
 		return nil, err
 	}
 	r.keep = true
+	streams := make([][]StreamEvent, len(r.t.seats))
+	collect := func() {
+		for i := range streams {
+			streams[i] = append(streams[i], r.t.Events(i, 0)...) // an archive's streams start empty
+		}
+	}
+	r.t.witness.before = func(_ *Table, _ *wirepb.ArchiveEntry, c *tablepb.Command) {
+		if c.GetRestored() != nil { // it empties the streams
+			collect()
+		}
+	}
 	if err := r.run(hook); err != nil {
 		return nil, err
 	}
-	streams := make([][]StreamEvent, len(r.t.seats))
-	for i := range streams {
-		streams[i] = r.t.Events(i, 0) // an archive's streams start empty
-	}
+	collect()
 	return streams, nil
 }
 
@@ -81,7 +89,7 @@ func newReplayer(archive []byte, games func(string) (game.Game, bool), w witness
 	if err != nil {
 		return nil, fmt.Errorf("archive: %w", err)
 	}
-	if uint64(t.id) != a.GetTable() || t.hand+1 != a.GetHand() || t.secret != nil {
+	if uint64(t.MatchID()) != a.GetTable() || t.hand+1 != a.GetHand() || t.secret != nil {
 		return nil, fmt.Errorf("archive of table %v hand %d has a snapshot of another hand", game.TableID(a.GetTable()), a.GetHand())
 	}
 	if m.GetDataWithheld() && !t.Scripted() {
@@ -132,6 +140,9 @@ func (t *Table) replayEntry(e *wirepb.ArchiveEntry, seed [32]byte) error {
 		return err
 	}
 	t.witness.late = []Timeout{}
+	if c.GetRestored() != nil {
+		t.witness.skew += t.now - e.GetLogMs()
+	}
 	if t.witness.before != nil {
 		t.witness.before(t, e, &c)
 	}

@@ -1,6 +1,7 @@
 package table
 
 import (
+	"math"
 	"slices"
 
 	"google.golang.org/protobuf/proto"
@@ -73,7 +74,7 @@ func NewTeller(archive []byte, games func(name string) (game.Game, bool)) (*Tell
 		if dealt == nil {
 			dealt = new(t.now)
 		}
-		e.AtMs, e.Step = uint32(t.now-*dealt), uint32(r.applied)
+		e.AtMs, e.Step = uint32(min(t.now+t.witness.skew-*dealt, math.MaxUint32)), uint32(r.applied)
 		teller.events = append(teller.events, e)
 	}
 	r.t.witness = witness{
@@ -96,7 +97,7 @@ func (t *Table) told() (*Told, error) {
 	}
 	told := &Told{Players: t.Players()}
 	told.Info = &wirepb.HandInfo{
-		Table: uint64(t.id), Hand: t.hand, Opened: t.opened, Dealer: uint32(t.dealer), Scores: scores, Summary: slices.Clone(result.Summary),
+		Table: uint64(t.MatchID()), Hand: t.hand, Opened: t.opened, Dealer: uint32(t.dealer), Scores: scores, Summary: slices.Clone(result.Summary),
 	}
 	for _, s := range t.seats {
 		told.Info.Totals = append(told.Info.Totals, s.total)
@@ -185,6 +186,7 @@ type witness struct {
 	before func(*Table, *wirepb.ArchiveEntry, *tablepb.Command) // with the table as the entry finds it
 
 	late []Timeout // since the last entry began; nil outside a replay
+	skew uint64    // added to the log time, modulo 2⁶⁴, it gives a time that does not jump at a restore
 
 	needsRules bool // the replay fails for a scripted game
 }

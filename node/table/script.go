@@ -89,7 +89,7 @@ func (t *Table) Task(c *tablepb.Command) (task *script.Task, base uint64) {
 	if !ok {
 		return nil, 0
 	}
-	task = h.Task(t.id.String(), a, c.GetMove().GetMove())
+	task = h.Task(t.MatchID().String(), a, c.GetMove().GetMove())
 	task.OldLimits = !t.Budgeted()
 	return task, t.revision(h)
 }

@@ -27,7 +27,7 @@ func (t *Table) Result(hand uint32) (r game.HandResult, ok bool) {
 		return r, false
 	}
 	r = game.HandResult{
-		Key:     game.HandKey{Table: t.id, Hand: hand},
+		Key:     game.HandKey{Table: t.MatchID(), Hand: hand},
 		Game:    t.game.Name(),
 		Queue:   t.queue,
 		Stake:   t.stake,

@@ -366,6 +366,8 @@ func (t *Table) dispatch(c *tablepb.Command) {
 		t.adoptBudget()
 	case *tablepb.Command_TookOver:
 		t.tookOver()
+	case *tablepb.Command_Restored:
+		t.restart()
 	case *tablepb.Command_Settled:
 		t.settled(b.Settled.GetHand())
 	case *tablepb.Command_Freed:

@@ -41,7 +41,7 @@ func (st *State) Snapshot(guard func(func())) io.WriterTo {
 		state: st, guard: guard, uncopied: maps.Clone(st.tables), copies: make(map[game.TableID]*tablepb.Table),
 		head: &tablepb.Shard{
 			NowMs: st.now, Created: st.created, Refused: slices.Clone(st.refused),
-			UnsettledBound: uint32(st.bound), Tables: uint64(len(st.tables)),
+			UnsettledBound: uint32(st.bound), Tables: uint64(len(st.tables)), Parts: slices.Clip(st.parts),
 		},
 	}
 	return st.snapshot
@@ -133,6 +133,7 @@ func (st *State) Restore(r io.Reader) (unknown string, err error) {
 		return what, nil
 	}
 	st.now, st.created, st.refused, st.bound = head.GetNowMs(), head.GetCreated(), head.GetRefused(), int(head.GetUnsettledBound())
+	st.parts = head.GetParts()
 	for range head.GetTables() {
 		var m tablepb.Table
 		if err := readMessage(in, &m); err != nil {

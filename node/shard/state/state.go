@@ -40,6 +40,7 @@ type State struct {
 	now      uint64   // log time, milliseconds
 	created  uint64   // sequence number of the last creation
 	refused  []uint64 // sequence numbers of the last refused creations, ascending
+	parts    []byte   // of a checkpoint, since the last creation
 	bound    int      // of unsettled hands, from the last TookOver
 	tables   map[game.TableID]*table.Table
 	load            // of all tables
@@ -126,6 +127,10 @@ func (st *State) Apply(term uint64, c *tablepb.Command, raw []byte, unheard bool
 			st.applyTable(st.tables[id], term, c, raw, unheard, done)
 		}
 		return
+	case *tablepb.Command_Part:
+		st.addPart(b.Part)
+		done(nil, table.Output{Reply: &table.Reply{}})
+		return
 	case *tablepb.Command_Create:
 		t, out := st.create(game.TableID(c.GetTable()), b.Create)
 		done(t, out)
@@ -172,6 +177,7 @@ func (st *State) applyTable(t *table.Table, term uint64, c *tablepb.Command, raw
 // create makes a table. Creations must come in the order of the coordinator's numbers; a refused one
 // uses up its number too.
 func (st *State) create(id game.TableID, c *tablepb.Create) (*table.Table, table.Output) {
+	c, st.parts = withParts(c, st.parts), nil
 	switch seq := id.Seq(); {
 	case id.Shard() != st.group || uint64(id) != c.GetSpec().GetTable():
 		return nil, refusal(wirepb.Code_BAD_REQUEST, "table of another shard")
@@ -194,7 +200,7 @@ func (st *State) create(id game.TableID, c *tablepb.Create) (*table.Table, table
 	if why == "" {
 		var err error
 		if t, err = newTable(st.games.forTable(c.GetSpec().GetGame(), c.GetScript())[c.GetSpec().GetGame()], c, st.now); err != nil {
-			why, permanent = err.Error(), true
+			why, permanent = err.Error(), c.GetSpec().GetRestores() == 0 // a checkpoint is never given up
 		}
 	}
 	if why != "" {
@@ -225,6 +231,9 @@ func newTable(g game.Game, c *tablepb.Create, now uint64) (t *table.Table, err e
 			t, err = nil, fmt.Errorf("panicked with a %T", p) // its text may show secrets
 		}
 	}()
+	if c.GetSpec().GetRestores() != 0 {
+		return table.Reopen(g, c, now)
+	}
 	return table.New(g, c, now)
 }
 

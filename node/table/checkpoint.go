@@ -1,0 +1,87 @@
+package table
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/klauspost/compress/zstd"
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
+)
+
+// A checkpoint is stored data, so every later release must read it. It is one version byte, then a zstd frame with a checksum,
+// which holds the tablepb.Table without events, gateways and sessions.
+const (
+	checkpointVersion = 1
+	// MaxCheckpoint bounds the bytes of a checkpoint, compressed or not. It exceeds what the limits of package budget allow.
+	MaxCheckpoint = 128 << 20
+)
+
+// The options are valid, so neither constructor fails. Both allocate on first use.
+var (
+	compressor, _   = zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithEncoderConcurrency(2), zstd.WithWindowSize(1<<20), zstd.WithLowerEncoderMem(true))
+	decompressor, _ = zstd.NewReader(nil, zstd.WithDecoderMaxMemory(MaxCheckpoint))
+)
+
+// Checkpoint captures a correspondence match. encode may run later, while the table changes; it leaves Saved unset. ok is false
+// for a live or quarantined table. It calls the game.
+func (t *Table) Checkpoint() (encode func() game.Checkpoint, ok bool) {
+	if t.match == nil || t.quarantine != nil {
+		return nil, false
+	}
+	m := t.Message()
+	for _, s := range m.Seats {
+		s.Dropped, s.Events, s.Happened = s.Dropped+uint64(len(s.Events)), nil, nil
+		s.Gateway, s.Session = "", 0
+	}
+	m.Correspondence.Turns = nil
+	return func() game.Checkpoint { return encodeCheckpoint(m) }, true
+}
+
+func encodeCheckpoint(m *tablepb.Table) game.Checkpoint {
+	match := m.GetCorrespondence()
+	spec := &linkpb.CreateTable{
+		Restores: match.GetMatch(), Game: m.Game, GameVersion: m.GameVersion, Hands: m.Hands, Stake: m.Stake, Queue: m.Queue,
+		Key: m.Key, Owner: match.GetOwner(), Unwatched: m.Timing.GetUnwatched(), Timers: &linkpb.Timers{Correspondence: true},
+	}
+	for _, s := range m.Seats {
+		seat := &linkpb.Seat{Player: s.Player, Name: s.Name}
+		if s.Released != 0 { // the coordinator must not bind the player again
+			seat = &linkpb.Seat{}
+		}
+		spec.Seats = append(spec.Seats, seat)
+	}
+	return game.Checkpoint{
+		Match: game.TableID(match.GetMatch()), Table: game.TableID(m.Id), Changes: match.GetChanges(),
+		Spec: encode(spec), State: compressor.EncodeAll(encode(m), []byte{checkpointVersion}),
+	}
+}
+
+// errDamaged has no details, which might show hidden state.
+var errDamaged = errors.New("the checkpoint is damaged")
+
+// ReadCheckpoint decodes game.Checkpoint.State and checks that it belongs to the match.
+func ReadCheckpoint(state []byte, match game.TableID) (*tablepb.Table, error) {
+	if len(state) == 0 {
+		return nil, errDamaged
+	}
+	if state[0] != checkpointVersion {
+		return nil, fmt.Errorf("the checkpoint has version %d, and this binary reads version %d", state[0], checkpointVersion)
+	}
+	m := new(tablepb.Table)
+	raw, err := decompressor.DecodeAll(state[1:], nil)
+	if err != nil || proto.Unmarshal(raw, m) != nil || m.GetCorrespondence() == nil {
+		return nil, errDamaged
+	}
+	if own := game.TableID(m.GetCorrespondence().GetMatch()); own != match {
+		return nil, fmt.Errorf("the checkpoint belongs to match %d", uint64(own))
+	}
+	if what := versions.Unknown(m); what != "" {
+		return nil, fmt.Errorf("the checkpoint needs a newer binary: %s", what)
+	}
+	return m, nil
+}

@@ -1,0 +1,81 @@
+package table
+
+import (
+	"fmt"
+
+	"teahouse/node/table/internal/clock"
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// lostEvents is more than the events that a seat can have received after a checkpoint. A restored stream skips so many numbers,
+// so no event or prompt number from the lost future means anything at the new table.
+const lostEvents = 1 << 24
+
+// Reopen continues a correspondence match at the new table of c, whose Checkpoint must be whole. For a pinned table, g may be nil.
+func Reopen(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
+	m, err := ReadCheckpoint(c.GetCheckpoint(), game.TableID(c.GetSpec().GetRestores()))
+	if err != nil {
+		return nil, err
+	}
+	m.Id = c.GetSpec().GetTable()
+	t, err := FromMessage(m, func(string) (game.Game, bool) { return g, g != nil })
+	if err != nil { // its text may show hidden state
+		return nil, fmt.Errorf("version %d of %s cannot read the checkpoint", buildOf(g), m.GetGame())
+	}
+	t.now = nowMS
+	t.match.RestoredUnixMs, t.match.Unaware = c.GetCheckpointUnixMs(), 1<<len(t.seats)-1
+	if t.Inspect(t.restart) {
+		t.record.add(t, Entry{NowMS: nowMS, Command: &tablepb.Command{Table: m.Id, Body: &tablepb.Command_Restored{Restored: &tablepb.Restored{}}}})
+	}
+	t.compact()
+	return t, nil
+}
+
+// restart moves a match to the current log time, which is unrelated to the one before. Everything that was running starts over,
+// because a player may have to repeat a lost move. A replay does the same for a Restored command.
+func (t *Table) restart() {
+	if t.match == nil {
+		return
+	}
+	resumed := new(wirepb.TableEvent)
+	if t.Paused() { // the new leader pauses it again if its script fails too
+		resumed.Body = &wirepb.TableEvent_Paused{Paused: &wirepb.Paused{Over: true}}
+	}
+	t.match.PausedMs, t.match.Pause = 0, nil
+	t.now, t.behind = t.now+t.behind, 0
+	t.clock.Restart(t.now)
+	for i, s := range t.seats {
+		s.Attached, s.here, s.epoch = false, false, 0
+		s.stream = stream{dropped: s.stream.last() + lostEvents}
+		if s.Prompt.Number != 0 {
+			s.Prompt.Number = t.emit(i, encodePrompt(&s.Prompt, t.play.Prompt(i).Payload))
+		}
+	}
+	switch {
+	case t.timerDue == 0:
+	case t.phase != tablepb.Phase_PLAYING:
+		t.arm(max(t.timing.GetIntermissionMs(), 1))
+	case t.play != nil:
+		t.arm(max(t.clock.Pad(t.play, clock.Milliseconds(t.play.Hold()), t.secret, t.timer), 1))
+	}
+	if resumed.Turn = t.clock.Message(t.now); resumed.Turn != nil || resumed.Body != nil {
+		t.broadcast(resumed)
+	}
+}
+
+// restoredAt returns TableView.restored_unix_ms for a seat.
+func (t *Table) restoredAt(seat int) int64 {
+	if t.match.GetUnaware()&(1<<seat) == 0 {
+		return 0
+	}
+	return t.match.GetRestoredUnixMs()
+}
+
+// acknowledgeRestore stops telling a seat of the restore.
+func (t *Table) acknowledgeRestore(seat int) {
+	if t.match != nil {
+		t.match.Unaware &^= 1 << seat
+	}
+}
