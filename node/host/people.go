@@ -42,7 +42,7 @@ func (n *node) makePeople() (err error) {
 	}
 	n.people, err = people.New(people.Config{
 		People: n.store, News: n.store, Results: n.cached, Pool: n.talks, Names: names, Find: n.accounts.Find, Logger: n.log,
-		Public: func() []string { return n.roster.PublicQueues() },
+		FriendsOf: n.store.FriendsOf, Public: func() []string { return n.roster.PublicQueues() },
 		Tell: func(ctx context.Context, players []game.PlayerID, m *wirepb.Notice) []game.PlayerID {
 			return n.topics.Tell(ctx, players, m)
 		},

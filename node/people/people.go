@@ -60,6 +60,8 @@ type Config struct {
 	Names   home.Names  // required
 	// Find returns the player whose account has a name, else game.ErrNotFound. Required.
 	Find func(ctx context.Context, name string) (game.PlayerID, error)
+	// FriendsOf returns the friends of several players, without open requests. Default: one call of People.Friends for each player.
+	FriendsOf func(ctx context.Context, players []game.PlayerID) (map[game.PlayerID][]game.PlayerID, error)
 	// Public lists the queues of whose hands everybody may see what came of them. Default: none.
 	Public func() []string
 	// Tell brings a notice to players who are there, and returns those. Here says what those do. Default: nobody is there.

@@ -2,6 +2,7 @@ package people
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"teahouse/pkg/game"
@@ -27,32 +28,50 @@ func (s *Service) Moved(player game.PlayerID, now wirepb.Friend_Presence) {
 	}
 }
 
-// announce sends only the latest of each player's changes in a batch.
+// announce sends only the latest of each player's changes in a batch. One query finds the friends of the whole batch: when a node
+// fails or returns, all players whose home changes are announced at once.
 func (s *Service) announce(moves []move) {
-	for i, m := range moves {
-		if !slices.ContainsFunc(moves[i+1:], func(later move) bool { return later.player == m.player }) {
-			s.notifyFriends(m)
+	latest := make(map[game.PlayerID]wirepb.Friend_Presence, len(moves))
+	for _, m := range moves {
+		latest[m.player] = m.now
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), withinPush)
+	defer cancel()
+	friends, err := s.friendsOf(ctx, slices.Collect(maps.Keys(latest)))
+	if err != nil {
+		s.cfg.Logger.Warn("cannot notify friends of changes of presence", "players", len(latest), "error", err)
+	}
+	for player, now := range latest {
+		if len(friends[player]) > 0 {
+			s.notify(friends[player], move{player, now})
 		}
 	}
 }
 
-func (s *Service) notifyFriends(m move) {
+func (s *Service) notify(friends []game.PlayerID, m move) {
 	ctx, cancel := context.WithTimeout(context.Background(), withinPush)
 	defer cancel()
-	all, err := s.cfg.People.Friends(ctx, m.player)
-	if err != nil {
-		s.cfg.Logger.Warn("cannot notify friends of a player's presence", "player", m.player, "error", err)
-		return
+	friend := &wirepb.Friend{Player: uint64(m.player), Name: s.cfg.Names.Of(ctx, m.player)[m.player], State: wirepb.Friend_FRIENDS, Presence: m.now}
+	s.seat(ctx, friend)
+	s.cfg.Tell(ctx, friends, &wirepb.Notice{Body: &wirepb.Notice_Friend{Friend: friend}})
+}
+
+// friendsOf calls Config.FriendsOf, or without it asks for each player.
+func (s *Service) friendsOf(ctx context.Context, players []game.PlayerID) (map[game.PlayerID][]game.PlayerID, error) {
+	if s.cfg.FriendsOf != nil {
+		return s.cfg.FriendsOf(ctx, players)
 	}
-	var friends []game.PlayerID
-	for _, f := range all {
-		if f.State == game.Friends {
-			friends = append(friends, f.Player)
+	friends := make(map[game.PlayerID][]game.PlayerID)
+	for _, player := range players {
+		all, err := s.cfg.People.Friends(ctx, player)
+		if err != nil {
+			return friends, err
+		}
+		for _, f := range all {
+			if f.State == game.Friends {
+				friends[player] = append(friends[player], f.Player)
+			}
 		}
 	}
-	if len(friends) > 0 {
-		friend := &wirepb.Friend{Player: uint64(m.player), Name: s.cfg.Names.Of(ctx, m.player)[m.player], State: wirepb.Friend_FRIENDS, Presence: m.now}
-		s.seat(ctx, friend)
-		s.cfg.Tell(ctx, friends, &wirepb.Notice{Body: &wirepb.Notice_Friend{Friend: friend}})
-	}
+	return friends, nil
 }

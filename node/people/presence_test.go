@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -50,6 +51,46 @@ func TestPresenceStorm(t *testing.T) {
 			if got, _ := last.Load(player); got != wirepb.Friend_ONLINE {
 				t.Fatalf("player %d is shown as %v", player, got)
 			}
+		}
+	})
+}
+
+// When a node fails, its players' new homes announce all of them at once. That must not take a query for each.
+func TestPresenceSharesQueries(t *testing.T) {
+	cfg := newRig(t).cfg
+	synctest.Test(t, func(t *testing.T) {
+		var queries, told atomic.Int64
+		cfg.Pool, cfg.People = fullPool{}, oneFriend{}
+		cfg.Names.Stored = func(context.Context, []game.PlayerID) (map[game.PlayerID]string, error) { return nil, nil }
+		cfg.FriendsOf = func(_ context.Context, players []game.PlayerID) (map[game.PlayerID][]game.PlayerID, error) {
+			queries.Add(1)
+			time.Sleep(time.Millisecond)
+			friends := make(map[game.PlayerID][]game.PlayerID)
+			for _, p := range players {
+				if p%2 == 0 {
+					friends[p] = []game.PlayerID{p + 1}
+				}
+			}
+			return friends, nil
+		}
+		cfg.Tell = func(_ context.Context, to []game.PlayerID, n *wirepb.Notice) []game.PlayerID {
+			if p := game.PlayerID(n.GetFriend().GetPlayer()); len(to) != 1 || to[0] != p+1 {
+				t.Errorf("the presence of player %d goes to %v", p, to)
+			}
+			told.Add(1)
+			return to
+		}
+		s, err := New(cfg)
+		if err != nil {
+			t.Fatal(err)
+		}
+		const players = 3000
+		for player := range game.PlayerID(players) {
+			s.Moved(player, wirepb.Friend_ONLINE)
+		}
+		time.Sleep(time.Minute)
+		if most := int64(players/maxMoves + 2*presenceLanes); told.Load() != players/2 || queries.Load() > most {
+			t.Errorf("%d notices after %d queries, want %d after at most %d", told.Load(), queries.Load(), players/2, most)
 		}
 	})
 }

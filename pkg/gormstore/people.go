@@ -57,6 +57,26 @@ func (s *Store) Friends(ctx context.Context, player game.PlayerID) (all []game.F
 	return all, nil
 }
 
+// FriendsOf returns the friends of several players in one query, in order of their ids and without open requests.
+func (s *Store) FriendsOf(ctx context.Context, players []game.PlayerID) (map[game.PlayerID][]game.PlayerID, error) {
+	ids := make([]int64, len(players))
+	for i, p := range players {
+		ids[i] = int64(p)
+	}
+	var rows []friend
+	err := s.read(ctx, func(db *gorm.DB) error {
+		return db.Where("player IN ? AND state = ?", ids, game.Friends).Order("player, other").Find(&rows).Error
+	})
+	if err != nil {
+		return nil, fmt.Errorf("gormstore: friends of %d players: %w", len(players), err)
+	}
+	friends := make(map[game.PlayerID][]game.PlayerID)
+	for _, r := range rows {
+		friends[game.PlayerID(r.Player)] = append(friends[game.PlayerID(r.Player)], game.PlayerID(r.Other))
+	}
+	return friends, nil
+}
+
 // between is a transaction about two players: it holds the lock of their pair, so nobody else changes how they stand.
 type between struct {
 	tx    *gorm.DB

@@ -1,6 +1,7 @@
 package storetest
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -15,6 +16,21 @@ func wantFriends(t *testing.T, s Store, player game.PlayerID, want ...game.Frien
 	t.Helper()
 	if got, err := s.Friends(t.Context(), player); err != nil || !slices.Equal(got, want) {
 		t.Errorf("friends of %d: %v, %v; want %v", player, got, err, want)
+	}
+	bulk, ok := s.(interface {
+		FriendsOf(context.Context, []game.PlayerID) (map[game.PlayerID][]game.PlayerID, error)
+	})
+	if !ok {
+		return
+	}
+	var accepted []game.PlayerID
+	for _, f := range want {
+		if f.State == game.Friends {
+			accepted = append(accepted, f.Player)
+		}
+	}
+	if got, err := bulk.FriendsOf(t.Context(), []game.PlayerID{1, 2, player}); err != nil || !slices.Equal(got[player], accepted) {
+		t.Errorf("friends of %d, read in bulk: %v, %v; want %v", player, got[player], err, accepted)
 	}
 }
 
