@@ -99,7 +99,7 @@ func (d *Detector) all() (all []*Watch) {
 // Tick suspects the leaders that have become too silent by the transport's clock.
 func (d *Detector) Tick() {
 	for _, w := range d.all() {
-		if leader, _, _ := w.replica.Leader(); leader != "" && w.silence() >= w.replica.Timings().doubt() && w.votersCanTell() {
+		if leader, _, _ := w.replica.Leader(); leader != "" && leader != d.net.Self() && w.silence() >= w.replica.Timings().doubt() && w.votersCanTell() {
 			w.suspect(leader)
 		}
 	}
