@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
+	"runtime/debug"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -22,6 +23,14 @@ import (
 // errBroken says that a promise did not hold; what it was stands in the report.
 var errBroken = errors.New("the audit is not clean; see the summary above")
 
+// collectRarely trades memory for fewer garbage collections, unless GOGC is set. With thousands of players, a collection delays
+// their answers by hundreds of milliseconds, which the report would blame on the cluster.
+func collectRarely() {
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(400)
+	}
+}
+
 func swarmCommand(p *process.Process) *cobra.Command {
 	var cfg swarm.Config
 	var out outputs
@@ -30,6 +39,7 @@ func swarmCommand(p *process.Process) *cobra.Command {
 		Use: "swarm", Short: "Run a load test with simulated players and audit the result", Args: cobra.NoArgs,
 		Example: "  bench swarm --players 200 --duration 30s\n  bench swarm --addr https://play.example.org --pace 10s --duration 12h",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
+			collectRarely()
 			run := report.Begin()
 			if !cmd.Flags().Changed("grace") {
 				cfg.Grace = 0 // the default, which the wind-down may extend
