@@ -78,6 +78,10 @@ func (s *session) call(c *wirepb.Call, now time.Time) {
 		s.hub.watch(s, c)
 		return
 	}
+	if c.Method == methodDetach {
+		s.detach(c)
+		return
+	}
 	s.hub.up.Call(req, method.Scope, func(r *linkpb.Response) { s.answered(c, from, r) })
 }
 
@@ -177,8 +181,15 @@ func (s *session) answered(c *wirepb.Call, from uint64, r *linkpb.Response) {
 	}
 	s.mu.Lock()
 	s.calls--
-	gone := s.out.closing
+	gone, before := s.out.closing, s.stream.table
+	if s.stream.waiting { // its table's next leader ends the attachment, unless this session confirms it
+		before = 0
+	}
 	s.learnLocked(c, from, r, now)
+	var abandoned game.TableID
+	if c.Method == methodAttach && attaches(r.Code) {
+		abandoned = s.stream.abandoned(before, game.TableID(c.Table))
+	}
 	switch {
 	case r.Code == wirepb.Code_SESSION_FORGOTTEN:
 		// No reply: the client resumes and resends whatever is unanswered.
@@ -209,6 +220,7 @@ func (s *session) answered(c *wirepb.Call, from uint64, r *linkpb.Response) {
 	if gone && c.Method == methodAttach && attaches(r.Code) {
 		s.tellGone(game.TableID(c.Table)) // the table learned of this session too late
 	}
+	s.tellDetached(abandoned)
 	s.reattach()
 }
 
@@ -239,7 +251,9 @@ func (s *session) learnLocked(c *wirepb.Call, from uint64, r *linkpb.Response, n
 		if _, heard := s.stream.attached(game.TableID(c.Table), from, false, r.Code); heard {
 			s.waitingLocked(game.TableID(c.Table), true, now)
 		}
-		if attaches(r.Code) {
+		if attaches(r.Code) && s.stream.table == game.TableID(c.Table) {
+			m := &wirepb.AttachReply{}
+			s.stream.correspondence = proto.Unmarshal(r.Payload, m) == nil && m.Match != 0
 			// A client that reconnects on the result screen resumes a table that its login did not name, and no
 			// further push will say that it is released.
 			s.stream.released = from > 0 && s.binding.told != s.stream.table || s.stream.released && again
@@ -351,10 +365,12 @@ func (s *session) reattached(table game.TableID, last uint64, r *linkpb.Response
 			Detached: &wirepb.Detached{Table: uint64(table), Code: r.Code},
 		}}, now)
 	}
-	gone := s.out.closing && !s.left
+	gone, elsewhere := s.out.closing && !s.left, s.stream.table != table
 	s.mu.Unlock()
 	if gone && attaches(r.Code) {
 		s.tellGone(table)
+	} else if elsewhere && attaches(r.Code) {
+		s.tellDetached(table)
 	}
 	// The sweep retries what failed temporarily; what became necessary in the meantime starts at
 	// once.

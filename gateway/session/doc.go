@@ -17,6 +17,9 @@
 // has logged in with one is told by the first read. Two more are about its table: Waiting, when nobody
 // runs it for longer than a moment, with its counterpart once it is heard again, and Moving.
 //
+// A session follows one table: that of the client's latest successful attach, until table.detach. The previous table is told, and treats the
+// player as disconnected (see tellDetached). Correspondence matches use the same stream, and never the binding.
+//
 // It measures the round trip to a client that sits at a table, by a Ping beside what is sent anyway, and
 // tells it with each attach and move to the table, which gives the seat that much more time (see lag).
 // Nobody else is told, and no log.

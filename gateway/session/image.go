@@ -63,7 +63,10 @@ func (s *session) callerLocked(now time.Time) *imagepb.Caller {
 	c := s.caller
 	m := &imagepb.Caller{
 		Player: uint64(s.player), Epoch: s.epoch.Load(), Lobby: s.lobby.Load(),
-		Stream:  &imagepb.Stream{Table: uint64(c.stream.table), Last: c.stream.last, Rewind: c.stream.rewind, Waiting: c.stream.waiting, Released: c.stream.released},
+		Stream: &imagepb.Stream{
+			Table: uint64(c.stream.table), Last: c.stream.last, Rewind: c.stream.rewind, Waiting: c.stream.waiting, Released: c.stream.released,
+			Correspondence: c.stream.correspondence,
+		},
 		Binding: &imagepb.Binding{Ticket: c.binding.ticket, Newest: c.binding.newest, Told: uint64(c.binding.told), News: c.binding.news},
 		Room:    c.room.code, RoomRevision: c.room.revision,
 		Calls: int64(c.often.Left(now)), Attaches: int64(c.attach.Left(now)), Hints: int64(c.hints.Left(now)),
@@ -130,8 +133,8 @@ func (s *session) adoptCaller(m *imagepb.Caller, now time.Time) {
 	c := &caller{
 		stream: stream{
 			table: game.TableID(m.Stream.GetTable()), last: m.Stream.GetLast(), rewind: m.Stream.GetRewind(), waiting: m.Stream.GetWaiting(),
-			released: m.Stream.GetReleased(),
-			wanted:   m.Stream.GetTable() != 0, // what was pushed meanwhile went to nobody
+			released: m.Stream.GetReleased(), correspondence: m.Stream.GetCorrespondence(),
+			wanted: m.Stream.GetTable() != 0, // what was pushed meanwhile went to nobody
 		},
 		binding: binding{ticket: m.Binding.GetTicket(), newest: m.Binding.GetNewest(), told: game.TableID(m.Binding.GetTold()), news: m.Binding.GetNews()},
 		room:    membership{m.Room, m.RoomRevision},

@@ -85,10 +85,12 @@ func (s *session) confirmed(table game.TableID, next uint64, now time.Time) {
 	case s.stream.hear():
 		s.waitingLocked(table, true, now)
 	}
-	gone := s.out.closing && !s.left
+	gone, elsewhere := s.out.closing && !s.left, s.stream.table != table
 	s.mu.Unlock()
 	if gone { // the leader may have kept the attachment without hearing of the session's end
 		s.tellGone(table)
+	} else if elsewhere && next != 0 {
+		s.tellDetached(table)
 	}
 	s.reattach()
 }

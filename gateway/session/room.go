@@ -24,7 +24,7 @@ func (s *session) roomLocked(m *wirepb.Room, now time.Time) bool {
 		return false
 	}
 	s.room = membership{m.GetCode(), m.GetRevision()}
-	if m.GetTicket() > s.binding.newest { // the host has started: the ticket is this player's, too
+	if m.GetTicket() > s.binding.newest && !m.GetPlay().GetCorrespondence() { // the host has started: the live ticket is this player's, too
 		s.binding.holds(m.GetTicket(), 0, now)
 	}
 	return true

@@ -463,6 +463,10 @@ func (s *session) noticeLocked(p *linkpb.Push, now time.Time) bool {
 	if err := proto.Unmarshal(p.Payload, n); err != nil {
 		return false
 	}
+	if m := n.GetDetached(); m != nil && p.Table != 0 { // see tellDetached
+		s.stream.wanted = s.stream.wanted || game.TableID(p.Table) == s.stream.table
+		return false
+	}
 	if m := n.GetProgress(); m != nil && !s.binding.waits(m.Ticket) {
 		return false
 	}

@@ -13,11 +13,13 @@ type stream struct {
 	last    uint64       // number of the last event or snapshot forwarded
 	rewind  bool         // accept the next snapshot whatever its number
 	open    int          // attaches in flight, the client's and ours
-	opening game.TableID // the client's last attach, answered or not
+	opening game.TableID // the client's last attach, answered or not, unless it has detached since
 	wanted  bool         // attach again once none is in flight
 	waiting bool         // the client was told that nobody runs the table
 	// released means that the table has released the player, who may still be looking at the result.
 	released bool
+	// correspondence means that the table is a correspondence match, at which the player does not count as playing.
+	correspondence bool
 }
 
 // verdict is what to do with a push.
@@ -113,6 +115,8 @@ func (s *stream) attached(table game.TableID, last uint64, own bool, code wirepb
 		return false, false // the client has gone to another table since
 	}
 	switch {
+	case table != s.table && s.opening == s.table:
+		// A later attach or a detach of the client has overtaken this one.
 	case attaches(code):
 		heard = s.hear() && table == s.table
 		if !own {
@@ -130,6 +134,27 @@ func (s *stream) attached(table game.TableID, last uint64, own bool, code wirepb
 	return false, heard
 }
 
+// abandoned returns the table that is attached but not followed after a successful attach of the client, or 0. before is the table that
+// the stream followed until the answer.
+func (s *stream) abandoned(before, asked game.TableID) game.TableID {
+	switch {
+	case asked != s.table:
+		return asked
+	case before != s.table:
+		return before
+	}
+	return 0
+}
+
+// detach takes the client's table.detach, which also cancels its attach in flight. It reports whether the stream followed the table.
+func (s *stream) detach(table game.TableID) (followed bool) {
+	followed = table == s.table
+	if s.end(table); s.opening == table {
+		s.opening = s.table
+	}
+	return followed
+}
+
 // attaches reports whether an attach that was answered with code has taken effect.
 func attaches(code wirepb.Code) bool {
 	return code == wirepb.Code_OK || code == wirepb.Code_RESUME_INVALID
@@ -138,6 +163,6 @@ func attaches(code wirepb.Code) bool {
 // end forgets the table, if it is the current one.
 func (s *stream) end(table game.TableID) {
 	if table == s.table {
-		*s = stream{open: s.open, opening: s.opening}
+		*s = stream{open: s.open, opening: s.opening, wanted: s.wanted && s.open > 0} // see led
 	}
 }

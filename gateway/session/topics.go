@@ -61,12 +61,12 @@ func newTopics(random func() uint64) topics {
 	return topics{book: topic.NewBook(random), more: make(chan struct{}, 1), missed: make(map[game.PlayerID]bool)}
 }
 
-// doing is what the client does, as his friends are told it.
+// doingLocked is what the player's friends are told that the client does.
 func (s *session) doingLocked() linkpb.Doing {
 	switch {
 	case s.state != open || s.out.closing:
 		return linkpb.Doing_AWAY
-	case s.stream.table != 0 && !s.stream.released:
+	case s.stream.table != 0 && !s.stream.released && !s.stream.correspondence:
 		return linkpb.Doing_PLAYING
 	case s.binding.ticket != 0:
 		return linkpb.Doing_WAITING

@@ -99,6 +99,8 @@ func (s *Shard) handleTable(from string, req *linkpb.Request, reply func(*linkpb
 			Player: req.GetPlayer(), Epoch: req.GetEpoch(), Gateway: from, Session: req.GetSession(), LastEvent: m.GetLastEvent(),
 			LagMs: s.cfg.lag(req),
 		}}
+	case "table.detach":
+		return s.handleDetach(req, reply)
 	case "table.talk":
 		return s.handleTalk(req, reply)
 	case "table.report":

@@ -47,7 +47,7 @@ func (t *Table) attach(a *tablepb.Attach) {
 func (t *Table) catchUp(i int, after uint64, view []byte) {
 	s := t.seats[i]
 	last := s.stream.last()
-	t.reply(encode(&wirepb.AttachReply{Seat: uint32(i), NextNumber: s.number + 1, LastEvent: last}), nil)
+	t.reply(encode(&wirepb.AttachReply{Seat: uint32(i), NextNumber: s.number + 1, LastEvent: last, Match: t.opened.GetMatch()}), nil)
 	switch {
 	case after > last:
 		t.out.Reply.Code = wirepb.Code_RESUME_INVALID
