@@ -82,7 +82,7 @@ type Hooks struct {
 	Departed func()
 	// Noticed gets news of the tables that the client has attached to: Waiting, if nobody runs one for
 	// longer than a moment, and that it is over once that was told; and Moving. There is nothing to be
-	// done: what was sent is not lost. It also gets what people say and do (Said, Friend, Invited, News), Missed and Maintenance.
+	// done: what was sent is not lost. It also gets what people say and do (Said, Friend, Invited, News), MatchChanged, Missed and Maintenance.
 	Noticed func(*wirepb.Notice)
 	// MoveAnswered is called once per move with the code of its definite answer and the time from
 	// the first send to that answer, resends included.

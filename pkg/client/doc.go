@@ -14,9 +14,11 @@
 //	}
 //
 // After a broken connection it dials again with exponential back-off and full jitter, resumes with
-// its token, attaches to its tables after the last event and resends unanswered moves under their
+// its token, attaches to its table after the last event and resends unanswered moves under their
 // old numbers. So a table's events arrive exactly once, in order, and a move counts once. Event.At
 // says when something happened, so that a countdown is right after a resume too.
+//
+// A player may also have correspondence matches: see [Client.Matches] and its example. A client follows one table at a time.
 //
 // A gateway is reached over TCP, TLS or WebSocket, as the URL in Config.Addr says (see package endpoint).
 //

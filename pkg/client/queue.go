@@ -72,6 +72,9 @@ func (c *Client) Room() *wirepb.Room {
 // until the answer is definite. It returns the room as it is then.
 //
 //	room, err := c.AskRoom(ctx, &wirepb.RoomEnterRequest{Code: 123456})
+//
+// In a room whose play has Correspondence, set that field of RoomReadyRequest and RoomStartRequest too. The start closes the room, and
+// Matches lists the match.
 func (c *Client) AskRoom(ctx context.Context, request proto.Message) (*wirepb.Room, error) {
 	err, waited := wait(ctx, c, func(done func(error)) *engine.Request { return c.engine.RoomAsk(request, done) })
 	if waited != nil {

@@ -46,13 +46,14 @@ type scripted struct {
 	lostAt time.Time // when something happened that may have ended the connection
 	conn   net.Conn  // the gateway's end
 	old    net.Conn  // of the connection before
-	table  *Table    // at which the user sits
-	stop   func()    // ends his reading for now
-	idle   bool      // he does not read
+	idle   bool      // the user does not read
 	told   uint64    // what a gateway's clock said last
 
 	mu      sync.Mutex
 	client  *Client
+	tables  []*Table // attached and not over; the current one is last
+	reading context.Context
+	stop    func() // ends reading
 	dialErr error
 	did     vectors.Did
 	ended   bool // told
@@ -67,8 +68,9 @@ type ask struct {
 }
 
 func newScripted(t *testing.T, start vectors.Start) *scripted {
-	s := &scripted{t: t, asks: make(chan ask), lostAt: time.Now(), given: map[string]context.CancelFunc{}, stop: func() {}}
+	s := &scripted{t: t, asks: make(chan ask), lostAt: time.Now(), given: map[string]context.CancelFunc{}}
 	s.ctx, s.cancel = context.WithCancel(t.Context())
+	s.reading, s.stop = context.WithCancel(s.ctx)
 	go func() {
 		c, err := Dial(s.ctx, Config{
 			Addr: "192.0.2.1:1", Name: start.Name, Token: start.Token, MaxEvents: cmp.Or(start.Keeps, 1024), Seed: 1, Dial: s.dial,
@@ -208,14 +210,16 @@ func (s *scripted) Do(o *vectors.Op, request proto.Message) {
 		})
 	case o.Sit != nil:
 		go s.sit(ctx, game.TableID(o.Table))
+	case o.Detach != nil:
+		s.table(o).Detach()
 	case o.Move != nil:
-		tab := s.table
+		tab := s.table(o)
 		later(func() (told vectors.Told, err error) {
 			told.Number, err = tab.move(ctx, request.(*wirepb.MoveRequest))
 			return told, err
 		})
 	case o.Leave != nil:
-		tab := s.table
+		tab := s.table(o)
 		later(func() (told vectors.Told, err error) { return told, tab.Leave(ctx) })
 	case o.Call != nil:
 		call := c.Call
@@ -227,9 +231,13 @@ func (s *scripted) Do(o *vectors.Op, request proto.Message) {
 		s.given[o.GiveUp]()
 	case o.Read != nil:
 		s.idle = !*o.Read
-		if s.stop(); !s.idle {
-			s.read()
+		s.mu.Lock()
+		s.stop()
+		s.reading, s.stop = context.WithCancel(s.ctx)
+		for _, tab := range s.tables {
+			s.read(tab)
 		}
+		s.mu.Unlock()
 	}
 	synctest.Wait()
 }
@@ -249,21 +257,26 @@ func (s *scripted) sit(ctx context.Context, id game.TableID) {
 		return
 	}
 	s.mu.Lock()
-	s.table = tab
-	s.mu.Unlock()
-	if !s.idle {
-		s.read()
+	defer s.mu.Unlock()
+	if !slices.Contains(s.tables, tab) {
+		s.tables = append(s.tables, tab)
+		s.read(tab)
 	}
 }
 
-// read takes events until stop is called.
-func (s *scripted) read() {
-	tab := s.table
-	if tab == nil {
+// table returns the table that an action names.
+func (s *scripted) table(o *vectors.Op) *Table {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.tables[slices.IndexFunc(s.tables, func(t *Table) bool { return uint64(t.ID()) == o.Table })]
+}
+
+// read takes events until stop is called, unless the user does not read. The caller holds mu.
+func (s *scripted) read(tab *Table) {
+	if s.idle {
 		return
 	}
-	ctx, cancel := context.WithCancel(s.ctx)
-	s.stop = cancel
+	ctx := s.reading
 	go func() {
 		for {
 			e, err := tab.Receive(ctx)
@@ -283,11 +296,11 @@ func (s *scripted) read() {
 
 // over tells that a table has ended, unless that is the session's end, or asked for.
 func (s *scripted) over(id game.TableID, err error) {
-	if s.client.Err() == nil && !errors.Is(err, ErrLeft) && s.ctx.Err() == nil {
+	if s.client.Err() == nil && !errors.Is(err, ErrLeft) && !errors.Is(err, ErrDetached) && s.ctx.Err() == nil {
 		s.tell(vectors.Told{Over: uint64(id), Code: codeName(err)})
 	}
 	s.mu.Lock()
-	s.table = nil
+	s.tables = slices.DeleteFunc(s.tables, func(t *Table) bool { return t.ID() == id })
 	s.mu.Unlock()
 }
 
@@ -313,7 +326,7 @@ func (s *scripted) Did() vectors.Did {
 
 func (s *scripted) Now() (now vectors.Now) {
 	s.mu.Lock()
-	c, tab := s.client, s.table
+	c, tables := s.client, slices.Clone(s.tables)
 	s.mu.Unlock()
 	if c == nil {
 		return now
@@ -328,7 +341,7 @@ func (s *scripted) Now() (now vectors.Now) {
 			now.Clock = int64(s.told) + time.Since(at).Milliseconds()
 		}
 	}
-	if tab != nil {
+	for _, tab := range tables {
 		now.Seat = uint64(tab.seat.Seat())
 		now.Attached, _ = tab.seat.Ready()
 	}

@@ -43,8 +43,13 @@ type Table struct {
 // ErrLeft is returned after Leave.
 var ErrLeft = engine.ErrLeft
 
+// ErrDetached is returned after Detach, or after another table has been attached.
+var ErrDetached = engine.ErrDetached
+
 // Attach points the seat's stream at this client and returns when the table has answered. The
-// stream starts with the first event. Attaching again returns the same Table.
+// stream starts with the first event or a snapshot. Attaching again returns the same Table.
+//
+// A client follows one table, so a successful Attach detaches the previous one. To go back, attach to it again, which returns a new Table.
 func (c *Client) Attach(ctx context.Context, id game.TableID) (*Table, error) {
 	fresh := &Table{c: c, id: id, wake: make(chan struct{}, 1)}
 	c.mu.Lock()
@@ -63,6 +68,21 @@ func (c *Client) Attach(ctx context.Context, id game.TableID) (*Table, error) {
 
 func (t *Table) ID() game.TableID { return t.id }
 
+// Match is the id of the table's correspondence match; 0 at a live table.
+func (t *Table) Match() uint64 {
+	t.c.mu.Lock()
+	defer t.c.mu.Unlock()
+	return uint64(t.seat.Match())
+}
+
+// Detach stops following the table, which treats the player as disconnected. The player keeps the seat. A Move that has been sent
+// still gets its answer.
+func (t *Table) Detach() {
+	t.c.mu.Lock()
+	defer t.c.unlock()
+	t.seat.Detach()
+}
+
 // Seat is the player's seat, from 0.
 func (t *Table) Seat() int {
 	t.c.mu.Lock()
@@ -71,7 +91,7 @@ func (t *Table) Seat() int {
 }
 
 // Receive returns the next event, in order, each once. Errors: that of ctx, the client's end, a
-// definite refusal by the table (which carries a code), and ErrLeft.
+// definite refusal by the table (which carries a code), ErrDetached and ErrLeft.
 func (t *Table) Receive(ctx context.Context) (Event, error) {
 	for {
 		t.c.mu.Lock()

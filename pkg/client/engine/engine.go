@@ -79,7 +79,7 @@ type Output struct {
 	Timers  []Timer
 	Done    []func()         // to be called without the lock that guards the Engine
 	Changed bool             // something that callers wait for has changed
-	Notices []*wirepb.Notice // news of tables in use for their users: Waiting, told and taken back in turns, and Moving; of people; and Maintenance
+	Notices []*wirepb.Notice // news of tables in use for their users: Waiting, told and taken back in turns, and Moving; of people; MatchChanged; and Maintenance
 }
 
 // Timer asks for Fire to be called, like any method of the Engine, once the time has passed.
@@ -132,7 +132,7 @@ func LoggedIn(method string, r *wirepb.Reply) (*wirepb.LoginReply, error) {
 	return login, decode(method, r, login)
 }
 
-// Up takes in a new connection, on which login was the answer, and attaches the tables on it. It takes
+// Up takes in a new connection, on which login was the answer, and attaches the current table on it. It takes
 // the place of the present one, if there is one: see Hold.
 func (e *Engine) Up(login *wirepb.LoginReply) (resumed bool) {
 	resumed = e.gen > 0
@@ -274,7 +274,7 @@ func (e *Engine) WhyUnqueued() wirepb.Code { return e.queue.why }
 // Stats are the present figures.
 func (e *Engine) Stats() Stats { return e.stats }
 
-// sorted lists the tables by id, so that equal inputs give equal outputs.
+// sorted lists the tables by their latest use, so that equal inputs give equal outputs.
 func (e *Engine) sorted() []*Table {
 	all := make([]*Table, 0, len(e.tables))
 	for _, t := range e.tables {

@@ -102,7 +102,9 @@ func TestRelease(t *testing.T) {
 	if calls[0].Table != uint64(other) {
 		t.Errorf("attached to %v", game.TableID(calls[0].Table))
 	}
-	tab.Receive() // it was woken
+	tab.Receive() // it was woken, but must not take the stream from the other table
+	r.sent()
+	r.answer(calls[0], wirepb.Code_NOT_SEATED, nil)
 	if c := r.sent("table.attach")[0]; c.Table != uint64(table) {
 		t.Errorf("attached to %v", game.TableID(c.Table))
 	}

@@ -153,6 +153,9 @@ func (e *Engine) notice(p *wirepb.Push) {
 			t.waiting = !b.Waiting.Over
 			e.out.Notices = append(e.out.Notices, n)
 		}
+	case *wirepb.Notice_MatchChanged:
+		e.matchChanged(b.MatchChanged)
+		e.out.Notices = append(e.out.Notices, n)
 	case *wirepb.Notice_Maintenance:
 		e.out.Notices = append(e.out.Notices, n)
 	case *wirepb.Notice_Moving:

@@ -22,6 +22,7 @@ type Request struct {
 	resp    proto.Message          // nil = nobody needs it
 	once    bool                   // the first answer counts, even if not definite
 	lane    *lane                  // nil = it waits for no other request
+	moves   *moves                 // of a move's seat; else nil
 	open    func(error)            // gets each answer that is not definite; may be nil
 	doubt   func()                 // called if it is given up after an attempt; may be nil
 	done    func(error)            // called within the Engine, once, with the answer
@@ -62,8 +63,7 @@ func (r *Request) advance() {
 		err = r.e.err
 	}
 	if err != nil && r.unknown {
-		// Not a refusal, whatever code the end of the client or table carries.
-		err = fmt.Errorf("%w: %w", game.Errorf(wirepb.Code_OUTCOME_UNKNOWN, "%s was abandoned", r.method), err)
+		err = r.abandoned(err)
 	}
 	if err != nil {
 		r.end(err)
@@ -82,6 +82,11 @@ func (r *Request) advance() {
 	r.id, r.flying, r.sent = e.nextID, true, true
 	e.calls[r.id] = r
 	e.out.Calls = append(e.out.Calls, &wirepb.Call{Id: r.id, Method: r.method, Table: uint64(r.table), Payload: payload})
+}
+
+// abandoned is the error of a request in doubt. It is no refusal, whatever code the end of the client or table carries.
+func (r *Request) abandoned(why error) error {
+	return fmt.Errorf("%w: %w", game.Errorf(wirepb.Code_OUTCOME_UNKNOWN, "%s was abandoned", r.method), why)
 }
 
 // answered handles the outcome of one attempt: an answer, or a broken connection.

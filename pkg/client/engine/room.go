@@ -33,6 +33,7 @@ func (e *Engine) RoomAsk(request proto.Message, done func(error)) *Request {
 		request.ProtoReflect().Set(number, protoreflect.ValueOfUint64(n))
 		return request
 	}
+	dissolves := method == "room.start" && e.Room().GetPlay().GetCorrespondence()
 	return e.queueCommand(method, build, reply, func(doubt bool, err error) {
 		if reply.Room != nil {
 			e.takeRoom(reply.Room)
@@ -40,6 +41,9 @@ func (e *Engine) RoomAsk(request proto.Message, done func(error)) *Request {
 		// It was done under an earlier login, and the answer was lost.
 		if doubt && repeated(game.CodeOf(err, wirepb.Code_OK), reply.GetRoom()) {
 			err = nil
+		}
+		if doubt && dissolves && game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_NO_ROOM {
+			err = game.Errorf(wirepb.Code_OUTCOME_UNKNOWN, "the room has closed: match.list shows whether its match has started")
 		}
 		e.later(func() { done(err) })
 	})
@@ -86,7 +90,7 @@ func (e *Engine) takeRoom(m *wirepb.Room) {
 		return
 	}
 	e.room = m
-	if m.GetTicket() != 0 && e.queue.ticket == 0 && e.queue.table == 0 {
+	if m.GetTicket() != 0 && e.queue.ticket == 0 && e.queue.table == 0 && !m.GetPlay().GetCorrespondence() {
 		e.queue.ticket, e.queue.lost = m.GetTicket(), false
 	}
 	if table := game.TableID(m.GetTable()); table != 0 && table != e.queue.newest {

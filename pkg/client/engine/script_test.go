@@ -42,9 +42,9 @@ type scripted struct {
 	now    time.Duration
 	timers []timer
 
-	asked map[string]*engine.Request // by Op.As
-	table *engine.Table              // at which the user sits
-	idle  bool                       // he does not read
+	asked  map[string]*engine.Request // by Op.As
+	tables []*engine.Table            // that are not over; the current one is last
+	idle   bool                       // the user does not read
 }
 
 type stage int
@@ -155,13 +155,17 @@ func (c *scripted) Do(o *vectors.Op, request proto.Message) {
 	case o.Cancel != nil:
 		c.asked[o.As] = c.engine.CancelTicket(request.(*wirepb.CancelRequest).Ticket, answer)
 	case o.Sit != nil:
-		c.table = c.engine.Use(game.TableID(o.Table), reader{c})
+		t := c.engine.Use(game.TableID(o.Table), reader{c})
+		c.drop(t)
+		c.tables = append(c.tables, t)
+	case o.Detach != nil:
+		c.table(o).Detach()
 	case o.Move != nil:
-		c.asked[o.As] = c.table.Move(request.(*wirepb.MoveRequest), func(number uint64, _ bool, err error) {
+		c.asked[o.As] = c.table(o).Move(request.(*wirepb.MoveRequest), func(number uint64, _ bool, err error) {
 			c.tell(vectors.Told{Answer: o.As, Number: number, Code: codeOf(err)})
 		})
 	case o.Leave != nil:
-		c.asked[o.As] = c.table.Leave(answer)
+		c.asked[o.As] = c.table(o).Leave(answer)
 	case o.Call != nil:
 		payload, err := proto.Marshal(request)
 		if err != nil {
@@ -186,16 +190,31 @@ type reader struct{ c *scripted }
 
 func (r reader) WakeUp() { r.c.read() }
 
+// table returns the table that an action names.
+func (c *scripted) table(o *vectors.Op) *engine.Table {
+	return c.tables[slices.IndexFunc(c.tables, func(t *engine.Table) bool { return uint64(t.ID()) == o.Table })]
+}
+
+func (c *scripted) drop(t *engine.Table) {
+	c.tables = slices.DeleteFunc(slices.Clone(c.tables), func(o *engine.Table) bool { return o == t })
+}
+
 // read takes what can be read now.
 func (c *scripted) read() {
-	for c.table != nil && !c.idle {
-		p, err := c.table.Receive()
+	for _, t := range c.tables {
+		c.readAt(t)
+	}
+}
+
+func (c *scripted) readAt(t *engine.Table) {
+	for !c.idle {
+		p, err := t.Receive()
 		switch {
 		case err != nil:
-			if c.engine.Err() == nil && !errors.Is(err, engine.ErrLeft) {
-				c.tell(vectors.Told{Over: uint64(c.table.ID()), Code: codeOf(err)})
+			if c.engine.Err() == nil && !errors.Is(err, engine.ErrLeft) && !errors.Is(err, engine.ErrDetached) {
+				c.tell(vectors.Told{Over: uint64(t.ID()), Code: codeOf(err)})
 			}
-			c.table = nil
+			c.drop(t)
 			return
 		case p == nil:
 			return
@@ -254,9 +273,9 @@ func (c *scripted) Now() vectors.Now {
 	now := vectors.Now{
 		Online: c.engine.Online(), Table: uint64(c.engine.Bound()), Ticket: c.engine.Ticket(), Unqueued: c.engine.Unqueued(),
 	}
-	if c.table != nil {
-		now.Seat = uint64(c.table.Seat())
-		now.Attached, _ = c.table.Ready()
+	for _, t := range c.tables {
+		now.Seat = uint64(t.Seat())
+		now.Attached, _ = t.Ready()
 	}
 	return now
 }

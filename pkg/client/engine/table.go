@@ -21,9 +21,10 @@ type Table struct {
 	// immutable
 	e     *Engine
 	id    game.TableID
-	order uint64 // tables are attached in the order of their first use
 	owner Owner
+	moves *moves
 
+	order    uint64         // of the latest Use; see Engine.current
 	users    int            // see Use
 	last     uint64         // number of the newest event that is in events or was received
 	events   []*wirepb.Push // not received yet
@@ -32,26 +33,30 @@ type Table struct {
 	pending  uint64         // Engine.gen of the connection on which an attach is in flight
 	doubtful bool           // that attach does not tell the next move's number
 	seat     uint32
-	next     uint64 // number of the next move
-	moves    lane
-	waiting  bool  // nobody runs it, as the gateway has said
-	err      error // why the stream has ended
+	match    game.TableID // see Match
+	waiting  bool         // nobody runs it, as the gateway has said
+	err      error        // why the stream has ended
 }
 
 // Owner is woken when there is something to receive.
 type Owner interface{ WakeUp() }
 
 // Use points the seat's stream at this client, starting with the first event. If the table is in
-// use already, that Table is returned; owner is for a new one.
+// use already, that Table is returned; owner is for a new one. Once it is attached, other tables end with ErrDetached.
 func (e *Engine) Use(id game.TableID, owner Owner) *Table {
 	t := e.tables[id]
 	if t == nil {
-		e.nextID++
-		t = &Table{e: e, id: id, order: e.nextID, owner: owner}
-		e.tables[id] = t
+		t = &Table{e: e, id: id, owner: owner, moves: e.movesAt(id)}
 	}
+	switches := e.current() != t
+	e.nextID++
+	e.tables[id], t.order = t, e.nextID
 	t.users++
-	t.attach()
+	if switches {
+		t.doubt()
+	} else {
+		t.attach()
+	}
 	return t
 }
 
@@ -77,8 +82,8 @@ func (t *Table) Ready() (bool, error) { return t.e.up && t.attached == t.e.gen, 
 // connection.
 func (t *Table) attach() {
 	e := t.e
-	if !e.up || e.held || t.pending == e.gen || t.attached == e.gen && !t.behind || e.tables[t.id] != t {
-		return // without a connection, the next one attaches; a forgotten table is not attached
+	if !e.up || e.held || t.pending == e.gen || t.attached == e.gen && !t.behind || e.current() != t {
+		return // without a connection, the next one attaches
 	}
 	gen := e.gen
 	payload, err := proto.Marshal(&wirepb.AttachRequest{LastEvent: t.last})
@@ -102,21 +107,26 @@ func (t *Table) answered(gen uint64, reply *wirepb.AttachReply, err error) {
 	switch {
 	case gen != e.gen || !e.up:
 		// The next connection attaches.
+	case e.tables[t.id] != t:
+		// It has been forgotten.
 	case err == nil || game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_RESUME_INVALID:
 		// RESUME_INVALID attaches too; a snapshot will correct the last number.
-		t.seat = reply.Seat
+		t.seat, t.match = reply.Seat, game.TableID(reply.Match)
 		if t.waiting { // another gateway knows nothing of that
 			t.waiting = false
 			e.out.Notices = append(e.out.Notices, &wirepb.Notice{Body: &wirepb.Notice_Waiting{
 				Waiting: &wirepb.Waiting{Table: uint64(t.id), Over: true},
 			}})
 		}
-		t.next = max(t.next, reply.NextNumber)
+		t.moves.next = max(t.moves.next, reply.NextNumber)
 		if t.doubtful {
 			t.attach()
 			return
 		}
 		t.attached = gen
+		if e.current() == t {
+			t.detachOthers()
+		}
 		if t.behind {
 			t.wakeUp() // what was dropped since is fetched once the kept events are read
 		}
@@ -124,6 +134,10 @@ func (t *Table) answered(gen uint64, reply *wirepb.AttachReply, err error) {
 	case again(err):
 		// Rare: the gateway has already waited for a leader, or was full.
 		t.behind = t.behind || t.attached == gen // dropped events are still to be fetched
+		if t.match != 0 && game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_TABLE_UNAVAILABLE {
+			t.findMatch()
+			return
+		}
 		e.out.Timers = append(e.out.Timers, Timer{retryAttach, t.attach})
 	default:
 		t.end(err)
@@ -179,29 +193,40 @@ func (t *Table) Receive() (*wirepb.Push, error) {
 }
 
 // Move sends a move, or a switch of auto-play, under the seat's next number until its answer is
-// definite. Moves of one Table wait for each other. done gets the number it was sent under, 0 if it
+// definite, also after the table is detached. Moves of one seat wait for each other. done gets the number it was sent under, 0 if it
 // never was, and whether the error is an answer of the cluster.
 func (t *Table) Move(req *wirepb.MoveRequest, done func(number uint64, answered bool, err error)) *Request {
 	e := t.e
 	req = proto.CloneOf(req)
 	var payload []byte
 	r := e.request("table.move", t.id, nil, &wirepb.MoveReply{}, nil, false)
-	r.lane = &t.moves
-	r.ready = t.Ready
+	r.lane, r.moves = &t.moves.lane, t.moves
+	r.ready = func() (bool, error) {
+		if r.sent && errors.Is(t.err, ErrDetached) {
+			return e.up, nil // the table needs no attachment to recognize a repetition
+		}
+		return t.Ready()
+	}
 	r.payload = func() (_ []byte, err error) {
 		if payload == nil {
-			req.Number = t.next
+			req.Number = t.moves.next
 			payload, err = proto.Marshal(req)
 		}
 		return payload, err
 	}
-	r.doubt = t.doubt
+	r.doubt = func() {
+		if now := e.tables[t.id]; now != nil { // t, or its successor
+			now.doubt()
+		}
+	}
 	r.done = func(err error) {
-		switch {
+		switch code := game.CodeOf(err, wirepb.Code_OK); {
 		case err == nil:
-			t.next = max(t.next, req.Number+1)
-		case r.replied && numberIsWrong(game.CodeOf(err, wirepb.Code_OK)), !r.replied && t.err == nil && e.err == nil:
-			t.doubt()
+			t.moves.next = max(t.moves.next, req.Number+1)
+		case r.replied && numberIsWrong(code), !r.replied && t.err == nil && e.err == nil:
+			r.doubt()
+		case r.replied && r.unknown && code == wirepb.Code_TABLE_GONE: // an earlier attempt may have ended the round
+			r.replied, err = false, r.abandoned(err)
 		}
 		e.later(func() { done(req.Number, r.replied, err) })
 	}
@@ -214,8 +239,7 @@ func numberIsWrong(code wirepb.Code) bool {
 	return code == wirepb.Code_NUMBER_REUSED || code == wirepb.Code_ALREADY_DECIDED || code == wirepb.Code_NUMBER_GAP
 }
 
-// doubt is called when it is unknown whether a move counts: the next one waits until the table has
-// told its number again.
+// doubt attaches again when it is unknown whether a move counts, or which stream the gateway has. Moves wait for the reply.
 func (t *Table) doubt() {
 	t.attached = 0
 	t.doubtful = t.pending == t.e.gen // that attach may have been answered before the move arrived
@@ -240,21 +264,32 @@ func (t *Table) End(err error) { t.end(err) }
 
 // end closes the stream and forgets the table and the binding to it.
 func (t *Table) end(err error) {
+	if t.e.queue.table == t.id {
+		t.e.queue.table = 0
+	}
+	t.close(err)
+}
+
+// close is end, but keeps the binding.
+func (t *Table) close(err error) {
 	if t.err == nil {
 		t.err = err
 	}
 	t.forget()
-	if t.e.queue.table == t.id {
-		t.e.queue.table = 0
-	}
 	t.wakeUp()
 	t.e.changed()
 }
 
-// forget lets the next Use start afresh.
+// forget lets the next Use start afresh. If the table was the current one, the previous one takes its place.
 func (t *Table) forget() {
-	if t.e.tables[t.id] == t {
-		delete(t.e.tables, t.id)
+	e := t.e
+	if e.tables[t.id] != t {
+		return
+	}
+	was := e.current()
+	delete(e.tables, t.id)
+	if now := e.current(); was == t && now != nil {
+		now.doubt()
 	}
 }
 

@@ -342,6 +342,9 @@ func (c *compiler) op(o *Op) (request proto.Message, err error) {
 	if o.Sit != nil {
 		n, table, answered = n+1, true, false
 	}
+	if o.Detach != nil {
+		n, table, answered = n+1, true, false
+	}
 	if o.Leave != nil {
 		n, table = n+1, true
 	}
@@ -375,7 +378,7 @@ func (c *compiler) op(o *Op) (request proto.Message, err error) {
 	case n != 1:
 		return nil, fmt.Errorf("%d things at once, want one", n)
 	case (o.Table != 0) != table:
-		return nil, errors.New("a table goes with sit, move and leave")
+		return nil, errors.New("a table goes with sit, move, leave and detach")
 	case (o.As != "") != answered:
 		return nil, errors.New("what is answered has a name, and nothing else has")
 	case c.answers[o.As]:

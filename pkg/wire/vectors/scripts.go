@@ -20,8 +20,8 @@ type Script struct {
 }
 
 // Needs lists what a Script may need of a client beyond its decisions: a clock of its own for heartbeats, a
-// bound of events that it keeps for its user, or a second connection beside the first.
-func Needs() []string { return []string{"heartbeat", "keeps", "leaves"} }
+// bound of events that it keeps for its user, a second connection beside the first, or switching between tables.
+func Needs() []string { return []string{"heartbeat", "keeps", "leaves", "switches"} }
 
 // Start is what a client knows before its first connection.
 type Start struct {
@@ -106,13 +106,14 @@ type Push struct {
 // Op is something that the user does: exactly one member beside As and Table.
 type Op struct {
 	As    string `json:"as,omitempty"`    // what the answer is told under
-	Table uint64 `json:"table,omitempty"` // of Sit, Move and Leave
+	Table uint64 `json:"table,omitempty"` // of Sit, Move, Leave and Detach
 
 	Join   json.RawMessage `json:"join,omitempty"`   // JoinRequest without number
 	Cancel json.RawMessage `json:"cancel,omitempty"` // CancelRequest without number
 	Sit    *Nothing        `json:"sit,omitempty"`
 	Move   json.RawMessage `json:"move,omitempty"` // MoveRequest without number
 	Leave  *Nothing        `json:"leave,omitempty"`
+	Detach *Nothing        `json:"detach,omitempty"`
 	Call   *Asked          `json:"call,omitempty"`
 	GiveUp string          `json:"give_up,omitempty"` // As of what is not waited for any longer
 	Read   *bool           `json:"read,omitempty"`    // whether events are taken as they come, as at first

@@ -1,0 +1,82 @@
+package client
+
+import (
+	"context"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// findMatchEvery is how often OpenMatch looks for a match that is starting or being restored.
+const findMatchEvery = time.Second
+
+// Matches lists the player's correspondence matches, unseen results and tickets. Call it again after Hooks.Resumed, and when
+// Hooks.Noticed gets MatchChanged or Missed.
+func (c *Client) Matches(ctx context.Context) (*wirepb.MatchListReply, error) {
+	list := &wirepb.MatchListReply{}
+	if err := c.Repeat(ctx, "match.list", 0, &wirepb.MatchListRequest{}, list); err != nil {
+		return nil, err
+	}
+	return list, nil
+}
+
+// JoinMatch enters a correspondence queue and returns the ticket, which outlives the client. It picks a key unless the request has
+// one, so retries yield one ticket. With ALREADY_QUEUED the ticket is the one that already waits.
+func (c *Client) JoinMatch(ctx context.Context, req *wirepb.MatchJoinRequest) (ticket uint64, err error) {
+	keyed := &wirepb.MatchJoinRequest{Key: 1 + rand.Uint64N(math.MaxUint64)}
+	proto.Merge(keyed, req)
+	reply := &wirepb.MatchJoinReply{}
+	err = c.Repeat(ctx, "match.join", 0, keyed, reply)
+	return reply.GetTicket(), err
+}
+
+// CancelMatchTicket withdraws a ticket. NO_TICKET means that it has matched or ended, possibly by an attempt of this call whose
+// reply was lost; Matches tells which.
+func (c *Client) CancelMatchTicket(ctx context.Context, ticket uint64) error {
+	return c.Repeat(ctx, "match.cancel", 0, &wirepb.MatchCancelRequest{Ticket: ticket}, nil)
+}
+
+// OpenMatch attaches to the current table of a match, which differs from the match's id after a restore. It waits while the match is
+// unreachable. TABLE_GONE means that the match has finished, and NOT_FOUND that Matches does not list it.
+//
+// If the Table later fails with TABLE_GONE, call OpenMatch again. After a restore, TableView.restored_unix_ms then says from when
+// the position is.
+func (c *Client) OpenMatch(ctx context.Context, id uint64) (*Table, error) {
+	for {
+		list, err := c.Matches(ctx)
+		if err != nil {
+			return nil, err
+		}
+		i := slices.IndexFunc(list.GetMatches(), func(m *wirepb.Match) bool { return m.GetId() == id })
+		if i < 0 {
+			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "the player has no open match %v", game.TableID(id))
+		}
+		switch m := list.GetMatches()[i]; {
+		case m.GetState() == wirepb.Match_FINISHED:
+			return nil, game.Errorf(wirepb.Code_TABLE_GONE, "match %v has finished", game.TableID(id))
+		case m.GetState() != wirepb.Match_UNREACHABLE:
+			return c.Attach(ctx, game.TableID(m.GetTable()))
+		}
+		if err := c.sleep(ctx, findMatchEvery); err != nil {
+			return nil, err
+		}
+	}
+}
+
+// MatchResult returns the final view of a finished match whose result is unseen.
+func (c *Client) MatchResult(ctx context.Context, id uint64) (*wirepb.TableView, error) {
+	reply := &wirepb.MatchResultReply{}
+	err := c.Repeat(ctx, "match.result", 0, &wirepb.MatchResultRequest{Id: id}, reply)
+	return reply.GetView(), err
+}
+
+// SeeMatch removes a finished match from Matches.
+func (c *Client) SeeMatch(ctx context.Context, id uint64) error {
+	return c.Repeat(ctx, "match.seen", 0, &wirepb.MatchSeenRequest{Id: id}, nil)
+}
