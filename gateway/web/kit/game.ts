@@ -2,10 +2,11 @@
 
 import { Refused } from "../src/engine/outcome";
 import type { TableState, Turn } from "../src/model/state";
-import type { Client, ClientState, Connection, Player, Wish } from "../src/net/client";
+import type { Client, ClientState, Connection, MatchWish, Player, Wish } from "../src/net/client";
 import { Code, ListReplySchema, ListRequestSchema, type BoardLine, type QueueInfo } from "../src/proto/wire";
 import { messageOf, say, talk, type ChatMessage } from "./chat";
 import { checked, explained } from "./errors";
+import { listOf, noticeOf, type MatchList, type MatchNotice } from "./matches";
 import { resultOf, type Result } from "./result";
 import { playOf, roomOf, type Room, type RoomSettings } from "./room";
 import { Spectator } from "./spectator";
@@ -26,6 +27,8 @@ export interface Prompt<View, Move> {
 export type Queue = Pick<QueueInfo, "name" | "stakes" | "hands" | "untimed"> & {
   /** The first is the default. */
   modes: { name: string; game: string; minSeats: number; maxSeats: number; waiting: number; playing: number }[];
+  /** The time for a turn, in a correspondence queue. */
+  turnMs?: number;
 };
 
 export interface LeaderboardQuery {
@@ -66,6 +69,8 @@ export interface Events<View, Move> {
   room: (room: Room | undefined) => void;
   /** A message to the player's table or room, including the player's own. Messages sent during a disconnection are missed. */
   chat: (message: ChatMessage) => void;
+  /** News about a correspondence match or ticket, whether or not it is open. Notices during a disconnection are missed: call matches() after one. */
+  match: (notice: MatchNotice) => void;
   /** The connection's stage has changed. "ended" and "out" are final. */
   connection: (connection: Connection) => void;
 }
@@ -75,6 +80,7 @@ export class GameClient<View = unknown, Move = unknown> {
   readonly #chatListeners = new Set<Events<View, Move>["chat"]>();
   #lastTable = 0n;
   #resigned = 0n;
+  #playsMatches = false; // the program has shown that it can find a match that a room starts
 
   /** `core` is the full client, with accounts, friends, replays and the complete state. */
   constructor(readonly core: Client & { readonly token: string }) {}
@@ -106,6 +112,7 @@ export class GameClient<View = unknown, Move = unknown> {
   /** Adds a listener and returns the function that removes it. A current view, prompt, turn, result or room is reported at once. */
   on<Name extends keyof Events<View, Move>>(name: Name, listener: Events<View, Move>[Name]): () => void {
     if (name === "chat") return this.#onChat(listener as Events<View, Move>["chat"]);
+    if (name === "match") return this.#onMatch(listener as Events<View, Move>["match"]);
     let last: unknown;
     return this.core.subscribe((state) => {
       const [key, ...values] = read[name as keyof typeof read](state);
@@ -131,13 +138,60 @@ export class GameClient<View = unknown, Move = unknown> {
     };
   }
 
-  /** Lists the cluster's queues. */
+  #onMatch(listener: (notice: MatchNotice) => void): () => void {
+    this.#playsMatches = true;
+    return this.core.listen((told) => {
+      const notice = told.case === "matchChanged" && noticeOf(told.value);
+      if (notice) queueMicrotask(() => listener(notice));
+    });
+  }
+
+  /** Lists the queues for live tables. */
   async queues(): Promise<Queue[]> {
-    const { queues } = await explained(this.core.ask("queue.list", ListRequestSchema, {}, ListReplySchema));
-    return queues.map(({ name, stakes, hands, untimed, modes }) => ({
-      name, stakes, hands, untimed,
-      modes: modes.map(({ name, game, minSeats, seats, waiting, playing }) => ({ name, game, minSeats: minSeats || seats, maxSeats: seats, waiting, playing })),
-    }));
+    return (await explained(this.core.ask("queue.list", ListRequestSchema, {}, ListReplySchema))).queues.map(queueOf);
+  }
+
+  /** Lists the queues for correspondence matches. */
+  async matchQueues(): Promise<Queue[]> {
+    return (await explained(this.core.ask("queue.list", ListRequestSchema, {}, ListReplySchema))).correspondence.map(queueOf);
+  }
+
+  /** Lists the player's correspondence matches, unseen results and tickets. */
+  async matches(): Promise<MatchList> {
+    this.#playsMatches = true;
+    return listOf(await explained(this.core.matches()));
+  }
+
+  /** Enters a correspondence queue and returns the ticket. It waits there also while the player is offline. */
+  joinMatch(queue: string | MatchWish): Promise<bigint> {
+    return explained(this.core.joinMatch(typeof queue === "string" ? { queue } : queue));
+  }
+
+  /** Withdraws a ticket. NO_TICKET means that it has matched or ended. */
+  async cancelMatch(ticket: bigint | string): Promise<void> {
+    await explained(this.core.cancelMatch(idOf("ticket", ticket)));
+  }
+
+  /**
+   * Makes a match the client's table, so that the events, move and resign apply to it. A finished match reports its final view and `end`.
+   * The client first leaves a table whose round is over, and closes any other match.
+   */
+  async openMatch(id: bigint | string): Promise<TableState> {
+    const match = idOf("match", id);
+    if (this.table?.match !== match && (this.table?.ended || this.table?.released)) void this.leave().catch(() => undefined);
+    await checked(`opening match ${match}`, (explain) => this.core.openMatch(match, explain));
+    if (this.table?.match !== match) throw new Refused(Code.NOT_SENT, `match ${match} was closed while it was loading`);
+    return this.table;
+  }
+
+  /** Closes the open match without resigning. The client returns to the player's live table, if there is one. */
+  closeMatch(): void {
+    this.core.closeMatch();
+  }
+
+  /** Removes a finished match from the list without opening it. */
+  async dismissMatch(id: bigint | string): Promise<void> {
+    await explained(this.core.dismissMatch(idOf("match", id)));
   }
 
   /**
@@ -151,6 +205,7 @@ export class GameClient<View = unknown, Move = unknown> {
       await checked(`joining the queue "${wish.queue}"`, (explain) => this.core.join(wish, explain));
     } catch (err) {
       if (!(err instanceof Refused && err.code === Code.AT_TABLE)) throw err;
+      this.closeMatch();
       const modes = (await this.queues()).find(({ name }) => name === wish.queue)?.modes;
       const wanted = wish.mode ? modes?.find(({ name }) => name === wish.mode) : modes?.[0];
       const table = await this.#attached();
@@ -209,7 +264,7 @@ export class GameClient<View = unknown, Move = unknown> {
     }
   }
 
-  /** Leaves a table whose round is over. */
+  /** Leaves a table whose round is over. A correspondence match then disappears from matches(). */
   leave(): Promise<void> {
     this.#lastTable = this.table?.id ?? this.#lastTable;
     return checked("leave", (explain) => this.core.leave(explain));
@@ -217,7 +272,7 @@ export class GameClient<View = unknown, Move = unknown> {
 
   /** Opens a private room with the player as its host. Other players need its code. */
   createRoom(settings: RoomSettings): Promise<Room> {
-    return this.#enter("createRoom", (explain) => this.core.room("create", { play: playOf(settings) }, explain));
+    return this.#enter("createRoom", (explain) => this.core.room("create", { play: this.#playOf(settings) }, explain));
   }
 
   /** Opens a party: a room whose members join a queue together when its host starts. */
@@ -242,6 +297,19 @@ export class GameClient<View = unknown, Move = unknown> {
     return this.#enter("rematch", async (explain) => (this.room ? Code.OK : this.core.room("rematch", { table }, explain)));
   }
 
+  #playOf(settings: RoomSettings): ReturnType<typeof playOf> {
+    this.#playsMatches ||= !!settings?.correspondence;
+    return playOf(settings);
+  }
+
+  /** Whether to accept a correspondence match from the room. A program that only follows live tables would never see it. */
+  #acceptsMatch(): boolean {
+    if (this.core.state.room?.play?.correspondence && !this.#playsMatches) {
+      throw new Refused(Code.NOT_SENT, 'the room starts a correspondence match: first listen for "match" events or call matches()');
+    }
+    return this.#playsMatches;
+  }
+
   async #enter(what: string, call: Parameters<typeof checked>[1]): Promise<Room> {
     await checked(what, call);
     await this.#leaveFinished();
@@ -252,7 +320,7 @@ export class GameClient<View = unknown, Move = unknown> {
 
   /** Replaces all settings of the room, including its data, and withdraws the members' readiness. Host only. */
   changeRoom(settings: RoomSettings | Wish): Promise<Room> {
-    return this.#enter("changeRoom", (explain) => this.core.room("change", { play: "queue" in settings ? settings : playOf(settings) }, explain));
+    return this.#enter("changeRoom", (explain) => this.core.room("change", { play: "queue" in settings ? settings : this.#playOf(settings) }, explain));
   }
 
   /** Reserves a seat at the room's next table, counted from 0. Without an argument the player takes any free seat. */
@@ -263,14 +331,16 @@ export class GameClient<View = unknown, Move = unknown> {
   /** Accepts the room's current settings, after leaving a table whose round is over. */
   async ready(ready = true): Promise<void> {
     const playRevision = this.core.state.room?.playRevision;
+    const correspondence = ready && this.#acceptsMatch();
     await this.#leaveFinished();
-    await checked("ready", (explain) => this.core.room("ready", { playRevision, not: !ready }, explain));
+    await checked("ready", (explain) => this.core.room("ready", { playRevision, not: !ready, correspondence }, explain));
   }
 
   /** Starts the room's table, or puts the party into its queue. Host only, once the other members are ready. */
   async start(): Promise<void> {
+    const correspondence = this.#acceptsMatch();
     await this.#leaveFinished();
-    await checked("start", (explain) => this.core.room("start", {}, explain));
+    await checked("start", (explain) => this.core.room("start", { correspondence }, explain));
   }
 
   /** Removes a member from the room for good. Host only. */
@@ -304,8 +374,7 @@ export class GameClient<View = unknown, Move = unknown> {
 
   /** Starts spectating a table, and stops spectating any other. */
   async watch(table: bigint | string): Promise<Spectator<View>> {
-    if (!/^[1-9]\d*$/.test(`${table}`)) throw new Refused(Code.NOT_SENT, `"${table}" is not a table id`);
-    return Spectator.open<View>(this.core, BigInt(table));
+    return Spectator.open<View>(this.core, idOf("table", table));
   }
 
   async leaderboard(query: LeaderboardQuery = {}): Promise<Leaderboard> {
@@ -324,14 +393,26 @@ export class GameClient<View = unknown, Move = unknown> {
   }
 }
 
+function idOf(what: string, id: bigint | string): bigint {
+  if (!/^[1-9]\d*$/.test(`${id}`)) throw new Refused(Code.NOT_SENT, `"${id}" is not a ${what} id`);
+  return BigInt(id);
+}
+
+function queueOf({ name, stakes, hands, untimed, modes, turnMs }: QueueInfo): Queue {
+  return {
+    name, stakes, hands, untimed, ...(turnMs > 0 && { turnMs }),
+    modes: modes.map(({ name, game, minSeats, seats, waiting, playing }) => ({ name, game, minSeats: minSeats || seats, maxSeats: seats, waiting, playing })),
+  };
+}
+
 /** For each event: a key that changes when it must be reported, then the listener's arguments. */
-const read: Record<Exclude<keyof Events<unknown, unknown>, "chat">, (state: ClientState) => unknown[]> = {
+const read: Record<Exclude<keyof Events<unknown, unknown>, "chat" | "match">, (state: ClientState) => unknown[]> = {
   view: ({ table }) => [table?.view, table?.view, table],
   prompt: ({ table }) => {
     const q = table?.question;
-    return q ? [`${table.id}/${q.number}`, { view: table.view, moves: q.moves, deadline: q.reserveUntil, ...(q.optional && { optional: true }) }] : [];
+    return q && !table.paused ? [`${table.id}/${q.number}`, { view: table.view, moves: q.moves, deadline: q.reserveUntil, ...(q.optional && { optional: true }) }] : [];
   },
-  turn: ({ table }) => [table?.turn, table?.turn],
+  turn: ({ table }) => (table?.paused ? [] : [table?.turn, table?.turn]),
   end: ({ table }) => (table?.ended || table?.released ? [table.id, resultOf(table)] : []),
   room: (state) => [state.room, roomOf(state)],
   connection: ({ connection }) => [connection.stage, connection],

@@ -10,11 +10,12 @@ import { GameClient } from "./game";
 export { Code, GameClient, openClient, Refused, timeLeft, webSocket };
 export type { ChatMessage } from "./chat";
 export type { Events, Leaderboard, LeaderboardQuery, Prompt, Queue } from "./game";
+export type { Match, MatchList, MatchNotice, MatchTicket } from "./matches";
 export type { Result, Standing } from "./result";
 export type { Room, RoomMember, RoomSettings } from "./room";
 export type { Spectator, SpectatorEvents } from "./spectator";
 export type { Ending, Seat, SeatClock, TableState, Turn } from "../src/model/state";
-export type { Client, ClientState, Connection, Options, Player, Wish } from "../src/net/client";
+export type { Client, ClientState, Connection, MatchWish, Options, Player, Wish } from "../src/net/client";
 
 /** How to log in. The first that is given applies: token, idToken, name with password, then a guest. */
 export interface ConnectOptions {

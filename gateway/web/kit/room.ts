@@ -20,6 +20,8 @@ export interface RoomSettings {
   /** Fill empty seats with bots. */
   bots?: boolean;
   untimed?: boolean;
+  /** Start a correspondence match instead of a live table. */
+  correspondence?: boolean;
   /** Time per move. */
   turnMs?: number;
   /** Each seat's time bank per hand. */
@@ -60,7 +62,7 @@ export interface Room {
 }
 
 const KEYS: readonly string[] = [
-  "game", "rules", "data", "seats", "minSeats", "hands", "bots", "untimed", "turnMs", "reserveMs", "incrementMs", "unwatched", "watchDelayS",
+  "game", "rules", "data", "seats", "minSeats", "hands", "bots", "untimed", "correspondence", "turnMs", "reserveMs", "incrementMs", "unwatched", "watchDelayS",
 ] satisfies (keyof RoomSettings)[];
 
 export function playOf(settings: RoomSettings): MessageInitShape<typeof RoomPlaySchema> {
@@ -81,14 +83,14 @@ function json(name: string, value: unknown): Uint8Array | undefined {
 
 export function roomOf({ room, player }: ClientState): Room | undefined {
   if (!room?.play) return undefined;
-  const { game, rules, seats, minSeats, hands, bots, untimed, turnMs, reserveMs, incrementMs, unwatched, watchS, queue } = room.play;
+  const { game, rules, seats, minSeats, hands, bots, untimed, turnMs, reserveMs, incrementMs, unwatched, watchS, queue, correspondence } = room.play;
   return {
     code: `${room.code}`.padStart(6, "0"),
     isHost: room.members[0]?.player === player?.id,
     members: room.members.map(({ player, name, ready, away, playing, seat }) => ({ player, name, ready, away, playing, seat })),
     settings: {
       game, rules: JSON.parse(new TextDecoder().decode(rules) || "{}"), seats, minSeats: minSeats || seats, hands, bots,
-      untimed, turnMs, reserveMs, incrementMs, unwatched, watchDelayS: watchS || undefined,
+      untimed, turnMs, reserveMs, incrementMs, unwatched, watchDelayS: watchS || undefined, ...(correspondence && { correspondence }),
     },
     queue: queue || undefined,
     table: room.table || undefined,

@@ -6,6 +6,7 @@ import {
   type DescMessage, type JsonObject, type JsonValue, type Message,
 } from "@bufbuild/protobuf";
 import { expect } from "vitest";
+import * as matches from "../src/proto/matches";
 import * as wire from "../src/proto/wire";
 import {
   CancelRequestSchema, Code, EnvelopeSchema, JoinRequestSchema, LoginReplySchema, MoveRequestSchema, NoticeSchema, Push_Kind,
@@ -59,6 +60,7 @@ export interface Op {
   sit?: object;
   move?: JsonValue;
   leave?: object;
+  detach?: object;
   call?: { method: string; payload?: JsonValue; repeat?: boolean };
   give_up?: string;
   read?: boolean;
@@ -107,9 +109,9 @@ export function scripts(): Script[] {
 
 /** The messages of a method. They are named after it, but that several log in; the page has no list of the services. */
 export function method(name: string): { input: DescMessage; output: DescMessage } {
-  const called = name.split(".")[1]!.replace(/^./, (c) => c.toUpperCase());
+  const called = (name.startsWith("match.") ? "Match" : "") + name.split(".")[1]!.replace(/^./, (c) => c.toUpperCase());
   const logsIn = ["auth.guest", "auth.resume", "auth.return"].includes(name);
-  const schemas = wire as unknown as Record<string, DescMessage | undefined>;
+  const schemas = { ...wire, ...matches } as unknown as Record<string, DescMessage | undefined>;
   const input = name === "auth.return" ? ResumeRequestSchema : schemas[`${called}RequestSchema`];
   const output = logsIn ? LoginReplySchema : schemas[`${called}ReplySchema`];
   if (!input || !output) throw new Error(`no method is called ${name}`);

@@ -67,3 +67,10 @@ test("Pings without answers are forgotten, the oldest first", () => {
   c.pong(pong(last, 5), 1000);
   expect(c.roundTrip()).toBe(0);
 });
+
+test("a prompt that is replayed after two weeks keeps its time", () => {
+  const [now, weeks] = [1.7e12, 14 * 86_400_000];
+  const c = new Clock();
+  exchange(c, now, 0, 0, now);
+  expect(c.local(BigInt(now - weeks))).toBe(now - weeks);
+});

@@ -11,7 +11,8 @@ const took = (t: Trip) => t.back - t.sent;
 const middle = (t: Trip) => t.sent + took(t) / 2;
 
 const stepped = 10; // by how much two exchanges may contradict each other before one of the clocks counts as set anew
-const farOff = 24 * 3600_000; // beyond it a time is nonsense
+const farOff = 24 * 3600_000; // a time further in the future is nonsense
+const oldest = 2 ** 32; // the greatest age that a push can have; a correspondence match replays events that are weeks old
 const maxTime = 2 ** 43;
 
 /**
@@ -61,7 +62,7 @@ export class Clock {
   local(ms: bigint): number | undefined {
     const best = this.best();
     const time = Number(ms);
-    if (!best || time === 0 || time > maxTime || Math.abs(time - best.time) > farOff) return undefined;
+    if (!best || time === 0 || time > maxTime || time - best.time > farOff || best.time - time > oldest) return undefined;
     return middle(best) + time - best.time;
   }
 }

@@ -16,7 +16,7 @@ import { codeOf, Refused } from "./outcome";
 import { Queue } from "./queue";
 import { Request, type Asked } from "./request";
 import { Rooms } from "./room";
-import { SeatAt } from "./seat";
+import { SeatAt, type Moves } from "./seat";
 
 export interface Config {
   name?: string; // of a new guest; empty = made up by the cluster
@@ -74,7 +74,8 @@ export class Engine {
   // For the parts of the engine.
   calls = new Map<bigint, Request>();
   open: Request[] = []; // without a final answer yet, oldest first
-  seats = new Map<bigint, SeatAt>(); // in the order of their first use
+  seats = new Map<bigint, SeatAt>(); // in the order of their latest use
+  moves = new Map<bigint, Moves>(); // by table, while a move is open
   out = nothing();
 
   private late = false; // the token has expired: it is good for a new login, not for a resume
@@ -118,7 +119,7 @@ export class Engine {
   }
 
   /**
-   * Takes in a new connection, on which login was the answer, and attaches the tables on it. It takes the place of the
+   * Takes in a new connection, on which login was the answer, and attaches the current table on it. It takes the place of the
    * present one, if there is one: see hold.
    */
   up(login: LoginReply): void {
@@ -226,6 +227,10 @@ export class Engine {
         }
         return;
       }
+      case "matchChanged":
+        for (const s of [...this.seats.values()]) s.matchChanged(b.value);
+        this.out.notices.push(n);
+        return;
       case "said":
       case "missed":
       case "friend":
@@ -296,15 +301,23 @@ export class Engine {
     return this.login.token;
   }
 
-  /** Points the seat's stream at this client, starting with the first event. wakeUp is called when there is something to receive. */
-  use(id: bigint, wakeUp: () => void): SeatAt {
-    let s = this.seats.get(id);
-    if (!s) {
-      s = new SeatAt(this, id, wakeUp);
-      this.seats.set(id, s);
-    }
-    s.attach();
+  /**
+   * Points the seat's stream at this client, starting with the first event. wakeUp is called when there is something to receive.
+   * Once the table is attached, the others end with Detached. match is its correspondence match, if the caller knows it.
+   */
+  use(id: bigint, wakeUp: () => void, match = 0n): SeatAt {
+    const s = this.seats.get(id) ?? new SeatAt(this, id, wakeUp, match);
+    const switches = this.current !== s;
+    this.seats.delete(id);
+    this.seats.set(id, s);
+    if (switches) s.doubt();
+    else s.attach();
     return s;
+  }
+
+  /** The table that was used last. A connection has one stream, so only this one attaches. */
+  get current(): SeatAt | undefined {
+    return [...this.seats.values()].at(-1);
   }
 
   /** Sends one request when there is a connection. OUTCOME_UNKNOWN means that the connection broke first. */

@@ -18,6 +18,7 @@ export interface Asked<D extends DescMessage = DescMessage> {
   lane?: Lane;
   open?: (err: unknown) => void; // gets each answer that is not definite
   doubt?: () => void; // called if it is given up after an attempt
+  ended?: () => void; // called when it has left its lane, also if it is given up
   /** Called within the engine, once. A refusal may carry a reply too. */
   done: (err: unknown, reply: MessageShape<D> | undefined) => void;
 }
@@ -32,7 +33,7 @@ export class Request {
   private flying = false;
   private pausing = false;
   private ended = false;
-  private unknown = false; // an attempt may have taken effect
+  unknown = false; // an attempt may have taken effect
   private tries = 0;
   sent = false; // at least once
   replied = false; // with an answer of the cluster
@@ -148,6 +149,7 @@ export class Request {
     remove(this.e.open, this);
     if (this.e.held) this.e.out.changed = true; // see quiet
     if (this.q.lane) remove(this.q.lane, this);
+    this.q.ended?.();
   }
 }
 

@@ -4,7 +4,7 @@ import {
   RoomReadyRequestSchema, RoomRematchRequestSchema, RoomReplySchema, RoomSeatRequestSchema, RoomStartRequestSchema, type Room,
 } from "../proto/wire";
 import type { Engine } from "./engine";
-import { codeOf } from "./outcome";
+import { codeOf, Refused } from "./outcome";
 import type { Request } from "./request";
 
 /** What can be asked about rooms, each with its request and the refusals by which one that was lost has been done before. */
@@ -48,7 +48,7 @@ export class Rooms {
     if (this.known && room.revision < this.known.revision) return;
     this.known = room;
     const own = room.members.find((m) => m.player === this.e.player.id);
-    this.e.queue.ofRoom(room.ticket, own?.playing ? room.table : 0n);
+    this.e.queue.ofRoom(room.play?.correspondence ? 0n : room.ticket, own?.playing ? room.table : 0n);
     this.e.changed();
   }
 
@@ -59,11 +59,13 @@ export class Rooms {
       request.number = n;
       return toBinary(schema, request as never) as Uint8Array<ArrayBuffer>;
     };
+    const dissolves = what === "start" && !!this.room?.play?.correspondence;
     return this.e.queue.command(`room.${what}`, build, RoomReplySchema, (doubt, err, reply) => {
       if (reply?.room) this.take(reply.room);
       // It was done under an earlier login, and the answer was lost.
       const same = what !== "enter" || reply?.room?.code === request.code;
       if (doubt && same && (before as readonly Code[]).includes(codeOf(err))) err = undefined;
+      if (doubt && dissolves && codeOf(err) === Code.NO_ROOM) err = new Refused(Code.OUTCOME_UNKNOWN, "the room has closed: the list of matches shows whether its match has started");
       this.e.later(() => done(err));
     });
   }

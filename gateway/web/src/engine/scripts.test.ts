@@ -2,14 +2,14 @@ import { toBinary } from "@bufbuild/protobuf";
 import type { Message } from "@bufbuild/protobuf";
 import { expect, test } from "vitest";
 import { method, play, scripts, type Now, type Op, type Played, type Script, type Told } from "../../test/scripts";
+import { Seats } from "../../test/seats";
 import {
-  Code, EnvelopeSchema, Push_Kind, type CancelRequest, type Envelope, type JoinRequest, type MoveRequest,
+  Code, EnvelopeSchema, type CancelRequest, type Envelope, type JoinRequest, type MoveRequest,
 } from "../proto/wire";
 import { create } from "@bufbuild/protobuf";
 import { Engine, Farewell, type Timer } from "./engine";
 import { codeOf } from "./outcome";
 import type { Request } from "./request";
-import { Left, type SeatAt } from "./seat";
 
 // Heartbeats and second connections are the net layer's.
 test.each(scripts().filter((s) => !s.needs?.some((n) => n === "heartbeat" || n === "leaves")))("$name", async (s) => {
@@ -26,8 +26,7 @@ class Scripted implements Played {
   private clock = 0;
   private timers: (Timer & { at: number })[] = [];
   private asked = new Map<string, Request>();
-  private seat: SeatAt | undefined; // where the user sits
-  private idle = false; // he does not read
+  private seats = new Seats(() => this.engine, (event) => this.happened.events.push(event), (over, err) => this.tell({ over }, err));
 
   constructor(s: Script) {
     this.engine = new Engine({ name: s.start.name, token: s.start.token, device: 5n, maxEvents: s.start.keeps ?? 1024 });
@@ -97,33 +96,20 @@ class Scripted implements Played {
     if (o.join) {
       keep(this.engine.queue.join(request as JoinRequest, (err, reply) => this.tell({ answer, ticket: Number(reply?.ticket ?? 0) }, err)));
     } else if (o.cancel) keep(this.engine.queue.cancel((request as CancelRequest).ticket, answered));
-    else if (o.sit) this.seat = this.engine.use(BigInt(o.table!), () => this.read());
-    else if (o.move) keep(this.seat!.move(request as MoveRequest, (n, err) => this.tell({ answer, number: Number(n) }, err)));
-    else if (o.leave) keep(this.seat!.leave(answered));
+    else if (o.sit) this.seats.sit(o);
+    else if (o.detach) this.seats.at(o).detach();
+    else if (o.move) keep(this.seats.at(o).move(request as MoveRequest, (n, err) => this.tell({ answer, number: Number(n) }, err)));
+    else if (o.leave) keep(this.seats.at(o).leave(answered));
     else if (o.call) {
       const { input, output } = method(o.call.method);
       const how = o.call.repeat ? "repeat" : "call";
       keep(this.engine[how](o.call.method, 0n, toBinary(input, request!), output, answered));
     } else if (o.give_up) this.asked.get(o.give_up)!.cancel();
     else if (o.read !== undefined) {
-      this.idle = !o.read;
-      this.read();
+      this.seats.idle = !o.read;
+      this.seats.read();
     }
     this.settle();
-  }
-
-  /** Takes what can be read now. */
-  private read(): void {
-    while (this.seat && !this.idle) {
-      try {
-        const p = this.seat.receive();
-        if (!p) return;
-        this.happened.events.push(p.kind === Push_Kind.SNAPSHOT ? { snapshot: Number(p.number) } : Number(p.number));
-      } catch (err) {
-        if (!this.engine.err && !(err instanceof Left)) this.tell({ over: Number(this.seat.id) }, err);
-        this.seat = undefined;
-      }
-    }
   }
 
   /** Carries out what the engine wants. */
@@ -158,12 +144,6 @@ class Scripted implements Played {
 
   now(): Now {
     const { queue, online } = this.engine;
-    let attached = false;
-    try {
-      attached = this.seat?.ready() ?? false;
-    } catch {
-      // it has ended
-    }
-    return { clock_ms: 0, online, table: Number(queue.table), ticket: Number(queue.ticket), unqueued: queue.lost, seat: this.seat?.seat ?? 0, attached };
+    return { clock_ms: 0, online, table: Number(queue.table), ticket: Number(queue.ticket), unqueued: queue.lost, ...this.seats.now() };
   }
 }

@@ -1,14 +1,28 @@
 import { clone, create, toBinary } from "@bufbuild/protobuf";
+import { MatchListReplySchema } from "../proto/matches";
 import {
-  AttachReplySchema, AttachRequestSchema, Code, LeaveReplySchema, LeaveRequestSchema, MoveReplySchema, MoveRequestSchema, NoticeSchema,
-  Push_Kind, type AttachReply, type MoveRequest, type Push,
+  AttachReplySchema, AttachRequestSchema, Code, DetachReplySchema, LeaveReplySchema, LeaveRequestSchema, MatchChanged_Kind, MoveReplySchema,
+  MoveRequestSchema, NoticeSchema, Push_Kind, type AttachReply, type MatchChanged, type MoveRequest, type Push,
 } from "../proto/wire";
 import type { Engine } from "./engine";
-import { again, codeOf } from "./outcome";
+import { again, codeOf, Refused } from "./outcome";
 import { Request, type Lane } from "./request";
 
 /** Why a seat that was left tells nothing more. */
 export class Left extends Error {}
+
+/** Why a seat that was detached tells nothing more, and why its unsent moves fail. */
+export class Detached extends Refused {
+  constructor() {
+    super(Code.BAD_REQUEST, "the client has detached from the table");
+  }
+}
+
+/** A seat's moves. They outlive a detached SeatAt while one is open, and the next SeatAt of that table continues them. */
+export interface Moves {
+  lane: Lane;
+  next: bigint; // number of the next move
+}
 
 const retryAttach = 100; // the pause before an attach that the gateway could not deliver is repeated
 
@@ -23,8 +37,7 @@ export class SeatAt {
   private attached = 0; // Engine.gen of the connection on which it is attached
   private pending = 0; // Engine.gen of the connection on which an attach is in flight
   private doubtful = false; // that attach does not tell the next move's number
-  private next = 0n; // number of the next move
-  private moves: Lane = [];
+  private readonly moves: Moves;
   private err: unknown; // why the stream has ended
   seat = 0;
   newest = 0n; // event of the stream when it was attached last: until then, what is received is the past
@@ -34,7 +47,10 @@ export class SeatAt {
     private readonly e: Engine,
     readonly id: bigint,
     private readonly wakeUp: () => void,
-  ) {}
+    private match: bigint, // its correspondence match; 0 = none, or not known yet
+  ) {
+    this.moves = e.moves.get(id) ?? { lane: [], next: 0n };
+  }
 
   /** Whether the table is attached on the current connection. Throws why it has ended. */
   ready(): boolean {
@@ -50,8 +66,8 @@ export class SeatAt {
   /** Asks for the stream after the last event, unless that is in flight or done on the current connection. */
   attach(): void {
     const e = this.e;
-    // Without a connection, the next one attaches; a forgotten table is not attached.
-    if (!e.online || e.held || this.pending === e.gen || (this.attached === e.gen && !this.behind) || e.seats.get(this.id) !== this) return;
+    // Without a connection, the next one attaches.
+    if (!e.online || e.held || this.pending === e.gen || (this.attached === e.gen && !this.behind) || e.current !== this) return;
     const gen = e.gen;
     const payload = toBinary(AttachRequestSchema, create(AttachRequestSchema, { lastEvent: this.last }));
     this.pending = gen;
@@ -67,29 +83,54 @@ export class SeatAt {
     const e = this.e;
     if (this.pending === gen) this.pending = 0;
     if (gen !== e.gen || !e.online) return; // the next connection attaches
+    if (e.seats.get(this.id) !== this) return;
     if (err === undefined || codeOf(err) === Code.RESUME_INVALID) {
       // RESUME_INVALID attaches too; a snapshot will correct the last number.
       this.seat = reply?.seat ?? 0;
+      this.match = reply?.match || this.match;
       this.newest = reply?.lastEvent ?? 0n;
       if (this.waiting) { // another gateway knows nothing of that
         this.waiting = false;
         e.out.notices.push(create(NoticeSchema, { body: { case: "waiting", value: { table: this.id, over: true } } }));
       }
-      if (reply && reply.nextNumber > this.next) this.next = reply.nextNumber;
+      if (reply && reply.nextNumber > this.moves.next) this.moves.next = reply.nextNumber;
       if (this.doubtful) {
         this.attach();
         return;
       }
       this.attached = gen;
+      if (e.current === this) for (const other of [...e.seats.values()]) if (other !== this) other.close(new Detached()); // the gateway has told it
       if (this.behind) this.wake(); // what was dropped since is fetched once the kept events are read
       e.changed();
     } else if (again(err)) {
       // Rare: the gateway has already waited for a leader, or was full.
       this.behind ||= this.attached === gen; // dropped events are still to be fetched
-      e.out.timers.push({ after: retryAttach, fire: () => this.attach() });
+      if (this.match !== 0n && codeOf(err) === Code.TABLE_UNAVAILABLE) this.findMatch();
+      else this.attachLater();
     } else {
       this.end(err);
     }
+  }
+
+  private attachLater(): void {
+    this.e.out.timers.push({ after: retryAttach, fire: () => this.attach() });
+  }
+
+  /** Checks that the match still has this table. A restored cluster has never had it, and would answer TABLE_UNAVAILABLE forever. */
+  private findMatch(): void {
+    this.e.ask({
+      method: "match.list", table: 0n, reply: MatchListReplySchema, once: true, payload: () => new Uint8Array(), ready: () => this.e.online,
+      done: (err, list) => (err === undefined && !list?.matches.some((m) => m.table === this.id) ? this.lost() : this.attachLater()),
+    });
+  }
+
+  /** Ends the table if its match has been restored at another one. */
+  matchChanged({ kind, id, table }: MatchChanged): void {
+    if (kind === MatchChanged_Kind.STARTED && id !== 0n && id === this.match && table !== 0n && table !== this.id) this.lost();
+  }
+
+  private lost(): void {
+    this.end(new Refused(Code.TABLE_GONE, `match ${this.match} is no longer played at table ${this.id}`));
   }
 
   /** Accepts exactly the next event, or a snapshot. */
@@ -136,27 +177,34 @@ export class SeatAt {
   }
 
   /**
-   * Sends a move, or a switch of auto-play, under the seat's next number until its answer is definite. Moves wait for
-   * each other. done gets the number that it was sent under, 0 if it never was.
+   * Sends a move, or a switch of auto-play, under the seat's next number until its answer is definite, also after the table
+   * is detached. Moves wait for each other. done gets the number that it was sent under, 0 if it never was.
    */
   move(request: MoveRequest, done: (number: bigint, err: unknown) => void): Request {
     const q = clone(MoveRequestSchema, request);
     let payload: Uint8Array<ArrayBuffer> | undefined;
-    const r: Request = new Request(this.e, {
-      method: "table.move", table: this.id, reply: MoveReplySchema, lane: this.moves, ready: () => this.ready(),
+    const { e, moves } = this;
+    const doubt = (): void => e.seats.get(this.id)?.doubt(); // this seat, or its successor
+    const ended = (): void => void (moves.lane.length === 0 && e.moves.get(this.id) === moves && e.moves.delete(this.id));
+    if (!this.err) e.moves.set(this.id, moves);
+    const r: Request = new Request(e, {
+      method: "table.move", table: this.id, reply: MoveReplySchema, lane: moves.lane, ended,
+      ready: () => (r.sent && this.err instanceof Detached ? e.online : this.ready()), // a repetition needs no attach
       payload: () => {
         if (!payload) {
-          q.number = this.next;
+          q.number = moves.next;
           payload = toBinary(MoveRequestSchema, q);
         }
         return payload;
       },
-      doubt: () => this.doubt(),
+      doubt,
       done: (err) => {
         if (err === undefined) {
-          if (q.number >= this.next) this.next = q.number + 1n;
+          if (q.number >= moves.next) moves.next = q.number + 1n;
         } else if (r.replied ? miscounted.has(codeOf(err)) : !this.err && !this.e.err) {
-          this.doubt();
+          doubt();
+        } else if (r.replied && r.unknown && codeOf(err) === Code.TABLE_GONE) { // an earlier attempt may have ended the round
+          err = new Refused(Code.OUTCOME_UNKNOWN, "table.move was given up", { cause: err });
         }
         this.e.later(() => done(q.number, err));
       },
@@ -164,8 +212,8 @@ export class SeatAt {
     return r.start();
   }
 
-  /** It is unknown whether a move counts: the next one waits until the table has told its number again. */
-  private doubt(): void {
+  /** Attaches again when it is unknown whether a move counts, or which stream the gateway has. Moves wait for the reply. */
+  doubt(): void {
     this.attached = 0;
     this.doubtful = this.asks(); // that attach may have been answered before the move arrived
     this.attach();
@@ -184,11 +232,34 @@ export class SeatAt {
     });
   }
 
+  /** Ends the stream and forgets the table. The player keeps the seat, and a move that has been sent is still resent. */
+  detach(): void {
+    const { e } = this;
+    const { gen } = e;
+    if (e.seats.get(this.id) !== this) return;
+    this.close(new Detached());
+    e.ask({
+      method: "table.detach", table: this.id, reply: DetachReplySchema, payload: () => new Uint8Array(), done: () => undefined,
+      ready: () => {
+        if (!e.online || e.gen !== gen || e.seats.size > 0) throw new Detached(); // the stream has ended anyway, or another replaces it
+        return true;
+      },
+    });
+  }
+
   /** Closes the stream and forgets the table and the binding to it. */
   end(err: unknown): void {
-    this.err ??= err;
-    if (this.e.seats.get(this.id) === this) this.e.seats.delete(this.id);
     this.e.unbind(this.id);
+    this.close(err);
+  }
+
+  /** Is end, but keeps the binding. If the table was the current one, the previous one takes its place. */
+  close(err: unknown): void {
+    const { e } = this;
+    this.err ??= err;
+    const wasCurrent = e.current === this;
+    if (e.seats.get(this.id) === this) e.seats.delete(this.id);
+    if (wasCurrent) e.current?.doubt();
     this.wake();
     this.e.changed();
   }

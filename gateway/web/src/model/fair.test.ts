@@ -53,6 +53,11 @@ test("the deals of recorded rounds are proved", async () => {
   }
 });
 
+test("a restored match is checked against the id of its first table", async () => {
+  const t = mahjong();
+  expect(await verify({ ...t, id: t.id + 1n, match: t.id })).toEqual(await verify(t));
+});
+
 test("a table that has cheated is found", async () => {
   const t = mahjong();
   const wrong = async (change: Partial<TableState["deals"][0]>) => (await verify(dealt(t, 1, () => change)))[0]!.wrong;

@@ -18,7 +18,7 @@ export interface Verdict {
   wrong?: "commitment" | "nonce" | "tiles" | "direction" | "draws" | "hands"; // what contradicts the table: it has cheated, or is broken
 }
 
-type Told = Pick<TableState, "id" | "seat" | "game" | "rules">;
+type Told = Pick<TableState, "id" | "match" | "seat" | "game" | "rules">;
 
 /** Checks the revealed deals of a round against what this seat was told. */
 export function verify(t: Told & Pick<TableState, "deals" | "revealed">): Promise<Verdict[]> {
@@ -28,7 +28,7 @@ export function verify(t: Told & Pick<TableState, "deals" | "revealed">): Promis
 async function judge(t: Told, r: Revealed, told: DealRecord | undefined): Promise<Verdict> {
   const v: Verdict = { hand: r.hand, committed: false, mixed: false, tiles: false, whole: false };
   if (told?.commitment) {
-    if (!same(await commitment(r.seed, t.id, r.hand), told.commitment)) return { ...v, wrong: "commitment" };
+    if (!same(await commitment(r.seed, t.match ?? t.id, r.hand), told.commitment)) return { ...v, wrong: "commitment" };
     v.committed = true;
   }
   if (told?.nonce) {

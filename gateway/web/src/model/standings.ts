@@ -1,4 +1,9 @@
-import type { Seat, TableState } from "./state";
+import { Ending as WireEnding } from "../proto/wire";
+import type { Ending, Seat, TableState } from "./state";
+
+export const endings: Partial<Record<WireEnding, Ending>> = {
+  [WireEnding.PLAYED]: "played", [WireEnding.TIMEOUT]: "timeout", [WireEnding.RESIGNATION]: "resignation", [WireEnding.VOIDED]: "voided",
+};
 
 /** A seat's final place; 1 is best, and ties share a place. If the table has sent no places, totals and resignations decide. */
 export function placeOf(table: TableState, seat: number): number {

@@ -12,6 +12,7 @@ import type { Event as GomokuEvent, View as GomokuView } from "../proto/gomoku";
 
 export interface TableState {
   id: bigint;
+  match?: bigint; // id of the correspondence match, which also names its hands; absent = a live table
   seat: number; // own, from 0; nowhere = who sees this only watches
   game: string; // "mahjong", "gomoku"
   title?: string; // the game's name for players, as plain text
@@ -47,6 +48,8 @@ export interface TableState {
   delayed?: Code; // the next hand is due and not dealt: SETTLEMENT_DELAYED
   waiting: boolean; // nobody runs the table at the moment; what was sent is answered later
   moving: boolean; // the table passes to another node: some milliseconds
+  paused?: boolean; // the match waits for its game's script to work again, and no clock runs
+  restoredAt?: number; // Unix ms of the position to which the match was restored; later moves are lost. Absent once the seat has moved
   ended: boolean; // the round is over
   voided: boolean; // it was broken off: the unfinished hand does not count
   reason?: string; // why it was voided, if the server says

@@ -10,12 +10,13 @@ import { fromBinary } from "@bufbuild/protobuf";
 import * as five from "../proto/gomoku";
 import * as mj from "../proto/mahjong";
 import {
-  AutoPlayChanged_Reason, Ending as WireEnding, Push_Kind, TableEventSchema, TableViewSchema,
+  AutoPlayChanged_Reason, Push_Kind, TableEventSchema, TableViewSchema,
   type Opened, type Prompt, type Push, type RoundEnded, type TableEvent, type TableView, type Turn as TurnMessage,
 } from "../proto/wire";
 import * as gomoku from "./gomoku";
 import * as mahjong from "./mahjong";
-import type { DealRecord, Discarded, Ending, Happening, HandResult, LogLine, Question, Seat, TableState, Turn } from "./state";
+import { endings } from "./standings";
+import type { DealRecord, Discarded, Happening, HandResult, LogLine, Question, Seat, TableState, Turn } from "./state";
 
 /** When a push happened. */
 export interface When {
@@ -54,7 +55,7 @@ function opened(t: TableState, o: Opened): TableState {
   return {
     ...t, game: o.game, rules: rules as TableState["rules"], hands: o.hands, stake: o.stake, reserveMs: o.reserveMs,
     untimed: o.reserveMs === 0 && o.limits.length > 0 && o.limits.every((l) => l.limitMs === 0),
-    ...(o.json && { json: true }), ...(o.scoring && { scoring: o.scoring }),
+    ...(o.match !== 0n && { match: o.match }), ...(o.json && { json: true }), ...(o.scoring && { scoring: o.scoring }),
     ...(o.title && { title: o.title }), ...(o.incrementMs > 0 && { incrementMs: o.incrementMs }), ...(o.waits && { waits: true }),
     seats: o.seats.map((s, seat) => ({
       seat, player: s.player, name: s.name, strength: s.strength, rating: Number(s.rating), here: s.player === 0n, ready: false, autoPlay: false,
@@ -108,6 +109,8 @@ export function happened(t: TableState, e: TableEvent, number: bigint, when: Whe
     }
     case "roundEnded":
       return roundEnded(t, b.value, when);
+    case "paused":
+      return { ...t, paused: b.value.over ? undefined : true };
     case "released":
       return { ...t, released: true };
     case "committed": {
@@ -172,10 +175,6 @@ function asked({ game, json }: TableState, number: bigint, p: Prompt, at: number
   if (json) q.moves = (parse(p.game) as { moves?: unknown[] }).moves;
   return q;
 }
-
-const endings: Partial<Record<WireEnding, Ending>> = {
-  [WireEnding.PLAYED]: "played", [WireEnding.TIMEOUT]: "timeout", [WireEnding.RESIGNATION]: "resignation", [WireEnding.VOIDED]: "voided",
-};
 
 /** What both the last event and a snapshot say about the end of a round. */
 function outcome(t: TableState, { ending, places, unrated }: RoundEnded | TableView, view: Uint8Array): Partial<TableState> {
@@ -281,6 +280,7 @@ export function shown(t: TableState, v: TableView, when: When): TableState {
   t = opened(sitDown(t.id, t.seat === nowhere ? nowhere : v.seat), v.opened);
   t = {
     ...t, hand: v.hand, dealer: v.dealer, log: old.log, results: old.results, waiting: old.waiting, moving: old.moving,
+    ...(v.paused && { paused: true }), ...(v.restoredUnixMs > 0n && { restoredAt: Number(v.restoredUnixMs) }),
     ...(old.places && { places: old.places }), ...outcome(t, v, v.finalView),
     deals: old.deals.map((d) => (d.events ? { ...d, gap: true } : d)),
     ended: v.roundEnded, voided: v.voided, ...(v.reason && { reason: v.reason }), released: v.released, revealed: v.revealed, delayed: v.delayed?.code,

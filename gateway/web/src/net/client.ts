@@ -14,18 +14,21 @@ import type { Hint } from "../model/hint";
 import type { Answer, TableState } from "../model/state";
 import type { Mine } from "./api";
 import type { RoomAsk, RoomWords } from "../engine/room";
+import type { MatchListReply } from "../proto/matches";
 import type { BoardReply, Code, HandLine, ProfileReply, Progress, QueueInfo, Room, Notice as WireNotice } from "../proto/wire";
 
 export interface ClientState {
   connection: Connection;
   player?: Player; // absent: nobody is logged in, show the front door
   queues: QueueInfo[]; // see watchQueues; empty = not known yet
+  correspondence?: QueueInfo[]; // the queues for joinMatch; absent = not known yet
+  match?: bigint; // the correspondence match that is open; `table` follows once it has loaded
   ticket?: Ticket; // held in a queue
   unqueued?: Unqueued; // the ticket is gone without a table; until the next join
   room?: Room; // in which the player is
   table?: TableState; // where the player sits
   maintenance?: number; // Date.now() from which on no new tables are made; absent = none is planned
-  bound: bigint; // the table that he is bound to, 0 = none; `table` follows once it has told something
+  bound: bigint; // the player's live table, 0 = none; `table` follows once it has loaded, unless a match is open
   sending?: Sending; // the own move that is not acknowledged yet: one at a time
   contest?: boolean; // the table is one at which nobody may be helped
   notices: Notice[]; // to be shown for a moment, oldest first; at most 8
@@ -94,6 +97,8 @@ export interface Wish {
   hands?: number;
 }
 
+export type MatchWish = Omit<Wish, "stake">;
+
 /** Receives the server's reason for a rejection, before the call returns its code. */
 export type Explain = (detail: string) => void;
 
@@ -134,6 +139,21 @@ export interface Client {
    */
   room<What extends RoomAsk>(what: What, words: RoomWords<What>, explain?: Explain): Promise<Code>;
 
+  /** Lists the player's correspondence matches and tickets. The notice "matchChanged" says when to ask again. It throws Refused, like the next three. */
+  matches(): Promise<MatchListReply>;
+  /** Enters a correspondence queue and returns the ticket, which outlives the connection. */
+  joinMatch(wish: MatchWish): Promise<bigint>;
+  cancelMatch(ticket: bigint): Promise<void>;
+  /** Removes a finished match from the list. */
+  dismissMatch(id: bigint): Promise<void>;
+  /**
+   * Makes a match, or its unseen result, state.table. Meanwhile the player is absent from a live table, and a new live table closes
+   * the match. No refusal is a notice. NOT_SENT = it was closed before it had loaded.
+   */
+  openMatch(id: bigint, explain?: Explain): Promise<Code>;
+  /** Closes the open match without resigning, and returns to the live table if there is one. */
+  closeMatch(): void;
+
   /** Answers state.table.question. PROMPT_GONE (somebody else's answer closed it) is no notice. */
   answer(answer: Answer): Promise<Code>;
   /** Answers state.table.question in a JSON game. A rejection is thrown as Refused, with the game's reason as its detail. */
@@ -147,7 +167,7 @@ export interface Client {
   autoPlay(on: boolean): Promise<Code>;
   /** Does not need the rest of the pause before the next hand. */
   ready(): Promise<Code>;
-  /** Leaves a table that has ended; state.table is gone then. */
+  /** Leaves a table that has ended, which removes state.table. The result of a correspondence match then counts as seen. */
   leave(explain?: Explain): Promise<Code>;
   /** Gives up the round and leaves the table; a practice round ends at once. After a refusal state.table is back. */
   resign(explain?: Explain): Promise<Code>;

@@ -5,18 +5,20 @@ import { Farewell } from "../engine/engine";
 import { codeOf, inDoubt, isNobody, Refused } from "../engine/outcome";
 import type { Request } from "../engine/request";
 import type { RoomAsk, RoomWords } from "../engine/room";
-import { Left, type SeatAt } from "../engine/seat";
+import { Detached, Left, type SeatAt } from "../engine/seat";
 import type { Verdict } from "../model/fair";
 import type { Hint } from "../model/hint";
 import type { Answer, TableState } from "../model/state";
+import type { MatchListReply } from "../proto/matches";
 import {
   AppReplySchema, AppRequestSchema, AutoPlay, BoardReplySchema, BoardRequestSchema, Code, HandsReplySchema, HandsRequestSchema, JoinRequestSchema, ListReplySchema, ListRequestSchema, LogoutReplySchema, LogoutRequestSchema, MoveRequestSchema,
-  ProfileReplySchema, ProfileRequestSchema, ReportReplySchema, ReportRequestSchema, type BoardReply, type HandLine, type Notice as Told, type ProfileReply,
+  ProfileReplySchema, ProfileRequestSchema, ReportReplySchema, ReportRequestSchema, type BoardReply, type HandLine, type Notice as Told, type ProfileReply, type TableView,
 } from "../proto/wire";
 import { Api, type Known, type Mine } from "./api";
-import type { Client, ClientState, Explain, Notice, Wish } from "./client";
+import type { Client, ClientState, Explain, MatchWish, Notice, Wish } from "./client";
 import { starting } from "./late";
 import type { Ears, Socket } from "./line";
+import { Matches, OpenMatch } from "./matches";
 import { diagnosed } from "./origin";
 import { Session } from "./session";
 import { webSocket } from "./websocket";
@@ -41,6 +43,7 @@ export function openClient(options: Options): Client & { readonly token: string 
 
 const lateAfter = 1500; // ms after which an event is old news
 const movingFor = 1000; // ms for which a planned transfer is shown at most; a longer pause gets a Waiting notice
+const leaveWithin = 3000; // ms for which opening a match waits until the previous table is left
 const mostNotices = 8;
 const queuesEvery = 2000;
 const mostTries = 5; // of a call whose connection broke
@@ -61,13 +64,15 @@ class Playing implements Client {
   private readonly api: Api;
   private readonly runs = new Set<(s: ClientState) => void>();
   private readonly ears = new Set<(told: Told["body"]) => void>();
+  private readonly correspondence = new Matches((...call) => this.repeat(...call));
+  private match: OpenMatch | undefined;
   private session: Session | undefined;
   private seat: SeatAt | undefined;
   private games: typeof import("../model/games") | undefined; // there as soon as there is a table
-  private loading = false;
+  private loading: Promise<void> | undefined;
   private table: TableState | undefined;
   private sending: { about: ClientState["sending"] & object; request?: Request } | undefined;
-  private leaving: { id: bigint; done: Promise<Code>; send?: () => void; finish: (code: Code) => void } | undefined;
+  private leaving: { id: bigint; done: Promise<Code>; send?: () => void; finish: (code: Code, stillSeated?: boolean) => void } | undefined;
   private entering = false; // a login or a registration is in flight, which may revoke the session's token
   private wish: (Wish & { since: number }) | undefined; // of the ticket
   private nonces = 0; // hand for which one was sent
@@ -196,6 +201,7 @@ class Playing implements Client {
   /** Nobody is logged in any more. */
   private out(code: Code, detail?: string): Code {
     this.drop();
+    this.endMatch(Code.NOT_LOGGED_IN);
     this.table = this.wish = undefined;
     this.show({
       connection: { stage: "out", since: Date.now(), tries: 0, nextTry: 0, code, detail, ping: 0 },
@@ -269,6 +275,7 @@ class Playing implements Client {
         this.out(code, detailOf(engine.err));
         return;
       }
+      this.match?.settle(code || Code.NOT_SENT);
     }
     if (this.logins !== engine.gen) {
       this.logins = engine.gen;
@@ -287,7 +294,8 @@ class Playing implements Client {
       },
     });
     if (engine.gen === 0) return; // a new session knows nothing before its first login: keep the table, ticket and room on screen
-    if (engine.online && queue.table === 0n && !this.seat && this.state.table) {
+    if (this.match && queue.table !== 0n && queue.table !== this.match.bound) this.endMatch(Code.AT_TABLE); // a live table cannot wait
+    if (engine.online && queue.table === 0n && !this.seat && !this.match && this.state.table) {
       this.table = undefined; // it ended under an earlier session
       this.show({ table: undefined });
     }
@@ -303,7 +311,8 @@ class Playing implements Client {
     });
     if (before && !engine.rooms.room) this.notice(engine.rooms.left, "room");
     if (engine.online) void this.load();
-    if (engine.online && queue.table !== 0n && queue.table !== this.seat?.id && queue.table !== this.leaving?.id) this.sit(queue.table);
+    const wanted = this.match?.table ?? queue.table;
+    if (engine.online && wanted !== 0n && wanted !== this.seat?.id && wanted !== this.leaving?.id) this.sit(wanted);
   }
 
   private told({ body }: Told): void {
@@ -335,14 +344,114 @@ class Playing implements Client {
     if (!this.options.socket) this.api.resume().catch(() => undefined); // an account's cookie has the name
   }
 
+  // Correspondence matches.
+
+  matches(): Promise<MatchListReply> {
+    return this.correspondence.list();
+  }
+
+  joinMatch(wish: MatchWish): Promise<bigint> {
+    return this.correspondence.join(wish);
+  }
+
+  cancelMatch(ticket: bigint): Promise<void> {
+    return this.correspondence.cancel(ticket);
+  }
+
+  dismissMatch(id: bigint): Promise<void> {
+    return this.correspondence.dismiss(id);
+  }
+
+  openMatch(id: bigint, explain?: Explain): Promise<Code> {
+    if (!this.session) return Promise.resolve(Code.NOT_LOGGED_IN);
+    if (this.match?.id === id && this.state.match === id) return this.match.opened;
+    const previous = this.match;
+    if (!previous && (this.table?.ended || this.table?.released)) void this.leave();
+    const left = this.leaving?.done; // leaving needs the previous table's stream
+    const match: OpenMatch = new OpenMatch(id, this.session.engine.queue.table, {
+      locate: async () => (await Promise.all([this.correspondence.locate(id), this.load(), left && within(leaveWithin, left)]))[0],
+      found: (at) => this.showMatch(match, at),
+      failed: (err) => {
+        const code = outcome(err, explain);
+        if (match.settled) this.notice(code, "table");
+        this.endMatch(code);
+        if (this.session) this.changed();
+      },
+    });
+    this.match = match;
+    previous?.settle(Code.NOT_SENT);
+    if (previous?.table !== undefined) {
+      match.table = 0n;
+      if (!this.leaving) this.detach();
+    }
+    this.show({ match: id });
+    match.search();
+    return match.opened;
+  }
+
+  closeMatch(): void {
+    if (this.state.match === undefined) return;
+    this.endMatch(Code.NOT_SENT);
+    if (this.session) this.changed();
+  }
+
+  /** Switches to the match's table, or shows its result. */
+  private showMatch(match: OpenMatch, at: bigint | TableView): void {
+    match.table = typeof at === "bigint" ? at : 0n;
+    this.stopLeaving();
+    this.detach();
+    if (typeof at !== "bigint") {
+      this.update(this.games!.shown(this.games!.sitDown(match.id, at.seat), at, { at: Date.now(), late: true }));
+      match.settle(Code.OK);
+    }
+    if (this.session) this.changed();
+  }
+
+  private endMatch(code: Code): void {
+    const { match } = this;
+    if (!match) return;
+    this.match = undefined;
+    match.settle(code);
+    this.show({ match: undefined });
+    if (match.table !== undefined && !this.leaving) this.detach();
+  }
+
+  /** Handles the end of the open match's stream. A result that is on the screen stays there. */
+  private matchLost(match: OpenMatch, code: Code, table: TableState | undefined): void {
+    match.table = 0n;
+    if (table?.ended || table?.released) {
+      this.update({ ...table, released: true });
+    } else if (code === Code.TABLE_GONE || code === Code.NOT_SEATED) {
+      match.search();
+    } else {
+      if (match.settled) this.notice(code, "table");
+      this.endMatch(code || Code.OUTCOME_UNKNOWN);
+    }
+  }
+
   // The table.
+
+  /** Takes the table off the screen and ends its stream. The player keeps the seat. */
+  private detach(): void {
+    const { seat, session } = this;
+    this.seat = this.table = this.sending = undefined;
+    this.show({ table: undefined, sending: undefined });
+    if (seat) session?.do(() => seat.detach());
+  }
+
+  /** Stops waiting for a table to release the player, because another table needs the stream. */
+  private stopLeaving(): void {
+    this.leaving?.finish(this.leaving.send ? Code.OUTCOME_UNKNOWN : Code.OK);
+  }
 
   private sit(id: bigint): void {
     this.table = undefined; // the screen keeps what it shows until the table has told how things stand
     this.nonces = 0;
-    this.wish = undefined;
+    if (!this.match) this.wish = undefined;
     this.session!.do((e) => {
-      this.seat = e.use(id, () => this.read());
+      this.stopLeaving();
+      this.seat?.close(new Detached()); // the screen never returns to it, even if the new table refuses
+      this.seat = e.use(id, () => this.read(), this.match?.table === id ? this.match.id : 0n);
     });
   }
 
@@ -352,9 +461,11 @@ class Playing implements Client {
   }
 
   /** Loads the games. It begins with the first connection, since later the page's gateway may be gone, and goes on until it has them. */
-  private async load(): Promise<void> {
-    if (this.loading) return;
-    this.loading = true;
+  private load(): Promise<void> {
+    return (this.loading ??= this.importGames());
+  }
+
+  private async importGames(): Promise<void> {
     while (!this.games && !this.closed) {
       try {
         this.games = await import("../model/games");
@@ -378,9 +489,11 @@ class Playing implements Client {
         push = seat.receive();
       } catch (err) {
         if (this.session!.engine.err) return; // the session has ended, and what was there stays on the screen
+        const { table, match } = this;
         this.seat = this.table = this.sending = undefined;
         this.show({ table: undefined, sending: undefined });
-        if (!(err instanceof Left) && !this.leaving) this.notice(codeOf(err), "table");
+        if (match?.table === seat.id && !this.leaving) this.matchLost(match, codeOf(err), table);
+        else if (!(err instanceof Left) && !this.leaving) this.notice(codeOf(err), "table");
         this.leaving?.finish(Code.OK);
         return;
       }
@@ -398,6 +511,7 @@ class Playing implements Client {
         continue;
       }
       this.nonsense = 0;
+      if (this.match?.table === seat.id && this.state.table === this.table) this.match.settle(Code.OK);
       this.mix();
       if (this.table?.released) this.leaving?.send?.();
     }
@@ -421,7 +535,7 @@ class Playing implements Client {
     if (!seat || !session) return Promise.resolve({ code: Code.NOT_SEATED });
     return new Promise((done) => {
       session.do((e) => {
-        const request = seat.move(create(MoveRequestSchema, m), (_, err) => done({ code: outcome(err), detail: detailOf(err) }));
+        const request = seat.move(create(MoveRequestSchema, m), (_, err) => done({ code: err instanceof Detached ? Code.NOT_SENT : outcome(err), detail: detailOf(err) }));
         if (this.sending && !this.sending.request && !m.nonce) this.sending.request = request;
         return e;
       });
@@ -445,6 +559,7 @@ class Playing implements Client {
     if (this.sending === sending) {
       this.sending = undefined;
       this.show({ sending: undefined });
+      if (result.code === Code.OK && this.table?.restoredAt) this.update({ ...this.table, restoredAt: undefined });
     }
     return result;
   }
@@ -508,6 +623,10 @@ class Playing implements Client {
   leave(explain?: Explain): Promise<Code> {
     const { seat, session, table } = this;
     if (this.leaving) return this.leaving.done;
+    if (table?.match && table.released && !seat) {
+      this.correspondence.dismiss(table.match).catch(() => undefined); // the result then stays in the list
+      this.closeMatch();
+    }
     if (!seat || !session || !table) return Promise.resolve(Code.OK);
     if (!table.ended && !table.released) {
       this.notice(Code.NOT_OVER, "table");
@@ -523,7 +642,7 @@ class Playing implements Client {
     const { code, detail } = await this.move({ resign: true });
     if (code !== Code.OK && this.leaving === leaving && this.table && !this.table.ended) {
       if (detail) explain?.(detail);
-      leaving.finish(code); // the player is still seated
+      leaving.finish(code, true);
       this.update(this.table);
       this.changed();
       this.notice(code, "table");
@@ -533,13 +652,18 @@ class Playing implements Client {
 
   /** Takes the table off the screen now, and leaves it once it has released the player. */
   private depart(seat: SeatAt, session: Session, table: TableState, explain?: Explain): NonNullable<Playing["leaving"]> {
+    const match = table.match ? this.match : undefined;
     let resolve: (code: Code) => void;
     const leaving: NonNullable<Playing["leaving"]> = {
       id: seat.id,
       done: new Promise((done) => (resolve = done)),
-      finish: (code) => {
-        if (this.leaving === leaving) this.leaving = undefined;
+      finish: (code, stillSeated) => {
         resolve(code);
+        if (this.leaving !== leaving) return;
+        this.leaving = undefined;
+        if (!match || this.match !== match) return;
+        if (stillSeated) this.show({ match: match.id });
+        else this.endMatch(code);
       },
       send: () => {
         leaving.send = undefined;
@@ -547,7 +671,8 @@ class Playing implements Client {
       },
     };
     this.leaving = leaving;
-    this.show({ table: undefined, bound: 0n });
+    this.show(match ? { table: undefined, match: undefined } : { table: undefined, bound: 0n });
+    if (match) this.correspondence.dismiss(match.id, leaving.done).catch(() => undefined); // the result then stays in the list
     if (table.released) leaving.send?.();
     return leaving;
   }
@@ -570,10 +695,10 @@ class Playing implements Client {
   private async poll(): Promise<void> {
     clearTimeout(this.polling);
     try {
-      const queues = this.session || this.options.socket
-        ? (await this.repeat("queue.list", ListRequestSchema, {}, ListReplySchema)).queues
-        : fromBinary(ListReplySchema, await this.api.queues()).queues;
-      this.show({ queues });
+      const { queues, correspondence } = this.session || this.options.socket
+        ? await this.repeat("queue.list", ListRequestSchema, {}, ListReplySchema)
+        : fromBinary(ListReplySchema, await this.api.queues());
+      this.show({ queues, correspondence });
     } catch {
       // What was known is shown until there is news.
     }
@@ -705,6 +830,13 @@ class Playing implements Client {
     this.session?.close();
     this.runs.clear();
   }
+}
+
+/** Waits for work, but at most for ms. */
+async function within(ms: number, work: Promise<unknown>): Promise<void> {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  await Promise.race([work, new Promise((done) => (timer = setTimeout(done, ms)))]);
+  clearTimeout(timer);
 }
 
 /** What the list of log-ins calls this one, such as "Firefox, Linux". */

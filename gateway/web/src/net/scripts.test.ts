@@ -1,10 +1,10 @@
 import { fromBinary, toBinary, type Message } from "@bufbuild/protobuf";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { method, play, scripts, type Now, type Op, type Played, type Script, type Told } from "../../test/scripts";
+import { Seats } from "../../test/seats";
 import { codeOf } from "../engine/outcome";
 import type { Request } from "../engine/request";
-import { Left, type SeatAt } from "../engine/seat";
-import { Code, EnvelopeSchema, Push_Kind, type CancelRequest, type Envelope, type JoinRequest, type MoveRequest } from "../proto/wire";
+import { Code, EnvelopeSchema, type CancelRequest, type Envelope, type JoinRequest, type MoveRequest } from "../proto/wire";
 import type { Ears } from "./line";
 import { Session } from "./session";
 
@@ -27,8 +27,7 @@ class Scripted implements Played {
   private lostAt = Date.now();
   private was = "";
   private asked = new Map<string, Request>();
-  private seat: SeatAt | undefined;
-  private idle = false;
+  private seats = new Seats(() => this.session.engine, (event) => this.happened.events.push(event), (over, err) => this.tell({ over }, err));
   private told = 0n; // what a gateway's clock said last
 
   constructor(s: Script) {
@@ -89,32 +88,20 @@ class Scripted implements Played {
       let r: Request | undefined;
       if (o.join) r = e.queue.join(request as JoinRequest, (err, reply) => this.tell({ answer, ticket: Number(reply?.ticket ?? 0) }, err));
       else if (o.cancel) r = e.queue.cancel((request as CancelRequest).ticket, answered);
-      else if (o.sit) this.seat = e.use(BigInt(o.table!), () => this.read());
-      else if (o.move) r = this.seat!.move(request as MoveRequest, (n, err) => this.tell({ answer, number: Number(n) }, err));
-      else if (o.leave) r = this.seat!.leave(answered);
+      else if (o.sit) this.seats.sit(o);
+      else if (o.detach) this.seats.at(o).detach();
+      else if (o.move) r = this.seats.at(o).move(request as MoveRequest, (n, err) => this.tell({ answer, number: Number(n) }, err));
+      else if (o.leave) r = this.seats.at(o).leave(answered);
       else if (o.call) {
         const { input, output } = method(o.call.method);
         r = e[o.call.repeat ? "repeat" : "call"](o.call.method, 0n, toBinary(input, request!), output, answered);
       } else if (o.give_up) this.asked.get(o.give_up)!.cancel();
       else if (o.read !== undefined) {
-        this.idle = !o.read;
-        this.read();
+        this.seats.idle = !o.read;
+        this.seats.read();
       }
       if (r) this.asked.set(answer, r);
     });
-  }
-
-  private read(): void {
-    while (this.seat && !this.idle) {
-      try {
-        const p = this.seat.receive();
-        if (!p) return;
-        this.happened.events.push(p.kind === Push_Kind.SNAPSHOT ? { snapshot: Number(p.number) } : Number(p.number));
-      } catch (err) {
-        if (!this.session.engine.err && !(err instanceof Left)) this.tell({ over: Number(this.seat.id) }, err);
-        this.seat = undefined;
-      }
-    }
   }
 
   async pass(ms: number): Promise<void> {
@@ -129,15 +116,9 @@ class Scripted implements Played {
 
   now(): Now {
     const { queue, online } = this.session.engine;
-    let attached = false;
-    try {
-      attached = this.seat?.ready() ?? false;
-    } catch {
-      // it has ended
-    }
     const since = this.session["line"]?.clock.local(this.told);
     const clock_ms = since === undefined ? 0 : Number(this.told) + Date.now() - since;
-    return { clock_ms, online, table: Number(queue.table), ticket: Number(queue.ticket), unqueued: queue.lost, seat: this.seat?.seat ?? 0, attached };
+    return { clock_ms, online, table: Number(queue.table), ticket: Number(queue.ticket), unqueued: queue.lost, ...this.seats.now() };
   }
 }
 

@@ -1,6 +1,7 @@
 import { create } from "@bufbuild/protobuf";
 import type { Client, ClientState } from "../net/client";
 import { Hint_Reason, HintSchema } from "../proto/hints";
+import { MatchListReplySchema } from "../proto/matches";
 import { Code } from "../proto/wire";
 
 /** A client without a cluster: its state is what it is told to be, and it writes down what it was asked for. */
@@ -10,7 +11,7 @@ export interface Fake extends Client {
   set(change: (state: ClientState) => ClientState): void;
 }
 
-export function fake(state: ClientState): Fake {
+export function fake(state: ClientState, matches = create(MatchListReplySchema)): Fake {
   const readers = new Set<(state: ClientState) => void>();
   const asked: unknown[] = [];
   const does =
@@ -49,6 +50,12 @@ export function fake(state: ClientState): Fake {
     watchQueues: () => () => {},
     join: does("join"),
     cancel: does("cancel"),
+    matches: async () => matches,
+    joinMatch: does("joinMatch"),
+    cancelMatch: does("cancelMatch"),
+    dismissMatch: does("dismissMatch"),
+    openMatch: does("openMatch"),
+    closeMatch: () => {},
     answer: does("answer"),
     place: does("place"),
     play: does("play"),

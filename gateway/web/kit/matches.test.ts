@@ -1,0 +1,235 @@
+import { create, fromBinary, toBinary, type DescMessage, type MessageInitShape } from "@bufbuild/protobuf";
+import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
+import type { Ears } from "../src/net/line";
+import { openClient } from "../src/net/open";
+import { Match_State, MatchJoinRequestSchema, MatchSeenRequestSchema, type MatchSchema } from "../src/proto/matches";
+import {
+  Code, EnvelopeSchema, MatchChanged_Kind, NoticeSchema, Push_Kind, RoomReadyRequestSchema, TableEventSchema, TableViewSchema, type Call,
+} from "../src/proto/wire";
+import { method } from "../test/scripts";
+import { GameClient } from "./game";
+
+beforeAll(() => import("../src/model/games"));
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+const json = (value: unknown) => new TextEncoder().encode(JSON.stringify(value));
+const pass = (ms = 0) => vi.advanceTimersByTimeAsync(ms);
+const live = 5n;
+
+/** A gateway whose player has the matches 10 and 20, and the result of 30. Each table's view is its id. */
+class Cluster {
+  calls: Call[] = [];
+  matches: MessageInitShape<typeof MatchSchema>[] = [
+    { id: 10n, table: 10n, state: Match_State.OPEN }, { id: 20n, table: 20n, state: Match_State.OPEN }, { id: 30n, state: Match_State.FINISHED },
+  ];
+  bound = 0n;
+  silent = ""; // the method that gets no reply
+  restored = 0n;
+  ears!: Ears;
+  readonly client = new GameClient(openClient({
+    url: "http://test", token: "t",
+    socket: (ears) => {
+      this.ears = ears;
+      queueMicrotask(() => ears.opened());
+      return { send: (data) => queueMicrotask(() => this.answer(data)), close() {} };
+    },
+  }));
+
+  static async online(bound = 0n): Promise<Cluster> {
+    const c = new Cluster();
+    c.bound = bound;
+    await c.client.core.resume();
+    await pass();
+    return c;
+  }
+
+  send(body: MessageInitShape<typeof EnvelopeSchema>["body"]): void {
+    this.ears.received(toBinary(EnvelopeSchema, create(EnvelopeSchema, { body })));
+  }
+
+  push<D extends DescMessage>(kind: Push_Kind, table: bigint, number: bigint, schema: D, message: MessageInitShape<D>): void {
+    this.send({ case: "push", value: { kind, table, number, payload: toBinary(schema, create(schema, message)) } });
+  }
+
+  notice(body: MessageInitShape<typeof NoticeSchema>["body"]): void {
+    this.push(Push_Kind.NOTICE, 0n, 0n, NoticeSchema, { body });
+  }
+
+  /** The table calls since the last look. */
+  tableCalls(): string[] {
+    return this.calls.splice(0).filter((call) => call.table !== 0n).map((call) => `${call.method} ${call.table}`);
+  }
+
+  private answer(data: Uint8Array): void {
+    const { body } = fromBinary(EnvelopeSchema, data);
+    if (body.case === "hello") this.send({ case: "welcome", value: { version: 2, heartbeatMs: 600_000, idleMs: 1_800_000, maxFrame: 65536 } });
+    if (body.case !== "call") return;
+    const { id, table, method: name, payload } = body.value;
+    this.calls.push(body.value);
+    if (name === this.silent) return;
+    const refuse = (code: Code) => this.send({ case: "reply", value: { id, code } });
+    const reply = (message: Record<string, unknown> = {}) => {
+      const output = name.startsWith("room.") ? undefined : method(name).output;
+      this.send({ case: "reply", value: { id, payload: output && toBinary(output, create(output, message)) } });
+    };
+    const opened = (match?: bigint) => ({ game: "quiz", json: true, match, seats: [{ player: 1n, name: "Ann" }, { player: 2n, name: "Bob" }] });
+    const match = this.matches.find((m) => m.table === table)?.id;
+    switch (name) {
+      case "auth.resume":
+        return reply({ player: 1n, token: "t", table: this.bound });
+      case "match.list":
+        return reply({ matches: this.matches });
+      case "match.join":
+        return reply({ ticket: 7n });
+      case "match.result": {
+        const wanted = fromBinary(MatchSeenRequestSchema, payload).id;
+        if (!this.matches.some((m) => m.id === wanted)) return refuse(Code.NOT_FOUND);
+        return reply({ view: { opened: opened(), seat: 1, places: [1, 2], finalView: json("final") } });
+      }
+      case "table.attach":
+        if (!match && table !== this.bound) return refuse(Code.TABLE_GONE);
+        reply({ nextNumber: 1n, lastEvent: 3n, match });
+        return this.push(Push_Kind.SNAPSHOT, table, 3n, TableViewSchema, {
+          opened: opened(match), hand: 1, game: json(Number(table)), prompt: { number: 3n, prompt: { game: json({}) } }, restoredUnixMs: this.restored,
+        });
+    }
+    reply();
+  }
+}
+
+test("matches open one after another, and a reconnect returns to the open one only", async () => {
+  const c = await Cluster.online(live);
+  const views: unknown[] = [];
+  c.client.on("view", (view) => views.push(view));
+  expect((await c.client.openMatch(10n)).match).toBe(10n);
+  await c.client.openMatch("20");
+  expect(c.tableCalls().filter((call) => call.includes("attach"))).toEqual(["table.attach 5", "table.attach 10", "table.attach 20"]);
+  c.ears.closed(new Error("cut"));
+  await pass(1000);
+  expect(c.tableCalls()).toEqual(["table.attach 20"]);
+  c.client.closeMatch();
+  await pass();
+  expect([c.client.table?.id, c.client.core.state.bound, c.client.core.state.notices]).toEqual([live, live, []]);
+  expect([...new Set(views)]).toEqual([5, 10, 20]);
+});
+
+test("closing a match detaches, and its move in doubt is still resent", async () => {
+  const c = await Cluster.online();
+  await c.client.openMatch(10n);
+  c.silent = "table.move";
+  const moved = c.client.move(1);
+  c.client.closeMatch();
+  await pass();
+  c.silent = "";
+  c.ears.closed(new Error("cut"));
+  await pass(1000);
+  expect(await moved).toBe(true);
+  expect(c.tableCalls()).toEqual(["table.attach 10", "table.move 10", "table.detach 10", "table.move 10"]);
+  expect(c.client.table).toBeUndefined();
+});
+
+test("an unknown match is refused without disturbing the live table", async () => {
+  const c = await Cluster.online(live);
+  await expect(c.client.openMatch(99n)).rejects.toMatchObject({ code: Code.NOT_FOUND });
+  await expect(c.client.openMatch("ten")).rejects.toMatchObject({ code: Code.NOT_SENT });
+  expect([c.tableCalls(), c.client.table?.id]).toEqual([["table.attach 5"], live]);
+});
+
+test("the match that was asked for last is opened", async () => {
+  const c = await Cluster.online();
+  const [first, second] = await Promise.allSettled([c.client.openMatch(10n), c.client.openMatch(20n)]);
+  expect([first.status, second.status, c.tableCalls()]).toEqual(["rejected", "fulfilled", ["table.attach 20"]]);
+});
+
+test("a new live table closes the open match", async () => {
+  const c = await Cluster.online();
+  await c.client.openMatch(10n);
+  c.bound = live;
+  c.notice({ case: "matched", value: { table: live } });
+  await pass();
+  expect([c.client.table?.id, c.client.core.state.match]).toEqual([live, undefined]);
+});
+
+test("a restored match is followed to its new table, and says so until the player moves", async () => {
+  const c = await Cluster.online();
+  const notices: unknown[] = [];
+  c.client.on("match", (notice) => notices.push(notice));
+  await c.client.openMatch(10n);
+  [c.matches[0]!.table, c.restored] = [0n, 1_700_000_000_000n];
+  c.ears.closed(new Error("cut"));
+  await pass(3000);
+  expect(c.client.table).toBeUndefined();
+  c.matches[0]!.table = 11n;
+  await pass(5000);
+  expect(c.client.table).toMatchObject({ id: 11n, match: 10n, restoredAt: 1_700_000_000_000 });
+  c.matches[0]!.table = 12n;
+  c.notice({ case: "matchChanged", value: { kind: MatchChanged_Kind.STARTED, id: 10n, table: 12n } });
+  await pass();
+  expect([c.client.table?.id, notices]).toEqual([12n, [{ kind: "started", id: 10n }]]);
+  await c.client.move(1);
+  expect(c.client.table?.restoredAt).toBeUndefined();
+});
+
+test("a paused match has no prompt until it continues", async () => {
+  const c = await Cluster.online();
+  await c.client.openMatch(10n);
+  const prompts: boolean[] = [];
+  c.client.on("prompt", (prompt) => prompts.push(!!prompt));
+  for (const [number, over] of [[4n, false], [5n, true]] as const) {
+    c.push(Push_Kind.EVENT, 10n, number, TableEventSchema, { body: { case: "paused", value: { over } } });
+    await pass();
+  }
+  expect(prompts).toEqual([true, false, true]);
+});
+
+test("a result is shown without a table, and counts as seen once it is left", async () => {
+  const c = await Cluster.online();
+  const ends: unknown[] = [];
+  c.client.on("end", (result) => ends.push(result));
+  await c.client.openMatch(30n);
+  await pass();
+  expect(ends).toMatchObject([{ seat: 1, view: "final", standings: [{ name: "Ann", place: 1 }, { name: "Bob", place: 2 }] }]);
+  c.silent = "match.seen";
+  await c.client.leave();
+  expect((await c.client.matches()).matches.map((m) => m.id)).toEqual([10n, 20n]);
+  expect(c.calls.filter((call) => call.method === "match.seen").map((call) => fromBinary(MatchSeenRequestSchema, call.payload).id)).toEqual([30n]);
+  expect([c.tableCalls(), c.client.table]).toEqual([[], undefined]);
+});
+
+test("a match that ends at the table is marked as seen only after Released", async () => {
+  const c = await Cluster.online();
+  await c.client.openMatch(10n);
+  c.push(Push_Kind.EVENT, 10n, 4n, TableEventSchema, { body: { case: "roundEnded", value: {} } });
+  c.calls = [];
+  const left = c.client.leave();
+  await pass(100);
+  expect(c.calls).toEqual([]);
+  c.push(Push_Kind.EVENT, 10n, 5n, TableEventSchema, { body: { case: "released", value: {} } });
+  await left;
+  await pass(1000);
+  expect([c.calls.map((call) => call.method), c.client.core.state.match]).toEqual([["table.leave", "match.seen"], undefined]);
+});
+
+test("a join keeps its key across a reconnect, and the next has another", async () => {
+  const c = await Cluster.online();
+  c.silent = "match.join";
+  const ticket = c.client.joinMatch("correspondence");
+  await pass();
+  c.silent = "";
+  c.ears.closed(new Error("cut"));
+  await pass(1000);
+  expect(await ticket).toBe(7n);
+  await c.client.joinMatch("correspondence");
+  const [first, retry, next] = c.calls.filter((call) => call.method === "match.join").map((call) => fromBinary(MatchJoinRequestSchema, call.payload).key);
+  expect([first === retry, first === next, next === 0n]).toEqual([true, false, false]);
+});
+
+test("a program that knows only live tables does not accept a room's match", async () => {
+  const c = await Cluster.online();
+  c.notice({ case: "room", value: { code: 123456, revision: 1n, play: { game: "quiz", correspondence: true } } });
+  await expect(c.client.ready()).rejects.toMatchObject({ code: Code.NOT_SENT });
+  c.client.on("match", () => {});
+  await c.client.ready();
+  expect(fromBinary(RoomReadyRequestSchema, c.calls.at(-1)!.payload).correspondence).toBe(true);
+});

@@ -1,0 +1,90 @@
+// Correspondence matches as plain objects.
+
+import type { Ending } from "../src/model/state";
+import { endings } from "../src/model/standings";
+import { Match_State, type Match as WireMatch, type MatchListReply } from "../src/proto/matches";
+import { MatchChanged_Kind, type Code, type MatchChanged } from "../src/proto/wire";
+import type { Standing } from "./result";
+
+export interface Match {
+  id: bigint;
+  /** "paused": the game's script is failing. "unreachable": the match is starting or its server is down, and only `id` is known. */
+  state: "open" | "paused" | "unreachable" | "finished";
+  game: string;
+  title: string;
+  queue: string;
+  /** The player's own. */
+  seat: number;
+  /** `player` is 0 for a bot. `place` is set in a finished match that was not voided. */
+  seats: (Omit<Standing, "place"> & { player: bigint; place?: number })[];
+  hand: number;
+  hands: number;
+  yourTurn: boolean;
+  /** The seats that the match publicly waits for. */
+  turn: number[];
+  /** Unix time in milliseconds at which the player's prompt, or else the public turn, times out. */
+  deadline?: number;
+  /** The match was restored to its position at this time, and later moves are lost. It is set until the player moves again. */
+  restoredAt?: number;
+  ending?: Ending;
+  /** Why the match was voided, as plain text. */
+  reason?: string;
+  endedAt?: number;
+}
+
+export interface MatchTicket {
+  ticket: bigint;
+  queue: string;
+  mode: string;
+  game: string;
+  hands: number;
+  waitedMs: number;
+}
+
+export interface MatchList {
+  /** The player's turns by deadline, then the other open matches, then unseen results from the newest. */
+  matches: Match[];
+  tickets: MatchTicket[];
+  /** The database did not answer, so finished matches are missing. */
+  resultsUnavailable: boolean;
+}
+
+export interface MatchNotice {
+  /** "started" also follows a restore. "unqueued": a ticket has ended without a match. */
+  kind: "started" | "turn" | "finished" | "unqueued";
+  /** Match.id; absent with "unqueued". */
+  id?: bigint;
+  deadline?: number;
+  ticket?: bigint;
+  /** With "unqueued": QUEUE_CLOSED, or WAS_AWAY if the ticket has expired. */
+  code?: Code;
+}
+
+const states: Partial<Record<Match_State, Match["state"]>> = { [Match_State.OPEN]: "open", [Match_State.PAUSED]: "paused", [Match_State.FINISHED]: "finished" };
+
+const kinds: Partial<Record<MatchChanged_Kind, MatchNotice["kind"]>> = {
+  [MatchChanged_Kind.STARTED]: "started", [MatchChanged_Kind.YOUR_TURN]: "turn", [MatchChanged_Kind.FINISHED]: "finished", [MatchChanged_Kind.UNQUEUED]: "unqueued",
+};
+
+const time = (unixMs: bigint): number | undefined => Number(unixMs) || undefined;
+
+function matchOf(m: WireMatch): Match {
+  const { id, game, queue, seat, hand, hands, yourTurn, turn } = m;
+  return {
+    id, state: states[m.state] ?? "unreachable", game, title: m.title || game, queue, seat, hand, hands, yourTurn, turn,
+    seats: m.seats.map(({ player, name, team }, i) => ({ seat: i, player, name, score: Number(m.totals[i] ?? 0n), place: m.places[i], team: team || undefined })),
+    deadline: time(m.deadlineUnixMs), restoredAt: time(m.restoredUnixMs), ending: endings[m.ending], reason: m.reason || undefined, endedAt: time(m.endedUnixMs),
+  };
+}
+
+export function listOf({ matches, tickets, resultsUnavailable }: MatchListReply): MatchList {
+  return {
+    matches: matches.map(matchOf), resultsUnavailable,
+    tickets: tickets.map(({ ticket, queue, mode, game, hands, waitedMs }) => ({ ticket, queue, mode, game, hands, waitedMs })),
+  };
+}
+
+/** Returns undefined for a kind of notice that this version does not know. */
+export function noticeOf({ kind, id, deadlineUnixMs, ticket, code }: MatchChanged): MatchNotice | undefined {
+  return kinds[kind] && { kind: kinds[kind], id: id || undefined, deadline: time(deadlineUnixMs), ticket: ticket || undefined, code: code || undefined };
+}

@@ -1,0 +1,106 @@
+// The calls about correspondence matches, and the search for the table of the one that is open.
+
+import type { DescMessage, MessageInitShape, MessageShape } from "@bufbuild/protobuf";
+import { Refused } from "../engine/outcome";
+import {
+  Match_State, MatchCancelReplySchema, MatchCancelRequestSchema, MatchJoinReplySchema, MatchJoinRequestSchema, MatchListReplySchema, MatchListRequestSchema,
+  MatchResultReplySchema, MatchResultRequestSchema, MatchSeenReplySchema, MatchSeenRequestSchema, type MatchListReply,
+} from "../proto/matches";
+import { Code, type TableView } from "../proto/wire";
+import type { MatchWish } from "./client";
+
+/** Sends an idempotent call until its answer is definite, and throws a rejection. */
+type Repeat = <Q extends DescMessage, R extends DescMessage>(method: string, request: Q, about: MessageInitShape<Q>, reply: R) => Promise<MessageShape<R>>;
+
+export class Matches {
+  private readonly dismissed = new Set<bigint>(); // results for which match.seen has not returned yet
+
+  constructor(private readonly repeat: Repeat) {}
+
+  async list(): Promise<MatchListReply> {
+    const dismissed = new Set(this.dismissed);
+    const reply = await this.repeat("match.list", MatchListRequestSchema, {}, MatchListReplySchema);
+    return { ...reply, matches: reply.matches.filter((m) => m.state !== Match_State.FINISHED || !(dismissed.has(m.id) || this.dismissed.has(m.id))) };
+  }
+
+  /** Every retry has the same key, so a lost reply cannot lead to a second ticket. */
+  async join({ queue, mode, hands }: MatchWish): Promise<bigint> {
+    const key = crypto.getRandomValues(new BigUint64Array(1))[0]! | 1n;
+    return (await this.repeat("match.join", MatchJoinRequestSchema, { key, queue, mode, hands }, MatchJoinReplySchema)).ticket;
+  }
+
+  async cancel(ticket: bigint): Promise<void> {
+    await this.repeat("match.cancel", MatchCancelRequestSchema, { ticket }, MatchCancelReplySchema);
+  }
+
+  /** Hides a result at once, and marks it as seen when `left` resolves to OK. */
+  async dismiss(id: bigint, left = Promise.resolve(Code.OK)): Promise<void> {
+    this.dismissed.add(id);
+    try {
+      if ((await left) === Code.OK) await this.repeat("match.seen", MatchSeenRequestSchema, { id }, MatchSeenReplySchema);
+    } finally {
+      this.dismissed.delete(id);
+    }
+  }
+
+  /** Returns the table of an open match, 0 if it has none at the moment, or the final view of a finished match. */
+  async locate(id: bigint): Promise<bigint | TableView> {
+    const match = (await this.list()).matches.find((m) => m.id === id);
+    if (match && match.state !== Match_State.FINISHED) return match.table;
+    const { view } = await this.repeat("match.result", MatchResultRequestSchema, { id }, MatchResultReplySchema);
+    if (!view?.opened) throw new Refused(Code.BAD_FRAME, "the result has no view");
+    return { ...view, opened: { ...view.opened, match: id }, game: view.game.length > 0 ? view.game : view.finalView, roundEnded: true, released: true };
+  }
+}
+
+const longestPause = 5000;
+
+/** The match that the client shows. Its table can change, because a restore continues it at a new one. */
+export class OpenMatch {
+  /** The table to attach to; 0 = none, undefined = the live table stays until the match is found. */
+  table: bigint | undefined;
+  /** Resolves once the match is shown, or with the reason why it will not be. */
+  readonly opened: Promise<Code>;
+  settled = false;
+  private resolve!: (code: Code) => void;
+  private searches = 0;
+  private misses = 0; // searches since the match was last shown
+  private timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(
+    readonly id: bigint,
+    /** The live table that the player had when opening the match; 0 = none. */
+    readonly bound: bigint,
+    private readonly on: { locate(): Promise<bigint | TableView>; found(at: bigint | TableView): void; failed(err: unknown): void },
+  ) {
+    this.opened = new Promise((done) => (this.resolve = done));
+  }
+
+  /** Looks for the match, after a pause that grows while the searches lead nowhere. */
+  search(): void {
+    const search = this.stop();
+    const run = (): Promise<void> =>
+      this.on.locate().then((at) => {
+        if (search !== this.searches) return;
+        if (at === 0n) this.search();
+        else this.on.found(at);
+      }).catch((err: unknown) => {
+        if (search === this.searches) this.on.failed(err);
+      });
+    if (this.misses++ === 0) void run();
+    else this.timer = setTimeout(run, Math.min(100 * 2 ** this.misses, longestPause));
+  }
+
+  /** Ends the search, and resolves `opened` unless it has been resolved. */
+  settle(code: Code): void {
+    this.stop();
+    this.misses = 0;
+    this.settled = true;
+    this.resolve(code);
+  }
+
+  private stop(): number {
+    clearTimeout(this.timer);
+    return ++this.searches;
+  }
+}

@@ -1,0 +1,2 @@
+// The messages of correspondence matches under one name.
+export * from "./pkg/wire/wirepb/correspondence_pb";

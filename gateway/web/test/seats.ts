@@ -1,0 +1,49 @@
+// The tables of a script's user.
+
+import type { Engine } from "../src/engine/engine";
+import { Detached, Left, type SeatAt } from "../src/engine/seat";
+import { Push_Kind } from "../src/proto/wire";
+import type { Op, Played } from "./scripts";
+
+export class Seats {
+  idle = false; // the user does not read
+  private all: SeatAt[] = []; // that are not over; the current one is last
+
+  constructor(
+    private readonly engine: () => Engine,
+    private readonly received: (event: ReturnType<Played["did"]>["events"][number]) => void,
+    private readonly over: (table: number, err: unknown) => void,
+  ) {}
+
+  sit(o: Op): void {
+    const seat = this.engine().use(BigInt(o.table!), () => this.read());
+    this.all = [...this.all.filter((s) => s !== seat), seat];
+  }
+
+  at(o: Op): SeatAt {
+    return this.all.find((s) => s.id === BigInt(o.table!))!;
+  }
+
+  /** Takes what can be read now. */
+  read(): void {
+    for (const seat of this.all) {
+      try {
+        for (let p; !this.idle && (p = seat.receive()); ) this.received(p.kind === Push_Kind.SNAPSHOT ? { snapshot: Number(p.number) } : Number(p.number));
+      } catch (err) {
+        if (!this.engine().err && !(err instanceof Left || err instanceof Detached)) this.over(Number(seat.id), err);
+        this.all = this.all.filter((s) => s !== seat);
+      }
+    }
+  }
+
+  now(): { seat: number; attached: boolean } {
+    const current = this.all.at(-1);
+    let attached = false;
+    try {
+      attached = current?.ready() ?? false;
+    } catch {
+      // it has ended
+    }
+    return { seat: current?.seat ?? 0, attached };
+  }
+}
