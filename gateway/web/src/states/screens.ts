@@ -1,5 +1,6 @@
 // The page around the table as it stands in all cases, by name.
 import { create, type DescMessage } from "@bufbuild/protobuf";
+import type { TableState } from "../model/state";
 import type { ClientState } from "../net/client";
 import { BoardReplySchema, Code, HandLineSchema, ProfileReplySchema, ProgressSchema, QueueInfoSchema, RoomSchema } from "../proto/wire";
 import type { Told } from "../net/client";
@@ -9,6 +10,8 @@ import {
   type TalksReply,
 } from "../proto/people";
 import { fake, type Fake } from "./fake";
+import { correspondence, matches } from "./matches";
+import { states } from "./states";
 
 const modes = (rules: object) =>
   [
@@ -36,7 +39,7 @@ const queues = [
 const names = ["Li", "Old Zhou", "Xiaomei", "Mr. Deng"];
 const player = { id: 1234567n, name: "Drifting Leaf" };
 const online = { stage: "online", since: Date.now(), tries: 0, nextTry: 0, code: Code.OK, ping: 24 } as const;
-const blank: ClientState = { connection: online, player, queues, bound: 0n, notices: [] };
+const blank: ClientState = { connection: online, player, queues, correspondence, bound: 0n, notices: [] };
 const away = { ...online, stage: "connecting", since: 0, tries: 1, nextTry: Date.now() + 3_600_000 } as const;
 const progress = create(ProgressSchema, { ticket: 5n, waitedMs: 7_000, people: 2, seats: 4, botsInMs: 8_000, waitMs: 5_000 });
 
@@ -54,6 +57,21 @@ const room = (host: bigint) => {
     playRevision: 5n,
   });
 };
+
+/** Each game's table as a correspondence match, at #/matches/9. */
+function inMatches(): Record<string, Partial<ClientState>> {
+  const match = (state: string, more: Partial<TableState> = {}): Partial<ClientState> => {
+    const table = states[state]!().table!;
+    const [at, limitMs] = [Date.now(), 250_000_000];
+    const times = { deadline: at + limitMs, reserveUntil: at + limitMs };
+    const question = table.question && { ...table.question, askedAt: at, ...times };
+    const turn = table.turn && { ...table.turn, since: at, ...times, clocks: table.turn.clocks?.map((c) => ({ ...c, at, limitMs, reserveMs: 0 })) };
+    return { match: 9n, table: { ...table, match: 9n, waits: true, question, turn, ...more } };
+  };
+  return {
+    "match-restored": match("gomoku", { restoredAt: 1_790_000_000_000 }), "match-paused": match("cards", { paused: true }), "match-mahjong": match("claim"),
+  };
+}
 
 /** A room for a team game that takes setup data. */
 function teams(): Partial<ClientState> {
@@ -87,6 +105,8 @@ export const screens: Record<string, Partial<ClientState>> = {
   },
   room: { room: room(player.id) },
   teams: teams(),
+  matches: {},
+  ...inMatches(),
   invited: { room: room(2n) },
   maintenance: { maintenance: Date.now() + 600_000 },
   unqueued: { unqueued: { code: Code.WAS_AWAY } },
@@ -145,7 +165,7 @@ const people: Record<string, Record<string, unknown>> = {
 
 /** screen is a client in one of these cases. */
 export function screen(name: string): Fake {
-  const client = fake({ ...blank, ...screens[name] });
+  const client = fake({ ...blank, ...screens[name] }, name === "matches" ? matches : undefined);
   return Object.assign(client, {
     ask: async (method: string, _: unknown, about: unknown, reply: DescMessage) => {
       client.asked.push([method, about]);

@@ -15,7 +15,6 @@
 import { offers } from "./lobby/offers";
   import Notice from "./Notice.svelte";
   import Offline from "./Offline.svelte";
-  import QueueBar from "./queue/QueueBar.svelte";
   import { read } from "./room/code";
   import { address, Route, type Page } from "./route.svelte";
   import { keep, settings, type Wish } from "./settings.svelte";
@@ -37,7 +36,7 @@ import { offers } from "./lobby/offers";
   const player = $derived($client.player);
   const playerID = $derived(player?.id);
   const bound = $derived($client.bound);
-  const seat = $derived($client.table);
+  const seat = $derived($client.table?.match ? undefined : $client.table); // at the live table
   const seated = $derived(bound !== 0n || seat !== undefined); // a released player may still be reading the result
   const notices = $derived($client.notices);
   const unqueued = $derived($client.unqueued);
@@ -72,8 +71,8 @@ import { offers } from "./lobby/offers";
     if (page === "table" && !seated && (online || met)) untrack(() => route.go($client.room ? "room" : "lobby"));
   });
   $effect(() => (bound !== 0n && !seat?.ended ? attention.wake() : undefined));
-  $effect(() => ((player && page !== "table") || page === "rules" ? client.watchQueues() : undefined));
-  $effect.pre(() => void (offered.queues = $client.queues));
+  $effect(() => ((player && page !== "table" && !inMatch) || page === "rules" ? client.watchQueues() : undefined));
+  $effect.pre(() => void (offered.queues = [...$client.queues, ...($client.correspondence ?? [])]));
 
   $effect(() => {
     for (const { id, code, floor, points, detail } of notices) {
@@ -116,9 +115,13 @@ import { offers } from "./lobby/offers";
 
   // The table is there before anybody sits down: by then its gateway may be gone.
   const table = () => import("./table/Table.svelte");
+  const bar = () => import("./queue/QueueBar.svelte");
   $effect(() => {
-    if (player) (window.requestIdleCallback ?? setTimeout)(() => void table().catch(() => {}));
+    if (player) (window.requestIdleCallback ?? setTimeout)(() => void Promise.all([table(), bar()]).catch(() => {}));
   });
+
+  const inMatch = $derived(page === "matches" && route.at.of !== "");
+  let due = $state(0); // correspondence matches that wait for the player
 
   let keys = $state(false);
   function press(e: KeyboardEvent) {
@@ -181,13 +184,15 @@ import { offers } from "./lobby/offers";
     {#key route.at.of}<Later part={() => import("./watch/Watch.svelte")} props={{ client, of: route.at.of }} />{/key}
   {:else if page === "daily"}
     {#key route.at.of}<Later part={() => import("./daily/Daily.svelte")} props={{ client, player, of: route.at.of }} />{/key}
+  {:else if inMatch}
+    {#key route.at.of}<Later part={() => import("./matches/Match.svelte")} props={{ client, of: route.at.of }} />{/key}
   {:else if page === "table" && bound !== 0n && !seat}
     <Notice title={t("found")} says={t("loading")} does={t("reload")} act={() => location.reload()} />
   {:else if page === "table" && seat}
     <Later part={table} props={{ client }} />
   {:else}
     {#key playerID}
-    <Frame {page} {player}>
+    <Frame {page} {player} {due}>
       {#if seated}
         <section class="card seated">
           <p><b>{t(seat?.ended ? "roundOver" : "yourTable")}</b> {!seat || seat.untimed || isOptional(seat) ? "" : t(seat.waits ? "clockRuns" : "yourTableSays")}</p>
@@ -202,6 +207,8 @@ import { offers } from "./lobby/offers";
       {/if}
       {#if page === "profile"}
         <Later part={() => import("./profile/Profile.svelte")} props={{ client, player }} />
+      {:else if page === "matches"}
+        <Later part={() => import("./matches/Matches.svelte")} props={{ client, games }} />
       {:else if page === "room"}
         <Later part={() => import("./room/Room.svelte")} props={{ client, player }} />
       {:else if page === "clip" && route.at.of}
@@ -222,9 +229,9 @@ import { offers } from "./lobby/offers";
       {/if}
     </Frame>
     {/key}
-    {#if $client.ticket}<QueueBar ticket={$client.ticket} canceling={asking} {cancel} />{/if}
+    {#if $client.ticket}<Later quiet part={bar} props={{ ticket: $client.ticket, canceling: asking, cancel }} />{/if}
   {/if}
-  {#if offline && connection.stage !== "ended" && !(page === "table" && seat) && page !== "learn"}
+  {#if offline && connection.stage !== "ended" && !((page === "table" || inMatch) && $client.table) && page !== "learn"}
     <Offline {connection} now={() => client.now()} />
   {/if}
 
@@ -235,6 +242,7 @@ import { offers } from "./lobby/offers";
 {#if entry.form || entry.codes.length > 0}<Later part={() => import("./account/Enter.svelte")} props={{ client }} />{/if}
 {#if player && connection.stage !== "ended" && page !== "learn"}
   <Later quiet part={() => import("./people/Chat.svelte")} props={{ client, player }} />
+  <Later quiet part={() => import("./matches/Alerts.svelte")} props={{ client, route, attention, count: (n: number) => (due = n) }} />
 {/if}
 {#if keys}<Later part={() => import("./Keys.svelte")} props={{ close: () => (keys = false) }} />{/if}
 <Toasts />

@@ -8,11 +8,11 @@
   import { t } from "./texts";
   import Glyph from "./tiles/Glyph.svelte";
 
-  let { page, player, children }: { page: Page; player?: Player; children: Snippet } = $props();
+  let { page, player, due = 0, children }: { page: Page; player?: Player; due?: number; children: Snippet } = $props();
 
   // Who has not sat down yet can read and choose, no more.
-  const pages: ("lobby" | "boards" | "rules" | "profile" | "settings")[] = $derived(
-    player ? ["lobby", "boards", "rules", "profile", "settings"] : ["lobby", "rules", "settings"],
+  const pages: ("lobby" | "matches" | "boards" | "rules" | "profile" | "settings")[] = $derived(
+    player ? ["lobby", "matches", "boards", "rules", "profile", "settings"] : ["lobby", "rules", "settings"],
   );
 </script>
 
@@ -22,7 +22,10 @@
       ><Icon name="tea" size={26} /><Glyph name="茶" /><Glyph name="馆" /></a
     >
     {#each pages as p (p)}
-      <a class="page" href={address(p)} aria-current={p === page ? "page" : undefined}><Icon name={p} /><span>{t(p)}</span></a>
+      <a class="page" href={address(p)} aria-current={p === page ? "page" : undefined}>
+        <Icon name={p} /><span>{t(p)}</span>
+        {#if p === "matches" && due > 0}<b data-due role="img" aria-label={t("due", { n: due })}>{due}</b>{/if}
+      </a>
     {/each}
     {#if player}
       <a class="me" href={address("profile")}>
@@ -69,6 +72,7 @@
     letter-spacing: 0.12em;
   }
   .page {
+    position: relative;
     display: flex;
     align-items: center;
     gap: var(--s3);
@@ -77,6 +81,16 @@
     border-radius: var(--r2);
     color: var(--text-2);
     font-weight: 700;
+  }
+  .page b {
+    position: absolute;
+    top: 0;
+    left: 24px;
+    padding: 0 5px;
+    border-radius: 9px;
+    background: var(--cinnabar-deep);
+    color: #fff;
+    font-size: var(--fs-xs);
   }
   .page:hover {
     color: var(--text);
@@ -169,6 +183,10 @@
       min-height: 52px;
       padding: 0;
       font-size: var(--fs-xs);
+      white-space: nowrap;
+    }
+    .page b {
+      left: 56%;
     }
     .page[aria-current] {
       background: none;

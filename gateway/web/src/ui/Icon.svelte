@@ -2,6 +2,8 @@
   // Drawn on 24×24, lines of 1.8.
   const paths = {
     lobby: "M4 11.5 12 4l8 7.5M6 10v9.5h12V10M10 19.5v-5h4v5",
+    matches: "M7 4h10v3l-5 5 5 5v3H7v-3l5-5-5-5z",
+    flag: "M6 20V5h12l-3 4 3 4H6",
     boards: "M4 20v-6h5v6M9 20V6h6v14M15 20v-9h5v9M3 20h18",
     rules: "M5 4.5h10a3 3 0 0 1 3 3v12H8a3 3 0 0 1-3-3zM5 16.5a3 3 0 0 1 3-3h10M9 8h5",
     profile: "M12 12a4 4 0 1 0 0-8 4 4 0 0 0 0 8zM4.5 20c.8-4 3.6-5.5 7.5-5.5s6.7 1.5 7.5 5.5",

@@ -2,8 +2,8 @@
 // know nothing of it. Any part of the page can lead elsewhere by a link: <a href={address("lobby")}>.
 import { push, rewrite, track } from "./history";
 
-export type Page = "lobby" | "learn" | "boards" | "rules" | "profile" | "settings" | "room" | "person" | "replay" | "clip" | "watch" | "daily" | "table";
-const pages: readonly Page[] = ["lobby", "learn", "boards", "rules", "profile", "settings", "room", "person", "replay", "clip", "watch", "daily", "table"];
+export type Page = "lobby" | "learn" | "boards" | "rules" | "profile" | "settings" | "room" | "person" | "replay" | "clip" | "watch" | "daily" | "table" | "matches";
+const pages: readonly Page[] = ["lobby", "learn", "boards", "rules", "profile", "settings", "room", "person", "replay", "clip", "watch", "daily", "table", "matches"];
 
 export interface Place {
   page: Page;

@@ -47,7 +47,8 @@ afterAll(async () => {
 type Screen = [name: string, state: string, hash?: string, does?: (page: Page) => Promise<unknown>];
 
 const every: Screen[] = [
-  ...Object.keys({ ...screens, ...states }).map((name): Screen => [name, name]),
+  ...Object.keys({ ...screens, ...states }).map((name): Screen => [name, name, name.startsWith("match-") ? "#/matches/9" : ""]),
+  ["my-games", "matches", "#/matches", (page) => page.locator("[data-match]").first().waitFor()],
   ...["boards", "rules", "profile", "settings"].map((name): Screen => [name, "lobby", `#/${name}`]),
   ["seasons", "lobby", "#/boards", async (page) => {
     await page.locator("label:has([value=week])").click();
@@ -80,6 +81,10 @@ const every: Screen[] = [
     await page.locator("textarea").fill("{");
   }],
   ["room-rules", "room", "#/room"],
+  ["room-correspondence", "room", "#/room", async (page) => {
+    await page.locator("[data-does=edit]").click();
+    await page.locator("label:has([value=correspondence])").click();
+  }],
 ];
 
 /** archive answers a page that asks for a hand, or for a link to it. */
@@ -108,7 +113,7 @@ describe.for(looks)("every screen, $size, $theme, $language", { concurrent: true
     if (hash.startsWith("#/replay")) await archive(page); // only there, because with routes the browser keeps nothing in its cache
     await page.goto(`${base}?state=${state}&theme=${by.theme}&language=${by.language}${hash}`);
     if (state === "seated" && hash) await page.evaluate((to) => (location.hash = to), hash);
-    await page.locator("main").first().waitFor();
+    await page.locator(name.startsWith("match-") ? "[data-does=leave]" : "main").first().waitFor();
     await page.waitForFunction(() => document.querySelector("symbol") ?? !document.querySelector("use"));
     await does?.(page);
     await shoot(page, `${name}-${named(by)}`);

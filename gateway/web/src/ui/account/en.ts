@@ -18,7 +18,7 @@ export const en = {
   passwordWrong: "Wrong password",
   seatLost: "You are seated at a table. Logging in abandons that seat, and you cannot return to it.",
   abandonSeat: "Abandon the seat and log in",
-  guestLost: "Logging in replaces this guest. Its points and history will not be transferred.",
+  guestLost: "Logging in replaces this guest. Its points, history and correspondence games will not be transferred.",
 
   // A guest's page.
   account: "Account",

@@ -20,7 +20,7 @@ export const zh: Record<keyof typeof en, Text> = {
   passwordWrong: "密码错误",
   seatLost: "你正在对局中。登录后将放弃该座位，且无法返回。",
   abandonSeat: "放弃座位并登录",
-  guestLost: "登录后将退出当前游客身份，其积分和对局记录不会转入账号。",
+  guestLost: "登录后将退出当前游客身份，其积分、对局记录和通信对局不会转入账号。",
 
   account: "账号",
   keep: "保存游戏进度",

@@ -8,7 +8,7 @@
   import LineDown from "../table/LineDown.svelte";
   import RoundEnd from "../table/RoundEnd.svelte";
   import { sitters } from "../table/seat";
-  import { ticks } from "../table/ticks.svelte";
+  import { deadlines, ticks } from "../table/ticks.svelte";
   import { t as common } from "../table/words";
   import { says, t as site } from "../texts";
   import HowTo from "./HowTo.svelte";
@@ -29,11 +29,12 @@
   // A prompt's own clock would mislead if the phase ends first.
   const timed = $derived(!!question?.deadline && question.reserveUntil < (table.turn?.phaseEnds ?? Infinity));
   const down = $derived(!["online", "ended"].includes(current.connection.stage));
-  const clock = ticks(() => question !== undefined || down);
+  const clock = ticks(() => question !== undefined || down, () => (down ? [] : deadlines(table)));
 
   const status = $derived.by(() => {
     if (table.ended) return common("roundOver");
     if (own?.resigned) return t("youResigned");
+    if (table.paused) return common("paused");
     if (table.waiting || table.moving) return common("noLeader");
     if (table.hand === 0) return common("sitting");
     if (table.between) return t("handOver");
@@ -77,7 +78,7 @@
 {/snippet}
 
 <div class="generic">
-  <Header {table} ping={current.connection.ping} autoPlay={own?.autoPlay} toggleAutoPlay={table.waits ? undefined : () => void client.autoPlay(!own?.autoPlay)} {mute} {talk} />
+  <Header {table} ping={current.connection.ping} autoPlay={own?.autoPlay} toggleAutoPlay={table.waits || table.match ? undefined : () => void client.autoPlay(!own?.autoPlay)} {mute} {talk} />
   <main>
     <Scene {table} {people}>
       {#if down && clock.now - current.connection.since > 400}
@@ -108,7 +109,7 @@
           {#if table.ended}
             <button class="button accent" onclick={() => (results = true)}>{common("toResult")}</button>
           {:else if own?.resigned}
-            <button class="button accent" disabled={!table.released} onclick={() => void client.leave()}>{common("toLobby")}</button>
+            <button class="button accent" disabled={!table.released} onclick={() => void client.leave()}>{common(table.match ? "toMatches" : "toLobby")}</button>
           {:else if resigning}
             <p>{common("resignSure")}</p>
             <button class="button small" onclick={() => (resigning = false)}>{common("keepPlaying")}</button>

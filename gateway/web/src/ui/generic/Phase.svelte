@@ -6,7 +6,7 @@
 
   let { ends }: { ends: number } = $props();
 
-  const time = ticks(() => true);
+  const time = ticks(() => true, () => [ends]);
 </script>
 
 <span role="timer" data-phase>{t("phaseEnds")} <b>{countdown(ends - time.now)}</b></span>

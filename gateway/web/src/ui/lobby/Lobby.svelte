@@ -7,7 +7,7 @@
   import { span } from "../texts/span";
   import Choice from "./Choice.svelte";
   import Fan from "./Fan.svelte";
-  import { nameOf, stakeName } from "./names.svelte";
+  import { nameOf, offered, stakeName } from "./names.svelte";
 import { apart, chosen, helpOf, offers, others, wait, wished, type Offer, type Queue } from "./offers";
   import Picture from "./Picture.svelte";
 
@@ -120,7 +120,9 @@ import { apart, chosen, helpOf, offers, others, wait, wished, type Offer, type Q
     {:else}
       <section class="hero empty">
         <h1 class="hidden">{t("lobby")}</h1>
-        <p>{t(queues.length > 0 ? "noQueues" : "loading")}</p>
+        {#if queues.length === 0 && offered.queues.length > 0}
+          <a class="button accent" href={address("matches")}>{t("matches")}</a>
+        {:else}<p>{t(queues.length > 0 ? "noQueues" : "loading")}</p>{/if}
       </section>
     {/if}
     {@render below()}

@@ -2,7 +2,7 @@ export const en = {
   guestSays: "Guest progress is kept in this browser for 30 days after your last visit.",
   judge: { one: "Analyze {n} more hand", other: "Analyze {n} more hands" },
   latest: "Recent: {percent}",
-  logoutSays: "You are playing as a guest. If you log out, you lose your name, points and history for good.",
+  logoutSays: "You are playing as a guest. If you log out, you lose your name, points and history for good, and resign your correspondence games.",
   pointsLeft: "Points",
   progress: "Accuracy, last 30 days",
   progressSays: "How closely your moves match the expert bot's.",

@@ -2,7 +2,7 @@ export const zh = {
   guestSays: "游客数据仅限此浏览器使用，最后一次访问后保留 30 天。",
   judge: "再分析 {n} 局",
   latest: "最近 {percent}",
-  logoutSays: "你正在使用游客身份。退出后，昵称、积分和对局记录将无法找回。",
+  logoutSays: "你正在使用游客身份。退出后，昵称、积分和对局记录将无法找回，进行中的通信对局按认输处理。",
   pointsLeft: "积分",
   progress: "近 30 天准确率",
   progressSays: "你的打法与高级机器人的吻合程度。",

@@ -2,9 +2,10 @@
 <script lang="ts">
   import Icon from "../Icon.svelte";
   import { nameOf, stakeText } from "../lobby/names.svelte";
-  import { t } from "../texts";
+  import { t as common } from "../texts";
   import { clock, span } from "../texts/span";
   import type { Ticket } from "../../net/client";
+  import { t } from "./words";
 
   let { ticket, canceling, cancel }: { ticket: Ticket; canceling: boolean; cancel: () => void } = $props();
 
@@ -42,7 +43,7 @@
       {#each { length: progress.seats }, i (i)}<i class:taken={i < progress.people}></i>{/each}
     </span>
   {/if}
-  <button class="button" disabled={canceling} onclick={cancel}>{t("cancel")}</button>
+  <button class="button" disabled={canceling} onclick={cancel}>{common("cancel")}</button>
 </section>
 
 <style>

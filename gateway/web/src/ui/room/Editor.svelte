@@ -4,7 +4,7 @@
   import { entry } from "../account/entry.svelte";
   import Options from "../generic/Options.svelte";
   import Choice from "../lobby/Choice.svelte";
-  import { nameOf, stakeName } from "../lobby/names.svelte";
+  import { nameOf, offered, stakeName } from "../lobby/names.svelte";
   import { chosen, modeOf, offers, wished as complete, type Queue } from "../lobby/offers";
   import { catalogues } from "../rules/catalogues";
   import { said, sheet, type Line, type Value } from "../rules/sheet";
@@ -53,7 +53,9 @@
   // svelte-ignore state_referenced_locally
   let rules: Rules = $state.raw(differing(play.game, JSON.parse(new TextDecoder().decode(play.rules) || "{}")));
   // svelte-ignore state_referenced_locally
-  let times: RoomTimes = $state.raw({ untimed: play.untimed, turnMs: play.turnMs, reserveMs: play.reserveMs, incrementMs: play.incrementMs });
+  let times: RoomTimes = $state.raw({
+    untimed: play.untimed, correspondence: play.correspondence, turnMs: play.turnMs, reserveMs: play.reserveMs, incrementMs: play.incrementMs,
+  });
   // svelte-ignore state_referenced_locally
   let data = $state(play.hasData ? saved : "");
   const malformed = $derived.by(() => {
@@ -66,9 +68,9 @@
   });
 
   const catalogue = $derived(catalogues[game]);
-  const mode = $derived(modeOf(queues, game));
+  const mode = $derived(modeOf(offered.queues, game));
   const groups = $derived(catalogue ? sheet(catalogue, rules).groups : []);
-  const games = $derived(roomGames(queues, (name) => entry.has(name)));
+  const games = $derived(roomGames(offered.queues, (name) => entry.has(name)));
   const presets = $derived(catalogue?.presets ?? []);
   const text = (r: Rules) => JSON.stringify(Object.entries(r).sort());
   const preset = $derived(presets.find((p) => text(differing(game, p.rules)) === text(rules))?.name ?? "");
@@ -130,7 +132,7 @@
       (g) => {
         game = g;
         rules = catalogues[g] ? {} : JSON.parse(new TextDecoder().decode(mode?.rules) || "{}");
-        [hands, times, data] = [roomHands(mode), { untimed: mode?.untimedRooms }, ""];
+        [hands, times, data] = [roomHands(mode), times.correspondence ? times : { untimed: mode?.untimedRooms }, ""];
       }
     }
   />

@@ -3,6 +3,7 @@
   import type { Client } from "../../net/client";
   import { Code } from "../../proto/wire";
   import { entry } from "../account/entry.svelte";
+  import { offered } from "../lobby/names.svelte";
   import { modeOf } from "../lobby/offers";
   import { address } from "../route.svelte";
   import { vacate } from "../table/leave";
@@ -13,9 +14,9 @@
   let { client }: { client: Client } = $props();
 
   const play = $derived.by(() => {
-    const [game] = roomGames($client.queues, (name) => entry.has(name));
+    const [game] = roomGames(offered.queues, (name) => entry.has(name));
     if (!game || !entry.loaded) return undefined;
-    const mode = modeOf($client.queues, game);
+    const mode = modeOf(offered.queues, game);
     return { game, hands: roomHands(mode), bots: !mode?.noBots };
   });
 

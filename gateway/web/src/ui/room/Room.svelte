@@ -46,7 +46,8 @@
     t("rounds", { n: p.hands }),
     ...(p.queue ? [stakeText(p.stake), t("public")] : [t(p.bots ? "withBots" : "withoutBots")]),
     p.untimed && t("isUntimed"),
-    p.turnMs === 0 ? t("bankOnly") : p.turnMs && t("perMove", { time: exact(p.turnMs) }),
+    p.correspondence && t("isCorrespondence"),
+    p.turnMs === 0 && !p.correspondence ? t("bankOnly") : p.turnMs && t("perMove", { time: exact(p.turnMs) }),
     p.reserveMs !== undefined && t("bank", { time: exact(p.reserveMs) }),
     p.incrementMs && t("increment", { time: exact(p.incrementMs) }),
     p.hasData && t("hasData"),
@@ -182,13 +183,13 @@
         <button
           class="button main"
           disabled={busy || editing || lacks.length > 0 || gap || (empty > 0 && !play.bots && !play.queue) || !!room.ticket}
-          onclick={() => does(() => client.room("start", {}))}>{t(play.queue ? "search" : "start")}</button
+          onclick={() => does(() => client.room("start", { correspondence: play.correspondence }))}>{t(play.queue ? "search" : "start")}</button
         >
       {:else}
         <button
           class="button {own?.ready ? '' : 'main'}"
           disabled={busy || playing}
-          onclick={() => does(() => client.room("ready", { playRevision: room.playRevision, not: own?.ready }))}
+          onclick={() => does(() => client.room("ready", { playRevision: room.playRevision, not: own?.ready, correspondence: play.correspondence }))}
           >{t(own?.ready ? "notYet" : "ready")}</button
         >
       {/if}

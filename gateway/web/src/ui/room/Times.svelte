@@ -2,6 +2,7 @@
 <script module lang="ts">
   export interface Times {
     untimed?: boolean;
+    correspondence?: boolean;
     turnMs?: number;
     reserveMs?: number;
     incrementMs?: number;
@@ -10,23 +11,28 @@
 
 <script lang="ts">
   import Choice from "../lobby/Choice.svelte";
+  import { exact } from "../texts/times";
   import { t } from "./words";
 
   let { times = $bindable() }: { times: Times } = $props();
 
   const fields = ["turnMs", "reserveMs", "incrementMs"] as const;
   const day = 86_400;
+  const kinds = { timed: { untimed: false }, untimed: { untimed: true }, correspondence: { correspondence: true, turnMs: 3 * day * 1000 } };
+  const kind = $derived(times.correspondence ? "correspondence" : times.untimed ? "untimed" : "timed");
+  const turnMs = $derived(times.turnMs || kinds.correspondence.turnMs);
+  const turns = $derived([...new Set([...[1, 3, 7, 14].map((n) => n * day * 1000), turnMs])].sort((a, b) => a - b));
 </script>
 
 <Choice
   label={t("time")}
-  options={[
-    { value: false, label: t("timed") },
-    { value: true, label: t("untimed") },
-  ]}
-  bind:value={() => !!times.untimed, (untimed) => (times = { untimed })}
+  options={(["timed", "untimed", "correspondence"] as const).map((value) => ({ value, label: t(value) }))}
+  bind:value={() => kind, (chosen) => (times = kinds[chosen])}
 />
-{#if !times.untimed}
+{#if kind === "correspondence"}
+  <p class="quiet">{t("correspondenceSays")}</p>
+  <Choice label={t("turnLength")} options={turns.map((value) => ({ value, label: exact(value) }))} bind:value={() => turnMs, (ms) => (times = { ...times, turnMs: ms })} />
+{:else if kind === "timed"}
   <div>
     {#each fields as name (name)}
       <label>

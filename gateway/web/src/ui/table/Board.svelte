@@ -12,7 +12,7 @@
   import SeatTime from "./SeatTime.svelte";
   import { shape } from "./shape.svelte";
   import { Sounds } from "./sound";
-  import { ticks } from "./ticks.svelte";
+  import { deadlines, ticks } from "./ticks.svelte";
   import { t } from "./words";
 
   let { client, state: told, mute, talk }: { client: Client; state: ClientState; mute: () => void; talk: () => void } = $props();
@@ -23,7 +23,7 @@
   const people = $derived(sitters(table));
   const own = $derived(table.seat);
   const question = $derived(told.sending ? undefined : table.question);
-  const clock = ticks(() => table.question !== undefined || down || table.between);
+  const clock = ticks(() => table.question !== undefined || down || table.between, () => (down ? [] : deadlines(table)));
   const down = $derived(!["online", "ended"].includes(told.connection.stage));
   const offline = $derived(down && clock.now - told.connection.since > 400);
 
@@ -113,8 +113,8 @@
               {t("nextHand")}
             </button>
           </Ask>
-        {:else if table.waiting || table.moving}
-          <Ask title={t("noLeader")} now={clock.now} calm />
+        {:else if table.paused || table.waiting || table.moving}
+          <Ask title={t(table.paused ? "paused" : "noLeader")} now={clock.now} calm />
         {:else if !view}
           <Ask title={t("sitting")} now={clock.now} calm />
         {:else if resigning && question}

@@ -1,7 +1,7 @@
 <!-- The seconds that are left of a question, with the reserve behind them. -->
 <script lang="ts">
   import type { Question } from "../../model/state";
-  import { countdown } from "../texts/times";
+  import { countdown, longTime, roughly } from "../texts/times";
   import { t } from "./words";
 
   let { question, now }: { question: Question; now: number } = $props();
@@ -12,13 +12,14 @@
   const left = $derived(Math.max(0, Math.ceil(((inLimit ? question.deadline : question.reserveUntil) - at) / 1000)));
   const reserve = $derived(Math.round((question.reserveUntil - question.deadline) / 1000));
   const shown = (seconds: number) => (seconds < 100 ? seconds : countdown(seconds * 1000));
+  const long = $derived(left * 1000 >= longTime);
   // Every second would drown all else that is spoken.
   const spoken = $derived([10, 5, 3].includes(left) ? t("timeLeft", { n: left }) : "");
 </script>
 
 {#if question.deadline > 0}
-  <span class="clock" role="timer" aria-live="off" aria-label={t("timeLeft", { n: left })}>
-    <b class:late={left <= 5}>{shown(left)}</b>{#if inLimit && reserve > 0}<small title={t("reserve", { n: reserve })}>
+  <span class="clock" role="timer" aria-live="off" aria-label={long ? roughly(left * 1000) : t("timeLeft", { n: left })}>
+    <b class:long class:late={left <= 5}>{shown(left)}</b>{#if inLimit && reserve > 0}<small title={t("reserve", { n: reserve })}>
         +{shown(reserve)}
       </small>{/if}
   </span>
@@ -36,6 +37,9 @@
   b {
     color: #ffd27a;
     font: 800 var(--clock, 34px) / 1 var(--num);
+  }
+  .long {
+    font-size: 18px;
   }
   .late {
     color: #ff8f7d;

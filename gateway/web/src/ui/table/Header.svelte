@@ -25,7 +25,8 @@
   let { table, ping, autoPlay = false, toggleAutoPlay, mute, talk, log = false, open }: Props = $props();
 
   const exit = exitOf();
-  const leaves = $derived(t(exit.quits ? "quit" : "menu"));
+  const seated = $derived(!!table.match && table.seat >= 0); // at a correspondence match
+  const leaves = $derived(t(exit.quits ? "quit" : seated ? "toMatches" : "menu"));
   const cap = $derived(table.game === "mahjong" ? Number(table.rules.cap ?? -1) : -1);
   const facts = $derived(
     [
@@ -53,7 +54,7 @@
 {/snippet}
 
 <header class={shape()}>
-  <a class="tool" data-does="leave" href={address("lobby")} aria-label={leaves} title={leaves} onclick={() => exit.leave()}>
+  <a class="tool" data-does="leave" href={address(seated ? "matches" : "lobby")} aria-label={leaves} title={leaves} onclick={() => exit.leave()}>
     <Icon name={exit.quits ? "close" : "left"} />{#if wide && exit.quits}<span>{leaves}</span>{/if}
   </a>
   <div class="what">
@@ -66,6 +67,7 @@
       {@render toggle("hints", t("hints"), settings.hints, () => (settings.hints = !settings.hints), "T")}
     {/if}
     {#if toggleAutoPlay}{@render toggle("auto", t("autoPlay"), autoPlay, toggleAutoPlay, "A")}{/if}
+    {#if exit.resign}<button class="tool" data-does="resign" aria-label={t("resignMatch")} title={t("resignMatch")} onclick={exit.resign}><Icon name="flag" /></button>{/if}
     {#if !exit.local && shape() !== "landscape"}
       <span class="ping" class:slow={ping === 0 || ping > 250} data-online={ping > 0} title={t("pingSays")}>
         <i></i><span class:hidden={!wide}>{ping > 0 ? t("ping", { n: ping }) : t("disconnected")}</span>
@@ -82,7 +84,7 @@
         <Icon name={settings.sound > 0 ? "sound" : "mute"} />
       </button>
     {/if}
-    {#if !exit.local && entry.has("chat")}
+    {#if !exit.local && entry.has("chat") && !(seated && table.released)}
       <button class="tool" aria-label={t("talk")} title="{t('talk')} (C)" aria-keyshortcuts="C" onclick={talk}><Icon name="chat" /></button>
     {/if}
     {#if log}<button class="tool" aria-label={t("log")} title={t("log")} onclick={open}><Icon name="log" /></button>{/if}

@@ -31,7 +31,7 @@
       {/each}
     </ol>
     {#if wait > 0}<button class="button accent" onclick={go}>{t("now")}</button>{/if}
-    <p>{t(table.untimed ? "awayUntimed" : table.waits ? "awayWaits" : "awaySays")}</p>
+    <p>{t(table.untimed ? "awayUntimed" : table.waits || table.match ? "awayWaits" : "awaySays")}</p>
   {/if}
 </Ask>
 

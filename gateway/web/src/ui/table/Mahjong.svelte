@@ -35,7 +35,7 @@
   import { Show } from "./show.svelte";
   import { Sounds } from "./sound";
   import * as speak from "./speak";
-  import { ticks } from "./ticks.svelte";
+  import { deadlines, ticks } from "./ticks.svelte";
   import { told as say } from "./told";
   import Waits from "./Waits.svelte";
   import Wheel from "./Wheel.svelte";
@@ -76,7 +76,7 @@
   const people = $derived(sitters(table));
   const mine = $derived(view?.seats[own]);
   const turn = $derived(table.turn?.seats ?? (view?.phase === View_Phase.TURN && view.turn !== undefined ? [view.turn] : []));
-  const clock = ticks(() => play.question !== undefined || table.turn !== undefined || down || table.between);
+  const clock = ticks(() => play.question !== undefined || table.turn !== undefined || down || table.between, () => (down ? [] : deadlines(table)));
   const small = $derived(shape() !== "wide");
   const room = new MediaQuery("(min-width: 1280px) and (min-height: 500px)", false); // for the log beside the felt
   let logOpen = $state(false);
@@ -213,7 +213,7 @@
     {table}
     ping={play.state.connection.ping}
     autoPlay={play.autoPlay}
-    toggleAutoPlay={told.contest || spectator ? undefined : () => play.toggleAutoPlay()}
+    toggleAutoPlay={told.contest || spectator || table.match ? undefined : () => play.toggleAutoPlay()}
     {mute}
     {talk}
     log={!room.current}
@@ -303,7 +303,7 @@
   <Settlement {table} {people} waits={waitsOf} close={next}>
     {#snippet buttons()}
       {#if table.ended && !table.voided}
-        <a class="button" href={address("replay", `${table.id}.${table.hand}`)}>{t("replays")}</a>
+        <a class="button" href={address("replay", `${table.match ?? table.id}.${table.hand}`)}>{t("replays")}</a>
       {/if}
       <button class="button accent" data-call="next" onclick={next}>
         {t(table.ended || table.hand === table.hands ? "toResult" : nextIn > 0 ? "nextHandIn" : "nextHand", { n: nextIn })}

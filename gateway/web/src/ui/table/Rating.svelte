@@ -12,10 +12,10 @@
 
   async function result(): Promise<string> {
     if (table.untimed || table.unrated) return t("unrated");
-    const [rated, [last], { queues }] = await Promise.all([ratings(client), client.hands(1), client.ask("queue.list", ListRequestSchema, {}, ListReplySchema)]);
-    if (last?.table !== table.id) return "";
-    if (!queues.some((q) => q.name === last.queue)) return t("unrated"); // a private table
-    const before = table.seats[table.seat]!.rating; // as the player queued; 0 = unknown
+    const [rated, [last], { queues, correspondence }] = await Promise.all([ratings(client), client.hands(1), client.ask("queue.list", ListRequestSchema, {}, ListReplySchema)]);
+    if (last?.table !== (table.match ?? table.id)) return "";
+    if (![...queues, ...correspondence].some((q) => q.name === last.queue)) return t("unrated"); // a private table
+    const before = table.match ? 0 : table.seats[table.seat]!.rating; // as the player queued, which for a match was other games ago; 0 = unknown
     const mode = String((!table.json && table.rules.mode) || table.game);
     const rating = Number(rated.find((r) => r.mode === mode)?.rating ?? 0);
     if (rating === 0) return t("unrated"); // such as a round against bots only

@@ -23,6 +23,8 @@
   const room = $derived($client.room);
   const strangers = $derived(table.seats.some((s) => s.seat !== table.seat && s.player !== 0n));
   const verdicts = $derived(table.revealed.length > 0 ? client.verify() : undefined);
+  // A match is mostly played in the player's absence, so this page has not seen its hands end.
+  const hands = $derived(table.match ? Array.from({ length: table.hand - (table.voided ? 1 : 0) }, (_, i) => i + 1) : table.results.map((r) => r.hand));
   let busy = $state(false);
 
   async function leave(again: boolean) {
@@ -83,23 +85,28 @@
       {/if}
     {/await}
   {/if}
-  {#if table.results.length > 0}
+  {#if hands.length > 0}
     <p class="replays">
       {t("replays")}
-      {#each table.results as { hand } (hand)}
-        <a class="button small" href={address("replay", `${table.id}.${hand}`)}>{t("replayOf", { n: hand })}</a>
+      {#each hands as hand (hand)}
+        <a class="button small" href={address("replay", `${table.match ?? table.id}.${hand}`)}>{t("replayOf", { n: hand })}</a>
       {/each}
     </p>
   {/if}
   {#snippet foot()}
-    <button class="button {room ? 'accent last' : ''}" disabled={busy} onclick={() => leave(false)}>{t(room ? "toRoom" : "toLobby")}</button>
-    {#if strangers && !room && !table.voided}
-      <button class="button" disabled={busy} onclick={rematch}>{t("rematch")}</button>
-    {/if}
-    {#if settings.wish && !room}
-      <button class="button accent last" disabled={busy || !table.released} onclick={() => leave(true)}>
-        {t(table.released ? "playAgain" : "releasing")}
-      </button>
+    {#if table.match}
+      <button class="button" data-does="board" onclick={close}>{t("toBoard")}</button>
+      <button class="button accent last" disabled={busy} onclick={() => leave(false)}>{t("toMatches")}</button>
+    {:else}
+      <button class="button {room ? 'accent last' : ''}" disabled={busy} onclick={() => leave(false)}>{t(room ? "toRoom" : "toLobby")}</button>
+      {#if strangers && !room && !table.voided}
+        <button class="button" disabled={busy} onclick={rematch}>{t("rematch")}</button>
+      {/if}
+      {#if settings.wish && !room}
+        <button class="button accent last" disabled={busy || !table.released} onclick={() => leave(true)}>
+          {t(table.released ? "playAgain" : "releasing")}
+        </button>
+      {/if}
     {/if}
   {/snippet}
 </Sheet>

@@ -12,8 +12,9 @@
   import { onAsk, sitters } from "./seat";
   import Who from "./Who.svelte";
 
-  let { client }: { client: Client } = $props();
-  const told = $derived($client);
+  let { client, resign }: { client: Client; resign?: () => void } = $props();
+  // A paused match takes no move, and its clocks stand still.
+  const told = $derived($client.table?.paused ? { ...$client, table: { ...$client.table, question: undefined, turn: undefined } } : $client);
 
   let asked = $state.raw<number>(); // the seat that is looked at more closely
   onAsk((seat) => (asked = seat));
@@ -26,6 +27,9 @@
       return !isLone(client) && isPractice(told.table) && !told.table?.ended;
     },
     leave: () => void (isOptional(told.table) && client.resign()),
+    get resign() {
+      return resign;
+    },
   });
 
   const talk = () => void peopleOf(client).open(atTable);

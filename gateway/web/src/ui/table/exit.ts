@@ -5,6 +5,7 @@ export interface Exit {
   readonly local: boolean; // the table exists in this page only
   readonly quits: boolean; // leaving ends the round
   leave(): void;
+  readonly resign?: () => void; // asks whether to give up a correspondence match
 }
 
 export const [exitOf, onExit] = createContext<Exit>();

@@ -182,6 +182,6 @@ export class Play {
   }
 
   toggleAutoPlay(): void {
-    if (!this.state.sending) void this.#client.autoPlay(!this.autoPlay);
+    if (!this.state.sending && !this.table.match) void this.#client.autoPlay(!this.autoPlay);
   }
 }

@@ -1,5 +1,6 @@
 // What a screen reader says of the table.
 import type { TableState } from "../../model/state";
+import { longTime, roughly } from "../texts/times";
 import type { Play } from "./play.svelte";
 import { askedTile, asks } from "./question";
 import type { Sitter } from "./seat";
@@ -14,7 +15,8 @@ export function question(play: Play, people: readonly Sitter[]): string {
   const asked = drawn ? t("youDrew", { tile: tileName(drawn.kind) }) : askedTile(prompt);
   const head = play.swapping ? t("swapThree") : play.choosing ? t("chooseVoid") : asks(prompt, what);
   const options = play.choices.map((choice) => [choice.label, play.discarding && tileNames(choice.tiles.slice(0, 1)), choice.detail].filter(Boolean).join(" "));
-  const time = question.deadline > 0 ? t("timeLeft", { n: Math.round((question.deadline - Date.now()) / 1000) }) : "";
+  const left = question.deadline - Date.now();
+  const time = left >= longTime ? roughly(left) : question.deadline > 0 ? t("timeLeft", { n: Math.round(left / 1000) }) : "";
   return [head, asked, options.join(t("listed")), time].filter(Boolean).reduce((said, next) => said + (/[?？]$/.test(said) ? " " : t("stop")) + next);
 }
 

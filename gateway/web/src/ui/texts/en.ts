@@ -34,6 +34,8 @@ export const en = {
 
   // frame and lobby
   lobby: "Lobby",
+  matches: "My games",
+  due: "{n} waiting for you",
   boards: "Leaderboards",
   rules: "Rules",
   learn: "Tutorial",
@@ -71,11 +73,6 @@ export const en = {
   private: "Private room",
 
   // queue
-  looking: "Finding a table",
-  usually: "usually about {time}",
-  botsIn: "bots join in {time}",
-  botsNow: "bots are joining",
-  seats: "{n} of {seats} seats filled",
   cancel: "Cancel",
   found: "Table found",
   foundTitle: "● Table found",
@@ -183,6 +180,9 @@ export const en = {
   BANNED: "This account has been banned.",
   MUTED: "You have been muted by a moderator.",
   FRIENDS_FULL: "Friend limit reached.",
+  MATCHES_FULL: "A player can have at most 32 correspondence games and searches.",
+  MATCHES_ADDRESS_FULL: "Your network has too many correspondence games. Finish one first.",
+  MATCHES_CLUSTER_FULL: "The server has no room for more correspondence games. Please try again later.",
   APP_REFUSED: "The request was declined.",
   LEVEL_LOW: "This feature is not available on this server yet.",
   BOTS_FULL: "Bot limit reached.",

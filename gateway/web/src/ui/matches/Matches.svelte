@@ -1,0 +1,155 @@
+<!-- "My games": the player's correspondence matches, results and tickets, and the queues for new ones. -->
+<script lang="ts">
+  import { create } from "@bufbuild/protobuf";
+  import { onMount } from "svelte";
+  import { codeOf } from "../../engine/outcome";
+  import type { Client } from "../../net/client";
+  import { MatchListReplySchema } from "../../proto/matches";
+  import { Code } from "../../proto/wire";
+  import { nameOf } from "../lobby/names.svelte";
+  import { address } from "../route.svelte";
+  import { explain, t as common } from "../texts";
+  import { roughly } from "../texts/times";
+  import { toast } from "../toasts.svelte";
+  import { isFinished, isYourTurn } from "./describe";
+  import { listOf } from "./list.svelte";
+  import Row from "./Row.svelte";
+  import Start from "./Start.svelte";
+  import { t } from "./words";
+
+  let { client, games }: { client: Client; games: readonly string[] } = $props();
+
+  const list = $derived(listOf(client));
+  const { matches, tickets, resultsUnavailable } = $derived(list.reply ?? create(MatchListReplySchema));
+  const groups = $derived([
+    { name: "yourTurn", members: matches.filter(isYourTurn) },
+    { name: "finished", members: matches.filter(isFinished) },
+    { name: "theirTurn", members: matches.filter((m) => !isYourTurn(m) && !isFinished(m)) },
+  ] as const);
+  const offers = $derived(($client.correspondence ?? []).flatMap((queue) => queue.modes.filter((m) => m.json || games.includes(m.game)).map((mode) => ({ queue, mode }))));
+
+  // No notice reports a pause, a postponed deadline or a move between two other players.
+  const every = 30_000;
+  let now = $state(Date.now());
+  function refresh(): void {
+    now = Date.now();
+    if (!document.hidden) void list.refresh();
+  }
+  onMount(() => {
+    refresh();
+    const timer = setInterval(refresh, every);
+    return () => clearInterval(timer);
+  });
+  $effect(() => void (list.reply && (now = Date.now())));
+
+  let busy = false;
+  async function does(work: () => Promise<unknown>): Promise<void> {
+    if (busy) return;
+    busy = true;
+    try {
+      await work();
+    } catch (err) {
+      if (![Code.ALREADY_QUEUED, Code.NO_TICKET].includes(codeOf(err))) toast(explain(err)); // the list shows these two
+    }
+    await list.refresh();
+    busy = false;
+  }
+
+  function dismiss(id: bigint): void {
+    client.dismissMatch(id).catch((err) => toast(explain(err)));
+    void list.refresh();
+  }
+</script>
+
+<svelte:document onvisibilitychange={refresh} />
+
+<div class="matches">
+  <h1>{common("matches")}</h1>
+  <p class="quiet">{t("intro")}</p>
+  {#if list.error}
+    <section class="card">
+      <p role="alert">{explain(list.error)}</p>
+      <button class="button small" onclick={refresh}>{common("again")}</button>
+    </section>
+  {:else if !list.reply}
+    <p class="card quiet">{common("loading")}</p>
+  {:else if matches.length + tickets.length === 0 && !resultsUnavailable}
+    <p class="card" data-none>{t("none")}</p>
+  {/if}
+  {#if resultsUnavailable}<p class="card" role="status">{t("resultsMissing")}</p>{/if}
+  {#each groups as { name, members } (name)}
+    {#if members.length > 0}
+      <section class="card" data-group={name}>
+        <h2>{t(name)}</h2>
+        <ul>
+          {#each members as match (match.id)}<Row {match} {now} dismiss={() => dismiss(match.id)} />{/each}
+        </ul>
+      </section>
+    {/if}
+  {/each}
+  {#if tickets.length > 0}
+    <section class="card" data-group="searching">
+      <h2>{t("searching")}</h2>
+      <p class="quiet" role="status">{t("searchingSays")}</p>
+      <ul>
+        {#each tickets as { ticket, mode, hands, waitedMs } (ticket)}
+          <li class="ticket">
+            <p>
+              <b><bdi>{nameOf(mode)}</bdi></b>
+              <small class="quiet">{[t("hands", { n: hands }), waitedMs >= 60_000 && t("waited", { time: roughly(waitedMs) })].filter(Boolean).join(" · ")}</small>
+            </p>
+            <button class="button small" aria-label={t("cancelOf", { game: nameOf(mode) })} onclick={() => does(() => client.cancelMatch(ticket))}>{common("cancel")}</button>
+          </li>
+        {/each}
+      </ul>
+    </section>
+  {/if}
+  <section class="card">
+    <h2>{t("newGame")}</h2>
+    {#if offers.length > 0}
+      <ul>
+        {#each offers as { queue, mode } (`${queue.name} ${mode.name}`)}<Start {queue} {mode} {tickets} join={(wish) => does(() => client.joinMatch(wish))} />{/each}
+      </ul>
+    {/if}
+    <p class="quiet">{t("withFriends")}</p>
+    <a class="button small" href={address("room")}>{common("private")}</a>
+  </section>
+</div>
+
+<style>
+  .matches {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s4);
+    max-width: 680px;
+    margin: 0 auto;
+  }
+  .card {
+    display: grid;
+    gap: var(--s3);
+    justify-items: start;
+    padding-bottom: var(--s4);
+  }
+  [data-group="yourTurn"] {
+    border-color: var(--accent);
+  }
+  ul {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s2);
+    width: 100%;
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  .ticket {
+    display: flex;
+    align-items: center;
+    gap: var(--s3);
+  }
+  .ticket p {
+    display: grid;
+    flex: 1;
+    overflow-wrap: anywhere;
+  }
+</style>
