@@ -121,6 +121,7 @@ type Sample struct {
 	Tables    int    `json:"tables"`
 	Waiting   int    `json:"waiting"`   // tickets
 	Unsettled int    `json:"unsettled"` // hands that are not in the database yet
+	Matches   int    `json:"matches"`   // correspondence matches, which Tables does not count
 }
 
 // New makes a board that has seen nothing.
@@ -178,6 +179,7 @@ func (b *Board) sample() {
 	}
 	for _, l := range b.leadersLocked() {
 		s.Tables, s.Unsettled = s.Tables+int(l.group.Tables), s.Unsettled+int(l.group.Unsettled)
+		s.Matches += int(l.group.Matches)
 	}
 	if len(b.samples) == history {
 		b.samples = slices.Delete(b.samples, 0, 1)

@@ -82,7 +82,7 @@ func says(m proto.Message) func() (*linkpb.Response, error) {
 // three is a cluster of three nodes: node-1 leads the coordinator, node-2 shard 1.
 func three() (*cluster, *Board) {
 	group := func(id uint32, serves bool, applied uint64) *linkpb.LiveGroup {
-		return &linkpb.LiveGroup{Group: id, Serves: serves, Votes: true, Applied: applied, Last: applied, Term: 2, Tables: 4 * id, Unsettled: id}
+		return &linkpb.LiveGroup{Group: id, Serves: serves, Votes: true, Applied: applied, Last: applied, Term: 2, Tables: 4 * id, Unsettled: id, Matches: 30 * id}
 	}
 	c := &cluster{
 		asked: map[string]int{},
@@ -94,7 +94,10 @@ func three() (*cluster, *Board) {
 			}),
 			"node-2": says(&linkpb.LiveReply{
 				Groups: []*linkpb.LiveGroup{group(0, false, 50), group(1, true, 5000)},
-				Tables: []*linkpb.LiveTable{{Id: uint64(game.MakeTableID(1, 9)), Queue: "standard", Seats: []*linkpb.LiveSeat{{Player: 7, Name: `=<b onclick=alert(1)>"`}, {Name: "Old Zhou"}}}},
+				Tables: []*linkpb.LiveTable{
+					{Id: uint64(game.MakeTableID(1, 9)), Queue: "standard", Seats: []*linkpb.LiveSeat{{Player: 7, Name: `=<b onclick=alert(1)>"`}, {Name: "Old Zhou"}}},
+					{Id: uint64(game.MakeTableID(1, 8)), Queue: "correspondence", Correspondence: true},
+				},
 			}),
 			"node-3": says(&linkpb.LiveReply{Groups: []*linkpb.LiveGroup{group(0, false, 50), group(1, false, 10)}, Stores: &linkpb.Stores{Database: "read-only"}}),
 		},
@@ -163,6 +166,9 @@ func TestView(t *testing.T) {
 		}
 		if s := b.after(0)[0]; s.Clients != 8 && s.Clients != 5 || s.Tables != 4 || s.Unsettled != 1 || s.Waiting != 7 {
 			t.Errorf("%+v", s)
+		}
+		if s := b.after(0)[0]; s.Matches != 30 || len(v.Matches) != 1 || v.Matches[0].Queue != "correspondence" {
+			t.Errorf("%d matches, listed as %+v", s.Matches, v.Matches)
 		}
 		// A dead node is shown as it was, and as down; the gateway knows the next leader before the nodes have said so.
 		c.change(func() {
@@ -360,5 +366,13 @@ func TestClosedGroupsAreNotWaitedFor(t *testing.T) {
 	s.follow([]upstream.Turn{{Number: 2, At: time.Now(), Kind: upstream.NewLead, Group: 4, Node: "node-2", Gap: time.Millisecond}})
 	if last := s.lines[len(s.lines)-1]; last.Kind != settled || last.TookUS != 1000 {
 		t.Errorf("the last line is %+v", last)
+	}
+}
+
+func TestCorrespondenceQueuesAreMarked(t *testing.T) {
+	modes := []*wirepb.ModeInfo{{Name: "gomoku"}}
+	rows := queues(&wirepb.ListReply{Queues: []*wirepb.QueueInfo{{Modes: modes}}, Correspondence: []*wirepb.QueueInfo{{Modes: modes}}})
+	if len(rows) != 2 || rows[0].Correspondence || !rows[1].Correspondence {
+		t.Errorf("%+v", rows)
 	}
 }

@@ -89,6 +89,8 @@ func (b *Board) rows(ctx context.Context, panel string) (rows any, err error) {
 		return v.Nodes, nil
 	case "tables":
 		return v.Tables, nil
+	case "matches":
+		return v.Matches, nil
 	case "queues":
 		return v.Queues, nil
 	case "events":

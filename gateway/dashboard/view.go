@@ -38,8 +38,9 @@ type View struct {
 	Gateways []Gateway   `json:"gateways"`
 	Nodes    []Node      `json:"nodes"`
 	Queues   []Queue     `json:"queues"`
-	Tables   []Table     `json:"tables"` // the newest of each shard
-	Events   []Happening `json:"events"` // newest first
+	Tables   []Table     `json:"tables"`  // the newest live tables of each shard
+	Matches  []Table     `json:"matches"` // the newest correspondence matches of each shard
+	Events   []Happening `json:"events"`  // newest first
 }
 
 // Gateway is one that has links to the nodes.
@@ -87,6 +88,8 @@ type Queue struct {
 	Waiting uint32 `json:"waiting"`
 	Playing uint32 `json:"playing"` // of the mode
 	WaitMS  uint32 `json:"wait_ms"` // that who joins now has before him; 0 = not known
+
+	Correspondence bool `json:"correspondence"` // it starts correspondence matches
 }
 
 // Table is what anybody may know of a table.
@@ -118,7 +121,8 @@ func (b *Board) View() View {
 	defer b.mu.Unlock()
 	return View{
 		Gateway: b.cfg.Gateway, Most: own.Most, Play: b.cfg.Play, Demo: b.cfg.Demo != nil, Hold: b.placed.GetHold(), Next: b.placed.GetNext(),
-		Gateways: b.gatewaysLocked(contacts), Nodes: b.nodesLocked(contacts), Tables: b.tablesLocked(), Events: b.story.newest(), Queues: append([]Queue{}, b.queues...),
+		Gateways: b.gatewaysLocked(contacts), Nodes: b.nodesLocked(contacts), Events: b.story.newest(), Queues: append([]Queue{}, b.queues...),
+		Tables: b.tablesLocked(false), Matches: b.tablesLocked(true),
 	}
 }
 
@@ -273,12 +277,13 @@ func group(g *linkpb.LiveGroup, linked, leading bool, term, end uint64) Group {
 	return out
 }
 
-func (b *Board) tablesLocked() []Table {
+// tablesLocked lists either the correspondence matches or the live tables.
+func (b *Board) tablesLocked(correspondence bool) []Table {
 	all := []Table{}
 	leaders := b.leadersLocked()
 	for name, h := range b.nodes {
 		for _, t := range h.said.GetTables() {
-			if leaders[uint32(game.TableID(t.Id).Shard())].node != name {
+			if t.Correspondence != correspondence || leaders[uint32(game.TableID(t.Id).Shard())].node != name {
 				continue
 			}
 			row := Table{
@@ -295,11 +300,11 @@ func (b *Board) tablesLocked() []Table {
 	return all
 }
 
-// queues lists the ways to play: a line for each stake that somebody waits for, and one for a mode where nobody does.
+// queues returns a row for each stake with waiting players, and one for each mode without any.
 func queues(list *wirepb.ListReply) (all []Queue) {
-	for _, q := range list.Queues {
+	for i, q := range slices.Concat(list.Queues, list.Correspondence) {
 		for _, m := range q.Modes {
-			row := Queue{Queue: q.Name, Mode: m.Name, Playing: m.Playing}
+			row := Queue{Queue: q.Name, Mode: m.Name, Playing: m.Playing, Correspondence: i >= len(list.Queues)}
 			some := false
 			for _, f := range m.Forming {
 				if f.Waiting > 0 {

@@ -186,6 +186,7 @@
       <Search {live} {desk} label={t("tableID")} initial={id} />
       {#if !live.moderator}<Games {live} {desk} />{/if}
       <Tables {live} {desk} {view} {fits} most={500} />
+      {#if view.matches.length > 0}<Tables {live} {desk} {view} {fits} most={500} kind="matches" />{/if}
     {:else if tab === "players" && id}
       {#key id}
         <Player {live} {desk} player={id} />

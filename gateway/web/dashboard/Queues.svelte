@@ -21,7 +21,7 @@
 >
   {#each few ? busy.slice(0, 8) : busy as q (`${q.queue} ${q.mode} ${q.stake} ${q.waiting}`)}
     <tr>
-      <td>{named(q.queue)} · {named(q.mode)}{q.stake > 1 ? ` · ×${q.stake}` : ""}</td>
+      <td>{named(q.queue)} · {named(q.mode)}{q.stake > 1 ? ` · ×${q.stake}` : ""}{#if q.correspondence}&nbsp;<span class="tag">{t("matches")}</span>{/if}</td>
       <td><b>{q.waiting}</b></td>
       <td>{q.playing}</td>
       {#if !few}<td>{q.wait_ms ? `${Math.ceil(q.wait_ms / 1000)} s` : "–"}</td>{/if}

@@ -1,4 +1,4 @@
-<!-- What anybody may know of the tables that are played. -->
+<!-- The public information about the live tables, or about the correspondence matches. -->
 <script lang="ts">
   import EndTable from "./EndTable.svelte";
   import type { Live } from "./live.svelte";
@@ -7,19 +7,27 @@
   import type { View } from "./types";
   import { named, place, t } from "./words";
 
-  let { live, desk, view, fits, most }: { live: Live; desk?: Desk; view: View; fits: (...texts: string[]) => boolean; most: number } = $props();
+  interface Props {
+    live: Live;
+    desk?: Desk;
+    view: View;
+    fits: (...texts: string[]) => boolean;
+    most: number;
+    kind?: "tables" | "matches";
+  }
+  let { live, desk, view, fits, most, kind = "tables" }: Props = $props();
 
-  const playing = $derived(live.samples.at(-1)?.tables ?? view.tables.length);
-  const all = $derived(view.tables.filter((x) => fits(x.id, place(x.id), x.node, x.queue, named(x.game), ...x.seats.map((s) => s.name))));
+  const playing = $derived(live.samples.at(-1)?.[kind] ?? view[kind].length);
+  const all = $derived(view[kind].filter((x) => fits(x.id, place(x.id), x.node, x.queue, named(x.game), ...x.seats.map((s) => s.name))));
 </script>
 
 <Sheet
   {live}
-  title={t("tables")}
-  file="tables"
+  title={t(kind)}
+  file={kind}
   says={t("publicView", { n: playing })}
   head={[t("table"), t("game"), t("hand"), t("phase"), t("seats"), t("node"), ""]}
-  empty={view.tables.length === 0 ? t("noTables") : all.length === 0 ? t("nothingFits") : ""}
+  empty={view[kind].length === 0 ? t("noTables") : all.length === 0 ? t("nothingFits") : ""}
 >
   {#each all.slice(0, most) as x (x.id)}
     <tr>

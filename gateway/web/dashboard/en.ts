@@ -4,6 +4,7 @@ export const en = {
   // tabs
   overview: "Overview",
   tables: "Tables",
+  matches: "Correspondence matches",
   players: "Players",
   queues: "Queues",
   nodes: "Nodes",

@@ -9,6 +9,7 @@ export interface Sample {
   resent: number;
   unknown: number;
   tables: number;
+  matches: number;
   waiting: number;
   unsettled: number;
 }
@@ -24,6 +25,7 @@ export interface View {
   nodes: Node[];
   queues: Queue[];
   tables: Table[];
+  matches: Table[];
   events: Happening[];
 }
 
@@ -59,6 +61,7 @@ export interface Queue {
   waiting: number;
   playing: number;
   wait_ms: number;
+  correspondence: boolean;
 }
 
 export interface Table {

@@ -6,6 +6,7 @@ export const zh: Record<keyof typeof en, Text> = {
   demo: "演示集群",
   overview: "总览",
   tables: "游戏桌",
+  matches: "通信对局",
   players: "玩家",
   queues: "队列",
   nodes: "节点",

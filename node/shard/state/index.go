@@ -11,6 +11,20 @@ import (
 // Live lists the tables that are not correspondence matches, in order.
 func (st *State) Live() []game.TableID { return slices.Sorted(maps.Keys(st.live)) }
 
+// NewestMatches lists up to n correspondence matches, oldest first. It does not sort the others, of which there may be thousands.
+func (st *State) NewestMatches(n int) (ids []game.TableID) {
+	for id := range st.tables {
+		if n == 0 || len(ids) == n && id < ids[0] || st.live[id] {
+			continue
+		}
+		at, _ := slices.BinarySearch(ids, id)
+		if ids = slices.Insert(ids, at, id); len(ids) > n {
+			ids = slices.Delete(ids, 0, 1)
+		}
+	}
+	return ids
+}
+
 // Awake lists the correspondence matches that a new leader must look at, in order. Replicas need not agree on them.
 func (st *State) Awake() []game.TableID { return slices.Sorted(maps.Keys(st.awake)) }
 
