@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -81,6 +82,7 @@ type Config struct {
 	Unsettled int
 
 	MaxTables, MaxShardTables int // as in host.Config
+	MatchLimits               host.MatchLimits
 
 	Commit host.Commit
 
@@ -206,7 +208,7 @@ func (c Config) withDefaults() (Config, error) {
 	if c.Drain > MaxDrain {
 		return c, fmt.Errorf("cluster: gateway drain period %v: must be at most %v", c.Drain, MaxDrain)
 	}
-	if err := host.CheckTableLimits(c.MaxTables, c.MaxShardTables); err != nil {
+	if err := cmp.Or(host.CheckTableLimits(c.MaxTables, c.MaxShardTables), c.MatchLimits.Validate()); err != nil {
 		return c, fmt.Errorf("cluster: %w", err)
 	}
 	if err := c.Backend.Validate(); err != nil {

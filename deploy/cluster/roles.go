@@ -104,6 +104,7 @@ type roleSpec struct {
 	Deserted                  time.Duration     // after this a table is
 	Unsettled                 int               // see Config
 	MaxTables, MaxShardTables int
+	MatchLimits               host.MatchLimits
 	Commit                    host.Commit   `json:",omitzero"`
 	GiveUp                    time.Duration // see Config.GiveUpAfter
 	MinFree                   int64         // see Config
@@ -170,7 +171,7 @@ func (s *Supervisor) nodeSpec(n rosterNode) roleSpec {
 		Expect: s.nodes.expect(n), Sync: s.cfg.Sync, KeepLog: s.cfg.KeepLog, Database: s.dsn(), Redis: s.redis.URL, Password: s.redis.PasswordFile, Access: s.cfg.RedisAccess,
 		Holds: s.cfg.Holds, Deserted: s.cfg.DesertedAfter, Watch: s.cfg.WatchDelay,
 		Queues: s.cfg.Queues, Bots: s.cfg.BotsAfter, Strength: s.cfg.BotStrength, Pace: s.cfg.BotPace,
-		MaxTables: s.cfg.MaxTables, MaxShardTables: s.cfg.MaxShardTables, Commit: s.cfg.Commit,
+		MaxTables: s.cfg.MaxTables, MaxShardTables: s.cfg.MaxShardTables, MatchLimits: s.cfg.MatchLimits, Commit: s.cfg.Commit,
 		Backend: s.cfg.Backend, Scripts: s.cfg.Scripts,
 		Unsettled: s.cfg.Unsettled, GiveUp: s.cfg.GiveUpAfter, MinFree: s.cfg.MinFree, MaxLevel: s.cfg.MaxLevels[n.name()], Echo: s.cfg.Echo,
 		Archive: s.cfg.Archive, After: s.cfg.ArchiveAfter, Pool: s.cfg.Pool, Keep: s.cfg.Keep, Cost: s.cfg.PasswordCost, Hidden: s.cfg.HiddenWords, TimeZone: s.cfg.TimeZone, Disable: s.cfg.Disable,
@@ -411,7 +412,7 @@ func (r roleSpec) run(ctx context.Context, logger *slog.Logger, ready func(map[s
 		defer teardown.Async(logger)()
 		return host.Run(ctx, host.Config{
 			Certs: keys.Certs(r.Name), InsecurePeers: r.Insecure, Expect: r.Expect, Zone: r.Zone, Registry: connect.Config{Addr: r.Registry, TokenFile: r.Token}, Database: r.Database, Pool: r.Pool, Keep: r.Keep, PasswordCost: r.Cost, Redis: r.Redis, RedisPasswordFile: r.Password, RedisAccess: r.Access, Unsettled: r.Unsettled,
-			MaxTables: r.MaxTables, MaxShardTables: r.MaxShardTables, Commit: r.Commit,
+			MaxTables: r.MaxTables, MaxShardTables: r.MaxShardTables, MatchLimits: r.MatchLimits, Commit: r.Commit,
 			Holds: r.Holds, DesertedAfter: r.Deserted, WatchDelay: r.Watch, GiveUpAfter: r.GiveUp, HiddenWords: r.Hidden, TimeZone: r.TimeZone, Disable: r.Disable,
 			Archive: r.Archive, ArchiveAfter: r.After,
 			LinkListen: r.at("0"), Data: filepath.Join(r.Data, r.Name), Sync: r.Sync, KeepLog: r.KeepLog, MinFree: r.MinFree, MaxLevel: r.MaxLevel, Queues: r.Queues, BotsAfter: r.Bots, BotStrength: r.Strength, BotPace: r.Pace,

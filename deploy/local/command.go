@@ -21,7 +21,7 @@ import (
 // settle takes over what the flags say that all nodes have alike.
 func settle(cfg *cluster.Config, node host.Config) error {
 	cfg.Sync, cfg.KeepLog, cfg.MinFree, cfg.Unsettled = node.Sync, node.KeepLog, node.MinFree, node.Unsettled
-	cfg.MaxTables, cfg.MaxShardTables = node.MaxTables, node.MaxShardTables
+	cfg.MaxTables, cfg.MaxShardTables, cfg.MatchLimits = node.MaxTables, node.MaxShardTables, node.MatchLimits
 	cfg.Commit = node.Commit
 	cfg.Backend = node.Backend
 	cfg.Scripts = node.Scripts

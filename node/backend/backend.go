@@ -41,6 +41,8 @@ type Node struct {
 	OpenTable func(ctx context.Context, m *linkpb.OpenTable, players []uint64) (*linkpb.OpenTableReply, error)
 	// Owns is coordinator.Coordinator.Owns.
 	Owns func(owner string, table game.TableID) (owns, running bool)
+	// MatchTable is coordinator.Coordinator.MatchTable. Optional.
+	MatchTable func(id game.TableID) (table game.TableID, open bool)
 	// CallShard sends a request to a shard's leader until it has a definite answer.
 	CallShard func(context.Context, game.GroupID, *linkpb.Request) (*linkpb.Response, error)
 	Logger    *slog.Logger

@@ -76,16 +76,28 @@ func replyWith(table any, err error) (*linkpb.ReadTableReply, error) {
 	return &linkpb.ReadTableReply{Json: text}, err
 }
 
-// peek asks a table's shard. The result is nil if that no longer has the table.
+// peek asks the shard of a table or correspondence match. The result is nil if that no longer has the table.
 func (s *Service) peek(ctx context.Context, id game.TableID) (t *runningTable, over bool, err error) {
-	r, err := s.node.CallShard(ctx, id.Shard(), &linkpb.Request{Method: link.MethodPeek, Table: uint64(id)})
+	table := id
+	if s.node.MatchTable != nil {
+		if now, open := s.node.MatchTable(id); open {
+			table = now
+		}
+	}
+	if table == 0 {
+		return nil, false, game.Errorf(wirepb.Code_UNAVAILABLE, "match %d is being restored; retry shortly", uint64(id))
+	}
+	r, err := s.node.CallShard(ctx, table.Shard(), &linkpb.Request{Method: link.MethodPeek, Table: uint64(table)})
+	if r.GetCode() == wirepb.Code_TABLE_GONE && table != id {
+		return nil, false, game.Errorf(wirepb.Code_UNAVAILABLE, "match %d is being restored; retry shortly", uint64(id))
+	}
 	if r.GetCode() == wirepb.Code_TABLE_GONE {
 		return nil, true, nil
 	}
 	var peeked linkpb.PeekReply
 	var v wirepb.TableView
 	if err != nil || r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, &peeked) != nil || proto.Unmarshal(peeked.View, &v) != nil {
-		return nil, false, game.Errorf(wirepb.Code_UNAVAILABLE, "shard %d does not answer; retry shortly", id.Shard())
+		return nil, false, game.Errorf(wirepb.Code_UNAVAILABLE, "shard %d does not answer; retry shortly", table.Shard())
 	}
 	t = &runningTable{State: "running", Table: id, Key: peeked.Key, Game: v.GetOpened().GetGame(), Hand: v.Hand}
 	for i, info := range v.GetOpened().GetSeats() {

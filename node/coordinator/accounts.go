@@ -40,7 +40,9 @@ func account(req *linkpb.Request, place *coordpb.Place, level uint32) (*coordpb.
 		if m.GetName() == "" {
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "no name")
 		}
-		return &coordpb.Command{Body: &coordpb.Command_Rename{Rename: &coordpb.Rename{Player: player, Name: m.GetName()}}}, nil
+		return &coordpb.Command{Body: &coordpb.Command_Rename{Rename: &coordpb.Rename{
+			Player: player, Name: m.GetName(), Resign: m.GetResign() && level >= state.LevelPolicy,
+		}}}, nil
 	}
 	if family.GetNumber() == 0 { // that would end all that the player has begun
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "no login")

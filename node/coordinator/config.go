@@ -37,6 +37,13 @@ type Config struct {
 	// Create must not change the table.
 	Create func(ctx context.Context, table *linkpb.CreateTable, done func(*linkpb.CreateTableReply, error))
 
+	// Forfeit resigns a player's seat in a correspondence match, by the method "cluster.forfeit". It must call done exactly once, from
+	// any goroutine, soon after ctx ends at the latest; after an error the call is repeated. Default: only deadlines end such seats.
+	Forfeit func(ctx context.Context, table game.TableID, player game.PlayerID, done func(error))
+	// Identify returns the names of the players that a backend orders a correspondence match for, also of forgotten ones, or why one
+	// of them cannot play. It may block. Default: only remembered players are seated.
+	Identify func(context.Context, []game.PlayerID) (map[game.PlayerID]string, error)
+
 	// Tracer goes on with the traces of requests, and with that of a join until its table is there. Create finds it in its context. Optional.
 	Tracer *tracing.Tracer
 

@@ -28,6 +28,7 @@ type Coordinator struct {
 	runtime *leader.Runtime[request]
 	respond func(outcome) // answers requests; set by Run or Steps
 	view    atomic.Pointer[View]
+	served  atomic.Uint64 // the latest term in which this replica has led with all earlier entries applied
 
 	// What follows is soft: nothing in the log depends on it.
 	waited latency.Histogram

@@ -76,6 +76,11 @@
 // Or the room waits in a queue as one party. Hands at tables of rooms' own change nobody's standing. Each change has a revision, by which gateways notice that a push was lost. Whoever is away
 // for two minutes of log time within one reign has left.
 //
+// # Correspondence matches
+//
+// From level 11 on a player also has up to game.MaxMatches correspondence matches and tickets (state/matches.go). They have their own
+// limits (Limits.Matches, ShardMatches and OriginMatches), need no presence, and keep their players from being forgotten.
+//
 // # What is shown
 //
 // queue.list says who waits and plays, and how long one waits. The figures are made at most once a

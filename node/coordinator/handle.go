@@ -24,9 +24,13 @@ const (
 	maxEndPlayers = 16
 )
 
-const methodLogout = "auth.logout"
+const (
+	methodLogout      = "auth.logout"
+	methodMatchJoin   = "match.join"
+	methodMatchCancel = "match.cancel"
+)
 
-// Handle executes auth.*, queue.* and the methods of pkg/link that are for the coordinator's leader. from is the link's peer: the gateway
+// Handle executes auth.*, queue.*, room.*, match.join, match.cancel and the methods of pkg/link that are for the coordinator's leader. from is the link's peer: the gateway
 // that pushes go to, or a node; the caller must check that it may call the method. It does not block; reply is called
 // exactly once, from any goroutine.
 func (c *Coordinator) Handle(from string, req *linkpb.Request, reply func(*linkpb.Response)) {
@@ -39,6 +43,9 @@ func (c *Coordinator) Handle(from string, req *linkpb.Request, reply func(*linkp
 		return
 	case link.MethodWho:
 		reply(c.who(req))
+		return
+	case link.MethodPlayerMatches:
+		reply(c.playerMatches(req))
 		return
 	case link.MethodWhy:
 		reply(c.why(req))
@@ -62,7 +69,18 @@ func (c *Coordinator) Handle(from string, req *linkpb.Request, reply func(*linkp
 		c.room(req, reply)
 		return
 	}
-	command, err := read(from, req, state.Level(c.View().Members))
+	req, refusal := c.Readmit(req)
+	if refusal != nil {
+		reply(refusal)
+		return
+	}
+	var command *coordpb.Command
+	var err error
+	if method := req.GetMethod(); method == methodMatchJoin || method == methodMatchCancel {
+		command, err = c.readMatchCall(req)
+	} else {
+		command, err = read(from, req, state.Level(c.View().Members))
+	}
 	if err != nil {
 		reply(&linkpb.Response{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: err.Error()})
 		return
@@ -127,6 +145,7 @@ func read(from string, req *linkpb.Request, level uint32) (*coordpb.Command, err
 		}
 		return &coordpb.Command{Body: &coordpb.Command_Revoke{Revoke: &coordpb.Revoke{
 			Player: player, Epoch: epoch, Family: req.GetFamily().GetNumber(),
+			Guest: level >= state.LevelPolicy && req.GetFamily() != nil && req.GetFamily().GetEndsUnix() == 0,
 		}}}, nil
 	case "queue.join":
 		m := &wirepb.JoinRequest{}
@@ -250,6 +269,8 @@ func (c *Coordinator) response(to request, r state.Result, now time.Time) (*link
 		} else {
 			join.Floor = r.Floor
 		}
+	case *coordpb.Command_MatchJoin:
+		m = &wirepb.MatchJoinReply{Ticket: r.Ticket}
 	case *coordpb.Command_Place:
 		m = &linkpb.PlaceReply{Ticket: r.Ticket, Room: r.Room}
 	case *coordpb.Command_Cancel:

@@ -57,13 +57,13 @@ func (c *Coordinator) OpenTable(ctx context.Context, m *linkpb.OpenTable, player
 	for began, created := time.Now(), false; ; {
 		c.mu.Lock()
 		receipt, confirmed := c.state.Receipt(play.Order.Key)
-		reminders, refusal := c.state.Reminders(receipt), c.state.RefuseOrder(play.Order)
+		reminders, refusal := c.state.Reminders(receipt), c.state.RefusePlay(play)
 		impossible := c.orders[play.Order]
 		c.mu.Unlock()
 		switch {
 		case !c.leads():
 			return nil, game.Errorf(wirepb.Code_NOT_LEADER, "")
-		case receipt != nil && receipt.Digest != play.Order.Digest:
+		case receipt.GetDigest() != 0 && receipt.Digest != play.Order.Digest: // a match that was restored from the database has none
 			return nil, game.Errorf(wirepb.Code_NUMBER_REUSED, "the idempotency key was already used for a different request")
 		case confirmed:
 			c.push(reminders)
@@ -108,7 +108,7 @@ func (c *Coordinator) refuseOrders(table game.TableID, why string) {
 func (c *Coordinator) readOrder(m *linkpb.OpenTable, players []uint64) (*coordpb.RoomPlay, error) {
 	play, err := c.readPrivate(&wirepb.RoomPlay{
 		Game: m.Game, Rules: m.Rules, Hands: m.Hands, Bots: slices.Contains(players, 0), Data: m.Data,
-		Untimed: &m.Untimed, TurnMs: m.TurnMs, ReserveMs: m.ReserveMs, IncrementMs: m.IncrementMs,
+		Untimed: &m.Untimed, TurnMs: m.TurnMs, ReserveMs: m.ReserveMs, IncrementMs: m.IncrementMs, Correspondence: m.Correspondence,
 	}, fromBackend)
 	if err != nil {
 		return nil, err
@@ -122,8 +122,7 @@ func (c *Coordinator) readOrder(m *linkpb.OpenTable, players []uint64) (*coordpb
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, `%s has %s seats, but %d players are listed; "bot" fills a seat`, play.Game, want, seats)
 	}
 	play.Seats, play.MinSeats = seats, 0
-	key := sha256.Sum256([]byte(m.Key))
-	play.Order = &coordpb.Order{Key: key[:16], Seats: players, Rated: m.Rated}
+	play.Order = &coordpb.Order{Key: state.KeyHash(m.Key), Seats: players, Rated: m.Rated}
 	if err := readOverrides(play, m); err != nil {
 		return nil, err
 	}
@@ -148,6 +147,8 @@ func readOverrides(play *coordpb.RoomPlay, m *linkpb.OpenTable) error {
 	switch {
 	case m.Rated && m.Untimed:
 		return invalid("an untimed table cannot be rated")
+	case m.Correspondence && m.AutoPlay != nil:
+		return invalid("a correspondence match has no auto-play")
 	case len(m.SeatData) != 0 && len(m.SeatData) != len(play.Order.Seats):
 		return game.Errorf(wirepb.Code_BAD_REQUEST, "seat_data has %d entries for %d players; write null for a seat without data", len(m.SeatData), len(play.Order.Seats))
 	}
@@ -169,7 +170,7 @@ func readOverrides(play *coordpb.RoomPlay, m *linkpb.OpenTable) error {
 	return nil
 }
 
-// prepareOrder has the game validate an order, and looks up its players' ratings. An order that has its table needs neither.
+// prepareOrder has the game validate an order, and looks up its players and their ratings. An order that has its table needs none of that.
 func (c *Coordinator) prepareOrder(ctx context.Context, play *coordpb.RoomPlay) ([]*coordpb.Purse, error) {
 	order := play.Order
 	setup := game.Setup{Rules: play.Rules, Seats: len(order.Seats), Data: play.Data}
@@ -180,8 +181,21 @@ func (c *Coordinator) prepareOrder(ctx context.Context, play *coordpb.RoomPlay) 
 	}
 	c.mu.Lock()
 	receipt, _ := c.state.Receipt(order.Key)
+	c.mu.Unlock()
+	if receipt != nil {
+		return nil, nil
+	}
+	if play.Timers.GetCorrespondence() {
+		if err := c.identify(ctx, order); err != nil {
+			return nil, err
+		}
+	}
+	c.mu.Lock()
 	for seat, id := range order.Seats {
 		player := game.Player{ID: game.PlayerID(id), Name: c.state.Who(game.PlayerID(id)).Name}
+		if order.Names != nil {
+			player.Name = cmp.Or(player.Name, order.Names[seat])
+		}
 		if seat < len(teams) {
 			player.Team = int(teams[seat])
 		}
@@ -193,9 +207,6 @@ func (c *Coordinator) prepareOrder(ctx context.Context, play *coordpb.RoomPlay) 
 		}
 	}
 	c.mu.Unlock()
-	if receipt != nil {
-		return nil, nil
-	}
 	var purses []*coordpb.Purse
 	done := make(chan error, 1)
 	c.validate(play.Game, setup, fromBackend, func(err error) {

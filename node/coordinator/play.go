@@ -21,6 +21,7 @@ const (
 	maxRoomData  = 8 << 10 // bytes; less than a backend's, because any guest can fill a room
 	maxWatch     = 3600    // seconds of spectator delay
 	maxTimeMs    = uint32(24 * time.Hour / time.Millisecond)
+	maxMatchMs   = uint32(game.MaxCorrespondenceTurn / time.Millisecond) // maxTimeMs of a correspondence match
 )
 
 // origin is what differs between the private tables of rooms and of backends.
@@ -38,6 +39,9 @@ func invalid(format string, args ...any) error {
 // readPlay checks the settings of a room.
 func (c *Coordinator) readPlay(m *wirepb.RoomPlay) (*coordpb.RoomPlay, error) {
 	if m.GetQueue() != "" {
+		if m.GetCorrespondence() {
+			return nil, invalid("a correspondence room has a private table and no queue")
+		}
 		if len(m.GetQueue()) > state.MaxQueueName || len(m.GetMode()) > state.MaxQueueName {
 			return nil, game.Errorf(wirepb.Code_QUEUE_UNKNOWN, "a name is too long")
 		}
@@ -52,6 +56,8 @@ func (c *Coordinator) readPrivate(m *wirepb.RoomPlay, from origin) (*coordpb.Roo
 	switch {
 	case (m.WatchS != 0 || m.Unwatched) && level < state.LevelWatchers:
 		return nil, c.levelLow("restricting spectators", state.LevelWatchers)
+	case m.Correspondence && level < state.LevelPolicy:
+		return nil, c.levelLow("a correspondence match", state.LevelPolicy)
 	case m.Hands > state.MaxHands:
 		return nil, game.Errorf(wirepb.Code_HANDS_UNKNOWN, "%d hands, at most %d", m.Hands, state.MaxHands)
 	case len(m.Rules) > maxRoomRules:
@@ -97,19 +103,24 @@ func (c *Coordinator) readPrivate(m *wirepb.RoomPlay, from origin) (*coordpb.Roo
 
 // readTimes reads the overrides of a game's times. untimed is the default for a request that names none.
 func readTimes(play *coordpb.RoomPlay, m *wirepb.RoomPlay, untimed bool) error {
-	if m.TurnMs == nil && m.ReserveMs == nil && m.IncrementMs == nil {
+	if m.TurnMs == nil && m.ReserveMs == nil && m.IncrementMs == nil && !m.Correspondence {
 		play.Untimed = *cmp.Or(m.Untimed, &untimed)
 		return nil
 	}
+	longest := max(m.GetTurnMs(), m.GetReserveMs(), m.GetIncrementMs())
 	switch {
+	case m.Correspondence && m.GetUntimed():
+		return invalid("a correspondence match cannot be untimed")
 	case m.GetUntimed():
 		return invalid("an untimed table has no turn limit, reserve or increment")
-	case max(m.GetTurnMs(), m.GetReserveMs(), m.GetIncrementMs()) > maxTimeMs:
-		return invalid("the turn limit, the reserve and the increment may be 24 hours at most")
+	case longest > maxMatchMs || longest > maxTimeMs && !m.Correspondence:
+		return invalid("the turn limit, the reserve and the increment may be 24 hours at most, or 14 days in a correspondence match")
 	case m.TurnMs != nil && *m.TurnMs == 0 && m.GetReserveMs() == 0:
 		return invalid("a turn limit of 0 needs a reserve; for no limit at all, make the table untimed")
 	}
-	play.Timers = &linkpb.Timers{TurnMs: m.GetTurnMs(), NoTurnLimit: m.TurnMs != nil && *m.TurnMs == 0, ReserveMs: m.ReserveMs, IncrementMs: m.IncrementMs}
+	play.Timers = &linkpb.Timers{
+		TurnMs: m.GetTurnMs(), NoTurnLimit: m.TurnMs != nil && *m.TurnMs == 0, ReserveMs: m.ReserveMs, IncrementMs: m.IncrementMs, Correspondence: m.Correspondence,
+	}
 	return nil
 }
 

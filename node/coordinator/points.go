@@ -47,8 +47,8 @@ func (c *Coordinator) purses(st state.Start, next func(known []*coordpb.Purse, b
 
 // putWithPoints puts a request into the log once its command has the points and ratings that it needs. The leader's loop does not wait for that.
 func (c *Coordinator) putWithPoints(r request) {
-	join, start := r.command.GetJoin(), r.command.GetRoom()
-	if join == nil && !start.GetStart() {
+	join, matchJoin, start := r.command.GetJoin(), r.command.GetMatchJoin(), r.command.GetRoom()
+	if join == nil && matchJoin == nil && !start.GetStart() {
 		c.put(r)
 		return
 	}
@@ -59,9 +59,13 @@ func (c *Coordinator) putWithPoints(r request) {
 	st := c.start(r.command)
 	r.checked = st.Least > 0
 	c.purses(st, func(known []*coordpb.Purse, busy bool) {
-		if join == nil {
+		switch {
+		case start != nil:
 			start.Purses = known
-		} else if len(known) > 0 {
+		case len(known) == 0:
+		case matchJoin != nil:
+			matchJoin.Rating = known[0].Rating
+		default:
 			join.Points = &known[0].Points
 			if state.Level(c.View().Members) >= state.LevelRooms {
 				join.Rating = &known[0].Rating

@@ -1,6 +1,7 @@
 package coordinator
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"slices"
@@ -40,6 +41,14 @@ type reign struct {
 	recheck bool      // the state has changed since the last check whether a match is due
 	dueAt   time.Time // when a match becomes due without a change; zero = never
 	matchAt time.Time // no check before this
+
+	// The same for correspondence tickets.
+	ticketsChecked state.Revision
+	ticketsDueAt   time.Time
+	ticketsAt      time.Time
+
+	forfeits  forfeits
+	forfeitAt time.Time // of the next retry; zero = there is none
 }
 
 func (c *Coordinator) begin(ctx context.Context, r *leader.Reign) leader.Work {
@@ -59,6 +68,7 @@ func (l *reign) End() {}
 func (l *reign) Turn(passed time.Duration) {
 	l.c.attend(func(a *state.Attendance) { a.Tick(passed) })
 	l.resendAt = l.creations.send(l.ctx, l.Now())
+	l.forfeitAt = l.forfeit()
 	if l.agenda.Waiting && l.teller.Due(l.Now()) { // then there are many turns
 		progress := l.teller.Tell(l.c.shown(l.Now()).Overview, l.Now())
 		l.c.told.Add(uint64(len(progress)))
@@ -88,6 +98,9 @@ func (l *reign) Next() *leader.Entry {
 		}
 		if l.matchDue() { // last, so that it includes the joins in this entry
 			commands = append(commands, l.match()...)
+		}
+		if l.ticketsDue(requests) {
+			commands = append(commands, l.matchTickets()...)
 		}
 	}
 	if len(commands) == 0 {
@@ -223,13 +236,65 @@ func (l *reign) matchDue() bool {
 
 // match returns a Match command with a new random seed.
 func (l *reign) match() []*coordpb.Command {
-	seed := make([]byte, state.SeedLen)
-	if _, err := io.ReadFull(l.c.cfg.Rand, seed); err != nil {
-		l.c.cfg.Logger.Error("cannot read random bytes, no players are matched", "error", err)
+	seed := l.seed()
+	if seed == nil {
 		l.recheck = true
 		return nil
 	}
 	return []*coordpb.Command{{Body: &coordpb.Command_Match{Match: &coordpb.Match{Seed: seed}}}}
+}
+
+// seed returns random bytes for the matcher, or nil.
+func (l *reign) seed() []byte {
+	seed := make([]byte, state.SeedLen)
+	if _, err := io.ReadFull(l.c.cfg.Rand, seed); err != nil {
+		l.c.cfg.Logger.Error("cannot read random bytes, no players are matched", "error", err)
+		return nil
+	}
+	return seed
+}
+
+// fewTickets is the number of waiting correspondence tickets up to which the matcher runs in the entry of each new one. A player
+// whose join has matched can then join again at once.
+const fewTickets = 256
+
+// ticketsDue is matchDue for correspondence tickets. requests are those of the next entry.
+func (l *reign) ticketsDue(requests []request) bool {
+	if l.agenda.MatchTickets < fewTickets && slices.ContainsFunc(requests, func(r request) bool { return r.command.GetMatchJoin() != nil }) {
+		return true
+	}
+	now := l.Now()
+	if at := l.nextTicketCheck(); at.IsZero() || now.Before(at) {
+		return false
+	}
+	unixMs := l.c.unixMs()
+	l.c.mu.Lock()
+	due, next := l.c.state.TicketsDue(l.c.state.Now()+uint64(l.Passed().Milliseconds()), unixMs)
+	l.c.mu.Unlock()
+	l.ticketsAt, l.ticketsChecked = now.Add(l.c.cfg.MatchEvery), l.agenda.Revision
+	// A check that is due is repeated, in case its command fails. The limit notices a step of the wall clock.
+	l.ticketsDueAt = now.Add(time.Duration(min(next-min(next, unixMs), uint64(leader.Idle.Milliseconds()))) * time.Millisecond)
+	return due
+}
+
+// nextTicketCheck returns when ticketsDue has to ask the state; zero = no ticket waits.
+func (l *reign) nextTicketCheck() time.Time {
+	switch {
+	case l.agenda.MatchTickets == 0:
+		return time.Time{}
+	case l.ticketsChecked != l.agenda.Revision || l.ticketsDueAt.Before(l.ticketsAt):
+		return cmp.Or(l.ticketsAt, l.Now())
+	}
+	return l.ticketsDueAt
+}
+
+// matchTickets returns a MatchTickets command with a new random seed.
+func (l *reign) matchTickets() []*coordpb.Command {
+	seed := l.seed()
+	if seed == nil {
+		return nil
+	}
+	return []*coordpb.Command{{Body: &coordpb.Command_MatchTickets{MatchTickets: &coordpb.MatchTickets{Seed: seed, UnixMs: l.c.unixMs()}}}}
 }
 
 // applied continues the work after an entry of this reign has been applied.
@@ -255,6 +320,7 @@ func (l *reign) applied(commands []*coordpb.Command, done *state.Effects, term u
 	l.creations.watch(shards)
 	if !l.announced && l.c.View().Cluster != "" {
 		l.announced = true
+		l.c.served.Store(term)
 		l.c.runtime.Announce(term)
 	}
 }
@@ -268,6 +334,7 @@ func (l *reign) Wait() time.Duration {
 		}
 	}
 	until(l.resendAt)
+	until(l.forfeitAt)
 	if l.agenda.Timed {
 		d = min(d, leader.TickEvery)
 	}
@@ -282,6 +349,9 @@ func (l *reign) Wait() time.Duration {
 		until(l.matchAt)
 	default:
 		until(l.dueAt)
+	}
+	if l.announced {
+		until(l.nextTicketCheck())
 	}
 	if m := l.agenda.Maintenance; m != nil {
 		until(time.UnixMilli(m.GetFromUnixMs()))

@@ -41,6 +41,12 @@ func (c *Coordinator) command(command *coordpb.Command, done func(*linkpb.Respon
 // leads reports whether this replica does.
 func (c *Coordinator) leads() bool { return c.runtime.Term() != 0 }
 
+// serves reports whether this replica leads and has caught up, so that what its state lacks does not exist.
+func (c *Coordinator) serves() bool {
+	term := c.runtime.Term()
+	return term != 0 && term == c.served.Load()
+}
+
 // outcome holds the answers to the requests of one entry.
 type outcome struct {
 	requests []request

@@ -69,6 +69,7 @@ func (c *Coordinator) readRoom(req *linkpb.Request) (*coordpb.Command, error) {
 		return &coordpb.Command{Body: &coordpb.Command_Binding{Binding: &coordpb.Binding{Player: req.GetPlayer(), Epoch: req.GetEpoch()}}}, nil
 	}
 	a := &coordpb.RoomAct{Player: req.GetPlayer(), Epoch: req.GetEpoch()}
+	policy := state.Level(c.View().Members) >= state.LevelPolicy
 	var err error
 	switch req.GetMethod() {
 	case "room.create":
@@ -95,6 +96,7 @@ func (c *Coordinator) readRoom(req *linkpb.Request) (*coordpb.Command, error) {
 			m.PlayRevision = 0
 		}
 		a.Number, a.What = m.GetNumber(), &coordpb.RoomAct_Ready{Ready: m.GetPlayRevision()}
+		a.Correspondence = m.GetCorrespondence() && policy
 	case "room.change":
 		m := &wirepb.RoomChangeRequest{}
 		if err = decode(req, m); err == nil {
@@ -107,7 +109,7 @@ func (c *Coordinator) readRoom(req *linkpb.Request) (*coordpb.Command, error) {
 		if err = decode(req, m); m.Seat != nil {
 			choice.Seat = min(*m.Seat, game.MaxSeats) + 1
 		}
-		if state.Level(c.View().Members) < state.LevelPolicy {
+		if !policy {
 			err = c.levelLow("choosing a seat", state.LevelPolicy)
 		}
 		a.Number, a.What = m.GetNumber(), &coordpb.RoomAct_Seat{Seat: choice}
@@ -119,6 +121,9 @@ func (c *Coordinator) readRoom(req *linkpb.Request) (*coordpb.Command, error) {
 		m := &wirepb.RoomStartRequest{}
 		err = decode(req, m)
 		a.Number, a.What = m.GetNumber(), &coordpb.RoomAct_Start{Start: true}
+		if m.GetCorrespondence() && policy {
+			a.Correspondence, a.UnixMs = true, c.unixMs()
+		}
 	case "room.rematch":
 		m := &wirepb.RoomRematchRequest{}
 		err = decode(req, m)
@@ -152,13 +157,17 @@ func (c *Coordinator) roomOf(command *coordpb.Command) *wirepb.Room {
 	return c.state.Room(game.PlayerID(id))
 }
 
-// roomDetail explains the refusals that concern chosen seats.
+// roomDetail explains the refusals that concern chosen seats and correspondence matches.
 func roomDetail(a *coordpb.RoomAct, code game.Code, r *wirepb.Room) string {
 	switch {
 	case a.GetSeat() != nil && code == wirepb.Code_ROOM_FULL:
 		return "another member has chosen this seat"
 	case a.GetSeat() != nil && code == wirepb.Code_BAD_REQUEST:
 		return fmt.Sprintf("only a private table has seats to choose, from 0 to %d", r.GetPlay().GetSeats()-1)
+	case (a.GetStart() || a.GetReady() != 0) && code == wirepb.Code_BAD_REQUEST:
+		return "this room starts a correspondence match, which the client has not accepted; it may need an update"
+	case code == wirepb.Code_MATCHES_FULL:
+		return fmt.Sprintf("a member already has %d correspondence matches and tickets", game.MaxMatches)
 	case a.GetStart() && code == wirepb.Code_ROOM_UNREADY && !r.GetPlay().GetBots():
 		for _, m := range r.GetMembers() {
 			if int(m.GetSeat()) >= len(r.GetMembers()) {

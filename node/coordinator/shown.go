@@ -2,6 +2,7 @@ package coordinator
 
 import (
 	"cmp"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -50,7 +51,7 @@ func (c *Coordinator) shown(now time.Time) *shown {
 	o.Count()
 	o.list = sync.OnceValues(func() ([]byte, error) {
 		list := o.Reply()
-		for _, q := range list.Queues {
+		for _, q := range slices.Concat(list.Queues, list.Correspondence) {
 			for _, m := range q.Modes {
 				if mode := c.cfg.Mode(m.Game, m.Rules); mode != m.Game {
 					m.RatingMode = mode

@@ -24,6 +24,9 @@ func (c *Coordinator) why(req *linkpb.Request) *linkpb.Response {
 		return &linkpb.Response{Code: wirepb.Code_NOT_FOUND, Detail: "unknown player: never logged in, or inactive for too long"}
 	}
 	out.Progress = c.progress(out.Ticket, c.cfg.Now())
+	if held := c.matchesOf(game.PlayerID(m.Player)); len(held.Matches)+len(held.Tickets) > 0 {
+		out.Correspondence = held
+	}
 	payload, err := proto.Marshal(out)
 	if err != nil {
 		return &linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: err.Error()}

@@ -1,6 +1,7 @@
 package host
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"log/slog"
@@ -89,6 +90,8 @@ type Config struct {
 	// MaxTables limits the cluster's tables while this node leads the coordinator; default 100,000. MaxShardTables limits those
 	// of each shard that it leads; default 8192 with one shard per node, otherwise 4096.
 	MaxTables, MaxShardTables int
+	// MatchLimits are the same for correspondence matches, which count against neither.
+	MatchLimits MatchLimits
 
 	Commit Commit // group commit; on by default
 
@@ -162,7 +165,7 @@ func (c Config) withDefaults() (Config, error) {
 			return c, fmt.Errorf("host: %s (--%s) is missing; --help describes the required settings", required.name, required.flag)
 		}
 	}
-	if err := CheckTableLimits(c.MaxTables, c.MaxShardTables); err != nil {
+	if err := cmp.Or(CheckTableLimits(c.MaxTables, c.MaxShardTables), c.MatchLimits.Validate()); err != nil {
 		return c, fmt.Errorf("host: %w", err)
 	}
 	if err := checkFeatures(c.Disable); err != nil {

@@ -66,7 +66,8 @@ func (n *node) connect(cfg link.Config) error {
 		OpenTable: func(ctx context.Context, m *linkpb.OpenTable, players []uint64) (*linkpb.OpenTableReply, error) {
 			return n.coord.OpenTable(ctx, m, players) // made below
 		},
-		Owns: func(owner string, table game.TableID) (bool, bool) { return n.coord.Owns(owner, table) },
+		Owns:       func(owner string, table game.TableID) (bool, bool) { return n.coord.Owns(owner, table) },
+		MatchTable: func(id game.TableID) (game.TableID, bool) { return n.coord.MatchTable(id) },
 		CallShard: func(ctx context.Context, shard game.GroupID, req *linkpb.Request) (*linkpb.Response, error) {
 			return n.peers.Call(ctx, shard, req)
 		},
@@ -123,12 +124,16 @@ func (n *node) connect(cfg link.Config) error {
 			return group.Propose(data)
 		},
 		Create: newCreator(n.member.CallInOrder).create, MaxCreations: creationsAtOnce,
-		Push:       func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) },
-		Announce:   func(term uint64, leading bool) { n.member.Announce(game.Coordinator, term, leading) },
-		Signer:     n.signer.For(n.birth.Cluster),
-		Birth:      n.member.FirstMembers,
-		Queues:     queues,
-		Limits:     state.Limits{Tables: n.cfg.MaxTables},
+		Push:     func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) },
+		Announce: func(term uint64, leading bool) { n.member.Announce(game.Coordinator, term, leading) },
+		Signer:   n.signer.For(n.birth.Cluster),
+		Birth:    n.member.FirstMembers,
+		Queues:   queues,
+		Limits: state.Limits{
+			Tables: n.cfg.MaxTables, Matches: n.cfg.MatchLimits.Cluster, ShardMatches: n.cfg.MatchLimits.Shard, OriginMatches: n.cfg.MatchLimits.Address,
+		},
+		Forfeit:    n.forfeit,
+		Identify:   n.identify,
 		Line:       n.line,
 		ReportLine: n.chat.ReportNearby,
 		LookupIn:   accounts.LookupIn,

@@ -37,6 +37,7 @@ func (c *Config) AddTableFlags(f *pflag.FlagSet) {
 	c.Commit.AddFlags(f)
 	c.Backend.AddFlags(f)
 	c.Scripts.AddFlags(f)
+	c.MatchLimits.AddFlags(f)
 	f.IntVar(&c.PasswordCost.MiB, "password-memory", 0, "`MIB` of memory for one password hash (argon2id; default 19); an existing password is rehashed at its next login")
 	f.IntVar(&c.PasswordCost.Passes, "password-passes", 0, "`NUMBER` of argon2id passes for one password hash (default 2)")
 	f.StringToIntVar(&c.Keep, "keep", nil, "retention in `DAYS` for each kind of data, as chat=30,hands=0 (0 = forever; default: archives, guests, matches and chat 90; hands, days, deeds, reports, chat-reports and talks 400)")

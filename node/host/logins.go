@@ -34,6 +34,11 @@ func (n *node) goesOn(player, family uint64) game.Code {
 
 // renew answers cluster.renew.
 func (n *node) renew(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
+	req, refusal := n.coord.Readmit(req)
+	if refusal != nil {
+		reply(refusal)
+		return
+	}
 	family := req.Family.GetNumber()
 	if why := cmp.Or(n.coord.RevocationReason(req.Player, family), n.roster.RevocationReason(req.Player, family)); why != "" {
 		reply(&linkpb.Response{Code: wirepb.Code_LOGGED_OUT, Detail: why})

@@ -26,7 +26,7 @@ func (n *node) queues() ([]state.Queue, error) {
 		}
 		return queues, nil
 	}
-	queues := state.WithGames(state.DefaultQueues(), n.ownGames())
+	queues := state.WithCorrespondence(state.WithGames(state.DefaultQueues(), n.ownGames()))
 	for i := range queues {
 		queues[i].Modes = slices.DeleteFunc(queues[i].Modes, func(m state.Mode) bool { return n.gameOff(m.Game) })
 	}

@@ -20,7 +20,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service) (er
 		Accounts:   n.accounts, Mute: n.chat.Mute, EndLogins: n.coord.Ban, RevokeIDTokens: n.accounts.RevokeIDTokens, Announce: n.people.Announce, Retention: n.old,
 		Enforcement: n.enforcement(), Replay: n.archives.Events,
 		Queues: n.coord, CompleteMode: n.complete, Report: n.report, Root: n.cfg.Logger, Logger: n.log,
-		Shards: admin.Shards{View: n.member.View, Call: n.peers.Call, Owns: n.coord.Owns},
+		Shards: admin.Shards{View: n.member.View, Call: n.peers.Call, Owns: n.coord.Owns, MatchTable: n.coord.MatchTable},
 	}
 	if n.boards.Keeper != nil {
 		operators.RebuildBoards = n.boards.Keeper.Rebuild
@@ -33,7 +33,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service) (er
 			Name: "coordinator", Run: n.coord.Run,
 			Methods: service.All(n.coord.Handle,
 				link.MethodEnded, link.MethodRelay, link.MethodEnter, link.MethodLeave, link.MethodRename, link.MethodWho, link.MethodRevoked,
-				link.MethodWhy, link.MethodMaintain, link.MethodPlace),
+				link.MethodWhy, link.MethodMaintain, link.MethodPlace, link.MethodPlayerMatches),
 			Status: func(s *Status) {
 				c := n.coord.Counts()
 				s.Queues = Queues{c.Waiting, c.Tables, c.MaxTables, c.Lists, c.Progress, c.Overviews, n.coord.Waited()}

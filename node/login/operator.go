@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// Close keeps an account and its bots out, or no longer. It ends no session but the bots'. The error is game.ErrNotFound for a guest.
+// Close keeps an account and its bots out, or no longer. It ends no session or correspondence match but the bots'. The error is game.ErrNotFound for a guest.
 func (s *Service) Close(ctx context.Context, player game.PlayerID, closed bool) error {
 	close := func(a *game.Account) error {
 		a.Banned = closed
@@ -21,7 +21,9 @@ func (s *Service) Close(ctx context.Context, player game.PlayerID, closed bool) 
 	bots, err := s.cfg.Accounts.Owned(ctx, player)
 	for _, b := range bots {
 		if b, err = s.change(ctx, b.Player, close); err == nil && closed {
-			err = s.end(ctx, b.Player, b.Logins...)
+			if err = s.end(ctx, b.Player, b.Logins...); err == nil {
+				err = s.resign(ctx, b.Player, b.Name)
+			}
 		}
 		if err != nil {
 			return err

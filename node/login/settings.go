@@ -17,14 +17,16 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
+// DeletedName replaces the name of a deleted account in the records of others. No player can choose it.
+const DeletedName = "deleted"
+
 const (
 	// codes is how many recovery codes an account gets; each has codeLen letters, 60 bits.
 	codes   = 8
 	codeLen = 12
 	// renameEvery is how often an account may change its name.
 	renameEvery = 24 * time.Hour
-	// deleted is the name of who has left, in the records of others.
-	deleted = "deleted"
+	deleted     = DeletedName
 )
 
 // setting makes the handler of a method about the player's own account.
@@ -228,13 +230,21 @@ func (s *Service) delete(ctx context.Context, req *linkpb.Request, want *wirepb.
 	return new(wirepb.DeleteReply), nil
 }
 
-// remove deletes an account, its log-ins first: if something fails, it is there to try again.
+// resign is setName for a deleted or banned player, and also resigns the player's correspondence matches.
+func (s *Service) resign(ctx context.Context, player game.PlayerID, name string) error {
+	return s.ask(ctx, &linkpb.Request{Method: link.MethodRename, Player: uint64(player)}, &linkpb.Rename{Name: name, Resign: true}, nil)
+}
+
+// remove deletes an account after its logins and matches, so that the player can retry if one of those steps fails.
 func (s *Service) remove(ctx context.Context, a game.Account) error {
 	if err := s.end(ctx, a.Player, a.Logins...); err != nil {
+		return err
+	}
+	if err := s.resign(ctx, a.Player, a.Name); err != nil {
 		return err
 	}
 	if err := s.cfg.Accounts.Delete(ctx, a.Player, deleted); err != nil {
 		return err
 	}
-	return s.setName(ctx, a.Player, deleted)
+	return s.resign(ctx, a.Player, deleted) // a backend may have ordered a match meanwhile
 }

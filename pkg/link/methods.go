@@ -118,6 +118,7 @@ var methods = []Method{
 	{Name: MethodRename, Caller: peer.RoleNode, Target: ToCoordinator, Mutates: true},
 	{Name: MethodFetch, Caller: peer.RoleNode, Target: ToCoordinator},
 	{Name: MethodWho, Caller: peer.RoleNode, Target: ToCoordinator},
+	{Name: MethodPlayerMatches, Caller: peer.RoleNode, Target: ToCoordinator},
 	{Name: MethodReplicas, Caller: peer.RoleNode, Target: ToNode},
 	{Name: MethodTell, Caller: peer.RoleNode, Target: ToNode, Mutates: true},
 	{Name: MethodStale, Caller: peer.RoleNode, Target: ToNode, Mutates: true},

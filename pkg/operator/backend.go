@@ -30,6 +30,8 @@ type TableOrder struct {
 	Increment  string            `json:"increment,omitempty"`
 	AutoPlay   *bool             `json:"auto_play,omitempty"`
 	Spectators *bool             `json:"spectators,omitempty"`
+
+	Correspondence bool `json:"correspondence,omitempty"`
 }
 
 // OpenedTable is the table of a TableOrder.
@@ -45,7 +47,11 @@ func (l *Links) OpenTable(ctx context.Context, o TableOrder) (OpenedTable, error
 	}
 	m := &linkpb.OpenTable{
 		Key: o.Key, Players: o.Players, Game: o.Game, Rules: o.Rules, Hands: o.Hands, Rated: o.Rated,
-		Data: o.Data, Untimed: o.Untimed, AutoPlay: o.AutoPlay, Spectators: o.Spectators, Owner: ownerOf(ctx),
+		Data: o.Data, Untimed: o.Untimed, AutoPlay: o.AutoPlay, Spectators: o.Spectators, Owner: ownerOf(ctx), Correspondence: o.Correspondence,
+	}
+	longest := 24 * time.Hour
+	if o.Correspondence {
+		longest = game.MaxCorrespondenceTurn
 	}
 	for _, data := range o.SeatData {
 		m.SeatData = append(m.SeatData, data)
@@ -58,8 +64,8 @@ func (l *Links) OpenTable(ctx context.Context, o TableOrder) (OpenedTable, error
 			continue
 		}
 		d, err := value.Duration(f.text)
-		if err != nil || d != 0 && (d < time.Millisecond || d > 24*time.Hour) {
-			return OpenedTable{}, Refusal{wirepb.Code_BAD_REQUEST, fmt.Sprintf(`%s is %.64q; want a duration such as "30s", up to 24h`, f.name, f.text)}
+		if err != nil || d != 0 && (d < time.Millisecond || d > longest) {
+			return OpenedTable{}, Refusal{wirepb.Code_BAD_REQUEST, fmt.Sprintf(`%s is %.64q; want a duration such as "30s", up to 24h, or 14d in a correspondence match`, f.name, f.text)}
 		}
 		*f.to = new(uint32(d.Milliseconds()))
 	}

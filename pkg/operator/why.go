@@ -20,6 +20,23 @@ type Whereabouts struct {
 	Ticket  *Ticket       `json:"ticket"`  // null = none
 	Table   *Table        `json:"table"`   // null = none
 	Says    string        `json:"says"`    // all of it, for people
+
+	Matches      []OpenMatch   `json:"matches,omitempty"` // correspondence matches
+	MatchTickets []MatchTicket `json:"match_tickets,omitempty"`
+}
+
+// OpenMatch is a player's correspondence match.
+type OpenMatch struct {
+	ID    game.TableID `json:"id,string"`
+	Table game.TableID `json:"table,string"` // differs from ID after a restore; 0 = the match waits for one
+}
+
+// MatchTicket is a place in a correspondence queue.
+type MatchTicket struct {
+	Queue    string `json:"queue"`
+	Mode     string `json:"mode"`
+	Hands    uint32 `json:"hands"`
+	WaitedMS uint32 `json:"waited_ms"`
 }
 
 // Ticket is a place in a queue.
@@ -69,6 +86,19 @@ func (l *Links) Why(ctx context.Context, player game.PlayerID) (Whereabouts, err
 		w.Table.Leader, w.Table.Attached, w.Table.Phase, w.Table.Unsettled = leader, seat.Gateway, seat.Phase, seat.Unsettled
 	}
 	w.Says = w.say(r.Unqueued)
+	for _, m := range r.Correspondence.GetMatches() {
+		match := OpenMatch{game.TableID(m.Id), game.TableID(m.Table)}
+		w.Matches, w.Says = append(w.Matches, match), w.Says+fmt.Sprintf("; plays correspondence match %v", match.ID)
+		if match.Table == 0 {
+			w.Says += ", which waits for a restore"
+		} else if match.Table != match.ID {
+			w.Says += fmt.Sprintf(" at table %v", match.Table)
+		}
+	}
+	for _, t := range r.Correspondence.GetTickets() {
+		w.MatchTickets = append(w.MatchTickets, MatchTicket{t.Queue, t.Mode, t.Hands, t.WaitedMs})
+		w.Says += fmt.Sprintf("; has waited %v for a correspondence match in %s/%s", (time.Duration(t.WaitedMs) * time.Millisecond).Round(time.Second), t.Queue, t.Mode)
+	}
 	return w, nil
 }
 

@@ -73,7 +73,7 @@ func (s *State) arrangeable(a *coordpb.Arrange) bool {
 	if sh := s.shard(game.GroupID(a.GetRestore())); sh != nil && sh.ending {
 		return false
 	}
-	if sh := s.shard(game.GroupID(a.GetClose())); sh != nil && (sh.open > 0 || len(sh.outbox) > 0 || sh.arranging != 0) {
+	if sh := s.shard(game.GroupID(a.GetClose())); sh != nil && (sh.open+sh.matches > 0 || len(sh.outbox) > 0 || sh.arranging != 0) {
 		return false
 	}
 	return a.GetDismiss() == "" || s.idle(a.GetDismiss())

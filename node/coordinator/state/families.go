@@ -52,6 +52,13 @@ func (s *State) revoke(r *coordpb.Revoke, e *Effects) Result {
 	s.revoked.Add(token.Revocation{
 		Number: s.revoked.Last() + 1, Player: uint64(id), Family: family, All: all, Until: s.now + r.GetLastsMs(), Ban: ban,
 	})
+	if p != nil && (all || p.family == family) && Level(s.members) >= LevelPolicy {
+		p.revoked = true
+		if ban.EndsUnixMs != 0 || r.GetGuest() {
+			s.resign(id, e)
+			p = s.players.get(id) // without tickets the player may be forgotten
+		}
+	}
 	if p == nil || !all && r.GetEpoch() == 0 && p.family != 0 && p.family != family { // he is here by another login
 		return Result{}
 	}
@@ -64,6 +71,13 @@ func (s *State) revoke(r *coordpb.Revoke, e *Effects) Result {
 		s.forget()
 	}
 	return Result{}
+}
+
+// MayReturn reports whether a guest's family continues although the guest has been absent for too long: it is the player's latest,
+// was not revoked, and has a correspondence match or ticket to return to.
+func (s *State) MayReturn(id game.PlayerID, family uint64) bool {
+	p := s.players.get(id)
+	return p != nil && p.held() > 0 && family != 0 && p.family == family && !p.revoked
 }
 
 // RevocationReason is token.Revocations.Reason.

@@ -20,6 +20,9 @@ type image struct {
 	revoked []token.Revocation
 	waiting []ticket
 	rooms   []room
+
+	matches      frozen[openMatch]
+	matchTickets []ticket
 }
 
 // The fields of coordpb.Snapshot that are streamed.
@@ -77,6 +80,14 @@ func (i *image) unstreamed(players []*player) *coordpb.Snapshot {
 	slices.SortFunc(i.rooms, func(a, b room) int { return cmp.Compare(a.code, b.code) })
 	for n := range i.rooms {
 		out.Rooms = append(out.Rooms, i.rooms[n].message())
+	}
+	out.Matches, out.MatchTickets = nil, nil
+	for _, m := range i.matches.sorted(func(a, b *openMatch) int { return cmp.Compare(a.Id, b.Id) }) {
+		out.Matches = append(out.Matches, m.OpenMatch)
+	}
+	slices.SortFunc(i.matchTickets, func(a, b ticket) int { return cmp.Compare(a.id, b.id) })
+	for n := range i.matchTickets {
+		out.MatchTickets = append(out.MatchTickets, i.matchTickets[n].message())
 	}
 	for _, r := range i.revoked {
 		out.Revocations = append(out.Revocations, &coordpb.Revocation{

@@ -94,7 +94,7 @@ func (s *State) room() int {
 	}
 	n := s.tables.len()
 	for _, sh := range s.shards {
-		n += len(sh.outbox)
+		n += sh.pendingLive()
 	}
 	return max(0, most-n)
 }
@@ -155,7 +155,10 @@ func (s *State) matchSettings(key modeKey) match.Settings {
 
 // bots returns how many bots complete the private table of a room's ticket.
 func (t *ticket) bots() int {
-	if t.room == nil {
+	switch {
+	case t.seats != nil:
+		return int(t.play.GetSeats()) - len(t.players)
+	case t.room == nil:
 		return 0
 	}
 	return t.room.tableSize() - len(t.players)
@@ -170,25 +173,33 @@ func (s *State) loads(now uint64) []ring.Load {
 	return loads
 }
 
+// load counts a shard's live tables only.
 func (s *State) load(sh *shard, now uint64) ring.Load {
-	refuses := sh.state != coordpb.Shard_OPEN && !planted.Is(planted.ServesRetiring) || now < sh.refusedUntil || len(sh.outbox) >= int(s.settings.GetMaxPending())
-	if len(sh.outbox) > 0 {
-		// If the oldest creation has no answer for so long, the shard's leader does not respond. The
-		// creations sent to it must wait; new tables go to other shards.
-		refuses = refuses || now-sh.outbox[0].sinceMs > uint64(s.settings.GetStuckMs())
+	refuses := !s.accepts(sh, now) || now < sh.refusedUntil || sh.pendingLive() >= int(s.settings.GetMaxPending())
+	return ring.Load{Shard: uint32(sh.id), Tables: uint32(sh.open + sh.pendingLive()), Refuses: refuses}
+}
+
+// accepts reports whether a shard is open and responsive. If its oldest creation has had no answer for too long, the creations sent
+// to it must wait, and new tables go to other shards.
+func (s *State) accepts(sh *shard, now uint64) bool {
+	stuck := len(sh.outbox) > 0 && now-sh.outbox[0].sinceMs > uint64(s.settings.GetStuckMs())
+	return !stuck && (sh.state == coordpb.Shard_OPEN || planted.Is(planted.ServesRetiring))
+}
+
+// nextTable numbers a shard's next table, and returns the number before it too.
+func (s *State) nextTable(sh *shard) (id game.TableID, after uint64) {
+	after = sh.lastSeq
+	sh.lastSeq++
+	if Level(s.members) >= LevelOwners {
+		sh.lastSeq = max(sh.lastSeq, s.now)
 	}
-	return ring.Load{Shard: uint32(sh.id), Tables: uint32(sh.open + len(sh.outbox)), Refuses: refuses}
+	return game.MakeTableID(sh.id, sh.lastSeq), after
 }
 
 // create gives a new table its number and puts it into its shard's outbox. The caller must remove the
 // tickets from the queue's list.
 func (s *State) create(sh *shard, t match.Table, seed []byte) {
-	after := sh.lastSeq
-	sh.lastSeq++
-	if Level(s.members) >= LevelOwners {
-		sh.lastSeq = max(sh.lastSeq, s.now)
-	}
-	id := game.MakeTableID(sh.id, sh.lastSeq)
+	id, after := s.nextTable(sh)
 	item := &pending{sinceMs: s.now}
 	for _, n := range t.Tickets {
 		tk := s.tickets[n]

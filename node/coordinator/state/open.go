@@ -2,6 +2,7 @@ package state
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 
 	"teahouse/node/coordinator/coordpb"
@@ -53,8 +54,12 @@ func (r *receipts) renew(t *roomTable, now uint64) {
 	}
 }
 
-// Owner returns the backend that created a table from level 11 on, or "", and whether players are still bound to the table.
+// Owner returns the backend that created a table or correspondence match from level 11 on, or "", and whether players are still
+// bound to it.
 func (s *State) Owner(id game.TableID) (owner string, running bool) {
+	if m := s.matches.get(id); m != nil {
+		return m.Owner, true
+	}
 	if t := s.tables.get(id); t != nil {
 		return t.owner, true
 	}
@@ -66,11 +71,17 @@ func (s *State) BackendKey(id game.TableID) string {
 	if t := s.tables.get(id); t != nil {
 		return t.key
 	}
+	if m := cmp.Or(s.matchAt(id), s.matches.get(id)); m != nil {
+		return m.Key
+	}
 	return ""
 }
 
 // Receipt returns the table of an idempotency key, or nil, and whether its shard has confirmed it.
 func (s *State) Receipt(key []byte) (r *coordpb.Receipt, confirmed bool) {
+	if m := s.matches.get(s.matchByKey[string(key)]); m != nil {
+		return m.receipt(s.now), s.pendingAt(m.id()) == nil
+	}
 	if r := s.receipts.byKey[string(key)]; r != nil {
 		return r, true
 	}
@@ -93,13 +104,23 @@ func (s *State) receiptOf(item *pending) *coordpb.Receipt {
 	return &coordpb.Receipt{Key: t.play.Order.GetKey(), Digest: t.play.Order.GetDigest(), Table: uint64(item.table()), Ticket: t.id, AtMs: s.now, Owner: t.play.Order.GetOwner()}
 }
 
-// RefuseOrder says why an order cannot be seated now; nil = it can, if a shard has room.
+// RefuseOrder says why an order for a live table cannot be seated now; nil = it can, if a shard has room.
 func (s *State) RefuseOrder(o *coordpb.Order) error {
+	return s.RefusePlay(&coordpb.RoomPlay{Order: o})
+}
+
+// RefusePlay is RefuseOrder for play.Order, which may also ask for a correspondence match.
+func (s *State) RefusePlay(play *coordpb.RoomPlay) error {
+	o, correspondence := play.GetOrder(), play.GetTimers().GetCorrespondence()
 	for seat, id := range o.GetSeats() {
 		switch p := s.players.get(game.PlayerID(id)); {
 		case id == 0:
 		case slices.Contains(o.GetSeats()[:seat], id):
 			return game.Errorf(wirepb.Code_BAD_REQUEST, "player %d is listed twice", id)
+		case correspondence:
+			if err := s.refuseSeat(game.PlayerID(id), orderedName(o, seat)); err != nil {
+				return err
+			}
 		case p == nil:
 			return game.Errorf(wirepb.Code_NOT_FOUND, "player %d is unknown or has not logged in recently", id)
 		case p.table != 0:
@@ -112,6 +133,9 @@ func (s *State) RefuseOrder(o *coordpb.Order) error {
 	}
 	if !slices.ContainsFunc(o.GetSeats(), func(id uint64) bool { return id != 0 }) {
 		return game.Errorf(wirepb.Code_BAD_REQUEST, "a table needs at least one player who is not a bot")
+	}
+	if correspondence && s.matchRoom() == 0 {
+		return game.Errorf(wirepb.Code_MATCHES_CLUSTER_FULL, "the cluster has reached its limit of correspondence matches")
 	}
 	return nil
 }
@@ -127,8 +151,11 @@ func (s *State) openTable(m *coordpb.OpenTable, e *Effects) Result {
 	if r, _ := s.Receipt(order.GetKey()); r != nil {
 		return Result{Code: wirepb.Code_ALREADY_DECIDED}
 	}
-	if err := s.RefuseOrder(order); err != nil {
+	if err := s.RefusePlay(play); err != nil {
 		return Result{Code: game.CodeOf(err, wirepb.Code_INTERNAL)}
+	}
+	if play.GetTimers().GetCorrespondence() {
+		return Result{Code: s.orderMatch(m, e)}
 	}
 	t := &ticket{
 		id: s.fresh(s.lastTicket), joinedMs: s.now, play: play,

@@ -13,6 +13,10 @@ import (
 // created applies a shard's answer to an item of its outbox. An item that is no longer there was
 // answered before.
 func (s *State) created(c *coordpb.Created, e *Effects) Result {
+	if m := s.matchAt(game.TableID(c.GetTable())); m != nil {
+		s.matchCreated(m, c, e)
+		return Result{}
+	}
 	item := s.takePending(game.TableID(c.GetTable()))
 	switch {
 	case item == nil:
@@ -95,6 +99,16 @@ func (s *State) seat(item *pending, e *Effects) []notice {
 
 // takePending removes an unconfirmed table from its outbox; nil if there is none.
 func (s *State) takePending(id game.TableID) *pending {
+	item := s.pendingAt(id)
+	if item != nil {
+		sh := s.shard(id.Shard())
+		sh.outbox = slices.DeleteFunc(sh.outbox, func(p *pending) bool { return p == item })
+	}
+	return item
+}
+
+// pendingAt finds an unconfirmed table, or returns nil.
+func (s *State) pendingAt(id game.TableID) *pending {
 	sh := s.shard(id.Shard())
 	if sh == nil {
 		return nil
@@ -105,9 +119,7 @@ func (s *State) takePending(id game.TableID) *pending {
 	if !ok {
 		return nil
 	}
-	item := sh.outbox[i]
-	sh.outbox = slices.Delete(sh.outbox, i, i+1)
-	return item
+	return sh.outbox[i]
 }
 
 // countSeated records that n players were bound to a confirmed table, or freed from it if n is negative.

@@ -27,7 +27,7 @@ type Overview struct {
 	queues   []*coordpb.Queue // that are offered
 	playable map[string]bool  // by name of the game
 	playing  map[modeKey]int  // people at tables
-	kinds    []kind           // in which somebody waits, by key
+	kinds    []kind           // in which somebody waits
 	seekers  []seeker         // with a waiting ticket, by ticket
 	typical  map[waitKind]uint32
 	tickets  [][]match.Ticket // of each kind, until count
@@ -65,10 +65,17 @@ func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overvi
 		}
 	}
 	maps.Copy(o.playing, s.seated)
+	for key, n := range s.matchSeated {
+		if s.queueSettings(key.name).GetTimers().GetCorrespondence() {
+			o.playing[key] = n
+		}
+	}
 	for _, sh := range s.shards {
 		for _, item := range sh.outbox { // matched, so they do not wait any more
 			for _, t := range item.tickets {
-				o.playing[t.key.modeKey] += len(t.players)
+				if t.seats == nil {
+					o.playing[t.key.modeKey] += len(t.players)
+				}
 			}
 		}
 	}
@@ -98,6 +105,9 @@ func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overvi
 	slices.SortFunc(o.seekers, func(a, b seeker) int { return cmp.Compare(a.ticket, b.ticket) })
 	if o.kinds != nil { // while somebody waits the leader counts on, and writes it into the next entry
 		o.nowMs += uint64(max(0, since).Milliseconds())
+	}
+	for key, q := range s.matchQueues { // their players get no progress
+		o.kinds, o.tickets = append(o.kinds, kind{key: key, waiting: len(q.tickets), people: 1}), append(o.tickets, nil)
 	}
 	o.typical = s.waits.typical(o.nowMs)
 	return o
@@ -199,7 +209,12 @@ func (o *Overview) Reply() *wirepb.ListReply {
 			})
 			info.StartAfterMs = max(info.StartAfterMs, startAfter(q, mode))
 		}
-		if len(info.Modes) > 0 {
+		switch {
+		case len(info.Modes) == 0:
+		case q.GetTimers().GetCorrespondence():
+			info.TurnMs = correspondenceTurn(q.GetTimers())
+			m.Correspondence = append(m.Correspondence, info)
+		default:
 			m.Queues = append(m.Queues, info)
 		}
 	}

@@ -89,7 +89,7 @@ func (p *player) displace(next uint64) {
 // login gives the player the next epoch; queue commands are numbered anew. Family 0 begins one.
 func (s *State) login(p *player, at *coordpb.Place, family uint64) Result {
 	s.lastEpoch = s.fresh(s.lastEpoch)
-	p.epoch, p.last = s.lastEpoch, nil
+	p.epoch, p.last, p.revoked = s.lastEpoch, nil, false
 	if Level(s.members) >= LevelFamilies {
 		p.family = FamilyOf(family, p.epoch)
 	}
@@ -115,9 +115,13 @@ func (s *State) login(p *player, at *coordpb.Place, family uint64) Result {
 }
 
 // rename gives a player another name, which tables that begin from now on show.
-func (s *State) rename(r *coordpb.Rename) Result {
-	if p := s.players.get(game.PlayerID(r.GetPlayer())); p != nil {
+func (s *State) rename(r *coordpb.Rename, e *Effects) Result {
+	id := game.PlayerID(r.GetPlayer())
+	if p := s.players.get(id); p != nil {
 		p.name = r.GetName()
+	}
+	if r.GetResign() {
+		s.resign(id, e)
 	}
 	return Result{}
 }
@@ -127,7 +131,7 @@ func (s *State) rename(r *coordpb.Rename) Result {
 func (s *State) session(id, epoch uint64) (p *player, code game.Code) {
 	p = s.players.get(game.PlayerID(id))
 	switch {
-	case p == nil:
+	case p == nil || p.epoch == 0:
 		return nil, wirepb.Code_SESSION_FORGOTTEN
 	case p.epoch != epoch:
 		return nil, wirepb.Code_SUPERSEDED
@@ -174,6 +178,10 @@ func (s *State) decide(id, epoch, number uint64, hash [32]byte, run func(*player
 // and then confirms the creation too.
 func (s *State) ended(c *coordpb.Ended, e *Effects) Result {
 	id := game.TableID(c.GetTable())
+	if m := s.matchAt(id); m != nil {
+		s.matchEnded(m, c.GetPlayers(), e)
+		return Result{}
+	}
 	if item := s.takePending(id); item != nil {
 		s.seat(item, e)
 	}

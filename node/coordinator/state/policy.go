@@ -95,7 +95,9 @@ func inherit(next, old *coordpb.RoomPlay) *coordpb.RoomPlay {
 	next.Conceal, next.DesertedMs = old.Conceal, old.DesertedMs
 	if t := old.GetTimers(); t != nil {
 		next.Timers = cmp.Or(next.Timers, &linkpb.Timers{})
-		next.Timers.NoAuto, next.Timers.Auto, next.Timers.AutoAfter, next.Timers.AutoMs = t.NoAuto, t.Auto, t.AutoAfter, t.AutoMs
+		if !next.Timers.Correspondence { // which has no auto-play
+			next.Timers.NoAuto, next.Timers.Auto, next.Timers.AutoAfter, next.Timers.AutoMs = t.NoAuto, t.Auto, t.AutoAfter, t.AutoMs
+		}
 		if old.WatchS == 0 && next.WatchS == 0 { // with a delay, the host decides about spectators
 			next.Timers.Spectators = t.Spectators
 		}

@@ -87,15 +87,20 @@ func (s *State) replaceQueues(m *coordpb.Queues, e *Effects) Result {
 			}
 		}
 	}
+	s.dropTickets(func(t *ticket) bool { return !s.offeredKind(t.key, true) }, wirepb.Code_QUEUE_CLOSED, e)
 	s.forget()
 	return Result{}
 }
 
-// offered reports whether players may ask for such a table.
-func (s *State) offered(k queueKey) bool {
+// offered reports whether players may ask for such a live table.
+func (s *State) offered(k queueKey) bool { return s.offeredKind(k, false) }
+
+// offeredKind is offered for either kind of table.
+func (s *State) offeredKind(k queueKey, correspondence bool) bool {
 	if k.name == ownTables {
 		return true
 	}
 	q := s.queueSettings(k.name)
-	return mode(q, k.mode) != nil && slices.Contains(q.GetStakes(), k.stake) && slices.Contains(q.GetHands(), k.hands)
+	return mode(q, k.mode) != nil && q.GetTimers().GetCorrespondence() == correspondence &&
+		slices.Contains(q.GetStakes(), k.stake) && slices.Contains(q.GetHands(), k.hands)
 }

@@ -36,6 +36,9 @@ func (s *State) Pushes(e *Effects) []Push {
 	for _, n := range e.notices {
 		all = append(all, pushes(&wirepb.Notice{Body: &wirepb.Notice_Matched{Matched: &wirepb.Matched{Ticket: n.ticket, Table: uint64(n.table)}}}, n)...)
 	}
+	for _, n := range e.matchNews {
+		all = append(all, pushes(&wirepb.Notice{Body: &wirepb.Notice_MatchChanged{MatchChanged: n.news}}, n.to)...)
+	}
 	for _, o := range e.superseded {
 		all = append(all, Push{o.gateway, &linkpb.Push{Session: o.session, Epoch: o.epoch, SupersededBy: o.newer}})
 	}

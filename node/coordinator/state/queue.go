@@ -81,10 +81,13 @@ func (s *State) keepsOut(queue string, p *player) bool {
 	return Level(s.members) >= LevelRooms && strings.HasPrefix(p.name, game.BotName) && !q.GetOpenToBots() && !q.GetAlone()
 }
 
-// queueKey returns what the player wants to play, with the queue's defaults filled in.
-func (s *State) queueKey(j *coordpb.Join) (queueKey, game.Code) {
+// queueKey returns what the player wants to play in a live queue, with the queue's defaults filled in.
+func (s *State) queueKey(j *coordpb.Join) (queueKey, game.Code) { return s.keyOfKind(j, false) }
+
+// keyOfKind is queueKey for either kind of queue.
+func (s *State) keyOfKind(j *coordpb.Join, correspondence bool) (queueKey, game.Code) {
 	q := s.queueSettings(j.GetQueue())
-	if q == nil {
+	if q == nil || q.GetTimers().GetCorrespondence() != correspondence {
 		return queueKey{}, wirepb.Code_QUEUE_UNKNOWN
 	}
 	k := queueKey{

@@ -45,6 +45,8 @@ type queueEntry struct {
 	AutoPlay      *bool  `json:"auto_play,omitempty"`
 	AutoPlayAfter *int   `json:"auto_play_after,omitempty"`
 	Spectators    *bool  `json:"spectators,omitempty"`
+
+	Correspondence bool `json:"correspondence,omitempty"`
 }
 
 type modeEntry struct {

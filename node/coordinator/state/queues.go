@@ -49,6 +49,9 @@ type Queue struct {
 
 // from returns the cluster's level from which on the queue is offered.
 func (q Queue) from() uint32 {
+	if q.Timers.Correspondence {
+		return LevelPolicy
+	}
 	if q.Alone || q.Untimed {
 		return levelChoices
 	}
@@ -75,8 +78,8 @@ type Mode struct {
 	NeedsPolicy bool   // it is offered from LevelPolicy on
 }
 
-// DefaultQueues are `standard` for people, `arena` for people and bots of theirs, `practice` for one person with bots, who has all the time
-// in the world, and `bench` for measurements.
+// DefaultQueues are `standard` for people, `arena` for people and their bots, `practice` for one person with bots and without a clock,
+// and `bench` for measurements. All are live.
 func DefaultQueues() []Queue {
 	modes := func(minClaimMs int) []Mode {
 		return []Mode{
@@ -99,6 +102,18 @@ func DefaultQueues() []Queue {
 		Hands: upTo(16), OpenToBots: true,
 		Window: 200, WidenPerSecond: 50, MaxWindow: 2000,
 	}}
+}
+
+// WithCorrespondence adds the queue `correspondence`, for gomoku matches that last days, unless that name is taken.
+func WithCorrespondence(queues []Queue) []Queue {
+	q := Queue{
+		Name: "correspondence", Modes: []Mode{{Name: "gomoku", Game: "gomoku", Seats: 2}}, Stakes: []uint32{1}, Hands: []uint32{1},
+		Window: defaultWindow, WidenPerSecond: defaultWiden, MaxWindow: defaultMaxWindow, Timers: Timers{Correspondence: true},
+	}
+	if slices.ContainsFunc(queues, func(other Queue) bool { return other.Name == q.Name }) {
+		return queues
+	}
+	return append(queues, q)
 }
 
 func upTo(n uint32) (all []uint32) {
@@ -223,7 +238,7 @@ func QueueMessages(queues []Queue, level uint32) (all []*coordpb.Queue) {
 			}
 			if level >= LevelOwners {
 				m.Modes[len(m.Modes)-1].Version = 0
-				if !q.Untimed { // its hands do not count
+				if !q.Untimed && !q.Timers.Correspondence { // there no points are at stake
 					m.Modes[len(m.Modes)-1].Floor = mode.Floor
 				}
 			}

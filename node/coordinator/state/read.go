@@ -19,11 +19,24 @@ type Agenda struct {
 	Waiting     bool                 // tickets wait
 	Timed       bool                 // log time has to pass: for tickets, for rooms, or for somebody who is barred
 	Maintenance *coordpb.Maintenance // that is planned and has not begun; nil = none
+
+	MatchTickets int      // waiting correspondence tickets, which need no log time
+	Revision     Revision // changes whenever TicketsDue may have
+	Forfeits     uint64   // changes whenever Forfeits may have more
+}
+
+// Revision is comparable.
+type Revision struct {
+	changes     uint64
+	members     *linkpb.Members
+	settings    *coordpb.Settings
+	maintenance *coordpb.Maintenance
 }
 
 // Agenda returns the present one.
 func (s *State) Agenda() Agenda {
 	a := Agenda{Waiting: s.waiting > 0, Timed: s.waiting > 0 || len(s.rooms) > 0 || s.barred > s.now}
+	a.MatchTickets, a.Revision, a.Forfeits = len(s.matchTickets), Revision{s.matchChanges, s.members, s.settings, s.maintenance}, s.forfeitChanges
 	if !s.maintenance.GetBegun() {
 		a.Maintenance = s.maintenance
 	}
@@ -50,7 +63,7 @@ func (s *State) Outbox(id game.GroupID) (tables []*linkpb.CreateTable) {
 	return tables
 }
 
-// Tables lists the tables that a shard has or is to get, by id.
+// Tables lists the live tables that a shard has or is to get, by id.
 func (s *State) Tables(group game.GroupID) []game.TableID {
 	var ids []game.TableID
 	for id := range s.tables.keys() {
@@ -60,7 +73,9 @@ func (s *State) Tables(group game.GroupID) []game.TableID {
 	}
 	slices.Sort(ids)
 	for _, t := range s.Outbox(group) {
-		ids = append(ids, game.TableID(t.GetTable()))
+		if s.matchAt(game.TableID(t.GetTable())) == nil {
+			ids = append(ids, game.TableID(t.GetTable()))
+		}
 	}
 	return ids
 }
@@ -68,6 +83,9 @@ func (s *State) Tables(group game.GroupID) []game.TableID {
 // Ending returns the command that frees the players of a table, whether its shard has confirmed it or not.
 func (s *State) Ending(id game.TableID) *coordpb.Command {
 	t := s.tables.get(id)
+	if m := s.matchAt(id); m != nil && s.pendingAt(id) == nil {
+		t = &roomTable{players: m.players()}
+	}
 	if t == nil {
 		return &coordpb.Command{Body: &coordpb.Command_Created{Created: &coordpb.Created{Table: uint64(id), Refused: true}}}
 	}
@@ -163,7 +181,10 @@ type Start struct {
 
 // Start returns what a join, a placement or a host's start of a room would play. It is zero if that is not offered.
 func (s *State) Start(c *coordpb.Command) (st Start) {
-	join := c.GetJoin()
+	join, correspondence := c.GetJoin(), c.GetMatchJoin() != nil
+	if j := c.GetMatchJoin(); correspondence {
+		join = liveJoin(j)
+	}
 	play := &coordpb.RoomPlay{Queue: join.GetQueue(), Mode: join.GetMode(), Stake: join.GetStake(), Hands: join.GetHands()}
 	switch {
 	case join != nil:
@@ -189,7 +210,7 @@ func (s *State) Start(c *coordpb.Command) (st Start) {
 			return st
 		}
 	}
-	key, code := s.queueKey(&coordpb.Join{Queue: play.GetQueue(), Mode: play.GetMode(), Stake: play.GetStake(), Hands: play.GetHands()})
+	key, code := s.keyOfKind(&coordpb.Join{Queue: play.GetQueue(), Mode: play.GetMode(), Stake: play.GetStake(), Hands: play.GetHands()}, correspondence)
 	if code != wirepb.Code_OK {
 		return Start{}
 	}

@@ -124,6 +124,9 @@ func fingerprint(a *coordpb.RoomAct) [32]byte {
 		seats = fmt.Appendf(seats, "%d %d %d %v %q %v %d ",
 			t.GetTurnMs(), t.GetReserveMs(), t.GetIncrementMs(), play.GetUntimed(), play.GetData(), a.GetSeat() != nil, a.GetSeat().GetSeat())
 	}
+	if a.GetCorrespondence() || play.GetTimers().GetCorrespondence() { // the same
+		seats = append(seats, "correspondence "...)
+	}
 	return sha256.Sum256(fmt.Appendf(seats, "room %v %d %v %d %v %d %v %d %q %q %d %v %q %q %d",
 		a.GetCreate() != nil, a.GetEnter(), a.GetLeave(), a.GetReady(), a.GetChange() != nil, a.GetKick(), a.GetStart(), a.GetRematch(),
 		play.GetGame(), play.GetRules(), play.GetHands(), play.GetBots(), play.GetQueue(), play.GetMode(), play.GetStake()))
@@ -221,6 +224,9 @@ func (s *State) inRoom(p *player, r *room, a *coordpb.RoomAct, e *Effects) game.
 		if what.Ready != 0 && what.Ready != r.seen {
 			return wirepb.Code_ROOM_CHANGED
 		}
+		if what.Ready != 0 && r.correspondence() && !a.GetCorrespondence() {
+			return wirepb.Code_BAD_REQUEST
+		}
 		r.mark(r.find(p.id), func(m *roomMember) { m.ready = what.Ready != 0 })
 	case *coordpb.RoomAct_Change:
 		play, code := s.offer(what.Change)
@@ -265,6 +271,9 @@ func (s *State) inRoom(p *player, r *room, a *coordpb.RoomAct, e *Effects) game.
 	case *coordpb.RoomAct_Start:
 		if !host {
 			return wirepb.Code_NOT_HOST
+		}
+		if r.correspondence() {
+			return s.startRoomMatch(r, a, e)
 		}
 		if code := s.start(r, a.GetPurses()); code != wirepb.Code_OK {
 			return code
@@ -464,6 +473,9 @@ func (s *State) roomMessage(r *room) *wirepb.Room {
 	if t := play.GetTimers(); t != nil {
 		if shown.ReserveMs, shown.IncrementMs = t.ReserveMs, t.IncrementMs; t.TurnMs != 0 || t.NoTurnLimit {
 			shown.TurnMs = new(t.TurnMs)
+		}
+		if shown.Correspondence = t.Correspondence; t.Correspondence {
+			shown.TurnMs = new(correspondenceTurn(t))
 		}
 	}
 	m := &wirepb.Room{Code: r.code, Revision: r.revision, PlayRevision: r.seen, Ticket: r.ticket, Table: uint64(r.table), Play: shown}

@@ -20,10 +20,13 @@ const botRating = 2200
 func (s *State) seats(tickets []*ticket, bots int, declared *coordpb.Declaration, random []byte) []*linkpb.Seat {
 	var at []*linkpb.Seat
 	for _, t := range tickets {
-		for _, id := range t.players {
+		for i, id := range t.players {
 			seat := &linkpb.Seat{Player: uint64(id)}
 			if p := s.players.get(id); p != nil {
 				seat.Name, seat.Rating = p.name, p.rating
+			}
+			if t.seats != nil { // the player's own rating is that of a live game
+				seat.Rating = t.seats[i].GetRating()
 			}
 			at = append(at, seat)
 		}
@@ -39,6 +42,8 @@ func (s *State) seats(tickets []*ticket, bots int, declared *coordpb.Declaration
 		}
 	} else if shuffle(at, random); first.play != nil && first.room != nil {
 		at = withChoices(at, first.room.seatOf)
+	} else if first.play != nil && first.seats != nil {
+		at = withChoices(at, first.seatOf)
 	} else if teams != nil {
 		at = s.inTeams(at, tickets, teams, random)
 	}

@@ -35,6 +35,11 @@ type Limits struct {
 	PassOver     time.Duration // a shard that refused a table gets none for this long; default 5 s
 	Stuck        time.Duration // a shard with an unconfirmed table older than this gets none; default 1 s
 	SlackPercent int           // how far above the average a shard may be loaded; default 10, which keeps a node within a quarter and a table
+
+	// Correspondence matches count against none of the above. Tickets limits their waiting tickets separately.
+	Matches       int // in all; default 100,000
+	ShardMatches  int // of one shard; default 16,384
+	OriginMatches int // seats and tickets that the players of one address have asked for; default 2000
 }
 
 const (
@@ -67,6 +72,9 @@ func (c Settings) Message(level uint32) *coordpb.Settings {
 	if level >= LevelRooms {
 		s.MaxRooms = uint32(c.Limits.Rooms)
 	}
+	if level >= LevelPolicy {
+		s.MaxMatches, s.MaxShardMatches, s.MaxOriginMatches = uint32(c.Limits.Matches), uint32(c.Limits.ShardMatches), uint32(c.Limits.OriginMatches)
+	}
 	s.Queues = QueueMessages(c.Queues, level)
 	return s
 }
@@ -88,6 +96,9 @@ func (c Settings) Validate() error {
 		{"Limits.OriginIdle", c.Limits.OriginIdle, 1, 1 << 24},
 		{"Limits.Rooms", c.Limits.Rooms, 1, roomCodes / 10},
 		{"Limits.OriginBusy", c.Limits.OriginBusy, 1, 1 << 24},
+		{"Limits.Matches", c.Limits.Matches, 1, 1 << 24},
+		{"Limits.ShardMatches", c.Limits.ShardMatches, 1, 1 << 24},
+		{"Limits.OriginMatches", c.Limits.OriginMatches, 1, 1 << 24},
 	} {
 		if f.value < f.lo || f.value > f.hi {
 			return fmt.Errorf("coordinator: Config.%s is %d, want %d to %d", f.name, f.value, f.lo, f.hi)
@@ -104,7 +115,7 @@ func (c Settings) Validate() error {
 		kinds += len(q.Modes) * len(q.Stakes) * len(q.Hands)
 	}
 	switch {
-	case !validSettings(c.Message(LevelWide)):
+	case !validSettings(c.Message(LevelPolicy)):
 		return errors.New("coordinator: Config.Queues: too many, or a name is used twice")
 	case kinds > c.Limits.Queues:
 		// Else players could use the bound up, and others would be refused.
@@ -125,6 +136,7 @@ func (c Settings) WithDefaults() Settings {
 	for field, value := range map[*int]int{
 		&c.LedShards: 2, &c.Replicas: 3, &l.Tickets: 20_000, &l.Queues: 1024, &l.Idle: 100_000, &l.Pending: 256, &l.SlackPercent: 10,
 		&l.Tables: 100_000, &l.Rooms: 10_000, &l.OriginIdle: 10_000, &l.OriginBusy: 2000,
+		&l.Matches: 100_000, &l.ShardMatches: 16_384, &l.OriginMatches: 2000,
 	} {
 		*field = cmp.Or(*field, value)
 	}

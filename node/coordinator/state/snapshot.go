@@ -38,6 +38,10 @@ func (s *State) Snapshot() io.WriterTo {
 			i.waiting = append(i.waiting, *t)
 		}
 	}
+	i.matches = s.matches.freeze()
+	for _, t := range s.matchTickets {
+		i.matchTickets = append(i.matchTickets, *t)
+	}
 	for _, r := range s.rooms {
 		i.rooms = append(i.rooms, *r)
 	}
@@ -48,6 +52,7 @@ func (sh *shard) message() *coordpb.Shard {
 	m := &coordpb.Shard{
 		Id: uint32(sh.id), Replicas: sh.replicas, LastSeq: sh.lastSeq, RefusedUntilMs: sh.refusedUntil,
 		First: sh.first, Arranging: sh.arranging, Filling: sh.filling, State: sh.state, Ending: sh.ending,
+		MatchesRefusedUntilMs: sh.matchesRefusedUntil,
 	}
 	for _, item := range sh.outbox {
 		p := &coordpb.Pending{Create: item.create, SinceMs: item.sinceMs}
@@ -62,7 +67,7 @@ func (sh *shard) message() *coordpb.Shard {
 func (t *ticket) message() *coordpb.Ticket {
 	m := &coordpb.Ticket{
 		Id: t.id, Player: uint64(t.players[0]), Rating: t.rating, JoinedMs: t.joinedMs,
-		Queue: t.key.name, Mode: t.key.mode, Stake: t.key.stake, Hands: t.key.hands, Away: t.away, Play: t.play,
+		Queue: t.key.name, Mode: t.key.mode, Stake: t.key.stake, Hands: t.key.hands, Away: t.away, Play: t.play, Seats: t.seats,
 	}
 	if t.room != nil {
 		m.Room = t.room.code
@@ -91,6 +96,7 @@ func (p *player) message(b *playerBuffer) *coordpb.Player {
 		Device: p.device, Attempt: p.attempt, Displaced: p.displaced, Family: p.family,
 		Ticket: p.ticket, Table: uint64(p.table),
 		SeenMs: p.seen, Newcomer: p.newcomer, LostTicket: p.lost.ticket, LostCode: uint32(p.lost.code),
+		MatchKeys: p.matchKeys, Revoked: p.revoked,
 	}
 	if p.played != (played{}) {
 		m.Played = &b.played
@@ -144,7 +150,7 @@ func Restore(data []byte) (*State, error) {
 	if in.GetMembers() != nil {
 		s.members = in.GetMembers()
 	}
-	if err := errors.Join(s.restorePlayers(in), s.restoreShards(in), s.restoreTickets(in), s.restoreTables(in)); err != nil {
+	if err := errors.Join(s.restorePlayers(in), s.restoreShards(in), s.restoreTickets(in), s.restoreTables(in), s.countMatches()); err != nil {
 		return nil, err
 	}
 	if s.settings != nil && !validSettings(s.settings) {
@@ -161,7 +167,7 @@ func (s *State) restorePlayers(in *coordpb.Snapshot) error {
 			device: m.GetDevice(), attempt: m.GetAttempt(), displaced: m.GetDisplaced(), family: m.GetFamily(),
 			ticket: m.GetTicket(), table: game.TableID(m.GetTable()),
 			origin: m.GetPlace().GetOrigin(), seen: m.GetSeenMs(), newcomer: m.GetNewcomer(),
-			lost: lost{m.GetLostTicket(), game.Code(m.GetLostCode())},
+			lost: lost{m.GetLostTicket(), game.Code(m.GetLostCode())}, matchKeys: m.GetMatchKeys(), revoked: m.GetRevoked(),
 		}
 		p.abandoned, p.barredUntil, p.rating = m.GetAbandoned(), m.GetBarredUntilMs(), m.GetRating()
 		s.barred = max(s.barred, p.barredUntil)
@@ -179,20 +185,20 @@ func (s *State) restorePlayers(in *coordpb.Snapshot) error {
 		}
 		s.players.put(p.id, p)
 	}
-	if err := s.restoreRooms(in); err != nil {
+	if err := errors.Join(s.restoreRooms(in), s.restoreMatches(in)); err != nil {
 		return err
 	}
 	for i, list := range [][]uint64{in.GetIdle(), in.GetNewcomers()} {
 		for _, id := range list {
 			p := s.players.get(game.PlayerID(id))
-			if p == nil || p.standing != (standing{}) || p.ticket != 0 || p.table != 0 || p.room != nil || p.newcomer != (i == 1) {
+			if p == nil || p.standing != (standing{}) || p.busy() || p.held() > 0 || p.newcomer != (i == 1) {
 				return fmt.Errorf("player %d cannot be idle", id)
 			}
 			s.visitors.enter(p)
 		}
 	}
 	for _, p := range s.players.all() {
-		if p.ticket != 0 || p.table != 0 || p.room != nil {
+		if p.busy() {
 			s.visitors.enter(p)
 		}
 	}
@@ -203,7 +209,7 @@ func (s *State) restoreShards(in *coordpb.Snapshot) error {
 	for i, m := range in.GetShards() {
 		sh := &shard{
 			id: game.GroupID(m.GetId()), replicas: m.GetReplicas(),
-			lastSeq: m.GetLastSeq(), refusedUntil: m.GetRefusedUntilMs(),
+			lastSeq: m.GetLastSeq(), refusedUntil: m.GetRefusedUntilMs(), matchesRefusedUntil: m.GetMatchesRefusedUntilMs(),
 			first: m.GetFirst(), arranging: m.GetArranging(), filling: m.GetFilling(), state: m.GetState(), ending: m.GetEnding(),
 		}
 		if int(sh.id) != i+1 {
@@ -237,6 +243,9 @@ func (s *State) restoreTickets(in *coordpb.Snapshot) error {
 		if err != nil {
 			return err
 		}
+		if t.seats != nil {
+			return fmt.Errorf("correspondence ticket %d waits in a live queue", t.id)
+		}
 		s.enqueue(t)
 	}
 	return nil
@@ -246,17 +255,21 @@ func (s *State) restoreTicket(m *coordpb.Ticket) (*ticket, error) {
 	t := &ticket{
 		id: m.GetId(), players: []game.PlayerID{game.PlayerID(m.GetPlayer())}, rating: m.GetRating(), joinedMs: m.GetJoinedMs(), away: m.GetAway(),
 		key: queueKey{modeKey{m.GetQueue(), m.GetMode()}, m.GetStake(), m.GetHands()}, play: m.GetPlay(), room: s.rooms[m.GetRoom()],
+		seats: m.GetSeats(),
 	}
 	for _, id := range m.GetOthers() {
 		t.players = append(t.players, game.PlayerID(id))
+	}
+	if (t.play != nil) != (t.key.name == ownTables) {
+		return nil, fmt.Errorf("ticket %d is of a table and of a queue", t.id)
+	}
+	if t.seats != nil {
+		return t, s.checkMatchTicket(t)
 	}
 	for _, id := range t.players {
 		if p := s.players.get(id); p == nil || p.ticket != t.id || s.tickets[t.id] != nil {
 			return nil, fmt.Errorf("ticket %d and its players do not match", t.id)
 		}
-	}
-	if (t.play != nil) != (t.key.name == ownTables) {
-		return nil, fmt.Errorf("ticket %d is of a table and of a queue", t.id)
 	}
 	s.tickets[t.id] = t
 	return t, nil

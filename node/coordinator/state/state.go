@@ -60,13 +60,15 @@ type State struct {
 
 	receipts receipts // from level 10 on
 
+	correspondence // from level 11 on
+
 	waits waits // soft: in no snapshot
 }
 
 type player struct {
 	id          game.PlayerID
 	name        string
-	epoch       uint64 // of the newest login or resume
+	epoch       uint64 // of the newest login or resume; 0 = remembered only for a correspondence match
 	gateway     string // of that login or resume: pushes go there
 	session     uint64
 	device      uint64       // which resumed last, 0 = unknown
@@ -82,6 +84,12 @@ type player struct {
 	abandoned   uint32       // rounds in a row that auto-play has finished for him; from level 6 on
 	barredUntil uint64       // log time
 	rating      int64        // as others see it, when he last queued; 0 = not known; from level 7 on
+
+	// From level 11 on. The lists are replaced, never modified.
+	matches      []game.TableID      // ids of correspondence matches, sorted
+	matchTickets []uint64            // waiting correspondence tickets, sorted
+	matchKeys    []*coordpb.MatchKey // of the latest joins, oldest first
+	revoked      bool                // family has been revoked
 
 	origin   uint64 // of the newest login; 0 = not counted
 	seen     uint64 // log time of the last visit; 0 below level 3
@@ -107,6 +115,9 @@ type ticket struct {
 
 	room *room             // whose it is; nil = of one player
 	play *coordpb.RoomPlay // at a table of the room's own; nil = what the queue plays
+
+	// seats has an entry for each player of a correspondence ticket, whose joinedMs is Unix time. It is never modified.
+	seats []*coordpb.MatchSeat
 }
 
 // modeKey names a mode of a queue.
@@ -133,7 +144,11 @@ type shard struct {
 	lastSeq      uint64     // number of the newest creation
 	refusedUntil uint64     // log time until which the shard gets no table
 	outbox       []*pending // by number
-	open         int        // confirmed tables
+	open         int        // confirmed live tables
+
+	matches             int    // correspondence matches, confirmed or not
+	starting            int    // those of them in the outbox
+	matchesRefusedUntil uint64 // as refusedUntil, for them
 
 	first     []string // who begins the group, as in coordpb.Shard; nil = the replicas
 	arranging uint64   // as state.arranging
@@ -149,6 +164,9 @@ func (sh *shard) firstReplicas() []string {
 	}
 	return sh.first
 }
+
+// pendingLive counts the live tables in the outbox.
+func (sh *shard) pendingLive() int { return len(sh.outbox) - sh.starting }
 
 // pending is a table that its shard has not confirmed.
 type pending struct {
@@ -219,6 +237,7 @@ type Effects struct {
 	waits      []wait         // of the tickets that have got a table
 	rooms      []*room        // that have changed; some may be gone
 	out        []notice       // to those who are in no room any more
+	matchNews  []matchNotice
 }
 
 // Waited is how long the tickets had waited that have got a table, in ms.
@@ -242,6 +261,8 @@ func New() *State {
 		seated:   make(map[modeKey]int),
 
 		rooms: make(map[uint32]*room), rematches: make(map[game.TableID]*room),
+
+		correspondence: newCorrespondence(),
 	}
 }
 
@@ -319,7 +340,7 @@ func (s *State) command(c *coordpb.Command, e *Effects) Result {
 	case *coordpb.Command_Revoke:
 		return s.revoke(c.Revoke, e)
 	case *coordpb.Command_Rename:
-		return s.rename(c.Rename)
+		return s.rename(c.Rename, e)
 	case *coordpb.Command_Room:
 		return s.roomAct(c.Room, e)
 	case *coordpb.Command_Maintenance:
@@ -328,6 +349,12 @@ func (s *State) command(c *coordpb.Command, e *Effects) Result {
 		return s.placeTogether(c.Place, e)
 	case *coordpb.Command_Open:
 		return s.openTable(c.Open, e)
+	case *coordpb.Command_MatchJoin:
+		return s.joinMatch(c.MatchJoin)
+	case *coordpb.Command_MatchCancel:
+		return s.cancelMatch(c.MatchCancel, e)
+	case *coordpb.Command_MatchTickets:
+		return s.startMatches(c.MatchTickets, e)
 	case *coordpb.Command_Arrange:
 		return s.arrange(c.Arrange, e)
 	case *coordpb.Command_Arranged:
@@ -347,9 +374,10 @@ func (s *State) Counts() Holds {
 		NowMs: s.now, Players: s.players.len(), Idle: s.visitors.idle(),
 		Waiting: s.waiting, Queues: len(s.queues), Tables: s.tables.len(), Rooms: len(s.rooms), Revoked: s.revoked.Len(),
 		MaxTables: int(s.settings.GetMaxTables()),
+		Matches:   s.matches.len(), MatchTickets: len(s.matchTickets), MaxMatches: int(s.settings.GetMaxMatches()),
 	}
 	for _, sh := range s.shards {
-		c.Pending += len(sh.outbox)
+		c.Pending += sh.pendingLive()
 	}
 	return c
 }
@@ -389,4 +417,8 @@ type Holds struct {
 	Revoked int // logins that were ended before their time
 
 	MaxTables int // limit on Pending + Tables that the leader has replicated; 0 = none
+
+	// Correspondence matches and their tickets count in none of the above.
+	Matches, MatchTickets int
+	MaxMatches            int // limit on Matches, like MaxTables
 }

@@ -44,8 +44,14 @@ type standing struct {
 	busy      bool
 }
 
+// busy reports whether the player has a live ticket, a live table or a room.
+func (p *player) busy() bool { return p.ticket != 0 || p.table != 0 || p.room != nil }
+
 // enter counts the player, as the most recently used one.
 func (v *visitors) enter(p *player) {
+	if !p.busy() && p.held() > 0 { // neither forgotten nor counted against live play
+		return
+	}
 	o := v.origins[p.origin]
 	if o == nil && p.origin != 0 {
 		o = &origin{regulars: list.New(), newcomers: list.New()}
@@ -53,7 +59,7 @@ func (v *visitors) enter(p *player) {
 	}
 	all, own := v.lists(o, p)
 	switch {
-	case p.ticket == 0 && p.table == 0 && p.room == nil:
+	case !p.busy():
 		v.entered++
 		p.standing.idle, p.standing.order = all.PushBack(p.id), v.entered
 		if o != nil {

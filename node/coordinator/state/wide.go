@@ -32,6 +32,8 @@ type Timers struct {
 	Increment   *time.Duration // added to the reserve after each move
 	AutoPlay    bool           // auto-play also applies to a game that would wait, if it has a bot
 	Spectators  *bool
+
+	Correspondence bool // the queue starts correspondence matches
 }
 
 func (t Timers) message(level uint32) *linkpb.Timers {
@@ -50,6 +52,7 @@ func (t Timers) message(level uint32) *linkpb.Timers {
 	return &linkpb.Timers{
 		TurnMs: *ms(&t.TurnLimit), ReserveMs: ms(t.Reserve), NoAuto: t.NoAutoPlay, AutoAfter: uint32(t.AutoPlayAfter), AutoMs: ms(t.AutoPlayDelay),
 		NoTurnLimit: t.NoTurnLimit, IncrementMs: ms(t.Increment), Auto: t.AutoPlay, Spectators: t.Spectators,
+		Correspondence: t.Correspondence,
 	}
 }
 
@@ -78,12 +81,23 @@ func (m Mode) widen(out *coordpb.Mode) {
 // wideProblem is the part of problem about the settings of LevelWide.
 func (q Queue) wideProblem() (field, text string) {
 	t := q.Timers
+	if field := q.liveOnly(); field != "" && t.Correspondence {
+		return field, "not allowed with correspondence"
+	}
 	for _, d := range []struct {
 		field string
 		value *time.Duration
-	}{{".start_after", &q.StartAfter}, {".turn_limit", &t.TurnLimit}, {".reserve", t.Reserve}, {".increment", t.Increment}, {".auto_play_delay", t.AutoPlayDelay}} {
-		if v := d.value; v != nil && *v != 0 && (*v < time.Millisecond || *v > 24*time.Hour) {
-			return d.field, fmt.Sprintf("%v: want 1ms to 24h", *v)
+		clock bool // may be longer in a correspondence queue
+	}{
+		{".start_after", &q.StartAfter, false}, {".turn_limit", &t.TurnLimit, true}, {".reserve", t.Reserve, true}, {".increment", t.Increment, true},
+		{".auto_play_delay", t.AutoPlayDelay, false},
+	} {
+		most, text := 24*time.Hour, "24h"
+		if d.clock && t.Correspondence {
+			most, text = game.MaxCorrespondenceTurn, "14d"
+		}
+		if v := d.value; v != nil && *v != 0 && (*v < time.Millisecond || *v > most) {
+			return d.field, fmt.Sprintf("%v: want 1ms to %s", *v, text)
 		}
 	}
 	switch {
@@ -110,12 +124,44 @@ func (q Queue) wideProblem() (field, text string) {
 	return "", ""
 }
 
+// liveOnly names a setting of the queue that only live tables have, or returns "".
+func (q Queue) liveOnly() (field string) {
+	switch t := q.Timers; {
+	case slices.ContainsFunc(q.Stakes, func(stake uint32) bool { return stake != 1 }):
+		return ".stakes"
+	case q.Untimed:
+		return ".untimed"
+	case q.Alone:
+		return ".alone"
+	case t.AutoPlay || t.NoAutoPlay:
+		return ".auto_play"
+	case t.AutoPlayAfter != 0:
+		return ".auto_play_after"
+	case t.AutoPlayDelay != nil:
+		return ".auto_play_delay"
+	case q.AbandonAfter != 0:
+		return ".abandon_after"
+	case q.DesertedAfter != 0:
+		return ".deserted_after"
+	}
+	return ""
+}
+
+// correspondenceTurn returns the time for a turn of a correspondence match, in ms; 0 = only the reserve runs.
+func correspondenceTurn(t *linkpb.Timers) uint32 {
+	if t.GetNoTurnLimit() {
+		return 0
+	}
+	return cmp.Or(t.GetTurnMs(), uint32(game.DefaultCorrespondenceTurn.Milliseconds()))
+}
+
 // CheckLevel reports the first queue that needs a higher cluster level.
 func CheckLevel(queues []Queue, level uint32) error {
 	for _, q := range queues {
 		needed := level
 		switch {
-		case q.Timers.NoTurnLimit || q.Timers.Increment != nil || q.Timers.Spectators != nil || slices.ContainsFunc(q.Modes, func(m Mode) bool { return m.NeedsPolicy }):
+		case q.Timers.NoTurnLimit || q.Timers.Increment != nil || q.Timers.Spectators != nil || q.Timers.Correspondence ||
+			slices.ContainsFunc(q.Modes, func(m Mode) bool { return m.NeedsPolicy }):
 			needed = LevelPolicy
 		case q.Timers.message(LevelWide) != nil || slices.ContainsFunc(q.Modes, Mode.wide):
 			needed = LevelWide
@@ -193,6 +239,9 @@ func (e *queueEntry) readTimers(q *Queue) (field string, err error) {
 	if turn != nil {
 		q.Timers.TurnLimit, q.Timers.NoTurnLimit = *turn, *turn == 0
 		if reserve := q.Timers.Reserve; *turn == 0 && (reserve == nil || *reserve == 0) {
+			if e.Correspondence {
+				return ".turn_limit", errors.New("want 1ms to 14d, or set a reserve to play on that alone")
+			}
 			return ".turn_limit", errors.New("want 1ms to 24h; for no limit, set untimed, or set a reserve to play on that alone")
 		}
 	}
@@ -204,7 +253,7 @@ func (e *queueEntry) readTimers(q *Queue) (field string, err error) {
 	if e.AutoPlay != nil {
 		q.Timers.AutoPlay, q.Timers.NoAutoPlay = *e.AutoPlay, !*e.AutoPlay
 	}
-	q.Timers.Spectators = e.Spectators
+	q.Timers.Spectators, q.Timers.Correspondence = e.Spectators, e.Correspondence
 	return "", nil
 }
 
@@ -223,6 +272,7 @@ func (e *queueEntry) writeTimers(q *coordpb.Queue) {
 	}
 	e.TurnLimit, e.Reserve, e.AutoPlayDelay = text(t.TurnMs, t.TurnMs != 0 || t.NoTurnLimit), text(t.GetReserveMs(), t.ReserveMs != nil), text(t.GetAutoMs(), t.AutoMs != nil)
 	e.Increment, e.Spectators = text(t.GetIncrementMs(), t.IncrementMs != nil), t.Spectators
+	e.Correspondence = t.Correspondence
 	if t.NoAuto || t.Auto {
 		e.AutoPlay = new(!t.NoAuto)
 	}

@@ -32,18 +32,31 @@ type Shards struct {
 	Call func(context.Context, game.GroupID, *linkpb.Request) (*linkpb.Response, error)
 	// Owns is coordinator.Coordinator.Owns.
 	Owns func(owner string, table game.TableID) (owns, running bool)
+	// MatchTable is coordinator.Coordinator.MatchTable. Optional.
+	MatchTable func(id game.TableID) (table game.TableID, open bool)
 }
 
-// endTable voids a table's round.
+// endTable voids the round of a table or correspondence match.
 func (s *Service) endTable(c service.Call[linkpb.EndTable]) {
 	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
 		id, reason := game.TableID(c.Body.Table), strings.TrimSpace(c.Body.Reason)
+		var table game.TableID
+		var match bool
+		if s.cfg.Shards.MatchTable != nil {
+			table, match = s.cfg.Shards.MatchTable(id)
+		}
+		restored := match && table != id
+		if restored && table != 0 {
+			id = table
+		}
 		control := func(r rune) bool { return unicode.In(r, unicode.Cc, unicode.Zl, unicode.Zp, unicode.Bidi_Control) }
 		switch {
 		case reason == "" || utf8.RuneCountInString(reason) > maxEndReason || strings.ContainsFunc(reason, control):
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "the reason must be one line of 1 to %d characters", maxEndReason)
 		case state.Level(s.cfg.Shards.View().Members) < versions.LevelBudgets:
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "ending a table needs cluster level %d; see admin level", versions.LevelBudgets)
+		case restored && table == 0:
+			return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "match %v is being restored: try again", id)
 		case !slices.ContainsFunc(s.cfg.Shards.View().Shards, func(sh coordinator.Shard) bool { return sh.ID == id.Shard() }):
 			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "table %v is not running", id)
 		}
@@ -55,6 +68,8 @@ func (s *Service) endTable(c service.Call[linkpb.EndTable]) {
 		switch {
 		case err != nil:
 			return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "shard %d has not confirmed that table %v has ended: try again", id.Shard(), id)
+		case r.Code == wirepb.Code_TABLE_GONE && restored:
+			return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "match %v is being restored: try again", game.TableID(c.Body.Table))
 		case r.Code == wirepb.Code_TABLE_GONE:
 			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "table %v is not running", id)
 		case r.Code != wirepb.Code_OK:

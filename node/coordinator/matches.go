@@ -1,0 +1,106 @@
+package coordinator
+
+import (
+	"context"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// unixMs is the time by which correspondence tickets wait.
+func (c *Coordinator) unixMs() uint64 { return uint64(max(0, c.cfg.Now().UnixMilli())) }
+
+// readMatchCall returns the command for match.join or match.cancel.
+func (c *Coordinator) readMatchCall(req *linkpb.Request) (*coordpb.Command, error) {
+	switch {
+	case req.GetPlayer() == 0:
+		return nil, game.Errorf(wirepb.Code_NOT_LOGGED_IN, "no player")
+	case state.Level(c.View().Members) < state.LevelPolicy:
+		return nil, c.levelLow("a correspondence match", state.LevelPolicy)
+	case req.GetMethod() == methodMatchCancel:
+		m := &wirepb.MatchCancelRequest{}
+		err := decode(req, m)
+		cancel := &coordpb.MatchCancel{Player: req.GetPlayer(), Epoch: req.GetEpoch(), Ticket: m.GetTicket()}
+		return &coordpb.Command{Body: &coordpb.Command_MatchCancel{MatchCancel: cancel}}, err
+	}
+	m := &wirepb.MatchJoinRequest{}
+	if err := decode(req, m); err != nil {
+		return nil, err
+	}
+	if m.GetKey() == 0 || len(m.GetQueue()) > state.MaxQueueName || len(m.GetMode()) > state.MaxQueueName {
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "key must not be 0, and queue and mode names are limited to 64 bytes")
+	}
+	return &coordpb.Command{Body: &coordpb.Command_MatchJoin{MatchJoin: &coordpb.MatchJoin{
+		Player: req.GetPlayer(), Epoch: req.GetEpoch(), Key: m.GetKey(), Queue: m.GetQueue(), Mode: m.GetMode(), Hands: m.GetHands(), UnixMs: c.unixMs(),
+	}}}, nil
+}
+
+// playerMatches answers cluster.player-matches without the log.
+func (c *Coordinator) playerMatches(req *linkpb.Request) *linkpb.Response {
+	m := &linkpb.PlayerMatches{}
+	if err := decode(req, m); err != nil {
+		return &linkpb.Response{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: err.Error()}
+	}
+	if !c.serves() {
+		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
+	}
+	return encoded(c.matchesOf(game.PlayerID(m.GetPlayer())))
+}
+
+func (c *Coordinator) matchesOf(player game.PlayerID) *linkpb.PlayerMatchesReply {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.state.PlayerMatches(player, c.unixMs())
+}
+
+// MatchTable returns the table of an open correspondence match, as this replica has it; 0 = the match waits for a restore.
+func (c *Coordinator) MatchTable(id game.TableID) (table game.TableID, open bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.state.MatchTable(id)
+}
+
+// identify puts the names of its players into the order of a correspondence match, so that forgotten ones can be seated too.
+func (c *Coordinator) identify(ctx context.Context, order *coordpb.Order) error {
+	if c.cfg.Identify == nil {
+		return nil
+	}
+	var players []game.PlayerID
+	for _, id := range order.Seats {
+		if id != 0 {
+			players = append(players, game.PlayerID(id))
+		}
+	}
+	names, err := c.cfg.Identify(ctx, players)
+	for _, id := range order.Seats {
+		order.Names = append(order.Names, names[game.PlayerID(id)])
+	}
+	return err
+}
+
+// Readmit turns a request with a guest's lapsed family (linkpb.Family.Lapsed) into an ordinary one, or refuses it. It leaves other
+// requests alone.
+func (c *Coordinator) Readmit(req *linkpb.Request) (_ *linkpb.Request, refusal *linkpb.Response) {
+	guest, family := req.GetFamily().GetLapsed(), req.GetFamily().GetNumber()
+	if guest == 0 {
+		return req, nil
+	}
+	serves := c.serves()
+	c.mu.Lock()
+	may := c.state.MayReturn(game.PlayerID(guest), family)
+	c.mu.Unlock()
+	switch {
+	case !serves:
+		return nil, &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
+	case !may:
+		return nil, &linkpb.Response{Code: wirepb.Code_TOKEN_EXPIRED, Detail: "log in again"}
+	}
+	req = proto.CloneOf(req)
+	req.Player, req.Family.Lapsed = guest, 0
+	return req, nil
+}
