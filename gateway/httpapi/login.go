@@ -61,6 +61,9 @@ func (a *ask) cookie() string {
 	return plainCookie
 }
 
+// guestCookieS is the lifetime of a guest's cookie, the longest that browsers allow. A correspondence match can outlast token.GuestAbsence.
+const guestCookieS = 400 * 24 * 3600
+
 // keep gives the page its token, or takes it away if there is none.
 func (s *Server) keep(a *ask, text string) {
 	c := &http.Cookie{
@@ -73,6 +76,9 @@ func (s *Server) keep(a *ask, text string) {
 			s.cfg.Logger.Error("cannot verify a token that a node has just signed; add the nodes' public key to --token-public-file", "err", err)
 		}
 		c.MaxAge = int(max(claims.Ends.Sub(now), token.Lifetime) / time.Second)
+		if claims.Guest {
+			c.MaxAge = guestCookieS
+		}
 	}
 	http.SetCookie(a.w, c)
 }
@@ -162,13 +168,21 @@ func (s *Server) resume(a *ask) {
 		visit.Resumed(good)
 		a.from.resumed = a.from.resumed || good
 	}
+	req, scope := &linkpb.Request{Method: link.MethodRenew, Player: claims.Player, Session: a.from.id, Family: session.FamilyOf(claims)}, wirepb.Scope_SESSION
+	if refusal.GetCode() == wirepb.Code_TOKEN_EXPIRED {
+		claims, _ = s.judge(a, func(text string, _ time.Time) (token.Claims, error) {
+			return s.cfg.Verifier.VerifyLate(text, time.Time{})
+		})
+		if lapsed := session.LapsedFamily(claims); lapsed != nil {
+			req.Player, req.Family, scope, refusal = 0, lapsed, wirepb.Scope_CLUSTER, nil
+		}
+	}
 	if refusal != nil {
 		s.end(a, refusal)
 		return
 	}
-	req := &linkpb.Request{Method: link.MethodRenew, Player: claims.Player, Session: a.from.id, Family: session.FamilyOf(claims)}
 	renewed := &linkpb.RenewReply{}
-	if refusal := s.call(a, req, wirepb.Scope_SESSION, renewed); refusal != nil {
+	if refusal := s.call(a, req, scope, renewed); refusal != nil {
 		s.end(a, refusal)
 		return
 	}

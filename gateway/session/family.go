@@ -41,6 +41,15 @@ func FamilyOf(c token.Claims) *linkpb.Family {
 	return f
 }
 
+// LapsedFamily is FamilyOf for a genuine token whose family has ended, or nil if that is final. The coordinator readmits a guest
+// who has a correspondence match, because a guest has no other way to log in.
+func LapsedFamily(c token.Claims) *linkpb.Family {
+	if !c.Guest || c.Family == 0 {
+		return nil
+	}
+	return &linkpb.Family{Number: c.Family, Lapsed: c.Player}
+}
+
 // opened takes in a login that the nodes have answered. The first login of a family gives it its number.
 func (f *family) opened(login *wirepb.LoginReply, now time.Time, after time.Duration) {
 	if f.known.GetNumber() == 0 {

@@ -147,7 +147,7 @@ func TestWhoComesBack(t *testing.T) {
 		"guest too late":      {"auth.resume", guest, day, wirepb.Code_TOKEN_EXPIRED, 0},
 		"guest returns":       {"auth.return", guest, 29 * day, wirepb.Code_OK, 0},
 		"guest returns early": {"auth.return", guest, 0, wirepb.Code_OK, 0},
-		"guest is over":       {"auth.return", guest, 30 * day, wirepb.Code_TOKEN_EXPIRED, 0},
+		"guest has lapsed":    {"auth.return", guest, 30 * day, wirepb.Code_OK, 0},
 		"account is over":     {"auth.return", account, 90 * day, wirepb.Code_TOKEN_EXPIRED, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -163,7 +163,11 @@ func TestWhoComesBack(t *testing.T) {
 				if err := proto.Unmarshal(q.Payload, m); err != nil || m.Token != "" || m.Device != 4 || m.Attempt != 2 || m.Epoch != 6 {
 					t.Errorf("passed on %v, %v", m, err)
 				}
-				if q.Method != "auth.resume" || q.Player != 7 || q.Family.GetNumber() != 3 || q.Family.GetEndsUnix() != c.ends {
+				player, lapsed := uint64(7), uint64(0)
+				if c.age >= token.GuestAbsence { // the coordinator decides
+					player, lapsed = 0, 7
+				}
+				if q.Method != "auth.resume" || q.Player != player || q.Family.GetLapsed() != lapsed || q.Family.GetNumber() != 3 || q.Family.GetEndsUnix() != c.ends {
 					t.Errorf("asked %v", q.Request)
 				}
 				q.answer(wirepb.Code_OK, &wirepb.LoginReply{Player: 7, Epoch: 9})

@@ -32,7 +32,12 @@ func (s *session) resume(req *linkpb.Request, now time.Time) (refusal *linkpb.Re
 		m.Token = s.token
 	}
 	claims, refusal := s.judge(m.Token, req.Method != methodResume, now)
-	if refusal != nil {
+	var lapsed *linkpb.Family
+	if refusal.GetCode() == wirepb.Code_TOKEN_EXPIRED && req.Method != methodResume {
+		claims, _ = s.hub.cfg.Verifier.VerifyLate(m.Token, time.Time{})
+		lapsed = LapsedFamily(claims)
+	}
+	if refusal != nil && lapsed == nil {
 		return refusal
 	}
 	// The token must go no further than this gateway.
@@ -46,6 +51,9 @@ func (s *session) resume(req *linkpb.Request, now time.Time) (refusal *linkpb.Re
 	s.mu.Lock()
 	s.family.known = req.Family
 	s.mu.Unlock()
+	if lapsed != nil {
+		req.Player, req.Family = 0, lapsed
+	}
 	return nil
 }
 
