@@ -20,6 +20,7 @@ import (
 	"teahouse/pkg/gomoku/gomokupb"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/panics"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -316,7 +317,8 @@ func TestRollbackPausesMatches(t *testing.T) {
 			t.Fatalf("%d commands, status %+v", r.commandsSince(from), r.shards[1].Status())
 		}
 		r.want(r.call(link.MethodAbort, tableID(2), 0, 0, &linkpb.EndTable{Reason: "why"}), wirepb.Code_OK)
-		if v := r.view(2, 0); !v.Voided || v.Reason != "why" {
+		time.Sleep(time.Second)
+		if v := r.view(2, 0); !v.Released || !v.Voided || v.Reason != "why" {
 			t.Errorf("after admin end: %v", v)
 		}
 		r.deploy(v2, 2, 0, 1, 2)
@@ -325,6 +327,23 @@ func TestRollbackPausesMatches(t *testing.T) {
 		r.equal()
 		r.play(1, 2)
 		r.finish(v2, 1, 1)
+	})
+}
+
+// A replica that was too slow once gives the leadership away before it voids a match that the others still play.
+func TestHangOnOneReplicaSparesAMatch(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, _ := faultCluster(t, nil, buggyGame{bug: noBug}, buggyGame{bug: failOnce("Deal", &panics.Hang{What: "the stack"})})
+		defer c.close()
+		c.create(matchSpec(1, 0, 1, 2, 3, 4), false)
+		time.Sleep(time.Second)
+		c.lead(1)
+		if time.Sleep(2 * time.Second); !c.shards[1].LacksScript() {
+			t.Error("the replica wants to lead")
+		}
+		c.lead(0)
+		time.Sleep(time.Minute)
+		c.wantLeft(1, 1, false, game.DefaultCorrespondenceTurn, 2*time.Minute)
 	})
 }
 
@@ -368,7 +387,7 @@ func sleepers(b *testing.B, matches int) *Shard {
 
 // BenchmarkSleepingMatchHeap reports what a match in mid-game keeps on one replica.
 func BenchmarkSleepingMatchHeap(b *testing.B) {
-	const matches = 2000
+	const matches = 500
 	heap := func() float64 {
 		var m runtime.MemStats
 		runtime.GC()

@@ -43,10 +43,11 @@ func (c *Config) prepare(g game.Game, create *tablepb.Create) (unknown string) {
 // validText makes a game's error fit for a protobuf string.
 func validText(err error) string { return string([]rune(err.Error())) }
 
-// lacks reports whether a node with these games could not play t as leader.
+// lacks reports whether a node with these games could not play t as leader. That includes a match that only this replica may have
+// quarantined: leaders change many times in its life.
 func lacks(games map[string]game.Game, t *table.Table) bool {
 	if !t.Scripted() {
-		return t.Unplayable()
+		return t.Unplayable() || t.Correspondence() && t.Quarantined()
 	}
 	g, has := games[t.Game().Name()].(*script.Game)
 	return !t.Over() && (!has || g.Version() < t.GameVersion())

@@ -26,6 +26,7 @@ func (st *State) Inspect(t *table.Table, f func()) (ok bool) {
 	}
 	if st.tables[t.ID()] == t {
 		st.index(t)
+		st.came = append(st.came, t.ID())
 	}
 	st.noteFault(t)
 	return false
@@ -35,6 +36,7 @@ func (st *State) Inspect(t *table.Table, f func()) (ok bool) {
 func (st *State) Dispute(t *table.Table, hand uint32) {
 	t.Dispute(hand)
 	st.index(t)
+	st.came = append(st.came, t.ID())
 	st.noteFault(t)
 }
 

@@ -79,7 +79,7 @@ func (st *State) Table(id game.TableID) *table.Table { return st.tables[id] }
 // IDs lists all tables in order, including the sleeping matches, which may be very many.
 func (st *State) IDs() []game.TableID { return slices.Sorted(maps.Keys(st.tables)) }
 
-// Came returns the tables that were created or removed since the last call, or whose Over, Unplayable or Paused has changed. The list
+// Came returns the tables that were created or removed since the last call, or whose standing has changed. The list
 // is valid until the next entry.
 func (st *State) Came() []game.TableID {
 	came := st.came
@@ -148,11 +148,18 @@ func (st *State) Apply(term uint64, c *tablepb.Command, raw []byte, unheard bool
 	done(nil, table.Output{Reply: &refusal})
 }
 
+// standing is the part of a table whose changes Came reports.
+type standing struct{ over, quarantined, unplayable, paused bool }
+
+func standingOf(t *table.Table) standing {
+	return standing{t.Over(), t.Quarantined(), t.Unplayable(), t.Paused()}
+}
+
 func (st *State) applyTable(t *table.Table, term uint64, c *tablepb.Command, raw []byte, unheard bool, done func(*table.Table, table.Output)) {
 	if st.snapshot != nil {
 		st.snapshot.copy(t.ID())
 	}
-	over, unplayable, paused := t.Over(), t.Unplayable(), t.Paused()
+	before := standingOf(t)
 	shared := st.shared()
 	if t.Deserted() {
 		shared.deserted = max(shared.deserted-1, 0)
@@ -163,7 +170,7 @@ func (st *State) applyTable(t *table.Table, term uint64, c *tablepb.Command, raw
 	st.keepCommand(t, e)
 	st.noteFault(t)
 	st.count(t, 1)
-	if over != t.Over() || unplayable != t.Unplayable() || paused != t.Paused() {
+	if standingOf(t) != before {
 		st.came = append(st.came, t.ID())
 	}
 	if t.Phase() == tablepb.Phase_GONE {
