@@ -60,6 +60,10 @@ groups:
         expr: max by (group) (teahouse_replicas_unsettled_oldest_seconds and teahouse_replicas_serving == 1) > 60
         labels: {severity: page}
         annotations: {summary: "A finished hand of group {{ $labels.group }} has been unsettled for over a minute"}
+      - alert: MatchesUnsaved
+        expr: max by (group) (teahouse_replicas_unsaved_oldest_seconds and teahouse_replicas_serving == 1) > 60
+        labels: {severity: page}
+        annotations: {summary: "Correspondence matches of group {{ $labels.group }} have had no checkpoint for over a minute"}
       - alert: RegistryDegraded
         expr: teahouse_registry_degraded == 1
         for: 1m

@@ -86,6 +86,9 @@ var scenarios = []struct {
 	{set("node-2", `replicas_unsettled_oldest_seconds{group="1"}`, "60"), 1, ""},
 	{set("node-2", `replicas_unsettled_oldest_seconds{group="1"}`, "61"), 1, "HandUnsettled"},
 	{set("node-3", `replicas_unsettled_oldest_seconds{group="1"}`, "61"), 1, ""}, // a follower
+	{set("node-2", `replicas_unsaved_oldest_seconds{group="1"}`, "60"), 1, ""},
+	{set("node-2", `replicas_unsaved_oldest_seconds{group="1"}`, "61"), 1, "MatchesUnsaved"},
+	{set("node-3", `replicas_unsaved_oldest_seconds{group="1"}`, "61"), 1, ""}, // a follower
 	{set("gateway-1", `registry_degraded{}`, "1"), 0, ""},
 	{set("gateway-1", `registry_degraded{}`, "1"), 2, "RegistryDegraded@gateway-1"},
 	{set("node-1", `database_degraded{}`, "1"), 0, ""}, // a switchover that recovers in time

@@ -18,6 +18,7 @@ import (
 	"teahouse/node/daily"
 	"teahouse/node/home"
 	"teahouse/node/ingress"
+	"teahouse/node/internal/matches"
 	"teahouse/node/internal/membership"
 	"teahouse/node/ladder"
 	"teahouse/node/leader"
@@ -106,6 +107,16 @@ func (n *node) connect(cfg link.Config) error {
 		return err
 	}
 	n.signer.Once(n.topics.Accepted)
+	n.matches, err = matches.New(matches.Config{
+		Results: n.store, Pool: n.talks, Online: n.topics.Here, Tell: n.topics.Tell, Logger: n.log,
+		Level: func() uint32 { return n.raft.Level() }, // opened later, before any link
+		Call: func(ctx context.Context, group game.GroupID, method string, req, reply proto.Message) error {
+			return n.member.Call(ctx, group, method, 0, req, reply)
+		},
+	})
+	if err != nil {
+		return err
+	}
 	n.peers, err = remote.New(remote.Config{Link: cfg, Local: n.member.Local, Lost: n.lost, Members: n.member.OnMembers})
 	if err != nil {
 		return err

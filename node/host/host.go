@@ -16,6 +16,7 @@ import (
 	"teahouse/node/daily"
 	"teahouse/node/ingress"
 	"teahouse/node/internal/admin"
+	"teahouse/node/internal/matches"
 	"teahouse/node/internal/membership"
 	"teahouse/node/internal/service"
 	"teahouse/node/internal/workers"
@@ -77,6 +78,7 @@ type node struct {
 	accounts *login.Service
 	archives *archive.Service
 	daily    *daily.Service
+	matches  *matches.Service
 	tries    login.Tries // nil = each node counts by itself
 	topics   *topic.Topics
 	talks    *workers.Pool

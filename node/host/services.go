@@ -39,7 +39,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service) (er
 				s.Queues = Queues{c.Waiting, c.Tables, c.MaxTables, c.Lists, c.Progress, c.Overviews, n.coord.Waited()}
 			},
 		},
-		{Name: "shards", Methods: service.All(n.member.ToShard, link.MethodCreate, link.MethodConfirm, link.MethodAbort, link.MethodForfeit, link.MethodPeek, link.MethodCensus, link.MethodSeat, link.MethodWatch, link.MethodReattach), Run: n.space.watch},
+		{Name: "shards", Methods: service.All(n.member.ToShard, link.MethodCreate, link.MethodConfirm, link.MethodAbort, link.MethodForfeit, link.MethodPeek, link.MethodReadMatches, link.MethodCensus, link.MethodSeat, link.MethodWatch, link.MethodReattach), Run: n.space.watch},
 		{Name: "membership", Methods: n.member.Methods()},
 		{Name: "admin", Methods: n.admin.Methods(), Run: n.admin.Run},
 		{Name: "gateways", Methods: service.Methods{link.MethodPresent: n.present, link.MethodLive: n.live}},
@@ -51,6 +51,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service) (er
 		},
 		{Name: "backend", Methods: n.backend.Handlers(), Run: n.backend.Run, Status: func(s *Status) { s.Backend = n.backend.Stats() }},
 		{Name: "profiles", Methods: service.Methods{"account.profile": profiles.Profile, "account.hands": profiles.Hands}},
+		{Name: "matches", Methods: service.Methods{"match.list": n.matches.List, "match.result": n.matches.Result, "match.seen": n.matches.Seen}},
 		{Name: "cache", Methods: service.Methods{link.MethodStale: n.stale}, Status: func(s *Status) { s.Cache = n.cached.known.Stats() }},
 		{
 			Name: "archive", Status: func(s *Status) { s.Archives = n.archives.Stats() },

@@ -169,6 +169,9 @@ type GroupStatus struct {
 	CatchingUp   bool `json:"catching_up" metric:"-"`
 	Incompatible int  `json:"incompatible_tables" help:"Open tables of an earlier game version that this node's build has failed to continue."`
 
+	Unsaved        int     `json:"unsaved_matches" help:"Correspondence matches with changes that are not yet in the database."`
+	UnsavedSeconds float64 `json:"unsaved_oldest_seconds" help:"Age in seconds of the oldest such change, or 0: the moves that a restore would lose now. It restarts with the process."`
+
 	Matches int `json:"matches" help:"Correspondence matches in the shard. They do not count as tables."`
 	Paused  int `json:"paused_matches" help:"Correspondence matches that are paused because their script is failing or their game is missing."`
 }
@@ -256,6 +259,7 @@ func (n *node) status() Status {
 		g.Tables, g.Refused, g.Incompatible = own.Tables, own.Refused, r.Shard.Incompatible()
 		g.Matches, g.Paused = own.Matches, own.Paused
 		g.Settlement = Settlement{own.Unsettled, own.Delayed, own.Failures, own.Conflicts, own.Voided, own.Diverged, own.OldestUnsettled.Seconds()}
+		g.Unsaved, g.UnsavedSeconds = own.Unsaved, own.OldestUnsaved.Seconds()
 		s.Replicas = append(s.Replicas, g)
 	}
 	return s

@@ -54,6 +54,10 @@ type Config struct {
 
 	// Results settles hands; called in Pool.
 	Results game.Results
+	// Checkpoints stores correspondence matches; called in Pool. Default: they are stored nowhere, and leave no result.
+	Checkpoints game.Checkpoints
+	// Notify tells a player of a turn or the end of a correspondence match. It must neither block nor call the Shard. Optional.
+	Notify func(game.PlayerID, *wirepb.MatchChanged)
 	// Reports stores what players say about each other; called in Pool.
 	Reports game.Reports
 	// Ended tells the coordinator that it can remove a table's bindings. Called in Pool, and
@@ -136,6 +140,9 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	if c.Voters == nil {
 		c.Voters = func() []Voter { return nil }
+	}
+	if c.Notify == nil {
+		c.Notify = func(game.PlayerID, *wirepb.MatchChanged) {}
 	}
 	if c.Name == nil {
 		c.Name = func(_ game.PlayerID, then func(string)) { then("") }

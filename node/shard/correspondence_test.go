@@ -321,6 +321,7 @@ func TestRollbackPausesMatches(t *testing.T) {
 		if v := r.view(2, 0); !v.Released || !v.Voided || v.Reason != "why" {
 			t.Errorf("after admin end: %v", v)
 		}
+		time.Sleep(time.Second)
 		r.deploy(v2, 2, 0, 1, 2)
 		time.Sleep(time.Second)
 		r.wantLeft(1, 10, false, 2*time.Hour, 15*time.Second)

@@ -7,7 +7,7 @@
 //	s.Handle(gateway, request, reply) // table.attach, table.move, table.hints, table.leave, cluster.create
 //
 // Every replica applies batches of commands to the tables. The leader also collects requests into
-// batches, advances log time, proposes deadlines that are due, runs bots, settles finished hands,
+// batches, advances log time, proposes deadlines that are due, runs bots, saves correspondence matches, settles finished hands,
 // reports ended tables to the coordinator, answers requests and pushes events. The next leader can
 // resume all of this from the applied state alone.
 //
@@ -18,6 +18,7 @@
 //	kept matches       the matches       of a Go game that this build lacks: 4 MiB of commands each, beyond it the open hand is lost here
 //	refused creations  the coordinator   the newest 1024
 //	unsettled hands    the tables        Config.Unsettled, beyond it nothing is dealt
+//	unsaved matches    the tables        one note for each; a match keeps at most 256 unsaved turns
 //	seat notes (soft)  the tables        whether a gateway has confirmed each attachment; they end with the table or the leadership
 //	shows (soft)       who watches    maxShows tables, each with one hand and what is yet to be shown; one that nobody asks for ends after 20 s
 //	habits (soft)      a queue           512 times of two kinds, new ones replace old ones; 64 queues, further ones share one place

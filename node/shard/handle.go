@@ -45,6 +45,8 @@ func (s *Shard) handle(from string, req *linkpb.Request, reply func(*linkpb.Resp
 		return s.handleForfeit(req, reply)
 	case link.MethodPeek:
 		return s.handlePeek(req, reply)
+	case link.MethodReadMatches:
+		return s.handleReadMatches(req, reply)
 	case link.MethodCensus:
 		return s.handleCensus(reply)
 	case link.MethodSeat:

@@ -17,11 +17,17 @@ import (
 // the state.
 type jobs struct {
 	known   map[jobKey]bool // from when a job is found until its command is applied
-	queue   []*job          // to be started
 	resting []*job          // failed, each with a timer that queues it again
-	running int
+
+	// Correspondence matches have a line of their own, so that their backlog does not delay live tables.
+	live, matches jobLine
 
 	settling, ending outage
+}
+
+type jobLine struct {
+	queue   []*job // to be started
+	running int
 }
 
 // jobKey identifies a job; hand 0 is the outbox item of an ended table.
@@ -38,6 +44,9 @@ type job struct {
 	ended  *linkpb.TableEnded
 	voided *game.VoidedRound // not nil if the round of the ended table had no last hand
 	tries  int
+	line   *jobLine
+	// finished is not nil if the ended table is a correspondence match.
+	finished *game.MatchResult
 	// unconfirmed: a majority of the replicas has yet to confirm the result.
 	unconfirmed bool
 	// conflict: the last try found a different result in the database.
@@ -51,11 +60,12 @@ func newJobs() jobs {
 	return jobs{known: make(map[jobKey]bool), settling: outage{what: "settlement"}, ending: outage{what: "reporting ended tables"}}
 }
 
-// find queues the jobs of table t that are not known yet. The caller holds Shard.mu.
-func (j *jobs) find(cluster string, t *table.Table) {
+// findJobs queues the jobs of table t that are not known yet. The caller holds Shard.mu.
+func (l *reign) findJobs(t *table.Table) {
+	j, cluster := &l.jobs, l.s.cfg.Cluster
 	if t.Unsettled() > 0 {
 		for _, hand := range t.PendingHands() {
-			if !t.Confirmed(hand) {
+			if !t.Confirmed(hand) || !l.saver.stored(t, hand) {
 				break
 			}
 			key := jobKey{table: t.ID(), hand: hand}
@@ -65,7 +75,7 @@ func (j *jobs) find(cluster string, t *table.Table) {
 				if t.NeedsTranscript() {
 					one.transcribe = t.Game()
 				}
-				j.add(one)
+				j.add(t, one)
 			}
 			if t.Checked() { // one at a time, because a dispute also discards the later hands
 				break
@@ -74,19 +84,26 @@ func (j *jobs) find(cluster string, t *table.Table) {
 	}
 	for _, e := range t.Resigners() {
 		if key := (jobKey{table: t.ID(), player: e.GetPlayers()[0]}); !j.known[key] {
-			j.add(&job{key: key, ended: e})
+			j.add(t, &job{key: key, ended: e})
 		}
 	}
 	if key := (jobKey{table: t.ID()}); !j.known[key] {
-		if e := t.Ended(); e != nil {
-			j.add(&job{key: key, ended: e, voided: voidedRound(cluster, t)})
+		if e := t.Ended(); e != nil && l.saver.stored(t, 0) {
+			one := &job{key: key, ended: e, voided: voidedRound(cluster, t)}
+			if t.Correspondence() {
+				one.finished = new(t.MatchResult(l.Now()))
+			}
+			j.add(t, one)
 		}
 	}
 }
 
-func (j *jobs) add(one *job) {
+func (j *jobs) add(t *table.Table, one *job) {
+	if one.line = &j.live; t.Correspondence() {
+		one.line = &j.matches
+	}
 	j.known[one.key] = true
-	j.queue = append(j.queue, one)
+	one.line.queue = append(one.line.queue, one)
 }
 
 // rest makes a failed job wait before it is tried again.
@@ -104,7 +121,7 @@ func (l *reign) rest(one *job) {
 func (j *jobs) wake(match func(*job) bool) {
 	j.resting = slices.DeleteFunc(j.resting, func(one *job) bool {
 		if match(one) {
-			j.queue = append(j.queue, one)
+			one.line.queue = append(one.line.queue, one)
 			return true
 		}
 		return false
@@ -113,11 +130,16 @@ func (j *jobs) wake(match func(*job) bool) {
 
 // startJobs keeps a bounded number of jobs running. They end with ctx, that is with the leadership.
 func (l *reign) startJobs(ctx context.Context) {
-	for ctx.Err() == nil && l.jobs.running < l.s.cfg.SettleAtOnce && len(l.jobs.queue) > 0 {
-		one := l.jobs.queue[0]
-		l.jobs.queue[0] = nil
-		l.jobs.queue = l.jobs.queue[1:]
-		l.jobs.running++
+	l.startLine(ctx, &l.jobs.live, l.s.cfg.SettleAtOnce)
+	l.startLine(ctx, &l.jobs.matches, max(l.s.cfg.SettleAtOnce/2, 1))
+}
+
+func (l *reign) startLine(ctx context.Context, line *jobLine, atOnce int) {
+	for ctx.Err() == nil && line.running < atOnce && len(line.queue) > 0 {
+		one := line.queue[0]
+		line.queue[0] = nil
+		line.queue = line.queue[1:]
+		line.running++
 		err := l.pooled(func() {
 			// A job that panics has failed and is retried like any other.
 			err := panics.Try(func() error { return l.s.do(ctx, one) })
@@ -147,6 +169,11 @@ func (s *Shard) do(ctx context.Context, one *job) error {
 				return err
 			}
 		}
+		if one.finished != nil && s.cfg.Checkpoints != nil {
+			if err := s.cfg.Checkpoints.FinishMatch(ctx, s.cfg.Cluster, *one.finished); err != nil {
+				return err
+			}
+		}
 		return s.cfg.Ended(ctx, one.ended)
 	}
 	return s.settle(ctx, one.result, one.transcribed)
@@ -154,7 +181,7 @@ func (s *Shard) do(ctx context.Context, one *job) error {
 
 // finishJob handles a job's outcome, on the loop.
 func (l *reign) finishJob(one *job, err error) {
-	l.jobs.running--
+	one.line.running--
 	id := one.key.table
 	outage := &l.jobs.settling
 	if one.ended != nil {
@@ -184,6 +211,9 @@ func (l *reign) finishJob(one *job, err error) {
 		}
 		if one.conflict {
 			l.s.cfg.Logger.Info("the result is now in the database", "table", id.String(), "hand", one.key.hand)
+		}
+		if one.finished != nil {
+			l.announceResult(one.finished)
 		}
 		c := &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Freed{Freed: &tablepb.Freed{Player: one.key.player}}}
 		if one.ended == nil {

@@ -79,6 +79,7 @@ func (s *Shard) deliver(t *table.Table, c *tablepb.Command, out table.Output, re
 	}
 	if t != nil {
 		s.unsettled.update(t, s.cfg.Now)
+		s.unsaved.update(t, s.cfg.Now)
 		s.habits.note(t.Queue(), out.Answer)
 	}
 	if s.pushing == 0 || t == nil {
@@ -96,7 +97,7 @@ func (s *Shard) deliver(t *table.Table, c *tablepb.Command, out table.Output, re
 		}
 		s.send(outgoing{gateway: p.Gateway, push: &pushes[i]})
 	}
-	if t.Unsettled() > 0 || t.Phase() >= tablepb.Phase_ENDED || t.HasBots() || t.Changed() || t.Waiting() || t.Unplayable() || len(t.Resigners()) > 0 {
+	if t.Unsaved() || t.Unsettled() > 0 || t.Phase() >= tablepb.Phase_ENDED || t.HasBots() || t.Changed() || t.Waiting() || t.Unplayable() || len(t.Resigners()) > 0 {
 		s.touched = append(s.touched, t.ID())
 	}
 }
@@ -126,6 +127,7 @@ func (s *Shard) Restore(r io.Reader) error {
 	defer s.mu.Unlock()
 	restored.Succeed(s.state)
 	s.unsettled.restore(restored, s.cfg.Now)
+	s.unsaved.restore(restored, s.cfg.Now)
 	s.state, s.pushing, s.touched = restored, 0, nil
 	s.learn()
 	return nil

@@ -48,6 +48,7 @@ type reign struct {
 	detachAt uint64                                  // log time of the latest detaches among them
 	thinking map[game.TableID]*[game.MaxSeats]uint64 // prompts that bots were given, by seat
 	jobs     jobs
+	saver    saver
 	shows    map[game.TableID]*show
 
 	supervision supervision
@@ -64,7 +65,7 @@ type reign struct {
 func (s *Shard) begin(ctx context.Context, r *leader.Reign) leader.Work {
 	l := &reign{
 		Reign: r, s: s, ctx: ctx,
-		thinking: make(map[game.TableID]*[game.MaxSeats]uint64), jobs: newJobs(), shows: make(map[game.TableID]*show),
+		thinking: make(map[game.TableID]*[game.MaxSeats]uint64), jobs: newJobs(), saver: newSaver(), shows: make(map[game.TableID]*show),
 		supervision: supervision{changed: make(map[game.TableID]bool), voiding: make(map[game.TableID]bool), pausing: make(map[game.TableID]bool)},
 		scripts:     &scripts{s: s, ctx: ctx, began: s.cfg.Now(), lanes: make(map[game.TableID]*lane)},
 	}
@@ -227,6 +228,7 @@ func (l *reign) applied(own []item) {
 	if tookOver && !l.tookOver {
 		l.tookOver = true
 		l.continueTakeover()
+		l.resumeSaving()
 	}
 }
 
@@ -244,8 +246,8 @@ func (s *Shard) giveUp(number uint64, code game.Code) {
 	}
 }
 
-// findWork looks through the touched tables for work of the leader: prompts for bots, hands to settle,
-// bindings to free.
+// findWork looks through the touched tables for work of the leader: prompts for bots, matches to save,
+// hands to settle, bindings to free.
 func (l *reign) findWork() {
 	if !l.tookOver {
 		return
@@ -262,7 +264,8 @@ func (l *reign) findWork() {
 		}
 		if l.supervise(t) {
 			_ = l.s.inspectLocked(t, func() error {
-				l.jobs.find(l.s.cfg.Cluster, t)
+				l.queueSave(t)
+				l.findJobs(t)
 				if t.Waiting() {
 					l.scripts.poke(id)
 				}
@@ -282,6 +285,7 @@ func (l *reign) findWork() {
 		}
 	}
 	l.startJobs(l.ctx)
+	l.startSave()
 }
 
 // appendBotTurns appends the prompts of t that no bot has been given yet. The caller holds Shard.mu.

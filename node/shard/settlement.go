@@ -30,7 +30,7 @@ func voidedRound(cluster string, t *table.Table) *game.VoidedRound {
 	if !t.Voided() {
 		return nil
 	}
-	r := &game.VoidedRound{Cluster: cluster, Table: t.ID(), Reason: t.Summary().GetReason(), JSON: game.TraitsOf(t.Game()).JSON}
+	r := &game.VoidedRound{Cluster: cluster, Table: t.MatchID(), Reason: t.Summary().GetReason(), JSON: game.TraitsOf(t.Game()).JSON}
 	r.Ending, r.View, r.BackendKey = t.Conclusion()
 	return r
 }

@@ -42,6 +42,7 @@ type Shard struct {
 	scripts  atomic.Pointer[scripts] // of the newest reign
 
 	unsettled unsettledHands
+	unsaved   unsavedMatches
 	tables    atomic.Int64 // copy of the number of live tables, for callers that must not lock mu
 	matches   atomic.Int64 // the same for correspondence matches
 	creating  atomic.Int64 // creations without an answer
@@ -110,6 +111,10 @@ type Status struct {
 
 	// OldestUnsettled is how long this replica has known its oldest unsettled hand; 0 = there is none.
 	OldestUnsettled time.Duration
+	// Unsaved counts the correspondence matches with changes that are not in the database. OldestUnsaved is how long this replica has
+	// known the oldest of those changes.
+	Unsaved       int
+	OldestUnsaved time.Duration
 }
 
 // Status returns the replica's current status.
@@ -118,11 +123,12 @@ func (s *Shard) Status() Status {
 	c, now, applied := s.progress.counts, s.progress.now, s.progress.applied
 	s.progress.mu.Unlock()
 	rt := s.runtime.Status()
+	unsaved, age := s.unsaved.backlog(s.cfg.Now())
 	return Status{
 		Leading: rt.Announced != 0, Term: rt.Announced, Tables: c.Tables, Unsettled: c.Unsettled, Delayed: c.Delayed,
 		Matches: c.Matches, Paused: s.known.pausedMatches(rt.Announced != 0),
-		OldestUnsettled: s.unsettled.oldest(s.cfg.Now()),
-		Applied:         applied, Now: time.Duration(now) * time.Millisecond, Waiting: rt.Waiting + s.proposed.items(), Busy: rt.Busy + s.moves.busy.Load(),
+		OldestUnsettled: s.unsettled.oldest(s.cfg.Now()), Unsaved: unsaved, OldestUnsaved: age,
+		Applied: applied, Now: time.Duration(now) * time.Millisecond, Waiting: rt.Waiting + s.proposed.items(), Busy: rt.Busy + s.moves.busy.Load(),
 		Failures: s.failures.Load(), Conflicts: s.conflicts.Load(), Refused: c.Refusals, Voided: s.voided.Load(), Diverged: s.diverged.Load(),
 	}
 }

@@ -21,11 +21,14 @@ const (
 	MaxCheckpoint = 128 << 20
 )
 
-// The options are valid, so neither constructor fails. Both allocate on first use.
+// The options are valid, so neither constructor fails.
 var (
 	compressor, _   = zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithEncoderConcurrency(2), zstd.WithWindowSize(1<<20), zstd.WithLowerEncoderMem(true))
 	decompressor, _ = zstd.NewReader(nil, zstd.WithDecoderMaxMemory(MaxCheckpoint))
 )
+
+// The compressor makes a channel on first use. That must not happen inside one testing/synctest bubble, or no other could use it.
+func init() { compressor.EncodeAll(nil, nil) }
 
 // Checkpoint captures a correspondence match. encode may run later, while the table changes; it leaves Saved unset. ok is false
 // for a live or quarantined table. It calls the game.

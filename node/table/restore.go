@@ -29,6 +29,7 @@ func Reopen(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 	if t.Inspect(t.restart) {
 		t.record.add(t, Entry{NowMS: nowMS, Command: &tablepb.Command{Table: m.Id, Body: &tablepb.Command_Restored{Restored: &tablepb.Restored{}}}})
 	}
+	t.resumeSaving()
 	t.compact()
 	return t, nil
 }

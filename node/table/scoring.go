@@ -39,6 +39,11 @@ func (t *Table) places() []uint32 {
 	if t.scoring == "" && t.resignations() == 0 && t.seats[0].team == 0 {
 		return nil
 	}
+	return t.allPlaces()
+}
+
+// allPlaces is places for any round.
+func (t *Table) allPlaces() []uint32 {
 	all := make([]rank, len(t.seats))
 	for i, s := range t.seats {
 		all[i] = t.rank(s)

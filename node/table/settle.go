@@ -38,7 +38,7 @@ func (t *Table) Result(hand uint32) (r game.HandResult, ok bool) {
 		Practice: t.settings().GetUntimed() || t.settings().GetUnrated(), // without time limits nobody can be compared, and friends play by their own rules
 		Mode:     t.mode(),
 		Bots:     game.Strength(t.settings().GetStrength()),
-		Unstaked: t.scoring != "",
+		Unstaked: t.scoring != "" || t.Correspondence(),
 
 		BackendKey: t.key,
 	}

@@ -200,6 +200,7 @@ func New(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 		t.arm(max(t.timing.GetAttachMs(), 1))
 	}
 	t.clock.Visit(t.now)
+	t.startSaving()
 	t.out = Output{} // nobody is attached yet
 	if hang != nil {
 		t.stop(hang.What)
@@ -251,6 +252,13 @@ func (t *Table) makeOpened() *wirepb.Opened {
 // Apply applies one command. It never panics: if the game does, the table is
 // voided, in the same way on every replica. If the game hangs, the table is quarantined.
 func (t *Table) Apply(e Entry) Output {
+	if t.match != nil {
+		return t.applyToMatch(e)
+	}
+	return t.apply(e)
+}
+
+func (t *Table) apply(e Entry) Output {
 	t.now, t.term, t.room, t.others, t.unheard, t.out = t.ownTime(e.NowMS), e.Term, e.Room, e.Others, e.Unheard, Output{}
 	t.behind = e.NowMS - t.now
 	if t.supervise(e.Command) {

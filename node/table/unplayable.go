@@ -130,7 +130,9 @@ func (t *Table) replace(m *tablepb.Table) bool {
 	if err != nil || next.id != t.id {
 		return false
 	}
-	next.now, next.term, next.room, next.others, next.unheard = t.now, t.term, t.room, t.others, t.unheard
+	now := t.now + t.behind // only one of the two copies may be paused
+	next.now, next.term, next.room, next.others, next.unheard = next.ownTime(now), t.term, t.room, t.others, t.unheard
+	next.behind = now - next.now
 	next.pending = t.unpackArchives(next.pending)
 	*t = *next
 	return true

@@ -107,6 +107,7 @@ var methods = []Method{
 	{Name: MethodAbort, Caller: peer.RoleNode, Target: ToShard, Mutates: true},
 	{Name: MethodPeek, Caller: peer.RoleNode, Target: ToShard},
 	{Name: MethodForfeit, Caller: peer.RoleNode, Target: ToShard, Mutates: true},
+	{Name: MethodReadMatches, Caller: peer.RoleNode, Target: ToShard},
 	{Name: MethodCensus, Caller: peer.RoleNode, Target: ToShard},
 	{Name: MethodYield, Caller: peer.RoleNode, Target: ToGroup, Mutates: true},
 	{Name: MethodOffer, Caller: peer.RoleNode, Target: ToGroup},

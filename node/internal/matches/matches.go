@@ -1,0 +1,179 @@
+// Package matches is the players' side of correspondence matches: it answers match.list, match.result and match.seen on a
+// player's home node, and delivers the shards' notices.
+//
+//	s, err := matches.New(matches.Config{Results: store, Pool: pool, Call: call, …})
+//	dispatch.Handle("match.list", s.List)
+//
+// It keeps no state, and its store cannot read a checkpoint. node/host wires it.
+package matches
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/home"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
+	"teahouse/pkg/wire/wirepb"
+)
+
+const (
+	// maxResults bounds the finished matches in a list.
+	maxResults = 100
+	// stepWithin bounds the wait for the coordinator, then for the shards, then for the database.
+	stepWithin = time.Second
+)
+
+// Config describes a Service. All fields are required.
+type Config struct {
+	Results game.MatchResults
+	Pool    home.Pool
+	// Level returns the cluster level.
+	Level func() uint32
+	// Call asks the leader of a group, and retries until ctx ends.
+	Call func(ctx context.Context, group game.GroupID, method string, req, reply proto.Message) error
+	// Online returns the connected ones among players, and Tell sends a notice to them.
+	Online func(ctx context.Context, players []game.PlayerID) map[game.PlayerID]linkpb.Doing
+	Tell   func(ctx context.Context, players []game.PlayerID, n *wirepb.Notice) []game.PlayerID
+	Logger *slog.Logger
+}
+
+// Service is safe for concurrent use.
+type Service struct {
+	cfg     Config
+	calls   *home.Calls
+	notices home.Batcher[notice]
+}
+
+// New checks cfg.
+func New(cfg Config) (*Service, error) {
+	calls, err := home.New(home.Config{Pool: cfg.Pool, Logger: cfg.Logger})
+	if err != nil {
+		return nil, fmt.Errorf("matches: %w", err)
+	}
+	s := &Service{cfg: cfg, calls: calls}
+	s.notices = home.Batcher[notice]{Pool: cfg.Pool, Handle: s.deliver, MaxBatch: noticesAtOnce, MaxQueued: maxNotices, Logger: calls.Logger()}
+	return s, nil
+}
+
+// List answers match.list. It reads the database last: a match that ends meanwhile is there before the coordinator drops it.
+func (s *Service) List(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
+	s.calls.Answer(req, new(wirepb.MatchListRequest), reply, func(ctx context.Context) (proto.Message, error) {
+		player := game.PlayerID(req.GetPlayer())
+		if s.cfg.Level() < versions.LevelBudgets { // no match can exist, and the coordinator may not know the call
+			return new(wirepb.MatchListReply), nil
+		}
+		var bound linkpb.PlayerMatchesReply
+		if err := s.call(ctx, game.Coordinator, link.MethodPlayerMatches, &linkpb.PlayerMatches{Player: uint64(player)}, &bound); err != nil {
+			return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "the coordinator did not answer")
+		}
+		open := s.readOpen(ctx, player, bound.GetMatches())
+		results, err := s.readResults(ctx, player)
+		if err != nil {
+			s.calls.Logger().Debug("listing matches without results", "player", player, "error", err)
+		}
+		open = slices.DeleteFunc(open, func(m *wirepb.Match) bool {
+			return slices.ContainsFunc(results, func(r *wirepb.Match) bool { return r.GetId() == m.GetId() })
+		})
+		return &wirepb.MatchListReply{Matches: append(open, results...), Tickets: bound.GetTickets(), ResultsUnavailable: err != nil}, nil
+	})
+}
+
+func (s *Service) call(ctx context.Context, group game.GroupID, method string, req, reply proto.Message) error {
+	ctx, cancel := context.WithTimeout(ctx, stepWithin)
+	defer cancel()
+	return s.cfg.Call(ctx, group, method, req, reply)
+}
+
+// readOpen asks all shards at once about a player's matches, and sorts them.
+func (s *Service) readOpen(ctx context.Context, player game.PlayerID, bound []*wirepb.Match) []*wirepb.Match {
+	byID := make(map[uint64]*wirepb.Match)
+	tables := make(map[game.GroupID][]uint64)
+	for _, m := range bound {
+		byID[m.GetId()] = &wirepb.Match{Id: m.GetId(), Table: m.GetTable(), State: wirepb.Match_UNREACHABLE}
+		if shard := game.TableID(m.GetTable()).Shard(); m.GetTable() != 0 {
+			tables[shard] = append(tables[shard], m.GetTable())
+		}
+	}
+	var mu sync.Mutex
+	var asking sync.WaitGroup
+	for shard, ids := range tables {
+		asking.Go(func() {
+			var read linkpb.ReadMatchesReply
+			if s.call(ctx, shard, link.MethodReadMatches, &linkpb.ReadMatches{Player: uint64(player), Tables: ids}, &read) != nil {
+				return
+			}
+			mu.Lock()
+			defer mu.Unlock()
+			for _, m := range read.GetMatches() {
+				byID[m.GetId()] = m
+			}
+		})
+	}
+	asking.Wait()
+	return slices.SortedFunc(maps.Values(byID), byUrgency)
+}
+
+// byUrgency puts the player's own turns first, and each group in the order of its deadlines.
+func byUrgency(a, b *wirepb.Match) int {
+	if a.GetYourTurn() != b.GetYourTurn() {
+		if a.GetYourTurn() {
+			return -1
+		}
+		return 1
+	}
+	// No deadline wraps around to the latest.
+	return cmp.Or(cmp.Compare(uint64(a.GetDeadlineUnixMs()-1), uint64(b.GetDeadlineUnixMs()-1)), cmp.Compare(a.GetId(), b.GetId()))
+}
+
+func (s *Service) readResults(ctx context.Context, player game.PlayerID) (matches []*wirepb.Match, err error) {
+	ctx, cancel := context.WithTimeout(ctx, stepWithin)
+	defer cancel()
+	results, err := s.cfg.Results.UnseenMatches(ctx, player, maxResults)
+	for _, r := range results {
+		m := new(wirepb.Match)
+		if err := proto.Unmarshal(r.Summary, m); err != nil {
+			return nil, err
+		}
+		m.Seat = uint32(slices.Index(r.Players, player))
+		matches = append(matches, m)
+	}
+	return matches, err
+}
+
+// Result answers match.result.
+func (s *Service) Result(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
+	var want wirepb.MatchResultRequest
+	s.calls.Answer(req, &want, reply, func(ctx context.Context) (proto.Message, error) {
+		player := game.PlayerID(req.GetPlayer())
+		r, err := s.cfg.Results.UnseenMatch(ctx, player, game.TableID(want.GetId()))
+		if errors.Is(err, game.ErrNotFound) {
+			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "you have no unseen result of match %d", want.GetId())
+		} else if err != nil {
+			return nil, err
+		}
+		view := new(wirepb.TableView)
+		err = proto.Unmarshal(r.View, view)
+		view.Seat = uint32(slices.Index(r.Players, player))
+		return &wirepb.MatchResultReply{View: view}, err
+	})
+}
+
+// Seen answers match.seen.
+func (s *Service) Seen(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
+	var want wirepb.MatchSeenRequest
+	s.calls.Answer(req, &want, reply, func(ctx context.Context) (proto.Message, error) {
+		return new(wirepb.MatchSeenReply), s.cfg.Results.SeeMatch(ctx, game.PlayerID(req.GetPlayer()), game.TableID(want.GetId()))
+	})
+}

@@ -1,0 +1,95 @@
+package matches
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"testing/synctest"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/storetest"
+	"teahouse/pkg/wire/wirepb"
+)
+
+type pool struct{}
+
+func (pool) Submit(f func()) error { go f(); return nil }
+
+type silentDatabase struct{ game.MatchResults }
+
+func (silentDatabase) UnseenMatches(ctx context.Context, _ game.PlayerID, _ int) ([]game.MatchResult, error) {
+	<-ctx.Done()
+	return nil, ctx.Err()
+}
+
+func TestListDegrades(t *testing.T) {
+	at := func(shard game.GroupID, id uint64) uint64 { return uint64(game.MakeTableID(shard, id)) }
+	open := []*wirepb.Match{
+		{Id: 1, Table: at(1, 1), State: wirepb.Match_OPEN, DeadlineUnixMs: 10},
+		{Id: 2, Table: at(2, 2), State: wirepb.Match_OPEN, DeadlineUnixMs: 30, YourTurn: true},
+		{Id: 3, Table: at(1, 3), State: wirepb.Match_OPEN, DeadlineUnixMs: 20, YourTurn: true},
+		{Id: 4}, // it waits for a restore
+		{Id: 5, Table: at(1, 5), State: wirepb.Match_OPEN}, // its result is stored, and the coordinator has yet to hear
+	}
+	db := storetest.NewMatches()
+	summary, err := proto.Marshal(&wirepb.Match{Id: 5, State: wirepb.Match_FINISHED})
+	if err := errors.Join(err, db.FinishMatch(t.Context(), "c", game.MatchResult{Match: 5, Players: []game.PlayerID{8, 7}, Summary: summary})); err != nil {
+		t.Fatal(err)
+	}
+	const none = 99
+	for _, c := range []struct {
+		level   uint32
+		silent  game.GroupID
+		results game.MatchResults
+		want    string
+	}{
+		{11, none, db, "OK, 3 OPEN 0, 2 OPEN 0, 1 OPEN 0, 4 UNREACHABLE 0, 5 FINISHED 1"},
+		{11, 2, db, "OK, 3 OPEN 0, 1 OPEN 0, 2 UNREACHABLE 0, 4 UNREACHABLE 0, 5 FINISHED 1"},
+		{11, 2, silentDatabase{}, "OK, 3 OPEN 0, 1 OPEN 0, 2 UNREACHABLE 0, 4 UNREACHABLE 0, 5 OPEN 0, no results"},
+		{11, game.Coordinator, db, "UNAVAILABLE"},
+		{10, game.Coordinator, db, "OK"},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			s, err := New(Config{
+				Results: c.results, Pool: pool{}, Level: func() uint32 { return c.level },
+				Call: func(ctx context.Context, group game.GroupID, _ string, _, reply proto.Message) error {
+					if group == c.silent {
+						<-ctx.Done()
+					}
+					for _, m := range open {
+						if r, is := reply.(*linkpb.PlayerMatchesReply); is {
+							r.Matches = append(r.Matches, &wirepb.Match{Id: m.Id, Table: m.Table})
+						} else if r := reply.(*linkpb.ReadMatchesReply); game.TableID(m.Table).Shard() == group {
+							r.Matches = append(r.Matches, m)
+						}
+					}
+					return ctx.Err()
+				},
+			})
+			if err != nil {
+				t.Fatal(err)
+			}
+			answers := make(chan *linkpb.Response, 1)
+			s.List("", &linkpb.Request{Player: 7}, func(r *linkpb.Response) { answers <- r })
+			r, list := <-answers, new(wirepb.MatchListReply)
+			if err := proto.Unmarshal(r.Payload, list); err != nil {
+				t.Fatal(err)
+			}
+			lines := []string{r.Code.String()}
+			for _, m := range list.Matches {
+				lines = append(lines, fmt.Sprint(m.Id, m.State, m.Seat))
+			}
+			if list.ResultsUnavailable {
+				lines = append(lines, "no results")
+			}
+			if got := strings.Join(lines, ", "); got != c.want {
+				t.Errorf("%s, want %s", got, c.want)
+			}
+		})
+	}
+}

@@ -1,0 +1,69 @@
+package table
+
+import (
+	"time"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// Moment relates a shard's log time to its leader's wall clock.
+type Moment struct {
+	LogMS uint64
+	Wall  time.Time
+}
+
+func (m Moment) at(logMS uint64) time.Time {
+	return m.Wall.Add(time.Duration(int64(logMS-m.LogMS)) * time.Millisecond)
+}
+
+// Listing returns a correspondence match as a player's list shows it, or nil if the player has no seat or the table cannot tell.
+// Of other seats it has only what the public Turn says. It calls no code of the game.
+func (t *Table) Listing(player game.PlayerID, now Moment) *wirepb.Match {
+	i, _, err := t.seatOf(uint64(player))
+	if err != nil || t.match == nil || t.quarantine != nil && !t.Unplayable() {
+		return nil
+	}
+	m := t.listing()
+	m.Table, m.State, m.Seat, m.RestoredUnixMs = uint64(t.id), wirepb.Match_OPEN, uint32(i), t.restoredAt(i)
+	if t.Unplayable() { // it waits for a build that has its game
+		m.State = wirepb.Match_PAUSED
+	}
+	if t.Over() || t.Unplayable() {
+		return m
+	}
+	own, ends := t.awaited(i)
+	if m.YourTurn, m.Turn = own != 0, append(m.Turn, t.clock.Turn.Seats...); own == 0 {
+		ends = t.Deadline(game.Public)
+	}
+	if t.Paused() {
+		m.State = wirepb.Match_PAUSED
+	} else if ends != 0 {
+		m.DeadlineUnixMs = now.at(ends).UnixMilli()
+	}
+	return m
+}
+
+// listing returns what is the same for all seats, in an open and in a finished match.
+func (t *Table) listing() *wirepb.Match {
+	m := &wirepb.Match{
+		Id: uint64(t.MatchID()), Game: t.opened.GetGame(), Title: t.opened.GetTitle(), Queue: t.queue, Seats: t.opened.GetSeats(),
+		Hand: t.hand, Hands: t.hands,
+	}
+	for _, s := range t.seats {
+		m.Totals = append(m.Totals, s.total)
+	}
+	return m
+}
+
+// MatchResult returns the public result of a correspondence match whose round has ended. It calls no code of the game.
+func (t *Table) MatchResult(ended time.Time) game.MatchResult {
+	m, v := t.listing(), t.Summary()
+	t.conclude(v)
+	m.State, m.Ending, m.Reason, m.EndedUnixMs = wirepb.Match_FINISHED, v.Ending, t.reason, ended.UnixMilli()
+	if !t.voided {
+		m.Places = t.allPlaces()
+	}
+	v.Released, v.Places, v.Here, v.Ready = true, m.Places, nil, nil
+	return game.MatchResult{Match: t.MatchID(), Ended: ended, Players: t.Players(), Summary: encode(m), View: encode(v)}
+}

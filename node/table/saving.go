@@ -1,0 +1,144 @@
+package table
+
+import (
+	"slices"
+
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+)
+
+// A correspondence match counts its changes and keeps its new turns until a Saved command says that the database has them.
+// Both are replicated, so the next leader continues where the last one stopped.
+
+const (
+	// maxUnsavedTurns bounds the turns that a match keeps during a database outage. The oldest go first, but never a seat's latest.
+	maxUnsavedTurns = 256
+	// restoredChanges is more than a lost table can have counted after its last checkpoint.
+	restoredChanges = 1 << 32
+	// skippedChanges is more than a replica can have missed while it had the table in quarantine.
+	skippedChanges = 1 << 30
+)
+
+// Unsaved reports whether the table is a correspondence match that has changed since its last stored checkpoint.
+func (t *Table) Unsaved() bool { return t.match.GetChanges() != t.match.GetSaved() }
+
+// Changes returns the numbers of a correspondence match's latest change and of its latest saved one.
+func (t *Table) Changes() (latest, saved uint64) { return t.match.GetChanges(), t.match.GetSaved() }
+
+// milestone is the part of a table whose change needs a checkpoint, whichever command has caused it.
+type milestone struct {
+	phase tablepb.Phase
+	hand  uint32
+	moves uint64
+	turns [game.MaxSeats]uint64 // see awaited
+}
+
+func (t *Table) milestone() milestone {
+	m := milestone{phase: t.phase, hand: t.hand}
+	for i, s := range t.seats {
+		m.moves += s.number
+		m.turns[i], _ = t.awaited(i)
+	}
+	return m
+}
+
+// awaited identifies a player's turn, and returns the log time at which it ends. Both are 0 if the table does not wait for the player.
+// An optional prompt is a turn only during a timed phase, and all of one phase are the same turn.
+func (t *Table) awaited(seat int) (turn, ends uint64) {
+	switch s, phase := t.seats[seat], &t.clock.Phase; {
+	case s.Bot || s.Resigned != 0 || s.Prompt.Number == 0:
+	case s.Prompt.Required():
+		return s.Prompt.Number, t.clock.Deadline(seat)
+	case phase.Due != 0:
+		return 1<<63 | uint64(phase.Serial), phase.Opened + uint64(phase.Limit)
+	}
+	return 0, 0
+}
+
+// applyToMatch applies a command to a correspondence match, and counts it if it needs a checkpoint.
+func (t *Table) applyToMatch(e Entry) Output {
+	if saved := e.Command.GetSaved(); saved != nil { // also in quarantine, and without a new checksum
+		t.saved(saved.GetChanges())
+		return Output{}
+	}
+	before := t.milestone()
+	out := t.apply(e)
+	switch e.Command.GetBody().(type) {
+	case *tablepb.Command_Void: // all replicas now have the leader's copy
+		t.match.Changes += skippedChanges
+		return out
+	case *tablepb.Command_Check:
+		return out
+	case *tablepb.Command_Settled:
+		if t.phase == tablepb.Phase_ENDED { // a restored match would settle its last hand again, which has no effect
+			return out
+		}
+	}
+	if before.phase < tablepb.Phase_ENDED && t.quarantine == nil && (out.changed || t.milestone() != before) {
+		t.countChange(before)
+	}
+	return out
+}
+
+// countChange marks the match as unsaved, and notes the turns that have begun since before.
+func (t *Table) countChange(before milestone) {
+	m := t.match
+	m.Changes++
+	for i, s := range t.seats {
+		turn, ends := t.awaited(i)
+		if turn == 0 || turn == before.turns[i] {
+			continue
+		}
+		if s.Prompt.Optional { // the prompt may be older than the phase
+			turn = s.stream.last()
+		}
+		m.Turns = append(m.Turns, &tablepb.TurnStart{Changes: m.Changes, Seat: uint32(i), Prompt: turn, Hand: t.hand, DueMs: ends})
+	}
+	for i := 0; len(m.Turns) > maxUnsavedTurns; {
+		if slices.ContainsFunc(m.Turns[i+1:], func(later *tablepb.TurnStart) bool { return later.Seat == m.Turns[i].Seat }) {
+			m.Turns = slices.Concat(m.Turns[:i], m.Turns[i+1:])
+		} else {
+			i++
+		}
+	}
+}
+
+// startSaving gives a new correspondence match its first checkpoint.
+func (t *Table) startSaving() {
+	if t.match != nil {
+		t.countChange(milestone{})
+	}
+}
+
+// resumeSaving makes the checkpoints of a restored match newer than any of its lost table, and announces its open turns again.
+func (t *Table) resumeSaving() {
+	t.match.Changes += restoredChanges
+	t.match.Turns = nil
+	t.startSaving()
+}
+
+// saved applies a Saved command.
+func (t *Table) saved(changes uint64) {
+	m := t.match
+	m.Saved = max(m.Saved, min(changes, m.Changes))
+	var left []*tablepb.TurnStart
+	for _, turn := range m.Turns {
+		if turn.GetChanges() > m.Saved {
+			left = append(left, turn)
+		}
+	}
+	m.Turns = left
+}
+
+// UnsavedTurns returns the turns that began after the change with the given number and are not saved, oldest first.
+func (t *Table) UnsavedTurns(after uint64, now Moment) (turns []game.Turn) {
+	for _, turn := range t.match.GetTurns() {
+		if turn.GetChanges() > after {
+			turns = append(turns, game.Turn{
+				Match: t.MatchID(), Table: t.id, Game: t.game.Name(), Queue: t.queue, BackendKey: t.key, Hand: turn.GetHand(),
+				Seat: int(turn.GetSeat()), Player: t.seats[turn.GetSeat()].player, Prompt: turn.GetPrompt(), Deadline: now.at(turn.GetDueMs()),
+			})
+		}
+	}
+	return turns
+}
