@@ -37,6 +37,7 @@ func marshal(b []byte, message proto.Message) ([]byte, error) {
 			inner = flat.AppendBytes(inner, 3, f.Name)
 			inner = flat.AppendUint(inner, 4, uint64(f.Turn))
 			inner = flat.AppendUint(inner, 5, f.Token)
+			inner = flat.AppendUint(inner, 6, f.Lapsed)
 			b = append(flat.AppendHead(b, 12, len(inner)), inner...)
 		}
 		return b, nil
