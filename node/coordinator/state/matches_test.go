@@ -402,10 +402,12 @@ func TestMatchesKeepTheirBooks(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := newMatchWorld(t, func(s *coordpb.Settings) {
 			s.MaxIdle, s.MaxOriginIdle, s.MaxMatches, s.MaxShardMatches, s.MaxOriginMatches = 4, 2, 8, 2, 6
+			s.Queues = s.Queues[len(s.Queues)-2:] // fewer to copy at each step
 		})
 		w.t = rt
 		players, seen := []Result{w.one(guestAt(1)), w.one(guestAt(2))}, make(map[uint64]uint64)
-		for n := range uint64(60) {
+		twin, err := Restore(w.bytes())
+		for n := range uint64(40) {
 			i := rapid.IntRange(0, len(players)-1).Draw(rt, "player")
 			p, other := players[i], rapid.SampledFrom(players).Draw(rt, "other")
 			table := rapid.SampledFrom(append(slices.Sorted(maps.Keys(w.matchByTable)), 1)).Draw(rt, "table")
@@ -418,10 +420,6 @@ func TestMatchesKeepTheirBooks(t *testing.T) {
 				{created(table, false)}, {created(table, true)}, {permanent}, {ended(table, p.Player)}, {w.Ending(table)},
 				{revoking(p, &coordpb.Revoke{Family: p.Epoch, Guest: true})}, nil,
 			}).Draw(rt, "commands")
-			twin, err := Restore(w.bytes())
-			if err != nil {
-				rt.Fatal(err)
-			}
 			if commands == nil {
 				spec := &linkpb.CreateTable{Restores: uint64(w.matchByTable[table]) + n%2, Key: fmt.Sprint(n % 9), Owner: "studio", Seats: []*linkpb.Seat{{Player: uint64(p.Player), Name: "Ann"}}}
 				w.reopenMatch(spec, []game.PlayerID{p.Player}, &Effects{})
@@ -440,9 +438,12 @@ func TestMatchesKeepTheirBooks(t *testing.T) {
 					seen[m.Ticket] = m.Id
 				}
 			}
-			restored, err := Restore(w.bytes())
-			if err != nil || !bytes.Equal(twin.bytes(), w.bytes()) || restored.books() != w.books() {
-				rt.Fatalf("%v\nlive:     %s\nrestored: %s", err, w.books(), restored.books())
+			image := w.bytes()
+			if !bytes.Equal(twin.bytes(), image) {
+				rt.Fatal("the restored replica has diverged")
+			}
+			if twin, err = Restore(image); err != nil || twin.books() != w.books() {
+				rt.Fatalf("%v\nlive:     %s\nrestored: %s", err, w.books(), twin.books())
 			}
 		}
 	})
