@@ -196,4 +196,10 @@
       padding: calc(var(--s3) + env(safe-area-inset-top)) var(--s3) 180px;
     }
   }
+  @media (max-width: 379px) {
+    .page {
+      font-size: 10px;
+      font-weight: 400;
+    }
+  }
 </style>

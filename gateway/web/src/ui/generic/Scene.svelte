@@ -17,7 +17,8 @@
   const teams = $derived([...new Set(people.map((p) => teamOf(p.seat)))].sort((a, b) => a - b));
   // The table may not say when one of several seats has answered, but a player knows it of the own seat.
   const answered = (seat: number) => !!children && seat === table.seat && !table.question && !!table.turn?.seats.includes(seat);
-  const clockOf = (seat: number) => (answered(seat) ? undefined : table.turn?.clocks?.[seat]);
+  const stale = $derived(!children && !!table.match); // a spectator gets the times of the last move, which may be days old
+  const clockOf = (seat: number) => (answered(seat) || stale ? undefined : table.turn?.clocks?.[seat]);
   const view = $derived(children ? table.view : (table.finalView ?? table.view));
 </script>
 
@@ -40,7 +41,7 @@
       </div>
     {/each}
   </div>
-  {#if !children && table.turn?.phaseEnds}<div><Phase ends={table.turn.phaseEnds} /></div>{/if}
+  {#if !children && !stale && table.turn?.phaseEnds}<div><Phase ends={table.turn.phaseEnds} /></div>{/if}
   {#if view !== undefined}<section class="card" aria-label={t("view")} data-view><Value value={view} /></section>{/if}
   {@render children?.()}
 </div>

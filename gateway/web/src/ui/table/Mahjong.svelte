@@ -164,7 +164,8 @@
   const ended = $derived(table.between && view?.end !== undefined);
   let closed = $state(0); // hand whose result is closed
   let final = $state(true); // the result of the round is open
-  const sheet = $derived(spectator || !show.quiet ? "" : ended && closed !== table.hand ? "hand" : table.ended && final ? "round" : "");
+  const missed = $derived(!!table.match && table.ended && table.results.length === 0); // the payments of the last hand are only in its replay
+  const sheet = $derived(spectator || !show.quiet ? "" : ended && !missed && closed !== table.hand ? "hand" : table.ended && final ? "round" : "");
   const nextIn = $derived(
     table.committed && table.committed.hand > table.hand
       ? Math.max(0, Math.ceil((table.committed.dealBy - clock.now) / 1000))
