@@ -4,6 +4,7 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { looks, open, type Look } from "./browser.ts";
 import { stage } from "./cluster.ts";
+import { correspondence } from "./correspondence.ts";
 import { Player } from "./player.ts";
 
 const [desktop, phone] = looks as [Look, Look];
@@ -143,3 +144,5 @@ test("two players set up a room and play, and no page mentions mahjong", async (
   expect([...found]).toEqual([]);
   expect([ann.wrong, bob.wrong]).toEqual([{}, {}]);
 });
+
+correspondence(on);

@@ -1,0 +1,112 @@
+// The tests of correspondence matches. They share the cluster of policy.browser.ts, which has the JSON game "duel".
+import { expect, test } from "vitest";
+import { looks, type Look } from "./browser.ts";
+import type { stage } from "./cluster.ts";
+import { Player } from "./player.ts";
+
+export function correspondence(on: ReturnType<typeof stage>): void {
+  const [desktop, phone] = looks as [Look, Look];
+  const stones = (p: Player): Promise<number> => p.page.locator(".board :is(.black, .white)").count();
+
+  async function newcomer(look: Look): Promise<Player> {
+    const p = await Player.enter(on, look);
+    await p.tap("form .main");
+    await p.tap("nav a[href='#/matches']");
+    await p.page.locator("[data-none]").waitFor();
+    return p;
+  }
+
+  /** Brings a player online for one visit to "My games". */
+  async function visit(p: Player, does: () => Promise<unknown>): Promise<void> {
+    await p.page.goto(`${on.cluster.url}/#/matches`);
+    await does();
+    await p.page.goto("about:blank");
+  }
+
+  /** Places the game's nth stone. A new prompt ignores taps for a moment, and a finger needs two. */
+  async function place(p: Player, point: number, n: number): Promise<void> {
+    await p.page.locator(`[data-point='${point}'][aria-disabled=false]`).waitFor();
+    await expect.poll(async () => {
+      if ((await stones(p)) < n) await p.page.locator(`[data-point='${point}']`).dispatchEvent("click");
+      return stones(p);
+    }).toBe(n);
+  }
+
+  test("two players who are never online together finish a game of gomoku", async () => {
+    const ann = await newcomer(desktop);
+    await ann.tap("[data-queue=correspondence][data-mode=gomoku] button");
+    await ann.page.locator("[data-group=searching]").waitFor();
+    await ann.page.goto("about:blank");
+
+    const bob = await newcomer(phone);
+    await bob.tap("[data-queue=correspondence][data-mode=gomoku] button");
+    await expect.poll(async () => {
+      await bob.page.evaluate(() => document.dispatchEvent(new Event("visibilitychange"))); // no notice announces the opponent's turn
+      return bob.page.locator("[data-deadline]").count();
+    }).toBe(1);
+    const [black, white] = (await bob.page.locator("[data-group=yourTurn]").count()) > 0 ? [bob, ann] : [ann, bob];
+    await bob.page.goto("about:blank");
+
+    for (let n = 1; n <= 9; n++) {
+      const p = n % 2 === 1 ? black : white;
+      await visit(p, async () => {
+        await p.page.locator("[data-group=yourTurn] a").waitFor();
+        expect(await p.page.locator("[data-due]").innerText()).toBe("1");
+        expect(await p.page.locator("[data-deadline] b").innerText()).toMatch(/^(2 days 23 hours left|还剩2天23小时)$/);
+        await p.tap("[data-group=yourTurn] a");
+        await p.page.locator(".board").waitFor();
+        if (n === 2) await p.page.reload();
+        expect(await p.page.locator(".ask [role=timer]").innerText()).toMatch(/^(2d 23h|2天23小时)/);
+        expect(await stones(p)).toBe(n - 1);
+        if (n === 3) await p.check("match-table");
+        await place(p, (p === black ? 105 : 135) + Math.ceil(n / 2), n);
+        if (n === 1) {
+          await p.tap("[data-does=leave]");
+          await p.page.locator("[data-group=theirTurn] a").waitFor();
+          expect(await p.page.locator(".seated, [data-due]").count()).toBe(0);
+        }
+        if (n === 9) {
+          await p.tap("dialog footer .accent");
+          await p.page.locator("[data-none]").waitFor();
+        }
+      });
+    }
+
+    await visit(white, async () => {
+      expect(await white.page.locator("[data-group=finished] a").innerText()).toMatch(/You lost|你输了/);
+      await white.tap("[data-group=finished] a");
+      await white.tap("[data-does=board]");
+      expect([await stones(white), await white.page.locator(".board .won").count()]).toEqual([9, 5]);
+      await white.check("match-result");
+      await white.tap("[data-does=leave]");
+      await white.page.locator("[data-none]").waitFor();
+    });
+    expect([ann.wrong, bob.wrong]).toEqual([{}, {}]);
+  });
+
+  test("a room starts a match of a JSON game, and a notice announces the turn", async () => {
+    const [ann, bob] = [await newcomer(desktop), await newcomer(desktop)];
+    await ann.tap("main a[href='#/room']");
+    await ann.tap(".none > button");
+    await ann.tap("[data-does=edit]");
+    for (const value of ["duel", "correspondence", 14 * 86_400_000]) await ann.tap(`label:has([value='${value}'])`);
+    await ann.tap("form .accent");
+    await ann.page.locator("[data-play]").getByText("correspondence game · 14 days per move").waitFor();
+    await ann.tap("[data-seat='0']");
+    await bob.page.goto(`${on.cluster.url}/#/room/${/\d+/.exec((await ann.page.locator("h1").innerText()).replaceAll(" ", ""))![0]}`);
+    await bob.tap("footer .main");
+    await ann.tap("footer .main");
+
+    await bob.tap("[data-move]:has-text('agree')");
+    await ann.tap("[data-move]:has-text('agree')");
+    await bob.tap("[data-does=leave]");
+    await bob.page.locator("[data-group=theirTurn] a").waitFor();
+    await bob.sees("Your turn: Duel <i>royale</i> with", () => ann.tap("[data-move]:has-text('step')"));
+    await bob.tap("[data-group=yourTurn] a");
+    await bob.tap("[data-call=quit]");
+    await bob.tap("[data-call=resign]");
+    await ann.page.locator("[data-ending=resignation]").waitFor();
+    await bob.page.locator("[data-none]").waitFor();
+    expect([ann.wrong, bob.wrong]).toEqual([{}, {}]);
+  });
+}
