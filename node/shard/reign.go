@@ -119,7 +119,9 @@ func (l *reign) Wait() time.Duration {
 		return idle
 	}
 	left := time.Duration(next)*time.Millisecond - time.Duration(l.base)*time.Millisecond - l.Passed()
-	return l.Sleep(min(max(left, 0), l.doze(), idle))
+	doze := l.doze()
+	untilEntry := max(max(maxIdle, doze)-l.Passed(), leader.TickEvery) // a turn in between must not postpone it
+	return l.Sleep(min(max(left, 0), doze, untilEntry, idle))
 }
 
 // command queues one of the leader's own commands; done is called once it is applied.
