@@ -89,6 +89,12 @@ func (b *book) applied(r *replica, e logged) {
 	if first {
 		b.newest[r.g.id] = r.applied
 	}
+	if s := b.w.scenario; s != nil {
+		if first {
+			s.committed(r, e)
+		}
+		return
+	}
 	if first && b.w.fault(b.w.plan.moment) {
 		b.w.moment(r)
 	}

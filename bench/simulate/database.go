@@ -36,7 +36,7 @@ func (d *database) Settle(_ context.Context, r game.HandResult) error {
 		for _, s := range r.Scores {
 			sum += s
 		}
-		if sum != 0 {
+		if sum != 0 && !r.Unstaked {
 			w.book.violate("table %v hand %d: scores sum to %d", r.Key.Table, r.Key.Hand, sum)
 		}
 		w.tracef("table %v hand %d is settled", r.Key.Table, r.Key.Hand)

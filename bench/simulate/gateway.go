@@ -61,7 +61,7 @@ func (g *gateway) sweep() {
 	g.hub.Sweep(g.swept)
 	g.swept = g.w.clock()
 	g.settle()
-	g.after(sweepEvery, g.sweep)
+	g.after(g.w.poll(sweepEvery), g.sweep)
 }
 
 // Conn implements upstream.Links.

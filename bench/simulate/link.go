@@ -39,7 +39,7 @@ func newLink(g *gateway, n *node) *glink { return &glink{gate: g, node: n} }
 // dial keeps trying.
 func (l *glink) dial() {
 	w := l.gate.w
-	l.gate.after(w.between(time.Millisecond, 80*time.Millisecond), func() {
+	l.gate.after(w.poll(w.between(time.Millisecond, 80*time.Millisecond)), func() {
 		if l.up || l.node.gone {
 			return
 		}

@@ -81,7 +81,7 @@ func (n *node) boot() {
 func (n *node) bootCoordinator() {
 	w := n.w
 	r := n.replicas[0]
-	c, err := coordinator.New(coordinator.Config{
+	cfg := coordinator.Config{
 		Node:    n.name,
 		Propose: func(data []byte) leader.Future { return r.propose(data) },
 		Create:  n.create,
@@ -109,19 +109,23 @@ func (n *node) bootCoordinator() {
 		CreateWithin: time.Second,
 		Now:          w.clock,
 		Rand:         dice{w},
-	})
+	}
+	if w.scenario != nil {
+		w.scenario.configureCoordinator(n, &cfg)
+	}
+	c, err := coordinator.New(cfg)
 	if err != nil {
 		panic(err)
 	}
 	n.coord = c
 	step := c.Steps()
 	r.machine, r.onState = c, c.OnState
-	r.stepper = &stepper{p: &n.process, step: func() time.Duration { return step(context.Background()) }}
+	r.stepper = &stepper{p: &n.process, polls: true, step: func() time.Duration { return step(context.Background()) }}
 }
 
 func (n *node) bootShard(r *replica) {
 	w, id := n.w, r.g.id
-	s, err := shard.New(shard.Config{
+	cfg := shard.Config{
 		Group: id, Cluster: "cluster", Node: n.name, Games: w.book.games,
 		Results: w.db, Reports: w.db, Pool: pool{n, r},
 		Ended: n.ended,
@@ -144,7 +148,11 @@ func (n *node) bootShard(r *replica) {
 		DetachAfter: time.Second, Unsettled: w.plan.unsettled, TakeAtOnce: 1, SettleAtOnce: 2,
 		Level:    func() uint32 { return w.plan.level },
 		RetryMin: 20 * time.Millisecond, RetryMax: 200 * time.Millisecond,
-	})
+	}
+	if w.scenario != nil {
+		w.scenario.configureShard(n, &cfg)
+	}
+	s, err := shard.New(cfg)
 	if err != nil {
 		panic(err)
 	}
@@ -237,6 +245,7 @@ func (n *node) announce(id game.GroupID, term uint64, withdrawn bool) {
 // request passes a request to its handler.
 func (n *node) request(from string, req *linkpb.Request, reply func(*linkpb.Response)) {
 	switch {
+	case n.w.scenario != nil && n.w.scenario.serve(n, from, req, reply):
 	case req.Method == link.MethodRenew:
 		reply(n.renew(req))
 	case req.Method == link.MethodFetch:

@@ -82,6 +82,8 @@ func (p *player) done() bool {
 func (d *device) think() {
 	switch {
 	case d.dead || d.state != online:
+	case d.w.scenario != nil:
+		d.w.scenario.think(d)
 	case d.table != nil:
 		d.read()
 	case d.engine.Bound() != 0:

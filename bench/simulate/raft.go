@@ -410,7 +410,7 @@ func (g *group) watch() {
 			}
 		}
 	}
-	w.after(w.between(40*time.Millisecond, 120*time.Millisecond), g.watch)
+	w.after(w.poll(w.between(40*time.Millisecond, 120*time.Millisecond)), g.watch)
 }
 
 // snap takes a snapshot of the machine.

@@ -26,6 +26,8 @@
 //   - While nodes come, go and are lost, no step of a group costs it the majority, or a vote that it need not give up.
 //     In the end the planner rests, all nodes keep equally much, and nobody keeps what is others'.
 //
+// TestWeeksOfCorrespondence plays correspondence matches on the same cluster.
+//
 // Deliberate bugs (pkg/planted), each of which it must find, show that it can fail:
 //
 //	go test -tags planted ./bench/simulate
@@ -102,12 +104,18 @@ func Run(seed uint64, trace io.Writer) Result {
 	return r
 }
 
-func newWorld(seed uint64, trace io.Writer) *world {
+// emptyWorld has a plan and no processes yet.
+func emptyWorld(seed uint64, trace io.Writer) *world {
 	w := &world{seed: seed, rand: rand.New(rand.NewPCG(seed, 1)), trace: trace, cuts: map[[2]string]bool{}, creations: map[uint64]*linkpb.Request{}, landmarks: Landmarks{}}
 	w.plan, w.giveUpAfter = w.draw(), giveUpAfter
 	w.tracef("seed %d: %+v", seed, w.plan)
 	w.book = newBook(w)
 	w.db = &database{w: w, hands: map[game.HandKey]game.HandResult{}}
+	return w
+}
+
+// bootCluster starts the first nodes and the gateways.
+func (w *world) bootCluster() {
 	var members []raftgroup.Member
 	for range first {
 		members = append(members, raftgroup.Member{ID: w.add().server(), Voter: true})
@@ -127,6 +135,11 @@ func newWorld(seed uint64, trace io.Writer) *world {
 		g.boot()
 	}
 	w.groups[0].replicas[w.rand.IntN(first)].elect()
+}
+
+func newWorld(seed uint64, trace io.Writer) *world {
+	w := emptyWorld(seed, trace)
+	w.bootCluster()
 	for i := range w.plan.players {
 		p := &player{w: w, index: i + 1, finished: map[game.TableID]bool{}}
 		w.players = append(w.players, p)

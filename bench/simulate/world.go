@@ -7,6 +7,8 @@ import (
 	"math/rand/v2"
 	"time"
 
+	"teahouse/node/coordinator"
+	"teahouse/node/shard"
 	"teahouse/pkg/link/linkpb"
 )
 
@@ -26,6 +28,8 @@ type world struct {
 	bereft   bool               // a node has died for good
 
 	giveUpAfter time.Duration // the nodes' --give-up-after
+	wakeAt      time.Duration // see poll
+	scenario    scenario      // nil = live rounds
 
 	nodes    []*node
 	gateways []*gateway
@@ -37,6 +41,21 @@ type world struct {
 	creations map[uint64]*linkpb.Request // that were sent, by table
 	landmarks Landmarks
 }
+
+// scenario replaces the games, the players' behaviour and the checks of log entries.
+type scenario interface {
+	configureCoordinator(*node, *coordinator.Config)
+	configureShard(*node, *shard.Config)
+	// serve reports whether it has taken a request.
+	serve(n *node, from string, req *linkpb.Request, reply func(*linkpb.Response)) bool
+	// committed gets each entry once, from the first replica that applies it.
+	committed(*replica, logged)
+	think(*device)
+}
+
+// poll is the delay of periodic work that finds nothing to do in a healthy cluster without clients. It is suspended until wakeAt, so
+// that days can pass. The shards' leaders and all messages go on.
+func (w *world) poll(d time.Duration) time.Duration { return max(0, w.wakeAt-w.now) + d }
 
 // beginning is the start time of every run.
 var beginning = time.Unix(1_700_000_000, 0)
@@ -175,6 +194,8 @@ type stepper struct {
 	at   time.Duration
 	gen  uint64 // of the newest schedule
 	set  bool
+	// polls means that its timer is suspended while the world sleeps.
+	polls bool
 }
 
 func (s *stepper) poke(d time.Duration) {
@@ -191,6 +212,9 @@ func (s *stepper) poke(d time.Duration) {
 		}
 		s.set = false
 		if wait := s.step(); wait < time.Hour {
+			if s.polls {
+				wait = s.p.w.poll(wait)
+			}
 			s.poke(max(wait, time.Millisecond/4))
 		}
 	})

@@ -102,6 +102,7 @@ type Config struct {
 	AutoDelay    time.Duration // auto-play answers a prompt after this; default 500 ms
 	Retention    time.Duration // how long a released table stays readable; default 2 min
 	DetachAfter  time.Duration // a seat whose session is gone is detached after this; default 10 s
+	MaxDoze      time.Duration // see dozeShare; below state.MaxAdvanceMS; default 10 s
 	Unsettled    int           // with this many unsettled hands no table is made and no hand dealt; default 256
 	MaxTables    int           // live tables; more are refused; default 4096
 	Mailbox      int           // requests waiting for a batch; more get BUSY; default 8192
@@ -163,7 +164,7 @@ func (c Config) withDefaults() (Config, error) {
 		value time.Duration
 	}{
 		{&c.WatchDelay, 3 * time.Minute}, {&c.AttachWait, 10 * time.Second}, {&c.AutoDelay, 500 * time.Millisecond},
-		{&c.Retention, 2 * time.Minute}, {&c.DetachAfter, 10 * time.Second},
+		{&c.Retention, 2 * time.Minute}, {&c.DetachAfter, 10 * time.Second}, {&c.MaxDoze, maxDoze},
 		{&c.JobTimeout, 5 * time.Second}, {&c.RetryMin, 100 * time.Millisecond}, {&c.RetryMax, 5 * time.Second}, {&c.ConflictPause, 30 * time.Second},
 	} {
 		if *f.field == 0 {

@@ -8,9 +8,9 @@ import (
 
 const (
 	// A leader whose shard has only correspondence matches sleeps for 1/dozeShare of the time until the next deadline, and at most for
-	// maxDoze. That is also the most that a leader change adds to their clocks, and that a pause of the process takes from them.
+	// Config.MaxDoze. That is also the most that a leader change adds to their clocks, and that a pause of the process takes from them.
 	dozeShare = 100
-	maxDoze   = 10 * time.Second
+	maxDoze   = 10 * time.Second // the default
 )
 
 // doze returns the longest wait between two turns while log time must pass.
@@ -22,10 +22,10 @@ func (l *reign) doze() time.Duration {
 	due, some := l.s.state.NextDeadline()
 	l.s.mu.Unlock()
 	if !some {
-		return maxDoze
+		return l.s.cfg.MaxDoze
 	}
 	left := time.Duration(due-min(due, l.now())) * time.Millisecond
-	return min(max(left/dozeShare, leader.TickEvery), maxDoze)
+	return min(max(left/dozeShare, leader.TickEvery), l.s.cfg.MaxDoze)
 }
 
 // logNow returns the present log time on a leader, including the time that is in no entry yet. The caller holds mu.

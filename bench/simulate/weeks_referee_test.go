@@ -1,0 +1,203 @@
+package simulate
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// referee times every turn by the world's clock, and is the database of checkpoints. The book compares the moves with the archives.
+type referee struct {
+	turns    map[turnKey]*turn
+	order    []*turn
+	open     map[game.TableID]*turn
+	downtime time.Duration // of the whole cluster, so far
+	finished map[game.TableID]bool
+	resigned map[game.TableID]bool
+	results  map[game.PlayerID]int
+}
+
+func newReferee() referee {
+	return referee{
+		turns: map[turnKey]*turn{}, open: map[game.TableID]*turn{}, finished: map[game.TableID]bool{}, resigned: map[game.TableID]bool{},
+		results: map[game.PlayerID]int{},
+	}
+}
+
+// turnKey determines the id of a turn.started webhook.
+type turnKey struct {
+	table  game.TableID
+	seat   int
+	prompt uint64
+}
+
+type turn struct {
+	turnKey
+	player game.PlayerID
+	hand   uint32
+	moves  uint64        // that the seat had made before
+	began  time.Duration // in uptime
+	term   uint64        // of the shard then
+
+	announced, read, forgotten bool
+}
+
+// uptime is the time that counts against players.
+func (s *season) uptime() time.Duration { return s.now - s.downtime }
+
+// checkEnd checks the uptime at which a turn ends or is said to end. A message may take seconds, and a leader takes with it the time that
+// is in no log entry yet.
+func (s *season) checkEnd(t *turn, what string, end time.Duration, mayBeEarlier bool) {
+	const skew, lostWithLeader = 10 * time.Second, doze + 5*time.Second
+	var term uint64
+	for _, r := range s.groups[t.table.Shard()].replicas {
+		term = max(term, r.term)
+	}
+	if took := end - t.began; took < turnTime-skew && !mayBeEarlier || took > turnTime+skew+time.Duration(term-t.term)*lostWithLeader {
+		s.book.violate("table %v: %s of seat %d is %v after its prompt, with %d new leaders", t.table, what, t.seat, took, term-t.term)
+	}
+}
+
+func (s *season) uptimeAt(wall time.Time) time.Duration { return wall.Sub(beginning) - s.downtime }
+
+// committed looks at a shard's tables after each entry that can begin or end a turn.
+func (s *season) committed(r *replica, e logged) {
+	batch := &tablepb.Batch{}
+	if r.g.id == game.Coordinator || proto.Unmarshal(e.data, batch) != nil {
+		return
+	}
+	if !slices.ContainsFunc(batch.Commands, func(raw []byte) bool { // a change by any other command is seen late, and fails the checks
+		c := &tablepb.Command{}
+		return proto.Unmarshal(raw, c) == nil && c.Table != 0 && (c.GetCreate() != nil || c.GetMove() != nil || c.GetDeadline() != nil)
+	}) {
+		return
+	}
+	tables, err := readShard(r.snap())
+	if err != nil {
+		s.book.violate("group %d: snapshot: %v", r.g.id, err)
+	}
+	for _, m := range tables {
+		s.observe(m, e.term)
+	}
+}
+
+func (s *season) observe(m *tablepb.Table, term uint64) {
+	id := game.TableID(m.Id)
+	if s.book.tables[id] == nil && m.GameVersion == 2 {
+		s.happened["match of the new version"]++
+	}
+	if s.book.table(id); m.Voided {
+		s.book.violate("table %v is void: %s", id, m.Reason)
+	}
+	if t := s.open[id]; t != nil && m.Seats[t.seat].Prompt.GetNumber() != t.prompt {
+		s.ended(t, m)
+	}
+	for i, seat := range m.Seats {
+		key := turnKey{id, i, seat.Prompt.GetNumber()}
+		if key.prompt != 0 && s.turns[key] == nil {
+			t := &turn{turnKey: key, player: game.PlayerID(seat.Player), hand: m.Hand, moves: seat.Number, began: s.uptime(), term: term}
+			s.turns[key], s.open[id], s.order = t, t, append(s.order, t)
+		}
+		if seat.Auto || seat.Resigned != 0 && !s.resigned[id] {
+			s.book.violate("table %v: seat %d is on auto-play or has resigned without a missed deadline", id, i)
+		}
+	}
+}
+
+// ended checks how a turn has ended.
+func (s *season) ended(t *turn, m *tablepb.Table) {
+	delete(s.open, t.table)
+	seat := m.Seats[t.seat]
+	moved := seat.Number != t.moves
+	s.checkEnd(t, "the end of the turn", s.uptime(), moved)
+	switch {
+	case moved:
+	case !t.forgotten:
+		s.book.violate("table %v: player %d has missed a turn despite daily visits", t.table, t.player)
+	case (seat.Resigned != 0) != (m.Game == "strict"):
+		s.book.violate("table %v of %s: after a missed deadline, resigned is %d", t.table, m.Game, seat.Resigned)
+	case seat.Resigned != 0:
+		s.resigned[t.table] = true
+		s.happened["resignation"]++
+	default:
+		s.happened["timeout"]++
+	}
+}
+
+// listed checks the deadline of a match in which it is the player's turn.
+func (s *season) listed(player game.PlayerID, m *wirepb.Match) {
+	if t := s.open[game.TableID(m.Table)]; t != nil && t.player == player {
+		s.checkEnd(t, "the listed deadline", s.uptimeAt(time.UnixMilli(m.DeadlineUnixMs)), false)
+	}
+}
+
+// write is a transaction that may fail before or after its commit.
+func (s *season) write(commit func()) error {
+	if s.fault(s.plan.database) {
+		return errDatabase
+	}
+	if commit(); s.fault(s.plan.database) {
+		return errDatabase
+	}
+	return nil
+}
+
+func (s *season) SaveMatches(_ context.Context, _ string, _ []game.Checkpoint, turns []game.Turn) ([]game.TableID, error) {
+	return nil, s.write(func() {
+		for _, got := range turns {
+			t := s.turns[turnKey{got.Table, got.Seat, got.Prompt}]
+			switch {
+			case t == nil || t.player != got.Player || t.hand != got.Hand || got.Match != got.Table:
+				s.book.violate("a turn is announced that has not begun: %+v", got)
+			case t.announced:
+				s.happened["repeated announcement"]++
+			case s.uptime()-t.began > time.Minute:
+				s.book.violate("table %v: a turn is announced after %v", t.table, s.uptime()-t.began)
+			default:
+				t.announced = true
+				s.checkEnd(t, "the announced deadline", s.uptimeAt(got.Deadline), false)
+			}
+		}
+	})
+}
+
+func (s *season) FinishMatch(_ context.Context, _ string, r game.MatchResult) error {
+	return s.write(func() {
+		for _, p := range r.Players {
+			if !s.finished[r.Match] {
+				s.results[p]++
+			}
+		}
+		s.finished[r.Match] = true
+	})
+}
+
+func (s *season) OpenMatches(context.Context, string, game.TableID, int) ([]game.Checkpoint, error) {
+	return nil, nil // nothing is restored
+}
+
+func (s *season) Checkpoint(context.Context, string, game.TableID) (game.Checkpoint, error) {
+	return game.Checkpoint{}, game.ErrNotFound
+}
+
+// conclude checks that everything has been announced, settled and released.
+func (s *season) conclude() {
+	for _, t := range s.order {
+		if !t.announced {
+			s.book.violate("table %v: prompt %d of seat %d was never announced", t.table, t.prompt, t.seat)
+		}
+		s.book.table(t.table).ended[t.hand] = true // so the book demands it of the database
+	}
+	if want := correspondents * (firstMatches + laterMatches) / 2; len(s.book.tables) != want || len(s.finished) != want {
+		s.book.violate("%d matches have started and %d finished, want %d", len(s.book.tables), len(s.finished), want)
+	}
+	if c := s.groups[0].leader().n.coord.Counts(); c.Matches+c.MatchTickets+c.Pending > 0 {
+		s.book.violate("the coordinator still holds %+v", c)
+	}
+}

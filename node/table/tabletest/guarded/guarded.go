@@ -1,0 +1,12 @@
+// Package guarded lets tests outside node run a game as a node runs a third-party one. Only tests import it.
+package guarded
+
+import (
+	"time"
+
+	"teahouse/node/internal/guard"
+	"teahouse/pkg/game"
+)
+
+// Game wraps g, so that its tables are pinned to a version and the replicas compare their checksums.
+func Game(g game.Game) (game.Game, error) { return guard.WrapWithin(g, time.Hour) }
