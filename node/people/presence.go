@@ -39,7 +39,7 @@ func (s *Service) announce(moves []move) {
 	defer cancel()
 	friends, err := s.friendsOf(ctx, slices.Collect(maps.Keys(latest)))
 	if err != nil {
-		s.cfg.Logger.Warn("cannot notify friends of changes of presence", "players", len(latest), "error", err)
+		s.cfg.Logger.Warn("cannot notify friends of a player's presence", "players", len(latest), "error", err)
 	}
 	for player, now := range latest {
 		if len(friends[player]) > 0 {
