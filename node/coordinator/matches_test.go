@@ -93,17 +93,22 @@ func TestMatchWaitsForWindowAndShards(t *testing.T) {
 				cl.shards.refuse[id] = on
 			}
 		}
+		calls := func() int {
+			cl.shards.mu.Lock()
+			defer cl.shards.mu.Unlock()
+			return cl.shards.calls
+		}
 		cl.log.lead(r)
 		synctest.Wait()
 		a, b := r.guest(t), r.guest(t)
 		refuse(true)
 		r.joinMatch(t, a, 1)
 		r.joinMatch(t, b, 1)
-		if pass(19 * time.Second); cl.shards.calls != 0 {
+		if pass(19 * time.Second); calls() != 0 {
 			t.Fatal("ratings 1200 apart are matched before the window has widened")
 		}
-		if pass(3 * time.Second); cl.shards.calls != 6 {
-			t.Fatalf("%d creations, want one for each shard", cl.shards.calls)
+		if pass(3 * time.Second); calls() != 6 {
+			t.Fatalf("%d creations, want one for each shard", calls())
 		}
 		refuse(false)
 		pass(5 * time.Second)

@@ -407,6 +407,9 @@ func TestMatchesKeepTheirBooks(t *testing.T) {
 		w.t = rt
 		players, seen := []Result{w.one(guestAt(1)), w.one(guestAt(2))}, make(map[uint64]uint64)
 		twin, err := Restore(w.bytes())
+		if err != nil {
+			rt.Fatal(err)
+		}
 		for n := range uint64(40) {
 			i := rapid.IntRange(0, len(players)-1).Draw(rt, "player")
 			p, other := players[i], rapid.SampledFrom(players).Draw(rt, "other")
