@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Regenerates all that follows from the .proto files, with the tools that this
 # module pins: every *.pb.go, pkg/wire/PROTOCOL.md and the vectors beside it, and the
-# messages of the browser client, for which it needs npm. Run it from anywhere:
+# codes of the C# client and messages of the browser client, for which it needs npm. Run it from anywhere:
 # bash deploy/tools/generate.sh
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -20,3 +20,4 @@ buf generate --config deploy/tools/buf.yaml --template deploy/tools/buf.web.yaml
 ) >gateway/web/src/proto/code.ts
 buf build --config deploy/tools/buf.yaml -o "$bin/protocol.binpb"
 go run ./deploy/protocol --descriptors "$bin/protocol.binpb"
+awk -f deploy/tools/csharp-codes.awk pkg/wire/wirepb/envelope.proto >pkg/client/csharp/Runtime/Code.cs

@@ -1,0 +1,130 @@
+#nullable enable
+using System;
+using System.Collections.Generic;
+using System.Linq;
+
+namespace Teahouse.Engine
+{
+    /// <summary>The player's ticket, room and live table, and the numbered commands that change them.</summary>
+    internal sealed class Lobby
+    {
+        private readonly Protocol protocol;
+        private readonly List<Request> lane = new List<Request>(); // the cluster remembers only the last command, so none may overtake another
+        private ulong next; // the number of this login's next command
+        private ulong newest; // the last table, which a late room must not bind again
+        private ulong revision; // of the room
+
+        public Lobby(Protocol protocol) => this.protocol = protocol;
+
+        public ulong Table { get; private set; }
+        public ulong Ticket { get; private set; }
+        public Room? Room { get; private set; }
+
+        /// <summary>Why the ticket ended without a table, until the player queues again.</summary>
+        public RefusedException? Unqueued { get; private set; }
+
+        public void LoggedIn(LoginReply login)
+        {
+            next = 1;
+            if (Ticket != 0 && login.Ticket != Ticket && login.Table == 0) Unqueue(login.Unqueued.Ticket == Ticket ? login.Unqueued.Code : Code.Ok);
+            (Table, Ticket) = (login.Table, login.Ticket);
+            if (Table != 0) newest = Table;
+            if (login.Room == 0) Room = null;
+        }
+
+        public void Notice(JsonValue notice)
+        {
+            if (notice["matched"] is { IsNull: false } matched) Bind(matched["table"].AsUInt64());
+            if (notice["unqueued"] is { IsNull: false } ended && Ticket != 0 && ended["ticket"].AsUInt64() == Ticket && Table == 0) Unqueue(ended["code"].Code());
+            if (notice["room"] is { IsNull: false } room) Adopt(new Room(room));
+        }
+
+        public void Unbind(ulong table)
+        {
+            if (Table == table) Table = 0;
+        }
+
+        public Request Join(JsonValue request, Action<TeahouseException?, ulong> done)
+        {
+            ulong before = Table;
+            Unqueued = null;
+            return Command("queue.join", () => request, reply => (Ticket: reply["ticket"].AsUInt64(), Table: reply["table"].AsUInt64()), (doubt, error, reply) =>
+            {
+                // Another table than before means that this ticket has matched already.
+                if ((error == null || error.Code == Code.AlreadyQueued) && (Table == before || Table == 0)) (Table, Ticket, Unqueued) = (0, reply.Ticket, null);
+                if (error?.Code == Code.AtTable) Bind(reply.Table);
+                done(doubt && error?.Code is Code.AlreadyQueued or Code.AtTable ? null : error, reply.Ticket);
+            });
+        }
+
+        /// <summary>Withdraws a ticket; 0 = the one held when the command is first sent, which may be that of a join before it.</summary>
+        public Request Cancel(ulong ticket, Action<TeahouseException?> done) =>
+            Command("queue.cancel", () => JsonValue.Map(("ticket", Wire.Id(ticket != 0 ? ticket : Ticket))), reply => reply["table"].AsUInt64(), (doubt, error, table) =>
+            {
+                if (error?.Code == Code.AtTable) Bind(table);
+                if (error == null || error.Code == Code.NoTicket) Ticket = 0;
+                done(doubt && error?.Code == Code.NoTicket ? null : error);
+            });
+
+        public Request RoomCommand(string method, JsonValue request, Action<TeahouseException?, Room?> done)
+        {
+            bool correspondence = Room?.IsCorrespondence == true;
+            return Command(method, () => request, reply => reply["room"].IfSet(room => new Room(room)), (doubt, error, room) =>
+            {
+                if (room != null) Adopt(room);
+                bool repeated = (method, error?.Code) switch
+                {
+                    ("room.create" or "room.rematch", Code.InRoom) => true,
+                    ("room.enter", Code.InRoom) => room?.Number == request["code"].AsInt32(),
+                    ("room.leave", Code.NoRoom) or ("room.kick", Code.NotFound) => true,
+                    ("room.start", Code.AlreadyQueued or Code.AtTable) => true,
+                    _ => false,
+                };
+                if (doubt && repeated) error = null;
+                if (doubt && correspondence && method == "room.start" && error?.Code == Code.NoRoom)
+                {
+                    error = new OutcomeUnknownException("the room has closed; if its match has started, it is in the list", error);
+                }
+                done(error, Room);
+            });
+        }
+
+        /// <summary>
+        /// Sends a command under one number per login. Its doubt means that an attempt under an earlier login may have had an effect,
+        /// which this reply does not show.
+        /// </summary>
+        private Request Command<T>(string method, Func<JsonValue> build, Func<JsonValue, T> read, Action<bool, TeahouseException?, T> done)
+        {
+            var request = new Request<T>(protocol, method, 0, read) { Lane = lane };
+            var (generation, doubt, payload) = (0, false, (JsonValue?)null);
+            request.Payload = () =>
+            {
+                if (generation == protocol.Generation) return payload!;
+                (generation, doubt) = (protocol.Generation, request.Doubts > 0);
+                return payload = (payload ?? build()).With("number", Wire.Id(next++));
+            };
+            // The player stays bound from the end of a round until the table releases its seats.
+            if (method is "queue.join" or "room.ready" or "room.start") request.Ready = () => request.Sent || protocol.Seats.Find(Table)?.AwaitsRelease != true;
+            request.Done = (error, reply) => done(doubt, error, reply);
+            return request.Start();
+        }
+
+        /// <summary>Adopts a room unless a newer one is known. It may bring a ticket or a table whose own notice was lost.</summary>
+        private void Adopt(Room room)
+        {
+            if (room.Revision < revision) return;
+            (revision, Room) = (room.Revision, room.Number == 0 ? null : room);
+            if (room.IsCorrespondence) return;
+            if (room.Ticket != 0 && Ticket == 0 && Table == 0) (Ticket, Unqueued) = (room.Ticket, null);
+            if (room.Table != 0 && room.Table != newest && room.Members.Any(member => member.Player == protocol.Player && member.IsPlaying)) Bind(room.Table);
+        }
+
+        private void Bind(ulong table)
+        {
+            (Table, newest, Ticket, Unqueued) = (table, table, 0, null);
+            protocol.Changed();
+        }
+
+        private void Unqueue(Code why) => (Ticket, Unqueued) = (0, new RefusedException(why, "the ticket has ended without a table"));
+    }
+}

@@ -1,0 +1,218 @@
+#nullable enable
+using System;
+using System.Collections.Generic;
+using System.Linq;
+
+namespace Teahouse
+{
+    /// <summary>A table as the player sees it at one moment. It never changes; each event produces a new one.</summary>
+    public sealed class Table
+    {
+        private readonly Func<double> clock;
+        private bool json;
+
+        internal Table(ulong id, Func<double> clock) => (Id, this.clock) = (id, clock);
+
+        /// <summary>The table's id.</summary>
+        public ulong Id { get; }
+
+        /// <summary>The id of its correspondence match; 0 at a live table.</summary>
+        public ulong Match { get; private set; }
+
+        /// <summary>The game's name.</summary>
+        public string Game { get; private set; } = "";
+
+        /// <summary>The complete rule set.</summary>
+        public JsonValue Rules { get; private set; } = JsonValue.Null;
+
+        /// <summary>The player's own seat, from 0.</summary>
+        public int Seat { get; private set; }
+
+        /// <summary>All seats.</summary>
+        public IReadOnlyList<SeatInfo> Seats { get; private set; } = Array.Empty<SeatInfo>();
+
+        /// <summary>The current hand, from 1; 0 before the first deal.</summary>
+        public int Hand { get; private set; }
+
+        /// <summary>The number of hands in the round.</summary>
+        public int Hands { get; private set; }
+
+        /// <summary>The scores of the finished hands, by seat.</summary>
+        public IReadOnlyList<long> Totals { get; private set; } = Array.Empty<long>();
+
+        /// <summary>The seat's view of a JSON game, or JSON null before the deal. For a protobuf game, use <see cref="TeahouseClient.EventReceived"/>.</summary>
+        public JsonValue View { get; private set; } = JsonValue.Null;
+
+        /// <summary>The player's open prompt, or null.</summary>
+        public Prompt? Prompt { get; private set; }
+
+        /// <summary>What the table waits for, or null.</summary>
+        public Turn? Turn { get; private set; }
+
+        /// <summary>A correspondence match waits for its game's script, and its clocks stand still.</summary>
+        public bool IsPaused { get; private set; }
+
+        /// <summary>The time to which the match was restored, losing any later moves; null if it was not, or the player had moved again before opening it.</summary>
+        public DateTimeOffset? RestoredAt { get; private set; }
+
+        /// <summary>The round has ended, or it continues without this player, who has resigned.</summary>
+        public bool IsOver { get; private set; }
+
+        /// <summary>Why the round ended.</summary>
+        public Ending Ending { get; private set; }
+
+        /// <summary>Why the round was voided, as plain text; may be empty.</summary>
+        public string Reason { get; private set; } = "";
+
+        /// <summary>The final places by seat, where 1 is best; empty unless the round has a result.</summary>
+        public IReadOnlyList<int> Places { get; private set; } = Array.Empty<int>();
+
+        /// <summary>The game's final public view, if it has one. A protobuf game's is a base64 string.</summary>
+        public JsonValue FinalView { get; private set; } = JsonValue.Null;
+
+        internal bool IsReleased { get; private set; }
+
+        /// <summary>The last hand to whose seed the table has committed.</summary>
+        internal int Committed { get; private set; }
+
+        internal Table FromSnapshot(JsonValue view, double at)
+        {
+            var table = new Table(Id, clock);
+            table.Load(view, at);
+            return table;
+        }
+
+        internal Table After(JsonValue tableEvent, int seat, ulong number, double at)
+        {
+            var table = (Table)MemberwiseClone();
+            table.Seat = seat;
+            foreach (var member in tableEvent.Members)
+            {
+                if (!member.Value.IsNull || member.Key == "game") table.Apply(member.Key, member.Value, number, at);
+            }
+            table.Turn = tableEvent["turn"].IfSet(turn => table.ReadTurn(turn, at)) ?? table.Turn;
+            return table;
+        }
+
+        private void Load(JsonValue view, double at)
+        {
+            Open(view["opened"]);
+            (Seat, Hand, Committed) = (view["seat"].AsInt32(), view["hand"].AsInt32(), view["committed"]["hand"].AsInt32());
+            (IsPaused, RestoredAt) = (view["paused"].AsBool(), view["restoredUnixMs"].Time());
+            for (int i = 0; i < Seats.Count; i++)
+            {
+                bool Flag(string name) => view[name].Items.ElementAtOrDefault(i)?.AsBool() ?? false;
+                (Seats[i].IsConnected, Seats[i].IsAutoPlaying, Seats[i].HasResigned) = (Flag("here"), Flag("autoPlay"), Flag("resigned"));
+            }
+            ReadTotals(view);
+            if (json) View = view["game"].Payload(json);
+            Prompt = view["prompt"].IfSet(open => ReadPrompt(open["prompt"], open["number"].AsUInt64(), at));
+            Turn = view["turn"].IfSet(turn => ReadTurn(turn, at));
+            if (view["roundEnded"].AsBool()) End(view, view["finalView"]);
+            if (view["released"].AsBool()) IsOver = IsReleased = true;
+        }
+
+        private void Apply(string kind, JsonValue body, ulong number, double at)
+        {
+            switch (kind)
+            {
+                case "opened":
+                    Open(body);
+                    break;
+                case "committed":
+                    Committed = body["hand"].AsInt32();
+                    break;
+                case "handStarted":
+                    (Hand, Prompt) = (body["hand"].AsInt32(), null);
+                    break;
+                case "game" when json: // its prompts stay open across views
+                    View = body.Payload(json);
+                    break;
+                case "game":
+                    (Prompt, Turn) = (null, null);
+                    break;
+                case "prompt":
+                    Prompt = ReadPrompt(body, number, at);
+                    break;
+                case "closed" when body["prompt"].AsUInt64() == Prompt?.Number:
+                    Prompt = null;
+                    break;
+                case "prolonged" when body["prompt"].AsUInt64() == Prompt?.Number:
+                    Prompt = Prompt!.With(ReadTime(body, at));
+                    break;
+                case "prolonged" when body["prompt"].AsUInt64() == 0 && Turn != null:
+                    Turn = new Turn(Turn.Seats, ReadTime(body, at), Turn.Clocks, Turn.Phase);
+                    break;
+                case "paused":
+                    IsPaused = !body["over"].AsBool();
+                    (Prompt, Turn) = (Prompt?.With(Prompt.Time?.Pause(IsPaused, at)), Turn?.Pause(IsPaused, at));
+                    break;
+                case "seatChanged":
+                    Change(body).IsConnected = body["here"].AsBool();
+                    break;
+                case "autoPlay":
+                    Change(body).IsAutoPlaying = body["on"].AsBool();
+                    break;
+                case "resigned":
+                    Change(body).HasResigned = true;
+                    if (body["seat"].AsInt32() == Seat) Prompt = null;
+                    break;
+                case "handEnded":
+                    ReadTotals(body);
+                    (Prompt, Turn) = (null, null);
+                    break;
+                case "roundEnded":
+                    ReadTotals(body);
+                    End(body, body["view"]);
+                    break;
+                case "released":
+                    (IsOver, IsReleased, Prompt) = (true, true, null);
+                    break;
+            }
+        }
+
+        private void Open(JsonValue opened)
+        {
+            (Game, Match, Hands) = (opened["game"].AsString(), opened["match"].AsUInt64(), opened["hands"].AsInt32());
+            (json, Rules) = (opened["json"].AsBool(), opened["rules"]);
+            Seats = opened["seats"].Each(seat => new SeatInfo(seat));
+            Totals = new long[Seats.Count];
+        }
+
+        private void End(JsonValue result, JsonValue view)
+        {
+            (IsOver, Prompt, Turn) = (true, null, null);
+            Ending = result["voided"].AsBool() ? Ending.Voided : result["ending"].Enum(Ending.Unspecified, "ENDING");
+            (Reason, FinalView, Places) = (result["reason"].AsString(), view.Payload(json), result["places"].Ints());
+            if (Places.Count == 0 && Ending != Ending.Voided) Places = Totals.Select(own => 1 + Totals.Count(other => other > own)).ToArray();
+        }
+
+        private void ReadTotals(JsonValue message)
+        {
+            if (message["totals"].Items.Count > 0) Totals = message["totals"].Each(total => total.AsInt64());
+        }
+
+        /// <summary>Replaces the seat that a message names with a copy, and returns that.</summary>
+        private SeatInfo Change(JsonValue message)
+        {
+            int index = message["seat"].AsInt32();
+            var seats = Seats.ToArray();
+            if (index < 0 || index >= seats.Length) throw new FormatException("the table has no such seat");
+            Seats = seats;
+            return seats[index] = seats[index].Copy();
+        }
+
+        private Prompt ReadPrompt(JsonValue prompt, ulong number, double at) =>
+            new Prompt(Id, number, prompt["game"].Payload(json), prompt["optional"].AsBool(), ReadTime(prompt, at));
+
+        private Turn ReadTurn(JsonValue turn, double at) => new Turn(
+            turn["seats"].Ints(),
+            ReadTime(turn, at),
+            turn["clocks"].Each(seat => new Countdown(clock, seat["limitMs"].Ms(), seat["reserveMs"].Ms(), at, seat["running"].AsBool(), IsPaused)),
+            Start(turn["phaseMs"].Ms(), 0, at));
+
+        private Countdown? ReadTime(JsonValue message, double at) => Start(message["limitMs"].Ms(), message["reserveMs"].Ms(), at);
+
+        private Countdown? Start(double limit, double reserve, double at) => limit + reserve > 0 ? new Countdown(clock, limit, reserve, at, true, IsPaused) : null;
+    }
+}

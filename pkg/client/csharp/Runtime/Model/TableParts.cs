@@ -1,0 +1,101 @@
+#nullable enable
+using System.Collections.Generic;
+
+namespace Teahouse
+{
+    /// <summary>Why a round ended.</summary>
+    public enum Ending
+    {
+        /// <summary>The round is open, or the table does not say.</summary>
+        Unspecified,
+        /// <summary>It was played to its end.</summary>
+        Played,
+        /// <summary>A seat ran out of time.</summary>
+        Timeout,
+        /// <summary>A seat resigned.</summary>
+        Resignation,
+        /// <summary>It was aborted.</summary>
+        Voided,
+    }
+
+    /// <summary>A request for the player to move.</summary>
+    public sealed class Prompt
+    {
+        internal Prompt(ulong table, ulong number, JsonValue game, bool optional, Countdown? time)
+        {
+            (TableId, Number, Game, IsOptional, Time) = (table, number, game, optional, time);
+            Moves = (game.Kind == JsonKind.Map ? game["moves"] : JsonValue.Null).Items;
+        }
+
+        /// <summary>The table that asks.</summary>
+        public ulong TableId { get; }
+
+        /// <summary>Identifies the prompt at its table.</summary>
+        public ulong Number { get; }
+
+        /// <summary>The legal moves, if the game lists them.</summary>
+        public IReadOnlyList<JsonValue> Moves { get; }
+
+        /// <summary>The game's whole prompt. A protobuf game's is a base64 string.</summary>
+        public JsonValue Game { get; }
+
+        /// <summary>The player may move but need not.</summary>
+        public bool IsOptional { get; }
+
+        /// <summary>The time to answer; null without a limit.</summary>
+        public Countdown? Time { get; }
+
+        internal Prompt With(Countdown? time) => new Prompt(TableId, Number, Game, IsOptional, time);
+    }
+
+    /// <summary>The player or bot in a seat.</summary>
+    public sealed class SeatInfo
+    {
+        internal SeatInfo(JsonValue seat)
+        {
+            (Player, Name, Rating, Team) = (seat["player"].AsUInt64(), seat["name"].AsString(), seat["rating"].AsInt64(), seat["team"].AsInt32());
+            IsConnected = Player == 0;
+        }
+
+        /// <summary>The player's id; 0 for a bot.</summary>
+        public ulong Player { get; }
+
+        /// <summary>The name, as plain text.</summary>
+        public string Name { get; }
+
+        /// <summary>The rating; 0 if unknown.</summary>
+        public long Rating { get; }
+
+        /// <summary>The team, from 1; 0 if the game has none.</summary>
+        public int Team { get; }
+
+        /// <summary>At a <see cref="Table"/>: whether the player is connected.</summary>
+        public bool IsConnected { get; internal set; }
+
+        /// <summary>At a <see cref="Table"/>: whether a bot moves for the player.</summary>
+        public bool IsAutoPlaying { get; internal set; }
+
+        /// <summary>At a <see cref="Table"/>: whether the player has resigned.</summary>
+        public bool HasResigned { get; internal set; }
+
+        internal SeatInfo Copy() => (SeatInfo)MemberwiseClone();
+    }
+
+    /// <summary>One event of a table's stream, or a snapshot that replaces all earlier state.</summary>
+    public sealed class TableEvent
+    {
+        internal TableEvent(Table table, ulong number, bool snapshot, JsonValue payload) => (Table, Number, IsSnapshot, Payload) = (table, number, snapshot, payload);
+
+        /// <summary>The table after this event.</summary>
+        public Table Table { get; }
+
+        /// <summary>The position in the seat's stream, from 1.</summary>
+        public ulong Number { get; }
+
+        /// <summary>Whether this is a snapshot.</summary>
+        public bool IsSnapshot { get; }
+
+        /// <summary>The protocol's TableEvent, or for a snapshot its TableView.</summary>
+        public JsonValue Payload { get; }
+    }
+}

@@ -1,0 +1,75 @@
+#nullable enable
+using System;
+using System.Linq;
+using System.Threading;
+using System.Threading.Tasks;
+
+namespace Teahouse
+{
+    // Correspondence matches.
+    public sealed partial class TeahouseClient
+    {
+        /// <summary>A correspondence match or ticket has changed. After a reconnect, or a notice named <c>missed</c>, list the matches again.</summary>
+        public event EventHandler<MatchChange>? MatchChanged;
+
+        /// <summary>Lists the player's correspondence matches, unseen results and tickets.</summary>
+        public Task<MatchList> ListMatchesAsync(CancellationToken cancellationToken = default) => Call("match.list", Wire.Empty, reply => new MatchList(reply), cancellationToken);
+
+        /// <summary>Joins a correspondence queue and returns the ticket, which outlives the session.</summary>
+        public Task<ulong> JoinMatchAsync(QueueRequest queue, CancellationToken cancellationToken = default)
+        {
+            if (Required(queue, nameof(queue)).Stake > 1) throw new ArgumentException("a correspondence match has no stake", nameof(queue));
+            var request = JsonValue.Map(("key", Wire.Id(RandomId())), ("queue", queue.Queue), ("mode", queue.Mode), ("hands", queue.Hands));
+            return Call("match.join", request, reply => reply["ticket"].AsUInt64(), cancellationToken);
+        }
+
+        /// <summary>Withdraws a correspondence ticket.</summary>
+        /// <exception cref="RefusedException"><see cref="Code.NoTicket"/> if it has matched or ended, possibly by this call before a reconnect. The list shows which.</exception>
+        public Task CancelMatchTicketAsync(ulong ticket, CancellationToken cancellationToken = default) =>
+            Call("match.cancel", JsonValue.Map(("ticket", Wire.Id(ticket))), _ => true, cancellationToken);
+
+        /// <summary>
+        /// Makes a match the client's <see cref="Table"/>, and returns its current state. It is then played like a live table.
+        /// A client follows one table at a time, so the player counts as disconnected from any other.
+        /// </summary>
+        /// <exception cref="RefusedException"><see cref="Code.NotFound"/>, <see cref="Code.TableGone"/> if it has finished, or <see cref="Code.TableUnavailable"/> during a restore.</exception>
+        public Task<Table> OpenMatchAsync(ulong match, CancellationToken cancellationToken = default) => Ask<Table>((protocol, done) =>
+        {
+            TableFeed? feed = null;
+            // The list has the match's table, which changes in a restore.
+            var listing = protocol.Call("match.list", 0, Wire.Empty, true, reply => new MatchList(reply).Matches.FirstOrDefault(entry => entry.Id == match), (error, entry) =>
+            {
+                if (error != null) done(error, null!);
+                else if (entry == null) done(new RefusedException(Code.NotFound, "the player has no such match"), null!);
+                else if (entry.State == MatchState.Finished) done(new RefusedException(Code.TableGone, "the match has finished"), null!);
+                else if (entry.Table == 0) done(new RefusedException(Code.TableUnavailable, "the match is being restored"), null!);
+                else
+                {
+                    feed = Sit(protocol, entry.Table);
+                    feed.Seat.Match = match;
+                    feed.Waiting += done;
+                }
+            });
+            return () =>
+            {
+                listing.Cancel();
+                if (feed != null && (feed.Waiting -= done) == null && feed.Shown == null) protocol.Seats.Detach(feed.Seat);
+            };
+        }, cancellationToken);
+
+        /// <summary>Stops following the open match, and returns to the player's live table if there is one. A move that was sent is still resent.</summary>
+        public void CloseMatch() => driver.Do(() =>
+        {
+            if (driver.Session?.Protocol is not { } protocol) return;
+            foreach (var feed in feeds.FindAll(feed => feed.Seat.Id != followed)) protocol.Seats.Detach(feed.Seat);
+        });
+
+        /// <summary>Returns the final state of a finished match whose result is unseen.</summary>
+        public Task<Table> GetMatchResultAsync(ulong match, CancellationToken cancellationToken = default) =>
+            Call("match.result", JsonValue.Map(("id", Wire.Id(match))), reply => new Table(match, driver.Clock.Now).FromSnapshot(reply["view"], 0), cancellationToken);
+
+        /// <summary>Removes a finished match from the player's list.</summary>
+        public Task MarkMatchSeenAsync(ulong match, CancellationToken cancellationToken = default) =>
+            Call("match.seen", JsonValue.Map(("id", Wire.Id(match))), _ => true, cancellationToken);
+    }
+}

@@ -1,0 +1,151 @@
+#nullable enable
+using System;
+using System.Collections.Generic;
+using System.Threading;
+using System.Threading.Tasks;
+using Teahouse.Engine;
+
+namespace Teahouse
+{
+    // The table's events, and moves.
+    public sealed partial class TeahouseClient
+    {
+        private readonly List<TableFeed> feeds = new List<TableFeed>(); // more than one only during a switch
+        private ulong followed; // the last live table that the client attached to by itself
+        private bool tablesClosed; // with their session, which Table does not show yet
+
+        /// <summary>Raised for each event of the table, once and in order, including those fetched after a reconnect.</summary>
+        public event EventHandler<TableEvent>? EventReceived;
+
+        /// <summary><see cref="Table"/> has changed. While the client catches up, only the last state is reported.</summary>
+        public event EventHandler<Table?>? TableChanged;
+
+        /// <summary>The seat's view has changed. While the client catches up, only the last view is reported.</summary>
+        public event EventHandler<Table>? ViewChanged;
+
+        /// <summary>The player may move. An open prompt is reported once, even across reconnects.</summary>
+        public event EventHandler<Prompt>? Prompted;
+
+        /// <summary>The round is over for this player. The client leaves the table by itself.</summary>
+        public event EventHandler<Table>? RoundEnded;
+
+        /// <summary>The table's events have stopped without a result. If it had a correspondence match, open that again.</summary>
+        public event EventHandler<TeahouseException>? TableLost;
+
+        /// <summary>The table that the client follows, or null. A finished one stays until the next.</summary>
+        public Table? Table { get; private set; }
+
+        /// <summary>Answers a prompt. The move is resent until its outcome is known, and counts once. Returns false if the prompt closed first.</summary>
+        /// <exception cref="RefusedException">The game rejected the move. The prompt stays open.</exception>
+        public Task<bool> MoveAsync(Prompt prompt, JsonValue move, CancellationToken cancellationToken = default) =>
+            Answer(prompt, "move", Required(move, nameof(move)), cancellationToken);
+
+        /// <summary>Is <see cref="MoveAsync"/> for a protobuf game, such as mahjong or gomoku.</summary>
+        public Task<bool> MoveBinaryAsync(Prompt prompt, byte[] move, CancellationToken cancellationToken = default) =>
+            Answer(prompt, "moveBase64", Convert.ToBase64String(Required(move, nameof(move))), cancellationToken);
+
+        /// <summary>Gives up the round or match at <see cref="Table"/>. <see cref="RoundEnded"/> follows.</summary>
+        public Task ResignAsync(CancellationToken cancellationToken = default) => Move(Table?.Id ?? 0, JsonValue.Map(("resign", true)), cancellationToken);
+
+        /// <summary>Lets a bot move for the player at <see cref="Table"/>, or stops that.</summary>
+        public Task SetAutoPlayAsync(bool on, CancellationToken cancellationToken = default) =>
+            Move(Table?.Id ?? 0, JsonValue.Map(("autoPlay", on ? "AUTO_ON" : "AUTO_OFF")), cancellationToken);
+
+        /// <summary>Tells <see cref="Table"/> that its next hand need not wait for this player.</summary>
+        public Task SkipPauseAsync(CancellationToken cancellationToken = default) => Move(Table?.Id ?? 0, JsonValue.Map(("ready", Table?.Hand + 1 ?? 0)), cancellationToken);
+
+        private Task<bool> Answer(Prompt prompt, string field, JsonValue move, CancellationToken cancellationToken) =>
+            Move(Required(prompt, nameof(prompt)).TableId, JsonValue.Map(("prompt", Wire.Id(prompt.Number)), (field, move)), cancellationToken);
+
+        private Task<bool> Move(ulong table, JsonValue request, CancellationToken cancellationToken) => Ask<bool>((protocol, done) =>
+        {
+            void Report(TeahouseException? error) => done(error?.Code == Code.PromptGone ? null : error, error == null);
+            if (protocol.Seats.Find(table) is Seat seat) return seat.Move(request, (error, _) => Report(error)).Cancel;
+            bool over = Table?.Id == table && Table.IsOver;
+            Report(over ? new RefusedException(Code.PromptGone, "") : new RefusedException(Code.NotSeated, "the client is not at this table"));
+            return null;
+        }, cancellationToken);
+
+        private TableFeed Sit(Protocol protocol, ulong table)
+        {
+            var seat = protocol.Seats.Use(table);
+            var feed = feeds.Find(other => other.Seat == seat) ?? new TableFeed(seat);
+            feeds.Remove(feed);
+            feeds.Add(feed);
+            return feed;
+        }
+
+        /// <summary>Raises what follows from the next event. The others stay in the engine's bounded buffer until the game has seen it.</summary>
+        private void ShowTables(Protocol? protocol)
+        {
+            if (protocol == null) return;
+            foreach (var feed in feeds.ToArray())
+            {
+                var next = feed.Seat.Receive();
+                if (next != null)
+                {
+                    feed.Last = next;
+                    Raise(() => EventReceived?.Invoke(this, next));
+                }
+                var current = feed.Last is { } last && last.Number >= feed.Seat.Newest ? last.Table : null;
+                if (current != null && current != feed.Shown) Show(feed, current);
+                if (next != null) return;
+                if (protocol.Error != null) feed.Release(protocol.Error);
+                else if (feed.Seat.Error != null) Remove(feed, feed.Seat.Error);
+                else if (current != null) ShowPrompt(feed, current);
+            }
+            // A new live table takes over from an open match, because its clock runs.
+            ulong live = protocol.Lobby.Table;
+            if (live != 0 && protocol.Error == null && (live != followed || protocol.Seats.Current == null)) Sit(protocol, followed = live);
+        }
+
+        private void Show(TableFeed feed, Table table)
+        {
+            var before = feed.Shown;
+            Table = feed.Shown = table;
+            Raise(() => TableChanged?.Invoke(this, table));
+            if (table.View != (before?.View ?? JsonValue.Null)) Raise(() => ViewChanged?.Invoke(this, table));
+            if (table.IsOver && before?.IsOver != true) Raise(() => RoundEnded?.Invoke(this, table));
+            if (table.IsReleased && before?.IsReleased != true)
+            {
+                feed.Release(null);
+                feed.Seat.Leave(_ => { });
+            }
+            // The deal waits for each seat's nonce, which keeps the table from choosing it alone. A refusal means that it came too late.
+            if (table.Committed > Math.Max(table.Hand, before?.Committed ?? 0) && !table.IsOver)
+            {
+                feed.Seat.Move(JsonValue.Map(("hand", table.Committed), ("nonce", Convert.ToBase64String(RandomBytes(16)))), (_, _) => { });
+            }
+        }
+
+        private void ShowPrompt(TableFeed feed, Table table)
+        {
+            if (!feed.Seat.Attached) return; // the prompt may have closed meanwhile
+            feed.Release(null);
+            if (table.Prompt is not Prompt prompt || prompt.Number == feed.Prompted) return;
+            feed.Prompted = prompt.Number;
+            Raise(() => Prompted?.Invoke(this, prompt));
+        }
+
+        private void Remove(TableFeed feed, TeahouseException why)
+        {
+            feeds.Remove(feed);
+            bool over = feed.Shown?.IsOver == true;
+            if (!over && Table == feed.Shown) ClearTable();
+            if (!feed.Release(why) && !feed.Seat.Quit && !over) Raise(() => TableLost?.Invoke(this, why));
+        }
+
+        private void ClearTable()
+        {
+            if (Table != null) Raise(() => TableChanged?.Invoke(this, null));
+            (Table, tablesClosed) = (null, false);
+        }
+
+        private void CloseTables(TeahouseException why)
+        {
+            feeds.ForEach(feed => feed.Release(why));
+            feeds.Clear();
+            (followed, tablesClosed) = (0, true);
+        }
+    }
+}

@@ -1,0 +1,175 @@
+using System.Linq;
+using System.Threading;
+using static Teahouse.Tests.Check;
+using static Teahouse.Tests.Rig;
+
+namespace Teahouse.Tests
+{
+    internal static class TableTests
+    {
+        private const string List = "{'matches':[{'id':'20','table':'21','state':'OPEN'}]}";
+
+        public static void CatchingUpReportsOnlyThePresent()
+        {
+            using var rig = Online(",'table':'9'");
+            string numbers = "";
+            rig.Client.EventReceived += (_, e) => numbers += e.Number;
+            rig.Reply("table.attach", "{'seat':1,'nextNumber':'2','lastEvent':'6'}");
+            rig.Events(Opened, "{'game':{'n':1}}", "{'prompt':{}}", "{'closed':{'prompt':'3'}}", "{'game':'WzJd'}", "{'prompt':{'game':{'moves':[4,5]}}}");
+            rig.Expect("view:[2] prompt:6");
+            Equal(("123456", 1, 5), (numbers, rig.Client.Table.Seat, rig.Client.Table.Prompt.Moves[1].AsInt32()));
+            rig.Push(9, 50, $"{{'opened':{Json(Opened)["opened"]},'game':{{'n':3}},'prompt':{{'number':'6','prompt':{{}}}},'here':[false,true]}}", "SNAPSHOT");
+            rig.Expect("view:{'n':3}");
+        }
+
+        public static void MoveResults()
+        {
+            using var rig = Seated();
+            rig.Events("{'prompt':{}}");
+            var prompt = rig.Client.Table.Prompt;
+            var illegal = rig.Client.MoveAsync(prompt, 11);
+            rig.Reply("table.move", "null", "NOT_OFFERED");
+            Failed<RefusedException>(Code.NotOffered, illegal);
+            var late = rig.Client.MoveAsync(prompt, JsonValue.Null);
+            Equal("{'prompt':'2','move':null,'number':'1'}", rig.Call("table.move")["payload"].ToString().Replace('"', '\''));
+            rig.Reply("table.move", "null", "PROMPT_GONE");
+            That(!Result(late), "the prompt had closed");
+            using var cancel = new CancellationTokenSource();
+            var canceled = rig.Client.MoveAsync(prompt, 1, cancel.Token);
+            cancel.Cancel();
+            var next = rig.Client.MoveAsync(prompt, 2);
+            rig.Reply("table.attach", "{'nextNumber':'2','lastEvent':'2'}");
+            rig.Reply("table.move");
+            That(canceled.IsCanceled && Result(next) && rig.Call("table.move")["payload"]["number"].AsInt32() == 2, "the canceled move had counted");
+        }
+
+        public static void ClocksFollowTheGateway()
+        {
+            const long Now = 1_800_000_000_000, Day = 86_400_000;
+            using var rig = Seated();
+            rig.Say($"{{'pong':{{'nonce':'1','timeMs':{Now}}}}}");
+            rig.Push(9, 2, $"{{'prompt':{{'limitMs':{3 * Day},'reserveMs':9000}},'turn':{{'seats':[0],'phaseMs':{3 * Day},'clocks':[{{'limitMs':{2 * Day},'reserveMs':9000,'running':true}},{{'reserveMs':7000}}]}}}}", timeMs: Now - 2 * Day);
+            rig.Pass(1000);
+            var table = rig.Client.Table;
+            Items($"{Day - 1000} 9000 0 8000 7000 {Day - 1000}", new[] { table.Prompt.Time.Limit, table.Prompt.Time.Reserve, table.Turn.Clocks[0].Limit, table.Turn.Clocks[0].Reserve, table.Turn.Clocks[1].Total, table.Turn.Phase.Total }.Select(time => time.TotalMilliseconds));
+            That(table.Turn.Time == null && !table.Turn.Clocks[1].IsRunning, "a turn without a limit");
+            rig.Push(9, 3, "{'prolonged':{'prompt':'2','limitMs':5000}}");
+            rig.Push(9, 4, "{'paused':{}}");
+            rig.Pass(1000);
+            rig.Push(9, 5, "{'paused':{'over':true}}");
+            rig.Pass(500);
+            Items("4500 7500", new[] { rig.Client.Table.Prompt.Time, rig.Client.Table.Turn.Clocks[0] }.Select(clock => clock.Total.TotalMilliseconds));
+            rig.Expect("prompt:2");
+        }
+
+        public static void JoinWaitsForTheReleaseAndTheClientLeaves()
+        {
+            using var rig = Seated();
+            rig.Events("{'committed':{'hand':1}}", "{'seatChanged':{'here':true}}");
+            Equal(16, rig.Call("table.move")["payload"]["nonce"].AsBytes().Length);
+            rig.Reply("table.move");
+            rig.Events("{'roundEnded':{'totals':['-1','1'],'ending':'ENDING_PLAYED','view':'eyJhIjoxfQ=='}}");
+            rig.Client.JoinQueueAsync("quiz");
+            Items("auth.guest table.attach table.move", rig.Calls.Select(call => call["method"].AsString()));
+            rig.Events("{'released':{}}");
+            rig.Reply("table.leave");
+            rig.Reply("queue.join", "{'ticket':'3'}");
+            rig.Expect("over:Played");
+            Items("2 1", rig.Client.Table.Places);
+            Equal((1, 3UL, 0UL), (rig.Client.Table.FinalView["a"].AsInt32(), rig.Client.Ticket, rig.Client.LiveTable));
+            rig.Client.Unqueued += (_, code) => rig.Log.Add($"unqueued:{code}");
+            rig.Notice("{'unqueued':{'ticket':'3','code':'QUEUE_CLOSED'}}");
+            rig.Expect("unqueued:QueueClosed");
+        }
+
+        public static void MalformedEventIsFetchedAgain()
+        {
+            using var rig = Seated();
+            rig.Push(9, 2, "{'game':{'n':1},'turn':{'seats':'x'}}");
+            rig.Accept(",'table':'9'");
+            Equal(1, rig.Call("table.attach")["payload"]["lastEvent"].AsInt32());
+            rig.Reply("table.attach", "{'lastEvent':'2'}");
+            rig.Push(9, 2, "{'game':{'n':2}}");
+            rig.Notice("{'detached':{'table':'9','code':'TABLE_GONE'}}");
+            rig.Expect("ProtocolException Reconnecting Online view:{'n':2} lost:TableGone");
+            That(rig.Client.Table == null, "the table is gone");
+        }
+
+        public static void StalledGameFetchesLargeEventsLater()
+        {
+            using var rig = Seated();
+            for (int i = 2; i < 40; i++) rig.Socket.Say($"{{'push':{{'kind':'EVENT','table':9,'number':{i},'payload':{{'later':'{new string('x', 1 << 19)}'}}}}}}");
+            rig.Pass(0);
+            Equal(17, rig.Call("table.attach")["payload"]["lastEvent"].AsInt32(), "8 MiB were kept");
+        }
+
+        public static void SwitchesBetweenMatchAndLiveTable()
+        {
+            using var rig = Seated();
+            var open = rig.Client.OpenMatchAsync(20);
+            rig.Reply("match.list", List);
+            rig.Reply("table.attach", "{'nextNumber':'1','lastEvent':'2','match':'20'}");
+            rig.Push(21, 1, "{'opened':{'match':'20'}}");
+            That(!open.IsCompleted, "it is catching up");
+            rig.Push(21, 2, "{'prompt':{}}");
+            Equal((20UL, 2UL, 9UL), (Result(open).Match, rig.Client.Table.Prompt.Number, rig.Client.LiveTable));
+            rig.Socket.Listener.OnClose(null);
+            rig.Accept(",'table':'9'");
+            Items("21", rig.Calls.Skip(1).Select(call => call["table"].AsInt32()));
+            rig.Client.CloseMatch();
+            rig.Pass(0);
+            Equal((21, 9), (rig.Call("table.detach")["table"].AsInt32(), rig.Call("table.attach")["table"].AsInt32()));
+            rig.Expect("prompt:2 ConnectionException Reconnecting Online");
+        }
+
+        public static void OpeningAMatchNeverHangs()
+        {
+            using var rig = Online();
+            var open = rig.Client.OpenMatchAsync(20);
+            rig.Reply("match.list", List);
+            rig.Reply("table.attach", "null", "NOT_SEATED");
+            Failed<RefusedException>(Code.NotSeated, open);
+
+            open = rig.Client.OpenMatchAsync(20);
+            rig.Reply("match.list", List);
+            rig.Reply("table.attach", "null", "TABLE_UNAVAILABLE");
+            rig.Reply("match.list", List.Replace("21", "22"));
+            Failed<RefusedException>(Code.TableGone, open);
+
+            open = rig.Client.OpenMatchAsync(20);
+            rig.Reply("match.list", List);
+            for (int i = 0; i < 3; i++)
+            {
+                rig.Reply("table.attach", "{'lastEvent':'1'}");
+                rig.Push(21, 1, "{'opened':7}");
+                rig.Accept();
+            }
+            Failed<ProtocolException>(Code.BadFrame, open);
+
+            open = rig.Client.OpenMatchAsync(20);
+            rig.Reply("match.list", List);
+            rig.Say("{'bye':{'code':'SUPERSEDED'}}");
+            Failed<RefusedException>(Code.Superseded, open);
+        }
+
+        public static void RoomCommandsInDoubt()
+        {
+            using var rig = Online();
+            const string Room = "{'room':{'code':42,'revision':'2','play':{'correspondence':true},'ticket':'5'}}";
+            var created = rig.Client.CreateRoomAsync(new RoomSettings { Game = "quiz", Correspondence = true });
+            rig.Socket.Listener.OnClose(null);
+            rig.Accept(",'room':42");
+            rig.Reply("room.create", Room, "IN_ROOM");
+            rig.Notice("{'room':{'code':41,'revision':'1'}}");
+            Equal(("000042", "000042", 0UL), (Result(created).Code, rig.Client.Room.Code, rig.Client.Ticket));
+            var again = rig.Client.CreateRoomAsync(new RoomSettings());
+            rig.Reply("room.create", Room, "IN_ROOM");
+            Failed<RefusedException>(Code.InRoom, again);
+            var started = rig.Client.StartRoomAsync();
+            rig.Socket.Listener.OnClose(null);
+            rig.Accept();
+            rig.Reply("room.start", "null", "NO_ROOM");
+            Failed<OutcomeUnknownException>(Code.OutcomeUnknown, started);
+        }
+    }
+}
