@@ -76,7 +76,7 @@ func testTurnsAndResults(t *testing.T, p *venue) {
 	id := uint64(opened.Table)
 
 	var event any
-	eventually(t, "the first turn is announced", func() (ok bool) { event, ok = p.events.Load(fmt.Sprint(id)); return ok })
+	eventually(t, "the first turn is announced", func() (ok bool) { event, ok = p.events.LoadAndDelete(fmt.Sprint(id)); return ok })
 	turn := event.(map[string]any)
 	first := int(turn["seat"].(float64))
 	deadline, err := time.Parse(time.RFC3339, turn["deadline"].(string))

@@ -36,7 +36,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service) (er
 				link.MethodWhy, link.MethodMaintain, link.MethodPlace, link.MethodPlayerMatches),
 			Status: func(s *Status) {
 				c := n.coord.Counts()
-				s.Queues = Queues{c.Waiting, c.Tables, c.MaxTables, c.Lists, c.Progress, c.Overviews, n.coord.Waited()}
+				s.Queues = Queues{c.Waiting, c.Tables, c.MaxTables, c.Lists, c.Progress, c.Overviews, n.coord.Waited(), c.Matches, c.MaxMatches, c.MatchTickets}
 			},
 		},
 		{Name: "shards", Methods: service.All(n.member.ToShard, link.MethodCreate, link.MethodConfirm, link.MethodAbort, link.MethodForfeit, link.MethodPeek, link.MethodReadMatches, link.MethodCensus, link.MethodSeat, link.MethodWatch, link.MethodReattach), Run: n.space.watch},

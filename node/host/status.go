@@ -100,6 +100,10 @@ type Queues struct {
 	Overviews uint64 `json:"overviews"`
 	// Waited is how long the tickets had waited that got a table in entries that this process applied.
 	Waited latency.Snapshot `json:"waited"`
+
+	Matches      int `json:"matches" help:"Open correspondence matches in the whole cluster."`
+	MaxMatches   int `json:"max_matches" help:"The limit on open correspondence matches (--max-matches), or 0 if this node does not know it."`
+	MatchTickets int `json:"match_tickets" help:"Tickets that wait in correspondence queues."`
 }
 
 // MemberStatus is a member of the cluster with the levels that it knows; 0 = not reported yet.

@@ -41,11 +41,10 @@ type kind struct {
 func kinds() []kind {
 	return []kind{
 		{what: game.OldArchives, usual: 90, least: 1},
-		{what: game.OldHands, usual: 400, least: 30},  // a shard that comes back must find what it has settled
-		{what: game.OldMatches, usual: 90, least: 30}, // likewise, or it would reopen a finished match
-		{what: game.OldDailies, usual: 90, least: 2},  // one that is begun today is played on tomorrow, and says how many days in a row it were
-		{what: game.OldDays, usual: 400, least: 70},   // boards show the last month at least
-		{what: game.OldGuests, usual: 90, least: 31},  // their tokens last for 30 days
+		{what: game.OldHands, usual: 400, least: 30}, // a shard that comes back must find what it has settled
+		{what: game.OldDailies, usual: 90, least: 2}, // one that is begun today is played on tomorrow, and says how many days in a row it were
+		{what: game.OldDays, usual: 400, least: 70},  // boards show the last month at least
+		{what: game.OldGuests, usual: 90, least: 31}, // their tokens last for 30 days
 		{what: game.OldLogins, lasts: token.AccountLifetime},
 		{what: game.OldNames},
 		{what: game.OldAccounts},
@@ -53,7 +52,8 @@ func kinds() []kind {
 		{what: game.OldReports, usual: 400, least: 1},
 		{what: game.OldComplaints, usual: 400, least: 1},
 		{what: game.OldLines, usual: 90, least: 1},
-		{what: game.OldTalks, usual: 400, least: 91}, // their numbers begin anew, so no client may remember one: a login lasts for 90 days
+		{what: game.OldTalks, usual: 400, least: 91},  // their numbers begin anew, so no client may remember one: a login lasts for 90 days
+		{what: game.OldMatches, usual: 90, least: 30}, // a shard that comes back must find that its match has ended
 		{what: game.OldMutes},
 		{what: game.OldAnnouncements},
 	}

@@ -181,8 +181,7 @@ func (l *reign) finishSave(w *write, err error) {
 			touched = append(touched, id)
 		case slices.Contains(w.superseded, id):
 			if !m.superseded {
-				cfg.Logger.Error("ALARM: another table has continued this correspondence match, so this one saves and settles nothing; "+
-					"stop the replicas of a shard that was declared lost", "table", id.String())
+				cfg.Logger.Error("ALARM: another table has continued this correspondence match", "table", id.String())
 			}
 			m.superseded = true
 			l.after(cfg.ConflictPause, func() { l.revisit(id) })

@@ -13,6 +13,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
@@ -246,17 +247,30 @@ func TestRefusedCheckpointDoesNotBlockOthers(t *testing.T) {
 	})
 }
 
-func TestSupersededTableSettlesNothing(t *testing.T) {
+func TestRestoredTableSupersedesTheLostOne(t *testing.T) {
 	inMailroom(t, firstRelease(), func(t *testing.T, m *mailroom) {
 		m.begin(1, 1)
 		time.Sleep(3 * time.Second)
-		if _, err := m.db.SaveMatches(t.Context(), "c", []game.Checkpoint{{Match: tableID(1), Table: 5, Changes: 1 << 32}}, nil); err != nil {
+		m.play(1, 1)
+		m.expect(time.Hour, &m.notices, "10 YOUR_TURN, 11 YOUR_TURN")
+		saved, err := m.db.Checkpoint(t.Context(), "c", tableID(1))
+		spec := new(linkpb.CreateTable)
+		if err := errors.Join(err, proto.Unmarshal(saved.Spec, spec)); err != nil {
 			t.Fatal(err)
 		}
-		m.play(1, 4)
-		time.Sleep(time.Hour)
-		if rest := slices.DeleteFunc(m.steps, func(s string) bool { return s == "save" }); len(rest) > 0 || len(m.db.Turns()) != 1 {
-			t.Errorf("steps %q, turns %v", rest, m.db.Turns())
+		spec.Table = uint64(tableID(2))
+		create := &tablepb.Command{Table: spec.Table, Body: &tablepb.Command_Create{Create: &tablepb.Create{Spec: spec, Checkpoint: saved.State}}}
+		if err := m.shards[0].propose(create, new(linkpb.Request), func(*linkpb.Response) {}); err != nil {
+			t.Fatal(err)
+		}
+		m.expect(3*time.Second, &m.notices, "11 YOUR_TURN")
+		turns := m.db.Turns()
+		if last := turns[len(turns)-1]; len(turns) != 3 || last.Match != tableID(1) || last.Table != tableID(2) || last.Player != 11 {
+			t.Errorf("turns %+v", turns)
+		}
+		m.play(1, 3) // at the lost table, which must not settle its hand
+		if time.Sleep(time.Hour); len(m.results.all()) > 0 || len(m.db.Turns()) != 3 {
+			t.Errorf("results %v, turns %v", m.results.all(), m.db.Turns())
 		}
 	})
 }

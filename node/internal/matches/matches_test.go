@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -92,4 +93,35 @@ func TestListDegrades(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestNoticeReachesAPlayerWhoHasJustLoggedIn(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		began, told := time.Now(), make(chan game.PlayerID, 9)
+		s, err := New(Config{
+			Pool: pool{},
+			Online: func(context.Context, []game.PlayerID) map[game.PlayerID]linkpb.Doing {
+				online := map[game.PlayerID]linkpb.Doing{1: linkpb.Doing_PLAYING}
+				for player, after := range map[game.PlayerID]time.Duration{2: 250 * time.Millisecond, 3: time.Second} {
+					if time.Since(began) > after {
+						online[player] = linkpb.Doing_IDLE
+					}
+				}
+				return online
+			},
+			Tell: func(_ context.Context, players []game.PlayerID, _ *wirepb.Notice) []game.PlayerID {
+				told <- players[0]
+				return players
+			},
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for player := range game.PlayerID(3) {
+			s.Notify(3-player, new(wirepb.MatchChanged))
+		}
+		if time.Sleep(time.Minute); len(told) != 2 || <-told != 1 || <-told != 2 {
+			t.Error("want one notice for player 1, and then one for player 2")
+		}
+	})
 }

@@ -2,6 +2,7 @@ package matches
 
 import (
 	"context"
+	"time"
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -10,15 +11,24 @@ import (
 // Beyond maxNotices waiting ones, a notice is dropped: match.list is authoritative.
 const maxNotices, noticesAtOnce = 32 << 10, 256
 
+// retryAfter is the delay of the second and last try for a player who seemed offline. A gateway reports a login only with its next
+// sweep, within 250 ms, and the player may have listed the matches before that.
+const retryAfter = 750 * time.Millisecond
+
 type notice struct {
 	player game.PlayerID
 	news   *wirepb.MatchChanged
+	retry  bool
 }
 
-// Notify sends news about a match to a player who is online. It does not block, and keeps the order of the calls.
+// Notify sends news about a match to a player who is online. It does not block.
 func (s *Service) Notify(player game.PlayerID, news *wirepb.MatchChanged) {
-	if err := s.notices.Add(notice{player, news}); err != nil {
-		s.calls.Logger().Debug("dropping a notice about a match", "player", player, "error", err)
+	s.queue(notice{player: player, news: news})
+}
+
+func (s *Service) queue(n notice) {
+	if err := s.notices.Add(n); err != nil {
+		s.calls.Logger().Debug("dropping a notice about a match", "player", n.player, "error", err)
 	}
 }
 
@@ -33,9 +43,19 @@ func (s *Service) deliver(batch []notice) {
 	online := s.cfg.Online(finding, players)
 	telling, cancel := context.WithTimeout(context.Background(), 5*stepWithin)
 	defer cancel()
+	var missed []notice
 	for _, n := range batch {
 		if _, is := online[n.player]; is {
 			s.cfg.Tell(telling, []game.PlayerID{n.player}, &wirepb.Notice{Body: &wirepb.Notice_MatchChanged{MatchChanged: n.news}})
+		} else if !n.retry {
+			missed = append(missed, notice{n.player, n.news, true})
 		}
+	}
+	if len(missed) > 0 {
+		time.AfterFunc(retryAfter, func() {
+			for _, n := range missed {
+				s.queue(n)
+			}
+		})
 	}
 }
