@@ -68,11 +68,41 @@ func (t *Table) resignLate(late []int) bool {
 	if t.match == nil {
 		return false
 	}
-	turn := time.Duration(t.settings().GetTurnMs()) * time.Millisecond
-	late = slices.DeleteFunc(slices.Clone(late), func(i int) bool {
+	return t.resignAll(slices.DeleteFunc(slices.Clone(late), func(i int) bool {
 		s := t.seats[i]
-		return s.Bot || s.Resigned != 0 || !t.clock.Traits.NoTimeout && int64(s.Unattended) < int64(maxAbsence/turn)
-	})
+		return s.Bot || s.Resigned != 0 || !t.clock.Traits.NoTimeout && !t.absent(i)
+	}))
+}
+
+// missPhase counts the public prompts that a phase of a correspondence match is about to end as missed turns. If players have been
+// absent for too long, it resigns them instead and reports true. Optional prompts resign players only if all prompted ones are absent.
+func (t *Table) missPhase() bool {
+	if t.match == nil {
+		return false
+	}
+	var prompted []int
+	for i, s := range t.seats {
+		if !s.Bot && s.Resigned == 0 && s.Prompt.Number != 0 && !s.Prompt.Secret {
+			prompted = append(prompted, i)
+		}
+	}
+	attended := slices.ContainsFunc(prompted, func(i int) bool { return !t.absent(i) })
+	if t.resignAll(slices.DeleteFunc(slices.Clone(prompted), func(i int) bool { return !t.absent(i) || attended && t.seats[i].Prompt.Optional })) {
+		return true
+	}
+	for _, i := range prompted {
+		t.clock.Missed(i, false) // a match has no auto-play to start
+	}
+	return false
+}
+
+// absent reports whether a seat's missed turns in a row add up to maxAbsence.
+func (t *Table) absent(seat int) bool {
+	return int64(t.seats[seat].Unattended) >= maxAbsence.Milliseconds()/int64(t.settings().GetTurnMs())
+}
+
+// resignAll resigns late seats together, and reports whether there are any.
+func (t *Table) resignAll(late []int) bool {
 	if len(late) > 0 {
 		t.giveUp(wirepb.AutoPlayChanged_TIMEOUTS, late...)
 		t.clock.Visit(t.now)

@@ -218,3 +218,37 @@ func TestWatchingASleepingMatch(t *testing.T) {
 	p.move(0, '1', 0)
 	p.replays()
 }
+
+// A phase ends its prompts before they time out. That must not keep a forgotten match open either.
+func TestAbsenceInPhases(t *testing.T) {
+	for name, c := range map[string]struct {
+		prompt  game.Prompt
+		present bool // seat 0 moves in each phase
+		places  []uint32
+	}{
+		"required":           {game.Prompt{Limit: time.Second}, true, []uint32{1, 2}},
+		"required, all gone": {game.Prompt{Limit: time.Second}, false, []uint32{1, 1}},
+		"optional":           {game.Prompt{Optional: true}, true, nil},
+		"optional, all gone": {game.Prompt{Optional: true}, false, []uint32{1, 1}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			stages := slices.Repeat([]stage{{phase: time.Minute, prompt: c.prompt, seats: []int{0, 1}}}, 20)
+			p := newMatch(t, staged{stages: stages}, 2, 0, 1, &tablepb.Clock{TurnMs: 10 * dayMS})
+			for phase := range 10 {
+				if p.table.Over() {
+					t.Fatalf("the match is over after %d phases", phase)
+				}
+				if c.present {
+					p.move(0, 1, 0)
+				}
+				p.wait(10 * dayMS)
+			}
+			if p.table.Over() != (c.places != nil) {
+				t.Fatalf("after 100 days the match is in phase %v", p.table.Phase())
+			}
+			if end := p.replays(); c.places != nil && (end.Ending != wirepb.Ending_ENDING_RESIGNATION || !slices.Equal(end.Places, c.places)) {
+				t.Errorf("the match ends with %v", end)
+			}
+		})
+	}
+}

@@ -74,6 +74,9 @@ func (t *Table) deadline(d *tablepb.Deadline) {
 			}
 			t.out.changed = true
 			if seats, early := t.clock.Late(d); seats == nil {
+				if t.missPhase() {
+					return // the hand may be over
+				}
 				t.expire()
 			} else if !early && t.resignLate(seats) {
 				return // the hand may be over
