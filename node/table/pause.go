@@ -1,6 +1,7 @@
 package table
 
 import (
+	"encoding/json"
 	"slices"
 
 	"google.golang.org/protobuf/proto"
@@ -90,11 +91,16 @@ func (t *Table) Probe() *script.Task {
 }
 
 // Control returns a task that tells a broken script from a malformed move, after a seat's unlisted move has caused an exception. It
-// repeats the hand's last accepted move, which a working script accepts or rejects. Before the first move it repeats the setup.
+// makes a move that the script has listed for the seat. Without a list it repeats the hand's last accepted move, which a working script
+// accepts or rejects, or before the first move the setup.
 func (t *Table) Control(seat int) *script.Task {
 	h := t.scriptedHand()
 	if h == nil {
 		return nil
+	}
+	var offered struct{ Moves []json.RawMessage }
+	if json.Unmarshal(h.Prompt(seat).Payload, &offered) == nil && len(offered.Moves) > 0 {
+		return h.Task(t.MatchID().String(), script.Action{Op: script.Move, Seat: seat}, offered.Moves[0])
 	}
 	var last *wirepb.ArchiveEntry
 	for _, e := range slices.Backward(t.record.all()) {
