@@ -83,7 +83,7 @@ func (l *reign) findJobs(t *table.Table) {
 		}
 	}
 	for _, e := range t.Resigners() {
-		if key := (jobKey{table: t.ID(), player: e.GetPlayers()[0]}); !j.known[key] {
+		if key := (jobKey{table: t.ID(), player: e.GetPlayers()[0]}); !j.known[key] && l.saver.stored(t, 0) {
 			j.add(t, &job{key: key, ended: e})
 		}
 	}

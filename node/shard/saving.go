@@ -46,8 +46,8 @@ func newSaver() saver {
 	return saver{matches: make(map[game.TableID]*saving), size: saveAtOnce, outage: outage{what: "saving correspondence matches"}}
 }
 
-// stored reports whether the database has a checkpoint with a table's pending hand or, for hand 0, with the end of its round.
-// Only then may that be settled: otherwise a restore could play it again with another result. A live table needs none.
+// stored reports whether the database has a checkpoint with a table's pending hand or, for hand 0, with all its changes.
+// Only then may a hand be settled or a player be released: otherwise a restore could undo that. A live table needs none.
 func (sv *saver) stored(t *table.Table, hand uint32) bool {
 	if !t.Unsaved() {
 		return true
