@@ -74,7 +74,7 @@ func (t *Table) resignLate(late []int) bool {
 	}))
 }
 
-// missPhase counts the public prompts that a phase of a correspondence match is about to end as missed turns. If players have been
+// missPhase counts the prompts that a phase of a correspondence match is about to end as missed turns. If players have been
 // absent for too long, it resigns them instead and reports true. Optional prompts resign players only if all prompted ones are absent.
 func (t *Table) missPhase() bool {
 	if t.match == nil {
@@ -82,7 +82,7 @@ func (t *Table) missPhase() bool {
 	}
 	var prompted []int
 	for i, s := range t.seats {
-		if !s.Bot && s.Resigned == 0 && s.Prompt.Number != 0 && !s.Prompt.Secret {
+		if !s.Bot && s.Resigned == 0 && s.Prompt.Number != 0 {
 			prompted = append(prompted, i)
 		}
 	}

@@ -219,24 +219,28 @@ func TestWatchingASleepingMatch(t *testing.T) {
 	p.replays()
 }
 
-// A phase ends its prompts before they time out. That must not keep a forgotten match open either.
-func TestAbsenceInPhases(t *testing.T) {
+// Neither secret prompts nor phases, which end their prompts before these time out, keep a forgotten match open.
+func TestLongAbsence(t *testing.T) {
+	required, secret, optional := game.Prompt{Limit: time.Second}, game.Prompt{Limit: time.Second, Secret: true}, game.Prompt{Optional: true}
 	for name, c := range map[string]struct {
+		phase   time.Duration
 		prompt  game.Prompt
-		present bool // seat 0 moves in each phase
+		present bool // seat 0 moves in each stage
 		places  []uint32
 	}{
-		"required":           {game.Prompt{Limit: time.Second}, true, []uint32{1, 2}},
-		"required, all gone": {game.Prompt{Limit: time.Second}, false, []uint32{1, 1}},
-		"optional":           {game.Prompt{Optional: true}, true, nil},
-		"optional, all gone": {game.Prompt{Optional: true}, false, []uint32{1, 1}},
+		"required":           {time.Minute, required, true, []uint32{1, 2}},
+		"required, all gone": {time.Minute, required, false, []uint32{1, 1}},
+		"optional":           {time.Minute, optional, true, nil},
+		"optional, all gone": {time.Minute, optional, false, []uint32{1, 1}},
+		"secret":             {0, secret, true, []uint32{1, 2}},
+		"secret in a phase":  {time.Minute, secret, true, []uint32{1, 2}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			stages := slices.Repeat([]stage{{phase: time.Minute, prompt: c.prompt, seats: []int{0, 1}}}, 20)
+			stages := slices.Repeat([]stage{{phase: c.phase, prompt: c.prompt, seats: []int{0, 1}}}, 20)
 			p := newMatch(t, staged{stages: stages}, 2, 0, 1, &tablepb.Clock{TurnMs: 10 * dayMS})
-			for phase := range 10 {
+			for turn := range 10 {
 				if p.table.Over() {
-					t.Fatalf("the match is over after %d phases", phase)
+					t.Fatalf("the match is over after %d turns", turn)
 				}
 				if c.present {
 					p.move(0, 1, 0)
@@ -250,5 +254,14 @@ func TestAbsenceInPhases(t *testing.T) {
 				t.Errorf("the match ends with %v", end)
 			}
 		})
+	}
+
+	p := newMatch(t, staged{stages: slices.Repeat([]stage{{prompt: secret, seats: []int{1}}}, 30)}, 2, 0, 1, &tablepb.Clock{TurnMs: 10 * dayMS})
+	for range 2 {
+		p.wait(90 * dayMS)
+		p.move(1, 1, 0)
+	}
+	if p.table.Over() {
+		t.Error("a secret move does not end an absence")
 	}
 }

@@ -83,6 +83,9 @@ func (t *Table) answer(i int, m *tablepb.Move) error {
 	if t.resumeAfterMove(i); !s.Prompt.Optional && t.match == nil {
 		t.out.Answer = Answer{MS: t.clock.Answered(i, secret, t.now), Secret: secret, Declined: step.Declined}
 	}
+	if t.match != nil {
+		s.Unattended = 0
+	}
 	t.clock.Credit(i)
 	t.used.idleSteps = 0
 	t.acknowledgeRestore(i)

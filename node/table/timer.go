@@ -173,7 +173,7 @@ func (t *Table) missed(i int, secret bool) {
 	if t.witness.late != nil {
 		t.witness.late = append(t.witness.late, Timeout{i, t.seats[i].Prompt.Number})
 	}
-	auto, shown := t.clock.Missed(i, secret)
+	auto, shown := t.clock.Missed(i, secret && t.match == nil) // a match has no auto-play that would show it
 	if auto {
 		t.setAuto(i, true, wirepb.AutoPlayChanged_TIMEOUTS)
 	}

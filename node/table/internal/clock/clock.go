@@ -53,7 +53,7 @@ type Seat struct {
 	Timeouts uint32 // in a row
 	// AutoShown is what the other seats know of Auto. It depends only on requests, disconnects and public prompts.
 	AutoShown  bool
-	Unattended uint32 // public prompts that timed out in a row
+	Unattended uint32 // public prompts that timed out in a row; in a correspondence match, secret ones too
 }
 
 // Timer is a limit and the time bank that follows it. If both are 0, no time is shown.
