@@ -205,6 +205,8 @@ test("a match that ends at the table is marked as seen only after Released", asy
   const left = c.client.leave();
   await pass(100);
   expect(c.calls).toEqual([]);
+  expect((await c.client.matches()).matches.map((m) => m.id)).toEqual([20n, 30n]);
+  c.calls = [];
   c.push(Push_Kind.EVENT, 10n, 5n, TableEventSchema, { body: { case: "released", value: {} } });
   await left;
   await pass(1000);

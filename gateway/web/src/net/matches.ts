@@ -13,14 +13,14 @@ import type { MatchWish } from "./client";
 type Repeat = <Q extends DescMessage, R extends DescMessage>(method: string, request: Q, about: MessageInitShape<Q>, reply: R) => Promise<MessageShape<R>>;
 
 export class Matches {
-  private readonly dismissed = new Set<bigint>(); // results for which match.seen has not returned yet
+  private readonly dismissed = new Set<bigint>(); // matches that the player has left, and for which match.seen has not returned yet
 
   constructor(private readonly repeat: Repeat) {}
 
   async list(): Promise<MatchListReply> {
     const dismissed = new Set(this.dismissed);
     const reply = await this.repeat("match.list", MatchListRequestSchema, {}, MatchListReplySchema);
-    return { ...reply, matches: reply.matches.filter((m) => m.state !== Match_State.FINISHED || !(dismissed.has(m.id) || this.dismissed.has(m.id))) };
+    return { ...reply, matches: reply.matches.filter((m) => !dismissed.has(m.id) && !this.dismissed.has(m.id)) };
   }
 
   /** Every retry has the same key, so a lost reply cannot lead to a second ticket. */

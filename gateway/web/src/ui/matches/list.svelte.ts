@@ -2,6 +2,8 @@
 import type { Client } from "../../net/client";
 import type { MatchListReply } from "../../proto/matches";
 
+const afterLogin = 3000;
+
 const all = new WeakMap<Client, MatchList>();
 
 export function listOf(client: Client): MatchList {
@@ -28,7 +30,13 @@ export class MatchList {
       if (other) this.reply = this.error = undefined;
       // Notices are not kept for a client that is offline, and none reports the player's own moves.
       if (online && (other || !wasOnline || closed)) void this.refresh();
+      // A notice can also be lost just after a login, before the cluster knows where to send it.
+      if (online && !wasOnline) setTimeout(() => void (online && this.#expectsNews && this.refresh()), afterLogin);
     });
+  }
+
+  get #expectsNews(): boolean {
+    return !!this.reply && this.reply.matches.length + this.reply.tickets.length > 0;
   }
 
   /** Reads the list again. Calls during a read share one further read, which sees what they were told of. */
