@@ -27,11 +27,3 @@ func (l *reign) doze() time.Duration {
 	left := time.Duration(due-min(due, l.now())) * time.Millisecond
 	return min(max(left/dozeShare, leader.TickEvery), l.s.cfg.MaxDoze)
 }
-
-// logNow returns the present log time on a leader, including the time that is in no entry yet. The caller holds mu.
-func (s *Shard) logNow() uint64 {
-	if sc := s.scripts.Load(); sc != nil {
-		return max(sc.logTime(time.Time{}), s.state.Now())
-	}
-	return s.state.Now()
-}
