@@ -265,3 +265,17 @@ func TestLongAbsence(t *testing.T) {
 		t.Error("a secret move does not end an absence")
 	}
 }
+
+// The player may have left after a refused move, and must learn that the clock runs again.
+func TestResumedTurnIsAnnouncedAgain(t *testing.T) {
+	p := newMatch(t, relay(nil, 2), 2, 0, 1, &tablepb.Clock{})
+	first := p.table.UnsavedTurns(0, table.Moment{})[0]
+	p.apply(&tablepb.Command{Body: &tablepb.Command_Pause{Pause: &tablepb.Pause{}}})
+	p.wait(5 * dayMS)
+	paused, _ := p.table.Changes()
+	p.apply(&tablepb.Command{Body: &tablepb.Command_Pause{Pause: &tablepb.Pause{Over: true}}})
+	first.Deadline = first.Deadline.Add(5 * 24 * time.Hour)
+	if again := p.table.UnsavedTurns(paused, table.Moment{}); !slices.Equal(again, []game.Turn{first}) {
+		t.Errorf("the turns after the pause are %+v, want %+v", again, first)
+	}
+}

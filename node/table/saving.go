@@ -27,14 +27,15 @@ func (t *Table) Changes() (latest, saved uint64) { return t.match.GetChanges(), 
 
 // milestone is the part of a table whose change needs a checkpoint, whichever command has caused it.
 type milestone struct {
-	phase tablepb.Phase
-	hand  uint32
-	moves uint64
-	turns [game.MaxSeats]uint64 // see awaited
+	phase  tablepb.Phase
+	hand   uint32
+	moves  uint64
+	paused bool
+	turns  [game.MaxSeats]uint64 // see awaited
 }
 
 func (t *Table) milestone() milestone {
-	m := milestone{phase: t.phase, hand: t.hand}
+	m := milestone{phase: t.phase, hand: t.hand, paused: t.Paused()}
 	for i, s := range t.seats {
 		m.moves += s.number
 		m.turns[i], _ = t.awaited(i)
@@ -80,13 +81,14 @@ func (t *Table) applyToMatch(e Entry) Output {
 	return out
 }
 
-// countChange marks the match as unsaved, and notes the turns that have begun since before.
+// countChange marks the match as unsaved, and notes the turns that have begun since before. The end of a pause repeats the turns of
+// required prompts, with the same numbers.
 func (t *Table) countChange(before milestone) {
 	m := t.match
 	m.Changes++
 	for i, s := range t.seats {
 		turn, ends := t.awaited(i)
-		if turn == 0 || turn == before.turns[i] {
+		if resumed := before.paused && !t.Paused() && s.Prompt.Required(); turn == 0 || turn == before.turns[i] && !resumed {
 			continue
 		}
 		if s.Prompt.Optional { // the prompt may be older than the phase
