@@ -15,8 +15,8 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/state"
+	"teahouse/node/guardtest"
 	"teahouse/node/shard"
-	"teahouse/node/table/tabletest/guarded"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
 	"teahouse/pkg/link"
@@ -292,7 +292,7 @@ func (s *season) build(version uint32) map[string]game.Game {
 			g = relay(s, name, 2, func(st *secondState, move int) *int { st.Sum += move; return &st.Turns })
 		}
 		var err error
-		if games[name], err = guarded.Game(g); err != nil {
+		if games[name], err = guardtest.Game(g); err != nil {
 			panic(err)
 		}
 	}

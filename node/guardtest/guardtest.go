@@ -1,5 +1,5 @@
-// Package guarded lets tests outside node run a game as a node runs a third-party one. Only tests import it.
-package guarded
+// Package guardtest lets tests outside node run a game as a node runs a third-party one. Only tests import it.
+package guardtest
 
 import (
 	"time"
