@@ -37,6 +37,11 @@ groups:
         expr: increase(teahouse_replicas_settlement_conflicts_total[10m]) > 0
         labels: {severity: page}
         annotations: {summary: "The database holds a different result for a hand of group {{ $labels.group }}"}
+      - alert: MatchesNotRestored
+        expr: teahouse_restore_waiting > 0
+        for: 10m
+        labels: {severity: page}
+        annotations: {summary: "{{ $value }} correspondence matches wait for a restore"}
       - alert: TableBroken
         expr: increase(teahouse_replicas_voided_total[10m]) > 0
         labels: {severity: ticket}

@@ -78,6 +78,8 @@ var scenarios = []struct {
 	{set("node-1", `groups{}`, "4"), 2, "ShardDown"},
 	{set("node-1", `replicas_halted{group="1"}`, "1"), 1, "ReplicaHalted@node-1"},
 	{set("node-2", `replicas_settlement_conflicts_total{group="1"}`, "+1"), 2, "SettlementConflict@node-2"},
+	{set("node-1", `restore_waiting{}`, "3"), 2, ""},
+	{set("node-1", `restore_waiting{}`, "3"), 12, "MatchesNotRestored@node-1"},
 	{set("node-2", `replicas_voided_total{group="1"}`, "+1"), 2, "TableBroken@node-2"},
 	{set("node-2", `replicas_paused_matches{group="1"}`, "3"), 0, ""}, // a worker restarts
 	{set("node-2", `replicas_paused_matches{group="1"}`, "3"), 2, "MatchesPaused"},

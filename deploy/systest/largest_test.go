@@ -18,6 +18,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/typed"
+	"teahouse/pkg/game/typed/typedtest"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -63,6 +64,8 @@ type mapView struct {
 // under that release's name.
 func ownGames() []game.Game {
 	switch filepath.Base(os.Args[0]) {
+	case withQuiz:
+		return []game.Game{typedtest.Quiz()}
 	case "largest-1":
 		return []game.Game{typed.New(largestGame(func(s *mapState) *mapState { return s }))}
 	case "largest-2":

@@ -13,6 +13,7 @@ import (
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/operator"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -39,22 +40,7 @@ func loseShards(t *testing.T, wiped bool) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	coordinator := now.Shards[0].Replicas // two of these three stay
-	dead := []string{coordinator[2]}
-	for _, n := range now.Nodes {
-		if !slices.Contains(coordinator, n.Name) {
-			dead = append(dead, n.Name)
-		}
-	}
-	var lost []uint32
-	for _, s := range now.Shards[1:] {
-		if slices.Contains(s.Replicas, dead[0]) && slices.Contains(s.Replicas, dead[1]) {
-			lost = append(lost, s.Group)
-		}
-	}
-	if len(lost) == 0 || len(lost) == len(now.Shards)-1 {
-		t.Fatalf("without %v there are %+v", dead, now.Shards)
-	}
+	dead, lost := doomed(t, now)
 
 	// Somebody sits down at a table of a shard that is about to be lost.
 	sit := func(player *client.Client) *client.Table {
@@ -152,4 +138,25 @@ func loseShards(t *testing.T, wiped bool) {
 			t.Errorf("shard %d is back", s.Group)
 		}
 	}
+}
+
+// doomed chooses two of four nodes whose loss leaves the coordinator its quorum, and returns the shards that lose theirs.
+func doomed(t *testing.T, now operator.Nodes) (dead []string, lost []uint32) {
+	t.Helper()
+	coordinator := now.Shards[0].Replicas // two of these three stay
+	dead = []string{coordinator[2]}
+	for _, n := range now.Nodes {
+		if !slices.Contains(coordinator, n.Name) {
+			dead = append(dead, n.Name)
+		}
+	}
+	for _, s := range now.Shards[1:] {
+		if slices.Contains(s.Replicas, dead[0]) && slices.Contains(s.Replicas, dead[1]) {
+			lost = append(lost, s.Group)
+		}
+	}
+	if len(lost) == 0 || len(lost) == len(now.Shards)-1 {
+		t.Fatalf("without %v there are %+v", dead, now.Shards)
+	}
+	return dead, lost
 }

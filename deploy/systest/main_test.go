@@ -21,10 +21,12 @@ import (
 	"time"
 
 	"teahouse/deploy/cluster"
+	nodecmd "teahouse/node/program"
 	"teahouse/pkg/client"
 	"teahouse/pkg/daemon"
 	"teahouse/pkg/gamepipe"
 	"teahouse/pkg/operator"
+	"teahouse/pkg/process"
 )
 
 // superviseArgument makes the test binary a supervisor, for tests that kill it.
@@ -36,6 +38,8 @@ func TestMain(m *testing.M) {
 	defer stop()
 	var err error
 	switch {
+	case filepath.Base(os.Args[0]) == nodeProgram:
+		process.Main(nodecmd.Command())
 	case len(os.Args) == 2 && os.Args[1] == cluster.RoleArgument:
 		err = cluster.RunRole(ctx, os.Stdin, os.Stdout, ownGames()...)
 	case len(os.Args) == 2 && os.Args[1] == cluster.GamesArgument:

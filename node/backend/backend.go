@@ -43,6 +43,8 @@ type Node struct {
 	Owns func(owner string, table game.TableID) (owns, running bool)
 	// MatchTable is coordinator.Coordinator.MatchTable. Optional.
 	MatchTable func(id game.TableID) (table game.TableID, open bool)
+	// Searching is coordinator.Coordinator.Searching. Optional.
+	Searching func() bool
 	// CallShard sends a request to a shard's leader until it has a definite answer.
 	CallShard func(context.Context, game.GroupID, *linkpb.Request) (*linkpb.Response, error)
 	Logger    *slog.Logger

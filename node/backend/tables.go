@@ -41,6 +41,9 @@ func (s *Service) readTable(ctx context.Context, m *linkpb.OwnTable) (*linkpb.Re
 	if stored && s.node.Owns != nil {
 		owns, running = s.node.Owns(m.Owner, id)
 	}
+	if !owns && s.node.Searching != nil && s.node.Searching() {
+		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "the cluster is still restoring its correspondence matches; retry shortly")
+	}
 	if !owns {
 		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "this backend has no table %d, or it ended more than a day ago", m.Table)
 	}

@@ -82,6 +82,11 @@ type Config struct {
 	// of a cluster that has not started calls it. Default: the cluster never starts.
 	Birth func() Birth
 
+	// Renewed says that the cluster began from the database of an earlier one, so that matches may have to be restored.
+	Renewed bool
+	// Unrestored is told why a shard has refused to restore a match. Optional.
+	Unrestored func(match game.TableID, why string)
+
 	// OnView is called on every replica, one call at a time, with each new member list or
 	// placement, including one restored from a snapshot. It must not call the Coordinator. Default:
 	// nothing.

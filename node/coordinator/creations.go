@@ -123,7 +123,14 @@ func (cr *creations) settle(a answer, now time.Time) []*coordpb.Command {
 	}
 	st.answered[a.table] = struct{}{}
 	created := &coordpb.Created{Table: uint64(a.table), Refused: a.refused}
-	if a.permanent {
+	cr.c.mu.Lock()
+	match := cr.c.state.Restores(a.table)
+	cr.c.mu.Unlock()
+	if match != 0 {
+		if created.Permanent = a.permanent; a.refused && !a.permanent && cr.c.cfg.Unrestored != nil {
+			cr.c.cfg.Unrestored(match, a.why)
+		}
+	} else if a.permanent {
 		cr.c.cfg.Logger.Error("table cannot be created with these settings", "table", a.table.String(), "why", a.why)
 		cr.c.refuseOrders(a.table, a.why)
 		created.Permanent = state.Level(cr.c.View().Members) >= versions.LevelOpen

@@ -49,6 +49,9 @@ func (c *Coordinator) playerMatches(req *linkpb.Request) *linkpb.Response {
 	if !c.serves() {
 		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
 	}
+	if c.Searching() {
+		return &linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: stillSearching}
+	}
 	return encoded(c.matchesOf(game.PlayerID(m.GetPlayer())))
 }
 
@@ -92,11 +95,13 @@ func (c *Coordinator) Readmit(req *linkpb.Request) (_ *linkpb.Request, refusal *
 	}
 	serves := c.serves()
 	c.mu.Lock()
-	may := c.state.MayReturn(game.PlayerID(guest), family)
+	may, searching := c.state.MayReturn(game.PlayerID(guest), family), c.searchingLocked()
 	c.mu.Unlock()
 	switch {
 	case !serves:
 		return nil, &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
+	case !may && searching:
+		return nil, &linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: stillSearching}
 	case !may:
 		return nil, &linkpb.Response{Code: wirepb.Code_TOKEN_EXPIRED, Detail: "log in again"}
 	}

@@ -36,6 +36,9 @@ func (c *Coordinator) OpenTable(ctx context.Context, m *linkpb.OpenTable, player
 	if !c.leads() || state.Level(c.View().Members) < versions.LevelOpen {
 		return nil, c.levelLow("creating a table", versions.LevelOpen)
 	}
+	if m.Correspondence && c.Searching() { // the key may have its match
+		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, stillSearching)
+	}
 	play, err := c.readOrder(m, players)
 	if err != nil {
 		return nil, err

@@ -20,6 +20,7 @@ import (
 	"teahouse/node/ingress"
 	"teahouse/node/internal/matches"
 	"teahouse/node/internal/membership"
+	"teahouse/node/internal/restore"
 	"teahouse/node/ladder"
 	"teahouse/node/leader"
 	"teahouse/node/login"
@@ -69,6 +70,7 @@ func (n *node) connect(cfg link.Config) error {
 		},
 		Owns:       func(owner string, table game.TableID) (bool, bool) { return n.coord.Owns(owner, table) },
 		MatchTable: func(id game.TableID) (game.TableID, bool) { return n.coord.MatchTable(id) },
+		Searching:  func() bool { return n.coord.Searching() },
 		CallShard: func(ctx context.Context, shard game.GroupID, req *linkpb.Request) (*linkpb.Response, error) {
 			return n.peers.Call(ctx, shard, req)
 		},
@@ -145,6 +147,8 @@ func (n *node) connect(cfg link.Config) error {
 		},
 		Forfeit:    n.forfeit,
 		Identify:   n.identify,
+		Renewed:    n.birth.Log > 0,
+		Unrestored: func(match game.TableID, why string) { n.restorer.Refused(match, why) }, // made below
 		Line:       n.line,
 		ReportLine: n.chat.ReportNearby,
 		LookupIn:   accounts.LookupIn,
@@ -160,6 +164,7 @@ func (n *node) connect(cfg link.Config) error {
 	if err != nil {
 		return err
 	}
+	n.restorer = restore.New(restore.Config{Cluster: n.birth.Cluster, Store: n.store, Coordinator: n.coord, Leads: n.member.ServesCoordinator, Logger: n.log})
 	n.roster, err = roster.Open(roster.Config{
 		Node: n.name, Server: string(n.server), File: filepath.Join(n.cfg.Data, viewFile), Level: membership.BirthLevel(n.birth), Levels: n.cfg.levels(), Replica: n.coord, Logger: n.log,
 		Call: func(ctx context.Context, method string, ask, answer proto.Message) error {

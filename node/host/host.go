@@ -18,6 +18,7 @@ import (
 	"teahouse/node/internal/admin"
 	"teahouse/node/internal/matches"
 	"teahouse/node/internal/membership"
+	"teahouse/node/internal/restore"
 	"teahouse/node/internal/service"
 	"teahouse/node/internal/workers"
 	"teahouse/node/login"
@@ -69,6 +70,7 @@ type node struct {
 	clients  clients // of the gateways
 	boards   *rank.Service
 	old      *retention.Keeper
+	restorer *restore.Restorer
 	packs    *packs.Keeper   // nil = archives stay in the database
 	objects  *objects.Store  // nil = the cluster keeps none itself
 	buckets  *buckets.Server // nil = there is no store for them
@@ -251,7 +253,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 
 	n.old, err = retention.New(retention.Config{
 		Store: n.store, Leads: n.member.LeadsCoordinator, Keep: cfg.Keep, Logger: n.log,
-		Known: func(player game.PlayerID) bool { return n.coord.Who(player).Name != "" }, // made below, before anybody leads
+		Known: func(player game.PlayerID) bool { return n.coord.Searching() || n.coord.Who(player).Name != "" }, // made below, before anybody leads
 	})
 	if err != nil {
 		return err

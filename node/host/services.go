@@ -20,7 +20,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service) (er
 		Accounts:   n.accounts, Mute: n.chat.Mute, EndLogins: n.coord.Ban, RevokeIDTokens: n.accounts.RevokeIDTokens, Announce: n.people.Announce, Retention: n.old,
 		Enforcement: n.enforcement(), Replay: n.archives.Events,
 		Queues: n.coord, CompleteMode: n.complete, Report: n.report, Root: n.cfg.Logger, Logger: n.log,
-		Shards: admin.Shards{View: n.member.View, Call: n.peers.Call, Owns: n.coord.Owns, MatchTable: n.coord.MatchTable},
+		Shards: admin.Shards{View: n.member.View, Call: n.peers.Call, Owns: n.coord.Owns, GiveUp: n.restorer.GiveUp, MatchTable: n.coord.MatchTable},
 	}
 	if n.boards.Keeper != nil {
 		operators.RebuildBoards = n.boards.Keeper.Rebuild
@@ -75,6 +75,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service) (er
 			Name: "topics", Methods: service.Methods{link.MethodFollow: n.topics.Follow, link.MethodTell: n.topics.Told},
 			Run: n.topics.Run, Status: func(s *Status) { s.Topics = n.topics.Stats() },
 		},
+		{Name: "restore", Run: n.restorer.Run, Status: func(s *Status) { s.Restore = n.restorer.Stats() }},
 		{Name: "retention", Run: n.old.Run, Status: func(s *Status) { s.Retention = n.old.Stats() }},
 		{
 			Name: "the object store", Off: n.objects == nil, Methods: service.Methods{link.MethodObject: n.object},

@@ -11,6 +11,7 @@ import (
 	"teahouse/node/chat"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/membership"
+	"teahouse/node/internal/restore"
 	"teahouse/node/objects"
 	"teahouse/node/packs"
 	"teahouse/node/rank"
@@ -67,6 +68,7 @@ type Status struct {
 	Cache     cache.Stats      `json:"cache"`
 	Archives  archive.Stats    `json:"archives"`
 	Retention retention.Stats  `json:"retention"`
+	Restore   restore.Stats    `json:"restore"`
 	Objects   objects.Stats    `json:"objects"` // this node's part of what the cluster keeps itself
 	Packs     packs.Stats      `json:"packs"`   // archives on their way into the object store
 	Buckets   buckets.Stats    `json:"buckets"` // other projects' objects, as this node has served them

@@ -96,7 +96,7 @@ func renewCommand(with func(*cobra.Command, bool, func(context.Context, *gormsto
 	cmd := &cobra.Command{
 		Use: "renew", Short: "Let new nodes bootstrap the cluster after all data directories are lost", Args: process.NoArgs,
 		Long: `Use this when the database has outlived its nodes or was restored from a backup. Accounts, guests, points, friends and finished hands
-are kept. Rounds in progress, bans of guests and queues set at run time (see --queues) are lost.
+are kept, and correspondence matches continue from their checkpoints. Live rounds, bans of guests and queues set at run time (see --queues) are lost.
 
 First stop all nodes permanently: an old node would keep writing to the database. Gateways may keep running. Then start new nodes
 with empty data directories, certificates from the same CA and --expect, as for a new cluster.`,

@@ -173,6 +173,15 @@ func (s *Shard) handleCreate(req *linkpb.Request, reply func(*linkpb.Response)) 
 		// do not know it. The coordinator retries, perhaps with a leader that does.
 		return game.Errorf(wirepb.Code_UNAVAILABLE, "%s", what)
 	}
+	if spec.GetRestores() != 0 {
+		arrived := s.cfg.Now()
+		return s.inOrder(true, func() error { return s.restore(&spec, arrived, req, reply) }, reply)
+	}
+	return s.inOrder(false, func() error { return s.create(&spec, req, reply) }, reply)
+}
+
+// create proposes a new table.
+func (s *Shard) create(spec *linkpb.CreateTable, req *linkpb.Request, reply func(*linkpb.Response)) error {
 	if spec.GetUntimed() && s.cfg.Level() < levelClock {
 		return game.Errorf(wirepb.Code_UNAVAILABLE, "untimed tables need level %d, which this node has not reached", levelClock)
 	}
@@ -185,13 +194,13 @@ func (s *Shard) handleCreate(req *linkpb.Request, reply func(*linkpb.Response)) 
 	if s.cfg.Level() < levelQueueTimes && (spec.Conceal != nil || spec.DesertedMs != 0) {
 		return game.Errorf(wirepb.Code_UNAVAILABLE, "per-queue timing needs level %d, which this node has not reached", levelQueueTimes)
 	}
-	if s.cfg.Level() < levelWide && s.cfg.wide(&spec) {
+	if s.cfg.Level() < levelWide && s.cfg.wide(spec) {
 		return game.Errorf(wirepb.Code_UNAVAILABLE, "seat ranges, points and queue timers need level %d, which this node has not reached", levelWide)
 	}
-	if s.cfg.Level() < levelPolicy && needsPolicy(&spec) {
+	if s.cfg.Level() < levelPolicy && needsPolicy(spec) {
 		return game.Errorf(wirepb.Code_UNAVAILABLE, "teams, setup data, increments and correspondence matches need level %d, which this node has not reached", levelPolicy)
 	}
-	create := &tablepb.Create{Spec: &spec, Timing: s.cfg.timing(&spec)}
+	create := &tablepb.Create{Spec: spec, Timing: s.cfg.timing(spec)}
 	g := s.cfg.game(spec.GetGame())
 	if scripted, is := g.(*script.Game); is && s.cfg.Level() < versions.LevelBudgets {
 		create.Script = scripted.OldEncoded()
@@ -199,7 +208,7 @@ func (s *Shard) handleCreate(req *linkpb.Request, reply func(*linkpb.Response)) 
 		create.Script = scripted.Encoded()
 	}
 	live := !spec.GetTimers().GetCorrespondence()
-	if s.cfg.Level() >= levelDeserted && s.cfg.table(&spec).Conceal && !spec.GetUntimed() && live {
+	if s.cfg.Level() >= levelDeserted && s.cfg.table(spec).Conceal && !spec.GetUntimed() && live {
 		s.mu.Lock()
 		create.Timing.Cover = s.habits.cover(spec.GetQueue(), usual())
 		s.mu.Unlock()

@@ -36,6 +36,11 @@ func (s *Shard) handleReport(req *linkpb.Request, reply func(*linkpb.Response)) 
 	err := s.cfg.Pool.Go(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), s.cfg.JobTimeout)
 		defer cancel()
+		s.mu.Lock()
+		if t := s.state.Table(id); t != nil {
+			r.Table = t.MatchID() // under which the hand is stored
+		}
+		s.mu.Unlock()
 		if err := panics.Try(func() error { return s.cfg.Reports.Report(ctx, r) }); err != nil {
 			s.cfg.Logger.Error("cannot save a player's report", "table", id.String(), "about", about, "err", err)
 			reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "the report could not be stored"})

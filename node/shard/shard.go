@@ -33,6 +33,8 @@ type Shard struct {
 	cheers  chat.Circles[game.TableID] // of those who watch
 	touched []game.TableID             // tables that may have work for the leader; only while pushing
 
+	creations creationQueue
+
 	runtime  *leader.Runtime[item]
 	workers  sync.WaitGroup // of all reigns
 	moves    moves

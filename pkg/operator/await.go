@@ -42,6 +42,8 @@ func (n Nodes) Undone(change *linkpb.Nodes) (missing string, err error) {
 	case change.Lost != 0, change.Retire != 0:
 		i := slices.IndexFunc(n.Shards, func(s Shard) bool { return s.Group == cmp.Or(change.Lost, change.Retire) })
 		switch {
+		case i < 0 && change.Lost != 0:
+			return n.unrestored(), nil
 		case i < 0:
 			return "", nil
 		case n.Shards[i].Tables > 0:

@@ -17,6 +17,9 @@ type Nodes struct {
 	// DatabaseProblem and RedisProblem say why that leader cannot use a store, such as "unreachable"; "" = it can.
 	DatabaseProblem string `json:"database_problem,omitempty"`
 	RedisProblem    string `json:"redis_problem,omitempty"`
+
+	Restoring *Restoring `json:"restoring,omitempty"` // nil = no correspondence match waits for a restore
+	Loss      *Loss      `json:"loss,omitempty"`      // set by a dry run of giving up a shard
 }
 
 // Admission says how new nodes join.
@@ -87,6 +90,10 @@ func (n Nodes) Find(name string) (node Node, ok bool) {
 func newNodes(r *linkpb.NodesReply) Nodes {
 	n := Nodes{Plan: Plan{Hold: r.Hold, Next: r.Next, Voters: r.Voters}, Admission: Admission{Manual: r.Manual, Joins: []Join{}}, Nodes: []Node{}, Shards: []Shard{}}
 	n.DatabaseProblem, n.RedisProblem = r.Stores.GetDatabase(), r.Stores.GetRedis()
+	n.Restoring = newRestoring(r.Restoring)
+	if r.Loss != nil {
+		n.Loss = &Loss{Voided: int(r.Loss.Voided), Restored: int(r.Loss.Restored)}
+	}
 	for _, a := range r.Applicants {
 		n.Joins = append(n.Joins, Join{a.Name, a.Server, a.Zone})
 	}

@@ -32,6 +32,8 @@ type correspondence struct {
 	forfeiting    map[game.TableID]bool         // matches with a seat to resign
 	suspended     map[game.TableID]bool         // matches without a table
 
+	matchesFound bool // as in coordpb.Snapshot
+
 	matchChanges, forfeitChanges uint64 // for Agenda; in no snapshot
 }
 
@@ -169,45 +171,6 @@ func (s *State) createMatch(sh *shard, tickets []*ticket, bots int, seed []byte,
 	s.sendMatch(m, item, e)
 }
 
-// adoptMatch returns the match spec.Restores. If the state lacks it, it is recorded without a table and beyond every limit, and
-// those of spec's seats that players lists are bound to it, which may be none.
-func (s *State) adoptMatch(spec *linkpb.CreateTable, players []game.PlayerID) *openMatch {
-	if m := s.matches.get(game.TableID(spec.GetRestores())); m != nil {
-		return m
-	}
-	m := &openMatch{&coordpb.OpenMatch{Id: spec.GetRestores(), Queue: spec.GetQueue(), Owner: spec.GetOwner(), Key: spec.GetKey()}}
-	if taken, _ := s.Receipt(KeyHash(m.Key)); taken != nil { // the backend has used the key again before the restore
-		m.Key = ""
-	}
-	for _, seat := range spec.GetSeats() {
-		if id := game.PlayerID(seat.GetPlayer()); id != 0 && slices.Contains(players, id) && m.seatOf(id) == nil {
-			s.recall(id, seat.GetName())
-			m.Seats = append(m.Seats, &coordpb.MatchSeat{Player: uint64(id)})
-		}
-	}
-	s.addMatch(m)
-	s.touchAll(m.players())
-	return m
-}
-
-// reopenMatch adopts the match spec.Restores and continues it at a new table. With QUEUE_FULL no shard takes it now, and it has no table.
-func (s *State) reopenMatch(spec *linkpb.CreateTable, players []game.PlayerID, e *Effects) game.Code {
-	if spec.GetRestores() == 0 {
-		return wirepb.Code_BAD_REQUEST
-	}
-	m := s.adoptMatch(spec, players)
-	s.suspendMatch(m.id())
-	sh := s.placeMatch(m.Id, s.now, false)
-	if sh == nil {
-		return wirepb.Code_QUEUE_FULL
-	}
-	id, after := s.nextTable(sh)
-	item := &pending{create: proto.CloneOf(spec), sinceMs: s.now}
-	item.create.Table, item.create.After = uint64(id), &after
-	s.sendMatch(m, item, e)
-	return wirepb.Code_OK
-}
-
 // recall remembers a forgotten player again, without a session. The caller binds the player to a match.
 func (s *State) recall(id game.PlayerID, name string) {
 	if s.players.get(id) == nil {
@@ -289,14 +252,13 @@ func (s *State) matchCreated(m *openMatch, c *coordpb.Created, e *Effects) {
 	case !c.GetRefused():
 		s.announce(m, item, e)
 		return
-	case !c.GetPermanent():
-		s.shard(m.table().Shard()).matchesRefusedUntil = s.now + uint64(s.settings.GetPassOverMs())
-	}
-	if m.Table != m.Id { // a restore
-		if s.suspendMatch(m.id()); c.GetPermanent() {
+	case m.Table != m.Id: // a restore, whose failure must not keep other matches off the shard
+		if s.suspendMatch(m.id()); c.GetPermanent() { // it has finished meanwhile
 			s.closeMatch(m.id())
 		}
 		return
+	case !c.GetPermanent():
+		s.shard(m.table().Shard()).matchesRefusedUntil = s.now + uint64(s.settings.GetPassOverMs())
 	}
 	for _, t := range item.tickets {
 		s.addTicket(t)

@@ -425,8 +425,13 @@ func TestMatchesKeepTheirBooks(t *testing.T) {
 			}).Draw(rt, "commands")
 			if commands == nil {
 				spec := &linkpb.CreateTable{Restores: uint64(w.matchByTable[table]) + n%2, Key: fmt.Sprint(n % 9), Owner: "studio", Seats: []*linkpb.Seat{{Player: uint64(p.Player), Name: "Ann"}}}
-				w.reopenMatch(spec, []game.PlayerID{p.Player}, &Effects{})
-				twin.reopenMatch(spec, []game.PlayerID{p.Player}, &Effects{})
+				for _, step := range [][]*coordpb.RestoreMatch{
+					{{Match: spec.Restores, LostTable: uint64(table)}}, {{Match: spec.Restores}}, {{Match: spec.Restores, Finished: true}},
+					{{Match: spec.Restores, LostTable: uint64(table)}, {Match: spec.Restores, Spec: spec, Gone: []uint64{uint64(other.Player)}}},
+					{{Match: spec.Restores, Spec: spec}},
+				}[rapid.IntRange(0, 4).Draw(rt, "restore")] {
+					commands = append(commands, &coordpb.Command{Body: &coordpb.Command_Restore{Restore: step}})
+				}
 			}
 			e := w.do(700, commands...)
 			twin.Apply(w.log[len(w.log)-1])

@@ -25,7 +25,7 @@ func (s *State) Snapshot() io.WriterTo {
 		Replacement: s.replacing.message(), LastRevocation: s.revoked.Last(),
 		Voters: s.voters, Arranging: s.arranging, Hold: s.hold, Votes: s.votes, Manual: s.manual, LastRevision: s.lastRevision, Maintenance: s.maintenance,
 	}
-	out.Receipts = slices.Clip(s.receipts.list)
+	out.Receipts, out.MatchesFound = slices.Clip(s.receipts.list), s.matchesFound
 	for _, sh := range s.shards {
 		out.Shards = append(out.Shards, sh.message())
 	}
@@ -136,7 +136,7 @@ func Restore(data []byte) (*State, error) {
 	s.lastPlayer, s.lastTicket, s.lastEpoch = in.GetLastPlayer(), in.GetLastTicket(), in.GetLastEpoch()
 	s.replacing = restoreReplacement(in.GetReplacement())
 	s.voters, s.arranging, s.hold, s.lastRevision = in.GetVoters(), in.GetArranging(), in.GetHold(), in.GetLastRevision()
-	s.maintenance, s.votes, s.manual = in.GetMaintenance(), in.GetVotes(), in.GetManual()
+	s.maintenance, s.votes, s.manual, s.matchesFound = in.GetMaintenance(), in.GetVotes(), in.GetManual(), in.GetMatchesFound()
 	for _, r := range in.GetRevocations() {
 		s.revoked.Add(token.Revocation{
 			Number: r.GetNumber(), Player: r.GetPlayer(), Family: r.GetFamily(), All: r.GetAll(), Until: r.GetUntilMs(),

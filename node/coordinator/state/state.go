@@ -355,6 +355,8 @@ func (s *State) command(c *coordpb.Command, e *Effects) Result {
 		return s.cancelMatch(c.MatchCancel, e)
 	case *coordpb.Command_MatchTickets:
 		return s.startMatches(c.MatchTickets, e)
+	case *coordpb.Command_Restore:
+		return s.restoreMatch(c.Restore, e)
 	case *coordpb.Command_Arrange:
 		return s.arrange(c.Arrange, e)
 	case *coordpb.Command_Arranged:

@@ -32,6 +32,8 @@ type Shards struct {
 	Call func(context.Context, game.GroupID, *linkpb.Request) (*linkpb.Response, error)
 	// Owns is coordinator.Coordinator.Owns.
 	Owns func(owner string, table game.TableID) (owns, running bool)
+	// GiveUp is restore.Restorer.GiveUp. Optional.
+	GiveUp func(ctx context.Context, match game.TableID, reason string) error
 	// MatchTable is coordinator.Coordinator.MatchTable. Optional.
 	MatchTable func(id game.TableID) (table game.TableID, open bool)
 }
@@ -55,6 +57,8 @@ func (s *Service) endTable(c service.Call[linkpb.EndTable]) {
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "the reason must be one line of 1 to %d characters", maxEndReason)
 		case state.Level(s.cfg.Shards.View().Members) < versions.LevelBudgets:
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "ending a table needs cluster level %d; see admin level", versions.LevelBudgets)
+		case restored && table == 0 && s.cfg.Shards.GiveUp != nil:
+			return &linkpb.EndTableReply{}, s.cfg.Shards.GiveUp(ctx, id, reason)
 		case restored && table == 0:
 			return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "match %v is being restored: try again", id)
 		case !slices.ContainsFunc(s.cfg.Shards.View().Shards, func(sh coordinator.Shard) bool { return sh.ID == id.Shard() }):

@@ -64,8 +64,27 @@ func (n *Node) lose(id game.GroupID, done func(*linkpb.Response)) {
 	}
 }
 
-// giveUp ends all tables of a shard as void and then the shard, step by step by what the log says, so whoever leads next can continue. The error says what is left when
-// ctx ends. The database comes first: if replicas come back, they can settle nothing that their players do not know of.
+// previewLoss answers a dry run with what giving a shard up would do.
+func (n *Node) previewLoss(id game.GroupID, group *raftgroup.Group, reply func(*linkpb.Response)) {
+	err := n.lookup.Answer(reply, func(reply func(*linkpb.Response)) {
+		ctx, cancel := context.WithTimeout(context.Background(), begunAfter)
+		defer cancel()
+		saved, unsaved, err := n.restorer.Preview(ctx, id)
+		if err != nil {
+			reply(service.Refuse(wirepb.Code_UNAVAILABLE, fmt.Sprintf("cannot tell which matches of shard %d have a checkpoint: the database has not answered", id)))
+			return
+		}
+		out := n.Placed(group)
+		out.Loss = &linkpb.Loss{Voided: uint32(len(n.coord.Tables(id)) + unsaved), Restored: uint32(saved)}
+		reply(service.OK(out))
+	})
+	if err != nil {
+		reply(service.Refuse(wirepb.Code_BUSY, err.Error()))
+	}
+}
+
+// giveUp voids a shard's live tables, leaves its correspondence matches to the restore, and closes it. Each step follows from the log, so the next leader
+// can continue. The error says what is left when ctx ends. The database comes first, so that returning replicas can settle no hand of a void table.
 func (n *Node) giveUp(ctx context.Context, id game.GroupID) error {
 	tick := time.NewTicker(arrangeEvery)
 	defer tick.Stop()
@@ -104,6 +123,9 @@ func (n *Node) giveUpMore(ctx context.Context, v coordinator.View, s coordinator
 		})
 	case len(tables) > 0:
 		return n.voidTables(ctx, tables)
+	}
+	if matches := n.coord.MatchesOn(s.ID); len(matches) > 0 {
+		return n.coord.Strand(ctx, s.ID, matches)
 	}
 	return logged(ctx, func(done func(*linkpb.Response)) { n.coord.Arrange(placement.Step{Close: uint32(s.ID)}, members, done) })
 }

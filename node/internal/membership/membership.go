@@ -13,6 +13,7 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/ingress"
+	"teahouse/node/internal/restore"
 	"teahouse/node/internal/service"
 	"teahouse/node/internal/workers"
 	"teahouse/node/remote"
@@ -59,6 +60,7 @@ type Parts struct {
 	Handlers      service.Methods           // take precedence over a group's own
 	CopiesObjects func(members uint64) bool // whether this node may lack objects under the member list with this number
 	Void          func(ctx context.Context, cluster string, table game.TableID) error
+	Restorer      *restore.Restorer
 }
 
 // Tasks are what Serve runs besides its own loops. A task that fails stops the node.
@@ -91,6 +93,7 @@ type Node struct {
 	handlers     service.Methods
 	copies       func(uint64) bool
 	void         func(context.Context, string, game.TableID) error
+	restorer     *restore.Restorer
 
 	keeping    sync.Mutex // held while a replica of a shard is started or deleted
 	asking     sync.Map   // ids of groups whose leadership is being requested, see unled
@@ -127,7 +130,7 @@ func New(cfg Config) *Node {
 func (n *Node) Attach(p Parts) {
 	n.raft, n.in, n.peers, n.coord, n.roster = p.Raft, p.Ingress, p.Peers, p.Coordinator, p.Roster
 	n.transport, n.port, n.pool, n.lookup, n.handlers, n.void = p.Transport, p.Port, p.Work, p.Lookups, p.Handlers, p.Void
-	n.copies = p.CopiesObjects
+	n.copies, n.restorer = p.CopiesObjects, p.Restorer
 }
 
 // Leaving reports whether the node is shutting down.

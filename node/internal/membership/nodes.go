@@ -40,6 +40,10 @@ func (n *Node) nodes(c service.Call[linkpb.Nodes]) {
 		refuse(code, why)
 		return
 	}
+	if m.DryRun && m.Lost != 0 {
+		n.previewLoss(game.GroupID(m.Lost), group, reply)
+		return
+	}
 	if m.DryRun || m.Successor != "" && replaced(v.Members, m.Drain) {
 		n.answerNodes(group, reply)
 		return
@@ -183,7 +187,7 @@ func (n *Node) Placed(group *raftgroup.Group) *linkpb.NodesReply {
 	plan, _ := n.coord.Planned()
 	out := &linkpb.NodesReply{
 		Members: v.Members, Hold: v.Hold, Next: n.health.says(), Voters: v.Votes, Manual: v.Manual, Applicants: n.applicants.all(v.Members),
-		Stores: n.cfg.Stores(),
+		Stores: n.cfg.Stores(), Restoring: n.restorer.Status(),
 	}
 	out.Silent, out.Unheard = unanswered(n.answering(group), v.Members)
 	out.Halted, out.Behind = n.health.ailing(plan)

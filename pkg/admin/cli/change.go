@@ -68,9 +68,10 @@ another shard may be transferred in the opposite direction.`,
 func lostCommand(t *target) *cobra.Command {
 	return changeCommand(t, &cobra.Command{
 		Use: "lost SHARD", Short: "Abandon a shard that has permanently lost quorum, and release its players", Args: cobra.ExactArgs(1),
-		Long: `Use this when a majority of a shard's replicas will not come back. Its tables are voided: hands already in the database count, everything else
-is lost, and the players can join other tables. This cannot be undone, even if the disks are recovered. The command is rejected until the shard
-has had no leader for the nodes' --give-up-after (default 10 minutes).`,
+		Long: `Use this when a majority of a shard's replicas will not come back. Its live tables are voided: hands already in the database count, everything else
+is lost, and the players can join other tables. Its correspondence matches are restored on other shards from their checkpoints. This cannot be
+undone, even if the disks are recovered. The command is rejected until the shard has had no leader for the nodes' --give-up-after (default
+10 minutes). --dry-run counts both kinds of tables.`,
 	}, func(args []string) (*linkpb.Nodes, error) {
 		shard, err := shardID(args[0])
 		return &linkpb.Nodes{Lost: shard}, err
@@ -117,6 +118,9 @@ func changeCommand(t *target, cmd *cobra.Command, read func(args []string) (*lin
 		}
 		if asJSON {
 			return writeJSON(cmd.OutOrStdout(), nodes)
+		}
+		if l := nodes.Loss; l != nil {
+			fmt.Fprintf(cmd.OutOrStdout(), "tables that would be voided: %d\ncorrespondence matches that would be restored: %d\n", l.Voided, l.Restored)
 		}
 		if dryRun {
 			_, err := fmt.Fprintln(cmd.OutOrStdout(), "dry run: the change is allowed; nothing was changed")

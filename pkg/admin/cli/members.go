@@ -19,7 +19,8 @@ func membersCommand(t *target) *cobra.Command {
 	return showCommand(t, &cobra.Command{
 		Use: "members", Short: "List the nodes, their load and the next rebalancing step",
 		Long: `Lists the nodes known to the coordinator: how many shards each leads and hosts, and the tables on the shards it leads.
-The last line shows the next rebalancing step, or what it is waiting for.`,
+The last line shows the next rebalancing step, or what it is waiting for. During a restore of correspondence matches, its
+progress and failures come before that.`,
 	}, func(n operator.Nodes) any { return n.Nodes }, printMembers)
 }
 
@@ -102,7 +103,18 @@ func printMembers(w io.Writer, n operator.Nodes) {
 			fmt.Fprintf(w, "%s is degraded on the coordinator's leader: %s\n", store[0], store[1])
 		}
 	}
+	printRestoring(w, n.Restoring)
 	printPlan(w, n)
+}
+
+func printRestoring(w io.Writer, r *operator.Restoring) {
+	if r == nil {
+		return
+	}
+	fmt.Fprintln(w, inert(r.String()))
+	for _, f := range r.Failures {
+		fmt.Fprintf(w, "match %d cannot be restored: %s\n", uint64(f.Match), inert(f.Why))
+	}
 }
 
 func printShards(w io.Writer, n operator.Nodes) {

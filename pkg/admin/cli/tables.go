@@ -43,7 +43,8 @@ func endTableCommand(t *target) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "end-table TABLE --reason TEXT", Short: "End a table and show its players a reason", Args: cobra.ExactArgs(1),
 		Long: `Voids the table's round: the open hand does not count, finished hands keep their results, and the players may queue again.
-TABLE is a table ID as the game shows it, or SHARD-NUMBER. "admin why PLAYER" shows a player's table.`,
+TABLE is a table ID as the game shows it, or SHARD-NUMBER. "admin why PLAYER" shows a player's table.
+The ID of a correspondence match that cannot be restored voids that match and deletes its checkpoint.`,
 		Example: `  admin end-table 3-81234 --reason "This match is stuck. Please start a new one."`,
 	}
 	cmd.Flags().StringVar(&req.Reason, "reason", "", "`TEXT` for the players, up to 200 characters (required)")

@@ -1,0 +1,135 @@
+package restore
+
+import (
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+)
+
+const (
+	// The pause after a refusal doubles from the first of these to the second.
+	firstPause, lastPause = time.Second, time.Minute
+	shownFailures         = 10
+	// loggedReasons bounds the distinct reasons that one restore logs. Thousands of matches may fail for the same one.
+	loggedReasons = 100
+)
+
+// progress is what this leader knows beyond the log.
+type progress struct {
+	mu       sync.Mutex
+	active   bool // the beginning has been logged
+	problem  string
+	failures map[game.TableID]failure
+	logged   map[string]bool // reasons
+}
+
+type failure struct {
+	why   string
+	pause time.Duration
+	again time.Time
+}
+
+// Refused records why a match could not be restored. It is tried again after a pause.
+func (r *Restorer) Refused(match game.TableID, why string) {
+	p := &r.progress
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.failures == nil {
+		p.failures, p.logged = make(map[game.TableID]failure), make(map[string]bool)
+	}
+	pause := min(max(2*p.failures[match].pause, firstPause), lastPause)
+	p.failures[match] = failure{why, pause, time.Now().Add(pause)}
+	if !p.logged[why] && len(p.logged) < loggedReasons {
+		p.logged[why] = true
+		r.cfg.Logger.Error("cannot restore a correspondence match; will retry", "match", uint64(match), "why", why)
+	}
+}
+
+// due returns the matches to try now, and forgets the failures of those that have been restored.
+func (r *Restorer) due() []game.TableID {
+	p := &r.progress
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	waiting, ordered := r.cfg.Coordinator.Unrestored()
+	maps.DeleteFunc(p.failures, func(id game.TableID, _ failure) bool { return !has(waiting, id) && !has(ordered, id) })
+	switch left := len(waiting) + len(ordered); {
+	case left > 0 && !p.active:
+		p.active = true
+		r.cfg.Logger.Info("restoring correspondence matches", "matches", left)
+	case left == 0 && p.active:
+		p.active, p.failures, p.logged = false, nil, nil
+		r.cfg.Logger.Info("no correspondence match waits for a restore any more")
+	}
+	now := time.Now()
+	return slices.DeleteFunc(waiting, func(id game.TableID) bool { return now.Before(p.failures[id].again) })
+}
+
+func has(sorted []game.TableID, id game.TableID) bool {
+	_, is := slices.BinarySearch(sorted, id)
+	return is
+}
+
+// report records the outcome of a pass, and returns whether it has failed.
+func (r *Restorer) report(err error) (failed bool) {
+	p := &r.progress
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if err == nil {
+		p.problem = ""
+		return false
+	}
+	if p.problem == "" {
+		r.cfg.Logger.Warn("the restore of correspondence matches is held up; will retry", "error", err)
+	}
+	p.problem = string([]rune(err.Error())) // valid UTF-8
+	return true
+}
+
+// forget ends a leadership.
+func (r *Restorer) forget() {
+	p := &r.progress
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.active, p.problem, p.failures, p.logged = false, "", nil, nil
+}
+
+// Status returns the progress; nil = nothing is left to do, or this node does not lead.
+func (r *Restorer) Status() *linkpb.Restoring {
+	if !r.cfg.Leads() {
+		return nil
+	}
+	searching := r.cfg.Coordinator.Searching()
+	waiting, ordered := r.cfg.Coordinator.Unrestored()
+	if !searching && len(waiting)+len(ordered) == 0 {
+		return nil
+	}
+	p := &r.progress
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	s := &linkpb.Restoring{Waiting: uint32(len(waiting) + len(ordered)), Searching: searching, Problem: p.problem}
+	for _, id := range slices.Sorted(maps.Keys(p.failures)) {
+		if !has(waiting, id) && !has(ordered, id) {
+			continue
+		}
+		if s.Failed++; len(s.Failures) < shownFailures {
+			s.Failures = append(s.Failures, &linkpb.Restoring_Failure{Match: uint64(id), Why: p.failures[id].why})
+		}
+	}
+	return s
+}
+
+// Stats are Status as metrics. They are 0 on a node that does not lead the coordinator.
+type Stats struct {
+	Waiting uint32 `json:"waiting"`
+	Refused uint32 `json:"refused"` // of those, at their last attempt
+}
+
+// Stats returns the current figures.
+func (r *Restorer) Stats() Stats {
+	s := r.Status()
+	return Stats{s.GetWaiting(), s.GetFailed()}
+}

@@ -1,0 +1,282 @@
+// Package restore brings correspondence matches back from their checkpoints: all of them after `database renew`, and those of a
+// shard after `admin lost`.
+//
+//	r := restore.New(restore.Config{Cluster: id, Store: store, Coordinator: coord, Leads: leads, Logger: log})
+//	err := r.Run(ctx) // on every node; the coordinator's leader works
+//
+// The coordinator's log says what is left to do, so the next leader continues. Only the reasons of failures and the pauses
+// between attempts are lost with a leader. It reads no checkpoint's state: the leader of the new table's shard does.
+//
+// node/host wires it.
+package restore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"slices"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+const (
+	lookEvery = 250 * time.Millisecond
+	// stepWithin bounds one call of the database or the coordinator.
+	stepWithin = 10 * time.Second
+	// fullPause is the wait for room in a shard's outbox.
+	fullPause = 20 * time.Millisecond
+	page      = 500 // checkpoints in one query
+	atOnce    = 32  // matches
+)
+
+// Lost is the reason that players get for a match that was lost before its first checkpoint.
+const Lost = "The match was lost in a server failure."
+
+// Store is the database.
+type Store interface {
+	OpenMatches(ctx context.Context, cluster string, after game.TableID, limit int) ([]game.Checkpoint, error)
+	FinishMatch(ctx context.Context, cluster string, result game.MatchResult) error
+	VoidRound(ctx context.Context, r game.VoidedRound) error
+	// Departed returns the deleted and the banned players among these.
+	Departed(ctx context.Context, players []game.PlayerID) ([]game.PlayerID, error)
+}
+
+// Coordinator is this node's replica; see coordinator.Coordinator.
+type Coordinator interface {
+	Searching() bool
+	Unrestored() (waiting, ordered []game.TableID)
+	MatchesOn(game.GroupID) []game.TableID
+	Stranded(game.TableID) (state.Stranded, bool)
+	RestoreMatch(context.Context, *coordpb.RestoreMatch) error
+}
+
+// Config describes a Restorer. All fields are required.
+type Config struct {
+	Cluster     string
+	Store       Store
+	Coordinator Coordinator
+	Leads       func() bool // whether this node serves the coordinator as its leader
+	Logger      *slog.Logger
+}
+
+// Restorer restores matches while its node leads the coordinator. It is safe for concurrent use.
+type Restorer struct {
+	cfg      Config
+	giving   sync.RWMutex // GiveUp excludes the attempts
+	progress progress
+}
+
+// New makes a Restorer.
+func New(cfg Config) *Restorer { return &Restorer{cfg: cfg} }
+
+// Run works until ctx ends, and returns nil.
+func (r *Restorer) Run(ctx context.Context) error {
+	for {
+		pause := lookEvery
+		if !r.cfg.Leads() {
+			r.forget()
+		} else if err := r.pass(ctx); ctx.Err() == nil && r.report(err) {
+			pause = time.Second
+		}
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-time.After(pause):
+		}
+	}
+}
+
+// pass makes one attempt at everything that is due.
+func (r *Restorer) pass(ctx context.Context) error {
+	if r.cfg.Coordinator.Searching() {
+		if err := r.search(ctx); err != nil {
+			return err
+		}
+	}
+	return each(ctx, r.due(), r.attempt)
+}
+
+// search binds the players of all checkpoints. It waits for no shard, so that players find their matches within moments.
+func (r *Restorer) search(ctx context.Context) error {
+	err := r.list(ctx, func(ctx context.Context, found []game.Checkpoint) error {
+		steps, err := r.steps(ctx, found)
+		if err != nil {
+			return err
+		}
+		return each(ctx, steps, func(ctx context.Context, step *coordpb.RestoreMatch) error {
+			if err := r.cfg.Coordinator.RestoreMatch(ctx, step); !full(err) {
+				return err
+			}
+			return nil
+		})
+	})
+	if err != nil {
+		return err
+	}
+	return r.cfg.Coordinator.RestoreMatch(ctx, &coordpb.RestoreMatch{Finished: true})
+}
+
+// list calls f with each page of the checkpoints.
+func (r *Restorer) list(ctx context.Context, f func(context.Context, []game.Checkpoint) error) error {
+	for after := game.TableID(0); ; {
+		ctx, cancel := context.WithTimeout(ctx, stepWithin)
+		found, err := r.cfg.Store.OpenMatches(ctx, r.cfg.Cluster, after, page)
+		if err == nil && len(found) > 0 {
+			err = f(ctx, found)
+		}
+		if cancel(); err != nil || len(found) == 0 {
+			return err
+		}
+		after = found[len(found)-1].Match
+	}
+}
+
+// steps returns the commands that restore these matches. That of a damaged checkpoint has no spec.
+func (r *Restorer) steps(ctx context.Context, found []game.Checkpoint) (steps []*coordpb.RestoreMatch, err error) {
+	var players []game.PlayerID
+	for _, c := range found {
+		step := &coordpb.RestoreMatch{Match: uint64(c.Match), Spec: new(linkpb.CreateTable)}
+		// A field of a newer release would halt the coordinator's replicas. The shard judges the checkpoint's state.
+		err := proto.UnmarshalOptions{DiscardUnknown: true}.Unmarshal(c.Spec, step.Spec)
+		if seats := len(step.Spec.Seats); err != nil || step.Spec.Restores != step.Match || seats == 0 || seats > game.MaxSeats {
+			step.Spec = nil
+		}
+		for _, s := range step.Spec.GetSeats() {
+			players = append(players, game.PlayerID(s.Player))
+		}
+		steps = append(steps, step)
+	}
+	gone, err := r.cfg.Store.Departed(ctx, players)
+	for _, step := range steps {
+		for _, s := range step.Spec.GetSeats() {
+			if slices.Contains(gone, game.PlayerID(s.Player)) {
+				step.Gone = append(step.Gone, s.Player)
+			}
+		}
+	}
+	return steps, err
+}
+
+// attempt orders a table for a match, or voids it if it has no checkpoint. A shard's refusal arrives later, by Refused.
+func (r *Restorer) attempt(ctx context.Context, match game.TableID) error {
+	r.giving.RLock()
+	defer r.giving.RUnlock()
+	ctx, cancel := context.WithTimeout(ctx, stepWithin)
+	defer cancel()
+	found, err := r.cfg.Store.OpenMatches(ctx, r.cfg.Cluster, match-1, 1)
+	if err != nil {
+		return err
+	}
+	if len(found) == 0 || found[0].Match != match {
+		return r.void(ctx, match, Lost)
+	}
+	steps, err := r.steps(ctx, found)
+	if err != nil {
+		return err
+	}
+	if steps[0].Spec == nil {
+		r.Refused(match, "the checkpoint's list of players is damaged")
+		return nil
+	}
+	for {
+		if err := r.cfg.Coordinator.RestoreMatch(ctx, steps[0]); !full(err) {
+			return err
+		}
+		select {
+		case <-time.After(fullPause):
+		case <-ctx.Done():
+			return errors.New("no shard accepts a table")
+		}
+	}
+}
+
+func full(err error) bool {
+	return err != nil && game.CodeOf(err, wirepb.Code_INTERNAL) == wirepb.Code_QUEUE_FULL
+}
+
+// GiveUp voids a match that waits for a restore, and deletes its checkpoint. The code is UNAVAILABLE if the match has a table.
+func (r *Restorer) GiveUp(ctx context.Context, match game.TableID, reason string) error {
+	r.giving.Lock()
+	defer r.giving.Unlock()
+	if _, ok := r.cfg.Coordinator.Stranded(match); !ok {
+		return game.Errorf(wirepb.Code_UNAVAILABLE, "match %v is being restored: try again", match)
+	}
+	return r.void(ctx, match, reason)
+}
+
+// void ends a match without a table. The database comes first, so that nothing settles after the players have been freed.
+// A match that has its result keeps it.
+func (r *Restorer) void(ctx context.Context, match game.TableID, reason string) error {
+	m, ok := r.cfg.Coordinator.Stranded(match)
+	if !ok {
+		return nil
+	}
+	now := time.Now()
+	result := game.MatchResult{Match: match, Ended: now}
+	for _, s := range m.Seats {
+		result.Players = append(result.Players, game.PlayerID(s.Player))
+	}
+	totals := make([]int64, len(m.Seats))
+	var summary, view error
+	result.Summary, summary = proto.Marshal(&wirepb.Match{
+		Id: uint64(match), State: wirepb.Match_FINISHED, Game: m.Game, Queue: m.Queue, Seats: m.Seats, Totals: totals,
+		Ending: wirepb.Ending_ENDING_VOIDED, Reason: reason, EndedUnixMs: now.UnixMilli(),
+	})
+	result.View, view = proto.Marshal(&wirepb.TableView{
+		Opened: &wirepb.Opened{Game: m.Game, Seats: m.Seats, Match: uint64(match)}, Totals: totals, AutoPlay: make([]bool, len(m.Seats)),
+		RoundEnded: true, Released: true, Voided: true, Ending: wirepb.Ending_ENDING_VOIDED, Reason: reason,
+	})
+	if err := errors.Join(summary, view); err != nil {
+		return fmt.Errorf("restore: the result of match %d: %w", uint64(match), err)
+	}
+	if err := r.cfg.Store.VoidRound(ctx, game.VoidedRound{Cluster: r.cfg.Cluster, Table: match, BackendKey: m.Key, Reason: reason}); err != nil {
+		return err
+	}
+	if err := r.cfg.Store.FinishMatch(ctx, r.cfg.Cluster, result); err != nil {
+		return err
+	}
+	r.cfg.Logger.Warn("correspondence match voided instead of restored", "match", uint64(match), "reason", reason)
+	return r.cfg.Coordinator.RestoreMatch(ctx, &coordpb.RestoreMatch{Match: uint64(match), Finished: true})
+}
+
+// Preview counts the matches of a shard that have a checkpoint, and those that lack one.
+func (r *Restorer) Preview(ctx context.Context, shard game.GroupID) (saved, unsaved int, err error) {
+	matches := r.cfg.Coordinator.MatchesOn(shard)
+	if len(matches) == 0 {
+		return 0, 0, nil
+	}
+	err = r.list(ctx, func(_ context.Context, found []game.Checkpoint) error {
+		for _, c := range found {
+			if _, is := slices.BinarySearch(matches, c.Match); is {
+				saved++
+			}
+		}
+		return nil
+	})
+	return saved, len(matches) - saved, err
+}
+
+// each calls f for several items at a time, until the first error.
+func each[T any](ctx context.Context, items []T, f func(context.Context, T) error) error {
+	running, ctx := errgroup.WithContext(ctx)
+	running.SetLimit(atOnce)
+	for _, item := range items {
+		running.Go(func() error {
+			if err := ctx.Err(); err != nil {
+				return err
+			}
+			return f(ctx, item)
+		})
+	}
+	return running.Wait()
+}

@@ -1,0 +1,63 @@
+package operator
+
+import (
+	"fmt"
+	"slices"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+)
+
+// Restoring is the progress of bringing correspondence matches back from their checkpoints.
+type Restoring struct {
+	Waiting   int              `json:"waiting"`           // matches without a table, including the failed ones
+	Failed    int              `json:"failed"`            // whose last attempt was refused
+	Failures  []RestoreFailure `json:"failures"`          // the first ten, by id
+	Searching bool             `json:"searching"`         // the database has not been read to its end, so there may be more
+	Problem   string           `json:"problem,omitempty"` // why the restore makes no progress
+}
+
+// RestoreFailure says why a match cannot be restored. The cluster keeps its checkpoint and tries again.
+type RestoreFailure struct {
+	Match game.TableID `json:"match,string"`
+	Why   string       `json:"why"`
+}
+
+// Loss is what giving up a shard would do.
+type Loss struct {
+	Voided   int `json:"voided"`   // live tables, and correspondence matches without a checkpoint
+	Restored int `json:"restored"` // correspondence matches
+}
+
+func newRestoring(m *linkpb.Restoring) *Restoring {
+	if m == nil {
+		return nil
+	}
+	r := &Restoring{Waiting: int(m.Waiting), Failed: int(m.Failed), Failures: []RestoreFailure{}, Searching: m.Searching, Problem: m.Problem}
+	for _, f := range m.Failures {
+		r.Failures = append(r.Failures, RestoreFailure{game.TableID(f.Match), f.Why})
+	}
+	return r
+}
+
+// String describes the progress in one line.
+func (r *Restoring) String() string {
+	text := fmt.Sprintf("restoring correspondence matches: %d left, of which %d failed", r.Waiting, r.Failed)
+	if r.Searching {
+		text += "; still reading the database"
+	}
+	if r.Problem != "" {
+		text += "; held up: " + r.Problem
+	}
+	return text
+}
+
+// unrestored says what a restore will still do without the operator; "" = nothing. A shard without a leader may be holding matches
+// until it is given up too.
+func (n Nodes) unrestored() string {
+	r := n.Restoring
+	if r == nil || r.Waiting == r.Failed || slices.ContainsFunc(n.Shards, func(s Shard) bool { return s.Leader == "" }) {
+		return ""
+	}
+	return r.String()
+}
