@@ -6,6 +6,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/gateway/session/imagepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
@@ -148,11 +149,7 @@ func TestAMatchIsNotTheLiveBinding(t *testing.T) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		now := time.Now()
-		image, err := s.imageLocked(now)
-		if err != nil {
-			t.Fatal(err)
-		}
-		next, err := d.hub.adopted(nil, image, now)
+		next, err := d.hub.adopted(nil, &imagepb.Session{Version: ImageVersion, Id: s.id, Caller: s.callerLocked(now)}, now)
 		if err != nil {
 			t.Fatal(err)
 		}
