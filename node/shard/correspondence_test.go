@@ -91,8 +91,8 @@ func TestSleepingMatches(t *testing.T) {
 				t.Fatalf("a sleeping match gets %v", m)
 			}
 		}
-		if n := c.entryCount() - from; c.attachedSeats() != 0 || c.endings(20) == 0 || n > 350 {
-			t.Errorf("%d seats are attached, the ended match is reported %d times, and the log has %d more entries", c.attachedSeats(), c.endings(20), n)
+		if n, st := c.entryCount()-from, c.shards[1].Status(); c.attachedSeats() != 0 || st.Unsettled != 0 || st.Matches != 20 || n > 350 {
+			t.Errorf("%d seats are attached, and the log has %d more entries; status %+v", c.attachedSeats(), n, st)
 		}
 		c.wantLeft(2, 1, false, 71*time.Hour+30*time.Minute, 6*time.Second)
 		c.create(createTable(22, "bench", ``, 1, 5, 6, 7, 8), false)
