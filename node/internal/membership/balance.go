@@ -67,12 +67,13 @@ func (n *Node) balance(ctx context.Context) error {
 	}
 }
 
-// stepAside transfers the leadership of a shard with tables that this node cannot play, if another voter can.
+// stepAside transfers the leadership of a shard with tables that this node cannot play, if another voter can. If none can, the
+// preferred leader gets it, because that replica does not ask.
 func (n *Node) stepAside(ctx context.Context, group *raftgroup.Group) {
 	if n.leaving.Load() || !n.Serves(group) {
 		return
 	}
-	if targets := n.targets(ctx, group, nil); len(targets) > 0 && targets[0].ready {
+	if targets := n.targets(ctx, group, nil); len(targets) > 0 && (targets[0].ready || targets[0].lacksGame && targets[0].preferred) {
 		n.give(ctx, group, targets[0])
 	}
 }
