@@ -108,6 +108,12 @@ func (m *mailroom) failSaves(refuse func(context.Context, game.Checkpoint) error
 	m.refuse = refuse
 }
 
+func (m *mailroom) forgetSteps() {
+	m.lock.Lock()
+	defer m.lock.Unlock()
+	m.steps = nil
+}
+
 func hang(ctx context.Context, _ game.Checkpoint) error {
 	<-ctx.Done()
 	return ctx.Err()
@@ -154,7 +160,7 @@ func TestMatchIsSavedBeforeItIsSettled(t *testing.T) {
 		if turns := m.db.Turns(); len(turns) != 1 || turns[0].Match != tableID(1) || !about(turns[0].Deadline, deadline) {
 			t.Fatalf("the first turn is %+v", turns)
 		}
-		m.steps = nil
+		m.forgetSteps()
 		m.view(1, 0)
 		m.lead(1)
 		m.expect(time.Hour+17*time.Second, &m.steps, "") // nothing has changed
@@ -185,7 +191,7 @@ func TestVoidedMatchIsSavedFirst(t *testing.T) {
 	inMailroom(t, firstRelease(), func(t *testing.T, m *mailroom) {
 		m.begin(1, 1)
 		time.Sleep(3 * time.Second)
-		m.steps = nil
+		m.forgetSteps()
 		m.want(m.call(link.MethodAbort, tableID(1), 0, 0, &linkpb.EndTable{Reason: "cancelled"}), wirepb.Code_OK)
 		m.expect(time.Minute, &m.steps, "save, void, finish, ended")
 		var summary wirepb.Match
@@ -241,6 +247,7 @@ func TestRefusedCheckpointDoesNotBlockOthers(t *testing.T) {
 		}
 		m.failSaves(nil)
 		time.Sleep(10 * time.Second)
+		synctest.Wait()
 		if st := m.shards[0].Status(); st.Unsaved != 0 || slices.Max(m.batches) != saveAtOnce || len(m.batches) > 100 {
 			t.Errorf("transactions of %v, %+v", m.batches, st)
 		}
