@@ -31,7 +31,7 @@ export function messageOf({ key, number, player, name, text, emote, timeMs }: Ch
 }
 
 export function talk(core: Client, method: string, request: { text?: string; key?: bigint }, table?: bigint): Promise<TalkReply> {
-  return explained(core.ask(method, TalkRequestSchema, request, TalkReplySchema, table));
+  return explained(method, core.ask(method, TalkRequestSchema, request, TalkReplySchema, table));
 }
 
 /** Posts a message once, even if the call is repeated after a reconnect. */

@@ -12,11 +12,11 @@ export async function checked(what: string, call: (explain: Explain) => Promise<
   if (code !== Code.OK) throw new Refused(code, reason);
 }
 
-/** Awaits a call that throws, and reduces the detail of its error to the server's reason. */
-export async function explained<Reply>(call: Promise<Reply>): Promise<Reply> {
+/** Awaits a call that throws, and reduces the detail of its error to the server's reason. Without one, the detail names the call. */
+export async function explained<Reply>(what: string, call: Promise<Reply>): Promise<Reply> {
   try {
     return await call;
   } catch (cause) {
-    throw new Refused(cause instanceof Refused ? cause.code : Code.OUTCOME_UNKNOWN, detailOf(cause), { cause });
+    throw new Refused(cause instanceof Refused ? cause.code : Code.OUTCOME_UNKNOWN, detailOf(cause) || `${what} was rejected`, { cause });
   }
 }

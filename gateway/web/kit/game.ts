@@ -148,28 +148,29 @@ export class GameClient<View = unknown, Move = unknown> {
 
   /** Lists the queues for live tables. */
   async queues(): Promise<Queue[]> {
-    return (await explained(this.core.ask("queue.list", ListRequestSchema, {}, ListReplySchema))).queues.map(queueOf);
+    return (await explained("listing the queues", this.core.ask("queue.list", ListRequestSchema, {}, ListReplySchema))).queues.map(queueOf);
   }
 
   /** Lists the queues for correspondence matches. */
   async matchQueues(): Promise<Queue[]> {
-    return (await explained(this.core.ask("queue.list", ListRequestSchema, {}, ListReplySchema))).correspondence.map(queueOf);
+    return (await explained("listing the queues", this.core.ask("queue.list", ListRequestSchema, {}, ListReplySchema))).correspondence.map(queueOf);
   }
 
   /** Lists the player's correspondence matches, unseen results and tickets. */
   async matches(): Promise<MatchList> {
     this.#playsMatches = true;
-    return listOf(await explained(this.core.matches()));
+    return listOf(await explained("listing the matches", this.core.matches()));
   }
 
   /** Enters a correspondence queue and returns the ticket. It waits there also while the player is offline. */
   joinMatch(queue: string | MatchWish): Promise<bigint> {
-    return explained(this.core.joinMatch(typeof queue === "string" ? { queue } : queue));
+    const wish = typeof queue === "string" ? { queue } : queue;
+    return explained(`joining the correspondence queue "${wish.queue}"`, this.core.joinMatch(wish));
   }
 
   /** Withdraws a ticket. NO_TICKET means that it has matched or ended. */
   async cancelMatch(ticket: bigint | string): Promise<void> {
-    await explained(this.core.cancelMatch(idOf("ticket", ticket)));
+    await explained(`withdrawing ticket ${ticket}`, this.core.cancelMatch(idOf("ticket", ticket)));
   }
 
   /**
@@ -191,7 +192,7 @@ export class GameClient<View = unknown, Move = unknown> {
 
   /** Removes a finished match from the list without opening it. */
   async dismissMatch(id: bigint | string): Promise<void> {
-    await explained(this.core.dismissMatch(idOf("match", id)));
+    await explained(`dismissing match ${id}`, this.core.dismissMatch(idOf("match", id)));
   }
 
   /**
@@ -378,7 +379,7 @@ export class GameClient<View = unknown, Move = unknown> {
   }
 
   async leaderboard(query: LeaderboardQuery = {}): Promise<Leaderboard> {
-    const { lines, own, players, modes, partial } = await explained(this.core.board(query));
+    const { lines, own, players, modes, partial } = await explained("reading the leaderboard", this.core.board(query));
     const line = ({ place, player, name, value }: BoardLine) => ({ place: Number(place), player, name, value: Number(value) });
     return { lines: lines.map(line), ...(own && { own: line(own) }), players: Number(players), modes, partial };
   }

@@ -25,6 +25,7 @@ class Cluster {
   ];
   bound = 0n;
   silent = ""; // the method that gets no reply
+  refusal = Code.OK; // the reply to every call, unless it is OK
   restored = 0n;
   ears!: Ears;
   readonly client = new GameClient(openClient({
@@ -69,6 +70,7 @@ class Cluster {
     this.calls.push(body.value);
     if (name === this.silent) return;
     const refuse = (code: Code) => this.send({ case: "reply", value: { id, code } });
+    if (this.refusal !== Code.OK) return refuse(this.refusal);
     const reply = (message: Record<string, unknown> = {}) => {
       const output = name.startsWith("room.") ? undefined : method(name).output;
       this.send({ case: "reply", value: { id, payload: output && toBinary(output, create(output, message)) } });
@@ -234,4 +236,12 @@ test("a program that knows only live tables does not accept a room's match", asy
   c.client.on("match", () => {});
   await c.client.ready();
   expect(fromBinary(RoomReadyRequestSchema, c.calls.at(-1)!.payload).correspondence).toBe(true);
+});
+
+test("a refusal without a reason names the call", async () => {
+  const c = await Cluster.online();
+  c.refusal = Code.QUEUE_UNKNOWN;
+  await expect(c.client.joinMatch("daily")).rejects.toThrow('QUEUE_UNKNOWN: joining the correspondence queue "daily" was rejected');
+  c.refusal = Code.NO_TICKET;
+  await expect(c.client.cancelMatch(7n)).rejects.toThrow("NO_TICKET: withdrawing ticket 7 was rejected");
 });

@@ -111,7 +111,7 @@ export class Spectator<View = unknown> {
 
   async #ask(): Promise<void> {
     [this.#asking, this.#missed] = [true, false];
-    const { watched, delayMs } = await explained(this.#core.ask("table.watch", WatchRequestSchema, {}, WatchReplySchema, this.id))
+    const { watched, delayMs } = await explained(`watching table ${this.id}`, this.#core.ask("table.watch", WatchRequestSchema, {}, WatchReplySchema, this.id))
       .finally(() => (this.#asking = false));
     if (this.#closed) return;
     this.#delayMs = delayMs;
