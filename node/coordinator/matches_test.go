@@ -3,6 +3,7 @@ package coordinator
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -11,6 +12,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
@@ -180,6 +182,14 @@ func TestCorrespondenceSettings(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// A match cannot be untimed, so its error must not suggest that.
+func TestMatchWithoutTurnLimit(t *testing.T) {
+	err := readTimes(&coordpb.RoomPlay{}, &wirepb.RoomPlay{Correspondence: true, TurnMs: new(uint32(0))}, false)
+	if game.CodeOf(err, 0) != wirepb.Code_RULES_INVALID || !strings.HasSuffix(err.Error(), "needs a reserve") {
+		t.Errorf("got %v", err)
 	}
 }
 

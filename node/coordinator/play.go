@@ -116,6 +116,9 @@ func readTimes(play *coordpb.RoomPlay, m *wirepb.RoomPlay, untimed bool) error {
 	case longest > maxMatchMs || longest > maxTimeMs && !m.Correspondence:
 		return invalid("the turn limit, the reserve and the increment may be 24 hours at most, or 14 days in a correspondence match")
 	case m.TurnMs != nil && *m.TurnMs == 0 && m.GetReserveMs() == 0:
+		if m.Correspondence {
+			return invalid("a turn limit of 0 needs a reserve")
+		}
 		return invalid("a turn limit of 0 needs a reserve; for no limit at all, make the table untimed")
 	}
 	play.Timers = &linkpb.Timers{
