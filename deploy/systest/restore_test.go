@@ -83,6 +83,7 @@ func TestMatchesSurviveRenewal(t *testing.T) {
 	}
 
 	r.must(r.Upgrade(r.ctx, alias(t, withQuiz), func(string) {}))
+	_, r.state = ready(t, r.Client) // the node has new ports
 	for _, m := range []*pairing{quiz, short} {
 		r.wantRestored(m, saved[m], began)
 		r.finish(m)
