@@ -10,9 +10,11 @@ import (
 // correspondence reports whether the table is a correspondence match.
 func (c *Clock) correspondence() bool { return c.rules().GetCorrespondence() }
 
-// stretch gives the turn's time to a phase of a correspondence match that starts with a prompt. A pause keeps its own limit.
+// stretch gives the turn's time to a phase of a correspondence match that starts with a prompt. A pause keeps its own limit,
+// unless the clocks are hidden: the phase's length would then reveal whether any seat has a secret prompt.
 func (c *Clock) stretch(phase game.Phase, prompts []game.Prompt) game.Phase {
-	if c.correspondence() && slices.ContainsFunc(prompts, func(p game.Prompt) bool { return p.Serial != 0 }) {
+	prompted := func(p game.Prompt) bool { return p.Serial != 0 }
+	if c.correspondence() && (c.rules().GetHiddenClocks() || slices.ContainsFunc(prompts, prompted)) {
 		phase.Limit = time.Duration(c.rules().GetTurnMs()) * time.Millisecond
 	}
 	return phase
