@@ -45,8 +45,9 @@ const (
 	// stepped is by how much two exchanges may contradict each other before one of the clocks counts
 	// as set anew: clocks drift, and times are told in whole milliseconds.
 	stepped = 10 * time.Millisecond
-	// farOff bounds what can be told of; beyond it a time is nonsense.
+	// farOff and oldest bound a valid time in the future and in the past. A correspondence match replays events that are weeks old.
 	farOff = 24 * time.Hour
+	oldest = (1 << 32) * time.Millisecond
 	// maxTime is the last time that a gateway may tell, in the year 2248. In nanoseconds it is still a
 	// time.Duration.
 	maxTime = 1 << 43
@@ -104,15 +105,15 @@ func (c *Clock) RoundTrip() (took time.Duration, ok bool) {
 	return best.took(), ok
 }
 
-// Local is when the gateway's clock was at ms, by the client's own clock; ok is false if nothing is
-// known of the gateway's, or ms is nonsense.
+// Local converts a time of the gateway's clock to the client's. ok is false if the gateway's clock is
+// unknown or ms is out of range.
 func (c *Clock) Local(ms uint64) (at time.Time, ok bool) {
 	best, ok := c.best()
 	if !ok || ms == 0 || ms > maxTime {
 		return time.Time{}, false
 	}
 	off := time.Duration(int64(ms)-best.time) * time.Millisecond
-	if off.Abs() > farOff {
+	if off > farOff || off < -oldest {
 		return time.Time{}, false
 	}
 	return best.middle().Add(off), true

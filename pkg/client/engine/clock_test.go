@@ -99,6 +99,17 @@ func TestClockFollowsAStep(t *testing.T) {
 	}
 }
 
+// A correspondence match replays prompts that are weeks old, and their deadlines count from then.
+func TestClockTellsOldTimes(t *testing.T) {
+	var c Clock
+	now := time.Unix(1_700_000_000, 0)
+	exchange(&c, now, 0, 0, now)
+	then := now.Add(-28 * 24 * time.Hour)
+	if at, ok := c.Local(uint64(then.UnixMilli())); !ok || !at.Equal(then) {
+		t.Errorf("%v is told as %v", then, at)
+	}
+}
+
 func TestClockHearsNoNonsense(t *testing.T) {
 	now := time.Unix(1_700_000_000, 0)
 	good := uint64(now.UnixMilli())
