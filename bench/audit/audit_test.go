@@ -460,8 +460,8 @@ func TestOnlyStreamsShowTiles(t *testing.T) {
 	}
 	for _, m := range wire.NewMethods().All() {
 		// Records are released after the round (node/archive), who watches is told what is public (node/table), and the daily hand is
-		// a seat's stream (node/daily).
-		if !strings.HasPrefix(m.Name, "archive.") && m.Name != "table.watch" && !strings.HasPrefix(m.Name, "daily.") {
+		// a seat's stream (node/daily). A match's result is the public view of a finished round (node/table).
+		if !strings.HasPrefix(m.Name, "archive.") && m.Name != "table.watch" && m.Name != "match.result" && !strings.HasPrefix(m.Name, "daily.") {
 			walk(m.Response)
 		}
 	}
