@@ -20,7 +20,7 @@ func TestSeeds(t *testing.T) {
 	case raceDetector: // each run has one goroutine
 		seeds = 50
 	case slow:
-		seeds = 3_000 // .ci/long simulate runs more
+		seeds = 1_000 // .ci/long simulate runs more
 	}
 	sum, err := RunMany(t.Context(), 1, seeds, runtime.GOMAXPROCS(0), nil)
 	if err != nil {

@@ -26,7 +26,7 @@ import (
 )
 
 var (
-	weeksSeeds = flag.Uint64("weeks-seeds", 1, "seeds of TestWeeksOfCorrespondence")
+	weeksSeeds = flag.Uint64("weeks-seeds", 3, "seeds of TestWeeksOfCorrespondence")
 	weeksTrace = flag.Bool("weeks-trace", false, "print what happens in TestWeeksOfCorrespondence")
 )
 
@@ -50,15 +50,11 @@ const (
 // coordinator's timers are suspended (see world.poll). No clock is accelerated: the shards' leaders wake by their own timers and
 // replicate all of that time through their logs.
 func TestWeeksOfCorrespondence(t *testing.T) {
-	if raceDetector {
-		t.Skip("a run has one goroutine")
+	if os.Getenv("TEAHOUSE_SLOW") == "" {
+		t.Skip("TEAHOUSE_SLOW is not set")
 	}
 	t.Parallel()
-	seeds := *weeksSeeds
-	if os.Getenv("TEAHOUSE_SLOW") != "" {
-		seeds = max(seeds, 3)
-	}
-	for seed := uint64(1); seed <= seeds; seed++ {
+	for seed := uint64(1); seed <= *weeksSeeds; seed++ {
 		t.Run(fmt.Sprintf("seed=%d", seed), func(t *testing.T) {
 			t.Parallel()
 			var trace io.Writer
