@@ -3,12 +3,15 @@ using System;
 using System.Linq;
 using System.Threading;
 using System.Threading.Tasks;
+using Teahouse.Engine;
 
 namespace Teahouse
 {
     // Correspondence matches.
     public sealed partial class TeahouseClient
     {
+        private ulong wanted; // the match that the game opened last; 0 after CloseMatch
+
         /// <summary>A correspondence match or ticket has changed. After a reconnect, or a notice named <c>missed</c>, list the matches again.</summary>
         public event EventHandler<MatchChange>? MatchChanged;
 
@@ -32,14 +35,20 @@ namespace Teahouse
         /// Makes a match the client's <see cref="Table"/>, and returns its current state. It is then played like a live table.
         /// A client follows one table at a time, so the player counts as disconnected from any other.
         /// </summary>
-        /// <exception cref="RefusedException"><see cref="Code.NotFound"/>, <see cref="Code.TableGone"/> if it has finished, or <see cref="Code.TableUnavailable"/> during a restore.</exception>
+        /// <exception cref="RefusedException">
+        /// <see cref="Code.NotFound"/>, <see cref="Code.TableGone"/> if it has finished, or <see cref="Code.TableUnavailable"/> during a restore.
+        /// <see cref="Code.BadRequest"/> if <see cref="CloseMatch"/>, another match or a new live table came before it had loaded.
+        /// </exception>
         public Task<Table> OpenMatchAsync(ulong match, CancellationToken cancellationToken = default) => Ask<Table>((protocol, done) =>
         {
             TableFeed? feed = null;
+            ulong live = protocol.Lobby.Table;
+            wanted = match;
             // The list has the match's table, which changes in a restore.
             var listing = protocol.Call("match.list", 0, Wire.Empty, true, reply => new MatchList(reply).Matches.FirstOrDefault(entry => entry.Id == match), (error, entry) =>
             {
                 if (error != null) done(error, null!);
+                else if (wanted != match || (protocol.Lobby.Table != 0 && protocol.Lobby.Table != live)) done(Seat.SwitchedAway(), null!);
                 else if (entry == null) done(new RefusedException(Code.NotFound, "the player has no such match"), null!);
                 else if (entry.State == MatchState.Finished) done(new RefusedException(Code.TableGone, "the match has finished"), null!);
                 else if (entry.Table == 0) done(new RefusedException(Code.TableUnavailable, "the match is being restored"), null!);
@@ -60,6 +69,7 @@ namespace Teahouse
         /// <summary>Stops following the open match, and returns to the player's live table if there is one. A move that was sent is still resent.</summary>
         public void CloseMatch() => driver.Do(() =>
         {
+            wanted = 0;
             if (driver.Session?.Protocol is not { } protocol) return;
             foreach (var feed in feeds.FindAll(feed => feed.Seat.Id != followed)) protocol.Seats.Detach(feed.Seat);
         });

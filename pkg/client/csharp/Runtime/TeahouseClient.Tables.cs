@@ -88,7 +88,8 @@ namespace Teahouse
                     Raise(() => EventReceived?.Invoke(this, next));
                 }
                 var current = feed.Last is { } last && last.Number >= feed.Seat.Newest ? last.Table : null;
-                if (current != null && current != feed.Shown) Show(feed, current);
+                bool back = Table != feed.Shown && feed.Seat == protocol.Seats.Current && feed.Seat.Attached; // another table was shown during a switch
+                if (current != null && (current != feed.Shown || back)) Show(feed, current);
                 if (next != null) return;
                 if (protocol.Error != null) feed.Release(protocol.Error);
                 else if (feed.Seat.Error != null) Remove(feed, feed.Seat.Error);
@@ -102,9 +103,11 @@ namespace Teahouse
         private void Show(TableFeed feed, Table table)
         {
             var before = feed.Shown;
+            var drawn = Table == before ? before?.View : null;
+            if (Table != before) feed.Prompted = 0;
             Table = feed.Shown = table;
             Raise(() => TableChanged?.Invoke(this, table));
-            if (table.View != (before?.View ?? JsonValue.Null)) Raise(() => ViewChanged?.Invoke(this, table));
+            if (table.View != (drawn ?? JsonValue.Null)) Raise(() => ViewChanged?.Invoke(this, table));
             if (table.IsOver && before?.IsOver != true) Raise(() => RoundEnded?.Invoke(this, table));
             if (table.IsReleased && before?.IsReleased != true)
             {

@@ -8,6 +8,7 @@ namespace Teahouse.Tests
     internal static class TableTests
     {
         private const string List = "{'matches':[{'id':'20','table':'21','state':'OPEN'}]}";
+        private const string TwoMatches = "{'matches':[{'id':'20','table':'21','state':'OPEN'},{'id':'30','table':'31','state':'OPEN'}]}";
 
         public static void CatchingUpReportsOnlyThePresent()
         {
@@ -120,6 +121,63 @@ namespace Teahouse.Tests
             rig.Pass(0);
             Equal((21, 9), (rig.Call("table.detach")["table"].AsInt32(), rig.Call("table.attach")["table"].AsInt32()));
             rig.Expect("prompt:2 ConnectionException Reconnecting Online");
+        }
+
+        public static void GoingBackDuringASwitchShowsTheMatchAgain()
+        {
+            using var rig = Online();
+            void Open(ulong match)
+            {
+                rig.Client.OpenMatchAsync(match);
+                rig.Reply("match.list", TwoMatches);
+            }
+            void Attached(JsonValue call) => rig.Say($"{{'reply':{{'id':{call["id"]},'payload':{{'nextNumber':'1','lastEvent':'2'}}}}}}");
+            void Snapshot(ulong table) => rig.Push(table, 2, $"{{'opened':{{'json':true}},'game':{{'n':{table}}},'prompt':{{'number':'2','prompt':{{}}}}}}", "SNAPSHOT");
+            Open(20);
+            Attached(rig.Call("table.attach"));
+            Snapshot(21);
+            rig.Expect("view:{'n':21} prompt:2");
+            Open(30);
+            var overtaken = rig.Call("table.attach");
+            Open(20);
+            Attached(overtaken);
+            Snapshot(31);
+            rig.Log.Clear();
+            Attached(rig.Call("table.attach"));
+            Equal(21UL, rig.Client.Table?.Id ?? 0);
+            rig.Expect("view:{'n':21} prompt:2");
+        }
+
+        public static void ClosingStopsAMatchThatIsOpening()
+        {
+            using var rig = Seated();
+            var open = rig.Client.OpenMatchAsync(20);
+            rig.Client.CloseMatch();
+            rig.Reply("match.list", List);
+            Equal(9, rig.Call("table.attach")["table"].AsInt32());
+            Failed<RefusedException>(Code.BadRequest, open);
+        }
+
+        public static void TheMatchThatWasOpenedLastWins()
+        {
+            using var rig = Online();
+            var opens = new ulong[] { 20, 30, 30 }.Select(match => rig.Client.OpenMatchAsync(match)).ToArray();
+            foreach (var call in rig.Calls.Skip(1).Reverse().ToArray()) rig.Say($"{{'reply':{{'id':{call["id"]},'payload':{TwoMatches}}}}}");
+            Equal(31, rig.Call("table.attach")["table"].AsInt32());
+            rig.Reply("table.attach", "{'lastEvent':'1'}");
+            rig.Push(31, 1, Opened);
+            Failed<RefusedException>(Code.BadRequest, opens[0]);
+            Equal((31UL, 31UL), (Result(opens[1]).Id, Result(opens[2]).Id));
+        }
+
+        public static void NewLiveTableStopsAMatchThatIsOpening()
+        {
+            using var rig = Online();
+            var open = rig.Client.OpenMatchAsync(20);
+            rig.Notice("{'matched':{'table':'9'}}");
+            rig.Reply("match.list", List);
+            Equal(9, rig.Call("table.attach")["table"].AsInt32());
+            Failed<RefusedException>(Code.BadRequest, open);
         }
 
         public static void OpeningAMatchNeverHangs()

@@ -48,6 +48,8 @@ namespace Teahouse.Engine
         public bool Attached => Error == null && protocol.Online && attached == protocol.Generation;
         public bool AwaitsRelease => (state.IsOver || resigned) && !state.IsReleased;
 
+        public static RefusedException SwitchedAway() => new RefusedException(Code.BadRequest, "the client has switched away from the table");
+
         /// <summary>Asks for the events after the last one, unless that is in flight or done.</summary>
         public void Attach()
         {
@@ -139,7 +141,7 @@ namespace Teahouse.Engine
         public void Drop()
         {
             dropped = Quit = true;
-            Error = new RefusedException(Code.BadRequest, "the client has switched away from the table");
+            Error = SwitchedAway();
             protocol.Seats.Forget(this);
         }
 
