@@ -173,9 +173,11 @@ func (s *State) createMatch(sh *shard, tickets []*ticket, bots int, seed []byte,
 
 // recall remembers a forgotten player again, without a session. The caller binds the player to a match.
 func (s *State) recall(id game.PlayerID, name string) {
-	if s.players.get(id) == nil {
+	if p := s.players.get(id); p == nil {
 		s.lastPlayer = max(s.lastPlayer, uint64(id))
 		s.players.put(id, &player{id: id, name: name, seen: s.now, newcomer: true})
+	} else if p.family != 0 && s.revoked.End(uint64(id), p.family) {
+		p.revoked = true // a revocation below LevelPolicy has not set it, and the match may outlast that revocation
 	}
 }
 

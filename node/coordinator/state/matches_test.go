@@ -302,6 +302,22 @@ func TestMatchLimits(t *testing.T) {
 	}
 }
 
+// Below LevelPolicy a revocation leaves no mark on the player, and its own record expires.
+func TestMatchDoesNotReviveARevokedLogin(t *testing.T) {
+	w := newWorldAt(t, LevelPolicy-1, nil)
+	out, other := w.one(guest("")), w.one(guest(""))
+	w.expect(revoking(out, &coordpb.Revoke{Family: out.Epoch}), wirepb.Code_OK)
+	for _, n := range []string{"node-1", "node-2", "node-3"} {
+		w.one(reports(n, n+".disk", able()))
+	}
+	w.expect(raise(LevelPolicy), wirepb.Code_OK)
+	w.ordered("k", out.Player, other.Player)
+	w.do(40 * dayMs)
+	if w.MayReturn(out.Player, out.Epoch) || !w.MayReturn(other.Player, other.Epoch) {
+		t.Error("the revoked login may return, or the other may not")
+	}
+}
+
 func TestWhatResignsMatches(t *testing.T) {
 	for name, c := range map[string]struct {
 		command func(Result) *coordpb.Command
