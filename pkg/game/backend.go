@@ -137,7 +137,7 @@ type Webhooks interface {
 	RecordWebhooks(ctx context.Context, now time.Time, attempts []Webhook) error
 	// WebhookBacklog counts the events that are not delivered.
 	WebhookBacklog(context.Context) (WebhookBacklog, error)
-	// DropWebhooks marks up to n of the oldest pending events as dropped; it may do so in batches.
+	// DropWebhooks marks up to n of the oldest pending events as dropped, TurnStarted events before all others; it may do so in batches.
 	DropWebhooks(ctx context.Context, now time.Time, n int) (dropped int, err error)
 	// ExpireWebhooks deletes a batch of events that were delivered, dropped or kept before the given time, or that
 	// are more than keep numbers behind the newest. It never deletes a pending event.

@@ -107,7 +107,8 @@ type Store struct {
 	unsettled                          queue
 	waited, waitedMS, refused, queries atomic.Int64
 	health                             health
-	webhooks                           atomic.Bool // see EnableWebhooks
+	webhooks                           atomic.Bool  // see EnableWebhooks
+	turnsAfter                         atomic.Int64 // see pendingTurns
 }
 
 // Open connects. It does not migrate. The error wraps ErrUnreachable if waiting may help.

@@ -226,16 +226,41 @@ func inState(db *gorm.DB, state game.WebhookState) *gorm.DB {
 
 // DropWebhooks implements game.Webhooks.
 func (s *Store) DropWebhooks(ctx context.Context, now time.Time, n int) (dropped int, err error) {
-	err = s.write(ctx, func(tx *gorm.DB) error {
-		var ids []int64
-		if err := inState(tx, game.WebhookPending).Order("id").Limit(min(n, webhookBatch)).Pluck("id", &ids).Error; err != nil || len(ids) == 0 {
+	var ids []int64
+	err = s.read(ctx, func(db *gorm.DB) (err error) {
+		if ids, err = s.pendingTurns(db, min(n, webhookBatch)); err != nil || len(ids) > 0 {
 			return err
 		}
+		return inState(db, game.WebhookPending).Order("id").Limit(min(n, webhookBatch)).Pluck("id", &ids).Error
+	})
+	if err != nil || len(ids) == 0 {
+		return 0, webhookError(err)
+	}
+	err = s.write(ctx, func(tx *gorm.DB) error {
 		done := inState(tx, game.WebhookPending).Where("id IN ?", ids).Updates(map[string]any{"state": game.WebhookDropped, "due_ms": now.UnixMilli()})
 		dropped = int(done.RowsAffected)
 		return done.Error
 	})
 	return dropped, webhookError(err)
+}
+
+// pendingTurns returns up to limit of the oldest pending turn events. No index has the type, so it reads a page at a time and
+// remembers how far it has found none. A turn that is redelivered behind that point is dropped by its age, like a result.
+func (s *Store) pendingTurns(db *gorm.DB, limit int) (ids []int64, err error) {
+	for {
+		var rows []webhook
+		err := inState(db, game.WebhookPending).Select("id, type").Where("id > ?", s.turnsAfter.Load()).Order("id").Limit(webhookBatch).Find(&rows).Error
+		for _, r := range rows {
+			if r.Type == game.TurnStarted && len(ids) < limit {
+				ids = append(ids, r.ID)
+			} else if len(ids) == 0 {
+				s.turnsAfter.Store(r.ID)
+			}
+		}
+		if err != nil || len(ids) > 0 || len(rows) < webhookBatch {
+			return ids, err
+		}
+	}
 }
 
 // ExpireWebhooks implements game.Webhooks.

@@ -191,6 +191,37 @@ func testTurnEvents(t *testing.T, open Opener) {
 	}
 }
 
+func testTurnsAreDroppedFirst(t *testing.T, open Opener) {
+	s, ctx := open(), t.Context()
+	matches, outbox := optional[matchStore](t, s), optional[game.Webhooks](t, s)
+	outbox.EnableWebhooks()
+	for _, table := range []game.TableID{1, 2, 3} {
+		if err := s.Settle(ctx, result(table, 1, 1, 2, 3, 4)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	turn := func(match game.TableID) {
+		mustSave(t, matches, checkpoint(match, match, 1, 10), false, game.Turn{Match: match, Table: match, Player: 7, Prompt: 1, Deadline: finished})
+	}
+	drop := func(left ...game.TableID) {
+		t.Helper()
+		if n, err := outbox.DropWebhooks(ctx, finished, 1); n != 1 || err != nil {
+			t.Fatalf("dropped %d, %v; want 1", n, err)
+		}
+		due, err := outbox.DueWebhooks(ctx, finished, 9)
+		if err != nil || !slices.EqualFunc(due, left, func(e game.Webhook, id game.TableID) bool { return e.Table == id }) {
+			t.Fatalf("due: %+v, %v; want tables %d", due, err, left)
+		}
+	}
+	turn(11)
+	turn(12)
+	drop(1, 2, 3, 12)
+	drop(1, 2, 3)
+	drop(2, 3)
+	turn(13)
+	drop(2, 3)
+}
+
 func testDeletedInMatches(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	matches := optional[matchStore](t, s)

@@ -84,6 +84,7 @@ func Run(t *testing.T, fresh func(*testing.T) Opener) {
 		{"MatchResults", func(t *testing.T, open Opener) { testMatchResults(t, optional[matchStore](t, open())) }},
 		{"SaveAndFinishAtOnce", testSaveAndFinishAtOnce},
 		{"TurnEvents", testTurnEvents},
+		{"TurnsAreDroppedFirst", testTurnsAreDroppedFirst},
 		{"DeletedInMatches", testDeletedInMatches},
 		{"OldMatches", testOldMatches},
 		{"BotsAtOnce", testBotsAtOnce},
