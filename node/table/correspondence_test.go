@@ -279,3 +279,17 @@ func TestResumedTurnIsAnnouncedAgain(t *testing.T) {
 		t.Errorf("the turns after the pause are %+v, want %+v", again, first)
 	}
 }
+
+// The coordinator forgets a match with its last player, and could then not restore it.
+func TestLastResignerStaysBound(t *testing.T) {
+	p := newMatch(t, relay(nil, 4), 2, 2, 4, &tablepb.Clock{})
+	p.apply(forfeitCommand(1))
+	if free := p.table.Resigners(); len(free) != 1 {
+		t.Fatalf("after one resignation the table frees %v", free)
+	}
+	p.apply(&tablepb.Command{Body: &tablepb.Command_Freed{Freed: &tablepb.Freed{Player: 1}}})
+	p.apply(forfeitCommand(2))
+	if free := p.table.Resigners(); len(free) != 0 || !p.table.Deserted() {
+		t.Errorf("the table frees %v; the bots play on: %v", free, p.table.Deserted())
+	}
+}

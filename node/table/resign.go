@@ -158,9 +158,10 @@ func (t *Table) resignedSeats() (all []bool) {
 }
 
 // Resigners returns a message to the coordinator for each player who has resigned from a round that continues, and
-// whose binding is not freed yet.
+// whose binding is not freed yet. A correspondence match keeps its last players until the bots have finished it, because the
+// coordinator forgets a match without players, and could not restore it.
 func (t *Table) Resigners() (all []*linkpb.TableEnded) {
-	if t.phase >= tablepb.Phase_SETTLING {
+	if t.phase >= tablepb.Phase_SETTLING || t.match != nil && t.clock.Forsaken() {
 		return nil
 	}
 	for _, s := range t.seats {
