@@ -30,7 +30,8 @@ type Shard struct {
 	Moving   bool     // its group does not have exactly these replicas yet
 	Retiring bool     // gets no tables any more
 	Ending   bool     // likewise, and never again
-	Tables   int
+	Tables   int      // including Matches
+	Matches  int      // correspondence matches
 
 	Leaderless bool     // has had no leader for longer than an election takes, so its members cannot change
 	Broken     []string // replicas that have failed, although their nodes respond
@@ -136,7 +137,7 @@ func newPlanner(c Cluster) *planner {
 	for _, s := range p.Shards {
 		for i, name := range s.Replicas {
 			p.add(p.keeps, name, 1)
-			if i == 0 {
+			if i == 0 && !(s.Retiring && s.Matches > 0) { // that shard may sleep for weeks, without live tables
 				p.add(p.leads, name, 1)
 			}
 		}

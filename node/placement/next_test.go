@@ -309,3 +309,23 @@ func fewestClashes(members []Member, n int) (pairs int) {
 	}
 	return pairs
 }
+
+// A retiring shard may keep its correspondence matches for weeks. Drains must not wait for it, and the open shards must be led evenly.
+func TestShrinkWithSleepingMatches(t *testing.T) {
+	for nodes := 4; nodes <= 9; nodes++ {
+		w := grown(t, nodes)
+		for i := range w.Shards {
+			w.Shards[i].Tables, w.Shards[i].Matches = 1000+i*7%5, 1000+i*7%5
+		}
+		for len(w.Members) > 3 {
+			left := len(w.Members) - 1
+			w.Members[left/2].Draining = true
+			if w.rest(t, 1000); len(w.Members) != left || len(w.Shards) != 2*nodes {
+				t.Fatalf("%d members and %d shards after a drain, want %d and %d", len(w.Members), len(w.Shards), left, 2*nodes)
+			}
+			if least, most := w.spread(func(s Shard, name string) bool { return !s.Retiring && leads(s, name) }); least != 2 || most != 2 {
+				t.Errorf("%d of %d nodes are left, and lead %d to %d open shards", left, nodes, least, most)
+			}
+		}
+	}
+}

@@ -379,6 +379,9 @@ func TestMatchesAndOperators(t *testing.T) {
 		return &coordpb.Command{Body: &coordpb.Command_Arrange{Arrange: a}}
 	}
 	w.expect(step(&coordpb.Arrange{Retire: uint32(id.Shard())}), wirepb.Code_OK)
+	if planned := w.Planned().Shards[id.Shard()-1]; planned.Tables != 1 || planned.Matches != 1 {
+		t.Errorf("the planner sees %+v", planned)
+	}
 	w.expect(step(&coordpb.Arrange{Close: uint32(id.Shard())}), wirepb.Code_BAD_REQUEST)
 	w.expect(ended(id, a.Player, b.Player), wirepb.Code_OK)
 	w.expect(step(&coordpb.Arrange{Close: uint32(id.Shard())}), wirepb.Code_OK)

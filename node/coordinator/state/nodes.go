@@ -190,7 +190,7 @@ func (s *State) Planned() placement.Cluster {
 		if sh.state != coordpb.Shard_CLOSED {
 			p.Shards = append(p.Shards, placement.Shard{
 				ID: uint32(sh.id), Replicas: sh.replicas, Filling: sh.filling, Moving: sh.arranging != 0,
-				Retiring: sh.state == coordpb.Shard_RETIRING, Ending: sh.ending, Tables: sh.open + sh.pendingLive() + sh.matches,
+				Retiring: sh.state == coordpb.Shard_RETIRING, Ending: sh.ending, Tables: sh.open + sh.pendingLive() + sh.matches, Matches: sh.matches,
 			})
 		}
 	}
