@@ -84,6 +84,9 @@ type Config struct {
 
 	// Renewed says that the cluster began from the database of an earlier one, so that matches may have to be restored.
 	Renewed bool
+	// IsGuest tells from the database whether a player has never had an account and is not banned. It must call done exactly once,
+	// from any goroutine. Default: a lapsed guest cannot return to a match after a renewal.
+	IsGuest func(player game.PlayerID, done func(bool, error))
 	// Unrestored is told why a shard has refused to restore a match. Optional.
 	Unrestored func(match game.TableID, why string)
 

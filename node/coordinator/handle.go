@@ -69,9 +69,8 @@ func (c *Coordinator) Handle(from string, req *linkpb.Request, reply func(*linkp
 		c.room(req, reply)
 		return
 	}
-	req, refusal := c.Readmit(req)
-	if refusal != nil {
-		reply(refusal)
+	if req.GetFamily().GetLapsed() != 0 {
+		c.Readmit(req, reply, func(req *linkpb.Request) { c.Handle(from, req, reply) })
 		return
 	}
 	var command *coordpb.Command

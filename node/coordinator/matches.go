@@ -86,26 +86,34 @@ func (c *Coordinator) identify(ctx context.Context, order *coordpb.Order) error 
 	return err
 }
 
-// Readmit turns a request with a guest's lapsed family (linkpb.Family.Lapsed) into an ordinary one, or refuses it. It leaves other
-// requests alone.
-func (c *Coordinator) Readmit(req *linkpb.Request) (_ *linkpb.Request, refusal *linkpb.Response) {
-	guest, family := req.GetFamily().GetLapsed(), req.GetFamily().GetNumber()
-	if guest == 0 {
-		return req, nil
-	}
+// Readmit passes a request with a guest's lapsed family (linkpb.Family.Lapsed) to next as an ordinary one, or refuses it. It does
+// not block, and calls one of the functions once, from any goroutine.
+func (c *Coordinator) Readmit(req *linkpb.Request, refuse func(*linkpb.Response), next func(*linkpb.Request)) {
+	guest, family := game.PlayerID(req.GetFamily().GetLapsed()), req.GetFamily().GetNumber()
 	serves := c.serves()
 	c.mu.Lock()
-	may, searching := c.state.MayReturn(game.PlayerID(guest), family), c.searchingLocked()
+	may, awaited, searching := c.state.MayReturn(guest, family), c.state.AwaitsReturn(guest), c.searchingLocked()
 	c.mu.Unlock()
+	decide := func(may bool, err error) {
+		switch {
+		case err != nil:
+			refuse(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "the database is needed to check this login and does not answer; retry later"})
+		case !may:
+			refuse(&linkpb.Response{Code: wirepb.Code_TOKEN_EXPIRED, Detail: "log in again"})
+		default:
+			admitted := proto.CloneOf(req)
+			admitted.Player, admitted.Family.Lapsed = uint64(guest), 0
+			next(admitted)
+		}
+	}
 	switch {
 	case !serves:
-		return nil, &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
+		refuse(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
+	case awaited && family != 0 && c.cfg.Renewed && c.cfg.IsGuest != nil:
+		c.cfg.IsGuest(guest, decide) // registering revokes a guest's family, but a renewal loses revocations
 	case !may && searching:
-		return nil, &linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: stillSearching}
-	case !may:
-		return nil, &linkpb.Response{Code: wirepb.Code_TOKEN_EXPIRED, Detail: "log in again"}
+		refuse(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: stillSearching})
+	default:
+		decide(may, nil)
 	}
-	req = proto.CloneOf(req)
-	req.Player, req.Family.Lapsed = guest, 0
-	return req, nil
 }

@@ -12,6 +12,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/internal/restore"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
@@ -212,6 +213,47 @@ func TestFailedRestoresAreKept(t *testing.T) {
 		waiting, ordered := c.Unrestored()
 		if reason, _ := db.voided.Load(game.TableID(4)); reason != restore.Lost || len(slices.Concat(waiting, ordered)) != 0 || c.Counts().Matches != 2 {
 			t.Errorf("reason %v, %d matches, waiting %v %v", reason, c.Counts().Matches, waiting, ordered)
+		}
+	})
+}
+
+// A renewed cluster does not know the families of its matches' players.
+func TestLapsedGuestReturnsAfterRenewal(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const guest, registered, unreadable, loggedOut, kicked, idle = 2, 3, 4, 5, 6, 1
+		db := &backup{Matches: storetest.NewMatches()}
+		for id := range game.TableID(3) {
+			db.save(t, id+1, 1, nil)
+		}
+		cl, _, stop := renewed(t, db, func(cfg *Config) {
+			cfg.IsGuest = func(player game.PlayerID, done func(bool, error)) {
+				if player == unreadable {
+					go done(false, errTest)
+				} else {
+					go done(player != registered, nil)
+				}
+			}
+		})
+		defer stop()
+		pass(3 * time.Second)
+		r := cl.nodes[0]
+		for _, revoke := range []*coordpb.Revoke{{Player: loggedOut, Family: 70, Guest: true}, {Player: kicked}} {
+			r.c.command(&coordpb.Command{Body: &coordpb.Command_Revoke{Revoke: revoke}}, func(*linkpb.Response) {})
+		}
+		pass(time.Second)
+		for _, c := range []struct {
+			player, family uint64
+			want           game.Code
+		}{
+			{guest, 70, wirepb.Code_OK}, {guest, 70, wirepb.Code_OK}, {guest, 71, wirepb.Code_TOKEN_EXPIRED},
+			{registered, 70, wirepb.Code_TOKEN_EXPIRED}, {unreadable, 70, wirepb.Code_UNAVAILABLE},
+			{loggedOut, 70, wirepb.Code_TOKEN_EXPIRED}, {kicked, 70, wirepb.Code_TOKEN_EXPIRED}, {idle, 70, wirepb.Code_TOKEN_EXPIRED},
+		} {
+			req, back := requestOf("auth.resume", nil, &wirepb.ResumeRequest{}), new(wirepb.LoginReply)
+			req.Family = &linkpb.Family{Number: c.family, Lapsed: c.player}
+			if code := r.do(t, req, back); code != c.want || code == wirepb.Code_OK && back.Player != c.player {
+				t.Errorf("player %d, family %d: got %v as player %d, want %v", c.player, c.family, code, back.Player, c.want)
+			}
 		}
 	})
 }

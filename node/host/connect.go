@@ -148,6 +148,7 @@ func (n *node) connect(cfg link.Config) error {
 		Forfeit:    n.forfeit,
 		Identify:   n.identify,
 		Renewed:    n.birth.Log > 0,
+		IsGuest:    n.isGuest,
 		Unrestored: func(match game.TableID, why string) { n.restorer.Refused(match, why) }, // made below
 		Line:       n.line,
 		ReportLine: n.chat.ReportNearby,

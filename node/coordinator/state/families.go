@@ -1,6 +1,7 @@
 package state
 
 import (
+	"slices"
 	"time"
 
 	"teahouse/node/coordinator/coordpb"
@@ -59,6 +60,9 @@ func (s *State) revoke(r *coordpb.Revoke, e *Effects) Result {
 			p = s.players.get(id) // without tickets the player may be forgotten
 		}
 	}
+	if p != nil && p.epoch == 0 { // recalled for a match, so any family may be the latest
+		p.revoked = true
+	}
 	if p == nil || !all && r.GetEpoch() == 0 && p.family != 0 && p.family != family { // he is here by another login
 		return Result{}
 	}
@@ -78,6 +82,14 @@ func (s *State) revoke(r *coordpb.Revoke, e *Effects) Result {
 func (s *State) MayReturn(id game.PlayerID, family uint64) bool {
 	p := s.players.get(id)
 	return p != nil && p.held() > 0 && family != 0 && p.family == family && !p.revoked
+}
+
+// AwaitsReturn reports whether a player has a restored match, and has been neither logged in nor revoked since being recalled.
+// The player's family is then unknown.
+func (s *State) AwaitsReturn(id game.PlayerID) bool {
+	p := s.players.get(id)
+	return p != nil && p.epoch == 0 && !p.revoked &&
+		slices.ContainsFunc(p.matches, func(match game.TableID) bool { return s.matches.get(match).table() != match })
 }
 
 // RevocationReason is token.Revocations.Reason.
