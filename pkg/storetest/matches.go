@@ -2,6 +2,7 @@ package storetest
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"reflect"
@@ -240,6 +241,28 @@ func testDeletedInMatches(t *testing.T, open Opener) {
 				t.Errorf("match %d: %q, %v", id, text, err)
 			}
 		}
+	}
+}
+
+func testDeparted(t *testing.T, open Opener) {
+	s, ctx := open(), t.Context()
+	store := optional[interface {
+		Ban(context.Context, game.Ban) error
+		Departed(context.Context, []game.PlayerID) ([]game.PlayerID, error)
+	}](t, s)
+	const present, deleted, banned, guest, bannedGuest = 1, 2, 3, 4, 5
+	barred := someone(banned, "player 3")
+	barred.Banned = true
+	err := errors.Join(
+		s.Register(ctx, someone(present, "player 1")), s.Register(ctx, someone(deleted, "player 2")), s.Delete(ctx, deleted, "deleted"),
+		s.Register(ctx, barred), store.Ban(ctx, game.Ban{Player: bannedGuest, Name: "guest", Guest: true}),
+	)
+	if err != nil {
+		t.Fatal(err)
+	}
+	gone, err := store.Departed(ctx, []game.PlayerID{present, deleted, banned, guest, bannedGuest})
+	if slices.Sort(gone); err != nil || !slices.Equal(gone, []game.PlayerID{deleted, banned, bannedGuest}) {
+		t.Errorf("departed: %d, %v", gone, err)
 	}
 }
 

@@ -83,6 +83,7 @@ func Run(t *testing.T, fresh func(*testing.T) Opener) {
 		{"Checkpoints", func(t *testing.T, open Opener) { testCheckpoints(t, optional[matchStore](t, open())) }},
 		{"MatchResults", func(t *testing.T, open Opener) { testMatchResults(t, optional[matchStore](t, open())) }},
 		{"SaveAndFinishAtOnce", testSaveAndFinishAtOnce},
+		{"Departed", testDeparted},
 		{"TurnEvents", testTurnEvents},
 		{"TurnsAreDroppedFirst", testTurnsAreDroppedFirst},
 		{"DeletedInMatches", testDeletedInMatches},
