@@ -71,7 +71,7 @@ func (n *Node) previewLoss(id game.GroupID, group *raftgroup.Group, reply func(*
 		defer cancel()
 		saved, unsaved, err := n.restorer.Preview(ctx, id)
 		if err != nil {
-			reply(service.Refuse(wirepb.Code_UNAVAILABLE, fmt.Sprintf("cannot tell which matches of shard %d have a checkpoint: the database has not answered", id)))
+			reply(service.Refuse(wirepb.Code_UNAVAILABLE, "cannot tell which matches of shard %d have a checkpoint: the database has not answered", id))
 			return
 		}
 		out := n.Placed(group)
@@ -79,7 +79,7 @@ func (n *Node) previewLoss(id game.GroupID, group *raftgroup.Group, reply func(*
 		reply(service.OK(out))
 	})
 	if err != nil {
-		reply(service.Refuse(wirepb.Code_BUSY, err.Error()))
+		reply(service.Refuse(wirepb.Code_BUSY, "%s", err.Error()))
 	}
 }
 
