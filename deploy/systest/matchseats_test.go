@@ -1,6 +1,7 @@
 package systest
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"strings"
@@ -40,7 +41,7 @@ func TestMatchSeats(t *testing.T) {
 		t.Helper()
 		eventually(t, fmt.Sprint(n, " matches"), func() bool {
 			w, err := admin.Why(ctx, c.Player())
-			return err == nil && len(w.Matches) == n && w.Table == nil
+			return err == nil && len(cmp.Or(w.Correspondence, new(operator.Correspondence)).Matches) == n && w.Table == nil
 		})
 	}
 	const password = "correct horse"

@@ -21,8 +21,13 @@ type Whereabouts struct {
 	Table   *Table        `json:"table"`   // null = none
 	Says    string        `json:"says"`    // all of it, for people
 
-	Matches      []OpenMatch   `json:"matches,omitempty"` // correspondence matches
-	MatchTickets []MatchTicket `json:"match_tickets,omitempty"`
+	Correspondence *Correspondence `json:"correspondence,omitempty"` // absent = no such match or ticket
+}
+
+// Correspondence lists a player's correspondence matches and tickets.
+type Correspondence struct {
+	Matches []OpenMatch   `json:"matches,omitempty"`
+	Tickets []MatchTicket `json:"tickets,omitempty"`
 }
 
 // OpenMatch is a player's correspondence match.
@@ -86,9 +91,14 @@ func (l *Links) Why(ctx context.Context, player game.PlayerID) (Whereabouts, err
 		w.Table.Leader, w.Table.Attached, w.Table.Phase, w.Table.Unsettled = leader, seat.Gateway, seat.Phase, seat.Unsettled
 	}
 	w.Says = w.say(r.Unqueued)
+	if r.Correspondence == nil {
+		return w, nil
+	}
+	c := new(Correspondence)
+	w.Correspondence = c
 	for _, m := range r.Correspondence.GetMatches() {
 		match := OpenMatch{game.TableID(m.Id), game.TableID(m.Table)}
-		w.Matches, w.Says = append(w.Matches, match), w.Says+fmt.Sprintf("; plays correspondence match %v", match.ID)
+		c.Matches, w.Says = append(c.Matches, match), w.Says+fmt.Sprintf("; plays correspondence match %v", match.ID)
 		if match.Table == 0 {
 			w.Says += ", which waits for a restore"
 		} else if match.Table != match.ID {
@@ -96,7 +106,7 @@ func (l *Links) Why(ctx context.Context, player game.PlayerID) (Whereabouts, err
 		}
 	}
 	for _, t := range r.Correspondence.GetTickets() {
-		w.MatchTickets = append(w.MatchTickets, MatchTicket{t.Queue, t.Mode, t.Hands, t.WaitedMs})
+		c.Tickets = append(c.Tickets, MatchTicket{t.Queue, t.Mode, t.Hands, t.WaitedMs})
 		w.Says += fmt.Sprintf("; has waited %v for a correspondence match in %s/%s", (time.Duration(t.WaitedMs) * time.Millisecond).Round(time.Second), t.Queue, t.Mode)
 	}
 	return w, nil
