@@ -56,7 +56,8 @@ func OthersNumbers(ctx context.Context, target Target) (Seen, error) {
 		return Seen{}, err
 	}
 	defer resign(ctx, victim, table)
-	methods := slices.DeleteFunc(wire.NewMethods().All(), func(m wire.Method) bool { return m.Login || m.Name == "auth.logout" || m.Name == "table.unwatch" })
+	ownSession := []string{"auth.logout", "table.unwatch", "table.detach"} // these succeed, and affect only the caller
+	methods := slices.DeleteFunc(wire.NewMethods().All(), func(m wire.Method) bool { return m.Login || slices.Contains(ownSession, m.Name) })
 	numbers := [...]uint64{uint64(victim.Player()), uint64(table)}
 	var attackers atomic.Uint64
 	var next [len(numbers)]atomic.Uint64 // all who name one number go through the list together

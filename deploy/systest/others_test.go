@@ -99,7 +99,7 @@ func TestOthersNumbers(t *testing.T) {
 			if err == nil && !slices.Contains(public, m.Name) && (slices.ContainsFunc(numbers, tells) || strings.Contains(answer.String(), botName)) {
 				t.Errorf("%s tells %s", m.Name, answer)
 			}
-			if m.Scope == wirepb.Scope_TABLE && m.Name != "table.unwatch" && game.CodeOf(err, 0) != wirepb.Code_NOT_SEATED {
+			if m.Scope == wirepb.Scope_TABLE && m.Name != "table.unwatch" && m.Name != "table.detach" && game.CodeOf(err, 0) != wirepb.Code_NOT_SEATED {
 				t.Errorf("%s at another one's table: %v", m.Name, err)
 			}
 		}
