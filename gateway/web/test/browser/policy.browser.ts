@@ -131,6 +131,8 @@ test("two players set up a room and play, and no page mentions mahjong", async (
   const [, now] = rating.exec(await ann.page.locator("[data-rating]").innerText())!;
   await visit(ann.page, "#/profile", "[data-rating=duel]");
   expect(await ann.page.locator("[data-rating=duel]").innerText()).toBe(`Duel <i>royale</i> rating\n${now}`);
+  // A result reaches the leaderboard after its settlement, and the page reads it only once.
+  await expect.poll(async () => (await on.cluster.request(ann.page, "/api/v1/boards?board=rating")).text(), { timeout: 60_000, interval: 500 }).toContain('"place"');
   await visit(ann.page, "#/boards", ".boards table");
 
   const { page } = await open(on.browser, desktop);
