@@ -20,6 +20,7 @@ inputs:
       - teahouse.v1.Settings
       - teahouse.v1.Rooms
       - teahouse.v1.RoomShowRequest
+      - teahouse.v1.Challenges
       - teahouse.v1.Chat
       - teahouse.v1.Daily
       - teahouse.v1.Ladder

@@ -90,6 +90,12 @@ type Setup struct {
 	// Late is the table's rule for a missed deadline. It is empty if the game's own declaration decides, as at a table created
 	// below cluster level 12.
 	Late Late
+	// Hand is the number of this hand in the round, from 1. It is 0 at a table created below cluster level 12.
+	Hand int
+	// Carried is the Result.Carry of the last hand that the rules have ended; nil = none.
+	Carried []byte
+	// OpenSeats means that the table's players change between hands. Players and Totals describe this hand's seats.
+	OpenSeats bool
 }
 
 // Hand is one deal being played, driven by moves and time-outs in log order. A method that returns
@@ -168,6 +174,9 @@ type Prompt struct {
 	OwnLimit bool
 	// Forfeits is Traits.Forfeits for this prompt alone.
 	Forfeits bool
+	// Turn is the Serial of the first prompt in a series that other seats' moves have replaced while this seat had yet to answer;
+	// 0 = this prompt starts a turn. See Lister.
+	Turn uint32
 }
 
 // Step is what one accepted command did, in order.
@@ -176,6 +185,8 @@ type Step struct {
 	// Declined means that the seat has made no use of a secret question, so the others are not to learn that
 	// it was asked.
 	Declined bool
+	// NoIncrement means that the move, such as an offer, earns no time: no increment, and no new limit for a seat that stays prompted.
+	NoIncrement bool
 }
 
 // Event is one thing that happened, as each seat may know it.
@@ -198,4 +209,8 @@ type Result struct {
 	Summary    []byte // game's own message: status, items, shown hands
 	TimedOut   bool   // a seat has forfeited the hand by running out of time
 	Unrated    bool   // the round is to change no rating
+	// Carry is a private value for the next hand's Setup, of at most budget.Carry bytes. It needs Policy.Carries.
+	Carry []byte
+	// EndsRound makes this hand the round's last. It needs Policy.EndsRound.
+	EndsRound bool
 }

@@ -13,7 +13,7 @@ import (
 type Policy struct {
 	// Title is the game's name for players; default Game.Name. Help explains the rules, as plain text.
 	Title, Help string
-	// Hands is the default number of hands in a round, up to 16; 0 = the default of the queue or room.
+	// Hands is the default number of hands in a round, up to MostHands; 0 = the default of the queue or room.
 	Hands int
 	// Increment is added to a seat's reserve after each of its moves, as on a chess clock.
 	Increment time.Duration
@@ -31,6 +31,27 @@ type Policy struct {
 	// Teams lists the seats of each team, such as {{0, 2}, {1, 3}}; nil = every seat plays for itself. A smaller table
 	// ignores the seats that it lacks.
 	Teams [][]int
+
+	// The remaining fields take effect from cluster level 12 on. Below it, a game with one of the first three gets no table.
+
+	// Carries means that a hand passes Result.Carry to the next.
+	Carries bool
+	// EndsRound means that the rules end the round (Result.EndsRound). Hands is then only a limit, which is MaxRoundHands by default.
+	EndsRound bool
+	// OpenSeats lets players come and go between hands, unless a queue, a room or a backend decides otherwise. It excludes teams.
+	OpenSeats bool
+	// DrawOffers lets the players end a hand with equal scores by agreement.
+	DrawOffers bool
+	// PerfectInformation means that the game hides nothing from any seat. A player can then abort the round before moving.
+	PerfectInformation bool
+}
+
+// MostHands returns the longest round at a table whose seats do not change.
+func (p *Policy) MostHands() int {
+	if p != nil && p.EndsRound {
+		return MaxRoundHands
+	}
+	return maxHands
 }
 
 // Limits of a Policy.
@@ -54,8 +75,12 @@ func (p *Policy) check(seats int) error {
 	case p == nil:
 	case utf8.RuneCountInString(p.Title) > maxTitle || len(p.Help) > maxHelp || !utf8.ValidString(p.Title) || !utf8.ValidString(p.Help):
 		return fmt.Errorf("the title and the help must be UTF-8 text of at most %d characters and %d bytes", maxTitle, maxHelp)
-	case p.Hands < 0 || p.Hands > maxHands:
-		return fmt.Errorf("hands is %d, want 1 to %d", p.Hands, maxHands)
+	case p.Hands < 0 || p.Hands > p.MostHands():
+		return fmt.Errorf("hands is %d, want 1 to %d", p.Hands, p.MostHands())
+	case p.OpenSeats && len(p.Teams) > 0:
+		return errors.New("a game with teams cannot have open seats")
+	case p.PerfectInformation && p.HiddenClocks:
+		return errors.New("a game with perfect information needs no hidden clocks")
 	case p.Increment < 0 || p.Increment > 24*time.Hour:
 		return fmt.Errorf("the increment is %v, want 0 to 24h", p.Increment)
 	case p.Absence != "" && p.Absence != AbsenceAutoPlay && p.Absence != AbsenceWait:
@@ -94,6 +119,8 @@ type Player struct {
 	Name string
 	Team int    // from 1; 0 = the game has no teams
 	Data []byte // private JSON from the backend; nil = none
+	// Chair is a position from 1 that the player keeps at an open table, whose seats are renumbered for each hand; 0 = another table.
+	Chair int
 }
 
 // ErrNoValidation is what a Validator returns if the game checks no setup data. A room's host can then pass none.

@@ -56,6 +56,12 @@ const (
 	LateRules Feature = Growth
 	// MatchTime stops the clocks of correspondence matches during an outage, and lets operators pause them and add time.
 	MatchTime Feature = Growth
+	// Rounds remember their hands, can be long, and have finished seats, draw offers and aborts.
+	Rounds Feature = Growth
+	// OpenTables change their players between hands.
+	OpenTables Feature = Growth
+	// Challenges start correspondence matches between chosen players.
+	Challenges Feature = Growth
 	// Growth is every replicated format that release 0.4.0 cannot read.
 	Growth Feature = 12
 )

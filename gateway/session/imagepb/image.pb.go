@@ -43,6 +43,7 @@ type Session struct {
 	Frames        int64                  `protobuf:"varint,13,opt,name=frames,proto3" json:"frames,omitempty"`                           // after it: when all will be back that the client has taken of its rate
 	Caller        *Caller                `protobuf:"bytes,14,opt,name=caller,proto3" json:"caller,omitempty"`                            // absent = it has made no call
 	ViewDeltas    bool                   `protobuf:"varint,15,opt,name=view_deltas,json=viewDeltas,proto3" json:"view_deltas,omitempty"` // as in Hello; the next process starts with a new base
+	OpenTables    bool                   `protobuf:"varint,16,opt,name=open_tables,json=openTables,proto3" json:"open_tables,omitempty"` // as in Hello
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -178,6 +179,13 @@ func (x *Session) GetCaller() *Caller {
 func (x *Session) GetViewDeltas() bool {
 	if x != nil {
 		return x.ViewDeltas
+	}
+	return false
+}
+
+func (x *Session) GetOpenTables() bool {
+	if x != nil {
+		return x.OpenTables
 	}
 	return false
 }
@@ -712,7 +720,7 @@ var File_gateway_session_imagepb_image_proto protoreflect.FileDescriptor
 
 const file_gateway_session_imagepb_image_proto_rawDesc = "" +
 	"\n" +
-	"#gateway/session/imagepb/image.proto\x12\x13teahouse.session.v1\x1a\x1apkg/link/linkpb/link.proto\"\x83\x03\n" +
+	"#gateway/session/imagepb/image.proto\x12\x13teahouse.session.v1\x1a\x1apkg/link/linkpb/link.proto\"\xa4\x03\n" +
 	"\aSession\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\x04R\x02id\x12\x16\n" +
@@ -730,7 +738,9 @@ const file_gateway_session_imagepb_image_proto_rawDesc = "" +
 	"\x06frames\x18\r \x01(\x03R\x06frames\x123\n" +
 	"\x06caller\x18\x0e \x01(\v2\x1b.teahouse.session.v1.CallerR\x06caller\x12\x1f\n" +
 	"\vview_deltas\x18\x0f \x01(\bR\n" +
-	"viewDeltas\"\xe1\x04\n" +
+	"viewDeltas\x12\x1f\n" +
+	"\vopen_tables\x18\x10 \x01(\bR\n" +
+	"openTables\"\xe1\x04\n" +
 	"\x06Caller\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x14\n" +

@@ -18,6 +18,8 @@ const (
 	Move   = 16 << 10
 	// Setup is the data of a table and of all its seats together.
 	Setup = 64 << 10
+	// Carry is the value that a hand passes to the next.
+	Carry = 16 << 10
 	// Record is the archive of one hand. It must fit a MEDIUMBLOB and MariaDB's default packet, which have 16 MiB each.
 	Record = 15 << 20
 )

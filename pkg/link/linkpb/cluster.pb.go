@@ -171,7 +171,7 @@ func (x Ban_What) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Ban_What.Descriptor instead.
 func (Ban_What) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{36, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{38, 0}
 }
 
 type Object_Verb int32
@@ -226,7 +226,7 @@ func (x Object_Verb) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Object_Verb.Descriptor instead.
 func (Object_Verb) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{77, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{79, 0}
 }
 
 type ObjectReply_Fault int32
@@ -281,7 +281,7 @@ func (x ObjectReply_Fault) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ObjectReply_Fault.Descriptor instead.
 func (ObjectReply_Fault) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{78, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{80, 0}
 }
 
 // Watch asks for what people who watch a table may know by now. It is answered once there is something new, or after some seconds, by a
@@ -466,7 +466,10 @@ type CreateTable struct {
 	Owner    string       `protobuf:"bytes,24,opt,name=owner,proto3" json:"owner,omitempty"`        // of a correspondence match: as in OwnTable, for its checkpoints
 	Reserves *Reservation `protobuf:"bytes,120,opt,name=reserves,proto3" json:"reserves,omitempty"` // if set, no table is made; from level 12 on
 	// From level 12 on: the players have been freed. The shard uses up the number, voids the table if it exists, and answers refused.
-	Withdrawn     bool `protobuf:"varint,40,opt,name=withdrawn,proto3" json:"withdrawn,omitempty"`
+	Withdrawn bool `protobuf:"varint,40,opt,name=withdrawn,proto3" json:"withdrawn,omitempty"`
+	// From level 12 on:
+	Open          *OpenSeats `protobuf:"bytes,130,opt,name=open,proto3" json:"open,omitempty"`       // the table is open; seats may then be fewer than the game needs, or none
+	Arrival       *Arrival   `protobuf:"bytes,131,opt,name=arrival,proto3" json:"arrival,omitempty"` // if set, no table is made
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -669,6 +672,150 @@ func (x *CreateTable) GetWithdrawn() bool {
 	return false
 }
 
+func (x *CreateTable) GetOpen() *OpenSeats {
+	if x != nil {
+		return x.Open
+	}
+	return nil
+}
+
+func (x *CreateTable) GetArrival() *Arrival {
+	if x != nil {
+		return x.Arrival
+	}
+	return nil
+}
+
+// OpenSeats are the terms of a table whose players change between hands.
+type OpenSeats struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Chairs        uint32                 `protobuf:"varint,1,opt,name=chairs,proto3" json:"chairs,omitempty"`                                   // the most players, within the game's seat range
+	MinSeats      uint32                 `protobuf:"varint,2,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`               // with which it deals
+	Bots          uint32                 `protobuf:"varint,3,opt,name=bots,proto3" json:"bots,omitempty"`                                       // bots fill a hand up to so many seats, if a player takes part
+	CloseAfterMs  uint32                 `protobuf:"varint,4,opt,name=close_after_ms,json=closeAfterMs,proto3" json:"close_after_ms,omitempty"` // without any player; 0 = the default
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *OpenSeats) Reset() {
+	*x = OpenSeats{}
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *OpenSeats) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*OpenSeats) ProtoMessage() {}
+
+func (x *OpenSeats) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use OpenSeats.ProtoReflect.Descriptor instead.
+func (*OpenSeats) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *OpenSeats) GetChairs() uint32 {
+	if x != nil {
+		return x.Chairs
+	}
+	return 0
+}
+
+func (x *OpenSeats) GetMinSeats() uint32 {
+	if x != nil {
+		return x.MinSeats
+	}
+	return 0
+}
+
+func (x *OpenSeats) GetBots() uint32 {
+	if x != nil {
+		return x.Bots
+	}
+	return 0
+}
+
+func (x *OpenSeats) GetCloseAfterMs() uint32 {
+	if x != nil {
+		return x.CloseAfterMs
+	}
+	return 0
+}
+
+// Arrival adds players to an open table of the shard: all of them, or with a refusal none. Like a creation, it uses up its number.
+type Arrival struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
+	Seats         []*Seat                `protobuf:"bytes,2,rep,name=seats,proto3" json:"seats,omitempty"`
+	Fresh         bool                   `protobuf:"varint,3,opt,name=fresh,proto3" json:"fresh,omitempty"` // a backend has sent the players, so an earlier total of theirs does not continue
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Arrival) Reset() {
+	*x = Arrival{}
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Arrival) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Arrival) ProtoMessage() {}
+
+func (x *Arrival) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Arrival.ProtoReflect.Descriptor instead.
+func (*Arrival) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *Arrival) GetTable() uint64 {
+	if x != nil {
+		return x.Table
+	}
+	return 0
+}
+
+func (x *Arrival) GetSeats() []*Seat {
+	if x != nil {
+		return x.Seats
+	}
+	return nil
+}
+
+func (x *Arrival) GetFresh() bool {
+	if x != nil {
+		return x.Fresh
+	}
+	return false
+}
+
 // Reservation keeps table ids for the matches of a Transfer. They end with CreateTable.table.
 type Reservation struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -680,7 +827,7 @@ type Reservation struct {
 
 func (x *Reservation) Reset() {
 	*x = Reservation{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[4]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -692,7 +839,7 @@ func (x *Reservation) String() string {
 func (*Reservation) ProtoMessage() {}
 
 func (x *Reservation) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[4]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -705,7 +852,7 @@ func (x *Reservation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reservation.ProtoReflect.Descriptor instead.
 func (*Reservation) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{4}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Reservation) GetTransfer() uint64 {
@@ -736,13 +883,17 @@ type Timers struct {
 	Auto           bool    `protobuf:"varint,8,opt,name=auto,proto3" json:"auto,omitempty"`                                        // auto-play also applies to a game that would wait, if it has a bot
 	Spectators     *bool   `protobuf:"varint,9,opt,name=spectators,proto3,oneof" json:"spectators,omitempty"`                      // absent = as the game declares
 	Correspondence bool    `protobuf:"varint,10,opt,name=correspondence,proto3" json:"correspondence,omitempty"`                   // the table is a correspondence match; turn_ms 0 = game.DefaultCorrespondenceTurn
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// From level 12 on:
+	OpenSeats     *bool  `protobuf:"varint,11,opt,name=open_seats,json=openSeats,proto3,oneof" json:"open_seats,omitempty"`      // absent = as the game declares; the coordinator resolves it into CreateTable.open
+	CloseAfterMs  uint32 `protobuf:"varint,12,opt,name=close_after_ms,json=closeAfterMs,proto3" json:"close_after_ms,omitempty"` // as in OpenSeats
+	Aborts        *bool  `protobuf:"varint,13,opt,name=aborts,proto3,oneof" json:"aborts,omitempty"`                             // absent = allowed, except at a backend's table
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Timers) Reset() {
 	*x = Timers{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[5]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -754,7 +905,7 @@ func (x *Timers) String() string {
 func (*Timers) ProtoMessage() {}
 
 func (x *Timers) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[5]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -767,7 +918,7 @@ func (x *Timers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timers.ProtoReflect.Descriptor instead.
 func (*Timers) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{5}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Timers) GetTurnMs() uint32 {
@@ -840,21 +991,43 @@ func (x *Timers) GetCorrespondence() bool {
 	return false
 }
 
+func (x *Timers) GetOpenSeats() bool {
+	if x != nil && x.OpenSeats != nil {
+		return *x.OpenSeats
+	}
+	return false
+}
+
+func (x *Timers) GetCloseAfterMs() uint32 {
+	if x != nil {
+		return x.CloseAfterMs
+	}
+	return 0
+}
+
+func (x *Timers) GetAborts() bool {
+	if x != nil && x.Aborts != nil {
+		return *x.Aborts
+	}
+	return false
+}
+
 type Seat struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Player uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"` // 0 = a bot
 	Name   string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
 	Rating int64                  `protobuf:"zigzag64,3,opt,name=rating,proto3" json:"rating,omitempty"` // as others see it; 0 = not known; from level 7 on
 	// From level 11 on:
-	Team          uint32 `protobuf:"varint,4,opt,name=team,proto3" json:"team,omitempty"` // from 1; 0 = the game has no teams
-	Data          []byte `protobuf:"bytes,5,opt,name=data,proto3" json:"data,omitempty"`  // private JSON for the game's setup
+	Team          uint32 `protobuf:"varint,4,opt,name=team,proto3" json:"team,omitempty"`     // from 1; 0 = the game has no teams
+	Data          []byte `protobuf:"bytes,5,opt,name=data,proto3" json:"data,omitempty"`      // private JSON for the game's setup
+	Ticket        uint64 `protobuf:"varint,6,opt,name=ticket,proto3" json:"ticket,omitempty"` // at an open table: identifies this stay of the player; from level 12 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Seat) Reset() {
 	*x = Seat{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[6]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -866,7 +1039,7 @@ func (x *Seat) String() string {
 func (*Seat) ProtoMessage() {}
 
 func (x *Seat) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[6]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -879,7 +1052,7 @@ func (x *Seat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seat.ProtoReflect.Descriptor instead.
 func (*Seat) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{6}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Seat) GetPlayer() uint64 {
@@ -917,6 +1090,13 @@ func (x *Seat) GetData() []byte {
 	return nil
 }
 
+func (x *Seat) GetTicket() uint64 {
+	if x != nil {
+		return x.Ticket
+	}
+	return 0
+}
+
 type CreateTableReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Refused       bool                   `protobuf:"varint,1,opt,name=refused,proto3" json:"refused,omitempty"`     // the number is used up all the same; the tickets go back to their queue
@@ -928,7 +1108,7 @@ type CreateTableReply struct {
 
 func (x *CreateTableReply) Reset() {
 	*x = CreateTableReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[7]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -940,7 +1120,7 @@ func (x *CreateTableReply) String() string {
 func (*CreateTableReply) ProtoMessage() {}
 
 func (x *CreateTableReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[7]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -953,7 +1133,7 @@ func (x *CreateTableReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateTableReply.ProtoReflect.Descriptor instead.
 func (*CreateTableReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{7}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *CreateTableReply) GetRefused() bool {
@@ -980,17 +1160,21 @@ func (x *CreateTableReply) GetPermanent() bool {
 // TableEnded is one item of a shard's outbox: the round is over and settled, so the players' bindings
 // can be removed. It is idempotent.
 type TableEnded struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
-	Players       []uint64               `protobuf:"varint,2,rep,packed,name=players,proto3" json:"players,omitempty"`
-	Abandoned     []uint64               `protobuf:"varint,3,rep,packed,name=abandoned,proto3" json:"abandoned,omitempty"` // those of them for whom auto-play had to finish the round
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Table     uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
+	Players   []uint64               `protobuf:"varint,2,rep,packed,name=players,proto3" json:"players,omitempty"`
+	Abandoned []uint64               `protobuf:"varint,3,rep,packed,name=abandoned,proto3" json:"abandoned,omitempty"` // those of them for whom auto-play had to finish the round
+	// From level 12 on:
+	Tickets       []uint64 `protobuf:"varint,4,rep,packed,name=tickets,proto3" json:"tickets,omitempty"`               // at an open table: Seat.ticket by player; a later stay of the player is not affected
+	Continues     bool     `protobuf:"varint,5,opt,name=continues,proto3" json:"continues,omitempty"`                  // the open table still takes players
+	AbortedBy     uint64   `protobuf:"varint,6,opt,name=aborted_by,json=abortedBy,proto3" json:"aborted_by,omitempty"` // the player that has aborted the round
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *TableEnded) Reset() {
 	*x = TableEnded{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[8]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1002,7 +1186,7 @@ func (x *TableEnded) String() string {
 func (*TableEnded) ProtoMessage() {}
 
 func (x *TableEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[8]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1015,7 +1199,7 @@ func (x *TableEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableEnded.ProtoReflect.Descriptor instead.
 func (*TableEnded) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{8}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *TableEnded) GetTable() uint64 {
@@ -1039,6 +1223,27 @@ func (x *TableEnded) GetAbandoned() []uint64 {
 	return nil
 }
 
+func (x *TableEnded) GetTickets() []uint64 {
+	if x != nil {
+		return x.Tickets
+	}
+	return nil
+}
+
+func (x *TableEnded) GetContinues() bool {
+	if x != nil {
+		return x.Continues
+	}
+	return false
+}
+
+func (x *TableEnded) GetAbortedBy() uint64 {
+	if x != nil {
+		return x.AbortedBy
+	}
+	return 0
+}
+
 type TableEndedReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1047,7 +1252,7 @@ type TableEndedReply struct {
 
 func (x *TableEndedReply) Reset() {
 	*x = TableEndedReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[9]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1059,7 +1264,7 @@ func (x *TableEndedReply) String() string {
 func (*TableEndedReply) ProtoMessage() {}
 
 func (x *TableEndedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[9]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1072,7 +1277,7 @@ func (x *TableEndedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableEndedReply.ProtoReflect.Descriptor instead.
 func (*TableEndedReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{9}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{11}
 }
 
 // Confirm asks a follower whether the request's table matched the leader's checksum of a finished hand. UNAVAILABLE: the follower
@@ -1086,7 +1291,7 @@ type Confirm struct {
 
 func (x *Confirm) Reset() {
 	*x = Confirm{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[10]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1098,7 +1303,7 @@ func (x *Confirm) String() string {
 func (*Confirm) ProtoMessage() {}
 
 func (x *Confirm) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[10]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1111,7 +1316,7 @@ func (x *Confirm) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Confirm.ProtoReflect.Descriptor instead.
 func (*Confirm) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{10}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Confirm) GetHand() uint32 {
@@ -1131,7 +1336,7 @@ type ConfirmReply struct {
 
 func (x *ConfirmReply) Reset() {
 	*x = ConfirmReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[11]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1143,7 +1348,7 @@ func (x *ConfirmReply) String() string {
 func (*ConfirmReply) ProtoMessage() {}
 
 func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[11]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1156,7 +1361,7 @@ func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmReply.ProtoReflect.Descriptor instead.
 func (*ConfirmReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{11}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *ConfirmReply) GetSame() bool {
@@ -1186,7 +1391,7 @@ type Yield struct {
 
 func (x *Yield) Reset() {
 	*x = Yield{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[12]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1198,7 +1403,7 @@ func (x *Yield) String() string {
 func (*Yield) ProtoMessage() {}
 
 func (x *Yield) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[12]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1211,7 +1416,7 @@ func (x *Yield) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Yield.ProtoReflect.Descriptor instead.
 func (*Yield) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{12}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Yield) GetGateways() []string {
@@ -1236,7 +1441,7 @@ type YieldReply struct {
 
 func (x *YieldReply) Reset() {
 	*x = YieldReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[13]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1248,7 +1453,7 @@ func (x *YieldReply) String() string {
 func (*YieldReply) ProtoMessage() {}
 
 func (x *YieldReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[13]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1261,7 +1466,7 @@ func (x *YieldReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use YieldReply.ProtoReflect.Descriptor instead.
 func (*YieldReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{13}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{15}
 }
 
 // Join says on which disk a node runs. If the member list names another one, the node has lost that disk,
@@ -1284,7 +1489,7 @@ type Join struct {
 
 func (x *Join) Reset() {
 	*x = Join{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[14]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1296,7 +1501,7 @@ func (x *Join) String() string {
 func (*Join) ProtoMessage() {}
 
 func (x *Join) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[14]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1309,7 +1514,7 @@ func (x *Join) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Join.ProtoReflect.Descriptor instead.
 func (*Join) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{14}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Join) GetName() string {
@@ -1362,7 +1567,7 @@ type JoinReply struct {
 
 func (x *JoinReply) Reset() {
 	*x = JoinReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[15]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1374,7 +1579,7 @@ func (x *JoinReply) String() string {
 func (*JoinReply) ProtoMessage() {}
 
 func (x *JoinReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[15]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1387,7 +1592,7 @@ func (x *JoinReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinReply.ProtoReflect.Descriptor instead.
 func (*JoinReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{15}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{17}
 }
 
 // Distrust makes a certificate worthless for all processes, and ends its connections. Codes: OK, BAD_REQUEST, UNAVAILABLE (the
@@ -1401,7 +1606,7 @@ type Distrust struct {
 
 func (x *Distrust) Reset() {
 	*x = Distrust{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[16]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1413,7 +1618,7 @@ func (x *Distrust) String() string {
 func (*Distrust) ProtoMessage() {}
 
 func (x *Distrust) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[16]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1426,7 +1631,7 @@ func (x *Distrust) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Distrust.ProtoReflect.Descriptor instead.
 func (*Distrust) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{16}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Distrust) GetCertificate() *Certificate {
@@ -1444,7 +1649,7 @@ type DistrustReply struct {
 
 func (x *DistrustReply) Reset() {
 	*x = DistrustReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1456,7 +1661,7 @@ func (x *DistrustReply) String() string {
 func (*DistrustReply) ProtoMessage() {}
 
 func (x *DistrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1469,7 +1674,7 @@ func (x *DistrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DistrustReply.ProtoReflect.Descriptor instead.
 func (*DistrustReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{17}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{19}
 }
 
 // Level asks for the cluster's level, or raises it. The level is never lowered. Codes: OK, BAD_REQUEST (the
@@ -1486,7 +1691,7 @@ type Level struct {
 
 func (x *Level) Reset() {
 	*x = Level{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1498,7 +1703,7 @@ func (x *Level) String() string {
 func (*Level) ProtoMessage() {}
 
 func (x *Level) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1511,7 +1716,7 @@ func (x *Level) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Level.ProtoReflect.Descriptor instead.
 func (*Level) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{18}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Level) GetRaise() uint32 {
@@ -1545,7 +1750,7 @@ type LevelReply struct {
 
 func (x *LevelReply) Reset() {
 	*x = LevelReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1557,7 +1762,7 @@ func (x *LevelReply) String() string {
 func (*LevelReply) ProtoMessage() {}
 
 func (x *LevelReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1570,7 +1775,7 @@ func (x *LevelReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LevelReply.ProtoReflect.Descriptor instead.
 func (*LevelReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{19}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *LevelReply) GetMembers() *Members {
@@ -1599,7 +1804,7 @@ type Queues struct {
 
 func (x *Queues) Reset() {
 	*x = Queues{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1611,7 +1816,7 @@ func (x *Queues) String() string {
 func (*Queues) ProtoMessage() {}
 
 func (x *Queues) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1624,7 +1829,7 @@ func (x *Queues) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queues.ProtoReflect.Descriptor instead.
 func (*Queues) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{20}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Queues) GetFile() []byte {
@@ -1650,7 +1855,7 @@ type QueuesReply struct {
 
 func (x *QueuesReply) Reset() {
 	*x = QueuesReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1662,7 +1867,7 @@ func (x *QueuesReply) String() string {
 func (*QueuesReply) ProtoMessage() {}
 
 func (x *QueuesReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1675,7 +1880,7 @@ func (x *QueuesReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QueuesReply.ProtoReflect.Descriptor instead.
 func (*QueuesReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{21}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *QueuesReply) GetFile() []byte {
@@ -1696,7 +1901,7 @@ type Unled struct {
 
 func (x *Unled) Reset() {
 	*x = Unled{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1708,7 +1913,7 @@ func (x *Unled) String() string {
 func (*Unled) ProtoMessage() {}
 
 func (x *Unled) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1721,7 +1926,7 @@ func (x *Unled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unled.ProtoReflect.Descriptor instead.
 func (*Unled) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{22}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Unled) GetGroups() []uint32 {
@@ -1743,7 +1948,7 @@ type Present struct {
 
 func (x *Present) Reset() {
 	*x = Present{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1755,7 +1960,7 @@ func (x *Present) String() string {
 func (*Present) ProtoMessage() {}
 
 func (x *Present) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1768,7 +1973,7 @@ func (x *Present) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Present.ProtoReflect.Descriptor instead.
 func (*Present) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{23}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Present) GetHere() []*Holder {
@@ -1798,7 +2003,7 @@ type Holder struct {
 
 func (x *Holder) Reset() {
 	*x = Holder{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1810,7 +2015,7 @@ func (x *Holder) String() string {
 func (*Holder) ProtoMessage() {}
 
 func (x *Holder) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1823,7 +2028,7 @@ func (x *Holder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holder.ProtoReflect.Descriptor instead.
 func (*Holder) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{24}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Holder) GetTicket() uint64 {
@@ -1864,7 +2069,7 @@ type PresentReply struct {
 
 func (x *PresentReply) Reset() {
 	*x = PresentReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1876,7 +2081,7 @@ func (x *PresentReply) String() string {
 func (*PresentReply) ProtoMessage() {}
 
 func (x *PresentReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1889,7 +2094,7 @@ func (x *PresentReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PresentReply.ProtoReflect.Descriptor instead.
 func (*PresentReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{25}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *PresentReply) GetRooms() []uint64 {
@@ -1916,7 +2121,7 @@ type Align struct {
 
 func (x *Align) Reset() {
 	*x = Align{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1928,7 +2133,7 @@ func (x *Align) String() string {
 func (*Align) ProtoMessage() {}
 
 func (x *Align) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1941,7 +2146,7 @@ func (x *Align) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Align.ProtoReflect.Descriptor instead.
 func (*Align) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{26}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Align) GetMembers() uint64 {
@@ -1962,7 +2167,7 @@ type AlignReply struct {
 
 func (x *AlignReply) Reset() {
 	*x = AlignReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1974,7 +2179,7 @@ func (x *AlignReply) String() string {
 func (*AlignReply) ProtoMessage() {}
 
 func (x *AlignReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1987,7 +2192,7 @@ func (x *AlignReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlignReply.ProtoReflect.Descriptor instead.
 func (*AlignReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{27}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *AlignReply) GetDone() bool {
@@ -2021,7 +2226,7 @@ type Revoked struct {
 
 func (x *Revoked) Reset() {
 	*x = Revoked{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2033,7 +2238,7 @@ func (x *Revoked) String() string {
 func (*Revoked) ProtoMessage() {}
 
 func (x *Revoked) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2046,7 +2251,7 @@ func (x *Revoked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revoked.ProtoReflect.Descriptor instead.
 func (*Revoked) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{28}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Revoked) GetAfter() uint64 {
@@ -2068,7 +2273,7 @@ type RevokedReply struct {
 
 func (x *RevokedReply) Reset() {
 	*x = RevokedReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2080,7 +2285,7 @@ func (x *RevokedReply) String() string {
 func (*RevokedReply) ProtoMessage() {}
 
 func (x *RevokedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2093,7 +2298,7 @@ func (x *RevokedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokedReply.ProtoReflect.Descriptor instead.
 func (*RevokedReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{29}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *RevokedReply) GetMaintenanceUnixMs() int64 {
@@ -2141,7 +2346,7 @@ type Revocation struct {
 
 func (x *Revocation) Reset() {
 	*x = Revocation{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2153,7 +2358,7 @@ func (x *Revocation) String() string {
 func (*Revocation) ProtoMessage() {}
 
 func (x *Revocation) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2166,7 +2371,7 @@ func (x *Revocation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revocation.ProtoReflect.Descriptor instead.
 func (*Revocation) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{30}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Revocation) GetNumber() uint64 {
@@ -2234,7 +2439,7 @@ type Renew struct {
 
 func (x *Renew) Reset() {
 	*x = Renew{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2246,7 +2451,7 @@ func (x *Renew) String() string {
 func (*Renew) ProtoMessage() {}
 
 func (x *Renew) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2259,7 +2464,7 @@ func (x *Renew) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Renew.ProtoReflect.Descriptor instead.
 func (*Renew) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{31}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{33}
 }
 
 type RenewReply struct {
@@ -2273,7 +2478,7 @@ type RenewReply struct {
 
 func (x *RenewReply) Reset() {
 	*x = RenewReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2285,7 +2490,7 @@ func (x *RenewReply) String() string {
 func (*RenewReply) ProtoMessage() {}
 
 func (x *RenewReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2298,7 +2503,7 @@ func (x *RenewReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenewReply.ProtoReflect.Descriptor instead.
 func (*RenewReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{32}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *RenewReply) GetToken() string {
@@ -2335,7 +2540,7 @@ type Enter struct {
 
 func (x *Enter) Reset() {
 	*x = Enter{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2347,7 +2552,7 @@ func (x *Enter) String() string {
 func (*Enter) ProtoMessage() {}
 
 func (x *Enter) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2360,7 +2565,7 @@ func (x *Enter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Enter.ProtoReflect.Descriptor instead.
 func (*Enter) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{33}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Enter) GetGateway() string {
@@ -2387,7 +2592,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2399,7 +2604,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2412,7 +2617,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{34}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Leave) GetAll() bool {
@@ -2433,7 +2638,7 @@ type Rename struct {
 
 func (x *Rename) Reset() {
 	*x = Rename{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2445,7 +2650,7 @@ func (x *Rename) String() string {
 func (*Rename) ProtoMessage() {}
 
 func (x *Rename) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2458,7 +2663,7 @@ func (x *Rename) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rename.ProtoReflect.Descriptor instead.
 func (*Rename) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{35}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Rename) GetName() string {
@@ -2488,7 +2693,7 @@ type Ban struct {
 
 func (x *Ban) Reset() {
 	*x = Ban{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2500,7 +2705,7 @@ func (x *Ban) String() string {
 func (*Ban) ProtoMessage() {}
 
 func (x *Ban) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2513,7 +2718,7 @@ func (x *Ban) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ban.ProtoReflect.Descriptor instead.
 func (*Ban) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{36}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Ban) GetPlayer() uint64 {
@@ -2547,7 +2752,7 @@ type BanReply struct {
 
 func (x *BanReply) Reset() {
 	*x = BanReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2559,7 +2764,7 @@ func (x *BanReply) String() string {
 func (*BanReply) ProtoMessage() {}
 
 func (x *BanReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2572,7 +2777,7 @@ func (x *BanReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BanReply.ProtoReflect.Descriptor instead.
 func (*BanReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{37}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *BanReply) GetCode() string {
@@ -2599,7 +2804,7 @@ type Boards struct {
 
 func (x *Boards) Reset() {
 	*x = Boards{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2611,7 +2816,7 @@ func (x *Boards) String() string {
 func (*Boards) ProtoMessage() {}
 
 func (x *Boards) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2624,7 +2829,7 @@ func (x *Boards) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Boards.ProtoReflect.Descriptor instead.
 func (*Boards) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{38}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{40}
 }
 
 type BoardsReply struct {
@@ -2635,7 +2840,7 @@ type BoardsReply struct {
 
 func (x *BoardsReply) Reset() {
 	*x = BoardsReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2647,7 +2852,7 @@ func (x *BoardsReply) String() string {
 func (*BoardsReply) ProtoMessage() {}
 
 func (x *BoardsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2660,7 +2865,7 @@ func (x *BoardsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoardsReply.ProtoReflect.Descriptor instead.
 func (*BoardsReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{39}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{41}
 }
 
 // Old asks what the database keeps for how long. Codes: OK, BUSY, UNAVAILABLE (the database does not answer).
@@ -2673,7 +2878,7 @@ type Old struct {
 
 func (x *Old) Reset() {
 	*x = Old{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2685,7 +2890,7 @@ func (x *Old) String() string {
 func (*Old) ProtoMessage() {}
 
 func (x *Old) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2698,7 +2903,7 @@ func (x *Old) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Old.ProtoReflect.Descriptor instead.
 func (*Old) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{40}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Old) GetDue() bool {
@@ -2719,7 +2924,7 @@ type OldReply struct {
 
 func (x *OldReply) Reset() {
 	*x = OldReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2731,7 +2936,7 @@ func (x *OldReply) String() string {
 func (*OldReply) ProtoMessage() {}
 
 func (x *OldReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2744,7 +2949,7 @@ func (x *OldReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OldReply.ProtoReflect.Descriptor instead.
 func (*OldReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{41}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *OldReply) GetKinds() []*OldReply_Kind {
@@ -2782,7 +2987,7 @@ type Announcement struct {
 
 func (x *Announcement) Reset() {
 	*x = Announcement{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2794,7 +2999,7 @@ func (x *Announcement) String() string {
 func (*Announcement) ProtoMessage() {}
 
 func (x *Announcement) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2807,7 +3012,7 @@ func (x *Announcement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Announcement.ProtoReflect.Descriptor instead.
 func (*Announcement) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{42}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Announcement) GetEn() string {
@@ -2847,7 +3052,7 @@ type AnnouncementReply struct {
 
 func (x *AnnouncementReply) Reset() {
 	*x = AnnouncementReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2859,7 +3064,7 @@ func (x *AnnouncementReply) String() string {
 func (*AnnouncementReply) ProtoMessage() {}
 
 func (x *AnnouncementReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2872,7 +3077,7 @@ func (x *AnnouncementReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AnnouncementReply.ProtoReflect.Descriptor instead.
 func (*AnnouncementReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{43}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *AnnouncementReply) GetId() uint64 {
@@ -2911,7 +3116,7 @@ type Nodes struct {
 
 func (x *Nodes) Reset() {
 	*x = Nodes{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2923,7 +3128,7 @@ func (x *Nodes) String() string {
 func (*Nodes) ProtoMessage() {}
 
 func (x *Nodes) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2936,7 +3141,7 @@ func (x *Nodes) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nodes.ProtoReflect.Descriptor instead.
 func (*Nodes) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{44}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Nodes) GetDrain() string {
@@ -3090,7 +3295,7 @@ type NodesReply struct {
 
 func (x *NodesReply) Reset() {
 	*x = NodesReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3102,7 +3307,7 @@ func (x *NodesReply) String() string {
 func (*NodesReply) ProtoMessage() {}
 
 func (x *NodesReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3115,7 +3320,7 @@ func (x *NodesReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodesReply.ProtoReflect.Descriptor instead.
 func (*NodesReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{45}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *NodesReply) GetMembers() *Members {
@@ -3251,7 +3456,7 @@ type Restoring struct {
 
 func (x *Restoring) Reset() {
 	*x = Restoring{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3263,7 +3468,7 @@ func (x *Restoring) String() string {
 func (*Restoring) ProtoMessage() {}
 
 func (x *Restoring) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3276,7 +3481,7 @@ func (x *Restoring) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restoring.ProtoReflect.Descriptor instead.
 func (*Restoring) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{46}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Restoring) GetWaiting() uint32 {
@@ -3325,7 +3530,7 @@ type Loss struct {
 
 func (x *Loss) Reset() {
 	*x = Loss{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3337,7 +3542,7 @@ func (x *Loss) String() string {
 func (*Loss) ProtoMessage() {}
 
 func (x *Loss) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3350,7 +3555,7 @@ func (x *Loss) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Loss.ProtoReflect.Descriptor instead.
 func (*Loss) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{47}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Loss) GetVoided() uint32 {
@@ -3377,7 +3582,7 @@ type Records struct {
 
 func (x *Records) Reset() {
 	*x = Records{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3389,7 +3594,7 @@ func (x *Records) String() string {
 func (*Records) ProtoMessage() {}
 
 func (x *Records) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3402,7 +3607,7 @@ func (x *Records) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Records.ProtoReflect.Descriptor instead.
 func (*Records) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{48}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Records) GetRecords() []*Records_Record {
@@ -3435,7 +3640,7 @@ type ReplicasReply struct {
 
 func (x *ReplicasReply) Reset() {
 	*x = ReplicasReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3447,7 +3652,7 @@ func (x *ReplicasReply) String() string {
 func (*ReplicasReply) ProtoMessage() {}
 
 func (x *ReplicasReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3460,7 +3665,7 @@ func (x *ReplicasReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplicasReply.ProtoReflect.Descriptor instead.
 func (*ReplicasReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{49}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *ReplicasReply) GetServer() string {
@@ -3573,7 +3778,7 @@ type Applicant struct {
 
 func (x *Applicant) Reset() {
 	*x = Applicant{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3585,7 +3790,7 @@ func (x *Applicant) String() string {
 func (*Applicant) ProtoMessage() {}
 
 func (x *Applicant) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3598,7 +3803,7 @@ func (x *Applicant) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Applicant.ProtoReflect.Descriptor instead.
 func (*Applicant) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{50}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Applicant) GetName() string {
@@ -3638,7 +3843,7 @@ type Placement struct {
 
 func (x *Placement) Reset() {
 	*x = Placement{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3650,7 +3855,7 @@ func (x *Placement) String() string {
 func (*Placement) ProtoMessage() {}
 
 func (x *Placement) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3663,7 +3868,7 @@ func (x *Placement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Placement.ProtoReflect.Descriptor instead.
 func (*Placement) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{51}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Placement) GetGroup() uint32 {
@@ -3725,7 +3930,7 @@ type Spare struct {
 
 func (x *Spare) Reset() {
 	*x = Spare{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3737,7 +3942,7 @@ func (x *Spare) String() string {
 func (*Spare) ProtoMessage() {}
 
 func (x *Spare) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3750,7 +3955,7 @@ func (x *Spare) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Spare.ProtoReflect.Descriptor instead.
 func (*Spare) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{52}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Spare) GetNode() string {
@@ -3769,7 +3974,7 @@ type SpareReply struct {
 
 func (x *SpareReply) Reset() {
 	*x = SpareReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3781,7 +3986,7 @@ func (x *SpareReply) String() string {
 func (*SpareReply) ProtoMessage() {}
 
 func (x *SpareReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3794,7 +3999,7 @@ func (x *SpareReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SpareReply.ProtoReflect.Descriptor instead.
 func (*SpareReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{53}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *SpareReply) GetLacks() string {
@@ -3817,7 +4022,7 @@ type Audit struct {
 
 func (x *Audit) Reset() {
 	*x = Audit{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3829,7 +4034,7 @@ func (x *Audit) String() string {
 func (*Audit) ProtoMessage() {}
 
 func (x *Audit) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3842,7 +4047,7 @@ func (x *Audit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Audit.ProtoReflect.Descriptor instead.
 func (*Audit) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{54}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Audit) GetBefore() uint64 {
@@ -3875,7 +4080,7 @@ type AuditReply struct {
 
 func (x *AuditReply) Reset() {
 	*x = AuditReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3887,7 +4092,7 @@ func (x *AuditReply) String() string {
 func (*AuditReply) ProtoMessage() {}
 
 func (x *AuditReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3900,7 +4105,7 @@ func (x *AuditReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditReply.ProtoReflect.Descriptor instead.
 func (*AuditReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{55}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *AuditReply) GetEntries() []*AuditEntry {
@@ -3925,7 +4130,7 @@ type AuditEntry struct {
 
 func (x *AuditEntry) Reset() {
 	*x = AuditEntry{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3937,7 +4142,7 @@ func (x *AuditEntry) String() string {
 func (*AuditEntry) ProtoMessage() {}
 
 func (x *AuditEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3950,7 +4155,7 @@ func (x *AuditEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditEntry.ProtoReflect.Descriptor instead.
 func (*AuditEntry) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{56}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *AuditEntry) GetId() uint64 {
@@ -4015,7 +4220,7 @@ type Maintain struct {
 
 func (x *Maintain) Reset() {
 	*x = Maintain{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4027,7 +4232,7 @@ func (x *Maintain) String() string {
 func (*Maintain) ProtoMessage() {}
 
 func (x *Maintain) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4040,7 +4245,7 @@ func (x *Maintain) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Maintain.ProtoReflect.Descriptor instead.
 func (*Maintain) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{57}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Maintain) GetInS() uint32 {
@@ -4077,7 +4282,7 @@ type MaintainReply struct {
 
 func (x *MaintainReply) Reset() {
 	*x = MaintainReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4089,7 +4294,7 @@ func (x *MaintainReply) String() string {
 func (*MaintainReply) ProtoMessage() {}
 
 func (x *MaintainReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4102,7 +4307,7 @@ func (x *MaintainReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MaintainReply.ProtoReflect.Descriptor instead.
 func (*MaintainReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{58}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *MaintainReply) GetFromUnixMs() int64 {
@@ -4155,7 +4360,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4167,7 +4372,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4180,7 +4385,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{59}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Place) GetPlayers() []uint64 {
@@ -4228,7 +4433,7 @@ type PlaceReply struct {
 
 func (x *PlaceReply) Reset() {
 	*x = PlaceReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4240,7 +4445,7 @@ func (x *PlaceReply) String() string {
 func (*PlaceReply) ProtoMessage() {}
 
 func (x *PlaceReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4253,7 +4458,7 @@ func (x *PlaceReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PlaceReply.ProtoReflect.Descriptor instead.
 func (*PlaceReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{60}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *PlaceReply) GetTicket() uint64 {
@@ -4280,7 +4485,7 @@ type Why struct {
 
 func (x *Why) Reset() {
 	*x = Why{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4292,7 +4497,7 @@ func (x *Why) String() string {
 func (*Why) ProtoMessage() {}
 
 func (x *Why) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4305,7 +4510,7 @@ func (x *Why) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Why.ProtoReflect.Descriptor instead.
 func (*Why) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{61}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Why) GetPlayer() uint64 {
@@ -4336,7 +4541,7 @@ type WhyReply struct {
 
 func (x *WhyReply) Reset() {
 	*x = WhyReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4348,7 +4553,7 @@ func (x *WhyReply) String() string {
 func (*WhyReply) ProtoMessage() {}
 
 func (x *WhyReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4361,7 +4566,7 @@ func (x *WhyReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhyReply.ProtoReflect.Descriptor instead.
 func (*WhyReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{62}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *WhyReply) GetName() string {
@@ -4465,7 +4670,7 @@ type Seated struct {
 
 func (x *Seated) Reset() {
 	*x = Seated{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4477,7 +4682,7 @@ func (x *Seated) String() string {
 func (*Seated) ProtoMessage() {}
 
 func (x *Seated) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4490,7 +4695,7 @@ func (x *Seated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seated.ProtoReflect.Descriptor instead.
 func (*Seated) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{63}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Seated) GetPlayer() uint64 {
@@ -4511,7 +4716,7 @@ type SeatedReply struct {
 
 func (x *SeatedReply) Reset() {
 	*x = SeatedReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4523,7 +4728,7 @@ func (x *SeatedReply) String() string {
 func (*SeatedReply) ProtoMessage() {}
 
 func (x *SeatedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4536,7 +4741,7 @@ func (x *SeatedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatedReply.ProtoReflect.Descriptor instead.
 func (*SeatedReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{64}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *SeatedReply) GetGateway() string {
@@ -4571,7 +4776,7 @@ type Verbose struct {
 
 func (x *Verbose) Reset() {
 	*x = Verbose{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4583,7 +4788,7 @@ func (x *Verbose) String() string {
 func (*Verbose) ProtoMessage() {}
 
 func (x *Verbose) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4596,7 +4801,7 @@ func (x *Verbose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verbose.ProtoReflect.Descriptor instead.
 func (*Verbose) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{65}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Verbose) GetLevel() string {
@@ -4623,7 +4828,7 @@ type VerboseReply struct {
 
 func (x *VerboseReply) Reset() {
 	*x = VerboseReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4635,7 +4840,7 @@ func (x *VerboseReply) String() string {
 func (*VerboseReply) ProtoMessage() {}
 
 func (x *VerboseReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4648,7 +4853,7 @@ func (x *VerboseReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerboseReply.ProtoReflect.Descriptor instead.
 func (*VerboseReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{66}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *VerboseReply) GetLevel() string {
@@ -4674,7 +4879,7 @@ type Collect struct {
 
 func (x *Collect) Reset() {
 	*x = Collect{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4686,7 +4891,7 @@ func (x *Collect) String() string {
 func (*Collect) ProtoMessage() {}
 
 func (x *Collect) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4699,7 +4904,7 @@ func (x *Collect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Collect.ProtoReflect.Descriptor instead.
 func (*Collect) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{67}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{69}
 }
 
 type CollectReply struct {
@@ -4711,7 +4916,7 @@ type CollectReply struct {
 
 func (x *CollectReply) Reset() {
 	*x = CollectReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4723,7 +4928,7 @@ func (x *CollectReply) String() string {
 func (*CollectReply) ProtoMessage() {}
 
 func (x *CollectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4736,7 +4941,7 @@ func (x *CollectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CollectReply.ProtoReflect.Descriptor instead.
 func (*CollectReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{68}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *CollectReply) GetFiles() []*CollectedFile {
@@ -4756,7 +4961,7 @@ type CollectedFile struct {
 
 func (x *CollectedFile) Reset() {
 	*x = CollectedFile{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4768,7 +4973,7 @@ func (x *CollectedFile) String() string {
 func (*CollectedFile) ProtoMessage() {}
 
 func (x *CollectedFile) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4781,7 +4986,7 @@ func (x *CollectedFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CollectedFile.ProtoReflect.Descriptor instead.
 func (*CollectedFile) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{69}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *CollectedFile) GetName() string {
@@ -4812,7 +5017,7 @@ type Follow struct {
 
 func (x *Follow) Reset() {
 	*x = Follow{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4824,7 +5029,7 @@ func (x *Follow) String() string {
 func (*Follow) ProtoMessage() {}
 
 func (x *Follow) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4837,7 +5042,7 @@ func (x *Follow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Follow.ProtoReflect.Descriptor instead.
 func (*Follow) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{70}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Follow) GetRun() uint64 {
@@ -4880,7 +5085,7 @@ type Follower struct {
 
 func (x *Follower) Reset() {
 	*x = Follower{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4892,7 +5097,7 @@ func (x *Follower) String() string {
 func (*Follower) ProtoMessage() {}
 
 func (x *Follower) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4905,7 +5110,7 @@ func (x *Follower) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Follower.ProtoReflect.Descriptor instead.
 func (*Follower) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{71}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Follower) GetPlayer() uint64 {
@@ -4946,7 +5151,7 @@ type FollowReply struct {
 
 func (x *FollowReply) Reset() {
 	*x = FollowReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4958,7 +5163,7 @@ func (x *FollowReply) String() string {
 func (*FollowReply) ProtoMessage() {}
 
 func (x *FollowReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4971,7 +5176,7 @@ func (x *FollowReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowReply.ProtoReflect.Descriptor instead.
 func (*FollowReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{72}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *FollowReply) GetTold() []*Told {
@@ -5000,7 +5205,7 @@ type Told struct {
 
 func (x *Told) Reset() {
 	*x = Told{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5012,7 +5217,7 @@ func (x *Told) String() string {
 func (*Told) ProtoMessage() {}
 
 func (x *Told) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5025,7 +5230,7 @@ func (x *Told) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Told.ProtoReflect.Descriptor instead.
 func (*Told) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{73}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Told) GetPlayers() []uint64 {
@@ -5060,7 +5265,7 @@ type Tell struct {
 
 func (x *Tell) Reset() {
 	*x = Tell{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5072,7 +5277,7 @@ func (x *Tell) String() string {
 func (*Tell) ProtoMessage() {}
 
 func (x *Tell) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5085,7 +5290,7 @@ func (x *Tell) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tell.ProtoReflect.Descriptor instead.
 func (*Tell) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{74}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Tell) GetPlayers() []uint64 {
@@ -5113,7 +5318,7 @@ type Stale struct {
 
 func (x *Stale) Reset() {
 	*x = Stale{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5125,7 +5330,7 @@ func (x *Stale) String() string {
 func (*Stale) ProtoMessage() {}
 
 func (x *Stale) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5138,7 +5343,7 @@ func (x *Stale) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stale.ProtoReflect.Descriptor instead.
 func (*Stale) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{75}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Stale) GetPlayers() []uint64 {
@@ -5164,7 +5369,7 @@ type TellReply struct {
 
 func (x *TellReply) Reset() {
 	*x = TellReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5176,7 +5381,7 @@ func (x *TellReply) String() string {
 func (*TellReply) ProtoMessage() {}
 
 func (x *TellReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5189,7 +5394,7 @@ func (x *TellReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TellReply.ProtoReflect.Descriptor instead.
 func (*TellReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{76}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *TellReply) GetHere() []*Follower {
@@ -5216,7 +5421,7 @@ type Object struct {
 
 func (x *Object) Reset() {
 	*x = Object{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5228,7 +5433,7 @@ func (x *Object) String() string {
 func (*Object) ProtoMessage() {}
 
 func (x *Object) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5241,7 +5446,7 @@ func (x *Object) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Object.ProtoReflect.Descriptor instead.
 func (*Object) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{77}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Object) GetVerb() Object_Verb {
@@ -5309,7 +5514,7 @@ type ObjectReply struct {
 
 func (x *ObjectReply) Reset() {
 	*x = ObjectReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5321,7 +5526,7 @@ func (x *ObjectReply) String() string {
 func (*ObjectReply) ProtoMessage() {}
 
 func (x *ObjectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5334,7 +5539,7 @@ func (x *ObjectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReply.ProtoReflect.Descriptor instead.
 func (*ObjectReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{78}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *ObjectReply) GetFault() ObjectReply_Fault {
@@ -5404,7 +5609,7 @@ type Live struct {
 
 func (x *Live) Reset() {
 	*x = Live{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5416,7 +5621,7 @@ func (x *Live) String() string {
 func (*Live) ProtoMessage() {}
 
 func (x *Live) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5429,7 +5634,7 @@ func (x *Live) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Live.ProtoReflect.Descriptor instead.
 func (*Live) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{79}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Live) GetTables() uint32 {
@@ -5465,7 +5670,7 @@ type LiveReply struct {
 
 func (x *LiveReply) Reset() {
 	*x = LiveReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5477,7 +5682,7 @@ func (x *LiveReply) String() string {
 func (*LiveReply) ProtoMessage() {}
 
 func (x *LiveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5490,7 +5695,7 @@ func (x *LiveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveReply.ProtoReflect.Descriptor instead.
 func (*LiveReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{80}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *LiveReply) GetGroups() []*LiveGroup {
@@ -5581,7 +5786,7 @@ type Stores struct {
 
 func (x *Stores) Reset() {
 	*x = Stores{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5593,7 +5798,7 @@ func (x *Stores) String() string {
 func (*Stores) ProtoMessage() {}
 
 func (x *Stores) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5606,7 +5811,7 @@ func (x *Stores) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stores.ProtoReflect.Descriptor instead.
 func (*Stores) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{81}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Stores) GetDatabase() string {
@@ -5633,7 +5838,7 @@ type LiveGateway struct {
 
 func (x *LiveGateway) Reset() {
 	*x = LiveGateway{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5645,7 +5850,7 @@ func (x *LiveGateway) String() string {
 func (*LiveGateway) ProtoMessage() {}
 
 func (x *LiveGateway) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5658,7 +5863,7 @@ func (x *LiveGateway) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveGateway.ProtoReflect.Descriptor instead.
 func (*LiveGateway) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{82}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *LiveGateway) GetName() string {
@@ -5693,7 +5898,7 @@ type LiveGroup struct {
 
 func (x *LiveGroup) Reset() {
 	*x = LiveGroup{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5705,7 +5910,7 @@ func (x *LiveGroup) String() string {
 func (*LiveGroup) ProtoMessage() {}
 
 func (x *LiveGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5718,7 +5923,7 @@ func (x *LiveGroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveGroup.ProtoReflect.Descriptor instead.
 func (*LiveGroup) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{83}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *LiveGroup) GetGroup() uint32 {
@@ -5809,7 +6014,7 @@ type LiveTable struct {
 
 func (x *LiveTable) Reset() {
 	*x = LiveTable{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5821,7 +6026,7 @@ func (x *LiveTable) String() string {
 func (*LiveTable) ProtoMessage() {}
 
 func (x *LiveTable) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5834,7 +6039,7 @@ func (x *LiveTable) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveTable.ProtoReflect.Descriptor instead.
 func (*LiveTable) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{84}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *LiveTable) GetId() uint64 {
@@ -5917,7 +6122,7 @@ type LiveSeat struct {
 
 func (x *LiveSeat) Reset() {
 	*x = LiveSeat{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5929,7 +6134,7 @@ func (x *LiveSeat) String() string {
 func (*LiveSeat) ProtoMessage() {}
 
 func (x *LiveSeat) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5942,7 +6147,7 @@ func (x *LiveSeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveSeat.ProtoReflect.Descriptor instead.
 func (*LiveSeat) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{85}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *LiveSeat) GetPlayer() uint64 {
@@ -5972,7 +6177,7 @@ type Reattach_Session struct {
 
 func (x *Reattach_Session) Reset() {
 	*x = Reattach_Session{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5984,7 +6189,7 @@ func (x *Reattach_Session) String() string {
 func (*Reattach_Session) ProtoMessage() {}
 
 func (x *Reattach_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6048,7 +6253,7 @@ type OldReply_Kind struct {
 
 func (x *OldReply_Kind) Reset() {
 	*x = OldReply_Kind{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[87]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6060,7 +6265,7 @@ func (x *OldReply_Kind) String() string {
 func (*OldReply_Kind) ProtoMessage() {}
 
 func (x *OldReply_Kind) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[87]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6073,7 +6278,7 @@ func (x *OldReply_Kind) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OldReply_Kind.ProtoReflect.Descriptor instead.
 func (*OldReply_Kind) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{41, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{43, 0}
 }
 
 func (x *OldReply_Kind) GetWhat() string {
@@ -6123,7 +6328,7 @@ type Nodes_Move struct {
 
 func (x *Nodes_Move) Reset() {
 	*x = Nodes_Move{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[88]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6135,7 +6340,7 @@ func (x *Nodes_Move) String() string {
 func (*Nodes_Move) ProtoMessage() {}
 
 func (x *Nodes_Move) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[88]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6148,7 +6353,7 @@ func (x *Nodes_Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nodes_Move.ProtoReflect.Descriptor instead.
 func (*Nodes_Move) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{44, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{46, 0}
 }
 
 func (x *Nodes_Move) GetShard() uint32 {
@@ -6182,7 +6387,7 @@ type Nodes_Zone struct {
 
 func (x *Nodes_Zone) Reset() {
 	*x = Nodes_Zone{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[89]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6194,7 +6399,7 @@ func (x *Nodes_Zone) String() string {
 func (*Nodes_Zone) ProtoMessage() {}
 
 func (x *Nodes_Zone) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[89]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6207,7 +6412,7 @@ func (x *Nodes_Zone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nodes_Zone.ProtoReflect.Descriptor instead.
 func (*Nodes_Zone) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{44, 1}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{46, 1}
 }
 
 func (x *Nodes_Zone) GetNode() string {
@@ -6234,7 +6439,7 @@ type Restoring_Failure struct {
 
 func (x *Restoring_Failure) Reset() {
 	*x = Restoring_Failure{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[91]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6246,7 +6451,7 @@ func (x *Restoring_Failure) String() string {
 func (*Restoring_Failure) ProtoMessage() {}
 
 func (x *Restoring_Failure) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[91]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6259,7 +6464,7 @@ func (x *Restoring_Failure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restoring_Failure.ProtoReflect.Descriptor instead.
 func (*Restoring_Failure) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{46, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{48, 0}
 }
 
 func (x *Restoring_Failure) GetMatch() uint64 {
@@ -6292,7 +6497,7 @@ type Records_Record struct {
 
 func (x *Records_Record) Reset() {
 	*x = Records_Record{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[92]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6304,7 +6509,7 @@ func (x *Records_Record) String() string {
 func (*Records_Record) ProtoMessage() {}
 
 func (x *Records_Record) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[92]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6317,7 +6522,7 @@ func (x *Records_Record) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Records_Record.ProtoReflect.Descriptor instead.
 func (*Records_Record) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{48, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{50, 0}
 }
 
 func (x *Records_Record) GetName() string {
@@ -6380,7 +6585,7 @@ type ObjectReply_Listed struct {
 
 func (x *ObjectReply_Listed) Reset() {
 	*x = ObjectReply_Listed{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[93]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6392,7 +6597,7 @@ func (x *ObjectReply_Listed) String() string {
 func (*ObjectReply_Listed) ProtoMessage() {}
 
 func (x *ObjectReply_Listed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[93]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6405,7 +6610,7 @@ func (x *ObjectReply_Listed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReply_Listed.ProtoReflect.Descriptor instead.
 func (*ObjectReply_Listed) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{78, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{80, 0}
 }
 
 func (x *ObjectReply_Listed) GetId() []byte {
@@ -6449,7 +6654,7 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"last_event\x18\x05 \x01(\x04R\tlastEvent\"0\n" +
 	"\rReattachReply\x12\x1f\n" +
 	"\vnext_events\x18\x01 \x03(\x04R\n" +
-	"nextEvents\"\xcf\x05\n" +
+	"nextEvents\"\xb7\x06\n" +
 	"\vCreateTable\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x16\n" +
 	"\x06secret\x18\x02 \x01(\fR\x06secret\x12\x12\n" +
@@ -6476,13 +6681,24 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\brestores\x18\x17 \x01(\x04R\brestores\x12\x14\n" +
 	"\x05owner\x18\x18 \x01(\tR\x05owner\x129\n" +
 	"\breserves\x18x \x01(\v2\x1d.teahouse.link.v1.ReservationR\breserves\x12\x1c\n" +
-	"\twithdrawn\x18( \x01(\bR\twithdrawnB\n" +
+	"\twithdrawn\x18( \x01(\bR\twithdrawn\x120\n" +
+	"\x04open\x18\x82\x01 \x01(\v2\x1b.teahouse.link.v1.OpenSeatsR\x04open\x124\n" +
+	"\aarrival\x18\x83\x01 \x01(\v2\x19.teahouse.link.v1.ArrivalR\aarrivalB\n" +
 	"\n" +
 	"\b_concealB\b\n" +
-	"\x06_after\"?\n" +
+	"\x06_after\"z\n" +
+	"\tOpenSeats\x12\x16\n" +
+	"\x06chairs\x18\x01 \x01(\rR\x06chairs\x12\x1b\n" +
+	"\tmin_seats\x18\x02 \x01(\rR\bminSeats\x12\x12\n" +
+	"\x04bots\x18\x03 \x01(\rR\x04bots\x12$\n" +
+	"\x0eclose_after_ms\x18\x04 \x01(\rR\fcloseAfterMs\"c\n" +
+	"\aArrival\x12\x14\n" +
+	"\x05table\x18\x01 \x01(\x04R\x05table\x12,\n" +
+	"\x05seats\x18\x02 \x03(\v2\x16.teahouse.link.v1.SeatR\x05seats\x12\x14\n" +
+	"\x05fresh\x18\x03 \x01(\bR\x05fresh\"?\n" +
 	"\vReservation\x12\x1a\n" +
 	"\btransfer\x18\x01 \x01(\x04R\btransfer\x12\x14\n" +
-	"\x05count\x18\x02 \x01(\rR\x05count\"\x83\x03\n" +
+	"\x05count\x18\x02 \x01(\rR\x05count\"\x84\x04\n" +
 	"\x06Timers\x12\x17\n" +
 	"\aturn_ms\x18\x01 \x01(\rR\x06turnMs\x12\"\n" +
 	"\n" +
@@ -6498,27 +6714,38 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"spectators\x18\t \x01(\bH\x03R\n" +
 	"spectators\x88\x01\x01\x12&\n" +
 	"\x0ecorrespondence\x18\n" +
-	" \x01(\bR\x0ecorrespondenceB\r\n" +
+	" \x01(\bR\x0ecorrespondence\x12\"\n" +
+	"\n" +
+	"open_seats\x18\v \x01(\bH\x04R\topenSeats\x88\x01\x01\x12$\n" +
+	"\x0eclose_after_ms\x18\f \x01(\rR\fcloseAfterMs\x12\x1b\n" +
+	"\x06aborts\x18\r \x01(\bH\x05R\x06aborts\x88\x01\x01B\r\n" +
 	"\v_reserve_msB\n" +
 	"\n" +
 	"\b_auto_msB\x0f\n" +
 	"\r_increment_msB\r\n" +
-	"\v_spectators\"r\n" +
+	"\v_spectatorsB\r\n" +
+	"\v_open_seatsB\t\n" +
+	"\a_aborts\"\x8a\x01\n" +
 	"\x04Seat\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x16\n" +
 	"\x06rating\x18\x03 \x01(\x12R\x06rating\x12\x12\n" +
 	"\x04team\x18\x04 \x01(\rR\x04team\x12\x12\n" +
-	"\x04data\x18\x05 \x01(\fR\x04data\"\\\n" +
+	"\x04data\x18\x05 \x01(\fR\x04data\x12\x16\n" +
+	"\x06ticket\x18\x06 \x01(\x04R\x06ticket\"\\\n" +
 	"\x10CreateTableReply\x12\x18\n" +
 	"\arefused\x18\x01 \x01(\bR\arefused\x12\x10\n" +
 	"\x03why\x18\x02 \x01(\tR\x03why\x12\x1c\n" +
-	"\tpermanent\x18\x03 \x01(\bR\tpermanent\"Z\n" +
+	"\tpermanent\x18\x03 \x01(\bR\tpermanent\"\xb1\x01\n" +
 	"\n" +
 	"TableEnded\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x18\n" +
 	"\aplayers\x18\x02 \x03(\x04R\aplayers\x12\x1c\n" +
-	"\tabandoned\x18\x03 \x03(\x04R\tabandoned\"\x11\n" +
+	"\tabandoned\x18\x03 \x03(\x04R\tabandoned\x12\x18\n" +
+	"\atickets\x18\x04 \x03(\x04R\atickets\x12\x1c\n" +
+	"\tcontinues\x18\x05 \x01(\bR\tcontinues\x12\x1d\n" +
+	"\n" +
+	"aborted_by\x18\x06 \x01(\x04R\tabortedBy\"\x11\n" +
 	"\x0fTableEndedReply\"\x1d\n" +
 	"\aConfirm\x12\x12\n" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\">\n" +
@@ -6962,7 +7189,7 @@ func file_pkg_link_linkpb_cluster_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_link_linkpb_cluster_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 94)
+var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 96)
 var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(Doing)(0),                 // 0: teahouse.link.v1.Doing
 	(Ban_What)(0),              // 1: teahouse.link.v1.Ban.What
@@ -6972,152 +7199,157 @@ var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(*Reattach)(nil),           // 5: teahouse.link.v1.Reattach
 	(*ReattachReply)(nil),      // 6: teahouse.link.v1.ReattachReply
 	(*CreateTable)(nil),        // 7: teahouse.link.v1.CreateTable
-	(*Reservation)(nil),        // 8: teahouse.link.v1.Reservation
-	(*Timers)(nil),             // 9: teahouse.link.v1.Timers
-	(*Seat)(nil),               // 10: teahouse.link.v1.Seat
-	(*CreateTableReply)(nil),   // 11: teahouse.link.v1.CreateTableReply
-	(*TableEnded)(nil),         // 12: teahouse.link.v1.TableEnded
-	(*TableEndedReply)(nil),    // 13: teahouse.link.v1.TableEndedReply
-	(*Confirm)(nil),            // 14: teahouse.link.v1.Confirm
-	(*ConfirmReply)(nil),       // 15: teahouse.link.v1.ConfirmReply
-	(*Yield)(nil),              // 16: teahouse.link.v1.Yield
-	(*YieldReply)(nil),         // 17: teahouse.link.v1.YieldReply
-	(*Join)(nil),               // 18: teahouse.link.v1.Join
-	(*JoinReply)(nil),          // 19: teahouse.link.v1.JoinReply
-	(*Distrust)(nil),           // 20: teahouse.link.v1.Distrust
-	(*DistrustReply)(nil),      // 21: teahouse.link.v1.DistrustReply
-	(*Level)(nil),              // 22: teahouse.link.v1.Level
-	(*LevelReply)(nil),         // 23: teahouse.link.v1.LevelReply
-	(*Queues)(nil),             // 24: teahouse.link.v1.Queues
-	(*QueuesReply)(nil),        // 25: teahouse.link.v1.QueuesReply
-	(*Unled)(nil),              // 26: teahouse.link.v1.Unled
-	(*Present)(nil),            // 27: teahouse.link.v1.Present
-	(*Holder)(nil),             // 28: teahouse.link.v1.Holder
-	(*PresentReply)(nil),       // 29: teahouse.link.v1.PresentReply
-	(*Align)(nil),              // 30: teahouse.link.v1.Align
-	(*AlignReply)(nil),         // 31: teahouse.link.v1.AlignReply
-	(*Revoked)(nil),            // 32: teahouse.link.v1.Revoked
-	(*RevokedReply)(nil),       // 33: teahouse.link.v1.RevokedReply
-	(*Revocation)(nil),         // 34: teahouse.link.v1.Revocation
-	(*Renew)(nil),              // 35: teahouse.link.v1.Renew
-	(*RenewReply)(nil),         // 36: teahouse.link.v1.RenewReply
-	(*Enter)(nil),              // 37: teahouse.link.v1.Enter
-	(*Leave)(nil),              // 38: teahouse.link.v1.Leave
-	(*Rename)(nil),             // 39: teahouse.link.v1.Rename
-	(*Ban)(nil),                // 40: teahouse.link.v1.Ban
-	(*BanReply)(nil),           // 41: teahouse.link.v1.BanReply
-	(*Boards)(nil),             // 42: teahouse.link.v1.Boards
-	(*BoardsReply)(nil),        // 43: teahouse.link.v1.BoardsReply
-	(*Old)(nil),                // 44: teahouse.link.v1.Old
-	(*OldReply)(nil),           // 45: teahouse.link.v1.OldReply
-	(*Announcement)(nil),       // 46: teahouse.link.v1.Announcement
-	(*AnnouncementReply)(nil),  // 47: teahouse.link.v1.AnnouncementReply
-	(*Nodes)(nil),              // 48: teahouse.link.v1.Nodes
-	(*NodesReply)(nil),         // 49: teahouse.link.v1.NodesReply
-	(*Restoring)(nil),          // 50: teahouse.link.v1.Restoring
-	(*Loss)(nil),               // 51: teahouse.link.v1.Loss
-	(*Records)(nil),            // 52: teahouse.link.v1.Records
-	(*ReplicasReply)(nil),      // 53: teahouse.link.v1.ReplicasReply
-	(*Applicant)(nil),          // 54: teahouse.link.v1.Applicant
-	(*Placement)(nil),          // 55: teahouse.link.v1.Placement
-	(*Spare)(nil),              // 56: teahouse.link.v1.Spare
-	(*SpareReply)(nil),         // 57: teahouse.link.v1.SpareReply
-	(*Audit)(nil),              // 58: teahouse.link.v1.Audit
-	(*AuditReply)(nil),         // 59: teahouse.link.v1.AuditReply
-	(*AuditEntry)(nil),         // 60: teahouse.link.v1.AuditEntry
-	(*Maintain)(nil),           // 61: teahouse.link.v1.Maintain
-	(*MaintainReply)(nil),      // 62: teahouse.link.v1.MaintainReply
-	(*Place)(nil),              // 63: teahouse.link.v1.Place
-	(*PlaceReply)(nil),         // 64: teahouse.link.v1.PlaceReply
-	(*Why)(nil),                // 65: teahouse.link.v1.Why
-	(*WhyReply)(nil),           // 66: teahouse.link.v1.WhyReply
-	(*Seated)(nil),             // 67: teahouse.link.v1.Seated
-	(*SeatedReply)(nil),        // 68: teahouse.link.v1.SeatedReply
-	(*Verbose)(nil),            // 69: teahouse.link.v1.Verbose
-	(*VerboseReply)(nil),       // 70: teahouse.link.v1.VerboseReply
-	(*Collect)(nil),            // 71: teahouse.link.v1.Collect
-	(*CollectReply)(nil),       // 72: teahouse.link.v1.CollectReply
-	(*CollectedFile)(nil),      // 73: teahouse.link.v1.CollectedFile
-	(*Follow)(nil),             // 74: teahouse.link.v1.Follow
-	(*Follower)(nil),           // 75: teahouse.link.v1.Follower
-	(*FollowReply)(nil),        // 76: teahouse.link.v1.FollowReply
-	(*Told)(nil),               // 77: teahouse.link.v1.Told
-	(*Tell)(nil),               // 78: teahouse.link.v1.Tell
-	(*Stale)(nil),              // 79: teahouse.link.v1.Stale
-	(*TellReply)(nil),          // 80: teahouse.link.v1.TellReply
-	(*Object)(nil),             // 81: teahouse.link.v1.Object
-	(*ObjectReply)(nil),        // 82: teahouse.link.v1.ObjectReply
-	(*Live)(nil),               // 83: teahouse.link.v1.Live
-	(*LiveReply)(nil),          // 84: teahouse.link.v1.LiveReply
-	(*Stores)(nil),             // 85: teahouse.link.v1.Stores
-	(*LiveGateway)(nil),        // 86: teahouse.link.v1.LiveGateway
-	(*LiveGroup)(nil),          // 87: teahouse.link.v1.LiveGroup
-	(*LiveTable)(nil),          // 88: teahouse.link.v1.LiveTable
-	(*LiveSeat)(nil),           // 89: teahouse.link.v1.LiveSeat
-	(*Reattach_Session)(nil),   // 90: teahouse.link.v1.Reattach.Session
-	(*OldReply_Kind)(nil),      // 91: teahouse.link.v1.OldReply.Kind
-	(*Nodes_Move)(nil),         // 92: teahouse.link.v1.Nodes.Move
-	(*Nodes_Zone)(nil),         // 93: teahouse.link.v1.Nodes.Zone
-	nil,                        // 94: teahouse.link.v1.NodesReply.ProbationEntry
-	(*Restoring_Failure)(nil),  // 95: teahouse.link.v1.Restoring.Failure
-	(*Records_Record)(nil),     // 96: teahouse.link.v1.Records.Record
-	(*ObjectReply_Listed)(nil), // 97: teahouse.link.v1.ObjectReply.Listed
-	(*Versions)(nil),           // 98: teahouse.link.v1.Versions
-	(*Certificate)(nil),        // 99: teahouse.link.v1.Certificate
-	(*Members)(nil),            // 100: teahouse.link.v1.Members
-	(*wirepb.Progress)(nil),    // 101: teahouse.v1.Progress
-	(*wirepb.Unqueued)(nil),    // 102: teahouse.v1.Unqueued
-	(*PlayerMatchesReply)(nil), // 103: teahouse.link.v1.PlayerMatchesReply
-	(*wirepb.Removed)(nil),     // 104: teahouse.v1.Removed
+	(*OpenSeats)(nil),          // 8: teahouse.link.v1.OpenSeats
+	(*Arrival)(nil),            // 9: teahouse.link.v1.Arrival
+	(*Reservation)(nil),        // 10: teahouse.link.v1.Reservation
+	(*Timers)(nil),             // 11: teahouse.link.v1.Timers
+	(*Seat)(nil),               // 12: teahouse.link.v1.Seat
+	(*CreateTableReply)(nil),   // 13: teahouse.link.v1.CreateTableReply
+	(*TableEnded)(nil),         // 14: teahouse.link.v1.TableEnded
+	(*TableEndedReply)(nil),    // 15: teahouse.link.v1.TableEndedReply
+	(*Confirm)(nil),            // 16: teahouse.link.v1.Confirm
+	(*ConfirmReply)(nil),       // 17: teahouse.link.v1.ConfirmReply
+	(*Yield)(nil),              // 18: teahouse.link.v1.Yield
+	(*YieldReply)(nil),         // 19: teahouse.link.v1.YieldReply
+	(*Join)(nil),               // 20: teahouse.link.v1.Join
+	(*JoinReply)(nil),          // 21: teahouse.link.v1.JoinReply
+	(*Distrust)(nil),           // 22: teahouse.link.v1.Distrust
+	(*DistrustReply)(nil),      // 23: teahouse.link.v1.DistrustReply
+	(*Level)(nil),              // 24: teahouse.link.v1.Level
+	(*LevelReply)(nil),         // 25: teahouse.link.v1.LevelReply
+	(*Queues)(nil),             // 26: teahouse.link.v1.Queues
+	(*QueuesReply)(nil),        // 27: teahouse.link.v1.QueuesReply
+	(*Unled)(nil),              // 28: teahouse.link.v1.Unled
+	(*Present)(nil),            // 29: teahouse.link.v1.Present
+	(*Holder)(nil),             // 30: teahouse.link.v1.Holder
+	(*PresentReply)(nil),       // 31: teahouse.link.v1.PresentReply
+	(*Align)(nil),              // 32: teahouse.link.v1.Align
+	(*AlignReply)(nil),         // 33: teahouse.link.v1.AlignReply
+	(*Revoked)(nil),            // 34: teahouse.link.v1.Revoked
+	(*RevokedReply)(nil),       // 35: teahouse.link.v1.RevokedReply
+	(*Revocation)(nil),         // 36: teahouse.link.v1.Revocation
+	(*Renew)(nil),              // 37: teahouse.link.v1.Renew
+	(*RenewReply)(nil),         // 38: teahouse.link.v1.RenewReply
+	(*Enter)(nil),              // 39: teahouse.link.v1.Enter
+	(*Leave)(nil),              // 40: teahouse.link.v1.Leave
+	(*Rename)(nil),             // 41: teahouse.link.v1.Rename
+	(*Ban)(nil),                // 42: teahouse.link.v1.Ban
+	(*BanReply)(nil),           // 43: teahouse.link.v1.BanReply
+	(*Boards)(nil),             // 44: teahouse.link.v1.Boards
+	(*BoardsReply)(nil),        // 45: teahouse.link.v1.BoardsReply
+	(*Old)(nil),                // 46: teahouse.link.v1.Old
+	(*OldReply)(nil),           // 47: teahouse.link.v1.OldReply
+	(*Announcement)(nil),       // 48: teahouse.link.v1.Announcement
+	(*AnnouncementReply)(nil),  // 49: teahouse.link.v1.AnnouncementReply
+	(*Nodes)(nil),              // 50: teahouse.link.v1.Nodes
+	(*NodesReply)(nil),         // 51: teahouse.link.v1.NodesReply
+	(*Restoring)(nil),          // 52: teahouse.link.v1.Restoring
+	(*Loss)(nil),               // 53: teahouse.link.v1.Loss
+	(*Records)(nil),            // 54: teahouse.link.v1.Records
+	(*ReplicasReply)(nil),      // 55: teahouse.link.v1.ReplicasReply
+	(*Applicant)(nil),          // 56: teahouse.link.v1.Applicant
+	(*Placement)(nil),          // 57: teahouse.link.v1.Placement
+	(*Spare)(nil),              // 58: teahouse.link.v1.Spare
+	(*SpareReply)(nil),         // 59: teahouse.link.v1.SpareReply
+	(*Audit)(nil),              // 60: teahouse.link.v1.Audit
+	(*AuditReply)(nil),         // 61: teahouse.link.v1.AuditReply
+	(*AuditEntry)(nil),         // 62: teahouse.link.v1.AuditEntry
+	(*Maintain)(nil),           // 63: teahouse.link.v1.Maintain
+	(*MaintainReply)(nil),      // 64: teahouse.link.v1.MaintainReply
+	(*Place)(nil),              // 65: teahouse.link.v1.Place
+	(*PlaceReply)(nil),         // 66: teahouse.link.v1.PlaceReply
+	(*Why)(nil),                // 67: teahouse.link.v1.Why
+	(*WhyReply)(nil),           // 68: teahouse.link.v1.WhyReply
+	(*Seated)(nil),             // 69: teahouse.link.v1.Seated
+	(*SeatedReply)(nil),        // 70: teahouse.link.v1.SeatedReply
+	(*Verbose)(nil),            // 71: teahouse.link.v1.Verbose
+	(*VerboseReply)(nil),       // 72: teahouse.link.v1.VerboseReply
+	(*Collect)(nil),            // 73: teahouse.link.v1.Collect
+	(*CollectReply)(nil),       // 74: teahouse.link.v1.CollectReply
+	(*CollectedFile)(nil),      // 75: teahouse.link.v1.CollectedFile
+	(*Follow)(nil),             // 76: teahouse.link.v1.Follow
+	(*Follower)(nil),           // 77: teahouse.link.v1.Follower
+	(*FollowReply)(nil),        // 78: teahouse.link.v1.FollowReply
+	(*Told)(nil),               // 79: teahouse.link.v1.Told
+	(*Tell)(nil),               // 80: teahouse.link.v1.Tell
+	(*Stale)(nil),              // 81: teahouse.link.v1.Stale
+	(*TellReply)(nil),          // 82: teahouse.link.v1.TellReply
+	(*Object)(nil),             // 83: teahouse.link.v1.Object
+	(*ObjectReply)(nil),        // 84: teahouse.link.v1.ObjectReply
+	(*Live)(nil),               // 85: teahouse.link.v1.Live
+	(*LiveReply)(nil),          // 86: teahouse.link.v1.LiveReply
+	(*Stores)(nil),             // 87: teahouse.link.v1.Stores
+	(*LiveGateway)(nil),        // 88: teahouse.link.v1.LiveGateway
+	(*LiveGroup)(nil),          // 89: teahouse.link.v1.LiveGroup
+	(*LiveTable)(nil),          // 90: teahouse.link.v1.LiveTable
+	(*LiveSeat)(nil),           // 91: teahouse.link.v1.LiveSeat
+	(*Reattach_Session)(nil),   // 92: teahouse.link.v1.Reattach.Session
+	(*OldReply_Kind)(nil),      // 93: teahouse.link.v1.OldReply.Kind
+	(*Nodes_Move)(nil),         // 94: teahouse.link.v1.Nodes.Move
+	(*Nodes_Zone)(nil),         // 95: teahouse.link.v1.Nodes.Zone
+	nil,                        // 96: teahouse.link.v1.NodesReply.ProbationEntry
+	(*Restoring_Failure)(nil),  // 97: teahouse.link.v1.Restoring.Failure
+	(*Records_Record)(nil),     // 98: teahouse.link.v1.Records.Record
+	(*ObjectReply_Listed)(nil), // 99: teahouse.link.v1.ObjectReply.Listed
+	(*Versions)(nil),           // 100: teahouse.link.v1.Versions
+	(*Certificate)(nil),        // 101: teahouse.link.v1.Certificate
+	(*Members)(nil),            // 102: teahouse.link.v1.Members
+	(*wirepb.Progress)(nil),    // 103: teahouse.v1.Progress
+	(*wirepb.Unqueued)(nil),    // 104: teahouse.v1.Unqueued
+	(*PlayerMatchesReply)(nil), // 105: teahouse.link.v1.PlayerMatchesReply
+	(*wirepb.Removed)(nil),     // 106: teahouse.v1.Removed
 }
 var file_pkg_link_linkpb_cluster_proto_depIdxs = []int32{
-	90,  // 0: teahouse.link.v1.Reattach.sessions:type_name -> teahouse.link.v1.Reattach.Session
-	10,  // 1: teahouse.link.v1.CreateTable.seats:type_name -> teahouse.link.v1.Seat
-	9,   // 2: teahouse.link.v1.CreateTable.timers:type_name -> teahouse.link.v1.Timers
-	8,   // 3: teahouse.link.v1.CreateTable.reserves:type_name -> teahouse.link.v1.Reservation
-	98,  // 4: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
-	99,  // 5: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
-	100, // 6: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
-	28,  // 7: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
-	28,  // 8: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
-	34,  // 9: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
-	1,   // 10: teahouse.link.v1.Ban.what:type_name -> teahouse.link.v1.Ban.What
-	91,  // 11: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
-	92,  // 12: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
-	93,  // 13: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
-	100, // 14: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
-	55,  // 15: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
-	54,  // 16: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
-	85,  // 17: teahouse.link.v1.NodesReply.stores:type_name -> teahouse.link.v1.Stores
-	50,  // 18: teahouse.link.v1.NodesReply.restoring:type_name -> teahouse.link.v1.Restoring
-	51,  // 19: teahouse.link.v1.NodesReply.loss:type_name -> teahouse.link.v1.Loss
-	94,  // 20: teahouse.link.v1.NodesReply.probation:type_name -> teahouse.link.v1.NodesReply.ProbationEntry
-	95,  // 21: teahouse.link.v1.Restoring.failures:type_name -> teahouse.link.v1.Restoring.Failure
-	96,  // 22: teahouse.link.v1.Records.records:type_name -> teahouse.link.v1.Records.Record
-	60,  // 23: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
-	101, // 24: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
-	102, // 25: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
-	103, // 26: teahouse.link.v1.WhyReply.correspondence:type_name -> teahouse.link.v1.PlayerMatchesReply
-	73,  // 27: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
-	75,  // 28: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
-	0,   // 29: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
-	77,  // 30: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
-	104, // 31: teahouse.link.v1.Stale.removed:type_name -> teahouse.v1.Removed
-	75,  // 32: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
-	2,   // 33: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
-	3,   // 34: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
-	97,  // 35: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
-	87,  // 36: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
-	88,  // 37: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
-	49,  // 38: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
-	86,  // 39: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
-	85,  // 40: teahouse.link.v1.LiveReply.stores:type_name -> teahouse.link.v1.Stores
-	89,  // 41: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
-	42,  // [42:42] is the sub-list for method output_type
-	42,  // [42:42] is the sub-list for method input_type
-	42,  // [42:42] is the sub-list for extension type_name
-	42,  // [42:42] is the sub-list for extension extendee
-	0,   // [0:42] is the sub-list for field type_name
+	92,  // 0: teahouse.link.v1.Reattach.sessions:type_name -> teahouse.link.v1.Reattach.Session
+	12,  // 1: teahouse.link.v1.CreateTable.seats:type_name -> teahouse.link.v1.Seat
+	11,  // 2: teahouse.link.v1.CreateTable.timers:type_name -> teahouse.link.v1.Timers
+	10,  // 3: teahouse.link.v1.CreateTable.reserves:type_name -> teahouse.link.v1.Reservation
+	8,   // 4: teahouse.link.v1.CreateTable.open:type_name -> teahouse.link.v1.OpenSeats
+	9,   // 5: teahouse.link.v1.CreateTable.arrival:type_name -> teahouse.link.v1.Arrival
+	12,  // 6: teahouse.link.v1.Arrival.seats:type_name -> teahouse.link.v1.Seat
+	100, // 7: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
+	101, // 8: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
+	102, // 9: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
+	30,  // 10: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
+	30,  // 11: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
+	36,  // 12: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
+	1,   // 13: teahouse.link.v1.Ban.what:type_name -> teahouse.link.v1.Ban.What
+	93,  // 14: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
+	94,  // 15: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
+	95,  // 16: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
+	102, // 17: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
+	57,  // 18: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
+	56,  // 19: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
+	87,  // 20: teahouse.link.v1.NodesReply.stores:type_name -> teahouse.link.v1.Stores
+	52,  // 21: teahouse.link.v1.NodesReply.restoring:type_name -> teahouse.link.v1.Restoring
+	53,  // 22: teahouse.link.v1.NodesReply.loss:type_name -> teahouse.link.v1.Loss
+	96,  // 23: teahouse.link.v1.NodesReply.probation:type_name -> teahouse.link.v1.NodesReply.ProbationEntry
+	97,  // 24: teahouse.link.v1.Restoring.failures:type_name -> teahouse.link.v1.Restoring.Failure
+	98,  // 25: teahouse.link.v1.Records.records:type_name -> teahouse.link.v1.Records.Record
+	62,  // 26: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
+	103, // 27: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
+	104, // 28: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
+	105, // 29: teahouse.link.v1.WhyReply.correspondence:type_name -> teahouse.link.v1.PlayerMatchesReply
+	75,  // 30: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
+	77,  // 31: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
+	0,   // 32: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
+	79,  // 33: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
+	106, // 34: teahouse.link.v1.Stale.removed:type_name -> teahouse.v1.Removed
+	77,  // 35: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
+	2,   // 36: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
+	3,   // 37: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
+	99,  // 38: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
+	89,  // 39: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
+	90,  // 40: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
+	51,  // 41: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
+	88,  // 42: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
+	87,  // 43: teahouse.link.v1.LiveReply.stores:type_name -> teahouse.link.v1.Stores
+	91,  // 44: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
+	45,  // [45:45] is the sub-list for method output_type
+	45,  // [45:45] is the sub-list for method input_type
+	45,  // [45:45] is the sub-list for extension type_name
+	45,  // [45:45] is the sub-list for extension extendee
+	0,   // [0:45] is the sub-list for field type_name
 }
 
 func init() { file_pkg_link_linkpb_cluster_proto_init() }
@@ -7128,17 +7360,17 @@ func file_pkg_link_linkpb_cluster_proto_init() {
 	file_pkg_link_linkpb_correspondence_proto_init()
 	file_pkg_link_linkpb_link_proto_init()
 	file_pkg_link_linkpb_cluster_proto_msgTypes[3].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[5].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[44].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[57].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[82].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[7].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[46].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[59].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[84].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_link_linkpb_cluster_proto_rawDesc), len(file_pkg_link_linkpb_cluster_proto_rawDesc)),
 			NumEnums:      4,
-			NumMessages:   94,
+			NumMessages:   96,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -73,6 +73,7 @@ type PlayerMatchesReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Matches       []*wirepb.Match        `protobuf:"bytes,1,rep,name=matches,proto3" json:"matches,omitempty"` // only id and table
 	Tickets       []*wirepb.MatchTicket  `protobuf:"bytes,2,rep,name=tickets,proto3" json:"tickets,omitempty"`
+	Challenges    []*wirepb.Challenge    `protobuf:"bytes,3,rep,name=challenges,proto3" json:"challenges,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -117,6 +118,13 @@ func (x *PlayerMatchesReply) GetMatches() []*wirepb.Match {
 func (x *PlayerMatchesReply) GetTickets() []*wirepb.MatchTicket {
 	if x != nil {
 		return x.Tickets
+	}
+	return nil
+}
+
+func (x *PlayerMatchesReply) GetChallenges() []*wirepb.Challenge {
+	if x != nil {
+		return x.Challenges
 	}
 	return nil
 }
@@ -223,6 +231,7 @@ func (x *ReadMatchesReply) GetMatches() []*wirepb.Match {
 type Forfeit struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	Ticket        uint64                 `protobuf:"varint,2,opt,name=ticket,proto3" json:"ticket,omitempty"` // at an open table, from level 12 on: the player leaves, if this is still Seat.ticket
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -260,6 +269,13 @@ func (*Forfeit) Descriptor() ([]byte, []int) {
 func (x *Forfeit) GetPlayer() uint64 {
 	if x != nil {
 		return x.Player
+	}
+	return 0
+}
+
+func (x *Forfeit) GetTicket() uint64 {
+	if x != nil {
+		return x.Ticket
 	}
 	return 0
 }
@@ -776,19 +792,23 @@ var File_pkg_link_linkpb_correspondence_proto protoreflect.FileDescriptor
 
 const file_pkg_link_linkpb_correspondence_proto_rawDesc = "" +
 	"\n" +
-	"$pkg/link/linkpb/correspondence.proto\x12\x10teahouse.link.v1\x1a$pkg/wire/wirepb/correspondence.proto\"'\n" +
+	"$pkg/link/linkpb/correspondence.proto\x12\x10teahouse.link.v1\x1a\x1fpkg/wire/wirepb/challenge.proto\x1a$pkg/wire/wirepb/correspondence.proto\"'\n" +
 	"\rPlayerMatches\x12\x16\n" +
-	"\x06player\x18\x01 \x01(\x04R\x06player\"v\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\"\xae\x01\n" +
 	"\x12PlayerMatchesReply\x12,\n" +
 	"\amatches\x18\x01 \x03(\v2\x12.teahouse.v1.MatchR\amatches\x122\n" +
-	"\atickets\x18\x02 \x03(\v2\x18.teahouse.v1.MatchTicketR\atickets\"=\n" +
+	"\atickets\x18\x02 \x03(\v2\x18.teahouse.v1.MatchTicketR\atickets\x126\n" +
+	"\n" +
+	"challenges\x18\x03 \x03(\v2\x16.teahouse.v1.ChallengeR\n" +
+	"challenges\"=\n" +
 	"\vReadMatches\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
 	"\x06tables\x18\x02 \x03(\x04R\x06tables\"@\n" +
 	"\x10ReadMatchesReply\x12,\n" +
-	"\amatches\x18\x01 \x03(\v2\x12.teahouse.v1.MatchR\amatches\"!\n" +
+	"\amatches\x18\x01 \x03(\v2\x12.teahouse.v1.MatchR\amatches\"9\n" +
 	"\aForfeit\x12\x16\n" +
-	"\x06player\x18\x01 \x01(\x04R\x06player\"\x0e\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
+	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\"\x0e\n" +
 	"\fForfeitReply\"\xfe\x01\n" +
 	"\bTransfer\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
@@ -849,19 +869,21 @@ var file_pkg_link_linkpb_correspondence_proto_goTypes = []any{
 	(*Transfer_Moved)(nil),      // 12: teahouse.link.v1.Transfer.Moved
 	(*wirepb.Match)(nil),        // 13: teahouse.v1.Match
 	(*wirepb.MatchTicket)(nil),  // 14: teahouse.v1.MatchTicket
+	(*wirepb.Challenge)(nil),    // 15: teahouse.v1.Challenge
 }
 var file_pkg_link_linkpb_correspondence_proto_depIdxs = []int32{
 	13, // 0: teahouse.link.v1.PlayerMatchesReply.matches:type_name -> teahouse.v1.Match
 	14, // 1: teahouse.link.v1.PlayerMatchesReply.tickets:type_name -> teahouse.v1.MatchTicket
-	13, // 2: teahouse.link.v1.ReadMatchesReply.matches:type_name -> teahouse.v1.Match
-	8,  // 3: teahouse.link.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
-	12, // 4: teahouse.link.v1.Transfer.finish:type_name -> teahouse.link.v1.Transfer.Moved
-	8,  // 5: teahouse.link.v1.TransferReply.cargo:type_name -> teahouse.link.v1.Cargo
-	6,  // [6:6] is the sub-list for method output_type
-	6,  // [6:6] is the sub-list for method input_type
-	6,  // [6:6] is the sub-list for extension type_name
-	6,  // [6:6] is the sub-list for extension extendee
-	0,  // [0:6] is the sub-list for field type_name
+	15, // 2: teahouse.link.v1.PlayerMatchesReply.challenges:type_name -> teahouse.v1.Challenge
+	13, // 3: teahouse.link.v1.ReadMatchesReply.matches:type_name -> teahouse.v1.Match
+	8,  // 4: teahouse.link.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
+	12, // 5: teahouse.link.v1.Transfer.finish:type_name -> teahouse.link.v1.Transfer.Moved
+	8,  // 6: teahouse.link.v1.TransferReply.cargo:type_name -> teahouse.link.v1.Cargo
+	7,  // [7:7] is the sub-list for method output_type
+	7,  // [7:7] is the sub-list for method input_type
+	7,  // [7:7] is the sub-list for extension type_name
+	7,  // [7:7] is the sub-list for extension extendee
+	0,  // [0:7] is the sub-list for field type_name
 }
 
 func init() { file_pkg_link_linkpb_correspondence_proto_init() }

@@ -253,6 +253,7 @@ type Request struct {
 	Trace         string                 `protobuf:"bytes,14,opt,name=trace,proto3" json:"trace,omitempty"`                                       // what pkg/tracing needs to go on with the call's trace; empty = it is not traced
 	Asker         string                 `protobuf:"bytes,13,opt,name=asker,proto3" json:"asker,omitempty"`                                       // of what only an operator may call: who stands behind it, and where, as the sender says; empty = the sender
 	OriginLimited bool                   `protobuf:"varint,15,opt,name=origin_limited,json=originLimited,proto3" json:"origin_limited,omitempty"` // with a login: the gateway enforces a rate that the operator chose for the address, so nodes add no limit of their own
+	OpenTables    bool                   `protobuf:"varint,16,opt,name=open_tables,json=openTables,proto3" json:"open_tables,omitempty"`          // with a login: as in teahouse.v1.Hello
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -388,6 +389,13 @@ func (x *Request) GetAsker() string {
 func (x *Request) GetOriginLimited() bool {
 	if x != nil {
 		return x.OriginLimited
+	}
+	return false
+}
+
+func (x *Request) GetOpenTables() bool {
+	if x != nil {
+		return x.OpenTables
 	}
 	return false
 }
@@ -1247,7 +1255,7 @@ const file_pkg_link_linkpb_link_proto_rawDesc = "" +
 	" \x01(\v2\x1f.teahouse.link.v1.SessionClosedH\x00R\rsessionClosedB\x06\n" +
 	"\x04bodyJ\x04\b\x01\x10\x02J\x04\b\x02\x10\x03J\x04\b\x04\x10\x05\".\n" +
 	"\x04Ping\x12&\n" +
-	"\x0fflush_window_ns\x18\x01 \x01(\x12R\rflushWindowNs\"\x8d\x03\n" +
+	"\x0fflush_window_ns\x18\x01 \x01(\x12R\rflushWindowNs\"\xae\x03\n" +
 	"\aRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06method\x18\x02 \x01(\tR\x06method\x12\x14\n" +
@@ -1264,7 +1272,9 @@ const file_pkg_link_linkpb_link_proto_rawDesc = "" +
 	"\x06family\x18\f \x01(\v2\x18.teahouse.link.v1.FamilyR\x06family\x12\x14\n" +
 	"\x05trace\x18\x0e \x01(\tR\x05trace\x12\x14\n" +
 	"\x05asker\x18\r \x01(\tR\x05asker\x12%\n" +
-	"\x0eorigin_limited\x18\x0f \x01(\bR\roriginLimited\"\xad\x01\n" +
+	"\x0eorigin_limited\x18\x0f \x01(\bR\roriginLimited\x12\x1f\n" +
+	"\vopen_tables\x18\x10 \x01(\bR\n" +
+	"openTables\"\xad\x01\n" +
 	"\x06Family\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x1b\n" +
 	"\tends_unix\x18\x02 \x01(\x03R\bendsUnix\x12\x12\n" +

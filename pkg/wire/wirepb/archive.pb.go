@@ -99,8 +99,9 @@ type HandArchive struct {
 	Snapshot      []byte                 `protobuf:"bytes,4,opt,name=snapshot,proto3" json:"snapshot,omitempty"` // the table just before the deal, without its secret
 	Seed          []byte                 `protobuf:"bytes,5,opt,name=seed,proto3" json:"seed,omitempty"`         // the seed of this hand's deal, 32 bytes
 	Entries       []*ArchiveEntry        `protobuf:"bytes,6,rep,name=entries,proto3" json:"entries,omitempty"`
-	Plain         *PlainHand             `protobuf:"bytes,7,opt,name=plain,proto3" json:"plain,omitempty"`           // replaces snapshot in version 2
-	Transcript    []byte                 `protobuf:"bytes,8,opt,name=transcript,proto3" json:"transcript,omitempty"` // the cluster's own copy of the events; never in a download
+	Plain         *PlainHand             `protobuf:"bytes,7,opt,name=plain,proto3" json:"plain,omitempty"`                                      // replaces snapshot in version 2
+	Transcript    []byte                 `protobuf:"bytes,8,opt,name=transcript,proto3" json:"transcript,omitempty"`                            // the cluster's own copy of the events; never in a download
+	CommittedSeed []byte                 `protobuf:"bytes,9,opt,name=committed_seed,json=committedSeed,proto3" json:"committed_seed,omitempty"` // in a round that may exceed 16 hands: as Revealed.seed
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -187,6 +188,13 @@ func (x *HandArchive) GetPlain() *PlainHand {
 func (x *HandArchive) GetTranscript() []byte {
 	if x != nil {
 		return x.Transcript
+	}
+	return nil
+}
+
+func (x *HandArchive) GetCommittedSeed() []byte {
+	if x != nil {
+		return x.CommittedSeed
 	}
 	return nil
 }
@@ -391,7 +399,7 @@ var File_pkg_wire_wirepb_archive_proto protoreflect.FileDescriptor
 
 const file_pkg_wire_wirepb_archive_proto_rawDesc = "" +
 	"\n" +
-	"\x1dpkg/wire/wirepb/archive.proto\x12\vteahouse.v1\"\x84\x02\n" +
+	"\x1dpkg/wire/wirepb/archive.proto\x12\vteahouse.v1\"\xab\x02\n" +
 	"\vHandArchive\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x14\n" +
 	"\x05table\x18\x02 \x01(\x04R\x05table\x12\x12\n" +
@@ -402,7 +410,8 @@ const file_pkg_wire_wirepb_archive_proto_rawDesc = "" +
 	"\x05plain\x18\a \x01(\v2\x16.teahouse.v1.PlainHandR\x05plain\x12\x1e\n" +
 	"\n" +
 	"transcript\x18\b \x01(\fR\n" +
-	"transcript\"\xc8\x01\n" +
+	"transcript\x12%\n" +
+	"\x0ecommitted_seed\x18\t \x01(\fR\rcommittedSeed\"\xc8\x01\n" +
 	"\tPlainHand\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12!\n" +
 	"\fgame_version\x18\x02 \x01(\rR\vgameVersion\x12\x14\n" +

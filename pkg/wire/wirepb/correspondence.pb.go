@@ -97,10 +97,17 @@ type Match struct {
 	DeadlineUnixMs int64                  `protobuf:"varint,14,opt,name=deadline_unix_ms,json=deadlineUnixMs,proto3" json:"deadline_unix_ms,omitempty"` // of the player's prompt, else of the public turn; 0 = none. An outage postpones it
 	RestoredUnixMs int64                  `protobuf:"varint,15,opt,name=restored_unix_ms,json=restoredUnixMs,proto3" json:"restored_unix_ms,omitempty"` // as in TableView
 	// These describe a finished match.
-	Places        []uint32 `protobuf:"varint,16,rep,packed,name=places,proto3" json:"places,omitempty"` // by seat, 1 = best; absent if it was voided
-	Ending        Ending   `protobuf:"varint,17,opt,name=ending,proto3,enum=teahouse.v1.Ending" json:"ending,omitempty"`
-	Reason        string   `protobuf:"bytes,18,opt,name=reason,proto3" json:"reason,omitempty"` // as in RoundEnded
-	EndedUnixMs   int64    `protobuf:"varint,19,opt,name=ended_unix_ms,json=endedUnixMs,proto3" json:"ended_unix_ms,omitempty"`
+	Places       []uint32 `protobuf:"varint,16,rep,packed,name=places,proto3" json:"places,omitempty"` // by seat, 1 = best; absent if it was voided
+	Ending       Ending   `protobuf:"varint,17,opt,name=ending,proto3,enum=teahouse.v1.Ending" json:"ending,omitempty"`
+	Reason       string   `protobuf:"bytes,18,opt,name=reason,proto3" json:"reason,omitempty"` // as in RoundEnded
+	EndedUnixMs  int64    `protobuf:"varint,19,opt,name=ended_unix_ms,json=endedUnixMs,proto3" json:"ended_unix_ms,omitempty"`
+	Drawn        bool     `protobuf:"varint,20,opt,name=drawn,proto3" json:"drawn,omitempty"` // as in RoundEnded, like aborted
+	Aborted      bool     `protobuf:"varint,21,opt,name=aborted,proto3" json:"aborted,omitempty"`
+	RatingChange *int64   `protobuf:"zigzag64,22,opt,name=rating_change,json=ratingChange,proto3,oneof" json:"rating_change,omitempty"` // as in HandLine
+	// These describe any match.
+	Rated         bool   `protobuf:"varint,23,opt,name=rated,proto3" json:"rated,omitempty"`
+	Unread        uint32 `protobuf:"varint,24,opt,name=unread,proto3" json:"unread,omitempty"`                // chat messages that the player has not read
+	Out           Out    `protobuf:"varint,25,opt,name=out,proto3,enum=teahouse.v1.Out" json:"out,omitempty"` // why the player has left a match that others have continued
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -268,6 +275,48 @@ func (x *Match) GetEndedUnixMs() int64 {
 	return 0
 }
 
+func (x *Match) GetDrawn() bool {
+	if x != nil {
+		return x.Drawn
+	}
+	return false
+}
+
+func (x *Match) GetAborted() bool {
+	if x != nil {
+		return x.Aborted
+	}
+	return false
+}
+
+func (x *Match) GetRatingChange() int64 {
+	if x != nil && x.RatingChange != nil {
+		return *x.RatingChange
+	}
+	return 0
+}
+
+func (x *Match) GetRated() bool {
+	if x != nil {
+		return x.Rated
+	}
+	return false
+}
+
+func (x *Match) GetUnread() uint32 {
+	if x != nil {
+		return x.Unread
+	}
+	return 0
+}
+
+func (x *Match) GetOut() Out {
+	if x != nil {
+		return x.Out
+	}
+	return Out_OUT_UNSPECIFIED
+}
+
 // MatchTicket is a place in a correspondence queue.
 type MatchTicket struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -395,7 +444,8 @@ type MatchListReply struct {
 	Tickets            []*MatchTicket         `protobuf:"bytes,2,rep,name=tickets,proto3" json:"tickets,omitempty"`
 	ResultsUnavailable bool                   `protobuf:"varint,3,opt,name=results_unavailable,json=resultsUnavailable,proto3" json:"results_unavailable,omitempty"` // the database did not answer, so finished matches are missing
 	// For 14 days after a restore: the time to which the server went back. Matches, results and accounts from after it are lost.
-	RestoredUnixMs int64 `protobuf:"varint,4,opt,name=restored_unix_ms,json=restoredUnixMs,proto3" json:"restored_unix_ms,omitempty"`
+	RestoredUnixMs int64        `protobuf:"varint,4,opt,name=restored_unix_ms,json=restoredUnixMs,proto3" json:"restored_unix_ms,omitempty"`
+	Challenges     []*Challenge `protobuf:"bytes,5,rep,name=challenges,proto3" json:"challenges,omitempty"` // that wait, newest first
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -456,6 +506,13 @@ func (x *MatchListReply) GetRestoredUnixMs() int64 {
 		return x.RestoredUnixMs
 	}
 	return 0
+}
+
+func (x *MatchListReply) GetChallenges() []*Challenge {
+	if x != nil {
+		return x.Challenges
+	}
+	return nil
 }
 
 type MatchJoinRequest struct {
@@ -818,11 +875,63 @@ func (*MatchSeenReply) Descriptor() ([]byte, []int) {
 	return file_pkg_wire_wirepb_correspondence_proto_rawDescGZIP(), []int{11}
 }
 
+type MatchTalkRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // Match.id
+	Talk          *TalkRequest           `protobuf:"bytes,2,opt,name=talk,proto3" json:"talk,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MatchTalkRequest) Reset() {
+	*x = MatchTalkRequest{}
+	mi := &file_pkg_wire_wirepb_correspondence_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MatchTalkRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MatchTalkRequest) ProtoMessage() {}
+
+func (x *MatchTalkRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_correspondence_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MatchTalkRequest.ProtoReflect.Descriptor instead.
+func (*MatchTalkRequest) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_correspondence_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *MatchTalkRequest) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *MatchTalkRequest) GetTalk() *TalkRequest {
+	if x != nil {
+		return x.Talk
+	}
+	return nil
+}
+
 var File_pkg_wire_wirepb_correspondence_proto protoreflect.FileDescriptor
 
 const file_pkg_wire_wirepb_correspondence_proto_rawDesc = "" +
 	"\n" +
-	"$pkg/wire/wirepb/correspondence.proto\x12\vteahouse.v1\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1bpkg/wire/wirepb/table.proto\"\xfb\x04\n" +
+	"$pkg/wire/wirepb/correspondence.proto\x12\vteahouse.v1\x1a\x1fpkg/wire/wirepb/challenge.proto\x1a\x1apkg/wire/wirepb/chat.proto\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1bpkg/wire/wirepb/table.proto\"\xb9\x06\n" +
 	"\x05Match\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x14\n" +
 	"\x05table\x18\x02 \x01(\x04R\x05table\x12.\n" +
@@ -843,14 +952,21 @@ const file_pkg_wire_wirepb_correspondence_proto_rawDesc = "" +
 	"\x06places\x18\x10 \x03(\rR\x06places\x12+\n" +
 	"\x06ending\x18\x11 \x01(\x0e2\x13.teahouse.v1.EndingR\x06ending\x12\x16\n" +
 	"\x06reason\x18\x12 \x01(\tR\x06reason\x12\"\n" +
-	"\rended_unix_ms\x18\x13 \x01(\x03R\vendedUnixMs\"S\n" +
+	"\rended_unix_ms\x18\x13 \x01(\x03R\vendedUnixMs\x12\x14\n" +
+	"\x05drawn\x18\x14 \x01(\bR\x05drawn\x12\x18\n" +
+	"\aaborted\x18\x15 \x01(\bR\aaborted\x12(\n" +
+	"\rrating_change\x18\x16 \x01(\x12H\x00R\fratingChange\x88\x01\x01\x12\x14\n" +
+	"\x05rated\x18\x17 \x01(\bR\x05rated\x12\x16\n" +
+	"\x06unread\x18\x18 \x01(\rR\x06unread\x12\"\n" +
+	"\x03out\x18\x19 \x01(\x0e2\x10.teahouse.v1.OutR\x03out\"S\n" +
 	"\x05State\x12\x15\n" +
 	"\x11STATE_UNSPECIFIED\x10\x00\x12\b\n" +
 	"\x04OPEN\x10\x01\x12\n" +
 	"\n" +
 	"\x06PAUSED\x10\x02\x12\x0f\n" +
 	"\vUNREACHABLE\x10\x03\x12\f\n" +
-	"\bFINISHED\x10\x04\"\x96\x01\n" +
+	"\bFINISHED\x10\x04B\x10\n" +
+	"\x0e_rating_change\"\x96\x01\n" +
 	"\vMatchTicket\x12\x16\n" +
 	"\x06ticket\x18\x01 \x01(\x04R\x06ticket\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\tR\x05queue\x12\x12\n" +
@@ -858,12 +974,15 @@ const file_pkg_wire_wirepb_correspondence_proto_rawDesc = "" +
 	"\x04game\x18\x04 \x01(\tR\x04game\x12\x14\n" +
 	"\x05hands\x18\x05 \x01(\rR\x05hands\x12\x1b\n" +
 	"\twaited_ms\x18\x06 \x01(\rR\bwaitedMs\"\x12\n" +
-	"\x10MatchListRequest\"\xcd\x01\n" +
+	"\x10MatchListRequest\"\x85\x02\n" +
 	"\x0eMatchListReply\x12,\n" +
 	"\amatches\x18\x01 \x03(\v2\x12.teahouse.v1.MatchR\amatches\x122\n" +
 	"\atickets\x18\x02 \x03(\v2\x18.teahouse.v1.MatchTicketR\atickets\x12/\n" +
 	"\x13results_unavailable\x18\x03 \x01(\bR\x12resultsUnavailable\x12(\n" +
-	"\x10restored_unix_ms\x18\x04 \x01(\x03R\x0erestoredUnixMs\"d\n" +
+	"\x10restored_unix_ms\x18\x04 \x01(\x03R\x0erestoredUnixMs\x126\n" +
+	"\n" +
+	"challenges\x18\x05 \x03(\v2\x16.teahouse.v1.ChallengeR\n" +
+	"challenges\"d\n" +
 	"\x10MatchJoinRequest\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\x06R\x03key\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\tR\x05queue\x12\x12\n" +
@@ -880,7 +999,10 @@ const file_pkg_wire_wirepb_correspondence_proto_rawDesc = "" +
 	"\x04view\x18\x01 \x01(\v2\x16.teahouse.v1.TableViewR\x04view\"\"\n" +
 	"\x10MatchSeenRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\"\x10\n" +
-	"\x0eMatchSeenReply2\x90\b\n" +
+	"\x0eMatchSeenReply\"P\n" +
+	"\x10MatchTalkRequest\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\x04R\x02id\x12,\n" +
+	"\x04talk\x18\x02 \x01(\v2\x18.teahouse.v1.TalkRequestR\x04talk2\xb0\t\n" +
 	"\aMatches\x12\xc2\x01\n" +
 	"\x04List\x12\x1d.teahouse.v1.MatchListRequest\x1a\x1b.teahouse.v1.MatchListReply\"~\x88\xb5\x18\x01\x92\xb5\x18\n" +
 	"match.list\xa2\xb5\x18M\n" +
@@ -893,7 +1015,10 @@ const file_pkg_wire_wirepb_correspondence_proto_rawDesc = "" +
 	"\x04\x1a+%!\x12-NO_TICKET if the ticket has matched or ended.\x90\x02\x02\x12\xf5\x01\n" +
 	"\x06Result\x12\x1f.teahouse.v1.MatchResultRequest\x1a\x1d.teahouse.v1.MatchResultReply\"\xaa\x01\x88\xb5\x18\x01\x92\xb5\x18\fmatch.result\xa2\xb5\x18p\n" +
 	"\x03 <!\x12iAs for account.profile. TABLE_GONE means that a restore has lost the match; its detail is for the player.\xaa\xb5\x18\x1b\n" +
-	"\x19/api/v1/me/matches/result\x90\x02\x01\x12\xe1\x01\n" +
+	"\x19/api/v1/me/matches/result\x90\x02\x01\x12\x9d\x01\n" +
+	"\x04Talk\x12\x1d.teahouse.v1.MatchTalkRequest\x1a\x16.teahouse.v1.TalkReply\"^\x88\xb5\x18\x01\x92\xb5\x18\n" +
+	"match.talk\xa2\xb5\x18E\n" +
+	"\x03 Z!\x12>As for table.talk, but the messages are stored with the match.\x90\x02\x02\x12\xe1\x01\n" +
 	"\x04Seen\x12\x1d.teahouse.v1.MatchSeenRequest\x1a\x1b.teahouse.v1.MatchSeenReply\"\x9c\x01\x88\xb5\x18\x01\x92\xb5\x18\n" +
 	"match.seen\xa2\xb5\x18f\n" +
 	"\x01!\x12aCall it after Released or for a FINISHED match; earlier it has no effect. As for account.profile.\xaa\xb5\x18\x19\x12\x17/api/v1/me/matches/seen\x90\x02\x02B!Z\x1fteahouse/pkg/wire/wirepb;wirepbb\x06proto3"
@@ -911,7 +1036,7 @@ func file_pkg_wire_wirepb_correspondence_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_wire_wirepb_correspondence_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_pkg_wire_wirepb_correspondence_proto_msgTypes = make([]protoimpl.MessageInfo, 12)
+var file_pkg_wire_wirepb_correspondence_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
 var file_pkg_wire_wirepb_correspondence_proto_goTypes = []any{
 	(Match_State)(0),           // 0: teahouse.v1.Match.State
 	(*Match)(nil),              // 1: teahouse.v1.Match
@@ -926,32 +1051,42 @@ var file_pkg_wire_wirepb_correspondence_proto_goTypes = []any{
 	(*MatchResultReply)(nil),   // 10: teahouse.v1.MatchResultReply
 	(*MatchSeenRequest)(nil),   // 11: teahouse.v1.MatchSeenRequest
 	(*MatchSeenReply)(nil),     // 12: teahouse.v1.MatchSeenReply
-	(*SeatInfo)(nil),           // 13: teahouse.v1.SeatInfo
-	(Ending)(0),                // 14: teahouse.v1.Ending
-	(*TableView)(nil),          // 15: teahouse.v1.TableView
+	(*MatchTalkRequest)(nil),   // 13: teahouse.v1.MatchTalkRequest
+	(*SeatInfo)(nil),           // 14: teahouse.v1.SeatInfo
+	(Ending)(0),                // 15: teahouse.v1.Ending
+	(Out)(0),                   // 16: teahouse.v1.Out
+	(*Challenge)(nil),          // 17: teahouse.v1.Challenge
+	(*TableView)(nil),          // 18: teahouse.v1.TableView
+	(*TalkRequest)(nil),        // 19: teahouse.v1.TalkRequest
+	(*TalkReply)(nil),          // 20: teahouse.v1.TalkReply
 }
 var file_pkg_wire_wirepb_correspondence_proto_depIdxs = []int32{
 	0,  // 0: teahouse.v1.Match.state:type_name -> teahouse.v1.Match.State
-	13, // 1: teahouse.v1.Match.seats:type_name -> teahouse.v1.SeatInfo
-	14, // 2: teahouse.v1.Match.ending:type_name -> teahouse.v1.Ending
-	1,  // 3: teahouse.v1.MatchListReply.matches:type_name -> teahouse.v1.Match
-	2,  // 4: teahouse.v1.MatchListReply.tickets:type_name -> teahouse.v1.MatchTicket
-	15, // 5: teahouse.v1.MatchResultReply.view:type_name -> teahouse.v1.TableView
-	3,  // 6: teahouse.v1.Matches.List:input_type -> teahouse.v1.MatchListRequest
-	5,  // 7: teahouse.v1.Matches.Join:input_type -> teahouse.v1.MatchJoinRequest
-	7,  // 8: teahouse.v1.Matches.Cancel:input_type -> teahouse.v1.MatchCancelRequest
-	9,  // 9: teahouse.v1.Matches.Result:input_type -> teahouse.v1.MatchResultRequest
-	11, // 10: teahouse.v1.Matches.Seen:input_type -> teahouse.v1.MatchSeenRequest
-	4,  // 11: teahouse.v1.Matches.List:output_type -> teahouse.v1.MatchListReply
-	6,  // 12: teahouse.v1.Matches.Join:output_type -> teahouse.v1.MatchJoinReply
-	8,  // 13: teahouse.v1.Matches.Cancel:output_type -> teahouse.v1.MatchCancelReply
-	10, // 14: teahouse.v1.Matches.Result:output_type -> teahouse.v1.MatchResultReply
-	12, // 15: teahouse.v1.Matches.Seen:output_type -> teahouse.v1.MatchSeenReply
-	11, // [11:16] is the sub-list for method output_type
-	6,  // [6:11] is the sub-list for method input_type
-	6,  // [6:6] is the sub-list for extension type_name
-	6,  // [6:6] is the sub-list for extension extendee
-	0,  // [0:6] is the sub-list for field type_name
+	14, // 1: teahouse.v1.Match.seats:type_name -> teahouse.v1.SeatInfo
+	15, // 2: teahouse.v1.Match.ending:type_name -> teahouse.v1.Ending
+	16, // 3: teahouse.v1.Match.out:type_name -> teahouse.v1.Out
+	1,  // 4: teahouse.v1.MatchListReply.matches:type_name -> teahouse.v1.Match
+	2,  // 5: teahouse.v1.MatchListReply.tickets:type_name -> teahouse.v1.MatchTicket
+	17, // 6: teahouse.v1.MatchListReply.challenges:type_name -> teahouse.v1.Challenge
+	18, // 7: teahouse.v1.MatchResultReply.view:type_name -> teahouse.v1.TableView
+	19, // 8: teahouse.v1.MatchTalkRequest.talk:type_name -> teahouse.v1.TalkRequest
+	3,  // 9: teahouse.v1.Matches.List:input_type -> teahouse.v1.MatchListRequest
+	5,  // 10: teahouse.v1.Matches.Join:input_type -> teahouse.v1.MatchJoinRequest
+	7,  // 11: teahouse.v1.Matches.Cancel:input_type -> teahouse.v1.MatchCancelRequest
+	9,  // 12: teahouse.v1.Matches.Result:input_type -> teahouse.v1.MatchResultRequest
+	13, // 13: teahouse.v1.Matches.Talk:input_type -> teahouse.v1.MatchTalkRequest
+	11, // 14: teahouse.v1.Matches.Seen:input_type -> teahouse.v1.MatchSeenRequest
+	4,  // 15: teahouse.v1.Matches.List:output_type -> teahouse.v1.MatchListReply
+	6,  // 16: teahouse.v1.Matches.Join:output_type -> teahouse.v1.MatchJoinReply
+	8,  // 17: teahouse.v1.Matches.Cancel:output_type -> teahouse.v1.MatchCancelReply
+	10, // 18: teahouse.v1.Matches.Result:output_type -> teahouse.v1.MatchResultReply
+	20, // 19: teahouse.v1.Matches.Talk:output_type -> teahouse.v1.TalkReply
+	12, // 20: teahouse.v1.Matches.Seen:output_type -> teahouse.v1.MatchSeenReply
+	15, // [15:21] is the sub-list for method output_type
+	9,  // [9:15] is the sub-list for method input_type
+	9,  // [9:9] is the sub-list for extension type_name
+	9,  // [9:9] is the sub-list for extension extendee
+	0,  // [0:9] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_correspondence_proto_init() }
@@ -959,15 +1094,18 @@ func file_pkg_wire_wirepb_correspondence_proto_init() {
 	if File_pkg_wire_wirepb_correspondence_proto != nil {
 		return
 	}
+	file_pkg_wire_wirepb_challenge_proto_init()
+	file_pkg_wire_wirepb_chat_proto_init()
 	file_pkg_wire_wirepb_envelope_proto_init()
 	file_pkg_wire_wirepb_table_proto_init()
+	file_pkg_wire_wirepb_correspondence_proto_msgTypes[0].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_wire_wirepb_correspondence_proto_rawDesc), len(file_pkg_wire_wirepb_correspondence_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   12,
+			NumMessages:   13,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -33,7 +33,7 @@ const (
 	Code_INTERNAL             Code = 1   // an internal error, which is also visible to operators
 	Code_BAD_FRAME            Code = 2   // the frame is not an Envelope, or is not allowed at this point
 	Code_FRAME_TOO_LONG       Code = 3   // the frame's announced length exceeds the limit
-	Code_VERSION_UNSUPPORTED  Code = 4   // the client's protocol version is no longer supported: update the client
+	Code_VERSION_UNSUPPORTED  Code = 4   // the client is too old for this server, or in a reply for an open table: update the client
 	Code_HANDSHAKE_TIMEOUT    Code = 5   // Hello or the login did not arrive in time
 	Code_IDLE_TIMEOUT         Code = 6   // the heartbeat timed out, or a message was not completed in time
 	Code_TOO_SLOW             Code = 7   // the client reads too slowly and its outbound queue is full
@@ -106,11 +106,14 @@ const (
 	Code_NOT_OVER             Code = 76  // the round is still running
 	Code_NOT_PRACTICE         Code = 77  // hints are available only at an untimed table with one human
 	Code_RECORD_INVALID       Code = 78  // the uploaded file is not a legal, finished hand; the detail says where
+	Code_TABLE_FULL           Code = 79  // the open table has no free seat
 	Code_MUTED                Code = 90  // an operator has muted the player
 	Code_FRIENDS_FULL         Code = 91  // one of the two players has reached the limit of friends and requests
 	Code_MATCHES_FULL         Code = 130 // a player already has 32 correspondence matches and tickets
 	Code_MATCHES_ADDRESS_FULL Code = 131 // the players of this client address have reached their limit of them
 	Code_MATCHES_CLUSTER_FULL Code = 132 // the cluster has reached its limit of them
+	Code_CHALLENGE_GONE       Code = 133 // the challenge was declined or withdrawn, has expired, or has no seat for the player
+	Code_CHALLENGES_FULL      Code = 134 // a limit on challenges is reached; the detail names it
 	Code_APP_REFUSED          Code = 120 // the RPC's handler rejected the call; the detail is its message
 )
 
@@ -194,11 +197,14 @@ var (
 		76:  "NOT_OVER",
 		77:  "NOT_PRACTICE",
 		78:  "RECORD_INVALID",
+		79:  "TABLE_FULL",
 		90:  "MUTED",
 		91:  "FRIENDS_FULL",
 		130: "MATCHES_FULL",
 		131: "MATCHES_ADDRESS_FULL",
 		132: "MATCHES_CLUSTER_FULL",
+		133: "CHALLENGE_GONE",
+		134: "CHALLENGES_FULL",
 		120: "APP_REFUSED",
 	}
 	Code_value = map[string]int32{
@@ -279,11 +285,14 @@ var (
 		"NOT_OVER":             76,
 		"NOT_PRACTICE":         77,
 		"RECORD_INVALID":       78,
+		"TABLE_FULL":           79,
 		"MUTED":                90,
 		"FRIENDS_FULL":         91,
 		"MATCHES_FULL":         130,
 		"MATCHES_ADDRESS_FULL": 131,
 		"MATCHES_CLUSTER_FULL": 132,
+		"CHALLENGE_GONE":       133,
+		"CHALLENGES_FULL":      134,
 		"APP_REFUSED":          120,
 	}
 )
@@ -785,6 +794,7 @@ type Hello struct {
 	Client        string                 `protobuf:"bytes,2,opt,name=client,proto3" json:"client,omitempty"`                                  // program and version, for the operator's logs
 	ViewDeltas    *bool                  `protobuf:"varint,3,opt,name=view_deltas,json=viewDeltas,proto3,oneof" json:"view_deltas,omitempty"` // the client understands Push.coding; ignored in the JSON subprotocol
 	JsonViews     *bool                  `protobuf:"varint,4,opt,name=json_views,json=jsonViews,proto3,oneof" json:"json_views,omitempty"`    // in the JSON subprotocol: send payloads as objects, and final views as JSON values
+	OpenTables    *bool                  `protobuf:"varint,5,opt,name=open_tables,json=openTables,proto3,oneof" json:"open_tables,omitempty"` // the client understands Seating; without it, the player is never sent to an open table
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -843,6 +853,13 @@ func (x *Hello) GetViewDeltas() bool {
 func (x *Hello) GetJsonViews() bool {
 	if x != nil && x.JsonViews != nil {
 		return *x.JsonViews
+	}
+	return false
+}
+
+func (x *Hello) GetOpenTables() bool {
+	if x != nil && x.OpenTables != nil {
+		return *x.OpenTables
 	}
 	return false
 }
@@ -1621,16 +1638,19 @@ const file_pkg_wire_wirepb_envelope_proto_rawDesc = "" +
 	"\x03bye\x18\b \x01(\v2\x10.teahouse.v1.ByeH\x00R\x03bye\x127\n" +
 	"\n" +
 	"going_away\x18\t \x01(\v2\x16.teahouse.v1.GoingAwayH\x00R\tgoingAwayB\x06\n" +
-	"\x04body\"\xa2\x01\n" +
+	"\x04body\"\xd8\x01\n" +
 	"\x05Hello\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x16\n" +
 	"\x06client\x18\x02 \x01(\tR\x06client\x12$\n" +
 	"\vview_deltas\x18\x03 \x01(\bH\x00R\n" +
 	"viewDeltas\x88\x01\x01\x12\"\n" +
 	"\n" +
-	"json_views\x18\x04 \x01(\bH\x01R\tjsonViews\x88\x01\x01B\x0e\n" +
+	"json_views\x18\x04 \x01(\bH\x01R\tjsonViews\x88\x01\x01\x12$\n" +
+	"\vopen_tables\x18\x05 \x01(\bH\x02R\n" +
+	"openTables\x88\x01\x01B\x0e\n" +
 	"\f_view_deltasB\r\n" +
-	"\v_json_views\"\x96\x01\n" +
+	"\v_json_viewsB\x0e\n" +
+	"\f_open_tables\"\x96\x01\n" +
 	"\aWelcome\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x18\n" +
 	"\agateway\x18\x02 \x01(\tR\agateway\x12!\n" +
@@ -1686,7 +1706,7 @@ const file_pkg_wire_wirepb_envelope_proto_rawDesc = "" +
 	"\arequest\x18\x03 \x01(\tR\arequest\x12\x14\n" +
 	"\x05reply\x18\x04 \x01(\tR\x05reply\x12\x18\n" +
 	"\aanybody\x18\x05 \x01(\bR\aanybodyB\x06\n" +
-	"\x04verb*\x84\r\n" +
+	"\x04verb*\xbf\r\n" +
 	"\x04Code\x12\x06\n" +
 	"\x02OK\x10\x00\x12\x14\n" +
 	"\bINTERNAL\x10\x01\x1a\x06\xaa\xb6\x18\x02\x01\x02\x12\x14\n" +
@@ -1777,12 +1797,16 @@ const file_pkg_wire_wirepb_envelope_proto_rawDesc = "" +
 	"\rRULES_INVALID\x10K\x12\f\n" +
 	"\bNOT_OVER\x10L\x12\x10\n" +
 	"\fNOT_PRACTICE\x10M\x12\x12\n" +
-	"\x0eRECORD_INVALID\x10N\x12\t\n" +
+	"\x0eRECORD_INVALID\x10N\x12\x0e\n" +
+	"\n" +
+	"TABLE_FULL\x10O\x12\t\n" +
 	"\x05MUTED\x10Z\x12\x10\n" +
 	"\fFRIENDS_FULL\x10[\x12\x11\n" +
 	"\fMATCHES_FULL\x10\x82\x01\x12\x19\n" +
 	"\x14MATCHES_ADDRESS_FULL\x10\x83\x01\x12\x19\n" +
-	"\x14MATCHES_CLUSTER_FULL\x10\x84\x01\x12\x0f\n" +
+	"\x14MATCHES_CLUSTER_FULL\x10\x84\x01\x12\x13\n" +
+	"\x0eCHALLENGE_GONE\x10\x85\x01\x12\x14\n" +
+	"\x0fCHALLENGES_FULL\x10\x86\x01\x12\x0f\n" +
 	"\vAPP_REFUSED\x10x*v\n" +
 	"\x05Where\x12\x15\n" +
 	"\x11WHERE_UNSPECIFIED\x10\x00\x12\n" +

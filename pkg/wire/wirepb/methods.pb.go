@@ -23,6 +23,69 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+// TableAction is a move that the table decides without the game. It affects no clock and no prompt. One that is not possible now gets
+// NOT_OFFERED.
+type TableAction int32
+
+const (
+	TableAction_ACTION_UNSPECIFIED TableAction = 0
+	TableAction_OFFER_DRAW         TableAction = 1 // see Opened.draw_offers; it accepts an offer that is already open
+	TableAction_ACCEPT_DRAW        TableAction = 2
+	TableAction_DECLINE_DRAW       TableAction = 3 // also withdraws the seat's own offer
+	TableAction_ABORT              TableAction = 4 // voids the round; see Opened.aborts
+	TableAction_SIT_OUT            TableAction = 5 // at an open table: keeps the chair, but skips the next hands
+	TableAction_SIT_IN             TableAction = 6
+)
+
+// Enum value maps for TableAction.
+var (
+	TableAction_name = map[int32]string{
+		0: "ACTION_UNSPECIFIED",
+		1: "OFFER_DRAW",
+		2: "ACCEPT_DRAW",
+		3: "DECLINE_DRAW",
+		4: "ABORT",
+		5: "SIT_OUT",
+		6: "SIT_IN",
+	}
+	TableAction_value = map[string]int32{
+		"ACTION_UNSPECIFIED": 0,
+		"OFFER_DRAW":         1,
+		"ACCEPT_DRAW":        2,
+		"DECLINE_DRAW":       3,
+		"ABORT":              4,
+		"SIT_OUT":            5,
+		"SIT_IN":             6,
+	}
+)
+
+func (x TableAction) Enum() *TableAction {
+	p := new(TableAction)
+	*p = x
+	return p
+}
+
+func (x TableAction) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (TableAction) Descriptor() protoreflect.EnumDescriptor {
+	return file_pkg_wire_wirepb_methods_proto_enumTypes[0].Descriptor()
+}
+
+func (TableAction) Type() protoreflect.EnumType {
+	return &file_pkg_wire_wirepb_methods_proto_enumTypes[0]
+}
+
+func (x TableAction) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use TableAction.Descriptor instead.
+func (TableAction) EnumDescriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{0}
+}
+
 type AutoPlay int32
 
 const (
@@ -56,11 +119,11 @@ func (x AutoPlay) String() string {
 }
 
 func (AutoPlay) Descriptor() protoreflect.EnumDescriptor {
-	return file_pkg_wire_wirepb_methods_proto_enumTypes[0].Descriptor()
+	return file_pkg_wire_wirepb_methods_proto_enumTypes[1].Descriptor()
 }
 
 func (AutoPlay) Type() protoreflect.EnumType {
-	return &file_pkg_wire_wirepb_methods_proto_enumTypes[0]
+	return &file_pkg_wire_wirepb_methods_proto_enumTypes[1]
 }
 
 func (x AutoPlay) Number() protoreflect.EnumNumber {
@@ -69,7 +132,7 @@ func (x AutoPlay) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AutoPlay.Descriptor instead.
 func (AutoPlay) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{0}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{1}
 }
 
 type GuestRequest struct {
@@ -2777,19 +2840,21 @@ func (x *ListReply) GetCorrespondence() []*QueueInfo {
 }
 
 type QueueInfo struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	Modes         []*ModeInfo            `protobuf:"bytes,2,rep,name=modes,proto3" json:"modes,omitempty"`                                       // available modes; the first is the default
-	BotsAfterMs   uint32                 `protobuf:"varint,5,opt,name=bots_after_ms,json=botsAfterMs,proto3" json:"bots_after_ms,omitempty"`     // wait before bots fill a table; 0 = never, or immediately if alone is set
-	Stakes        []uint32               `protobuf:"varint,6,rep,packed,name=stakes,proto3" json:"stakes,omitempty"`                             // available stakes, in points per base unit; the first is the default
-	Hands         []uint32               `protobuf:"varint,7,rep,packed,name=hands,proto3" json:"hands,omitempty"`                               // available numbers of hands per round; the first is the default
-	Alone         bool                   `protobuf:"varint,8,opt,name=alone,proto3" json:"alone,omitempty"`                                      // each player immediately gets a table with bots
-	Untimed       bool                   `protobuf:"varint,9,opt,name=untimed,proto3" json:"untimed,omitempty"`                                  // prompts have no time limit, and the hands do not count in ProfileReply
-	OpenToBots    bool                   `protobuf:"varint,10,opt,name=open_to_bots,json=openToBots,proto3" json:"open_to_bots,omitempty"`       // player-owned bots may join
-	StartAfterMs  uint32                 `protobuf:"varint,11,opt,name=start_after_ms,json=startAfterMs,proto3" json:"start_after_ms,omitempty"` // wait before a table starts with at least ModeInfo.min_seats players
-	TurnMs        uint32                 `protobuf:"varint,12,opt,name=turn_ms,json=turnMs,proto3" json:"turn_ms,omitempty"`                     // of a correspondence queue: the time for a turn
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state           protoimpl.MessageState `protogen:"open.v1"`
+	Name            string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Modes           []*ModeInfo            `protobuf:"bytes,2,rep,name=modes,proto3" json:"modes,omitempty"`                                              // available modes; the first is the default
+	BotsAfterMs     uint32                 `protobuf:"varint,5,opt,name=bots_after_ms,json=botsAfterMs,proto3" json:"bots_after_ms,omitempty"`            // wait before bots fill a table; 0 = never, or immediately if alone is set
+	Stakes          []uint32               `protobuf:"varint,6,rep,packed,name=stakes,proto3" json:"stakes,omitempty"`                                    // available stakes, in points per base unit; the first is the default
+	Hands           []uint32               `protobuf:"varint,7,rep,packed,name=hands,proto3" json:"hands,omitempty"`                                      // available numbers of hands per round; the first is the default
+	Alone           bool                   `protobuf:"varint,8,opt,name=alone,proto3" json:"alone,omitempty"`                                             // each player immediately gets a table with bots
+	Untimed         bool                   `protobuf:"varint,9,opt,name=untimed,proto3" json:"untimed,omitempty"`                                         // prompts have no time limit, and the hands do not count in ProfileReply
+	OpenToBots      bool                   `protobuf:"varint,10,opt,name=open_to_bots,json=openToBots,proto3" json:"open_to_bots,omitempty"`              // player-owned bots may join
+	StartAfterMs    uint32                 `protobuf:"varint,11,opt,name=start_after_ms,json=startAfterMs,proto3" json:"start_after_ms,omitempty"`        // wait before a table starts with at least ModeInfo.min_seats players
+	TurnMs          uint32                 `protobuf:"varint,12,opt,name=turn_ms,json=turnMs,proto3" json:"turn_ms,omitempty"`                            // of a correspondence queue: the time for a turn
+	Rated           bool                   `protobuf:"varint,13,opt,name=rated,proto3" json:"rated,omitempty"`                                            // its rounds change ratings, except at open tables
+	RatedChallenges bool                   `protobuf:"varint,14,opt,name=rated_challenges,json=ratedChallenges,proto3" json:"rated_challenges,omitempty"` // of a correspondence queue: a challenge that names it can be rated
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *QueueInfo) Reset() {
@@ -2892,6 +2957,20 @@ func (x *QueueInfo) GetTurnMs() uint32 {
 	return 0
 }
 
+func (x *QueueInfo) GetRated() bool {
+	if x != nil {
+		return x.Rated
+	}
+	return false
+}
+
+func (x *QueueInfo) GetRatedChallenges() bool {
+	if x != nil {
+		return x.RatedChallenges
+	}
+	return false
+}
+
 // ModeInfo is one mode of a queue. Its counts are at most a second old.
 type ModeInfo struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2914,6 +2993,8 @@ type ModeInfo struct {
 	UntimedRooms  bool                   `protobuf:"varint,17,opt,name=untimed_rooms,json=untimedRooms,proto3" json:"untimed_rooms,omitempty"` // private rooms are untimed by default
 	TakesData     bool                   `protobuf:"varint,18,opt,name=takes_data,json=takesData,proto3" json:"takes_data,omitempty"`          // a room's host may pass RoomPlay.data
 	RatingMode    string                 `protobuf:"bytes,19,opt,name=rating_mode,json=ratingMode,proto3" json:"rating_mode,omitempty"`        // the ModeRecord.mode whose rating is matched and shown; empty = game
+	OpenSeats     bool                   `protobuf:"varint,20,opt,name=open_seats,json=openSeats,proto3" json:"open_seats,omitempty"`          // its tables are open: see Seating
+	OpenEnded     bool                   `protobuf:"varint,21,opt,name=open_ended,json=openEnded,proto3" json:"open_ended,omitempty"`          // as in Opened
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3081,6 +3162,20 @@ func (x *ModeInfo) GetRatingMode() string {
 	return ""
 }
 
+func (x *ModeInfo) GetOpenSeats() bool {
+	if x != nil {
+		return x.OpenSeats
+	}
+	return false
+}
+
+func (x *ModeInfo) GetOpenEnded() bool {
+	if x != nil {
+		return x.OpenEnded
+	}
+	return false
+}
+
 // Forming describes the next table for one combination of stake and hands.
 type Forming struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -3208,6 +3303,7 @@ type AttachReply struct {
 	NextNumber    uint64                 `protobuf:"varint,2,opt,name=next_number,json=nextNumber,proto3" json:"next_number,omitempty"` // number of the seat's next move
 	LastEvent     uint64                 `protobuf:"varint,3,opt,name=last_event,json=lastEvent,proto3" json:"last_event,omitempty"`    // number of the stream's latest event
 	Match         uint64                 `protobuf:"varint,4,opt,name=match,proto3" json:"match,omitempty"`                             // as in Opened
+	Watching      bool                   `protobuf:"varint,5,opt,name=watching,proto3" json:"watching,omitempty"`                       // the player has no seat in the current hand of an open table
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3268,6 +3364,13 @@ func (x *AttachReply) GetMatch() uint64 {
 		return x.Match
 	}
 	return 0
+}
+
+func (x *AttachReply) GetWatching() bool {
+	if x != nil {
+		return x.Watching
+	}
+	return false
 }
 
 type DetachRequest struct {
@@ -3348,10 +3451,11 @@ type MoveRequest struct {
 	Prompt        uint64                 `protobuf:"varint,2,opt,name=prompt,proto3" json:"prompt,omitempty"` // number of the PROMPT event being answered; 0 with auto_play, nonce, ready or resign
 	Move          []byte                 `protobuf:"bytes,3,opt,name=move,proto3" json:"move,omitempty"`      // the game's move message
 	AutoPlay      AutoPlay               `protobuf:"varint,4,opt,name=auto_play,json=autoPlay,proto3,enum=teahouse.v1.AutoPlay" json:"auto_play,omitempty"`
-	Nonce         []byte                 `protobuf:"bytes,5,opt,name=nonce,proto3" json:"nonce,omitempty"`    // 1 to 32 bytes for the hand that the table has committed to, once per hand
-	Hand          uint32                 `protobuf:"varint,6,opt,name=hand,proto3" json:"hand,omitempty"`     // with a nonce: Committed.hand
-	Ready         uint32                 `protobuf:"varint,7,opt,name=ready,proto3" json:"ready,omitempty"`   // sent alone: number of the next hand, which need not wait for this seat
-	Resign        bool                   `protobuf:"varint,8,opt,name=resign,proto3" json:"resign,omitempty"` // sent alone: gives up the round, which cannot be undone; see Resigned
+	Nonce         []byte                 `protobuf:"bytes,5,opt,name=nonce,proto3" json:"nonce,omitempty"`                                 // 1 to 32 bytes for the hand that the table has committed to, once per hand
+	Hand          uint32                 `protobuf:"varint,6,opt,name=hand,proto3" json:"hand,omitempty"`                                  // with a nonce: Committed.hand
+	Ready         uint32                 `protobuf:"varint,7,opt,name=ready,proto3" json:"ready,omitempty"`                                // sent alone: number of the next hand, which need not wait for this seat
+	Resign        bool                   `protobuf:"varint,8,opt,name=resign,proto3" json:"resign,omitempty"`                              // sent alone: gives up the round, which cannot be undone; see Resigned
+	Action        TableAction            `protobuf:"varint,9,opt,name=action,proto3,enum=teahouse.v1.TableAction" json:"action,omitempty"` // sent alone
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3440,6 +3544,13 @@ func (x *MoveRequest) GetResign() bool {
 		return x.Resign
 	}
 	return false
+}
+
+func (x *MoveRequest) GetAction() TableAction {
+	if x != nil {
+		return x.Action
+	}
+	return TableAction_ACTION_UNSPECIFIED
 }
 
 type MoveReply struct {
@@ -4041,8 +4152,13 @@ type HandLine struct {
 	Score          int64                  `protobuf:"varint,5,opt,name=score,proto3" json:"score,omitempty"`
 	FinishedUnixMs int64                  `protobuf:"varint,6,opt,name=finished_unix_ms,json=finishedUnixMs,proto3" json:"finished_unix_ms,omitempty"`
 	Queue          string                 `protobuf:"bytes,7,opt,name=queue,proto3" json:"queue,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	Game           string                 `protobuf:"bytes,8,opt,name=game,proto3" json:"game,omitempty"`
+	Opponents      []*Person              `protobuf:"bytes,9,rep,name=opponents,proto3" json:"opponents,omitempty"` // the other players of the hand, without bots
+	// These are set in a round's last hand.
+	Place         uint32 `protobuf:"varint,10,opt,name=place,proto3" json:"place,omitempty"`                                           // 1 = best; 0 = not known
+	RatingChange  *int64 `protobuf:"zigzag64,11,opt,name=rating_change,json=ratingChange,proto3,oneof" json:"rating_change,omitempty"` // in the round's mode; absent = unrated, or not known
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *HandLine) Reset() {
@@ -4122,6 +4238,34 @@ func (x *HandLine) GetQueue() string {
 		return x.Queue
 	}
 	return ""
+}
+
+func (x *HandLine) GetGame() string {
+	if x != nil {
+		return x.Game
+	}
+	return ""
+}
+
+func (x *HandLine) GetOpponents() []*Person {
+	if x != nil {
+		return x.Opponents
+	}
+	return nil
+}
+
+func (x *HandLine) GetPlace() uint32 {
+	if x != nil {
+		return x.Place
+	}
+	return 0
+}
+
+func (x *HandLine) GetRatingChange() int64 {
+	if x != nil && x.RatingChange != nil {
+		return *x.RatingChange
+	}
+	return 0
 }
 
 type BoardRequest struct {
@@ -4600,7 +4744,7 @@ var File_pkg_wire_wirepb_methods_proto protoreflect.FileDescriptor
 
 const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\n" +
-	"\x1dpkg/wire/wirepb/methods.proto\x12\vteahouse.v1\x1a\x1apkg/wire/wirepb/chat.proto\x1a\x1bpkg/wire/wirepb/daily.proto\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1bpkg/wire/wirepb/hints.proto\x1a\x1cpkg/wire/wirepb/ladder.proto\x1a\x1cpkg/wire/wirepb/replay.proto\x1a\x1cpkg/wire/wirepb/social.proto\x1a\x1bpkg/wire/wirepb/table.proto\"\"\n" +
+	"\x1dpkg/wire/wirepb/methods.proto\x12\vteahouse.v1\x1a\x1apkg/wire/wirepb/chat.proto\x1a\x1bpkg/wire/wirepb/daily.proto\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1bpkg/wire/wirepb/hints.proto\x1a\x1cpkg/wire/wirepb/ladder.proto\x1a\x1cpkg/wire/wirepb/people.proto\x1a\x1cpkg/wire/wirepb/replay.proto\x1a\x1cpkg/wire/wirepb/social.proto\x1a\x1bpkg/wire/wirepb/table.proto\"\"\n" +
 	"\fGuestRequest\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\"m\n" +
 	"\rResumeRequest\x12\x14\n" +
@@ -4771,7 +4915,7 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\vListRequest\"{\n" +
 	"\tListReply\x12.\n" +
 	"\x06queues\x18\x01 \x03(\v2\x16.teahouse.v1.QueueInfoR\x06queues\x12>\n" +
-	"\x0ecorrespondence\x18\x02 \x03(\v2\x16.teahouse.v1.QueueInfoR\x0ecorrespondence\"\xbb\x02\n" +
+	"\x0ecorrespondence\x18\x02 \x03(\v2\x16.teahouse.v1.QueueInfoR\x0ecorrespondence\"\xfc\x02\n" +
 	"\tQueueInfo\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12+\n" +
 	"\x05modes\x18\x02 \x03(\v2\x15.teahouse.v1.ModeInfoR\x05modes\x12\"\n" +
@@ -4784,7 +4928,9 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	" \x01(\bR\n" +
 	"openToBots\x12$\n" +
 	"\x0estart_after_ms\x18\v \x01(\rR\fstartAfterMs\x12\x17\n" +
-	"\aturn_ms\x18\f \x01(\rR\x06turnMsJ\x04\b\x03\x10\x04J\x04\b\x04\x10\x05\"\xf7\x03\n" +
+	"\aturn_ms\x18\f \x01(\rR\x06turnMs\x12\x14\n" +
+	"\x05rated\x18\r \x01(\bR\x05rated\x12)\n" +
+	"\x10rated_challenges\x18\x0e \x01(\bR\x0fratedChallengesJ\x04\b\x03\x10\x04J\x04\b\x04\x10\x05\"\xb5\x04\n" +
 	"\bModeInfo\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04game\x18\x02 \x01(\tR\x04game\x12\x14\n" +
@@ -4807,7 +4953,11 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\n" +
 	"takes_data\x18\x12 \x01(\bR\ttakesData\x12\x1f\n" +
 	"\vrating_mode\x18\x13 \x01(\tR\n" +
-	"ratingMode\"\x80\x01\n" +
+	"ratingMode\x12\x1d\n" +
+	"\n" +
+	"open_seats\x18\x14 \x01(\bR\topenSeats\x12\x1d\n" +
+	"\n" +
+	"open_ended\x18\x15 \x01(\bR\topenEnded\"\x80\x01\n" +
 	"\aForming\x12\x14\n" +
 	"\x05stake\x18\x01 \x01(\rR\x05stake\x12\x14\n" +
 	"\x05hands\x18\x02 \x01(\rR\x05hands\x12\x18\n" +
@@ -4816,16 +4966,17 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\await_ms\x18\x05 \x01(\rR\x06waitMs\".\n" +
 	"\rAttachRequest\x12\x1d\n" +
 	"\n" +
-	"last_event\x18\x01 \x01(\x04R\tlastEvent\"w\n" +
+	"last_event\x18\x01 \x01(\x04R\tlastEvent\"\x93\x01\n" +
 	"\vAttachReply\x12\x12\n" +
 	"\x04seat\x18\x01 \x01(\rR\x04seat\x12\x1f\n" +
 	"\vnext_number\x18\x02 \x01(\x04R\n" +
 	"nextNumber\x12\x1d\n" +
 	"\n" +
 	"last_event\x18\x03 \x01(\x04R\tlastEvent\x12\x14\n" +
-	"\x05match\x18\x04 \x01(\x04R\x05match\"\x0f\n" +
+	"\x05match\x18\x04 \x01(\x04R\x05match\x12\x1a\n" +
+	"\bwatching\x18\x05 \x01(\bR\bwatching\"\x0f\n" +
 	"\rDetachRequest\"\r\n" +
-	"\vDetachReply\"\xdd\x01\n" +
+	"\vDetachReply\"\x8f\x02\n" +
 	"\vMoveRequest\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
 	"\x06prompt\x18\x02 \x01(\x04R\x06prompt\x12\x12\n" +
@@ -4834,7 +4985,8 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x05nonce\x18\x05 \x01(\fR\x05nonce\x12\x12\n" +
 	"\x04hand\x18\x06 \x01(\rR\x04hand\x12\x14\n" +
 	"\x05ready\x18\a \x01(\rR\x05ready\x12\x16\n" +
-	"\x06resign\x18\b \x01(\bR\x06resign\",\n" +
+	"\x06resign\x18\b \x01(\bR\x06resign\x120\n" +
+	"\x06action\x18\t \x01(\x0e2\x18.teahouse.v1.TableActionR\x06action\",\n" +
 	"\tMoveReply\x12\x1f\n" +
 	"\vnext_number\x18\x01 \x01(\x04R\n" +
 	"nextNumber\"K\n" +
@@ -4866,7 +5018,7 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x06before\x18\x02 \x01(\x04R\x06before\"9\n" +
 	"\n" +
 	"HandsReply\x12+\n" +
-	"\x05hands\x18\x01 \x03(\v2\x15.teahouse.v1.HandLineR\x05hands\"\xae\x01\n" +
+	"\x05hands\x18\x01 \x03(\v2\x15.teahouse.v1.HandLineR\x05hands\"\xc7\x02\n" +
 	"\bHandLine\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x14\n" +
 	"\x05table\x18\x02 \x01(\x04R\x05table\x12\x12\n" +
@@ -4874,7 +5026,13 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x04seat\x18\x04 \x01(\rR\x04seat\x12\x14\n" +
 	"\x05score\x18\x05 \x01(\x03R\x05score\x12(\n" +
 	"\x10finished_unix_ms\x18\x06 \x01(\x03R\x0efinishedUnixMs\x12\x14\n" +
-	"\x05queue\x18\a \x01(\tR\x05queue\"\xa8\x01\n" +
+	"\x05queue\x18\a \x01(\tR\x05queue\x12\x12\n" +
+	"\x04game\x18\b \x01(\tR\x04game\x121\n" +
+	"\topponents\x18\t \x03(\v2\x13.teahouse.v1.PersonR\topponents\x12\x14\n" +
+	"\x05place\x18\n" +
+	" \x01(\rR\x05place\x12(\n" +
+	"\rrating_change\x18\v \x01(\x12H\x00R\fratingChange\x88\x01\x01B\x10\n" +
+	"\x0e_rating_change\"\xa8\x01\n" +
 	"\fBoardRequest\x12\x14\n" +
 	"\x05board\x18\x01 \x01(\tR\x05board\x12\x12\n" +
 	"\x04mode\x18\x02 \x01(\tR\x04mode\x12\x12\n" +
@@ -4910,7 +5068,17 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\vEchoRequest\x12\x12\n" +
 	"\x04data\x18\x01 \x01(\fR\x04data\"\x1f\n" +
 	"\tEchoReply\x12\x12\n" +
-	"\x04data\x18\x01 \x01(\fR\x04data*9\n" +
+	"\x04data\x18\x01 \x01(\fR\x04data*|\n" +
+	"\vTableAction\x12\x16\n" +
+	"\x12ACTION_UNSPECIFIED\x10\x00\x12\x0e\n" +
+	"\n" +
+	"OFFER_DRAW\x10\x01\x12\x0f\n" +
+	"\vACCEPT_DRAW\x10\x02\x12\x10\n" +
+	"\fDECLINE_DRAW\x10\x03\x12\t\n" +
+	"\x05ABORT\x10\x04\x12\v\n" +
+	"\aSIT_OUT\x10\x05\x12\n" +
+	"\n" +
+	"\x06SIT_IN\x10\x06*9\n" +
 	"\bAutoPlay\x12\x12\n" +
 	"\x0eAUTO_UNCHANGED\x10\x00\x12\v\n" +
 	"\aAUTO_ON\x10\x01\x12\f\n" +
@@ -5110,313 +5278,317 @@ func file_pkg_wire_wirepb_methods_proto_rawDescGZIP() []byte {
 	return file_pkg_wire_wirepb_methods_proto_rawDescData
 }
 
-var file_pkg_wire_wirepb_methods_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
+var file_pkg_wire_wirepb_methods_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
 var file_pkg_wire_wirepb_methods_proto_msgTypes = make([]protoimpl.MessageInfo, 79)
 var file_pkg_wire_wirepb_methods_proto_goTypes = []any{
-	(AutoPlay)(0),              // 0: teahouse.v1.AutoPlay
-	(*GuestRequest)(nil),       // 1: teahouse.v1.GuestRequest
-	(*ResumeRequest)(nil),      // 2: teahouse.v1.ResumeRequest
-	(*RegisterRequest)(nil),    // 3: teahouse.v1.RegisterRequest
-	(*LoginRequest)(nil),       // 4: teahouse.v1.LoginRequest
-	(*RecoverRequest)(nil),     // 5: teahouse.v1.RecoverRequest
-	(*OidcRequest)(nil),        // 6: teahouse.v1.OidcRequest
-	(*HttpOidc)(nil),           // 7: teahouse.v1.HttpOidc
-	(*AuthorizeRequest)(nil),   // 8: teahouse.v1.AuthorizeRequest
-	(*AuthorizeReply)(nil),     // 9: teahouse.v1.AuthorizeReply
-	(*ExchangeRequest)(nil),    // 10: teahouse.v1.ExchangeRequest
-	(*ExchangeReply)(nil),      // 11: teahouse.v1.ExchangeReply
-	(*OidcProvider)(nil),       // 12: teahouse.v1.OidcProvider
-	(*AuthOptionsRequest)(nil), // 13: teahouse.v1.AuthOptionsRequest
-	(*AuthOptionsReply)(nil),   // 14: teahouse.v1.AuthOptionsReply
-	(*AppRequest)(nil),         // 15: teahouse.v1.AppRequest
-	(*AppReply)(nil),           // 16: teahouse.v1.AppReply
-	(*LoginReply)(nil),         // 17: teahouse.v1.LoginReply
-	(*HttpResume)(nil),         // 18: teahouse.v1.HttpResume
-	(*HttpRegister)(nil),       // 19: teahouse.v1.HttpRegister
-	(*HttpLogin)(nil),          // 20: teahouse.v1.HttpLogin
-	(*SettingsRequest)(nil),    // 21: teahouse.v1.SettingsRequest
-	(*SettingsReply)(nil),      // 22: teahouse.v1.SettingsReply
-	(*Device)(nil),             // 23: teahouse.v1.Device
-	(*RenameRequest)(nil),      // 24: teahouse.v1.RenameRequest
-	(*RenameReply)(nil),        // 25: teahouse.v1.RenameReply
-	(*PasswordRequest)(nil),    // 26: teahouse.v1.PasswordRequest
-	(*PasswordReply)(nil),      // 27: teahouse.v1.PasswordReply
-	(*CodesRequest)(nil),       // 28: teahouse.v1.CodesRequest
-	(*CodesReply)(nil),         // 29: teahouse.v1.CodesReply
-	(*SignOutRequest)(nil),     // 30: teahouse.v1.SignOutRequest
-	(*SignOutReply)(nil),       // 31: teahouse.v1.SignOutReply
-	(*DeleteRequest)(nil),      // 32: teahouse.v1.DeleteRequest
-	(*DeleteReply)(nil),        // 33: teahouse.v1.DeleteReply
-	(*BotsRequest)(nil),        // 34: teahouse.v1.BotsRequest
-	(*BotsReply)(nil),          // 35: teahouse.v1.BotsReply
-	(*Bot)(nil),                // 36: teahouse.v1.Bot
-	(*MakeBotRequest)(nil),     // 37: teahouse.v1.MakeBotRequest
-	(*MakeBotReply)(nil),       // 38: teahouse.v1.MakeBotReply
-	(*DropBotRequest)(nil),     // 39: teahouse.v1.DropBotRequest
-	(*DropBotReply)(nil),       // 40: teahouse.v1.DropBotReply
-	(*LogoutRequest)(nil),      // 41: teahouse.v1.LogoutRequest
-	(*LogoutReply)(nil),        // 42: teahouse.v1.LogoutReply
-	(*JoinRequest)(nil),        // 43: teahouse.v1.JoinRequest
-	(*JoinReply)(nil),          // 44: teahouse.v1.JoinReply
-	(*CancelRequest)(nil),      // 45: teahouse.v1.CancelRequest
-	(*CancelReply)(nil),        // 46: teahouse.v1.CancelReply
-	(*BindingRequest)(nil),     // 47: teahouse.v1.BindingRequest
-	(*BindingReply)(nil),       // 48: teahouse.v1.BindingReply
-	(*ListRequest)(nil),        // 49: teahouse.v1.ListRequest
-	(*ListReply)(nil),          // 50: teahouse.v1.ListReply
-	(*QueueInfo)(nil),          // 51: teahouse.v1.QueueInfo
-	(*ModeInfo)(nil),           // 52: teahouse.v1.ModeInfo
-	(*Forming)(nil),            // 53: teahouse.v1.Forming
-	(*AttachRequest)(nil),      // 54: teahouse.v1.AttachRequest
-	(*AttachReply)(nil),        // 55: teahouse.v1.AttachReply
-	(*DetachRequest)(nil),      // 56: teahouse.v1.DetachRequest
-	(*DetachReply)(nil),        // 57: teahouse.v1.DetachReply
-	(*MoveRequest)(nil),        // 58: teahouse.v1.MoveRequest
-	(*MoveReply)(nil),          // 59: teahouse.v1.MoveReply
-	(*ReportRequest)(nil),      // 60: teahouse.v1.ReportRequest
-	(*ReportReply)(nil),        // 61: teahouse.v1.ReportReply
-	(*WatchRequest)(nil),       // 62: teahouse.v1.WatchRequest
-	(*WatchReply)(nil),         // 63: teahouse.v1.WatchReply
-	(*UnwatchRequest)(nil),     // 64: teahouse.v1.UnwatchRequest
-	(*UnwatchReply)(nil),       // 65: teahouse.v1.UnwatchReply
-	(*LeaveRequest)(nil),       // 66: teahouse.v1.LeaveRequest
-	(*LeaveReply)(nil),         // 67: teahouse.v1.LeaveReply
-	(*ProfileRequest)(nil),     // 68: teahouse.v1.ProfileRequest
-	(*ProfileReply)(nil),       // 69: teahouse.v1.ProfileReply
-	(*HandsRequest)(nil),       // 70: teahouse.v1.HandsRequest
-	(*HandsReply)(nil),         // 71: teahouse.v1.HandsReply
-	(*HandLine)(nil),           // 72: teahouse.v1.HandLine
-	(*BoardRequest)(nil),       // 73: teahouse.v1.BoardRequest
-	(*BoardReply)(nil),         // 74: teahouse.v1.BoardReply
-	(*BoardLine)(nil),          // 75: teahouse.v1.BoardLine
-	(*HandRequest)(nil),        // 76: teahouse.v1.HandRequest
-	(*HandReply)(nil),          // 77: teahouse.v1.HandReply
-	(*EchoRequest)(nil),        // 78: teahouse.v1.EchoRequest
-	(*EchoReply)(nil),          // 79: teahouse.v1.EchoReply
-	(*Unqueued)(nil),           // 80: teahouse.v1.Unqueued
-	(*Progress)(nil),           // 81: teahouse.v1.Progress
-	(*Watched)(nil),            // 82: teahouse.v1.Watched
-	(*HintsRequest)(nil),       // 83: teahouse.v1.HintsRequest
-	(*TalkRequest)(nil),        // 84: teahouse.v1.TalkRequest
-	(*EnterChatRequest)(nil),   // 85: teahouse.v1.EnterChatRequest
-	(*LeaveChatRequest)(nil),   // 86: teahouse.v1.LeaveChatRequest
-	(*SayRequest)(nil),         // 87: teahouse.v1.SayRequest
-	(*LinesRequest)(nil),       // 88: teahouse.v1.LinesRequest
-	(*SaidRequest)(nil),        // 89: teahouse.v1.SaidRequest
-	(*TalksRequest)(nil),       // 90: teahouse.v1.TalksRequest
-	(*ReadTalkRequest)(nil),    // 91: teahouse.v1.ReadTalkRequest
-	(*BlockRequest)(nil),       // 92: teahouse.v1.BlockRequest
-	(*BlockedRequest)(nil),     // 93: teahouse.v1.BlockedRequest
-	(*ReportLineRequest)(nil),  // 94: teahouse.v1.ReportLineRequest
-	(*FriendsRequest)(nil),     // 95: teahouse.v1.FriendsRequest
-	(*AskFriendRequest)(nil),   // 96: teahouse.v1.AskFriendRequest
-	(*DropFriendRequest)(nil),  // 97: teahouse.v1.DropFriendRequest
-	(*InviteRequest)(nil),      // 98: teahouse.v1.InviteRequest
-	(*PersonRequest)(nil),      // 99: teahouse.v1.PersonRequest
-	(*NewsRequest)(nil),        // 100: teahouse.v1.NewsRequest
-	(*EventsRequest)(nil),      // 101: teahouse.v1.EventsRequest
-	(*AnalyseRequest)(nil),     // 102: teahouse.v1.AnalyseRequest
-	(*AgainRequest)(nil),       // 103: teahouse.v1.AgainRequest
-	(*ShareRequest)(nil),       // 104: teahouse.v1.ShareRequest
-	(*LinksRequest)(nil),       // 105: teahouse.v1.LinksRequest
-	(*UnshareRequest)(nil),     // 106: teahouse.v1.UnshareRequest
-	(*SharedRequest)(nil),      // 107: teahouse.v1.SharedRequest
-	(*UploadRequest)(nil),      // 108: teahouse.v1.UploadRequest
-	(*HideRequest)(nil),        // 109: teahouse.v1.HideRequest
-	(*DailyRequest)(nil),       // 110: teahouse.v1.DailyRequest
-	(*DailyPlayRequest)(nil),   // 111: teahouse.v1.DailyPlayRequest
-	(*LadderRequest)(nil),      // 112: teahouse.v1.LadderRequest
-	(*LadderPlayRequest)(nil),  // 113: teahouse.v1.LadderPlayRequest
-	(*HintsReply)(nil),         // 114: teahouse.v1.HintsReply
-	(*TalkReply)(nil),          // 115: teahouse.v1.TalkReply
-	(*EnterChatReply)(nil),     // 116: teahouse.v1.EnterChatReply
-	(*LeaveChatReply)(nil),     // 117: teahouse.v1.LeaveChatReply
-	(*SayReply)(nil),           // 118: teahouse.v1.SayReply
-	(*LinesReply)(nil),         // 119: teahouse.v1.LinesReply
-	(*SaidReply)(nil),          // 120: teahouse.v1.SaidReply
-	(*TalksReply)(nil),         // 121: teahouse.v1.TalksReply
-	(*ReadTalkReply)(nil),      // 122: teahouse.v1.ReadTalkReply
-	(*BlockReply)(nil),         // 123: teahouse.v1.BlockReply
-	(*BlockedReply)(nil),       // 124: teahouse.v1.BlockedReply
-	(*ReportLineReply)(nil),    // 125: teahouse.v1.ReportLineReply
-	(*FriendsReply)(nil),       // 126: teahouse.v1.FriendsReply
-	(*AskFriendReply)(nil),     // 127: teahouse.v1.AskFriendReply
-	(*DropFriendReply)(nil),    // 128: teahouse.v1.DropFriendReply
-	(*InviteReply)(nil),        // 129: teahouse.v1.InviteReply
-	(*PersonReply)(nil),        // 130: teahouse.v1.PersonReply
-	(*NewsReply)(nil),          // 131: teahouse.v1.NewsReply
-	(*EventsReply)(nil),        // 132: teahouse.v1.EventsReply
-	(*AnalyseReply)(nil),       // 133: teahouse.v1.AnalyseReply
-	(*AgainReply)(nil),         // 134: teahouse.v1.AgainReply
-	(*ShareReply)(nil),         // 135: teahouse.v1.ShareReply
-	(*LinksReply)(nil),         // 136: teahouse.v1.LinksReply
-	(*UnshareReply)(nil),       // 137: teahouse.v1.UnshareReply
-	(*UploadReply)(nil),        // 138: teahouse.v1.UploadReply
-	(*HideReply)(nil),          // 139: teahouse.v1.HideReply
-	(*DailyReply)(nil),         // 140: teahouse.v1.DailyReply
-	(*DailyPlayReply)(nil),     // 141: teahouse.v1.DailyPlayReply
-	(*LadderReply)(nil),        // 142: teahouse.v1.LadderReply
-	(*LadderPlayReply)(nil),    // 143: teahouse.v1.LadderPlayReply
+	(TableAction)(0),           // 0: teahouse.v1.TableAction
+	(AutoPlay)(0),              // 1: teahouse.v1.AutoPlay
+	(*GuestRequest)(nil),       // 2: teahouse.v1.GuestRequest
+	(*ResumeRequest)(nil),      // 3: teahouse.v1.ResumeRequest
+	(*RegisterRequest)(nil),    // 4: teahouse.v1.RegisterRequest
+	(*LoginRequest)(nil),       // 5: teahouse.v1.LoginRequest
+	(*RecoverRequest)(nil),     // 6: teahouse.v1.RecoverRequest
+	(*OidcRequest)(nil),        // 7: teahouse.v1.OidcRequest
+	(*HttpOidc)(nil),           // 8: teahouse.v1.HttpOidc
+	(*AuthorizeRequest)(nil),   // 9: teahouse.v1.AuthorizeRequest
+	(*AuthorizeReply)(nil),     // 10: teahouse.v1.AuthorizeReply
+	(*ExchangeRequest)(nil),    // 11: teahouse.v1.ExchangeRequest
+	(*ExchangeReply)(nil),      // 12: teahouse.v1.ExchangeReply
+	(*OidcProvider)(nil),       // 13: teahouse.v1.OidcProvider
+	(*AuthOptionsRequest)(nil), // 14: teahouse.v1.AuthOptionsRequest
+	(*AuthOptionsReply)(nil),   // 15: teahouse.v1.AuthOptionsReply
+	(*AppRequest)(nil),         // 16: teahouse.v1.AppRequest
+	(*AppReply)(nil),           // 17: teahouse.v1.AppReply
+	(*LoginReply)(nil),         // 18: teahouse.v1.LoginReply
+	(*HttpResume)(nil),         // 19: teahouse.v1.HttpResume
+	(*HttpRegister)(nil),       // 20: teahouse.v1.HttpRegister
+	(*HttpLogin)(nil),          // 21: teahouse.v1.HttpLogin
+	(*SettingsRequest)(nil),    // 22: teahouse.v1.SettingsRequest
+	(*SettingsReply)(nil),      // 23: teahouse.v1.SettingsReply
+	(*Device)(nil),             // 24: teahouse.v1.Device
+	(*RenameRequest)(nil),      // 25: teahouse.v1.RenameRequest
+	(*RenameReply)(nil),        // 26: teahouse.v1.RenameReply
+	(*PasswordRequest)(nil),    // 27: teahouse.v1.PasswordRequest
+	(*PasswordReply)(nil),      // 28: teahouse.v1.PasswordReply
+	(*CodesRequest)(nil),       // 29: teahouse.v1.CodesRequest
+	(*CodesReply)(nil),         // 30: teahouse.v1.CodesReply
+	(*SignOutRequest)(nil),     // 31: teahouse.v1.SignOutRequest
+	(*SignOutReply)(nil),       // 32: teahouse.v1.SignOutReply
+	(*DeleteRequest)(nil),      // 33: teahouse.v1.DeleteRequest
+	(*DeleteReply)(nil),        // 34: teahouse.v1.DeleteReply
+	(*BotsRequest)(nil),        // 35: teahouse.v1.BotsRequest
+	(*BotsReply)(nil),          // 36: teahouse.v1.BotsReply
+	(*Bot)(nil),                // 37: teahouse.v1.Bot
+	(*MakeBotRequest)(nil),     // 38: teahouse.v1.MakeBotRequest
+	(*MakeBotReply)(nil),       // 39: teahouse.v1.MakeBotReply
+	(*DropBotRequest)(nil),     // 40: teahouse.v1.DropBotRequest
+	(*DropBotReply)(nil),       // 41: teahouse.v1.DropBotReply
+	(*LogoutRequest)(nil),      // 42: teahouse.v1.LogoutRequest
+	(*LogoutReply)(nil),        // 43: teahouse.v1.LogoutReply
+	(*JoinRequest)(nil),        // 44: teahouse.v1.JoinRequest
+	(*JoinReply)(nil),          // 45: teahouse.v1.JoinReply
+	(*CancelRequest)(nil),      // 46: teahouse.v1.CancelRequest
+	(*CancelReply)(nil),        // 47: teahouse.v1.CancelReply
+	(*BindingRequest)(nil),     // 48: teahouse.v1.BindingRequest
+	(*BindingReply)(nil),       // 49: teahouse.v1.BindingReply
+	(*ListRequest)(nil),        // 50: teahouse.v1.ListRequest
+	(*ListReply)(nil),          // 51: teahouse.v1.ListReply
+	(*QueueInfo)(nil),          // 52: teahouse.v1.QueueInfo
+	(*ModeInfo)(nil),           // 53: teahouse.v1.ModeInfo
+	(*Forming)(nil),            // 54: teahouse.v1.Forming
+	(*AttachRequest)(nil),      // 55: teahouse.v1.AttachRequest
+	(*AttachReply)(nil),        // 56: teahouse.v1.AttachReply
+	(*DetachRequest)(nil),      // 57: teahouse.v1.DetachRequest
+	(*DetachReply)(nil),        // 58: teahouse.v1.DetachReply
+	(*MoveRequest)(nil),        // 59: teahouse.v1.MoveRequest
+	(*MoveReply)(nil),          // 60: teahouse.v1.MoveReply
+	(*ReportRequest)(nil),      // 61: teahouse.v1.ReportRequest
+	(*ReportReply)(nil),        // 62: teahouse.v1.ReportReply
+	(*WatchRequest)(nil),       // 63: teahouse.v1.WatchRequest
+	(*WatchReply)(nil),         // 64: teahouse.v1.WatchReply
+	(*UnwatchRequest)(nil),     // 65: teahouse.v1.UnwatchRequest
+	(*UnwatchReply)(nil),       // 66: teahouse.v1.UnwatchReply
+	(*LeaveRequest)(nil),       // 67: teahouse.v1.LeaveRequest
+	(*LeaveReply)(nil),         // 68: teahouse.v1.LeaveReply
+	(*ProfileRequest)(nil),     // 69: teahouse.v1.ProfileRequest
+	(*ProfileReply)(nil),       // 70: teahouse.v1.ProfileReply
+	(*HandsRequest)(nil),       // 71: teahouse.v1.HandsRequest
+	(*HandsReply)(nil),         // 72: teahouse.v1.HandsReply
+	(*HandLine)(nil),           // 73: teahouse.v1.HandLine
+	(*BoardRequest)(nil),       // 74: teahouse.v1.BoardRequest
+	(*BoardReply)(nil),         // 75: teahouse.v1.BoardReply
+	(*BoardLine)(nil),          // 76: teahouse.v1.BoardLine
+	(*HandRequest)(nil),        // 77: teahouse.v1.HandRequest
+	(*HandReply)(nil),          // 78: teahouse.v1.HandReply
+	(*EchoRequest)(nil),        // 79: teahouse.v1.EchoRequest
+	(*EchoReply)(nil),          // 80: teahouse.v1.EchoReply
+	(*Unqueued)(nil),           // 81: teahouse.v1.Unqueued
+	(*Progress)(nil),           // 82: teahouse.v1.Progress
+	(*Watched)(nil),            // 83: teahouse.v1.Watched
+	(*Person)(nil),             // 84: teahouse.v1.Person
+	(*HintsRequest)(nil),       // 85: teahouse.v1.HintsRequest
+	(*TalkRequest)(nil),        // 86: teahouse.v1.TalkRequest
+	(*EnterChatRequest)(nil),   // 87: teahouse.v1.EnterChatRequest
+	(*LeaveChatRequest)(nil),   // 88: teahouse.v1.LeaveChatRequest
+	(*SayRequest)(nil),         // 89: teahouse.v1.SayRequest
+	(*LinesRequest)(nil),       // 90: teahouse.v1.LinesRequest
+	(*SaidRequest)(nil),        // 91: teahouse.v1.SaidRequest
+	(*TalksRequest)(nil),       // 92: teahouse.v1.TalksRequest
+	(*ReadTalkRequest)(nil),    // 93: teahouse.v1.ReadTalkRequest
+	(*BlockRequest)(nil),       // 94: teahouse.v1.BlockRequest
+	(*BlockedRequest)(nil),     // 95: teahouse.v1.BlockedRequest
+	(*ReportLineRequest)(nil),  // 96: teahouse.v1.ReportLineRequest
+	(*FriendsRequest)(nil),     // 97: teahouse.v1.FriendsRequest
+	(*AskFriendRequest)(nil),   // 98: teahouse.v1.AskFriendRequest
+	(*DropFriendRequest)(nil),  // 99: teahouse.v1.DropFriendRequest
+	(*InviteRequest)(nil),      // 100: teahouse.v1.InviteRequest
+	(*PersonRequest)(nil),      // 101: teahouse.v1.PersonRequest
+	(*NewsRequest)(nil),        // 102: teahouse.v1.NewsRequest
+	(*EventsRequest)(nil),      // 103: teahouse.v1.EventsRequest
+	(*AnalyseRequest)(nil),     // 104: teahouse.v1.AnalyseRequest
+	(*AgainRequest)(nil),       // 105: teahouse.v1.AgainRequest
+	(*ShareRequest)(nil),       // 106: teahouse.v1.ShareRequest
+	(*LinksRequest)(nil),       // 107: teahouse.v1.LinksRequest
+	(*UnshareRequest)(nil),     // 108: teahouse.v1.UnshareRequest
+	(*SharedRequest)(nil),      // 109: teahouse.v1.SharedRequest
+	(*UploadRequest)(nil),      // 110: teahouse.v1.UploadRequest
+	(*HideRequest)(nil),        // 111: teahouse.v1.HideRequest
+	(*DailyRequest)(nil),       // 112: teahouse.v1.DailyRequest
+	(*DailyPlayRequest)(nil),   // 113: teahouse.v1.DailyPlayRequest
+	(*LadderRequest)(nil),      // 114: teahouse.v1.LadderRequest
+	(*LadderPlayRequest)(nil),  // 115: teahouse.v1.LadderPlayRequest
+	(*HintsReply)(nil),         // 116: teahouse.v1.HintsReply
+	(*TalkReply)(nil),          // 117: teahouse.v1.TalkReply
+	(*EnterChatReply)(nil),     // 118: teahouse.v1.EnterChatReply
+	(*LeaveChatReply)(nil),     // 119: teahouse.v1.LeaveChatReply
+	(*SayReply)(nil),           // 120: teahouse.v1.SayReply
+	(*LinesReply)(nil),         // 121: teahouse.v1.LinesReply
+	(*SaidReply)(nil),          // 122: teahouse.v1.SaidReply
+	(*TalksReply)(nil),         // 123: teahouse.v1.TalksReply
+	(*ReadTalkReply)(nil),      // 124: teahouse.v1.ReadTalkReply
+	(*BlockReply)(nil),         // 125: teahouse.v1.BlockReply
+	(*BlockedReply)(nil),       // 126: teahouse.v1.BlockedReply
+	(*ReportLineReply)(nil),    // 127: teahouse.v1.ReportLineReply
+	(*FriendsReply)(nil),       // 128: teahouse.v1.FriendsReply
+	(*AskFriendReply)(nil),     // 129: teahouse.v1.AskFriendReply
+	(*DropFriendReply)(nil),    // 130: teahouse.v1.DropFriendReply
+	(*InviteReply)(nil),        // 131: teahouse.v1.InviteReply
+	(*PersonReply)(nil),        // 132: teahouse.v1.PersonReply
+	(*NewsReply)(nil),          // 133: teahouse.v1.NewsReply
+	(*EventsReply)(nil),        // 134: teahouse.v1.EventsReply
+	(*AnalyseReply)(nil),       // 135: teahouse.v1.AnalyseReply
+	(*AgainReply)(nil),         // 136: teahouse.v1.AgainReply
+	(*ShareReply)(nil),         // 137: teahouse.v1.ShareReply
+	(*LinksReply)(nil),         // 138: teahouse.v1.LinksReply
+	(*UnshareReply)(nil),       // 139: teahouse.v1.UnshareReply
+	(*UploadReply)(nil),        // 140: teahouse.v1.UploadReply
+	(*HideReply)(nil),          // 141: teahouse.v1.HideReply
+	(*DailyReply)(nil),         // 142: teahouse.v1.DailyReply
+	(*DailyPlayReply)(nil),     // 143: teahouse.v1.DailyPlayReply
+	(*LadderReply)(nil),        // 144: teahouse.v1.LadderReply
+	(*LadderPlayReply)(nil),    // 145: teahouse.v1.LadderPlayReply
 }
 var file_pkg_wire_wirepb_methods_proto_depIdxs = []int32{
-	12,  // 0: teahouse.v1.AuthOptionsReply.providers:type_name -> teahouse.v1.OidcProvider
-	80,  // 1: teahouse.v1.LoginReply.unqueued:type_name -> teahouse.v1.Unqueued
-	23,  // 2: teahouse.v1.SettingsReply.devices:type_name -> teahouse.v1.Device
-	36,  // 3: teahouse.v1.BotsReply.bots:type_name -> teahouse.v1.Bot
-	81,  // 4: teahouse.v1.BindingReply.progress:type_name -> teahouse.v1.Progress
-	80,  // 5: teahouse.v1.BindingReply.unqueued:type_name -> teahouse.v1.Unqueued
-	51,  // 6: teahouse.v1.ListReply.queues:type_name -> teahouse.v1.QueueInfo
-	51,  // 7: teahouse.v1.ListReply.correspondence:type_name -> teahouse.v1.QueueInfo
-	52,  // 8: teahouse.v1.QueueInfo.modes:type_name -> teahouse.v1.ModeInfo
-	53,  // 9: teahouse.v1.ModeInfo.forming:type_name -> teahouse.v1.Forming
-	0,   // 10: teahouse.v1.MoveRequest.auto_play:type_name -> teahouse.v1.AutoPlay
-	82,  // 11: teahouse.v1.WatchReply.watched:type_name -> teahouse.v1.Watched
-	72,  // 12: teahouse.v1.HandsReply.hands:type_name -> teahouse.v1.HandLine
-	75,  // 13: teahouse.v1.BoardReply.lines:type_name -> teahouse.v1.BoardLine
-	75,  // 14: teahouse.v1.BoardReply.own:type_name -> teahouse.v1.BoardLine
-	1,   // 15: teahouse.v1.Auth.Guest:input_type -> teahouse.v1.GuestRequest
-	2,   // 16: teahouse.v1.Auth.Resume:input_type -> teahouse.v1.ResumeRequest
-	2,   // 17: teahouse.v1.Auth.Return:input_type -> teahouse.v1.ResumeRequest
-	3,   // 18: teahouse.v1.Auth.Register:input_type -> teahouse.v1.RegisterRequest
-	4,   // 19: teahouse.v1.Auth.Login:input_type -> teahouse.v1.LoginRequest
-	5,   // 20: teahouse.v1.Auth.Recover:input_type -> teahouse.v1.RecoverRequest
-	6,   // 21: teahouse.v1.Auth.Oidc:input_type -> teahouse.v1.OidcRequest
-	8,   // 22: teahouse.v1.Auth.Authorize:input_type -> teahouse.v1.AuthorizeRequest
-	10,  // 23: teahouse.v1.Auth.Exchange:input_type -> teahouse.v1.ExchangeRequest
-	13,  // 24: teahouse.v1.Auth.Options:input_type -> teahouse.v1.AuthOptionsRequest
-	41,  // 25: teahouse.v1.Auth.Logout:input_type -> teahouse.v1.LogoutRequest
-	43,  // 26: teahouse.v1.Queue.Join:input_type -> teahouse.v1.JoinRequest
-	45,  // 27: teahouse.v1.Queue.Cancel:input_type -> teahouse.v1.CancelRequest
-	47,  // 28: teahouse.v1.Queue.Binding:input_type -> teahouse.v1.BindingRequest
-	49,  // 29: teahouse.v1.Queue.List:input_type -> teahouse.v1.ListRequest
-	54,  // 30: teahouse.v1.Table.Attach:input_type -> teahouse.v1.AttachRequest
-	56,  // 31: teahouse.v1.Table.Detach:input_type -> teahouse.v1.DetachRequest
-	58,  // 32: teahouse.v1.Table.Move:input_type -> teahouse.v1.MoveRequest
-	83,  // 33: teahouse.v1.Table.Hints:input_type -> teahouse.v1.HintsRequest
-	60,  // 34: teahouse.v1.Table.Report:input_type -> teahouse.v1.ReportRequest
-	84,  // 35: teahouse.v1.Table.Talk:input_type -> teahouse.v1.TalkRequest
-	62,  // 36: teahouse.v1.Table.Watch:input_type -> teahouse.v1.WatchRequest
-	84,  // 37: teahouse.v1.Table.Cheer:input_type -> teahouse.v1.TalkRequest
-	64,  // 38: teahouse.v1.Table.Unwatch:input_type -> teahouse.v1.UnwatchRequest
-	66,  // 39: teahouse.v1.Table.Leave:input_type -> teahouse.v1.LeaveRequest
-	68,  // 40: teahouse.v1.Account.Profile:input_type -> teahouse.v1.ProfileRequest
-	70,  // 41: teahouse.v1.Account.Hands:input_type -> teahouse.v1.HandsRequest
-	73,  // 42: teahouse.v1.Board.Show:input_type -> teahouse.v1.BoardRequest
-	85,  // 43: teahouse.v1.Chat.Enter:input_type -> teahouse.v1.EnterChatRequest
-	86,  // 44: teahouse.v1.Chat.Leave:input_type -> teahouse.v1.LeaveChatRequest
-	87,  // 45: teahouse.v1.Chat.Say:input_type -> teahouse.v1.SayRequest
-	88,  // 46: teahouse.v1.Chat.Lines:input_type -> teahouse.v1.LinesRequest
-	89,  // 47: teahouse.v1.Chat.Said:input_type -> teahouse.v1.SaidRequest
-	90,  // 48: teahouse.v1.Chat.Talks:input_type -> teahouse.v1.TalksRequest
-	91,  // 49: teahouse.v1.Chat.Read:input_type -> teahouse.v1.ReadTalkRequest
-	92,  // 50: teahouse.v1.Chat.Block:input_type -> teahouse.v1.BlockRequest
-	93,  // 51: teahouse.v1.Chat.Blocked:input_type -> teahouse.v1.BlockedRequest
-	94,  // 52: teahouse.v1.Chat.Report:input_type -> teahouse.v1.ReportLineRequest
-	95,  // 53: teahouse.v1.People.Friends:input_type -> teahouse.v1.FriendsRequest
-	96,  // 54: teahouse.v1.People.Ask:input_type -> teahouse.v1.AskFriendRequest
-	97,  // 55: teahouse.v1.People.Drop:input_type -> teahouse.v1.DropFriendRequest
-	98,  // 56: teahouse.v1.People.Invite:input_type -> teahouse.v1.InviteRequest
-	99,  // 57: teahouse.v1.People.Person:input_type -> teahouse.v1.PersonRequest
-	100, // 58: teahouse.v1.People.News:input_type -> teahouse.v1.NewsRequest
-	21,  // 59: teahouse.v1.Settings.Read:input_type -> teahouse.v1.SettingsRequest
-	24,  // 60: teahouse.v1.Settings.Rename:input_type -> teahouse.v1.RenameRequest
-	26,  // 61: teahouse.v1.Settings.Password:input_type -> teahouse.v1.PasswordRequest
-	28,  // 62: teahouse.v1.Settings.Codes:input_type -> teahouse.v1.CodesRequest
-	30,  // 63: teahouse.v1.Settings.SignOut:input_type -> teahouse.v1.SignOutRequest
-	32,  // 64: teahouse.v1.Settings.Delete:input_type -> teahouse.v1.DeleteRequest
-	34,  // 65: teahouse.v1.Bots.List:input_type -> teahouse.v1.BotsRequest
-	37,  // 66: teahouse.v1.Bots.Make:input_type -> teahouse.v1.MakeBotRequest
-	39,  // 67: teahouse.v1.Bots.Drop:input_type -> teahouse.v1.DropBotRequest
-	76,  // 68: teahouse.v1.Archive.Hand:input_type -> teahouse.v1.HandRequest
-	101, // 69: teahouse.v1.Archive.Events:input_type -> teahouse.v1.EventsRequest
-	102, // 70: teahouse.v1.Archive.Analyse:input_type -> teahouse.v1.AnalyseRequest
-	103, // 71: teahouse.v1.Archive.Again:input_type -> teahouse.v1.AgainRequest
-	104, // 72: teahouse.v1.Archive.Share:input_type -> teahouse.v1.ShareRequest
-	105, // 73: teahouse.v1.Archive.Links:input_type -> teahouse.v1.LinksRequest
-	106, // 74: teahouse.v1.Archive.Unshare:input_type -> teahouse.v1.UnshareRequest
-	107, // 75: teahouse.v1.Archive.Shared:input_type -> teahouse.v1.SharedRequest
-	108, // 76: teahouse.v1.Archive.Upload:input_type -> teahouse.v1.UploadRequest
-	109, // 77: teahouse.v1.Archive.Hide:input_type -> teahouse.v1.HideRequest
-	110, // 78: teahouse.v1.Daily.Get:input_type -> teahouse.v1.DailyRequest
-	111, // 79: teahouse.v1.Daily.Play:input_type -> teahouse.v1.DailyPlayRequest
-	112, // 80: teahouse.v1.Ladder.Show:input_type -> teahouse.v1.LadderRequest
-	113, // 81: teahouse.v1.Ladder.Play:input_type -> teahouse.v1.LadderPlayRequest
-	15,  // 82: teahouse.v1.App.Call:input_type -> teahouse.v1.AppRequest
-	78,  // 83: teahouse.v1.Bench.Echo:input_type -> teahouse.v1.EchoRequest
-	17,  // 84: teahouse.v1.Auth.Guest:output_type -> teahouse.v1.LoginReply
-	17,  // 85: teahouse.v1.Auth.Resume:output_type -> teahouse.v1.LoginReply
-	17,  // 86: teahouse.v1.Auth.Return:output_type -> teahouse.v1.LoginReply
-	17,  // 87: teahouse.v1.Auth.Register:output_type -> teahouse.v1.LoginReply
-	17,  // 88: teahouse.v1.Auth.Login:output_type -> teahouse.v1.LoginReply
-	17,  // 89: teahouse.v1.Auth.Recover:output_type -> teahouse.v1.LoginReply
-	17,  // 90: teahouse.v1.Auth.Oidc:output_type -> teahouse.v1.LoginReply
-	9,   // 91: teahouse.v1.Auth.Authorize:output_type -> teahouse.v1.AuthorizeReply
-	11,  // 92: teahouse.v1.Auth.Exchange:output_type -> teahouse.v1.ExchangeReply
-	14,  // 93: teahouse.v1.Auth.Options:output_type -> teahouse.v1.AuthOptionsReply
-	42,  // 94: teahouse.v1.Auth.Logout:output_type -> teahouse.v1.LogoutReply
-	44,  // 95: teahouse.v1.Queue.Join:output_type -> teahouse.v1.JoinReply
-	46,  // 96: teahouse.v1.Queue.Cancel:output_type -> teahouse.v1.CancelReply
-	48,  // 97: teahouse.v1.Queue.Binding:output_type -> teahouse.v1.BindingReply
-	50,  // 98: teahouse.v1.Queue.List:output_type -> teahouse.v1.ListReply
-	55,  // 99: teahouse.v1.Table.Attach:output_type -> teahouse.v1.AttachReply
-	57,  // 100: teahouse.v1.Table.Detach:output_type -> teahouse.v1.DetachReply
-	59,  // 101: teahouse.v1.Table.Move:output_type -> teahouse.v1.MoveReply
-	114, // 102: teahouse.v1.Table.Hints:output_type -> teahouse.v1.HintsReply
-	61,  // 103: teahouse.v1.Table.Report:output_type -> teahouse.v1.ReportReply
-	115, // 104: teahouse.v1.Table.Talk:output_type -> teahouse.v1.TalkReply
-	63,  // 105: teahouse.v1.Table.Watch:output_type -> teahouse.v1.WatchReply
-	115, // 106: teahouse.v1.Table.Cheer:output_type -> teahouse.v1.TalkReply
-	65,  // 107: teahouse.v1.Table.Unwatch:output_type -> teahouse.v1.UnwatchReply
-	67,  // 108: teahouse.v1.Table.Leave:output_type -> teahouse.v1.LeaveReply
-	69,  // 109: teahouse.v1.Account.Profile:output_type -> teahouse.v1.ProfileReply
-	71,  // 110: teahouse.v1.Account.Hands:output_type -> teahouse.v1.HandsReply
-	74,  // 111: teahouse.v1.Board.Show:output_type -> teahouse.v1.BoardReply
-	116, // 112: teahouse.v1.Chat.Enter:output_type -> teahouse.v1.EnterChatReply
-	117, // 113: teahouse.v1.Chat.Leave:output_type -> teahouse.v1.LeaveChatReply
-	118, // 114: teahouse.v1.Chat.Say:output_type -> teahouse.v1.SayReply
-	119, // 115: teahouse.v1.Chat.Lines:output_type -> teahouse.v1.LinesReply
-	120, // 116: teahouse.v1.Chat.Said:output_type -> teahouse.v1.SaidReply
-	121, // 117: teahouse.v1.Chat.Talks:output_type -> teahouse.v1.TalksReply
-	122, // 118: teahouse.v1.Chat.Read:output_type -> teahouse.v1.ReadTalkReply
-	123, // 119: teahouse.v1.Chat.Block:output_type -> teahouse.v1.BlockReply
-	124, // 120: teahouse.v1.Chat.Blocked:output_type -> teahouse.v1.BlockedReply
-	125, // 121: teahouse.v1.Chat.Report:output_type -> teahouse.v1.ReportLineReply
-	126, // 122: teahouse.v1.People.Friends:output_type -> teahouse.v1.FriendsReply
-	127, // 123: teahouse.v1.People.Ask:output_type -> teahouse.v1.AskFriendReply
-	128, // 124: teahouse.v1.People.Drop:output_type -> teahouse.v1.DropFriendReply
-	129, // 125: teahouse.v1.People.Invite:output_type -> teahouse.v1.InviteReply
-	130, // 126: teahouse.v1.People.Person:output_type -> teahouse.v1.PersonReply
-	131, // 127: teahouse.v1.People.News:output_type -> teahouse.v1.NewsReply
-	22,  // 128: teahouse.v1.Settings.Read:output_type -> teahouse.v1.SettingsReply
-	25,  // 129: teahouse.v1.Settings.Rename:output_type -> teahouse.v1.RenameReply
-	27,  // 130: teahouse.v1.Settings.Password:output_type -> teahouse.v1.PasswordReply
-	29,  // 131: teahouse.v1.Settings.Codes:output_type -> teahouse.v1.CodesReply
-	31,  // 132: teahouse.v1.Settings.SignOut:output_type -> teahouse.v1.SignOutReply
-	33,  // 133: teahouse.v1.Settings.Delete:output_type -> teahouse.v1.DeleteReply
-	35,  // 134: teahouse.v1.Bots.List:output_type -> teahouse.v1.BotsReply
-	38,  // 135: teahouse.v1.Bots.Make:output_type -> teahouse.v1.MakeBotReply
-	40,  // 136: teahouse.v1.Bots.Drop:output_type -> teahouse.v1.DropBotReply
-	77,  // 137: teahouse.v1.Archive.Hand:output_type -> teahouse.v1.HandReply
-	132, // 138: teahouse.v1.Archive.Events:output_type -> teahouse.v1.EventsReply
-	133, // 139: teahouse.v1.Archive.Analyse:output_type -> teahouse.v1.AnalyseReply
-	134, // 140: teahouse.v1.Archive.Again:output_type -> teahouse.v1.AgainReply
-	135, // 141: teahouse.v1.Archive.Share:output_type -> teahouse.v1.ShareReply
-	136, // 142: teahouse.v1.Archive.Links:output_type -> teahouse.v1.LinksReply
-	137, // 143: teahouse.v1.Archive.Unshare:output_type -> teahouse.v1.UnshareReply
-	132, // 144: teahouse.v1.Archive.Shared:output_type -> teahouse.v1.EventsReply
-	138, // 145: teahouse.v1.Archive.Upload:output_type -> teahouse.v1.UploadReply
-	139, // 146: teahouse.v1.Archive.Hide:output_type -> teahouse.v1.HideReply
-	140, // 147: teahouse.v1.Daily.Get:output_type -> teahouse.v1.DailyReply
-	141, // 148: teahouse.v1.Daily.Play:output_type -> teahouse.v1.DailyPlayReply
-	142, // 149: teahouse.v1.Ladder.Show:output_type -> teahouse.v1.LadderReply
-	143, // 150: teahouse.v1.Ladder.Play:output_type -> teahouse.v1.LadderPlayReply
-	16,  // 151: teahouse.v1.App.Call:output_type -> teahouse.v1.AppReply
-	79,  // 152: teahouse.v1.Bench.Echo:output_type -> teahouse.v1.EchoReply
-	84,  // [84:153] is the sub-list for method output_type
-	15,  // [15:84] is the sub-list for method input_type
-	15,  // [15:15] is the sub-list for extension type_name
-	15,  // [15:15] is the sub-list for extension extendee
-	0,   // [0:15] is the sub-list for field type_name
+	13,  // 0: teahouse.v1.AuthOptionsReply.providers:type_name -> teahouse.v1.OidcProvider
+	81,  // 1: teahouse.v1.LoginReply.unqueued:type_name -> teahouse.v1.Unqueued
+	24,  // 2: teahouse.v1.SettingsReply.devices:type_name -> teahouse.v1.Device
+	37,  // 3: teahouse.v1.BotsReply.bots:type_name -> teahouse.v1.Bot
+	82,  // 4: teahouse.v1.BindingReply.progress:type_name -> teahouse.v1.Progress
+	81,  // 5: teahouse.v1.BindingReply.unqueued:type_name -> teahouse.v1.Unqueued
+	52,  // 6: teahouse.v1.ListReply.queues:type_name -> teahouse.v1.QueueInfo
+	52,  // 7: teahouse.v1.ListReply.correspondence:type_name -> teahouse.v1.QueueInfo
+	53,  // 8: teahouse.v1.QueueInfo.modes:type_name -> teahouse.v1.ModeInfo
+	54,  // 9: teahouse.v1.ModeInfo.forming:type_name -> teahouse.v1.Forming
+	1,   // 10: teahouse.v1.MoveRequest.auto_play:type_name -> teahouse.v1.AutoPlay
+	0,   // 11: teahouse.v1.MoveRequest.action:type_name -> teahouse.v1.TableAction
+	83,  // 12: teahouse.v1.WatchReply.watched:type_name -> teahouse.v1.Watched
+	73,  // 13: teahouse.v1.HandsReply.hands:type_name -> teahouse.v1.HandLine
+	84,  // 14: teahouse.v1.HandLine.opponents:type_name -> teahouse.v1.Person
+	76,  // 15: teahouse.v1.BoardReply.lines:type_name -> teahouse.v1.BoardLine
+	76,  // 16: teahouse.v1.BoardReply.own:type_name -> teahouse.v1.BoardLine
+	2,   // 17: teahouse.v1.Auth.Guest:input_type -> teahouse.v1.GuestRequest
+	3,   // 18: teahouse.v1.Auth.Resume:input_type -> teahouse.v1.ResumeRequest
+	3,   // 19: teahouse.v1.Auth.Return:input_type -> teahouse.v1.ResumeRequest
+	4,   // 20: teahouse.v1.Auth.Register:input_type -> teahouse.v1.RegisterRequest
+	5,   // 21: teahouse.v1.Auth.Login:input_type -> teahouse.v1.LoginRequest
+	6,   // 22: teahouse.v1.Auth.Recover:input_type -> teahouse.v1.RecoverRequest
+	7,   // 23: teahouse.v1.Auth.Oidc:input_type -> teahouse.v1.OidcRequest
+	9,   // 24: teahouse.v1.Auth.Authorize:input_type -> teahouse.v1.AuthorizeRequest
+	11,  // 25: teahouse.v1.Auth.Exchange:input_type -> teahouse.v1.ExchangeRequest
+	14,  // 26: teahouse.v1.Auth.Options:input_type -> teahouse.v1.AuthOptionsRequest
+	42,  // 27: teahouse.v1.Auth.Logout:input_type -> teahouse.v1.LogoutRequest
+	44,  // 28: teahouse.v1.Queue.Join:input_type -> teahouse.v1.JoinRequest
+	46,  // 29: teahouse.v1.Queue.Cancel:input_type -> teahouse.v1.CancelRequest
+	48,  // 30: teahouse.v1.Queue.Binding:input_type -> teahouse.v1.BindingRequest
+	50,  // 31: teahouse.v1.Queue.List:input_type -> teahouse.v1.ListRequest
+	55,  // 32: teahouse.v1.Table.Attach:input_type -> teahouse.v1.AttachRequest
+	57,  // 33: teahouse.v1.Table.Detach:input_type -> teahouse.v1.DetachRequest
+	59,  // 34: teahouse.v1.Table.Move:input_type -> teahouse.v1.MoveRequest
+	85,  // 35: teahouse.v1.Table.Hints:input_type -> teahouse.v1.HintsRequest
+	61,  // 36: teahouse.v1.Table.Report:input_type -> teahouse.v1.ReportRequest
+	86,  // 37: teahouse.v1.Table.Talk:input_type -> teahouse.v1.TalkRequest
+	63,  // 38: teahouse.v1.Table.Watch:input_type -> teahouse.v1.WatchRequest
+	86,  // 39: teahouse.v1.Table.Cheer:input_type -> teahouse.v1.TalkRequest
+	65,  // 40: teahouse.v1.Table.Unwatch:input_type -> teahouse.v1.UnwatchRequest
+	67,  // 41: teahouse.v1.Table.Leave:input_type -> teahouse.v1.LeaveRequest
+	69,  // 42: teahouse.v1.Account.Profile:input_type -> teahouse.v1.ProfileRequest
+	71,  // 43: teahouse.v1.Account.Hands:input_type -> teahouse.v1.HandsRequest
+	74,  // 44: teahouse.v1.Board.Show:input_type -> teahouse.v1.BoardRequest
+	87,  // 45: teahouse.v1.Chat.Enter:input_type -> teahouse.v1.EnterChatRequest
+	88,  // 46: teahouse.v1.Chat.Leave:input_type -> teahouse.v1.LeaveChatRequest
+	89,  // 47: teahouse.v1.Chat.Say:input_type -> teahouse.v1.SayRequest
+	90,  // 48: teahouse.v1.Chat.Lines:input_type -> teahouse.v1.LinesRequest
+	91,  // 49: teahouse.v1.Chat.Said:input_type -> teahouse.v1.SaidRequest
+	92,  // 50: teahouse.v1.Chat.Talks:input_type -> teahouse.v1.TalksRequest
+	93,  // 51: teahouse.v1.Chat.Read:input_type -> teahouse.v1.ReadTalkRequest
+	94,  // 52: teahouse.v1.Chat.Block:input_type -> teahouse.v1.BlockRequest
+	95,  // 53: teahouse.v1.Chat.Blocked:input_type -> teahouse.v1.BlockedRequest
+	96,  // 54: teahouse.v1.Chat.Report:input_type -> teahouse.v1.ReportLineRequest
+	97,  // 55: teahouse.v1.People.Friends:input_type -> teahouse.v1.FriendsRequest
+	98,  // 56: teahouse.v1.People.Ask:input_type -> teahouse.v1.AskFriendRequest
+	99,  // 57: teahouse.v1.People.Drop:input_type -> teahouse.v1.DropFriendRequest
+	100, // 58: teahouse.v1.People.Invite:input_type -> teahouse.v1.InviteRequest
+	101, // 59: teahouse.v1.People.Person:input_type -> teahouse.v1.PersonRequest
+	102, // 60: teahouse.v1.People.News:input_type -> teahouse.v1.NewsRequest
+	22,  // 61: teahouse.v1.Settings.Read:input_type -> teahouse.v1.SettingsRequest
+	25,  // 62: teahouse.v1.Settings.Rename:input_type -> teahouse.v1.RenameRequest
+	27,  // 63: teahouse.v1.Settings.Password:input_type -> teahouse.v1.PasswordRequest
+	29,  // 64: teahouse.v1.Settings.Codes:input_type -> teahouse.v1.CodesRequest
+	31,  // 65: teahouse.v1.Settings.SignOut:input_type -> teahouse.v1.SignOutRequest
+	33,  // 66: teahouse.v1.Settings.Delete:input_type -> teahouse.v1.DeleteRequest
+	35,  // 67: teahouse.v1.Bots.List:input_type -> teahouse.v1.BotsRequest
+	38,  // 68: teahouse.v1.Bots.Make:input_type -> teahouse.v1.MakeBotRequest
+	40,  // 69: teahouse.v1.Bots.Drop:input_type -> teahouse.v1.DropBotRequest
+	77,  // 70: teahouse.v1.Archive.Hand:input_type -> teahouse.v1.HandRequest
+	103, // 71: teahouse.v1.Archive.Events:input_type -> teahouse.v1.EventsRequest
+	104, // 72: teahouse.v1.Archive.Analyse:input_type -> teahouse.v1.AnalyseRequest
+	105, // 73: teahouse.v1.Archive.Again:input_type -> teahouse.v1.AgainRequest
+	106, // 74: teahouse.v1.Archive.Share:input_type -> teahouse.v1.ShareRequest
+	107, // 75: teahouse.v1.Archive.Links:input_type -> teahouse.v1.LinksRequest
+	108, // 76: teahouse.v1.Archive.Unshare:input_type -> teahouse.v1.UnshareRequest
+	109, // 77: teahouse.v1.Archive.Shared:input_type -> teahouse.v1.SharedRequest
+	110, // 78: teahouse.v1.Archive.Upload:input_type -> teahouse.v1.UploadRequest
+	111, // 79: teahouse.v1.Archive.Hide:input_type -> teahouse.v1.HideRequest
+	112, // 80: teahouse.v1.Daily.Get:input_type -> teahouse.v1.DailyRequest
+	113, // 81: teahouse.v1.Daily.Play:input_type -> teahouse.v1.DailyPlayRequest
+	114, // 82: teahouse.v1.Ladder.Show:input_type -> teahouse.v1.LadderRequest
+	115, // 83: teahouse.v1.Ladder.Play:input_type -> teahouse.v1.LadderPlayRequest
+	16,  // 84: teahouse.v1.App.Call:input_type -> teahouse.v1.AppRequest
+	79,  // 85: teahouse.v1.Bench.Echo:input_type -> teahouse.v1.EchoRequest
+	18,  // 86: teahouse.v1.Auth.Guest:output_type -> teahouse.v1.LoginReply
+	18,  // 87: teahouse.v1.Auth.Resume:output_type -> teahouse.v1.LoginReply
+	18,  // 88: teahouse.v1.Auth.Return:output_type -> teahouse.v1.LoginReply
+	18,  // 89: teahouse.v1.Auth.Register:output_type -> teahouse.v1.LoginReply
+	18,  // 90: teahouse.v1.Auth.Login:output_type -> teahouse.v1.LoginReply
+	18,  // 91: teahouse.v1.Auth.Recover:output_type -> teahouse.v1.LoginReply
+	18,  // 92: teahouse.v1.Auth.Oidc:output_type -> teahouse.v1.LoginReply
+	10,  // 93: teahouse.v1.Auth.Authorize:output_type -> teahouse.v1.AuthorizeReply
+	12,  // 94: teahouse.v1.Auth.Exchange:output_type -> teahouse.v1.ExchangeReply
+	15,  // 95: teahouse.v1.Auth.Options:output_type -> teahouse.v1.AuthOptionsReply
+	43,  // 96: teahouse.v1.Auth.Logout:output_type -> teahouse.v1.LogoutReply
+	45,  // 97: teahouse.v1.Queue.Join:output_type -> teahouse.v1.JoinReply
+	47,  // 98: teahouse.v1.Queue.Cancel:output_type -> teahouse.v1.CancelReply
+	49,  // 99: teahouse.v1.Queue.Binding:output_type -> teahouse.v1.BindingReply
+	51,  // 100: teahouse.v1.Queue.List:output_type -> teahouse.v1.ListReply
+	56,  // 101: teahouse.v1.Table.Attach:output_type -> teahouse.v1.AttachReply
+	58,  // 102: teahouse.v1.Table.Detach:output_type -> teahouse.v1.DetachReply
+	60,  // 103: teahouse.v1.Table.Move:output_type -> teahouse.v1.MoveReply
+	116, // 104: teahouse.v1.Table.Hints:output_type -> teahouse.v1.HintsReply
+	62,  // 105: teahouse.v1.Table.Report:output_type -> teahouse.v1.ReportReply
+	117, // 106: teahouse.v1.Table.Talk:output_type -> teahouse.v1.TalkReply
+	64,  // 107: teahouse.v1.Table.Watch:output_type -> teahouse.v1.WatchReply
+	117, // 108: teahouse.v1.Table.Cheer:output_type -> teahouse.v1.TalkReply
+	66,  // 109: teahouse.v1.Table.Unwatch:output_type -> teahouse.v1.UnwatchReply
+	68,  // 110: teahouse.v1.Table.Leave:output_type -> teahouse.v1.LeaveReply
+	70,  // 111: teahouse.v1.Account.Profile:output_type -> teahouse.v1.ProfileReply
+	72,  // 112: teahouse.v1.Account.Hands:output_type -> teahouse.v1.HandsReply
+	75,  // 113: teahouse.v1.Board.Show:output_type -> teahouse.v1.BoardReply
+	118, // 114: teahouse.v1.Chat.Enter:output_type -> teahouse.v1.EnterChatReply
+	119, // 115: teahouse.v1.Chat.Leave:output_type -> teahouse.v1.LeaveChatReply
+	120, // 116: teahouse.v1.Chat.Say:output_type -> teahouse.v1.SayReply
+	121, // 117: teahouse.v1.Chat.Lines:output_type -> teahouse.v1.LinesReply
+	122, // 118: teahouse.v1.Chat.Said:output_type -> teahouse.v1.SaidReply
+	123, // 119: teahouse.v1.Chat.Talks:output_type -> teahouse.v1.TalksReply
+	124, // 120: teahouse.v1.Chat.Read:output_type -> teahouse.v1.ReadTalkReply
+	125, // 121: teahouse.v1.Chat.Block:output_type -> teahouse.v1.BlockReply
+	126, // 122: teahouse.v1.Chat.Blocked:output_type -> teahouse.v1.BlockedReply
+	127, // 123: teahouse.v1.Chat.Report:output_type -> teahouse.v1.ReportLineReply
+	128, // 124: teahouse.v1.People.Friends:output_type -> teahouse.v1.FriendsReply
+	129, // 125: teahouse.v1.People.Ask:output_type -> teahouse.v1.AskFriendReply
+	130, // 126: teahouse.v1.People.Drop:output_type -> teahouse.v1.DropFriendReply
+	131, // 127: teahouse.v1.People.Invite:output_type -> teahouse.v1.InviteReply
+	132, // 128: teahouse.v1.People.Person:output_type -> teahouse.v1.PersonReply
+	133, // 129: teahouse.v1.People.News:output_type -> teahouse.v1.NewsReply
+	23,  // 130: teahouse.v1.Settings.Read:output_type -> teahouse.v1.SettingsReply
+	26,  // 131: teahouse.v1.Settings.Rename:output_type -> teahouse.v1.RenameReply
+	28,  // 132: teahouse.v1.Settings.Password:output_type -> teahouse.v1.PasswordReply
+	30,  // 133: teahouse.v1.Settings.Codes:output_type -> teahouse.v1.CodesReply
+	32,  // 134: teahouse.v1.Settings.SignOut:output_type -> teahouse.v1.SignOutReply
+	34,  // 135: teahouse.v1.Settings.Delete:output_type -> teahouse.v1.DeleteReply
+	36,  // 136: teahouse.v1.Bots.List:output_type -> teahouse.v1.BotsReply
+	39,  // 137: teahouse.v1.Bots.Make:output_type -> teahouse.v1.MakeBotReply
+	41,  // 138: teahouse.v1.Bots.Drop:output_type -> teahouse.v1.DropBotReply
+	78,  // 139: teahouse.v1.Archive.Hand:output_type -> teahouse.v1.HandReply
+	134, // 140: teahouse.v1.Archive.Events:output_type -> teahouse.v1.EventsReply
+	135, // 141: teahouse.v1.Archive.Analyse:output_type -> teahouse.v1.AnalyseReply
+	136, // 142: teahouse.v1.Archive.Again:output_type -> teahouse.v1.AgainReply
+	137, // 143: teahouse.v1.Archive.Share:output_type -> teahouse.v1.ShareReply
+	138, // 144: teahouse.v1.Archive.Links:output_type -> teahouse.v1.LinksReply
+	139, // 145: teahouse.v1.Archive.Unshare:output_type -> teahouse.v1.UnshareReply
+	134, // 146: teahouse.v1.Archive.Shared:output_type -> teahouse.v1.EventsReply
+	140, // 147: teahouse.v1.Archive.Upload:output_type -> teahouse.v1.UploadReply
+	141, // 148: teahouse.v1.Archive.Hide:output_type -> teahouse.v1.HideReply
+	142, // 149: teahouse.v1.Daily.Get:output_type -> teahouse.v1.DailyReply
+	143, // 150: teahouse.v1.Daily.Play:output_type -> teahouse.v1.DailyPlayReply
+	144, // 151: teahouse.v1.Ladder.Show:output_type -> teahouse.v1.LadderReply
+	145, // 152: teahouse.v1.Ladder.Play:output_type -> teahouse.v1.LadderPlayReply
+	17,  // 153: teahouse.v1.App.Call:output_type -> teahouse.v1.AppReply
+	80,  // 154: teahouse.v1.Bench.Echo:output_type -> teahouse.v1.EchoReply
+	86,  // [86:155] is the sub-list for method output_type
+	17,  // [17:86] is the sub-list for method input_type
+	17,  // [17:17] is the sub-list for extension type_name
+	17,  // [17:17] is the sub-list for extension extendee
+	0,   // [0:17] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_methods_proto_init() }
@@ -5429,17 +5601,19 @@ func file_pkg_wire_wirepb_methods_proto_init() {
 	file_pkg_wire_wirepb_envelope_proto_init()
 	file_pkg_wire_wirepb_hints_proto_init()
 	file_pkg_wire_wirepb_ladder_proto_init()
+	file_pkg_wire_wirepb_people_proto_init()
 	file_pkg_wire_wirepb_replay_proto_init()
 	file_pkg_wire_wirepb_social_proto_init()
 	file_pkg_wire_wirepb_table_proto_init()
 	file_pkg_wire_wirepb_methods_proto_msgTypes[19].OneofWrappers = []any{}
+	file_pkg_wire_wirepb_methods_proto_msgTypes[71].OneofWrappers = []any{}
 	file_pkg_wire_wirepb_methods_proto_msgTypes[75].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_wire_wirepb_methods_proto_rawDesc), len(file_pkg_wire_wirepb_methods_proto_rawDesc)),
-			NumEnums:      1,
+			NumEnums:      2,
 			NumMessages:   79,
 			NumExtensions: 0,
 			NumServices:   14,

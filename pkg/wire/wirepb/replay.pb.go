@@ -27,8 +27,9 @@ type EventsRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
 	Hand          uint32                 `protobuf:"varint,2,opt,name=hand,proto3" json:"hand,omitempty"`
-	From          uint32                 `protobuf:"varint,3,opt,name=from,proto3" json:"from,omitempty"`           // index of the first event to return, from 0
-	Deltas        *uint32                `protobuf:"varint,4,opt,name=deltas,proto3,oneof" json:"deltas,omitempty"` // 1 = allow SeatsTold.delta; it must be the same for all pages of a hand
+	From          uint32                 `protobuf:"varint,3,opt,name=from,proto3" json:"from,omitempty"`                      // index of the first event to return, from 0
+	Deltas        *uint32                `protobuf:"varint,4,opt,name=deltas,proto3,oneof" json:"deltas,omitempty"`            // 1 = allow SeatsTold.delta; it must be the same for all pages of a hand
+	OwnSeat       bool                   `protobuf:"varint,5,opt,name=own_seat,json=ownSeat,proto3" json:"own_seat,omitempty"` // while the round runs: return only the caller's events, instead of NOT_OVER
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -89,6 +90,13 @@ func (x *EventsRequest) GetDeltas() uint32 {
 		return *x.Deltas
 	}
 	return 0
+}
+
+func (x *EventsRequest) GetOwnSeat() bool {
+	if x != nil {
+		return x.OwnSeat
+	}
+	return false
 }
 
 type EventsReply struct {
@@ -162,6 +170,7 @@ type HandInfo struct {
 	Totals        []int64                `protobuf:"varint,6,rep,packed,name=totals,proto3" json:"totals,omitempty"` // round totals, including this hand
 	Summary       []byte                 `protobuf:"bytes,7,opt,name=summary,proto3" json:"summary,omitempty"`       // as HandEnded.game
 	Seat          uint32                 `protobuf:"varint,8,opt,name=seat,proto3" json:"seat,omitempty"`            // 1 + the caller's seat; 0 = none
+	Partial       bool                   `protobuf:"varint,9,opt,name=partial,proto3" json:"partial,omitempty"`      // see EventsRequest.own_seat
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -250,6 +259,13 @@ func (x *HandInfo) GetSeat() uint32 {
 		return x.Seat
 	}
 	return 0
+}
+
+func (x *HandInfo) GetPartial() bool {
+	if x != nil {
+		return x.Partial
+	}
+	return false
 }
 
 // HandEvent is one event in each seat's version. Together the versions reveal everything. A seat's view at
@@ -1319,17 +1335,18 @@ var File_pkg_wire_wirepb_replay_proto protoreflect.FileDescriptor
 
 const file_pkg_wire_wirepb_replay_proto_rawDesc = "" +
 	"\n" +
-	"\x1cpkg/wire/wirepb/replay.proto\x12\vteahouse.v1\x1a\x1bpkg/wire/wirepb/table.proto\"u\n" +
+	"\x1cpkg/wire/wirepb/replay.proto\x12\vteahouse.v1\x1a\x1bpkg/wire/wirepb/table.proto\"\x90\x01\n" +
 	"\rEventsRequest\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x12\n" +
 	"\x04hand\x18\x02 \x01(\rR\x04hand\x12\x12\n" +
 	"\x04from\x18\x03 \x01(\rR\x04from\x12\x1b\n" +
-	"\x06deltas\x18\x04 \x01(\rH\x00R\x06deltas\x88\x01\x01B\t\n" +
+	"\x06deltas\x18\x04 \x01(\rH\x00R\x06deltas\x88\x01\x01\x12\x19\n" +
+	"\bown_seat\x18\x05 \x01(\bR\aownSeatB\t\n" +
 	"\a_deltas\"~\n" +
 	"\vEventsReply\x12)\n" +
 	"\x04hand\x18\x01 \x01(\v2\x15.teahouse.v1.HandInfoR\x04hand\x12\x14\n" +
 	"\x05total\x18\x02 \x01(\rR\x05total\x12.\n" +
-	"\x06events\x18\x03 \x03(\v2\x16.teahouse.v1.HandEventR\x06events\"\xd7\x01\n" +
+	"\x06events\x18\x03 \x03(\v2\x16.teahouse.v1.HandEventR\x06events\"\xf1\x01\n" +
 	"\bHandInfo\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x12\n" +
 	"\x04hand\x18\x02 \x01(\rR\x04hand\x12+\n" +
@@ -1338,7 +1355,8 @@ const file_pkg_wire_wirepb_replay_proto_rawDesc = "" +
 	"\x06scores\x18\x05 \x03(\x03R\x06scores\x12\x16\n" +
 	"\x06totals\x18\x06 \x03(\x03R\x06totals\x12\x18\n" +
 	"\asummary\x18\a \x01(\fR\asummary\x12\x12\n" +
-	"\x04seat\x18\b \x01(\rR\x04seat\"\x9b\x01\n" +
+	"\x04seat\x18\b \x01(\rR\x04seat\x12\x18\n" +
+	"\apartial\x18\t \x01(\bR\apartial\"\x9b\x01\n" +
 	"\tHandEvent\x12\x13\n" +
 	"\x05at_ms\x18\x01 \x01(\rR\x04atMs\x12\x12\n" +
 	"\x04step\x18\x02 \x01(\rR\x04step\x12*\n" +

@@ -235,8 +235,9 @@ type RoomPlay struct {
 	Teams          []uint32 `protobuf:"varint,17,rep,packed,name=teams,proto3" json:"teams,omitempty"`                               // replies only: as in ModeInfo, like the next two
 	Title          string   `protobuf:"bytes,18,opt,name=title,proto3" json:"title,omitempty"`
 	Help           string   `protobuf:"bytes,19,opt,name=help,proto3" json:"help,omitempty"`
-	HasData        bool     `protobuf:"varint,20,opt,name=has_data,json=hasData,proto3" json:"has_data,omitempty"` // replies only: the host has passed data; room.change without data clears it
-	Correspondence bool     `protobuf:"varint,21,opt,name=correspondence,proto3" json:"correspondence,omitempty"`  // the room starts a correspondence match, announced by MatchChanged instead of Matched
+	HasData        bool     `protobuf:"varint,20,opt,name=has_data,json=hasData,proto3" json:"has_data,omitempty"`             // replies only: the host has passed data; room.change without data clears it
+	Correspondence bool     `protobuf:"varint,21,opt,name=correspondence,proto3" json:"correspondence,omitempty"`              // the room starts a correspondence match, announced by MatchChanged instead of Matched
+	OpenSeats      *bool    `protobuf:"varint,22,opt,name=open_seats,json=openSeats,proto3,oneof" json:"open_seats,omitempty"` // the table is open: room.enter and room.sit take a seat while it runs; absent = the game's
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -414,6 +415,13 @@ func (x *RoomPlay) GetHasData() bool {
 func (x *RoomPlay) GetCorrespondence() bool {
 	if x != nil {
 		return x.Correspondence
+	}
+	return false
+}
+
+func (x *RoomPlay) GetOpenSeats() bool {
+	if x != nil && x.OpenSeats != nil {
+		return *x.OpenSeats
 	}
 	return false
 }
@@ -938,6 +946,50 @@ func (x *RoomRematchRequest) GetTable() uint64 {
 	return 0
 }
 
+type RoomSitRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RoomSitRequest) Reset() {
+	*x = RoomSitRequest{}
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RoomSitRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RoomSitRequest) ProtoMessage() {}
+
+func (x *RoomSitRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RoomSitRequest.ProtoReflect.Descriptor instead.
+func (*RoomSitRequest) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{13}
+}
+
+func (x *RoomSitRequest) GetNumber() uint64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
 type RoomShowRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -946,7 +998,7 @@ type RoomShowRequest struct {
 
 func (x *RoomShowRequest) Reset() {
 	*x = RoomShowRequest{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[13]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -958,7 +1010,7 @@ func (x *RoomShowRequest) String() string {
 func (*RoomShowRequest) ProtoMessage() {}
 
 func (x *RoomShowRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[13]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -971,7 +1023,7 @@ func (x *RoomShowRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomShowRequest.ProtoReflect.Descriptor instead.
 func (*RoomShowRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{13}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{14}
 }
 
 // Screen is the playback state that a room shares.
@@ -989,7 +1041,7 @@ type Screen struct {
 
 func (x *Screen) Reset() {
 	*x = Screen{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[14]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1001,7 +1053,7 @@ func (x *Screen) String() string {
 func (*Screen) ProtoMessage() {}
 
 func (x *Screen) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[14]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1014,7 +1066,7 @@ func (x *Screen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screen.ProtoReflect.Descriptor instead.
 func (*Screen) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{14}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Screen) GetLink() string {
@@ -1068,7 +1120,7 @@ type ScreenRequest struct {
 
 func (x *ScreenRequest) Reset() {
 	*x = ScreenRequest{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[15]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1080,7 +1132,7 @@ func (x *ScreenRequest) String() string {
 func (*ScreenRequest) ProtoMessage() {}
 
 func (x *ScreenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[15]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1093,7 +1145,7 @@ func (x *ScreenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScreenRequest.ProtoReflect.Descriptor instead.
 func (*ScreenRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{15}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *ScreenRequest) GetScreen() *Screen {
@@ -1112,7 +1164,7 @@ type ScreenReply struct {
 
 func (x *ScreenReply) Reset() {
 	*x = ScreenReply{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[16]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1124,7 +1176,7 @@ func (x *ScreenReply) String() string {
 func (*ScreenReply) ProtoMessage() {}
 
 func (x *ScreenReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[16]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1137,7 +1189,7 @@ func (x *ScreenReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScreenReply.ProtoReflect.Descriptor instead.
 func (*ScreenReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{16}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *ScreenReply) GetScreen() *Screen {
@@ -1169,7 +1221,7 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\x04away\x18\x04 \x01(\bR\x04away\x12\x18\n" +
 	"\aplaying\x18\x05 \x01(\bR\aplaying\x12\x17\n" +
 	"\x04seat\x18\x06 \x01(\rH\x00R\x04seat\x88\x01\x01B\a\n" +
-	"\x05_seat\"\xe0\x04\n" +
+	"\x05_seat\"\x93\x05\n" +
 	"\bRoomPlay\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12\x14\n" +
 	"\x05rules\x18\x02 \x01(\fR\x05rules\x12\x14\n" +
@@ -1193,13 +1245,16 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\x05title\x18\x12 \x01(\tR\x05title\x12\x12\n" +
 	"\x04help\x18\x13 \x01(\tR\x04help\x12\x19\n" +
 	"\bhas_data\x18\x14 \x01(\bR\ahasData\x12&\n" +
-	"\x0ecorrespondence\x18\x15 \x01(\bR\x0ecorrespondenceB\n" +
+	"\x0ecorrespondence\x18\x15 \x01(\bR\x0ecorrespondence\x12\"\n" +
+	"\n" +
+	"open_seats\x18\x16 \x01(\bH\x04R\topenSeats\x88\x01\x01B\n" +
 	"\n" +
 	"\b_untimedB\n" +
 	"\n" +
 	"\b_turn_msB\r\n" +
 	"\v_reserve_msB\x0f\n" +
-	"\r_increment_ms\"2\n" +
+	"\r_increment_msB\r\n" +
+	"\v_open_seats\"2\n" +
 	"\tRoomReply\x12%\n" +
 	"\x04room\x18\x01 \x01(\v2\x11.teahouse.v1.RoomR\x04room\"V\n" +
 	"\x11RoomCreateRequest\x12\x16\n" +
@@ -1230,7 +1285,9 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\x0ecorrespondence\x18\x02 \x01(\bR\x0ecorrespondence\"B\n" +
 	"\x12RoomRematchRequest\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x14\n" +
-	"\x05table\x18\x02 \x01(\x04R\x05table\"\x11\n" +
+	"\x05table\x18\x02 \x01(\x04R\x05table\"(\n" +
+	"\x0eRoomSitRequest\x12\x16\n" +
+	"\x06number\x18\x01 \x01(\x04R\x06number\"\x11\n" +
 	"\x0fRoomShowRequest\"\x8d\x01\n" +
 	"\x06Screen\x12\x12\n" +
 	"\x04link\x18\x01 \x01(\tR\x04link\x12\x12\n" +
@@ -1242,7 +1299,7 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\rScreenRequest\x12+\n" +
 	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen\":\n" +
 	"\vScreenReply\x12+\n" +
-	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen2\xcf\x11\n" +
+	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen2\xdb\x12\n" +
 	"\x05Rooms\x12\x8a\x02\n" +
 	"\x06Create\x12\x1e.teahouse.v1.RoomCreateRequest\x1a\x16.teahouse.v1.RoomReply\"\xc7\x01\x88\xb5\x18\x03\x92\xb5\x18\vroom.create\xa2\xb5\x18\xaf\x01\n" +
 	"\f\x1a?@R)K(-.,%!\x12\x9e\x01Room commands are numbered with queue commands, and only one may be in flight. Rules have at most 4096 bytes, data at most 8192, and a round at most 16 hands.\x12\xbe\x01\n" +
@@ -1263,7 +1320,9 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\t\x1a?@S*T %!\x12,A room remembers the last 16 kicked players.\x12\xbc\x01\n" +
 	"\x05Start\x12\x1d.teahouse.v1.RoomStartRequest\x1a\x16.teahouse.v1.RoomReply\"|\x88\xb5\x18\x03\x92\xb5\x18\n" +
 	"room.start\xa2\xb5\x18f\n" +
-	"\x18\x1a?@S*TU)(-.K1on,%!\x82\x01\x83\x01\x84\x01\x12JAny member can withdraw the ticket with queue.cancel until it has a table.\x12\x9a\x01\n" +
+	"\x18\x1a?@S*TU)(-.K1on,%!\x82\x01\x83\x01\x84\x01\x12JAny member can withdraw the ticket with queue.cancel until it has a table.\x12\x89\x01\n" +
+	"\x03Sit\x12\x1b.teahouse.v1.RoomSitRequest\x1a\x16.teahouse.v1.RoomReply\"M\x88\xb5\x18\x03\x92\xb5\x18\broom.sit\xa2\xb5\x189\n" +
+	"\f\x1a?@S*)<O\x04n%!\x12)TABLE_GONE if the room has no open table.\x12\x9a\x01\n" +
 	"\aRematch\x12\x1f.teahouse.v1.RoomRematchRequest\x1a\x16.teahouse.v1.RoomReply\"V\x88\xb5\x18\x03\x92\xb5\x18\froom.rematch\xa2\xb5\x18>\n" +
 	"\n" +
 	"\x1a?@R) Q,%!\x120Players must call within 2 minutes of the first.\x12\x9f\x01\n" +
@@ -1286,7 +1345,7 @@ func file_pkg_wire_wirepb_room_proto_rawDescGZIP() []byte {
 	return file_pkg_wire_wirepb_room_proto_rawDescData
 }
 
-var file_pkg_wire_wirepb_room_proto_msgTypes = make([]protoimpl.MessageInfo, 17)
+var file_pkg_wire_wirepb_room_proto_msgTypes = make([]protoimpl.MessageInfo, 18)
 var file_pkg_wire_wirepb_room_proto_goTypes = []any{
 	(*Room)(nil),               // 0: teahouse.v1.Room
 	(*RoomMember)(nil),         // 1: teahouse.v1.RoomMember
@@ -1301,23 +1360,24 @@ var file_pkg_wire_wirepb_room_proto_goTypes = []any{
 	(*RoomKickRequest)(nil),    // 10: teahouse.v1.RoomKickRequest
 	(*RoomStartRequest)(nil),   // 11: teahouse.v1.RoomStartRequest
 	(*RoomRematchRequest)(nil), // 12: teahouse.v1.RoomRematchRequest
-	(*RoomShowRequest)(nil),    // 13: teahouse.v1.RoomShowRequest
-	(*Screen)(nil),             // 14: teahouse.v1.Screen
-	(*ScreenRequest)(nil),      // 15: teahouse.v1.ScreenRequest
-	(*ScreenReply)(nil),        // 16: teahouse.v1.ScreenReply
-	(Code)(0),                  // 17: teahouse.v1.Code
-	(*TalkRequest)(nil),        // 18: teahouse.v1.TalkRequest
-	(*TalkReply)(nil),          // 19: teahouse.v1.TalkReply
+	(*RoomSitRequest)(nil),     // 13: teahouse.v1.RoomSitRequest
+	(*RoomShowRequest)(nil),    // 14: teahouse.v1.RoomShowRequest
+	(*Screen)(nil),             // 15: teahouse.v1.Screen
+	(*ScreenRequest)(nil),      // 16: teahouse.v1.ScreenRequest
+	(*ScreenReply)(nil),        // 17: teahouse.v1.ScreenReply
+	(Code)(0),                  // 18: teahouse.v1.Code
+	(*TalkRequest)(nil),        // 19: teahouse.v1.TalkRequest
+	(*TalkReply)(nil),          // 20: teahouse.v1.TalkReply
 }
 var file_pkg_wire_wirepb_room_proto_depIdxs = []int32{
 	1,  // 0: teahouse.v1.Room.members:type_name -> teahouse.v1.RoomMember
 	2,  // 1: teahouse.v1.Room.play:type_name -> teahouse.v1.RoomPlay
-	17, // 2: teahouse.v1.Room.left:type_name -> teahouse.v1.Code
+	18, // 2: teahouse.v1.Room.left:type_name -> teahouse.v1.Code
 	0,  // 3: teahouse.v1.RoomReply.room:type_name -> teahouse.v1.Room
 	2,  // 4: teahouse.v1.RoomCreateRequest.play:type_name -> teahouse.v1.RoomPlay
 	2,  // 5: teahouse.v1.RoomChangeRequest.play:type_name -> teahouse.v1.RoomPlay
-	14, // 6: teahouse.v1.ScreenRequest.screen:type_name -> teahouse.v1.Screen
-	14, // 7: teahouse.v1.ScreenReply.screen:type_name -> teahouse.v1.Screen
+	15, // 6: teahouse.v1.ScreenRequest.screen:type_name -> teahouse.v1.Screen
+	15, // 7: teahouse.v1.ScreenReply.screen:type_name -> teahouse.v1.Screen
 	4,  // 8: teahouse.v1.Rooms.Create:input_type -> teahouse.v1.RoomCreateRequest
 	5,  // 9: teahouse.v1.Rooms.Enter:input_type -> teahouse.v1.RoomEnterRequest
 	6,  // 10: teahouse.v1.Rooms.Leave:input_type -> teahouse.v1.RoomLeaveRequest
@@ -1326,24 +1386,26 @@ var file_pkg_wire_wirepb_room_proto_depIdxs = []int32{
 	9,  // 13: teahouse.v1.Rooms.Seat:input_type -> teahouse.v1.RoomSeatRequest
 	10, // 14: teahouse.v1.Rooms.Kick:input_type -> teahouse.v1.RoomKickRequest
 	11, // 15: teahouse.v1.Rooms.Start:input_type -> teahouse.v1.RoomStartRequest
-	12, // 16: teahouse.v1.Rooms.Rematch:input_type -> teahouse.v1.RoomRematchRequest
-	18, // 17: teahouse.v1.Rooms.Talk:input_type -> teahouse.v1.TalkRequest
-	15, // 18: teahouse.v1.Rooms.Screen:input_type -> teahouse.v1.ScreenRequest
-	13, // 19: teahouse.v1.Rooms.Show:input_type -> teahouse.v1.RoomShowRequest
-	3,  // 20: teahouse.v1.Rooms.Create:output_type -> teahouse.v1.RoomReply
-	3,  // 21: teahouse.v1.Rooms.Enter:output_type -> teahouse.v1.RoomReply
-	3,  // 22: teahouse.v1.Rooms.Leave:output_type -> teahouse.v1.RoomReply
-	3,  // 23: teahouse.v1.Rooms.Ready:output_type -> teahouse.v1.RoomReply
-	3,  // 24: teahouse.v1.Rooms.Change:output_type -> teahouse.v1.RoomReply
-	3,  // 25: teahouse.v1.Rooms.Seat:output_type -> teahouse.v1.RoomReply
-	3,  // 26: teahouse.v1.Rooms.Kick:output_type -> teahouse.v1.RoomReply
-	3,  // 27: teahouse.v1.Rooms.Start:output_type -> teahouse.v1.RoomReply
-	3,  // 28: teahouse.v1.Rooms.Rematch:output_type -> teahouse.v1.RoomReply
-	19, // 29: teahouse.v1.Rooms.Talk:output_type -> teahouse.v1.TalkReply
-	16, // 30: teahouse.v1.Rooms.Screen:output_type -> teahouse.v1.ScreenReply
-	3,  // 31: teahouse.v1.Rooms.Show:output_type -> teahouse.v1.RoomReply
-	20, // [20:32] is the sub-list for method output_type
-	8,  // [8:20] is the sub-list for method input_type
+	13, // 16: teahouse.v1.Rooms.Sit:input_type -> teahouse.v1.RoomSitRequest
+	12, // 17: teahouse.v1.Rooms.Rematch:input_type -> teahouse.v1.RoomRematchRequest
+	19, // 18: teahouse.v1.Rooms.Talk:input_type -> teahouse.v1.TalkRequest
+	16, // 19: teahouse.v1.Rooms.Screen:input_type -> teahouse.v1.ScreenRequest
+	14, // 20: teahouse.v1.Rooms.Show:input_type -> teahouse.v1.RoomShowRequest
+	3,  // 21: teahouse.v1.Rooms.Create:output_type -> teahouse.v1.RoomReply
+	3,  // 22: teahouse.v1.Rooms.Enter:output_type -> teahouse.v1.RoomReply
+	3,  // 23: teahouse.v1.Rooms.Leave:output_type -> teahouse.v1.RoomReply
+	3,  // 24: teahouse.v1.Rooms.Ready:output_type -> teahouse.v1.RoomReply
+	3,  // 25: teahouse.v1.Rooms.Change:output_type -> teahouse.v1.RoomReply
+	3,  // 26: teahouse.v1.Rooms.Seat:output_type -> teahouse.v1.RoomReply
+	3,  // 27: teahouse.v1.Rooms.Kick:output_type -> teahouse.v1.RoomReply
+	3,  // 28: teahouse.v1.Rooms.Start:output_type -> teahouse.v1.RoomReply
+	3,  // 29: teahouse.v1.Rooms.Sit:output_type -> teahouse.v1.RoomReply
+	3,  // 30: teahouse.v1.Rooms.Rematch:output_type -> teahouse.v1.RoomReply
+	20, // 31: teahouse.v1.Rooms.Talk:output_type -> teahouse.v1.TalkReply
+	17, // 32: teahouse.v1.Rooms.Screen:output_type -> teahouse.v1.ScreenReply
+	3,  // 33: teahouse.v1.Rooms.Show:output_type -> teahouse.v1.RoomReply
+	21, // [21:34] is the sub-list for method output_type
+	8,  // [8:21] is the sub-list for method input_type
 	8,  // [8:8] is the sub-list for extension type_name
 	8,  // [8:8] is the sub-list for extension extendee
 	0,  // [0:8] is the sub-list for field type_name
@@ -1365,7 +1427,7 @@ func file_pkg_wire_wirepb_room_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_wire_wirepb_room_proto_rawDesc), len(file_pkg_wire_wirepb_room_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   17,
+			NumMessages:   18,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -23,6 +23,59 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+// Out says why a player has no further part in a round that continues.
+type Out int32
+
+const (
+	Out_OUT_UNSPECIFIED Out = 0 // the player still plays
+	Out_OUT_RESIGNED    Out = 1
+	Out_OUT_TIMEOUT     Out = 2 // the player has missed a deadline
+	Out_OUT_FINISHED    Out = 3 // see SeatStatus.finished
+)
+
+// Enum value maps for Out.
+var (
+	Out_name = map[int32]string{
+		0: "OUT_UNSPECIFIED",
+		1: "OUT_RESIGNED",
+		2: "OUT_TIMEOUT",
+		3: "OUT_FINISHED",
+	}
+	Out_value = map[string]int32{
+		"OUT_UNSPECIFIED": 0,
+		"OUT_RESIGNED":    1,
+		"OUT_TIMEOUT":     2,
+		"OUT_FINISHED":    3,
+	}
+)
+
+func (x Out) Enum() *Out {
+	p := new(Out)
+	*p = x
+	return p
+}
+
+func (x Out) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Out) Descriptor() protoreflect.EnumDescriptor {
+	return file_pkg_wire_wirepb_table_proto_enumTypes[0].Descriptor()
+}
+
+func (Out) Type() protoreflect.EnumType {
+	return &file_pkg_wire_wirepb_table_proto_enumTypes[0]
+}
+
+func (x Out) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Out.Descriptor instead.
+func (Out) EnumDescriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{0}
+}
+
 // Ending says why a round ended.
 type Ending int32
 
@@ -63,11 +116,11 @@ func (x Ending) String() string {
 }
 
 func (Ending) Descriptor() protoreflect.EnumDescriptor {
-	return file_pkg_wire_wirepb_table_proto_enumTypes[0].Descriptor()
+	return file_pkg_wire_wirepb_table_proto_enumTypes[1].Descriptor()
 }
 
 func (Ending) Type() protoreflect.EnumType {
-	return &file_pkg_wire_wirepb_table_proto_enumTypes[0]
+	return &file_pkg_wire_wirepb_table_proto_enumTypes[1]
 }
 
 func (x Ending) Number() protoreflect.EnumNumber {
@@ -76,7 +129,7 @@ func (x Ending) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Ending.Descriptor instead.
 func (Ending) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{0}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{1}
 }
 
 type MatchChanged_Kind int32
@@ -118,11 +171,11 @@ func (x MatchChanged_Kind) String() string {
 }
 
 func (MatchChanged_Kind) Descriptor() protoreflect.EnumDescriptor {
-	return file_pkg_wire_wirepb_table_proto_enumTypes[1].Descriptor()
+	return file_pkg_wire_wirepb_table_proto_enumTypes[2].Descriptor()
 }
 
 func (MatchChanged_Kind) Type() protoreflect.EnumType {
-	return &file_pkg_wire_wirepb_table_proto_enumTypes[1]
+	return &file_pkg_wire_wirepb_table_proto_enumTypes[2]
 }
 
 func (x MatchChanged_Kind) Number() protoreflect.EnumNumber {
@@ -132,6 +185,64 @@ func (x MatchChanged_Kind) Number() protoreflect.EnumNumber {
 // Deprecated: Use MatchChanged_Kind.Descriptor instead.
 func (MatchChanged_Kind) EnumDescriptor() ([]byte, []int) {
 	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{1, 0}
+}
+
+type ChallengeChanged_Kind int32
+
+const (
+	ChallengeChanged_KIND_UNSPECIFIED ChallengeChanged_Kind = 0
+	ChallengeChanged_RECEIVED         ChallengeChanged_Kind = 1
+	ChallengeChanged_ACCEPTED         ChallengeChanged_Kind = 2 // after the last seat, MatchChanged announces the match
+	ChallengeChanged_DECLINED         ChallengeChanged_Kind = 3
+	ChallengeChanged_WITHDRAWN        ChallengeChanged_Kind = 4
+	ChallengeChanged_EXPIRED          ChallengeChanged_Kind = 5
+)
+
+// Enum value maps for ChallengeChanged_Kind.
+var (
+	ChallengeChanged_Kind_name = map[int32]string{
+		0: "KIND_UNSPECIFIED",
+		1: "RECEIVED",
+		2: "ACCEPTED",
+		3: "DECLINED",
+		4: "WITHDRAWN",
+		5: "EXPIRED",
+	}
+	ChallengeChanged_Kind_value = map[string]int32{
+		"KIND_UNSPECIFIED": 0,
+		"RECEIVED":         1,
+		"ACCEPTED":         2,
+		"DECLINED":         3,
+		"WITHDRAWN":        4,
+		"EXPIRED":          5,
+	}
+)
+
+func (x ChallengeChanged_Kind) Enum() *ChallengeChanged_Kind {
+	p := new(ChallengeChanged_Kind)
+	*p = x
+	return p
+}
+
+func (x ChallengeChanged_Kind) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (ChallengeChanged_Kind) Descriptor() protoreflect.EnumDescriptor {
+	return file_pkg_wire_wirepb_table_proto_enumTypes[3].Descriptor()
+}
+
+func (ChallengeChanged_Kind) Type() protoreflect.EnumType {
+	return &file_pkg_wire_wirepb_table_proto_enumTypes[3]
+}
+
+func (x ChallengeChanged_Kind) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use ChallengeChanged_Kind.Descriptor instead.
+func (ChallengeChanged_Kind) EnumDescriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{3, 0}
 }
 
 // Reason says why auto-play changed. The reason given to other seats never depends on hidden information.
@@ -174,11 +285,11 @@ func (x AutoPlayChanged_Reason) String() string {
 }
 
 func (AutoPlayChanged_Reason) Descriptor() protoreflect.EnumDescriptor {
-	return file_pkg_wire_wirepb_table_proto_enumTypes[2].Descriptor()
+	return file_pkg_wire_wirepb_table_proto_enumTypes[4].Descriptor()
 }
 
 func (AutoPlayChanged_Reason) Type() protoreflect.EnumType {
-	return &file_pkg_wire_wirepb_table_proto_enumTypes[2]
+	return &file_pkg_wire_wirepb_table_proto_enumTypes[4]
 }
 
 func (x AutoPlayChanged_Reason) Number() protoreflect.EnumNumber {
@@ -187,7 +298,7 @@ func (x AutoPlayChanged_Reason) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AutoPlayChanged_Reason.Descriptor instead.
 func (AutoPlayChanged_Reason) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{29, 0}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{37, 0}
 }
 
 // Notice is an unnumbered push that may be lost. For tickets and tables, queue.binding is authoritative.
@@ -214,6 +325,10 @@ type Notice struct {
 	//	*Notice_Removed
 	//	*Notice_Moderated
 	//	*Notice_MatchChanged
+	//	*Notice_RoundResult
+	//	*Notice_RematchOffered
+	//	*Notice_ChallengeChanged
+	//	*Notice_MatchNews
 	Body          isNotice_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -427,6 +542,42 @@ func (x *Notice) GetMatchChanged() *MatchChanged {
 	return nil
 }
 
+func (x *Notice) GetRoundResult() *RoundResult {
+	if x != nil {
+		if x, ok := x.Body.(*Notice_RoundResult); ok {
+			return x.RoundResult
+		}
+	}
+	return nil
+}
+
+func (x *Notice) GetRematchOffered() *RematchOffered {
+	if x != nil {
+		if x, ok := x.Body.(*Notice_RematchOffered); ok {
+			return x.RematchOffered
+		}
+	}
+	return nil
+}
+
+func (x *Notice) GetChallengeChanged() *ChallengeChanged {
+	if x != nil {
+		if x, ok := x.Body.(*Notice_ChallengeChanged); ok {
+			return x.ChallengeChanged
+		}
+	}
+	return nil
+}
+
+func (x *Notice) GetMatchNews() *MatchNews {
+	if x != nil {
+		if x, ok := x.Body.(*Notice_MatchNews); ok {
+			return x.MatchNews
+		}
+	}
+	return nil
+}
+
 type isNotice_Body interface {
 	isNotice_Body()
 }
@@ -507,6 +658,22 @@ type Notice_MatchChanged struct {
 	MatchChanged *MatchChanged `protobuf:"bytes,22,opt,name=match_changed,json=matchChanged,proto3,oneof"`
 }
 
+type Notice_RoundResult struct {
+	RoundResult *RoundResult `protobuf:"bytes,23,opt,name=round_result,json=roundResult,proto3,oneof"`
+}
+
+type Notice_RematchOffered struct {
+	RematchOffered *RematchOffered `protobuf:"bytes,24,opt,name=rematch_offered,json=rematchOffered,proto3,oneof"`
+}
+
+type Notice_ChallengeChanged struct {
+	ChallengeChanged *ChallengeChanged `protobuf:"bytes,25,opt,name=challenge_changed,json=challengeChanged,proto3,oneof"`
+}
+
+type Notice_MatchNews struct {
+	MatchNews *MatchNews `protobuf:"bytes,26,opt,name=match_news,json=matchNews,proto3,oneof"`
+}
+
 func (*Notice_Matched) isNotice_Body() {}
 
 func (*Notice_Detached) isNotice_Body() {}
@@ -544,6 +711,14 @@ func (*Notice_Removed) isNotice_Body() {}
 func (*Notice_Moderated) isNotice_Body() {}
 
 func (*Notice_MatchChanged) isNotice_Body() {}
+
+func (*Notice_RoundResult) isNotice_Body() {}
+
+func (*Notice_RematchOffered) isNotice_Body() {}
+
+func (*Notice_ChallengeChanged) isNotice_Body() {}
+
+func (*Notice_MatchNews) isNotice_Body() {}
 
 // MatchChanged reports news about a correspondence match or ticket, wherever the session is attached. match.list is authoritative.
 type MatchChanged struct {
@@ -630,6 +805,321 @@ func (x *MatchChanged) GetCode() Code {
 	return Code_OK
 }
 
+// MatchNews reports a chat message in a correspondence match to which the session is not attached, or that the player is out of a
+// match that continues. match.list is authoritative.
+type MatchNews struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Id    uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // Match.id
+	// Types that are valid to be assigned to Body:
+	//
+	//	*MatchNews_Said
+	//	*MatchNews_Out
+	Body          isMatchNews_Body `protobuf_oneof:"body"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MatchNews) Reset() {
+	*x = MatchNews{}
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MatchNews) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MatchNews) ProtoMessage() {}
+
+func (x *MatchNews) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MatchNews.ProtoReflect.Descriptor instead.
+func (*MatchNews) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *MatchNews) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *MatchNews) GetBody() isMatchNews_Body {
+	if x != nil {
+		return x.Body
+	}
+	return nil
+}
+
+func (x *MatchNews) GetSaid() *ChatLine {
+	if x != nil {
+		if x, ok := x.Body.(*MatchNews_Said); ok {
+			return x.Said
+		}
+	}
+	return nil
+}
+
+func (x *MatchNews) GetOut() Out {
+	if x != nil {
+		if x, ok := x.Body.(*MatchNews_Out); ok {
+			return x.Out
+		}
+	}
+	return Out_OUT_UNSPECIFIED
+}
+
+type isMatchNews_Body interface {
+	isMatchNews_Body()
+}
+
+type MatchNews_Said struct {
+	Said *ChatLine `protobuf:"bytes,2,opt,name=said,proto3,oneof"`
+}
+
+type MatchNews_Out struct {
+	Out Out `protobuf:"varint,3,opt,name=out,proto3,enum=teahouse.v1.Out,oneof"`
+}
+
+func (*MatchNews_Said) isMatchNews_Body() {}
+
+func (*MatchNews_Out) isMatchNews_Body() {}
+
+// ChallengeChanged reports news about a challenge to its other players. match.list is authoritative.
+type ChallengeChanged struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Kind          ChallengeChanged_Kind  `protobuf:"varint,1,opt,name=kind,proto3,enum=teahouse.v1.ChallengeChanged_Kind" json:"kind,omitempty"`
+	Id            uint64                 `protobuf:"varint,2,opt,name=id,proto3" json:"id,omitempty"`      // Challenge.id
+	By            *Person                `protobuf:"bytes,3,opt,name=by,proto3" json:"by,omitempty"`       // the player that has caused the change; absent with EXPIRED
+	Title         string                 `protobuf:"bytes,4,opt,name=title,proto3" json:"title,omitempty"` // the game's name for players
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ChallengeChanged) Reset() {
+	*x = ChallengeChanged{}
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ChallengeChanged) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ChallengeChanged) ProtoMessage() {}
+
+func (x *ChallengeChanged) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ChallengeChanged.ProtoReflect.Descriptor instead.
+func (*ChallengeChanged) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *ChallengeChanged) GetKind() ChallengeChanged_Kind {
+	if x != nil {
+		return x.Kind
+	}
+	return ChallengeChanged_KIND_UNSPECIFIED
+}
+
+func (x *ChallengeChanged) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *ChallengeChanged) GetBy() *Person {
+	if x != nil {
+		return x.By
+	}
+	return nil
+}
+
+func (x *ChallengeChanged) GetTitle() string {
+	if x != nil {
+		return x.Title
+	}
+	return ""
+}
+
+// RoundResult reports the end of a round to a player that has left it with a finished seat. account.hands has the place too.
+type RoundResult struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
+	Game          string                 `protobuf:"bytes,2,opt,name=game,proto3" json:"game,omitempty"`
+	Title         string                 `protobuf:"bytes,3,opt,name=title,proto3" json:"title,omitempty"` // as in Opened, like seats
+	Seats         []*SeatInfo            `protobuf:"bytes,4,rep,name=seats,proto3" json:"seats,omitempty"`
+	Seat          uint32                 `protobuf:"varint,5,opt,name=seat,proto3" json:"seat,omitempty"` // the player's
+	Totals        []int64                `protobuf:"varint,6,rep,packed,name=totals,proto3" json:"totals,omitempty"`
+	Places        []uint32               `protobuf:"varint,7,rep,packed,name=places,proto3" json:"places,omitempty"` // by seat, 1 = best; absent if the round was voided
+	Voided        bool                   `protobuf:"varint,8,opt,name=voided,proto3" json:"voided,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RoundResult) Reset() {
+	*x = RoundResult{}
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RoundResult) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RoundResult) ProtoMessage() {}
+
+func (x *RoundResult) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RoundResult.ProtoReflect.Descriptor instead.
+func (*RoundResult) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *RoundResult) GetTable() uint64 {
+	if x != nil {
+		return x.Table
+	}
+	return 0
+}
+
+func (x *RoundResult) GetGame() string {
+	if x != nil {
+		return x.Game
+	}
+	return ""
+}
+
+func (x *RoundResult) GetTitle() string {
+	if x != nil {
+		return x.Title
+	}
+	return ""
+}
+
+func (x *RoundResult) GetSeats() []*SeatInfo {
+	if x != nil {
+		return x.Seats
+	}
+	return nil
+}
+
+func (x *RoundResult) GetSeat() uint32 {
+	if x != nil {
+		return x.Seat
+	}
+	return 0
+}
+
+func (x *RoundResult) GetTotals() []int64 {
+	if x != nil {
+		return x.Totals
+	}
+	return nil
+}
+
+func (x *RoundResult) GetPlaces() []uint32 {
+	if x != nil {
+		return x.Places
+	}
+	return nil
+}
+
+func (x *RoundResult) GetVoided() bool {
+	if x != nil {
+		return x.Voided
+	}
+	return false
+}
+
+// RematchOffered means that a player of the last table has called room.rematch. The same call accepts.
+type RematchOffered struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
+	By            *Person                `protobuf:"bytes,2,opt,name=by,proto3" json:"by,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RematchOffered) Reset() {
+	*x = RematchOffered{}
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RematchOffered) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RematchOffered) ProtoMessage() {}
+
+func (x *RematchOffered) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RematchOffered.ProtoReflect.Descriptor instead.
+func (*RematchOffered) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *RematchOffered) GetTable() uint64 {
+	if x != nil {
+		return x.Table
+	}
+	return 0
+}
+
+func (x *RematchOffered) GetBy() *Person {
+	if x != nil {
+		return x.By
+	}
+	return nil
+}
+
 // Watched delivers the next part of the latest hand to a spectator. If from exceeds the number of items that
 // the client has for this hand, there is a gap: call table.watch again, as after Missed.
 type Watched struct {
@@ -646,7 +1136,7 @@ type Watched struct {
 
 func (x *Watched) Reset() {
 	*x = Watched{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[2]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -658,7 +1148,7 @@ func (x *Watched) String() string {
 func (*Watched) ProtoMessage() {}
 
 func (x *Watched) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[2]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -671,7 +1161,7 @@ func (x *Watched) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watched.ProtoReflect.Descriptor instead.
 func (*Watched) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{2}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Watched) GetTable() uint64 {
@@ -730,7 +1220,7 @@ type WatchedItem struct {
 
 func (x *WatchedItem) Reset() {
 	*x = WatchedItem{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[3]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -742,7 +1232,7 @@ func (x *WatchedItem) String() string {
 func (*WatchedItem) ProtoMessage() {}
 
 func (x *WatchedItem) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[3]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -755,7 +1245,7 @@ func (x *WatchedItem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchedItem.ProtoReflect.Descriptor instead.
 func (*WatchedItem) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{3}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *WatchedItem) GetBody() isWatchedItem_Body {
@@ -809,7 +1299,7 @@ type Missed struct {
 
 func (x *Missed) Reset() {
 	*x = Missed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[4]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -821,7 +1311,7 @@ func (x *Missed) String() string {
 func (*Missed) ProtoMessage() {}
 
 func (x *Missed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[4]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -834,7 +1324,7 @@ func (x *Missed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Missed.ProtoReflect.Descriptor instead.
 func (*Missed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{4}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{8}
 }
 
 // Maintenance announces that no new tables will start. Running rounds play to their end.
@@ -848,7 +1338,7 @@ type Maintenance struct {
 
 func (x *Maintenance) Reset() {
 	*x = Maintenance{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[5]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -860,7 +1350,7 @@ func (x *Maintenance) String() string {
 func (*Maintenance) ProtoMessage() {}
 
 func (x *Maintenance) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[5]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -873,7 +1363,7 @@ func (x *Maintenance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Maintenance.ProtoReflect.Descriptor instead.
 func (*Maintenance) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{5}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Maintenance) GetInMs() uint32 {
@@ -902,7 +1392,7 @@ type Renewed struct {
 
 func (x *Renewed) Reset() {
 	*x = Renewed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[6]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -914,7 +1404,7 @@ func (x *Renewed) String() string {
 func (*Renewed) ProtoMessage() {}
 
 func (x *Renewed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[6]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -927,7 +1417,7 @@ func (x *Renewed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Renewed.ProtoReflect.Descriptor instead.
 func (*Renewed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{6}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Renewed) GetToken() string {
@@ -949,7 +1439,7 @@ type Waiting struct {
 
 func (x *Waiting) Reset() {
 	*x = Waiting{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[7]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -961,7 +1451,7 @@ func (x *Waiting) String() string {
 func (*Waiting) ProtoMessage() {}
 
 func (x *Waiting) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[7]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -974,7 +1464,7 @@ func (x *Waiting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Waiting.ProtoReflect.Descriptor instead.
 func (*Waiting) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{7}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Waiting) GetTable() uint64 {
@@ -1001,7 +1491,7 @@ type Moving struct {
 
 func (x *Moving) Reset() {
 	*x = Moving{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[8]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1013,7 +1503,7 @@ func (x *Moving) String() string {
 func (*Moving) ProtoMessage() {}
 
 func (x *Moving) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[8]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1026,7 +1516,7 @@ func (x *Moving) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Moving.ProtoReflect.Descriptor instead.
 func (*Moving) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{8}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Moving) GetTable() uint64 {
@@ -1053,7 +1543,7 @@ type Progress struct {
 
 func (x *Progress) Reset() {
 	*x = Progress{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[9]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1065,7 +1555,7 @@ func (x *Progress) String() string {
 func (*Progress) ProtoMessage() {}
 
 func (x *Progress) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[9]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1078,7 +1568,7 @@ func (x *Progress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Progress.ProtoReflect.Descriptor instead.
 func (*Progress) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{9}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Progress) GetTicket() uint64 {
@@ -1148,7 +1638,7 @@ type Matched struct {
 
 func (x *Matched) Reset() {
 	*x = Matched{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[10]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1160,7 +1650,7 @@ func (x *Matched) String() string {
 func (*Matched) ProtoMessage() {}
 
 func (x *Matched) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[10]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1173,7 +1663,7 @@ func (x *Matched) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Matched.ProtoReflect.Descriptor instead.
 func (*Matched) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{10}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Matched) GetTicket() uint64 {
@@ -1201,7 +1691,7 @@ type Unqueued struct {
 
 func (x *Unqueued) Reset() {
 	*x = Unqueued{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[11]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1213,7 +1703,7 @@ func (x *Unqueued) String() string {
 func (*Unqueued) ProtoMessage() {}
 
 func (x *Unqueued) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[11]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1226,7 +1716,7 @@ func (x *Unqueued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unqueued.ProtoReflect.Descriptor instead.
 func (*Unqueued) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{11}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Unqueued) GetTicket() uint64 {
@@ -1255,7 +1745,7 @@ type Detached struct {
 
 func (x *Detached) Reset() {
 	*x = Detached{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[12]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1267,7 +1757,7 @@ func (x *Detached) String() string {
 func (*Detached) ProtoMessage() {}
 
 func (x *Detached) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[12]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1280,7 +1770,7 @@ func (x *Detached) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Detached.ProtoReflect.Descriptor instead.
 func (*Detached) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{12}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Detached) GetTable() uint64 {
@@ -1319,6 +1809,9 @@ type TableEvent struct {
 	//	*TableEvent_Resigned
 	//	*TableEvent_Closed
 	//	*TableEvent_Paused
+	//	*TableEvent_Seating
+	//	*TableEvent_SeatStatus
+	//	*TableEvent_DrawOffer
 	Body          isTableEvent_Body `protobuf_oneof:"body"`
 	Turn          *Turn             `protobuf:"bytes,15,opt,name=turn,proto3" json:"turn,omitempty"` // what the table now waits for; set on the last event of a step, whose body may be absent
 	unknownFields protoimpl.UnknownFields
@@ -1327,7 +1820,7 @@ type TableEvent struct {
 
 func (x *TableEvent) Reset() {
 	*x = TableEvent{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[13]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1339,7 +1832,7 @@ func (x *TableEvent) String() string {
 func (*TableEvent) ProtoMessage() {}
 
 func (x *TableEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[13]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1352,7 +1845,7 @@ func (x *TableEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableEvent.ProtoReflect.Descriptor instead.
 func (*TableEvent) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{13}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *TableEvent) GetBody() isTableEvent_Body {
@@ -1515,6 +2008,33 @@ func (x *TableEvent) GetPaused() *Paused {
 	return nil
 }
 
+func (x *TableEvent) GetSeating() *Seating {
+	if x != nil {
+		if x, ok := x.Body.(*TableEvent_Seating); ok {
+			return x.Seating
+		}
+	}
+	return nil
+}
+
+func (x *TableEvent) GetSeatStatus() *SeatStatus {
+	if x != nil {
+		if x, ok := x.Body.(*TableEvent_SeatStatus); ok {
+			return x.SeatStatus
+		}
+	}
+	return nil
+}
+
+func (x *TableEvent) GetDrawOffer() *DrawOffer {
+	if x != nil {
+		if x, ok := x.Body.(*TableEvent_DrawOffer); ok {
+			return x.DrawOffer
+		}
+	}
+	return nil
+}
+
 func (x *TableEvent) GetTurn() *Turn {
 	if x != nil {
 		return x.Turn
@@ -1594,6 +2114,18 @@ type TableEvent_Paused struct {
 	Paused *Paused `protobuf:"bytes,18,opt,name=paused,proto3,oneof"`
 }
 
+type TableEvent_Seating struct {
+	Seating *Seating `protobuf:"bytes,19,opt,name=seating,proto3,oneof"`
+}
+
+type TableEvent_SeatStatus struct {
+	SeatStatus *SeatStatus `protobuf:"bytes,20,opt,name=seat_status,json=seatStatus,proto3,oneof"`
+}
+
+type TableEvent_DrawOffer struct {
+	DrawOffer *DrawOffer `protobuf:"bytes,21,opt,name=draw_offer,json=drawOffer,proto3,oneof"`
+}
+
 func (*TableEvent_Opened) isTableEvent_Body() {}
 
 func (*TableEvent_HandStarted) isTableEvent_Body() {}
@@ -1628,6 +2160,12 @@ func (*TableEvent_Closed) isTableEvent_Body() {}
 
 func (*TableEvent_Paused) isTableEvent_Body() {}
 
+func (*TableEvent_Seating) isTableEvent_Body() {}
+
+func (*TableEvent_SeatStatus) isTableEvent_Body() {}
+
+func (*TableEvent_DrawOffer) isTableEvent_Body() {}
+
 // Opened is the first event of every stream.
 type Opened struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1644,13 +2182,18 @@ type Opened struct {
 	Title         string                 `protobuf:"bytes,11,opt,name=title,proto3" json:"title,omitempty"`                                 // the game's name for players; empty = game
 	Waits         bool                   `protobuf:"varint,12,opt,name=waits,proto3" json:"waits,omitempty"`                                // auto-play does not start for a player who is absent or times out
 	Match         uint64                 `protobuf:"varint,13,opt,name=match,proto3" json:"match,omitempty"`                                // Match.id of a correspondence match, which is the table in its commitments; 0 = a live table
+	DrawOffers    bool                   `protobuf:"varint,14,opt,name=draw_offers,json=drawOffers,proto3" json:"draw_offers,omitempty"`    // the players can agree to a draw
+	Aborts        bool                   `protobuf:"varint,15,opt,name=aborts,proto3" json:"aborts,omitempty"`                              // a player can abort the round until SeatStatus.moved
+	OpenEnded     bool                   `protobuf:"varint,16,opt,name=open_ended,json=openEnded,proto3" json:"open_ended,omitempty"`       // the rules or the players end the round, and hands is only its limit
+	Chairs        uint32                 `protobuf:"varint,17,opt,name=chairs,proto3" json:"chairs,omitempty"`                              // the most players that an open table holds; 0 = the seats never change
+	MinSeats      uint32                 `protobuf:"varint,18,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`          // the players with which an open table deals
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Opened) Reset() {
 	*x = Opened{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[14]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1662,7 +2205,7 @@ func (x *Opened) String() string {
 func (*Opened) ProtoMessage() {}
 
 func (x *Opened) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[14]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1675,7 +2218,7 @@ func (x *Opened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Opened.ProtoReflect.Descriptor instead.
 func (*Opened) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{14}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Opened) GetGame() string {
@@ -1769,6 +2312,41 @@ func (x *Opened) GetMatch() uint64 {
 	return 0
 }
 
+func (x *Opened) GetDrawOffers() bool {
+	if x != nil {
+		return x.DrawOffers
+	}
+	return false
+}
+
+func (x *Opened) GetAborts() bool {
+	if x != nil {
+		return x.Aborts
+	}
+	return false
+}
+
+func (x *Opened) GetOpenEnded() bool {
+	if x != nil {
+		return x.OpenEnded
+	}
+	return false
+}
+
+func (x *Opened) GetChairs() uint32 {
+	if x != nil {
+		return x.Chairs
+	}
+	return 0
+}
+
+func (x *Opened) GetMinSeats() uint32 {
+	if x != nil {
+		return x.MinSeats
+	}
+	return 0
+}
+
 // Limit is the time allowed for one kind of prompt.
 type Limit struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1781,7 +2359,7 @@ type Limit struct {
 
 func (x *Limit) Reset() {
 	*x = Limit{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[15]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1793,7 +2371,7 @@ func (x *Limit) String() string {
 func (*Limit) ProtoMessage() {}
 
 func (x *Limit) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[15]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1806,7 +2384,7 @@ func (x *Limit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Limit.ProtoReflect.Descriptor instead.
 func (*Limit) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{15}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Limit) GetQuestion() string {
@@ -1841,13 +2419,14 @@ type SeatInfo struct {
 	Strength      uint32                 `protobuf:"varint,3,opt,name=strength,proto3" json:"strength,omitempty"` // bot strength: 1 weak, 2 middle, 3 strong; 0 = a player
 	Rating        int64                  `protobuf:"varint,4,opt,name=rating,proto3" json:"rating,omitempty"`     // the player's rating when last queued; 0 = unknown, or a bot
 	Team          uint32                 `protobuf:"varint,5,opt,name=team,proto3" json:"team,omitempty"`         // from 1; 0 = the game has no teams
+	Chair         uint32                 `protobuf:"varint,6,opt,name=chair,proto3" json:"chair,omitempty"`       // at an open table: a position from 1, which the player keeps while the seats are renumbered
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *SeatInfo) Reset() {
 	*x = SeatInfo{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[16]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1859,7 +2438,7 @@ func (x *SeatInfo) String() string {
 func (*SeatInfo) ProtoMessage() {}
 
 func (x *SeatInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[16]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1872,7 +2451,7 @@ func (x *SeatInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatInfo.ProtoReflect.Descriptor instead.
 func (*SeatInfo) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{16}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *SeatInfo) GetPlayer() uint64 {
@@ -1910,6 +2489,13 @@ func (x *SeatInfo) GetTeam() uint32 {
 	return 0
 }
 
+func (x *SeatInfo) GetChair() uint32 {
+	if x != nil {
+		return x.Chair
+	}
+	return 0
+}
+
 // SeatChanged reports whether a player is connected. The first one for a seat reports its arrival.
 type SeatChanged struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1921,7 +2507,7 @@ type SeatChanged struct {
 
 func (x *SeatChanged) Reset() {
 	*x = SeatChanged{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[17]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1933,7 +2519,7 @@ func (x *SeatChanged) String() string {
 func (*SeatChanged) ProtoMessage() {}
 
 func (x *SeatChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[17]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1946,7 +2532,7 @@ func (x *SeatChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatChanged.ProtoReflect.Descriptor instead.
 func (*SeatChanged) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{17}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *SeatChanged) GetSeat() uint32 {
@@ -1963,6 +2549,284 @@ func (x *SeatChanged) GetHere() bool {
 	return false
 }
 
+// Seating lists the players of an open table, and replaces the last Seating. It follows Opened and every arrival and departure.
+// The seats are the players of the current or last hand. They change only directly before HandStarted, and are then numbered from 0
+// in the order of their chairs. A player without a seat receives the public events.
+type Seating struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Seats         []*SeatInfo            `protobuf:"bytes,1,rep,name=seats,proto3" json:"seats,omitempty"`           // replaces Opened.seats
+	Totals        []int64                `protobuf:"varint,2,rep,packed,name=totals,proto3" json:"totals,omitempty"` // by seat
+	Seat          *uint32                `protobuf:"varint,3,opt,name=seat,proto3,oneof" json:"seat,omitempty"`      // the receiver's; absent = the receiver watches
+	Reseated      bool                   `protobuf:"varint,4,opt,name=reseated,proto3" json:"reseated,omitempty"`    // the seats have changed: discard the last hand's view and all else that is kept by seat
+	Bystanders    []*Bystander           `protobuf:"bytes,5,rep,name=bystanders,proto3" json:"bystanders,omitempty"`
+	TooFew        bool                   `protobuf:"varint,6,opt,name=too_few,json=tooFew,proto3" json:"too_few,omitempty"` // the next hand waits for more players
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Seating) Reset() {
+	*x = Seating{}
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Seating) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Seating) ProtoMessage() {}
+
+func (x *Seating) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Seating.ProtoReflect.Descriptor instead.
+func (*Seating) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{22}
+}
+
+func (x *Seating) GetSeats() []*SeatInfo {
+	if x != nil {
+		return x.Seats
+	}
+	return nil
+}
+
+func (x *Seating) GetTotals() []int64 {
+	if x != nil {
+		return x.Totals
+	}
+	return nil
+}
+
+func (x *Seating) GetSeat() uint32 {
+	if x != nil && x.Seat != nil {
+		return *x.Seat
+	}
+	return 0
+}
+
+func (x *Seating) GetReseated() bool {
+	if x != nil {
+		return x.Reseated
+	}
+	return false
+}
+
+func (x *Seating) GetBystanders() []*Bystander {
+	if x != nil {
+		return x.Bystanders
+	}
+	return nil
+}
+
+func (x *Seating) GetTooFew() bool {
+	if x != nil {
+		return x.TooFew
+	}
+	return false
+}
+
+// Bystander is a player at an open table that has no seat in the current hand.
+type Bystander struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Info          *SeatInfo              `protobuf:"bytes,1,opt,name=info,proto3" json:"info,omitempty"`
+	Total         int64                  `protobuf:"varint,2,opt,name=total,proto3" json:"total,omitempty"`
+	SitsOut       bool                   `protobuf:"varint,3,opt,name=sits_out,json=sitsOut,proto3" json:"sits_out,omitempty"` // false = the player is dealt into the next hand
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Bystander) Reset() {
+	*x = Bystander{}
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Bystander) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Bystander) ProtoMessage() {}
+
+func (x *Bystander) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Bystander.ProtoReflect.Descriptor instead.
+func (*Bystander) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{23}
+}
+
+func (x *Bystander) GetInfo() *SeatInfo {
+	if x != nil {
+		return x.Info
+	}
+	return nil
+}
+
+func (x *Bystander) GetTotal() int64 {
+	if x != nil {
+		return x.Total
+	}
+	return 0
+}
+
+func (x *Bystander) GetSitsOut() bool {
+	if x != nil {
+		return x.SitsOut
+	}
+	return false
+}
+
+// SeatStatus replaces what is known of a seat's part in the round. It is public.
+type SeatStatus struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Seat          uint32                 `protobuf:"varint,1,opt,name=seat,proto3" json:"seat,omitempty"`
+	Finished      bool                   `protobuf:"varint,2,opt,name=finished,proto3" json:"finished,omitempty"`              // the rules need the seat no longer, so its player can call table.leave and keeps the place
+	Left          bool                   `protobuf:"varint,3,opt,name=left,proto3" json:"left,omitempty"`                      // the player has left a finished seat or an open table
+	SitsOut       bool                   `protobuf:"varint,4,opt,name=sits_out,json=sitsOut,proto3" json:"sits_out,omitempty"` // at an open table: the player is not dealt into the next hand
+	Moved         bool                   `protobuf:"varint,5,opt,name=moved,proto3" json:"moved,omitempty"`                    // with Opened.aborts: the seat can no longer abort the round
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SeatStatus) Reset() {
+	*x = SeatStatus{}
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SeatStatus) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SeatStatus) ProtoMessage() {}
+
+func (x *SeatStatus) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SeatStatus.ProtoReflect.Descriptor instead.
+func (*SeatStatus) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{24}
+}
+
+func (x *SeatStatus) GetSeat() uint32 {
+	if x != nil {
+		return x.Seat
+	}
+	return 0
+}
+
+func (x *SeatStatus) GetFinished() bool {
+	if x != nil {
+		return x.Finished
+	}
+	return false
+}
+
+func (x *SeatStatus) GetLeft() bool {
+	if x != nil {
+		return x.Left
+	}
+	return false
+}
+
+func (x *SeatStatus) GetSitsOut() bool {
+	if x != nil {
+		return x.SitsOut
+	}
+	return false
+}
+
+func (x *SeatStatus) GetMoved() bool {
+	if x != nil {
+		return x.Moved
+	}
+	return false
+}
+
+// DrawOffer replaces the state of the draw offer. An offer lapses when a seat that has not agreed moves, and with the hand.
+type DrawOffer struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Seats         []uint32               `protobuf:"varint,1,rep,packed,name=seats,proto3" json:"seats,omitempty"`                            // that have agreed, starting with the one that has offered; empty = no offer is open
+	DeclinedBy    *uint32                `protobuf:"varint,2,opt,name=declined_by,json=declinedBy,proto3,oneof" json:"declined_by,omitempty"` // the seat whose DECLINE_DRAW has just ended the offer
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DrawOffer) Reset() {
+	*x = DrawOffer{}
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DrawOffer) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DrawOffer) ProtoMessage() {}
+
+func (x *DrawOffer) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DrawOffer.ProtoReflect.Descriptor instead.
+func (*DrawOffer) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{25}
+}
+
+func (x *DrawOffer) GetSeats() []uint32 {
+	if x != nil {
+		return x.Seats
+	}
+	return nil
+}
+
+func (x *DrawOffer) GetDeclinedBy() uint32 {
+	if x != nil && x.DeclinedBy != nil {
+		return *x.DeclinedBy
+	}
+	return 0
+}
+
 // Ready means that a seat wants to skip the rest of the pause before a hand.
 type Ready struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1974,7 +2838,7 @@ type Ready struct {
 
 func (x *Ready) Reset() {
 	*x = Ready{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1986,7 +2850,7 @@ func (x *Ready) String() string {
 func (*Ready) ProtoMessage() {}
 
 func (x *Ready) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1999,7 +2863,7 @@ func (x *Ready) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ready.ProtoReflect.Descriptor instead.
 func (*Ready) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{18}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Ready) GetSeat() uint32 {
@@ -2027,7 +2891,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2039,7 +2903,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2052,7 +2916,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{19}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Closed) GetPrompt() uint64 {
@@ -2072,7 +2936,7 @@ type Paused struct {
 
 func (x *Paused) Reset() {
 	*x = Paused{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2084,7 +2948,7 @@ func (x *Paused) String() string {
 func (*Paused) ProtoMessage() {}
 
 func (x *Paused) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2097,7 +2961,7 @@ func (x *Paused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Paused.ProtoReflect.Descriptor instead.
 func (*Paused) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{20}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Paused) GetOver() bool {
@@ -2118,7 +2982,7 @@ type Resigned struct {
 
 func (x *Resigned) Reset() {
 	*x = Resigned{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2130,7 +2994,7 @@ func (x *Resigned) String() string {
 func (*Resigned) ProtoMessage() {}
 
 func (x *Resigned) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2143,7 +3007,7 @@ func (x *Resigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resigned.ProtoReflect.Descriptor instead.
 func (*Resigned) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{21}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Resigned) GetSeat() uint32 {
@@ -2169,7 +3033,7 @@ type Turn struct {
 
 func (x *Turn) Reset() {
 	*x = Turn{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2181,7 +3045,7 @@ func (x *Turn) String() string {
 func (*Turn) ProtoMessage() {}
 
 func (x *Turn) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2194,7 +3058,7 @@ func (x *Turn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Turn.ProtoReflect.Descriptor instead.
 func (*Turn) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{22}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Turn) GetSeats() []uint32 {
@@ -2244,7 +3108,7 @@ type SeatClock struct {
 
 func (x *SeatClock) Reset() {
 	*x = SeatClock{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2256,7 +3120,7 @@ func (x *SeatClock) String() string {
 func (*SeatClock) ProtoMessage() {}
 
 func (x *SeatClock) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2269,7 +3133,7 @@ func (x *SeatClock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatClock.ProtoReflect.Descriptor instead.
 func (*SeatClock) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{23}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *SeatClock) GetLimitMs() uint32 {
@@ -2305,7 +3169,7 @@ type Prolonged struct {
 
 func (x *Prolonged) Reset() {
 	*x = Prolonged{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2317,7 +3181,7 @@ func (x *Prolonged) String() string {
 func (*Prolonged) ProtoMessage() {}
 
 func (x *Prolonged) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2330,7 +3194,7 @@ func (x *Prolonged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prolonged.ProtoReflect.Descriptor instead.
 func (*Prolonged) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{24}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Prolonged) GetPrompt() uint64 {
@@ -2367,7 +3231,7 @@ type Committed struct {
 
 func (x *Committed) Reset() {
 	*x = Committed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2379,7 +3243,7 @@ func (x *Committed) String() string {
 func (*Committed) ProtoMessage() {}
 
 func (x *Committed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2392,7 +3256,7 @@ func (x *Committed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Committed.ProtoReflect.Descriptor instead.
 func (*Committed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{25}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Committed) GetHand() uint32 {
@@ -2426,7 +3290,7 @@ type Delayed struct {
 
 func (x *Delayed) Reset() {
 	*x = Delayed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2438,7 +3302,7 @@ func (x *Delayed) String() string {
 func (*Delayed) ProtoMessage() {}
 
 func (x *Delayed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2451,7 +3315,7 @@ func (x *Delayed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delayed.ProtoReflect.Descriptor instead.
 func (*Delayed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{26}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Delayed) GetCode() Code {
@@ -2471,7 +3335,7 @@ type HandStarted struct {
 
 func (x *HandStarted) Reset() {
 	*x = HandStarted{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2483,7 +3347,7 @@ func (x *HandStarted) String() string {
 func (*HandStarted) ProtoMessage() {}
 
 func (x *HandStarted) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2496,7 +3360,7 @@ func (x *HandStarted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandStarted.ProtoReflect.Descriptor instead.
 func (*HandStarted) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{27}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *HandStarted) GetHand() uint32 {
@@ -2526,7 +3390,7 @@ type Prompt struct {
 
 func (x *Prompt) Reset() {
 	*x = Prompt{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2538,7 +3402,7 @@ func (x *Prompt) String() string {
 func (*Prompt) ProtoMessage() {}
 
 func (x *Prompt) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2551,7 +3415,7 @@ func (x *Prompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prompt.ProtoReflect.Descriptor instead.
 func (*Prompt) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{28}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Prompt) GetLimitMs() uint32 {
@@ -2593,7 +3457,7 @@ type AutoPlayChanged struct {
 
 func (x *AutoPlayChanged) Reset() {
 	*x = AutoPlayChanged{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2605,7 +3469,7 @@ func (x *AutoPlayChanged) String() string {
 func (*AutoPlayChanged) ProtoMessage() {}
 
 func (x *AutoPlayChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2618,7 +3482,7 @@ func (x *AutoPlayChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AutoPlayChanged.ProtoReflect.Descriptor instead.
 func (*AutoPlayChanged) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{29}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *AutoPlayChanged) GetSeat() uint32 {
@@ -2649,13 +3513,14 @@ type HandEnded struct {
 	Totals        []int64                `protobuf:"varint,3,rep,packed,name=totals,proto3" json:"totals,omitempty"` // round totals so far, by seat
 	Game          []byte                 `protobuf:"bytes,4,opt,name=game,proto3" json:"game,omitempty"`             // the game's Summary message
 	Ranks         []uint32               `protobuf:"varint,5,rep,packed,name=ranks,proto3" json:"ranks,omitempty"`   // with scoring "ranks": by seat, 1 = best; a score counts the seats ranked lower
+	Drawn         bool                   `protobuf:"varint,6,opt,name=drawn,proto3" json:"drawn,omitempty"`          // the players have agreed to a draw
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *HandEnded) Reset() {
 	*x = HandEnded{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2667,7 +3532,7 @@ func (x *HandEnded) String() string {
 func (*HandEnded) ProtoMessage() {}
 
 func (x *HandEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2680,7 +3545,7 @@ func (x *HandEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandEnded.ProtoReflect.Descriptor instead.
 func (*HandEnded) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{30}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *HandEnded) GetHand() uint32 {
@@ -2718,6 +3583,13 @@ func (x *HandEnded) GetRanks() []uint32 {
 	return nil
 }
 
+func (x *HandEnded) GetDrawn() bool {
+	if x != nil {
+		return x.Drawn
+	}
+	return false
+}
+
 // HandSettled means that the hand's result is stored in the database.
 type HandSettled struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2728,7 +3600,7 @@ type HandSettled struct {
 
 func (x *HandSettled) Reset() {
 	*x = HandSettled{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2740,7 +3612,7 @@ func (x *HandSettled) String() string {
 func (*HandSettled) ProtoMessage() {}
 
 func (x *HandSettled) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2753,7 +3625,7 @@ func (x *HandSettled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandSettled.ProtoReflect.Descriptor instead.
 func (*HandSettled) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{31}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *HandSettled) GetHand() uint32 {
@@ -2766,21 +3638,23 @@ func (x *HandSettled) GetHand() uint32 {
 type RoundEnded struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Totals   []int64                `protobuf:"varint,1,rep,packed,name=totals,proto3" json:"totals,omitempty"`
-	Voided   bool                   `protobuf:"varint,2,opt,name=voided,proto3" json:"voided,omitempty"` // the round was aborted, and its unfinished hand does not count
-	Revealed []*Revealed            `protobuf:"bytes,3,rep,name=revealed,proto3" json:"revealed,omitempty"`
+	Voided   bool                   `protobuf:"varint,2,opt,name=voided,proto3" json:"voided,omitempty"`    // the round was aborted, and its unfinished hand does not count
+	Revealed []*Revealed            `protobuf:"bytes,3,rep,name=revealed,proto3" json:"revealed,omitempty"` // of the last 16 hands; HandArchive.committed_seed has the earlier seeds
 	// Final places by seat, 1 = best. Absent in a zero-sum round without resignations, which totals decide.
 	Places        []uint32 `protobuf:"varint,4,rep,packed,name=places,proto3" json:"places,omitempty"`
 	Reason        string   `protobuf:"bytes,5,opt,name=reason,proto3" json:"reason,omitempty"` // why the round was voided, as plain text for the players; may be empty
 	Ending        Ending   `protobuf:"varint,6,opt,name=ending,proto3,enum=teahouse.v1.Ending" json:"ending,omitempty"`
-	View          []byte   `protobuf:"bytes,7,opt,name=view,proto3" json:"view,omitempty"`        // the game's final public view; may be absent
-	Unrated       bool     `protobuf:"varint,8,opt,name=unrated,proto3" json:"unrated,omitempty"` // the game has declared the result unrated
+	View          []byte   `protobuf:"bytes,7,opt,name=view,proto3" json:"view,omitempty"`         // the game's final public view; may be absent
+	Unrated       bool     `protobuf:"varint,8,opt,name=unrated,proto3" json:"unrated,omitempty"`  // the game has declared the result unrated
+	Drawn         bool     `protobuf:"varint,9,opt,name=drawn,proto3" json:"drawn,omitempty"`      // as in the last HandEnded
+	Aborted       bool     `protobuf:"varint,10,opt,name=aborted,proto3" json:"aborted,omitempty"` // with voided: a player has aborted the round, or has never moved in a queue's match
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *RoundEnded) Reset() {
 	*x = RoundEnded{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[32]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2792,7 +3666,7 @@ func (x *RoundEnded) String() string {
 func (*RoundEnded) ProtoMessage() {}
 
 func (x *RoundEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[32]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2805,7 +3679,7 @@ func (x *RoundEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoundEnded.ProtoReflect.Descriptor instead.
 func (*RoundEnded) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{32}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *RoundEnded) GetTotals() []int64 {
@@ -2864,6 +3738,20 @@ func (x *RoundEnded) GetUnrated() bool {
 	return false
 }
 
+func (x *RoundEnded) GetDrawn() bool {
+	if x != nil {
+		return x.Drawn
+	}
+	return false
+}
+
+func (x *RoundEnded) GetAborted() bool {
+	if x != nil {
+		return x.Aborted
+	}
+	return false
+}
+
 // Revealed discloses the inputs of a hand's deal.
 type Revealed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2877,7 +3765,7 @@ type Revealed struct {
 
 func (x *Revealed) Reset() {
 	*x = Revealed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[33]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2889,7 +3777,7 @@ func (x *Revealed) String() string {
 func (*Revealed) ProtoMessage() {}
 
 func (x *Revealed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[33]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2902,7 +3790,7 @@ func (x *Revealed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revealed.ProtoReflect.Descriptor instead.
 func (*Revealed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{33}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Revealed) GetHand() uint32 {
@@ -2942,7 +3830,7 @@ type Released struct {
 
 func (x *Released) Reset() {
 	*x = Released{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[34]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2954,7 +3842,7 @@ func (x *Released) String() string {
 func (*Released) ProtoMessage() {}
 
 func (x *Released) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[34]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2967,7 +3855,7 @@ func (x *Released) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Released.ProtoReflect.Descriptor instead.
 func (*Released) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{34}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{42}
 }
 
 // TableView is the payload of a Push of kind SNAPSHOT.
@@ -2998,15 +3886,21 @@ type TableView struct {
 	FinalView  []byte                 `protobuf:"bytes,23,opt,name=final_view,json=finalView,proto3" json:"final_view,omitempty"`   // RoundEnded.view; absent if a spectator has it in game, or if it does not fit the frame
 	Unrated    bool                   `protobuf:"varint,24,opt,name=unrated,proto3" json:"unrated,omitempty"`                       // as in RoundEnded
 	// The match was restored to its position at this time, and any later moves are lost. 0 = it was not, or the seat has moved since.
-	RestoredUnixMs int64 `protobuf:"varint,25,opt,name=restored_unix_ms,json=restoredUnixMs,proto3" json:"restored_unix_ms,omitempty"`
-	Paused         bool  `protobuf:"varint,26,opt,name=paused,proto3" json:"paused,omitempty"` // as in Paused
+	RestoredUnixMs int64         `protobuf:"varint,25,opt,name=restored_unix_ms,json=restoredUnixMs,proto3" json:"restored_unix_ms,omitempty"`
+	Paused         bool          `protobuf:"varint,26,opt,name=paused,proto3" json:"paused,omitempty"`                       // as in Paused
+	Seating        *Seating      `protobuf:"bytes,27,opt,name=seating,proto3" json:"seating,omitempty"`                      // of an open table; its seat replaces the field above
+	Statuses       []*SeatStatus `protobuf:"bytes,28,rep,name=statuses,proto3" json:"statuses,omitempty"`                    // of the seats that have one
+	DrawOffer      *DrawOffer    `protobuf:"bytes,29,opt,name=draw_offer,json=drawOffer,proto3" json:"draw_offer,omitempty"` // absent = no offer is open
+	Drawn          bool          `protobuf:"varint,30,opt,name=drawn,proto3" json:"drawn,omitempty"`                         // as in RoundEnded, like aborted; between hands as in the last HandEnded
+	Aborted        bool          `protobuf:"varint,31,opt,name=aborted,proto3" json:"aborted,omitempty"`
+	Previous       *PreviousHand `protobuf:"bytes,32,opt,name=previous,proto3" json:"previous,omitempty"` // in a correspondence match, until the seat has moved in the current hand
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
 
 func (x *TableView) Reset() {
 	*x = TableView{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[35]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3018,7 +3912,7 @@ func (x *TableView) String() string {
 func (*TableView) ProtoMessage() {}
 
 func (x *TableView) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[35]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3031,7 +3925,7 @@ func (x *TableView) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableView.ProtoReflect.Descriptor instead.
 func (*TableView) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{35}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *TableView) GetOpened() *Opened {
@@ -3216,6 +4110,48 @@ func (x *TableView) GetPaused() bool {
 	return false
 }
 
+func (x *TableView) GetSeating() *Seating {
+	if x != nil {
+		return x.Seating
+	}
+	return nil
+}
+
+func (x *TableView) GetStatuses() []*SeatStatus {
+	if x != nil {
+		return x.Statuses
+	}
+	return nil
+}
+
+func (x *TableView) GetDrawOffer() *DrawOffer {
+	if x != nil {
+		return x.DrawOffer
+	}
+	return nil
+}
+
+func (x *TableView) GetDrawn() bool {
+	if x != nil {
+		return x.Drawn
+	}
+	return false
+}
+
+func (x *TableView) GetAborted() bool {
+	if x != nil {
+		return x.Aborted
+	}
+	return false
+}
+
+func (x *TableView) GetPrevious() *PreviousHand {
+	if x != nil {
+		return x.Previous
+	}
+	return nil
+}
+
 type OpenPrompt struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"` // the value for MoveRequest.prompt
@@ -3226,7 +4162,7 @@ type OpenPrompt struct {
 
 func (x *OpenPrompt) Reset() {
 	*x = OpenPrompt{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[36]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3238,7 +4174,7 @@ func (x *OpenPrompt) String() string {
 func (*OpenPrompt) ProtoMessage() {}
 
 func (x *OpenPrompt) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[36]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3251,7 +4187,7 @@ func (x *OpenPrompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPrompt.ProtoReflect.Descriptor instead.
 func (*OpenPrompt) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{36}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *OpenPrompt) GetNumber() uint64 {
@@ -3268,11 +4204,64 @@ func (x *OpenPrompt) GetPrompt() *Prompt {
 	return nil
 }
 
+// PreviousHand is the public end of the hand before the current one.
+type PreviousHand struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Ended         *HandEnded             `protobuf:"bytes,1,opt,name=ended,proto3" json:"ended,omitempty"`
+	View          []byte                 `protobuf:"bytes,2,opt,name=view,proto3" json:"view,omitempty"` // the game's final public view; like ended.game, absent if it is large
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PreviousHand) Reset() {
+	*x = PreviousHand{}
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[45]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PreviousHand) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PreviousHand) ProtoMessage() {}
+
+func (x *PreviousHand) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[45]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PreviousHand.ProtoReflect.Descriptor instead.
+func (*PreviousHand) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{45}
+}
+
+func (x *PreviousHand) GetEnded() *HandEnded {
+	if x != nil {
+		return x.Ended
+	}
+	return nil
+}
+
+func (x *PreviousHand) GetView() []byte {
+	if x != nil {
+		return x.View
+	}
+	return nil
+}
+
 var File_pkg_wire_wirepb_table_proto protoreflect.FileDescriptor
 
 const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\n" +
-	"\x1bpkg/wire/wirepb/table.proto\x12\vteahouse.v1\x1a\x1apkg/wire/wirepb/chat.proto\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1cpkg/wire/wirepb/people.proto\x1a\x1apkg/wire/wirepb/room.proto\"\xca\a\n" +
+	"\x1bpkg/wire/wirepb/table.proto\x12\vteahouse.v1\x1a\x1apkg/wire/wirepb/chat.proto\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1cpkg/wire/wirepb/people.proto\x1a\x1apkg/wire/wirepb/room.proto\"\xd8\t\n" +
 	"\x06Notice\x120\n" +
 	"\amatched\x18\x01 \x01(\v2\x14.teahouse.v1.MatchedH\x00R\amatched\x123\n" +
 	"\bdetached\x18\x02 \x01(\v2\x15.teahouse.v1.DetachedH\x00R\bdetached\x123\n" +
@@ -3293,7 +4282,12 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x06screen\x18\x10 \x01(\v2\x13.teahouse.v1.ScreenH\x00R\x06screen\x120\n" +
 	"\aremoved\x18\x14 \x01(\v2\x14.teahouse.v1.RemovedH\x00R\aremoved\x126\n" +
 	"\tmoderated\x18\x15 \x01(\v2\x16.teahouse.v1.ModeratedH\x00R\tmoderated\x12@\n" +
-	"\rmatch_changed\x18\x16 \x01(\v2\x19.teahouse.v1.MatchChangedH\x00R\fmatchChangedB\x06\n" +
+	"\rmatch_changed\x18\x16 \x01(\v2\x19.teahouse.v1.MatchChangedH\x00R\fmatchChanged\x12=\n" +
+	"\fround_result\x18\x17 \x01(\v2\x18.teahouse.v1.RoundResultH\x00R\vroundResult\x12F\n" +
+	"\x0frematch_offered\x18\x18 \x01(\v2\x1b.teahouse.v1.RematchOfferedH\x00R\x0erematchOffered\x12L\n" +
+	"\x11challenge_changed\x18\x19 \x01(\v2\x1d.teahouse.v1.ChallengeChangedH\x00R\x10challengeChanged\x127\n" +
+	"\n" +
+	"match_news\x18\x1a \x01(\v2\x16.teahouse.v1.MatchNewsH\x00R\tmatchNewsB\x06\n" +
 	"\x04body\"\xa7\x02\n" +
 	"\fMatchChanged\x122\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x1e.teahouse.v1.MatchChanged.KindR\x04kind\x12\x0e\n" +
@@ -3307,7 +4301,36 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\aSTARTED\x10\x01\x12\r\n" +
 	"\tYOUR_TURN\x10\x02\x12\f\n" +
 	"\bFINISHED\x10\x03\x12\f\n" +
-	"\bUNQUEUED\x10\x04\"\xb6\x01\n" +
+	"\bUNQUEUED\x10\x04\"v\n" +
+	"\tMatchNews\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\x04R\x02id\x12+\n" +
+	"\x04said\x18\x02 \x01(\v2\x15.teahouse.v1.ChatLineH\x00R\x04said\x12$\n" +
+	"\x03out\x18\x03 \x01(\x0e2\x10.teahouse.v1.OutH\x00R\x03outB\x06\n" +
+	"\x04body\"\xf9\x01\n" +
+	"\x10ChallengeChanged\x126\n" +
+	"\x04kind\x18\x01 \x01(\x0e2\".teahouse.v1.ChallengeChanged.KindR\x04kind\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\x04R\x02id\x12#\n" +
+	"\x02by\x18\x03 \x01(\v2\x13.teahouse.v1.PersonR\x02by\x12\x14\n" +
+	"\x05title\x18\x04 \x01(\tR\x05title\"b\n" +
+	"\x04Kind\x12\x14\n" +
+	"\x10KIND_UNSPECIFIED\x10\x00\x12\f\n" +
+	"\bRECEIVED\x10\x01\x12\f\n" +
+	"\bACCEPTED\x10\x02\x12\f\n" +
+	"\bDECLINED\x10\x03\x12\r\n" +
+	"\tWITHDRAWN\x10\x04\x12\v\n" +
+	"\aEXPIRED\x10\x05\"\xd6\x01\n" +
+	"\vRoundResult\x12\x14\n" +
+	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x12\n" +
+	"\x04game\x18\x02 \x01(\tR\x04game\x12\x14\n" +
+	"\x05title\x18\x03 \x01(\tR\x05title\x12+\n" +
+	"\x05seats\x18\x04 \x03(\v2\x15.teahouse.v1.SeatInfoR\x05seats\x12\x12\n" +
+	"\x04seat\x18\x05 \x01(\rR\x04seat\x12\x16\n" +
+	"\x06totals\x18\x06 \x03(\x03R\x06totals\x12\x16\n" +
+	"\x06places\x18\a \x03(\rR\x06places\x12\x16\n" +
+	"\x06voided\x18\b \x01(\bR\x06voided\"K\n" +
+	"\x0eRematchOffered\x12\x14\n" +
+	"\x05table\x18\x01 \x01(\x04R\x05table\x12#\n" +
+	"\x02by\x18\x02 \x01(\v2\x13.teahouse.v1.PersonR\x02by\"\xb6\x01\n" +
 	"\aWatched\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x12\n" +
 	"\x04hand\x18\x02 \x01(\rR\x04hand\x12\x12\n" +
@@ -3349,7 +4372,7 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x04code\x18\x02 \x01(\x0e2\x11.teahouse.v1.CodeR\x04code\"G\n" +
 	"\bDetached\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12%\n" +
-	"\x04code\x18\x02 \x01(\x0e2\x11.teahouse.v1.CodeR\x04code\"\xb4\a\n" +
+	"\x04code\x18\x02 \x01(\x0e2\x11.teahouse.v1.CodeR\x04code\"\xdb\b\n" +
 	"\n" +
 	"TableEvent\x12-\n" +
 	"\x06opened\x18\x01 \x01(\v2\x13.teahouse.v1.OpenedH\x00R\x06opened\x12=\n" +
@@ -3371,9 +4394,14 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\tprolonged\x18\x0e \x01(\v2\x16.teahouse.v1.ProlongedH\x00R\tprolonged\x123\n" +
 	"\bresigned\x18\x10 \x01(\v2\x15.teahouse.v1.ResignedH\x00R\bresigned\x12-\n" +
 	"\x06closed\x18\x11 \x01(\v2\x13.teahouse.v1.ClosedH\x00R\x06closed\x12-\n" +
-	"\x06paused\x18\x12 \x01(\v2\x13.teahouse.v1.PausedH\x00R\x06paused\x12%\n" +
+	"\x06paused\x18\x12 \x01(\v2\x13.teahouse.v1.PausedH\x00R\x06paused\x120\n" +
+	"\aseating\x18\x13 \x01(\v2\x14.teahouse.v1.SeatingH\x00R\aseating\x12:\n" +
+	"\vseat_status\x18\x14 \x01(\v2\x17.teahouse.v1.SeatStatusH\x00R\n" +
+	"seatStatus\x127\n" +
+	"\n" +
+	"draw_offer\x18\x15 \x01(\v2\x16.teahouse.v1.DrawOfferH\x00R\tdrawOffer\x12%\n" +
 	"\x04turn\x18\x0f \x01(\v2\x11.teahouse.v1.TurnR\x04turnB\x06\n" +
-	"\x04body\"\xe9\x02\n" +
+	"\x04body\"\xf6\x03\n" +
 	"\x06Opened\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12\x14\n" +
 	"\x05rules\x18\x02 \x01(\fR\x05rules\x12+\n" +
@@ -3389,20 +4417,54 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	" \x01(\rR\vincrementMs\x12\x14\n" +
 	"\x05title\x18\v \x01(\tR\x05title\x12\x14\n" +
 	"\x05waits\x18\f \x01(\bR\x05waits\x12\x14\n" +
-	"\x05match\x18\r \x01(\x04R\x05match\"V\n" +
+	"\x05match\x18\r \x01(\x04R\x05match\x12\x1f\n" +
+	"\vdraw_offers\x18\x0e \x01(\bR\n" +
+	"drawOffers\x12\x16\n" +
+	"\x06aborts\x18\x0f \x01(\bR\x06aborts\x12\x1d\n" +
+	"\n" +
+	"open_ended\x18\x10 \x01(\bR\topenEnded\x12\x16\n" +
+	"\x06chairs\x18\x11 \x01(\rR\x06chairs\x12\x1b\n" +
+	"\tmin_seats\x18\x12 \x01(\rR\bminSeats\"V\n" +
 	"\x05Limit\x12\x1a\n" +
 	"\bquestion\x18\x01 \x01(\tR\bquestion\x12\x19\n" +
 	"\blimit_ms\x18\x02 \x01(\rR\alimitMs\x12\x16\n" +
-	"\x06secret\x18\x03 \x01(\bR\x06secret\"~\n" +
+	"\x06secret\x18\x03 \x01(\bR\x06secret\"\x94\x01\n" +
 	"\bSeatInfo\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
 	"\bstrength\x18\x03 \x01(\rR\bstrength\x12\x16\n" +
 	"\x06rating\x18\x04 \x01(\x03R\x06rating\x12\x12\n" +
-	"\x04team\x18\x05 \x01(\rR\x04team\"5\n" +
+	"\x04team\x18\x05 \x01(\rR\x04team\x12\x14\n" +
+	"\x05chair\x18\x06 \x01(\rR\x05chair\"5\n" +
 	"\vSeatChanged\x12\x12\n" +
 	"\x04seat\x18\x01 \x01(\rR\x04seat\x12\x12\n" +
-	"\x04here\x18\x02 \x01(\bR\x04here\"/\n" +
+	"\x04here\x18\x02 \x01(\bR\x04here\"\xdd\x01\n" +
+	"\aSeating\x12+\n" +
+	"\x05seats\x18\x01 \x03(\v2\x15.teahouse.v1.SeatInfoR\x05seats\x12\x16\n" +
+	"\x06totals\x18\x02 \x03(\x03R\x06totals\x12\x17\n" +
+	"\x04seat\x18\x03 \x01(\rH\x00R\x04seat\x88\x01\x01\x12\x1a\n" +
+	"\breseated\x18\x04 \x01(\bR\breseated\x126\n" +
+	"\n" +
+	"bystanders\x18\x05 \x03(\v2\x16.teahouse.v1.BystanderR\n" +
+	"bystanders\x12\x17\n" +
+	"\atoo_few\x18\x06 \x01(\bR\x06tooFewB\a\n" +
+	"\x05_seat\"g\n" +
+	"\tBystander\x12)\n" +
+	"\x04info\x18\x01 \x01(\v2\x15.teahouse.v1.SeatInfoR\x04info\x12\x14\n" +
+	"\x05total\x18\x02 \x01(\x03R\x05total\x12\x19\n" +
+	"\bsits_out\x18\x03 \x01(\bR\asitsOut\"\x81\x01\n" +
+	"\n" +
+	"SeatStatus\x12\x12\n" +
+	"\x04seat\x18\x01 \x01(\rR\x04seat\x12\x1a\n" +
+	"\bfinished\x18\x02 \x01(\bR\bfinished\x12\x12\n" +
+	"\x04left\x18\x03 \x01(\bR\x04left\x12\x19\n" +
+	"\bsits_out\x18\x04 \x01(\bR\asitsOut\x12\x14\n" +
+	"\x05moved\x18\x05 \x01(\bR\x05moved\"W\n" +
+	"\tDrawOffer\x12\x14\n" +
+	"\x05seats\x18\x01 \x03(\rR\x05seats\x12$\n" +
+	"\vdeclined_by\x18\x02 \x01(\rH\x00R\n" +
+	"declinedBy\x88\x01\x01B\x0e\n" +
+	"\f_declined_by\"/\n" +
 	"\x05Ready\x12\x12\n" +
 	"\x04seat\x18\x01 \x01(\rR\x04seat\x12\x12\n" +
 	"\x04hand\x18\x02 \x01(\rR\x04hand\" \n" +
@@ -3455,15 +4517,16 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x05ASKED\x10\x01\x12\b\n" +
 	"\x04AWAY\x10\x02\x12\f\n" +
 	"\bTIMEOUTS\x10\x03\x12\f\n" +
-	"\bANSWERED\x10\x04\"y\n" +
+	"\bANSWERED\x10\x04\"\x8f\x01\n" +
 	"\tHandEnded\x12\x12\n" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\x12\x16\n" +
 	"\x06scores\x18\x02 \x03(\x03R\x06scores\x12\x16\n" +
 	"\x06totals\x18\x03 \x03(\x03R\x06totals\x12\x12\n" +
 	"\x04game\x18\x04 \x01(\fR\x04game\x12\x14\n" +
-	"\x05ranks\x18\x05 \x03(\rR\x05ranks\"!\n" +
+	"\x05ranks\x18\x05 \x03(\rR\x05ranks\x12\x14\n" +
+	"\x05drawn\x18\x06 \x01(\bR\x05drawn\"!\n" +
 	"\vHandSettled\x12\x12\n" +
-	"\x04hand\x18\x01 \x01(\rR\x04hand\"\xfa\x01\n" +
+	"\x04hand\x18\x01 \x01(\rR\x04hand\"\xaa\x02\n" +
 	"\n" +
 	"RoundEnded\x12\x16\n" +
 	"\x06totals\x18\x01 \x03(\x03R\x06totals\x12\x16\n" +
@@ -3473,14 +4536,17 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x06reason\x18\x05 \x01(\tR\x06reason\x12+\n" +
 	"\x06ending\x18\x06 \x01(\x0e2\x13.teahouse.v1.EndingR\x06ending\x12\x12\n" +
 	"\x04view\x18\a \x01(\fR\x04view\x12\x18\n" +
-	"\aunrated\x18\b \x01(\bR\aunrated\"b\n" +
+	"\aunrated\x18\b \x01(\bR\aunrated\x12\x14\n" +
+	"\x05drawn\x18\t \x01(\bR\x05drawn\x12\x18\n" +
+	"\aaborted\x18\n" +
+	" \x01(\bR\aaborted\"b\n" +
 	"\bRevealed\x12\x12\n" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\x12\x12\n" +
 	"\x04seed\x18\x02 \x01(\fR\x04seed\x12\x16\n" +
 	"\x06nonces\x18\x03 \x03(\fR\x06nonces\x12\x16\n" +
 	"\x06dealer\x18\x04 \x01(\rR\x06dealer\"\n" +
 	"\n" +
-	"\bReleased\"\xc6\x06\n" +
+	"\bReleased\"\xc9\b\n" +
 	"\tTableView\x12+\n" +
 	"\x06opened\x18\x01 \x01(\v2\x13.teahouse.v1.OpenedR\x06opened\x12\x12\n" +
 	"\x04hand\x18\x02 \x01(\rR\x04hand\x12\x16\n" +
@@ -3511,11 +4577,26 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"final_view\x18\x17 \x01(\fR\tfinalView\x12\x18\n" +
 	"\aunrated\x18\x18 \x01(\bR\aunrated\x12(\n" +
 	"\x10restored_unix_ms\x18\x19 \x01(\x03R\x0erestoredUnixMs\x12\x16\n" +
-	"\x06paused\x18\x1a \x01(\bR\x06paused\"Q\n" +
+	"\x06paused\x18\x1a \x01(\bR\x06paused\x12.\n" +
+	"\aseating\x18\x1b \x01(\v2\x14.teahouse.v1.SeatingR\aseating\x123\n" +
+	"\bstatuses\x18\x1c \x03(\v2\x17.teahouse.v1.SeatStatusR\bstatuses\x125\n" +
+	"\n" +
+	"draw_offer\x18\x1d \x01(\v2\x16.teahouse.v1.DrawOfferR\tdrawOffer\x12\x14\n" +
+	"\x05drawn\x18\x1e \x01(\bR\x05drawn\x12\x18\n" +
+	"\aaborted\x18\x1f \x01(\bR\aaborted\x125\n" +
+	"\bprevious\x18  \x01(\v2\x19.teahouse.v1.PreviousHandR\bprevious\"Q\n" +
 	"\n" +
 	"OpenPrompt\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12+\n" +
-	"\x06prompt\x18\x02 \x01(\v2\x13.teahouse.v1.PromptR\x06prompt*r\n" +
+	"\x06prompt\x18\x02 \x01(\v2\x13.teahouse.v1.PromptR\x06prompt\"P\n" +
+	"\fPreviousHand\x12,\n" +
+	"\x05ended\x18\x01 \x01(\v2\x16.teahouse.v1.HandEndedR\x05ended\x12\x12\n" +
+	"\x04view\x18\x02 \x01(\fR\x04view*O\n" +
+	"\x03Out\x12\x13\n" +
+	"\x0fOUT_UNSPECIFIED\x10\x00\x12\x10\n" +
+	"\fOUT_RESIGNED\x10\x01\x12\x0f\n" +
+	"\vOUT_TIMEOUT\x10\x02\x12\x10\n" +
+	"\fOUT_FINISHED\x10\x03*r\n" +
 	"\x06Ending\x12\x16\n" +
 	"\x12ENDING_UNSPECIFIED\x10\x00\x12\x11\n" +
 	"\rENDING_PLAYED\x10\x01\x12\x12\n" +
@@ -3535,125 +4616,158 @@ func file_pkg_wire_wirepb_table_proto_rawDescGZIP() []byte {
 	return file_pkg_wire_wirepb_table_proto_rawDescData
 }
 
-var file_pkg_wire_wirepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_pkg_wire_wirepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 37)
+var file_pkg_wire_wirepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 5)
+var file_pkg_wire_wirepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 46)
 var file_pkg_wire_wirepb_table_proto_goTypes = []any{
-	(Ending)(0),                 // 0: teahouse.v1.Ending
-	(MatchChanged_Kind)(0),      // 1: teahouse.v1.MatchChanged.Kind
-	(AutoPlayChanged_Reason)(0), // 2: teahouse.v1.AutoPlayChanged.Reason
-	(*Notice)(nil),              // 3: teahouse.v1.Notice
-	(*MatchChanged)(nil),        // 4: teahouse.v1.MatchChanged
-	(*Watched)(nil),             // 5: teahouse.v1.Watched
-	(*WatchedItem)(nil),         // 6: teahouse.v1.WatchedItem
-	(*Missed)(nil),              // 7: teahouse.v1.Missed
-	(*Maintenance)(nil),         // 8: teahouse.v1.Maintenance
-	(*Renewed)(nil),             // 9: teahouse.v1.Renewed
-	(*Waiting)(nil),             // 10: teahouse.v1.Waiting
-	(*Moving)(nil),              // 11: teahouse.v1.Moving
-	(*Progress)(nil),            // 12: teahouse.v1.Progress
-	(*Matched)(nil),             // 13: teahouse.v1.Matched
-	(*Unqueued)(nil),            // 14: teahouse.v1.Unqueued
-	(*Detached)(nil),            // 15: teahouse.v1.Detached
-	(*TableEvent)(nil),          // 16: teahouse.v1.TableEvent
-	(*Opened)(nil),              // 17: teahouse.v1.Opened
-	(*Limit)(nil),               // 18: teahouse.v1.Limit
-	(*SeatInfo)(nil),            // 19: teahouse.v1.SeatInfo
-	(*SeatChanged)(nil),         // 20: teahouse.v1.SeatChanged
-	(*Ready)(nil),               // 21: teahouse.v1.Ready
-	(*Closed)(nil),              // 22: teahouse.v1.Closed
-	(*Paused)(nil),              // 23: teahouse.v1.Paused
-	(*Resigned)(nil),            // 24: teahouse.v1.Resigned
-	(*Turn)(nil),                // 25: teahouse.v1.Turn
-	(*SeatClock)(nil),           // 26: teahouse.v1.SeatClock
-	(*Prolonged)(nil),           // 27: teahouse.v1.Prolonged
-	(*Committed)(nil),           // 28: teahouse.v1.Committed
-	(*Delayed)(nil),             // 29: teahouse.v1.Delayed
-	(*HandStarted)(nil),         // 30: teahouse.v1.HandStarted
-	(*Prompt)(nil),              // 31: teahouse.v1.Prompt
-	(*AutoPlayChanged)(nil),     // 32: teahouse.v1.AutoPlayChanged
-	(*HandEnded)(nil),           // 33: teahouse.v1.HandEnded
-	(*HandSettled)(nil),         // 34: teahouse.v1.HandSettled
-	(*RoundEnded)(nil),          // 35: teahouse.v1.RoundEnded
-	(*Revealed)(nil),            // 36: teahouse.v1.Revealed
-	(*Released)(nil),            // 37: teahouse.v1.Released
-	(*TableView)(nil),           // 38: teahouse.v1.TableView
-	(*OpenPrompt)(nil),          // 39: teahouse.v1.OpenPrompt
-	(*Said)(nil),                // 40: teahouse.v1.Said
-	(*Room)(nil),                // 41: teahouse.v1.Room
-	(*Friend)(nil),              // 42: teahouse.v1.Friend
-	(*Invited)(nil),             // 43: teahouse.v1.Invited
-	(*News)(nil),                // 44: teahouse.v1.News
-	(*Screen)(nil),              // 45: teahouse.v1.Screen
-	(*Removed)(nil),             // 46: teahouse.v1.Removed
-	(*Moderated)(nil),           // 47: teahouse.v1.Moderated
-	(Code)(0),                   // 48: teahouse.v1.Code
-	(*ChatLine)(nil),            // 49: teahouse.v1.ChatLine
+	(Out)(0),                    // 0: teahouse.v1.Out
+	(Ending)(0),                 // 1: teahouse.v1.Ending
+	(MatchChanged_Kind)(0),      // 2: teahouse.v1.MatchChanged.Kind
+	(ChallengeChanged_Kind)(0),  // 3: teahouse.v1.ChallengeChanged.Kind
+	(AutoPlayChanged_Reason)(0), // 4: teahouse.v1.AutoPlayChanged.Reason
+	(*Notice)(nil),              // 5: teahouse.v1.Notice
+	(*MatchChanged)(nil),        // 6: teahouse.v1.MatchChanged
+	(*MatchNews)(nil),           // 7: teahouse.v1.MatchNews
+	(*ChallengeChanged)(nil),    // 8: teahouse.v1.ChallengeChanged
+	(*RoundResult)(nil),         // 9: teahouse.v1.RoundResult
+	(*RematchOffered)(nil),      // 10: teahouse.v1.RematchOffered
+	(*Watched)(nil),             // 11: teahouse.v1.Watched
+	(*WatchedItem)(nil),         // 12: teahouse.v1.WatchedItem
+	(*Missed)(nil),              // 13: teahouse.v1.Missed
+	(*Maintenance)(nil),         // 14: teahouse.v1.Maintenance
+	(*Renewed)(nil),             // 15: teahouse.v1.Renewed
+	(*Waiting)(nil),             // 16: teahouse.v1.Waiting
+	(*Moving)(nil),              // 17: teahouse.v1.Moving
+	(*Progress)(nil),            // 18: teahouse.v1.Progress
+	(*Matched)(nil),             // 19: teahouse.v1.Matched
+	(*Unqueued)(nil),            // 20: teahouse.v1.Unqueued
+	(*Detached)(nil),            // 21: teahouse.v1.Detached
+	(*TableEvent)(nil),          // 22: teahouse.v1.TableEvent
+	(*Opened)(nil),              // 23: teahouse.v1.Opened
+	(*Limit)(nil),               // 24: teahouse.v1.Limit
+	(*SeatInfo)(nil),            // 25: teahouse.v1.SeatInfo
+	(*SeatChanged)(nil),         // 26: teahouse.v1.SeatChanged
+	(*Seating)(nil),             // 27: teahouse.v1.Seating
+	(*Bystander)(nil),           // 28: teahouse.v1.Bystander
+	(*SeatStatus)(nil),          // 29: teahouse.v1.SeatStatus
+	(*DrawOffer)(nil),           // 30: teahouse.v1.DrawOffer
+	(*Ready)(nil),               // 31: teahouse.v1.Ready
+	(*Closed)(nil),              // 32: teahouse.v1.Closed
+	(*Paused)(nil),              // 33: teahouse.v1.Paused
+	(*Resigned)(nil),            // 34: teahouse.v1.Resigned
+	(*Turn)(nil),                // 35: teahouse.v1.Turn
+	(*SeatClock)(nil),           // 36: teahouse.v1.SeatClock
+	(*Prolonged)(nil),           // 37: teahouse.v1.Prolonged
+	(*Committed)(nil),           // 38: teahouse.v1.Committed
+	(*Delayed)(nil),             // 39: teahouse.v1.Delayed
+	(*HandStarted)(nil),         // 40: teahouse.v1.HandStarted
+	(*Prompt)(nil),              // 41: teahouse.v1.Prompt
+	(*AutoPlayChanged)(nil),     // 42: teahouse.v1.AutoPlayChanged
+	(*HandEnded)(nil),           // 43: teahouse.v1.HandEnded
+	(*HandSettled)(nil),         // 44: teahouse.v1.HandSettled
+	(*RoundEnded)(nil),          // 45: teahouse.v1.RoundEnded
+	(*Revealed)(nil),            // 46: teahouse.v1.Revealed
+	(*Released)(nil),            // 47: teahouse.v1.Released
+	(*TableView)(nil),           // 48: teahouse.v1.TableView
+	(*OpenPrompt)(nil),          // 49: teahouse.v1.OpenPrompt
+	(*PreviousHand)(nil),        // 50: teahouse.v1.PreviousHand
+	(*Said)(nil),                // 51: teahouse.v1.Said
+	(*Room)(nil),                // 52: teahouse.v1.Room
+	(*Friend)(nil),              // 53: teahouse.v1.Friend
+	(*Invited)(nil),             // 54: teahouse.v1.Invited
+	(*News)(nil),                // 55: teahouse.v1.News
+	(*Screen)(nil),              // 56: teahouse.v1.Screen
+	(*Removed)(nil),             // 57: teahouse.v1.Removed
+	(*Moderated)(nil),           // 58: teahouse.v1.Moderated
+	(Code)(0),                   // 59: teahouse.v1.Code
+	(*ChatLine)(nil),            // 60: teahouse.v1.ChatLine
+	(*Person)(nil),              // 61: teahouse.v1.Person
 }
 var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
-	13, // 0: teahouse.v1.Notice.matched:type_name -> teahouse.v1.Matched
-	15, // 1: teahouse.v1.Notice.detached:type_name -> teahouse.v1.Detached
-	14, // 2: teahouse.v1.Notice.unqueued:type_name -> teahouse.v1.Unqueued
-	10, // 3: teahouse.v1.Notice.waiting:type_name -> teahouse.v1.Waiting
-	11, // 4: teahouse.v1.Notice.moving:type_name -> teahouse.v1.Moving
-	12, // 5: teahouse.v1.Notice.progress:type_name -> teahouse.v1.Progress
-	9,  // 6: teahouse.v1.Notice.renewed:type_name -> teahouse.v1.Renewed
-	40, // 7: teahouse.v1.Notice.said:type_name -> teahouse.v1.Said
-	7,  // 8: teahouse.v1.Notice.missed:type_name -> teahouse.v1.Missed
-	41, // 9: teahouse.v1.Notice.room:type_name -> teahouse.v1.Room
-	42, // 10: teahouse.v1.Notice.friend:type_name -> teahouse.v1.Friend
-	43, // 11: teahouse.v1.Notice.invited:type_name -> teahouse.v1.Invited
-	44, // 12: teahouse.v1.Notice.news:type_name -> teahouse.v1.News
-	8,  // 13: teahouse.v1.Notice.maintenance:type_name -> teahouse.v1.Maintenance
-	5,  // 14: teahouse.v1.Notice.watched:type_name -> teahouse.v1.Watched
-	45, // 15: teahouse.v1.Notice.screen:type_name -> teahouse.v1.Screen
-	46, // 16: teahouse.v1.Notice.removed:type_name -> teahouse.v1.Removed
-	47, // 17: teahouse.v1.Notice.moderated:type_name -> teahouse.v1.Moderated
-	4,  // 18: teahouse.v1.Notice.match_changed:type_name -> teahouse.v1.MatchChanged
-	1,  // 19: teahouse.v1.MatchChanged.kind:type_name -> teahouse.v1.MatchChanged.Kind
-	48, // 20: teahouse.v1.MatchChanged.code:type_name -> teahouse.v1.Code
-	6,  // 21: teahouse.v1.Watched.items:type_name -> teahouse.v1.WatchedItem
-	49, // 22: teahouse.v1.Watched.said:type_name -> teahouse.v1.ChatLine
-	38, // 23: teahouse.v1.WatchedItem.view:type_name -> teahouse.v1.TableView
-	16, // 24: teahouse.v1.WatchedItem.event:type_name -> teahouse.v1.TableEvent
-	48, // 25: teahouse.v1.Unqueued.code:type_name -> teahouse.v1.Code
-	48, // 26: teahouse.v1.Detached.code:type_name -> teahouse.v1.Code
-	17, // 27: teahouse.v1.TableEvent.opened:type_name -> teahouse.v1.Opened
-	30, // 28: teahouse.v1.TableEvent.hand_started:type_name -> teahouse.v1.HandStarted
-	31, // 29: teahouse.v1.TableEvent.prompt:type_name -> teahouse.v1.Prompt
-	32, // 30: teahouse.v1.TableEvent.auto_play:type_name -> teahouse.v1.AutoPlayChanged
-	33, // 31: teahouse.v1.TableEvent.hand_ended:type_name -> teahouse.v1.HandEnded
-	34, // 32: teahouse.v1.TableEvent.hand_settled:type_name -> teahouse.v1.HandSettled
-	35, // 33: teahouse.v1.TableEvent.round_ended:type_name -> teahouse.v1.RoundEnded
-	37, // 34: teahouse.v1.TableEvent.released:type_name -> teahouse.v1.Released
-	28, // 35: teahouse.v1.TableEvent.committed:type_name -> teahouse.v1.Committed
-	29, // 36: teahouse.v1.TableEvent.delayed:type_name -> teahouse.v1.Delayed
-	20, // 37: teahouse.v1.TableEvent.seat_changed:type_name -> teahouse.v1.SeatChanged
-	21, // 38: teahouse.v1.TableEvent.ready:type_name -> teahouse.v1.Ready
-	27, // 39: teahouse.v1.TableEvent.prolonged:type_name -> teahouse.v1.Prolonged
-	24, // 40: teahouse.v1.TableEvent.resigned:type_name -> teahouse.v1.Resigned
-	22, // 41: teahouse.v1.TableEvent.closed:type_name -> teahouse.v1.Closed
-	23, // 42: teahouse.v1.TableEvent.paused:type_name -> teahouse.v1.Paused
-	25, // 43: teahouse.v1.TableEvent.turn:type_name -> teahouse.v1.Turn
-	19, // 44: teahouse.v1.Opened.seats:type_name -> teahouse.v1.SeatInfo
-	18, // 45: teahouse.v1.Opened.limits:type_name -> teahouse.v1.Limit
-	26, // 46: teahouse.v1.Turn.clocks:type_name -> teahouse.v1.SeatClock
-	48, // 47: teahouse.v1.Delayed.code:type_name -> teahouse.v1.Code
-	2,  // 48: teahouse.v1.AutoPlayChanged.reason:type_name -> teahouse.v1.AutoPlayChanged.Reason
-	36, // 49: teahouse.v1.RoundEnded.revealed:type_name -> teahouse.v1.Revealed
-	0,  // 50: teahouse.v1.RoundEnded.ending:type_name -> teahouse.v1.Ending
-	17, // 51: teahouse.v1.TableView.opened:type_name -> teahouse.v1.Opened
-	39, // 52: teahouse.v1.TableView.prompt:type_name -> teahouse.v1.OpenPrompt
-	28, // 53: teahouse.v1.TableView.committed:type_name -> teahouse.v1.Committed
-	36, // 54: teahouse.v1.TableView.revealed:type_name -> teahouse.v1.Revealed
-	29, // 55: teahouse.v1.TableView.delayed:type_name -> teahouse.v1.Delayed
-	25, // 56: teahouse.v1.TableView.turn:type_name -> teahouse.v1.Turn
-	0,  // 57: teahouse.v1.TableView.ending:type_name -> teahouse.v1.Ending
-	31, // 58: teahouse.v1.OpenPrompt.prompt:type_name -> teahouse.v1.Prompt
-	59, // [59:59] is the sub-list for method output_type
-	59, // [59:59] is the sub-list for method input_type
-	59, // [59:59] is the sub-list for extension type_name
-	59, // [59:59] is the sub-list for extension extendee
-	0,  // [0:59] is the sub-list for field type_name
+	19, // 0: teahouse.v1.Notice.matched:type_name -> teahouse.v1.Matched
+	21, // 1: teahouse.v1.Notice.detached:type_name -> teahouse.v1.Detached
+	20, // 2: teahouse.v1.Notice.unqueued:type_name -> teahouse.v1.Unqueued
+	16, // 3: teahouse.v1.Notice.waiting:type_name -> teahouse.v1.Waiting
+	17, // 4: teahouse.v1.Notice.moving:type_name -> teahouse.v1.Moving
+	18, // 5: teahouse.v1.Notice.progress:type_name -> teahouse.v1.Progress
+	15, // 6: teahouse.v1.Notice.renewed:type_name -> teahouse.v1.Renewed
+	51, // 7: teahouse.v1.Notice.said:type_name -> teahouse.v1.Said
+	13, // 8: teahouse.v1.Notice.missed:type_name -> teahouse.v1.Missed
+	52, // 9: teahouse.v1.Notice.room:type_name -> teahouse.v1.Room
+	53, // 10: teahouse.v1.Notice.friend:type_name -> teahouse.v1.Friend
+	54, // 11: teahouse.v1.Notice.invited:type_name -> teahouse.v1.Invited
+	55, // 12: teahouse.v1.Notice.news:type_name -> teahouse.v1.News
+	14, // 13: teahouse.v1.Notice.maintenance:type_name -> teahouse.v1.Maintenance
+	11, // 14: teahouse.v1.Notice.watched:type_name -> teahouse.v1.Watched
+	56, // 15: teahouse.v1.Notice.screen:type_name -> teahouse.v1.Screen
+	57, // 16: teahouse.v1.Notice.removed:type_name -> teahouse.v1.Removed
+	58, // 17: teahouse.v1.Notice.moderated:type_name -> teahouse.v1.Moderated
+	6,  // 18: teahouse.v1.Notice.match_changed:type_name -> teahouse.v1.MatchChanged
+	9,  // 19: teahouse.v1.Notice.round_result:type_name -> teahouse.v1.RoundResult
+	10, // 20: teahouse.v1.Notice.rematch_offered:type_name -> teahouse.v1.RematchOffered
+	8,  // 21: teahouse.v1.Notice.challenge_changed:type_name -> teahouse.v1.ChallengeChanged
+	7,  // 22: teahouse.v1.Notice.match_news:type_name -> teahouse.v1.MatchNews
+	2,  // 23: teahouse.v1.MatchChanged.kind:type_name -> teahouse.v1.MatchChanged.Kind
+	59, // 24: teahouse.v1.MatchChanged.code:type_name -> teahouse.v1.Code
+	60, // 25: teahouse.v1.MatchNews.said:type_name -> teahouse.v1.ChatLine
+	0,  // 26: teahouse.v1.MatchNews.out:type_name -> teahouse.v1.Out
+	3,  // 27: teahouse.v1.ChallengeChanged.kind:type_name -> teahouse.v1.ChallengeChanged.Kind
+	61, // 28: teahouse.v1.ChallengeChanged.by:type_name -> teahouse.v1.Person
+	25, // 29: teahouse.v1.RoundResult.seats:type_name -> teahouse.v1.SeatInfo
+	61, // 30: teahouse.v1.RematchOffered.by:type_name -> teahouse.v1.Person
+	12, // 31: teahouse.v1.Watched.items:type_name -> teahouse.v1.WatchedItem
+	60, // 32: teahouse.v1.Watched.said:type_name -> teahouse.v1.ChatLine
+	48, // 33: teahouse.v1.WatchedItem.view:type_name -> teahouse.v1.TableView
+	22, // 34: teahouse.v1.WatchedItem.event:type_name -> teahouse.v1.TableEvent
+	59, // 35: teahouse.v1.Unqueued.code:type_name -> teahouse.v1.Code
+	59, // 36: teahouse.v1.Detached.code:type_name -> teahouse.v1.Code
+	23, // 37: teahouse.v1.TableEvent.opened:type_name -> teahouse.v1.Opened
+	40, // 38: teahouse.v1.TableEvent.hand_started:type_name -> teahouse.v1.HandStarted
+	41, // 39: teahouse.v1.TableEvent.prompt:type_name -> teahouse.v1.Prompt
+	42, // 40: teahouse.v1.TableEvent.auto_play:type_name -> teahouse.v1.AutoPlayChanged
+	43, // 41: teahouse.v1.TableEvent.hand_ended:type_name -> teahouse.v1.HandEnded
+	44, // 42: teahouse.v1.TableEvent.hand_settled:type_name -> teahouse.v1.HandSettled
+	45, // 43: teahouse.v1.TableEvent.round_ended:type_name -> teahouse.v1.RoundEnded
+	47, // 44: teahouse.v1.TableEvent.released:type_name -> teahouse.v1.Released
+	38, // 45: teahouse.v1.TableEvent.committed:type_name -> teahouse.v1.Committed
+	39, // 46: teahouse.v1.TableEvent.delayed:type_name -> teahouse.v1.Delayed
+	26, // 47: teahouse.v1.TableEvent.seat_changed:type_name -> teahouse.v1.SeatChanged
+	31, // 48: teahouse.v1.TableEvent.ready:type_name -> teahouse.v1.Ready
+	37, // 49: teahouse.v1.TableEvent.prolonged:type_name -> teahouse.v1.Prolonged
+	34, // 50: teahouse.v1.TableEvent.resigned:type_name -> teahouse.v1.Resigned
+	32, // 51: teahouse.v1.TableEvent.closed:type_name -> teahouse.v1.Closed
+	33, // 52: teahouse.v1.TableEvent.paused:type_name -> teahouse.v1.Paused
+	27, // 53: teahouse.v1.TableEvent.seating:type_name -> teahouse.v1.Seating
+	29, // 54: teahouse.v1.TableEvent.seat_status:type_name -> teahouse.v1.SeatStatus
+	30, // 55: teahouse.v1.TableEvent.draw_offer:type_name -> teahouse.v1.DrawOffer
+	35, // 56: teahouse.v1.TableEvent.turn:type_name -> teahouse.v1.Turn
+	25, // 57: teahouse.v1.Opened.seats:type_name -> teahouse.v1.SeatInfo
+	24, // 58: teahouse.v1.Opened.limits:type_name -> teahouse.v1.Limit
+	25, // 59: teahouse.v1.Seating.seats:type_name -> teahouse.v1.SeatInfo
+	28, // 60: teahouse.v1.Seating.bystanders:type_name -> teahouse.v1.Bystander
+	25, // 61: teahouse.v1.Bystander.info:type_name -> teahouse.v1.SeatInfo
+	36, // 62: teahouse.v1.Turn.clocks:type_name -> teahouse.v1.SeatClock
+	59, // 63: teahouse.v1.Delayed.code:type_name -> teahouse.v1.Code
+	4,  // 64: teahouse.v1.AutoPlayChanged.reason:type_name -> teahouse.v1.AutoPlayChanged.Reason
+	46, // 65: teahouse.v1.RoundEnded.revealed:type_name -> teahouse.v1.Revealed
+	1,  // 66: teahouse.v1.RoundEnded.ending:type_name -> teahouse.v1.Ending
+	23, // 67: teahouse.v1.TableView.opened:type_name -> teahouse.v1.Opened
+	49, // 68: teahouse.v1.TableView.prompt:type_name -> teahouse.v1.OpenPrompt
+	38, // 69: teahouse.v1.TableView.committed:type_name -> teahouse.v1.Committed
+	46, // 70: teahouse.v1.TableView.revealed:type_name -> teahouse.v1.Revealed
+	39, // 71: teahouse.v1.TableView.delayed:type_name -> teahouse.v1.Delayed
+	35, // 72: teahouse.v1.TableView.turn:type_name -> teahouse.v1.Turn
+	1,  // 73: teahouse.v1.TableView.ending:type_name -> teahouse.v1.Ending
+	27, // 74: teahouse.v1.TableView.seating:type_name -> teahouse.v1.Seating
+	29, // 75: teahouse.v1.TableView.statuses:type_name -> teahouse.v1.SeatStatus
+	30, // 76: teahouse.v1.TableView.draw_offer:type_name -> teahouse.v1.DrawOffer
+	50, // 77: teahouse.v1.TableView.previous:type_name -> teahouse.v1.PreviousHand
+	41, // 78: teahouse.v1.OpenPrompt.prompt:type_name -> teahouse.v1.Prompt
+	43, // 79: teahouse.v1.PreviousHand.ended:type_name -> teahouse.v1.HandEnded
+	80, // [80:80] is the sub-list for method output_type
+	80, // [80:80] is the sub-list for method input_type
+	80, // [80:80] is the sub-list for extension type_name
+	80, // [80:80] is the sub-list for extension extendee
+	0,  // [0:80] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_table_proto_init() }
@@ -3685,12 +4799,20 @@ func file_pkg_wire_wirepb_table_proto_init() {
 		(*Notice_Removed)(nil),
 		(*Notice_Moderated)(nil),
 		(*Notice_MatchChanged)(nil),
+		(*Notice_RoundResult)(nil),
+		(*Notice_RematchOffered)(nil),
+		(*Notice_ChallengeChanged)(nil),
+		(*Notice_MatchNews)(nil),
 	}
-	file_pkg_wire_wirepb_table_proto_msgTypes[3].OneofWrappers = []any{
+	file_pkg_wire_wirepb_table_proto_msgTypes[2].OneofWrappers = []any{
+		(*MatchNews_Said)(nil),
+		(*MatchNews_Out)(nil),
+	}
+	file_pkg_wire_wirepb_table_proto_msgTypes[7].OneofWrappers = []any{
 		(*WatchedItem_View)(nil),
 		(*WatchedItem_Event)(nil),
 	}
-	file_pkg_wire_wirepb_table_proto_msgTypes[13].OneofWrappers = []any{
+	file_pkg_wire_wirepb_table_proto_msgTypes[17].OneofWrappers = []any{
 		(*TableEvent_Opened)(nil),
 		(*TableEvent_HandStarted)(nil),
 		(*TableEvent_Game)(nil),
@@ -3708,14 +4830,19 @@ func file_pkg_wire_wirepb_table_proto_init() {
 		(*TableEvent_Resigned)(nil),
 		(*TableEvent_Closed)(nil),
 		(*TableEvent_Paused)(nil),
+		(*TableEvent_Seating)(nil),
+		(*TableEvent_SeatStatus)(nil),
+		(*TableEvent_DrawOffer)(nil),
 	}
+	file_pkg_wire_wirepb_table_proto_msgTypes[22].OneofWrappers = []any{}
+	file_pkg_wire_wirepb_table_proto_msgTypes[25].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_wire_wirepb_table_proto_rawDesc), len(file_pkg_wire_wirepb_table_proto_rawDesc)),
-			NumEnums:      3,
-			NumMessages:   37,
+			NumEnums:      5,
+			NumMessages:   46,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

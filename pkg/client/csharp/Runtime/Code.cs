@@ -14,7 +14,7 @@ namespace Teahouse
         BadFrame = 2,
         /// <summary>FRAME_TOO_LONG: the frame's announced length exceeds the limit.</summary>
         FrameTooLong = 3,
-        /// <summary>VERSION_UNSUPPORTED: the client's protocol version is no longer supported: update the client.</summary>
+        /// <summary>VERSION_UNSUPPORTED: the client is too old for this server, or in a reply for an open table: update the client.</summary>
         VersionUnsupported = 4,
         /// <summary>HANDSHAKE_TIMEOUT: Hello or the login did not arrive in time.</summary>
         HandshakeTimeout = 5,
@@ -160,6 +160,8 @@ namespace Teahouse
         NotPractice = 77,
         /// <summary>RECORD_INVALID: the uploaded file is not a legal, finished hand; the detail says where.</summary>
         RecordInvalid = 78,
+        /// <summary>TABLE_FULL: the open table has no free seat.</summary>
+        TableFull = 79,
         /// <summary>MUTED: an operator has muted the player.</summary>
         Muted = 90,
         /// <summary>FRIENDS_FULL: one of the two players has reached the limit of friends and requests.</summary>
@@ -170,6 +172,10 @@ namespace Teahouse
         MatchesAddressFull = 131,
         /// <summary>MATCHES_CLUSTER_FULL: the cluster has reached its limit of them.</summary>
         MatchesClusterFull = 132,
+        /// <summary>CHALLENGE_GONE: the challenge was declined or withdrawn, has expired, or has no seat for the player.</summary>
+        ChallengeGone = 133,
+        /// <summary>CHALLENGES_FULL: a limit on challenges is reached; the detail names it.</summary>
+        ChallengesFull = 134,
         /// <summary>APP_REFUSED: the RPC's handler rejected the call; the detail is its message.</summary>
         AppRefused = 120,
     }

@@ -6,7 +6,11 @@
 
 import type { GenEnum, GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
 import { enumDesc, fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2";
-import type { Ending, SeatInfo, TableView } from "./table_pb";
+import type { Challenge } from "./challenge_pb";
+import { file_pkg_wire_wirepb_challenge } from "./challenge_pb";
+import type { TalkReplySchema, TalkRequest } from "./chat_pb";
+import { file_pkg_wire_wirepb_chat } from "./chat_pb";
+import type { Ending, Out, SeatInfo, TableView } from "./table_pb";
 import { file_pkg_wire_wirepb_table } from "./table_pb";
 import type { Message } from "@bufbuild/protobuf";
 
@@ -14,7 +18,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file pkg/wire/wirepb/correspondence.proto.
  */
 export const file_pkg_wire_wirepb_correspondence: GenFile = /*@__PURE__*/
-  fileDesc("CiRwa2cvd2lyZS93aXJlcGIvY29ycmVzcG9uZGVuY2UucHJvdG8SC3RlYWhvdXNlLnYxIt4DCgVNYXRjaBIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCgVzdGF0ZRgDIAEoDjIYLnRlYWhvdXNlLnYxLk1hdGNoLlN0YXRlEgwKBGdhbWUYBCABKAkSDQoFdGl0bGUYBSABKAkSDQoFcXVldWUYBiABKAkSJAoFc2VhdHMYByADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAggASgNEgwKBGhhbmQYCSABKA0SDQoFaGFuZHMYCiABKA0SDgoGdG90YWxzGAsgAygDEhEKCXlvdXJfdHVybhgMIAEoCBIMCgR0dXJuGA0gAygNEhgKEGRlYWRsaW5lX3VuaXhfbXMYDiABKAMSGAoQcmVzdG9yZWRfdW5peF9tcxgPIAEoAxIOCgZwbGFjZXMYECADKA0SIwoGZW5kaW5nGBEgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnJlYXNvbhgSIAEoCRIVCg1lbmRlZF91bml4X21zGBMgASgDIlMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCAoET1BFThABEgoKBlBBVVNFRBACEg8KC1VOUkVBQ0hBQkxFEAMSDAoIRklOSVNIRUQQBCJqCgtNYXRjaFRpY2tldBIOCgZ0aWNrZXQYASABKAQSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRIMCgRnYW1lGAQgASgJEg0KBWhhbmRzGAUgASgNEhEKCXdhaXRlZF9tcxgGIAEoDSISChBNYXRjaExpc3RSZXF1ZXN0IpcBCg5NYXRjaExpc3RSZXBseRIjCgdtYXRjaGVzGAEgAygLMhIudGVhaG91c2UudjEuTWF0Y2gSKQoHdGlja2V0cxgCIAMoCzIYLnRlYWhvdXNlLnYxLk1hdGNoVGlja2V0EhsKE3Jlc3VsdHNfdW5hdmFpbGFibGUYAyABKAgSGAoQcmVzdG9yZWRfdW5peF9tcxgEIAEoAyJLChBNYXRjaEpvaW5SZXF1ZXN0EgsKA2tleRgBIAEoBhINCgVxdWV1ZRgCIAEoCRIMCgRtb2RlGAMgASgJEg0KBWhhbmRzGAQgASgNIiAKDk1hdGNoSm9pblJlcGx5Eg4KBnRpY2tldBgBIAEoBCIkChJNYXRjaENhbmNlbFJlcXVlc3QSDgoGdGlja2V0GAEgASgEIhIKEE1hdGNoQ2FuY2VsUmVwbHkiIAoSTWF0Y2hSZXN1bHRSZXF1ZXN0EgoKAmlkGAEgASgEIjgKEE1hdGNoUmVzdWx0UmVwbHkSJAoEdmlldxgBIAEoCzIWLnRlYWhvdXNlLnYxLlRhYmxlVmlldyIeChBNYXRjaFNlZW5SZXF1ZXN0EgoKAmlkGAEgASgEIhAKDk1hdGNoU2VlblJlcGx5MoIDCgdNYXRjaGVzEkcKBExpc3QSHS50ZWFob3VzZS52MS5NYXRjaExpc3RSZXF1ZXN0GhsudGVhaG91c2UudjEuTWF0Y2hMaXN0UmVwbHkiA5ACARJHCgRKb2luEh0udGVhaG91c2UudjEuTWF0Y2hKb2luUmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoSm9pblJlcGx5IgOQAgISTQoGQ2FuY2VsEh8udGVhaG91c2UudjEuTWF0Y2hDYW5jZWxSZXF1ZXN0Gh0udGVhaG91c2UudjEuTWF0Y2hDYW5jZWxSZXBseSIDkAICEk0KBlJlc3VsdBIfLnRlYWhvdXNlLnYxLk1hdGNoUmVzdWx0UmVxdWVzdBodLnRlYWhvdXNlLnYxLk1hdGNoUmVzdWx0UmVwbHkiA5ACARJHCgRTZWVuEh0udGVhaG91c2UudjEuTWF0Y2hTZWVuUmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoU2VlblJlcGx5IgOQAgJCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [file_pkg_wire_wirepb_table]);
+  fileDesc("CiRwa2cvd2lyZS93aXJlcGIvY29ycmVzcG9uZGVuY2UucHJvdG8SC3RlYWhvdXNlLnYxIuoECgVNYXRjaBIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCgVzdGF0ZRgDIAEoDjIYLnRlYWhvdXNlLnYxLk1hdGNoLlN0YXRlEgwKBGdhbWUYBCABKAkSDQoFdGl0bGUYBSABKAkSDQoFcXVldWUYBiABKAkSJAoFc2VhdHMYByADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAggASgNEgwKBGhhbmQYCSABKA0SDQoFaGFuZHMYCiABKA0SDgoGdG90YWxzGAsgAygDEhEKCXlvdXJfdHVybhgMIAEoCBIMCgR0dXJuGA0gAygNEhgKEGRlYWRsaW5lX3VuaXhfbXMYDiABKAMSGAoQcmVzdG9yZWRfdW5peF9tcxgPIAEoAxIOCgZwbGFjZXMYECADKA0SIwoGZW5kaW5nGBEgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnJlYXNvbhgSIAEoCRIVCg1lbmRlZF91bml4X21zGBMgASgDEg0KBWRyYXduGBQgASgIEg8KB2Fib3J0ZWQYFSABKAgSGgoNcmF0aW5nX2NoYW5nZRgWIAEoEkgAiAEBEg0KBXJhdGVkGBcgASgIEg4KBnVucmVhZBgYIAEoDRIdCgNvdXQYGSABKA4yEC50ZWFob3VzZS52MS5PdXQiUwoFU3RhdGUSFQoRU1RBVEVfVU5TUEVDSUZJRUQQABIICgRPUEVOEAESCgoGUEFVU0VEEAISDwoLVU5SRUFDSEFCTEUQAxIMCghGSU5JU0hFRBAEQhAKDl9yYXRpbmdfY2hhbmdlImoKC01hdGNoVGlja2V0Eg4KBnRpY2tldBgBIAEoBBINCgVxdWV1ZRgCIAEoCRIMCgRtb2RlGAMgASgJEgwKBGdhbWUYBCABKAkSDQoFaGFuZHMYBSABKA0SEQoJd2FpdGVkX21zGAYgASgNIhIKEE1hdGNoTGlzdFJlcXVlc3QiwwEKDk1hdGNoTGlzdFJlcGx5EiMKB21hdGNoZXMYASADKAsyEi50ZWFob3VzZS52MS5NYXRjaBIpCgd0aWNrZXRzGAIgAygLMhgudGVhaG91c2UudjEuTWF0Y2hUaWNrZXQSGwoTcmVzdWx0c191bmF2YWlsYWJsZRgDIAEoCBIYChByZXN0b3JlZF91bml4X21zGAQgASgDEioKCmNoYWxsZW5nZXMYBSADKAsyFi50ZWFob3VzZS52MS5DaGFsbGVuZ2UiSwoQTWF0Y2hKb2luUmVxdWVzdBILCgNrZXkYASABKAYSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRINCgVoYW5kcxgEIAEoDSIgCg5NYXRjaEpvaW5SZXBseRIOCgZ0aWNrZXQYASABKAQiJAoSTWF0Y2hDYW5jZWxSZXF1ZXN0Eg4KBnRpY2tldBgBIAEoBCISChBNYXRjaENhbmNlbFJlcGx5IiAKEk1hdGNoUmVzdWx0UmVxdWVzdBIKCgJpZBgBIAEoBCI4ChBNYXRjaFJlc3VsdFJlcGx5EiQKBHZpZXcYASABKAsyFi50ZWFob3VzZS52MS5UYWJsZVZpZXciHgoQTWF0Y2hTZWVuUmVxdWVzdBIKCgJpZBgBIAEoBCIQCg5NYXRjaFNlZW5SZXBseSJGChBNYXRjaFRhbGtSZXF1ZXN0EgoKAmlkGAEgASgEEiYKBHRhbGsYAiABKAsyGC50ZWFob3VzZS52MS5UYWxrUmVxdWVzdDLGAwoHTWF0Y2hlcxJHCgRMaXN0Eh0udGVhaG91c2UudjEuTWF0Y2hMaXN0UmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoTGlzdFJlcGx5IgOQAgESRwoESm9pbhIdLnRlYWhvdXNlLnYxLk1hdGNoSm9pblJlcXVlc3QaGy50ZWFob3VzZS52MS5NYXRjaEpvaW5SZXBseSIDkAICEk0KBkNhbmNlbBIfLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVxdWVzdBodLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVwbHkiA5ACAhJNCgZSZXN1bHQSHy50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcXVlc3QaHS50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcGx5IgOQAgESQgoEVGFsaxIdLnRlYWhvdXNlLnYxLk1hdGNoVGFsa1JlcXVlc3QaFi50ZWFob3VzZS52MS5UYWxrUmVwbHkiA5ACAhJHCgRTZWVuEh0udGVhaG91c2UudjEuTWF0Y2hTZWVuUmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoU2VlblJlcGx5IgOQAgJCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [file_pkg_wire_wirepb_challenge, file_pkg_wire_wirepb_chat, file_pkg_wire_wirepb_table]);
 
 /**
  * Match is a correspondence match as one of its players may see it.
@@ -138,6 +142,46 @@ export type Match = Message<"teahouse.v1.Match"> & {
    * @generated from field: int64 ended_unix_ms = 19;
    */
   endedUnixMs: bigint;
+
+  /**
+   * as in RoundEnded, like aborted
+   *
+   * @generated from field: bool drawn = 20;
+   */
+  drawn: boolean;
+
+  /**
+   * @generated from field: bool aborted = 21;
+   */
+  aborted: boolean;
+
+  /**
+   * as in HandLine
+   *
+   * @generated from field: optional sint64 rating_change = 22;
+   */
+  ratingChange?: bigint | undefined;
+
+  /**
+   * These describe any match.
+   *
+   * @generated from field: bool rated = 23;
+   */
+  rated: boolean;
+
+  /**
+   * chat messages that the player has not read
+   *
+   * @generated from field: uint32 unread = 24;
+   */
+  unread: number;
+
+  /**
+   * why the player has left a match that others have continued
+   *
+   * @generated from field: teahouse.v1.Out out = 25;
+   */
+  out: Out;
 };
 
 /**
@@ -273,6 +317,13 @@ export type MatchListReply = Message<"teahouse.v1.MatchListReply"> & {
    * @generated from field: int64 restored_unix_ms = 4;
    */
   restoredUnixMs: bigint;
+
+  /**
+   * that wait, newest first
+   *
+   * @generated from field: repeated teahouse.v1.Challenge challenges = 5;
+   */
+  challenges: Challenge[];
 };
 
 /**
@@ -440,6 +491,30 @@ export const MatchSeenReplySchema: GenMessage<MatchSeenReply> = /*@__PURE__*/
   messageDesc(file_pkg_wire_wirepb_correspondence, 11);
 
 /**
+ * @generated from message teahouse.v1.MatchTalkRequest
+ */
+export type MatchTalkRequest = Message<"teahouse.v1.MatchTalkRequest"> & {
+  /**
+   * Match.id
+   *
+   * @generated from field: uint64 id = 1;
+   */
+  id: bigint;
+
+  /**
+   * @generated from field: teahouse.v1.TalkRequest talk = 2;
+   */
+  talk?: TalkRequest | undefined;
+};
+
+/**
+ * Describes the message teahouse.v1.MatchTalkRequest.
+ * Use `create(MatchTalkRequestSchema)` to create a new message.
+ */
+export const MatchTalkRequestSchema: GenMessage<MatchTalkRequest> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_correspondence, 12);
+
+/**
  * A player has up to 32 correspondence matches and tickets besides one live table. No login, binding or Matched notice names
  * them. Find them with match.list, and play one with table.attach and table.move.
  *
@@ -485,6 +560,16 @@ export const Matches: GenService<{
     methodKind: "unary";
     input: typeof MatchResultRequestSchema;
     output: typeof MatchResultReplySchema;
+  },
+  /**
+   * Talk is table.talk for a match that is open or finished, without attaching. Fetching messages marks them as read.
+   *
+   * @generated from rpc teahouse.v1.Matches.Talk
+   */
+  talk: {
+    methodKind: "unary";
+    input: typeof MatchTalkRequestSchema;
+    output: typeof TalkReplySchema;
   },
   /**
    * Seen removes a finished match from the player's list. Its hands stay in account.hands.

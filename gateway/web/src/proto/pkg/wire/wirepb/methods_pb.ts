@@ -6,6 +6,8 @@
 
 import type { GenEnum, GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
 import { enumDesc, fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2";
+import type { Person } from "./people_pb";
+import { file_pkg_wire_wirepb_people } from "./people_pb";
 import type { Progress, Unqueued, Watched } from "./table_pb";
 import { file_pkg_wire_wirepb_table } from "./table_pb";
 import type { Message } from "@bufbuild/protobuf";
@@ -14,7 +16,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file pkg/wire/wirepb/methods.proto.
  */
 export const file_pkg_wire_wirepb_methods: GenFile = /*@__PURE__*/
-  fileDesc("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAkisQEKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMiDAoKSHR0cFJlc3VtZSI+CgxIdHRwUmVnaXN0ZXISDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiiAEKCUh0dHBMb2dpbhIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRITCgZhY2Nlc3MYAyABKAlIAIgBARIbCg5hY2Nlc3Nfc2Vjb25kcxgEIAEoDUgBiAEBEg0KBWd1ZXN0GAUgASgIQgkKB19hY2Nlc3NCEQoPX2FjY2Vzc19zZWNvbmRzIg8KDUxvZ291dFJlcXVlc3QiDQoLTG9nb3V0UmVwbHkiWAoLSm9pblJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFc3Rha2UYBCABKA0SDQoFaGFuZHMYBSABKA0iWgoJSm9pblJlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBINCgVmbG9vchgDIAEoBBIOCgZwb2ludHMYBCABKAMSDwoHd2FpdF9tcxgFIAEoDSIvCg1DYW5jZWxSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZ0aWNrZXQYAiABKAQiHAoLQ2FuY2VsUmVwbHkSDQoFdGFibGUYASABKAQiEAoOQmluZGluZ1JlcXVlc3QifwoMQmluZGluZ1JlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCghwcm9ncmVzcxgDIAEoCzIVLnRlYWhvdXNlLnYxLlByb2dyZXNzEicKCHVucXVldWVkGAQgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQiDQoLTGlzdFJlcXVlc3QiYwoJTGlzdFJlcGx5EiYKBnF1ZXVlcxgBIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbxIuCg5jb3JyZXNwb25kZW5jZRgCIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbyLgAQoJUXVldWVJbmZvEgwKBG5hbWUYASABKAkSJAoFbW9kZXMYAiADKAsyFS50ZWFob3VzZS52MS5Nb2RlSW5mbxIVCg1ib3RzX2FmdGVyX21zGAUgASgNEg4KBnN0YWtlcxgGIAMoDRINCgVoYW5kcxgHIAMoDRINCgVhbG9uZRgIIAEoCBIPCgd1bnRpbWVkGAkgASgIEhQKDG9wZW5fdG9fYm90cxgKIAEoCBIWCg5zdGFydF9hZnRlcl9tcxgLIAEoDRIPCgd0dXJuX21zGAwgASgNSgQIAxAESgQIBBAFItoCCghNb2RlSW5mbxIMCgRuYW1lGAEgASgJEgwKBGdhbWUYAiABKAkSDQoFc2VhdHMYAyABKA0SDQoFcnVsZXMYBCABKAwSDwoHd2FpdGluZxgFIAEoDRIPCgdwbGF5aW5nGAYgASgNEiUKB2Zvcm1pbmcYByADKAsyFC50ZWFob3VzZS52MS5Gb3JtaW5nEg0KBWZsb29yGAggASgNEhEKCW1pbl9zZWF0cxgJIAEoDRIMCgRqc29uGAogASgIEg8KB3Njb3JpbmcYCyABKAkSDwoHbm9fYm90cxgMIAEoCBINCgV0aXRsZRgNIAEoCRIMCgRoZWxwGA4gASgJEg0KBWhhbmRzGA8gASgNEg0KBXRlYW1zGBAgAygNEhUKDXVudGltZWRfcm9vbXMYESABKAgSEgoKdGFrZXNfZGF0YRgSIAEoCBITCgtyYXRpbmdfbW9kZRgTIAEoCSJZCgdGb3JtaW5nEg0KBXN0YWtlGAEgASgNEg0KBWhhbmRzGAIgASgNEg8KB3dhaXRpbmcYAyABKA0SDgoGcGVvcGxlGAQgASgNEg8KB3dhaXRfbXMYBSABKA0iIwoNQXR0YWNoUmVxdWVzdBISCgpsYXN0X2V2ZW50GAEgASgEIlMKC0F0dGFjaFJlcGx5EgwKBHNlYXQYASABKA0SEwoLbmV4dF9udW1iZXIYAiABKAQSEgoKbGFzdF9ldmVudBgDIAEoBBINCgVtYXRjaBgEIAEoBCIPCg1EZXRhY2hSZXF1ZXN0Ig0KC0RldGFjaFJlcGx5IqEBCgtNb3ZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcHJvbXB0GAIgASgEEgwKBG1vdmUYAyABKAwSKAoJYXV0b19wbGF5GAQgASgOMhUudGVhaG91c2UudjEuQXV0b1BsYXkSDQoFbm9uY2UYBSABKAwSDAoEaGFuZBgGIAEoDRINCgVyZWFkeRgHIAEoDRIOCgZyZXNpZ24YCCABKAgiIAoJTW92ZVJlcGx5EhMKC25leHRfbnVtYmVyGAEgASgEIjkKDVJlcG9ydFJlcXVlc3QSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNEgwKBHRleHQYAyABKAkiDQoLUmVwb3J0UmVwbHkiDgoMV2F0Y2hSZXF1ZXN0IkUKCldhdGNoUmVwbHkSJQoHd2F0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWQSEAoIZGVsYXlfbXMYAiABKA0iEAoOVW53YXRjaFJlcXVlc3QiDgoMVW53YXRjaFJlcGx5Ig4KDExlYXZlUmVxdWVzdCIMCgpMZWF2ZVJlcGx5IhAKDlByb2ZpbGVSZXF1ZXN0ImoKDFByb2ZpbGVSZXBseRIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIOCgZyYXRpbmcYAyABKAMSDQoFc2NvcmUYBCABKAMSDQoFaGFuZHMYBSABKAQSDgoGcG9pbnRzGAYgASgDIi0KDEhhbmRzUmVxdWVzdBINCgVsaW1pdBgBIAEoDRIOCgZiZWZvcmUYAiABKAQiMgoKSGFuZHNSZXBseRIkCgVoYW5kcxgBIAMoCzIVLnRlYWhvdXNlLnYxLkhhbmRMaW5lInkKCEhhbmRMaW5lEgoKAmlkGAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBGhhbmQYAyABKA0SDAoEc2VhdBgEIAEoDRINCgVzY29yZRgFIAEoAxIYChBmaW5pc2hlZF91bml4X21zGAYgASgDEg0KBXF1ZXVlGAcgASgJIncKDEJvYXJkUmVxdWVzdBINCgVib2FyZBgBIAEoCRIMCgRtb2RlGAIgASgJEgwKBGZyb20YAyABKA0SDQoFbGltaXQYBCABKA0SDgoGYXJvdW5kGAUgASgNEg0KBWFtb25nGAYgASgJEg4KBmJlZm9yZRgHIAEoDSLEAQoKQm9hcmRSZXBseRIlCgVsaW5lcxgBIAMoCzIWLnRlYWhvdXNlLnYxLkJvYXJkTGluZRIPCgdwbGF5ZXJzGAIgASgEEiMKA293bhgDIAEoCzIWLnRlYWhvdXNlLnYxLkJvYXJkTGluZRINCgVtb2RlcxgEIAMoCRIVCg11bnRpbF91bml4X21zGAUgASgDEg8KB3BhcnRpYWwYBiABKAgSDwoHZWFybGllchgHIAEoDRIRCglmaXJzdF9kYXkYCCABKA0iRwoJQm9hcmRMaW5lEg0KBXBsYWNlGAEgASgEEg4KBnBsYXllchgCIAEoBBIMCgRuYW1lGAMgASgJEg0KBXZhbHVlGAQgASgDIkoKC0hhbmRSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SEwoGb2Zmc2V0GAMgASgNSACIAQFCCQoHX29mZnNldCI6CglIYW5kUmVwbHkSDwoHYXJjaGl2ZRgBIAEoDBIMCgRzaXplGAIgASgNEg4KBnNoYTI1NhgDIAEoDCo5CghBdXRvUGxheRISCg5BVVRPX1VOQ0hBTkdFRBAAEgsKB0FVVE9fT04QARIMCghBVVRPX09GRhACMkgKBUJvYXJkEj8KBFNob3cSGS50ZWFob3VzZS52MS5Cb2FyZFJlcXVlc3QaFy50ZWFob3VzZS52MS5Cb2FyZFJlcGx5IgOQAgEyPQoDQXBwEjYKBENhbGwSFy50ZWFob3VzZS52MS5BcHBSZXF1ZXN0GhUudGVhaG91c2UudjEuQXBwUmVwbHlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [file_pkg_wire_wirepb_table]);
+  fileDesc("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAkisQEKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMiDAoKSHR0cFJlc3VtZSI+CgxIdHRwUmVnaXN0ZXISDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiiAEKCUh0dHBMb2dpbhIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRITCgZhY2Nlc3MYAyABKAlIAIgBARIbCg5hY2Nlc3Nfc2Vjb25kcxgEIAEoDUgBiAEBEg0KBWd1ZXN0GAUgASgIQgkKB19hY2Nlc3NCEQoPX2FjY2Vzc19zZWNvbmRzIg8KDUxvZ291dFJlcXVlc3QiDQoLTG9nb3V0UmVwbHkiWAoLSm9pblJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFc3Rha2UYBCABKA0SDQoFaGFuZHMYBSABKA0iWgoJSm9pblJlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBINCgVmbG9vchgDIAEoBBIOCgZwb2ludHMYBCABKAMSDwoHd2FpdF9tcxgFIAEoDSIvCg1DYW5jZWxSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZ0aWNrZXQYAiABKAQiHAoLQ2FuY2VsUmVwbHkSDQoFdGFibGUYASABKAQiEAoOQmluZGluZ1JlcXVlc3QifwoMQmluZGluZ1JlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCghwcm9ncmVzcxgDIAEoCzIVLnRlYWhvdXNlLnYxLlByb2dyZXNzEicKCHVucXVldWVkGAQgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQiDQoLTGlzdFJlcXVlc3QiYwoJTGlzdFJlcGx5EiYKBnF1ZXVlcxgBIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbxIuCg5jb3JyZXNwb25kZW5jZRgCIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbyKJAgoJUXVldWVJbmZvEgwKBG5hbWUYASABKAkSJAoFbW9kZXMYAiADKAsyFS50ZWFob3VzZS52MS5Nb2RlSW5mbxIVCg1ib3RzX2FmdGVyX21zGAUgASgNEg4KBnN0YWtlcxgGIAMoDRINCgVoYW5kcxgHIAMoDRINCgVhbG9uZRgIIAEoCBIPCgd1bnRpbWVkGAkgASgIEhQKDG9wZW5fdG9fYm90cxgKIAEoCBIWCg5zdGFydF9hZnRlcl9tcxgLIAEoDRIPCgd0dXJuX21zGAwgASgNEg0KBXJhdGVkGA0gASgIEhgKEHJhdGVkX2NoYWxsZW5nZXMYDiABKAhKBAgDEARKBAgEEAUiggMKCE1vZGVJbmZvEgwKBG5hbWUYASABKAkSDAoEZ2FtZRgCIAEoCRINCgVzZWF0cxgDIAEoDRINCgVydWxlcxgEIAEoDBIPCgd3YWl0aW5nGAUgASgNEg8KB3BsYXlpbmcYBiABKA0SJQoHZm9ybWluZxgHIAMoCzIULnRlYWhvdXNlLnYxLkZvcm1pbmcSDQoFZmxvb3IYCCABKA0SEQoJbWluX3NlYXRzGAkgASgNEgwKBGpzb24YCiABKAgSDwoHc2NvcmluZxgLIAEoCRIPCgdub19ib3RzGAwgASgIEg0KBXRpdGxlGA0gASgJEgwKBGhlbHAYDiABKAkSDQoFaGFuZHMYDyABKA0SDQoFdGVhbXMYECADKA0SFQoNdW50aW1lZF9yb29tcxgRIAEoCBISCgp0YWtlc19kYXRhGBIgASgIEhMKC3JhdGluZ19tb2RlGBMgASgJEhIKCm9wZW5fc2VhdHMYFCABKAgSEgoKb3Blbl9lbmRlZBgVIAEoCCJZCgdGb3JtaW5nEg0KBXN0YWtlGAEgASgNEg0KBWhhbmRzGAIgASgNEg8KB3dhaXRpbmcYAyABKA0SDgoGcGVvcGxlGAQgASgNEg8KB3dhaXRfbXMYBSABKA0iIwoNQXR0YWNoUmVxdWVzdBISCgpsYXN0X2V2ZW50GAEgASgEImUKC0F0dGFjaFJlcGx5EgwKBHNlYXQYASABKA0SEwoLbmV4dF9udW1iZXIYAiABKAQSEgoKbGFzdF9ldmVudBgDIAEoBBINCgVtYXRjaBgEIAEoBBIQCgh3YXRjaGluZxgFIAEoCCIPCg1EZXRhY2hSZXF1ZXN0Ig0KC0RldGFjaFJlcGx5IssBCgtNb3ZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcHJvbXB0GAIgASgEEgwKBG1vdmUYAyABKAwSKAoJYXV0b19wbGF5GAQgASgOMhUudGVhaG91c2UudjEuQXV0b1BsYXkSDQoFbm9uY2UYBSABKAwSDAoEaGFuZBgGIAEoDRINCgVyZWFkeRgHIAEoDRIOCgZyZXNpZ24YCCABKAgSKAoGYWN0aW9uGAkgASgOMhgudGVhaG91c2UudjEuVGFibGVBY3Rpb24iIAoJTW92ZVJlcGx5EhMKC25leHRfbnVtYmVyGAEgASgEIjkKDVJlcG9ydFJlcXVlc3QSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNEgwKBHRleHQYAyABKAkiDQoLUmVwb3J0UmVwbHkiDgoMV2F0Y2hSZXF1ZXN0IkUKCldhdGNoUmVwbHkSJQoHd2F0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWQSEAoIZGVsYXlfbXMYAiABKA0iEAoOVW53YXRjaFJlcXVlc3QiDgoMVW53YXRjaFJlcGx5Ig4KDExlYXZlUmVxdWVzdCIMCgpMZWF2ZVJlcGx5IhAKDlByb2ZpbGVSZXF1ZXN0ImoKDFByb2ZpbGVSZXBseRIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIOCgZyYXRpbmcYAyABKAMSDQoFc2NvcmUYBCABKAMSDQoFaGFuZHMYBSABKAQSDgoGcG9pbnRzGAYgASgDIi0KDEhhbmRzUmVxdWVzdBINCgVsaW1pdBgBIAEoDRIOCgZiZWZvcmUYAiABKAQiMgoKSGFuZHNSZXBseRIkCgVoYW5kcxgBIAMoCzIVLnRlYWhvdXNlLnYxLkhhbmRMaW5lIuwBCghIYW5kTGluZRIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBIMCgRoYW5kGAMgASgNEgwKBHNlYXQYBCABKA0SDQoFc2NvcmUYBSABKAMSGAoQZmluaXNoZWRfdW5peF9tcxgGIAEoAxINCgVxdWV1ZRgHIAEoCRIMCgRnYW1lGAggASgJEiYKCW9wcG9uZW50cxgJIAMoCzITLnRlYWhvdXNlLnYxLlBlcnNvbhINCgVwbGFjZRgKIAEoDRIaCg1yYXRpbmdfY2hhbmdlGAsgASgSSACIAQFCEAoOX3JhdGluZ19jaGFuZ2UidwoMQm9hcmRSZXF1ZXN0Eg0KBWJvYXJkGAEgASgJEgwKBG1vZGUYAiABKAkSDAoEZnJvbRgDIAEoDRINCgVsaW1pdBgEIAEoDRIOCgZhcm91bmQYBSABKA0SDQoFYW1vbmcYBiABKAkSDgoGYmVmb3JlGAcgASgNIsQBCgpCb2FyZFJlcGx5EiUKBWxpbmVzGAEgAygLMhYudGVhaG91c2UudjEuQm9hcmRMaW5lEg8KB3BsYXllcnMYAiABKAQSIwoDb3duGAMgASgLMhYudGVhaG91c2UudjEuQm9hcmRMaW5lEg0KBW1vZGVzGAQgAygJEhUKDXVudGlsX3VuaXhfbXMYBSABKAMSDwoHcGFydGlhbBgGIAEoCBIPCgdlYXJsaWVyGAcgASgNEhEKCWZpcnN0X2RheRgIIAEoDSJHCglCb2FyZExpbmUSDQoFcGxhY2UYASABKAQSDgoGcGxheWVyGAIgASgEEgwKBG5hbWUYAyABKAkSDQoFdmFsdWUYBCABKAMiSgoLSGFuZFJlcXVlc3QSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRITCgZvZmZzZXQYAyABKA1IAIgBAUIJCgdfb2Zmc2V0IjoKCUhhbmRSZXBseRIPCgdhcmNoaXZlGAEgASgMEgwKBHNpemUYAiABKA0SDgoGc2hhMjU2GAMgASgMKnwKC1RhYmxlQWN0aW9uEhYKEkFDVElPTl9VTlNQRUNJRklFRBAAEg4KCk9GRkVSX0RSQVcQARIPCgtBQ0NFUFRfRFJBVxACEhAKDERFQ0xJTkVfRFJBVxADEgkKBUFCT1JUEAQSCwoHU0lUX09VVBAFEgoKBlNJVF9JThAGKjkKCEF1dG9QbGF5EhIKDkFVVE9fVU5DSEFOR0VEEAASCwoHQVVUT19PThABEgwKCEFVVE9fT0ZGEAIySAoFQm9hcmQSPwoEU2hvdxIZLnRlYWhvdXNlLnYxLkJvYXJkUmVxdWVzdBoXLnRlYWhvdXNlLnYxLkJvYXJkUmVwbHkiA5ACATI9CgNBcHASNgoEQ2FsbBIXLnRlYWhvdXNlLnYxLkFwcFJlcXVlc3QaFS50ZWFob3VzZS52MS5BcHBSZXBseUIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [file_pkg_wire_wirepb_people, file_pkg_wire_wirepb_table]);
 
 /**
  * @generated from message teahouse.v1.GuestRequest
@@ -941,6 +943,20 @@ export type QueueInfo = Message<"teahouse.v1.QueueInfo"> & {
    * @generated from field: uint32 turn_ms = 12;
    */
   turnMs: number;
+
+  /**
+   * its rounds change ratings, except at open tables
+   *
+   * @generated from field: bool rated = 13;
+   */
+  rated: boolean;
+
+  /**
+   * of a correspondence queue: a challenge that names it can be rated
+   *
+   * @generated from field: bool rated_challenges = 14;
+   */
+  ratedChallenges: boolean;
 };
 
 /**
@@ -1082,6 +1098,20 @@ export type ModeInfo = Message<"teahouse.v1.ModeInfo"> & {
    * @generated from field: string rating_mode = 19;
    */
   ratingMode: string;
+
+  /**
+   * its tables are open: see Seating
+   *
+   * @generated from field: bool open_seats = 20;
+   */
+  openSeats: boolean;
+
+  /**
+   * as in Opened
+   *
+   * @generated from field: bool open_ended = 21;
+   */
+  openEnded: boolean;
 };
 
 /**
@@ -1184,6 +1214,13 @@ export type AttachReply = Message<"teahouse.v1.AttachReply"> & {
    * @generated from field: uint64 match = 4;
    */
   match: bigint;
+
+  /**
+   * the player has no seat in the current hand of an open table
+   *
+   * @generated from field: bool watching = 5;
+   */
+  watching: boolean;
 };
 
 /**
@@ -1276,6 +1313,13 @@ export type MoveRequest = Message<"teahouse.v1.MoveRequest"> & {
    * @generated from field: bool resign = 8;
    */
   resign: boolean;
+
+  /**
+   * sent alone
+   *
+   * @generated from field: teahouse.v1.TableAction action = 9;
+   */
+  action: TableAction;
 };
 
 /**
@@ -1585,6 +1629,34 @@ export type HandLine = Message<"teahouse.v1.HandLine"> & {
    * @generated from field: string queue = 7;
    */
   queue: string;
+
+  /**
+   * @generated from field: string game = 8;
+   */
+  game: string;
+
+  /**
+   * the other players of the hand, without bots
+   *
+   * @generated from field: repeated teahouse.v1.Person opponents = 9;
+   */
+  opponents: Person[];
+
+  /**
+   * These are set in a round's last hand.
+   *
+   * 1 = best; 0 = not known
+   *
+   * @generated from field: uint32 place = 10;
+   */
+  place: number;
+
+  /**
+   * in the round's mode; absent = unrated, or not known
+   *
+   * @generated from field: optional sint64 rating_change = 11;
+   */
+  ratingChange?: bigint | undefined;
 };
 
 /**
@@ -1824,6 +1896,63 @@ export const HandReplySchema: GenMessage<HandReply> = /*@__PURE__*/
   messageDesc(file_pkg_wire_wirepb_methods, 54);
 
 /**
+ * TableAction is a move that the table decides without the game. It affects no clock and no prompt. One that is not possible now gets
+ * NOT_OFFERED.
+ *
+ * @generated from enum teahouse.v1.TableAction
+ */
+export enum TableAction {
+  /**
+   * @generated from enum value: ACTION_UNSPECIFIED = 0;
+   */
+  ACTION_UNSPECIFIED = 0,
+
+  /**
+   * see Opened.draw_offers; it accepts an offer that is already open
+   *
+   * @generated from enum value: OFFER_DRAW = 1;
+   */
+  OFFER_DRAW = 1,
+
+  /**
+   * @generated from enum value: ACCEPT_DRAW = 2;
+   */
+  ACCEPT_DRAW = 2,
+
+  /**
+   * also withdraws the seat's own offer
+   *
+   * @generated from enum value: DECLINE_DRAW = 3;
+   */
+  DECLINE_DRAW = 3,
+
+  /**
+   * voids the round; see Opened.aborts
+   *
+   * @generated from enum value: ABORT = 4;
+   */
+  ABORT = 4,
+
+  /**
+   * at an open table: keeps the chair, but skips the next hands
+   *
+   * @generated from enum value: SIT_OUT = 5;
+   */
+  SIT_OUT = 5,
+
+  /**
+   * @generated from enum value: SIT_IN = 6;
+   */
+  SIT_IN = 6,
+}
+
+/**
+ * Describes the enum teahouse.v1.TableAction.
+ */
+export const TableActionSchema: GenEnum<TableAction> = /*@__PURE__*/
+  enumDesc(file_pkg_wire_wirepb_methods, 0);
+
+/**
  * @generated from enum teahouse.v1.AutoPlay
  */
 export enum AutoPlay {
@@ -1847,7 +1976,7 @@ export enum AutoPlay {
  * Describes the enum teahouse.v1.AutoPlay.
  */
 export const AutoPlaySchema: GenEnum<AutoPlay> = /*@__PURE__*/
-  enumDesc(file_pkg_wire_wirepb_methods, 0);
+  enumDesc(file_pkg_wire_wirepb_methods, 1);
 
 /**
  * @generated from service teahouse.v1.Board

@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file pkg/wire/wirepb/room.proto.
  */
 export const file_pkg_wire_wirepb_room: GenFile = /*@__PURE__*/
-  fileDesc("Chpwa2cvd2lyZS93aXJlcGIvcm9vbS5wcm90bxILdGVhaG91c2UudjEizAEKBFJvb20SDAoEY29kZRgBIAEoDRIQCghyZXZpc2lvbhgCIAEoBBIoCgdtZW1iZXJzGAMgAygLMhcudGVhaG91c2UudjEuUm9vbU1lbWJlchIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSFQoNcGxheV9yZXZpc2lvbhgFIAEoBBIOCgZ0aWNrZXQYBiABKAQSDQoFdGFibGUYCCABKAQSHwoEbGVmdBgHIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUidAoKUm9vbU1lbWJlchIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRINCgVyZWFkeRgDIAEoCBIMCgRhd2F5GAQgASgIEg8KB3BsYXlpbmcYBSABKAgSEQoEc2VhdBgGIAEoDUgAiAEBQgcKBV9zZWF0IrIDCghSb29tUGxheRIMCgRnYW1lGAEgASgJEg0KBXJ1bGVzGAIgASgMEg0KBWhhbmRzGAMgASgNEgwKBGJvdHMYBCABKAgSDQoFc2VhdHMYBSABKA0SDQoFcXVldWUYBiABKAkSDAoEbW9kZRgHIAEoCRINCgVzdGFrZRgIIAEoDRIPCgd3YXRjaF9zGAkgASgNEhEKCXVud2F0Y2hlZBgKIAEoCBIRCgltaW5fc2VhdHMYCyABKA0SFAoHdW50aW1lZBgMIAEoCEgAiAEBEhQKB3R1cm5fbXMYDSABKA1IAYgBARIXCgpyZXNlcnZlX21zGA4gASgNSAKIAQESGQoMaW5jcmVtZW50X21zGA8gASgNSAOIAQESDAoEZGF0YRgQIAEoDBINCgV0ZWFtcxgRIAMoDRINCgV0aXRsZRgSIAEoCRIMCgRoZWxwGBMgASgJEhAKCGhhc19kYXRhGBQgASgIEhYKDmNvcnJlc3BvbmRlbmNlGBUgASgIQgoKCF91bnRpbWVkQgoKCF90dXJuX21zQg0KC19yZXNlcnZlX21zQg8KDV9pbmNyZW1lbnRfbXMiLAoJUm9vbVJlcGx5Eh8KBHJvb20YASABKAsyES50ZWFob3VzZS52MS5Sb29tIkgKEVJvb21DcmVhdGVSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIjCgRwbGF5GAIgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkiMAoQUm9vbUVudGVyUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDAoEY29kZRgCIAEoDSIiChBSb29tTGVhdmVSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBCJeChBSb29tUmVhZHlSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIVCg1wbGF5X3JldmlzaW9uGAIgASgEEgsKA25vdBgDIAEoCBIWCg5jb3JyZXNwb25kZW5jZRgEIAEoCCJIChFSb29tQ2hhbmdlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSIwoEcGxheRgCIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5Ij0KD1Jvb21TZWF0UmVxdWVzdBIOCgZudW1iZXIYASABKAQSEQoEc2VhdBgCIAEoDUgAiAEBQgcKBV9zZWF0IjEKD1Jvb21LaWNrUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcGxheWVyGAIgASgEIjoKEFJvb21TdGFydFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEhYKDmNvcnJlc3BvbmRlbmNlGAIgASgIIjMKElJvb21SZW1hdGNoUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDQoFdGFibGUYAiABKAQiYwoGU2NyZWVuEgwKBGxpbmsYASABKAkSDAoEc3RlcBgCIAEoDRINCgVzcGVlZBgDIAEoDRIOCgZwbGF5ZXIYBCABKAQSEAoIc2luY2VfbXMYBSABKA0SDAoEY2xpcBgGIAEoCSI0Cg1TY3JlZW5SZXF1ZXN0EiMKBnNjcmVlbhgBIAEoCzITLnRlYWhvdXNlLnYxLlNjcmVlbiIyCgtTY3JlZW5SZXBseRIjCgZzY3JlZW4YASABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5CIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [file_pkg_wire_wirepb_envelope]);
+  fileDesc("Chpwa2cvd2lyZS93aXJlcGIvcm9vbS5wcm90bxILdGVhaG91c2UudjEizAEKBFJvb20SDAoEY29kZRgBIAEoDRIQCghyZXZpc2lvbhgCIAEoBBIoCgdtZW1iZXJzGAMgAygLMhcudGVhaG91c2UudjEuUm9vbU1lbWJlchIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSFQoNcGxheV9yZXZpc2lvbhgFIAEoBBIOCgZ0aWNrZXQYBiABKAQSDQoFdGFibGUYCCABKAQSHwoEbGVmdBgHIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUidAoKUm9vbU1lbWJlchIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRINCgVyZWFkeRgDIAEoCBIMCgRhd2F5GAQgASgIEg8KB3BsYXlpbmcYBSABKAgSEQoEc2VhdBgGIAEoDUgAiAEBQgcKBV9zZWF0ItoDCghSb29tUGxheRIMCgRnYW1lGAEgASgJEg0KBXJ1bGVzGAIgASgMEg0KBWhhbmRzGAMgASgNEgwKBGJvdHMYBCABKAgSDQoFc2VhdHMYBSABKA0SDQoFcXVldWUYBiABKAkSDAoEbW9kZRgHIAEoCRINCgVzdGFrZRgIIAEoDRIPCgd3YXRjaF9zGAkgASgNEhEKCXVud2F0Y2hlZBgKIAEoCBIRCgltaW5fc2VhdHMYCyABKA0SFAoHdW50aW1lZBgMIAEoCEgAiAEBEhQKB3R1cm5fbXMYDSABKA1IAYgBARIXCgpyZXNlcnZlX21zGA4gASgNSAKIAQESGQoMaW5jcmVtZW50X21zGA8gASgNSAOIAQESDAoEZGF0YRgQIAEoDBINCgV0ZWFtcxgRIAMoDRINCgV0aXRsZRgSIAEoCRIMCgRoZWxwGBMgASgJEhAKCGhhc19kYXRhGBQgASgIEhYKDmNvcnJlc3BvbmRlbmNlGBUgASgIEhcKCm9wZW5fc2VhdHMYFiABKAhIBIgBAUIKCghfdW50aW1lZEIKCghfdHVybl9tc0INCgtfcmVzZXJ2ZV9tc0IPCg1faW5jcmVtZW50X21zQg0KC19vcGVuX3NlYXRzIiwKCVJvb21SZXBseRIfCgRyb29tGAEgASgLMhEudGVhaG91c2UudjEuUm9vbSJIChFSb29tQ3JlYXRlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSIwoEcGxheRgCIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5IjAKEFJvb21FbnRlclJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEgwKBGNvZGUYAiABKA0iIgoQUm9vbUxlYXZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQiXgoQUm9vbVJlYWR5UmVxdWVzdBIOCgZudW1iZXIYASABKAQSFQoNcGxheV9yZXZpc2lvbhgCIAEoBBILCgNub3QYAyABKAgSFgoOY29ycmVzcG9uZGVuY2UYBCABKAgiSAoRUm9vbUNoYW5nZVJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEiMKBHBsYXkYAiABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheSI9Cg9Sb29tU2VhdFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEhEKBHNlYXQYAiABKA1IAIgBAUIHCgVfc2VhdCIxCg9Sb29tS2lja1JlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBnBsYXllchgCIAEoBCI6ChBSb29tU3RhcnRSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIWCg5jb3JyZXNwb25kZW5jZRgCIAEoCCIzChJSb29tUmVtYXRjaFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXRhYmxlGAIgASgEIiAKDlJvb21TaXRSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBCJjCgZTY3JlZW4SDAoEbGluaxgBIAEoCRIMCgRzdGVwGAIgASgNEg0KBXNwZWVkGAMgASgNEg4KBnBsYXllchgEIAEoBBIQCghzaW5jZV9tcxgFIAEoDRIMCgRjbGlwGAYgASgJIjQKDVNjcmVlblJlcXVlc3QSIwoGc2NyZWVuGAEgASgLMhMudGVhaG91c2UudjEuU2NyZWVuIjIKC1NjcmVlblJlcGx5EiMKBnNjcmVlbhgBIAEoCzITLnRlYWhvdXNlLnYxLlNjcmVlbkIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [file_pkg_wire_wirepb_envelope]);
 
 /**
  * Room is the complete state of a room. A higher revision is newer.
@@ -276,6 +276,13 @@ export type RoomPlay = Message<"teahouse.v1.RoomPlay"> & {
    * @generated from field: bool correspondence = 21;
    */
   correspondence: boolean;
+
+  /**
+   * the table is open: room.enter and room.sit take a seat while it runs; absent = the game's
+   *
+   * @generated from field: optional bool open_seats = 22;
+   */
+  openSeats?: boolean | undefined;
 };
 
 /**
@@ -520,6 +527,23 @@ export const RoomRematchRequestSchema: GenMessage<RoomRematchRequest> = /*@__PUR
   messageDesc(file_pkg_wire_wirepb_room, 12);
 
 /**
+ * @generated from message teahouse.v1.RoomSitRequest
+ */
+export type RoomSitRequest = Message<"teahouse.v1.RoomSitRequest"> & {
+  /**
+   * @generated from field: uint64 number = 1;
+   */
+  number: bigint;
+};
+
+/**
+ * Describes the message teahouse.v1.RoomSitRequest.
+ * Use `create(RoomSitRequestSchema)` to create a new message.
+ */
+export const RoomSitRequestSchema: GenMessage<RoomSitRequest> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_room, 13);
+
+/**
  * Screen is the playback state that a room shares.
  *
  * @generated from message teahouse.v1.Screen
@@ -573,7 +597,7 @@ export type Screen = Message<"teahouse.v1.Screen"> & {
  * Use `create(ScreenSchema)` to create a new message.
  */
 export const ScreenSchema: GenMessage<Screen> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 13);
+  messageDesc(file_pkg_wire_wirepb_room, 14);
 
 /**
  * @generated from message teahouse.v1.ScreenRequest
@@ -592,7 +616,7 @@ export type ScreenRequest = Message<"teahouse.v1.ScreenRequest"> & {
  * Use `create(ScreenRequestSchema)` to create a new message.
  */
 export const ScreenRequestSchema: GenMessage<ScreenRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 14);
+  messageDesc(file_pkg_wire_wirepb_room, 15);
 
 /**
  * @generated from message teahouse.v1.ScreenReply
@@ -611,5 +635,5 @@ export type ScreenReply = Message<"teahouse.v1.ScreenReply"> & {
  * Use `create(ScreenReplySchema)` to create a new message.
  */
 export const ScreenReplySchema: GenMessage<ScreenReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 15);
+  messageDesc(file_pkg_wire_wirepb_room, 16);
 

@@ -10,7 +10,7 @@ import type { ChatLine, Said } from "./chat_pb";
 import { file_pkg_wire_wirepb_chat } from "./chat_pb";
 import type { Code } from "./envelope_pb";
 import { file_pkg_wire_wirepb_envelope } from "./envelope_pb";
-import type { Friend, Invited, Moderated, News, Removed } from "./people_pb";
+import type { Friend, Invited, Moderated, News, Person, Removed } from "./people_pb";
 import { file_pkg_wire_wirepb_people } from "./people_pb";
 import type { Room, Screen } from "./room_pb";
 import { file_pkg_wire_wirepb_room } from "./room_pb";
@@ -20,7 +20,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file pkg/wire/wirepb/table.proto.
  */
 export const file_pkg_wire_wirepb_table: GenFile = /*@__PURE__*/
-  fileDesc("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxIp4GCgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAEjIKDW1hdGNoX2NoYW5nZWQYFiABKAsyGS50ZWFob3VzZS52MS5NYXRjaENoYW5nZWRIAEIGCgRib2R5IvgBCgxNYXRjaENoYW5nZWQSLAoEa2luZBgBIAEoDjIeLnRlYWhvdXNlLnYxLk1hdGNoQ2hhbmdlZC5LaW5kEgoKAmlkGAIgASgEEg0KBXRhYmxlGAMgASgEEhgKEGRlYWRsaW5lX3VuaXhfbXMYBCABKAMSDgoGdGlja2V0GAUgASgEEh8KBGNvZGUYBiABKA4yES50ZWFob3VzZS52MS5Db2RlIlQKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgsKB1NUQVJURUQQARINCglZT1VSX1RVUk4QAhIMCghGSU5JU0hFRBADEgwKCFVOUVVFVUVEEAQikAEKB1dhdGNoZWQSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRIMCgRmcm9tGAMgASgNEicKBWl0ZW1zGAQgAygLMhgudGVhaG91c2UudjEuV2F0Y2hlZEl0ZW0SDAoEb3ZlchgFIAEoCBIjCgRzYWlkGAYgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUiZwoLV2F0Y2hlZEl0ZW0SJgoEdmlldxgBIAEoCzIWLnRlYWhvdXNlLnYxLlRhYmxlVmlld0gAEigKBWV2ZW50GAIgASgLMhcudGVhaG91c2UudjEuVGFibGVFdmVudEgAQgYKBGJvZHkiCAoGTWlzc2VkIioKC01haW50ZW5hbmNlEg0KBWluX21zGAEgASgNEgwKBG92ZXIYAiABKAgiGAoHUmVuZXdlZBINCgV0b2tlbhgBIAEoCSImCgdXYWl0aW5nEg0KBXRhYmxlGAEgASgEEgwKBG92ZXIYAiABKAgiFwoGTW92aW5nEg0KBXRhYmxlGAEgASgEIpoBCghQcm9ncmVzcxIOCgZ0aWNrZXQYASABKAQSEQoJd2FpdGVkX21zGAIgASgNEg4KBnBlb3BsZRgDIAEoDRINCgVzZWF0cxgEIAEoDRISCgpib3RzX2luX21zGAUgASgNEg8KB3dhaXRfbXMYBiABKA0SEQoJbWluX3NlYXRzGAcgASgNEhQKDHN0YXJ0c19pbl9tcxgIIAEoDSIoCgdNYXRjaGVkEg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBCI7CghVbnF1ZXVlZBIOCgZ0aWNrZXQYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiOgoIRGV0YWNoZWQSDQoFdGFibGUYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUihgYKClRhYmxlRXZlbnQSJQoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkSAASMAoMaGFuZF9zdGFydGVkGAIgASgLMhgudGVhaG91c2UudjEuSGFuZFN0YXJ0ZWRIABIOCgRnYW1lGAMgASgMSAASJQoGcHJvbXB0GAQgASgLMhMudGVhaG91c2UudjEuUHJvbXB0SAASMQoJYXV0b19wbGF5GAUgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkSAASLAoKaGFuZF9lbmRlZBgGIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZEgAEjAKDGhhbmRfc2V0dGxlZBgHIAEoCzIYLnRlYWhvdXNlLnYxLkhhbmRTZXR0bGVkSAASLgoLcm91bmRfZW5kZWQYCCABKAsyFy50ZWFob3VzZS52MS5Sb3VuZEVuZGVkSAASKQoIcmVsZWFzZWQYCSABKAsyFS50ZWFob3VzZS52MS5SZWxlYXNlZEgAEisKCWNvbW1pdHRlZBgKIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZEgAEicKB2RlbGF5ZWQYCyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkSAASMAoMc2VhdF9jaGFuZ2VkGAwgASgLMhgudGVhaG91c2UudjEuU2VhdENoYW5nZWRIABIjCgVyZWFkeRgNIAEoCzISLnRlYWhvdXNlLnYxLlJlYWR5SAASKwoJcHJvbG9uZ2VkGA4gASgLMhYudGVhaG91c2UudjEuUHJvbG9uZ2VkSAASKQoIcmVzaWduZWQYECABKAsyFS50ZWFob3VzZS52MS5SZXNpZ25lZEgAEiUKBmNsb3NlZBgRIAEoCzITLnRlYWhvdXNlLnYxLkNsb3NlZEgAEiUKBnBhdXNlZBgSIAEoCzITLnRlYWhvdXNlLnYxLlBhdXNlZEgAEh8KBHR1cm4YDyABKAsyES50ZWFob3VzZS52MS5UdXJuQgYKBGJvZHkigwIKBk9wZW5lZBIMCgRnYW1lGAEgASgJEg0KBXJ1bGVzGAIgASgMEiQKBXNlYXRzGAMgAygLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDQoFaGFuZHMYBCABKA0SDQoFc3Rha2UYBSABKA0SIgoGbGltaXRzGAYgAygLMhIudGVhaG91c2UudjEuTGltaXQSEgoKcmVzZXJ2ZV9tcxgHIAEoDRIMCgRqc29uGAggASgIEg8KB3Njb3JpbmcYCSABKAkSFAoMaW5jcmVtZW50X21zGAogASgNEg0KBXRpdGxlGAsgASgJEg0KBXdhaXRzGAwgASgIEg0KBW1hdGNoGA0gASgEIjsKBUxpbWl0EhAKCHF1ZXN0aW9uGAEgASgJEhAKCGxpbWl0X21zGAIgASgNEg4KBnNlY3JldBgDIAEoCCJYCghTZWF0SW5mbxIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIQCghzdHJlbmd0aBgDIAEoDRIOCgZyYXRpbmcYBCABKAMSDAoEdGVhbRgFIAEoDSIpCgtTZWF0Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgwKBGhlcmUYAiABKAgiIwoFUmVhZHkSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNIhgKBkNsb3NlZBIOCgZwcm9tcHQYASABKAQiFgoGUGF1c2VkEgwKBG92ZXIYASABKAgiGAoIUmVzaWduZWQSDAoEc2VhdBgBIAEoDSJ1CgRUdXJuEg0KBXNlYXRzGAEgAygNEhAKCGxpbWl0X21zGAIgASgNEhIKCnJlc2VydmVfbXMYAyABKA0SJgoGY2xvY2tzGAQgAygLMhYudGVhaG91c2UudjEuU2VhdENsb2NrEhAKCHBoYXNlX21zGAUgASgNIkIKCVNlYXRDbG9jaxIQCghsaW1pdF9tcxgBIAEoDRISCgpyZXNlcnZlX21zGAIgASgNEg8KB3J1bm5pbmcYAyABKAgiQQoJUHJvbG9uZ2VkEg4KBnByb21wdBgBIAEoBBIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNIj4KCUNvbW1pdHRlZBIMCgRoYW5kGAEgASgNEhIKCmNvbW1pdG1lbnQYAiABKAwSDwoHd2FpdF9tcxgDIAEoDSIqCgdEZWxheWVkEh8KBGNvZGUYASABKA4yES50ZWFob3VzZS52MS5Db2RlIisKC0hhbmRTdGFydGVkEgwKBGhhbmQYASABKA0SDgoGZGVhbGVyGAIgASgNIk4KBlByb21wdBIQCghsaW1pdF9tcxgBIAEoDRIMCgRnYW1lGAIgASgMEhIKCnJlc2VydmVfbXMYAyABKA0SEAoIb3B0aW9uYWwYBCABKAgiswEKD0F1dG9QbGF5Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgoKAm9uGAIgASgIEjMKBnJlYXNvbhgDIAEoDjIjLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZC5SZWFzb24iUQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEgkKBUFTS0VEEAESCAoEQVdBWRACEgwKCFRJTUVPVVRTEAMSDAoIQU5TV0VSRUQQBCJWCglIYW5kRW5kZWQSDAoEaGFuZBgBIAEoDRIOCgZzY29yZXMYAiADKAMSDgoGdG90YWxzGAMgAygDEgwKBGdhbWUYBCABKAwSDQoFcmFua3MYBSADKA0iGwoLSGFuZFNldHRsZWQSDAoEaGFuZBgBIAEoDSK5AQoKUm91bmRFbmRlZBIOCgZ0b3RhbHMYASADKAMSDgoGdm9pZGVkGAIgASgIEicKCHJldmVhbGVkGAMgAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSDgoGcGxhY2VzGAQgAygNEg4KBnJlYXNvbhgFIAEoCRIjCgZlbmRpbmcYBiABKA4yEy50ZWFob3VzZS52MS5FbmRpbmcSDAoEdmlldxgHIAEoDBIPCgd1bnJhdGVkGAggASgIIkYKCFJldmVhbGVkEgwKBGhhbmQYASABKA0SDAoEc2VlZBgCIAEoDBIOCgZub25jZXMYAyADKAwSDgoGZGVhbGVyGAQgASgNIgoKCFJlbGVhc2VkIuEECglUYWJsZVZpZXcSIwoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEgwKBGhhbmQYAiABKA0SDgoGZGVhbGVyGAMgASgNEg4KBnRvdGFscxgEIAMoAxIRCglhdXRvX3BsYXkYBSADKAgSDAoEZ2FtZRgGIAEoDBInCgZwcm9tcHQYByABKAsyFy50ZWFob3VzZS52MS5PcGVuUHJvbXB0EhMKC3JvdW5kX2VuZGVkGAggASgIEhAKCHJlbGVhc2VkGAkgASgIEgwKBHNlYXQYCiABKA0SEwoLbmV4dF9udW1iZXIYCyABKAQSDgoGdm9pZGVkGAwgASgIEikKCWNvbW1pdHRlZBgNIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZBInCghyZXZlYWxlZBgOIAMoCzIVLnRlYWhvdXNlLnYxLlJldmVhbGVkEiUKB2RlbGF5ZWQYDyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkEgwKBGhlcmUYECADKAgSDQoFcmVhZHkYESADKAgSHwoEdHVybhgSIAEoCzIRLnRlYWhvdXNlLnYxLlR1cm4SEAoIcmVzaWduZWQYEyADKAgSDgoGcmVhc29uGBQgASgJEiMKBmVuZGluZxgVIAEoDjITLnRlYWhvdXNlLnYxLkVuZGluZxIOCgZwbGFjZXMYFiADKA0SEgoKZmluYWxfdmlldxgXIAEoDBIPCgd1bnJhdGVkGBggASgIEhgKEHJlc3RvcmVkX3VuaXhfbXMYGSABKAMSDgoGcGF1c2VkGBogASgIIkEKCk9wZW5Qcm9tcHQSDgoGbnVtYmVyGAEgASgEEiMKBnByb21wdBgCIAEoCzITLnRlYWhvdXNlLnYxLlByb21wdCpyCgZFbmRpbmcSFgoSRU5ESU5HX1VOU1BFQ0lGSUVEEAASEQoNRU5ESU5HX1BMQVlFRBABEhIKDkVORElOR19USU1FT1VUEAISFgoSRU5ESU5HX1JFU0lHTkFUSU9OEAMSEQoNRU5ESU5HX1ZPSURFRBAEQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [file_pkg_wire_wirepb_chat, file_pkg_wire_wirepb_envelope, file_pkg_wire_wirepb_people, file_pkg_wire_wirepb_room]);
+  fileDesc("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxIvIHCgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAEjIKDW1hdGNoX2NoYW5nZWQYFiABKAsyGS50ZWFob3VzZS52MS5NYXRjaENoYW5nZWRIABIwCgxyb3VuZF9yZXN1bHQYFyABKAsyGC50ZWFob3VzZS52MS5Sb3VuZFJlc3VsdEgAEjYKD3JlbWF0Y2hfb2ZmZXJlZBgYIAEoCzIbLnRlYWhvdXNlLnYxLlJlbWF0Y2hPZmZlcmVkSAASOgoRY2hhbGxlbmdlX2NoYW5nZWQYGSABKAsyHS50ZWFob3VzZS52MS5DaGFsbGVuZ2VDaGFuZ2VkSAASLAoKbWF0Y2hfbmV3cxgaIAEoCzIWLnRlYWhvdXNlLnYxLk1hdGNoTmV3c0gAQgYKBGJvZHki+AEKDE1hdGNoQ2hhbmdlZBIsCgRraW5kGAEgASgOMh4udGVhaG91c2UudjEuTWF0Y2hDaGFuZ2VkLktpbmQSCgoCaWQYAiABKAQSDQoFdGFibGUYAyABKAQSGAoQZGVhZGxpbmVfdW5peF9tcxgEIAEoAxIOCgZ0aWNrZXQYBSABKAQSHwoEY29kZRgGIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiVAoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCwoHU1RBUlRFRBABEg0KCVlPVVJfVFVSThACEgwKCEZJTklTSEVEEAMSDAoIVU5RVUVVRUQQBCJnCglNYXRjaE5ld3MSCgoCaWQYASABKAQSJQoEc2FpZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lSAASHwoDb3V0GAMgASgOMhAudGVhaG91c2UudjEuT3V0SABCBgoEYm9keSLkAQoQQ2hhbGxlbmdlQ2hhbmdlZBIwCgRraW5kGAEgASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEgoKAmlkGAIgASgEEh8KAmJ5GAMgASgLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXRpdGxlGAQgASgJImIKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgwKCFJFQ0VJVkVEEAESDAoIQUNDRVBURUQQAhIMCghERUNMSU5FRBADEg0KCVdJVEhEUkFXThAEEgsKB0VYUElSRUQQBSKdAQoLUm91bmRSZXN1bHQSDQoFdGFibGUYASABKAQSDAoEZ2FtZRgCIAEoCRINCgV0aXRsZRgDIAEoCRIkCgVzZWF0cxgEIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEgwKBHNlYXQYBSABKA0SDgoGdG90YWxzGAYgAygDEg4KBnBsYWNlcxgHIAMoDRIOCgZ2b2lkZWQYCCABKAgiQAoOUmVtYXRjaE9mZmVyZWQSDQoFdGFibGUYASABKAQSHwoCYnkYAiABKAsyEy50ZWFob3VzZS52MS5QZXJzb24ikAEKB1dhdGNoZWQSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRIMCgRmcm9tGAMgASgNEicKBWl0ZW1zGAQgAygLMhgudGVhaG91c2UudjEuV2F0Y2hlZEl0ZW0SDAoEb3ZlchgFIAEoCBIjCgRzYWlkGAYgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUiZwoLV2F0Y2hlZEl0ZW0SJgoEdmlldxgBIAEoCzIWLnRlYWhvdXNlLnYxLlRhYmxlVmlld0gAEigKBWV2ZW50GAIgASgLMhcudGVhaG91c2UudjEuVGFibGVFdmVudEgAQgYKBGJvZHkiCAoGTWlzc2VkIioKC01haW50ZW5hbmNlEg0KBWluX21zGAEgASgNEgwKBG92ZXIYAiABKAgiGAoHUmVuZXdlZBINCgV0b2tlbhgBIAEoCSImCgdXYWl0aW5nEg0KBXRhYmxlGAEgASgEEgwKBG92ZXIYAiABKAgiFwoGTW92aW5nEg0KBXRhYmxlGAEgASgEIpoBCghQcm9ncmVzcxIOCgZ0aWNrZXQYASABKAQSEQoJd2FpdGVkX21zGAIgASgNEg4KBnBlb3BsZRgDIAEoDRINCgVzZWF0cxgEIAEoDRISCgpib3RzX2luX21zGAUgASgNEg8KB3dhaXRfbXMYBiABKA0SEQoJbWluX3NlYXRzGAcgASgNEhQKDHN0YXJ0c19pbl9tcxgIIAEoDSIoCgdNYXRjaGVkEg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBCI7CghVbnF1ZXVlZBIOCgZ0aWNrZXQYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiOgoIRGV0YWNoZWQSDQoFdGFibGUYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUijQcKClRhYmxlRXZlbnQSJQoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkSAASMAoMaGFuZF9zdGFydGVkGAIgASgLMhgudGVhaG91c2UudjEuSGFuZFN0YXJ0ZWRIABIOCgRnYW1lGAMgASgMSAASJQoGcHJvbXB0GAQgASgLMhMudGVhaG91c2UudjEuUHJvbXB0SAASMQoJYXV0b19wbGF5GAUgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkSAASLAoKaGFuZF9lbmRlZBgGIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZEgAEjAKDGhhbmRfc2V0dGxlZBgHIAEoCzIYLnRlYWhvdXNlLnYxLkhhbmRTZXR0bGVkSAASLgoLcm91bmRfZW5kZWQYCCABKAsyFy50ZWFob3VzZS52MS5Sb3VuZEVuZGVkSAASKQoIcmVsZWFzZWQYCSABKAsyFS50ZWFob3VzZS52MS5SZWxlYXNlZEgAEisKCWNvbW1pdHRlZBgKIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZEgAEicKB2RlbGF5ZWQYCyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkSAASMAoMc2VhdF9jaGFuZ2VkGAwgASgLMhgudGVhaG91c2UudjEuU2VhdENoYW5nZWRIABIjCgVyZWFkeRgNIAEoCzISLnRlYWhvdXNlLnYxLlJlYWR5SAASKwoJcHJvbG9uZ2VkGA4gASgLMhYudGVhaG91c2UudjEuUHJvbG9uZ2VkSAASKQoIcmVzaWduZWQYECABKAsyFS50ZWFob3VzZS52MS5SZXNpZ25lZEgAEiUKBmNsb3NlZBgRIAEoCzITLnRlYWhvdXNlLnYxLkNsb3NlZEgAEiUKBnBhdXNlZBgSIAEoCzITLnRlYWhvdXNlLnYxLlBhdXNlZEgAEicKB3NlYXRpbmcYEyABKAsyFC50ZWFob3VzZS52MS5TZWF0aW5nSAASLgoLc2VhdF9zdGF0dXMYFCABKAsyFy50ZWFob3VzZS52MS5TZWF0U3RhdHVzSAASLAoKZHJhd19vZmZlchgVIAEoCzIWLnRlYWhvdXNlLnYxLkRyYXdPZmZlckgAEh8KBHR1cm4YDyABKAsyES50ZWFob3VzZS52MS5UdXJuQgYKBGJvZHki3wIKBk9wZW5lZBIMCgRnYW1lGAEgASgJEg0KBXJ1bGVzGAIgASgMEiQKBXNlYXRzGAMgAygLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDQoFaGFuZHMYBCABKA0SDQoFc3Rha2UYBSABKA0SIgoGbGltaXRzGAYgAygLMhIudGVhaG91c2UudjEuTGltaXQSEgoKcmVzZXJ2ZV9tcxgHIAEoDRIMCgRqc29uGAggASgIEg8KB3Njb3JpbmcYCSABKAkSFAoMaW5jcmVtZW50X21zGAogASgNEg0KBXRpdGxlGAsgASgJEg0KBXdhaXRzGAwgASgIEg0KBW1hdGNoGA0gASgEEhMKC2RyYXdfb2ZmZXJzGA4gASgIEg4KBmFib3J0cxgPIAEoCBISCgpvcGVuX2VuZGVkGBAgASgIEg4KBmNoYWlycxgRIAEoDRIRCgltaW5fc2VhdHMYEiABKA0iOwoFTGltaXQSEAoIcXVlc3Rpb24YASABKAkSEAoIbGltaXRfbXMYAiABKA0SDgoGc2VjcmV0GAMgASgIImcKCFNlYXRJbmZvEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhAKCHN0cmVuZ3RoGAMgASgNEg4KBnJhdGluZxgEIAEoAxIMCgR0ZWFtGAUgASgNEg0KBWNoYWlyGAYgASgNIikKC1NlYXRDaGFuZ2VkEgwKBHNlYXQYASABKA0SDAoEaGVyZRgCIAEoCCKqAQoHU2VhdGluZxIkCgVzZWF0cxgBIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEg4KBnRvdGFscxgCIAMoAxIRCgRzZWF0GAMgASgNSACIAQESEAoIcmVzZWF0ZWQYBCABKAgSKgoKYnlzdGFuZGVycxgFIAMoCzIWLnRlYWhvdXNlLnYxLkJ5c3RhbmRlchIPCgd0b29fZmV3GAYgASgIQgcKBV9zZWF0IlEKCUJ5c3RhbmRlchIjCgRpbmZvGAEgASgLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDQoFdG90YWwYAiABKAMSEAoIc2l0c19vdXQYAyABKAgiWwoKU2VhdFN0YXR1cxIMCgRzZWF0GAEgASgNEhAKCGZpbmlzaGVkGAIgASgIEgwKBGxlZnQYAyABKAgSEAoIc2l0c19vdXQYBCABKAgSDQoFbW92ZWQYBSABKAgiRAoJRHJhd09mZmVyEg0KBXNlYXRzGAEgAygNEhgKC2RlY2xpbmVkX2J5GAIgASgNSACIAQFCDgoMX2RlY2xpbmVkX2J5IiMKBVJlYWR5EgwKBHNlYXQYASABKA0SDAoEaGFuZBgCIAEoDSIYCgZDbG9zZWQSDgoGcHJvbXB0GAEgASgEIhYKBlBhdXNlZBIMCgRvdmVyGAEgASgIIhgKCFJlc2lnbmVkEgwKBHNlYXQYASABKA0idQoEVHVybhINCgVzZWF0cxgBIAMoDRIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNEiYKBmNsb2NrcxgEIAMoCzIWLnRlYWhvdXNlLnYxLlNlYXRDbG9jaxIQCghwaGFzZV9tcxgFIAEoDSJCCglTZWF0Q2xvY2sSEAoIbGltaXRfbXMYASABKA0SEgoKcmVzZXJ2ZV9tcxgCIAEoDRIPCgdydW5uaW5nGAMgASgIIkEKCVByb2xvbmdlZBIOCgZwcm9tcHQYASABKAQSEAoIbGltaXRfbXMYAiABKA0SEgoKcmVzZXJ2ZV9tcxgDIAEoDSI+CglDb21taXR0ZWQSDAoEaGFuZBgBIAEoDRISCgpjb21taXRtZW50GAIgASgMEg8KB3dhaXRfbXMYAyABKA0iKgoHRGVsYXllZBIfCgRjb2RlGAEgASgOMhEudGVhaG91c2UudjEuQ29kZSIrCgtIYW5kU3RhcnRlZBIMCgRoYW5kGAEgASgNEg4KBmRlYWxlchgCIAEoDSJOCgZQcm9tcHQSEAoIbGltaXRfbXMYASABKA0SDAoEZ2FtZRgCIAEoDBISCgpyZXNlcnZlX21zGAMgASgNEhAKCG9wdGlvbmFsGAQgASgIIrMBCg9BdXRvUGxheUNoYW5nZWQSDAoEc2VhdBgBIAEoDRIKCgJvbhgCIAEoCBIzCgZyZWFzb24YAyABKA4yIy50ZWFob3VzZS52MS5BdXRvUGxheUNoYW5nZWQuUmVhc29uIlEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABIJCgVBU0tFRBABEggKBEFXQVkQAhIMCghUSU1FT1VUUxADEgwKCEFOU1dFUkVEEAQiZQoJSGFuZEVuZGVkEgwKBGhhbmQYASABKA0SDgoGc2NvcmVzGAIgAygDEg4KBnRvdGFscxgDIAMoAxIMCgRnYW1lGAQgASgMEg0KBXJhbmtzGAUgAygNEg0KBWRyYXduGAYgASgIIhsKC0hhbmRTZXR0bGVkEgwKBGhhbmQYASABKA0i2QEKClJvdW5kRW5kZWQSDgoGdG90YWxzGAEgAygDEg4KBnZvaWRlZBgCIAEoCBInCghyZXZlYWxlZBgDIAMoCzIVLnRlYWhvdXNlLnYxLlJldmVhbGVkEg4KBnBsYWNlcxgEIAMoDRIOCgZyZWFzb24YBSABKAkSIwoGZW5kaW5nGAYgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEgwKBHZpZXcYByABKAwSDwoHdW5yYXRlZBgIIAEoCBINCgVkcmF3bhgJIAEoCBIPCgdhYm9ydGVkGAogASgIIkYKCFJldmVhbGVkEgwKBGhhbmQYASABKA0SDAoEc2VlZBgCIAEoDBIOCgZub25jZXMYAyADKAwSDgoGZGVhbGVyGAQgASgNIgoKCFJlbGVhc2VkIqwGCglUYWJsZVZpZXcSIwoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEgwKBGhhbmQYAiABKA0SDgoGZGVhbGVyGAMgASgNEg4KBnRvdGFscxgEIAMoAxIRCglhdXRvX3BsYXkYBSADKAgSDAoEZ2FtZRgGIAEoDBInCgZwcm9tcHQYByABKAsyFy50ZWFob3VzZS52MS5PcGVuUHJvbXB0EhMKC3JvdW5kX2VuZGVkGAggASgIEhAKCHJlbGVhc2VkGAkgASgIEgwKBHNlYXQYCiABKA0SEwoLbmV4dF9udW1iZXIYCyABKAQSDgoGdm9pZGVkGAwgASgIEikKCWNvbW1pdHRlZBgNIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZBInCghyZXZlYWxlZBgOIAMoCzIVLnRlYWhvdXNlLnYxLlJldmVhbGVkEiUKB2RlbGF5ZWQYDyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkEgwKBGhlcmUYECADKAgSDQoFcmVhZHkYESADKAgSHwoEdHVybhgSIAEoCzIRLnRlYWhvdXNlLnYxLlR1cm4SEAoIcmVzaWduZWQYEyADKAgSDgoGcmVhc29uGBQgASgJEiMKBmVuZGluZxgVIAEoDjITLnRlYWhvdXNlLnYxLkVuZGluZxIOCgZwbGFjZXMYFiADKA0SEgoKZmluYWxfdmlldxgXIAEoDBIPCgd1bnJhdGVkGBggASgIEhgKEHJlc3RvcmVkX3VuaXhfbXMYGSABKAMSDgoGcGF1c2VkGBogASgIEiUKB3NlYXRpbmcYGyABKAsyFC50ZWFob3VzZS52MS5TZWF0aW5nEikKCHN0YXR1c2VzGBwgAygLMhcudGVhaG91c2UudjEuU2VhdFN0YXR1cxIqCgpkcmF3X29mZmVyGB0gASgLMhYudGVhaG91c2UudjEuRHJhd09mZmVyEg0KBWRyYXduGB4gASgIEg8KB2Fib3J0ZWQYHyABKAgSKwoIcHJldmlvdXMYICABKAsyGS50ZWFob3VzZS52MS5QcmV2aW91c0hhbmQiQQoKT3BlblByb21wdBIOCgZudW1iZXIYASABKAQSIwoGcHJvbXB0GAIgASgLMhMudGVhaG91c2UudjEuUHJvbXB0IkMKDFByZXZpb3VzSGFuZBIlCgVlbmRlZBgBIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZBIMCgR2aWV3GAIgASgMKk8KA091dBITCg9PVVRfVU5TUEVDSUZJRUQQABIQCgxPVVRfUkVTSUdORUQQARIPCgtPVVRfVElNRU9VVBACEhAKDE9VVF9GSU5JU0hFRBADKnIKBkVuZGluZxIWChJFTkRJTkdfVU5TUEVDSUZJRUQQABIRCg1FTkRJTkdfUExBWUVEEAESEgoORU5ESU5HX1RJTUVPVVQQAhIWChJFTkRJTkdfUkVTSUdOQVRJT04QAxIRCg1FTkRJTkdfVk9JREVEEARCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [file_pkg_wire_wirepb_chat, file_pkg_wire_wirepb_envelope, file_pkg_wire_wirepb_people, file_pkg_wire_wirepb_room]);
 
 /**
  * Notice is an unnumbered push that may be lost. For tickets and tables, queue.binding is authoritative.
@@ -151,6 +151,30 @@ export type Notice = Message<"teahouse.v1.Notice"> & {
      */
     value: MatchChanged;
     case: "matchChanged";
+  } | {
+    /**
+     * @generated from field: teahouse.v1.RoundResult round_result = 23;
+     */
+    value: RoundResult;
+    case: "roundResult";
+  } | {
+    /**
+     * @generated from field: teahouse.v1.RematchOffered rematch_offered = 24;
+     */
+    value: RematchOffered;
+    case: "rematchOffered";
+  } | {
+    /**
+     * @generated from field: teahouse.v1.ChallengeChanged challenge_changed = 25;
+     */
+    value: ChallengeChanged;
+    case: "challengeChanged";
+  } | {
+    /**
+     * @generated from field: teahouse.v1.MatchNews match_news = 26;
+     */
+    value: MatchNews;
+    case: "matchNews";
   } | { case: undefined; value?: undefined };
 };
 
@@ -258,6 +282,212 @@ export const MatchChanged_KindSchema: GenEnum<MatchChanged_Kind> = /*@__PURE__*/
   enumDesc(file_pkg_wire_wirepb_table, 1, 0);
 
 /**
+ * MatchNews reports a chat message in a correspondence match to which the session is not attached, or that the player is out of a
+ * match that continues. match.list is authoritative.
+ *
+ * @generated from message teahouse.v1.MatchNews
+ */
+export type MatchNews = Message<"teahouse.v1.MatchNews"> & {
+  /**
+   * Match.id
+   *
+   * @generated from field: uint64 id = 1;
+   */
+  id: bigint;
+
+  /**
+   * @generated from oneof teahouse.v1.MatchNews.body
+   */
+  body: {
+    /**
+     * @generated from field: teahouse.v1.ChatLine said = 2;
+     */
+    value: ChatLine;
+    case: "said";
+  } | {
+    /**
+     * @generated from field: teahouse.v1.Out out = 3;
+     */
+    value: Out;
+    case: "out";
+  } | { case: undefined; value?: undefined };
+};
+
+/**
+ * Describes the message teahouse.v1.MatchNews.
+ * Use `create(MatchNewsSchema)` to create a new message.
+ */
+export const MatchNewsSchema: GenMessage<MatchNews> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_table, 2);
+
+/**
+ * ChallengeChanged reports news about a challenge to its other players. match.list is authoritative.
+ *
+ * @generated from message teahouse.v1.ChallengeChanged
+ */
+export type ChallengeChanged = Message<"teahouse.v1.ChallengeChanged"> & {
+  /**
+   * @generated from field: teahouse.v1.ChallengeChanged.Kind kind = 1;
+   */
+  kind: ChallengeChanged_Kind;
+
+  /**
+   * Challenge.id
+   *
+   * @generated from field: uint64 id = 2;
+   */
+  id: bigint;
+
+  /**
+   * the player that has caused the change; absent with EXPIRED
+   *
+   * @generated from field: teahouse.v1.Person by = 3;
+   */
+  by?: Person | undefined;
+
+  /**
+   * the game's name for players
+   *
+   * @generated from field: string title = 4;
+   */
+  title: string;
+};
+
+/**
+ * Describes the message teahouse.v1.ChallengeChanged.
+ * Use `create(ChallengeChangedSchema)` to create a new message.
+ */
+export const ChallengeChangedSchema: GenMessage<ChallengeChanged> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_table, 3);
+
+/**
+ * @generated from enum teahouse.v1.ChallengeChanged.Kind
+ */
+export enum ChallengeChanged_Kind {
+  /**
+   * @generated from enum value: KIND_UNSPECIFIED = 0;
+   */
+  KIND_UNSPECIFIED = 0,
+
+  /**
+   * @generated from enum value: RECEIVED = 1;
+   */
+  RECEIVED = 1,
+
+  /**
+   * after the last seat, MatchChanged announces the match
+   *
+   * @generated from enum value: ACCEPTED = 2;
+   */
+  ACCEPTED = 2,
+
+  /**
+   * @generated from enum value: DECLINED = 3;
+   */
+  DECLINED = 3,
+
+  /**
+   * @generated from enum value: WITHDRAWN = 4;
+   */
+  WITHDRAWN = 4,
+
+  /**
+   * @generated from enum value: EXPIRED = 5;
+   */
+  EXPIRED = 5,
+}
+
+/**
+ * Describes the enum teahouse.v1.ChallengeChanged.Kind.
+ */
+export const ChallengeChanged_KindSchema: GenEnum<ChallengeChanged_Kind> = /*@__PURE__*/
+  enumDesc(file_pkg_wire_wirepb_table, 3, 0);
+
+/**
+ * RoundResult reports the end of a round to a player that has left it with a finished seat. account.hands has the place too.
+ *
+ * @generated from message teahouse.v1.RoundResult
+ */
+export type RoundResult = Message<"teahouse.v1.RoundResult"> & {
+  /**
+   * @generated from field: uint64 table = 1;
+   */
+  table: bigint;
+
+  /**
+   * @generated from field: string game = 2;
+   */
+  game: string;
+
+  /**
+   * as in Opened, like seats
+   *
+   * @generated from field: string title = 3;
+   */
+  title: string;
+
+  /**
+   * @generated from field: repeated teahouse.v1.SeatInfo seats = 4;
+   */
+  seats: SeatInfo[];
+
+  /**
+   * the player's
+   *
+   * @generated from field: uint32 seat = 5;
+   */
+  seat: number;
+
+  /**
+   * @generated from field: repeated int64 totals = 6;
+   */
+  totals: bigint[];
+
+  /**
+   * by seat, 1 = best; absent if the round was voided
+   *
+   * @generated from field: repeated uint32 places = 7;
+   */
+  places: number[];
+
+  /**
+   * @generated from field: bool voided = 8;
+   */
+  voided: boolean;
+};
+
+/**
+ * Describes the message teahouse.v1.RoundResult.
+ * Use `create(RoundResultSchema)` to create a new message.
+ */
+export const RoundResultSchema: GenMessage<RoundResult> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_table, 4);
+
+/**
+ * RematchOffered means that a player of the last table has called room.rematch. The same call accepts.
+ *
+ * @generated from message teahouse.v1.RematchOffered
+ */
+export type RematchOffered = Message<"teahouse.v1.RematchOffered"> & {
+  /**
+   * @generated from field: uint64 table = 1;
+   */
+  table: bigint;
+
+  /**
+   * @generated from field: teahouse.v1.Person by = 2;
+   */
+  by?: Person | undefined;
+};
+
+/**
+ * Describes the message teahouse.v1.RematchOffered.
+ * Use `create(RematchOfferedSchema)` to create a new message.
+ */
+export const RematchOfferedSchema: GenMessage<RematchOffered> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_table, 5);
+
+/**
  * Watched delivers the next part of the latest hand to a spectator. If from exceeds the number of items that
  * the client has for this hand, there is a gap: call table.watch again, as after Missed.
  *
@@ -308,7 +538,7 @@ export type Watched = Message<"teahouse.v1.Watched"> & {
  * Use `create(WatchedSchema)` to create a new message.
  */
 export const WatchedSchema: GenMessage<Watched> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 2);
+  messageDesc(file_pkg_wire_wirepb_table, 6);
 
 /**
  * WatchedItem is public information about a hand. It contains no hidden tiles.
@@ -343,7 +573,7 @@ export type WatchedItem = Message<"teahouse.v1.WatchedItem"> & {
  * Use `create(WatchedItemSchema)` to create a new message.
  */
 export const WatchedItemSchema: GenMessage<WatchedItem> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 3);
+  messageDesc(file_pkg_wire_wirepb_table, 7);
 
 /**
  * Missed means that notices may have been lost. Fetch chat, friends and the room again. Table events are
@@ -359,7 +589,7 @@ export type Missed = Message<"teahouse.v1.Missed"> & {
  * Use `create(MissedSchema)` to create a new message.
  */
 export const MissedSchema: GenMessage<Missed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 4);
+  messageDesc(file_pkg_wire_wirepb_table, 8);
 
 /**
  * Maintenance announces that no new tables will start. Running rounds play to their end.
@@ -387,7 +617,7 @@ export type Maintenance = Message<"teahouse.v1.Maintenance"> & {
  * Use `create(MaintenanceSchema)` to create a new message.
  */
 export const MaintenanceSchema: GenMessage<Maintenance> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 5);
+  messageDesc(file_pkg_wire_wirepb_table, 9);
 
 /**
  * Renewed delivers a token that replaces the client's. Losing it is harmless, because the next login also
@@ -410,7 +640,7 @@ export type Renewed = Message<"teahouse.v1.Renewed"> & {
  * Use `create(RenewedSchema)` to create a new message.
  */
 export const RenewedSchema: GenMessage<Renewed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 6);
+  messageDesc(file_pkg_wire_wirepb_table, 10);
 
 /**
  * Waiting means that the table has no leader at present. Calls already sent are not lost, and are answered
@@ -437,7 +667,7 @@ export type Waiting = Message<"teahouse.v1.Waiting"> & {
  * Use `create(WaitingSchema)` to create a new message.
  */
 export const WaitingSchema: GenMessage<Waiting> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 7);
+  messageDesc(file_pkg_wire_wirepb_table, 11);
 
 /**
  * Moving announces a planned transfer of the table to another node, which pauses it for some milliseconds.
@@ -456,7 +686,7 @@ export type Moving = Message<"teahouse.v1.Moving"> & {
  * Use `create(MovingSchema)` to create a new message.
  */
 export const MovingSchema: GenMessage<Moving> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 8);
+  messageDesc(file_pkg_wire_wirepb_table, 12);
 
 /**
  * Progress reports the state of a waiting ticket.
@@ -522,7 +752,7 @@ export type Progress = Message<"teahouse.v1.Progress"> & {
  * Use `create(ProgressSchema)` to create a new message.
  */
 export const ProgressSchema: GenMessage<Progress> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 9);
+  messageDesc(file_pkg_wire_wirepb_table, 13);
 
 /**
  * Matched means that the ticket has a table. Attach to it.
@@ -546,7 +776,7 @@ export type Matched = Message<"teahouse.v1.Matched"> & {
  * Use `create(MatchedSchema)` to create a new message.
  */
 export const MatchedSchema: GenMessage<Matched> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 10);
+  messageDesc(file_pkg_wire_wirepb_table, 14);
 
 /**
  * Unqueued means that the ticket has ended and the player is at no table.
@@ -572,7 +802,7 @@ export type Unqueued = Message<"teahouse.v1.Unqueued"> & {
  * Use `create(UnqueuedSchema)` to create a new message.
  */
 export const UnqueuedSchema: GenMessage<Unqueued> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 11);
+  messageDesc(file_pkg_wire_wirepb_table, 15);
 
 /**
  * Detached means that the gateway could not reattach to the table, so its events have stopped. Read
@@ -599,7 +829,7 @@ export type Detached = Message<"teahouse.v1.Detached"> & {
  * Use `create(DetachedSchema)` to create a new message.
  */
 export const DetachedSchema: GenMessage<Detached> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 12);
+  messageDesc(file_pkg_wire_wirepb_table, 16);
 
 /**
  * TableEvent is the payload of a Push of kind EVENT.
@@ -714,6 +944,24 @@ export type TableEvent = Message<"teahouse.v1.TableEvent"> & {
      */
     value: Paused;
     case: "paused";
+  } | {
+    /**
+     * @generated from field: teahouse.v1.Seating seating = 19;
+     */
+    value: Seating;
+    case: "seating";
+  } | {
+    /**
+     * @generated from field: teahouse.v1.SeatStatus seat_status = 20;
+     */
+    value: SeatStatus;
+    case: "seatStatus";
+  } | {
+    /**
+     * @generated from field: teahouse.v1.DrawOffer draw_offer = 21;
+     */
+    value: DrawOffer;
+    case: "drawOffer";
   } | { case: undefined; value?: undefined };
 
   /**
@@ -729,7 +977,7 @@ export type TableEvent = Message<"teahouse.v1.TableEvent"> & {
  * Use `create(TableEventSchema)` to create a new message.
  */
 export const TableEventSchema: GenMessage<TableEvent> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 13);
+  messageDesc(file_pkg_wire_wirepb_table, 17);
 
 /**
  * Opened is the first event of every stream.
@@ -821,6 +1069,41 @@ export type Opened = Message<"teahouse.v1.Opened"> & {
    * @generated from field: uint64 match = 13;
    */
   match: bigint;
+
+  /**
+   * the players can agree to a draw
+   *
+   * @generated from field: bool draw_offers = 14;
+   */
+  drawOffers: boolean;
+
+  /**
+   * a player can abort the round until SeatStatus.moved
+   *
+   * @generated from field: bool aborts = 15;
+   */
+  aborts: boolean;
+
+  /**
+   * the rules or the players end the round, and hands is only its limit
+   *
+   * @generated from field: bool open_ended = 16;
+   */
+  openEnded: boolean;
+
+  /**
+   * the most players that an open table holds; 0 = the seats never change
+   *
+   * @generated from field: uint32 chairs = 17;
+   */
+  chairs: number;
+
+  /**
+   * the players with which an open table deals
+   *
+   * @generated from field: uint32 min_seats = 18;
+   */
+  minSeats: number;
 };
 
 /**
@@ -828,7 +1111,7 @@ export type Opened = Message<"teahouse.v1.Opened"> & {
  * Use `create(OpenedSchema)` to create a new message.
  */
 export const OpenedSchema: GenMessage<Opened> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 14);
+  messageDesc(file_pkg_wire_wirepb_table, 18);
 
 /**
  * Limit is the time allowed for one kind of prompt.
@@ -863,7 +1146,7 @@ export type Limit = Message<"teahouse.v1.Limit"> & {
  * Use `create(LimitSchema)` to create a new message.
  */
 export const LimitSchema: GenMessage<Limit> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 15);
+  messageDesc(file_pkg_wire_wirepb_table, 19);
 
 /**
  * SeatInfo describes a seat's player. Clients derive the avatar and rank from it. The avatar is the first
@@ -906,6 +1189,13 @@ export type SeatInfo = Message<"teahouse.v1.SeatInfo"> & {
    * @generated from field: uint32 team = 5;
    */
   team: number;
+
+  /**
+   * at an open table: a position from 1, which the player keeps while the seats are renumbered
+   *
+   * @generated from field: uint32 chair = 6;
+   */
+  chair: number;
 };
 
 /**
@@ -913,7 +1203,7 @@ export type SeatInfo = Message<"teahouse.v1.SeatInfo"> & {
  * Use `create(SeatInfoSchema)` to create a new message.
  */
 export const SeatInfoSchema: GenMessage<SeatInfo> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 16);
+  messageDesc(file_pkg_wire_wirepb_table, 20);
 
 /**
  * SeatChanged reports whether a player is connected. The first one for a seat reports its arrival.
@@ -937,7 +1227,169 @@ export type SeatChanged = Message<"teahouse.v1.SeatChanged"> & {
  * Use `create(SeatChangedSchema)` to create a new message.
  */
 export const SeatChangedSchema: GenMessage<SeatChanged> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 17);
+  messageDesc(file_pkg_wire_wirepb_table, 21);
+
+/**
+ * Seating lists the players of an open table, and replaces the last Seating. It follows Opened and every arrival and departure.
+ * The seats are the players of the current or last hand. They change only directly before HandStarted, and are then numbered from 0
+ * in the order of their chairs. A player without a seat receives the public events.
+ *
+ * @generated from message teahouse.v1.Seating
+ */
+export type Seating = Message<"teahouse.v1.Seating"> & {
+  /**
+   * replaces Opened.seats
+   *
+   * @generated from field: repeated teahouse.v1.SeatInfo seats = 1;
+   */
+  seats: SeatInfo[];
+
+  /**
+   * by seat
+   *
+   * @generated from field: repeated int64 totals = 2;
+   */
+  totals: bigint[];
+
+  /**
+   * the receiver's; absent = the receiver watches
+   *
+   * @generated from field: optional uint32 seat = 3;
+   */
+  seat?: number | undefined;
+
+  /**
+   * the seats have changed: discard the last hand's view and all else that is kept by seat
+   *
+   * @generated from field: bool reseated = 4;
+   */
+  reseated: boolean;
+
+  /**
+   * @generated from field: repeated teahouse.v1.Bystander bystanders = 5;
+   */
+  bystanders: Bystander[];
+
+  /**
+   * the next hand waits for more players
+   *
+   * @generated from field: bool too_few = 6;
+   */
+  tooFew: boolean;
+};
+
+/**
+ * Describes the message teahouse.v1.Seating.
+ * Use `create(SeatingSchema)` to create a new message.
+ */
+export const SeatingSchema: GenMessage<Seating> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_table, 22);
+
+/**
+ * Bystander is a player at an open table that has no seat in the current hand.
+ *
+ * @generated from message teahouse.v1.Bystander
+ */
+export type Bystander = Message<"teahouse.v1.Bystander"> & {
+  /**
+   * @generated from field: teahouse.v1.SeatInfo info = 1;
+   */
+  info?: SeatInfo | undefined;
+
+  /**
+   * @generated from field: int64 total = 2;
+   */
+  total: bigint;
+
+  /**
+   * false = the player is dealt into the next hand
+   *
+   * @generated from field: bool sits_out = 3;
+   */
+  sitsOut: boolean;
+};
+
+/**
+ * Describes the message teahouse.v1.Bystander.
+ * Use `create(BystanderSchema)` to create a new message.
+ */
+export const BystanderSchema: GenMessage<Bystander> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_table, 23);
+
+/**
+ * SeatStatus replaces what is known of a seat's part in the round. It is public.
+ *
+ * @generated from message teahouse.v1.SeatStatus
+ */
+export type SeatStatus = Message<"teahouse.v1.SeatStatus"> & {
+  /**
+   * @generated from field: uint32 seat = 1;
+   */
+  seat: number;
+
+  /**
+   * the rules need the seat no longer, so its player can call table.leave and keeps the place
+   *
+   * @generated from field: bool finished = 2;
+   */
+  finished: boolean;
+
+  /**
+   * the player has left a finished seat or an open table
+   *
+   * @generated from field: bool left = 3;
+   */
+  left: boolean;
+
+  /**
+   * at an open table: the player is not dealt into the next hand
+   *
+   * @generated from field: bool sits_out = 4;
+   */
+  sitsOut: boolean;
+
+  /**
+   * with Opened.aborts: the seat can no longer abort the round
+   *
+   * @generated from field: bool moved = 5;
+   */
+  moved: boolean;
+};
+
+/**
+ * Describes the message teahouse.v1.SeatStatus.
+ * Use `create(SeatStatusSchema)` to create a new message.
+ */
+export const SeatStatusSchema: GenMessage<SeatStatus> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_table, 24);
+
+/**
+ * DrawOffer replaces the state of the draw offer. An offer lapses when a seat that has not agreed moves, and with the hand.
+ *
+ * @generated from message teahouse.v1.DrawOffer
+ */
+export type DrawOffer = Message<"teahouse.v1.DrawOffer"> & {
+  /**
+   * that have agreed, starting with the one that has offered; empty = no offer is open
+   *
+   * @generated from field: repeated uint32 seats = 1;
+   */
+  seats: number[];
+
+  /**
+   * the seat whose DECLINE_DRAW has just ended the offer
+   *
+   * @generated from field: optional uint32 declined_by = 2;
+   */
+  declinedBy?: number | undefined;
+};
+
+/**
+ * Describes the message teahouse.v1.DrawOffer.
+ * Use `create(DrawOfferSchema)` to create a new message.
+ */
+export const DrawOfferSchema: GenMessage<DrawOffer> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_table, 25);
 
 /**
  * Ready means that a seat wants to skip the rest of the pause before a hand.
@@ -961,7 +1413,7 @@ export type Ready = Message<"teahouse.v1.Ready"> & {
  * Use `create(ReadySchema)` to create a new message.
  */
 export const ReadySchema: GenMessage<Ready> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 18);
+  messageDesc(file_pkg_wire_wirepb_table, 26);
 
 /**
  * Closed means that the seat's prompt has ended and no other follows yet. Only JSON games (Opened.json) send
@@ -981,7 +1433,7 @@ export type Closed = Message<"teahouse.v1.Closed"> & {
  * Use `create(ClosedSchema)` to create a new message.
  */
 export const ClosedSchema: GenMessage<Closed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 19);
+  messageDesc(file_pkg_wire_wirepb_table, 27);
 
 /**
  * Paused means that a correspondence match waits for its game's script to work again, or that an operator has paused it. Its clocks stand still meanwhile.
@@ -1002,7 +1454,7 @@ export type Paused = Message<"teahouse.v1.Paused"> & {
  * Use `create(PausedSchema)` to create a new message.
  */
 export const PausedSchema: GenMessage<Paused> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 20);
+  messageDesc(file_pkg_wire_wirepb_table, 28);
 
 /**
  * Resigned means that a seat has given up the round and takes last place. The round may end early. If it
@@ -1022,7 +1474,7 @@ export type Resigned = Message<"teahouse.v1.Resigned"> & {
  * Use `create(ResignedSchema)` to create a new message.
  */
 export const ResignedSchema: GenMessage<Resigned> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 21);
+  messageDesc(file_pkg_wire_wirepb_table, 29);
 
 /**
  * Turn names the seats that the table publicly waits for, and replaces the last Turn. It is the same for all seats. It omits
@@ -1071,7 +1523,7 @@ export type Turn = Message<"teahouse.v1.Turn"> & {
  * Use `create(TurnSchema)` to create a new message.
  */
 export const TurnSchema: GenMessage<Turn> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 22);
+  messageDesc(file_pkg_wire_wirepb_table, 30);
 
 /**
  * SeatClock is a seat's remaining time. If it runs, limit_ms is used up first and then reserve_ms.
@@ -1100,7 +1552,7 @@ export type SeatClock = Message<"teahouse.v1.SeatClock"> & {
  * Use `create(SeatClockSchema)` to create a new message.
  */
 export const SeatClockSchema: GenMessage<SeatClock> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 23);
+  messageDesc(file_pkg_wire_wirepb_table, 31);
 
 /**
  * Prolonged gives the remaining time of an open prompt that a leader change has extended.
@@ -1131,7 +1583,7 @@ export type Prolonged = Message<"teahouse.v1.Prolonged"> & {
  * Use `create(ProlongedSchema)` to create a new message.
  */
 export const ProlongedSchema: GenMessage<Prolonged> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 24);
+  messageDesc(file_pkg_wire_wirepb_table, 32);
 
 /**
  * Committed commits the table to a hand's seed. Until the deal, each seat may send a nonce
@@ -1165,7 +1617,7 @@ export type Committed = Message<"teahouse.v1.Committed"> & {
  * Use `create(CommittedSchema)` to create a new message.
  */
 export const CommittedSchema: GenMessage<Committed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 25);
+  messageDesc(file_pkg_wire_wirepb_table, 33);
 
 /**
  * Delayed means that the next hand is due but cannot be dealt yet.
@@ -1186,7 +1638,7 @@ export type Delayed = Message<"teahouse.v1.Delayed"> & {
  * Use `create(DelayedSchema)` to create a new message.
  */
 export const DelayedSchema: GenMessage<Delayed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 26);
+  messageDesc(file_pkg_wire_wirepb_table, 34);
 
 /**
  * @generated from message teahouse.v1.HandStarted
@@ -1210,7 +1662,7 @@ export type HandStarted = Message<"teahouse.v1.HandStarted"> & {
  * Use `create(HandStartedSchema)` to create a new message.
  */
 export const HandStartedSchema: GenMessage<HandStarted> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 27);
+  messageDesc(file_pkg_wire_wirepb_table, 35);
 
 /**
  * Prompt asks this seat to act. The number of its push identifies it.
@@ -1252,7 +1704,7 @@ export type Prompt = Message<"teahouse.v1.Prompt"> & {
  * Use `create(PromptSchema)` to create a new message.
  */
 export const PromptSchema: GenMessage<Prompt> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 28);
+  messageDesc(file_pkg_wire_wirepb_table, 36);
 
 /**
  * @generated from message teahouse.v1.AutoPlayChanged
@@ -1279,7 +1731,7 @@ export type AutoPlayChanged = Message<"teahouse.v1.AutoPlayChanged"> & {
  * Use `create(AutoPlayChangedSchema)` to create a new message.
  */
 export const AutoPlayChangedSchema: GenMessage<AutoPlayChanged> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 29);
+  messageDesc(file_pkg_wire_wirepb_table, 37);
 
 /**
  * Reason says why auto-play changed. The reason given to other seats never depends on hidden information.
@@ -1325,7 +1777,7 @@ export enum AutoPlayChanged_Reason {
  * Describes the enum teahouse.v1.AutoPlayChanged.Reason.
  */
 export const AutoPlayChanged_ReasonSchema: GenEnum<AutoPlayChanged_Reason> = /*@__PURE__*/
-  enumDesc(file_pkg_wire_wirepb_table, 29, 0);
+  enumDesc(file_pkg_wire_wirepb_table, 37, 0);
 
 /**
  * @generated from message teahouse.v1.HandEnded
@@ -1363,6 +1815,13 @@ export type HandEnded = Message<"teahouse.v1.HandEnded"> & {
    * @generated from field: repeated uint32 ranks = 5;
    */
   ranks: number[];
+
+  /**
+   * the players have agreed to a draw
+   *
+   * @generated from field: bool drawn = 6;
+   */
+  drawn: boolean;
 };
 
 /**
@@ -1370,7 +1829,7 @@ export type HandEnded = Message<"teahouse.v1.HandEnded"> & {
  * Use `create(HandEndedSchema)` to create a new message.
  */
 export const HandEndedSchema: GenMessage<HandEnded> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 30);
+  messageDesc(file_pkg_wire_wirepb_table, 38);
 
 /**
  * HandSettled means that the hand's result is stored in the database.
@@ -1389,7 +1848,7 @@ export type HandSettled = Message<"teahouse.v1.HandSettled"> & {
  * Use `create(HandSettledSchema)` to create a new message.
  */
 export const HandSettledSchema: GenMessage<HandSettled> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 31);
+  messageDesc(file_pkg_wire_wirepb_table, 39);
 
 /**
  * @generated from message teahouse.v1.RoundEnded
@@ -1408,6 +1867,8 @@ export type RoundEnded = Message<"teahouse.v1.RoundEnded"> & {
   voided: boolean;
 
   /**
+   * of the last 16 hands; HandArchive.committed_seed has the earlier seeds
+   *
    * @generated from field: repeated teahouse.v1.Revealed revealed = 3;
    */
   revealed: Revealed[];
@@ -1444,6 +1905,20 @@ export type RoundEnded = Message<"teahouse.v1.RoundEnded"> & {
    * @generated from field: bool unrated = 8;
    */
   unrated: boolean;
+
+  /**
+   * as in the last HandEnded
+   *
+   * @generated from field: bool drawn = 9;
+   */
+  drawn: boolean;
+
+  /**
+   * with voided: a player has aborted the round, or has never moved in a queue's match
+   *
+   * @generated from field: bool aborted = 10;
+   */
+  aborted: boolean;
 };
 
 /**
@@ -1451,7 +1926,7 @@ export type RoundEnded = Message<"teahouse.v1.RoundEnded"> & {
  * Use `create(RoundEndedSchema)` to create a new message.
  */
 export const RoundEndedSchema: GenMessage<RoundEnded> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 32);
+  messageDesc(file_pkg_wire_wirepb_table, 40);
 
 /**
  * Revealed discloses the inputs of a hand's deal.
@@ -1487,7 +1962,7 @@ export type Revealed = Message<"teahouse.v1.Revealed"> & {
  * Use `create(RevealedSchema)` to create a new message.
  */
 export const RevealedSchema: GenMessage<Revealed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 33);
+  messageDesc(file_pkg_wire_wirepb_table, 41);
 
 /**
  * Released is the last event. The players are no longer bound to the table and may queue again.
@@ -1502,7 +1977,7 @@ export type Released = Message<"teahouse.v1.Released"> & {
  * Use `create(ReleasedSchema)` to create a new message.
  */
 export const ReleasedSchema: GenMessage<Released> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 34);
+  messageDesc(file_pkg_wire_wirepb_table, 42);
 
 /**
  * TableView is the payload of a Push of kind SNAPSHOT.
@@ -1677,6 +2152,46 @@ export type TableView = Message<"teahouse.v1.TableView"> & {
    * @generated from field: bool paused = 26;
    */
   paused: boolean;
+
+  /**
+   * of an open table; its seat replaces the field above
+   *
+   * @generated from field: teahouse.v1.Seating seating = 27;
+   */
+  seating?: Seating | undefined;
+
+  /**
+   * of the seats that have one
+   *
+   * @generated from field: repeated teahouse.v1.SeatStatus statuses = 28;
+   */
+  statuses: SeatStatus[];
+
+  /**
+   * absent = no offer is open
+   *
+   * @generated from field: teahouse.v1.DrawOffer draw_offer = 29;
+   */
+  drawOffer?: DrawOffer | undefined;
+
+  /**
+   * as in RoundEnded, like aborted; between hands as in the last HandEnded
+   *
+   * @generated from field: bool drawn = 30;
+   */
+  drawn: boolean;
+
+  /**
+   * @generated from field: bool aborted = 31;
+   */
+  aborted: boolean;
+
+  /**
+   * in a correspondence match, until the seat has moved in the current hand
+   *
+   * @generated from field: teahouse.v1.PreviousHand previous = 32;
+   */
+  previous?: PreviousHand | undefined;
 };
 
 /**
@@ -1684,7 +2199,7 @@ export type TableView = Message<"teahouse.v1.TableView"> & {
  * Use `create(TableViewSchema)` to create a new message.
  */
 export const TableViewSchema: GenMessage<TableView> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 35);
+  messageDesc(file_pkg_wire_wirepb_table, 43);
 
 /**
  * @generated from message teahouse.v1.OpenPrompt
@@ -1710,7 +2225,72 @@ export type OpenPrompt = Message<"teahouse.v1.OpenPrompt"> & {
  * Use `create(OpenPromptSchema)` to create a new message.
  */
 export const OpenPromptSchema: GenMessage<OpenPrompt> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 36);
+  messageDesc(file_pkg_wire_wirepb_table, 44);
+
+/**
+ * PreviousHand is the public end of the hand before the current one.
+ *
+ * @generated from message teahouse.v1.PreviousHand
+ */
+export type PreviousHand = Message<"teahouse.v1.PreviousHand"> & {
+  /**
+   * @generated from field: teahouse.v1.HandEnded ended = 1;
+   */
+  ended?: HandEnded | undefined;
+
+  /**
+   * the game's final public view; like ended.game, absent if it is large
+   *
+   * @generated from field: bytes view = 2;
+   */
+  view: Uint8Array;
+};
+
+/**
+ * Describes the message teahouse.v1.PreviousHand.
+ * Use `create(PreviousHandSchema)` to create a new message.
+ */
+export const PreviousHandSchema: GenMessage<PreviousHand> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_table, 45);
+
+/**
+ * Out says why a player has no further part in a round that continues.
+ *
+ * @generated from enum teahouse.v1.Out
+ */
+export enum Out {
+  /**
+   * the player still plays
+   *
+   * @generated from enum value: OUT_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * @generated from enum value: OUT_RESIGNED = 1;
+   */
+  RESIGNED = 1,
+
+  /**
+   * the player has missed a deadline
+   *
+   * @generated from enum value: OUT_TIMEOUT = 2;
+   */
+  TIMEOUT = 2,
+
+  /**
+   * see SeatStatus.finished
+   *
+   * @generated from enum value: OUT_FINISHED = 3;
+   */
+  FINISHED = 3,
+}
+
+/**
+ * Describes the enum teahouse.v1.Out.
+ */
+export const OutSchema: GenEnum<Out> = /*@__PURE__*/
+  enumDesc(file_pkg_wire_wirepb_table, 0);
 
 /**
  * Ending says why a round ended.
@@ -1750,5 +2330,5 @@ export enum Ending {
  * Describes the enum teahouse.v1.Ending.
  */
 export const EndingSchema: GenEnum<Ending> = /*@__PURE__*/
-  enumDesc(file_pkg_wire_wirepb_table, 0);
+  enumDesc(file_pkg_wire_wirepb_table, 1);
 
