@@ -2631,7 +2631,8 @@ func (x *Leave) GetAll() bool {
 type Rename struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	Resign        bool                   `protobuf:"varint,2,opt,name=resign,proto3" json:"resign,omitempty"` // the account is being deleted or banned: also resign its correspondence matches and withdraw their tickets
+	Resign        bool                   `protobuf:"varint,2,opt,name=resign,proto3" json:"resign,omitempty"`                                 // the account is being deleted or banned: also resign its correspondence matches and withdraw their tickets
+	KeepsMatches  bool                   `protobuf:"varint,3,opt,name=keeps_matches,json=keepsMatches,proto3" json:"keeps_matches,omitempty"` // with resign, from level 12 on: the ban is timed, so only withdraw the tickets
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2676,6 +2677,13 @@ func (x *Rename) GetName() string {
 func (x *Rename) GetResign() bool {
 	if x != nil {
 		return x.Resign
+	}
+	return false
+}
+
+func (x *Rename) GetKeepsMatches() bool {
+	if x != nil {
+		return x.KeepsMatches
 	}
 	return false
 }
@@ -2743,11 +2751,14 @@ func (x *Ban) GetLastsMs() uint64 {
 }
 
 type BanReply struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Code          string                 `protobuf:"bytes,1,opt,name=code,proto3" json:"code,omitempty"`                                     // for RESET; a secret
-	UntilUnixMs   int64                  `protobuf:"varint,2,opt,name=until_unix_ms,json=untilUnixMs,proto3" json:"until_unix_ms,omitempty"` // for a BAN with lasts_ms; 0 = the leader runs an earlier release, and the ban has no end
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state       protoimpl.MessageState `protogen:"open.v1"`
+	Code        string                 `protobuf:"bytes,1,opt,name=code,proto3" json:"code,omitempty"`                                     // for RESET; a secret
+	UntilUnixMs int64                  `protobuf:"varint,2,opt,name=until_unix_ms,json=untilUnixMs,proto3" json:"until_unix_ms,omitempty"` // for a BAN with lasts_ms; 0 = the leader runs an earlier release, and the ban has no end
+	// For a BAN: the correspondence matches of the player and the player's bots that it resigns, and those that continue.
+	MatchesResigned uint32 `protobuf:"varint,3,opt,name=matches_resigned,json=matchesResigned,proto3" json:"matches_resigned,omitempty"`
+	MatchesKept     uint32 `protobuf:"varint,4,opt,name=matches_kept,json=matchesKept,proto3" json:"matches_kept,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *BanReply) Reset() {
@@ -2790,6 +2801,20 @@ func (x *BanReply) GetCode() string {
 func (x *BanReply) GetUntilUnixMs() int64 {
 	if x != nil {
 		return x.UntilUnixMs
+	}
+	return 0
+}
+
+func (x *BanReply) GetMatchesResigned() uint32 {
+	if x != nil {
+		return x.MatchesResigned
+	}
+	return 0
+}
+
+func (x *BanReply) GetMatchesKept() uint32 {
+	if x != nil {
+		return x.MatchesKept
 	}
 	return 0
 }
@@ -6830,10 +6855,11 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\agateway\x18\x01 \x01(\tR\agateway\x12\x14\n" +
 	"\x05guest\x18\x02 \x01(\bR\x05guest\"\x19\n" +
 	"\x05Leave\x12\x10\n" +
-	"\x03all\x18\x01 \x01(\bR\x03all\"4\n" +
+	"\x03all\x18\x01 \x01(\bR\x03all\"Y\n" +
 	"\x06Rename\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
-	"\x06resign\x18\x02 \x01(\bR\x06resign\"\xaf\x01\n" +
+	"\x06resign\x18\x02 \x01(\bR\x06resign\x12#\n" +
+	"\rkeeps_matches\x18\x03 \x01(\bR\fkeepsMatches\"\xaf\x01\n" +
 	"\x03Ban\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12.\n" +
 	"\x04what\x18\x02 \x01(\x0e2\x1a.teahouse.link.v1.Ban.WhatR\x04what\x12\x19\n" +
@@ -6845,10 +6871,12 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x05RESET\x10\x03\x12\b\n" +
 	"\x04MUTE\x10\x04\x12\n" +
 	"\n" +
-	"\x06UNMUTE\x10\x05\"B\n" +
+	"\x06UNMUTE\x10\x05\"\x90\x01\n" +
 	"\bBanReply\x12\x12\n" +
 	"\x04code\x18\x01 \x01(\tR\x04code\x12\"\n" +
-	"\runtil_unix_ms\x18\x02 \x01(\x03R\vuntilUnixMs\"\b\n" +
+	"\runtil_unix_ms\x18\x02 \x01(\x03R\vuntilUnixMs\x12)\n" +
+	"\x10matches_resigned\x18\x03 \x01(\rR\x0fmatchesResigned\x12!\n" +
+	"\fmatches_kept\x18\x04 \x01(\rR\vmatchesKept\"\b\n" +
 	"\x06Boards\"\r\n" +
 	"\vBoardsReply\"\x17\n" +
 	"\x03Old\x12\x10\n" +

@@ -28,6 +28,7 @@ const (
 type PlayerMatches struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	Ids           []uint64               `protobuf:"varint,160,rep,packed,name=ids,proto3" json:"ids,omitempty"` // if set, the reply has the open ones among these matches instead, whether or not they bind the player
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -67,6 +68,13 @@ func (x *PlayerMatches) GetPlayer() uint64 {
 		return x.Player
 	}
 	return 0
+}
+
+func (x *PlayerMatches) GetIds() []uint64 {
+	if x != nil {
+		return x.Ids
+	}
+	return nil
 }
 
 type PlayerMatchesReply struct {
@@ -134,6 +142,7 @@ type ReadMatches struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
 	Tables        []uint64               `protobuf:"varint,2,rep,packed,name=tables,proto3" json:"tables,omitempty"`
+	Audience      bool                   `protobuf:"varint,3,opt,name=audience,proto3" json:"audience,omitempty"` // return the audience of the only table, instead of the match
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -182,9 +191,17 @@ func (x *ReadMatches) GetTables() []uint64 {
 	return nil
 }
 
+func (x *ReadMatches) GetAudience() bool {
+	if x != nil {
+		return x.Audience
+	}
+	return false
+}
+
 type ReadMatchesReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Matches       []*wirepb.Match        `protobuf:"bytes,1,rep,name=matches,proto3" json:"matches,omitempty"` // without the tables that the shard lacks or that do not seat the player
+	Audience      *Audience              `protobuf:"bytes,2,opt,name=audience,proto3" json:"audience,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -226,19 +243,88 @@ func (x *ReadMatchesReply) GetMatches() []*wirepb.Match {
 	return nil
 }
 
+func (x *ReadMatchesReply) GetAudience() *Audience {
+	if x != nil {
+		return x.Audience
+	}
+	return nil
+}
+
+// Audience is the seats of a correspondence match, for a chat message of one of its players.
+type Audience struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Match         uint64                 `protobuf:"varint,1,opt,name=match,proto3" json:"match,omitempty"`
+	Table         uint64                 `protobuf:"varint,2,opt,name=table,proto3" json:"table,omitempty"`
+	Seats         []*Audience_Listener   `protobuf:"bytes,3,rep,name=seats,proto3" json:"seats,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Audience) Reset() {
+	*x = Audience{}
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Audience) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Audience) ProtoMessage() {}
+
+func (x *Audience) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Audience.ProtoReflect.Descriptor instead.
+func (*Audience) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *Audience) GetMatch() uint64 {
+	if x != nil {
+		return x.Match
+	}
+	return 0
+}
+
+func (x *Audience) GetTable() uint64 {
+	if x != nil {
+		return x.Table
+	}
+	return 0
+}
+
+func (x *Audience) GetSeats() []*Audience_Listener {
+	if x != nil {
+		return x.Seats
+	}
+	return nil
+}
+
 // Forfeit is cluster.forfeit: it resigns a banned or deleted player at Request.table. It is idempotent. Codes: OK, TABLE_GONE,
 // TABLE_UNAVAILABLE.
 type Forfeit struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
-	Ticket        uint64                 `protobuf:"varint,2,opt,name=ticket,proto3" json:"ticket,omitempty"` // at an open table, from level 12 on: the player leaves, if this is still Seat.ticket
+	Ticket        uint64                 `protobuf:"varint,2,opt,name=ticket,proto3" json:"ticket,omitempty"`                                          // at an open table, from level 12 on: the player leaves, if this is still Seat.ticket
+	BanEndsUnixMs int64                  `protobuf:"varint,160,opt,name=ban_ends_unix_ms,json=banEndsUnixMs,proto3" json:"ban_ends_unix_ms,omitempty"` // from level 12 on: resign only if the player's deadline can pass before this time; 0 = in any case
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Forfeit) Reset() {
 	*x = Forfeit{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[4]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -250,7 +336,7 @@ func (x *Forfeit) String() string {
 func (*Forfeit) ProtoMessage() {}
 
 func (x *Forfeit) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[4]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -263,7 +349,7 @@ func (x *Forfeit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Forfeit.ProtoReflect.Descriptor instead.
 func (*Forfeit) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{4}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Forfeit) GetPlayer() uint64 {
@@ -280,15 +366,23 @@ func (x *Forfeit) GetTicket() uint64 {
 	return 0
 }
 
+func (x *Forfeit) GetBanEndsUnixMs() int64 {
+	if x != nil {
+		return x.BanEndsUnixMs
+	}
+	return 0
+}
+
 type ForfeitReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	Kept          bool                   `protobuf:"varint,1,opt,name=kept,proto3" json:"kept,omitempty"` // the ban ends in time, so the player has not resigned
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ForfeitReply) Reset() {
 	*x = ForfeitReply{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[5]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -300,7 +394,7 @@ func (x *ForfeitReply) String() string {
 func (*ForfeitReply) ProtoMessage() {}
 
 func (x *ForfeitReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[5]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -313,7 +407,14 @@ func (x *ForfeitReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForfeitReply.ProtoReflect.Descriptor instead.
 func (*ForfeitReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{5}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *ForfeitReply) GetKept() bool {
+	if x != nil {
+		return x.Kept
+	}
+	return false
 }
 
 // Transfer is cluster.transfer: the coordinator's leader has a shard's leader take one step in moving a batch of sleeping matches
@@ -335,7 +436,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[6]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -347,7 +448,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[6]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -360,7 +461,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{6}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Transfer) GetNumber() uint64 {
@@ -466,7 +567,7 @@ type TransferReply struct {
 
 func (x *TransferReply) Reset() {
 	*x = TransferReply{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[7]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -478,7 +579,7 @@ func (x *TransferReply) String() string {
 func (*TransferReply) ProtoMessage() {}
 
 func (x *TransferReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[7]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -491,7 +592,7 @@ func (x *TransferReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferReply.ProtoReflect.Descriptor instead.
 func (*TransferReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{7}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *TransferReply) GetTables() []uint64 {
@@ -521,7 +622,7 @@ type Cargo struct {
 
 func (x *Cargo) Reset() {
 	*x = Cargo{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[8]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -533,7 +634,7 @@ func (x *Cargo) String() string {
 func (*Cargo) ProtoMessage() {}
 
 func (x *Cargo) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[8]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -546,7 +647,7 @@ func (x *Cargo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cargo.ProtoReflect.Descriptor instead.
 func (*Cargo) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{8}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Cargo) GetOffset() uint64 {
@@ -590,7 +691,7 @@ type MatchClocks struct {
 
 func (x *MatchClocks) Reset() {
 	*x = MatchClocks{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[9]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -602,7 +703,7 @@ func (x *MatchClocks) String() string {
 func (*MatchClocks) ProtoMessage() {}
 
 func (x *MatchClocks) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[9]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -615,7 +716,7 @@ func (x *MatchClocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchClocks.ProtoReflect.Descriptor instead.
 func (*MatchClocks) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{9}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *MatchClocks) GetRevision() uint64 {
@@ -650,7 +751,7 @@ type SetMatchClocks struct {
 
 func (x *SetMatchClocks) Reset() {
 	*x = SetMatchClocks{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[10]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -662,7 +763,7 @@ func (x *SetMatchClocks) String() string {
 func (*SetMatchClocks) ProtoMessage() {}
 
 func (x *SetMatchClocks) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[10]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -675,7 +776,7 @@ func (x *SetMatchClocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMatchClocks.ProtoReflect.Descriptor instead.
 func (*SetMatchClocks) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{10}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *SetMatchClocks) GetPaused() bool {
@@ -702,7 +803,7 @@ type SetMatchClocksReply struct {
 
 func (x *SetMatchClocksReply) Reset() {
 	*x = SetMatchClocksReply{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[11]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -714,7 +815,7 @@ func (x *SetMatchClocksReply) String() string {
 func (*SetMatchClocksReply) ProtoMessage() {}
 
 func (x *SetMatchClocksReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[11]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -727,7 +828,7 @@ func (x *SetMatchClocksReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMatchClocksReply.ProtoReflect.Descriptor instead.
 func (*SetMatchClocksReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{11}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *SetMatchClocksReply) GetPaused() bool {
@@ -744,6 +845,91 @@ func (x *SetMatchClocksReply) GetUnreachableShards() []uint32 {
 	return nil
 }
 
+type Audience_Listener struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Player uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"` // 0 = a bot
+	Name   string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	Hears  bool                   `protobuf:"varint,3,opt,name=hears,proto3" json:"hears,omitempty"` // the rules let the seat receive the message
+	// The attached session, if there is one.
+	Gateway       string `protobuf:"bytes,4,opt,name=gateway,proto3" json:"gateway,omitempty"`
+	Session       uint64 `protobuf:"varint,5,opt,name=session,proto3" json:"session,omitempty"`
+	Epoch         uint64 `protobuf:"varint,6,opt,name=epoch,proto3" json:"epoch,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Audience_Listener) Reset() {
+	*x = Audience_Listener{}
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Audience_Listener) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Audience_Listener) ProtoMessage() {}
+
+func (x *Audience_Listener) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Audience_Listener.ProtoReflect.Descriptor instead.
+func (*Audience_Listener) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{4, 0}
+}
+
+func (x *Audience_Listener) GetPlayer() uint64 {
+	if x != nil {
+		return x.Player
+	}
+	return 0
+}
+
+func (x *Audience_Listener) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *Audience_Listener) GetHears() bool {
+	if x != nil {
+		return x.Hears
+	}
+	return false
+}
+
+func (x *Audience_Listener) GetGateway() string {
+	if x != nil {
+		return x.Gateway
+	}
+	return ""
+}
+
+func (x *Audience_Listener) GetSession() uint64 {
+	if x != nil {
+		return x.Session
+	}
+	return 0
+}
+
+func (x *Audience_Listener) GetEpoch() uint64 {
+	if x != nil {
+		return x.Epoch
+	}
+	return 0
+}
+
 type Transfer_Moved struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Tables        []uint64               `protobuf:"varint,1,rep,packed,name=tables,proto3" json:"tables,omitempty"` // by the receiver's ids
@@ -753,7 +939,7 @@ type Transfer_Moved struct {
 
 func (x *Transfer_Moved) Reset() {
 	*x = Transfer_Moved{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[12]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -765,7 +951,7 @@ func (x *Transfer_Moved) String() string {
 func (*Transfer_Moved) ProtoMessage() {}
 
 func (x *Transfer_Moved) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[12]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -778,7 +964,7 @@ func (x *Transfer_Moved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer_Moved.ProtoReflect.Descriptor instead.
 func (*Transfer_Moved) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{6, 0}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{7, 0}
 }
 
 func (x *Transfer_Moved) GetTables() []uint64 {
@@ -792,24 +978,40 @@ var File_pkg_link_linkpb_correspondence_proto protoreflect.FileDescriptor
 
 const file_pkg_link_linkpb_correspondence_proto_rawDesc = "" +
 	"\n" +
-	"$pkg/link/linkpb/correspondence.proto\x12\x10teahouse.link.v1\x1a\x1fpkg/wire/wirepb/challenge.proto\x1a$pkg/wire/wirepb/correspondence.proto\"'\n" +
+	"$pkg/link/linkpb/correspondence.proto\x12\x10teahouse.link.v1\x1a\x1fpkg/wire/wirepb/challenge.proto\x1a$pkg/wire/wirepb/correspondence.proto\":\n" +
 	"\rPlayerMatches\x12\x16\n" +
-	"\x06player\x18\x01 \x01(\x04R\x06player\"\xae\x01\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x11\n" +
+	"\x03ids\x18\xa0\x01 \x03(\x04R\x03ids\"\xae\x01\n" +
 	"\x12PlayerMatchesReply\x12,\n" +
 	"\amatches\x18\x01 \x03(\v2\x12.teahouse.v1.MatchR\amatches\x122\n" +
 	"\atickets\x18\x02 \x03(\v2\x18.teahouse.v1.MatchTicketR\atickets\x126\n" +
 	"\n" +
 	"challenges\x18\x03 \x03(\v2\x16.teahouse.v1.ChallengeR\n" +
-	"challenges\"=\n" +
+	"challenges\"Y\n" +
 	"\vReadMatches\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
-	"\x06tables\x18\x02 \x03(\x04R\x06tables\"@\n" +
+	"\x06tables\x18\x02 \x03(\x04R\x06tables\x12\x1a\n" +
+	"\baudience\x18\x03 \x01(\bR\baudience\"x\n" +
 	"\x10ReadMatchesReply\x12,\n" +
-	"\amatches\x18\x01 \x03(\v2\x12.teahouse.v1.MatchR\amatches\"9\n" +
+	"\amatches\x18\x01 \x03(\v2\x12.teahouse.v1.MatchR\amatches\x126\n" +
+	"\baudience\x18\x02 \x01(\v2\x1a.teahouse.link.v1.AudienceR\baudience\"\x8a\x02\n" +
+	"\bAudience\x12\x14\n" +
+	"\x05match\x18\x01 \x01(\x04R\x05match\x12\x14\n" +
+	"\x05table\x18\x02 \x01(\x04R\x05table\x129\n" +
+	"\x05seats\x18\x03 \x03(\v2#.teahouse.link.v1.Audience.ListenerR\x05seats\x1a\x96\x01\n" +
+	"\bListener\x12\x16\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
+	"\x05hears\x18\x03 \x01(\bR\x05hears\x12\x18\n" +
+	"\agateway\x18\x04 \x01(\tR\agateway\x12\x18\n" +
+	"\asession\x18\x05 \x01(\x04R\asession\x12\x14\n" +
+	"\x05epoch\x18\x06 \x01(\x04R\x05epoch\"c\n" +
 	"\aForfeit\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
-	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\"\x0e\n" +
-	"\fForfeitReply\"\xfe\x01\n" +
+	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\x12(\n" +
+	"\x10ban_ends_unix_ms\x18\xa0\x01 \x01(\x03R\rbanEndsUnixMs\"\"\n" +
+	"\fForfeitReply\x12\x12\n" +
+	"\x04kept\x18\x01 \x01(\bR\x04kept\"\xfe\x01\n" +
 	"\bTransfer\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
 	"\x05offer\x18\x02 \x01(\rH\x00R\x05offer\x12\x18\n" +
@@ -852,38 +1054,42 @@ func file_pkg_link_linkpb_correspondence_proto_rawDescGZIP() []byte {
 	return file_pkg_link_linkpb_correspondence_proto_rawDescData
 }
 
-var file_pkg_link_linkpb_correspondence_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
+var file_pkg_link_linkpb_correspondence_proto_msgTypes = make([]protoimpl.MessageInfo, 15)
 var file_pkg_link_linkpb_correspondence_proto_goTypes = []any{
 	(*PlayerMatches)(nil),       // 0: teahouse.link.v1.PlayerMatches
 	(*PlayerMatchesReply)(nil),  // 1: teahouse.link.v1.PlayerMatchesReply
 	(*ReadMatches)(nil),         // 2: teahouse.link.v1.ReadMatches
 	(*ReadMatchesReply)(nil),    // 3: teahouse.link.v1.ReadMatchesReply
-	(*Forfeit)(nil),             // 4: teahouse.link.v1.Forfeit
-	(*ForfeitReply)(nil),        // 5: teahouse.link.v1.ForfeitReply
-	(*Transfer)(nil),            // 6: teahouse.link.v1.Transfer
-	(*TransferReply)(nil),       // 7: teahouse.link.v1.TransferReply
-	(*Cargo)(nil),               // 8: teahouse.link.v1.Cargo
-	(*MatchClocks)(nil),         // 9: teahouse.link.v1.MatchClocks
-	(*SetMatchClocks)(nil),      // 10: teahouse.link.v1.SetMatchClocks
-	(*SetMatchClocksReply)(nil), // 11: teahouse.link.v1.SetMatchClocksReply
-	(*Transfer_Moved)(nil),      // 12: teahouse.link.v1.Transfer.Moved
-	(*wirepb.Match)(nil),        // 13: teahouse.v1.Match
-	(*wirepb.MatchTicket)(nil),  // 14: teahouse.v1.MatchTicket
-	(*wirepb.Challenge)(nil),    // 15: teahouse.v1.Challenge
+	(*Audience)(nil),            // 4: teahouse.link.v1.Audience
+	(*Forfeit)(nil),             // 5: teahouse.link.v1.Forfeit
+	(*ForfeitReply)(nil),        // 6: teahouse.link.v1.ForfeitReply
+	(*Transfer)(nil),            // 7: teahouse.link.v1.Transfer
+	(*TransferReply)(nil),       // 8: teahouse.link.v1.TransferReply
+	(*Cargo)(nil),               // 9: teahouse.link.v1.Cargo
+	(*MatchClocks)(nil),         // 10: teahouse.link.v1.MatchClocks
+	(*SetMatchClocks)(nil),      // 11: teahouse.link.v1.SetMatchClocks
+	(*SetMatchClocksReply)(nil), // 12: teahouse.link.v1.SetMatchClocksReply
+	(*Audience_Listener)(nil),   // 13: teahouse.link.v1.Audience.Listener
+	(*Transfer_Moved)(nil),      // 14: teahouse.link.v1.Transfer.Moved
+	(*wirepb.Match)(nil),        // 15: teahouse.v1.Match
+	(*wirepb.MatchTicket)(nil),  // 16: teahouse.v1.MatchTicket
+	(*wirepb.Challenge)(nil),    // 17: teahouse.v1.Challenge
 }
 var file_pkg_link_linkpb_correspondence_proto_depIdxs = []int32{
-	13, // 0: teahouse.link.v1.PlayerMatchesReply.matches:type_name -> teahouse.v1.Match
-	14, // 1: teahouse.link.v1.PlayerMatchesReply.tickets:type_name -> teahouse.v1.MatchTicket
-	15, // 2: teahouse.link.v1.PlayerMatchesReply.challenges:type_name -> teahouse.v1.Challenge
-	13, // 3: teahouse.link.v1.ReadMatchesReply.matches:type_name -> teahouse.v1.Match
-	8,  // 4: teahouse.link.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
-	12, // 5: teahouse.link.v1.Transfer.finish:type_name -> teahouse.link.v1.Transfer.Moved
-	8,  // 6: teahouse.link.v1.TransferReply.cargo:type_name -> teahouse.link.v1.Cargo
-	7,  // [7:7] is the sub-list for method output_type
-	7,  // [7:7] is the sub-list for method input_type
-	7,  // [7:7] is the sub-list for extension type_name
-	7,  // [7:7] is the sub-list for extension extendee
-	0,  // [0:7] is the sub-list for field type_name
+	15, // 0: teahouse.link.v1.PlayerMatchesReply.matches:type_name -> teahouse.v1.Match
+	16, // 1: teahouse.link.v1.PlayerMatchesReply.tickets:type_name -> teahouse.v1.MatchTicket
+	17, // 2: teahouse.link.v1.PlayerMatchesReply.challenges:type_name -> teahouse.v1.Challenge
+	15, // 3: teahouse.link.v1.ReadMatchesReply.matches:type_name -> teahouse.v1.Match
+	4,  // 4: teahouse.link.v1.ReadMatchesReply.audience:type_name -> teahouse.link.v1.Audience
+	13, // 5: teahouse.link.v1.Audience.seats:type_name -> teahouse.link.v1.Audience.Listener
+	9,  // 6: teahouse.link.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
+	14, // 7: teahouse.link.v1.Transfer.finish:type_name -> teahouse.link.v1.Transfer.Moved
+	9,  // 8: teahouse.link.v1.TransferReply.cargo:type_name -> teahouse.link.v1.Cargo
+	9,  // [9:9] is the sub-list for method output_type
+	9,  // [9:9] is the sub-list for method input_type
+	9,  // [9:9] is the sub-list for extension type_name
+	9,  // [9:9] is the sub-list for extension extendee
+	0,  // [0:9] is the sub-list for field type_name
 }
 
 func init() { file_pkg_link_linkpb_correspondence_proto_init() }
@@ -891,21 +1097,21 @@ func file_pkg_link_linkpb_correspondence_proto_init() {
 	if File_pkg_link_linkpb_correspondence_proto != nil {
 		return
 	}
-	file_pkg_link_linkpb_correspondence_proto_msgTypes[6].OneofWrappers = []any{
+	file_pkg_link_linkpb_correspondence_proto_msgTypes[7].OneofWrappers = []any{
 		(*Transfer_Offer)(nil),
 		(*Transfer_Freeze)(nil),
 		(*Transfer_Read)(nil),
 		(*Transfer_Load)(nil),
 		(*Transfer_Finish)(nil),
 	}
-	file_pkg_link_linkpb_correspondence_proto_msgTypes[10].OneofWrappers = []any{}
+	file_pkg_link_linkpb_correspondence_proto_msgTypes[11].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_link_linkpb_correspondence_proto_rawDesc), len(file_pkg_link_linkpb_correspondence_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   13,
+			NumMessages:   15,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -107,7 +107,7 @@ type Match struct {
 	// These describe any match.
 	Rated         bool   `protobuf:"varint,23,opt,name=rated,proto3" json:"rated,omitempty"`
 	Unread        uint32 `protobuf:"varint,24,opt,name=unread,proto3" json:"unread,omitempty"`                // chat messages that the player has not read
-	Out           Out    `protobuf:"varint,25,opt,name=out,proto3,enum=teahouse.v1.Out" json:"out,omitempty"` // why the player has left a match that others have continued
+	Out           Out    `protobuf:"varint,25,opt,name=out,proto3,enum=teahouse.v1.Out" json:"out,omitempty"` // why the player is out; the others may continue, and the result keeps it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1002,7 +1002,7 @@ const file_pkg_wire_wirepb_correspondence_proto_rawDesc = "" +
 	"\x0eMatchSeenReply\"P\n" +
 	"\x10MatchTalkRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12,\n" +
-	"\x04talk\x18\x02 \x01(\v2\x18.teahouse.v1.TalkRequestR\x04talk2\xb0\t\n" +
+	"\x04talk\x18\x02 \x01(\v2\x18.teahouse.v1.TalkRequestR\x04talk2\xe2\t\n" +
 	"\aMatches\x12\xc2\x01\n" +
 	"\x04List\x12\x1d.teahouse.v1.MatchListRequest\x1a\x1b.teahouse.v1.MatchListReply\"~\x88\xb5\x18\x01\x92\xb5\x18\n" +
 	"match.list\xa2\xb5\x18M\n" +
@@ -1015,10 +1015,10 @@ const file_pkg_wire_wirepb_correspondence_proto_rawDesc = "" +
 	"\x04\x1a+%!\x12-NO_TICKET if the ticket has matched or ended.\x90\x02\x02\x12\xf5\x01\n" +
 	"\x06Result\x12\x1f.teahouse.v1.MatchResultRequest\x1a\x1d.teahouse.v1.MatchResultReply\"\xaa\x01\x88\xb5\x18\x01\x92\xb5\x18\fmatch.result\xa2\xb5\x18p\n" +
 	"\x03 <!\x12iAs for account.profile. TABLE_GONE means that a restore has lost the match; its detail is for the player.\xaa\xb5\x18\x1b\n" +
-	"\x19/api/v1/me/matches/result\x90\x02\x01\x12\x9d\x01\n" +
-	"\x04Talk\x12\x1d.teahouse.v1.MatchTalkRequest\x1a\x16.teahouse.v1.TalkReply\"^\x88\xb5\x18\x01\x92\xb5\x18\n" +
-	"match.talk\xa2\xb5\x18E\n" +
-	"\x03 Z!\x12>As for table.talk, but the messages are stored with the match.\x90\x02\x02\x12\xe1\x01\n" +
+	"\x19/api/v1/me/matches/result\x90\x02\x01\x12\xcf\x01\n" +
+	"\x04Talk\x12\x1d.teahouse.v1.MatchTalkRequest\x1a\x16.teahouse.v1.TalkReply\"\x8f\x01\x88\xb5\x18\x01\x92\xb5\x18\n" +
+	"match.talk\xa2\xb5\x18v\n" +
+	"\x03 Z!\x12oAs for table.talk. The match keeps the last 100 messages of each player, and a fetch returns the newest 60 KiB.\x90\x02\x02\x12\xe1\x01\n" +
 	"\x04Seen\x12\x1d.teahouse.v1.MatchSeenRequest\x1a\x1b.teahouse.v1.MatchSeenReply\"\x9c\x01\x88\xb5\x18\x01\x92\xb5\x18\n" +
 	"match.seen\xa2\xb5\x18f\n" +
 	"\x01!\x12aCall it after Released or for a FINISHED match; earlier it has no effect. As for account.profile.\xaa\xb5\x18\x19\x12\x17/api/v1/me/matches/seen\x90\x02\x02B!Z\x1fteahouse/pkg/wire/wirepb;wirepbb\x06proto3"

@@ -5119,7 +5119,7 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x02\x1a!\x12GNone. The gateway polls the binding for its clients and pushes changes.\x90\x02\x01\x12\xa7\x01\n" +
 	"\x04List\x12\x18.teahouse.v1.ListRequest\x1a\x16.teahouse.v1.ListReply\"m\x88\xb5\x18\x03\x92\xb5\x18\n" +
 	"queue.list\xa2\xb5\x18>\x12<None. The counts are computed once a second for all callers.\xaa\xb5\x18\x12(\x01\n" +
-	"\x0e/api/v1/queues\x90\x02\x012\xee\x0e\n" +
+	"\x0e/api/v1/queues\x90\x02\x012\xa4\x0f\n" +
 	"\x05Table\x12\xe3\x01\n" +
 	"\x06Attach\x12\x1a.teahouse.v1.AttachRequest\x1a\x18.teahouse.v1.AttachReply\"\xa2\x01\x88\xb5\x18\x02\x92\xb5\x18\ftable.attach\xa2\xb5\x18\x86\x01\n" +
 	"\x05\x1a<=>D\x12}A burst of 16 attaches, then one every 500 ms. A session has one stream, so attaching to another table ends the previous one.\x90\x02\x02\x12\x99\x01\n" +
@@ -5130,10 +5130,10 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x05Hints\x12\x19.teahouse.v1.HintsRequest\x1a\x17.teahouse.v1.HintsReply\"\x97\x01\x88\xb5\x18\x02\x92\xb5\x18\vtable.hints\xa2\xb5\x18}\n" +
 	"\b\x1a<=>MBC \x12qOnly at an untimed table with one human. A burst of 8, then one every 500 ms. NOT_FOUND if the game has no hints.\x90\x02\x01\x12\xcd\x01\n" +
 	"\x06Report\x12\x1a.teahouse.v1.ReportRequest\x1a\x18.teahouse.v1.ReportReply\"\x8c\x01\x88\xb5\x18\x02\x92\xb5\x18\ftable.report\xa2\xb5\x18q\n" +
-	"\x04<=>!\x12iThe text has 1 to 500 characters. Only the latest report per reporter, reported player and table is kept.\x90\x02\x02\x12\xd5\x01\n" +
-	"\x04Talk\x12\x18.teahouse.v1.TalkRequest\x1a\x16.teahouse.v1.TalkReply\"\x9a\x01\x88\xb5\x18\x02\x92\xb5\x18\n" +
-	"table.talk\xa2\xb5\x18\x80\x01\n" +
-	"\x05\x1a<=>Z\x12wAt most 200 characters. A burst of 5 messages, then one every 2 s. The last 20 are kept until the table changes leader.\x90\x02\x02\x12\xee\x01\n" +
+	"\x04<=>!\x12iThe text has 1 to 500 characters. Only the latest report per reporter, reported player and table is kept.\x90\x02\x02\x12\x8b\x02\n" +
+	"\x04Talk\x12\x18.teahouse.v1.TalkRequest\x1a\x16.teahouse.v1.TalkReply\"\xd0\x01\x88\xb5\x18\x02\x92\xb5\x18\n" +
+	"table.talk\xa2\xb5\x18\xb6\x01\n" +
+	"\x06\x1a<=>Z!\x12\xab\x01At most 200 characters. A burst of 5 messages, then one every 2 s. The last 20 are kept until the table changes leader. A correspondence match stores them: see match.talk.\x90\x02\x02\x12\xee\x01\n" +
 	"\x05Watch\x12\x19.teahouse.v1.WatchRequest\x1a\x17.teahouse.v1.WatchReply\"\xb0\x01\x88\xb5\x18\x02\x92\xb5\x18\vtable.watch\xa2\xb5\x18\x95\x01\n" +
 	"\x04<=>!\x12\x8c\x01One table per connection, with the rate limit of table.attach. The players are not notified. Practice tables cannot be watched (NOT_SEATED).\x90\x02\x02\x12\x9c\x01\n" +
 	"\x05Cheer\x12\x18.teahouse.v1.TalkRequest\x1a\x16.teahouse.v1.TalkReply\"a\x88\xb5\x18\x02\x92\xb5\x18\vtable.cheer\xa2\xb5\x18G\n" +

@@ -29,7 +29,7 @@ type EventsRequest struct {
 	Hand          uint32                 `protobuf:"varint,2,opt,name=hand,proto3" json:"hand,omitempty"`
 	From          uint32                 `protobuf:"varint,3,opt,name=from,proto3" json:"from,omitempty"`                      // index of the first event to return, from 0
 	Deltas        *uint32                `protobuf:"varint,4,opt,name=deltas,proto3,oneof" json:"deltas,omitempty"`            // 1 = allow SeatsTold.delta; it must be the same for all pages of a hand
-	OwnSeat       bool                   `protobuf:"varint,5,opt,name=own_seat,json=ownSeat,proto3" json:"own_seat,omitempty"` // while the round runs: return only the caller's events, instead of NOT_OVER
+	OwnSeat       bool                   `protobuf:"varint,5,opt,name=own_seat,json=ownSeat,proto3" json:"own_seat,omitempty"` // return only what the caller's seat was told, which is available while the round runs
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }

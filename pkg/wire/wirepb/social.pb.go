@@ -442,7 +442,8 @@ func (x *LinesReply) GetLast() uint64 {
 
 type SaidRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	From          uint64                 `protobuf:"fixed64,1,opt,name=from,proto3" json:"from,omitempty"` // the previous reply's next; 0 = the first page
+	From          uint64                 `protobuf:"fixed64,1,opt,name=from,proto3" json:"from,omitempty"`                           // the previous reply's next; 0 = the first page
+	InMatches     bool                   `protobuf:"varint,2,opt,name=in_matches,json=inMatches,proto3" json:"in_matches,omitempty"` // list the messages in correspondence matches instead of those in the lobby
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -484,10 +485,18 @@ func (x *SaidRequest) GetFrom() uint64 {
 	return 0
 }
 
+func (x *SaidRequest) GetInMatches() bool {
+	if x != nil {
+		return x.InMatches
+	}
+	return false
+}
+
 type SaidReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Lines         []*ChatLine            `protobuf:"bytes,1,rep,name=lines,proto3" json:"lines,omitempty"` // at most 100, not in time order
-	Next          uint64                 `protobuf:"fixed64,2,opt,name=next,proto3" json:"next,omitempty"` // cursor for the next page; 0 = no more
+	Lines         []*ChatLine            `protobuf:"bytes,1,rep,name=lines,proto3" json:"lines,omitempty"`             // at most 100, not in time order
+	Next          uint64                 `protobuf:"fixed64,2,opt,name=next,proto3" json:"next,omitempty"`             // cursor for the next page; 0 = no more
+	Matches       []uint64               `protobuf:"varint,3,rep,packed,name=matches,proto3" json:"matches,omitempty"` // with in_matches: Match.id, by line
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -534,6 +543,13 @@ func (x *SaidReply) GetNext() uint64 {
 		return x.Next
 	}
 	return 0
+}
+
+func (x *SaidReply) GetMatches() []uint64 {
+	if x != nil {
+		return x.Matches
+	}
+	return nil
 }
 
 // TalksRequest asks for the latest conversations, or for those after the last one of a previous reply.
@@ -1791,12 +1807,15 @@ const file_pkg_wire_wirepb_social_proto_rawDesc = "" +
 	"LinesReply\x12+\n" +
 	"\x05lines\x18\x01 \x03(\v2\x15.teahouse.v1.ChatLineR\x05lines\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\x04R\x05until\x12\x12\n" +
-	"\x04last\x18\x03 \x01(\x04R\x04last\"!\n" +
+	"\x04last\x18\x03 \x01(\x04R\x04last\"@\n" +
 	"\vSaidRequest\x12\x12\n" +
-	"\x04from\x18\x01 \x01(\x06R\x04from\"L\n" +
+	"\x04from\x18\x01 \x01(\x06R\x04from\x12\x1d\n" +
+	"\n" +
+	"in_matches\x18\x02 \x01(\bR\tinMatches\"f\n" +
 	"\tSaidReply\x12+\n" +
 	"\x05lines\x18\x01 \x03(\v2\x15.teahouse.v1.ChatLineR\x05lines\x12\x12\n" +
-	"\x04next\x18\x02 \x01(\x06R\x04next\";\n" +
+	"\x04next\x18\x02 \x01(\x06R\x04next\x12\x18\n" +
+	"\amatches\x18\x03 \x03(\x04R\amatches\";\n" +
 	"\fTalksRequest\x12\x17\n" +
 	"\atime_ms\x18\x01 \x01(\x03R\x06timeMs\x12\x12\n" +
 	"\x04with\x18\x02 \x01(\x04R\x04with\"[\n" +

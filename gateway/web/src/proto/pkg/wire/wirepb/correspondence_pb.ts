@@ -177,7 +177,7 @@ export type Match = Message<"teahouse.v1.Match"> & {
   unread: number;
 
   /**
-   * why the player has left a match that others have continued
+   * why the player is out; the others may continue, and the result keeps it
    *
    * @generated from field: teahouse.v1.Out out = 25;
    */
@@ -563,6 +563,7 @@ export const Matches: GenService<{
   },
   /**
    * Talk is table.talk for a match that is open or finished, without attaching. Fetching messages marks them as read.
+   * A new message returns a seen result to the other players' lists.
    *
    * @generated from rpc teahouse.v1.Matches.Talk
    */
