@@ -37,6 +37,9 @@ type Config struct {
 	Program string
 	// ViewDeltas asks the gateway to send only the changes of large views. Events and hooks still get whole views.
 	ViewDeltas bool
+	// OpenTables declares that the program follows Seating events, which renumber the seats between hands. Without it, open queues and
+	// rooms answer VERSION_UNSUPPORTED.
+	OpenTables bool
 
 	// Dial opens the connection below tls, ws and wss. Default: TCP.
 	Dial func(ctx context.Context, addr string) (net.Conn, error)
@@ -82,7 +85,8 @@ type Hooks struct {
 	Departed func()
 	// Noticed gets news of the tables that the client has attached to: Waiting, if nobody runs one for
 	// longer than a moment, and that it is over once that was told; and Moving. There is nothing to be
-	// done: what was sent is not lost. It also gets what people say and do (Said, Friend, Invited, News), MatchChanged, Missed and Maintenance.
+	// done: what was sent is not lost. It also gets what people say and do (Said, Friend, Invited, News), MatchChanged, MatchNews,
+	// ChallengeChanged, RoundResult, RematchOffered, Missed and Maintenance.
 	Noticed func(*wirepb.Notice)
 	// Consume gets each event and snapshot of the attached table once, in order and not yet decoded. Receive skips those for which
 	// it returns true, and so does the view of Config.Games. It runs under the client's lock and must not call the client.

@@ -16,8 +16,11 @@ import (
 // findMatchEvery is how often OpenMatch looks for a match that is starting or being restored.
 const findMatchEvery = time.Second
 
-// Matches lists the player's correspondence matches, unseen results and tickets. Call it again after Hooks.Resumed, and when
-// Hooks.Noticed gets MatchChanged or Missed.
+// newKey returns an idempotency key, which is never 0.
+func newKey() uint64 { return 1 + rand.Uint64N(math.MaxUint64) }
+
+// Matches lists the player's correspondence matches, unseen results, tickets and challenges. Call it again after Hooks.Resumed, and
+// when Hooks.Noticed gets MatchChanged, MatchNews, ChallengeChanged or Missed.
 func (c *Client) Matches(ctx context.Context) (*wirepb.MatchListReply, error) {
 	list := &wirepb.MatchListReply{}
 	if err := c.Repeat(ctx, "match.list", 0, &wirepb.MatchListRequest{}, list); err != nil {
@@ -29,7 +32,7 @@ func (c *Client) Matches(ctx context.Context) (*wirepb.MatchListReply, error) {
 // JoinMatch enters a correspondence queue and returns the ticket, which outlives the client. It picks a key unless the request has
 // one, so retries yield one ticket. With ALREADY_QUEUED the ticket is the one that already waits.
 func (c *Client) JoinMatch(ctx context.Context, req *wirepb.MatchJoinRequest) (ticket uint64, err error) {
-	keyed := &wirepb.MatchJoinRequest{Key: 1 + rand.Uint64N(math.MaxUint64)}
+	keyed := &wirepb.MatchJoinRequest{Key: newKey()}
 	proto.Merge(keyed, req)
 	reply := &wirepb.MatchJoinReply{}
 	err = c.Repeat(ctx, "match.join", 0, keyed, reply)
@@ -84,4 +87,25 @@ func (c *Client) MatchResult(ctx context.Context, id uint64) (*wirepb.TableView,
 // SeeMatch removes a finished match from Matches.
 func (c *Client) SeeMatch(ctx context.Context, id uint64) error {
 	return c.Repeat(ctx, "match.seen", 0, &wirepb.MatchSeenRequest{Id: id}, nil)
+}
+
+// SayInMatch posts a chat message, once, to a match that is open or finished. It returns the message as the others see it.
+func (c *Client) SayInMatch(ctx context.Context, id uint64, text string) (*wirepb.ChatLine, error) {
+	if text == "" { // the cluster would take the call for a fetch
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "a chat message needs text")
+	}
+	reply, err := c.talkInMatch(ctx, id, &wirepb.TalkRequest{Text: text, Key: newKey()})
+	return reply.GetLine(), err
+}
+
+// MatchChat returns a match's chat messages that follow the number after, and marks them as read.
+func (c *Client) MatchChat(ctx context.Context, id, after uint64) ([]*wirepb.ChatLine, error) {
+	reply, err := c.talkInMatch(ctx, id, &wirepb.TalkRequest{After: after})
+	return reply.GetLines(), err
+}
+
+func (c *Client) talkInMatch(ctx context.Context, id uint64, talk *wirepb.TalkRequest) (*wirepb.TalkReply, error) {
+	reply := &wirepb.TalkReply{}
+	err := c.Repeat(ctx, "match.talk", 0, &wirepb.MatchTalkRequest{Id: id, Talk: talk}, reply)
+	return reply, err
 }

@@ -74,7 +74,7 @@ func (c *Client) Room() *wirepb.Room {
 //	room, err := c.AskRoom(ctx, &wirepb.RoomEnterRequest{Code: 123456})
 //
 // In a room whose play has Correspondence, set that field of RoomReadyRequest and RoomStartRequest too. The start closes the room, and
-// Matches lists the match.
+// Matches lists the match. In a room whose open table runs, RoomEnterRequest and RoomSitRequest take a seat: call WaitMatched next.
 func (c *Client) AskRoom(ctx context.Context, request proto.Message) (*wirepb.Room, error) {
 	err, waited := wait(ctx, c, func(done func(error)) *engine.Request { return c.engine.RoomAsk(request, done) })
 	if waited != nil {

@@ -135,6 +135,9 @@ func (c *Client) connect(life, ctx context.Context) (_ *conn, err error) {
 	if c.cfg.ViewDeltas {
 		hello.ViewDeltas = new(true)
 	}
+	if c.cfg.OpenTables {
+		hello.OpenTables = new(true)
+	}
 	if err := conn.send(&wirepb.Envelope{Body: &wirepb.Envelope_Hello{Hello: hello}}); err != nil {
 		return nil, err
 	}

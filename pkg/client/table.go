@@ -40,7 +40,7 @@ type Table struct {
 	view *engine.View  // owned by who calls Receive; nil before the first event, or without Config.Games
 }
 
-// ErrLeft is returned after Leave.
+// ErrLeft is returned after Leave. It also ends an open table to which the player has returned: attach again.
 var ErrLeft = engine.ErrLeft
 
 // ErrDetached is returned after Detach, or after another table has been attached.
@@ -83,7 +83,8 @@ func (t *Table) Detach() {
 	t.seat.Detach()
 }
 
-// Seat is the player's seat, from 0.
+// Seat is the player's seat, from 0. At an open table it follows the Seating that was received last, and is game.Public while the player
+// watches.
 func (t *Table) Seat() int {
 	t.c.mu.Lock()
 	defer t.c.mu.Unlock()
@@ -173,7 +174,38 @@ func (t *Table) Resign(ctx context.Context) (number uint64, err error) {
 	return t.move(ctx, &wirepb.MoveRequest{Resign: true})
 }
 
-// Leave confirms to an ended table that nothing more is needed of it, and forgets it.
+// OfferDraw offers to end the hand with equal scores, or accepts an open offer; see Opened.draw_offers. Like the other table actions
+// that follow, it affects no clock and no prompt, and gets NOT_OFFERED if it is not possible now.
+func (t *Table) OfferDraw(ctx context.Context) error {
+	return t.act(ctx, wirepb.TableAction_OFFER_DRAW)
+}
+
+// AcceptDraw agrees to the open offer.
+func (t *Table) AcceptDraw(ctx context.Context) error {
+	return t.act(ctx, wirepb.TableAction_ACCEPT_DRAW)
+}
+
+// DeclineDraw declines the open offer, or withdraws the player's own.
+func (t *Table) DeclineDraw(ctx context.Context) error {
+	return t.act(ctx, wirepb.TableAction_DECLINE_DRAW)
+}
+
+// Abort voids the round before the seat's first move; see Opened.aborts.
+func (t *Table) Abort(ctx context.Context) error { return t.act(ctx, wirepb.TableAction_ABORT) }
+
+// SitOut keeps the player's chair at an open table, but skips the next hands.
+func (t *Table) SitOut(ctx context.Context) error { return t.act(ctx, wirepb.TableAction_SIT_OUT) }
+
+// SitIn undoes SitOut.
+func (t *Table) SitIn(ctx context.Context) error { return t.act(ctx, wirepb.TableAction_SIT_IN) }
+
+func (t *Table) act(ctx context.Context, action wirepb.TableAction) error {
+	_, err := t.move(ctx, &wirepb.MoveRequest{Action: action})
+	return err
+}
+
+// Leave confirms to an ended table that nothing more is needed of it, and forgets it. It also leaves a finished seat (SeatStatus) or an
+// open table, and returns once the player can queue again. The player of a finished seat gets the notice RoundResult later.
 func (t *Table) Leave(ctx context.Context) error {
 	err, waited := wait(ctx, t.c, func(done func(error)) *engine.Request { return t.seat.Leave(done) })
 	if waited == nil {

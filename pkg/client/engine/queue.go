@@ -20,6 +20,8 @@ type queue struct {
 	why    wirepb.Code      // it is lost: WAS_AWAY, QUEUE_CLOSED, or OK: its round is over
 	news   *wirepb.Progress // of the ticket or of one before; nil = none yet
 	lane   lane
+
+	matched uint64 // the ticket of the last Matched
 }
 
 // loggedIn starts the numbering of the new epoch and takes over the cluster's state.
@@ -59,10 +61,10 @@ func (e *Engine) Join(req *wirepb.JoinRequest, done func(ticket uint64, err erro
 		}
 		switch code {
 		case wirepb.Code_OK, wirepb.Code_ALREADY_QUEUED:
-			// A queued player is bound to no table. A different table means that this ticket's
-			// match has been announced already; none at all, that a resume reported the previous
-			// one gone.
-			if e.queue.table == before || e.queue.table == 0 {
+			// A queued player is bound to no table, unless this ticket's has been announced already.
+			// That may be the open table that the player has just left.
+			announced := e.queue.table != before || e.queue.matched == reply.Ticket
+			if !announced || e.queue.table == 0 {
 				e.queue.table = 0
 				e.queue.ticket, e.queue.lost = reply.Ticket, false
 			}
@@ -127,7 +129,7 @@ func (e *Engine) notice(p *wirepb.Push) {
 	}
 	switch b := n.Body.(type) {
 	case *wirepb.Notice_Matched:
-		e.bound(game.TableID(b.Matched.Table))
+		e.matched(b.Matched)
 	case *wirepb.Notice_Progress:
 		if e.queue.ticket != 0 && b.Progress.GetTicket() == e.queue.ticket {
 			e.queue.news = b.Progress
@@ -146,7 +148,8 @@ func (e *Engine) notice(p *wirepb.Push) {
 			e.login.Token = b.Renewed.GetToken()
 		}
 	case *wirepb.Notice_Said, *wirepb.Notice_Missed, *wirepb.Notice_Friend, *wirepb.Notice_Invited, *wirepb.Notice_News, *wirepb.Notice_Watched,
-		*wirepb.Notice_Removed, *wirepb.Notice_Moderated:
+		*wirepb.Notice_Removed, *wirepb.Notice_Moderated, *wirepb.Notice_RoundResult, *wirepb.Notice_RematchOffered,
+		*wirepb.Notice_ChallengeChanged, *wirepb.Notice_MatchNews:
 		e.out.Notices = append(e.out.Notices, n)
 	case *wirepb.Notice_Waiting:
 		if t := e.tables[game.TableID(b.Waiting.Table)]; t != nil && t.waiting == b.Waiting.Over {

@@ -22,7 +22,7 @@ type Request struct {
 	resp    proto.Message          // nil = nobody needs it
 	once    bool                   // the first answer counts, even if not definite
 	lane    *lane                  // nil = it waits for no other request
-	moves   *moves                 // of a move's seat; else nil
+	moves   *moves                 // of the seat that moves or leaves; else nil
 	open    func(error)            // gets each answer that is not definite; may be nil
 	doubt   func()                 // called if it is given up after an attempt; may be nil
 	done    func(error)            // called within the Engine, once, with the answer

@@ -34,7 +34,11 @@ func (e *Engine) RoomAsk(request proto.Message, done func(error)) *Request {
 		return request
 	}
 	dissolves := method == "room.start" && e.Room().GetPlay().GetCorrespondence()
+	matched := e.queue.matched
 	return e.queueCommand(method, build, reply, func(doubt bool, err error) {
+		if method == "room.sit" && err == nil && e.queue.matched == matched {
+			e.queue.table = 0 // that of the earlier stay; Matched follows
+		}
 		if reply.Room != nil {
 			e.takeRoom(reply.Room)
 		}
@@ -80,6 +84,8 @@ func roomMethod(request proto.Message) (method string, repeated func(wirepb.Code
 		return "room.kick", by(wirepb.Code_NOT_FOUND)
 	case *wirepb.RoomStartRequest:
 		return "room.start", by(wirepb.Code_ALREADY_QUEUED, wirepb.Code_AT_TABLE)
+	case *wirepb.RoomSitRequest:
+		return "room.sit", by(wirepb.Code_ALREADY_QUEUED, wirepb.Code_AT_TABLE)
 	}
 	return "", nil
 }

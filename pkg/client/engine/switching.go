@@ -52,12 +52,14 @@ func (t *Table) Detach() {
 type moves struct {
 	lane
 	next uint64 // number of the next move
+	open bool   // the table is an open one
+	over bool   // a later stay has begun there
 }
 
 // movesAt returns the state for a new Table.
 func (e *Engine) movesAt(id game.TableID) *moves {
 	for _, r := range e.open {
-		if r.moves != nil && r.table == id {
+		if r.moves != nil && r.table == id && !r.moves.over {
 			return r.moves
 		}
 	}

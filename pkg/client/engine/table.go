@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// ErrLeft is the error of a table after Leave.
+// ErrLeft is the error of a table after Leave, and of an open table to which the player has returned.
 var ErrLeft = errors.New("client: table left")
 
 // retryAttach is the pause before an attach that the gateway could not deliver is repeated.
@@ -32,10 +32,13 @@ type Table struct {
 	attached uint64         // Engine.gen of the connection on which it is attached
 	pending  uint64         // Engine.gen of the connection on which an attach is in flight
 	doubtful bool           // that attach does not tell the next move's number
-	seat     uint32
-	match    game.TableID // see Match
-	waiting  bool         // nobody runs it, as the gateway has said
-	err      error        // why the stream has ended
+	match    game.TableID   // see Match
+	waiting  bool           // nobody runs it, as the gateway has said
+	err      error          // why the stream has ended
+
+	seat       int  // see Seat
+	newestSeat int  // the seat as of the event last
+	reseats    bool // the stream has had a Seating
 }
 
 // Owner is woken when there is something to receive.
@@ -77,8 +80,8 @@ func (t *Table) ID() game.TableID { return t.id }
 // Owner is the first user of the table.
 func (t *Table) Owner() Owner { return t.owner }
 
-// Seat is the player's seat, from 0.
-func (t *Table) Seat() int { return int(t.seat) }
+// Seat is the player's seat, from 0. At an open table it follows the events that were received, and is game.Public while the player watches.
+func (t *Table) Seat() int { return t.seat }
 
 // Ready reports whether the table is attached on the current connection.
 func (t *Table) Ready() (bool, error) { return t.e.up && t.attached == t.e.gen, t.err }
@@ -116,7 +119,8 @@ func (t *Table) answered(gen uint64, reply *wirepb.AttachReply, err error) {
 		// It has been forgotten.
 	case err == nil || game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_RESUME_INVALID:
 		// RESUME_INVALID attaches too; a snapshot will correct the last number.
-		t.seat, t.match = reply.Seat, game.TableID(reply.Match)
+		t.attachedAs(reply)
+		t.match = game.TableID(reply.Match)
 		if t.waiting { // another gateway knows nothing of that
 			t.waiting = false
 			e.out.Notices = append(e.out.Notices, &wirepb.Notice{Body: &wirepb.Notice_Waiting{
@@ -169,11 +173,9 @@ func (t *Table) push(p *wirepb.Push) {
 		e.stats.Overflows++
 		t.behind = true
 	default:
-		t.last = p.Number
-		if c, ok := t.owner.(consumer); ok && c.Consume(t.Seat(), p) {
+		if !t.accept(p) {
 			return
 		}
-		t.events = append(t.events, p)
 	}
 	t.wakeUp()
 }
@@ -187,6 +189,7 @@ func (t *Table) Receive() (*wirepb.Push, error) {
 		if len(t.events) == 0 {
 			t.events = nil
 		}
+		t.received(p)
 		return p, nil
 	}
 	switch {
@@ -210,6 +213,9 @@ func (t *Table) Move(req *wirepb.MoveRequest, done func(number uint64, answered 
 	r := e.request("table.move", t.id, nil, &wirepb.MoveReply{}, nil, false)
 	r.lane, r.moves = &t.moves.lane, t.moves
 	r.ready = func() (bool, error) {
+		if t.moves.over {
+			return false, ErrDetached
+		}
 		if r.sent && errors.Is(t.err, ErrDetached) {
 			return e.up, nil // the table needs no attachment to recognize a repetition
 		}
@@ -223,7 +229,7 @@ func (t *Table) Move(req *wirepb.MoveRequest, done func(number uint64, answered 
 		return payload, err
 	}
 	r.doubt = func() {
-		if now := e.tables[t.id]; now != nil { // t, or its successor
+		if now := e.tables[t.id]; now != nil && !t.moves.over { // t, or its successor
 			now.doubt()
 		}
 	}
@@ -254,12 +260,19 @@ func (t *Table) doubt() {
 	t.attach()
 }
 
-// Leave confirms to an ended table that nothing more is needed of it, and forgets it.
+// Leave gives up a finished seat or an open table, or confirms to an ended table that nothing more is needed of it. It forgets the table.
 func (t *Table) Leave(done func(error)) *Request {
 	r := t.e.request("table.leave", t.id, nil, &wirepb.LeaveReply{}, nil, false)
+	r.moves = t.moves
+	r.ready = func() (bool, error) {
+		if t.moves.over {
+			return false, ErrLeft // the call would end the next stay
+		}
+		return t.e.up, nil
+	}
 	r.done = func(err error) {
 		t.end(ErrLeft)
-		if game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_TABLE_GONE {
+		if t.moves.over || game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_TABLE_GONE {
 			err = nil // already forgotten, as was asked
 		}
 		t.e.later(func() { done(err) })
@@ -270,9 +283,9 @@ func (t *Table) Leave(done func(error)) *Request {
 // End forgets the table; its remaining users get err.
 func (t *Table) End(err error) { t.end(err) }
 
-// end closes the stream and forgets the table and the binding to it.
+// end closes the stream and forgets the table and the binding to it, unless that is a later stay's.
 func (t *Table) end(err error) {
-	if t.e.queue.table == t.id {
+	if t.e.queue.table == t.id && !t.moves.over {
 		t.e.queue.table = 0
 	}
 	t.close(err)

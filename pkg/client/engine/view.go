@@ -34,6 +34,12 @@ func (v *View) Told(e *wirepb.TableEvent) error {
 	switch b := e.GetBody().(type) {
 	case *wirepb.TableEvent_Opened:
 		return v.opened(b.Opened, nil)
+	case *wirepb.TableEvent_Seating:
+		seat := seatOf(b.Seating)
+		if b.Seating.GetReseated() || seat != v.seat {
+			v.seat = seat
+			return v.follow(nil)
+		}
 	case *wirepb.TableEvent_Game:
 		if v.follower != nil {
 			return v.follower.Told(b.Game)
@@ -43,14 +49,22 @@ func (v *View) Told(e *wirepb.TableEvent) error {
 }
 
 // Snapshot begins anew from a view of the table.
-func (v *View) Snapshot(t *wirepb.TableView) error { return v.opened(t.GetOpened(), t.GetGame()) }
+func (v *View) Snapshot(t *wirepb.TableView) error {
+	if seating := t.GetSeating(); seating != nil {
+		v.seat = seatOf(seating)
+	}
+	return v.opened(t.GetOpened(), t.GetGame())
+}
 
-func (v *View) opened(o *wirepb.Opened, view []byte) (err error) {
-	v.game, v.rules, v.follower = v.games(o.GetGame()), nil, nil
+func (v *View) opened(o *wirepb.Opened, view []byte) error {
+	v.game, v.rules, v.follower = v.games(o.GetGame()), o.GetRules(), nil
+	return v.follow(view)
+}
+
+func (v *View) follow(view []byte) (err error) {
 	if v.game == nil {
 		return nil
 	}
-	v.rules = o.GetRules()
 	if len(view) == 0 {
 		view = nil // no hand has been dealt
 	}

@@ -1,0 +1,110 @@
+package engine
+
+import (
+	"google.golang.org/protobuf/encoding/protowire"
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// A stay is a player's time at an open table, from the arrival to the departure. A player can return to the same table, and nothing
+// of one stay carries over to the next.
+
+// Field numbers of TableEvent.seating and TableView.seating.
+const eventSeating, viewSeating protowire.Number = 19, 27
+
+// seatIn returns the seat that an event or a snapshot of an open table assigns. It runs for every push, so it decodes only the Seating.
+func seatIn(p *wirepb.Push) (seat int, assigned bool) {
+	wanted := eventSeating
+	if p.Kind == wirepb.Push_SNAPSHOT {
+		wanted = viewSeating
+	}
+	for rest := p.Payload; len(rest) > 0; {
+		number, kind, size := protowire.ConsumeField(rest)
+		if size < 0 {
+			break
+		}
+		if number == wanted && kind == protowire.BytesType {
+			body, _ := protowire.ConsumeBytes(rest[protowire.SizeTag(number):size])
+			seating := &wirepb.Seating{}
+			err := proto.Unmarshal(body, seating)
+			return seatOf(seating), err == nil
+		}
+		rest = rest[size:]
+	}
+	return 0, false
+}
+
+func seatOf(s *wirepb.Seating) int {
+	if s.Seat == nil {
+		return game.Public
+	}
+	return int(*s.Seat)
+}
+
+// attachedAs takes the seat from the reply to an attach. Once a Seating has arrived, the stream alone decides.
+func (t *Table) attachedAs(reply *wirepb.AttachReply) {
+	if t.reseats {
+		return
+	}
+	t.seat = int(reply.Seat)
+	if reply.Watching {
+		t.seat = game.Public
+	}
+	t.newestSeat = t.seat
+}
+
+// accept advances the stream to a push, and keeps that for Receive unless the owner consumes it.
+func (t *Table) accept(p *wirepb.Push) (kept bool) {
+	t.last = p.Number
+	seat, assigned := seatIn(p)
+	if assigned {
+		t.newestSeat = seat
+		if !t.reseats {
+			t.seat = seat
+		}
+		t.reseats, t.moves.open = true, true
+	}
+	if c, ok := t.owner.(consumer); ok && c.Consume(t.newestSeat, p) {
+		if assigned {
+			t.seat = seat
+		}
+		return false
+	}
+	t.events = append(t.events, p)
+	return true
+}
+
+// received lets Seat follow the event that the user has taken.
+func (t *Table) received(p *wirepb.Push) {
+	if !t.reseats {
+		return
+	}
+	if seat, assigned := seatIn(p); assigned {
+		t.seat = seat
+	}
+}
+
+// matched binds the player to a table. At an open table that the client knows, a new ticket starts a new stay.
+func (e *Engine) matched(m *wirepb.Matched) {
+	id := game.TableID(m.Table)
+	if m.Ticket != e.queue.matched {
+		e.endStay(id)
+	}
+	e.queue.matched = m.Ticket
+	e.bound(id)
+}
+
+// endStay forgets an open table. Its calls that are in flight may still be answered, but none is sent again.
+func (e *Engine) endStay(id game.TableID) {
+	for _, r := range e.open {
+		if r.moves != nil && r.table == id && r.moves.open {
+			r.moves.over = true
+		}
+	}
+	if t := e.tables[id]; t != nil && t.moves.open {
+		t.moves.over = true
+		t.close(ErrLeft)
+	}
+}
