@@ -200,7 +200,12 @@ func (m *many) reportMemory() {
 		m.must(pages.Read(m.ctx, addr, &before))
 		m.must(pages.Post(m.ctx, addr, "/gc", nil, nil))
 		m.must(pages.Read(m.ctx, addr, &after))
-		m.Logf("%s: a heap of %d MB, collected in %d ms of CPU time", p.Name, after.Process.HeapBytes/1e6, after.Process.CPUMS-before.Process.CPUMS)
+		var inShards int64
+		for _, g := range after.Replicas {
+			inShards += g.MatchBytes
+		}
+		m.Logf("%s: a heap of %d MB, of which the shards' matches take %d MB, collected in %d ms of CPU time",
+			p.Name, after.Process.HeapBytes/1e6, inShards/1e6, after.Process.CPUMS-before.Process.CPUMS)
 	}
 }
 
@@ -300,6 +305,7 @@ func (m *many) scale() {
 		if spread := slices.Max(counts) - slices.Min(counts); spread > max(*manyCount/nodes/50, playedMatches) {
 			m.Errorf("the shards have %v matches", counts)
 		}
+		m.reportMemory()
 	}
 }
 

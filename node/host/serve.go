@@ -7,6 +7,7 @@ import (
 	"teahouse/node/shard"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/process"
 	"teahouse/registry"
 )
 
@@ -69,6 +70,7 @@ func (n *node) newShard(id game.GroupID) (*shard.Shard, error) {
 		MayCheer:      n.chat.MayPost,
 		Name:          n.named,
 		Level:         n.raft.Level,
+		Build:         process.Checksum,
 		Tracer:        n.tracer,
 		Logger:        n.cfg.Logger,
 	})

@@ -72,6 +72,9 @@ type Config struct {
 	// Level returns the cluster's level, which bounds what may be written into the log. It must not
 	// block. Default: the highest that this binary knows.
 	Level func() uint32
+	// Build identifies this executable, or returns "". With it, snapshots are compact from versions.Growth on, so that replicas with
+	// equal states may write different bytes. Optional.
+	Build func() string
 	// Voters returns the shard's other voting replicas, which confirm the results of third-party games. Called in Pool. Default: none.
 	Voters func() []Voter
 	// Refuse returns a reason to accept no new tables now, or "". It must not block. Optional.

@@ -180,6 +180,7 @@ func TestMissingScriptPausesMatches(t *testing.T) {
 				if c.commandsSince(from) != 0 || len(w.calls()) != calls {
 					t.Errorf("paused matches cause %d commands and %d calls", c.commandsSince(from), len(w.calls())-calls)
 				}
+				wantCompactRestores(t, c.shards[1])
 				c.wantLeft(1, 1, true, 9*time.Minute, 8*time.Second)
 				if code := c.answer(1, 1, "1"); code != wirepb.Code_INTERNAL {
 					t.Errorf("a move gets %v", code)

@@ -3,6 +3,7 @@ package shard
 import (
 	"sync"
 	"time"
+	"unique"
 
 	"teahouse/node/shard/state"
 	"teahouse/node/table"
@@ -16,15 +17,26 @@ import (
 // were created. With it a leader refuses strangers without an entry, also one that does not know yet that it has
 // been replaced. Handle reads it while entries are applied.
 type known struct {
-	mu       sync.RWMutex
-	created  uint64
-	players  map[game.TableID][]game.PlayerID
-	scripted map[game.TableID]bool
-	lacking  map[game.TableID]bool        // the tables that this node could not play as leader; true = see table.Table.Incompatible
-	open     map[game.TableID]gameVersion // the tables that are not over
-	matches  map[game.TableID]bool        // the correspondence matches
-	kept     map[game.TableID]bool        // see state.State.Keeps
-	tended   map[gameVersion]tendedMatches
+	mu      sync.RWMutex
+	created uint64
+	tables  map[game.TableID]knownTable
+	lacking map[game.TableID]bool // the tables that this node could not play as leader; true = see table.Table.Incompatible
+	kept    map[game.TableID]bool // see state.State.Keeps
+	tended  map[gameVersion]tendedMatches
+}
+
+// knownTable is small, because there is one for each sleeping match.
+type knownTable struct {
+	players []game.PlayerID // by seat
+	facts   unique.Handle[state.Facts]
+}
+
+// facts describes a table; all are zero if there is none. The caller holds mu.
+func (k *known) facts(id game.TableID) (f state.Facts) {
+	if t, is := k.tables[id]; is {
+		return t.facts.Value()
+	}
+	return f
 }
 
 // learn takes over what has changed in the state.
@@ -38,26 +50,18 @@ func (k *known) learn(st *state.State, games map[string]game.Game) {
 	k.created = st.Created()
 	for _, id := range came {
 		delete(k.lacking, id)
-		delete(k.open, id)
 		k.forgetMatch(id)
 		f, players, there := st.Describe(id)
 		if !there {
-			delete(k.players, id)
-			delete(k.scripted, id)
+			delete(k.tables, id)
 			continue
 		}
-		k.players[id] = players
-		if f.Scripted {
-			k.scripted[id] = true
-		}
+		k.tables[id] = knownTable{players, unique.Make(f)}
 		if f.Match {
 			k.indexMatch(id, f, st.Keeps(id))
 		}
 		if lacks(games, f) {
 			k.lacking[id] = f.Incompatible
-		}
-		if !f.Over {
-			k.open[id] = gameVersion{f.Game, f.Version}
 		}
 	}
 }
@@ -66,10 +70,10 @@ func (k *known) learn(st *state.State, games map[string]game.Game) {
 func (k *known) refuse(id game.TableID, player uint64) (there bool, err error) {
 	k.mu.RLock()
 	defer k.mu.RUnlock()
-	players, is := k.players[id]
+	t, is := k.tables[id]
 	switch {
 	case is:
-		for _, p := range players {
+		for _, p := range t.players {
 			if uint64(p) == player {
 				return true, nil
 			}
@@ -85,14 +89,14 @@ func (k *known) refuse(id game.TableID, player uint64) (there bool, err error) {
 func (k *known) has(id game.TableID) (now, before bool) {
 	k.mu.RLock()
 	defer k.mu.RUnlock()
-	_, now = k.players[id]
+	_, now = k.tables[id]
 	return now, !now && id.Seq() <= k.created
 }
 
 func (k *known) isScripted(id game.TableID) bool {
 	k.mu.RLock()
 	defer k.mu.RUnlock()
-	return k.scripted[id]
+	return k.facts(id).Scripted
 }
 
 // Incompatible counts the open tables of earlier game versions that this node's build has failed to continue.
@@ -119,7 +123,7 @@ func (s *Shard) LacksScript() bool {
 func (k *known) player(id game.TableID, seat uint32) game.PlayerID {
 	k.mu.RLock()
 	defer k.mu.RUnlock()
-	if players := k.players[id]; uint64(seat) < uint64(len(players)) {
+	if players := k.tables[id].players; uint64(seat) < uint64(len(players)) {
 		return players[seat]
 	}
 	return 0

@@ -14,10 +14,9 @@ type tendedMatches struct {
 
 // forgetMatch removes a table that has gone or changed, if it is a correspondence match. The caller holds mu.
 func (k *known) forgetMatch(id game.TableID) {
-	if !k.matches[id] {
+	if !k.facts(id).Match {
 		return
 	}
-	delete(k.matches, id)
 	delete(k.kept, id)
 	for v, m := range k.tended {
 		delete(m.running, id)
@@ -29,7 +28,6 @@ func (k *known) forgetMatch(id game.TableID) {
 
 // indexMatch adds a correspondence match. The caller holds mu.
 func (k *known) indexMatch(id game.TableID, f state.Facts, kept bool) {
-	k.matches[id] = true
 	if kept {
 		k.kept[id] = true
 		return
@@ -54,7 +52,7 @@ func (k *known) indexMatch(id game.TableID, f state.Facts, kept bool) {
 func (k *known) isMatch(id game.TableID) bool {
 	k.mu.RLock()
 	defer k.mu.RUnlock()
-	return k.matches[id]
+	return k.facts(id).Match
 }
 
 func (k *known) isKept(id game.TableID) bool {

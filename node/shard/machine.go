@@ -10,6 +10,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -112,17 +113,28 @@ func (s *Shard) deliver(t *table.Table, c *tablepb.Command, out table.Output, re
 func (s *Shard) Snapshot() (io.WriterTo, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.state.Snapshot(func(f func()) {
+	guard := func(f func()) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		f()
 		s.reportFaultsLocked()
-	}), nil
+	}
+	if s.cfg.Build != nil && s.cfg.allows(versions.Growth) {
+		return s.state.CompactSnapshot(guard), nil
+	}
+	return s.state.Snapshot(guard), nil
+}
+
+// newState makes the state before the first entry.
+func (c *Config) newState() *state.State {
+	st := state.New(c.Group, c.Games)
+	st.SetBuild(c.Build)
+	return st
 }
 
 // Restore implements raftgroup.Machine.
 func (s *Shard) Restore(r io.Reader) error {
-	restored := state.New(s.cfg.Group, s.cfg.Games)
+	restored := s.cfg.newState()
 	switch unknown, err := restored.Restore(r); {
 	case err != nil:
 		return fmt.Errorf("shard: snapshot: %w", err)

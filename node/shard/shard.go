@@ -87,11 +87,9 @@ func New(cfg Config) (*Shard, error) {
 	if _, err := rand.Read(origin[:]); err != nil {
 		return nil, err
 	}
-	s := &Shard{cfg: cfg, origin: binary.BigEndian.Uint64(origin[:]), state: state.New(cfg.Group, cfg.Games), habits: make(habits)}
-	s.known.players = make(map[game.TableID][]game.PlayerID)
-	s.known.scripted, s.known.lacking = make(map[game.TableID]bool), make(map[game.TableID]bool)
-	s.known.open, s.known.tended = make(map[game.TableID]gameVersion), make(map[gameVersion]tendedMatches)
-	s.known.matches, s.known.kept = make(map[game.TableID]bool), make(map[game.TableID]bool)
+	s := &Shard{cfg: cfg, origin: binary.BigEndian.Uint64(origin[:]), state: cfg.newState(), habits: make(habits)}
+	s.known.tables, s.known.tended = make(map[game.TableID]knownTable), make(map[gameVersion]tendedMatches)
+	s.known.lacking, s.known.kept = make(map[game.TableID]bool), make(map[game.TableID]bool)
 	s.moves.open, s.proposed.batches = make(map[moveKey]*openMove), make(map[uint64][]item)
 	s.runtime = leader.New(leader.Config[item]{
 		Mailbox: cfg.Mailbox, Pause: busyRetry, Begin: s.begin, Refuse: refuse, Now: cfg.Now, Logger: cfg.Logger,

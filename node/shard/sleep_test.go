@@ -68,6 +68,7 @@ func TestEncodedMatchesPlayLikeDecodedOnes(t *testing.T) {
 					}
 					s.wantDecoded(0, 1, 0)
 					s.equal()
+					wantCompactRestores(t, s.shards[2])
 					s.mu.Lock()
 					err := s.shards[2].Restore(bytes.NewReader(dump(t, s.shards[2])))
 					s.mu.Unlock()
@@ -215,6 +216,7 @@ func TestOrdersReachMatchesInSteps(t *testing.T) {
 		s.wantDeadline(matches, 1, 110*time.Minute)
 		s.wantDecoded(ordersAtOnce, ordersAtOnce)
 		s.wantLeft(matches-1, 1, false, 110*time.Minute, dozed)
+		wantCompactRestores(t, s.shards[1])
 		s.lead(1)
 		time.Sleep(time.Hour)
 		s.wantDecoded(0, 0)

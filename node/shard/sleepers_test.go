@@ -66,8 +66,8 @@ func liveHeap() float64 {
 	return float64(m.HeapAlloc)
 }
 
-// BenchmarkSleepingShard restores a shard of 16,384 such matches from a snapshot. It also reports their memory, and what they add
-// to a garbage collection.
+// BenchmarkSleepingShard restores a shard of 16,384 such matches from a snapshot, in the build that has written it and in another one.
+// It also reports their memory, and what they add to a garbage collection.
 func BenchmarkSleepingShard(b *testing.B) {
 	const matches = 16_384
 	s := sleepers(b, 1)
@@ -91,17 +91,24 @@ func BenchmarkSleepingShard(b *testing.B) {
 		}
 		return fastest
 	}
-	heap, empty := liveHeap(), collection()
-	for b.Loop() {
-		s, _ = New(s.cfg)
-		if err := s.Restore(bytes.NewReader(snapshot.Bytes())); err != nil {
-			b.Fatal(err)
-		}
+	compact := compacted(b, s.cfg, snapshot.Bytes())
+	snapshot = bytes.Buffer{}
+	for _, reader := range [][2]string{{"restart", "first"}, {"upgrade", "second"}} {
+		b.Run(reader[0], func(b *testing.B) {
+			var restored *Shard
+			var err error
+			heap, empty := liveHeap(), collection()
+			for b.Loop() {
+				if restored, err = restoredBy(b, reader[1], s.cfg, compact); err != nil {
+					b.Fatal(err)
+				}
+			}
+			b.ReportMetric((liveHeap()-heap)/matches, "B/match")
+			b.ReportMetric(float64((collection()-empty).Microseconds())/1000, "collection-ms")
+			b.ReportMetric(float64(len(compact))/matches, "snapshot-B/match")
+			runtime.KeepAlive(restored)
+		})
 	}
-	b.ReportMetric((liveHeap()-heap)/matches, "B/match")
-	b.ReportMetric(float64((collection()-empty).Microseconds())/1000, "collection-ms")
-	runtime.KeepAlive(s)
-	runtime.KeepAlive(&snapshot)
 }
 
 // BenchmarkSleepingMatchHeap reports what a match in mid-game keeps on one replica.

@@ -78,6 +78,7 @@ func (c *cluster) reload() {
 		if n == c.leader {
 			continue
 		}
+		wantCompactRestores(c.t, s)
 		if err := s.Restore(bytes.NewReader(dump(c.t, s))); err != nil {
 			c.t.Error(err)
 		}

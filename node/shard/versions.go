@@ -87,7 +87,12 @@ func (s *Shard) Games() (all []*linkpb.GameUse) {
 	s.known.mu.RLock()
 	defer s.known.mu.RUnlock()
 	uses := make(map[gameVersion]*linkpb.GameUse)
-	for id, v := range s.known.open {
+	for id, t := range s.known.tables {
+		f := t.facts.Value()
+		if f.Over {
+			continue
+		}
+		v := gameVersion{f.Game, f.Version}
 		use := uses[v]
 		if use == nil {
 			use = &linkpb.GameUse{Game: v.name, Version: v.version, Oldest: []uint64{uint64(id)}}

@@ -74,12 +74,23 @@ func (t *Table) restores(snapshot []byte) (same bool) {
 	return same
 }
 
+// SleeperOf is the inverse of Compressed, for the build and the games that have encoded the match. Any other may only call Decompress.
+func SleeperOf(compressed []byte) Sleeper { return Sleeper{data: compressed} }
+
+// Compressed returns the match as it is kept. The caller must not modify it.
+func (s Sleeper) Compressed() []byte { return s.data }
+
 // Size returns the compressed bytes.
 func (s Sleeper) Size() int { return cap(s.data) }
 
-// Encoded returns the match's marshalled Message, in buffer if that is large enough.
+// Decompress returns the match's marshalled Message, in buffer if that is large enough.
+func (s Sleeper) Decompress(buffer []byte) ([]byte, error) {
+	return decompressor.DecodeAll(s.data, buffer[:0])
+}
+
+// Encoded is Decompress for a match that this build has encoded.
 func (s Sleeper) Encoded(buffer []byte) []byte {
-	data, err := decompressor.DecodeAll(s.data, buffer[:0])
+	data, err := s.Decompress(buffer)
 	if err != nil {
 		panic(err) // Sleep has compressed it
 	}

@@ -25,13 +25,18 @@ func newDeadlines() deadlines { return deadlines{of: make(map[game.TableID]int32
 
 // set updates the entry of a table to its next deadline.
 func (d *deadlines) set(t *table.Table) {
-	due, ok := t.NextDeadline()
-	slot, has := d.of[t.ID()]
+	due, _ := t.NextDeadline()
+	d.setDue(t.ID(), due)
+}
+
+// setDue updates the entry of a table; 0 = it has no deadline.
+func (d *deadlines) setDue(id game.TableID, due uint64) {
+	slot, has := d.of[id]
 	switch {
-	case !ok:
-		d.remove(t.ID())
+	case due == 0:
+		d.remove(id)
 	case !has:
-		heap.Push(d, deadline{table: t.ID(), due: due})
+		heap.Push(d, deadline{table: id, due: due})
 	case d.slots[slot].due != due:
 		d.slots[slot].due = due
 		heap.Fix(d, d.slots[slot].at)

@@ -1,22 +1,25 @@
 package state
 
 import (
+	"unique"
+
 	"teahouse/node/table"
 	"teahouse/pkg/game"
 )
 
 // A correspondence match that needs nothing is kept as a table.Sleeper, and decoded when it is touched. Replicas need not agree on
-// which matches are decoded, and snapshots do not show it.
+// which matches are decoded, and only a compact snapshot shows it.
 
 // sleeperBytes is the memory of a sleeping match beside its compressed bytes, with the shard's indexes.
-const sleeperBytes = 400
+const sleeperBytes = 300
 
 // sleeper is an encoded match. Snapshots share it, so it is never modified.
 type sleeper struct {
 	table.Sleeper
-	facts    Facts
+	facts    unique.Handle[Facts]
 	players  []game.PlayerID
 	revision uint64 // of the orders that it has followed
+	due      uint64 // match time of its next deadline; 0 = none
 }
 
 // Facts are what the shard's indexes need of a table.
@@ -42,7 +45,7 @@ func (st *State) Describe(id game.TableID) (f Facts, players []game.PlayerID, ok
 		return FactsOf(t), t.Players(), true
 	}
 	if s := st.sleepers[id]; s != nil {
-		return s.facts, s.players, true
+		return s.facts.Value(), s.players, true
 	}
 	return f, nil, false
 }
@@ -103,7 +106,8 @@ func (st *State) sleep(t *table.Table, verify bool) {
 		return
 	}
 	st.forgetDecoded(id)
-	s := &sleeper{Sleeper: encoded, facts: FactsOf(t), players: t.Players(), revision: t.Revision()}
+	due, _ := t.NextDeadline()
+	s := &sleeper{Sleeper: encoded, facts: unique.Make(FactsOf(t)), players: t.Players(), revision: t.Revision(), due: due}
 	st.sleepers[id] = s
 	st.countSleeper(s, 1)
 }

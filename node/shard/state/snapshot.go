@@ -26,6 +26,7 @@ type snapshot struct {
 	head  *tablepb.Shard
 
 	sleepers map[game.TableID]*sleeper // never modified, so they need no guard
+	compact  bool                      // see CompactSnapshot
 
 	guard    func(func()) // see Snapshot
 	uncopied map[game.TableID]*table.Table
@@ -95,7 +96,13 @@ func (s *snapshot) WriteTo(w io.Writer) (int64, error) {
 	}
 	sleepers := s.sleepers
 	s.sleepers = nil // the state keeps its newest snapshot
-	ids = slices.AppendSeq(ids, maps.Keys(sleepers))
+	var compressed []game.TableID
+	if s.compact && len(sleepers) > 0 {
+		compressed = slices.Sorted(maps.Keys(sleepers))
+		s.head.Tables, s.head.Sleepers, s.head.Writer = uint64(len(ids)), uint64(len(compressed)), s.state.identity()
+	} else {
+		ids = slices.AppendSeq(ids, maps.Keys(sleepers))
+	}
 	slices.Sort(ids)
 	buf := bufio.NewWriterSize(w, 1<<16)
 	opts := protodelim.MarshalOptions{MarshalOptions: proto.MarshalOptions{Deterministic: true}}
@@ -114,6 +121,13 @@ func (s *snapshot) WriteTo(w io.Writer) (int64, error) {
 			return total, err
 		}
 		n, err = opts.MarshalTo(buf, t)
+		total += int64(n)
+	}
+	for _, id := range compressed {
+		if err != nil {
+			return total, err
+		}
+		n, err = opts.MarshalTo(buf, sleepers[id].message(id))
 		total += int64(n)
 	}
 	return total, errors.Join(err, buf.Flush())
@@ -165,22 +179,31 @@ func (st *State) Restore(r io.Reader) (unknown string, err error) {
 		if err := readDelimited(in, &data); err != nil {
 			return "", err
 		}
-		stored, err := table.ReadStored(data.Bytes())
-		if err != nil {
-			return "", err
+		if unknown, err = st.restoreTable(data.Bytes()); unknown != "" || err != nil {
+			return unknown, err
 		}
-		m := stored.Head
-		if what := st.games.unknownTable(m); what != "" {
-			return what, nil
-		}
-		t, err := st.fromSnapshot(stored)
-		if err != nil { // not corruption: raft has verified the checksum. The error text may show tiles, so it is left out.
-			return fmt.Sprintf("table %v of the game %.64q cannot be read", game.TableID(m.GetId()), m.GetGame()), nil
-		}
-		st.insert(t)
-		st.sleep(t, false)
 	}
+	unknown, err = st.restoreSleepers(in, &head)
 	st.stirred = nil
+	return unknown, err
+}
+
+// restoreTable adds an encoded table of a snapshot. Its results are those of Restore.
+func (st *State) restoreTable(data []byte) (unknown string, err error) {
+	stored, err := table.ReadStored(data)
+	if err != nil {
+		return "", err
+	}
+	m := stored.Head
+	if what := st.games.unknownTable(m); what != "" {
+		return what, nil
+	}
+	t, err := st.fromSnapshot(stored)
+	if err != nil { // not corruption: raft has verified the checksum. The error text may show tiles, so it is left out.
+		return fmt.Sprintf("table %v of the game %.64q cannot be read", game.TableID(m.GetId()), m.GetGame()), nil
+	}
+	st.insert(t)
+	st.sleep(t, false)
 	return "", nil
 }
 

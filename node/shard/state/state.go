@@ -38,6 +38,7 @@ const (
 type State struct {
 	group game.GroupID
 	games Games
+	build func() string // see SetBuild; may be nil
 
 	now      uint64                        // log time, milliseconds
 	stopped  uint64                        // the part of now that is not match time

@@ -2958,6 +2958,8 @@ type Shard struct {
 	Transfers      *Transfers             `protobuf:"bytes,120,opt,name=transfers,proto3" json:"transfers,omitempty"`                   // level 12
 	StoppedMs      uint64                 `protobuf:"varint,130,opt,name=stopped_ms,json=stoppedMs,proto3" json:"stopped_ms,omitempty"` // level 12: the sum of Batch.stopped_ms
 	Clocks         *linkpb.MatchClocks    `protobuf:"bytes,131,opt,name=clocks,proto3" json:"clocks,omitempty"`                         // level 12
+	Sleepers       uint64                 `protobuf:"varint,132,opt,name=sleepers,proto3" json:"sleepers,omitempty"`                    // level 12: number of Sleeper messages that follow the tables
+	Writer         string                 `protobuf:"bytes,133,opt,name=writer,proto3" json:"writer,omitempty"`                         // level 12: identifies the build and the games that wrote them; empty = unknown
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -3055,6 +3057,130 @@ func (x *Shard) GetClocks() *linkpb.MatchClocks {
 	return nil
 }
 
+func (x *Shard) GetSleepers() uint64 {
+	if x != nil {
+		return x.Sleepers
+	}
+	return 0
+}
+
+func (x *Shard) GetWriter() string {
+	if x != nil {
+		return x.Writer
+	}
+	return ""
+}
+
+// Sleeper is a sleeping correspondence match in a snapshot (level 12).
+type Sleeper struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Table []byte                 `protobuf:"bytes,1,opt,name=table,proto3" json:"table,omitempty"` // a Table, compressed with zstd
+	// What the shard's indexes need. Only a reader that equals Shard.writer uses these; any other decodes the table.
+	Id            uint64   `protobuf:"varint,2,opt,name=id,proto3" json:"id,omitempty"`
+	Game          string   `protobuf:"bytes,3,opt,name=game,proto3" json:"game,omitempty"`
+	GameVersion   uint32   `protobuf:"varint,4,opt,name=game_version,json=gameVersion,proto3" json:"game_version,omitempty"`
+	Scripted      bool     `protobuf:"varint,5,opt,name=scripted,proto3" json:"scripted,omitempty"`
+	Paused        bool     `protobuf:"varint,6,opt,name=paused,proto3" json:"paused,omitempty"`
+	Players       []uint64 `protobuf:"varint,7,rep,packed,name=players,proto3" json:"players,omitempty"`   // by seat
+	Revision      uint64   `protobuf:"varint,8,opt,name=revision,proto3" json:"revision,omitempty"`        // of the orders that it has followed
+	DueMs         uint64   `protobuf:"varint,9,opt,name=due_ms,json=dueMs,proto3" json:"due_ms,omitempty"` // match time of its next deadline; 0 = none
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Sleeper) Reset() {
+	*x = Sleeper{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Sleeper) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Sleeper) ProtoMessage() {}
+
+func (x *Sleeper) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Sleeper.ProtoReflect.Descriptor instead.
+func (*Sleeper) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{36}
+}
+
+func (x *Sleeper) GetTable() []byte {
+	if x != nil {
+		return x.Table
+	}
+	return nil
+}
+
+func (x *Sleeper) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *Sleeper) GetGame() string {
+	if x != nil {
+		return x.Game
+	}
+	return ""
+}
+
+func (x *Sleeper) GetGameVersion() uint32 {
+	if x != nil {
+		return x.GameVersion
+	}
+	return 0
+}
+
+func (x *Sleeper) GetScripted() bool {
+	if x != nil {
+		return x.Scripted
+	}
+	return false
+}
+
+func (x *Sleeper) GetPaused() bool {
+	if x != nil {
+		return x.Paused
+	}
+	return false
+}
+
+func (x *Sleeper) GetPlayers() []uint64 {
+	if x != nil {
+		return x.Players
+	}
+	return nil
+}
+
+func (x *Sleeper) GetRevision() uint64 {
+	if x != nil {
+		return x.Revision
+	}
+	return 0
+}
+
+func (x *Sleeper) GetDueMs() uint64 {
+	if x != nil {
+		return x.DueMs
+	}
+	return 0
+}
+
 // Table is the exact state of one table.
 type Table struct {
 	state      protoimpl.MessageState `protogen:"open.v1"`
@@ -3124,7 +3250,7 @@ type Table struct {
 
 func (x *Table) Reset() {
 	*x = Table{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3136,7 +3262,7 @@ func (x *Table) String() string {
 func (*Table) ProtoMessage() {}
 
 func (x *Table) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3149,7 +3275,7 @@ func (x *Table) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Table.ProtoReflect.Descriptor instead.
 func (*Table) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{36}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Table) GetId() uint64 {
@@ -3531,7 +3657,7 @@ type Correspondence struct {
 
 func (x *Correspondence) Reset() {
 	*x = Correspondence{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3543,7 +3669,7 @@ func (x *Correspondence) String() string {
 func (*Correspondence) ProtoMessage() {}
 
 func (x *Correspondence) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3556,7 +3682,7 @@ func (x *Correspondence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Correspondence.ProtoReflect.Descriptor instead.
 func (*Correspondence) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{37}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Correspondence) GetMatch() uint64 {
@@ -3650,7 +3776,7 @@ type TurnStart struct {
 
 func (x *TurnStart) Reset() {
 	*x = TurnStart{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3662,7 +3788,7 @@ func (x *TurnStart) String() string {
 func (*TurnStart) ProtoMessage() {}
 
 func (x *TurnStart) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3675,7 +3801,7 @@ func (x *TurnStart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TurnStart.ProtoReflect.Descriptor instead.
 func (*TurnStart) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{38}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *TurnStart) GetChanges() uint64 {
@@ -3725,7 +3851,7 @@ type Period struct {
 
 func (x *Period) Reset() {
 	*x = Period{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3737,7 +3863,7 @@ func (x *Period) String() string {
 func (*Period) ProtoMessage() {}
 
 func (x *Period) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3750,7 +3876,7 @@ func (x *Period) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Period.ProtoReflect.Descriptor instead.
 func (*Period) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{39}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Period) GetSerial() uint32 {
@@ -3786,7 +3912,7 @@ type Timer struct {
 
 func (x *Timer) Reset() {
 	*x = Timer{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3798,7 +3924,7 @@ func (x *Timer) String() string {
 func (*Timer) ProtoMessage() {}
 
 func (x *Timer) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3811,7 +3937,7 @@ func (x *Timer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timer.ProtoReflect.Descriptor instead.
 func (*Timer) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{40}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Timer) GetOpenedMs() uint64 {
@@ -3850,7 +3976,7 @@ type Turn struct {
 
 func (x *Turn) Reset() {
 	*x = Turn{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3862,7 +3988,7 @@ func (x *Turn) String() string {
 func (*Turn) ProtoMessage() {}
 
 func (x *Turn) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3875,7 +4001,7 @@ func (x *Turn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Turn.ProtoReflect.Descriptor instead.
 func (*Turn) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{41}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Turn) GetSeats() []uint32 {
@@ -3957,7 +4083,7 @@ type Seat struct {
 
 func (x *Seat) Reset() {
 	*x = Seat{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3969,7 +4095,7 @@ func (x *Seat) String() string {
 func (*Seat) ProtoMessage() {}
 
 func (x *Seat) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3982,7 +4108,7 @@ func (x *Seat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seat.ProtoReflect.Descriptor instead.
 func (*Seat) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{42}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Seat) GetPlayer() uint64 {
@@ -4243,7 +4369,7 @@ type Prompt struct {
 
 func (x *Prompt) Reset() {
 	*x = Prompt{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4255,7 +4381,7 @@ func (x *Prompt) String() string {
 func (*Prompt) ProtoMessage() {}
 
 func (x *Prompt) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4268,7 +4394,7 @@ func (x *Prompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prompt.ProtoReflect.Descriptor instead.
 func (*Prompt) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{43}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Prompt) GetNumber() uint64 {
@@ -4359,7 +4485,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4371,7 +4497,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4384,7 +4510,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{44}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Transcript) GetHand() *wirepb.HandInfo {
@@ -4413,7 +4539,7 @@ type Pending struct {
 
 func (x *Pending) Reset() {
 	*x = Pending{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4425,7 +4551,7 @@ func (x *Pending) String() string {
 func (*Pending) ProtoMessage() {}
 
 func (x *Pending) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4438,7 +4564,7 @@ func (x *Pending) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pending.ProtoReflect.Descriptor instead.
 func (*Pending) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{45}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Pending) GetHand() uint32 {
@@ -4474,7 +4600,7 @@ type Clocks struct {
 
 func (x *Clocks) Reset() {
 	*x = Clocks{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4486,7 +4612,7 @@ func (x *Clocks) String() string {
 func (*Clocks) ProtoMessage() {}
 
 func (x *Clocks) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4499,7 +4625,7 @@ func (x *Clocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clocks.ProtoReflect.Descriptor instead.
 func (*Clocks) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{46}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Clocks) GetOrders() *linkpb.MatchClocks {
@@ -4532,7 +4658,7 @@ type Transfer_Tables struct {
 
 func (x *Transfer_Tables) Reset() {
 	*x = Transfer_Tables{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4544,7 +4670,7 @@ func (x *Transfer_Tables) String() string {
 func (*Transfer_Tables) ProtoMessage() {}
 
 func (x *Transfer_Tables) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4796,7 +4922,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x04term\x18\x02 \x01(\x04R\x04term\x12\x16\n" +
 	"\x06others\x18\x03 \x01(\rR\x06others\x12\x18\n" +
 	"\acommand\x18\x04 \x01(\fR\acommand\"\x06\n" +
-	"\x04Deal\"\xbd\x02\n" +
+	"\x04Deal\"\xf3\x02\n" +
 	"\x05Shard\x12\x15\n" +
 	"\x06now_ms\x18\x01 \x01(\x04R\x05nowMs\x12\x18\n" +
 	"\acreated\x18\x02 \x01(\x04R\acreated\x12\x18\n" +
@@ -4807,7 +4933,19 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\ttransfers\x18x \x01(\v2\x1c.teahouse.table.v1.TransfersR\ttransfers\x12\x1e\n" +
 	"\n" +
 	"stopped_ms\x18\x82\x01 \x01(\x04R\tstoppedMs\x126\n" +
-	"\x06clocks\x18\x83\x01 \x01(\v2\x1d.teahouse.link.v1.MatchClocksR\x06clocks\"\x99\r\n" +
+	"\x06clocks\x18\x83\x01 \x01(\v2\x1d.teahouse.link.v1.MatchClocksR\x06clocks\x12\x1b\n" +
+	"\bsleepers\x18\x84\x01 \x01(\x04R\bsleepers\x12\x17\n" +
+	"\x06writer\x18\x85\x01 \x01(\tR\x06writer\"\xe7\x01\n" +
+	"\aSleeper\x12\x14\n" +
+	"\x05table\x18\x01 \x01(\fR\x05table\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\x04R\x02id\x12\x12\n" +
+	"\x04game\x18\x03 \x01(\tR\x04game\x12!\n" +
+	"\fgame_version\x18\x04 \x01(\rR\vgameVersion\x12\x1a\n" +
+	"\bscripted\x18\x05 \x01(\bR\bscripted\x12\x16\n" +
+	"\x06paused\x18\x06 \x01(\bR\x06paused\x12\x18\n" +
+	"\aplayers\x18\a \x03(\x04R\aplayers\x12\x1a\n" +
+	"\brevision\x18\b \x01(\x04R\brevision\x12\x15\n" +
+	"\x06due_ms\x18\t \x01(\x04R\x05dueMs\"\x99\r\n" +
 	"\x05Table\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06secret\x18\x02 \x01(\fR\x06secret\x12\x12\n" +
@@ -4992,7 +5130,7 @@ func file_node_table_tablepb_table_proto_rawDescGZIP() []byte {
 }
 
 var file_node_table_tablepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 48)
+var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 49)
 var file_node_table_tablepb_table_proto_goTypes = []any{
 	(Phase)(0),                  // 0: teahouse.table.v1.Phase
 	(Clock_Late)(0),             // 1: teahouse.table.v1.Clock.Late
@@ -5032,27 +5170,28 @@ var file_node_table_tablepb_table_proto_goTypes = []any{
 	(*Applied)(nil),             // 35: teahouse.table.v1.Applied
 	(*Deal)(nil),                // 36: teahouse.table.v1.Deal
 	(*Shard)(nil),               // 37: teahouse.table.v1.Shard
-	(*Table)(nil),               // 38: teahouse.table.v1.Table
-	(*Correspondence)(nil),      // 39: teahouse.table.v1.Correspondence
-	(*TurnStart)(nil),           // 40: teahouse.table.v1.TurnStart
-	(*Period)(nil),              // 41: teahouse.table.v1.Period
-	(*Timer)(nil),               // 42: teahouse.table.v1.Timer
-	(*Turn)(nil),                // 43: teahouse.table.v1.Turn
-	(*Seat)(nil),                // 44: teahouse.table.v1.Seat
-	(*Prompt)(nil),              // 45: teahouse.table.v1.Prompt
-	(*Transcript)(nil),          // 46: teahouse.table.v1.Transcript
-	(*Pending)(nil),             // 47: teahouse.table.v1.Pending
-	(*Clocks)(nil),              // 48: teahouse.table.v1.Clocks
-	(*Transfer_Tables)(nil),     // 49: teahouse.table.v1.Transfer.Tables
-	(*linkpb.Forfeit)(nil),      // 50: teahouse.link.v1.Forfeit
-	(*linkpb.Cargo)(nil),        // 51: teahouse.link.v1.Cargo
-	(*linkpb.CreateTable)(nil),  // 52: teahouse.link.v1.CreateTable
-	(wirepb.AutoPlay)(0),        // 53: teahouse.v1.AutoPlay
-	(*linkpb.MatchClocks)(nil),  // 54: teahouse.link.v1.MatchClocks
-	(*wirepb.ArchiveEntry)(nil), // 55: teahouse.v1.ArchiveEntry
-	(*wirepb.Revealed)(nil),     // 56: teahouse.v1.Revealed
-	(wirepb.Ending)(0),          // 57: teahouse.v1.Ending
-	(*wirepb.HandInfo)(nil),     // 58: teahouse.v1.HandInfo
+	(*Sleeper)(nil),             // 38: teahouse.table.v1.Sleeper
+	(*Table)(nil),               // 39: teahouse.table.v1.Table
+	(*Correspondence)(nil),      // 40: teahouse.table.v1.Correspondence
+	(*TurnStart)(nil),           // 41: teahouse.table.v1.TurnStart
+	(*Period)(nil),              // 42: teahouse.table.v1.Period
+	(*Timer)(nil),               // 43: teahouse.table.v1.Timer
+	(*Turn)(nil),                // 44: teahouse.table.v1.Turn
+	(*Seat)(nil),                // 45: teahouse.table.v1.Seat
+	(*Prompt)(nil),              // 46: teahouse.table.v1.Prompt
+	(*Transcript)(nil),          // 47: teahouse.table.v1.Transcript
+	(*Pending)(nil),             // 48: teahouse.table.v1.Pending
+	(*Clocks)(nil),              // 49: teahouse.table.v1.Clocks
+	(*Transfer_Tables)(nil),     // 50: teahouse.table.v1.Transfer.Tables
+	(*linkpb.Forfeit)(nil),      // 51: teahouse.link.v1.Forfeit
+	(*linkpb.Cargo)(nil),        // 52: teahouse.link.v1.Cargo
+	(*linkpb.CreateTable)(nil),  // 53: teahouse.link.v1.CreateTable
+	(wirepb.AutoPlay)(0),        // 54: teahouse.v1.AutoPlay
+	(*linkpb.MatchClocks)(nil),  // 55: teahouse.link.v1.MatchClocks
+	(*wirepb.ArchiveEntry)(nil), // 56: teahouse.v1.ArchiveEntry
+	(*wirepb.Revealed)(nil),     // 57: teahouse.v1.Revealed
+	(wirepb.Ending)(0),          // 58: teahouse.v1.Ending
+	(*wirepb.HandInfo)(nil),     // 59: teahouse.v1.HandInfo
 }
 var file_node_table_tablepb_table_proto_depIdxs = []int32{
 	17, // 0: teahouse.table.v1.Command.create:type_name -> teahouse.table.v1.Create
@@ -5073,52 +5212,52 @@ var file_node_table_tablepb_table_proto_depIdxs = []int32{
 	14, // 15: teahouse.table.v1.Command.budget:type_name -> teahouse.table.v1.Budget
 	12, // 16: teahouse.table.v1.Command.end:type_name -> teahouse.table.v1.End
 	4,  // 17: teahouse.table.v1.Command.saved:type_name -> teahouse.table.v1.Saved
-	50, // 18: teahouse.table.v1.Command.forfeit:type_name -> teahouse.link.v1.Forfeit
+	51, // 18: teahouse.table.v1.Command.forfeit:type_name -> teahouse.link.v1.Forfeit
 	5,  // 19: teahouse.table.v1.Command.restored:type_name -> teahouse.table.v1.Restored
 	6,  // 20: teahouse.table.v1.Command.part:type_name -> teahouse.table.v1.Part
 	7,  // 21: teahouse.table.v1.Command.transfer:type_name -> teahouse.table.v1.Transfer
 	8,  // 22: teahouse.table.v1.Command.thaw:type_name -> teahouse.table.v1.Thaw
-	48, // 23: teahouse.table.v1.Command.clocks:type_name -> teahouse.table.v1.Clocks
+	49, // 23: teahouse.table.v1.Command.clocks:type_name -> teahouse.table.v1.Clocks
 	16, // 24: teahouse.table.v1.Command.outcome:type_name -> teahouse.table.v1.Outcome
-	49, // 25: teahouse.table.v1.Transfer.freeze:type_name -> teahouse.table.v1.Transfer.Tables
-	51, // 26: teahouse.table.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
-	49, // 27: teahouse.table.v1.Transfer.finish:type_name -> teahouse.table.v1.Transfer.Tables
-	38, // 28: teahouse.table.v1.Cargo.tables:type_name -> teahouse.table.v1.Table
+	50, // 25: teahouse.table.v1.Transfer.freeze:type_name -> teahouse.table.v1.Transfer.Tables
+	52, // 26: teahouse.table.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
+	50, // 27: teahouse.table.v1.Transfer.finish:type_name -> teahouse.table.v1.Transfer.Tables
+	39, // 28: teahouse.table.v1.Cargo.tables:type_name -> teahouse.table.v1.Table
 	11, // 29: teahouse.table.v1.Transfers.open:type_name -> teahouse.table.v1.OpenTransfer
 	25, // 30: teahouse.table.v1.Pause.failed:type_name -> teahouse.table.v1.Move
 	28, // 31: teahouse.table.v1.Pause.failed_bot:type_name -> teahouse.table.v1.Bot
-	52, // 32: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
+	53, // 32: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
 	18, // 33: teahouse.table.v1.Create.timing:type_name -> teahouse.table.v1.Timing
 	21, // 34: teahouse.table.v1.Timing.clock:type_name -> teahouse.table.v1.Clock
 	20, // 35: teahouse.table.v1.Timing.cover:type_name -> teahouse.table.v1.Cover
 	19, // 36: teahouse.table.v1.Timing.pinned:type_name -> teahouse.table.v1.Pinned
 	1,  // 37: teahouse.table.v1.Clock.late:type_name -> teahouse.table.v1.Clock.Late
-	53, // 38: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
-	38, // 39: teahouse.table.v1.Check.checkpoint:type_name -> teahouse.table.v1.Table
-	38, // 40: teahouse.table.v1.Void.table:type_name -> teahouse.table.v1.Table
+	54, // 38: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
+	39, // 39: teahouse.table.v1.Check.checkpoint:type_name -> teahouse.table.v1.Table
+	39, // 40: teahouse.table.v1.Void.table:type_name -> teahouse.table.v1.Table
 	35, // 41: teahouse.table.v1.Kept.commands:type_name -> teahouse.table.v1.Applied
 	10, // 42: teahouse.table.v1.Shard.transfers:type_name -> teahouse.table.v1.Transfers
-	54, // 43: teahouse.table.v1.Shard.clocks:type_name -> teahouse.link.v1.MatchClocks
+	55, // 43: teahouse.table.v1.Shard.clocks:type_name -> teahouse.link.v1.MatchClocks
 	18, // 44: teahouse.table.v1.Table.timing:type_name -> teahouse.table.v1.Timing
-	44, // 45: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
+	45, // 45: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
 	0,  // 46: teahouse.table.v1.Table.phase:type_name -> teahouse.table.v1.Phase
-	55, // 47: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
-	47, // 48: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
-	56, // 49: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
-	43, // 50: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
+	56, // 47: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
+	48, // 48: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
+	57, // 49: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
+	44, // 50: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
 	33, // 51: teahouse.table.v1.Table.quarantine:type_name -> teahouse.table.v1.Quarantine
 	34, // 52: teahouse.table.v1.Table.kept:type_name -> teahouse.table.v1.Kept
-	41, // 53: teahouse.table.v1.Table.period:type_name -> teahouse.table.v1.Period
-	57, // 54: teahouse.table.v1.Table.ending:type_name -> teahouse.v1.Ending
-	39, // 55: teahouse.table.v1.Table.correspondence:type_name -> teahouse.table.v1.Correspondence
-	40, // 56: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
+	42, // 53: teahouse.table.v1.Table.period:type_name -> teahouse.table.v1.Period
+	58, // 54: teahouse.table.v1.Table.ending:type_name -> teahouse.v1.Ending
+	40, // 55: teahouse.table.v1.Table.correspondence:type_name -> teahouse.table.v1.Correspondence
+	41, // 56: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
 	13, // 57: teahouse.table.v1.Correspondence.pause:type_name -> teahouse.table.v1.Pause
-	54, // 58: teahouse.table.v1.Correspondence.clocks:type_name -> teahouse.link.v1.MatchClocks
-	42, // 59: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
-	42, // 60: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
-	45, // 61: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
-	58, // 62: teahouse.table.v1.Transcript.hand:type_name -> teahouse.v1.HandInfo
-	54, // 63: teahouse.table.v1.Clocks.orders:type_name -> teahouse.link.v1.MatchClocks
+	55, // 58: teahouse.table.v1.Correspondence.clocks:type_name -> teahouse.link.v1.MatchClocks
+	43, // 59: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
+	43, // 60: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
+	46, // 61: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
+	59, // 62: teahouse.table.v1.Transcript.hand:type_name -> teahouse.v1.HandInfo
+	55, // 63: teahouse.table.v1.Clocks.orders:type_name -> teahouse.link.v1.MatchClocks
 	64, // [64:64] is the sub-list for method output_type
 	64, // [64:64] is the sub-list for method input_type
 	64, // [64:64] is the sub-list for extension type_name
@@ -5168,7 +5307,7 @@ func file_node_table_tablepb_table_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_node_table_tablepb_table_proto_rawDesc), len(file_node_table_tablepb_table_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   48,
+			NumMessages:   49,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
