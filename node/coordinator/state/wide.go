@@ -32,6 +32,11 @@ type Timers struct {
 	Spectators  *bool
 
 	Correspondence bool // the queue starts correspondence matches
+
+	// From level 12 on:
+	OpenSeats  *bool         // players come and go between hands
+	CloseAfter time.Duration // without any player, until an open table closes
+	Aborts     *bool         // a player may abort the round before moving
 }
 
 // SetTraits fills in the traits of the mode's game, after Seats and Floor.

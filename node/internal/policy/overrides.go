@@ -37,6 +37,9 @@ type Overrides struct {
 	AutoPlay       bool
 	Spectators     *bool
 	Correspondence bool
+	OpenSeats      *bool
+	CloseAfter     time.Duration
+	Aborts         *bool
 }
 
 // Problem is an override that no table can have.
@@ -51,6 +54,7 @@ func (p *Problem) Error() string { return p.Setting + ": " + p.Text }
 // Check returns the first problem of the overrides, or nil.
 func (o Overrides) Check(untimed bool) *Problem {
 	const liveOnly, timedOnly = "not allowed with correspondence", "not allowed with untimed"
+	open, closed := o.OpenSeats != nil && *o.OpenSeats, o.OpenSeats != nil && !*o.OpenSeats
 	for _, c := range []struct {
 		conflict      bool
 		setting, text string
@@ -60,6 +64,9 @@ func (o Overrides) Check(untimed bool) *Problem {
 		{o.Correspondence && o.NoAutoPlay, "auto_play", liveOnly},
 		{o.Correspondence && o.AutoPlayAfter != 0, "auto_play_after", liveOnly},
 		{o.Correspondence && o.AutoPlayDelay != nil, "auto_play_delay", liveOnly},
+		{o.Correspondence && open, "open_seats", liveOnly},
+		{o.Correspondence && o.CloseAfter != 0, "close_after", liveOnly},
+		{closed && o.CloseAfter != 0, "close_after", "not allowed when open_seats is false"},
 		{o.NoAutoPlay && o.AutoPlayAfter != 0, "auto_play_after", "not allowed when auto_play is false"},
 		{untimed && o.TurnLimit != 0, "turn_limit", timedOnly},
 		{untimed && o.Reserve != nil, "reserve", timedOnly},
@@ -72,8 +79,8 @@ func (o Overrides) Check(untimed bool) *Problem {
 	if o.AutoPlayAfter < 0 || o.AutoPlayAfter > maxAutoAfter {
 		return &Problem{"auto_play_after", fmt.Sprintf("%d: want 1 to %d timeouts", o.AutoPlayAfter, maxAutoAfter), true}
 	}
-	settings := []string{"turn_limit", "reserve", "increment", "auto_play_delay"}
-	for i, d := range []*time.Duration{&o.TurnLimit, o.Reserve, o.Increment, o.AutoPlayDelay} {
+	settings := []string{"turn_limit", "reserve", "increment", "auto_play_delay", "close_after"}
+	for i, d := range []*time.Duration{&o.TurnLimit, o.Reserve, o.Increment, o.AutoPlayDelay, &o.CloseAfter} {
 		if p := CheckTime(settings[i], d, o.Correspondence); p != nil {
 			return p
 		}
@@ -115,6 +122,9 @@ func (o Overrides) Message(level uint32) *linkpb.Timers {
 	if !versions.Policies.At(level) {
 		o.NoTurnLimit, o.Increment, o.AutoPlay, o.Spectators = false, nil, false, nil
 	}
+	if !versions.OpenTables.At(level) {
+		o.OpenSeats, o.CloseAfter, o.Aborts = nil, 0, nil
+	}
 	if o == (Overrides{}) {
 		return nil
 	}
@@ -122,6 +132,7 @@ func (o Overrides) Message(level uint32) *linkpb.Timers {
 		TurnMs: ms(o.TurnLimit), NoTurnLimit: o.NoTurnLimit, ReserveMs: optionalMS(o.Reserve), IncrementMs: optionalMS(o.Increment),
 		Auto: o.AutoPlay, NoAuto: o.NoAutoPlay, AutoAfter: uint32(o.AutoPlayAfter), AutoMs: optionalMS(o.AutoPlayDelay),
 		Spectators: o.Spectators, Correspondence: o.Correspondence,
+		OpenSeats: o.OpenSeats, CloseAfterMs: ms(o.CloseAfter), Aborts: o.Aborts,
 	}
 }
 
