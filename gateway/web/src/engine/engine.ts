@@ -16,7 +16,7 @@ import { codeOf, Refused } from "./outcome";
 import { Queue } from "./queue";
 import { Request, type Asked } from "./request";
 import { Rooms } from "./room";
-import { SeatAt, type Moves } from "./seat";
+import { Left, SeatAt, type Moves } from "./seat";
 
 export interface Config {
   name?: string; // of a new guest; empty = made up by the cluster
@@ -76,6 +76,7 @@ export class Engine {
   open: Request[] = []; // without a final answer yet, oldest first
   seats = new Map<bigint, SeatAt>(); // in the order of their latest use
   moves = new Map<bigint, Moves>(); // by table, while a move is open
+  leaving = new Set<SeatAt>(); // whose table.leave is open
   out = nothing();
 
   private late = false; // the token has expired: it is good for a new login, not for a resume
@@ -208,7 +209,7 @@ export class Engine {
     const b = n.body;
     switch (b.case) {
       case "matched":
-        return this.queue.bound(b.value.table);
+        return this.queue.matched(b.value);
       case "progress":
         return this.queue.progressed(b.value);
       case "unqueued":
@@ -241,6 +242,10 @@ export class Engine {
       case "maintenance":
       case "watched":
       case "screen":
+      case "roundResult":
+      case "rematchOffered":
+      case "challengeChanged":
+      case "matchNews":
         this.out.notices.push(n);
         return;
       case "moving":
@@ -348,6 +353,17 @@ export class Engine {
 
   nextID(): bigint {
     return ++this.lastID;
+  }
+
+  /** Forgets an open table to which the player returns. Its calls that are in flight may still be answered, but none is sent again. */
+  endStay(table: bigint): void {
+    const seat = this.seats.get(table);
+    const leaving = [...this.leaving].filter(({ id }) => id === table).map(({ moves }) => moves);
+    const stays = [seat?.moves, this.moves.get(table), ...leaving].filter((moves) => moves?.open);
+    if (stays.length === 0) return;
+    for (const moves of stays) moves!.over = true;
+    this.moves.delete(table);
+    seat?.close(new Left("the player has returned to the table"));
   }
 
   unbind(table: bigint): void {

@@ -1,7 +1,7 @@
 import { clone, create, toBinary, type DescMessage, type MessageShape } from "@bufbuild/protobuf";
 import {
   CancelReplySchema, CancelRequestSchema, Code, JoinReplySchema, JoinRequestSchema,
-  type JoinReply, type JoinRequest, type LoginReply, type Progress, type Unqueued,
+  type JoinReply, type JoinRequest, type LoginReply, type Matched, type Progress, type Unqueued,
 } from "../proto/wire";
 import type { Engine } from "./engine";
 import { codeOf, inDoubt } from "./outcome";
@@ -15,6 +15,7 @@ export class Queue {
   table = 0n; // bound to, or 0
   private newest = 0n; // the last table
   ticket = 0n; // held, or 0
+  announced = 0n; // the ticket of the last Matched
   lost = false; // the ticket is gone, and no table came of it
   why = Code.OK; // it is lost: WAS_AWAY, QUEUE_CLOSED, or OK: its round is over
 
@@ -62,6 +63,13 @@ export class Queue {
     return this.ticket !== 0n && this.news?.ticket === this.ticket ? this.news : undefined;
   }
 
+  /** Binds the player to a table. At an open table that the client knows, a new ticket starts a new stay. */
+  matched({ ticket, table }: Matched): void {
+    if (ticket !== this.announced) this.e.endStay(table);
+    this.announced = ticket;
+    this.bound(table);
+  }
+
   /** The player sits at a table. */
   bound(table: bigint): void {
     this.table = this.newest = table;
@@ -82,9 +90,10 @@ export class Queue {
     return this.command("queue.join", build, JoinReplySchema, (doubt, err, reply) => {
       const code = codeOf(err);
       if (err === undefined || code === Code.ALREADY_QUEUED) {
-        // A queued player is bound to no table. A different table means that this ticket's match has been announced
-        // already; none at all, that a resume reported the previous one gone.
-        if (this.table === before || this.table === 0n) {
+        // A queued player is bound to no table, unless this ticket's has been announced already. That may be the open table
+        // that the player has just left.
+        const announced = this.table !== before || this.announced === reply?.ticket;
+        if (!announced || this.table === 0n) {
           this.table = 0n;
           this.ticket = reply?.ticket ?? 0n;
           this.lost = false;

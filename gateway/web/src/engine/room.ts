@@ -1,7 +1,7 @@
 import { create, toBinary, type MessageInitShape } from "@bufbuild/protobuf";
 import {
   Code, RoomChangeRequestSchema, RoomCreateRequestSchema, RoomEnterRequestSchema, RoomKickRequestSchema, RoomLeaveRequestSchema,
-  RoomReadyRequestSchema, RoomRematchRequestSchema, RoomReplySchema, RoomSeatRequestSchema, RoomStartRequestSchema, type Room,
+  RoomReadyRequestSchema, RoomRematchRequestSchema, RoomReplySchema, RoomSeatRequestSchema, RoomSitRequestSchema, RoomStartRequestSchema, type Room,
 } from "../proto/wire";
 import type { Engine } from "./engine";
 import { codeOf, Refused } from "./outcome";
@@ -18,6 +18,7 @@ const asks = {
   change: [RoomChangeRequestSchema, []],
   kick: [RoomKickRequestSchema, [Code.NOT_FOUND]],
   start: [RoomStartRequestSchema, [Code.ALREADY_QUEUED, Code.AT_TABLE]],
+  sit: [RoomSitRequestSchema, [Code.ALREADY_QUEUED, Code.AT_TABLE]],
 } as const;
 
 export type RoomAsk = keyof typeof asks;
@@ -60,7 +61,10 @@ export class Rooms {
       return toBinary(schema, request as never) as Uint8Array<ArrayBuffer>;
     };
     const dissolves = what === "start" && !!this.room?.play?.correspondence;
-    return this.e.queue.command(`room.${what}`, build, RoomReplySchema, (doubt, err, reply) => {
+    const { queue } = this.e;
+    const { announced } = queue;
+    return queue.command(`room.${what}`, build, RoomReplySchema, (doubt, err, reply) => {
+      if (what === "sit" && err === undefined && queue.announced === announced) queue.table = 0n; // that of the earlier stay; Matched follows
       if (reply?.room) this.take(reply.room);
       // It was done under an earlier login, and the answer was lost.
       const same = what !== "enter" || reply?.room?.code === request.code;

@@ -1,14 +1,15 @@
-import { clone, create, toBinary } from "@bufbuild/protobuf";
+import { clone, create, fromBinary, toBinary } from "@bufbuild/protobuf";
 import { MatchListReplySchema } from "../proto/matches";
 import {
   AttachReplySchema, AttachRequestSchema, Code, DetachReplySchema, LeaveReplySchema, LeaveRequestSchema, MatchChanged_Kind, MoveReplySchema,
-  MoveRequestSchema, NoticeSchema, Push_Kind, type AttachReply, type MatchChanged, type MoveRequest, type Push,
+  MoveRequestSchema, NoticeSchema, Push_Kind, TableEventSchema, TableViewSchema, type AttachReply, type MatchChanged, type MoveRequest, type Push,
+  type Seating,
 } from "../proto/wire";
 import type { Engine } from "./engine";
 import { again, codeOf, Refused, type Undecodable } from "./outcome";
 import { Request, type Lane } from "./request";
 
-/** Why a seat that was left tells nothing more. */
+/** Why a seat that was left tells nothing more. It also ends an open table to which the player has returned. */
 export class Left extends Error {}
 
 /** Why a seat that was detached tells nothing more, and why its unsent moves fail. */
@@ -22,6 +23,21 @@ export class Detached extends Refused {
 export interface Moves {
   lane: Lane;
   next: bigint; // number of the next move
+  open?: boolean; // the table is an open one
+  over?: boolean; // a later stay has begun there
+}
+
+const watching = -1; // the seat of a player without one
+
+/** The Seating in an event or a snapshot of an open table. The model reports a payload that cannot be decoded. */
+function seatingIn({ kind, payload }: Push): Seating | undefined {
+  try {
+    if (kind === Push_Kind.SNAPSHOT) return fromBinary(TableViewSchema, payload).seating;
+    const { body } = fromBinary(TableEventSchema, payload);
+    return body.case === "seating" ? body.value : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 const retryAttach = 100; // the pause before an attach that the gateway could not deliver is repeated
@@ -41,9 +57,10 @@ export class SeatAt {
   private pending = 0; // Engine.gen of the connection on which an attach is in flight
   private doubtful = false; // that attach does not tell the next move's number
   private faults = 0; // connections that undecodable messages have ended since the last event
-  private readonly moves: Moves;
+  private reseats = false; // the stream has had a Seating, and alone decides the seat
+  readonly moves: Moves;
   private err: unknown; // why the stream has ended
-  seat = 0;
+  seat = 0; // as of the newest event; -1 while the player watches an open table
   newest = 0n; // event of the stream when it was attached last: until then, what is received is the past
   waiting = false; // nobody runs the table, as the gateway has said
 
@@ -90,7 +107,7 @@ export class SeatAt {
     if (e.seats.get(this.id) !== this) return;
     if (err === undefined || codeOf(err) === Code.RESUME_INVALID) {
       // RESUME_INVALID attaches too; a snapshot will correct the last number.
-      this.seat = reply?.seat ?? 0;
+      if (!this.reseats) this.seat = reply?.watching ? watching : (reply?.seat ?? 0);
       this.match = reply?.match || this.match;
       this.newest = reply?.lastEvent ?? 0n;
       if (this.waiting) { // another gateway knows nothing of that
@@ -156,11 +173,19 @@ export class SeatAt {
       stats.overflows++;
       this.behind = true;
     } else {
-      this.events.push(p);
-      this.last = p.number;
-      this.faults = 0;
+      this.accept(p);
     }
     this.wake();
+  }
+
+  private accept(p: Push): void {
+    this.events.push(p);
+    this.last = p.number;
+    this.faults = 0;
+    const seating = seatingIn(p);
+    if (!seating) return;
+    this.seat = seating.seat ?? watching;
+    this.reseats = this.moves.open = true;
   }
 
   /** Removes the oldest event; undefined if there is none now. Throws why there will be no more. */
@@ -196,12 +221,15 @@ export class SeatAt {
     const q = clone(MoveRequestSchema, request);
     let payload: Uint8Array<ArrayBuffer> | undefined;
     const { e, moves } = this;
-    const doubt = (): void => e.seats.get(this.id)?.doubt(); // this seat, or its successor
+    const doubt = (): void => void (moves.over || e.seats.get(this.id)?.doubt()); // this seat, or its successor
     const ended = (): void => void (moves.lane.length === 0 && e.moves.get(this.id) === moves && e.moves.delete(this.id));
     if (!this.err) e.moves.set(this.id, moves);
     const r: Request = new Request(e, {
       method: "table.move", table: this.id, reply: MoveReplySchema, lane: moves.lane, ended,
-      ready: () => (r.sent && this.err instanceof Detached ? e.online : this.ready()), // a repetition needs no attach
+      ready: () => {
+        if (moves.over) throw new Detached();
+        return r.sent && this.err instanceof Detached ? e.online : this.ready(); // a repetition needs no attach
+      },
       payload: () => {
         if (!payload) {
           q.number = moves.next;
@@ -231,15 +259,20 @@ export class SeatAt {
     this.attach();
   }
 
-  /** Confirms to an ended table that nothing more is needed of it, and forgets it. */
+  /** Gives up a finished seat or an open table, or confirms to an ended table that nothing more is needed of it. It forgets the table. */
   leave(done: (err: unknown) => void): Request {
     const payload = toBinary(LeaveRequestSchema, create(LeaveRequestSchema));
+    this.e.leaving.add(this);
     return this.e.ask({
-      method: "table.leave", table: this.id, reply: LeaveReplySchema, payload: () => payload, ready: () => this.e.online,
+      method: "table.leave", table: this.id, reply: LeaveReplySchema, payload: () => payload, ended: () => this.e.leaving.delete(this),
+      ready: () => {
+        if (this.moves.over) throw new Detached(); // the call would end the next stay
+        return this.e.online;
+      },
       done: (err) => {
         this.end(new Left("the table was left"));
         // One that is already forgotten is as was asked.
-        this.e.later(() => done(codeOf(err) === Code.TABLE_GONE ? undefined : err));
+        this.e.later(() => done(this.moves.over || codeOf(err) === Code.TABLE_GONE ? undefined : err));
       },
     });
   }
@@ -259,9 +292,9 @@ export class SeatAt {
     });
   }
 
-  /** Closes the stream and forgets the table and the binding to it. */
+  /** Closes the stream and forgets the table and the binding to it, unless that is a later stay's. */
   end(err: unknown): void {
-    this.e.unbind(this.id);
+    if (!this.moves.over) this.e.unbind(this.id);
     this.close(err);
   }
 

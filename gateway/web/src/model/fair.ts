@@ -18,7 +18,7 @@ export interface Verdict {
   wrong?: "commitment" | "nonce" | "tiles" | "direction" | "draws" | "hands"; // what contradicts the table: it has cheated, or is broken
 }
 
-type Told = Pick<TableState, "id" | "match" | "seat" | "game" | "rules">;
+type Told = Pick<TableState, "id" | "match" | "seat" | "game" | "rules" | "chairs">;
 
 /** Checks the revealed deals of a round against what this seat was told. */
 export function verify(t: Told & Pick<TableState, "deals" | "revealed">): Promise<Verdict[]> {
@@ -31,16 +31,20 @@ async function judge(t: Told, r: Revealed, told: DealRecord | undefined): Promis
     if (!same(await commitment(r.seed, t.match ?? t.id, r.hand), told.commitment)) return { ...v, wrong: "commitment" };
     v.committed = true;
   }
+  const seat = t.chairs ? (told?.seat ?? -1) : t.seat;
+  if (seat < 0) { // the player watched this hand of an open table, or this client does not know
+    return { ...v, mixed: r.nonces.some((nonce) => !!told?.nonce && same(nonce, told.nonce)) };
+  }
   if (told?.nonce) {
-    if (!same(r.nonces[t.seat] ?? new Uint8Array(), told.nonce)) return { ...v, wrong: "nonce" };
+    if (!same(r.nonces[seat] ?? new Uint8Array(), told.nonce)) return { ...v, wrong: "nonce" };
     v.mixed = true;
   }
   if (told?.tiles && t.game === "mahjong") {
     const { wall, direction } = shuffled(await mix(r.seed, r.nonces));
-    if (dealt(wall, r.dealer, t.seat).join() !== told.tiles.join()) return { ...v, wrong: "tiles" };
+    if (dealt(wall, r.dealer, seat).join() !== told.tiles.join()) return { ...v, wrong: "tiles" };
     const drawn = !t.rules["swap_dir"]; // else the rules say it
     if (drawn && told.direction !== 0 && told.direction !== direction) return { ...v, wrong: "direction" };
-    return { ...v, tiles: true, ...follows(wall, r.dealer, t.seat, t.rules["mode"] === "xueliu", told.events ?? []) };
+    return { ...v, tiles: true, ...follows(wall, r.dealer, seat, t.rules["mode"] === "xueliu", told.events ?? []) };
   }
   return v;
 }

@@ -5,6 +5,7 @@ import { MoveSchema } from "../proto/mahjong";
 import type { Answer } from "./state";
 
 export { verify } from "./fair";
+export { mayLeave } from "./offers";
 export { dealt, paused, shown, sitDown, take } from "./table";
 
 export const answered = (answer: Answer) => toBinary(MoveSchema, create(MoveSchema, { answer }));

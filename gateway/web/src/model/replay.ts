@@ -18,11 +18,13 @@ export interface Moment {
 /** Calls are what interrupts the round of draws and discards. */
 export type Call = "peng" | "gang" | "won";
 
+/** A partial hand has only the caller's events, so every seat of a moment then has the caller's state. */
 export function moments(hand: HandInfo, events: readonly HandEvent[]): Moment[] {
   const opened = hand.opened!;
+  const viewers = opened.seats.map((_, seat) => (hand.partial ? hand.seat - 1 : seat));
   const tell = (t: TableState, body: MessageInitShape<typeof TableEventSchema>["body"], at: number) =>
     happened(t, create(TableEventSchema, { body }), 0n, { at, late: false });
-  let seats = opened.seats.map((_, own) => {
+  let seats = viewers.map((own) => {
     let t = tell(sitDown(hand.table, own), { case: "opened", value: opened }, 0);
     t = tell(t, { case: "handStarted", value: { hand: hand.hand, dealer: hand.dealer } }, 0);
     return { ...t, seats: t.seats.map((s) => ({ ...s, here: true })) };
@@ -37,7 +39,7 @@ export function moments(hand: HandInfo, events: readonly HandEvent[]): Moment[] 
     }
     // Who alone is told something knows most of it.
     const knows = e.told.toSorted((a, b) => (a.seats.length || 99) - (b.seats.length || 99))[0]?.seats[0] ?? 0;
-    const versions = seats.map((_, i) => e.told.find((told) => told.seats.length === 0 || told.seats.includes(i)));
+    const versions = viewers.map((seat) => e.told.find((told) => told.seats.length === 0 || told.seats.includes(seat)));
     seats = seats.map((t, i) => {
       const told = versions[i];
       return told ? tell(t, { case: "game", value: opened.json ? emptyView : told.game }, e.atMs) : t;

@@ -13,7 +13,7 @@ import type { Event as GomokuEvent, View as GomokuView } from "../proto/gomoku";
 export interface TableState {
   id: bigint;
   match?: bigint; // id of the correspondence match, which also names its hands; absent = a live table
-  seat: number; // own, from 0; nowhere = who sees this only watches
+  seat: number; // own, from 0; nowhere = a spectator, or a player at an open table who is not in this hand
   game: string; // "mahjong", "gomoku"
   title?: string; // the game's name for players, as plain text
   rules: Record<string, unknown>; // whole, as options.json of the game describes them
@@ -23,7 +23,15 @@ export interface TableState {
   incrementMs?: number; // added to a seat's reserve after each of its moves
   untimed?: boolean; // no prompt has a time limit
   waits?: boolean; // auto-play does not take over an absent seat; its clock keeps running
-  seats: Seat[];
+  seats: Seat[]; // at an open table: of the current or last hand, so none before the first
+  drawOffers?: boolean; // the players can agree to a draw; see offers.ts
+  aborts?: boolean; // a player can abort the round before moving
+  openEnded?: boolean; // the rules or the players end the round, and hands is only its limit
+
+  chairs?: number; // the most players that an open table holds; absent = the seats never change
+  minSeats?: number; // the players with which an open table deals
+  bystanders?: Bystander[]; // at an open table: the players without a seat in this hand
+  tooFew?: boolean; // the next hand waits for more players
 
   hand: number; // that is played, or was played last; 0 = none yet
   dealer: number;
@@ -39,11 +47,13 @@ export interface TableState {
 
   question?: Question; // open to this seat
   turn?: Turn; // whom the table openly waits for; it may be this seat
-  results: HandResult[]; // of the round's hands, as far as this client was there; the last one is the newest
+  drawOffer?: number[]; // the seats that have agreed to the open offer, starting with the one that has made it
+  results: HandResult[]; // of the last 16 hands, as far as this client was there; the last one is the newest
+  previous?: PreviousHand; // in a correspondence match: how the last hand ended, until the seat has moved in this one
 
   committed?: Committed; // to the next hand, or the one that is being played
-  deals: DealRecord[]; // what this seat was told of each deal, to be checked against revealed
-  revealed: Revealed[]; // once the round is over
+  deals: DealRecord[]; // what this seat was told of the latest deals, to be checked against revealed
+  revealed: Revealed[]; // of the last 16 hands, once the round is over
 
   delayed?: Code; // the next hand is due and not dealt: SETTLEMENT_DELAYED
   waiting: boolean; // nobody runs the table at the moment; what was sent is answered later
@@ -52,6 +62,8 @@ export interface TableState {
   restoredAt?: number; // Unix ms of the position to which the match was restored; later moves are lost. Absent once the seat has moved
   ended: boolean; // the round is over
   voided: boolean; // it was broken off: the unfinished hand does not count
+  aborted?: boolean; // with voided: a player has aborted it, or has never moved
+  drawn?: boolean; // the hand that has just ended, or the last of the round, was drawn by agreement
   reason?: string; // why it was voided, if the server says
   ending?: Ending; // why the round ended, if the server says
   unrated?: boolean; // the game has declared that this round changes no rating
@@ -71,10 +83,24 @@ export interface Seat {
   here: boolean; // a bot always is
   ready: boolean; // for the next hand
   resigned?: boolean;
+  finished?: boolean; // the rules need the seat no longer; its player can leave and keeps the place
+  left?: boolean; // the player has left a finished seat or an open table
+  moved?: boolean; // with TableState.aborts: the seat can no longer abort
+  chair?: number; // at an open table: a position from 1, which the player keeps while the seats are renumbered
+  sitsOut?: boolean; // the player is not dealt into the next hand
   autoPlay: boolean;
   autoPlayWhy: AutoPlayChanged_Reason; // as far as others may know it
   total: number; // points of the round, by the hands that are over
   score: number; // of the hand that is being played, so far; 0 between hands
+}
+
+/** A player at an open table who watches the current hand. */
+export interface Bystander {
+  player: bigint;
+  name: string;
+  chair: number;
+  total: number;
+  sitsOut: boolean; // false = the player is dealt into the next hand
 }
 
 /** A question to this seat with all legal answers. */
@@ -121,6 +147,14 @@ export interface HandResult {
   totals: number[]; // of the round, with it
   mahjong?: Summary;
   settled: boolean; // it is in the database for good
+  drawn?: boolean; // by agreement
+  seats?: Seat[]; // at an open table: the players of this hand, to whom scores and totals refer
+}
+
+/** The end of the hand before the current one. A view is absent if it was too large. */
+export interface PreviousHand extends HandResult {
+  view?: unknown; // the last view of a JSON game
+  gomoku?: GomokuView;
 }
 
 export interface Committed {
@@ -134,6 +168,7 @@ export interface DealRecord {
   hand: number;
   commitment?: Uint8Array; // the first one that was told; absent if this client came later
   nonce?: Uint8Array; // own, if the table took it
+  seat?: number; // at an open table: the own one in that hand; absent if this client came after the deal
   dealer: number;
   tiles?: number[]; // own tiles as dealt, kinds in ascending order
   direction: number; // of the swap; 0 = none, or not told
@@ -171,6 +206,11 @@ export type Happening =
   | { kind: "gomoku"; event: GomokuEvent }
   | { kind: "view" } // of a JSON game has changed
   | { kind: "resigned"; seat: number }
+  | { kind: "finished"; seat: number }
+  | { kind: "draw-offered"; seat: number }
+  | { kind: "draw-declined"; seat: number } // or withdrawn, by a seat that had agreed
+  | { kind: "reseated" } // an open table has renumbered its seats, and the log starts again
+  | { kind: "arrived" | "departed"; player: bigint; name: string } // at an open table
   | { kind: "auto-play"; seat: number; on: boolean; why: AutoPlayChanged_Reason }
   | { kind: "here"; seat: number; here: boolean }
   | { kind: "ready"; seat: number; hand: number }

@@ -11,12 +11,13 @@ import * as five from "../proto/gomoku";
 import * as mj from "../proto/mahjong";
 import {
   AutoPlayChanged_Reason, Push_Kind, TableEventSchema, TableViewSchema,
-  type Opened, type Prompt, type Push, type RoundEnded, type TableEvent, type TableView, type Turn as TurnMessage,
+  type DrawOffer, type HandEnded, type Opened, type PreviousHand as PreviousMessage, type Prompt, type Push, type RoundEnded, type SeatInfo,
+  type Seating, type SeatStatus, type TableEvent, type TableView, type Turn as TurnMessage,
 } from "../proto/wire";
 import * as gomoku from "./gomoku";
 import * as mahjong from "./mahjong";
 import { endings } from "./standings";
-import type { DealRecord, Discarded, Happening, HandResult, LogLine, Question, Seat, TableState, Turn } from "./state";
+import type { DealRecord, Discarded, Happening, HandResult, LogLine, PreviousHand, Question, Seat, TableState, Turn } from "./state";
 
 /** When a push happened. */
 export interface When {
@@ -25,6 +26,7 @@ export interface When {
 }
 
 const logLines = 400;
+const keptHands = 16; // a table reveals no more seeds than that
 
 /** The seat of who only watches. */
 export const nowhere = -1;
@@ -57,12 +59,104 @@ function opened(t: TableState, o: Opened): TableState {
     untimed: o.reserveMs === 0 && o.limits.length > 0 && o.limits.every((l) => l.limitMs === 0),
     ...(o.match !== 0n && { match: o.match }), ...(o.json && { json: true }), ...(o.scoring && { scoring: o.scoring }),
     ...(o.title && { title: o.title }), ...(o.incrementMs > 0 && { incrementMs: o.incrementMs }), ...(o.waits && { waits: true }),
-    seats: o.seats.map((s, seat) => ({
-      seat, player: s.player, name: s.name, strength: s.strength, rating: Number(s.rating), here: s.player === 0n, ready: false, autoPlay: false,
-      autoPlayWhy: AutoPlayChanged_Reason.REASON_UNSPECIFIED, total: 0, score: 0, ...(s.team > 0 && { team: s.team }),
-    })),
+    ...(o.drawOffers && { drawOffers: true }), ...(o.aborts && { aborts: true }), ...(o.openEnded && { openEnded: true }),
+    ...(o.chairs > 0 && { chairs: o.chairs, minSeats: o.minSeats }),
+    seats: o.seats.map(newSeat),
   };
 }
+
+function newSeat(s: SeatInfo, seat: number): Seat {
+  return {
+    seat, player: s.player, name: s.name, strength: s.strength, rating: Number(s.rating), here: s.player === 0n, ready: false, autoPlay: false,
+    autoPlayWhy: AutoPlayChanged_Reason.REASON_UNSPECIFIED, total: 0, score: 0, ...(s.team > 0 && { team: s.team }), ...(s.chair > 0 && { chair: s.chair }),
+  };
+}
+
+/** Takes the players of an open table. */
+function withSeating(t: TableState, s: Seating): TableState {
+  const seat = (info: SeatInfo, i: number): Seat => {
+    const known = t.seats[i];
+    const stays = !s.reseated && known?.player === info.player;
+    return { ...(stays ? known : newSeat(info, i)), total: Number(s.totals[i] ?? 0n) };
+  };
+  return {
+    ...t, seat: s.seat ?? nowhere, seats: s.seats.map(seat), tooFew: s.tooFew || undefined,
+    bystanders: s.bystanders.flatMap(({ info, total, sitsOut }) =>
+      (info ? [{ player: info.player, name: info.name, chair: info.chair, total: Number(total), sitsOut }] : [])),
+  };
+}
+
+function seatingChanged(t: TableState, s: Seating, when: When): TableState {
+  const before = t;
+  t = withSeating(t, s);
+  if (s.reseated) {
+    t = logged(t, when, { kind: "reseated" });
+    t = {
+      ...t, log: t.log.slice(-1), view: undefined, mahjong: undefined, gomoku: undefined, lastDiscard: undefined, question: undefined, turn: undefined,
+      drawOffer: undefined,
+    };
+  }
+  return before.bystanders ? cameAndWent(before, t, when) : t; // the first Seating reports no arrivals
+}
+
+/** Logs the players who have come to an open table, or have left it, between two states. */
+function cameAndWent(before: TableState, t: TableState, when: When): TableState {
+  const present = ({ seats, bystanders = [] }: TableState) => [...seats.filter((s) => s.player !== 0n && !s.left), ...bystanders];
+  const [old, now] = [present(before), present(t)];
+  for (const [kind, these, others] of [["departed", old, now], ["arrived", now, old]] as const) {
+    for (const { player, name } of these) if (!others.some((other) => other.player === player)) t = logged(t, when, { kind, player, name });
+  }
+  return t;
+}
+
+function withStatus(t: TableState, { seat, finished, left, sitsOut, moved }: SeatStatus): TableState {
+  return seated(t, seat, { finished: finished || undefined, left: left || undefined, sitsOut: sitsOut || undefined, moved: moved || undefined });
+}
+
+function statusChanged(t: TableState, status: SeatStatus, when: When): TableState {
+  const before = t;
+  t = withStatus(t, status);
+  if (status.left && status.seat === t.seat) t = { ...t, question: undefined };
+  if (status.finished && !before.seats[status.seat]!.finished) t = logged(t, when, { kind: "finished", seat: status.seat });
+  return t.chairs ? cameAndWent(before, t, when) : t;
+}
+
+const agreed = (offer?: DrawOffer): number[] | undefined => (offer?.seats.length ? offer.seats : undefined);
+
+function offerChanged(t: TableState, offer: DrawOffer, when: When): TableState {
+  const offered = t.drawOffer ? undefined : offer.seats[0];
+  t = { ...t, drawOffer: agreed(offer) };
+  if (offer.declinedBy !== undefined) return logged(t, when, { kind: "draw-declined", seat: offer.declinedBy });
+  return offered === undefined ? t : logged(t, when, { kind: "draw-offered", seat: offered });
+}
+
+function resultOf(t: TableState, { hand, scores, totals, game, drawn }: HandEnded): HandResult {
+  return {
+    hand, scores: scores.map(Number), totals: totals.map(Number), settled: false,
+    mahjong: t.game === "mahjong" ? fromBinary(mj.SummarySchema, game) : undefined, ...(drawn && { drawn }), ...(t.chairs && { seats: t.seats }),
+  };
+}
+
+function previousOf(t: TableState, { ended, view }: PreviousMessage): PreviousHand | undefined {
+  if (!ended) return undefined;
+  const previous: PreviousHand = resultOf(t, ended);
+  if (view.length > 0 && t.json) previous.view = parse(view);
+  if (view.length > 0 && t.game === "gomoku") previous.gomoku = fromBinary(five.ViewSchema, view);
+  return previous;
+}
+
+function handStarted(t: TableState, hand: number, dealer: number): TableState {
+  const last = t.results.at(-1);
+  const previous = t.match && last?.hand === hand - 1 ? { ...last, view: t.view, gomoku: t.gomoku } : undefined;
+  if (t.chairs) t = dealt(t, hand, () => ({ seat: t.seat }));
+  return {
+    ...t, hand, dealer, between: false, delayed: undefined, question: undefined, lastDiscard: undefined, drawn: undefined, previous,
+    mahjong: undefined, gomoku: undefined, seats: t.seats.map((s) => ({ ...s, ready: false, score: 0 })), log: t.log.filter((l) => l.hand >= hand - 1),
+  };
+}
+
+/** Closes the own prompt. In a match that means that the seat has moved, so the previous hand is no news any more. */
+const unasked = (t: TableState): TableState => (t.question ? { ...t, question: undefined, previous: undefined } : t);
 
 /** What an event of a table changes but for its turn. */
 export function happened(t: TableState, e: TableEvent, number: bigint, when: When): TableState {
@@ -71,17 +165,19 @@ export function happened(t: TableState, e: TableEvent, number: bigint, when: Whe
     case "opened":
       return opened(t, b.value);
     case "handStarted":
-      return {
-        ...t, hand: b.value.hand, dealer: b.value.dealer, between: false, delayed: undefined, question: undefined, lastDiscard: undefined,
-        mahjong: undefined, gomoku: undefined, seats: t.seats.map((s) => ({ ...s, ready: false, score: 0 })),
-        log: t.log.filter((l) => l.hand >= b.value.hand - 1),
-      };
+      return handStarted(t, b.value.hand, b.value.dealer);
+    case "seating":
+      return seatingChanged(t, b.value, when);
+    case "seatStatus":
+      return statusChanged(t, b.value, when);
+    case "drawOffer":
+      return offerChanged(t, b.value, when);
     case "game":
       return played(t, b.value, when);
     case "prompt":
       return { ...t, question: asked(t, number, b.value, when.at) };
     case "closed":
-      return t.question?.number === b.value.prompt ? { ...t, question: undefined } : t;
+      return t.question?.number === b.value.prompt ? unasked(t) : t;
     case "resigned": {
       const { seat } = b.value;
       t = seated(seat === t.seat ? { ...t, question: undefined } : t, seat, { resigned: true });
@@ -93,12 +189,10 @@ export function happened(t: TableState, e: TableEvent, number: bigint, when: Whe
       return logged(t, when, { kind: "auto-play", seat, on, why: reason });
     }
     case "handEnded": {
-      const result: HandResult = {
-        hand: b.value.hand, scores: b.value.scores.map(Number), totals: b.value.totals.map(Number), settled: false,
-        mahjong: t.game === "mahjong" ? fromBinary(mj.SummarySchema, b.value.game) : undefined,
-      };
+      const result = resultOf(t, b.value);
       return {
-        ...t, between: true, question: undefined, turn: undefined, results: [...t.results, result],
+        ...t, between: true, question: undefined, turn: undefined, results: [...t.results, result].slice(-keptHands),
+        drawOffer: undefined, drawn: result.drawn, previous: undefined,
         seats: t.seats.map((s, i) => ({ ...s, total: result.totals[i] ?? s.total, score: 0 })),
       };
     }
@@ -146,7 +240,7 @@ export function dealt(t: TableState, hand: number, how: (d: DealRecord) => Parti
   const known = t.deals.find((d) => d.hand === hand);
   if (known) return { ...t, deals: t.deals.map((d) => (d === known ? { ...d, ...how(d) } : d)) };
   const d = { hand, dealer: 0, direction: 0 };
-  return { ...t, deals: [...t.deals, { ...d, ...how(d) }] };
+  return { ...t, deals: [...t.deals.slice(-keptHands), { ...d, ...how(d) }] }; // and the next one, which may never be dealt
 }
 
 function logged(t: TableState, when: When, what: Happening, items: mj.Item[] = []): TableState {
@@ -177,10 +271,10 @@ function asked({ game, json }: TableState, number: bigint, p: Prompt, at: number
 }
 
 /** What both the last event and a snapshot say about the end of a round. */
-function outcome(t: TableState, { ending, places, unrated }: RoundEnded | TableView, view: Uint8Array): Partial<TableState> {
+function outcome(t: TableState, { ending, places, unrated, drawn, aborted }: RoundEnded | TableView, view: Uint8Array): Partial<TableState> {
   return {
     ...(endings[ending] && { ending: endings[ending] }), ...(places.length > 0 && { places }), ...(unrated && { unrated }),
-    ...(t.json && view.length > 0 && { finalView: parse(view) }),
+    ...(drawn && { drawn }), ...(aborted && { aborted }), ...(t.json && view.length > 0 && { finalView: parse(view) }),
   };
 }
 
@@ -188,7 +282,7 @@ function roundEnded(t: TableState, r: RoundEnded, when: When): TableState {
   const totals = r.totals.map(Number);
   t = {
     ...t, ended: true, voided: r.voided, ...(r.reason && { reason: r.reason }), between: true, revealed: r.revealed, question: undefined, turn: undefined, delayed: undefined,
-    ...outcome(t, r, r.view),
+    drawOffer: undefined, drawn: undefined, previous: undefined, ...outcome(t, r, r.view),
     seats: t.seats.map((s, i) => ({ ...s, total: totals[i] ?? s.total, score: 0 })),
   };
   return logged(t, when, { kind: "ended", totals, voided: r.voided });
@@ -200,12 +294,12 @@ function played(t: TableState, payload: Uint8Array, when: When): TableState {
   if (t.game === "gomoku") {
     const event = fromBinary(five.EventSchema, payload);
     const view = gomoku.told(t.gomoku, event, t.rules["exact"] === true);
-    return logged({ ...t, gomoku: view, question: undefined, turn: undefined }, when, { kind: "gomoku", event });
+    return logged({ ...unasked(t), gomoku: view, turn: undefined }, when, { kind: "gomoku", event });
   }
   if (t.game !== "mahjong") return logged({ ...t, question: undefined, turn: undefined }, when, { kind: "unknown" });
   const event = fromBinary(mj.EventSchema, payload);
   const view = mahjong.told(t.mahjong, event, t.seat, t.rules);
-  t = { ...scored({ ...t, mahjong: view }), question: undefined };
+  t = scored({ ...unasked(t), mahjong: view });
   if (event.body.case !== "answered") t.turn = undefined;
   t.lastDiscard = discard(t.lastDiscard, view, event);
   if (event.body.case === "deal") {
@@ -278,14 +372,16 @@ export function shown(t: TableState, v: TableView, when: When): TableState {
   if (!v.opened) throw new mahjong.Nonsense("a view of no table");
   const old = t;
   t = opened(sitDown(t.id, t.seat === nowhere ? nowhere : v.seat), v.opened);
+  if (v.seating) t = withSeating(t, v.seating);
+  t = v.statuses.reduce(withStatus, t);
   t = {
     ...t, hand: v.hand, dealer: v.dealer, log: old.log, results: old.results, waiting: old.waiting, moving: old.moving,
     ...(v.paused && { paused: true }), ...(v.restoredUnixMs > 0n && { restoredAt: Number(v.restoredUnixMs) }),
-    ...(old.places && { places: old.places }), ...outcome(t, v, v.finalView),
+    drawOffer: agreed(v.drawOffer), previous: v.previous && previousOf(t, v.previous), ...(old.places && { places: old.places }), ...outcome(t, v, v.finalView),
     deals: old.deals.map((d) => (d.events ? { ...d, gap: true } : d)),
     ended: v.roundEnded, voided: v.voided, ...(v.reason && { reason: v.reason }), released: v.released, revealed: v.revealed, delayed: v.delayed?.code,
     seats: t.seats.map((s, i) => ({
-      ...s, total: Number(v.totals[i] ?? 0n), autoPlay: v.autoPlay[i] ?? false, here: v.here[i] ?? true, ready: v.ready[i] ?? false,
+      ...s, total: Number(v.totals[i] ?? s.total), autoPlay: v.autoPlay[i] ?? false, here: v.here[i] ?? true, ready: v.ready[i] ?? false,
       ...(v.resigned[i] && { resigned: true }),
       autoPlayWhy: v.autoPlay[i] && old.seats[i]?.autoPlay ? old.seats[i].autoPlayWhy : AutoPlayChanged_Reason.REASON_UNSPECIFIED,
     })),

@@ -3,14 +3,19 @@
 import type { DescMessage, MessageInitShape, MessageShape } from "@bufbuild/protobuf";
 import { Refused } from "../engine/outcome";
 import {
-  Match_State, MatchCancelReplySchema, MatchCancelRequestSchema, MatchJoinReplySchema, MatchJoinRequestSchema, MatchListReplySchema, MatchListRequestSchema,
-  MatchResultReplySchema, MatchResultRequestSchema, MatchSeenReplySchema, MatchSeenRequestSchema, type MatchListReply,
+  ChallengeReplySchema, ChallengeRequestSchema, ChallengeSendRequestSchema, Match_State, MatchRematchRequestSchema, MatchTalkRequestSchema,
+  MatchCancelReplySchema, MatchCancelRequestSchema, MatchJoinReplySchema, MatchJoinRequestSchema, MatchListReplySchema, MatchListRequestSchema,
+  MatchResultReplySchema, MatchResultRequestSchema, MatchSeenReplySchema, MatchSeenRequestSchema, type Challenge, type MatchListReply,
 } from "../proto/matches";
+import { TalkReplySchema, type TalkReply } from "../proto/pkg/wire/wirepb/chat_pb";
 import { Code, type TableView } from "../proto/wire";
-import type { MatchWish } from "./client";
+import type { ChallengeAsk, ChallengeRef, ChallengeWish, MatchTalk, MatchWish } from "./client";
 
 /** Sends an idempotent call until its answer is definite, and throws a rejection. */
 type Repeat = <Q extends DescMessage, R extends DescMessage>(method: string, request: Q, about: MessageInitShape<Q>, reply: R) => Promise<MessageShape<R>>;
+
+/** An idempotency key, which is never 0. */
+const newKey = (): bigint => crypto.getRandomValues(new BigUint64Array(1))[0]! | 1n;
 
 export class Matches {
   private readonly dismissed = new Set<bigint>(); // matches that the player has left, and for which match.seen has not returned yet
@@ -25,12 +30,34 @@ export class Matches {
 
   /** Every retry has the same key, so a lost reply cannot lead to a second ticket. */
   async join({ queue, mode, hands }: MatchWish): Promise<bigint> {
-    const key = crypto.getRandomValues(new BigUint64Array(1))[0]! | 1n;
-    return (await this.repeat("match.join", MatchJoinRequestSchema, { key, queue, mode, hands }, MatchJoinReplySchema)).ticket;
+    return (await this.repeat("match.join", MatchJoinRequestSchema, { key: newKey(), queue, mode, hands }, MatchJoinReplySchema)).ticket;
   }
 
   async cancel(ticket: bigint): Promise<void> {
     await this.repeat("match.cancel", MatchCancelRequestSchema, { ticket }, MatchCancelReplySchema);
+  }
+
+  sendChallenge(wish: ChallengeWish): Promise<Challenge> {
+    return this.challengeCall("challenge.send", ChallengeSendRequestSchema, { ...wish, key: newKey() });
+  }
+
+  challengeRematch(id: bigint): Promise<Challenge> {
+    return this.challengeCall("match.rematch", MatchRematchRequestSchema, { id, key: newKey() });
+  }
+
+  challenge(what: ChallengeAsk, which: ChallengeRef): Promise<Challenge> {
+    return this.challengeCall(`challenge.${what}`, ChallengeRequestSchema, which);
+  }
+
+  private async challengeCall<Q extends DescMessage>(method: string, request: Q, about: MessageInitShape<Q>): Promise<Challenge> {
+    const { challenge } = await this.repeat(method, request, about, ChallengeReplySchema);
+    if (!challenge) throw new Refused(Code.BAD_FRAME, "the reply has no challenge");
+    return challenge;
+  }
+
+  talk(id: bigint, talk: MatchTalk): Promise<TalkReply> {
+    const posts = !!(talk.text || talk.emote);
+    return this.repeat("match.talk", MatchTalkRequestSchema, { id, talk: { ...talk, key: talk.key || (posts ? newKey() : 0n) } }, TalkReplySchema);
   }
 
   /** Hides a result at once, and marks it as seen when `left` resolves to OK. */

@@ -9,13 +9,14 @@ import { Detached, Left, type SeatAt } from "../engine/seat";
 import type { Verdict } from "../model/fair";
 import type { Hint } from "../model/hint";
 import type { Answer, TableState } from "../model/state";
-import type { MatchListReply } from "../proto/matches";
+import type { Challenge, MatchListReply } from "../proto/matches";
+import type { TalkReply } from "../proto/people";
 import {
   AppReplySchema, AppRequestSchema, AutoPlay, BoardReplySchema, BoardRequestSchema, Code, HandsReplySchema, HandsRequestSchema, JoinRequestSchema, ListReplySchema, ListRequestSchema, LogoutReplySchema, LogoutRequestSchema, MoveRequestSchema,
-  ProfileReplySchema, ProfileRequestSchema, ReportReplySchema, ReportRequestSchema, type BoardReply, type HandLine, type Notice as Told, type ProfileReply, type TableView,
+  ProfileReplySchema, ProfileRequestSchema, ReportReplySchema, ReportRequestSchema, TableAction, type BoardReply, type HandLine, type Notice as Told, type ProfileReply, type TableView,
 } from "../proto/wire";
 import { Api, type Known, type Mine } from "./api";
-import type { Client, ClientState, Explain, MatchWish, Notice, Wish } from "./client";
+import type { ChallengeAsk, ChallengeRef, ChallengeWish, Client, ClientState, Explain, MatchTalk, MatchWish, Notice, TableAct, Wish } from "./client";
 import { starting } from "./late";
 import type { Ears, Socket } from "./line";
 import { Matches, OpenMatch } from "./matches";
@@ -51,6 +52,11 @@ const mostNonsense = 3; // views of a table in a row that cannot be understood, 
 
 /** Refusals that are nobody's fault, or that the screen shows in another way. */
 const silent = new Set([Code.OK, Code.PROMPT_GONE, Code.SUPERSEDED, Code.LOGGED_OUT]);
+
+const actions: Record<TableAct, TableAction> = {
+  offerDraw: TableAction.OFFER_DRAW, acceptDraw: TableAction.ACCEPT_DRAW, declineDraw: TableAction.DECLINE_DRAW, abort: TableAction.ABORT,
+  sitOut: TableAction.SIT_OUT, sitIn: TableAction.SIT_IN,
+};
 
 interface Credentials {
   name?: string;
@@ -121,6 +127,10 @@ class Playing implements Client {
 
   dismiss(id: number): void {
     this.show({ notices: this.state.notices.filter((n) => n.id !== id) });
+  }
+
+  dismissRoundResult(): void {
+    this.show({ roundResult: undefined });
   }
 
   // Who plays.
@@ -207,6 +217,7 @@ class Playing implements Client {
     this.show({
       connection: { stage: "out", since: Date.now(), tries: 0, nextTry: 0, code, detail, ping: 0 },
       player: undefined, table: undefined, ticket: undefined, unqueued: undefined, sending: undefined, bound: 0n, room: undefined,
+      roundResult: undefined, rematchOffer: undefined,
     });
     return code === Code.OK ? Code.TOKEN_INVALID : code;
   }
@@ -312,6 +323,7 @@ class Playing implements Client {
       unqueued: queue.lost ? { code: queue.why } : undefined,
       bound: live === this.leaving?.id ? 0n : live, sending: sent?.about, room: engine.rooms.room,
     });
+    if (engine.rooms.room && this.state.rematchOffer && !before) this.show({ rematchOffer: undefined });
     if (before && !engine.rooms.room) this.notice(engine.rooms.left, "room");
     if (engine.online) void this.load();
     const wanted = this.match?.table ?? live;
@@ -323,6 +335,8 @@ class Playing implements Client {
     if (body.case === "renewed") this.api.resume().catch(() => undefined); // later is early enough, and a lost login shows itself
     if (body.case === "moderated" && body.value.action.case === "renamed") this.renamed(body.value.action.value);
     if (body.case === "maintenance") this.show({ maintenance: body.value.over ? undefined : Date.now() + body.value.inMs });
+    if (body.case === "roundResult") this.show({ roundResult: body.value });
+    if (body.case === "rematchOffered") this.show({ rematchOffer: body.value });
     if (!this.table) return;
     if (body.case === "waiting" && body.value.table === this.table.id) {
       this.update(this.games!.paused(this.table, { waiting: !body.value.over, moving: false }));
@@ -359,6 +373,22 @@ class Playing implements Client {
 
   cancelMatch(ticket: bigint): Promise<void> {
     return this.correspondence.cancel(ticket);
+  }
+
+  sendChallenge(wish: ChallengeWish): Promise<Challenge> {
+    return this.correspondence.sendChallenge(wish);
+  }
+
+  challengeRematch(match: bigint): Promise<Challenge> {
+    return this.correspondence.challengeRematch(match);
+  }
+
+  challenge(what: ChallengeAsk, which: ChallengeRef): Promise<Challenge> {
+    return this.correspondence.challenge(what, which);
+  }
+
+  talkInMatch(match: bigint, talk: MatchTalk): Promise<TalkReply> {
+    return this.correspondence.talk(match, talk);
   }
 
   dismissMatch(id: bigint): Promise<void> {
@@ -457,6 +487,7 @@ class Playing implements Client {
     this.table = undefined; // the screen keeps what it shows until the table has told how things stand
     this.nonces = 0;
     if (!this.match) this.wish = undefined;
+    if (!this.match && this.state.rematchOffer?.table !== id) this.show({ rematchOffer: undefined });
     this.session!.do((e) => {
       this.stopLeaving();
       this.seat?.close(new Detached()); // the screen never returns to it, even if the new table refuses
@@ -466,7 +497,8 @@ class Playing implements Client {
 
   private update(t: TableState): void {
     this.table = t;
-    this.show({ table: this.leaving?.id === t.id || t.seats.length === 0 ? undefined : t });
+    const known = t.seats.length > 0 || !!t.bystanders; // an open table has no seats before its first hand
+    this.show({ table: known && this.leaving?.id !== t.id ? t : undefined });
   }
 
   /** Loads the games. It begins with the first connection, since later the page's gateway may be gone, and goes on until it has them. */
@@ -565,11 +597,13 @@ class Playing implements Client {
     const sending = { about: { since: Date.now(), unsure: false, ...about } };
     this.sending = sending;
     this.show({ sending: sending.about });
+    const previous = this.table?.previous; // the move may end this hand too
     const result = await this.move(m);
     if (this.sending === sending) {
       this.sending = undefined;
       this.show({ sending: undefined });
       if (result.code === Code.OK && this.table?.restoredAt) this.update({ ...this.table, restoredAt: undefined });
+      if (result.code === Code.OK && m.prompt && previous && this.table?.previous === previous) this.update({ ...this.table, previous: undefined });
     }
     return result;
   }
@@ -630,6 +664,13 @@ class Playing implements Client {
     return code === Code.NOT_OFFERED ? Code.OK : code; // the next hand has begun already
   }
 
+  async act(what: TableAct, explain?: Explain): Promise<Code> {
+    const { code, detail } = await this.move({ action: actions[what] });
+    if (detail) explain?.(detail);
+    this.notice(code, "move");
+    return code;
+  }
+
   leave(explain?: Explain): Promise<Code> {
     const { seat, session, table } = this;
     if (this.leaving) return this.leaving.done;
@@ -638,16 +679,18 @@ class Playing implements Client {
       this.closeMatch();
     }
     if (!seat || !session || !table) return Promise.resolve(Code.OK);
-    if (!table.ended && !table.released) {
+    if (!this.games!.mayLeave(table)) {
       this.notice(Code.NOT_OVER, "table");
       return Promise.resolve(Code.NOT_OVER);
     }
-    return this.depart(seat, session, table, explain).done;
+    const leaving = this.depart(seat, session, table, explain);
+    if (!table.ended) leaving.send?.(); // the table releases a finished seat, or a player at an open table, only when asked
+    return leaving.done;
   }
 
   async resign(explain?: Explain): Promise<Code> {
     const { seat, session, table } = this;
-    if (!seat || !session || !table || table.ended || table.released || table.id === this.leaving?.id) return this.leave(explain);
+    if (!seat || !session || !table || this.games!.mayLeave(table) || table.id === this.leaving?.id) return this.leave(explain);
     const leaving = this.depart(seat, session, table, explain);
     const { code, detail } = await this.move({ resign: true });
     if (code !== Code.OK && this.leaving === leaving && this.table && !this.table.ended) {
@@ -682,7 +725,8 @@ class Playing implements Client {
     };
     this.leaving = leaving;
     this.show(match ? { table: undefined, match: undefined } : { table: undefined, bound: 0n });
-    if (match) this.correspondence.dismiss(match.id, leaving.done).catch(() => undefined); // the result then stays in the list
+    const resultFollows = !table.ended && !!table.seats[table.seat]?.finished;
+    if (match && !resultFollows) this.correspondence.dismiss(match.id, leaving.done).catch(() => undefined); // the result then stays in the list
     if (table.released) leaving.send?.();
     return leaving;
   }
@@ -746,6 +790,7 @@ class Playing implements Client {
   }
 
   async room<What extends RoomAsk>(what: What, words: RoomWords<What>, explain?: Explain): Promise<Code> {
+    if (what === "sit" && this.table?.released) void this.leave();
     if (this.leaving) await this.leaving.done;
     const { session } = this;
     if (!session) return Code.NOT_LOGGED_IN;

@@ -1,7 +1,8 @@
 import { create } from "@bufbuild/protobuf";
 import type { Client, ClientState } from "../net/client";
 import { Hint_Reason, HintSchema } from "../proto/hints";
-import { MatchListReplySchema } from "../proto/matches";
+import { ChallengeSchema, MatchListReplySchema } from "../proto/matches";
+import { TalkReplySchema } from "../proto/people";
 import { Code } from "../proto/wire";
 
 /** A client without a cluster: its state is what it is told to be, and it writes down what it was asked for. */
@@ -19,6 +20,12 @@ export function fake(state: ClientState, matches = create(MatchListReplySchema))
     async (...given: unknown[]) => {
       asked.push([name, ...given]);
       return client.answers as never;
+    };
+  const challenges =
+    (name: string) =>
+    async (...given: unknown[]) => {
+      asked.push([name, ...given]);
+      return matches.challenges[0] ?? create(ChallengeSchema);
     };
   const client: Fake = {
     asked,
@@ -53,6 +60,13 @@ export function fake(state: ClientState, matches = create(MatchListReplySchema))
     matches: async () => matches,
     joinMatch: does("joinMatch"),
     cancelMatch: does("cancelMatch"),
+    sendChallenge: challenges("sendChallenge"),
+    challengeRematch: challenges("challengeRematch"),
+    challenge: challenges("challenge"),
+    talkInMatch: async (match, talk) => {
+      asked.push(["talkInMatch", match, talk]);
+      return create(TalkReplySchema);
+    },
     dismissMatch: does("dismissMatch"),
     openMatch: does("openMatch"),
     closeMatch: () => {},
@@ -64,6 +78,7 @@ export function fake(state: ClientState, matches = create(MatchListReplySchema))
       create(HintSchema, { move: { answer: { case: "discard", value: 14 } }, why: Hint_Reason.READY, waits: [9, 12, 15, 17], tiles: 7 }),
     autoPlay: does("autoPlay"),
     ready: does("ready"),
+    act: does("act"),
     leave: does("leave"),
     resign: does("resign"),
     room: does("room"),
@@ -78,6 +93,7 @@ export function fake(state: ClientState, matches = create(MatchListReplySchema))
     board: does("board"),
     verify: async () => (state.table?.results ?? []).map(({ hand }) => ({ hand, committed: true, mixed: true, tiles: true, whole: true })),
     dismiss: () => {},
+    dismissRoundResult: () => client.set((s) => ({ ...s, roundResult: undefined })),
     close: () => {},
   };
   return client;
