@@ -45,8 +45,16 @@ type OpenTable struct {
 	Spectators     *bool    `protobuf:"varint,14,opt,name=spectators,proto3,oneof" json:"spectators,omitempty"`
 	Owner          string   `protobuf:"bytes,15,opt,name=owner,proto3" json:"owner,omitempty"`                    // as in OwnTable
 	Correspondence bool     `protobuf:"varint,16,opt,name=correspondence,proto3" json:"correspondence,omitempty"` // adds the codes MATCHES_FULL and MATCHES_CLUSTER_FULL
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// These need cluster level 12.
+	OpenSeats    *bool  `protobuf:"varint,17,opt,name=open_seats,json=openSeats,proto3,oneof" json:"open_seats,omitempty"` // as in Timers, like the next two. An open table needs no players
+	CloseAfterMs uint32 `protobuf:"varint,18,opt,name=close_after_ms,json=closeAfterMs,proto3" json:"close_after_ms,omitempty"`
+	Aborts       *bool  `protobuf:"varint,19,opt,name=aborts,proto3,oneof" json:"aborts,omitempty"`
+	Seats        uint32 `protobuf:"varint,20,opt,name=seats,proto3" json:"seats,omitempty"` // the most players of an open table; 0 = the game's
+	// If set, no table is made: the one player takes a seat at this open table of the owner, with seat_data. It adds the codes BANNED,
+	// TABLE_FULL and TABLE_GONE.
+	Table         uint64 `protobuf:"varint,21,opt,name=table,proto3" json:"table,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *OpenTable) Reset() {
@@ -191,6 +199,147 @@ func (x *OpenTable) GetCorrespondence() bool {
 	return false
 }
 
+func (x *OpenTable) GetOpenSeats() bool {
+	if x != nil && x.OpenSeats != nil {
+		return *x.OpenSeats
+	}
+	return false
+}
+
+func (x *OpenTable) GetCloseAfterMs() uint32 {
+	if x != nil {
+		return x.CloseAfterMs
+	}
+	return 0
+}
+
+func (x *OpenTable) GetAborts() bool {
+	if x != nil && x.Aborts != nil {
+		return *x.Aborts
+	}
+	return false
+}
+
+func (x *OpenTable) GetSeats() uint32 {
+	if x != nil {
+		return x.Seats
+	}
+	return 0
+}
+
+func (x *OpenTable) GetTable() uint64 {
+	if x != nil {
+		return x.Table
+	}
+	return 0
+}
+
+// RemovePlayer is cluster.remove-player: a player leaves a backend's open table. Codes: OK, BAD_REQUEST, NOT_FOUND, UNAVAILABLE,
+// OUTCOME_UNKNOWN.
+type RemovePlayer struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
+	Owner         string                 `protobuf:"bytes,2,opt,name=owner,proto3" json:"owner,omitempty"`   // as in OwnTable
+	Player        string                 `protobuf:"bytes,3,opt,name=player,proto3" json:"player,omitempty"` // as in OpenTable
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RemovePlayer) Reset() {
+	*x = RemovePlayer{}
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RemovePlayer) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RemovePlayer) ProtoMessage() {}
+
+func (x *RemovePlayer) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RemovePlayer.ProtoReflect.Descriptor instead.
+func (*RemovePlayer) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *RemovePlayer) GetTable() uint64 {
+	if x != nil {
+		return x.Table
+	}
+	return 0
+}
+
+func (x *RemovePlayer) GetOwner() string {
+	if x != nil {
+		return x.Owner
+	}
+	return ""
+}
+
+func (x *RemovePlayer) GetPlayer() string {
+	if x != nil {
+		return x.Player
+	}
+	return ""
+}
+
+type RemovePlayerReply struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Removed       bool                   `protobuf:"varint,1,opt,name=removed,proto3" json:"removed,omitempty"` // false = the player was not at the table
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RemovePlayerReply) Reset() {
+	*x = RemovePlayerReply{}
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RemovePlayerReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RemovePlayerReply) ProtoMessage() {}
+
+func (x *RemovePlayerReply) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RemovePlayerReply.ProtoReflect.Descriptor instead.
+func (*RemovePlayerReply) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *RemovePlayerReply) GetRemoved() bool {
+	if x != nil {
+		return x.Removed
+	}
+	return false
+}
+
 // OwnTable names a table that a backend has created from cluster level 11 on. It is the request of cluster.read-table and of
 // cluster.cancel-table, which voids the round. Codes: OK, BAD_REQUEST, NOT_FOUND, UNAVAILABLE.
 type OwnTable struct {
@@ -205,7 +354,7 @@ type OwnTable struct {
 
 func (x *OwnTable) Reset() {
 	*x = OwnTable{}
-	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[1]
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -217,7 +366,7 @@ func (x *OwnTable) String() string {
 func (*OwnTable) ProtoMessage() {}
 
 func (x *OwnTable) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[1]
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -230,7 +379,7 @@ func (x *OwnTable) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnTable.ProtoReflect.Descriptor instead.
 func (*OwnTable) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{1}
+	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *OwnTable) GetTable() uint64 {
@@ -270,7 +419,7 @@ type ReadTableReply struct {
 
 func (x *ReadTableReply) Reset() {
 	*x = ReadTableReply{}
-	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[2]
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -282,7 +431,7 @@ func (x *ReadTableReply) String() string {
 func (*ReadTableReply) ProtoMessage() {}
 
 func (x *ReadTableReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[2]
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -295,7 +444,7 @@ func (x *ReadTableReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTableReply.ProtoReflect.Descriptor instead.
 func (*ReadTableReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{2}
+	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *ReadTableReply) GetJson() []byte {
@@ -315,7 +464,7 @@ type OpenTableReply struct {
 
 func (x *OpenTableReply) Reset() {
 	*x = OpenTableReply{}
-	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[3]
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -327,7 +476,7 @@ func (x *OpenTableReply) String() string {
 func (*OpenTableReply) ProtoMessage() {}
 
 func (x *OpenTableReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[3]
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -340,7 +489,7 @@ func (x *OpenTableReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTableReply.ProtoReflect.Descriptor instead.
 func (*OpenTableReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{3}
+	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *OpenTableReply) GetTable() uint64 {
@@ -369,7 +518,7 @@ type Webhooks struct {
 
 func (x *Webhooks) Reset() {
 	*x = Webhooks{}
-	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[4]
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -381,7 +530,7 @@ func (x *Webhooks) String() string {
 func (*Webhooks) ProtoMessage() {}
 
 func (x *Webhooks) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[4]
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -394,7 +543,7 @@ func (x *Webhooks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Webhooks.ProtoReflect.Descriptor instead.
 func (*Webhooks) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{4}
+	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Webhooks) GetState() string {
@@ -432,7 +581,7 @@ type WebhooksReply struct {
 
 func (x *WebhooksReply) Reset() {
 	*x = WebhooksReply{}
-	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[5]
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -444,7 +593,7 @@ func (x *WebhooksReply) String() string {
 func (*WebhooksReply) ProtoMessage() {}
 
 func (x *WebhooksReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[5]
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -457,7 +606,7 @@ func (x *WebhooksReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WebhooksReply.ProtoReflect.Descriptor instead.
 func (*WebhooksReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{5}
+	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *WebhooksReply) GetEnabled() bool {
@@ -517,7 +666,7 @@ type Redeliver struct {
 
 func (x *Redeliver) Reset() {
 	*x = Redeliver{}
-	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[6]
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -529,7 +678,7 @@ func (x *Redeliver) String() string {
 func (*Redeliver) ProtoMessage() {}
 
 func (x *Redeliver) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[6]
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -542,7 +691,7 @@ func (x *Redeliver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Redeliver.ProtoReflect.Descriptor instead.
 func (*Redeliver) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{6}
+	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Redeliver) GetId() string {
@@ -590,7 +739,7 @@ type RedeliverReply struct {
 
 func (x *RedeliverReply) Reset() {
 	*x = RedeliverReply{}
-	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[7]
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -602,7 +751,7 @@ func (x *RedeliverReply) String() string {
 func (*RedeliverReply) ProtoMessage() {}
 
 func (x *RedeliverReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[7]
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -615,7 +764,7 @@ func (x *RedeliverReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RedeliverReply.ProtoReflect.Descriptor instead.
 func (*RedeliverReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{7}
+	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *RedeliverReply) GetEvents() uint64 {
@@ -643,7 +792,7 @@ type PeekReply struct {
 
 func (x *PeekReply) Reset() {
 	*x = PeekReply{}
-	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[8]
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -655,7 +804,7 @@ func (x *PeekReply) String() string {
 func (*PeekReply) ProtoMessage() {}
 
 func (x *PeekReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[8]
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -668,7 +817,7 @@ func (x *PeekReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PeekReply.ProtoReflect.Descriptor instead.
 func (*PeekReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{8}
+	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *PeekReply) GetView() []byte {
@@ -701,7 +850,7 @@ type WebhooksReply_Event struct {
 
 func (x *WebhooksReply_Event) Reset() {
 	*x = WebhooksReply_Event{}
-	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[9]
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -713,7 +862,7 @@ func (x *WebhooksReply_Event) String() string {
 func (*WebhooksReply_Event) ProtoMessage() {}
 
 func (x *WebhooksReply_Event) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[9]
+	mi := &file_pkg_link_linkpb_backend_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -726,7 +875,7 @@ func (x *WebhooksReply_Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WebhooksReply_Event.ProtoReflect.Descriptor instead.
 func (*WebhooksReply_Event) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{5, 0}
+	return file_pkg_link_linkpb_backend_proto_rawDescGZIP(), []int{7, 0}
 }
 
 func (x *WebhooksReply_Event) GetNumber() uint64 {
@@ -789,7 +938,7 @@ var File_pkg_link_linkpb_backend_proto protoreflect.FileDescriptor
 
 const file_pkg_link_linkpb_backend_proto_rawDesc = "" +
 	"\n" +
-	"\x1dpkg/link/linkpb/backend.proto\x12\x10teahouse.link.v1\"\x90\x04\n" +
+	"\x1dpkg/link/linkpb/backend.proto\x12\x10teahouse.link.v1\"\xbd\x05\n" +
 	"\tOpenTable\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x18\n" +
 	"\aplayers\x18\x02 \x03(\tR\aplayers\x12\x12\n" +
@@ -810,14 +959,28 @@ const file_pkg_link_linkpb_backend_proto_rawDesc = "" +
 	"spectators\x18\x0e \x01(\bH\x04R\n" +
 	"spectators\x88\x01\x01\x12\x14\n" +
 	"\x05owner\x18\x0f \x01(\tR\x05owner\x12&\n" +
-	"\x0ecorrespondence\x18\x10 \x01(\bR\x0ecorrespondenceB\n" +
+	"\x0ecorrespondence\x18\x10 \x01(\bR\x0ecorrespondence\x12\"\n" +
+	"\n" +
+	"open_seats\x18\x11 \x01(\bH\x05R\topenSeats\x88\x01\x01\x12$\n" +
+	"\x0eclose_after_ms\x18\x12 \x01(\rR\fcloseAfterMs\x12\x1b\n" +
+	"\x06aborts\x18\x13 \x01(\bH\x06R\x06aborts\x88\x01\x01\x12\x14\n" +
+	"\x05seats\x18\x14 \x01(\rR\x05seats\x12\x14\n" +
+	"\x05table\x18\x15 \x01(\x04R\x05tableB\n" +
 	"\n" +
 	"\b_turn_msB\r\n" +
 	"\v_reserve_msB\x0f\n" +
 	"\r_increment_msB\f\n" +
 	"\n" +
 	"_auto_playB\r\n" +
-	"\v_spectators\"d\n" +
+	"\v_spectatorsB\r\n" +
+	"\v_open_seatsB\t\n" +
+	"\a_aborts\"R\n" +
+	"\fRemovePlayer\x12\x14\n" +
+	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x14\n" +
+	"\x05owner\x18\x02 \x01(\tR\x05owner\x12\x16\n" +
+	"\x06player\x18\x03 \x01(\tR\x06player\"-\n" +
+	"\x11RemovePlayerReply\x12\x18\n" +
+	"\aremoved\x18\x01 \x01(\bR\aremoved\"d\n" +
 	"\bOwnTable\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x14\n" +
 	"\x05owner\x18\x02 \x01(\tR\x05owner\x12\x16\n" +
@@ -873,26 +1036,28 @@ func file_pkg_link_linkpb_backend_proto_rawDescGZIP() []byte {
 	return file_pkg_link_linkpb_backend_proto_rawDescData
 }
 
-var file_pkg_link_linkpb_backend_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
+var file_pkg_link_linkpb_backend_proto_msgTypes = make([]protoimpl.MessageInfo, 12)
 var file_pkg_link_linkpb_backend_proto_goTypes = []any{
 	(*OpenTable)(nil),           // 0: teahouse.link.v1.OpenTable
-	(*OwnTable)(nil),            // 1: teahouse.link.v1.OwnTable
-	(*ReadTableReply)(nil),      // 2: teahouse.link.v1.ReadTableReply
-	(*OpenTableReply)(nil),      // 3: teahouse.link.v1.OpenTableReply
-	(*Webhooks)(nil),            // 4: teahouse.link.v1.Webhooks
-	(*WebhooksReply)(nil),       // 5: teahouse.link.v1.WebhooksReply
-	(*Redeliver)(nil),           // 6: teahouse.link.v1.Redeliver
-	(*RedeliverReply)(nil),      // 7: teahouse.link.v1.RedeliverReply
-	(*PeekReply)(nil),           // 8: teahouse.link.v1.PeekReply
-	(*WebhooksReply_Event)(nil), // 9: teahouse.link.v1.WebhooksReply.Event
+	(*RemovePlayer)(nil),        // 1: teahouse.link.v1.RemovePlayer
+	(*RemovePlayerReply)(nil),   // 2: teahouse.link.v1.RemovePlayerReply
+	(*OwnTable)(nil),            // 3: teahouse.link.v1.OwnTable
+	(*ReadTableReply)(nil),      // 4: teahouse.link.v1.ReadTableReply
+	(*OpenTableReply)(nil),      // 5: teahouse.link.v1.OpenTableReply
+	(*Webhooks)(nil),            // 6: teahouse.link.v1.Webhooks
+	(*WebhooksReply)(nil),       // 7: teahouse.link.v1.WebhooksReply
+	(*Redeliver)(nil),           // 8: teahouse.link.v1.Redeliver
+	(*RedeliverReply)(nil),      // 9: teahouse.link.v1.RedeliverReply
+	(*PeekReply)(nil),           // 10: teahouse.link.v1.PeekReply
+	(*WebhooksReply_Event)(nil), // 11: teahouse.link.v1.WebhooksReply.Event
 }
 var file_pkg_link_linkpb_backend_proto_depIdxs = []int32{
-	9, // 0: teahouse.link.v1.WebhooksReply.events:type_name -> teahouse.link.v1.WebhooksReply.Event
-	1, // [1:1] is the sub-list for method output_type
-	1, // [1:1] is the sub-list for method input_type
-	1, // [1:1] is the sub-list for extension type_name
-	1, // [1:1] is the sub-list for extension extendee
-	0, // [0:1] is the sub-list for field type_name
+	11, // 0: teahouse.link.v1.WebhooksReply.events:type_name -> teahouse.link.v1.WebhooksReply.Event
+	1,  // [1:1] is the sub-list for method output_type
+	1,  // [1:1] is the sub-list for method input_type
+	1,  // [1:1] is the sub-list for extension type_name
+	1,  // [1:1] is the sub-list for extension extendee
+	0,  // [0:1] is the sub-list for field type_name
 }
 
 func init() { file_pkg_link_linkpb_backend_proto_init() }
@@ -907,7 +1072,7 @@ func file_pkg_link_linkpb_backend_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_link_linkpb_backend_proto_rawDesc), len(file_pkg_link_linkpb_backend_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   10,
+			NumMessages:   12,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -318,6 +318,7 @@ type Forfeit struct {
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
 	Ticket        uint64                 `protobuf:"varint,2,opt,name=ticket,proto3" json:"ticket,omitempty"`                                          // at an open table, from level 12 on: the player leaves, if this is still Seat.ticket
 	BanEndsUnixMs int64                  `protobuf:"varint,160,opt,name=ban_ends_unix_ms,json=banEndsUnixMs,proto3" json:"ban_ends_unix_ms,omitempty"` // from level 12 on: resign only if the player's deadline can pass before this time; 0 = in any case
+	Closes        bool                   `protobuf:"varint,3,opt,name=closes,proto3" json:"closes,omitempty"`                                          // without a player: the open table takes no further arrival, and ends after its current hand
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -371,6 +372,13 @@ func (x *Forfeit) GetBanEndsUnixMs() int64 {
 		return x.BanEndsUnixMs
 	}
 	return 0
+}
+
+func (x *Forfeit) GetCloses() bool {
+	if x != nil {
+		return x.Closes
+	}
+	return false
 }
 
 type ForfeitReply struct {
@@ -1005,11 +1013,12 @@ const file_pkg_link_linkpb_correspondence_proto_rawDesc = "" +
 	"\x05hears\x18\x03 \x01(\bR\x05hears\x12\x18\n" +
 	"\agateway\x18\x04 \x01(\tR\agateway\x12\x18\n" +
 	"\asession\x18\x05 \x01(\x04R\asession\x12\x14\n" +
-	"\x05epoch\x18\x06 \x01(\x04R\x05epoch\"c\n" +
+	"\x05epoch\x18\x06 \x01(\x04R\x05epoch\"{\n" +
 	"\aForfeit\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
 	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\x12(\n" +
-	"\x10ban_ends_unix_ms\x18\xa0\x01 \x01(\x03R\rbanEndsUnixMs\"\"\n" +
+	"\x10ban_ends_unix_ms\x18\xa0\x01 \x01(\x03R\rbanEndsUnixMs\x12\x16\n" +
+	"\x06closes\x18\x03 \x01(\bR\x06closes\"\"\n" +
 	"\fForfeitReply\x12\x12\n" +
 	"\x04kept\x18\x01 \x01(\bR\x04kept\"\xfe\x01\n" +
 	"\bTransfer\x12\x16\n" +

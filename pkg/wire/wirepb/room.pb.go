@@ -32,7 +32,7 @@ type Room struct {
 	Play          *RoomPlay              `protobuf:"bytes,4,opt,name=play,proto3" json:"play,omitempty"`
 	PlayRevision  uint64                 `protobuf:"varint,5,opt,name=play_revision,json=playRevision,proto3" json:"play_revision,omitempty"` // the revision at which play last changed
 	Ticket        uint64                 `protobuf:"varint,6,opt,name=ticket,proto3" json:"ticket,omitempty"`                                 // the members' shared ticket, until it matches; 0 = none
-	Table         uint64                 `protobuf:"varint,8,opt,name=table,proto3" json:"table,omitempty"`                                   // the members' table; 0 = none, or they are at different tables
+	Table         uint64                 `protobuf:"varint,8,opt,name=table,proto3" json:"table,omitempty"`                                   // the members' table, or the room's open one; 0 = none, or they are at different tables
 	Left          Code                   `protobuf:"varint,7,opt,name=left,proto3,enum=teahouse.v1.Code" json:"left,omitempty"`               // if code is 0: KICKED or WAS_AWAY; OK = the player left or had no room
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1299,10 +1299,10 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\rScreenRequest\x12+\n" +
 	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen\":\n" +
 	"\vScreenReply\x12+\n" +
-	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen2\xdb\x12\n" +
-	"\x05Rooms\x12\x8a\x02\n" +
-	"\x06Create\x12\x1e.teahouse.v1.RoomCreateRequest\x1a\x16.teahouse.v1.RoomReply\"\xc7\x01\x88\xb5\x18\x03\x92\xb5\x18\vroom.create\xa2\xb5\x18\xaf\x01\n" +
-	"\f\x1a?@R)K(-.,%!\x12\x9e\x01Room commands are numbered with queue commands, and only one may be in flight. Rules have at most 4096 bytes, data at most 8192, and a round at most 16 hands.\x12\xbe\x01\n" +
+	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen2\xa9\x13\n" +
+	"\x05Rooms\x12\xa8\x02\n" +
+	"\x06Create\x12\x1e.teahouse.v1.RoomCreateRequest\x1a\x16.teahouse.v1.RoomReply\"\xe5\x01\x88\xb5\x18\x03\x92\xb5\x18\vroom.create\xa2\xb5\x18\xcd\x01\n" +
+	"\f\x1a?@R)K(-.,%!\x12\xbc\x01Room commands are numbered with queue commands, and only one may be in flight. Rules have at most 4096 bytes, data at most 8192, and a round at most 16 hands, or 10000 if it is open-ended.\x12\xbe\x01\n" +
 	"\x05Enter\x12\x1d.teahouse.v1.RoomEnterRequest\x1a\x16.teahouse.v1.RoomReply\"~\x88\xb5\x18\x03\x92\xb5\x18\n" +
 	"room.enter\xa2\xb5\x18h\n" +
 	"\v\x1a?@R)PQW,%!\x12YA burst of 10 codes, then one every 10 s. Per address: a burst of 60, then one every 5 s.\x12\xe4\x01\n" +
@@ -1320,9 +1320,9 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\t\x1a?@S*T %!\x12,A room remembers the last 16 kicked players.\x12\xbc\x01\n" +
 	"\x05Start\x12\x1d.teahouse.v1.RoomStartRequest\x1a\x16.teahouse.v1.RoomReply\"|\x88\xb5\x18\x03\x92\xb5\x18\n" +
 	"room.start\xa2\xb5\x18f\n" +
-	"\x18\x1a?@S*TU)(-.K1on,%!\x82\x01\x83\x01\x84\x01\x12JAny member can withdraw the ticket with queue.cancel until it has a table.\x12\x89\x01\n" +
-	"\x03Sit\x12\x1b.teahouse.v1.RoomSitRequest\x1a\x16.teahouse.v1.RoomReply\"M\x88\xb5\x18\x03\x92\xb5\x18\broom.sit\xa2\xb5\x189\n" +
-	"\f\x1a?@S*)<O\x04n%!\x12)TABLE_GONE if the room has no open table.\x12\x9a\x01\n" +
+	"\x18\x1a?@S*TU)(-.K1on,%!\x82\x01\x83\x01\x84\x01\x12JAny member can withdraw the ticket with queue.cancel until it has a table.\x12\xb9\x01\n" +
+	"\x03Sit\x12\x1b.teahouse.v1.RoomSitRequest\x1a\x16.teahouse.v1.RoomReply\"}\x88\xb5\x18\x03\x92\xb5\x18\broom.sit\xa2\xb5\x18i\n" +
+	"\f\x1a?@S*)<O\x04n%!\x12YTABLE_GONE if the room has no open table. Only the caller sees the ticket in Room.ticket.\x12\x9a\x01\n" +
 	"\aRematch\x12\x1f.teahouse.v1.RoomRematchRequest\x1a\x16.teahouse.v1.RoomReply\"V\x88\xb5\x18\x03\x92\xb5\x18\froom.rematch\xa2\xb5\x18>\n" +
 	"\n" +
 	"\x1a?@R) Q,%!\x120Players must call within 2 minutes of the first.\x12\x9f\x01\n" +

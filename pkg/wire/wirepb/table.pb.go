@@ -1632,6 +1632,7 @@ type Matched struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Ticket        uint64                 `protobuf:"varint,1,opt,name=ticket,proto3" json:"ticket,omitempty"`
 	Table         uint64                 `protobuf:"varint,2,opt,name=table,proto3" json:"table,omitempty"`
+	Open          bool                   `protobuf:"varint,3,opt,name=open,proto3" json:"open,omitempty"` // the table is open, so an earlier Matched may have named it too; the gateway may omit this
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1680,11 +1681,18 @@ func (x *Matched) GetTable() uint64 {
 	return 0
 }
 
+func (x *Matched) GetOpen() bool {
+	if x != nil {
+		return x.Open
+	}
+	return false
+}
+
 // Unqueued means that the ticket has ended and the player is at no table.
 type Unqueued struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Ticket        uint64                 `protobuf:"varint,1,opt,name=ticket,proto3" json:"ticket,omitempty"`
-	Code          Code                   `protobuf:"varint,2,opt,name=code,proto3,enum=teahouse.v1.Code" json:"code,omitempty"` // WAS_AWAY, QUEUE_CLOSED, PARTY_ENDED, KICKED or MAINTENANCE; OK = its round is already over
+	Code          Code                   `protobuf:"varint,2,opt,name=code,proto3,enum=teahouse.v1.Code" json:"code,omitempty"` // WAS_AWAY, QUEUE_CLOSED, PARTY_ENDED, KICKED, MAINTENANCE, or a refusal of room.sit; OK = its round is already over
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4363,10 +4371,11 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\await_ms\x18\x06 \x01(\rR\x06waitMs\x12\x1b\n" +
 	"\tmin_seats\x18\a \x01(\rR\bminSeats\x12 \n" +
 	"\fstarts_in_ms\x18\b \x01(\rR\n" +
-	"startsInMs\"7\n" +
+	"startsInMs\"K\n" +
 	"\aMatched\x12\x16\n" +
 	"\x06ticket\x18\x01 \x01(\x04R\x06ticket\x12\x14\n" +
-	"\x05table\x18\x02 \x01(\x04R\x05table\"I\n" +
+	"\x05table\x18\x02 \x01(\x04R\x05table\x12\x12\n" +
+	"\x04open\x18\x03 \x01(\bR\x04open\"I\n" +
 	"\bUnqueued\x12\x16\n" +
 	"\x06ticket\x18\x01 \x01(\x04R\x06ticket\x12%\n" +
 	"\x04code\x18\x02 \x01(\x0e2\x11.teahouse.v1.CodeR\x04code\"G\n" +

@@ -61,7 +61,7 @@ export type Room = Message<"teahouse.v1.Room"> & {
   ticket: bigint;
 
   /**
-   * the members' table; 0 = none, or they are at different tables
+   * the members' table, or the room's open one; 0 = none, or they are at different tables
    *
    * @generated from field: uint64 table = 8;
    */
