@@ -90,6 +90,8 @@ type WebhookResult struct {
 	// A TurnStarted event has these, with Game, Queue, Hand, BackendKey, and its one player in Players.
 	Seat       int   `json:",omitempty"`
 	DeadlineMs int64 `json:",omitempty"` // Unix time
+
+	Challenge *ChallengeEvent `json:",omitempty"` // of ChallengeCreated and ChallengeEnded, which also fill Players
 }
 
 // The formats of a final view.

@@ -7,7 +7,7 @@ import (
 
 // Limits of correspondence matches.
 const (
-	MaxMatches                = 32 // open matches and tickets of one player
+	MaxMatches                = 32 // open matches, tickets and accepted challenges of one player
 	MaxCorrespondenceTurn     = 14 * 24 * time.Hour
 	DefaultCorrespondenceTurn = 3 * 24 * time.Hour
 )
@@ -36,13 +36,15 @@ type Turn struct {
 	Deadline                time.Time
 }
 
-// MatchResult is a finished correspondence match. It holds only what all seats may see.
+// MatchResult is a finished correspondence match. Apart from Settings, it holds only what all seats may see.
 type MatchResult struct {
 	Match   TableID
 	Ended   time.Time
 	Players []PlayerID // by seat; 0 = a bot
 	Summary []byte     // a wirepb.Match
 	View    []byte     // a wirepb.TableView
+
+	Settings []byte // a linkpb.CreateTable for a rematch, with private setup data; MatchResults does not read it
 }
 
 // Checkpoints stores open correspondence matches. Only shards and the restore use it. Implementations are safe for concurrent use.

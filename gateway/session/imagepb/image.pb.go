@@ -210,6 +210,7 @@ type Caller struct {
 	Watching      *Watching              `protobuf:"bytes,15,opt,name=watching,proto3" json:"watching,omitempty"`                     // absent = it watches no table
 	AliasName     uint64                 `protobuf:"varint,16,opt,name=alias_name,json=aliasName,proto3" json:"alias_name,omitempty"` // the match id by which the client knows alias_table; 0 = none
 	AliasTable    uint64                 `protobuf:"varint,17,opt,name=alias_table,json=aliasTable,proto3" json:"alias_table,omitempty"`
+	Challenges    int64                  `protobuf:"varint,160,opt,name=challenges,proto3" json:"challenges,omitempty"` // as hints
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -359,6 +360,13 @@ func (x *Caller) GetAliasName() uint64 {
 func (x *Caller) GetAliasTable() uint64 {
 	if x != nil {
 		return x.AliasTable
+	}
+	return 0
+}
+
+func (x *Caller) GetChallenges() int64 {
+	if x != nil {
+		return x.Challenges
 	}
 	return 0
 }
@@ -740,7 +748,7 @@ const file_gateway_session_imagepb_image_proto_rawDesc = "" +
 	"\vview_deltas\x18\x0f \x01(\bR\n" +
 	"viewDeltas\x12\x1f\n" +
 	"\vopen_tables\x18\x10 \x01(\bR\n" +
-	"openTables\"\xe1\x04\n" +
+	"openTables\"\x82\x05\n" +
 	"\x06Caller\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x14\n" +
@@ -761,7 +769,10 @@ const file_gateway_session_imagepb_image_proto_rawDesc = "" +
 	"\n" +
 	"alias_name\x18\x10 \x01(\x04R\taliasName\x12\x1f\n" +
 	"\valias_table\x18\x11 \x01(\x04R\n" +
-	"aliasTable\"J\n" +
+	"aliasTable\x12\x1f\n" +
+	"\n" +
+	"challenges\x18\xa0\x01 \x01(\x03R\n" +
+	"challenges\"J\n" +
 	"\bWatching\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x12\n" +
 	"\x04hand\x18\x02 \x01(\rR\x04hand\x12\x14\n" +

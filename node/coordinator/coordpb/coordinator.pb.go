@@ -25,6 +25,117 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+type ChallengeAct_Answer int32
+
+const (
+	ChallengeAct_ACCEPT   ChallengeAct_Answer = 0
+	ChallengeAct_DECLINE  ChallengeAct_Answer = 1
+	ChallengeAct_WITHDRAW ChallengeAct_Answer = 2
+)
+
+// Enum value maps for ChallengeAct_Answer.
+var (
+	ChallengeAct_Answer_name = map[int32]string{
+		0: "ACCEPT",
+		1: "DECLINE",
+		2: "WITHDRAW",
+	}
+	ChallengeAct_Answer_value = map[string]int32{
+		"ACCEPT":   0,
+		"DECLINE":  1,
+		"WITHDRAW": 2,
+	}
+)
+
+func (x ChallengeAct_Answer) Enum() *ChallengeAct_Answer {
+	p := new(ChallengeAct_Answer)
+	*p = x
+	return p
+}
+
+func (x ChallengeAct_Answer) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (ChallengeAct_Answer) Descriptor() protoreflect.EnumDescriptor {
+	return file_node_coordinator_coordpb_coordinator_proto_enumTypes[0].Descriptor()
+}
+
+func (ChallengeAct_Answer) Type() protoreflect.EnumType {
+	return &file_node_coordinator_coordpb_coordinator_proto_enumTypes[0]
+}
+
+func (x ChallengeAct_Answer) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use ChallengeAct_Answer.Descriptor instead.
+func (ChallengeAct_Answer) EnumDescriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{14, 0}
+}
+
+type Challenge_Stage int32
+
+const (
+	Challenge_WAITING  Challenge_Stage = 0
+	Challenge_STARTING Challenge_Stage = 1 // all seats have accepted, and hold the ticket with the challenge's id
+	// The others are outcomes.
+	Challenge_STARTED   Challenge_Stage = 2 // a shard has confirmed the match
+	Challenge_DECLINED  Challenge_Stage = 3
+	Challenge_WITHDRAWN Challenge_Stage = 4
+	Challenge_EXPIRED   Challenge_Stage = 5
+	Challenge_FAILED    Challenge_Stage = 6 // the ticket has ended without a match
+)
+
+// Enum value maps for Challenge_Stage.
+var (
+	Challenge_Stage_name = map[int32]string{
+		0: "WAITING",
+		1: "STARTING",
+		2: "STARTED",
+		3: "DECLINED",
+		4: "WITHDRAWN",
+		5: "EXPIRED",
+		6: "FAILED",
+	}
+	Challenge_Stage_value = map[string]int32{
+		"WAITING":   0,
+		"STARTING":  1,
+		"STARTED":   2,
+		"DECLINED":  3,
+		"WITHDRAWN": 4,
+		"EXPIRED":   5,
+		"FAILED":    6,
+	}
+)
+
+func (x Challenge_Stage) Enum() *Challenge_Stage {
+	p := new(Challenge_Stage)
+	*p = x
+	return p
+}
+
+func (x Challenge_Stage) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Challenge_Stage) Descriptor() protoreflect.EnumDescriptor {
+	return file_node_coordinator_coordpb_coordinator_proto_enumTypes[1].Descriptor()
+}
+
+func (Challenge_Stage) Type() protoreflect.EnumType {
+	return &file_node_coordinator_coordpb_coordinator_proto_enumTypes[1]
+}
+
+func (x Challenge_Stage) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Challenge_Stage.Descriptor instead.
+func (Challenge_Stage) EnumDescriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{17, 0}
+}
+
 type Shard_State int32
 
 const (
@@ -61,11 +172,11 @@ func (x Shard_State) String() string {
 }
 
 func (Shard_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_node_coordinator_coordpb_coordinator_proto_enumTypes[0].Descriptor()
+	return file_node_coordinator_coordpb_coordinator_proto_enumTypes[2].Descriptor()
 }
 
 func (Shard_State) Type() protoreflect.EnumType {
-	return &file_node_coordinator_coordpb_coordinator_proto_enumTypes[0]
+	return &file_node_coordinator_coordpb_coordinator_proto_enumTypes[2]
 }
 
 func (x Shard_State) Number() protoreflect.EnumNumber {
@@ -74,7 +185,7 @@ func (x Shard_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Shard_State.Descriptor instead.
 func (Shard_State) EnumDescriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{54, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{62, 0}
 }
 
 // Batch is one log entry: log time advances, then the commands run in order.
@@ -166,6 +277,8 @@ type Command struct {
 	//	*Command_MatchClocks
 	//	*Command_Transfer
 	//	*Command_Stalled
+	//	*Command_Challenge
+	//	*Command_ChallengeUpkeep
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -496,6 +609,24 @@ func (x *Command) GetStalled() *Stalled {
 	return nil
 }
 
+func (x *Command) GetChallenge() *ChallengeAct {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Challenge); ok {
+			return x.Challenge
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetChallengeUpkeep() *ChallengeUpkeep {
+	if x != nil {
+		if x, ok := x.Body.(*Command_ChallengeUpkeep); ok {
+			return x.ChallengeUpkeep
+		}
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -629,6 +760,14 @@ type Command_Stalled struct {
 	Stalled *Stalled `protobuf:"bytes,90,opt,name=stalled,proto3,oneof"` // from level 12 on
 }
 
+type Command_Challenge struct {
+	Challenge *ChallengeAct `protobuf:"bytes,160,opt,name=challenge,proto3,oneof"` // from level 12 on, like the next
+}
+
+type Command_ChallengeUpkeep struct {
+	ChallengeUpkeep *ChallengeUpkeep `protobuf:"bytes,161,opt,name=challenge_upkeep,json=challengeUpkeep,proto3,oneof"`
+}
+
 func (*Command_Birth) isCommand_Body() {}
 
 func (*Command_TookOver) isCommand_Body() {}
@@ -692,6 +831,10 @@ func (*Command_MatchClocks) isCommand_Body() {}
 func (*Command_Transfer) isCommand_Body() {}
 
 func (*Command_Stalled) isCommand_Body() {}
+
+func (*Command_Challenge) isCommand_Body() {}
+
+func (*Command_ChallengeUpkeep) isCommand_Body() {}
 
 // Stalled replaces Members.stalled, and withdraws the unconfirmed creations of these shards.
 type Stalled struct {
@@ -1531,11 +1674,12 @@ func (x *MatchSeat) GetChosen() uint32 {
 	return 0
 }
 
-// MatchKey is the ticket that the key of a MatchJoin has got.
+// MatchKey is the ticket that the key of a MatchJoin has got, or the challenge that the key of a ChallengeAct has.
 type MatchKey struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Key           uint64                 `protobuf:"fixed64,1,opt,name=key,proto3" json:"key,omitempty"`
 	Ticket        uint64                 `protobuf:"varint,2,opt,name=ticket,proto3" json:"ticket,omitempty"`
+	Challenge     uint64                 `protobuf:"varint,160,opt,name=challenge,proto3" json:"challenge,omitempty"` // from level 12 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1584,6 +1728,716 @@ func (x *MatchKey) GetTicket() uint64 {
 	return 0
 }
 
+func (x *MatchKey) GetChallenge() uint64 {
+	if x != nil {
+		return x.Challenge
+	}
+	return 0
+}
+
+// ChallengeAct is a player's call about a challenge.
+type ChallengeAct struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Player uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	Epoch  uint64                 `protobuf:"varint,2,opt,name=epoch,proto3" json:"epoch,omitempty"`
+	UnixMs uint64                 `protobuf:"varint,3,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"` // as in MatchJoin
+	Send   *Challenge             `protobuf:"bytes,4,opt,name=send,proto3" json:"send,omitempty"`                    // a draft with its settings, its link, and the players and chosen positions of its seats
+	Key    uint64                 `protobuf:"fixed64,5,opt,name=key,proto3" json:"key,omitempty"`                    // with send: as in MatchJoin
+	// Without send, as in teahouse.v1.ChallengeRequest:
+	Id            uint64              `protobuf:"varint,6,opt,name=id,proto3" json:"id,omitempty"`
+	Link          string              `protobuf:"bytes,7,opt,name=link,proto3" json:"link,omitempty"`
+	Answer        ChallengeAct_Answer `protobuf:"varint,8,opt,name=answer,proto3,enum=teahouse.coordinator.v1.ChallengeAct_Answer" json:"answer,omitempty"`
+	Parties       []*ChallengeParty   `protobuf:"bytes,9,rep,name=parties,proto3" json:"parties,omitempty"` // to send or accept: the caller, and the other players of the challenge
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ChallengeAct) Reset() {
+	*x = ChallengeAct{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ChallengeAct) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ChallengeAct) ProtoMessage() {}
+
+func (x *ChallengeAct) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ChallengeAct.ProtoReflect.Descriptor instead.
+func (*ChallengeAct) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{14}
+}
+
+func (x *ChallengeAct) GetPlayer() uint64 {
+	if x != nil {
+		return x.Player
+	}
+	return 0
+}
+
+func (x *ChallengeAct) GetEpoch() uint64 {
+	if x != nil {
+		return x.Epoch
+	}
+	return 0
+}
+
+func (x *ChallengeAct) GetUnixMs() uint64 {
+	if x != nil {
+		return x.UnixMs
+	}
+	return 0
+}
+
+func (x *ChallengeAct) GetSend() *Challenge {
+	if x != nil {
+		return x.Send
+	}
+	return nil
+}
+
+func (x *ChallengeAct) GetKey() uint64 {
+	if x != nil {
+		return x.Key
+	}
+	return 0
+}
+
+func (x *ChallengeAct) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *ChallengeAct) GetLink() string {
+	if x != nil {
+		return x.Link
+	}
+	return ""
+}
+
+func (x *ChallengeAct) GetAnswer() ChallengeAct_Answer {
+	if x != nil {
+		return x.Answer
+	}
+	return ChallengeAct_ACCEPT
+}
+
+func (x *ChallengeAct) GetParties() []*ChallengeParty {
+	if x != nil {
+		return x.Parties
+	}
+	return nil
+}
+
+// ChallengeParty is what the leader has looked up about a player of a challenge.
+type ChallengeParty struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`        // "" = the player is unknown
+	Rating        int64                  `protobuf:"zigzag64,3,opt,name=rating,proto3" json:"rating,omitempty"` // as in MatchJoin
+	Account       bool                   `protobuf:"varint,4,opt,name=account,proto3" json:"account,omitempty"`
+	Gone          bool                   `protobuf:"varint,5,opt,name=gone,proto3" json:"gone,omitempty"`       // banned or deleted
+	Friend        bool                   `protobuf:"varint,6,opt,name=friend,proto3" json:"friend,omitempty"`   // of the caller
+	Blocks        bool                   `protobuf:"varint,7,opt,name=blocks,proto3" json:"blocks,omitempty"`   // the player has blocked the caller
+	Blocked       bool                   `protobuf:"varint,8,opt,name=blocked,proto3" json:"blocked,omitempty"` // the caller has blocked the player
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ChallengeParty) Reset() {
+	*x = ChallengeParty{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ChallengeParty) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ChallengeParty) ProtoMessage() {}
+
+func (x *ChallengeParty) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ChallengeParty.ProtoReflect.Descriptor instead.
+func (*ChallengeParty) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{15}
+}
+
+func (x *ChallengeParty) GetPlayer() uint64 {
+	if x != nil {
+		return x.Player
+	}
+	return 0
+}
+
+func (x *ChallengeParty) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *ChallengeParty) GetRating() int64 {
+	if x != nil {
+		return x.Rating
+	}
+	return 0
+}
+
+func (x *ChallengeParty) GetAccount() bool {
+	if x != nil {
+		return x.Account
+	}
+	return false
+}
+
+func (x *ChallengeParty) GetGone() bool {
+	if x != nil {
+		return x.Gone
+	}
+	return false
+}
+
+func (x *ChallengeParty) GetFriend() bool {
+	if x != nil {
+		return x.Friend
+	}
+	return false
+}
+
+func (x *ChallengeParty) GetBlocks() bool {
+	if x != nil {
+		return x.Blocks
+	}
+	return false
+}
+
+func (x *ChallengeParty) GetBlocked() bool {
+	if x != nil {
+		return x.Blocked
+	}
+	return false
+}
+
+// ChallengeUpkeep ends the challenges that have expired, and drops the events that the database has.
+type ChallengeUpkeep struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	UnixMs        uint64                 `protobuf:"varint,1,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"` // as in MatchJoin
+	Saved         uint64                 `protobuf:"varint,2,opt,name=saved,proto3" json:"saved,omitempty"`                 // the number of the newest such event
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ChallengeUpkeep) Reset() {
+	*x = ChallengeUpkeep{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ChallengeUpkeep) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ChallengeUpkeep) ProtoMessage() {}
+
+func (x *ChallengeUpkeep) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ChallengeUpkeep.ProtoReflect.Descriptor instead.
+func (*ChallengeUpkeep) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{16}
+}
+
+func (x *ChallengeUpkeep) GetUnixMs() uint64 {
+	if x != nil {
+		return x.UnixMs
+	}
+	return 0
+}
+
+func (x *ChallengeUpkeep) GetSaved() uint64 {
+	if x != nil {
+		return x.Saved
+	}
+	return 0
+}
+
+// Challenge is a proposed correspondence match.
+type Challenge struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // numbered with the tickets
+	Stage         Challenge_Stage        `protobuf:"varint,2,opt,name=stage,proto3,enum=teahouse.coordinator.v1.Challenge_Stage" json:"stage,omitempty"`
+	Seats         []*ChallengeSeat       `protobuf:"bytes,3,rep,name=seats,proto3" json:"seats,omitempty"` // the challenger's comes first
+	Play          *RoomPlay              `protobuf:"bytes,4,opt,name=play,proto3" json:"play,omitempty"`   // of a private table; bots take its other seats
+	Queue         string                 `protobuf:"bytes,5,opt,name=queue,proto3" json:"queue,omitempty"` // whose settings play has; "" = none
+	Mode          string                 `protobuf:"bytes,6,opt,name=mode,proto3" json:"mode,omitempty"`
+	Rated         bool                   `protobuf:"varint,7,opt,name=rated,proto3" json:"rated,omitempty"`
+	Link          string                 `protobuf:"bytes,8,opt,name=link,proto3" json:"link,omitempty"` // a secret; "" = it has no free seats
+	ExpiresUnixMs uint64                 `protobuf:"varint,9,opt,name=expires_unix_ms,json=expiresUnixMs,proto3" json:"expires_unix_ms,omitempty"`
+	ChangedUnixMs uint64                 `protobuf:"varint,10,opt,name=changed_unix_ms,json=changedUnixMs,proto3" json:"changed_unix_ms,omitempty"` // of the latest call or expiry that has changed it
+	Rematch       uint64                 `protobuf:"varint,11,opt,name=rematch,proto3" json:"rematch,omitempty"`                                    // the match that it repeats; 0 = none
+	Dealer        uint32                 `protobuf:"varint,12,opt,name=dealer,proto3" json:"dealer,omitempty"`                                      // of a rematch
+	Match         uint64                 `protobuf:"varint,13,opt,name=match,proto3" json:"match,omitempty"`                                        // with STARTED
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Challenge) Reset() {
+	*x = Challenge{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Challenge) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Challenge) ProtoMessage() {}
+
+func (x *Challenge) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Challenge.ProtoReflect.Descriptor instead.
+func (*Challenge) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *Challenge) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *Challenge) GetStage() Challenge_Stage {
+	if x != nil {
+		return x.Stage
+	}
+	return Challenge_WAITING
+}
+
+func (x *Challenge) GetSeats() []*ChallengeSeat {
+	if x != nil {
+		return x.Seats
+	}
+	return nil
+}
+
+func (x *Challenge) GetPlay() *RoomPlay {
+	if x != nil {
+		return x.Play
+	}
+	return nil
+}
+
+func (x *Challenge) GetQueue() string {
+	if x != nil {
+		return x.Queue
+	}
+	return ""
+}
+
+func (x *Challenge) GetMode() string {
+	if x != nil {
+		return x.Mode
+	}
+	return ""
+}
+
+func (x *Challenge) GetRated() bool {
+	if x != nil {
+		return x.Rated
+	}
+	return false
+}
+
+func (x *Challenge) GetLink() string {
+	if x != nil {
+		return x.Link
+	}
+	return ""
+}
+
+func (x *Challenge) GetExpiresUnixMs() uint64 {
+	if x != nil {
+		return x.ExpiresUnixMs
+	}
+	return 0
+}
+
+func (x *Challenge) GetChangedUnixMs() uint64 {
+	if x != nil {
+		return x.ChangedUnixMs
+	}
+	return 0
+}
+
+func (x *Challenge) GetRematch() uint64 {
+	if x != nil {
+		return x.Rematch
+	}
+	return 0
+}
+
+func (x *Challenge) GetDealer() uint32 {
+	if x != nil {
+		return x.Dealer
+	}
+	return 0
+}
+
+func (x *Challenge) GetMatch() uint64 {
+	if x != nil {
+		return x.Match
+	}
+	return 0
+}
+
+type ChallengeSeat struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"` // 0 = free for a player with the link
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`      // in case the coordinator forgets the player
+	Accepted      bool                   `protobuf:"varint,3,opt,name=accepted,proto3" json:"accepted,omitempty"`
+	Origin        uint64                 `protobuf:"fixed64,4,opt,name=origin,proto3" json:"origin,omitempty"` // once accepted: as in MatchSeat, like the next two
+	Rating        int64                  `protobuf:"zigzag64,5,opt,name=rating,proto3" json:"rating,omitempty"`
+	Chosen        uint32                 `protobuf:"varint,6,opt,name=chosen,proto3" json:"chosen,omitempty"`
+	Named         bool                   `protobuf:"varint,7,opt,name=named,proto3" json:"named,omitempty"`   // the challenger has invited this player
+	Known         bool                   `protobuf:"varint,8,opt,name=known,proto3" json:"known,omitempty"`   // as a friend, or for a rematch
+	Hidden        bool                   `protobuf:"varint,9,opt,name=hidden,proto3" json:"hidden,omitempty"` // the player has blocked the challenger, and learns nothing of the challenge
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ChallengeSeat) Reset() {
+	*x = ChallengeSeat{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ChallengeSeat) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ChallengeSeat) ProtoMessage() {}
+
+func (x *ChallengeSeat) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ChallengeSeat.ProtoReflect.Descriptor instead.
+func (*ChallengeSeat) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{18}
+}
+
+func (x *ChallengeSeat) GetPlayer() uint64 {
+	if x != nil {
+		return x.Player
+	}
+	return 0
+}
+
+func (x *ChallengeSeat) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *ChallengeSeat) GetAccepted() bool {
+	if x != nil {
+		return x.Accepted
+	}
+	return false
+}
+
+func (x *ChallengeSeat) GetOrigin() uint64 {
+	if x != nil {
+		return x.Origin
+	}
+	return 0
+}
+
+func (x *ChallengeSeat) GetRating() int64 {
+	if x != nil {
+		return x.Rating
+	}
+	return 0
+}
+
+func (x *ChallengeSeat) GetChosen() uint32 {
+	if x != nil {
+		return x.Chosen
+	}
+	return 0
+}
+
+func (x *ChallengeSeat) GetNamed() bool {
+	if x != nil {
+		return x.Named
+	}
+	return false
+}
+
+func (x *ChallengeSeat) GetKnown() bool {
+	if x != nil {
+		return x.Known
+	}
+	return false
+}
+
+func (x *ChallengeSeat) GetHidden() bool {
+	if x != nil {
+		return x.Hidden
+	}
+	return false
+}
+
+// ChallengeEvent is a webhook that the database lacks.
+type ChallengeEvent struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
+	Challenge     *Challenge             `protobuf:"bytes,2,opt,name=challenge,proto3" json:"challenge,omitempty"` // without its link, rules, data and names
+	By            uint64                 `protobuf:"varint,3,opt,name=by,proto3" json:"by,omitempty"`              // the player that has declined or withdrawn it
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ChallengeEvent) Reset() {
+	*x = ChallengeEvent{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ChallengeEvent) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ChallengeEvent) ProtoMessage() {}
+
+func (x *ChallengeEvent) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ChallengeEvent.ProtoReflect.Descriptor instead.
+func (*ChallengeEvent) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *ChallengeEvent) GetNumber() uint64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *ChallengeEvent) GetChallenge() *Challenge {
+	if x != nil {
+		return x.Challenge
+	}
+	return nil
+}
+
+func (x *ChallengeEvent) GetBy() uint64 {
+	if x != nil {
+		return x.By
+	}
+	return 0
+}
+
+// RatedChallenge counts toward the limit of each pair of its players.
+type RatedChallenge struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Queue         string                 `protobuf:"bytes,1,opt,name=queue,proto3" json:"queue,omitempty"`
+	Players       []uint64               `protobuf:"varint,2,rep,packed,name=players,proto3" json:"players,omitempty"`
+	UnixMs        uint64                 `protobuf:"varint,3,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"` // of the last acceptance
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RatedChallenge) Reset() {
+	*x = RatedChallenge{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RatedChallenge) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RatedChallenge) ProtoMessage() {}
+
+func (x *RatedChallenge) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RatedChallenge.ProtoReflect.Descriptor instead.
+func (*RatedChallenge) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{20}
+}
+
+func (x *RatedChallenge) GetQueue() string {
+	if x != nil {
+		return x.Queue
+	}
+	return ""
+}
+
+func (x *RatedChallenge) GetPlayers() []uint64 {
+	if x != nil {
+		return x.Players
+	}
+	return nil
+}
+
+func (x *RatedChallenge) GetUnixMs() uint64 {
+	if x != nil {
+		return x.UnixMs
+	}
+	return 0
+}
+
+type Challenges struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Challenges    []*Challenge           `protobuf:"bytes,1,rep,name=challenges,proto3" json:"challenges,omitempty"`
+	Rated         []*RatedChallenge      `protobuf:"bytes,2,rep,name=rated,proto3" json:"rated,omitempty"`   // oldest first
+	Events        []*ChallengeEvent      `protobuf:"bytes,3,rep,name=events,proto3" json:"events,omitempty"` // by number
+	LastEvent     uint64                 `protobuf:"varint,4,opt,name=last_event,json=lastEvent,proto3" json:"last_event,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Challenges) Reset() {
+	*x = Challenges{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Challenges) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Challenges) ProtoMessage() {}
+
+func (x *Challenges) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Challenges.ProtoReflect.Descriptor instead.
+func (*Challenges) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{21}
+}
+
+func (x *Challenges) GetChallenges() []*Challenge {
+	if x != nil {
+		return x.Challenges
+	}
+	return nil
+}
+
+func (x *Challenges) GetRated() []*RatedChallenge {
+	if x != nil {
+		return x.Rated
+	}
+	return nil
+}
+
+func (x *Challenges) GetEvents() []*ChallengeEvent {
+	if x != nil {
+		return x.Events
+	}
+	return nil
+}
+
+func (x *Challenges) GetLastEvent() uint64 {
+	if x != nil {
+		return x.LastEvent
+	}
+	return 0
+}
+
 // Replicas says which nodes are to keep a group.
 type Replicas struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1595,7 +2449,7 @@ type Replicas struct {
 
 func (x *Replicas) Reset() {
 	*x = Replicas{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1607,7 +2461,7 @@ func (x *Replicas) String() string {
 func (*Replicas) ProtoMessage() {}
 
 func (x *Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1620,7 +2474,7 @@ func (x *Replicas) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replicas.ProtoReflect.Descriptor instead.
 func (*Replicas) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{14}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Replicas) GetGroup() uint32 {
@@ -1652,7 +2506,7 @@ type Arrange struct {
 
 func (x *Arrange) Reset() {
 	*x = Arrange{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1664,7 +2518,7 @@ func (x *Arrange) String() string {
 func (*Arrange) ProtoMessage() {}
 
 func (x *Arrange) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1677,7 +2531,7 @@ func (x *Arrange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Arrange.ProtoReflect.Descriptor instead.
 func (*Arrange) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{15}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Arrange) GetMembers() uint64 {
@@ -1733,7 +2587,7 @@ type Arranged struct {
 
 func (x *Arranged) Reset() {
 	*x = Arranged{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1745,7 +2599,7 @@ func (x *Arranged) String() string {
 func (*Arranged) ProtoMessage() {}
 
 func (x *Arranged) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1758,7 +2612,7 @@ func (x *Arranged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Arranged.ProtoReflect.Descriptor instead.
 func (*Arranged) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{16}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Arranged) GetGroup() uint32 {
@@ -1796,7 +2650,7 @@ type Tend struct {
 
 func (x *Tend) Reset() {
 	*x = Tend{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1808,7 +2662,7 @@ func (x *Tend) String() string {
 func (*Tend) ProtoMessage() {}
 
 func (x *Tend) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1821,7 +2675,7 @@ func (x *Tend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tend.ProtoReflect.Descriptor instead.
 func (*Tend) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{17}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Tend) GetNode() string {
@@ -1909,7 +2763,7 @@ type Birth struct {
 
 func (x *Birth) Reset() {
 	*x = Birth{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1921,7 +2775,7 @@ func (x *Birth) String() string {
 func (*Birth) ProtoMessage() {}
 
 func (x *Birth) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1934,7 +2788,7 @@ func (x *Birth) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Birth.ProtoReflect.Descriptor instead.
 func (*Birth) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{18}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Birth) GetCluster() string {
@@ -1991,7 +2845,7 @@ type TookOver struct {
 
 func (x *TookOver) Reset() {
 	*x = TookOver{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2003,7 +2857,7 @@ func (x *TookOver) String() string {
 func (*TookOver) ProtoMessage() {}
 
 func (x *TookOver) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2016,7 +2870,7 @@ func (x *TookOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TookOver.ProtoReflect.Descriptor instead.
 func (*TookOver) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{19}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *TookOver) GetNode() string {
@@ -2045,7 +2899,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2057,7 +2911,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2070,7 +2924,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{20}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Place) GetGateway() string {
@@ -2104,7 +2958,7 @@ type Guest struct {
 
 func (x *Guest) Reset() {
 	*x = Guest{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2116,7 +2970,7 @@ func (x *Guest) String() string {
 func (*Guest) ProtoMessage() {}
 
 func (x *Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2129,7 +2983,7 @@ func (x *Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Guest.ProtoReflect.Descriptor instead.
 func (*Guest) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{21}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Guest) GetName() string {
@@ -2161,7 +3015,7 @@ type Resume struct {
 
 func (x *Resume) Reset() {
 	*x = Resume{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2173,7 +3027,7 @@ func (x *Resume) String() string {
 func (*Resume) ProtoMessage() {}
 
 func (x *Resume) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2186,7 +3040,7 @@ func (x *Resume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resume.ProtoReflect.Descriptor instead.
 func (*Resume) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{22}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Resume) GetPlayer() uint64 {
@@ -2250,7 +3104,7 @@ type Rename struct {
 
 func (x *Rename) Reset() {
 	*x = Rename{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2262,7 +3116,7 @@ func (x *Rename) String() string {
 func (*Rename) ProtoMessage() {}
 
 func (x *Rename) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2275,7 +3129,7 @@ func (x *Rename) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rename.ProtoReflect.Descriptor instead.
 func (*Rename) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{23}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Rename) GetPlayer() uint64 {
@@ -2311,7 +3165,7 @@ type Maintenance struct {
 
 func (x *Maintenance) Reset() {
 	*x = Maintenance{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2323,7 +3177,7 @@ func (x *Maintenance) String() string {
 func (*Maintenance) ProtoMessage() {}
 
 func (x *Maintenance) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2336,7 +3190,7 @@ func (x *Maintenance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Maintenance.ProtoReflect.Descriptor instead.
 func (*Maintenance) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{24}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Maintenance) GetFromUnixMs() int64 {
@@ -2374,7 +3228,7 @@ type PlaceTogether struct {
 
 func (x *PlaceTogether) Reset() {
 	*x = PlaceTogether{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2386,7 +3240,7 @@ func (x *PlaceTogether) String() string {
 func (*PlaceTogether) ProtoMessage() {}
 
 func (x *PlaceTogether) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2399,7 +3253,7 @@ func (x *PlaceTogether) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PlaceTogether.ProtoReflect.Descriptor instead.
 func (*PlaceTogether) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{25}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *PlaceTogether) GetPlayers() []uint64 {
@@ -2449,7 +3303,7 @@ type OpenTable struct {
 
 func (x *OpenTable) Reset() {
 	*x = OpenTable{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2461,7 +3315,7 @@ func (x *OpenTable) String() string {
 func (*OpenTable) ProtoMessage() {}
 
 func (x *OpenTable) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2474,7 +3328,7 @@ func (x *OpenTable) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTable.ProtoReflect.Descriptor instead.
 func (*OpenTable) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{26}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *OpenTable) GetPlay() *RoomPlay {
@@ -2516,7 +3370,7 @@ type Order struct {
 
 func (x *Order) Reset() {
 	*x = Order{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2528,7 +3382,7 @@ func (x *Order) String() string {
 func (*Order) ProtoMessage() {}
 
 func (x *Order) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2541,7 +3395,7 @@ func (x *Order) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Order.ProtoReflect.Descriptor instead.
 func (*Order) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{27}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Order) GetKey() []byte {
@@ -2615,7 +3469,7 @@ type Receipt struct {
 
 func (x *Receipt) Reset() {
 	*x = Receipt{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2627,7 +3481,7 @@ func (x *Receipt) String() string {
 func (*Receipt) ProtoMessage() {}
 
 func (x *Receipt) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2640,7 +3494,7 @@ func (x *Receipt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receipt.ProtoReflect.Descriptor instead.
 func (*Receipt) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{28}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Receipt) GetKey() []byte {
@@ -2714,7 +3568,7 @@ type RoomAct struct {
 
 func (x *RoomAct) Reset() {
 	*x = RoomAct{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2726,7 +3580,7 @@ func (x *RoomAct) String() string {
 func (*RoomAct) ProtoMessage() {}
 
 func (x *RoomAct) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2739,7 +3593,7 @@ func (x *RoomAct) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomAct.ProtoReflect.Descriptor instead.
 func (*RoomAct) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{29}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *RoomAct) GetPlayer() uint64 {
@@ -2946,7 +3800,7 @@ type SeatChoice struct {
 
 func (x *SeatChoice) Reset() {
 	*x = SeatChoice{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2958,7 +3812,7 @@ func (x *SeatChoice) String() string {
 func (*SeatChoice) ProtoMessage() {}
 
 func (x *SeatChoice) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2971,7 +3825,7 @@ func (x *SeatChoice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatChoice.ProtoReflect.Descriptor instead.
 func (*SeatChoice) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{30}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *SeatChoice) GetSeat() uint32 {
@@ -3010,7 +3864,7 @@ type RoomPlay struct {
 
 func (x *RoomPlay) Reset() {
 	*x = RoomPlay{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3022,7 +3876,7 @@ func (x *RoomPlay) String() string {
 func (*RoomPlay) ProtoMessage() {}
 
 func (x *RoomPlay) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3035,7 +3889,7 @@ func (x *RoomPlay) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomPlay.ProtoReflect.Descriptor instead.
 func (*RoomPlay) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{31}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *RoomPlay) GetGame() string {
@@ -3169,7 +4023,7 @@ type Purse struct {
 
 func (x *Purse) Reset() {
 	*x = Purse{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3181,7 +4035,7 @@ func (x *Purse) String() string {
 func (*Purse) ProtoMessage() {}
 
 func (x *Purse) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3194,7 +4048,7 @@ func (x *Purse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Purse.ProtoReflect.Descriptor instead.
 func (*Purse) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{32}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Purse) GetPlayer() uint64 {
@@ -3236,7 +4090,7 @@ type Revoke struct {
 
 func (x *Revoke) Reset() {
 	*x = Revoke{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3248,7 +4102,7 @@ func (x *Revoke) String() string {
 func (*Revoke) ProtoMessage() {}
 
 func (x *Revoke) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3261,7 +4115,7 @@ func (x *Revoke) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revoke.ProtoReflect.Descriptor instead.
 func (*Revoke) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{33}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Revoke) GetPlayer() uint64 {
@@ -3344,7 +4198,7 @@ type Join struct {
 
 func (x *Join) Reset() {
 	*x = Join{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3356,7 +4210,7 @@ func (x *Join) String() string {
 func (*Join) ProtoMessage() {}
 
 func (x *Join) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3369,7 +4223,7 @@ func (x *Join) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Join.ProtoReflect.Descriptor instead.
 func (*Join) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{34}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Join) GetPlayer() uint64 {
@@ -3447,7 +4301,7 @@ type Cancel struct {
 
 func (x *Cancel) Reset() {
 	*x = Cancel{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3459,7 +4313,7 @@ func (x *Cancel) String() string {
 func (*Cancel) ProtoMessage() {}
 
 func (x *Cancel) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3472,7 +4326,7 @@ func (x *Cancel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cancel.ProtoReflect.Descriptor instead.
 func (*Cancel) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{35}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Cancel) GetPlayer() uint64 {
@@ -3513,7 +4367,7 @@ type Binding struct {
 
 func (x *Binding) Reset() {
 	*x = Binding{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3525,7 +4379,7 @@ func (x *Binding) String() string {
 func (*Binding) ProtoMessage() {}
 
 func (x *Binding) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3538,7 +4392,7 @@ func (x *Binding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Binding.ProtoReflect.Descriptor instead.
 func (*Binding) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{36}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Binding) GetPlayer() uint64 {
@@ -3569,7 +4423,7 @@ type Presence struct {
 
 func (x *Presence) Reset() {
 	*x = Presence{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3581,7 +4435,7 @@ func (x *Presence) String() string {
 func (*Presence) ProtoMessage() {}
 
 func (x *Presence) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3594,7 +4448,7 @@ func (x *Presence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Presence.ProtoReflect.Descriptor instead.
 func (*Presence) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{37}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Presence) GetAway() []*Holder {
@@ -3637,7 +4491,7 @@ type Holder struct {
 
 func (x *Holder) Reset() {
 	*x = Holder{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3649,7 +4503,7 @@ func (x *Holder) String() string {
 func (*Holder) ProtoMessage() {}
 
 func (x *Holder) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3662,7 +4516,7 @@ func (x *Holder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holder.ProtoReflect.Descriptor instead.
 func (*Holder) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{38}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Holder) GetTicket() uint64 {
@@ -3696,7 +4550,7 @@ type Queues struct {
 
 func (x *Queues) Reset() {
 	*x = Queues{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3708,7 +4562,7 @@ func (x *Queues) String() string {
 func (*Queues) ProtoMessage() {}
 
 func (x *Queues) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3721,7 +4575,7 @@ func (x *Queues) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queues.ProtoReflect.Descriptor instead.
 func (*Queues) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{39}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Queues) GetQueues() []*Queue {
@@ -3742,7 +4596,7 @@ type Match struct {
 
 func (x *Match) Reset() {
 	*x = Match{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3754,7 +4608,7 @@ func (x *Match) String() string {
 func (*Match) ProtoMessage() {}
 
 func (x *Match) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3767,7 +4621,7 @@ func (x *Match) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Match.ProtoReflect.Descriptor instead.
 func (*Match) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{40}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Match) GetSeed() []byte {
@@ -3790,7 +4644,7 @@ type Created struct {
 
 func (x *Created) Reset() {
 	*x = Created{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3802,7 +4656,7 @@ func (x *Created) String() string {
 func (*Created) ProtoMessage() {}
 
 func (x *Created) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3815,7 +4669,7 @@ func (x *Created) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Created.ProtoReflect.Descriptor instead.
 func (*Created) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{41}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Created) GetTable() uint64 {
@@ -3857,7 +4711,7 @@ type Ended struct {
 
 func (x *Ended) Reset() {
 	*x = Ended{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3869,7 +4723,7 @@ func (x *Ended) String() string {
 func (*Ended) ProtoMessage() {}
 
 func (x *Ended) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3882,7 +4736,7 @@ func (x *Ended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ended.ProtoReflect.Descriptor instead.
 func (*Ended) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{42}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Ended) GetTable() uint64 {
@@ -3922,7 +4776,7 @@ type Replace struct {
 
 func (x *Replace) Reset() {
 	*x = Replace{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3934,7 +4788,7 @@ func (x *Replace) String() string {
 func (*Replace) ProtoMessage() {}
 
 func (x *Replace) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3947,7 +4801,7 @@ func (x *Replace) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replace.ProtoReflect.Descriptor instead.
 func (*Replace) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{43}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Replace) GetName() string {
@@ -3996,7 +4850,7 @@ type Level struct {
 
 func (x *Level) Reset() {
 	*x = Level{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4008,7 +4862,7 @@ func (x *Level) String() string {
 func (*Level) ProtoMessage() {}
 
 func (x *Level) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4021,7 +4875,7 @@ func (x *Level) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Level.ProtoReflect.Descriptor instead.
 func (*Level) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{44}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Level) GetLevel() uint32 {
@@ -4049,7 +4903,7 @@ type Replaced struct {
 
 func (x *Replaced) Reset() {
 	*x = Replaced{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4061,7 +4915,7 @@ func (x *Replaced) String() string {
 func (*Replaced) ProtoMessage() {}
 
 func (x *Replaced) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4074,7 +4928,7 @@ func (x *Replaced) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replaced.ProtoReflect.Descriptor instead.
 func (*Replaced) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{45}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Replaced) GetServer() string {
@@ -4123,7 +4977,7 @@ type Settings struct {
 
 func (x *Settings) Reset() {
 	*x = Settings{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4135,7 +4989,7 @@ func (x *Settings) String() string {
 func (*Settings) ProtoMessage() {}
 
 func (x *Settings) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4148,7 +5002,7 @@ func (x *Settings) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Settings.ProtoReflect.Descriptor instead.
 func (*Settings) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{46}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Settings) GetQueues() []*Queue {
@@ -4307,7 +5161,7 @@ type Declaration struct {
 
 func (x *Declaration) Reset() {
 	*x = Declaration{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4319,7 +5173,7 @@ func (x *Declaration) String() string {
 func (*Declaration) ProtoMessage() {}
 
 func (x *Declaration) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4332,7 +5186,7 @@ func (x *Declaration) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Declaration.ProtoReflect.Descriptor instead.
 func (*Declaration) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{47}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Declaration) GetGame() string {
@@ -4407,16 +5261,17 @@ type Queue struct {
 	Conceal    *bool  `protobuf:"varint,17,opt,name=conceal,proto3,oneof" json:"conceal,omitempty"`
 	DesertedMs uint32 `protobuf:"varint,18,opt,name=deserted_ms,json=desertedMs,proto3" json:"deserted_ms,omitempty"`
 	// From level 10 on:
-	StartAfterMs  uint32         `protobuf:"varint,20,opt,name=start_after_ms,json=startAfterMs,proto3" json:"start_after_ms,omitempty"` // wait before a table starts with Mode.min_seats; 0 = the default
-	Timers        *linkpb.Timers `protobuf:"bytes,21,opt,name=timers,proto3" json:"timers,omitempty"`
-	ZeroWindow    bool           `protobuf:"varint,22,opt,name=zero_window,json=zeroWindow,proto3" json:"zero_window,omitempty"` // a window of 0 is meant, not omitted; from level 11 on
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	StartAfterMs    uint32         `protobuf:"varint,20,opt,name=start_after_ms,json=startAfterMs,proto3" json:"start_after_ms,omitempty"` // wait before a table starts with Mode.min_seats; 0 = the default
+	Timers          *linkpb.Timers `protobuf:"bytes,21,opt,name=timers,proto3" json:"timers,omitempty"`
+	ZeroWindow      bool           `protobuf:"varint,22,opt,name=zero_window,json=zeroWindow,proto3" json:"zero_window,omitempty"`                 // a window of 0 is meant, not omitted; from level 11 on
+	RatedChallenges uint32         `protobuf:"varint,160,opt,name=rated_challenges,json=ratedChallenges,proto3" json:"rated_challenges,omitempty"` // of one pair of players in a week; from level 12 on
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *Queue) Reset() {
 	*x = Queue{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4428,7 +5283,7 @@ func (x *Queue) String() string {
 func (*Queue) ProtoMessage() {}
 
 func (x *Queue) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4441,7 +5296,7 @@ func (x *Queue) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queue.ProtoReflect.Descriptor instead.
 func (*Queue) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{48}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Queue) GetName() string {
@@ -4584,6 +5439,13 @@ func (x *Queue) GetZeroWindow() bool {
 	return false
 }
 
+func (x *Queue) GetRatedChallenges() uint32 {
+	if x != nil {
+		return x.RatedChallenges
+	}
+	return 0
+}
+
 // Mode is one way to play in a queue.
 type Mode struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -4605,7 +5467,7 @@ type Mode struct {
 
 func (x *Mode) Reset() {
 	*x = Mode{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4617,7 +5479,7 @@ func (x *Mode) String() string {
 func (*Mode) ProtoMessage() {}
 
 func (x *Mode) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4630,7 +5492,7 @@ func (x *Mode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mode.ProtoReflect.Descriptor instead.
 func (*Mode) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{49}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Mode) GetName() string {
@@ -4747,6 +5609,7 @@ type Snapshot struct {
 	MatchTickets        []*Ticket           `protobuf:"bytes,61,rep,name=match_tickets,json=matchTickets,proto3" json:"match_tickets,omitempty"`                       // waiting
 	MatchClocks         *linkpb.MatchClocks `protobuf:"bytes,130,opt,name=match_clocks,json=matchClocks,proto3" json:"match_clocks,omitempty"`                         // from level 12 on
 	Transfers           *Transfers          `protobuf:"bytes,120,opt,name=transfers,proto3" json:"transfers,omitempty"`                                                // from level 12 on
+	Challenges          *Challenges         `protobuf:"bytes,160,opt,name=challenges,proto3" json:"challenges,omitempty"`                                              // from level 12 on
 	ForgottenRevocation uint64              `protobuf:"varint,95,opt,name=forgotten_revocation,json=forgottenRevocation,proto3" json:"forgotten_revocation,omitempty"` // see token.Revocations.Forgotten; from level 12 on
 	unknownFields       protoimpl.UnknownFields
 	sizeCache           protoimpl.SizeCache
@@ -4754,7 +5617,7 @@ type Snapshot struct {
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4766,7 +5629,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4779,7 +5642,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{50}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Snapshot) GetVersion() uint32 {
@@ -4999,6 +5862,13 @@ func (x *Snapshot) GetTransfers() *Transfers {
 	return nil
 }
 
+func (x *Snapshot) GetChallenges() *Challenges {
+	if x != nil {
+		return x.Challenges
+	}
+	return nil
+}
+
 func (x *Snapshot) GetForgottenRevocation() uint64 {
 	if x != nil {
 		return x.ForgottenRevocation
@@ -5025,7 +5895,7 @@ type Room struct {
 
 func (x *Room) Reset() {
 	*x = Room{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5037,7 +5907,7 @@ func (x *Room) String() string {
 func (*Room) ProtoMessage() {}
 
 func (x *Room) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5050,7 +5920,7 @@ func (x *Room) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Room.ProtoReflect.Descriptor instead.
 func (*Room) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{51}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Room) GetCode() uint32 {
@@ -5135,7 +6005,7 @@ type RoomMember struct {
 
 func (x *RoomMember) Reset() {
 	*x = RoomMember{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5147,7 +6017,7 @@ func (x *RoomMember) String() string {
 func (*RoomMember) ProtoMessage() {}
 
 func (x *RoomMember) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5160,7 +6030,7 @@ func (x *RoomMember) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomMember.ProtoReflect.Descriptor instead.
 func (*RoomMember) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{52}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *RoomMember) GetPlayer() uint64 {
@@ -5208,7 +6078,7 @@ type Revocation struct {
 
 func (x *Revocation) Reset() {
 	*x = Revocation{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5220,7 +6090,7 @@ func (x *Revocation) String() string {
 func (*Revocation) ProtoMessage() {}
 
 func (x *Revocation) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5233,7 +6103,7 @@ func (x *Revocation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revocation.ProtoReflect.Descriptor instead.
 func (*Revocation) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{53}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Revocation) GetNumber() uint64 {
@@ -5314,7 +6184,7 @@ type Shard struct {
 
 func (x *Shard) Reset() {
 	*x = Shard{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5326,7 +6196,7 @@ func (x *Shard) String() string {
 func (*Shard) ProtoMessage() {}
 
 func (x *Shard) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5339,7 +6209,7 @@ func (x *Shard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Shard.ProtoReflect.Descriptor instead.
 func (*Shard) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{54}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Shard) GetId() uint32 {
@@ -5438,7 +6308,7 @@ type Replacement struct {
 
 func (x *Replacement) Reset() {
 	*x = Replacement{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5450,7 +6320,7 @@ func (x *Replacement) String() string {
 func (*Replacement) ProtoMessage() {}
 
 func (x *Replacement) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5463,7 +6333,7 @@ func (x *Replacement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replacement.ProtoReflect.Descriptor instead.
 func (*Replacement) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{55}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Replacement) GetName() string {
@@ -5499,7 +6369,7 @@ type Pending struct {
 
 func (x *Pending) Reset() {
 	*x = Pending{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5511,7 +6381,7 @@ func (x *Pending) String() string {
 func (*Pending) ProtoMessage() {}
 
 func (x *Pending) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5524,7 +6394,7 @@ func (x *Pending) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pending.ProtoReflect.Descriptor instead.
 func (*Pending) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{56}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Pending) GetCreate() *linkpb.CreateTable {
@@ -5570,7 +6440,7 @@ type Ticket struct {
 
 func (x *Ticket) Reset() {
 	*x = Ticket{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5582,7 +6452,7 @@ func (x *Ticket) String() string {
 func (*Ticket) ProtoMessage() {}
 
 func (x *Ticket) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5595,7 +6465,7 @@ func (x *Ticket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ticket.ProtoReflect.Descriptor instead.
 func (*Ticket) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{57}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Ticket) GetId() uint64 {
@@ -5706,7 +6576,7 @@ type Table struct {
 
 func (x *Table) Reset() {
 	*x = Table{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5718,7 +6588,7 @@ func (x *Table) String() string {
 func (*Table) ProtoMessage() {}
 
 func (x *Table) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5731,7 +6601,7 @@ func (x *Table) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Table.ProtoReflect.Descriptor instead.
 func (*Table) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{58}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Table) GetId() uint64 {
@@ -5814,7 +6684,7 @@ type Player struct {
 
 func (x *Player) Reset() {
 	*x = Player{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5826,7 +6696,7 @@ func (x *Player) String() string {
 func (*Player) ProtoMessage() {}
 
 func (x *Player) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5839,7 +6709,7 @@ func (x *Player) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Player.ProtoReflect.Descriptor instead.
 func (*Player) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{59}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Player) GetId() uint64 {
@@ -6003,7 +6873,7 @@ type Played struct {
 
 func (x *Played) Reset() {
 	*x = Played{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6015,7 +6885,7 @@ func (x *Played) String() string {
 func (*Played) ProtoMessage() {}
 
 func (x *Played) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6028,7 +6898,7 @@ func (x *Played) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Played.ProtoReflect.Descriptor instead.
 func (*Played) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{60}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Played) GetTable() uint64 {
@@ -6082,7 +6952,7 @@ type Pair struct {
 
 func (x *Pair) Reset() {
 	*x = Pair{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6094,7 +6964,7 @@ func (x *Pair) String() string {
 func (*Pair) ProtoMessage() {}
 
 func (x *Pair) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6107,7 +6977,7 @@ func (x *Pair) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pair.ProtoReflect.Descriptor instead.
 func (*Pair) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{61}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Pair) GetNumber() uint64 {
@@ -6179,7 +7049,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6191,7 +7061,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6204,7 +7074,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{62}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *View) GetCluster() string {
@@ -6290,7 +7160,7 @@ type Fetch struct {
 
 func (x *Fetch) Reset() {
 	*x = Fetch{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6302,7 +7172,7 @@ func (x *Fetch) String() string {
 func (*Fetch) ProtoMessage() {}
 
 func (x *Fetch) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6315,7 +7185,7 @@ func (x *Fetch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Fetch.ProtoReflect.Descriptor instead.
 func (*Fetch) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{63}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Fetch) GetServer() string {
@@ -6350,7 +7220,7 @@ type FetchReply struct {
 
 func (x *FetchReply) Reset() {
 	*x = FetchReply{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6362,7 +7232,7 @@ func (x *FetchReply) String() string {
 func (*FetchReply) ProtoMessage() {}
 
 func (x *FetchReply) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6375,7 +7245,7 @@ func (x *FetchReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FetchReply.ProtoReflect.Descriptor instead.
 func (*FetchReply) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{64}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *FetchReply) GetView() *View {
@@ -6409,7 +7279,7 @@ type Who struct {
 
 func (x *Who) Reset() {
 	*x = Who{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6421,7 +7291,7 @@ func (x *Who) String() string {
 func (*Who) ProtoMessage() {}
 
 func (x *Who) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6434,7 +7304,7 @@ func (x *Who) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Who.ProtoReflect.Descriptor instead.
 func (*Who) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{65}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Who) GetPlayers() []uint64 {
@@ -6453,7 +7323,7 @@ type WhoReply struct {
 
 func (x *WhoReply) Reset() {
 	*x = WhoReply{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6465,7 +7335,7 @@ func (x *WhoReply) String() string {
 func (*WhoReply) ProtoMessage() {}
 
 func (x *WhoReply) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6478,7 +7348,7 @@ func (x *WhoReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhoReply.ProtoReflect.Descriptor instead.
 func (*WhoReply) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{66}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *WhoReply) GetPlayers() []*WhoReply_Player {
@@ -6499,7 +7369,7 @@ type KeptView struct {
 
 func (x *KeptView) Reset() {
 	*x = KeptView{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6511,7 +7381,7 @@ func (x *KeptView) String() string {
 func (*KeptView) ProtoMessage() {}
 
 func (x *KeptView) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6524,7 +7394,7 @@ func (x *KeptView) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptView.ProtoReflect.Descriptor instead.
 func (*KeptView) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{67}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *KeptView) GetServer() string {
@@ -6552,7 +7422,7 @@ type TransferStep_Begin struct {
 
 func (x *TransferStep_Begin) Reset() {
 	*x = TransferStep_Begin{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6564,7 +7434,7 @@ func (x *TransferStep_Begin) String() string {
 func (*TransferStep_Begin) ProtoMessage() {}
 
 func (x *TransferStep_Begin) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6610,7 +7480,7 @@ type TransferStep_Decide struct {
 
 func (x *TransferStep_Decide) Reset() {
 	*x = TransferStep_Decide{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6622,7 +7492,7 @@ func (x *TransferStep_Decide) String() string {
 func (*TransferStep_Decide) ProtoMessage() {}
 
 func (x *TransferStep_Decide) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6656,7 +7526,7 @@ type WhoReply_Player struct {
 
 func (x *WhoReply_Player) Reset() {
 	*x = WhoReply_Player{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6668,7 +7538,7 @@ func (x *WhoReply_Player) String() string {
 func (*WhoReply_Player) ProtoMessage() {}
 
 func (x *WhoReply_Player) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6681,7 +7551,7 @@ func (x *WhoReply_Player) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhoReply_Player.ProtoReflect.Descriptor instead.
 func (*WhoReply_Player) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{66, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{74, 0}
 }
 
 func (x *WhoReply_Player) GetName() string {
@@ -6713,7 +7583,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05Batch\x12\x1d\n" +
 	"\n" +
 	"advance_ms\x18\x01 \x01(\rR\tadvanceMs\x12<\n" +
-	"\bcommands\x18\x02 \x03(\v2 .teahouse.coordinator.v1.CommandR\bcommands\"\xd9\x0f\n" +
+	"\bcommands\x18\x02 \x03(\v2 .teahouse.coordinator.v1.CommandR\bcommands\"\xf9\x10\n" +
 	"\aCommand\x126\n" +
 	"\x05birth\x18\x01 \x01(\v2\x1e.teahouse.coordinator.v1.BirthH\x00R\x05birth\x12@\n" +
 	"\ttook_over\x18\x02 \x01(\v2!.teahouse.coordinator.v1.TookOverH\x00R\btookOver\x126\n" +
@@ -6748,7 +7618,9 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\arestore\x18P \x01(\v2%.teahouse.coordinator.v1.RestoreMatchH\x00R\arestore\x12C\n" +
 	"\fmatch_clocks\x18\x82\x01 \x01(\v2\x1d.teahouse.link.v1.MatchClocksH\x00R\vmatchClocks\x12C\n" +
 	"\btransfer\x18x \x01(\v2%.teahouse.coordinator.v1.TransferStepH\x00R\btransfer\x12<\n" +
-	"\astalled\x18Z \x01(\v2 .teahouse.coordinator.v1.StalledH\x00R\astalledB\x06\n" +
+	"\astalled\x18Z \x01(\v2 .teahouse.coordinator.v1.StalledH\x00R\astalled\x12F\n" +
+	"\tchallenge\x18\xa0\x01 \x01(\v2%.teahouse.coordinator.v1.ChallengeActH\x00R\tchallenge\x12V\n" +
+	"\x10challenge_upkeep\x18\xa1\x01 \x01(\v2(.teahouse.coordinator.v1.ChallengeUpkeepH\x00R\x0fchallengeUpkeepB\x06\n" +
 	"\x04body\"!\n" +
 	"\aStalled\x12\x16\n" +
 	"\x06shards\x18\x01 \x03(\rR\x06shards\"\xbc\x01\n" +
@@ -6818,10 +7690,89 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x06origin\x18\x02 \x01(\x06R\x06origin\x12\x18\n" +
 	"\aforfeit\x18\x03 \x01(\bR\aforfeit\x12\x16\n" +
 	"\x06rating\x18\x04 \x01(\x12R\x06rating\x12\x16\n" +
-	"\x06chosen\x18\x05 \x01(\rR\x06chosen\"4\n" +
+	"\x06chosen\x18\x05 \x01(\rR\x06chosen\"S\n" +
 	"\bMatchKey\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\x06R\x03key\x12\x16\n" +
-	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\"6\n" +
+	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\x12\x1d\n" +
+	"\tchallenge\x18\xa0\x01 \x01(\x04R\tchallenge\"\xfd\x02\n" +
+	"\fChallengeAct\x12\x16\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
+	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x17\n" +
+	"\aunix_ms\x18\x03 \x01(\x04R\x06unixMs\x126\n" +
+	"\x04send\x18\x04 \x01(\v2\".teahouse.coordinator.v1.ChallengeR\x04send\x12\x10\n" +
+	"\x03key\x18\x05 \x01(\x06R\x03key\x12\x0e\n" +
+	"\x02id\x18\x06 \x01(\x04R\x02id\x12\x12\n" +
+	"\x04link\x18\a \x01(\tR\x04link\x12D\n" +
+	"\x06answer\x18\b \x01(\x0e2,.teahouse.coordinator.v1.ChallengeAct.AnswerR\x06answer\x12A\n" +
+	"\aparties\x18\t \x03(\v2'.teahouse.coordinator.v1.ChallengePartyR\aparties\"/\n" +
+	"\x06Answer\x12\n" +
+	"\n" +
+	"\x06ACCEPT\x10\x00\x12\v\n" +
+	"\aDECLINE\x10\x01\x12\f\n" +
+	"\bWITHDRAW\x10\x02\"\xcc\x01\n" +
+	"\x0eChallengeParty\x12\x16\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12\x16\n" +
+	"\x06rating\x18\x03 \x01(\x12R\x06rating\x12\x18\n" +
+	"\aaccount\x18\x04 \x01(\bR\aaccount\x12\x12\n" +
+	"\x04gone\x18\x05 \x01(\bR\x04gone\x12\x16\n" +
+	"\x06friend\x18\x06 \x01(\bR\x06friend\x12\x16\n" +
+	"\x06blocks\x18\a \x01(\bR\x06blocks\x12\x18\n" +
+	"\ablocked\x18\b \x01(\bR\ablocked\"@\n" +
+	"\x0fChallengeUpkeep\x12\x17\n" +
+	"\aunix_ms\x18\x01 \x01(\x04R\x06unixMs\x12\x14\n" +
+	"\x05saved\x18\x02 \x01(\x04R\x05saved\"\xa3\x04\n" +
+	"\tChallenge\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\x04R\x02id\x12>\n" +
+	"\x05stage\x18\x02 \x01(\x0e2(.teahouse.coordinator.v1.Challenge.StageR\x05stage\x12<\n" +
+	"\x05seats\x18\x03 \x03(\v2&.teahouse.coordinator.v1.ChallengeSeatR\x05seats\x125\n" +
+	"\x04play\x18\x04 \x01(\v2!.teahouse.coordinator.v1.RoomPlayR\x04play\x12\x14\n" +
+	"\x05queue\x18\x05 \x01(\tR\x05queue\x12\x12\n" +
+	"\x04mode\x18\x06 \x01(\tR\x04mode\x12\x14\n" +
+	"\x05rated\x18\a \x01(\bR\x05rated\x12\x12\n" +
+	"\x04link\x18\b \x01(\tR\x04link\x12&\n" +
+	"\x0fexpires_unix_ms\x18\t \x01(\x04R\rexpiresUnixMs\x12&\n" +
+	"\x0fchanged_unix_ms\x18\n" +
+	" \x01(\x04R\rchangedUnixMs\x12\x18\n" +
+	"\arematch\x18\v \x01(\x04R\arematch\x12\x16\n" +
+	"\x06dealer\x18\f \x01(\rR\x06dealer\x12\x14\n" +
+	"\x05match\x18\r \x01(\x04R\x05match\"e\n" +
+	"\x05Stage\x12\v\n" +
+	"\aWAITING\x10\x00\x12\f\n" +
+	"\bSTARTING\x10\x01\x12\v\n" +
+	"\aSTARTED\x10\x02\x12\f\n" +
+	"\bDECLINED\x10\x03\x12\r\n" +
+	"\tWITHDRAWN\x10\x04\x12\v\n" +
+	"\aEXPIRED\x10\x05\x12\n" +
+	"\n" +
+	"\x06FAILED\x10\x06\"\xe3\x01\n" +
+	"\rChallengeSeat\x12\x16\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
+	"\baccepted\x18\x03 \x01(\bR\baccepted\x12\x16\n" +
+	"\x06origin\x18\x04 \x01(\x06R\x06origin\x12\x16\n" +
+	"\x06rating\x18\x05 \x01(\x12R\x06rating\x12\x16\n" +
+	"\x06chosen\x18\x06 \x01(\rR\x06chosen\x12\x14\n" +
+	"\x05named\x18\a \x01(\bR\x05named\x12\x14\n" +
+	"\x05known\x18\b \x01(\bR\x05known\x12\x16\n" +
+	"\x06hidden\x18\t \x01(\bR\x06hidden\"z\n" +
+	"\x0eChallengeEvent\x12\x16\n" +
+	"\x06number\x18\x01 \x01(\x04R\x06number\x12@\n" +
+	"\tchallenge\x18\x02 \x01(\v2\".teahouse.coordinator.v1.ChallengeR\tchallenge\x12\x0e\n" +
+	"\x02by\x18\x03 \x01(\x04R\x02by\"Y\n" +
+	"\x0eRatedChallenge\x12\x14\n" +
+	"\x05queue\x18\x01 \x01(\tR\x05queue\x12\x18\n" +
+	"\aplayers\x18\x02 \x03(\x04R\aplayers\x12\x17\n" +
+	"\aunix_ms\x18\x03 \x01(\x04R\x06unixMs\"\xef\x01\n" +
+	"\n" +
+	"Challenges\x12B\n" +
+	"\n" +
+	"challenges\x18\x01 \x03(\v2\".teahouse.coordinator.v1.ChallengeR\n" +
+	"challenges\x12=\n" +
+	"\x05rated\x18\x02 \x03(\v2'.teahouse.coordinator.v1.RatedChallengeR\x05rated\x12?\n" +
+	"\x06events\x18\x03 \x03(\v2'.teahouse.coordinator.v1.ChallengeEventR\x06events\x12\x1d\n" +
+	"\n" +
+	"last_event\x18\x04 \x01(\x04R\tlastEvent\"6\n" +
 	"\bReplicas\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x14\n" +
 	"\x05nodes\x18\x02 \x03(\tR\x05nodes\"\xc4\x01\n" +
@@ -7063,7 +8014,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\runtimed_rooms\x18\x05 \x01(\bR\funtimedRooms\x12#\n" +
 	"\rno_spectators\x18\x06 \x01(\bR\fnoSpectators\x12\x1d\n" +
 	"\n" +
-	"takes_data\x18\a \x01(\bR\ttakesData\"\xa9\x05\n" +
+	"takes_data\x18\a \x01(\bR\ttakesData\"\xd5\x05\n" +
 	"\x05Queue\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x123\n" +
 	"\x05modes\x18\x02 \x03(\v2\x1d.teahouse.coordinator.v1.ModeR\x05modes\x12#\n" +
@@ -7089,7 +8040,8 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x0estart_after_ms\x18\x14 \x01(\rR\fstartAfterMs\x120\n" +
 	"\x06timers\x18\x15 \x01(\v2\x18.teahouse.link.v1.TimersR\x06timers\x12\x1f\n" +
 	"\vzero_window\x18\x16 \x01(\bR\n" +
-	"zeroWindowB\n" +
+	"zeroWindow\x12*\n" +
+	"\x10rated_challenges\x18\xa0\x01 \x01(\rR\x0fratedChallengesB\n" +
 	"\n" +
 	"\b_conceal\"\x84\x02\n" +
 	"\x04Mode\x12\x12\n" +
@@ -7104,7 +8056,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\ascoring\x18\t \x01(\tR\ascoring\x12\x17\n" +
 	"\ano_bots\x18\n" +
 	" \x01(\bR\x06noBots\x12\x14\n" +
-	"\x05hands\x18\v \x01(\rR\x05hands\"\xb9\v\n" +
+	"\x05hands\x18\v \x01(\rR\x05hands\"\xff\v\n" +
 	"\bSnapshot\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x15\n" +
 	"\x06now_ms\x18\x02 \x01(\x04R\x05nowMs\x12\x18\n" +
@@ -7140,7 +8092,10 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\amatches\x18< \x03(\v2\".teahouse.coordinator.v1.OpenMatchR\amatches\x12D\n" +
 	"\rmatch_tickets\x18= \x03(\v2\x1f.teahouse.coordinator.v1.TicketR\fmatchTickets\x12A\n" +
 	"\fmatch_clocks\x18\x82\x01 \x01(\v2\x1d.teahouse.link.v1.MatchClocksR\vmatchClocks\x12@\n" +
-	"\ttransfers\x18x \x01(\v2\".teahouse.coordinator.v1.TransfersR\ttransfers\x121\n" +
+	"\ttransfers\x18x \x01(\v2\".teahouse.coordinator.v1.TransfersR\ttransfers\x12D\n" +
+	"\n" +
+	"challenges\x18\xa0\x01 \x01(\v2#.teahouse.coordinator.v1.ChallengesR\n" +
+	"challenges\x121\n" +
 	"\x14forgotten_revocation\x18_ \x01(\x04R\x13forgottenRevocationJ\x04\b\x0f\x10\x10\"\xdb\x02\n" +
 	"\x04Room\x12\x12\n" +
 	"\x04code\x18\x01 \x01(\rR\x04code\x12\x1a\n" +
@@ -7306,196 +8261,219 @@ func file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP() []byte {
 	return file_node_coordinator_coordpb_coordinator_proto_rawDescData
 }
 
-var file_node_coordinator_coordpb_coordinator_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_node_coordinator_coordpb_coordinator_proto_msgTypes = make([]protoimpl.MessageInfo, 71)
+var file_node_coordinator_coordpb_coordinator_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
+var file_node_coordinator_coordpb_coordinator_proto_msgTypes = make([]protoimpl.MessageInfo, 79)
 var file_node_coordinator_coordpb_coordinator_proto_goTypes = []any{
-	(Shard_State)(0),            // 0: teahouse.coordinator.v1.Shard.State
-	(*Batch)(nil),               // 1: teahouse.coordinator.v1.Batch
-	(*Command)(nil),             // 2: teahouse.coordinator.v1.Command
-	(*Stalled)(nil),             // 3: teahouse.coordinator.v1.Stalled
-	(*MatchJoin)(nil),           // 4: teahouse.coordinator.v1.MatchJoin
-	(*MatchCancel)(nil),         // 5: teahouse.coordinator.v1.MatchCancel
-	(*MatchTickets)(nil),        // 6: teahouse.coordinator.v1.MatchTickets
-	(*RestoreMatch)(nil),        // 7: teahouse.coordinator.v1.RestoreMatch
-	(*TransferStep)(nil),        // 8: teahouse.coordinator.v1.TransferStep
-	(*MatchMove)(nil),           // 9: teahouse.coordinator.v1.MatchMove
-	(*Transfer)(nil),            // 10: teahouse.coordinator.v1.Transfer
-	(*Transfers)(nil),           // 11: teahouse.coordinator.v1.Transfers
-	(*OpenMatch)(nil),           // 12: teahouse.coordinator.v1.OpenMatch
-	(*MatchSeat)(nil),           // 13: teahouse.coordinator.v1.MatchSeat
-	(*MatchKey)(nil),            // 14: teahouse.coordinator.v1.MatchKey
-	(*Replicas)(nil),            // 15: teahouse.coordinator.v1.Replicas
-	(*Arrange)(nil),             // 16: teahouse.coordinator.v1.Arrange
-	(*Arranged)(nil),            // 17: teahouse.coordinator.v1.Arranged
-	(*Tend)(nil),                // 18: teahouse.coordinator.v1.Tend
-	(*Birth)(nil),               // 19: teahouse.coordinator.v1.Birth
-	(*TookOver)(nil),            // 20: teahouse.coordinator.v1.TookOver
-	(*Place)(nil),               // 21: teahouse.coordinator.v1.Place
-	(*Guest)(nil),               // 22: teahouse.coordinator.v1.Guest
-	(*Resume)(nil),              // 23: teahouse.coordinator.v1.Resume
-	(*Rename)(nil),              // 24: teahouse.coordinator.v1.Rename
-	(*Maintenance)(nil),         // 25: teahouse.coordinator.v1.Maintenance
-	(*PlaceTogether)(nil),       // 26: teahouse.coordinator.v1.PlaceTogether
-	(*OpenTable)(nil),           // 27: teahouse.coordinator.v1.OpenTable
-	(*Order)(nil),               // 28: teahouse.coordinator.v1.Order
-	(*Receipt)(nil),             // 29: teahouse.coordinator.v1.Receipt
-	(*RoomAct)(nil),             // 30: teahouse.coordinator.v1.RoomAct
-	(*SeatChoice)(nil),          // 31: teahouse.coordinator.v1.SeatChoice
-	(*RoomPlay)(nil),            // 32: teahouse.coordinator.v1.RoomPlay
-	(*Purse)(nil),               // 33: teahouse.coordinator.v1.Purse
-	(*Revoke)(nil),              // 34: teahouse.coordinator.v1.Revoke
-	(*Join)(nil),                // 35: teahouse.coordinator.v1.Join
-	(*Cancel)(nil),              // 36: teahouse.coordinator.v1.Cancel
-	(*Binding)(nil),             // 37: teahouse.coordinator.v1.Binding
-	(*Presence)(nil),            // 38: teahouse.coordinator.v1.Presence
-	(*Holder)(nil),              // 39: teahouse.coordinator.v1.Holder
-	(*Queues)(nil),              // 40: teahouse.coordinator.v1.Queues
-	(*Match)(nil),               // 41: teahouse.coordinator.v1.Match
-	(*Created)(nil),             // 42: teahouse.coordinator.v1.Created
-	(*Ended)(nil),               // 43: teahouse.coordinator.v1.Ended
-	(*Replace)(nil),             // 44: teahouse.coordinator.v1.Replace
-	(*Level)(nil),               // 45: teahouse.coordinator.v1.Level
-	(*Replaced)(nil),            // 46: teahouse.coordinator.v1.Replaced
-	(*Settings)(nil),            // 47: teahouse.coordinator.v1.Settings
-	(*Declaration)(nil),         // 48: teahouse.coordinator.v1.Declaration
-	(*Queue)(nil),               // 49: teahouse.coordinator.v1.Queue
-	(*Mode)(nil),                // 50: teahouse.coordinator.v1.Mode
-	(*Snapshot)(nil),            // 51: teahouse.coordinator.v1.Snapshot
-	(*Room)(nil),                // 52: teahouse.coordinator.v1.Room
-	(*RoomMember)(nil),          // 53: teahouse.coordinator.v1.RoomMember
-	(*Revocation)(nil),          // 54: teahouse.coordinator.v1.Revocation
-	(*Shard)(nil),               // 55: teahouse.coordinator.v1.Shard
-	(*Replacement)(nil),         // 56: teahouse.coordinator.v1.Replacement
-	(*Pending)(nil),             // 57: teahouse.coordinator.v1.Pending
-	(*Ticket)(nil),              // 58: teahouse.coordinator.v1.Ticket
-	(*Table)(nil),               // 59: teahouse.coordinator.v1.Table
-	(*Player)(nil),              // 60: teahouse.coordinator.v1.Player
-	(*Played)(nil),              // 61: teahouse.coordinator.v1.Played
-	(*Pair)(nil),                // 62: teahouse.coordinator.v1.Pair
-	(*View)(nil),                // 63: teahouse.coordinator.v1.View
-	(*Fetch)(nil),               // 64: teahouse.coordinator.v1.Fetch
-	(*FetchReply)(nil),          // 65: teahouse.coordinator.v1.FetchReply
-	(*Who)(nil),                 // 66: teahouse.coordinator.v1.Who
-	(*WhoReply)(nil),            // 67: teahouse.coordinator.v1.WhoReply
-	(*KeptView)(nil),            // 68: teahouse.coordinator.v1.KeptView
-	(*TransferStep_Begin)(nil),  // 69: teahouse.coordinator.v1.TransferStep.Begin
-	(*TransferStep_Decide)(nil), // 70: teahouse.coordinator.v1.TransferStep.Decide
-	(*WhoReply_Player)(nil),     // 71: teahouse.coordinator.v1.WhoReply.Player
-	(*linkpb.Certificate)(nil),  // 72: teahouse.link.v1.Certificate
-	(*linkpb.MatchClocks)(nil),  // 73: teahouse.link.v1.MatchClocks
-	(*linkpb.CreateTable)(nil),  // 74: teahouse.link.v1.CreateTable
-	(*linkpb.Member)(nil),       // 75: teahouse.link.v1.Member
-	(*linkpb.Timers)(nil),       // 76: teahouse.link.v1.Timers
-	(*linkpb.Versions)(nil),     // 77: teahouse.link.v1.Versions
-	(*linkpb.Members)(nil),      // 78: teahouse.link.v1.Members
-	(*linkpb.RevokedReply)(nil), // 79: teahouse.link.v1.RevokedReply
+	(ChallengeAct_Answer)(0),    // 0: teahouse.coordinator.v1.ChallengeAct.Answer
+	(Challenge_Stage)(0),        // 1: teahouse.coordinator.v1.Challenge.Stage
+	(Shard_State)(0),            // 2: teahouse.coordinator.v1.Shard.State
+	(*Batch)(nil),               // 3: teahouse.coordinator.v1.Batch
+	(*Command)(nil),             // 4: teahouse.coordinator.v1.Command
+	(*Stalled)(nil),             // 5: teahouse.coordinator.v1.Stalled
+	(*MatchJoin)(nil),           // 6: teahouse.coordinator.v1.MatchJoin
+	(*MatchCancel)(nil),         // 7: teahouse.coordinator.v1.MatchCancel
+	(*MatchTickets)(nil),        // 8: teahouse.coordinator.v1.MatchTickets
+	(*RestoreMatch)(nil),        // 9: teahouse.coordinator.v1.RestoreMatch
+	(*TransferStep)(nil),        // 10: teahouse.coordinator.v1.TransferStep
+	(*MatchMove)(nil),           // 11: teahouse.coordinator.v1.MatchMove
+	(*Transfer)(nil),            // 12: teahouse.coordinator.v1.Transfer
+	(*Transfers)(nil),           // 13: teahouse.coordinator.v1.Transfers
+	(*OpenMatch)(nil),           // 14: teahouse.coordinator.v1.OpenMatch
+	(*MatchSeat)(nil),           // 15: teahouse.coordinator.v1.MatchSeat
+	(*MatchKey)(nil),            // 16: teahouse.coordinator.v1.MatchKey
+	(*ChallengeAct)(nil),        // 17: teahouse.coordinator.v1.ChallengeAct
+	(*ChallengeParty)(nil),      // 18: teahouse.coordinator.v1.ChallengeParty
+	(*ChallengeUpkeep)(nil),     // 19: teahouse.coordinator.v1.ChallengeUpkeep
+	(*Challenge)(nil),           // 20: teahouse.coordinator.v1.Challenge
+	(*ChallengeSeat)(nil),       // 21: teahouse.coordinator.v1.ChallengeSeat
+	(*ChallengeEvent)(nil),      // 22: teahouse.coordinator.v1.ChallengeEvent
+	(*RatedChallenge)(nil),      // 23: teahouse.coordinator.v1.RatedChallenge
+	(*Challenges)(nil),          // 24: teahouse.coordinator.v1.Challenges
+	(*Replicas)(nil),            // 25: teahouse.coordinator.v1.Replicas
+	(*Arrange)(nil),             // 26: teahouse.coordinator.v1.Arrange
+	(*Arranged)(nil),            // 27: teahouse.coordinator.v1.Arranged
+	(*Tend)(nil),                // 28: teahouse.coordinator.v1.Tend
+	(*Birth)(nil),               // 29: teahouse.coordinator.v1.Birth
+	(*TookOver)(nil),            // 30: teahouse.coordinator.v1.TookOver
+	(*Place)(nil),               // 31: teahouse.coordinator.v1.Place
+	(*Guest)(nil),               // 32: teahouse.coordinator.v1.Guest
+	(*Resume)(nil),              // 33: teahouse.coordinator.v1.Resume
+	(*Rename)(nil),              // 34: teahouse.coordinator.v1.Rename
+	(*Maintenance)(nil),         // 35: teahouse.coordinator.v1.Maintenance
+	(*PlaceTogether)(nil),       // 36: teahouse.coordinator.v1.PlaceTogether
+	(*OpenTable)(nil),           // 37: teahouse.coordinator.v1.OpenTable
+	(*Order)(nil),               // 38: teahouse.coordinator.v1.Order
+	(*Receipt)(nil),             // 39: teahouse.coordinator.v1.Receipt
+	(*RoomAct)(nil),             // 40: teahouse.coordinator.v1.RoomAct
+	(*SeatChoice)(nil),          // 41: teahouse.coordinator.v1.SeatChoice
+	(*RoomPlay)(nil),            // 42: teahouse.coordinator.v1.RoomPlay
+	(*Purse)(nil),               // 43: teahouse.coordinator.v1.Purse
+	(*Revoke)(nil),              // 44: teahouse.coordinator.v1.Revoke
+	(*Join)(nil),                // 45: teahouse.coordinator.v1.Join
+	(*Cancel)(nil),              // 46: teahouse.coordinator.v1.Cancel
+	(*Binding)(nil),             // 47: teahouse.coordinator.v1.Binding
+	(*Presence)(nil),            // 48: teahouse.coordinator.v1.Presence
+	(*Holder)(nil),              // 49: teahouse.coordinator.v1.Holder
+	(*Queues)(nil),              // 50: teahouse.coordinator.v1.Queues
+	(*Match)(nil),               // 51: teahouse.coordinator.v1.Match
+	(*Created)(nil),             // 52: teahouse.coordinator.v1.Created
+	(*Ended)(nil),               // 53: teahouse.coordinator.v1.Ended
+	(*Replace)(nil),             // 54: teahouse.coordinator.v1.Replace
+	(*Level)(nil),               // 55: teahouse.coordinator.v1.Level
+	(*Replaced)(nil),            // 56: teahouse.coordinator.v1.Replaced
+	(*Settings)(nil),            // 57: teahouse.coordinator.v1.Settings
+	(*Declaration)(nil),         // 58: teahouse.coordinator.v1.Declaration
+	(*Queue)(nil),               // 59: teahouse.coordinator.v1.Queue
+	(*Mode)(nil),                // 60: teahouse.coordinator.v1.Mode
+	(*Snapshot)(nil),            // 61: teahouse.coordinator.v1.Snapshot
+	(*Room)(nil),                // 62: teahouse.coordinator.v1.Room
+	(*RoomMember)(nil),          // 63: teahouse.coordinator.v1.RoomMember
+	(*Revocation)(nil),          // 64: teahouse.coordinator.v1.Revocation
+	(*Shard)(nil),               // 65: teahouse.coordinator.v1.Shard
+	(*Replacement)(nil),         // 66: teahouse.coordinator.v1.Replacement
+	(*Pending)(nil),             // 67: teahouse.coordinator.v1.Pending
+	(*Ticket)(nil),              // 68: teahouse.coordinator.v1.Ticket
+	(*Table)(nil),               // 69: teahouse.coordinator.v1.Table
+	(*Player)(nil),              // 70: teahouse.coordinator.v1.Player
+	(*Played)(nil),              // 71: teahouse.coordinator.v1.Played
+	(*Pair)(nil),                // 72: teahouse.coordinator.v1.Pair
+	(*View)(nil),                // 73: teahouse.coordinator.v1.View
+	(*Fetch)(nil),               // 74: teahouse.coordinator.v1.Fetch
+	(*FetchReply)(nil),          // 75: teahouse.coordinator.v1.FetchReply
+	(*Who)(nil),                 // 76: teahouse.coordinator.v1.Who
+	(*WhoReply)(nil),            // 77: teahouse.coordinator.v1.WhoReply
+	(*KeptView)(nil),            // 78: teahouse.coordinator.v1.KeptView
+	(*TransferStep_Begin)(nil),  // 79: teahouse.coordinator.v1.TransferStep.Begin
+	(*TransferStep_Decide)(nil), // 80: teahouse.coordinator.v1.TransferStep.Decide
+	(*WhoReply_Player)(nil),     // 81: teahouse.coordinator.v1.WhoReply.Player
+	(*linkpb.Certificate)(nil),  // 82: teahouse.link.v1.Certificate
+	(*linkpb.MatchClocks)(nil),  // 83: teahouse.link.v1.MatchClocks
+	(*linkpb.CreateTable)(nil),  // 84: teahouse.link.v1.CreateTable
+	(*linkpb.Member)(nil),       // 85: teahouse.link.v1.Member
+	(*linkpb.Timers)(nil),       // 86: teahouse.link.v1.Timers
+	(*linkpb.Versions)(nil),     // 87: teahouse.link.v1.Versions
+	(*linkpb.Members)(nil),      // 88: teahouse.link.v1.Members
+	(*linkpb.RevokedReply)(nil), // 89: teahouse.link.v1.RevokedReply
 }
 var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
-	2,   // 0: teahouse.coordinator.v1.Batch.commands:type_name -> teahouse.coordinator.v1.Command
-	19,  // 1: teahouse.coordinator.v1.Command.birth:type_name -> teahouse.coordinator.v1.Birth
-	20,  // 2: teahouse.coordinator.v1.Command.took_over:type_name -> teahouse.coordinator.v1.TookOver
-	22,  // 3: teahouse.coordinator.v1.Command.guest:type_name -> teahouse.coordinator.v1.Guest
-	23,  // 4: teahouse.coordinator.v1.Command.resume:type_name -> teahouse.coordinator.v1.Resume
-	35,  // 5: teahouse.coordinator.v1.Command.join:type_name -> teahouse.coordinator.v1.Join
-	36,  // 6: teahouse.coordinator.v1.Command.cancel:type_name -> teahouse.coordinator.v1.Cancel
-	37,  // 7: teahouse.coordinator.v1.Command.binding:type_name -> teahouse.coordinator.v1.Binding
-	41,  // 8: teahouse.coordinator.v1.Command.match:type_name -> teahouse.coordinator.v1.Match
-	42,  // 9: teahouse.coordinator.v1.Command.created:type_name -> teahouse.coordinator.v1.Created
-	43,  // 10: teahouse.coordinator.v1.Command.ended:type_name -> teahouse.coordinator.v1.Ended
-	44,  // 11: teahouse.coordinator.v1.Command.replace:type_name -> teahouse.coordinator.v1.Replace
-	46,  // 12: teahouse.coordinator.v1.Command.replaced:type_name -> teahouse.coordinator.v1.Replaced
-	45,  // 13: teahouse.coordinator.v1.Command.level:type_name -> teahouse.coordinator.v1.Level
-	38,  // 14: teahouse.coordinator.v1.Command.presence:type_name -> teahouse.coordinator.v1.Presence
-	40,  // 15: teahouse.coordinator.v1.Command.queues:type_name -> teahouse.coordinator.v1.Queues
-	34,  // 16: teahouse.coordinator.v1.Command.revoke:type_name -> teahouse.coordinator.v1.Revoke
-	72,  // 17: teahouse.coordinator.v1.Command.distrust:type_name -> teahouse.link.v1.Certificate
-	16,  // 18: teahouse.coordinator.v1.Command.arrange:type_name -> teahouse.coordinator.v1.Arrange
-	17,  // 19: teahouse.coordinator.v1.Command.arranged:type_name -> teahouse.coordinator.v1.Arranged
-	18,  // 20: teahouse.coordinator.v1.Command.tend:type_name -> teahouse.coordinator.v1.Tend
-	24,  // 21: teahouse.coordinator.v1.Command.rename:type_name -> teahouse.coordinator.v1.Rename
-	30,  // 22: teahouse.coordinator.v1.Command.room:type_name -> teahouse.coordinator.v1.RoomAct
-	25,  // 23: teahouse.coordinator.v1.Command.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
-	26,  // 24: teahouse.coordinator.v1.Command.place:type_name -> teahouse.coordinator.v1.PlaceTogether
-	27,  // 25: teahouse.coordinator.v1.Command.open:type_name -> teahouse.coordinator.v1.OpenTable
-	4,   // 26: teahouse.coordinator.v1.Command.match_join:type_name -> teahouse.coordinator.v1.MatchJoin
-	5,   // 27: teahouse.coordinator.v1.Command.match_cancel:type_name -> teahouse.coordinator.v1.MatchCancel
-	6,   // 28: teahouse.coordinator.v1.Command.match_tickets:type_name -> teahouse.coordinator.v1.MatchTickets
-	7,   // 29: teahouse.coordinator.v1.Command.restore:type_name -> teahouse.coordinator.v1.RestoreMatch
-	73,  // 30: teahouse.coordinator.v1.Command.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	8,   // 31: teahouse.coordinator.v1.Command.transfer:type_name -> teahouse.coordinator.v1.TransferStep
-	3,   // 32: teahouse.coordinator.v1.Command.stalled:type_name -> teahouse.coordinator.v1.Stalled
-	74,  // 33: teahouse.coordinator.v1.RestoreMatch.spec:type_name -> teahouse.link.v1.CreateTable
-	69,  // 34: teahouse.coordinator.v1.TransferStep.begin:type_name -> teahouse.coordinator.v1.TransferStep.Begin
-	70,  // 35: teahouse.coordinator.v1.TransferStep.decide:type_name -> teahouse.coordinator.v1.TransferStep.Decide
-	9,   // 36: teahouse.coordinator.v1.Transfer.moves:type_name -> teahouse.coordinator.v1.MatchMove
-	10,  // 37: teahouse.coordinator.v1.Transfers.open:type_name -> teahouse.coordinator.v1.Transfer
-	13,  // 38: teahouse.coordinator.v1.OpenMatch.seats:type_name -> teahouse.coordinator.v1.MatchSeat
-	15,  // 39: teahouse.coordinator.v1.Arrange.replicas:type_name -> teahouse.coordinator.v1.Replicas
-	75,  // 40: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
-	47,  // 41: teahouse.coordinator.v1.TookOver.settings:type_name -> teahouse.coordinator.v1.Settings
-	21,  // 42: teahouse.coordinator.v1.Guest.place:type_name -> teahouse.coordinator.v1.Place
-	21,  // 43: teahouse.coordinator.v1.Resume.place:type_name -> teahouse.coordinator.v1.Place
-	32,  // 44: teahouse.coordinator.v1.PlaceTogether.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	33,  // 45: teahouse.coordinator.v1.PlaceTogether.purses:type_name -> teahouse.coordinator.v1.Purse
-	32,  // 46: teahouse.coordinator.v1.OpenTable.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	33,  // 47: teahouse.coordinator.v1.OpenTable.purses:type_name -> teahouse.coordinator.v1.Purse
-	32,  // 48: teahouse.coordinator.v1.RoomAct.create:type_name -> teahouse.coordinator.v1.RoomPlay
-	32,  // 49: teahouse.coordinator.v1.RoomAct.change:type_name -> teahouse.coordinator.v1.RoomPlay
-	31,  // 50: teahouse.coordinator.v1.RoomAct.seat:type_name -> teahouse.coordinator.v1.SeatChoice
-	33,  // 51: teahouse.coordinator.v1.RoomAct.purses:type_name -> teahouse.coordinator.v1.Purse
-	76,  // 52: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
-	28,  // 53: teahouse.coordinator.v1.RoomPlay.order:type_name -> teahouse.coordinator.v1.Order
-	39,  // 54: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
-	39,  // 55: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
-	39,  // 56: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
-	39,  // 57: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
-	49,  // 58: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
-	77,  // 59: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
-	49,  // 60: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
-	48,  // 61: teahouse.coordinator.v1.Settings.games:type_name -> teahouse.coordinator.v1.Declaration
-	50,  // 62: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
-	76,  // 63: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
-	47,  // 64: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
-	78,  // 65: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
-	55,  // 66: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
-	60,  // 67: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
-	58,  // 68: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
-	59,  // 69: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
-	56,  // 70: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	54,  // 71: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
-	52,  // 72: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
-	25,  // 73: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
-	29,  // 74: teahouse.coordinator.v1.Snapshot.receipts:type_name -> teahouse.coordinator.v1.Receipt
-	12,  // 75: teahouse.coordinator.v1.Snapshot.matches:type_name -> teahouse.coordinator.v1.OpenMatch
-	58,  // 76: teahouse.coordinator.v1.Snapshot.match_tickets:type_name -> teahouse.coordinator.v1.Ticket
-	73,  // 77: teahouse.coordinator.v1.Snapshot.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	11,  // 78: teahouse.coordinator.v1.Snapshot.transfers:type_name -> teahouse.coordinator.v1.Transfers
-	53,  // 79: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
-	32,  // 80: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	57,  // 81: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
-	0,   // 82: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
-	74,  // 83: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
-	58,  // 84: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
-	32,  // 85: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	13,  // 86: teahouse.coordinator.v1.Ticket.seats:type_name -> teahouse.coordinator.v1.MatchSeat
-	21,  // 87: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
-	62,  // 88: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
-	61,  // 89: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
-	14,  // 90: teahouse.coordinator.v1.Player.match_keys:type_name -> teahouse.coordinator.v1.MatchKey
-	78,  // 91: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
-	55,  // 92: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
-	56,  // 93: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	73,  // 94: teahouse.coordinator.v1.View.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	63,  // 95: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
-	79,  // 96: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
-	71,  // 97: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
-	63,  // 98: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
-	9,   // 99: teahouse.coordinator.v1.TransferStep.Decide.moves:type_name -> teahouse.coordinator.v1.MatchMove
-	100, // [100:100] is the sub-list for method output_type
-	100, // [100:100] is the sub-list for method input_type
-	100, // [100:100] is the sub-list for extension type_name
-	100, // [100:100] is the sub-list for extension extendee
-	0,   // [0:100] is the sub-list for field type_name
+	4,   // 0: teahouse.coordinator.v1.Batch.commands:type_name -> teahouse.coordinator.v1.Command
+	29,  // 1: teahouse.coordinator.v1.Command.birth:type_name -> teahouse.coordinator.v1.Birth
+	30,  // 2: teahouse.coordinator.v1.Command.took_over:type_name -> teahouse.coordinator.v1.TookOver
+	32,  // 3: teahouse.coordinator.v1.Command.guest:type_name -> teahouse.coordinator.v1.Guest
+	33,  // 4: teahouse.coordinator.v1.Command.resume:type_name -> teahouse.coordinator.v1.Resume
+	45,  // 5: teahouse.coordinator.v1.Command.join:type_name -> teahouse.coordinator.v1.Join
+	46,  // 6: teahouse.coordinator.v1.Command.cancel:type_name -> teahouse.coordinator.v1.Cancel
+	47,  // 7: teahouse.coordinator.v1.Command.binding:type_name -> teahouse.coordinator.v1.Binding
+	51,  // 8: teahouse.coordinator.v1.Command.match:type_name -> teahouse.coordinator.v1.Match
+	52,  // 9: teahouse.coordinator.v1.Command.created:type_name -> teahouse.coordinator.v1.Created
+	53,  // 10: teahouse.coordinator.v1.Command.ended:type_name -> teahouse.coordinator.v1.Ended
+	54,  // 11: teahouse.coordinator.v1.Command.replace:type_name -> teahouse.coordinator.v1.Replace
+	56,  // 12: teahouse.coordinator.v1.Command.replaced:type_name -> teahouse.coordinator.v1.Replaced
+	55,  // 13: teahouse.coordinator.v1.Command.level:type_name -> teahouse.coordinator.v1.Level
+	48,  // 14: teahouse.coordinator.v1.Command.presence:type_name -> teahouse.coordinator.v1.Presence
+	50,  // 15: teahouse.coordinator.v1.Command.queues:type_name -> teahouse.coordinator.v1.Queues
+	44,  // 16: teahouse.coordinator.v1.Command.revoke:type_name -> teahouse.coordinator.v1.Revoke
+	82,  // 17: teahouse.coordinator.v1.Command.distrust:type_name -> teahouse.link.v1.Certificate
+	26,  // 18: teahouse.coordinator.v1.Command.arrange:type_name -> teahouse.coordinator.v1.Arrange
+	27,  // 19: teahouse.coordinator.v1.Command.arranged:type_name -> teahouse.coordinator.v1.Arranged
+	28,  // 20: teahouse.coordinator.v1.Command.tend:type_name -> teahouse.coordinator.v1.Tend
+	34,  // 21: teahouse.coordinator.v1.Command.rename:type_name -> teahouse.coordinator.v1.Rename
+	40,  // 22: teahouse.coordinator.v1.Command.room:type_name -> teahouse.coordinator.v1.RoomAct
+	35,  // 23: teahouse.coordinator.v1.Command.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
+	36,  // 24: teahouse.coordinator.v1.Command.place:type_name -> teahouse.coordinator.v1.PlaceTogether
+	37,  // 25: teahouse.coordinator.v1.Command.open:type_name -> teahouse.coordinator.v1.OpenTable
+	6,   // 26: teahouse.coordinator.v1.Command.match_join:type_name -> teahouse.coordinator.v1.MatchJoin
+	7,   // 27: teahouse.coordinator.v1.Command.match_cancel:type_name -> teahouse.coordinator.v1.MatchCancel
+	8,   // 28: teahouse.coordinator.v1.Command.match_tickets:type_name -> teahouse.coordinator.v1.MatchTickets
+	9,   // 29: teahouse.coordinator.v1.Command.restore:type_name -> teahouse.coordinator.v1.RestoreMatch
+	83,  // 30: teahouse.coordinator.v1.Command.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	10,  // 31: teahouse.coordinator.v1.Command.transfer:type_name -> teahouse.coordinator.v1.TransferStep
+	5,   // 32: teahouse.coordinator.v1.Command.stalled:type_name -> teahouse.coordinator.v1.Stalled
+	17,  // 33: teahouse.coordinator.v1.Command.challenge:type_name -> teahouse.coordinator.v1.ChallengeAct
+	19,  // 34: teahouse.coordinator.v1.Command.challenge_upkeep:type_name -> teahouse.coordinator.v1.ChallengeUpkeep
+	84,  // 35: teahouse.coordinator.v1.RestoreMatch.spec:type_name -> teahouse.link.v1.CreateTable
+	79,  // 36: teahouse.coordinator.v1.TransferStep.begin:type_name -> teahouse.coordinator.v1.TransferStep.Begin
+	80,  // 37: teahouse.coordinator.v1.TransferStep.decide:type_name -> teahouse.coordinator.v1.TransferStep.Decide
+	11,  // 38: teahouse.coordinator.v1.Transfer.moves:type_name -> teahouse.coordinator.v1.MatchMove
+	12,  // 39: teahouse.coordinator.v1.Transfers.open:type_name -> teahouse.coordinator.v1.Transfer
+	15,  // 40: teahouse.coordinator.v1.OpenMatch.seats:type_name -> teahouse.coordinator.v1.MatchSeat
+	20,  // 41: teahouse.coordinator.v1.ChallengeAct.send:type_name -> teahouse.coordinator.v1.Challenge
+	0,   // 42: teahouse.coordinator.v1.ChallengeAct.answer:type_name -> teahouse.coordinator.v1.ChallengeAct.Answer
+	18,  // 43: teahouse.coordinator.v1.ChallengeAct.parties:type_name -> teahouse.coordinator.v1.ChallengeParty
+	1,   // 44: teahouse.coordinator.v1.Challenge.stage:type_name -> teahouse.coordinator.v1.Challenge.Stage
+	21,  // 45: teahouse.coordinator.v1.Challenge.seats:type_name -> teahouse.coordinator.v1.ChallengeSeat
+	42,  // 46: teahouse.coordinator.v1.Challenge.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	20,  // 47: teahouse.coordinator.v1.ChallengeEvent.challenge:type_name -> teahouse.coordinator.v1.Challenge
+	20,  // 48: teahouse.coordinator.v1.Challenges.challenges:type_name -> teahouse.coordinator.v1.Challenge
+	23,  // 49: teahouse.coordinator.v1.Challenges.rated:type_name -> teahouse.coordinator.v1.RatedChallenge
+	22,  // 50: teahouse.coordinator.v1.Challenges.events:type_name -> teahouse.coordinator.v1.ChallengeEvent
+	25,  // 51: teahouse.coordinator.v1.Arrange.replicas:type_name -> teahouse.coordinator.v1.Replicas
+	85,  // 52: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
+	57,  // 53: teahouse.coordinator.v1.TookOver.settings:type_name -> teahouse.coordinator.v1.Settings
+	31,  // 54: teahouse.coordinator.v1.Guest.place:type_name -> teahouse.coordinator.v1.Place
+	31,  // 55: teahouse.coordinator.v1.Resume.place:type_name -> teahouse.coordinator.v1.Place
+	42,  // 56: teahouse.coordinator.v1.PlaceTogether.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	43,  // 57: teahouse.coordinator.v1.PlaceTogether.purses:type_name -> teahouse.coordinator.v1.Purse
+	42,  // 58: teahouse.coordinator.v1.OpenTable.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	43,  // 59: teahouse.coordinator.v1.OpenTable.purses:type_name -> teahouse.coordinator.v1.Purse
+	42,  // 60: teahouse.coordinator.v1.RoomAct.create:type_name -> teahouse.coordinator.v1.RoomPlay
+	42,  // 61: teahouse.coordinator.v1.RoomAct.change:type_name -> teahouse.coordinator.v1.RoomPlay
+	41,  // 62: teahouse.coordinator.v1.RoomAct.seat:type_name -> teahouse.coordinator.v1.SeatChoice
+	43,  // 63: teahouse.coordinator.v1.RoomAct.purses:type_name -> teahouse.coordinator.v1.Purse
+	86,  // 64: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
+	38,  // 65: teahouse.coordinator.v1.RoomPlay.order:type_name -> teahouse.coordinator.v1.Order
+	49,  // 66: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
+	49,  // 67: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
+	49,  // 68: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
+	49,  // 69: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
+	59,  // 70: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
+	87,  // 71: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
+	59,  // 72: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
+	58,  // 73: teahouse.coordinator.v1.Settings.games:type_name -> teahouse.coordinator.v1.Declaration
+	60,  // 74: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
+	86,  // 75: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
+	57,  // 76: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
+	88,  // 77: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
+	65,  // 78: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
+	70,  // 79: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
+	68,  // 80: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
+	69,  // 81: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
+	66,  // 82: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	64,  // 83: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
+	62,  // 84: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
+	35,  // 85: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
+	39,  // 86: teahouse.coordinator.v1.Snapshot.receipts:type_name -> teahouse.coordinator.v1.Receipt
+	14,  // 87: teahouse.coordinator.v1.Snapshot.matches:type_name -> teahouse.coordinator.v1.OpenMatch
+	68,  // 88: teahouse.coordinator.v1.Snapshot.match_tickets:type_name -> teahouse.coordinator.v1.Ticket
+	83,  // 89: teahouse.coordinator.v1.Snapshot.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	13,  // 90: teahouse.coordinator.v1.Snapshot.transfers:type_name -> teahouse.coordinator.v1.Transfers
+	24,  // 91: teahouse.coordinator.v1.Snapshot.challenges:type_name -> teahouse.coordinator.v1.Challenges
+	63,  // 92: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
+	42,  // 93: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	67,  // 94: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
+	2,   // 95: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
+	84,  // 96: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
+	68,  // 97: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
+	42,  // 98: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	15,  // 99: teahouse.coordinator.v1.Ticket.seats:type_name -> teahouse.coordinator.v1.MatchSeat
+	31,  // 100: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
+	72,  // 101: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
+	71,  // 102: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
+	16,  // 103: teahouse.coordinator.v1.Player.match_keys:type_name -> teahouse.coordinator.v1.MatchKey
+	88,  // 104: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
+	65,  // 105: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
+	66,  // 106: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	83,  // 107: teahouse.coordinator.v1.View.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	73,  // 108: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
+	89,  // 109: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
+	81,  // 110: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
+	73,  // 111: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
+	11,  // 112: teahouse.coordinator.v1.TransferStep.Decide.moves:type_name -> teahouse.coordinator.v1.MatchMove
+	113, // [113:113] is the sub-list for method output_type
+	113, // [113:113] is the sub-list for method input_type
+	113, // [113:113] is the sub-list for extension type_name
+	113, // [113:113] is the sub-list for extension extendee
+	0,   // [0:113] is the sub-list for field type_name
 }
 
 func init() { file_node_coordinator_coordpb_coordinator_proto_init() }
@@ -7536,14 +8514,16 @@ func file_node_coordinator_coordpb_coordinator_proto_init() {
 		(*Command_MatchClocks)(nil),
 		(*Command_Transfer)(nil),
 		(*Command_Stalled)(nil),
+		(*Command_Challenge)(nil),
+		(*Command_ChallengeUpkeep)(nil),
 	}
 	file_node_coordinator_coordpb_coordinator_proto_msgTypes[7].OneofWrappers = []any{
 		(*TransferStep_Begin_)(nil),
 		(*TransferStep_Decide_)(nil),
 		(*TransferStep_Finished)(nil),
 	}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[17].OneofWrappers = []any{}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[29].OneofWrappers = []any{
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[25].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[37].OneofWrappers = []any{
 		(*RoomAct_Create)(nil),
 		(*RoomAct_Enter)(nil),
 		(*RoomAct_Leave)(nil),
@@ -7554,16 +8534,16 @@ func file_node_coordinator_coordpb_coordinator_proto_init() {
 		(*RoomAct_Rematch)(nil),
 		(*RoomAct_Seat)(nil),
 	}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[31].OneofWrappers = []any{}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[34].OneofWrappers = []any{}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[48].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[39].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[42].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[56].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_node_coordinator_coordpb_coordinator_proto_rawDesc), len(file_node_coordinator_coordpb_coordinator_proto_rawDesc)),
-			NumEnums:      1,
-			NumMessages:   71,
+			NumEnums:      3,
+			NumMessages:   79,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -83,7 +83,7 @@ type Challenge struct {
 	Seats         []*ChallengeSeat       `protobuf:"bytes,3,rep,name=seats,proto3" json:"seats,omitempty"` // the challenger's comes first; the match draws its own order
 	Play          *RoomPlay              `protobuf:"bytes,4,opt,name=play,proto3" json:"play,omitempty"`   // the game, its complete rules and the times
 	Rated         bool                   `protobuf:"varint,5,opt,name=rated,proto3" json:"rated,omitempty"`
-	Link          string                 `protobuf:"bytes,6,opt,name=link,proto3" json:"link,omitempty"` // the secret with which a player takes a free seat; the web client shows it at /challenge/LINK
+	Link          string                 `protobuf:"bytes,6,opt,name=link,proto3" json:"link,omitempty"` // for the challenger: the secret that takes a free seat; the web client shows it at /challenge/LINK
 	ExpiresUnixMs int64                  `protobuf:"varint,7,opt,name=expires_unix_ms,json=expiresUnixMs,proto3" json:"expires_unix_ms,omitempty"`
 	Rematch       uint64                 `protobuf:"varint,8,opt,name=rematch,proto3" json:"rematch,omitempty"` // Match.id of the match that it repeats; 0 = none
 	Match         uint64                 `protobuf:"varint,9,opt,name=match,proto3" json:"match,omitempty"`     // with STARTED: Match.id; 0 = not known yet
@@ -527,15 +527,15 @@ const file_pkg_wire_wirepb_challenge_proto_rawDesc = "" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x12\n" +
 	"\x04link\x18\x02 \x01(\tR\x04link\"F\n" +
 	"\x0eChallengeReply\x124\n" +
-	"\tchallenge\x18\x01 \x01(\v2\x16.teahouse.v1.ChallengeR\tchallenge2\x89\a\n" +
+	"\tchallenge\x18\x01 \x01(\v2\x16.teahouse.v1.ChallengeR\tchallenge2\xee\b\n" +
 	"\n" +
-	"Challenges\x12\x9c\x01\n" +
-	"\x04Send\x12!.teahouse.v1.ChallengeSendRequest\x1a\x1b.teahouse.v1.ChallengeReply\"T\x88\xb5\x18\x03\x92\xb5\x18\x0echallenge.send\xa2\xb5\x187\n" +
-	"\x11\x1a K.(7\x86\x01\x82\x01\x83\x01\x84\x01n%!\x12\"A challenge expires after 14 days.\x90\x02\x02\x12\x8f\x01\n" +
-	"\aRematch\x12 .teahouse.v1.MatchRematchRequest\x1a\x1b.teahouse.v1.ChallengeReply\"E\x88\xb5\x18\x03\x92\xb5\x18\rmatch.rematch\xa2\xb5\x18)\n" +
-	"\x0f\x1a LK\x86\x01\x82\x01\x83\x01\x84\x01n%!\x12\x16As for challenge.send.\x90\x02\x02\x12o\n" +
-	"\x04Show\x12\x1d.teahouse.v1.ChallengeRequest\x1a\x1b.teahouse.v1.ChallengeReply\"+\x88\xb5\x18\x03\x92\xb5\x18\x0echallenge.show\xa2\xb5\x18\x0e\n" +
-	"\x05\x1a\x85\x01%!\x12\x05None.\x90\x02\x01\x12\xa3\x01\n" +
+	"Challenges\x12\xee\x01\n" +
+	"\x04Send\x12!.teahouse.v1.ChallengeSendRequest\x1a\x1b.teahouse.v1.ChallengeReply\"\xa5\x01\x88\xb5\x18\x03\x92\xb5\x18\x0echallenge.send\xa2\xb5\x18\x87\x01\n" +
+	"\x11\x1a K.(7\x86\x01\x82\x01\x83\x01\x84\x01n%!\x12rA challenge expires after 14 days. The calls of this service share a rate limit: a burst of 32, then one a second.\x90\x02\x02\x12\xd3\x01\n" +
+	"\aRematch\x12 .teahouse.v1.MatchRematchRequest\x1a\x1b.teahouse.v1.ChallengeReply\"\x88\x01\x88\xb5\x18\x03\x92\xb5\x18\rmatch.rematch\xa2\xb5\x18l\n" +
+	"\x0f\x1a LK\x86\x01\x82\x01\x83\x01\x84\x01n%!\x12YAs for challenge.send. NOT_OVER until Released, or until the match is listed as FINISHED.\x90\x02\x02\x12\xbd\x01\n" +
+	"\x04Show\x12\x1d.teahouse.v1.ChallengeRequest\x1a\x1b.teahouse.v1.ChallengeReply\"y\x88\xb5\x18\x03\x92\xb5\x18\x0echallenge.show\xa2\xb5\x18\\\n" +
+	"\x05\x1a\x85\x01%!\x12SThe players of a challenge can still read it for a day after its match has started.\x90\x02\x01\x12\xa3\x01\n" +
 	"\x06Accept\x12\x1d.teahouse.v1.ChallengeRequest\x1a\x1b.teahouse.v1.ChallengeReply\"]\x88\xb5\x18\x03\x92\xb5\x18\x10challenge.accept\xa2\xb5\x18>\n" +
 	"\x10\x1a\x85\x01K7\x86\x01\x82\x01\x83\x01\x84\x01n%!\x12*Blocks, bans and limits are checked again.\x90\x02\x02\x12\xa4\x01\n" +
 	"\aDecline\x12\x1d.teahouse.v1.ChallengeRequest\x1a\x1b.teahouse.v1.ChallengeReply\"]\x88\xb5\x18\x03\x92\xb5\x18\x11challenge.decline\xa2\xb5\x18=\n" +

@@ -52,7 +52,7 @@ export type Challenge = Message<"teahouse.v1.Challenge"> & {
   rated: boolean;
 
   /**
-   * the secret with which a player takes a free seat; the web client shows it at /challenge/LINK
+   * for the challenger: the secret that takes a free seat; the web client shows it at /challenge/LINK
    *
    * @generated from field: string link = 6;
    */

@@ -1,0 +1,23 @@
+package game
+
+// The types of the Webhooks about a challenge.
+const (
+	ChallengeCreated = "challenge.created"
+	ChallengeEnded   = "challenge.ended"
+)
+
+// ChallengeEvent describes a challenge for a Webhook. It has no names and no link, and is stored as JSON.
+type ChallengeEvent struct {
+	ID            uint64
+	Game, Queue   string
+	Rated         bool
+	Hands, TurnMs uint32
+	Players       []PlayerID // the challenger, then the opponents that can see the challenge
+	FreeSeats     int        // for players with the link
+	Rematch       TableID    // the match that it repeats; 0 = none
+	ExpiresMs     int64      // Unix time
+
+	Outcome string   // started, declined, withdrawn, expired or failed; "" = the challenge has been created
+	By      PlayerID // the player that has declined or withdrawn it; 0 = none
+	Match   TableID  // that has started
+}
