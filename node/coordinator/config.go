@@ -15,6 +15,7 @@ import (
 	"teahouse/node/leader"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/token"
 	"teahouse/pkg/tracing"
 	"teahouse/pkg/versions"
@@ -30,6 +31,8 @@ type Config struct {
 
 	// Propose hands an entry to the group's log.
 	Propose leader.Propose
+	// Pacer returns that of the node's shards. While they are busy, a crowd's requests share entries on its tick. Default: none waits.
+	Pacer func() *raftgroup.Pacer
 
 	// Create asks the leader of the table's shard to make a table, by the method "cluster.create".
 	// Calls for one shard are made in order of their numbers, and up to MaxCreations are open at a

@@ -13,6 +13,7 @@ import (
 	"teahouse/node/coordinator/state"
 	"teahouse/node/leader"
 	"teahouse/pkg/game"
+	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -28,6 +29,8 @@ type reign struct {
 	birthRefused bool      // in this reign
 	birthAt      time.Time // no birth is proposed before
 	wrote        uint32    // level of the settings that this reign has written; 0 = none yet
+
+	tick time.Time // no entry is proposed before
 
 	declared   []*coordpb.Declaration // in those settings
 	declaredAt time.Time              // when they were last compared with the games
@@ -81,6 +84,9 @@ func (l *reign) Turn(passed time.Duration) {
 
 // Next implements leader.Work.
 func (l *reign) Next() *leader.Entry {
+	if l.Now().Before(l.tick) {
+		return nil
+	}
 	var commands []*coordpb.Command
 	var requests []request
 	first := 0 // of the requests' commands
@@ -109,6 +115,7 @@ func (l *reign) Next() *leader.Entry {
 	if len(commands) == 0 {
 		return nil
 	}
+	l.pace()
 	data, err := proto.Marshal(&coordpb.Batch{AdvanceMs: uint32(l.Advance()), Commands: commands})
 	if err != nil {
 		// Only invalid UTF-8 can cause this, and requests with it are refused on arrival.
@@ -129,6 +136,17 @@ func (l *reign) Next() *leader.Entry {
 			l.applied(commands, done, o.Term)
 		}
 	}}
+}
+
+// pace makes the following entry wait for the node's commit tick, if this one leaves no backlog and the Pacer allows no more.
+func (l *reign) pace() {
+	backlog := !l.announced || len(l.confirms) > 0 || l.c.runtime.Status().Waiting > 0
+	if backlog || l.c.cfg.Pacer == nil {
+		return
+	}
+	if pacer := l.c.cfg.Pacer(); !pacer.Hurry(raftgroup.Coordinator, l.Now()) {
+		l.tick = pacer.Tick(l.Now())
+	}
 }
 
 // own returns the leader's own commands for the next entry.
@@ -343,6 +361,10 @@ func (l *reign) Wait() time.Duration {
 		d = min(d, leader.TickEvery)
 	}
 	if l.Proposing() {
+		return d
+	}
+	if l.Now().Before(l.tick) {
+		until(l.tick)
 		return d
 	}
 	switch {

@@ -124,7 +124,7 @@ func (n *node) connect(cfg link.Config) (err error) {
 	sender := outbox.New(n.member.CallInOrder)
 	players := directory.Players{Store: n.store, Pool: n.lookup, Remembered: func(id game.PlayerID) string { return n.coord.Who(id).Name }}
 	n.coord, err = coordinator.New(coordinator.Config{
-		Revocations: keeper, Tell: n.tell,
+		Revocations: keeper, Tell: n.tell, Pacer: func() *raftgroup.Pacer { return n.raft.Pacer() },
 		Node: n.name, LedShards: n.cfg.Commit.shards(n.birth),
 		Propose: func(data []byte) leader.Future {
 			group, ok := n.raft.Group(raftgroup.Coordinator)

@@ -8,12 +8,12 @@ import (
 	"teahouse/pkg/raftgroup"
 )
 
-// holding reports whether the next entry waits for the node's commit tick. It does so only while the node is busy, the batch is not
-// full, and every waiting item may be delayed.
-func (l *reign) holding() (hold bool) {
-	full := 0
+// holding reports whether the next entry waits for the node's commit tick. It does so only while the node is busy and the batch is
+// not full. An urgent item ends the wait if the Pacer allows it.
+func (l *reign) holding() bool {
+	group, full := raftgroup.GroupID(l.s.cfg.Group), 0
 	if l.tookOver && !l.takeover.due {
-		full = l.s.cfg.Pacer.Batch(raftgroup.GroupID(l.s.cfg.Group), l.Now())
+		full = l.s.cfg.Pacer.Batch(group, l.Now())
 	}
 	l.s.runtime.WakeAt(full - len(l.commands))
 	switch {
@@ -25,11 +25,16 @@ func (l *reign) holding() (hold bool) {
 		return false
 	}
 	urgent := func(it item) bool { return it.source == 0 }
+	items, pressing := len(l.commands), slices.ContainsFunc(l.commands, urgent)
 	l.s.runtime.Take(func(waiting []item) []item {
-		hold = len(waiting)+len(l.commands) < full && !slices.ContainsFunc(waiting, urgent) && !slices.ContainsFunc(l.commands, urgent)
+		items += len(waiting)
+		pressing = pressing || slices.ContainsFunc(waiting, urgent)
 		return waiting
 	})
-	return hold
+	if items >= full {
+		return false
+	}
+	return !pressing || !l.s.cfg.Pacer.Hurry(group, l.Now())
 }
 
 // noteLoad tells the Pacer which live tables a batch comes from.

@@ -54,6 +54,12 @@ func TestGroupCommit(t *testing.T) {
 		expect("creating a table", disk, disk, func() { create(tables + 1) })
 		expect("an attach", disk, disk, func() { c.call("table.attach", tableID(1), 1, 1, &wirepb.AttachRequest{}) })
 		load(tables)
+		expect("12 attaches in a row", 3*interval, 12*interval, func() {
+			for range 12 {
+				c.call("table.attach", tableID(1), 1, 1, &wirepb.AttachRequest{})
+			}
+		})
+		load(tables)
 		expect("a takeover and a move", 2*disk, 2*disk, func() { c.lead(1); move(1) })
 		load(tables)
 		time.Sleep(time.Second)

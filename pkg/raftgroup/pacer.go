@@ -20,6 +20,8 @@ const (
 	busySources, calmSources = 16, 10
 	// A batch is full at a third of its group's active sources, within these limits.
 	minBatch, maxBatch = 8, 64
+	// maxEarly is the number of entries for urgent commands that a group of a busy host may propose between ticks, per window.
+	maxEarly = 4
 )
 
 // Pacer decides when the groups of one host batch their commands (group commit), and gives them a common tick.
@@ -35,6 +37,7 @@ type Pacer struct {
 	began  time.Time // of the current window
 	seen   map[source]struct{}
 	active map[GroupID]int // sources in the previous window
+	early  map[GroupID]int // calls of Hurry in the current window
 	busy   bool
 }
 
@@ -48,7 +51,7 @@ func NewPacer(interval time.Duration) *Pacer {
 	if interval <= 0 {
 		return nil
 	}
-	return &Pacer{interval: interval, seen: make(map[source]struct{}), active: make(map[GroupID]int)}
+	return &Pacer{interval: interval, seen: make(map[source]struct{}), active: make(map[GroupID]int), early: make(map[GroupID]int)}
 }
 
 // Note records that a group has proposed a command from a source.
@@ -77,6 +80,19 @@ func (p *Pacer) Batch(group GroupID, now time.Time) int {
 	return min(max(p.active[group]/3, minBatch), maxBatch)
 }
 
+// Hurry reports whether a group may propose an entry for urgent commands ahead of the tick. A busy host allows only a few, so that a
+// crowd's logins, joins and attaches share entries as moves do.
+func (p *Pacer) Hurry(group GroupID, now time.Time) bool {
+	if p == nil {
+		return true
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.advanceLocked(now)
+	p.early[group]++
+	return !p.busy || p.early[group] <= maxEarly
+}
+
 // Tick returns the time of the first tick after now.
 func (p *Pacer) Tick(now time.Time) time.Time { return now.Add(phase.Until(now, p.interval)) }
 
@@ -89,6 +105,7 @@ func (p *Pacer) advanceLocked(now time.Time) {
 		clear(p.seen)
 	}
 	clear(p.active)
+	clear(p.early)
 	for s := range p.seen {
 		p.active[s.group]++
 	}
