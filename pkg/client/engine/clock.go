@@ -17,11 +17,12 @@ import (
 // believes the one with the shortest round trip, which errs by half of that at most. The zero value
 // knows nothing yet.
 type Clock struct {
-	last   uint64 // nonce of the newest Ping
-	asked  [4]ask // the newest Pings that have no answer
-	trips  [8]trip
-	filled int // how many of trips count
-	next   int // which one is overwritten next
+	fastest trip   // of trips, because each event needs it
+	filled  int    // how many of trips count
+	next    int    // which one is overwritten next
+	last    uint64 // nonce of the newest Ping
+	asked   [4]ask // the newest Pings that have no answer
+	trips   [8]trip
 }
 
 // ask is a Ping without an answer; nonce 0 is none.
@@ -80,6 +81,7 @@ func (c *Clock) Pong(p *wirepb.Pong, now time.Time) {
 	c.trips[c.next] = t
 	c.next = (c.next + 1) % len(c.trips)
 	c.filled = min(c.filled+1, len(c.trips))
+	c.fastest = c.findFastest()
 }
 
 // contradict reports whether two exchanges cannot both be true of the same two clocks.
@@ -88,15 +90,17 @@ func contradict(a, b trip) bool {
 	return apart.Abs() > (a.took()+b.took())/2+stepped
 }
 
-// best is the exchange with the shortest round trip; of equal ones the newest.
-func (c *Clock) best() (best trip, ok bool) {
+func (c *Clock) best() (best trip, ok bool) { return c.fastest, c.filled > 0 }
+
+// findFastest returns the exchange with the shortest round trip; of equal ones the newest.
+func (c *Clock) findFastest() (best trip) {
 	for i := range c.filled {
 		t := c.trips[(c.next+len(c.trips)-c.filled+i)%len(c.trips)]
-		if !ok || t.took() <= best.took() {
-			best, ok = t, true
+		if i == 0 || t.took() <= best.took() {
+			best = t
 		}
 	}
-	return best, ok
+	return best
 }
 
 // RoundTrip is the shortest one of the last exchanges; ok is false before the first.
