@@ -15,7 +15,8 @@ import (
 type watch struct {
 	mu   sync.Mutex
 	kept outage.Keeper
-	due  atomic.Uint32 // the samplers that have to look at kept
+	late []report.Period // see missed
+	due  atomic.Uint32   // the samplers that have to look at kept
 }
 
 // The periodic readers of all watches.
@@ -44,11 +45,21 @@ func (w *watch) do(f func(*outage.Keeper)) {
 	w.due.Store(timelineSampler | progressSampler)
 }
 
-// out is how much of the time between two moments the player was cut off.
+// maxMissed bounds a player's missed moves that are remembered; the oldest go.
+const maxMissed = 64
+
+// missed records that the generator sent a move after it was due, and that it was refused. One player can be later than the lag probe.
+func (w *watch) missed(due, refused time.Time) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.late = append(w.late[max(0, len(w.late)+1-maxMissed):], report.Period{From: due, To: refused})
+}
+
+// out returns how much of the time between two moments the player was cut off, or late with a move.
 func (w *watch) out(from, to time.Time) time.Duration {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return w.kept.Out(from, to)
+	return heldUp(w.late, from, to, w.kept.Out)
 }
 
 // hearing is who has heard what at the tables that are open.

@@ -101,10 +101,15 @@ func (m *lagMeter) recent() (lag time.Duration) {
 
 // out returns how much of the time between two moments a player was held up: by a stall of the generator, or between stalls
 // by what other reports.
-func (m *lagMeter) out(from, to time.Time, other func(from, to time.Time) time.Duration) (d time.Duration) {
+func (m *lagMeter) out(from, to time.Time, other func(from, to time.Time) time.Duration) time.Duration {
 	m.mu.Lock()
 	stalls := slices.Clone(m.stalls)
 	m.mu.Unlock()
+	return heldUp(stalls, from, to, other)
+}
+
+// heldUp returns how much of the time between two moments lies in stalls, which are in order, or in what other reports between them.
+func heldUp(stalls []report.Period, from, to time.Time, other func(from, to time.Time) time.Duration) (d time.Duration) {
 	for _, s := range stalls {
 		if !s.To.After(from) || !s.From.Before(to) {
 			continue
@@ -113,7 +118,7 @@ func (m *lagMeter) out(from, to time.Time, other func(from, to time.Time) time.D
 			d += other(from, s.From)
 			from = s.From
 		}
-		d += min(s.To.Sub(from), to.Sub(from))
+		d += max(0, min(s.To.Sub(from), to.Sub(from)))
 		from = s.To
 	}
 	if to.After(from) {

@@ -33,6 +33,10 @@ func TestLagOfAStall(t *testing.T) {
 	if both := p.out(at(0), at(20)); both != 5*time.Second {
 		t.Errorf("a stall and an outage that overlaps it: out for %v", both)
 	}
+	p.watch.missed(at(14), at(17))
+	if all, before := p.out(at(0), at(20)), p.out(at(0), at(10)); all != 7*time.Second || before != 0 {
+		t.Errorf("with a late move that overlaps the outage: out for %v, and for %v before", all, before)
+	}
 }
 
 func TestLagProbeRuns(t *testing.T) {

@@ -137,7 +137,9 @@ func (s *sitting) answer(ctx context.Context, number uint64, p *wirepb.Prompt, a
 		return nil
 	}
 	limit := s.turns.limit(p, time.Now())
+	var latest time.Time // for the move; zero = any time
 	if limit > 0 {
+		latest = asked.Add(limit / 2)
 		limit = max(1, limit-2*time.Since(asked))
 	}
 	due := s.think(ctx, limit)
@@ -170,6 +172,10 @@ func (s *sitting) answer(ctx context.Context, number uint64, p *wirepb.Prompt, a
 	}
 	s.seat.Moves = append(s.seat.Moves, sent)
 	switch game.CodeOf(err, wirepb.Code_OK) {
+	case wirepb.Code_PROMPT_GONE:
+		if !latest.IsZero() && s.s.made.Add(sent.Sent).After(latest) {
+			s.watch.missed(latest, time.Now())
+		}
 	case wirepb.Code_OK, wirepb.Code_TABLE_GONE, wirepb.Code_NOT_SEATED, wirepb.Code_SUPERSEDED:
 		return err
 	}
