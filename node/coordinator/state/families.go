@@ -83,6 +83,10 @@ func (s *State) revoke(r *coordpb.Revoke, e *Effects) Result {
 	s.revoked.Add(token.Revocation{
 		Number: s.NextRevocation(), Player: uint64(id), Family: family, All: all, Until: s.now + r.GetLastsMs(), Ban: ban,
 	})
+	if guestLeaves := r.GetGuest() && p != nil && p.family == family; guestLeaves || ban.EndsUnixMs != 0 {
+		s.leaveChallenges(id, e)
+		p = s.players.get(id)
+	}
 	if p != nil && (all || p.family == family) && s.allows(versions.Policies) {
 		p.revoked = true
 		if ban.EndsUnixMs != 0 || r.GetGuest() {
@@ -108,7 +112,7 @@ func (s *State) revoke(r *coordpb.Revoke, e *Effects) Result {
 }
 
 // MayReturn reports whether a guest's family continues although the guest has been absent for too long: it is the player's latest,
-// was not revoked, and has a correspondence match or ticket to return to.
+// was not revoked, and has a correspondence match, ticket or challenge to return to.
 func (s *State) MayReturn(id game.PlayerID, family uint64) bool {
 	p := s.players.get(id)
 	return p != nil && p.held() > 0 && family != 0 && p.family == family && !p.revoked

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// restoreMatches reads a snapshot's correspondence matches and tickets. It comes after the players, and before the idle lists.
+// restoreMatches reads a snapshot's correspondence matches, tickets and challenges. It comes after the players, and before the idle lists.
 func (s *State) restoreMatches(in *coordpb.Snapshot) error {
 	for _, message := range in.GetMatches() {
 		m := openMatchOf(message)
@@ -27,7 +27,7 @@ func (s *State) restoreMatches(in *coordpb.Snapshot) error {
 		}
 		s.addTicket(t)
 	}
-	return nil
+	return s.restoreChallenges(in.GetChallenges())
 }
 
 // knowsEach reports whether each player is remembered and listed once.

@@ -10,10 +10,11 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/match"
 	"teahouse/pkg/game"
+	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The three ways to a correspondence match: a queue, a room and a backend's order. Tickets wait by the leader's wall clock, which
+// Three of the ways to a correspondence match: a queue, a room and a backend's order. Tickets wait by the leader's wall clock, which
 // commands carry, because log time passes only while the leader keeps waking up.
 
 const (
@@ -33,7 +34,7 @@ func (s *State) joinMatch(j *coordpb.MatchJoin) Result {
 		return Result{Code: code}
 	}
 	for _, k := range p.matchKeys {
-		if k.GetKey() == j.GetKey() {
+		if k.GetKey() == j.GetKey() && k.GetChallenge() == 0 {
 			return Result{Ticket: k.GetTicket()}
 		}
 	}
@@ -56,15 +57,32 @@ func (s *State) joinMatch(j *coordpb.MatchJoin) Result {
 	if code := s.issue(t); code != wirepb.Code_OK {
 		return Result{Code: code}
 	}
-	kept := p.matchKeys[max(0, len(p.matchKeys)+1-game.MaxMatches):]
-	p.matchKeys = append(slices.Clone(kept), &coordpb.MatchKey{Key: j.GetKey(), Ticket: t.id})
+	p.remember(&coordpb.MatchKey{Key: j.GetKey(), Ticket: t.id})
 	return Result{Ticket: t.id}
+}
+
+// remember adds a key to the player's latest ones.
+func (p *player) remember(key *coordpb.MatchKey) {
+	kept := p.matchKeys[max(0, len(p.matchKeys)+1-game.MaxMatches):]
+	p.matchKeys = append(slices.Clone(kept), key)
 }
 
 // issue numbers a new ticket and lets it wait, unless a limit forbids that.
 func (s *State) issue(t *ticket) game.Code {
+	if code := s.refuseSeats(t.seats); code != wirepb.Code_OK {
+		return code
+	}
+	s.lastTicket = s.fresh(s.lastTicket)
+	t.id = s.lastTicket
+	s.addTicket(t)
+	s.touchAll(t.players)
+	return wirepb.Code_OK
+}
+
+// refuseSeats returns the code of a limit that forbids these players one more match, or OK.
+func (s *State) refuseSeats(seats []*coordpb.MatchSeat) game.Code {
 	asked, most := make(map[uint64]int), int(s.settings.GetMaxOriginMatches())
-	for _, seat := range t.seats {
+	for _, seat := range seats {
 		asked[seat.Origin]++
 		switch p := s.players.get(game.PlayerID(seat.Player)); {
 		case !s.admits(p.id):
@@ -84,10 +102,6 @@ func (s *State) issue(t *ticket) game.Code {
 	if room <= 0 || s.shardsFull() || len(s.matchTickets) >= int(s.settings.GetMaxTickets()) {
 		return wirepb.Code_MATCHES_CLUSTER_FULL
 	}
-	s.lastTicket = s.fresh(s.lastTicket)
-	t.id = s.lastTicket
-	s.addTicket(t)
-	s.touchAll(t.players)
 	return wirepb.Code_OK
 }
 
@@ -127,6 +141,7 @@ func (s *State) removeTicket(t *ticket) {
 // dropTicket is lose for a waiting correspondence ticket.
 func (s *State) dropTicket(t *ticket, by game.PlayerID, code game.Code, e *Effects) {
 	s.removeTicket(t)
+	s.settleChallenges([]*ticket{t}, 0)
 	for _, id := range t.players {
 		why := code
 		if by != 0 && by != id {
@@ -153,13 +168,13 @@ func (s *State) dropTickets(ends func(*ticket) bool, code game.Code, e *Effects)
 	}
 }
 
-// cancelMatch withdraws a ticket that has not matched.
+// cancelMatch withdraws a ticket that has not matched. That of a challenge has: its players were told that the match starts.
 func (s *State) cancelMatch(c *coordpb.MatchCancel, e *Effects) Result {
 	p, code := s.session(c.GetPlayer(), c.GetEpoch())
 	switch {
 	case code != wirepb.Code_OK:
 		return Result{Code: code}
-	case !slices.Contains(p.matchTickets, c.GetTicket()):
+	case !slices.Contains(p.matchTickets, c.GetTicket()), s.challenges.byID[c.GetTicket()] != nil:
 		return Result{Code: wirepb.Code_NO_TICKET}
 	}
 	s.dropTicket(s.matchTickets[c.GetTicket()], p.id, wirepb.Code_OK, e)
@@ -201,6 +216,9 @@ func (s *State) planMatches(key queueKey, unixMs uint64) match.Plan {
 		if s.admitsAll(t) && (t.play != nil || !seen[t.players[0]]) {
 			eligible.tickets, seen[t.players[0]] = append(eligible.tickets, t), true
 		}
+	}
+	if key.name != ownTables && s.allows(versions.Challenges) {
+		return s.planOpponents(key, eligible, unixMs)
 	}
 	return s.plan(key, eligible, unixMs)
 }

@@ -214,7 +214,7 @@ func (o *Overview) Reply() *wirepb.ListReply {
 		switch {
 		case len(info.Modes) == 0:
 		case q.GetTimers().GetCorrespondence():
-			info.TurnMs = policy.MatchTurn(q.GetTimers())
+			info.TurnMs, info.RatedChallenges = policy.MatchTurn(q.GetTimers()), q.GetRatedChallenges() > 0
 			m.Correspondence = append(m.Correspondence, info)
 		default:
 			m.Queues = append(m.Queues, info)

@@ -122,6 +122,7 @@ func (s *State) rename(r *coordpb.Rename, e *Effects) Result {
 	}
 	if r.GetResign() {
 		s.resign(id, e)
+		s.leaveChallenges(id, e)
 	}
 	return Result{}
 }

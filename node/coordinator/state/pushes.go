@@ -40,14 +40,22 @@ func (s *State) Pushes(e *Effects) []Push {
 	for _, n := range e.matchNews {
 		all = append(all, pushes(&wirepb.Notice{Body: &wirepb.Notice_MatchChanged{MatchChanged: n.news}}, n.to)...)
 	}
+	for _, n := range e.challengeNews {
+		all = append(all, pushes(n.news, n.to)...)
+	}
 	for _, o := range e.superseded {
 		all = append(all, Push{o.gateway, &linkpb.Push{Session: o.session, Epoch: o.epoch, SupersededBy: o.newer}})
 	}
 	return all
 }
 
-// Unreached returns the notices of new tables for recalled players. Those may still have a session, which the state has forgotten.
+// Unreached returns the notices of challenges and new tables for forgotten or recalled players. Those may still have a session.
 func (e *Effects) Unreached(yield func(game.PlayerID, *wirepb.Notice) bool) {
+	for _, n := range e.challengeNews {
+		if n.to.epoch == 0 && !yield(n.to.player, n.news) {
+			return
+		}
+	}
 	for _, n := range e.notices {
 		if n.epoch == 0 && !yield(n.player, n.matched()) {
 			return

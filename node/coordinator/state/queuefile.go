@@ -46,7 +46,8 @@ type queueEntry struct {
 	AutoPlayAfter *int   `json:"auto_play_after,omitempty"`
 	Spectators    *bool  `json:"spectators,omitempty"`
 
-	Correspondence bool `json:"correspondence,omitempty"`
+	Correspondence  bool `json:"correspondence,omitempty"`
+	RatedChallenges int  `json:"rated_challenges,omitempty"`
 }
 
 type modeEntry struct {
@@ -90,7 +91,7 @@ func ReadQueues(file []byte, complete func(*Mode) error) ([]Queue, error) {
 		q := Queue{
 			Name: e.Name, Stakes: e.Stakes, Hands: e.Hands,
 			WidenPerSecond: e.WidenPerSecond, MaxWindow: e.MaxWindow, Alone: e.Alone, Untimed: e.Untimed, OpenToBots: e.OpenToBots,
-			AbandonAfter: e.AbandonAfter, Conceal: e.Conceal,
+			AbandonAfter: e.AbandonAfter, Conceal: e.Conceal, RatedChallenges: e.RatedChallenges,
 		}
 		if e.Window != nil {
 			q.Window, q.ZeroWindow = *e.Window, *e.Window == 0
@@ -139,7 +140,7 @@ func QueuesFile(queues []*coordpb.Queue) ([]byte, error) {
 		e := queueEntry{
 			Name: q.GetName(), Stakes: q.GetStakes(), Hands: q.GetHands(),
 			WidenPerSecond: q.GetWidenPerSecond(), MaxWindow: q.GetMaxWindow(),
-			Alone: q.GetAlone(), Untimed: q.GetUntimed(), OpenToBots: q.GetOpenToBots(), Conceal: q.Conceal,
+			Alone: q.GetAlone(), Untimed: q.GetUntimed(), OpenToBots: q.GetOpenToBots(), Conceal: q.Conceal, RatedChallenges: int(q.GetRatedChallenges()),
 		}
 		if q.GetWindow() != 0 || q.GetZeroWindow() {
 			e.Window = new(q.GetWindow())

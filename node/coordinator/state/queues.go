@@ -46,6 +46,9 @@ type Queue struct {
 	// needs LevelWide.
 	StartAfter time.Duration
 	Timers     Timers
+
+	// RatedChallenges is how many rated challenges of a correspondence queue two players may accept in 7 days. It needs level 12.
+	RatedChallenges int
 }
 
 // from returns the cluster's level from which on the queue is offered.
@@ -181,6 +184,10 @@ func (q Queue) problem() (field, text string) {
 		return ".abandon_wait", "want up to 24h together with abandon_after, up to 1000 rounds"
 	case q.DesertedAfter != 0 && (q.DesertedAfter < time.Second || q.DesertedAfter > 24*time.Hour):
 		return ".deserted_after", fmt.Sprintf("%v: want 1s to 24h", q.DesertedAfter)
+	case q.RatedChallenges < 0 || q.RatedChallenges > maxRatedChallenges:
+		return ".rated_challenges", fmt.Sprintf("%d: want 0 to %d, the limit for each pair of players in 7 days", q.RatedChallenges, maxRatedChallenges)
+	case q.RatedChallenges != 0 && !q.Timers.Correspondence:
+		return ".rated_challenges", "allowed only with correspondence"
 	case q.Alone && q.BotsAfter != 0:
 		return ".bots_after", "not allowed with alone, which seats bots at once"
 	}
@@ -258,6 +265,9 @@ func QueueMessages(queues []Queue, level uint32) (all []*coordpb.Queue) {
 			m.StartAfterMs, m.Timers = uint32(q.StartAfter.Milliseconds()), policy.Overrides(q.Timers).Message(level)
 		}
 		m.ZeroWindow = q.ZeroWindow && versions.Policies.At(level)
+		if versions.Challenges.At(level) {
+			m.RatedChallenges = uint32(q.RatedChallenges)
+		}
 		if len(m.Modes) == 0 && len(q.Modes) > 0 {
 			continue
 		}

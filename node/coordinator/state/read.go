@@ -23,6 +23,11 @@ type Agenda struct {
 	MatchTickets int      // waiting correspondence tickets, which need no log time
 	Revision     Revision // changes whenever TicketsDue may have
 	Forfeits     uint64   // changes whenever Forfeits may have more
+
+	Challenges struct {
+		DueUnixMs             uint64 // when a ChallengeUpkeep would expire something; 0 = never
+		FirstEvent, LastEvent uint64 // the numbers of the ChallengeEvents; 0 = there are none
+	}
 }
 
 // Revision is comparable.
@@ -37,6 +42,10 @@ type Revision struct {
 func (s *State) Agenda() Agenda {
 	a := Agenda{Waiting: s.waiting > 0, Timed: s.waiting > 0 || len(s.rooms) > 0 || s.barred > s.now}
 	a.MatchTickets, a.Revision, a.Forfeits = len(s.matchTickets), Revision{s.matchChanges, s.members, s.settings, s.maintenance}, s.forfeitChanges
+	a.Challenges.DueUnixMs = s.challenges.nextDue()
+	if events := s.challenges.events; len(events) > 0 {
+		a.Challenges.FirstEvent, a.Challenges.LastEvent = events[0].GetNumber(), s.challenges.lastEvent
+	}
 	if !s.maintenance.GetBegun() {
 		a.Maintenance = s.maintenance
 	}

@@ -26,7 +26,7 @@ func (s *State) Snapshot() io.WriterTo {
 		Voters: s.voters, Arranging: s.arranging, Hold: s.hold, MatchClocks: s.matchClocks, Votes: s.votes, Manual: s.manual, LastRevision: s.lastRevision, Maintenance: s.maintenance,
 	}
 	out.Receipts, out.MatchesFound = slices.Clip(s.receipts.list), s.matchesFound
-	out.Transfers = s.transfers.message()
+	out.Transfers, out.Challenges = s.transfers.message(), s.challenges.message()
 	for _, sh := range s.shards {
 		out.Shards = append(out.Shards, sh.message())
 	}

@@ -61,8 +61,9 @@ type State struct {
 
 	receipts receipts // from level 10 on
 
-	correspondence           // from level 11 on
-	transfers      transfers // from level 12 on
+	correspondence               // from level 11 on
+	transfers      transfers     // from level 12 on
+	challenges     challengeBook // the same
 
 	waits waits // soft: in no snapshot
 }
@@ -90,7 +91,8 @@ type player struct {
 	// From level 11 on. The lists are replaced, never modified.
 	matches      []game.TableID      // ids of correspondence matches, sorted
 	matchTickets []uint64            // waiting correspondence tickets, sorted
-	matchKeys    []*coordpb.MatchKey // of the latest joins, oldest first
+	challenges   []uint64            // waiting ones that the player has sent or accepted, sorted
+	matchKeys    []*coordpb.MatchKey // of the latest joins and challenges, oldest first
 	revoked      bool                // family has been revoked
 
 	origin   uint64 // of the newest login; 0 = not counted
@@ -203,6 +205,8 @@ type Result struct {
 	Points int64
 
 	Room uint32 // code; with a login
+
+	Detail string // why a call about a challenge is refused
 }
 
 // notice tells a player that its ticket has a table or, with a code, that it has ended; or why he is out of his room.
@@ -231,17 +235,18 @@ type wait struct {
 
 // Effects are the results of one batch.
 type Effects struct {
-	Results    []Result // one for each command
-	notices    []notice
-	lost       []notice
-	superseded []superseded
-	Outbox     []game.GroupID // shards whose outbox has new creations
-	Viewed     bool           // the view changed
-	waits      []wait         // of the tickets that have got a table
-	rooms      []*room        // that have changed; some may be gone
-	out        []notice       // to those who are in no room any more
-	matchNews  []matchNotice
-	started    []*linkpb.CreateTable // the first tables of correspondence matches, once confirmed
+	Results       []Result // one for each command
+	notices       []notice
+	lost          []notice
+	superseded    []superseded
+	Outbox        []game.GroupID // shards whose outbox has new creations
+	Viewed        bool           // the view changed
+	waits         []wait         // of the tickets that have got a table
+	rooms         []*room        // that have changed; some may be gone
+	out           []notice       // to those who are in no room any more
+	matchNews     []matchNotice
+	challengeNews []challengeNotice
+	started       []*linkpb.CreateTable // the first tables of correspondence matches, once confirmed
 }
 
 // Waited is how long the tickets had waited that have got a table, in ms.
@@ -266,7 +271,7 @@ func New() *State {
 
 		rooms: make(map[uint32]*room), rematches: make(map[game.TableID]*room),
 
-		correspondence: newCorrespondence(),
+		correspondence: newCorrespondence(), challenges: newChallengeBook(),
 	}
 }
 
@@ -361,6 +366,10 @@ func (s *State) command(c *coordpb.Command, e *Effects) Result {
 		return s.cancelMatch(c.MatchCancel, e)
 	case *coordpb.Command_MatchTickets:
 		return s.startMatches(c.MatchTickets, e)
+	case *coordpb.Command_Challenge:
+		return s.challengeAct(c.Challenge, e)
+	case *coordpb.Command_ChallengeUpkeep:
+		return s.challengeUpkeep(c.ChallengeUpkeep, e)
 	case *coordpb.Command_Restore:
 		return s.restoreMatch(c.Restore, e)
 	case *coordpb.Command_Transfer:

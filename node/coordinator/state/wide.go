@@ -112,6 +112,9 @@ func CheckLevel(queues []Queue, level uint32) error {
 		for _, m := range q.Modes {
 			needed = max(needed, m.needs())
 		}
+		if q.RatedChallenges != 0 {
+			needed = max(needed, versions.Challenges)
+		}
 		if !needed.At(level) {
 			return fmt.Errorf("queue %q needs cluster level %d, and the cluster is at level %d; upgrade every node, then run: admin level raise", q.Name, needed, level)
 		}
