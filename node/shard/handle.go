@@ -202,6 +202,8 @@ func (s *Shard) create(spec *linkpb.CreateTable, req *linkpb.Request, reply func
 	create := &tablepb.Create{Spec: spec, Timing: s.cfg.timing(spec)}
 	if scripted, is := g.(*script.Game); is && !s.cfg.allows(versions.Budgets) {
 		create.Script = scripted.OldEncoded()
+	} else if is && !s.cfg.allows(versions.Rounds) {
+		create.Script = scripted.EncodedWithoutRounds()
 	} else if is {
 		create.Script = scripted.Encoded()
 	}

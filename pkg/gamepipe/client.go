@@ -157,6 +157,13 @@ func (h *hand) Hold() time.Duration         { return h.now.Hold }
 func (h *hand) Opening() []game.Event       { return h.opening }
 func (h *hand) Result() (game.Result, bool) { return h.now.Result, h.now.Over }
 func (h *hand) Snapshot() []byte            { return h.now.Snapshot }
+func (h *hand) Finished(seat int) bool      { return slices.Contains(h.now.Finished, seat) }
+
+// Lists implements game.Lister. It is false if the call fails.
+func (h *hand) Lists(prompt, move []byte) bool {
+	r, _ := h.g.call(request{Method: "Lists", Snapshot: h.now.Snapshot, Prompt: prompt, Payload: move})
+	return r.Listed
+}
 
 // typed is a typedHand.
 type typed struct{ *hand }

@@ -7,9 +7,39 @@ import (
 	"testing"
 
 	"teahouse/pkg/game"
+	author "teahouse/pkg/game/typed"
 	"teahouse/pkg/game/typed/typedtest"
 	"teahouse/pkg/gomoku"
 )
+
+func TestRemoteHandKnowsItsRound(t *testing.T) {
+	local := author.New(author.Game[int, int, struct{}]{
+		Name: "count", MinSeats: 2,
+		Setup:    func(t author.Table) int { return t.Hand },
+		Active:   func(*int, int) bool { return true },
+		Moves:    func(s *int, _ int) []int { return []int{*s} },
+		Move:     func(author.Table, *int, int, int) error { return nil },
+		View:     func(*int, int) struct{} { return struct{}{} },
+		Result:   func(*int) ([]int64, bool) { return nil, false },
+		Finished: func(_ *int, seat int) bool { return seat == 1 },
+	})
+	requests, client := io.Pipe()
+	responses, server := io.Pipe()
+	defer client.Close()
+	go func() { _ = Serve(requests, server, []game.Game{local}) }()
+	games, err := Connect(responses, client)
+	if err != nil {
+		t.Fatal(err)
+	}
+	h, err := games[0].Deal(game.Setup{Hand: 7})
+	if err != nil {
+		t.Fatal(err)
+	}
+	finisher, lister, prompt := h.(game.Finisher), h.(game.Lister), h.Prompt(0).Payload
+	if finisher.Finished(0) || !finisher.Finished(1) || !lister.Lists(prompt, []byte("7")) || lister.Lists(prompt, []byte("8")) {
+		t.Errorf("the hand with the prompt %s answers differently", prompt)
+	}
+}
 
 func TestRemoteGamePlaysLikeTheLocalOne(t *testing.T) {
 	local := []game.Game{typedtest.Quiz(), gomoku.New()}

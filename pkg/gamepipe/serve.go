@@ -32,6 +32,7 @@ type request struct {
 	Elapsed  time.Duration `json:",omitempty"` // for Move
 
 	Rules, View, Payload []byte // Payload is a move, a prompt or rule overrides
+	Prompt               []byte `json:",omitempty"` // for Lists
 	Events               [][]byte
 	Strength             game.Strength
 }
@@ -44,6 +45,7 @@ type response struct {
 	Payload     []byte
 	Step        game.Step
 	Hand        *observation
+	Listed      bool `json:",omitempty"`
 }
 
 // description holds a game's constant properties.
@@ -61,6 +63,7 @@ type observation struct {
 	Prompts  []game.Prompt // by seat
 	Views    [][]byte      // by seat, after that of game.Public
 	Conceals []uint32      // by seat; nil = the hand is not a game.Concealer
+	Finished []int         `json:",omitempty"` // seats
 	Hold     time.Duration
 	Result   game.Result
 	Over     bool
@@ -139,6 +142,13 @@ func call(g game.Game, req *request, r *response) (err error) {
 			return err
 		}
 		r.Step.Events, r.Hand = h.Opening(), observe(h, cmp.Or(req.Setup.Seats, g.Seats()))
+	case "Lists":
+		h, err := g.Restore(req.Snapshot)
+		if err != nil {
+			return err
+		}
+		lister, lists := h.(game.Lister)
+		r.Listed = lists && lister.Lists(req.Prompt, req.Payload)
 	default:
 		h, err := g.Restore(req.Snapshot)
 		if err != nil {
@@ -203,6 +213,9 @@ func observe(h game.Hand, seats int) *observation {
 	}
 	for seat := range seats {
 		o.Prompts, o.Views = append(o.Prompts, h.Prompt(seat)), append(o.Views, h.View(seat))
+		if f, is := h.(game.Finisher); is && f.Finished(seat) {
+			o.Finished = append(o.Finished, seat)
+		}
 		if conceals && o.Hold > 0 {
 			o.Conceals[seat] = concealer.Conceals(seat)
 		}

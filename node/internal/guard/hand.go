@@ -102,6 +102,18 @@ func (h *hand) Left(seat int) bool {
 	return is && ask(h, "Left", func() bool { return l.Left(seat) })
 }
 
+// Finished implements game.Finisher; no seat is finished in a hand that does not implement it.
+func (h *hand) Finished(seat int) bool {
+	f, is := h.inner.(game.Finisher)
+	return is && ask(h, "Finished", func() bool { return f.Finished(seat) })
+}
+
+// Lists implements game.Lister; a hand that does not accepts no move to an earlier prompt.
+func (h *hand) Lists(prompt, move []byte) bool {
+	l, is := h.inner.(game.Lister)
+	return is && ask(h, "Lists", func() bool { return l.Lists(prompt, move) })
+}
+
 // Phase implements game.Phased; a hand that does not is never in a phase.
 func (h *hand) Phase() game.Phase {
 	if p, is := h.inner.(game.Phased); is {

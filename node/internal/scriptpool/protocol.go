@@ -79,11 +79,21 @@ func appendRequest(b []byte, id uint64, r *script.Request) []byte {
 	b = strconv.AppendInt(append(b, `,"seat":`...), int64(r.Seat), 10)
 	b = strconv.AppendInt(append(b, `,"elapsed_ms":`...), r.ElapsedMS, 10)
 	b = strconv.AppendBool(append(b, `,"untimed":`...), r.Untimed)
+	if r.Hand > 0 {
+		b = strconv.AppendInt(append(b, `,"hand":`...), int64(r.Hand), 10)
+	}
+	if r.OpenSeats {
+		b = append(b, `,"open_seats":true`...)
+	}
+	if r.CutShort {
+		b = append(b, `,"cut_short":true`...)
+	}
 	for _, member := range [...]struct {
 		key   string
 		value []byte
 	}{
 		{`,"options":`, r.Options}, {`,"players":`, r.Players}, {`,"data":`, r.Data}, {`,"late":`, r.Late},
+		{`,"totals":`, r.Totals}, {`,"carried":`, r.Carried},
 		{`,"move":`, r.Move}, {`,"moves":`, r.Moves}, {`,"view":`, r.View}, {`,"state":`, r.State},
 	} {
 		if len(member.value) > 0 {
@@ -118,6 +128,7 @@ func parseReply(line []byte, id uint64, d *script.Description, r *script.Request
 // unescape makes the sizes of a reply's values independent of the worker's JSON encoder.
 func unescape(r *script.Reply) {
 	r.State, r.Public, r.Move = utf8json.Unescape(r.State), utf8json.Unescape(r.Public), utf8json.Unescape(r.Move)
+	r.Carry = utf8json.Unescape(r.Carry)
 	for _, values := range [][]json.RawMessage{r.Views, r.Moves} {
 		for i, v := range values {
 			values[i] = utf8json.Unescape(v)

@@ -77,6 +77,10 @@ func fixedChange(a, b *script.Description) string {
 		return "teams"
 	case a.Hands != b.Hands:
 		return "hands"
+	case a.OpenSeats != b.OpenSeats:
+		return "open seats"
+	case a.EndsRound != b.EndsRound:
+		return "way to end a round"
 	}
 	return ""
 }

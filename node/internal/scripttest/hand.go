@@ -31,7 +31,6 @@ type hand struct {
 	worker  script.Worker
 	seed    [32]byte
 	opening []game.Event
-	state   []byte
 	elapsed time.Duration // for the next move
 }
 
@@ -47,9 +46,6 @@ func deal(ctx context.Context, g *script.Game, s game.Setup) (*hand, error) {
 }
 
 func (h *hand) Opening() []game.Event { return h.opening }
-
-// State returns the script's state, for gamecase.State.
-func (h *hand) State() []byte { return h.state }
 
 func (h *hand) Elapsed(d time.Duration) { h.elapsed = d }
 
@@ -78,11 +74,7 @@ func (h *hand) perform(a script.Action, move []byte) (game.Step, error) {
 	if err != nil {
 		return game.Step{}, err
 	}
-	step, err := h.Install(a, r.Delta, r.State)
-	if err == nil {
-		h.state = r.State
-	}
-	return step, err
+	return h.Install(a, r.Delta, r.State)
 }
 
 func (h *hand) run(task *script.Task, w script.Worker) (script.Result, error) {

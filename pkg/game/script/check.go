@@ -13,7 +13,7 @@ import (
 )
 
 // Check reports why a reply does not answer r: a wrong shape, an exceeded limit or an impossible result. The reply's raw
-// values must be valid JSON. The error quotes nothing of the state. For a position's size, it is a *budget.Exceeded.
+// values must be valid JSON. The error quotes nothing of the state. For a size, it is a *budget.Exceeded.
 func (d *Description) Check(r *Request, reply *Reply) error {
 	switch {
 	case r.Op == Bot && (absent(reply.Move) || len(reply.Move) > budget.Move):
@@ -22,6 +22,8 @@ func (d *Description) Check(r *Request, reply *Reply) error {
 		return nil
 	case reply.Reject != nil:
 		return fmt.Errorf("a %s request cannot be rejected", r.Op)
+	case r.Op == conclude:
+		return turns.CheckCarry(reply.Carry)
 	case r.Op == Setup && reply.Result != nil:
 		return errors.New("the hand is over before its first move")
 	}
@@ -61,6 +63,11 @@ func (p *Position) check(seats int, scoring game.Scoring) error {
 	for _, seat := range p.Active {
 		if seat < 0 || seat >= seats {
 			return fmt.Errorf("seat %d is active at a table of %d", seat, seats)
+		}
+	}
+	for _, seat := range p.Finished {
+		if seat < 0 || seat >= seats {
+			return fmt.Errorf("seat %d is finished at a table of %d", seat, seats)
 		}
 	}
 	f := p.frame(seats)

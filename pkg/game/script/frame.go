@@ -19,6 +19,7 @@ var errDamaged = errors.New("script: damaged position")
 // frame returns the frame of a position whose shape has been checked.
 func (p *Position) frame(seats int) turns.Frame {
 	f := turns.Frame{Public: p.Public, Seats: make([]turns.Seat, seats), Stage: p.Stage, Scores: p.Result, Unrated: p.Unrated && p.Result != nil}
+	f.Finished, f.NoIncrement = turns.SeatsOf(p.Finished...), p.NoIncrement
 	active := turns.SeatsOf(p.Active...)
 	if p.Result != nil {
 		active = 0
@@ -50,8 +51,8 @@ func duration(ms int64) time.Duration {
 	return time.Duration(min(max(ms, -most), most)) * time.Millisecond
 }
 
-// encodeFrame encodes a frame so that replicas parse no JSON. What release 0.3.0 lacks is in an extension, which is
-// present only if needed, and is flagged by the bit above those of the active seats.
+// encodeFrame encodes a frame so that replicas parse no JSON. What the releases 0.3.0 and 0.4.0 lack is in one extension
+// each, which is present only if needed, and is flagged by a bit above those of the active seats. The carry is not encoded.
 func encodeFrame(f *turns.Frame, sizeHint int) []byte {
 	var active turns.Seats
 	extended := f.Phase != turns.Phase{} || f.Unrated || f.Forfeits != turns.Forfeits{}
@@ -61,8 +62,12 @@ func encodeFrame(f *turns.Frame, sizeHint int) []byte {
 		}
 		extended = extended || s.Terms != turns.Terms{}
 	}
+	ofRound := f.Finished != 0 || f.NoIncrement || f.EndsRound
 	b := binary.AppendVarint(make([]byte, 0, sizeHint+64), f.Stage)
-	b = binary.AppendUvarint(b, uint64(active)|bit(extended)<<len(f.Seats))
+	b = binary.AppendUvarint(b, uint64(active)|bit(extended)<<len(f.Seats)|bit(ofRound)<<(len(f.Seats)+1))
+	if ofRound {
+		b = appendUints(b, uint64(f.Finished), bit(f.NoIncrement), bit(f.EndsRound))
+	}
 	if extended {
 		b = appendUints(b, bit(f.Unrated), uint64(f.Out), uint64(f.Last), uint64(f.Resigned), uint64(f.Spared))
 		b = appendUints(appendBytes(b, []byte(f.Phase.Key)), uint64(f.Phase.Limit.Milliseconds()), bit(f.Phase.KeepPrompts))
@@ -87,7 +92,11 @@ func encodeFrame(f *turns.Frame, sizeHint int) []byte {
 func decodeFrame(raw []byte, seats int) (turns.Frame, error) {
 	r := reader{rest: raw}
 	f := turns.Frame{Seats: make([]turns.Seat, seats), Stage: r.int()}
-	active := r.seats(seats + 1)
+	active := r.seats(seats + 2)
+	if active.Has(seats + 1) {
+		active &^= turns.SeatsOf(seats + 1)
+		f.Finished, f.NoIncrement, f.EndsRound = r.seats(seats), r.bool(), r.bool()
+	}
 	if active.Has(seats) {
 		active &^= turns.SeatsOf(seats)
 		f.Unrated, f.Forfeits = r.bool(), turns.Forfeits{Out: r.seats(seats), Last: r.seats(seats), Resigned: r.seats(seats), Spared: r.seats(seats)}

@@ -74,6 +74,7 @@ func build(d Description) (g *Game, err error) {
 		Limit: duration(d.LimitMS), Reserve: duration(d.ReserveMS), Increment: duration(d.IncrementMS),
 		Title: d.Title, Help: d.Help, Hands: d.Hands, Teams: d.Teams, Absence: game.Absence(d.Absence),
 		UntimedRooms: d.UntimedRooms, HiddenClocks: d.HiddenClocks, NoSpectators: d.NoSpectators,
+		OpenSeats: d.OpenSeats, DrawOffers: d.DrawOffers, PerfectInformation: d.PerfectInformation,
 		// Never called, because Game has its own Deal, Restore and Think.
 		Setup:  func(typed.Table) none { return none{} },
 		Active: func(*none, int) bool { return false },
@@ -89,6 +90,12 @@ func build(d Description) (g *Game, err error) {
 	}
 	if d.Validates {
 		def.Validate = func(typed.Table) error { return nil }
+	}
+	if d.Carries {
+		def.Carry = func(typed.Table, *none) any { return nil }
+	}
+	if d.EndsRound {
+		def.RoundOver = func(typed.Table, *none) bool { return false }
 	}
 	for _, o := range d.Options {
 		option, err := o.build()
@@ -159,6 +166,14 @@ func (g *Game) Encoded() []byte { return g.encoded }
 func (g *Game) OldEncoded() []byte {
 	d := g.description
 	d.Declaration = Declaration{}
+	encoded, _ := json.Marshal(&d) // build reports an error
+	return encoded
+}
+
+// EncodedWithoutRounds is Encoded for a table at cluster level 11, where a replica may drop the newer keys and store other bytes.
+func (g *Game) EncodedWithoutRounds() []byte {
+	d := g.description
+	d.Carries, d.EndsRound, d.OpenSeats, d.DrawOffers, d.PerfectInformation = false, false, false, false, false
 	encoded, _ := json.Marshal(&d) // build reports an error
 	return encoded
 }

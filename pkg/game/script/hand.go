@@ -24,7 +24,8 @@ type Hand struct {
 	dealer  int
 	version uint32
 	lineup  turns.Lineup
-	players []byte // as requests have them
+	players []byte // as requests have them, like totals
+	totals  []byte
 
 	revision uint32    // positions installed
 	pending  []pending // oldest first
@@ -62,6 +63,7 @@ func (g *Game) Deal(s game.Setup) (_ game.Hand, err error) {
 	if h.lineup, err = turns.NewLineup(s, seats, g.description.Teams); err != nil {
 		return nil, err
 	}
+	h.turn.Turns = h.lineup.NewTurns(seats)
 	return h, nil
 }
 
@@ -211,14 +213,30 @@ func (h *Hand) Prompt(seat int) game.Prompt {
 	return p
 }
 
+// Lists implements game.Lister. Of a list that may be incomplete, only the listed moves count.
+func (h *Hand) Lists(payload, move []byte) bool {
+	var prompt struct{ Moves json.RawMessage }
+	if json.Unmarshal(payload, &prompt) != nil {
+		return false
+	}
+	if len(prompt.Moves) == 0 {
+		return !h.g.description.PartialMoves
+	}
+	return listedIn(prompt.Moves, move) != nil
+}
+
 // Opening is empty: the first views follow from the setup's position.
 func (h *Hand) Opening() []game.Event { return nil }
 
 // View is nil until the setup is installed.
 func (h *Hand) View(seat int) []byte { return h.turn.View(seat) }
 
-// Result implements game.Hand.
-func (h *Hand) Result() (game.Result, bool) { return h.turn.Result() }
+// Result implements game.Hand. In a replay it has no Carry.
+func (h *Hand) Result() (game.Result, bool) {
+	r, over := h.turn.Result()
+	_, r.Carry = h.splitState()
+	return r, over
+}
 
 // Snapshot implements game.Hand. What release 0.3.0 lacks comes last, and only if the hand has it.
 func (h *Hand) Snapshot() []byte {
@@ -228,6 +246,7 @@ func (h *Hand) Snapshot() []byte {
 	}
 	b = appendUints(b, uint64(len(h.pending)))
 	extended := h.lineup.Players != nil || h.lineup.Data != nil || h.lineup.Untimed || h.lineup.Late != "" || h.turn.Phases != 0
+	extended = extended || h.lineup.Remembers() || h.lineup.OpenSeats
 	for _, p := range h.pending {
 		b = appendUints(b, uint64(slices.Index(pendingOps, p.Op)), uint64(p.Seat))
 		extended = extended || len(p.late.List()) > 1
@@ -240,6 +259,9 @@ func (h *Hand) Snapshot() []byte {
 	b = appendUints(appendBytes(b, lineup), uint64(h.turn.Phases))
 	for _, p := range h.pending {
 		b = appendUints(b, uint64(p.late), bit(p.early))
+	}
+	for _, turn := range h.turn.Turns {
+		b = appendUints(b, uint64(turn))
 	}
 	return b
 }
@@ -268,9 +290,16 @@ func (g *Game) Restore(snapshot []byte) (game.Hand, error) {
 		if json.Unmarshal(r.bytes(), &h.lineup) != nil || h.lineup.Players != nil && len(h.lineup.Players) != seats {
 			return nil, errDamaged
 		}
+		if !h.lineup.Fits(seats) {
+			return nil, errDamaged
+		}
 		h.turn.Phases = number()
 		for i := range h.pending {
 			h.pending[i].late, h.pending[i].early = r.seats(seats), r.bool()
+		}
+		h.turn.Turns = h.lineup.NewTurns(seats)
+		for seat := range h.turn.Turns {
+			h.turn.Turns[seat] = number()
 		}
 	}
 	err := r.end()

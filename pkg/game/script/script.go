@@ -81,6 +81,13 @@ type Declaration struct {
 	Teams        [][]int `json:"teams,omitempty"`
 	Validates    bool    `json:"validate,omitempty"`
 	BotTimeout   bool    `json:"bot_timeout,omitempty"` // as game.Traits.NoTimeout, for a script that has a timeout function
+
+	// A table keeps these from cluster level 12 on.
+	Carries            bool `json:"carries,omitempty"`
+	EndsRound          bool `json:"ends_round,omitempty"`
+	OpenSeats          bool `json:"open_seats,omitempty"`
+	DrawOffers         bool `json:"draw_offers,omitempty"`
+	PerfectInformation bool `json:"perfect_information,omitempty"`
 }
 
 // Option is a rule that queues and rooms can set. The type of Default decides its kind.
@@ -105,6 +112,7 @@ const (
 	Bot      Op = "bot"
 	Expire   Op = "expire"
 	Validate Op = "validate"
+	conclude Op = "conclude" // part of the task that ends a hand
 )
 
 // Request is one call. Its raw values are valid JSON without a newline, or nil where Op has no such key. The Worker
@@ -130,6 +138,12 @@ type Request struct {
 	Late      json.RawMessage `json:"late,omitempty"`    // an array of seats
 	Untimed   bool            `json:"untimed,omitempty"`
 	ElapsedMS int64           `json:"elapsed_ms,omitempty"`
+
+	Hand      int             `json:"hand,omitempty"`
+	Totals    json.RawMessage `json:"totals,omitempty"`  // an array
+	Carried   json.RawMessage `json:"carried,omitempty"` // never for Bot
+	OpenSeats bool            `json:"open_seats,omitempty"`
+	CutShort  bool            `json:"cut_short,omitempty"` // when a hand is concluded: forfeits have ended it
 }
 
 // Reply is a position, or for Move a rejection, for Timeout a forfeit, or for Bot a move. For Validate it is a rejection or empty.
@@ -139,6 +153,10 @@ type Reply struct {
 	Move     json.RawMessage `json:"move"`
 	Forfeit  bool            `json:"forfeit"`
 	Warnings []string        `json:"warnings"` // as in Description
+
+	// These conclude a hand.
+	Carry     json.RawMessage `json:"carry"`
+	EndsRound bool            `json:"ends_round"`
 }
 
 // Position is a state and all that follows from it.
@@ -154,6 +172,9 @@ type Position struct {
 	Prompts []Prompt `json:"prompts"` // by seat; nil or null = the defaults
 	Phase   *Phase   `json:"phase"`
 	Unrated bool     `json:"unrated"`
+
+	Finished    []int `json:"finished_seats"`
+	NoIncrement bool  `json:"no_increment"` // after Move
 }
 
 // Prompt holds the terms on which an active seat moves; see typed.Prompt.

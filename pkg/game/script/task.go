@@ -54,7 +54,7 @@ type run struct {
 
 // Result is what a Task has computed, for Hand.Install.
 type Result struct {
-	Delta, State []byte
+	Delta, State []byte // the last State of a hand includes the carried value
 	Move         []byte // that the bot chose
 }
 
@@ -63,6 +63,7 @@ func (h *Hand) Task(table string, a Action, move []byte) *Task {
 	d, seats := &h.g.description, len(h.prompts)
 	if h.players == nil {
 		h.players, _ = json.Marshal(h.lineup.Seated(seats, d.Teams)) // their data has been decoded from JSON
+		h.totals = encodeTotals(h.lineup.Totals)
 	}
 	return &Task{
 		description: d, referee: turns.Referee{Scoring: d.scoring(), Lineup: h.lineup, Limit: h.g.limit},
@@ -70,6 +71,7 @@ func (h *Hand) Task(table string, a Action, move []byte) *Task {
 		request: Request{
 			Table: table, Build: d.Build, Op: a.Op, Seats: seats, Dealer: h.dealer, Version: h.version,
 			Options: h.rules, Seat: a.Seat, Move: move, State: h.state, Players: h.players, Data: h.lineup.Data, Untimed: h.lineup.Untimed,
+			Hand: h.lineup.Number, Totals: h.totals, Carried: h.lineup.Carried, OpenSeats: h.lineup.OpenSeats,
 		},
 	}
 }
@@ -101,6 +103,10 @@ func (t *Task) Run(ctx context.Context, w Worker) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
+	f.NoIncrement = f.NoIncrement && move != nil
+	if err := r.conclude(&f); err != nil {
+		return Result{}, err
+	}
 	if t.OldLimits {
 		err = fits(r.request.State, &f, typed.MaxView)
 	}
@@ -110,7 +116,7 @@ func (t *Task) Run(ctx context.Context, w Worker) (Result, error) {
 	if err != nil {
 		return Result{}, fmt.Errorf("%w: %w below cluster level 11", ErrFailed, err)
 	}
-	return Result{Delta: diff(t.raw, encodeFrame(&f, len(t.raw))), State: r.request.State, Move: move}, nil
+	return Result{Delta: diff(t.raw, encodeFrame(&f, len(t.raw))), State: withCarry(r.request.State, f.Carry), Move: move}, nil
 }
 
 // downgrade removes from a frame what a table of release 0.3.0 does not know, unless the game depends on it.
@@ -134,7 +140,7 @@ func (r *run) perform() (f turns.Frame, move []byte, err error) {
 			f, err = r.position(Move, move)
 		}
 		// An unlisted move is arbitrary JSON. If its exception counted against the table, a losing player could void that.
-		if errors.Is(err, ErrException) && r.listed(move) == nil {
+		if errors.Is(err, ErrException) && listedIn(r.moves(), move) == nil {
 			err = ErrMoveFailed
 		}
 	case op == Timeout:
@@ -270,7 +276,7 @@ func (r *run) choose() ([]byte, error) {
 	}
 	request := r.request
 	request.Op, request.View, request.Moves = Bot, r.frame.Seats[request.Seat].View, r.moves()
-	request.State, request.Players, request.Data, request.Late = nil, nil, nil, nil
+	request.State, request.Players, request.Data, request.Late, request.Carried = nil, nil, nil, nil, nil
 	if len(request.Moves) == 0 {
 		request.Moves = []byte("[]")
 	}
@@ -291,16 +297,16 @@ func (r *run) legal(move []byte) ([]byte, error) {
 	if r.d.PartialMoves || len(r.moves()) == 0 {
 		return move, nil
 	}
-	if move = r.listed(move); move == nil {
+	if move = listedIn(r.moves(), move); move == nil {
 		return nil, game.Errorf(wirepb.Code_NOT_OFFERED, "this is not one of the legal moves")
 	}
 	return move, nil
 }
 
-// listed returns the entry of the seat's list that equals a move, or nil.
-func (r *run) listed(move []byte) []byte {
+// listedIn returns the entry of a list of moves that equals a move, or nil.
+func listedIn(moves, move []byte) []byte {
 	var listed []json.RawMessage
-	_ = json.Unmarshal(r.moves(), &listed) // an array, or nothing
+	_ = json.Unmarshal(moves, &listed) // an array, or nothing
 	if slices.ContainsFunc(listed, func(m json.RawMessage) bool { return bytes.Equal(m, move) }) {
 		return move
 	}

@@ -88,7 +88,8 @@ func (g *adapter) newHand(s game.Setup) (*hand, error) {
 	lineup, err := turns.NewLineup(s, seats, g.policy.Teams)
 	return g.handOf(saved{
 		Rules: rules, Seed: s.Seed[:], Dealer: s.Dealer, Version: max(s.Version, 1),
-		Hand: turns.Hand{Serials: make([]uint32, seats)}, Asked: make([]uint32, seats), Budgeted: !s.OldLimits, Lineup: lineup,
+		Hand: turns.Hand{Serials: make([]uint32, seats), Turns: lineup.NewTurns(seats)}, Asked: make([]uint32, seats),
+		Budgeted: !s.OldLimits, Lineup: lineup,
 	}), err
 }
 

@@ -32,6 +32,8 @@ func build[S, M, V any](def Game[S, M, V]) (*adapter, error) {
 		policy: game.Policy{
 			Title: def.Title, Help: def.Help, Hands: def.Hands, Increment: def.Increment, Absence: def.Absence,
 			UntimedRooms: def.UntimedRooms, HiddenClocks: def.HiddenClocks, NoSpectators: def.NoSpectators, TakesData: def.Validate != nil,
+			Carries: def.Carry != nil, EndsRound: def.RoundOver != nil,
+			OpenSeats: def.OpenSeats, DrawOffers: def.DrawOffers, PerfectInformation: def.PerfectInformation,
 		},
 	}
 	for _, team := range def.Teams {

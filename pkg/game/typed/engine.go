@@ -23,6 +23,10 @@ type engine interface {
 	act(t Table, state json.RawMessage, a action) (json.RawMessage, error)
 	// show returns all that follows from a state.
 	show(seats int, state json.RawMessage) (turns.Frame, error)
+	// conclude returns what the last state of a hand means for the round. cutShort is as in turns.Frame.
+	conclude(t Table, state json.RawMessage, cutShort bool) (turns.Conclusion, error)
+	// lists reports whether a prompt allows a move.
+	lists(p prompt, move json.RawMessage) bool
 	// think returns a bot's move.
 	think(view json.RawMessage, p prompt) (json.RawMessage, error)
 }
@@ -96,21 +100,34 @@ func (f functions[S, M, V]) act(t Table, state json.RawMessage, a action) (json.
 	return encode("state", s)
 }
 
-func (f functions[S, M, V]) move(t Table, s *S, a action) error {
-	var move M
-	in := json.NewDecoder(bytes.NewReader(a.move))
+// allowed decodes a move, and checks it against the list of a prompt.
+func (f functions[S, M, V]) allowed(p prompt, text json.RawMessage) (move M, err error) {
+	in := json.NewDecoder(bytes.NewReader(text))
 	in.DisallowUnknownFields()
 	if err := in.Decode(&move); err != nil {
-		return refusal(wirepb.Code_MOVE_MALFORMED, err)
+		return move, refusal(wirepb.Code_MOVE_MALFORMED, err)
 	}
-	if _, err := in.Token(); err != io.EOF || string(bytes.TrimSpace(a.move)) == "null" {
-		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "a move is one JSON value other than null")
+	if _, err := in.Token(); err != io.EOF || string(bytes.TrimSpace(text)) == "null" {
+		return move, game.Errorf(wirepb.Code_MOVE_MALFORMED, "a move is one JSON value other than null")
 	}
-	if len(a.prompt.Moves) > 0 {
+	if len(p.Moves) > 0 {
 		canonical, err := json.Marshal(&move)
-		if err != nil || !slices.ContainsFunc(a.prompt.listed(), func(m json.RawMessage) bool { return bytes.Equal(m, canonical) }) {
-			return game.Errorf(wirepb.Code_NOT_OFFERED, "this is not one of the legal moves")
+		if err != nil || !slices.ContainsFunc(p.listed(), func(m json.RawMessage) bool { return bytes.Equal(m, canonical) }) {
+			return move, game.Errorf(wirepb.Code_NOT_OFFERED, "this is not one of the legal moves")
 		}
+	}
+	return move, nil
+}
+
+func (f functions[S, M, V]) lists(p prompt, move json.RawMessage) bool {
+	_, err := f.allowed(p, move)
+	return err == nil
+}
+
+func (f functions[S, M, V]) move(t Table, s *S, a action) error {
+	move, err := f.allowed(a.prompt, a.move)
+	if err != nil {
+		return err
 	}
 	if err := f.def.Move(t, s, a.seat, move); err != nil {
 		return refusal(wirepb.Code_NOT_OFFERED, err)
@@ -147,6 +164,9 @@ func (f functions[S, M, V]) show(seats int, state json.RawMessage) (turns.Frame,
 		at := &out.Seats[seat]
 		if at.View, err = f.view(state, seat); err != nil {
 			return out, err
+		}
+		if f.def.Finished != nil && f.def.Finished(s, seat) {
+			out.Finished |= turns.SeatsOf(seat)
 		}
 		if at.Active = !over && f.def.Active(s, seat); at.Active && f.def.Prompt != nil {
 			at.Terms = turns.Terms(f.def.Prompt(s, seat))

@@ -2,6 +2,7 @@ package typed
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"encoding/json"
@@ -31,9 +32,10 @@ func (h *hand) table(call uint32) Table {
 	t := Table{
 		Seats: len(h.Serials), Dealer: h.Dealer, Version: h.Version, rules: h.Rules, Data: bytes.Clone(h.Data), Untimed: h.Untimed,
 		Rand: rand.New(rand.NewChaCha8(h.derive("step", h.Steps, call))),
+		Hand: h.Number, Totals: h.TotalsBefore(len(h.Serials)), Carried: bytes.Clone(h.Carried), OpenSeats: h.OpenSeats,
 	}
-	for _, p := range h.Seated(t.Seats, h.g.policy.Teams) {
-		t.Players = append(t.Players, Player{p.ID, p.Name, p.Team, bytes.Clone(p.Data)})
+	for seat, p := range h.Seated(t.Seats, h.g.policy.Teams) {
+		t.Players = append(t.Players, Player{p.ID, p.Name, p.Team, bytes.Clone(p.Data), cmp.Or(p.Chair, seat+1)})
 	}
 	return t
 }
@@ -106,7 +108,7 @@ func (h *hand) advance(state json.RawMessage, forfeits turns.Forfeits, answered 
 // adopt is advance with the state's settled frame. After an error the hand is unchanged.
 func (h *hand) adopt(state json.RawMessage, f turns.Frame, answered turns.Seats, expired bool) (game.Step, error) {
 	next := &hand{g: h.g, saved: h.saved, prompts: slices.Clone(h.prompts)}
-	next.State, next.Serials, next.Asked = state, slices.Clone(h.Serials), slices.Clone(h.Asked)
+	next.State, next.Hand, next.Asked = state, h.Clone(), slices.Clone(h.Asked)
 	next.Steps++
 	if h.Players != nil {
 		next.Forfeits = f.Forfeits
@@ -127,6 +129,9 @@ func (h *hand) adopt(state json.RawMessage, f turns.Frame, answered turns.Seats,
 	if err := next.ask(); err != nil {
 		return game.Step{}, err
 	}
+	if err := next.conclude(); err != nil {
+		return game.Step{}, err
+	}
 	*h = *next
 	return step, nil
 }
@@ -136,6 +141,7 @@ func (h *hand) Elapsed(d time.Duration) { h.elapsed = d }
 func (h *hand) Move(seat int, move []byte) (game.Step, error) {
 	t := h.table(0)
 	t.Elapsed, h.elapsed = h.elapsed, 0
+	t.noIncrement = new(bool)
 	if err := h.Prompted(seat); err != nil {
 		return game.Step{}, err
 	}
@@ -146,7 +152,18 @@ func (h *hand) Move(seat int, move []byte) (game.Step, error) {
 	if err != nil {
 		return game.Step{}, err
 	}
-	return h.advance(state, h.AfterMove(seat), turns.SeatsOf(seat), false)
+	f, err := h.show(state)
+	if err != nil {
+		return game.Step{}, err
+	}
+	f.NoIncrement = *t.noIncrement
+	return h.adopt(state, h.referee().Settle(f, h.AfterMove(seat)), turns.SeatsOf(seat), false)
+}
+
+// Lists implements game.Lister.
+func (h *hand) Lists(payload, move []byte) bool {
+	p, err := decode[prompt]("prompt", payload)
+	return err == nil && len(move) <= h.limits().move && h.g.engine.lists(*p, move)
 }
 
 func (h *hand) Timeout(seat int) (game.Step, error)     { return h.timeouts([]int{seat}, false) }

@@ -46,6 +46,9 @@ func (g *adapter) Restore(snapshot []byte) (game.Hand, error) {
 		s.Players != nil && len(s.Players) != seats || s.Out>>len(s.Players) != 0 {
 		return nil, errDamaged
 	}
+	if turnsFit := s.Turns == nil || len(s.Turns) == seats; !turnsFit || !s.Fits(seats) {
+		return nil, errDamaged
+	}
 	if err := g.fits(seats, s.Dealer, s.Version); err != nil {
 		return nil, err
 	}
@@ -61,6 +64,9 @@ func (g *adapter) Restore(snapshot []byte) (game.Hand, error) {
 	}
 	h.Frame = h.referee().Settle(f, forfeits)
 	if err := h.ask(); err != nil {
+		return nil, err
+	}
+	if err := h.conclude(); err != nil {
 		return nil, err
 	}
 	return h, nil

@@ -42,10 +42,11 @@ type Game[S, M, V any] struct {
 	// Increment is added to a seat's reserve after each of its moves, as on a chess clock. With it, there is no default Limit.
 	Increment time.Duration
 	// The following settings are those of game.Policy.
-	Hands                                    int
-	Teams                                    [][]int
-	Absence                                  game.Absence
-	UntimedRooms, HiddenClocks, NoSpectators bool
+	Hands                                     int
+	Teams                                     [][]int
+	Absence                                   game.Absence
+	UntimedRooms, HiddenClocks, NoSpectators  bool
+	OpenSeats, DrawOffers, PerfectInformation bool
 	// Options are the rules that queues and rooms can set; see Number, Bool and Choice.
 	Options []game.Option
 
@@ -88,6 +89,15 @@ type Game[S, M, V any] struct {
 	Validate func(t Table) error
 	// Unrated reports whether the result of a finished hand must leave the ratings unchanged.
 	Unrated func(s *S) bool
+	// Carry returns a private value for the later hands of the round, which get its JSON as Table.Carried. It is called when Result
+	// has ended a hand. After a draw by agreement or a forfeit, the earlier value stays.
+	Carry func(t Table, s *S) any
+	// RoundOver reports whether the hand that has just ended is the round's last. After a forfeit, s has no result. With this function
+	// Hands is only a limit, which is game.MaxRoundHands by default.
+	RoundOver func(t Table, s *S) bool
+	// Finished reports whether a seat has no part in the rest of the round, so that its player may leave. All seats learn it, and it
+	// must stay true in later hands. At an open table the player loses the chair instead.
+	Finished func(s *S, seat int) bool
 }
 
 // Prompt holds the terms on which a seat moves. The zero value is a public prompt that must be answered within Game.Limit.
@@ -113,6 +123,8 @@ type Player struct {
 	Name string
 	Team int             // an index into Game.Teams; without teams, the seat
 	Data json.RawMessage // private, from the backend; nil = none
+	// Chair is a position from 1 that the player keeps while an open table renumbers its seats. Elsewhere it is the seat plus 1.
+	Chair int
 }
 
 // Table is what a function knows besides the state.
@@ -131,8 +143,23 @@ type Table struct {
 	// Late lists, in Timeout, all seats that have run out of time together. Their calls come in random order.
 	Late []int
 
-	rules   []byte
-	forfeit *bool // nil outside Timeout
+	// Hand is the number of this hand in the round, from 1. At a table created below cluster level 12, it and all Totals are 0.
+	Hand int
+	// Totals is what each seat has earned in the earlier hands, before the stake. In Carry and RoundOver it includes this hand.
+	Totals    []int64
+	Carried   json.RawMessage // the last value of Game.Carry; nil = none
+	OpenSeats bool            // players come and go between hands
+
+	rules       []byte
+	forfeit     *bool // nil outside Timeout
+	noIncrement *bool // nil outside Move
+}
+
+// NoIncrement, called in Move, makes the move earn no time, as suits an offer. Elsewhere it has no effect.
+func (t Table) NoIncrement() {
+	if t.noIncrement != nil {
+		*t.noIncrement = true
+	}
 }
 
 // Forfeit, called in Timeout, discards that call's changes and makes its seat forfeit the hand. Elsewhere it panics.

@@ -31,6 +31,11 @@ type Frame struct {
 	Scores  []int64 // nil until the hand is over
 	Unrated bool
 	Forfeits
+
+	Finished    Seats
+	NoIncrement bool // the move that has led to this frame earns no time
+	CutShort    bool // forfeits have ended the hand, so the rules have no result for its state
+	Conclusion
 }
 
 // Seat is one seat's part of a frame. An inactive seat has only a view.
@@ -90,9 +95,15 @@ func (f *Frame) samePhase(before *Frame) bool {
 	return f.Phase.Key == before.Phase.Key && (f.Phase.Limit > 0) == (before.Phase.Limit > 0)
 }
 
+// continues reports whether the turns of before continue, because neither a stage nor a phase has ended them.
+func (f *Frame) continues(before *Frame) bool {
+	phaseKeeps := f.samePhase(before) || f.Phase.KeepPrompts
+	return phaseKeeps && f.Stage == before.Stage
+}
+
 // unchanged returns the seats whose prompt in before still applies.
 func (f *Frame) unchanged(before *Frame) (seats Seats) {
-	if f.Stage != before.Stage || !f.samePhase(before) && !f.Phase.KeepPrompts {
+	if !f.continues(before) {
 		return 0
 	}
 	for seat, was := range before.Seats {

@@ -15,6 +15,7 @@ type Hand struct {
 	Serial  uint32   `json:"serial"`           // of the newest prompt
 	Serials []uint32 `json:"serials"`          // by seat: of its open prompt; 0 = none
 	Phases  uint32   `json:"phases,omitempty"` // timed phases so far
+	Turns   []uint32 `json:"turns,omitempty"`  // by seat: game.Prompt.Turn; nil at a table from below cluster level 12
 
 	Frame      Frame         `json:"-"`
 	Limit      time.Duration `json:"-"` // of a prompt without its own
@@ -31,18 +32,33 @@ func (h *Hand) Advance(next Frame, answered Seats, expired bool) (step game.Step
 	if next.Phase.Limit > 0 && (expired || !next.samePhase(&h.Frame)) {
 		h.Phases++
 	}
+	continues := !expired && next.continues(&h.Frame)
 	for seat, s := range next.Seats {
 		if kept.Has(seat) {
 			continue
 		}
 		renewed |= SeatsOf(seat)
+		h.renewTurn(seat, continues && s.Active && !answered.Has(seat))
 		if h.Serials[seat] = 0; s.Active {
 			h.Serial++
 			h.Serials[seat] = h.Serial
 		}
 	}
-	step.Events, h.Frame = next.Events(&h.Frame), next
+	step = game.Step{Events: next.Events(&h.Frame), NoIncrement: next.NoIncrement}
+	h.Frame = next
+	h.Frame.NoIncrement = false // a later step may start from this frame
 	return step, renewed
+}
+
+// renewTurn notes whether a seat's next prompt belongs to the turn of its open one.
+func (h *Hand) renewTurn(seat int, continues bool) {
+	switch {
+	case h.Turns == nil:
+	case continues && h.Serials[seat] != 0:
+		h.Turns[seat] = cmp.Or(h.Turns[seat], h.Serials[seat])
+	default:
+		h.Turns[seat] = 0
+	}
 }
 
 // Prompt returns a seat's open prompt without its payload.
@@ -51,10 +67,14 @@ func (h *Hand) Prompt(seat int) game.Prompt {
 		return game.Prompt{}
 	}
 	t := h.Frame.Seats[seat].Terms
-	return game.Prompt{
+	p := game.Prompt{
 		Serial: h.Serials[seat], Limit: cmp.Or(t.Limit, h.Limit), OwnLimit: t.Limit != 0, Optional: t.Optional, Secret: t.Secret,
 		Forfeits: h.Frame.Spared.Has(seat),
 	}
+	if h.Turns != nil {
+		p.Turn = h.Turns[seat]
+	}
+	return p
 }
 
 // Prompted returns an error unless there are seats, and each has an open prompt.
@@ -103,5 +123,8 @@ func (h *Hand) Result() (game.Result, bool) {
 	if f.Scores == nil {
 		return game.Result{}, false
 	}
-	return game.Result{Scores: slices.Clone(f.Scores), NextDealer: h.NextDealer, Summary: f.Public, TimedOut: f.Last != 0, Unrated: f.Unrated}, true
+	return game.Result{
+		Scores: slices.Clone(f.Scores), NextDealer: h.NextDealer, Summary: f.Public, TimedOut: f.Last != 0, Unrated: f.Unrated,
+		Carry: f.Carry, EndsRound: f.EndsRound,
+	}, true
 }

@@ -35,23 +35,29 @@ func (s Seats) List() (seats []int) {
 
 // Player describes a seat to the rules. The JSON tags are those of the worker protocol.
 type Player struct {
-	ID   game.PlayerID   `json:"id,omitempty,string"`
-	Name string          `json:"name"`
-	Team int             `json:"team"`
-	Data json.RawMessage `json:"data,omitempty"`
+	ID    game.PlayerID   `json:"id,omitempty,string"`
+	Name  string          `json:"name"`
+	Team  int             `json:"team"`
+	Data  json.RawMessage `json:"data,omitempty"`
+	Chair int             `json:"chair,omitempty"` // 0 = the seats never change
 }
 
-// Lineup is what a table gives to a hand: its players, setup data and rules of time.
+// Lineup is what a table gives to a hand: its players, setup data, rules of time and round.
 type Lineup struct {
 	Players []Player        `json:"players,omitempty"` // nil at a table from below cluster level 11
 	Data    json.RawMessage `json:"data,omitempty"`
 	Untimed bool            `json:"untimed,omitempty"`
 	Late    game.Late       `json:"late,omitempty"`
+	Round
 }
 
 // NewLineup returns the lineup of a setup, in the form in which it returns from a snapshot.
 func NewLineup(s game.Setup, seats int, teams [][]int) (l Lineup, err error) {
 	given := Lineup{Data: s.Data, Untimed: s.Untimed, Late: s.Late}
+	given.Round, err = newRound(s, seats)
+	if err != nil {
+		return l, err
+	}
 	if s.Players != nil {
 		if len(s.Players) != seats {
 			return l, fmt.Errorf("%d players for %d seats", len(s.Players), seats)
@@ -62,7 +68,7 @@ func NewLineup(s game.Setup, seats int, teams [][]int) (l Lineup, err error) {
 			if p.Team != 0 { // the table's teams are the same on replicas with different builds
 				team = p.Team - 1
 			}
-			given.Players[seat] = Player{p.ID, p.Name, team, p.Data}
+			given.Players[seat] = Player{p.ID, p.Name, team, p.Data, p.Chair}
 		}
 	}
 	encoded, err := json.Marshal(given)

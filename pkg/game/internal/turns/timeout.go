@@ -133,6 +133,9 @@ func (r Referee) decided(out Seats) bool {
 // Settle applies the forfeits so far to a frame that the rules have returned. Seats that are out get no prompts and are
 // placed last. The hand ends early if no contest is left, or if it cannot continue without them.
 func (r Referee) Settle(f Frame, forfeits Forfeits) Frame {
+	if !r.Lineup.Remembers() {
+		f.Finished, f.NoIncrement = 0, false
+	}
 	out := forfeits.Out
 	if f.Forfeits = forfeits; out == 0 {
 		return f
@@ -167,6 +170,7 @@ func (r Referee) end(f *Frame, lost Seats) {
 		marks[seat], f.Seats[seat] = lost.Has(seat), Seat{View: s.View}
 	}
 	f.Phase, f.Scores, f.Last = Phase{}, r.Scoring.Forfeit(marks, 1), cmp.Or(f.Last, f.Out)
+	f.CutShort = true
 }
 
 // placeLast returns scores in which the seats in out are behind all others, which keep their order.

@@ -1,0 +1,100 @@
+package turns
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/budget"
+	"teahouse/pkg/utf8json"
+)
+
+// Round is what a hand knows of its round. It is zero at a table from below cluster level 12.
+type Round struct {
+	Number    int             `json:"hand,omitempty"`
+	Totals    []int64         `json:"totals,omitempty"` // by seat, before the hand; nil = all 0
+	Carried   json.RawMessage `json:"carried,omitempty"`
+	OpenSeats bool            `json:"open_seats,omitempty"`
+}
+
+func newRound(s game.Setup, seats int) (Round, error) {
+	if s.Hand == 0 {
+		return Round{OpenSeats: s.OpenSeats}, nil // Validate gets this setup
+	}
+	r := Round{Number: s.Hand, Totals: s.Totals, Carried: s.Carried, OpenSeats: s.OpenSeats}
+	if !r.Fits(seats) {
+		return r, fmt.Errorf("%d totals for %d seats", len(s.Totals), seats)
+	}
+	return r, nil
+}
+
+// Fits reports whether the round can belong to a hand with so many seats.
+func (r Round) Fits(seats int) bool { return r.Totals == nil || len(r.Totals) == seats }
+
+// Remembers reports whether the table knows totals, finished seats, turns and moves without an increment.
+func (r Round) Remembers() bool { return r.Number > 0 }
+
+// TotalsBefore returns a copy of the totals, with a value for each seat.
+func (r Round) TotalsBefore(seats int) []int64 {
+	totals := make([]int64, seats)
+	copy(totals, r.Totals)
+	return totals
+}
+
+// NewTurns returns Hand.Turns for a new hand.
+func (r Round) NewTurns(seats int) []uint32 {
+	if !r.Remembers() {
+		return nil
+	}
+	return make([]uint32, seats)
+}
+
+// Conclusion is what a hand that is over means for its round.
+type Conclusion struct {
+	Carry     []byte // JSON; nil = none
+	EndsRound bool
+}
+
+// Conclude completes a settled frame that has scores. ask gets the totals including them. If the frame is CutShort, its carry is ignored.
+func (r Referee) Conclude(f *Frame, ask func(totals []int64) (Conclusion, error)) error {
+	if f.Scores == nil || !r.Lineup.Remembers() {
+		return nil
+	}
+	totals, err := r.Scoring.Earned(f.Scores)
+	if err != nil {
+		return err
+	}
+	for seat, before := range r.Lineup.Totals {
+		totals[seat] += before
+	}
+	c, err := ask(totals)
+	if err != nil {
+		return err
+	}
+	if f.CutShort {
+		c.Carry = r.Lineup.Carried
+	}
+	c.Carry = utf8json.Unescape(c.Carry)
+	if len(c.Carry) == 0 || bytes.Equal(c.Carry, []byte("null")) {
+		c.Carry = nil
+	}
+	f.Conclusion = c
+	return CheckCarry(c.Carry)
+}
+
+// CheckCarry checks the size of a carried value.
+func CheckCarry(carry []byte) error {
+	return budget.Check("the carried value", len(carry), budget.Carry)
+}
+
+// Finished implements game.Finisher.
+func (h *Hand) Finished(seat int) bool { return seat >= 0 && h.Frame.Finished.Has(seat) }
+
+// Clone returns a hand that Advance can change without affecting h.
+func (h *Hand) Clone() Hand {
+	clone := *h
+	clone.Serials, clone.Turns = slices.Clone(h.Serials), slices.Clone(h.Turns)
+	return clone
+}
