@@ -58,6 +58,8 @@ class Player:
     name: str
     team: int  # an index into Game.teams; without teams, the seat
     data: Any = None  # private JSON from the backend
+    # A position from 1 that is kept while an open table renumbers its seats; elsewhere seat + 1.
+    chair: int = field(default=0, compare=False)
 
 
 @dataclass(frozen=True)
@@ -96,11 +98,20 @@ class Table:
     untimed: bool = False  # prompts have no visible limit at this table; phases keep theirs
     elapsed_ms: int = 0  # from the seat's prompt to its move; after a timeout, the prompt's limit
     late: Sequence[int] = ()  # in timeout, all seats that have run out of time together
+    hand: int = 0  # its number in the round, from 1; below cluster level 12, 0 like all totals
+    totals: Sequence[int] = ()  # by seat, before the stake; carry and round_over see this hand too
+    carried: Any = None  # the last value of Game.carry
+    open_seats: bool = False  # players come and go between hands
     forfeited: bool = field(default=False, init=False)
+    earns_increment: bool = field(default=True, init=False)
 
     def forfeit(self) -> None:
         """In Game.timeout, discard the call's changes and make its seat forfeit the hand."""
         self.forfeited = True
+
+    def no_increment(self) -> None:
+        """In Game.move, make the move earn no time, as suits an offer."""
+        self.earns_increment = False
 
     @cached_property
     def random(self) -> Random:
@@ -130,6 +141,9 @@ class Game(ABC, Generic[S, M]):
     untimed_rooms: bool = False  # private rooms are untimed unless their host chooses otherwise
     hidden_clocks: bool = False  # opponents see a seat's full time bank, not what is left
     no_spectators: bool = False  # tables are closed to spectators by default
+    open_seats: bool = False  # players come and go between hands by default; it excludes teams
+    draw_offers: bool = False  # the players can end a hand with equal scores by agreement
+    perfect_information: bool = False  # nothing is hidden, so a player can abort before moving
     options: Sequence[Option] = ()
     partial_moves: bool = False  # moves may be incomplete, and move validates its input
 
@@ -198,6 +212,27 @@ class Game(ABC, Generic[S, M]):
         """Report whether the result of a finished hand must leave the ratings unchanged."""
         raise NotImplementedError
 
+    def carry(self, table: Table, state: S) -> object:
+        """Return private JSON for the later hands of the round, once result has ended a hand.
+
+        After a draw by agreement or a forfeit, the earlier value stays.
+        """
+        raise NotImplementedError
+
+    def round_over(self, table: Table, state: S) -> bool:
+        """Report whether the hand that has just ended is the round's last.
+
+        After a forfeit, the state has no result. With this method, hands is only a limit.
+        """
+        raise NotImplementedError
+
+    def finished(self, state: S, seat: int) -> bool:
+        """Report whether a seat has no part in the rest of the round, so its player may leave.
+
+        It is public, and must stay true in later hands.
+        """
+        raise NotImplementedError
+
 
 def serve(game: Game[S, M]) -> None:
     """Answer the node's requests until it closes the pipe."""
@@ -248,35 +283,73 @@ _SHAPES: dict[str, tuple[str, Callable[[Any], bool]]] = {
 }
 
 
+# A game written for release 0.4.0 may have helpers and constants of these names.
+_OF_ROUND = ("carry", "round_over", "finished")
+_ROUND_SETTINGS = ("open_seats", "draw_offers", "perfect_information")
+
+
 def _all(items: object, fits: Callable[[Any], bool]) -> bool:
     return isinstance(items, (list, tuple)) and all(map(fits, items))
 
 
 @cache
-def _calls(cls: type, name: str) -> bool:
-    """Report whether the author's methods use a member of this name."""
+def _calls(cls: type, name: str, besides: str = "") -> bool:
+    """Report whether the author's methods, besides one, use a member of this name."""
 
     def uses(code: object) -> bool:
         return isinstance(code, CodeType) and (
             name in code.co_names or any(map(uses, code.co_consts))
         )
 
-    return any(uses(getattr(getattr(cls, key, None), "__code__", None)) for key in dir(cls))
+    members = (getattr(cls, key, None) for key in dir(cls) if key != besides)
+    return any(uses(getattr(member, "__code__", None)) for member in members)
+
+
+def _parameters(cls: type, name: str) -> list[str] | None:
+    """Return the parameters of a method, or None if it cannot be called like that of Game."""
+    try:
+        static = not inspect.isfunction(inspect.getattr_static(cls, name))
+        names = list(inspect.signature(getattr(Game, name)).parameters)[static:]
+        return list(inspect.signature(getattr(cls, name)).bind(*names).arguments)
+    except TypeError:
+        return None
 
 
 @cache
 def _overrides(cls: type, name: str) -> bool:
-    own, base = getattr(cls, name), getattr(Game, name)
-    if name in _NEWER and own is not base:
-        try:
-            static = not inspect.isfunction(inspect.getattr_static(cls, name))
-            names = list(inspect.signature(base).parameters)[static:]
-            bound = inspect.signature(own).bind(*names).arguments
-        except TypeError:
-            return False
-        if name == "validate":  # a helper would check something else, such as a move
-            return list(bound)[-1].strip("_") in ("table", "t", "") or not _calls(cls, name)
-    return own is not base
+    if getattr(cls, name) is getattr(Game, name):
+        return False
+    if name not in (*_NEWER, *_OF_ROUND):
+        return True
+    parameters = _parameters(cls, name)
+    if parameters is None:
+        return False
+    if name == "validate":  # a helper would check something else, such as a move
+        return parameters[-1].strip("_") in ("table", "t", "") or not _calls(cls, name)
+    if name in _OF_ROUND:
+        misplaced_state = name != "finished" and "state" in parameters[:-1]
+        return not misplaced_state and not _calls(cls, name, besides=name)
+    return True
+
+
+def _ignored_of_round(game: Game[S, M]) -> list[str]:
+    """Return a warning for each member that seems meant for the round, but has no effect."""
+    cls: type = type(game)
+    warnings = []
+    for name in _OF_ROUND:
+        if name not in _own(game) or not callable(getattr(game, name)) or _defines(game, name):
+            continue
+        if not _calls(cls, name, besides=name):
+            warnings.append(f'"{name}" is ignored; it needs the parameters of Game.{name}')
+        elif name == "finished" and _parameters(cls, name):
+            warnings.append(
+                '"finished" is ignored, because the game calls it; give the helper another name'
+            )
+    for name in _ROUND_SETTINGS:
+        value = getattr(game, name)
+        if not callable(value) and not isinstance(value, bool):
+            warnings.append(f'"{name}" is ignored; it needs True or False')
+    return warnings
 
 
 def _present(members: dict[str, Any]) -> dict[str, Any]:
@@ -307,13 +380,16 @@ def _description(game: Game[S, M]) -> str:
         if settings.get(name) is not None and not fits(settings[name]):
             del settings[name]
             ignored.append(f'"{name}" is ignored; it needs {shape}')
+    of_round = {name: getattr(game, name) for name in _ROUND_SETTINGS}
+    of_round |= {"carries": _defines(game, "carry"), "ends_round": _defines(game, "round_over")}
     return _dumps(
         {
             "protocol": 1,
             **_present(settings),
+            **{key: True for key, value in of_round.items() if value is True},
             **{k: _defines(game, k) for k in ("moves", "bot", "timeout", "resign", "validate")},
             "options": [_present(asdict(option)) for option in game.options],
-            "warnings": ignored + _misspelt(game),
+            "warnings": ignored + _ignored_of_round(game) + _misspelt(game),
         }
     )
 
@@ -332,9 +408,12 @@ _SYNONYMS = (
 def _misspelt(game: Game[S, M]) -> list[str]:
     """Return a warning for each name like a setting, or a method that the game lacks."""
     own, known = _own(game), {name for name in dir(Game) if not name.startswith("_")} | {"name"}
+    cls: type = type(game)
     warnings = []
     for name in sorted(name for name in own - known if not name.isupper()):
-        method = callable(getattr(type(game), name, None))
+        method = callable(getattr(cls, name, None))
+        if method and _calls(cls, name, besides=name):
+            continue
         # A helper method may resemble a method that the game has, as moved resembles move.
         others = known - own if method else known
         alike = (k for k in others if callable(getattr(Game, k, None)) == method)
@@ -369,6 +448,8 @@ def _perform(game: Game[S, M], request: dict[str, Any]) -> str:
     table = _table(game, request)
     if op == "setup":
         return _position(game, table.seats, game.setup(table))
+    if op == "conclude":
+        return _conclusion(game, table, request["state"], request.get("cut_short", False))
     keys = {
         "move": ("state", "seat", "move"),
         "timeout": ("state", "seat"),
@@ -387,7 +468,8 @@ def _perform(game: Game[S, M], request: dict[str, Any]) -> str:
         hint = "; to refuse a move, raise Reject" if op == "move" else ""
         raise TypeError(f"{op} must change the state in place and return None{hint}")
     if not table.forfeited:
-        return _position(game, table.seats, request["state"])
+        mark = ',"no_increment":true' if op == "move" and not table.earns_increment else ""
+        return _position(game, table.seats, request["state"]) + mark
     if op != "timeout":
         raise RuntimeError("only timeout may call table.forfeit")
     return '"forfeit":true'
@@ -403,13 +485,25 @@ def _table(game: Game[S, M], request: dict[str, Any]) -> Table:
         options={o.key: o.default for o in game.options} | (request.get("options") or {}),
         seed=request["seed"],
         players=[
-            Player(p.get("id", ""), p.get("name", ""), p["team"], p.get("data")) for p in players
+            Player(p.get("id", ""), p.get("name", ""), p["team"], p.get("data"), p.get("chair", n))
+            for n, p in enumerate(players, 1)
         ],
         data=request.get("data"),
         untimed=request.get("untimed", False),
         elapsed_ms=request.get("elapsed_ms", 0),
         late=request.get("late", [request["seat"]] if request["op"] == "timeout" else []),
+        hand=request.get("hand", 0),
+        totals=request.get("totals") or [0] * request["seats"],
+        carried=request.get("carried"),
+        open_seats=request.get("open_seats", False),
     )
+
+
+def _conclusion(game: Game[S, M], table: Table, state: S, cut_short: bool) -> str:
+    """Return what the last state of a hand means for its round."""
+    ends = _defines(game, "round_over") and game.round_over(table, json.loads(_dumps(state)))
+    carried = game.carry(table, state) if _defines(game, "carry") and not cut_short else None
+    return f'"ends_round":{_dumps(bool(ends))},"carry":{_encode("carry", carried)}'
 
 
 def _position(game: Game[S, M], seats: int, state: S) -> str:
@@ -430,6 +524,9 @@ def _position(game: Game[S, M], seats: int, state: S) -> str:
         reply += f',"views":[{",".join(views)}]'
 
     current: S = json.loads(saved)
+    if _defines(game, "finished"):
+        finished = [seat for seat in range(seats) if game.finished(current, seat)]
+        reply += f',"finished_seats":{_dumps(finished)}'
     result = game.result(current)
     if result is not None:
         if not isinstance(result, Sequence) or [type(score) for score in result] != [int] * seats:

@@ -128,6 +128,26 @@ class WorkerTest(unittest.TestCase):
         self.assertEqual(warned, ['"validate"', '"hands"', '"teams"'])
         self.assertEqual((reply["active"], reply["prompts"]), ([0, 1], [None, None]))
 
+    def test_members_that_predate_the_round_have_no_effect(self) -> None:
+        cases = {
+            "def finished(self, state): pass\n    def ask(self): self.finished({})": [],
+            "def round_over(self, a, b): return 1\n    def ask(self): self.round_over(1, 2)": [],
+            "def finish(self): pass\n    def open_seats(self): self.finish()": [],
+            "carry = finished = 3": [],
+            "def finished(self, s, i): return 1\n    def ask(self): self.finished(1, 2)": ["calls"],
+            "def carry(self, state, seat): return 1": ["parameters of Game.carry"],
+            "draw_offers = 3": ["True or False"],
+        }
+        (usual, position), _ = run(["-c", NOISY], move(""))
+        for members, wanted in cases.items():
+            script = NOISY.replace("def move(", f"{members}\n    def move(")
+            replies, _ = run(["-c", script], move(""), {"op": "conclude", "state": {}})
+            warnings, replies[0]["warnings"] = replies[0]["warnings"], []
+            concluded = {"id": 7, "carry": None, "ends_round": False}
+            self.assertEqual(replies, [usual, position, concluded])
+            for text, warning in zip(wanted, warnings, strict=True):
+                self.assertIn(text, warning)
+
     def test_async_is_refused_at_startup(self) -> None:
         replies, printed = run(["-c", NOISY.replace("def move", "async def move")])
         self.assertEqual(replies, [])

@@ -184,6 +184,11 @@ test("a random move is not the game's own timeout", () => {
   expect(JSON.parse(description({ ...game, timeout() {} })).bot_timeout).toBeUndefined();
 });
 
+test("a launcher can declare draw offers, and an open table that plays one match after another", () => {
+  const described = JSON.parse(description(fromBoardgame(cards(), { drawOffers: true, openSeats: true })));
+  expect([described.draw_offers, described.open_seats, described.hands, described.warnings]).toEqual([true, true, undefined, undefined]);
+});
+
 test("a timeout without a valid move forfeits", async () => {
   const t = await table({ turn: { minMoves: 1 }, ai: { enumerate: () => [] } });
   expect(await t.send(0, undefined, "timeout")).toEqual({ id: 1, forfeit: true });

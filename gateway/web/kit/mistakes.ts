@@ -24,15 +24,22 @@ export function calls(game: object, call: RegExp): boolean {
   return [...Object.keys(game), ...methodsOf(game)].map((key): unknown => Reflect.get(game, key)).some((f) => typeof f === "function" && call.test(String(f)));
 }
 
+/** Reports whether another of the game's functions calls a method of this name. */
+export function isHelper(game: object, name: string): boolean {
+  const others = [...Object.keys(game), ...methodsOf(game)].filter((key) => key !== name).map((key): unknown => Reflect.get(game, key));
+  return others.some((f) => typeof f === "function" && String(f).includes(`.${name}(`));
+}
+
 /**
  * Returns a warning for each key of a game that has no effect. A key in capitals or with a leading underscore is the author's own, and so
- * is a function unless it resembles one that the game lacks.
+ * is a function, unless it resembles one that the game lacks and is never called.
  */
 export function misspelt(game: object, functions: readonly string[], settings: readonly string[]): string[] {
   const methods = methodsOf(game);
   const known = [...functions, ...settings];
   return [...Object.keys(game), ...methods].filter((key) => !known.includes(key) && !/^_|^[A-Z0-9_]+$/.test(key)).flatMap((key) => {
     const isFunction = methods.includes(key) || typeof Reflect.get(game, key) === "function";
+    if (isFunction && isHelper(game, key)) return [];
     const missing = (isFunction ? functions : settings).filter((name) => !(name in game));
     const plain = key.toLowerCase().replaceAll("_", "");
     const translated = SYNONYMS.reduce((name, [theirs, ours]) => name.replace(theirs, ours), plain);

@@ -152,6 +152,26 @@ test("helpers that the game calls itself are not mistaken for its functions", as
   expect((await ask({ ...newer, validate() {}, prompt: () => ({ Secret: true }) } as never)).error).toContain("secret");
 });
 
+test.each<[object, string | undefined]>([
+  [{ finished: (state: State) => state.hands.every(Boolean), result(state: State) { return this.finished(state) && [0, 0]; } }, undefined],
+  [{ roundOver: (hands: string[]) => hands[9], carry: () => 1, active() { return !this.roundOver([]) && this.carry(); } }, undefined],
+  [{ parry: () => 1, openSeats: () => [], active() { return this.parry(); } }, undefined],
+  [{ finished: (state: State, seat: number) => !!state.hands[seat], active(state: State, seat: number) { return !this.finished(state, seat); } }, "the game calls it"],
+  [{ carry: (state: State) => state.hands }, "a function carry(table, state)"],
+  [{ finished: (state: State) => state.extra }, "a function finished(state, seat)"],
+  [{ drawOffers: [] }, "true or false"],
+])("members that predate the functions and settings of a round have no effect (%#)", async (members, warning) => {
+  const { warnings, ...described } = JSON.parse(description({ ...base, ...members }));
+  expect(described).toEqual(JSON.parse(description(base)));
+  expect(warnings).toEqual(warning && [expect.stringContaining(warning)]);
+  expect(await ask(members)).not.toHaveProperty("finished_seats");
+  expect(await ask(members, { op: "conclude" })).toEqual({ id: 7, carry: null, ends_round: false });
+});
+
+test("a carried value must be JSON", async () => {
+  expect((await ask({ carry: () => ({ seen: new Set() }) }, { op: "conclude" })).error).toContain("carry.seen is an instance of Set");
+});
+
 test("validate may call a schema's method of the same name", () => {
   const schema = { validate: (data: unknown) => void data };
   expect(JSON.parse(description({ ...base, validate: ({ data }) => schema.validate(data) })).validate).toBe(true);

@@ -2,7 +2,7 @@
 
 import { createHash } from "node:crypto";
 import { inspect } from "node:util";
-import { calls, ignoredReturn, misspelt } from "./mistakes";
+import { calls, ignoredReturn, isHelper, misspelt } from "./mistakes";
 
 /** The seat of spectators in Game.view. */
 export const PUBLIC = -1;
@@ -36,6 +36,8 @@ export interface Player {
   team: number;
   /** Private JSON from the backend. */
   data?: unknown;
+  /** A position from 1 that the player keeps while an open table renumbers its seats. Elsewhere it is the seat plus 1. */
+  chair: number;
 }
 
 /** The terms on which a seat moves. By default its prompt is public, and must be answered within Settings.limitMs. */
@@ -80,6 +82,16 @@ export interface Table<O extends Options = Options> {
   late: number[];
   /** In Game.timeout, discards the call's changes and makes its seat forfeit the hand. */
   forfeit(): void;
+  /** The number of this hand in the round, from 1. At a table created below cluster level 12, it and all totals are 0. */
+  hand: number;
+  /** What each seat has earned in the earlier hands, before the stake. In Game.carry and Game.roundOver it includes this hand. */
+  totals: number[];
+  /** The last value of Game.carry, or undefined. */
+  carried?: unknown;
+  /** Players come and go between hands. */
+  openSeats: boolean;
+  /** In Game.move, makes the move earn no time, as suits an offer. Elsewhere it has no effect. */
+  noIncrement(): void;
 }
 
 /** The properties of a game that are not functions. */
@@ -115,6 +127,12 @@ export interface Settings<O extends Options = Options> {
   hiddenClocks?: boolean;
   /** Closes the game's tables to spectators by default. */
   noSpectators?: boolean;
+  /** Lets players come and go between hands by default. It excludes teams. */
+  openSeats?: boolean;
+  /** Lets the players end a hand with equal scores by agreement. */
+  drawOffers?: boolean;
+  /** The game hides nothing from any seat, so a player can abort the round before moving. */
+  perfectInformation?: boolean;
   options?: O;
 }
 
@@ -156,6 +174,12 @@ export interface Game<S extends object, M = unknown, V extends object = object, 
   validate?(table: Table<O>): Awaitable<void>;
   /** Reports whether the result of a finished hand must leave the ratings unchanged. */
   unrated?(state: S): Awaitable<boolean>;
+  /** Returns private JSON for the later hands of the round, once result has ended a hand. After a draw by agreement or a forfeit, the earlier value stays. */
+  carry?(table: Table<O>, state: S): unknown;
+  /** Reports whether the hand that has just ended is the round's last. After a forfeit, the state has no result. Settings.hands is then only a limit. */
+  roundOver?(table: Table<O>, state: S): Awaitable<boolean>;
+  /** Reports whether a seat has no part in the rest of the round, so that its player may leave. It is public, and must stay true in later hands. */
+  finished?(state: S, seat: number): Awaitable<boolean>;
 
   /** @internal For adapters: messages to the author, which the node reports at startup. Those added later go with the next move. */
   warnings?: string[];
@@ -175,10 +199,15 @@ interface Request<S, M, V, O extends Options> extends Pick<Table<O>, "seats" | "
   move: M;
   view: V;
   moves?: M[] | null;
-  players?: (Omit<Player, "id"> & { id?: string })[];
+  players?: Partial<Player>[];
   untimed?: boolean;
   late?: number[];
   elapsed_ms?: number;
+  hand?: number;
+  totals?: number[];
+  carried?: unknown;
+  open_seats?: boolean;
+  cut_short?: boolean;
 }
 
 const REQUIRED = ["setup", "active", "move", "view", "result"] as const;
@@ -186,6 +215,10 @@ const OPTIONAL = ["moves", "bot", "timeout", "resign", "stage"] as const;
 /** Functions with their parameters. A game written for release 0.3.0 may have helpers of these names. */
 const NEWER = { prompt: ["state", "seat"], phase: ["state"], expire: ["table", "state"], validate: ["table"], unrated: ["state"] };
 type Newer = keyof typeof NEWER;
+/** The same for release 0.4.0. */
+const OF_ROUND = { carry: ["table", "state"], roundOver: ["table", "state"], finished: ["state", "seat"] };
+type OfRound = keyof typeof OF_ROUND;
+const ROUND_SETTINGS = ["openSeats", "drawOffers", "perfectInformation"] as const;
 const SETTINGS = [
   "name", "title", "help", "minSeats", "maxSeats", "version", "scoring", "limitMs", "reserveMs", "incrementMs", "hands", "teams", "absence",
   "untimedRooms", "hiddenClocks", "noSpectators",
@@ -206,6 +239,28 @@ function defines(game: Partial<Record<Newer, unknown>>, name: Newer): boolean {
   return names.every((each) => typeof game[each] === "function" && game[each].length <= NEWER[each].length);
 }
 
+interface RoundMembers { defined: Partial<Record<OfRound, true>>; warnings: string[] }
+const roundMembers = new WeakMap<object, RoundMembers>();
+
+/** Finds the functions of OF_ROUND that a game defines. One that the game calls itself is its own helper. */
+function ofRound(game: Partial<Record<OfRound, unknown>>): RoundMembers {
+  let found = roundMembers.get(game);
+  if (found) return found;
+  found = { defined: {}, warnings: [] };
+  for (const name of Object.keys(OF_ROUND) as OfRound[]) {
+    const member = game[name];
+    if (typeof member !== "function") continue;
+    const startsWithState = /^[^(]*\(\s*state\b|^(async\s+)?state\s*=>/.test(String(member));
+    const fits = member.length <= 2 && (name === "finished" ? member.length !== 1 : !startsWithState);
+    const helper = isHelper(game, name);
+    if (!helper && fits) found.defined[name] = true;
+    else if (!helper) found.warnings.push(`"${name}" is ignored; it needs a function ${name}(${OF_ROUND[name].join(", ")})`);
+    else if (fits && name === "finished") found.warnings.push('"finished" is ignored, because the game calls it; give the helper another name');
+  }
+  roundMembers.set(game, found);
+  return found;
+}
+
 /** @internal For adapters: marks a timeout function that plays for the seat, so that a correspondence match resigns the seat instead. */
 export function asBot<S extends object, O extends Options>(timeout: (table: Table<O>, state: S, seat: number) => void): typeof timeout {
   return Object.assign(timeout, { playsAsBot: true });
@@ -218,8 +273,13 @@ export function description<S extends object, M, V extends object, O extends Opt
   for (const name of REQUIRED) {
     if (typeof game[name] !== "function") throw new TypeError(`the game needs a function "${name}"`);
   }
-  const functions = [...REQUIRED, ...OPTIONAL, ...Object.keys(NEWER), "encode"];
-  const warnings = [...(game.warnings ?? []), ...misspelt(game, functions, [...SETTINGS, "options", "partialMoves", "warnings"])];
+  const functions = [...REQUIRED, ...OPTIONAL, ...Object.keys(NEWER), ...Object.keys(OF_ROUND), "encode"];
+  const warnings = [...(game.warnings ?? []), ...misspelt(game, functions, [...SETTINGS, ...ROUND_SETTINGS, "options", "partialMoves", "warnings"])];
+  const { defined, warnings: ignoredOfRound } = ofRound(game);
+  warnings.push(...ignoredOfRound);
+  for (const name of ROUND_SETTINGS) {
+    if (!["undefined", "boolean", "function"].includes(typeof game[name])) warnings.push(`"${name}" is ignored; it needs true or false`);
+  }
   for (const name of Object.keys(NEWER) as Newer[]) {
     const needs = name === "phase" || name === "expire" ? "the functions phase(state) and expire(table, state)" : `a function ${name}(${NEWER[name].join(", ")})`;
     if (game[name] && !defines(game, name)) warnings.push(`"${name}" is ignored; it needs ${needs}`);
@@ -235,6 +295,8 @@ export function description<S extends object, M, V extends object, O extends Opt
     options: Object.entries(game.options ?? {}).map(([key, option]) => ({ key, ...option })),
     moves: !!game.moves, partial_moves: !!game.partialMoves, bot: !!game.bot, timeout: !!game.timeout, resign: !!game.resign,
     bot_timeout: (typeof game.timeout === "function" && "playsAsBot" in game.timeout) || undefined,
+    ...Object.fromEntries(ROUND_SETTINGS.filter((name) => game[name] === true).map((name) => [snakeCase(name), true])),
+    carries: defined.carry, ends_round: defined.roundOver,
     validate: defines(game, "validate") || undefined, warnings: warnings.length > 0 ? warnings : undefined,
   });
 }
@@ -256,16 +318,22 @@ async function perform<S extends object, M, V extends object, O extends Options>
   const options: Record<string, unknown> = request.options ?? {};
   for (const key in game.options) options[key] ??= game.options[key]!.default; // the table may be older than the option
   let forfeited = false;
+  let noIncrement = false;
   const table: Table<O> = {
     seats, dealer, version, options: options as OptionValues<O>, random: seeded(request.seed),
-    players: Array.from({ length: seats }, (_, seat) => ({ id: "", name: "", team: seat, ...request.players?.[seat] })),
+    players: Array.from({ length: seats }, (_, seat) => ({ id: "", name: "", team: seat, chair: seat + 1, ...request.players?.[seat] })),
     data: request.data, untimed: !!request.untimed, elapsedMs: request.elapsed_ms ?? 0, late: request.late ?? (op === "timeout" ? [seat] : []),
     forfeit() {
       if (op !== "timeout") throw new Error("only timeout may call table.forfeit");
       forfeited = true;
     },
+    hand: request.hand ?? 0, totals: request.totals ?? new Array<number>(seats).fill(0), carried: request.carried, openSeats: !!request.open_seats,
+    noIncrement() {
+      noIncrement = op === "move";
+    },
   };
   if (op === "setup") return position(game, seats, await game.setup(table));
+  if (op === "conclude") return conclusion(game, table, state, !!request.cut_short);
   if (op === "bot" && game.bot) return `"move":${encode("move", await game.bot(request.view, request.moves ?? [], table.random))}`;
   if (op === "validate" && game.validate) {
     const verdict: unknown = await game.validate(table);
@@ -279,9 +347,25 @@ async function perform<S extends object, M, V extends object, O extends Options>
   else if (op === "expire" && game.expire) returned = await game.expire(table, state);
   else throw new Error(`unsupported request "${op}"`);
   if (forfeited) return '"forfeit":true';
-  const reply = await position(game, seats, state);
+  const reply = (await position(game, seats, state)) + (noIncrement ? ',"no_increment":true' : "");
   const warnings = [ignoredReturn(op, returned, state), ...(game.warnings?.splice(0) ?? [])].filter(Boolean);
   return warnings.length > 0 ? `${reply},"warnings":${JSON.stringify(warnings)}` : reply;
+}
+
+/** Returns what the last state of a hand means for its round. */
+async function conclusion<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, table: Table<O>, state: S, cutShort: boolean): Promise<string> {
+  const { defined } = ofRound(game);
+  const ends = defined.roundOver && (await game.roundOver!(table, structuredClone(state)));
+  const carried = defined.carry && !cutShort ? await game.carry!(table, state) : null;
+  return `"ends_round":${!!ends},"carry":${encode("carry", carried ?? null)}`;
+}
+
+async function finishedSeats<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, seats: number, state: S): Promise<number[]> {
+  const finished: number[] = [];
+  for (let seat = 0; seat < seats; seat++) {
+    if (await game.finished!(state, seat)) finished.push(seat);
+  }
+  return finished;
 }
 
 async function encodeViews<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, seats: number, state: S): Promise<Encoded> {
@@ -301,6 +385,7 @@ async function position<S extends object, M, V extends object, O extends Options
   const views = texts.views.map((own) => (own === texts.public ? "null" : own));
   let reply = `"state":${texts.state},"public":${texts.public}`;
   if (views.some((own) => own !== "null")) reply += `,"views":[${views.join()}]`;
+  if (ofRound(game).defined.finished) reply += `,"finished_seats":[${(await finishedSeats(game, seats, state)).join()}]`;
 
   const result = await game.result(state);
   if (result !== undefined && result !== null && result !== false) {

@@ -116,7 +116,7 @@ export function adapt<G, O extends Options>(engine: Engine, original: BoardGame,
   const over = ({ ctx, forfeit, idle }: Saved): boolean => ctx.gameover !== undefined || forfeit !== undefined || !!idle;
 
   return {
-    hands: 1, untimedRooms: true, absence: "wait", ...common, ...declared, warnings,
+    hands: settings.openSeats ? undefined : 1, untimedRooms: true, absence: "wait", ...common, ...declared, warnings,
     validate({ options, seats, data }) {
       const given = dataFor(options, seats, data);
       const problem = game.validateSetupData?.(given, seats);
