@@ -4,7 +4,7 @@
 //	c, err := gamecase.Read("testdata/tie.case.json")
 //	err = c.Replay(g)
 //
-// The playground writes cases, and the test runners replay them. Only those import the package.
+// The playground writes cases, and the test runners replay them. Only those and gametest import the package.
 package gamecase
 
 import (
@@ -41,11 +41,16 @@ type Case struct {
 	Options  json.RawMessage   `json:"options,omitempty"`
 	Data     json.RawMessage   `json:"data,omitempty"`
 	SeatData []json.RawMessage `json:"seat_data,omitempty"` // by seat
+	Hand     int               `json:"hand,omitempty"`      // its number in the round; 0 = 1
+	Totals   []int64           `json:"totals,omitempty"`    // by seat, before the hand
+	Carried  json.RawMessage   `json:"carried,omitempty"`
 	Steps    []Step            `json:"steps,omitempty"`
 
 	// What is expected after the last step; absent = anything. Top-level keys that State omits are not compared.
-	State  json.RawMessage `json:"state,omitempty"`
-	Scores []int64         `json:"scores,omitempty"`
+	State     json.RawMessage `json:"state,omitempty"`
+	Scores    []int64         `json:"scores,omitempty"`
+	Carry     json.RawMessage `json:"carry,omitempty"`
+	RoundOver *bool           `json:"round_over,omitempty"`
 }
 
 // Files lists the case files in a directory, sorted by name.
@@ -96,8 +101,17 @@ func (c *Case) check() error {
 		return fmt.Errorf("seat_data has %d values for %d seats; use null for a seat without data", len(c.SeatData), c.Seats)
 	case c.Scores != nil && len(c.Scores) != c.Seats:
 		return fmt.Errorf("scores has %d values for %d seats", len(c.Scores), c.Seats)
+	case c.Hand < 0 || c.Hand > game.MaxRoundHands:
+		return fmt.Errorf("hand is %d, want 1 to %d", c.Hand, game.MaxRoundHands)
+	case c.Totals != nil && len(c.Totals) != c.Seats:
+		return fmt.Errorf("totals has %d values for %d seats", len(c.Totals), c.Seats)
 	case size > budget.Setup:
 		return fmt.Errorf("data and seat_data have %d bytes, and the limit is %d", size, budget.Setup)
+	}
+	var carried bytes.Buffer
+	_ = json.Compact(&carried, c.Carried) // JSON, or nothing
+	if err := budget.Check("carried", len(utf8json.Unescape(carried.Bytes())), budget.Carry); err != nil {
+		return err
 	}
 	for i, s := range c.Steps {
 		if err := s.check(c.Seats); err != nil {
@@ -138,6 +152,8 @@ func (c *Case) Setup(g game.Game) (s game.Setup, err error) {
 		}
 		s.Players = append(s.Players, p)
 	}
+	Join(g, &s)
+	s.Hand, s.Totals, s.Carried = max(c.Hand, 1), c.Totals, given(c.Carried)
 	s.Rules, err = g.Rules(given(c.Options))
 	if err != nil {
 		return s, fmt.Errorf("options: %w", err)

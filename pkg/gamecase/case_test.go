@@ -33,14 +33,17 @@ func adding() game.Game {
 			s.Sum, s.Last = s.Sum+n, map[string]int{"seat": seat, "ms": int(t.Elapsed.Milliseconds())}
 			return nil
 		},
-		Timeout: func(_ typed.Table, s *state, _ int) { s.Sum++ },
-		View:    func(s *state, _ int) state { return *s },
-		Result:  func(s *state) ([]int64, bool) { return []int64{s.Sum % 1000, 0}, s.Sum >= 10 },
+		Timeout:   func(_ typed.Table, s *state, _ int) { s.Sum++ },
+		View:      func(s *state, _ int) state { return *s },
+		Result:    func(s *state) ([]int64, bool) { return []int64{s.Sum % 1000, 0}, s.Sum >= 10 },
+		Carry:     func(t typed.Table, _ *state) any { return []any{t.Hand, t.Carried} },
+		RoundOver: func(t typed.Table, _ *state) bool { return t.Totals[0] >= 100 },
 	})
 }
 
 const (
 	head  = `{"game": "adding", "seats": 2, "seed": "茶", `
+	won   = `"steps": [{"op": "move", "seat": 0, "move": 10}]`
 	steps = `"steps": [{"op": "timeout", "seats": [0, 1]}, {"op": "move", "seat": 1, "move": 3, "elapsed_ms": 70}]`
 )
 
@@ -54,6 +57,14 @@ func read(t testing.TB, text string) (*gamecase.Case, error) {
 
 var samples = map[string]string{ // the file, and a part of its error
 	head + steps + `}`: "",
+	head + won + `, "carry": [1, null], "round_over": false}`:                                             "",
+	head + won + `, "hand": 3, "totals": [90, 0], "carried": "x", "carry": [3, "x"], "round_over": true}`: "",
+	head + won + `, "carry": [2, null]}`:                                                                  "carry[0] is 1",
+	head + won + `, "round_over": true}`:                                                                  "round_over is false",
+	head + `"carry": 1}`:                                                                                  "the hand is not over",
+	head + `"totals": [1]}`:                                                                               "totals has 1 values for 2 seats",
+	head + `"hand": 10001}`:                                                                               "hand is 10001",
+
 	head + steps + `, "state": {"sum": 5.0, "last": {"seat": 1, "ms": 70}}}`:                                     "",
 	head + steps + `, "options": {"start": 5}, "state": {"sum": 10}, "scores": [10, 0]}`:                         "",
 	head + steps + `, "state": {"sum": 6}}`:                                                                      "state.sum is 5, and the case expects 6",

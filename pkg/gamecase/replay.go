@@ -3,6 +3,7 @@ package gamecase
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"runtime/debug"
@@ -14,7 +15,7 @@ import (
 )
 
 // Replay plays the case with the current rules of g. The error names the step that fails or is rejected, or the first
-// difference from the expected state or scores.
+// difference from the expected state or result.
 func (c *Case) Replay(g game.Game) (err error) {
 	at := "the setup"
 	defer func() {
@@ -39,12 +40,21 @@ func (c *Case) Replay(g game.Game) (err error) {
 	if err := compareStates(State(h), c.State); err != nil {
 		return err
 	}
-	switch result, over := h.Result(); {
-	case c.Scores == nil:
-	case !over:
+	return c.compareResult(h.Result())
+}
+
+func (c *Case) compareResult(result game.Result, over bool) error {
+	switch {
+	case !over && c.Scores != nil:
 		return fmt.Errorf("the hand is not over, and the case expects the scores %v", c.Scores)
-	case !slices.Equal(result.Scores, c.Scores):
+	case !over && c.Carry != nil, !over && c.RoundOver != nil:
+		return errors.New("the hand is not over, and the case expects carry or round_over")
+	case c.Scores != nil && !slices.Equal(result.Scores, c.Scores):
 		return fmt.Errorf("the scores are %v, and the case expects %v", result.Scores, c.Scores)
+	case c.RoundOver != nil && result.EndsRound != *c.RoundOver:
+		return fmt.Errorf("round_over is %t, and the case expects %t", result.EndsRound, *c.RoundOver)
+	case c.Carry != nil:
+		return compare("carry", decode(result.Carry), decode(c.Carry))
 	}
 	return nil
 }

@@ -120,8 +120,12 @@ func statusOf(r *run, seat int) string {
 	}
 	prompt := r.hand.Prompt(seat)
 	switch {
+	case r.table.Over() && r.hand.Finished(seat):
+		return fmt.Sprint("finished, score ", r.table.Summary().GetTotals()[seat])
 	case r.table.Over():
 		return fmt.Sprint("score ", r.table.Summary().GetTotals()[seat])
+	case r.hand.Finished(seat):
+		return "finished"
 	case r.resigned(seat):
 		return "resigned"
 	case prompt.Serial == 0:
@@ -176,6 +180,8 @@ func (s *session) do(ctx context.Context, c command) (path string, err error) {
 	switch c.Do {
 	case "new":
 		return "", s.restartLocked(ctx, c.Setup)
+	case "next":
+		return "", s.nextHandLocked(ctx)
 	case "save":
 		return s.saveLocked(c.Name)
 	case "timeout":

@@ -34,6 +34,8 @@ type bids struct {
 	Pause   bool
 	Elapsed time.Duration
 	Data    string
+	Earlier []int64 // the totals of the round
+	Carried string
 }
 
 // bidding is a game in which the seats take turns to add 1 to 3, times a factor, to their totals. There is a pause after the
@@ -43,6 +45,7 @@ func bidding(factor int64) game.Game {
 		Name: "bidding", MinSeats: 2, MaxSeats: game.MaxSeats, Limit: time.Hour, Reserve: time.Hour,
 		Setup: func(t typed.Table) bids {
 			s := bids{Totals: make([]int64, t.Seats), Data: string(t.Data) + string(t.Players[1].Data)}
+			s.Earlier, s.Carried = t.Totals, string(t.Carried)
 			for range t.Seats {
 				s.Secrets = append(s.Secrets, 1e8+t.Rand.IntN(1e8))
 			}
@@ -86,6 +89,10 @@ func bidding(factor int64) game.Game {
 			return map[string]any{"totals": s.Totals, "secret": fmt.Sprint(s.Secrets[seat])}
 		},
 		Result: func(s *bids) ([]int64, bool) { return s.Totals, s.Moves == 6 },
+
+		Carry:     func(t typed.Table, _ *bids) any { return t.Hand },
+		RoundOver: func(t typed.Table, _ *bids) bool { return t.Totals[0] >= 18 },
+		Finished:  func(s *bids, seat int) bool { return s.Earlier[seat]+s.Totals[seat] >= 18 },
 	})
 }
 

@@ -239,6 +239,18 @@ func (h *recorder) record(s gamecase.Step) (step game.Step, err error) {
 	return step, h.err
 }
 
+// Finished implements game.Finisher.
+func (h *recorder) Finished(seat int) bool {
+	f, is := h.Hand.(game.Finisher)
+	return is && f.Finished(seat)
+}
+
+// Lists implements game.Lister.
+func (h *recorder) Lists(prompt, move []byte) bool {
+	l, is := h.Hand.(game.Lister)
+	return is && l.Lists(prompt, move)
+}
+
 func (h *recorder) Elapsed(d time.Duration) { h.elapsed = d }
 
 func (h *recorder) Move(seat int, move []byte) (game.Step, error) {

@@ -304,7 +304,7 @@ func (s *session) restartLocked(ctx context.Context, setup gamecase.Case) error 
 	if err != nil {
 		return err
 	}
-	setup.Steps, setup.State, setup.Scores = nil, nil, nil
+	setup.Steps, setup.State, setup.Scores, setup.Carry, setup.RoundOver = nil, nil, nil, nil, nil
 	if setup.Seed == "" {
 		setup.Seed = newSeed()
 	}
@@ -317,6 +317,24 @@ func (s *session) restartLocked(ctx context.Context, setup gamecase.Case) error 
 	s.setup, s.history, s.target = setup, nil, 0
 	s.replayLocked(ctx)
 	return nil
+}
+
+// nextHandLocked replaces the table by the next hand of its round.
+func (s *session) nextHandLocked(ctx context.Context) error {
+	if s.run == nil {
+		return errors.New("there is no table")
+	}
+	round := gamecase.NewRound(s.run.table.Game(), s.run.setup)
+	continues, err := round.Next(s.run.hand)
+	if err != nil {
+		return err
+	}
+	if !continues {
+		return errors.New("the rules have ended the round")
+	}
+	c, next := s.setup, round.Setup
+	c.Hand, c.Totals, c.Carried, c.Dealer, c.Seed = next.Hand, next.Totals, next.Carried, next.Dealer, ""
+	return s.restartLocked(ctx, c)
 }
 
 // saveLocked writes the position as a case. If the rules fail on the next entry, the case ends with that and expects
@@ -332,7 +350,10 @@ func (s *session) saveLocked(name string) (path string, err error) {
 	} else {
 		c.State = gamecase.State(s.run.hand.Hand)
 		if result, over := s.run.hand.Result(); over {
-			c.Scores = result.Scores
+			c.Scores, c.Carry = result.Scores, result.Carry
+			if p := game.TraitsOf(s.run.table.Game()).Policy; p != nil && p.EndsRound {
+				c.RoundOver = &result.EndsRound
+			}
 		}
 	}
 	for _, e := range entries {

@@ -84,6 +84,36 @@ func (a author) save(name string, g game.Game) (*gamecase.Case, error) {
 	return c, c.Replay(g)
 }
 
+func TestNextHand(t *testing.T) {
+	a := newAuthor(t, original(), new(console))
+	a.s.cases = t.TempDir()
+	refused := func(want string) {
+		t.Helper()
+		if _, err := a.s.do(t.Context(), command{Do: "next"}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %q", err, want)
+		}
+	}
+	playHand := func() {
+		a.bid(3, 1, 3, 1)
+		a.do(command{Do: "timeout"})
+		a.bid(3, 1)
+	}
+	refused("not over")
+	playHand()
+	a.do(command{Do: "next"})
+	if s := a.state(); !slices.Equal(s.Earlier, []int64{9, 3}) || s.Carried != "1" || a.s.setup.Dealer != 1 {
+		t.Errorf("the second hand starts with %+v and the dealer %d", s, a.s.setup.Dealer)
+	}
+	playHand()
+	if seats := a.s.overview().Seats; seats[0].Status != "finished, score 9" || seats[1].Status != "score 3" {
+		t.Errorf("the seats are %+v", seats)
+	}
+	refused("ended the round")
+	if c, err := a.save("last", bidding(1)); err != nil || string(c.Carry) != "2" || c.RoundOver == nil || !*c.RoundOver {
+		t.Errorf("the case is %+v: %v", c, err)
+	}
+}
+
 func TestGoingBackAndSavedRules(t *testing.T) {
 	rules := original()
 	a := newAuthor(t, rules, new(console))

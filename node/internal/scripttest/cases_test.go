@@ -1,5 +1,7 @@
 package scripttest
 
+import "strings"
+
 // variant is one definition of the puppet.
 type variant struct {
 	settings  string // as in a description
@@ -108,6 +110,76 @@ var variants = map[string]variant{
 			},
 			"resign does not rank simultaneous forfeits": {
 				`deal 4 {"active":[0,1],"on_resign":{"result":[1,2,3,4]}}`, "0#1 1#2", `timeout 0 1`, "result [3 3 1 2] by timeout",
+			},
+		},
+	},
+	"rounds": {
+		settings:  `{"name":"puppet","min_seats":2,"max_seats":4,"hands":10000,"open_seats":true,"draw_offers":true,"perfect_information":true}`,
+		functions: []string{"carry", "round_over", "finished"},
+		traits: `points, limit 30s, reserve 0s, no bots true, forfeits true, ` +
+			`{Carries:true DrawOffers:true EndsRound:true Hands:10000 OpenSeats:true PerfectInformation:true}`,
+		cases: map[string]story{
+			"the first hand": {`first 2 {"active":[1]}`, "1#1", `move 1 {"recall":true}`, `1#2 told 0 1 public [1,[0,0],null,false,2]`},
+			"a later hand":   {`later 3 {"active":[1]}`, "1#1", `move 1 {"recall":true}`, `1#2 told 0 1 2 public [7,[10,20,30],{"bag":"茶"},true,4]`},
+			"totals include the hand": {
+				`later 2 {"active":[0],"carry":"x\ny","goal":25}`, "0#1",
+				`move 0 {"result":[14,4]}`, `result [14 4] carry ["x\ny",[24,24]]`, `look`, `result [14 4] carry ["x\ny",[24,24]]`,
+			},
+			"the rules end the round": {
+				`later 2 {"active":[0],"goal":25}`, "0#1", `move 0 {"result":[15,0]}`, "result [15 0] round over", `look`, "result [15 0] round over",
+			},
+			"a forfeit keeps the carried value, and may end the round": {
+				`later 2 {"active":[0],"carry":1,"goal":21}`, "0#1",
+				`timeout 0`, `result [0 1] by timeout carry {"bag":"茶"} round over`, `look`, `result [0 1] by timeout carry {"bag":"茶"} round over`,
+			},
+			"totals count a lowered score": {
+				`later 3 {"active":[0,1],"carry":1,"goal":100}`, "0#1 1#2", `timeout 0`, "1#2",
+				`move 1 {"result":[99,5,6]}`, "result [4 5 6] carry [1,[14,25,36]]",
+			},
+			"the largest carried value": {
+				`later 2 {"active":[0]}`, "0#1", `move 0 {"result":[0,0],"pad":16383}`, "fails",
+				`move 0 {"result":[0,0],"pad":16382}`, `result [0 0] carry "` + strings.Repeat("<", 39),
+			},
+			"finished seats": {
+				`first 4 {"active":[1],"finished":[0]}`, "0 finished 1#1", `move 1 {"active":[2],"finished":[0,3]}`, "0 finished 2#2 3 finished",
+				`move 2 {"result":[1,2,3,4]}`, "0 finished 3 finished result [1 2 3 4]", `look`, "0 finished 3 finished result [1 2 3 4]",
+			},
+			"a table of release 0.4.0 gets nothing new": {
+				`deal 2 {"active":[1],"finished":[0],"carry":1,"goal":0}`, "1#1",
+				`move 1 {"recall":true,"offer":true}`, `1#2 told 0 1 public [0,[0,0],null,false,2]`, `move 1 {"result":[1,0]}`, "result [1 0]",
+			},
+		},
+	},
+	"offers": {
+		settings:  `{"name":"puppet","min_seats":2,"max_seats":3,"scoring":"ranks"}`,
+		functions: []string{"moves", "stage", "prompt", "phase", "expire", "resign", "round_over"},
+		traits:    `ranks, limit 30s, reserve 0s, no bots false, forfeits false, {EndsRound:true}`,
+		cases: map[string]story{
+			"only the marked move earns nothing": {
+				`first 3 {"active":[0,2]}`, "0#1 2#2", `move 0 {"offer":true}`, "0#3 2#2 no increment", `resign 2`, "0#3", `move 0 {}`, "0#4",
+			},
+			"a bot's timeout is no offer": {`first 2 {"active":[0],"moves":[{"offer":true}]}`, "0#1", `timeout 0`, "0#2"},
+			"a turn lasts until its seat moves": {
+				`first 2 {"active":[0,1]}`, "0#1 1#2",
+				`move 1 {"prompts":[{"limit_ms":5},{}]}`, "0#3 turn 1 5ms 1#4", `move 1 {}`, "0#3 turn 1 5ms 1#5",
+				`move 1 {"moves":[{}]}`, "0#6 turn 1 5ms 1#7", `move 0 {}`, "0#8 5ms 1#7",
+			},
+			"a stage starts a turn": {
+				`first 2 {"active":[0,1]}`, "0#1 1#2", `move 1 {"moves":[{"stage":1}]}`, "0#3 turn 1 1#4", `move 1 {"stage":1}`, "0#5 1#6",
+			},
+			"so does a phase": {
+				`first 2 {"active":[0,1]}`, "0#1 1#2", `move 1 {` + day + `}`, "0#3 1#4 phase 1 6s",
+				`move 1 {"moves":[{}]}`, "0#5 turn 3 1#6 phase 1 6s", `expire`, "0#7 1#8 phase 2 6s",
+			},
+			"and a break":                           {`first 2 {"active":[0,1]}`, "0#1 1#2", `move 1 {"active":[1]}`, "1#3", `move 1 {"active":[0]}`, "0#4"},
+			"a table of release 0.4.0 has no turns": {`deal 2 {"active":[0,1]}`, "0#1 1#2", `move 1 {"moves":[{}]}`, "0#3 1#4"},
+			"listed moves": {
+				`first 2 {"active":[0]}`, "0#1", `lists 0 {"a":1}`, "true", `move 0 {"moves":[{"a":1,"b":2}]}`, "0#2",
+				`lists 0 { "b":2, "a":1 }`, "true", `lists 0 {"a":1}`, "false", `lists 0 {`, "false",
+			},
+			"totals count the points of a rank": {
+				`first 3 {"active":[0],"goal":3}`, "0#1", `move 0 {"result":[3,1,2]}`, "result [3 1 2]",
+				`first 3 {"active":[0],"goal":2}`, "0#1", `move 0 {"result":[3,1,2]}`, "result [3 1 2] round over",
 			},
 		},
 	},

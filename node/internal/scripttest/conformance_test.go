@@ -138,6 +138,8 @@ type table struct {
 		game.Timed
 		game.Forfeiter
 		game.Resigner
+		game.Finisher
+		game.Lister
 	}
 }
 
@@ -158,7 +160,7 @@ func (tb *table) perform(action string) string {
 	if len(words) > 1 {
 		number, _ = strconv.Atoi(words[1])
 	}
-	if verb := words[0]; verb == "deal" || verb == "old" || verb == "validate" {
+	if verb := words[0]; slices.Contains([]string{"deal", "old", "first", "later", "validate"}, verb) {
 		return tb.start(verb, number, words[2])
 	}
 	before := tb.h.Snapshot()
@@ -170,6 +172,9 @@ func (tb *table) perform(action string) string {
 	var step game.Step
 	var err error
 	switch words[0] {
+	case "lists":
+		return fmt.Sprint(tb.h.Lists(tb.h.Prompt(number).Payload, []byte(words[2])))
+	case "look":
 	case "move":
 		tb.h.Elapsed(1500 * time.Millisecond)
 		step, err = tb.h.Move(number, []byte(words[2]))
@@ -205,6 +210,18 @@ func (tb *table) start(verb string, seats int, data string) string {
 			tb.setup.Players[seat] = game.Player{ID: game.PlayerID(1<<53 + seat), Name: fmt.Sprint("茶", seat), Data: fmt.Appendf(nil, "{\"deck\":\n%d}", seat)}
 		}
 	}
+	switch verb { // "deal" is for a table of release 0.4.0
+	case "first":
+		tb.setup.Hand = 1
+		tb.setup.Totals = make([]int64, seats)
+	case "later":
+		tb.setup.Hand, tb.setup.Totals, tb.setup.Carried, tb.setup.OpenSeats = 7, []int64{10, 20, 30, 40}[:seats], []byte(`{"bag":"茶"}`), true
+		for seat := range seats {
+			tb.setup.Players[seat].Chair = 2*seat + 2
+		}
+	case "deal":
+		tb.setup.Totals = slices.Repeat([]int64{5}, seats)
+	}
 	if verb == "validate" {
 		switch err := tb.g.(game.Validator).Validate(tb.setup); {
 		case errors.Is(err, game.ErrNoValidation):
@@ -233,10 +250,12 @@ func (tb *table) summary(step game.Step) string {
 	for seat := range tb.setup.Seats {
 		p := tb.h.Prompt(seat)
 		add(p.Serial != 0, "%d#%d", seat, p.Serial)
+		add(p.Turn != 0, "turn %d", p.Turn)
 		add(p.OwnLimit, "%v", p.Limit)
 		add(p.Optional, "optional")
 		add(p.Secret, "secret")
 		add(p.Forfeits, "waits")
+		add(tb.h.Finished(seat), "%d finished", seat)
 	}
 	phase := tb.h.Phase()
 	add(phase.Serial != 0, "phase %d %v", phase.Serial, phase.Limit)
@@ -251,5 +270,8 @@ func (tb *table) summary(step game.Step) string {
 	add(over, "result %v", r.Scores)
 	add(r.TimedOut && tb.setup.Players != nil, "by timeout")
 	add(r.Unrated, "unrated")
+	add(r.Carry != nil, "carry %.40s", r.Carry)
+	add(r.EndsRound, "round over")
+	add(step.NoIncrement, "no increment")
 	return strings.Join(words, " ")
 }

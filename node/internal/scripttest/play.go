@@ -13,6 +13,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/script"
+	"teahouse/pkg/gamecase"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -48,6 +49,7 @@ func (p *player) setup(rules string) (s game.Setup, err error) {
 			s.Players[seat].Data = []byte(p.cfg.SeatData[seat%n])
 		}
 	}
+	gamecase.Join(p.game, &s)
 	s.Rules, err = p.game.Rules([]byte(rules))
 	return s, err
 }
@@ -94,17 +96,47 @@ func (p *player) play(ctx context.Context, n int) error {
 		return err
 	}
 	s.Dealer = p.rng.IntN(p.seats)
+	_, err = p.playHand(ctx, gamecase.NewRound(p.game, s), style)
+	return err
+}
+
+// playRound plays a round until it ends or has had so many hands. It returns their number, and whether the rules have ended it.
+func (p *player) playRound(ctx context.Context, most int) (hands int, ended bool, err error) {
+	s, err := p.setup(p.cfg.Rules)
+	if err != nil {
+		return 0, false, err
+	}
+	round := gamecase.NewRound(p.game, s)
+	for hands < min(most, round.Hands()) {
+		hands++
+		h, err := p.playHand(ctx, round, []style{attentive, attentive, careless}[hands%3])
+		if err != nil {
+			return hands, false, err
+		}
+		if continues, err := round.Next(h); !continues {
+			return hands, true, err
+		}
+	}
+	return hands, false, nil
+}
+
+// playHand plays the current hand of a round to its end.
+func (p *player) playHand(ctx context.Context, round *gamecase.Round, style style) (*hand, error) {
+	s := round.Setup
 	binary.BigEndian.PutUint64(s.Seed[:], p.rng.Uint64())
 	h, err := deal(ctx, p.game, s)
 	resignAt, resigned := p.rng.IntN(2*p.seats), -1
 	for step := 0; err == nil; step++ {
+		if err := round.Observe(h); err != nil {
+			return h, err
+		}
 		switch _, over := h.Result(); {
 		case over, resigned >= 0 && p.seats <= 2: // a table forfeits the hand when one seat is left
-			return nil
+			return h, nil
 		case style == absent && step == budget.IdleSteps:
-			return fmt.Errorf("%d timeouts do not end the hand, so a table without players would be voided", step)
+			return h, fmt.Errorf("%d timeouts do not end the hand, so a table without players would be voided", step)
 		case step == maxSteps:
-			return fmt.Errorf("the hand is not over after %d steps", step)
+			return h, fmt.Errorf("the hand is not over after %d steps", step)
 		case style == quitting && step == resignAt:
 			resigned = p.rng.IntN(p.seats)
 			p.resignations++
@@ -113,7 +145,7 @@ func (p *player) play(ctx context.Context, n int) error {
 			err = p.step(h, style, resigned)
 		}
 	}
-	return err
+	return h, err
 }
 
 // step makes a move, or lets time run out.

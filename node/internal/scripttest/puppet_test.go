@@ -50,6 +50,7 @@ func puppet(v variant) game.Game {
 		Name: d.Name, Title: d.Title, Help: d.Help, MinSeats: d.MinSeats, MaxSeats: d.MaxSeats, Scoring: game.Scoring(d.Scoring),
 		Limit: ms(d.LimitMS), Reserve: ms(d.ReserveMS), Increment: ms(d.IncrementMS), Hands: d.Hands, Teams: d.Teams,
 		Absence: game.Absence(d.Absence), UntimedRooms: d.UntimedRooms, HiddenClocks: d.HiddenClocks, NoSpectators: d.NoSpectators,
+		OpenSeats: d.OpenSeats, DrawOffers: d.DrawOffers, PerfectInformation: d.PerfectInformation,
 		Setup:  func(t typed.Table) patch { return parsed(t.Data) },
 		Active: func(s *patch, seat int) bool { return slices.Contains(get[[]int](*s, "active"), seat) },
 		Move: func(t typed.Table, s *patch, seat int, move patch) error {
@@ -59,6 +60,12 @@ func puppet(v variant) game.Game {
 			if p := t.Players[seat]; move["look"] != nil {
 				id := strings.TrimPrefix(strconv.FormatUint(uint64(p.ID), 10), "0")
 				(*s)["note"] = encoded(string(encoded([]any{id, p.Name, p.Team, p.Data, parsed(t.Data)["active"], t.Elapsed.Milliseconds(), t.Untimed})))
+			}
+			if move["recall"] != nil {
+				(*s)["note"] = encoded(string(encoded([]any{t.Hand, t.Totals, t.Carried, t.OpenSeats, t.Players[seat].Chair})))
+			}
+			if move["offer"] != nil {
+				t.NoIncrement()
 			}
 			return nil
 		},
@@ -91,6 +98,22 @@ func puppet(v variant) game.Game {
 			def.Expire = func(_ typed.Table, s *patch) { maps.Copy(*s, get[patch](*s, "on_expire")) }
 		case "unrated":
 			def.Unrated = func(s *patch) bool { return get[bool](*s, "unrated") }
+		case "carry":
+			def.Carry = func(t typed.Table, s *patch) any {
+				if n := get[int](*s, "pad"); n > 0 {
+					return strings.Repeat("<", n)
+				}
+				if (*s)["carry"] == nil {
+					return nil
+				}
+				return []any{(*s)["carry"], t.Totals}
+			}
+		case "round_over":
+			def.RoundOver = func(t typed.Table, s *patch) bool {
+				return (*s)["goal"] != nil && slices.Max(t.Totals) >= get[int64](*s, "goal")
+			}
+		case "finished":
+			def.Finished = func(s *patch, seat int) bool { return slices.Contains(get[[]int](*s, "finished"), seat) }
 		case "resign":
 			def.Resign = func(_ typed.Table, s *patch, seat int) { leave(*s, seat, "on_resign") }
 		case "timeout":

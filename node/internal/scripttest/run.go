@@ -97,6 +97,15 @@ func Run(ctx context.Context, pool scriptpool.Config, cfg Config, out io.Writer)
 			return errors.New("no move was accepted; if the game has neither moves nor bot, pass some legal moves with --move")
 		}
 		print(fmt.Sprintf("%s: %d seats: %d hands, %d moves, %d timeouts, %d expired phases, %d resignations", g.Name(), seats, cfg.Hands, p.moves, p.timeouts, p.expiries, p.resignations))
+		hands, ended, err := p.playRound(ctx, 2*cfg.Hands)
+		if err != nil {
+			return fmt.Errorf("hand %d of a round with %d seats: %w\n%s", hands, seats, err, w.last())
+		}
+		if ended {
+			print(fmt.Sprintf("%s: %d seats: the rules ended a round after hand %d", g.Name(), seats, hands))
+		} else if g.Traits().Policy.EndsRound {
+			print(fmt.Sprintf("%s: %d seats: a round was not over after hand %d; --hands plays more", g.Name(), seats, hands))
+		}
 	}
 	switch {
 	case notices.Load() > 0:
@@ -153,6 +162,12 @@ func (w *traced) Call(ctx context.Context, r *script.Request) (*script.Reply, er
 func (w *traced) last() string {
 	r := &w.request
 	text := fmt.Sprintf("the last call: %s for seat %d, options %s", r.Op, r.Seat, r.Options)
+	if r.Totals != nil {
+		text += fmt.Sprintf(", hand %d, totals %s", r.Hand, r.Totals)
+	}
+	if r.Carried != nil {
+		text += fmt.Sprintf(", carried %.2000s", r.Carried)
+	}
 	if r.Move != nil {
 		text += fmt.Sprintf(", move %.200s", r.Move)
 	}

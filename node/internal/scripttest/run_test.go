@@ -45,6 +45,11 @@ func TestRunFindsMistakes(t *testing.T) {
 		{listed + "def move(self, table, state, seat, move): return False", Config{}, "raise Reject"},
 		{listed + "def resign(self, table, state, seat): print('\\x1b[2J'); 1 / 0", Config{}, "ZeroDivisionError"},
 		{listed + "def timeout(self, table, state, seat): pass", Config{}, "timeouts do not end the hand"},
+		{listed + "def finished(self, state, seat): return state['sum'] > 5", Config{}, "hand 2 of a round with 2 seats: seat 0 was finished"},
+		{listed + "def finished(self, state, seat): return state['sum'] > 5\n    hands = 1", Config{}, "counting: ok"},
+		{listed + "def finished(self, state, seat): return state['sum'] > 5\n    open_seats = True", Config{}, "counting: ok"},
+		{listed + "def carry(self, table, state): return (table.carried or '') + 'x' * 5000", Config{}, "the carried value has 20002 bytes"},
+		{listed + "def round_over(self, table, state): return 1 / (table.hand - 9) > 0", Config{}, "hand 9 of a round with 2 seats"},
 		{listed + "def validate(self, table):\n        if not table.data: raise Reject('no map')", Config{}, "every setup was refused"},
 		{listed + "def validate(self, table):\n        if not table.data: raise Reject('no map')", Config{Data: "[1]"}, "counting: ok"},
 	} {

@@ -96,6 +96,7 @@ func Promises() []Promise {
 		{"ends", "time-outs and releases end a hand, and so does auto-play", checkEnds},
 		{"clocks", "a phase ends when it expires, and the order of simultaneous time-outs decides nothing", checkClocks},
 		{"results", "the scores of a hand fit the game's scoring, and nothing follows its end", checkResults},
+		{"rounds", "hands continue from the totals and the carried value, and a finished seat stays so", checkRounds},
 	}
 }
 

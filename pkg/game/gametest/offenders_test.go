@@ -31,6 +31,8 @@ type offence struct {
 type (
 	endless struct{ *cardHand }
 	partial struct{ *cardHand }
+	revived struct{ *cardHand }
+	carrier struct{ *cardHand }
 )
 
 func (endless) Phase() game.Phase          { return game.Phase{Serial: 1, Limit: time.Second} }
@@ -38,9 +40,23 @@ func (endless) Expire() (game.Step, error) { return game.Step{}, nil }
 
 func (h partial) Timeouts(seats []int) (game.Step, error) { return h.Timeout(seats[0]) }
 
+func (h revived) Finished(seat int) bool { return h.Prompt(seat).Serial == 0 }
+
+func (h carrier) Result() (game.Result, bool) {
+	r, over := h.cardHand.Result()
+	r.Carry = []byte("1")
+	return r, over
+}
+
 // offences are what games do wrong, by the promise that it breaks.
 func offences() map[string]offence {
 	return map[string]offence{
+		"needs a finished seat again": {"rounds", func() game.Game {
+			return offender{wrap: func(h *cardHand) game.Hand { return revived{h} }}
+		}, "was finished"},
+		"carries a value without saying so": {"rounds", func() game.Game {
+			return offender{wrap: func(h *cardHand) game.Hand { return carrier{h} }}
+		}, "Policy.Carries"},
 		"stays in a phase that has expired": {"clocks", func() game.Game {
 			return offender{wrap: func(h *cardHand) game.Hand { return endless{h} }}
 		}, "phase 1 continues after its end"},

@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/gamecase"
 )
 
 // act is something that happens to a hand.
@@ -89,11 +90,16 @@ func (s *suite) play(n int, salt uint64, see func(w *walk) error) error {
 }
 
 // playBy plays by given rules; nil = as play does.
-func (s *suite) playBy(n int, salt uint64, rules []byte, see func(w *walk) error) (err error) {
+func (s *suite) playBy(n int, salt uint64, rules []byte, see func(w *walk) error) error {
 	w, err := s.deal(n, salt, rules)
 	if err != nil {
 		return err
 	}
+	return w.playOut(n, see)
+}
+
+// playOut is play for a hand that has been dealt.
+func (w *walk) playOut(n int, see func(w *walk) error) (err error) {
 	defer func() { err = w.located(n, err) }()
 	defer func() { // here, so that it is located too
 		if r := recover(); r != nil {
@@ -107,7 +113,7 @@ func (s *suite) playBy(n int, salt uint64, rules []byte, see func(w *walk) error
 		if _, over := w.h.Result(); over {
 			return nil
 		}
-		if len(w.acts) == s.cfg.Bounds.Acts {
+		if len(w.acts) == w.cfg.Bounds.Acts {
 			return fmt.Errorf("the hand is not over yet, and Bounds.Acts is %d", len(w.acts))
 		}
 		a, err := w.next()
@@ -139,6 +145,9 @@ func (w *walk) located(n int, err error) error {
 	if len(w.acts) > 0 {
 		last = w.acts[len(w.acts)-1]
 	}
+	if w.setup.Hand > 1 {
+		err = fmt.Errorf("in hand %d of the round, which was carried %.200s: %w", w.setup.Hand, text(w.setup.Carried), err)
+	}
 	return fmt.Errorf("hand %d, dealer %d, totals %v, rules %s, after %d acts (the last: %v): %w", n, w.setup.Dealer, w.setup.Totals, w.rules, len(w.acts), last, err)
 }
 
@@ -152,14 +161,15 @@ func (s *suite) deal(n int, salt uint64, rules []byte) (*walk, error) {
 		}
 	}
 	w.setup = game.Setup{Rules: w.rules, Version: s.g.Version(), Seats: s.g.Seats(), Dealer: w.rng.IntN(s.g.Seats()), Totals: totals(s.g.Seats(), w.rng)}
-	for i := range w.setup.Seed {
-		w.setup.Seed[i] = byte(w.rng.Uint32())
-	}
+	w.drawSeed()
 	s.seatPlayers(&w.setup, w.rng)
-	if w.h, err = s.g.Deal(w.setup); err != nil {
-		return nil, w.located(n, fmt.Errorf("no deal: %w", err))
+	gamecase.Join(s.g, &w.setup)
+	if s.remembers() { // its rules may rely on totals that its own hands have produced
+		w.setup.Totals = nil
 	}
-	w.events = w.h.Opening()
+	if err := w.start(n); err != nil {
+		return nil, err
+	}
 	for range s.g.Seats() {
 		w.styles = append(w.styles, style{
 			any: []int{0, 20, 50, 100}[w.rng.IntN(4)], timeout: []int{0, 0, 5, 40}[w.rng.IntN(4)],
@@ -167,6 +177,23 @@ func (s *suite) deal(n int, salt uint64, rules []byte) (*walk, error) {
 		})
 	}
 	return w, nil
+}
+
+func (w *walk) drawSeed() {
+	for i := range w.setup.Seed {
+		w.setup.Seed[i] = byte(w.rng.Uint32())
+	}
+}
+
+// start deals the hand of w.setup.
+func (w *walk) start(n int) (err error) {
+	w.acts = nil
+	w.h, err = w.g.Deal(w.setup)
+	if err != nil {
+		return w.located(n, fmt.Errorf("no deal: %w", err))
+	}
+	w.events = w.h.Opening()
+	return nil
 }
 
 // ruleSet is the default, a preset, one of Config.Rules or drawn from the catalogue.
@@ -290,6 +317,7 @@ func (s *suite) look(h game.Hand) []entry {
 		{"hold", h.Hold().String()},
 		{"phase", fmt.Sprint(phaseOf(h))},
 		result(h),
+		{"round", fmt.Sprint(standing(h, s.g.Seats()))},
 	}
 	for seat := game.Public; seat < s.g.Seats(); seat++ {
 		all = append(all, seen(h, seat, true)...)
@@ -299,7 +327,8 @@ func (s *suite) look(h game.Hand) []entry {
 
 func result(h game.Hand) entry {
 	r, over := h.Result()
-	return entry{"result", fmt.Sprintf("over %v, scores %v, next dealer %d, summary %s, timed out %v, unrated %v", over, r.Scores, r.NextDealer, r.Summary, r.TimedOut, r.Unrated)}
+	return entry{"result", fmt.Sprintf("over %v, scores %v, next dealer %d, summary %s, timed out %v, unrated %v, carry %s",
+		over, r.Scores, r.NextDealer, r.Summary, r.TimedOut, r.Unrated, r.Carry)}
 }
 
 // seen is what a viewer sees of a hand. A prompt's serial may count the prompts of all seats, and only a seat that is asked
@@ -315,7 +344,7 @@ func seen(h game.Hand, viewer int, serial bool) []entry {
 		said = fmt.Sprintf("asked %s, secret %v, limit %v, own %v, optional %v", p.Payload, p.Secret, p.Limit, p.OwnLimit, p.Optional)
 	}
 	if serial {
-		said += fmt.Sprintf(", serial %d", p.Serial)
+		said += fmt.Sprintf(", serial %d, turn %d", p.Serial, p.Turn)
 	}
 	return append(all, entry{who(viewer) + ", prompt", said})
 }

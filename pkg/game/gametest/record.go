@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/gamecase"
 )
 
 const (
@@ -43,6 +44,11 @@ type recordedHand struct {
 	Players []game.Player  `json:"players,omitempty"`
 	Data    []byte         `json:"data,omitempty"`
 	Steps   []recordedStep `json:"steps"` // the first is the deal
+
+	Hand      int    `json:"hand,omitempty"`
+	Carried   []byte `json:"carried,omitempty"`
+	OpenSeats bool   `json:"open_seats,omitempty"`
+	Carry     []byte `json:"carry,omitempty"` // of its result
 }
 
 type recordedStep struct {
@@ -88,18 +94,35 @@ func Record(g game.Game, cfg Config, dir string) (written string, err error) {
 	return file, os.WriteFile(file, packed.Bytes(), 0o644)
 }
 
+// dealLater deals hand n as the second or third of a round, if the round lasts so long.
+func (s *suite) dealLater(n int) (*walk, error) {
+	var last walk
+	err := s.playRound(n, recordingSalt, 2+n/2%2, func(w *walk, _ *gamecase.Round) error {
+		last = *w
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	return &last, last.start(n)
+}
+
 // record plays hand n. Besides legal answers it tries earlier moves, which the game may reject, and in some hands a resignation.
 func (s *suite) record(n int) (recordedHand, error) {
 	w, err := s.deal(n, recordingSalt, nil)
+	if err == nil && n%2 == 1 && s.remembers() {
+		w, err = s.dealLater(n)
+	}
 	if err != nil {
 		return recordedHand{}, err
 	}
 	hand := recordedHand{Rules: string(w.rules), Seed: w.setup.Seed, Seats: w.setup.Seats, Dealer: w.setup.Dealer, Totals: w.setup.Totals}
 	hand.Players, hand.Data = w.setup.Players, w.setup.Data
+	hand.Hand, hand.Carried, hand.OpenSeats = w.setup.Hand, w.setup.Carried, w.setup.OpenSeats
 	_, resigns := w.h.(game.Resigner)
-	step := recordedStep{Flow: flow(s.g, w.h, hand.Seats, w.events, nil)}
+	step := recordedStep{Flow: flow(s.g, w.h, hand.Seats, game.Step{Events: w.events}, nil)}
 	for at := 0; at <= 2*s.cfg.Bounds.Acts; at++ {
-		_, over := w.h.Result()
+		result, over := w.h.Result()
 		if over || bits.OnesCount(uint(at)) <= 1 {
 			step.Snapshot = w.h.Snapshot()
 			for _, viewer := range viewers(step.Seat) {
@@ -107,6 +130,7 @@ func (s *suite) record(n int) (recordedHand, error) {
 			}
 		}
 		if hand.Steps = append(hand.Steps, step); over {
+			hand.Carry = result.Carry
 			return hand, nil
 		}
 		a, err := w.next()
@@ -119,18 +143,18 @@ func (s *suite) record(n int) (recordedHand, error) {
 			a.move = earlier.Move
 		}
 		done, err := a.do(w.h)
-		step = recordedStep{Kind: a.kind, Seat: a.seat, Move: a.move, Elapsed: a.elapsed, Seats: a.seats, Flow: flow(s.g, w.h, hand.Seats, done.Events, err)}
+		step = recordedStep{Kind: a.kind, Seat: a.seat, Move: a.move, Elapsed: a.elapsed, Seats: a.seats, Flow: flow(s.g, w.h, hand.Seats, done, err)}
 	}
 	return hand, fmt.Errorf("the hand is not over after %d steps", len(hand.Steps))
 }
 
 // flow describes the effects of a step on which the replicas of a table must agree. Recordings hold its text.
-func flow(g game.Game, h game.Hand, seats int, events []game.Event, rejected error) string {
+func flow(g game.Game, h game.Hand, seats int, step game.Step, rejected error) string {
 	if rejected != nil {
 		return "rejected"
 	}
 	counts := make([]int, seats)
-	for _, e := range events {
+	for _, e := range step.Events {
 		for seat, payload := range e.Seats {
 			if payload != nil {
 				counts[seat]++
@@ -161,5 +185,8 @@ func flow(g game.Game, h game.Hand, seats int, events []game.Event, rejected err
 	if r, over := h.Result(); over {
 		parts = append(parts, fmt.Sprintf("scores %v, next dealer %d", r.Scores, r.NextDealer))
 	}
-	return strings.Join(parts, "; ")
+	if step.NoIncrement {
+		parts = append(parts, "no increment")
+	}
+	return strings.Join(append(parts, standing(h, seats)...), "; ")
 }

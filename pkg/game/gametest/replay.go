@@ -20,7 +20,8 @@ import (
 const resumedSteps = 4
 
 // Replay checks that g plays the hands that Record wrote to dir as their versions did, both from the deal and from their
-// snapshots. Accepted moves, turns, the number of events and scores must be the same. JSON views and snapshots may only gain fields.
+// snapshots. Accepted moves, turns, the number of events, scores and carried values must be the same.
+// JSON views and snapshots may only gain fields.
 func Replay(g game.Game, dir string) error {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
@@ -100,9 +101,12 @@ func (r replayer) replay() error {
 	if err != nil {
 		return err
 	}
-	h, err := r.g.Deal(game.Setup{Rules: rules, Seed: r.Seed, Seats: r.Seats, Dealer: r.Dealer, Totals: r.Totals, Version: r.version, Players: r.Players, Data: r.Data})
+	h, err := r.g.Deal(game.Setup{
+		Rules: rules, Seed: r.Seed, Seats: r.Seats, Dealer: r.Dealer, Totals: r.Totals, Version: r.version, Players: r.Players, Data: r.Data,
+		Hand: r.Hand, Carried: r.Carried, OpenSeats: r.OpenSeats,
+	})
 	if err == nil {
-		err = r.compare(h, r.Steps[0], h.Opening(), nil)
+		err = r.compare(h, r.Steps[0], game.Step{Events: h.Opening()}, nil)
 	}
 	if err != nil {
 		return fmt.Errorf("the deal: %w", err)
@@ -137,15 +141,15 @@ func (r replayer) playAfter(h game.Hand, after, n int) error {
 		step := r.Steps[at]
 		a := act{step.Kind, step.Seat, step.Move, step.Elapsed, step.Seats}
 		done, rejected := a.do(h)
-		if err := r.compare(h, step, done.Events, rejected); err != nil {
+		if err := r.compare(h, step, done, rejected); err != nil {
 			return fmt.Errorf("step %d, %.200v: %w", at, a, errors.Join(err, rejected))
 		}
 	}
 	return nil
 }
 
-func (r replayer) compare(h game.Hand, want recordedStep, events []game.Event, rejected error) error {
-	if got := flow(r.g, h, r.Seats, events, rejected); got != want.Flow {
+func (r replayer) compare(h game.Hand, want recordedStep, done game.Step, rejected error) error {
+	if got := flow(r.g, h, r.Seats, done, rejected); got != want.Flow {
 		return fmt.Errorf("the outcome has changed\nrecorded: %s\nnow:      %s", want.Flow, got)
 	}
 	if want.Snapshot == nil {
@@ -155,6 +159,9 @@ func (r replayer) compare(h game.Hand, want recordedStep, events []game.Event, r
 		if err := extends("view", leadingJSON(want.Views[i]), leadingJSON(h.View(viewer))); err != nil {
 			return fmt.Errorf("for %s, %w", who(viewer), err)
 		}
+	}
+	if result, over := h.Result(); over && !bytes.Equal(result.Carry, r.Carry) { // the table stores it, and its replicas compare it
+		return fmt.Errorf("the carried value was %.200s and is now %.200s", text(r.Carry), text(result.Carry))
 	}
 	snapshot := h.Snapshot()
 	if err := extends("snapshot", leadingJSON(want.Snapshot), leadingJSON(snapshot)); err != nil {

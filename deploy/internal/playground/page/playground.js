@@ -4,7 +4,8 @@ import { changeList, compare, element, parse, tree } from "./changes.js";
 /**
  * The types of api.go.
  * @typedef {{ name: string, minSeats: number, maxSeats: number, bots: boolean, options: string }} Game
- * @typedef {{ game: string, seats: number, dealer: number, seed: string, options?: unknown, data?: unknown, seat_data?: unknown }} Setup
+ * @typedef {{ game: string, seats: number, dealer: number, seed: string, options?: unknown, data?: unknown, seat_data?: unknown,
+ *   hand?: number, totals?: number[] }} Setup
  * @typedef {{ text: string, bot?: boolean, failure?: string, faulty?: boolean }} Move
  * @typedef {{ number: number, kind: string, text: string }} Line
  * @typedef {{ revision: number, games: Game[], ownPage: boolean, setup: Setup, table: number, failure: string,
@@ -121,7 +122,8 @@ function showConsole(lines) {
 function show(now) {
   const last = shown;
   shown = now;
-  $("title").textContent = `${now.setup.game} · seed ${now.setup.seed}`;
+  $("title").textContent = `${now.setup.game} · seed ${now.setup.seed}${now.setup.totals ? ` · hand ${now.setup.hand ?? 1} · totals ${now.setup.totals.join(", ")}` : ""}`;
+  input("next").disabled = !now.over;
   $("own-page").hidden = !now.ownPage;
   input("enforce").checked = now.enforced;
   input("timeout").disabled = now.table === 0 || now.over;
@@ -149,7 +151,7 @@ function offer(name) {
   $("game").replaceChildren(...shown.games.map((other) => element("option", { selected: other === game }, other.name)));
   Object.assign(input("seats"), { min: game.minSeats, max: game.maxSeats, value: setup.seats });
   input("dealer").value = `${setup.dealer}`;
-  input("seed").value = "";
+  for (const id of ["seed", "hand", "totals", "carried"]) input(id).value = "";
   input("options").value = text(setup.options) || game.options;
   input("data").value = text(setup.data);
   input("seat_data").value = text(setup.seat_data);
@@ -165,7 +167,7 @@ $("new").onsubmit = async (event) => {
   event.preventDefault();
   /** @type {Record<string, unknown>} */
   const setup = { game: input("game").value, seats: input("seats").valueAsNumber, dealer: input("dealer").valueAsNumber, seed: input("seed").value };
-  for (const id of ["options", "data", "seat_data"]) {
+  for (const id of ["options", "data", "seat_data", "hand", "totals", "carried"]) {
     try {
       if (input(id).value.trim() !== "") setup[id] = JSON.parse(input(id).value);
     } catch (err) {
@@ -197,6 +199,7 @@ for (const button of document.querySelectorAll("[data-close]")) button.addEventL
 $("own").onchange = () => shown && showPanes(shown);
 $("enforce").onchange = () => send({ do: "enforce", on: input("enforce").checked });
 $("timeout").onclick = () => send({ do: "timeout" });
+$("next").onclick = () => send({ do: "next" });
 $("continue").onclick = () => send({ do: "continue" });
 $("back").onclick = () => shown && send({ do: "go", position: shown.position - 1 });
 $("forward").onclick = () => shown && send({ do: "go", position: shown.position + 1 });

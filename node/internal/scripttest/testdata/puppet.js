@@ -16,6 +16,9 @@ const optional = {
   phase: (state) => camelCase(state.phase),
   expire: (_table, state) => void Object.assign(state, state.on_expire),
   unrated: (state) => !!state.unrated,
+  carry: (table, state) => (state.pad ? "<".repeat(state.pad) : state.carry && [state.carry, table.totals]),
+  round_over: (table, state) => Math.max(...table.totals) >= state.goal,
+  finished: (state, seat) => !!state.finished?.includes(seat),
   resign: (_table, state, seat) => leave(state, seat, state.on_resign),
   timeout(table, state, seat) {
     state.note ??= `seat ${seat} first of ${table.late.join()} after ${table.elapsedMs}`;
@@ -29,7 +32,7 @@ const optional = {
 
 serve({
   ...camelCase(settings),
-  ...Object.fromEntries(names.map((name) => [name, optional[name]])),
+  ...camelCase(Object.fromEntries(names.map((name) => [name, optional[name]]))),
   setup: (table) => table.data,
   active: (state, seat) => state.active.includes(seat),
   move(table, state, seat, move) {
@@ -37,6 +40,8 @@ serve({
     if (move.reject) throw new Reject(move.reject);
     const { id, name, team, data } = table.players[seat];
     if (move.look) state.note = JSON.stringify([id, name, team, data ?? null, table.data.active, table.elapsedMs, table.untimed]);
+    if (move.recall) state.note = JSON.stringify([table.hand, table.totals, table.carried ?? null, table.openSeats, table.players[seat].chair]);
+    if (move.offer) table.noIncrement();
   },
   view: (state, seat) => ({ note: state.note ?? "", own: (seat >= 0 && state.own?.[seat]) || "" }),
   result: (state) => state.result,

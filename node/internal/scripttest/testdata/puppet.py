@@ -34,6 +34,12 @@ class Puppet(Game[State, State]):
             seen = [p.id, p.name, p.team, p.data, table.data["active"], table.elapsed_ms]
             seen.append(table.untimed)
             state["note"] = json.dumps(seen, separators=(",", ":"), ensure_ascii=False)
+        if "recall" in move:
+            known = [table.hand, table.totals, table.carried, table.open_seats]
+            known.append(table.players[seat].chair)
+            state["note"] = json.dumps(known, separators=(",", ":"), ensure_ascii=False)
+        if "offer" in move:
+            table.no_increment()
 
     def view(self, state: State, seat: int) -> State:
         own = state["own"][seat] if "own" in state and seat >= 0 else ""
@@ -61,6 +67,17 @@ class Optional(Puppet):
 
     def unrated(self, state: State) -> bool:
         return bool(state.get("unrated"))
+
+    def carry(self, table: Table, state: State) -> object:
+        if "pad" in state:
+            return "<" * state["pad"]
+        return [state["carry"], table.totals] if "carry" in state else None
+
+    def round_over(self, table: Table, state: State) -> bool:
+        return "goal" in state and max(table.totals) >= state["goal"]
+
+    def finished(self, state: State, seat: int) -> bool:
+        return seat in state.get("finished", [])
 
     def resign(self, table: Table, state: State, seat: int) -> None:
         leave(state, seat, state.get("on_resign"))

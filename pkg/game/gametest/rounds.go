@@ -1,0 +1,97 @@
+package gametest
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/gamecase"
+)
+
+// remembers reports whether the game's hands may depend on each other by more than any totals that sum to zero.
+func (s *suite) remembers() bool {
+	traits := game.TraitsOf(s.g)
+	p := cmp.Or(traits.Policy, &game.Policy{})
+	return traits.JSON || p.Carries || p.EndsRound || p.OpenSeats
+}
+
+// checkRounds plays rounds, in which each hand gets the totals and the carried value of those before.
+func checkRounds(s *suite) error {
+	return s.each(slowly(2, 40), func(n int) error {
+		var turns [game.MaxSeats]game.Prompt
+		return s.playRound(n, 16, slowly(8, 100), func(w *walk, round *gamecase.Round) error {
+			if _, over := w.h.Result(); over || len(w.acts) == 0 {
+				if err := s.sound(w.h); err != nil {
+					return err
+				}
+			}
+			return cmp.Or(round.Observe(w.h), w.followTurns(&turns))
+		})
+	})
+}
+
+// playRound plays round n until it ends or has had so many hands. see is called as by play.
+func (s *suite) playRound(n int, salt uint64, hands int, see func(*walk, *gamecase.Round) error) error {
+	w, err := s.deal(n, salt, nil)
+	if err != nil {
+		return err
+	}
+	round := gamecase.NewRound(s.g, w.setup)
+	for played := 1; ; played++ {
+		if err := w.playOut(n, func(w *walk) error { return see(w, round) }); err != nil {
+			return err
+		}
+		continues, err := round.Next(w.h)
+		if err != nil || !continues || !s.remembers() || played == min(hands, round.Hands()) {
+			return w.located(n, err)
+		}
+		w.setup = round.Setup
+		w.drawSeed()
+		if err := w.start(n); err != nil {
+			return err
+		}
+	}
+}
+
+// followTurns checks Prompt.Turn and game.Lister against the prompts before the last act, and then updates those.
+func (w *walk) followTurns(before *[game.MaxSeats]game.Prompt) error {
+	var last act
+	if len(w.acts) == 0 {
+		clear(before[:])
+	} else {
+		last = w.acts[len(w.acts)-1]
+	}
+	lister, lists := w.h.(game.Lister)
+	if last.kind == 'm' && lists && !lister.Lists(before[last.seat].Payload, last.move) {
+		return errors.New("the hand has accepted a move that Lists does not find in its prompt")
+	}
+	for seat := range w.g.Seats() {
+		p, was := w.h.Prompt(seat), before[seat]
+		before[seat] = p
+		switch {
+		case p.Turn == 0, p.Serial == was.Serial && p.Turn == was.Turn:
+		case !lists:
+			return fmt.Errorf("the prompt of seat %d has a Turn, and the hand is no game.Lister", seat)
+		case last.kind == 'm' && last.seat == seat:
+			return fmt.Errorf("seat %d has moved, and its turn continues", seat)
+		case p.Turn != cmp.Or(was.Turn, was.Serial):
+			return fmt.Errorf("prompt %d of seat %d continues turn %d, and the seat was in turn %d", p.Serial, seat, p.Turn, cmp.Or(was.Turn, was.Serial))
+		}
+	}
+	return nil
+}
+
+// standing describes what a hand means for its round now. It is empty for a game that uses none of it.
+func standing(h game.Hand, seats int) (parts []string) {
+	finisher, finishes := h.(game.Finisher)
+	for seat := range seats {
+		if finishes && finisher.Finished(seat) {
+			parts = append(parts, fmt.Sprintf("seat %d is finished", seat))
+		}
+	}
+	if r, _ := h.Result(); r.EndsRound {
+		parts = append(parts, "the round ends")
+	}
+	return parts
+}
