@@ -1,4 +1,4 @@
-// Command dice is a cluster's programs with three more games: a quiz, liar's dice and four in a row. Build it, and start a cluster of it:
+// Command dice is a cluster's programs with four more games: a quiz, liar's dice, four in a row and poker. Build it, and start a cluster of it:
 //
 //	go build -o /tmp/dice . && go run teahouse/deploy/local --binary /tmp/dice --queues queues.json
 //	go run ./play
@@ -13,10 +13,11 @@ import (
 
 	"example.com/dice/dice"
 	"example.com/dice/four"
+	"example.com/dice/poker"
 	"example.com/dice/quiz"
 )
 
 func main() {
-	games := []game.Game{quiz.New(), dice.New(), four.New()}
+	games := []game.Game{quiz.New(), dice.New(), four.New(), poker.New()}
 	cluster.Main(program.Command(games...), games...)
 }

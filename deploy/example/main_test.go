@@ -27,7 +27,7 @@ func TestRound(t *testing.T) {
 		}
 		return string(out)
 	}
-	for _, name := range []string{"go.mod", "go.sum", "main.go", "queues.json", "dice", "four", "quiz", "play"} { // and no cluster's data
+	for _, name := range []string{"go.mod", "go.sum", "main.go", "queues.json", "dice", "four", "poker", "quiz", "play"} { // and no cluster's data
 		run("cp", "-r", filepath.Join(top, "deploy/example", name), ".")
 	}
 	run("go", "mod", "edit", "-replace", "teahouse="+top)
