@@ -180,7 +180,7 @@ type GroupStatus struct {
 	Settlement
 	// CatchingUp is true for a follower that has not heard from its leader since it started, or is far behind.
 	CatchingUp   bool `json:"catching_up" metric:"-"`
-	Incompatible int  `json:"incompatible_tables" help:"Open tables of an earlier game version that this node's build has failed to continue."`
+	Incompatible int  `json:"incompatible_tables" help:"Running tables of an earlier game version that this node's build has failed to continue."`
 
 	Unsaved        int     `json:"unsaved_matches" help:"Correspondence matches with changes that are not yet in the database."`
 	UnsavedSeconds float64 `json:"unsaved_oldest_seconds" help:"Age in seconds of the oldest such change, or 0: the moves that a restore would lose now. It restarts with the process."`

@@ -18,7 +18,7 @@ import (
 
 func gamesCommand(t *target) *cobra.Command {
 	return calling(t, &cobra.Command{
-		Use: "games", Short: "Show open tables and nodes per game version", Args: cobra.NoArgs,
+		Use: "games", Short: "Show running tables and nodes per game version", Args: cobra.NoArgs,
 		Long: `Lists each game version that a node runs or an open table uses. New tables get the lowest version that any node runs.
 A rollback voids the open tables of the versions that it removes.`,
 	}, link.MethodGames, func([]string) (proto.Message, error) { return &linkpb.ListGames{}, nil }, printGames)
