@@ -44,6 +44,8 @@ type Config struct {
 	// Forfeit resigns a player's seat in a correspondence match, by the method "cluster.forfeit". It must call done exactly once, from
 	// any goroutine, soon after ctx ends at the latest; after an error the call is repeated. Default: only deadlines end such seats.
 	Forfeit func(ctx context.Context, table game.TableID, player game.PlayerID, done func(error))
+	// SendForfeit replaces Forfeit and sends any such message, as open tables need. Default: Forfeit, for the seats of matches only.
+	SendForfeit func(ctx context.Context, table game.TableID, m *linkpb.Forfeit, done func(*linkpb.ForfeitReply, error))
 	// Transfer has a shard's leader take a step in moving correspondence matches, by the method "cluster.transfer". It must call done
 	// as Forfeit does. Default: matches stay on their shards.
 	Transfer func(ctx context.Context, shard game.GroupID, step *linkpb.Transfer, done func(*linkpb.TransferReply, error))
@@ -178,6 +180,15 @@ func (c Config) withDefaults() (Config, error) {
 	if lookup := c.Lookup; c.LookupIn == nil && lookup != nil {
 		c.LookupIn = func(player game.PlayerID, _ string, least int64, done func(int64, int64, error)) {
 			lookup(player, least, done)
+		}
+	}
+	if forfeit := c.Forfeit; c.SendForfeit == nil && forfeit != nil {
+		c.SendForfeit = func(ctx context.Context, table game.TableID, m *linkpb.Forfeit, done func(*linkpb.ForfeitReply, error)) {
+			if m.Ticket != 0 || m.Closes {
+				done(nil, nil)
+				return
+			}
+			forfeit(ctx, table, game.PlayerID(m.Player), func(err error) { done(nil, err) })
 		}
 	}
 	if c.Mode == nil {

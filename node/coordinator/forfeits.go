@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"teahouse/node/coordinator/state"
+	"teahouse/pkg/link/linkpb"
 )
 
 const (
@@ -12,8 +13,8 @@ const (
 	forfeitAgain   = 250 * time.Millisecond // pause after a call has failed
 )
 
-// forfeits resigns the seats of banned and deleted players during one leadership term. No answer is logged: the state lists a seat
-// until its shard releases it, and each leader sends it once.
+// forfeits resigns the seats of banned and deleted players, removes players from open tables and closes those, during one leadership
+// term. No answer is logged: the state lists a seat until its shard releases it, and each leader sends it once.
 type forfeits struct {
 	revision uint64                 // Agenda.Forfeits when the state was last read
 	listed   map[state.Forfeit]bool // by the state at that time
@@ -26,7 +27,7 @@ type forfeits struct {
 // forfeit sends what is due. It returns the time of the next retry, zero if there is none.
 func (l *reign) forfeit() (wake time.Time) {
 	f := &l.forfeits
-	if !l.tookOver || l.c.cfg.Forfeit == nil {
+	if !l.tookOver || l.c.cfg.SendForfeit == nil {
 		return time.Time{}
 	}
 	if !f.current || f.revision != l.agenda.Forfeits {
@@ -51,7 +52,8 @@ func (l *reign) forfeit() (wake time.Time) {
 		}
 		f.open++
 		ctx, cancel := context.WithTimeout(l.ctx, l.c.cfg.CreateWithin)
-		l.c.cfg.Forfeit(ctx, seat.Table, seat.Player, func(err error) {
+		m := &linkpb.Forfeit{Player: uint64(seat.Player), Ticket: seat.Stay, Closes: seat.Closes}
+		l.c.cfg.SendForfeit(ctx, seat.Table, m, func(_ *linkpb.ForfeitReply, err error) {
 			cancel()
 			l.Post(func() {
 				if f.open--; err != nil {

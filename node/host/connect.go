@@ -143,16 +143,16 @@ func (n *node) connect(cfg link.Config) (err error) {
 			Tables: n.cfg.MaxTables, Matches: n.cfg.MatchLimits.Cluster, ShardMatches: n.cfg.MatchLimits.Shard, OriginMatches: n.cfg.MatchLimits.Address,
 		},
 		Transfer: n.member.Transfer, TransferRate: n.cfg.MatchLimits.TransferRate,
-		Forfeit:    sender.Forfeit,
-		Identify:   players.Identify,
-		Broadcast:  func(p *linkpb.Push) { n.in.Broadcast(p) },
-		Renewed:    n.birth.Log > 0,
-		IsGuest:    players.IsGuest,
-		Unrestored: func(match game.TableID, why string) { n.restorer.Refused(match, why) }, // made below
-		Line:       n.line,
-		ReportLine: n.chat.ReportNearby,
-		LookupIn:   accounts.LookupIn,
-		Mode:       n.catalog.Mode,
+		SendForfeit: sender.Forfeit,
+		Identify:    players.Identify,
+		Broadcast:   func(p *linkpb.Push) { n.in.Broadcast(p) },
+		Renewed:     n.birth.Log > 0,
+		IsGuest:     players.IsGuest,
+		Unrestored:  func(match game.TableID, why string) { n.restorer.Refused(match, why) }, // made below
+		Line:        n.line,
+		ReportLine:  n.chat.ReportNearby,
+		LookupIn:    accounts.LookupIn,
+		Mode:        n.catalog.Mode,
 		Validate: func(name string, s game.Setup, done func(error)) {
 			n.catalog.Validate(n.pools["setups"], name, s, done)
 		},

@@ -71,7 +71,7 @@ func (x ChallengeAct_Answer) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ChallengeAct_Answer.Descriptor instead.
 func (ChallengeAct_Answer) EnumDescriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{14, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{18, 0}
 }
 
 type Challenge_Stage int32
@@ -133,7 +133,7 @@ func (x Challenge_Stage) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Challenge_Stage.Descriptor instead.
 func (Challenge_Stage) EnumDescriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{17, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{21, 0}
 }
 
 type Shard_State int32
@@ -185,7 +185,7 @@ func (x Shard_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Shard_State.Descriptor instead.
 func (Shard_State) EnumDescriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{62, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{66, 0}
 }
 
 // Batch is one log entry: log time advances, then the commands run in order.
@@ -277,6 +277,7 @@ type Command struct {
 	//	*Command_MatchClocks
 	//	*Command_Transfer
 	//	*Command_Stalled
+	//	*Command_Unseat
 	//	*Command_Challenge
 	//	*Command_ChallengeUpkeep
 	Body          isCommand_Body `protobuf_oneof:"body"`
@@ -609,6 +610,15 @@ func (x *Command) GetStalled() *Stalled {
 	return nil
 }
 
+func (x *Command) GetUnseat() *Unseat {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Unseat); ok {
+			return x.Unseat
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetChallenge() *ChallengeAct {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Challenge); ok {
@@ -760,6 +770,10 @@ type Command_Stalled struct {
 	Stalled *Stalled `protobuf:"bytes,90,opt,name=stalled,proto3,oneof"` // from level 12 on
 }
 
+type Command_Unseat struct {
+	Unseat *Unseat `protobuf:"bytes,140,opt,name=unseat,proto3,oneof"` // from level 12 on
+}
+
 type Command_Challenge struct {
 	Challenge *ChallengeAct `protobuf:"bytes,160,opt,name=challenge,proto3,oneof"` // from level 12 on, like the next
 }
@@ -832,9 +846,288 @@ func (*Command_Transfer) isCommand_Body() {}
 
 func (*Command_Stalled) isCommand_Body() {}
 
+func (*Command_Unseat) isCommand_Body() {}
+
 func (*Command_Challenge) isCommand_Body() {}
 
 func (*Command_ChallengeUpkeep) isCommand_Body() {}
+
+// Unseat has a player removed from an open table.
+type Unseat struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
+	Player        uint64                 `protobuf:"varint,2,opt,name=player,proto3" json:"player,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Unseat) Reset() {
+	*x = Unseat{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Unseat) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Unseat) ProtoMessage() {}
+
+func (x *Unseat) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Unseat.ProtoReflect.Descriptor instead.
+func (*Unseat) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Unseat) GetTable() uint64 {
+	if x != nil {
+		return x.Table
+	}
+	return 0
+}
+
+func (x *Unseat) GetPlayer() uint64 {
+	if x != nil {
+		return x.Player
+	}
+	return 0
+}
+
+// Chairs is the record of a confirmed open table.
+type Chairs struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Of the creation only: game, rules, hands, timers and open, and at a backend's table data.
+	Spec           *linkpb.CreateTable `protobuf:"bytes,1,opt,name=spec,proto3" json:"spec,omitempty"`
+	Stays          []*Stay             `protobuf:"bytes,2,rep,name=stays,proto3" json:"stays,omitempty"`                                            // reserved and confirmed, in order of reservation
+	Room           uint32              `protobuf:"varint,3,opt,name=room,proto3" json:"room,omitempty"`                                             // that has it as its private table; 0 = none
+	RefusedUntilMs uint64              `protobuf:"varint,4,opt,name=refused_until_ms,json=refusedUntilMs,proto3" json:"refused_until_ms,omitempty"` // queues send it no player before this log time
+	Over           bool                `protobuf:"varint,5,opt,name=over,proto3" json:"over,omitempty"`                                             // its shard has refused an arrival permanently
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
+}
+
+func (x *Chairs) Reset() {
+	*x = Chairs{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Chairs) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Chairs) ProtoMessage() {}
+
+func (x *Chairs) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Chairs.ProtoReflect.Descriptor instead.
+func (*Chairs) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *Chairs) GetSpec() *linkpb.CreateTable {
+	if x != nil {
+		return x.Spec
+	}
+	return nil
+}
+
+func (x *Chairs) GetStays() []*Stay {
+	if x != nil {
+		return x.Stays
+	}
+	return nil
+}
+
+func (x *Chairs) GetRoom() uint32 {
+	if x != nil {
+		return x.Room
+	}
+	return 0
+}
+
+func (x *Chairs) GetRefusedUntilMs() uint64 {
+	if x != nil {
+		return x.RefusedUntilMs
+	}
+	return 0
+}
+
+func (x *Chairs) GetOver() bool {
+	if x != nil {
+		return x.Over
+	}
+	return false
+}
+
+// Stay is a player's time at an open table.
+type Stay struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	Id            uint64                 `protobuf:"varint,2,opt,name=id,proto3" json:"id,omitempty"`           // teahouse.link.v1.Seat.ticket
+	Ticket        uint64                 `protobuf:"varint,3,opt,name=ticket,proto3" json:"ticket,omitempty"`   // with which the player has come
+	Epoch         uint64                 `protobuf:"varint,4,opt,name=epoch,proto3" json:"epoch,omitempty"`     // of the player at the confirmation
+	Leaving       bool                   `protobuf:"varint,5,opt,name=leaving,proto3" json:"leaving,omitempty"` // the leader is to remove the player
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Stay) Reset() {
+	*x = Stay{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Stay) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Stay) ProtoMessage() {}
+
+func (x *Stay) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Stay.ProtoReflect.Descriptor instead.
+func (*Stay) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *Stay) GetPlayer() uint64 {
+	if x != nil {
+		return x.Player
+	}
+	return 0
+}
+
+func (x *Stay) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *Stay) GetTicket() uint64 {
+	if x != nil {
+		return x.Ticket
+	}
+	return 0
+}
+
+func (x *Stay) GetEpoch() uint64 {
+	if x != nil {
+		return x.Epoch
+	}
+	return 0
+}
+
+func (x *Stay) GetLeaving() bool {
+	if x != nil {
+		return x.Leaving
+	}
+	return false
+}
+
+// Lineup is the seating of a table.
+type Lineup struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
+	Players       []uint64               `protobuf:"varint,2,rep,packed,name=players,proto3" json:"players,omitempty"` // by seat; 0 = a bot
+	Dealer        uint32                 `protobuf:"varint,3,opt,name=dealer,proto3" json:"dealer,omitempty"`          // of the first hand
+	Room          uint32                 `protobuf:"varint,4,opt,name=room,proto3" json:"room,omitempty"`              // as in Chairs
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Lineup) Reset() {
+	*x = Lineup{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Lineup) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Lineup) ProtoMessage() {}
+
+func (x *Lineup) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Lineup.ProtoReflect.Descriptor instead.
+func (*Lineup) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *Lineup) GetTable() uint64 {
+	if x != nil {
+		return x.Table
+	}
+	return 0
+}
+
+func (x *Lineup) GetPlayers() []uint64 {
+	if x != nil {
+		return x.Players
+	}
+	return nil
+}
+
+func (x *Lineup) GetDealer() uint32 {
+	if x != nil {
+		return x.Dealer
+	}
+	return 0
+}
+
+func (x *Lineup) GetRoom() uint32 {
+	if x != nil {
+		return x.Room
+	}
+	return 0
+}
 
 // Stalled replaces Members.stalled, and withdraws the unconfirmed creations of these shards.
 type Stalled struct {
@@ -846,7 +1139,7 @@ type Stalled struct {
 
 func (x *Stalled) Reset() {
 	*x = Stalled{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[2]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -858,7 +1151,7 @@ func (x *Stalled) String() string {
 func (*Stalled) ProtoMessage() {}
 
 func (x *Stalled) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[2]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -871,7 +1164,7 @@ func (x *Stalled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stalled.ProtoReflect.Descriptor instead.
 func (*Stalled) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{2}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Stalled) GetShards() []uint32 {
@@ -898,7 +1191,7 @@ type MatchJoin struct {
 
 func (x *MatchJoin) Reset() {
 	*x = MatchJoin{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[3]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -910,7 +1203,7 @@ func (x *MatchJoin) String() string {
 func (*MatchJoin) ProtoMessage() {}
 
 func (x *MatchJoin) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[3]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -923,7 +1216,7 @@ func (x *MatchJoin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchJoin.ProtoReflect.Descriptor instead.
 func (*MatchJoin) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{3}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *MatchJoin) GetPlayer() uint64 {
@@ -994,7 +1287,7 @@ type MatchCancel struct {
 
 func (x *MatchCancel) Reset() {
 	*x = MatchCancel{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[4]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1006,7 +1299,7 @@ func (x *MatchCancel) String() string {
 func (*MatchCancel) ProtoMessage() {}
 
 func (x *MatchCancel) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[4]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1019,7 +1312,7 @@ func (x *MatchCancel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchCancel.ProtoReflect.Descriptor instead.
 func (*MatchCancel) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{4}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *MatchCancel) GetPlayer() uint64 {
@@ -1054,7 +1347,7 @@ type MatchTickets struct {
 
 func (x *MatchTickets) Reset() {
 	*x = MatchTickets{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[5]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1066,7 +1359,7 @@ func (x *MatchTickets) String() string {
 func (*MatchTickets) ProtoMessage() {}
 
 func (x *MatchTickets) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[5]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1079,7 +1372,7 @@ func (x *MatchTickets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchTickets.ProtoReflect.Descriptor instead.
 func (*MatchTickets) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{5}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *MatchTickets) GetSeed() []byte {
@@ -1111,7 +1404,7 @@ type RestoreMatch struct {
 
 func (x *RestoreMatch) Reset() {
 	*x = RestoreMatch{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[6]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1123,7 +1416,7 @@ func (x *RestoreMatch) String() string {
 func (*RestoreMatch) ProtoMessage() {}
 
 func (x *RestoreMatch) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[6]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1136,7 +1429,7 @@ func (x *RestoreMatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestoreMatch.ProtoReflect.Descriptor instead.
 func (*RestoreMatch) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{6}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *RestoreMatch) GetMatch() uint64 {
@@ -1190,7 +1483,7 @@ type TransferStep struct {
 
 func (x *TransferStep) Reset() {
 	*x = TransferStep{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[7]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1202,7 +1495,7 @@ func (x *TransferStep) String() string {
 func (*TransferStep) ProtoMessage() {}
 
 func (x *TransferStep) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[7]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1215,7 +1508,7 @@ func (x *TransferStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferStep.ProtoReflect.Descriptor instead.
 func (*TransferStep) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{7}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *TransferStep) GetNumber() uint64 {
@@ -1292,7 +1585,7 @@ type MatchMove struct {
 
 func (x *MatchMove) Reset() {
 	*x = MatchMove{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[8]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1304,7 +1597,7 @@ func (x *MatchMove) String() string {
 func (*MatchMove) ProtoMessage() {}
 
 func (x *MatchMove) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[8]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1317,7 +1610,7 @@ func (x *MatchMove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchMove.ProtoReflect.Descriptor instead.
 func (*MatchMove) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{8}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *MatchMove) GetFrom() uint64 {
@@ -1350,7 +1643,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[9]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1362,7 +1655,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[9]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1375,7 +1668,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{9}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Transfer) GetNumber() uint64 {
@@ -1438,7 +1731,7 @@ type Transfers struct {
 
 func (x *Transfers) Reset() {
 	*x = Transfers{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[10]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1450,7 +1743,7 @@ func (x *Transfers) String() string {
 func (*Transfers) ProtoMessage() {}
 
 func (x *Transfers) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[10]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1463,7 +1756,7 @@ func (x *Transfers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfers.ProtoReflect.Descriptor instead.
 func (*Transfers) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{10}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Transfers) GetOpen() []*Transfer {
@@ -1506,7 +1799,7 @@ type OpenMatch struct {
 
 func (x *OpenMatch) Reset() {
 	*x = OpenMatch{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[11]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1518,7 +1811,7 @@ func (x *OpenMatch) String() string {
 func (*OpenMatch) ProtoMessage() {}
 
 func (x *OpenMatch) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[11]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1531,7 +1824,7 @@ func (x *OpenMatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenMatch.ProtoReflect.Descriptor instead.
 func (*OpenMatch) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{11}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *OpenMatch) GetId() uint64 {
@@ -1611,7 +1904,7 @@ type MatchSeat struct {
 
 func (x *MatchSeat) Reset() {
 	*x = MatchSeat{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[12]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1623,7 +1916,7 @@ func (x *MatchSeat) String() string {
 func (*MatchSeat) ProtoMessage() {}
 
 func (x *MatchSeat) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[12]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1636,7 +1929,7 @@ func (x *MatchSeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchSeat.ProtoReflect.Descriptor instead.
 func (*MatchSeat) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{12}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *MatchSeat) GetPlayer() uint64 {
@@ -1686,7 +1979,7 @@ type MatchKey struct {
 
 func (x *MatchKey) Reset() {
 	*x = MatchKey{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[13]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1698,7 +1991,7 @@ func (x *MatchKey) String() string {
 func (*MatchKey) ProtoMessage() {}
 
 func (x *MatchKey) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[13]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1711,7 +2004,7 @@ func (x *MatchKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchKey.ProtoReflect.Descriptor instead.
 func (*MatchKey) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{13}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *MatchKey) GetKey() uint64 {
@@ -1754,7 +2047,7 @@ type ChallengeAct struct {
 
 func (x *ChallengeAct) Reset() {
 	*x = ChallengeAct{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1766,7 +2059,7 @@ func (x *ChallengeAct) String() string {
 func (*ChallengeAct) ProtoMessage() {}
 
 func (x *ChallengeAct) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1779,7 +2072,7 @@ func (x *ChallengeAct) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChallengeAct.ProtoReflect.Descriptor instead.
 func (*ChallengeAct) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{14}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ChallengeAct) GetPlayer() uint64 {
@@ -1862,7 +2155,7 @@ type ChallengeParty struct {
 
 func (x *ChallengeParty) Reset() {
 	*x = ChallengeParty{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1874,7 +2167,7 @@ func (x *ChallengeParty) String() string {
 func (*ChallengeParty) ProtoMessage() {}
 
 func (x *ChallengeParty) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1887,7 +2180,7 @@ func (x *ChallengeParty) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChallengeParty.ProtoReflect.Descriptor instead.
 func (*ChallengeParty) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{15}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ChallengeParty) GetPlayer() uint64 {
@@ -1957,7 +2250,7 @@ type ChallengeUpkeep struct {
 
 func (x *ChallengeUpkeep) Reset() {
 	*x = ChallengeUpkeep{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1969,7 +2262,7 @@ func (x *ChallengeUpkeep) String() string {
 func (*ChallengeUpkeep) ProtoMessage() {}
 
 func (x *ChallengeUpkeep) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1982,7 +2275,7 @@ func (x *ChallengeUpkeep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChallengeUpkeep.ProtoReflect.Descriptor instead.
 func (*ChallengeUpkeep) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{16}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *ChallengeUpkeep) GetUnixMs() uint64 {
@@ -2021,7 +2314,7 @@ type Challenge struct {
 
 func (x *Challenge) Reset() {
 	*x = Challenge{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2033,7 +2326,7 @@ func (x *Challenge) String() string {
 func (*Challenge) ProtoMessage() {}
 
 func (x *Challenge) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2046,7 +2339,7 @@ func (x *Challenge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Challenge.ProtoReflect.Descriptor instead.
 func (*Challenge) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{17}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Challenge) GetId() uint64 {
@@ -2157,7 +2450,7 @@ type ChallengeSeat struct {
 
 func (x *ChallengeSeat) Reset() {
 	*x = ChallengeSeat{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2169,7 +2462,7 @@ func (x *ChallengeSeat) String() string {
 func (*ChallengeSeat) ProtoMessage() {}
 
 func (x *ChallengeSeat) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2182,7 +2475,7 @@ func (x *ChallengeSeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChallengeSeat.ProtoReflect.Descriptor instead.
 func (*ChallengeSeat) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{18}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ChallengeSeat) GetPlayer() uint64 {
@@ -2260,7 +2553,7 @@ type ChallengeEvent struct {
 
 func (x *ChallengeEvent) Reset() {
 	*x = ChallengeEvent{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2272,7 +2565,7 @@ func (x *ChallengeEvent) String() string {
 func (*ChallengeEvent) ProtoMessage() {}
 
 func (x *ChallengeEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2285,7 +2578,7 @@ func (x *ChallengeEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChallengeEvent.ProtoReflect.Descriptor instead.
 func (*ChallengeEvent) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{19}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *ChallengeEvent) GetNumber() uint64 {
@@ -2321,7 +2614,7 @@ type RatedChallenge struct {
 
 func (x *RatedChallenge) Reset() {
 	*x = RatedChallenge{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2333,7 +2626,7 @@ func (x *RatedChallenge) String() string {
 func (*RatedChallenge) ProtoMessage() {}
 
 func (x *RatedChallenge) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2346,7 +2639,7 @@ func (x *RatedChallenge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatedChallenge.ProtoReflect.Descriptor instead.
 func (*RatedChallenge) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{20}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *RatedChallenge) GetQueue() string {
@@ -2382,7 +2675,7 @@ type Challenges struct {
 
 func (x *Challenges) Reset() {
 	*x = Challenges{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2394,7 +2687,7 @@ func (x *Challenges) String() string {
 func (*Challenges) ProtoMessage() {}
 
 func (x *Challenges) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2407,7 +2700,7 @@ func (x *Challenges) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Challenges.ProtoReflect.Descriptor instead.
 func (*Challenges) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{21}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Challenges) GetChallenges() []*Challenge {
@@ -2449,7 +2742,7 @@ type Replicas struct {
 
 func (x *Replicas) Reset() {
 	*x = Replicas{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2461,7 +2754,7 @@ func (x *Replicas) String() string {
 func (*Replicas) ProtoMessage() {}
 
 func (x *Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2474,7 +2767,7 @@ func (x *Replicas) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replicas.ProtoReflect.Descriptor instead.
 func (*Replicas) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{22}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Replicas) GetGroup() uint32 {
@@ -2506,7 +2799,7 @@ type Arrange struct {
 
 func (x *Arrange) Reset() {
 	*x = Arrange{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2518,7 +2811,7 @@ func (x *Arrange) String() string {
 func (*Arrange) ProtoMessage() {}
 
 func (x *Arrange) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2531,7 +2824,7 @@ func (x *Arrange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Arrange.ProtoReflect.Descriptor instead.
 func (*Arrange) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{23}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Arrange) GetMembers() uint64 {
@@ -2587,7 +2880,7 @@ type Arranged struct {
 
 func (x *Arranged) Reset() {
 	*x = Arranged{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2599,7 +2892,7 @@ func (x *Arranged) String() string {
 func (*Arranged) ProtoMessage() {}
 
 func (x *Arranged) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2612,7 +2905,7 @@ func (x *Arranged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Arranged.ProtoReflect.Descriptor instead.
 func (*Arranged) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{24}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Arranged) GetGroup() uint32 {
@@ -2650,7 +2943,7 @@ type Tend struct {
 
 func (x *Tend) Reset() {
 	*x = Tend{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2662,7 +2955,7 @@ func (x *Tend) String() string {
 func (*Tend) ProtoMessage() {}
 
 func (x *Tend) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2675,7 +2968,7 @@ func (x *Tend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tend.ProtoReflect.Descriptor instead.
 func (*Tend) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{25}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Tend) GetNode() string {
@@ -2763,7 +3056,7 @@ type Birth struct {
 
 func (x *Birth) Reset() {
 	*x = Birth{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2775,7 +3068,7 @@ func (x *Birth) String() string {
 func (*Birth) ProtoMessage() {}
 
 func (x *Birth) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2788,7 +3081,7 @@ func (x *Birth) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Birth.ProtoReflect.Descriptor instead.
 func (*Birth) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{26}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Birth) GetCluster() string {
@@ -2845,7 +3138,7 @@ type TookOver struct {
 
 func (x *TookOver) Reset() {
 	*x = TookOver{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2857,7 +3150,7 @@ func (x *TookOver) String() string {
 func (*TookOver) ProtoMessage() {}
 
 func (x *TookOver) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2870,7 +3163,7 @@ func (x *TookOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TookOver.ProtoReflect.Descriptor instead.
 func (*TookOver) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{27}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *TookOver) GetNode() string {
@@ -2892,14 +3185,15 @@ type Place struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Gateway       string                 `protobuf:"bytes,1,opt,name=gateway,proto3" json:"gateway,omitempty"`
 	Session       uint64                 `protobuf:"varint,2,opt,name=session,proto3" json:"session,omitempty"`
-	Origin        uint64                 `protobuf:"fixed64,3,opt,name=origin,proto3" json:"origin,omitempty"` // stands for the client's address; 0 = one that is trusted, or not known; from level 3 on
+	Origin        uint64                 `protobuf:"fixed64,3,opt,name=origin,proto3" json:"origin,omitempty"`                            // stands for the client's address; 0 = one that is trusted, or not known; from level 3 on
+	OpenTables    bool                   `protobuf:"varint,140,opt,name=open_tables,json=openTables,proto3" json:"open_tables,omitempty"` // as in teahouse.v1.Hello; from level 12 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2911,7 +3205,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2924,7 +3218,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{28}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Place) GetGateway() string {
@@ -2948,6 +3242,13 @@ func (x *Place) GetOrigin() uint64 {
 	return 0
 }
 
+func (x *Place) GetOpenTables() bool {
+	if x != nil {
+		return x.OpenTables
+	}
+	return false
+}
+
 type Guest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
@@ -2958,7 +3259,7 @@ type Guest struct {
 
 func (x *Guest) Reset() {
 	*x = Guest{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2970,7 +3271,7 @@ func (x *Guest) String() string {
 func (*Guest) ProtoMessage() {}
 
 func (x *Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2983,7 +3284,7 @@ func (x *Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Guest.ProtoReflect.Descriptor instead.
 func (*Guest) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{29}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Guest) GetName() string {
@@ -3015,7 +3316,7 @@ type Resume struct {
 
 func (x *Resume) Reset() {
 	*x = Resume{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3027,7 +3328,7 @@ func (x *Resume) String() string {
 func (*Resume) ProtoMessage() {}
 
 func (x *Resume) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3040,7 +3341,7 @@ func (x *Resume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resume.ProtoReflect.Descriptor instead.
 func (*Resume) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{30}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Resume) GetPlayer() uint64 {
@@ -3104,7 +3405,7 @@ type Rename struct {
 
 func (x *Rename) Reset() {
 	*x = Rename{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3116,7 +3417,7 @@ func (x *Rename) String() string {
 func (*Rename) ProtoMessage() {}
 
 func (x *Rename) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3129,7 +3430,7 @@ func (x *Rename) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rename.ProtoReflect.Descriptor instead.
 func (*Rename) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{31}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Rename) GetPlayer() uint64 {
@@ -3165,7 +3466,7 @@ type Maintenance struct {
 
 func (x *Maintenance) Reset() {
 	*x = Maintenance{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3177,7 +3478,7 @@ func (x *Maintenance) String() string {
 func (*Maintenance) ProtoMessage() {}
 
 func (x *Maintenance) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3190,7 +3491,7 @@ func (x *Maintenance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Maintenance.ProtoReflect.Descriptor instead.
 func (*Maintenance) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{32}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Maintenance) GetFromUnixMs() int64 {
@@ -3228,7 +3529,7 @@ type PlaceTogether struct {
 
 func (x *PlaceTogether) Reset() {
 	*x = PlaceTogether{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3240,7 +3541,7 @@ func (x *PlaceTogether) String() string {
 func (*PlaceTogether) ProtoMessage() {}
 
 func (x *PlaceTogether) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3253,7 +3554,7 @@ func (x *PlaceTogether) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PlaceTogether.ProtoReflect.Descriptor instead.
 func (*PlaceTogether) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{33}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *PlaceTogether) GetPlayers() []uint64 {
@@ -3303,7 +3604,7 @@ type OpenTable struct {
 
 func (x *OpenTable) Reset() {
 	*x = OpenTable{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3315,7 +3616,7 @@ func (x *OpenTable) String() string {
 func (*OpenTable) ProtoMessage() {}
 
 func (x *OpenTable) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3328,7 +3629,7 @@ func (x *OpenTable) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTable.ProtoReflect.Descriptor instead.
 func (*OpenTable) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{34}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *OpenTable) GetPlay() *RoomPlay {
@@ -3364,13 +3665,14 @@ type Order struct {
 	Owner         string   `protobuf:"bytes,6,opt,name=owner,proto3" json:"owner,omitempty"`                       // the backend that may read and cancel the table
 	SeatData      [][]byte `protobuf:"bytes,7,rep,name=seat_data,json=seatData,proto3" json:"seat_data,omitempty"` // by seat, as in teahouse.link.v1.Seat
 	Names         []string `protobuf:"bytes,8,rep,name=names,proto3" json:"names,omitempty"`                       // by seat, for a correspondence match: of players that the coordinator may have forgotten
+	Table         uint64   `protobuf:"varint,140,opt,name=table,proto3" json:"table,omitempty"`                    // from level 12 on: no table is made, and the player arrives at this open one
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Order) Reset() {
 	*x = Order{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3382,7 +3684,7 @@ func (x *Order) String() string {
 func (*Order) ProtoMessage() {}
 
 func (x *Order) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3395,7 +3697,7 @@ func (x *Order) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Order.ProtoReflect.Descriptor instead.
 func (*Order) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{35}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Order) GetKey() []byte {
@@ -3454,6 +3756,13 @@ func (x *Order) GetNames() []string {
 	return nil
 }
 
+func (x *Order) GetTable() uint64 {
+	if x != nil {
+		return x.Table
+	}
+	return 0
+}
+
 // Receipt records the table that an Order got, once its shard has confirmed it.
 type Receipt struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -3469,7 +3778,7 @@ type Receipt struct {
 
 func (x *Receipt) Reset() {
 	*x = Receipt{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3481,7 +3790,7 @@ func (x *Receipt) String() string {
 func (*Receipt) ProtoMessage() {}
 
 func (x *Receipt) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3494,7 +3803,7 @@ func (x *Receipt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receipt.ProtoReflect.Descriptor instead.
 func (*Receipt) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{36}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Receipt) GetKey() []byte {
@@ -3556,19 +3865,21 @@ type RoomAct struct {
 	//	*RoomAct_Start
 	//	*RoomAct_Rematch
 	//	*RoomAct_Seat
+	//	*RoomAct_Sit
 	What   isRoomAct_What `protobuf_oneof:"what"`
 	Random uint64         `protobuf:"fixed64,12,opt,name=random,proto3" json:"random,omitempty"` // of which a new room's code is made
 	Purses []*Purse       `protobuf:"bytes,13,rep,name=purses,proto3" json:"purses,omitempty"`   // with start: of those in the room whose points are known
 	// From level 11 on:
-	Correspondence bool   `protobuf:"varint,60,opt,name=correspondence,proto3" json:"correspondence,omitempty"` // with ready or start: the client can play a correspondence match
-	UnixMs         uint64 `protobuf:"varint,61,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"`   // with both start and correspondence: as in MatchJoin
+	Correspondence bool   `protobuf:"varint,60,opt,name=correspondence,proto3" json:"correspondence,omitempty"`            // with ready or start: the client can play a correspondence match
+	UnixMs         uint64 `protobuf:"varint,61,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"`              // with both start and correspondence: as in MatchJoin
+	OpenTables     bool   `protobuf:"varint,141,opt,name=open_tables,json=openTables,proto3" json:"open_tables,omitempty"` // as in Join
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
 
 func (x *RoomAct) Reset() {
 	*x = RoomAct{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3580,7 +3891,7 @@ func (x *RoomAct) String() string {
 func (*RoomAct) ProtoMessage() {}
 
 func (x *RoomAct) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3593,7 +3904,7 @@ func (x *RoomAct) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomAct.ProtoReflect.Descriptor instead.
 func (*RoomAct) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{37}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *RoomAct) GetPlayer() uint64 {
@@ -3705,6 +4016,15 @@ func (x *RoomAct) GetSeat() *SeatChoice {
 	return nil
 }
 
+func (x *RoomAct) GetSit() bool {
+	if x != nil {
+		if x, ok := x.What.(*RoomAct_Sit); ok {
+			return x.Sit
+		}
+	}
+	return false
+}
+
 func (x *RoomAct) GetRandom() uint64 {
 	if x != nil {
 		return x.Random
@@ -3731,6 +4051,13 @@ func (x *RoomAct) GetUnixMs() uint64 {
 		return x.UnixMs
 	}
 	return 0
+}
+
+func (x *RoomAct) GetOpenTables() bool {
+	if x != nil {
+		return x.OpenTables
+	}
+	return false
 }
 
 type isRoomAct_What interface {
@@ -3773,6 +4100,10 @@ type RoomAct_Seat struct {
 	Seat *SeatChoice `protobuf:"bytes,14,opt,name=seat,proto3,oneof"` // from level 11 on
 }
 
+type RoomAct_Sit struct {
+	Sit bool `protobuf:"varint,140,opt,name=sit,proto3,oneof"` // from level 12 on
+}
+
 func (*RoomAct_Create) isRoomAct_What() {}
 
 func (*RoomAct_Enter) isRoomAct_What() {}
@@ -3791,6 +4122,8 @@ func (*RoomAct_Rematch) isRoomAct_What() {}
 
 func (*RoomAct_Seat) isRoomAct_What() {}
 
+func (*RoomAct_Sit) isRoomAct_What() {}
+
 type SeatChoice struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Seat          uint32                 `protobuf:"varint,1,opt,name=seat,proto3" json:"seat,omitempty"` // from 1; 0 = any
@@ -3800,7 +4133,7 @@ type SeatChoice struct {
 
 func (x *SeatChoice) Reset() {
 	*x = SeatChoice{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3812,7 +4145,7 @@ func (x *SeatChoice) String() string {
 func (*SeatChoice) ProtoMessage() {}
 
 func (x *SeatChoice) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3825,7 +4158,7 @@ func (x *SeatChoice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatChoice.ProtoReflect.Descriptor instead.
 func (*SeatChoice) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{38}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *SeatChoice) GetSeat() uint32 {
@@ -3858,13 +4191,14 @@ type RoomPlay struct {
 	DesertedMs    uint32 `protobuf:"varint,24,opt,name=deserted_ms,json=desertedMs,proto3" json:"deserted_ms,omitempty"`
 	Data          []byte `protobuf:"bytes,25,opt,name=data,proto3" json:"data,omitempty"`
 	Order         *Order `protobuf:"bytes,40,opt,name=order,proto3" json:"order,omitempty"` // set if a backend and not a room asks for the table; from level 10 on
+	Open          bool   `protobuf:"varint,140,opt,name=open,proto3" json:"open,omitempty"` // the table is open, by timers or by the game's declaration; from level 12 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *RoomPlay) Reset() {
 	*x = RoomPlay{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3876,7 +4210,7 @@ func (x *RoomPlay) String() string {
 func (*RoomPlay) ProtoMessage() {}
 
 func (x *RoomPlay) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3889,7 +4223,7 @@ func (x *RoomPlay) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomPlay.ProtoReflect.Descriptor instead.
 func (*RoomPlay) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{39}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *RoomPlay) GetGame() string {
@@ -4011,6 +4345,13 @@ func (x *RoomPlay) GetOrder() *Order {
 	return nil
 }
 
+func (x *RoomPlay) GetOpen() bool {
+	if x != nil {
+		return x.Open
+	}
+	return false
+}
+
 // Purse is what a player has.
 type Purse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4023,7 +4364,7 @@ type Purse struct {
 
 func (x *Purse) Reset() {
 	*x = Purse{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4035,7 +4376,7 @@ func (x *Purse) String() string {
 func (*Purse) ProtoMessage() {}
 
 func (x *Purse) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4048,7 +4389,7 @@ func (x *Purse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Purse.ProtoReflect.Descriptor instead.
 func (*Purse) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{40}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Purse) GetPlayer() uint64 {
@@ -4090,7 +4431,7 @@ type Revoke struct {
 
 func (x *Revoke) Reset() {
 	*x = Revoke{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4102,7 +4443,7 @@ func (x *Revoke) String() string {
 func (*Revoke) ProtoMessage() {}
 
 func (x *Revoke) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4115,7 +4456,7 @@ func (x *Revoke) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revoke.ProtoReflect.Descriptor instead.
 func (*Revoke) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{41}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Revoke) GetPlayer() uint64 {
@@ -4190,15 +4531,16 @@ type Join struct {
 	Mode          string                 `protobuf:"bytes,5,opt,name=mode,proto3" json:"mode,omitempty"`
 	Stake         uint32                 `protobuf:"varint,6,opt,name=stake,proto3" json:"stake,omitempty"`
 	Hands         uint32                 `protobuf:"varint,7,opt,name=hands,proto3" json:"hands,omitempty"`
-	Points        *int64                 `protobuf:"zigzag64,8,opt,name=points,proto3,oneof" json:"points,omitempty"` // that the player has; absent = not known; from level 3 on
-	Rating        *int64                 `protobuf:"zigzag64,9,opt,name=rating,proto3,oneof" json:"rating,omitempty"` // as he is shown it; absent = not known; from level 6 on
+	Points        *int64                 `protobuf:"zigzag64,8,opt,name=points,proto3,oneof" json:"points,omitempty"`                     // that the player has; absent = not known; from level 3 on
+	Rating        *int64                 `protobuf:"zigzag64,9,opt,name=rating,proto3,oneof" json:"rating,omitempty"`                     // as he is shown it; absent = not known; from level 6 on
+	OpenTables    bool                   `protobuf:"varint,140,opt,name=open_tables,json=openTables,proto3" json:"open_tables,omitempty"` // as in Place, for a session that has logged in below level 12
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Join) Reset() {
 	*x = Join{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4210,7 +4552,7 @@ func (x *Join) String() string {
 func (*Join) ProtoMessage() {}
 
 func (x *Join) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4223,7 +4565,7 @@ func (x *Join) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Join.ProtoReflect.Descriptor instead.
 func (*Join) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{42}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Join) GetPlayer() uint64 {
@@ -4289,6 +4631,13 @@ func (x *Join) GetRating() int64 {
 	return 0
 }
 
+func (x *Join) GetOpenTables() bool {
+	if x != nil {
+		return x.OpenTables
+	}
+	return false
+}
+
 type Cancel struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
@@ -4301,7 +4650,7 @@ type Cancel struct {
 
 func (x *Cancel) Reset() {
 	*x = Cancel{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4313,7 +4662,7 @@ func (x *Cancel) String() string {
 func (*Cancel) ProtoMessage() {}
 
 func (x *Cancel) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4326,7 +4675,7 @@ func (x *Cancel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cancel.ProtoReflect.Descriptor instead.
 func (*Cancel) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{43}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Cancel) GetPlayer() uint64 {
@@ -4367,7 +4716,7 @@ type Binding struct {
 
 func (x *Binding) Reset() {
 	*x = Binding{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4379,7 +4728,7 @@ func (x *Binding) String() string {
 func (*Binding) ProtoMessage() {}
 
 func (x *Binding) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4392,7 +4741,7 @@ func (x *Binding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Binding.ProtoReflect.Descriptor instead.
 func (*Binding) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{44}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Binding) GetPlayer() uint64 {
@@ -4423,7 +4772,7 @@ type Presence struct {
 
 func (x *Presence) Reset() {
 	*x = Presence{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4435,7 +4784,7 @@ func (x *Presence) String() string {
 func (*Presence) ProtoMessage() {}
 
 func (x *Presence) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4448,7 +4797,7 @@ func (x *Presence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Presence.ProtoReflect.Descriptor instead.
 func (*Presence) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{45}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Presence) GetAway() []*Holder {
@@ -4491,7 +4840,7 @@ type Holder struct {
 
 func (x *Holder) Reset() {
 	*x = Holder{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4503,7 +4852,7 @@ func (x *Holder) String() string {
 func (*Holder) ProtoMessage() {}
 
 func (x *Holder) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4516,7 +4865,7 @@ func (x *Holder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holder.ProtoReflect.Descriptor instead.
 func (*Holder) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{46}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Holder) GetTicket() uint64 {
@@ -4550,7 +4899,7 @@ type Queues struct {
 
 func (x *Queues) Reset() {
 	*x = Queues{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4562,7 +4911,7 @@ func (x *Queues) String() string {
 func (*Queues) ProtoMessage() {}
 
 func (x *Queues) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4575,7 +4924,7 @@ func (x *Queues) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queues.ProtoReflect.Descriptor instead.
 func (*Queues) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{47}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Queues) GetQueues() []*Queue {
@@ -4596,7 +4945,7 @@ type Match struct {
 
 func (x *Match) Reset() {
 	*x = Match{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4608,7 +4957,7 @@ func (x *Match) String() string {
 func (*Match) ProtoMessage() {}
 
 func (x *Match) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4621,7 +4970,7 @@ func (x *Match) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Match.ProtoReflect.Descriptor instead.
 func (*Match) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{48}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Match) GetSeed() []byte {
@@ -4644,7 +4993,7 @@ type Created struct {
 
 func (x *Created) Reset() {
 	*x = Created{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4656,7 +5005,7 @@ func (x *Created) String() string {
 func (*Created) ProtoMessage() {}
 
 func (x *Created) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4669,7 +5018,7 @@ func (x *Created) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Created.ProtoReflect.Descriptor instead.
 func (*Created) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{49}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Created) GetTable() uint64 {
@@ -4701,17 +5050,21 @@ func (x *Created) GetFull() bool {
 }
 
 type Ended struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
-	Players       []uint64               `protobuf:"varint,2,rep,packed,name=players,proto3" json:"players,omitempty"`
-	Abandoned     []uint64               `protobuf:"varint,3,rep,packed,name=abandoned,proto3" json:"abandoned,omitempty"` // from level 6 on
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Table     uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
+	Players   []uint64               `protobuf:"varint,2,rep,packed,name=players,proto3" json:"players,omitempty"`
+	Abandoned []uint64               `protobuf:"varint,3,rep,packed,name=abandoned,proto3" json:"abandoned,omitempty"` // from level 6 on
+	// From level 12 on, as in teahouse.link.v1.TableEnded:
+	Tickets       []uint64 `protobuf:"varint,140,rep,packed,name=tickets,proto3" json:"tickets,omitempty"`
+	Continues     bool     `protobuf:"varint,141,opt,name=continues,proto3" json:"continues,omitempty"`
+	AbortedBy     uint64   `protobuf:"varint,142,opt,name=aborted_by,json=abortedBy,proto3" json:"aborted_by,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Ended) Reset() {
 	*x = Ended{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4723,7 +5076,7 @@ func (x *Ended) String() string {
 func (*Ended) ProtoMessage() {}
 
 func (x *Ended) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4736,7 +5089,7 @@ func (x *Ended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ended.ProtoReflect.Descriptor instead.
 func (*Ended) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{50}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Ended) GetTable() uint64 {
@@ -4760,6 +5113,27 @@ func (x *Ended) GetAbandoned() []uint64 {
 	return nil
 }
 
+func (x *Ended) GetTickets() []uint64 {
+	if x != nil {
+		return x.Tickets
+	}
+	return nil
+}
+
+func (x *Ended) GetContinues() bool {
+	if x != nil {
+		return x.Continues
+	}
+	return false
+}
+
+func (x *Ended) GetAbortedBy() uint64 {
+	if x != nil {
+		return x.AbortedBy
+	}
+	return 0
+}
+
 // Replace lets a node's new disk replace its previous one, and records the versions that the node's
 // binary knows.
 type Replace struct {
@@ -4776,7 +5150,7 @@ type Replace struct {
 
 func (x *Replace) Reset() {
 	*x = Replace{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4788,7 +5162,7 @@ func (x *Replace) String() string {
 func (*Replace) ProtoMessage() {}
 
 func (x *Replace) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4801,7 +5175,7 @@ func (x *Replace) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replace.ProtoReflect.Descriptor instead.
 func (*Replace) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{51}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Replace) GetName() string {
@@ -4850,7 +5224,7 @@ type Level struct {
 
 func (x *Level) Reset() {
 	*x = Level{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4862,7 +5236,7 @@ func (x *Level) String() string {
 func (*Level) ProtoMessage() {}
 
 func (x *Level) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4875,7 +5249,7 @@ func (x *Level) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Level.ProtoReflect.Descriptor instead.
 func (*Level) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{52}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Level) GetLevel() uint32 {
@@ -4903,7 +5277,7 @@ type Replaced struct {
 
 func (x *Replaced) Reset() {
 	*x = Replaced{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4915,7 +5289,7 @@ func (x *Replaced) String() string {
 func (*Replaced) ProtoMessage() {}
 
 func (x *Replaced) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4928,7 +5302,7 @@ func (x *Replaced) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replaced.ProtoReflect.Descriptor instead.
 func (*Replaced) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{53}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Replaced) GetServer() string {
@@ -4977,7 +5351,7 @@ type Settings struct {
 
 func (x *Settings) Reset() {
 	*x = Settings{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4989,7 +5363,7 @@ func (x *Settings) String() string {
 func (*Settings) ProtoMessage() {}
 
 func (x *Settings) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5002,7 +5376,7 @@ func (x *Settings) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Settings.ProtoReflect.Descriptor instead.
 func (*Settings) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{54}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Settings) GetQueues() []*Queue {
@@ -5161,7 +5535,7 @@ type Declaration struct {
 
 func (x *Declaration) Reset() {
 	*x = Declaration{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5173,7 +5547,7 @@ func (x *Declaration) String() string {
 func (*Declaration) ProtoMessage() {}
 
 func (x *Declaration) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5186,7 +5560,7 @@ func (x *Declaration) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Declaration.ProtoReflect.Descriptor instead.
 func (*Declaration) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{55}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Declaration) GetGame() string {
@@ -5271,7 +5645,7 @@ type Queue struct {
 
 func (x *Queue) Reset() {
 	*x = Queue{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5283,7 +5657,7 @@ func (x *Queue) String() string {
 func (*Queue) ProtoMessage() {}
 
 func (x *Queue) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5296,7 +5670,7 @@ func (x *Queue) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queue.ProtoReflect.Descriptor instead.
 func (*Queue) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{56}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Queue) GetName() string {
@@ -5456,18 +5830,21 @@ type Mode struct {
 	Version uint32                 `protobuf:"varint,5,opt,name=version,proto3" json:"version,omitempty"` // the highest version of the game that is played, 0 = 1; without effect from level 3 on
 	Floor   uint32                 `protobuf:"varint,6,opt,name=floor,proto3" json:"floor,omitempty"`     // points that a player must have for each point of the stake, 0 = any number; from level 3 on
 	// From level 10 on, as in teahouse.v1.ModeInfo:
-	MinSeats      uint32 `protobuf:"varint,7,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`
-	Json          bool   `protobuf:"varint,8,opt,name=json,proto3" json:"json,omitempty"`
-	Scoring       string `protobuf:"bytes,9,opt,name=scoring,proto3" json:"scoring,omitempty"`
-	NoBots        bool   `protobuf:"varint,10,opt,name=no_bots,json=noBots,proto3" json:"no_bots,omitempty"`
-	Hands         uint32 `protobuf:"varint,11,opt,name=hands,proto3" json:"hands,omitempty"` // from level 11 on
+	MinSeats uint32 `protobuf:"varint,7,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`
+	Json     bool   `protobuf:"varint,8,opt,name=json,proto3" json:"json,omitempty"`
+	Scoring  string `protobuf:"bytes,9,opt,name=scoring,proto3" json:"scoring,omitempty"`
+	NoBots   bool   `protobuf:"varint,10,opt,name=no_bots,json=noBots,proto3" json:"no_bots,omitempty"`
+	Hands    uint32 `protobuf:"varint,11,opt,name=hands,proto3" json:"hands,omitempty"` // from level 11 on
+	// From level 12 on:
+	Open          bool `protobuf:"varint,140,opt,name=open,proto3" json:"open,omitempty"`                            // as in RoomPlay
+	EndsRound     bool `protobuf:"varint,141,opt,name=ends_round,json=endsRound,proto3" json:"ends_round,omitempty"` // as in game.Policy
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Mode) Reset() {
 	*x = Mode{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5479,7 +5856,7 @@ func (x *Mode) String() string {
 func (*Mode) ProtoMessage() {}
 
 func (x *Mode) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5492,7 +5869,7 @@ func (x *Mode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mode.ProtoReflect.Descriptor instead.
 func (*Mode) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{57}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Mode) GetName() string {
@@ -5572,6 +5949,20 @@ func (x *Mode) GetHands() uint32 {
 	return 0
 }
 
+func (x *Mode) GetOpen() bool {
+	if x != nil {
+		return x.Open
+	}
+	return false
+}
+
+func (x *Mode) GetEndsRound() bool {
+	if x != nil {
+		return x.EndsRound
+	}
+	return false
+}
+
 // Snapshot is the whole state; lists are sorted by id unless stated otherwise.
 type Snapshot struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
@@ -5617,7 +6008,7 @@ type Snapshot struct {
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5629,7 +6020,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5642,7 +6033,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{58}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Snapshot) GetVersion() uint32 {
@@ -5888,14 +6279,17 @@ type Room struct {
 	Kicked         []uint64               `protobuf:"varint,7,rep,packed,name=kicked,proto3" json:"kicked,omitempty"` // players who do not come back, oldest first
 	Rematch        uint64                 `protobuf:"varint,8,opt,name=rematch,proto3" json:"rematch,omitempty"`      // table whose players may come; 0 = none
 	RematchUntilMs uint64                 `protobuf:"varint,9,opt,name=rematch_until_ms,json=rematchUntilMs,proto3" json:"rematch_until_ms,omitempty"`
-	Table          uint64                 `protobuf:"varint,10,opt,name=table,proto3" json:"table,omitempty"` // to which the last ticket has led, while one of them is there
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	Table          uint64                 `protobuf:"varint,10,opt,name=table,proto3" json:"table,omitempty"` // to which the last ticket has led, while one of them is there or it is the room's open table
+	// From level 12 on:
+	Next          *Lineup `protobuf:"bytes,140,opt,name=next,proto3" json:"next,omitempty"`        // for the next round; its table is that of the last one
+	Rotates       bool    `protobuf:"varint,141,opt,name=rotates,proto3" json:"rotates,omitempty"` // the members' seats follow next, and are not their own choice
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Room) Reset() {
 	*x = Room{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5907,7 +6301,7 @@ func (x *Room) String() string {
 func (*Room) ProtoMessage() {}
 
 func (x *Room) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5920,7 +6314,7 @@ func (x *Room) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Room.ProtoReflect.Descriptor instead.
 func (*Room) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{59}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Room) GetCode() uint32 {
@@ -5993,6 +6387,20 @@ func (x *Room) GetTable() uint64 {
 	return 0
 }
 
+func (x *Room) GetNext() *Lineup {
+	if x != nil {
+		return x.Next
+	}
+	return nil
+}
+
+func (x *Room) GetRotates() bool {
+	if x != nil {
+		return x.Rotates
+	}
+	return false
+}
+
 type RoomMember struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
@@ -6005,7 +6413,7 @@ type RoomMember struct {
 
 func (x *RoomMember) Reset() {
 	*x = RoomMember{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6017,7 +6425,7 @@ func (x *RoomMember) String() string {
 func (*RoomMember) ProtoMessage() {}
 
 func (x *RoomMember) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6030,7 +6438,7 @@ func (x *RoomMember) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomMember.ProtoReflect.Descriptor instead.
 func (*RoomMember) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{60}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *RoomMember) GetPlayer() uint64 {
@@ -6078,7 +6486,7 @@ type Revocation struct {
 
 func (x *Revocation) Reset() {
 	*x = Revocation{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6090,7 +6498,7 @@ func (x *Revocation) String() string {
 func (*Revocation) ProtoMessage() {}
 
 func (x *Revocation) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6103,7 +6511,7 @@ func (x *Revocation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revocation.ProtoReflect.Descriptor instead.
 func (*Revocation) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{61}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Revocation) GetNumber() uint64 {
@@ -6184,7 +6592,7 @@ type Shard struct {
 
 func (x *Shard) Reset() {
 	*x = Shard{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6196,7 +6604,7 @@ func (x *Shard) String() string {
 func (*Shard) ProtoMessage() {}
 
 func (x *Shard) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6209,7 +6617,7 @@ func (x *Shard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Shard.ProtoReflect.Descriptor instead.
 func (*Shard) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{62}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Shard) GetId() uint32 {
@@ -6308,7 +6716,7 @@ type Replacement struct {
 
 func (x *Replacement) Reset() {
 	*x = Replacement{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6320,7 +6728,7 @@ func (x *Replacement) String() string {
 func (*Replacement) ProtoMessage() {}
 
 func (x *Replacement) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6333,7 +6741,7 @@ func (x *Replacement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replacement.ProtoReflect.Descriptor instead.
 func (*Replacement) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{63}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Replacement) GetName() string {
@@ -6369,7 +6777,7 @@ type Pending struct {
 
 func (x *Pending) Reset() {
 	*x = Pending{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6381,7 +6789,7 @@ func (x *Pending) String() string {
 func (*Pending) ProtoMessage() {}
 
 func (x *Pending) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6394,7 +6802,7 @@ func (x *Pending) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pending.ProtoReflect.Descriptor instead.
 func (*Pending) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{64}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Pending) GetCreate() *linkpb.CreateTable {
@@ -6440,7 +6848,7 @@ type Ticket struct {
 
 func (x *Ticket) Reset() {
 	*x = Ticket{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6452,7 +6860,7 @@ func (x *Ticket) String() string {
 func (*Ticket) ProtoMessage() {}
 
 func (x *Ticket) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6465,7 +6873,7 @@ func (x *Ticket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ticket.ProtoReflect.Descriptor instead.
 func (*Ticket) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{65}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Ticket) GetId() uint64 {
@@ -6567,16 +6975,17 @@ type Table struct {
 	Queue   string                 `protobuf:"bytes,3,opt,name=queue,proto3" json:"queue,omitempty"` // "" = confirmed at level 1
 	Mode    string                 `protobuf:"bytes,4,opt,name=mode,proto3" json:"mode,omitempty"`
 	// From level 11 on:
-	Owner         string `protobuf:"bytes,5,opt,name=owner,proto3" json:"owner,omitempty"` // as in Order
-	Unwatched     bool   `protobuf:"varint,6,opt,name=unwatched,proto3" json:"unwatched,omitempty"`
-	Key           string `protobuf:"bytes,7,opt,name=key,proto3" json:"key,omitempty"` // Order.key_text
+	Owner         string  `protobuf:"bytes,5,opt,name=owner,proto3" json:"owner,omitempty"` // as in Order
+	Unwatched     bool    `protobuf:"varint,6,opt,name=unwatched,proto3" json:"unwatched,omitempty"`
+	Key           string  `protobuf:"bytes,7,opt,name=key,proto3" json:"key,omitempty"`         // Order.key_text
+	Chairs        *Chairs `protobuf:"bytes,140,opt,name=chairs,proto3" json:"chairs,omitempty"` // of an open table; from level 12 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Table) Reset() {
 	*x = Table{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6588,7 +6997,7 @@ func (x *Table) String() string {
 func (*Table) ProtoMessage() {}
 
 func (x *Table) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6601,7 +7010,7 @@ func (x *Table) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Table.ProtoReflect.Descriptor instead.
 func (*Table) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{66}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Table) GetId() uint64 {
@@ -6653,6 +7062,13 @@ func (x *Table) GetKey() string {
 	return ""
 }
 
+func (x *Table) GetChairs() *Chairs {
+	if x != nil {
+		return x.Chairs
+	}
+	return nil
+}
+
 type Player struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Id      uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -6684,7 +7100,7 @@ type Player struct {
 
 func (x *Player) Reset() {
 	*x = Player{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6696,7 +7112,7 @@ func (x *Player) String() string {
 func (*Player) ProtoMessage() {}
 
 func (x *Player) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6709,7 +7125,7 @@ func (x *Player) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Player.ProtoReflect.Descriptor instead.
 func (*Player) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{67}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Player) GetId() uint64 {
@@ -6861,19 +7277,22 @@ func (x *Player) GetRevoked() bool {
 
 // Played is a table of a queue at which a player has sat.
 type Played struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
-	Queue         string                 `protobuf:"bytes,2,opt,name=queue,proto3" json:"queue,omitempty"`
-	Mode          string                 `protobuf:"bytes,3,opt,name=mode,proto3" json:"mode,omitempty"`
-	Hands         uint32                 `protobuf:"varint,4,opt,name=hands,proto3" json:"hands,omitempty"`
-	Seat          uint32                 `protobuf:"varint,5,opt,name=seat,proto3" json:"seat,omitempty"` // from 1, at a table with teams; from level 11 on
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Table uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
+	Queue string                 `protobuf:"bytes,2,opt,name=queue,proto3" json:"queue,omitempty"`
+	Mode  string                 `protobuf:"bytes,3,opt,name=mode,proto3" json:"mode,omitempty"`
+	Hands uint32                 `protobuf:"varint,4,opt,name=hands,proto3" json:"hands,omitempty"`
+	Seat  uint32                 `protobuf:"varint,5,opt,name=seat,proto3" json:"seat,omitempty"` // from 1, at a table with teams; from level 11 on
+	// From level 12 on:
+	Lineup        *Lineup `protobuf:"bytes,140,opt,name=lineup,proto3" json:"lineup,omitempty"`    // absent = no other player can come to a rematch
+	Offered       bool    `protobuf:"varint,141,opt,name=offered,proto3" json:"offered,omitempty"` // the others know that the player wants a rematch
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Played) Reset() {
 	*x = Played{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6885,7 +7304,7 @@ func (x *Played) String() string {
 func (*Played) ProtoMessage() {}
 
 func (x *Played) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6898,7 +7317,7 @@ func (x *Played) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Played.ProtoReflect.Descriptor instead.
 func (*Played) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{68}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Played) GetTable() uint64 {
@@ -6936,6 +7355,20 @@ func (x *Played) GetSeat() uint32 {
 	return 0
 }
 
+func (x *Played) GetLineup() *Lineup {
+	if x != nil {
+		return x.Lineup
+	}
+	return nil
+}
+
+func (x *Played) GetOffered() bool {
+	if x != nil {
+		return x.Offered
+	}
+	return false
+}
+
 // Pair is a player's last decided queue command with its answer.
 type Pair struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -6952,7 +7385,7 @@ type Pair struct {
 
 func (x *Pair) Reset() {
 	*x = Pair{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6964,7 +7397,7 @@ func (x *Pair) String() string {
 func (*Pair) ProtoMessage() {}
 
 func (x *Pair) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6977,7 +7410,7 @@ func (x *Pair) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pair.ProtoReflect.Descriptor instead.
 func (*Pair) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{69}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Pair) GetNumber() uint64 {
@@ -7049,7 +7482,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7061,7 +7494,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7074,7 +7507,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{70}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *View) GetCluster() string {
@@ -7160,7 +7593,7 @@ type Fetch struct {
 
 func (x *Fetch) Reset() {
 	*x = Fetch{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7172,7 +7605,7 @@ func (x *Fetch) String() string {
 func (*Fetch) ProtoMessage() {}
 
 func (x *Fetch) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7185,7 +7618,7 @@ func (x *Fetch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Fetch.ProtoReflect.Descriptor instead.
 func (*Fetch) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{71}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Fetch) GetServer() string {
@@ -7220,7 +7653,7 @@ type FetchReply struct {
 
 func (x *FetchReply) Reset() {
 	*x = FetchReply{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7232,7 +7665,7 @@ func (x *FetchReply) String() string {
 func (*FetchReply) ProtoMessage() {}
 
 func (x *FetchReply) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7245,7 +7678,7 @@ func (x *FetchReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FetchReply.ProtoReflect.Descriptor instead.
 func (*FetchReply) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{72}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *FetchReply) GetView() *View {
@@ -7279,7 +7712,7 @@ type Who struct {
 
 func (x *Who) Reset() {
 	*x = Who{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7291,7 +7724,7 @@ func (x *Who) String() string {
 func (*Who) ProtoMessage() {}
 
 func (x *Who) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7304,7 +7737,7 @@ func (x *Who) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Who.ProtoReflect.Descriptor instead.
 func (*Who) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{73}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Who) GetPlayers() []uint64 {
@@ -7323,7 +7756,7 @@ type WhoReply struct {
 
 func (x *WhoReply) Reset() {
 	*x = WhoReply{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7335,7 +7768,7 @@ func (x *WhoReply) String() string {
 func (*WhoReply) ProtoMessage() {}
 
 func (x *WhoReply) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7348,7 +7781,7 @@ func (x *WhoReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhoReply.ProtoReflect.Descriptor instead.
 func (*WhoReply) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{74}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *WhoReply) GetPlayers() []*WhoReply_Player {
@@ -7369,7 +7802,7 @@ type KeptView struct {
 
 func (x *KeptView) Reset() {
 	*x = KeptView{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7381,7 +7814,7 @@ func (x *KeptView) String() string {
 func (*KeptView) ProtoMessage() {}
 
 func (x *KeptView) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7394,7 +7827,7 @@ func (x *KeptView) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptView.ProtoReflect.Descriptor instead.
 func (*KeptView) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{75}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *KeptView) GetServer() string {
@@ -7422,7 +7855,7 @@ type TransferStep_Begin struct {
 
 func (x *TransferStep_Begin) Reset() {
 	*x = TransferStep_Begin{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7434,7 +7867,7 @@ func (x *TransferStep_Begin) String() string {
 func (*TransferStep_Begin) ProtoMessage() {}
 
 func (x *TransferStep_Begin) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7447,7 +7880,7 @@ func (x *TransferStep_Begin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferStep_Begin.ProtoReflect.Descriptor instead.
 func (*TransferStep_Begin) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{7, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{11, 0}
 }
 
 func (x *TransferStep_Begin) GetSource() uint32 {
@@ -7480,7 +7913,7 @@ type TransferStep_Decide struct {
 
 func (x *TransferStep_Decide) Reset() {
 	*x = TransferStep_Decide{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7492,7 +7925,7 @@ func (x *TransferStep_Decide) String() string {
 func (*TransferStep_Decide) ProtoMessage() {}
 
 func (x *TransferStep_Decide) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7505,7 +7938,7 @@ func (x *TransferStep_Decide) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferStep_Decide.ProtoReflect.Descriptor instead.
 func (*TransferStep_Decide) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{7, 1}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{11, 1}
 }
 
 func (x *TransferStep_Decide) GetMoves() []*MatchMove {
@@ -7526,7 +7959,7 @@ type WhoReply_Player struct {
 
 func (x *WhoReply_Player) Reset() {
 	*x = WhoReply_Player{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7538,7 +7971,7 @@ func (x *WhoReply_Player) String() string {
 func (*WhoReply_Player) ProtoMessage() {}
 
 func (x *WhoReply_Player) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7551,7 +7984,7 @@ func (x *WhoReply_Player) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhoReply_Player.ProtoReflect.Descriptor instead.
 func (*WhoReply_Player) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{74, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{78, 0}
 }
 
 func (x *WhoReply_Player) GetName() string {
@@ -7583,7 +8016,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05Batch\x12\x1d\n" +
 	"\n" +
 	"advance_ms\x18\x01 \x01(\rR\tadvanceMs\x12<\n" +
-	"\bcommands\x18\x02 \x03(\v2 .teahouse.coordinator.v1.CommandR\bcommands\"\xf9\x10\n" +
+	"\bcommands\x18\x02 \x03(\v2 .teahouse.coordinator.v1.CommandR\bcommands\"\xb5\x11\n" +
 	"\aCommand\x126\n" +
 	"\x05birth\x18\x01 \x01(\v2\x1e.teahouse.coordinator.v1.BirthH\x00R\x05birth\x12@\n" +
 	"\ttook_over\x18\x02 \x01(\v2!.teahouse.coordinator.v1.TookOverH\x00R\btookOver\x126\n" +
@@ -7618,10 +8051,31 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\arestore\x18P \x01(\v2%.teahouse.coordinator.v1.RestoreMatchH\x00R\arestore\x12C\n" +
 	"\fmatch_clocks\x18\x82\x01 \x01(\v2\x1d.teahouse.link.v1.MatchClocksH\x00R\vmatchClocks\x12C\n" +
 	"\btransfer\x18x \x01(\v2%.teahouse.coordinator.v1.TransferStepH\x00R\btransfer\x12<\n" +
-	"\astalled\x18Z \x01(\v2 .teahouse.coordinator.v1.StalledH\x00R\astalled\x12F\n" +
+	"\astalled\x18Z \x01(\v2 .teahouse.coordinator.v1.StalledH\x00R\astalled\x12:\n" +
+	"\x06unseat\x18\x8c\x01 \x01(\v2\x1f.teahouse.coordinator.v1.UnseatH\x00R\x06unseat\x12F\n" +
 	"\tchallenge\x18\xa0\x01 \x01(\v2%.teahouse.coordinator.v1.ChallengeActH\x00R\tchallenge\x12V\n" +
 	"\x10challenge_upkeep\x18\xa1\x01 \x01(\v2(.teahouse.coordinator.v1.ChallengeUpkeepH\x00R\x0fchallengeUpkeepB\x06\n" +
-	"\x04body\"!\n" +
+	"\x04body\"6\n" +
+	"\x06Unseat\x12\x14\n" +
+	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x16\n" +
+	"\x06player\x18\x02 \x01(\x04R\x06player\"\xc2\x01\n" +
+	"\x06Chairs\x121\n" +
+	"\x04spec\x18\x01 \x01(\v2\x1d.teahouse.link.v1.CreateTableR\x04spec\x123\n" +
+	"\x05stays\x18\x02 \x03(\v2\x1d.teahouse.coordinator.v1.StayR\x05stays\x12\x12\n" +
+	"\x04room\x18\x03 \x01(\rR\x04room\x12(\n" +
+	"\x10refused_until_ms\x18\x04 \x01(\x04R\x0erefusedUntilMs\x12\x12\n" +
+	"\x04over\x18\x05 \x01(\bR\x04over\"v\n" +
+	"\x04Stay\x12\x16\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\x04R\x02id\x12\x16\n" +
+	"\x06ticket\x18\x03 \x01(\x04R\x06ticket\x12\x14\n" +
+	"\x05epoch\x18\x04 \x01(\x04R\x05epoch\x12\x18\n" +
+	"\aleaving\x18\x05 \x01(\bR\aleaving\"d\n" +
+	"\x06Lineup\x12\x14\n" +
+	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x18\n" +
+	"\aplayers\x18\x02 \x03(\x04R\aplayers\x12\x16\n" +
+	"\x06dealer\x18\x03 \x01(\rR\x06dealer\x12\x12\n" +
+	"\x04room\x18\x04 \x01(\rR\x04room\"!\n" +
 	"\aStalled\x12\x16\n" +
 	"\x06shards\x18\x01 \x03(\rR\x06shards\"\xbc\x01\n" +
 	"\tMatchJoin\x12\x16\n" +
@@ -7812,11 +8266,13 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x06log_ms\x18\x06 \x01(\x04R\x05logMs\"]\n" +
 	"\bTookOver\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\tR\x04node\x12=\n" +
-	"\bsettings\x18\x02 \x01(\v2!.teahouse.coordinator.v1.SettingsR\bsettings\"S\n" +
+	"\bsettings\x18\x02 \x01(\v2!.teahouse.coordinator.v1.SettingsR\bsettings\"u\n" +
 	"\x05Place\x12\x18\n" +
 	"\agateway\x18\x01 \x01(\tR\agateway\x12\x18\n" +
 	"\asession\x18\x02 \x01(\x04R\asession\x12\x16\n" +
-	"\x06origin\x18\x03 \x01(\x06R\x06origin\"Q\n" +
+	"\x06origin\x18\x03 \x01(\x06R\x06origin\x12 \n" +
+	"\vopen_tables\x18\x8c\x01 \x01(\bR\n" +
+	"openTables\"Q\n" +
 	"\x05Guest\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x124\n" +
 	"\x05place\x18\x02 \x01(\v2\x1e.teahouse.coordinator.v1.PlaceR\x05place\"\xca\x01\n" +
@@ -7846,7 +8302,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\tOpenTable\x125\n" +
 	"\x04play\x18\x01 \x01(\v2!.teahouse.coordinator.v1.RoomPlayR\x04play\x12\x12\n" +
 	"\x04seed\x18\x02 \x01(\fR\x04seed\x126\n" +
-	"\x06purses\x18\x03 \x03(\v2\x1e.teahouse.coordinator.v1.PurseR\x06purses\"\xc1\x01\n" +
+	"\x06purses\x18\x03 \x03(\v2\x1e.teahouse.coordinator.v1.PurseR\x06purses\"\xd8\x01\n" +
 	"\x05Order\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\fR\x03key\x12\x16\n" +
 	"\x06digest\x18\x02 \x01(\x06R\x06digest\x12\x14\n" +
@@ -7855,14 +8311,15 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\bkey_text\x18\x05 \x01(\tR\akeyText\x12\x14\n" +
 	"\x05owner\x18\x06 \x01(\tR\x05owner\x12\x1b\n" +
 	"\tseat_data\x18\a \x03(\fR\bseatData\x12\x14\n" +
-	"\x05names\x18\b \x03(\tR\x05names\"\x8c\x01\n" +
+	"\x05names\x18\b \x03(\tR\x05names\x12\x15\n" +
+	"\x05table\x18\x8c\x01 \x01(\x04R\x05table\"\x8c\x01\n" +
 	"\aReceipt\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\fR\x03key\x12\x16\n" +
 	"\x06digest\x18\x02 \x01(\x06R\x06digest\x12\x14\n" +
 	"\x05table\x18\x03 \x01(\x04R\x05table\x12\x16\n" +
 	"\x06ticket\x18\x04 \x01(\x04R\x06ticket\x12\x13\n" +
 	"\x05at_ms\x18\x05 \x01(\x04R\x04atMs\x12\x14\n" +
-	"\x05owner\x18\x06 \x01(\tR\x05owner\"\xaf\x04\n" +
+	"\x05owner\x18\x06 \x01(\tR\x05owner\"\xe6\x04\n" +
 	"\aRoomAct\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x16\n" +
@@ -7876,15 +8333,18 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05start\x18\n" +
 	" \x01(\bH\x00R\x05start\x12\x1a\n" +
 	"\arematch\x18\v \x01(\x04H\x00R\arematch\x129\n" +
-	"\x04seat\x18\x0e \x01(\v2#.teahouse.coordinator.v1.SeatChoiceH\x00R\x04seat\x12\x16\n" +
+	"\x04seat\x18\x0e \x01(\v2#.teahouse.coordinator.v1.SeatChoiceH\x00R\x04seat\x12\x13\n" +
+	"\x03sit\x18\x8c\x01 \x01(\bH\x00R\x03sit\x12\x16\n" +
 	"\x06random\x18\f \x01(\x06R\x06random\x126\n" +
 	"\x06purses\x18\r \x03(\v2\x1e.teahouse.coordinator.v1.PurseR\x06purses\x12&\n" +
 	"\x0ecorrespondence\x18< \x01(\bR\x0ecorrespondence\x12\x17\n" +
-	"\aunix_ms\x18= \x01(\x04R\x06unixMsB\x06\n" +
+	"\aunix_ms\x18= \x01(\x04R\x06unixMs\x12 \n" +
+	"\vopen_tables\x18\x8d\x01 \x01(\bR\n" +
+	"openTablesB\x06\n" +
 	"\x04what\" \n" +
 	"\n" +
 	"SeatChoice\x12\x12\n" +
-	"\x04seat\x18\x01 \x01(\rR\x04seat\"\xea\x03\n" +
+	"\x04seat\x18\x01 \x01(\rR\x04seat\"\xff\x03\n" +
 	"\bRoomPlay\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12\x14\n" +
 	"\x05rules\x18\x02 \x01(\fR\x05rules\x12\x14\n" +
@@ -7904,7 +8364,8 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\vdeserted_ms\x18\x18 \x01(\rR\n" +
 	"desertedMs\x12\x12\n" +
 	"\x04data\x18\x19 \x01(\fR\x04data\x124\n" +
-	"\x05order\x18( \x01(\v2\x1e.teahouse.coordinator.v1.OrderR\x05orderB\n" +
+	"\x05order\x18( \x01(\v2\x1e.teahouse.coordinator.v1.OrderR\x05order\x12\x13\n" +
+	"\x04open\x18\x8c\x01 \x01(\bR\x04openB\n" +
 	"\n" +
 	"\b_conceal\"O\n" +
 	"\x05Purse\x12\x16\n" +
@@ -7922,7 +8383,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"restorable\x12\x12\n" +
 	"\x04lift\x18\a \x01(\bR\x04lift\x12\x14\n" +
 	"\x05guest\x18\b \x01(\bR\x05guest\x12\x14\n" +
-	"\x05saved\x18\t \x01(\x04R\x05saved\"\xf2\x01\n" +
+	"\x05saved\x18\t \x01(\x04R\x05saved\"\x94\x02\n" +
 	"\x04Join\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x16\n" +
@@ -7932,7 +8393,9 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05stake\x18\x06 \x01(\rR\x05stake\x12\x14\n" +
 	"\x05hands\x18\a \x01(\rR\x05hands\x12\x1b\n" +
 	"\x06points\x18\b \x01(\x12H\x00R\x06points\x88\x01\x01\x12\x1b\n" +
-	"\x06rating\x18\t \x01(\x12H\x01R\x06rating\x88\x01\x01B\t\n" +
+	"\x06rating\x18\t \x01(\x12H\x01R\x06rating\x88\x01\x01\x12 \n" +
+	"\vopen_tables\x18\x8c\x01 \x01(\bR\n" +
+	"openTablesB\t\n" +
 	"\a_pointsB\t\n" +
 	"\a_rating\"f\n" +
 	"\x06Cancel\x12\x16\n" +
@@ -7960,11 +8423,15 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x18\n" +
 	"\arefused\x18\x02 \x01(\bR\arefused\x12\x1c\n" +
 	"\tpermanent\x18\x03 \x01(\bR\tpermanent\x12\x12\n" +
-	"\x04full\x18x \x01(\bR\x04full\"U\n" +
+	"\x04full\x18x \x01(\bR\x04full\"\xaf\x01\n" +
 	"\x05Ended\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x18\n" +
 	"\aplayers\x18\x02 \x03(\x04R\aplayers\x12\x1c\n" +
-	"\tabandoned\x18\x03 \x03(\x04R\tabandoned\"\x97\x01\n" +
+	"\tabandoned\x18\x03 \x03(\x04R\tabandoned\x12\x19\n" +
+	"\atickets\x18\x8c\x01 \x03(\x04R\atickets\x12\x1d\n" +
+	"\tcontinues\x18\x8d\x01 \x01(\bR\tcontinues\x12\x1e\n" +
+	"\n" +
+	"aborted_by\x18\x8e\x01 \x01(\x04R\tabortedBy\"\x97\x01\n" +
 	"\aReplace\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
 	"\x06server\x18\x02 \x01(\tR\x06server\x126\n" +
@@ -8043,7 +8510,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"zeroWindow\x12*\n" +
 	"\x10rated_challenges\x18\xa0\x01 \x01(\rR\x0fratedChallengesB\n" +
 	"\n" +
-	"\b_conceal\"\x84\x02\n" +
+	"\b_conceal\"\xb9\x02\n" +
 	"\x04Mode\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04game\x18\x02 \x01(\tR\x04game\x12\x14\n" +
@@ -8056,7 +8523,10 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\ascoring\x18\t \x01(\tR\ascoring\x12\x17\n" +
 	"\ano_bots\x18\n" +
 	" \x01(\bR\x06noBots\x12\x14\n" +
-	"\x05hands\x18\v \x01(\rR\x05hands\"\xff\v\n" +
+	"\x05hands\x18\v \x01(\rR\x05hands\x12\x13\n" +
+	"\x04open\x18\x8c\x01 \x01(\bR\x04open\x12\x1e\n" +
+	"\n" +
+	"ends_round\x18\x8d\x01 \x01(\bR\tendsRound\"\xff\v\n" +
 	"\bSnapshot\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x15\n" +
 	"\x06now_ms\x18\x02 \x01(\x04R\x05nowMs\x12\x18\n" +
@@ -8096,7 +8566,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\n" +
 	"challenges\x18\xa0\x01 \x01(\v2#.teahouse.coordinator.v1.ChallengesR\n" +
 	"challenges\x121\n" +
-	"\x14forgotten_revocation\x18_ \x01(\x04R\x13forgottenRevocationJ\x04\b\x0f\x10\x10\"\xdb\x02\n" +
+	"\x14forgotten_revocation\x18_ \x01(\x04R\x13forgottenRevocationJ\x04\b\x0f\x10\x10\"\xac\x03\n" +
 	"\x04Room\x12\x12\n" +
 	"\x04code\x18\x01 \x01(\rR\x04code\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x12=\n" +
@@ -8108,7 +8578,9 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\arematch\x18\b \x01(\x04R\arematch\x12(\n" +
 	"\x10rematch_until_ms\x18\t \x01(\x04R\x0erematchUntilMs\x12\x14\n" +
 	"\x05table\x18\n" +
-	" \x01(\x04R\x05table\"b\n" +
+	" \x01(\x04R\x05table\x124\n" +
+	"\x04next\x18\x8c\x01 \x01(\v2\x1f.teahouse.coordinator.v1.LineupR\x04next\x12\x19\n" +
+	"\arotates\x18\x8d\x01 \x01(\bR\arotates\"b\n" +
 	"\n" +
 	"RoomMember\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
@@ -8169,7 +8641,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	" \x01(\rR\x04room\x12\x16\n" +
 	"\x06others\x18\v \x03(\x04R\x06others\x125\n" +
 	"\x04play\x18\f \x01(\v2!.teahouse.coordinator.v1.RoomPlayR\x04play\x128\n" +
-	"\x05seats\x18< \x03(\v2\".teahouse.coordinator.v1.MatchSeatR\x05seats\"\xa1\x01\n" +
+	"\x05seats\x18< \x03(\v2\".teahouse.coordinator.v1.MatchSeatR\x05seats\"\xdb\x01\n" +
 	"\x05Table\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x18\n" +
 	"\aplayers\x18\x02 \x03(\x04R\aplayers\x12\x14\n" +
@@ -8177,7 +8649,8 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x04mode\x18\x04 \x01(\tR\x04mode\x12\x14\n" +
 	"\x05owner\x18\x05 \x01(\tR\x05owner\x12\x1c\n" +
 	"\tunwatched\x18\x06 \x01(\bR\tunwatched\x12\x10\n" +
-	"\x03key\x18\a \x01(\tR\x03key\"\xa7\x05\n" +
+	"\x03key\x18\a \x01(\tR\x03key\x128\n" +
+	"\x06chairs\x18\x8c\x01 \x01(\v2\x1f.teahouse.coordinator.v1.ChairsR\x06chairs\"\xa7\x05\n" +
 	"\x06Player\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -8202,13 +8675,15 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\tdisplaced\x18\x13 \x03(\x06R\tdisplaced\x12@\n" +
 	"\n" +
 	"match_keys\x18< \x03(\v2!.teahouse.coordinator.v1.MatchKeyR\tmatchKeys\x12\x18\n" +
-	"\arevoked\x18= \x01(\bR\arevoked\"r\n" +
+	"\arevoked\x18= \x01(\bR\arevoked\"\xc7\x01\n" +
 	"\x06Played\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\tR\x05queue\x12\x12\n" +
 	"\x04mode\x18\x03 \x01(\tR\x04mode\x12\x14\n" +
 	"\x05hands\x18\x04 \x01(\rR\x05hands\x12\x12\n" +
-	"\x04seat\x18\x05 \x01(\rR\x04seat\"\xa2\x01\n" +
+	"\x04seat\x18\x05 \x01(\rR\x04seat\x128\n" +
+	"\x06lineup\x18\x8c\x01 \x01(\v2\x1f.teahouse.coordinator.v1.LineupR\x06lineup\x12\x19\n" +
+	"\aoffered\x18\x8d\x01 \x01(\bR\aoffered\"\xa2\x01\n" +
 	"\x04Pair\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x12\n" +
 	"\x04hash\x18\x02 \x01(\fR\x04hash\x12\x12\n" +
@@ -8262,218 +8737,228 @@ func file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP() []byte {
 }
 
 var file_node_coordinator_coordpb_coordinator_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_node_coordinator_coordpb_coordinator_proto_msgTypes = make([]protoimpl.MessageInfo, 79)
+var file_node_coordinator_coordpb_coordinator_proto_msgTypes = make([]protoimpl.MessageInfo, 83)
 var file_node_coordinator_coordpb_coordinator_proto_goTypes = []any{
 	(ChallengeAct_Answer)(0),    // 0: teahouse.coordinator.v1.ChallengeAct.Answer
 	(Challenge_Stage)(0),        // 1: teahouse.coordinator.v1.Challenge.Stage
 	(Shard_State)(0),            // 2: teahouse.coordinator.v1.Shard.State
 	(*Batch)(nil),               // 3: teahouse.coordinator.v1.Batch
 	(*Command)(nil),             // 4: teahouse.coordinator.v1.Command
-	(*Stalled)(nil),             // 5: teahouse.coordinator.v1.Stalled
-	(*MatchJoin)(nil),           // 6: teahouse.coordinator.v1.MatchJoin
-	(*MatchCancel)(nil),         // 7: teahouse.coordinator.v1.MatchCancel
-	(*MatchTickets)(nil),        // 8: teahouse.coordinator.v1.MatchTickets
-	(*RestoreMatch)(nil),        // 9: teahouse.coordinator.v1.RestoreMatch
-	(*TransferStep)(nil),        // 10: teahouse.coordinator.v1.TransferStep
-	(*MatchMove)(nil),           // 11: teahouse.coordinator.v1.MatchMove
-	(*Transfer)(nil),            // 12: teahouse.coordinator.v1.Transfer
-	(*Transfers)(nil),           // 13: teahouse.coordinator.v1.Transfers
-	(*OpenMatch)(nil),           // 14: teahouse.coordinator.v1.OpenMatch
-	(*MatchSeat)(nil),           // 15: teahouse.coordinator.v1.MatchSeat
-	(*MatchKey)(nil),            // 16: teahouse.coordinator.v1.MatchKey
-	(*ChallengeAct)(nil),        // 17: teahouse.coordinator.v1.ChallengeAct
-	(*ChallengeParty)(nil),      // 18: teahouse.coordinator.v1.ChallengeParty
-	(*ChallengeUpkeep)(nil),     // 19: teahouse.coordinator.v1.ChallengeUpkeep
-	(*Challenge)(nil),           // 20: teahouse.coordinator.v1.Challenge
-	(*ChallengeSeat)(nil),       // 21: teahouse.coordinator.v1.ChallengeSeat
-	(*ChallengeEvent)(nil),      // 22: teahouse.coordinator.v1.ChallengeEvent
-	(*RatedChallenge)(nil),      // 23: teahouse.coordinator.v1.RatedChallenge
-	(*Challenges)(nil),          // 24: teahouse.coordinator.v1.Challenges
-	(*Replicas)(nil),            // 25: teahouse.coordinator.v1.Replicas
-	(*Arrange)(nil),             // 26: teahouse.coordinator.v1.Arrange
-	(*Arranged)(nil),            // 27: teahouse.coordinator.v1.Arranged
-	(*Tend)(nil),                // 28: teahouse.coordinator.v1.Tend
-	(*Birth)(nil),               // 29: teahouse.coordinator.v1.Birth
-	(*TookOver)(nil),            // 30: teahouse.coordinator.v1.TookOver
-	(*Place)(nil),               // 31: teahouse.coordinator.v1.Place
-	(*Guest)(nil),               // 32: teahouse.coordinator.v1.Guest
-	(*Resume)(nil),              // 33: teahouse.coordinator.v1.Resume
-	(*Rename)(nil),              // 34: teahouse.coordinator.v1.Rename
-	(*Maintenance)(nil),         // 35: teahouse.coordinator.v1.Maintenance
-	(*PlaceTogether)(nil),       // 36: teahouse.coordinator.v1.PlaceTogether
-	(*OpenTable)(nil),           // 37: teahouse.coordinator.v1.OpenTable
-	(*Order)(nil),               // 38: teahouse.coordinator.v1.Order
-	(*Receipt)(nil),             // 39: teahouse.coordinator.v1.Receipt
-	(*RoomAct)(nil),             // 40: teahouse.coordinator.v1.RoomAct
-	(*SeatChoice)(nil),          // 41: teahouse.coordinator.v1.SeatChoice
-	(*RoomPlay)(nil),            // 42: teahouse.coordinator.v1.RoomPlay
-	(*Purse)(nil),               // 43: teahouse.coordinator.v1.Purse
-	(*Revoke)(nil),              // 44: teahouse.coordinator.v1.Revoke
-	(*Join)(nil),                // 45: teahouse.coordinator.v1.Join
-	(*Cancel)(nil),              // 46: teahouse.coordinator.v1.Cancel
-	(*Binding)(nil),             // 47: teahouse.coordinator.v1.Binding
-	(*Presence)(nil),            // 48: teahouse.coordinator.v1.Presence
-	(*Holder)(nil),              // 49: teahouse.coordinator.v1.Holder
-	(*Queues)(nil),              // 50: teahouse.coordinator.v1.Queues
-	(*Match)(nil),               // 51: teahouse.coordinator.v1.Match
-	(*Created)(nil),             // 52: teahouse.coordinator.v1.Created
-	(*Ended)(nil),               // 53: teahouse.coordinator.v1.Ended
-	(*Replace)(nil),             // 54: teahouse.coordinator.v1.Replace
-	(*Level)(nil),               // 55: teahouse.coordinator.v1.Level
-	(*Replaced)(nil),            // 56: teahouse.coordinator.v1.Replaced
-	(*Settings)(nil),            // 57: teahouse.coordinator.v1.Settings
-	(*Declaration)(nil),         // 58: teahouse.coordinator.v1.Declaration
-	(*Queue)(nil),               // 59: teahouse.coordinator.v1.Queue
-	(*Mode)(nil),                // 60: teahouse.coordinator.v1.Mode
-	(*Snapshot)(nil),            // 61: teahouse.coordinator.v1.Snapshot
-	(*Room)(nil),                // 62: teahouse.coordinator.v1.Room
-	(*RoomMember)(nil),          // 63: teahouse.coordinator.v1.RoomMember
-	(*Revocation)(nil),          // 64: teahouse.coordinator.v1.Revocation
-	(*Shard)(nil),               // 65: teahouse.coordinator.v1.Shard
-	(*Replacement)(nil),         // 66: teahouse.coordinator.v1.Replacement
-	(*Pending)(nil),             // 67: teahouse.coordinator.v1.Pending
-	(*Ticket)(nil),              // 68: teahouse.coordinator.v1.Ticket
-	(*Table)(nil),               // 69: teahouse.coordinator.v1.Table
-	(*Player)(nil),              // 70: teahouse.coordinator.v1.Player
-	(*Played)(nil),              // 71: teahouse.coordinator.v1.Played
-	(*Pair)(nil),                // 72: teahouse.coordinator.v1.Pair
-	(*View)(nil),                // 73: teahouse.coordinator.v1.View
-	(*Fetch)(nil),               // 74: teahouse.coordinator.v1.Fetch
-	(*FetchReply)(nil),          // 75: teahouse.coordinator.v1.FetchReply
-	(*Who)(nil),                 // 76: teahouse.coordinator.v1.Who
-	(*WhoReply)(nil),            // 77: teahouse.coordinator.v1.WhoReply
-	(*KeptView)(nil),            // 78: teahouse.coordinator.v1.KeptView
-	(*TransferStep_Begin)(nil),  // 79: teahouse.coordinator.v1.TransferStep.Begin
-	(*TransferStep_Decide)(nil), // 80: teahouse.coordinator.v1.TransferStep.Decide
-	(*WhoReply_Player)(nil),     // 81: teahouse.coordinator.v1.WhoReply.Player
-	(*linkpb.Certificate)(nil),  // 82: teahouse.link.v1.Certificate
-	(*linkpb.MatchClocks)(nil),  // 83: teahouse.link.v1.MatchClocks
-	(*linkpb.CreateTable)(nil),  // 84: teahouse.link.v1.CreateTable
-	(*linkpb.Member)(nil),       // 85: teahouse.link.v1.Member
-	(*linkpb.Timers)(nil),       // 86: teahouse.link.v1.Timers
-	(*linkpb.Versions)(nil),     // 87: teahouse.link.v1.Versions
-	(*linkpb.Members)(nil),      // 88: teahouse.link.v1.Members
-	(*linkpb.RevokedReply)(nil), // 89: teahouse.link.v1.RevokedReply
+	(*Unseat)(nil),              // 5: teahouse.coordinator.v1.Unseat
+	(*Chairs)(nil),              // 6: teahouse.coordinator.v1.Chairs
+	(*Stay)(nil),                // 7: teahouse.coordinator.v1.Stay
+	(*Lineup)(nil),              // 8: teahouse.coordinator.v1.Lineup
+	(*Stalled)(nil),             // 9: teahouse.coordinator.v1.Stalled
+	(*MatchJoin)(nil),           // 10: teahouse.coordinator.v1.MatchJoin
+	(*MatchCancel)(nil),         // 11: teahouse.coordinator.v1.MatchCancel
+	(*MatchTickets)(nil),        // 12: teahouse.coordinator.v1.MatchTickets
+	(*RestoreMatch)(nil),        // 13: teahouse.coordinator.v1.RestoreMatch
+	(*TransferStep)(nil),        // 14: teahouse.coordinator.v1.TransferStep
+	(*MatchMove)(nil),           // 15: teahouse.coordinator.v1.MatchMove
+	(*Transfer)(nil),            // 16: teahouse.coordinator.v1.Transfer
+	(*Transfers)(nil),           // 17: teahouse.coordinator.v1.Transfers
+	(*OpenMatch)(nil),           // 18: teahouse.coordinator.v1.OpenMatch
+	(*MatchSeat)(nil),           // 19: teahouse.coordinator.v1.MatchSeat
+	(*MatchKey)(nil),            // 20: teahouse.coordinator.v1.MatchKey
+	(*ChallengeAct)(nil),        // 21: teahouse.coordinator.v1.ChallengeAct
+	(*ChallengeParty)(nil),      // 22: teahouse.coordinator.v1.ChallengeParty
+	(*ChallengeUpkeep)(nil),     // 23: teahouse.coordinator.v1.ChallengeUpkeep
+	(*Challenge)(nil),           // 24: teahouse.coordinator.v1.Challenge
+	(*ChallengeSeat)(nil),       // 25: teahouse.coordinator.v1.ChallengeSeat
+	(*ChallengeEvent)(nil),      // 26: teahouse.coordinator.v1.ChallengeEvent
+	(*RatedChallenge)(nil),      // 27: teahouse.coordinator.v1.RatedChallenge
+	(*Challenges)(nil),          // 28: teahouse.coordinator.v1.Challenges
+	(*Replicas)(nil),            // 29: teahouse.coordinator.v1.Replicas
+	(*Arrange)(nil),             // 30: teahouse.coordinator.v1.Arrange
+	(*Arranged)(nil),            // 31: teahouse.coordinator.v1.Arranged
+	(*Tend)(nil),                // 32: teahouse.coordinator.v1.Tend
+	(*Birth)(nil),               // 33: teahouse.coordinator.v1.Birth
+	(*TookOver)(nil),            // 34: teahouse.coordinator.v1.TookOver
+	(*Place)(nil),               // 35: teahouse.coordinator.v1.Place
+	(*Guest)(nil),               // 36: teahouse.coordinator.v1.Guest
+	(*Resume)(nil),              // 37: teahouse.coordinator.v1.Resume
+	(*Rename)(nil),              // 38: teahouse.coordinator.v1.Rename
+	(*Maintenance)(nil),         // 39: teahouse.coordinator.v1.Maintenance
+	(*PlaceTogether)(nil),       // 40: teahouse.coordinator.v1.PlaceTogether
+	(*OpenTable)(nil),           // 41: teahouse.coordinator.v1.OpenTable
+	(*Order)(nil),               // 42: teahouse.coordinator.v1.Order
+	(*Receipt)(nil),             // 43: teahouse.coordinator.v1.Receipt
+	(*RoomAct)(nil),             // 44: teahouse.coordinator.v1.RoomAct
+	(*SeatChoice)(nil),          // 45: teahouse.coordinator.v1.SeatChoice
+	(*RoomPlay)(nil),            // 46: teahouse.coordinator.v1.RoomPlay
+	(*Purse)(nil),               // 47: teahouse.coordinator.v1.Purse
+	(*Revoke)(nil),              // 48: teahouse.coordinator.v1.Revoke
+	(*Join)(nil),                // 49: teahouse.coordinator.v1.Join
+	(*Cancel)(nil),              // 50: teahouse.coordinator.v1.Cancel
+	(*Binding)(nil),             // 51: teahouse.coordinator.v1.Binding
+	(*Presence)(nil),            // 52: teahouse.coordinator.v1.Presence
+	(*Holder)(nil),              // 53: teahouse.coordinator.v1.Holder
+	(*Queues)(nil),              // 54: teahouse.coordinator.v1.Queues
+	(*Match)(nil),               // 55: teahouse.coordinator.v1.Match
+	(*Created)(nil),             // 56: teahouse.coordinator.v1.Created
+	(*Ended)(nil),               // 57: teahouse.coordinator.v1.Ended
+	(*Replace)(nil),             // 58: teahouse.coordinator.v1.Replace
+	(*Level)(nil),               // 59: teahouse.coordinator.v1.Level
+	(*Replaced)(nil),            // 60: teahouse.coordinator.v1.Replaced
+	(*Settings)(nil),            // 61: teahouse.coordinator.v1.Settings
+	(*Declaration)(nil),         // 62: teahouse.coordinator.v1.Declaration
+	(*Queue)(nil),               // 63: teahouse.coordinator.v1.Queue
+	(*Mode)(nil),                // 64: teahouse.coordinator.v1.Mode
+	(*Snapshot)(nil),            // 65: teahouse.coordinator.v1.Snapshot
+	(*Room)(nil),                // 66: teahouse.coordinator.v1.Room
+	(*RoomMember)(nil),          // 67: teahouse.coordinator.v1.RoomMember
+	(*Revocation)(nil),          // 68: teahouse.coordinator.v1.Revocation
+	(*Shard)(nil),               // 69: teahouse.coordinator.v1.Shard
+	(*Replacement)(nil),         // 70: teahouse.coordinator.v1.Replacement
+	(*Pending)(nil),             // 71: teahouse.coordinator.v1.Pending
+	(*Ticket)(nil),              // 72: teahouse.coordinator.v1.Ticket
+	(*Table)(nil),               // 73: teahouse.coordinator.v1.Table
+	(*Player)(nil),              // 74: teahouse.coordinator.v1.Player
+	(*Played)(nil),              // 75: teahouse.coordinator.v1.Played
+	(*Pair)(nil),                // 76: teahouse.coordinator.v1.Pair
+	(*View)(nil),                // 77: teahouse.coordinator.v1.View
+	(*Fetch)(nil),               // 78: teahouse.coordinator.v1.Fetch
+	(*FetchReply)(nil),          // 79: teahouse.coordinator.v1.FetchReply
+	(*Who)(nil),                 // 80: teahouse.coordinator.v1.Who
+	(*WhoReply)(nil),            // 81: teahouse.coordinator.v1.WhoReply
+	(*KeptView)(nil),            // 82: teahouse.coordinator.v1.KeptView
+	(*TransferStep_Begin)(nil),  // 83: teahouse.coordinator.v1.TransferStep.Begin
+	(*TransferStep_Decide)(nil), // 84: teahouse.coordinator.v1.TransferStep.Decide
+	(*WhoReply_Player)(nil),     // 85: teahouse.coordinator.v1.WhoReply.Player
+	(*linkpb.Certificate)(nil),  // 86: teahouse.link.v1.Certificate
+	(*linkpb.MatchClocks)(nil),  // 87: teahouse.link.v1.MatchClocks
+	(*linkpb.CreateTable)(nil),  // 88: teahouse.link.v1.CreateTable
+	(*linkpb.Member)(nil),       // 89: teahouse.link.v1.Member
+	(*linkpb.Timers)(nil),       // 90: teahouse.link.v1.Timers
+	(*linkpb.Versions)(nil),     // 91: teahouse.link.v1.Versions
+	(*linkpb.Members)(nil),      // 92: teahouse.link.v1.Members
+	(*linkpb.RevokedReply)(nil), // 93: teahouse.link.v1.RevokedReply
 }
 var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	4,   // 0: teahouse.coordinator.v1.Batch.commands:type_name -> teahouse.coordinator.v1.Command
-	29,  // 1: teahouse.coordinator.v1.Command.birth:type_name -> teahouse.coordinator.v1.Birth
-	30,  // 2: teahouse.coordinator.v1.Command.took_over:type_name -> teahouse.coordinator.v1.TookOver
-	32,  // 3: teahouse.coordinator.v1.Command.guest:type_name -> teahouse.coordinator.v1.Guest
-	33,  // 4: teahouse.coordinator.v1.Command.resume:type_name -> teahouse.coordinator.v1.Resume
-	45,  // 5: teahouse.coordinator.v1.Command.join:type_name -> teahouse.coordinator.v1.Join
-	46,  // 6: teahouse.coordinator.v1.Command.cancel:type_name -> teahouse.coordinator.v1.Cancel
-	47,  // 7: teahouse.coordinator.v1.Command.binding:type_name -> teahouse.coordinator.v1.Binding
-	51,  // 8: teahouse.coordinator.v1.Command.match:type_name -> teahouse.coordinator.v1.Match
-	52,  // 9: teahouse.coordinator.v1.Command.created:type_name -> teahouse.coordinator.v1.Created
-	53,  // 10: teahouse.coordinator.v1.Command.ended:type_name -> teahouse.coordinator.v1.Ended
-	54,  // 11: teahouse.coordinator.v1.Command.replace:type_name -> teahouse.coordinator.v1.Replace
-	56,  // 12: teahouse.coordinator.v1.Command.replaced:type_name -> teahouse.coordinator.v1.Replaced
-	55,  // 13: teahouse.coordinator.v1.Command.level:type_name -> teahouse.coordinator.v1.Level
-	48,  // 14: teahouse.coordinator.v1.Command.presence:type_name -> teahouse.coordinator.v1.Presence
-	50,  // 15: teahouse.coordinator.v1.Command.queues:type_name -> teahouse.coordinator.v1.Queues
-	44,  // 16: teahouse.coordinator.v1.Command.revoke:type_name -> teahouse.coordinator.v1.Revoke
-	82,  // 17: teahouse.coordinator.v1.Command.distrust:type_name -> teahouse.link.v1.Certificate
-	26,  // 18: teahouse.coordinator.v1.Command.arrange:type_name -> teahouse.coordinator.v1.Arrange
-	27,  // 19: teahouse.coordinator.v1.Command.arranged:type_name -> teahouse.coordinator.v1.Arranged
-	28,  // 20: teahouse.coordinator.v1.Command.tend:type_name -> teahouse.coordinator.v1.Tend
-	34,  // 21: teahouse.coordinator.v1.Command.rename:type_name -> teahouse.coordinator.v1.Rename
-	40,  // 22: teahouse.coordinator.v1.Command.room:type_name -> teahouse.coordinator.v1.RoomAct
-	35,  // 23: teahouse.coordinator.v1.Command.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
-	36,  // 24: teahouse.coordinator.v1.Command.place:type_name -> teahouse.coordinator.v1.PlaceTogether
-	37,  // 25: teahouse.coordinator.v1.Command.open:type_name -> teahouse.coordinator.v1.OpenTable
-	6,   // 26: teahouse.coordinator.v1.Command.match_join:type_name -> teahouse.coordinator.v1.MatchJoin
-	7,   // 27: teahouse.coordinator.v1.Command.match_cancel:type_name -> teahouse.coordinator.v1.MatchCancel
-	8,   // 28: teahouse.coordinator.v1.Command.match_tickets:type_name -> teahouse.coordinator.v1.MatchTickets
-	9,   // 29: teahouse.coordinator.v1.Command.restore:type_name -> teahouse.coordinator.v1.RestoreMatch
-	83,  // 30: teahouse.coordinator.v1.Command.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	10,  // 31: teahouse.coordinator.v1.Command.transfer:type_name -> teahouse.coordinator.v1.TransferStep
-	5,   // 32: teahouse.coordinator.v1.Command.stalled:type_name -> teahouse.coordinator.v1.Stalled
-	17,  // 33: teahouse.coordinator.v1.Command.challenge:type_name -> teahouse.coordinator.v1.ChallengeAct
-	19,  // 34: teahouse.coordinator.v1.Command.challenge_upkeep:type_name -> teahouse.coordinator.v1.ChallengeUpkeep
-	84,  // 35: teahouse.coordinator.v1.RestoreMatch.spec:type_name -> teahouse.link.v1.CreateTable
-	79,  // 36: teahouse.coordinator.v1.TransferStep.begin:type_name -> teahouse.coordinator.v1.TransferStep.Begin
-	80,  // 37: teahouse.coordinator.v1.TransferStep.decide:type_name -> teahouse.coordinator.v1.TransferStep.Decide
-	11,  // 38: teahouse.coordinator.v1.Transfer.moves:type_name -> teahouse.coordinator.v1.MatchMove
-	12,  // 39: teahouse.coordinator.v1.Transfers.open:type_name -> teahouse.coordinator.v1.Transfer
-	15,  // 40: teahouse.coordinator.v1.OpenMatch.seats:type_name -> teahouse.coordinator.v1.MatchSeat
-	20,  // 41: teahouse.coordinator.v1.ChallengeAct.send:type_name -> teahouse.coordinator.v1.Challenge
-	0,   // 42: teahouse.coordinator.v1.ChallengeAct.answer:type_name -> teahouse.coordinator.v1.ChallengeAct.Answer
-	18,  // 43: teahouse.coordinator.v1.ChallengeAct.parties:type_name -> teahouse.coordinator.v1.ChallengeParty
-	1,   // 44: teahouse.coordinator.v1.Challenge.stage:type_name -> teahouse.coordinator.v1.Challenge.Stage
-	21,  // 45: teahouse.coordinator.v1.Challenge.seats:type_name -> teahouse.coordinator.v1.ChallengeSeat
-	42,  // 46: teahouse.coordinator.v1.Challenge.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	20,  // 47: teahouse.coordinator.v1.ChallengeEvent.challenge:type_name -> teahouse.coordinator.v1.Challenge
-	20,  // 48: teahouse.coordinator.v1.Challenges.challenges:type_name -> teahouse.coordinator.v1.Challenge
-	23,  // 49: teahouse.coordinator.v1.Challenges.rated:type_name -> teahouse.coordinator.v1.RatedChallenge
-	22,  // 50: teahouse.coordinator.v1.Challenges.events:type_name -> teahouse.coordinator.v1.ChallengeEvent
-	25,  // 51: teahouse.coordinator.v1.Arrange.replicas:type_name -> teahouse.coordinator.v1.Replicas
-	85,  // 52: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
-	57,  // 53: teahouse.coordinator.v1.TookOver.settings:type_name -> teahouse.coordinator.v1.Settings
-	31,  // 54: teahouse.coordinator.v1.Guest.place:type_name -> teahouse.coordinator.v1.Place
-	31,  // 55: teahouse.coordinator.v1.Resume.place:type_name -> teahouse.coordinator.v1.Place
-	42,  // 56: teahouse.coordinator.v1.PlaceTogether.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	43,  // 57: teahouse.coordinator.v1.PlaceTogether.purses:type_name -> teahouse.coordinator.v1.Purse
-	42,  // 58: teahouse.coordinator.v1.OpenTable.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	43,  // 59: teahouse.coordinator.v1.OpenTable.purses:type_name -> teahouse.coordinator.v1.Purse
-	42,  // 60: teahouse.coordinator.v1.RoomAct.create:type_name -> teahouse.coordinator.v1.RoomPlay
-	42,  // 61: teahouse.coordinator.v1.RoomAct.change:type_name -> teahouse.coordinator.v1.RoomPlay
-	41,  // 62: teahouse.coordinator.v1.RoomAct.seat:type_name -> teahouse.coordinator.v1.SeatChoice
-	43,  // 63: teahouse.coordinator.v1.RoomAct.purses:type_name -> teahouse.coordinator.v1.Purse
-	86,  // 64: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
-	38,  // 65: teahouse.coordinator.v1.RoomPlay.order:type_name -> teahouse.coordinator.v1.Order
-	49,  // 66: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
-	49,  // 67: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
-	49,  // 68: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
-	49,  // 69: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
-	59,  // 70: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
-	87,  // 71: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
-	59,  // 72: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
-	58,  // 73: teahouse.coordinator.v1.Settings.games:type_name -> teahouse.coordinator.v1.Declaration
-	60,  // 74: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
-	86,  // 75: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
-	57,  // 76: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
-	88,  // 77: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
-	65,  // 78: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
-	70,  // 79: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
-	68,  // 80: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
-	69,  // 81: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
-	66,  // 82: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	64,  // 83: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
-	62,  // 84: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
-	35,  // 85: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
-	39,  // 86: teahouse.coordinator.v1.Snapshot.receipts:type_name -> teahouse.coordinator.v1.Receipt
-	14,  // 87: teahouse.coordinator.v1.Snapshot.matches:type_name -> teahouse.coordinator.v1.OpenMatch
-	68,  // 88: teahouse.coordinator.v1.Snapshot.match_tickets:type_name -> teahouse.coordinator.v1.Ticket
-	83,  // 89: teahouse.coordinator.v1.Snapshot.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	13,  // 90: teahouse.coordinator.v1.Snapshot.transfers:type_name -> teahouse.coordinator.v1.Transfers
-	24,  // 91: teahouse.coordinator.v1.Snapshot.challenges:type_name -> teahouse.coordinator.v1.Challenges
-	63,  // 92: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
-	42,  // 93: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	67,  // 94: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
-	2,   // 95: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
-	84,  // 96: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
-	68,  // 97: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
-	42,  // 98: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	15,  // 99: teahouse.coordinator.v1.Ticket.seats:type_name -> teahouse.coordinator.v1.MatchSeat
-	31,  // 100: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
-	72,  // 101: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
-	71,  // 102: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
-	16,  // 103: teahouse.coordinator.v1.Player.match_keys:type_name -> teahouse.coordinator.v1.MatchKey
-	88,  // 104: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
-	65,  // 105: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
-	66,  // 106: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	83,  // 107: teahouse.coordinator.v1.View.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	73,  // 108: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
-	89,  // 109: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
-	81,  // 110: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
-	73,  // 111: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
-	11,  // 112: teahouse.coordinator.v1.TransferStep.Decide.moves:type_name -> teahouse.coordinator.v1.MatchMove
-	113, // [113:113] is the sub-list for method output_type
-	113, // [113:113] is the sub-list for method input_type
-	113, // [113:113] is the sub-list for extension type_name
-	113, // [113:113] is the sub-list for extension extendee
-	0,   // [0:113] is the sub-list for field type_name
+	33,  // 1: teahouse.coordinator.v1.Command.birth:type_name -> teahouse.coordinator.v1.Birth
+	34,  // 2: teahouse.coordinator.v1.Command.took_over:type_name -> teahouse.coordinator.v1.TookOver
+	36,  // 3: teahouse.coordinator.v1.Command.guest:type_name -> teahouse.coordinator.v1.Guest
+	37,  // 4: teahouse.coordinator.v1.Command.resume:type_name -> teahouse.coordinator.v1.Resume
+	49,  // 5: teahouse.coordinator.v1.Command.join:type_name -> teahouse.coordinator.v1.Join
+	50,  // 6: teahouse.coordinator.v1.Command.cancel:type_name -> teahouse.coordinator.v1.Cancel
+	51,  // 7: teahouse.coordinator.v1.Command.binding:type_name -> teahouse.coordinator.v1.Binding
+	55,  // 8: teahouse.coordinator.v1.Command.match:type_name -> teahouse.coordinator.v1.Match
+	56,  // 9: teahouse.coordinator.v1.Command.created:type_name -> teahouse.coordinator.v1.Created
+	57,  // 10: teahouse.coordinator.v1.Command.ended:type_name -> teahouse.coordinator.v1.Ended
+	58,  // 11: teahouse.coordinator.v1.Command.replace:type_name -> teahouse.coordinator.v1.Replace
+	60,  // 12: teahouse.coordinator.v1.Command.replaced:type_name -> teahouse.coordinator.v1.Replaced
+	59,  // 13: teahouse.coordinator.v1.Command.level:type_name -> teahouse.coordinator.v1.Level
+	52,  // 14: teahouse.coordinator.v1.Command.presence:type_name -> teahouse.coordinator.v1.Presence
+	54,  // 15: teahouse.coordinator.v1.Command.queues:type_name -> teahouse.coordinator.v1.Queues
+	48,  // 16: teahouse.coordinator.v1.Command.revoke:type_name -> teahouse.coordinator.v1.Revoke
+	86,  // 17: teahouse.coordinator.v1.Command.distrust:type_name -> teahouse.link.v1.Certificate
+	30,  // 18: teahouse.coordinator.v1.Command.arrange:type_name -> teahouse.coordinator.v1.Arrange
+	31,  // 19: teahouse.coordinator.v1.Command.arranged:type_name -> teahouse.coordinator.v1.Arranged
+	32,  // 20: teahouse.coordinator.v1.Command.tend:type_name -> teahouse.coordinator.v1.Tend
+	38,  // 21: teahouse.coordinator.v1.Command.rename:type_name -> teahouse.coordinator.v1.Rename
+	44,  // 22: teahouse.coordinator.v1.Command.room:type_name -> teahouse.coordinator.v1.RoomAct
+	39,  // 23: teahouse.coordinator.v1.Command.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
+	40,  // 24: teahouse.coordinator.v1.Command.place:type_name -> teahouse.coordinator.v1.PlaceTogether
+	41,  // 25: teahouse.coordinator.v1.Command.open:type_name -> teahouse.coordinator.v1.OpenTable
+	10,  // 26: teahouse.coordinator.v1.Command.match_join:type_name -> teahouse.coordinator.v1.MatchJoin
+	11,  // 27: teahouse.coordinator.v1.Command.match_cancel:type_name -> teahouse.coordinator.v1.MatchCancel
+	12,  // 28: teahouse.coordinator.v1.Command.match_tickets:type_name -> teahouse.coordinator.v1.MatchTickets
+	13,  // 29: teahouse.coordinator.v1.Command.restore:type_name -> teahouse.coordinator.v1.RestoreMatch
+	87,  // 30: teahouse.coordinator.v1.Command.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	14,  // 31: teahouse.coordinator.v1.Command.transfer:type_name -> teahouse.coordinator.v1.TransferStep
+	9,   // 32: teahouse.coordinator.v1.Command.stalled:type_name -> teahouse.coordinator.v1.Stalled
+	5,   // 33: teahouse.coordinator.v1.Command.unseat:type_name -> teahouse.coordinator.v1.Unseat
+	21,  // 34: teahouse.coordinator.v1.Command.challenge:type_name -> teahouse.coordinator.v1.ChallengeAct
+	23,  // 35: teahouse.coordinator.v1.Command.challenge_upkeep:type_name -> teahouse.coordinator.v1.ChallengeUpkeep
+	88,  // 36: teahouse.coordinator.v1.Chairs.spec:type_name -> teahouse.link.v1.CreateTable
+	7,   // 37: teahouse.coordinator.v1.Chairs.stays:type_name -> teahouse.coordinator.v1.Stay
+	88,  // 38: teahouse.coordinator.v1.RestoreMatch.spec:type_name -> teahouse.link.v1.CreateTable
+	83,  // 39: teahouse.coordinator.v1.TransferStep.begin:type_name -> teahouse.coordinator.v1.TransferStep.Begin
+	84,  // 40: teahouse.coordinator.v1.TransferStep.decide:type_name -> teahouse.coordinator.v1.TransferStep.Decide
+	15,  // 41: teahouse.coordinator.v1.Transfer.moves:type_name -> teahouse.coordinator.v1.MatchMove
+	16,  // 42: teahouse.coordinator.v1.Transfers.open:type_name -> teahouse.coordinator.v1.Transfer
+	19,  // 43: teahouse.coordinator.v1.OpenMatch.seats:type_name -> teahouse.coordinator.v1.MatchSeat
+	24,  // 44: teahouse.coordinator.v1.ChallengeAct.send:type_name -> teahouse.coordinator.v1.Challenge
+	0,   // 45: teahouse.coordinator.v1.ChallengeAct.answer:type_name -> teahouse.coordinator.v1.ChallengeAct.Answer
+	22,  // 46: teahouse.coordinator.v1.ChallengeAct.parties:type_name -> teahouse.coordinator.v1.ChallengeParty
+	1,   // 47: teahouse.coordinator.v1.Challenge.stage:type_name -> teahouse.coordinator.v1.Challenge.Stage
+	25,  // 48: teahouse.coordinator.v1.Challenge.seats:type_name -> teahouse.coordinator.v1.ChallengeSeat
+	46,  // 49: teahouse.coordinator.v1.Challenge.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	24,  // 50: teahouse.coordinator.v1.ChallengeEvent.challenge:type_name -> teahouse.coordinator.v1.Challenge
+	24,  // 51: teahouse.coordinator.v1.Challenges.challenges:type_name -> teahouse.coordinator.v1.Challenge
+	27,  // 52: teahouse.coordinator.v1.Challenges.rated:type_name -> teahouse.coordinator.v1.RatedChallenge
+	26,  // 53: teahouse.coordinator.v1.Challenges.events:type_name -> teahouse.coordinator.v1.ChallengeEvent
+	29,  // 54: teahouse.coordinator.v1.Arrange.replicas:type_name -> teahouse.coordinator.v1.Replicas
+	89,  // 55: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
+	61,  // 56: teahouse.coordinator.v1.TookOver.settings:type_name -> teahouse.coordinator.v1.Settings
+	35,  // 57: teahouse.coordinator.v1.Guest.place:type_name -> teahouse.coordinator.v1.Place
+	35,  // 58: teahouse.coordinator.v1.Resume.place:type_name -> teahouse.coordinator.v1.Place
+	46,  // 59: teahouse.coordinator.v1.PlaceTogether.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	47,  // 60: teahouse.coordinator.v1.PlaceTogether.purses:type_name -> teahouse.coordinator.v1.Purse
+	46,  // 61: teahouse.coordinator.v1.OpenTable.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	47,  // 62: teahouse.coordinator.v1.OpenTable.purses:type_name -> teahouse.coordinator.v1.Purse
+	46,  // 63: teahouse.coordinator.v1.RoomAct.create:type_name -> teahouse.coordinator.v1.RoomPlay
+	46,  // 64: teahouse.coordinator.v1.RoomAct.change:type_name -> teahouse.coordinator.v1.RoomPlay
+	45,  // 65: teahouse.coordinator.v1.RoomAct.seat:type_name -> teahouse.coordinator.v1.SeatChoice
+	47,  // 66: teahouse.coordinator.v1.RoomAct.purses:type_name -> teahouse.coordinator.v1.Purse
+	90,  // 67: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
+	42,  // 68: teahouse.coordinator.v1.RoomPlay.order:type_name -> teahouse.coordinator.v1.Order
+	53,  // 69: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
+	53,  // 70: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
+	53,  // 71: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
+	53,  // 72: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
+	63,  // 73: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
+	91,  // 74: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
+	63,  // 75: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
+	62,  // 76: teahouse.coordinator.v1.Settings.games:type_name -> teahouse.coordinator.v1.Declaration
+	64,  // 77: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
+	90,  // 78: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
+	61,  // 79: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
+	92,  // 80: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
+	69,  // 81: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
+	74,  // 82: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
+	72,  // 83: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
+	73,  // 84: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
+	70,  // 85: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	68,  // 86: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
+	66,  // 87: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
+	39,  // 88: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
+	43,  // 89: teahouse.coordinator.v1.Snapshot.receipts:type_name -> teahouse.coordinator.v1.Receipt
+	18,  // 90: teahouse.coordinator.v1.Snapshot.matches:type_name -> teahouse.coordinator.v1.OpenMatch
+	72,  // 91: teahouse.coordinator.v1.Snapshot.match_tickets:type_name -> teahouse.coordinator.v1.Ticket
+	87,  // 92: teahouse.coordinator.v1.Snapshot.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	17,  // 93: teahouse.coordinator.v1.Snapshot.transfers:type_name -> teahouse.coordinator.v1.Transfers
+	28,  // 94: teahouse.coordinator.v1.Snapshot.challenges:type_name -> teahouse.coordinator.v1.Challenges
+	67,  // 95: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
+	46,  // 96: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	8,   // 97: teahouse.coordinator.v1.Room.next:type_name -> teahouse.coordinator.v1.Lineup
+	71,  // 98: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
+	2,   // 99: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
+	88,  // 100: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
+	72,  // 101: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
+	46,  // 102: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	19,  // 103: teahouse.coordinator.v1.Ticket.seats:type_name -> teahouse.coordinator.v1.MatchSeat
+	6,   // 104: teahouse.coordinator.v1.Table.chairs:type_name -> teahouse.coordinator.v1.Chairs
+	35,  // 105: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
+	76,  // 106: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
+	75,  // 107: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
+	20,  // 108: teahouse.coordinator.v1.Player.match_keys:type_name -> teahouse.coordinator.v1.MatchKey
+	8,   // 109: teahouse.coordinator.v1.Played.lineup:type_name -> teahouse.coordinator.v1.Lineup
+	92,  // 110: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
+	69,  // 111: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
+	70,  // 112: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	87,  // 113: teahouse.coordinator.v1.View.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	77,  // 114: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
+	93,  // 115: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
+	85,  // 116: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
+	77,  // 117: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
+	15,  // 118: teahouse.coordinator.v1.TransferStep.Decide.moves:type_name -> teahouse.coordinator.v1.MatchMove
+	119, // [119:119] is the sub-list for method output_type
+	119, // [119:119] is the sub-list for method input_type
+	119, // [119:119] is the sub-list for extension type_name
+	119, // [119:119] is the sub-list for extension extendee
+	0,   // [0:119] is the sub-list for field type_name
 }
 
 func init() { file_node_coordinator_coordpb_coordinator_proto_init() }
@@ -8514,16 +8999,17 @@ func file_node_coordinator_coordpb_coordinator_proto_init() {
 		(*Command_MatchClocks)(nil),
 		(*Command_Transfer)(nil),
 		(*Command_Stalled)(nil),
+		(*Command_Unseat)(nil),
 		(*Command_Challenge)(nil),
 		(*Command_ChallengeUpkeep)(nil),
 	}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[7].OneofWrappers = []any{
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[11].OneofWrappers = []any{
 		(*TransferStep_Begin_)(nil),
 		(*TransferStep_Decide_)(nil),
 		(*TransferStep_Finished)(nil),
 	}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[25].OneofWrappers = []any{}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[37].OneofWrappers = []any{
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[29].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[41].OneofWrappers = []any{
 		(*RoomAct_Create)(nil),
 		(*RoomAct_Enter)(nil),
 		(*RoomAct_Leave)(nil),
@@ -8533,17 +9019,18 @@ func file_node_coordinator_coordpb_coordinator_proto_init() {
 		(*RoomAct_Start)(nil),
 		(*RoomAct_Rematch)(nil),
 		(*RoomAct_Seat)(nil),
+		(*RoomAct_Sit)(nil),
 	}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[39].OneofWrappers = []any{}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[42].OneofWrappers = []any{}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[56].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[43].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[46].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[60].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_node_coordinator_coordpb_coordinator_proto_rawDesc), len(file_node_coordinator_coordpb_coordinator_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   79,
+			NumMessages:   83,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -383,10 +383,12 @@ func (s *State) resign(id game.PlayerID, e *Effects) {
 	s.forget()
 }
 
-// Forfeit is a seat that the leader is to resign.
+// Forfeit is a seat that the leader is to resign, or an open table that it is to close.
 type Forfeit struct {
 	Table  game.TableID
 	Player game.PlayerID
+	Stay   uint64 // at an open table: linkpb.Seat.Ticket
+	Closes bool
 }
 
 // Forfeits lists the marked seats at confirmed tables, by match.
@@ -395,7 +397,7 @@ func (s *State) Forfeits() (all []Forfeit) {
 		m := s.matches.get(id)
 		for _, seat := range m.Seats {
 			if seat.Forfeit && m.Table != 0 && s.pendingAt(m.table()) == nil {
-				all = append(all, Forfeit{m.table(), game.PlayerID(seat.Player)})
+				all = append(all, Forfeit{Table: m.table(), Player: game.PlayerID(seat.Player)})
 			}
 		}
 	}

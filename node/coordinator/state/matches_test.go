@@ -358,12 +358,12 @@ func TestWhatResignsMatches(t *testing.T) {
 				}
 				return
 			}
-			if w.holds(a, 1, 0); !slices.Equal(w.Forfeits(), []Forfeit{{open, a.Player}}) {
+			if w.holds(a, 1, 0); !slices.Equal(w.Forfeits(), []Forfeit{{Table: open, Player: a.Player}}) {
 				t.Errorf("forfeits %v", w.Forfeits())
 			}
 			late, _ := w.confirm()
 			w.expect(ended(open, a.Player), wirepb.Code_OK)
-			if !slices.Equal(w.Forfeits(), []Forfeit{{game.TableID(late.Table), a.Player}}) {
+			if !slices.Equal(w.Forfeits(), []Forfeit{{Table: game.TableID(late.Table), Player: a.Player}}) {
 				t.Errorf("forfeits %v", w.Forfeits())
 			}
 		})

@@ -48,13 +48,14 @@ func (c *Sender) Create(ctx context.Context, table *linkpb.CreateTable, done fun
 	}()
 }
 
-// Forfeit implements coordinator.Config.Forfeit.
-func (c *Sender) Forfeit(ctx context.Context, table game.TableID, player game.PlayerID, done func(error)) {
+// Forfeit implements coordinator.Config.SendForfeit.
+func (c *Sender) Forfeit(ctx context.Context, table game.TableID, m *linkpb.Forfeit, done func(*linkpb.ForfeitReply, error)) {
 	go func() { // ends with ctx
-		err := c.call(ctx, table.Shard(), link.MethodForfeit, uint64(table), &linkpb.Forfeit{Player: uint64(player)}, new(linkpb.ForfeitReply), func() {})
+		reply := new(linkpb.ForfeitReply)
+		err := c.call(ctx, table.Shard(), link.MethodForfeit, uint64(table), m, reply, func() {})
 		if game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_TABLE_GONE {
 			err = nil
 		}
-		done(err)
+		done(reply, err)
 	}()
 }
