@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/gateway/engine"
+	"teahouse/gateway/limit"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire"
@@ -34,6 +35,13 @@ const superseded = "a newer login or resume exists"
 
 // forgotten is the detail of Bye SESSION_FORGOTTEN.
 const forgotten = "the cluster no longer has this session: resume"
+
+// challengeRate limits a session's calls about challenges, most of which cost database queries and an entry in the coordinator's log.
+var challengeRate = limit.Rate{PerSecond: 1, Burst: game.MaxMatches}
+
+func isChallenge(method string) bool {
+	return strings.HasPrefix(method, "challenge.") || method == "match.rematch"
+}
 
 // unsettled reports whether a call that was answered with code may be tried again.
 func unsettled(code wirepb.Code) bool { return !wire.Definite(code) }
@@ -127,6 +135,10 @@ func (s *session) admit(m wire.Method, req *linkpb.Request, now time.Time) (refu
 	if method == methodHints && !s.hints.Take(s.hub.cfg.Hints, now) {
 		s.hub.stats.hintsRefused.Add(1)
 		return refuse(wirepb.Code_TOO_OFTEN, "too many hint requests: wait a moment")
+	}
+	if isChallenge(method) && !s.challenges.Take(challengeRate, now) {
+		s.hub.stats.callsTooOften.Add(1)
+		return refuse(wirepb.Code_TOO_OFTEN, "too many calls about challenges: wait a moment")
 	}
 	s.calls++
 	switch {

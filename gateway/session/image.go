@@ -70,7 +70,7 @@ func (s *session) callerLocked(now time.Time) *imagepb.Caller {
 		},
 		Binding: &imagepb.Binding{Ticket: c.binding.ticket, Newest: c.binding.newest, Told: uint64(c.binding.told), News: c.binding.news},
 		Room:    c.room.code, RoomRevision: c.room.revision,
-		Calls: int64(c.often.Left(now)), Attaches: int64(c.attach.Left(now)), Hints: int64(c.hints.Left(now)),
+		Calls: int64(c.often.Left(now)), Attaches: int64(c.attach.Left(now)), Hints: int64(c.hints.Left(now)), Challenges: int64(c.challenges.Left(now)),
 		Reading: &imagepb.Reading{Unread: uint32(c.reading.unread), Before: uint32(c.reading.before), Nonce: c.reading.nonce},
 		Lag:     &imagepb.Lag{Asked: c.lag.asked, Out: c.lag.out, Taken: c.lag.measured},
 	}
@@ -140,7 +140,7 @@ func (s *session) adoptCaller(m *imagepb.Caller, now time.Time) {
 		},
 		binding: binding{ticket: m.Binding.GetTicket(), newest: m.Binding.GetNewest(), told: game.TableID(m.Binding.GetTold()), news: m.Binding.GetNews()},
 		room:    membership{m.Room, m.RoomRevision},
-		often:   used(m.Calls), attach: used(m.Attaches), hints: used(m.Hints),
+		often:   used(m.Calls), attach: used(m.Attaches), hints: used(m.Hints), challenges: used(m.Challenges),
 		reading: reading{unread: int(m.Reading.GetUnread()), before: int(m.Reading.GetBefore()), nonce: m.Reading.GetNonce()},
 		lag:     lag{asked: m.Lag.GetAsked(), out: m.Lag.GetOut(), measured: m.Lag.GetTaken()},
 		family:  family{known: m.Family, next: now.Add(time.Duration(m.Renew))},

@@ -63,20 +63,21 @@ type session struct {
 
 // caller is what there is of a client once it has made a call; before that it is nil, and most strangers stay so.
 type caller struct {
-	asked   moment // when the log-in in flight began
-	calls   int    // the client's own unanswered calls
-	stream  stream
-	alias   alias
-	base    []byte // of view deltas; nil = none
-	binding binding
-	room    membership
-	often   limit.Bucket // calls
-	attach  limit.Bucket
-	hints   limit.Bucket
-	reading reading
-	lag     lag
-	family  family
-	told    linkpb.Doing // what nodes have been told that the client does
+	asked      moment // when the log-in in flight began
+	calls      int    // the client's own unanswered calls
+	stream     stream
+	alias      alias
+	base       []byte // of view deltas; nil = none
+	binding    binding
+	room       membership
+	often      limit.Bucket // calls
+	attach     limit.Bucket
+	hints      limit.Bucket
+	challenges limit.Bucket
+	reading    reading
+	lag        lag
+	family     family
+	told       linkpb.Doing // what nodes have been told that the client does
 }
 
 // moment is a time since the hub was made, and takes a third of the room of a time.Time. 0 = never.

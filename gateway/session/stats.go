@@ -41,7 +41,7 @@ type Stats struct {
 	Calls         uint64 // handed to nodes
 	Refused       uint64 // calls answered by the gateway itself
 	TooOften      uint64 // of these, attaches beyond Config.Attaches
-	CallsTooOften uint64 // of these, calls beyond Config.Calls
+	CallsTooOften uint64 // of these, calls beyond Config.Calls or the rate limit of challenges
 	HintsTooOften uint64 // of these, questions for hints beyond Config.Hints
 	Unread        uint64 // of these, calls of clients that do not read their answers
 	Pushes        uint64 // forwarded

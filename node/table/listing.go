@@ -57,7 +57,7 @@ func (t *Table) listing() *wirepb.Match {
 	return m
 }
 
-// MatchResult returns the public result of a correspondence match whose round has ended. It calls no code of the game.
+// MatchResult returns the result of a correspondence match whose round has ended. It calls no code of the game.
 func (t *Table) MatchResult(ended time.Time) game.MatchResult {
 	m, v := t.listing(), t.Summary()
 	t.conclude(v)
@@ -66,5 +66,5 @@ func (t *Table) MatchResult(ended time.Time) game.MatchResult {
 		m.Places = t.allPlaces()
 	}
 	v.Released, v.Places, v.Here, v.Ready = true, m.Places, nil, nil
-	return game.MatchResult{Match: t.MatchID(), Ended: ended, Players: t.Players(), Summary: encode(m), View: encode(v)}
+	return game.MatchResult{Match: t.MatchID(), Ended: ended, Players: t.Players(), Summary: encode(m), View: encode(v), Settings: t.rematchSettings()}
 }

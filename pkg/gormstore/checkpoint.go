@@ -23,8 +23,8 @@ type match struct {
 	Changes int64
 	Parts   int
 	SavedMs int64
-	EndedMs int64 // 0 = it is open
-	Spec    []byte
+	EndedMs int64  // 0 = it is open
+	Spec    []byte // of an open match: as in game.Checkpoint; of a finished one: game.MatchResult.Settings
 
 	Summary, FinalView []byte // without the players' names
 }

@@ -98,9 +98,9 @@
 //     A rejected connection gets Bye TOO_OFTEN or is just closed. A resume with a valid token is not
 //     counted, so all clients of a failed gateway can return at once.
 //
-// When a crowd arrives, a login may wait 12 seconds for admission, and queue.join, match.join and
-// room.start 30 seconds. After that the login gets Bye SERVER_FULL instead of a reply, and the others get
-// BUSY; a retry on the same connection keeps its place. A connection has at most one call waiting.
+// When a crowd arrives, a login may wait 12 seconds for admission, and queue.join, match.join,
+// match.rematch, challenge.send, challenge.accept and room.start 30 seconds. After that the login gets Bye
+// SERVER_FULL instead of a reply, and the others get BUSY; a retry on the same connection keeps its place. A connection has at most one call waiting.
 //
 // # Outcomes
 //

@@ -116,7 +116,7 @@ func (g *Gate) Call(req *linkpb.Request, scope wirepb.Scope, done func(*linkpb.R
 		g.up.Call(req, scope, g.timed(done))
 	case methodResume:
 		g.admit(&call{req: req, scope: scope, done: done, class: login, cost: resumeCost})
-	case "queue.join", "match.join", "room.start":
+	case "queue.join", "match.join", "match.rematch", "challenge.send", "challenge.accept", "room.start":
 		g.admit(&call{req: req, scope: scope, done: done, class: join, cost: joinCost})
 	default:
 		if m, _ := g.methods.Lookup(req.Method); m.Login {

@@ -102,6 +102,9 @@ func (s *State) createChallenge(p *player, a *coordpb.ChallengeAct, e *Effects) 
 		return 0, game.Errorf(wirepb.Code_BAD_REQUEST, "invalid challenge")
 	}
 	c.Stage, c.ChangedUnixMs, c.ExpiresUnixMs = coordpb.Challenge_WAITING, a.GetUnixMs(), a.GetUnixMs()+challengeLastsMs
+	for i, seat := range c.Seats {
+		c.Seats[i] = &coordpb.ChallengeSeat{Player: seat.Player, Chosen: seat.Chosen}
+	}
 	takeSeat(c.Seats[0], p, a)
 	for _, seat := range c.Seats[1:] {
 		if seat.Player == 0 {
