@@ -29,3 +29,20 @@ func (s *Store) Departed(ctx context.Context, players []game.PlayerID) (gone []g
 	}
 	return gone, nil
 }
+
+// Suspended returns those among these players that have a ban with an end, or whose owner has one.
+func (s *Store) Suspended(ctx context.Context, players []game.PlayerID) (suspended []game.PlayerID, err error) {
+	for ids := range slices.Chunk(signed(players), 1000) {
+		var found []game.PlayerID
+		err := s.read(ctx, func(db *gorm.DB) error {
+			return db.Raw("SELECT player FROM bans WHERE player IN ? AND until_ms + 0 < ? UNION ALL "+
+				"SELECT a.player FROM accounts a JOIN bans b ON b.player = a.owner WHERE a.player IN ? AND b.until_ms + 0 < ?",
+				ids, int64(forGood), ids, int64(forGood)).Scan(&found).Error
+		})
+		if err != nil {
+			return nil, fmt.Errorf("gormstore: players with a timed ban: %w", s.unavailable(err))
+		}
+		suspended = append(suspended, found...)
+	}
+	return suspended, nil
+}

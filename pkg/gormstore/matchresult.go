@@ -27,14 +27,18 @@ type matchSeat struct {
 	Name    string
 	Unseen  bool
 	EndedMs int64
+
+	Departure    wirepb.Out
+	RatingChange *int64 // as in score
 }
 
-// swapNames returns a result whose seats have the given names, and the names that they had.
-func swapNames(r game.MatchResult, names []string) (_ game.MatchResult, old []string, err error) {
+// swapNames returns a result whose seats have the given names, and the names that they had. Its summary is that of the seat own.
+func swapNames(r game.MatchResult, names []string, own matchSeat) (_ game.MatchResult, old []string, err error) {
 	summary, view := new(wirepb.Match), new(wirepb.TableView)
 	if err := errors.Join(proto.Unmarshal(r.Summary, summary), proto.Unmarshal(r.View, view)); err != nil {
 		return r, nil, err
 	}
+	summary.Out, summary.RatingChange = own.Departure, own.RatingChange
 	old = make([]string, len(names))
 	for _, seats := range [][]*wirepb.SeatInfo{view.GetOpened().GetSeats(), summary.GetSeats()} {
 		for i, seat := range seats[:min(len(seats), len(names))] {
@@ -49,7 +53,7 @@ func swapNames(r game.MatchResult, names []string) (_ game.MatchResult, old []st
 
 // FinishMatch implements game.Checkpoints.
 func (s *Store) FinishMatch(ctx context.Context, cluster string, r game.MatchResult) error {
-	r, names, err := swapNames(r, make([]string, len(r.Players)))
+	r, names, err := swapNames(r, make([]string, len(r.Players)), matchSeat{})
 	if err == nil {
 		err = s.write(ctx, func(tx *gorm.DB) error { return s.finishMatch(tx, cluster, r, names) })
 	}
@@ -73,10 +77,23 @@ func (s *Store) finishMatch(tx *gorm.DB, cluster string, r game.MatchResult, nam
 	if err := errors.Join(upsert(tx, []match{m}), dropParts(tx, m, 0)); err != nil || len(r.Players) == 0 {
 		return err
 	}
+	changes, err := ratingChanges(tx, cluster, m.MatchID)
+	if err != nil {
+		return err
+	}
 	seats := make([]matchSeat, len(r.Players))
 	for i, id := range signed(r.Players) {
 		anonymous, deleted := who.deleted[id]
-		seats[i] = matchSeat{m.MatchID, cluster, i, id, cmp.Or(anonymous, who.current[id], who.replaced[id], names[i]), id != 0 && !deleted, m.EndedMs}
+		seats[i] = matchSeat{
+			MatchID: m.MatchID, Cluster: cluster, Seat: i, Player: id, Name: cmp.Or(anonymous, who.current[id], who.replaced[id], names[i]),
+			Unseen: id != 0 && !deleted, EndedMs: m.EndedMs, RatingChange: changes[id],
+		}
+		if i < len(r.Outs) {
+			seats[i].Departure = r.Outs[i]
+		}
+	}
+	if err := tx.Model(&matchMember{}).Where("match_id = ? AND departure > 0", m.MatchID).Update("departure", 0).Error; err != nil {
+		return err
 	}
 	return tx.Create(&seats).Error
 }
@@ -115,12 +132,17 @@ func (s *Store) unseenMatches(ctx context.Context, player game.PlayerID, columns
 		m := rows[i]
 		r := game.MatchResult{Match: game.TableID(m.MatchID), Ended: time.UnixMilli(m.EndedMs).UTC(), Summary: m.Summary, View: m.FinalView}
 		var names []string
+		var own matchSeat
 		for _, seat := range seats {
-			if seat.MatchID == m.MatchID && seat.Cluster == m.Cluster {
-				r.Players, names = append(r.Players, game.PlayerID(seat.Player)), append(names, seat.Name)
+			if seat.MatchID != m.MatchID || seat.Cluster != m.Cluster {
+				continue
+			}
+			r.Players, names = append(r.Players, game.PlayerID(seat.Player)), append(names, seat.Name)
+			if seat.Player == int64(player) {
+				own = seat
 			}
 		}
-		if r, _, err = swapNames(r, names); slices.Contains(r.Players, player) { // else it has expired between the two queries
+		if r, _, err = swapNames(r, names, own); slices.Contains(r.Players, player) { // else it has expired between the two queries
 			results = append(results, r)
 		}
 	}
@@ -128,6 +150,21 @@ func (s *Store) unseenMatches(ctx context.Context, player game.PlayerID, columns
 		return nil, fmt.Errorf("gormstore: match results of player %d: %w", player, err)
 	}
 	return results, nil
+}
+
+// MatchPlayers returns the players of a finished match by seat, with 0 for a bot. It is empty for any other match.
+func (s *Store) MatchPlayers(ctx context.Context, id game.TableID) (players []*wirepb.Person, err error) {
+	var seats []matchSeat
+	err = s.read(ctx, func(db *gorm.DB) error {
+		return db.Where("match_id = ?", int64(id)).Order("cluster, seat").Find(&seats).Error
+	})
+	if err != nil {
+		return nil, fmt.Errorf("gormstore: players of match %v: %w", id, err)
+	}
+	for _, seat := range seats {
+		players = append(players, &wirepb.Person{Player: uint64(seat.Player), Name: seat.Name})
+	}
+	return players, nil
 }
 
 // SeeMatch implements game.MatchResults. The last player to see a result frees the space of its view.
@@ -154,7 +191,7 @@ func renameInMatches(tx *gorm.DB, player int64, name string) error {
 	return tx.Model(&matchSeat{}).Where("player = ?", player).Update("name", name).Error
 }
 
-// expireMatches deletes finished matches with their seats. Open ones have ended_ms 0, which no batch includes.
+// expireMatches deletes finished matches with their seats and chat. Open ones have ended_ms 0, which no batch includes.
 func expireMatches(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	counting := e
 	counting.DryRun = true
@@ -171,5 +208,5 @@ func expireMatches(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 			return out, err
 		}
 	}
-	return out, nil
+	return out, dropMatchTalks(db, ids)
 }

@@ -40,6 +40,7 @@ var boundedScans = []struct{ query, step, bound string }{
 	{"say_key > ?", "SEARCH erasures", "one pass a day"},
 	{"name LIKE ?", "(name>? AND name<?)", "the names with a prefix, for operators"},
 	{"hidden = ?", "AND number", "only a blocked player's messages are skipped"},
+	{"high = -1", "(low=? AND high=?", "a match keeps 100 messages of each player"},
 	{"upload > ", "AND upload>?", "a bucket's unfinished uploads"},
 	{"count(*)", "SEARCH webhooks", "--webhook-backlog"},
 	{"", "(event_id>? AND event_id<?)", "the events of one table"},

@@ -14,22 +14,40 @@ import (
 
 // Archive implements game.Results.
 func (s *Store) Archive(ctx context.Context, key game.HandKey, id game.PlayerID) ([]byte, error) {
+	data, _, err := s.archive(ctx, key, id, func(db *gorm.DB) error {
+		over, err := roundOver(db, key)
+		if err == nil && !over {
+			return game.ErrNotOver
+		}
+		return err
+	})
+	return data, err
+}
+
+// SeatArchive is Archive with the player's seat, also while the round runs. The caller must pass on only what that seat was told.
+func (s *Store) SeatArchive(ctx context.Context, key game.HandKey, id game.PlayerID) (data []byte, seat int, err error) {
+	return s.archive(ctx, key, id, func(*gorm.DB) error { return nil })
+}
+
+// archive reads the record of a hand in which a player sat, unless allow returns an error.
+func (s *Store) archive(ctx context.Context, key game.HandKey, id game.PlayerID, allow func(*gorm.DB) error) (data []byte, seat int, err error) {
 	if id == 0 { // bots sit at many tables and own nothing
-		return nil, fmt.Errorf("gormstore: archive %v: %w", key, game.ErrNotFound)
+		return nil, 0, fmt.Errorf("gormstore: archive %v: %w", key, game.ErrNotFound)
 	}
 	var a archive
 	var elsewhere pack
-	err := s.read(ctx, func(db *gorm.DB) error {
-		var hand settlement
-		err := byKey(db, key).Joins("JOIN scores ON scores.settlement_id = settlements.id AND scores.player = ?", int64(id)).
-			Select("settlements.id").Take(&hand).Error
+	var hand struct {
+		ID   int64
+		Seat int
+	}
+	err = s.read(ctx, func(db *gorm.DB) error {
+		err := byKey(db.Model(&settlement{}), key).Joins("JOIN scores ON scores.settlement_id = settlements.id AND scores.player = ?", int64(id)).
+			Select("settlements.id, scores.seat").Take(&hand).Error
 		if err != nil {
 			return err
 		}
-		if over, err := roundOver(db, key); err != nil {
+		if err := allow(db); err != nil {
 			return err
-		} else if !over {
-			return game.ErrNotOver
 		}
 		if err := db.Take(&a, hand.ID).Error; err != nil || a.Pack == 0 {
 			return err
@@ -40,9 +58,9 @@ func (s *Store) Archive(ctx context.Context, key game.HandKey, id game.PlayerID)
 		a.Data, err = s.packed(ctx, a, elsewhere)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("gormstore: archive %v: %w", key, notFound(err))
+		return nil, 0, fmt.Errorf("gormstore: archive %v: %w", key, notFound(err))
 	}
-	return a.Data, nil
+	return a.Data, hand.Seat, nil
 }
 
 // roundOver reports whether the round of key's table has ended, with its last hand or void.
@@ -56,28 +74,36 @@ func roundOver(db *gorm.DB, key game.HandKey) (bool, error) {
 	return voided > 0, err
 }
 
-// Hands implements game.Results.
-func (s *Store) Hands(ctx context.Context, id game.PlayerID, before uint64, limit int) ([]game.HandLine, error) {
+// playedHand is a player's seat in a settled hand.
+type playedHand struct {
+	ID, TableID, Score, FinishedMs int64
+	Hand, Place                    uint32
+	Seat                           int
+	Game, Queue                    string
+	RatingChange                   *int64
+}
+
+func (s *Store) playedHands(ctx context.Context, id game.PlayerID, before uint64, limit int) (rows []playedHand, err error) {
 	if before == 0 || before > math.MaxInt64 {
 		before = math.MaxInt64
 	}
-	var rows []struct {
-		ID         int64
-		TableID    int64
-		Hand       uint32
-		Seat       int
-		Score      int64
-		Queue      string
-		FinishedMs int64
-	}
-	err := s.read(ctx, func(db *gorm.DB) error {
+	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Table("scores").Joins("JOIN settlements ON settlements.id = scores.settlement_id").
-			Select("settlements.id, table_id, hand, seat, score, queue, finished_ms").
+			Select("settlements.id, table_id, hand, seat, score, queue, finished_ms, game, place, rating_change").
 			Where("scores.player = ? AND scores.settlement_id < ?", int64(id), int64(before)).
 			Order("scores.settlement_id DESC").Limit(limit).Find(&rows).Error
 	})
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: hands of player %d: %w", id, err)
+	}
+	return rows, nil
+}
+
+// Hands implements game.Results.
+func (s *Store) Hands(ctx context.Context, id game.PlayerID, before uint64, limit int) ([]game.HandLine, error) {
+	rows, err := s.playedHands(ctx, id, before, limit)
+	if err != nil {
+		return nil, err
 	}
 	lines := make([]game.HandLine, len(rows))
 	for i, r := range rows {

@@ -38,6 +38,9 @@ type score struct {
 	Player       int64
 	Name         string
 	Score        int64
+	// These are set in a round's last hand.
+	Place        uint32 // 1 = best; 0 = not known
+	RatingChange *int64 // in the round's mode; nil = unrated, or not known
 }
 
 // player is a person's totals.
@@ -115,22 +118,15 @@ func (s *Store) settleIn(ctx context.Context, hands []*unsettled) error {
 		if err != nil {
 			return err
 		}
-		var scores []score
 		var archives []archive
 		largest := 1
 		var counting []*unsettled
 		for _, h := range fresh {
-			for seat, id := range h.Players {
-				scores = append(scores, score{h.row, seat, int64(id), cmp.Or(who.deleted[int64(id)], h.Names[seat]), h.Scores[seat]})
-			}
 			archives = append(archives, archive{SettlementID: h.row, Data: append([]byte{}, h.Archive...)})
 			largest = max(largest, len(h.Archive))
 			if !h.Practice {
 				counting = append(counting, h)
 			}
-		}
-		if err := tx.Create(&scores).Error; err != nil {
-			return err
 		}
 		for some := range slices.Chunk(archives, max(1, budget.Record/largest)) { // a statement must fit the server's packet
 			if err := tx.Create(&some).Error; err != nil {
@@ -140,8 +136,25 @@ func (s *Store) settleIn(ctx context.Context, hands []*unsettled) error {
 		if err := s.enqueueResults(tx, fresh); err != nil {
 			return err
 		}
-		return s.addTotals(tx, counting, who)
+		if err := s.addTotals(tx, counting, who); err != nil {
+			return err
+		}
+		return tx.Create(scoresOf(fresh, who)).Error
 	})
+}
+
+// scoresOf returns the seats of hands that have been rated.
+func scoresOf(hands []*unsettled, who identities) (scores []score) {
+	for _, h := range hands {
+		for seat, id := range signed(h.Players) {
+			row := score{h.row, seat, id, cmp.Or(who.deleted[id], h.Names[seat]), h.Scores[seat], placeIn(h.HandResult, seat), nil}
+			if change, rated := h.ratingChanges[id]; rated {
+				row.RatingChange = &change
+			}
+			scores = append(scores, row)
+		}
+	}
+	return scores
 }
 
 // noneVoid fails if a hand is of a void table, of which nothing new is settled.

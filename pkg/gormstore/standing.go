@@ -135,6 +135,7 @@ func rate(tx *gorm.DB, hands []*unsettled) error {
 		if len(h.Totals) == 0 {
 			continue
 		}
+		h.ratingChanges = make(map[int64]int64)
 		for _, mode := range distinct([]string{allModes, h.Mode}) {
 			before := make([]rating.Rating, len(h.Players))
 			for seat, id := range h.Players {
@@ -147,6 +148,9 @@ func rate(tx *gorm.DB, hands []*unsettled) error {
 			for seat, id := range h.Players {
 				if id == 0 {
 					continue
+				}
+				if mode == h.Mode {
+					h.ratingChanges[int64(id)] = after[seat].Shown() - before[seat].Shown()
 				}
 				k := key{int64(id), mode}
 				s := known[k]

@@ -24,7 +24,7 @@ func tables() []table {
 	)
 	return []table{
 		{"settlements", "a finished hand", settling, kept, "INSERT, UPDATE, DELETE", "*"},
-		{"scores", "a seat of a finished hand; player 0 is a bot", settling + "; account deletion removes the name", kept, "INSERT, UPDATE, DELETE", "*"},
+		{"scores", "a seat of a finished hand; player 0 is a bot; a round's last hand has `place` (0 = not known) and, if it is rated, `rating_change`", settling + "; account deletion removes the name", kept, "INSERT, UPDATE, DELETE", "*"},
 		{"archives", "the record of a finished hand, including hidden tiles; if `pack` is set, the record is in that pack and `data` is empty", settling, kept, "INSERT, UPDATE, DELETE", ""},
 		{"packs", "an object in the archive store that holds the records of many hands", "the coordinator's leader", "as long as any of its records", "INSERT, DELETE", "*"},
 		{"players", "a player's totals over all hands", settling, guests + " (`--keep`)", "INSERT, UPDATE, DELETE", "*"},
@@ -32,6 +32,7 @@ func tables() []table {
 		{"matches", "a correspondence match: the head of its checkpoint while `ended_ms` is 0, and then its result", "the shard's leader", "while it is open, and then for " + kept, "INSERT, UPDATE, DELETE", "match_id, cluster, table_id, saved_ms, ended_ms"},
 		{"checkpoint_parts", "up to 1 MiB of the state of an open correspondence match, including its secret and hidden state", "the shard's leader", "until the match ends", "INSERT, UPDATE, DELETE", ""},
 		{"match_seats", "a seat of a finished correspondence match; player 0 is a bot", "the shard's leader; account deletion removes the name", kept, "INSERT, UPDATE, DELETE", "*"},
+		{"match_members", "a player of a correspondence match that has chat, with the last message read; `departure` is not 0 while the match continues without the player", "match chat, and the shard's leader", "as long as the match", "INSERT, UPDATE, DELETE", ""},
 		{"webhooks", "an event in the webhook outbox; `state` is 0 for pending, 1 for delivered and 2 for dropped", settling + ", checkpoints, and the coordinator's leader", "while pending, and then for at most 7 days", "INSERT, UPDATE, DELETE", "*"},
 		{"refills", "the points granted to a player who had too few to play, less the scores of games without stakes", "joining a queue, and settlement", guests, "INSERT, UPDATE, DELETE", "*"},
 		{"skills", "a player's rating in a mode; '' = all modes", "the settlement of a round's last hand", guests, "INSERT, UPDATE, DELETE", "*"},
@@ -46,8 +47,8 @@ func tables() []table {
 		{"rungs", "a bot's ladder standing and its current hand, including hidden tiles", "node/ladder", accounted, "INSERT, UPDATE, DELETE", "player, deals, mean, sure, ranked"},
 		{"friends", "one side of a friendship or friend request; each pair has two rows", "node/people", accounted, "INSERT, UPDATE, DELETE", ""},
 		{"blocks", "one player's block of another", "node/people", accounted, "INSERT, UPDATE, DELETE", ""},
-		{"chat_lines", "a chat message, in the lobby (`low` and `high` are 0) or private (`low` is the smaller player id)", "node/chat", kept, "INSERT, UPDATE, DELETE", ""},
-		{"chat_talks", "one player's view of a private conversation, with its last message number", "node/chat", kept + " after its last message, and as long as any of its messages", "INSERT, UPDATE, DELETE", ""},
+		{"chat_lines", "a chat message, in the lobby (`low` and `high` are 0), private (`low` is the smaller player id) or in a correspondence match (`low` is its id and `high` is -1; `withheld` has a bit for each seat that does not receive it)", "node/chat, and match chat", kept + "; in a match, at most as long as that", "INSERT, UPDATE, DELETE", ""},
+		{"chat_talks", "one player's view of a private conversation, with its last message number; if `other` is -1, the message counter of the match `player`", "node/chat", kept + " after its last message, and as long as any of its messages", "INSERT, UPDATE, DELETE", ""},
 		{"chat_reports", "a report of a chat message, with the surrounding messages; `other` is 0 in the lobby, the other player in a private conversation, or minus the table id or room code", "node/chat", kept, "INSERT, UPDATE, DELETE", "*"},
 		{"mutes", "a muted player and the mute's expiry", "operators", ended, "INSERT, UPDATE, DELETE", "*"},
 		{"bans", "a banned guest or account, and the ban's end; for an account, `accounts.banned` decides", "operators", "until the ban ends", "INSERT, UPDATE, DELETE", "*"},

@@ -50,21 +50,24 @@ func (s *Store) ReplaceName(ctx context.Context, player game.PlayerID, withdrawn
 	return nil
 }
 
-// RemoveMessages deletes a player's lobby messages in batches, and counts them. After an error, another call continues.
+// RemoveMessages deletes a player's messages in the lobby and in matches, in batches, and counts them. After an error, another call continues.
 func (s *Store) RemoveMessages(ctx context.Context, player game.PlayerID) (removed int, err error) {
 	for {
-		var numbers []int64
+		var keys []int64
+		var deleted int64
 		err := s.write(ctx, func(tx *gorm.DB) error {
-			err := tx.Model(&chatLine{}).Where("player = ? AND high = 0", int64(player)).Limit(eraseAtOnce).Pluck("number", &numbers).Error
-			if err != nil || len(numbers) == 0 {
+			own := func() *gorm.DB { return tx.Model(&chatLine{}).Where("player = ? AND high <= 0", int64(player)) }
+			if err := own().Limit(eraseAtOnce).Pluck("say_key", &keys).Error; err != nil || len(keys) == 0 {
 				return err
 			}
-			return tx.Where("low = 0 AND high = 0 AND number IN ?", numbers).Delete(&chatLine{}).Error
+			done := own().Where("say_key IN ?", keys).Delete(&chatLine{})
+			deleted = done.RowsAffected
+			return done.Error
 		})
 		if err != nil {
 			return removed, fmt.Errorf("gormstore: remove the messages of player %d: %w", player, err)
 		}
-		if removed += len(numbers); len(numbers) < eraseAtOnce {
+		if removed += int(deleted); len(keys) < eraseAtOnce {
 			return removed, nil
 		}
 	}

@@ -18,7 +18,7 @@ import (
 
 var _ game.Talks = (*Store)(nil)
 
-// chatLine is what was said in the lobby (low and high are 0), or between two players, of whom low has the smaller id.
+// chatLine is a message in the lobby (low and high are 0), between two players (low is the smaller id), or in a match (see inMatch).
 type chatLine struct {
 	Low    int64 `gorm:"primaryKey;autoIncrement:false"`
 	High   int64 `gorm:"primaryKey;autoIncrement:false"`
@@ -30,6 +30,8 @@ type chatLine struct {
 	AtMs   int64
 	SayKey int64
 	Hidden bool // from the other one, who has blocked the player
+
+	Withheld uint32 // in a match: bit set of the seats that do not receive it
 }
 
 // chatTalk is a talk as player sees it. Given is the last number of the talk, in the row whose player has the smaller id.
@@ -76,7 +78,7 @@ func (s *Store) Say(ctx context.Context, lines []game.Line) (said []game.Line, e
 	}
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		said = slices.Clone(lines)
-		_, err := s.keep(tx, 0, 0, said, false)
+		_, err := s.keep(tx, chatLine{}, said)
 		return err
 	})
 	if err != nil {
@@ -98,7 +100,7 @@ func (s *Store) Whisper(ctx context.Context, l game.Line) (said game.Line, heard
 		}
 		heard = !blocked
 		lines := []game.Line{l}
-		fresh, err := s.keep(tx, low, high, lines, blocked)
+		fresh, err := s.keep(tx, chatLine{Low: low, High: high, Hidden: blocked}, lines)
 		switch said = lines[0]; {
 		case err != nil:
 			return err
@@ -128,8 +130,10 @@ func (s *Store) Whisper(ctx context.Context, l game.Line) (said game.Line, heard
 }
 
 // keep numbers and stores the messages of one conversation, except those of muted and banned players. It locks the conversation's
-// row, so that numbers become visible in order. fresh reports whether any message is new.
-func (s *Store) keep(tx *gorm.DB, low, high int64, lines []game.Line, hidden bool) (fresh bool, err error) {
+// row, so that numbers become visible in order. fresh reports whether any message is new. place has the conversation's key, and
+// says who receives the messages.
+func (s *Store) keep(tx *gorm.DB, place chatLine, lines []game.Line) (fresh bool, err error) {
+	low, high := place.Low, place.High
 	row := chatTalk{Player: low, Other: high, AtMs: lines[0].At.UnixMilli()}
 	err = tx.Clauses(clause.OnConflict{
 		Columns:   []clause.Column{{Name: "player"}, {Name: "other"}},
@@ -180,7 +184,7 @@ func (s *Store) keep(tx *gorm.DB, low, high int64, lines []game.Line, hidden boo
 		l.Number, l.Name = uint64(row.Given), cmp.Or(who.deleted[int64(l.Player)], who.current[int64(l.Player)], who.replaced[int64(l.Player)], l.Name)
 		r := chatLine{
 			Low: low, High: high, Number: row.Given, Player: int64(l.Player), Name: l.Name, Text: l.Text, Emote: l.Emote,
-			AtMs: l.At.UnixMilli(), SayKey: int64(l.Key), Hidden: hidden,
+			AtMs: l.At.UnixMilli(), SayKey: int64(l.Key), Hidden: place.Hidden, Withheld: place.Withheld,
 		}
 		rows, before = append(rows, r), append(before, r)
 	}
@@ -199,7 +203,7 @@ func (r chatLine) value(player game.PlayerID) game.Line {
 		Number: uint64(r.Number), Player: game.PlayerID(r.Player), Name: r.Name, Text: r.Text, Emote: r.Emote,
 		At: time.UnixMilli(r.AtMs).UTC(), Key: uint64(r.SayKey),
 	}
-	if r.High != 0 {
+	if r.High > 0 {
 		l.To = game.PlayerID(r.Low + r.High - r.Player)
 	}
 	return l
@@ -240,24 +244,35 @@ func (s *Store) Lines(ctx context.Context, player, with game.PlayerID, after, be
 	return lines, uint64(talk.Given), nil
 }
 
-// Said implements game.Talks. The order is that of the keys, which have a sign here: the lowest is place 0.
+// Said implements game.Talks.
 func (s *Store) Said(ctx context.Context, player game.PlayerID, from uint64, limit int) (lines []game.Line, next uint64, err error) {
+	// Only the lobby has no high. To name low as well would offer the database all of the lobby's lines as an index.
+	rows, next, err := s.said(ctx, player, "high = 0", from, limit)
+	for _, r := range rows {
+		lines = append(lines, r.value(player))
+	}
+	return lines, next, err
+}
+
+// said returns a page of a player's messages that meet a condition. The order is that of the keys, which have a sign here: the
+// lowest is place 0.
+func (s *Store) said(ctx context.Context, player game.PlayerID, condition string, from uint64, limit int) (rows []chatLine, next uint64, err error) {
 	const sign = 1 << 63
-	var rows []chatLine
 	err = s.read(ctx, func(db *gorm.DB) error {
-		// Only the lobby has no high. To name low as well would offer the database all of the lobby's lines as an index.
-		return db.Where("player = ? AND say_key >= ? AND high = 0", int64(player), int64(from^sign)).Order("say_key").Limit(limit + 1).Find(&rows).Error
+		return db.Where("player = ? AND say_key >= ? AND "+condition, int64(player), int64(from^sign)).Order("say_key").Limit(limit + 1).Find(&rows).Error
 	})
 	if err != nil {
 		return nil, 0, fmt.Errorf("gormstore: messages of player %d: %w", player, err)
 	}
-	if len(rows) > limit {
-		rows, next = rows[:limit], uint64(rows[limit].SayKey)^sign
+	if len(rows) <= limit {
+		return rows, 0, nil
 	}
-	for _, r := range rows {
-		lines = append(lines, r.value(player))
+	// A client may use one key in several matches. Such messages go to the same page, unless they fill more than one.
+	boundary := rows[limit].SayKey
+	if end := slices.IndexFunc(rows, func(r chatLine) bool { return r.SayKey == boundary }); end > 0 {
+		return rows[:end], uint64(boundary) ^ sign, nil
 	}
-	return lines, next, nil
+	return rows[:limit], (uint64(boundary) ^ sign) + 1, nil
 }
 
 // Talks implements game.Talks.

@@ -23,6 +23,8 @@ type unsettled struct {
 	done chan struct{} // closed once err is known
 	err  error
 	gone bool // its caller has; guarded by queue.mu
+
+	ratingChanges map[int64]int64 // by player, once its round is rated
 }
 
 // queue has the hands that wait for the next transaction.

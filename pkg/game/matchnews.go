@@ -1,0 +1,33 @@
+package game
+
+import (
+	"context"
+
+	"teahouse/pkg/wire/wirepb"
+)
+
+// MatchLine is a chat message in a correspondence match.
+type MatchLine struct {
+	Line
+	Match   TableID
+	Players []PlayerID // by seat; 0 = a bot
+	Hearers []PlayerID // that the rules let receive it; see Leaver
+}
+
+// MatchExit is a player's departure from a correspondence match that continues.
+type MatchExit struct {
+	Match                   TableID
+	Game, Queue, BackendKey string
+	Hand                    uint32
+	Seat                    int
+	Player                  PlayerID
+	Total                   int64 // so far
+	Out                     wirepb.Out
+	Expelled                bool // by a ban or the deletion of the account
+}
+
+// MatchExits is a Checkpoints that keeps a match in the list of a player that has left it.
+type MatchExits interface {
+	// LeaveMatch stores a departure and its webhook, unless the match has finished. A repetition has no effect.
+	LeaveMatch(ctx context.Context, cluster string, e MatchExit) error
+}

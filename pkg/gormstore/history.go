@@ -1,0 +1,75 @@
+package gormstore
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// History is Hands with each hand's game, opponents, place and rating change. Id is game.HandLine.ID.
+func (s *Store) History(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]*wirepb.HandLine, error) {
+	rows, err := s.playedHands(ctx, player, before, limit)
+	if err != nil || len(rows) == 0 {
+		return nil, err
+	}
+	ids := make([]int64, len(rows))
+	for i, r := range rows {
+		ids[i] = r.ID
+	}
+	var seats []score
+	err = s.read(ctx, func(db *gorm.DB) error {
+		return db.Table("scores").Joins("LEFT JOIN replaced_names r ON r.player = scores.player AND r.withdrawn = scores.name").
+			Select("settlement_id, scores.player, COALESCE(r.name, scores.name) AS name").Where("settlement_id IN ?", ids).Order("settlement_id, seat").Find(&seats).Error
+	})
+	if err != nil {
+		return nil, fmt.Errorf("gormstore: opponents of player %d: %w", player, err)
+	}
+	opponents := make(map[int64][]*wirepb.Person)
+	for _, seat := range seats {
+		if seat.Player != 0 && seat.Player != int64(player) {
+			opponents[seat.SettlementID] = append(opponents[seat.SettlementID], &wirepb.Person{Player: uint64(seat.Player), Name: seat.Name})
+		}
+	}
+	lines := make([]*wirepb.HandLine, len(rows))
+	for i, r := range rows {
+		lines[i] = &wirepb.HandLine{
+			Id: uint64(r.ID), Table: uint64(r.TableID), Hand: r.Hand, Seat: uint32(r.Seat), Score: r.Score, FinishedUnixMs: r.FinishedMs, Queue: r.Queue,
+			Game: r.Game, Opponents: opponents[r.ID], Place: r.Place, RatingChange: r.RatingChange,
+		}
+	}
+	return lines, nil
+}
+
+// placeIn returns a seat's place in the round that a hand ends; 0 = the hand ends none.
+func placeIn(r game.HandResult, seat int) (place uint32) {
+	switch {
+	case !r.Last:
+		return 0
+	case r.Places != nil:
+		return uint32(r.Places[seat])
+	case len(r.RoundTotals) != len(r.Players):
+		return 0
+	}
+	for _, total := range r.RoundTotals {
+		if total > r.RoundTotals[seat] {
+			place++
+		}
+	}
+	return place + 1
+}
+
+// ratingChanges returns what the round of a table has changed in its players' ratings. It is empty for an unrated round.
+func ratingChanges(tx *gorm.DB, cluster string, table int64) (map[int64]*int64, error) {
+	var seats []score
+	err := tx.Table("settlements").Joins("JOIN scores ON scores.settlement_id = settlements.id").Select("player, rating_change").
+		Where("cluster = ? AND table_id = ? AND last = ?", cluster, table, true).Find(&seats).Error
+	changes := make(map[int64]*int64, len(seats))
+	for _, seat := range seats {
+		changes[seat.Player] = seat.RatingChange
+	}
+	return changes, err
+}
