@@ -118,17 +118,29 @@ func (s *Service) Hands(_ string, req *linkpb.Request, reply func(*linkpb.Respon
 		if !ok {
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "before is not a current id from this list; start again with 0")
 		}
-		lines, err := s.cfg.Results.Hands(ctx, game.PlayerID(req.Player), before, int(limit))
-		if err != nil {
-			return nil, err
+		lines, err := s.history(ctx, game.PlayerID(req.Player), before, int(limit))
+		for _, l := range lines {
+			l.Id = cursors.seal(l.Id)
 		}
-		answer := &wirepb.HandsReply{Hands: make([]*wirepb.HandLine, len(lines))}
-		for i, l := range lines {
-			answer.Hands[i] = &wirepb.HandLine{
-				Id: cursors.seal(l.ID), Table: uint64(l.Table), Hand: l.Hand, Seat: uint32(l.Seat), Score: l.Score,
-				FinishedUnixMs: l.Finished.UnixMilli(), Queue: l.Queue,
-			}
-		}
-		return answer, nil
+		return &wirepb.HandsReply{Hands: lines}, err
 	})
+}
+
+// historian is a Results that also knows the game, the opponents, the place and the rating change of each hand.
+type historian interface {
+	History(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]*wirepb.HandLine, error)
+}
+
+// history lists a player's hands under the store's ids.
+func (s *Service) history(ctx context.Context, player game.PlayerID, before uint64, limit int) (lines []*wirepb.HandLine, err error) {
+	if store, ok := s.cfg.Results.(historian); ok {
+		return store.History(ctx, player, before, limit)
+	}
+	hands, err := s.cfg.Results.Hands(ctx, player, before, limit)
+	for _, l := range hands {
+		lines = append(lines, &wirepb.HandLine{
+			Id: l.ID, Table: uint64(l.Table), Hand: l.Hand, Seat: uint32(l.Seat), Score: l.Score, FinishedUnixMs: l.Finished.UnixMilli(), Queue: l.Queue,
+		})
+	}
+	return lines, err
 }

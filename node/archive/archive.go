@@ -5,7 +5,8 @@
 //	dispatch.Handle("archive.events", s.Events)
 //
 // A record holds every hidden tile of its hand. So only players of that hand get it, and only once
-// the last hand of the round is settled; the store decides both. The methods have scope SESSION.
+// the last hand of the round is settled; the store decides both. Before that, archive.events can show what the caller's own seat was
+// told. The methods have scope SESSION.
 //
 // Each of them may make a link (archive.share), by which anybody watches as he does: archive.shared.
 //

@@ -35,10 +35,11 @@ type reading struct {
 	reader game.PlayerID
 }
 
-// variant is a reading with or without deltas.
+// variant is a form in which a hand is read.
 type variant struct {
 	reading
-	deltas bool
+	deltas  bool
+	partial bool // only the reader's seat
 }
 
 // replayed is a cached retelling.
@@ -65,6 +66,7 @@ func (s *Service) Events(_ string, req *linkpb.Request, reply func(*linkpb.Respo
 		if answer.Hand == nil {
 			return answer, nil
 		}
+		answer.Hand.Partial = s.partial(&want)
 		names, err := s.links.Called(ctx, game.HandKey{Cluster: s.cluster, Table: game.TableID(want.Table), Hand: want.Hand})
 		answer.Hand.Opened = proto.CloneOf(answer.Hand.Opened)
 		for _, seat := range answer.Hand.Opened.GetSeats() {
@@ -86,7 +88,7 @@ func (s *Service) part(ctx context.Context, want *wirepb.EventsRequest, reader g
 	if err != nil {
 		return nil, 0, err
 	}
-	of := variant{reading{key, reader}, want.GetDeltas() != 0}
+	of := variant{reading{key, reader}, want.GetDeltas() != 0, s.partial(want)}
 	r, found := s.long.GetIfPresent(of)
 	if !found {
 		if r, err = s.retold.Get(ctx, of, s.retell); err != nil {
@@ -103,13 +105,13 @@ func (s *Service) part(ctx context.Context, want *wirepb.EventsRequest, reader g
 
 // retell reads a record and replays as much of it as the call has time for.
 func (s *Service) retell(ctx context.Context, of variant) (replayed, error) {
-	data, err := s.record(ctx, of.key, of.reader)
+	data, filter, err := s.source(ctx, of)
 	if err != nil {
 		return replayed{}, err
 	}
 	s.reads.Add(1)
 	r := &retelling{
-		open: func() (*table.Teller, error) { return table.NewTeller(data, s.games) }, deltas: of.deltas, turn: make(chan struct{}, 1),
+		open: func() (*table.Teller, error) { return table.NewTeller(data, s.games) }, deltas: of.deltas, filter: filter, turn: make(chan struct{}, 1),
 	}
 	switch _, _, err := r.read(ctx, 0); {
 	case err != nil && err != errReplaying:

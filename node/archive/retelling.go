@@ -24,6 +24,7 @@ var errReplaying = game.Errorf(wirepb.Code_BUSY, "the hand is being replayed; re
 type retelling struct {
 	open   func() (*table.Teller, error) // nil once the window holds the whole hand
 	deltas bool
+	filter *seatFilter   // nil = all seats
 	turn   chan struct{} // a lock that can time out; guards the rest
 
 	hand  *table.Told // without events; nil during the first pass
@@ -80,10 +81,16 @@ func (r *retelling) step(ctx context.Context) (err error) {
 			return err
 		}
 		r.told, r.views = 0, [game.MaxSeats][]byte{}
+		if r.filter != nil {
+			r.filter = &seatFilter{seat: r.filter.seat}
+		}
 	}
 	events, hand, err := teller.Next()
 	if err != nil {
 		return err
+	}
+	if r.filter != nil {
+		events = r.filter.keep(events)
 	}
 	room := r.size < windowBytes
 	if r.told == 0 && len(events) > 0 && proto.Size(split(events[0])[0]) > wire.PageBytes {

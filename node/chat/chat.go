@@ -315,8 +315,29 @@ func (s *Service) lines(ctx context.Context, player game.PlayerID, want *wirepb.
 }
 
 func (s *Service) own(ctx context.Context, player game.PlayerID, want *wirepb.SaidRequest) (*wirepb.SaidReply, error) {
+	if want.InMatches {
+		return s.ownInMatches(ctx, player, want.From)
+	}
 	lines, next, err := s.cfg.Talks.Said(ctx, player, want.From, maxLines)
 	return &wirepb.SaidReply{Lines: allShown(lines), Next: next}, err
+}
+
+// matchTalks is a game.Talks that also has the chat of correspondence matches.
+type matchTalks interface {
+	SaidInMatches(ctx context.Context, player game.PlayerID, from uint64, limit int) (lines []game.MatchLine, next uint64, err error)
+}
+
+func (s *Service) ownInMatches(ctx context.Context, player game.PlayerID, from uint64) (*wirepb.SaidReply, error) {
+	store, ok := s.cfg.Talks.(matchTalks)
+	if !ok {
+		return new(wirepb.SaidReply), nil
+	}
+	lines, next, err := store.SaidInMatches(ctx, player, from, maxLines)
+	page := &wirepb.SaidReply{Next: next}
+	for _, l := range lines {
+		page.Lines, page.Matches = append(page.Lines, shown(l.Line)), append(page.Matches, uint64(l.Match))
+	}
+	return page, err
 }
 
 func (s *Service) talks(ctx context.Context, player game.PlayerID, want *wirepb.TalksRequest) (*wirepb.TalksReply, error) {

@@ -47,6 +47,7 @@ func account(req *linkpb.Request, place *coordpb.Place, level uint32) (*coordpb.
 		}
 		return &coordpb.Command{Body: &coordpb.Command_Rename{Rename: &coordpb.Rename{
 			Player: player, Name: m.GetName(), Resign: m.GetResign() && versions.Policies.At(level),
+			KeepsMatches: m.GetKeepsMatches() && versions.Growth.At(level),
 		}}}, nil
 	}
 	m := &linkpb.Leave{}

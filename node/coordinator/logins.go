@@ -60,6 +60,8 @@ func (c *Coordinator) Revoke(player game.PlayerID, ban token.Ban, done func(*lin
 		Player: uint64(player), LastsMs: uint64(token.AccountLifetime.Milliseconds()),
 		BanEndsUnixMs: ban.EndsUnixMs, Restorable: ban.Restorable, Lift: ban.Lift,
 	}
+	timed := ban.EndsUnixMs != 0 && ban.EndsUnixMs != token.Indefinite
+	m.KeepsMatches = timed && versions.Growth.At(level)
 	c.command(&coordpb.Command{Body: &coordpb.Command_Revoke{Revoke: m}}, c.saving(m, false, reply))
 }
 

@@ -53,6 +53,9 @@ func (c *Coordinator) playerMatches(req *linkpb.Request) *linkpb.Response {
 	if c.Searching() {
 		return &linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: stillSearching}
 	}
+	if len(m.GetIds()) > 0 {
+		return encoded(c.locateMatches(m.GetIds()))
+	}
 	return encoded(c.matchesOf(game.PlayerID(m.GetPlayer())))
 }
 
@@ -60,6 +63,17 @@ func (c *Coordinator) matchesOf(player game.PlayerID) *linkpb.PlayerMatchesReply
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.state.PlayerMatches(player, c.unixMs())
+}
+
+// locateMatches lists the open ones among some matches, with their tables.
+func (c *Coordinator) locateMatches(ids []uint64) *linkpb.PlayerMatchesReply {
+	out := new(linkpb.PlayerMatchesReply)
+	for _, id := range ids {
+		if table, open := c.MatchTable(game.TableID(id)); open {
+			out.Matches = append(out.Matches, &wirepb.Match{Id: id, Table: uint64(table)})
+		}
+	}
+	return out
 }
 
 // MatchTable returns the table of an open correspondence match, as this replica has it; 0 = the match waits for a restore.

@@ -22,6 +22,7 @@ func (n *node) serve(ctx context.Context, reg registry.Registry, self registry.I
 		Services: []func(context.Context) error{n.page.watch}, Started: n.page.started, AsMember: n.servePassage,
 		Ready: func() {
 			n.warnUnqueued()
+			n.catalog.AdviseAuthor(n.ownGames(), n.cfg.Scripts.Notice)
 			n.cfg.Ready(map[string]string{"link": self.LinkAddr, "status": n.page.Addr()})
 		},
 	}
@@ -60,6 +61,8 @@ func (n *node) newShard(id game.GroupID) (*shard.Shard, error) {
 		Voters:        func() []shard.Voter { return n.member.OtherVoters(id) },
 		Checkpoints:   n.store,
 		Notify:        n.matches.Notify,
+		NotifyOut:     n.matches.News,
+		TalkInMatch:   n.matches.TalkAtTable,
 		Refuse:        n.space.Refuse,
 		Site:          n.member.Site,
 		Pacer:         n.raft.Pacer(),

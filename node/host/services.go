@@ -28,6 +28,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 	}
 	n.admin = admin.New(operators)
 	blocks, messages := split(n.chat.Handlers(), "chat.block", "chat.report") // blocks also stop friend requests
+	messages["match.talk"] = n.matches.Talk
 	friends, others := split(n.people.Handlers(), "friend.")
 	all := []service.Service[Status]{
 		{

@@ -7,10 +7,24 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
 )
 
 // Close keeps an account and its bots out, or no longer. It ends no session or correspondence match but the bots'. The error is game.ErrNotFound for a guest.
 func (s *Service) Close(ctx context.Context, player game.PlayerID, closed bool) error {
+	return s.setClosed(ctx, player, closed, s.resign)
+}
+
+// Suspend is Close for a ban with an end. It withdraws the bots' tickets, but leaves their correspondence matches to the caller. It
+// needs cluster level 12.
+func (s *Service) Suspend(ctx context.Context, player game.PlayerID) error {
+	return s.setClosed(ctx, player, true, func(ctx context.Context, bot game.PlayerID, name string) error {
+		return s.ask(ctx, &linkpb.Request{Method: link.MethodRename, Player: uint64(bot)}, &linkpb.Rename{Name: name, Resign: true, KeepsMatches: true}, nil)
+	})
+}
+
+func (s *Service) setClosed(ctx context.Context, player game.PlayerID, closed bool, resign func(ctx context.Context, bot game.PlayerID, name string) error) error {
 	close := func(a *game.Account) error {
 		a.Banned = closed
 		return nil
@@ -22,7 +36,7 @@ func (s *Service) Close(ctx context.Context, player game.PlayerID, closed bool) 
 	for _, b := range bots {
 		if b, err = s.change(ctx, b.Player, close); err == nil && closed {
 			if err = s.end(ctx, b.Player, b.Logins...); err == nil {
-				err = s.resign(ctx, b.Player, b.Name)
+				err = resign(ctx, b.Player, b.Name)
 			}
 		}
 		if err != nil {

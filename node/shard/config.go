@@ -58,6 +58,10 @@ type Config struct {
 	Checkpoints game.Checkpoints
 	// Notify tells a player of a turn or the end of a correspondence match. It must neither block nor call the Shard. Optional.
 	Notify func(game.PlayerID, *wirepb.MatchChanged)
+	// NotifyOut is Notify for a player that is out of a match that continues. Optional.
+	NotifyOut func(game.PlayerID, *wirepb.MatchNews)
+	// TalkInMatch answers table.talk at a correspondence match. It must not block. Default: a match has the chat of a live table.
+	TalkInMatch func(req *linkpb.Request, a *linkpb.Audience, reply func(*linkpb.Response))
 	// Reports stores what players say about each other; called in Pool.
 	Reports game.Reports
 	// Ended tells the coordinator that it can remove a table's bindings. Called in Pool, and

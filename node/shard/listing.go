@@ -24,6 +24,9 @@ func (s *Shard) handleReadMatches(req *linkpb.Request, reply func(*linkpb.Respon
 	answer := func(r *table.Reply) { reply(response(r)) }
 	return refused(s.put(item{answer: answer, after: func(l *reign) {
 		out := new(linkpb.ReadMatchesReply)
+		if m.GetAudience() && len(m.GetTables()) == 1 { // after a failure, the listing tells whether the player has a seat
+			out.Audience, _ = s.audience(game.TableID(m.GetTables()[0]), game.PlayerID(m.GetPlayer()), anyEpoch)
+		}
 		s.mu.Lock()
 		for _, id := range m.GetTables() {
 			if t := s.state.Outline(game.TableID(id)); t != nil {

@@ -13,6 +13,9 @@ import (
 // handleTalk passes on what a player says, or tells him again what he may have missed. It takes no entry, and a leader that has been replaced
 // reaches nobody who has heard of the new one. What was said lasts as long as the table has this leader.
 func (s *Shard) handleTalk(req *linkpb.Request, reply func(*linkpb.Response)) error {
+	if s.cfg.TalkInMatch != nil && s.known.isMatch(game.TableID(req.GetTable())) {
+		return s.talkInMatch(req, reply)
+	}
 	var m wirepb.TalkRequest
 	if err := decode(req, &m); err != nil {
 		return err

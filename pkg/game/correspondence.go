@@ -3,6 +3,8 @@ package game
 import (
 	"context"
 	"time"
+
+	"teahouse/pkg/wire/wirepb"
 )
 
 // Limits of correspondence matches.
@@ -40,9 +42,10 @@ type Turn struct {
 type MatchResult struct {
 	Match   TableID
 	Ended   time.Time
-	Players []PlayerID // by seat; 0 = a bot
-	Summary []byte     // a wirepb.Match
-	View    []byte     // a wirepb.TableView
+	Players []PlayerID   // by seat; 0 = a bot
+	Summary []byte       // a wirepb.Match
+	View    []byte       // a wirepb.TableView
+	Outs    []wirepb.Out // by seat, for Checkpoints.FinishMatch; may be nil
 
 	Settings []byte // a linkpb.CreateTable for a rematch, with private setup data; MatchResults does not read it
 }

@@ -117,12 +117,21 @@ func (l *Links) Ban(ctx context.Context, player game.PlayerID, what linkpb.Ban_W
 
 // Suspend bans a player for a limited time.
 func (l *Links) Suspend(ctx context.Context, player game.PlayerID, lasts time.Duration) error {
-	reply := new(linkpb.BanReply)
-	err := l.Ask(ctx, link.MethodBan, &linkpb.Ban{Player: uint64(player), LastsMs: uint64(max(1, lasts.Milliseconds()))}, reply)
-	if err == nil && reply.UntilUnixMs == 0 {
-		return errors.New("the player is banned indefinitely, because the coordinator's leader runs an earlier release; repeat the ban after the upgrade")
-	}
+	_, _, err := l.BanFor(ctx, player, max(lasts, time.Millisecond))
 	return err
+}
+
+// BanFor bans a player for a time; 0 = indefinitely. It counts the correspondence matches that the ban resigns, and those that continue.
+func (l *Links) BanFor(ctx context.Context, player game.PlayerID, lasts time.Duration) (resigned, kept int, err error) {
+	ban, reply := &linkpb.Ban{Player: uint64(player)}, new(linkpb.BanReply)
+	if lasts != 0 {
+		ban.LastsMs = uint64(max(1, lasts.Milliseconds()))
+	}
+	err = l.Ask(ctx, link.MethodBan, ban, reply)
+	if err == nil && lasts != 0 && reply.UntilUnixMs == 0 {
+		err = errors.New("the player is banned indefinitely, because the coordinator's leader runs an earlier release; repeat the ban after the upgrade")
+	}
+	return int(reply.MatchesResigned), int(reply.MatchesKept), err
 }
 
 // Mute keeps a player from talking for a time; 0 = for good. Ban with UNMUTE ends it.

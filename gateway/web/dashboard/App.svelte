@@ -53,6 +53,10 @@
   function confirm(question: Question) {
     asking = { ...question, act: (value) => question.act(value).finally(() => done++) };
   }
+  function resignedMatches(result: unknown): string {
+    const { matches_resigned: n = 0, matches_kept: kept = 0 } = result as { matches_resigned?: number; matches_kept?: number };
+    return n + kept > 0 ? t("banResigns", { n, all: n + kept }) : "";
+  }
   function ask(what: "drain" | "undrain" | Sanction, of: string, name = of) {
     const node = what === "drain" || what === "undrain";
     const path = what === "drain" && view?.demo ? "demo/drain" : what.startsWith("remove-") ? `rpc/${what}` : what;
@@ -63,6 +67,7 @@
       says: t(`${what}Says`, { name: name || of }),
       ...(timed && { field: { label: t("length"), choices: what === "ban" ? lengths().toReversed() : lengths() } }),
       ...(what === "reset" && { reveal: (result) => (result as { code: string }).code }),
+      ...(what === "ban" && { outcome: resignedMatches }),
       act: (lasts) => live.post(path, timed ? { ...body, lasts_ms: Number(lasts) } : body),
     });
   }

@@ -3,18 +3,20 @@
   import type { Question } from "./moderation";
   import { t } from "./words";
 
-  let { title, says, field, act, reveal, close }: Question & { close: () => void } = $props();
+  let { title, says, field, act, reveal, outcome, close }: Question & { close: () => void } = $props();
 
   let value = $derived(field?.choices?.[0]?.[0] ?? "");
   let busy = $state(false);
   let refused = $state("");
   let secret = $state("");
+  let done = $state("");
   async function go() {
     [busy, refused] = [true, ""];
     try {
       const result = await act(value);
-      if (reveal) secret = reveal(result);
-      else close();
+      secret = reveal?.(result) ?? "";
+      done = outcome?.(result) ?? "";
+      if (!secret && !done) close();
     } catch (err) {
       refused = t("failed", { why: (err as Error).message });
     }
@@ -38,10 +40,11 @@
     <label class="stack">{field.label} <input class="field" bind:value maxlength="500" /></label>
   {/if}
   {#if secret}<p role="status"><code>{secret}</code></p>{/if}
+  {#if done}<p role="status">{done}</p>{/if}
   {#if refused}<p class="bad" role="alert">{refused}</p>{/if}
   <div>
-    <button class="button" onclick={close}>{t(secret ? "close" : "cancel")}</button>
-    {#if !secret}<button class="button danger" disabled={busy} onclick={go}>{t("doIt")}</button>{/if}
+    <button class="button" onclick={close}>{t(secret || done ? "close" : "cancel")}</button>
+    {#if !secret && !done}<button class="button danger" disabled={busy} onclick={go}>{t("doIt")}</button>{/if}
   </div>
 </dialog>
 

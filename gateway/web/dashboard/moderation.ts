@@ -46,6 +46,8 @@ export interface Question {
   field?: { label: string; choices?: readonly (readonly [value: string, label: string])[] };
   act: (value: string) => Promise<unknown>;
   reveal?: (result: unknown) => string;
+  /** Describes the result. The dialog stays open unless that is empty. */
+  outcome?: (result: unknown) => string;
 }
 
 export type Sanction = "kick" | "ban" | "unban" | "mute" | "unmute" | "reset" | "remove-name" | "remove-messages";

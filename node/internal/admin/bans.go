@@ -42,11 +42,31 @@ type EnforcementStore interface {
 const expireEvery = 2 * time.Second
 
 // impose bans a player until then; zero = indefinitely. Every step is idempotent, so an operator can repeat a ban that has failed.
-func (s *Service) impose(ctx context.Context, player game.PlayerID, until time.Time) error {
+func (s *Service) impose(ctx context.Context, player game.PlayerID, until time.Time) (*linkpb.BanReply, error) {
 	s.bans.Lock()
 	defer s.bans.Unlock()
+	bots, err := s.cfg.Enforcement.Store.Owned(ctx, player)
+	if err != nil {
+		return nil, err
+	}
+	banned := append(bots, game.Account{Player: player})
+	seats := s.matchSeats(ctx, banned)
+	if err := s.lockOut(ctx, player, until); err != nil {
+		return nil, err
+	}
+	for _, author := range banned {
+		if _, err := s.clearMessages(ctx, author.Player); err != nil {
+			return nil, err
+		}
+	}
+	resigned := s.resignMatches(ctx, seats, until)
+	return &linkpb.BanReply{UntilUnixMs: unixMs(until), MatchesResigned: uint32(resigned), MatchesKept: uint32(len(seats) - resigned)}, nil
+}
+
+// lockOut records a ban and revokes the player's logins. The caller holds s.bans.
+func (s *Service) lockOut(ctx context.Context, player game.PlayerID, until time.Time) error {
 	store := s.cfg.Enforcement.Store
-	err := s.cfg.Accounts.Close(ctx, player, true)
+	err := s.closeAccount(ctx, player, until)
 	guest := errors.Is(err, game.ErrNotFound)
 	if err != nil && !guest {
 		return err
@@ -67,21 +87,11 @@ func (s *Service) impose(ctx context.Context, player game.PlayerID, until time.T
 	if !until.IsZero() {
 		ban.EndsUnixMs = until.UnixMilli()
 	}
-	if err := s.revoke(ctx, player, ban); game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_NOT_FOUND {
+	err = s.revoke(ctx, player, ban)
+	if game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_NOT_FOUND {
 		return errors.Join(unknownPlayer(player), store.Unban(ctx, player)) // a future player may get this ID
-	} else if err != nil {
-		return err
 	}
-	bots, err := store.Owned(ctx, player)
-	if err != nil {
-		return err
-	}
-	for _, author := range append(bots, game.Account{Player: player}) {
-		if _, err := s.clearMessages(ctx, author.Player); err != nil {
-			return err
-		}
-	}
-	return nil
+	return err
 }
 
 // unban lifts a ban for an operator.

@@ -57,7 +57,7 @@ func (s *Service) removeMessages(c service.Call[linkpb.RemoveMessages]) {
 	})
 }
 
-// clearMessages takes down all of a player's messages except private ones, and counts those of the lobby.
+// clearMessages takes down all of a player's messages except private ones, and counts the stored ones.
 func (s *Service) clearMessages(ctx context.Context, player game.PlayerID) (int, error) {
 	defer s.retract(&wirepb.Removed{Player: uint64(player)}) // also after an error, because chat works without the database
 	return s.cfg.Enforcement.Store.RemoveMessages(ctx, player)

@@ -43,7 +43,7 @@ func (s *Service) ban(c service.Call[linkpb.Ban]) {
 			if m.LastsMs != 0 {
 				until = sanctionEnd(m)
 			}
-			out.UntilUnixMs, err = unixMs(until), s.impose(ctx, player, until)
+			out, err = s.impose(ctx, player, until)
 		case linkpb.Ban_UNBAN:
 			err = s.unban(ctx, player)
 		default:

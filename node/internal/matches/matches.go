@@ -1,10 +1,10 @@
-// Package matches is the players' side of correspondence matches: it answers match.list, match.result and match.seen on a
-// player's home node, and delivers the shards' notices.
+// Package matches is the players' side of correspondence matches: it answers match.list, match.result, match.seen and match.talk
+// on a player's home node, stores the chat of matches, and delivers the shards' notices.
 //
 //	s, err := matches.New(matches.Config{Results: store, Pool: pool, Call: call, …})
 //	dispatch.Handle("match.list", s.List)
 //
-// It keeps no state, and its store cannot read a checkpoint. node/host wires it.
+// It keeps only rate limits, and its store cannot read a checkpoint. node/host wires it.
 package matches
 
 import (
@@ -18,10 +18,12 @@ import (
 	"sync"
 	"time"
 
+	"golang.org/x/time/rate"
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/state"
 	"teahouse/node/home"
+	"teahouse/node/internal/memo"
 	"teahouse/node/internal/restore"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
@@ -37,9 +39,20 @@ const (
 	stepWithin = time.Second
 )
 
-// Config describes a Service. All fields are required.
+// Store has the chat of matches and the players that have left them; see gormstore.Store.
+type Store interface {
+	SayInMatch(context.Context, game.MatchLine) (said game.Line, told []game.PlayerID, err error)
+	ReadMatchLines(ctx context.Context, player game.PlayerID, match game.TableID, after uint64, limit int) ([]game.Line, error)
+	UnreadInMatches(context.Context, game.PlayerID, []game.TableID) (map[game.TableID]uint32, error)
+	MatchPlayers(context.Context, game.TableID) ([]*wirepb.Person, error)
+	LeftMatches(ctx context.Context, player game.PlayerID, limit int) (map[game.TableID]wirepb.Out, error)
+}
+
+// Config describes a Service. All fields are required, but List works without Store and Chat.
 type Config struct {
 	Results game.MatchResults
+	Store   Store
+	Chat    Chat
 	Pool    home.Pool
 	// Level returns the cluster level.
 	Level func() uint32
@@ -53,9 +66,10 @@ type Config struct {
 
 // Service is safe for concurrent use.
 type Service struct {
-	cfg     Config
-	calls   *home.Calls
-	notices home.Batcher[notice]
+	cfg      Config
+	calls    *home.Calls
+	notices  home.Batcher[notice]
+	speakers *memo.Cache[speaker, *rate.Limiter]
 }
 
 // New checks cfg.
@@ -64,7 +78,7 @@ func New(cfg Config) (*Service, error) {
 	if err != nil {
 		return nil, fmt.Errorf("matches: %w", err)
 	}
-	s := &Service{cfg: cfg, calls: calls}
+	s := &Service{cfg: cfg, calls: calls, speakers: memo.New(memo.Options[speaker, *rate.Limiter]{MaximumSize: maxSpeakers})}
 	s.notices = home.Batcher[notice]{Pool: cfg.Pool, Handle: s.deliver, MaxBatch: noticesAtOnce, MaxQueued: maxNotices, Logger: calls.Logger()}
 	return s, nil
 }
@@ -81,15 +95,19 @@ func (s *Service) List(_ string, req *linkpb.Request, reply func(*linkpb.Respons
 			return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "the coordinator did not answer")
 		}
 		open := s.rereadMoved(ctx, player, s.readOpen(ctx, player, bound.GetMatches()))
-		results, err := s.readResults(ctx, player)
+		left, results, err := s.readStored(ctx, player)
 		if err != nil {
 			s.calls.Logger().Debug("listing matches without results", "player", player, "error", err)
 		}
 		open = slices.DeleteFunc(open, func(m *wirepb.Match) bool {
 			return slices.ContainsFunc(results, func(r *wirepb.Match) bool { return r.GetId() == m.GetId() })
 		})
+		all := slices.Concat(open, s.readLeft(ctx, player, left, slices.Concat(open, results)), results)
+		if err == nil {
+			s.markUnread(ctx, player, all)
+		}
 		return &wirepb.MatchListReply{
-			Matches: append(open, results...), Tickets: bound.GetTickets(), ResultsUnavailable: err != nil, RestoredUnixMs: s.restoredTo(player),
+			Matches: all, Tickets: bound.GetTickets(), Challenges: bound.GetChallenges(), ResultsUnavailable: err != nil, RestoredUnixMs: s.restoredTo(player),
 		}, nil
 	})
 }
@@ -185,9 +203,20 @@ func byUrgency(a, b *wirepb.Match) int {
 	return cmp.Or(cmp.Compare(uint64(a.GetDeadlineUnixMs()-1), uint64(b.GetDeadlineUnixMs()-1)), cmp.Compare(a.GetId(), b.GetId()))
 }
 
-func (s *Service) readResults(ctx context.Context, player game.PlayerID) (matches []*wirepb.Match, err error) {
+// readStored returns the matches that continue without a player, and the unseen results. One that finishes meanwhile is in both.
+func (s *Service) readStored(ctx context.Context, player game.PlayerID) (left map[game.TableID]wirepb.Out, results []*wirepb.Match, err error) {
 	ctx, cancel := context.WithTimeout(ctx, stepWithin)
 	defer cancel()
+	if s.cfg.Store != nil {
+		if left, err = s.cfg.Store.LeftMatches(ctx, player, maxLeft); err != nil {
+			return nil, nil, err
+		}
+	}
+	results, err = s.readResults(ctx, player)
+	return left, results, err
+}
+
+func (s *Service) readResults(ctx context.Context, player game.PlayerID) (matches []*wirepb.Match, err error) {
 	results, err := s.cfg.Results.UnseenMatches(ctx, player, maxResults)
 	for _, r := range results {
 		m := new(wirepb.Match)
@@ -211,11 +240,26 @@ func (s *Service) Result(_ string, req *linkpb.Request, reply func(*linkpb.Respo
 		} else if err != nil {
 			return nil, err
 		}
-		view := new(wirepb.TableView)
-		err = proto.Unmarshal(r.View, view)
+		view, err := viewOf(r)
 		view.Seat = uint32(slices.Index(r.Players, player))
 		return &wirepb.MatchResultReply{View: view}, err
 	})
+}
+
+// viewOf returns the view of a result. A message may have returned it to the list after the database has dropped that view. It then
+// has only what the summary says.
+func viewOf(r game.MatchResult) (*wirepb.TableView, error) {
+	if len(r.View) > 0 {
+		view := new(wirepb.TableView)
+		return view, proto.Unmarshal(r.View, view)
+	}
+	m := new(wirepb.Match)
+	err := proto.Unmarshal(r.Summary, m)
+	return &wirepb.TableView{
+		Opened: &wirepb.Opened{Game: m.Game, Title: m.Title, Seats: m.Seats, Hands: m.Hands, Match: m.Id}, Hand: m.Hand, Totals: m.Totals,
+		AutoPlay: make([]bool, len(m.Seats)), RoundEnded: true, Released: true, Voided: m.Ending == wirepb.Ending_ENDING_VOIDED,
+		Places: m.Places, Ending: m.Ending, Reason: m.Reason, Drawn: m.Drawn, Aborted: m.Aborted,
+	}, err
 }
 
 // Seen answers match.seen.

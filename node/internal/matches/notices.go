@@ -17,13 +17,18 @@ const retryAfter = 750 * time.Millisecond
 
 type notice struct {
 	player game.PlayerID
-	news   *wirepb.MatchChanged
+	news   *wirepb.Notice
 	retry  bool
 }
 
 // Notify sends news about a match to a player who is online. It does not block.
 func (s *Service) Notify(player game.PlayerID, news *wirepb.MatchChanged) {
-	s.queue(notice{player: player, news: news})
+	s.queue(notice{player: player, news: &wirepb.Notice{Body: &wirepb.Notice_MatchChanged{MatchChanged: news}}})
+}
+
+// News is Notify for a chat message or a departure.
+func (s *Service) News(player game.PlayerID, news *wirepb.MatchNews) {
+	s.queue(notice{player: player, news: &wirepb.Notice{Body: &wirepb.Notice_MatchNews{MatchNews: news}}})
 }
 
 func (s *Service) queue(n notice) {
@@ -46,7 +51,7 @@ func (s *Service) deliver(batch []notice) {
 	var missed []notice
 	for _, n := range batch {
 		if _, is := online[n.player]; is {
-			s.cfg.Tell(telling, []game.PlayerID{n.player}, &wirepb.Notice{Body: &wirepb.Notice_MatchChanged{MatchChanged: n.news}})
+			s.cfg.Tell(telling, []game.PlayerID{n.player}, n.news)
 		} else if !n.retry {
 			missed = append(missed, notice{n.player, n.news, true})
 		}

@@ -173,7 +173,7 @@ func (r *Restorer) steps(ctx context.Context, found []game.Checkpoint) (steps []
 		}
 		steps = append(steps, step)
 	}
-	gone, err := r.cfg.Store.Departed(ctx, players)
+	gone, err := r.departed(ctx, players)
 	for _, step := range steps {
 		for _, s := range step.Spec.GetSeats() {
 			if slices.Contains(gone, game.PlayerID(s.Player)) {
@@ -182,6 +182,22 @@ func (r *Restorer) steps(ctx context.Context, found []game.Checkpoint) (steps []
 		}
 	}
 	return steps, err
+}
+
+// suspensions is a Store that knows which bans have an end.
+type suspensions interface {
+	Suspended(ctx context.Context, players []game.PlayerID) ([]game.PlayerID, error)
+}
+
+// departed returns the players that resign at a restore. Those with a timed ban may return before their deadlines.
+func (r *Restorer) departed(ctx context.Context, players []game.PlayerID) ([]game.PlayerID, error) {
+	gone, err := r.cfg.Store.Departed(ctx, players)
+	store, ok := r.cfg.Store.(suspensions)
+	if err != nil || !ok {
+		return gone, err
+	}
+	suspended, err := store.Suspended(ctx, gone)
+	return slices.DeleteFunc(gone, func(p game.PlayerID) bool { return slices.Contains(suspended, p) }), err
 }
 
 // attempt orders tables for the first of some sorted matches, as far as one query reaches, and returns their number. It voids

@@ -1850,6 +1850,7 @@ type Clock struct {
 	NoTurnLimit    bool       `protobuf:"varint,11,opt,name=no_turn_limit,json=noTurnLimit,proto3" json:"no_turn_limit,omitempty"`  // public prompts have only the time bank, unless the rules give one its own limit
 	Correspondence bool       `protobuf:"varint,12,opt,name=correspondence,proto3" json:"correspondence,omitempty"`                 // as in teahouse.link.v1.Timers
 	Late           Clock_Late `protobuf:"varint,13,opt,name=late,proto3,enum=teahouse.table.v1.Clock_Late" json:"late,omitempty"`   // level 12
+	NoStandIn      bool       `protobuf:"varint,160,opt,name=no_stand_in,json=noStandIn,proto3" json:"no_stand_in,omitempty"`       // level 12, of a correspondence match: no bot moves for a player, and absent players learn what they have missed
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -1973,6 +1974,13 @@ func (x *Clock) GetLate() Clock_Late {
 		return x.Late
 	}
 	return Clock_LATE_UNSPECIFIED
+}
+
+func (x *Clock) GetNoStandIn() bool {
+	if x != nil {
+		return x.NoStandIn
+	}
+	return false
 }
 
 // TookOver is the first command of a leader's term.
@@ -3651,6 +3659,11 @@ type Correspondence struct {
 	// transfer changes only this.
 	ClockOffsetMs int64               `protobuf:"zigzag64,120,opt,name=clock_offset_ms,json=clockOffsetMs,proto3" json:"clock_offset_ms,omitempty"`
 	Clocks        *linkpb.MatchClocks `protobuf:"bytes,130,opt,name=clocks,proto3" json:"clocks,omitempty"` // level 12: the newest orders that it has followed
+	// With Clock.no_stand_in:
+	Previous      *wirepb.PreviousHand `protobuf:"bytes,160,opt,name=previous,proto3" json:"previous,omitempty"`                  // kept while a seat is behind
+	Behind        uint32               `protobuf:"varint,161,opt,name=behind,proto3" json:"behind,omitempty"`                     // bit set of the seats that have not moved since that hand
+	TimedOut      uint32               `protobuf:"varint,162,opt,name=timed_out,json=timedOut,proto3" json:"timed_out,omitempty"` // bit set of the seats that have resigned by missing a deadline
+	Expelled      uint32               `protobuf:"varint,163,opt,name=expelled,proto3" json:"expelled,omitempty"`                 // bit set of the seats that a ban or a deletion has resigned
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3760,6 +3773,34 @@ func (x *Correspondence) GetClocks() *linkpb.MatchClocks {
 		return x.Clocks
 	}
 	return nil
+}
+
+func (x *Correspondence) GetPrevious() *wirepb.PreviousHand {
+	if x != nil {
+		return x.Previous
+	}
+	return nil
+}
+
+func (x *Correspondence) GetBehind() uint32 {
+	if x != nil {
+		return x.Behind
+	}
+	return 0
+}
+
+func (x *Correspondence) GetTimedOut() uint32 {
+	if x != nil {
+		return x.TimedOut
+	}
+	return 0
+}
+
+func (x *Correspondence) GetExpelled() uint32 {
+	if x != nil {
+		return x.Expelled
+	}
+	return 0
 }
 
 // TurnStart is a prompt that the backend has yet to be told of.
@@ -4826,7 +4867,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\n" +
 	"lengths_ms\x18\x01 \x03(\rR\tlengthsMs\x12#\n" +
 	"\rasked_percent\x18\x02 \x01(\rR\faskedPercent\x12\x17\n" +
-	"\aopen_ms\x18\x03 \x01(\rR\x06openMs\"\xfd\x03\n" +
+	"\aopen_ms\x18\x03 \x01(\rR\x06openMs\"\x9e\x04\n" +
 	"\x05Clock\x12\x1d\n" +
 	"\n" +
 	"reserve_ms\x18\x01 \x01(\rR\treserveMs\x12\x18\n" +
@@ -4843,7 +4884,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	" \x01(\bR\fhiddenClocks\x12\"\n" +
 	"\rno_turn_limit\x18\v \x01(\bR\vnoTurnLimit\x12&\n" +
 	"\x0ecorrespondence\x18\f \x01(\bR\x0ecorrespondence\x121\n" +
-	"\x04late\x18\r \x01(\x0e2\x1d.teahouse.table.v1.Clock.LateR\x04late\"Q\n" +
+	"\x04late\x18\r \x01(\x0e2\x1d.teahouse.table.v1.Clock.LateR\x04late\x12\x1f\n" +
+	"\vno_stand_in\x18\xa0\x01 \x01(\bR\tnoStandIn\"Q\n" +
 	"\x04Late\x12\x14\n" +
 	"\x10LATE_UNSPECIFIED\x10\x00\x12\x10\n" +
 	"\fLATE_TIMEOUT\x10\x01\x12\x10\n" +
@@ -5004,7 +5046,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"final_view\x18J \x01(\fR\tfinalView\x12\x18\n" +
 	"\aunrated\x18K \x01(\bR\aunrated\x12#\n" +
 	"\rdata_withheld\x18L \x01(\bR\fdataWithheld\x12I\n" +
-	"\x0ecorrespondence\x18P \x01(\v2!.teahouse.table.v1.CorrespondenceR\x0ecorrespondence\"\x91\x03\n" +
+	"\x0ecorrespondence\x18P \x01(\v2!.teahouse.table.v1.CorrespondenceR\x0ecorrespondence\"\x9d\x04\n" +
 	"\x0eCorrespondence\x12\x14\n" +
 	"\x05match\x18\x01 \x01(\x04R\x05match\x12\x14\n" +
 	"\x05owner\x18\x02 \x01(\tR\x05owner\x12\x18\n" +
@@ -5016,7 +5058,11 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\tpaused_ms\x18\b \x01(\x04R\bpausedMs\x12.\n" +
 	"\x05pause\x18\x14 \x01(\v2\x18.teahouse.table.v1.PauseR\x05pause\x12&\n" +
 	"\x0fclock_offset_ms\x18x \x01(\x12R\rclockOffsetMs\x126\n" +
-	"\x06clocks\x18\x82\x01 \x01(\v2\x1d.teahouse.link.v1.MatchClocksR\x06clocks\"|\n" +
+	"\x06clocks\x18\x82\x01 \x01(\v2\x1d.teahouse.link.v1.MatchClocksR\x06clocks\x126\n" +
+	"\bprevious\x18\xa0\x01 \x01(\v2\x19.teahouse.v1.PreviousHandR\bprevious\x12\x17\n" +
+	"\x06behind\x18\xa1\x01 \x01(\rR\x06behind\x12\x1c\n" +
+	"\ttimed_out\x18\xa2\x01 \x01(\rR\btimedOut\x12\x1b\n" +
+	"\bexpelled\x18\xa3\x01 \x01(\rR\bexpelled\"|\n" +
 	"\tTurnStart\x12\x18\n" +
 	"\achanges\x18\x01 \x01(\x04R\achanges\x12\x12\n" +
 	"\x04seat\x18\x02 \x01(\rR\x04seat\x12\x16\n" +
@@ -5191,7 +5237,8 @@ var file_node_table_tablepb_table_proto_goTypes = []any{
 	(*wirepb.ArchiveEntry)(nil), // 56: teahouse.v1.ArchiveEntry
 	(*wirepb.Revealed)(nil),     // 57: teahouse.v1.Revealed
 	(wirepb.Ending)(0),          // 58: teahouse.v1.Ending
-	(*wirepb.HandInfo)(nil),     // 59: teahouse.v1.HandInfo
+	(*wirepb.PreviousHand)(nil), // 59: teahouse.v1.PreviousHand
+	(*wirepb.HandInfo)(nil),     // 60: teahouse.v1.HandInfo
 }
 var file_node_table_tablepb_table_proto_depIdxs = []int32{
 	17, // 0: teahouse.table.v1.Command.create:type_name -> teahouse.table.v1.Create
@@ -5253,16 +5300,17 @@ var file_node_table_tablepb_table_proto_depIdxs = []int32{
 	41, // 56: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
 	13, // 57: teahouse.table.v1.Correspondence.pause:type_name -> teahouse.table.v1.Pause
 	55, // 58: teahouse.table.v1.Correspondence.clocks:type_name -> teahouse.link.v1.MatchClocks
-	43, // 59: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
-	43, // 60: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
-	46, // 61: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
-	59, // 62: teahouse.table.v1.Transcript.hand:type_name -> teahouse.v1.HandInfo
-	55, // 63: teahouse.table.v1.Clocks.orders:type_name -> teahouse.link.v1.MatchClocks
-	64, // [64:64] is the sub-list for method output_type
-	64, // [64:64] is the sub-list for method input_type
-	64, // [64:64] is the sub-list for extension type_name
-	64, // [64:64] is the sub-list for extension extendee
-	0,  // [0:64] is the sub-list for field type_name
+	59, // 59: teahouse.table.v1.Correspondence.previous:type_name -> teahouse.v1.PreviousHand
+	43, // 60: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
+	43, // 61: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
+	46, // 62: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
+	60, // 63: teahouse.table.v1.Transcript.hand:type_name -> teahouse.v1.HandInfo
+	55, // 64: teahouse.table.v1.Clocks.orders:type_name -> teahouse.link.v1.MatchClocks
+	65, // [65:65] is the sub-list for method output_type
+	65, // [65:65] is the sub-list for method input_type
+	65, // [65:65] is the sub-list for extension type_name
+	65, // [65:65] is the sub-list for extension extendee
+	0,  // [0:65] is the sub-list for field type_name
 }
 
 func init() { file_node_table_tablepb_table_proto_init() }

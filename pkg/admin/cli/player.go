@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"teahouse/pkg/admin"
+	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 )
 
@@ -59,7 +61,8 @@ func banCommand(t *target) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "ban PLAYER", Short: "Ban a player and take down their public content", Args: cobra.ExactArgs(1),
 		Long: `Logs a guest or an account out, deletes its public messages and takes it off the leaderboards. Sessions close within a second, or as
-soon as their gateway reaches the cluster again, and auto-play takes over the seat. The player is told when the ban ends.`,
+soon as their gateway reaches the cluster again, and auto-play takes over the seat. The player is told when the ban ends.
+Correspondence matches are resigned, except those in which the ban ends before the player's deadline.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if cmd.Flags().Changed("for") && lasts <= 0 {
 				return errors.New("--for: want a positive duration")
@@ -72,23 +75,41 @@ soon as their gateway reaches the cluster again, and auto-play takes over the se
 			if err != nil {
 				return err
 			}
-			length := ""
-			switch suspender, ok := cluster.(admin.Suspender); {
-			case lasts == 0:
-				_, err = cluster.Ban(cmd.Context(), player, linkpb.Ban_BAN)
-			case ok:
-				length, err = fmt.Sprint(" for ", lasts), suspender.Suspend(cmd.Context(), player, lasts)
-			default:
-				err = errors.New("--for needs --server")
+			resigned, kept, err := banFor(cmd.Context(), cluster, player, lasts)
+			if err != nil {
+				return err
 			}
-			if err == nil {
-				_, err = fmt.Fprintf(cmd.OutOrStdout(), "player %d is banned%s and logged out everywhere\n", player, length)
+			length, matches := "", ""
+			if lasts != 0 {
+				length = fmt.Sprint(" for ", lasts)
 			}
+			if resigned+kept > 0 {
+				matches = fmt.Sprintf("the ban resigns %d of %d correspondence matches\n", resigned, resigned+kept)
+			}
+			_, err = fmt.Fprintf(cmd.OutOrStdout(), "player %d is banned%s and logged out everywhere\n%s", player, length, matches)
 			return err
 		},
 	}
 	cmd.Flags().DurationVar(&lasts, "for", 0, "`TIME` until the ban expires, such as 24h (default: never)")
 	return cmd
+}
+
+// banFor is operator.Links.BanFor. A cluster without that method counts no matches.
+func banFor(ctx context.Context, cluster admin.Cluster, player game.PlayerID, lasts time.Duration) (resigned, kept int, err error) {
+	counter, counts := cluster.(interface {
+		BanFor(context.Context, game.PlayerID, time.Duration) (resigned, kept int, err error)
+	})
+	switch suspender, suspends := cluster.(admin.Suspender); {
+	case counts:
+		return counter.BanFor(ctx, player, lasts)
+	case lasts == 0:
+		_, err = cluster.Ban(ctx, player, linkpb.Ban_BAN)
+	case suspends:
+		err = suspender.Suspend(ctx, player, lasts)
+	default:
+		err = errors.New("--for needs --server")
+	}
+	return 0, 0, err
 }
 
 // whyCommand shows a player's ticket or table.

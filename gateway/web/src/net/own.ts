@@ -48,6 +48,12 @@ export async function ownData(read: Read) {
     lobby.push(...(page?.lines ?? []));
     from = page?.next ?? "0";
   } while (from !== "0");
+  const inMatches: { match: string; timeMs: string }[] = [];
+  do {
+    const page = (await api(`chat/said?inMatches=true&from=${from}`)) as { lines: { timeMs: string }[]; matches?: string[]; next: string } | undefined;
+    inMatches.push(...(page?.matches ?? []).map((match, i) => ({ match, ...page!.lines[i]! })));
+    from = page?.next ?? "0";
+  } while (from !== "0");
   return {
     account: await api("me/settings"),
     standing: await api("me"),
@@ -58,6 +64,7 @@ export async function ownData(read: Read) {
     links: await api("archive/links"),
     lobby: lobby.sort((a, b) => Number(a.number) - Number(b.number)),
     talks,
+    inMatches: inMatches.sort((a, b) => Number(a.timeMs) - Number(b.timeMs)),
     hands: (await backwards<{ id: string }>("me/hands?", "hands", (page) => page.at(-1)!.id)).flat(),
   };
 }

@@ -1,0 +1,94 @@
+package admin
+
+import (
+	"context"
+	"sync/atomic"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/coordinator/state"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// A ban without an end makes the coordinator resign all of a player's correspondence matches. After a timed one, each match's shard
+// decides by the player's deadline. A match that does not answer continues, and its deadline decides instead.
+
+const forfeitsAtOnce = 16
+
+// suspender is an Accounts that can close an account without resigning the matches of its bots.
+type suspender interface {
+	Suspend(context.Context, game.PlayerID) error
+}
+
+// matchSeat is a player's seat in a correspondence match.
+type matchSeat struct {
+	player game.PlayerID
+	table  game.TableID // 0 = the match waits for a restore
+}
+
+// keepsMatches reports whether a ban until then leaves the decision to the shards.
+func (s *Service) keepsMatches(until time.Time) bool {
+	view := s.cfg.Shards.View
+	return !until.IsZero() && view != nil && versions.Growth.At(state.Level(view().Members))
+}
+
+// closeAccount keeps an account and its bots from logging in.
+func (s *Service) closeAccount(ctx context.Context, player game.PlayerID, until time.Time) error {
+	if accounts, can := s.cfg.Accounts.(suspender); can && s.keepsMatches(until) {
+		return accounts.Suspend(ctx, player)
+	}
+	return s.cfg.Accounts.Close(ctx, player, true)
+}
+
+// matchSeats lists the seats of some accounts or guests. It is empty while a restore is searching for them.
+func (s *Service) matchSeats(ctx context.Context, players []game.Account) (seats []matchSeat) {
+	for _, a := range players {
+		var bound linkpb.PlayerMatchesReply
+		if !s.ask(ctx, game.Coordinator, 0, link.MethodPlayerMatches, &linkpb.PlayerMatches{Player: uint64(a.Player)}, &bound) {
+			continue
+		}
+		for _, m := range bound.GetMatches() {
+			seats = append(seats, matchSeat{a.Player, game.TableID(m.GetTable())})
+		}
+	}
+	return seats
+}
+
+// resignMatches applies a ban to seats, and returns how many of them resign.
+func (s *Service) resignMatches(ctx context.Context, seats []matchSeat, until time.Time) int {
+	if !s.keepsMatches(until) {
+		return len(seats)
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), queryTimeout)
+	defer cancel()
+	var resigned atomic.Int32
+	var asking errgroup.Group
+	asking.SetLimit(forfeitsAtOnce)
+	for _, seat := range seats {
+		asking.Go(func() error {
+			forfeit, reply := &linkpb.Forfeit{Player: uint64(seat.player), BanEndsUnixMs: until.UnixMilli()}, new(linkpb.ForfeitReply)
+			if seat.table != 0 && s.ask(ctx, seat.table.Shard(), seat.table, link.MethodForfeit, forfeit, reply) && !reply.GetKept() {
+				resigned.Add(1)
+			}
+			return nil
+		})
+	}
+	_ = asking.Wait() // no call returns an error
+	return int(resigned.Load())
+}
+
+// ask calls the leader of a group, and reports whether that has succeeded.
+func (s *Service) ask(ctx context.Context, group game.GroupID, table game.TableID, method string, m, reply proto.Message) bool {
+	payload, err := proto.Marshal(m)
+	if err != nil || s.cfg.Shards.Call == nil {
+		return false
+	}
+	r, err := s.cfg.Shards.Call(ctx, group, &linkpb.Request{Method: method, Table: uint64(table), Payload: payload})
+	return err == nil && r.GetCode() == wirepb.Code_OK && proto.Unmarshal(r.GetPayload(), reply) == nil
+}

@@ -1,0 +1,42 @@
+package catalog
+
+import (
+	"fmt"
+
+	"teahouse/node/internal/guard"
+	"teahouse/pkg/game"
+	"teahouse/pkg/panics"
+)
+
+// AdviseAuthor names those of a node's own games whose correspondence matches end for all when one of several players drops out.
+// notice, if not nil, gets the same advice for a terminal.
+func (c Games) AdviseAuthor(own []game.Game, notice func(string)) {
+	const advice = "a correspondence match of three or more ends, with that seat last, when a player resigns or is late outside a timed phase"
+	for _, g := range own {
+		if g.Seats() < 3 || !game.TraitsOf(g).NoTimeout || c.resigns(g) {
+			continue
+		}
+		c.Logger.Info("this game has neither a timeout nor a resign function, so "+advice, "game", g.Name())
+		if notice != nil {
+			notice(fmt.Sprintf("The game %q has neither a timeout nor a resign function, so %s.", g.Name(), advice))
+		}
+	}
+}
+
+// resigns reports whether a game's rules react to a resignation. Of a game that implements game.Hand itself, only a hand can tell.
+func (c Games) resigns(g game.Game) (reacts bool) {
+	if declared, ok := g.(interface{ Resigns() bool }); ok {
+		return declared.Resigns()
+	}
+	guarded := c.All[g.Name()]
+	_ = panics.Try(func() error { // a game that cannot deal without setup data gets the advice
+		rules, err := guard.Rules(guarded, nil)
+		if err != nil {
+			return err
+		}
+		hand, err := guarded.Deal(game.Setup{Rules: rules, Version: g.Version()})
+		_, reacts = hand.(game.Resigner)
+		return err
+	})
+	return reacts
+}

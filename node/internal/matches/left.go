@@ -1,0 +1,50 @@
+package matches
+
+import (
+	"context"
+	"slices"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// The coordinator frees a player that is out of a match, so that the match counts toward no limit. The database keeps it in the list.
+
+// maxLeft bounds such matches in a list.
+const maxLeft = 100
+
+// locate returns the ids and tables of the open ones among some matches.
+func (s *Service) locate(ctx context.Context, player game.PlayerID, ids []uint64) ([]*wirepb.Match, error) {
+	var open linkpb.PlayerMatchesReply
+	if err := s.call(ctx, game.Coordinator, link.MethodPlayerMatches, &linkpb.PlayerMatches{Player: uint64(player), Ids: ids}, &open); err != nil {
+		return nil, err
+	}
+	// A leader of an earlier release lists all of the player's matches.
+	return slices.DeleteFunc(open.Matches, func(m *wirepb.Match) bool { return !slices.Contains(ids, m.GetId()) }), nil
+}
+
+// readLeft describes the matches that continue without a player, except those that are listed already.
+func (s *Service) readLeft(ctx context.Context, player game.PlayerID, left map[game.TableID]wirepb.Out, listed []*wirepb.Match) []*wirepb.Match {
+	for _, m := range listed {
+		delete(left, game.TableID(m.GetId()))
+	}
+	if len(left) == 0 {
+		return nil
+	}
+	var ids []uint64
+	var all []*wirepb.Match
+	for id := range left {
+		ids, all = append(ids, uint64(id)), append(all, &wirepb.Match{Id: uint64(id)})
+	}
+	found, _ := s.locate(ctx, player, ids) // the others are unreachable
+	for _, m := range found {
+		all[slices.Index(ids, m.GetId())] = m
+	}
+	all = s.readOpen(ctx, player, all)
+	for _, m := range all {
+		m.Out = left[game.TableID(m.GetId())]
+	}
+	return all
+}

@@ -1,0 +1,51 @@
+package shard
+
+import (
+	"math"
+	"slices"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// anyEpoch is the epoch of a player that acts at a match without attaching.
+const anyEpoch = math.MaxUint64
+
+// audience describes the seats of a correspondence match for a message of one of its players.
+func (s *Shard) audience(id game.TableID, player game.PlayerID, epoch uint64) (*linkpb.Audience, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	t := s.state.Table(id)
+	if t == nil || !t.Correspondence() {
+		return nil, game.Errorf(wirepb.Code_TABLE_GONE, "the table is over")
+	}
+	var hearers []game.PlayerID
+	err := s.inspectLocked(t, func() (err error) {
+		_, hearers, err = t.Hearers(player, epoch)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	a := &linkpb.Audience{Match: uint64(t.MatchID()), Table: uint64(id)}
+	opened, _ := t.Opened()
+	for _, seat := range opened.GetSeats() {
+		hears := slices.Contains(hearers, game.PlayerID(seat.GetPlayer()))
+		a.Seats = append(a.Seats, &linkpb.Audience_Listener{Player: seat.GetPlayer(), Name: seat.GetName(), Hears: hears})
+	}
+	for _, at := range t.Attachments() {
+		seat := a.Seats[at.Seat]
+		seat.Gateway, seat.Session, seat.Epoch = at.Gateway, at.Session, at.Epoch
+	}
+	return a, nil
+}
+
+// talkInMatch passes table.talk at a correspondence match on, because the database has its messages.
+func (s *Shard) talkInMatch(req *linkpb.Request, reply func(*linkpb.Response)) error {
+	a, err := s.audience(game.TableID(req.GetTable()), game.PlayerID(req.GetPlayer()), req.GetEpoch())
+	if err == nil {
+		s.cfg.TalkInMatch(req, a, reply)
+	}
+	return err
+}
