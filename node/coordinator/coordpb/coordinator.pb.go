@@ -3398,7 +3398,8 @@ type Rename struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
 	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
-	Resign        bool                   `protobuf:"varint,3,opt,name=resign,proto3" json:"resign,omitempty"` // as in teahouse.link.v1.Rename; from level 11 on
+	Resign        bool                   `protobuf:"varint,3,opt,name=resign,proto3" json:"resign,omitempty"`                                   // as in teahouse.link.v1.Rename; from level 11 on
+	KeepsMatches  bool                   `protobuf:"varint,160,opt,name=keeps_matches,json=keepsMatches,proto3" json:"keeps_matches,omitempty"` // the same; from level 12 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3450,6 +3451,13 @@ func (x *Rename) GetName() string {
 func (x *Rename) GetResign() bool {
 	if x != nil {
 		return x.Resign
+	}
+	return false
+}
+
+func (x *Rename) GetKeepsMatches() bool {
+	if x != nil {
+		return x.KeepsMatches
 	}
 	return false
 }
@@ -4423,8 +4431,9 @@ type Revoke struct {
 	BanEndsUnixMs int64                  `protobuf:"varint,5,opt,name=ban_ends_unix_ms,json=banEndsUnixMs,proto3" json:"ban_ends_unix_ms,omitempty"` // see token.Ban; from level 11 on
 	Restorable    bool                   `protobuf:"varint,6,opt,name=restorable,proto3" json:"restorable,omitempty"`
 	Lift          bool                   `protobuf:"varint,7,opt,name=lift,proto3" json:"lift,omitempty"`
-	Guest         bool                   `protobuf:"varint,8,opt,name=guest,proto3" json:"guest,omitempty"` // a guest logs out, and can never return; from level 11 on
-	Saved         uint64                 `protobuf:"varint,9,opt,name=saved,proto3" json:"saved,omitempty"` // the database has all revocations up to this number, so they may be forgotten; from level 12 on
+	Guest         bool                   `protobuf:"varint,8,opt,name=guest,proto3" json:"guest,omitempty"`                                     // a guest logs out, and can never return; from level 11 on
+	Saved         uint64                 `protobuf:"varint,9,opt,name=saved,proto3" json:"saved,omitempty"`                                     // the database has all revocations up to this number, so they may be forgotten; from level 12 on
+	KeepsMatches  bool                   `protobuf:"varint,160,opt,name=keeps_matches,json=keepsMatches,proto3" json:"keeps_matches,omitempty"` // as in Rename
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4520,6 +4529,13 @@ func (x *Revoke) GetSaved() uint64 {
 		return x.Saved
 	}
 	return 0
+}
+
+func (x *Revoke) GetKeepsMatches() bool {
+	if x != nil {
+		return x.KeepsMatches
+	}
+	return false
 }
 
 type Join struct {
@@ -8283,11 +8299,12 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\aattempt\x18\x04 \x01(\x04R\aattempt\x12\x16\n" +
 	"\x06family\x18\x05 \x01(\x04R\x06family\x12\x12\n" +
 	"\x04name\x18\x06 \x01(\tR\x04name\x12\x14\n" +
-	"\x05epoch\x18\a \x01(\x04R\x05epoch\"L\n" +
+	"\x05epoch\x18\a \x01(\x04R\x05epoch\"r\n" +
 	"\x06Rename\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x16\n" +
-	"\x06resign\x18\x03 \x01(\bR\x06resign\"_\n" +
+	"\x06resign\x18\x03 \x01(\bR\x06resign\x12$\n" +
+	"\rkeeps_matches\x18\xa0\x01 \x01(\bR\fkeepsMatches\"_\n" +
 	"\vMaintenance\x12 \n" +
 	"\ffrom_unix_ms\x18\x01 \x01(\x03R\n" +
 	"fromUnixMs\x12\x14\n" +
@@ -8371,7 +8388,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05Purse\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
 	"\x06points\x18\x02 \x01(\x12R\x06points\x12\x16\n" +
-	"\x06rating\x18\x03 \x01(\x12R\x06rating\"\xf2\x01\n" +
+	"\x06rating\x18\x03 \x01(\x12R\x06rating\"\x98\x02\n" +
 	"\x06Revoke\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x16\n" +
@@ -8383,7 +8400,8 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"restorable\x12\x12\n" +
 	"\x04lift\x18\a \x01(\bR\x04lift\x12\x14\n" +
 	"\x05guest\x18\b \x01(\bR\x05guest\x12\x14\n" +
-	"\x05saved\x18\t \x01(\x04R\x05saved\"\x94\x02\n" +
+	"\x05saved\x18\t \x01(\x04R\x05saved\x12$\n" +
+	"\rkeeps_matches\x18\xa0\x01 \x01(\bR\fkeepsMatches\"\x94\x02\n" +
 	"\x04Join\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x16\n" +

@@ -90,7 +90,7 @@ func (s *State) revoke(r *coordpb.Revoke, e *Effects) Result {
 	if p != nil && (all || p.family == family) && s.allows(versions.Policies) {
 		p.revoked = true
 		if ban.EndsUnixMs != 0 || r.GetGuest() {
-			s.resign(id, e)
+			s.lockOut(id, r.GetKeepsMatches(), e)
 			p = s.players.get(id) // without tickets the player may be forgotten
 		}
 	}
