@@ -49,6 +49,8 @@ func TestMySQL(t *testing.T) {
 	t.Run("Points", func(t *testing.T) { testPoints(t, service(t)) })
 	t.Run("Enforcement", func(t *testing.T) { testEnforcement(t, service(t)) })
 	t.Run("Forgotten", func(t *testing.T) { testForgotten(t, service(t)) })
+	t.Run("MatchChat", func(t *testing.T) { testMatchChat(t, service(t)) })
+	t.Run("History", func(t *testing.T) { testHistory(t, service(t)) })
 	asked := queries(t, root)
 	t.Run("Explain", func(t *testing.T) { testExplain(t, crowd(t, fresh(t)), asked) })
 	t.Run("Rights", func(t *testing.T) { testRights(t, asked) })
