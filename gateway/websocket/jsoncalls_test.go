@@ -151,11 +151,12 @@ func TestFinalViews(t *testing.T) {
 		push := func(kind wirepb.Push_Kind, m proto.Message) *wirepb.Envelope {
 			return &wirepb.Envelope{Body: &wirepb.Envelope_Push{Push: &wirepb.Push{Kind: kind, Payload: encoded(t, m)}}}
 		}
-		snapshot := &wirepb.TableView{FinalView: []byte(c.view)}
+		snapshot := &wirepb.TableView{FinalView: []byte(c.view), Previous: &wirepb.PreviousHand{View: []byte(c.view)}}
 		ended := &wirepb.TableEvent{Body: &wirepb.TableEvent_RoundEnded{RoundEnded: &wirepb.RoundEnded{View: []byte(c.view)}}}
 		result := &wirepb.Reply{Id: 1, Payload: encoded(t, &wirepb.MatchResultReply{View: snapshot})}
 		for path, e := range map[string]*wirepb.Envelope{
 			"push.payload.roundEnded.view": push(wirepb.Push_EVENT, ended),
+			"push.payload.previous.view":   push(wirepb.Push_SNAPSHOT, snapshot),
 			"push.payload.finalView":       push(wirepb.Push_SNAPSHOT, snapshot),
 			"reply.payload.view.finalView": {Body: &wirepb.Envelope_Reply{Reply: result}},
 		} {
@@ -181,5 +182,24 @@ func TestRoomDataIsJSONOrBase64(t *testing.T) {
 		if err != nil || !strings.HasSuffix(string(e.GetCall().Payload), `{"a":1}`) {
 			t.Errorf("%s becomes %q, %v", data, e.GetCall().GetPayload(), err)
 		}
+	}
+}
+
+func TestAChallengeEmbedsJSONLikeARoom(t *testing.T) {
+	e, err := New(JSON).Parse([]byte(`{"call":{"id":1,"method":"challenge.send","payload":{"play":{"rules":{"a":1},"data":{"b":2}}}}}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	request := &wirepb.ChallengeSendRequest{}
+	if err := proto.Unmarshal(e.GetCall().GetPayload(), request); err != nil {
+		t.Fatal(err)
+	}
+	if play := request.GetPlay(); string(play.GetRules()) != `{"a":1}` || string(play.GetData()) != `{"b":2}` {
+		t.Errorf("the request is %v", request)
+	}
+	reply := &wirepb.ChallengeReply{Challenge: &wirepb.Challenge{Play: request.Play}}
+	text, err := payloadToJSON(reply.ProtoReflect().Descriptor(), encoded(t, reply), false)
+	if err != nil || !strings.Contains(string(text), `"rules":{"a":1}`) {
+		t.Errorf("the reply is %s, %v", text, err)
 	}
 }

@@ -35,7 +35,11 @@ const (
 )
 
 func isFinalView(f protoreflect.FieldDescriptor) bool {
-	return f.FullName() == "teahouse.v1.RoundEnded.view" || f.FullName() == "teahouse.v1.TableView.final_view"
+	switch f.FullName() {
+	case "teahouse.v1.RoundEnded.view", "teahouse.v1.TableView.final_view", "teahouse.v1.PreviousHand.view":
+		return true
+	}
+	return false
 }
 
 func newMessage(d protoreflect.MessageDescriptor) (proto.Message, error) {

@@ -44,9 +44,9 @@
 // game's payloads stay base64 strings, and its move is sent as moveBase64. RoomPlay.data may be a JSON
 // object or array; a string there is base64.
 //
-// A final view (RoundEnded.view, TableView.final_view) is omitted if empty. It is a base64 string unless
-// the Hello has "jsonViews": true, which makes it a JSON value like game. Gateways up to release 0.4.0
-// ignore that option, and send an empty view as "".
+// A final view (RoundEnded.view, TableView.final_view, PreviousHand.view) is omitted if empty. It is a
+// base64 string unless the Hello has "jsonViews": true, which makes it a JSON value like game. Gateways up
+// to release 0.4.0 ignore that option, and send an empty view as "".
 //
 // Messages may be fragmented. Every frame counts against the client's rate limit, including control
 // frames. The gateway answers WebSocket pings. The client must still answer the protocol's own Pings.
