@@ -9,7 +9,10 @@ import { explained } from "./errors";
 
 export interface ChatMessage {
   id: string;
-  place: "table" | "room" | "spectators";
+  /** "match" is for the messages of a correspondence match that do not come through its table. */
+  place: "table" | "room" | "spectators" | "match";
+  /** With "match": the position in the conversation, for matchChat. */
+  number?: bigint;
   player: bigint;
   name: string;
   /** The sender's seat, at a table. */
@@ -26,7 +29,7 @@ export function messageOf({ key, number, player, name, text, emote, timeMs }: Ch
   const seat = table?.seats.find((s) => s.player === player)?.seat;
   return {
     id: `${player}-${key || number}`, place, player, name, text, time: Number(timeMs),
-    ...(seat !== undefined && { seat }), ...(emote && { emote: ChatLine_Emote[emote]?.toLowerCase() }),
+    ...(place === "match" && { number }), ...(seat !== undefined && { seat }), ...(emote && { emote: ChatLine_Emote[emote]?.toLowerCase() }),
   };
 }
 
@@ -34,8 +37,13 @@ export function talk(core: Client, method: string, request: { text?: string; key
   return explained(method, core.ask(method, TalkRequestSchema, request, TalkReplySchema, table));
 }
 
+/** Rejects what the cluster would take for a request to fetch messages. */
+export function checkText(text: string): void {
+  if (typeof text !== "string" || text === "") throw new Refused(Code.NOT_SENT, "a chat message must be a non-empty string");
+}
+
 /** Posts a message once, even if the call is repeated after a reconnect. */
 export async function say(core: Client, method: string, text: string, table?: bigint): Promise<ChatLine> {
-  if (typeof text !== "string" || text === "") throw new Refused(Code.NOT_SENT, "a chat message must be a non-empty string");
+  checkText(text);
   return (await talk(core, method, { text, key: crypto.getRandomValues(new BigUint64Array(1))[0] }, table)).line!;
 }

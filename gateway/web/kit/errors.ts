@@ -20,3 +20,9 @@ export async function explained<Reply>(what: string, call: Promise<Reply>): Prom
     throw new Refused(cause instanceof Refused ? cause.code : Code.OUTCOME_UNKNOWN, detailOf(cause) || `${what} was rejected`, { cause });
   }
 }
+
+/** Reads an id that may be given as text. */
+export function idOf(what: string, id: bigint | string): bigint {
+  if (!/^[1-9]\d*$/.test(`${id}`)) throw new Refused(Code.NOT_SENT, `"${id}" is not a ${what} id`);
+  return BigInt(id);
+}

@@ -1,13 +1,15 @@
 // The API for games with JSON views and moves, on top of the client that the built-in web client uses.
 
 import { Refused } from "../src/engine/outcome";
+import { mayAcceptDraw } from "../src/model/offers";
 import type { TableState, Turn } from "../src/model/state";
-import type { Client, ClientState, Connection, MatchWish, Player, Wish } from "../src/net/client";
+import type { ChallengeAsk, Client, ClientState, Connection, MatchWish, Player, TableAct, Told, Wish } from "../src/net/client";
 import { Code, ListReplySchema, ListRequestSchema, type BoardLine, type QueueInfo } from "../src/proto/wire";
-import { messageOf, say, talk, type ChatMessage } from "./chat";
-import { checked, explained } from "./errors";
-import { listOf, noticeOf, type MatchList, type MatchNotice } from "./matches";
-import { resultOf, type Result } from "./result";
+import { challengeNoticeOf, challengeOf, refOf, wishOf, type Challenge, type ChallengeNotice, type ChallengeRequest } from "./challenges";
+import { checkText, messageOf, say, talk, type ChatMessage } from "./chat";
+import { checked, explained, idOf } from "./errors";
+import { listOf, newsOf, noticeOf, type MatchList, type MatchNews, type MatchNotice } from "./matches";
+import { lateResultOf, resultOf, type LateResult, type Result } from "./result";
 import { playOf, roomOf, type Room, type RoomSettings } from "./room";
 import { Spectator } from "./spectator";
 
@@ -25,8 +27,12 @@ export interface Prompt<View, Move> {
 }
 
 export type Queue = Pick<QueueInfo, "name" | "stakes" | "hands" | "untimed"> & {
-  /** The first is the default. */
-  modes: { name: string; game: string; minSeats: number; maxSeats: number; waiting: number; playing: number }[];
+  /** The first is the default. With `openSeats` its tables are open, and with `openEnded` the rules or the players end a round. */
+  modes: { name: string; game: string; minSeats: number; maxSeats: number; waiting: number; playing: number; openSeats?: boolean; openEnded?: boolean }[];
+  /** Its rounds change ratings, except at open tables. */
+  rated?: boolean;
+  /** A challenge that names this correspondence queue can be rated. */
+  ratedChallenges?: boolean;
   /** The time for a turn, in a correspondence queue. */
   turnMs?: number;
 };
@@ -63,8 +69,16 @@ export interface Events<View, Move> {
   prompt: (prompt: Prompt<View, Move> | undefined) => void;
   /** The seats that the table waits for, the clocks or the phase's deadline have changed; undefined between hands. */
   turn: (turn: Turn | undefined) => void;
+  /** Anything about the player's table has changed, such as its seats, its bystanders or the draw offer; undefined without a table. */
+  table: (table: TableState | undefined) => void;
+  /** A draw offer waits for the player's answer, with the seats that have agreed; undefined when that ends. */
+  draw: (seats: number[] | undefined) => void;
   /** The round is over for this player. */
   end: (result: Result<View>) => void;
+  /** A round that the player has left with a finished seat is over. */
+  result: (result: LateResult) => void;
+  /** A player of the last table has called rematch. The same call accepts. */
+  rematch: (offer: { table: bigint; player: bigint; name: string }) => void;
   /** The table's events have stopped without a result, as with TABLE_GONE, or BAD_FRAME if they cannot be decoded. */
   lost: (err: Refused) => void;
   /** The player's room or party has changed; undefined if the player is in none. */
@@ -73,6 +87,10 @@ export interface Events<View, Move> {
   chat: (message: ChatMessage) => void;
   /** News about a correspondence match or ticket, whether or not it is open. Notices during a disconnection are missed: call matches() after one. */
   match: (notice: MatchNotice) => void;
+  /** Like `match`, for chat messages and for the end of the player's part in a match. */
+  matchNews: (news: MatchNews) => void;
+  /** Like `match`, for challenges. */
+  challenge: (notice: ChallengeNotice) => void;
   /** The connection's stage has changed. "ended" and "out" are final. */
   connection: (connection: Connection) => void;
 }
@@ -114,14 +132,15 @@ export class GameClient<View = unknown, Move = unknown> {
   /** Adds a listener and returns the function that removes it. A current view, prompt, turn, result or room is reported at once. */
   on<Name extends keyof Events<View, Move>>(name: Name, listener: Events<View, Move>[Name]): () => void {
     if (name === "chat") return this.#onChat(listener as Events<View, Move>["chat"]);
-    if (name === "match") return this.#onMatch(listener as Events<View, Move>["match"]);
+    if (name === "match") this.#playsMatches = true;
+    if (name in noticed) return this.#onNotice(noticed[name as keyof typeof noticed], listener as (notice: unknown) => void);
     let last: unknown = name === "lost" ? read.lost(this.core.state)[0] : undefined; // an earlier loss is not news
     return this.core.subscribe((state) => {
       const [key, ...values] = read[name as keyof typeof read](state);
       if (key === last) return;
       last = key;
       // In a task of its own, so that a listener that throws does not keep the others from running.
-      if (key !== undefined || name === "prompt" || name === "turn" || name === "room") queueMicrotask(() => (listener as (...values: unknown[]) => void)(...values));
+      if (key !== undefined || mayBeAbsent.includes(name)) queueMicrotask(() => (listener as (...values: unknown[]) => void)(...values));
     });
   }
 
@@ -132,7 +151,10 @@ export class GameClient<View = unknown, Move = unknown> {
       if (kind !== "said" || !value.line || value.line.player === this.player?.id) return;
       const { place, line } = value;
       if (place.case === "room") report(messageOf(line, "room"));
-      if (place.case === "table" && place.value === this.table?.id) report(messageOf(line, "table", this.table));
+      if (place.case !== "table" || place.value !== this.table?.id) return;
+      report(messageOf(line, "table", this.table));
+      // Only a fetch marks a match's message as read. If it fails, the message stays unread.
+      if (this.table.match) this.core.talkInMatch(this.table.match, { after: line.number }).catch(() => undefined);
     });
     return () => {
       this.#chatListeners.delete(report);
@@ -140,10 +162,9 @@ export class GameClient<View = unknown, Move = unknown> {
     };
   }
 
-  #onMatch(listener: (notice: MatchNotice) => void): () => void {
-    this.#playsMatches = true;
+  #onNotice(convert: (told: Told) => unknown, listener: (notice: unknown) => void): () => void {
     return this.core.listen((told) => {
-      const notice = told.case === "matchChanged" && noticeOf(told.value);
+      const notice = convert(told);
       if (notice) queueMicrotask(() => listener(notice));
     });
   }
@@ -158,7 +179,7 @@ export class GameClient<View = unknown, Move = unknown> {
     return (await explained("listing the queues", this.core.ask("queue.list", ListRequestSchema, {}, ListReplySchema))).correspondence.map(queueOf);
   }
 
-  /** Lists the player's correspondence matches, unseen results and tickets. */
+  /** Lists the player's correspondence matches, unseen results, tickets and challenges. */
   async matches(): Promise<MatchList> {
     this.#playsMatches = true;
     return listOf(await explained("listing the matches", this.core.matches()));
@@ -173,6 +194,51 @@ export class GameClient<View = unknown, Move = unknown> {
   /** Withdraws a ticket. NO_TICKET means that it has matched or ended. */
   async cancelMatch(ticket: bigint | string): Promise<void> {
     await explained(`withdrawing ticket ${ticket}`, this.core.cancelMatch(idOf("ticket", ticket)));
+  }
+
+  /** Challenges players to a correspondence match, or creates a link. The match starts when the last of them accepts. */
+  async sendChallenge(request: ChallengeRequest): Promise<Challenge> {
+    return challengeOf(await explained("sending the challenge", this.core.sendChallenge(wishOf(request))));
+  }
+
+  /** Challenges the players of a finished match. If one of them has already done so, it accepts that challenge. */
+  async challengeRematch(match: bigint | string): Promise<Challenge> {
+    return challengeOf(await explained(`the rematch of match ${match}`, this.core.challengeRematch(idOf("match", match))));
+  }
+
+  /** Returns a challenge by its id or link. */
+  showChallenge(which: bigint | string | { link: string }): Promise<Challenge> {
+    return this.#challenge("show", which);
+  }
+
+  /** Takes a seat in a challenge. The last seat starts the match. */
+  acceptChallenge(which: bigint | string | { link: string }): Promise<Challenge> {
+    return this.#challenge("accept", which);
+  }
+
+  /** Ends a challenge that names the player, or gives back a seat that was taken with the link. The state "started" means that it came too late. */
+  declineChallenge(id: bigint | string): Promise<Challenge> {
+    return this.#challenge("decline", id);
+  }
+
+  /** Ends the player's own challenge. The state "started" means that it came too late. */
+  withdrawChallenge(id: bigint | string): Promise<Challenge> {
+    return this.#challenge("withdraw", id);
+  }
+
+  async #challenge(what: ChallengeAsk, which: Parameters<typeof refOf>[0]): Promise<Challenge> {
+    return challengeOf(await explained(`${what}Challenge`, this.core.challenge(what, refOf(which))));
+  }
+
+  /** Sends up to 200 characters to a match that is open or finished. The message is stored with the match. */
+  async sayInMatch(match: bigint | string, text: string): Promise<ChatMessage> {
+    checkText(text);
+    return messageOf((await explained("sayInMatch", this.core.talkInMatch(idOf("match", match), { text }))).line!, "match");
+  }
+
+  /** Returns a match's messages, oldest first, and marks them as read. `after` is the number of the last one that the program has. */
+  async matchChat(match: bigint | string, after = 0n): Promise<ChatMessage[]> {
+    return (await explained("matchChat", this.core.talkInMatch(idOf("match", match), { after }))).lines.map((line) => messageOf(line, "match"));
   }
 
   /**
@@ -198,7 +264,7 @@ export class GameClient<View = unknown, Move = unknown> {
   }
 
   /**
-   * Joins a queue, after leaving a table whose round is over. The client attaches to the next table by itself. A player who is
+   * Joins a queue, after leaving a table whose round is over or a finished seat. The client attaches to the next table by itself. A player who is
    * still playing the queue's game, as after a page reload, returns to that table. At another game it throws AT_TABLE.
    */
   async join(queue: string | Wish): Promise<void> {
@@ -233,7 +299,8 @@ export class GameClient<View = unknown, Move = unknown> {
   }
 
   async #leaveFinished(): Promise<void> {
-    if (this.table?.ended || this.table?.released) await this.leave();
+    const { table } = this;
+    if (table?.ended || table?.released || table?.seats[table.seat]?.finished) await this.leave();
   }
 
   /** Leaves the queue. In a party it withdraws the whole party. */
@@ -267,7 +334,42 @@ export class GameClient<View = unknown, Move = unknown> {
     }
   }
 
-  /** Leaves a table whose round is over. A correspondence match then disappears from matches(). */
+  /** Offers to end the hand with equal scores, or accepts an open offer. Like the next five, it affects no clock or prompt, and throws NOT_OFFERED if it is not possible now. */
+  offerDraw(): Promise<void> {
+    return this.#act("offerDraw");
+  }
+
+  acceptDraw(): Promise<void> {
+    return this.#act("acceptDraw");
+  }
+
+  /** Declines the open offer, or withdraws the player's own. */
+  declineDraw(): Promise<void> {
+    return this.#act("declineDraw");
+  }
+
+  /** Voids the round before the player's first move. */
+  abort(): Promise<void> {
+    return this.#act("abort");
+  }
+
+  /** Keeps the player's chair at an open table, but skips the next hands. */
+  sitOut(): Promise<void> {
+    return this.#act("sitOut");
+  }
+
+  sitIn(): Promise<void> {
+    return this.#act("sitIn");
+  }
+
+  #act(what: TableAct): Promise<void> {
+    return checked(what, (explain) => this.core.act(what, explain));
+  }
+
+  /**
+   * Leaves a table whose round is over; a correspondence match then disappears from matches(). It also leaves an open table, or a
+   * finished seat, whose place follows as a `result` event.
+   */
   leave(): Promise<void> {
     this.#lastTable = this.table?.id ?? this.#lastTable;
     return checked("leave", (explain) => this.core.leave(explain));
@@ -297,7 +399,16 @@ export class GameClient<View = unknown, Move = unknown> {
     const table = this.table?.id ?? this.#lastTable;
     if (this.table && !this.table.ended && !this.table.released) throw new Refused(Code.NOT_OVER, "the round is still running");
     if (!this.room && table === 0n) throw new Refused(Code.NOT_SENT, "the player has not been at a table yet");
-    return this.#enter("rematch", async (explain) => (this.room ? Code.OK : this.core.room("rematch", { table }, explain)));
+    return this.#enter("rematch", async (explain) => {
+      const stays = !!this.room; // then the call only tells the other members, which an earlier release refuses
+      const code = table === 0n ? Code.OK : await this.core.room("rematch", { table }, explain);
+      return stays ? Code.OK : code;
+    });
+  }
+
+  /** Returns to the room's running open table, after leaving it or finding it full. */
+  takeSeat(): Promise<void> {
+    return checked("takeSeat", (explain) => this.core.room("sit", {}, explain));
   }
 
   #playOf(settings: RoomSettings): ReturnType<typeof playOf> {
@@ -396,26 +507,37 @@ export class GameClient<View = unknown, Move = unknown> {
   }
 }
 
-function idOf(what: string, id: bigint | string): bigint {
-  if (!/^[1-9]\d*$/.test(`${id}`)) throw new Refused(Code.NOT_SENT, `"${id}" is not a ${what} id`);
-  return BigInt(id);
-}
-
-function queueOf({ name, stakes, hands, untimed, modes, turnMs }: QueueInfo): Queue {
+function queueOf({ name, stakes, hands, untimed, modes, turnMs, rated, ratedChallenges }: QueueInfo): Queue {
   return {
-    name, stakes, hands, untimed, ...(turnMs > 0 && { turnMs }),
-    modes: modes.map(({ name, game, minSeats, seats, waiting, playing }) => ({ name, game, minSeats: minSeats || seats, maxSeats: seats, waiting, playing })),
+    name, stakes, hands, untimed, ...(turnMs > 0 && { turnMs }), ...(rated && { rated }), ...(ratedChallenges && { ratedChallenges }),
+    modes: modes.map(({ name, game, minSeats, seats, waiting, playing, openSeats, openEnded }) => ({
+      name, game, minSeats: minSeats || seats, maxSeats: seats, waiting, playing, ...(openSeats && { openSeats }), ...(openEnded && { openEnded }),
+    })),
   };
 }
 
-/** For each event: a key that changes when it must be reported, then the listener's arguments. */
-const read: Record<Exclude<keyof Events<unknown, unknown>, "chat" | "match">, (state: ClientState) => unknown[]> = {
+/** For each event that follows from a notice: its argument, or nothing for another notice. */
+const noticed = {
+  match: (told: Told) => told.case === "matchChanged" && noticeOf(told.value),
+  matchNews: (told: Told) => told.case === "matchNews" && newsOf(told.value),
+  challenge: (told: Told) => told.case === "challengeChanged" && challengeNoticeOf(told.value),
+  result: (told: Told) => told.case === "roundResult" && lateResultOf(told.value),
+  rematch: ({ case: kind, value }: Told) => kind === "rematchOffered" && { table: value.table, player: value.by?.player ?? 0n, name: value.by?.name ?? "" },
+};
+
+/** The events whose listeners also get undefined. */
+const mayBeAbsent: readonly string[] = ["prompt", "turn", "room", "table", "draw"];
+
+/** For each other event: a key that changes when it must be reported, then the listener's arguments. */
+const read: Record<Exclude<keyof Events<unknown, unknown>, "chat" | keyof typeof noticed>, (state: ClientState) => unknown[]> = {
   view: ({ table }) => [table?.view, table?.view, table],
   prompt: ({ table }) => {
     const q = table?.question;
     return q && !table.paused ? [`${table.id}/${q.number}`, { view: table.view, moves: q.moves, deadline: q.reserveUntil, ...(q.optional && { optional: true }) }] : [];
   },
   turn: ({ table }) => (table?.paused ? [] : [table?.turn, table?.turn]),
+  table: ({ table }) => [table, table],
+  draw: ({ table }) => (table && mayAcceptDraw(table) ? [`${table.id}/${table.drawOffer![0]}`, table.drawOffer] : []),
   end: ({ table }) => (table?.ended || table?.released ? [table.id, resultOf(table)] : []),
   lost: ({ lost }) => (lost ? [lost, lost] : []),
   room: (state) => [state.room, roomOf(state)],

@@ -1,20 +1,22 @@
 // The entry point of the npm package. README.md describes its use.
 
 import { Refused } from "../src/engine/outcome";
+import { mayAbort, mayAcceptDraw, mayLeave, mayOfferDraw } from "../src/model/offers";
 import { timeLeft } from "../src/model/time";
 import { openClient, type Options } from "../src/net/client";
 import { webSocket } from "../src/net/websocket";
 import { Code } from "../src/proto/wire";
 import { GameClient } from "./game";
 
-export { Code, GameClient, openClient, Refused, timeLeft, webSocket };
+export { Code, GameClient, mayAbort, mayAcceptDraw, mayLeave, mayOfferDraw, openClient, Refused, timeLeft, webSocket };
+export type { Challenge, ChallengeNotice, ChallengeRequest } from "./challenges";
 export type { ChatMessage } from "./chat";
 export type { Events, Leaderboard, LeaderboardQuery, Prompt, Queue } from "./game";
-export type { Match, MatchList, MatchNotice, MatchTicket } from "./matches";
-export type { Result, Standing } from "./result";
+export type { Match, MatchList, MatchNews, MatchNotice, MatchTicket } from "./matches";
+export type { LateResult, Result, Standing } from "./result";
 export type { Room, RoomMember, RoomSettings } from "./room";
 export type { Spectator, SpectatorEvents } from "./spectator";
-export type { Ending, Seat, SeatClock, TableState, Turn } from "../src/model/state";
+export type { Bystander, Ending, PreviousHand, Seat, SeatClock, TableState, Turn } from "../src/model/state";
 export type { Client, ClientState, Connection, MatchWish, Options, Player, Wish } from "../src/net/client";
 
 /** How to log in. The first that is given applies: token, idToken, name with password, then a guest. */

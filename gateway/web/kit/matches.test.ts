@@ -2,7 +2,7 @@ import { create, fromBinary, toBinary, type DescMessage, type MessageInitShape }
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
 import type { Ears } from "../src/net/line";
 import { openClient } from "../src/net/open";
-import { Match_State, MatchJoinRequestSchema, MatchSeenRequestSchema, type MatchSchema } from "../src/proto/matches";
+import { Match_State, MatchJoinRequestSchema, MatchSeenRequestSchema, MatchTalkRequestSchema, type MatchSchema } from "../src/proto/matches";
 import {
   Code, EnvelopeSchema, MatchChanged_Kind, NoticeSchema, Push_Kind, RoomReadyRequestSchema, TableEventSchema, TableViewSchema, type Call,
 } from "../src/proto/wire";
@@ -244,4 +244,53 @@ test("a refusal without a reason names the call", async () => {
   await expect(c.client.joinMatch("daily")).rejects.toThrow('QUEUE_UNKNOWN: joining the correspondence queue "daily" was rejected');
   c.refusal = Code.NO_TICKET;
   await expect(c.client.cancelMatch(7n)).rejects.toThrow("NO_TICKET: withdrawing ticket 7 was rejected");
+});
+
+test("a finished seat leaves without resigning, and its place follows", async () => {
+  const c = await Cluster.online(live);
+  const seen: unknown[] = [];
+  c.client.on("result", (result) => seen.push(result));
+  await expect(c.client.leave()).rejects.toMatchObject({ code: Code.NOT_OVER });
+  c.push(Push_Kind.EVENT, live, 4n, TableEventSchema, { body: { case: "seatStatus", value: { seat: 0, finished: true } } });
+  await c.client.join("quiz");
+  expect(c.calls.map((call) => call.method).slice(-3)).toEqual(["table.attach", "table.leave", "queue.join"]);
+  c.notice({ case: "roundResult", value: { table: live, game: "quiz", seats: [{ name: "Ann" }, { name: "Bob" }], totals: [-1n, 1n], places: [2, 1] } });
+  await pass();
+  expect(seen).toMatchObject([{ table: live, seat: 0, standings: [{ name: "Bob", place: 1, score: 1 }, { name: "Ann", place: 2 }] }]);
+});
+
+test("a return to an open table attaches from the start, and loses no table", async () => {
+  const c = await Cluster.online(live);
+  const lost = vi.fn();
+  c.client.on("lost", lost);
+  c.push(Push_Kind.EVENT, live, 4n, TableEventSchema, { body: { case: "seating", value: { reseated: true } } });
+  expect(c.client.table).toMatchObject({ seat: -1, seats: [] });
+  c.notice({ case: "matched", value: { ticket: 8n, table: live } });
+  await pass();
+  expect(c.calls.filter((call) => call.method === "table.attach").map((call) => call.payload.length)).toEqual([0, 0]);
+  expect([c.client.table?.seat, lost.mock.calls, c.client.core.state.notices]).toEqual([0, [], []]);
+});
+
+test("a message is retried with its key, and one that is shown at an open match is marked as read", async () => {
+  const c = await Cluster.online();
+  const talks = () => c.calls.filter((call) => call.method === "match.talk").map((call) => fromBinary(MatchTalkRequestSchema, call.payload).talk!);
+  c.silent = "match.talk";
+  void c.client.sayInMatch(20n, "Hello");
+  await pass();
+  c.ears.closed(new Error("cut"));
+  await pass(1000);
+  expect(talks()).toEqual([talks()[0], talks()[0]]);
+  expect(talks()[0]!.key).not.toBe(0n);
+  await c.client.openMatch(10n);
+  c.client.on("chat", () => {});
+  c.notice({ case: "said", value: { line: { number: 6n, player: 2n, text: "Hi" }, place: { case: "table", value: 10n } } });
+  await pass();
+  expect(talks()[2]).toMatchObject({ after: 6n, text: "" });
+});
+
+test("a malformed challenge is not sent", async () => {
+  const c = await Cluster.online();
+  for (const request of [{ linkSeats: 1 }, { queue: "q", settings: { game: "quiz" } }, { queue: "q", players: ["Bob"] }, { queue: "q", opponent: "Bob" }]) {
+    await expect(c.client.sendChallenge(request)).rejects.toMatchObject({ code: Code.NOT_SENT });
+  }
 });

@@ -3,7 +3,9 @@
 import type { Ending } from "../src/model/state";
 import { endings } from "../src/model/standings";
 import { Match_State, type Match as WireMatch, type MatchListReply } from "../src/proto/matches";
-import { MatchChanged_Kind, type Code, type MatchChanged } from "../src/proto/wire";
+import { MatchChanged_Kind, Out, type Code, type MatchChanged, type MatchNews as WireNews } from "../src/proto/wire";
+import { challengeOf, type Challenge } from "./challenges";
+import { messageOf, type ChatMessage } from "./chat";
 import type { Standing } from "./result";
 
 export interface Match {
@@ -15,8 +17,8 @@ export interface Match {
   queue: string;
   /** The player's own. */
   seat: number;
-  /** `player` is 0 for a bot. `place` is set in a finished match that was not voided. */
-  seats: (Omit<Standing, "place"> & { player: bigint; place?: number })[];
+  /** `player` is 0 for a bot. `place` is set in a finished match that was not voided, and `rating` if it is known. */
+  seats: (Omit<Standing, "place"> & { player: bigint; place?: number; rating?: number })[];
   hand: number;
   hands: number;
   yourTurn: boolean;
@@ -30,6 +32,17 @@ export interface Match {
   /** Why the match was voided, as plain text. */
   reason?: string;
   endedAt?: number;
+  /** The last hand was drawn by agreement. */
+  drawn?: boolean;
+  /** The match was voided because a player aborted it or never moved. */
+  aborted?: boolean;
+  rated?: boolean;
+  /** Of the player, in a finished match that was rated. */
+  ratingChange?: number;
+  /** The number of chat messages that the player has not read, if there are any. */
+  unread?: number;
+  /** Why the player has no further part in the match, which the others may continue. */
+  out?: "resigned" | "timeout" | "finished";
 }
 
 export interface MatchTicket {
@@ -45,6 +58,8 @@ export interface MatchList {
   /** The player's turns by deadline, then the other open matches, then unseen results from the newest. */
   matches: Match[];
   tickets: MatchTicket[];
+  /** Those that wait, newest first. */
+  challenges: Challenge[];
   /** The database did not answer, so finished matches are missing. */
   resultsUnavailable: boolean;
 }
@@ -60,6 +75,16 @@ export interface MatchNotice {
   code?: Code;
 }
 
+/** A chat message in a match that is not open in this client, or the end of the player's part in a match that continues. */
+export interface MatchNews {
+  /** Match.id. */
+  id: bigint;
+  message?: ChatMessage;
+  out?: Match["out"];
+}
+
+const outs: Partial<Record<Out, Match["out"]>> = { [Out.RESIGNED]: "resigned", [Out.TIMEOUT]: "timeout", [Out.FINISHED]: "finished" };
+
 const states: Partial<Record<Match_State, Match["state"]>> = { [Match_State.OPEN]: "open", [Match_State.PAUSED]: "paused", [Match_State.FINISHED]: "finished" };
 
 const kinds: Partial<Record<MatchChanged_Kind, MatchNotice["kind"]>> = {
@@ -72,14 +97,18 @@ function matchOf(m: WireMatch): Match {
   const { id, game, queue, seat, hand, hands, yourTurn, turn } = m;
   return {
     id, state: states[m.state] ?? "unreachable", game, title: m.title || game, queue, seat, hand, hands, yourTurn, turn,
-    seats: m.seats.map(({ player, name, team }, i) => ({ seat: i, player, name, score: Number(m.totals[i] ?? 0n), place: m.places[i], team: team || undefined })),
+    seats: m.seats.map(({ player, name, team, rating }, i) => ({
+      seat: i, player, name, score: Number(m.totals[i] ?? 0n), place: m.places[i], team: team || undefined, rating: Number(rating) || undefined,
+    })),
+    drawn: m.drawn || undefined, aborted: m.aborted || undefined, rated: m.rated || undefined, unread: m.unread || undefined, out: outs[m.out],
+    ratingChange: m.ratingChange === undefined ? undefined : Number(m.ratingChange),
     deadline: time(m.deadlineUnixMs), restoredAt: time(m.restoredUnixMs), ending: endings[m.ending], reason: m.reason || undefined, endedAt: time(m.endedUnixMs),
   };
 }
 
-export function listOf({ matches, tickets, resultsUnavailable }: MatchListReply): MatchList {
+export function listOf({ matches, tickets, challenges, resultsUnavailable }: MatchListReply): MatchList {
   return {
-    matches: matches.map(matchOf), resultsUnavailable,
+    matches: matches.map(matchOf), challenges: challenges.map(challengeOf), resultsUnavailable,
     tickets: tickets.map(({ ticket, queue, mode, game, hands, waitedMs }) => ({ ticket, queue, mode, game, hands, waitedMs })),
   };
 }
@@ -87,4 +116,11 @@ export function listOf({ matches, tickets, resultsUnavailable }: MatchListReply)
 /** Returns undefined for a kind of notice that this version does not know. */
 export function noticeOf({ kind, id, deadlineUnixMs, ticket, code }: MatchChanged): MatchNotice | undefined {
   return kinds[kind] && { kind: kinds[kind], id: id || undefined, deadline: time(deadlineUnixMs), ticket: ticket || undefined, code: code || undefined };
+}
+
+/** Returns undefined for news that this version does not know. */
+export function newsOf({ id, body }: WireNews): MatchNews | undefined {
+  if (body.case === "said") return { id, message: messageOf(body.value, "match") };
+  const out = body.case === "out" ? outs[body.value] : undefined;
+  return out && { id, out };
 }

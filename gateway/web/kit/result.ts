@@ -2,6 +2,7 @@
 
 import { placeOf } from "../src/model/standings";
 import type { Ending, TableState } from "../src/model/state";
+import type { RoundResult } from "../src/proto/wire";
 
 export interface Standing {
   seat: number;
@@ -14,13 +15,17 @@ export interface Standing {
 }
 
 export interface Result<View = unknown> {
-  /** The player's own seat; -1 for a spectator. */
+  /** The player's own seat; -1 for a spectator, and for a player who only watched an open table's last hand. */
   seat: number;
-  /** Best first. Empty if the player has resigned in another session and the others play on. */
+  /** Best first. Empty if the others play on, as after a removal from an open table. */
   standings: Standing[];
-  /** The round was aborted. */
+  /** The round was broken off and has no result. */
   voided: boolean;
-  /** Why it was aborted, as plain text, if the server says. */
+  /** With voided: a player has aborted the round, or has never moved. */
+  aborted?: boolean;
+  /** The last hand was drawn by agreement. */
+  drawn?: boolean;
+  /** Why it was voided, as plain text, if the server says. */
   reason?: string;
   /** Why the round ended, if the server says. */
   ending?: Ending;
@@ -30,11 +35,25 @@ export interface Result<View = unknown> {
   unrated?: boolean;
 }
 
+/** The end of a round that the player has left with a finished seat. */
+export interface LateResult extends Pick<Result, "seat" | "standings" | "voided"> {
+  table: bigint;
+  game: string;
+  title: string;
+}
+
+/** A voided round has no standings. */
+export function lateResultOf({ table, game, title, seats, seat, totals, places, voided }: RoundResult): LateResult {
+  const standings = places.map((place, i) => ({ seat: i, name: seats[i]?.name ?? "", score: Number(totals[i] ?? 0n), place, ...(seats[i]?.team && { team: seats[i].team }) }));
+  return { table, game, title: title || game, seat, standings: standings.sort((a, b) => a.place - b.place), voided };
+}
+
 export function resultOf(table: TableState): Result {
-  const { voided, reason, ending, unrated, finalView: view } = table;
+  const { voided, aborted, drawn, reason, ending, unrated, finalView: view } = table;
   const standings = (table.ended ? table.seats : []).map(({ seat, name, total, team }) => ({ seat, name, score: total, place: placeOf(table, seat), ...(team && { team }) }));
   return {
     seat: table.seat, standings: standings.sort((a, b) => a.place - b.place), voided,
     ...(reason && { reason }), ...(ending && { ending }), ...(view !== undefined && { view }), ...(unrated && { unrated }),
+    ...(aborted && { aborted }), ...(drawn && table.ended && { drawn }),
   };
 }

@@ -3,7 +3,7 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import { Refused } from "../src/engine/outcome";
 import type { ClientState } from "../src/net/client";
-import { Code, type RoomPlaySchema } from "../src/proto/wire";
+import { Code, type RoomPlay, type RoomPlaySchema } from "../src/proto/wire";
 
 /** The settings of a private table. An omitted one is the game's. */
 export interface RoomSettings {
@@ -22,6 +22,8 @@ export interface RoomSettings {
   untimed?: boolean;
   /** Start a correspondence match instead of a live table. */
   correspondence?: boolean;
+  /** Let players come and go between hands. joinRoom and takeSeat then take a seat while the table runs. */
+  openSeats?: boolean;
   /** Time per move. */
   turnMs?: number;
   /** Each seat's time bank per hand. */
@@ -63,6 +65,7 @@ export interface Room {
 
 const KEYS: readonly string[] = [
   "game", "rules", "data", "seats", "minSeats", "hands", "bots", "untimed", "correspondence", "turnMs", "reserveMs", "incrementMs", "unwatched", "watchDelayS",
+  "openSeats",
 ] satisfies (keyof RoomSettings)[];
 
 export function playOf(settings: RoomSettings): MessageInitShape<typeof RoomPlaySchema> {
@@ -81,18 +84,23 @@ function json(name: string, value: unknown): Uint8Array | undefined {
   }
 }
 
+export function settingsOf(play: RoomPlay): RoomSettings {
+  const { game, rules, seats, minSeats, hands, bots, untimed, turnMs, reserveMs, incrementMs, unwatched, watchS, correspondence, openSeats } = play;
+  return {
+    game, rules: JSON.parse(new TextDecoder().decode(rules) || "{}"), seats, minSeats: minSeats || seats, hands, bots,
+    untimed, turnMs, reserveMs, incrementMs, unwatched, watchDelayS: watchS || undefined, ...(correspondence && { correspondence }),
+    ...(openSeats !== undefined && { openSeats }),
+  };
+}
+
 export function roomOf({ room, player }: ClientState): Room | undefined {
   if (!room?.play) return undefined;
-  const { game, rules, seats, minSeats, hands, bots, untimed, turnMs, reserveMs, incrementMs, unwatched, watchS, queue, correspondence } = room.play;
   return {
     code: `${room.code}`.padStart(6, "0"),
     isHost: room.members[0]?.player === player?.id,
     members: room.members.map(({ player, name, ready, away, playing, seat }) => ({ player, name, ready, away, playing, seat })),
-    settings: {
-      game, rules: JSON.parse(new TextDecoder().decode(rules) || "{}"), seats, minSeats: minSeats || seats, hands, bots,
-      untimed, turnMs, reserveMs, incrementMs, unwatched, watchDelayS: watchS || undefined, ...(correspondence && { correspondence }),
-    },
-    queue: queue || undefined,
+    settings: settingsOf(room.play),
+    queue: room.play.queue || undefined,
     table: room.table || undefined,
   };
 }

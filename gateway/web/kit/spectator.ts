@@ -64,7 +64,8 @@ export class Spectator<View = unknown> {
 
   /** Undefined until the delay has passed for the table's start. */
   get table(): TableState | undefined {
-    return this.#seen?.table.seats.length ? this.#seen.table : undefined;
+    const table = this.#seen?.table;
+    return table?.seats.length || table?.chairs ? table : undefined; // an open table may have no seats
   }
 
   /** How far the spectator may lag behind the players. */

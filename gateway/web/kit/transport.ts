@@ -40,12 +40,13 @@ export function Teahouse(client: GameClient, options: TeahouseOptions = {}): (op
   return (given) => new TeahouseTransport(client, options, given) as unknown as Transport;
 }
 
-/** Calls the listener for each table at which the player gets a seat, including the current one. Returns the function that removes it. */
+/** Calls the listener for each seat that the player gets, including the current one. Returns the function that removes it. */
 export function onMatch(client: GameClient, listener: (match: Match) => void): () => void {
-  let last: bigint | undefined;
+  let last: string | undefined;
   return client.on("view", (_, { id, seat }) => {
-    if (id !== last) listener({ matchID: `${id}`, playerID: `${seat}` });
-    last = id;
+    const key = `${id}/${seat}`; // an open table renumbers its seats
+    if (key !== last && seat >= 0) listener({ matchID: `${id}`, playerID: `${seat}` });
+    last = key;
   });
 }
 
