@@ -147,7 +147,7 @@ func TestClient(t *testing.T) {
 		node "$TEAHOUSE/gateway/web/kit/build.js" node_modules/teahouse-client/dist
 		cp "$TEAHOUSE/gateway/web/kit/package.json" node_modules/teahouse-client
 		cp -R "$TEAHOUSE/gateway/web/node_modules/ws" node_modules
-		cp "$TEAHOUSE/deploy/example/play.mjs" "$TEAHOUSE/deploy/example/csharp/testdata/endings.mjs" .`)
+		cp "$TEAHOUSE/deploy/example/play.mjs" "$TEAHOUSE/deploy/example/csharp/testdata/"*.mjs .`)
 	t.Run("library", func(t *testing.T) { t.Log(s.run(t, s.suite("")...)) })
 
 	provider, err := mockoidc.Run()
@@ -164,6 +164,10 @@ func TestClient(t *testing.T) {
 			commands[i] = fmt.Sprintf("export TEAHOUSE_URL=http://%s TEAHOUSE_RUNTIME=%s TEAHOUSE_ID_TOKEN=%s; %s", state.Address, runtime, token, commands[i])
 		}
 		t.Log(s.run(t, commands...))
+	})
+	t.Run("offers", func(t *testing.T) {
+		s.run(t, "node offers.mjs http://"+state.Address)
+		playOffersInGo(t, s, state.Address)
 	})
 	t.Run("signatures", func(t *testing.T) { checkSignatures(t, s) })
 	t.Run("certificates", func(t *testing.T) { checkCertificates(t, s, state) })

@@ -21,6 +21,9 @@ namespace Teahouse
 
         public ulong Prompted { get; set; }
 
+        /// <summary>The game has left the table before its round ended, and is told nothing more about that end.</summary>
+        public bool LeftEarly { get; set; }
+
         /// <summary>The callers that wait for the table's current state.</summary>
         public Action<TeahouseException?, Table>? Waiting { get; set; }
 

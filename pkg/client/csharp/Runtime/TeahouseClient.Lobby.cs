@@ -20,6 +20,9 @@ namespace Teahouse
         /// <summary><see cref="Room"/> has changed.</summary>
         public event EventHandler<Room?>? RoomChanged;
 
+        /// <summary>A player of the last table has asked for a rematch. <see cref="RematchAsync"/> accepts.</summary>
+        public event EventHandler<RematchOffer>? RematchOffered;
+
         /// <summary>The player's ticket in a live queue, or 0.</summary>
         public ulong Ticket { get; private set; }
 
@@ -50,7 +53,7 @@ namespace Teahouse
         public Task<Room> CreateRoomAsync(RoomSettings settings, CancellationToken cancellationToken = default) =>
             RoomCommand("room.create", JsonValue.Map(("play", Required(settings, nameof(settings)).ToJson())), cancellationToken, needsRoom: true);
 
-        /// <summary>Joins the room with this code.</summary>
+        /// <summary>Joins the room with this code. If its open table runs, the player also takes a free seat.</summary>
         /// <exception cref="RefusedException"><see cref="Code.RoomUnknown"/>, also if the code is not a number of up to six digits.</exception>
         public Task<Room> JoinRoomAsync(string code, CancellationToken cancellationToken = default) =>
             int.TryParse(Required(code, nameof(code)).Trim(), NumberStyles.None, CultureInfo.InvariantCulture, out int number) && number <= 999_999
@@ -75,6 +78,10 @@ namespace Teahouse
 
         /// <summary>Starts the room's table or match, or puts the party into its queue. Host only, once the other members are ready.</summary>
         public Task StartRoomAsync(CancellationToken cancellationToken = default) => RoomCommand("room.start", JsonValue.Map(("correspondence", true)), cancellationToken);
+
+        /// <summary>Returns to the room's running open table, after leaving it or finding it full.</summary>
+        /// <exception cref="RefusedException"><see cref="Code.TableFull"/>, or <see cref="Code.TableGone"/> if the room has no such table.</exception>
+        public Task TakeSeatAsync(CancellationToken cancellationToken = default) => RoomCommand("room.sit", Wire.Empty, cancellationToken);
 
         /// <summary>Removes a member from the room for good. Host only.</summary>
         public Task KickAsync(ulong player, CancellationToken cancellationToken = default) => RoomCommand("room.kick", JsonValue.Map(("player", Wire.Id(player))), cancellationToken);

@@ -1,5 +1,6 @@
 #nullable enable
 using System;
+using System.Collections.Generic;
 using System.Linq;
 using System.Threading;
 using System.Threading.Tasks;
@@ -15,7 +16,10 @@ namespace Teahouse
         /// <summary>A correspondence match or ticket has changed. After a reconnect, or a notice named <c>missed</c>, list the matches again.</summary>
         public event EventHandler<MatchChange>? MatchChanged;
 
-        /// <summary>Lists the player's correspondence matches, unseen results and tickets.</summary>
+        /// <summary>A match that is not open in this client has a chat message, or the player is out of a match that continues.</summary>
+        public event EventHandler<MatchNews>? MatchNewsReceived;
+
+        /// <summary>Lists the player's correspondence matches, unseen results, tickets and challenges.</summary>
         public Task<MatchList> ListMatchesAsync(CancellationToken cancellationToken = default) => Call("match.list", Wire.Empty, reply => new MatchList(reply), cancellationToken);
 
         /// <summary>Joins a correspondence queue and returns the ticket, which outlives the session.</summary>
@@ -78,8 +82,22 @@ namespace Teahouse
         public Task<Table> GetMatchResultAsync(ulong match, CancellationToken cancellationToken = default) =>
             Call("match.result", JsonValue.Map(("id", Wire.Id(match))), reply => new Table(match, driver.Clock.Now).FromSnapshot(reply["view"], 0), cancellationToken);
 
+        /// <summary>Sends a chat message, once, to a match that is open or finished. It returns the message as the others see it.</summary>
+        public Task<ChatMessage> SayInMatchAsync(ulong match, string text, CancellationToken cancellationToken = default)
+        {
+            if (string.IsNullOrEmpty(text)) throw new ArgumentException("a chat message needs text", nameof(text));
+            return TalkInMatch(match, JsonValue.Map(("text", text), ("key", Wire.Id(RandomId()))), reply => new ChatMessage(reply["line"]), cancellationToken);
+        }
+
+        /// <summary>Returns a match's chat messages that follow a <see cref="ChatMessage.Number"/>, and marks them as read.</summary>
+        public Task<IReadOnlyList<ChatMessage>> GetMatchChatAsync(ulong match, ulong after = 0, CancellationToken cancellationToken = default) =>
+            TalkInMatch(match, JsonValue.Map(("after", Wire.Id(after))), reply => reply["lines"].Each(line => new ChatMessage(line)), cancellationToken);
+
         /// <summary>Removes a finished match from the player's list.</summary>
         public Task MarkMatchSeenAsync(ulong match, CancellationToken cancellationToken = default) =>
             Call("match.seen", JsonValue.Map(("id", Wire.Id(match))), _ => true, cancellationToken);
+
+        private Task<T> TalkInMatch<T>(ulong match, JsonValue talk, Func<JsonValue, T> read, CancellationToken cancellationToken) =>
+            Call("match.talk", JsonValue.Map(("id", Wire.Id(match)), ("talk", talk)), read, cancellationToken);
     }
 }

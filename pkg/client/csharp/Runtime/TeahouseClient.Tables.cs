@@ -12,6 +12,7 @@ namespace Teahouse
     {
         private readonly List<TableFeed> feeds = new List<TableFeed>(); // more than one only during a switch
         private ulong followed; // the last live table that the client attached to by itself
+        private ulong followedTicket; // the one announced by then; another means a new stay, possibly at the same open table
         private ulong unreadable; // a table whose events are malformed, to which the client does not return by itself
         private bool tablesClosed; // with their session, which Table does not show yet
 
@@ -29,6 +30,9 @@ namespace Teahouse
 
         /// <summary>The round is over for this player. The client leaves the table by itself.</summary>
         public event EventHandler<Table>? RoundEnded;
+
+        /// <summary>A round that the player has left with a finished seat is over. It may be lost; <c>account.hands</c> has the place too.</summary>
+        public event EventHandler<RoundResult>? RoundResultReceived;
 
         /// <summary>The table's events have stopped without a result. If it had a correspondence match, open that again.</summary>
         public event EventHandler<TeahouseException>? TableLost;
@@ -54,6 +58,49 @@ namespace Teahouse
 
         /// <summary>Tells <see cref="Table"/> that its next hand need not wait for this player.</summary>
         public Task SkipPauseAsync(CancellationToken cancellationToken = default) => Move(Table?.Id ?? 0, JsonValue.Map(("ready", Table?.Hand + 1 ?? 0)), cancellationToken);
+
+        /// <summary>Offers to end the hand at <see cref="Table"/> with equal scores, or accepts an open offer. It affects no clock and no prompt.</summary>
+        /// <exception cref="RefusedException"><see cref="Code.NotOffered"/> if that is not possible now. The same holds for the next five methods.</exception>
+        public Task OfferDrawAsync(CancellationToken cancellationToken = default) => Act("OFFER_DRAW", cancellationToken);
+
+        /// <summary>Agrees to the open <see cref="Table.DrawOffer"/>.</summary>
+        public Task AcceptDrawAsync(CancellationToken cancellationToken = default) => Act("ACCEPT_DRAW", cancellationToken);
+
+        /// <summary>Declines the open offer, or withdraws the player's own.</summary>
+        public Task DeclineDrawAsync(CancellationToken cancellationToken = default) => Act("DECLINE_DRAW", cancellationToken);
+
+        /// <summary>Voids the round before the player's first move.</summary>
+        public Task AbortAsync(CancellationToken cancellationToken = default) => Act("ABORT", cancellationToken);
+
+        /// <summary>Keeps the player's chair at an open table, but skips the next hands.</summary>
+        public Task SitOutAsync(CancellationToken cancellationToken = default) => Act("SIT_OUT", cancellationToken);
+
+        /// <summary>Undoes <see cref="SitOutAsync"/>.</summary>
+        public Task SitInAsync(CancellationToken cancellationToken = default) => Act("SIT_IN", cancellationToken);
+
+        /// <summary>
+        /// Leaves an open table, or a finished seat, whose place follows in <see cref="RoundResultReceived"/>. <see cref="RoundEnded"/> is not raised.
+        /// The task completes once the player can queue again. Canceling it only stops the wait.
+        /// </summary>
+        /// <exception cref="RefusedException"><see cref="Code.NotOver"/> if the player would have to resign.</exception>
+        public Task LeaveTableAsync(CancellationToken cancellationToken = default)
+        {
+            ulong table = Table?.Id ?? 0;
+            return Ask<bool>((_, done) =>
+            {
+                var feed = feeds.Find(other => other.Seat.Id == table && other.Seat.Error == null);
+                if (feed == null) done(null, true);
+                else if (!feed.Seat.MayLeave) done(new RefusedException(Code.NotOver, "the player's seat is still in the round"), false);
+                else
+                {
+                    feed.LeftEarly = feed.Shown?.IsOver != true;
+                    feed.Seat.Leave(error => done(error, true));
+                }
+                return null;
+            }, cancellationToken);
+        }
+
+        private Task<bool> Act(string action, CancellationToken cancellationToken) => Move(Table?.Id ?? 0, JsonValue.Map(("action", action)), cancellationToken);
 
         private Task<bool> Answer(Prompt prompt, string field, JsonValue move, CancellationToken cancellationToken) =>
             Move(Required(prompt, nameof(prompt)).TableId, JsonValue.Map(("prompt", Wire.Id(prompt.Number)), (field, move)), cancellationToken);
@@ -90,6 +137,7 @@ namespace Teahouse
                 }
                 var current = feed.Last is { } last && last.Number >= feed.Seat.Newest ? last.Table : null;
                 bool back = Table != feed.Shown && feed.Seat == protocol.Seats.Current && feed.Seat.Attached; // another table was shown during a switch
+                if (feed.LeftEarly) current = null;
                 if (current != null && (current != feed.Shown || back)) Show(feed, current);
                 if (next != null) return;
                 if (protocol.Error != null) feed.Release(protocol.Error);
@@ -98,8 +146,10 @@ namespace Teahouse
             }
             // A new live table takes over from an open match, because its clock runs.
             ulong live = protocol.Lobby.Table;
-            bool unfollowed = live != followed || protocol.Seats.Current == null;
-            if (live != 0 && live != unreadable && protocol.Error == null && unfollowed) Sit(protocol, followed = live);
+            bool unfollowed = live != followed || protocol.Lobby.Announced != followedTicket || protocol.Seats.Current == null;
+            if (live == 0 || live == unreadable || protocol.Error != null || !unfollowed) return;
+            (followed, followedTicket) = (live, protocol.Lobby.Announced);
+            Sit(protocol, live);
         }
 
         private void Show(TableFeed feed, Table table)
@@ -109,7 +159,8 @@ namespace Teahouse
             if (Table != before) feed.Prompted = 0;
             Table = feed.Shown = table;
             Raise(() => TableChanged?.Invoke(this, table));
-            if (table.View != (drawn ?? JsonValue.Null)) Raise(() => ViewChanged?.Invoke(this, table));
+            bool reseating = table.IsOpen && table.View.IsNull; // the deal follows
+            if (table.View != (drawn ?? JsonValue.Null) && !reseating) Raise(() => ViewChanged?.Invoke(this, table));
             if (table.IsOver && before?.IsOver != true) Raise(() => RoundEnded?.Invoke(this, table));
             if (table.IsReleased && before?.IsReleased != true)
             {

@@ -95,7 +95,7 @@ namespace Teahouse
         public Task<JsonValue> CallAsync(string method, JsonValue? request = null, bool idempotent = false, ulong table = 0, CancellationToken cancellationToken = default)
         {
             if (Required(method, nameof(method)) is "table.attach" or "table.detach" or "table.move" or "queue.join" or "queue.cancel" or "room.create" or "room.enter"
-                or "room.leave" or "room.ready" or "room.change" or "room.seat" or "room.kick" or "room.start" or "room.rematch")
+                or "room.leave" or "room.ready" or "room.change" or "room.seat" or "room.kick" or "room.start" or "room.rematch" or "room.sit")
             {
                 throw new ArgumentException($"the client numbers or tracks {method}: use its own method for it", nameof(method));
             }
@@ -202,6 +202,10 @@ namespace Teahouse
             }
             queuedBytes += size;
             if (change != null) Raise(() => MatchChanged?.Invoke(this, change));
+            if (notice["matchNews"].IfSet(body => new MatchNews(body)) is { } news) Raise(() => MatchNewsReceived?.Invoke(this, news));
+            if (notice["challengeChanged"].IfSet(body => new ChallengeChange(body)) is { } challenge) Raise(() => ChallengeChanged?.Invoke(this, challenge));
+            if (notice["roundResult"].IfSet(body => new RoundResult(body)) is { } result) Raise(() => RoundResultReceived?.Invoke(this, result));
+            if (notice["rematchOffered"].IfSet(body => new RematchOffer(body)) is { } offer) Raise(() => RematchOffered?.Invoke(this, offer));
             Raise(() => NoticeReceived?.Invoke(this, notice));
         }
 

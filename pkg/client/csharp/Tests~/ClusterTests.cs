@@ -144,6 +144,84 @@ namespace Teahouse.Tests
             Equal(gomoku, (await ann.ListMatchesAsync()).Matches.Single().Id);
         }
 
+        public static async Task DrawRematchAndAbort()
+        {
+            using TeahouseClient ann = await Guest(), bo = await Guest();
+            RematchOffer offer = null;
+            bo.RematchOffered += (_, offered) => offer = offered;
+            await Start(ann, bo, new RoomSettings { Game = "gomoku", Hands = 1, Untimed = true });
+            await Until(() => ann.Table?.Hand == 1, "the deal");
+            await Fails<RefusedException>(Code.NotOver, ann.LeaveTableAsync());
+            await ann.OfferDrawAsync();
+            await Until(() => bo.Table?.DrawOffer.Contains(ann.Table.Seat) == true, "the offer");
+            await bo.AcceptDrawAsync();
+            await Until(() => ann.Table.IsOver && ann.LiveTable == 0 && bo.LiveTable == 0, "the end");
+            Equal((true, 0), (ann.Table.IsDrawn, ann.Table.DrawOffer.Count));
+
+            ulong first = ann.Table.Id;
+            await ann.RematchAsync(first);
+            await Until(() => offer?.Table == first && offer.Player == ann.Player, "the offer of a rematch");
+            await bo.ReadyAsync();
+            await ann.StartRoomAsync();
+            await Until(() => bo.Table.Id != first && bo.Table.Hand == 1, "the next table");
+            await bo.AbortAsync();
+            await Until(() => bo.Table.IsOver, "the abort");
+            Equal((Ending.Voided, true), (bo.Table.Ending, bo.Table.IsAborted));
+        }
+
+        public static async Task OpenTable()
+        {
+            using TeahouseClient ann = await Guest(), bo = await Guest(), cy = await Guest();
+            var room = await Start(ann, bo, new RoomSettings { Game = "quiz", Rules = JsonValue.Map(("questions", 1)), OpenSeats = true, TurnLimit = TimeSpan.FromMinutes(5) });
+            await Until(() => ann.Table?.Prompt != null && bo.Table?.Prompt != null, "the prompts");
+            await cy.JoinRoomAsync(room.Code);
+            await Until(() => cy.Table != null, "the running table");
+            Equal((ann.Table.Id, Table.Watching, cy.Player), (cy.Table.Id, cy.Table.Seat, cy.Table.Bystanders.Single().Player));
+            await ann.MoveAsync(ann.Table.Prompt, 1);
+            await bo.MoveAsync(bo.Table.Prompt, 2);
+            await Until(() => cy.Table.Prompt != null, "the next hand");
+            Equal((3, cy.Player), (cy.Table.Seats.Count(seat => seat.IsConnected), cy.Table.Seats[cy.Table.Seat].Player));
+            That(await cy.MoveAsync(cy.Table.Prompt, 3), "the newcomer moves");
+            await cy.LeaveTableAsync();
+            await cy.TakeSeatAsync();
+            await Until(() => cy.Table?.Seat == Table.Watching, "the return");
+            await cy.SitOutAsync();
+            await Until(() => ann.Table.Bystanders.Any(bystander => bystander.SitsOut), "sitting out");
+        }
+
+        public static async Task Challenges()
+        {
+            using TeahouseClient ann = await Guest(), bo = await Guest();
+            var (match, news, received) = (0UL, (MatchNews)null, (ChallengeChange)null);
+            ann.MatchChanged += (_, change) => match = change.Match;
+            ann.MatchNewsReceived += (_, got) => news = got;
+            bo.ChallengeChanged += (_, change) => received = change;
+            var settings = new RoomSettings { Game = "quiz", Hands = 1, Rules = JsonValue.Map(("questions", 2)) };
+            var sent = await ann.SendChallengeAsync(new ChallengeRequest(settings) { LinkSeats = 1 });
+            Equal((sent.Link, 2), ((await ann.ListMatchesAsync()).Challenges.Single().Link, (await bo.ShowChallengeAsync(sent.Link)).Settings["rules"]["questions"].AsInt32()));
+            Equal(ChallengeState.Started, (await bo.AcceptChallengeAsync(sent.Link)).State);
+            await Until(() => match != 0, "the match");
+            await bo.SayInMatchAsync(match, "Good luck");
+            await Until(() => news?.Message.Text == "Good luck", "the message");
+            Equal(1, (await ann.ListMatchesAsync()).Matches.Single().Unread);
+            Equal(bo.Player, (await ann.GetMatchChatAsync(match)).Single().Player);
+            await bo.OpenMatchAsync(match);
+            await bo.ResignAsync();
+            while ((await ann.ListMatchesAsync()).Matches.Single().State != MatchState.Finished) await Task.Delay(200);
+            var rematch = await ann.ChallengeRematchAsync(match);
+            await Until(() => received?.Kind == ChallengeChangeKind.Received && received.Challenge == rematch.Id, "the rematch");
+            Equal(ChallengeState.Ended, (await ann.WithdrawChallengeAsync(rematch.Id)).State);
+            await Fails<RefusedException>(Code.ChallengeGone, bo.AcceptChallengeAsync(rematch.Id));
+        }
+
+        private static async Task<Room> Start(TeahouseClient host, TeahouseClient guest, RoomSettings settings)
+        {
+            var room = await guest.JoinRoomAsync((await host.CreateRoomAsync(settings)).Code);
+            await guest.ReadyAsync();
+            await host.StartRoomAsync();
+            return room;
+        }
+
         private static async Task<TeahouseClient> Guest()
         {
             var client = new TeahouseClient(Url);

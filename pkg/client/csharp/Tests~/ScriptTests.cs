@@ -125,7 +125,7 @@ namespace Teahouse.Tests
             events.Clear();
             var (lobby, seat) = (Protocol.Lobby, Protocol.Seats.Current);
             var state = JsonValue.Map(("online", Protocol.Online), ("table", lobby.Table), ("ticket", lobby.Ticket), ("unqueued", lobby.Unqueued != null),
-                ("seat", seat?.Index ?? 0), ("attached", seat?.Attached ?? false), ("clock_ms", (long)Math.Round(session.Timers.Now + session.Line?.Clock.Offset ?? 0)));
+                ("seat", seat?.Index ?? 0), ("watching", seat?.Index == Table.Watching), ("attached", seat?.Attached ?? false), ("clock_ms", (long)Math.Round(session.Timers.Now + session.Line?.Clock.Offset ?? 0)));
             foreach (var member in step["then"].Members) Equal(Plain(member.Value), Plain(state[member.Key]), member.Key);
         }
 

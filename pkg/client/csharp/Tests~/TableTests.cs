@@ -23,6 +23,54 @@ namespace Teahouse.Tests
             rig.Expect("view:{'n':3}");
         }
 
+        public static void AFinishedSeatLeavesAndGetsItsResultLater()
+        {
+            using var rig = Seated();
+            RoundResult result = null;
+            rig.Client.RoundResultReceived += (_, got) => result = got;
+            rig.Events("{'seatStatus':{'seat':0,'finished':true}}");
+            var left = rig.Client.LeaveTableAsync();
+            rig.Client.JoinQueueAsync("quiz");
+            rig.Events("{'released':{}}");
+            rig.Reply("table.leave");
+            rig.Reply("queue.join", "{'ticket':'4'}");
+            That(left.Status == System.Threading.Tasks.TaskStatus.RanToCompletion && rig.Client.Table == null && rig.Client.Ticket == 4, "it has left and queued");
+            rig.Expect("");
+            rig.Notice("{'roundResult':{'table':'9','seat':0,'totals':['-3','3'],'places':[2,1]}}");
+            Equal((9UL, 2, -3L), (result.Table, result.Places[result.Seat], result.Totals[0]));
+        }
+
+        public static void AReturnToAnOpenTableStartsAfresh()
+        {
+            const string Open = "'opened':{'game':'quiz','json':true,'chairs':3}", Seats = "'seats':[{'player':'7'},{'player':'8'}]";
+            using var rig = Online(",'table':'9'");
+            rig.Reply("table.attach", "{'nextNumber':'1','lastEvent':'5'}");
+            rig.Push(9, 5, $"{{{Open},'game':{{'n':1}},'autoPlay':[true],'seating':{{{Seats},'seat':0}}}}", "SNAPSHOT");
+            rig.Push(9, 6, $"{{'seating':{{{Seats},'seat':0,'tooFew':true}}}}");
+            That(rig.Client.Table is { HasTooFew: true, Seat: 0 } && rig.Client.Table.Seats[0].IsAutoPlaying, "the seats stay");
+            rig.Push(9, 7, $"{{'seating':{{{Seats},'seat':1,'reseated':true}}}}");
+            That(rig.Client.Table is { Seat: 1, View: { IsNull: true } } && !rig.Client.Table.Seats[0].IsAutoPlaying, "the seats are new");
+            rig.Notice("{'matched':{'ticket':'2','table':'9'}}");
+            Equal(0, rig.Call("table.attach")["payload"]["lastEvent"].AsInt32());
+            rig.Reply("table.attach", "{'watching':true,'nextNumber':'30','lastEvent':'40'}");
+            rig.Push(9, 40, $"{{{Open},'game':{{'n':2}},'seating':{{{Seats}}}}}", "SNAPSHOT");
+            Equal(Table.Watching, rig.Client.Table.Seat);
+            rig.Expect("view:{'n':1} view:{'n':2}");
+        }
+
+        public static void AMatchShowsThePreviousHandUntilThePlayerMoves()
+        {
+            using var rig = Seated();
+            rig.Push(9, 5, "{'opened':{'json':true,'match':'9'},'prompt':{'number':'5','prompt':{}},'previous':{'ended':{'hand':1,'scores':['2']},'view':'WzJd'}}", "SNAPSHOT");
+            Equal((1, 2L, "[2]"), (rig.Client.Table.Previous.Hand, rig.Client.Table.Previous.Scores[0], rig.Client.Table.Previous.View.ToString()));
+            rig.Push(9, 6, "{'closed':{'prompt':'5'}}");
+            That(rig.Client.Table.Previous == null, "it has moved");
+            rig.Push(9, 7, "{'game':{'n':3}}");
+            rig.Push(9, 8, "{'handEnded':{'hand':2,'drawn':true}}");
+            rig.Push(9, 9, "{'handStarted':{'hand':3}}");
+            That(rig.Client.Table is { IsDrawn: false, Previous: { Hand: 2, IsDrawn: true } } && rig.Client.Table.Previous.View["n"].AsInt32() == 3, "the events yield it too");
+        }
+
         public static void MoveResults()
         {
             using var rig = Seated();

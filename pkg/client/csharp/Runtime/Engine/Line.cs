@@ -55,7 +55,7 @@ namespace Teahouse.Engine
         {
             if (Closed) return;
             Expect(WelcomeWithin, "the gateway sent no Welcome");
-            Send("hello", JsonValue.Map(("version", Version), ("client", session.Settings.Program)));
+            Send("hello", JsonValue.Map(("version", Version), ("client", session.Settings.Program), ("openTables", true)));
         }
 
         public void OnMessage(string message)

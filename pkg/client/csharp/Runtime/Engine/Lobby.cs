@@ -20,6 +20,9 @@ namespace Teahouse.Engine
         public ulong Ticket { get; private set; }
         public Room? Room { get; private set; }
 
+        /// <summary>The ticket of the last Matched notice.</summary>
+        public ulong Announced { get; private set; }
+
         /// <summary>Why the ticket ended without a table, until the player queues again.</summary>
         public RefusedException? Unqueued { get; private set; }
 
@@ -34,7 +37,7 @@ namespace Teahouse.Engine
 
         public void Notice(JsonValue notice)
         {
-            if (notice["matched"] is { IsNull: false } matched) Bind(matched["table"].AsUInt64());
+            if (notice["matched"] is { IsNull: false } matched) Matched(matched["ticket"].AsUInt64(), matched["table"].AsUInt64());
             if (notice["unqueued"] is { IsNull: false } ended && Ticket != 0 && ended["ticket"].AsUInt64() == Ticket && Table == 0) Unqueue(ended["code"].Code());
             if (notice["room"] is { IsNull: false } room) Adopt(new Room(room));
         }
@@ -50,8 +53,10 @@ namespace Teahouse.Engine
             Unqueued = null;
             return Command("queue.join", () => request, reply => (Ticket: reply["ticket"].AsUInt64(), Table: reply["table"].AsUInt64()), (doubt, error, reply) =>
             {
-                // Another table than before means that this ticket has matched already.
-                if ((error == null || error.Code == Code.AlreadyQueued) && (Table == before || Table == 0)) (Table, Ticket, Unqueued) = (0, reply.Ticket, null);
+                // The ticket may have matched already, even at the open table that the player has just left.
+                bool matched = Table != 0 && (Table != before || Announced == reply.Ticket);
+                bool queued = error == null || error.Code == Code.AlreadyQueued;
+                if (queued && !matched) (Table, Ticket, Unqueued) = (0, reply.Ticket, null);
                 if (error?.Code == Code.AtTable) Bind(reply.Table);
                 done(doubt && error?.Code is Code.AlreadyQueued or Code.AtTable ? null : error, reply.Ticket);
             });
@@ -69,15 +74,17 @@ namespace Teahouse.Engine
         public Request RoomCommand(string method, JsonValue request, Action<TeahouseException?, Room?> done)
         {
             bool correspondence = Room?.IsCorrespondence == true;
+            ulong announced = Announced;
             return Command(method, () => request, reply => reply["room"].IfSet(room => new Room(room)), (doubt, error, room) =>
             {
+                if (method == "room.sit" && error == null && Announced == announced) Table = 0; // that of the earlier stay; Matched follows
                 if (room != null) Adopt(room);
                 bool repeated = (method, error?.Code) switch
                 {
                     ("room.create" or "room.rematch", Code.InRoom) => true,
                     ("room.enter", Code.InRoom) => room?.Number == request["code"].AsInt32(),
                     ("room.leave", Code.NoRoom) or ("room.kick", Code.NotFound) => true,
-                    ("room.start", Code.AlreadyQueued or Code.AtTable) => true,
+                    ("room.start" or "room.sit", Code.AlreadyQueued or Code.AtTable) => true,
                     _ => false,
                 };
                 if (doubt && repeated) error = null;
@@ -104,7 +111,7 @@ namespace Teahouse.Engine
                 return payload = (payload ?? build()).With("number", Wire.Id(next++));
             };
             // The player stays bound from the end of a round until the table releases its seats.
-            if (method is "queue.join" or "room.ready" or "room.start") request.Ready = () => request.Sent || protocol.Seats.Find(Table)?.AwaitsRelease != true;
+            if (method is "queue.join" or "room.ready" or "room.start" or "room.sit") request.Ready = () => request.Sent || protocol.Seats.Find(Table)?.AwaitsRelease != true;
             request.Done = (error, reply) => done(doubt, error, reply);
             return request.Start();
         }
@@ -117,6 +124,14 @@ namespace Teahouse.Engine
             if (room.IsCorrespondence) return;
             if (room.Ticket != 0 && Ticket == 0 && Table == 0) (Ticket, Unqueued) = (room.Ticket, null);
             if (room.Table != 0 && room.Table != newest && room.Members.Any(member => member.Player == protocol.Player && member.IsPlaying)) Bind(room.Table);
+        }
+
+        /// <summary>At an open table that the client knows, a new ticket starts a new stay.</summary>
+        private void Matched(ulong ticket, ulong table)
+        {
+            if (ticket != Announced) protocol.Seats.EndStay(table);
+            Announced = ticket;
+            Bind(table);
         }
 
         private void Bind(ulong table)

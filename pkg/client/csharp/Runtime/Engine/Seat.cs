@@ -34,6 +34,8 @@ namespace Teahouse.Engine
 
         public ulong Id => Moves.Table;
         public Moves Moves { get; }
+
+        /// <summary>The seat as of the last event; -1 while the player watches an open table.</summary>
         public int Index { get; private set; }
 
         /// <summary>The id of the table's correspondence match, if known.</summary>
@@ -49,7 +51,12 @@ namespace Teahouse.Engine
         public bool Quit { get; private set; }
 
         public bool Attached => Error == null && protocol.Online && attached == protocol.Generation;
-        public bool AwaitsRelease => (state.IsOver || resigned) && !state.IsReleased;
+
+        /// <summary>The player cannot queue yet. At an open table that includes the call of table.leave, which must not reach the next stay.</summary>
+        public bool AwaitsRelease => state.IsReleased ? Moves.Open : state.IsOver || resigned || Moves.Leaves > 0;
+
+        /// <summary>The table would accept table.leave.</summary>
+        public bool MayLeave => state.IsOver || state.IsOpen || state.Seats.ElementAtOrDefault(state.Seat)?.IsFinished == true;
 
         public static RefusedException SwitchedAway() => new RefusedException(Code.BadRequest, "the client has switched away from the table");
 
@@ -60,7 +67,7 @@ namespace Teahouse.Engine
             behind = doubtful = false;
             var payload = JsonValue.Map(("lastEvent", Wire.Id(faults < SnapshotAfter ? last : BeyondStream)));
             var request = new Request<(int, ulong, ulong, ulong)>(protocol, "table.attach", Id,
-                reply => (reply["seat"].AsInt32(), reply["nextNumber"].AsUInt64(), reply["lastEvent"].AsUInt64(), reply["match"].AsUInt64()))
+                reply => (reply["watching"].AsBool() ? Table.Watching : reply["seat"].AsInt32(), reply["nextNumber"].AsUInt64(), reply["lastEvent"].AsUInt64(), reply["match"].AsUInt64()))
             {
                 Payload = () => payload,
                 Once = true,
@@ -91,6 +98,7 @@ namespace Teahouse.Engine
             if (behind) return;
             state = snapshot ? state.FromSnapshot(payload, at) : state.After(payload, Index, number, at);
             (last, faults) = (number, 0);
+            if (state.HasSeating) (Index, Moves.Open) = (state.Seat, true);
             unread.Enqueue((new TableEvent(state, number, snapshot, payload), size));
             unreadBytes += size;
             if (state.IsReleased) protocol.Changed();
@@ -116,7 +124,7 @@ namespace Teahouse.Engine
             var request = new Request<bool>(protocol, "table.move", Id, _ => true) { Lane = Moves.Lane };
             request.Payload = () => move.With("number", Wire.Id(number ??= Moves.Next));
             request.Ready = () => Attached || dropped;
-            request.Obstacle = () => dropped && request.Sent ? null : Error;
+            request.Obstacle = () => Moves.Over ? SwitchedAway() : dropped && request.Sent ? null : Error;
             request.Abandoned = Recount;
             request.Done = (error, _) =>
             {
@@ -132,13 +140,22 @@ namespace Teahouse.Engine
             return request.Start();
         }
 
-        /// <summary>Confirms that a finished table is no longer needed.</summary>
-        public Request Leave(Action<TeahouseException?> done) => protocol.Call("table.leave", Id, Wire.Empty, true, _ => true, (error, _) =>
+        /// <summary>Gives up a finished seat or an open table, or confirms that a finished table is no longer needed.</summary>
+        public Request Leave(Action<TeahouseException?> done)
         {
-            Quit |= Error == null;
-            End(new RefusedException(Code.NotSeated, "the player has left the table"));
-            done(error?.Code == Code.TableGone ? null : error);
-        });
+            Moves.Leaves++;
+            return new Request<bool>(protocol, "table.leave", Id, _ => true)
+            {
+                Obstacle = () => Moves.Over ? SwitchedAway() : null, // the call would end the next stay
+                Done = (error, _) =>
+                {
+                    Moves.Leaves--;
+                    Quit |= Error == null;
+                    End(new RefusedException(Code.NotSeated, "the player has left the table"));
+                    done(Moves.Over || error?.Code == Code.TableGone ? null : error);
+                },
+            }.Start();
+        }
 
         /// <summary>Stops following the table. The player stays bound to it, and a move that was sent is still resent.</summary>
         public void Drop()
@@ -169,7 +186,8 @@ namespace Teahouse.Engine
             if (!protocol.Online || Error != null) return;
             if (error == null || error.Code == Code.ResumeInvalid) // which attaches too, with a snapshot
             {
-                (Index, Newest, Match) = (reply.Seat, reply.Last, reply.Match);
+                (Newest, Match) = (reply.Last, reply.Match);
+                if (!state.HasSeating) Index = reply.Seat;
                 Moves.Next = Math.Max(Moves.Next, reply.Next);
                 if (protocol.Seats.Current == this) protocol.Seats.Switched();
                 if (doubtful) Attach();
@@ -197,14 +215,14 @@ namespace Teahouse.Engine
         /// <summary>The next move waits until the table has reported its number again.</summary>
         private void Recount()
         {
-            if (protocol.Seats.Find(Id) is not Seat seat) return;
+            if (Moves.Over || protocol.Seats.Find(Id) is not Seat seat) return;
             (seat.attached, seat.doubtful) = (0, seat.attaching != null);
             seat.Attach();
         }
 
         private void End(TeahouseException why)
         {
-            protocol.Lobby.Unbind(Id);
+            if (!Moves.Over) protocol.Lobby.Unbind(Id);
             if (Error != null) return;
             Error = why;
             protocol.Seats.Forget(this);

@@ -46,10 +46,20 @@ namespace Teahouse.Engine
         {
             bool current = seat == Current;
             seats.Remove(seat);
-            leftBehind.RemoveAll(moves => moves.Lane.Count == 0 || moves == seat.Moves);
-            if (seat.Moves.Lane.Count > 0) leftBehind.Add(seat.Moves);
+            leftBehind.RemoveAll(moves => !moves.Unanswered || moves == seat.Moves);
+            if (seat.Moves.Unanswered && !seat.Moves.Over) leftBehind.Add(seat.Moves);
             if (current) Current?.Reattach();
             protocol.Changed();
+        }
+
+        /// <summary>Forgets an open table to which the player returns.</summary>
+        public void EndStay(ulong table)
+        {
+            foreach (var moves in leftBehind.FindAll(moves => moves.Table == table && moves.Open)) moves.Over = true;
+            leftBehind.RemoveAll(moves => moves.Over);
+            if (Find(table) is not { Moves: { Open: true } } seat) return;
+            seat.Moves.Over = true;
+            seat.Drop();
         }
 
         public void MatchChanged(MatchChange change)
@@ -82,5 +92,16 @@ namespace Teahouse.Engine
         public ulong Table { get; }
         public List<Request> Lane { get; } = new List<Request>();
         public ulong Next { get; set; }
+
+        /// <summary>The table is an open one.</summary>
+        public bool Open { get; set; }
+
+        /// <summary>A later stay has begun there, so no call is sent again.</summary>
+        public bool Over { get; set; }
+
+        /// <summary>The calls of table.leave that are open.</summary>
+        public int Leaves { get; set; }
+
+        public bool Unanswered => Lane.Count > 0 || Leaves > 0;
     }
 }

@@ -19,6 +19,8 @@ namespace Teahouse
 
         public static IReadOnlyList<int> Ints(this JsonValue list) => list.Each(item => item.AsInt32());
 
+        public static IReadOnlyList<long> Longs(this JsonValue list) => list.Each(item => item.AsInt64());
+
         public static T? IfSet<T>(this JsonValue value, Func<JsonValue, T> read) where T : class => value.IsNull ? null : read(value);
 
         public static double Ms(this JsonValue value) =>

@@ -34,6 +34,19 @@ namespace Teahouse
         Unqueued,
     }
 
+    /// <summary>Why a player has no further part in a match, which the others may continue.</summary>
+    public enum OutReason
+    {
+        /// <summary>The player is not out, or this library does not know the reason.</summary>
+        None,
+        /// <summary>The player has resigned.</summary>
+        Resigned,
+        /// <summary>The player has missed a deadline.</summary>
+        Timeout,
+        /// <summary>The rules need the seat no longer.</summary>
+        Finished,
+    }
+
     /// <summary>News about a correspondence match. It may be lost; the list is authoritative.</summary>
     public sealed class MatchChange
     {
@@ -61,17 +74,23 @@ namespace Teahouse
         internal ulong Table { get; }
     }
 
-    /// <summary>A player's correspondence matches and tickets.</summary>
+    /// <summary>A player's correspondence matches, tickets and challenges.</summary>
     public sealed class MatchList
     {
-        internal MatchList(JsonValue list) => (Matches, Tickets, ResultsUnavailable) =
-            (list["matches"].Each(match => new MatchInfo(match)), list["tickets"].Each(ticket => new MatchTicket(ticket)), list["resultsUnavailable"].AsBool());
+        internal MatchList(JsonValue list)
+        {
+            (Matches, Tickets) = (list["matches"].Each(match => new MatchInfo(match)), list["tickets"].Each(ticket => new MatchTicket(ticket)));
+            (Challenges, ResultsUnavailable) = (list["challenges"].Each(challenge => new Challenge(challenge)), list["resultsUnavailable"].AsBool());
+        }
 
         /// <summary>The player's turns by deadline, then the other open matches, then the unseen results.</summary>
         public IReadOnlyList<MatchInfo> Matches { get; }
 
         /// <summary>The waiting tickets.</summary>
         public IReadOnlyList<MatchTicket> Tickets { get; }
+
+        /// <summary>The challenges that wait, newest first.</summary>
+        public IReadOnlyList<Challenge> Challenges { get; }
 
         /// <summary>The database did not answer, so finished matches are missing.</summary>
         public bool ResultsUnavailable { get; }
@@ -85,6 +104,9 @@ namespace Teahouse
             (Id, Table, State, Game) = (match["id"].AsUInt64(), match["table"].AsUInt64(), match["state"].Enum(MatchState.Unspecified), match["game"].AsString());
             (Seats, Seat, Places) = (match["seats"].Each(seat => new SeatInfo(seat)), match["seat"].AsInt32(), match["places"].Ints());
             (IsYourTurn, Deadline, Raw) = (match["yourTurn"].AsBool(), match["deadlineUnixMs"].Time(), match);
+            (Totals, IsDrawn, IsAborted) = (match["totals"].Longs(), match["drawn"].AsBool(), match["aborted"].AsBool());
+            (IsRated, RatingChange) = (match["rated"].AsBool(), match["ratingChange"].IsNull ? (long?)null : match["ratingChange"].AsInt64());
+            (Unread, Out) = (match["unread"].AsInt32(), match["out"].Enum(OutReason.None, "OUT"));
         }
 
         /// <summary>The match's id, which never changes.</summary>
@@ -110,6 +132,27 @@ namespace Teahouse
 
         /// <summary>The places of a finished match by seat, where 1 is best; empty if it was voided.</summary>
         public IReadOnlyList<int> Places { get; }
+
+        /// <summary>The scores so far, by seat.</summary>
+        public IReadOnlyList<long> Totals { get; }
+
+        /// <summary>The last hand of a finished match was drawn by agreement.</summary>
+        public bool IsDrawn { get; }
+
+        /// <summary>The match was voided because a player aborted it or never moved.</summary>
+        public bool IsAborted { get; }
+
+        /// <summary>The match changes ratings.</summary>
+        public bool IsRated { get; }
+
+        /// <summary>The change of the player's rating in a finished match; null if it was unrated, or is not known.</summary>
+        public long? RatingChange { get; }
+
+        /// <summary>The number of chat messages that the player has not read.</summary>
+        public int Unread { get; }
+
+        /// <summary>Why the player has no further part in the match.</summary>
+        public OutReason Out { get; }
 
         /// <summary>The protocol's whole Match.</summary>
         public JsonValue Raw { get; }

@@ -34,6 +34,7 @@ namespace Teahouse
         {
             (Name, IsCorrespondence, Raw) = (queue["name"].AsString(), correspondence, queue);
             (Modes, Stakes, Hands) = (queue["modes"].Each(mode => new ModeInfo(mode)), queue["stakes"].Ints(), queue["hands"].Ints());
+            (IsRated, AllowsRatedChallenges) = (queue["rated"].AsBool(), queue["ratedChallenges"].AsBool());
         }
 
         /// <summary>The queue's name.</summary>
@@ -41,6 +42,12 @@ namespace Teahouse
 
         /// <summary>Enter this queue with <see cref="TeahouseClient.JoinMatchAsync"/>.</summary>
         public bool IsCorrespondence { get; }
+
+        /// <summary>Its rounds change ratings, except at open tables.</summary>
+        public bool IsRated { get; }
+
+        /// <summary>A challenge that names this correspondence queue can be rated.</summary>
+        public bool AllowsRatedChallenges { get; }
 
         /// <summary>Its modes.</summary>
         public IReadOnlyList<ModeInfo> Modes { get; }
@@ -58,8 +65,11 @@ namespace Teahouse
     /// <summary>A game and its rules in a queue.</summary>
     public sealed class ModeInfo
     {
-        internal ModeInfo(JsonValue mode) =>
+        internal ModeInfo(JsonValue mode)
+        {
             (Name, Game, Seats, Waiting, Raw) = (mode["name"].AsString(), mode["game"].AsString(), mode["seats"].AsInt32(), mode["waiting"].AsInt32(), mode);
+            (HasOpenSeats, IsOpenEnded) = (mode["openSeats"].AsBool(), mode["openEnded"].AsBool());
+        }
 
         /// <summary>The mode's name.</summary>
         public string Name { get; }
@@ -69,6 +79,12 @@ namespace Teahouse
 
         /// <summary>The most seats at a table.</summary>
         public int Seats { get; }
+
+        /// <summary>Its tables are open: players come and go between hands.</summary>
+        public bool HasOpenSeats { get; }
+
+        /// <summary>The rules or the players end a round. Leave <see cref="QueueRequest.Hands"/> at 0.</summary>
+        public bool IsOpenEnded { get; }
 
         /// <summary>The number of waiting players.</summary>
         public int Waiting { get; }

@@ -36,6 +36,9 @@ namespace Teahouse
         /// <summary>Start a correspondence match instead of a live table. Starting it closes the room.</summary>
         public bool Correspondence { get; set; }
 
+        /// <summary>Let players come and go between hands. Joining the room then takes a seat while its table runs.</summary>
+        public bool? OpenSeats { get; set; }
+
         /// <summary>Play without time limits.</summary>
         public bool? Untimed { get; set; }
 
@@ -61,6 +64,7 @@ namespace Teahouse
                 ("game", Game), ("rules", Rules?.IsNull == false ? Rules : null), ("seats", Seats), ("minSeats", MinSeats), ("hands", Hands), ("bots", Bots),
                 ("data", Data?.IsNull == false ? Convert.ToBase64String(Encoding.UTF8.GetBytes(Data.ToString())) : ""),
                 ("correspondence", Correspondence), ("untimed", Untimed is bool untimed ? (JsonValue)untimed : null),
+                ("openSeats", OpenSeats is bool open ? (JsonValue)open : null),
                 ("turnMs", Ms(TurnLimit)), ("reserveMs", Ms(Reserve)), ("incrementMs", Ms(Increment)),
                 ("unwatched", Unwatched), ("watchS", (long)Math.Ceiling(WatchDelay.TotalSeconds)));
         }

@@ -8,8 +8,12 @@ namespace Teahouse
     /// <summary>A table as the player sees it at one moment. It never changes; each event produces a new one.</summary>
     public sealed class Table
     {
+        /// <summary>The <see cref="Seat"/> of a player at an open table who is not in the current hand.</summary>
+        public const int Watching = -1;
+
         private readonly Func<double> clock;
         private bool json;
+        private JsonValue lastHand = JsonValue.Null; // its HandEnded
 
         internal Table(ulong id, Func<double> clock) => (Id, this.clock) = (id, clock);
 
@@ -25,11 +29,38 @@ namespace Teahouse
         /// <summary>The complete rule set.</summary>
         public JsonValue Rules { get; private set; } = JsonValue.Null;
 
-        /// <summary>The player's own seat, from 0.</summary>
+        /// <summary>The player's own seat, from 0. At an open table it changes between hands, and may be <see cref="Watching"/>.</summary>
         public int Seat { get; private set; }
 
-        /// <summary>All seats.</summary>
+        /// <summary>All seats. At an open table they are those of the current or last hand.</summary>
         public IReadOnlyList<SeatInfo> Seats { get; private set; } = Array.Empty<SeatInfo>();
+
+        /// <summary>Players come and go between hands.</summary>
+        public bool IsOpen => Chairs > 0;
+
+        /// <summary>The most players that an open table holds; 0 at another.</summary>
+        public int Chairs { get; private set; }
+
+        /// <summary>The players at an open table who have no seat in the current hand.</summary>
+        public IReadOnlyList<Bystander> Bystanders { get; private set; } = Array.Empty<Bystander>();
+
+        /// <summary>The next hand of an open table waits for more players.</summary>
+        public bool HasTooFew { get; private set; }
+
+        /// <summary>The rules or the players end the round, and <see cref="Hands"/> is only its limit.</summary>
+        public bool IsOpenEnded { get; private set; }
+
+        /// <summary>The players can agree to a draw.</summary>
+        public bool AllowsDraws { get; private set; }
+
+        /// <summary>A player can abort the round until <see cref="SeatInfo.HasMoved"/>.</summary>
+        public bool AllowsAborts { get; private set; }
+
+        /// <summary>The seats that have agreed to a draw, starting with the one that has offered it; empty if no offer is open.</summary>
+        public IReadOnlyList<int> DrawOffer { get; private set; } = Array.Empty<int>();
+
+        /// <summary>In a correspondence match: how the last hand ended, until the player has moved in the current one; else null.</summary>
+        public PreviousHand? Previous { get; private set; }
 
         /// <summary>The current hand, from 1; 0 before the first deal.</summary>
         public int Hand { get; private set; }
@@ -55,11 +86,17 @@ namespace Teahouse
         /// <summary>The time to which the match was restored, losing any later moves; null if it was not, or the player had moved again before opening it.</summary>
         public DateTimeOffset? RestoredAt { get; private set; }
 
-        /// <summary>The round has ended, or it continues without this player, who has resigned.</summary>
+        /// <summary>The round has ended, or it continues without this player, who has resigned or was removed from an open table.</summary>
         public bool IsOver { get; private set; }
 
         /// <summary>Why the round ended.</summary>
         public Ending Ending { get; private set; }
+
+        /// <summary>The hand that has just ended, or the last of the round, was drawn by agreement.</summary>
+        public bool IsDrawn { get; private set; }
+
+        /// <summary>The round was voided because a player aborted it or never moved.</summary>
+        public bool IsAborted { get; private set; }
 
         /// <summary>Why the round was voided, as plain text; may be empty.</summary>
         public string Reason { get; private set; } = "";
@@ -71,6 +108,9 @@ namespace Teahouse
         public JsonValue FinalView { get; private set; } = JsonValue.Null;
 
         internal bool IsReleased { get; private set; }
+
+        /// <summary>A Seating has arrived, so the stream alone decides the seat.</summary>
+        internal bool HasSeating { get; private set; }
 
         /// <summary>The last hand to whose seed the table has committed.</summary>
         internal int Committed { get; private set; }
@@ -99,6 +139,10 @@ namespace Teahouse
             Open(view["opened"]);
             (Seat, Hand, Committed) = (view["seat"].AsInt32(), view["hand"].AsInt32(), view["committed"]["hand"].AsInt32());
             (IsPaused, RestoredAt) = (view["paused"].AsBool(), view["restoredUnixMs"].Time());
+            if (view["seating"] is { IsNull: false } seating) ReadSeating(seating);
+            foreach (var status in view["statuses"].Items) ReadStatus(status);
+            (DrawOffer, IsDrawn) = (view["drawOffer"]["seats"].Ints(), view["drawn"].AsBool());
+            Previous = view["previous"].IfSet(previous => new PreviousHand(previous["ended"], previous["view"].Payload(json), json));
             for (int i = 0; i < Seats.Count; i++)
             {
                 bool Flag(string name) => view[name].Items.ElementAtOrDefault(i)?.AsBool() ?? false;
@@ -123,19 +167,30 @@ namespace Teahouse
                     Committed = body["hand"].AsInt32();
                     break;
                 case "handStarted":
-                    (Hand, Prompt) = (body["hand"].AsInt32(), null);
+                    (Hand, Prompt, IsDrawn) = (body["hand"].AsInt32(), null, false);
+                    Previous = Match == 0 ? null : lastHand.IfSet(ended => new PreviousHand(ended, View, json));
+                    break;
+                case "seating":
+                    ReadSeating(body);
+                    break;
+                case "seatStatus":
+                    ReadStatus(body);
+                    break;
+                case "drawOffer":
+                    DrawOffer = body["seats"].Ints();
                     break;
                 case "game" when json: // its prompts stay open across views
                     View = body.Payload(json);
                     break;
                 case "game":
+                    if (Prompt != null) Previous = null;
                     (Prompt, Turn) = (null, null);
                     break;
                 case "prompt":
                     Prompt = ReadPrompt(body, number, at);
                     break;
                 case "closed" when body["prompt"].AsUInt64() == Prompt?.Number:
-                    Prompt = null;
+                    (Prompt, Previous) = (null, null);
                     break;
                 case "prolonged" when body["prompt"].AsUInt64() == Prompt?.Number:
                     Prompt = Prompt!.With(ReadTime(body, at));
@@ -159,7 +214,8 @@ namespace Teahouse
                     break;
                 case "handEnded":
                     ReadTotals(body);
-                    (Prompt, Turn) = (null, null);
+                    (Prompt, Turn, Previous) = (null, null, null);
+                    (lastHand, IsDrawn, DrawOffer) = (body, body["drawn"].AsBool(), Array.Empty<int>());
                     break;
                 case "roundEnded":
                     ReadTotals(body);
@@ -177,11 +233,33 @@ namespace Teahouse
             (json, Rules) = (opened["json"].AsBool(), opened["rules"]);
             Seats = opened["seats"].Each(seat => new SeatInfo(seat));
             Totals = new long[Seats.Count];
+            (Chairs, IsOpenEnded) = (opened["chairs"].AsInt32(), opened["openEnded"].AsBool());
+            (AllowsDraws, AllowsAborts) = (opened["drawOffers"].AsBool(), opened["aborts"].AsBool());
+        }
+
+        private void ReadSeating(JsonValue seating)
+        {
+            var seats = seating["seats"].Each(seat => new SeatInfo(seat));
+            bool reseated = seating["reseated"].AsBool();
+            if (reseated || !HasSeating) Seats = seats;
+            if (reseated) (View, Prompt, Turn, DrawOffer) = (JsonValue.Null, null, null, Array.Empty<int>());
+            (Seat, HasSeating) = (seating["seat"].IsNull ? Watching : seating["seat"].AsInt32(), true);
+            (Totals, HasTooFew) = (seating["totals"].Longs(), seating["tooFew"].AsBool());
+            Bystanders = seating["bystanders"].Each(bystander => new Bystander(bystander));
+        }
+
+        private void ReadStatus(JsonValue status)
+        {
+            var seat = Change(status);
+            (seat.IsFinished, seat.HasLeft) = (status["finished"].AsBool(), status["left"].AsBool());
+            (seat.SitsOut, seat.HasMoved) = (status["sitsOut"].AsBool(), status["moved"].AsBool());
+            if (seat.HasLeft && status["seat"].AsInt32() == Seat) Prompt = null;
         }
 
         private void End(JsonValue result, JsonValue view)
         {
-            (IsOver, Prompt, Turn) = (true, null, null);
+            (IsOver, Prompt, Turn, Previous) = (true, null, null, null);
+            (IsDrawn, IsAborted, DrawOffer) = (result["drawn"].AsBool(), result["aborted"].AsBool(), Array.Empty<int>());
             Ending = result["voided"].AsBool() ? Ending.Voided : result["ending"].Enum(Ending.Unspecified, "ENDING");
             (Reason, FinalView, Places) = (result["reason"].AsString(), view.Payload(json), result["places"].Ints());
             if (Places.Count == 0 && Ending != Ending.Voided) Places = Totals.Select(own => 1 + Totals.Count(other => other > own)).ToArray();
@@ -189,7 +267,7 @@ namespace Teahouse
 
         private void ReadTotals(JsonValue message)
         {
-            if (message["totals"].Items.Count > 0) Totals = message["totals"].Each(total => total.AsInt64());
+            if (message["totals"].Items.Count > 0) Totals = message["totals"].Longs();
         }
 
         /// <summary>Replaces the seat that a message names with a copy, and returns that.</summary>

@@ -54,7 +54,7 @@ namespace Teahouse
         internal SeatInfo(JsonValue seat)
         {
             (Player, Name, Rating, Team) = (seat["player"].AsUInt64(), seat["name"].AsString(), seat["rating"].AsInt64(), seat["team"].AsInt32());
-            IsConnected = Player == 0;
+            (Chair, IsConnected) = (seat["chair"].AsInt32(), Player == 0);
         }
 
         /// <summary>The player's id; 0 for a bot.</summary>
@@ -69,6 +69,9 @@ namespace Teahouse
         /// <summary>The team, from 1; 0 if the game has none.</summary>
         public int Team { get; }
 
+        /// <summary>At an open table: a position from 1, which the player keeps while the seats are renumbered.</summary>
+        public int Chair { get; }
+
         /// <summary>At a <see cref="Table"/>: whether the player is connected.</summary>
         public bool IsConnected { get; internal set; }
 
@@ -78,7 +81,70 @@ namespace Teahouse
         /// <summary>At a <see cref="Table"/>: whether the player has resigned.</summary>
         public bool HasResigned { get; internal set; }
 
+        /// <summary>At a <see cref="Table"/>: the rules need the seat no longer, so its player can leave and keeps the place.</summary>
+        public bool IsFinished { get; internal set; }
+
+        /// <summary>At a <see cref="Table"/>: the player has left a finished seat or an open table.</summary>
+        public bool HasLeft { get; internal set; }
+
+        /// <summary>At an open table: the player is not dealt into the next hand.</summary>
+        public bool SitsOut { get; internal set; }
+
+        /// <summary>With <see cref="Table.AllowsAborts"/>: the seat can no longer abort the round.</summary>
+        public bool HasMoved { get; internal set; }
+
         internal SeatInfo Copy() => (SeatInfo)MemberwiseClone();
+    }
+
+    /// <summary>A player at an open table who watches the current hand.</summary>
+    public sealed class Bystander
+    {
+        internal Bystander(JsonValue bystander)
+        {
+            var info = bystander["info"];
+            (Player, Name, Chair) = (info["player"].AsUInt64(), info["name"].AsString(), info["chair"].AsInt32());
+            (Total, SitsOut) = (bystander["total"].AsInt64(), bystander["sitsOut"].AsBool());
+        }
+
+        /// <summary>The player's id.</summary>
+        public ulong Player { get; }
+
+        /// <summary>The name, as plain text.</summary>
+        public string Name { get; }
+
+        /// <summary>As <see cref="SeatInfo.Chair"/>.</summary>
+        public int Chair { get; }
+
+        /// <summary>The player's score so far.</summary>
+        public long Total { get; }
+
+        /// <summary>The player is not dealt into the next hand.</summary>
+        public bool SitsOut { get; }
+    }
+
+    /// <summary>The end of the hand before the current one.</summary>
+    public sealed class PreviousHand
+    {
+        internal PreviousHand(JsonValue ended, JsonValue view, bool json)
+        {
+            (Hand, Scores, IsDrawn) = (ended["hand"].AsInt32(), ended["scores"].Longs(), ended["drawn"].AsBool());
+            (Summary, View) = (ended["game"].Payload(json), view);
+        }
+
+        /// <summary>The hand's number, from 1.</summary>
+        public int Hand { get; }
+
+        /// <summary>Its scores, by seat.</summary>
+        public IReadOnlyList<long> Scores { get; }
+
+        /// <summary>The players agreed to a draw.</summary>
+        public bool IsDrawn { get; }
+
+        /// <summary>The game's summary, or JSON null. A protobuf game's is a base64 string.</summary>
+        public JsonValue Summary { get; }
+
+        /// <summary>The game's last view, or JSON null. A protobuf game's is a base64 string, and comes only with a snapshot.</summary>
+        public JsonValue View { get; }
     }
 
     /// <summary>One event of a table's stream, or a snapshot that replaces all earlier state.</summary>
