@@ -15,15 +15,16 @@ import (
 
 // The names that all examples share.
 const (
-	examplePlayer = 42
-	exampleFriend = 43
-	exampleTicket = 815
-	exampleToken  = "v4.public.eyJzdWIiOiI0MiJ9.c2lnbmF0dXJl"
-	exampleTime   = 1_795_824_000_000 // milliseconds
-	exampleRules  = `{"mode":"xuezhan"}`
-	exampleRoom   = 48213
-	exampleLink   = "Q7ZK2MVX4TFLW3RBH5NC6DJYSA"
-	exampleDay    = exampleTime / 86_400_000
+	examplePlayer    = 42
+	exampleFriend    = 43
+	exampleTicket    = 815
+	exampleToken     = "v4.public.eyJzdWIiOiI0MiJ9.c2lnbmF0dXJl"
+	exampleTime      = 1_795_824_000_000 // milliseconds
+	exampleRules     = `{"mode":"xuezhan"}`
+	exampleRoom      = 48213
+	exampleLink      = "Q7ZK2MVX4TFLW3RBH5NC6DJYSA"
+	exampleChallenge = 5120
+	exampleDay       = exampleTime / 86_400_000
 )
 
 var exampleTable = uint64(game.MakeTableID(1, 7))
@@ -58,7 +59,26 @@ func exchanges() map[string]exchange {
 	changed, started := roomExample(4, host, guest), roomExample(4, host, ready)
 	changed.Room.Play.Hands, changed.Room.PlayRevision = 8, 4
 	started.Room.Ticket = exampleTicket
+	seated := roomExample(5, host, guest)
+	seated.Room.Play.OpenSeats, seated.Room.Table, seated.Room.Ticket = new(true), exampleTable, exampleTicket
+	byID := &wirepb.ChallengeRequest{Id: exampleChallenge}
+	rematch := challengeExample(wirepb.Challenge_WAITING)
+	rematch.Challenge.Rematch = exampleTable
 	return map[string]exchange{
+		"challenge.send": {
+			request: &wirepb.ChallengeSendRequest{Key: 7_340_981_266, Players: []uint64{exampleFriend}, Play: &wirepb.RoomPlay{Game: "gomoku"}},
+			reply:   challengeExample(wirepb.Challenge_WAITING),
+		},
+		"challenge.show":     {request: byID, reply: challengeExample(wirepb.Challenge_WAITING)},
+		"challenge.accept":   {request: byID, reply: challengeExample(wirepb.Challenge_STARTED)},
+		"challenge.decline":  {request: byID, reply: challengeExample(wirepb.Challenge_ENDED)},
+		"challenge.withdraw": {request: byID, reply: challengeExample(wirepb.Challenge_ENDED)},
+		"match.rematch":      {request: &wirepb.MatchRematchRequest{Key: 7_340_981_267, Id: exampleTable}, reply: rematch},
+		"match.talk": {
+			request: &wirepb.MatchTalkRequest{Id: exampleTable, Talk: &wirepb.TalkRequest{After: 4710}},
+			reply:   &wirepb.TalkReply{Lines: []*wirepb.ChatLine{exampleLine()}},
+		},
+		"room.sit":      {request: &wirepb.RoomSitRequest{Number: 3}, reply: seated},
 		"auth.register": {request: &wirepb.RegisterRequest{Name: "Li", Password: password, Device: "Li's phone", Token: exampleToken}, reply: registered},
 		"auth.login":    {request: &wirepb.LoginRequest{Name: "Li", Password: password, Device: "Li's laptop"}, reply: registered},
 		"auth.recover":  {request: &wirepb.RecoverRequest{Name: "Li", Code: "7K2M-QX9D-4TWB", Password: password}, reply: registered},
@@ -261,6 +281,16 @@ func roomExample(revision uint64, members ...*wirepb.RoomMember) *wirepb.RoomRep
 	}}
 }
 
+func challengeExample(state wirepb.Challenge_State) *wirepb.ChallengeReply {
+	return &wirepb.ChallengeReply{Challenge: &wirepb.Challenge{
+		Id: exampleChallenge, State: state, ExpiresUnixMs: exampleTime,
+		Seats: []*wirepb.ChallengeSeat{
+			{Player: examplePlayer, Name: "Li", Accepted: true}, {Player: exampleFriend, Name: "Zhou", Accepted: state == wirepb.Challenge_STARTED},
+		},
+		Play: &wirepb.RoomPlay{Game: "gomoku", Hands: 1, Seats: 2, Correspondence: true},
+	}}
+}
+
 func screenExample() *wirepb.Screen {
 	return &wirepb.Screen{Link: exampleLink, Step: 48, Speed: 100, Player: examplePlayer}
 }
@@ -302,7 +332,7 @@ type told struct {
 	game  proto.Message // of the body game, prompt or hand_ended
 }
 
-// eventExamples are events of a table of mahjong, in an order in which they may come.
+// eventExamples are events of a table of mahjong, in an order in which they may come, and then those of other tables.
 func eventExamples() []told {
 	deal := &mahjongpb.Event{Body: &mahjongpb.Event_Deal{Deal: &mahjongpb.Deal{
 		Dealer: 1, Hand: []uint32{0, 0, 3, 5, 9, 10, 11, 13, 18, 20, 22, 26, 26},
@@ -346,6 +376,13 @@ func eventExamples() []told {
 			Totals: []int64{6, -2, -2, -2}, Revealed: []*wirepb.Revealed{{Hand: 1, Seed: make([]byte, 32), Nonces: [][]byte{{}, {1, 2}, {}, {}}, Dealer: 1}},
 		}}}},
 		{event: &wirepb.TableEvent{Body: &wirepb.TableEvent_Released{Released: &wirepb.Released{}}}},
+		{event: &wirepb.TableEvent{Body: &wirepb.TableEvent_Seating{Seating: &wirepb.Seating{
+			Seats:  []*wirepb.SeatInfo{{Player: 40, Name: "Wang", Chair: 1}, {Player: examplePlayer, Name: "Li", Chair: 4}},
+			Totals: []int64{6, 0}, Seat: new(uint32(1)), Reseated: true,
+			Bystanders: []*wirepb.Bystander{{Info: &wirepb.SeatInfo{Player: exampleFriend, Name: "Zhou", Chair: 2}, Total: -6, SitsOut: true}},
+		}}}},
+		{event: &wirepb.TableEvent{Body: &wirepb.TableEvent_SeatStatus{SeatStatus: &wirepb.SeatStatus{Seat: 1, Finished: true}}}},
+		{event: &wirepb.TableEvent{Body: &wirepb.TableEvent_DrawOffer{DrawOffer: &wirepb.DrawOffer{Seats: []uint32{1}}}}},
 	}
 }
 
@@ -374,6 +411,7 @@ func viewExample() (*wirepb.TableView, proto.Message) {
 
 // noticeExamples has one notice of every kind.
 func noticeExamples() []*wirepb.Notice {
+	friend := &wirepb.Person{Player: exampleFriend, Name: "Zhou"}
 	return []*wirepb.Notice{
 		{Body: &wirepb.Notice_Matched{Matched: &wirepb.Matched{Ticket: exampleTicket, Table: exampleTable}}},
 		{Body: &wirepb.Notice_Detached{Detached: &wirepb.Detached{Table: exampleTable, Code: wirepb.Code_TABLE_GONE}}},
@@ -388,7 +426,7 @@ func noticeExamples() []*wirepb.Notice {
 		{Body: &wirepb.Notice_Missed{Missed: &wirepb.Missed{}}},
 		{Body: &wirepb.Notice_Room{Room: roomExample(1, &wirepb.RoomMember{Player: examplePlayer, Name: "Li"}).Room}},
 		{Body: &wirepb.Notice_Friend{Friend: &wirepb.Friend{Player: exampleFriend, Name: "Zhou", State: wirepb.Friend_FRIENDS, Presence: wirepb.Friend_ONLINE}}},
-		{Body: &wirepb.Notice_Invited{Invited: &wirepb.Invited{By: &wirepb.Person{Player: exampleFriend, Name: "Zhou"}, Room: exampleRoom}}},
+		{Body: &wirepb.Notice_Invited{Invited: &wirepb.Invited{By: friend, Room: exampleRoom}}},
 		{Body: &wirepb.Notice_News{News: &wirepb.News{Id: 4, En: "Xueliu tables are open.", Zh: "血流成河已开放。", TimeMs: exampleTime}}},
 		{Body: &wirepb.Notice_Removed{Removed: &wirepb.Removed{News: 4}}},
 		{Body: &wirepb.Notice_Moderated{Moderated: &wirepb.Moderated{Action: &wirepb.Moderated_MutedUntilMs{MutedUntilMs: exampleTime}}}},
@@ -402,6 +440,14 @@ func noticeExamples() []*wirepb.Notice {
 			}}}}},
 		}}}},
 		{Body: &wirepb.Notice_Screen{Screen: screenExample()}},
+		{Body: &wirepb.Notice_RoundResult{RoundResult: &wirepb.RoundResult{
+			Table: exampleTable, Game: "poker", Seats: exampleOpened().Seats, Seat: 2, Totals: []int64{300, -100, -100, -100}, Places: []uint32{1, 2, 4, 3},
+		}}},
+		{Body: &wirepb.Notice_RematchOffered{RematchOffered: &wirepb.RematchOffered{Table: exampleTable, By: friend}}},
+		{Body: &wirepb.Notice_ChallengeChanged{ChallengeChanged: &wirepb.ChallengeChanged{
+			Kind: wirepb.ChallengeChanged_ACCEPTED, Id: exampleChallenge, By: friend, Title: "Gomoku",
+		}}},
+		{Body: &wirepb.Notice_MatchNews{MatchNews: &wirepb.MatchNews{Id: exampleTable, Body: &wirepb.MatchNews_Said{Said: exampleLine()}}}},
 	}
 }
 

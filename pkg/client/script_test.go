@@ -342,7 +342,7 @@ func (s *scripted) Now() (now vectors.Now) {
 		}
 	}
 	for _, tab := range tables {
-		now.Seat = uint64(tab.seat.Seat())
+		now.Seat, now.Watching = uint64(tab.seat.Seat()), tab.seat.Seat() == game.Public
 		now.Attached, _ = tab.seat.Ready()
 	}
 	return now

@@ -82,6 +82,7 @@ export interface Now {
   ticket: number;
   unqueued: boolean;
   seat: number;
+  watching: boolean;
   attached: boolean;
   clock_ms: number;
 }

@@ -36,7 +36,7 @@ export class Seats {
     }
   }
 
-  now(): { seat: number; attached: boolean } {
+  now(): { seat: number; watching: boolean; attached: boolean } {
     const current = this.all.at(-1);
     let attached = false;
     try {
@@ -44,6 +44,6 @@ export class Seats {
     } catch {
       // it has ended
     }
-    return { seat: current?.seat ?? 0, attached };
+    return { seat: current?.seat ?? 0, watching: current?.seat === -1, attached };
   }
 }

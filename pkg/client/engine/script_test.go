@@ -274,7 +274,7 @@ func (c *scripted) Now() vectors.Now {
 		Online: c.engine.Online(), Table: uint64(c.engine.Bound()), Ticket: c.engine.Ticket(), Unqueued: c.engine.Unqueued(),
 	}
 	for _, t := range c.tables {
-		now.Seat = uint64(t.Seat())
+		now.Seat, now.Watching = uint64(t.Seat()), t.Seat() == game.Public
 		now.Attached, _ = t.Ready()
 	}
 	return now

@@ -44,6 +44,7 @@ type Now struct {
 	Table, Ticket uint64
 	Unqueued      bool
 	Seat          uint64
+	Watching      bool
 	Attached      bool
 	Clock         int64 // the gateway's, in ms of Unix time; 0 = not known
 }
@@ -214,6 +215,7 @@ func (p *player) then(want State, now Now) {
 	compare(p, "ticket", want.Ticket, now.Ticket)
 	compare(p, "unqueued", want.Unqueued, now.Unqueued)
 	compare(p, "seat", want.Seat, now.Seat)
+	compare(p, "watching", want.Watching, now.Watching)
 	compare(p, "attached", want.Attached, now.Attached)
 	compare(p, "the gateway's clock", want.ClockMS, now.Clock)
 }

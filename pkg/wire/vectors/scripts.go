@@ -20,8 +20,8 @@ type Script struct {
 }
 
 // Needs lists what a Script may need of a client beyond its decisions: a clock of its own for heartbeats, a
-// bound of events that it keeps for its user, a second connection beside the first, or switching between tables.
-func Needs() []string { return []string{"heartbeat", "keeps", "leaves", "switches"} }
+// bound of events that it keeps for its user, a second connection beside the first, switching between tables, or open tables.
+func Needs() []string { return []string{"heartbeat", "keeps", "leaves", "switches", "open"} }
 
 // Start is what a client knows before its first connection.
 type Start struct {
@@ -152,6 +152,7 @@ type State struct {
 	Ticket   *uint64 `json:"ticket,omitempty"`   // held; 0 = none
 	Unqueued *bool   `json:"unqueued,omitempty"` // the ticket is gone without a table, and the user must know
 	Seat     *uint64 `json:"seat,omitempty"`     // at the table that he sits at
+	Watching *bool   `json:"watching,omitempty"` // at an open table, without a seat in this hand
 	Attached *bool   `json:"attached,omitempty"` // to that, on this connection
 	ClockMS  *int64  `json:"clock_ms,omitempty"` // what the gateway's clock says, Unix time; 0 = not known
 }
