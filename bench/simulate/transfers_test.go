@@ -188,6 +188,12 @@ func (s *season) coordinated(r *replica, e logged) {
 			s.strike(r, "begin")
 		case step.GetDecide() != nil:
 			s.strike(r, "decide")
+		case c.GetChallenge() != nil:
+			s.strike(r, "challenge")
+			continue
+		case c.GetCreated().GetRefused():
+			s.happened["refused table"]++
+			continue
 		case step == nil && c.GetArrange() == nil:
 			continue
 		}

@@ -92,6 +92,7 @@ func (p *correspondent) list(d *device) {
 				p.todo = append(p.todo, m)
 			}
 		}
+		p.answerChallenges(d, list.Challenges)
 		p.listed = true
 	})
 }

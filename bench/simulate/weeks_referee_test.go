@@ -192,7 +192,7 @@ func (s *season) FinishMatch(_ context.Context, _ string, r game.MatchResult) er
 				s.results[p]++
 			}
 		}
-		s.finished[r.Match] = true
+		s.finished[r.Match], s.stored[r.Match] = true, r
 	})
 }
 
@@ -212,8 +212,8 @@ func (s *season) conclude() {
 		}
 		s.book.table(t.table).ended[t.hand] = true // so the book demands it of the database
 	}
-	if want := correspondents * (firstMatches + laterMatches) / 2; len(s.book.tables) != want || len(s.finished) != want {
-		s.book.violate("%d matches have started and %d finished, want %d", len(s.book.tables), len(s.finished), want)
+	if len(s.book.tables) != s.matches || len(s.finished) != s.matches {
+		s.book.violate("%d matches have started and %d finished, want %d", len(s.book.tables), len(s.finished), s.matches)
 	}
 	if c := s.groups[0].leader().n.coord.Counts(); c.Matches+c.MatchTickets+c.Pending > 0 {
 		s.book.violate("the coordinator still holds %+v", c)

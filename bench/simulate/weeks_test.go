@@ -87,16 +87,19 @@ type season struct {
 	*world
 	referee
 	whereabouts
+	challenges
 	hurried  bool // visits are minutes apart, no turn is forgotten, and faults aim at transfers
 	people   []*correspondent
 	visitor  *correspondent
 	builds   map[*node]uint32 // the game's version on each upgraded node
 	queues   int              // that the players enter
+	matches  int              // that must start and finish
 	happened map[string]int
 }
 
 func newSeason(seed uint64, trace io.Writer) *season {
 	s := &season{world: emptyWorld(seed, trace), referee: newReferee(), whereabouts: newWhereabouts(), builds: map[*node]uint32{}, queues: firstMatches, happened: map[string]int{}}
+	s.challenges, s.matches = newChallenges(), correspondents*(firstMatches+laterMatches)/2
 	s.scenario, s.giveUpAfter = s, 30*day
 	s.plan.level, s.plan.maxEvents = versions.Levels().Max, 1024
 	s.book.games = s.build(1)
@@ -337,6 +340,7 @@ func queueName(i int) string { return fmt.Sprint("q", i) }
 // configureCoordinator offers a queue for each match, so that players who are never online together get all their matches at once.
 func (s *season) configureCoordinator(n *node, cfg *coordinator.Config) {
 	cfg.Queues, cfg.Transfer, cfg.TransferRate = nil, n.transfer, 6
+	cfg.Challenges, cfg.Play = challengeDatabase{s, n}, func(_ string, rules []byte) ([]byte, int, error) { return rules, 2, nil }
 	for i := range firstMatches + laterMatches {
 		cfg.Queues = append(cfg.Queues, state.Queue{
 			Name: queueName(i), Hands: []uint32{2}, Timers: state.Timers{Correspondence: true, TurnLimit: turnTime},
@@ -363,7 +367,7 @@ func (s *season) serve(n *node, from string, req *linkpb.Request, reply func(*li
 		}
 		n.shards[group].Handle(from, req, reply)
 		n.replica(group).stepper.soon()
-	case "match.join", link.MethodPlayerMatches:
+	case "match.join", "match.rematch", "challenge.send", "challenge.accept", "challenge.decline", "challenge.withdraw", link.MethodPlayerMatches:
 		n.coord.Handle(from, req, reply)
 		n.replicas[0].stepper.soon()
 	case "match.list":
@@ -404,7 +408,7 @@ func (s *season) list(n *node, player uint64, reply func(*linkpb.Response)) {
 			group := game.TableID(m.Table).Shard()
 			tables[group] = append(tables[group], m.Table)
 		}
-		groups = slices.Sorted(maps.Keys(tables))
+		groups, list.Challenges = slices.Sorted(maps.Keys(tables)), held.Challenges
 		next(err)
 	})
 }

@@ -108,6 +108,18 @@ func TestHintsTooOften(t *testing.T) {
 	}
 }
 
+func TestChallengesTooOften(t *testing.T) {
+	d := newTestHub(t, func(c *Config) { c.Now = func() time.Time { return time.Unix(1000, 0) } }).listen()
+	c := d.client().login(9, 4)
+	for range challengeRate.Burst {
+		c.call("challenge.show", 0, &wirepb.ChallengeRequest{Link: "guess"})
+		d.called("challenge.show", 0).answer(wirepb.Code_CHALLENGE_GONE, nil)
+		c.reply(wirepb.Code_CHALLENGE_GONE)
+	}
+	c.call("match.rematch", 0, &wirepb.MatchRematchRequest{Key: 1})
+	c.reply(wirepb.Code_TOO_OFTEN)
+}
+
 // A coordinator leader that was paused may report a match whose round is long over.
 func TestAStaleMatchIsNoNews(t *testing.T) {
 	first, second := game.MakeTableID(1, 1), game.MakeTableID(1, 2)

@@ -55,6 +55,17 @@ type Config struct {
 	// of them cannot play. It may block. Default: only remembered players are seated.
 	Identify func(context.Context, []game.PlayerID) (map[game.PlayerID]string, error)
 
+	// Challenges is the database's part in challenges. Each method must call done exactly once, soon and from any goroutine. It needs
+	// Play. Default: challenges are refused.
+	Challenges interface {
+		// Parties describes the caller, the other players, and the accounts with the given names, in this order.
+		Parties(caller game.PlayerID, others []game.PlayerID, names []string, done func([]*coordpb.ChallengeParty, error))
+		// Finished returns the Players, Summary and Settings of a player's finished match, or game.ErrNotFound.
+		Finished(player game.PlayerID, match game.TableID, done func(game.MatchResult, error))
+		// SaveEvents stores webhooks, and skips those that it already has.
+		SaveEvents(events []game.ChallengeEvent, done func(error))
+	}
+
 	// Tell sends a notice to a player whose session, if any, is not known here. Optional.
 	Tell func(game.PlayerID, *wirepb.Notice)
 	// Revocations saves revoked logins. Default: none is saved, so from level 12 on at most state.MaxUnsaved are accepted.

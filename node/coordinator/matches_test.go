@@ -142,7 +142,7 @@ func TestBanResignsAcrossLeaders(t *testing.T) {
 		for key := range uint64(game.MaxMatches) {
 			r.joinMatch(t, a, key+1)
 			r.joinMatch(t, b, key+1)
-			synctest.Wait()
+			pass(11 * time.Second) // the queue waits for another opponent first
 		}
 		if code := r.do(t, requestOf("match.join", a, &wirepb.MatchJoinRequest{Key: 99, Queue: "correspondence"}), nil); code != wirepb.Code_MATCHES_FULL {
 			t.Errorf("the 33rd join: %v", code)

@@ -53,6 +53,9 @@ type reign struct {
 	forfeits  forfeits
 	forfeitAt time.Time // of the next retry; zero = there is none
 
+	events   eventSaver
+	eventsAt time.Time // the same
+
 	transfers transfers
 }
 
@@ -74,6 +77,7 @@ func (l *reign) Turn(passed time.Duration) {
 	l.c.attend(func(a *state.Attendance) { a.Tick(passed) })
 	l.resendAt = l.creations.send(l.ctx, l.Now())
 	l.forfeitAt = l.forfeit()
+	l.eventsAt = l.saveEvents()
 	l.transfer()
 	if l.agenda.Waiting && l.teller.Due(l.Now()) { // then there are many turns
 		progress := l.teller.Tell(l.c.shown(l.Now()).Overview, l.Now())
@@ -161,6 +165,7 @@ func (l *reign) own(level uint32) (commands []*coordpb.Command) {
 			Maintenance: &coordpb.Maintenance{FromUnixMs: m.GetFromUnixMs(), Begun: true, Testers: m.GetTesters()},
 		}})
 	}
+	commands = append(commands, l.challengeUpkeep()...)
 	n := min(len(l.confirms), l.c.cfg.MaxBatch)
 	commands, l.confirms = append(commands, l.confirms[:n]...), l.confirms[n:]
 	return commands
@@ -356,6 +361,7 @@ func (l *reign) Wait() time.Duration {
 	}
 	until(l.resendAt)
 	until(l.forfeitAt)
+	until(l.eventsAt)
 	until(l.transfers.readAgain)
 	if l.agenda.Timed {
 		d = min(d, leader.TickEvery)
@@ -378,6 +384,7 @@ func (l *reign) Wait() time.Duration {
 	}
 	if l.announced {
 		until(l.nextTicketCheck())
+		until(l.challengesDueAt())
 	}
 	if m := l.agenda.Maintenance; m != nil {
 		until(time.UnixMilli(m.GetFromUnixMs()))

@@ -74,6 +74,7 @@ func (s *Store) finishMatch(tx *gorm.DB, cluster string, r game.MatchResult, nam
 		return err
 	}
 	m.EndedMs, m.Parts, m.Summary, m.FinalView = max(r.Ended.UnixMilli(), 1), 0, r.Summary, r.View
+	m.Spec = r.Settings
 	if err := errors.Join(upsert(tx, []match{m}), dropParts(tx, m, 0)); err != nil || len(r.Players) == 0 {
 		return err
 	}

@@ -527,13 +527,13 @@ const file_pkg_wire_wirepb_challenge_proto_rawDesc = "" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x12\n" +
 	"\x04link\x18\x02 \x01(\tR\x04link\"F\n" +
 	"\x0eChallengeReply\x124\n" +
-	"\tchallenge\x18\x01 \x01(\v2\x16.teahouse.v1.ChallengeR\tchallenge2\xee\b\n" +
+	"\tchallenge\x18\x01 \x01(\v2\x16.teahouse.v1.ChallengeR\tchallenge2\xf3\b\n" +
 	"\n" +
 	"Challenges\x12\xee\x01\n" +
 	"\x04Send\x12!.teahouse.v1.ChallengeSendRequest\x1a\x1b.teahouse.v1.ChallengeReply\"\xa5\x01\x88\xb5\x18\x03\x92\xb5\x18\x0echallenge.send\xa2\xb5\x18\x87\x01\n" +
-	"\x11\x1a K.(7\x86\x01\x82\x01\x83\x01\x84\x01n%!\x12rA challenge expires after 14 days. The calls of this service share a rate limit: a burst of 32, then one a second.\x90\x02\x02\x12\xd3\x01\n" +
-	"\aRematch\x12 .teahouse.v1.MatchRematchRequest\x1a\x1b.teahouse.v1.ChallengeReply\"\x88\x01\x88\xb5\x18\x03\x92\xb5\x18\rmatch.rematch\xa2\xb5\x18l\n" +
-	"\x0f\x1a LK\x86\x01\x82\x01\x83\x01\x84\x01n%!\x12YAs for challenge.send. NOT_OVER until Released, or until the match is listed as FINISHED.\x90\x02\x02\x12\xbd\x01\n" +
+	"\x11\x1a K.(7\x86\x01\x82\x01\x83\x01\x84\x01n%!\x12rA challenge expires after 14 days. The calls of this service share a rate limit: a burst of 32, then one a second.\x90\x02\x02\x12\xd8\x01\n" +
+	"\aRematch\x12 .teahouse.v1.MatchRematchRequest\x1a\x1b.teahouse.v1.ChallengeReply\"\x8d\x01\x88\xb5\x18\x03\x92\xb5\x18\rmatch.rematch\xa2\xb5\x18q\n" +
+	"\x14\x1a LK.(7\x85\x01\x86\x01\x82\x01\x83\x01\x84\x01n%!\x12YAs for challenge.send. NOT_OVER until Released, or until the match is listed as FINISHED.\x90\x02\x02\x12\xbd\x01\n" +
 	"\x04Show\x12\x1d.teahouse.v1.ChallengeRequest\x1a\x1b.teahouse.v1.ChallengeReply\"y\x88\xb5\x18\x03\x92\xb5\x18\x0echallenge.show\xa2\xb5\x18\\\n" +
 	"\x05\x1a\x85\x01%!\x12SThe players of a challenge can still read it for a day after its match has started.\x90\x02\x01\x12\xa3\x01\n" +
 	"\x06Accept\x12\x1d.teahouse.v1.ChallengeRequest\x1a\x1b.teahouse.v1.ChallengeReply\"]\x88\xb5\x18\x03\x92\xb5\x18\x10challenge.accept\xa2\xb5\x18>\n" +

@@ -1,0 +1,115 @@
+package coordinator
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/internal/policy"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// rematch reads match.rematch, and sends a challenge with the settings that the database has of the finished match.
+func (call *challengeCall) rematch() error {
+	m := &wirepb.MatchRematchRequest{}
+	if err := decode(call.req, m); err != nil {
+		return err
+	}
+	if m.Key == 0 {
+		return game.Errorf(wirepb.Code_BAD_REQUEST, "key must not be 0")
+	}
+	c, id := call.c, game.TableID(m.Id)
+	_, open := c.MatchTable(id) // first, because the database has a result before the coordinator drops its match
+	c.cfg.Challenges.Finished(call.player(), id, func(r game.MatchResult, err error) {
+		var draft *coordpb.Challenge
+		switch {
+		case err == nil:
+			draft, err = c.readRematch(call.player(), r)
+		case errors.Is(err, game.ErrNotFound) && open:
+			err = game.Errorf(wirepb.Code_NOT_OVER, "match %d has not finished", m.Id)
+		case errors.Is(err, game.ErrNotFound):
+			err = game.Errorf(wirepb.Code_NOT_FOUND, "you have no finished match %d", m.Id)
+		}
+		if err != nil {
+			call.refuse(err)
+			return
+		}
+		call.act.Key, call.act.Send = m.Key, draft
+		call.check(draft, nil)
+	})
+	return nil
+}
+
+// readRematch returns the draft of a rematch that one of a finished match's players sends.
+func (c *Coordinator) readRematch(challenger game.PlayerID, r game.MatchResult) (*coordpb.Challenge, error) {
+	last, summary := &linkpb.CreateTable{}, &wirepb.Match{}
+	if err := errors.Join(proto.Unmarshal(r.Settings, last), proto.Unmarshal(r.Summary, summary)); err != nil {
+		return nil, game.Errorf(wirepb.Code_INTERNAL, "the result of match %d is damaged", uint64(r.Match))
+	}
+	players := slices.DeleteFunc(slices.Clone(r.Players), func(id game.PlayerID) bool { return id == 0 })
+	seats := uint32(len(r.Players))
+	asked := &wirepb.RoomPlay{Game: cmp.Or(last.Game, summary.Game), Hands: summary.Hands, Bots: len(players) < len(r.Players)}
+	if len(r.Settings) == 0 { // an earlier release has finished it, or a backend has passed data. Only a queue can tell its settings
+		asked.Queue, asked.Mode = summary.Queue, c.modeOf(summary.Queue, asked.Game, nil).GetName()
+		if asked.Mode == "" {
+			return nil, invalid("the settings of this match are not available for a rematch; send a challenge instead")
+		}
+	} else {
+		asked.Rules, asked.Data, asked.Seats, asked.MinSeats = last.Rules, last.Data, seats, seats
+	}
+	draft, err := c.readChallenge(asked, len(players))
+	if err != nil {
+		return nil, err
+	}
+	play := draft.Play
+	if len(r.Settings) > 0 {
+		play.Timers, play.WatchS, play.Unwatched = last.Timers, last.WatchS, last.Unwatched
+		if mode := c.modeOf(summary.Queue, play.Game, play.Rules); mode != nil {
+			draft.Queue, draft.Mode, play.Rules = summary.Queue, mode.Name, mode.Rules
+		}
+	}
+	if play.Seats != seats {
+		return nil, invalid("%s no longer has a table of %d seats", play.Game, seats)
+	}
+	draft.Rematch, draft.Rated = uint64(r.Match), draft.Queue != "" && !last.Unrated // the state decides whether it may be
+
+	var teams []uint32
+	for _, seat := range summary.Seats {
+		teams = append(teams, seat.GetTeam())
+	}
+	order, dealer := policy.NextRound(r.Players, teams, last.Dealer, false)
+	draft.Dealer = dealer
+	others := slices.DeleteFunc(players, func(id game.PlayerID) bool { return id == challenger })
+	for i, id := range append([]game.PlayerID{challenger}, others...) {
+		draft.Seats[i].Player, draft.Seats[i].Chosen = uint64(id), uint32(1+slices.Index(order, id))
+	}
+	return draft, nil
+}
+
+// modeOf returns the first mode of a correspondence queue that plays a game with these complete rules, or with any if they are nil.
+func (c *Coordinator) modeOf(queue, name string, rules []byte) *coordpb.Mode {
+	c.mu.Lock()
+	queues := c.state.Queues(nil)
+	c.mu.Unlock()
+	for _, q := range queues {
+		if q.GetName() != queue || !q.GetTimers().GetCorrespondence() {
+			continue
+		}
+		for _, mode := range q.GetModes() {
+			if mode.GetGame() != name {
+				continue
+			}
+			whole, _, err := c.cfg.Play(name, mode.GetRules())
+			if same := err == nil && bytes.Equal(whole, rules); same || rules == nil {
+				return mode
+			}
+		}
+	}
+	return nil
+}
