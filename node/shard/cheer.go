@@ -60,10 +60,8 @@ func (s *Shard) cheer(id game.TableID, player game.PlayerID, line *wirepb.ChatLi
 	if err := t.Open(); err != nil {
 		return nil, err
 	}
-	for _, seated := range t.Players() {
-		if seated == player {
-			return nil, game.Errorf(wirepb.Code_AT_TABLE, "players cannot post to spectator chat")
-		}
+	if t.Holds(player) {
+		return nil, game.Errorf(wirepb.Code_AT_TABLE, "players cannot post to spectator chat")
 	}
 	s.cheers.Keep(s.state.Counts().Tables+s.state.Counts().Matches, s.state.Has)
 	known, _, err := s.cheers.Say(id, line, watchers, s.state.Now(), s.cfg.Now())

@@ -62,6 +62,8 @@ type Config struct {
 	NotifyOut func(game.PlayerID, *wirepb.MatchNews)
 	// TalkInMatch answers table.talk at a correspondence match. It must not block. Default: a match has the chat of a live table.
 	TalkInMatch func(req *linkpb.Request, a *linkpb.Audience, reply func(*linkpb.Response))
+	// Tell sends a notice to a player, if online. It must neither block nor call the Shard. Optional.
+	Tell func(game.PlayerID, *wirepb.Notice)
 	// Reports stores what players say about each other; called in Pool.
 	Reports game.Reports
 	// Ended tells the coordinator that it can remove a table's bindings. Called in Pool, and
@@ -156,6 +158,9 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	if c.Notify == nil {
 		c.Notify = func(game.PlayerID, *wirepb.MatchChanged) {}
+	}
+	if c.Tell == nil {
+		c.Tell = func(game.PlayerID, *wirepb.Notice) {}
 	}
 	if c.Name == nil {
 		c.Name = func(_ game.PlayerID, then func(string)) { then("") }

@@ -23,8 +23,8 @@
 //	shows (soft)       who watches    maxShows tables, each with one hand and what is yet to be shown; one that nobody asks for ends after 20 s
 //	habits (soft)      a queue           512 times of two kinds, new ones replace old ones; 64 queues, further ones share one place
 //
-// Whoever has no seat at a table leaves nothing here, and nothing in the log: what no later entry can change is refused at once
-// (known.go), and all questions for tables that are not there share an entry, ten a second at most. Requests that wait for a batch
+// A caller without a seat at a table leaves nothing here, and nothing in the log: what no later entry can change is refused at once
+// (known.go), and all requests for open tables and for missing ones share an entry, ten a second at most. Requests that wait for a batch
 // are bounded in all (Config.Mailbox) and end with the leadership; gateways bound what one session may ask.
 //
 // The package makes no decision about a game or a seat (node/table does), owns no connection and no

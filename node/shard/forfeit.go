@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// handleForfeit resigns a banned or deleted player for the coordinator.
+// handleForfeit resigns or removes a player for the coordinator, or closes an open table.
 func (s *Shard) handleForfeit(req *linkpb.Request, reply func(*linkpb.Response)) error {
 	var m linkpb.Forfeit
 	if err := decode(req, &m); err != nil {
@@ -17,9 +17,12 @@ func (s *Shard) handleForfeit(req *linkpb.Request, reply func(*linkpb.Response))
 	if !s.cfg.allows(versions.Matches) {
 		return game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "a forfeit needs level %d, which this node has not reached", versions.Budgets)
 	}
+	if open := m.GetTicket() != 0 || m.GetCloses(); open && !s.cfg.allows(versions.OpenTables) {
+		return game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "an open table needs level %d, which this node has not reached", versions.OpenTables)
+	}
 	if s.runtime.Term() != 0 && s.known.isKept(game.TableID(req.GetTable())) {
 		return errKept
 	}
-	forfeit := &linkpb.Forfeit{Player: m.GetPlayer()} // a field that this binary does not know would halt the replicas
+	forfeit := &linkpb.Forfeit{Player: m.GetPlayer(), Ticket: m.GetTicket(), Closes: m.GetCloses()} // a field that this binary does not know would halt the replicas
 	return s.propose(&tablepb.Command{Table: req.GetTable(), Body: &tablepb.Command_Forfeit{Forfeit: forfeit}}, req, reply)
 }

@@ -82,7 +82,7 @@ func (s *Shard) handleTable(from string, req *linkpb.Request, reply func(*linkpb
 	case s.runtime.Term() == 0:
 		return refused(wirepb.Code_NOT_LEADER)
 	}
-	switch there, err := s.known.refuse(id, req.GetPlayer()); {
+	switch there, err := s.known.refuse(id, req.GetPlayer(), looked); {
 	case err != nil:
 		return err
 	case !there && looked:
@@ -117,7 +117,7 @@ func (s *Shard) handleTable(from string, req *linkpb.Request, reply func(*linkpb
 	case "table.report":
 		return s.handleReport(req, reply)
 	case "table.leave":
-		c.Body = &tablepb.Command_Leave{Leave: &tablepb.Leave{Player: req.GetPlayer(), Epoch: req.GetEpoch()}}
+		return s.handleLeave(req, reply)
 	default:
 		return game.Errorf(wirepb.Code_UNKNOWN_METHOD, "%q is not a method of a table", req.GetMethod())
 	}
@@ -143,6 +143,12 @@ func (s *Shard) handleMove(req *linkpb.Request, c *tablepb.Command, reply func(*
 	if _, known := wirepb.AutoPlay_name[int32(m.GetAutoPlay())]; !known { // in the log it would halt the replicas
 		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "auto-play %d is not known", m.GetAutoPlay())
 	}
+	if _, known := wirepb.TableAction_name[int32(m.GetAction())]; !known { // likewise
+		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "action %d is not known", m.GetAction())
+	}
+	if m.GetAction() != wirepb.TableAction_ACTION_UNSPECIFIED && !s.cfg.allows(versions.Rounds) {
+		return game.Errorf(wirepb.Code_NOT_OFFERED, "offers need cluster level %d", versions.Rounds)
+	}
 	if m.GetReady() != 0 && !s.cfg.allows(versions.Clocks) {
 		return game.Errorf(wirepb.Code_NOT_OFFERED, "the cluster runs at level %d, which does not support this", s.cfg.Level())
 	}
@@ -152,7 +158,7 @@ func (s *Shard) handleMove(req *linkpb.Request, c *tablepb.Command, reply func(*
 	c.Body = &tablepb.Command_Move{Move: &tablepb.Move{
 		Player: req.GetPlayer(), Epoch: req.GetEpoch(), Number: m.GetNumber(), Prompt: m.GetPrompt(),
 		Move: m.GetMove(), AutoPlay: m.GetAutoPlay(), Nonce: m.GetNonce(), Hand: m.GetHand(),
-		Ready: m.GetReady(), Resign: m.GetResign(), LagMs: s.cfg.lag(req),
+		Ready: m.GetReady(), Resign: m.GetResign(), Action: m.GetAction(), LagMs: s.cfg.lag(req),
 	}}
 	key := moveKey{table: req.GetTable(), player: req.GetPlayer()}
 	open := &openMove{
@@ -179,6 +185,9 @@ func (s *Shard) handleCreate(req *linkpb.Request, reply func(*linkpb.Response)) 
 		// The coordinator's binary is newer. In the log, the command would halt the replicas that
 		// do not know it. The coordinator retries, perhaps with a leader that does.
 		return game.Errorf(wirepb.Code_UNAVAILABLE, "%s", what)
+	}
+	if spec.GetArrival() != nil {
+		return s.inOrder(false, func() error { return s.arrive(&spec, req, reply) }, reply)
 	}
 	if spec.GetWithdrawn() {
 		return s.inOrder(false, func() error { return s.withdraw(&spec, req, reply) }, reply)
@@ -235,6 +244,14 @@ func (s *Shard) create(spec *linkpb.CreateTable, req *linkpb.Request, reply func
 	return nil
 }
 
+// arrive proposes an arrival at an open table, or its withdrawal.
+func (s *Shard) arrive(spec *linkpb.CreateTable, req *linkpb.Request, reply func(*linkpb.Response)) error {
+	if !s.cfg.allows(versions.OpenTables) {
+		return game.Errorf(wirepb.Code_UNAVAILABLE, "an arrival needs level %d, which this node has not reached", versions.OpenTables)
+	}
+	return s.propose(&tablepb.Command{Table: spec.GetTable(), Body: &tablepb.Command_Create{Create: &tablepb.Create{Spec: spec}}}, req, reply)
+}
+
 // refusal returns a reason to accept no new live table or match now, or "".
 func (s *Shard) refusal(match bool) string {
 	switch {
@@ -247,11 +264,16 @@ func (s *Shard) refusal(match bool) string {
 }
 
 func (s *Shard) propose(c *tablepb.Command, req *linkpb.Request, reply func(*linkpb.Response)) error {
+	return s.submit(c, req, func(r *table.Reply) { reply(response(r)) })
+}
+
+// submit is propose for a caller that needs the table's own reply.
+func (s *Shard) submit(c *tablepb.Command, req *linkpb.Request, answer func(*table.Reply)) error {
 	raw, err := proto.Marshal(c)
 	if err != nil {
 		return game.Errorf(wirepb.Code_BAD_REQUEST, "%v", err)
 	}
-	return refused(s.put(item{command: raw, span: s.cfg.Tracer.Join(req.GetTrace(), waitStep), answer: func(r *table.Reply) { reply(response(r)) }}))
+	return refused(s.put(item{command: raw, span: s.cfg.Tracer.Join(req.GetTrace(), waitStep), answer: answer}))
 }
 
 // refused returns the error for a code that the inbox returned; nil for OK.

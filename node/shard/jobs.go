@@ -10,6 +10,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/panics"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // jobs are the settlements and outbox calls that this leader has found in the state. Each is retried
@@ -34,8 +35,10 @@ type jobLine struct {
 type jobKey struct {
 	table game.TableID
 	hand  uint32
-	// player, if not 0, has resigned and is freed ahead of the others.
-	player uint64
+	// player, if not 0, has resigned or left, and is freed ahead of the others. At an open table, ticket names the stay.
+	player, ticket uint64
+	// stays marks the job that stores an open table's arrivals and departures.
+	stays bool
 }
 
 type job struct {
@@ -47,6 +50,11 @@ type job struct {
 	line   *jobLine
 	// finished is not nil if the ended table is a correspondence match.
 	finished *game.MatchResult
+	// results are for the players that have left a finished seat of the ended table.
+	results map[game.PlayerID]*wirepb.RoundResult
+	// stays are arrivals and departures, and news is their number for tablepb.Reported.
+	stays []game.StayEvent
+	news  uint64
 	// unconfirmed: a majority of the replicas has yet to confirm the result.
 	unconfirmed bool
 	// conflict: the last try found a different result in the database.
@@ -83,13 +91,22 @@ func (l *reign) findJobs(t *table.Table) {
 		}
 	}
 	for _, e := range t.Resigners() {
-		if key := (jobKey{table: t.ID(), player: e.GetPlayers()[0]}); !j.known[key] && l.saver.stored(t, 0) {
+		key := jobKey{table: t.ID(), player: e.GetPlayers()[0]}
+		if len(e.GetTickets()) > 0 {
+			key.ticket = e.GetTickets()[0]
+		}
+		if !j.known[key] && l.saver.stored(t, 0) {
 			j.add(t, &job{key: key, ended: e})
 		}
 	}
+	if key := (jobKey{table: t.ID(), stays: true}); t.Unreported() && !j.known[key] {
+		if stays, news := t.Stays(); len(stays) > 0 {
+			j.add(t, &job{key: key, stays: stays, news: news})
+		}
+	}
 	if key := (jobKey{table: t.ID()}); !j.known[key] {
-		if e := t.Ended(); e != nil && l.saver.stored(t, 0) {
-			one := &job{key: key, ended: e, voided: voidedRound(cluster, t)}
+		if e := t.Ended(); e != nil && l.saver.stored(t, 0) && !t.Unreported() {
+			one := &job{key: key, ended: e, voided: voidedRound(cluster, t), results: t.RoundResults()}
 			if t.Correspondence() {
 				one.finished = new(t.MatchResult(l.Now()))
 			}
@@ -162,6 +179,9 @@ func (s *Shard) do(ctx context.Context, one *job) error {
 		}
 		one.unconfirmed = false
 	}
+	if one.key.stays {
+		return s.recordStays(ctx, one.stays)
+	}
 	if one.ended != nil {
 		// The database first: players are freed only once their table is marked void there.
 		if one.voided != nil {
@@ -201,7 +221,7 @@ func (l *reign) finishJob(one *job, err error) {
 		l.rest(one)
 	case err != nil:
 		l.rest(one) // one.conflict stays: an unreachable database does not disprove the conflict
-		if one.ended == nil {
+		if one.key.hand != 0 {
 			l.s.failures.Add(1)
 		}
 		outage.failed(&l.s.cfg, one.key, err)
@@ -215,12 +235,25 @@ func (l *reign) finishJob(one *job, err error) {
 		if one.finished != nil {
 			l.announceResult(one.finished)
 		}
-		c := &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Freed{Freed: &tablepb.Freed{Player: one.key.player}}}
-		if one.ended == nil {
-			c.Body = &tablepb.Command_Settled{Settled: &tablepb.Settled{Hand: one.key.hand}}
+		for player, r := range one.results {
+			l.s.cfg.Tell(player, &wirepb.Notice{Body: &wirepb.Notice_RoundResult{RoundResult: r}})
 		}
-		l.command(c, func(l *reign) { delete(l.jobs.known, one.key) })
+		l.command(one.done(), func(l *reign) { delete(l.jobs.known, one.key) })
 	}
+}
+
+// done returns the command that removes a finished job's cause from the state.
+func (one *job) done() *tablepb.Command {
+	c := &tablepb.Command{Table: uint64(one.key.table)}
+	switch {
+	case one.key.stays:
+		c.Body = &tablepb.Command_Reported{Reported: &tablepb.Reported{News: one.news}}
+	case one.ended != nil:
+		c.Body = &tablepb.Command_Freed{Freed: &tablepb.Freed{Player: one.key.player, Ticket: one.key.ticket}}
+	default:
+		c.Body = &tablepb.Command_Settled{Settled: &tablepb.Settled{Hand: one.key.hand}}
+	}
+	return c
 }
 
 // pooled runs f in the pool; Run waits for f before it returns.

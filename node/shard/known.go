@@ -15,7 +15,7 @@ import (
 
 // known is what no later entry can change: who has a seat at the tables that there are, and up to which number tables
 // were created. With it a leader refuses strangers without an entry, also one that does not know yet that it has
-// been replaced. Handle reads it while entries are applied.
+// been replaced. Only an open table's players change. Handle reads it while entries are applied.
 type known struct {
 	mu      sync.RWMutex
 	created uint64
@@ -27,7 +27,7 @@ type known struct {
 
 // knownTable is small, because there is one for each sleeping match.
 type knownTable struct {
-	players []game.PlayerID // by seat
+	players []game.PlayerID // see table.Table.Guests
 	facts   unique.Handle[state.Facts]
 }
 
@@ -66,8 +66,9 @@ func (k *known) learn(st *state.State, games map[string]game.Game) {
 	}
 }
 
-// refuse reports whether the table is there or has been; the error is for a player who can never have a seat at it.
-func (k *known) refuse(id game.TableID, player uint64) (there bool, err error) {
+// refuse reports whether the table is there or has been; the error is for a player that has no seat at it. A player may have arrived
+// at an open table in an entry that this replica lacks, so such a table counts as there only after a lookup.
+func (k *known) refuse(id game.TableID, player uint64, looked bool) (there bool, err error) {
 	k.mu.RLock()
 	defer k.mu.RUnlock()
 	t, is := k.tables[id]
@@ -77,6 +78,9 @@ func (k *known) refuse(id game.TableID, player uint64) (there bool, err error) {
 			if uint64(p) == player {
 				return true, nil
 			}
+		}
+		if !looked && t.facts.Value().ChangesSeats {
+			return false, nil
 		}
 		return true, game.Errorf(wirepb.Code_NOT_SEATED, "player %d does not sit at table %v", player, id)
 	case id.Seq() <= k.created || planted.Is(planted.GoneUnasked):
@@ -117,16 +121,6 @@ func (s *Shard) LacksScript() bool {
 	s.known.mu.RLock()
 	defer s.known.mu.RUnlock()
 	return len(s.known.lacking) > 0
-}
-
-// player is who sits at a seat of a table; 0 = nobody, or a bot.
-func (k *known) player(id game.TableID, seat uint32) game.PlayerID {
-	k.mu.RLock()
-	defer k.mu.RUnlock()
-	if players := k.tables[id].players; uint64(seat) < uint64(len(players)) {
-		return players[seat]
-	}
-	return 0
 }
 
 // lookupEvery is the least time between two entries that are written only to learn whether tables have been created.

@@ -96,7 +96,7 @@ func TestKnownAfterARestart(t *testing.T) {
 				code        game.Code
 				there       bool
 			}{{1, 11, wirepb.Code_OK, true}, {1, 99, wirepb.Code_NOT_SEATED, true}, {2, 1, wirepb.Code_TABLE_GONE, true}, {3, 1, wirepb.Code_OK, false}} {
-				there, err := s.known.refuse(tableID(q.seq), q.player)
+				there, err := s.known.refuse(tableID(q.seq), q.player, true)
 				if game.CodeOf(err, wirepb.Code_OK) != q.code || there != q.there {
 					t.Errorf("player %d at table %d: %v, there: %t", q.player, q.seq, err, there)
 				}

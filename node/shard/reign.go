@@ -60,6 +60,8 @@ type reign struct {
 	tending  tending
 	deferred bool // a deadline that is due waits for a scripted move
 
+	leaves []heldLeave
+
 	lookups []lookup
 	looking bool      // an entry for them is on its way
 	looked  time.Time // when the last one was applied
@@ -81,6 +83,9 @@ func (s *Shard) begin(ctx context.Context, r *leader.Reign) leader.Work {
 func (l *reign) End() {
 	for _, k := range l.lookups {
 		refuse(item{answer: k.answer})
+	}
+	for _, held := range l.leaves {
+		refuse(item{answer: held.answer})
 	}
 	l.endDepartures()
 	l.endShows()
@@ -147,6 +152,7 @@ func (l *reign) Next() *leader.Entry {
 	l.budgetOldTables()
 	l.tendScripts(tendEvery)
 	l.findWork()
+	l.answerLeaves()
 	l.queueFreeze()
 	if l.holding() {
 		return nil

@@ -14,7 +14,7 @@ import (
 // maxReport is the length of a report in characters.
 const maxReport = 500
 
-// handleReport stores what a player says about another one. Who sits where never changes, so it takes no entry, and a leader that
+// handleReport stores a player's report about another. The seats of a hand never change, so it takes no entry, and a leader that
 // has been replaced may do it too.
 func (s *Shard) handleReport(req *linkpb.Request, reply func(*linkpb.Response)) error {
 	var m wirepb.ReportRequest
@@ -26,23 +26,28 @@ func (s *Shard) handleReport(req *linkpb.Request, reply func(*linkpb.Response)) 
 		return game.Errorf(wirepb.Code_BAD_REQUEST, "a report must be 1 to %d characters", maxReport)
 	}
 	id := game.TableID(req.GetTable())
-	about := s.known.player(id, m.GetSeat())
-	if about == 0 || uint64(about) == req.GetPlayer() {
-		return game.Errorf(wirepb.Code_BAD_REQUEST, "seat %d is not another human player", m.GetSeat())
-	}
 	r := game.Report{
-		Cluster: s.cfg.Cluster, Table: id, Hand: m.GetHand(), By: game.PlayerID(req.GetPlayer()), About: about, Text: text, At: s.cfg.Now(),
+		Cluster: s.cfg.Cluster, Table: id, Hand: m.GetHand(), By: game.PlayerID(req.GetPlayer()), Text: text, At: s.cfg.Now(),
 	}
 	err := s.cfg.Pool.Go(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), s.cfg.JobTimeout)
 		defer cancel()
 		s.mu.Lock()
-		if t := s.state.Outline(id); t != nil {
-			r.Table = t.MatchID() // under which the hand is stored
+		t := s.state.Outline(id)
+		if t != nil {
+			r.Table, r.About = t.MatchID(), t.PlayerAt(m.GetHand(), m.GetSeat()) // a hand is stored under its match
 		}
 		s.mu.Unlock()
+		if t == nil {
+			end(game.Errorf(wirepb.Code_TABLE_GONE, "the table is over"), reply)
+			return
+		}
+		if r.About == 0 || r.About == r.By {
+			end(game.Errorf(wirepb.Code_BAD_REQUEST, "seat %d is not another human player, or the hand is too old", m.GetSeat()), reply)
+			return
+		}
 		if err := panics.Try(func() error { return s.cfg.Reports.Report(ctx, r) }); err != nil {
-			s.cfg.Logger.Error("cannot save a player's report", "table", id.String(), "about", about, "err", err)
+			s.cfg.Logger.Error("cannot save a player's report", "table", id.String(), "about", r.About, "err", err)
 			reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "the report could not be stored"})
 			return
 		}

@@ -32,10 +32,12 @@ func (s *Shard) settle(ctx context.Context, r game.HandResult, transcribed []byt
 
 // voidedRound describes a table's round for the database, or returns nil if that had a last hand.
 func voidedRound(cluster string, t *table.Table) *game.VoidedRound {
-	if !t.Voided() {
+	closed := t.Closing()
+	if !t.Voided() && closed == nil {
 		return nil
 	}
-	r := &game.VoidedRound{Cluster: cluster, Table: t.MatchID(), Reason: t.Summary().GetReason(), JSON: game.TraitsOf(t.Game()).JSON}
+	v := t.Summary()
+	r := &game.VoidedRound{Cluster: cluster, Table: t.MatchID(), Reason: v.GetReason(), JSON: game.TraitsOf(t.Game()).JSON, Aborted: v.GetAborted(), Closed: closed}
 	r.Ending, r.View, r.BackendKey = t.Conclusion()
 	return r
 }
@@ -46,6 +48,14 @@ func (s *Shard) void(ctx context.Context, r game.VoidedRound) error {
 		return rounds.VoidRound(ctx, r)
 	}
 	return s.cfg.Results.Void(ctx, r.Cluster, r.Table)
+}
+
+// recordStays writes the webhooks of an open table's arrivals and departures; it is idempotent.
+func (s *Shard) recordStays(ctx context.Context, events []game.StayEvent) error {
+	if stays, ok := s.cfg.Results.(game.Stays); ok {
+		return stays.RecordStays(ctx, s.cfg.Cluster, events)
+	}
+	return nil
 }
 
 // outage is a series of failures. It is logged only when it begins and when it ends, because the

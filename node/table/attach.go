@@ -12,7 +12,7 @@ import (
 // attach directs a seat's pushes to a session and pushes what that session has not seen: the missing
 // events if they are kept, otherwise one snapshot.
 func (t *Table) attach(a *tablepb.Attach) {
-	i, s, err := t.seatOf(a.GetPlayer())
+	i, s, err := t.member(a.GetPlayer())
 	if err == nil && a.GetEpoch() < s.epoch && !planted.Is(planted.LowerEpoch) {
 		err = game.Errorf(wirepb.Code_SUPERSEDED, "epoch %d, the seat is at %d", a.GetEpoch(), s.epoch)
 	}
@@ -21,47 +21,54 @@ func (t *Table) attach(a *tablepb.Attach) {
 		return
 	}
 	if s.released != 0 {
-		t.attachReleased(i, a)
+		t.attachReleased(i, s, a)
 		return
 	}
 	// The record of the hand needs only what affects the game. A client that attaches repeatedly,
 	// with a new epoch or not, must not make it grow.
-	t.cmd.out.changed = !s.Attached && !t.policy.Sleeps
+	t.cmd.out.changed = !s.Attached && !t.policy.Sleeps && i != noSeat
 	s.Attached, s.left = true, false
 	s.attachment++
+	if r := t.roster; r != nil {
+		r.state.Attachments++
+		s.attachment = r.state.Attachments
+	}
 	s.epoch, s.gateway, s.session = a.GetEpoch(), a.GetGateway(), a.GetSession()
-	t.clock.Hear(i, a.GetLagMs())
-	t.clock.Visit(t.cmd.now)
+	if i != noSeat {
+		t.clock.Hear(i, a.GetLagMs())
+		t.clock.Visit(t.cmd.now)
+	}
 
 	after := a.GetLastEvent()
 	var view []byte
 	if after > s.stream.last() || after < s.stream.dropped {
-		view = encode(t.view(i)) // also where nobody hears it: if the game panics here, the table is void on all replicas
+		view = encode(t.view(i, s)) // also where nobody hears it: if the game panics here, the table is void on all replicas
 	}
 	if !t.cmd.unheard {
-		t.catchUp(i, after, view)
+		t.catchUp(i, s, after, view)
 	}
-	t.tellHere(i)
+	if i != noSeat {
+		t.tellHere(i)
+	}
 }
 
 // catchUp answers an attach and pushes what the session has not seen after an event; view is there if that takes a snapshot.
-func (t *Table) catchUp(i int, after uint64, view []byte) {
-	s := t.seats[i]
+func (t *Table) catchUp(i int, s *seat, after uint64, view []byte) {
 	last := s.stream.last()
-	t.reply(encode(&wirepb.AttachReply{Seat: uint32(i), NextNumber: s.number + 1, LastEvent: last, Match: t.opened.GetMatch()}), nil)
+	t.reply(encode(&wirepb.AttachReply{Seat: uint32(max(i, 0)), Watching: i == noSeat, NextNumber: s.number + 1, LastEvent: last, Match: t.opened.GetMatch()}), nil)
 	switch {
 	case after > last:
 		t.cmd.out.Reply.Code = wirepb.Code_RESUME_INVALID
-		t.push(i, wirepb.Push_SNAPSHOT, last, view)
+		t.push(i, s, wirepb.Push_SNAPSHOT, last, view)
 	case after < s.stream.dropped && planted.Is(planted.NoSnapshot):
 		for n := s.stream.dropped + 1; n <= last; n++ {
-			t.push(i, wirepb.Push_EVENT, n, s.stream.at(n))
+			t.push(i, s, wirepb.Push_EVENT, n, s.stream.at(n))
 		}
 	case after < s.stream.dropped:
-		t.push(i, wirepb.Push_SNAPSHOT, last, view)
+		t.push(i, s, wirepb.Push_SNAPSHOT, last, view)
 	default:
 		for n := after + 1; n <= last; n++ {
-			t.push(i, wirepb.Push_EVENT, n, s.stream.at(n))
+			t.push(i, s, wirepb.Push_EVENT, n, s.stream.at(n))
 			if t.policy.Announces {
 				t.cmd.out.Pushes[len(t.cmd.out.Pushes)-1].AgeMS = t.cmd.now - min(s.stream.happenedAt(n), t.cmd.now)
 			}
@@ -71,15 +78,14 @@ func (t *Table) catchUp(i int, after uint64, view []byte) {
 
 // detach ends the attachment of a session that did not come back in time.
 func (t *Table) detach(d *tablepb.Detach) {
-	i := int(d.GetSeat())
-	if i >= len(t.seats) {
-		return
-	}
-	s := t.seats[i]
-	if !s.Attached || s.attachment != d.GetAttachment() && d.GetAttachment() != 0 {
+	i, s := t.detaching(d)
+	if s == nil || !s.Attached {
 		return
 	}
 	s.Attached, s.gateway, s.session = false, "", 0
+	if i == noSeat {
+		return
+	}
 	t.cmd.out.changed = !t.policy.Sleeps
 	if !t.clock.Present() {
 		t.clock.Visit(t.cmd.now)
@@ -92,16 +98,36 @@ func (t *Table) detach(d *tablepb.Detach) {
 	}
 }
 
-// leave records that the player needs nothing more from the table.
+// detaching returns the player whose newest attachment a command names, or nil.
+func (t *Table) detaching(d *tablepb.Detach) (int, *seat) {
+	for i, s := range t.members {
+		atSeat, newest := i == int(d.GetSeat()), s.attachment == d.GetAttachment()
+		found := atSeat && newest
+		if d.GetAttachment() == 0 {
+			found = atSeat
+		} else if t.roster != nil { // the seats may have changed since the proposal
+			found = newest
+		}
+		if found {
+			return i, s
+		}
+	}
+	return noSeat, nil
+}
+
+// leave records that the player needs nothing more from the table. At a finished seat or an open table, the player departs.
 func (t *Table) leave(l *tablepb.Leave) error {
-	_, s, err := t.seatOf(l.GetPlayer())
+	i, s, err := t.member(l.GetPlayer())
 	switch {
 	case err != nil:
 		return err
 	case l.GetEpoch() < s.epoch:
 		return game.Errorf(wirepb.Code_SUPERSEDED, "epoch %d, the seat is at %d", l.GetEpoch(), s.epoch)
-	case t.phase < tablepb.Phase_ENDED && s.released == 0:
+	case t.phase >= tablepb.Phase_ENDED || s.released != 0 || s.Departed:
+	case !s.mayDepart():
 		return game.Errorf(wirepb.Code_NOT_OVER, "the round still runs")
+	default:
+		t.depart(i, s, game.LeftByChoice)
 	}
 	s.left = true
 	t.forgetIfLeft()
@@ -113,7 +139,7 @@ func (t *Table) forgetIfLeft() {
 	if t.phase != tablepb.Phase_RELEASED {
 		return
 	}
-	for _, s := range t.seats {
+	for _, s := range t.members {
 		if !s.Bot && !s.left {
 			return
 		}
@@ -122,16 +148,16 @@ func (t *Table) forgetIfLeft() {
 	t.timerDue = 0
 }
 
-// view returns everything that a seat may know now.
-func (t *Table) view(i int) *wirepb.TableView {
-	s := t.seats[i]
+// view returns everything that a seat or a bystander may know now.
+func (t *Table) view(i int, s *seat) *wirepb.TableView {
 	v := &wirepb.TableView{
 		Opened: t.opened, Hand: t.hand, Dealer: uint32(t.dealer),
 		RoundEnded: t.phase >= tablepb.Phase_ENDED, Released: t.phase >= tablepb.Phase_RELEASED,
-		Voided: t.voided, Reason: t.reason, Seat: uint32(i), NextNumber: s.number + 1, Committed: t.commitment(), Resigned: t.resignedSeats(),
+		Voided: t.voided, Reason: t.reason, Seat: uint32(max(i, 0)), NextNumber: s.number + 1, Committed: t.commitment(), Resigned: t.resignedSeats(),
 	}
 	v.RestoredUnixMs = t.saving.restoredAt(i)
-	v.Paused = t.showsPause()
+	v.Paused, v.Seating, v.Statuses = t.showsPause(), t.seating(i), t.statuses()
+	t.offers.show(v)
 	if v.RoundEnded {
 		v.Revealed = t.revealed()
 		t.conclude(v)

@@ -135,7 +135,7 @@ func (t *Table) shrinkStreams() {
 	if t.opened.GetJson() {
 		most = wholeStreamBytes
 	}
-	for _, s := range t.seats {
+	for _, s := range t.members {
 		s.stream.shrink(most)
 	}
 }

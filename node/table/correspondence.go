@@ -32,7 +32,10 @@ func (t *Table) Asleep() bool {
 	if !t.policy.Sleeps || t.Over() || len(t.pending) > 0 || t.Quarantined() {
 		return false
 	}
-	if slices.ContainsFunc(t.seats, func(s *seat) bool { return s.Attached || s.Resigned != 0 && s.released == 0 }) {
+	if slices.ContainsFunc(t.seats, func(s *seat) bool {
+		unreleased := s.Gone() && s.released == 0
+		return s.Attached || unreleased
+	}) {
 		return false
 	}
 	return t.Paused() || !t.Waiting() && !slices.ContainsFunc(t.seats, (*seat).Thinks)
@@ -46,7 +49,7 @@ func (t *Table) missPhase() bool {
 	}
 	var prompted []int
 	for i, s := range t.seats {
-		if !s.Bot && s.Resigned == 0 && s.Prompt.Number != 0 {
+		if !s.Bot && !s.Gone() && s.Finished == 0 && s.Prompt.Number != 0 {
 			prompted = append(prompted, i)
 		}
 	}

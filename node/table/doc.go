@@ -10,7 +10,8 @@
 // concurrent use.
 //
 // A table has four parts: its terms and its round (round.go), supervision (supervision.go) and, in a correspondence match,
-// saving (saving.go). node/internal/policy says how it treats time and absence, and internal/clock computes the deadlines.
+// saving (saving.go). The round includes what it remembers (carry.go), its offers (offers.go) and, at an open table, the
+// roster (roster.go). node/internal/policy says how it treats time and absence, and internal/clock computes the deadlines.
 //
 // It knows no log, no link and no database: node/shard applies commands to it and acts on the outputs.
 // Replay plays a hand again from its record, for audits.
@@ -23,9 +24,12 @@
 //	record of the hand the hand     an entry for each answer, time-out, switch, and for each time that a player was away for ten
 //	                                seconds (shard.Config.DetachAfter); the end of the hand empties it
 //	nonce of a seat    its player   one, fair.MaxNonce bytes; the deal takes it
-//	nonces dealt with  the round    one set a hand, MaxHands
+//	nonces dealt with  the round    one set for each of the last MaxHands hands
+//	carried value      the round    budget.Carry bytes; each hand replaces it
+//	departed players   the roster   the last 64, without events
+//	webhooks of stays  the roster   at 256 it refuses arrivals; Reported removes them
 //	last hand          who watches  its record, from Watch to Unwatch; not replicated
-//	results            the round    one a hand, MaxHands; Settled removes it
+//	results            the round    one a hand, up to the shard's limit; Settled removes it
 //
 // Streams, records and unsettled results are also bounded in bytes: see budget.go.
 //

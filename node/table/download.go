@@ -31,7 +31,8 @@ func Renamed(archive []byte, names map[game.PlayerID]string) ([]byte, error) {
 }
 
 // Withhold returns an archive without its transcript and the private setup data of the table and its seats. The rules alone
-// decide what a player sees of that data. Only a table's archive can have such data; a damaged one is an error.
+// decide what a player sees of that data, or of a carried value that may derive from it. Bystanders lose their names, which Renamed
+// could not erase. Only a table's archive can have such data; a damaged one is an error.
 func Withhold(archive []byte) ([]byte, error) {
 	if !bytes.HasPrefix(archive, encode(&wirepb.HandArchive{Version: archiveVersion})) {
 		return archive, nil
@@ -43,8 +44,30 @@ func Withhold(archive []byte) ([]byte, error) {
 		for _, s := range m.GetSeats() {
 			m.DataWithheld, s.Data = m.DataWithheld || len(s.Data) > 0, nil
 		}
-		return m.DataWithheld || transcribed
+		if m.DataWithheld {
+			m.Carried = nil
+		}
+		if m.Roster != nil {
+			hideBystanders(a, m)
+		}
+		return m.DataWithheld || transcribed || m.Roster != nil
 	})
+}
+
+func hideBystanders(a *wirepb.HandArchive, m *tablepb.Table) {
+	hide := func(shown []*wirepb.Bystander) {
+		for _, b := range shown {
+			b.Info = &wirepb.SeatInfo{Chair: b.GetInfo().GetChair()}
+		}
+	}
+	hide(m.GetRoster().GetShown())
+	for _, e := range a.GetEntries() {
+		var c tablepb.Command
+		if e.GetKind() == wirepb.ArchiveEntry_OTHER && proto.Unmarshal(e.GetCommand(), &c) == nil && c.GetBystanders() != nil {
+			hide(c.GetBystanders().GetShown())
+			e.Command = encode(&c)
+		}
+	}
 }
 
 // edit returns an archive after f has changed it or its snapshot, or the same bytes if f reports no change.

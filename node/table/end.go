@@ -30,7 +30,7 @@ func (t *Table) applyEnd(e *tablepb.End) error {
 	return nil
 }
 
-// noteEnding keeps what a finished hand contributes to the end of a declared round.
+// noteEnding keeps what a finished hand contributes to the next one, or to the end of a declared round.
 func (t *Table) noteEnding(r game.Result, scores []int64) {
 	if !t.policy.FullContract {
 		return
@@ -40,9 +40,13 @@ func (t *Table) noteEnding(r game.Result, scores []int64) {
 		t.ending = wirepb.Ending_ENDING_TIMEOUT
 	}
 	for i, s := range t.seats { // a resigned seat forfeits by its timeout in a game without a bot
-		if t.lastHand != 0 || r.TimedOut && s.Resigned != 0 && scores[i] == slices.Min(scores) {
+		forfeited := r.TimedOut && scores[i] == slices.Min(scores)
+		if decisive := t.lastHand != 0 || forfeited; decisive && s.Resigned != 0 {
 			t.ending = wirepb.Ending_ENDING_RESIGNATION
 		}
+	}
+	if t.remember(r) {
+		t.lastHand = t.hand
 	}
 	if t.hand >= t.finalHand() {
 		t.keepFinalView()

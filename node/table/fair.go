@@ -45,8 +45,7 @@ func (t *Table) commitment() *wirepb.Committed {
 
 // contribute accepts a seat's nonce for the hand that was committed to. The nonce names the hand,
 // because one that was delayed must not count for a later hand without its sender knowing.
-func (t *Table) contribute(i int, m *tablepb.Move) error {
-	s := t.seats[i]
+func (t *Table) contribute(s *seat, m *tablepb.Move) error {
 	switch {
 	case len(m.GetNonce()) > fair.MaxNonce || len(m.GetMove()) != 0 || m.GetAutoPlay() != wirepb.AutoPlay_AUTO_UNCHANGED:
 		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "a nonce of %d bytes, or it comes with a move or a switch of auto-play", len(m.GetNonce()))
@@ -75,10 +74,19 @@ func (t *Table) recordMix() {
 		r.Nonces = append(r.Nonces, s.nonce)
 		s.nonce = nil
 	}
-	t.mixes = append(t.mixes[:len(t.mixes):len(t.mixes)], r) // snapshots share the old one
+	kept := t.mixes[max(len(t.mixes)-MaxHands+1, 0):]
+	t.mixes = append(slices.Clip(kept), r) // snapshots share the old one
 }
 
-// revealed returns the seeds of the dealt hands. Only for a round that is over: seeds tell the walls.
+// prove adds to the archive of the last hand what RoundEnded may no longer reveal of it.
+func (t *Table) prove(a *wirepb.HandArchive) {
+	if t.policy.OpenEnded && !t.Scripted() && len(t.mixes) > 0 {
+		seed := HandSeed(t.secret, t.hand)
+		a.CommittedSeed, a.Nonces = seed[:], t.mixes[len(t.mixes)-1].GetNonces()
+	}
+}
+
+// revealed returns the seeds of the last MaxHands hands. It is only for a round that is over, because a seed reveals the deal.
 func (t *Table) revealed() []*wirepb.Revealed {
 	if t.secret == nil || t.Scripted() { // a script does not deal from these seeds, so they prove nothing
 		return nil

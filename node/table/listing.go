@@ -51,9 +51,7 @@ func (t *Table) listing() *wirepb.Match {
 		Id: uint64(t.MatchID()), Game: t.opened.GetGame(), Title: t.opened.GetTitle(), Queue: t.queue, Seats: t.opened.GetSeats(),
 		Hand: t.hand, Hands: t.hands,
 	}
-	for _, s := range t.seats {
-		m.Totals = append(m.Totals, s.total)
-	}
+	m.Totals = t.totals()
 	return m
 }
 
@@ -62,6 +60,7 @@ func (t *Table) MatchResult(ended time.Time) game.MatchResult {
 	m, v := t.listing(), t.Summary()
 	t.conclude(v)
 	m.State, m.Ending, m.Reason, m.EndedUnixMs = wirepb.Match_FINISHED, v.Ending, t.reason, ended.UnixMilli()
+	m.Drawn, m.Aborted = v.Drawn, v.Aborted
 	if !t.voided {
 		m.Places = t.allPlaces()
 	}

@@ -17,7 +17,7 @@ import (
 // last accepted move gets the same answer from whatever session it comes, whatever has happened at the
 // table since. A refused move does not use up its number.
 func (t *Table) move(m *tablepb.Move) ([]byte, error) {
-	i, s, err := t.seatOf(m.GetPlayer())
+	i, s, err := t.member(m.GetPlayer())
 	if err != nil {
 		return nil, err
 	}
@@ -40,14 +40,20 @@ func (t *Table) move(m *tablepb.Move) ([]byte, error) {
 	switch {
 	case s.Resigned != 0:
 		err = game.Errorf(wirepb.Code_NOT_OFFERED, "the seat has resigned")
+	case s.Departed:
+		err = game.Errorf(wirepb.Code_NOT_OFFERED, "the player has left")
+	case m.GetAction() != wirepb.TableAction_ACTION_UNSPECIFIED:
+		err = t.act(i, s, m)
 	case m.GetResign():
-		err = t.resign(i, m)
+		err = t.resign(i, s, m)
 	case m.GetPrompt() != 0:
-		err = t.answer(i, m)
+		err = t.answer(i, s, m)
 	case m.GetReady() != 0:
-		err = t.beReady(i, m)
+		err = t.beReady(i, s, m)
 	case len(m.GetNonce()) != 0:
-		err = t.contribute(i, m)
+		err = t.contribute(s, m)
+	case i == noSeat:
+		err = game.Errorf(wirepb.Code_NOT_OFFERED, "the player has no seat in this hand")
 	default:
 		err = t.switchAuto(i, m)
 	}
@@ -58,6 +64,9 @@ func (t *Table) move(m *tablepb.Move) ([]byte, error) {
 		return nil, err
 	}
 	s.number, s.hash, s.Timeouts = m.GetNumber(), hash, 0
+	if i == noSeat { // a bystander has no part in the hand or its record
+		return t.moveReply(s.number), nil
+	}
 	if !concealed {
 		t.clock.Hear(i, m.GetLagMs())
 	}
@@ -67,18 +76,20 @@ func (t *Table) move(m *tablepb.Move) ([]byte, error) {
 }
 
 // answer passes the move that answers a prompt to the game.
-func (t *Table) answer(i int, m *tablepb.Move) error {
-	s := t.seats[i]
+func (t *Table) answer(i int, s *seat, m *tablepb.Move) error {
 	switch {
 	case m.GetAutoPlay() != wirepb.AutoPlay_AUTO_UNCHANGED || len(m.GetNonce()) != 0 || m.GetReady() != 0:
 		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "auto-play, nonces and ready go with prompt 0")
 	case m.GetPrompt() > s.stream.last():
 		return game.Errorf(wirepb.Code_PROMPT_UNKNOWN, "prompt %d, the stream ends at %d", m.GetPrompt(), s.stream.last())
-	case m.GetPrompt() != s.Prompt.Number:
+	case !t.reaches(s, m):
 		return game.Errorf(wirepb.Code_PROMPT_GONE, "prompt %d is closed", m.GetPrompt())
 	}
 	secret := t.play.Prompt(i).Secret
 	step, err := t.playMove(i, m.GetMove())
+	if crossed := m.GetPrompt() != s.Prompt.Number; crossed && game.CodeOf(err, wirepb.Code_INTERNAL) == wirepb.Code_NOT_OFFERED {
+		return game.Errorf(wirepb.Code_PROMPT_GONE, "prompt %d is closed, and the open one does not allow the move", m.GetPrompt())
+	}
 	if err != nil {
 		return err
 	}
@@ -89,8 +100,12 @@ func (t *Table) answer(i int, m *tablepb.Move) error {
 	if t.policy.MaxMissed != 0 {
 		s.Unattended = 0
 	}
-	t.clock.Credit(i)
-	t.supervision.used.idleSteps = 0
+	if !secret {
+		t.playPast(i)
+	}
+	s.attend()
+	t.credit(i, step)
+	t.supervision.used.idleSteps, t.memory.idleHands = 0, 0
 	t.saving.acknowledge(i)
 	t.emitStep(step)
 	if !secret || !t.policy.HidesPrompts {
@@ -103,7 +118,16 @@ func (t *Table) answer(i int, m *tablepb.Move) error {
 	return nil
 }
 
-// maxSwitches bounds a seat's requests to switch auto-play in one hand.
+// credit accounts for a seat's move, before the events of its step.
+func (t *Table) credit(i int, step game.Step) {
+	t.clock.Continues = step.NoIncrement && t.policy.Remembers
+	if !t.clock.Continues {
+		t.clock.Credit(i)
+	}
+	t.noteMoved(i)
+}
+
+// maxSwitches bounds a player's requests to switch auto-play or sitting out in one hand.
 const maxSwitches = 40
 
 // switchAuto turns auto-play on or off.
@@ -123,6 +147,7 @@ func (t *Table) switchAuto(i int, m *tablepb.Move) error {
 		return game.Errorf(wirepb.Code_NOT_OFFERED, "auto-play was switched %d times in this hand", s.switches)
 	}
 	s.switches++
+	s.attend()
 	t.switchTo(i, on, wirepb.AutoPlayChanged_ASKED)
 	return nil
 }
@@ -141,7 +166,7 @@ func (t *Table) bot(b *tablepb.Bot) error {
 		return err
 	}
 	t.cmd.out.changed = true
-	t.clock.Credit(i)
+	t.credit(i, step)
 	t.seats[i].Rests = t.seats[i].Rests || t.seats[i].Prompt.Optional
 	t.emitStep(step)
 	t.updatePrompts()
@@ -162,6 +187,9 @@ func contentHash(m *tablepb.Move) uint64 {
 	}
 	if m.GetResign() {
 		b = append(b, "resign"...)
+	}
+	if m.GetAction() != wirepb.TableAction_ACTION_UNSPECIFIED {
+		b = append(append(b, "action"...), byte(m.GetAction()))
 	}
 	return xxhash.Sum64(append(b, m.GetMove()...))
 }

@@ -82,7 +82,7 @@ func (t *Table) Probe() *script.Task {
 	move, bot := t.saving.state.GetPause().GetFailed(), t.saving.state.GetPause().GetFailedBot()
 	for i, s := range t.seats {
 		switch number := s.Prompt.Number; {
-		case number == 0 || s.Resigned != 0:
+		case number == 0 || s.Gone():
 		case number == move.GetPrompt() && uint64(s.player) == move.GetPlayer():
 			return h.Task(t.MatchID().String(), script.Action{Op: script.Move, Seat: i}, move.GetMove())
 		case number == bot.GetPrompt() && i == int(bot.GetSeat()):

@@ -25,7 +25,7 @@ func (t *Table) Pinned() bool { return t.timing.GetPinned() != nil }
 func Pin(g game.Game, c *tablepb.Create) error {
 	traits := game.TraitsOf(g)
 	p := &tablepb.Pinned{Scoring: traits.Scoring.Wire(), Json: traits.JSON}
-	rules, err := fit(g, p, c.Spec.GetGameVersion(), len(c.Spec.GetSeats()), c.Spec.GetRules())
+	rules, err := fit(g, p, c.Spec.GetGameVersion(), sizeOf(c.Timing, len(c.Spec.GetSeats())), c.Spec.GetRules())
 	if err != nil {
 		return err
 	}
@@ -82,6 +82,11 @@ func fit(g game.Game, p *tablepb.Pinned, version uint32, seats int, stored []byt
 	return AdaptRules(g, stored)
 }
 
+// sizeOf returns the most seats that a table's game must be able to play with, given the seats that it has now.
+func sizeOf(t *tablepb.Timing, seats int) int {
+	return max(seats, int(t.GetRounds().GetOpen().GetChairs()))
+}
+
 // binding is a table's game on this replica.
 type binding struct {
 	game  game.Game
@@ -103,7 +108,7 @@ func bind(g game.Game, p *tablepb.Pinned, name string, version uint32, seats int
 func bindNew(g game.Game, c *tablepb.Create) (b binding, stored []byte, hang *panics.Hang, err error) {
 	spec := c.GetSpec()
 	if p := c.GetTiming().GetPinned(); p != nil {
-		return bind(g, p, spec.GetGame(), spec.GetGameVersion(), len(spec.GetSeats()), spec.GetRules()), spec.GetRules(), nil, nil
+		return bind(g, p, spec.GetGame(), spec.GetGameVersion(), sizeOf(c.GetTiming(), len(spec.GetSeats())), spec.GetRules()), spec.GetRules(), nil, nil
 	}
 	stored, hang, err = readRules(g, spec.GetRules())
 	return binding{game: g, rules: stored}, stored, hang, err
@@ -126,7 +131,7 @@ func bindStored(m *tablepb.Table, games func(name string) (game.Game, bool)) (bi
 	case m.GetQuarantine().GetFollowing(): // the open hand is lost, whatever this build can play
 		g = standIn{build: buildOf(g)}
 	}
-	b := bind(g, p, m.GetGame(), m.GetGameVersion(), len(m.GetSeats()), m.GetRules())
+	b := bind(g, p, m.GetGame(), m.GetGameVersion(), sizeOf(m.GetTiming(), len(m.GetSeats())), m.GetRules())
 	if b.lacks != nil && len(m.GetSecret()) == 0 {
 		return b, game.Errorf(wirepb.Code_NOT_FOUND, "this server cannot replay version %d of %s", max(m.GetGameVersion(), 1), m.GetGame())
 	}
@@ -179,7 +184,7 @@ func (s standIn) Version() uint32 { return max(s.version, 1) }
 func (s standIn) Seats() int      { return s.seats }
 
 func (s standIn) Traits() game.Traits {
-	return game.Traits{Scoring: game.Scoring(s.pinned.GetScoring()), JSON: s.pinned.GetJson()}
+	return game.Traits{MinSeats: 1, Scoring: game.Scoring(s.pinned.GetScoring()), JSON: s.pinned.GetJson()}
 }
 
 func (standIn) Limits() []game.Limit                                  { return nil }

@@ -54,6 +54,7 @@ func Recorded(archive []byte, games func(name string) (game.Game, bool)) (string
 		return "", game.Recorded{}, errors.New("a hand with a resigned seat cannot be replayed without its table")
 	}
 	s.Stake, s.Setup.Players, s.Setup.Data, s.Setup.Untimed, s.Setup.Late = t.stake, nil, nil, false, ""
+	s.Setup.Hand, s.Setup.Carried, s.Setup.OpenSeats = 0, nil, false
 	if t.policy.FullContract && !endsAlike(s.Recorded, t.game.(scribed).Game, t.play) {
 		return "", game.Recorded{}, errNeedsTable
 	}
@@ -127,6 +128,16 @@ func (s *scribe) follow(h game.Hand) game.Hand {
 type hand struct {
 	game.Hand
 	s *scribe
+}
+
+func (h hand) Finished(seat int) bool {
+	f, is := h.Hand.(game.Finisher)
+	return is && f.Finished(seat)
+}
+
+func (h hand) Lists(prompt, move []byte) bool {
+	l, is := h.Hand.(game.Lister)
+	return is && l.Lists(prompt, move)
 }
 
 func (h hand) did(step game.Step, err error, c game.Call) (game.Step, error) {

@@ -14,6 +14,7 @@ import (
 
 // nextHand deals the next hand unless the table still waits for something.
 func (t *Table) nextHand() {
+	t.tendRoster()
 	switch t.phase {
 	case tablepb.Phase_WAITING:
 		if t.timerDue != 0 && !t.clock.Complete() && !t.cmd.out.hurried {
@@ -27,6 +28,8 @@ func (t *Table) nextHand() {
 		// Between hands the intermission runs to its end unless all are ready. Before the first hand the
 		// timer only waits for nonces, so the hand is dealt at once when all are here.
 		switch {
+		case t.roster.holdsDeal():
+			return
 		case t.timerDue == 0 || t.cmd.out.hurried:
 		case t.hand == 0 && !t.allContributed(), t.hand > 0 && !t.allReady():
 			return
@@ -44,6 +47,7 @@ func (t *Table) nextHand() {
 		t.delay()
 		return
 	}
+	t.reseat()
 	t.deal(t.nextSeed())
 }
 
@@ -63,27 +67,17 @@ func delayedBody() *wirepb.Delayed { return &wirepb.Delayed{Code: wirepb.Code_SE
 func (t *Table) deal(seed [32]byte) {
 	t.record.begin(t, seed)
 	t.recordMix()
-	t.delayed = false
+	t.delayed, t.offers.drawn = false, false
 	t.hand++
-	t.supervision.deal()
+	t.supervision.deal(len(t.memory.carried) > 0)
 	t.dealer = t.next
 	t.phase = tablepb.Phase_PLAYING
 	t.timerDue = 0
-	for _, s := range t.seats {
+	for _, s := range t.members {
 		s.stream.trim()
 		s.switches = 0
 	}
-	setup := game.Setup{Rules: t.rules, Seed: seed, Dealer: t.dealer, Version: t.version, Seats: len(t.seats), OldLimits: !t.Budgeted()}
-	for _, s := range t.seats {
-		setup.Totals = append(setup.Totals, s.total/int64(t.stake))
-	}
-	if t.policy.FullContract {
-		setup.Data, setup.Untimed, setup.Late = t.data, t.policy.Untimed, t.policy.GameRule()
-		for _, s := range t.seats {
-			setup.Players = append(setup.Players, game.Player{ID: s.player, Name: s.name, Team: int(s.team), Data: s.data})
-		}
-	}
-	play, err := t.game.Deal(setup)
+	play, err := t.game.Deal(t.setup(seed))
 	t.must(err, "deal")
 	t.play = play
 	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_HandStarted{
@@ -97,7 +91,9 @@ func (t *Table) deal(seed [32]byte) {
 		}
 	}
 	t.updatePrompts()
-	t.resignAgain()
+	if t.resignAgain() || t.policy.Remembers { // carried stakes may decide a hand at its deal
+		t.endHand()
+	}
 	t.nextDeserted()
 }
 
@@ -141,7 +137,7 @@ func (t *Table) emitStep(step game.Step) {
 			t.emit(i, turn)
 		}
 	}
-	t.witness.hearsStep(step, turn)
+	t.publishStep(step, turn)
 }
 
 // nextTurn passes the hand's prompts and phase to the clock, and reports whether there is a new Turn to send.
@@ -170,6 +166,7 @@ func (t *Table) nextTurn() bool {
 
 // updatePrompts follows emitStep. It adopts the prompts that the step has closed or opened, and the hold that it has begun or ended.
 func (t *Table) updatePrompts() {
+	t.noteFinished()
 	waiting := t.clock.Phase.Due != 0
 	for i, s := range t.seats {
 		p := t.cmd.prompts[i]
@@ -179,8 +176,9 @@ func (t *Table) updatePrompts() {
 			continue
 		}
 		closed := s.Prompt.Number
-		t.clock.Close(i, t.cmd.now)
+		t.followTurn(s, p)
 		if p.Serial == 0 {
+			t.clock.Close(i, t.cmd.now)
 			if t.opened.GetJson() && closed != 0 {
 				t.emit(i, encode(&wirepb.TableEvent{Body: &wirepb.TableEvent_Closed{Closed: &wirepb.Closed{Prompt: closed}}}))
 			}
@@ -190,6 +188,7 @@ func (t *Table) updatePrompts() {
 		t.clock.Open(i, p, t.cmd.now)
 		s.Prompt.Number = t.emit(i, encodePrompt(&s.Prompt, p.Payload))
 	}
+	t.clock.Continues = false
 	switch hold := t.play.Hold(); {
 	case hold > 0 && t.timerDue == 0:
 		t.arm(t.clock.Pad(t.play, clock.Milliseconds(hold), t.secret, t.timer))
@@ -218,18 +217,17 @@ func (t *Table) endHand() {
 	t.clock.Stop()
 	t.resume()
 	t.noteEnding(result, scores)
-	var totals []int64
+	t.closeOffers()
 	for i, s := range t.seats {
 		s.total += scores[i]
-		totals = append(totals, s.total)
 	}
 	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_HandEnded{HandEnded: &wirepb.HandEnded{
-		Hand: t.hand, Scores: scores, Totals: totals, Game: result.Summary, Ranks: t.ranks(result),
+		Hand: t.hand, Scores: scores, Totals: t.totals(), Game: result.Summary, Ranks: t.ranks(result), Drawn: t.offers.drawn,
 	}}})
-	for _, s := range t.seats {
+	for _, s := range t.members {
 		s.stream.handEnd = s.stream.last()
 	}
-	t.pending = append(t.pending, &tablepb.Pending{Hand: t.hand, Scores: scores, Archive: t.record.finish(t)})
+	t.pending = append(t.pending, t.newPending(scores))
 	t.cmd.room--
 	t.next = result.NextDealer
 	t.timerDue = 0

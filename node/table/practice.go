@@ -5,9 +5,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// practice reports whether one person plays with bots and without a clock. Then help wrongs nobody, and the hands count in
-// no standing.
-func (t *Table) practice() bool { return t.policy.Untimed && t.clock.People() == 1 }
+// practice reports whether one player plays with bots, without a clock and where no other can join. Hints then wrong no opponent.
+func (t *Table) practice() bool { return t.policy.Untimed && t.clock.People() == 1 && t.roster == nil }
 
 // Question is an open prompt of a player, and all that he may know.
 type Question struct {

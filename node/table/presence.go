@@ -23,8 +23,7 @@ func (t *Table) tellHere(i int) {
 }
 
 // beReady records a seat's request to skip the pause before the next hand.
-func (t *Table) beReady(i int, m *tablepb.Move) error {
-	s := t.seats[i]
+func (t *Table) beReady(i int, s *seat, m *tablepb.Move) error {
 	switch {
 	case len(m.GetMove()) != 0 || len(m.GetNonce()) != 0 || m.GetAutoPlay() != wirepb.AutoPlay_AUTO_UNCHANGED:
 		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "ready comes alone")
@@ -34,7 +33,9 @@ func (t *Table) beReady(i int, m *tablepb.Move) error {
 		return game.Errorf(wirepb.Code_NOT_OFFERED, "the seat is ready for hand %d already", m.GetReady())
 	}
 	s.ready = true
-	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Ready{Ready: &wirepb.Ready{Seat: uint32(i), Hand: t.hand + 1}}})
+	if i != noSeat {
+		t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Ready{Ready: &wirepb.Ready{Seat: uint32(i), Hand: t.hand + 1}}})
+	}
 	return nil
 }
 
@@ -71,7 +72,7 @@ func (t *Table) broadcastAuto(i int, on bool, why wirepb.AutoPlayChanged_Reason)
 			t.emit(j, payload)
 		}
 	}
-	t.witness.hears(payload)
+	t.publish(payload)
 }
 
 func (t *Table) autoPlay(i int, on bool, why wirepb.AutoPlayChanged_Reason) []byte {

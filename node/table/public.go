@@ -64,8 +64,9 @@ func (t *Table) Summary() *wirepb.TableView {
 	v := &wirepb.TableView{
 		Opened: t.opened, Hand: t.hand, Dealer: uint32(t.dealer),
 		RoundEnded: t.phase >= tablepb.Phase_ENDED, Released: t.phase >= tablepb.Phase_RELEASED, Voided: t.voided,
-		Resigned: t.resignedSeats(), Reason: t.reason, Paused: t.showsPause(),
+		Resigned: t.resignedSeats(), Reason: t.reason, Paused: t.showsPause(), Seating: t.seating(noSeat), Statuses: t.statuses(),
 	}
+	t.offers.show(v)
 	for _, s := range t.seats {
 		v.Totals = append(v.Totals, s.total)
 		v.AutoPlay = append(v.AutoPlay, s.AutoShown)

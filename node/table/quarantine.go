@@ -65,6 +65,9 @@ const rejectedSnapshot = "Restore rejected the game's own snapshot"
 func (t *Table) restorePlay(snapshot []byte) error {
 	err := panics.Try(func() (err error) {
 		t.play, err = t.game.Restore(snapshot)
+		if err == nil {
+			t.recallPrompts()
+		}
 		return err
 	})
 	if err == nil || !t.Checked() {
@@ -112,7 +115,7 @@ func (t *Table) isolate(why string) {
 	t.supervision.quarantine = &tablepb.Quarantine{Why: []byte(why), Incompatible: t.supervision.quarantine.GetIncompatible()}
 	t.play, t.record, t.clock.Turn = nil, record{}, clock.Turn{}
 	t.clock.Stop()
-	for _, s := range t.seats {
+	for _, s := range t.members {
 		s.stream.forget() // keeps Void small; a client that is behind gets a view
 	}
 }
@@ -168,7 +171,7 @@ func (t *Table) Voiding() *tablepb.Command {
 	}
 	if t.Unplayable() { // this copy is behind the clients, which must attach again and get a snapshot
 		m.Reason = cmp.Or(m.Reason, Withdrawn)
-		for _, s := range m.Seats {
+		for _, s := range streamsOf(m) {
 			s.Dropped += skippedEvents
 			s.Attached, s.Gateway, s.Session = false, "", 0
 		}

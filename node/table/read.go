@@ -22,13 +22,14 @@ func (t *Table) Ended() *linkpb.TableEnded {
 	if t.phase != tablepb.Phase_ENDED {
 		return nil
 	}
-	e := &linkpb.TableEnded{Table: uint64(t.id)}
-	for _, s := range t.seats {
-		if !s.Bot {
-			e.Players = append(e.Players, uint64(s.player))
-			if s.Auto && s.Resigned == 0 && !t.voided && t.policy.BarsLeavers {
-				e.Abandoned = append(e.Abandoned, uint64(s.player))
-			}
+	e := &linkpb.TableEnded{Table: uint64(t.id), AbortedBy: uint64(t.offers.abortedBy)}
+	for _, s := range t.members {
+		if formerStay := s.vacated() && s.released != 0; s.Bot || formerStay {
+			continue
+		}
+		s.addTo(e)
+		if s.Auto && s.Resigned == 0 && s.Finished == 0 && !t.voided && t.policy.BarsLeavers {
+			e.Abandoned = append(e.Abandoned, uint64(s.player))
 		}
 	}
 	return e
@@ -89,7 +90,7 @@ func (t *Table) Queue() string { return t.queue }
 
 // Attachment says where a seat's pushes go.
 type Attachment struct {
-	Seat    int
+	Seat    int // at an open table, whose seats are renumbered: the player's chair, from 0
 	Player  game.PlayerID
 	Gateway string
 	Session uint64
@@ -97,17 +98,22 @@ type Attachment struct {
 	Number  uint64 // for Detach.Attachment
 }
 
-// Attachments returns the attachments of the attached seats.
+// Attachments returns the attachments of the attached players.
 func (t *Table) Attachments() []Attachment {
 	var all []Attachment
-	for i, s := range t.seats {
+	for i, s := range t.members {
 		if s.Attached {
-			all = append(all, Attachment{
-				Seat: i, Player: s.player, Gateway: s.gateway, Session: s.session, Epoch: s.epoch, Number: s.attachment,
-			})
+			all = append(all, s.attachmentAt(i))
 		}
 	}
 	return all
+}
+
+func (s *seat) attachmentAt(i int) Attachment {
+	if s.stay != nil {
+		i = int(s.stay.Chair) - 1
+	}
+	return Attachment{Seat: i, Player: s.player, Gateway: s.gateway, Session: s.session, Epoch: s.epoch, Number: s.attachment}
 }
 
 // Events returns the events of a seat's stream after the given number, as far as they are still kept.

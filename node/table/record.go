@@ -61,9 +61,10 @@ func (r *record) add(t *Table, e Entry) {
 			Player: b.Attach.GetPlayer(), Epoch: b.Attach.GetEpoch(), LastEvent: b.Attach.GetLastEvent(),
 		}}})
 	case *tablepb.Command_Detach:
-		a.Kind, a.Seat = wirepb.ArchiveEntry_DETACH, b.Detach.GetSeat()
+		i, _ := t.detaching(b.Detach)
+		a.Kind, a.Seat = wirepb.ArchiveEntry_DETACH, uint32(i)
 		a.Command = encode(&tablepb.Command{Table: uint64(t.id), Body: &tablepb.Command_Detach{
-			Detach: &tablepb.Detach{Seat: b.Detach.GetSeat()},
+			Detach: &tablepb.Detach{Seat: a.Seat},
 		}})
 	case *tablepb.Command_TookOver:
 		a.Kind = wirepb.ArchiveEntry_TOOK_OVER
@@ -76,6 +77,12 @@ func (r *record) add(t *Table, e Entry) {
 		a.Command = encode(e.Command)
 	}
 	r.entries = append(r.entries, a)
+}
+
+// note records a command that follows from the one being applied, which is not recorded itself.
+func (t *Table) note(c *tablepb.Command) {
+	c.Table = uint64(t.id)
+	t.record.add(t, Entry{NowMS: t.cmd.now, Term: t.cmd.term, Command: c})
 }
 
 // withoutLag encodes a move's command for an archive.
@@ -112,6 +119,7 @@ func (r *record) finish(t *Table) []byte {
 		Version: archiveVersion, Table: uint64(t.MatchID()), Hand: t.hand,
 		Snapshot: r.deal, Seed: r.seed, Entries: r.all(),
 	}
+	t.prove(a)
 	*r = kept
 	return encode(a)
 }

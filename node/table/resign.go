@@ -13,21 +13,30 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// resign applies a player's resignation.
-func (t *Table) resign(i int, m *tablepb.Move) error {
+// resign applies a player's resignation. At a finished seat or an open table, it is a departure.
+func (t *Table) resign(i int, s *seat, m *tablepb.Move) error {
 	switch {
-	case m.GetPrompt() != 0 || m.GetReady() != 0 || len(m.GetMove()) != 0 || len(m.GetNonce()) != 0 || m.GetAutoPlay() != wirepb.AutoPlay_AUTO_UNCHANGED:
+	case !alone(m):
 		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "resign must be sent alone")
 	case t.phase >= tablepb.Phase_SETTLING:
 		return game.Errorf(wirepb.Code_PROMPT_GONE, "the round is over")
+	case s.mayDepart():
+		t.depart(i, s, game.LeftByChoice)
+	default:
+		t.giveUp(wirepb.AutoPlayChanged_ASKED, i)
 	}
-	t.giveUp(wirepb.AutoPlayChanged_ASKED, i)
 	return nil
 }
 
-// expel resigns a banned or deleted player, unless there is nothing left to give up.
-func (t *Table) expel(player uint64) {
-	if i, s, err := t.seatOf(player); err == nil && s.Resigned == 0 && !t.Over() {
+// expel applies a Forfeit command. It removes or resigns a player, unless there is nothing left to give up.
+func (t *Table) expel(f *linkpb.Forfeit) {
+	switch i, s, err := t.member(f.GetPlayer()); {
+	case f.GetCloses():
+		t.closeAfterHand()
+	case err != nil || s.Gone() || t.Over() || !s.hasTicket(f.GetTicket()):
+	case s.mayDepart():
+		t.depart(i, s, game.LeftRemoved)
+	default:
 		t.cmd.out.changed = true
 		t.giveUp(wirepb.AutoPlayChanged_AWAY, i)
 		t.clock.Visit(t.cmd.now)
@@ -39,15 +48,22 @@ func (t *Table) resignLate(late []int, applies func(seat int) bool) bool {
 	if !slices.ContainsFunc(late, applies) {
 		return false
 	}
-	t.giveUp(wirepb.AutoPlayChanged_TIMEOUTS, slices.DeleteFunc(slices.Clone(late), func(i int) bool { return !applies(i) })...)
+	late = slices.DeleteFunc(slices.Clone(late), func(i int) bool { return !applies(i) })
+	if t.roster != nil {
+		for _, i := range late {
+			t.depart(i, t.seats[i], game.LeftTimeout)
+		}
+		return true
+	}
+	t.giveUp(wirepb.AutoPlayChanged_TIMEOUTS, late...)
 	t.clock.Visit(t.cmd.now)
 	return true
 }
 
 // giveUp gives up the round for seats, which then share their place. One of three things follows:
 //
-//   - At an unrated table that no player is left at, the round ends at once and the open hand does not count.
-//   - If at most one seat or team is left, or the game ends the hand, that hand is the last.
+//   - At an unrated table whose players have all resigned, the round ends at once and the open hand does not count.
+//   - If at most one seat or team is left, or the game ends the hand, that hand is the last; but see forfeit.
 //   - Otherwise the others play on, auto-play answers for the seat, and its player is released early.
 func (t *Table) giveUp(why wirepb.AutoPlayChanged_Reason, seats ...int) {
 	order := uint32(t.resignations()) + 1
@@ -55,9 +71,13 @@ func (t *Table) giveUp(why wirepb.AutoPlayChanged_Reason, seats ...int) {
 		t.seats[i].Resigned = order
 		t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Resigned{Resigned: &wirepb.Resigned{Seat: uint32(i)}}})
 	}
-	if t.clock.Forsaken() && t.policy.Unrated {
+	if t.resignations() == t.clock.People() && t.policy.Unrated {
 		t.void("") // no fault, so there is nothing to report
 		return
+	}
+	t.dropOffer()
+	if t.policy.OpenEnded {
+		t.memory.resignedIn = t.hand
 	}
 	final := t.policy.AutoPlay == policy.Never && t.decided() // then no move is made for any seat
 	for _, i := range seats {
@@ -77,10 +97,13 @@ func (t *Table) giveUp(why wirepb.AutoPlayChanged_Reason, seats ...int) {
 	}
 }
 
-// resignAgain applies earlier resignations to a hand that has just been dealt.
-func (t *Table) resignAgain() {
+// resignAgain applies earlier resignations to a hand that has just been dealt, and reports whether there are any.
+func (t *Table) resignAgain() bool {
 	if t.resignations() == 0 {
-		return
+		return false
+	}
+	if _, over := t.play.Result(); over && t.policy.OpenEnded { // by its deal alone
+		return true
 	}
 	for i, s := range t.seats {
 		if s.Resigned != 0 {
@@ -88,7 +111,7 @@ func (t *Table) resignAgain() {
 		}
 	}
 	t.forfeit()
-	t.endHand()
+	return true
 }
 
 // withdraw tells the open hand of a resignation, if it wants to know.
@@ -103,51 +126,65 @@ func (t *Table) withdraw(i int) {
 	t.updatePrompts()
 }
 
-// forfeit ends the open hand if no contest is left, and makes a hand that resignations have ended the last.
+// forfeit ends the open hand if no contest is left, and makes a hand that resignations have ended the last. An open-ended round
+// survives the hand in which a player resigns, as when the last opponent of that hand folds.
 func (t *Table) forfeit() {
-	if _, over := t.play.Result(); !over {
-		if !t.decided() || t.Waiting() { // forfeitLate follows a Step
-			return
-		}
+	if t.resignations() == 0 { // a player has left an open table
+		return
+	}
+	_, over := t.play.Result()
+	switch survives := t.memory.resignedIn == t.hand && !t.decided(); {
+	case over && survives:
+		return
+	case over:
+	case !t.decided() || t.Waiting(): // forfeitLate follows a Step
+		return
+	default:
 		penalty := int64(1)
 		if r, ok := t.game.(game.Risky); ok {
 			penalty = max(penalty, int64(r.Risk(t.rules)))
 		}
-		result := game.Result{Scores: game.Scoring(t.scoring).Forfeit(t.resignedSeats(), penalty), NextDealer: t.dealer}
-		if t.opened.GetJson() {
-			result.Summary = t.play.View(game.Public)
-		}
-		t.play, t.clock.Turn = forfeited{t.play, result}, clock.Turn{}
+		t.cutHand(game.Scoring(t.scoring).Forfeit(t.resignedSeats(), penalty), t.dealer)
 	}
 	t.lastHand = t.hand
 }
 
-// forfeited is a hand that the table has ended. Afterwards only its views are read, so a snapshot need not keep the result.
-type forfeited struct {
+// cutHand ends the open hand without its game.
+func (t *Table) cutHand(scores []int64, nextDealer int) {
+	result := game.Result{Scores: scores, NextDealer: nextDealer}
+	if t.opened.GetJson() {
+		result.Summary = t.play.View(game.Public)
+	}
+	t.play, t.clock.Turn = cutShort{t.play, result}, clock.Turn{}
+}
+
+// cutShort is a hand that the table has ended. Afterwards only its views are read, so a snapshot need not keep the result.
+type cutShort struct {
 	game.Hand
 	result game.Result
 }
 
-func (f forfeited) Result() (game.Result, bool) { return f.result, true }
-func (forfeited) Prompt(int) game.Prompt        { return game.Prompt{} }
-func (forfeited) Hold() time.Duration           { return 0 }
+func (c cutShort) Result() (game.Result, bool) { return c.result, true }
+func (cutShort) Prompt(int) game.Prompt        { return game.Prompt{} }
+func (cutShort) Hold() time.Duration           { return 0 }
 
 // finalHand returns the number of the round's last hand.
 func (t *Table) finalHand() uint32 { return cmp.Or(t.lastHand, t.hands) }
 
-// Resigners returns a message to the coordinator for each player who has resigned from a round that continues, and
-// whose binding is not freed yet. A correspondence match keeps its last players until the bots have finished it, because the
+// Resigners returns a message to the coordinator for each player that has resigned or departed from a round that continues, and
+// is not freed yet. A correspondence match keeps its last players until the bots have finished it, because the
 // coordinator forgets a match without players, and could not restore it.
 func (t *Table) Resigners() (all []*linkpb.TableEnded) {
 	if keepsPlayers := t.Correspondence() && t.clock.Forsaken(); keepsPlayers || t.Over() {
 		return nil
 	}
-	for _, s := range t.seats {
-		if s.Resigned == 0 || s.released != 0 {
+	for _, s := range t.members {
+		if !s.Gone() || s.released != 0 {
 			continue
 		}
-		e := &linkpb.TableEnded{Table: uint64(t.id), Players: []uint64{uint64(s.player)}}
-		if t.policy.BarsLeavers && t.clock.People() > 1 {
+		e := &linkpb.TableEnded{Table: uint64(t.id), Continues: t.roster != nil}
+		s.addTo(e)
+		if s.Resigned != 0 && t.policy.BarsLeavers && t.clock.People() > 1 {
 			e.Abandoned = e.Players
 		}
 		all = append(all, e)
@@ -155,22 +192,31 @@ func (t *Table) Resigners() (all []*linkpb.TableEnded) {
 	return all
 }
 
-// release records that the coordinator has freed a resigned player. Nothing more is pushed to the seat.
-func (t *Table) release(player uint64) {
-	i, s, err := t.seatOf(player)
-	if err != nil || s.Resigned == 0 || s.released != 0 || t.phase >= tablepb.Phase_SETTLING {
-		return // at the end of the round, all seats are released together
+// addTo names the seat's player in a message to the coordinator.
+func (s *seat) addTo(e *linkpb.TableEnded) {
+	e.Players = append(e.Players, uint64(s.player))
+	if s.stay != nil {
+		e.Tickets = append(e.Tickets, s.stay.Ticket)
 	}
-	t.cmd.out.changed = true
-	s.released = t.emit(i, encode(&wirepb.TableEvent{Body: &wirepb.TableEvent_Released{Released: &wirepb.Released{}}}))
-	s.Attached, s.gateway, s.session = false, "", 0
-	t.tellHere(i)
 }
 
-// attachReleased sends a released seat its stream up to Released, and changes nothing.
-func (t *Table) attachReleased(i int, a *tablepb.Attach) {
-	s := t.seats[i]
-	t.reply(encode(&wirepb.AttachReply{Seat: uint32(i), NextNumber: s.number + 1, LastEvent: s.released}), nil)
+// release records that the coordinator has freed a player that has resigned or departed. Nothing more is pushed to the seat.
+func (t *Table) release(f *tablepb.Freed) {
+	i, s, err := t.member(f.GetPlayer())
+	if err != nil || !s.Gone() || s.released != 0 || !s.hasTicket(f.GetTicket()) || t.Over() {
+		return // at the end of the round, all seats are released together
+	}
+	s.released = t.emitTo(i, s, encode(&wirepb.TableEvent{Body: &wirepb.TableEvent_Released{Released: &wirepb.Released{}}}))
+	s.Attached, s.gateway, s.session = false, "", 0
+	if i != noSeat {
+		t.cmd.out.changed = true
+		t.tellHere(i)
+	}
+}
+
+// attachReleased sends a released player the stream up to Released, and changes nothing.
+func (t *Table) attachReleased(i int, s *seat, a *tablepb.Attach) {
+	t.reply(encode(&wirepb.AttachReply{Seat: uint32(max(i, 0)), Watching: i == noSeat, NextNumber: s.number + 1, LastEvent: s.released}), nil)
 	if t.cmd.unheard {
 		return
 	}
@@ -185,8 +231,8 @@ func (t *Table) attachReleased(i int, a *tablepb.Attach) {
 	}
 	if after > s.released || after < min(s.stream.dropped, s.released) {
 		push(wirepb.Push_SNAPSHOT, s.released, encode(&wirepb.TableView{
-			Opened: t.opened, Seat: uint32(i), NextNumber: s.number + 1, Released: true, Resigned: t.resignedSeats(),
-			Totals: make([]int64, len(t.seats)), AutoPlay: make([]bool, len(t.seats)),
+			Opened: t.opened, Seat: uint32(max(i, 0)), NextNumber: s.number + 1, Released: true, Resigned: t.resignedSeats(),
+			Totals: make([]int64, len(t.seats)), AutoPlay: make([]bool, len(t.seats)), Seating: t.seating(i), Statuses: t.statuses(),
 		}))
 		return
 	}

@@ -49,7 +49,7 @@ func (t *Table) restart() {
 	t.clock.Restart(t.cmd.now)
 	for i, s := range t.seats {
 		s.Attached, s.here, s.epoch = false, false, 0
-		s.stream = stream{dropped: s.stream.last() + lostEvents}
+		s.stream, s.turn.earlier = stream{dropped: s.stream.last() + lostEvents}, nil
 		if s.Prompt.Number != 0 {
 			s.Prompt.Number = t.emit(i, encodePrompt(&s.Prompt, t.play.Prompt(i).Payload))
 		}
@@ -76,7 +76,7 @@ func (s saving) restore(checkpointUnixMS int64, seats int) {
 
 // restoredAt returns TableView.restored_unix_ms for a seat.
 func (s saving) restoredAt(seat int) int64 {
-	if s.state.GetUnaware()&(1<<seat) == 0 {
+	if seat == noSeat || s.state.GetUnaware()&(1<<seat) == 0 {
 		return 0
 	}
 	return s.state.GetRestoredUnixMs()

@@ -99,9 +99,7 @@ func (t *Table) told() (*Told, error) {
 	told.Info = &wirepb.HandInfo{
 		Table: uint64(t.MatchID()), Hand: t.hand, Opened: t.opened, Dealer: uint32(t.dealer), Scores: scores, Summary: slices.Clone(result.Summary),
 	}
-	for _, s := range t.seats {
-		told.Info.Totals = append(told.Info.Totals, s.total)
-	}
+	told.Info.Totals = t.totals()
 	return told, nil
 }
 
@@ -142,7 +140,7 @@ func Decisions(archive []byte, games func(name string) (game.Game, bool), seat i
 			if e.GetKind() == wirepb.ArchiveEntry_BOT {
 				move = c.GetBot().GetMove()
 			}
-			if s := int(e.GetSeat()); len(move) > 0 && s == seat && s < len(t.seats) && t.play != nil && t.seats[s].Prompt.Number == e.GetPrompt() && e.GetPrompt() != 0 {
+			if s := int(e.GetSeat()); len(move) > 0 && s == seat && s < len(t.seats) && t.play != nil && e.GetPrompt() != 0 {
 				all = append(all, Decision{step, t.rules, t.play.View(s), t.play.Prompt(s).Payload, move})
 			}
 		},
@@ -200,21 +198,6 @@ func (w witness) sees(t *Table, s game.Step) {
 func (w witness) hears(event []byte) {
 	if w.open != nil {
 		w.open(event)
-	}
-}
-
-// hearsStep is for whom the table waits after a step too; nil = that has not changed.
-func (w witness) hearsStep(s game.Step, turn []byte) {
-	if w.open == nil {
-		return
-	}
-	for _, e := range s.Events {
-		if e.Public != nil {
-			w.open(encodeGame(e.Public, nil))
-		}
-	}
-	if turn != nil {
-		w.open(turn)
 	}
 }
 

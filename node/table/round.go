@@ -34,12 +34,15 @@ type terms struct {
 
 // round is the seats and their hands. It is equal on all replicas that run the table.
 type round struct {
-	seats []*seat
-	clock clock.Clock
+	seats  []*seat // of the current or last hand; an open table has none before its first
+	roster *roster // nil = the seats never change
+	clock  clock.Clock
+	memory memory
+	offers offers
 
 	phase    tablepb.Phase // never decreases, except from PLAYING to BETWEEN
 	hand     uint32        // number of the current or last hand, 0 before the first
-	lastHand uint32        // with which a resignation has ended the round; 0 = none has
+	lastHand uint32        // with which the round ends before its limit; 0 = none
 	dealer   int           // of hand
 	next     int           // dealer of the next hand
 
@@ -47,7 +50,7 @@ type round struct {
 	timerDue uint64 // 0 = not running
 
 	committed uint32             // number of the last hand whose seed was committed to
-	mixes     []*wirepb.Revealed // nonces and dealers of the dealt hands, without seeds
+	mixes     []*wirepb.Revealed // nonces and dealers of the last MaxHands hands, without seeds
 	delayed   bool               // the seats were told that the next hand is late
 
 	// play is the current hand. It is kept after its end until the next deal, so that a player who
@@ -72,12 +75,21 @@ func (r *round) resignations() (n int) {
 	return n
 }
 
-// decided reports whether the seats that have not resigned have no opponent left. A table that is one team plays on while it has two seats.
+// contends reports whether a seat has neither resigned nor finished in an earlier hand. Only the rules know the place of a seat that
+// has finished in the open hand.
+func (r *round) contends(s *seat) bool {
+	inOpenHand := s.Finished == r.hand && r.phase == tablepb.Phase_PLAYING
+	unfinished := s.Finished == 0 || inOpenHand
+	return s.Resigned == 0 && unfinished
+}
+
+// decided reports whether the contending seats have no opponent left. A table that is one team plays on while it has two seats.
 func (r *round) decided() bool {
 	var team uint32
-	rivals := false
+	rivals, contenders := false, 0
 	for _, s := range r.seats {
-		if s.Resigned == 0 {
+		if r.contends(s) {
+			contenders++
 			rival := team != 0 && s.team != team
 			rivals = rivals || rival
 			team = cmp.Or(team, s.team)
@@ -85,7 +97,7 @@ func (r *round) decided() bool {
 	}
 	opposed := slices.ContainsFunc(r.seats, func(s *seat) bool { return s.team != team })
 	oneTeamLeft := team != 0 && opposed && !rivals
-	return oneTeamLeft || len(r.seats)-r.resignations() <= 1
+	return oneTeamLeft || contenders <= 1
 }
 
 // resignedSeats says by seat which have resigned; nil = none has.
@@ -98,11 +110,18 @@ func (r *round) resignedSeats() (all []bool) {
 	return all
 }
 
-// allReady reports whether all attached players, and at least one, are ready.
+func (r *round) totals() (all []int64) {
+	for _, s := range r.seats {
+		all = append(all, s.total)
+	}
+	return all
+}
+
+// allReady reports whether all attached players of the next hand, and at least one player, are ready.
 func (r *round) allReady() bool {
 	ready := false
-	for _, s := range r.seats {
-		if s.Attached && !s.ready && s.Resigned == 0 {
+	for _, s := range r.members {
+		if s.plays() && !s.ready && s.Resigned == 0 && s.Finished == 0 {
 			return false
 		}
 		ready = ready || s.ready
@@ -110,10 +129,10 @@ func (r *round) allReady() bool {
 	return ready
 }
 
-// allContributed reports whether all attached seats have sent a nonce.
+// allContributed reports whether all attached players of the next hand have sent a nonce.
 func (r *round) allContributed() bool {
-	for _, s := range r.seats {
-		if s.Attached && s.nonce == nil {
+	for _, s := range r.members {
+		if s.plays() && s.nonce == nil {
 			return false
 		}
 	}
@@ -135,7 +154,11 @@ func (r *round) discardAfter(hand uint32) {
 			return false
 		}
 		for i, score := range p.GetScores() {
-			r.seats[i].total -= score
+			if r.roster != nil {
+				r.undo(p.GetSeats()[i].GetStay().GetNumber(), score)
+			} else {
+				r.seats[i].total -= score
+			}
 		}
 		return true
 	})

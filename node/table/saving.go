@@ -56,7 +56,7 @@ func (t *Table) milestone() milestone {
 // An optional prompt is a turn only during a timed phase, and all of one phase are the same turn.
 func (t *Table) awaited(seat int) (turn, ends uint64) {
 	switch s, phase := t.seats[seat], &t.clock.Phase; {
-	case s.Bot || s.Resigned != 0 || s.Prompt.Number == 0:
+	case s.Bot || s.Gone() || s.Prompt.Number == 0:
 	case s.Prompt.Required():
 		return s.Prompt.Number, t.clock.Deadline(seat)
 	case phase.Due != 0:

@@ -34,8 +34,11 @@ func (t *Table) ranks(r game.Result) (ranks []uint32) {
 
 // places returns the places in the round by seat, from 1. The seats of a team share the place of their mean total. Resigned
 // seats come last, the first to resign at the very end. It is nil for a zero-sum round without teams or resignations, whose
-// events must stay those of earlier cluster levels.
+// events must stay those of earlier cluster levels, and at an open table, whose players have not played the same hands.
 func (t *Table) places() []uint32 {
+	if t.roster != nil {
+		return nil
+	}
 	if t.scoring == "" && t.resignations() == 0 && t.seats[0].team == 0 {
 		return nil
 	}

@@ -73,18 +73,15 @@ func (t *Table) Task(c *tablepb.Command) (task *script.Task, base uint64) {
 	if h == nil {
 		return nil, 0
 	}
-	asked := func(i int, prompt uint64) bool {
-		return i < len(t.seats) && prompt != 0 && t.seats[i].Prompt.Number == prompt
-	}
 	a, ok := h.Pending()
 	switch b := c.GetBody().(type) {
 	case *tablepb.Command_Move:
 		i, s, err := t.seatOf(b.Move.GetPlayer())
 		a = script.Action{Op: script.Move, Seat: i}
-		ok = err == nil && asked(i, b.Move.GetPrompt()) && b.Move.GetNumber() == s.number+1 && b.Move.GetEpoch() >= s.epoch && s.Resigned == 0
+		ok = err == nil && t.reaches(s, b.Move) && b.Move.GetNumber() == s.number+1 && b.Move.GetEpoch() >= s.epoch && !s.Gone()
 	case *tablepb.Command_Bot:
 		a = script.Action{Op: script.Bot, Seat: int(b.Bot.GetSeat())}
-		ok = asked(a.Seat, b.Bot.GetPrompt())
+		ok = a.Seat < len(t.seats) && b.Bot.GetPrompt() != 0 && t.seats[a.Seat].Prompt.Number == b.Bot.GetPrompt()
 	}
 	if !ok {
 		return nil, 0

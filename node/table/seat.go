@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"teahouse/node/table/internal/clock"
+	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -44,6 +45,16 @@ type seat struct {
 	hash   uint64
 
 	stream stream
+	mark   uint64 // the last event that a failure of the game leaves in the stream; see guard
+
+	turn   turnPrompts
+	offers seatOffers
+	stay   *tablepb.Stay // nil = the seats never change; changed in place, so messages get a copy
+}
+
+// info returns what all may know of the seat's player.
+func (s *seat) info() *wirepb.SeatInfo {
+	return &wirepb.SeatInfo{Player: uint64(s.player), Name: s.name, Rating: s.rating, Team: s.team, Chair: s.stay.GetChair()}
 }
 
 // stream holds the events for one seat, numbered from 1. It keeps the end of the previous hand and all
@@ -161,19 +172,43 @@ func (t *Table) broadcast(e *wirepb.TableEvent) {
 	for i := range t.seats {
 		t.emit(i, payload)
 	}
+	t.publish(payload)
+}
+
+// publish passes a public event to those that have no seat: bystanders and spectators.
+func (t *Table) publish(payload []byte) {
+	for _, s := range t.roster.watchers() {
+		t.emitTo(noSeat, s, payload)
+	}
 	t.witness.hears(payload)
 }
 
+// publishStep publishes the public events of a step, and the turn unless it is nil.
+func (t *Table) publishStep(step game.Step, turn []byte) {
+	if t.witness.open == nil && len(t.roster.watchers()) == 0 {
+		return
+	}
+	for _, e := range step.Events {
+		if e.Public != nil {
+			t.publish(encodeGame(e.Public, nil))
+		}
+	}
+	if turn != nil {
+		t.publish(turn)
+	}
+}
+
 // emit adds an event to one stream, pushes it if the seat is attached, and returns its number.
-func (t *Table) emit(seat int, payload []byte) uint64 {
-	s := t.seats[seat]
+func (t *Table) emit(seat int, payload []byte) uint64 { return t.emitTo(seat, t.seats[seat], payload) }
+
+// emitTo is emit for a player that may have noSeat.
+func (t *Table) emitTo(seat int, s *seat, payload []byte) uint64 {
 	n := s.stream.append(payload, t.cmd.now)
-	t.push(seat, wirepb.Push_EVENT, n, payload)
+	t.push(seat, s, wirepb.Push_EVENT, n, payload)
 	return n
 }
 
-func (t *Table) push(seat int, kind wirepb.Push_Kind, number uint64, payload []byte) {
-	s := t.seats[seat]
+func (t *Table) push(seat int, s *seat, kind wirepb.Push_Kind, number uint64, payload []byte) {
 	if !s.Attached || t.cmd.unheard {
 		return
 	}

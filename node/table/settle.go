@@ -19,6 +19,17 @@ func (t *Table) PendingHands() []uint32 {
 	return hands
 }
 
+// newPending returns the result of the hand that has just ended. An open table may have other seats by the time it is settled.
+func (t *Table) newPending(scores []int64) *tablepb.Pending {
+	p := &tablepb.Pending{Hand: t.hand, Scores: scores, Archive: t.record.finish(t), Drawn: t.offers.drawn}
+	if t.roster != nil {
+		for _, s := range t.seats {
+			p.Seats = append(p.Seats, &tablepb.Seat{Player: uint64(s.player), Name: s.name, Stay: &tablepb.Stay{Number: s.stay.Number}})
+		}
+	}
+	return p
+}
+
 // Result returns the result of a pending hand. The caller fills in what the table does not know or
 // need: cluster id, hash (see Hash) and time.
 func (t *Table) Result(hand uint32) (r game.HandResult, ok bool) {
@@ -33,7 +44,7 @@ func (t *Table) Result(hand uint32) (r game.HandResult, ok bool) {
 		Stake:   t.stake,
 		Scores:  t.pending[at].GetScores(),
 		Archive: t.pending[at].GetArchive(),
-		Last:    hand == t.finalHand(),
+		Drawn:   t.pending[at].GetDrawn(),
 
 		Practice: t.policy.Unrated, // without time limits nobody can be compared, and friends play by their own rules
 		Mode:     t.mode(),
@@ -42,6 +53,13 @@ func (t *Table) Result(hand uint32) (r game.HandResult, ok bool) {
 
 		BackendKey: t.key,
 	}
+	if t.roster != nil { // no hand is its last: see Closing
+		for _, s := range t.pending[at].GetSeats() {
+			r.Players, r.Names = append(r.Players, game.PlayerID(s.GetPlayer())), append(r.Names, s.GetName())
+		}
+		return r, true
+	}
+	r.Last = hand == t.finalHand()
 	if r.Last {
 		r.Ending, r.View, _ = t.Conclusion()
 		r.Practice = r.Practice || t.unrated
@@ -83,14 +101,11 @@ func (t *Table) endRound() {
 		return
 	}
 	t.phase = tablepb.Phase_ENDED
-	var totals []int64
-	for _, s := range t.seats {
-		totals = append(totals, s.total)
-	}
+	t.closeStays()
 	ending, view, _ := t.Conclusion()
 	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_RoundEnded{RoundEnded: &wirepb.RoundEnded{
-		Totals: totals, Voided: t.voided, Reason: t.reason, Revealed: t.revealed(), Places: t.places(),
-		Ending: ending, View: view, Unrated: t.unrated,
+		Totals: t.totals(), Voided: t.voided, Reason: t.reason, Revealed: t.revealed(), Places: t.places(),
+		Ending: ending, View: view, Unrated: t.unrated, Drawn: t.offers.drawn, Aborted: t.offers.aborted,
 	}}})
 }
 

@@ -2,6 +2,7 @@ package table
 
 import (
 	"fmt"
+	"slices"
 
 	"google.golang.org/protobuf/proto"
 
@@ -32,18 +33,79 @@ func (t *Table) withoutEntries() *tablepb.Table {
 	m.Pending = t.pending[:len(t.pending):len(t.pending)]
 	m.Committed, m.Mixes, m.Delayed = t.committed, t.mixes[:len(t.mixes):len(t.mixes)], t.delayed
 	m.Key, m.Ending, m.FinalView, m.Unrated = t.key, t.ending, t.finalView, t.unrated
+	m.Draw, m.Drawn, m.Aborted, m.AbortedBy = t.offers.draw, t.offers.drawn, t.offers.aborted, uint64(t.offers.abortedBy)
+	m.Carried, m.Roster = t.memory.carried, t.roster.message()
 	t.clock.SaveRest(m)
 	for i, s := range t.seats {
-		p := m.Seats[i]
-		p.Nonce = s.nonce
-		p.Gateway, p.Session = s.gateway, s.session
-		p.Dropped, p.HandEnd = s.stream.dropped, s.stream.handEnd
-		p.Events = s.stream.events[:len(s.stream.events):len(s.stream.events)]
-		if t.policy.Announces {
-			p.Happened = s.stream.steps()
-		}
+		s.saveRest(m.Seats[i], t.policy.Announces)
 	}
 	return m
+}
+
+// message returns what an archive keeps of a seat, apart from its clock.
+func (s *seat) message() *tablepb.Seat {
+	m := &tablepb.Seat{
+		Player: uint64(s.player), Name: s.name, Total: s.total, Left: s.left,
+		Switches: s.switches, Attachment: s.attachment, Epoch: s.epoch, Number: s.number, Hash: s.hash,
+		Ready: s.ready, Here: s.here, Comings: s.comings, Released: s.released, Rating: s.rating, Team: s.team, Data: s.data,
+		Moved: s.offers.moved, Offers: s.offers.made, Offered: s.offers.waiting,
+	}
+	if s.stay != nil {
+		m.Stay = &tablepb.Stay{Chair: s.stay.Chair, Ticket: s.stay.Ticket}
+	}
+	return m
+}
+
+// saveRest adds the rest of a seat to its message. times says whether the events have theirs.
+func (s *seat) saveRest(m *tablepb.Seat, times bool) {
+	m.Nonce, m.Gateway, m.Session = s.nonce, s.gateway, s.session
+	m.Dropped, m.HandEnd, m.Events = s.stream.dropped, s.stream.handEnd, slices.Clip(s.stream.events)
+	if times {
+		m.Happened = s.stream.steps()
+	}
+	if s.Prompt.Number != 0 {
+		m.Earlier = s.turn.earlier
+	}
+	if s.stay != nil {
+		m.Stay = proto.CloneOf(s.stay)
+	}
+}
+
+// loadSeat is the inverse of message and saveRest.
+func loadSeat(m *tablepb.Seat) *seat {
+	s := &seat{
+		player: game.PlayerID(m.GetPlayer()), name: m.GetName(), rating: m.GetRating(), total: m.GetTotal(), left: m.GetLeft(),
+		switches: m.GetSwitches(), attachment: m.GetAttachment(), team: m.GetTeam(), data: m.GetData(),
+		epoch: m.GetEpoch(), gateway: m.GetGateway(), session: m.GetSession(), number: m.GetNumber(), hash: m.GetHash(),
+		nonce: m.GetNonce(), released: m.GetReleased(), ready: m.GetReady(), here: m.GetHere(), comings: m.GetComings(),
+		stream: stream{dropped: m.GetDropped(), events: m.GetEvents(), handEnd: m.GetHandEnd()},
+		turn:   turnPrompts{earlier: m.GetEarlier()}, offers: seatOffers{m.GetOffers(), m.GetOffered(), m.GetMoved()},
+	}
+	if m.Stay != nil {
+		s.stay = proto.CloneOf(m.Stay)
+	}
+	s.stream.recount()
+	s.stream.walk(m.GetHappened())
+	return s
+}
+
+// fitsSeats reports whether a game can play the seats of a table's message. An open table has none before its first hand.
+func fitsSeats(m *tablepb.Table, g game.Game) bool {
+	seats, open := len(m.GetSeats()), m.GetTiming().GetRounds().GetOpen()
+	if sizeOf(m.GetTiming(), seats) > min(g.Seats(), game.MaxSeats) {
+		return false
+	}
+	misplaced := func(s *tablepb.Seat) bool {
+		if open == nil {
+			return s.Stay != nil
+		}
+		return s.GetStay().GetChair() < 1 || s.GetStay().GetChair() > open.GetChairs()
+	}
+	if (open == nil) != (m.Roster == nil) || slices.ContainsFunc(slices.Concat(streamsOf(m), m.GetRoster().GetDeparted()), misplaced) {
+		return false
+	}
+	undealt := open != nil && seats == 0 && m.GetHand() == 0 && len(m.GetSecret()) > 0
+	return undealt || seats >= game.TraitsOf(g).MinSeats
 }
 
 // withoutSecrets returns the state right before a deal as archives hold it: without the secret, the previous hand,
@@ -52,6 +114,12 @@ func (t *Table) withoutSecrets() *tablepb.Table {
 	m := t.message()
 	if match := t.saving.state.GetMatch(); match != 0 {
 		m.Correspondence = &tablepb.Correspondence{Match: match, Clocks: t.saving.state.GetClocks()}
+	}
+	if !t.Scripted() { // the record of a script has its positions instead
+		m.Carried = t.memory.carried
+	}
+	if t.roster != nil {
+		m.Roster = &tablepb.Roster{Shown: t.roster.state.Shown}
 	}
 	for _, p := range t.pending {
 		m.Pending = append(m.Pending, &tablepb.Pending{Hand: p.GetHand()})
@@ -70,13 +138,10 @@ func (t *Table) message() *tablepb.Table {
 		Timing: t.timing, Phase: t.phase, Hand: t.hand, Dealer: uint32(t.dealer), NextDealer: uint32(t.next),
 		Voided: t.voided, Timer: t.timer, TimerDueMs: t.timerDue,
 		Data: t.data, Scoring: t.scoring, LastHand: t.lastHand, Script: t.description(),
+		IdleHands: t.memory.idleHands, ResignedIn: t.memory.resignedIn,
 	}
 	for _, s := range t.seats {
-		m.Seats = append(m.Seats, &tablepb.Seat{
-			Player: uint64(s.player), Name: s.name, Total: s.total, Left: s.left,
-			Switches: s.switches, Attachment: s.attachment, Epoch: s.epoch, Number: s.number, Hash: s.hash,
-			Ready: s.ready, Here: s.here, Comings: s.comings, Released: s.released, Rating: s.rating, Team: s.team, Data: s.data,
-		})
+		m.Seats = append(m.Seats, s.message())
 	}
 	t.clock.Save(m)
 	return m
@@ -107,9 +172,9 @@ func (s Stored) withoutHand(games func(name string) (game.Game, bool)) (*Table, 
 		return nil, b, fmt.Errorf("table %v: %w", id, err)
 	case m.GetGameVersion() > g.Version():
 		return nil, b, fmt.Errorf("table %v: version %d of %s, this binary knows up to %d", id, m.GetGameVersion(), g.Name(), g.Version())
-	case len(m.GetSeats()) < game.TraitsOf(g).MinSeats || len(m.GetSeats()) > min(g.Seats(), game.MaxSeats):
+	case !fitsSeats(m, g):
 		return nil, b, fmt.Errorf("table %v: %d seats", id, len(m.GetSeats()))
-	case int(m.GetDealer()) >= len(m.GetSeats()) || int(m.GetNextDealer()) >= len(m.GetSeats()):
+	case int(max(m.GetDealer(), m.GetNextDealer())) >= max(len(m.GetSeats()), 1):
 		return nil, b, fmt.Errorf("table %v: dealers %d, %d", id, m.GetDealer(), m.GetNextDealer())
 	case m.GetPhase() == tablepb.Phase_PLAYING && m.GetPlay() == nil && m.GetQuarantine() == nil:
 		return nil, b, fmt.Errorf("table %v is in phase PLAYING without a hand", id)
@@ -124,6 +189,8 @@ func (s Stored) withoutHand(games func(name string) (game.Game, bool)) (*Table, 
 			timer: m.GetTimer(), timerDue: m.GetTimerDueMs(), committed: m.GetCommitted(), mixes: m.GetMixes(), delayed: m.GetDelayed(),
 			record: record{deal: m.GetDeal(), seed: m.GetSeed(), entries: m.GetEntries(), packed: s.record.packed, bytes: s.record.bytes}, pending: m.GetPending(),
 			voided: m.GetVoided(), reason: m.GetReason(), ending: m.GetEnding(), finalView: m.GetFinalView(), unrated: m.GetUnrated(),
+			roster: loadRoster(m.GetRoster()), memory: memory{m.GetCarried(), m.GetIdleHands(), m.GetResignedIn()},
+			offers: offers{m.GetDraw(), m.GetDrawn(), m.GetAborted(), game.PlayerID(m.GetAbortedBy())},
 		},
 		supervision: loadSupervision(m),
 		saving:      saving{proto.CloneOf(m.GetCorrespondence())},
@@ -134,19 +201,12 @@ func (s Stored) withoutHand(games func(name string) (game.Game, bool)) (*Table, 
 		t.supervision.inherited = true
 	}
 	for _, p := range m.GetSeats() {
-		s := &seat{
-			player: game.PlayerID(p.GetPlayer()), name: p.GetName(), rating: p.GetRating(), total: p.GetTotal(), left: p.GetLeft(),
-			switches: p.GetSwitches(), attachment: p.GetAttachment(), team: p.GetTeam(), data: p.GetData(),
-			epoch: p.GetEpoch(), gateway: p.GetGateway(), session: p.GetSession(), number: p.GetNumber(), hash: p.GetHash(),
-			nonce: p.GetNonce(), released: p.GetReleased(), ready: p.GetReady(), here: p.GetHere(), comings: p.GetComings(),
-			stream: stream{dropped: p.GetDropped(), events: p.GetEvents(), handEnd: p.GetHandEnd()},
-		}
-		s.stream.recount()
-		s.stream.walk(p.GetHappened())
-		if rebuilt { // clients may misread the events of another build, so they get the view instead
+		t.seats = append(t.seats, loadSeat(p))
+	}
+	if rebuilt { // clients may misread the events of another build, so they get the view instead
+		for _, s := range t.members {
 			s.stream.forget()
 		}
-		t.seats = append(t.seats, s)
 	}
 	t.startClock()
 	t.clock.Load(m)

@@ -36,8 +36,10 @@ func (s *supervision) save(m *tablepb.Table) {
 	m.ScriptFailures, m.ScriptRecorded, m.ScriptStreamed = s.script.failures, s.script.recorded, s.script.streamed
 }
 
-// deal starts a hand, whose whole state this build computes.
-func (s *supervision) deal() { s.inherited, s.used, s.script = false, handUse{}, scriptUse{} }
+// deal starts a hand. This build computes its whole state, unless that includes a carried value.
+func (s *supervision) deal(carries bool) {
+	s.inherited, s.used, s.script = s.inherited && carries, handUse{}, scriptUse{}
+}
 
 // accept records that the table equals the leader's, up to a finished hand.
 func (s *supervision) accept(hand uint32) {

@@ -7,11 +7,12 @@ import (
 	"teahouse/node/table/internal/clock"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/panics"
 	"teahouse/pkg/wire/wirepb"
 )
 
-// MaxHands is the longest round.
+// MaxHands is the longest round that is not open-ended.
 const MaxHands = 16
 
 // MaxSeats is the most seats of a table below cluster level 10. From then on it is game.MaxSeats.
@@ -40,6 +41,7 @@ type command struct {
 	others  int
 	unheard bool
 	outcome *tablepb.Outcome
+	marked  int           // the pushes that a failure of the game leaves; see guard
 	prompts []game.Prompt // by seat, after the last step
 	out     Output
 }
@@ -79,11 +81,13 @@ type Reply struct {
 	Code    game.Code
 	Detail  string
 	Payload []byte
+	// Held means that a player has left, and that the reply is to wait while Table.Leaving is true.
+	Held bool
 }
 
 // Push is for the session attached to a seat.
 type Push struct {
-	Seat    int
+	Seat    int // game.Public for a player of an open table that is not dealt in
 	Gateway string
 	Session uint64
 	Epoch   uint64
@@ -99,7 +103,11 @@ func New(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 	spec := c.GetSpec()
 	b, stored, hang, err := bindNew(g, c)
 	g = b.game
-	traits, seats := game.TraitsOf(g), len(spec.GetSeats())
+	traits, seats := game.TraitsOf(g), sizeOf(c.GetTiming(), len(spec.GetSeats()))
+	rounds, hands := c.GetTiming().GetRounds(), uint32(MaxHands)
+	if rounds.GetOpenEnded() {
+		hands = game.MaxRoundHands
+	}
 	switch {
 	case err != nil:
 		return nil, game.Errorf(wirepb.Code_RULES_INVALID, "%v", err)
@@ -111,8 +119,12 @@ func New(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "%d seats, want %d to %d", seats, traits.MinSeats, g.Seats())
 	case seats > game.MaxSeats:
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "%d seats are more than %d", seats, game.MaxSeats)
-	case spec.GetHands() < 1 || spec.GetHands() > MaxHands:
-		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "%d hands, want 1 to %d", spec.GetHands(), MaxHands)
+	case int(rounds.GetOpen().GetMinSeats()) > seats:
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "%d chairs are fewer than the %d players of a hand", seats, rounds.GetOpen().GetMinSeats())
+	case rounds.GetOpen() != nil && c.GetTiming().GetClock().GetCorrespondence():
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "a correspondence match cannot be an open table")
+	case spec.GetHands() < 1 || spec.GetHands() > hands:
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "%d hands, want 1 to %d", spec.GetHands(), hands)
 	case len(spec.GetSecret()) != secretBytes:
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "a secret of %d bytes, want %d", len(spec.GetSecret()), secretBytes)
 	case int(spec.GetDealer()) >= seats:
@@ -127,13 +139,10 @@ func New(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 		round: round{next: int(spec.GetDealer()), phase: tablepb.Phase_WAITING},
 		cmd:   command{now: nowMS},
 	}
-	seated := make(map[uint64]bool)
-	for _, s := range spec.GetSeats() {
-		if p := s.GetPlayer(); p != 0 && seated[p] {
-			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "player %d sits twice", p)
+	if rounds.GetOpen() == nil {
+		if err := t.fillSeats(spec); err != nil {
+			return nil, err
 		}
-		seated[s.GetPlayer()] = true
-		t.seats = append(t.seats, &seat{player: game.PlayerID(s.GetPlayer()), name: s.GetName(), rating: s.GetRating(), team: s.GetTeam(), data: s.GetData()})
 	}
 	if err := policy.CheckStored(t.timing); err != nil {
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "%v", err)
@@ -142,8 +151,16 @@ func New(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 	if t.policy.Sleeps {
 		t.saving.state = &tablepb.Correspondence{Match: uint64(t.id), Owner: spec.GetOwner()}
 	}
+	if t.policy.Open != nil {
+		if err := t.openRoster(spec); err != nil {
+			return nil, err
+		}
+	}
 	t.opened = t.makeOpened()
 	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Opened{Opened: t.opened}})
+	if t.roster != nil {
+		t.tellSeating(false)
+	}
 	t.commit()
 	if t.clock.Complete() {
 		t.arm(1)
@@ -163,6 +180,19 @@ func New(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 	return t, nil
 }
 
+// fillSeats seats the players of a table whose seats never change.
+func (t *Table) fillSeats(spec *linkpb.CreateTable) error {
+	seated := make(map[uint64]bool)
+	for _, s := range spec.GetSeats() {
+		if p := s.GetPlayer(); p != 0 && seated[p] {
+			return game.Errorf(wirepb.Code_BAD_REQUEST, "player %d sits twice", p)
+		}
+		seated[s.GetPlayer()] = true
+		t.seats = append(t.seats, &seat{player: game.PlayerID(s.GetPlayer()), name: s.GetName(), rating: s.GetRating(), team: s.GetTeam(), data: s.GetData()})
+	}
+	return nil
+}
+
 // startClock derives the table's behaviour, and connects the clock to that and to the seats.
 func (t *Table) startClock() {
 	if t.timing == nil {
@@ -180,7 +210,7 @@ func (t *Table) makeOpened() *wirepb.Opened {
 	traits := game.TraitsOf(t.game)
 	o := &wirepb.Opened{Game: t.game.Name(), Rules: t.stored, Hands: t.hands, Stake: t.stake, Json: traits.JSON, Scoring: t.scoring, Match: t.saving.state.GetMatch()}
 	for _, s := range t.seats {
-		info := &wirepb.SeatInfo{Player: uint64(s.player), Name: s.name, Rating: s.rating, Team: s.team}
+		info := s.info()
 		if s.Bot {
 			info.Strength = t.timing.GetClock().GetStrength()
 		}
@@ -190,6 +220,9 @@ func (t *Table) makeOpened() *wirepb.Opened {
 		return o
 	}
 	o.ReserveMs = t.clock.FullReserve()
+	o.OpenEnded, o.Chairs, o.MinSeats = t.policy.OpenEnded, t.policy.Open.GetChairs(), t.policy.Open.GetMinSeats()
+	botsStay := t.HasBots() && t.policy.Open == nil
+	o.DrawOffers, o.Aborts = t.policy.DrawOffers && !botsStay, t.policy.Aborts
 	if t.policy.FullContract {
 		o.IncrementMs, o.Waits = t.policy.Increment, t.policy.AutoPlay != policy.WhenAbsent
 		if p := traits.Policy; p != nil {
@@ -258,19 +291,16 @@ func (t *Table) output() Output {
 
 // guard runs f. If f panics, the events that f has added are removed and the table is voided.
 func (t *Table) guard(f func()) (ok bool) {
-	var marks [game.MaxSeats]uint64
-	for i, s := range t.seats {
-		marks[i] = s.stream.last()
-	}
-	pushes := len(t.cmd.out.Pushes)
+	t.markStreams()
 	defer func() {
 		p := recover()
 		if p == nil {
 			return
 		}
-		t.cmd.out.Pushes = t.cmd.out.Pushes[:pushes]
-		for i, s := range t.seats {
-			s.stream.rollBack(marks[i])
+		t.cmd.out.Pushes = t.cmd.out.Pushes[:t.cmd.marked]
+		t.clock.Continues = false
+		for _, s := range t.members {
+			s.stream.rollBack(s.mark)
 		}
 		if _, hung := p.(*panics.Hang); hung && t.secret != nil { // a replay has no other replicas
 			t.stop(describe(p))
@@ -285,6 +315,14 @@ func (t *Table) guard(f func()) (ok bool) {
 	}()
 	f()
 	return true
+}
+
+// markStreams sets the point to which guard rolls back.
+func (t *Table) markStreams() {
+	t.cmd.marked = len(t.cmd.out.Pushes)
+	for _, s := range t.members {
+		s.mark = s.stream.last()
+	}
 }
 
 // brokenGame is the panic value used when the game breaks its contract; guard recovers it.
@@ -319,10 +357,19 @@ func (t *Table) dispatch(c *tablepb.Command) {
 		t.detach(b.Detach)
 	case *tablepb.Command_Leave:
 		t.reply(nil, t.leave(b.Leave))
+		if r := t.cmd.out.Reply; r != nil && r.Code == wirepb.Code_OK {
+			r.Held = t.Leaving(game.PlayerID(b.Leave.GetPlayer()))
+		}
+	case *tablepb.Command_Arrive:
+		t.reply(nil, t.arrive(b.Arrive))
+	case *tablepb.Command_Bystanders:
+		t.adoptBystanders(b.Bystanders)
+	case *tablepb.Command_Reported:
+		t.roster.reported(b.Reported.GetNews())
 	case *tablepb.Command_End:
 		t.reply(nil, t.applyEnd(b.End))
 	case *tablepb.Command_Forfeit:
-		t.expel(b.Forfeit.GetPlayer())
+		t.expel(b.Forfeit)
 		t.reply(nil, nil)
 	case *tablepb.Command_Pause:
 		t.pause(b.Pause)
@@ -338,8 +385,8 @@ func (t *Table) dispatch(c *tablepb.Command) {
 	case *tablepb.Command_Settled:
 		t.settled(b.Settled.GetHand())
 	case *tablepb.Command_Freed:
-		if player := b.Freed.GetPlayer(); player != 0 {
-			t.release(player)
+		if b.Freed.GetPlayer() != 0 {
+			t.release(b.Freed)
 		} else {
 			t.freed()
 		}
@@ -360,7 +407,7 @@ func (t *Table) reply(payload []byte, err error) {
 // void ends the round at once. The open hand does not count; hands that have ended keep their results.
 func (t *Table) void(why string) {
 	t.cmd.out.Void = why
-	t.voided = true
+	t.voided, t.offers.draw, t.offers.drawn = true, nil, false
 	t.play, t.record = nil, record{}
 	t.clock.Stop()
 	t.resume()

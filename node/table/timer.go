@@ -33,7 +33,7 @@ func (t *Table) NextDeadline() (ms uint64, ok bool) {
 		return 0, false
 	}
 	if ms = clock.Sooner(t.timerDue, t.clock.Next()); !t.Over() {
-		ms = clock.Sooner(ms, t.clock.DesertedDue)
+		ms = clock.Sooner(ms, clock.Sooner(t.clock.DesertedDue, t.rosterDue()))
 	}
 	return t.logTime(ms), ms != 0
 }
@@ -47,6 +47,9 @@ func (t *Table) Due(nowMS uint64) []*tablepb.Deadline {
 	}
 	if t.desertionDue(nowMS) {
 		due = append(due, &tablepb.Deadline{Deserted: true, Steps: t.stepsAtOnce()})
+	}
+	if at := t.rosterDue(); at != 0 && at <= nowMS && len(due) == 0 { // any command will do
+		due = append(due, &tablepb.Deadline{})
 	}
 	return due
 }
@@ -171,6 +174,10 @@ func (t *Table) answerByClock(i int) {
 func (t *Table) missed(i int, secret bool) {
 	if t.witness.late != nil {
 		t.witness.late = append(t.witness.late, Timeout{i, t.seats[i].Prompt.Number})
+	}
+	t.noteMoved(i)
+	if !secret {
+		t.seats[i].countMiss()
 	}
 	auto, shown := t.clock.Missed(i, secret)
 	if auto {

@@ -64,7 +64,7 @@ func (t *Table) follow(c *tablepb.Command) {
 	case *tablepb.Command_Settled:
 		t.pending = slices.DeleteFunc(slices.Clone(t.pending), func(p *tablepb.Pending) bool { return p.GetHand() == b.Settled.GetHand() })
 	case *tablepb.Command_Move: // the leader may have acknowledged it, and a seat's number must never fall
-		if _, s, err := t.seatOf(b.Move.GetPlayer()); err == nil && b.Move.GetNumber() == s.number+1 {
+		if _, s, err := t.member(b.Move.GetPlayer()); err == nil && b.Move.GetNumber() == s.number+1 {
 			s.number, s.hash = b.Move.GetNumber(), 0
 		}
 	}
@@ -74,8 +74,8 @@ func (t *Table) follow(c *tablepb.Command) {
 func (t *Table) checkpoint() *tablepb.Table {
 	m := t.Message()
 	m.Play, m.Deal, m.Seed, m.Entries = nil, nil, nil, nil
-	for i, s := range m.Seats {
-		s.Dropped, s.Events, s.Happened = t.seats[i].stream.last(), nil, nil
+	for _, s := range streamsOf(m) {
+		s.Dropped, s.Events, s.Happened = s.Dropped+uint64(len(s.Events)), nil, nil
 	}
 	m.Pending = packArchives(m.Pending, t.supervision.confirmed)
 	return m
@@ -107,10 +107,15 @@ func packArchives(pending []*tablepb.Pending, after uint32) []*tablepb.Pending {
 		if p.GetHand() > after && len(p.GetArchive()) <= room {
 			room -= len(p.GetArchive())
 		} else {
-			packed[i] = &tablepb.Pending{Hand: p.GetHand(), Scores: p.GetScores()}
+			packed[i] = withArchive(p, nil)
 		}
 	}
 	return packed
+}
+
+// withArchive returns a copy of a pending hand with another archive.
+func withArchive(p *tablepb.Pending, archive []byte) *tablepb.Pending {
+	return &tablepb.Pending{Hand: p.GetHand(), Scores: p.GetScores(), Archive: archive, Drawn: p.GetDrawn(), Seats: p.GetSeats()}
 }
 
 // unpackArchives completes packed hands from this replica's own. It omits a hand for which it has no archive.
@@ -119,7 +124,7 @@ func (t *Table) unpackArchives(packed []*tablepb.Pending) (pending []*tablepb.Pe
 		if len(p.GetArchive()) > 0 {
 			pending = append(pending, p)
 		} else if i := slices.IndexFunc(t.pending, func(own *tablepb.Pending) bool { return own.GetHand() == p.GetHand() }); i >= 0 {
-			pending = append(pending, &tablepb.Pending{Hand: p.GetHand(), Scores: p.GetScores(), Archive: t.pending[i].GetArchive()})
+			pending = append(pending, withArchive(p, t.pending[i].GetArchive()))
 		}
 	}
 	return pending

@@ -86,6 +86,11 @@ type WebhookResult struct {
 	Ending     string `json:",omitempty"` // of a round: played, timeout, resignation or voided
 	Reason     string `json:",omitempty"` // why the round was voided
 	ViewFormat string `json:",omitempty"` // of Webhook.View: ViewJSON or ViewBinary; "" = there is none
+	Drawn      bool   `json:",omitempty"` // as in HandResult
+	Aborted    bool   `json:",omitempty"` // as in VoidedRound
+
+	// PlayerArrived and PlayerLeft have this, with Game, Queue, Hand, BackendKey, Reason, and their one player in Players.
+	Stay *Stay `json:",omitempty"`
 
 	// A TurnStarted event has these, with Game, Queue, Hand, BackendKey, and its one player in Players.
 	Seat       int   `json:",omitempty"`
@@ -109,6 +114,10 @@ type VoidedRound struct {
 	Ending     wirepb.Ending
 	View       []byte
 	JSON       bool
+
+	Aborted bool // as in wirepb.RoundEnded
+	// Closed is not nil if an open table has closed normally. The event is then RoundEnded, with this result.
+	Closed *WebhookResult
 }
 
 // Rounds is an outbox that also records how rounds end. It keeps the last event of a backend's table even if webhooks are off.

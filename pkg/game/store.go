@@ -59,6 +59,7 @@ type HandResult struct {
 	Ending     wirepb.Ending // in the last hand: why the round has ended
 	View       []byte        // in the last hand: the game's final public view
 	JSON       bool          // as in Traits
+	Drawn      bool          // the players have agreed to a draw; from cluster level 12 on
 }
 
 // HandLine is one line of a player's history.

@@ -48,7 +48,9 @@ type webhookData struct {
 
 func (e webhook) storedMs() int64 { return cmp.Or(e.Data.StoredMs, e.CreatedMs) }
 
-func (e webhook) isResult() bool { return e.Type != game.TurnStarted && e.Type != game.ClusterRestored }
+func (e webhook) isResult() bool {
+	return e.Type == game.HandSettled || e.Type == game.RoundEnded || e.Type == game.RoundVoided
+}
 
 // webhookBatch limits the rows that one statement changes.
 const webhookBatch = 1000
@@ -110,7 +112,7 @@ func (s *Store) enqueueResults(tx *gorm.DB, hands []*unsettled) error {
 		}
 		result := game.WebhookResult{
 			Game: h.Game, Mode: h.Mode, Queue: h.Queue, Stake: h.Stake, Hand: h.Key.Hand, Rated: !h.Practice, Players: h.Players, Scores: h.Scores,
-			Teams: h.Teams, BackendKey: h.BackendKey,
+			Teams: h.Teams, BackendKey: h.BackendKey, Drawn: h.Drawn,
 		}
 		if enabled {
 			rows = append(rows, s.newResult(game.HandSettled, h.Key.Cluster, h.Key.Table, fmt.Sprint(h.Key.Hand), h.Finished, result))
@@ -130,7 +132,7 @@ func (s *Store) enqueueResults(tx *gorm.DB, hands []*unsettled) error {
 	return nil
 }
 
-// enqueueVoid writes the event of a table that tx voids, unless its round has ended: a lost shard voids those too.
+// enqueueVoid writes the event of a table that tx voids or closes, unless its round has ended: a lost shard voids those too.
 func (s *Store) enqueueVoid(tx *gorm.DB, r game.VoidedRound) error {
 	if !s.webhooks.Load() && r.BackendKey == "" {
 		return nil
@@ -140,7 +142,11 @@ func (s *Store) enqueueVoid(tx *gorm.DB, r game.VoidedRound) error {
 	if err != nil || ended > 0 {
 		return err
 	}
-	row := s.newResult(game.RoundVoided, r.Cluster, r.Table, "void", time.Now(), game.WebhookResult{BackendKey: r.BackendKey, Reason: r.Reason})
+	kind, which, result := game.RoundVoided, "void", game.WebhookResult{BackendKey: r.BackendKey, Reason: r.Reason, Aborted: r.Aborted}
+	if r.Closed != nil {
+		kind, which, result = game.RoundEnded, "end", *r.Closed
+	}
+	row := s.newResult(kind, r.Cluster, r.Table, which, time.Now(), result)
 	s.conclude(&row, cmp.Or(r.Ending, wirepb.Ending_ENDING_VOIDED), r.View, r.JSON)
 	return tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error
 }

@@ -104,6 +104,9 @@ func (h *hand) Left(seat int) bool {
 
 // Finished implements game.Finisher; no seat is finished in a hand that does not implement it.
 func (h *hand) Finished(seat int) bool {
+	if typed, is := h.inner.(interface{ FinishedInFrame(int) bool }); is && h.hung == nil {
+		return typed.FinishedInFrame(seat)
+	}
 	f, is := h.inner.(game.Finisher)
 	return is && ask(h, "Finished", func() bool { return f.Finished(seat) })
 }

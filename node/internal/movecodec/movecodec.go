@@ -32,6 +32,7 @@ func encode(table uint64, m *tablepb.Move, lag uint32) []byte {
 	b = flat.AppendUint(b, 9, uint64(m.Ready))
 	b = flat.AppendUint(b, 10, uint64(lag))
 	b = flat.AppendUint(b, 11, protowire.EncodeBool(m.Resign))
+	b = flat.AppendUint(b, 12, uint64(m.Action))
 	command := make([]byte, 0, flat.SizeUint(table)+flat.SizeMessage(len(b)))
 	command = flat.AppendHead(flat.AppendUint(command, fieldTable, table), fieldMove, len(b))
 	return append(command, b...)

@@ -6,6 +6,7 @@ import (
 
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
 )
 
 const (
@@ -97,6 +98,14 @@ type Behaviour struct {
 	// Sleeps means that the table rests for days between moves. It records no visit and no answer time, keeps no events for a
 	// detached seat, and does not count toward the shard's unsettled hands.
 	Sleeps bool
+
+	// Remembers means that a hand gets its number and the carried value, that the rules can finish seats, end the round and withhold
+	// an increment, and that a move may answer an earlier prompt of its turn.
+	Remembers  bool
+	OpenEnded  bool // the round may have up to game.MaxRoundHands
+	DrawOffers bool
+	Aborts     bool
+	Open       *linkpb.OpenSeats // nil = the seats never change
 }
 
 // Of returns the behaviour of a stored policy. Each cluster level adds to that of the one before.
@@ -122,6 +131,12 @@ func Of(t *tablepb.Timing, traits game.Traits) *Behaviour {
 	}
 	if c.GetCorrespondence() {
 		b.correspond(c, traits)
+	}
+	if r := t.GetRounds(); r != nil {
+		b.Remembers, b.OpenEnded, b.DrawOffers, b.Aborts, b.Open = true, r.OpenEnded, r.DrawOffers, r.Aborts, r.Open
+	}
+	if b.Open != nil { // absent players are sat out instead
+		b.Unrated, b.BarsLeavers, b.DesertAfter = true, false, 0
 	}
 	return b
 }

@@ -3,6 +3,7 @@ package policy
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
@@ -12,6 +13,9 @@ import (
 
 // narrowSeats is the size of the largest table without versions.OpenGames.
 const narrowSeats = 8
+
+// DefaultCloseAfter is how long an open table stays without any player, unless it has a time of its own.
+const DefaultCloseAfter = 2 * time.Minute
 
 // Game is what a policy depends on of a game. The zero value stands for a game that the node lacks.
 type Game struct {
@@ -28,6 +32,10 @@ func Needs(spec *linkpb.CreateTable, g Game) (f versions.Feature, what string) {
 	teamOrData := func(s *linkpb.Seat) bool { return s.GetTeam() != 0 || len(s.GetData()) > 0 }
 	rated := func(s *linkpb.Seat) bool { return s.GetRating() != 0 }
 	switch {
+	case spec.Open != nil, t.OpenSeats != nil, t.CloseAfterMs != 0:
+		return versions.OpenTables, "an open table"
+	case t.Aborts != nil, NeedsRounds(g.Policy):
+		return versions.Rounds, "this game, or a setting for aborts"
 	case t.Correspondence:
 		return versions.Matches, "a correspondence match"
 	case t.IncrementMs != nil, t.NoTurnLimit, t.Auto, t.Spectators != nil:
@@ -79,6 +87,30 @@ func Resolve(t *tablepb.Timing, g Game, spec *linkpb.CreateTable, level uint32) 
 	if versions.LateRules.At(level) {
 		c.Late = late(c, g)
 	}
+	if versions.Rounds.At(level) {
+		t.Rounds = rounds(g, declared, spec)
+	}
+}
+
+// rounds returns the part of a policy that versions.Rounds adds.
+func rounds(g Game, declared *game.Policy, spec *linkpb.CreateTable) *tablepb.Rounds {
+	r := &tablepb.Rounds{OpenEnded: declared.EndsRound, DrawOffers: declared.DrawOffers}
+	if open := spec.GetOpen(); open != nil {
+		r.OpenEnded = true
+		r.Open = &linkpb.OpenSeats{
+			Chairs: open.Chairs, MinSeats: max(open.MinSeats, uint32(g.MinSeats), 1), CloseAfterMs: cmp.Or(open.CloseAfterMs, ms(DefaultCloseAfter)),
+		}
+		if !g.NoBots {
+			r.Open.Bots = open.Bots
+		}
+		return r
+	}
+	allowed := spec.GetKey() == "" // a backend has to allow it
+	if over := spec.GetTimers(); over != nil && over.Aborts != nil {
+		allowed = *over.Aborts
+	}
+	r.Aborts = allowed && declared.PerfectInformation && spec.GetStake() <= 1
+	return r
 }
 
 // waits reports whether a table leaves an absent player's seat alone until its deadline.

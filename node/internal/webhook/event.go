@@ -23,6 +23,8 @@ type Result struct {
 	*played
 	Ending      string          `json:"ending,omitempty"`
 	Reason      string          `json:"reason,omitempty"`
+	Drawn       bool            `json:"drawn,omitempty"`
+	Aborted     bool            `json:"aborted,omitempty"`
 	View        json.RawMessage `json:"view,omitempty"`
 	BinaryView  []byte          `json:"view_base64,omitempty"`
 	ViewOmitted bool            `json:"view_omitted,omitempty"`
@@ -58,6 +60,7 @@ type Seat struct {
 func ResultOf(e game.Webhook, users subjects) Result {
 	r := e.Result
 	data := Result{Table: e.Table, Key: r.BackendKey, Ending: r.Ending, Reason: r.Reason, Stored: e.Stored, Generation: e.Generation, Supersedes: e.Supersedes}
+	data.Drawn, data.Aborted = r.Drawn, r.Aborted
 	if r.ViewFormat == game.ViewJSON && json.Valid(e.View) { // invalid JSON would block the event for good
 		data.View = e.View
 	} else {
@@ -67,7 +70,7 @@ func ResultOf(e game.Webhook, users subjects) Result {
 	if e.Type == game.RoundVoided {
 		return data
 	}
-	data.played = &played{Game: r.Game, Mode: r.Mode, Queue: r.Queue, Stake: r.Stake, Rated: r.Rated, Hand: r.Hand}
+	data.played = &played{Game: r.Game, Mode: r.Mode, Queue: r.Queue, Stake: r.Stake, Rated: r.Rated, Hand: r.Hand, Seats: []Seat{}}
 	if e.Type == game.RoundEnded && r.Places == nil && len(e.Supersedes) > 0 { // the result that it replaces may have had places
 		r.Places = placesOf(r.Scores)
 	}
@@ -142,6 +145,9 @@ func restoredOf(all game.Restores) restored {
 func messageOf(e game.Webhook, users subjects) Message {
 	if e.Type == game.ClusterRestored {
 		return Message{Type: e.Type, Timestamp: e.Created, Data: restoredOf(e.Restores)}
+	}
+	if e.Result.Stay != nil {
+		return Message{Type: e.Type, Timestamp: e.Created, Data: stayOf(e, users)}
 	}
 	if r := e.Result; e.Type == game.TurnStarted {
 		id := r.Players[0]

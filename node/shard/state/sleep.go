@@ -29,20 +29,21 @@ type Facts struct {
 
 	Match, Scripted, Over, Paused         bool
 	Quarantined, Unplayable, Incompatible bool
+	ChangesSeats                          bool
 }
 
 // FactsOf describes a decoded table.
 func FactsOf(t *table.Table) Facts {
 	return Facts{
 		Game: t.Game().Name(), Version: t.GameVersion(), Match: t.Correspondence(), Scripted: t.Scripted(), Over: t.Over(), Paused: t.Paused(),
-		Quarantined: t.Quarantined(), Unplayable: t.Unplayable(), Incompatible: t.Incompatible(),
+		Quarantined: t.Quarantined(), Unplayable: t.Unplayable(), Incompatible: t.Incompatible(), ChangesSeats: t.ChangesSeats(),
 	}
 }
 
-// Describe returns a table's facts and its players by seat, without decoding it. The caller must not modify the players.
+// Describe returns a table's facts and table.Table.Guests, without decoding it. The caller must not modify the players.
 func (st *State) Describe(id game.TableID) (f Facts, players []game.PlayerID, ok bool) {
 	if t := st.tables[id]; t != nil {
-		return FactsOf(t), t.Players(), true
+		return FactsOf(t), t.Guests(), true
 	}
 	if s := st.sleepers[id]; s != nil {
 		return s.facts.Value(), s.players, true

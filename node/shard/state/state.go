@@ -166,6 +166,10 @@ func (st *State) Apply(term uint64, c *tablepb.Command, raw []byte, unheard bool
 		done(nil, st.applyTransfer(term, b.Transfer))
 		return
 	case *tablepb.Command_Create:
+		if b.Create.GetSpec().GetArrival() != nil {
+			done(st.arrive(term, game.TableID(c.GetTable()), b.Create))
+			return
+		}
 		t, out := st.create(game.TableID(c.GetTable()), b.Create)
 		if t != nil {
 			st.catchUp(t, term, true)
@@ -222,24 +226,38 @@ func (st *State) applyTable(t *table.Table, term uint64, c *tablepb.Command, raw
 	done(t, out)
 }
 
-// create makes a table. Creations must come in the order of the coordinator's numbers; a refused one
-// uses up its number too.
-func (st *State) create(id game.TableID, c *tablepb.Create) (*table.Table, table.Output) {
-	c, st.parts = withParts(c, st.parts), nil
+// takeNumber uses up the number of a creation or an arrival, which must come in the coordinator's order. Unless it is fresh, out is the
+// answer: a refusal, or the first answer again.
+func (st *State) takeNumber(id game.TableID, spec *linkpb.CreateTable) (out table.Output, fresh bool) {
 	switch seq := id.Seq(); {
-	case id.Shard() != st.group || uint64(id) != c.GetSpec().GetTable():
-		return nil, refusal(wirepb.Code_BAD_REQUEST, "table of another shard")
-	case seq <= st.created && planted.Is(planted.CreatedAgain) && !st.Has(id):
-		st.created = previous(c.GetSpec()) // go on below as if it were new
+	case id.Shard() != st.group || uint64(id) != spec.GetTable():
+		return refusal(wirepb.Code_BAD_REQUEST, "table of another shard"), false
+	case seq <= st.created && planted.Is(planted.CreatedAgain) && !st.Has(id): // as if it were new
 	case seq <= st.created && planted.Is(planted.RefusalForgot):
-		return nil, created(false, "", false)
+		return created(false, "", false), false
 	case seq <= st.created:
 		_, was := slices.BinarySearch(st.refused, seq)
-		return nil, created(was, "refused before", false)
-	case previous(c.GetSpec()) != st.created:
-		return nil, refusal(wirepb.Code_NUMBER_GAP, "an earlier creation is missing")
+		return created(was, "refused before", false), false
+	case previous(spec) != st.created:
+		return refusal(wirepb.Code_NUMBER_GAP, "an earlier creation is missing"), false
 	}
 	st.created = id.Seq()
+	return out, true
+}
+
+// refuse remembers that a fresh creation or arrival was refused, and returns its answer.
+func (st *State) refuse(id game.TableID, why string, permanent bool) table.Output {
+	st.refused = append(st.refused, id.Seq())
+	st.refused = st.refused[max(0, len(st.refused)-keptRefusals):]
+	return created(true, why, permanent)
+}
+
+// create makes a table. A refused creation uses up its number too.
+func (st *State) create(id game.TableID, c *tablepb.Create) (*table.Table, table.Output) {
+	c, st.parts = withParts(c, st.parts), nil
+	if out, fresh := st.takeNumber(id, c.GetSpec()); !fresh {
+		return nil, out
+	}
 	why, permanent := c.GetRefuse(), c.GetPermanent()
 	if r := c.GetSpec().GetReserves(); r != nil && why == "" {
 		if st.reserve(id, r) {
@@ -260,9 +278,7 @@ func (st *State) create(id game.TableID, c *tablepb.Create) (*table.Table, table
 	}
 	if why != "" {
 		st.refusals++
-		st.refused = append(st.refused, id.Seq())
-		st.refused = st.refused[max(0, len(st.refused)-keptRefusals):]
-		return nil, created(true, why, permanent)
+		return nil, st.refuse(id, why, permanent)
 	}
 	st.keepCreation(t, c, now)
 	st.insert(t)

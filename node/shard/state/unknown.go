@@ -57,8 +57,9 @@ func (gs Games) unknown(c *tablepb.Command) string {
 	known := true
 	switch b := c.GetBody().(type) {
 	case *tablepb.Command_Move:
-		_, known = wirepb.AutoPlay_name[int32(b.Move.GetAutoPlay())]
-		body = b.Move
+		_, knownSwitch := wirepb.AutoPlay_name[int32(b.Move.GetAutoPlay())]
+		_, knownAction := wirepb.TableAction_name[int32(b.Move.GetAction())]
+		body, known = b.Move, knownSwitch && knownAction
 	case *tablepb.Command_Bot:
 		body = b.Bot
 	case *tablepb.Command_Step:
@@ -69,7 +70,8 @@ func (gs Games) unknown(c *tablepb.Command) string {
 		body = b.Attach
 	case *tablepb.Command_Create:
 		// A refused creation never uses its game, and a replica can follow a pinned table without it.
-		if spec := b.Create.GetSpec(); b.Create.GetRefuse() == "" && spec.GetReserves() == nil && b.Create.GetTiming().GetPinned() == nil {
+		spec := b.Create.GetSpec()
+		if b.Create.GetRefuse() == "" && spec.GetReserves() == nil && spec.GetArrival() == nil && b.Create.GetTiming().GetPinned() == nil {
 			if what := gs.forTable(spec.GetGame(), b.Create.GetScript()).UnknownPlay(spec); what != "" {
 				return what
 			}

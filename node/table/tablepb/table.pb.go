@@ -141,7 +141,7 @@ func (x Clock_Late) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Clock_Late.Descriptor instead.
 func (Clock_Late) EnumDescriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{19, 0}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{20, 0}
 }
 
 // Batch is one entry of a shard's log.
@@ -268,6 +268,9 @@ type Command struct {
 	//	*Command_Transfer
 	//	*Command_Thaw
 	//	*Command_Clocks
+	//	*Command_Arrive
+	//	*Command_Reported
+	//	*Command_Bystanders
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	Outcome       *Outcome       `protobuf:"bytes,16,opt,name=outcome,proto3" json:"outcome,omitempty"` // level 10: with a Move, Bot or Step of a scripted game
 	unknownFields protoimpl.UnknownFields
@@ -534,6 +537,33 @@ func (x *Command) GetClocks() *Clocks {
 	return nil
 }
 
+func (x *Command) GetArrive() *Arrive {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Arrive); ok {
+			return x.Arrive
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetReported() *Reported {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Reported); ok {
+			return x.Reported
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetBystanders() *Bystanders {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Bystanders); ok {
+			return x.Bystanders
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetOutcome() *Outcome {
 	if x != nil {
 		return x.Outcome
@@ -641,6 +671,18 @@ type Command_Clocks struct {
 	Clocks *Clocks `protobuf:"bytes,130,opt,name=clocks,proto3,oneof"` // level 12
 }
 
+type Command_Arrive struct {
+	Arrive *Arrive `protobuf:"bytes,140,opt,name=arrive,proto3,oneof"` // level 12
+}
+
+type Command_Reported struct {
+	Reported *Reported `protobuf:"bytes,141,opt,name=reported,proto3,oneof"` // level 12
+}
+
+type Command_Bystanders struct {
+	Bystanders *Bystanders `protobuf:"bytes,142,opt,name=bystanders,proto3,oneof"` // level 12
+}
+
 func (*Command_Create) isCommand_Body() {}
 
 func (*Command_TookOver) isCommand_Body() {}
@@ -688,6 +730,12 @@ func (*Command_Transfer) isCommand_Body() {}
 func (*Command_Thaw) isCommand_Body() {}
 
 func (*Command_Clocks) isCommand_Body() {}
+
+func (*Command_Arrive) isCommand_Body() {}
+
+func (*Command_Reported) isCommand_Body() {}
+
+func (*Command_Bystanders) isCommand_Body() {}
 
 // Saved says that the database has a correspondence match's checkpoint and turns up to this number of changes.
 type Saved struct {
@@ -1577,6 +1625,7 @@ type Timing struct {
 	Checked        bool                   `protobuf:"varint,12,opt,name=checked,proto3" json:"checked,omitempty"`   // level 10: the replicas compare checksums, and a hand is settled only after its Check
 	Budgeted       bool                   `protobuf:"varint,50,opt,name=budgeted,proto3" json:"budgeted,omitempty"` // level 11: the limits of pkg/game/budget apply
 	Pinned         *Pinned                `protobuf:"bytes,60,opt,name=pinned,proto3" json:"pinned,omitempty"`      // level 11: of a checked table
+	Rounds         *Rounds                `protobuf:"bytes,13,opt,name=rounds,proto3" json:"rounds,omitempty"`      // level 12; absent = the table was made at a lower level
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -1709,6 +1758,82 @@ func (x *Timing) GetPinned() *Pinned {
 	return nil
 }
 
+func (x *Timing) GetRounds() *Rounds {
+	if x != nil {
+		return x.Rounds
+	}
+	return nil
+}
+
+// Rounds is the part of a policy that concerns the round as a whole.
+type Rounds struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	OpenEnded     bool                   `protobuf:"varint,1,opt,name=open_ended,json=openEnded,proto3" json:"open_ended,omitempty"` // as in teahouse.v1.Opened, all three
+	DrawOffers    bool                   `protobuf:"varint,2,opt,name=draw_offers,json=drawOffers,proto3" json:"draw_offers,omitempty"`
+	Aborts        bool                   `protobuf:"varint,3,opt,name=aborts,proto3" json:"aborts,omitempty"`
+	Open          *linkpb.OpenSeats      `protobuf:"bytes,4,opt,name=open,proto3" json:"open,omitempty"` // absent = the seats never change
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Rounds) Reset() {
+	*x = Rounds{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Rounds) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Rounds) ProtoMessage() {}
+
+func (x *Rounds) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Rounds.ProtoReflect.Descriptor instead.
+func (*Rounds) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *Rounds) GetOpenEnded() bool {
+	if x != nil {
+		return x.OpenEnded
+	}
+	return false
+}
+
+func (x *Rounds) GetDrawOffers() bool {
+	if x != nil {
+		return x.DrawOffers
+	}
+	return false
+}
+
+func (x *Rounds) GetAborts() bool {
+	if x != nil {
+		return x.Aborts
+	}
+	return false
+}
+
+func (x *Rounds) GetOpen() *linkpb.OpenSeats {
+	if x != nil {
+		return x.Open
+	}
+	return nil
+}
+
 // Pinned describes a table's game as the creating leader's build does. The rules of a pinned table are complete in Create.
 type Pinned struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1721,7 +1846,7 @@ type Pinned struct {
 
 func (x *Pinned) Reset() {
 	*x = Pinned{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1733,7 +1858,7 @@ func (x *Pinned) String() string {
 func (*Pinned) ProtoMessage() {}
 
 func (x *Pinned) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1746,7 +1871,7 @@ func (x *Pinned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pinned.ProtoReflect.Descriptor instead.
 func (*Pinned) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{17}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Pinned) GetScoring() string {
@@ -1782,7 +1907,7 @@ type Cover struct {
 
 func (x *Cover) Reset() {
 	*x = Cover{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1794,7 +1919,7 @@ func (x *Cover) String() string {
 func (*Cover) ProtoMessage() {}
 
 func (x *Cover) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1807,7 +1932,7 @@ func (x *Cover) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cover.ProtoReflect.Descriptor instead.
 func (*Cover) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{18}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Cover) GetLengthsMs() []uint32 {
@@ -1857,7 +1982,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1869,7 +1994,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1882,7 +2007,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{19}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Clock) GetReserveMs() uint32 {
@@ -1996,7 +2121,7 @@ type TookOver struct {
 
 func (x *TookOver) Reset() {
 	*x = TookOver{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2008,7 +2133,7 @@ func (x *TookOver) String() string {
 func (*TookOver) ProtoMessage() {}
 
 func (x *TookOver) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2021,7 +2146,7 @@ func (x *TookOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TookOver.ProtoReflect.Descriptor instead.
 func (*TookOver) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{20}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *TookOver) GetNode() string {
@@ -2059,7 +2184,7 @@ type Attach struct {
 
 func (x *Attach) Reset() {
 	*x = Attach{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2071,7 +2196,7 @@ func (x *Attach) String() string {
 func (*Attach) ProtoMessage() {}
 
 func (x *Attach) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2084,7 +2209,7 @@ func (x *Attach) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Attach.ProtoReflect.Descriptor instead.
 func (*Attach) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{21}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Attach) GetPlayer() uint64 {
@@ -2130,7 +2255,7 @@ func (x *Attach) GetLagMs() uint32 {
 }
 
 // Detach has an effect only if the seat's newest attachment is still this one. In archives attachment
-// is 0, which matches any.
+// is 0, which matches any. An open table numbers all its attachments, and finds the player by that number.
 type Detach struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Seat          uint32                 `protobuf:"varint,1,opt,name=seat,proto3" json:"seat,omitempty"`
@@ -2141,7 +2266,7 @@ type Detach struct {
 
 func (x *Detach) Reset() {
 	*x = Detach{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2153,7 +2278,7 @@ func (x *Detach) String() string {
 func (*Detach) ProtoMessage() {}
 
 func (x *Detach) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2166,7 +2291,7 @@ func (x *Detach) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Detach.ProtoReflect.Descriptor instead.
 func (*Detach) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{22}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Detach) GetSeat() uint32 {
@@ -2192,17 +2317,18 @@ type Move struct {
 	Move          []byte                 `protobuf:"bytes,5,opt,name=move,proto3" json:"move,omitempty"`
 	AutoPlay      wirepb.AutoPlay        `protobuf:"varint,6,opt,name=auto_play,json=autoPlay,proto3,enum=teahouse.v1.AutoPlay" json:"auto_play,omitempty"`
 	Nonce         []byte                 `protobuf:"bytes,7,opt,name=nonce,proto3" json:"nonce,omitempty"`
-	Hand          uint32                 `protobuf:"varint,8,opt,name=hand,proto3" json:"hand,omitempty"`                 // that the nonce is for
-	Ready         uint32                 `protobuf:"varint,9,opt,name=ready,proto3" json:"ready,omitempty"`               // number of the hand that need not wait for this seat
-	LagMs         uint32                 `protobuf:"varint,10,opt,name=lag_ms,json=lagMs,proto3" json:"lag_ms,omitempty"` // as in Attach; never in an archive
-	Resign        bool                   `protobuf:"varint,11,opt,name=resign,proto3" json:"resign,omitempty"`            // from level 10 on
+	Hand          uint32                 `protobuf:"varint,8,opt,name=hand,proto3" json:"hand,omitempty"`                                   // that the nonce is for
+	Ready         uint32                 `protobuf:"varint,9,opt,name=ready,proto3" json:"ready,omitempty"`                                 // number of the hand that need not wait for this seat
+	LagMs         uint32                 `protobuf:"varint,10,opt,name=lag_ms,json=lagMs,proto3" json:"lag_ms,omitempty"`                   // as in Attach; never in an archive
+	Resign        bool                   `protobuf:"varint,11,opt,name=resign,proto3" json:"resign,omitempty"`                              // from level 10 on
+	Action        wirepb.TableAction     `protobuf:"varint,12,opt,name=action,proto3,enum=teahouse.v1.TableAction" json:"action,omitempty"` // from level 12 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Move) Reset() {
 	*x = Move{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2214,7 +2340,7 @@ func (x *Move) String() string {
 func (*Move) ProtoMessage() {}
 
 func (x *Move) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2227,7 +2353,7 @@ func (x *Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Move.ProtoReflect.Descriptor instead.
 func (*Move) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{23}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Move) GetPlayer() uint64 {
@@ -2307,6 +2433,13 @@ func (x *Move) GetResign() bool {
 	return false
 }
 
+func (x *Move) GetAction() wirepb.TableAction {
+	if x != nil {
+		return x.Action
+	}
+	return wirepb.TableAction(0)
+}
+
 type Leave struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
@@ -2317,7 +2450,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2329,7 +2462,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2342,7 +2475,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{24}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Leave) GetPlayer() uint64 {
@@ -2374,7 +2507,7 @@ type Deadline struct {
 
 func (x *Deadline) Reset() {
 	*x = Deadline{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2386,7 +2519,7 @@ func (x *Deadline) String() string {
 func (*Deadline) ProtoMessage() {}
 
 func (x *Deadline) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2399,7 +2532,7 @@ func (x *Deadline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Deadline.ProtoReflect.Descriptor instead.
 func (*Deadline) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{25}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Deadline) GetSeat() uint32 {
@@ -2455,7 +2588,7 @@ type Bot struct {
 
 func (x *Bot) Reset() {
 	*x = Bot{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2467,7 +2600,7 @@ func (x *Bot) String() string {
 func (*Bot) ProtoMessage() {}
 
 func (x *Bot) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2480,7 +2613,7 @@ func (x *Bot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Bot.ProtoReflect.Descriptor instead.
 func (*Bot) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{26}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Bot) GetSeat() uint32 {
@@ -2513,7 +2646,7 @@ type Settled struct {
 
 func (x *Settled) Reset() {
 	*x = Settled{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2525,7 +2658,7 @@ func (x *Settled) String() string {
 func (*Settled) ProtoMessage() {}
 
 func (x *Settled) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2538,7 +2671,7 @@ func (x *Settled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Settled.ProtoReflect.Descriptor instead.
 func (*Settled) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{27}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Settled) GetHand() uint32 {
@@ -2551,14 +2684,15 @@ func (x *Settled) GetHand() uint32 {
 // Freed says that the coordinator has freed the players' bindings.
 type Freed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"` // level 10: only this one, who has resigned; 0 = all
+	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"` // level 10: only this player, that has resigned or left; 0 = all
+	Ticket        uint64                 `protobuf:"varint,2,opt,name=ticket,proto3" json:"ticket,omitempty"` // level 12: as in teahouse.link.v1.Forfeit
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Freed) Reset() {
 	*x = Freed{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2570,7 +2704,7 @@ func (x *Freed) String() string {
 func (*Freed) ProtoMessage() {}
 
 func (x *Freed) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2583,12 +2717,19 @@ func (x *Freed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Freed.ProtoReflect.Descriptor instead.
 func (*Freed) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{28}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Freed) GetPlayer() uint64 {
 	if x != nil {
 		return x.Player
+	}
+	return 0
+}
+
+func (x *Freed) GetTicket() uint64 {
+	if x != nil {
+		return x.Ticket
 	}
 	return 0
 }
@@ -2609,7 +2750,7 @@ type Check struct {
 
 func (x *Check) Reset() {
 	*x = Check{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2621,7 +2762,7 @@ func (x *Check) String() string {
 func (*Check) ProtoMessage() {}
 
 func (x *Check) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2634,7 +2775,7 @@ func (x *Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check.ProtoReflect.Descriptor instead.
 func (*Check) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{29}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Check) GetCommands() uint64 {
@@ -2689,7 +2830,7 @@ type Void struct {
 
 func (x *Void) Reset() {
 	*x = Void{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2701,7 +2842,7 @@ func (x *Void) String() string {
 func (*Void) ProtoMessage() {}
 
 func (x *Void) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2714,7 +2855,7 @@ func (x *Void) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Void.ProtoReflect.Descriptor instead.
 func (*Void) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{30}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Void) GetTable() *Table {
@@ -2738,7 +2879,7 @@ type Quarantine struct {
 
 func (x *Quarantine) Reset() {
 	*x = Quarantine{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2750,7 +2891,7 @@ func (x *Quarantine) String() string {
 func (*Quarantine) ProtoMessage() {}
 
 func (x *Quarantine) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2763,7 +2904,7 @@ func (x *Quarantine) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Quarantine.ProtoReflect.Descriptor instead.
 func (*Quarantine) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{31}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Quarantine) GetWhy() []byte {
@@ -2806,7 +2947,7 @@ type Kept struct {
 
 func (x *Kept) Reset() {
 	*x = Kept{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[32]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2818,7 +2959,7 @@ func (x *Kept) String() string {
 func (*Kept) ProtoMessage() {}
 
 func (x *Kept) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[32]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2831,7 +2972,7 @@ func (x *Kept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Kept.ProtoReflect.Descriptor instead.
 func (*Kept) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{32}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Kept) GetTable() []byte {
@@ -2861,7 +3002,7 @@ type Applied struct {
 
 func (x *Applied) Reset() {
 	*x = Applied{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[33]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2873,7 +3014,7 @@ func (x *Applied) String() string {
 func (*Applied) ProtoMessage() {}
 
 func (x *Applied) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[33]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2886,7 +3027,7 @@ func (x *Applied) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Applied.ProtoReflect.Descriptor instead.
 func (*Applied) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{33}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Applied) GetNowMs() uint64 {
@@ -2926,7 +3067,7 @@ type Deal struct {
 
 func (x *Deal) Reset() {
 	*x = Deal{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2938,7 +3079,7 @@ func (x *Deal) String() string {
 func (*Deal) ProtoMessage() {}
 
 func (x *Deal) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2951,7 +3092,7 @@ func (x *Deal) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Deal.ProtoReflect.Descriptor instead.
 func (*Deal) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{34}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{35}
 }
 
 // Shard is the head of a snapshot; its Table messages follow it.
@@ -2974,7 +3115,7 @@ type Shard struct {
 
 func (x *Shard) Reset() {
 	*x = Shard{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[35]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2986,7 +3127,7 @@ func (x *Shard) String() string {
 func (*Shard) ProtoMessage() {}
 
 func (x *Shard) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[35]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2999,7 +3140,7 @@ func (x *Shard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Shard.ProtoReflect.Descriptor instead.
 func (*Shard) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{35}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Shard) GetNowMs() uint64 {
@@ -3098,7 +3239,7 @@ type Sleeper struct {
 
 func (x *Sleeper) Reset() {
 	*x = Sleeper{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3110,7 +3251,7 @@ func (x *Sleeper) String() string {
 func (*Sleeper) ProtoMessage() {}
 
 func (x *Sleeper) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3123,7 +3264,7 @@ func (x *Sleeper) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sleeper.ProtoReflect.Descriptor instead.
 func (*Sleeper) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{36}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Sleeper) GetTable() []byte {
@@ -3252,13 +3393,22 @@ type Table struct {
 	Unrated        bool            `protobuf:"varint,75,opt,name=unrated,proto3" json:"unrated,omitempty"`
 	DataWithheld   bool            `protobuf:"varint,76,opt,name=data_withheld,json=dataWithheld,proto3" json:"data_withheld,omitempty"` // in a downloaded archive: setup data has been removed
 	Correspondence *Correspondence `protobuf:"bytes,80,opt,name=correspondence,proto3" json:"correspondence,omitempty"`                  // level 11; absent = a live table
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// Level 12.
+	Carried       []byte   `protobuf:"bytes,140,opt,name=carried,proto3" json:"carried,omitempty"`                          // as in game.Setup
+	IdleHands     uint32   `protobuf:"varint,141,opt,name=idle_hands,json=idleHands,proto3" json:"idle_hands,omitempty"`    // of an open-ended round: hands in a row that no player has attended
+	ResignedIn    uint32   `protobuf:"varint,142,opt,name=resigned_in,json=resignedIn,proto3" json:"resigned_in,omitempty"` // of an open-ended round: the hand of the newest resignation
+	Draw          []uint32 `protobuf:"varint,143,rep,packed,name=draw,proto3" json:"draw,omitempty"`                        // as teahouse.v1.DrawOffer.seats
+	Drawn         bool     `protobuf:"varint,144,opt,name=drawn,proto3" json:"drawn,omitempty"`                             // as in teahouse.v1.TableView, both
+	Aborted       bool     `protobuf:"varint,145,opt,name=aborted,proto3" json:"aborted,omitempty"`
+	AbortedBy     uint64   `protobuf:"varint,146,opt,name=aborted_by,json=abortedBy,proto3" json:"aborted_by,omitempty"` // as in teahouse.link.v1.TableEnded
+	Roster        *Roster  `protobuf:"bytes,147,opt,name=roster,proto3" json:"roster,omitempty"`                         // absent = the seats never change
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Table) Reset() {
 	*x = Table{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3270,7 +3420,7 @@ func (x *Table) String() string {
 func (*Table) ProtoMessage() {}
 
 func (x *Table) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3283,7 +3433,7 @@ func (x *Table) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Table.ProtoReflect.Descriptor instead.
 func (*Table) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{37}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Table) GetId() uint64 {
@@ -3643,6 +3793,687 @@ func (x *Table) GetCorrespondence() *Correspondence {
 	return nil
 }
 
+func (x *Table) GetCarried() []byte {
+	if x != nil {
+		return x.Carried
+	}
+	return nil
+}
+
+func (x *Table) GetIdleHands() uint32 {
+	if x != nil {
+		return x.IdleHands
+	}
+	return 0
+}
+
+func (x *Table) GetResignedIn() uint32 {
+	if x != nil {
+		return x.ResignedIn
+	}
+	return 0
+}
+
+func (x *Table) GetDraw() []uint32 {
+	if x != nil {
+		return x.Draw
+	}
+	return nil
+}
+
+func (x *Table) GetDrawn() bool {
+	if x != nil {
+		return x.Drawn
+	}
+	return false
+}
+
+func (x *Table) GetAborted() bool {
+	if x != nil {
+		return x.Aborted
+	}
+	return false
+}
+
+func (x *Table) GetAbortedBy() uint64 {
+	if x != nil {
+		return x.AbortedBy
+	}
+	return 0
+}
+
+func (x *Table) GetRoster() *Roster {
+	if x != nil {
+		return x.Roster
+	}
+	return nil
+}
+
+// Roster is what an open table has beyond its seats. An archive has only shown.
+type Roster struct {
+	state           protoimpl.MessageState `protogen:"open.v1"`
+	Bystanders      []*Seat                `protobuf:"bytes,1,rep,name=bystanders,proto3" json:"bystanders,omitempty"`
+	Departed        []*Seat                `protobuf:"bytes,2,rep,name=departed,proto3" json:"departed,omitempty"` // the last players that were released, oldest first
+	Shown           []*wirepb.Bystander    `protobuf:"bytes,3,rep,name=shown,proto3" json:"shown,omitempty"`       // as in the last Seating, like too_few
+	TooFew          bool                   `protobuf:"varint,4,opt,name=too_few,json=tooFew,proto3" json:"too_few,omitempty"`
+	FirstDealer     uint32                 `protobuf:"varint,5,opt,name=first_dealer,json=firstDealer,proto3" json:"first_dealer,omitempty"`              // a chair
+	Stays           uint64                 `protobuf:"varint,6,opt,name=stays,proto3" json:"stays,omitempty"`                                             // counts the arrivals of players and bots
+	Attachments     uint64                 `protobuf:"varint,7,opt,name=attachments,proto3" json:"attachments,omitempty"`                                 // counts the attaches
+	Arrivals        uint32                 `protobuf:"varint,8,opt,name=arrivals,proto3" json:"arrivals,omitempty"`                                       // during the open hand
+	BotEvents       uint64                 `protobuf:"varint,9,opt,name=bot_events,json=botEvents,proto3" json:"bot_events,omitempty"`                    // the highest event number of any earlier bot
+	ForgottenEvents uint64                 `protobuf:"varint,10,opt,name=forgotten_events,json=forgottenEvents,proto3" json:"forgotten_events,omitempty"` // the highest event number of any player that departed no longer holds
+	ForgottenMoves  uint64                 `protobuf:"varint,11,opt,name=forgotten_moves,json=forgottenMoves,proto3" json:"forgotten_moves,omitempty"`    // the same for move numbers
+	// Log times; 0 = not running.
+	GatherDueMs   uint64      `protobuf:"varint,12,opt,name=gather_due_ms,json=gatherDueMs,proto3" json:"gather_due_ms,omitempty"` // until then, the deal waits for newcomers to attach
+	EmptyDueMs    uint64      `protobuf:"varint,13,opt,name=empty_due_ms,json=emptyDueMs,proto3" json:"empty_due_ms,omitempty"`    // the table closes without players
+	StallDueMs    uint64      `protobuf:"varint,14,opt,name=stall_due_ms,json=stallDueMs,proto3" json:"stall_due_ms,omitempty"`    // the table closes with too few
+	News          []*StayNews `protobuf:"bytes,15,rep,name=news,proto3" json:"news,omitempty"`                                     // not known to be in the database, oldest first
+	Reported      uint64      `protobuf:"varint,16,opt,name=reported,proto3" json:"reported,omitempty"`                            // the number of news before these
+	Lineups       []*Lineup   `protobuf:"bytes,17,rep,name=lineups,proto3" json:"lineups,omitempty"`                               // the newest ones, oldest first
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Roster) Reset() {
+	*x = Roster{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Roster) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Roster) ProtoMessage() {}
+
+func (x *Roster) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Roster.ProtoReflect.Descriptor instead.
+func (*Roster) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{39}
+}
+
+func (x *Roster) GetBystanders() []*Seat {
+	if x != nil {
+		return x.Bystanders
+	}
+	return nil
+}
+
+func (x *Roster) GetDeparted() []*Seat {
+	if x != nil {
+		return x.Departed
+	}
+	return nil
+}
+
+func (x *Roster) GetShown() []*wirepb.Bystander {
+	if x != nil {
+		return x.Shown
+	}
+	return nil
+}
+
+func (x *Roster) GetTooFew() bool {
+	if x != nil {
+		return x.TooFew
+	}
+	return false
+}
+
+func (x *Roster) GetFirstDealer() uint32 {
+	if x != nil {
+		return x.FirstDealer
+	}
+	return 0
+}
+
+func (x *Roster) GetStays() uint64 {
+	if x != nil {
+		return x.Stays
+	}
+	return 0
+}
+
+func (x *Roster) GetAttachments() uint64 {
+	if x != nil {
+		return x.Attachments
+	}
+	return 0
+}
+
+func (x *Roster) GetArrivals() uint32 {
+	if x != nil {
+		return x.Arrivals
+	}
+	return 0
+}
+
+func (x *Roster) GetBotEvents() uint64 {
+	if x != nil {
+		return x.BotEvents
+	}
+	return 0
+}
+
+func (x *Roster) GetForgottenEvents() uint64 {
+	if x != nil {
+		return x.ForgottenEvents
+	}
+	return 0
+}
+
+func (x *Roster) GetForgottenMoves() uint64 {
+	if x != nil {
+		return x.ForgottenMoves
+	}
+	return 0
+}
+
+func (x *Roster) GetGatherDueMs() uint64 {
+	if x != nil {
+		return x.GatherDueMs
+	}
+	return 0
+}
+
+func (x *Roster) GetEmptyDueMs() uint64 {
+	if x != nil {
+		return x.EmptyDueMs
+	}
+	return 0
+}
+
+func (x *Roster) GetStallDueMs() uint64 {
+	if x != nil {
+		return x.StallDueMs
+	}
+	return 0
+}
+
+func (x *Roster) GetNews() []*StayNews {
+	if x != nil {
+		return x.News
+	}
+	return nil
+}
+
+func (x *Roster) GetReported() uint64 {
+	if x != nil {
+		return x.Reported
+	}
+	return 0
+}
+
+func (x *Roster) GetLineups() []*Lineup {
+	if x != nil {
+		return x.Lineups
+	}
+	return nil
+}
+
+// Stay is the time of a player or a bot at an open table.
+type Stay struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"` // from Roster.stays
+	Ticket        uint64                 `protobuf:"varint,2,opt,name=ticket,proto3" json:"ticket,omitempty"` // as in teahouse.link.v1.Seat
+	Chair         uint32                 `protobuf:"varint,3,opt,name=chair,proto3" json:"chair,omitempty"`
+	Key           string                 `protobuf:"bytes,4,opt,name=key,proto3" json:"key,omitempty"`            // the backend's key of the arrival; never in an archive
+	Brought       int64                  `protobuf:"zigzag64,5,opt,name=brought,proto3" json:"brought,omitempty"` // the total with which it began
+	Heir          bool                   `protobuf:"varint,6,opt,name=heir,proto3" json:"heir,omitempty"`         // it continues the total of an earlier stay whose last hand is still open
+	SitsOut       bool                   `protobuf:"varint,7,opt,name=sits_out,json=sitsOut,proto3" json:"sits_out,omitempty"`
+	Misses        uint32                 `protobuf:"varint,8,opt,name=misses,proto3" json:"misses,omitempty"`                          // public prompts in a row that have timed out
+	IdleDueMs     uint64                 `protobuf:"varint,9,opt,name=idle_due_ms,json=idleDueMs,proto3" json:"idle_due_ms,omitempty"` // log time at which the player is removed for not playing; 0 = never
+	Reason        string                 `protobuf:"bytes,10,opt,name=reason,proto3" json:"reason,omitempty"`                          // why it has ended, as in game.StayEvent
+	Closed        bool                   `protobuf:"varint,11,opt,name=closed,proto3" json:"closed,omitempty"`                         // its total is final, and in the news
+	Spent         bool                   `protobuf:"varint,12,opt,name=spent,proto3" json:"spent,omitempty"`                           // the seat had finished, so a later stay starts at 0
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Stay) Reset() {
+	*x = Stay{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Stay) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Stay) ProtoMessage() {}
+
+func (x *Stay) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Stay.ProtoReflect.Descriptor instead.
+func (*Stay) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{40}
+}
+
+func (x *Stay) GetNumber() uint64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *Stay) GetTicket() uint64 {
+	if x != nil {
+		return x.Ticket
+	}
+	return 0
+}
+
+func (x *Stay) GetChair() uint32 {
+	if x != nil {
+		return x.Chair
+	}
+	return 0
+}
+
+func (x *Stay) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *Stay) GetBrought() int64 {
+	if x != nil {
+		return x.Brought
+	}
+	return 0
+}
+
+func (x *Stay) GetHeir() bool {
+	if x != nil {
+		return x.Heir
+	}
+	return false
+}
+
+func (x *Stay) GetSitsOut() bool {
+	if x != nil {
+		return x.SitsOut
+	}
+	return false
+}
+
+func (x *Stay) GetMisses() uint32 {
+	if x != nil {
+		return x.Misses
+	}
+	return 0
+}
+
+func (x *Stay) GetIdleDueMs() uint64 {
+	if x != nil {
+		return x.IdleDueMs
+	}
+	return 0
+}
+
+func (x *Stay) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *Stay) GetClosed() bool {
+	if x != nil {
+		return x.Closed
+	}
+	return false
+}
+
+func (x *Stay) GetSpent() bool {
+	if x != nil {
+		return x.Spent
+	}
+	return false
+}
+
+// StayNews is an arrival or a departure that the backend has yet to be told of.
+type StayNews struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	Stay          *Stay                  `protobuf:"bytes,2,opt,name=stay,proto3" json:"stay,omitempty"` // closed in a departure
+	Total         int64                  `protobuf:"zigzag64,3,opt,name=total,proto3" json:"total,omitempty"`
+	Hand          uint32                 `protobuf:"varint,4,opt,name=hand,proto3" json:"hand,omitempty"` // the last hand that had been dealt
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StayNews) Reset() {
+	*x = StayNews{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StayNews) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StayNews) ProtoMessage() {}
+
+func (x *StayNews) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StayNews.ProtoReflect.Descriptor instead.
+func (*StayNews) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{41}
+}
+
+func (x *StayNews) GetPlayer() uint64 {
+	if x != nil {
+		return x.Player
+	}
+	return 0
+}
+
+func (x *StayNews) GetStay() *Stay {
+	if x != nil {
+		return x.Stay
+	}
+	return nil
+}
+
+func (x *StayNews) GetTotal() int64 {
+	if x != nil {
+		return x.Total
+	}
+	return 0
+}
+
+func (x *StayNews) GetHand() uint32 {
+	if x != nil {
+		return x.Hand
+	}
+	return 0
+}
+
+// Lineup is the players by seat from a hand on; 0 = a bot.
+type Lineup struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Hand          uint32                 `protobuf:"varint,1,opt,name=hand,proto3" json:"hand,omitempty"`
+	Players       []uint64               `protobuf:"varint,2,rep,packed,name=players,proto3" json:"players,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Lineup) Reset() {
+	*x = Lineup{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Lineup) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Lineup) ProtoMessage() {}
+
+func (x *Lineup) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Lineup.ProtoReflect.Descriptor instead.
+func (*Lineup) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{42}
+}
+
+func (x *Lineup) GetHand() uint32 {
+	if x != nil {
+		return x.Hand
+	}
+	return 0
+}
+
+func (x *Lineup) GetPlayers() []uint64 {
+	if x != nil {
+		return x.Players
+	}
+	return nil
+}
+
+// Arrive adds players to an open table. It follows from a Create with CreateTable.arrival, and is in no log or archive.
+type Arrive struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Arrival       *linkpb.Arrival        `protobuf:"bytes,1,opt,name=arrival,proto3" json:"arrival,omitempty"`
+	Key           string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"` // as in CreateTable
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Arrive) Reset() {
+	*x = Arrive{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Arrive) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Arrive) ProtoMessage() {}
+
+func (x *Arrive) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Arrive.ProtoReflect.Descriptor instead.
+func (*Arrive) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{43}
+}
+
+func (x *Arrive) GetArrival() *linkpb.Arrival {
+	if x != nil {
+		return x.Arrival
+	}
+	return nil
+}
+
+func (x *Arrive) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+// Reported says that the database has an open table's news up to this number, counted from 1.
+type Reported struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	News          uint64                 `protobuf:"varint,1,opt,name=news,proto3" json:"news,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Reported) Reset() {
+	*x = Reported{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Reported) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Reported) ProtoMessage() {}
+
+func (x *Reported) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Reported.ProtoReflect.Descriptor instead.
+func (*Reported) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{44}
+}
+
+func (x *Reported) GetNews() uint64 {
+	if x != nil {
+		return x.News
+	}
+	return 0
+}
+
+// Bystanders replaces Roster.shown. It occurs in archives only, which hold no command of a bystander.
+type Bystanders struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Shown         []*wirepb.Bystander    `protobuf:"bytes,1,rep,name=shown,proto3" json:"shown,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Bystanders) Reset() {
+	*x = Bystanders{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Bystanders) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Bystanders) ProtoMessage() {}
+
+func (x *Bystanders) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Bystanders.ProtoReflect.Descriptor instead.
+func (*Bystanders) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{45}
+}
+
+func (x *Bystanders) GetShown() []*wirepb.Bystander {
+	if x != nil {
+		return x.Shown
+	}
+	return nil
+}
+
+// EarlierPrompt is a prompt that another seat's move has replaced within one turn.
+type EarlierPrompt struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
+	Payload       []byte                 `protobuf:"bytes,2,opt,name=payload,proto3" json:"payload,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *EarlierPrompt) Reset() {
+	*x = EarlierPrompt{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *EarlierPrompt) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*EarlierPrompt) ProtoMessage() {}
+
+func (x *EarlierPrompt) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use EarlierPrompt.ProtoReflect.Descriptor instead.
+func (*EarlierPrompt) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{46}
+}
+
+func (x *EarlierPrompt) GetNumber() uint64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *EarlierPrompt) GetPayload() []byte {
+	if x != nil {
+		return x.Payload
+	}
+	return nil
+}
+
 // Correspondence is what a correspondence match has beyond a live table.
 type Correspondence struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
@@ -3670,7 +4501,7 @@ type Correspondence struct {
 
 func (x *Correspondence) Reset() {
 	*x = Correspondence{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3682,7 +4513,7 @@ func (x *Correspondence) String() string {
 func (*Correspondence) ProtoMessage() {}
 
 func (x *Correspondence) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3695,7 +4526,7 @@ func (x *Correspondence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Correspondence.ProtoReflect.Descriptor instead.
 func (*Correspondence) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{38}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Correspondence) GetMatch() uint64 {
@@ -3817,7 +4648,7 @@ type TurnStart struct {
 
 func (x *TurnStart) Reset() {
 	*x = TurnStart{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3829,7 +4660,7 @@ func (x *TurnStart) String() string {
 func (*TurnStart) ProtoMessage() {}
 
 func (x *TurnStart) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3842,7 +4673,7 @@ func (x *TurnStart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TurnStart.ProtoReflect.Descriptor instead.
 func (*TurnStart) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{39}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *TurnStart) GetChanges() uint64 {
@@ -3892,7 +4723,7 @@ type Period struct {
 
 func (x *Period) Reset() {
 	*x = Period{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3904,7 +4735,7 @@ func (x *Period) String() string {
 func (*Period) ProtoMessage() {}
 
 func (x *Period) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3917,7 +4748,7 @@ func (x *Period) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Period.ProtoReflect.Descriptor instead.
 func (*Period) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{40}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Period) GetSerial() uint32 {
@@ -3953,7 +4784,7 @@ type Timer struct {
 
 func (x *Timer) Reset() {
 	*x = Timer{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3965,7 +4796,7 @@ func (x *Timer) String() string {
 func (*Timer) ProtoMessage() {}
 
 func (x *Timer) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3978,7 +4809,7 @@ func (x *Timer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timer.ProtoReflect.Descriptor instead.
 func (*Timer) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{41}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Timer) GetOpenedMs() uint64 {
@@ -4017,7 +4848,7 @@ type Turn struct {
 
 func (x *Turn) Reset() {
 	*x = Turn{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4029,7 +4860,7 @@ func (x *Turn) String() string {
 func (*Turn) ProtoMessage() {}
 
 func (x *Turn) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4042,7 +4873,7 @@ func (x *Turn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Turn.ProtoReflect.Descriptor instead.
 func (*Turn) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{42}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Turn) GetSeats() []uint32 {
@@ -4115,16 +4946,24 @@ type Seat struct {
 	Resigned uint32 `protobuf:"varint,40,opt,name=resigned,proto3" json:"resigned,omitempty"` // 1 for the first seat that resigned, 2 for the second, and so on; 0 = it has not
 	Released uint64 `protobuf:"varint,41,opt,name=released,proto3" json:"released,omitempty"` // number of the Released event that it got while the others played on; 0 = none
 	// Level 11.
-	Team          uint32 `protobuf:"varint,70,opt,name=team,proto3" json:"team,omitempty"` // as in teahouse.link.v1.Seat, both
-	Data          []byte `protobuf:"bytes,71,opt,name=data,proto3" json:"data,omitempty"`
-	Rests         bool   `protobuf:"varint,72,opt,name=rests,proto3" json:"rests,omitempty"` // the bot has answered an optional prompt since the last Turn
+	Team  uint32 `protobuf:"varint,70,opt,name=team,proto3" json:"team,omitempty"` // as in teahouse.link.v1.Seat, both
+	Data  []byte `protobuf:"bytes,71,opt,name=data,proto3" json:"data,omitempty"`
+	Rests bool   `protobuf:"varint,72,opt,name=rests,proto3" json:"rests,omitempty"` // the bot has answered an optional prompt since the last Turn
+	// Level 12.
+	Finished      uint32           `protobuf:"varint,30,opt,name=finished,proto3" json:"finished,omitempty"` // the hand in which the rules have finished the seat; 0 = none
+	Departed      bool             `protobuf:"varint,31,opt,name=departed,proto3" json:"departed,omitempty"` // the player has left a finished seat or an open table
+	Moved         bool             `protobuf:"varint,32,opt,name=moved,proto3" json:"moved,omitempty"`       // as in teahouse.v1.SeatStatus
+	Offers        uint32           `protobuf:"varint,33,opt,name=offers,proto3" json:"offers,omitempty"`     // draw offers in this hand
+	Offered       bool             `protobuf:"varint,34,opt,name=offered,proto3" json:"offered,omitempty"`   // since its last move
+	Earlier       []*EarlierPrompt `protobuf:"bytes,35,rep,name=earlier,proto3" json:"earlier,omitempty"`    // of the open prompt's turn, oldest first
+	Stay          *Stay            `protobuf:"bytes,36,opt,name=stay,proto3" json:"stay,omitempty"`          // at an open table
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Seat) Reset() {
 	*x = Seat{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4136,7 +4975,7 @@ func (x *Seat) String() string {
 func (*Seat) ProtoMessage() {}
 
 func (x *Seat) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4149,7 +4988,7 @@ func (x *Seat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seat.ProtoReflect.Descriptor instead.
 func (*Seat) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{43}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Seat) GetPlayer() uint64 {
@@ -4390,6 +5229,55 @@ func (x *Seat) GetRests() bool {
 	return false
 }
 
+func (x *Seat) GetFinished() uint32 {
+	if x != nil {
+		return x.Finished
+	}
+	return 0
+}
+
+func (x *Seat) GetDeparted() bool {
+	if x != nil {
+		return x.Departed
+	}
+	return false
+}
+
+func (x *Seat) GetMoved() bool {
+	if x != nil {
+		return x.Moved
+	}
+	return false
+}
+
+func (x *Seat) GetOffers() uint32 {
+	if x != nil {
+		return x.Offers
+	}
+	return 0
+}
+
+func (x *Seat) GetOffered() bool {
+	if x != nil {
+		return x.Offered
+	}
+	return false
+}
+
+func (x *Seat) GetEarlier() []*EarlierPrompt {
+	if x != nil {
+		return x.Earlier
+	}
+	return nil
+}
+
+func (x *Seat) GetStay() *Stay {
+	if x != nil {
+		return x.Stay
+	}
+	return nil
+}
+
 type Prompt struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Number    uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
@@ -4410,7 +5298,7 @@ type Prompt struct {
 
 func (x *Prompt) Reset() {
 	*x = Prompt{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4422,7 +5310,7 @@ func (x *Prompt) String() string {
 func (*Prompt) ProtoMessage() {}
 
 func (x *Prompt) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4435,7 +5323,7 @@ func (x *Prompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prompt.ProtoReflect.Descriptor instead.
 func (*Prompt) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{44}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Prompt) GetNumber() uint64 {
@@ -4526,7 +5414,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4538,7 +5426,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4551,7 +5439,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{45}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Transcript) GetHand() *wirepb.HandInfo {
@@ -4570,17 +5458,20 @@ func (x *Transcript) GetEvents() [][]byte {
 
 // Pending is a finished hand that is not known to be in the database.
 type Pending struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Hand          uint32                 `protobuf:"varint,1,opt,name=hand,proto3" json:"hand,omitempty"`
-	Scores        []int64                `protobuf:"varint,2,rep,packed,name=scores,proto3" json:"scores,omitempty"`
-	Archive       []byte                 `protobuf:"bytes,3,opt,name=archive,proto3" json:"archive,omitempty"`
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Hand    uint32                 `protobuf:"varint,1,opt,name=hand,proto3" json:"hand,omitempty"`
+	Scores  []int64                `protobuf:"varint,2,rep,packed,name=scores,proto3" json:"scores,omitempty"`
+	Archive []byte                 `protobuf:"bytes,3,opt,name=archive,proto3" json:"archive,omitempty"`
+	// Level 12.
+	Drawn         bool    `protobuf:"varint,4,opt,name=drawn,proto3" json:"drawn,omitempty"`
+	Seats         []*Seat `protobuf:"bytes,5,rep,name=seats,proto3" json:"seats,omitempty"` // at an open table: the hand's players, with their names and the numbers of their stays
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Pending) Reset() {
 	*x = Pending{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4592,7 +5483,7 @@ func (x *Pending) String() string {
 func (*Pending) ProtoMessage() {}
 
 func (x *Pending) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4605,7 +5496,7 @@ func (x *Pending) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pending.ProtoReflect.Descriptor instead.
 func (*Pending) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{46}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Pending) GetHand() uint32 {
@@ -4629,6 +5520,20 @@ func (x *Pending) GetArchive() []byte {
 	return nil
 }
 
+func (x *Pending) GetDrawn() bool {
+	if x != nil {
+		return x.Drawn
+	}
+	return false
+}
+
+func (x *Pending) GetSeats() []*Seat {
+	if x != nil {
+		return x.Seats
+	}
+	return nil
+}
+
 // Clocks brings a correspondence match up to the operators' orders. Without a table it is for the shard and all its matches.
 type Clocks struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4641,7 +5546,7 @@ type Clocks struct {
 
 func (x *Clocks) Reset() {
 	*x = Clocks{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4653,7 +5558,7 @@ func (x *Clocks) String() string {
 func (*Clocks) ProtoMessage() {}
 
 func (x *Clocks) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4666,7 +5571,7 @@ func (x *Clocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clocks.ProtoReflect.Descriptor instead.
 func (*Clocks) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{47}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Clocks) GetOrders() *linkpb.MatchClocks {
@@ -4699,7 +5604,7 @@ type Transfer_Tables struct {
 
 func (x *Transfer_Tables) Reset() {
 	*x = Transfer_Tables{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[48]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4711,7 +5616,7 @@ func (x *Transfer_Tables) String() string {
 func (*Transfer_Tables) ProtoMessage() {}
 
 func (x *Transfer_Tables) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[48]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4748,8 +5653,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x10pinned_unsettled\x18< \x01(\rR\x0fpinnedUnsettled\x12'\n" +
 	"\x0fpinned_deserted\x18= \x01(\rR\x0epinnedDeserted\x12\x1e\n" +
 	"\n" +
-	"stopped_ms\x18\x82\x01 \x01(\x04R\tstoppedMs\"\xaf\n" +
-	"\n" +
+	"stopped_ms\x18\x82\x01 \x01(\x04R\tstoppedMs\"\xe3\v\n" +
 	"\aCommand\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x123\n" +
 	"\x06create\x18\x02 \x01(\v2\x19.teahouse.table.v1.CreateH\x00R\x06create\x12:\n" +
@@ -4777,6 +5681,11 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\btransfer\x18x \x01(\v2\x1b.teahouse.table.v1.TransferH\x00R\btransfer\x12-\n" +
 	"\x04thaw\x18y \x01(\v2\x17.teahouse.table.v1.ThawH\x00R\x04thaw\x124\n" +
 	"\x06clocks\x18\x82\x01 \x01(\v2\x19.teahouse.table.v1.ClocksH\x00R\x06clocks\x124\n" +
+	"\x06arrive\x18\x8c\x01 \x01(\v2\x19.teahouse.table.v1.ArriveH\x00R\x06arrive\x12:\n" +
+	"\breported\x18\x8d\x01 \x01(\v2\x1b.teahouse.table.v1.ReportedH\x00R\breported\x12@\n" +
+	"\n" +
+	"bystanders\x18\x8e\x01 \x01(\v2\x1d.teahouse.table.v1.BystandersH\x00R\n" +
+	"bystanders\x124\n" +
 	"\aoutcome\x18\x10 \x01(\v2\x1a.teahouse.table.v1.OutcomeR\aoutcomeB\x06\n" +
 	"\x04body\"!\n" +
 	"\x05Saved\x12\x18\n" +
@@ -4840,7 +5749,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"checkpoint\x18P \x01(\fR\n" +
 	"checkpoint\x12,\n" +
 	"\x12checkpoint_unix_ms\x18Q \x01(\x03R\x10checkpointUnixMs\x12+\n" +
-	"\x11checkpoint_offset\x18R \x01(\x04R\x10checkpointOffset\"\xe5\x03\n" +
+	"\x11checkpoint_offset\x18R \x01(\x04R\x10checkpointOffset\"\x98\x04\n" +
 	"\x06Timing\x12\x1b\n" +
 	"\tattach_ms\x18\x01 \x01(\rR\battachMs\x12'\n" +
 	"\x0fintermission_ms\x18\x02 \x01(\rR\x0eintermissionMs\x12\x17\n" +
@@ -4858,7 +5767,15 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\tunwatched\x18\v \x01(\bR\tunwatched\x12\x18\n" +
 	"\achecked\x18\f \x01(\bR\achecked\x12\x1a\n" +
 	"\bbudgeted\x182 \x01(\bR\bbudgeted\x121\n" +
-	"\x06pinned\x18< \x01(\v2\x19.teahouse.table.v1.PinnedR\x06pinned\"J\n" +
+	"\x06pinned\x18< \x01(\v2\x19.teahouse.table.v1.PinnedR\x06pinned\x121\n" +
+	"\x06rounds\x18\r \x01(\v2\x19.teahouse.table.v1.RoundsR\x06rounds\"\x91\x01\n" +
+	"\x06Rounds\x12\x1d\n" +
+	"\n" +
+	"open_ended\x18\x01 \x01(\bR\topenEnded\x12\x1f\n" +
+	"\vdraw_offers\x18\x02 \x01(\bR\n" +
+	"drawOffers\x12\x16\n" +
+	"\x06aborts\x18\x03 \x01(\bR\x06aborts\x12/\n" +
+	"\x04open\x18\x04 \x01(\v2\x1b.teahouse.link.v1.OpenSeatsR\x04open\"J\n" +
 	"\x06Pinned\x12\x18\n" +
 	"\ascoring\x18\x01 \x01(\tR\ascoring\x12\x12\n" +
 	"\x04json\x18\x02 \x01(\bR\x04json\x12\x12\n" +
@@ -4907,7 +5824,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x04seat\x18\x01 \x01(\rR\x04seat\x12\x1e\n" +
 	"\n" +
 	"attachment\x18\x02 \x01(\x04R\n" +
-	"attachment\"\x9b\x02\n" +
+	"attachment\"\xcd\x02\n" +
 	"\x04Move\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x16\n" +
@@ -4920,7 +5837,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x05ready\x18\t \x01(\rR\x05ready\x12\x15\n" +
 	"\x06lag_ms\x18\n" +
 	" \x01(\rR\x05lagMs\x12\x16\n" +
-	"\x06resign\x18\v \x01(\bR\x06resign\"5\n" +
+	"\x06resign\x18\v \x01(\bR\x06resign\x120\n" +
+	"\x06action\x18\f \x01(\x0e2\x18.teahouse.v1.TableActionR\x06action\"5\n" +
 	"\x05Leave\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\"\x94\x01\n" +
@@ -4936,9 +5854,10 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x06prompt\x18\x02 \x01(\x04R\x06prompt\x12\x12\n" +
 	"\x04move\x18\x03 \x01(\fR\x04move\"\x1d\n" +
 	"\aSettled\x12\x12\n" +
-	"\x04hand\x18\x01 \x01(\rR\x04hand\"\x1f\n" +
+	"\x04hand\x18\x01 \x01(\rR\x04hand\"7\n" +
 	"\x05Freed\x12\x16\n" +
-	"\x06player\x18\x01 \x01(\x04R\x06player\"\xbd\x01\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
+	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\"\xbd\x01\n" +
 	"\x05Check\x12\x1a\n" +
 	"\bcommands\x18\x01 \x01(\x04R\bcommands\x12\x10\n" +
 	"\x03sum\x18\x02 \x01(\x06R\x03sum\x12\x18\n" +
@@ -4987,7 +5906,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x06paused\x18\x06 \x01(\bR\x06paused\x12\x18\n" +
 	"\aplayers\x18\a \x03(\x04R\aplayers\x12\x1a\n" +
 	"\brevision\x18\b \x01(\x04R\brevision\x12\x15\n" +
-	"\x06due_ms\x18\t \x01(\x04R\x05dueMs\"\x99\r\n" +
+	"\x06due_ms\x18\t \x01(\x04R\x05dueMs\"\x91\x0f\n" +
 	"\x05Table\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06secret\x18\x02 \x01(\fR\x06secret\x12\x12\n" +
@@ -5046,7 +5965,75 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"final_view\x18J \x01(\fR\tfinalView\x12\x18\n" +
 	"\aunrated\x18K \x01(\bR\aunrated\x12#\n" +
 	"\rdata_withheld\x18L \x01(\bR\fdataWithheld\x12I\n" +
-	"\x0ecorrespondence\x18P \x01(\v2!.teahouse.table.v1.CorrespondenceR\x0ecorrespondence\"\x9d\x04\n" +
+	"\x0ecorrespondence\x18P \x01(\v2!.teahouse.table.v1.CorrespondenceR\x0ecorrespondence\x12\x19\n" +
+	"\acarried\x18\x8c\x01 \x01(\fR\acarried\x12\x1e\n" +
+	"\n" +
+	"idle_hands\x18\x8d\x01 \x01(\rR\tidleHands\x12 \n" +
+	"\vresigned_in\x18\x8e\x01 \x01(\rR\n" +
+	"resignedIn\x12\x13\n" +
+	"\x04draw\x18\x8f\x01 \x03(\rR\x04draw\x12\x15\n" +
+	"\x05drawn\x18\x90\x01 \x01(\bR\x05drawn\x12\x19\n" +
+	"\aaborted\x18\x91\x01 \x01(\bR\aaborted\x12\x1e\n" +
+	"\n" +
+	"aborted_by\x18\x92\x01 \x01(\x04R\tabortedBy\x122\n" +
+	"\x06roster\x18\x93\x01 \x01(\v2\x19.teahouse.table.v1.RosterR\x06roster\"\x91\x05\n" +
+	"\x06Roster\x127\n" +
+	"\n" +
+	"bystanders\x18\x01 \x03(\v2\x17.teahouse.table.v1.SeatR\n" +
+	"bystanders\x123\n" +
+	"\bdeparted\x18\x02 \x03(\v2\x17.teahouse.table.v1.SeatR\bdeparted\x12,\n" +
+	"\x05shown\x18\x03 \x03(\v2\x16.teahouse.v1.BystanderR\x05shown\x12\x17\n" +
+	"\atoo_few\x18\x04 \x01(\bR\x06tooFew\x12!\n" +
+	"\ffirst_dealer\x18\x05 \x01(\rR\vfirstDealer\x12\x14\n" +
+	"\x05stays\x18\x06 \x01(\x04R\x05stays\x12 \n" +
+	"\vattachments\x18\a \x01(\x04R\vattachments\x12\x1a\n" +
+	"\barrivals\x18\b \x01(\rR\barrivals\x12\x1d\n" +
+	"\n" +
+	"bot_events\x18\t \x01(\x04R\tbotEvents\x12)\n" +
+	"\x10forgotten_events\x18\n" +
+	" \x01(\x04R\x0fforgottenEvents\x12'\n" +
+	"\x0fforgotten_moves\x18\v \x01(\x04R\x0eforgottenMoves\x12\"\n" +
+	"\rgather_due_ms\x18\f \x01(\x04R\vgatherDueMs\x12 \n" +
+	"\fempty_due_ms\x18\r \x01(\x04R\n" +
+	"emptyDueMs\x12 \n" +
+	"\fstall_due_ms\x18\x0e \x01(\x04R\n" +
+	"stallDueMs\x12/\n" +
+	"\x04news\x18\x0f \x03(\v2\x1b.teahouse.table.v1.StayNewsR\x04news\x12\x1a\n" +
+	"\breported\x18\x10 \x01(\x04R\breported\x123\n" +
+	"\alineups\x18\x11 \x03(\v2\x19.teahouse.table.v1.LineupR\alineups\"\xa5\x02\n" +
+	"\x04Stay\x12\x16\n" +
+	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
+	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\x12\x14\n" +
+	"\x05chair\x18\x03 \x01(\rR\x05chair\x12\x10\n" +
+	"\x03key\x18\x04 \x01(\tR\x03key\x12\x18\n" +
+	"\abrought\x18\x05 \x01(\x12R\abrought\x12\x12\n" +
+	"\x04heir\x18\x06 \x01(\bR\x04heir\x12\x19\n" +
+	"\bsits_out\x18\a \x01(\bR\asitsOut\x12\x16\n" +
+	"\x06misses\x18\b \x01(\rR\x06misses\x12\x1e\n" +
+	"\vidle_due_ms\x18\t \x01(\x04R\tidleDueMs\x12\x16\n" +
+	"\x06reason\x18\n" +
+	" \x01(\tR\x06reason\x12\x16\n" +
+	"\x06closed\x18\v \x01(\bR\x06closed\x12\x14\n" +
+	"\x05spent\x18\f \x01(\bR\x05spent\"y\n" +
+	"\bStayNews\x12\x16\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\x12+\n" +
+	"\x04stay\x18\x02 \x01(\v2\x17.teahouse.table.v1.StayR\x04stay\x12\x14\n" +
+	"\x05total\x18\x03 \x01(\x12R\x05total\x12\x12\n" +
+	"\x04hand\x18\x04 \x01(\rR\x04hand\"6\n" +
+	"\x06Lineup\x12\x12\n" +
+	"\x04hand\x18\x01 \x01(\rR\x04hand\x12\x18\n" +
+	"\aplayers\x18\x02 \x03(\x04R\aplayers\"O\n" +
+	"\x06Arrive\x123\n" +
+	"\aarrival\x18\x01 \x01(\v2\x19.teahouse.link.v1.ArrivalR\aarrival\x12\x10\n" +
+	"\x03key\x18\x02 \x01(\tR\x03key\"\x1e\n" +
+	"\bReported\x12\x12\n" +
+	"\x04news\x18\x01 \x01(\x04R\x04news\":\n" +
+	"\n" +
+	"Bystanders\x12,\n" +
+	"\x05shown\x18\x01 \x03(\v2\x16.teahouse.v1.BystanderR\x05shown\"A\n" +
+	"\rEarlierPrompt\x12\x16\n" +
+	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x18\n" +
+	"\apayload\x18\x02 \x01(\fR\apayload\"\x9d\x04\n" +
 	"\x0eCorrespondence\x12\x14\n" +
 	"\x05match\x18\x01 \x01(\x04R\x05match\x12\x14\n" +
 	"\x05owner\x18\x02 \x01(\tR\x05owner\x12\x18\n" +
@@ -5084,7 +6071,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\blimit_ms\x18\x03 \x01(\rR\alimitMs\x12\x1d\n" +
 	"\n" +
 	"reserve_ms\x18\x04 \x01(\rR\treserveMs\x120\n" +
-	"\x06clocks\x18\x05 \x03(\v2\x18.teahouse.table.v1.TimerR\x06clocks\"\xf0\x06\n" +
+	"\x06clocks\x18\x05 \x03(\v2\x18.teahouse.table.v1.TimerR\x06clocks\"\xd9\b\n" +
 	"\x04Seat\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -5126,7 +6113,14 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\breleased\x18) \x01(\x04R\breleased\x12\x12\n" +
 	"\x04team\x18F \x01(\rR\x04team\x12\x12\n" +
 	"\x04data\x18G \x01(\fR\x04data\x12\x14\n" +
-	"\x05rests\x18H \x01(\bR\x05rests\"\xa8\x02\n" +
+	"\x05rests\x18H \x01(\bR\x05rests\x12\x1a\n" +
+	"\bfinished\x18\x1e \x01(\rR\bfinished\x12\x1a\n" +
+	"\bdeparted\x18\x1f \x01(\bR\bdeparted\x12\x14\n" +
+	"\x05moved\x18  \x01(\bR\x05moved\x12\x16\n" +
+	"\x06offers\x18! \x01(\rR\x06offers\x12\x18\n" +
+	"\aoffered\x18\" \x01(\bR\aoffered\x12:\n" +
+	"\aearlier\x18# \x03(\v2 .teahouse.table.v1.EarlierPromptR\aearlier\x12+\n" +
+	"\x04stay\x18$ \x01(\v2\x17.teahouse.table.v1.StayR\x04stay\"\xa8\x02\n" +
 	"\x06Prompt\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
 	"\x06serial\x18\x02 \x01(\rR\x06serial\x12\x1b\n" +
@@ -5144,11 +6138,13 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\n" +
 	"Transcript\x12)\n" +
 	"\x04hand\x18\x01 \x01(\v2\x15.teahouse.v1.HandInfoR\x04hand\x12\x16\n" +
-	"\x06events\x18\x02 \x03(\fR\x06events\"O\n" +
+	"\x06events\x18\x02 \x03(\fR\x06events\"\x94\x01\n" +
 	"\aPending\x12\x12\n" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\x12\x16\n" +
 	"\x06scores\x18\x02 \x03(\x03R\x06scores\x12\x18\n" +
-	"\aarchive\x18\x03 \x01(\fR\aarchive\"o\n" +
+	"\aarchive\x18\x03 \x01(\fR\aarchive\x12\x14\n" +
+	"\x05drawn\x18\x04 \x01(\bR\x05drawn\x12-\n" +
+	"\x05seats\x18\x05 \x03(\v2\x17.teahouse.table.v1.SeatR\x05seats\"o\n" +
 	"\x06Clocks\x125\n" +
 	"\x06orders\x18\x01 \x01(\v2\x1d.teahouse.link.v1.MatchClocksR\x06orders\x12\x14\n" +
 	"\x05fresh\x18\x02 \x01(\bR\x05fresh\x12\x18\n" +
@@ -5176,7 +6172,7 @@ func file_node_table_tablepb_table_proto_rawDescGZIP() []byte {
 }
 
 var file_node_table_tablepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 49)
+var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 58)
 var file_node_table_tablepb_table_proto_goTypes = []any{
 	(Phase)(0),                  // 0: teahouse.table.v1.Phase
 	(Clock_Late)(0),             // 1: teahouse.table.v1.Clock.Late
@@ -5197,120 +6193,151 @@ var file_node_table_tablepb_table_proto_goTypes = []any{
 	(*Outcome)(nil),             // 16: teahouse.table.v1.Outcome
 	(*Create)(nil),              // 17: teahouse.table.v1.Create
 	(*Timing)(nil),              // 18: teahouse.table.v1.Timing
-	(*Pinned)(nil),              // 19: teahouse.table.v1.Pinned
-	(*Cover)(nil),               // 20: teahouse.table.v1.Cover
-	(*Clock)(nil),               // 21: teahouse.table.v1.Clock
-	(*TookOver)(nil),            // 22: teahouse.table.v1.TookOver
-	(*Attach)(nil),              // 23: teahouse.table.v1.Attach
-	(*Detach)(nil),              // 24: teahouse.table.v1.Detach
-	(*Move)(nil),                // 25: teahouse.table.v1.Move
-	(*Leave)(nil),               // 26: teahouse.table.v1.Leave
-	(*Deadline)(nil),            // 27: teahouse.table.v1.Deadline
-	(*Bot)(nil),                 // 28: teahouse.table.v1.Bot
-	(*Settled)(nil),             // 29: teahouse.table.v1.Settled
-	(*Freed)(nil),               // 30: teahouse.table.v1.Freed
-	(*Check)(nil),               // 31: teahouse.table.v1.Check
-	(*Void)(nil),                // 32: teahouse.table.v1.Void
-	(*Quarantine)(nil),          // 33: teahouse.table.v1.Quarantine
-	(*Kept)(nil),                // 34: teahouse.table.v1.Kept
-	(*Applied)(nil),             // 35: teahouse.table.v1.Applied
-	(*Deal)(nil),                // 36: teahouse.table.v1.Deal
-	(*Shard)(nil),               // 37: teahouse.table.v1.Shard
-	(*Sleeper)(nil),             // 38: teahouse.table.v1.Sleeper
-	(*Table)(nil),               // 39: teahouse.table.v1.Table
-	(*Correspondence)(nil),      // 40: teahouse.table.v1.Correspondence
-	(*TurnStart)(nil),           // 41: teahouse.table.v1.TurnStart
-	(*Period)(nil),              // 42: teahouse.table.v1.Period
-	(*Timer)(nil),               // 43: teahouse.table.v1.Timer
-	(*Turn)(nil),                // 44: teahouse.table.v1.Turn
-	(*Seat)(nil),                // 45: teahouse.table.v1.Seat
-	(*Prompt)(nil),              // 46: teahouse.table.v1.Prompt
-	(*Transcript)(nil),          // 47: teahouse.table.v1.Transcript
-	(*Pending)(nil),             // 48: teahouse.table.v1.Pending
-	(*Clocks)(nil),              // 49: teahouse.table.v1.Clocks
-	(*Transfer_Tables)(nil),     // 50: teahouse.table.v1.Transfer.Tables
-	(*linkpb.Forfeit)(nil),      // 51: teahouse.link.v1.Forfeit
-	(*linkpb.Cargo)(nil),        // 52: teahouse.link.v1.Cargo
-	(*linkpb.CreateTable)(nil),  // 53: teahouse.link.v1.CreateTable
-	(wirepb.AutoPlay)(0),        // 54: teahouse.v1.AutoPlay
-	(*linkpb.MatchClocks)(nil),  // 55: teahouse.link.v1.MatchClocks
-	(*wirepb.ArchiveEntry)(nil), // 56: teahouse.v1.ArchiveEntry
-	(*wirepb.Revealed)(nil),     // 57: teahouse.v1.Revealed
-	(wirepb.Ending)(0),          // 58: teahouse.v1.Ending
-	(*wirepb.PreviousHand)(nil), // 59: teahouse.v1.PreviousHand
-	(*wirepb.HandInfo)(nil),     // 60: teahouse.v1.HandInfo
+	(*Rounds)(nil),              // 19: teahouse.table.v1.Rounds
+	(*Pinned)(nil),              // 20: teahouse.table.v1.Pinned
+	(*Cover)(nil),               // 21: teahouse.table.v1.Cover
+	(*Clock)(nil),               // 22: teahouse.table.v1.Clock
+	(*TookOver)(nil),            // 23: teahouse.table.v1.TookOver
+	(*Attach)(nil),              // 24: teahouse.table.v1.Attach
+	(*Detach)(nil),              // 25: teahouse.table.v1.Detach
+	(*Move)(nil),                // 26: teahouse.table.v1.Move
+	(*Leave)(nil),               // 27: teahouse.table.v1.Leave
+	(*Deadline)(nil),            // 28: teahouse.table.v1.Deadline
+	(*Bot)(nil),                 // 29: teahouse.table.v1.Bot
+	(*Settled)(nil),             // 30: teahouse.table.v1.Settled
+	(*Freed)(nil),               // 31: teahouse.table.v1.Freed
+	(*Check)(nil),               // 32: teahouse.table.v1.Check
+	(*Void)(nil),                // 33: teahouse.table.v1.Void
+	(*Quarantine)(nil),          // 34: teahouse.table.v1.Quarantine
+	(*Kept)(nil),                // 35: teahouse.table.v1.Kept
+	(*Applied)(nil),             // 36: teahouse.table.v1.Applied
+	(*Deal)(nil),                // 37: teahouse.table.v1.Deal
+	(*Shard)(nil),               // 38: teahouse.table.v1.Shard
+	(*Sleeper)(nil),             // 39: teahouse.table.v1.Sleeper
+	(*Table)(nil),               // 40: teahouse.table.v1.Table
+	(*Roster)(nil),              // 41: teahouse.table.v1.Roster
+	(*Stay)(nil),                // 42: teahouse.table.v1.Stay
+	(*StayNews)(nil),            // 43: teahouse.table.v1.StayNews
+	(*Lineup)(nil),              // 44: teahouse.table.v1.Lineup
+	(*Arrive)(nil),              // 45: teahouse.table.v1.Arrive
+	(*Reported)(nil),            // 46: teahouse.table.v1.Reported
+	(*Bystanders)(nil),          // 47: teahouse.table.v1.Bystanders
+	(*EarlierPrompt)(nil),       // 48: teahouse.table.v1.EarlierPrompt
+	(*Correspondence)(nil),      // 49: teahouse.table.v1.Correspondence
+	(*TurnStart)(nil),           // 50: teahouse.table.v1.TurnStart
+	(*Period)(nil),              // 51: teahouse.table.v1.Period
+	(*Timer)(nil),               // 52: teahouse.table.v1.Timer
+	(*Turn)(nil),                // 53: teahouse.table.v1.Turn
+	(*Seat)(nil),                // 54: teahouse.table.v1.Seat
+	(*Prompt)(nil),              // 55: teahouse.table.v1.Prompt
+	(*Transcript)(nil),          // 56: teahouse.table.v1.Transcript
+	(*Pending)(nil),             // 57: teahouse.table.v1.Pending
+	(*Clocks)(nil),              // 58: teahouse.table.v1.Clocks
+	(*Transfer_Tables)(nil),     // 59: teahouse.table.v1.Transfer.Tables
+	(*linkpb.Forfeit)(nil),      // 60: teahouse.link.v1.Forfeit
+	(*linkpb.Cargo)(nil),        // 61: teahouse.link.v1.Cargo
+	(*linkpb.CreateTable)(nil),  // 62: teahouse.link.v1.CreateTable
+	(*linkpb.OpenSeats)(nil),    // 63: teahouse.link.v1.OpenSeats
+	(wirepb.AutoPlay)(0),        // 64: teahouse.v1.AutoPlay
+	(wirepb.TableAction)(0),     // 65: teahouse.v1.TableAction
+	(*linkpb.MatchClocks)(nil),  // 66: teahouse.link.v1.MatchClocks
+	(*wirepb.ArchiveEntry)(nil), // 67: teahouse.v1.ArchiveEntry
+	(*wirepb.Revealed)(nil),     // 68: teahouse.v1.Revealed
+	(wirepb.Ending)(0),          // 69: teahouse.v1.Ending
+	(*wirepb.Bystander)(nil),    // 70: teahouse.v1.Bystander
+	(*linkpb.Arrival)(nil),      // 71: teahouse.link.v1.Arrival
+	(*wirepb.PreviousHand)(nil), // 72: teahouse.v1.PreviousHand
+	(*wirepb.HandInfo)(nil),     // 73: teahouse.v1.HandInfo
 }
 var file_node_table_tablepb_table_proto_depIdxs = []int32{
 	17, // 0: teahouse.table.v1.Command.create:type_name -> teahouse.table.v1.Create
-	22, // 1: teahouse.table.v1.Command.took_over:type_name -> teahouse.table.v1.TookOver
-	23, // 2: teahouse.table.v1.Command.attach:type_name -> teahouse.table.v1.Attach
-	24, // 3: teahouse.table.v1.Command.detach:type_name -> teahouse.table.v1.Detach
-	25, // 4: teahouse.table.v1.Command.move:type_name -> teahouse.table.v1.Move
-	26, // 5: teahouse.table.v1.Command.leave:type_name -> teahouse.table.v1.Leave
-	27, // 6: teahouse.table.v1.Command.deadline:type_name -> teahouse.table.v1.Deadline
-	28, // 7: teahouse.table.v1.Command.bot:type_name -> teahouse.table.v1.Bot
-	29, // 8: teahouse.table.v1.Command.settled:type_name -> teahouse.table.v1.Settled
-	30, // 9: teahouse.table.v1.Command.freed:type_name -> teahouse.table.v1.Freed
-	36, // 10: teahouse.table.v1.Command.deal:type_name -> teahouse.table.v1.Deal
-	31, // 11: teahouse.table.v1.Command.check:type_name -> teahouse.table.v1.Check
-	32, // 12: teahouse.table.v1.Command.void:type_name -> teahouse.table.v1.Void
+	23, // 1: teahouse.table.v1.Command.took_over:type_name -> teahouse.table.v1.TookOver
+	24, // 2: teahouse.table.v1.Command.attach:type_name -> teahouse.table.v1.Attach
+	25, // 3: teahouse.table.v1.Command.detach:type_name -> teahouse.table.v1.Detach
+	26, // 4: teahouse.table.v1.Command.move:type_name -> teahouse.table.v1.Move
+	27, // 5: teahouse.table.v1.Command.leave:type_name -> teahouse.table.v1.Leave
+	28, // 6: teahouse.table.v1.Command.deadline:type_name -> teahouse.table.v1.Deadline
+	29, // 7: teahouse.table.v1.Command.bot:type_name -> teahouse.table.v1.Bot
+	30, // 8: teahouse.table.v1.Command.settled:type_name -> teahouse.table.v1.Settled
+	31, // 9: teahouse.table.v1.Command.freed:type_name -> teahouse.table.v1.Freed
+	37, // 10: teahouse.table.v1.Command.deal:type_name -> teahouse.table.v1.Deal
+	32, // 11: teahouse.table.v1.Command.check:type_name -> teahouse.table.v1.Check
+	33, // 12: teahouse.table.v1.Command.void:type_name -> teahouse.table.v1.Void
 	15, // 13: teahouse.table.v1.Command.step:type_name -> teahouse.table.v1.Step
 	13, // 14: teahouse.table.v1.Command.pause:type_name -> teahouse.table.v1.Pause
 	14, // 15: teahouse.table.v1.Command.budget:type_name -> teahouse.table.v1.Budget
 	12, // 16: teahouse.table.v1.Command.end:type_name -> teahouse.table.v1.End
 	4,  // 17: teahouse.table.v1.Command.saved:type_name -> teahouse.table.v1.Saved
-	51, // 18: teahouse.table.v1.Command.forfeit:type_name -> teahouse.link.v1.Forfeit
+	60, // 18: teahouse.table.v1.Command.forfeit:type_name -> teahouse.link.v1.Forfeit
 	5,  // 19: teahouse.table.v1.Command.restored:type_name -> teahouse.table.v1.Restored
 	6,  // 20: teahouse.table.v1.Command.part:type_name -> teahouse.table.v1.Part
 	7,  // 21: teahouse.table.v1.Command.transfer:type_name -> teahouse.table.v1.Transfer
 	8,  // 22: teahouse.table.v1.Command.thaw:type_name -> teahouse.table.v1.Thaw
-	49, // 23: teahouse.table.v1.Command.clocks:type_name -> teahouse.table.v1.Clocks
-	16, // 24: teahouse.table.v1.Command.outcome:type_name -> teahouse.table.v1.Outcome
-	50, // 25: teahouse.table.v1.Transfer.freeze:type_name -> teahouse.table.v1.Transfer.Tables
-	52, // 26: teahouse.table.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
-	50, // 27: teahouse.table.v1.Transfer.finish:type_name -> teahouse.table.v1.Transfer.Tables
-	39, // 28: teahouse.table.v1.Cargo.tables:type_name -> teahouse.table.v1.Table
-	11, // 29: teahouse.table.v1.Transfers.open:type_name -> teahouse.table.v1.OpenTransfer
-	25, // 30: teahouse.table.v1.Pause.failed:type_name -> teahouse.table.v1.Move
-	28, // 31: teahouse.table.v1.Pause.failed_bot:type_name -> teahouse.table.v1.Bot
-	53, // 32: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
-	18, // 33: teahouse.table.v1.Create.timing:type_name -> teahouse.table.v1.Timing
-	21, // 34: teahouse.table.v1.Timing.clock:type_name -> teahouse.table.v1.Clock
-	20, // 35: teahouse.table.v1.Timing.cover:type_name -> teahouse.table.v1.Cover
-	19, // 36: teahouse.table.v1.Timing.pinned:type_name -> teahouse.table.v1.Pinned
-	1,  // 37: teahouse.table.v1.Clock.late:type_name -> teahouse.table.v1.Clock.Late
-	54, // 38: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
-	39, // 39: teahouse.table.v1.Check.checkpoint:type_name -> teahouse.table.v1.Table
-	39, // 40: teahouse.table.v1.Void.table:type_name -> teahouse.table.v1.Table
-	35, // 41: teahouse.table.v1.Kept.commands:type_name -> teahouse.table.v1.Applied
-	10, // 42: teahouse.table.v1.Shard.transfers:type_name -> teahouse.table.v1.Transfers
-	55, // 43: teahouse.table.v1.Shard.clocks:type_name -> teahouse.link.v1.MatchClocks
-	18, // 44: teahouse.table.v1.Table.timing:type_name -> teahouse.table.v1.Timing
-	45, // 45: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
-	0,  // 46: teahouse.table.v1.Table.phase:type_name -> teahouse.table.v1.Phase
-	56, // 47: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
-	48, // 48: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
-	57, // 49: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
-	44, // 50: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
-	33, // 51: teahouse.table.v1.Table.quarantine:type_name -> teahouse.table.v1.Quarantine
-	34, // 52: teahouse.table.v1.Table.kept:type_name -> teahouse.table.v1.Kept
-	42, // 53: teahouse.table.v1.Table.period:type_name -> teahouse.table.v1.Period
-	58, // 54: teahouse.table.v1.Table.ending:type_name -> teahouse.v1.Ending
-	40, // 55: teahouse.table.v1.Table.correspondence:type_name -> teahouse.table.v1.Correspondence
-	41, // 56: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
-	13, // 57: teahouse.table.v1.Correspondence.pause:type_name -> teahouse.table.v1.Pause
-	55, // 58: teahouse.table.v1.Correspondence.clocks:type_name -> teahouse.link.v1.MatchClocks
-	59, // 59: teahouse.table.v1.Correspondence.previous:type_name -> teahouse.v1.PreviousHand
-	43, // 60: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
-	43, // 61: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
-	46, // 62: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
-	60, // 63: teahouse.table.v1.Transcript.hand:type_name -> teahouse.v1.HandInfo
-	55, // 64: teahouse.table.v1.Clocks.orders:type_name -> teahouse.link.v1.MatchClocks
-	65, // [65:65] is the sub-list for method output_type
-	65, // [65:65] is the sub-list for method input_type
-	65, // [65:65] is the sub-list for extension type_name
-	65, // [65:65] is the sub-list for extension extendee
-	0,  // [0:65] is the sub-list for field type_name
+	58, // 23: teahouse.table.v1.Command.clocks:type_name -> teahouse.table.v1.Clocks
+	45, // 24: teahouse.table.v1.Command.arrive:type_name -> teahouse.table.v1.Arrive
+	46, // 25: teahouse.table.v1.Command.reported:type_name -> teahouse.table.v1.Reported
+	47, // 26: teahouse.table.v1.Command.bystanders:type_name -> teahouse.table.v1.Bystanders
+	16, // 27: teahouse.table.v1.Command.outcome:type_name -> teahouse.table.v1.Outcome
+	59, // 28: teahouse.table.v1.Transfer.freeze:type_name -> teahouse.table.v1.Transfer.Tables
+	61, // 29: teahouse.table.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
+	59, // 30: teahouse.table.v1.Transfer.finish:type_name -> teahouse.table.v1.Transfer.Tables
+	40, // 31: teahouse.table.v1.Cargo.tables:type_name -> teahouse.table.v1.Table
+	11, // 32: teahouse.table.v1.Transfers.open:type_name -> teahouse.table.v1.OpenTransfer
+	26, // 33: teahouse.table.v1.Pause.failed:type_name -> teahouse.table.v1.Move
+	29, // 34: teahouse.table.v1.Pause.failed_bot:type_name -> teahouse.table.v1.Bot
+	62, // 35: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
+	18, // 36: teahouse.table.v1.Create.timing:type_name -> teahouse.table.v1.Timing
+	22, // 37: teahouse.table.v1.Timing.clock:type_name -> teahouse.table.v1.Clock
+	21, // 38: teahouse.table.v1.Timing.cover:type_name -> teahouse.table.v1.Cover
+	20, // 39: teahouse.table.v1.Timing.pinned:type_name -> teahouse.table.v1.Pinned
+	19, // 40: teahouse.table.v1.Timing.rounds:type_name -> teahouse.table.v1.Rounds
+	63, // 41: teahouse.table.v1.Rounds.open:type_name -> teahouse.link.v1.OpenSeats
+	1,  // 42: teahouse.table.v1.Clock.late:type_name -> teahouse.table.v1.Clock.Late
+	64, // 43: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
+	65, // 44: teahouse.table.v1.Move.action:type_name -> teahouse.v1.TableAction
+	40, // 45: teahouse.table.v1.Check.checkpoint:type_name -> teahouse.table.v1.Table
+	40, // 46: teahouse.table.v1.Void.table:type_name -> teahouse.table.v1.Table
+	36, // 47: teahouse.table.v1.Kept.commands:type_name -> teahouse.table.v1.Applied
+	10, // 48: teahouse.table.v1.Shard.transfers:type_name -> teahouse.table.v1.Transfers
+	66, // 49: teahouse.table.v1.Shard.clocks:type_name -> teahouse.link.v1.MatchClocks
+	18, // 50: teahouse.table.v1.Table.timing:type_name -> teahouse.table.v1.Timing
+	54, // 51: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
+	0,  // 52: teahouse.table.v1.Table.phase:type_name -> teahouse.table.v1.Phase
+	67, // 53: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
+	57, // 54: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
+	68, // 55: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
+	53, // 56: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
+	34, // 57: teahouse.table.v1.Table.quarantine:type_name -> teahouse.table.v1.Quarantine
+	35, // 58: teahouse.table.v1.Table.kept:type_name -> teahouse.table.v1.Kept
+	51, // 59: teahouse.table.v1.Table.period:type_name -> teahouse.table.v1.Period
+	69, // 60: teahouse.table.v1.Table.ending:type_name -> teahouse.v1.Ending
+	49, // 61: teahouse.table.v1.Table.correspondence:type_name -> teahouse.table.v1.Correspondence
+	41, // 62: teahouse.table.v1.Table.roster:type_name -> teahouse.table.v1.Roster
+	54, // 63: teahouse.table.v1.Roster.bystanders:type_name -> teahouse.table.v1.Seat
+	54, // 64: teahouse.table.v1.Roster.departed:type_name -> teahouse.table.v1.Seat
+	70, // 65: teahouse.table.v1.Roster.shown:type_name -> teahouse.v1.Bystander
+	43, // 66: teahouse.table.v1.Roster.news:type_name -> teahouse.table.v1.StayNews
+	44, // 67: teahouse.table.v1.Roster.lineups:type_name -> teahouse.table.v1.Lineup
+	42, // 68: teahouse.table.v1.StayNews.stay:type_name -> teahouse.table.v1.Stay
+	71, // 69: teahouse.table.v1.Arrive.arrival:type_name -> teahouse.link.v1.Arrival
+	70, // 70: teahouse.table.v1.Bystanders.shown:type_name -> teahouse.v1.Bystander
+	50, // 71: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
+	13, // 72: teahouse.table.v1.Correspondence.pause:type_name -> teahouse.table.v1.Pause
+	66, // 73: teahouse.table.v1.Correspondence.clocks:type_name -> teahouse.link.v1.MatchClocks
+	72, // 74: teahouse.table.v1.Correspondence.previous:type_name -> teahouse.v1.PreviousHand
+	52, // 75: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
+	52, // 76: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
+	55, // 77: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
+	48, // 78: teahouse.table.v1.Seat.earlier:type_name -> teahouse.table.v1.EarlierPrompt
+	42, // 79: teahouse.table.v1.Seat.stay:type_name -> teahouse.table.v1.Stay
+	73, // 80: teahouse.table.v1.Transcript.hand:type_name -> teahouse.v1.HandInfo
+	54, // 81: teahouse.table.v1.Pending.seats:type_name -> teahouse.table.v1.Seat
+	66, // 82: teahouse.table.v1.Clocks.orders:type_name -> teahouse.link.v1.MatchClocks
+	83, // [83:83] is the sub-list for method output_type
+	83, // [83:83] is the sub-list for method input_type
+	83, // [83:83] is the sub-list for extension type_name
+	83, // [83:83] is the sub-list for extension extendee
+	0,  // [0:83] is the sub-list for field type_name
 }
 
 func init() { file_node_table_tablepb_table_proto_init() }
@@ -5343,6 +6370,9 @@ func file_node_table_tablepb_table_proto_init() {
 		(*Command_Transfer)(nil),
 		(*Command_Thaw)(nil),
 		(*Command_Clocks)(nil),
+		(*Command_Arrive)(nil),
+		(*Command_Reported)(nil),
+		(*Command_Bystanders)(nil),
 	}
 	file_node_table_tablepb_table_proto_msgTypes[5].OneofWrappers = []any{
 		(*Transfer_Freeze)(nil),
@@ -5355,7 +6385,7 @@ func file_node_table_tablepb_table_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_node_table_tablepb_table_proto_rawDesc), len(file_node_table_tablepb_table_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   49,
+			NumMessages:   58,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

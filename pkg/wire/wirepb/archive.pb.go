@@ -102,6 +102,7 @@ type HandArchive struct {
 	Plain         *PlainHand             `protobuf:"bytes,7,opt,name=plain,proto3" json:"plain,omitempty"`                                      // replaces snapshot in version 2
 	Transcript    []byte                 `protobuf:"bytes,8,opt,name=transcript,proto3" json:"transcript,omitempty"`                            // the cluster's own copy of the events; never in a download
 	CommittedSeed []byte                 `protobuf:"bytes,9,opt,name=committed_seed,json=committedSeed,proto3" json:"committed_seed,omitempty"` // in a round that may exceed 16 hands: as Revealed.seed
+	Nonces        [][]byte               `protobuf:"bytes,10,rep,name=nonces,proto3" json:"nonces,omitempty"`                                   // with committed_seed: as Revealed.nonces
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -195,6 +196,13 @@ func (x *HandArchive) GetTranscript() []byte {
 func (x *HandArchive) GetCommittedSeed() []byte {
 	if x != nil {
 		return x.CommittedSeed
+	}
+	return nil
+}
+
+func (x *HandArchive) GetNonces() [][]byte {
+	if x != nil {
+		return x.Nonces
 	}
 	return nil
 }
@@ -399,7 +407,7 @@ var File_pkg_wire_wirepb_archive_proto protoreflect.FileDescriptor
 
 const file_pkg_wire_wirepb_archive_proto_rawDesc = "" +
 	"\n" +
-	"\x1dpkg/wire/wirepb/archive.proto\x12\vteahouse.v1\"\xab\x02\n" +
+	"\x1dpkg/wire/wirepb/archive.proto\x12\vteahouse.v1\"\xc3\x02\n" +
 	"\vHandArchive\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x14\n" +
 	"\x05table\x18\x02 \x01(\x04R\x05table\x12\x12\n" +
@@ -411,7 +419,9 @@ const file_pkg_wire_wirepb_archive_proto_rawDesc = "" +
 	"\n" +
 	"transcript\x18\b \x01(\fR\n" +
 	"transcript\x12%\n" +
-	"\x0ecommitted_seed\x18\t \x01(\fR\rcommittedSeed\"\xc8\x01\n" +
+	"\x0ecommitted_seed\x18\t \x01(\fR\rcommittedSeed\x12\x16\n" +
+	"\x06nonces\x18\n" +
+	" \x03(\fR\x06nonces\"\xc8\x01\n" +
 	"\tPlainHand\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12!\n" +
 	"\fgame_version\x18\x02 \x01(\rR\vgameVersion\x12\x14\n" +

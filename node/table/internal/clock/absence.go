@@ -57,7 +57,7 @@ func (c *Clock) Absent(seat int) bool {
 // Resigns reports whether a seat that has missed its deadline gives up the round, instead of getting the game's timeout.
 func (c *Clock) Resigns(seat int) bool {
 	s := c.Seats[seat]
-	if s.Bot || s.Resigned != 0 {
+	if s.Bot || s.Gone() || s.Finished != 0 {
 		return false
 	}
 	onBank := !s.Prompt.Secret && s.Prompt.Limit <= 1
@@ -65,6 +65,9 @@ func (c *Clock) Resigns(seat int) bool {
 	ruledOut := onTableTime && c.Policy.Late == tablepb.Clock_LATE_RESIGN
 	return ruledOut || c.Absent(seat)
 }
+
+// Gone reports whether the seat's player has resigned or left.
+func (s *Seat) Gone() bool { return s.Resigned != 0 || s.Departed }
 
 // People counts the seats of players.
 func (c *Clock) People() (n int) {
@@ -76,19 +79,19 @@ func (c *Clock) People() (n int) {
 	return n
 }
 
-// Present reports whether a player who has not resigned is attached.
+// Present reports whether a player that is not gone is attached.
 func (c *Clock) Present() bool {
-	return slices.ContainsFunc(c.Seats, func(s *Seat) bool { return s.Attached && s.Resigned == 0 })
+	return slices.ContainsFunc(c.Seats, func(s *Seat) bool { return s.Attached && !s.Gone() })
 }
 
-// Complete reports whether all players who have not resigned are attached.
+// Complete reports whether all players that are not gone are attached.
 func (c *Clock) Complete() bool {
-	return !slices.ContainsFunc(c.Seats, func(s *Seat) bool { return !s.Bot && !s.Attached && s.Resigned == 0 })
+	return !slices.ContainsFunc(c.Seats, func(s *Seat) bool { return !s.Bot && !s.Attached && !s.Gone() })
 }
 
-// Forsaken reports whether the table has players, and all have resigned.
+// Forsaken reports whether the table has players, and all are gone.
 func (c *Clock) Forsaken() bool {
-	return !slices.ContainsFunc(c.Seats, func(s *Seat) bool { return !s.Bot && s.Resigned == 0 }) && c.People() > 0
+	return !slices.ContainsFunc(c.Seats, func(s *Seat) bool { return !s.Bot && !s.Gone() }) && c.People() > 0
 }
 
 // Visit restarts the time until the table is deserted.

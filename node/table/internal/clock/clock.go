@@ -35,6 +35,9 @@ type Clock struct {
 
 	Deserted    bool   // the table plays on without waiting
 	DesertedDue uint64 // when it becomes deserted, or plays its next steps; 0 = never
+
+	// Continues is set during a step that earns no time. A seat that stays prompted then keeps only the rest of its limit.
+	Continues bool
 }
 
 // Seat is the time and presence of one seat.
@@ -42,6 +45,8 @@ type Seat struct {
 	Bot      bool
 	Attached bool
 	Resigned uint32 // 1 for the first seat that resigned, 2 for the second, and so on; 0 = it has not
+	Finished uint32 // the hand in which the rules have finished the seat; 0 = none
+	Departed bool   // the player has left a finished seat or an open table
 
 	Prompt  Prompt
 	Reserve uint32 // time bank left in this hand
@@ -147,9 +152,14 @@ func (c *Clock) longestGrace() (grace uint64) {
 	return grace
 }
 
-// Open starts a seat's prompt, after Close. The caller sets its Number.
+// Open starts a seat's prompt in place of its open one, if it has any. The caller sets its Number.
 func (c *Clock) Open(seat int, p game.Prompt, now uint64) {
 	s := c.Seats[seat]
+	if c.Continues && s.Prompt.Required() { // the new prompt depends on the old one
+		s.Reserve = c.reserveAt(s, now)
+	} else {
+		c.Close(seat, now)
+	}
 	s.Prompt = c.prompt(s, p, s.Reserve, now)
 	c.setDue(s, now)
 }
@@ -166,7 +176,9 @@ func (c *Clock) prompt(s *Seat, p game.Prompt, reserve uint32, now uint64) Promp
 	if !p.Secret {
 		q.Reserve = reserve
 	}
-	if p.Forfeits && !s.Prompt.Forfeits && s.Prompt.Limit != 0 { // auto-play has had no answer
+	reopened := p.Forfeits && !s.Prompt.Forfeits // auto-play has had no answer
+	continued := c.Continues && s.Prompt.Required() && s.Prompt.Secret == p.Secret
+	if sameTurn := reopened || continued; sameTurn && s.Prompt.Limit != 0 {
 		left, _ := s.Prompt.Left(now)
 		q.Limit = min(q.Limit, max(left, 1))
 	}
@@ -206,10 +218,10 @@ func (c *Clock) setDue(s *Seat, now uint64) {
 	}
 }
 
-// answersEarly reports whether auto-play may answer before the deadline. It makes only a resigned seat forfeit.
+// answersEarly reports whether auto-play may answer before the deadline. It makes a seat forfeit only if its player is gone.
 func (s *Seat) answersEarly(alwaysForfeits bool) bool {
 	forfeits := alwaysForfeits || s.Prompt.Forfeits
-	return !forfeits || s.Resigned != 0
+	return !forfeits || s.Gone()
 }
 
 // slack returns how long a seat's prompt stays open beyond the time that it shows.

@@ -92,6 +92,9 @@ func CheckCarry(carry []byte) error {
 // Finished implements game.Finisher.
 func (h *Hand) Finished(seat int) bool { return seat >= 0 && h.Frame.Finished.Has(seat) }
 
+// FinishedInFrame is Finished. It runs no rules, so the node's guard calls it without a time limit after every step.
+func (h *Hand) FinishedInFrame(seat int) bool { return h.Finished(seat) }
+
 // Clone returns a hand that Advance can change without affecting h.
 func (h *Hand) Clone() Hand {
 	clone := *h

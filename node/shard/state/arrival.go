@@ -1,0 +1,67 @@
+package state
+
+import (
+	"cmp"
+
+	"teahouse/node/table"
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// An arrival at an open table is numbered like a creation, so the log confirms or refuses it exactly once. A replica that has
+// quarantined the table cannot decide, and confirms: as leader it ends the round, which frees every player.
+
+// arrive applies a Create that has an arrival.
+func (st *State) arrive(term uint64, id game.TableID, c *tablepb.Create) (*table.Table, table.Output) {
+	spec := c.GetSpec()
+	out, fresh := st.takeNumber(id, spec)
+	var t *table.Table
+	if target := game.TableID(spec.GetArrival().GetTable()); st.live[target] {
+		t = st.tables[target]
+	}
+	switch {
+	case !fresh && out.Reply.Code != wirepb.Code_OK:
+		return nil, out
+	case spec.GetWithdrawn():
+		if fresh {
+			st.refuse(id, "withdrawn", false)
+		}
+		return t, st.withdraw(term, t, spec.GetArrival())
+	case !fresh:
+		return nil, out
+	case t == nil:
+		return nil, st.refuse(id, "the table is over", true)
+	}
+	arrival := &tablepb.Arrive{Arrival: spec.GetArrival(), Key: spec.GetKey()}
+	out = st.applyDerived(t, term, &tablepb.Command{Body: &tablepb.Command_Arrive{Arrive: arrival}})
+	st.came = append(st.came, t.ID())
+	if r := out.Reply; r != nil && r.Code != wirepb.Code_OK {
+		out.Reply = st.refuse(id, r.Detail, r.Code == wirepb.Code_TABLE_GONE).Reply
+	} else {
+		out.Reply = created(false, "", false).Reply
+	}
+	return t, out
+}
+
+// withdraw removes the stays of an arrival whose players the coordinator has freed. t may be nil.
+func (st *State) withdraw(term uint64, t *table.Table, a *linkpb.Arrival) table.Output {
+	all := created(true, "withdrawn", false)
+	if t == nil || !t.ChangesSeats() {
+		return all
+	}
+	for _, s := range a.GetSeats() {
+		forfeit := &linkpb.Forfeit{Player: s.GetPlayer(), Ticket: s.GetTicket()}
+		out := st.applyDerived(t, term, &tablepb.Command{Body: &tablepb.Command_Forfeit{Forfeit: forfeit}})
+		all.Pushes, all.Void = append(all.Pushes, out.Pushes...), cmp.Or(all.Void, out.Void)
+	}
+	return all
+}
+
+// applyDerived applies a command that follows from one in the log. Every replica gets its reply.
+func (st *State) applyDerived(t *table.Table, term uint64, c *tablepb.Command) (out table.Output) {
+	c.Table = uint64(t.ID())
+	st.applyTable(t, term, c, nil, false, func(_ *table.Table, o table.Output) { out = o })
+	return out
+}

@@ -1,0 +1,62 @@
+package table
+
+import (
+	"slices"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/budget"
+)
+
+// maxIdleHands is how many hands in a row an open-ended round plays without any player.
+const maxIdleHands = 32
+
+// memory is what a round passes from hand to hand besides the totals. Its size does not depend on the number of hands.
+type memory struct {
+	carried []byte // private; replaced, never modified
+
+	// Of an open-ended round.
+	idleHands  uint32 // in a row that no player has attended
+	resignedIn uint32 // the hand of the newest resignation
+}
+
+// setup returns the start of the hand that is being dealt.
+func (t *Table) setup(seed [32]byte) game.Setup {
+	setup := game.Setup{Rules: t.rules, Seed: seed, Dealer: t.dealer, Version: t.version, Seats: len(t.seats), OldLimits: !t.Budgeted()}
+	for _, s := range t.seats {
+		setup.Totals = append(setup.Totals, s.total/int64(t.stake))
+	}
+	if t.policy.FullContract {
+		setup.Data, setup.Untimed, setup.Late = t.data, t.policy.Untimed, t.policy.GameRule()
+		for _, s := range t.seats {
+			setup.Players = append(setup.Players, game.Player{ID: s.player, Name: s.name, Team: int(s.team), Data: s.data, Chair: int(s.stay.GetChair())})
+		}
+	}
+	if t.policy.Remembers {
+		setup.Hand, setup.Carried, setup.OpenSeats = int(t.hand), slices.Clone(t.memory.carried), t.policy.Open != nil
+	}
+	return setup
+}
+
+// remember keeps what a finished hand passes on, and reports whether the round ends with it. A hand that the table has ended
+// leaves the carried value as it was.
+func (t *Table) remember(r game.Result) (last bool) {
+	if !t.policy.Remembers {
+		return false
+	}
+	if _, cut := t.play.(cutShort); !cut {
+		t.limit("the carried value", len(r.Carry), budget.Carry)
+		t.memory.carried = append([]byte(nil), r.Carry...)
+	}
+	if t.unattended() {
+		t.memory.idleHands++
+	} else {
+		t.memory.idleHands = 0
+	}
+	return r.EndsRound || t.memory.idleHands >= maxIdleHands
+}
+
+// unattended reports whether an open-ended round has players, but none that is connected and plays. An open table deals to no absent player.
+func (t *Table) unattended() bool {
+	attends := func(s *seat) bool { return s.Attached && !s.Auto }
+	return t.policy.OpenEnded && t.policy.Open == nil && t.clock.People() > 0 && !slices.ContainsFunc(t.seats, attends)
+}

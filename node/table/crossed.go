@@ -1,0 +1,51 @@
+package table
+
+import (
+	"slices"
+
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+)
+
+// Another seat's move may replace a prompt while the answer to it is on its way. That answer counts if both prompts allow it.
+
+// maxEarlier bounds the replaced prompts that a seat can still answer.
+const maxEarlier = 4
+
+// turnPrompts are the prompts of a seat's turn. They mean nothing while the seat has no open prompt.
+type turnPrompts struct {
+	payload []byte                   // of the open prompt; a restored table asks its game for it
+	earlier []*tablepb.EarlierPrompt // oldest first; replaced, never modified
+}
+
+// followTurn notes the prompt that replaces a seat's open one, if it has any.
+func (t *Table) followTurn(s *seat, next game.Prompt) {
+	var earlier []*tablepb.EarlierPrompt
+	if next.Turn != 0 && s.Prompt.Number != 0 && t.policy.Remembers {
+		kept := s.turn.earlier[max(len(s.turn.earlier)-maxEarlier+1, 0):]
+		earlier = append(slices.Clone(kept), &tablepb.EarlierPrompt{Number: s.Prompt.Number, Payload: s.turn.payload})
+	}
+	s.turn = turnPrompts{next.Payload, earlier}
+}
+
+// recallPrompts completes the turns of a restored hand. It calls the game.
+func (t *Table) recallPrompts() {
+	if _, lists := t.play.(game.Lister); !lists || !t.policy.Remembers {
+		return
+	}
+	for i, s := range t.seats {
+		if s.Prompt.Number != 0 {
+			s.turn.payload = t.play.Prompt(i).Payload
+		}
+	}
+}
+
+// reaches reports whether a move answers the seat's open prompt, or an earlier one of its turn that listed the move.
+func (t *Table) reaches(s *seat, m *tablepb.Move) bool {
+	if s.Prompt.Number == 0 || m.GetPrompt() == s.Prompt.Number {
+		return s.Prompt.Number != 0
+	}
+	h, lists := t.play.(game.Lister)
+	at := slices.IndexFunc(s.turn.earlier, func(p *tablepb.EarlierPrompt) bool { return p.GetNumber() == m.GetPrompt() })
+	return lists && at >= 0 && h.Lists(s.turn.earlier[at].GetPayload(), m.GetMove())
+}

@@ -1,0 +1,108 @@
+package table
+
+import (
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// A player may depart from a seat that the rules have finished, and from any seat of an open table. That is no resignation: the seat
+// keeps its scores and its place, and the player is released early (see Resigners).
+
+// noteFinished follows a step of the game. A seat stays finished for the rest of the round.
+func (t *Table) noteFinished() {
+	h, finishes := t.play.(game.Finisher)
+	if !finishes || !t.policy.Remembers {
+		return
+	}
+	for i, s := range t.seats {
+		if s.Finished == 0 && s.Resigned == 0 && h.Finished(i) {
+			s.Finished = t.hand
+			t.tellStatus(i)
+			t.dropOffer()
+		}
+	}
+}
+
+// mayDepart reports whether a player can go before the round ends, without resigning.
+func (s *seat) mayDepart() bool { return s.Finished != 0 || s.stay != nil }
+
+// depart lets a player go. The reason is that of game.StayEvent.
+func (t *Table) depart(i int, s *seat, reason string) {
+	s.Departed = true
+	if s.stay != nil {
+		s.stay.Reason = reason
+	}
+	if i == noSeat {
+		return
+	}
+	t.cmd.out.changed = true
+	t.tellStatus(i)
+	playing := t.phase == tablepb.Phase_PLAYING
+	if dealtAgain := s.stay == nil && !t.Over(); playing || dealtAgain {
+		t.switchTo(i, true, wirepb.AutoPlayChanged_AWAY)
+	}
+	if playing && s.Finished == 0 {
+		t.dropOffer()
+		t.withdraw(i)
+	}
+	t.clock.Visit(t.cmd.now)
+}
+
+// Leaving reports whether a player has left a finished seat or an open table, and cannot queue again yet.
+func (t *Table) Leaving(player game.PlayerID) bool {
+	_, s, err := t.member(uint64(player))
+	if err != nil || !s.mayDepart() {
+		return false
+	}
+	asked := s.left || s.Departed
+	return asked && s.released == 0 && t.phase < tablepb.Phase_RELEASED
+}
+
+// status returns what all know of a seat's part in the round, or nil if there is nothing to say.
+func (t *Table) status(i int) *wirepb.SeatStatus {
+	s := t.seats[i]
+	if s.Finished == 0 && !s.Departed && !s.stay.GetSitsOut() && !s.offers.moved {
+		return nil
+	}
+	return &wirepb.SeatStatus{Seat: uint32(i), Finished: s.Finished != 0, Left: s.Departed, SitsOut: s.stay.GetSitsOut(), Moved: s.offers.moved}
+}
+
+func (t *Table) statuses() (all []*wirepb.SeatStatus) {
+	for i := range t.seats {
+		if status := t.status(i); status != nil {
+			all = append(all, status)
+		}
+	}
+	return all
+}
+
+func (t *Table) tellStatus(i int) {
+	status := t.status(i)
+	if status == nil {
+		status = &wirepb.SeatStatus{Seat: uint32(i)}
+	}
+	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_SeatStatus{SeatStatus: status}})
+}
+
+// RoundResults returns the notices for the players that have left a finished seat, once the round is over. It calls no code of the game.
+func (t *Table) RoundResults() map[game.PlayerID]*wirepb.RoundResult {
+	var all map[game.PlayerID]*wirepb.RoundResult
+	for i, s := range t.seats {
+		if !s.Departed || s.stay != nil {
+			continue
+		}
+		r := &wirepb.RoundResult{
+			Table: uint64(t.MatchID()), Game: t.opened.GetGame(), Title: t.opened.GetTitle(), Seats: t.opened.GetSeats(),
+			Seat: uint32(i), Totals: t.totals(), Voided: t.voided,
+		}
+		if !t.voided {
+			r.Places = t.allPlaces()
+		}
+		if all == nil {
+			all = make(map[game.PlayerID]*wirepb.RoundResult)
+		}
+		all[s.player] = r
+	}
+	return all
+}

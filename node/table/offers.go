@@ -1,0 +1,184 @@
+package table
+
+import (
+	"slices"
+
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// The table decides draw offers and aborts without its game, so they touch no prompt and no clock.
+
+const (
+	// maxOffers bounds a seat's draw offers in one hand. Between two of them, the seat must also move.
+	maxOffers = 10
+	// abortedReason is what released clients show, which do not know RoundEnded.aborted.
+	abortedReason = "A player aborted the round before moving."
+)
+
+// offers is what the players of a round have proposed or agreed.
+type offers struct {
+	draw  []uint32 // the seats that have agreed to the open offer; replaced, never modified
+	drawn bool     // the last hand has ended by agreement, and no other has been dealt
+
+	aborted   bool
+	abortedBy game.PlayerID // 0 = no player is to blame
+}
+
+// seatOffers is a seat's share of offers.
+type seatOffers struct {
+	made    uint32 // draw offers in this hand
+	waiting bool   // it has not moved since the last one
+	moved   bool   // it can no longer abort; set only at a table with aborts
+}
+
+// act applies a wirepb.TableAction.
+func (t *Table) act(i int, s *seat, m *tablepb.Move) error {
+	if m.GetResign() || !alone(m) {
+		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "an action must be sent alone")
+	}
+	action := m.GetAction()
+	switch {
+	case t.Over():
+		return game.Errorf(wirepb.Code_NOT_OFFERED, "the round is over")
+	case action == wirepb.TableAction_SIT_OUT, action == wirepb.TableAction_SIT_IN:
+		return t.sitOut(i, s, action == wirepb.TableAction_SIT_OUT)
+	case i == noSeat:
+		return game.Errorf(wirepb.Code_NOT_OFFERED, "the player has no seat in this hand")
+	case action == wirepb.TableAction_ABORT && !t.mayAbort(i):
+		return game.Errorf(wirepb.Code_NOT_OFFERED, "this seat cannot abort the round")
+	case action == wirepb.TableAction_ABORT:
+		t.abort(s.player)
+		return nil
+	case action == wirepb.TableAction_DECLINE_DRAW:
+		return t.declineDraw(i)
+	}
+	return t.agreeToDraw(i, action == wirepb.TableAction_OFFER_DRAW)
+}
+
+// alone reports whether a move has no answer, nonce or switch beside its resignation or action.
+func alone(m *tablepb.Move) bool {
+	return m.GetPrompt() == 0 && m.GetReady() == 0 && len(m.GetMove()) == 0 && len(m.GetNonce()) == 0 && m.GetAutoPlay() == wirepb.AutoPlay_AUTO_UNCHANGED
+}
+
+// drawSeats returns the seats that must all agree to a draw, or says why the open hand cannot be drawn.
+func (t *Table) drawSeats() (seats []uint32, why string) {
+	if !t.policy.DrawOffers || t.phase != tablepb.Phase_PLAYING {
+		return nil, "this table has no hand that can be drawn"
+	}
+	for i, s := range t.seats {
+		switch {
+		case s.Finished == t.hand: // only the rules know its place
+			return nil, "a seat has finished in this hand"
+		case s.Gone() || s.Finished != 0:
+		case s.Bot:
+			return nil, "bots do not agree to draws"
+		default:
+			seats = append(seats, uint32(i))
+		}
+	}
+	return seats, "a draw needs two seats that still play"
+}
+
+// agreeToDraw accepts the open offer, or with opens makes one. The last seat's agreement ends the hand.
+func (t *Table) agreeToDraw(i int, opens bool) error {
+	own, fresh := &t.seats[i].offers, len(t.offers.draw) == 0
+	seats, why := t.drawSeats()
+	switch {
+	case len(seats) < 2 || !slices.Contains(seats, uint32(i)):
+		return game.Errorf(wirepb.Code_NOT_OFFERED, "%s", why)
+	case fresh && !opens:
+		return game.Errorf(wirepb.Code_NOT_OFFERED, "no draw is offered")
+	case slices.Contains(t.offers.draw, uint32(i)):
+		return game.Errorf(wirepb.Code_NOT_OFFERED, "the seat has already agreed")
+	case fresh && own.waiting, fresh && own.made >= maxOffers:
+		return game.Errorf(wirepb.Code_NOT_OFFERED, "a seat may offer a draw once per move, and %d times per hand", maxOffers)
+	case t.Waiting(): // a pending timeout may decide the hand
+		return errStale
+	case fresh:
+		own.made, own.waiting = own.made+1, true
+	}
+	t.offers.draw = append(slices.Clip(t.offers.draw), uint32(i))
+	t.tellOffer(nil)
+	if len(t.offers.draw) < len(seats) {
+		return nil
+	}
+	equal := int64(0)
+	if game.Scoring(t.scoring) == game.Ranks {
+		equal = 1
+	}
+	t.offers.drawn = true
+	t.cutHand(slices.Repeat([]int64{equal}, len(t.seats)), (t.dealer+1)%len(t.seats))
+	return nil
+}
+
+func (t *Table) declineDraw(i int) error {
+	if len(t.offers.draw) == 0 || t.seats[i].Finished != 0 {
+		return game.Errorf(wirepb.Code_NOT_OFFERED, "no draw is offered to this seat")
+	}
+	t.offers.draw = nil
+	t.tellOffer(new(uint32(i)))
+	return nil
+}
+
+// dropOffer ends the open offer, if there is one.
+func (t *Table) dropOffer() {
+	if len(t.offers.draw) > 0 {
+		t.offers.draw = nil
+		t.tellOffer(nil)
+	}
+}
+
+func (t *Table) tellOffer(declinedBy *uint32) {
+	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_DrawOffer{DrawOffer: &wirepb.DrawOffer{Seats: t.offers.draw, DeclinedBy: declinedBy}}})
+}
+
+// playPast follows a player's answer to a public prompt, which declines an offer that the seat has not agreed to.
+func (t *Table) playPast(i int) {
+	t.seats[i].offers.waiting = false
+	if !slices.Contains(t.offers.draw, uint32(i)) {
+		t.dropOffer()
+	}
+}
+
+// closeOffers ends with a hand what could be offered in it.
+func (t *Table) closeOffers() {
+	t.offers.draw = nil
+	for i, s := range t.seats {
+		s.offers.made, s.offers.waiting = 0, false
+		if t.hand < t.finalHand() {
+			t.noteMoved(i)
+		}
+	}
+}
+
+// noteMoved ends a player's right to abort.
+func (t *Table) noteMoved(i int) {
+	if s := t.seats[i]; t.policy.Aborts && !s.offers.moved && !s.Bot {
+		s.offers.moved = true
+		t.tellStatus(i)
+	}
+}
+
+// mayAbort reports whether no move has been made by or for a player's seat, and an abort would take no result from any seat.
+func (t *Table) mayAbort(i int) bool {
+	settled := func(s *seat) bool { return s.Resigned != 0 || s.Finished != 0 }
+	s := t.seats[i]
+	return t.policy.Aborts && !s.Bot && !s.offers.moved && !t.Over() && !slices.ContainsFunc(t.seats, settled)
+}
+
+// abort voids the round. The coordinator counts that against the player, unless it is 0.
+func (t *Table) abort(by game.PlayerID) {
+	t.offers.aborted, t.offers.abortedBy, t.reason = true, by, abortedReason
+	t.keepFinalView()
+	t.void("") // no fault, so there is nothing to report
+}
+
+// show adds the offers to a view.
+func (o *offers) show(v *wirepb.TableView) {
+	v.Drawn, v.Aborted = o.drawn, o.aborted
+	if len(o.draw) > 0 {
+		v.DrawOffer = &wirepb.DrawOffer{Seats: o.draw}
+	}
+}

@@ -1,0 +1,198 @@
+package table
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/table/internal/clock"
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// maxLineups is how many changes of the seats a report can look back.
+const maxLineups = 8
+
+// plays reports whether a player of an open table would be dealt into a hand now.
+func (s *seat) plays() bool { return s.Attached && !s.Departed && !s.stay.GetSitsOut() }
+
+// expected reports whether a player has arrived, and has never attached.
+func (s *seat) expected() bool { return s.attachment == 0 }
+
+// nextSize returns the number of seats that a hand would have now, including its bots.
+func (t *Table) nextSize() int {
+	players, unused := 0, int(t.policy.Open.GetChairs())
+	for _, s := range t.holders() {
+		if s.plays() {
+			players++
+		} else {
+			unused--
+		}
+	}
+	if players == 0 {
+		return 0
+	}
+	return max(players, min(int(t.policy.Open.GetBots()), unused))
+}
+
+// lineup returns the seats of the next hand, in the order of their chairs. It makes the bots that are missing.
+func (t *Table) lineup() (seats []*seat) {
+	var taken [game.MaxSeats + 1]bool
+	for _, s := range t.holders() {
+		taken[s.stay.Chair] = true
+		if s.plays() {
+			seats = append(seats, s)
+		}
+	}
+	size := t.nextSize()
+	for _, s := range t.seats {
+		if s.Bot && s.Finished == 0 && !taken[s.stay.Chair] && len(seats) < size {
+			seats, taken[s.stay.Chair] = append(seats, s), true
+		}
+	}
+	for chair := uint32(1); len(seats) < size; chair++ {
+		if !taken[chair] {
+			t.roster.state.Stays++
+			seats = append(seats, &seat{Seat: clock.Seat{Bot: true}, name: fmt.Sprint("bot-", chair), stay: &tablepb.Stay{Number: t.roster.state.Stays, Chair: chair}})
+		}
+	}
+	slices.SortFunc(seats, func(a, b *seat) int { return cmp.Compare(a.stay.Chair, b.stay.Chair) })
+	return seats
+}
+
+// reseat gives an open table the seats of its next hand, directly before the deal.
+func (t *Table) reseat() {
+	r := t.roster
+	if r == nil {
+		return
+	}
+	if seats := t.lineup(); !slices.Equal(seats, t.seats) {
+		t.replaceSeats(seats)
+		t.announceSeats()
+		t.markStreams() // the seats stay, even if the deal fails
+	}
+	r.state.Arrivals = 0
+	for _, s := range r.bystanders {
+		s.nonce, s.ready, s.switches = nil, false, 0
+	}
+}
+
+// replaceSeats makes bystanders of the players that lose their seats. The dealer passes on by chair.
+func (t *Table) replaceSeats(seats []*seat) {
+	r := t.roster
+	dealer := r.state.FirstDealer
+	if len(t.seats) > 0 {
+		dealer = t.seats[t.next].stay.Chair
+	}
+	for _, s := range t.seats {
+		switch {
+		case s.Bot:
+			r.state.BotEvents = max(r.state.BotEvents, s.stream.last())
+		case !slices.Contains(seats, s) && r.find(s.player) == nil:
+			s.Seat, s.here, s.comings = clock.Seat{Attached: s.Attached, Departed: s.Departed}, false, 0
+			r.bystanders = append(r.bystanders, s)
+		}
+	}
+	r.bystanders = slices.DeleteFunc(r.bystanders, func(s *seat) bool { return slices.Contains(seats, s) })
+	r.sweep()
+	t.seats, t.clock.Seats = seats, nil
+	lineup := &tablepb.Lineup{Hand: t.hand + 1}
+	for _, s := range seats {
+		if s.Bot { // a late Bot command names a seat and a prompt, and must not reach another bot
+			s.stream = stream{dropped: r.state.BotEvents}
+		}
+		t.clock.Seats, lineup.Players = append(t.clock.Seats, &s.Seat), append(lineup.Players, uint64(s.player))
+	}
+	t.next = max(slices.IndexFunc(seats, func(s *seat) bool { return s.stay.Chair >= dealer }), 0)
+	t.dealer, t.opened = t.next, t.makeOpened()
+	r.state.Lineups = append(r.state.Lineups[max(len(r.state.Lineups)-maxLineups+1, 0):], lineup)
+}
+
+// announceSeats sends the new seats. Clients then discard what they know by seat, so auto-play is announced again, and the deal
+// announces the players' presence.
+func (t *Table) announceSeats() {
+	t.roster.state.Shown = t.roster.list()
+	t.tellSeating(true)
+	for i, s := range t.seats {
+		on := s.Auto
+		s.here, s.Auto, s.AutoShown = false, false, false
+		t.switchTo(i, on, wirepb.AutoPlayChanged_ASKED)
+	}
+}
+
+// list returns the bystanders as all may see them.
+func (r *roster) list() (all []*wirepb.Bystander) {
+	for _, s := range r.bystanders {
+		if !s.Departed {
+			away := !s.Attached && !s.expected()
+			all = append(all, &wirepb.Bystander{Info: s.info(), Total: s.total, SitsOut: s.stay.SitsOut || away})
+		}
+	}
+	return all
+}
+
+// showBystanders sends a Seating if the bystanders have changed, or if always is set. The open hand's record gets the new list,
+// which replays without the commands of the bystanders.
+func (t *Table) showBystanders(always bool) {
+	shown := t.roster.list()
+	if !always && slices.EqualFunc(shown, t.roster.state.Shown, func(a, b *wirepb.Bystander) bool { return proto.Equal(a, b) }) {
+		return
+	}
+	c := &tablepb.Bystanders{Shown: shown}
+	t.adoptBystanders(c)
+	t.note(&tablepb.Command{Body: &tablepb.Command_Bystanders{Bystanders: c}})
+}
+
+// adoptBystanders applies a Bystanders command.
+func (t *Table) adoptBystanders(c *tablepb.Bystanders) {
+	if t.roster != nil {
+		t.roster.state.Shown = c.GetShown()
+		t.tellSeating(false)
+	}
+}
+
+// seating describes an open table to a seat or to noSeat. It is nil at any other table.
+func (t *Table) seating(i int) *wirepb.Seating {
+	if t.roster == nil {
+		return nil
+	}
+	m := &wirepb.Seating{Seats: t.opened.GetSeats(), Totals: t.totals(), Bystanders: t.roster.state.Shown, TooFew: t.roster.state.TooFew}
+	if i != noSeat {
+		m.Seat = new(uint32(i))
+	}
+	return m
+}
+
+func (t *Table) tellSeating(reseated bool) {
+	event := func(i int) []byte {
+		m := t.seating(i)
+		m.Reseated = reseated
+		return encode(&wirepb.TableEvent{Body: &wirepb.TableEvent_Seating{Seating: m}})
+	}
+	for i := range t.seats {
+		t.emit(i, event(i))
+	}
+	t.publish(event(noSeat))
+}
+
+// PlayerAt returns the player at a seat in a hand, where hand 0 is the latest. It is 0 for a bot, and if an open table no longer knows.
+func (t *Table) PlayerAt(hand, seat uint32) game.PlayerID {
+	if t.roster == nil || hand == 0 {
+		if int(seat) < len(t.seats) {
+			return t.seats[seat].player
+		}
+		return 0
+	}
+	for _, l := range slices.Backward(t.roster.state.Lineups) {
+		if l.Hand <= hand {
+			if int(seat) < len(l.Players) {
+				return game.PlayerID(l.Players[seat])
+			}
+			break
+		}
+	}
+	return 0
+}

@@ -1,0 +1,107 @@
+package table
+
+import (
+	"cmp"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+)
+
+// An open table keeps each arrival and departure until a Reported command says that the database has its webhook.
+
+// maxNews is the number of these at which a table refuses arrivals.
+const maxNews = 256
+
+// addNews notes the arrival of a player, or the departure if the stay is closed.
+func (r *roster) addNews(s *seat, hand uint32) {
+	r.state.News = append(r.state.News, &tablepb.StayNews{Player: uint64(s.player), Stay: proto.CloneOf(s.stay), Total: s.total, Hand: hand})
+}
+
+// closeStay makes the total final of a player that is in no open hand and plays no other.
+func (t *Table) closeStay(s *seat) {
+	if s.stay.Closed {
+		return
+	}
+	s.stay.Closed, s.stay.Spent = true, s.Finished != 0
+	t.roster.addNews(s, t.hand)
+	if heir := t.roster.find(s.player); heir != nil && heir != s && heir.stay.Heir {
+		heir.resume(s)
+	}
+}
+
+// closeStays closes the stays that are left at the end of the round.
+func (t *Table) closeStays() {
+	for _, s := range t.members {
+		if s.stay == nil || s.Bot {
+			continue
+		}
+		reason := game.LeftClosed
+		if s.Finished != 0 {
+			reason = game.LeftFinished
+		}
+		s.stay.Reason = cmp.Or(s.stay.Reason, reason)
+		t.closeStay(s)
+	}
+}
+
+// undo takes the score of a discarded hand from a stay, wherever that is now.
+func (r *round) undo(stay uint64, score int64) {
+	for _, s := range slices.Concat(r.seats, r.roster.all()) {
+		if s.stay.Number == stay {
+			s.total -= score
+		}
+	}
+	for _, n := range r.roster.state.News {
+		if n.Stay.Number == stay && n.Stay.Closed {
+			n.Total -= score
+		}
+	}
+}
+
+// Stays returns the oldest arrivals and departures that the database lacks, and the number for their Reported command. A departure
+// waits until the player's hands are settled.
+func (t *Table) Stays() (events []game.StayEvent, news uint64) {
+	if t.roster == nil {
+		return nil, 0
+	}
+	for _, n := range t.roster.state.News {
+		e := game.StayEvent{
+			Type: game.PlayerArrived, Table: t.id, Game: t.game.Name(), Queue: t.queue, BackendKey: t.key, Hand: n.Hand, Player: game.PlayerID(n.Player),
+			Stay: game.Stay{Number: n.Stay.Number, Chair: int(n.Stay.Chair), Key: n.Stay.Key},
+		}
+		if n.Stay.Closed {
+			if len(t.pending) > 0 && t.pending[0].GetHand() <= n.Hand {
+				break
+			}
+			e.Type, e.Reason, e.Stay.Score, e.Stay.Total = game.PlayerLeft, n.Stay.Reason, n.Total-n.Stay.Brought, n.Total
+		}
+		events = append(events, e)
+	}
+	return events, t.roster.state.Reported + uint64(len(events))
+}
+
+// Unreported reports whether the database lacks an arrival or a departure.
+func (t *Table) Unreported() bool { return t.roster != nil && len(t.roster.state.News) > 0 }
+
+// reported applies a Reported command.
+func (r *roster) reported(news uint64) {
+	if r == nil || news <= r.state.Reported {
+		return
+	}
+	n := min(news-r.state.Reported, uint64(len(r.state.News)))
+	r.state.News, r.state.Reported = slices.Delete(r.state.News, 0, int(n)), r.state.Reported+n
+}
+
+// Closing returns the result of an open table that has closed normally, otherwise nil. Its seats are those of the last hand.
+func (t *Table) Closing() *game.WebhookResult {
+	if t.roster == nil || !t.Over() || t.voided {
+		return nil
+	}
+	return &game.WebhookResult{
+		Game: t.game.Name(), Mode: t.mode(), Queue: t.queue, Stake: t.stake, Hand: t.hand, Players: t.Players(), Scores: t.totals(),
+		BackendKey: t.key, Drawn: t.offers.drawn,
+	}
+}

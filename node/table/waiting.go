@@ -1,0 +1,174 @@
+package table
+
+import (
+	"cmp"
+	"slices"
+
+	"teahouse/node/table/internal/clock"
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// An open table sits out and removes idle players, waits while it has too few, and closes. All of that follows from its state after
+// each command, and never changes an open hand.
+
+// In milliseconds.
+const (
+	// removeAfter is how long a player keeps a chair without being dealt in.
+	removeAfter = 5 * 60_000
+	// stallAfter is how long a table waits with too few players, unless it may stay empty for longer.
+	stallAfter = 60 * 60_000
+)
+
+// tendRoster brings an open table up to date. A replay takes the results from its record.
+func (t *Table) tendRoster() {
+	r := t.roster
+	if r == nil || t.secret == nil || t.Over() {
+		return
+	}
+	playing, wasTooFew := t.phase == tablepb.Phase_PLAYING, r.state.TooFew
+	for i, s := range t.members {
+		if inHand := playing && i != noSeat; !inHand && !s.Bot {
+			t.review(i, s)
+		}
+	}
+	r.sweep()
+	if !playing {
+		t.awaitPlayers()
+	}
+	t.showBystanders(r.state.TooFew != wasTooFew)
+	if t.passed(clock.Sooner(r.state.EmptyDueMs, r.state.StallDueMs)) {
+		t.close()
+	}
+}
+
+// review decides whether a player that is in no open hand keeps playing, and keeps the chair.
+func (t *Table) review(i int, s *seat) {
+	switch {
+	case s.Departed:
+	case s.Finished != 0:
+		t.depart(i, s, game.LeftFinished)
+	case s.stay.Misses >= t.policy.AutoAfter:
+		t.setSitsOut(i, s, true)
+	case !s.plays() && t.passed(s.stay.IdleDueMs):
+		t.depart(i, s, game.LeftAbsent)
+	}
+	t.runWhile(!s.plays() && !s.Departed, &s.stay.IdleDueMs, removeAfter)
+	if s.Departed {
+		t.closeStay(s)
+	}
+}
+
+// awaitPlayers follows the number of players between hands. When it becomes sufficient, the deal waits for the other newcomers
+// to attach, and then for their nonces.
+func (t *Table) awaitPlayers() {
+	state, holders, open := t.roster.state, t.holders(), t.policy.Open
+	tooFew := t.nextSize() < int(open.GetMinSeats())
+	if state.TooFew && !tooFew {
+		state.GatherDueMs = t.cmd.now + uint64(max(t.timing.GetAttachMs(), 1))
+	}
+	state.TooFew = tooFew
+	gathered := tooFew || t.passed(state.GatherDueMs) || !slices.ContainsFunc(holders, (*seat).expected)
+	if state.GatherDueMs != 0 && gathered {
+		state.GatherDueMs = 0
+		if nonces := t.timing.GetNonceMs(); t.timerDue < t.cmd.now+uint64(nonces) {
+			t.arm(nonces)
+		}
+	}
+	t.runWhile(len(holders) == 0, &state.EmptyDueMs, open.GetCloseAfterMs())
+	t.runWhile(tooFew, &state.StallDueMs, max(open.GetCloseAfterMs(), stallAfter))
+	t.clock.Deserted, t.clock.DesertedDue = false, 0 // only a hand that all its players have left is hurried
+	for _, s := range t.seats {
+		s.comings = 0 // the wait may be long, and no record grows
+	}
+}
+
+// runWhile keeps a deadline running for as long as its condition holds.
+func (t *Table) runWhile(condition bool, due *uint64, ms uint32) {
+	if condition {
+		*due = cmp.Or(*due, t.cmd.now+uint64(ms))
+	} else {
+		*due = 0
+	}
+}
+
+func (t *Table) passed(due uint64) bool { return due != 0 && due <= t.cmd.now }
+
+// holdsDeal reports whether the next hand waits for players.
+func (r *roster) holdsDeal() bool {
+	if r == nil {
+		return false
+	}
+	return r.state.TooFew || r.state.GatherDueMs != 0
+}
+
+// rosterDue returns when tendRoster has to run next; 0 = never.
+func (t *Table) rosterDue() (due uint64) {
+	if t.roster == nil || t.Over() {
+		return 0
+	}
+	for _, s := range t.members {
+		due = clock.Sooner(due, s.stay.IdleDueMs)
+	}
+	state := t.roster.state
+	return clock.Sooner(clock.Sooner(due, state.GatherDueMs), clock.Sooner(state.EmptyDueMs, state.StallDueMs))
+}
+
+// sitOut applies a player's request to skip the next hands, or to play again.
+func (t *Table) sitOut(i int, s *seat, out bool) error {
+	switch {
+	case s.stay == nil:
+		return game.Errorf(wirepb.Code_NOT_OFFERED, "only an open table lets a player sit out")
+	case t.phase != tablepb.Phase_PLAYING:
+	case s.switches >= maxSwitches: // every request goes into the hand's record
+		return game.Errorf(wirepb.Code_NOT_OFFERED, "the player has switched %d times in this hand", s.switches)
+	default:
+		s.switches++
+	}
+	t.setSitsOut(i, s, out)
+	if i != noSeat && !out {
+		t.switchTo(i, false, wirepb.AutoPlayChanged_ASKED)
+	}
+	return nil
+}
+
+func (t *Table) setSitsOut(i int, s *seat, out bool) {
+	changed := s.stay.SitsOut != out
+	s.stay.SitsOut, s.stay.Misses = out, 0
+	if changed && i != noSeat {
+		t.tellStatus(i)
+	}
+}
+
+// countMiss counts a public prompt that has timed out. Auto-play that the player has asked for misses nothing.
+func (s *seat) countMiss() {
+	if asked := s.Auto && s.stay.GetMisses() == 0; s.stay != nil && !s.Bot && !asked {
+		s.stay.Misses++
+	}
+}
+
+// attend notes that the player has acted.
+func (s *seat) attend() {
+	if s.stay != nil {
+		s.stay.Misses = 0
+	}
+}
+
+// closeAfterHand ends the round of an open table with the open hand, or at once if there is none.
+func (t *Table) closeAfterHand() {
+	switch {
+	case t.roster == nil || t.Over():
+	case t.phase == tablepb.Phase_PLAYING:
+		t.lastHand = t.hand
+	default:
+		t.close()
+	}
+}
+
+// close ends the round of an open table between hands.
+func (t *Table) close() {
+	t.phase, t.timerDue, t.ending = tablepb.Phase_SETTLING, 0, wirepb.Ending_ENDING_PLAYED
+	t.keepFinalView()
+	t.endRound()
+}
