@@ -18,6 +18,7 @@ import (
 // answer is the outcome of one call of Config.Create.
 type answer struct {
 	table     game.TableID
+	item      *linkpb.CreateTable
 	refused   bool
 	permanent bool // the refusal
 	why       string
@@ -108,7 +109,7 @@ func (cr *creations) create(ctx context.Context, item *linkpb.CreateTable, now t
 		once.Do(func() {
 			cancel()
 			traced(err)
-			cr.answered(answer{table: game.TableID(item.Table), refused: reply.GetRefused(), permanent: reply.GetPermanent(), why: reply.GetWhy(), err: err})
+			cr.answered(answer{table: game.TableID(item.Table), item: item, refused: reply.GetRefused(), permanent: reply.GetPermanent(), why: reply.GetWhy(), err: err})
 		})
 	})
 }
@@ -128,7 +129,10 @@ func (cr *creations) settle(a answer, now time.Time) []*coordpb.Command {
 	cr.c.mu.Lock()
 	match := cr.c.state.Restores(a.table)
 	cr.c.mu.Unlock()
-	if match != 0 {
+	if a.item.GetArrival() != nil {
+		created.Permanent = a.permanent
+		cr.c.refuseArrival(a)
+	} else if match != 0 {
 		if created.Permanent = a.permanent; a.refused && !a.permanent && cr.c.cfg.Unrestored != nil {
 			cr.c.cfg.Unrestored(match, a.why)
 		}

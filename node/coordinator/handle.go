@@ -21,7 +21,7 @@ import (
 // refused without the log.
 const (
 	maxName       = 32 // runes of a guest's name
-	maxEndPlayers = 16
+	maxEndPlayers = 64 // an open table also lists players that have left and are not released yet
 )
 
 const (
@@ -101,6 +101,7 @@ func read(from string, req *linkpb.Request, level uint32) (*coordpb.Command, err
 	if versions.Presence.At(level) {
 		place.Origin = req.GetOrigin()
 	}
+	place.OpenTables = req.GetOpenTables() && versions.OpenTables.At(level)
 	player, epoch := req.GetPlayer(), req.GetEpoch()
 	if player == 0 && strings.HasPrefix(req.GetMethod(), "queue.") {
 		return nil, game.Errorf(wirepb.Code_NOT_LOGGED_IN, "no player")
@@ -160,7 +161,7 @@ func read(from string, req *linkpb.Request, level uint32) (*coordpb.Command, err
 		}
 		return &coordpb.Command{Body: &coordpb.Command_Join{Join: &coordpb.Join{
 			Player: player, Epoch: epoch, Number: m.GetNumber(),
-			Queue: m.GetQueue(), Mode: m.GetMode(), Stake: m.GetStake(), Hands: m.GetHands(),
+			Queue: m.GetQueue(), Mode: m.GetMode(), Stake: m.GetStake(), Hands: m.GetHands(), OpenTables: place.OpenTables,
 		}}}, nil
 	case "queue.cancel":
 		m := &wirepb.CancelRequest{}
@@ -203,6 +204,11 @@ func read(from string, req *linkpb.Request, level uint32) (*coordpb.Command, err
 		if versions.Rooms.At(level) && len(m.GetAbandoned()) <= maxEndPlayers {
 			ended.Abandoned = m.GetAbandoned()
 		}
+		if versions.OpenTables.At(level) {
+			ended.Tickets, ended.Continues, ended.AbortedBy = m.Tickets[:min(len(m.Tickets), len(m.Players))], m.Continues, m.AbortedBy
+		} else if m.Continues || m.AbortedBy != 0 { // this replica is behind the shard
+			return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "this node has not reached level %d", versions.OpenTables)
+		}
 		return &coordpb.Command{Body: &coordpb.Command_Ended{Ended: ended}}, nil
 	}
 	return nil, game.Errorf(wirepb.Code_UNKNOWN_METHOD, "unknown coordinator method %.64q", req.GetMethod())
@@ -237,6 +243,7 @@ func (c *Coordinator) response(to request, r state.Result, now time.Time) (*link
 	var m proto.Message
 	if to.room {
 		room := c.roomOf(to.command)
+		c.remind(game.PlayerID(to.command.GetRoom().GetPlayer()), r.Ticket)
 		m = &wirepb.RoomReply{Room: room}
 		if r.Code == wirepb.Code_SUPERSEDED || r.Code == wirepb.Code_SESSION_FORGOTTEN || r.Code == wirepb.Code_LOGGED_OUT {
 			m = nil // the player's other sessions are none of this one's business
@@ -274,6 +281,8 @@ func (c *Coordinator) response(to request, r state.Result, now time.Time) (*link
 		}
 	case *coordpb.Command_MatchJoin:
 		m = &wirepb.MatchJoinReply{Ticket: r.Ticket}
+	case *coordpb.Command_Unseat:
+		m = &coordpb.Stay{Id: r.Ticket}
 	case *coordpb.Command_Place:
 		m = &linkpb.PlaceReply{Ticket: r.Ticket, Room: r.Room}
 	case *coordpb.Command_Cancel:
@@ -281,7 +290,9 @@ func (c *Coordinator) response(to request, r state.Result, now time.Time) (*link
 	case *coordpb.Command_Binding:
 		m = &wirepb.BindingReply{Ticket: r.Ticket, Table: uint64(r.Table), Progress: c.progress(r.Ticket, now), Unqueued: r.Lost.Message()}
 	}
-	return answerWith(r.Code, m)
+	out, err := answerWith(r.Code, m)
+	out.Detail = openDetail(r.Code)
+	return out, err
 }
 
 func answerWith(code game.Code, m proto.Message) (*linkpb.Response, error) {

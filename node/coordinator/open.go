@@ -33,8 +33,8 @@ const (
 	anyBackend = "admin"
 )
 
-// OpenTable seats players (0 = a bot) at a new table, at most once per key, and waits until its shard has confirmed it.
-// It ignores m.Players. Errors carry the codes that linkpb.OpenTable lists, or NOT_LEADER.
+// OpenTable seats players (0 = a bot) at a new table, or one player at m.Table, at most once per key, and waits until the shard has
+// confirmed that. It ignores m.Players. Errors carry the codes that linkpb.OpenTable lists, or NOT_LEADER.
 func (c *Coordinator) OpenTable(ctx context.Context, m *linkpb.OpenTable, players []uint64) (*linkpb.OpenTableReply, error) {
 	if !c.leads() || !c.allows(versions.OpenGames) {
 		return nil, c.levelLow("creating a table", versions.OpenGames)
@@ -42,13 +42,20 @@ func (c *Coordinator) OpenTable(ctx context.Context, m *linkpb.OpenTable, player
 	if m.Correspondence && c.Searching() { // the key may have its match
 		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, stillSearching)
 	}
-	play, err := c.readOrder(m, players)
+	read := c.readOrder
+	if m.Table != 0 {
+		read = c.readArrival
+	}
+	play, err := read(m, players)
 	if err != nil {
 		return nil, err
 	}
 	purses, err := c.prepareOrder(ctx, play)
 	if err != nil {
 		return nil, err
+	}
+	if m.Table != 0 { // only the game's validation has needed the rest
+		play = &coordpb.RoomPlay{Game: play.Game, Open: true, Order: play.Order}
 	}
 	c.mu.Lock()
 	c.orders[play.Order] = nil
@@ -115,22 +122,18 @@ func (c *Coordinator) refuseOrders(table game.TableID, why string) {
 func (c *Coordinator) readOrder(m *linkpb.OpenTable, players []uint64) (*coordpb.RoomPlay, error) {
 	from := fromBackend
 	from.autoPlay, from.spectators = m.AutoPlay, m.Spectators
+	from.aborts, from.closeAfterMs, from.rated = m.Aborts, m.CloseAfterMs, m.Rated
 	play, err := c.readPrivate(&wirepb.RoomPlay{
 		Game: m.Game, Rules: m.Rules, Hands: m.Hands, Bots: slices.Contains(players, 0), Data: m.Data,
 		Untimed: &m.Untimed, TurnMs: m.TurnMs, ReserveMs: m.ReserveMs, IncrementMs: m.IncrementMs, Correspondence: m.Correspondence,
+		OpenSeats: m.OpenSeats,
 	}, from)
 	if err != nil {
 		return nil, err
 	}
-	seats, least := uint32(len(players)), cmp.Or(play.MinSeats, play.Seats)
-	if seats < least || seats > play.Seats {
-		want := fmt.Sprint(least)
-		if least < play.Seats {
-			want += fmt.Sprint(" to ", play.Seats)
-		}
-		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, `%s has %s seats, but %d players are listed; "bot" fills a seat`, play.Game, want, seats)
+	if err := readTableSize(play, m, uint32(len(players))); err != nil {
+		return nil, err
 	}
-	play.Seats, play.MinSeats = seats, 0
 	play.Order = &coordpb.Order{Key: state.KeyHash(m.Key), Seats: players, Rated: m.Rated}
 	if err := readBackendSettings(play, m); err != nil {
 		return nil, err
@@ -144,11 +147,40 @@ func (c *Coordinator) readOrder(m *linkpb.OpenTable, players []uint64) (*coordpb
 		timers, _ := json.Marshal(play.Timers) // unlike protobuf's encodings, the same in every build
 		request = fmt.Appendf(request, " %t %s %q %q", play.Untimed, timers, play.Data, play.Order.SeatData)
 	}
+	if play.Open {
+		request = fmt.Appendf(request, " open %d", play.Seats)
+	}
 	digest := sha256.Sum256(request)
 	if play.Order.Digest = binary.BigEndian.Uint64(digest[:]); policy {
 		play.Order.KeyText, play.Order.Owner = m.Key, cmp.Or(m.Owner, anyBackend)
 	}
 	return play, nil
+}
+
+// readTableSize sets the seats of a backend's table: one for each listed player, or the chairs of an open table.
+func readTableSize(play *coordpb.RoomPlay, m *linkpb.OpenTable, listed uint32) error {
+	least := cmp.Or(play.MinSeats, play.Seats)
+	want, chairs := fmt.Sprint(least), cmp.Or(m.Seats, play.Seats)
+	if least < play.Seats {
+		want += fmt.Sprint(" to ", play.Seats)
+	}
+	switch hasOpenSettings := m.Seats != 0 || m.CloseAfterMs != 0; {
+	case hasOpenSettings && !play.Open:
+		return game.Errorf(wirepb.Code_BAD_REQUEST, "seats and close_after apply only to an open table; set open_seats")
+	case !play.Open && (listed < least || listed > play.Seats):
+		return game.Errorf(wirepb.Code_BAD_REQUEST, `%s has %s seats, but %d players are listed; "bot" fills a seat`, play.Game, want, listed)
+	case !play.Open:
+		play.Seats, play.MinSeats = listed, 0
+	case m.GetAborts():
+		return invalid("aborts: not allowed at an open table")
+	case chairs < least || chairs > play.Seats:
+		return game.Errorf(wirepb.Code_BAD_REQUEST, "seats is %d, and %s has %s", chairs, play.Game, want)
+	case listed > chairs:
+		return game.Errorf(wirepb.Code_BAD_REQUEST, "%d players are listed for %d seats", listed, chairs)
+	default:
+		play.Seats, play.MinSeats = chairs, least
+	}
+	return nil
 }
 
 // readBackendSettings checks the rating and reads the data of the seats, which a room lacks.
@@ -160,8 +192,11 @@ func readBackendSettings(play *coordpb.RoomPlay, m *linkpb.OpenTable) error {
 		return game.Errorf(wirepb.Code_BAD_REQUEST, "seat_data has %d entries for %d players; write null for a seat without data", len(m.SeatData), len(play.Order.Seats))
 	}
 	size := len(play.Data)
-	for _, given := range m.SeatData {
+	for seat, given := range m.SeatData {
 		data, err := readData(given)
+		if err == nil && play.Open {
+			err = checkChairData(play, play.Order.Seats[seat], data)
+		}
 		if err != nil {
 			return err
 		}
@@ -179,7 +214,7 @@ func (c *Coordinator) prepareOrder(ctx context.Context, play *coordpb.RoomPlay) 
 	setup := game.Setup{Rules: play.Rules, Seats: len(order.Seats), Data: play.Data}
 	start := state.Start{Game: play.Game, Rules: play.Rules}
 	var teams []uint32
-	if c.cfg.Traits != nil {
+	if c.cfg.Traits != nil && order.Table == 0 {
 		teams = cmp.Or(c.cfg.Traits(play.Game).Policy, &game.Policy{}).SeatTeams()
 	}
 	c.mu.Lock()
@@ -216,7 +251,7 @@ func (c *Coordinator) prepareOrder(ctx context.Context, play *coordpb.RoomPlay) 
 	c.mu.Unlock()
 	var purses []*coordpb.Purse
 	done := make(chan error, 1)
-	c.validate(play.Game, setup, fromBackend, func(err error) {
+	c.validateOrder(play, setup, func(err error) {
 		if err != nil {
 			done <- err
 			return

@@ -29,7 +29,10 @@ type origin struct {
 	room  bool
 	hands uint32 // if neither the request nor the game names a number
 
-	autoPlay, spectators *bool // a backend's overrides, which a room lacks
+	// A backend's settings, which a room lacks:
+	autoPlay, spectators, aborts *bool
+	closeAfterMs                 uint32
+	rated                        bool
 }
 
 var fromRoom, fromBackend = origin{room: true, hands: 4}, origin{hands: 1}
@@ -61,8 +64,6 @@ func (c *Coordinator) readPrivate(m *wirepb.RoomPlay, from origin) (*coordpb.Roo
 	switch f, what := policy.Needs(asked, policy.Game{}); {
 	case !c.allows(f): // whatever the game is
 		return nil, c.levelLow(what, f)
-	case m.Hands > state.MaxHands:
-		return nil, game.Errorf(wirepb.Code_HANDS_UNKNOWN, "%d hands, at most %d", m.Hands, state.MaxHands)
 	case len(m.Rules) > maxRoomRules:
 		return nil, invalid("rules of %d bytes, at most %d", len(m.Rules), maxRoomRules)
 	case c.cfg.Play == nil:
@@ -78,12 +79,22 @@ func (c *Coordinator) readPrivate(m *wirepb.RoomPlay, from origin) (*coordpb.Roo
 	}
 	declared := cmp.Or(traits.Policy, &game.Policy{})
 	play := &coordpb.RoomPlay{
-		Game: m.Game, Rules: rules, Seats: uint32(seats), Hands: cmp.Or(m.Hands, uint32(declared.Hands), from.hands), Bots: m.Bots,
+		Game: m.Game, Rules: rules, Seats: uint32(seats), Bots: m.Bots,
 		WatchS: min(m.WatchS, maxWatch), Unwatched: m.Unwatched,
+	}
+	if play.Open, err = readOpen(m, from, declared); err != nil {
+		return nil, err
+	}
+	if play.Hands, err = policy.RoundHands(declared, play.Open, m.Hands, from.hands); err != nil {
+		return nil, err
 	}
 	untimed := from.room && declared.UntimedRooms && c.allows(versions.Policies)
 	if err := readOverrides(play, m, from, untimed); err != nil {
 		return nil, err
+	}
+	if declared.OpenSeats && !play.Open && !m.Correspondence { // so that the room shows it
+		play.Timers = cmp.Or(play.Timers, &linkpb.Timers{})
+		play.Timers.OpenSeats = new(false)
 	}
 	if declared.NoSpectators && m.WatchS != 0 { // a host admits spectators by naming their delay
 		play.Timers = cmp.Or(play.Timers, &linkpb.Timers{})
@@ -104,9 +115,32 @@ func (c *Coordinator) readPrivate(m *wirepb.RoomPlay, from origin) (*coordpb.Roo
 	return play, readSeats(play, m, traits)
 }
 
+// readOpen reports whether a private table is open. A game's declaration yields to the settings that exclude it.
+func readOpen(m *wirepb.RoomPlay, from origin, declared *game.Policy) (bool, error) {
+	var excludedBy string
+	switch {
+	case m.Correspondence:
+		excludedBy = "a correspondence match"
+	case from.rated:
+		excludedBy = "a rated table"
+	case len(declared.Teams) > 0:
+		excludedBy = "a game with teams"
+	}
+	if m.GetOpenSeats() && excludedBy != "" {
+		return false, invalid("open_seats: %s cannot have open seats", excludedBy)
+	}
+	return *cmp.Or(m.OpenSeats, &declared.OpenSeats) && excludedBy == "", nil
+}
+
 // privateNeeds is policy.Needs for a private table, whose settings the coordinator's log must hold too.
 func privateNeeds(play *coordpb.RoomPlay, traits game.Traits) (f versions.Feature, what string) {
 	switch {
+	case policy.NeedsRounds(traits.Policy):
+		return versions.Rounds, "this game"
+	case play.Open:
+		return versions.OpenTables, "an open table"
+	case play.Timers.GetAborts():
+		return versions.Rounds, "aborts"
 	case play.Untimed, play.Timers != nil:
 		return versions.Policies, "a table with its own times"
 	case state.NeedsPolicy(traits):
@@ -127,6 +161,10 @@ func readOverrides(play *coordpb.RoomPlay, m *wirepb.RoomPlay, from origin, unti
 	if from.autoPlay != nil {
 		o.AutoPlay, o.NoAutoPlay = *from.autoPlay, !*from.autoPlay
 	}
+	if from.aborts != nil && *from.aborts { // false is a backend's default at every level
+		o.Aborts = from.aborts
+	}
+	o.CloseAfter = *duration(&from.closeAfterMs)
 	play.Timers = o.Message(versions.Levels().Max)
 	problem = cmp.Or(o.Check(play.Untimed), problem)
 	switch {

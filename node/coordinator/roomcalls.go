@@ -41,7 +41,7 @@ func (c *Coordinator) room(req *linkpb.Request, reply func(*linkpb.Response)) {
 	}
 	var start state.Start
 	if play := cmp.Or(command.GetRoom().GetCreate(), command.GetRoom().GetChange()); len(play.GetData()) > 0 {
-		start = state.Start{Game: play.Game, Rules: play.Rules, Seats: int(play.Seats), Data: play.Data}
+		start = state.Start{Game: play.Game, Rules: play.Rules, Seats: int(play.Seats), Data: play.Data, Open: play.Open}
 	} else if command.GetRoom().GetStart() { // only now is it clear how many seats there are, and that no data will follow
 		start = c.start(command)
 	}
@@ -49,7 +49,7 @@ func (c *Coordinator) room(req *linkpb.Request, reply func(*linkpb.Response)) {
 		next(err)
 		return
 	}
-	c.validate(start.Game, game.Setup{Rules: start.Rules, Seats: start.Seats, Data: start.Data}, fromRoom, next)
+	c.validate(start.Game, game.Setup{Rules: start.Rules, Seats: start.Seats, Data: start.Data, OpenSeats: start.Open}, fromRoom, next)
 }
 
 // levelLow refuses for good, because a client that asked again would wait for an operator. Only the leader does: others may be behind.
@@ -70,6 +70,7 @@ func (c *Coordinator) readRoom(req *linkpb.Request) (*coordpb.Command, error) {
 		return &coordpb.Command{Body: &coordpb.Command_Binding{Binding: &coordpb.Binding{Player: req.GetPlayer(), Epoch: req.GetEpoch()}}}, nil
 	}
 	a := &coordpb.RoomAct{Player: req.GetPlayer(), Epoch: req.GetEpoch()}
+	a.OpenTables = req.GetOpenTables() && c.allows(versions.OpenTables)
 	policy := c.allows(versions.Policies)
 	var err error
 	switch req.GetMethod() {
@@ -114,6 +115,13 @@ func (c *Coordinator) readRoom(req *linkpb.Request) (*coordpb.Command, error) {
 			err = c.levelLow("choosing a seat", versions.Policies)
 		}
 		a.Number, a.What = m.GetNumber(), &coordpb.RoomAct_Seat{Seat: choice}
+	case "room.sit":
+		m := &wirepb.RoomSitRequest{}
+		err = decode(req, m)
+		if !c.allows(versions.OpenTables) {
+			err = c.levelLow("an open table", versions.OpenTables)
+		}
+		a.Number, a.What = m.GetNumber(), &coordpb.RoomAct_Sit{Sit: true}
 	case "room.kick":
 		m := &wirepb.RoomKickRequest{}
 		err = decode(req, m)
@@ -158,7 +166,7 @@ func (c *Coordinator) roomOf(command *coordpb.Command) *wirepb.Room {
 	return c.state.Room(game.PlayerID(id))
 }
 
-// roomDetail explains the refusals that concern chosen seats and correspondence matches.
+// roomDetail explains the refusals that concern chosen seats, correspondence matches and open tables.
 func roomDetail(a *coordpb.RoomAct, code game.Code, r *wirepb.Room) string {
 	switch {
 	case a.GetSeat() != nil && code == wirepb.Code_ROOM_FULL:
@@ -169,12 +177,12 @@ func roomDetail(a *coordpb.RoomAct, code game.Code, r *wirepb.Room) string {
 		return "this room starts a correspondence match, which the client has not accepted; it may need an update"
 	case code == wirepb.Code_MATCHES_FULL:
 		return fmt.Sprintf("a member already has %d correspondence matches and tickets", game.MaxMatches)
-	case a.GetStart() && code == wirepb.Code_ROOM_UNREADY && !r.GetPlay().GetBots():
+	case a.GetStart() && code == wirepb.Code_ROOM_UNREADY && !r.GetPlay().GetBots() && !r.GetPlay().GetOpenSeats():
 		for _, m := range r.GetMembers() {
 			if int(m.GetSeat()) >= len(r.GetMembers()) {
 				return "a seat before a chosen one would stay empty"
 			}
 		}
 	}
-	return ""
+	return openDetail(code)
 }

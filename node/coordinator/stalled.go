@@ -14,9 +14,9 @@ func (c *Coordinator) SetStalled(shards []uint32, done func(*linkpb.Response)) {
 	c.command(&coordpb.Command{Body: &coordpb.Command_Stalled{Stalled: &coordpb.Stalled{Shards: shards}}}, done)
 }
 
-// Withdrawn lists the tombstones in a shard's outbox. The caller must not change them.
+// Withdrawn lists the tombstones of tables in a shard's outbox. The caller must not change them.
 func (c *Coordinator) Withdrawn(shard game.GroupID) []*linkpb.CreateTable {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return slices.DeleteFunc(c.state.Outbox(shard), func(t *linkpb.CreateTable) bool { return !t.GetWithdrawn() })
+	return slices.DeleteFunc(c.state.Outbox(shard), func(t *linkpb.CreateTable) bool { return !t.GetWithdrawn() || t.GetArrival() != nil })
 }

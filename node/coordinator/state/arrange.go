@@ -34,6 +34,7 @@ func (s *State) arrange(a *coordpb.Arrange, e *Effects) Result {
 	if sh := s.shard(game.GroupID(a.GetClose())); sh != nil {
 		sh.state, sh.replicas, sh.first = coordpb.Shard_CLOSED, nil, nil
 		s.abandonTransfer(sh)
+		s.abandonArrivals(sh, e)
 		next.Closed = append(next.Closed, a.GetClose())
 		slices.Sort(next.Closed)
 	}

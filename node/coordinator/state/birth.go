@@ -126,7 +126,11 @@ func validSettings(s *coordpb.Settings) bool {
 			return false
 		}
 		names[q.GetName()] = true
-		if !validChoices(q.GetStakes(), maxStake) || !validChoices(q.GetHands(), maxHands) {
+		mostHands := uint32(maxHands)
+		if slices.ContainsFunc(q.GetModes(), openEnded) {
+			mostHands = game.MaxRoundHands
+		}
+		if !validChoices(q.GetStakes(), maxStake) || !validChoices(q.GetHands(), mostHands) {
 			return false
 		}
 		for _, m := range q.GetModes() {

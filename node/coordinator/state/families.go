@@ -84,6 +84,7 @@ func (s *State) revoke(r *coordpb.Revoke, e *Effects) Result {
 		Number: s.NextRevocation(), Player: uint64(id), Family: family, All: all, Until: s.now + r.GetLastsMs(), Ban: ban,
 	})
 	if guestLeaves := r.GetGuest() && p != nil && p.family == family; guestLeaves || ban.EndsUnixMs != 0 {
+		s.dismiss(p)
 		s.leaveChallenges(id, e)
 		p = s.players.get(id)
 	}

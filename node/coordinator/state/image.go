@@ -46,7 +46,7 @@ func (i *image) WriteTo(w io.Writer) (int64, error) {
 	out.copyBefore(tablesField)
 	var m coordpb.Table
 	for _, t := range i.tables.sorted(func(a, b *roomTable) int { return cmp.Compare(a.id, b.id) }) {
-		m = coordpb.Table{Id: uint64(t.id), Queue: t.name, Mode: t.mode, Players: m.Players[:0], Owner: t.owner, Key: t.key, Unwatched: t.unwatched}
+		m = coordpb.Table{Id: uint64(t.id), Queue: t.name, Mode: t.mode, Players: m.Players[:0], Owner: t.owner, Key: t.key, Unwatched: t.unwatched, Chairs: t.chairs.message()}
 		for _, p := range t.players {
 			m.Players = append(m.Players, uint64(p))
 		}

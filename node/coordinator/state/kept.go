@@ -11,12 +11,14 @@ import (
 
 const MaxTesters = 1000
 
-// maintain plans a maintenance, begins it or ends it. Once it has begun only testers get tables; whoever sits at one plays on.
+// maintain plans a maintenance, begins it or ends it. Once it has begun, only testers get tables. Rounds are played to their end, and
+// open tables close after their current hand.
 func (s *State) maintain(m *coordpb.Maintenance, e *Effects) Result {
 	if !s.allows(versions.Rooms) || len(m.GetTesters()) > MaxTesters {
 		return Result{Code: wirepb.Code_UNAVAILABLE}
 	}
 	s.maintenance = m
+	s.forfeitChanges++
 	if m.GetFromUnixMs() == 0 {
 		s.maintenance = nil
 	}
@@ -51,16 +53,21 @@ func (s *State) keptOut(p *player) (Result, bool) {
 	return Result{}, false
 }
 
-// judge counts the rounds in a row that a player has left to auto-play, and keeps him out for a while if there are too many.
-func (s *State) judge(p *player, t *roomTable, abandoned bool) {
+// judge counts the rounds in a row that a player has aborted or left to auto-play, and bars the player for a while if there are too
+// many. A single abort bars no player, and a round that another player has aborted does not interrupt the series.
+func (s *State) judge(p *player, t *roomTable, c *coordpb.Ended) {
 	q := s.queueSettings(t.name)
+	limit, abandoned := q.GetAbandonAfter(), slices.Contains(c.GetAbandoned(), uint64(p.id))
+	if c.GetAbortedBy() == uint64(p.id) {
+		limit, abandoned = max(limit, 2), true
+	}
 	switch {
-	case q.GetAbandonAfter() == 0:
+	case q.GetAbandonAfter() == 0, !abandoned && c.GetAbortedBy() != 0:
 	case !abandoned:
 		p.abandoned = 0
 	default:
 		p.abandoned++
-		if p.abandoned >= q.GetAbandonAfter() {
+		if p.abandoned >= limit {
 			p.barredUntil = s.now + uint64(q.GetAbandonWaitMs())
 			s.barred = max(s.barred, p.barredUntil)
 		}

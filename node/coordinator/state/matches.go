@@ -391,7 +391,7 @@ type Forfeit struct {
 	Closes bool
 }
 
-// Forfeits lists the marked seats at confirmed tables, by match.
+// Forfeits lists the marked seats at confirmed tables: those of matches, then the departures from open tables.
 func (s *State) Forfeits() (all []Forfeit) {
 	for _, id := range slices.Sorted(maps.Keys(s.forfeiting)) {
 		m := s.matches.get(id)
@@ -401,7 +401,7 @@ func (s *State) Forfeits() (all []Forfeit) {
 			}
 		}
 	}
-	return all
+	return append(all, s.departures()...)
 }
 
 // PlayerMatches lists a player's matches and tickets. A match is listed once its first table is confirmed, and its ticket until then.

@@ -23,7 +23,7 @@ const SeedLen = 32
 // The rating window of a queue that configures none.
 const defaultWindow, defaultWiden, defaultMaxWindow = 200, 50, 2000
 
-// match makes tables from all queues, as long as there are shards that accept them.
+// match fills the free chairs of open tables, and then makes tables from all queues, as long as there are shards that accept them.
 func (s *State) match(m *coordpb.Match, e *Effects) Result {
 	if len(m.GetSeed()) != SeedLen {
 		return Result{Code: wirepb.Code_BAD_REQUEST}
@@ -32,6 +32,7 @@ func (s *State) match(m *coordpb.Match, e *Effects) Result {
 	room := s.room()
 	for _, key := range s.sortedQueues() {
 		q := s.queues[key]
+		s.fillChairs(key, q, e)
 		for _, t := range s.plan(key, q, s.now).Tables {
 			id, ok := ring.Place(t.Tickets[0], loads, s.settings.GetSlackPercent())
 			if !ok || room == 0 {
@@ -53,11 +54,14 @@ func (s *State) match(m *coordpb.Match, e *Effects) Result {
 	return Result{}
 }
 
-// MatchDue reports whether a Match at log time now would make a table. If not, next is the log time at
+// MatchDue reports whether a Match at log time now would make a table or fill a chair. If not, next is the log time at
 // which it would although nothing else has changed; 0 = never.
 func (s *State) MatchDue(now uint64) (due bool, next uint64) {
 	if !s.ready() || s.waiting == 0 {
 		return false, 0
+	}
+	if due, next = s.fillingDue(now); due {
+		return true, 0
 	}
 	sooner := func(at uint64) {
 		if at > now && (next == 0 || at < next) {
@@ -65,7 +69,7 @@ func (s *State) MatchDue(now uint64) (due bool, next uint64) {
 		}
 	}
 	if s.room() == 0 {
-		return false, 0 // until a table ends
+		return false, next // until a table ends
 	}
 	room := false // some shard accepts a table
 	for _, l := range s.loads(now) {

@@ -95,13 +95,13 @@ func (s *State) Receipt(key []byte) (r *coordpb.Receipt, confirmed bool) {
 	return nil, false
 }
 
-// receiptOf returns nil unless a backend has ordered the table.
+// receiptOf returns nil unless a backend has ordered the table or arrival.
 func (s *State) receiptOf(item *pending) *coordpb.Receipt {
 	if len(item.tickets) == 0 || item.tickets[0].play.GetOrder() == nil {
 		return nil
 	}
 	t := item.tickets[0]
-	return &coordpb.Receipt{Key: t.play.Order.GetKey(), Digest: t.play.Order.GetDigest(), Table: uint64(item.table()), Ticket: t.id, AtMs: s.now, Owner: t.play.Order.GetOwner()}
+	return &coordpb.Receipt{Key: t.play.Order.GetKey(), Digest: t.play.Order.GetDigest(), Table: uint64(item.destination()), Ticket: t.id, AtMs: s.now, Owner: t.play.Order.GetOwner()}
 }
 
 // RefuseOrder says why an order for a live table cannot be seated now; nil = it can, if a shard has room.
@@ -131,6 +131,9 @@ func (s *State) RefusePlay(play *coordpb.RoomPlay) error {
 			return game.Errorf(wirepb.Code_MAINTENANCE, "no new tables start during maintenance")
 		}
 	}
+	if play.GetOpen() || o.GetTable() != 0 {
+		return s.refuseOpenOrder(o)
+	}
 	if !slices.ContainsFunc(o.GetSeats(), func(id uint64) bool { return id != 0 }) {
 		return game.Errorf(wirepb.Code_BAD_REQUEST, "a table needs at least one player who is not a bot")
 	}
@@ -140,7 +143,7 @@ func (s *State) RefusePlay(play *coordpb.RoomPlay) error {
 	return nil
 }
 
-// openTable puts a backend's table straight into a shard's outbox. Its ticket never waits in a queue.
+// openTable puts a backend's table, or an arrival at one, straight into a shard's outbox. Its ticket never waits in a queue.
 func (s *State) openTable(m *coordpb.OpenTable, e *Effects) Result {
 	play, order := m.GetPlay(), m.GetPlay().GetOrder()
 	if !s.allows(versions.OpenGames) || len(m.GetSeed()) != SeedLen || len(order.GetKey()) == 0 || len(order.GetSeats()) >= SeedLen ||
@@ -161,10 +164,28 @@ func (s *State) openTable(m *coordpb.OpenTable, e *Effects) Result {
 		id: s.fresh(s.lastTicket), joinedMs: s.now, play: play,
 		key: queueKey{modeKey: modeKey{ownTables, play.GetGame()}, stake: 1, hands: play.GetHands()},
 	}
+	if table := s.openAt(game.TableID(order.GetTable())); table != nil {
+		s.issueOrdered(t, m)
+		s.sendArrival(t, table, e)
+		return Result{}
+	}
 	id, ok := ring.Place(t.id, s.loads(s.now), s.settings.GetSlackPercent())
 	if !ok || s.room() == 0 || !s.playable(play.GetGame()) {
 		return Result{Code: wirepb.Code_QUEUE_FULL}
 	}
+	s.issueOrdered(t, m)
+	sh := s.shard(game.GroupID(id))
+	s.waiting++ // create takes the ticket out of this count
+	s.create(sh, match.Table{Tickets: []uint64{t.id}, Bots: len(order.GetSeats()) - len(t.players)}, m.GetSeed())
+	if !slices.Contains(e.Outbox, sh.id) {
+		e.Outbox = append(e.Outbox, sh.id)
+	}
+	return Result{}
+}
+
+// issueOrdered gives the players of a backend's order its ticket.
+func (s *State) issueOrdered(t *ticket, m *coordpb.OpenTable) {
+	order := m.GetPlay().GetOrder()
 	s.lastTicket, s.tickets[t.id] = t.id, t
 	for seat, id := range order.GetSeats() {
 		if id != 0 && s.players.get(game.PlayerID(id)) == nil {
@@ -176,18 +197,17 @@ func (s *State) openTable(m *coordpb.OpenTable, e *Effects) Result {
 		}
 	}
 	s.rateAll(t.players, m.GetPurses())
-	sh := s.shard(game.GroupID(id))
-	s.waiting++ // create takes the ticket out of this count
-	s.create(sh, match.Table{Tickets: []uint64{t.id}, Bots: len(order.GetSeats()) - len(t.players)}, m.GetSeed())
-	if !slices.Contains(e.Outbox, sh.id) {
-		e.Outbox = append(e.Outbox, sh.id)
-	}
-	return Result{}
 }
 
 // Reminders repeats the notice of a backend's table for the players who are at it. Nothing polls for a player without a
 // ticket, so the notice would be lost with a leader that fails.
-func (s *State) Reminders(r *coordpb.Receipt) []Push {
+func (s *State) Reminders(r *coordpb.Receipt) (all []Push) {
+	if t := s.openAt(game.TableID(r.GetTable())); t != nil {
+		for _, id := range t.players {
+			all = append(all, s.Reminder(id, r.GetTicket())...)
+		}
+		return all
+	}
 	var e Effects
 	if t := s.tables.get(game.TableID(r.GetTable())); t != nil {
 		for _, id := range t.players {

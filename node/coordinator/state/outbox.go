@@ -27,6 +27,8 @@ func (s *State) created(c *coordpb.Created, e *Effects) Result {
 	item := s.takePending(game.TableID(c.GetTable()))
 	switch {
 	case item == nil:
+	case item.create.Arrival != nil:
+		s.arrivalAnswered(item, c, e)
 	case c.GetRefused() && c.GetPermanent(): // the shard is not at fault, and another attempt would fail too
 		for _, t := range item.tickets {
 			t.table = 0
@@ -40,16 +42,7 @@ func (s *State) created(c *coordpb.Created, e *Effects) Result {
 		}
 	case c.GetRefused():
 		for _, t := range item.tickets {
-			t.table = 0
-			s.enqueue(t)
-			if t.play.GetOrder() != nil { // the leader orders another table while the backend waits
-				s.lose(t, 0, wirepb.Code_OK, e)
-			} else if s.allows(versions.Presence) && !s.offered(t.key) { // no longer, since it was matched
-				s.lose(t, 0, wirepb.Code_QUEUE_CLOSED, e)
-			} else if !s.admitsAll(t) {
-				s.lose(t, 0, wirepb.Code_MAINTENANCE, e)
-			}
-			s.forget()
+			s.requeue(t, e)
 		}
 		s.shard(item.table().Shard()).refusedUntil = s.now + uint64(s.settings.GetPassOverMs())
 	default:
@@ -58,7 +51,24 @@ func (s *State) created(c *coordpb.Created, e *Effects) Result {
 	return Result{}
 }
 
-// seat binds the players of a confirmed item to their table.
+// requeue returns a refused ticket to its place in the queue, or ends it if it could not be issued now.
+func (s *State) requeue(t *ticket, e *Effects) {
+	t.table = 0
+	s.enqueue(t)
+	switch {
+	case t.play.GetOrder() != nil: // the leader orders again while the backend waits
+		s.lose(t, 0, wirepb.Code_OK, e)
+	case s.allows(versions.Presence) && !s.offered(t.key):
+		s.lose(t, 0, wirepb.Code_QUEUE_CLOSED, e)
+	case !s.admitsAll(t):
+		s.lose(t, 0, wirepb.Code_MAINTENANCE, e)
+	default:
+		s.loseIfUnsupported(t, e)
+	}
+	s.forget()
+}
+
+// seat records a confirmed table, and binds its players.
 func (s *State) seat(item *pending, e *Effects) []notice {
 	id := item.table()
 	t := &roomTable{id: id}
@@ -69,10 +79,22 @@ func (s *State) seat(item *pending, e *Effects) []notice {
 		t.unwatched = s.closed(&coordpb.RoomPlay{Game: item.create.Game, Unwatched: item.create.Unwatched, Timers: item.create.Timers})
 	}
 	if r := s.receiptOf(item); r != nil {
-		s.receipts.add(r)
 		t.owner, t.key = r.GetOwner(), item.create.GetKey()
 	}
-	var notices []notice
+	if item.create.Open != nil {
+		t.chairs = newChairs(item)
+	}
+	s.tables.put(id, t)
+	s.shard(id.Shard()).open++
+	return s.bind(item, t, e)
+}
+
+// bind binds the players of a confirmed creation or arrival to their table, and returns their notices.
+func (s *State) bind(item *pending, t *roomTable, e *Effects) (notices []notice) {
+	if r := s.receiptOf(item); r != nil {
+		s.receipts.add(r)
+	}
+	id, before, lineup := t.id, len(t.players), s.lineupOf(item)
 	for _, tk := range item.tickets {
 		delete(s.tickets, tk.id)
 		if tk.play == nil {
@@ -85,22 +107,31 @@ func (s *State) seat(item *pending, e *Effects) []notice {
 			}
 			p.ticket, p.table = 0, id
 			if s.allows(versions.Rooms) {
-				p.played = played{table: id, modeKey: tk.key.modeKey, hands: tk.key.hands}
+				p.played = played{table: id, modeKey: tk.key.modeKey, hands: tk.key.hands, lineup: lineup}
 			}
 			// A rematch keeps the teams.
 			p.played.seat = uint32(1 + slices.IndexFunc(item.create.Seats, func(s *linkpb.Seat) bool { return s.Player == uint64(one) && s.Team != 0 }))
 			t.players = append(t.players, p.id)
-			notices = append(notices, notice{player: p.id, gateway: p.gateway, session: p.session, epoch: p.epoch, ticket: tk.id, table: id})
+			if t.chairs != nil {
+				s.confirmStay(t, p, e)
+			}
+			if t.chairs == nil || p.openTables {
+				notices = append(notices, notice{player: p.id, gateway: p.gateway, session: p.session, epoch: p.epoch, ticket: tk.id, table: id, open: t.chairs != nil})
+			}
 		}
 		if r := tk.room; r != nil && r.ticket == tk.id {
 			r.ticket, r.table = 0, id
+			if lineup.GetRoom() != 0 {
+				s.passOn(r, lineup)
+			}
 			s.changed(r, e)
 		}
 	}
 	slices.Sort(t.players)
-	s.tables.put(id, t)
-	s.countSeated(t, len(t.players))
-	s.shard(id.Shard()).open++
+	s.countSeated(t, len(t.players)-before)
+	if t.chairs != nil {
+		s.index(t)
+	}
 	return notices
 }
 

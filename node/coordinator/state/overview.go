@@ -188,7 +188,7 @@ func (o *Overview) Reply() *wirepb.ListReply {
 			key := modeKey{q.GetName(), mode.GetName()}
 			// At level 1 players can ask for what is not offered.
 			lines := slices.DeleteFunc(forming[key], func(f *wirepb.Forming) bool {
-				return !slices.Contains(q.GetStakes(), f.Stake) || !slices.Contains(q.GetHands(), f.Hands)
+				return !slices.Contains(q.GetStakes(), f.Stake) || !offersHands(q, mode, f.Hands)
 			})
 			slices.SortFunc(lines, func(a, b *wirepb.Forming) int {
 				return cmp.Or(cmp.Compare(a.Stake, b.Stake), cmp.Compare(a.Hands, b.Hands))
@@ -207,8 +207,11 @@ func (o *Overview) Reply() *wirepb.ListReply {
 				Waiting: uint32(waiting[key]), Playing: uint32(o.playing[key]), Forming: lines, Floor: mode.GetFloor(),
 				MinSeats: mode.GetMinSeats(), Json: mode.GetJson(), Scoring: mode.GetScoring(), NoBots: mode.GetNoBots(), Hands: mode.GetHands(),
 				Title: declared.GetTitle(), Help: help, Teams: teamsAt(declared, cmp.Or(mode.GetSeats(), seats)),
-				UntimedRooms: declared.GetUntimedRooms(), TakesData: declared.GetTakesData(),
+				UntimedRooms: declared.GetUntimedRooms(), TakesData: declared.GetTakesData(), OpenSeats: mode.GetOpen(), OpenEnded: openEnded(mode),
 			})
+			if !q.GetUntimed() && !mode.GetOpen() {
+				info.Rated = true
+			}
 			info.StartAfterMs = max(info.StartAfterMs, startAfter(q, mode))
 		}
 		switch {

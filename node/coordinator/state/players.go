@@ -48,6 +48,10 @@ func (s *State) resume(r *coordpb.Resume, e *Effects) Result {
 		p.displace(r.GetDevice())
 	}
 	p.device, p.attempt = r.GetDevice(), r.GetAttempt()
+	p.openTables = r.GetPlace().GetOpenTables()
+	if t := s.tickets[p.ticket]; t != nil && t.table == 0 {
+		s.loseIfUnsupported(t, e)
+	}
 	before := superseded{gateway: p.gateway, session: p.session, epoch: p.epoch}
 	out := s.login(p, r.GetPlace(), r.GetFamily())
 	if p.room != nil {
@@ -95,6 +99,7 @@ func (s *State) login(p *player, at *coordpb.Place, family uint64) Result {
 	}
 	s.visitors.leave(p)
 	p.gateway, p.session, p.origin = at.GetGateway(), at.GetSession(), at.GetOrigin()
+	p.openTables = at.GetOpenTables()
 	if t := s.tickets[p.ticket]; t != nil && t.room == nil {
 		t.away = false
 	}
@@ -106,7 +111,7 @@ func (s *State) login(p *player, at *coordpb.Place, family uint64) Result {
 	}
 	s.players.put(p.id, p)
 	s.touch(p)
-	r := Result{Player: p.id, Name: p.name, Epoch: p.epoch, Ticket: p.ticket, Table: p.table, Lost: p.lost}
+	r := Result{Player: p.id, Name: p.name, Epoch: p.epoch, Ticket: p.ticket, Table: s.shownTable(p), Lost: p.lost}
 	if p.room != nil {
 		r.Room = p.room.code
 	}
@@ -121,6 +126,7 @@ func (s *State) rename(r *coordpb.Rename, e *Effects) Result {
 		p.name = r.GetName()
 	}
 	if r.GetResign() {
+		s.dismiss(s.players.get(id))
 		s.resign(id, e)
 		s.leaveChallenges(id, e)
 	}
@@ -148,11 +154,11 @@ func (s *State) binding(b *coordpb.Binding) Result {
 	if code != wirepb.Code_OK {
 		return Result{Code: code}
 	}
-	return Result{Ticket: p.ticket, Table: p.table, Lost: p.lost}
+	return Result{Ticket: p.ticket, Table: s.shownTable(p), Lost: p.lost}
 }
 
-// decide runs a queue command at most once: a repetition gets the answer of the first time, whatever it
-// was.
+// decide runs a queue command at most once: a repetition gets the first answer. Only BUSY decides nothing, because clients retry it
+// under the same number.
 func (s *State) decide(id, epoch, number uint64, hash [32]byte, run func(*player) Result) Result {
 	p, code := s.session(id, epoch)
 	switch {
@@ -162,6 +168,9 @@ func (s *State) decide(id, epoch, number uint64, hash [32]byte, run func(*player
 		return Result{Code: wirepb.Code_BAD_REQUEST}
 	case p.last == nil || number > p.last.number || planted.Is(planted.PairForgotten):
 		r := run(p)
+		if r.Code == wirepb.Code_BUSY {
+			return r
+		}
 		p.last = &pair{number: number, hash: hash, result: r}
 		s.touch(p)
 		s.forget()
@@ -183,43 +192,68 @@ func (s *State) ended(c *coordpb.Ended, e *Effects) Result {
 		s.matchEnded(m, c.GetPlayers(), e)
 		return Result{}
 	}
-	if item := s.takePending(id); item != nil {
-		s.seat(item, e)
+	var news []notice
+	if item := s.pendingAt(id); item != nil {
+		stillToVoid := item.create.Withdrawn && c.GetContinues()
+		if stillToVoid || item.create.Arrival != nil {
+			return Result{}
+		}
+		news = s.seat(s.takePending(id), e)
 	}
 	if planted.Is(planted.UnbindsAnyone) {
 		s.unbind(c.GetPlayers())
 	}
 	t := s.tables.get(id)
-	if t == nil {
+	switch {
+	case t == nil:
 		return Result{}
-	}
-	for _, n := range c.GetPlayers() {
-		i := slices.Index(t.players, game.PlayerID(n))
-		if i < 0 {
-			continue
-		}
-		t.players = slices.Delete(t.players, i, i+1)
-		s.countSeated(t, -1)
-		if p := s.players.get(game.PlayerID(n)); p != nil && p.table == id {
-			s.settleIn(p, t)
-			s.judge(p, t, slices.Contains(c.GetAbandoned(), n))
-			p.table = 0
-			s.touch(p)
-			if r := p.room; r != nil {
-				r.left(id, s.players.get)
-				s.changed(r, e)
+	case t.chairs != nil:
+		s.staysEnded(t, c, news, e)
+	default:
+		for _, n := range c.GetPlayers() {
+			if p := s.players.get(game.PlayerID(n)); p != nil && p.table == id {
+				s.judge(p, t, c)
 			}
+			s.release(t, game.PlayerID(n), e)
 		}
-	}
-	if len(t.players) == 0 {
-		s.receipts.renew(t, s.now)
-		s.tables.delete(id)
-		if sh := s.shard(id.Shard()); sh != nil {
-			sh.open--
+		if len(t.players) == 0 {
+			s.removeTable(t)
 		}
 	}
 	s.forget()
 	return Result{}
+}
+
+// release unbinds a player from a table, if the player is bound to it. The caller calls forget.
+func (s *State) release(t *roomTable, id game.PlayerID, e *Effects) {
+	i := slices.Index(t.players, id)
+	if i < 0 {
+		return
+	}
+	t.players = slices.Delete(t.players, i, i+1)
+	s.countSeated(t, -1)
+	p := s.players.get(id)
+	if p == nil || p.table != t.id {
+		return
+	}
+	s.settleIn(p, t)
+	p.table = 0
+	s.touch(p)
+	if r := p.room; r != nil {
+		if s.ownOpenTable(r) == nil {
+			r.left(t.id, s.players.get)
+		}
+		s.changed(r, e)
+	}
+}
+
+// removeTable forgets a table whose players are released.
+func (s *State) removeTable(t *roomTable) {
+	s.receipts.renew(t, s.now)
+	s.tables.delete(t.id)
+	if sh := s.shard(t.id.Shard()); sh != nil {
+		sh.open--
+	}
 }
 
 // unbind is a planted bug: it does not check which table the players are at.

@@ -48,7 +48,7 @@ func (s *State) queuePlay(key modeKey) *coordpb.RoomPlay {
 	}
 	return &coordpb.RoomPlay{
 		Game: m.GetGame(), Rules: m.GetRules(), Seats: cmp.Or(m.GetSeats(), s.settings.GetSeats()), MinSeats: m.GetMinSeats(), Bots: !m.GetNoBots(),
-		Timers: q.GetTimers(), Untimed: q.GetUntimed(), Conceal: q.Conceal, DesertedMs: q.GetDesertedMs(),
+		Timers: q.GetTimers(), Untimed: q.GetUntimed(), Conceal: q.Conceal, DesertedMs: q.GetDesertedMs(), Open: m.GetOpen(),
 	}
 }
 
@@ -61,10 +61,15 @@ func (s *State) describe(id game.TableID, tickets []*ticket, bots int, seed []by
 	}
 	played, order := cmp.Or(mode(s.queueSettings(key.name), key.mode), &coordpb.Mode{Game: play.GetGame()}), play.GetOrder()
 	seats := s.seats(tickets, bots, declaration(s.settings, play.GetGame()), random)
+	rated := own == nil || order.GetRated()
+	var open *linkpb.OpenSeats
+	if play.GetOpen() {
+		open, seats = s.openTerms(key, play), s.beginStays(seats)
+	}
 	return &linkpb.CreateTable{
 		Table: uint64(id), Secret: derive(seed, "secret", id), Queue: key.name, Hands: key.hands, Stake: key.stake,
 		Game: play.GetGame(), GameVersion: s.gameVersion(played), Rules: play.GetRules(),
-		Seats: seats, Dealer: uint32(random[0]) % uint32(len(seats)), Unrated: own != nil && !order.GetRated(),
+		Seats: seats, Dealer: firstDealer(tickets[0], seats, random[0]), Open: open, Unrated: !rated || open != nil,
 		Timers: play.GetTimers(), Untimed: play.GetUntimed(), Conceal: play.Conceal, DesertedMs: play.GetDesertedMs(),
 		WatchS: play.GetWatchS(), Unwatched: play.GetUnwatched(), Data: play.GetData(), Key: order.GetKeyText(),
 	}
@@ -95,6 +100,9 @@ func inherit(next, old *coordpb.RoomPlay) *coordpb.RoomPlay {
 		next.Timers = cmp.Or(next.Timers, &linkpb.Timers{})
 		if !next.Timers.Correspondence { // which has no auto-play
 			next.Timers.NoAuto, next.Timers.Auto, next.Timers.AutoAfter, next.Timers.AutoMs = t.NoAuto, t.Auto, t.AutoAfter, t.AutoMs
+		}
+		if next.Open {
+			next.Timers.CloseAfterMs = t.CloseAfterMs
 		}
 		if old.WatchS == 0 && next.WatchS == 0 { // with a delay, the host decides about spectators
 			next.Timers.Spectators = t.Spectators

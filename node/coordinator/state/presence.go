@@ -70,7 +70,7 @@ func (s *State) roommate(h *coordpb.Holder) *player {
 	return nil
 }
 
-// replaceQueues puts other queues into force. Who waits for what is no longer offered loses his ticket; tables go on.
+// replaceQueues puts other queues into force. Tickets for what is no longer offered end, and tables continue.
 func (s *State) replaceQueues(m *coordpb.Queues, e *Effects) Result {
 	next := &coordpb.Settings{Seats: s.settings.GetSeats(), Queues: m.GetQueues()}
 	if !s.allows(versions.Presence) || len(m.GetQueues()) == 0 || !validSettings(next) {
@@ -78,12 +78,16 @@ func (s *State) replaceQueues(m *coordpb.Queues, e *Effects) Result {
 	}
 	s.settings = withQueues(s.settings, m.GetQueues())
 	for _, key := range s.sortedQueues() {
-		if !s.offered(key) {
-			for _, t := range slices.Clone(s.queues[key].tickets) {
+		offered := s.offered(key)
+		for _, t := range slices.Clone(s.queues[key].tickets) {
+			if offered {
+				s.loseIfUnsupported(t, e)
+			} else {
 				s.lose(t, 0, wirepb.Code_QUEUE_CLOSED, e)
 			}
 		}
 	}
+	s.indexAll()
 	s.dropTickets(func(t *ticket) bool { return !s.offeredKind(t.key, true) }, wirepb.Code_QUEUE_CLOSED, e)
 	s.forget()
 	return Result{}
@@ -99,5 +103,5 @@ func (s *State) offeredKind(k queueKey, correspondence bool) bool {
 	}
 	q := s.queueSettings(k.name)
 	return mode(q, k.mode) != nil && q.GetTimers().GetCorrespondence() == correspondence &&
-		slices.Contains(q.GetStakes(), k.stake) && slices.Contains(q.GetHands(), k.hands)
+		slices.Contains(q.GetStakes(), k.stake) && offersHands(q, mode(q, k.mode), k.hands)
 }

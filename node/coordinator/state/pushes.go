@@ -43,6 +43,9 @@ func (s *State) Pushes(e *Effects) []Push {
 	for _, n := range e.challengeNews {
 		all = append(all, pushes(n.news, n.to)...)
 	}
+	for _, o := range e.offers {
+		all = append(all, pushes(&wirepb.Notice{Body: &wirepb.Notice_RematchOffered{RematchOffered: o.news}}, o.to...)...)
+	}
 	for _, o := range e.superseded {
 		all = append(all, Push{o.gateway, &linkpb.Push{Session: o.session, Epoch: o.epoch, SupersededBy: o.newer}})
 	}
@@ -64,7 +67,7 @@ func (e *Effects) Unreached(yield func(game.PlayerID, *wirepb.Notice) bool) {
 }
 
 func (n notice) matched() *wirepb.Notice {
-	return &wirepb.Notice{Body: &wirepb.Notice_Matched{Matched: &wirepb.Matched{Ticket: n.ticket, Table: uint64(n.table)}}}
+	return &wirepb.Notice{Body: &wirepb.Notice_Matched{Matched: &wirepb.Matched{Ticket: n.ticket, Table: uint64(n.table), Open: n.open}}}
 }
 
 // roomNews tells the people of rooms, and those who are out. Of a room that has changed several times only the last state counts.
@@ -82,11 +85,17 @@ func (s *State) roomNews(e *Effects) (all []Push) {
 			continue
 		}
 		var to []notice
+		shared := s.roomMessage(r)
 		for _, m := range r.members {
 			p := s.players.get(m.player)
-			to = append(to, notice{gateway: p.gateway, session: p.session, epoch: p.epoch})
+			session := notice{gateway: p.gateway, session: p.session, epoch: p.epoch}
+			if own := s.roomFor(shared, p); own != shared {
+				tell(own, session)
+			} else {
+				to = append(to, session)
+			}
 		}
-		tell(s.roomMessage(r), to...)
+		tell(shared, to...)
 	}
 	return all
 }

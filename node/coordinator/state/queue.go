@@ -21,7 +21,10 @@ const maxStake = 1_000_000
 func (s *State) join(j *coordpb.Join) Result {
 	hash := sha256.Sum256(fmt.Appendf(nil, "join %q %q %d %d", j.GetQueue(), j.GetMode(), j.GetStake(), j.GetHands()))
 	return s.decide(j.GetPlayer(), j.GetEpoch(), j.GetNumber(), hash, func(p *player) Result {
+		p.openTables = p.openTables || j.GetOpenTables()
 		switch {
+		case s.makesWay(p):
+			return Result{Code: wirepb.Code_BUSY}
 		case p.table != 0:
 			return Result{Code: wirepb.Code_AT_TABLE, Table: p.table}
 		case p.ticket != 0:
@@ -35,6 +38,9 @@ func (s *State) join(j *coordpb.Join) Result {
 		}
 		if s.keepsOut(key.name, p) {
 			return Result{Code: wirepb.Code_QUEUE_UNKNOWN}
+		}
+		if mode(s.queueSettings(key.name), key.mode).GetOpen() && !p.openTables {
+			return Result{Code: wirepb.Code_VERSION_UNSUPPORTED}
 		}
 		if refusal, kept := s.keptOut(p); kept && (refusal.Code != wirepb.Code_BARRED || !s.queueSettings(key.name).GetAlone()) { // nobody waits for him there
 			return refusal
@@ -103,9 +109,9 @@ func (s *State) keyOfKind(j *coordpb.Join, correspondence bool) (queueKey, game.
 		return k, wirepb.Code_QUEUE_UNKNOWN
 	case len(q.GetStakes()) > 0 && !slices.Contains(q.GetStakes(), k.stake):
 		return k, wirepb.Code_STAKE_UNKNOWN
-	case len(q.GetHands()) > 0 && !slices.Contains(q.GetHands(), k.hands):
+	case len(q.GetHands()) > 0 && !offersHands(q, mode(q, k.mode), k.hands):
 		return k, wirepb.Code_HANDS_UNKNOWN
-	case k.stake > maxStake || k.hands > q.GetMaxHands():
+	case k.stake > maxStake || k.hands > max(q.GetMaxHands(), mode(q, k.mode).GetHands()):
 		return k, wirepb.Code_BAD_REQUEST
 	}
 	return k, wirepb.Code_OK
@@ -134,9 +140,9 @@ func (s *State) cancel(c *coordpb.Cancel, e *Effects) Result {
 	return s.decide(c.GetPlayer(), c.GetEpoch(), c.GetNumber(), hash, func(p *player) Result {
 		t := s.tickets[p.ticket]
 		switch {
-		case p.table != 0:
+		case s.shownTable(p) != 0:
 			return Result{Code: wirepb.Code_AT_TABLE, Table: p.table}
-		case t == nil || t.id != c.GetTicket():
+		case t == nil || t.id != c.GetTicket(), t.table != 0 && !p.openTables && s.leadsToOpen(t):
 			return Result{Code: wirepb.Code_NO_TICKET}
 		case t.table != 0 && planted.Is(planted.CancelMatched):
 			t.table = 0
@@ -144,7 +150,7 @@ func (s *State) cancel(c *coordpb.Cancel, e *Effects) Result {
 			p.ticket = 0
 			return Result{}
 		case t.table != 0: // matched, but the shard has not confirmed the table yet
-			return Result{Code: wirepb.Code_AT_TABLE, Table: t.table}
+			return Result{Code: wirepb.Code_AT_TABLE, Table: s.destination(t)}
 		}
 		s.lose(t, p.id, wirepb.Code_OK, e)
 		return Result{}

@@ -46,6 +46,9 @@ type queueEntry struct {
 	AutoPlayAfter *int   `json:"auto_play_after,omitempty"`
 	Spectators    *bool  `json:"spectators,omitempty"`
 
+	OpenSeats  *bool  `json:"open_seats,omitempty"`
+	CloseAfter string `json:"close_after,omitempty"` // as BotsAfter
+
 	Correspondence  bool `json:"correspondence,omitempty"`
 	RatedChallenges int  `json:"rated_challenges,omitempty"`
 }
@@ -116,7 +119,7 @@ func ReadQueues(file []byte, complete func(*Mode) error) ([]Queue, error) {
 				return nil, r.wrong(fmt.Sprintf("%s.modes[%d]%s", at, j, field), "%v", err)
 			}
 			if m.Hands != 0 || len(e.Hands) > 0 { // the file overrides the game
-				mode.Hands = m.Hands
+				mode.Hands, mode.declared.defaultHands = m.Hands, false
 			}
 			q.Modes = append(q.Modes, mode)
 		}

@@ -53,6 +53,9 @@ type Queue struct {
 
 // from returns the cluster's level from which on the queue is offered.
 func (q Queue) from() uint32 {
+	if q.asksOpen() {
+		return versions.OpenTables.Level()
+	}
 	if q.Timers.Correspondence {
 		return versions.Policies.Level()
 	}
@@ -78,8 +81,10 @@ type Mode struct {
 	NoBots   bool
 	JSON     bool
 
-	Hands       uint32 // the mode's default among Queue.Hands; 0 = the first
+	Hands       uint32 // the mode's default: among Queue.Hands, or above MaxHands; 0 = the first
 	NeedsPolicy bool   // it is offered from LevelPolicy on
+
+	declared declared
 }
 
 // DefaultQueues are `standard` for people, `arena` for people and their bots, `practice` for one person with bots and without a clock,
@@ -95,7 +100,7 @@ func DefaultQueues() []Queue {
 	return []Queue{{
 		Name: "standard", Modes: modes(700),
 		Stakes: []uint32{1, 5, 20, 100}, Hands: []uint32{4, 1, 8, 16}, BotsAfter: 10 * time.Second,
-		Window: 200, WidenPerSecond: 50, MaxWindow: 2000, AbandonAfter: 3, AbandonWait: 5 * time.Minute,
+		Window: 200, WidenPerSecond: 50, MaxWindow: 2000, AbandonAfter: defaultAbandonAfter, AbandonWait: defaultAbandonWait,
 	}, {
 		Name: "arena", Modes: modes(700),
 		Hands: []uint32{4, 1, 8, 16}, BotsAfter: 10 * time.Second, Window: 200, WidenPerSecond: 50, MaxWindow: 2000, OpenToBots: true,
@@ -133,7 +138,7 @@ const (
 	maxChoices   = 64   // stakes, or numbers of hands, of one queue
 	maxHands     = 1000 // that the log accepts; earlier releases wrote up to this
 
-	// MaxHands is the longest round that a table plays (table.MaxHands), and so the limit of a configuration.
+	// MaxHands is the longest round that a table plays (table.MaxHands), unless it is open or its rules end the round.
 	MaxHands = 16
 )
 
@@ -141,8 +146,8 @@ func (q Queue) complete() Queue {
 	if len(q.Stakes) == 0 {
 		q.Stakes = []uint32{1}
 	}
+	q.Modes = q.withOpenHands()
 	if len(q.Hands) == 0 {
-		q.Modes = slices.Clone(q.Modes)
 		for _, m := range q.Modes {
 			if hands := max(m.Hands, 1); !slices.Contains(q.Hands, hands) {
 				q.Hands = append(q.Hands, hands)
@@ -176,8 +181,8 @@ func (q Queue) problem() (field, text string) {
 		return ".modes", "at least one is required"
 	case !validChoices(q.Stakes, maxStake):
 		return ".stakes", fmt.Sprintf("%v: want up to %d different numbers from 1 to %d", q.Stakes, maxChoices, maxStake)
-	case !validChoices(q.Hands, MaxHands):
-		return ".hands", fmt.Sprintf("%v: want up to %d different numbers from 1 to %d", q.Hands, maxChoices, MaxHands)
+	case !validChoices(q.Hands, q.longestRound()):
+		return ".hands", fmt.Sprintf("%v: want up to %d different numbers from 1 to %d", q.Hands, maxChoices, q.longestRound())
 	case q.BotsAfter < 0 || q.BotsAfter > 24*time.Hour:
 		return ".bots_after", fmt.Sprintf("%v: want up to 24h", q.BotsAfter)
 	case q.AbandonAfter < 0 || q.AbandonAfter > 1000 || q.AbandonWait < 0 || q.AbandonWait > 24*time.Hour || (q.AbandonAfter == 0) != (q.AbandonWait == 0):
@@ -199,14 +204,17 @@ func (q Queue) problem() (field, text string) {
 			return at + ".name", fmt.Sprintf("required, at most %d bytes", MaxQueueName)
 		case names[m.Name]:
 			return at + ".name", fmt.Sprintf("%q is there twice", m.Name)
-		case m.Hands != 0 && !slices.Contains(q.Hands, m.Hands):
+		case m.Hands != 0 && m.Hands <= MaxHands && !slices.Contains(q.Hands, m.Hands):
 			return at + ".hands", fmt.Sprintf("%d: want one of the queue's hands, %v", m.Hands, q.Hands)
 		case m.Game == "" || m.Seats < 0 || m.Seats > game.MaxSeats:
 			return at + ".game", fmt.Sprintf("%q with %d seats", m.Game, m.Seats)
 		}
 		names[m.Name] = true
 	}
-	return q.wideProblem()
+	if field, text = q.wideProblem(); text != "" {
+		return field, text
+	}
+	return q.roundsProblem()
 }
 
 // validChoices reports whether players can choose from a list: it is short, and each of its numbers is above 0,
@@ -223,7 +231,8 @@ func validChoices(list []uint32, most uint32) bool {
 // QueueMessages returns the queues that are offered at a level, in its format.
 func QueueMessages(queues []Queue, level uint32) (all []*coordpb.Queue) {
 	for _, q := range queues {
-		if q.from() > level {
+		q.Hands = q.handsAt(level)
+		if q.from() > level || len(q.Hands) == 0 {
 			continue
 		}
 		m := &coordpb.Queue{
@@ -244,9 +253,10 @@ func QueueMessages(queues []Queue, level uint32) (all []*coordpb.Queue) {
 			if versions.Policies.At(level) {
 				m.Modes[len(m.Modes)-1].Hands = mode.Hands
 			}
+			m.Modes[len(m.Modes)-1].Open, m.Modes[len(m.Modes)-1].EndsRound = q.opens(mode), mode.declared.endsRound // either needs level 12
 			if versions.Presence.At(level) {
 				m.Modes[len(m.Modes)-1].Version = 0
-				if !q.Untimed && !q.Timers.Correspondence { // there no points are at stake
+				if !q.Untimed && !q.Timers.Correspondence && !q.opens(mode) { // there no points are at stake
 					m.Modes[len(m.Modes)-1].Floor = mode.Floor
 				}
 			}

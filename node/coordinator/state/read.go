@@ -42,6 +42,7 @@ type Revision struct {
 func (s *State) Agenda() Agenda {
 	a := Agenda{Waiting: s.waiting > 0, Timed: s.waiting > 0 || len(s.rooms) > 0 || s.barred > s.now}
 	a.MatchTickets, a.Revision, a.Forfeits = len(s.matchTickets), Revision{s.matchChanges, s.members, s.settings, s.maintenance}, s.forfeitChanges
+	a.Forfeits += s.members.GetNumber() // a shard may have begun to retire
 	a.Challenges.DueUnixMs = s.challenges.nextDue()
 	if events := s.challenges.events; len(events) > 0 {
 		a.Challenges.FirstEvent, a.Challenges.LastEvent = events[0].GetNumber(), s.challenges.lastEvent
@@ -82,7 +83,7 @@ func (s *State) Tables(group game.GroupID) []game.TableID {
 	}
 	slices.Sort(ids)
 	for _, t := range s.Outbox(group) {
-		if s.matchAt(game.TableID(t.GetTable())) == nil && t.GetReserves() == nil {
+		if s.matchAt(game.TableID(t.GetTable())) == nil && t.GetReserves() == nil && t.GetArrival() == nil {
 			ids = append(ids, game.TableID(t.GetTable()))
 		}
 	}
@@ -195,6 +196,7 @@ type Start struct {
 	// Of a private table:
 	Seats int
 	Data  []byte
+	Open  bool
 }
 
 // Start returns what a join, a placement or a host's start of a room would play. It is zero if that is not offered.
@@ -225,6 +227,7 @@ func (s *State) Start(c *coordpb.Command) (st Start) {
 				return Start{}
 			}
 			st.Game, st.Rules, st.Seats, st.Data = play.GetGame(), play.GetRules(), p.room.tableSize(), play.GetData()
+			st.Open = play.GetOpen()
 			return st
 		}
 	}
@@ -240,7 +243,7 @@ func (s *State) Start(c *coordpb.Command) (st Start) {
 // Room is a player's room as he is told it, also if he is in none.
 func (s *State) Room(id game.PlayerID) *wirepb.Room {
 	if p := s.players.get(id); p != nil && p.room != nil {
-		return s.roomMessage(p.room)
+		return s.roomFor(s.roomMessage(p.room), p)
 	}
 	return &wirepb.Room{Revision: s.lastRevision}
 }
@@ -304,7 +307,7 @@ func (s *State) Whereabouts(id game.PlayerID) *linkpb.WhyReply {
 	}
 	if t := s.tickets[p.ticket]; t != nil {
 		out.Queue, out.Mode, out.Stake, out.Hands, out.Away = t.key.name, t.key.mode, t.key.stake, t.key.hands, t.away
-		out.Table = uint64(t.table)
+		out.Table = uint64(s.destination(t))
 	}
 	return out
 }

@@ -144,5 +144,9 @@ func (p *player) clone() *player {
 func (t *roomTable) clone() *roomTable {
 	c := *t
 	c.players = slices.Clone(t.players)
+	if t.chairs != nil {
+		c.chairs = new(*t.chairs)
+		c.chairs.stays = slices.Clone(t.chairs.stays)
+	}
 	return &c
 }

@@ -31,10 +31,13 @@ type room struct {
 	play     *coordpb.RoomPlay
 	seen     uint64       // the revision since which play is the same
 	ticket   uint64       // everybody's while it waits or has no confirmed table; 0 = none
-	table    game.TableID // to which the last one has led, while one of them is there
+	table    game.TableID // to which the last one has led, while one of them is there or it is the room's open table
 	kicked   []game.PlayerID
 	rematch  game.TableID // whose players may come until then; 0 = none
 	until    uint64
+
+	next    *coordpb.Lineup // as in coordpb.Room, like rotates; never modified
+	rotates bool
 }
 
 type roomMember struct {
@@ -49,6 +52,9 @@ type played struct {
 	modeKey
 	hands uint32
 	seat  uint32 // from 1, at a table with teams
+
+	lineup  *coordpb.Lineup // as in coordpb.Played, like offered; never modified
+	offered bool
 }
 
 func (r *room) find(id game.PlayerID) int {
@@ -95,14 +101,18 @@ func (s *State) roomAct(a *coordpb.RoomAct, e *Effects) Result {
 		return Result{Code: wirepb.Code_UNAVAILABLE}
 	}
 	return s.decide(a.GetPlayer(), a.GetEpoch(), a.GetNumber(), fingerprint(a), func(p *player) Result {
+		p.openTables = p.openTables || a.GetOpenTables()
+		var code game.Code
 		switch a.GetWhat().(type) {
 		case *coordpb.RoomAct_Create, *coordpb.RoomAct_Enter, *coordpb.RoomAct_Rematch:
-			return Result{Code: s.come(p, a, e)}
+			code = s.come(p, a, e)
+		default:
+			code = s.inRoom(p, p.room, a, e)
 		}
-		if p.room == nil {
-			return Result{Code: wirepb.Code_NO_ROOM}
+		if code == wirepb.Code_OK && s.openTableOf(p) != nil {
+			return Result{Ticket: p.ticket} // for Reminder
 		}
-		return Result{Code: s.inRoom(p, p.room, a, e)}
+		return Result{Code: code}
 	})
 }
 
@@ -123,14 +133,22 @@ func fingerprint(a *coordpb.RoomAct) [32]byte {
 	if a.GetCorrespondence() || play.GetTimers().GetCorrespondence() { // the same
 		seats = append(seats, "correspondence "...)
 	}
+	if a.GetSit() || play.GetOpen() { // from level 12 on
+		seats = append(seats, "open "...)
+	}
 	return sha256.Sum256(fmt.Appendf(seats, "room %v %d %v %d %v %d %v %d %q %q %d %v %q %q %d",
 		a.GetCreate() != nil, a.GetEnter(), a.GetLeave(), a.GetReady(), a.GetChange() != nil, a.GetKick(), a.GetStart(), a.GetRematch(),
 		play.GetGame(), play.GetRules(), play.GetHands(), play.GetBots(), play.GetQueue(), play.GetMode(), play.GetStake()))
 }
 
-// come takes a player into a room: a new one, or that of others.
+// come takes a player into a room: a new one, or that of others, where the player also gets a seat if its open table has one.
 func (s *State) come(p *player, a *coordpb.RoomAct, e *Effects) game.Code {
+	table := game.TableID(a.GetRematch())
+	r := s.privateRoomOf(p, table)
 	switch {
+	case r != nil && r == p.room:
+		s.offerRematch(p, r, e)
+		return wirepb.Code_OK
 	case p.room != nil:
 		return wirepb.Code_IN_ROOM
 	case p.ticket != 0:
@@ -139,18 +157,19 @@ func (s *State) come(p *player, a *coordpb.RoomAct, e *Effects) game.Code {
 	if most := int(s.settings.GetMaxOriginBusy()); most > 0 && !p.standing.busy && s.visitors.busy(p.origin) >= most {
 		return wirepb.Code_QUEUE_FULL
 	}
-	var r *room
 	play, code := s.offer(a.GetCreate())
 	if code != wirepb.Code_OK {
 		return code
 	}
-	table := game.TableID(a.GetRematch())
 	switch a.GetWhat().(type) {
 	case *coordpb.RoomAct_Enter:
 		if r = s.rooms[a.GetEnter()]; r == nil || slices.Contains(r.kicked, p.id) { // who was sent out is told no more than a stranger
 			return wirepb.Code_ROOM_UNKNOWN
 		}
 	case *coordpb.RoomAct_Rematch:
+		if r != nil {
+			break
+		}
 		if play = s.again(p, table); play == nil {
 			return wirepb.Code_NOT_FOUND
 		}
@@ -163,34 +182,44 @@ func (s *State) come(p *player, a *coordpb.RoomAct, e *Effects) game.Code {
 			table, r = 0, nil
 		}
 	}
-	seat := uint32(0)
-	if a.GetRematch() != 0 {
-		seat = p.played.seat
+	if r != nil {
+		play = r.play
 	}
-	if r == nil {
-		if len(s.rooms) >= int(s.settings.GetMaxRooms()) {
-			return wirepb.Code_QUEUE_FULL
-		}
+	opens := r == nil
+	switch {
+	case play.GetOpen() && !p.openTables:
+		return wirepb.Code_VERSION_UNSUPPORTED
+	case opens && len(s.rooms) >= int(s.settings.GetMaxRooms()):
+		return wirepb.Code_QUEUE_FULL
+	case opens:
 		r = &room{code: s.freeCode(a.GetRandom()), play: play}
 		s.rooms[r.code] = r
 		if table != 0 {
 			r.rematch, r.until = table, s.now+rematchWithin
 			s.rematches[table] = r
 		}
-		r.members = []roomMember{{player: p.id}}
-		r.choose(p.id, seat)
-		p.room = r
-		s.changed(r, e)
-		r.seen = r.revision
-		return wirepb.Code_OK
-	}
-	if len(r.members) >= int(r.play.GetSeats()) || r.ticket != 0 {
+		if last := p.played.lineup; a.GetRematch() != 0 && last != nil {
+			r.rotates = true
+			s.passOn(r, last)
+		}
+	case r.ticket != 0 && play.GetOpen() && play.GetQueue() == "": // its table is about to run
+		return wirepb.Code_BUSY
+	case len(r.members) >= int(play.GetSeats()) || r.ticket != 0:
 		return wirepb.Code_ROOM_FULL
 	}
 	r.members = append(slices.Clone(r.members), roomMember{player: p.id})
-	r.choose(p.id, seat) // unless it is taken
 	p.room = r
+	if a.GetRematch() != 0 {
+		r.choose(p.id, r.rematchSeat(p)) // unless it is taken
+	}
+	if a.GetRematch() != 0 && table != 0 {
+		s.offerRematch(p, r, e)
+	}
+	s.sit(p, r, e) // a member without a seat can try room.sit later
 	s.changed(r, e)
+	if opens {
+		r.seen = r.revision
+	}
 	return wirepb.Code_OK
 }
 
@@ -206,13 +235,25 @@ func (s *State) freeCode(random uint64) uint32 {
 	}
 }
 
-// inRoom does what a player wants in his room.
+// inRoom applies a member's command to the member's room, which is nil if the player has none.
 func (s *State) inRoom(p *player, r *room, a *coordpb.RoomAct, e *Effects) game.Code {
-	host := r.members[0].player == p.id
-	if s.seating(r) {
+	if r == nil {
+		return wirepb.Code_NO_ROOM
+	}
+	host, plays := r.members[0].player == p.id, a.GetStart() || a.GetReady() != 0
+	switch {
+	case s.seating(r):
 		return wirepb.Code_AT_TABLE
+	case plays && r.play.GetOpen() && !p.openTables:
+		return wirepb.Code_VERSION_UNSUPPORTED
+	case plays && !r.correspondence() && s.makesWay(p):
+		return wirepb.Code_BUSY
 	}
 	switch what := a.GetWhat().(type) {
+	case *coordpb.RoomAct_Sit:
+		if code := s.sit(p, r, e); code != wirepb.Code_OK {
+			return code
+		}
 	case *coordpb.RoomAct_Leave:
 		s.exit(p, wirepb.Code_OK, e)
 		return wirepb.Code_OK
@@ -233,6 +274,8 @@ func (s *State) inRoom(p *player, r *room, a *coordpb.RoomAct, e *Effects) game.
 			return wirepb.Code_ALREADY_QUEUED
 		case code != wirepb.Code_OK:
 			return code
+		case play.GetOpen() && !p.openTables:
+			return wirepb.Code_VERSION_UNSUPPORTED
 		case len(r.members) > int(play.GetSeats()):
 			return wirepb.Code_ROOM_FULL
 		}
@@ -245,6 +288,9 @@ func (s *State) inRoom(p *player, r *room, a *coordpb.RoomAct, e *Effects) game.
 				r.members[i].seat = 0
 			}
 		}
+		if play.GetGame() != r.play.GetGame() {
+			r.next, r.rotates = nil, false
+		}
 		r.play = play
 		s.changed(r, e)
 		r.seen = r.revision
@@ -253,16 +299,23 @@ func (s *State) inRoom(p *player, r *room, a *coordpb.RoomAct, e *Effects) game.
 		if code := r.choose(p.id, what.Seat.GetSeat()); code != wirepb.Code_OK {
 			return code
 		}
+		r.rotates = false
 	case *coordpb.RoomAct_Kick:
-		other := s.players.get(game.PlayerID(what.Kick))
+		other, table := s.players.get(game.PlayerID(what.Kick)), s.ownOpenTable(r)
+		seated := other != nil && table != nil && s.openTableOf(other) == table
 		switch {
 		case !host:
 			return wirepb.Code_NOT_HOST
-		case other == nil || other.room != r || other == p:
+		case other == nil, other == p, other.room != r && !seated:
 			return wirepb.Code_NOT_FOUND
 		}
 		r.kicked = append(slices.Clone(r.kicked[max(0, len(r.kicked)+1-maxKicked):]), other.id)
-		s.exit(other, wirepb.Code_KICKED, e)
+		if seated {
+			s.dismiss(other)
+		}
+		if other.room == r {
+			s.exit(other, wirepb.Code_KICKED, e)
+		}
 		return wirepb.Code_OK
 	case *coordpb.RoomAct_Start:
 		if !host {
@@ -295,7 +348,7 @@ func (s *State) offer(play *coordpb.RoomPlay) (*coordpb.RoomPlay, game.Code) {
 	m := mode(q, key.mode)
 	return &coordpb.RoomPlay{
 		Queue: key.name, Mode: key.mode, Stake: key.stake, Hands: key.hands, Bots: q.GetBotsAfterMs() > 0,
-		Game: m.GetGame(), Rules: m.GetRules(), Seats: cmp.Or(m.GetSeats(), s.settings.GetSeats()), MinSeats: m.GetMinSeats(),
+		Game: m.GetGame(), Rules: m.GetRules(), Seats: cmp.Or(m.GetSeats(), s.settings.GetSeats()), MinSeats: m.GetMinSeats(), Open: m.GetOpen(),
 	}, wirepb.Code_OK
 }
 
@@ -317,6 +370,9 @@ func (s *State) start(r *room, purses []*coordpb.Purse) game.Code {
 	}
 	for i, m := range r.members {
 		p := s.players.get(m.player)
+		if play.GetOpen() && !p.openTables {
+			return wirepb.Code_VERSION_UNSUPPORTED
+		}
 		if m.away || p.table != 0 || p.ticket != 0 || i > 0 && !m.ready {
 			return wirepb.Code_ROOM_UNREADY
 		}
@@ -343,7 +399,7 @@ func (s *State) start(r *room, purses []*coordpb.Purse) game.Code {
 	switch {
 	case len(t.players) > int(play.GetSeats()):
 		return wirepb.Code_ROOM_FULL
-	case t.play != nil && t.bots() > 0 && !play.GetBots():
+	case t.play != nil && t.bots() > 0 && !play.GetBots() && !play.GetOpen():
 		return wirepb.Code_ROOM_UNREADY
 	case !s.playable(play.GetGame()) || s.waiting >= int(s.settings.GetMaxTickets()):
 		return wirepb.Code_QUEUE_FULL
@@ -466,7 +522,11 @@ func (s *State) roomMessage(r *room) *wirepb.Room {
 	if play.GetQueue() == "" && (play.GetUntimed() || declared.GetUntimedRooms()) {
 		shown.Untimed = new(play.GetUntimed())
 	}
+	if play.GetOpen() {
+		shown.OpenSeats = new(true)
+	}
 	if t := play.GetTimers(); t != nil {
+		shown.OpenSeats = cmp.Or(shown.OpenSeats, t.OpenSeats)
 		if shown.ReserveMs, shown.IncrementMs = t.ReserveMs, t.IncrementMs; t.TurnMs != 0 || t.NoTurnLimit {
 			shown.TurnMs = new(t.TurnMs)
 		}

@@ -11,7 +11,7 @@ import (
 func (r *room) message() *coordpb.Room {
 	m := &coordpb.Room{
 		Code: r.code, Revision: r.revision, Play: r.play, PlayRevision: r.seen, Ticket: r.ticket, Table: uint64(r.table),
-		Rematch: uint64(r.rematch), RematchUntilMs: r.until,
+		Rematch: uint64(r.rematch), RematchUntilMs: r.until, Next: r.next, Rotates: r.rotates,
 	}
 	for _, one := range r.members {
 		m.Members = append(m.Members, &coordpb.RoomMember{Player: uint64(one.player), Ready: one.ready, Away: one.away, Seat: one.seat})
@@ -27,7 +27,7 @@ func (s *State) restoreRooms(in *coordpb.Snapshot) error {
 	for _, m := range in.GetRooms() {
 		r := &room{
 			code: m.GetCode(), revision: m.GetRevision(), play: m.GetPlay(), seen: m.GetPlayRevision(), ticket: m.GetTicket(),
-			table: game.TableID(m.GetTable()), rematch: game.TableID(m.GetRematch()), until: m.GetRematchUntilMs(),
+			table: game.TableID(m.GetTable()), rematch: game.TableID(m.GetRematch()), until: m.GetRematchUntilMs(), next: m.GetNext(), rotates: m.GetRotates(),
 		}
 		if r.play == nil || len(m.GetMembers()) == 0 || r.code == 0 || s.rooms[r.code] != nil {
 			return fmt.Errorf("room %d is empty, or is listed twice", r.code)

@@ -15,8 +15,8 @@ import (
 // botRating stands for a bot when teams are balanced. It is the displayed rating of a strong one.
 const botRating = 2200
 
-// seats assigns the seats of a new table: as a backend has ordered or a room's members have chosen, else in even teams, and
-// otherwise at random.
+// seats assigns the seats of a new table: as a backend has ordered, a room's members have chosen or its last round suggests, else in
+// even teams, and otherwise at random.
 func (s *State) seats(tickets []*ticket, bots int, declared *coordpb.Declaration, random []byte) []*linkpb.Seat {
 	var at []*linkpb.Seat
 	for _, t := range tickets {
@@ -41,6 +41,9 @@ func (s *State) seats(tickets []*ticket, bots int, declared *coordpb.Declaration
 			at[i].Data = data
 		}
 	} else if shuffle(at, random); first.play != nil && first.room != nil {
+		if next := first.plannedFor(len(at)); next != nil {
+			at = withChoices(at, func(id game.PlayerID) int { return seatIn(next, id) })
+		}
 		at = withChoices(at, first.room.seatOf)
 	} else if first.play != nil && first.seats != nil {
 		at = withChoices(at, first.seatOf)

@@ -67,14 +67,18 @@ func (sh *shard) message() *coordpb.Shard {
 
 func (t *ticket) message() *coordpb.Ticket {
 	m := &coordpb.Ticket{
-		Id: t.id, Player: uint64(t.players[0]), Rating: t.rating, JoinedMs: t.joinedMs,
+		Id: t.id, Rating: t.rating, JoinedMs: t.joinedMs,
 		Queue: t.key.name, Mode: t.key.mode, Stake: t.key.stake, Hands: t.key.hands, Away: t.away, Play: t.play, Seats: t.seats,
 	}
 	if t.room != nil {
 		m.Room = t.room.code
 	}
-	for _, id := range t.players[1:] {
-		m.Others = append(m.Others, uint64(id))
+	for i, id := range t.players { // a backend's open table may have none
+		if i == 0 {
+			m.Player = uint64(id)
+		} else {
+			m.Others = append(m.Others, uint64(id))
+		}
 	}
 	return m
 }
@@ -90,7 +94,7 @@ type playerBuffer struct {
 // message is valid until the buffer's next use.
 func (p *player) message(b *playerBuffer) *coordpb.Player {
 	m := &b.player
-	b.place = coordpb.Place{Gateway: p.gateway, Session: p.session, Origin: p.origin}
+	b.place = coordpb.Place{Gateway: p.gateway, Session: p.session, Origin: p.origin, OpenTables: p.openTables}
 	*m = coordpb.Player{
 		Id: uint64(p.id), Name: p.name, Epoch: p.epoch,
 		Place:  &b.place,
@@ -102,6 +106,7 @@ func (p *player) message(b *playerBuffer) *coordpb.Player {
 	if p.played != (played{}) {
 		m.Played = &b.played
 		b.played = coordpb.Played{Table: uint64(p.played.table), Queue: p.played.name, Mode: p.played.mode, Hands: p.played.hands, Seat: p.played.seat}
+		b.played.Lineup, b.played.Offered = p.played.lineup, p.played.offered
 	}
 	m.Abandoned, m.BarredUntilMs, m.Rating = p.abandoned, p.barredUntil, p.rating
 	if p.last != nil {
@@ -173,9 +178,10 @@ func (s *State) restorePlayers(in *coordpb.Snapshot) error {
 			lost: lost{m.GetLostTicket(), game.Code(m.GetLostCode())}, matchKeys: m.GetMatchKeys(), revoked: m.GetRevoked(),
 		}
 		p.abandoned, p.barredUntil, p.rating = m.GetAbandoned(), m.GetBarredUntilMs(), m.GetRating()
+		p.openTables = m.GetPlace().GetOpenTables()
 		s.barred = max(s.barred, p.barredUntil)
 		if at := m.GetPlayed(); at != nil {
-			p.played = played{game.TableID(at.GetTable()), modeKey{at.GetQueue(), at.GetMode()}, at.GetHands(), at.GetSeat()}
+			p.played = played{game.TableID(at.GetTable()), modeKey{at.GetQueue(), at.GetMode()}, at.GetHands(), at.GetSeat(), at.GetLineup(), at.GetOffered()}
 		}
 		if last := m.GetLast(); last != nil {
 			if len(last.GetHash()) != len(pair{}.hash) {
@@ -247,8 +253,8 @@ func (s *State) restoreTickets(in *coordpb.Snapshot) error {
 		if err != nil {
 			return err
 		}
-		if t.seats != nil {
-			return fmt.Errorf("correspondence ticket %d waits in a live queue", t.id)
+		if t.seats != nil || t.players == nil {
+			return fmt.Errorf("ticket %d cannot wait in a live queue", t.id)
 		}
 		s.enqueue(t)
 	}
@@ -263,6 +269,9 @@ func (s *State) restoreTicket(m *coordpb.Ticket) (*ticket, error) {
 	}
 	for _, id := range m.GetOthers() {
 		t.players = append(t.players, game.PlayerID(id))
+	}
+	if t.players[0] == 0 && t.play.GetOpen() && t.play.Order != nil {
+		t.players = nil
 	}
 	if (t.play != nil) != (t.key.name == ownTables) {
 		return nil, fmt.Errorf("ticket %d is of a table and of a queue", t.id)
@@ -293,6 +302,11 @@ func (s *State) restoreTables(in *coordpb.Snapshot) error {
 		s.tables.put(id, t)
 		s.countSeated(t, len(t.players))
 		sh.open++
+		if m.Chairs != nil {
+			if err := s.restoreChairs(t, m.Chairs); err != nil {
+				return err
+			}
+		}
 	}
 	return nil
 }

@@ -33,6 +33,7 @@ func (s *State) stalled(sh *shard) bool {
 
 // withdraw frees the players of a shard's unconfirmed tables as a refusal would. The shard's log may already hold such a table,
 // so a tombstone takes its place in the outbox: it makes the shard use up the number, and void the table if it exists.
+// The tombstone of an arrival ends its stays instead.
 //
 // A restore stays, because voiding its table would end the match. So does a transfer's reservation, which binds no player.
 func (s *State) withdraw(sh *shard, e *Effects) {
@@ -44,6 +45,7 @@ func (s *State) withdraw(sh *shard, e *Effects) {
 		}
 		s.created(&coordpb.Created{Table: item.create.Table, Refused: true}, e)
 		tombstone := &linkpb.CreateTable{Table: item.create.Table, After: item.create.After, Timers: item.create.Timers, Withdrawn: true}
+		tombstone.Arrival = withdrawnArrival(item.create.Arrival)
 		outbox[i] = &pending{create: tombstone, sinceMs: item.sinceMs}
 	}
 	sh.outbox = outbox

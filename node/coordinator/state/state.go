@@ -64,6 +64,7 @@ type State struct {
 	correspondence               // from level 11 on
 	transfers      transfers     // from level 12 on
 	challenges     challengeBook // the same
+	open           openTables    // the same
 
 	waits waits // soft: in no snapshot
 }
@@ -78,6 +79,7 @@ type player struct {
 	attempt     uint64       // the device's last one
 	displaced   []uint64     // devices whose sessions were superseded, newest first; replaced, never modified
 	family      uint64       // of the newest session's tokens; 0 = not known
+	openTables  bool         // that session's client understands open tables; from level 12 on
 	ticket      uint64       // waiting, or matched but the table is not confirmed
 	table       game.TableID // confirmed; then ticket is 0
 	last        *pair        // nil = no queue command decided in this epoch
@@ -114,7 +116,7 @@ type ticket struct {
 	rating   int64
 	joinedMs uint64
 	key      queueKey
-	table    game.TableID // 0 = waiting in its queue
+	table    game.TableID // the number of its outbox item; 0 = waiting in its queue
 	away     bool         // a player is not there now: the ticket keeps its place and gets no table
 
 	room *room             // whose it is; nil = of one player
@@ -171,9 +173,9 @@ func (sh *shard) firstReplicas() []string {
 }
 
 // pendingLive counts the live tables in the outbox.
-func (sh *shard) pendingLive() int { return len(sh.outbox) - sh.starting }
+func (sh *shard) pendingLive() int { return len(sh.outbox) - sh.starting - sh.arriving() }
 
-// pending is a table that its shard has not confirmed.
+// pending is a table, or an arrival at one, that its shard has not confirmed.
 type pending struct {
 	create  *linkpb.CreateTable // never modified: it is read without the lock
 	tickets []*ticket
@@ -189,6 +191,7 @@ type roomTable struct {
 	players    []game.PlayerID // bound to it
 	owner, key string          // the backend that created it, and its idempotency key; from level 11 on
 	unwatched  bool            // it admits no spectators; from level 11 on
+	chairs     *chairs         // nil = it is not open
 }
 
 // Result is the answer to one command.
@@ -218,6 +221,7 @@ type notice struct {
 	table          game.TableID
 	code           game.Code
 	revision       uint64 // of the rooms, since which he is out
+	open           bool   // the table is
 }
 
 // superseded tells a session that its player has a newer one.
@@ -246,6 +250,7 @@ type Effects struct {
 	out           []notice       // to those who are in no room any more
 	matchNews     []matchNotice
 	challengeNews []challengeNotice
+	offers        []offer
 	started       []*linkpb.CreateTable // the first tables of correspondence matches, once confirmed
 }
 
@@ -271,7 +276,7 @@ func New() *State {
 
 		rooms: make(map[uint32]*room), rematches: make(map[game.TableID]*room),
 
-		correspondence: newCorrespondence(), challenges: newChallengeBook(),
+		correspondence: newCorrespondence(), challenges: newChallengeBook(), open: newOpenTables(),
 	}
 }
 
@@ -360,6 +365,8 @@ func (s *State) command(c *coordpb.Command, e *Effects) Result {
 		return s.placeTogether(c.Place, e)
 	case *coordpb.Command_Open:
 		return s.openTable(c.Open, e)
+	case *coordpb.Command_Unseat:
+		return s.unseat(c.Unseat)
 	case *coordpb.Command_MatchJoin:
 		return s.joinMatch(c.MatchJoin)
 	case *coordpb.Command_MatchCancel:

@@ -17,6 +17,9 @@ import (
 
 const defaultStartAfterMs = 5000
 
+// The bar for abandoned rounds in the default queues that have one.
+const defaultAbandonAfter, defaultAbandonWait = 3, 5 * time.Minute
+
 // Timers are a queue's overrides for its tables. The zero value overrides nothing.
 type Timers struct {
 	TurnLimit     time.Duration  // for every prompt that is not secret
@@ -42,8 +45,9 @@ type Timers struct {
 // SetTraits fills in the traits of the mode's game, after Seats and Floor.
 func (m *Mode) SetTraits(t game.Traits) {
 	m.JSON, m.NoBots, m.NeedsPolicy = t.JSON, t.NoBots, NeedsPolicy(t)
+	m.declared = declaredBy(t.Policy)
 	if t.Policy != nil {
-		m.Hands = uint32(t.Policy.Hands)
+		m.Hands = policy.DefaultHands(t.Policy, false)
 	}
 	if t.MinSeats != m.Seats {
 		m.MinSeats = t.MinSeats
@@ -56,6 +60,8 @@ func (m *Mode) SetTraits(t game.Traits) {
 // needs returns the feature with the highest level that the mode's game uses.
 func (m Mode) needs() versions.Feature {
 	switch {
+	case m.declared.needsRounds:
+		return versions.Rounds
 	case m.NeedsPolicy:
 		return versions.Policies
 	case m.MinSeats != 0, m.Seats > MaxSeats, m.Scoring.Wire() != "", m.NoBots:
@@ -108,9 +114,13 @@ func CheckLevel(queues []Queue, level uint32) error {
 	for _, q := range queues {
 		over := policy.Overrides(q.Timers)
 		over.AutoPlay = false // the default of the levels that cannot store it
+		over.OpenSeats = nil  // false is the default there too
 		needed, _ := policy.Needs(&linkpb.CreateTable{Timers: over.Message(versions.Levels().Max)}, policy.Game{})
 		for _, m := range q.Modes {
 			needed = max(needed, m.needs())
+		}
+		if q.asksOpen() {
+			needed = max(needed, versions.OpenTables)
 		}
 		if q.RatedChallenges != 0 {
 			needed = max(needed, versions.Challenges)
@@ -143,6 +153,9 @@ func WithGames(queues []Queue, games []game.Game) []Queue {
 		if !t.NoBots {
 			own.BotsAfter = 10 * time.Second
 		}
+		if t.Policy != nil && t.Policy.PerfectInformation { // its players can abort
+			own.AbandonAfter, own.AbandonWait = defaultAbandonAfter, defaultAbandonWait
+		}
 		taken := name == ownTables
 		for i := range queues {
 			q := &queues[i]
@@ -151,7 +164,7 @@ func WithGames(queues []Queue, games []game.Game) []Queue {
 			playable := !t.NoBots || t.MinSeats == 1 || !q.Alone && q.BotsAfter == 0
 			if wanted && playable && !slices.ContainsFunc(q.Modes, func(m Mode) bool { return m.Name == name }) {
 				q.Modes = append(q.Modes, mode)
-				if mode.Hands != 0 && !slices.Contains(q.Hands, mode.Hands) {
+				if mode.Hands != 0 && mode.Hands <= MaxHands && !slices.Contains(q.Hands, mode.Hands) {
 					q.Hands = append(q.Hands, mode.Hands)
 				}
 			}
@@ -165,12 +178,12 @@ func WithGames(queues []Queue, games []game.Game) []Queue {
 
 // readTimers reads the overrides and start_after into q, or names the one that is wrong.
 func (e *queueEntry) readTimers(q *Queue) (field string, err error) {
-	var start, turn *time.Duration
+	var start, turn, closeAfter *time.Duration
 	for _, d := range []struct {
 		field, text string
 		to          **time.Duration
 	}{
-		{".start_after", e.StartAfter, &start}, {".turn_limit", e.TurnLimit, &turn},
+		{".start_after", e.StartAfter, &start}, {".turn_limit", e.TurnLimit, &turn}, {".close_after", e.CloseAfter, &closeAfter},
 		{".reserve", e.Reserve, &q.Timers.Reserve}, {".increment", e.Increment, &q.Timers.Increment}, {".auto_play_delay", e.AutoPlayDelay, &q.Timers.AutoPlayDelay},
 	} {
 		if d.text == "" {
@@ -185,7 +198,10 @@ func (e *queueEntry) readTimers(q *Queue) (field string, err error) {
 	if start != nil {
 		q.StartAfter = cmp.Or(*start, time.Millisecond) // 0 in a Queue is the default
 	}
-	q.Timers.Spectators, q.Timers.Correspondence = e.Spectators, e.Correspondence
+	if closeAfter != nil {
+		q.Timers.CloseAfter = cmp.Or(*closeAfter, time.Millisecond)
+	}
+	q.Timers.Spectators, q.Timers.Correspondence, q.Timers.OpenSeats = e.Spectators, e.Correspondence, e.OpenSeats
 	if turn != nil {
 		if p := (*policy.Overrides)(&q.Timers).SetTurnLimit(*turn); p != nil {
 			return ".turn_limit", errors.New(p.Text)
@@ -217,7 +233,7 @@ func (e *queueEntry) writeTimers(q *coordpb.Queue) {
 	}
 	e.TurnLimit, e.Reserve, e.AutoPlayDelay = text(t.TurnMs, t.TurnMs != 0 || t.NoTurnLimit), text(t.GetReserveMs(), t.ReserveMs != nil), text(t.GetAutoMs(), t.AutoMs != nil)
 	e.Increment, e.Spectators = text(t.GetIncrementMs(), t.IncrementMs != nil), t.Spectators
-	e.Correspondence = t.Correspondence
+	e.Correspondence, e.OpenSeats, e.CloseAfter = t.Correspondence, t.OpenSeats, text(t.CloseAfterMs, t.CloseAfterMs != 0)
 	if t.NoAuto || t.Auto {
 		e.AutoPlay = new(!t.NoAuto)
 	}
