@@ -25,10 +25,17 @@ type binding struct {
 // holds records that the client holds the ticket (0 = none) and knows of the table (0 = none).
 func (b *binding) holds(ticket uint64, table game.TableID, now time.Time) {
 	b.ticket = ticket
-	b.newest = max(b.newest, ticket)
+	b.sees(ticket)
 	b.next = now.Add(readBindingEvery)
 	if table != 0 {
 		b.told = table
+	}
+}
+
+// sees records a ticket. A new one means that the player has left the last table, and may return to it if it is open.
+func (b *binding) sees(ticket uint64) {
+	if ticket > b.newest {
+		b.newest, b.told = ticket, 0
 	}
 }
 

@@ -152,6 +152,9 @@ func (s *session) admit(m wire.Method, req *linkpb.Request, now time.Time) (refu
 	if method == methodLogout || m.Scope == wirepb.Scope_SESSION && !login { // an account tells its log-ins apart
 		req.Family = s.family.known
 	}
+	if login || method == methodJoin || strings.HasPrefix(method, "room.") { // a login below cluster level 12 has not recorded it
+		req.OpenTables = s.openTables
+	}
 	if method == methodAttach || method == methodMove {
 		req.LagMs = s.lag.ms()
 	}
@@ -449,10 +452,18 @@ func (s *session) bindingRead(asked uint64, r *linkpb.Response) {
 		return
 	}
 	s.hub.stats.matchesTold.Add(1)
-	s.measureLocked(now)
+	s.matchedLocked(game.TableID(m.Table), now)
 	s.noteLocked(&wirepb.Notice{Body: &wirepb.Notice_Matched{
 		Matched: &wirepb.Matched{Ticket: asked, Table: m.Table},
 	}}, now)
+}
+
+// matchedLocked prepares for a Matched. A player who returns to an open table gets a new stream there.
+func (s *session) matchedLocked(table game.TableID, now time.Time) {
+	if s.stream.released {
+		s.stream.end(table)
+	}
+	s.measureLocked(now)
 }
 
 // noteLocked sends a hint of the gateway's own.

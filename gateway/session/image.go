@@ -27,7 +27,7 @@ func (s *session) busyLocked() bool { return s.caller != nil && s.calls > 0 }
 func (s *session) imageLocked(now time.Time) (*imagepb.Session, error) {
 	m := &imagepb.Session{
 		Version: ImageVersion, Id: s.id, Token: s.token, Origin: s.origin, Greeted: s.state != fresh, Frames: int64(s.frames.Left(now)),
-		ViewDeltas: s.deltas,
+		ViewDeltas: s.deltas, OpenTables: s.openTables,
 	}
 	if s.framer != (wire.Framer)(wire.Binary{}) {
 		f, ok := s.framer.(encoding.BinaryMarshaler)
@@ -105,7 +105,7 @@ func (h *Hub) adopted(from Visitor, m *imagepb.Session, now time.Time) (*session
 		}
 	}
 	s := newSession(h, from, via, nil)
-	s.id, s.origin, s.deltas = m.Id, m.Origin, m.ViewDeltas
+	s.id, s.origin, s.deltas, s.openTables = m.Id, m.Origin, m.ViewDeltas, m.OpenTables
 	s.frames = limit.Used(time.Duration(m.Frames), now)
 	at := h.moment(now)
 	before := func(ago int64) moment { return at - moment(ago) }

@@ -29,18 +29,19 @@ const (
 // (blocking), loops (looped) or a simulation (Steps).
 type session struct {
 	// immutable
-	hub    *Hub
-	line   line
-	framer wire.Framer
-	from   Visitor
-	origin uint64        // of the client; 0 = it does not count
-	token  string        // proved by a cookie, and told to nobody; empty = the client has its own
-	id     uint64        // 0 = never let in
-	epoch  atomic.Uint64 // set once, by the login; atomic because Hub.claim reads it
-	lobby  atomic.Bool   // the client follows the lobby's words
-	deltas bool          // Hello.view_deltas; guarded by mu
-	secure bool          // over TLS
-	bucket atomic.Int64  // of the schedule; 0 = in none
+	hub        *Hub
+	line       line
+	framer     wire.Framer
+	from       Visitor
+	origin     uint64        // of the client; 0 = it does not count
+	token      string        // proved by a cookie, and told to nobody; empty = the client has its own
+	id         uint64        // 0 = never let in
+	epoch      atomic.Uint64 // set once, by the login; atomic because Hub.claim reads it
+	lobby      atomic.Bool   // the client follows the lobby's words
+	deltas     bool          // Hello.view_deltas; guarded by mu
+	secure     bool          // over TLS
+	openTables bool          // Hello.open_tables; guarded by mu
+	bucket     atomic.Int64  // of the schedule; 0 = in none
 
 	watches atomic.Uint64 // the table at which the client watches; 0 = none. Changed under Hub.stands.mu
 
@@ -192,7 +193,7 @@ func (s *session) hello(h *wirepb.Hello, now time.Time) {
 	limits := s.hub.cfg.Limits
 	s.mu.Lock()
 	defer s.unlock()
-	s.state, s.deltas = greeted, h.GetViewDeltas()
+	s.state, s.deltas, s.openTables = greeted, h.GetViewDeltas(), h.GetOpenTables()
 	s.sendLocked(&wirepb.Envelope{Body: &wirepb.Envelope_Welcome{Welcome: &wirepb.Welcome{
 		Version:     min(h.Version, wire.Version),
 		Gateway:     s.hub.cfg.Gateway,
@@ -476,10 +477,13 @@ func (s *session) noticeLocked(p *linkpb.Push, now time.Time) bool {
 		return false
 	}
 	if m := n.GetMatched(); m != nil {
+		if m.Open {
+			s.binding.sees(m.Ticket)
+		}
 		if !s.binding.matched(m.Ticket, game.TableID(m.Table)) {
 			return false
 		}
-		s.measureLocked(now)
+		s.matchedLocked(game.TableID(m.Table), now)
 	}
 	if m := n.GetRoom(); m != nil {
 		return s.roomLocked(m, now)

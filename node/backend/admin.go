@@ -49,7 +49,7 @@ func (s *Service) openTable(ctx context.Context, m *linkpb.OpenTable) (*linkpb.O
 	switch {
 	case m.Key == "" || len(m.Key) > maxKey:
 		return nil, badRequest("an idempotency key of 1 to %d bytes is required", maxKey)
-	case m.Game == "" || len(m.Players) == 0 || len(m.Players) > maxListed:
+	case m.Game == "" && m.Table == 0, len(m.Players) > maxListed:
 		return nil, badRequest("a game and one player for each of its seats are required")
 	}
 	players := make([]uint64, len(m.Players))
@@ -60,6 +60,20 @@ func (s *Service) openTable(ctx context.Context, m *linkpb.OpenTable) (*linkpb.O
 		}
 	}
 	return s.node.OpenTable(ctx, m, players)
+}
+
+func (s *Service) removePlayer(ctx context.Context, m *linkpb.RemovePlayer) (*linkpb.RemovePlayerReply, error) {
+	player, err := s.playerOf(ctx, m.Player)
+	switch {
+	case err != nil:
+		return nil, err
+	case player == 0:
+		return nil, badRequest("a bot cannot be removed")
+	case s.node.RemovePlayer == nil:
+		return nil, game.Errorf(wirepb.Code_UNKNOWN_METHOD, "this node has no open tables")
+	}
+	removed, err := s.node.RemovePlayer(ctx, m.Owner, game.TableID(m.Table), game.PlayerID(player))
+	return &linkpb.RemovePlayerReply{Removed: removed}, err
 }
 
 // playerOf returns 0 for a bot.

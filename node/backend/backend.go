@@ -39,6 +39,8 @@ type Node struct {
 	Leads func() bool
 	// OpenTable is coordinator.Coordinator.OpenTable.
 	OpenTable func(ctx context.Context, m *linkpb.OpenTable, players []uint64) (*linkpb.OpenTableReply, error)
+	// RemovePlayer is coordinator.Coordinator.RemovePlayer. Optional.
+	RemovePlayer func(ctx context.Context, owner string, table game.TableID, player game.PlayerID) (bool, error)
 	// Owns is coordinator.Coordinator.Owns.
 	Owns func(owner string, table game.TableID) (owns, running bool)
 	// MatchTable is coordinator.Coordinator.MatchTable. Optional.
@@ -105,13 +107,14 @@ func (s *Service) endpoint(url string) webhook.Endpoint {
 // Handlers are by method.
 func (s *Service) Handlers() map[string]login.Handler {
 	return map[string]login.Handler{
-		wire.MethodApp:       func(_ string, req *linkpb.Request, reply func(*linkpb.Response)) { s.rpcs.handle(req, reply) },
-		"auth.authorize":     flowCall(s, (*idp.Provider).Authorize),
-		"auth.exchange":      flowCall(s, (*idp.Provider).Exchange),
-		link.MethodOpen:      adminCall(s, s.openTable),
-		link.MethodReadTable: adminCall(s, s.readTable),
-		link.MethodWebhooks:  adminCall(s, s.webhooks),
-		link.MethodRedeliver: adminCall(s, s.redeliver),
+		wire.MethodApp:          func(_ string, req *linkpb.Request, reply func(*linkpb.Response)) { s.rpcs.handle(req, reply) },
+		"auth.authorize":        flowCall(s, (*idp.Provider).Authorize),
+		"auth.exchange":         flowCall(s, (*idp.Provider).Exchange),
+		link.MethodOpen:         adminCall(s, s.openTable),
+		link.MethodReadTable:    adminCall(s, s.readTable),
+		link.MethodRemovePlayer: adminCall(s, s.removePlayer),
+		link.MethodWebhooks:     adminCall(s, s.webhooks),
+		link.MethodRedeliver:    adminCall(s, s.redeliver),
 	}
 }
 

@@ -3,6 +3,7 @@ package backend
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -27,11 +28,14 @@ type runningTable struct {
 	Game  string        `json:"game"`
 	Hand  uint32        `json:"hand"`
 	Seats []runningSeat `json:"seats"`
+	// Waiting are the players of an open table that have no seat in the hand.
+	Waiting []webhook.Seat `json:"waiting,omitempty"`
 }
 
 type runningSeat struct {
 	webhook.Seat
 	Connected bool `json:"connected"`
+	Left      bool `json:"left,omitempty"`
 }
 
 // readTable answers with a running table's summary from its shard, or with the last event of its round from the outbox.
@@ -159,11 +163,19 @@ func (s *Service) peek(ctx context.Context, id game.TableID) (t *runningTable, o
 		return nil, false, game.Errorf(wirepb.Code_UNAVAILABLE, "shard %d does not answer; retry shortly", table.Shard())
 	}
 	t = &runningTable{State: "running", Table: id, Key: peeked.Key, Game: v.GetOpened().GetGame(), Hand: v.Hand}
+	t.Seats = []runningSeat{}
 	for i, info := range v.GetOpened().GetSeats() {
-		seat := webhook.Seat{Player: game.PlayerID(info.Player), Bot: info.Player == 0, Team: int(info.Team), Score: v.Totals[i]}
-		t.Seats = append(t.Seats, runningSeat{seat, v.Here[i]})
+		left := slices.ContainsFunc(v.Statuses, func(s *wirepb.SeatStatus) bool { return int(s.Seat) == i && s.Left })
+		t.Seats = append(t.Seats, runningSeat{seatOf(info, v.Totals[i]), v.Here[i], left})
+	}
+	for _, b := range v.GetSeating().GetBystanders() {
+		t.Waiting = append(t.Waiting, seatOf(b.Info, b.Total))
 	}
 	return t, v.RoundEnded, nil
+}
+
+func seatOf(info *wirepb.SeatInfo, total int64) webhook.Seat {
+	return webhook.Seat{Player: game.PlayerID(info.GetPlayer()), Bot: info.GetPlayer() == 0, Team: int(info.GetTeam()), Score: total}
 }
 
 // expireResults trims the outbox in place of a webhook sender, until ctx ends.

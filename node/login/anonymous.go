@@ -60,7 +60,8 @@ func (s *Service) anonymous(ctx context.Context, v visit, user externalUser, own
 	}
 	in := new(wirepb.LoginReply)
 	err := s.ask(ctx, &linkpb.Request{
-		Method: link.MethodEnter, Player: uint64(player), Session: v.Session, Origin: v.Origin, Trace: v.Trace, Family: &linkpb.Family{Name: name},
+		Method: link.MethodEnter, Player: uint64(player), Session: v.Session, Origin: v.Origin, Trace: v.Trace, OpenTables: v.OpenTables,
+		Family: &linkpb.Family{Name: name},
 	}, &linkpb.Enter{Gateway: v.gateway, Guest: true}, in)
 	if err == nil && player == 0 { // on an error, the coordinator forgets the unused player
 		err = guests.LinkGuest(ctx, game.PlayerID(in.Player), user.ExternalLogin)

@@ -419,7 +419,7 @@ func (s *Service) begin(a *game.Account, v visit, in *wirepb.LoginReply) {
 func (s *Service) enter(ctx context.Context, v visit, a game.Account) (*wirepb.LoginReply, error) {
 	in := new(wirepb.LoginReply)
 	return in, s.ask(ctx, &linkpb.Request{
-		Method: link.MethodEnter, Player: uint64(a.Player), Session: v.Session, Origin: v.Origin, Trace: v.Trace,
+		Method: link.MethodEnter, Player: uint64(a.Player), Session: v.Session, Origin: v.Origin, Trace: v.Trace, OpenTables: v.OpenTables,
 		Family: &linkpb.Family{Name: a.Name, EndsUnix: s.cfg.Now().Add(token.AccountLifetime).Unix()},
 	}, &linkpb.Enter{Gateway: v.gateway}, in)
 }

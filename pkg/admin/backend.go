@@ -35,6 +35,22 @@ type eventReader interface {
 
 var _ eventReader = (*operator.Links)(nil)
 
+// seater is a BackendTables that also changes the players of open tables.
+type seater interface {
+	SeatPlayer(context.Context, game.TableID, operator.Arrival) (bool, error)
+	RemovePlayer(ctx context.Context, table game.TableID, player string) (bool, error)
+}
+
+var _, _ seater = (*operator.Links)(nil), Client{}
+
+type seated struct {
+	Seated bool `json:"seated"`
+}
+
+type removed struct {
+	Removed bool `json:"removed"`
+}
+
 type cancellation struct {
 	Reason string `json:"reason,omitempty"`
 }
@@ -60,15 +76,52 @@ func tableRoutes(mux *http.ServeMux, b BackendTables) {
 	})
 	handle(http.MethodPost, "tables/{table}/cancel", func(w http.ResponseWriter, r *http.Request, id game.TableID) (any, error) {
 		var c cancellation
-		text, err := body(w, r)
-		if err == nil {
-			err = decode(text, &c)
+		if err := decodeBody(w, r, &c); err != nil {
+			return nil, err
 		}
-		if err == nil {
-			err = b.CancelTable(r.Context(), id, c.Reason)
-		}
-		return struct{}{}, err
+		return struct{}{}, b.CancelTable(r.Context(), id, c.Reason)
 	})
+	s, ok := b.(seater)
+	if !ok {
+		return
+	}
+	handle(http.MethodPost, "tables/{table}/players", func(w http.ResponseWriter, r *http.Request, id game.TableID) (any, error) {
+		var a operator.Arrival
+		if err := decodeBody(w, r, &a); err != nil {
+			return nil, err
+		}
+		done, err := s.SeatPlayer(r.Context(), id, a)
+		return seated{done}, err
+	})
+	handle(http.MethodPost, "tables/{table}/players/{player}/remove", func(w http.ResponseWriter, r *http.Request, id game.TableID) (any, error) {
+		if err := decodeBody(w, r, &struct{}{}); err != nil {
+			return nil, err
+		}
+		done, err := s.RemovePlayer(r.Context(), id, strings.ToValidUTF8(r.PathValue("player"), "?"))
+		return removed{done}, err
+	})
+}
+
+func decodeBody(w http.ResponseWriter, r *http.Request, to any) error {
+	text, err := body(w, r)
+	if err != nil {
+		return err
+	}
+	return decode(text, to)
+}
+
+// SeatPlayer is as in operator.Links.
+func (c Client) SeatPlayer(ctx context.Context, table game.TableID, a operator.Arrival) (bool, error) {
+	var out seated
+	err := c.post(ctx, fmt.Sprintf("tables/%d/players", uint64(table)), a, &out)
+	return out.Seated, err
+}
+
+// RemovePlayer is as in operator.Links.
+func (c Client) RemovePlayer(ctx context.Context, table game.TableID, player string) (bool, error) {
+	var out removed
+	err := c.post(ctx, fmt.Sprintf("tables/%d/players/%s/remove", uint64(table), url.PathEscape(player)), struct{}{}, &out)
+	return out.Removed, err
 }
 
 // ReadTable is as in operator.Links.

@@ -58,7 +58,14 @@ func placeAction(m *linkpb.Place) string {
 	return fmt.Sprintf("place %d, in %.64q", m.Players, m.Queue)
 }
 
+func removePlayerAction(m *linkpb.RemovePlayer) string {
+	return fmt.Sprintf("remove %.64q from table %d", m.Player, m.Table)
+}
+
 func openAction(m *linkpb.OpenTable) string {
+	if m.Table != 0 {
+		return fmt.Sprintf("seat %.64q at table %d, key %.64q", m.Players[:min(len(m.Players), 1)], m.Table, m.Key)
+	}
 	return fmt.Sprintf("create a table of %.64q for %.64q, key %.64q", m.Game, m.Players[:min(len(m.Players), 16)], m.Key)
 }
 

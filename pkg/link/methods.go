@@ -55,11 +55,12 @@ const (
 	MethodAnnounce = "cluster.announce" // Announcement, to the coordinator's leader
 
 	// To the coordinator's leader; backend.proto has their messages:
-	MethodOpen        = "cluster.open"         // OpenTable
-	MethodReadTable   = "cluster.read-table"   // OwnTable
-	MethodCancelTable = "cluster.cancel-table" // OwnTable
-	MethodWebhooks    = "cluster.webhooks"     // Webhooks
-	MethodRedeliver   = "cluster.redeliver"    // Redeliver
+	MethodOpen         = "cluster.open"          // OpenTable
+	MethodReadTable    = "cluster.read-table"    // OwnTable
+	MethodCancelTable  = "cluster.cancel-table"  // OwnTable
+	MethodRemovePlayer = "cluster.remove-player" // RemovePlayer
+	MethodWebhooks     = "cluster.webhooks"      // Webhooks
+	MethodRedeliver    = "cluster.redeliver"     // Redeliver
 
 	MethodPeek = "cluster.peek" // no payload, from the coordinator's leader to the leader of the shard of Request.table
 
@@ -164,6 +165,7 @@ var methods = []Method{
 	{Name: MethodOpen, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, Frequent: true, action: described(openAction)},
 	{Name: MethodReadTable, Caller: peer.RoleAdmin, Target: ToCoordinator},
 	{Name: MethodCancelTable, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, Frequent: true, action: described(cancelTableAction)},
+	{Name: MethodRemovePlayer, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, Frequent: true, action: described(removePlayerAction)},
 	{Name: MethodRedeliver, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: described(redeliverAction)},
 	{Name: MethodWebhooks, Caller: peer.RoleAdmin, Target: ToCoordinator},
 

@@ -33,6 +33,11 @@ type TableOrder struct {
 	Spectators *bool             `json:"spectators,omitempty"`
 
 	Correspondence bool `json:"correspondence,omitempty"`
+
+	OpenSeats  *bool  `json:"open_seats,omitempty"`
+	Seats      uint32 `json:"seats,omitempty"`
+	CloseAfter string `json:"close_after,omitempty"` // a duration
+	Aborts     *bool  `json:"aborts,omitempty"`
 }
 
 // OpenedTable is the table of a TableOrder.
@@ -49,14 +54,16 @@ func (l *Links) OpenTable(ctx context.Context, o TableOrder) (OpenedTable, error
 	m := &linkpb.OpenTable{
 		Key: o.Key, Players: o.Players, Game: o.Game, Rules: o.Rules, Hands: o.Hands, Rated: o.Rated,
 		Data: o.Data, Untimed: o.Untimed, AutoPlay: o.AutoPlay, Spectators: o.Spectators, Owner: ownerOf(ctx), Correspondence: o.Correspondence,
+		OpenSeats: o.OpenSeats, Seats: o.Seats, Aborts: o.Aborts,
 	}
+	var closeAfter *uint32
 	for _, data := range o.SeatData {
 		m.SeatData = append(m.SeatData, data)
 	}
 	for _, f := range []struct {
 		name, text string
 		to         **uint32
-	}{{"turn_limit", o.TurnLimit, &m.TurnMs}, {"reserve", o.Reserve, &m.ReserveMs}, {"increment", o.Increment, &m.IncrementMs}} {
+	}{{"turn_limit", o.TurnLimit, &m.TurnMs}, {"reserve", o.Reserve, &m.ReserveMs}, {"increment", o.Increment, &m.IncrementMs}, {"close_after", o.CloseAfter, &closeAfter}} {
 		if f.text == "" {
 			continue
 		}
@@ -67,6 +74,37 @@ func (l *Links) OpenTable(ctx context.Context, o TableOrder) (OpenedTable, error
 		}
 		*f.to = new(uint32(d.Milliseconds()))
 	}
+	if closeAfter != nil {
+		m.CloseAfterMs = max(*closeAfter, 1) // 0 is the default
+	}
+	return l.order(ctx, m)
+}
+
+// Arrival is a backend's request to seat a player at its open table; linkpb.OpenTable describes the fields.
+type Arrival struct {
+	Key      string          `json:"idempotency_key"`
+	Player   string          `json:"player"`
+	SeatData json.RawMessage `json:"seat_data,omitempty"`
+}
+
+// SeatPlayer seats a player at an open table that OpenTable has created, at most once per key. seated is false if an earlier request
+// with the key has done so.
+func (l *Links) SeatPlayer(ctx context.Context, table game.TableID, a Arrival) (seated bool, err error) {
+	if table == 0 {
+		return false, Refusal{wirepb.Code_NOT_FOUND, "this backend has no table 0"}
+	}
+	done, err := l.order(ctx, &linkpb.OpenTable{Table: uint64(table), Key: a.Key, Players: []string{a.Player}, SeatData: [][]byte{a.SeatData}, Owner: ownerOf(ctx)})
+	return done.Created, err
+}
+
+// RemovePlayer has a player leave an open table that OpenTable has created. removed is false if the player was not there.
+func (l *Links) RemovePlayer(ctx context.Context, table game.TableID, player string) (removed bool, err error) {
+	reply := new(linkpb.RemovePlayerReply)
+	err = l.Ask(ctx, link.MethodRemovePlayer, &linkpb.RemovePlayer{Table: uint64(table), Owner: ownerOf(ctx), Player: player}, reply)
+	return reply.Removed, err
+}
+
+func (l *Links) order(ctx context.Context, m *linkpb.OpenTable) (OpenedTable, error) {
 	reply := new(linkpb.OpenTableReply)
 	err := l.insist(ctx, max(l.Insist, Timeout), link.MethodOpen, m, reply)
 	return OpenedTable{game.TableID(reply.Table), reply.Created}, err
@@ -74,7 +112,7 @@ func (l *Links) OpenTable(ctx context.Context, o TableOrder) (OpenedTable, error
 
 type ownerKey struct{}
 
-// AsOwner returns a context for the calls of a backend that may read and cancel only the tables that it creates under this name.
+// AsOwner returns a context for the calls of a backend that may reach only the tables that it creates under this name.
 func AsOwner(ctx context.Context, owner string) context.Context {
 	return context.WithValue(ctx, ownerKey{}, owner)
 }

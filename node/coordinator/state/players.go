@@ -127,7 +127,7 @@ func (s *State) rename(r *coordpb.Rename, e *Effects) Result {
 	}
 	if r.GetResign() {
 		s.dismiss(s.players.get(id))
-		s.resign(id, e)
+		s.lockOut(id, r.GetKeepsMatches(), e)
 		s.leaveChallenges(id, e)
 	}
 	return Result{}

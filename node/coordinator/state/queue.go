@@ -142,15 +142,17 @@ func (s *State) cancel(c *coordpb.Cancel, e *Effects) Result {
 		switch {
 		case s.shownTable(p) != 0:
 			return Result{Code: wirepb.Code_AT_TABLE, Table: p.table}
-		case t == nil || t.id != c.GetTicket(), t.table != 0 && !p.openTables && s.leadsToOpen(t):
+		case t == nil || t.id != c.GetTicket():
 			return Result{Code: wirepb.Code_NO_TICKET}
+		case t.table != 0 && s.leadsToOpen(t): // the table would not know the player yet, and the client must not attach
+			return Result{Code: wirepb.Code_BUSY}
 		case t.table != 0 && planted.Is(planted.CancelMatched):
 			t.table = 0
 			delete(s.tickets, t.id)
 			p.ticket = 0
 			return Result{}
 		case t.table != 0: // matched, but the shard has not confirmed the table yet
-			return Result{Code: wirepb.Code_AT_TABLE, Table: s.destination(t)}
+			return Result{Code: wirepb.Code_AT_TABLE, Table: t.table}
 		}
 		s.lose(t, p.id, wirepb.Code_OK, e)
 		return Result{}
