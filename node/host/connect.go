@@ -75,6 +75,9 @@ func (n *node) connect(cfg link.Config) (err error) {
 		OpenTable: func(ctx context.Context, m *linkpb.OpenTable, players []uint64) (*linkpb.OpenTableReply, error) {
 			return n.coord.OpenTable(ctx, m, players) // made below
 		},
+		RemovePlayer: func(ctx context.Context, owner string, table game.TableID, player game.PlayerID) (bool, error) {
+			return n.coord.RemovePlayer(ctx, owner, table, player)
+		},
 		Owns:       func(owner string, table game.TableID) (bool, bool) { return n.coord.Owns(owner, table) },
 		MatchTable: func(id game.TableID) (game.TableID, bool) { return n.coord.MatchTable(id) },
 		Searching:  func() bool { return n.coord.Searching() },
