@@ -61,7 +61,6 @@ func (n *node) newShard(id game.GroupID) (*shard.Shard, error) {
 		Voters:        func() []shard.Voter { return n.member.OtherVoters(id) },
 		Checkpoints:   n.store,
 		Notify:        n.matches.Notify,
-		NotifyOut:     n.matches.News,
 		TalkInMatch:   n.matches.TalkAtTable,
 		Refuse:        n.space.Refuse,
 		Site:          n.member.Site,

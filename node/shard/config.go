@@ -58,8 +58,6 @@ type Config struct {
 	Checkpoints game.Checkpoints
 	// Notify tells a player of a turn or the end of a correspondence match. It must neither block nor call the Shard. Optional.
 	Notify func(game.PlayerID, *wirepb.MatchChanged)
-	// NotifyOut is Notify for a player that is out of a match that continues. Optional.
-	NotifyOut func(game.PlayerID, *wirepb.MatchNews)
 	// TalkInMatch answers table.talk at a correspondence match. It must not block. Default: a match has the chat of a live table.
 	TalkInMatch func(req *linkpb.Request, a *linkpb.Audience, reply func(*linkpb.Response))
 	// Tell sends a notice to a player, if online. It must neither block nor call the Shard. Optional.

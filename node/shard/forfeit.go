@@ -24,5 +24,11 @@ func (s *Shard) handleForfeit(req *linkpb.Request, reply func(*linkpb.Response))
 		return errKept
 	}
 	forfeit := &linkpb.Forfeit{Player: m.GetPlayer(), Ticket: m.GetTicket(), Closes: m.GetCloses()} // a field that this binary does not know would halt the replicas
-	return s.propose(&tablepb.Command{Table: req.GetTable(), Body: &tablepb.Command_Forfeit{Forfeit: forfeit}}, req, reply)
+	propose := func() error {
+		return s.propose(&tablepb.Command{Table: req.GetTable(), Body: &tablepb.Command_Forfeit{Forfeit: forfeit}}, req, reply)
+	}
+	if m.GetBanEndsUnixMs() != 0 {
+		return s.forfeitUnlessInTime(game.TableID(req.GetTable()), &m, propose, reply)
+	}
+	return propose()
 }

@@ -50,6 +50,8 @@ type job struct {
 	line   *jobLine
 	// finished is not nil if the ended table is a correspondence match.
 	finished *game.MatchResult
+	// exit is not nil if key.player leaves a correspondence match.
+	exit *game.MatchExit
 	// results are for the players that have left a finished seat of the ended table.
 	results map[game.PlayerID]*wirepb.RoundResult
 	// stays are arrivals and departures, and news is their number for tablepb.Reported.
@@ -96,7 +98,7 @@ func (l *reign) findJobs(t *table.Table) {
 			key.ticket = e.GetTickets()[0]
 		}
 		if !j.known[key] && l.saver.stored(t, 0) {
-			j.add(t, &job{key: key, ended: e})
+			j.add(t, &job{key: key, ended: e, exit: l.s.exitOf(t, key.player)})
 		}
 	}
 	if key := (jobKey{table: t.ID(), stays: true}); t.Unreported() && !j.known[key] {
@@ -194,6 +196,9 @@ func (s *Shard) do(ctx context.Context, one *job) error {
 				return err
 			}
 		}
+		if err := s.recordExit(ctx, one.exit); err != nil {
+			return err
+		}
 		return s.cfg.Ended(ctx, one.ended)
 	}
 	return s.settle(ctx, one.result, one.transcribed)
@@ -234,6 +239,10 @@ func (l *reign) finishJob(one *job, err error) {
 		}
 		if one.finished != nil {
 			l.announceResult(one.finished)
+		}
+		if e := one.exit; e != nil {
+			news := &wirepb.MatchNews{Id: uint64(e.Table), Body: &wirepb.MatchNews_Out{Out: e.Out}}
+			l.s.cfg.Tell(e.Player, &wirepb.Notice{Body: &wirepb.Notice_MatchNews{MatchNews: news}})
 		}
 		for player, r := range one.results {
 			l.s.cfg.Tell(player, &wirepb.Notice{Body: &wirepb.Notice_RoundResult{RoundResult: r}})

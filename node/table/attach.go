@@ -190,5 +190,6 @@ func (t *Table) view(i int, s *seat) *wirepb.TableView {
 		}
 	}
 	v.Turn = t.clock.Message(t.cmd.now)
+	t.showPrevious(i, v)
 	return v
 }

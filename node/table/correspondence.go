@@ -42,16 +42,22 @@ func (t *Table) Asleep() bool {
 }
 
 // missPhase counts the prompts that a phase of a correspondence match is about to end as missed turns. If players have been
-// absent for too long, it resigns them instead and reports true. Optional prompts resign players only if all prompted ones are absent.
+// absent for too long, it resigns them instead and reports true, as after an abort. Optional prompts resign players only if all prompted ones are absent.
 func (t *Table) missPhase() bool {
 	if t.policy.MaxMissed == 0 {
 		return false
 	}
-	var prompted []int
+	var prompted, late []int
 	for i, s := range t.seats {
 		if !s.Bot && !s.Gone() && s.Finished == 0 && s.Prompt.Number != 0 {
 			prompted = append(prompted, i)
 		}
+		if s.Prompt.Required() {
+			late = append(late, i)
+		}
+	}
+	if t.abortUnplayed(late...) {
+		return true
 	}
 	attended := slices.ContainsFunc(prompted, func(i int) bool { return !t.clock.Absent(i) })
 	if t.resignLate(prompted, func(i int) bool {

@@ -27,6 +27,7 @@ func (t *Table) Listing(player game.PlayerID, now Moment) *wirepb.Match {
 	}
 	m := t.listing()
 	m.Table, m.State, m.Seat, m.RestoredUnixMs = uint64(t.id), wirepb.Match_OPEN, uint32(i), t.saving.restoredAt(i)
+	m.Out = t.out(i)
 	if t.Unplayable() { // it waits for a build that has its game
 		m.State = wirepb.Match_PAUSED
 	}
@@ -49,7 +50,7 @@ func (t *Table) Listing(player game.PlayerID, now Moment) *wirepb.Match {
 func (t *Table) listing() *wirepb.Match {
 	m := &wirepb.Match{
 		Id: uint64(t.MatchID()), Game: t.opened.GetGame(), Title: t.opened.GetTitle(), Queue: t.queue, Seats: t.opened.GetSeats(),
-		Hand: t.hand, Hands: t.hands,
+		Hand: t.hand, Hands: t.hands, Rated: !t.policy.Unrated && !t.unrated && !t.voided,
 	}
 	m.Totals = t.totals()
 	return m
@@ -65,5 +66,9 @@ func (t *Table) MatchResult(ended time.Time) game.MatchResult {
 		m.Places = t.allPlaces()
 	}
 	v.Released, v.Places, v.Here, v.Ready = true, m.Places, nil, nil
-	return game.MatchResult{Match: t.MatchID(), Ended: ended, Players: t.Players(), Summary: encode(m), View: encode(v), Settings: t.rematchSettings()}
+	r := game.MatchResult{Match: t.MatchID(), Ended: ended, Players: t.Players(), Summary: encode(m), View: encode(v), Settings: t.rematchSettings()}
+	for i := range t.seats {
+		r.Outs = append(r.Outs, t.out(i))
+	}
+	return r
 }

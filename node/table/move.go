@@ -107,6 +107,7 @@ func (t *Table) answer(i int, s *seat, m *tablepb.Move) error {
 	t.credit(i, step)
 	t.supervision.used.idleSteps, t.memory.idleHands = 0, 0
 	t.saving.acknowledge(i)
+	t.saving.catchUp(i)
 	t.emitStep(step)
 	if !secret || !t.policy.HidesPrompts {
 		t.setAuto(i, false, wirepb.AutoPlayChanged_ANSWERED)

@@ -49,7 +49,7 @@ func (t *Table) act(i int, s *seat, m *tablepb.Move) error {
 	case action == wirepb.TableAction_ABORT && !t.mayAbort(i):
 		return game.Errorf(wirepb.Code_NOT_OFFERED, "this seat cannot abort the round")
 	case action == wirepb.TableAction_ABORT:
-		t.abort(s.player)
+		t.abort(s.player, abortedReason)
 		return nil
 	case action == wirepb.TableAction_DECLINE_DRAW:
 		return t.declineDraw(i)
@@ -169,8 +169,8 @@ func (t *Table) mayAbort(i int) bool {
 }
 
 // abort voids the round. The coordinator counts that against the player, unless it is 0.
-func (t *Table) abort(by game.PlayerID) {
-	t.offers.aborted, t.offers.abortedBy, t.reason = true, by, abortedReason
+func (t *Table) abort(by game.PlayerID, reason string) {
+	t.offers.aborted, t.offers.abortedBy, t.reason = true, by, reason
 	t.keepFinalView()
 	t.void("") // no fault, so there is nothing to report
 }

@@ -91,7 +91,9 @@ func (t *Table) deal(seed [32]byte) {
 		}
 	}
 	t.updatePrompts()
-	if t.resignAgain() || t.policy.Remembers { // carried stakes may decide a hand at its deal
+	resigned := t.resignAgain()
+	t.passAbsent()
+	if resigned || t.policy.Remembers { // carried stakes may decide a hand at its deal
 		t.endHand()
 	}
 	t.nextDeserted()
@@ -221,9 +223,9 @@ func (t *Table) endHand() {
 	for i, s := range t.seats {
 		s.total += scores[i]
 	}
-	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_HandEnded{HandEnded: &wirepb.HandEnded{
-		Hand: t.hand, Scores: scores, Totals: t.totals(), Game: result.Summary, Ranks: t.ranks(result), Drawn: t.offers.drawn,
-	}}})
+	ended := &wirepb.HandEnded{Hand: t.hand, Scores: scores, Totals: t.totals(), Game: result.Summary, Ranks: t.ranks(result), Drawn: t.offers.drawn}
+	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_HandEnded{HandEnded: ended}})
+	t.keepPrevious(ended)
 	for _, s := range t.members {
 		s.stream.handEnd = s.stream.last()
 	}

@@ -49,6 +49,9 @@ func (t *Table) freshHand() {
 
 // switchTo switches a seat's auto-play for a reason that all seats may know.
 func (t *Table) switchTo(i int, on bool, why wirepb.AutoPlayChanged_Reason) {
+	if t.lacksTimeout() { // nothing could answer
+		return
+	}
 	t.setAuto(i, on, why)
 	t.broadcastAuto(i, on, why)
 }

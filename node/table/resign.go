@@ -36,6 +36,8 @@ func (t *Table) expel(f *linkpb.Forfeit) {
 	case err != nil || s.Gone() || t.Over() || !s.hasTicket(f.GetTicket()):
 	case s.mayDepart():
 		t.depart(i, s, game.LeftRemoved)
+	case t.abortUnplayed(i):
+		t.cmd.out.changed = true
 	default:
 		t.cmd.out.changed = true
 		t.giveUp(wirepb.AutoPlayChanged_AWAY, i)
@@ -64,11 +66,12 @@ func (t *Table) resignLate(late []int, applies func(seat int) bool) bool {
 //
 //   - At an unrated table whose players have all resigned, the round ends at once and the open hand does not count.
 //   - If at most one seat or team is left, or the game ends the hand, that hand is the last; but see forfeit.
-//   - Otherwise the others play on, auto-play answers for the seat, and its player is released early.
+//   - Otherwise the others play on, auto-play answers for the seat (but see passAbsent), and its player is released early.
 func (t *Table) giveUp(why wirepb.AutoPlayChanged_Reason, seats ...int) {
 	order := uint32(t.resignations()) + 1
 	for _, i := range seats {
 		t.seats[i].Resigned = order
+		t.noteResignation(i, why)
 		t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Resigned{Resigned: &wirepb.Resigned{Seat: uint32(i)}}})
 	}
 	if t.resignations() == t.clock.People() && t.policy.Unrated {
@@ -140,13 +143,18 @@ func (t *Table) forfeit() {
 	case !t.decided() || t.Waiting(): // forfeitLate follows a Step
 		return
 	default:
-		penalty := int64(1)
-		if r, ok := t.game.(game.Risky); ok {
-			penalty = max(penalty, int64(r.Risk(t.rules)))
-		}
-		t.cutHand(game.Scoring(t.scoring).Forfeit(t.resignedSeats(), penalty), t.dealer)
+		t.forfeitHand(t.resignedSeats())
 	}
 	t.lastHand = t.hand
+}
+
+// forfeitHand ends the open hand against the seats that are marked in lost.
+func (t *Table) forfeitHand(lost []bool) {
+	penalty := int64(1)
+	if r, ok := t.game.(game.Risky); ok {
+		penalty = max(penalty, int64(r.Risk(t.rules)))
+	}
+	t.cutHand(game.Scoring(t.scoring).Forfeit(lost, penalty), t.dealer)
 }
 
 // cutHand ends the open hand without its game.

@@ -259,6 +259,7 @@ func (t *Table) apply(e Entry) Output {
 		t.dispatch(e.Command)
 		if t.cmd.out.changed {
 			t.forfeitLate()
+			t.passAbsent()
 			t.record.add(t, e)
 			t.measure()
 		}

@@ -2,6 +2,7 @@ package table
 
 import (
 	"errors"
+	"slices"
 	"time"
 
 	"teahouse/node/internal/policy"
@@ -80,6 +81,8 @@ func (t *Table) deadline(d *tablepb.Deadline) {
 					return // the hand may be over
 				}
 				t.expire()
+			} else if !early && t.abortUnplayed(seats...) {
+				return
 			} else if !early && t.resignLate(seats, t.clock.Resigns) {
 				return // the hand may be over
 			} else if t.timeOut(seats, early); early {
@@ -129,6 +132,9 @@ func (t *Table) expire() {
 
 // timeOut answers for seats whose time has ended at the same moment. A game that cannot take them together gets them in random order.
 func (t *Table) timeOut(seats []int, early bool) {
+	if seats = slices.DeleteFunc(seats, t.leaveUnanswered); len(seats) == 0 {
+		return
+	}
 	clock.Shuffle(seats, t.record.seed, t.cmd.now)
 	if !early {
 		for _, i := range seats {
@@ -159,8 +165,11 @@ func (t *Table) timeOut(seats []int, early bool) {
 
 // answerByClock answers one prompt that has timed out.
 func (t *Table) answerByClock(i int) {
+	if t.leaveUnanswered(i) {
+		return
+	}
 	secret, answer := t.play.Prompt(i).Secret, t.play.Timeout
-	if t.seats[i].Auto {
+	if t.seats[i].Auto && !t.policy.NoStandIn {
 		answer = t.play.Auto
 	}
 	step, err := answer(i)

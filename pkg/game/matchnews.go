@@ -16,14 +16,9 @@ type MatchLine struct {
 
 // MatchExit is a player's departure from a correspondence match that continues.
 type MatchExit struct {
-	Match                   TableID
-	Game, Queue, BackendKey string
-	Hand                    uint32
-	Seat                    int
-	Player                  PlayerID
-	Total                   int64 // so far
-	Out                     wirepb.Out
-	Expelled                bool // by a ban or the deletion of the account
+	StayEvent // of the type PlayerLeft; Table is the match's id, and the scores are those so far
+	Seat      int
+	Out       wirepb.Out
 }
 
 // MatchExits is a Checkpoints that keeps a match in the list of a player that has left it.

@@ -16,9 +16,12 @@ var _ game.MatchExits = (*Store)(nil)
 // LeaveMatch implements game.MatchExits.
 func (s *Store) LeaveMatch(ctx context.Context, cluster string, e game.MatchExit) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
-		id := int64(e.Match)
+		id := int64(e.Table)
 		stored, err := s.lockMatches(tx, cluster, []int64{id})
 		if err != nil || stored[id].EndedMs != 0 {
+			return err
+		}
+		if err := s.enqueueStays(tx, cluster, []game.StayEvent{e.StayEvent}); err != nil {
 			return err
 		}
 		return tx.Clauses(clause.OnConflict{
@@ -27,7 +30,7 @@ func (s *Store) LeaveMatch(ctx context.Context, cluster string, e game.MatchExit
 		}).Create(&matchMember{MatchID: id, Player: int64(e.Player), Seat: e.Seat, Departure: e.Out}).Error
 	})
 	if err != nil {
-		return fmt.Errorf("gormstore: player %d leaves match %v: %w", e.Player, e.Match, err)
+		return fmt.Errorf("gormstore: player %d leaves match %v: %w", e.Player, e.Table, err)
 	}
 	return nil
 }

@@ -185,7 +185,7 @@ func testHistory(t *testing.T, dsn string) {
 			t.Errorf("player 1 has left %v, %v; want %v", left, err, want)
 		}
 	}
-	exit := game.MatchExit{Match: c.id, Player: 1, Out: wirepb.Out_OUT_TIMEOUT}
+	exit := game.MatchExit{StayEvent: game.StayEvent{Type: game.PlayerLeft, Table: c.id, Player: 1}, Out: wirepb.Out_OUT_TIMEOUT}
 	must(t, errors.Join(s.Settle(ctx, first), s.LeaveMatch(ctx, "c", exit), s.LeaveMatch(ctx, "c", exit)))
 	wantLeft(map[game.TableID]wirepb.Out{c.id: wirepb.Out_OUT_TIMEOUT})
 	events, err := s.DueWebhooks(ctx, time.Now(), 9)

@@ -106,6 +106,8 @@ type Behaviour struct {
 	DrawOffers bool
 	Aborts     bool
 	Open       *linkpb.OpenSeats // nil = the seats never change
+	// NoStandIn means that no bot ever moves for a player of a correspondence match, and that the match keeps what absent players miss.
+	NoStandIn bool
 }
 
 // Of returns the behaviour of a stored policy. Each cluster level adds to that of the one before.
@@ -134,6 +136,7 @@ func Of(t *tablepb.Timing, traits game.Traits) *Behaviour {
 	}
 	if r := t.GetRounds(); r != nil {
 		b.Remembers, b.OpenEnded, b.DrawOffers, b.Aborts, b.Open = true, r.OpenEnded, r.DrawOffers, r.Aborts, r.Open
+		b.NoStandIn = b.Sleeps
 	}
 	if b.Open != nil { // absent players are sat out instead
 		b.Unrated, b.BarsLeavers, b.DesertAfter = true, false, 0

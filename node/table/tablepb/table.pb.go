@@ -1975,7 +1975,6 @@ type Clock struct {
 	NoTurnLimit    bool       `protobuf:"varint,11,opt,name=no_turn_limit,json=noTurnLimit,proto3" json:"no_turn_limit,omitempty"`  // public prompts have only the time bank, unless the rules give one its own limit
 	Correspondence bool       `protobuf:"varint,12,opt,name=correspondence,proto3" json:"correspondence,omitempty"`                 // as in teahouse.link.v1.Timers
 	Late           Clock_Late `protobuf:"varint,13,opt,name=late,proto3,enum=teahouse.table.v1.Clock_Late" json:"late,omitempty"`   // level 12
-	NoStandIn      bool       `protobuf:"varint,160,opt,name=no_stand_in,json=noStandIn,proto3" json:"no_stand_in,omitempty"`       // level 12, of a correspondence match: no bot moves for a player, and absent players learn what they have missed
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -2099,13 +2098,6 @@ func (x *Clock) GetLate() Clock_Late {
 		return x.Late
 	}
 	return Clock_LATE_UNSPECIFIED
-}
-
-func (x *Clock) GetNoStandIn() bool {
-	if x != nil {
-		return x.NoStandIn
-	}
-	return false
 }
 
 // TookOver is the first command of a leader's term.
@@ -4490,7 +4482,7 @@ type Correspondence struct {
 	// transfer changes only this.
 	ClockOffsetMs int64               `protobuf:"zigzag64,120,opt,name=clock_offset_ms,json=clockOffsetMs,proto3" json:"clock_offset_ms,omitempty"`
 	Clocks        *linkpb.MatchClocks `protobuf:"bytes,130,opt,name=clocks,proto3" json:"clocks,omitempty"` // level 12: the newest orders that it has followed
-	// With Clock.no_stand_in:
+	// Level 12, with Timing.rounds:
 	Previous      *wirepb.PreviousHand `protobuf:"bytes,160,opt,name=previous,proto3" json:"previous,omitempty"`                  // kept while a seat is behind
 	Behind        uint32               `protobuf:"varint,161,opt,name=behind,proto3" json:"behind,omitempty"`                     // bit set of the seats that have not moved since that hand
 	TimedOut      uint32               `protobuf:"varint,162,opt,name=timed_out,json=timedOut,proto3" json:"timed_out,omitempty"` // bit set of the seats that have resigned by missing a deadline
@@ -5784,7 +5776,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\n" +
 	"lengths_ms\x18\x01 \x03(\rR\tlengthsMs\x12#\n" +
 	"\rasked_percent\x18\x02 \x01(\rR\faskedPercent\x12\x17\n" +
-	"\aopen_ms\x18\x03 \x01(\rR\x06openMs\"\x9e\x04\n" +
+	"\aopen_ms\x18\x03 \x01(\rR\x06openMs\"\xfd\x03\n" +
 	"\x05Clock\x12\x1d\n" +
 	"\n" +
 	"reserve_ms\x18\x01 \x01(\rR\treserveMs\x12\x18\n" +
@@ -5801,8 +5793,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	" \x01(\bR\fhiddenClocks\x12\"\n" +
 	"\rno_turn_limit\x18\v \x01(\bR\vnoTurnLimit\x12&\n" +
 	"\x0ecorrespondence\x18\f \x01(\bR\x0ecorrespondence\x121\n" +
-	"\x04late\x18\r \x01(\x0e2\x1d.teahouse.table.v1.Clock.LateR\x04late\x12\x1f\n" +
-	"\vno_stand_in\x18\xa0\x01 \x01(\bR\tnoStandIn\"Q\n" +
+	"\x04late\x18\r \x01(\x0e2\x1d.teahouse.table.v1.Clock.LateR\x04late\"Q\n" +
 	"\x04Late\x12\x14\n" +
 	"\x10LATE_UNSPECIFIED\x10\x00\x12\x10\n" +
 	"\fLATE_TIMEOUT\x10\x01\x12\x10\n" +

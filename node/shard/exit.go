@@ -1,0 +1,46 @@
+package shard
+
+import (
+	"context"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/table"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
+)
+
+// exitOf returns what the database must have before a player is freed early from a table, or nil. The caller holds Shard.mu.
+func (s *Shard) exitOf(t *table.Table, player uint64) *game.MatchExit {
+	if !s.cfg.allows(versions.Growth) { // a node of an earlier release would neither render the webhook nor close the record
+		return nil
+	}
+	return t.Exit(game.PlayerID(player))
+}
+
+// recordExit stores a departure from a match; it is idempotent.
+func (s *Shard) recordExit(ctx context.Context, e *game.MatchExit) error {
+	if store, ok := s.cfg.Checkpoints.(game.MatchExits); ok && e != nil {
+		return store.LeaveMatch(ctx, s.cfg.Cluster, *e)
+	}
+	return nil
+}
+
+// forfeitUnlessInTime calls forfeit if a banned player's deadline can pass before the ban ends, and otherwise answers that the
+// match is kept. It decides on the loop, which knows the current log time.
+func (s *Shard) forfeitUnlessInTime(id game.TableID, m *linkpb.Forfeit, forfeit func() error, reply func(*linkpb.Response)) error {
+	return refused(s.put(item{answer: func(r *table.Reply) { reply(response(r)) }, after: func(l *reign) {
+		s.mu.Lock()
+		t := s.state.Outline(id)
+		late := t != nil && t.MayMiss(game.PlayerID(m.GetPlayer()), time.UnixMilli(m.GetBanEndsUnixMs()), l.moment())
+		s.mu.Unlock()
+		if late {
+			end(forfeit(), reply)
+			return
+		}
+		payload, _ := proto.Marshal(&linkpb.ForfeitReply{Kept: true}) // it has no text
+		reply(&linkpb.Response{Payload: payload})
+	}}))
+}

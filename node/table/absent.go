@@ -1,0 +1,73 @@
+package table
+
+import (
+	"slices"
+
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+)
+
+// Under policy.Behaviour.NoStandIn, only the rules act for a player: by a timeout that is one of them, by their reaction to the
+// resignation, or by the end of a phase.
+
+const (
+	// privateQueue is the queue of the tables of rooms, backends and unrated challenges.
+	privateQueue = "private"
+	// unplayedReason is the reason of a match that abortUnplayed has voided.
+	unplayedReason = "The match was aborted, because a player never moved."
+)
+
+// lacksTimeout reports whether nothing may answer a player's prompt, because the game's timeout would be a bot's move.
+func (t *Table) lacksTimeout() bool {
+	return t.policy.NoStandIn && t.policy.Late == tablepb.Clock_LATE_RESIGN
+}
+
+// leaveUnanswered stops the clock of a player's prompt that has timed out and that nothing may answer, and reports whether it is one.
+// A late player has resigned by now, unless the seat has finished.
+func (t *Table) leaveUnanswered(i int) bool {
+	s := t.seats[i]
+	if !t.lacksTimeout() || s.Bot {
+		return false
+	}
+	if !s.Gone() {
+		t.depart(i, s, game.LeftTimeout)
+	}
+	t.clock.Close(i, t.cmd.now)
+	return true
+}
+
+// passAbsent handles a hand that waits for a player that is gone. A timed phase ends such a prompt, and does so early if no other
+// seat has one. Otherwise the hand cannot continue, and ends the round against the seats that are out.
+func (t *Table) passAbsent() {
+	if !t.lacksTimeout() || t.phase != tablepb.Phase_PLAYING || t.Waiting() || !slices.ContainsFunc(t.seats, (*seat).Gone) {
+		return
+	}
+	if _, over := t.play.Result(); over {
+		return
+	}
+	lost := make([]bool, len(t.seats))
+	blocked, attended := false, false
+	for i, s := range t.seats {
+		p := t.play.Prompt(i)
+		blocks := s.Gone() && p.Serial != 0 && !p.Optional
+		attends := !s.Gone() && p.Serial != 0
+		lost[i], blocked, attended = blocks || s.Resigned != 0, blocked || blocks, attended || attends
+	}
+	switch phase := &t.clock.Phase; {
+	case !blocked:
+	case phase.Due == 0:
+		t.forfeitHand(lost)
+		t.lastHand = t.hand
+	case !attended && !t.policy.HidesPauses:
+		phase.Due = min(phase.Due, t.cmd.now+uint64(max(t.policy.AutoDelay, 1)))
+	}
+}
+
+// abortUnplayed aborts a queue's match if one of the seats, which are late or expelled, could do so itself. It reports whether it has.
+func (t *Table) abortUnplayed(seats ...int) bool {
+	if !t.policy.NoStandIn || t.queue == privateQueue || !slices.ContainsFunc(seats, t.mayAbort) {
+		return false
+	}
+	t.abort(0, unplayedReason)
+	return true
+}

@@ -1,0 +1,124 @@
+package table
+
+import (
+	"slices"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/budget"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// A correspondence match keeps what its absent players have missed: the end of the last hand, and why a seat is out.
+
+// maxPrevious bounds each of the summary and the view of the last hand, which a sleeping match keeps in memory.
+const maxPrevious = 16 << 10
+
+// keepPrevious stores the public end of a hand until each player has moved in the next one.
+func (t *Table) keepPrevious(ended *wirepb.HandEnded) {
+	if !t.policy.NoStandIn || t.secret == nil {
+		return
+	}
+	m := t.saving.state
+	m.Previous, m.Behind = nil, 0
+	for i, s := range t.seats {
+		if !s.Bot && !s.Gone() && t.hand < t.finalHand() {
+			m.Behind |= 1 << i
+		}
+	}
+	if m.Behind == 0 {
+		return
+	}
+	m.Previous = &wirepb.PreviousHand{Ended: proto.CloneOf(ended)}
+	if len(ended.Game) > maxPrevious {
+		m.Previous.Ended.Game = nil
+	}
+	if view := t.play.View(game.Public); len(view) <= maxPrevious {
+		m.Previous.View = slices.Clone(view) // a script's view is part of a larger frame
+	}
+}
+
+// catchUp follows a seat's move.
+func (s saving) catchUp(seat int) {
+	if s.state.GetBehind() == 0 {
+		return
+	}
+	s.state.Behind &^= 1 << seat
+	if s.state.Behind == 0 {
+		s.state.Previous = nil
+	}
+}
+
+// showPrevious adds the last hand to a seat's otherwise complete view.
+func (t *Table) showPrevious(i int, v *wirepb.TableView) {
+	p := t.saving.state.GetPrevious()
+	if p == nil || t.saving.state.GetBehind()&(1<<i) == 0 || p.GetEnded().GetHand() == t.hand || t.Over() {
+		return
+	}
+	v.Previous = p
+	if proto.Size(v) > budget.View+budget.RawPrompt { // it might not fit a frame
+		v.Previous = &wirepb.PreviousHand{Ended: proto.CloneOf(p.GetEnded())}
+		v.Previous.Ended.Game = nil
+	}
+}
+
+// noteResignation remembers why a seat has resigned.
+func (t *Table) noteResignation(i int, why wirepb.AutoPlayChanged_Reason) {
+	switch {
+	case !t.policy.NoStandIn:
+	case why == wirepb.AutoPlayChanged_TIMEOUTS:
+		t.saving.state.TimedOut |= 1 << i
+	case why == wirepb.AutoPlayChanged_AWAY:
+		t.saving.state.Expelled |= 1 << i
+	}
+}
+
+// out returns why a seat's player is out of a match. One from below cluster level 12 does not know why a seat has resigned.
+func (t *Table) out(i int) wirepb.Out {
+	switch s := t.seats[i]; {
+	case t.saving.state.GetTimedOut()&(1<<i) != 0:
+		return wirepb.Out_OUT_TIMEOUT
+	case s.Resigned != 0:
+		return wirepb.Out_OUT_RESIGNED
+	case s.Departed:
+		return wirepb.Out_OUT_FINISHED
+	}
+	return wirepb.Out_OUT_UNSPECIFIED
+}
+
+// Exit describes the departure of a player that Resigners names. It is nil at a live table.
+func (t *Table) Exit(player game.PlayerID) *game.MatchExit {
+	i, s, err := t.seatOf(uint64(player))
+	if err != nil || !t.Correspondence() {
+		return nil
+	}
+	e := &game.MatchExit{Seat: i, Out: t.out(i), StayEvent: game.StayEvent{
+		Type: game.PlayerLeft, Table: t.MatchID(), Game: t.game.Name(), Queue: t.queue, BackendKey: t.key, Hand: t.hand, Player: player,
+		Reason: game.LeftResigned, Stay: game.Stay{Number: uint64(i + 1), Score: s.total, Total: s.total},
+	}}
+	switch {
+	case e.Out == wirepb.Out_OUT_TIMEOUT:
+		e.Reason = game.LeftTimeout
+	case e.Out == wirepb.Out_OUT_FINISHED:
+		e.Reason = game.LeftFinished
+	case t.saving.state.GetExpelled()&(1<<i) != 0:
+		e.Reason = game.LeftRemoved
+	}
+	return e
+}
+
+// MayMiss reports whether a deadline of a player in a correspondence match can pass before a time. Outside the player's turn, the
+// earliest one follows if the others move at once. It calls no code of the game.
+func (t *Table) MayMiss(player game.PlayerID, until time.Time, now Moment) bool {
+	_, s, err := t.seatOf(uint64(player))
+	if err != nil || s.Gone() || s.Finished != 0 || t.Over() {
+		return false
+	}
+	if m := t.Listing(player, now); m.GetYourTurn() && m.GetDeadlineUnixMs() != 0 {
+		return m.GetDeadlineUnixMs() <= until.UnixMilli()
+	}
+	turn := int64(t.clock.Limit(game.Prompt{})) + int64(s.Reserve)
+	return now.Wall.UnixMilli()+turn <= until.UnixMilli()
+}
