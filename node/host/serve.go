@@ -55,7 +55,7 @@ func (n *node) newShard(id game.GroupID) (*shard.Shard, error) {
 	}
 	return shard.New(shard.Config{
 		Group: id, Cluster: n.birth.Cluster, Node: n.name, Games: n.games, DefaultQueue: tables, AttachWait: patience(), DetachAfter: patience(),
-		Results: n.cached, Reports: n.store, Unsettled: n.cfg.Unsettled, WatchDelay: n.cfg.WatchDelay, Ended: n.ended, Pool: n.pool, Tell: n.tell,
+		Results: n.cached, Reports: n.store, Unsettled: n.cfg.Unsettled, WatchDelay: n.cfg.WatchDelay, Ended: n.ended, Pool: n.pool, Tell: n.matches.Tell,
 		Push:          func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) },
 		Announce:      func(term uint64, withdrawn bool) { n.member.Announce(id, term, !withdrawn) },
 		Voters:        func() []shard.Voter { return n.member.OtherVoters(id) },

@@ -179,7 +179,7 @@ func (o *Overview) Reply() *wirepb.ListReply {
 	for _, q := range o.queues {
 		info := &wirepb.QueueInfo{
 			Name: q.GetName(), BotsAfterMs: q.GetBotsAfterMs(), Stakes: q.GetStakes(), Hands: q.GetHands(),
-			Alone: q.GetAlone(), Untimed: q.GetUntimed(), OpenToBots: q.GetOpenToBots(), Rated: !q.GetUntimed(),
+			Alone: q.GetAlone(), Untimed: q.GetUntimed(), OpenToBots: q.GetOpenToBots(),
 		}
 		for _, mode := range q.GetModes() {
 			if !o.playable[mode.GetGame()] {

@@ -23,12 +23,12 @@ type notice struct {
 
 // Notify sends news about a match to a player who is online. It does not block.
 func (s *Service) Notify(player game.PlayerID, news *wirepb.MatchChanged) {
-	s.queue(notice{player: player, news: &wirepb.Notice{Body: &wirepb.Notice_MatchChanged{MatchChanged: news}}})
+	s.Tell(player, &wirepb.Notice{Body: &wirepb.Notice_MatchChanged{MatchChanged: news}})
 }
 
-// News is Notify for a chat message or a departure.
-func (s *Service) News(player game.PlayerID, news *wirepb.MatchNews) {
-	s.queue(notice{player: player, news: &wirepb.Notice{Body: &wirepb.Notice_MatchNews{MatchNews: news}}})
+// Tell is Notify for any notice.
+func (s *Service) Tell(player game.PlayerID, n *wirepb.Notice) {
+	s.queue(notice{player: player, news: n})
 }
 
 func (s *Service) queue(n notice) {

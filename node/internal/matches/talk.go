@@ -205,7 +205,8 @@ func (s *Service) say(ctx context.Context, by speaker, want *wirepb.TalkRequest,
 // send delivers a message at the table if the player is attached there, and otherwise as news of the match.
 func (s *Service) send(a *linkpb.Audience, to *linkpb.Audience_Listener, line *wirepb.ChatLine) {
 	if to.GetGateway() == "" {
-		s.News(game.PlayerID(to.GetPlayer()), &wirepb.MatchNews{Id: a.GetMatch(), Body: &wirepb.MatchNews_Said{Said: line}})
+		news := &wirepb.MatchNews{Id: a.GetMatch(), Body: &wirepb.MatchNews_Said{Said: line}}
+		s.Tell(game.PlayerID(to.GetPlayer()), &wirepb.Notice{Body: &wirepb.Notice_MatchNews{MatchNews: news}})
 		return
 	}
 	said := &wirepb.Said{Line: line, Place: &wirepb.Said_Table{Table: a.GetTable()}}
