@@ -193,6 +193,39 @@ func testRoundEvents(t *testing.T, open Opener) {
 	}
 }
 
+func testOpenTableEvents(t *testing.T, open Opener) {
+	ctx, s := t.Context(), open()
+	outbox, rounds, stays := optional[game.Webhooks](t, s), optional[game.Rounds](t, s), optional[game.Stays](t, s)
+	outbox.EnableWebhooks()
+	hand := result(10, 1, 1, 2, 3, 4)
+	hand.Drawn = true
+	mustSettle(t, s, hand)
+	events := []game.StayEvent{
+		{Type: game.PlayerArrived, Table: 10, Player: 1, Stay: game.Stay{Number: 1}},
+		{Type: game.PlayerLeft, Table: 10, Player: 1, Reason: game.LeftAbsent, Stay: game.Stay{Number: 1, Score: -3}},
+	}
+	closed := game.VoidedRound{Cluster: "c1", Table: 10, Ending: wirepb.Ending_ENDING_PLAYED, Closed: &game.WebhookResult{Hand: 1}}
+	for range 2 {
+		aborted := game.VoidedRound{Cluster: "c1", Table: 11, Aborted: true}
+		if err := errors.Join(stays.RecordStays(ctx, "c1", events), rounds.VoidRound(ctx, closed), rounds.VoidRound(ctx, aborted)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	due, err := outbox.DueWebhooks(ctx, time.Now(), 10)
+	if err != nil || len(due) != 5 {
+		t.Fatalf("%+v are due, %v", due, err)
+	}
+	if left := due[2].Result; !due[0].Result.Drawn || left.Reason != game.LeftAbsent || left.Stay.Score != -3 || !due[4].Result.Aborted {
+		t.Errorf("the events are %+v", due)
+	}
+	if e, err := rounds.RoundEvent(ctx, 10); err != nil || e.Type != game.RoundEnded || e.Result.Ending != "played" {
+		t.Errorf("the closed table's last event is %+v, %v", e, err)
+	}
+	if _, err := s.Archive(ctx, hand.Key, 1); err != nil {
+		t.Errorf("the closed table's hand cannot be read: %v", err)
+	}
+}
+
 func testWebhookDelivery(t *testing.T, open Opener) {
 	ctx, s := t.Context(), open()
 	outbox := optional[game.Webhooks](t, s)
