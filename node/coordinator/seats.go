@@ -117,7 +117,7 @@ func (c *Coordinator) refuseArrival(a answer) {
 	defer c.mu.Unlock()
 	for order := range c.orders {
 		if order.KeyText == a.item.Key {
-			c.orders[order] = game.Errorf(wirepb.Code_TABLE_FULL, "the table has no free seat")
+			c.orders[order] = game.Errorf(wirepb.Code_TABLE_FULL, "the table has no seat for the player now: %s", a.why)
 		}
 	}
 }

@@ -25,12 +25,12 @@ var moderationPosts = []string{
 
 var moderationGet = regexp.MustCompile(`^(?:why/\d*|dashboard/stream|dashboard/tables(?:\.csv)?|clips/[^/]+)$`)
 
-var backendRequest = regexp.MustCompile(`^(?:POST ` + prefix + `tables(?:/\d+/(?:cancel|players|players/.+/remove))?|GET ` + prefix + `tables/\d+)$`)
+var backendRequest = regexp.MustCompile(`^(?:POST ` + prefix + `tables(?:/\d+/(?:cancel|players|players/[^/]+/remove))?|GET ` + prefix + `tables/\d+)$`)
 
 // outOfScope explains why a token with this scope may not make the request; "" = it may. A new route is closed to every scope.
 func outOfScope(scope string, r *http.Request) string {
 	switch {
-	case scope == scopeTables && !backendRequest.MatchString(r.Method+" "+r.URL.Path):
+	case scope == scopeTables && !backendRequest.MatchString(r.Method+" "+r.URL.EscapedPath()):
 		return "this token has " + scope + " and may only create, read and cancel tables, and seat their players, at " + prefix + "tables"
 	case scope == scopeModeration && !moderates(r):
 		return "this token has " + scope + " and may only moderate players and their content"

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 	"testing"
 
@@ -24,6 +25,7 @@ type model struct {
 	state  *State
 	twin   *State // gets the same log, and is restored from its own snapshot now and then
 	events int
+	open   bool // most clients understand open tables, and use them
 
 	sessions []Result // of all logins, including superseded ones
 	numbers  map[uint64]uint64
@@ -49,6 +51,11 @@ func (m *model) do(advance uint32, commands ...*coordpb.Command) *Effects {
 	}
 	if fmt.Sprint(all[0].Results, all[0].notices, all[0].Outbox) != fmt.Sprint(all[1].Results, all[1].notices, all[1].Outbox) {
 		m.t.Fatalf("twins answer differently: %+v, %+v", all[0], all[1])
+	}
+	for _, n := range all[0].notices {
+		if n.open && !m.state.players.get(n.player).openTables {
+			m.t.Fatalf("a released client is told %+v", n)
+		}
 	}
 	for i, c := range commands {
 		m.check(c, all[0].Results[i])
@@ -112,12 +119,12 @@ func (m *model) actions() map[string]func(*rapid.T) {
 	return map[string]func(*rapid.T){
 		"guest": func(t *rapid.T) {
 			c := guest("")
-			c.GetGuest().Place.Origin = m.origin()
+			c.GetGuest().Place.Origin, c.GetGuest().Place.OpenTables = m.origin(), m.understands()
 			m.do(0, c)
 		},
 		"resume": func(t *rapid.T) {
 			c := resume(m.session().Player)
-			c.GetResume().Place.Origin = m.origin()
+			c.GetResume().Place.Origin, c.GetResume().Place.OpenTables = m.origin(), m.understands()
 			m.do(1, c)
 		},
 		"presence": func(t *rapid.T) {
@@ -145,6 +152,8 @@ func (m *model) actions() map[string]func(*rapid.T) {
 			queues := tookOverAt(LevelOwners, nil).GetTookOver().GetSettings().GetQueues()
 			if rapid.Bool().Draw(t, "fewer") {
 				queues = queues[:1]
+			} else if m.open {
+				queues = append(queues, cashQueue("{}")...)
 			}
 			for _, n := range m.do(1, &coordpb.Command{Body: &coordpb.Command_Queues{Queues: &coordpb.Queues{Queues: queues}}}).lost {
 				m.spent[n.ticket] = "ended"
@@ -154,7 +163,9 @@ func (m *model) actions() map[string]func(*rapid.T) {
 			p := m.session()
 			m.numbers[p.Epoch]++
 			c := join(p, m.numbers[p.Epoch], rapid.SampledFrom([]string{"bench", "standard", "practice"}).Draw(t, "queue"))
-			if rapid.Bool().Draw(t, "wishes") {
+			if m.open && rapid.IntRange(0, 4).Draw(t, "cash") > 0 {
+				c.GetJoin().Queue = "cash"
+			} else if rapid.Bool().Draw(t, "wishes") {
 				c.GetJoin().Stake = rapid.SampledFrom([]uint32{0, 1, 2, 3, maxStake + 1}).Draw(t, "stake")
 				c.GetJoin().Hands = rapid.SampledFrom([]uint32{0, 1, 3, 17}).Draw(t, "hands")
 			}
@@ -214,7 +225,9 @@ func (m *model) actions() map[string]func(*rapid.T) {
 			}
 			id := m.table()
 			refused, known := m.answered[id]
-			if !known {
+			if item := m.state.pendingAt(id); item != nil && item.create.Withdrawn {
+				refused, m.answered[id] = true, true
+			} else if !known {
 				refused = rapid.Bool().Draw(t, "refused")
 				m.answered[id] = refused
 			}
@@ -233,8 +246,8 @@ func (m *model) actions() map[string]func(*rapid.T) {
 				t.Skip("no table was made")
 			}
 			id := m.table()
-			if refused, known := m.answered[id]; known && refused {
-				t.Skip("the table was refused")
+			if refused, known := m.answered[id]; known && refused || m.made[id].Arrival != nil {
+				t.Skip("there is no such table")
 			}
 			m.answered[id], m.over[id] = false, true
 			var players []game.PlayerID
@@ -297,6 +310,9 @@ func (m *model) invariants(t *rapid.T) {
 	m.events++
 	if !bytes.Equal(m.state.bytes(), m.twin.bytes()) {
 		t.Fatal("twins differ")
+	}
+	if !reflect.DeepEqual(m.state.open, m.twin.open) {
+		t.Fatalf("twins index %+v and %+v", m.state.open, m.twin.open)
 	}
 	m.consistent(t, m.state)
 	m.consistent(t, m.twin)
@@ -398,6 +414,7 @@ func (m *model) consistent(t *rapid.T, s *State) {
 		}
 	}
 	checkRooms(t, s)
+	checkChairs(t, s)
 }
 
 func (m *model) limits(s *coordpb.Settings) {
@@ -410,13 +427,17 @@ func (m *model) limits(s *coordpb.Settings) {
 	}
 }
 
+func newModel(t *rapid.T) *model {
+	return &model{
+		t: t, state: New(), twin: New(), numbers: map[uint64]uint64{},
+		made: map[game.TableID]*linkpb.CreateTable{}, answered: map[game.TableID]bool{},
+		over: map[game.TableID]bool{}, spent: map[uint64]string{},
+	}
+}
+
 func TestStateMachine(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		m := &model{
-			t: t, state: New(), twin: New(), numbers: map[uint64]uint64{},
-			made: map[game.TableID]*linkpb.CreateTable{}, answered: map[game.TableID]bool{},
-			over: map[game.TableID]bool{}, spent: map[uint64]string{},
-		}
+		m := newModel(t)
 		level := rapid.Uint32Range(1, newest).Draw(t, "level")
 		m.do(0, birthAt(level, "node-1", "node-2"), tookOverAt(level, m.limits))
 		for range 6 {
@@ -424,6 +445,95 @@ func TestStateMachine(t *testing.T) {
 		}
 		t.Repeat(m.actions())
 	})
+}
+
+// understands draws whether a login's client understands open tables.
+func (m *model) understands() bool {
+	return m.open && rapid.IntRange(0, 5).Draw(m.t, "understands") < 5
+}
+
+// TestStateMachineWithOpenTables starts with a queue's open table and a room's, at which players then come and go.
+func TestStateMachineWithOpenTables(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		m := newModel(t)
+		m.open = true
+		m.do(0, birthOf("node-1", "node-2"), tookOver(func(s *coordpb.Settings) {
+			m.limits(s)
+			s.Queues = append(s.Queues, cashQueue("{}")...)
+		}))
+		for range 6 {
+			m.do(0, capable(guest("")))
+		}
+		a, b, host := m.sessions[0], m.sessions[1], m.sessions[2]
+		m.numbers[a.Epoch], m.numbers[b.Epoch], m.numbers[host.Epoch] = 1, 1, 2
+		m.do(0, join(a, 1, "cash"), join(b, 1, "cash"), roomAct(host, 1, create(openPlay(3))), roomAct(host, 2, start))
+		m.do(defaultStartAfterMs, matchWith(0))
+		for _, id := range slices.Sorted(maps.Keys(m.made)) {
+			m.answered[id] = false
+			m.do(0, created(id, false))
+		}
+		actions := m.actions()
+		delete(actions, "raise")
+		actions["leaves"], actions["leaves too"] = m.leaves, m.leaves
+		actions["arrives"], actions["arrives too"], actions["arrives again"] = m.arrives, m.arrives, m.arrives
+		actions["stalls"] = func(t *rapid.T) { m.do(1, stall(uint32(m.table().Shard())), stall()) }
+		t.Repeat(actions)
+	})
+}
+
+// arrives sends a player to an open table, in one of the three ways.
+func (m *model) arrives(t *rapid.T) {
+	p := m.session()
+	m.numbers[p.Epoch]++
+	number := m.numbers[p.Epoch]
+	ways := [][]*coordpb.Command{
+		{join(p, number, "cash"), matchWith(byte(m.events))}, {roomAct(p, number, sit)}, {seatOrder(fmt.Sprint(m.events), m.table(), p.Player)},
+	}
+	for _, r := range m.state.sortedRooms() {
+		ways = append(ways, []*coordpb.Command{roomAct(p, number, enter(r.code))})
+	}
+	m.do(1, rapid.SampledFrom(ways).Draw(t, "way")...)
+}
+
+// leaves ends a stay that the shard has accepted, perhaps before the coordinator knows that, or long after it has ended.
+func (m *model) leaves(t *rapid.T) {
+	id := m.table()
+	item := &pending{create: m.made[id]}
+	seats := slices.Concat(item.create.Seats, item.create.GetArrival().GetSeats())
+	if m.answered[id] || seats[0].Ticket == 0 {
+		t.Skip("no stay has begun")
+	}
+	m.answered[id] = false
+	seat := rapid.SampledFrom(seats).Draw(t, "seat")
+	_, before := m.state.OpenSpec(item.destination(), game.PlayerID(seat.Player))
+	m.do(1, staysEnd(item.destination(), true, seat))
+	_, after := m.state.OpenSpec(item.destination(), game.PlayerID(seat.Player))
+	if another := before != 0 && before != seat.Ticket; after == seat.Ticket || another && after != before {
+		t.Fatalf("the end of stay %d turns stay %d into %d", seat.Ticket, before, after)
+	}
+}
+
+// checkChairs checks that no chair is given twice, and that each stay is a player's one table or pending arrival.
+func checkChairs(t *rapid.T, s *State) {
+	for id, table := range s.tables.all() {
+		if table.chairs == nil {
+			continue
+		}
+		confirmed, seen := 0, make(map[game.PlayerID]bool)
+		for _, st := range table.chairs.stays {
+			p := s.players.get(st.player)
+			if seen[st.player] || p == nil || s.openTableOf(p) != table {
+				t.Fatalf("stay %+v at %v, of player %+v", st, id, p)
+			}
+			seen[st.player] = true
+			if p.table == id {
+				confirmed++
+			}
+		}
+		if table.chairs.free() < 0 || confirmed != len(table.players) {
+			t.Fatalf("table %v has the stays %+v and the players %v", id, table.chairs.stays, table.players)
+		}
+	}
 }
 
 // TestRepeatedCommandsGetTheSameAnswer sends commands again, as a sender does after an unknown

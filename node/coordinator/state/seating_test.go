@@ -91,6 +91,9 @@ func TestTeamsAreBalancedAndRematched(t *testing.T) {
 			w.ask(i, ready(w.room(0).seen), wirepb.Code_OK)
 		}
 		w.ask(0, start, wirepb.Code_OK)
+		for i := range seats { // the first move passes on, and the partners stay
+			seats[i] = (seats[i] + 3) % 4
+		}
 		if again, same := w.matched(seed + 1); !slices.Equal(same, seats) || again.Seats[0].Rating != 0 {
 			t.Fatalf("seed %d: the rematch has %v, want the seats %v without the earlier ratings", seed, again.Seats, seats)
 		}
