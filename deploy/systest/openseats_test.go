@@ -58,7 +58,7 @@ func (p *venue) awaitEvent(t *testing.T, table *client.Table, reached func(clien
 	}
 }
 
-func releases(e client.Event) bool { return e.Event.GetReleased() != nil || e.View.GetReleased() }
+func freesPlayer(e client.Event) bool { return e.Event.GetReleased() != nil || e.View.GetReleased() }
 
 func refusedWith(t *testing.T, err error, code game.Code, detail string) {
 	t.Helper()
@@ -114,7 +114,7 @@ func TestWaysToAnOpenTable(t *testing.T) {
 			t.Errorf("the guest is at %v, and the host at %v", table.ID(), first.ID())
 		}
 		ann.ask(t, p.ctx, &wirepb.RoomKickRequest{Player: uint64(bo.Player())}, wirepb.Code_OK)
-		p.awaitEvent(t, table, releases)
+		p.awaitEvent(t, table, freesPlayer)
 	})
 
 	t.Run("backend", func(t *testing.T) {
@@ -140,7 +140,7 @@ func TestWaysToAnOpenTable(t *testing.T) {
 						t.Fatalf("removed %v, %v; want %v", removed, err, want)
 					}
 				}
-				p.awaitEvent(t, table, releases)
+				p.awaitEvent(t, table, freesPlayer)
 			}
 			for _, want := range []bool{true, false} {
 				if seated, err := seat(key, annID); err != nil || seated != want {
@@ -180,7 +180,7 @@ func TestWaysToAnOpenTable(t *testing.T) {
 		table := p.takeSeat(t, ann)
 		_, err = p.operator.Maintenance(p.ctx, operator.Works{In: new(time.Duration(0))})
 		must(t, err)
-		p.awaitEvent(t, table, releases)
+		p.awaitEvent(t, table, freesPlayer)
 		_, err = p.shop.SeatPlayer(p.ctx, made.Table, operator.Arrival{Key: "late", Player: annID})
 		refusedWith(t, err, wirepb.Code_MAINTENANCE, "maintenance")
 	})
@@ -253,7 +253,7 @@ func TestAbortAndRematch(t *testing.T) {
 		})
 		must(t, tables[0].Abort(p.ctx))
 		for _, table := range tables {
-			p.awaitEvent(t, table, releases)
+			p.awaitEvent(t, table, freesPlayer)
 			must(t, table.Leave(p.ctx))
 		}
 		return tables[0].ID(), begins

@@ -15,7 +15,7 @@
 //
 // Every answer comes from an applied entry, reads included. A player's queue commands carry (epoch,
 // number). The last decided command is kept with its answer, so that a repetition gets the same
-// answer; a decided command uses up its number, whether it was granted or refused. Numbers grow
+// answer; a decided command uses up its number, whether it was granted or refused, except with BUSY. Numbers grow
 // within an epoch; gaps are allowed. A command with an older epoch is SUPERSEDED.
 //
 // Epochs count the logins of all players together, and every player is remembered from login on. An
@@ -37,6 +37,7 @@
 //	kinds of tables   operator  what the queues offer         Queues                  with the last ticket
 //	tables            players   1 a player                    Tables, then they wait  when the shard says so
 //	unconfirmed ones  shard     Pending, then it gets none    by shards               by the shard's answer
+//	arrivals          shard     Pending, then it gets none    by shards               by the shard's answer
 //	rooms             players   1 a player                    Rooms, QUEUE_FULL       with the last who is in it
 //	room codes tried  player    10, and then one in 10 s      20,000 are counted      (soft) when he may try freely again
 //	testers           operator  1000 of the maintenance       the same                with it
@@ -75,6 +76,11 @@
 // and one table, also in a room, and whoever is in one joins no queue by himself. While the table is being made the same people stay in the room.
 // Or the room waits in a queue as one party. Hands at tables of rooms' own change nobody's standing. Each change has a revision, by which gateways notice that a push was lost. Whoever is away
 // for two minutes of log time within one reign has left.
+//
+// # Open tables
+//
+// From level 12 on, players can arrive at a running table, through its shard's outbox (state/arrivals.go), and leave it one by one
+// (state/chairs.go). The table's record lasts until its shard reports the end of the round, even without players.
 //
 // # Correspondence matches
 //
