@@ -152,11 +152,13 @@ test("helpers that the game calls itself are not mistaken for its functions", as
   expect((await ask({ ...newer, validate() {}, prompt: () => ({ Secret: true }) } as never)).error).toContain("secret");
 });
 
+type Helpers = Record<"finished" | "roundOver" | "carry" | "parry", (...args: unknown[]) => unknown>;
+
 test.each<[object, string | undefined]>([
-  [{ finished: (state: State) => state.hands.every(Boolean), result(state: State) { return this.finished(state) && [0, 0]; } }, undefined],
-  [{ roundOver: (hands: string[]) => hands[9], carry: () => 1, active() { return !this.roundOver([]) && this.carry(); } }, undefined],
-  [{ parry: () => 1, openSeats: () => [], active() { return this.parry(); } }, undefined],
-  [{ finished: (state: State, seat: number) => !!state.hands[seat], active(state: State, seat: number) { return !this.finished(state, seat); } }, "the game calls it"],
+  [{ finished: (state: State) => state.hands.every(Boolean), result(this: Helpers, state: State) { return this.finished(state) && [0, 0]; } }, undefined],
+  [{ roundOver: (hands: string[]) => hands[9], carry: () => 1, active(this: Helpers) { return !this.roundOver([]) && this.carry(); } }, undefined],
+  [{ parry: () => 1, openSeats: () => [], active(this: Helpers) { return this.parry(); } }, undefined],
+  [{ finished: (state: State, seat: number) => !!state.hands[seat], active(this: Helpers, state: State, seat: number) { return !this.finished(state, seat); } }, "the game calls it"],
   [{ carry: (state: State) => state.hands }, "a function carry(table, state)"],
   [{ finished: (state: State) => state.extra }, "a function finished(state, seat)"],
   [{ drawOffers: [] }, "true or false"],
