@@ -30,7 +30,7 @@ const (
 	methodMatchCancel = "match.cancel"
 )
 
-// Handle executes auth.*, queue.*, room.*, match.join, match.cancel and the methods of pkg/link that are for the coordinator's leader. from is the link's peer: the gateway
+// Handle executes auth.*, queue.*, room.*, challenge.*, match.join, match.cancel, match.rematch and the methods of pkg/link that are for the coordinator's leader. from is the link's peer: the gateway
 // that pushes go to, or a node; the caller must check that it may call the method. It does not block; reply is called
 // exactly once, from any goroutine.
 func (c *Coordinator) Handle(from string, req *linkpb.Request, reply func(*linkpb.Response)) {
@@ -70,6 +70,10 @@ func (c *Coordinator) Handle(from string, req *linkpb.Request, reply func(*linkp
 	}
 	if strings.HasPrefix(req.GetMethod(), "room.") {
 		c.room(req, reply)
+		return
+	}
+	if strings.HasPrefix(req.GetMethod(), "challenge.") || req.GetMethod() == methodRematch {
+		c.challenge(req, reply)
 		return
 	}
 	if req.GetFamily().GetLapsed() != 0 {
@@ -283,6 +287,8 @@ func (c *Coordinator) response(to request, r state.Result, now time.Time) (*link
 		m = &wirepb.MatchJoinReply{Ticket: r.Ticket}
 	case *coordpb.Command_Unseat:
 		m = &coordpb.Stay{Id: r.Ticket}
+	case *coordpb.Command_Challenge:
+		return c.challengeResponse(to.command.GetChallenge(), r), nil
 	case *coordpb.Command_Place:
 		m = &linkpb.PlaceReply{Ticket: r.Ticket, Room: r.Room}
 	case *coordpb.Command_Cancel:

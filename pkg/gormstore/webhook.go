@@ -284,14 +284,19 @@ func (s *Store) DropWebhooks(ctx context.Context, now time.Time, n int) (dropped
 	return dropped, webhookError(err)
 }
 
-// pendingTurns returns up to limit of the oldest pending turn events. No index has the type, so it reads a page at a time and
+// isReminder reports whether an event only prompts a player, so that it is dropped before any result.
+func isReminder(kind string) bool {
+	return kind == game.TurnStarted || kind == game.ChallengeCreated || kind == game.ChallengeEnded
+}
+
+// pendingTurns returns up to limit of the oldest pending reminders. No index has the type, so it reads a page at a time and
 // remembers how far it has found none. A turn that is redelivered behind that point is dropped by its age, like a result.
 func (s *Store) pendingTurns(db *gorm.DB, limit int) (ids []int64, err error) {
 	for {
 		var rows []webhook
 		err := inState(db, game.WebhookPending).Select("id, type").Where("id > ?", s.turnsAfter.Load()).Order("id").Limit(webhookBatch).Find(&rows).Error
 		for _, r := range rows {
-			if r.Type == game.TurnStarted && len(ids) < limit {
+			if isReminder(r.Type) && len(ids) < limit {
 				ids = append(ids, r.ID)
 			} else if len(ids) == 0 {
 				s.turnsAfter.Store(r.ID)

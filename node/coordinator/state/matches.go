@@ -71,8 +71,8 @@ func (e *Effects) notify(p *player, news *wirepb.MatchChanged) {
 // Started describes the correspondence matches that have begun. The caller must not change them.
 func (e *Effects) Started() []*linkpb.CreateTable { return e.started }
 
-// held counts the player's correspondence matches and tickets. A player with any is never forgotten.
-func (p *player) held() int { return len(p.matches) + len(p.matchTickets) }
+// held counts the player's correspondence matches, tickets and accepted challenges. A player with any is never forgotten.
+func (p *player) held() int { return len(p.matches) + len(p.matchTickets) + len(p.challenges) }
 
 // matchAt returns the match that is played at a table, or nil.
 func (s *State) matchAt(table game.TableID) *openMatch { return s.matches.get(s.matchByTable[table]) }
@@ -168,8 +168,9 @@ func (s *State) createMatch(sh *shard, tickets []*ticket, bots int, seed []byte,
 	if order == nil { // if the shard refuses a backend's match, the leader orders another
 		item.tickets = tickets
 	}
+	played := s.applyChallenge(first, item.create)
 	m := openMatchOf(&coordpb.OpenMatch{
-		Id: uint64(id), Queue: first.key.name, Mode: first.key.mode, Owner: order.GetOwner(), Key: order.GetKeyText(), Digest: order.GetDigest(),
+		Id: uint64(id), Queue: played.name, Mode: played.mode, Owner: order.GetOwner(), Key: order.GetKeyText(), Digest: order.GetDigest(),
 	})
 	for _, t := range tickets {
 		for _, seat := range t.seats {
@@ -248,7 +249,9 @@ func (s *State) suspendMatch(id game.TableID) {
 	if m == nil || m.Table == 0 {
 		return
 	}
-	s.takeStarting(m)
+	if item := s.takeStarting(m); item != nil { // a restore continues or voids the match under its id
+		s.settleChallenges(item.tickets, id)
+	}
 	s.shard(m.table().Shard()).matches--
 	delete(s.matchByTable, m.table())
 	s.forgetFormer(m)
@@ -293,6 +296,7 @@ func (s *State) announce(m *openMatch, item *pending, e *Effects) {
 	if m.Table == m.Id {
 		e.started = append(e.started, item.create)
 	}
+	s.settleChallenges(item.tickets, m.id())
 	for _, id := range m.players() {
 		news := &wirepb.MatchChanged{Kind: wirepb.MatchChanged_STARTED, Id: m.Id, Table: m.Table}
 		if t := item.ticketOf(id); t != nil && t.play == nil {
@@ -404,9 +408,9 @@ func (s *State) Forfeits() (all []Forfeit) {
 	return append(all, s.departures()...)
 }
 
-// PlayerMatches lists a player's matches and tickets. A match is listed once its first table is confirmed, and its ticket until then.
+// PlayerMatches lists a player's matches, tickets and challenges. A match is listed once its first table is confirmed, and its ticket until then.
 func (s *State) PlayerMatches(id game.PlayerID, unixMs uint64) *linkpb.PlayerMatchesReply {
-	out, p := &linkpb.PlayerMatchesReply{}, s.players.get(id)
+	out, p := &linkpb.PlayerMatchesReply{Challenges: s.listChallenges(id)}, s.players.get(id)
 	if p == nil {
 		return out
 	}

@@ -149,6 +149,9 @@ func messageOf(e game.Webhook, users subjects) Message {
 	if e.Result.Stay != nil {
 		return Message{Type: e.Type, Timestamp: e.Created, Data: stayOf(e, users)}
 	}
+	if e.Result.Challenge != nil {
+		return Message{Type: e.Type, Timestamp: e.Created, Data: challengeOf(e, users)}
+	}
 	if r := e.Result; e.Type == game.TurnStarted {
 		id := r.Players[0]
 		return Message{Type: e.Type, Timestamp: e.Created, Data: turn{

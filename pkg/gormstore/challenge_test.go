@@ -1,0 +1,38 @@
+package gormstore_test
+
+import (
+	"errors"
+	"reflect"
+	"testing"
+	"time"
+
+	"teahouse/pkg/game"
+)
+
+func TestChallengeEventsAreWrittenOnceAndDroppedFirst(t *testing.T) {
+	l, ctx := newTimeline(t, time.Now()), t.Context()
+	l.finish(game.MakeTableID(1, 1))
+	events := []game.ChallengeEvent{{ID: 7, Players: []game.PlayerID{1, 2}}, {ID: 7, Players: []game.PlayerID{1, 2}, Outcome: "declined", By: 2}}
+	must(t, l.SaveChallengeEvents(ctx, "c", events[:1]))
+	must(t, l.SaveChallengeEvents(ctx, "c", events))
+	_, err := l.DropWebhooks(ctx, time.Now(), 10)
+	must(t, err)
+	dropped, err := l.ListWebhooks(ctx, game.WebhookDropped, 0, 10)
+	must(t, err)
+	if len(dropped) != 2 || dropped[0].Type != game.ChallengeEnded || !reflect.DeepEqual(dropped[0].Result.Challenge, &events[1]) {
+		t.Errorf("dropped: %+v", dropped)
+	}
+}
+
+func TestFinishedMatchIsOnlyForItsPlayers(t *testing.T) {
+	l, ctx := newTimeline(t, time.Now()), t.Context()
+	finished := game.MatchResult{Match: game.MakeTableID(1, 1), Ended: time.Now(), Players: []game.PlayerID{2, 0, 1}, Settings: []byte("settings")}
+	must(t, l.FinishMatch(ctx, "c", finished))
+	must(t, errors.Join(l.SeeMatch(ctx, 1, finished.Match), l.SeeMatch(ctx, 2, finished.Match)))
+	if r, err := l.FinishedMatch(ctx, "c", 1, finished.Match); err != nil || !reflect.DeepEqual(r.Players, finished.Players) || string(r.Settings) != "settings" {
+		t.Errorf("got %+v, %v", r, err)
+	}
+	if _, err := l.FinishedMatch(ctx, "c", 3, finished.Match); !errors.Is(err, game.ErrNotFound) {
+		t.Errorf("another player: %v", err)
+	}
+}
