@@ -11,18 +11,18 @@ import (
 
 // The default limits on correspondence matches.
 const (
-	clusterMatches  = 250_000
+	clusterMatches  = 200_000
 	shardMatches    = 100_000
 	shardMatchBytes = 512 << 20
 )
 
-// Estimates for a sleeping gomoku match after 60 moves; see the manual's benchmarks. Measure does not measure them.
+// The costs of a sleeping gomoku match after 60 moves, from the manual's benchmarks. Measure does not measure them.
 const (
-	measuredMatches  = 5000
-	sleepingBytes    = 2500 // of memory on one replica of its shard
-	coordinatedBytes = 900  // of memory on one replica of the coordinator, with its players
-	snapshotBytes    = 4100
-	restoreUS        = 160 // of CPU time, when a node starts
+	measuredMatches  = 200_000
+	sleepingBytes    = 2400 // of memory on one replica of its shard
+	coordinatedBytes = 640  // of memory on one replica of the coordinator, with its share of players who have 20 matches each
+	snapshotBytes    = 1900
+	restoreUS        = 155 // of CPU time, when a node starts with another build
 )
 
 // matchCosts is what the correspondence matches of one cluster take of each node.
@@ -73,7 +73,7 @@ func (c matchCosts) rows() [][3]string {
 	return [][3]string{
 		{"correspondence matches", fmt.Sprint(c.matches), limit},
 		{"their memory per node", n(c.memoryMB) + " MB", "included above"},
-		{"their snapshots per node", n(c.diskMB) + " MB", fmt.Sprintf("a node's start reads them in %s s of CPU time", n(c.start))},
+		{"their snapshots per node", n(c.diskMB) + " MB", fmt.Sprintf("a node reads them after an upgrade in %s s of CPU time", n(c.start))},
 	}
 }
 

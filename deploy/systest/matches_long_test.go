@@ -92,7 +92,7 @@ func (m *many) boot(name string) {
 
 // limitsFor keeps the default limits for as many matches as they allow.
 func limitsFor(matches int) (l host.MatchLimits) {
-	if matches > 250_000 {
+	if matches > 200_000 {
 		l.Cluster, l.Shard = matches, matches/2
 	}
 	return l
@@ -217,7 +217,7 @@ func (m *many) kill() {
 	killed, back := m.pauses()
 	m.check(3)
 	m.must(m.Stop(m.ctx))
-	m.boot("empty")
+	m.boot("baseline")
 	killedEmpty, backEmpty := m.pauses()
 	m.Logf("median pause after a kill: %.1f ms with the matches, %.1f ms without: ratio %.2f (target 1.5)", killed, killedEmpty, killed/killedEmpty)
 	m.Logf("median pause while the node returns: %.1f ms with the matches, %.1f ms without: ratio %.2f", back, backEmpty, back/backEmpty)

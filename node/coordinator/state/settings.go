@@ -38,7 +38,7 @@ type Limits struct {
 	SlackPercent int           // how far above the average a shard may be loaded; default 10, which keeps a node within a quarter and a table
 
 	// Correspondence matches count against none of the above. Tickets limits their waiting tickets separately.
-	Matches       int // in all; default 250,000
+	Matches       int // in all; default 200,000
 	ShardMatches  int // of one shard; default 100,000
 	OriginMatches int // seats and tickets that the players of one address have asked for; default 2000
 }
@@ -137,7 +137,7 @@ func (c Settings) WithDefaults() Settings {
 	for field, value := range map[*int]int{
 		&c.LedShards: 2, &c.Replicas: 3, &l.Tickets: 20_000, &l.Queues: 1024, &l.Idle: 100_000, &l.Pending: 256, &l.SlackPercent: 10,
 		&l.Tables: 100_000, &l.Rooms: 10_000, &l.OriginIdle: 10_000, &l.OriginBusy: 2000,
-		&l.Matches: 250_000, &l.ShardMatches: 100_000, &l.OriginMatches: 2000,
+		&l.Matches: 200_000, &l.ShardMatches: 100_000, &l.OriginMatches: 2000,
 	} {
 		*field = cmp.Or(*field, value)
 	}
