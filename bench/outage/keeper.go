@@ -104,6 +104,10 @@ func (k *Keeper) call(c *wirepb.Call, now time.Time) {
 		k.calls = append(k.calls, sent)
 		return
 	}
+	if !k.down.IsZero() { // it was written to the lost connection, and will not be answered
+		k.inDoubt(sent)
+		return
+	}
 	first, again := k.doubt[sent.kind]
 	delete(k.doubt, sent.kind)
 	switch fresh := now.Sub(k.said) <= sendAgain; {

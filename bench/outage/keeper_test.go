@@ -336,3 +336,18 @@ func TestLaps(t *testing.T) {
 		t.Errorf("one that lasts: %+v", k.Ever(second(20)))
 	}
 }
+
+// A goroutine may write a move after the reader has found the connection dead.
+func TestCallOnALostConnection(t *testing.T) {
+	var s script
+	s.Lost(at(1000))
+	s.send(1100, "table.move")
+	s.login(2000)
+	s.answer(2200, s.send(2100, "table.move"), wirepb.Code_OK)
+	if open, lasts := s.Open(at(60_000)); lasts {
+		t.Errorf("still out: %v", open)
+	}
+	if longest := s.Longest(at(60_000)).Length(); longest != 1100*time.Millisecond {
+		t.Errorf("longest outage: %v", longest)
+	}
+}
