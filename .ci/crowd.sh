@@ -10,6 +10,10 @@ ulimit -n "$(ulimit -Hn)"
 # No process needs more than 20,000 open files. Beyond 10,000 players, a slower pace keeps the rate of moves within two cores.
 swarms=$(((players + 14999) / 15000)) gateways=$(((players + 9999) / 10000))
 pace=$((players > 10000 ? players * 2 / 5 : 4000))ms
+# A player thinks for at most half of a prompt's limit, so a slow pace needs longer turns than mahjong's 15 s.
+cat >"$dir/queues.json" <<'END'
+{"queues": [{"name": "bench", "hands": [1], "turn_limit": "40s", "modes": [{"name": "xuezhan", "game": "mahjong", "rules": {"min_claim_ms": 0}}]}]}
+END
 
 # await PID FILE PATTERN waits until a process has written a matching line.
 await() {
@@ -20,16 +24,17 @@ await() {
   done
 }
 
-"$bin/local" "${state[@]}" --data "$dir/data" --gateways "$gateways" --listen "127.0.0.1:${TEAHOUSE_PORT:-18750}" >"$dir/local.log" 2>&1 </dev/null &
+"$bin/local" "${state[@]}" --data "$dir/data" --queues "$dir/queues.json" --gateways "$gateways" --listen "127.0.0.1:${TEAHOUSE_PORT:-18750}" >"$dir/local.log" 2>&1 </dev/null &
 cluster=$!
 running=() results=()
 trap 'kill "${running[@]}" "$cluster" 2>/dev/null || true; wait' EXIT
 await "$cluster" "$dir/local.log" 'is open'
 
 # The swarms arrive one after another, so that few tables are shared and have to be audited twice.
+# With GOGC they trade memory for fewer collections, each of which holds up all their players while the cores are busy.
 for ((i = 1; i <= swarms; i++)); do
   : >"$dir/swarm-$i.log"
-  "$bin/bench" swarm "${state[@]}" --players $((players * i / swarms - players * (i - 1) / swarms)) --arrival-rate 1000 --pace "$pace" \
+  GOGC=200 "$bin/bench" swarm "${state[@]}" --players $((players * i / swarms - players * (i - 1) / swarms)) --arrival-rate 1000 --pace "$pace" \
     --seed "$i" --from "127.$i.0.0/20" --duration 1h --grace 10m --json "$dir/swarm-$i.json" >"$dir/swarm-$i.log" 2>&1 </dev/null &
   running+=($!) results+=("$dir/swarm-$i.json")
   await $! "$dir/swarm-$i.log" 's left'
