@@ -30,6 +30,8 @@ type Table struct {
 type Hand struct {
 	Scores  [][]int64 // of each settlement; there must be only one
 	Archive []byte    // a HandArchive; nil = none could be read
+
+	Players []game.PlayerID // by seat; only CheckStays needs them
 }
 
 // Result is the verdict on one or more tables.
@@ -69,14 +71,7 @@ func (r *Result) note(format string, args ...any) {
 
 // Check audits one table.
 func Check(t Table) (Result, error) {
-	c := &checker{table: t, round: round{ended: map[uint32][]int64{}}, numbers: map[moveKey]bool{}}
-	for _, s := range t.Seats {
-		s.Stream.unpack()
-		c.seats = append(c.seats, newSeatCheck(s))
-	}
-	for _, s := range c.seats {
-		c.listen(s)
-	}
+	c := newChecker(t)
 	if err := c.fetch(); err != nil {
 		return Result{}, err
 	}
@@ -95,6 +90,19 @@ func Check(t Table) (Result, error) {
 		c.HandsShared = c.HandsFinished
 	}
 	return c.Result, nil
+}
+
+// newChecker returns a checker that has read the seats' streams.
+func newChecker(t Table) *checker {
+	c := &checker{table: t, round: round{ended: map[uint32][]int64{}}, numbers: map[moveKey]bool{}}
+	for _, s := range t.Seats {
+		s.Stream.unpack()
+		c.seats = append(c.seats, newSeatCheck(s))
+	}
+	for _, s := range c.seats {
+		c.listen(s)
+	}
+	return c
 }
 
 // fetch reads the table's records, unless there is no hand to compare them with.
@@ -259,7 +267,8 @@ func (c *checker) allCut() bool {
 
 // rest judges what belongs to no replayed hand.
 func (c *checker) rest(finished int) {
-	whole := c.promised > 0 && finished >= int(c.promised)
+	endedByRules := c.openEnded && c.over && !c.voided
+	whole := endedByRules || c.promised > 0 && finished >= int(c.promised)
 	if !whole {
 		if c.voided {
 			c.RoundsVoided++
@@ -284,11 +293,15 @@ func (c *checker) rest(finished int) {
 		for _, m := range s.Moves {
 			// The answers in an unfinished hand are in no archive yet.
 			if m.Number != 0 && !s.moves[m.Prompt].found && (whole || m.Prompt <= end) {
-				c.LostMoves++
-				c.note("table %v player %d: move %d, on prompt %d, is missing from the archives", c.table.ID, s.Player, m.Number, m.Prompt)
+				c.lost(s, m)
 			}
 		}
 	}
+}
+
+func (c *checker) lost(s *seatCheck, m Move) {
+	c.LostMoves++
+	c.note("table %v player %d: move %d, on prompt %d, is missing from the archives", c.table.ID, s.Player, m.Number, m.Prompt)
 }
 
 // between checks an event outside the hands: it must not be one that belongs to a hand.
@@ -300,7 +313,7 @@ func (c *checker) between(s *seatCheck, number uint64, payload []byte) {
 	switch m.Body.(type) {
 	case *wirepb.TableEvent_Opened, *wirepb.TableEvent_AutoPlay, *wirepb.TableEvent_HandSettled,
 		*wirepb.TableEvent_RoundEnded, *wirepb.TableEvent_Released, *wirepb.TableEvent_Committed, *wirepb.TableEvent_Delayed,
-		*wirepb.TableEvent_SeatChanged, *wirepb.TableEvent_Ready, *wirepb.TableEvent_Resigned:
+		*wirepb.TableEvent_SeatChanged, *wirepb.TableEvent_Ready, *wirepb.TableEvent_Resigned, *wirepb.TableEvent_SeatStatus:
 		return
 	}
 	c.EventsWrong++

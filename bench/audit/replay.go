@@ -59,6 +59,7 @@ type place struct {
 	seat  int
 	reach reach
 	keeps game.Follower // the view, as a client keeps it
+	left  bool          // the player has left, so auto-play answers
 }
 
 // view is a snapshot of this hand that a seat received.
@@ -126,6 +127,9 @@ func (r *replayed) entry(e *wirepb.ArchiveEntry, t *table.Table) {
 			if proto.Unmarshal(told.Payload, m) != nil {
 				m.Reset()
 			}
+			if status := m.GetSeatStatus(); status.GetLeft() && int(status.GetSeat()) == p.seat {
+				p.left = true
+			}
 			r.event(p, told, m)
 			r.keep(p, told.Number, m)
 			r.secretTurn(p, e, told.Number, m, t)
@@ -172,11 +176,10 @@ func (r *replayed) answer(p *place, e *wirepb.ArchiveEntry) {
 	}
 }
 
-// timedOut judges a question that nobody answered in time. The client could have answered if it
-// had the question for half of the time, as it has itself taken the other half for thinking,
-// before it heard what came of that.
+// timedOut judges a prompt that has timed out. The client could have answered if it had the prompt for half of its limit, because it
+// thinks for at most that long.
 func (r *replayed) timedOut(p *place, prompt uint64) {
-	if p.AutoPlay {
+	if p.AutoPlay || p.left {
 		return
 	}
 	asked, known := p.Stream.when(prompt)

@@ -17,6 +17,8 @@ type round struct {
 	voided   bool
 	totals   []int64 // at the end
 	ends     []end
+
+	openEnded bool // promised is only a limit
 }
 
 // end is the end of the round as one seat learned it.
@@ -27,8 +29,12 @@ type end struct {
 	snapshot bool // it may lack the view
 }
 
+func (r *round) opened(o *wirepb.Opened) {
+	r.promised, r.openEnded = max(r.promised, o.GetHands()), r.openEnded || o.GetOpenEnded()
+}
+
 func (r *round) event(m *wirepb.TableEvent) {
-	r.promised = max(r.promised, m.GetOpened().GetHands())
+	r.opened(m.GetOpened())
 	r.dealt = max(r.dealt, m.GetHandStarted().GetHand())
 	if e := m.GetHandEnded(); e != nil && r.ended[e.Hand] == nil {
 		r.ended[e.Hand] = e.Scores
@@ -40,7 +46,7 @@ func (r *round) event(m *wirepb.TableEvent) {
 }
 
 func (r *round) snapshot(m *wirepb.TableView) {
-	r.promised = max(r.promised, m.GetOpened().GetHands())
+	r.opened(m.GetOpened())
 	r.dealt = max(r.dealt, m.Hand)
 	if m.RoundEnded {
 		r.over, r.voided, r.totals = true, m.Voided, m.Totals

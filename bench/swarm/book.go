@@ -43,6 +43,7 @@ type book struct {
 	progress    time.Time // of the latest success, or of finish
 	skipped     int       // tables that could not be audited
 	err         error     // why the first of them could not
+	swept       time.Time // see stayed
 	samples     map[game.TableID]sample
 }
 
@@ -59,6 +60,7 @@ type chapter struct {
 	companions int // seats to expect; 0 = unknown
 	queued     time.Time
 	attempts   int
+	stays      bool // the seats are stays at an open table
 }
 
 // sample is the digest of an archive that a player downloaded.
@@ -126,7 +128,13 @@ func (b *book) audit(ctx context.Context, c *chapter) bool {
 		return hands, err
 	}
 	_, unscored := b.ledger.(asked)
-	r, err := audit.Check(audit.Table{ID: c.id, Seats: c.seats, Fetch: fetch, Unscored: unscored, Games: b.games})
+	var r audit.Result
+	var err error
+	if c.stays {
+		r, err = b.auditStays(ctx, c)
+	} else {
+		r, err = audit.Check(audit.Table{ID: c.id, Seats: c.seats, Fetch: fetch, Unscored: unscored, Games: b.games})
+	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	c.attempts++
@@ -157,23 +165,47 @@ func (b *book) enqueueLocked(c *chapter) {
 	b.queue = append(b.queue, c)
 }
 
-// left takes a seat in when its player has left. companions is how many of ours sit
-// there; 0 = unknown.
+// left takes a seat whose player has left. companions is the number of the swarm's players at the table; 0 = unknown.
 func (b *book) left(id game.TableID, s *audit.Seat, companions int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	c := b.open[id]
-	if c == nil {
-		c = &chapter{id: id}
-		b.open[id] = c
+	b.addLocked(b.chapterLocked(id), s, companions)
+}
+
+// stayed takes a finished stay at an open table. Batches that have waited too long, as those of closed tables do, go to the auditors.
+func (b *book) stayed(id game.TableID, s *audit.Seat) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	c := b.chapterLocked(id)
+	c.stays, c.queued = true, time.Now()
+	b.addLocked(c, s, staysPerAudit)
+	if time.Since(b.swept) < time.Second {
+		return
 	}
+	b.swept = time.Now()
+	for id, c := range b.open {
+		if b.size > b.bound || time.Since(c.queued) > auditAfter {
+			delete(b.open, id)
+			b.enqueueLocked(c)
+		}
+	}
+}
+
+func (b *book) chapterLocked(id game.TableID) *chapter {
+	if b.open[id] == nil {
+		b.open[id] = &chapter{id: id}
+	}
+	return b.open[id]
+}
+
+func (b *book) addLocked(c *chapter, s *audit.Seat, companions int) {
 	c.seats = append(c.seats, s)
 	const seatBytes, moveBytes = 256, 40
 	size := seatBytes + moveBytes*cap(s.Moves) + s.Stream.Size()
 	c.size += size
 	b.size += size
 	if c.companions = max(c.companions, companions); c.companions > 0 && len(c.seats) >= c.companions {
-		delete(b.open, id)
+		delete(b.open, c.id)
 		b.enqueueLocked(c)
 	}
 	b.cond.Broadcast()

@@ -29,12 +29,14 @@ func (s *Swarm) newCrew(ctx context.Context) (*crew, context.Context) {
 		}
 		go p.parking.resume()
 	}
-	context.AfterFunc(graced, func() {
-		for _, p := range s.players {
-			p.parking.wake()
-		}
-	})
+	context.AfterFunc(graced, s.wakeAll)
 	return c, graced
+}
+
+func (s *Swarm) wakeAll() {
+	for _, p := range s.players {
+		p.parking.wake()
+	}
 }
 
 // roster holds the players that have logged in. The zero value is empty.

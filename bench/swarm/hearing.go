@@ -102,6 +102,9 @@ func (h *hearing) left(id game.TableID, player game.PlayerID) {
 }
 
 func (t *heard) push(s *Swarm, player game.PlayerID, p *wirepb.Push, now time.Time) (since time.Time, late bool) {
+	if t == nil {
+		return since, false
+	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return t.table.Heard(player, p, func(id game.PlayerID) bool { return s.ours.get(id) != nil }, now)

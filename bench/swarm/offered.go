@@ -1,6 +1,7 @@
 package swarm
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -10,8 +11,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// offered checks that the queue and mode of this swarm are played here: otherwise
-// everybody would be refused again and again.
+// offered checks that the cluster offers the swarm's queue, mode and number of hands, and adopts the mode.
 func (s *Swarm) offered(ctx context.Context, c *client.Client) error {
 	var list wirepb.ListReply
 	if err := c.Repeat(ctx, "queue.list", 0, &wirepb.ListRequest{}, &list); err != nil {
@@ -21,6 +21,9 @@ func (s *Swarm) offered(ctx context.Context, c *client.Client) error {
 	for _, q := range list.Queues {
 		for i, m := range q.Modes {
 			if q.Name == s.cfg.Queue && (m.Name == s.cfg.Mode || s.cfg.Mode == "" && i == 0) {
+				if m.OpenEnded && s.cfg.Hands == 1 && len(q.Hands) > 0 { // the default stands for the mode's own
+					s.cfg.Hands = cmp.Or(m.Hands, q.Hands[0])
+				}
 				if !slices.Contains(q.Hands, s.cfg.Hands) {
 					return fmt.Errorf("queue %s offers rounds of %v hands, not %d: use --hands", q.Name, q.Hands, s.cfg.Hands)
 				}

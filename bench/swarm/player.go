@@ -49,8 +49,8 @@ type player struct {
 // seat is a place at a table while it is taken.
 type seat struct {
 	table   game.TableID
-	heard   *heard
-	mahjong bool // immutable
+	heard   *heard // nil at an open table, whose players do not receive the same events
+	mahjong bool   // immutable
 
 	mu     sync.Mutex
 	tiles  tiles
@@ -109,7 +109,7 @@ func (s *Swarm) dialer() func(context.Context, string) (net.Conn, error) {
 
 // viewed returns the games whose whole view a player keeps.
 func (s *Swarm) viewed(name string) game.Game {
-	if name == tablegame.Name {
+	if name == tablegame.Name && !s.churns() {
 		return nil // see tiles
 	}
 	return s.games(name)
@@ -132,8 +132,8 @@ func (p *player) login(ctx context.Context) error {
 		name = ""
 	}
 	c, err := client.Dial(ctx, client.Config{
-		ViewDeltas: true,
-		Addr:       p.s.addr, Name: name, Program: "teahouse-bench", Games: p.s.viewed, Logger: p.s.cfg.Logger, Dial: p.s.dialer(),
+		ViewDeltas: true, OpenTables: true,
+		Addr: p.s.addr, Name: name, Program: "teahouse-bench", Games: p.s.viewed, Logger: p.s.cfg.Logger, Dial: p.s.dialer(),
 		Hooks: client.Hooks{
 			Received: p.received, Sent: p.sent, Noticed: p.s.meter.noticed, Consume: p.consume, Receivable: p.parking.wake,
 			MoveAnswered: func(_ game.TableID, _ uint64, code wirepb.Code, took time.Duration) {
@@ -322,7 +322,10 @@ func (p *player) queue(ctx, queueing context.Context) (game.TableID, error) {
 
 // sit starts to record what a table pushes.
 func (p *player) sit(id game.TableID) *sitting {
-	seat := &seat{table: id, heard: p.s.hearing.at(id), mahjong: p.s.mode.GetGame() == tablegame.Name, Seat: audit.Seat{Player: p.id, Out: p.out}}
+	seat := &seat{table: id, Seat: audit.Seat{Player: p.id, Out: p.out}}
+	if !p.s.churns() {
+		seat.heard, seat.mahjong = p.s.hearing.at(id), p.s.mode.GetGame() == tablegame.Name
+	}
 	p.seat.Store(seat)
 	p.sitting = &sitting{player: p, seat: seat}
 	return p.sitting
@@ -355,7 +358,7 @@ func (p *player) cutOff() {
 	}
 }
 
-// rise hands over what the seat has lived through.
+// rise passes the seat's record to the audit.
 func (s *sitting) rise() {
 	p, seat := s.player, s.seat
 	p.seat.Store(nil)
@@ -363,13 +366,18 @@ func (s *sitting) rise() {
 	defer seat.mu.Unlock()
 	id := seat.table
 	seat.table = 0 // whoever has still loaded it notes nothing more
-	p.s.hearing.left(id, p.id)
 	for _, m := range seat.Moves {
 		if m.Number != 0 {
 			p.s.cfg.Acknowledged(id, p.id, m)
 		}
 	}
-	p.s.book.left(id, new(seat.Seat), s.companions) // a copy, so that the book does not keep the rest alive
+	record := new(seat.Seat) // a copy, so that the book does not keep the rest alive
+	if p.s.churns() {
+		p.s.book.stayed(id, record)
+		return
+	}
+	p.s.hearing.left(id, p.id)
+	p.s.book.left(id, record, s.companions)
 }
 
 // think waits for a think time, or for the move's turn in an open loop, which it returns as due. The wind-down may end the wait

@@ -35,6 +35,9 @@ func (s *Swarm) notAudited(r audit.Result) []string {
 	if s.unscored {
 		not = append(not, "that each hand is in the database once, with its scores (needs --db DSN)")
 	}
+	if s.unscored && s.churns() {
+		not = append(not, "moves, events and views at open tables (needs --db DSN)")
+	}
 	if !s.target.Visible() {
 		not = append(not, "elections, CPU of nodes and gateways (need --status URL,…)")
 	}
@@ -57,10 +60,13 @@ func (a asked) take(ctx context.Context, table game.TableID, player game.PlayerI
 	hands := make(map[uint32]audit.Hand)
 	for hand := uint32(1); hand <= a.s.cfg.Hands; hand++ {
 		archive, err := a.s.download(ctx, player, table, hand)
-		if err == nil {
+		switch {
+		case err == nil:
 			hands[hand] = audit.Hand{Archive: archive}
-		} else if !absent(err) {
+		case !absent(err):
 			return nil, fmt.Errorf("archive of table %v hand %d: %w", table, hand, err)
+		case a.s.mode.GetOpenEnded(): // the round has ended before this hand
+			return hands, nil
 		}
 	}
 	return hands, nil

@@ -9,7 +9,6 @@ import (
 	"teahouse/bench/proof"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
-	"teahouse/pkg/mahjong/tablegame"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -23,10 +22,14 @@ type sitting struct {
 	probing    bool           // see sampled
 	witness    *proof.Witness // nil = nobody wants proofs
 	turns      turns
+	departure  departure
 }
 
 // errParked means that the player waits for an event. The goroutine must return without touching the player.
 var errParked = errors.New("swarm: parked")
+
+// errLeaving means that the player leaves an open table.
+var errLeaving = errors.New("swarm: leaving")
 
 // attach starts the sitting.
 func (s *sitting) attach(ctx context.Context) (err error) {
@@ -35,6 +38,9 @@ func (s *sitting) attach(ctx context.Context) (err error) {
 		return err
 	}
 	s.s.meter.seated(1)
+	if s.s.churns() {
+		return nil
+	}
 	s.probing = s.sampled()
 	if s.probing {
 		s.probe(ctx, 1, wirepb.Code_NOT_FOUND)
@@ -51,6 +57,10 @@ func (s *sitting) proceed(ctx context.Context) error {
 	if err == errParked {
 		return err
 	}
+	if err == errLeaving {
+		s.seat.listenNoLonger()
+		err = nil
+	}
 	s.phaseEnd.Store(0)
 	s.s.meter.seated(-1)
 	if s.witness != nil {
@@ -59,15 +69,18 @@ func (s *sitting) proceed(ctx context.Context) error {
 	if err == nil {
 		err = s.table.Leave(ctx)
 	}
-	if err == nil {
+	if err == nil && !s.s.churns() {
 		s.past.left(s.table.ID())
 	}
 	return err
 }
 
-// next returns the next event, or parks the player.
+// next returns the next event, or parks the player. At an open table it returns errLeaving once the play is over.
 func (s *sitting) next(ctx context.Context) (client.Event, error) {
 	for {
+		if s.s.churns() && s.s.over() {
+			return client.Event{}, errLeaving
+		}
 		if e, ok, err := s.table.Poll(); ok || err != nil {
 			return e, err
 		}
@@ -103,6 +116,12 @@ func (s *sitting) play(ctx context.Context) error {
 			case *wirepb.TableEvent_Released:
 				released = true
 			}
+		}
+		if released && s.s.churns() {
+			return errLeaving
+		}
+		if s.s.churns() && s.leaves(e) {
+			return errLeaving
 		}
 		open := s.turns.next(e)
 		s.phaseEnd.Store(int64(s.turns.phaseEnd.Sub(s.s.made)))
@@ -183,7 +202,7 @@ func (s *sitting) answer(ctx context.Context, number uint64, p *wirepb.Prompt, a
 }
 
 func (s *sitting) decide(prompt []byte) ([]byte, error) {
-	if s.opening.GetGame() != tablegame.Name {
+	if !s.seat.mahjong {
 		return decide(s.opening, s.rand, s.table.View(), prompt)
 	}
 	s.seat.mu.Lock()

@@ -233,6 +233,9 @@ func (s *Swarm) play(ctx, graced context.Context, crew *crew, phases *report.Pha
 	}
 	s.Stop()
 	crew.stopQueueing()
+	if s.churns() {
+		s.wakeAll() // a table that waits for players sends no event
+	}
 	phases.Steady.DurationS, phases.Steady.Outages = ended.Sub(began).Seconds(), s.keptOutages("phases.steady.", ended, inSteadyPlay)
 	phases.Steady.LagMS = s.lag.endPhase()
 	s.unsampled(ended)
@@ -348,6 +351,7 @@ type Config struct {
 	Mode        string        // of the queue; "" = its first
 	Binary      string        // node binary with the mode's game, if that is not built in; default: that of the state file
 	Hands       uint32        // a round; default 1
+	Stay        float64       // mean number of hands after which a player leaves an open table; default 5
 	Pace        time.Duration // mean thinking time, exponential; 0 = at once
 	Rate        float64       // moves a second of all players together, instead of Pace: an open loop; 0 = none
 	SpawnRate   float64       // logins a second; 0 = as fast as it goes
@@ -386,7 +390,7 @@ func (c Config) withDefaults() (Config, error) {
 	if err := (target.Target{State: c.State, Addr: c.Addr}).Check("swarm"); err != nil {
 		return c, err
 	}
-	if c.Players < 0 || c.Duration < 0 || c.Pace < 0 || !(c.Rate >= 0) || !(c.SpawnRate >= 0) || !(c.ArrivalRate >= 0) || c.Grace < 0 || c.LoginTimeout < 0 || c.Memory < 0 || c.Auditors < 0 {
+	if c.Players < 0 || c.Duration < 0 || c.Pace < 0 || !(c.Rate >= 0) || !(c.Stay >= 0) || !(c.SpawnRate >= 0) || !(c.ArrivalRate >= 0) || c.Grace < 0 || c.LoginTimeout < 0 || c.Memory < 0 || c.Auditors < 0 {
 		return c, errors.New("swarm: values must not be negative")
 	}
 	if c.ArrivalRate > 0 && c.SpawnRate > 0 {
@@ -401,6 +405,7 @@ func (c Config) withDefaults() (Config, error) {
 	setDefault(&c.Players, 200)
 	setDefault(&c.Duration, 30*time.Second)
 	setDefault(&c.Hands, 1)
+	setDefault(&c.Stay, 5)
 	setDefault(&c.LoginTimeout, 60*time.Second)
 	setDefault(&c.Memory, 256<<20)
 	setDefault(&c.Auditors, 2)

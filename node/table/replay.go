@@ -47,6 +47,12 @@ func ReplayEach(archive []byte, g game.Game, hook func(e *wirepb.ArchiveEntry, t
 	return err
 }
 
+// ReplayPublic is ReplayEach that also passes each event that a player without a seat would get to hear.
+func ReplayPublic(archive []byte, g game.Game, hear func(event []byte), hook func(e *wirepb.ArchiveEntry, t *Table)) error {
+	_, err := replay(archive, func(string) (game.Game, bool) { return g, true }, witness{open: hear}, hook)
+	return err
+}
+
 // Timeout names a prompt that has timed out.
 type Timeout struct {
 	Seat   int

@@ -1,0 +1,100 @@
+package swarm
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"teahouse/bench/audit"
+	"teahouse/pkg/client"
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// At open tables, players leave after a random number of hands and queue again. The audit takes their stays in batches, because a
+// table may never end.
+
+const (
+	staysPerAudit = 32
+	settlePoll    = 200 * time.Millisecond
+)
+
+// churns reports whether the swarm plays at open tables.
+func (s *Swarm) churns() bool { return s.mode.GetOpenSeats() }
+
+// departure is a player's plan to leave an open table.
+type departure uint8
+
+const (
+	staying  departure = iota
+	atPrompt           // in the next hand, instead of answering
+	atOnce
+)
+
+// leaves follows an event at an open table, and reports whether the player leaves now. Half of the departures interrupt a hand.
+func (s *sitting) leaves(e client.Event) bool {
+	sitsOut := func(status *wirepb.SeatStatus) bool {
+		return status.GetSitsOut() && int(status.GetSeat()) == s.table.Seat()
+	}
+	listed := func(b *wirepb.Bystander) bool { return b.GetSitsOut() && b.GetInfo().GetPlayer() == uint64(s.id) }
+	switch {
+	case sitsOut(e.Event.GetSeatStatus()), slices.ContainsFunc(e.View.GetStatuses(), sitsOut), slices.ContainsFunc(e.View.GetSeating().GetBystanders(), listed):
+		return true // after timeouts, such as those of an outage
+	case e.Event.GetPrompt() != nil:
+		return s.departure == atPrompt
+	case e.Event.GetHandEnded() == nil || s.table.Seat() == game.Public:
+	case s.departure != staying:
+		return true
+	case s.rand.Float64()*s.s.cfg.Stay < 1:
+		s.departure = []departure{atPrompt, atOnce}[s.rand.IntN(2)]
+	}
+	return s.departure == atOnce
+}
+
+// listenNoLonger notes that the player leaves a table that goes on.
+func (s *seat) listenNoLonger() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.Cut = time.Now()
+}
+
+// auditStays checks a batch of stays. Without the database it can check nothing, because players get no archive of a running round.
+func (b *book) auditStays(ctx context.Context, c *chapter) (audit.Result, error) {
+	l, ok := b.ledger.(*ledger)
+	if !ok {
+		return audit.Result{}, nil
+	}
+	fetch := func(hands []uint32) (map[uint32]audit.Hand, error) { return l.takeHands(ctx, c.id, hands) }
+	return audit.CheckStays(audit.Table{ID: c.id, Seats: c.seats, Games: b.games}, fetch)
+}
+
+// takeHands returns the records of some hands, given in ascending order. It waits up to askTimeout for the settlements, because the
+// last hand may have continued after its players left.
+func (l *ledger) takeHands(ctx context.Context, table game.TableID, wanted []uint32) (map[uint32]audit.Hand, error) {
+	hands := make(map[uint32]audit.Hand, len(wanted))
+	for deadline := time.Now().Add(askTimeout); len(hands) < len(wanted) && time.Now().Before(deadline); {
+		settlements, err := l.store.TableSettlements(ctx, l.cluster, table)
+		if err != nil {
+			return nil, err
+		}
+		clear(hands)
+		for _, s := range settlements {
+			if _, found := slices.BinarySearch(wanted, s.Key.Hand); found {
+				hands[s.Key.Hand] = audit.Hand{Scores: append(hands[s.Key.Hand].Scores, s.Scores), Players: s.Players}
+			}
+		}
+		if len(hands) < len(wanted) {
+			sleep(ctx, settlePoll)
+		}
+	}
+	for number, hand := range hands {
+		archive, _, err := l.store.SeatArchive(ctx, game.HandKey{Cluster: l.cluster, Table: table, Hand: number}, slices.Max(hand.Players))
+		if err != nil && !absent(err) {
+			return nil, fmt.Errorf("archive of table %v hand %d: %w", table, number, err)
+		}
+		hand.Archive = archive
+		hands[number] = hand
+	}
+	return hands, nil
+}
