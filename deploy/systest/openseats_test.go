@@ -85,7 +85,7 @@ func TestWaysToAnOpenTable(t *testing.T) {
 
 	t.Run("queue", func(t *testing.T) {
 		ann, _ := p.newcomer(t, client.Config{})
-		bo, _ := p.newcomer(t, client.Config{Name: "Bodo", Password: "a long enough password", Register: true})
+		bo, _ := p.newcomer(t, client.Config{})
 		p.queue(t, "cash", "", ann)
 		first := p.takeSeat(t, ann)
 		for range 2 {
@@ -125,7 +125,7 @@ func TestWaysToAnOpenTable(t *testing.T) {
 		seat := func(key, player string) (bool, error) {
 			return p.shop.SeatPlayer(p.ctx, made.Table, operator.Arrival{Key: key, Player: player})
 		}
-		ann, annID := p.newcomer(t, client.Config{})
+		ann, annID := p.newcomer(t, client.Config{Name: "Annika", Password: "a long enough password", Register: true})
 		_, boID := p.newcomer(t, client.Config{})
 		_, err = p.rival.SeatPlayer(p.ctx, made.Table, operator.Arrival{Key: "theirs", Player: annID})
 		refusedWith(t, err, wirepb.Code_NOT_FOUND, "no table")
@@ -149,6 +149,9 @@ func TestWaysToAnOpenTable(t *testing.T) {
 			}
 			eventually(t, "the player is told", func() bool { return ann.Table() == made.Table })
 			table = p.takeSeat(t, ann)
+		}
+		if resumed, _ := p.newcomer(t, client.Config{Token: ann.Token()}); resumed.Table() != made.Table {
+			t.Errorf("a new session finds table %v", resumed.Table())
 		}
 		if read, _ := json.Marshal(p.read(t, made.Table)["waiting"]); !strings.Contains(string(read), annID) {
 			t.Errorf("the backend reads that %s wait", read)

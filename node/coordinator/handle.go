@@ -21,7 +21,8 @@ import (
 // refused without the log.
 const (
 	maxName       = 32 // runes of a guest's name
-	maxEndPlayers = 64 // an open table also lists players that have left and are not released yet
+	maxEndPlayers = 16
+	maxEndStays   = 1024 // an open table also lists players that have left and are not released yet
 )
 
 const (
@@ -201,7 +202,7 @@ func read(from string, req *linkpb.Request, level uint32) (*coordpb.Command, err
 		if err := decode(req, m); err != nil {
 			return nil, err
 		}
-		if len(m.GetPlayers()) > maxEndPlayers {
+		if len(m.GetPlayers()) > max(maxEndPlayers, min(len(m.GetTickets()), maxEndStays)) {
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "%d players", len(m.GetPlayers()))
 		}
 		ended := &coordpb.Ended{Table: m.GetTable(), Players: m.GetPlayers()}
