@@ -3,6 +3,9 @@
   import { codeOf, Refused } from "../../engine/outcome";
   import type { Client, ClientState } from "../../net/client";
   import { Code } from "../../proto/wire";
+  import Offers from "../seats/Offers.svelte";
+  import { drawStatus } from "../seats/status";
+  import { t as seats } from "../seats/words";
   import Clock from "../table/Clock.svelte";
   import Header from "../table/Header.svelte";
   import LineDown from "../table/LineDown.svelte";
@@ -37,7 +40,7 @@
     if (table.paused) return common("paused");
     if (table.waiting || table.moving) return common("noLeader");
     if (table.hand === 0) return common("sitting");
-    if (table.between) return t("handOver");
+    if (table.between) return table.drawn ? seats("drawn") : t("handOver");
     if (question) return t(question.optional ? "mayMove" : "yourTurn");
     const others = people.filter((p) => p.seat !== table.seat && table.turn?.seats.includes(p.seat));
     if (others.length > 0) return t("waitingFor", { names: others.map((p) => p.name).join(common("listed")) });
@@ -78,7 +81,7 @@
 {/snippet}
 
 <div class="generic">
-  <Header {table} ping={current.connection.ping} autoPlay={own?.autoPlay} toggleAutoPlay={table.waits || table.match ? undefined : () => void client.autoPlay(!own?.autoPlay)} {mute} {talk} />
+  <Header {table} ping={current.connection.ping} autoPlay={own?.autoPlay} toggleAutoPlay={table.waits || table.match || !own ? undefined : () => void client.autoPlay(!own?.autoPlay)} {mute} {talk} />
   <main>
     <Scene {table} {people}>
       {#if down && clock.now - current.connection.since > 400}
@@ -90,6 +93,7 @@
           {#if table.turn?.phaseEnds}<Phase ends={table.turn.phaseEnds} />{/if}
           {#if question && timed}<span class="time"><Clock {question} now={clock.now} /></span>{/if}
         </div>
+        {#if drawStatus(table)}<p role="status">{drawStatus(table)}</p>{/if}
         {#if question}
           <div class="row">
             {#each moves.slice(0, maxButtons) as move, i (i)}
@@ -114,12 +118,13 @@
             <p>{common("resignSure")}</p>
             <button class="button small" onclick={() => (resigning = false)}>{common("keepPlaying")}</button>
             <button class="button small accent" data-call="resign" onclick={() => void client.resign().then(() => (resigning = false))}>{common("resign")}</button>
-          {:else}
-            {#if own?.autoPlay}<button class="button accent" onclick={() => void client.autoPlay(false)}>{common("back")}</button>{/if}
-            {#if table.between && table.hand > 0 && table.hand < table.hands}
-              <button class="button accent" data-call="next" disabled={own?.ready} onclick={() => void client.ready()}>{common("nextHand")}</button>
+          {:else if own && !own.finished && !table.released}
+            {#if own.autoPlay}<button class="button accent" onclick={() => void client.autoPlay(false)}>{common("back")}</button>{/if}
+            {#if table.between && table.hand > 0 && table.hand < table.hands && !table.tooFew}
+              <button class="button accent" data-call="next" disabled={own.ready} onclick={() => void client.ready()}>{common("nextHand")}</button>
             {/if}
-            <button class="button small" data-call="quit" onclick={() => (resigning = true)}>{common("resign")}</button>
+            <Offers {client} {table} small />
+            {#if !table.chairs}<button class="button small" data-call="quit" onclick={() => (resigning = true)}>{common("resign")}</button>{/if}
           {/if}
           <button class="button small" data-does="rules" onclick={() => (reading = true)}>{site("rules")}</button>
         </div>
@@ -134,7 +139,7 @@
   .generic {
     display: grid;
     grid-template: minmax(42px, auto) minmax(0, 1fr) / minmax(0, 1fr); /* in a low window the header is out of the flow */
-    height: 100dvh;
+    height: calc(100dvh - var(--strip, 0px));
   }
   main {
     grid-row: 2;

@@ -48,7 +48,8 @@ import { apart, chosen, helpOf, offers, others, wait, wished, type Offer, type Q
     if (!waits) return people(o) === "" ? t("nobody") : "";
     return waits.ms === 0 ? t("atOnce") : t("about", { time: span(waits.ms) });
   }
-  const rated = (o: Offer) => t(o.queue.untimed ? "unrated" : "rated");
+  const isRated = (o: Offer) => !o.queue.untimed && !o.mode.openSeats;
+  const rated = (o: Offer) => t(isRated(o) ? "rated" : "unrated");
   const summary = ({ mode }: Offer) => (mode.json ? helpOf(queues.flatMap((q) => q.modes), mode.game).trim().split("\n")[0]! : known(`${mode.name}Says`, ""));
   const picture = ({ queue, mode }: Offer) => (mode.json ? "json" : mode.game !== "mahjong" ? mode.game : queue.alone ? "practice" : mode.name);
   function says(o: Offer): string {
@@ -63,7 +64,7 @@ import { apart, chosen, helpOf, offers, others, wait, wished, type Offer, type Q
       <section class="hero" aria-labelledby="game">
         <div class="words">
           <h1 id="game">{nameOf(offer.mode.name)}</h1>
-          <p class="says"><b class="rated" data-rated={!offer.queue.untimed}>{rated(offer)}</b> {says(offer)}</p>
+          <p class="says"><b class="rated" data-rated={isRated(offer)}>{rated(offer)}</b> {says(offer)}</p>
           <div class="choices">
             {#if alike.length > 1}
               <Choice
@@ -81,7 +82,7 @@ import { apart, chosen, helpOf, offers, others, wait, wished, type Offer, type Q
                 bind:value={() => wish.stake, (stake) => pick(offer, { stake })}
               />
             {/if}
-            {#if offer.queue.hands.length > 1}
+            {#if offer.queue.hands.length > 1 && !offer.mode.openEnded}
               <Choice
                 felt
                 label={t("hands")}

@@ -25,6 +25,8 @@ export interface Mode {
   hands?: number; // the game's default; 0 = none
   untimedRooms?: boolean;
   takesData?: boolean;
+  openSeats?: boolean;
+  openEnded?: boolean;
 }
 
 export interface Queue<M extends Mode = Mode> {
@@ -93,7 +95,7 @@ export function others<M extends Mode>(all: readonly Offer<M>[], of: Offer<M>): 
 /** wished completes a wish. A value that the queue does not offer becomes the game's default, or else the queue's. */
 export function wished(of: Offer, wish: Partial<Wish> | null): Wish {
   const one = (list: number[], ...wanted: (number | undefined)[]) => wanted.find((n) => n !== undefined && list.includes(n)) ?? list[0] ?? 1;
-  return { queue: of.queue.name, mode: of.mode.name, stake: one(of.queue.stakes, wish?.stake), hands: one(of.queue.hands, wish?.hands, of.mode.hands) };
+  return { queue: of.queue.name, mode: of.mode.name, stake: one(of.queue.stakes, wish?.stake), hands: one(of.queue.hands, of.mode.openEnded ? undefined : wish?.hands, of.mode.hands) };
 }
 
 /** Wait is for how long who joins now will wait: ms, or for the bots, or nobody knows. */

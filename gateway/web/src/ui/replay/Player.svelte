@@ -8,7 +8,7 @@
   import { address } from "../route.svelte";
   import { back, closesOnBack } from "../history";
   import { inDialog } from "../keyboard";
-  import { playedAt } from "../table/title";
+  import { handName, playedAt } from "../table/title";
   import { explain } from "../texts";
   import { toast } from "../toasts.svelte";
   import { onAsk } from "../table/seat";
@@ -120,7 +120,7 @@
     <a class="icon" href={address("lobby")} aria-label={t("back")} onclick={(e) => (e.preventDefault(), leave())}>
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M15 5.5 8.5 12l6.5 6.5" /></svg>
     </a>
-    <h1>{playedAt(now.seats[0]!)} · {t("handOf", { hand: hand.hand, hands: hand.opened!.hands })}</h1>
+    <h1>{playedAt(now.seats[0]!)} · {hand.opened!.openEnded ? handName(hand.hand, hand.opened!) : t("handOf", { hand: hand.hand, hands: hand.opened!.hands })}</h1>
     <p>{uploaded(hand.table) ? t("uploaded") : t("table", { id: tableName(hand.table) })}</p>
     {#if together}
       <span class="together" role="status">{t("together")}</span>

@@ -10,7 +10,7 @@
   import { said, sheet, type Line, type Value } from "../rules/sheet";
   import { speaks, type Wish } from "../settings.svelte";
   import { count, t as common } from "../texts";
-  import { roomGames, roomHands } from "./games";
+  import { openEndedHands, roomGames, roomHands } from "./games";
   import Times, { type Times as RoomTimes } from "./Times.svelte";
   import { t } from "./words";
 
@@ -45,7 +45,9 @@
   // svelte-ignore state_referenced_locally
   let game = $state(play.game);
   // svelte-ignore state_referenced_locally
-  let hands = $state(play.hands);
+  let hands = $state(play.hands === openEndedHands ? 0 : play.hands); // 0 = no limit
+  // svelte-ignore state_referenced_locally
+  let open = $state(!!play.openSeats);
   // svelte-ignore state_referenced_locally
   let bots = $state(play.bots);
   // svelte-ignore state_referenced_locally
@@ -76,6 +78,7 @@
   const preset = $derived(presets.find((p) => text(differing(game, p.rules)) === text(rules))?.name ?? "");
 
   const numbers = (list: number[]) => list.toSorted((a, b) => a - b).map((n) => ({ value: n, label: count(n) }));
+  const lengths = $derived(numbers([...new Set([1, 4, 8, 16, roomHands(mode), hands])]).map((o) => (o.value === 0 ? { ...o, label: t("noLimit") } : o)));
   const set = (line: Line, value: Value) => (rules = differing(game, { ...rules, [line.option.key]: value }));
   const choose = (name: string) => (rules = differing(game, presets.find((p) => p.name === name)?.rules ?? {}));
   function send() {
@@ -86,7 +89,9 @@
     if (malformed) return;
     const bytes = (json: string) => new TextEncoder().encode(json);
     const watching = { watchS: Math.max(0, behind), unwatched: behind < 0 };
-    save({ game, rules: bytes(JSON.stringify(rules)), hands, bots: bots && !mode?.noBots, ...watching, ...times, data: bytes(data.trim()) }, data);
+    const openSeats = open && !times.correspondence;
+    const seating = openSeats ? { openSeats, hands: 0 } : { openSeats: mode?.openSeats || play.openSeats ? false : undefined, hands };
+    save({ game, rules: bytes(JSON.stringify(rules)), ...seating, bots: bots && !mode?.noBots, ...watching, ...times, data: bytes(data.trim()) }, data);
   }
 </script>
 
@@ -132,6 +137,7 @@
       (g) => {
         game = g;
         rules = catalogues[g] ? {} : JSON.parse(new TextDecoder().decode(mode?.rules) || "{}");
+        open = !!mode?.openSeats;
         [hands, times, data] = [roomHands(mode), times.correspondence ? times : { untimed: mode?.untimedRooms }, ""];
       }
     }
@@ -146,8 +152,14 @@
       bind:value={() => preset, choose}
     />
   {/if}
-  <Choice label={common("hands")} options={numbers([...new Set([1, 4, 8, 16, roomHands(mode), hands])])} bind:value={hands} />
+  {#if !open || times.correspondence}<Choice label={common("hands")} options={lengths} bind:value={hands} />{/if}
   <Times bind:times />
+  {#if !times.correspondence}
+    <label class="one">
+      <input type="checkbox" name="open" bind:checked={open} onchange={() => (hands ||= roomHands(mode))} />
+      <span>{t("openSeats")}<small>{t("openSeatsSays")}</small></span>
+    </label>
+  {/if}
   {#if !mode?.noBots}<label class="one"><input type="checkbox" bind:checked={bots} /><span>{t("bots")}</span></label>{/if}
   <Choice
     label={t("watch")}

@@ -18,12 +18,14 @@
   import Row from "../rules/Row.svelte";
   import { sheet } from "../rules/sheet";
   import { address } from "../route.svelte";
+  import { vacate } from "../table/leave";
   import { t as common } from "../texts";
   import { exact } from "../texts/times";
   import { clear, toast } from "../toasts.svelte";
   import Editor from "./Editor.svelte";
   import Enter from "./Enter.svelte";
   import { spoken } from "./code";
+  import { openEndedHands } from "./games";
   import { ask, shownAt } from "./screen";
   import Seats from "./Seats.svelte";
   import { t } from "./words";
@@ -37,13 +39,15 @@
   const rules = $derived(play && (JSON.parse(new TextDecoder().decode(play.rules) || "{}") as Record<string, string>));
   const read = $derived(play && catalogues[play.game] && sheet(catalogues[play.game]!, rules!));
   const differs = $derived(read?.groups.flatMap((g) => g.lines).filter((l) => l.differs) ?? []);
-  const empty = $derived(play && room ? Math.max(0, (play.minSeats || play.seats) - room.members.length) : 0); // needed to start
+  const empty = $derived(play && room && !play.openSeats ? Math.max(0, (play.minSeats || play.seats) - room.members.length) : 0); // needed to start
   const lacks = $derived(room?.members.filter((m, i) => m.away || m.playing || (i > 0 && !m.ready)) ?? []);
   const gap = $derived(!!room && !play?.bots && room.members.some((m) => (m.seat ?? 0) >= room.members.length)); // before a chosen seat
-  const playing = $derived(room?.members.some((m) => m.playing) ?? false);
+  const tableOpen = $derived(!!play?.openSeats && !play.queue && !!room?.table); // members take a seat while it runs
+  const playing = $derived(tableOpen || (room?.members.some((m) => m.playing) ?? false));
   const name = $derived(!play ? "" : read ? nameOf(rules?.mode || play.game) : play.title || nameOf(play.game));
   const facts = (p: RoomPlay) => [
-    t("rounds", { n: p.hands }),
+    p.hands !== openEndedHands && t("rounds", { n: p.hands }),
+    p.openSeats && t("openSeats"),
     ...(p.queue ? [stakeText(p.stake), t("public")] : [t(p.bots ? "withBots" : "withoutBots")]),
     p.untimed && t("isUntimed"),
     p.correspondence && t("isCorrespondence"),
@@ -78,6 +82,11 @@
     const changed = client.state.room;
     saved = changed && { code: changed.code, revision: changed.playRevision, data };
     editing = false;
+  }
+
+  async function sit() {
+    await vacate(client);
+    await client.room("sit", {});
   }
 
   async function invite() {
@@ -145,7 +154,7 @@
         {/each}
       </ul>
       {#if play.minSeats > 0}<p class="quiet">{generic("seatRange", { min: play.minSeats, max: play.seats })}</p>{/if}
-      {#if !play.queue && play.seats > 1}
+      {#if !play.queue && !play.openSeats && play.seats > 1}
         <Seats {room} {own} first={read ? 1 : 0} disabled={busy || playing || !!room.ticket} choose={(seat) => does(() => client.room("seat", { seat }))} />
       {/if}
     </section>
@@ -179,7 +188,9 @@
       {/if}
     </section>
     <footer>
-      {#if host}
+      {#if tableOpen}
+        <button class="button main" data-does="sit" disabled={busy || own?.playing || !!$client.ticket} onclick={() => does(sit)}>{t("sit")}</button>
+      {:else if host}
         <button
           class="button main"
           disabled={busy || editing || lacks.length > 0 || gap || (empty > 0 && !play.bots && !play.queue) || !!room.ticket}

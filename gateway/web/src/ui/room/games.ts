@@ -2,7 +2,10 @@
 import type { Mode, Queue } from "../lobby/offers";
 
 /** The number of hands with which a room for this game begins. */
-export const roomHands = (mode: Mode | undefined): number => mode?.hands || (mode?.json ? 1 : 4);
+export const roomHands = (mode: Mode | undefined): number => (mode?.openEnded ? 0 : mode?.hands || (mode?.json ? 1 : 4));
+
+/** The number of hands that stands for no limit. */
+export const openEndedHands = 10_000;
 
 /** The games that a room can play: the enabled built-in ones unless the cluster lists none of them, then each JSON game. */
 export function roomGames(queues: readonly Queue[], enabled: (game: "mahjong" | "gomoku") => boolean): string[] {

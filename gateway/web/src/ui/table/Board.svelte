@@ -3,6 +3,9 @@
   import { untrack } from "svelte";
   import type { Client, ClientState } from "../../net/client";
   import { Over_Reason } from "../../proto/gomoku";
+  import Offers from "../seats/Offers.svelte";
+  import { drawStatus } from "../seats/status";
+  import { t as seats } from "../seats/words";
   import Ask from "./Ask.svelte";
   import Header from "./Header.svelte";
   import LineDown from "./LineDown.svelte";
@@ -75,6 +78,7 @@
   const colour = (seat: number) => (view && seat === view.black ? t("black") : t("white"));
   const result = $derived.by(() => {
     const over = view?.over;
+    if (table.drawn && table.between) return seats("drawn");
     if (!over) return "";
     const name = people[over.winner ?? -1]?.name ?? "";
     if (over.reason === Over_Reason.FULL) return t("draw");
@@ -95,7 +99,7 @@
       {#each people as sitter (sitter.seat)}
         {@const time = table.turn?.clocks?.[sitter.seat]}
         <div class="who">
-          <Plate {sitter} turn={view?.turn === sitter.seat} small={shape() !== "wide"} />
+          <Plate {sitter} turn={view?.turn === sitter.seat && !table.between} small={shape() !== "wide"} />
           {#if view}<i class:black={sitter.seat === view.black}></i><span class="hidden">{colour(sitter.seat)}</span>{/if}
           {#if time}<span class="time"><SeatTime clock={time} /></span>{/if}
         </div>
@@ -107,9 +111,9 @@
           <Ask title={result || t("roundOver")} now={clock.now} calm>
             <button class="button accent" onclick={() => (final = true)}>{t("toResult")}</button>
           </Ask>
-        {:else if table.between && view?.over}
-          <Ask title={result} now={clock.now} calm>
-            <button class="button accent" data-call="next" disabled={table.seats[own]?.ready} onclick={() => void client.ready()}>
+        {:else if table.between && view}
+          <Ask title={result || t("sitting")} now={clock.now} calm>
+            <button class="button accent" data-call="next" disabled={own < 0 || table.tooFew || table.seats[own]?.ready} onclick={() => void client.ready()}>
               {t("nextHand")}
             </button>
           </Ask>
@@ -131,11 +135,12 @@
             </button>
           </Ask>
         {:else if question}
-          <Ask title={t("yourStone")} says={colour(own)} {question} now={clock.now}>
-            <button class="button" onclick={() => (resigning = true)}>{t("resign")}</button>
+          <Ask title={t("yourStone")} says={drawStatus(table) || colour(own)} {question} now={clock.now}>
+            {#if !table.drawOffer}<button class="button" onclick={() => (resigning = true)}>{t("resign")}</button>{/if}
+            <Offers {client} {table} />
           </Ask>
         {:else}
-          <Ask title={t("theirStone", { name: thinks })} now={clock.now} calm />
+          <Ask title={t("theirStone", { name: thinks })} says={drawStatus(table)} now={clock.now} calm={!table.drawOffer}><Offers {client} {table} /></Ask>
         {/if}
       </div>
     </div>
@@ -173,7 +178,7 @@
   .table {
     display: grid;
     grid-template-rows: auto minmax(0, 1fr);
-    height: 100dvh;
+    height: calc(100dvh - var(--strip, 0px));
     overflow: hidden;
     touch-action: manipulation;
   }

@@ -9,7 +9,7 @@
   import { exact } from "../texts/times";
   import { exitOf } from "./exit";
   import { shape } from "./shape.svelte";
-  import { playedAt } from "./title";
+  import { handName, playedAt } from "./title";
   import { t } from "./words";
 
   interface Props {
@@ -30,7 +30,7 @@
   const cap = $derived(table.game === "mahjong" ? Number(table.rules.cap ?? -1) : -1);
   const facts = $derived(
     [
-      table.hand > 0 ? t("handOf", { hand: table.hand, hands: table.hands }) : "",
+      table.hand > 0 ? handName(table.hand, table) : "",
       table.game === "mahjong" ? t("base", { n: Number(table.rules.base ?? 1) * table.stake }) : table.stake > 1 ? stakeText(table.stake) : "",
       table.incrementMs ? t("increment", { time: exact(table.incrementMs) }) : "",
       shape() === "wide" && cap > 0 ? t("cap", { n: cap }) : "",

@@ -323,7 +323,7 @@
   .table {
     display: grid;
     grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) auto;
-    height: 100dvh;
+    height: calc(100dvh - var(--strip, 0px));
     overflow: hidden;
     background: linear-gradient(var(--rail), var(--rail-2));
     touch-action: manipulation;

@@ -11,7 +11,7 @@
   let { client, table }: { client: Client; table: TableState } = $props();
 
   async function result(): Promise<string> {
-    if (table.untimed || table.unrated) return t("unrated");
+    if (table.untimed || table.unrated || table.chairs || table.aborted) return t("unrated");
     const [rated, [last], { queues, correspondence }] = await Promise.all([ratings(client), client.hands(1), client.ask("queue.list", ListRequestSchema, {}, ListReplySchema)]);
     if (last?.table !== (table.match ?? table.id)) return "";
     if (![...queues, ...correspondence].some((q) => q.name === last.queue)) return t("unrated"); // a private table

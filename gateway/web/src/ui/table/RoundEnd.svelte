@@ -1,13 +1,14 @@
 <!-- The end of a round: who stands where, and whether the deals were what the table had committed to. -->
 <script lang="ts">
   import { placeOf } from "../../model/standings";
-  import type { TableState } from "../../model/state";
+  import type { HandResult, TableState } from "../../model/state";
   import type { Client } from "../../net/client";
-  import { Code } from "../../proto/wire";
   import Avatar from "../Avatar.svelte";
   import Value from "../generic/Value.svelte";
   import { t as generic } from "../generic/words";
   import { address } from "../route.svelte";
+  import { rematch } from "../seats/rematch";
+  import { t as seats } from "../seats/words";
   import { settings } from "../settings.svelte";
   import { count } from "../texts";
   import Rating from "./Rating.svelte";
@@ -23,8 +24,9 @@
   const room = $derived($client.room);
   const strangers = $derived(table.seats.some((s) => s.seat !== table.seat && s.player !== 0n));
   const verdicts = $derived(table.revealed.length > 0 ? client.verify() : undefined);
+  const played = ({ seats }: HandResult) => !seats || seats.some((s) => s.player === $client.player?.id); // a watched hand has no replay
   // A match is mostly played in the player's absence, so this page has not seen its hands end.
-  const hands = $derived(table.match ? Array.from({ length: table.hand - (table.voided ? 1 : 0) }, (_, i) => i + 1) : table.results.map((r) => r.hand));
+  const hands = $derived(table.match ? Array.from({ length: table.hand - (table.voided ? 1 : 0) }, (_, i) => i + 1) : table.results.filter(played).map((r) => r.hand));
   let busy = $state(false);
 
   async function leave(again: boolean) {
@@ -37,21 +39,20 @@
       busy = false;
     }
   }
-  /** Who played with others can go on with them, by the same rules. */
-  async function rematch() {
+  const offered = $derived($client.rematchOffer?.table === table.id ? $client.rematchOffer : undefined);
+  async function askRematch() {
     busy = true;
     try {
-      if ((await client.room("rematch", { table: table.id })) !== Code.OK) return;
-      location.hash = address("room");
-      await client.leave();
+      await rematch(client, table.id);
     } finally {
       busy = false;
     }
   }
 </script>
 
-<Sheet title={t(table.voided ? "voided" : "roundOver")} {close}>
-  {#if table.reason}<p class="reason"><bdi>{table.reason}</bdi></p>{/if}
+<Sheet title={table.aborted ? seats("aborted") : t(table.voided ? "voided" : "roundOver")} {close}>
+  {#if table.drawn}<p class="reason" data-ending="draw">{seats("drawn")}</p>{/if}
+  {#if table.reason && !table.aborted}<p class="reason"><bdi>{table.reason}</bdi></p>{/if}
   {#if table.ending === "timeout" || table.ending === "resignation"}<p class="reason" data-ending={table.ending}>{t(`ending_${table.ending}`)}</p>{/if}
   <ol class:void={table.voided}>
     {#each ranking as sitter (sitter.seat)}
@@ -93,14 +94,15 @@
       {/each}
     </p>
   {/if}
+  {#if offered}<p role="status" data-rematch>{seats("rematchOffered", { name: offered.by?.name ?? "" })}</p>{/if}
   {#snippet foot()}
     {#if table.match}
       <button class="button" data-does="board" onclick={close}>{t("toBoard")}</button>
       <button class="button accent last" disabled={busy} onclick={() => leave(false)}>{t("toMatches")}</button>
     {:else}
       <button class="button {room ? 'accent last' : ''}" disabled={busy} onclick={() => leave(false)}>{t(room ? "toRoom" : "toLobby")}</button>
-      {#if strangers && !room && !table.voided}
-        <button class="button" disabled={busy} onclick={rematch}>{t("rematch")}</button>
+      {#if strangers && !room && !table.voided && !table.chairs}
+        <button class="button" data-does="rematch" disabled={busy} onclick={askRematch}>{offered ? seats("acceptRematch") : t("rematch")}</button>
       {/if}
       {#if settings.wish && !room}
         <button class="button accent last" disabled={busy || !table.released} onclick={() => leave(true)}>

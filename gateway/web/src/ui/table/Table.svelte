@@ -3,7 +3,11 @@
   import type { Client } from "../../net/client";
   import Generic from "../generic/Generic.svelte";
   import { atTable, peopleOf } from "../people/people.svelte";
+  import Gathering from "../seats/Gathering.svelte";
+  import { seatStatus } from "../seats/status";
+  import Strip from "../seats/Strip.svelte";
   import { settings } from "../settings.svelte";
+  import Ask from "./Ask.svelte";
   import Board from "./Board.svelte";
   import { onExit } from "./exit";
   import { isOptional, isPractice } from "./leave";
@@ -39,15 +43,38 @@
     if (settings.sound > 0) volume = settings.sound;
     settings.sound = settings.sound > 0 ? 0 : volume;
   }
+
+  const table = $derived(told.table);
+  const finished = $derived(!!table?.seats[table.seat]?.finished && !table.ended);
+  const strip = $derived(!!table?.chairs || finished);
+  const who = $derived(table && asked !== undefined ? sitters(table)[asked] : undefined);
+  const lineup = $derived(table?.seats.map((s) => s.player).join()); // an open table renumbers its seats
 </script>
 
-{#if told.table?.game === "mahjong"}
-  <Mahjong {client} state={told} {mute} {talk} />
-{:else if told.table?.game === "gomoku"}
-  <Board {client} state={told} {mute} {talk} />
-{:else if told.table?.json}
-  <Generic {client} state={told} {mute} {talk} />
-{/if}
-{#if told.table && asked !== undefined}
-  <Who {client} table={told.table} who={sitters(told.table)[asked]!} close={() => (asked = undefined)} />
-{/if}
+{#snippet status()}<Ask title={table ? seatStatus(table, told.player?.id ?? 0n) : ""} now={0} calm />{/snippet}
+{#snippet side()}{/snippet}
+
+<div class:strip>
+  {#if table && strip}<Strip {client} {table} />{/if}
+  <div class="game">
+    {#if table?.chairs && table.seats.length === 0}
+      <Gathering {client} {table} {mute} {talk} />
+    {:else if table?.game === "mahjong"}
+      {#key lineup}<Mahjong {client} state={told} {mute} {talk} spectator={table.seat < 0 ? { seat: 0, status, side } : undefined} />{/key}
+    {:else if table?.game === "gomoku"}
+      <Board {client} state={told} {mute} {talk} />
+    {:else if table?.json}
+      <Generic {client} state={told} {mute} {talk} />
+    {/if}
+  </div>
+</div>
+{#if table && who}<Who {client} {table} {who} close={() => (asked = undefined)} />{/if}
+
+<style>
+  .strip {
+    --strip: 48px;
+  }
+  .strip .game {
+    position: relative; /* in a low window the header floats */
+  }
+</style>

@@ -65,7 +65,7 @@
       turn={turn.map((seat) => wayOf(seat, own))}
       {share}
       swap={direction > 0 ? wayOf((own + direction) % 4, own) : null}
-      note={shape() === "landscape" && table.hand > 0 ? `${table.hand}/${table.hands}` : ""}
+      note={shape() === "landscape" && table.hand > 0 ? `${table.hand}${table.openEnded ? "" : `/${table.hands}`}` : ""}
     />
   </div>
 </div>

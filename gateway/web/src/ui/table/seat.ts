@@ -64,6 +64,8 @@ export function sitters(table: TableState): Sitter[] {
     const shown = view?.seats[seat.seat];
     let state = "";
     if (shown?.out && won[seat.seat] === 0) state = t("out");
+    else if (seat.left) state = t("hasLeft");
+    else if (seat.finished) state = t("isOut");
     else if (!seat.here && !table.match) state = seat.autoPlay ? t("awayAuto") : t("away");
     else if (seat.autoPlay) state = t("auto");
     return {

@@ -7,7 +7,7 @@
   import { Code } from "../../proto/wire";
   import { entry } from "../account/entry.svelte";
   import Scene from "../generic/Scene.svelte";
-  import { playedAt } from "../table/title";
+  import { handName, playedAt } from "../table/title";
   import Notice from "../Notice.svelte";
   import Felt from "../replay/Felt.svelte";
   import Goban from "../replay/Goban.svelte";
@@ -58,7 +58,7 @@
   />
 {:else if !table || !moment}
   <Notice title={t("coming")} says={t("comingSays")} />
-{:else if table.game === "mahjong"}
+{:else if table.game === "mahjong" && table.seats.length > 0}
   <Seated {client} {watching} {table} {delay} />
 {:else}
   <div class="watch">
@@ -66,7 +66,7 @@
       <a class="icon" href={address("lobby")} aria-label={t("lobby")}>
         <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M15 5.5 8.5 12l6.5 6.5" /></svg>
       </a>
-      <h1>{[playedAt(table), table.hand > 0 ? t("handOf", { hand: table.hand, hands: table.hands }) : ""].filter(Boolean).join(" · ")}</h1>
+      <h1>{[playedAt(table), table.hand > 0 ? (table.openEnded ? handName(table.hand, table) : t("handOf", { hand: table.hand, hands: table.hands })) : ""].filter(Boolean).join(" · ")}</h1>
       <p>{delay}</p>
     </header>
     <Felt seats="">

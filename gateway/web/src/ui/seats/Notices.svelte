@@ -1,0 +1,28 @@
+<!-- Announces the result of a round that the player has left, and a request for a rematch. -->
+<script lang="ts">
+  import { untrack } from "svelte";
+  import type { Client } from "../../net/client";
+  import { nameOf } from "../lobby/names.svelte";
+  import { toast } from "../toasts.svelte";
+  import { rematch } from "./rematch";
+  import { t } from "./words";
+
+  let { client }: { client: Client } = $props();
+
+  const result = $derived($client.roundResult);
+  const offer = $derived($client.rematchOffer);
+
+  $effect(() => {
+    if (!result) return;
+    const about = { game: result.title || nameOf(result.game), place: result.places[result.seat] ?? 0 };
+    untrack(() => {
+      toast(t(result.voided ? "resultVoided" : "result", about), { ms: 20_000 });
+      client.dismissRoundResult();
+    });
+  });
+  $effect(() => {
+    if (!offer) return;
+    const { table, by } = offer;
+    untrack(() => toast(t("rematchOffered", { name: by?.name ?? "" }), { does: t("acceptRematch"), act: () => void rematch(client, table), ms: 30_000 }));
+  });
+</script>

@@ -1,0 +1,30 @@
+<!-- The buttons for draw offers and for aborting, where the table allows them. -->
+<script lang="ts">
+  import { mayAbort, mayAcceptDraw, mayOfferDraw } from "../../model/offers";
+  import type { TableState } from "../../model/state";
+  import type { Client, TableAct } from "../../net/client";
+  import { t } from "./words";
+
+  let { client, table, small = false }: { client: Client; table: TableState; small?: boolean } = $props();
+
+  let busy = $state(false);
+  async function act(what: TableAct): Promise<void> {
+    busy = true;
+    await client.act(what);
+    busy = false;
+  }
+</script>
+
+{#snippet button(what: TableAct, label: string, title?: string)}
+  <button class="button" class:small class:accent={what === "acceptDraw"} data-call={what} {title} disabled={busy} onclick={() => act(what)}>{label}</button>
+{/snippet}
+
+{#if mayAcceptDraw(table)}
+  {@render button("declineDraw", t("declineDraw"))}
+  {@render button("acceptDraw", t("acceptDraw"))}
+{:else if table.drawOffer?.includes(table.seat)}
+  {@render button("declineDraw", t("withdrawDraw"))}
+{:else}
+  {#if mayOfferDraw(table)}{@render button("offerDraw", t("offerDraw"), t("offerDrawSays"))}{/if}
+  {#if mayAbort(table)}{@render button("abort", t("abort"), t("abortSays"))}{/if}
+{/if}

@@ -1,0 +1,26 @@
+// What a table says about the player's own seat and about draw offers.
+import { sitsOut } from "../../model/offers";
+import type { TableState } from "../../model/state";
+import { t } from "./words";
+
+/** Why the player is not playing as usual; "" = nothing to say. */
+export function seatStatus(table: TableState, player: bigint): string {
+  const own = table.seats[table.seat];
+  if (table.ended) return "";
+  if (!table.chairs) return own?.finished ? t("youFinished") : "";
+  if (own?.finished) return t("youBust");
+  if (table.released) return t("youLeft");
+  if (sitsOut(table, player)) return t(own && !table.between ? "youWillSitOut" : "youSitOut");
+  if (table.tooFew) return t("tooFew");
+  return own ? "" : t("youJoin");
+}
+
+/** The open draw offer, or its refusal if nothing has happened since; "" = neither. */
+export function drawStatus(table: TableState): string {
+  const nameOf = (seat: number | undefined): string => table.seats[seat ?? -1]?.name ?? "";
+  if (table.drawOffer) return table.drawOffer.includes(table.seat) ? t("youOffered") : t("drawOffered", { name: nameOf(table.drawOffer[0]) });
+  const last = table.log.at(-1)?.what;
+  const declined = last?.kind === "draw-declined" && last.seat !== table.seat && !table.between;
+  const offer = table.log.findLast(({ what }) => what.kind === "draw-offered")?.what;
+  return declined && offer?.kind === "draw-offered" && offer.seat === table.seat ? t("drawDeclined", { name: nameOf(last.seat) }) : "";
+}
