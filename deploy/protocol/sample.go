@@ -171,7 +171,7 @@ func sampleValue(field protoreflect.FieldDescriptor, f filling, n int) (v protor
 	case protoreflect.Uint64Kind, protoreflect.Fixed64Kind:
 		number, _ := pick(small, uint64(math.MaxUint64)).(uint64)
 		return protoreflect.ValueOfUint64(number), nil
-	case protoreflect.Int64Kind:
+	case protoreflect.Int64Kind, protoreflect.Sint64Kind:
 		number, _ := pick(-int64(small), int64(math.MinInt64)).(int64)
 		return protoreflect.ValueOfInt64(number), nil
 	}
