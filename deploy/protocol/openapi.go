@@ -79,7 +79,7 @@ func (a *apiWriter) operation(m wire.Method, def protoreflect.MethodDescriptor) 
 		parameters := []object{}
 		for i := range in.Len() {
 			f := a.field(m.HTTP.Request, i)
-			if f.IsList() || f.Kind() == protoreflect.MessageKind || f.Kind() == protoreflect.BoolKind {
+			if f.IsList() || f.Kind() == protoreflect.MessageKind {
 				a.err = fmt.Errorf("%s cannot be a query parameter", f.FullName())
 			}
 			parameters = append(parameters, object{"name": f.JSONName(), "in": "query", "description": said(f), "schema": a.value(f)})

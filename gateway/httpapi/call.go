@@ -211,18 +211,23 @@ func (a *ask) read(to proto.Message, most int64) error {
 	return protojson.Unmarshal(body, to)
 }
 
-// fromQuery takes fields by their JSON names. Those of such requests are numbers and texts, which JSON may have as texts.
+// fromQuery reads fields by their JSON names. They are numbers and texts, which ProtoJSON accepts as strings, or true and false.
 func fromQuery(query string, to proto.Message) error {
 	values, err := url.ParseQuery(query)
 	if err != nil {
 		return err
 	}
-	fields := make(map[string]string)
+	fields := make(map[string]any)
 	for name, all := range values {
 		if len(all) > 1 {
 			return errors.New("a query parameter is repeated")
 		}
 		fields[name] = all[0]
+		f := to.ProtoReflect().Descriptor().Fields().ByJSONName(name)
+		literal := all[0] == "true" || all[0] == "false"
+		if literal && f != nil && f.Kind() == protoreflect.BoolKind {
+			fields[name] = all[0] == "true"
+		}
 	}
 	body, err := json.Marshal(fields)
 	if err != nil {
