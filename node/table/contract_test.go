@@ -212,7 +212,7 @@ func TestHashCoversEveryField(t *testing.T) {
 		Players: []game.PlayerID{1, 2}, Names: []string{"one", "two"}, Scores: []int64{5, -5}, Archive: []byte("archive"), Last: true, Practice: true,
 		Mode: "tiny", Bots: game.Strong, Totals: []int64{7, -7}, Unstaked: true,
 	}
-	aside := map[string]bool{"Key": true, "Hash": true, "Finished": true, "Mode": true, "Bots": true, "Totals": true, "RoundTotals": true, "Places": true, "Unstaked": true,
+	aside := map[string]bool{"Drawn": true, "Key": true, "Hash": true, "Finished": true, "Mode": true, "Bots": true, "Totals": true, "RoundTotals": true, "Places": true, "Unstaked": true,
 		"Teams": true, "BackendKey": true, "Ending": true, "View": true, "JSON": true}
 	for i := range reflect.TypeOf(base).NumField() {
 		name := reflect.TypeOf(base).Field(i).Name

@@ -102,6 +102,7 @@ type lounge struct {
 	compared int // events of replays
 }
 
+// newLounge returns a table that has dealt its first hand, if it has enough players.
 func newLounge(t *testing.T, open *linkpb.OpenSeats, players ...uint64) *lounge {
 	l := &lounge{T: t, g: anteGame(), now: 1000, guests: make(map[uint64]*guest), dealt: make(map[uint32][]game.PlayerID)}
 	spec := &linkpb.CreateTable{Table: uint64(tableID), Secret: make([]byte, 32), Game: "ante", Hands: game.MaxRoundHands, Seats: l.reserve(players)}

@@ -21,7 +21,10 @@ var closes = &linkpb.Forfeit{Closes: true}
 
 func TestNewcomerWatchesAndThenTakesABotsChair(t *testing.T) {
 	l := newLounge(t, chairs(3, 3), 1)
-	l.wantNextHand(1, 0, 0)
+	show, err := table.NewShow(l.table)
+	if err != nil || !slices.Equal(l.table.Players(), []game.PlayerID{1, 0, 0}) {
+		t.Fatalf("the players are %v, %v", l.table.Players(), err)
+	}
 	if reply := l.join(2); !reply.Watching || l.guests[2].snapshot.Seating.Seat != nil || len(l.guests[2].snapshot.Game) == 0 {
 		t.Fatalf("the newcomer gets %v and %v", reply, l.guests[2].snapshot)
 	}
@@ -34,6 +37,11 @@ func TestNewcomerWatchesAndThenTakesABotsChair(t *testing.T) {
 	}
 	if _, hearers, err := l.table.Hearers(2, 1); err != nil || !slices.Equal(hearers, []game.PlayerID{1, 2}) {
 		t.Errorf("the newcomer's messages reach %v, %v", hearers, err)
+	}
+	show.Hear(l.table.Watch())
+	hasBystander := func(item *wirepb.WatchedItem) bool { return len(item.GetEvent().GetSeating().GetBystanders()) == 1 }
+	if err := show.Play(l.now); err != nil || !slices.ContainsFunc(show.After(1, 0).Items, hasBystander) {
+		t.Errorf("spectators get %v, %v", show.After(1, 0), err)
 	}
 	if code := l.arrive(false, 3, 4); code != wirepb.Code_TABLE_FULL || l.table.Holds(3) {
 		t.Errorf("two players for one chair get %v", code)
@@ -54,10 +62,10 @@ func TestNewcomerWatchesAndThenTakesABotsChair(t *testing.T) {
 func TestPlayerLeavesAndReturnsWithinAHand(t *testing.T) {
 	l := newLounge(t, chairs(3, 0), 1, 2, 3)
 	l.nextHand()
-	l.nextHand()
 	stale := &tablepb.Move{Resign: true}
 	l.send(2, stale)
-	ticket, lateFreed := l.guests[2].ticket, l.unbind()
+	ticket := l.guests[2].ticket
+	lateFreed := l.unbind()
 	l.join(2)
 	unsent := proto.CloneOf(stale)
 	unsent.Number++
@@ -80,7 +88,6 @@ func TestPlayerLeavesAndReturnsWithinAHand(t *testing.T) {
 
 func TestSittingOutAndAbsence(t *testing.T) {
 	l := newLounge(t, chairs(4, 0), 1, 2, 3, 4)
-	l.nextHand()
 	l.send(2, &tablepb.Move{Action: wirepb.TableAction_SIT_OUT})
 	lateDetach := l.detaching(3)
 	l.wantNextHand(1, 3, 4)
@@ -103,16 +110,19 @@ func TestSittingOutAndAbsence(t *testing.T) {
 }
 
 func TestFinishedSeatLosesItsChair(t *testing.T) {
-	l := newLounge(t, chairs(2, 2), 1)
-	for l.table.Holds(1) {
-		l.nextHand()
-		l.finishHand()
+	l := newLounge(t, chairs(2, 0), 1, 2)
+	for l.finishHand(); l.table.Holds(1) && l.table.Holds(2); l.finishHand() {
+		l.pass()
 	}
-	if left := l.departure(1); left.Reason != game.LeftFinished || left.Stay.Total != -anteStack {
+	left := l.stays[len(l.stays)-1]
+	if left.Reason != game.LeftFinished || left.Stay.Total != -anteStack {
 		t.Fatalf("the player has left with %+v", left)
 	}
-	if l.join(1); l.guests[1].seating.Bystanders[0].Total != 0 {
-		t.Errorf("the player returns as %v", l.guests[1].seating)
+	if l.join(uint64(left.Player)); l.guests[uint64(left.Player)].seating.Totals[left.Player-1] != -anteStack {
+		t.Errorf("the last hand's seats have become %v", l.guests[uint64(left.Player)].seating)
+	}
+	if l.wantNextHand(1, 2); l.guests[1].seating.Totals[left.Player-1] != 0 {
+		t.Errorf("the player returns to %v", l.guests[1].seating)
 	}
 }
 
@@ -135,7 +145,6 @@ func TestOpenTableCloses(t *testing.T) {
 		t.Errorf("a table with one player closes after %d ms with %v", ms, l.table.Ended())
 	}
 	l = newLounge(t, chairs(3, 0), 1, 2)
-	l.nextHand()
 	l.apply(&tablepb.Command{Body: &tablepb.Command_Forfeit{Forfeit: closes}})
 	if code := l.arrive(false, 3); code != wirepb.Code_TABLE_GONE {
 		t.Errorf("a closing table answers an arrival with %v", code)
@@ -148,7 +157,6 @@ func TestOpenTableCloses(t *testing.T) {
 // A diverged table discards hands whose players have other seats by now, or none.
 func TestDiscardedHandIsTakenFromItsPlayers(t *testing.T) {
 	l := newLounge(t, chairs(3, 0), 1, 2, 3)
-	l.nextHand()
 	l.apply(leaveCommand(1, 1))
 	for l.table.Unsettled() == 0 || !l.playing() {
 		if !l.play() {
@@ -165,6 +173,35 @@ func TestDiscardedHandIsTakenFromItsPlayers(t *testing.T) {
 		if left := l.departure(player + 1); left.Type != game.PlayerLeft || left.Stay.Score != 0 {
 			t.Errorf("player %d has left with %+v", player+1, left)
 		}
+	}
+}
+
+// A replica without the game follows the leader's checkpoints, and can settle the hands for their own players.
+func TestReplicaThatCannotPlayEndsAnOpenTable(t *testing.T) {
+	l := newLounge(t, chairs(3, 0))
+	timing := l.table.Message().Timing // the table's own
+	timing.Checked, timing.Pinned = true, &tablepb.Pinned{Json: true}
+	var err error
+	l.table = l.restored()
+	if l.twin, err = table.Restore(state(t, l.table), func(string) (game.Game, bool) { return nil, false }); err != nil || !l.twin.Unplayable() {
+		t.Fatal(err)
+	}
+	l.arrive(false, 1, 2)
+	l.attach(1)
+	l.attach(2)
+	l.apply(leaveCommand(1, 1))
+	l.join(3)
+	for l.table.Unsettled() == 0 || !l.playing() {
+		if !l.play() {
+			l.pass()
+		}
+	}
+	l.apply(l.table.Checking())
+	l.table, l.twin = l.twin, nil
+	l.apply(l.table.Voiding())
+	l.work()
+	if len(l.results) != 1 || !slices.Equal(l.table.Ended().GetPlayers(), []uint64{2, 3, 1}) || l.departure(1).Stay.Score != l.won(1) || l.departure(3).Reason != game.LeftClosed {
+		t.Errorf("%d hands, the webhooks %+v, and the coordinator gets %v", len(l.results), l.stays, l.table.Ended())
 	}
 }
 

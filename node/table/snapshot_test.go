@@ -28,6 +28,12 @@ var notStored = map[string]string{
 	"Table.round.clock.Cover":  "the same",
 	"Table.round.clock.Seats":  "part of the table's seats",
 
+	"Table.round.clock.Continues":      "of the step being applied",
+	"Table.round.seats[].mark":         "of the command being applied",
+	"Table.round.seats[].turn.payload": "the restored hand has it",
+	"Table.round.roster":               "only at an open table; TestOpenTableUnderChurn compares restored replicas",
+	"Table.round.seats[].stay":         "the same",
+
 	"Table.round.record.keep":  "what is kept for those who watch belongs to this replica",
 	"Table.round.record.ended": "the same",
 
@@ -45,6 +51,9 @@ var notStored = map[string]string{
 	"Table.round.record.packed":         "the same",
 }
 
+// anySeat makes a path fit notStored.
+var anySeat = strings.NewReplacer("[0]", "[]", "[1]", "[]", "[2]", "[]", "[3]", "[]")
+
 // The test finds a field that the snapshot leaves out or confuses with another, also one that is added
 // later: it changes each field in turn.
 func TestSnapshotHoldsEveryField(t *testing.T) {
@@ -61,11 +70,13 @@ func TestSnapshotHoldsEveryField(t *testing.T) {
 		}
 		got.record.unpack()
 		var differ []string
+		restored := make(map[string]reflect.Value)
+		leaves("Table", reflect.ValueOf(got).Elem(), func(path string, v reflect.Value) { restored[path] = v })
 		leaves("Table", reflect.ValueOf(tb).Elem(), func(path string, v reflect.Value) {
 			if paths++; strings.HasSuffix(path, ".stream.bytes") || strings.HasSuffix(path, ".Bot") { // made of the events, and of the player
 				return
 			}
-			if w := find(reflect.ValueOf(got).Elem(), path); !sameLeaf(v, w) {
+			if w := restored[path]; !sameLeaf(v, w) {
 				differ = append(differ, fmt.Sprintf("%s: %v became %v", path, v, w))
 			}
 		})
@@ -120,7 +131,7 @@ func filled(t *testing.T) *Table {
 	n := int64(0)
 	leaves("Table", reflect.ValueOf(tb).Elem(), func(path string, v reflect.Value) { fill(t, path, v, &n) })
 	tb.dealer, tb.next = 1, 3
-	tb.timing.Pinned = nil
+	tb.timing.Pinned, tb.timing.Rounds.Open = nil, nil
 	tb.startClockAgain()
 	tb.opened = tb.makeOpened()
 	return tb
@@ -137,7 +148,7 @@ func (t *Table) startClockAgain() {
 // leaves calls f for each field that is not a struct of this package.
 func leaves(path string, v reflect.Value, f func(path string, v reflect.Value)) {
 	switch {
-	case notStored[path] != "":
+	case notStored[anySeat.Replace(path)] != "":
 	case v.Kind() == reflect.Pointer && v.Type() == reflect.TypeFor[*seat]():
 		leaves(path, v.Elem(), f)
 	case v.Kind() == reflect.Slice && v.Type() == reflect.TypeFor[[]*seat]():

@@ -32,7 +32,8 @@ func TestUnknownCommands(t *testing.T) {
 		fields := m.ProtoReflect().Descriptor().Fields()
 		for i := range fields.Len() {
 			f := fields.Get(i)
-			if f.Message() != nil || f.Enum() != nil && f.Name() != "auto_play" {
+			checked := f.Name() == "auto_play" || f.Name() == "action"
+			if nested := f.Message() != nil || f.Enum() != nil; nested && !checked {
 				t.Errorf("%s: the fast path does not check this field", f.FullName())
 			}
 		}
