@@ -146,6 +146,7 @@ func (p *correspondent) call(d *device, method string, req proto.Message) {
 		p.moving--
 		switch c, code := reply.Challenge, game.CodeOf(err, wirepb.Code_INTERNAL); {
 		case code == wirepb.Code_CHALLENGE_GONE, code == wirepb.Code_CHALLENGES_FULL:
+		case code == wirepb.Code_SUPERSEDED, code == wirepb.Code_OUTCOME_UNKNOWN: // a late copy of the login has ended the session
 		case err != nil:
 			s.book.violate("player %d: %s: %v", p.id, method, err)
 		case c.State == wirepb.Challenge_WAITING:

@@ -266,8 +266,8 @@ func TestChallengePinsOnlyThoseThatAccepted(t *testing.T) {
 		t.Errorf("notices of two expired challenges: %v", got)
 	}
 	w.announced(id, "WAITING EXPIRED")
-	if w.Who(p[0].Player).Name != "" {
-		t.Error("the absent challenger is still remembered")
+	if w.MayReturn(p[0].Player, p[0].Epoch) || w.Counts().Idle != w.Counts().Players {
+		t.Error("the challenger is still pinned")
 	}
 }
 

@@ -377,14 +377,14 @@ func TestMatchesAndOperators(t *testing.T) {
 	maintenance := func(from int64) *coordpb.Command {
 		return &coordpb.Command{Body: &coordpb.Command_Maintenance{Maintenance: &coordpb.Maintenance{FromUnixMs: from, Begun: from != 0}}}
 	}
-	w.do(0, matchJoin(a, 1), matchJoin(b, 1), maintenance(today), matchTicketsAt(today))
+	w.do(0, matchJoin(a, 1), matchJoin(b, 1), maintenance(today), matchTicketsAt(today+repeatAfterMs))
 	w.expect(matchJoin(c, 1), wirepb.Code_MAINTENANCE)
 	w.holds(a, 1, 1)
-	if due, _ := w.TicketsDue(w.now, today); due || len(w.unconfirmed()) != 0 {
+	if due, _ := w.TicketsDue(w.now, today+repeatAfterMs); due || len(w.unconfirmed()) != 0 {
 		t.Error("tickets are matched during maintenance")
 	}
 	w.one(maintenance(0))
-	if due, _ := w.TicketsDue(w.now, today); !due {
+	if due, _ := w.TicketsDue(w.now, today+repeatAfterMs); !due {
 		t.Error("tickets are not matched after maintenance")
 	}
 
