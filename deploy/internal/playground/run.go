@@ -79,13 +79,14 @@ func startRun(g game.Game, c *gamecase.Case, id game.TableID) (*run, error) {
 func timing(g game.Game) *tablepb.Timing {
 	traits := game.TraitsOf(g)
 	clock := &tablepb.Clock{Declared: true, NoAuto: true}
+	rounds := new(tablepb.Rounds) // without draw offers and aborts, which a case cannot hold
 	if traits.Reserve != nil {
 		clock.ReserveMs = uint32(traits.Reserve.Milliseconds())
 	}
 	if p := traits.Policy; p != nil {
 		clock.IncrementMs, clock.HiddenClocks = uint32(p.Increment.Milliseconds()), p.HiddenClocks
 	}
-	return &tablepb.Timing{Clock: clock, AttachMs: math.MaxUint32, AutoMs: autoDelayMS, Budgeted: true}
+	return &tablepb.Timing{Clock: clock, AttachMs: math.MaxUint32, AutoMs: autoDelayMS, Budgeted: true, Rounds: rounds}
 }
 
 func (r *run) command(atMS uint64, c *tablepb.Command) table.Output {
