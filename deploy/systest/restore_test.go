@@ -45,6 +45,8 @@ func TestMatchesSurviveRenewal(t *testing.T) {
 	r.play(quiz, 9) // a hand has six moves, so one is settled and one guess is hidden
 	r.play(short, 5)
 	r.play(deserted, 2)
+	_, err := ada.SayInMatch(r.ctx, board.id, "before the dump")
+	r.must(err)
 	dump, began := filepath.Join(t.TempDir(), "copy.db"), time.Now()
 	r.awaitCheckpoints()
 	r.exec(filepath.Join(data, "teahouse.db"), "VACUUM INTO '"+dump+"'")
@@ -77,6 +79,15 @@ func TestMatchesSurviveRenewal(t *testing.T) {
 		t.Errorf("a match without its game is listed as %v", m)
 	}
 	r.wantRestored(board, saved[board], began)
+	unread := r.listed(gus, board).GetUnread()
+	_, err = gus.SayInMatch(r.ctx, board.id, "after the restore")
+	r.must(err)
+	r.visit(ada, board, func(at *client.Table, _ *wirepb.TableView) {
+		chat := new(wirepb.TalkReply)
+		if err := ada.Call(r.ctx, "table.talk", at.ID(), new(wirepb.TalkRequest), chat); err != nil || len(chat.Lines) != 2 || unread != 1 {
+			t.Errorf("the restored match has the chat %v, %v, with %d unread", chat, err, unread)
+		}
+	})
 	r.finish(board)
 	if got := r.result(ada, deserted); got.GetEnding() != wirepb.Ending_ENDING_RESIGNATION {
 		t.Errorf("the deleted player's match has ended as %v", got)

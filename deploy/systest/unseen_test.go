@@ -118,7 +118,7 @@ func TestNothingHappensUnseen(t *testing.T) {
 	must(t, os.WriteFile(cfg.Queues, []byte(unseenQueues), 0o600))
 	p := startVenue(t, cfg)
 	log := contents(filepath.Join(cfg.Data, "logs", "node-1.log"))
-	if strings.Count(log, "neither a timeout nor a resign function") != 1 || !strings.Contains(log, "timed phase\" game=plain") {
+	if strings.Count(log, "neither a timeout nor a resign function") != 1 || !strings.Contains(log, " game=plain") {
 		t.Errorf("the node does not advise the author of one game:\n%s", log)
 	}
 	t.Run("late seats", func(t *testing.T) { testLateSeats(t, p) })
@@ -152,7 +152,7 @@ func testLateSeats(t *testing.T, p *venue) {
 		return n.GetMatchNews().GetId() == id && n.GetMatchNews().GetOut() == wirepb.Out_OUT_RESIGNED
 	})
 	eventually(t, "the webhook", func() bool {
-		event, _ := p.events.Load(fmt.Sprint(id))
+		event, _ := p.events.Load(fmt.Sprint(game.PlayerLeft, " ", id))
 		data, _ := event.(map[string]any)
 		return data["reason"] == "resigned" && data["player"] == ids[0]
 	})

@@ -30,7 +30,7 @@ type venue struct {
 	ctx                   context.Context
 	state                 cluster.State
 	operator, shop, rival admin.Client
-	events                sync.Map // the data of a round's last webhook, by table
+	events                sync.Map // the data of a round's last webhook, by table and by type and table
 }
 
 func startVenue(t *testing.T, cfg cluster.Config) *venue {
@@ -43,6 +43,7 @@ func startVenue(t *testing.T, cfg cluster.Config) *venue {
 		}
 		if body, _ := io.ReadAll(r.Body); json.Unmarshal(body, &e) == nil && e.Type != game.HandSettled {
 			p.events.Store(e.Data["table"], e.Data)
+			p.events.Store(fmt.Sprint(e.Type, " ", e.Data["table"]), e.Data)
 		}
 	}))
 	t.Cleanup(receiver.Close)

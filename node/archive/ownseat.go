@@ -17,6 +17,7 @@ type seatArchives interface {
 func (s *Service) partial(want *wirepb.EventsRequest) bool {
 	_, can := s.results.(seatArchives)
 	_, daily := game.DailyOf(game.TableID(want.GetTable()))
+	daily = daily && s.daily != nil
 	return want.GetOwnSeat() && can && !daily
 }
 

@@ -160,10 +160,13 @@ func testMatchChat(t *testing.T, dsn string) {
 
 	_, err := s.Expire(ctx, game.Expiry{What: game.OldMatches, Before: now.Add(time.Second), Limit: 10, Term: 1})
 	must(t, err)
-	rows := look(t, dsn).rows(t)
-	if len(rows["chat_lines"]) != 0 || len(rows["chat_talks"]) != 1 || len(rows["match_members"]) != 3 { // the other match is open
-		t.Errorf("an expired match leaves %v, %v and %v", rows["chat_lines"], rows["chat_talks"], rows["match_members"])
+	db := look(t, dsn)
+	for table, key := range map[string]string{"chat_lines": "low", "chat_talks": "player", "match_members": "match_id"} {
+		if rows := db.strings(t, fmt.Sprintf("SELECT * FROM %s WHERE %s = %d", table, key, uint64(c.id))); len(rows) > 0 {
+			t.Errorf("an expired match leaves %v in %s", rows, table)
+		}
 	}
+	other.say(other.line(2, 7), 2, 1, 3) // it is open
 }
 
 func TestHistory(t *testing.T) { testHistory(t, sqliteDSN(t)) }

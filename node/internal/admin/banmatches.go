@@ -48,6 +48,8 @@ func (s *Service) closeAccount(ctx context.Context, player game.PlayerID, until 
 
 // matchSeats lists the seats of some accounts or guests. It is empty while a restore is searching for them.
 func (s *Service) matchSeats(ctx context.Context, players []game.Account) (seats []matchSeat) {
+	ctx, cancel := context.WithTimeout(ctx, queryTimeout/4) // the ban needs the rest
+	defer cancel()
 	for _, a := range players {
 		var bound linkpb.PlayerMatchesReply
 		if !s.ask(ctx, game.Coordinator, 0, link.MethodPlayerMatches, &linkpb.PlayerMatches{Player: uint64(a.Player)}, &bound) {
