@@ -145,8 +145,7 @@ func (p *correspondent) call(d *device, method string, req proto.Message) {
 	d.engine.Repeat(method, 0, encode(req), reply, func(err error) {
 		p.moving--
 		switch c, code := reply.Challenge, game.CodeOf(err, wirepb.Code_INTERNAL); {
-		case code == wirepb.Code_CHALLENGE_GONE, code == wirepb.Code_CHALLENGES_FULL:
-		case code == wirepb.Code_SUPERSEDED, code == wirepb.Code_OUTCOME_UNKNOWN: // a late copy of the login has ended the session
+		case code == wirepb.Code_CHALLENGE_GONE, code == wirepb.Code_CHALLENGES_FULL, lostSession(err):
 		case err != nil:
 			s.book.violate("player %d: %s: %v", p.id, method, err)
 		case c.State == wirepb.Challenge_WAITING:

@@ -80,9 +80,19 @@ func (p *correspondent) join(d *device) {
 	})
 }
 
+// lostSession reports whether a call has failed because a late copy of the login has ended its session. The player then starts over
+// on another device.
+func lostSession(err error) bool {
+	code := game.CodeOf(err, wirepb.Code_OK)
+	return code == wirepb.Code_SUPERSEDED || code == wirepb.Code_OUTCOME_UNKNOWN
+}
+
 func (p *correspondent) list(d *device) {
 	list := &wirepb.MatchListReply{}
 	d.engine.Repeat("match.list", 0, nil, list, func(err error) {
+		if lostSession(err) {
+			return
+		}
 		if err != nil {
 			p.s.book.violate("player %d cannot list its matches: %v", p.id, err)
 		}
