@@ -57,7 +57,7 @@ func (g *gambler) comeAndGo() {
 		if err != nil {
 			g.Errorf("%s: %v", s.key, err)
 		}
-		time.Sleep(50 * time.Millisecond) // another player may take the chair
+		time.Sleep(100 * time.Millisecond) // another player may take the chair
 	}
 }
 

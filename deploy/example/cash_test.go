@@ -77,6 +77,7 @@ func TestCashTable(t *testing.T) {
 		node := fmt.Sprint("node-", i+1)
 		c.must(c.cluster.Kill(c.ctx, node, syscall.SIGKILL))
 		killedAt := c.dealt.Load()
+		t.Logf("%s: %s is killed in hand %d", time.Now().Format(time.TimeOnly), node, killedAt)
 		c.await("hands without "+node, func() bool { return c.dealt.Load() >= min(killedAt+10, cashHands) })
 		c.must(c.cluster.Start(c.ctx, node))
 		c.must(c.cluster.AwaitHealthy(c.ctx))
@@ -134,6 +135,7 @@ func openCashTable(t *testing.T) *cashTable {
 	c.links, err = state.Operator()
 	c.must(err)
 	c.links.Insist = time.Minute
+	t.Cleanup(c.links.Share())
 	opened, err := c.links.OpenTable(ctx, operator.TableOrder{Key: "cash", Game: "poker", Seats: 6, TurnLimit: "5m"})
 	c.must(err)
 	c.id = opened.Table
