@@ -70,6 +70,7 @@ function inMatches(): Record<string, Partial<ClientState>> {
   };
   return {
     "match-restored": match("gomoku", { restoredAt: 1_790_000_000_000 }), "match-paused": match("cards", { paused: true }), "match-mahjong": match("claim"),
+    "match-next": match("gomoku", { question: undefined }),
   };
 }
 
@@ -165,7 +166,7 @@ const people: Record<string, Record<string, unknown>> = {
 
 /** screen is a client in one of these cases. */
 export function screen(name: string): Fake {
-  const client = fake({ ...blank, ...screens[name] }, name === "matches" ? matches : undefined);
+  const client = fake({ ...blank, ...screens[name] }, name === "matches" || name === "match-next" ? matches : undefined);
   return Object.assign(client, {
     ask: async (method: string, _: unknown, about: unknown, reply: DescMessage) => {
       client.asked.push([method, about]);

@@ -121,7 +121,8 @@ import { offers } from "./lobby/offers";
   });
 
   const inMatch = $derived(page === "matches" && route.at.of !== "");
-  let due = $state(0); // correspondence matches that wait for the player
+  let due = $state(0); // correspondence matches and challenges that wait for the player
+  let turns = $state(0); // matches in which it is the player's turn
 
   let keys = $state(false);
   function press(e: KeyboardEvent) {
@@ -149,7 +150,7 @@ import { offers } from "./lobby/offers";
 
 <svelte:window onkeydown={press} ononline={() => client.now()} onoffline={() => client.now()} />
 <svelte:head
-  ><title>{attention.title ?? `${t("teahouse")}${page === "lobby" || page === "table" || page === "replay" || page === "watch" ? "" : ` · ${t(page)}`}`}</title></svelte:head
+  ><title>{attention.title ?? `${player && turns > 0 ? `(${turns}) ` : ""}${t("teahouse")}${page === "lobby" || page === "table" || page === "replay" || page === "watch" ? "" : ` · ${t(page)}`}`}</title></svelte:head
 >
 
 {#snippet common()}
@@ -177,7 +178,7 @@ import { offers } from "./lobby/offers";
       {#if page === "rules" || page === "settings"}
         <Frame {page}>{@render common()}</Frame>
       {:else}
-        <Door {sit} busy={asking} queues={$client.queues} code={connection.code} detail={connection.detail} />
+        <Door {sit} busy={asking} queues={$client.queues} code={connection.code} detail={connection.detail} challenged={page === "challenge"} />
       {/if}
     {/if}
   {:else if page === "watch"}
@@ -209,6 +210,8 @@ import { offers } from "./lobby/offers";
         <Later part={() => import("./profile/Profile.svelte")} props={{ client, player }} />
       {:else if page === "matches"}
         <Later part={() => import("./matches/Matches.svelte")} props={{ client, games }} />
+      {:else if page === "challenge"}
+        {#key route.at.of}<Later part={() => import("./challenges/Challenge.svelte")} props={{ client, of: route.at.of }} />{/key}
       {:else if page === "room"}
         <Later part={() => import("./room/Room.svelte")} props={{ client, player }} />
       {:else if page === "clip" && route.at.of}
@@ -243,7 +246,7 @@ import { offers } from "./lobby/offers";
 {#if player && connection.stage !== "ended" && page !== "learn"}
   <Later quiet part={() => import("./people/Chat.svelte")} props={{ client, player }} />
   {#if $client.roundResult || $client.rematchOffer}<Later quiet part={() => import("./seats/Notices.svelte")} props={{ client }} />{/if}
-  <Later quiet part={() => import("./matches/Alerts.svelte")} props={{ client, route, attention, count: (n: number) => (due = n) }} />
+  <Later quiet part={() => import("./matches/Alerts.svelte")} props={{ client, route, attention, count: (all: number, own: number) => ([due, turns] = [all, own]) }} />
 {/if}
 {#if keys}<Later part={() => import("./Keys.svelte")} props={{ close: () => (keys = false) }} />{/if}
 <Toasts />

@@ -2,8 +2,8 @@
 // know nothing of it. Any part of the page can lead elsewhere by a link: <a href={address("lobby")}>.
 import { push, rewrite, track } from "./history";
 
-export type Page = "lobby" | "learn" | "boards" | "rules" | "profile" | "settings" | "room" | "person" | "replay" | "clip" | "watch" | "daily" | "table" | "matches";
-const pages: readonly Page[] = ["lobby", "learn", "boards", "rules", "profile", "settings", "room", "person", "replay", "clip", "watch", "daily", "table", "matches"];
+export type Page = "lobby" | "learn" | "boards" | "rules" | "profile" | "settings" | "room" | "person" | "replay" | "clip" | "watch" | "daily" | "table" | "matches" | "challenge";
+const pages: readonly Page[] = ["lobby", "learn", "boards", "rules", "profile", "settings", "room", "person", "replay", "clip", "watch", "daily", "table", "matches", "challenge"];
 
 export interface Place {
   page: Page;
@@ -15,9 +15,9 @@ export function place(hash: string): Place {
   return { page: pages.find((p) => p === page) ?? "lobby", of: decoded(of) };
 }
 
-/** A link that somebody shares is a path without a #: /r/TOKEN, /watch/TABLE or /room/CODE. */
+/** A link that somebody shares is a path without a #: /r/TOKEN, /watch/TABLE, /room/CODE or /challenge/LINK. */
 export function start({ pathname, hash }: { pathname: string; hash: string }): Place {
-  const [, kind, of] = /^\/(r|watch|room)\/(\w+)$/.exec(pathname) ?? [];
+  const [, kind, of] = /^\/(r|watch|room|challenge)\/(\w+)$/.exec(pathname) ?? [];
   return of && hash.length < 2 ? { page: kind === "r" ? "replay" : (kind as Page), of } : place(hash);
 }
 

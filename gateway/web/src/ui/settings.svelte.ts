@@ -15,6 +15,7 @@ const choices = {
   tiles: ["upright", "turned"], // the rivers of the others
   numerals: ["auto", true, false], // in the corner of each tile; auto = unless the page is in Chinese
   discard: ["auto", "once", "twice"], // taps; auto = two on a touch screen
+  confirm: ["off", "matches", "always"], // where a move is confirmed before it is sent
   hints: [true, false],
   sort: [true, false],
   voids: ["right", "sorted"], // where tiles of the void suit stand

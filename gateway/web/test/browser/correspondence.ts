@@ -4,9 +4,19 @@ import { looks, open, shoot, type Look } from "./browser.ts";
 import type { stage } from "./cluster.ts";
 import { Player } from "./player.ts";
 
+const stones = (p: Player): Promise<number> => p.page.locator(".board :is(.black, .white)").count();
+
+/** Places the game's nth stone. A new prompt ignores taps for a moment, and a finger needs two. */
+export async function place(p: Player, point: number, n: number): Promise<void> {
+  await p.page.locator(`[data-point='${point}'][aria-disabled=false]`).waitFor();
+  await expect.poll(async () => {
+    if ((await stones(p)) < n) await p.page.locator(`[data-point='${point}']`).dispatchEvent("click");
+    return stones(p);
+  }).toBe(n);
+}
+
 export function correspondence(on: ReturnType<typeof stage>): void {
   const [desktop, phone] = looks as [Look, Look];
-  const stones = (p: Player): Promise<number> => p.page.locator(".board :is(.black, .white)").count();
 
   async function newcomer(look: Look): Promise<Player> {
     const p = await Player.enter(on, look);
@@ -21,15 +31,6 @@ export function correspondence(on: ReturnType<typeof stage>): void {
     await p.page.goto(`${on.cluster.url}/#/matches`);
     await does();
     await p.page.goto("about:blank");
-  }
-
-  /** Places the game's nth stone. A new prompt ignores taps for a moment, and a finger needs two. */
-  async function place(p: Player, point: number, n: number): Promise<void> {
-    await p.page.locator(`[data-point='${point}'][aria-disabled=false]`).waitFor();
-    await expect.poll(async () => {
-      if ((await stones(p)) < n) await p.page.locator(`[data-point='${point}']`).dispatchEvent("click");
-      return stones(p);
-    }).toBe(n);
   }
 
   test("two players who are never online together finish a game of gomoku", async () => {

@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
+import { challenges } from "./challenges.ts";
 import { stage } from "./cluster.ts";
 import { Player } from "./player.ts";
 
@@ -51,3 +52,5 @@ test("two meet in the lobby's chat, become friends and write to each other", asy
     await player.page.context().close();
   }
 });
+
+challenges(on);

@@ -49,6 +49,8 @@ type Screen = [name: string, state: string, hash?: string, does?: (page: Page) =
 const every: Screen[] = [
   ...Object.keys({ ...screens, ...states }).map((name): Screen => [name, name, name.startsWith("match-") ? "#/matches/9" : ""]),
   ["my-games", "matches", "#/matches", (page) => page.locator("[data-match]").first().waitFor()],
+  ["challenge", "matches", "#/challenge", (page) => page.locator("label:has([value=mahjong])").click()],
+  ["challenge-rated", "matches", "#/challenge", (page) => page.locator("label:has([value=true])").first().click()],
   ...["boards", "rules", "profile", "settings"].map((name): Screen => [name, "lobby", `#/${name}`]),
   ["seasons", "lobby", "#/boards", async (page) => {
     await page.locator("label:has([value=week])").click();

@@ -27,7 +27,7 @@ function fail(err: unknown): void {
 }
 
 export async function begin({ issuer, loginUrl }: Provider, reauthenticate: boolean): Promise<void> {
-  const shared = /^\/(room|watch)\/\w+$/.test(location.pathname) ? `#${location.pathname}` : "";
+  const shared = /^\/(room|watch|challenge)\/\w+$/.test(location.pathname) ? `#${location.pathname}` : "";
   const leave = (url: string | URL, secret: Partial<Attempt>): void => {
     sessionStorage.setItem(storeName, JSON.stringify({ issuer, hash: location.hash || shared, ...secret }));
     location.assign(url);

@@ -16,8 +16,9 @@
     queues: readonly QueueInfo[];
     code: Code;
     detail?: string;
+    challenged?: boolean; // the visitor has come by a challenge's link
   }
-  let { sit, busy, queues, code, detail }: Props = $props();
+  let { sit, busy, queues, code, detail, challenged }: Props = $props();
 
   let banDetail = $state(""); // outlasts a failed login, because a new guest would replace the banned one
   $effect(() => {
@@ -61,7 +62,7 @@
       <p role="alert">{banText(banDetail)}</p>
       <button class="button" data-does="retry" onclick={() => location.reload()}>{t("again")}</button>
     {:else}
-      <p>{code === Code.TOKEN_EXPIRED ? says(code) : code === Code.BAD_REQUEST ? t("nameRefused") : t(entry.has("mahjong") ? "doorSays" : "doorSaysAny")}</p>
+      <p>{code === Code.TOKEN_EXPIRED ? says(code) : code === Code.BAD_REQUEST ? t("nameRefused") : t(challenged ? "challenged" : entry.has("mahjong") ? "doorSays" : "doorSaysAny")}</p>
     {/if}
     {#if guest && !banDetail}
     <form onsubmit={enter}>

@@ -7,6 +7,7 @@
   import { drawStatus } from "../seats/status";
   import { t as seats } from "../seats/words";
   import Clock from "../table/Clock.svelte";
+  import { confirms } from "../table/confirm";
   import Header from "../table/Header.svelte";
   import LineDown from "../table/LineDown.svelte";
   import RoundEnd from "../table/RoundEnd.svelte";
@@ -53,9 +54,15 @@
   let reading = $state(false);
   let results = $state(true);
 
+  let chosen = $state.raw<{ prompt: bigint; move: unknown }>(); // waits for the player's confirmation
+  function choose(move: unknown): void {
+    if (confirms(table)) chosen = { prompt: question!.number, move };
+    else void play(move);
+  }
+
   async function play(move: unknown) {
     const prompt = question!.number;
-    rejected = undefined;
+    rejected = chosen = undefined;
     try {
       await client.play(move);
       typed = "";
@@ -72,7 +79,7 @@
     class="row"
     onsubmit={(e) => {
       e.preventDefault();
-      void play(parse(typed));
+      choose(parse(typed));
     }}
   >
     <input class="field" bind:value={typed} required autocomplete="off" aria-label={t("moveAsJson")} placeholder={t("moveAsJson")} />
@@ -94,10 +101,18 @@
           {#if question && timed}<span class="time"><Clock {question} now={clock.now} /></span>{/if}
         </div>
         {#if drawStatus(table)}<p role="status">{drawStatus(table)}</p>{/if}
-        {#if question}
+        {#if question && chosen?.prompt === question.number}
+          {@const { move } = chosen}
+          <p class="sure" role="status">{common("confirmPlay", { move: label(move) })}</p>
+          <div class="row">
+            <!-- The focus goes to the harmless button, so that a repeated key sends nothing. -->
+            <button class="button" onclick={() => (chosen = undefined)} {@attach (button) => button.focus()}>{site("cancel")}</button>
+            <button class="button accent" data-call="confirm" disabled={!!current.sending} onclick={() => play(move)}>{common("confirmMove")}</button>
+          </div>
+        {:else if question}
           <div class="row">
             {#each moves.slice(0, maxButtons) as move, i (i)}
-              <button class="button" data-move disabled={!!current.sending} onclick={() => play(move)}>{label(move)}</button>
+              <button class="button" data-move disabled={!!current.sending} onclick={() => choose(move)}>{label(move)}</button>
             {/each}
           </div>
           {#if moves.length > maxButtons}<p class="quiet">{t("more", { n: moves.length - maxButtons })}</p>{/if}
@@ -178,6 +193,9 @@
     min-width: var(--hit);
     max-width: 100%;
     white-space: normal;
+    overflow-wrap: anywhere;
+  }
+  .sure {
     overflow-wrap: anywhere;
   }
   summary {

@@ -1,27 +1,40 @@
-<!-- Keeps the menu's badge current, and announces news about matches. -->
+<!-- Keeps the menu's badge and the page's title current, and announces news about matches and challenges. -->
 <script lang="ts">
   import { onMount } from "svelte";
   import type { Client } from "../../net/client";
-  import { Code, MatchChanged_Kind as Kind, type MatchChanged, type Room } from "../../proto/wire";
+  import { ChallengeChanged_Kind as Change, Code, MatchChanged_Kind as Kind, type ChallengeChanged, type MatchChanged, type MatchNews, type Room } from "../../proto/wire";
   import type { Attention } from "../attention.svelte";
+  import { awaits } from "../challenges/describe";
+  import { t as challenges } from "../challenges/words";
   import { address, type Route } from "../route.svelte";
   import { settings } from "../settings.svelte";
+  import { t as common } from "../texts";
   import { retract, toast } from "../toasts.svelte";
-  import { isFinished, isYourTurn, titleOf } from "./describe";
+  import { gameName, isFinished, isYourTurn, outOf, titleOf } from "./describe";
   import { listOf } from "./list.svelte";
   import { t } from "./words";
 
-  let { client, route, attention, count }: { client: Client; route: Route; attention: Attention; count: (due: number) => void } = $props();
+  let { client, route, attention, count }: { client: Client; route: Route; attention: Attention; count: (due: number, turns: number) => void } = $props();
 
   const list = $derived(listOf(client));
-  $effect(() => count(list.reply?.matches.filter((m) => isYourTurn(m) || isFinished(m)).length ?? 0));
+  $effect(() => {
+    const { matches = [], challenges = [] } = list.reply ?? {};
+    const received = challenges.filter((c) => awaits(c, client.state.player?.id));
+    count(matches.filter((m) => isYourTurn(m) || isFinished(m) || m.unread > 0).length + received.length, matches.filter(isYourTurn).length);
+  });
+
+  /** Shows a toast that leads to a match, or with "" to the list. One stray tap must not take a player away from a live table. */
+  function show(text: string, of: string): void {
+    const playing = client.state.bound !== 0n && route.at.page === "table";
+    const there = route.at.page === "matches" && route.at.of === of;
+    toast(text, playing || there ? {} : { does: t("open"), act: () => void (location.hash = address("matches", of)) });
+  }
 
   // A room closes when it starts a match, and its members go to the table.
   let lastRoom: Room | undefined;
   $effect(() => void (lastRoom = $client.room ?? lastRoom));
 
   async function announce({ kind, id, ticket, code }: MatchChanged): Promise<void> {
-    const open = (): void => void (location.hash = address("matches", String(id)));
     const watched = client.state.match === id;
     if (kind === Kind.STARTED && ticket === 0n && lastRoom?.play?.correspondence && !client.state.room && route.at.page === "room") {
       lastRoom = undefined;
@@ -31,19 +44,40 @@
     if (kind === Kind.UNQUEUED) return toast(t(code === Code.WAS_AWAY ? "expiredNotice" : "closedNotice"), { ms: 15_000 });
     const match = list.reply?.matches.find((m) => m.id === id);
     if (!match || (kind === Kind.YOUR_TURN && !match.yourTurn) || (kind === Kind.STARTED && match.restoredUnixMs > 0n)) return;
-    const { bound } = client.state;
     const about = { match: titleOf(match) };
     const text = t(isFinished(match) ? "finishedNotice" : match.yourTurn ? "turnNotice" : "startedNotice", about);
     if (document.hidden) attention.call(text, `● ${text}`, settings);
     if (watched || (route.at.page === "matches" && route.at.of === String(id))) return;
     retract(t("startedNotice", about));
-    // One stray tap must not take a player away from a live table.
-    toast(text, bound !== 0n && route.at.page === "table" ? {} : { does: t("open"), act: open });
+    show(text, String(id));
+  }
+
+  async function report({ id, body }: MatchNews): Promise<void> {
+    if (body.case === "said" && client.state.table?.match === id) return; // the table's chat shows it
+    await list.refresh();
+    const match = list.find(id);
+    if (!match || client.state.match === id) return;
+    if (body.case === "out") show(t("outNotice", { why: outOf(body.value), match: titleOf(match) }), "");
+    if (body.case === "said" && settings.chat) show(t("saidNotice", { name: body.value.name, match: titleOf(match) }), String(id));
+  }
+
+  const changes = { [Change.RECEIVED]: "received", [Change.ACCEPTED]: "accepted", [Change.DECLINED]: "declined", [Change.WITHDRAWN]: "withdrawn", [Change.EXPIRED]: "expired" } as const;
+
+  async function challenged({ kind, id, by, title }: ChallengeChanged): Promise<void> {
+    const playOf = () => list.reply?.challenges.find((c) => c.id === id)?.play;
+    const before = playOf();
+    await list.refresh();
+    if (kind === Change.KIND_UNSPECIFIED || !(kind in changes)) return;
+    const text = challenges(changes[kind], { name: by?.name ?? "", game: gameName((playOf() ?? before)?.game ?? "", title) || common("game") });
+    if (kind === Change.RECEIVED && document.hidden) attention.call(text, `● ${text}`, settings);
+    show(text, "");
   }
 
   onMount(() =>
     client.listen((told) => {
       if (told.case === "matchChanged") void announce(told.value);
+      if (told.case === "matchNews") void report(told.value);
+      if (told.case === "challengeChanged") void challenged(told.value);
       if (told.case === "missed") void list.refresh();
     }));
 </script>

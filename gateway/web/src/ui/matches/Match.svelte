@@ -1,6 +1,6 @@
 <!-- A correspondence match at its game's table. It is open for as long as this page is shown. -->
 <script lang="ts">
-  import { onMount, tick } from "svelte";
+  import { onMount, tick, untrack } from "svelte";
   import type { Client } from "../../net/client";
   import { Code } from "../../proto/wire";
   import Dialog from "../Dialog.svelte";
@@ -11,6 +11,9 @@
   import { t as atTable } from "../table/words";
   import { moment, says, t as common } from "../texts";
   import { toast } from "../toasts.svelte";
+  import { isYourTurn, outOf } from "./describe";
+  import { listOf } from "./list.svelte";
+  import Previous from "./Previous.svelte";
   import { t } from "./words";
 
   let { client, of }: { client: Client; of: string } = $props();
@@ -21,6 +24,21 @@
   let opened = $state(false);
   let resigning = $state(false);
   let noted = $state(0); // the restore that the player has acknowledged
+
+  const list = $derived(listOf(client));
+  const listed = $derived(list.find(id));
+  const moves = $derived(!!table?.question && !table.question.optional);
+  const released = $derived(!!table?.released);
+  const others = $derived(moves ? [] : (list.reply?.matches.filter((m) => m.id !== id && isYourTurn(m)) ?? []));
+  // No notice reports the player's own move, and the list has the result only after the release.
+  $effect(() => {
+    void [moves, released];
+    if (opened) untrack(() => void list.refresh());
+  });
+
+  const previous = $derived(table?.previous);
+  const missed = $derived(previous && !table?.results.some((r) => r.hand === previous.hand) ? previous.hand : 0);
+  let recalls = $derived(missed > 0);
 
   /** Returns to the list, unless another page has taken over, such as that of a live table. */
   async function toList(): Promise<void> {
@@ -48,12 +66,20 @@
   $effect(() => void (opened && $client.match !== id && toList()));
 </script>
 
+{#snippet bar()}
+  <section class="bar" aria-label={t("next")}>
+    <p role="status">{others.length > 0 ? t("moreTurns", { n: others.length }) : t("handEnded", { hand: previous?.hand ?? 0 })}</p>
+    {#if previous}<button class="button small" data-does="previous" onclick={() => (recalls = true)}>{common("hand", { n: previous.hand })}</button>{/if}
+    {#if others[0]}<a class="button small accent" data-does="nextMatch" href={address("matches", String(others[0].id))}>{t("next")}</a>{/if}
+  </section>
+{/snippet}
+
 {#if table}
-  <Table {client} resign={over || table.json ? undefined : () => (resigning = true)} />
-  <aside aria-label={common("matches")}>
+  <Table {client} bar={previous || others.length > 0 ? bar : undefined} unread={listed?.unread} resign={over || table.json ? undefined : () => (resigning = true)} />
+  <aside class:lower={previous || others.length > 0} aria-label={common("matches")}>
     <div role="status">
       {#if table.paused && !over}<p data-paused>{t("paused")}</p>{/if}
-      {#if table.released && !table.ended && !table.json}<p>{t("resigned")}</p>{/if}
+      {#if table.released && !table.ended && !table.json}<p data-out>{listed?.out ? `${outOf(listed.out)} · ${t("othersContinue")}` : t("resigned")}</p>{/if}
       {#if table.restoredAt && table.restoredAt !== noted && !over}
         <p data-restored>
           {t("restored", { time: moment(table.restoredAt) })}
@@ -62,6 +88,7 @@
       {/if}
     </div>
   </aside>
+  {#if previous && recalls}<Previous {table} {previous} close={() => (recalls = false)} />{/if}
   {#if resigning && !over}
     <Dialog title={atTable("resignSure")} close={() => (resigning = false)}>
       <p>{t("resignSays")}</p>
@@ -76,6 +103,20 @@
 {/if}
 
 <style>
+  .bar {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    height: var(--strip);
+    padding: 0 max(8px, env(safe-area-inset-right)) 0 max(12px, env(safe-area-inset-left));
+    border-bottom: 1px solid var(--line);
+    background: var(--bg-2);
+  }
+  .bar p {
+    flex: 1;
+    font-size: var(--fs-s);
+    line-height: 1.15;
+  }
   aside {
     position: fixed;
     z-index: 10;
@@ -84,6 +125,9 @@
     translate: -50%;
     width: max-content;
     max-width: min(560px, 100vw - 2 * var(--s3));
+  }
+  .lower {
+    top: 100px;
   }
   aside p {
     display: flex;

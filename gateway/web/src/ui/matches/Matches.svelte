@@ -1,17 +1,20 @@
-<!-- "My games": the player's correspondence matches, results and tickets, and the queues for new ones. -->
+<!-- "My games": the player's correspondence matches, results, challenges and tickets, and the queues for new ones. -->
 <script lang="ts">
   import { create } from "@bufbuild/protobuf";
   import { onMount } from "svelte";
   import { codeOf } from "../../engine/outcome";
   import type { Client } from "../../net/client";
-  import { MatchListReplySchema } from "../../proto/matches";
+  import { MatchListReplySchema, type Challenge } from "../../proto/matches";
   import { Code } from "../../proto/wire";
+  import { awaits } from "../challenges/describe";
+  import Offer from "../challenges/Offer.svelte";
   import { nameOf } from "../lobby/names.svelte";
   import { address } from "../route.svelte";
   import { explain, moment, t as common } from "../texts";
   import { roughly } from "../texts/times";
   import { toast } from "../toasts.svelte";
   import { isFinished, isYourTurn } from "./describe";
+  import Guest from "./Guest.svelte";
   import { listOf } from "./list.svelte";
   import Row from "./Row.svelte";
   import Start from "./Start.svelte";
@@ -20,12 +23,15 @@
   let { client, games }: { client: Client; games: readonly string[] } = $props();
 
   const list = $derived(listOf(client));
-  const { matches, tickets, resultsUnavailable, restoredUnixMs } = $derived(list.reply ?? create(MatchListReplySchema));
+  const { matches, tickets, challenges, resultsUnavailable, restoredUnixMs } = $derived(list.reply ?? create(MatchListReplySchema));
   const groups = $derived([
     { name: "yourTurn", members: matches.filter(isYourTurn) },
     { name: "finished", members: matches.filter(isFinished) },
     { name: "theirTurn", members: matches.filter((m) => !isYourTurn(m) && !isFinished(m)) },
   ] as const);
+  const received = $derived(challenges.filter((c) => awaits(c, $client.player?.id)));
+  const sent = $derived(challenges.filter((c) => !received.includes(c)));
+  const atStake = $derived(matches.some((m) => !isFinished(m)) || tickets.length + sent.length > 0);
   const offers = $derived(($client.correspondence ?? []).flatMap((queue) => queue.modes.filter((m) => m.json || games.includes(m.game)).map((mode) => ({ queue, mode }))));
 
   // No notice reports a pause, a postponed deadline or a move between two other players.
@@ -63,6 +69,17 @@
 
 <svelte:document onvisibilitychange={refresh} />
 
+{#snippet group(name: "received" | "sent", members: readonly Challenge[])}
+  {#if members.length > 0}
+    <section class="card" data-group={name}>
+      <h2>{t(name)}</h2>
+      <ul>
+        {#each members as challenge (challenge.id)}<Offer {client} {challenge} answered={() => void list.refresh()} />{/each}
+      </ul>
+    </section>
+  {/if}
+{/snippet}
+
 <div class="matches">
   <h1>{common("matches")}</h1>
   <p class="quiet">{t("intro")}</p>
@@ -73,17 +90,20 @@
     </section>
   {:else if !list.reply}
     <p class="card quiet">{common("loading")}</p>
-  {:else if matches.length + tickets.length === 0 && !resultsUnavailable}
+  {:else if matches.length + tickets.length + challenges.length === 0 && !resultsUnavailable}
     <p class="card" data-none>{t("none")}</p>
   {/if}
   {#if restoredUnixMs}<p class="card" role="status" data-went-back>{t("wentBack", { time: moment(Number(restoredUnixMs)) })}</p>{/if}
   {#if resultsUnavailable}<p class="card" role="status">{t("resultsMissing")}</p>{/if}
+  {#if $client.player?.guest && atStake}<Guest />{/if}
+  {@render group("received", received)}
+  {@render group("sent", sent)}
   {#each groups as { name, members } (name)}
     {#if members.length > 0}
       <section class="card" data-group={name}>
         <h2>{t(name)}</h2>
         <ul>
-          {#each members as match (match.id)}<Row {match} {now} dismiss={() => dismiss(match.id)} />{/each}
+          {#each members as match (match.id)}<Row {client} {match} {now} dismiss={() => dismiss(match.id)} />{/each}
         </ul>
       </section>
     {/if}
@@ -113,7 +133,10 @@
       </ul>
     {/if}
     <p class="quiet">{t("withFriends")}</p>
-    <a class="button small" href={address("room")}>{common("private")}</a>
+    <div class="ways">
+      <a class="button accent" data-does="challenge" href={address("challenge")}>{t("challenge")}</a>
+      <a class="button" href={address("room")}>{common("private")}</a>
+    </div>
   </section>
 </div>
 
@@ -131,6 +154,12 @@
     justify-items: start;
     padding-bottom: var(--s4);
   }
+  .ways {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s2);
+  }
+  [data-group="received"],
   [data-group="yourTurn"] {
     border-color: var(--accent);
   }

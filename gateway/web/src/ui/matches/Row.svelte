@@ -1,24 +1,41 @@
 <!-- One match in the list. -->
 <script lang="ts">
+  import type { Client } from "../../net/client";
   import { Match_State, type Match } from "../../proto/matches";
   import Avatar from "../Avatar.svelte";
+  import { askRematch, rematchOf } from "../challenges/rematch";
+  import { t as challenges } from "../challenges/words";
+  import Icon from "../Icon.svelte";
   import { address } from "../route.svelte";
-  import { moment } from "../texts";
+  import { count, moment, t as common } from "../texts";
   import { longTime, roughly } from "../texts/times";
-  import { isFinished, names, resultOf, titleOf } from "./describe";
+  import { isFinished, names, outOf, ratingsOf, resultOf, scoreOf, titleOf } from "./describe";
+  import Unread from "./Unread.svelte";
   import { t } from "./words";
 
-  let { match, now, dismiss }: { match: Match; now: number; dismiss: () => void } = $props();
+  let { client, match, now, dismiss }: { client: Client; match: Match; now: number; dismiss: () => void } = $props();
 
   const opponent = $derived(match.seats.find((_, seat) => seat !== match.seat));
-  const deadline = $derived(match.state === Match_State.OPEN ? Number(match.deadlineUnixMs) : 0);
+  const deadline = $derived(match.state === Match_State.OPEN && !match.out ? Number(match.deadlineUnixMs) : 0);
   const status = $derived.by(() => {
     if (isFinished(match)) return [resultOf(match), match.reason, moment(Number(match.endedUnixMs))];
+    if (match.out) return [outOf(match.out), t("othersContinue")];
     if (match.state === Match_State.PAUSED) return [t("paused")];
     if (match.state !== Match_State.OPEN) return [t("unreachable")];
     const awaited = match.yourTurn ? "" : names(match, match.turn);
     return [awaited && t("waitsFor", { names: awaited }), match.hands > 1 && match.hand > 0 && t("handOf", { hand: match.hand, hands: match.hands })];
   });
+  const facts = $derived([scoreOf(match), ratingsOf(match), match.game && !isFinished(match) && common(match.rated ? "rated" : "unrated")].filter(Boolean).join(" · "));
+
+  const rematch = $derived(rematchOf(client, match.id));
+  const rematches = $derived(rematch !== "accepted" && match.seats.some((s, seat) => seat !== match.seat && s.player !== 0n));
+  let busy = $state(false);
+  async function again(): Promise<void> {
+    busy = true;
+    const asked = await askRematch(client, match.id);
+    busy = false;
+    if (asked && match.unread === 0) dismiss();
+  }
 </script>
 
 <li data-match={match.id}>
@@ -27,6 +44,10 @@
     <span class="what">
       <b><bdi>{titleOf(match)}</bdi></b>
       {#if status.some(Boolean)}<span class="quiet">{status.filter(Boolean).join(" · ")}</span>{/if}
+      {#if match.ratingChange !== undefined}
+        <span data-rating class:good={match.ratingChange > 0n} class:bad={match.ratingChange < 0n}>{t("ratingChange", { change: count(match.ratingChange, true) })}</span>
+      {/if}
+      {#if facts}<span class="quiet">{facts}</span>{/if}
       {#if deadline > 0}
         <span class="quiet" data-deadline>
           <b class:bad={match.yourTurn && deadline - now < longTime}>{t("left", { time: roughly(deadline - now) })}</b> ·
@@ -35,14 +56,20 @@
       {/if}
       {#if match.restoredUnixMs > 0n && !isFinished(match)}<span class="bad">{t("restored", { time: moment(Number(match.restoredUnixMs)) })}</span>{/if}
     </span>
+    {#if match.unread > 0}<span class="unread"><Icon name="chat" /><Unread n={match.unread} /></span>{/if}
   </a>
-  {#if isFinished(match)}<button class="button small" aria-label={t("dismissOf", { match: titleOf(match) })} onclick={dismiss}>{t("dismiss")}</button>{/if}
+  {#if isFinished(match)}
+    <div>
+      {#if rematches}<button class="button small" data-does="rematch" disabled={busy} onclick={again}>{challenges(rematch ? "acceptRematch" : "rematch")}</button>{/if}
+      <button class="button small" aria-label={t("dismissOf", { match: titleOf(match) })} onclick={dismiss}>{t("dismiss")}</button>
+    </div>
+  {/if}
 </li>
 
 <style>
   a {
     display: flex;
-    flex: 1;
+    flex: 1 1 16em;
     align-items: center;
     gap: var(--s3);
     min-width: 0;
@@ -63,10 +90,16 @@
   }
   li {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    gap: var(--s2);
+    gap: 0 var(--s2);
   }
-  button {
+  div,
+  .unread {
+    display: flex;
     flex: none;
+    align-items: center;
+    gap: var(--s1);
+    margin-left: auto;
   }
 </style>

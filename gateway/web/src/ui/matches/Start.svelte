@@ -27,7 +27,7 @@
 <li data-queue={queue.name} data-mode={mode.name}>
   <p {id}>
     <b><bdi>{nameOf(mode.name)}</bdi></b>
-    <span class="quiet">{[t("perMove", { time: exact(queue.turnMs) }), mode.waiting > 0 && common("waitingPeople", { n: mode.waiting })].filter(Boolean).join(" · ")}</span>
+    <span class="quiet">{[common(queue.rated ? "rated" : "unrated"), t("perMove", { time: exact(queue.turnMs) }), mode.waiting > 0 && common("waitingPeople", { n: mode.waiting })].filter(Boolean).join(" · ")}</span>
   </p>
   {#if queue.hands.length > 1}
     <Choice label={common("hands")} options={queue.hands.toSorted((a, b) => a - b).map((n) => ({ value: n, label: count(n) }))} bind:value={() => hands, (n) => (chosen = n)} />

@@ -1,8 +1,8 @@
 // A match in words.
 import { Match_State, type Match } from "../../proto/matches";
-import { Ending } from "../../proto/wire";
+import { Ending, Out } from "../../proto/wire";
 import { nameOf } from "../lobby/names.svelte";
-import { t as common } from "../texts";
+import { count, t as common } from "../texts";
 import { t } from "./words";
 
 export const isFinished = (m: Match): boolean => m.state === Match_State.FINISHED;
@@ -13,16 +13,40 @@ export const isYourTurn = (m: Match): boolean => m.state === Match_State.OPEN &&
 export const names = (m: Match, seats = m.seats.map((_, seat) => seat)): string =>
   seats.flatMap((seat) => (seat === m.seat ? [] : (m.seats[seat]?.name ?? []))).join(common("listed"));
 
+/** A game's name for players. The built-in games have translated ones. */
+export const gameName = (game: string, title: string): string => (!["gomoku", "mahjong"].includes(game) && title) || nameOf(game);
+
 export function titleOf(m: Match): string {
   if (!m.game) return t("unknownGame", { id: String(m.id) });
-  const game = (!["gomoku", "mahjong"].includes(m.game) && m.title) || nameOf(m.game);
+  const game = gameName(m.game, m.title);
   return names(m) ? t("against", { game, names: names(m) }) : game;
 }
 
-export function resultOf({ places, seat, seats, ending }: Match): string {
+/** Why the player is out of a match; "" = the player is not. */
+export function outOf(out: Out): string {
+  if (out === Out.UNSPECIFIED) return "";
+  return t(out === Out.RESIGNED ? "outResigned" : out === Out.TIMEOUT ? "outTimeout" : "outFinished");
+}
+
+/** The score so far; "" in a match of one hand without points. */
+export function scoreOf({ totals, seat, seats, hands }: Match): string {
+  if (seats.length === 0 || (hands === 1 && totals.every((total) => total === 0n))) return "";
+  const [own, other] = [totals[seat] ?? 0n, totals[1 - seat] ?? 0n];
+  return seats.length === 2 ? t("score", { own: count(own), other: count(other) }) : t("ownScore", { score: count(own) });
+}
+
+/** The opponents' ratings, as far as they are known. */
+export function ratingsOf(m: Match): string {
+  const ratings = m.seats.filter(({ rating }, seat) => seat !== m.seat && rating > 0n).map(({ rating }) => count(rating));
+  return ratings.length > 0 ? t("ratings", { n: ratings.length, ratings: ratings.join(" / ") }) : "";
+}
+
+export function resultOf({ places, seat, seats, ending, aborted, drawn, out }: Match): string {
   const place = places[seat];
-  if (place === undefined) return t("voided");
+  if (place === undefined) return t(aborted ? "aborted" : "voided");
   const kinds = new Set(places).size;
+  if (drawn && kinds === 1) return t("agreed");
   const result = kinds === 1 && seats.length > 1 ? t("draw") : place === 1 ? t("won") : kinds === 2 ? t("lost") : t("placed", { place, seats: seats.length });
+  if (out === Out.RESIGNED || out === Out.TIMEOUT) return `${result} · ${outOf(out)}`;
   return ending === Ending.TIMEOUT ? `${result} · ${t("byTimeout")}` : ending === Ending.RESIGNATION ? `${result} · ${t("byResignation")}` : result;
 }

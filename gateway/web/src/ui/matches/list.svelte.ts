@@ -1,6 +1,6 @@
 // The player's correspondence matches, shared by the page and the badge.
 import type { Client } from "../../net/client";
-import type { MatchListReply } from "../../proto/matches";
+import type { Match, MatchListReply } from "../../proto/matches";
 
 const afterLogin = 3000;
 
@@ -36,7 +36,11 @@ export class MatchList {
   }
 
   get #expectsNews(): boolean {
-    return !!this.reply && this.reply.matches.length + this.reply.tickets.length > 0;
+    return !!this.reply && this.reply.matches.length + this.reply.tickets.length + this.reply.challenges.length > 0;
+  }
+
+  find(id: bigint | undefined): Match | undefined {
+    return this.reply?.matches.find((m) => m.id === id);
   }
 
   /** Reads the list again. Calls during a read share one further read, which sees what they were told of. */

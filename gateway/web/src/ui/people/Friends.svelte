@@ -5,6 +5,7 @@
   import { entry } from "../account/entry.svelte";
   import Avatar from "../Avatar.svelte";
   import { address } from "../route.svelte";
+  import { t as common } from "../texts";
   import { toast } from "../toasts.svelte";
   import { peopleOf } from "./people.svelte";
   import { t } from "./words";
@@ -65,6 +66,9 @@
               <a class="button small" href={address("watch", String(f.table))}>{t("watch")}</a>
             {:else if entry.has("chat")}
               <button class="button small" onclick={() => people.open(f.player, f.name)}>{t("message")}</button>
+            {/if}
+            {#if f.state === Friend_State.FRIENDS}
+              <a class="button small" data-does="challenge" href={address("challenge", String(f.player))}>{common("challenge")}</a>
             {/if}
           </li>
         {/each}

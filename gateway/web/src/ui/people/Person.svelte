@@ -7,6 +7,7 @@
   import Dialog from "../Dialog.svelte";
   import { nameOf } from "../lobby/names.svelte";
   import Hands from "../profile/Hands.svelte";
+  import { address } from "../route.svelte";
   import { count, explain, t as common } from "../texts";
   import { peopleOf } from "./people.svelte";
   import { t } from "./words";
@@ -56,6 +57,7 @@
           <button class="button" onclick={() => does(people.block(id, true))}>{t("unblock")}</button>
         {:else}
           {#if entry.has("chat")}<button class="button accent" onclick={() => people.open(id, person!.name)}>{t("message")}</button>{/if}
+          <a class="button" data-does="challenge" href={address("challenge", String(id))}>{common("challenge")}</a>
           {#if entry.has("friends") && (stands === Friend_State.NONE || stands === Friend_State.ASKS)}
             <button class="button" onclick={() => does(people.befriend({ player: id }))}>{t(stands === Friend_State.ASKS ? "accept" : "befriend")}</button>
           {:else if entry.has("friends")}

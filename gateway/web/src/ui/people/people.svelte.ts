@@ -4,17 +4,18 @@
 //   people.open(player) // the drawer, with what was said with him
 import type { DescMessage, MessageInitShape, MessageShape } from "@bufbuild/protobuf";
 import { codeOf, Refused } from "../../engine/outcome";
-import type { Client, Told } from "../../net/client";
+import type { Client, MatchTalk, Told } from "../../net/client";
 import {
   AskFriendReplySchema, AskFriendRequestSchema, BlockedReplySchema, BlockedRequestSchema, BlockReplySchema, BlockRequestSchema, DropFriendReplySchema,
   DropFriendRequestSchema, EnterChatReplySchema, EnterChatRequestSchema, Friend_State, FriendsReplySchema, FriendsRequestSchema, InviteReplySchema,
   InviteRequestSchema, LeaveChatReplySchema, LeaveChatRequestSchema, LinesReplySchema, LinesRequestSchema, NewsReplySchema, NewsRequestSchema,
   PersonReplySchema, PersonRequestSchema, ReadTalkReplySchema, ReadTalkRequestSchema, ReportLineReplySchema, ReportLineRequestSchema, SayReplySchema,
   SayRequestSchema, TalkReplySchema, TalkRequestSchema, TalksReplySchema, TalksRequestSchema, type ChatLine, type ChatLine_Emote, type Friend, type News, type Person, type PersonReply,
-  type Moderated, type Removed,
+  type Moderated, type Removed, type TalkReply,
 } from "../../proto/people";
 import { Code } from "../../proto/wire";
 import { entry } from "../account/entry.svelte";
+import { listOf } from "../matches/list.svelte";
 import { spoken } from "../room/code";
 import { shownAt } from "../room/screen";
 import { address } from "../route.svelte";
@@ -68,6 +69,7 @@ export class People {
   readonly #client: Client;
   #online = false;
   #player: bigint | undefined; // whose all this is
+  #match: bigint | undefined; // the correspondence match at that table
   #reading = false;
   #knowsBlocked = false;
 
@@ -78,6 +80,7 @@ export class People {
     client.listen((told) => this.#told(told));
     client.subscribe(({ connection, player, table, room }) => {
       if (player?.id !== this.#player) this.#forget(player?.id);
+      this.#match = table?.match;
       this.#sit(table?.id ?? 0n, room?.code ?? 0);
       const online = connection.stage === "online";
       if (online && !this.#online) void this.load();
@@ -234,6 +237,11 @@ export class People {
         else toast(t("saysToYou", { name: line.name, text: line.text || inWords(line.emote) }), { does: t("answer"), act: () => void this.open(from) });
         break;
       }
+      case "matchNews": {
+        const { id, body } = told.value;
+        if (id === this.#match && body.case === "said") void this.#nearby(atTable, body.value);
+        break;
+      }
       case "screen": {
         const { clip, player } = told.value;
         const at = shownAt(told.value);
@@ -271,8 +279,10 @@ export class People {
   async #nearby(at: bigint, line: ChatLine): Promise<void> {
     if (this.at === at) {
       this.#hear(line);
+      if (at === atTable && this.#match) this.#talk(at, { after: line.number - 1n }).catch(() => undefined); // only a fetch marks it as read
       return;
     }
+    if (at === atTable && this.#match) void listOf(this.#client).refresh();
     if (!settings.chat) return;
     if (!this.#knowsBlocked) await this.loadBlocked(); // tables and rooms tell everybody everything
     if (this.blocked.some((b) => b.player === line.player)) return;
@@ -333,8 +343,13 @@ export class People {
     }
   }
 
-  #talk(at: bigint, about: MessageInitShape<typeof TalkRequestSchema>) {
+  async #talk(at: bigint, about: MatchTalk): Promise<TalkReply> {
     const table = at === atTable;
+    if (table && this.#match) {
+      const reply = await this.#client.talkInMatch(this.#match, about);
+      if (reply.lines.length > 0) void listOf(this.#client).refresh(); // they are no longer unread
+      return reply;
+    }
     return this.#client.ask(table ? "table.talk" : "room.talk", TalkRequestSchema, about, TalkReplySchema, table ? this.table : 0n);
   }
 

@@ -11,8 +11,18 @@
     score: bigint;
     finishedUnixMs: bigint;
     queue: string;
+    game?: string;
+    opponents?: readonly { player: bigint; name: string }[];
+    place?: number;
+    ratingChange?: bigint;
   }
   let { hands }: { hands: readonly Line[] } = $props();
+
+  /** The game, and the queue if players know it by another name. */
+  function played({ game, queue }: Line): string {
+    if (!game) return nameOf(queue);
+    return [queue, nameOf(game)].includes(nameOf(queue)) ? nameOf(game) : `${nameOf(game)} · ${nameOf(queue)}`;
+  }
 </script>
 
 <table>
@@ -24,10 +34,19 @@
       <tr>
         <td>{moment(Number(line.finishedUnixMs))}</td>
         <td>
-          {nameOf(line.queue)}{line.hand ? ` · ${common("hand", { n: line.hand })}` : ""}
+          {played(line)}{line.hand ? ` · ${common("hand", { n: line.hand })}` : ""}
+          {#if line.opponents?.length}
+            <span data-opponents>
+              {t("against")}
+              {#each line.opponents as { player, name }, i (i)}{i > 0 ? common("listed") : ""}<a href={address("person", String(player))}><bdi>{name || common("person")}</bdi></a>{/each}
+            </span>
+          {/if}
           {#if line.table}<a href={address("replay", `${line.table}.${line.hand}`)}>{common("replay")}</a>{/if}
         </td>
-        <td class={line.score < 0n ? "bad" : line.score > 0n ? "good" : ""}>{line.queue === "uploaded" ? "" : count(line.score, true)}</td>
+        <td class={line.score < 0n ? "bad" : line.score > 0n ? "good" : ""}>{line.queue === "uploaded" ? "" : count(line.score, true)}
+          {#if line.place}<small>{t("placed", { place: line.place })}</small>{/if}
+          {#if line.ratingChange !== undefined}<small>{t("ratingChange", { change: count(line.ratingChange, true) })}</small>{/if}
+        </td>
       </tr>
     {/each}
   </tbody>
@@ -51,6 +70,17 @@
     margin-left: var(--s2);
     color: var(--accent);
     line-height: 24px;
+  }
+  span a {
+    margin: 0;
+    overflow-wrap: anywhere;
+  }
+  small {
+    display: block;
+    color: var(--text-2);
+    font-size: var(--fs-xs);
+    font-weight: 400;
+    white-space: nowrap;
   }
   td:last-child {
     font-size: var(--fs-m);

@@ -12,4 +12,7 @@ export const en = {
   standing: "Your stats",
   lastHands: "Recent hands",
   noHands: "No hands played yet.",
+  against: "with",
+  placed: "Place {place}",
+  ratingChange: "Rating {change}",
 };

@@ -12,4 +12,7 @@ export const zh = {
   standing: "我的战绩",
   lastHands: "最近对局",
   noHands: "暂无对局记录。",
+  against: "对手：",
+  placed: "第 {place} 名",
+  ratingChange: "等级分 {change}",
 };

@@ -122,6 +122,7 @@
     </a>
     <h1>{playedAt(now.seats[0]!)} · {hand.opened!.openEnded ? handName(hand.hand, hand.opened!) : t("handOf", { hand: hand.hand, hands: hand.opened!.hands })}</h1>
     <p>{uploaded(hand.table) ? t("uploaded") : t("table", { id: tableName(hand.table) })}</p>
+    {#if hand.partial}<span class="together" data-partial>{t("ownSeat")}</span>{/if}
     {#if together}
       <span class="together" role="status">{t("together")}</span>
       {#if entry.has("chat")}<button class="button small" onclick={talk}>{t("talk")}</button>{/if}
@@ -131,7 +132,7 @@
     {#if again && play.at < moments.length - 1}
       <button class="button small" data-does="again" title={t("againSays")} onclick={() => again(play.at, from)}>{t("playOn")}</button>
     {/if}
-    {#if hand.seat > 0}<button class="button small" data-does="share" onclick={() => (sharing = true)}>{t("share")}</button>{/if}
+    {#if hand.seat > 0 && !hand.partial}<button class="button small" data-does="share" onclick={() => (sharing = true)}>{t("share")}</button>{/if}
     <button class="icon" aria-pressed={panel} aria-label={t("panel")} title="{t('panel')} (I)" onclick={() => (panel = !panel)}>
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M4 5h16v14H4zM14.5 5v14" /></svg>
     </button>

@@ -34,7 +34,11 @@
   const source = number ? `archive/events?table=${table}&hand=${number}` : `archive/shared?link=${table}`;
 
   async function fetched(): Promise<Fetched> {
-    const { hand, events } = await loadEvents(new Api(location.origin), source);
+    const api = new Api(location.origin);
+    const { hand, events } = await loadEvents(api, source).catch((err: unknown) => {
+      if (!number || codeOf(err) !== Code.NOT_OVER) throw err;
+      return loadEvents(api, `${source}&ownSeat=true`); // the other seats stay hidden while the round runs
+    });
     return { hand, moments: moments(hand, events), events };
   }
 
@@ -54,7 +58,7 @@
 
   const file = (hand: HandInfo, end: string) => `teahouse-${tableName(hand.table)}-${hand.hand}.${end}`;
   async function keep(hand: HandInfo, events: readonly HandEvent[]) {
-    const [files, record] = await Promise.all([import("./files"), number ? loadRecord(client, hand).catch(() => undefined) : undefined]); // the events are useful without it
+    const [files, record] = await Promise.all([import("./files"), number && !hand.partial ? loadRecord(client, hand).catch(() => undefined) : undefined]); // the events are useful without it
     files.keep(file(hand, "json"), "application/json", JSON.stringify(files.readable(hand, events, record), null, 1));
   }
   /** A film that any browser plays. */
@@ -107,9 +111,9 @@
     {client}
     {hand}
     {moments}
-    judged={number ? (seat) => judged(moments, seat) : undefined}
+    judged={number && !hand.partial ? (seat) => judged(moments, seat) : undefined}
     together={shared && $client.room ? { link: shared, lost: () => (shared = "") } : undefined}
-    show={$client.room ? (step) => void show(hand, step) : undefined}
+    show={$client.room && !hand.partial ? (step) => void show(hand, step) : undefined}
     talk={() => void peopleOf(client).open(inRoom)}
     step={from || Number(asked().get("step") ?? 1)}
     seat={asked().has("seat") ? Number(asked().get("seat")) : Math.max(hand.seat, 1)}
@@ -117,10 +121,10 @@
     another={(by) => another(by, hand)}
     keep={[
       ["JSON", () => keep(hand, events)],
-      ...(hand.opened!.game === "mahjong" ? [["SVG", () => shoot(hand, moments)] as const] : []),
-      ...(number ? [["Protobuf", () => record(hand)] as const] : []),
+      ...(hand.opened!.game === "mahjong" && !hand.partial ? [["SVG", () => shoot(hand, moments)] as const] : []),
+      ...(number && !hand.partial ? [["Protobuf", () => record(hand)] as const] : []),
     ]}
-    again={number && !hand.opened!.json ? (at, seat) => {
+    again={number && !hand.partial && !hand.opened!.json ? (at, seat) => {
       moved(at + 1, seat + 1); // it goes on here after the other line
       again = { at, seat };
     } : undefined}

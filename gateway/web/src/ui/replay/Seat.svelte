@@ -29,8 +29,10 @@
   const own = $derived(view.seats[who.seat]!);
   const over = $derived(view.phase === View_Phase.END);
   const acts = $derived(moment.by === who.seat);
+  const foreign = $derived(table.seat >= 0 && table.seat !== who.seat); // the view is another player's, as while the round runs
   // A tile that was drawn, or won with by drawing it, lies apart.
   const apart = $derived.by(() => {
+    if (foreign) return undefined;
     if (view.drawn !== undefined) return view.drawn;
     const last = own.wins.at(-1);
     return last?.how === Win_How.ZIMO && !own.locked ? last.tile : undefined;
@@ -40,8 +42,8 @@
   const all = $derived(table.seat === who.seat ? view.hand : own.hand.length > 0 ? own.hand : hidden);
   const hand = $derived(apart === undefined ? all : without(all, apart, 1));
   const wins = $derived(own.locked || own.wins.some((w) => w.how !== Win_How.ZIMO) ? winTiles(own.wins) : []);
-  const waiting = $derived(own.out || over ? [] : hints(view).waits);
-  const distance = $derived(own.out || own.locked || over || view.phase < View_Phase.TURN ? 0 : away(view.hand, own.melds, view.void));
+  const waiting = $derived(foreign || own.out || over ? [] : hints(view).waits);
+  const distance = $derived(foreign || own.out || own.locked || over || view.phase < View_Phase.TURN ? 0 : away(view.hand, own.melds, view.void));
   const asked = $derived(moment.line.what.kind === "discarded" && acts);
   const name = $derived(who.name);
 </script>
@@ -53,7 +55,7 @@
       <Melds melds={laid(own.melds)} label={said("meldsOf", { name })} />
       <ul class="hand" aria-label={open && table.seat === who.seat ? tileNames(view.hand) : said("concealed", { n: own.concealed })}>
         {#each hand as kind, i (i)}
-          <li><Tile kind={open ? kind : undefined} dim={open && view.void !== undefined && kind !== undefined && Math.floor(kind / 9) === view.void} /></li>
+          <li><Tile kind={open ? kind : undefined} dim={open && !foreign && view.void !== undefined && kind !== undefined && Math.floor(kind / 9) === view.void} /></li>
         {/each}
         {#if apart !== undefined}
           <li class="apart"><Tile kind={open || own.out ? apart : undefined} ask={acts || own.out} /></li>

@@ -85,4 +85,5 @@ export const en = {
   uploadedSo: { one: "{n} hand uploaded.", other: "{n} hands uploaded." },
   fileHand: "Hand {n} in the file:",
   tooLarge: "The file is too large.",
+  ownSeat: "Your view only",
 };

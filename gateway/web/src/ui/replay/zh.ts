@@ -85,4 +85,5 @@ export const zh = {
   uploadedSo: "已上传 {n} 局。",
   fileHand: "文件中的第 {n} 局：",
   tooLarge: "文件过大。",
+  ownSeat: "仅你的视角",
 };

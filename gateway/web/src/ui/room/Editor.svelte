@@ -1,5 +1,6 @@
 <!-- Rules to choose from: of a known way to play, and then option by option. -->
 <script lang="ts">
+  import type { Snippet } from "svelte";
   import type { RoomPlay } from "../../proto/wire";
   import { entry } from "../account/entry.svelte";
   import Options from "../generic/Options.svelte";
@@ -10,7 +11,7 @@
   import { said, sheet, type Line, type Value } from "../rules/sheet";
   import { speaks, type Wish } from "../settings.svelte";
   import { count, t as common } from "../texts";
-  import { openEndedHands, roomGames, roomHands } from "./games";
+  import { matchHands, openEndedHands, roomGames, roomHands } from "./games";
   import Times, { type Times as RoomTimes } from "./Times.svelte";
   import { t } from "./words";
 
@@ -20,8 +21,9 @@
     data: string; // the setup data that this page has saved; the cluster does not return it
     save: (play: Partial<Omit<RoomPlay, "$typeName" | "$unknown">>, data: string) => void;
     close: () => void;
+    challenge?: { seats: Snippet<[game: string]>; submit: string }; // the settings are a challenge's, and this chooses its opponents
   }
-  let { play, queues, data: saved, save, close }: Props = $props();
+  let { play, queues, data: saved, save, close, challenge }: Props = $props();
 
   // With strangers the queue's rules hold, and its hands count.
   const all = $derived(offers(queues, Object.keys(catalogues)).filter((o) => !o.queue.alone));
@@ -138,10 +140,11 @@
         game = g;
         rules = catalogues[g] ? {} : JSON.parse(new TextDecoder().decode(mode?.rules) || "{}");
         open = !!mode?.openSeats;
-        [hands, times, data] = [roomHands(mode), times.correspondence ? times : { untimed: mode?.untimedRooms }, ""];
+        [hands, times, data] = [(challenge ? matchHands : roomHands)(mode), times.correspondence ? times : { untimed: mode?.untimedRooms }, ""];
       }
     }
   />
+  {@render challenge?.seats(game)}
   {#if presets.length > 0}
     <Choice
       label={t("preset")}
@@ -153,14 +156,14 @@
     />
   {/if}
   {#if !open || times.correspondence}<Choice label={common("hands")} options={lengths} bind:value={hands} />{/if}
-  <Times bind:times />
+  <Times bind:times fixed={!!challenge} />
   {#if !times.correspondence}
     <label class="one">
       <input type="checkbox" name="open" bind:checked={open} onchange={() => (hands ||= roomHands(mode))} />
       <span>{t("openSeats")}<small>{t("openSeatsSays")}</small></span>
     </label>
   {/if}
-  {#if !mode?.noBots}<label class="one"><input type="checkbox" bind:checked={bots} /><span>{t("bots")}</span></label>{/if}
+  {#if !mode?.noBots && !challenge}<label class="one"><input type="checkbox" bind:checked={bots} /><span>{t("bots")}</span></label>{/if}
   <Choice
     label={t("watch")}
     options={[
@@ -236,7 +239,7 @@
   </details>
   {/if}
   <div class="buttons">
-    <button class="button accent">{t("save")}</button>
+    <button class="button accent">{challenge?.submit ?? t("save")}</button>
     <button class="button" type="button" onclick={close}>{t("cancel")}</button>
   </div>
 </form>

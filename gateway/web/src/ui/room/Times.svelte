@@ -14,7 +14,8 @@
   import { exact } from "../texts/times";
   import { t } from "./words";
 
-  let { times = $bindable() }: { times: Times } = $props();
+  /** With fixed, the kind of time cannot be changed. */
+  let { times = $bindable(), fixed = false }: { times: Times; fixed?: boolean } = $props();
 
   const fields = ["turnMs", "reserveMs", "incrementMs"] as const;
   const day = 86_400;
@@ -24,13 +25,15 @@
   const turns = $derived([...new Set([...[1, 3, 7, 14].map((n) => n * day * 1000), turnMs])].sort((a, b) => a - b));
 </script>
 
-<Choice
-  label={t("time")}
-  options={(["timed", "untimed", "correspondence"] as const).map((value) => ({ value, label: t(value) }))}
-  bind:value={() => kind, (chosen) => (times = kinds[chosen])}
-/>
+{#if !fixed}
+  <Choice
+    label={t("time")}
+    options={(["timed", "untimed", "correspondence"] as const).map((value) => ({ value, label: t(value) }))}
+    bind:value={() => kind, (chosen) => (times = kinds[chosen])}
+  />
+{/if}
 {#if kind === "correspondence"}
-  <p class="quiet">{t("correspondenceSays")}</p>
+  {#if !fixed}<p class="quiet">{t("correspondenceSays")}</p>{/if}
   <Choice label={t("turnLength")} options={turns.map((value) => ({ value, label: exact(value) }))} bind:value={() => turnMs, (ms) => (times = { ...times, turnMs: ms })} />
 {:else if kind === "timed"}
   <div>

@@ -4,6 +4,9 @@ import type { Mode, Queue } from "../lobby/offers";
 /** The number of hands with which a room for this game begins. */
 export const roomHands = (mode: Mode | undefined): number => (mode?.openEnded ? 0 : mode?.hands || (mode?.json ? 1 : 4));
 
+/** The same for a challenge, in which a hand takes days. */
+export const matchHands = (mode: Mode | undefined): number => (mode?.openEnded ? 0 : mode?.hands || 1);
+
 /** The number of hands that stands for no limit. */
 export const openEndedHands = 10_000;
 

@@ -55,6 +55,7 @@
 
   <section class="card">
     <h2>{t("device")}</h2>
+    <Choice label={t("confirm")} options={list({ off: "confirmOff", matches: "confirmMatches", always: "confirmAlways" })} bind:value={settings.confirm} />
     {#if entry.has("chat")}<Switch label={t("chat")} says={t("chatSays")} bind:on={settings.chat} />{/if}
     {#if notifications}
       <Switch label={t("notify")} says={t(denied ? "notifyDenied" : "notifySays")} bind:on={() => settings.notify && !denied, notify} />

@@ -51,4 +51,8 @@ export const en = {
   keysHelp: "Show shortcuts",
   keysClose: "Close, or pass",
   keySpace: "Space",
+  confirm: "Confirm moves before sending",
+  confirmOff: "Off",
+  confirmMatches: "Correspondence",
+  confirmAlways: "Always",
 };

@@ -54,4 +54,8 @@ export const zh: Record<keyof typeof en, Text> = {
   keysHelp: "显示快捷键",
   keysClose: "关闭或过",
   keySpace: "空格",
+  confirm: "操作前先确认",
+  confirmOff: "关闭",
+  confirmMatches: "通信对局",
+  confirmAlways: "总是",
 };

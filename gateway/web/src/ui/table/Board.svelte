@@ -6,7 +6,9 @@
   import Offers from "../seats/Offers.svelte";
   import { drawStatus } from "../seats/status";
   import { t as seats } from "../seats/words";
+  import { t as common } from "../texts";
   import Ask from "./Ask.svelte";
+  import { confirms } from "./confirm";
   import Header from "./Header.svelte";
   import LineDown from "./LineDown.svelte";
   import Plate from "./Plate.svelte";
@@ -52,13 +54,14 @@
   const at = $derived(focus >= 0 ? focus : Math.floor((size * size) / 2));
   let board: HTMLElement;
   let opened = 0;
+  const prompt = $derived(table.question?.number); // other news of the table keeps the chosen point
   $effect(() => {
-    if (table.question) opened = Date.now();
+    if (prompt !== undefined) opened = Date.now();
     chosen = undefined;
   });
   function place(point: number) {
     if (!question || stones.has(point) || Date.now() - opened < 250) return;
-    if (coarse.matches && chosen !== point) {
+    if ((coarse.matches || confirms(table)) && chosen !== point) {
       chosen = point;
       return;
     }
@@ -133,6 +136,11 @@
             >
               {t("resign")}
             </button>
+          </Ask>
+        {:else if question && chosen !== undefined && confirms(table)}
+          <Ask title={t("confirmStone")} says={colour(own)} {question} now={clock.now}>
+            <button class="button" onclick={() => (chosen = undefined)}>{common("cancel")}</button>
+            <button class="button accent" data-call="confirm" onclick={() => place(chosen!)}>{t("confirmMove")}</button>
           </Ask>
         {:else if question}
           <Ask title={t("yourStone")} says={drawStatus(table) || colour(own)} {question} now={clock.now}>

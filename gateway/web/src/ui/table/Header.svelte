@@ -4,6 +4,7 @@
   import { entry } from "../account/entry.svelte";
   import Icon, { type IconName } from "../Icon.svelte";
   import { stakeText } from "../lobby/names.svelte";
+  import Unread from "../matches/Unread.svelte";
   import { address } from "../route.svelte";
   import { settings } from "../settings.svelte";
   import { exact } from "../texts/times";
@@ -84,8 +85,10 @@
         <Icon name={settings.sound > 0 ? "sound" : "mute"} />
       </button>
     {/if}
-    {#if !exit.local && entry.has("chat") && !(seated && table.released)}
-      <button class="tool" aria-label={t("talk")} title="{t('talk')} (C)" aria-keyshortcuts="C" onclick={talk}><Icon name="chat" /></button>
+    {#if !exit.local && entry.has("chat")}
+      <button class="tool" data-does="talk" aria-label={exit.unread ? undefined : t("talk")} title="{t('talk')} (C)" aria-keyshortcuts="C" onclick={talk}>
+        <Icon name="chat" /><span class="hidden">{t("talk")}</span><Unread n={exit.unread ?? 0} />
+      </button>
     {/if}
     {#if log}<button class="tool" aria-label={t("log")} title={t("log")} onclick={open}><Icon name="log" /></button>{/if}
     <a class="tool" href={address("settings")} aria-label={t("settings")} title={t("settings")}><Icon name="settings" /></a>

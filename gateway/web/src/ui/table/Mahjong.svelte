@@ -18,6 +18,7 @@
   import Coins from "./Coins.svelte";
   import Hand from "./Hand.svelte";
   import { press } from "./keys";
+  import { confirms } from "./confirm";
   import Header from "./Header.svelte";
   import LineDown from "./LineDown.svelte";
   import Log from "./Log.svelte";
@@ -86,7 +87,7 @@
   const offline = $derived(down && clock.now - play.state.connection.since > 400);
 
   const coarse = matchMedia("(pointer: coarse)");
-  const twice = $derived(settings.discard === "twice" || (settings.discard === "auto" && coarse.matches));
+  const twice = $derived(confirms(table) || settings.discard === "twice" || (settings.discard === "auto" && coarse.matches));
 
   let hand: Hand | undefined = $state();
   let focus = $state(0);

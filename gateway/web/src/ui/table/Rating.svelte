@@ -4,6 +4,9 @@
   import type { TableState } from "../../model/state";
   import type { Client } from "../../net/client";
   import { ListReplySchema, ListRequestSchema } from "../../proto/wire";
+  import { isFinished } from "../matches/describe";
+  import { listOf } from "../matches/list.svelte";
+  import { t as matches } from "../matches/words";
   import { ratings } from "../profile/ratings";
   import { count } from "../texts";
   import { t } from "./words";
@@ -13,18 +16,27 @@
   async function result(): Promise<string> {
     if (table.untimed || table.unrated || table.chairs || table.aborted) return t("unrated");
     const [rated, [last], { queues, correspondence }] = await Promise.all([ratings(client), client.hands(1), client.ask("queue.list", ListRequestSchema, {}, ListReplySchema)]);
-    if (last?.table !== (table.match ?? table.id)) return "";
+    if (last?.table !== table.id) return "";
     if (![...queues, ...correspondence].some((q) => q.name === last.queue)) return t("unrated"); // a private table
-    const before = table.match ? 0 : table.seats[table.seat]!.rating; // as the player queued, which for a match was other games ago; 0 = unknown
+    const before = table.seats[table.seat]!.rating; // as the player queued; 0 = unknown
     const mode = String((!table.json && table.rules.mode) || table.game);
     const rating = Number(rated.find((r) => r.mode === mode)?.rating ?? 0);
     if (rating === 0) return t("unrated"); // such as a round against bots only
+    if (last.ratingChange !== undefined) return t("ratingChange", { rating, change: count(last.ratingChange, true) });
     return before > 0 ? t("ratingChange", { rating, change: count(rating - before, true) }) : t("ratingNow", { rating });
   }
-  const coming = untrack(result);
+  const coming = untrack(() => (table.match ? undefined : result()));
+
+  /** A match may have ended several games ago, so only its own change is shown. */
+  const ofMatch = $derived.by(() => {
+    const match = listOf(client).find(table.match);
+    if (match?.ratingChange !== undefined) return matches("ratingChange", { change: count(match.ratingChange, true) });
+    if (table.unrated || table.aborted || match?.rated === false) return t("unrated");
+    return match && !isFinished(match) ? t("ratingPending") : "";
+  });
 </script>
 
-<p data-rating>{#await coming}{t("ratingPending")}{:then text}{text}{:catch}{/await}</p>
+<p data-rating>{#if coming}{#await coming}{t("ratingPending")}{:then text}{text}{:catch}{/await}{:else}{ofMatch}{/if}</p>
 
 <style>
   p {

@@ -3,14 +3,20 @@
   import { placeOf } from "../../model/standings";
   import type { HandResult, TableState } from "../../model/state";
   import type { Client } from "../../net/client";
+  import { entry } from "../account/entry.svelte";
   import Avatar from "../Avatar.svelte";
+  import { askRematch as challengeAgain, rematchOf } from "../challenges/rematch";
+  import { t as challenges } from "../challenges/words";
   import Value from "../generic/Value.svelte";
   import { t as generic } from "../generic/words";
+  import Unread from "../matches/Unread.svelte";
+  import { atTable, peopleOf } from "../people/people.svelte";
   import { address } from "../route.svelte";
   import { rematch } from "../seats/rematch";
   import { t as seats } from "../seats/words";
   import { settings } from "../settings.svelte";
   import { count } from "../texts";
+  import { exitOf } from "./exit";
   import Rating from "./Rating.svelte";
   import type { Sitter } from "./seat";
   import Sheet from "./Sheet.svelte";
@@ -47,6 +53,20 @@
     } finally {
       busy = false;
     }
+  }
+
+  const exit = exitOf();
+  const challenge = $derived(table.match && rematchOf(client, table.match));
+  async function playMatchAgain(match: bigint): Promise<void> {
+    busy = true;
+    const asked = await challengeAgain(client, match);
+    busy = false;
+    if (asked && !exit.unread) await leave(false);
+    else close(); // the sheet would cover the reason, or the unread mark
+  }
+  function talk(): void {
+    void peopleOf(client).open(atTable);
+    close();
   }
 </script>
 
@@ -98,6 +118,10 @@
   {#snippet foot()}
     {#if table.match}
       <button class="button" data-does="board" onclick={close}>{t("toBoard")}</button>
+      {#if strangers && entry.has("chat")}<button class="button" data-does="talk" onclick={talk}>{t("talk")}<Unread n={exit.unread ?? 0} /></button>{/if}
+      {#if strangers && challenge !== "accepted"}
+        <button class="button" data-does="rematch" disabled={busy || !table.released} onclick={() => playMatchAgain(table.match!)}>{challenges(challenge ? "acceptRematch" : "rematch")}</button>
+      {/if}
       <button class="button accent last" disabled={busy} onclick={() => leave(false)}>{t("toMatches")}</button>
     {:else}
       <button class="button {room ? 'accent last' : ''}" disabled={busy} onclick={() => leave(false)}>{t(room ? "toRoom" : "toLobby")}</button>

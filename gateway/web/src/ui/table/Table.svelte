@@ -1,5 +1,6 @@
 <!-- Everything of a table on the screen: <Table {client} />. There must be one: $client.table. -->
 <script lang="ts">
+  import type { Snippet } from "svelte";
   import type { Client } from "../../net/client";
   import Generic from "../generic/Generic.svelte";
   import { atTable, peopleOf } from "../people/people.svelte";
@@ -16,7 +17,8 @@
   import { onAsk, sitters } from "./seat";
   import Who from "./Who.svelte";
 
-  let { client, resign }: { client: Client; resign?: () => void } = $props();
+  /** A correspondence match passes the last three. bar stands above the table. */
+  let { client, resign, unread, bar }: { client: Client; resign?: () => void; unread?: number; bar?: Snippet } = $props();
   // A paused match takes no move, and its clocks stand still.
   const told = $derived($client.table?.paused ? { ...$client, table: { ...$client.table, question: undefined, turn: undefined } } : $client);
 
@@ -33,6 +35,9 @@
     leave: () => void (isOptional(told.table) && client.resign()),
     get resign() {
       return resign;
+    },
+    get unread() {
+      return unread;
     },
   });
 
@@ -54,8 +59,8 @@
 {#snippet status()}<Ask title={table ? seatStatus(table, told.player?.id ?? 0n) : ""} now={0} calm />{/snippet}
 {#snippet side()}{/snippet}
 
-<div class:strip>
-  {#if table && strip}<Strip {client} {table} />{/if}
+<div class:strip={strip || bar}>
+  {#if table && strip}<Strip {client} {table} />{:else}{@render bar?.()}{/if}
   <div class="game">
     {#if table?.chairs && table.seats.length === 0}
       <Gathering {client} {table} {mute} {talk} />

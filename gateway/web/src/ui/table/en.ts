@@ -325,4 +325,7 @@ export const en = {
   fan16: "last discard",
   fan17: "heavenly hand",
   fan18: "earthly hand",
+  confirmMove: "Confirm move",
+  confirmStone: "Place this stone?",
+  confirmPlay: "Send this move: {move}?",
 };

@@ -6,6 +6,7 @@ export interface Exit {
   readonly quits: boolean; // leaving ends the round
   leave(): void;
   readonly resign?: () => void; // asks whether to give up a correspondence match
+  readonly unread?: number; // chat messages of a correspondence match
 }
 
 export const [exitOf, onExit] = createContext<Exit>();

@@ -315,4 +315,7 @@ export const zh: Record<keyof typeof en, Text> = {
   fan16: "海底炮",
   fan17: "天胡",
   fan18: "地胡",
+  confirmMove: "确认",
+  confirmStone: "在这里落子？",
+  confirmPlay: "确认操作：{move}？",
 };

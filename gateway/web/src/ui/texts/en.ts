@@ -35,6 +35,8 @@ export const en = {
   // frame and lobby
   lobby: "Lobby",
   matches: "My games",
+  challenge: "Challenge",
+  challenged: "You have been challenged to a game. Enter to see the challenge.",
   due: "{n} waiting for you",
   boards: "Leaderboards",
   rules: "Rules",

@@ -34,6 +34,8 @@ export const zh: Record<keyof typeof en, Text> = {
 
   lobby: "大厅",
   matches: "我的对局",
+  challenge: "挑战",
+  challenged: "有人向你发起了挑战，进入后即可查看。",
   due: "{n} 局待处理",
   boards: "排行榜",
   rules: "规则",
