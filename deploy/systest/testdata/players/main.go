@@ -93,16 +93,28 @@ func (p *pair) logIn(ctx context.Context) {
 	}
 }
 
+func (p *pair) challenge(ctx context.Context, key uint64) {
+	request := &wirepb.ChallengeSendRequest{Key: key, Players: []uint64{uint64(p.Players[1])}, Play: &wirepb.RoomPlay{Queue: "correspondence"}}
+	retry(ctx, func() error {
+		sent, err := p.clients[0].SendChallenge(ctx, request)
+		if err == nil {
+			_, err = p.clients[1].AcceptChallenge(ctx, &wirepb.ChallengeRequest{Id: sent.Id})
+		}
+		return err
+	})
+}
+
 func (p *pair) play(ctx context.Context) {
 	p.Boards = make(map[uint64][]byte)
-	for n := range matchesPerPair + 1 {
-		for _, c := range p.clients {
-			retry(ctx, func() error {
-				_, err := c.JoinMatch(ctx, &wirepb.MatchJoinRequest{Queue: "correspondence"})
-				return err
-			})
-		}
+	for _, c := range p.clients {
+		retry(ctx, func() error {
+			_, err := c.JoinMatch(ctx, &wirepb.MatchJoinRequest{Queue: "correspondence"})
+			return err
+		})
+	}
+	for n := range matchesPerPair { // the queue would wait for other opponents
 		p.await(ctx, wirepb.Match_OPEN, n+1)
+		p.challenge(ctx, uint64(n+1))
 	}
 	for i, m := range p.await(ctx, wirepb.Match_OPEN, matchesPerPair+1) {
 		p.turn(ctx, m.Id, move)
