@@ -54,7 +54,12 @@ namespace Teahouse.Tests
                 ["QueueInfo"] = json => new QueueInfo(json, false),
                 ["MatchListReply"] = json => new MatchList(json),
                 ["MatchChanged"] = json => new MatchChange(json),
-                ["TableView"] = json => table.FromSnapshot(json.With("opened", json["opened"].With("json", false)), 0),
+                ["MatchNews"] = json => new MatchNews(json),
+                ["ChallengeChanged"] = json => new ChallengeChange(json),
+                ["RoundResult"] = json => new RoundResult(json),
+                ["RematchOffered"] = json => new RematchOffer(json),
+                // The samples' statuses name seats that their table lacks.
+                ["TableView"] = json => table.FromSnapshot(json.With("opened", json["opened"].With("json", false)).With("statuses", JsonValue.List()), 0),
                 ["Turn"] = json => table.After(JsonValue.Map(("turn", json)), 0, 1, 0),
             };
             int read = 0;
