@@ -166,6 +166,20 @@ func TestAbortOnlyBeforeMoving(t *testing.T) {
 	p.act(1, abort, notOffered) // it has lost a hand without moving
 }
 
+func TestNoAbortAfterAPhaseHasMovedForTheSeat(t *testing.T) {
+	phased := func(g *relayGame) {
+		g.Phase = func(*[]int) typed.Phase { return typed.Phase{Key: "turn", Limit: time.Second} }
+		g.Expire = func(_ typed.Table, s *[]int) { *s = append(*s, -1) }
+	}
+	p := modern(t, relay(phased, 2), 2, 0, 1, &tablepb.Rounds{Aborts: true}, &tablepb.Clock{TurnMs: 60_000})
+	p.step()
+	if view := string(p.snapshotOf(0).Game); view != `{"Moved":[-1]}` {
+		t.Fatalf("after the phase, the view is %s", view)
+	}
+	p.act(0, abort, notOffered)
+	p.act(1, abort, accepted) // it has not had a turn
+}
+
 func TestMoveWithoutIncrement(t *testing.T) {
 	p := modern(t, takebackGame(), 2, 0, 1, &tablepb.Rounds{}, &tablepb.Clock{ReserveMs: 60_000, IncrementMs: 30_000})
 	for _, seat := range []int{1, 0, 0, 0, 0} {

@@ -117,8 +117,13 @@ func (t *Table) must(err error, format string, args ...any) {
 	}
 }
 
-// expire ends the game's phase.
+// expire ends the game's phase. That counts as a move for each seat that still had to answer.
 func (t *Table) expire() {
+	for i, s := range t.seats {
+		if s.Prompt.Required() {
+			t.noteMoved(i)
+		}
+	}
 	ended := t.clock.Phase.Serial
 	t.clock.Phase.Due = 0
 	step, err := t.play.(game.Phased).Expire()
