@@ -9,6 +9,8 @@ export default defineConfig({
     assetsInlineLimit: 0, // data: URLs are not 'self'
     modulePreload: { polyfill: false }, // it would be an inline script
     sourcemap: false,
+    // The first load is one script, which compresses better than its parts. The protocol's messages load later.
+    rolldownOptions: { output: { codeSplitting: { includeDependenciesRecursively: false, groups: [{ name: "first", tags: ["$initial"], test: (id) => !/_pb\.ts$|@bufbuild|proto\/wire/.test(id) }] } } },
   },
   server: {
     // npm run dev beside a cluster: go run ./deploy/local
