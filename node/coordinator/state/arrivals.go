@@ -171,6 +171,7 @@ type vacancy struct {
 	table        game.TableID
 	free         int
 	refusedUntil uint64
+	version      uint32 // of the table's game
 }
 
 // filling is a waiting ticket with the open table that it gets.
@@ -184,6 +185,7 @@ type filling struct {
 func (s *State) planFillings(key queueKey, q *queue, now uint64) (plan []filling, next uint64) {
 	var tables []vacancy
 	room := make(map[game.GroupID]int)
+	version := s.gameVersion(mode(s.queueSettings(key.name), key.mode))
 	for id, v := range s.open.vacant[key] {
 		sh := s.shard(id.Shard())
 		if _, known := room[sh.id]; !known {
@@ -191,6 +193,7 @@ func (s *State) planFillings(key queueKey, q *queue, now uint64) (plan []filling
 		}
 		switch {
 		case room[sh.id] <= 0 || !s.accepts(sh, now) || s.closing(id):
+		case v.version < version: // a busy table would keep the old version for days
 		case now < v.refusedUntil:
 			next = earlier(next, v.refusedUntil)
 		default:

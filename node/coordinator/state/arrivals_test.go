@@ -289,6 +289,18 @@ func TestOpenTablesGiveWay(t *testing.T) {
 			t.Error("players arrive under the old rules")
 		}
 	})
+	t.Run("to a new version of the game", func(t *testing.T) {
+		c := newCasino(t, 4)
+		old, _ := c.starts(0, 1)
+		upgraded := able()
+		upgraded.Games[1].Newest = 2
+		for _, m := range c.members.GetMembers() {
+			c.one(reports(m.Name, m.Server, upgraded))
+		}
+		if table, _ := c.starts(2, 3); table == old {
+			t.Error("players arrive at the old version")
+		}
+	})
 }
 
 func TestBannedAndDeletedPlayersAreRemoved(t *testing.T) {

@@ -48,7 +48,9 @@ func newOpenTables() openTables {
 // newChairs returns the record of an open table whose creation is confirmed.
 func newChairs(item *pending) *chairs {
 	from := item.create
-	c := &chairs{spec: &linkpb.CreateTable{Game: from.Game, Rules: from.Rules, Hands: from.Hands, Timers: from.Timers, Open: from.Open}}
+	c := &chairs{spec: &linkpb.CreateTable{
+		Game: from.Game, GameVersion: from.GameVersion, Rules: from.Rules, Hands: from.Hands, Timers: from.Timers, Open: from.Open,
+	}}
 	for _, t := range item.tickets {
 		if t.play.GetOrder() != nil { // the game validates the seat data of later arrivals with it
 			c.spec.Data = from.Data
@@ -131,7 +133,7 @@ func (s *State) index(t *roomTable) {
 	if s.open.vacant[key] == nil {
 		s.open.vacant[key] = make(map[game.TableID]vacancy)
 	}
-	s.open.vacant[key][t.id] = vacancy{t.id, c.free(), c.refusedUntil}
+	s.open.vacant[key][t.id] = vacancy{t.id, c.free(), c.refusedUntil, c.spec.GameVersion}
 }
 
 func (s *State) unindex(t *roomTable) {
