@@ -8,7 +8,7 @@ const inHours = (n: number): bigint => BigInt(Date.now() + n * hour);
 const against = (...names: string[]) => ({ seats: ["Drifting Leaf", ...names].map((name, i) => ({ name, player: BigInt(name.length + i), rating: BigInt(1480 + 32 * i) })), hand: 1, hands: 1 });
 const open = { state: Match_State.OPEN, game: "gomoku" };
 const waiting = { state: Challenge_State.WAITING, play: { game: "gomoku", hands: 1, seats: 2, turnMs: 72 * hour }, expiresUnixMs: inHours(300) };
-const own = { player: 41n, name: "Drifting Leaf" };
+const own = { player: 1234567n, name: "Drifting Leaf" };
 
 export const correspondence = [
   create(QueueInfoSchema, { name: "correspondence", turnMs: 72 * hour, rated: true, ratedChallenges: true, hands: [1], modes: [{ name: "gomoku", game: "gomoku", seats: 2, waiting: 1 }] }),

@@ -38,6 +38,31 @@ export function challenges(on: ReturnType<typeof stage>): void {
     await p.page.keyboard.press("Escape");
   }
 
+  test("a player is challenged from a profile, and declines", async () => {
+    const [ann, bob] = [await Player.enter(on, desktop), await Player.enter(on, desktop)];
+    for (const p of [ann, bob]) await p.tap("form .main");
+    await bob.tap("nav a[href='#/matches']");
+    await bob.page.locator("[data-none]").waitFor();
+    const { player } = (await (await on.cluster.request(bob.page, "/api/v1/me")).json()) as { player: string };
+    await ann.page.locator("nav").waitFor();
+    await ann.page.goto(`${on.cluster.url}/#/person/${player}`);
+    await ann.tap("[data-does=challenge]");
+
+    await ann.page.locator("[name=opponent]").selectOption("name");
+    await ann.page.locator("[name=account]").fill("nobody at all");
+    await ann.tap("form .accent");
+    expect(await text(ann, "main [role=alert]")).toContain("not found");
+
+    await ann.page.locator("[name=opponent]").selectOption(player);
+    await bob.sees("challenges you: Gomoku", () => ann.tap("form .accent"));
+    expect(await text(bob, "[data-due]")).toBe("1");
+    await ann.page.locator("[data-group=sent]").waitFor();
+    await ann.sees("declined the challenge: Gomoku", () => bob.tap("[data-group=received] [data-does=decline]"));
+    for (const p of [ann, bob]) await p.page.locator("[data-none]").waitFor();
+    expect([ann.wrong, bob.wrong]).toEqual([{}, {}]);
+    for (const p of [ann, bob]) await p.page.context().close();
+  });
+
   test("a challenge by link leads to a match, messages and a rematch, and its players are never online together", async () => {
     const ann = await Player.enter(on, desktop, (page) => page.addInitScript(() => globalThis.origin !== "null" && (localStorage["teahouse.settings"] ??= '{"confirm":"matches"}')));
     await ann.tap("form .main");
@@ -82,7 +107,6 @@ export function challenges(on: ReturnType<typeof stage>): void {
     // Bob gives up the first hand, and Ann returns to the second.
     await visit(bob, async () => {
       await bob.tap("[data-group=yourTurn] a");
-      if (bob === white) await bob.page.locator(".board .black").waitFor();
       await bob.tap(".ask button:has-text('认输')");
       await bob.tap(".ask .accent:has-text('认输')");
       await bob.tap("[data-does=leave]");

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount, tick, untrack } from "svelte";
   import type { Client } from "../../net/client";
-  import { Code } from "../../proto/wire";
+  import { Code, Out } from "../../proto/wire";
   import Dialog from "../Dialog.svelte";
   import Icon from "../Icon.svelte";
   import Notice from "../Notice.svelte";
@@ -29,6 +29,7 @@
   const listed = $derived(list.find(id));
   const moves = $derived(!!table?.question && !table.question.optional);
   const released = $derived(!!table?.released);
+  const explains = $derived(!table?.json || listed?.out === Out.TIMEOUT); // the table of a JSON game reports a resignation itself
   const others = $derived(moves ? [] : (list.reply?.matches.filter((m) => m.id !== id && isYourTurn(m)) ?? []));
   // No notice reports the player's own move, and the list has the result only after the release.
   $effect(() => {
@@ -79,7 +80,7 @@
   <aside class:lower={previous || others.length > 0} aria-label={common("matches")}>
     <div role="status">
       {#if table.paused && !over}<p data-paused>{t("paused")}</p>{/if}
-      {#if table.released && !table.ended && !table.json}<p data-out>{listed?.out ? `${outOf(listed.out)} · ${t("othersContinue")}` : t("resigned")}</p>{/if}
+      {#if table.released && !table.ended && explains}<p data-out>{listed?.out ? `${outOf(listed.out)} · ${t("othersContinue")}` : t("resigned")}</p>{/if}
       {#if table.restoredAt && table.restoredAt !== noted && !over}
         <p data-restored>
           {t("restored", { time: moment(table.restoredAt) })}

@@ -4,6 +4,7 @@
   import { Friend_Presence, Friend_State } from "../../proto/people";
   import { entry } from "../account/entry.svelte";
   import Avatar from "../Avatar.svelte";
+  import Icon from "../Icon.svelte";
   import { address } from "../route.svelte";
   import { t as common } from "../texts";
   import { toast } from "../toasts.svelte";
@@ -68,7 +69,9 @@
               <button class="button small" onclick={() => people.open(f.player, f.name)}>{t("message")}</button>
             {/if}
             {#if f.state === Friend_State.FRIENDS}
-              <a class="button small" data-does="challenge" href={address("challenge", String(f.player))}>{common("challenge")}</a>
+              <a class="button small" data-does="challenge" href={address("challenge", String(f.player))} aria-label={common("challenge")} title={common("challenge")}>
+                <Icon name="matches" size={16} />
+              </a>
             {/if}
           </li>
         {/each}
