@@ -88,7 +88,7 @@ func (c *cluster) play(limit time.Duration, until func() bool) time.Duration {
 			defer c.mu.Unlock()
 			c.moves = append(c.moves, time.Since(sent))
 		})
-		time.Sleep(5 * time.Millisecond)
+		time.Sleep(5*time.Millisecond + 7) // synctest runs timers of the same instant in random order
 	}
 	return time.Since(began)
 }

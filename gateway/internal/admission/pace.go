@@ -20,6 +20,8 @@ const (
 	headroom = 1.5
 	// tolerated is the share of moves that may be slow, beyond the usual share. It is taken of at least minMoves.
 	tolerated, minMoves = 0.05, 20
+	// stalled is the latency of a move that has waited for a failed shard or worker. A crowd that causes such a wait delays most moves.
+	stalled = time.Second
 	// deserted is the time without a move after which nobody needs protection.
 	deserted = 10 * time.Second
 )
@@ -36,6 +38,7 @@ type pace struct {
 	began       time.Duration // of this period
 	spent       float64       // tokens, in this period
 	moves, slow int           // since the last verdict on them
+	stuck       int           // of slow: those that have stalled
 }
 
 func newPace() pace { return pace{rate: startRate, tokens: burst, lastMove: -deserted} }
@@ -55,6 +58,9 @@ func (p *pace) observe(now, took time.Duration, crowded bool) {
 	p.moves++
 	if took > p.usual.limit {
 		p.slow++
+	}
+	if took >= stalled {
+		p.stuck++
 	}
 }
 
@@ -84,7 +90,11 @@ func (p *pace) adjust(now time.Duration) {
 	periods := float64(elapsed / period)
 	moves := float64(max(p.moves, minMoves))
 	expected := p.usual.slowShare * moves
-	suffering := float64(p.slow) > expected+math.Sqrt(expected)+tolerated*moves // the root allows for chance
+	slow := p.slow
+	if 2*p.stuck <= p.moves {
+		slow -= p.stuck
+	}
+	suffering := float64(slow) > expected+math.Sqrt(expected)+tolerated*moves // the root allows for chance
 	switch {
 	case suffering:
 		p.rate = max(minRate, p.rate*backOff)
@@ -94,7 +104,7 @@ func (p *pace) adjust(now time.Duration) {
 		p.rate = min(p.rate*math.Pow(speedUp, periods), max(startRate, headroom*p.spent/elapsed.Seconds()))
 	}
 	if suffering || p.moves >= minMoves {
-		p.moves, p.slow = 0, 0
+		p.moves, p.slow, p.stuck = 0, 0, 0
 	}
 	p.began, p.spent = now, 0
 }
