@@ -1,4 +1,4 @@
-import { a as notJSON, i as asBot, r as Reject, t as serve } from "./worker-raU-kS-n.js";
+import { a as notJSON, i as asBot, r as Reject, t as serve } from "./worker-D0OhXcqt.js";
 import { inspect } from "node:util";
 import { createRequire } from "node:module";
 /** `require` is needed because Node.js cannot import boardgame.io's subpaths, which are directories. */
@@ -561,7 +561,7 @@ function adapt(engine, original, settings) {
 	}
 	const over = ({ ctx, forfeit, idle }) => ctx.gameover !== void 0 || forfeit !== void 0 || !!idle;
 	return {
-		hands: 1,
+		hands: settings.openSeats ? void 0 : 1,
 		untimedRooms: true,
 		absence: "wait",
 		...common,

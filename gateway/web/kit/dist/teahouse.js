@@ -14,7 +14,7 @@ var e = Object.defineProperty, t = (e, t, n) => () => {
 	return n || e(r, Symbol.toStringTag, { value: "Module" }), r;
 }, r, i = t((() => {
 	r = /* @__PURE__ */ function(e) {
-		return e[e.OK = 0] = "OK", e[e.INTERNAL = 1] = "INTERNAL", e[e.BAD_FRAME = 2] = "BAD_FRAME", e[e.FRAME_TOO_LONG = 3] = "FRAME_TOO_LONG", e[e.VERSION_UNSUPPORTED = 4] = "VERSION_UNSUPPORTED", e[e.HANDSHAKE_TIMEOUT = 5] = "HANDSHAKE_TIMEOUT", e[e.IDLE_TIMEOUT = 6] = "IDLE_TIMEOUT", e[e.TOO_SLOW = 7] = "TOO_SLOW", e[e.SHUTTING_DOWN = 8] = "SHUTTING_DOWN", e[e.SERVER_FULL = 9] = "SERVER_FULL", e[e.BAD_REQUEST = 20] = "BAD_REQUEST", e[e.UNKNOWN_METHOD = 21] = "UNKNOWN_METHOD", e[e.NOT_LOGGED_IN = 22] = "NOT_LOGGED_IN", e[e.ALREADY_LOGGED_IN = 23] = "ALREADY_LOGGED_IN", e[e.TOKEN_INVALID = 24] = "TOKEN_INVALID", e[e.TOKEN_EXPIRED = 25] = "TOKEN_EXPIRED", e[e.SUPERSEDED = 26] = "SUPERSEDED", e[e.BUSY = 27] = "BUSY", e[e.OUTCOME_UNKNOWN = 28] = "OUTCOME_UNKNOWN", e[e.NOT_SENT = 29] = "NOT_SENT", e[e.NOT_LEADER = 30] = "NOT_LEADER", e[e.MOVED = 31] = "MOVED", e[e.NOT_FOUND = 32] = "NOT_FOUND", e[e.UNAVAILABLE = 33] = "UNAVAILABLE", e[e.SESSION_FORGOTTEN = 34] = "SESSION_FORGOTTEN", e[e.TOO_OFTEN = 35] = "TOO_OFTEN", e[e.LOGGED_OUT = 36] = "LOGGED_OUT", e[e.LEVEL_LOW = 37] = "LEVEL_LOW", e[e.QUEUE_UNKNOWN = 40] = "QUEUE_UNKNOWN", e[e.ALREADY_QUEUED = 41] = "ALREADY_QUEUED", e[e.AT_TABLE = 42] = "AT_TABLE", e[e.NO_TICKET = 43] = "NO_TICKET", e[e.QUEUE_FULL = 44] = "QUEUE_FULL", e[e.STAKE_UNKNOWN = 45] = "STAKE_UNKNOWN", e[e.HANDS_UNKNOWN = 46] = "HANDS_UNKNOWN", e[e.WAS_AWAY = 47] = "WAS_AWAY", e[e.QUEUE_CLOSED = 48] = "QUEUE_CLOSED", e[e.POINTS_LOW = 49] = "POINTS_LOW", e[e.ROOM_UNKNOWN = 80] = "ROOM_UNKNOWN", e[e.ROOM_FULL = 81] = "ROOM_FULL", e[e.IN_ROOM = 82] = "IN_ROOM", e[e.NO_ROOM = 83] = "NO_ROOM", e[e.NOT_HOST = 84] = "NOT_HOST", e[e.ROOM_UNREADY = 85] = "ROOM_UNREADY", e[e.ROOM_CHANGED = 86] = "ROOM_CHANGED", e[e.ROOM_TRIES = 87] = "ROOM_TRIES", e[e.KICKED = 88] = "KICKED", e[e.PARTY_ENDED = 89] = "PARTY_ENDED", e[e.MAINTENANCE = 110] = "MAINTENANCE", e[e.BARRED = 111] = "BARRED", e[e.NAME_TAKEN = 50] = "NAME_TAKEN", e[e.NAME_INVALID = 51] = "NAME_INVALID", e[e.PASSWORD_WEAK = 52] = "PASSWORD_WEAK", e[e.LOGIN_WRONG = 53] = "LOGIN_WRONG", e[e.HAS_ACCOUNT = 54] = "HAS_ACCOUNT", e[e.NO_ACCOUNT = 55] = "NO_ACCOUNT", e[e.BANNED = 56] = "BANNED", e[e.BOTS_FULL = 57] = "BOTS_FULL", e[e.TABLE_GONE = 60] = "TABLE_GONE", e[e.TABLE_UNAVAILABLE = 61] = "TABLE_UNAVAILABLE", e[e.NOT_SEATED = 62] = "NOT_SEATED", e[e.NUMBER_REUSED = 63] = "NUMBER_REUSED", e[e.ALREADY_DECIDED = 64] = "ALREADY_DECIDED", e[e.NUMBER_GAP = 65] = "NUMBER_GAP", e[e.PROMPT_UNKNOWN = 66] = "PROMPT_UNKNOWN", e[e.PROMPT_GONE = 67] = "PROMPT_GONE", e[e.RESUME_INVALID = 68] = "RESUME_INVALID", e[e.MOVE_IN_FLIGHT = 69] = "MOVE_IN_FLIGHT", e[e.MOVE_MALFORMED = 70] = "MOVE_MALFORMED", e[e.NOT_OFFERED = 71] = "NOT_OFFERED", e[e.TILE_NOT_HELD = 72] = "TILE_NOT_HELD", e[e.MUST_DISCARD_VOID = 73] = "MUST_DISCARD_VOID", e[e.SETTLEMENT_DELAYED = 74] = "SETTLEMENT_DELAYED", e[e.RULES_INVALID = 75] = "RULES_INVALID", e[e.NOT_OVER = 76] = "NOT_OVER", e[e.NOT_PRACTICE = 77] = "NOT_PRACTICE", e[e.RECORD_INVALID = 78] = "RECORD_INVALID", e[e.MUTED = 90] = "MUTED", e[e.FRIENDS_FULL = 91] = "FRIENDS_FULL", e[e.MATCHES_FULL = 130] = "MATCHES_FULL", e[e.MATCHES_ADDRESS_FULL = 131] = "MATCHES_ADDRESS_FULL", e[e.MATCHES_CLUSTER_FULL = 132] = "MATCHES_CLUSTER_FULL", e[e.APP_REFUSED = 120] = "APP_REFUSED", e;
+		return e[e.OK = 0] = "OK", e[e.INTERNAL = 1] = "INTERNAL", e[e.BAD_FRAME = 2] = "BAD_FRAME", e[e.FRAME_TOO_LONG = 3] = "FRAME_TOO_LONG", e[e.VERSION_UNSUPPORTED = 4] = "VERSION_UNSUPPORTED", e[e.HANDSHAKE_TIMEOUT = 5] = "HANDSHAKE_TIMEOUT", e[e.IDLE_TIMEOUT = 6] = "IDLE_TIMEOUT", e[e.TOO_SLOW = 7] = "TOO_SLOW", e[e.SHUTTING_DOWN = 8] = "SHUTTING_DOWN", e[e.SERVER_FULL = 9] = "SERVER_FULL", e[e.BAD_REQUEST = 20] = "BAD_REQUEST", e[e.UNKNOWN_METHOD = 21] = "UNKNOWN_METHOD", e[e.NOT_LOGGED_IN = 22] = "NOT_LOGGED_IN", e[e.ALREADY_LOGGED_IN = 23] = "ALREADY_LOGGED_IN", e[e.TOKEN_INVALID = 24] = "TOKEN_INVALID", e[e.TOKEN_EXPIRED = 25] = "TOKEN_EXPIRED", e[e.SUPERSEDED = 26] = "SUPERSEDED", e[e.BUSY = 27] = "BUSY", e[e.OUTCOME_UNKNOWN = 28] = "OUTCOME_UNKNOWN", e[e.NOT_SENT = 29] = "NOT_SENT", e[e.NOT_LEADER = 30] = "NOT_LEADER", e[e.MOVED = 31] = "MOVED", e[e.NOT_FOUND = 32] = "NOT_FOUND", e[e.UNAVAILABLE = 33] = "UNAVAILABLE", e[e.SESSION_FORGOTTEN = 34] = "SESSION_FORGOTTEN", e[e.TOO_OFTEN = 35] = "TOO_OFTEN", e[e.LOGGED_OUT = 36] = "LOGGED_OUT", e[e.LEVEL_LOW = 37] = "LEVEL_LOW", e[e.QUEUE_UNKNOWN = 40] = "QUEUE_UNKNOWN", e[e.ALREADY_QUEUED = 41] = "ALREADY_QUEUED", e[e.AT_TABLE = 42] = "AT_TABLE", e[e.NO_TICKET = 43] = "NO_TICKET", e[e.QUEUE_FULL = 44] = "QUEUE_FULL", e[e.STAKE_UNKNOWN = 45] = "STAKE_UNKNOWN", e[e.HANDS_UNKNOWN = 46] = "HANDS_UNKNOWN", e[e.WAS_AWAY = 47] = "WAS_AWAY", e[e.QUEUE_CLOSED = 48] = "QUEUE_CLOSED", e[e.POINTS_LOW = 49] = "POINTS_LOW", e[e.ROOM_UNKNOWN = 80] = "ROOM_UNKNOWN", e[e.ROOM_FULL = 81] = "ROOM_FULL", e[e.IN_ROOM = 82] = "IN_ROOM", e[e.NO_ROOM = 83] = "NO_ROOM", e[e.NOT_HOST = 84] = "NOT_HOST", e[e.ROOM_UNREADY = 85] = "ROOM_UNREADY", e[e.ROOM_CHANGED = 86] = "ROOM_CHANGED", e[e.ROOM_TRIES = 87] = "ROOM_TRIES", e[e.KICKED = 88] = "KICKED", e[e.PARTY_ENDED = 89] = "PARTY_ENDED", e[e.MAINTENANCE = 110] = "MAINTENANCE", e[e.BARRED = 111] = "BARRED", e[e.NAME_TAKEN = 50] = "NAME_TAKEN", e[e.NAME_INVALID = 51] = "NAME_INVALID", e[e.PASSWORD_WEAK = 52] = "PASSWORD_WEAK", e[e.LOGIN_WRONG = 53] = "LOGIN_WRONG", e[e.HAS_ACCOUNT = 54] = "HAS_ACCOUNT", e[e.NO_ACCOUNT = 55] = "NO_ACCOUNT", e[e.BANNED = 56] = "BANNED", e[e.BOTS_FULL = 57] = "BOTS_FULL", e[e.TABLE_GONE = 60] = "TABLE_GONE", e[e.TABLE_UNAVAILABLE = 61] = "TABLE_UNAVAILABLE", e[e.NOT_SEATED = 62] = "NOT_SEATED", e[e.NUMBER_REUSED = 63] = "NUMBER_REUSED", e[e.ALREADY_DECIDED = 64] = "ALREADY_DECIDED", e[e.NUMBER_GAP = 65] = "NUMBER_GAP", e[e.PROMPT_UNKNOWN = 66] = "PROMPT_UNKNOWN", e[e.PROMPT_GONE = 67] = "PROMPT_GONE", e[e.RESUME_INVALID = 68] = "RESUME_INVALID", e[e.MOVE_IN_FLIGHT = 69] = "MOVE_IN_FLIGHT", e[e.MOVE_MALFORMED = 70] = "MOVE_MALFORMED", e[e.NOT_OFFERED = 71] = "NOT_OFFERED", e[e.TILE_NOT_HELD = 72] = "TILE_NOT_HELD", e[e.MUST_DISCARD_VOID = 73] = "MUST_DISCARD_VOID", e[e.SETTLEMENT_DELAYED = 74] = "SETTLEMENT_DELAYED", e[e.RULES_INVALID = 75] = "RULES_INVALID", e[e.NOT_OVER = 76] = "NOT_OVER", e[e.NOT_PRACTICE = 77] = "NOT_PRACTICE", e[e.RECORD_INVALID = 78] = "RECORD_INVALID", e[e.TABLE_FULL = 79] = "TABLE_FULL", e[e.MUTED = 90] = "MUTED", e[e.FRIENDS_FULL = 91] = "FRIENDS_FULL", e[e.MATCHES_FULL = 130] = "MATCHES_FULL", e[e.MATCHES_ADDRESS_FULL = 131] = "MATCHES_ADDRESS_FULL", e[e.MATCHES_CLUSTER_FULL = 132] = "MATCHES_CLUSTER_FULL", e[e.CHALLENGE_GONE = 133] = "CHALLENGE_GONE", e[e.CHALLENGES_FULL = 134] = "CHALLENGES_FULL", e[e.APP_REFUSED = 120] = "APP_REFUSED", e;
 	}({});
 }));
 function a(e) {
@@ -964,7 +964,7 @@ function nt(e, t, n) {
 		methodKind: r,
 		input: i,
 		output: a,
-		idempotency: e.options?.idempotencyLevel ?? Dt,
+		idempotency: e.options?.idempotencyLevel ?? kt,
 		toString() {
 			return `rpc ${t.typeName}.${s}`;
 		}
@@ -1020,36 +1020,36 @@ function it(e, t, n, r, i) {
 		configurable: !0
 	});
 	let u = e.label, d = e.type, f = e.options?.jstype;
-	if (u === wt) {
-		let r = d == T ? i?.get(x(e.typeName)) : void 0;
+	if (u === Et) {
+		let r = d == Ct ? i?.get(x(e.typeName)) : void 0;
 		if (r) {
 			c.fieldKind = "map";
 			let { key: e, value: t } = mt(r);
 			return c.mapKey = e.scalar, c.mapKind = t.fieldKind, c.message = t.message, c.delimitedEncoding = !1, c.enum = t.enum, c.scalar = t.scalar, c;
 		}
 		switch (c.fieldKind = "list", d) {
-			case T:
-			case w:
+			case Ct:
+			case St:
 				c.listKind = "message", c.message = n.getMessage(x(e.typeName)), C(c.message), c.delimitedEncoding = gt(e, t);
 				break;
-			case Ct:
+			case Tt:
 				c.listKind = "enum", c.enum = n.getEnum(x(e.typeName)), C(c.enum);
 				break;
-			default: c.listKind = "scalar", c.scalar = d, c.longAsString = f == Et;
+			default: c.listKind = "scalar", c.scalar = d, c.longAsString = f == Ot;
 		}
 		return c.packed = pt(e, t), c;
 	}
 	switch (d) {
-		case T:
-		case w:
+		case Ct:
+		case St:
 			c.fieldKind = "message", c.message = n.getMessage(x(e.typeName)), C(c.message, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.delimitedEncoding = gt(e, t), c.getDefaultValue = () => void 0;
 			break;
-		case Ct: {
+		case Tt: {
 			let t = n.getEnum(x(e.typeName));
 			C(t !== void 0, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.fieldKind = "enum", c.enum = n.getEnum(x(e.typeName)), c.getDefaultValue = () => he(e, "defaultValue") ? we(t, e.defaultValue) : void 0;
 			break;
 		}
-		default: c.fieldKind = "scalar", c.scalar = d, c.longAsString = f == Et, c.getDefaultValue = () => he(e, "defaultValue") ? Te(d, e.defaultValue) : void 0;
+		default: c.fieldKind = "scalar", c.scalar = d, c.longAsString = f == Ot, c.getDefaultValue = () => he(e, "defaultValue") ? Te(d, e.defaultValue) : void 0;
 	}
 	return c;
 }
@@ -1059,8 +1059,8 @@ function at(e) {
 		case "proto2": return vt;
 		case "proto3": return yt;
 		case "editions":
-			if (e.edition === bt) return Ft;
-			if (e.edition in It) return e.edition;
+			if (e.edition === bt) return Lt;
+			if (e.edition in Rt) return e.edition;
 			throw Error(`${e.name}: unsupported edition`);
 		default: throw Error(`${e.name}: unsupported syntax "${e.syntax}"`);
 	}
@@ -1109,25 +1109,25 @@ function dt(e, t) {
 	return C(n, `invalid FieldDescriptorProto: oneof #${e.oneofIndex} for field #${e.number} not found`), n;
 }
 function ft(e, t, n, r) {
-	if (e.label == Tt) return At;
-	if (e.label == wt) return kt;
-	if (t || e.proto3Optional || n) return Ot;
+	if (e.label == Dt) return Mt;
+	if (e.label == Et) return jt;
+	if (t || e.proto3Optional || n) return At;
 	let i = S("fieldPresence", {
 		proto: e,
 		parent: r
 	});
-	return i == kt && (e.type == T || e.type == w) ? Ot : i;
+	return i == jt && (e.type == Ct || e.type == St) ? At : i;
 }
 function pt(e, t) {
-	if (e.label != wt) return !1;
+	if (e.label != Et) return !1;
 	switch (e.type) {
 		case xt:
+		case wt:
 		case St:
-		case w:
-		case T: return !1;
+		case Ct: return !1;
 	}
 	let n = e.options;
-	return n && he(n, "packed") ? n.packed : jt == S("repeatedFieldEncoding", {
+	return n && he(n, "packed") ? n.packed : Nt == S("repeatedFieldEncoding", {
 		proto: e,
 		parent: t
 	});
@@ -1140,19 +1140,19 @@ function mt(e) {
 	};
 }
 function ht(e) {
-	return Nt == S("enumType", {
+	return Ft == S("enumType", {
 		proto: e.proto,
 		parent: e.parent ?? e.file
 	});
 }
 function gt(e, t) {
-	return e.type == w || Mt == S("messageEncoding", {
+	return e.type == St || Pt == S("messageEncoding", {
 		proto: e,
 		parent: t
 	});
 }
 function _t(e, t) {
-	return Pt == S("utf8Validation", {
+	return It == S("utf8Validation", {
 		proto: e,
 		parent: t
 	});
@@ -1165,7 +1165,7 @@ function S(e, t) {
 	}
 	if ("kind" in t) {
 		if (t.kind == "message") return S(e, t.parent ?? t.file);
-		let n = It[t.edition];
+		let n = Rt[t.edition];
 		if (!n) throw Error(`feature default for edition ${t.edition} not found`);
 		return n[e];
 	}
@@ -1174,8 +1174,8 @@ function S(e, t) {
 function C(e, t) {
 	if (!e) throw Error(t);
 }
-var vt, yt, bt, xt, w, T, St, Ct, wt, Tt, Et, Dt, Ot, kt, At, jt, Mt, Nt, Pt, Ft, It, Lt = t((() => {
-	_(), De(), ke(), y(), c(), Ke(), vt = 998, yt = 999, bt = 9999, xt = 9, w = 10, T = 11, St = 12, Ct = 14, wt = 3, Tt = 2, Et = 1, Dt = 0, Ot = 1, kt = 2, At = 3, jt = 1, Mt = 2, Nt = 1, Pt = 2, Ft = 1002, It = {
+var vt, yt, bt, xt, St, Ct, wt, Tt, Et, Dt, Ot, kt, At, jt, Mt, Nt, Pt, Ft, It, Lt, Rt, zt = t((() => {
+	_(), De(), ke(), y(), c(), Ke(), vt = 998, yt = 999, bt = 9999, xt = 9, St = 10, Ct = 11, wt = 12, Tt = 14, Et = 3, Dt = 2, Ot = 1, kt = 0, At = 1, jt = 2, Mt = 3, Nt = 1, Pt = 2, Ft = 1, It = 2, Lt = 1002, Rt = {
 		998: {
 			fieldPresence: 1,
 			enumType: 2,
@@ -1233,11 +1233,11 @@ var vt, yt, bt, xt, w, T, St, Ct, wt, Tt, Et, Dt, Ot, kt, At, jt, Mt, Nt, Pt, Ft
 		}
 	};
 }));
-function Rt(e) {
-	let t = zt(e);
+function Bt(e) {
+	let t = Vt(e);
 	return t.messageType.forEach(Se), qe(t, () => void 0).getFile(t.name);
 }
-function zt(e) {
+function Vt(e) {
 	return Object.assign(Object.create({
 		syntax: "",
 		edition: 0
@@ -1250,25 +1250,25 @@ function zt(e) {
 		service: [],
 		extension: []
 	}, e), {
-		messageType: e.messageType.map(Bt),
-		enumType: e.enumType.map(Ut)
+		messageType: e.messageType.map(Ht),
+		enumType: e.enumType.map(Gt)
 	}));
 }
-function Bt(e) {
+function Ht(e) {
 	return Object.assign(Object.create({ visibility: 0 }), {
 		$typeName: "google.protobuf.DescriptorProto",
 		name: e.name,
-		field: e.field?.map(Vt) ?? [],
+		field: e.field?.map(Ut) ?? [],
 		extension: [],
-		nestedType: e.nestedType?.map(Bt) ?? [],
-		enumType: e.enumType?.map(Ut) ?? [],
+		nestedType: e.nestedType?.map(Ht) ?? [],
+		enumType: e.enumType?.map(Gt) ?? [],
 		extensionRange: e.extensionRange?.map((e) => Object.assign({ $typeName: "google.protobuf.DescriptorProto.ExtensionRange" }, e)) ?? [],
 		oneofDecl: [],
 		reservedRange: [],
 		reservedName: []
 	});
 }
-function Vt(e) {
+function Ut(e) {
 	return Object.assign(Object.create({
 		label: 1,
 		typeName: "",
@@ -1277,9 +1277,9 @@ function Vt(e) {
 		oneofIndex: 0,
 		jsonName: "",
 		proto3Optional: !1
-	}), Object.assign(Object.assign({ $typeName: "google.protobuf.FieldDescriptorProto" }, e), { options: e.options ? Ht(e.options) : void 0 }));
+	}), Object.assign(Object.assign({ $typeName: "google.protobuf.FieldDescriptorProto" }, e), { options: e.options ? Wt(e.options) : void 0 }));
 }
-function Ht(e) {
+function Wt(e) {
 	return Object.assign(Object.create({
 		ctype: 0,
 		packed: !1,
@@ -1296,7 +1296,7 @@ function Ht(e) {
 		uninterpretedOption: []
 	}));
 }
-function Ut(e) {
+function Gt(e) {
 	return Object.assign(Object.create({ visibility: 0 }), {
 		$typeName: "google.protobuf.EnumDescriptorProto",
 		name: e.name,
@@ -1305,21 +1305,21 @@ function Ut(e) {
 		value: e.value.map((e) => Object.assign({ $typeName: "google.protobuf.EnumValueDescriptorProto" }, e))
 	});
 }
-var Wt = t((() => {
-	Ce(), Lt();
-})), Gt = t((() => {}));
-function Kt(e) {
+var Kt = t((() => {
+	Ce(), zt();
+})), qt = t((() => {}));
+function Jt(e) {
 	let t = e.length, n = t - (t + 3 >> 2);
 	!(t & 3) && e[t - 1] == "=" && (n -= e[t - 2] == "=" ? 2 : 1);
 	let r = new Uint8Array(n), i = -1;
-	if (Xt) try {
-		let n = Xt.call(r, e);
+	if (Qt) try {
+		let n = Qt.call(r, e);
 		n.read == t && (i = n.written);
 	} catch {}
-	return i < 0 && (i = qt(r, e)), i == n ? r : r.subarray(0, i);
+	return i < 0 && (i = Yt(r, e)), i == n ? r : r.subarray(0, i);
 }
-function qt(e, t) {
-	let n = Yt(), r = 0, i = 0, a, o = 0;
+function Yt(e, t) {
+	let n = Zt(), r = 0, i = 0, a, o = 0;
 	for (let s = 0; s < t.length; s++) {
 		if (a = n[t.charCodeAt(s)], a === void 0) switch (t[s]) {
 			case "=": i = 0;
@@ -1345,36 +1345,36 @@ function qt(e, t) {
 	if (i == 1) throw Error("invalid base64 string");
 	return r;
 }
-function Jt(e) {
-	return Zt || (Zt = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".split(""), Qt = Zt.slice(0, -2).concat("-", "_")), e == "url" ? Qt : Zt;
+function Xt(e) {
+	return $t || ($t = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".split(""), en = $t.slice(0, -2).concat("-", "_")), e == "url" ? en : $t;
 }
-function Yt() {
-	if (!E) {
-		E = [];
-		let e = Jt("std");
-		for (let t = 0; t < e.length; t++) E[e[t].charCodeAt(0)] = t;
-		E[45] = e.indexOf("+"), E[95] = e.indexOf("/");
+function Zt() {
+	if (!tn) {
+		tn = [];
+		let e = Xt("std");
+		for (let t = 0; t < e.length; t++) tn[e[t].charCodeAt(0)] = t;
+		tn[45] = e.indexOf("+"), tn[95] = e.indexOf("/");
 	}
-	return E;
+	return tn;
 }
-var Xt, Zt, Qt, E, $t = t((() => {
-	Xt = Uint8Array.prototype.setFromBase64, Uint8Array.prototype.toBase64;
-})), D, en = t((() => {
-	D = class extends Error {
+var Qt, $t, en, tn, nn = t((() => {
+	Qt = Uint8Array.prototype.setFromBase64, Uint8Array.prototype.toBase64;
+})), w, rn = t((() => {
+	w = class extends Error {
 		constructor(e, t, n = "FieldValueInvalidError") {
 			super(t), this.name = n, this.field = () => e;
 		}
 	};
 }));
-function tn(e, t) {
+function an(e, t) {
 	return typeof e == "object" && e && "$typeName" in e && typeof e.$typeName == "string" ? t === void 0 || t.typeName === e.$typeName : !1;
 }
-var nn = t((() => {}));
-function O(e) {
+var on = t((() => {}));
+function T(e) {
 	return typeof e == "object" && !!e && !Array.isArray(e);
 }
-function rn(e, t) {
-	if (O(e) && v in e && "add" in e && "field" in e && typeof e.field == "function") {
+function sn(e, t) {
+	if (T(e) && v in e && "add" in e && "field" in e && typeof e.field == "function") {
 		if (t !== void 0) {
 			let n = t, r = e.field();
 			return n.listKind == r.listKind && n.scalar === r.scalar && n.message?.typeName === r.message?.typeName && n.enum?.typeName === r.enum?.typeName;
@@ -1383,8 +1383,8 @@ function rn(e, t) {
 	}
 	return !1;
 }
-function an(e, t) {
-	if (O(e) && v in e && "has" in e && "field" in e && typeof e.field == "function") {
+function cn(e, t) {
+	if (T(e) && v in e && "has" in e && "field" in e && typeof e.field == "function") {
 		if (t !== void 0) {
 			let n = t, r = e.field();
 			return n.mapKey === r.mapKey && n.mapKind == r.mapKind && n.scalar === r.scalar && n.message?.typeName === r.message?.typeName && n.enum?.typeName === r.enum?.typeName;
@@ -1393,24 +1393,24 @@ function an(e, t) {
 	}
 	return !1;
 }
-function on(e, t) {
-	return O(e) && v in e && "desc" in e && O(e.desc) && e.desc.kind === "message" && (t === void 0 || e.desc.typeName == t.typeName);
+function ln(e, t) {
+	return T(e) && v in e && "desc" in e && T(e.desc) && e.desc.kind === "message" && (t === void 0 || e.desc.typeName == t.typeName);
 }
-var sn = t((() => {
+var un = t((() => {
 	y();
 }));
-function cn(e) {
-	return un(e.$typeName);
+function dn(e) {
+	return pn(e.$typeName);
 }
-function ln(e) {
+function fn(e) {
 	let t = e.fields[0];
-	return un(e.typeName) && t !== void 0 && t.fieldKind == "scalar" && t.name == "value" && t.number == 1;
+	return pn(e.typeName) && t !== void 0 && t.fieldKind == "scalar" && t.name == "value" && t.number == 1;
 }
-function un(e) {
-	return dn.has(e);
+function pn(e) {
+	return mn.has(e);
 }
-var dn, fn = t((() => {
-	dn = /*@__PURE__*/ new Set([
+var mn, hn = t((() => {
+	mn = /*@__PURE__*/ new Set([
 		"google.protobuf.DoubleValue",
 		"google.protobuf.FloatValue",
 		"google.protobuf.Int64Value",
@@ -1422,36 +1422,36 @@ var dn, fn = t((() => {
 		"google.protobuf.BytesValue"
 	]);
 }));
-function k(e, t) {
-	return tn(t, e) ? t : pn(e)(t);
+function E(e, t) {
+	return an(t, e) ? t : gn(e)(t);
 }
-function pn(e) {
-	let t = wn.get(e);
-	return t === void 0 && (t = mn(e), wn.set(e, t)), t;
+function gn(e) {
+	let t = Dn.get(e);
+	return t === void 0 && (t = _n(e), Dn.set(e, t)), t;
 }
-function mn(e) {
-	let t = e.typeName, { properties: n, prototype: r } = hn(e);
+function _n(e) {
+	let t = e.typeName, { properties: n, prototype: r } = vn(e);
 	return (e) => {
 		let i;
 		r === void 0 ? i = { $typeName: t } : (i = Object.create(r), i.$typeName = t);
 		for (let t = 0; t < n.length; t++) {
 			let r = n[t], a = r.name, o = e?.[a];
 			switch (r.kind) {
-				case Tn:
+				case On:
 					o == null ? r.constant !== void 0 && (i[a] = r.constant) : i[a] = r.convert === void 0 ? o : r.convert(o);
 					break;
-				case En:
+				case kn:
 					i[a] = r.convert !== void 0 && Array.isArray(o) ? o.map(r.convert) : o ?? [];
 					break;
-				case Dn:
-					if (r.convert === void 0 || !O(o)) i[a] = o ?? {};
+				case An:
+					if (r.convert === void 0 || !T(o)) i[a] = o ?? {};
 					else {
 						let e = {}, t = Object.keys(o);
 						for (let n = 0; n < t.length; n++) ve(e, t[n], r.convert(o[t[n]]));
 						i[a] = e;
 					}
 					break;
-				case On: {
+				case jn: {
 					let e = o;
 					if (e?.case != null) {
 						let t = r.convert.get(e.case);
@@ -1471,48 +1471,48 @@ function mn(e) {
 		return i;
 	};
 }
-function hn(e) {
-	let t = [], n = {}, r = yn(e);
+function vn(e) {
+	let t = [], n = {}, r = Sn(e);
 	for (let i of e.members) {
 		let e = i.localName;
 		if (i.kind == "oneof") t.push({
 			name: e,
-			kind: On,
+			kind: jn,
 			constant: void 0,
-			convert: gn(i)
+			convert: yn(i)
 		});
 		else switch (i.fieldKind) {
 			case "message":
 				t.push({
 					name: e,
-					kind: Tn,
+					kind: On,
 					constant: void 0,
-					convert: _n(i)
+					convert: bn(i)
 				});
 				break;
 			case "list":
 				t.push({
 					name: e,
-					kind: En,
+					kind: kn,
 					constant: void 0,
-					convert: i.listKind == "message" ? _n(i) ?? ((e) => e) : i.scalar == g.BYTES ? vn : void 0
+					convert: i.listKind == "message" ? bn(i) ?? ((e) => e) : i.scalar == g.BYTES ? xn : void 0
 				});
 				break;
 			case "map":
 				t.push({
 					name: e,
-					kind: Dn,
+					kind: An,
 					constant: void 0,
-					convert: i.mapKind == "message" ? _n(i) ?? ((e) => e) : i.scalar == g.BYTES ? vn : void 0
+					convert: i.mapKind == "message" ? bn(i) ?? ((e) => e) : i.scalar == g.BYTES ? xn : void 0
 				});
 				break;
 			default: {
-				let a = bn(i);
+				let a = Cn(i);
 				t.push({
 					name: e,
-					kind: Tn,
-					constant: i.presence == Cn ? a : void 0,
-					convert: i.fieldKind == "scalar" && i.scalar == g.BYTES ? vn : void 0
+					kind: On,
+					constant: i.presence == En ? a : void 0,
+					convert: i.fieldKind == "scalar" && i.scalar == g.BYTES ? xn : void 0
 				}), r && (n[e] = a);
 				break;
 			}
@@ -1523,47 +1523,47 @@ function hn(e) {
 		prototype: r ? n : void 0
 	};
 }
-function gn(e) {
+function yn(e) {
 	let t = /* @__PURE__ */ new Map();
 	for (let n of e.fields) {
 		let e;
-		n.fieldKind == "message" ? e = _n(n) : n.fieldKind == "scalar" && n.scalar == g.BYTES && (e = vn), t.set(n.localName, e ?? ((e) => e));
+		n.fieldKind == "message" ? e = bn(n) : n.fieldKind == "scalar" && n.scalar == g.BYTES && (e = xn), t.set(n.localName, e ?? ((e) => e));
 	}
 	return t;
 }
-function _n(e) {
-	if (e.fieldKind == "message" && !e.oneof && ln(e.message)) return e.message.fields[0].scalar == g.BYTES ? vn : void 0;
+function bn(e) {
+	if (e.fieldKind == "message" && !e.oneof && fn(e.message)) return e.message.fields[0].scalar == g.BYTES ? xn : void 0;
 	if (e.message.typeName == "google.protobuf.Struct" && e.parent.typeName !== "google.protobuf.Value") return;
 	let t = e.message, n;
-	return (e) => !O(e) || tn(e, t) ? e : (n ??= pn(t), n(e));
+	return (e) => !T(e) || an(e, t) ? e : (n ??= gn(t), n(e));
 }
-function vn(e) {
+function xn(e) {
 	return Array.isArray(e) ? new Uint8Array(e) : e;
 }
-function yn(e) {
+function Sn(e) {
 	switch (e.file.edition) {
-		case xn: return !1;
-		case Sn: return !0;
-		default: return e.fields.some((e) => e.presence != Cn && e.fieldKind != "message" && !e.oneof);
+		case wn: return !1;
+		case Tn: return !0;
+		default: return e.fields.some((e) => e.presence != En && e.fieldKind != "message" && !e.oneof);
 	}
 }
-function bn(e) {
+function Cn(e) {
 	let t = e.getDefaultValue();
 	return t === void 0 ? e.fieldKind == "scalar" ? ue(e.scalar, e.longAsString) : e.enum.values[0].number : e.fieldKind == "scalar" && e.longAsString ? t.toString() : t;
 }
-var xn, Sn, Cn, wn, Tn, En, Dn, On, kn = t((() => {
-	nn(), _(), fe(), sn(), y(), fn(), xn = 999, Sn = 998, Cn = 2, wn = /* @__PURE__ */ new WeakMap(), Tn = 0, En = 1, Dn = 2, On = 3;
+var wn, Tn, En, Dn, On, kn, An, jn, Mn = t((() => {
+	on(), _(), fe(), un(), y(), hn(), wn = 999, Tn = 998, En = 2, Dn = /* @__PURE__ */ new WeakMap(), On = 0, kn = 1, An = 2, jn = 3;
 }));
-function A(e) {
-	if (An(e)) return {
-		toMessage: (e) => jn(e),
-		toLocal: (e) => Mn(e)
+function Nn(e) {
+	if (Pn(e)) return {
+		toMessage: (e) => Fn(e),
+		toLocal: (e) => In(e)
 	};
-	if (e.fieldKind == "message" && !e.oneof && ln(e.message)) {
+	if (e.fieldKind == "message" && !e.oneof && fn(e.message)) {
 		let t = e.message, n = t.fields[0].localName;
 		return {
 			toMessage: (e) => {
-				let r = k(t);
+				let r = E(t);
 				return e !== void 0 && (r[n] = e), r;
 			},
 			toLocal: (e) => e[n]
@@ -1571,36 +1571,36 @@ function A(e) {
 	}
 	let t = e.message;
 	return {
-		toMessage: (e) => e === void 0 ? k(t) : e,
+		toMessage: (e) => e === void 0 ? E(t) : e,
 		toLocal: (e) => e
 	};
 }
-function An(e) {
+function Pn(e) {
 	return e.message.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value";
 }
-function jn(e) {
+function Fn(e) {
 	let t = {
 		$typeName: "google.protobuf.Struct",
 		fields: {}
 	};
-	if (O(e)) for (let n of Object.keys(e)) ve(t.fields, n, Pn(e[n]));
+	if (T(e)) for (let n of Object.keys(e)) ve(t.fields, n, Rn(e[n]));
 	return t;
 }
-function Mn(e) {
+function In(e) {
 	let t = {};
-	for (let n of Object.keys(e.fields)) ve(t, n, Nn(e.fields[n]));
+	for (let n of Object.keys(e.fields)) ve(t, n, Ln(e.fields[n]));
 	return t;
 }
-function Nn(e) {
+function Ln(e) {
 	switch (e.kind.case) {
-		case "structValue": return Mn(e.kind.value);
-		case "listValue": return e.kind.value.values.map(Nn);
+		case "structValue": return In(e.kind.value);
+		case "listValue": return e.kind.value.values.map(Ln);
 		case "nullValue":
 		case void 0: return null;
 		default: return e.kind.value;
 	}
 }
-function Pn(e) {
+function Rn(e) {
 	let t = {
 		$typeName: "google.protobuf.Value",
 		kind: { case: void 0 }
@@ -1626,42 +1626,42 @@ function Pn(e) {
 			break;
 		case "object": if (e === null) t.kind = {
 			case: "nullValue",
-			value: Fn
+			value: zn
 		};
 		else if (Array.isArray(e)) {
 			let n = {
 				$typeName: "google.protobuf.ListValue",
 				values: []
 			};
-			if (Array.isArray(e)) for (let t of e) n.values.push(Pn(t));
+			if (Array.isArray(e)) for (let t of e) n.values.push(Rn(t));
 			t.kind = {
 				case: "listValue",
 				value: n
 			};
 		} else t.kind = {
 			case: "structValue",
-			value: jn(e)
+			value: Fn(e)
 		};
 	}
 	return t;
 }
-var Fn, In = t((() => {
-	kn(), sn(), y(), fn(), Fn = 0;
+var zn, Bn = t((() => {
+	Mn(), un(), y(), hn(), zn = 0;
 }));
-function Ln(e) {
-	return e ? Object.assign(Object.assign({}, $n), e) : $n;
+function Vn(e) {
+	return e ? Object.assign(Object.assign({}, rr), e) : rr;
 }
-function j(e, t, n) {
+function D(e, t, n) {
 	let r = new ze();
-	return Rn(e)(r, Ln(n), t), r.finish();
+	return Hn(e)(r, Vn(n), t), r.finish();
 }
-function Rn(e) {
-	let t = er.get(e);
-	return t === void 0 && (t = zn(e)), t;
+function Hn(e) {
+	let t = ir.get(e);
+	return t === void 0 && (t = Un(e)), t;
 }
-function zn(e) {
+function Un(e) {
 	let t = e.typeName, n = e.fields.concat().sort((e, t) => e.number - t.number), r = n[0], i = [], a = (e, n, a) => {
-		if (a.$typeName !== t && r !== void 0) throw new D(r, `cannot use ${r} with message ${a.$typeName}`, "ForeignFieldError");
+		if (a.$typeName !== t && r !== void 0) throw new w(r, `cannot use ${r} with message ${a.$typeName}`, "ForeignFieldError");
 		for (let t = 0; t < i.length; t++) i[t](e, n, a);
 		let o = a.$unknown;
 		if (o !== void 0 && n.writeUnknownFields) for (let t = 0; t < o.length; t++) {
@@ -1669,21 +1669,21 @@ function zn(e) {
 			e.tag(n, r).raw(i);
 		}
 	};
-	er.set(e, a);
-	for (let e of n) i.push(Bn(e));
+	ir.set(e, a);
+	for (let e of n) i.push(Wn(e));
 	return a;
 }
-function Bn(e) {
+function Wn(e) {
 	switch (e.fieldKind) {
 		case "message":
 		case "scalar":
-		case "enum": return Vn(e);
-		case "list": return Un(e);
-		case "map": return Wn(e);
+		case "enum": return Gn(e);
+		case "list": return qn(e);
+		case "map": return Jn(e);
 	}
 }
-function Vn(e) {
-	let t = Hn(e), n = e.localName;
+function Gn(e) {
+	let t = Kn(e), n = e.localName;
 	if (e.oneof) {
 		let r = e.oneof.localName;
 		return (e, i, a) => {
@@ -1691,8 +1691,8 @@ function Vn(e) {
 			o.case === n && t(e, i, o.value);
 		};
 	}
-	if (e.presence != Zn) {
-		let r = e.presence == Qn ? `cannot encode ${e} to binary: required field not set` : void 0;
+	if (e.presence != tr) {
+		let r = e.presence == nr ? `cannot encode ${e} to binary: required field not set` : void 0;
 		return (e, i, a) => {
 			let o = a[n];
 			if (o !== void 0 && Object.prototype.hasOwnProperty.call(a, n)) t(e, i, o);
@@ -1730,28 +1730,28 @@ function Vn(e) {
 		};
 	}
 }
-function Hn(e) {
+function Kn(e) {
 	switch (e.fieldKind) {
 		case "message": {
-			let { toMessage: t } = A(e), n = Yn(e);
+			let { toMessage: t } = Nn(e), n = $n(e);
 			return (e, r, i) => {
 				n(e, r, t(i));
 			};
 		}
 		case "scalar":
 		case "enum": {
-			let t = e.fieldKind == "enum" ? g.INT32 : e.scalar, n = e.number, r = Xn(t), i = qn(t, e.parent.typeName, e.name);
+			let t = e.fieldKind == "enum" ? g.INT32 : e.scalar, n = e.number, r = er(t), i = Zn(t, e.parent.typeName, e.name);
 			return (e, t, a) => {
 				e.tag(n, r), i(e, a);
 			};
 		}
 	}
 }
-function Un(e) {
+function qn(e) {
 	let t = e.localName, n = e.number;
 	switch (e.listKind) {
 		case "message": {
-			let { toMessage: n } = A(e), r = Yn(e);
+			let { toMessage: n } = Nn(e), r = $n(e);
 			return (e, i, a) => {
 				let o = a[t];
 				for (let t = 0; t < o.length; t++) r(e, i, n(o[t]));
@@ -1759,7 +1759,7 @@ function Un(e) {
 		}
 		case "scalar":
 		case "enum": {
-			let r = e.listKind == "enum" ? g.INT32 : e.scalar, i = qn(r, e.parent.typeName, e.name);
+			let r = e.listKind == "enum" ? g.INT32 : e.scalar, i = Zn(r, e.parent.typeName, e.name);
 			if (e.packed) return (e, r, a) => {
 				let o = a[t];
 				if (o.length != 0) {
@@ -1768,7 +1768,7 @@ function Un(e) {
 					e.join();
 				}
 			};
-			let a = Xn(r);
+			let a = er(r);
 			return (e, r, o) => {
 				let s = o[t];
 				for (let t = 0; t < s.length; t++) e.tag(n, a), i(e, s[t]);
@@ -1776,10 +1776,10 @@ function Un(e) {
 		}
 	}
 }
-function Wn(e) {
-	let t = e.localName, n = e.number, r = Gn(e);
+function Jn(e) {
+	let t = e.localName, n = e.number, r = Yn(e);
 	if (e.mapKind == "message") {
-		let { toMessage: i } = A(e), a = Rn(e.message);
+		let { toMessage: i } = Nn(e), a = Hn(e.message);
 		return (e, o, s) => {
 			let c = s[t], l = Object.keys(c);
 			for (let t = 0; t < l.length; t++) {
@@ -1788,7 +1788,7 @@ function Wn(e) {
 			}
 		};
 	}
-	let i = e.mapKind == "enum" ? g.INT32 : e.scalar, a = Xn(i), o = qn(i, e.parent.typeName, e.name);
+	let i = e.mapKind == "enum" ? g.INT32 : e.scalar, a = er(i), o = Zn(i, e.parent.typeName, e.name);
 	return (e, i, s) => {
 		let c = s[t], l = Object.keys(c);
 		for (let t = 0; t < l.length; t++) {
@@ -1797,13 +1797,13 @@ function Wn(e) {
 		}
 	};
 }
-function Gn(e) {
-	let t = Xn(e.mapKey), n = qn(e.mapKey, e.parent.typeName, e.name), r = Kn(e.mapKey);
+function Yn(e) {
+	let t = er(e.mapKey), n = Zn(e.mapKey, e.parent.typeName, e.name), r = Xn(e.mapKey);
 	return (e, i) => {
 		e.tag(1, t), n(e, r(i));
 	};
 }
-function Kn(e) {
+function Xn(e) {
 	switch (e) {
 		case g.STRING: return (e) => e;
 		case g.BOOL: return (e) => e === "true" || e !== "false" && e;
@@ -1830,8 +1830,8 @@ function Kn(e) {
 		};
 	}
 }
-function qn(e, t, n) {
-	let r = Jn(e);
+function Zn(e, t, n) {
+	let r = Qn(e);
 	return (e, i) => {
 		try {
 			r(e, i);
@@ -1840,7 +1840,7 @@ function qn(e, t, n) {
 		}
 	};
 }
-function Jn(e) {
+function Qn(e) {
 	switch (e) {
 		case g.STRING: return (e, t) => e.string(t);
 		case g.BOOL: return (e, t) => e.bool(t);
@@ -1859,15 +1859,15 @@ function Jn(e) {
 		case g.SINT32: return (e, t) => e.sint32(t);
 	}
 }
-function Yn(e) {
-	let t = e.number, n = Rn(e.message);
+function $n(e) {
+	let t = e.number, n = Hn(e.message);
 	return e.delimitedEncoding ? (e, r, i) => {
 		e.tag(t, b.StartGroup), n(e, r, i), e.tag(t, b.EndGroup);
 	} : (e, r, i) => {
 		e.tag(t, b.LengthDelimited).fork(), n(e, r, i), e.join();
 	};
 }
-function Xn(e) {
+function er(e) {
 	switch (e) {
 		case g.BYTES:
 		case g.STRING: return b.LengthDelimited;
@@ -1880,38 +1880,38 @@ function Xn(e) {
 		default: return b.Varint;
 	}
 }
-var Zn, Qn, $n, er, tr = t((() => {
-	Ke(), _(), en(), In(), h(), Zn = 2, Qn = 3, $n = { writeUnknownFields: !0 }, er = /* @__PURE__ */ new WeakMap();
+var tr, nr, rr, ir, ar = t((() => {
+	Ke(), _(), rn(), Bn(), h(), tr = 2, nr = 3, rr = { writeUnknownFields: !0 }, ir = /* @__PURE__ */ new WeakMap();
 }));
-function nr(e, t) {
-	let n = e.fieldKind == "list" ? rn(t, e) : e.fieldKind == "map" ? an(t, e) : ar(e, t);
+function or(e, t) {
+	let n = e.fieldKind == "list" ? sn(t, e) : e.fieldKind == "map" ? cn(t, e) : lr(e, t);
 	if (n === !0) return;
 	let r;
 	switch (e.fieldKind) {
 		case "list":
-			r = `expected ${ur(e)}, got ${cr(t)}`;
+			r = `expected ${mr(e)}, got ${fr(t)}`;
 			break;
 		case "map":
-			r = `expected ${dr(e)}, got ${cr(t)}`;
+			r = `expected ${hr(e)}, got ${fr(t)}`;
 			break;
-		default: r = sr(e, t, n);
+		default: r = dr(e, t, n);
 	}
-	return new D(e, r);
+	return new w(e, r);
 }
-function rr(e, t, n) {
-	let r = ar(e, n);
-	if (r !== !0) return new D(e, `list item #${t + 1}: ${sr(e, n, r)}`);
+function sr(e, t, n) {
+	let r = lr(e, n);
+	if (r !== !0) return new w(e, `list item #${t + 1}: ${dr(e, n, r)}`);
 }
-function ir(e, t, n) {
-	let r = or(e.mapKey)(t);
-	if (r !== !0) return new D(e, `invalid map key: ${sr({ scalar: e.mapKey }, t, r)}`);
-	let i = ar(e, n);
-	if (i !== !0) return new D(e, `map entry ${cr(t)}: ${sr(e, n, i)}`);
+function cr(e, t, n) {
+	let r = ur(e.mapKey)(t);
+	if (r !== !0) return new w(e, `invalid map key: ${dr({ scalar: e.mapKey }, t, r)}`);
+	let i = lr(e, n);
+	if (i !== !0) return new w(e, `map entry ${fr(t)}: ${dr(e, n, i)}`);
 }
-function ar(e, t) {
-	return e.scalar === void 0 ? e.enum === void 0 ? on(t, e.message) : e.enum.open ? or(g.INT32)(t) : e.enum.values.some((e) => e.number === t) : or(e.scalar)(t);
+function lr(e, t) {
+	return e.scalar === void 0 ? e.enum === void 0 ? ln(t, e.message) : e.enum.open ? ur(g.INT32)(t) : e.enum.values.some((e) => e.number === t) : ur(e.scalar)(t);
 }
-function or(e) {
+function ur(e) {
 	switch (e) {
 		case g.DOUBLE: return (e) => typeof e == "number";
 		case g.FLOAT: return (e) => typeof e == "number" ? !Number.isFinite(Math.fround(e)) && Number.isFinite(e) ? `${e.toFixed()} out of range` : !0 : !1;
@@ -1944,12 +1944,12 @@ function or(e) {
 		};
 	}
 }
-function sr(e, t, n) {
-	return n = typeof n == "string" ? `: ${n}` : `, got ${cr(t)}`, e.scalar === void 0 ? e.enum === void 0 ? `expected ${lr(e.message)}` + n : `expected ${e.enum.toString()}` + n : `expected ${fr(e.scalar)}` + n;
+function dr(e, t, n) {
+	return n = typeof n == "string" ? `: ${n}` : `, got ${fr(t)}`, e.scalar === void 0 ? e.enum === void 0 ? `expected ${pr(e.message)}` + n : `expected ${e.enum.toString()}` + n : `expected ${gr(e.scalar)}` + n;
 }
-function cr(e) {
+function fr(e) {
 	switch (typeof e) {
-		case "object": return e === null ? "null" : e instanceof Uint8Array ? `Uint8Array(${e.length})` : Array.isArray(e) ? `Array(${e.length})` : rn(e) ? ur(e.field()) : an(e) ? dr(e.field()) : on(e) ? lr(e.desc) : tn(e) ? `message ${e.$typeName}` : "object";
+		case "object": return e === null ? "null" : e instanceof Uint8Array ? `Uint8Array(${e.length})` : Array.isArray(e) ? `Array(${e.length})` : sn(e) ? mr(e.field()) : cn(e) ? hr(e.field()) : ln(e) ? pr(e.desc) : an(e) ? `message ${e.$typeName}` : "object";
 		case "string": return e.length > 30 ? "string" : `"${e.split("\"").join("\\\"")}"`;
 		case "boolean": return String(e);
 		case "number": return String(e);
@@ -1957,24 +1957,24 @@ function cr(e) {
 		default: return typeof e;
 	}
 }
-function lr(e) {
+function pr(e) {
 	return `ReflectMessage (${e.typeName})`;
 }
-function ur(e) {
+function mr(e) {
 	switch (e.listKind) {
 		case "message": return `ReflectList (${e.message.toString()})`;
 		case "enum": return `ReflectList (${e.enum.toString()})`;
 		case "scalar": return `ReflectList (${g[e.scalar]})`;
 	}
 }
-function dr(e) {
+function hr(e) {
 	switch (e.mapKind) {
 		case "message": return `ReflectMap (${g[e.mapKey]}, ${e.message.toString()})`;
 		case "enum": return `ReflectMap (${g[e.mapKey]}, ${e.enum.toString()})`;
 		case "scalar": return `ReflectMap (${g[e.mapKey]}, ${g[e.scalar]})`;
 	}
 }
-function fr(e) {
+function gr(e) {
 	switch (e) {
 		case g.STRING: return "string";
 		case g.BOOL: return "boolean";
@@ -1993,40 +1993,40 @@ function fr(e) {
 		case g.SINT32: return "number (int32)";
 	}
 }
-var pr = t((() => {
-	_(), nn(), en(), sn(), Ke(), Pe(), h();
+var _r = t((() => {
+	_(), on(), rn(), un(), Ke(), Pe(), h();
 }));
-function mr(e, t, n = !0) {
-	return new Dr(e, t, n);
+function vr(e, t, n = !0) {
+	return new jr(e, t, n);
 }
-function hr(e, t) {
-	if (t.parent.typeName !== e.$typeName) throw new D(t, `cannot use ${t.toString()} with message ${e.$typeName}`, "ForeignFieldError");
-}
-function gr(e, t) {
-	return on(t) ? cn(t.message) && !e.oneof && e.fieldKind == "message" ? t.message.value : t.desc.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" ? Mn(t.message) : t.message : t;
-}
-function _r(e, t, n) {
-	return t !== void 0 && (ln(e.message) && !e.oneof && e.fieldKind == "message" ? t = {
-		$typeName: e.message.typeName,
-		value: wr(e.message.fields[0], t)
-	} : e.message.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" && O(t) && (t = jn(t))), new Dr(e.message, t, n);
-}
-function vr(e, t) {
-	return e.listKind == "message" ? gr(e, t) : Tr(e, t);
-}
-function yr(e, t, n) {
-	return e.listKind == "message" ? _r(e, t, n) : wr(e, t);
+function yr(e, t) {
+	if (t.parent.typeName !== e.$typeName) throw new w(t, `cannot use ${t.toString()} with message ${e.$typeName}`, "ForeignFieldError");
 }
 function br(e, t) {
-	return e.mapKind == "message" ? gr(e, t) : Tr(e, t);
+	return ln(t) ? dn(t.message) && !e.oneof && e.fieldKind == "message" ? t.message.value : t.desc.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" ? In(t.message) : t.message : t;
 }
 function xr(e, t, n) {
-	return e.mapKind == "message" ? _r(e, t, n) : t;
+	return t !== void 0 && (fn(e.message) && !e.oneof && e.fieldKind == "message" ? t = {
+		$typeName: e.message.typeName,
+		value: Or(e.message.fields[0], t)
+	} : e.message.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" && T(t) && (t = Fn(t))), new jr(e.message, t, n);
 }
-function Sr(e) {
+function Sr(e, t) {
+	return e.listKind == "message" ? br(e, t) : kr(e, t);
+}
+function Cr(e, t, n) {
+	return e.listKind == "message" ? xr(e, t, n) : Or(e, t);
+}
+function wr(e, t) {
+	return e.mapKind == "message" ? br(e, t) : kr(e, t);
+}
+function Tr(e, t, n) {
+	return e.mapKind == "message" ? xr(e, t, n) : t;
+}
+function Er(e) {
 	return typeof e == "string" || typeof e == "number" ? e : String(e);
 }
-function Cr(e, t) {
+function Dr(e, t) {
 	switch (t) {
 		case g.STRING: return e;
 		case g.INT32:
@@ -2056,7 +2056,7 @@ function Cr(e, t) {
 	}
 	return e;
 }
-function wr(e, t) {
+function Or(e, t) {
 	switch (e.scalar) {
 		case g.INT64:
 		case g.SFIXED64:
@@ -2068,7 +2068,7 @@ function wr(e, t) {
 	}
 	return t;
 }
-function Tr(e, t) {
+function kr(e, t) {
 	switch (e.scalar) {
 		case g.INT64:
 		case g.SFIXED64:
@@ -2080,51 +2080,51 @@ function Tr(e, t) {
 	}
 	return t;
 }
-var Er, Dr, Or, kr, Ar = t((() => {
-	_(), pr(), en(), y(), kn(), fn(), fe(), h(), sn(), In(), Er = /* @__PURE__ */ new WeakMap(), Dr = class {
+var Ar, jr, Mr, Nr, Pr = t((() => {
+	_(), _r(), rn(), y(), Mn(), hn(), fe(), h(), un(), Bn(), Ar = /* @__PURE__ */ new WeakMap(), jr = class {
 		get sortedFields() {
-			let e = Er.get(this.desc);
+			let e = Ar.get(this.desc);
 			if (e) return e;
 			let t = this.desc.fields.concat().sort((e, t) => e.number - t.number);
-			return Er.set(this.desc, t), t;
+			return Ar.set(this.desc, t), t;
 		}
 		constructor(e, t, n = !0) {
-			this.lists = /* @__PURE__ */ new Map(), this.maps = /* @__PURE__ */ new Map(), this.check = n, this.desc = e, this.message = this[v] = t ?? k(e), this.fields = e.fields, this.oneofs = e.oneofs, this.members = e.members;
+			this.lists = /* @__PURE__ */ new Map(), this.maps = /* @__PURE__ */ new Map(), this.check = n, this.desc = e, this.message = this[v] = t ?? E(e), this.fields = e.fields, this.oneofs = e.oneofs, this.members = e.members;
 		}
 		findNumber(e) {
 			return this._fieldsByNumber ||= new Map(this.desc.fields.map((e) => [e.number, e])), this._fieldsByNumber.get(e);
 		}
 		oneofCase(e) {
-			return hr(this.message, e), pe(this.message, e);
+			return yr(this.message, e), pe(this.message, e);
 		}
 		isSet(e) {
-			return hr(this.message, e), me(this.message, e);
+			return yr(this.message, e), me(this.message, e);
 		}
 		clear(e) {
-			hr(this.message, e), be(this.message, e);
+			yr(this.message, e), be(this.message, e);
 		}
 		get(e) {
-			hr(this.message, e);
+			yr(this.message, e);
 			let t = ge(this.message, e);
 			switch (e.fieldKind) {
 				case "list":
 					let n = this.lists.get(e);
-					return n && n[v] === t || this.lists.set(e, n = new Or(e, t, this.check)), n;
+					return n && n[v] === t || this.lists.set(e, n = new Mr(e, t, this.check)), n;
 				case "map":
 					let r = this.maps.get(e);
-					return r && r[v] === t || this.maps.set(e, r = new kr(e, t, this.check)), r;
-				case "message": return _r(e, t, this.check);
-				case "scalar": return t === void 0 ? ue(e.scalar, !1) : wr(e, t);
+					return r && r[v] === t || this.maps.set(e, r = new Nr(e, t, this.check)), r;
+				case "message": return xr(e, t, this.check);
+				case "scalar": return t === void 0 ? ue(e.scalar, !1) : Or(e, t);
 				case "enum": return t ?? e.enum.values[0].number;
 			}
 		}
 		set(e, t) {
-			if (hr(this.message, e), this.check) {
-				let n = nr(e, t);
+			if (yr(this.message, e), this.check) {
+				let n = or(e, t);
 				if (n) throw n;
 			}
 			let n;
-			n = e.fieldKind == "message" ? gr(e, t) : an(t) || rn(t) ? t[v] : Tr(e, t), _e(this.message, e, n);
+			n = e.fieldKind == "message" ? br(e, t) : cn(t) || sn(t) ? t[v] : kr(e, t), _e(this.message, e, n);
 		}
 		getUnknown() {
 			return this.message.$unknown;
@@ -2132,7 +2132,7 @@ var Er, Dr, Or, kr, Ar = t((() => {
 		setUnknown(e) {
 			this.message.$unknown = e;
 		}
-	}, Or = class {
+	}, Mr = class {
 		field() {
 			return this._field;
 		}
@@ -2144,22 +2144,22 @@ var Er, Dr, Or, kr, Ar = t((() => {
 		}
 		get(e) {
 			let t = this._arr[e];
-			return t === void 0 ? void 0 : yr(this._field, t, this.check);
+			return t === void 0 ? void 0 : Cr(this._field, t, this.check);
 		}
 		set(e, t) {
-			if (e < 0 || e >= this._arr.length) throw new D(this._field, `list item #${e + 1}: out of range`);
+			if (e < 0 || e >= this._arr.length) throw new w(this._field, `list item #${e + 1}: out of range`);
 			if (this.check) {
-				let n = rr(this._field, e, t);
+				let n = sr(this._field, e, t);
 				if (n) throw n;
 			}
-			this._arr[e] = vr(this._field, t);
+			this._arr[e] = Sr(this._field, t);
 		}
 		add(e) {
 			if (this.check) {
-				let t = rr(this._field, this._arr.length, e);
+				let t = sr(this._field, this._arr.length, e);
 				if (t) throw t;
 			}
-			this._arr.push(vr(this._field, e));
+			this._arr.push(Sr(this._field, e));
 		}
 		clear() {
 			this._arr.splice(0, this._arr.length);
@@ -2171,12 +2171,12 @@ var Er, Dr, Or, kr, Ar = t((() => {
 			return this._arr.keys();
 		}
 		*values() {
-			for (let e of this._arr) yield yr(this._field, e, this.check);
+			for (let e of this._arr) yield Cr(this._field, e, this.check);
 		}
 		*entries() {
-			for (let e = 0; e < this._arr.length; e++) yield [e, yr(this._field, this._arr[e], this.check)];
+			for (let e = 0; e < this._arr.length; e++) yield [e, Cr(this._field, this._arr[e], this.check)];
 		}
-	}, kr = class {
+	}, Nr = class {
 		constructor(e, t, n = !0) {
 			this.obj = this[v] = t ?? {}, this.check = n, this._field = e;
 		}
@@ -2185,30 +2185,30 @@ var Er, Dr, Or, kr, Ar = t((() => {
 		}
 		set(e, t) {
 			if (this.check) {
-				let n = ir(this._field, e, t);
+				let n = cr(this._field, e, t);
 				if (n) throw n;
 			}
-			return ve(this.obj, Sr(e), br(this._field, t)), this;
+			return ve(this.obj, Er(e), wr(this._field, t)), this;
 		}
 		delete(e) {
-			let t = Sr(e), n = Object.prototype.hasOwnProperty.call(this.obj, t);
+			let t = Er(e), n = Object.prototype.hasOwnProperty.call(this.obj, t);
 			return n && delete this.obj[t], n;
 		}
 		clear() {
 			for (let e of Object.keys(this.obj)) delete this.obj[e];
 		}
 		get(e) {
-			let t = ye(this.obj, Sr(e));
-			return t !== void 0 && (t = xr(this._field, t, this.check)), t;
+			let t = ye(this.obj, Er(e));
+			return t !== void 0 && (t = Tr(this._field, t, this.check)), t;
 		}
 		has(e) {
-			return Object.prototype.hasOwnProperty.call(this.obj, Sr(e));
+			return Object.prototype.hasOwnProperty.call(this.obj, Er(e));
 		}
 		*keys() {
-			for (let e of Object.keys(this.obj)) yield Cr(e, this._field.mapKey);
+			for (let e of Object.keys(this.obj)) yield Dr(e, this._field.mapKey);
 		}
 		*entries() {
-			for (let e of Object.entries(this.obj)) yield [Cr(e[0], this._field.mapKey), xr(this._field, e[1], this.check)];
+			for (let e of Object.entries(this.obj)) yield [Dr(e[0], this._field.mapKey), Tr(this._field, e[1], this.check)];
 		}
 		[Symbol.iterator]() {
 			return this.entries();
@@ -2217,43 +2217,43 @@ var Er, Dr, Or, kr, Ar = t((() => {
 			return Object.keys(this.obj).length;
 		}
 		*values() {
-			for (let e of Object.values(this.obj)) yield xr(this._field, e, this.check);
+			for (let e of Object.values(this.obj)) yield Tr(this._field, e, this.check);
 		}
 		forEach(e, t) {
 			for (let n of this.entries()) e.call(t, n[1], n[0], this);
 		}
 	};
 }));
-function jr(e, t) {
-	return Mr(mr(e, t)).message;
+function Fr(e, t) {
+	return Ir(vr(e, t)).message;
 }
-function Mr(e) {
-	let t = mr(e.desc);
+function Ir(e) {
+	let t = vr(e.desc);
 	for (let n of e.fields) if (e.isSet(n)) switch (n.fieldKind) {
 		case "list":
 			let r = t.get(n);
-			for (let t of e.get(n)) r.add(Nr(n, t));
+			for (let t of e.get(n)) r.add(Lr(n, t));
 			break;
 		case "map":
 			let i = t.get(n);
-			for (let t of e.get(n).entries()) i.set(t[0], Nr(n, t[1]));
+			for (let t of e.get(n).entries()) i.set(t[0], Lr(n, t[1]));
 			break;
-		default: t.set(n, Nr(n, e.get(n)));
+		default: t.set(n, Lr(n, e.get(n)));
 	}
 	let n = e.getUnknown();
 	return n && n.length > 0 && t.setUnknown([...n]), t;
 }
-function Nr(e, t) {
-	return e.message !== void 0 && on(t) ? Mr(t) : e.scalar == g.BYTES && t instanceof Uint8Array ? t.slice() : t;
+function Lr(e, t) {
+	return e.message !== void 0 && ln(t) ? Ir(t) : e.scalar == g.BYTES && t instanceof Uint8Array ? t.slice() : t;
 }
-var Pr = t((() => {
-	_(), Ar(), sn();
+var Rr = t((() => {
+	_(), Pr(), un();
 }));
-function M(e, t, ...n) {
+function O(e, t, ...n) {
 	return n.reduce((e, t) => e.nestedMessages[t], e.messages[t]);
 }
-var Fr = t((() => {})), Ir = t((() => {})), Lr, Rr, zr, Br, Vr, Hr, Ur, Wr, Gr, Kr, qr, Jr, Yr, Xr, Zr, Qr, $r, ei, ti, ni, ri, ii, ai, oi = t((() => {
-	Wt(), Fr(), Lr = /*@__PURE__*/ Rt({
+var zr = t((() => {})), Br = t((() => {})), Vr, Hr, Ur, Wr, Gr, Kr, qr, Jr, Yr, Xr, Zr, Qr, $r, ei, ti, ni, ri, ii, ai, oi, si, ci, li, ui = t((() => {
+	Kt(), zr(), Vr = /*@__PURE__*/ Bt({
 		name: "google/protobuf/descriptor.proto",
 		package: "google.protobuf",
 		messageType: [
@@ -4305,74 +4305,74 @@ var Fr = t((() => {})), Ir = t((() => {})), Lr, Rr, zr, Br, Vr, Hr, Ur, Wr, Gr, 
 				}
 			]
 		}]
-	}), Rr = /*@__PURE__*/ M(Lr, 1), (function(e) {
+	}), Hr = /*@__PURE__*/ O(Vr, 1), (function(e) {
 		e[e.DECLARATION = 0] = "DECLARATION", e[e.UNVERIFIED = 1] = "UNVERIFIED";
-	})(zr ||= {}), (function(e) {
-		e[e.DOUBLE = 1] = "DOUBLE", e[e.FLOAT = 2] = "FLOAT", e[e.INT64 = 3] = "INT64", e[e.UINT64 = 4] = "UINT64", e[e.INT32 = 5] = "INT32", e[e.FIXED64 = 6] = "FIXED64", e[e.FIXED32 = 7] = "FIXED32", e[e.BOOL = 8] = "BOOL", e[e.STRING = 9] = "STRING", e[e.GROUP = 10] = "GROUP", e[e.MESSAGE = 11] = "MESSAGE", e[e.BYTES = 12] = "BYTES", e[e.UINT32 = 13] = "UINT32", e[e.ENUM = 14] = "ENUM", e[e.SFIXED32 = 15] = "SFIXED32", e[e.SFIXED64 = 16] = "SFIXED64", e[e.SINT32 = 17] = "SINT32", e[e.SINT64 = 18] = "SINT64";
-	})(Br ||= {}), (function(e) {
-		e[e.OPTIONAL = 1] = "OPTIONAL", e[e.REPEATED = 3] = "REPEATED", e[e.REQUIRED = 2] = "REQUIRED";
-	})(Vr ||= {}), (function(e) {
-		e[e.SPEED = 1] = "SPEED", e[e.CODE_SIZE = 2] = "CODE_SIZE", e[e.LITE_RUNTIME = 3] = "LITE_RUNTIME";
-	})(Hr ||= {}), (function(e) {
-		e[e.STRING = 0] = "STRING", e[e.CORD = 1] = "CORD", e[e.STRING_PIECE = 2] = "STRING_PIECE";
 	})(Ur ||= {}), (function(e) {
-		e[e.JS_NORMAL = 0] = "JS_NORMAL", e[e.JS_STRING = 1] = "JS_STRING", e[e.JS_NUMBER = 2] = "JS_NUMBER";
+		e[e.DOUBLE = 1] = "DOUBLE", e[e.FLOAT = 2] = "FLOAT", e[e.INT64 = 3] = "INT64", e[e.UINT64 = 4] = "UINT64", e[e.INT32 = 5] = "INT32", e[e.FIXED64 = 6] = "FIXED64", e[e.FIXED32 = 7] = "FIXED32", e[e.BOOL = 8] = "BOOL", e[e.STRING = 9] = "STRING", e[e.GROUP = 10] = "GROUP", e[e.MESSAGE = 11] = "MESSAGE", e[e.BYTES = 12] = "BYTES", e[e.UINT32 = 13] = "UINT32", e[e.ENUM = 14] = "ENUM", e[e.SFIXED32 = 15] = "SFIXED32", e[e.SFIXED64 = 16] = "SFIXED64", e[e.SINT32 = 17] = "SINT32", e[e.SINT64 = 18] = "SINT64";
 	})(Wr ||= {}), (function(e) {
-		e[e.RETENTION_UNKNOWN = 0] = "RETENTION_UNKNOWN", e[e.RETENTION_RUNTIME = 1] = "RETENTION_RUNTIME", e[e.RETENTION_SOURCE = 2] = "RETENTION_SOURCE";
+		e[e.OPTIONAL = 1] = "OPTIONAL", e[e.REPEATED = 3] = "REPEATED", e[e.REQUIRED = 2] = "REQUIRED";
 	})(Gr ||= {}), (function(e) {
-		e[e.TARGET_TYPE_UNKNOWN = 0] = "TARGET_TYPE_UNKNOWN", e[e.TARGET_TYPE_FILE = 1] = "TARGET_TYPE_FILE", e[e.TARGET_TYPE_EXTENSION_RANGE = 2] = "TARGET_TYPE_EXTENSION_RANGE", e[e.TARGET_TYPE_MESSAGE = 3] = "TARGET_TYPE_MESSAGE", e[e.TARGET_TYPE_FIELD = 4] = "TARGET_TYPE_FIELD", e[e.TARGET_TYPE_ONEOF = 5] = "TARGET_TYPE_ONEOF", e[e.TARGET_TYPE_ENUM = 6] = "TARGET_TYPE_ENUM", e[e.TARGET_TYPE_ENUM_ENTRY = 7] = "TARGET_TYPE_ENUM_ENTRY", e[e.TARGET_TYPE_SERVICE = 8] = "TARGET_TYPE_SERVICE", e[e.TARGET_TYPE_METHOD = 9] = "TARGET_TYPE_METHOD";
+		e[e.SPEED = 1] = "SPEED", e[e.CODE_SIZE = 2] = "CODE_SIZE", e[e.LITE_RUNTIME = 3] = "LITE_RUNTIME";
 	})(Kr ||= {}), (function(e) {
-		e[e.IDEMPOTENCY_UNKNOWN = 0] = "IDEMPOTENCY_UNKNOWN", e[e.NO_SIDE_EFFECTS = 1] = "NO_SIDE_EFFECTS", e[e.IDEMPOTENT = 2] = "IDEMPOTENT";
+		e[e.STRING = 0] = "STRING", e[e.CORD = 1] = "CORD", e[e.STRING_PIECE = 2] = "STRING_PIECE";
 	})(qr ||= {}), (function(e) {
-		e[e.DEFAULT_SYMBOL_VISIBILITY_UNKNOWN = 0] = "DEFAULT_SYMBOL_VISIBILITY_UNKNOWN", e[e.EXPORT_ALL = 1] = "EXPORT_ALL", e[e.EXPORT_TOP_LEVEL = 2] = "EXPORT_TOP_LEVEL", e[e.LOCAL_ALL = 3] = "LOCAL_ALL", e[e.STRICT = 4] = "STRICT";
+		e[e.JS_NORMAL = 0] = "JS_NORMAL", e[e.JS_STRING = 1] = "JS_STRING", e[e.JS_NUMBER = 2] = "JS_NUMBER";
 	})(Jr ||= {}), (function(e) {
-		e[e.PROTO_LIMITS_UNKNOWN = 0] = "PROTO_LIMITS_UNKNOWN", e[e.LEGACY_NO_EXPLICIT_LIMITS = 1] = "LEGACY_NO_EXPLICIT_LIMITS", e[e.PROTO_LIMITS2026 = 2] = "PROTO_LIMITS2026";
+		e[e.RETENTION_UNKNOWN = 0] = "RETENTION_UNKNOWN", e[e.RETENTION_RUNTIME = 1] = "RETENTION_RUNTIME", e[e.RETENTION_SOURCE = 2] = "RETENTION_SOURCE";
 	})(Yr ||= {}), (function(e) {
-		e[e.FIELD_PRESENCE_UNKNOWN = 0] = "FIELD_PRESENCE_UNKNOWN", e[e.EXPLICIT = 1] = "EXPLICIT", e[e.IMPLICIT = 2] = "IMPLICIT", e[e.LEGACY_REQUIRED = 3] = "LEGACY_REQUIRED";
+		e[e.TARGET_TYPE_UNKNOWN = 0] = "TARGET_TYPE_UNKNOWN", e[e.TARGET_TYPE_FILE = 1] = "TARGET_TYPE_FILE", e[e.TARGET_TYPE_EXTENSION_RANGE = 2] = "TARGET_TYPE_EXTENSION_RANGE", e[e.TARGET_TYPE_MESSAGE = 3] = "TARGET_TYPE_MESSAGE", e[e.TARGET_TYPE_FIELD = 4] = "TARGET_TYPE_FIELD", e[e.TARGET_TYPE_ONEOF = 5] = "TARGET_TYPE_ONEOF", e[e.TARGET_TYPE_ENUM = 6] = "TARGET_TYPE_ENUM", e[e.TARGET_TYPE_ENUM_ENTRY = 7] = "TARGET_TYPE_ENUM_ENTRY", e[e.TARGET_TYPE_SERVICE = 8] = "TARGET_TYPE_SERVICE", e[e.TARGET_TYPE_METHOD = 9] = "TARGET_TYPE_METHOD";
 	})(Xr ||= {}), (function(e) {
-		e[e.ENUM_TYPE_UNKNOWN = 0] = "ENUM_TYPE_UNKNOWN", e[e.OPEN = 1] = "OPEN", e[e.CLOSED = 2] = "CLOSED";
+		e[e.IDEMPOTENCY_UNKNOWN = 0] = "IDEMPOTENCY_UNKNOWN", e[e.NO_SIDE_EFFECTS = 1] = "NO_SIDE_EFFECTS", e[e.IDEMPOTENT = 2] = "IDEMPOTENT";
 	})(Zr ||= {}), (function(e) {
-		e[e.REPEATED_FIELD_ENCODING_UNKNOWN = 0] = "REPEATED_FIELD_ENCODING_UNKNOWN", e[e.PACKED = 1] = "PACKED", e[e.EXPANDED = 2] = "EXPANDED";
+		e[e.DEFAULT_SYMBOL_VISIBILITY_UNKNOWN = 0] = "DEFAULT_SYMBOL_VISIBILITY_UNKNOWN", e[e.EXPORT_ALL = 1] = "EXPORT_ALL", e[e.EXPORT_TOP_LEVEL = 2] = "EXPORT_TOP_LEVEL", e[e.LOCAL_ALL = 3] = "LOCAL_ALL", e[e.STRICT = 4] = "STRICT";
 	})(Qr ||= {}), (function(e) {
-		e[e.UTF8_VALIDATION_UNKNOWN = 0] = "UTF8_VALIDATION_UNKNOWN", e[e.VERIFY = 2] = "VERIFY", e[e.NONE = 3] = "NONE";
+		e[e.PROTO_LIMITS_UNKNOWN = 0] = "PROTO_LIMITS_UNKNOWN", e[e.LEGACY_NO_EXPLICIT_LIMITS = 1] = "LEGACY_NO_EXPLICIT_LIMITS", e[e.PROTO_LIMITS2026 = 2] = "PROTO_LIMITS2026";
 	})($r ||= {}), (function(e) {
-		e[e.MESSAGE_ENCODING_UNKNOWN = 0] = "MESSAGE_ENCODING_UNKNOWN", e[e.LENGTH_PREFIXED = 1] = "LENGTH_PREFIXED", e[e.DELIMITED = 2] = "DELIMITED";
+		e[e.FIELD_PRESENCE_UNKNOWN = 0] = "FIELD_PRESENCE_UNKNOWN", e[e.EXPLICIT = 1] = "EXPLICIT", e[e.IMPLICIT = 2] = "IMPLICIT", e[e.LEGACY_REQUIRED = 3] = "LEGACY_REQUIRED";
 	})(ei ||= {}), (function(e) {
-		e[e.JSON_FORMAT_UNKNOWN = 0] = "JSON_FORMAT_UNKNOWN", e[e.ALLOW = 1] = "ALLOW", e[e.LEGACY_BEST_EFFORT = 2] = "LEGACY_BEST_EFFORT";
+		e[e.ENUM_TYPE_UNKNOWN = 0] = "ENUM_TYPE_UNKNOWN", e[e.OPEN = 1] = "OPEN", e[e.CLOSED = 2] = "CLOSED";
 	})(ti ||= {}), (function(e) {
-		e[e.ENFORCE_NAMING_STYLE_UNKNOWN = 0] = "ENFORCE_NAMING_STYLE_UNKNOWN", e[e.STYLE2024 = 1] = "STYLE2024", e[e.STYLE_LEGACY = 2] = "STYLE_LEGACY", e[e.STYLE2026 = 3] = "STYLE2026";
+		e[e.REPEATED_FIELD_ENCODING_UNKNOWN = 0] = "REPEATED_FIELD_ENCODING_UNKNOWN", e[e.PACKED = 1] = "PACKED", e[e.EXPANDED = 2] = "EXPANDED";
 	})(ni ||= {}), (function(e) {
-		e[e.NONE = 0] = "NONE", e[e.SET = 1] = "SET", e[e.ALIAS = 2] = "ALIAS";
+		e[e.UTF8_VALIDATION_UNKNOWN = 0] = "UTF8_VALIDATION_UNKNOWN", e[e.VERIFY = 2] = "VERIFY", e[e.NONE = 3] = "NONE";
 	})(ri ||= {}), (function(e) {
-		e[e.EDITION_UNKNOWN = 0] = "EDITION_UNKNOWN", e[e.EDITION_LEGACY = 900] = "EDITION_LEGACY", e[e.EDITION_PROTO2 = 998] = "EDITION_PROTO2", e[e.EDITION_PROTO3 = 999] = "EDITION_PROTO3", e[e.EDITION_2023 = 1e3] = "EDITION_2023", e[e.EDITION_2024 = 1001] = "EDITION_2024", e[e.EDITION_2026 = 1002] = "EDITION_2026", e[e.EDITION_UNSTABLE = 9999] = "EDITION_UNSTABLE", e[e.EDITION_1_TEST_ONLY = 1] = "EDITION_1_TEST_ONLY", e[e.EDITION_2_TEST_ONLY = 2] = "EDITION_2_TEST_ONLY", e[e.EDITION_99997_TEST_ONLY = 99997] = "EDITION_99997_TEST_ONLY", e[e.EDITION_99998_TEST_ONLY = 99998] = "EDITION_99998_TEST_ONLY", e[e.EDITION_99999_TEST_ONLY = 99999] = "EDITION_99999_TEST_ONLY", e[e.EDITION_MAX = 2147483647] = "EDITION_MAX";
+		e[e.MESSAGE_ENCODING_UNKNOWN = 0] = "MESSAGE_ENCODING_UNKNOWN", e[e.LENGTH_PREFIXED = 1] = "LENGTH_PREFIXED", e[e.DELIMITED = 2] = "DELIMITED";
 	})(ii ||= {}), (function(e) {
+		e[e.JSON_FORMAT_UNKNOWN = 0] = "JSON_FORMAT_UNKNOWN", e[e.ALLOW = 1] = "ALLOW", e[e.LEGACY_BEST_EFFORT = 2] = "LEGACY_BEST_EFFORT";
+	})(ai ||= {}), (function(e) {
+		e[e.ENFORCE_NAMING_STYLE_UNKNOWN = 0] = "ENFORCE_NAMING_STYLE_UNKNOWN", e[e.STYLE2024 = 1] = "STYLE2024", e[e.STYLE_LEGACY = 2] = "STYLE_LEGACY", e[e.STYLE2026 = 3] = "STYLE2026";
+	})(oi ||= {}), (function(e) {
+		e[e.NONE = 0] = "NONE", e[e.SET = 1] = "SET", e[e.ALIAS = 2] = "ALIAS";
+	})(si ||= {}), (function(e) {
+		e[e.EDITION_UNKNOWN = 0] = "EDITION_UNKNOWN", e[e.EDITION_LEGACY = 900] = "EDITION_LEGACY", e[e.EDITION_PROTO2 = 998] = "EDITION_PROTO2", e[e.EDITION_PROTO3 = 999] = "EDITION_PROTO3", e[e.EDITION_2023 = 1e3] = "EDITION_2023", e[e.EDITION_2024 = 1001] = "EDITION_2024", e[e.EDITION_2026 = 1002] = "EDITION_2026", e[e.EDITION_UNSTABLE = 9999] = "EDITION_UNSTABLE", e[e.EDITION_1_TEST_ONLY = 1] = "EDITION_1_TEST_ONLY", e[e.EDITION_2_TEST_ONLY = 2] = "EDITION_2_TEST_ONLY", e[e.EDITION_99997_TEST_ONLY = 99997] = "EDITION_99997_TEST_ONLY", e[e.EDITION_99998_TEST_ONLY = 99998] = "EDITION_99998_TEST_ONLY", e[e.EDITION_99999_TEST_ONLY = 99999] = "EDITION_99999_TEST_ONLY", e[e.EDITION_MAX = 2147483647] = "EDITION_MAX";
+	})(ci ||= {}), (function(e) {
 		e[e.VISIBILITY_UNSET = 0] = "VISIBILITY_UNSET", e[e.VISIBILITY_LOCAL = 1] = "VISIBILITY_LOCAL", e[e.VISIBILITY_EXPORT = 2] = "VISIBILITY_EXPORT";
-	})(ai ||= {});
-})), si = t((() => {})), ci = t((() => {}));
-function li(e) {
+	})(li ||= {});
+})), di = t((() => {})), fi = t((() => {}));
+function pi(e) {
 	return Object.assign(Object.assign({
 		readUnknownFields: !0,
 		recursionLimit: 100
 	}, e), { depth: 0 });
 }
-function N(e, t, n) {
-	let r = k(e);
-	return ui(e).read(r, new Ge(t), li(n), t.byteLength), r;
+function k(e, t, n) {
+	let r = E(e);
+	return mi(e).read(r, new Ge(t), pi(n), t.byteLength), r;
 }
-function ui(e) {
-	let t = Si.get(e);
-	return t === void 0 && (t = di(e)), t;
+function mi(e) {
+	let t = Ei.get(e);
+	return t === void 0 && (t = hi(e)), t;
 }
-function di(e) {
+function hi(e) {
 	let t = String(e), n = /* @__PURE__ */ new Map(), r = {
-		read: fi(t, n),
-		readGroup: pi(t, n)
+		read: gi(t, n),
+		readGroup: _i(t, n)
 	};
-	Si.set(e, r);
-	for (let t of e.fields) n.set(t.number, mi(t));
+	Ei.set(e, r);
+	for (let t of e.fields) n.set(t.number, vi(t));
 	return r;
 }
-function fi(e, t) {
+function gi(e, t) {
 	return (n, r, i, a) => {
 		if (++i.depth > i.recursionLimit) throw Error(`cannot decode ${e} from binary: maximum recursion depth of ${i.recursionLimit} reached`);
 		let o = r.pos + a, s = n.$unknown ?? [];
@@ -4390,7 +4390,7 @@ function fi(e, t) {
 		s.length > 0 && (n.$unknown = s), i.depth--;
 	};
 }
-function pi(e, t) {
+function _i(e, t) {
 	return (n, r, i, a) => {
 		if (++i.depth > i.recursionLimit) throw Error(`cannot decode ${e} from binary: maximum recursion depth of ${i.recursionLimit} reached`);
 		let o, s, c = n.$unknown ?? [];
@@ -4409,17 +4409,17 @@ function pi(e, t) {
 		c.length > 0 && (n.$unknown = c), i.depth--;
 	};
 }
-function mi(e) {
+function vi(e) {
 	switch (e.fieldKind) {
-		case "scalar": return hi(e);
-		case "enum": return gi(e);
-		case "message": return _i(e);
-		case "list": return yi(e);
-		case "map": return bi(e);
+		case "scalar": return yi(e);
+		case "enum": return bi(e);
+		case "message": return xi(e);
+		case "list": return Ci(e);
+		case "map": return wi(e);
 	}
 }
-function hi(e) {
-	let t = xi(e.scalar, e.utf8Validation, e.longAsString), n = e.localName;
+function yi(e) {
+	let t = Ti(e.scalar, e.utf8Validation, e.longAsString), n = e.localName;
 	if (e.oneof) {
 		let r = e.oneof.localName;
 		return (e, i) => {
@@ -4433,7 +4433,7 @@ function hi(e) {
 		e[n] = t(r);
 	};
 }
-function gi(e) {
+function bi(e) {
 	let t = e.localName, n = e.oneof?.localName;
 	if (e.enum.open) return n === void 0 ? (e, n) => {
 		e[t] = n.int32();
@@ -4462,8 +4462,8 @@ function gi(e) {
 		}
 	};
 }
-function _i(e) {
-	let t = e.localName, { toMessage: n, toLocal: r } = A(e), i = vi(e);
+function xi(e) {
+	let t = e.localName, { toMessage: n, toLocal: r } = Nn(e), i = Si(e);
 	if (e.oneof) {
 		let a = e.oneof.localName;
 		return (e, o, s) => {
@@ -4479,24 +4479,24 @@ function _i(e) {
 		i(s, a, o), e[t] = r(s);
 	};
 }
-function vi(e) {
-	let t = ui(e.message);
+function Si(e) {
+	let t = mi(e.message);
 	if (e.delimitedEncoding) {
 		let n = e.number;
 		return (e, r, i) => t.readGroup(e, r, i, n);
 	}
 	return (e, n, r) => t.read(e, n, r, n.uint32());
 }
-function yi(e) {
+function Ci(e) {
 	let t = e.localName;
 	if (e.listKind == "message") {
-		let { toMessage: n, toLocal: r } = A(e), i = vi(e);
+		let { toMessage: n, toLocal: r } = Nn(e), i = Si(e);
 		return (e, a, o) => {
 			let s = n(void 0);
 			i(s, a, o), e[t].push(r(s));
 		};
 	}
-	let n = e.listKind == "enum" ? g.INT32 : e.scalar, r = e.listKind == "scalar" && e.longAsString, i = xi(n, e.utf8Validation, r), a = n != g.STRING && n != g.BYTES;
+	let n = e.listKind == "enum" ? g.INT32 : e.scalar, r = e.listKind == "scalar" && e.longAsString, i = Ti(n, e.utf8Validation, r), a = n != g.STRING && n != g.BYTES;
 	return (e, n, r, o) => {
 		let s = e[t];
 		if (o == b.LengthDelimited && a) {
@@ -4505,11 +4505,11 @@ function yi(e) {
 		} else s.push(i(n));
 	};
 }
-function bi(e) {
-	let t = e.localName, n = xi(e.mapKey, e.utf8Validation, !1), r = ue(e.mapKey, !1), i, a;
+function wi(e) {
+	let t = e.localName, n = Ti(e.mapKey, e.utf8Validation, !1), r = ue(e.mapKey, !1), i, a;
 	switch (e.mapKind) {
 		case "scalar": {
-			let t = e.scalar, n = xi(t, e.utf8Validation, !1);
+			let t = e.scalar, n = Ti(t, e.utf8Validation, !1);
 			if (i = (e) => n(e), t == g.BYTES) a = () => /* @__PURE__ */ new Uint8Array();
 			else {
 				let e = ue(t, !1);
@@ -4523,7 +4523,7 @@ function bi(e) {
 			break;
 		}
 		case "message": {
-			let { toMessage: t, toLocal: n } = A(e), r = ui(e.message).read;
+			let { toMessage: t, toLocal: n } = Nn(e), r = mi(e.message).read;
 			i = (e, i, a) => {
 				let o = t(a);
 				return r(o, e, i, e.uint32()), n(o);
@@ -4548,7 +4548,7 @@ function bi(e) {
 		l === void 0 && (l = r), u === void 0 && (u = a()), ve(c, l, u);
 	};
 }
-function xi(e, t, n) {
+function Ti(e, t, n) {
 	switch (e) {
 		case g.STRING: return (e) => e.string(t);
 		case g.BOOL: return (e) => e.bool();
@@ -4567,63 +4567,69 @@ function xi(e, t, n) {
 		case g.SINT32: return (e) => e.sint32();
 	}
 }
-var Si, Ci = t((() => {
-	_(), fe(), y(), In(), kn(), Ke(), oe(), Si = /* @__PURE__ */ new WeakMap();
+var Ei, Di = t((() => {
+	_(), fe(), y(), Bn(), Mn(), Ke(), oe(), Ei = /* @__PURE__ */ new WeakMap();
 }));
-function P(e, t) {
-	let n = N(Rr, Kt(e));
+function A(e, t) {
+	let n = k(Hr, Jt(e));
 	return n.messageType.forEach(Se), n.dependency = t?.map((e) => e.proto.name) ?? [], qe(n, (e) => t?.find((t) => t.proto.name === e)).getFile(n.name);
 }
-var wi = t((() => {
-	$t(), oi(), Lt(), Ce(), Ci();
-})), Ti = t((() => {})), Ei = t((() => {})), Di = t((() => {})), Oi = t((() => {})), F = t((() => {
-	Wt(), si(), Ir(), ci(), wi(), Fr(), Ti(), Ei(), Di(), Oi(), Lt();
-})), ki, Ai, I, ji, Mi, Ni, Pi = t((() => {
-	F(), ki = /*@__PURE__*/ P("Ch5wa2cvd2lyZS93aXJlcGIvZW52ZWxvcGUucHJvdG8SC3RlYWhvdXNlLnYxIuACCghFbnZlbG9wZRIjCgVoZWxsbxgBIAEoCzISLnRlYWhvdXNlLnYxLkhlbGxvSAASJwoHd2VsY29tZRgCIAEoCzIULnRlYWhvdXNlLnYxLldlbGNvbWVIABIhCgRwaW5nGAMgASgLMhEudGVhaG91c2UudjEuUGluZ0gAEiEKBHBvbmcYBCABKAsyES50ZWFob3VzZS52MS5Qb25nSAASIQoEY2FsbBgFIAEoCzIRLnRlYWhvdXNlLnYxLkNhbGxIABIjCgVyZXBseRgGIAEoCzISLnRlYWhvdXNlLnYxLlJlcGx5SAASIQoEcHVzaBgHIAEoCzIRLnRlYWhvdXNlLnYxLlB1c2hIABIfCgNieWUYCCABKAsyEC50ZWFob3VzZS52MS5CeWVIABIsCgpnb2luZ19hd2F5GAkgASgLMhYudGVhaG91c2UudjEuR29pbmdBd2F5SABCBgoEYm9keSJ6CgVIZWxsbxIPCgd2ZXJzaW9uGAEgASgNEg4KBmNsaWVudBgCIAEoCRIYCgt2aWV3X2RlbHRhcxgDIAEoCEgAiAEBEhcKCmpzb25fdmlld3MYBCABKAhIAYgBAUIOCgxfdmlld19kZWx0YXNCDQoLX2pzb25fdmlld3MiZQoHV2VsY29tZRIPCgd2ZXJzaW9uGAEgASgNEg8KB2dhdGV3YXkYAiABKAkSFAoMaGVhcnRiZWF0X21zGAMgASgNEg8KB2lkbGVfbXMYBCABKA0SEQoJbWF4X2ZyYW1lGAUgASgNIhUKBFBpbmcSDQoFbm9uY2UYASABKAQiJgoEUG9uZxINCgVub25jZRgBIAEoBBIPCgd0aW1lX21zGAIgASgEIkIKBENhbGwSCgoCaWQYASABKAQSDgoGbWV0aG9kGAIgASgJEg0KBXRhYmxlGAMgASgEEg8KB3BheWxvYWQYBCABKAwiVQoFUmVwbHkSCgoCaWQYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGZGV0YWlsGAMgASgJEg8KB3BheWxvYWQYBCABKAwilAIKBFB1c2gSJAoEa2luZBgBIAEoDjIWLnRlYWhvdXNlLnYxLlB1c2guS2luZBINCgV0YWJsZRgCIAEoBBIOCgZudW1iZXIYAyABKAQSDwoHcGF5bG9hZBgEIAEoDBIPCgd0aW1lX21zGAUgASgEEi0KBmNvZGluZxgGIAEoDjIYLnRlYWhvdXNlLnYxLlB1c2guQ29kaW5nSACIAQEiQQoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCQoFRVZFTlQQARIMCghTTkFQU0hPVBACEgoKBk5PVElDRRADIigKBkNvZGluZxIJCgVQTEFJThAAEggKBEJBU0UQARIJCgVERUxUQRACQgkKB19jb2RpbmciGgoJR29pbmdBd2F5Eg0KBWluX21zGAEgASgNIlsKA0J5ZRIfCgRjb2RlGAEgASgOMhEudGVhaG91c2UudjEuQ29kZRIOCgZkZXRhaWwYAiABKAkSEQoJcmVjb25uZWN0GAMgASgIEhAKCGFmdGVyX21zGAQgASgNIjoKBVRlcm1zEiEKBmVycm9ycxgBIAMoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGbGltaXRzGAIgASgJIl4KBEh0dHASDQoDZ2V0GAEgASgJSAASDgoEcG9zdBgCIAEoCUgAEg8KB3JlcXVlc3QYAyABKAkSDQoFcmVwbHkYBCABKAkSDwoHYW55Ym9keRgFIAEoCEIGCgR2ZXJiKqkLCgRDb2RlEgYKAk9LEAASDAoISU5URVJOQUwQARINCglCQURfRlJBTUUQAhISCg5GUkFNRV9UT09fTE9ORxADEhcKE1ZFUlNJT05fVU5TVVBQT1JURUQQBBIVChFIQU5EU0hBS0VfVElNRU9VVBAFEhAKDElETEVfVElNRU9VVBAGEgwKCFRPT19TTE9XEAcSEQoNU0hVVFRJTkdfRE9XThAIEg8KC1NFUlZFUl9GVUxMEAkSDwoLQkFEX1JFUVVFU1QQFBISCg5VTktOT1dOX01FVEhPRBAVEhEKDU5PVF9MT0dHRURfSU4QFhIVChFBTFJFQURZX0xPR0dFRF9JThAXEhEKDVRPS0VOX0lOVkFMSUQQGBIRCg1UT0tFTl9FWFBJUkVEEBkSDgoKU1VQRVJTRURFRBAaEggKBEJVU1kQGxITCg9PVVRDT01FX1VOS05PV04QHBIMCghOT1RfU0VOVBAdEg4KCk5PVF9MRUFERVIQHhIJCgVNT1ZFRBAfEg0KCU5PVF9GT1VORBAgEg8KC1VOQVZBSUxBQkxFECESFQoRU0VTU0lPTl9GT1JHT1RURU4QIhINCglUT09fT0ZURU4QIxIOCgpMT0dHRURfT1VUECQSDQoJTEVWRUxfTE9XECUSEQoNUVVFVUVfVU5LTk9XThAoEhIKDkFMUkVBRFlfUVVFVUVEECkSDAoIQVRfVEFCTEUQKhINCglOT19USUNLRVQQKxIOCgpRVUVVRV9GVUxMECwSEQoNU1RBS0VfVU5LTk9XThAtEhEKDUhBTkRTX1VOS05PV04QLhIMCghXQVNfQVdBWRAvEhAKDFFVRVVFX0NMT1NFRBAwEg4KClBPSU5UU19MT1cQMRIQCgxST09NX1VOS05PV04QUBINCglST09NX0ZVTEwQURILCgdJTl9ST09NEFISCwoHTk9fUk9PTRBTEgwKCE5PVF9IT1NUEFQSEAoMUk9PTV9VTlJFQURZEFUSEAoMUk9PTV9DSEFOR0VEEFYSDgoKUk9PTV9UUklFUxBXEgoKBktJQ0tFRBBYEg8KC1BBUlRZX0VOREVEEFkSDwoLTUFJTlRFTkFOQ0UQbhIKCgZCQVJSRUQQbxIOCgpOQU1FX1RBS0VOEDISEAoMTkFNRV9JTlZBTElEEDMSEQoNUEFTU1dPUkRfV0VBSxA0Eg8KC0xPR0lOX1dST05HEDUSDwoLSEFTX0FDQ09VTlQQNhIOCgpOT19BQ0NPVU5UEDcSCgoGQkFOTkVEEDgSDQoJQk9UU19GVUxMEDkSDgoKVEFCTEVfR09ORRA8EhUKEVRBQkxFX1VOQVZBSUxBQkxFED0SDgoKTk9UX1NFQVRFRBA+EhEKDU5VTUJFUl9SRVVTRUQQPxITCg9BTFJFQURZX0RFQ0lERUQQQBIOCgpOVU1CRVJfR0FQEEESEgoOUFJPTVBUX1VOS05PV04QQhIPCgtQUk9NUFRfR09ORRBDEhIKDlJFU1VNRV9JTlZBTElEEEQSEgoOTU9WRV9JTl9GTElHSFQQRRISCg5NT1ZFX01BTEZPUk1FRBBGEg8KC05PVF9PRkZFUkVEEEcSEQoNVElMRV9OT1RfSEVMRBBIEhUKEU1VU1RfRElTQ0FSRF9WT0lEEEkSFgoSU0VUVExFTUVOVF9ERUxBWUVEEEoSEQoNUlVMRVNfSU5WQUxJRBBLEgwKCE5PVF9PVkVSEEwSEAoMTk9UX1BSQUNUSUNFEE0SEgoOUkVDT1JEX0lOVkFMSUQQThIJCgVNVVRFRBBaEhAKDEZSSUVORFNfRlVMTBBbEhEKDE1BVENIRVNfRlVMTBCCARIZChRNQVRDSEVTX0FERFJFU1NfRlVMTBCDARIZChRNQVRDSEVTX0NMVVNURVJfRlVMTBCEARIPCgtBUFBfUkVGVVNFRBB4KnYKBVdoZXJlEhUKEVdIRVJFX1VOU1BFQ0lGSUVEEAASCgoGSU5fQllFEAESDAoISU5fUkVQTFkQAhIMCghJTl9MT0dJThADEg4KCklOX1NFU1NJT04QBBILCgdJTl9QVVNIEAUSEQoNQkVUV0VFTl9OT0RFUxAGKkMKBVNjb3BlEhUKEVNDT1BFX1VOU1BFQ0lGSUVEEAASCwoHU0VTU0lPThABEgkKBVRBQkxFEAISCwoHQ0xVU1RFUhADKjQKCVRpbGVGaWVsZBILCgdOT19USUxFEAASCwoHVElMRV9JRBABEg0KCVRJTEVfS0lORBACQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Ai = /*@__PURE__*/ M(ki, 0), I = /*@__PURE__*/ M(ki, 5), ji = /*@__PURE__*/ M(ki, 6), Mi = /* @__PURE__ */ function(e) {
+var Oi = t((() => {
+	nn(), ui(), zt(), Ce(), Di();
+})), ki = t((() => {})), Ai = t((() => {})), ji = t((() => {})), Mi = t((() => {})), j = t((() => {
+	Kt(), di(), Br(), fi(), Oi(), zr(), ki(), Ai(), ji(), Mi(), zt();
+})), Ni, Pi, Fi, Ii, M, Li, Ri = t((() => {
+	j(), Ni = /*@__PURE__*/ A("Ch5wa2cvd2lyZS93aXJlcGIvZW52ZWxvcGUucHJvdG8SC3RlYWhvdXNlLnYxIuACCghFbnZlbG9wZRIjCgVoZWxsbxgBIAEoCzISLnRlYWhvdXNlLnYxLkhlbGxvSAASJwoHd2VsY29tZRgCIAEoCzIULnRlYWhvdXNlLnYxLldlbGNvbWVIABIhCgRwaW5nGAMgASgLMhEudGVhaG91c2UudjEuUGluZ0gAEiEKBHBvbmcYBCABKAsyES50ZWFob3VzZS52MS5Qb25nSAASIQoEY2FsbBgFIAEoCzIRLnRlYWhvdXNlLnYxLkNhbGxIABIjCgVyZXBseRgGIAEoCzISLnRlYWhvdXNlLnYxLlJlcGx5SAASIQoEcHVzaBgHIAEoCzIRLnRlYWhvdXNlLnYxLlB1c2hIABIfCgNieWUYCCABKAsyEC50ZWFob3VzZS52MS5CeWVIABIsCgpnb2luZ19hd2F5GAkgASgLMhYudGVhaG91c2UudjEuR29pbmdBd2F5SABCBgoEYm9keSKkAQoFSGVsbG8SDwoHdmVyc2lvbhgBIAEoDRIOCgZjbGllbnQYAiABKAkSGAoLdmlld19kZWx0YXMYAyABKAhIAIgBARIXCgpqc29uX3ZpZXdzGAQgASgISAGIAQESGAoLb3Blbl90YWJsZXMYBSABKAhIAogBAUIOCgxfdmlld19kZWx0YXNCDQoLX2pzb25fdmlld3NCDgoMX29wZW5fdGFibGVzImUKB1dlbGNvbWUSDwoHdmVyc2lvbhgBIAEoDRIPCgdnYXRld2F5GAIgASgJEhQKDGhlYXJ0YmVhdF9tcxgDIAEoDRIPCgdpZGxlX21zGAQgASgNEhEKCW1heF9mcmFtZRgFIAEoDSIVCgRQaW5nEg0KBW5vbmNlGAEgASgEIiYKBFBvbmcSDQoFbm9uY2UYASABKAQSDwoHdGltZV9tcxgCIAEoBCJCCgRDYWxsEgoKAmlkGAEgASgEEg4KBm1ldGhvZBgCIAEoCRINCgV0YWJsZRgDIAEoBBIPCgdwYXlsb2FkGAQgASgMIlUKBVJlcGx5EgoKAmlkGAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmRldGFpbBgDIAEoCRIPCgdwYXlsb2FkGAQgASgMIpQCCgRQdXNoEiQKBGtpbmQYASABKA4yFi50ZWFob3VzZS52MS5QdXNoLktpbmQSDQoFdGFibGUYAiABKAQSDgoGbnVtYmVyGAMgASgEEg8KB3BheWxvYWQYBCABKAwSDwoHdGltZV9tcxgFIAEoBBItCgZjb2RpbmcYBiABKA4yGC50ZWFob3VzZS52MS5QdXNoLkNvZGluZ0gAiAEBIkEKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgkKBUVWRU5UEAESDAoIU05BUFNIT1QQAhIKCgZOT1RJQ0UQAyIoCgZDb2RpbmcSCQoFUExBSU4QABIICgRCQVNFEAESCQoFREVMVEEQAkIJCgdfY29kaW5nIhoKCUdvaW5nQXdheRINCgVpbl9tcxgBIAEoDSJbCgNCeWUSHwoEY29kZRgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGZGV0YWlsGAIgASgJEhEKCXJlY29ubmVjdBgDIAEoCBIQCghhZnRlcl9tcxgEIAEoDSI6CgVUZXJtcxIhCgZlcnJvcnMYASADKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmxpbWl0cxgCIAEoCSJeCgRIdHRwEg0KA2dldBgBIAEoCUgAEg4KBHBvc3QYAiABKAlIABIPCgdyZXF1ZXN0GAMgASgJEg0KBXJlcGx5GAQgASgJEg8KB2FueWJvZHkYBSABKAhCBgoEdmVyYirkCwoEQ29kZRIGCgJPSxAAEgwKCElOVEVSTkFMEAESDQoJQkFEX0ZSQU1FEAISEgoORlJBTUVfVE9PX0xPTkcQAxIXChNWRVJTSU9OX1VOU1VQUE9SVEVEEAQSFQoRSEFORFNIQUtFX1RJTUVPVVQQBRIQCgxJRExFX1RJTUVPVVQQBhIMCghUT09fU0xPVxAHEhEKDVNIVVRUSU5HX0RPV04QCBIPCgtTRVJWRVJfRlVMTBAJEg8KC0JBRF9SRVFVRVNUEBQSEgoOVU5LTk9XTl9NRVRIT0QQFRIRCg1OT1RfTE9HR0VEX0lOEBYSFQoRQUxSRUFEWV9MT0dHRURfSU4QFxIRCg1UT0tFTl9JTlZBTElEEBgSEQoNVE9LRU5fRVhQSVJFRBAZEg4KClNVUEVSU0VERUQQGhIICgRCVVNZEBsSEwoPT1VUQ09NRV9VTktOT1dOEBwSDAoITk9UX1NFTlQQHRIOCgpOT1RfTEVBREVSEB4SCQoFTU9WRUQQHxINCglOT1RfRk9VTkQQIBIPCgtVTkFWQUlMQUJMRRAhEhUKEVNFU1NJT05fRk9SR09UVEVOECISDQoJVE9PX09GVEVOECMSDgoKTE9HR0VEX09VVBAkEg0KCUxFVkVMX0xPVxAlEhEKDVFVRVVFX1VOS05PV04QKBISCg5BTFJFQURZX1FVRVVFRBApEgwKCEFUX1RBQkxFECoSDQoJTk9fVElDS0VUECsSDgoKUVVFVUVfRlVMTBAsEhEKDVNUQUtFX1VOS05PV04QLRIRCg1IQU5EU19VTktOT1dOEC4SDAoIV0FTX0FXQVkQLxIQCgxRVUVVRV9DTE9TRUQQMBIOCgpQT0lOVFNfTE9XEDESEAoMUk9PTV9VTktOT1dOEFASDQoJUk9PTV9GVUxMEFESCwoHSU5fUk9PTRBSEgsKB05PX1JPT00QUxIMCghOT1RfSE9TVBBUEhAKDFJPT01fVU5SRUFEWRBVEhAKDFJPT01fQ0hBTkdFRBBWEg4KClJPT01fVFJJRVMQVxIKCgZLSUNLRUQQWBIPCgtQQVJUWV9FTkRFRBBZEg8KC01BSU5URU5BTkNFEG4SCgoGQkFSUkVEEG8SDgoKTkFNRV9UQUtFThAyEhAKDE5BTUVfSU5WQUxJRBAzEhEKDVBBU1NXT1JEX1dFQUsQNBIPCgtMT0dJTl9XUk9ORxA1Eg8KC0hBU19BQ0NPVU5UEDYSDgoKTk9fQUNDT1VOVBA3EgoKBkJBTk5FRBA4Eg0KCUJPVFNfRlVMTBA5Eg4KClRBQkxFX0dPTkUQPBIVChFUQUJMRV9VTkFWQUlMQUJMRRA9Eg4KCk5PVF9TRUFURUQQPhIRCg1OVU1CRVJfUkVVU0VEED8SEwoPQUxSRUFEWV9ERUNJREVEEEASDgoKTlVNQkVSX0dBUBBBEhIKDlBST01QVF9VTktOT1dOEEISDwoLUFJPTVBUX0dPTkUQQxISCg5SRVNVTUVfSU5WQUxJRBBEEhIKDk1PVkVfSU5fRkxJR0hUEEUSEgoOTU9WRV9NQUxGT1JNRUQQRhIPCgtOT1RfT0ZGRVJFRBBHEhEKDVRJTEVfTk9UX0hFTEQQSBIVChFNVVNUX0RJU0NBUkRfVk9JRBBJEhYKElNFVFRMRU1FTlRfREVMQVlFRBBKEhEKDVJVTEVTX0lOVkFMSUQQSxIMCghOT1RfT1ZFUhBMEhAKDE5PVF9QUkFDVElDRRBNEhIKDlJFQ09SRF9JTlZBTElEEE4SDgoKVEFCTEVfRlVMTBBPEgkKBU1VVEVEEFoSEAoMRlJJRU5EU19GVUxMEFsSEQoMTUFUQ0hFU19GVUxMEIIBEhkKFE1BVENIRVNfQUREUkVTU19GVUxMEIMBEhkKFE1BVENIRVNfQ0xVU1RFUl9GVUxMEIQBEhMKDkNIQUxMRU5HRV9HT05FEIUBEhQKD0NIQUxMRU5HRVNfRlVMTBCGARIPCgtBUFBfUkVGVVNFRBB4KnYKBVdoZXJlEhUKEVdIRVJFX1VOU1BFQ0lGSUVEEAASCgoGSU5fQllFEAESDAoISU5fUkVQTFkQAhIMCghJTl9MT0dJThADEg4KCklOX1NFU1NJT04QBBILCgdJTl9QVVNIEAUSEQoNQkVUV0VFTl9OT0RFUxAGKkMKBVNjb3BlEhUKEVNDT1BFX1VOU1BFQ0lGSUVEEAASCwoHU0VTU0lPThABEgkKBVRBQkxFEAISCwoHQ0xVU1RFUhADKjQKCVRpbGVGaWVsZBILCgdOT19USUxFEAASCwoHVElMRV9JRBABEg0KCVRJTEVfS0lORBACQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Pi = /*@__PURE__*/ O(Ni, 0), Fi = /*@__PURE__*/ O(Ni, 5), Ii = /*@__PURE__*/ O(Ni, 6), M = /* @__PURE__ */ function(e) {
 		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.EVENT = 1] = "EVENT", e[e.SNAPSHOT = 2] = "SNAPSHOT", e[e.NOTICE = 3] = "NOTICE", e;
-	}({}), Ni = /* @__PURE__ */ function(e) {
+	}({}), Li = /* @__PURE__ */ function(e) {
 		return e[e.PLAIN = 0] = "PLAIN", e[e.BASE = 1] = "BASE", e[e.DELTA = 2] = "DELTA", e;
 	}({});
-})), Fi, Ii, Li, Ri, zi = t((() => {
-	F(), Fi = /*@__PURE__*/ P("Chpwa2cvd2lyZS93aXJlcGIvY2hhdC5wcm90bxILdGVhaG91c2UudjEi8QEKCENoYXRMaW5lEg4KBm51bWJlchgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRIMCgR0ZXh0GAQgASgJEioKBWVtb3RlGAUgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSDwoHdGltZV9tcxgGIAEoAxILCgNrZXkYByABKAYiXwoFRW1vdGUSFQoRRU1PVEVfVU5TUEVDSUZJRUQQABIKCgZQUkFJU0UQARIKCgZUSEFOS1MQAhIJCgVIVVJSWRADEgcKA1RFQRAEEgkKBUxBVUdIEAUSCAoEUElUWRAGInkKBFNhaWQSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEg8KBWxvYmJ5GAIgASgISAASEQoHcHJpdmF0ZRgDIAEoBEgAEg8KBXRhYmxlGAQgASgESAASDgoEcm9vbRgFIAEoDUgAQgcKBXBsYWNlIoMBCgtUYWxrUmVxdWVzdBIMCgR0ZXh0GAEgASgJEioKBWVtb3RlGAIgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSCwoDa2V5GAMgASgGEg0KBWFmdGVyGAQgASgEEg4KBnJlcG9ydBgFIAEoBBIOCgZyZWFzb24YBiABKAkiaAoJVGFsa1JlcGx5EiMKBGxpbmUYASABKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZRIkCgVsaW5lcxgCIAMoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEhAKCHJlcG9ydGVkGAMgASgIQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Ii = /* @__PURE__ */ function(e) {
+})), zi, Bi = t((() => {
+	j(), zi = /*@__PURE__*/ A("Chxwa2cvd2lyZS93aXJlcGIvcGVvcGxlLnByb3RvEgt0ZWFob3VzZS52MSImCgZQZXJzb24SDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkigAIKBkZyaWVuZBIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIoCgVzdGF0ZRgDIAEoDjIZLnRlYWhvdXNlLnYxLkZyaWVuZC5TdGF0ZRIuCghwcmVzZW5jZRgEIAEoDjIcLnRlYWhvdXNlLnYxLkZyaWVuZC5QcmVzZW5jZRINCgV0YWJsZRgFIAEoBCIzCgVTdGF0ZRIICgROT05FEAASCQoFQVNLRUQQARIICgRBU0tTEAISCwoHRlJJRU5EUxADIjoKCFByZXNlbmNlEggKBEFXQVkQABIKCgZPTkxJTkUQARILCgdXQUlUSU5HEAISCwoHUExBWUlORxADIjgKB0ludml0ZWQSHwoCYnkYASABKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDAoEcm9vbRgCIAEoDSJfCgROZXdzEgoKAmlkGAEgASgEEgoKAmVuGAIgASgJEgoKAnpoGAMgASgJEg8KB3RpbWVfbXMYBCABKAMSEAoIdW50aWxfbXMYBSABKAMSEAoIYXRfbG9naW4YBiABKAgiNgoHUmVtb3ZlZBIOCgZwbGF5ZXIYASABKAQSDQoFbG9iYnkYAiABKAQSDAoEbmV3cxgDIAEoBCJXCglNb2RlcmF0ZWQSGAoObXV0ZWRfdW50aWxfbXMYASABKANIABImCgdyZW5hbWVkGAIgASgLMhMudGVhaG91c2UudjEuUGVyc29uSABCCAoGYWN0aW9uQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw");
+})), Vi, Hi, Ui, Wi, Gi = t((() => {
+	j(), Vi = /*@__PURE__*/ A("Chpwa2cvd2lyZS93aXJlcGIvY2hhdC5wcm90bxILdGVhaG91c2UudjEi8QEKCENoYXRMaW5lEg4KBm51bWJlchgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRIMCgR0ZXh0GAQgASgJEioKBWVtb3RlGAUgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSDwoHdGltZV9tcxgGIAEoAxILCgNrZXkYByABKAYiXwoFRW1vdGUSFQoRRU1PVEVfVU5TUEVDSUZJRUQQABIKCgZQUkFJU0UQARIKCgZUSEFOS1MQAhIJCgVIVVJSWRADEgcKA1RFQRAEEgkKBUxBVUdIEAUSCAoEUElUWRAGInkKBFNhaWQSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEg8KBWxvYmJ5GAIgASgISAASEQoHcHJpdmF0ZRgDIAEoBEgAEg8KBXRhYmxlGAQgASgESAASDgoEcm9vbRgFIAEoDUgAQgcKBXBsYWNlIoMBCgtUYWxrUmVxdWVzdBIMCgR0ZXh0GAEgASgJEioKBWVtb3RlGAIgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSCwoDa2V5GAMgASgGEg0KBWFmdGVyGAQgASgEEg4KBnJlcG9ydBgFIAEoBBIOCgZyZWFzb24YBiABKAkiaAoJVGFsa1JlcGx5EiMKBGxpbmUYASABKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZRIkCgVsaW5lcxgCIAMoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEhAKCHJlcG9ydGVkGAMgASgIQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Hi = /* @__PURE__ */ function(e) {
 		return e[e.EMOTE_UNSPECIFIED = 0] = "EMOTE_UNSPECIFIED", e[e.PRAISE = 1] = "PRAISE", e[e.THANKS = 2] = "THANKS", e[e.HURRY = 3] = "HURRY", e[e.TEA = 4] = "TEA", e[e.LAUGH = 5] = "LAUGH", e[e.PITY = 6] = "PITY", e;
-	}({}), Li = /*@__PURE__*/ M(Fi, 2), Ri = /*@__PURE__*/ M(Fi, 3);
-})), Bi, Vi = t((() => {
-	F(), Bi = /*@__PURE__*/ P("Chxwa2cvd2lyZS93aXJlcGIvcGVvcGxlLnByb3RvEgt0ZWFob3VzZS52MSImCgZQZXJzb24SDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkigAIKBkZyaWVuZBIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIoCgVzdGF0ZRgDIAEoDjIZLnRlYWhvdXNlLnYxLkZyaWVuZC5TdGF0ZRIuCghwcmVzZW5jZRgEIAEoDjIcLnRlYWhvdXNlLnYxLkZyaWVuZC5QcmVzZW5jZRINCgV0YWJsZRgFIAEoBCIzCgVTdGF0ZRIICgROT05FEAASCQoFQVNLRUQQARIICgRBU0tTEAISCwoHRlJJRU5EUxADIjoKCFByZXNlbmNlEggKBEFXQVkQABIKCgZPTkxJTkUQARILCgdXQUlUSU5HEAISCwoHUExBWUlORxADIjgKB0ludml0ZWQSHwoCYnkYASABKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDAoEcm9vbRgCIAEoDSJfCgROZXdzEgoKAmlkGAEgASgEEgoKAmVuGAIgASgJEgoKAnpoGAMgASgJEg8KB3RpbWVfbXMYBCABKAMSEAoIdW50aWxfbXMYBSABKAMSEAoIYXRfbG9naW4YBiABKAgiNgoHUmVtb3ZlZBIOCgZwbGF5ZXIYASABKAQSDQoFbG9iYnkYAiABKAQSDAoEbmV3cxgDIAEoBCJXCglNb2RlcmF0ZWQSGAoObXV0ZWRfdW50aWxfbXMYASABKANIABImCgdyZW5hbWVkGAIgASgLMhMudGVhaG91c2UudjEuUGVyc29uSABCCAoGYWN0aW9uQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw");
-})), L, Hi, Ui, Wi, Gi, Ki, qi, Ji, Yi, Xi, Zi, Qi = t((() => {
-	F(), Pi(), L = /*@__PURE__*/ P("Chpwa2cvd2lyZS93aXJlcGIvcm9vbS5wcm90bxILdGVhaG91c2UudjEizAEKBFJvb20SDAoEY29kZRgBIAEoDRIQCghyZXZpc2lvbhgCIAEoBBIoCgdtZW1iZXJzGAMgAygLMhcudGVhaG91c2UudjEuUm9vbU1lbWJlchIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSFQoNcGxheV9yZXZpc2lvbhgFIAEoBBIOCgZ0aWNrZXQYBiABKAQSDQoFdGFibGUYCCABKAQSHwoEbGVmdBgHIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUidAoKUm9vbU1lbWJlchIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRINCgVyZWFkeRgDIAEoCBIMCgRhd2F5GAQgASgIEg8KB3BsYXlpbmcYBSABKAgSEQoEc2VhdBgGIAEoDUgAiAEBQgcKBV9zZWF0IrIDCghSb29tUGxheRIMCgRnYW1lGAEgASgJEg0KBXJ1bGVzGAIgASgMEg0KBWhhbmRzGAMgASgNEgwKBGJvdHMYBCABKAgSDQoFc2VhdHMYBSABKA0SDQoFcXVldWUYBiABKAkSDAoEbW9kZRgHIAEoCRINCgVzdGFrZRgIIAEoDRIPCgd3YXRjaF9zGAkgASgNEhEKCXVud2F0Y2hlZBgKIAEoCBIRCgltaW5fc2VhdHMYCyABKA0SFAoHdW50aW1lZBgMIAEoCEgAiAEBEhQKB3R1cm5fbXMYDSABKA1IAYgBARIXCgpyZXNlcnZlX21zGA4gASgNSAKIAQESGQoMaW5jcmVtZW50X21zGA8gASgNSAOIAQESDAoEZGF0YRgQIAEoDBINCgV0ZWFtcxgRIAMoDRINCgV0aXRsZRgSIAEoCRIMCgRoZWxwGBMgASgJEhAKCGhhc19kYXRhGBQgASgIEhYKDmNvcnJlc3BvbmRlbmNlGBUgASgIQgoKCF91bnRpbWVkQgoKCF90dXJuX21zQg0KC19yZXNlcnZlX21zQg8KDV9pbmNyZW1lbnRfbXMiLAoJUm9vbVJlcGx5Eh8KBHJvb20YASABKAsyES50ZWFob3VzZS52MS5Sb29tIkgKEVJvb21DcmVhdGVSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIjCgRwbGF5GAIgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkiMAoQUm9vbUVudGVyUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDAoEY29kZRgCIAEoDSIiChBSb29tTGVhdmVSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBCJeChBSb29tUmVhZHlSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIVCg1wbGF5X3JldmlzaW9uGAIgASgEEgsKA25vdBgDIAEoCBIWCg5jb3JyZXNwb25kZW5jZRgEIAEoCCJIChFSb29tQ2hhbmdlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSIwoEcGxheRgCIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5Ij0KD1Jvb21TZWF0UmVxdWVzdBIOCgZudW1iZXIYASABKAQSEQoEc2VhdBgCIAEoDUgAiAEBQgcKBV9zZWF0IjEKD1Jvb21LaWNrUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcGxheWVyGAIgASgEIjoKEFJvb21TdGFydFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEhYKDmNvcnJlc3BvbmRlbmNlGAIgASgIIjMKElJvb21SZW1hdGNoUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDQoFdGFibGUYAiABKAQiYwoGU2NyZWVuEgwKBGxpbmsYASABKAkSDAoEc3RlcBgCIAEoDRINCgVzcGVlZBgDIAEoDRIOCgZwbGF5ZXIYBCABKAQSEAoIc2luY2VfbXMYBSABKA0SDAoEY2xpcBgGIAEoCSI0Cg1TY3JlZW5SZXF1ZXN0EiMKBnNjcmVlbhgBIAEoCzITLnRlYWhvdXNlLnYxLlNjcmVlbiIyCgtTY3JlZW5SZXBseRIjCgZzY3JlZW4YASABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5CIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [ki]), Hi = /*@__PURE__*/ M(L, 3), Ui = /*@__PURE__*/ M(L, 4), Wi = /*@__PURE__*/ M(L, 5), Gi = /*@__PURE__*/ M(L, 6), Ki = /*@__PURE__*/ M(L, 7), qi = /*@__PURE__*/ M(L, 8), Ji = /*@__PURE__*/ M(L, 9), Yi = /*@__PURE__*/ M(L, 10), Xi = /*@__PURE__*/ M(L, 11), Zi = /*@__PURE__*/ M(L, 12);
-})), $i, ea, ta, na, ra, ia, aa, oa = t((() => {
-	F(), zi(), Pi(), Vi(), Qi(), $i = /*@__PURE__*/ P("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxIp4GCgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAEjIKDW1hdGNoX2NoYW5nZWQYFiABKAsyGS50ZWFob3VzZS52MS5NYXRjaENoYW5nZWRIAEIGCgRib2R5IvgBCgxNYXRjaENoYW5nZWQSLAoEa2luZBgBIAEoDjIeLnRlYWhvdXNlLnYxLk1hdGNoQ2hhbmdlZC5LaW5kEgoKAmlkGAIgASgEEg0KBXRhYmxlGAMgASgEEhgKEGRlYWRsaW5lX3VuaXhfbXMYBCABKAMSDgoGdGlja2V0GAUgASgEEh8KBGNvZGUYBiABKA4yES50ZWFob3VzZS52MS5Db2RlIlQKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgsKB1NUQVJURUQQARINCglZT1VSX1RVUk4QAhIMCghGSU5JU0hFRBADEgwKCFVOUVVFVUVEEAQikAEKB1dhdGNoZWQSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRIMCgRmcm9tGAMgASgNEicKBWl0ZW1zGAQgAygLMhgudGVhaG91c2UudjEuV2F0Y2hlZEl0ZW0SDAoEb3ZlchgFIAEoCBIjCgRzYWlkGAYgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUiZwoLV2F0Y2hlZEl0ZW0SJgoEdmlldxgBIAEoCzIWLnRlYWhvdXNlLnYxLlRhYmxlVmlld0gAEigKBWV2ZW50GAIgASgLMhcudGVhaG91c2UudjEuVGFibGVFdmVudEgAQgYKBGJvZHkiCAoGTWlzc2VkIioKC01haW50ZW5hbmNlEg0KBWluX21zGAEgASgNEgwKBG92ZXIYAiABKAgiGAoHUmVuZXdlZBINCgV0b2tlbhgBIAEoCSImCgdXYWl0aW5nEg0KBXRhYmxlGAEgASgEEgwKBG92ZXIYAiABKAgiFwoGTW92aW5nEg0KBXRhYmxlGAEgASgEIpoBCghQcm9ncmVzcxIOCgZ0aWNrZXQYASABKAQSEQoJd2FpdGVkX21zGAIgASgNEg4KBnBlb3BsZRgDIAEoDRINCgVzZWF0cxgEIAEoDRISCgpib3RzX2luX21zGAUgASgNEg8KB3dhaXRfbXMYBiABKA0SEQoJbWluX3NlYXRzGAcgASgNEhQKDHN0YXJ0c19pbl9tcxgIIAEoDSIoCgdNYXRjaGVkEg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBCI7CghVbnF1ZXVlZBIOCgZ0aWNrZXQYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiOgoIRGV0YWNoZWQSDQoFdGFibGUYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUihgYKClRhYmxlRXZlbnQSJQoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkSAASMAoMaGFuZF9zdGFydGVkGAIgASgLMhgudGVhaG91c2UudjEuSGFuZFN0YXJ0ZWRIABIOCgRnYW1lGAMgASgMSAASJQoGcHJvbXB0GAQgASgLMhMudGVhaG91c2UudjEuUHJvbXB0SAASMQoJYXV0b19wbGF5GAUgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkSAASLAoKaGFuZF9lbmRlZBgGIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZEgAEjAKDGhhbmRfc2V0dGxlZBgHIAEoCzIYLnRlYWhvdXNlLnYxLkhhbmRTZXR0bGVkSAASLgoLcm91bmRfZW5kZWQYCCABKAsyFy50ZWFob3VzZS52MS5Sb3VuZEVuZGVkSAASKQoIcmVsZWFzZWQYCSABKAsyFS50ZWFob3VzZS52MS5SZWxlYXNlZEgAEisKCWNvbW1pdHRlZBgKIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZEgAEicKB2RlbGF5ZWQYCyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkSAASMAoMc2VhdF9jaGFuZ2VkGAwgASgLMhgudGVhaG91c2UudjEuU2VhdENoYW5nZWRIABIjCgVyZWFkeRgNIAEoCzISLnRlYWhvdXNlLnYxLlJlYWR5SAASKwoJcHJvbG9uZ2VkGA4gASgLMhYudGVhaG91c2UudjEuUHJvbG9uZ2VkSAASKQoIcmVzaWduZWQYECABKAsyFS50ZWFob3VzZS52MS5SZXNpZ25lZEgAEiUKBmNsb3NlZBgRIAEoCzITLnRlYWhvdXNlLnYxLkNsb3NlZEgAEiUKBnBhdXNlZBgSIAEoCzITLnRlYWhvdXNlLnYxLlBhdXNlZEgAEh8KBHR1cm4YDyABKAsyES50ZWFob3VzZS52MS5UdXJuQgYKBGJvZHkigwIKBk9wZW5lZBIMCgRnYW1lGAEgASgJEg0KBXJ1bGVzGAIgASgMEiQKBXNlYXRzGAMgAygLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDQoFaGFuZHMYBCABKA0SDQoFc3Rha2UYBSABKA0SIgoGbGltaXRzGAYgAygLMhIudGVhaG91c2UudjEuTGltaXQSEgoKcmVzZXJ2ZV9tcxgHIAEoDRIMCgRqc29uGAggASgIEg8KB3Njb3JpbmcYCSABKAkSFAoMaW5jcmVtZW50X21zGAogASgNEg0KBXRpdGxlGAsgASgJEg0KBXdhaXRzGAwgASgIEg0KBW1hdGNoGA0gASgEIjsKBUxpbWl0EhAKCHF1ZXN0aW9uGAEgASgJEhAKCGxpbWl0X21zGAIgASgNEg4KBnNlY3JldBgDIAEoCCJYCghTZWF0SW5mbxIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIQCghzdHJlbmd0aBgDIAEoDRIOCgZyYXRpbmcYBCABKAMSDAoEdGVhbRgFIAEoDSIpCgtTZWF0Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgwKBGhlcmUYAiABKAgiIwoFUmVhZHkSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNIhgKBkNsb3NlZBIOCgZwcm9tcHQYASABKAQiFgoGUGF1c2VkEgwKBG92ZXIYASABKAgiGAoIUmVzaWduZWQSDAoEc2VhdBgBIAEoDSJ1CgRUdXJuEg0KBXNlYXRzGAEgAygNEhAKCGxpbWl0X21zGAIgASgNEhIKCnJlc2VydmVfbXMYAyABKA0SJgoGY2xvY2tzGAQgAygLMhYudGVhaG91c2UudjEuU2VhdENsb2NrEhAKCHBoYXNlX21zGAUgASgNIkIKCVNlYXRDbG9jaxIQCghsaW1pdF9tcxgBIAEoDRISCgpyZXNlcnZlX21zGAIgASgNEg8KB3J1bm5pbmcYAyABKAgiQQoJUHJvbG9uZ2VkEg4KBnByb21wdBgBIAEoBBIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNIj4KCUNvbW1pdHRlZBIMCgRoYW5kGAEgASgNEhIKCmNvbW1pdG1lbnQYAiABKAwSDwoHd2FpdF9tcxgDIAEoDSIqCgdEZWxheWVkEh8KBGNvZGUYASABKA4yES50ZWFob3VzZS52MS5Db2RlIisKC0hhbmRTdGFydGVkEgwKBGhhbmQYASABKA0SDgoGZGVhbGVyGAIgASgNIk4KBlByb21wdBIQCghsaW1pdF9tcxgBIAEoDRIMCgRnYW1lGAIgASgMEhIKCnJlc2VydmVfbXMYAyABKA0SEAoIb3B0aW9uYWwYBCABKAgiswEKD0F1dG9QbGF5Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgoKAm9uGAIgASgIEjMKBnJlYXNvbhgDIAEoDjIjLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZC5SZWFzb24iUQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEgkKBUFTS0VEEAESCAoEQVdBWRACEgwKCFRJTUVPVVRTEAMSDAoIQU5TV0VSRUQQBCJWCglIYW5kRW5kZWQSDAoEaGFuZBgBIAEoDRIOCgZzY29yZXMYAiADKAMSDgoGdG90YWxzGAMgAygDEgwKBGdhbWUYBCABKAwSDQoFcmFua3MYBSADKA0iGwoLSGFuZFNldHRsZWQSDAoEaGFuZBgBIAEoDSK5AQoKUm91bmRFbmRlZBIOCgZ0b3RhbHMYASADKAMSDgoGdm9pZGVkGAIgASgIEicKCHJldmVhbGVkGAMgAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSDgoGcGxhY2VzGAQgAygNEg4KBnJlYXNvbhgFIAEoCRIjCgZlbmRpbmcYBiABKA4yEy50ZWFob3VzZS52MS5FbmRpbmcSDAoEdmlldxgHIAEoDBIPCgd1bnJhdGVkGAggASgIIkYKCFJldmVhbGVkEgwKBGhhbmQYASABKA0SDAoEc2VlZBgCIAEoDBIOCgZub25jZXMYAyADKAwSDgoGZGVhbGVyGAQgASgNIgoKCFJlbGVhc2VkIuEECglUYWJsZVZpZXcSIwoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEgwKBGhhbmQYAiABKA0SDgoGZGVhbGVyGAMgASgNEg4KBnRvdGFscxgEIAMoAxIRCglhdXRvX3BsYXkYBSADKAgSDAoEZ2FtZRgGIAEoDBInCgZwcm9tcHQYByABKAsyFy50ZWFob3VzZS52MS5PcGVuUHJvbXB0EhMKC3JvdW5kX2VuZGVkGAggASgIEhAKCHJlbGVhc2VkGAkgASgIEgwKBHNlYXQYCiABKA0SEwoLbmV4dF9udW1iZXIYCyABKAQSDgoGdm9pZGVkGAwgASgIEikKCWNvbW1pdHRlZBgNIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZBInCghyZXZlYWxlZBgOIAMoCzIVLnRlYWhvdXNlLnYxLlJldmVhbGVkEiUKB2RlbGF5ZWQYDyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkEgwKBGhlcmUYECADKAgSDQoFcmVhZHkYESADKAgSHwoEdHVybhgSIAEoCzIRLnRlYWhvdXNlLnYxLlR1cm4SEAoIcmVzaWduZWQYEyADKAgSDgoGcmVhc29uGBQgASgJEiMKBmVuZGluZxgVIAEoDjITLnRlYWhvdXNlLnYxLkVuZGluZxIOCgZwbGFjZXMYFiADKA0SEgoKZmluYWxfdmlldxgXIAEoDBIPCgd1bnJhdGVkGBggASgIEhgKEHJlc3RvcmVkX3VuaXhfbXMYGSABKAMSDgoGcGF1c2VkGBogASgIIkEKCk9wZW5Qcm9tcHQSDgoGbnVtYmVyGAEgASgEEiMKBnByb21wdBgCIAEoCzITLnRlYWhvdXNlLnYxLlByb21wdCpyCgZFbmRpbmcSFgoSRU5ESU5HX1VOU1BFQ0lGSUVEEAASEQoNRU5ESU5HX1BMQVlFRBABEhIKDkVORElOR19USU1FT1VUEAISFgoSRU5ESU5HX1JFU0lHTkFUSU9OEAMSEQoNRU5ESU5HX1ZPSURFRBAEQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [
-		Fi,
-		ki,
-		Bi,
-		L
-	]), ea = /*@__PURE__*/ M($i, 0), ta = /* @__PURE__ */ function(e) {
+	}({}), Ui = /*@__PURE__*/ O(Vi, 2), Wi = /*@__PURE__*/ O(Vi, 3);
+})), N, Ki, qi, Ji, Yi, Xi, Zi, Qi, $i, ea, ta, na, ra = t((() => {
+	j(), Ri(), N = /*@__PURE__*/ A("Chpwa2cvd2lyZS93aXJlcGIvcm9vbS5wcm90bxILdGVhaG91c2UudjEizAEKBFJvb20SDAoEY29kZRgBIAEoDRIQCghyZXZpc2lvbhgCIAEoBBIoCgdtZW1iZXJzGAMgAygLMhcudGVhaG91c2UudjEuUm9vbU1lbWJlchIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSFQoNcGxheV9yZXZpc2lvbhgFIAEoBBIOCgZ0aWNrZXQYBiABKAQSDQoFdGFibGUYCCABKAQSHwoEbGVmdBgHIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUidAoKUm9vbU1lbWJlchIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRINCgVyZWFkeRgDIAEoCBIMCgRhd2F5GAQgASgIEg8KB3BsYXlpbmcYBSABKAgSEQoEc2VhdBgGIAEoDUgAiAEBQgcKBV9zZWF0ItoDCghSb29tUGxheRIMCgRnYW1lGAEgASgJEg0KBXJ1bGVzGAIgASgMEg0KBWhhbmRzGAMgASgNEgwKBGJvdHMYBCABKAgSDQoFc2VhdHMYBSABKA0SDQoFcXVldWUYBiABKAkSDAoEbW9kZRgHIAEoCRINCgVzdGFrZRgIIAEoDRIPCgd3YXRjaF9zGAkgASgNEhEKCXVud2F0Y2hlZBgKIAEoCBIRCgltaW5fc2VhdHMYCyABKA0SFAoHdW50aW1lZBgMIAEoCEgAiAEBEhQKB3R1cm5fbXMYDSABKA1IAYgBARIXCgpyZXNlcnZlX21zGA4gASgNSAKIAQESGQoMaW5jcmVtZW50X21zGA8gASgNSAOIAQESDAoEZGF0YRgQIAEoDBINCgV0ZWFtcxgRIAMoDRINCgV0aXRsZRgSIAEoCRIMCgRoZWxwGBMgASgJEhAKCGhhc19kYXRhGBQgASgIEhYKDmNvcnJlc3BvbmRlbmNlGBUgASgIEhcKCm9wZW5fc2VhdHMYFiABKAhIBIgBAUIKCghfdW50aW1lZEIKCghfdHVybl9tc0INCgtfcmVzZXJ2ZV9tc0IPCg1faW5jcmVtZW50X21zQg0KC19vcGVuX3NlYXRzIiwKCVJvb21SZXBseRIfCgRyb29tGAEgASgLMhEudGVhaG91c2UudjEuUm9vbSJIChFSb29tQ3JlYXRlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSIwoEcGxheRgCIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5IjAKEFJvb21FbnRlclJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEgwKBGNvZGUYAiABKA0iIgoQUm9vbUxlYXZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQiXgoQUm9vbVJlYWR5UmVxdWVzdBIOCgZudW1iZXIYASABKAQSFQoNcGxheV9yZXZpc2lvbhgCIAEoBBILCgNub3QYAyABKAgSFgoOY29ycmVzcG9uZGVuY2UYBCABKAgiSAoRUm9vbUNoYW5nZVJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEiMKBHBsYXkYAiABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheSI9Cg9Sb29tU2VhdFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEhEKBHNlYXQYAiABKA1IAIgBAUIHCgVfc2VhdCIxCg9Sb29tS2lja1JlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBnBsYXllchgCIAEoBCI6ChBSb29tU3RhcnRSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIWCg5jb3JyZXNwb25kZW5jZRgCIAEoCCIzChJSb29tUmVtYXRjaFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXRhYmxlGAIgASgEIiAKDlJvb21TaXRSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBCJjCgZTY3JlZW4SDAoEbGluaxgBIAEoCRIMCgRzdGVwGAIgASgNEg0KBXNwZWVkGAMgASgNEg4KBnBsYXllchgEIAEoBBIQCghzaW5jZV9tcxgFIAEoDRIMCgRjbGlwGAYgASgJIjQKDVNjcmVlblJlcXVlc3QSIwoGc2NyZWVuGAEgASgLMhMudGVhaG91c2UudjEuU2NyZWVuIjIKC1NjcmVlblJlcGx5EiMKBnNjcmVlbhgBIAEoCzITLnRlYWhvdXNlLnYxLlNjcmVlbkIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [Ni]), Ki = /*@__PURE__*/ O(N, 3), qi = /*@__PURE__*/ O(N, 4), Ji = /*@__PURE__*/ O(N, 5), Yi = /*@__PURE__*/ O(N, 6), Xi = /*@__PURE__*/ O(N, 7), Zi = /*@__PURE__*/ O(N, 8), Qi = /*@__PURE__*/ O(N, 9), $i = /*@__PURE__*/ O(N, 10), ea = /*@__PURE__*/ O(N, 11), ta = /*@__PURE__*/ O(N, 12), na = /*@__PURE__*/ O(N, 13);
+})), ia, aa, oa, sa, ca, la, ua, da, fa, pa = t((() => {
+	j(), Gi(), Ri(), Bi(), ra(), ia = /*@__PURE__*/ A("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxIvIHCgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAEjIKDW1hdGNoX2NoYW5nZWQYFiABKAsyGS50ZWFob3VzZS52MS5NYXRjaENoYW5nZWRIABIwCgxyb3VuZF9yZXN1bHQYFyABKAsyGC50ZWFob3VzZS52MS5Sb3VuZFJlc3VsdEgAEjYKD3JlbWF0Y2hfb2ZmZXJlZBgYIAEoCzIbLnRlYWhvdXNlLnYxLlJlbWF0Y2hPZmZlcmVkSAASOgoRY2hhbGxlbmdlX2NoYW5nZWQYGSABKAsyHS50ZWFob3VzZS52MS5DaGFsbGVuZ2VDaGFuZ2VkSAASLAoKbWF0Y2hfbmV3cxgaIAEoCzIWLnRlYWhvdXNlLnYxLk1hdGNoTmV3c0gAQgYKBGJvZHki+AEKDE1hdGNoQ2hhbmdlZBIsCgRraW5kGAEgASgOMh4udGVhaG91c2UudjEuTWF0Y2hDaGFuZ2VkLktpbmQSCgoCaWQYAiABKAQSDQoFdGFibGUYAyABKAQSGAoQZGVhZGxpbmVfdW5peF9tcxgEIAEoAxIOCgZ0aWNrZXQYBSABKAQSHwoEY29kZRgGIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiVAoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCwoHU1RBUlRFRBABEg0KCVlPVVJfVFVSThACEgwKCEZJTklTSEVEEAMSDAoIVU5RVUVVRUQQBCJnCglNYXRjaE5ld3MSCgoCaWQYASABKAQSJQoEc2FpZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lSAASHwoDb3V0GAMgASgOMhAudGVhaG91c2UudjEuT3V0SABCBgoEYm9keSLkAQoQQ2hhbGxlbmdlQ2hhbmdlZBIwCgRraW5kGAEgASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEgoKAmlkGAIgASgEEh8KAmJ5GAMgASgLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXRpdGxlGAQgASgJImIKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgwKCFJFQ0VJVkVEEAESDAoIQUNDRVBURUQQAhIMCghERUNMSU5FRBADEg0KCVdJVEhEUkFXThAEEgsKB0VYUElSRUQQBSKdAQoLUm91bmRSZXN1bHQSDQoFdGFibGUYASABKAQSDAoEZ2FtZRgCIAEoCRINCgV0aXRsZRgDIAEoCRIkCgVzZWF0cxgEIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEgwKBHNlYXQYBSABKA0SDgoGdG90YWxzGAYgAygDEg4KBnBsYWNlcxgHIAMoDRIOCgZ2b2lkZWQYCCABKAgiQAoOUmVtYXRjaE9mZmVyZWQSDQoFdGFibGUYASABKAQSHwoCYnkYAiABKAsyEy50ZWFob3VzZS52MS5QZXJzb24ikAEKB1dhdGNoZWQSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRIMCgRmcm9tGAMgASgNEicKBWl0ZW1zGAQgAygLMhgudGVhaG91c2UudjEuV2F0Y2hlZEl0ZW0SDAoEb3ZlchgFIAEoCBIjCgRzYWlkGAYgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUiZwoLV2F0Y2hlZEl0ZW0SJgoEdmlldxgBIAEoCzIWLnRlYWhvdXNlLnYxLlRhYmxlVmlld0gAEigKBWV2ZW50GAIgASgLMhcudGVhaG91c2UudjEuVGFibGVFdmVudEgAQgYKBGJvZHkiCAoGTWlzc2VkIioKC01haW50ZW5hbmNlEg0KBWluX21zGAEgASgNEgwKBG92ZXIYAiABKAgiGAoHUmVuZXdlZBINCgV0b2tlbhgBIAEoCSImCgdXYWl0aW5nEg0KBXRhYmxlGAEgASgEEgwKBG92ZXIYAiABKAgiFwoGTW92aW5nEg0KBXRhYmxlGAEgASgEIpoBCghQcm9ncmVzcxIOCgZ0aWNrZXQYASABKAQSEQoJd2FpdGVkX21zGAIgASgNEg4KBnBlb3BsZRgDIAEoDRINCgVzZWF0cxgEIAEoDRISCgpib3RzX2luX21zGAUgASgNEg8KB3dhaXRfbXMYBiABKA0SEQoJbWluX3NlYXRzGAcgASgNEhQKDHN0YXJ0c19pbl9tcxgIIAEoDSI2CgdNYXRjaGVkEg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBIMCgRvcGVuGAMgASgIIjsKCFVucXVldWVkEg4KBnRpY2tldBgBIAEoBBIfCgRjb2RlGAIgASgOMhEudGVhaG91c2UudjEuQ29kZSI6CghEZXRhY2hlZBINCgV0YWJsZRgBIAEoBBIfCgRjb2RlGAIgASgOMhEudGVhaG91c2UudjEuQ29kZSKNBwoKVGFibGVFdmVudBIlCgZvcGVuZWQYASABKAsyEy50ZWFob3VzZS52MS5PcGVuZWRIABIwCgxoYW5kX3N0YXJ0ZWQYAiABKAsyGC50ZWFob3VzZS52MS5IYW5kU3RhcnRlZEgAEg4KBGdhbWUYAyABKAxIABIlCgZwcm9tcHQYBCABKAsyEy50ZWFob3VzZS52MS5Qcm9tcHRIABIxCglhdXRvX3BsYXkYBSABKAsyHC50ZWFob3VzZS52MS5BdXRvUGxheUNoYW5nZWRIABIsCgpoYW5kX2VuZGVkGAYgASgLMhYudGVhaG91c2UudjEuSGFuZEVuZGVkSAASMAoMaGFuZF9zZXR0bGVkGAcgASgLMhgudGVhaG91c2UudjEuSGFuZFNldHRsZWRIABIuCgtyb3VuZF9lbmRlZBgIIAEoCzIXLnRlYWhvdXNlLnYxLlJvdW5kRW5kZWRIABIpCghyZWxlYXNlZBgJIAEoCzIVLnRlYWhvdXNlLnYxLlJlbGVhc2VkSAASKwoJY29tbWl0dGVkGAogASgLMhYudGVhaG91c2UudjEuQ29tbWl0dGVkSAASJwoHZGVsYXllZBgLIAEoCzIULnRlYWhvdXNlLnYxLkRlbGF5ZWRIABIwCgxzZWF0X2NoYW5nZWQYDCABKAsyGC50ZWFob3VzZS52MS5TZWF0Q2hhbmdlZEgAEiMKBXJlYWR5GA0gASgLMhIudGVhaG91c2UudjEuUmVhZHlIABIrCglwcm9sb25nZWQYDiABKAsyFi50ZWFob3VzZS52MS5Qcm9sb25nZWRIABIpCghyZXNpZ25lZBgQIAEoCzIVLnRlYWhvdXNlLnYxLlJlc2lnbmVkSAASJQoGY2xvc2VkGBEgASgLMhMudGVhaG91c2UudjEuQ2xvc2VkSAASJQoGcGF1c2VkGBIgASgLMhMudGVhaG91c2UudjEuUGF1c2VkSAASJwoHc2VhdGluZxgTIAEoCzIULnRlYWhvdXNlLnYxLlNlYXRpbmdIABIuCgtzZWF0X3N0YXR1cxgUIAEoCzIXLnRlYWhvdXNlLnYxLlNlYXRTdGF0dXNIABIsCgpkcmF3X29mZmVyGBUgASgLMhYudGVhaG91c2UudjEuRHJhd09mZmVySAASHwoEdHVybhgPIAEoCzIRLnRlYWhvdXNlLnYxLlR1cm5CBgoEYm9keSLfAgoGT3BlbmVkEgwKBGdhbWUYASABKAkSDQoFcnVsZXMYAiABKAwSJAoFc2VhdHMYAyADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxINCgVoYW5kcxgEIAEoDRINCgVzdGFrZRgFIAEoDRIiCgZsaW1pdHMYBiADKAsyEi50ZWFob3VzZS52MS5MaW1pdBISCgpyZXNlcnZlX21zGAcgASgNEgwKBGpzb24YCCABKAgSDwoHc2NvcmluZxgJIAEoCRIUCgxpbmNyZW1lbnRfbXMYCiABKA0SDQoFdGl0bGUYCyABKAkSDQoFd2FpdHMYDCABKAgSDQoFbWF0Y2gYDSABKAQSEwoLZHJhd19vZmZlcnMYDiABKAgSDgoGYWJvcnRzGA8gASgIEhIKCm9wZW5fZW5kZWQYECABKAgSDgoGY2hhaXJzGBEgASgNEhEKCW1pbl9zZWF0cxgSIAEoDSI7CgVMaW1pdBIQCghxdWVzdGlvbhgBIAEoCRIQCghsaW1pdF9tcxgCIAEoDRIOCgZzZWNyZXQYAyABKAgiZwoIU2VhdEluZm8SDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIc3RyZW5ndGgYAyABKA0SDgoGcmF0aW5nGAQgASgDEgwKBHRlYW0YBSABKA0SDQoFY2hhaXIYBiABKA0iKQoLU2VhdENoYW5nZWQSDAoEc2VhdBgBIAEoDRIMCgRoZXJlGAIgASgIIqoBCgdTZWF0aW5nEiQKBXNlYXRzGAEgAygLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDgoGdG90YWxzGAIgAygDEhEKBHNlYXQYAyABKA1IAIgBARIQCghyZXNlYXRlZBgEIAEoCBIqCgpieXN0YW5kZXJzGAUgAygLMhYudGVhaG91c2UudjEuQnlzdGFuZGVyEg8KB3Rvb19mZXcYBiABKAhCBwoFX3NlYXQiUQoJQnlzdGFuZGVyEiMKBGluZm8YASABKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxINCgV0b3RhbBgCIAEoAxIQCghzaXRzX291dBgDIAEoCCJbCgpTZWF0U3RhdHVzEgwKBHNlYXQYASABKA0SEAoIZmluaXNoZWQYAiABKAgSDAoEbGVmdBgDIAEoCBIQCghzaXRzX291dBgEIAEoCBINCgVtb3ZlZBgFIAEoCCJECglEcmF3T2ZmZXISDQoFc2VhdHMYASADKA0SGAoLZGVjbGluZWRfYnkYAiABKA1IAIgBAUIOCgxfZGVjbGluZWRfYnkiIwoFUmVhZHkSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNIhgKBkNsb3NlZBIOCgZwcm9tcHQYASABKAQiFgoGUGF1c2VkEgwKBG92ZXIYASABKAgiGAoIUmVzaWduZWQSDAoEc2VhdBgBIAEoDSJ1CgRUdXJuEg0KBXNlYXRzGAEgAygNEhAKCGxpbWl0X21zGAIgASgNEhIKCnJlc2VydmVfbXMYAyABKA0SJgoGY2xvY2tzGAQgAygLMhYudGVhaG91c2UudjEuU2VhdENsb2NrEhAKCHBoYXNlX21zGAUgASgNIkIKCVNlYXRDbG9jaxIQCghsaW1pdF9tcxgBIAEoDRISCgpyZXNlcnZlX21zGAIgASgNEg8KB3J1bm5pbmcYAyABKAgiQQoJUHJvbG9uZ2VkEg4KBnByb21wdBgBIAEoBBIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNIj4KCUNvbW1pdHRlZBIMCgRoYW5kGAEgASgNEhIKCmNvbW1pdG1lbnQYAiABKAwSDwoHd2FpdF9tcxgDIAEoDSIqCgdEZWxheWVkEh8KBGNvZGUYASABKA4yES50ZWFob3VzZS52MS5Db2RlIisKC0hhbmRTdGFydGVkEgwKBGhhbmQYASABKA0SDgoGZGVhbGVyGAIgASgNIk4KBlByb21wdBIQCghsaW1pdF9tcxgBIAEoDRIMCgRnYW1lGAIgASgMEhIKCnJlc2VydmVfbXMYAyABKA0SEAoIb3B0aW9uYWwYBCABKAgiswEKD0F1dG9QbGF5Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgoKAm9uGAIgASgIEjMKBnJlYXNvbhgDIAEoDjIjLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZC5SZWFzb24iUQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEgkKBUFTS0VEEAESCAoEQVdBWRACEgwKCFRJTUVPVVRTEAMSDAoIQU5TV0VSRUQQBCJlCglIYW5kRW5kZWQSDAoEaGFuZBgBIAEoDRIOCgZzY29yZXMYAiADKAMSDgoGdG90YWxzGAMgAygDEgwKBGdhbWUYBCABKAwSDQoFcmFua3MYBSADKA0SDQoFZHJhd24YBiABKAgiGwoLSGFuZFNldHRsZWQSDAoEaGFuZBgBIAEoDSLZAQoKUm91bmRFbmRlZBIOCgZ0b3RhbHMYASADKAMSDgoGdm9pZGVkGAIgASgIEicKCHJldmVhbGVkGAMgAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSDgoGcGxhY2VzGAQgAygNEg4KBnJlYXNvbhgFIAEoCRIjCgZlbmRpbmcYBiABKA4yEy50ZWFob3VzZS52MS5FbmRpbmcSDAoEdmlldxgHIAEoDBIPCgd1bnJhdGVkGAggASgIEg0KBWRyYXduGAkgASgIEg8KB2Fib3J0ZWQYCiABKAgiRgoIUmV2ZWFsZWQSDAoEaGFuZBgBIAEoDRIMCgRzZWVkGAIgASgMEg4KBm5vbmNlcxgDIAMoDBIOCgZkZWFsZXIYBCABKA0iCgoIUmVsZWFzZWQirAYKCVRhYmxlVmlldxIjCgZvcGVuZWQYASABKAsyEy50ZWFob3VzZS52MS5PcGVuZWQSDAoEaGFuZBgCIAEoDRIOCgZkZWFsZXIYAyABKA0SDgoGdG90YWxzGAQgAygDEhEKCWF1dG9fcGxheRgFIAMoCBIMCgRnYW1lGAYgASgMEicKBnByb21wdBgHIAEoCzIXLnRlYWhvdXNlLnYxLk9wZW5Qcm9tcHQSEwoLcm91bmRfZW5kZWQYCCABKAgSEAoIcmVsZWFzZWQYCSABKAgSDAoEc2VhdBgKIAEoDRITCgtuZXh0X251bWJlchgLIAEoBBIOCgZ2b2lkZWQYDCABKAgSKQoJY29tbWl0dGVkGA0gASgLMhYudGVhaG91c2UudjEuQ29tbWl0dGVkEicKCHJldmVhbGVkGA4gAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSJQoHZGVsYXllZBgPIAEoCzIULnRlYWhvdXNlLnYxLkRlbGF5ZWQSDAoEaGVyZRgQIAMoCBINCgVyZWFkeRgRIAMoCBIfCgR0dXJuGBIgASgLMhEudGVhaG91c2UudjEuVHVybhIQCghyZXNpZ25lZBgTIAMoCBIOCgZyZWFzb24YFCABKAkSIwoGZW5kaW5nGBUgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnBsYWNlcxgWIAMoDRISCgpmaW5hbF92aWV3GBcgASgMEg8KB3VucmF0ZWQYGCABKAgSGAoQcmVzdG9yZWRfdW5peF9tcxgZIAEoAxIOCgZwYXVzZWQYGiABKAgSJQoHc2VhdGluZxgbIAEoCzIULnRlYWhvdXNlLnYxLlNlYXRpbmcSKQoIc3RhdHVzZXMYHCADKAsyFy50ZWFob3VzZS52MS5TZWF0U3RhdHVzEioKCmRyYXdfb2ZmZXIYHSABKAsyFi50ZWFob3VzZS52MS5EcmF3T2ZmZXISDQoFZHJhd24YHiABKAgSDwoHYWJvcnRlZBgfIAEoCBIrCghwcmV2aW91cxggIAEoCzIZLnRlYWhvdXNlLnYxLlByZXZpb3VzSGFuZCJBCgpPcGVuUHJvbXB0Eg4KBm51bWJlchgBIAEoBBIjCgZwcm9tcHQYAiABKAsyEy50ZWFob3VzZS52MS5Qcm9tcHQiQwoMUHJldmlvdXNIYW5kEiUKBWVuZGVkGAEgASgLMhYudGVhaG91c2UudjEuSGFuZEVuZGVkEgwKBHZpZXcYAiABKAwqTwoDT3V0EhMKD09VVF9VTlNQRUNJRklFRBAAEhAKDE9VVF9SRVNJR05FRBABEg8KC09VVF9USU1FT1VUEAISEAoMT1VUX0ZJTklTSEVEEAMqcgoGRW5kaW5nEhYKEkVORElOR19VTlNQRUNJRklFRBAAEhEKDUVORElOR19QTEFZRUQQARISCg5FTkRJTkdfVElNRU9VVBACEhYKEkVORElOR19SRVNJR05BVElPThADEhEKDUVORElOR19WT0lERUQQBEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [
+		Vi,
+		Ni,
+		zi,
+		N
+	]), aa = /*@__PURE__*/ O(ia, 0), oa = /* @__PURE__ */ function(e) {
 		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.STARTED = 1] = "STARTED", e[e.YOUR_TURN = 2] = "YOUR_TURN", e[e.FINISHED = 3] = "FINISHED", e[e.UNQUEUED = 4] = "UNQUEUED", e;
-	}({}), na = /*@__PURE__*/ M($i, 13), ra = /* @__PURE__ */ function(e) {
+	}({}), sa = /* @__PURE__ */ function(e) {
+		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.RECEIVED = 1] = "RECEIVED", e[e.ACCEPTED = 2] = "ACCEPTED", e[e.DECLINED = 3] = "DECLINED", e[e.WITHDRAWN = 4] = "WITHDRAWN", e[e.EXPIRED = 5] = "EXPIRED", e;
+	}({}), ca = /*@__PURE__*/ O(ia, 17), la = /* @__PURE__ */ function(e) {
 		return e[e.REASON_UNSPECIFIED = 0] = "REASON_UNSPECIFIED", e[e.ASKED = 1] = "ASKED", e[e.AWAY = 2] = "AWAY", e[e.TIMEOUTS = 3] = "TIMEOUTS", e[e.ANSWERED = 4] = "ANSWERED", e;
-	}({}), ia = /*@__PURE__*/ M($i, 35), aa = /* @__PURE__ */ function(e) {
+	}({}), ua = /*@__PURE__*/ O(ia, 43), da = /* @__PURE__ */ function(e) {
+		return e[e.UNSPECIFIED = 0] = "UNSPECIFIED", e[e.RESIGNED = 1] = "RESIGNED", e[e.TIMEOUT = 2] = "TIMEOUT", e[e.FINISHED = 3] = "FINISHED", e;
+	}({}), fa = /* @__PURE__ */ function(e) {
 		return e[e.UNSPECIFIED = 0] = "UNSPECIFIED", e[e.PLAYED = 1] = "PLAYED", e[e.TIMEOUT = 2] = "TIMEOUT", e[e.RESIGNATION = 3] = "RESIGNATION", e[e.VOIDED = 4] = "VOIDED", e;
 	}({});
-})), R, sa, ca, la, ua, da, fa, pa, ma, ha, ga, _a, va, ya, ba, xa, Sa, Ca, wa, Ta, Ea, Da, Oa, ka, Aa, ja, Ma, Na, Pa, Fa, Ia, La, Ra, za, Ba, Va, Ha = t((() => {
-	F(), oa(), R = /*@__PURE__*/ P("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAkisQEKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMiDAoKSHR0cFJlc3VtZSI+CgxIdHRwUmVnaXN0ZXISDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiiAEKCUh0dHBMb2dpbhIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRITCgZhY2Nlc3MYAyABKAlIAIgBARIbCg5hY2Nlc3Nfc2Vjb25kcxgEIAEoDUgBiAEBEg0KBWd1ZXN0GAUgASgIQgkKB19hY2Nlc3NCEQoPX2FjY2Vzc19zZWNvbmRzIg8KDUxvZ291dFJlcXVlc3QiDQoLTG9nb3V0UmVwbHkiWAoLSm9pblJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFc3Rha2UYBCABKA0SDQoFaGFuZHMYBSABKA0iWgoJSm9pblJlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBINCgVmbG9vchgDIAEoBBIOCgZwb2ludHMYBCABKAMSDwoHd2FpdF9tcxgFIAEoDSIvCg1DYW5jZWxSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZ0aWNrZXQYAiABKAQiHAoLQ2FuY2VsUmVwbHkSDQoFdGFibGUYASABKAQiEAoOQmluZGluZ1JlcXVlc3QifwoMQmluZGluZ1JlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCghwcm9ncmVzcxgDIAEoCzIVLnRlYWhvdXNlLnYxLlByb2dyZXNzEicKCHVucXVldWVkGAQgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQiDQoLTGlzdFJlcXVlc3QiYwoJTGlzdFJlcGx5EiYKBnF1ZXVlcxgBIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbxIuCg5jb3JyZXNwb25kZW5jZRgCIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbyLgAQoJUXVldWVJbmZvEgwKBG5hbWUYASABKAkSJAoFbW9kZXMYAiADKAsyFS50ZWFob3VzZS52MS5Nb2RlSW5mbxIVCg1ib3RzX2FmdGVyX21zGAUgASgNEg4KBnN0YWtlcxgGIAMoDRINCgVoYW5kcxgHIAMoDRINCgVhbG9uZRgIIAEoCBIPCgd1bnRpbWVkGAkgASgIEhQKDG9wZW5fdG9fYm90cxgKIAEoCBIWCg5zdGFydF9hZnRlcl9tcxgLIAEoDRIPCgd0dXJuX21zGAwgASgNSgQIAxAESgQIBBAFItoCCghNb2RlSW5mbxIMCgRuYW1lGAEgASgJEgwKBGdhbWUYAiABKAkSDQoFc2VhdHMYAyABKA0SDQoFcnVsZXMYBCABKAwSDwoHd2FpdGluZxgFIAEoDRIPCgdwbGF5aW5nGAYgASgNEiUKB2Zvcm1pbmcYByADKAsyFC50ZWFob3VzZS52MS5Gb3JtaW5nEg0KBWZsb29yGAggASgNEhEKCW1pbl9zZWF0cxgJIAEoDRIMCgRqc29uGAogASgIEg8KB3Njb3JpbmcYCyABKAkSDwoHbm9fYm90cxgMIAEoCBINCgV0aXRsZRgNIAEoCRIMCgRoZWxwGA4gASgJEg0KBWhhbmRzGA8gASgNEg0KBXRlYW1zGBAgAygNEhUKDXVudGltZWRfcm9vbXMYESABKAgSEgoKdGFrZXNfZGF0YRgSIAEoCBITCgtyYXRpbmdfbW9kZRgTIAEoCSJZCgdGb3JtaW5nEg0KBXN0YWtlGAEgASgNEg0KBWhhbmRzGAIgASgNEg8KB3dhaXRpbmcYAyABKA0SDgoGcGVvcGxlGAQgASgNEg8KB3dhaXRfbXMYBSABKA0iIwoNQXR0YWNoUmVxdWVzdBISCgpsYXN0X2V2ZW50GAEgASgEIlMKC0F0dGFjaFJlcGx5EgwKBHNlYXQYASABKA0SEwoLbmV4dF9udW1iZXIYAiABKAQSEgoKbGFzdF9ldmVudBgDIAEoBBINCgVtYXRjaBgEIAEoBCIPCg1EZXRhY2hSZXF1ZXN0Ig0KC0RldGFjaFJlcGx5IqEBCgtNb3ZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcHJvbXB0GAIgASgEEgwKBG1vdmUYAyABKAwSKAoJYXV0b19wbGF5GAQgASgOMhUudGVhaG91c2UudjEuQXV0b1BsYXkSDQoFbm9uY2UYBSABKAwSDAoEaGFuZBgGIAEoDRINCgVyZWFkeRgHIAEoDRIOCgZyZXNpZ24YCCABKAgiIAoJTW92ZVJlcGx5EhMKC25leHRfbnVtYmVyGAEgASgEIjkKDVJlcG9ydFJlcXVlc3QSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNEgwKBHRleHQYAyABKAkiDQoLUmVwb3J0UmVwbHkiDgoMV2F0Y2hSZXF1ZXN0IkUKCldhdGNoUmVwbHkSJQoHd2F0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWQSEAoIZGVsYXlfbXMYAiABKA0iEAoOVW53YXRjaFJlcXVlc3QiDgoMVW53YXRjaFJlcGx5Ig4KDExlYXZlUmVxdWVzdCIMCgpMZWF2ZVJlcGx5IhAKDlByb2ZpbGVSZXF1ZXN0ImoKDFByb2ZpbGVSZXBseRIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIOCgZyYXRpbmcYAyABKAMSDQoFc2NvcmUYBCABKAMSDQoFaGFuZHMYBSABKAQSDgoGcG9pbnRzGAYgASgDIi0KDEhhbmRzUmVxdWVzdBINCgVsaW1pdBgBIAEoDRIOCgZiZWZvcmUYAiABKAQiMgoKSGFuZHNSZXBseRIkCgVoYW5kcxgBIAMoCzIVLnRlYWhvdXNlLnYxLkhhbmRMaW5lInkKCEhhbmRMaW5lEgoKAmlkGAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBGhhbmQYAyABKA0SDAoEc2VhdBgEIAEoDRINCgVzY29yZRgFIAEoAxIYChBmaW5pc2hlZF91bml4X21zGAYgASgDEg0KBXF1ZXVlGAcgASgJIncKDEJvYXJkUmVxdWVzdBINCgVib2FyZBgBIAEoCRIMCgRtb2RlGAIgASgJEgwKBGZyb20YAyABKA0SDQoFbGltaXQYBCABKA0SDgoGYXJvdW5kGAUgASgNEg0KBWFtb25nGAYgASgJEg4KBmJlZm9yZRgHIAEoDSLEAQoKQm9hcmRSZXBseRIlCgVsaW5lcxgBIAMoCzIWLnRlYWhvdXNlLnYxLkJvYXJkTGluZRIPCgdwbGF5ZXJzGAIgASgEEiMKA293bhgDIAEoCzIWLnRlYWhvdXNlLnYxLkJvYXJkTGluZRINCgVtb2RlcxgEIAMoCRIVCg11bnRpbF91bml4X21zGAUgASgDEg8KB3BhcnRpYWwYBiABKAgSDwoHZWFybGllchgHIAEoDRIRCglmaXJzdF9kYXkYCCABKA0iRwoJQm9hcmRMaW5lEg0KBXBsYWNlGAEgASgEEg4KBnBsYXllchgCIAEoBBIMCgRuYW1lGAMgASgJEg0KBXZhbHVlGAQgASgDIkoKC0hhbmRSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SEwoGb2Zmc2V0GAMgASgNSACIAQFCCQoHX29mZnNldCI6CglIYW5kUmVwbHkSDwoHYXJjaGl2ZRgBIAEoDBIMCgRzaXplGAIgASgNEg4KBnNoYTI1NhgDIAEoDCo5CghBdXRvUGxheRISCg5BVVRPX1VOQ0hBTkdFRBAAEgsKB0FVVE9fT04QARIMCghBVVRPX09GRhACMkgKBUJvYXJkEj8KBFNob3cSGS50ZWFob3VzZS52MS5Cb2FyZFJlcXVlc3QaFy50ZWFob3VzZS52MS5Cb2FyZFJlcGx5IgOQAgEyPQoDQXBwEjYKBENhbGwSFy50ZWFob3VzZS52MS5BcHBSZXF1ZXN0GhUudGVhaG91c2UudjEuQXBwUmVwbHlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [$i]), sa = /*@__PURE__*/ M(R, 0), ca = /*@__PURE__*/ M(R, 1), la = /*@__PURE__*/ M(R, 2), ua = /*@__PURE__*/ M(R, 3), da = /*@__PURE__*/ M(R, 12), fa = /*@__PURE__*/ M(R, 13), pa = /*@__PURE__*/ M(R, 14), ma = /*@__PURE__*/ M(R, 18), ha = /*@__PURE__*/ M(R, 19), ga = /*@__PURE__*/ M(R, 20), _a = /*@__PURE__*/ M(R, 21), va = /*@__PURE__*/ M(R, 22), ya = /*@__PURE__*/ M(R, 23), ba = /*@__PURE__*/ M(R, 26), xa = /*@__PURE__*/ M(R, 27), Sa = /*@__PURE__*/ M(R, 31), Ca = /*@__PURE__*/ M(R, 32), wa = /*@__PURE__*/ M(R, 34), Ta = /*@__PURE__*/ M(R, 35), Ea = /*@__PURE__*/ M(R, 36), Da = /*@__PURE__*/ M(R, 37), Oa = /*@__PURE__*/ M(R, 38), ka = /*@__PURE__*/ M(R, 39), Aa = /*@__PURE__*/ M(R, 40), ja = /*@__PURE__*/ M(R, 41), Ma = /*@__PURE__*/ M(R, 42), Na = /*@__PURE__*/ M(R, 43), Pa = /*@__PURE__*/ M(R, 44), Fa = /*@__PURE__*/ M(R, 45), Ia = /*@__PURE__*/ M(R, 46), La = /*@__PURE__*/ M(R, 47), Ra = /*@__PURE__*/ M(R, 48), za = /*@__PURE__*/ M(R, 50), Ba = /*@__PURE__*/ M(R, 51), Va = /* @__PURE__ */ function(e) {
+})), P, ma, ha, ga, _a, va, ya, ba, xa, Sa, Ca, wa, Ta, Ea, Da, Oa, ka, Aa, ja, Ma, Na, Pa, Fa, Ia, La, Ra, za, Ba, Va, Ha, Ua, Wa, Ga, Ka, qa, Ja, Ya, Xa = t((() => {
+	j(), Bi(), pa(), P = /*@__PURE__*/ A("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAkisQEKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMiDAoKSHR0cFJlc3VtZSI+CgxIdHRwUmVnaXN0ZXISDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiiAEKCUh0dHBMb2dpbhIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRITCgZhY2Nlc3MYAyABKAlIAIgBARIbCg5hY2Nlc3Nfc2Vjb25kcxgEIAEoDUgBiAEBEg0KBWd1ZXN0GAUgASgIQgkKB19hY2Nlc3NCEQoPX2FjY2Vzc19zZWNvbmRzIg8KDUxvZ291dFJlcXVlc3QiDQoLTG9nb3V0UmVwbHkiWAoLSm9pblJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFc3Rha2UYBCABKA0SDQoFaGFuZHMYBSABKA0iWgoJSm9pblJlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBINCgVmbG9vchgDIAEoBBIOCgZwb2ludHMYBCABKAMSDwoHd2FpdF9tcxgFIAEoDSIvCg1DYW5jZWxSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZ0aWNrZXQYAiABKAQiHAoLQ2FuY2VsUmVwbHkSDQoFdGFibGUYASABKAQiEAoOQmluZGluZ1JlcXVlc3QifwoMQmluZGluZ1JlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCghwcm9ncmVzcxgDIAEoCzIVLnRlYWhvdXNlLnYxLlByb2dyZXNzEicKCHVucXVldWVkGAQgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQiDQoLTGlzdFJlcXVlc3QiYwoJTGlzdFJlcGx5EiYKBnF1ZXVlcxgBIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbxIuCg5jb3JyZXNwb25kZW5jZRgCIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbyKJAgoJUXVldWVJbmZvEgwKBG5hbWUYASABKAkSJAoFbW9kZXMYAiADKAsyFS50ZWFob3VzZS52MS5Nb2RlSW5mbxIVCg1ib3RzX2FmdGVyX21zGAUgASgNEg4KBnN0YWtlcxgGIAMoDRINCgVoYW5kcxgHIAMoDRINCgVhbG9uZRgIIAEoCBIPCgd1bnRpbWVkGAkgASgIEhQKDG9wZW5fdG9fYm90cxgKIAEoCBIWCg5zdGFydF9hZnRlcl9tcxgLIAEoDRIPCgd0dXJuX21zGAwgASgNEg0KBXJhdGVkGA0gASgIEhgKEHJhdGVkX2NoYWxsZW5nZXMYDiABKAhKBAgDEARKBAgEEAUiggMKCE1vZGVJbmZvEgwKBG5hbWUYASABKAkSDAoEZ2FtZRgCIAEoCRINCgVzZWF0cxgDIAEoDRINCgVydWxlcxgEIAEoDBIPCgd3YWl0aW5nGAUgASgNEg8KB3BsYXlpbmcYBiABKA0SJQoHZm9ybWluZxgHIAMoCzIULnRlYWhvdXNlLnYxLkZvcm1pbmcSDQoFZmxvb3IYCCABKA0SEQoJbWluX3NlYXRzGAkgASgNEgwKBGpzb24YCiABKAgSDwoHc2NvcmluZxgLIAEoCRIPCgdub19ib3RzGAwgASgIEg0KBXRpdGxlGA0gASgJEgwKBGhlbHAYDiABKAkSDQoFaGFuZHMYDyABKA0SDQoFdGVhbXMYECADKA0SFQoNdW50aW1lZF9yb29tcxgRIAEoCBISCgp0YWtlc19kYXRhGBIgASgIEhMKC3JhdGluZ19tb2RlGBMgASgJEhIKCm9wZW5fc2VhdHMYFCABKAgSEgoKb3Blbl9lbmRlZBgVIAEoCCJZCgdGb3JtaW5nEg0KBXN0YWtlGAEgASgNEg0KBWhhbmRzGAIgASgNEg8KB3dhaXRpbmcYAyABKA0SDgoGcGVvcGxlGAQgASgNEg8KB3dhaXRfbXMYBSABKA0iIwoNQXR0YWNoUmVxdWVzdBISCgpsYXN0X2V2ZW50GAEgASgEImUKC0F0dGFjaFJlcGx5EgwKBHNlYXQYASABKA0SEwoLbmV4dF9udW1iZXIYAiABKAQSEgoKbGFzdF9ldmVudBgDIAEoBBINCgVtYXRjaBgEIAEoBBIQCgh3YXRjaGluZxgFIAEoCCIPCg1EZXRhY2hSZXF1ZXN0Ig0KC0RldGFjaFJlcGx5IssBCgtNb3ZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcHJvbXB0GAIgASgEEgwKBG1vdmUYAyABKAwSKAoJYXV0b19wbGF5GAQgASgOMhUudGVhaG91c2UudjEuQXV0b1BsYXkSDQoFbm9uY2UYBSABKAwSDAoEaGFuZBgGIAEoDRINCgVyZWFkeRgHIAEoDRIOCgZyZXNpZ24YCCABKAgSKAoGYWN0aW9uGAkgASgOMhgudGVhaG91c2UudjEuVGFibGVBY3Rpb24iIAoJTW92ZVJlcGx5EhMKC25leHRfbnVtYmVyGAEgASgEIjkKDVJlcG9ydFJlcXVlc3QSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNEgwKBHRleHQYAyABKAkiDQoLUmVwb3J0UmVwbHkiDgoMV2F0Y2hSZXF1ZXN0IkUKCldhdGNoUmVwbHkSJQoHd2F0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWQSEAoIZGVsYXlfbXMYAiABKA0iEAoOVW53YXRjaFJlcXVlc3QiDgoMVW53YXRjaFJlcGx5Ig4KDExlYXZlUmVxdWVzdCIMCgpMZWF2ZVJlcGx5IhAKDlByb2ZpbGVSZXF1ZXN0ImoKDFByb2ZpbGVSZXBseRIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIOCgZyYXRpbmcYAyABKAMSDQoFc2NvcmUYBCABKAMSDQoFaGFuZHMYBSABKAQSDgoGcG9pbnRzGAYgASgDIi0KDEhhbmRzUmVxdWVzdBINCgVsaW1pdBgBIAEoDRIOCgZiZWZvcmUYAiABKAQiMgoKSGFuZHNSZXBseRIkCgVoYW5kcxgBIAMoCzIVLnRlYWhvdXNlLnYxLkhhbmRMaW5lIuwBCghIYW5kTGluZRIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBIMCgRoYW5kGAMgASgNEgwKBHNlYXQYBCABKA0SDQoFc2NvcmUYBSABKAMSGAoQZmluaXNoZWRfdW5peF9tcxgGIAEoAxINCgVxdWV1ZRgHIAEoCRIMCgRnYW1lGAggASgJEiYKCW9wcG9uZW50cxgJIAMoCzITLnRlYWhvdXNlLnYxLlBlcnNvbhINCgVwbGFjZRgKIAEoDRIaCg1yYXRpbmdfY2hhbmdlGAsgASgSSACIAQFCEAoOX3JhdGluZ19jaGFuZ2UidwoMQm9hcmRSZXF1ZXN0Eg0KBWJvYXJkGAEgASgJEgwKBG1vZGUYAiABKAkSDAoEZnJvbRgDIAEoDRINCgVsaW1pdBgEIAEoDRIOCgZhcm91bmQYBSABKA0SDQoFYW1vbmcYBiABKAkSDgoGYmVmb3JlGAcgASgNIsQBCgpCb2FyZFJlcGx5EiUKBWxpbmVzGAEgAygLMhYudGVhaG91c2UudjEuQm9hcmRMaW5lEg8KB3BsYXllcnMYAiABKAQSIwoDb3duGAMgASgLMhYudGVhaG91c2UudjEuQm9hcmRMaW5lEg0KBW1vZGVzGAQgAygJEhUKDXVudGlsX3VuaXhfbXMYBSABKAMSDwoHcGFydGlhbBgGIAEoCBIPCgdlYXJsaWVyGAcgASgNEhEKCWZpcnN0X2RheRgIIAEoDSJHCglCb2FyZExpbmUSDQoFcGxhY2UYASABKAQSDgoGcGxheWVyGAIgASgEEgwKBG5hbWUYAyABKAkSDQoFdmFsdWUYBCABKAMiSgoLSGFuZFJlcXVlc3QSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRITCgZvZmZzZXQYAyABKA1IAIgBAUIJCgdfb2Zmc2V0IjoKCUhhbmRSZXBseRIPCgdhcmNoaXZlGAEgASgMEgwKBHNpemUYAiABKA0SDgoGc2hhMjU2GAMgASgMKnwKC1RhYmxlQWN0aW9uEhYKEkFDVElPTl9VTlNQRUNJRklFRBAAEg4KCk9GRkVSX0RSQVcQARIPCgtBQ0NFUFRfRFJBVxACEhAKDERFQ0xJTkVfRFJBVxADEgkKBUFCT1JUEAQSCwoHU0lUX09VVBAFEgoKBlNJVF9JThAGKjkKCEF1dG9QbGF5EhIKDkFVVE9fVU5DSEFOR0VEEAASCwoHQVVUT19PThABEgwKCEFVVE9fT0ZGEAIySAoFQm9hcmQSPwoEU2hvdxIZLnRlYWhvdXNlLnYxLkJvYXJkUmVxdWVzdBoXLnRlYWhvdXNlLnYxLkJvYXJkUmVwbHkiA5ACATI9CgNBcHASNgoEQ2FsbBIXLnRlYWhvdXNlLnYxLkFwcFJlcXVlc3QaFS50ZWFob3VzZS52MS5BcHBSZXBseUIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [zi, ia]), ma = /*@__PURE__*/ O(P, 0), ha = /*@__PURE__*/ O(P, 1), ga = /*@__PURE__*/ O(P, 2), _a = /*@__PURE__*/ O(P, 3), va = /*@__PURE__*/ O(P, 12), ya = /*@__PURE__*/ O(P, 13), ba = /*@__PURE__*/ O(P, 14), xa = /*@__PURE__*/ O(P, 18), Sa = /*@__PURE__*/ O(P, 19), Ca = /*@__PURE__*/ O(P, 20), wa = /*@__PURE__*/ O(P, 21), Ta = /*@__PURE__*/ O(P, 22), Ea = /*@__PURE__*/ O(P, 23), Da = /*@__PURE__*/ O(P, 26), Oa = /*@__PURE__*/ O(P, 27), ka = /*@__PURE__*/ O(P, 31), Aa = /*@__PURE__*/ O(P, 32), ja = /*@__PURE__*/ O(P, 34), Ma = /*@__PURE__*/ O(P, 35), Na = /*@__PURE__*/ O(P, 36), Pa = /*@__PURE__*/ O(P, 37), Fa = /*@__PURE__*/ O(P, 38), Ia = /*@__PURE__*/ O(P, 39), La = /*@__PURE__*/ O(P, 40), Ra = /*@__PURE__*/ O(P, 41), za = /*@__PURE__*/ O(P, 42), Ba = /*@__PURE__*/ O(P, 43), Va = /*@__PURE__*/ O(P, 44), Ha = /*@__PURE__*/ O(P, 45), Ua = /*@__PURE__*/ O(P, 46), Wa = /*@__PURE__*/ O(P, 47), Ga = /*@__PURE__*/ O(P, 48), Ka = /*@__PURE__*/ O(P, 50), qa = /*@__PURE__*/ O(P, 51), Ja = /* @__PURE__ */ function(e) {
+		return e[e.ACTION_UNSPECIFIED = 0] = "ACTION_UNSPECIFIED", e[e.OFFER_DRAW = 1] = "OFFER_DRAW", e[e.ACCEPT_DRAW = 2] = "ACCEPT_DRAW", e[e.DECLINE_DRAW = 3] = "DECLINE_DRAW", e[e.ABORT = 4] = "ABORT", e[e.SIT_OUT = 5] = "SIT_OUT", e[e.SIT_IN = 6] = "SIT_IN", e;
+	}({}), Ya = /* @__PURE__ */ function(e) {
 		return e[e.AUTO_UNCHANGED = 0] = "AUTO_UNCHANGED", e[e.AUTO_ON = 1] = "AUTO_ON", e[e.AUTO_OFF = 2] = "AUTO_OFF", e;
 	}({});
-})), Ua = t((() => {})), z = t((() => {
-	i(), Pi(), Ha(), Qi(), oa(), Ua();
+})), Za = t((() => {})), F = t((() => {
+	i(), Ri(), Xa(), ra(), pa(), Za();
 }));
-z();
-var B = class extends Error {
+F();
+var I = class extends Error {
 	code;
 	detail;
 	constructor(e, t = "", n) {
 		super(`${r[e] ?? e}: ${t}`, n), this.code = e, this.detail = t;
 	}
-}, Wa = class extends Error {};
-function V(e) {
-	return e instanceof B ? e.code : r.OK;
+}, Qa = class extends Error {};
+function L(e) {
+	return e instanceof I ? e.code : r.OK;
 }
-var Ga = /* @__PURE__ */ new Set([
+var $a = /* @__PURE__ */ new Set([
 	r.NOT_SENT,
 	r.BUSY,
 	r.MOVE_IN_FLIGHT,
@@ -4637,7 +4643,7 @@ var Ga = /* @__PURE__ */ new Set([
 	r.SESSION_FORGOTTEN,
 	r.TOO_OFTEN
 ]);
-function Ka(e) {
+function eo(e) {
 	return [
 		r.NOT_LOGGED_IN,
 		r.TOKEN_INVALID,
@@ -4645,23 +4651,45 @@ function Ka(e) {
 		r.LOGGED_OUT
 	].includes(e);
 }
-var qa = (e) => e === r.OUTCOME_UNKNOWN;
-function Ja(e) {
-	let t = V(e);
-	return qa(t) || Ga.has(t);
+var to = (e) => e === r.OUTCOME_UNKNOWN;
+function no(e) {
+	let t = L(e);
+	return to(t) || $a.has(t);
 }
-function Ya(e, t) {
+function ro(e) {
+	let t = e.seats[e.seat];
+	return t && co(t) && !e.ended && !e.released ? t : void 0;
+}
+function io(e) {
+	let t = e.seats.some((e) => e.player === 0n && co(e));
+	return !!e.drawOffers && !!ro(e) && !e.between && !e.drawOffer && !t;
+}
+function ao(e) {
+	return !!ro(e) && !!e.drawOffer && !e.drawOffer.includes(e.seat);
+}
+function oo(e) {
+	let t = ro(e);
+	return !!e.aborts && !!t && !t.moved && e.hand <= 1;
+}
+function so(e) {
+	return e.ended || e.released || !!e.chairs || !!e.seats[e.seat]?.finished;
+}
+var co, lo = t((() => {
+	co = (e) => !e.resigned && !e.finished && !e.left;
+}));
+lo();
+function uo(e, t) {
 	let n = e.running ? Math.max(0, t - e.at) : 0, r = Math.max(0, n - e.limitMs);
 	return {
 		limitMs: Math.max(0, e.limitMs - n),
 		reserveMs: Math.max(0, e.reserveMs - r)
 	};
 }
-var Xa = t((() => {})), Za = t((() => {})), Qa = t((() => {})), $a = t((() => {})), eo = t((() => {})), to = t((() => {})), H = t((() => {
-	Xa(), nn(), kn(), Pr(), _(), Za(), Gt(), Lt(), tr(), Ci(), Qa(), $a(), eo(), kn(), Ar(), fe(), Ke(), fn(), h(), to();
+var fo = t((() => {})), po = t((() => {})), mo = t((() => {})), ho = t((() => {})), go = t((() => {})), _o = t((() => {})), R = t((() => {
+	fo(), on(), Mn(), Rr(), _(), po(), qt(), zt(), ar(), Di(), mo(), ho(), go(), Mn(), Pr(), fe(), Ke(), hn(), h(), _o();
 }));
-H(), z();
-var no = class {
+R(), F();
+var vo = class {
 	e;
 	next = 0n;
 	lane = [];
@@ -4669,6 +4697,7 @@ var no = class {
 	table = 0n;
 	newest = 0n;
 	ticket = 0n;
+	announced = 0n;
 	lost = !1;
 	why = r.OK;
 	constructor(e) {
@@ -4692,22 +4721,25 @@ var no = class {
 	get progress() {
 		return this.ticket !== 0n && this.news?.ticket === this.ticket ? this.news : void 0;
 	}
+	matched({ ticket: e, table: t }) {
+		e !== this.announced && this.e.endStay(t), this.announced = e, this.bound(t);
+	}
 	bound(e) {
 		this.table = this.newest = e, this.ticket = 0n, this.lost = !1, this.e.changed();
 	}
 	join(e, t) {
-		let n = jr(ga, e), i = this.table;
-		return this.lost = !1, this.command("queue.join", (e) => (n.number = e, j(ga, n)), _a, (e, n, a) => {
-			let o = V(n);
-			n === void 0 || o === r.ALREADY_QUEUED ? (this.table === i || this.table === 0n) && (this.table = 0n, this.ticket = a?.ticket ?? 0n, this.lost = !1) : o === r.AT_TABLE && this.bound(a?.table ?? 0n), e && (o === r.ALREADY_QUEUED || o === r.AT_TABLE) && (n = void 0), this.e.out.changed = !0, this.e.later(() => t(n, a));
+		let n = Fr(Ca, e), i = this.table;
+		return this.lost = !1, this.command("queue.join", (e) => (n.number = e, D(Ca, n)), wa, (e, n, a) => {
+			let o = L(n);
+			n === void 0 || o === r.ALREADY_QUEUED ? (this.table === i && this.announced !== a?.ticket || this.table === 0n) && (this.table = 0n, this.ticket = a?.ticket ?? 0n, this.lost = !1) : o === r.AT_TABLE && this.bound(a?.table ?? 0n), e && (o === r.ALREADY_QUEUED || o === r.AT_TABLE) && (n = void 0), this.e.out.changed = !0, this.e.later(() => t(n, a));
 		});
 	}
 	cancel(e, t) {
-		return this.command("queue.cancel", (t) => j(va, k(va, {
+		return this.command("queue.cancel", (t) => D(Ta, E(Ta, {
 			number: t,
 			ticket: e
-		})), ya, (e, n, i) => {
-			let a = V(n);
+		})), Ea, (e, n, i) => {
+			let a = L(n);
 			a === r.AT_TABLE ? this.bound(i?.table ?? 0n) : (n === void 0 || a === r.NO_TICKET) && (this.ticket = 0n), e && a === r.NO_TICKET && (n = void 0), this.e.out.changed = !0, this.e.later(() => t(n));
 		});
 	}
@@ -4721,14 +4753,14 @@ var no = class {
 			ready: () => this.e.online,
 			payload: () => (i !== this.e.gen && (i = this.e.gen, a = this.next++, o ||= s, s = !1), t(a)),
 			open: (e) => {
-				s ||= qa(V(e));
+				s ||= to(L(e));
 			},
 			done: (e, t) => r(o, e, t)
 		});
 	}
 };
-H(), z();
-var ro = 5, io = 500, ao = 250, oo = class {
+R(), F();
+var yo = 5, bo = 500, xo = 250, So = class {
 	e;
 	q;
 	id = 0n;
@@ -4755,10 +4787,10 @@ var ro = 5, io = 500, ao = 250, oo = class {
 			if (!r || e.held && !this.sent) return;
 			n = t.payload();
 		} catch (e) {
-			this.unknown ? this.end(new B(r.OUTCOME_UNKNOWN, `${t.method} was given up`, { cause: e })) : this.end(e instanceof B ? e : new B(r.NOT_SENT, `${t.method}: ${e instanceof Error ? e.message : e}`, { cause: e }));
+			this.unknown ? this.end(new I(r.OUTCOME_UNKNOWN, `${t.method} was given up`, { cause: e })) : this.end(e instanceof I ? e : new I(r.NOT_SENT, `${t.method}: ${e instanceof Error ? e.message : e}`, { cause: e }));
 			return;
 		}
-		this.id = e.nextID(), this.flying = this.sent = !0, e.calls.set(this.id, this), e.out.calls.push(k(I, {
+		this.id = e.nextID(), this.flying = this.sent = !0, e.calls.set(this.id, this), e.out.calls.push(E(Fi, {
 			id: this.id,
 			method: t.method,
 			table: t.table,
@@ -4774,7 +4806,7 @@ var ro = 5, io = 500, ao = 250, oo = class {
 	answered(e) {
 		let t, n;
 		try {
-			(e.code === r.OK || e.payload.length > 0) && (t = N(this.q.reply, e.payload)), e.code !== r.OK && (n = new B(e.code, `${this.q.method}: ${e.detail}`));
+			(e.code === r.OK || e.payload.length > 0) && (t = k(this.q.reply, e.payload)), e.code !== r.OK && (n = new I(e.code, `${this.q.method}: ${e.detail}`));
 		} catch (e) {
 			n = Error(`reply to ${this.q.method}`, { cause: e });
 		}
@@ -4784,13 +4816,13 @@ var ro = 5, io = 500, ao = 250, oo = class {
 		this.outcome(e, void 0, !1);
 	}
 	outcome(e, t, n) {
-		if (this.flying = !1, this.q.once || !Ja(e)) {
-			this.replied = n && (e === void 0 || V(e) !== r.OK), this.end(e, t);
+		if (this.flying = !1, this.q.once || !no(e)) {
+			this.replied = n && (e === void 0 || L(e) !== r.OK), this.end(e, t);
 			return;
 		}
-		this.unknown ||= qa(V(e)), this.q.open?.(e);
-		let i = Math.min(ro * 2 ** Math.min(this.tries, 10), io);
-		if (this.tries++, this.e.out.changed = !0, V(e) === r.TOO_OFTEN) i = Math.max(i, ao);
+		this.unknown ||= to(L(e)), this.q.open?.(e);
+		let i = Math.min(yo * 2 ** Math.min(this.tries, 10), bo);
+		if (this.tries++, this.e.out.changed = !0, L(e) === r.TOO_OFTEN) i = Math.max(i, xo);
 		else if (this.tries === 1) {
 			this.advance();
 			return;
@@ -4809,25 +4841,26 @@ var ro = 5, io = 500, ao = 250, oo = class {
 		this.ended || (this.leave(), this.sent && this.q.doubt?.(), this.q.lane?.[0]?.advance());
 	}
 	leave() {
-		this.ended = !0, this.flying && this.e.calls.delete(this.id), this.flying = !1, so(this.e.open, this), this.e.held && (this.e.out.changed = !0), this.q.lane && so(this.q.lane, this), this.q.ended?.();
+		this.ended = !0, this.flying && this.e.calls.delete(this.id), this.flying = !1, Co(this.e.open, this), this.e.held && (this.e.out.changed = !0), this.q.lane && Co(this.q.lane, this), this.q.ended?.();
 	}
 };
-function so(e, t) {
+function Co(e, t) {
 	let n = e.indexOf(t);
 	n >= 0 && e.splice(n, 1);
 }
-H(), z();
-var co = {
-	create: [Ui, [r.IN_ROOM]],
-	enter: [Wi, [r.IN_ROOM]],
-	rematch: [Zi, [r.IN_ROOM]],
-	leave: [Gi, [r.NO_ROOM]],
-	ready: [Ki, []],
-	seat: [Ji, []],
-	change: [qi, []],
-	kick: [Yi, [r.NOT_FOUND]],
-	start: [Xi, [r.ALREADY_QUEUED, r.AT_TABLE]]
-}, lo = class {
+R(), F();
+var wo = {
+	create: [qi, [r.IN_ROOM]],
+	enter: [Ji, [r.IN_ROOM]],
+	rematch: [ta, [r.IN_ROOM]],
+	leave: [Yi, [r.NO_ROOM]],
+	ready: [Xi, []],
+	seat: [Qi, []],
+	change: [Zi, []],
+	kick: [$i, [r.NOT_FOUND]],
+	start: [ea, [r.ALREADY_QUEUED, r.AT_TABLE]],
+	sit: [na, [r.ALREADY_QUEUED, r.AT_TABLE]]
+}, To = class {
 	e;
 	known;
 	constructor(e) {
@@ -4852,28 +4885,46 @@ var co = {
 		this.e.queue.ofRoom(e.play?.correspondence ? 0n : e.ticket, t?.playing ? e.table : 0n), this.e.changed();
 	}
 	ask(e, t, n) {
-		let [i, a] = co[e], o = k(i, t), s = (e) => (o.number = e, j(i, o)), c = e === "start" && !!this.room?.play?.correspondence;
-		return this.e.queue.command(`room.${e}`, s, Hi, (t, i, s) => {
-			s?.room && this.take(s.room);
-			let l = e !== "enter" || s?.room?.code === o.code;
-			t && l && a.includes(V(i)) && (i = void 0), t && c && V(i) === r.NO_ROOM && (i = new B(r.OUTCOME_UNKNOWN, "the room has closed: the list of matches shows whether its match has started")), this.e.later(() => n(i));
+		let [i, a] = wo[e], o = E(i, t), s = (e) => (o.number = e, D(i, o)), c = e === "start" && !!this.room?.play?.correspondence, { queue: l } = this.e, { announced: u } = l;
+		return l.command(`room.${e}`, s, Ki, (t, i, s) => {
+			e === "sit" && i === void 0 && l.announced === u && (l.table = 0n), s?.room && this.take(s.room);
+			let d = e !== "enter" || s?.room?.code === o.code;
+			t && d && a.includes(L(i)) && (i = void 0), t && c && L(i) === r.NO_ROOM && (i = new I(r.OUTCOME_UNKNOWN, "the room has closed: the list of matches shows whether its match has started")), this.e.later(() => n(i));
 		});
 	}
 };
-F(), oa();
-var U = /*@__PURE__*/ P("CiRwa2cvd2lyZS93aXJlcGIvY29ycmVzcG9uZGVuY2UucHJvdG8SC3RlYWhvdXNlLnYxIt4DCgVNYXRjaBIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCgVzdGF0ZRgDIAEoDjIYLnRlYWhvdXNlLnYxLk1hdGNoLlN0YXRlEgwKBGdhbWUYBCABKAkSDQoFdGl0bGUYBSABKAkSDQoFcXVldWUYBiABKAkSJAoFc2VhdHMYByADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAggASgNEgwKBGhhbmQYCSABKA0SDQoFaGFuZHMYCiABKA0SDgoGdG90YWxzGAsgAygDEhEKCXlvdXJfdHVybhgMIAEoCBIMCgR0dXJuGA0gAygNEhgKEGRlYWRsaW5lX3VuaXhfbXMYDiABKAMSGAoQcmVzdG9yZWRfdW5peF9tcxgPIAEoAxIOCgZwbGFjZXMYECADKA0SIwoGZW5kaW5nGBEgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnJlYXNvbhgSIAEoCRIVCg1lbmRlZF91bml4X21zGBMgASgDIlMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCAoET1BFThABEgoKBlBBVVNFRBACEg8KC1VOUkVBQ0hBQkxFEAMSDAoIRklOSVNIRUQQBCJqCgtNYXRjaFRpY2tldBIOCgZ0aWNrZXQYASABKAQSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRIMCgRnYW1lGAQgASgJEg0KBWhhbmRzGAUgASgNEhEKCXdhaXRlZF9tcxgGIAEoDSISChBNYXRjaExpc3RSZXF1ZXN0IpcBCg5NYXRjaExpc3RSZXBseRIjCgdtYXRjaGVzGAEgAygLMhIudGVhaG91c2UudjEuTWF0Y2gSKQoHdGlja2V0cxgCIAMoCzIYLnRlYWhvdXNlLnYxLk1hdGNoVGlja2V0EhsKE3Jlc3VsdHNfdW5hdmFpbGFibGUYAyABKAgSGAoQcmVzdG9yZWRfdW5peF9tcxgEIAEoAyJLChBNYXRjaEpvaW5SZXF1ZXN0EgsKA2tleRgBIAEoBhINCgVxdWV1ZRgCIAEoCRIMCgRtb2RlGAMgASgJEg0KBWhhbmRzGAQgASgNIiAKDk1hdGNoSm9pblJlcGx5Eg4KBnRpY2tldBgBIAEoBCIkChJNYXRjaENhbmNlbFJlcXVlc3QSDgoGdGlja2V0GAEgASgEIhIKEE1hdGNoQ2FuY2VsUmVwbHkiIAoSTWF0Y2hSZXN1bHRSZXF1ZXN0EgoKAmlkGAEgASgEIjgKEE1hdGNoUmVzdWx0UmVwbHkSJAoEdmlldxgBIAEoCzIWLnRlYWhvdXNlLnYxLlRhYmxlVmlldyIeChBNYXRjaFNlZW5SZXF1ZXN0EgoKAmlkGAEgASgEIhAKDk1hdGNoU2VlblJlcGx5MoIDCgdNYXRjaGVzEkcKBExpc3QSHS50ZWFob3VzZS52MS5NYXRjaExpc3RSZXF1ZXN0GhsudGVhaG91c2UudjEuTWF0Y2hMaXN0UmVwbHkiA5ACARJHCgRKb2luEh0udGVhaG91c2UudjEuTWF0Y2hKb2luUmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoSm9pblJlcGx5IgOQAgISTQoGQ2FuY2VsEh8udGVhaG91c2UudjEuTWF0Y2hDYW5jZWxSZXF1ZXN0Gh0udGVhaG91c2UudjEuTWF0Y2hDYW5jZWxSZXBseSIDkAICEk0KBlJlc3VsdBIfLnRlYWhvdXNlLnYxLk1hdGNoUmVzdWx0UmVxdWVzdBodLnRlYWhvdXNlLnYxLk1hdGNoUmVzdWx0UmVwbHkiA5ACARJHCgRTZWVuEh0udGVhaG91c2UudjEuTWF0Y2hTZWVuUmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoU2VlblJlcGx5IgOQAgJCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [$i]), uo = /* @__PURE__ */ function(e) {
+j(), ra();
+var Eo = /*@__PURE__*/ A("Ch9wa2cvd2lyZS93aXJlcGIvY2hhbGxlbmdlLnByb3RvEgt0ZWFob3VzZS52MSKvAgoJQ2hhbGxlbmdlEgoKAmlkGAEgASgEEisKBXN0YXRlGAIgASgOMhwudGVhaG91c2UudjEuQ2hhbGxlbmdlLlN0YXRlEikKBXNlYXRzGAMgAygLMhoudGVhaG91c2UudjEuQ2hhbGxlbmdlU2VhdBIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSDQoFcmF0ZWQYBSABKAgSDAoEbGluaxgGIAEoCRIXCg9leHBpcmVzX3VuaXhfbXMYByABKAMSDwoHcmVtYXRjaBgIIAEoBBINCgVtYXRjaBgJIAEoBCJDCgVTdGF0ZRIVChFTVEFURV9VTlNQRUNJRklFRBAAEgsKB1dBSVRJTkcQARILCgdTVEFSVEVEEAISCQoFRU5ERUQQAyJPCg1DaGFsbGVuZ2VTZWF0Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhAKCGFjY2VwdGVkGAMgASgIEg4KBnJhdGluZxgEIAEoAyKLAQoUQ2hhbGxlbmdlU2VuZFJlcXVlc3QSCwoDa2V5GAEgASgGEg8KB3BsYXllcnMYAiADKAQSDQoFbmFtZXMYAyADKAkSEgoKbGlua19zZWF0cxgEIAEoDRIjCgRwbGF5GAUgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSDQoFcmF0ZWQYBiABKAgiLgoTTWF0Y2hSZW1hdGNoUmVxdWVzdBILCgNrZXkYASABKAYSCgoCaWQYAiABKAQiLAoQQ2hhbGxlbmdlUmVxdWVzdBIKCgJpZBgBIAEoBBIMCgRsaW5rGAIgASgJIjsKDkNoYWxsZW5nZVJlcGx5EikKCWNoYWxsZW5nZRgBIAEoCzIWLnRlYWhvdXNlLnYxLkNoYWxsZW5nZUIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [N]), Do = /* @__PURE__ */ function(e) {
+	return e[e.STATE_UNSPECIFIED = 0] = "STATE_UNSPECIFIED", e[e.WAITING = 1] = "WAITING", e[e.STARTED = 2] = "STARTED", e[e.ENDED = 3] = "ENDED", e;
+}({}), Oo = /*@__PURE__*/ O(Eo, 2), ko = /*@__PURE__*/ O(Eo, 3), Ao = /*@__PURE__*/ O(Eo, 4), jo = /*@__PURE__*/ O(Eo, 5);
+j(), Gi(), pa();
+var z = /*@__PURE__*/ A("CiRwa2cvd2lyZS93aXJlcGIvY29ycmVzcG9uZGVuY2UucHJvdG8SC3RlYWhvdXNlLnYxIuoECgVNYXRjaBIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCgVzdGF0ZRgDIAEoDjIYLnRlYWhvdXNlLnYxLk1hdGNoLlN0YXRlEgwKBGdhbWUYBCABKAkSDQoFdGl0bGUYBSABKAkSDQoFcXVldWUYBiABKAkSJAoFc2VhdHMYByADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAggASgNEgwKBGhhbmQYCSABKA0SDQoFaGFuZHMYCiABKA0SDgoGdG90YWxzGAsgAygDEhEKCXlvdXJfdHVybhgMIAEoCBIMCgR0dXJuGA0gAygNEhgKEGRlYWRsaW5lX3VuaXhfbXMYDiABKAMSGAoQcmVzdG9yZWRfdW5peF9tcxgPIAEoAxIOCgZwbGFjZXMYECADKA0SIwoGZW5kaW5nGBEgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnJlYXNvbhgSIAEoCRIVCg1lbmRlZF91bml4X21zGBMgASgDEg0KBWRyYXduGBQgASgIEg8KB2Fib3J0ZWQYFSABKAgSGgoNcmF0aW5nX2NoYW5nZRgWIAEoEkgAiAEBEg0KBXJhdGVkGBcgASgIEg4KBnVucmVhZBgYIAEoDRIdCgNvdXQYGSABKA4yEC50ZWFob3VzZS52MS5PdXQiUwoFU3RhdGUSFQoRU1RBVEVfVU5TUEVDSUZJRUQQABIICgRPUEVOEAESCgoGUEFVU0VEEAISDwoLVU5SRUFDSEFCTEUQAxIMCghGSU5JU0hFRBAEQhAKDl9yYXRpbmdfY2hhbmdlImoKC01hdGNoVGlja2V0Eg4KBnRpY2tldBgBIAEoBBINCgVxdWV1ZRgCIAEoCRIMCgRtb2RlGAMgASgJEgwKBGdhbWUYBCABKAkSDQoFaGFuZHMYBSABKA0SEQoJd2FpdGVkX21zGAYgASgNIhIKEE1hdGNoTGlzdFJlcXVlc3QiwwEKDk1hdGNoTGlzdFJlcGx5EiMKB21hdGNoZXMYASADKAsyEi50ZWFob3VzZS52MS5NYXRjaBIpCgd0aWNrZXRzGAIgAygLMhgudGVhaG91c2UudjEuTWF0Y2hUaWNrZXQSGwoTcmVzdWx0c191bmF2YWlsYWJsZRgDIAEoCBIYChByZXN0b3JlZF91bml4X21zGAQgASgDEioKCmNoYWxsZW5nZXMYBSADKAsyFi50ZWFob3VzZS52MS5DaGFsbGVuZ2UiSwoQTWF0Y2hKb2luUmVxdWVzdBILCgNrZXkYASABKAYSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRINCgVoYW5kcxgEIAEoDSIgCg5NYXRjaEpvaW5SZXBseRIOCgZ0aWNrZXQYASABKAQiJAoSTWF0Y2hDYW5jZWxSZXF1ZXN0Eg4KBnRpY2tldBgBIAEoBCISChBNYXRjaENhbmNlbFJlcGx5IiAKEk1hdGNoUmVzdWx0UmVxdWVzdBIKCgJpZBgBIAEoBCI4ChBNYXRjaFJlc3VsdFJlcGx5EiQKBHZpZXcYASABKAsyFi50ZWFob3VzZS52MS5UYWJsZVZpZXciHgoQTWF0Y2hTZWVuUmVxdWVzdBIKCgJpZBgBIAEoBCIQCg5NYXRjaFNlZW5SZXBseSJGChBNYXRjaFRhbGtSZXF1ZXN0EgoKAmlkGAEgASgEEiYKBHRhbGsYAiABKAsyGC50ZWFob3VzZS52MS5UYWxrUmVxdWVzdDLGAwoHTWF0Y2hlcxJHCgRMaXN0Eh0udGVhaG91c2UudjEuTWF0Y2hMaXN0UmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoTGlzdFJlcGx5IgOQAgESRwoESm9pbhIdLnRlYWhvdXNlLnYxLk1hdGNoSm9pblJlcXVlc3QaGy50ZWFob3VzZS52MS5NYXRjaEpvaW5SZXBseSIDkAICEk0KBkNhbmNlbBIfLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVxdWVzdBodLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVwbHkiA5ACAhJNCgZSZXN1bHQSHy50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcXVlc3QaHS50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcGx5IgOQAgESQgoEVGFsaxIdLnRlYWhvdXNlLnYxLk1hdGNoVGFsa1JlcXVlc3QaFi50ZWFob3VzZS52MS5UYWxrUmVwbHkiA5ACAhJHCgRTZWVuEh0udGVhaG91c2UudjEuTWF0Y2hTZWVuUmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoU2VlblJlcGx5IgOQAgJCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [
+	Eo,
+	Vi,
+	ia
+]), Mo = /* @__PURE__ */ function(e) {
 	return e[e.STATE_UNSPECIFIED = 0] = "STATE_UNSPECIFIED", e[e.OPEN = 1] = "OPEN", e[e.PAUSED = 2] = "PAUSED", e[e.UNREACHABLE = 3] = "UNREACHABLE", e[e.FINISHED = 4] = "FINISHED", e;
-}({}), fo = /*@__PURE__*/ M(U, 2), po = /*@__PURE__*/ M(U, 3), mo = /*@__PURE__*/ M(U, 4), ho = /*@__PURE__*/ M(U, 5), go = /*@__PURE__*/ M(U, 6), _o = /*@__PURE__*/ M(U, 7), vo = /*@__PURE__*/ M(U, 8), yo = /*@__PURE__*/ M(U, 9), bo = /*@__PURE__*/ M(U, 10), xo = /*@__PURE__*/ M(U, 11);
-H(), z();
-var So = class extends Error {}, Co = class extends B {
+}({}), No = /*@__PURE__*/ O(z, 2), Po = /*@__PURE__*/ O(z, 3), Fo = /*@__PURE__*/ O(z, 4), Io = /*@__PURE__*/ O(z, 5), Lo = /*@__PURE__*/ O(z, 6), Ro = /*@__PURE__*/ O(z, 7), zo = /*@__PURE__*/ O(z, 8), Bo = /*@__PURE__*/ O(z, 9), Vo = /*@__PURE__*/ O(z, 10), Ho = /*@__PURE__*/ O(z, 11), Uo = /*@__PURE__*/ O(z, 12);
+R(), F();
+var Wo = class extends Error {}, B = class extends I {
 	constructor() {
 		super(r.BAD_REQUEST, "the client has detached from the table");
 	}
-}, wo = 100, [To, Eo] = [2, 4], Do = 2n ** 63n, Oo = /* @__PURE__ */ new Set([
+}, Go = -1;
+function Ko({ kind: e, payload: t }) {
+	try {
+		if (e === M.SNAPSHOT) return k(ua, t).seating;
+		let { body: n } = k(ca, t);
+		return n.case === "seating" ? n.value : void 0;
+	} catch {
+		return;
+	}
+}
+var qo = 100, [Jo, Yo] = [2, 4], Xo = 2n ** 63n, Zo = /* @__PURE__ */ new Set([
 	r.NUMBER_REUSED,
 	r.ALREADY_DECIDED,
 	r.NUMBER_GAP
-]), ko = class {
+]), Qo = class {
 	e;
 	id;
 	wakeUp;
@@ -4885,6 +4936,7 @@ var So = class extends Error {}, Co = class extends B {
 	pending = 0;
 	doubtful = !1;
 	faults = 0;
+	reseats = !1;
 	moves;
 	err;
 	seat = 0;
@@ -4906,11 +4958,11 @@ var So = class extends Error {}, Co = class extends B {
 	attach() {
 		let e = this.e;
 		if (!e.online || e.held || this.pending === e.gen || this.attached === e.gen && !this.behind || e.current !== this) return;
-		let t = e.gen, n = j(Sa, k(Sa, { lastEvent: this.last }));
+		let t = e.gen, n = D(ka, E(ka, { lastEvent: this.last }));
 		this.pending = t, this.behind = this.doubtful = !1, e.ask({
 			method: "table.attach",
 			table: this.id,
-			reply: Ca,
+			reply: Aa,
 			once: !0,
 			payload: () => n,
 			ready: () => e.online,
@@ -4920,8 +4972,8 @@ var So = class extends Error {}, Co = class extends B {
 	answered(e, t, n) {
 		let i = this.e;
 		if (this.pending === e && (this.pending = 0), e === i.gen && i.online && i.seats.get(this.id) === this) {
-			if (t === void 0 || V(t) === r.RESUME_INVALID) {
-				if (this.seat = n?.seat ?? 0, this.match = n?.match || this.match, this.newest = n?.lastEvent ?? 0n, this.waiting && (this.waiting = !1, i.out.notices.push(k(ea, { body: {
+			if (t === void 0 || L(t) === r.RESUME_INVALID) {
+				if (this.reseats || (this.seat = n?.watching ? Go : n?.seat ?? 0), this.match = n?.match || this.match, this.newest = n?.lastEvent ?? 0n, this.waiting && (this.waiting = !1, i.out.notices.push(E(aa, { body: {
 					case: "waiting",
 					value: {
 						table: this.id,
@@ -4931,14 +4983,14 @@ var So = class extends Error {}, Co = class extends B {
 					this.attach();
 					return;
 				}
-				if (this.attached = e, i.current === this) for (let e of [...i.seats.values()]) e !== this && e.close(new Co());
+				if (this.attached = e, i.current === this) for (let e of [...i.seats.values()]) e !== this && e.close(new B());
 				this.behind && this.wake(), i.changed();
-			} else Ja(t) ? (this.behind ||= this.attached === e, this.match !== 0n && V(t) === r.TABLE_UNAVAILABLE ? this.findMatch() : this.attachLater()) : this.end(t);
+			} else no(t) ? (this.behind ||= this.attached === e, this.match !== 0n && L(t) === r.TABLE_UNAVAILABLE ? this.findMatch() : this.attachLater()) : this.end(t);
 		}
 	}
 	attachLater() {
 		this.e.out.timers.push({
-			after: wo,
+			after: qo,
 			fire: () => this.attach()
 		});
 	}
@@ -4946,7 +4998,7 @@ var So = class extends Error {}, Co = class extends B {
 		this.e.ask({
 			method: "match.list",
 			table: 0n,
-			reply: po,
+			reply: Po,
 			once: !0,
 			payload: () => /* @__PURE__ */ new Uint8Array(),
 			ready: () => this.e.online,
@@ -4954,24 +5006,29 @@ var So = class extends Error {}, Co = class extends B {
 		});
 	}
 	matchChanged({ kind: e, id: t, table: n }) {
-		e === ta.STARTED && t !== 0n && t === this.match && n !== 0n && n !== this.id && this.lost();
+		e === oa.STARTED && t !== 0n && t === this.match && n !== 0n && n !== this.id && this.lost();
 	}
 	lost() {
-		this.end(new B(r.TABLE_GONE, `match ${this.match} is no longer played at table ${this.id}`));
+		this.end(new I(r.TABLE_GONE, `match ${this.match} is no longer played at table ${this.id}`));
 	}
 	push(e) {
-		let { stats: t } = this.e, n = e.kind === Mi.EVENT;
+		let { stats: t } = this.e, n = e.kind === M.EVENT;
 		if (!this.behind) {
 			if (n && e.number <= this.last) t.duplicates++;
 			else {
 				if (n && e.number > this.last + 1n) {
 					if (this.pending === this.e.gen) return;
 					t.gaps++, this.behind = !0;
-				} else if (!n && e.kind !== Mi.SNAPSHOT) return;
-				else this.events.length >= this.e.cfg.maxEvents ? (t.overflows++, this.behind = !0) : (this.events.push(e), this.last = e.number, this.faults = 0);
+				} else if (!n && e.kind !== M.SNAPSHOT) return;
+				else this.events.length >= this.e.cfg.maxEvents ? (t.overflows++, this.behind = !0) : this.accept(e);
 				this.wake();
 			}
 		}
+	}
+	accept(e) {
+		this.events.push(e), this.last = e.number, this.faults = 0;
+		let t = Ko(e);
+		t && (this.seat = t.seat ?? Go, this.reseats = this.moves.open = !0);
 	}
 	receive() {
 		let e = this.events.shift();
@@ -4981,25 +5038,28 @@ var So = class extends Error {}, Co = class extends B {
 		this.behind && this.attach();
 	}
 	fault(e) {
-		this.faults++, this.faults >= Eo ? this.end(new B(r.BAD_FRAME, "the table's events cannot be decoded", { cause: e })) : this.faults >= To && (this.last = Do);
+		this.faults++, this.faults >= Yo ? this.end(new I(r.BAD_FRAME, "the table's events cannot be decoded", { cause: e })) : this.faults >= Jo && (this.last = Xo);
 	}
 	startOver() {
-		this.events = [], this.last = Do, this.behind = !0, this.attach();
+		this.events = [], this.last = Xo, this.behind = !0, this.attach();
 	}
 	move(e, t) {
-		let n = jr(Ta, e), i, { e: a, moves: o } = this, s = () => a.seats.get(this.id)?.doubt(), c = () => void (o.lane.length === 0 && a.moves.get(this.id) === o && a.moves.delete(this.id));
+		let n = Fr(Ma, e), i, { e: a, moves: o } = this, s = () => void (o.over || a.seats.get(this.id)?.doubt()), c = () => void (o.lane.length === 0 && a.moves.get(this.id) === o && a.moves.delete(this.id));
 		this.err || a.moves.set(this.id, o);
-		let l = new oo(a, {
+		let l = new So(a, {
 			method: "table.move",
 			table: this.id,
-			reply: Ea,
+			reply: Na,
 			lane: o.lane,
 			ended: c,
-			ready: () => l.sent && this.err instanceof Co ? a.online : this.ready(),
-			payload: () => (i ||= (n.number = o.next, j(Ta, n)), i),
+			ready: () => {
+				if (o.over) throw new B();
+				return l.sent && this.err instanceof B ? a.online : this.ready();
+			},
+			payload: () => (i ||= (n.number = o.next, D(Ma, n)), i),
 			doubt: s,
 			done: (e) => {
-				e === void 0 ? n.number >= o.next && (o.next = n.number + 1n) : (l.replied ? Oo.has(V(e)) : !this.err && !this.e.err) ? s() : l.replied && l.unknown && V(e) === r.TABLE_GONE && (e = new B(r.OUTCOME_UNKNOWN, "table.move was given up", { cause: e })), this.e.later(() => t(n.number, e));
+				e === void 0 ? n.number >= o.next && (o.next = n.number + 1n) : (l.replied ? Zo.has(L(e)) : !this.err && !this.e.err) ? s() : l.replied && l.unknown && L(e) === r.TABLE_GONE && (e = new I(r.OUTCOME_UNKNOWN, "table.move was given up", { cause: e })), this.e.later(() => t(n.number, e));
 			}
 		});
 		return l.start();
@@ -5008,34 +5068,38 @@ var So = class extends Error {}, Co = class extends B {
 		this.attached = 0, this.doubtful = this.asks(), this.attach();
 	}
 	leave(e) {
-		let t = j(Na, k(Na));
-		return this.e.ask({
+		let t = D(Ba, E(Ba));
+		return this.e.leaving.add(this), this.e.ask({
 			method: "table.leave",
 			table: this.id,
-			reply: Pa,
+			reply: Va,
 			payload: () => t,
-			ready: () => this.e.online,
+			ended: () => this.e.leaving.delete(this),
+			ready: () => {
+				if (this.moves.over) throw new B();
+				return this.e.online;
+			},
 			done: (t) => {
-				this.end(new So("the table was left")), this.e.later(() => e(V(t) === r.TABLE_GONE ? void 0 : t));
+				this.end(new Wo("the table was left")), this.e.later(() => e(this.moves.over || L(t) === r.TABLE_GONE ? void 0 : t));
 			}
 		});
 	}
 	detach() {
 		let { e } = this, { gen: t } = e;
-		e.seats.get(this.id) === this && (this.close(new Co()), e.ask({
+		e.seats.get(this.id) === this && (this.close(new B()), e.ask({
 			method: "table.detach",
 			table: this.id,
-			reply: wa,
+			reply: ja,
 			payload: () => /* @__PURE__ */ new Uint8Array(),
 			done: () => void 0,
 			ready: () => {
-				if (!e.online || e.gen !== t || e.seats.size > 0) throw new Co();
+				if (!e.online || e.gen !== t || e.seats.size > 0) throw new B();
 				return !0;
 			}
 		}));
 	}
 	end(e) {
-		this.e.unbind(this.id), this.close(e);
+		this.moves.over || this.e.unbind(this.id), this.close(e);
 	}
 	close(e) {
 		let { e: t } = this;
@@ -5050,19 +5114,19 @@ var So = class extends Error {}, Co = class extends B {
 		this.e.later(this.wakeUp);
 	}
 };
-H(), z();
-var Ao = () => ({
+R(), F();
+var $o = () => ({
 	calls: [],
 	timers: [],
 	done: [],
 	changed: !1,
 	notices: []
-}), jo = class extends Error {
+}), es = class extends Error {
 	bye;
 	constructor(e) {
 		super(`the gateway said goodbye: ${r[e.code] ?? e.code} ${e.detail}`), this.bye = e;
 	}
-}, Mo = class {
+}, ts = class {
 	cfg;
 	stats = {
 		disconnects: 0,
@@ -5072,8 +5136,8 @@ var Ao = () => ({
 		gaps: 0,
 		overflows: 0
 	};
-	queue = new no(this);
-	rooms = new lo(this);
+	queue = new vo(this);
+	rooms = new To(this);
 	err;
 	online = !1;
 	held = !1;
@@ -5082,53 +5146,54 @@ var Ao = () => ({
 	open = [];
 	seats = /* @__PURE__ */ new Map();
 	moves = /* @__PURE__ */ new Map();
-	out = Ao();
+	leaving = /* @__PURE__ */ new Set();
+	out = $o();
 	late = !1;
 	login;
 	logins = 0n;
 	lastID = 0n;
 	constructor(e) {
-		this.cfg = e, this.login = k(pa, { token: e.token });
+		this.cfg = e, this.login = E(ba, { token: e.token });
 	}
 	take() {
 		let e = this.out;
-		return this.out = Ao(), e;
+		return this.out = $o(), e;
 	}
 	loginCall() {
 		this.logins++;
 		let { name: e, password: t, idToken: n } = this.cfg;
-		if (this.login.token === "" && n !== void 0) return k(I, {
+		if (this.login.token === "" && n !== void 0) return E(Fi, {
 			method: "auth.oidc",
-			payload: j(ua, k(ua, { idToken: n }))
+			payload: D(_a, E(_a, { idToken: n }))
 		});
-		if (this.login.token === "" && t !== void 0) return k(I, {
+		if (this.login.token === "" && t !== void 0) return E(Fi, {
 			method: "auth.login",
-			payload: j(la, k(la, {
+			payload: D(ga, E(ga, {
 				name: e,
 				password: t
 			}))
 		});
 		if (!this.cfg.cookie && this.login.token === "") {
-			let t = j(sa, k(sa, { name: e }));
-			return k(I, {
+			let t = D(ma, E(ma, { name: e }));
+			return E(Fi, {
 				method: "auth.guest",
 				payload: t
 			});
 		}
-		let r = k(ca, {
+		let r = E(ha, {
 			token: this.login.token,
 			device: this.cfg.device,
 			attempt: this.logins,
 			epoch: this.login.epoch
 		});
-		return k(I, {
+		return E(Fi, {
 			method: this.late ? "auth.return" : "auth.resume",
-			payload: j(ca, r)
+			payload: D(ha, r)
 		});
 	}
 	static loggedIn(e) {
-		if (e.code !== r.OK) throw new B(e.code, `the login: ${e.detail}`);
-		return N(pa, e.payload);
+		if (e.code !== r.OK) throw new I(e.code, `the login: ${e.detail}`);
+		return k(ba, e.payload);
 	}
 	up(e) {
 		this.online ? (this.stats.departures++, this.lose("another one has taken its place")) : this.gen > 0 && this.stats.resumes++, this.gen++, this.online = !0, this.late = !1, this.login = {
@@ -5145,7 +5210,7 @@ var Ao = () => ({
 		this.online = this.held = !1, this.out.calls = [];
 		let t = this.calls;
 		this.calls = /* @__PURE__ */ new Map();
-		let n = new B(r.OUTCOME_UNKNOWN, `connection lost: ${e}`);
+		let n = new I(r.OUTCOME_UNKNOWN, `connection lost: ${e}`);
 		for (let e of this.open.filter((e) => e.isOf(t))) e.lost(n);
 	}
 	hold() {
@@ -5171,18 +5236,18 @@ var Ao = () => ({
 		this.calls.delete(e.id), t?.answered(e);
 	}
 	push(e) {
-		e.kind === Mi.NOTICE ? this.notice(e) : this.seats.get(e.table)?.push(e);
+		e.kind === M.NOTICE ? this.notice(e) : this.seats.get(e.table)?.push(e);
 	}
 	notice(e) {
 		let t;
 		try {
-			t = N(ea, e.payload);
+			t = k(aa, e.payload);
 		} catch {
 			return;
 		}
 		let n = t.body;
 		switch (n.case) {
-			case "matched": return this.queue.bound(n.value.table);
+			case "matched": return this.queue.matched(n.value);
 			case "progress": return this.queue.progressed(n.value);
 			case "unqueued": return this.queue.unqueued(n.value);
 			case "room": return this.rooms.take(n.value);
@@ -5208,6 +5273,10 @@ var Ao = () => ({
 			case "maintenance":
 			case "watched":
 			case "screen":
+			case "roundResult":
+			case "rematchOffered":
+			case "challengeChanged":
+			case "matchNews":
 				this.out.notices.push(t);
 				return;
 			case "moving":
@@ -5215,19 +5284,19 @@ var Ao = () => ({
 				return;
 			case "detached": {
 				let e = this.seats.get(n.value.table);
-				e && !e.asks() && e.end(new B(n.value.code, `the gateway could not attach to table ${e.id} again`));
+				e && !e.asks() && e.end(new I(n.value.code, `the gateway could not attach to table ${e.id} again`));
 			}
 		}
 	}
 	comeBack(e) {
-		if (e instanceof jo) {
+		if (e instanceof es) {
 			let { code: t, detail: n, reconnect: r, afterMs: i } = e.bye;
 			return r ? { wait: i } : {
 				wait: 0,
-				final: new B(t, `the gateway ended the session: ${n}`)
+				final: new I(t, `the gateway ended the session: ${n}`)
 			};
 		}
-		switch (V(e)) {
+		switch (L(e)) {
 			case r.TOO_OFTEN: return { wait: 1e3 };
 			case r.TOKEN_EXPIRED: return this.late || this.login.token === "" && !this.cfg.cookie ? {
 				wait: 0,
@@ -5263,7 +5332,7 @@ var Ao = () => ({
 		return this.login.token;
 	}
 	use(e, t, n = 0n) {
-		let r = this.seats.get(e) ?? new ko(this, e, t, n), i = this.current !== r;
+		let r = this.seats.get(e) ?? new Qo(this, e, t, n), i = this.current !== r;
 		return this.seats.delete(e), this.seats.set(e, r), i ? r.doubt() : r.attach(), r;
 	}
 	get current() {
@@ -5287,10 +5356,21 @@ var Ao = () => ({
 		});
 	}
 	ask(e) {
-		return new oo(this, e).start();
+		return new So(this, e).start();
 	}
 	nextID() {
 		return ++this.lastID;
+	}
+	endStay(e) {
+		let t = this.seats.get(e), n = [...this.leaving].filter(({ id: t }) => t === e).map(({ moves: e }) => e), r = [
+			t?.moves,
+			this.moves.get(e),
+			...n
+		].filter((e) => e?.open);
+		if (r.length !== 0) {
+			for (let e of r) e.over = !0;
+			this.moves.delete(e), t?.close(new Wo("the player has returned to the table"));
+		}
 	}
 	unbind(e) {
 		this.queue.table === e && (this.queue.table = 0n);
@@ -5303,7 +5383,7 @@ var Ao = () => ({
 		this.out.done.push(e);
 	}
 };
-function No(e, t) {
+function ns(e, t) {
 	return (e) => t({
 		opened: () => {
 			e.opened();
@@ -5314,8 +5394,8 @@ function No(e, t) {
 		}
 	});
 }
-z();
-var Po = class {
+F();
+var rs = class {
 	base;
 	constructor(e) {
 		this.base = e;
@@ -5327,13 +5407,13 @@ var Po = class {
 		return this.login(e, t);
 	}
 	async mine(e, t) {
-		return (await this.ask(`me/${e}`, t ? Fo(t) : {})).json();
+		return (await this.ask(`me/${e}`, t ? is(t) : {})).json();
 	}
 	resume() {
 		return this.login("resume", {});
 	}
 	async logout() {
-		await this.ask("auth/logout", Fo({}));
+		await this.ask("auth/logout", is({}));
 	}
 	queues() {
 		return this.read("queues");
@@ -5346,10 +5426,10 @@ var Po = class {
 		return (await this.ask(e, {})).json();
 	}
 	async change(e, t) {
-		return (await this.ask(e, Fo(t))).json();
+		return (await this.ask(e, is(t))).json();
 	}
 	async login(e, t) {
-		let n = await (await this.ask(`auth/${e}`, Fo(t))).json();
+		let n = await (await this.ask(`auth/${e}`, is(t))).json();
 		return {
 			...n,
 			id: BigInt(n.player)
@@ -5357,7 +5437,7 @@ var Po = class {
 	}
 	async ask(e, t) {
 		let n = t.method === "POST" && (!e.startsWith("auth/") || e === "auth/recover") ? r.OUTCOME_UNKNOWN : r.UNAVAILABLE, i = (t) => {
-			throw new B(n, e, { cause: t });
+			throw new I(n, e, { cause: t });
 		}, a = await fetch(`${this.base}/api/v1/${e}`, {
 			...t,
 			credentials: "include",
@@ -5366,15 +5446,15 @@ var Po = class {
 		}).catch(i);
 		if (a.ok) return new Response(await a.arrayBuffer().catch(i));
 		let o = await a.json().catch(() => ({})), s = r[o.code];
-		throw s ? new B(s, o.detail) : a.status === 401 ? new B(r.TOKEN_INVALID) : (a.status === 403 && o.detail && o.detail, new B(a.status >= 500 ? n : r.UNAVAILABLE, `${e}: ${a.status}`));
+		throw s ? new I(s, o.detail) : a.status === 401 ? new I(r.TOKEN_INVALID) : (a.status === 403 && o.detail && o.detail, new I(a.status >= 500 ? n : r.UNAVAILABLE, `${e}: ${a.status}`));
 	}
-}, Fo = (e) => ({
+}, is = (e) => ({
 	method: "POST",
 	headers: { "Content-Type": "application/json" },
 	body: JSON.stringify(e)
 });
-z();
-var Io = () => ({
+F();
+var as = () => ({
 	connection: {
 		stage: "starting",
 		since: Date.now(),
@@ -5387,45 +5467,74 @@ var Io = () => ({
 	bound: 0n,
 	notices: []
 });
-z();
-var Lo = class {
+Gi(), F();
+var os = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] | 1n, ss = class {
 	repeat;
 	dismissed = /* @__PURE__ */ new Set();
 	constructor(e) {
 		this.repeat = e;
 	}
 	async list() {
-		let e = new Set(this.dismissed), t = await this.repeat("match.list", fo, {}, po);
+		let e = new Set(this.dismissed), t = await this.repeat("match.list", No, {}, Po);
 		return {
 			...t,
 			matches: t.matches.filter((t) => !e.has(t.id) && !this.dismissed.has(t.id))
 		};
 	}
 	async join({ queue: e, mode: t, hands: n }) {
-		let r = crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] | 1n;
-		return (await this.repeat("match.join", mo, {
-			key: r,
+		return (await this.repeat("match.join", Fo, {
+			key: os(),
 			queue: e,
 			mode: t,
 			hands: n
-		}, ho)).ticket;
+		}, Io)).ticket;
 	}
 	async cancel(e) {
-		await this.repeat("match.cancel", go, { ticket: e }, _o);
+		await this.repeat("match.cancel", Lo, { ticket: e }, Ro);
+	}
+	sendChallenge(e) {
+		return this.challengeCall("challenge.send", Oo, {
+			...e,
+			key: os()
+		});
+	}
+	challengeRematch(e) {
+		return this.challengeCall("match.rematch", ko, {
+			id: e,
+			key: os()
+		});
+	}
+	challenge(e, t) {
+		return this.challengeCall(`challenge.${e}`, Ao, t);
+	}
+	async challengeCall(e, t, n) {
+		let { challenge: i } = await this.repeat(e, t, n, jo);
+		if (!i) throw new I(r.BAD_FRAME, "the reply has no challenge");
+		return i;
+	}
+	talk(e, t) {
+		let n = !!(t.text || t.emote);
+		return this.repeat("match.talk", Uo, {
+			id: e,
+			talk: {
+				...t,
+				key: t.key || (n ? os() : 0n)
+			}
+		}, Wi);
 	}
 	async dismiss(e, t = Promise.resolve(r.OK)) {
 		this.dismissed.add(e);
 		try {
-			await t === r.OK && await this.repeat("match.seen", bo, { id: e }, xo);
+			await t === r.OK && await this.repeat("match.seen", Vo, { id: e }, Ho);
 		} finally {
 			this.dismissed.delete(e);
 		}
 	}
 	async locate(e) {
 		let t = (await this.list()).matches.find((t) => t.id === e);
-		if (t && t.state !== uo.FINISHED) return t.table;
-		let { view: n } = await this.repeat("match.result", vo, { id: e }, yo);
-		if (!n?.opened) throw new B(r.BAD_FRAME, "the result has no view");
+		if (t && t.state !== Mo.FINISHED) return t.table;
+		let { view: n } = await this.repeat("match.result", zo, { id: e }, Bo);
+		if (!n?.opened) throw new I(r.BAD_FRAME, "the result has no view");
 		return {
 			...n,
 			opened: {
@@ -5437,7 +5546,7 @@ var Lo = class {
 			released: !0
 		};
 	}
-}, Ro = 5e3, zo = class {
+}, cs = 5e3, ls = class {
 	id;
 	bound;
 	on;
@@ -5457,7 +5566,7 @@ var Lo = class {
 		}).catch((t) => {
 			e === this.searches && this.on.failed(t);
 		});
-		this.misses++ === 0 ? t() : this.timer = setTimeout(t, Math.min(100 * 2 ** this.misses, Ro));
+		this.misses++ === 0 ? t() : this.timer = setTimeout(t, Math.min(100 * 2 ** this.misses, cs));
 	}
 	settle(e) {
 		this.stop(), this.misses = 0, this.settled = !0, this.resolve(e);
@@ -5466,8 +5575,8 @@ var Lo = class {
 		return clearTimeout(this.timer), ++this.searches;
 	}
 };
-z();
-var Bo = 1e3, Vo = class {
+F();
+var us = 1e3, ds = class {
 	s;
 	old;
 	line;
@@ -5488,7 +5597,7 @@ var Bo = 1e3, Vo = class {
 			answered: (e, t) => {
 				let n;
 				try {
-					n = Mo.loggedIn(t);
+					n = ts.loggedIn(t);
 				} catch (t) {
 					e.close(), this.failed(t);
 					return;
@@ -5502,26 +5611,26 @@ var Bo = 1e3, Vo = class {
 		let t = e.welcome?.gateway;
 		t && t === this.old.welcome?.gateway ? (e.close(), this.failed(/* @__PURE__ */ Error("it is the same gateway"))) : (this.stage = "quieting", this.s.engine.hold(), this.s.settle(), this.timer = setTimeout(() => {
 			e.close(), this.failed(/* @__PURE__ */ Error("calls are unanswered"));
-		}, Bo), this.changed());
+		}, us), this.changed());
 	}
 	changed() {
 		this.stage === "quieting" && this.s.engine.quiet() && (clearTimeout(this.timer), this.stage = "resuming", this.line.login(this.s.engine.loginCall()));
 	}
 	failed(e) {
 		let t = this.stage === "resuming";
-		this.stage !== "over" && (clearTimeout(this.timer), this.doubt ||= t && (V(e) === r.OK || qa(V(e))), this.line = void 0, this.stage = "waiting", this.lost === void 0 ? (this.s.engine.release(), this.s.settle(), Date.now() < this.old.away ? this.after(this.s.pause(this.failures++)) : this.stage = "over") : (this.stage = "over", this.s.lost(this.old, this.reason(this.lost))));
+		this.stage !== "over" && (clearTimeout(this.timer), this.doubt ||= t && (L(e) === r.OK || to(L(e))), this.line = void 0, this.stage = "waiting", this.lost === void 0 ? (this.s.engine.release(), this.s.settle(), Date.now() < this.old.away ? this.after(this.s.pause(this.failures++)) : this.stage = "over") : (this.stage = "over", this.s.lost(this.old, this.reason(this.lost))));
 	}
 	ended(e) {
 		if (this.stage === "resuming") this.lost = e;
 		else return this.stop(), this.reason(e);
 	}
 	reason(e) {
-		return this.doubt && e instanceof jo && !e.bye.reconnect ? Error("lost while it changed gateways", { cause: e }) : e;
+		return this.doubt && e instanceof es && !e.bye.reconnect ? Error("lost while it changed gateways", { cause: e }) : e;
 	}
 	stop() {
 		this.stage = "over", clearTimeout(this.timer), this.line?.close();
 	}
-}, Ho = (e) => e.back - e.sent, Uo = (e) => e.sent + Ho(e) / 2, Wo = 10, Go = 864e5, Ko = 2 ** 32, qo = 2 ** 43, Jo = class {
+}, fs = (e) => e.back - e.sent, ps = (e) => e.sent + fs(e) / 2, ms = 10, hs = 864e5, gs = 2 ** 32, _s = 2 ** 43, vs = class {
 	last = 0n;
 	asked = /* @__PURE__ */ new Map();
 	trips = [];
@@ -5534,31 +5643,31 @@ var Bo = 1e3, Vo = class {
 		if (n === void 0 || t < n) return;
 		this.asked.delete(e.nonce);
 		let r = Number(e.timeMs);
-		if (r === 0 || r > qo) return;
+		if (r === 0 || r > _s) return;
 		let i = {
 			sent: n,
 			back: t,
 			time: r
 		}, a = this.best();
-		a && Yo(a, i) && (this.trips = []), this.trips = [...this.trips.slice(-7), i];
+		a && ys(a, i) && (this.trips = []), this.trips = [...this.trips.slice(-7), i];
 	}
 	best() {
-		return this.trips.reduce((e, t) => !e || Ho(t) <= Ho(e) ? t : e, void 0);
+		return this.trips.reduce((e, t) => !e || fs(t) <= fs(e) ? t : e, void 0);
 	}
 	roundTrip() {
 		let e = this.best();
-		return e && Ho(e);
+		return e && fs(e);
 	}
 	local(e) {
 		let t = this.best(), n = Number(e);
-		if (!(!t || n === 0 || n > qo || n - t.time > Go || t.time - n > Ko)) return Uo(t) + n - t.time;
+		if (!(!t || n === 0 || n > _s || n - t.time > hs || t.time - n > gs)) return ps(t) + n - t.time;
 	}
 };
-function Yo(e, t) {
-	return Math.abs(Uo(t) - Uo(e) - (t.time - e.time)) > (Ho(e) + Ho(t)) / 2 + Wo;
+function ys(e, t) {
+	return Math.abs(ps(t) - ps(e) - (t.time - e.time)) > (fs(e) + fs(t)) / 2 + ms;
 }
-var Xo = 16 << 20;
-function Zo(e, t) {
+var bs = 16 << 20;
+function xs(e, t) {
 	let n = () => /* @__PURE__ */ Error("a damaged view delta"), r = 0;
 	function i(e) {
 		for (let n = 0, i = 1; r < t.length; i *= 128) {
@@ -5568,7 +5677,7 @@ function Zo(e, t) {
 		}
 		throw n();
 	}
-	let a = new Uint8Array(i(Xo)), o = 0;
+	let a = new Uint8Array(i(bs)), o = 0;
 	function s(e) {
 		return a.set(e, o), o += e.length, e.length;
 	}
@@ -5583,10 +5692,10 @@ function Zo(e, t) {
 	if (o !== a.length || r !== t.length) throw n();
 	return a;
 }
-H(), z();
-var Qo = 2, $o = 16384, es = 8e3, ts = 3e3, ns = 5e3, rs = 2e3, is = 3e4, as = class {
+R(), F();
+var Ss = 2, Cs = 16384, ws = 8e3, Ts = 3e3, Es = 5e3, Ds = 2e3, Os = 3e4, ks = class {
 	owner;
-	clock = new Jo();
+	clock = new vs();
 	welcome;
 	away = 0;
 	socket;
@@ -5609,15 +5718,16 @@ var Qo = 2, $o = 16384, es = 8e3, ts = 3e3, ns = 5e3, rs = 2e3, is = 3e4, as = c
 					case: "hello",
 					value: {
 						$typeName: "teahouse.v1.Hello",
-						version: Qo,
+						version: Ss,
 						client: n,
+						openTables: !0,
 						...i && { viewDeltas: i }
 					}
 				}), t.opened?.(this));
 			},
 			received: (e) => this.received(e),
 			closed: (e) => this.end(e)
-		}), this.timer = setTimeout(() => this.end(/* @__PURE__ */ Error("the gateway does not answer")), Math.min(es, r));
+		}), this.timer = setTimeout(() => this.end(/* @__PURE__ */ Error("the gateway does not answer")), Math.min(ws, r));
 	}
 	login(e) {
 		this.ping(), this.call(e);
@@ -5625,7 +5735,7 @@ var Qo = 2, $o = 16384, es = 8e3, ts = 3e3, ns = 5e3, rs = 2e3, is = 3e4, as = c
 	watch() {
 		clearTimeout(this.timer);
 		let e = this.welcome?.heartbeatMs || 1e4;
-		this.idle = this.welcome?.idleMs || 3e4, this.every = Math.min(e, this.idle / 2), this.quiet = e / 2 + rs, this.watched = !0, this.due = Date.now(), this.beat();
+		this.idle = this.welcome?.idleMs || 3e4, this.every = Math.min(e, this.idle / 2), this.quiet = e / 2 + Ds, this.watched = !0, this.due = Date.now(), this.beat();
 	}
 	beat() {
 		if (this.over) return;
@@ -5637,21 +5747,21 @@ var Qo = 2, $o = 16384, es = 8e3, ts = 3e3, ns = 5e3, rs = 2e3, is = 3e4, as = c
 		}
 		let t = e - this.due > 1e3;
 		this.heard > this.probed && (this.probed = 0);
-		let n = e - this.sent >= this.every || e - this.clock.askedAt >= is, r = this.heard + this.quiet, i = this.open > 0 && this.open <= r - rs;
-		e >= r && !i && (this.open = r - rs, n = !0);
+		let n = e - this.sent >= this.every || e - this.clock.askedAt >= Os, r = this.heard + this.quiet, i = this.open > 0 && this.open <= r - Ds;
+		e >= r && !i && (this.open = r - Ds, n = !0);
 		let a = this.open ? e - this.open : 0;
-		if (a >= ts && (!this.probed || t)) this.probed = e, n = !0, this.owner.doubted?.();
-		else if (a >= ts && e - this.probed >= ns) {
+		if (a >= Ts && (!this.probed || t)) this.probed = e, n = !0, this.owner.doubted?.();
+		else if (a >= Ts && e - this.probed >= Es) {
 			this.end(/* @__PURE__ */ Error("the line is dead"));
 			return;
 		}
-		n && this.ping(), this.lookIn(this.every - Math.min(e - this.sent, this.every)), e < r && this.lookIn(r - e), this.probed ? this.lookIn(this.probed + ns - e) : this.open && this.lookIn(this.open + ts - e);
+		n && this.ping(), this.lookIn(this.every - Math.min(e - this.sent, this.every)), e < r && this.lookIn(r - e), this.probed ? this.lookIn(this.probed + Es - e) : this.open && this.lookIn(this.open + Ts - e);
 	}
 	get doubtful() {
 		return this.probed > 0 && this.open > 0;
 	}
 	probe() {
-		this.open ||= Date.now() - ts, this.beat();
+		this.open ||= Date.now() - Ts, this.beat();
 	}
 	lookIn(e) {
 		let t = Date.now() + Math.max(e, 0);
@@ -5681,11 +5791,11 @@ var Qo = 2, $o = 16384, es = 8e3, ts = 3e3, ns = 5e3, rs = 2e3, is = 3e4, as = c
 		});
 	}
 	send(e) {
-		let t = j(Ai, k(Ai, { body: e }));
-		if (t.length > (this.welcome?.maxFrame || $o)) return !1;
+		let t = D(Pi, E(Pi, { body: e }));
+		if (t.length > (this.welcome?.maxFrame || Cs)) return !1;
 		this.sent = Date.now();
 		let n = e.case !== "pong";
-		return this.watched && !this.open && n && (this.open = this.sent, this.lookIn(ts)), this.socket.send(t), !0;
+		return this.watched && !this.open && n && (this.open = this.sent, this.lookIn(Ts)), this.socket.send(t), !0;
 	}
 	received(e) {
 		if (this.over) return;
@@ -5693,9 +5803,9 @@ var Qo = 2, $o = 16384, es = 8e3, ts = 3e3, ns = 5e3, rs = 2e3, is = 3e4, as = c
 		this.heard = Date.now(), this.open = this.probed = 0, t && this.owner.doubted?.();
 		let n;
 		try {
-			({body: n} = N(Ai, e)), n.case === "push" && this.expand(n.value);
+			({body: n} = k(Pi, e)), n.case === "push" && this.expand(n.value);
 		} catch (e) {
-			this.end(new Wa("the gateway sent a message that cannot be decoded", { cause: e }));
+			this.end(new Qa("the gateway sent a message that cannot be decoded", { cause: e }));
 			return;
 		}
 		switch (n.case) {
@@ -5713,7 +5823,7 @@ var Qo = 2, $o = 16384, es = 8e3, ts = 3e3, ns = 5e3, rs = 2e3, is = 3e4, as = c
 				this.clock.pong(n.value, this.heard);
 				return;
 			case "bye":
-				this.end(new jo(n.value));
+				this.end(new es(n.value));
 				return;
 			case "goingAway":
 				this.away === 0 && (this.away = this.heard + n.value.inMs, this.owner.goingAway(this));
@@ -5734,14 +5844,14 @@ var Qo = 2, $o = 16384, es = 8e3, ts = 3e3, ns = 5e3, rs = 2e3, is = 3e4, as = c
 		this.end(/* @__PURE__ */ Error(`the gateway sent an unexpected ${n.case ?? "message"}`));
 	}
 	expand(e) {
-		e.coding === Ni.DELTA && (e.payload = Zo(this.base, e.payload)), e.coding && (this.base = e.payload);
+		e.coding === Li.DELTA && (e.payload = xs(this.base, e.payload)), e.coding && (this.base = e.payload);
 	}
 	when(e) {
 		return Math.min(this.clock.local(e.timeMs) ?? this.heard, this.heard);
 	}
 };
-H(), z();
-var os = 50, ss = 5e3, cs = class {
+R(), F();
+var As = 50, js = 5e3, Ms = class {
 	engine;
 	cfg;
 	stage = "connecting";
@@ -5762,7 +5872,7 @@ var os = 50, ss = 5e3, cs = class {
 			...e
 		};
 		let t = BigInt(Math.floor(this.cfg.random() * 2 ** 52)) + 1n;
-		this.engine = new Mo({
+		this.engine = new ts({
 			name: e.name,
 			password: e.password,
 			idToken: e.idToken,
@@ -5805,7 +5915,7 @@ var os = 50, ss = 5e3, cs = class {
 			answered: (e, t) => {
 				let n;
 				try {
-					n = Mo.loggedIn(t);
+					n = ts.loggedIn(t);
 				} catch (t) {
 					e.close(), this.lost(e, t);
 					return;
@@ -5816,7 +5926,7 @@ var os = 50, ss = 5e3, cs = class {
 		}), this.cfg.changed();
 	}
 	dial(e) {
-		return new as((e) => this.cfg.open(e, this.failures), {
+		return new ks((e) => this.cfg.open(e, this.failures), {
 			...e,
 			answered: (t, n) => t === this.line && this.stage === "online" ? this.do((e) => e.reply(n)) : e.answered(t, n),
 			ended: (t, n) => t === this.line ? this.lost(t, n) : e.ended(t, n),
@@ -5825,12 +5935,12 @@ var os = 50, ss = 5e3, cs = class {
 			},
 			doubted: () => this.cfg.changed(),
 			goingAway: (e) => {
-				e === this.line && this.stage === "online" && (this.departure ??= new Vo(this, e));
+				e === this.line && this.stage === "online" && (this.departure ??= new ds(this, e));
 			}
 		}, this.cfg.program, this.cfg.connectTimeout, this.cfg.viewDeltas);
 	}
 	up(e, t) {
-		this.line = e, this.stage = "online", this.failures = 0, this.since = Date.now(), this.lastEnd = void 0, e.watch(), this.do((e) => e.up(t)), e.away > 0 && (this.departure = new Vo(this, e));
+		this.line = e, this.stage = "online", this.failures = 0, this.since = Date.now(), this.lastEnd = void 0, e.watch(), this.do((e) => e.up(t)), e.away > 0 && (this.departure = new ds(this, e));
 	}
 	moved(e, t) {
 		let n = this.line;
@@ -5842,7 +5952,7 @@ var os = 50, ss = 5e3, cs = class {
 			if (t = this.departure.ended(t), t === void 0) return;
 			this.departure = void 0;
 		}
-		this.line = void 0, this.lastEnd = t, this.stage === "online" && (this.since = Date.now(), this.engine.down(t instanceof Error ? t.message : String(t)), t instanceof Wa ? (this.engine.current?.fault(t), this.failures = this.faults++) : this.faults = 0);
+		this.line = void 0, this.lastEnd = t, this.stage === "online" && (this.since = Date.now(), this.engine.down(t instanceof Error ? t.message : String(t)), t instanceof Qa ? (this.engine.current?.fault(t), this.failures = this.faults++) : this.faults = 0);
 		let { wait: n, final: r } = this.engine.comeBack(t);
 		if (r) {
 			this.stop(r);
@@ -5852,7 +5962,7 @@ var os = 50, ss = 5e3, cs = class {
 		this.stage = "connecting", this.nextTry = Date.now() + i, this.timer = setTimeout(() => this.connect(), i), this.settle(), this.cfg.changed();
 	}
 	pause(e) {
-		return this.cfg.random() * Math.min(os * 2 ** Math.min(e, 20), ss);
+		return this.cfg.random() * Math.min(As * 2 ** Math.min(e, 20), js);
 	}
 	settle() {
 		if (this.settling) return;
@@ -5862,7 +5972,7 @@ var os = 50, ss = 5e3, cs = class {
 			for (;;) {
 				let t = this.engine.take();
 				if (e ||= t.changed, t.calls.length + t.timers.length + t.done.length + t.notices.length === 0) break;
-				for (let e of t.calls) this.line?.call(e) === !1 && this.engine.reply(k(ji, {
+				for (let e of t.calls) this.line?.call(e) === !1 && this.engine.reply(E(Ii, {
 					id: e.id,
 					code: r.FRAME_TOO_LONG,
 					detail: "longer than the gateway accepts"
@@ -5878,10 +5988,10 @@ var os = 50, ss = 5e3, cs = class {
 		}
 		e && (this.departure?.changed(), this.cfg.changed());
 	}
-}, ls = "teahouse.v1";
-function us(e, t = (e, t) => new WebSocket(e, t)) {
+}, Ns = "teahouse.v1";
+function Ps(e, t = (e, t) => new WebSocket(e, t)) {
 	return (n) => {
-		let r = t(e, ls);
+		let r = t(e, Ns);
 		r.binaryType = "arraybuffer", r.onopen = () => n.opened(), r.onmessage = (e) => {
 			e.data instanceof ArrayBuffer ? n.received(new Uint8Array(e.data)) : r.close();
 		};
@@ -5896,28 +6006,28 @@ function us(e, t = (e, t) => new WebSocket(e, t)) {
 		};
 	};
 }
-var ds, fs, ps, ms, hs = t((() => {
-	F(), ds = /*@__PURE__*/ P("CiBwa2cvZ29tb2t1L2dvbW9rdXBiL2dvbW9rdS5wcm90bxISdGVhaG91c2UuZ29tb2t1LnYxImoKBE1vdmUSKgoFcGxhY2UYASABKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnRIABIsCgZyZXNpZ24YAiABKAsyGi50ZWFob3VzZS5nb21va3UudjEuUmVzaWduSABCCAoGYW5zd2VyIh0KBVBvaW50EgkKAXgYASABKA0SCQoBeRgCIAEoDSIICgZSZXNpZ24ikwEKBUV2ZW50EioKBWJlZ3VuGAEgASgLMhkudGVhaG91c2UuZ29tb2t1LnYxLkJlZ3VuSAASLAoGcGxhY2VkGAIgASgLMhoudGVhaG91c2UuZ29tb2t1LnYxLlBsYWNlZEgAEigKBG92ZXIYAyABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckgAQgYKBGJvZHkiJAoFQmVndW4SDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDSJACgZQbGFjZWQSDAoEc2VhdBgBIAEoDRIoCgVwb2ludBgCIAEoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCLSAQoET3ZlchIvCgZyZWFzb24YASABKA4yHy50ZWFob3VzZS5nb21va3UudjEuT3Zlci5SZWFzb24SEwoGd2lubmVyGAIgASgNSACIAQESJwoEbGluZRgDIAMoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCJQCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASBwoDUk9XEAESCAoERlVMTBACEgwKCFJFU0lHTkVEEAMSDQoJVElNRURfT1VUEARCCQoHX3dpbm5lciIOCgZQcm9tcHRKBAgBEAIioQEKBFZpZXcSDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDRIpCgZzdG9uZXMYAyADKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnQSEQoEdHVybhgEIAEoDUgAiAEBEg0KBWV4YWN0GAUgASgIEiYKBG92ZXIYBiABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckIHCgVfdHVybiJpCgVTdGF0ZRINCgVydWxlcxgBIAEoCRIOCgZkZWFsZXIYAiABKA0SDgoGc3RvbmVzGAMgAygNEjEKCGdpdmVuX3VwGAQgASgOMh8udGVhaG91c2UuZ29tb2t1LnYxLk92ZXIuUmVhc29uQidaJXRlYWhvdXNlL3BrZy9nb21va3UvZ29tb2t1cGI7Z29tb2t1cGJiBnByb3RvMw"), fs = /*@__PURE__*/ M(ds, 0), ps = /*@__PURE__*/ M(ds, 3), ms = /*@__PURE__*/ M(ds, 8);
-})), gs = t((() => {
-	hs();
-})), W, _s, vs, G, ys, bs, xs, K, Ss, Cs, ws = t((() => {
-	F(), W = /*@__PURE__*/ P("Ci1wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL21haGpvbmcucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEixQEKBE1vdmUSKQoEc3dhcBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuU3dhcEgAEg4KBHZvaWQYAiABKA1IABIUCgpkaXNjYXJkX2lkGAMgASgNSAASEQoHYW5fZ2FuZxgEIAEoDUgAEhEKB2J1X2dhbmcYBSABKA1IABIpCgRjYWxsGAYgASgOMhkudGVhaG91c2UubWFoam9uZy52MS5DYWxsSAASEQoHZGlzY2FyZBgHIAEoDUgAQggKBmFuc3dlciIiCgRTd2FwEgsKA2lkcxgBIAMoDRINCgV0aWxlcxgCIAMoDSLwBAoFRXZlbnQSKQoEZGVhbBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuRGVhbEgAEjEKCGFuc3dlcmVkGAIgASgLMh0udGVhaG91c2UubWFoam9uZy52MS5BbnN3ZXJlZEgAEi8KB3N3YXBwZWQYAyABKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLlN3YXBwZWRIABIrCgV2b2lkcxgEIAEoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuVm9pZHNIABIpCgRkcmF3GAUgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5EcmF3SAASLwoHZGlzY2FyZBgGIAEoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuRGlzY2FyZEgAEikKBHBlbmcYByABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLlBlbmdIABI/ChBidV9nYW5nX2RlY2xhcmVkGAggASgLMiMudGVhaG91c2UubWFoam9uZy52MS5CdUdhbmdEZWNsYXJlZEgAEikKBGdhbmcYCSABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkdhbmdIABInCgN3aW4YCiABKAsyGC50ZWFob3VzZS5tYWhqb25nLnYxLldpbkgAEjIKCWhhbmRfb3ZlchgLIAEoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuSGFuZE92ZXJIABIpCgRsZWZ0GAwgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5MZWZ0SAASKAoFaXRlbXMYDyADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW1CBgoEYm9keSIkCgREZWFsEg4KBmRlYWxlchgBIAEoDRIMCgRoYW5kGAIgAygNIjMKCEFuc3dlcmVkEicKBG1vdmUYASABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUiSwoHU3dhcHBlZBIRCglkaXJlY3Rpb24YASABKA0SDQoFZ2l2ZW4YAiADKA0SEAoIcmVjZWl2ZWQYAyADKA0SDAoEaGFuZBgEIAMoDSIWCgVWb2lkcxINCgVzdWl0cxgBIAMoDSJTCgREcmF3EgwKBHNlYXQYASABKA0SEQoEdGlsZRgCIAEoDUgAiAEBEhMKC3JlcGxhY2VtZW50GAMgASgIEgwKBHdhbGwYBCABKA1CBwoFX3RpbGUiMwoHRGlzY2FyZBIMCgRzZWF0GAEgASgNEhEKBHRpbGUYAiABKA1IAIgBAUIHCgVfdGlsZSJZCgRQZW5nEgwKBHNlYXQYASABKA0SJwoEbWVsZBgCIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTWVsZBIRCgR0aWxlGAMgASgNSACIAQFCBwoFX3RpbGUiOgoOQnVHYW5nRGVjbGFyZWQSDAoEc2VhdBgBIAEoDRIRCgR0aWxlGAIgASgNSACIAQFCBwoFX3RpbGUiPQoER2FuZxIMCgRzZWF0GAEgASgNEicKBG1lbGQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQijwEKCEhhbmRPdmVyEiUKA2VuZBgBIAEoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kEi0KBWhhbmRzGAIgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYAyADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyIUCgRMZWZ0EgwKBHNlYXQYASABKA0iGgoJU2hvd25IYW5kEg0KBXRpbGVzGAEgAygNIsIBCgRNZWxkEiwKBHR5cGUYASABKA4yHi50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQuVHlwZRIRCgRraW5kGAIgASgNSACIAQESEQoEZnJvbRgDIAEoDUgBiAEBIk4KBFR5cGUSFAoQVFlQRV9VTlNQRUNJRklFRBAAEggKBFBFTkcQARIMCghaSElfR0FORxACEgsKB0JVX0dBTkcQAxILCgdBTl9HQU5HEARCBwoFX2tpbmRCBwoFX2Zyb21KBAgEEAUinQIKA1dpbhIMCgRzZWF0GAEgASgNEgwKBGZyb20YAiABKA0SEQoEdGlsZRgDIAEoDUgAiAEBEikKA2hvdxgEIAEoDjIcLnRlYWhvdXNlLm1haGpvbmcudjEuV2luLkhvdxIqCgRmYW5zGAUgAygLMhwudGVhaG91c2UubWFoam9uZy52MS5GYW5JdGVtEgsKA3JhdxgGIAEoBRILCgNmYW4YByABKAUSDgoGcG9pbnRzGAggASgDEgwKBGhhbmQYCSADKA0SDQoFdGl0bGUYCiABKAkiQAoDSG93EhMKD0hPV19VTlNQRUNJRklFRBAAEggKBFpJTU8QARILCgdESUFOUEFPEAISDQoJUUlBTkdHQU5HEANCBwoFX3RpbGUiPAoHRmFuSXRlbRIkCgJpZBgBIAEoDjIYLnRlYWhvdXNlLm1haGpvbmcudjEuRmFuEgsKA2ZhbhgCIAEoBSLvAQoESXRlbRIqCgN3aHkYASABKA4yHS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0uV2h5EgwKBGZyb20YAiABKA0SCgoCdG8YAyABKA0SDgoGcG9pbnRzGAQgASgDEg0KBWV2ZW50GAUgASgNIoEBCgNXaHkSEwoPV0hZX1VOU1BFQ0lGSUVEEAASBwoDV0lOEAESDAoIWkhJX0dBTkcQAhILCgdCVV9HQU5HEAMSCwoHQU5fR0FORxAEEgwKCFRSQU5TRkVSEAUSCwoHSFVBX1pIVRAGEgwKCFRVSV9TSFVJEAcSCwoHREFfSklBTxAIIqsCCgNFbmQSLwoGcmVhc29uGAEgASgOMh8udGVhaG91c2UubWFoam9uZy52MS5FbmQuUmVhc29uEi8KBnN0YXR1cxgCIAMoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kLlN0YXR1cxIOCgZzY29yZXMYAyADKAMSEwoLbmV4dF9kZWFsZXIYBCABKA0iTQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEg0KCVRIUkVFX1dPThABEg4KCldBTExfRU1QVFkQAhIMCghPTkVfTEVGVBADIk4KBlN0YXR1cxIPCgtOT1RfQ0hFQ0tFRBAAEgcKA1dPThABEgcKA1BJRxACEgkKBVJFQURZEAMSDQoJTk9UX1JFQURZEAQSBwoDT1VUEAUi1wIKBlByb21wdBIuCgRraW5kGAEgASgOMiAudGVhaG91c2UubWFoam9uZy52MS5Qcm9tcHQuS2luZBIKCgJodRgCIAEoCBIPCgdhbl9nYW5nGAMgAygNEg8KB2J1X2dhbmcYBCADKA0SDwoHZGlzY2FyZBgFIAMoDRIMCgRnYW5nGAYgASgIEgwKBHBlbmcYByABKAgSEQoEdGlsZRgIIAEoDUgAiAEBEhEKBGZyb20YCSABKA1IAYgBARIuCghwcmV2aWV3cxgMIAMoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldyJOCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFQgcKBV90aWxlQgcKBV9mcm9tSgQIChALSgQICxAMIqsCCgdQcmV2aWV3EjMKBmFuc3dlchgBIAEoDjIjLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldy5BbnN3ZXISEQoEa2luZBgCIAEoDUgAiAEBEioKBGZhbnMYAyADKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbkl0ZW0SCwoDZmFuGAQgASgFEg0KBXRpdGxlGAUgASgJEioKBnBheWVycxgGIAMoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuUGF5ZXISDQoFbGF0ZXIYByABKAgiTAoGQW5zd2VyEhYKEkFOU1dFUl9VTlNQRUNJRklFRBAAEgYKAkhVEAESCAoER0FORxACEgsKB0FOX0dBTkcQAxILCgdCVV9HQU5HEARCBwoFX2tpbmQiJQoFUGF5ZXISDAoEc2VhdBgBIAEoDRIOCgZwb2ludHMYAiABKAMi2QMKBFZpZXcSEQoEc2VhdBgBIAEoDUgAiAEBEg4KBmRlYWxlchgCIAEoDRIuCgVwaGFzZRgDIAEoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuVmlldy5QaGFzZRIRCgR0dXJuGAQgASgNSAGIAQESEQoEb3BlbhgFIAEoDUgCiAEBEgwKBHdhbGwYBiABKA0SFgoOc3dhcF9kaXJlY3Rpb24YByABKA0SDAoEaGFuZBgIIAMoDRISCgVkcmF3bhgJIAEoDUgDiAEBEg0KBWdpdmVuGAogAygNEhAKCHJlY2VpdmVkGAsgAygNEhEKBHZvaWQYDCABKA1IBIgBARIsCgVzZWF0cxgNIAMoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuU2VhdFZpZXcSJQoDZW5kGA4gASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQiWQoFUGhhc2USFQoRUEhBU0VfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFEgcKA0VORBAGQgcKBV9zZWF0QgcKBV90dXJuQgcKBV9vcGVuQggKBl9kcmF3bkIHCgVfdm9pZCLoAQoIU2VhdFZpZXcSEQoJY29uY2VhbGVkGAEgASgNEigKBW1lbGRzGAIgAygLMhkudGVhaG91c2UubWFoam9uZy52MS5NZWxkEg0KBXJpdmVyGAMgAygNEhIKCmNsYWltZWRfYnkYBCADKA0SEQoEdm9pZBgFIAEoDUgAiAEBEgsKA291dBgGIAEoCBIOCgZsb2NrZWQYByABKAgSJgoEd2lucxgIIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEg0KBXNjb3JlGAkgASgDEgwKBGhhbmQYCiADKA1CBwoFX3ZvaWQi4AEKB1N1bW1hcnkSJQoDZW5kGAEgASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQSKAoFaXRlbXMYAiADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0SJgoEd2lucxgDIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEi0KBWhhbmRzGAQgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYBSADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyI1CglTZWF0TWVsZHMSKAoFbWVsZHMYASADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQqQgoEQ2FsbBIUChBDQUxMX1VOU1BFQ0lGSUVEEAASBgoCSFUQARIICgRHQU5HEAISCAoEUEVORxADEggKBFBBU1MQBCqyAgoDRmFuEhMKD0ZBTl9VTlNQRUNJRklFRBAAEgsKB1BJTkdfSFUQARIOCgpEVUlfRFVJX0hVEAISCgoGUUlfRFVJEAMSDwoLREFJX1lBT19KSVUQBBINCglKSUFOR19EVUkQBRIQCgxKSU5fR09VX0RJQU8QBhIOCgpRSU5HX1lJX1NFEAcSBwoDR0VOEAgSDAoITUVOX1FJTkcQCRIPCgtaSE9OR19aSEFORxAKEgwKCFpJTU9fRkFOEAsSEgoOR0FOR19TSEFOR19IVUEQDBISCg5HQU5HX1NIQU5HX1BBTxANEhEKDVFJQU5HX0dBTkdfSFUQDhISCg5IQUlfRElfTEFPX1lVRRAPEg4KCkhBSV9ESV9QQU8QEBILCgdUSUFOX0hVEBESCQoFRElfSFUQEkI0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z"), _s = /*@__PURE__*/ M(W, 0), vs = /*@__PURE__*/ M(W, 2), G = /* @__PURE__ */ function(e) {
+var Fs, Is, Ls, Rs, zs = t((() => {
+	j(), Fs = /*@__PURE__*/ A("CiBwa2cvZ29tb2t1L2dvbW9rdXBiL2dvbW9rdS5wcm90bxISdGVhaG91c2UuZ29tb2t1LnYxImoKBE1vdmUSKgoFcGxhY2UYASABKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnRIABIsCgZyZXNpZ24YAiABKAsyGi50ZWFob3VzZS5nb21va3UudjEuUmVzaWduSABCCAoGYW5zd2VyIh0KBVBvaW50EgkKAXgYASABKA0SCQoBeRgCIAEoDSIICgZSZXNpZ24ikwEKBUV2ZW50EioKBWJlZ3VuGAEgASgLMhkudGVhaG91c2UuZ29tb2t1LnYxLkJlZ3VuSAASLAoGcGxhY2VkGAIgASgLMhoudGVhaG91c2UuZ29tb2t1LnYxLlBsYWNlZEgAEigKBG92ZXIYAyABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckgAQgYKBGJvZHkiJAoFQmVndW4SDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDSJACgZQbGFjZWQSDAoEc2VhdBgBIAEoDRIoCgVwb2ludBgCIAEoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCLSAQoET3ZlchIvCgZyZWFzb24YASABKA4yHy50ZWFob3VzZS5nb21va3UudjEuT3Zlci5SZWFzb24SEwoGd2lubmVyGAIgASgNSACIAQESJwoEbGluZRgDIAMoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCJQCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASBwoDUk9XEAESCAoERlVMTBACEgwKCFJFU0lHTkVEEAMSDQoJVElNRURfT1VUEARCCQoHX3dpbm5lciIOCgZQcm9tcHRKBAgBEAIioQEKBFZpZXcSDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDRIpCgZzdG9uZXMYAyADKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnQSEQoEdHVybhgEIAEoDUgAiAEBEg0KBWV4YWN0GAUgASgIEiYKBG92ZXIYBiABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckIHCgVfdHVybiJpCgVTdGF0ZRINCgVydWxlcxgBIAEoCRIOCgZkZWFsZXIYAiABKA0SDgoGc3RvbmVzGAMgAygNEjEKCGdpdmVuX3VwGAQgASgOMh8udGVhaG91c2UuZ29tb2t1LnYxLk92ZXIuUmVhc29uQidaJXRlYWhvdXNlL3BrZy9nb21va3UvZ29tb2t1cGI7Z29tb2t1cGJiBnByb3RvMw"), Is = /*@__PURE__*/ O(Fs, 0), Ls = /*@__PURE__*/ O(Fs, 3), Rs = /*@__PURE__*/ O(Fs, 8);
+})), Bs = t((() => {
+	zs();
+})), V, Vs, Hs, H, Us, Ws, Gs, U, Ks, qs, Js = t((() => {
+	j(), V = /*@__PURE__*/ A("Ci1wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL21haGpvbmcucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEixQEKBE1vdmUSKQoEc3dhcBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuU3dhcEgAEg4KBHZvaWQYAiABKA1IABIUCgpkaXNjYXJkX2lkGAMgASgNSAASEQoHYW5fZ2FuZxgEIAEoDUgAEhEKB2J1X2dhbmcYBSABKA1IABIpCgRjYWxsGAYgASgOMhkudGVhaG91c2UubWFoam9uZy52MS5DYWxsSAASEQoHZGlzY2FyZBgHIAEoDUgAQggKBmFuc3dlciIiCgRTd2FwEgsKA2lkcxgBIAMoDRINCgV0aWxlcxgCIAMoDSLwBAoFRXZlbnQSKQoEZGVhbBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuRGVhbEgAEjEKCGFuc3dlcmVkGAIgASgLMh0udGVhaG91c2UubWFoam9uZy52MS5BbnN3ZXJlZEgAEi8KB3N3YXBwZWQYAyABKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLlN3YXBwZWRIABIrCgV2b2lkcxgEIAEoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuVm9pZHNIABIpCgRkcmF3GAUgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5EcmF3SAASLwoHZGlzY2FyZBgGIAEoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuRGlzY2FyZEgAEikKBHBlbmcYByABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLlBlbmdIABI/ChBidV9nYW5nX2RlY2xhcmVkGAggASgLMiMudGVhaG91c2UubWFoam9uZy52MS5CdUdhbmdEZWNsYXJlZEgAEikKBGdhbmcYCSABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkdhbmdIABInCgN3aW4YCiABKAsyGC50ZWFob3VzZS5tYWhqb25nLnYxLldpbkgAEjIKCWhhbmRfb3ZlchgLIAEoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuSGFuZE92ZXJIABIpCgRsZWZ0GAwgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5MZWZ0SAASKAoFaXRlbXMYDyADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW1CBgoEYm9keSIkCgREZWFsEg4KBmRlYWxlchgBIAEoDRIMCgRoYW5kGAIgAygNIjMKCEFuc3dlcmVkEicKBG1vdmUYASABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUiSwoHU3dhcHBlZBIRCglkaXJlY3Rpb24YASABKA0SDQoFZ2l2ZW4YAiADKA0SEAoIcmVjZWl2ZWQYAyADKA0SDAoEaGFuZBgEIAMoDSIWCgVWb2lkcxINCgVzdWl0cxgBIAMoDSJTCgREcmF3EgwKBHNlYXQYASABKA0SEQoEdGlsZRgCIAEoDUgAiAEBEhMKC3JlcGxhY2VtZW50GAMgASgIEgwKBHdhbGwYBCABKA1CBwoFX3RpbGUiMwoHRGlzY2FyZBIMCgRzZWF0GAEgASgNEhEKBHRpbGUYAiABKA1IAIgBAUIHCgVfdGlsZSJZCgRQZW5nEgwKBHNlYXQYASABKA0SJwoEbWVsZBgCIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTWVsZBIRCgR0aWxlGAMgASgNSACIAQFCBwoFX3RpbGUiOgoOQnVHYW5nRGVjbGFyZWQSDAoEc2VhdBgBIAEoDRIRCgR0aWxlGAIgASgNSACIAQFCBwoFX3RpbGUiPQoER2FuZxIMCgRzZWF0GAEgASgNEicKBG1lbGQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQijwEKCEhhbmRPdmVyEiUKA2VuZBgBIAEoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kEi0KBWhhbmRzGAIgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYAyADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyIUCgRMZWZ0EgwKBHNlYXQYASABKA0iGgoJU2hvd25IYW5kEg0KBXRpbGVzGAEgAygNIsIBCgRNZWxkEiwKBHR5cGUYASABKA4yHi50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQuVHlwZRIRCgRraW5kGAIgASgNSACIAQESEQoEZnJvbRgDIAEoDUgBiAEBIk4KBFR5cGUSFAoQVFlQRV9VTlNQRUNJRklFRBAAEggKBFBFTkcQARIMCghaSElfR0FORxACEgsKB0JVX0dBTkcQAxILCgdBTl9HQU5HEARCBwoFX2tpbmRCBwoFX2Zyb21KBAgEEAUinQIKA1dpbhIMCgRzZWF0GAEgASgNEgwKBGZyb20YAiABKA0SEQoEdGlsZRgDIAEoDUgAiAEBEikKA2hvdxgEIAEoDjIcLnRlYWhvdXNlLm1haGpvbmcudjEuV2luLkhvdxIqCgRmYW5zGAUgAygLMhwudGVhaG91c2UubWFoam9uZy52MS5GYW5JdGVtEgsKA3JhdxgGIAEoBRILCgNmYW4YByABKAUSDgoGcG9pbnRzGAggASgDEgwKBGhhbmQYCSADKA0SDQoFdGl0bGUYCiABKAkiQAoDSG93EhMKD0hPV19VTlNQRUNJRklFRBAAEggKBFpJTU8QARILCgdESUFOUEFPEAISDQoJUUlBTkdHQU5HEANCBwoFX3RpbGUiPAoHRmFuSXRlbRIkCgJpZBgBIAEoDjIYLnRlYWhvdXNlLm1haGpvbmcudjEuRmFuEgsKA2ZhbhgCIAEoBSLvAQoESXRlbRIqCgN3aHkYASABKA4yHS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0uV2h5EgwKBGZyb20YAiABKA0SCgoCdG8YAyABKA0SDgoGcG9pbnRzGAQgASgDEg0KBWV2ZW50GAUgASgNIoEBCgNXaHkSEwoPV0hZX1VOU1BFQ0lGSUVEEAASBwoDV0lOEAESDAoIWkhJX0dBTkcQAhILCgdCVV9HQU5HEAMSCwoHQU5fR0FORxAEEgwKCFRSQU5TRkVSEAUSCwoHSFVBX1pIVRAGEgwKCFRVSV9TSFVJEAcSCwoHREFfSklBTxAIIqsCCgNFbmQSLwoGcmVhc29uGAEgASgOMh8udGVhaG91c2UubWFoam9uZy52MS5FbmQuUmVhc29uEi8KBnN0YXR1cxgCIAMoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kLlN0YXR1cxIOCgZzY29yZXMYAyADKAMSEwoLbmV4dF9kZWFsZXIYBCABKA0iTQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEg0KCVRIUkVFX1dPThABEg4KCldBTExfRU1QVFkQAhIMCghPTkVfTEVGVBADIk4KBlN0YXR1cxIPCgtOT1RfQ0hFQ0tFRBAAEgcKA1dPThABEgcKA1BJRxACEgkKBVJFQURZEAMSDQoJTk9UX1JFQURZEAQSBwoDT1VUEAUi1wIKBlByb21wdBIuCgRraW5kGAEgASgOMiAudGVhaG91c2UubWFoam9uZy52MS5Qcm9tcHQuS2luZBIKCgJodRgCIAEoCBIPCgdhbl9nYW5nGAMgAygNEg8KB2J1X2dhbmcYBCADKA0SDwoHZGlzY2FyZBgFIAMoDRIMCgRnYW5nGAYgASgIEgwKBHBlbmcYByABKAgSEQoEdGlsZRgIIAEoDUgAiAEBEhEKBGZyb20YCSABKA1IAYgBARIuCghwcmV2aWV3cxgMIAMoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldyJOCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFQgcKBV90aWxlQgcKBV9mcm9tSgQIChALSgQICxAMIqsCCgdQcmV2aWV3EjMKBmFuc3dlchgBIAEoDjIjLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldy5BbnN3ZXISEQoEa2luZBgCIAEoDUgAiAEBEioKBGZhbnMYAyADKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbkl0ZW0SCwoDZmFuGAQgASgFEg0KBXRpdGxlGAUgASgJEioKBnBheWVycxgGIAMoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuUGF5ZXISDQoFbGF0ZXIYByABKAgiTAoGQW5zd2VyEhYKEkFOU1dFUl9VTlNQRUNJRklFRBAAEgYKAkhVEAESCAoER0FORxACEgsKB0FOX0dBTkcQAxILCgdCVV9HQU5HEARCBwoFX2tpbmQiJQoFUGF5ZXISDAoEc2VhdBgBIAEoDRIOCgZwb2ludHMYAiABKAMi2QMKBFZpZXcSEQoEc2VhdBgBIAEoDUgAiAEBEg4KBmRlYWxlchgCIAEoDRIuCgVwaGFzZRgDIAEoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuVmlldy5QaGFzZRIRCgR0dXJuGAQgASgNSAGIAQESEQoEb3BlbhgFIAEoDUgCiAEBEgwKBHdhbGwYBiABKA0SFgoOc3dhcF9kaXJlY3Rpb24YByABKA0SDAoEaGFuZBgIIAMoDRISCgVkcmF3bhgJIAEoDUgDiAEBEg0KBWdpdmVuGAogAygNEhAKCHJlY2VpdmVkGAsgAygNEhEKBHZvaWQYDCABKA1IBIgBARIsCgVzZWF0cxgNIAMoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuU2VhdFZpZXcSJQoDZW5kGA4gASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQiWQoFUGhhc2USFQoRUEhBU0VfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFEgcKA0VORBAGQgcKBV9zZWF0QgcKBV90dXJuQgcKBV9vcGVuQggKBl9kcmF3bkIHCgVfdm9pZCLoAQoIU2VhdFZpZXcSEQoJY29uY2VhbGVkGAEgASgNEigKBW1lbGRzGAIgAygLMhkudGVhaG91c2UubWFoam9uZy52MS5NZWxkEg0KBXJpdmVyGAMgAygNEhIKCmNsYWltZWRfYnkYBCADKA0SEQoEdm9pZBgFIAEoDUgAiAEBEgsKA291dBgGIAEoCBIOCgZsb2NrZWQYByABKAgSJgoEd2lucxgIIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEg0KBXNjb3JlGAkgASgDEgwKBGhhbmQYCiADKA1CBwoFX3ZvaWQi4AEKB1N1bW1hcnkSJQoDZW5kGAEgASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQSKAoFaXRlbXMYAiADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0SJgoEd2lucxgDIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEi0KBWhhbmRzGAQgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYBSADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyI1CglTZWF0TWVsZHMSKAoFbWVsZHMYASADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQqQgoEQ2FsbBIUChBDQUxMX1VOU1BFQ0lGSUVEEAASBgoCSFUQARIICgRHQU5HEAISCAoEUEVORxADEggKBFBBU1MQBCqyAgoDRmFuEhMKD0ZBTl9VTlNQRUNJRklFRBAAEgsKB1BJTkdfSFUQARIOCgpEVUlfRFVJX0hVEAISCgoGUUlfRFVJEAMSDwoLREFJX1lBT19KSVUQBBINCglKSUFOR19EVUkQBRIQCgxKSU5fR09VX0RJQU8QBhIOCgpRSU5HX1lJX1NFEAcSBwoDR0VOEAgSDAoITUVOX1FJTkcQCRIPCgtaSE9OR19aSEFORxAKEgwKCFpJTU9fRkFOEAsSEgoOR0FOR19TSEFOR19IVUEQDBISCg5HQU5HX1NIQU5HX1BBTxANEhEKDVFJQU5HX0dBTkdfSFUQDhISCg5IQUlfRElfTEFPX1lVRRAPEg4KCkhBSV9ESV9QQU8QEBILCgdUSUFOX0hVEBESCQoFRElfSFUQEkI0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z"), Vs = /*@__PURE__*/ O(V, 0), Hs = /*@__PURE__*/ O(V, 2), H = /* @__PURE__ */ function(e) {
 		return e[e.TYPE_UNSPECIFIED = 0] = "TYPE_UNSPECIFIED", e[e.PENG = 1] = "PENG", e[e.ZHI_GANG = 2] = "ZHI_GANG", e[e.BU_GANG = 3] = "BU_GANG", e[e.AN_GANG = 4] = "AN_GANG", e;
-	}({}), ys = /* @__PURE__ */ function(e) {
+	}({}), Us = /* @__PURE__ */ function(e) {
 		return e[e.HOW_UNSPECIFIED = 0] = "HOW_UNSPECIFIED", e[e.ZIMO = 1] = "ZIMO", e[e.DIANPAO = 2] = "DIANPAO", e[e.QIANGGANG = 3] = "QIANGGANG", e;
-	}({}), bs = /*@__PURE__*/ M(W, 20), xs = /*@__PURE__*/ M(W, 23), K = /* @__PURE__ */ function(e) {
+	}({}), Ws = /*@__PURE__*/ O(V, 20), Gs = /*@__PURE__*/ O(V, 23), U = /* @__PURE__ */ function(e) {
 		return e[e.PHASE_UNSPECIFIED = 0] = "PHASE_UNSPECIFIED", e[e.SWAP = 1] = "SWAP", e[e.VOID = 2] = "VOID", e[e.TURN = 3] = "TURN", e[e.CLAIM = 4] = "CLAIM", e[e.ROB = 5] = "ROB", e[e.END = 6] = "END", e;
-	}({}), Ss = /*@__PURE__*/ M(W, 24), Cs = /*@__PURE__*/ M(W, 25);
-})), Ts = t((() => {
-	ws();
+	}({}), Ks = /*@__PURE__*/ O(V, 24), qs = /*@__PURE__*/ O(V, 25);
+})), Ys = t((() => {
+	Js();
 }));
-function Es(e, t, n, r) {
-	if (t.body.case === "deal") return Os(t.body.value, n, r);
-	if (e?.seats.length !== 4) throw new J("an event before the deal");
-	let i = ks(e, t, n, r);
+function Xs(e, t, n, r) {
+	if (t.body.case === "deal") return Qs(t.body.value, n, r);
+	if (e?.seats.length !== 4) throw new G("an event before the deal");
+	let i = $s(e, t, n, r);
 	if (t.items.length === 0) return i;
 	let a = i.seats.map((e) => e.score);
-	for (let e of t.items) a[Ds(e.from)] -= e.points, a[Ds(e.to)] += e.points;
+	for (let e of t.items) a[Zs(e.from)] -= e.points, a[Zs(e.to)] += e.points;
 	return {
 		...i,
 		seats: i.seats.map((e, t) => e.score === a[t] ? e : {
@@ -5926,28 +6036,28 @@ function Es(e, t, n, r) {
 		})
 	};
 }
-function Ds(e) {
-	if (e >= 4) throw new J(`no seat ${e}`);
+function Zs(e) {
+	if (e >= 4) throw new G(`no seat ${e}`);
 	return e;
 }
-function Os(e, t, n) {
-	return k(xs, {
+function Qs(e, t, n) {
+	return E(Gs, {
 		seat: t < 0 ? void 0 : t,
-		dealer: Ds(e.dealer),
-		phase: n.swap === !1 ? K.VOID : K.SWAP,
+		dealer: Zs(e.dealer),
+		phase: n.swap === !1 ? U.VOID : U.SWAP,
 		wall: 55,
 		hand: e.hand,
-		seats: Array.from({ length: 4 }, (t, n) => k(Ss, { concealed: n === e.dealer ? 14 : 13 }))
+		seats: Array.from({ length: 4 }, (t, n) => E(Ks, { concealed: n === e.dealer ? 14 : 13 }))
 	});
 }
-function ks(e, t, n, r) {
+function $s(e, t, n, r) {
 	let i = t.body;
 	switch (i.case) {
 		case "answered": {
 			let t = i.value.move?.answer;
 			return t?.case === "swap" ? {
 				...e,
-				given: Bs(t.value.tiles)
+				given: uc(t.value.tiles)
 			} : t?.case === "void" ? {
 				...e,
 				void: t.value
@@ -5955,7 +6065,7 @@ function ks(e, t, n, r) {
 		}
 		case "swapped": return {
 			...e,
-			phase: K.VOID,
+			phase: U.VOID,
 			swapDirection: i.value.direction,
 			given: i.value.given,
 			received: i.value.received,
@@ -5963,8 +6073,8 @@ function ks(e, t, n, r) {
 		};
 		case "voids": {
 			let t = i.value.suits;
-			if (t.length !== 4) throw new J(`${t.length} void suits`);
-			return As({
+			if (t.length !== 4) throw new G(`${t.length} void suits`);
+			return ec({
 				...e,
 				seats: e.seats.map((e, n) => ({
 					...e,
@@ -5972,19 +6082,19 @@ function ks(e, t, n, r) {
 				}))
 			}, e.dealer);
 		}
-		case "draw": return Ms(e, i.value, n);
-		case "discard": return Ns(e, i.value, n);
-		case "buGangDeclared": return js(e, K.ROB, Ds(i.value.seat), i.value.tile);
+		case "draw": return nc(e, i.value, n);
+		case "discard": return rc(e, i.value, n);
+		case "buGangDeclared": return tc(e, U.ROB, Zs(i.value.seat), i.value.tile);
 		case "peng":
-		case "gang": return As(Is(e, i.value.seat, i.value.meld, n), i.value.seat);
-		case "win": return Rs(e, i.value, n, r.mode === "xueliu");
-		case "left": return q(e, i.value.seat, () => ({ out: !0 }));
-		case "handOver": return zs(e, i.value);
+		case "gang": return ec(oc(e, i.value.seat, i.value.meld, n), i.value.seat);
+		case "win": return cc(e, i.value, n, r.mode === "xueliu");
+		case "left": return W(e, i.value.seat, () => ({ out: !0 }));
+		case "handOver": return lc(e, i.value);
 	}
-	throw new J("an event of no kind");
+	throw new G("an event of no kind");
 }
-function q(e, t, n) {
-	return Ds(t), {
+function W(e, t, n) {
+	return Zs(t), {
 		...e,
 		seats: e.seats.map((e, r) => r === t ? {
 			...e,
@@ -5992,16 +6102,16 @@ function q(e, t, n) {
 		} : e)
 	};
 }
-function As(e, t) {
+function ec(e, t) {
 	return {
 		...e,
-		phase: K.TURN,
+		phase: U.TURN,
 		turn: t,
 		open: void 0,
 		drawn: void 0
 	};
 }
-function js(e, t, n, r) {
+function tc(e, t, n, r) {
 	return {
 		...e,
 		phase: t,
@@ -6010,66 +6120,66 @@ function js(e, t, n, r) {
 		drawn: void 0
 	};
 }
-function Ms(e, t, n) {
-	if (e = As(q(e, t.seat, (e) => ({ concealed: e.concealed + 1 })), t.seat), e.wall = t.wall, t.seat !== n) return e;
-	if (t.tile === void 0) throw new J("an own draw without a tile");
+function nc(e, t, n) {
+	if (e = ec(W(e, t.seat, (e) => ({ concealed: e.concealed + 1 })), t.seat), e.wall = t.wall, t.seat !== n) return e;
+	if (t.tile === void 0) throw new G("an own draw without a tile");
 	return {
 		...e,
 		drawn: t.tile,
-		hand: Bs([...e.hand, t.tile])
+		hand: uc([...e.hand, t.tile])
 	};
 }
-function Ns(e, t, n) {
+function rc(e, t, n) {
 	let r = t.tile;
-	if (r === void 0) throw new J("a discard without a tile");
-	return e = q(Ps(e, t.seat, r, 1, n), t.seat, (e) => ({
+	if (r === void 0) throw new G("a discard without a tile");
+	return e = W(ic(e, t.seat, r, 1, n), t.seat, (e) => ({
 		river: [...e.river, r],
 		claimedBy: [...e.claimedBy, 0]
-	})), js(e, K.CLAIM, t.seat, r);
+	})), tc(e, U.CLAIM, t.seat, r);
 }
-function Ps(e, t, n, r, i) {
-	if (e = q(e, t, (e) => {
-		if (e.concealed < r) throw new J(`seat ${t} has no ${r} tiles`);
+function ic(e, t, n, r, i) {
+	if (e = W(e, t, (e) => {
+		if (e.concealed < r) throw new G(`seat ${t} has no ${r} tiles`);
 		return { concealed: e.concealed - r };
 	}), t !== i) return e;
-	let a = Fs(e.hand, n, r);
-	if (a.length !== e.hand.length - r) throw new J(`the hand has no ${r} of kind ${n}`);
+	let a = ac(e.hand, n, r);
+	if (a.length !== e.hand.length - r) throw new G(`the hand has no ${r} of kind ${n}`);
 	return {
 		...e,
 		hand: a
 	};
 }
-function Fs(e, t, n) {
+function ac(e, t, n) {
 	return e.filter((e) => e !== t || n-- <= 0);
 }
-function Is(e, t, n, r) {
+function oc(e, t, n, r) {
 	let i = {
-		[G.TYPE_UNSPECIFIED]: 0,
-		[G.PENG]: 2,
-		[G.ZHI_GANG]: 3,
-		[G.BU_GANG]: 1,
-		[G.AN_GANG]: 4
+		[H.TYPE_UNSPECIFIED]: 0,
+		[H.PENG]: 2,
+		[H.ZHI_GANG]: 3,
+		[H.BU_GANG]: 1,
+		[H.AN_GANG]: 4
 	}, a = n && i[n.type];
-	if (!n || !a || n.kind === void 0 && n.type !== G.AN_GANG) throw new J("a meld of nothing");
+	if (!n || !a || n.kind === void 0 && n.type !== H.AN_GANG) throw new G("a meld of nothing");
 	let o = n.kind ?? 0;
-	return e = Ps(e, t, o, a, r), (n.type === G.ZHI_GANG || n.type === G.AN_GANG) && (e = q(e, t, (e) => ({ hand: Fs(e.hand, o, 3) }))), (n.type === G.PENG || n.type === G.ZHI_GANG) && (e = Ls(e, n.from ?? 0, t)), q(e, t, (e) => {
-		if (n.type !== G.BU_GANG) return { melds: [...e.melds, n] };
-		let t = e.melds.findIndex((e) => e.type === G.PENG && e.kind === o);
-		if (t < 0) throw new J("a bu-gang without its peng");
+	return e = ic(e, t, o, a, r), (n.type === H.ZHI_GANG || n.type === H.AN_GANG) && (e = W(e, t, (e) => ({ hand: ac(e.hand, o, 3) }))), (n.type === H.PENG || n.type === H.ZHI_GANG) && (e = sc(e, n.from ?? 0, t)), W(e, t, (e) => {
+		if (n.type !== H.BU_GANG) return { melds: [...e.melds, n] };
+		let t = e.melds.findIndex((e) => e.type === H.PENG && e.kind === o);
+		if (t < 0) throw new G("a bu-gang without its peng");
 		return { melds: e.melds.with(t, n) };
 	});
 }
-function Ls(e, t, n) {
-	return q(e, t, (e) => {
+function sc(e, t, n) {
+	return W(e, t, (e) => {
 		let r = e.claimedBy.length - 1;
-		if (r < 0) throw new J(`seat ${t} has discarded nothing`);
+		if (r < 0) throw new G(`seat ${t} has discarded nothing`);
 		return e.claimedBy[r] === 0 ? { claimedBy: e.claimedBy.with(r, n + 1) } : {};
 	});
 }
-function Rs(e, t, n, r) {
-	if (t.tile === void 0) throw new J("a win without a tile");
-	if (e.turn === void 0) throw new J("a win before the first turn");
-	return t.how === ys.DIANPAO && (e = Ls(e, t.from, t.seat)), t.how === ys.QIANGGANG && e.phase === K.ROB && (e = Ps(e, t.from, t.tile, 1, n)), t.how === ys.ZIMO && r && (e = Ps(e, t.seat, t.tile, 1, n)), q(As(e, e.turn), t.seat, (e) => ({
+function cc(e, t, n, r) {
+	if (t.tile === void 0) throw new G("a win without a tile");
+	if (e.turn === void 0) throw new G("a win before the first turn");
+	return t.how === Us.DIANPAO && (e = sc(e, t.from, t.seat)), t.how === Us.QIANGGANG && e.phase === U.ROB && (e = ic(e, t.from, t.tile, 1, n)), t.how === Us.ZIMO && r && (e = ic(e, t.seat, t.tile, 1, n)), W(ec(e, e.turn), t.seat, (e) => ({
 		out: !r || e.out,
 		locked: r,
 		hand: t.hand,
@@ -6079,11 +6189,11 @@ function Rs(e, t, n, r) {
 		}]
 	}));
 }
-function zs(e, t) {
-	if (t.hands.length !== 4 || t.melds.length !== 4) throw new J("an end without all hands");
+function lc(e, t) {
+	if (t.hands.length !== 4 || t.melds.length !== 4) throw new G("an end without all hands");
 	return {
 		...e,
-		phase: K.END,
+		phase: U.END,
 		turn: void 0,
 		open: void 0,
 		drawn: void 0,
@@ -6095,16 +6205,16 @@ function zs(e, t) {
 		}))
 	};
 }
-function Bs(e) {
+function uc(e) {
 	return e.toSorted((e, t) => e - t);
 }
-var J, Vs = t((() => {
-	H(), Ts(), J = class extends Error {};
+var G, dc = t((() => {
+	R(), Ys(), G = class extends Error {};
 }));
-function Hs(e) {
-	return Promise.all(e.revealed.map((t) => Us(e, t, e.deals.find((e) => e.hand === t.hand))));
+function fc(e) {
+	return Promise.all(e.revealed.map((t) => pc(e, t, e.deals.find((e) => e.hand === t.hand))));
 }
-async function Us(e, t, n) {
+async function pc(e, t, n) {
 	let r = {
 		hand: t.hand,
 		committed: !1,
@@ -6113,28 +6223,33 @@ async function Us(e, t, n) {
 		whole: !1
 	};
 	if (n?.commitment) {
-		if (!Xs(await Ks(t.seed, e.match ?? e.id, t.hand), n.commitment)) return {
+		if (!bc(await gc(t.seed, e.match ?? e.id, t.hand), n.commitment)) return {
 			...r,
 			wrong: "commitment"
 		};
 		r.committed = !0;
 	}
+	let i = e.chairs ? n?.seat ?? -1 : e.seat;
+	if (i < 0) return {
+		...r,
+		mixed: t.nonces.some((e) => !!n?.nonce && bc(e, n.nonce))
+	};
 	if (n?.nonce) {
-		if (!Xs(t.nonces[e.seat] ?? /* @__PURE__ */ new Uint8Array(), n.nonce)) return {
+		if (!bc(t.nonces[i] ?? /* @__PURE__ */ new Uint8Array(), n.nonce)) return {
 			...r,
 			wrong: "nonce"
 		};
 		r.mixed = !0;
 	}
 	if (n?.tiles && e.game === "mahjong") {
-		let { wall: i, direction: a } = Js(await qs(t.seed, t.nonces));
-		return Ys(i, t.dealer, e.seat).join() === n.tiles.join() ? !e.rules.swap_dir && n.direction !== 0 && n.direction !== a ? {
+		let { wall: a, direction: o } = vc(await _c(t.seed, t.nonces));
+		return yc(a, t.dealer, i).join() === n.tiles.join() ? !e.rules.swap_dir && n.direction !== 0 && n.direction !== o ? {
 			...r,
 			wrong: "direction"
 		} : {
 			...r,
 			tiles: !0,
-			...Ws(i, t.dealer, e.seat, e.rules.mode === "xueliu", n.events ?? [])
+			...mc(a, t.dealer, i, e.rules.mode === "xueliu", n.events ?? [])
 		} : {
 			...r,
 			wrong: "tiles"
@@ -6142,8 +6257,8 @@ async function Us(e, t, n) {
 	}
 	return r;
 }
-function Ws(e, t, n, r, i) {
-	let a = Array.from({ length: 4 }, (n, r) => Ys(e, t, r)), o = a.map((e) => [...e]), s = a.map(() => []), c = o.flat().length, l, u;
+function mc(e, t, n, r, i) {
+	let a = Array.from({ length: 4 }, (n, r) => yc(e, t, r)), o = a.map((e) => [...e]), s = a.map(() => []), c = o.flat().length, l, u;
 	for (let { body: t } of i) if (t.case === "draw") {
 		let n = Math.floor(e[c++] / 4);
 		if ((t.value.tile ?? n) !== n) return {
@@ -6151,46 +6266,46 @@ function Ws(e, t, n, r, i) {
 			wrong: "draws"
 		};
 		o[t.value.seat].push(n);
-	} else t.case === "discard" || t.case === "buGangDeclared" || t.case === "win" && r && t.value.how === ys.ZIMO ? s[t.value.seat].push(t.value.tile) : t.case === "swapped" ? l = t.value : t.case === "handOver" && (u = t.value);
+	} else t.case === "discard" || t.case === "buGangDeclared" || t.case === "win" && r && t.value.how === Us.ZIMO ? s[t.value.seat].push(t.value.tile) : t.case === "swapped" ? l = t.value : t.case === "handOver" && (u = t.value);
 	if (!u) return { whole: !1 };
 	for (let [e, t] of s.entries()) {
 		t.push(...u.hands[e].tiles);
-		for (let { type: n, kind: r } of u.melds[e].melds) t.push(...Array(n === G.AN_GANG ? 4 : n === G.ZHI_GANG ? 3 : 2).fill(r));
+		for (let { type: n, kind: r } of u.melds[e].melds) t.push(...Array(n === H.AN_GANG ? 4 : n === H.ZHI_GANG ? 3 : 2).fill(r));
 	}
 	let d = (e, t) => {
-		let n = t && Gs([...o[e], ...t], s[e]);
-		return n && n.length === t.length && Gs(a[e], n) ? n : void 0;
+		let n = t && hc([...o[e], ...t], s[e]);
+		return n && n.length === t.length && hc(a[e], n) ? n : void 0;
 	}, f = (e, t) => {
 		let [n, r] = [e, t];
 		do
 			r = d(n, r), n = (n + (l?.direction ?? 1)) % 4;
 		while (n !== e);
-		return r?.join() === Bs(t).join();
+		return r?.join() === uc(t).join();
 	};
-	return (l?.direction !== 2 || $s(a[(n + 3) % 4]).some((e) => f((n + 1) % 4, e))) && f(n, l?.received ?? []) ? { whole: !0 } : {
+	return (l?.direction !== 2 || Cc(a[(n + 3) % 4]).some((e) => f((n + 1) % 4, e))) && f(n, l?.received ?? []) ? { whole: !0 } : {
 		whole: !1,
 		wrong: "hands"
 	};
 }
-function Gs(e, t) {
-	let n = t.reduce((e, t) => Fs(e, t, 1), Bs(e));
+function hc(e, t) {
+	let n = t.reduce((e, t) => ac(e, t, 1), uc(e));
 	return n.length === e.length - t.length ? n : void 0;
 }
-async function Ks(e, t, n) {
+async function gc(e, t, n) {
 	let r = new Uint8Array(e.length + 12);
 	r.set(e);
 	let i = new DataView(r.buffer, e.length);
 	return i.setBigUint64(0, t), i.setUint32(8, n), new Uint8Array(await crypto.subtle.digest("SHA-256", r));
 }
-async function qs(e, t) {
+async function _c(e, t) {
 	let n = await crypto.subtle.importKey("raw", new Uint8Array(e), {
 		name: "HMAC",
 		hash: "SHA-256"
 	}, !1, ["sign"]), r = Uint8Array.from(t.flatMap((e) => [e.length, ...e]));
 	return new Uint8Array(await crypto.subtle.sign("HMAC", n, r));
 }
-function Js(e) {
-	let t = Zs(e), n = (e) => {
+function vc(e) {
+	let t = xc(e), n = (e) => {
 		let n = 2n ** 64n % BigInt(e);
 		for (;;) {
 			let r = t.next().value;
@@ -6206,7 +6321,7 @@ function Js(e) {
 		direction: 1 + n(3)
 	};
 }
-function Ys(e, t, n) {
+function yc(e, t, n) {
 	let r = (n - t + 4) % 4, i = [
 		0,
 		1,
@@ -6217,24 +6332,24 @@ function Ys(e, t, n) {
 		2,
 		3
 	].map((t) => e * 16 + r * 4 + t));
-	return i.push(48 + r), r === 0 && i.push(52), Bs(i.map((t) => Math.floor(e[t] / 4)));
+	return i.push(48 + r), r === 0 && i.push(52), uc(i.map((t) => Math.floor(e[t] / 4)));
 }
-function Xs(e, t) {
+function bc(e, t) {
 	return e.length === t.length && e.every((e, n) => e === t[n]);
 }
-function* Zs(e) {
+function* xc(e) {
 	let t = new DataView(e.buffer, e.byteOffset), n = Uint32Array.from({ length: 8 }, (e, n) => t.getUint32(4 * n, !0));
 	for (;;) {
 		let e = /* @__PURE__ */ new Uint32Array(256);
 		for (let t = 0; t < 16; t++) {
-			let r = Qs(n, t), i = Math.floor(t / ec) * tc;
-			for (let n = 0; n < 16; n++) e[i + n * ec + t % ec] = r[n];
+			let r = Sc(n, t), i = Math.floor(t / wc) * Tc;
+			for (let n = 0; n < 16; n++) e[i + n * wc + t % wc] = r[n];
 		}
-		for (let t = 0; t < e.length - nc; t += 2) yield BigInt(e[t]) | BigInt(e[t + 1]) << 32n;
+		for (let t = 0; t < e.length - Ec; t += 2) yield BigInt(e[t]) | BigInt(e[t + 1]) << 32n;
 		n = e.slice(-8);
 	}
 }
-function Qs(e, t) {
+function Sc(e, t) {
 	let n = /* @__PURE__ */ new Uint32Array(16);
 	n.set([
 		1634760805,
@@ -6256,22 +6371,22 @@ function Qs(e, t) {
 	for (let t = 0; t < 8; t++) n[4 + t] = n[4 + t] + e[t];
 	return n;
 }
-var $s, ec, tc, nc, rc = t((() => {
-	Ts(), Vs(), $s = (e) => e.flatMap((t, n) => e.slice(0, n).flatMap((n, r) => e.slice(0, r).map((e) => [
+var Cc, wc, Tc, Ec, Dc = t((() => {
+	Ys(), dc(), Cc = (e) => e.flatMap((t, n) => e.slice(0, n).flatMap((n, r) => e.slice(0, r).map((e) => [
 		t,
 		n,
 		e
-	]))), ec = 4, tc = 64, nc = 8;
+	]))), wc = 4, Tc = 64, Ec = 8;
 }));
-function ic(e, t, n) {
+function Oc(e, t, n) {
 	let r = t.body;
-	if (r.case === "begun") return k(ms, {
+	if (r.case === "begun") return E(Rs, {
 		size: r.value.size,
 		black: r.value.black,
 		turn: r.value.black,
 		exact: n
 	});
-	if (!e) throw new J("an event before the game");
+	if (!e) throw new G("an event before the game");
 	if (r.case === "placed" && r.value.point && r.value.seat < 2) return {
 		...e,
 		stones: [...e.stones, r.value.point],
@@ -6282,24 +6397,24 @@ function ic(e, t, n) {
 		over: r.value,
 		turn: void 0
 	};
-	throw new J("an event of no kind");
+	throw new G("an event of no kind");
 }
-var ac = t((() => {
-	H(), gs(), Vs();
+var kc = t((() => {
+	R(), Bs(), dc();
 }));
-function oc(e, t) {
+function Ac(e, t) {
 	let n = (e) => !e || e.resigned ? -Infinity : e.total + e.score;
 	return e.places?.[t] ?? 1 + e.seats.filter((r) => n(r) > n(e.seats[t])).length;
 }
-var sc, cc = t((() => {
-	z(), sc = {
-		[aa.PLAYED]: "played",
-		[aa.TIMEOUT]: "timeout",
-		[aa.RESIGNATION]: "resignation",
-		[aa.VOIDED]: "voided"
+var jc, Mc = t((() => {
+	F(), jc = {
+		[fa.PLAYED]: "played",
+		[fa.TIMEOUT]: "timeout",
+		[fa.RESIGNATION]: "resignation",
+		[fa.VOIDED]: "voided"
 	};
 }));
-function lc(e, t) {
+function Nc(e, t) {
 	return {
 		id: e,
 		seat: t,
@@ -6323,17 +6438,17 @@ function lc(e, t) {
 		released: !1
 	};
 }
-function uc(e, t, n) {
-	return t.kind === Mi.SNAPSHOT ? Ec(e, N(ia, t.payload), n) : t.kind === Mi.EVENT ? dc(e, N(na, t.payload), t.number, n) : e;
+function Pc(e, t, n) {
+	return t.kind === M.SNAPSHOT ? al(e, k(ua, t.payload), n) : t.kind === M.EVENT ? Fc(e, k(ca, t.payload), t.number, n) : e;
 }
-function dc(e, t, n, r) {
-	return e = pc(e, t, n, r), t.turn ? {
+function Fc(e, t, n, r) {
+	return e = qc(e, t, n, r), t.turn ? {
 		...e,
-		turn: _c(t.turn, r.at)
+		turn: Xc(t.turn, r.at)
 	} : e;
 }
-function fc(e, t) {
-	let n = t.rules.length > 0 ? kc(t.rules) : {};
+function Ic(e, t) {
+	let n = t.rules.length > 0 ? J(t.rules) : {};
 	return {
 		...e,
 		game: t.game,
@@ -6348,68 +6463,189 @@ function fc(e, t) {
 		...t.title && { title: t.title },
 		...t.incrementMs > 0 && { incrementMs: t.incrementMs },
 		...t.waits && { waits: !0 },
-		seats: t.seats.map((e, t) => ({
-			seat: t,
-			player: e.player,
-			name: e.name,
-			strength: e.strength,
-			rating: Number(e.rating),
-			here: e.player === 0n,
-			ready: !1,
-			autoPlay: !1,
-			autoPlayWhy: ra.REASON_UNSPECIFIED,
-			total: 0,
-			score: 0,
-			...e.team > 0 && { team: e.team }
-		}))
+		...t.drawOffers && { drawOffers: !0 },
+		...t.aborts && { aborts: !0 },
+		...t.openEnded && { openEnded: !0 },
+		...t.chairs > 0 && {
+			chairs: t.chairs,
+			minSeats: t.minSeats
+		},
+		seats: t.seats.map(Lc)
 	};
 }
-function pc(e, t, n, r) {
+function Lc(e, t) {
+	return {
+		seat: t,
+		player: e.player,
+		name: e.name,
+		strength: e.strength,
+		rating: Number(e.rating),
+		here: e.player === 0n,
+		ready: !1,
+		autoPlay: !1,
+		autoPlayWhy: la.REASON_UNSPECIFIED,
+		total: 0,
+		score: 0,
+		...e.team > 0 && { team: e.team },
+		...e.chair > 0 && { chair: e.chair }
+	};
+}
+function Rc(e, t) {
+	let n = (n, r) => {
+		let i = e.seats[r];
+		return {
+			...!t.reseated && i?.player === n.player ? i : Lc(n, r),
+			total: Number(t.totals[r] ?? 0n)
+		};
+	};
+	return {
+		...e,
+		seat: t.seat ?? -1,
+		seats: t.seats.map(n),
+		tooFew: t.tooFew || void 0,
+		bystanders: t.bystanders.flatMap(({ info: e, total: t, sitsOut: n }) => e ? [{
+			player: e.player,
+			name: e.name,
+			chair: e.chair,
+			total: Number(t),
+			sitsOut: n
+		}] : [])
+	};
+}
+function zc(e, t, n) {
+	let r = e;
+	return e = Rc(e, t), t.reseated && (e = q(e, n, { kind: "reseated" }), e = {
+		...e,
+		log: e.log.slice(-1),
+		view: void 0,
+		mahjong: void 0,
+		gomoku: void 0,
+		lastDiscard: void 0,
+		question: void 0,
+		turn: void 0,
+		drawOffer: void 0
+	}), r.bystanders ? Bc(r, e, n) : e;
+}
+function Bc(e, t, n) {
+	let r = ({ seats: e, bystanders: t = [] }) => [...e.filter((e) => e.player !== 0n && !e.left), ...t], [i, a] = [r(e), r(t)];
+	for (let [e, r, o] of [[
+		"departed",
+		i,
+		a
+	], [
+		"arrived",
+		a,
+		i
+	]]) for (let { player: i, name: a } of r) o.some((e) => e.player === i) || (t = q(t, n, {
+		kind: e,
+		player: i,
+		name: a
+	}));
+	return t;
+}
+function Vc(e, { seat: t, finished: n, left: r, sitsOut: i, moved: a }) {
+	return Jc(e, t, {
+		finished: n || void 0,
+		left: r || void 0,
+		sitsOut: i || void 0,
+		moved: a || void 0
+	});
+}
+function Hc(e, t, n) {
+	let r = e;
+	return e = Vc(e, t), t.left && t.seat === e.seat && (e = {
+		...e,
+		question: void 0
+	}), t.finished && !r.seats[t.seat].finished && (e = q(e, n, {
+		kind: "finished",
+		seat: t.seat
+	})), e.chairs ? Bc(r, e, n) : e;
+}
+function Uc(e, t, n) {
+	let r = e.drawOffer ? void 0 : t.seats[0];
+	return e = {
+		...e,
+		drawOffer: cl(t)
+	}, t.declinedBy === void 0 ? r === void 0 ? e : q(e, n, {
+		kind: "draw-offered",
+		seat: r
+	}) : q(e, n, {
+		kind: "draw-declined",
+		seat: t.declinedBy
+	});
+}
+function Wc(e, { hand: t, scores: n, totals: r, game: i, drawn: a }) {
+	return {
+		hand: t,
+		scores: n.map(Number),
+		totals: r.map(Number),
+		settled: !1,
+		mahjong: e.game === "mahjong" ? k(qs, i) : void 0,
+		...a && { drawn: a },
+		...e.chairs && { seats: e.seats }
+	};
+}
+function Gc(e, { ended: t, view: n }) {
+	if (!t) return;
+	let r = Wc(e, t);
+	return n.length > 0 && e.json && (r.view = J(n)), n.length > 0 && e.game === "gomoku" && (r.gomoku = k(Rs, n)), r;
+}
+function Kc(e, t, n) {
+	let r = e.results.at(-1), i = e.match && r?.hand === t - 1 ? {
+		...r,
+		view: e.view,
+		gomoku: e.gomoku
+	} : void 0;
+	return e.chairs && (e = K(e, t, () => ({ seat: e.seat }))), {
+		...e,
+		hand: t,
+		dealer: n,
+		between: !1,
+		delayed: void 0,
+		question: void 0,
+		lastDiscard: void 0,
+		drawn: void 0,
+		previous: i,
+		mahjong: void 0,
+		gomoku: void 0,
+		seats: e.seats.map((e) => ({
+			...e,
+			ready: !1,
+			score: 0
+		})),
+		log: e.log.filter((e) => e.hand >= t - 1)
+	};
+}
+function qc(e, t, n, r) {
 	let i = t.body;
 	switch (i.case) {
-		case "opened": return fc(e, i.value);
-		case "handStarted": return {
-			...e,
-			hand: i.value.hand,
-			dealer: i.value.dealer,
-			between: !1,
-			delayed: void 0,
-			question: void 0,
-			lastDiscard: void 0,
-			mahjong: void 0,
-			gomoku: void 0,
-			seats: e.seats.map((e) => ({
-				...e,
-				ready: !1,
-				score: 0
-			})),
-			log: e.log.filter((e) => e.hand >= i.value.hand - 1)
-		};
-		case "game": return xc(e, i.value, r);
+		case "opened": return Ic(e, i.value);
+		case "handStarted": return Kc(e, i.value.hand, i.value.dealer);
+		case "seating": return zc(e, i.value, r);
+		case "seatStatus": return Hc(e, i.value, r);
+		case "drawOffer": return Uc(e, i.value, r);
+		case "game": return el(e, i.value, r);
 		case "prompt": return {
 			...e,
-			question: vc(e, n, i.value, r.at)
+			question: Zc(e, n, i.value, r.at)
 		};
-		case "closed": return e.question?.number === i.value.prompt ? {
-			...e,
-			question: void 0
-		} : e;
+		case "closed": return e.question?.number === i.value.prompt ? ll(e) : e;
 		case "resigned": {
 			let { seat: t } = i.value;
-			return e = mc(t === e.seat ? {
+			return e = Jc(t === e.seat ? {
 				...e,
 				question: void 0
-			} : e, t, { resigned: !0 }), Y(e, r, {
+			} : e, t, { resigned: !0 }), q(e, r, {
 				kind: "resigned",
 				seat: t
 			});
 		}
 		case "autoPlay": {
 			let { seat: t, on: n, reason: a } = i.value;
-			return e = mc(e, t, {
+			return e = Jc(e, t, {
 				autoPlay: n,
 				autoPlayWhy: a
-			}), Y(e, r, {
+			}), q(e, r, {
 				kind: "auto-play",
 				seat: t,
 				on: n,
@@ -6417,19 +6653,16 @@ function pc(e, t, n, r) {
 			});
 		}
 		case "handEnded": {
-			let t = {
-				hand: i.value.hand,
-				scores: i.value.scores.map(Number),
-				totals: i.value.totals.map(Number),
-				settled: !1,
-				mahjong: e.game === "mahjong" ? N(Cs, i.value.game) : void 0
-			};
+			let t = Wc(e, i.value);
 			return {
 				...e,
 				between: !0,
 				question: void 0,
 				turn: void 0,
-				results: [...e.results, t],
+				results: [...e.results, t].slice(-16),
+				drawOffer: void 0,
+				drawn: t.drawn,
+				previous: void 0,
 				seats: e.seats.map((e, n) => ({
 					...e,
 					total: t.totals[n] ?? e.total,
@@ -6445,12 +6678,12 @@ function pc(e, t, n, r) {
 					...e,
 					settled: !0
 				} : e)
-			}, Y(e, r, {
+			}, q(e, r, {
 				kind: "settled",
 				hand: t
 			});
 		}
-		case "roundEnded": return bc(e, i.value, r);
+		case "roundEnded": return $c(e, i.value, r);
 		case "paused": return {
 			...e,
 			paused: !i.value.over || void 0
@@ -6468,27 +6701,27 @@ function pc(e, t, n, r) {
 					commitment: n,
 					dealBy: r.at + a
 				}
-			}, e = hc(e, t, (e) => e.commitment ? {} : { commitment: n }), Y(e, r, { kind: "committed" });
+			}, e = K(e, t, (e) => e.commitment ? {} : { commitment: n }), q(e, r, { kind: "committed" });
 		}
-		case "delayed": return Y({
+		case "delayed": return q({
 			...e,
 			delayed: i.value.code
 		}, r, {
 			kind: "delayed",
 			code: i.value.code
 		});
-		case "seatChanged": return Y(mc(e, i.value.seat, { here: i.value.here }), r, {
+		case "seatChanged": return q(Jc(e, i.value.seat, { here: i.value.here }), r, {
 			kind: "here",
 			seat: i.value.seat,
 			here: i.value.here
 		});
-		case "ready": return Y(mc(e, i.value.seat, { ready: !0 }), r, {
+		case "ready": return q(Jc(e, i.value.seat, { ready: !0 }), r, {
 			kind: "ready",
 			seat: i.value.seat,
 			hand: i.value.hand
 		});
 		case "prolonged": {
-			let { prompt: t, limitMs: n, reserveMs: a } = i.value, o = gc(r.at, n, a);
+			let { prompt: t, limitMs: n, reserveMs: a } = i.value, o = Yc(r.at, n, a);
 			return t === 0n ? e.turn ? {
 				...e,
 				turn: {
@@ -6506,10 +6739,10 @@ function pc(e, t, n, r) {
 			} : e;
 		}
 	}
-	return t.turn ? e : Y(e, r, { kind: "unknown" });
+	return t.turn ? e : q(e, r, { kind: "unknown" });
 }
-function mc(e, t, n) {
-	if (t >= e.seats.length) throw new J(`no seat ${t}`);
+function Jc(e, t, n) {
+	if (t >= e.seats.length) throw new G(`no seat ${t}`);
 	return {
 		...e,
 		seats: e.seats.map((e, r) => r === t ? {
@@ -6518,7 +6751,7 @@ function mc(e, t, n) {
 		} : e)
 	};
 }
-function hc(e, t, n) {
+function K(e, t, n) {
 	let r = e.deals.find((e) => e.hand === t);
 	if (r) return {
 		...e,
@@ -6534,13 +6767,13 @@ function hc(e, t, n) {
 	};
 	return {
 		...e,
-		deals: [...e.deals, {
+		deals: [...e.deals.slice(-16), {
 			...i,
 			...n(i)
 		}]
 	};
 }
-function Y(e, t, n, r = []) {
+function q(e, t, n, r = []) {
 	let i = {
 		id: (e.log.at(-1)?.id ?? 0) + 1,
 		...t,
@@ -6550,10 +6783,10 @@ function Y(e, t, n, r = []) {
 	};
 	return {
 		...e,
-		log: [...e.log.length < Oc ? e.log : e.log.slice(-399), i]
+		log: [...e.log.length < sl ? e.log : e.log.slice(-399), i]
 	};
 }
-function gc(e, t, n) {
+function Yc(e, t, n) {
 	return t === 0 && n === 0 ? {
 		deadline: 0,
 		reserveUntil: 0
@@ -6562,11 +6795,11 @@ function gc(e, t, n) {
 		reserveUntil: e + t + n
 	};
 }
-function _c(e, t) {
+function Xc(e, t) {
 	let n = {
 		seats: e.seats,
 		since: t,
-		...gc(t, e.limitMs, e.reserveMs)
+		...Yc(t, e.limitMs, e.reserveMs)
 	};
 	return e.clocks.length > 0 && (n.clocks = e.clocks.map(({ limitMs: e, reserveMs: n, running: r }) => ({
 		at: t,
@@ -6575,23 +6808,25 @@ function _c(e, t) {
 		running: r
 	}))), e.phaseMs > 0 && (n.phaseEnds = t + e.phaseMs), n;
 }
-function vc({ game: e, json: t }, n, r, i) {
+function Zc({ game: e, json: t }, n, r, i) {
 	let a = {
 		number: n,
 		askedAt: i,
-		...gc(i, r.limitMs, r.reserveMs)
+		...Yc(i, r.limitMs, r.reserveMs)
 	};
-	return r.optional && (a.optional = !0), e === "mahjong" && (a.mahjong = N(bs, r.game)), e === "gomoku" && (a.gomoku = !0), t && (a.moves = kc(r.game).moves), a;
+	return r.optional && (a.optional = !0), e === "mahjong" && (a.mahjong = k(Ws, r.game)), e === "gomoku" && (a.gomoku = !0), t && (a.moves = J(r.game).moves), a;
 }
-function yc(e, { ending: t, places: n, unrated: r }, i) {
+function Qc(e, { ending: t, places: n, unrated: r, drawn: i, aborted: a }, o) {
 	return {
-		...sc[t] && { ending: sc[t] },
+		...jc[t] && { ending: jc[t] },
 		...n.length > 0 && { places: n },
 		...r && { unrated: r },
-		...e.json && i.length > 0 && { finalView: kc(i) }
+		...i && { drawn: i },
+		...a && { aborted: a },
+		...e.json && o.length > 0 && { finalView: J(o) }
 	};
 }
-function bc(e, t, n) {
+function $c(e, t, n) {
 	let r = t.totals.map(Number);
 	return e = {
 		...e,
@@ -6603,63 +6838,62 @@ function bc(e, t, n) {
 		question: void 0,
 		turn: void 0,
 		delayed: void 0,
-		...yc(e, t, t.view),
+		drawOffer: void 0,
+		drawn: void 0,
+		previous: void 0,
+		...Qc(e, t, t.view),
 		seats: e.seats.map((e, t) => ({
 			...e,
 			total: r[t] ?? e.total,
 			score: 0
 		}))
-	}, Y(e, n, {
+	}, q(e, n, {
 		kind: "ended",
 		totals: r,
 		voided: t.voided
 	});
 }
-function xc(e, t, n) {
-	if (e.json) return Y({
+function el(e, t, n) {
+	if (e.json) return q({
 		...e,
-		view: kc(t)
+		view: J(t)
 	}, n, { kind: "view" });
 	if (e.game === "gomoku") {
-		let r = N(ps, t), i = ic(e.gomoku, r, e.rules.exact === !0);
-		return Y({
-			...e,
+		let r = k(Ls, t), i = Oc(e.gomoku, r, e.rules.exact === !0);
+		return q({
+			...ll(e),
 			gomoku: i,
-			question: void 0,
 			turn: void 0
 		}, n, {
 			kind: "gomoku",
 			event: r
 		});
 	}
-	if (e.game !== "mahjong") return Y({
+	if (e.game !== "mahjong") return q({
 		...e,
 		question: void 0,
 		turn: void 0
 	}, n, { kind: "unknown" });
-	let r = N(vs, t), i = Es(e.mahjong, r, e.seat, e.rules);
-	if (e = {
-		...Sc({
-			...e,
-			mahjong: i
-		}),
-		question: void 0
-	}, r.body.case !== "answered" && (e.turn = void 0), e.lastDiscard = Cc(e.lastDiscard, i, r), r.body.case === "deal") {
+	let r = k(Hs, t), i = Xs(e.mahjong, r, e.seat, e.rules);
+	if (e = tl({
+		...ll(e),
+		mahjong: i
+	}), r.body.case !== "answered" && (e.turn = void 0), e.lastDiscard = nl(e.lastDiscard, i, r), r.body.case === "deal") {
 		let { dealer: t, hand: n } = r.body.value;
-		e = hc(e, e.hand, () => ({
+		e = K(e, e.hand, () => ({
 			dealer: t,
 			tiles: n,
 			events: [],
 			gap: !1
 		}));
-	} else e.deals.some((t) => t.hand === e.hand && t.events && !t.gap) && (e = hc(e, e.hand, (e) => ({ events: [...e.events, r] })));
+	} else e.deals.some((t) => t.hand === e.hand && t.events && !t.gap) && (e = K(e, e.hand, (e) => ({ events: [...e.events, r] })));
 	if (r.body.case === "swapped") {
 		let { direction: t } = r.body.value;
-		e = hc(e, e.hand, () => ({ direction: t }));
+		e = K(e, e.hand, () => ({ direction: t }));
 	}
-	return Y(e, n, Tc(r), r.items);
+	return q(e, n, il(r), r.items);
 }
-function Sc(e) {
+function tl(e) {
 	let t = (t) => e.between ? 0 : Number(e.mahjong?.seats[t]?.score ?? 0n) * e.stake;
 	return e.seats.every((e, n) => e.score === t(n)) ? e : {
 		...e,
@@ -6669,23 +6903,23 @@ function Sc(e) {
 		})
 	};
 }
-function Cc(e, t, n) {
-	if (n.body.case === "discard") return wc(t);
+function nl(e, t, n) {
+	if (n.body.case === "discard") return rl(t);
 	if (e && t.seats[e.seat]?.claimedBy[e.index] === 0) return e.open && n.body.case !== "answered" ? {
 		...e,
 		open: !1
 	} : e;
 }
-function wc(e) {
+function rl(e) {
 	let t = e.turn === void 0 ? void 0 : e.seats[e.turn]?.river;
-	if (e.phase === K.CLAIM && t?.length) return {
+	if (e.phase === U.CLAIM && t?.length) return {
 		seat: e.turn,
 		tile: t.at(-1),
 		index: t.length - 1,
 		open: !0
 	};
 }
-function Tc(e) {
+function il(e) {
 	let t = e.body;
 	switch (t.case) {
 		case "deal": return {
@@ -6749,10 +6983,10 @@ function Tc(e) {
 		event: e
 	};
 }
-function Ec(e, t, n) {
-	if (!t.opened) throw new J("a view of no table");
+function al(e, t, n) {
+	if (!t.opened) throw new G("a view of no table");
 	let r = e;
-	if (e = fc(lc(e.id, e.seat === -1 ? -1 : t.seat), t.opened), e = {
+	if (e = Ic(Nc(e.id, e.seat === -1 ? -1 : t.seat), t.opened), t.seating && (e = Rc(e, t.seating)), e = t.statuses.reduce(Vc, e), e = {
 		...e,
 		hand: t.hand,
 		dealer: t.dealer,
@@ -6762,8 +6996,10 @@ function Ec(e, t, n) {
 		moving: r.moving,
 		...t.paused && { paused: !0 },
 		...t.restoredUnixMs > 0n && { restoredAt: Number(t.restoredUnixMs) },
+		drawOffer: cl(t.drawOffer),
+		previous: t.previous && Gc(e, t.previous),
 		...r.places && { places: r.places },
-		...yc(e, t, t.finalView),
+		...Qc(e, t, t.finalView),
 		deals: r.deals.map((e) => e.events ? {
 			...e,
 			gap: !0
@@ -6776,12 +7012,12 @@ function Ec(e, t, n) {
 		delayed: t.delayed?.code,
 		seats: e.seats.map((e, n) => ({
 			...e,
-			total: Number(t.totals[n] ?? 0n),
+			total: Number(t.totals[n] ?? e.total),
 			autoPlay: t.autoPlay[n] ?? !1,
 			here: t.here[n] ?? !0,
 			ready: t.ready[n] ?? !1,
 			...t.resigned[n] && { resigned: !0 },
-			autoPlayWhy: t.autoPlay[n] && r.seats[n]?.autoPlay ? r.seats[n].autoPlayWhy : ra.REASON_UNSPECIFIED
+			autoPlayWhy: t.autoPlay[n] && r.seats[n]?.autoPlay ? r.seats[n].autoPlayWhy : la.REASON_UNSPECIFIED
 		}))
 	}, t.committed) {
 		let { hand: r, commitment: i, waitMs: a } = t.committed;
@@ -6789,63 +7025,75 @@ function Ec(e, t, n) {
 			hand: r,
 			commitment: i,
 			dealBy: n.at + a
-		}, r > t.hand && (e = hc(e, r, (e) => e.commitment ? {} : { commitment: i }));
+		}, r > t.hand && (e = K(e, r, (e) => e.commitment ? {} : { commitment: i }));
 	}
-	return t.game.length > 0 && e.game === "mahjong" ? (e.mahjong = N(xs, t.game), e.between = e.mahjong.phase === K.END, e.lastDiscard = wc(e.mahjong), e = Sc(e)) : t.game.length > 0 && e.game === "gomoku" ? (e.gomoku = N(ms, t.game), e.between = e.gomoku.over !== void 0) : t.game.length > 0 && e.json ? (e.view = kc(t.game), e.between = t.roundEnded || (t.committed?.hand ?? 0) > t.hand) : e.between = t.hand === 0 || t.roundEnded, t.prompt?.prompt && (e.question = vc(e, t.prompt.number, t.prompt.prompt, n.at)), t.turn && (e.turn = _c(t.turn, n.at)), e;
+	return t.game.length > 0 && e.game === "mahjong" ? (e.mahjong = k(Gs, t.game), e.between = e.mahjong.phase === U.END, e.lastDiscard = rl(e.mahjong), e = tl(e)) : t.game.length > 0 && e.game === "gomoku" ? (e.gomoku = k(Rs, t.game), e.between = e.gomoku.over !== void 0) : t.game.length > 0 && e.json ? (e.view = J(t.game), e.between = t.roundEnded || (t.committed?.hand ?? 0) > t.hand) : e.between = t.hand === 0 || t.roundEnded, t.prompt?.prompt && (e.question = Zc(e, t.prompt.number, t.prompt.prompt, n.at)), t.turn && (e.turn = Xc(t.turn, n.at)), e;
 }
-function Dc(e, t) {
+function ol(e, t) {
 	return {
 		...e,
 		...t
 	};
 }
-var Oc, kc, Ac = t((() => {
-	H(), gs(), Ts(), z(), ac(), Vs(), cc(), Oc = 400, kc = (e) => JSON.parse(new TextDecoder().decode(e));
-})), jc = /* @__PURE__ */ n({
-	answered: () => Mc,
-	dealt: () => hc,
-	paused: () => Dc,
-	placed: () => Nc,
-	shown: () => Ec,
-	sitDown: () => lc,
-	take: () => uc,
-	verify: () => Hs
-}), Mc, Nc, Pc = t((() => {
-	H(), gs(), Ts(), rc(), Ac(), Mc = (e) => j(_s, k(_s, { answer: e })), Nc = (e) => j(fs, k(fs, { answer: e ? {
+var sl, J, cl, ll, ul = t((() => {
+	R(), Bs(), Ys(), F(), kc(), dc(), Mc(), sl = 400, J = (e) => JSON.parse(new TextDecoder().decode(e)), cl = (e) => e?.seats.length ? e.seats : void 0, ll = (e) => e.question ? {
+		...e,
+		question: void 0,
+		previous: void 0
+	} : e;
+})), dl = /* @__PURE__ */ n({
+	answered: () => fl,
+	dealt: () => K,
+	mayLeave: () => so,
+	paused: () => ol,
+	placed: () => pl,
+	shown: () => al,
+	sitDown: () => Nc,
+	take: () => Pc,
+	verify: () => fc
+}), fl, pl, ml = t((() => {
+	R(), Bs(), Ys(), Dc(), ul(), fl = (e) => D(Vs, E(Vs, { answer: e })), pl = (e) => D(Is, E(Is, { answer: e ? {
 		case: "place",
 		value: e
 	} : {
 		case: "resign",
 		value: {}
 	} }));
-})), Fc, Ic, Lc = t((() => {
-	F(), ws(), Fc = /*@__PURE__*/ P("Cipwa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL2hpbnQucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEi5wMKBEhpbnQSJwoEbW92ZRgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTW92ZRItCgN3aHkYAiABKA4yIC50ZWFob3VzZS5tYWhqb25nLnYxLkhpbnQuUmVhc29uEhEKBHN1aXQYAyABKA1IAIgBARIUCgdpbnN0ZWFkGAQgASgNSAGIAQESDQoFd2FpdHMYBSADKA0SDQoFdGlsZXMYBiABKA0SDAoEYXdheRgHIAEoDRIlCgNhaW0YCCADKA4yGC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbhILCgNub3cYCSABKAMSDQoFbGF0ZXIYCiABKAMi2QEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABINCglQUk9NSVNJTkcQARIKCgZGT1JDRUQQAhIKCgZMT0NLRUQQAxIOCgpMRUFTVF9TVUlUEAQSDgoKVk9JRF9GSVJTVBAFEgkKBVNBRkVSEAYSCQoFUkVBRFkQBxIKCgZORUFSRVIQCBIKCgZISUdIRVIQCRILCgdXSU5fTk9XEAoSCwoHUExBWV9PThALEg0KCUZSRUVfR0FORxAMEg0KCVBBSURfR0FORxANEgoKBkNMT1NFRBAOQgcKBV9zdWl0QgoKCF9pbnN0ZWFkIooBCgZSZXZpZXcSJwoEaGludBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuSGludBIpCgZwbGF5ZWQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUSLAoHb3B0aW9ucxgDIAMoCzIbLnRlYWhvdXNlLm1haGpvbmcudjEuT3B0aW9uIl8KBk9wdGlvbhInCgRtb3ZlGAEgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5Nb3ZlEg0KBXZhbHVlGAIgASgDEg0KBXNoYXJlGAMgASgNEg4KBmRhbmdlchgEIAEoA0I0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z", [W]), Ic = /*@__PURE__*/ M(Fc, 0);
-})), Rc, zc, Bc, Vc = t((() => {
-	F(), Rc = /*@__PURE__*/ P("Chtwa2cvd2lyZS93aXJlcGIvaGludHMucHJvdG8SC3RlYWhvdXNlLnYxIh4KDEhpbnRzUmVxdWVzdBIOCgZwcm9tcHQYASABKAQiGgoKSGludHNSZXBseRIMCgRoaW50GAEgASgMQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), zc = /*@__PURE__*/ M(Rc, 0), Bc = /*@__PURE__*/ M(Rc, 1);
-})), Hc = t((() => {
-	Lc(), Vc();
-})), Uc = /* @__PURE__ */ n({
-	HintsReplySchema: () => Bc,
-	HintsRequestSchema: () => zc,
-	read: () => Wc
-}), Wc, Gc = t((() => {
-	H(), Hc(), Wc = (e) => N(Ic, e);
+})), hl, gl, _l = t((() => {
+	j(), Js(), hl = /*@__PURE__*/ A("Cipwa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL2hpbnQucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEi5wMKBEhpbnQSJwoEbW92ZRgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTW92ZRItCgN3aHkYAiABKA4yIC50ZWFob3VzZS5tYWhqb25nLnYxLkhpbnQuUmVhc29uEhEKBHN1aXQYAyABKA1IAIgBARIUCgdpbnN0ZWFkGAQgASgNSAGIAQESDQoFd2FpdHMYBSADKA0SDQoFdGlsZXMYBiABKA0SDAoEYXdheRgHIAEoDRIlCgNhaW0YCCADKA4yGC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbhILCgNub3cYCSABKAMSDQoFbGF0ZXIYCiABKAMi2QEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABINCglQUk9NSVNJTkcQARIKCgZGT1JDRUQQAhIKCgZMT0NLRUQQAxIOCgpMRUFTVF9TVUlUEAQSDgoKVk9JRF9GSVJTVBAFEgkKBVNBRkVSEAYSCQoFUkVBRFkQBxIKCgZORUFSRVIQCBIKCgZISUdIRVIQCRILCgdXSU5fTk9XEAoSCwoHUExBWV9PThALEg0KCUZSRUVfR0FORxAMEg0KCVBBSURfR0FORxANEgoKBkNMT1NFRBAOQgcKBV9zdWl0QgoKCF9pbnN0ZWFkIooBCgZSZXZpZXcSJwoEaGludBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuSGludBIpCgZwbGF5ZWQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUSLAoHb3B0aW9ucxgDIAMoCzIbLnRlYWhvdXNlLm1haGpvbmcudjEuT3B0aW9uIl8KBk9wdGlvbhInCgRtb3ZlGAEgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5Nb3ZlEg0KBXZhbHVlGAIgASgDEg0KBXNoYXJlGAMgASgNEg4KBmRhbmdlchgEIAEoA0I0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z", [V]), gl = /*@__PURE__*/ O(hl, 0);
+})), vl, yl, bl, xl = t((() => {
+	j(), vl = /*@__PURE__*/ A("Chtwa2cvd2lyZS93aXJlcGIvaGludHMucHJvdG8SC3RlYWhvdXNlLnYxIh4KDEhpbnRzUmVxdWVzdBIOCgZwcm9tcHQYASABKAQiGgoKSGludHNSZXBseRIMCgRoaW50GAEgASgMQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), yl = /*@__PURE__*/ O(vl, 0), bl = /*@__PURE__*/ O(vl, 1);
+})), Sl = t((() => {
+	_l(), xl();
+})), Cl = /* @__PURE__ */ n({
+	HintsReplySchema: () => bl,
+	HintsRequestSchema: () => yl,
+	read: () => wl
+}), wl, Tl = t((() => {
+	R(), Sl(), wl = (e) => k(gl, e);
 }));
-H(), z();
-function Kc(e) {
-	return new el(e);
+R(), F();
+function El(e) {
+	return new Fl(e);
 }
-var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ */ new Set([
+var Dl = 1500, Ol = 1e3, kl = 3e3, Al = 2e3, jl = 5, Ml = 3, Nl = /* @__PURE__ */ new Set([
 	r.OK,
 	r.PROMPT_GONE,
 	r.SUPERSEDED,
 	r.LOGGED_OUT
-]), el = class {
+]), Pl = {
+	offerDraw: Ja.OFFER_DRAW,
+	acceptDraw: Ja.ACCEPT_DRAW,
+	declineDraw: Ja.DECLINE_DRAW,
+	abort: Ja.ABORT,
+	sitOut: Ja.SIT_OUT,
+	sitIn: Ja.SIT_IN
+}, Fl = class {
 	options;
 	api;
 	runs = /* @__PURE__ */ new Set();
 	ears = /* @__PURE__ */ new Set();
-	correspondence = new Lo((...e) => this.repeat(...e));
+	correspondence = new ss((...e) => this.repeat(...e));
 	match;
 	session;
 	seat;
@@ -6866,9 +7114,9 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 	undecodable = 0n;
 	published = !1;
 	closed = !1;
-	state = Io();
+	state = as();
 	constructor(e) {
-		this.options = e, this.api = new Po(e.url);
+		this.options = e, this.api = new rs(e.url);
 	}
 	get token() {
 		return this.session?.engine.token ?? this.options.token ?? "";
@@ -6886,7 +7134,7 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 		}));
 	}
 	notice(e, t, n = {}) {
-		if ($c.has(e) || qa(e)) return;
+		if (Nl.has(e) || to(e)) return;
 		let r = this.state.notices.filter((n) => n.code !== e || n.about !== t);
 		this.show({ notices: [...r, {
 			id: ++this.noticed,
@@ -6898,6 +7146,9 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 	}
 	dismiss(e) {
 		this.show({ notices: this.state.notices.filter((t) => t.id !== e) });
+	}
+	dismissRoundResult() {
+		this.show({ roundResult: void 0 });
 	}
 	async guest(e) {
 		if (this.options.socket) return this.start({ name: e }), r.OK;
@@ -6911,8 +7162,8 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 	loginFailed(e) {
 		return this.show({ connection: {
 			...this.state.connection,
-			detail: X(e)
-		} }), V(e) || r.UNAVAILABLE;
+			detail: Y(e)
+		} }), L(e) || r.UNAVAILABLE;
 	}
 	async enter(e, t) {
 		if (this.options.socket) return e !== "login" && e !== "oidc" ? r.UNKNOWN_METHOD : (this.start(t), r.OK);
@@ -6921,7 +7172,7 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 		try {
 			n = await this.api.enter(e, {
 				...t,
-				device: nl()
+				device: Ll()
 			});
 		} catch (e) {
 			return this.entering = !1, this.session?.stage === "ended" && this.start(), this.loginFailed(e);
@@ -6941,8 +7192,8 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 			let e = this.options.known ?? this.api.resume();
 			return this.options.known = void 0, this.show({ player: await e }), this.start(), r.OK;
 		} catch (t) {
-			let n = V(t);
-			if (Ka(n)) return this.out(n === r.NOT_LOGGED_IN ? r.OK : n, n === r.LOGGED_OUT ? X(t) : void 0);
+			let n = L(t);
+			if (eo(n)) return this.out(n === r.NOT_LOGGED_IN ? r.OK : n, n === r.LOGGED_OUT ? Y(t) : void 0);
 			let i = Math.min(500 * 2 ** e, 5e3) * (.5 + Math.random() / 2);
 			this.show({ connection: {
 				...this.state.connection,
@@ -6970,7 +7221,9 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 			unqueued: void 0,
 			sending: void 0,
 			bound: 0n,
-			room: void 0
+			room: void 0,
+			roundResult: void 0,
+			rematchOffer: void 0
 		}), e === r.OK ? r.TOKEN_INVALID : e;
 	}
 	drop() {
@@ -6979,10 +7232,10 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 	}
 	async logout() {
 		try {
-			this.options.socket ? await this.repeat("auth.logout", ma, {}, ha) : await this.api.logout();
+			this.options.socket ? await this.repeat("auth.logout", xa, {}, Sa) : await this.api.logout();
 		} catch (e) {
-			if (!Ka(V(e))) {
-				let t = V(e) || r.UNAVAILABLE;
+			if (!eo(L(e))) {
+				let t = L(e) || r.UNAVAILABLE;
 				return this.notice(t, "login"), t;
 			}
 		}
@@ -6996,7 +7249,7 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 	}
 	start(e) {
 		let t = this.token;
-		this.drop(), this.logins = 0, this.undecodable = 0n, this.show({ sending: void 0 }), this.session = new cs({
+		this.drop(), this.logins = 0, this.undecodable = 0n, this.show({ sending: void 0 }), this.session = new Ms({
 			viewDeltas: this.options.viewDeltas,
 			program: this.options.program ?? "teahouse-web",
 			name: e?.name,
@@ -7004,7 +7257,7 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 			idToken: e?.idToken,
 			token: e ? "" : t,
 			cookie: !this.options.socket,
-			open: this.options.socket ?? No(this.options.url, us(`${this.options.url.replace(/^http/, "ws")}/ws`)),
+			open: this.options.socket ?? ns(this.options.url, Ps(`${this.options.url.replace(/^http/, "ws")}/ws`)),
 			changed: () => {
 				this.session && this.changed();
 			},
@@ -7023,9 +7276,9 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 			return;
 		}
 		if (e.stage === "ended") {
-			let e = V(t.err);
-			if (Ka(e)) {
-				this.out(e, X(t.err));
+			let e = L(t.err);
+			if (eo(e)) {
+				this.out(e, Y(t.err));
 				return;
 			}
 			this.match?.settle(e || r.NOT_SENT);
@@ -7045,8 +7298,8 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 			since: e.since,
 			tries: e.failures,
 			nextTry: e.nextTry,
-			code: il(e.stage === "ended" ? t.err : e.lastEnd),
-			detail: X(t.err),
+			code: Bl(e.stage === "ended" ? t.err : e.lastEnd),
+			detail: Y(t.err),
 			ping: e.responsive ? Math.max(1, Math.round(e.ping)) : 0
 		} }), t.gen === 0) return;
 		this.match && n.table !== 0n && n.table !== this.match.bound && this.endMatch(r.AT_TABLE), t.online && n.table === 0n && !this.seat && !this.match && this.state.table && (this.table = void 0, this.show({ table: void 0 })), this.show({
@@ -7067,13 +7320,13 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 			bound: c === this.leaving?.id ? 0n : c,
 			sending: i?.about,
 			room: t.rooms.room
-		}), s && !t.rooms.room && this.notice(t.rooms.left, "room"), t.online && this.load();
+		}), t.rooms.room && this.state.rematchOffer && !s && this.show({ rematchOffer: void 0 }), s && !t.rooms.room && this.notice(t.rooms.left, "room"), t.online && this.load();
 		let l = this.match?.table ?? c;
 		t.online && l !== 0n && l !== this.seat?.id && l !== this.leaving?.id && this.sit(l);
 	}
 	told({ body: e }) {
 		for (let t of [...this.ears]) t(e);
-		e.case === "renewed" && this.api.resume().catch(() => void 0), e.case === "moderated" && e.value.action.case === "renamed" && this.renamed(e.value.action.value), e.case === "maintenance" && this.show({ maintenance: e.value.over ? void 0 : Date.now() + e.value.inMs }), this.table && (e.case === "waiting" && e.value.table === this.table.id && this.update(this.games.paused(this.table, {
+		e.case === "renewed" && this.api.resume().catch(() => void 0), e.case === "moderated" && e.value.action.case === "renamed" && this.renamed(e.value.action.value), e.case === "maintenance" && this.show({ maintenance: e.value.over ? void 0 : Date.now() + e.value.inMs }), e.case === "roundResult" && this.show({ roundResult: e.value }), e.case === "rematchOffered" && this.show({ rematchOffer: e.value }), this.table && (e.case === "waiting" && e.value.table === this.table.id && this.update(this.games.paused(this.table, {
 			waiting: !e.value.over,
 			moving: !1
 		})), e.case === "moving" && e.value.table === this.table.id && this.showMoving(this.table));
@@ -7081,7 +7334,7 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 	showMoving(e) {
 		this.update(this.games.paused(e, { moving: !0 })), clearTimeout(this.moving), this.moving = setTimeout(() => {
 			this.table?.moving && this.update(this.games.paused(this.table, { moving: !1 }));
-		}, Jc);
+		}, Ol);
 	}
 	renamed({ player: e, name: t }) {
 		e === this.state.player?.id && (this.session?.engine.rename(t), this.show({ player: {
@@ -7098,6 +7351,18 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 	cancelMatch(e) {
 		return this.correspondence.cancel(e);
 	}
+	sendChallenge(e) {
+		return this.correspondence.sendChallenge(e);
+	}
+	challengeRematch(e) {
+		return this.correspondence.challengeRematch(e);
+	}
+	challenge(e, t) {
+		return this.correspondence.challenge(e, t);
+	}
+	talkInMatch(e, t) {
+		return this.correspondence.talk(e, t);
+	}
 	dismissMatch(e) {
 		return this.correspondence.dismiss(e);
 	}
@@ -7106,15 +7371,15 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 		if (this.match?.id === e && this.state.match === e) return this.match.opened;
 		let n = this.match;
 		!n && (this.table?.ended || this.table?.released) && this.leave();
-		let i = this.leaving?.done, a = new zo(e, this.session.engine.queue.table, {
+		let i = this.leaving?.done, a = new ls(e, this.session.engine.queue.table, {
 			locate: async () => (await Promise.all([
 				this.correspondence.locate(e),
 				this.load(),
-				i && tl(Yc, i)
+				i && Il(kl, i)
 			]))[0],
 			found: (e) => this.showMatch(a, e),
 			failed: (e) => {
-				let n = Z(e, t);
+				let n = zl(e, t);
 				a.settled && this.tableLost(n, this.table), this.endMatch(n), this.session && this.changed();
 			}
 		});
@@ -7140,7 +7405,7 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 		}) : t === r.TABLE_GONE || t === r.NOT_SEATED ? e.search() : (e.settled && this.tableLost(t, n), this.endMatch(t || r.OUTCOME_UNKNOWN));
 	}
 	tableLost(e, t) {
-		this.notice(e, "table"), !t?.ended && !t?.released && this.show({ lost: new B(e, "the table's events have stopped") });
+		this.notice(e, "table"), !t?.ended && !t?.released && this.show({ lost: new I(e, "the table's events have stopped") });
 	}
 	detach() {
 		let { seat: e, session: t } = this;
@@ -7153,19 +7418,21 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 		this.leaving?.finish(this.leaving.send ? r.OUTCOME_UNKNOWN : r.OK);
 	}
 	sit(e) {
-		this.table = void 0, this.nonces = 0, this.match || (this.wish = void 0), this.session.do((t) => {
-			this.stopLeaving(), this.seat?.close(new Co()), this.seat = t.use(e, () => this.read(), this.match?.table === e ? this.match.id : 0n);
+		this.table = void 0, this.nonces = 0, this.match || (this.wish = void 0), !this.match && this.state.rematchOffer?.table !== e && this.show({ rematchOffer: void 0 }), this.session.do((t) => {
+			this.stopLeaving(), this.seat?.close(new B()), this.seat = t.use(e, () => this.read(), this.match?.table === e ? this.match.id : 0n);
 		});
 	}
 	update(e) {
-		this.table = e, this.show({ table: this.leaving?.id === e.id || e.seats.length === 0 ? void 0 : e });
+		this.table = e;
+		let t = e.seats.length > 0 || !!e.bystanders;
+		this.show({ table: t && this.leaving?.id !== e.id ? e : void 0 });
 	}
 	load() {
 		return this.loading ??= this.importGames();
 	}
 	async importGames() {
 		for (; !this.games && !this.closed;) try {
-			this.games = await Promise.resolve().then(() => (Pc(), jc));
+			this.games = await Promise.resolve().then(() => (ml(), dl));
 		} catch {
 			await new Promise((e) => setTimeout(e, 1e3));
 		}
@@ -7181,10 +7448,10 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 			} catch (t) {
 				if (this.session.engine.err) return;
 				let { table: n, match: i } = this;
-				t instanceof B && t.cause instanceof Wa && (this.undecodable = e.id), this.seat = this.table = this.sending = void 0, this.show({
+				t instanceof I && t.cause instanceof Qa && (this.undecodable = e.id), this.seat = this.table = this.sending = void 0, this.show({
 					table: void 0,
 					sending: void 0
-				}), i?.table === e.id && !this.leaving ? this.matchLost(i, V(t), n) : !(t instanceof So) && !this.leaving && this.tableLost(V(t), n), this.leaving?.finish(r.OK);
+				}), i?.table === e.id && !this.leaving ? this.matchLost(i, L(t), n) : !(t instanceof Wo) && !this.leaving && this.tableLost(L(t), n), this.leaving?.finish(r.OK);
 				return;
 			}
 			if (!n) return;
@@ -7194,12 +7461,12 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 				this.table = {
 					...t.take(r, n, {
 						at: i,
-						late: Date.now() - i > qc
+						late: Date.now() - i > Dl
 					}),
 					moving: !1
 				}, n.number >= e.newest && this.update(this.table);
 			} catch (t) {
-				console.error("teahouse: the table does not make sense", t), ++this.nonsense < Qc ? e.startOver() : e.end(new B(r.BAD_FRAME, "the table does not make sense", { cause: t }));
+				console.error("teahouse: the table does not make sense", t), ++this.nonsense < Ml ? e.startOver() : e.end(new I(r.BAD_FRAME, "the table does not make sense", { cause: t }));
 				continue;
 			}
 			this.nonsense = 0, this.match?.table === e.id && this.state.table === this.table && this.match.settle(r.OK), this.mix(), this.table?.released && this.leaving?.send?.();
@@ -7221,9 +7488,9 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 		let { seat: t, session: n } = this;
 		return !t || !n ? Promise.resolve({ code: r.NOT_SEATED }) : new Promise((i) => {
 			n.do((n) => {
-				let a = t.move(k(Ta, e), (e, t) => i({
-					code: t instanceof Co ? r.NOT_SENT : Z(t),
-					detail: X(t)
+				let a = t.move(E(Ma, e), (e, t) => i({
+					code: t instanceof B ? r.NOT_SENT : zl(t),
+					detail: Y(t)
 				}));
 				return this.sending && !this.sending.request && !e.nonce && (this.sending.request = a), n;
 			});
@@ -7241,31 +7508,34 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 			...t
 		} };
 		this.sending = n, this.show({ sending: n.about });
-		let i = await this.move(e);
-		return this.sending === n && (this.sending = void 0, this.show({ sending: void 0 }), i.code === r.OK && this.table?.restoredAt && this.update({
+		let i = this.table?.previous, a = await this.move(e);
+		return this.sending === n && (this.sending = void 0, this.show({ sending: void 0 }), a.code === r.OK && this.table?.restoredAt && this.update({
 			...this.table,
 			restoredAt: void 0
-		})), i;
+		}), a.code === r.OK && e.prompt && i && this.table?.previous === i && this.update({
+			...this.table,
+			previous: void 0
+		})), a;
 	}
 	async play(e) {
 		let t = JSON.stringify(e);
-		if (t === void 0) throw new B(r.MOVE_MALFORMED, "a move must be a JSON value");
+		if (t === void 0) throw new I(r.MOVE_MALFORMED, "a move must be a JSON value");
 		let n = this.table?.question;
-		if (!n) throw new B(r.PROMPT_GONE, "no prompt is open");
+		if (!n) throw new I(r.PROMPT_GONE, "no prompt is open");
 		let { code: i, detail: a } = await this.submit({
 			prompt: n.number,
 			move: new TextEncoder().encode(t)
 		}, {});
-		if (i !== r.OK) throw new B(i, a);
+		if (i !== r.OK) throw new I(i, a);
 	}
 	async app(e, t, { idempotencyKey: n } = {}) {
 		let { session: i } = this;
-		if (!i) throw new B(r.NOT_LOGGED_IN);
-		let a = j(da, k(da, {
+		if (!i) throw new I(r.NOT_LOGGED_IN);
+		let a = D(va, E(va, {
 			json: JSON.stringify(t),
 			idempotencyKey: n
 		})), o = await new Promise((t, n) => {
-			i.do((r) => r.call(`app.${e}`, 0n, a, fa, (e, r) => r && e === void 0 ? t(r.json) : n(new B(Z(e), X(e), { cause: e }))));
+			i.do((r) => r.call(`app.${e}`, 0n, a, ya, (e, r) => r && e === void 0 ? t(r.json) : n(new I(zl(e), Y(e), { cause: e }))));
 		});
 		return JSON.parse(o || "null");
 	}
@@ -7286,27 +7556,35 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 	async hint() {
 		let { id: e, question: t } = this.table ?? {};
 		if (t?.mahjong) try {
-			let n = await Promise.resolve().then(() => (Gc(), Uc)), r = await this.repeat("table.hints", n.HintsRequestSchema, { prompt: t.number }, n.HintsReplySchema, e);
+			let n = await Promise.resolve().then(() => (Tl(), Cl)), r = await this.repeat("table.hints", n.HintsRequestSchema, { prompt: t.number }, n.HintsReplySchema, e);
 			return n.read(r.hint);
 		} catch {
 			return;
 		}
 	}
 	autoPlay(e) {
-		return this.send({ autoPlay: e ? Va.AUTO_ON : Va.AUTO_OFF }, { autoPlay: e });
+		return this.send({ autoPlay: e ? Ya.AUTO_ON : Ya.AUTO_OFF }, { autoPlay: e });
 	}
 	async ready() {
 		if (!this.table) return r.NOT_SEATED;
 		let { code: e } = await this.move({ ready: this.table.hand + 1 });
 		return e === r.NOT_OFFERED ? r.OK : e;
 	}
+	async act(e, t) {
+		let { code: n, detail: r } = await this.move({ action: Pl[e] });
+		return r && t?.(r), this.notice(n, "move"), n;
+	}
 	leave(e) {
 		let { seat: t, session: n, table: i } = this;
-		return this.leaving ? this.leaving.done : (i?.match && i.released && !t && (this.correspondence.dismiss(i.match).catch(() => void 0), this.closeMatch()), !t || !n || !i ? Promise.resolve(r.OK) : !i.ended && !i.released ? (this.notice(r.NOT_OVER, "table"), Promise.resolve(r.NOT_OVER)) : this.depart(t, n, i, e).done);
+		if (this.leaving) return this.leaving.done;
+		if (i?.match && i.released && !t && (this.correspondence.dismiss(i.match).catch(() => void 0), this.closeMatch()), !t || !n || !i) return Promise.resolve(r.OK);
+		if (!this.games.mayLeave(i)) return this.notice(r.NOT_OVER, "table"), Promise.resolve(r.NOT_OVER);
+		let a = this.depart(t, n, i, e);
+		return i.ended || a.send?.(), a.done;
 	}
 	async resign(e) {
 		let { seat: t, session: n, table: i } = this;
-		if (!t || !n || !i || i.ended || i.released || i.id === this.leaving?.id) return this.leave(e);
+		if (!t || !n || !i || this.games.mayLeave(i) || i.id === this.leaving?.id) return this.leave(e);
 		let a = this.depart(t, n, i, e), { code: o, detail: s } = await this.move({ resign: !0 });
 		return o !== r.OK && this.leaving === a && this.table && !this.table.ended && (s && e?.(s), a.finish(o, !0), this.update(this.table), this.changed(), this.notice(o, "table")), a.done;
 	}
@@ -7318,16 +7596,18 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 				a(e), this.leaving === o && (this.leaving = void 0, i && this.match === i && (t ? this.show({ match: i.id }) : this.endMatch(e)));
 			},
 			send: () => {
-				o.send = void 0, t.do(() => e.leave((e) => o.finish(Z(e, r))));
+				o.send = void 0, t.do(() => e.leave((e) => o.finish(zl(e, r))));
 			}
 		};
-		return this.leaving = o, this.show(i ? {
+		this.leaving = o, this.show(i ? {
 			table: void 0,
 			match: void 0
 		} : {
 			table: void 0,
 			bound: 0n
-		}), i && this.correspondence.dismiss(i.id, o.done).catch(() => void 0), n.released && o.send?.(), o;
+		});
+		let s = !n.ended && !!n.seats[n.seat]?.finished;
+		return i && !s && this.correspondence.dismiss(i.id, o.done).catch(() => void 0), n.released && o.send?.(), o;
 	}
 	verify() {
 		return this.table ? this.games.verify(this.table) : Promise.resolve([]);
@@ -7341,13 +7621,13 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 	async poll() {
 		clearTimeout(this.polling);
 		try {
-			let { queues: e, correspondence: t } = this.session || this.options.socket ? await this.repeat("queue.list", ba, {}, xa) : N(xa, await this.api.queues());
+			let { queues: e, correspondence: t } = this.session || this.options.socket ? await this.repeat("queue.list", Da, {}, Oa) : k(Oa, await this.api.queues());
 			this.show({
 				queues: e,
 				correspondence: t
 			});
 		} catch {}
-		clearTimeout(this.polling), this.watching > 0 && !this.closed && (this.polling = setTimeout(() => void this.poll(), Xc));
+		clearTimeout(this.polling), this.watching > 0 && !this.closed && (this.polling = setTimeout(() => void this.poll(), Al));
 	}
 	async join(e, t) {
 		await this.leaving?.done;
@@ -7356,8 +7636,8 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 			...e,
 			since: Date.now()
 		}, new Promise((i) => {
-			n.do((n) => n.queue.join(k(ga, e), (e, n) => {
-				let a = Z(e, t);
+			n.do((n) => n.queue.join(E(Ca, e), (e, n) => {
+				let a = zl(e, t);
 				this.notice(a, "queue", a === r.POINTS_LOW ? {
 					floor: Number(n?.floor),
 					points: Number(n?.points)
@@ -7369,58 +7649,58 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 		let { session: t } = this, n = t?.engine.queue.ticket;
 		return !t || !n ? Promise.resolve(r.NO_TICKET) : new Promise((r) => {
 			t.do((t) => t.queue.cancel(n, (t) => {
-				let n = Z(t, e);
+				let n = zl(t, e);
 				this.notice(n, "queue"), r(n);
 			}));
 		});
 	}
 	async room(e, t, n) {
-		this.leaving && await this.leaving.done;
+		e === "sit" && this.table?.released && this.leave(), this.leaving && await this.leaving.done;
 		let { session: i } = this;
 		return i ? new Promise((a) => {
 			i.do((i) => i.rooms.ask(e, t, (e) => {
-				let o = Z(e, n);
-				o === r.IN_ROOM && "code" in t && t.code === i.rooms.room?.code && (o = r.OK), this.notice(o, "room", o === r.RULES_INVALID ? { detail: X(e) } : {}), a(o);
+				let o = zl(e, n);
+				o === r.IN_ROOM && "code" in t && t.code === i.rooms.room?.code && (o = r.OK), this.notice(o, "room", o === r.RULES_INVALID ? { detail: Y(e) } : {}), a(o);
 			}));
 		}) : r.NOT_LOGGED_IN;
 	}
 	profile() {
-		return this.repeat("account.profile", Fa, {}, Ia);
+		return this.repeat("account.profile", Ha, {}, Ua);
 	}
 	async hands(e, t = 0n) {
-		return (await this.repeat("account.hands", La, {
+		return (await this.repeat("account.hands", Wa, {
 			limit: e,
 			before: t
-		}, Ra)).hands;
+		}, Ga)).hands;
 	}
 	board(e) {
-		return this.repeat("board.show", za, e, Ba);
+		return this.repeat("board.show", Ka, e, qa);
 	}
 	async report(e, t) {
 		let { table: n } = this;
 		if (!n) return r.NOT_SEATED;
 		try {
-			return await this.repeat("table.report", Da, {
+			return await this.repeat("table.report", Pa, {
 				seat: e,
 				hand: n.hand,
 				text: t
-			}, Oa, n.id), r.OK;
+			}, Fa, n.id), r.OK;
 		} catch (e) {
-			return V(e) || r.UNAVAILABLE;
+			return L(e) || r.UNAVAILABLE;
 		}
 	}
 	async ask(e, t, n, i, a = 0n) {
-		let o = rl(t, n), s = this.state.player?.id;
+		let o = Rl(t, n), s = this.state.player?.id;
 		for (let t = 1;; t++) {
 			let { session: n } = this;
-			if (!n) throw new B(r.NOT_LOGGED_IN);
+			if (!n) throw new I(r.NOT_LOGGED_IN);
 			try {
 				return await new Promise((t, r) => {
 					n.do((n) => n.call(e, a, o, i, (e, n) => n && e === void 0 ? t(n) : r(e)));
 				});
 			} catch (e) {
 				if (this.replaced(n, s)) continue;
-				if (!qa(V(e)) || t === Zc) throw e;
+				if (!to(L(e)) || t === jl) throw e;
 			}
 		}
 	}
@@ -7429,11 +7709,11 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 	}
 	async repeat(e, t, n, i, a = 0n) {
 		let { session: o } = this;
-		if (!o) throw new B(r.NOT_LOGGED_IN);
+		if (!o) throw new I(r.NOT_LOGGED_IN);
 		let s = this.state.player?.id;
 		try {
 			return await new Promise((r, s) => {
-				o.do((o) => o.repeat(e, a, rl(t, n), i, (e, t) => t && e === void 0 ? r(t) : s(e)));
+				o.do((o) => o.repeat(e, a, Rl(t, n), i, (e, t) => t && e === void 0 ? r(t) : s(e)));
 			});
 		} catch (r) {
 			if (this.replaced(o, s)) return this.repeat(e, t, n, i, a);
@@ -7447,150 +7727,49 @@ var qc = 1500, Jc = 1e3, Yc = 3e3, Xc = 2e3, Zc = 5, Qc = 3, $c = /* @__PURE__ *
 		this.closed = !0, clearTimeout(this.polling), clearTimeout(this.moving), this.session?.close(), this.runs.clear();
 	}
 };
-async function tl(e, t) {
+async function Il(e, t) {
 	let n;
 	await Promise.race([t, new Promise((t) => n = setTimeout(t, e))]), clearTimeout(n);
 }
-function nl() {
+function Ll() {
 	let e = (e) => e.exec(navigator.userAgent)?.[0] ?? "";
 	return [e(/Edg|Firefox|Chrome|Safari/), e(/Android|iPhone|iPad|Windows|Mac|Linux/)].filter(Boolean).join(", ");
 }
-function rl(e, t) {
+function Rl(e, t) {
 	try {
-		return j(e, k(e, t));
+		return D(e, E(e, t));
 	} catch (e) {
-		throw new B(r.NOT_SENT, X(e), { cause: e });
+		throw new I(r.NOT_SENT, Y(e), { cause: e });
 	}
 }
-function X(e) {
-	return e instanceof B ? e.detail.replace(/^(\w+\.[\w.-]+|the login): /, "").replace(`${r[e.code]}: `, "") : e instanceof Error ? e.message : void 0;
+function Y(e) {
+	return e instanceof I ? e.detail.replace(/^(\w+\.[\w.-]+|the login): /, "").replace(`${r[e.code]}: `, "") : e instanceof Error ? e.message : void 0;
 }
-function Z(e, t) {
-	let n = X(e);
-	return n && t?.(n), e === void 0 ? r.OK : V(e) || r.OUTCOME_UNKNOWN;
+function zl(e, t) {
+	let n = Y(e);
+	return n && t?.(n), e === void 0 ? r.OK : L(e) || r.OUTCOME_UNKNOWN;
 }
-function il(e) {
-	return e instanceof jo ? e.bye.code : V(e);
+function Bl(e) {
+	return e instanceof es ? e.bye.code : L(e);
 }
-zi(), Vi(), z();
-async function Q(e, t) {
+F();
+async function X(e, t) {
 	let n = `${e} was rejected`, i = await t((e) => n = e);
-	if (i !== r.OK) throw new B(i, n);
+	if (i !== r.OK) throw new I(i, n);
 }
-async function $(e, t) {
+async function Z(e, t) {
 	try {
 		return await t;
 	} catch (t) {
-		throw new B(t instanceof B ? t.code : r.OUTCOME_UNKNOWN, X(t) || `${e} was rejected`, { cause: t });
+		throw new I(t instanceof I ? t.code : r.OUTCOME_UNKNOWN, Y(t) || `${e} was rejected`, { cause: t });
 	}
 }
-z();
-function al({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o }, s, c) {
-	let l = c?.seats.find((e) => e.player === n)?.seat;
-	return {
-		id: `${n}-${e || t}`,
-		place: s,
-		player: n,
-		name: r,
-		text: i,
-		time: Number(o),
-		...l !== void 0 && { seat: l },
-		...a && { emote: Ii[a]?.toLowerCase() }
-	};
+function Q(e, t) {
+	if (!/^[1-9]\d*$/.test(`${t}`)) throw new I(r.NOT_SENT, `"${t}" is not a ${e} id`);
+	return BigInt(t);
 }
-function ol(e, t, n, r) {
-	return $(t, e.ask(t, Li, n, Ri, r));
-}
-async function sl(e, t, n, i) {
-	if (typeof n != "string" || n === "") throw new B(r.NOT_SENT, "a chat message must be a non-empty string");
-	return (await ol(e, t, {
-		text: n,
-		key: crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0]
-	}, i)).line;
-}
-cc(), z();
-var cl = {
-	[uo.OPEN]: "open",
-	[uo.PAUSED]: "paused",
-	[uo.FINISHED]: "finished"
-}, ll = {
-	[ta.STARTED]: "started",
-	[ta.YOUR_TURN]: "turn",
-	[ta.FINISHED]: "finished",
-	[ta.UNQUEUED]: "unqueued"
-}, ul = (e) => Number(e) || void 0;
-function dl(e) {
-	let { id: t, game: n, queue: r, seat: i, hand: a, hands: o, yourTurn: s, turn: c } = e;
-	return {
-		id: t,
-		state: cl[e.state] ?? "unreachable",
-		game: n,
-		title: e.title || n,
-		queue: r,
-		seat: i,
-		hand: a,
-		hands: o,
-		yourTurn: s,
-		turn: c,
-		seats: e.seats.map(({ player: t, name: n, team: r }, i) => ({
-			seat: i,
-			player: t,
-			name: n,
-			score: Number(e.totals[i] ?? 0n),
-			place: e.places[i],
-			team: r || void 0
-		})),
-		deadline: ul(e.deadlineUnixMs),
-		restoredAt: ul(e.restoredUnixMs),
-		ending: sc[e.ending],
-		reason: e.reason || void 0,
-		endedAt: ul(e.endedUnixMs)
-	};
-}
-function fl({ matches: e, tickets: t, resultsUnavailable: n }) {
-	return {
-		matches: e.map(dl),
-		resultsUnavailable: n,
-		tickets: t.map(({ ticket: e, queue: t, mode: n, game: r, hands: i, waitedMs: a }) => ({
-			ticket: e,
-			queue: t,
-			mode: n,
-			game: r,
-			hands: i,
-			waitedMs: a
-		}))
-	};
-}
-function pl({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
-	return ll[e] && {
-		kind: ll[e],
-		id: t || void 0,
-		deadline: ul(n),
-		ticket: r || void 0,
-		code: i || void 0
-	};
-}
-cc();
-function ml(e) {
-	let { voided: t, reason: n, ending: r, unrated: i, finalView: a } = e, o = (e.ended ? e.seats : []).map(({ seat: t, name: n, total: r, team: i }) => ({
-		seat: t,
-		name: n,
-		score: r,
-		place: oc(e, t),
-		...i && { team: i }
-	}));
-	return {
-		seat: e.seat,
-		standings: o.sort((e, t) => e.place - t.place),
-		voided: t,
-		...n && { reason: n },
-		...r && { ending: r },
-		...a !== void 0 && { view: a },
-		...i && { unrated: i }
-	};
-}
-z();
-var hl = [
+F();
+var Vl = [
 	"game",
 	"rules",
 	"data",
@@ -7604,31 +7783,49 @@ var hl = [
 	"reserveMs",
 	"incrementMs",
 	"unwatched",
-	"watchDelayS"
+	"watchDelayS",
+	"openSeats"
 ];
-function gl(e) {
-	if (typeof e?.game != "string") throw new B(r.NOT_SENT, "the room's settings need the name of a game");
-	let t = Object.keys(e).find((e) => !hl.includes(e));
-	if (t) throw new B(r.NOT_SENT, `"${t}" is not a room setting; they are ${hl.join(", ")}`);
+function Hl(e) {
+	if (typeof e?.game != "string") throw new I(r.NOT_SENT, "the room's settings need the name of a game");
+	let t = Object.keys(e).find((e) => !Vl.includes(e));
+	if (t) throw new I(r.NOT_SENT, `"${t}" is not a room setting; they are ${Vl.join(", ")}`);
 	let { rules: n, data: i, watchDelayS: a, ...o } = e;
 	return {
 		...o,
 		watchS: a,
-		rules: _l("rules", n),
-		data: _l("data", i)
+		rules: Ul("rules", n),
+		data: Ul("data", i)
 	};
 }
-function _l(e, t) {
+function Ul(e, t) {
 	try {
 		return t === void 0 ? void 0 : new TextEncoder().encode(JSON.stringify(t));
 	} catch (t) {
-		throw new B(r.NOT_SENT, `${e} is not JSON: ${t}`, { cause: t });
+		throw new I(r.NOT_SENT, `${e} is not JSON: ${t}`, { cause: t });
 	}
 }
-function vl({ room: e, player: t }) {
-	if (!e?.play) return;
-	let { game: n, rules: r, seats: i, minSeats: a, hands: o, bots: s, untimed: c, turnMs: l, reserveMs: u, incrementMs: d, unwatched: f, watchS: ee, queue: p, correspondence: te } = e.play;
+function Wl(e) {
+	let { game: t, rules: n, seats: r, minSeats: i, hands: a, bots: o, untimed: s, turnMs: c, reserveMs: l, incrementMs: u, unwatched: d, watchS: f, correspondence: ee, openSeats: p } = e;
 	return {
+		game: t,
+		rules: JSON.parse(new TextDecoder().decode(n) || "{}"),
+		seats: r,
+		minSeats: i || r,
+		hands: a,
+		bots: o,
+		untimed: s,
+		turnMs: c,
+		reserveMs: l,
+		incrementMs: u,
+		unwatched: d,
+		watchDelayS: f || void 0,
+		...ee && { correspondence: ee },
+		...p !== void 0 && { openSeats: p }
+	};
+}
+function Gl({ room: e, player: t }) {
+	if (e?.play) return {
 		code: `${e.code}`.padStart(6, "0"),
 		isHost: e.members[0]?.player === t?.id,
 		members: e.members.map(({ player: e, name: t, ready: n, away: r, playing: i, seat: a }) => ({
@@ -7639,34 +7836,235 @@ function vl({ room: e, player: t }) {
 			playing: i,
 			seat: a
 		})),
-		settings: {
-			game: n,
-			rules: JSON.parse(new TextDecoder().decode(r) || "{}"),
-			seats: i,
-			minSeats: a || i,
-			hands: o,
-			bots: s,
-			untimed: c,
-			turnMs: l,
-			reserveMs: u,
-			incrementMs: d,
-			unwatched: f,
-			watchDelayS: ee || void 0,
-			...te && { correspondence: te }
-		},
-		queue: p || void 0,
+		settings: Wl(e.play),
+		queue: e.play.queue || void 0,
 		table: e.table || void 0
 	};
 }
-Vs(), Ac();
-function yl(e, t, n) {
+F();
+var Kl = [
+	"players",
+	"names",
+	"linkSeats",
+	"settings",
+	"queue",
+	"rated"
+];
+function ql(e) {
+	let t = Object.keys(e).find((e) => !Kl.includes(e));
+	if (t) throw new I(r.NOT_SENT, `"${t}" is not part of a challenge, which has ${Kl.join(", ")}`);
+	let { players: n, names: i, linkSeats: a, settings: o, queue: s, rated: c } = e;
+	if (!o == !s) throw new I(r.NOT_SENT, "a challenge needs either settings or a queue");
+	let l = typeof s == "string" ? { queue: s } : s;
+	return {
+		players: n?.map((e) => Q("player", e)),
+		names: i,
+		linkSeats: a,
+		rated: c,
+		play: o ? Hl(o) : l
+	};
+}
+var Jl = (e) => typeof e == "object" ? { link: e.link } : { id: Q("challenge", e) }, Yl = {
+	[Do.WAITING]: "waiting",
+	[Do.STARTED]: "started"
+};
+function Xl({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c }) {
+	return {
+		id: e,
+		state: Yl[t] ?? "ended",
+		seats: n.map(({ player: e, name: t, accepted: n, rating: r }) => ({
+			player: e,
+			name: t,
+			accepted: n,
+			rating: Number(r)
+		})),
+		title: r?.title || r?.game || "",
+		settings: r ? Wl(r) : { game: "" },
+		queue: r?.queue || void 0,
+		rated: i,
+		link: a || void 0,
+		expiresAt: Number(o),
+		rematch: s || void 0,
+		match: c || void 0
+	};
+}
+var Zl = {
+	[sa.RECEIVED]: "received",
+	[sa.ACCEPTED]: "accepted",
+	[sa.DECLINED]: "declined",
+	[sa.WITHDRAWN]: "withdrawn",
+	[sa.EXPIRED]: "expired"
+};
+function Ql({ kind: e, id: t, by: n, title: r }) {
+	return Zl[e] && {
+		kind: Zl[e],
+		id: t,
+		by: n && {
+			player: n.player,
+			name: n.name
+		},
+		title: r
+	};
+}
+Gi(), Bi(), F();
+function $({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o }, s, c) {
+	let l = c?.seats.find((e) => e.player === n)?.seat;
+	return {
+		id: `${n}-${e || t}`,
+		place: s,
+		player: n,
+		name: r,
+		text: i,
+		time: Number(o),
+		...s === "match" && { number: t },
+		...l !== void 0 && { seat: l },
+		...a && { emote: Hi[a]?.toLowerCase() }
+	};
+}
+function $l(e, t, n, r) {
+	return Z(t, e.ask(t, Ui, n, Wi, r));
+}
+function eu(e) {
+	if (typeof e != "string" || e === "") throw new I(r.NOT_SENT, "a chat message must be a non-empty string");
+}
+async function tu(e, t, n, r) {
+	return eu(n), (await $l(e, t, {
+		text: n,
+		key: crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0]
+	}, r)).line;
+}
+Mc(), F();
+var nu = {
+	[da.RESIGNED]: "resigned",
+	[da.TIMEOUT]: "timeout",
+	[da.FINISHED]: "finished"
+}, ru = {
+	[Mo.OPEN]: "open",
+	[Mo.PAUSED]: "paused",
+	[Mo.FINISHED]: "finished"
+}, iu = {
+	[oa.STARTED]: "started",
+	[oa.YOUR_TURN]: "turn",
+	[oa.FINISHED]: "finished",
+	[oa.UNQUEUED]: "unqueued"
+}, au = (e) => Number(e) || void 0;
+function ou(e) {
+	let { id: t, game: n, queue: r, seat: i, hand: a, hands: o, yourTurn: s, turn: c } = e;
+	return {
+		id: t,
+		state: ru[e.state] ?? "unreachable",
+		game: n,
+		title: e.title || n,
+		queue: r,
+		seat: i,
+		hand: a,
+		hands: o,
+		yourTurn: s,
+		turn: c,
+		seats: e.seats.map(({ player: t, name: n, team: r, rating: i }, a) => ({
+			seat: a,
+			player: t,
+			name: n,
+			score: Number(e.totals[a] ?? 0n),
+			place: e.places[a],
+			team: r || void 0,
+			rating: Number(i) || void 0
+		})),
+		drawn: e.drawn || void 0,
+		aborted: e.aborted || void 0,
+		rated: e.rated || void 0,
+		unread: e.unread || void 0,
+		out: nu[e.out],
+		ratingChange: e.ratingChange === void 0 ? void 0 : Number(e.ratingChange),
+		deadline: au(e.deadlineUnixMs),
+		restoredAt: au(e.restoredUnixMs),
+		ending: jc[e.ending],
+		reason: e.reason || void 0,
+		endedAt: au(e.endedUnixMs)
+	};
+}
+function su({ matches: e, tickets: t, challenges: n, resultsUnavailable: r }) {
+	return {
+		matches: e.map(ou),
+		challenges: n.map(Xl),
+		resultsUnavailable: r,
+		tickets: t.map(({ ticket: e, queue: t, mode: n, game: r, hands: i, waitedMs: a }) => ({
+			ticket: e,
+			queue: t,
+			mode: n,
+			game: r,
+			hands: i,
+			waitedMs: a
+		}))
+	};
+}
+function cu({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
+	return iu[e] && {
+		kind: iu[e],
+		id: t || void 0,
+		deadline: au(n),
+		ticket: r || void 0,
+		code: i || void 0
+	};
+}
+function lu({ id: e, body: t }) {
+	if (t.case === "said") return {
+		id: e,
+		message: $(t.value, "match")
+	};
+	let n = t.case === "out" ? nu[t.value] : void 0;
+	return n && {
+		id: e,
+		out: n
+	};
+}
+Mc();
+function uu({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places: o, voided: s }) {
+	let c = o.map((e, t) => ({
+		seat: t,
+		name: r[t]?.name ?? "",
+		score: Number(a[t] ?? 0n),
+		place: e,
+		...r[t]?.team && { team: r[t].team }
+	}));
+	return {
+		table: e,
+		game: t,
+		title: n || t,
+		seat: i,
+		standings: c.sort((e, t) => e.place - t.place),
+		voided: s
+	};
+}
+function du(e) {
+	let { voided: t, aborted: n, drawn: r, reason: i, ending: a, unrated: o, finalView: s } = e, c = (e.ended ? e.seats : []).map(({ seat: t, name: n, total: r, team: i }) => ({
+		seat: t,
+		name: n,
+		score: r,
+		place: Ac(e, t),
+		...i && { team: i }
+	}));
+	return {
+		seat: e.seat,
+		standings: c.sort((e, t) => e.place - t.place),
+		voided: t,
+		...i && { reason: i },
+		...a && { ending: a },
+		...s !== void 0 && { view: s },
+		...o && { unrated: o },
+		...n && { aborted: n },
+		...r && e.ended && { drawn: r }
+	};
+}
+dc(), ul();
+function fu(e, t, n) {
 	if (e?.hand !== t.hand) {
 		if (t.from > 0) return;
 		e = {
 			hand: t.hand,
 			items: 0,
 			over: !1,
-			table: e?.table ?? lc(t.table, -1)
+			table: e?.table ?? Nc(t.table, -1)
 		};
 	}
 	if (t.from > e.items) return;
@@ -7674,9 +8072,9 @@ function yl(e, t, n) {
 		at: n,
 		late: i.length > 8
 	};
-	for (let { body: e } of i) if (e.case === "view") r = Ec(r, e.value, a);
-	else if (e.case === "event") r = dc(r, e.value, 0n, a);
-	else throw new J("an item of no kind");
+	for (let { body: e } of i) if (e.case === "view") r = al(r, e.value, a);
+	else if (e.case === "event") r = Fc(r, e.value, 0n, a);
+	else throw new G("an item of no kind");
 	return {
 		hand: e.hand,
 		items: e.items + i.length,
@@ -7684,10 +8082,10 @@ function yl(e, t, n) {
 		table: r
 	};
 }
-function bl(e, t, n) {
+function pu(e, t, n) {
 	let r = e.hand === t.hand ? Math.max(0, e.items - t.from) : 0, i = [];
 	for (let a = r; a < t.items.length || i.length === 0; a++) {
-		let r = t.items.slice(a, a + 1), o = yl(i.at(-1) ?? e, {
+		let r = t.items.slice(a, a + 1), o = fu(i.at(-1) ?? e, {
 			...t,
 			from: t.from + a,
 			items: r,
@@ -7698,8 +8096,8 @@ function bl(e, t, n) {
 	}
 	return i;
 }
-z();
-var xl = 1e3, Sl = [
+F();
+var mu = 1e3, hu = [
 	r.OUTCOME_UNKNOWN,
 	r.NOT_SENT,
 	r.BUSY,
@@ -7707,7 +8105,7 @@ var xl = 1e3, Sl = [
 	r.TABLE_UNAVAILABLE,
 	r.TOO_OFTEN,
 	r.SHUTTING_DOWN
-], Cl = /* @__PURE__ */ new WeakMap(), wl = class e {
+], gu = /* @__PURE__ */ new WeakMap(), _u = class e {
 	id;
 	#e;
 	#t = /* @__PURE__ */ new Set();
@@ -7724,10 +8122,10 @@ var xl = 1e3, Sl = [
 		this.id = t, this.#e = e;
 	}
 	static async open(t, n) {
-		let r = Cl.get(t);
+		let r = gu.get(t);
 		r && r.#d();
 		let i = new e(t, n);
-		Cl.set(t, i), i.#f();
+		gu.set(t, i), i.#f();
 		try {
 			await i.#p();
 		} catch (e) {
@@ -7736,7 +8134,8 @@ var xl = 1e3, Sl = [
 		return i.#o = !0, i;
 	}
 	get table() {
-		return this.#i?.table.seats.length ? this.#i.table : void 0;
+		let e = this.#i?.table;
+		return e?.seats.length || e?.chairs ? e : void 0;
 	}
 	get delayMs() {
 		return this.#a;
@@ -7749,10 +8148,10 @@ var xl = 1e3, Sl = [
 		return this.#t.add(n), this.#_(void 0, [n]), () => void this.#t.delete(n);
 	}
 	async say(e) {
-		return this.#g(await sl(this.#e, "table.cheer", e, this.id));
+		return this.#g(await tu(this.#e, "table.cheer", e, this.id));
 	}
 	close() {
-		this.#s || (this.#d(), this.#e.ask("table.unwatch", ja, {}, Ma, this.id).catch(() => {}));
+		this.#s || (this.#d(), this.#e.ask("table.unwatch", Ra, {}, za, this.id).catch(() => {}));
 	}
 	#d() {
 		this.#s = !0, clearTimeout(this.#u);
@@ -7768,21 +8167,21 @@ var xl = 1e3, Sl = [
 	}
 	async #p() {
 		[this.#c, this.#l] = [!0, !1];
-		let { watched: e, delayMs: t } = await $(`watching table ${this.id}`, this.#e.ask("table.watch", ka, {}, Aa, this.id)).finally(() => this.#c = !1);
+		let { watched: e, delayMs: t } = await Z(`watching table ${this.id}`, this.#e.ask("table.watch", Ia, {}, La, this.id)).finally(() => this.#c = !1);
 		this.#s || (this.#a = t, e && this.#h(e), this.#l && this.#m());
 	}
 	#m() {
 		this.#l = !0, this.#c || this.#s || this.#i?.over || (clearTimeout(this.#u), this.#p().catch((e) => {
-			this.#s || (Sl.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#u = setTimeout(() => this.#m(), xl) : (this.#d(), this.#v("error", [e])));
+			this.#s || (hu.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#u = setTimeout(() => this.#m(), mu) : (this.#d(), this.#v("error", [e])));
 		}));
 	}
 	#h(e) {
 		for (let t of e.said) this.#g(t);
 		let t;
 		try {
-			t = this.#i ? bl(this.#i, e, Date.now()) : [yl(void 0, e, Date.now())];
+			t = this.#i ? pu(this.#i, e, Date.now()) : [fu(void 0, e, Date.now())];
 		} catch (e) {
-			let t = new B(r.BAD_FRAME, "the table's events cannot be decoded", { cause: e });
+			let t = new I(r.BAD_FRAME, "the table's events cannot be decoded", { cause: e });
 			if (!this.#o) throw t;
 			return this.close(), this.#v("error", [t]);
 		}
@@ -7793,19 +8192,19 @@ var xl = 1e3, Sl = [
 		}
 	}
 	#g(e) {
-		let t = al(e, "spectators");
+		let t = $(e, "spectators");
 		return this.#n.has(t.id) || this.#v("chat", [t]), this.#n.add(t.id), this.#n.size > 100 && this.#n.delete(this.#n.values().next().value), t;
 	}
 	#_(e, t = [...this.#t]) {
 		let { table: n } = this;
-		n && n !== e && (this.#v("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#v("view", [n.view, n], t), n.ended && !e?.ended && this.#v("end", [ml(n)], t));
+		n && n !== e && (this.#v("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#v("view", [n.view, n], t), n.ended && !e?.ended && this.#v("end", [du(n)], t));
 	}
 	#v(e, t, n = [...this.#t]) {
 		for (let { name: r, run: i } of n) r === e && queueMicrotask(() => i(...t));
 	}
 };
-z();
-var Tl = class {
+lo(), F();
+var vu = class {
 	core;
 	#e = /* @__PURE__ */ new Set();
 	#t = 0n;
@@ -7821,7 +8220,7 @@ var Tl = class {
 		return this.core.state.table;
 	}
 	get room() {
-		return vl(this.core.state);
+		return Gl(this.core.state);
 	}
 	get resignedFrom() {
 		return this.#n;
@@ -7831,11 +8230,11 @@ var Tl = class {
 	}
 	on(e, t) {
 		if (e === "chat") return this.#i(t);
-		if (e === "match") return this.#a(t);
-		let n = e === "lost" ? Ol.lost(this.core.state)[0] : void 0;
+		if (e === "match" && (this.#r = !0), e in bu) return this.#a(bu[e], t);
+		let n = e === "lost" ? Su.lost(this.core.state)[0] : void 0;
 		return this.core.subscribe((r) => {
-			let [i, ...a] = Ol[e](r);
-			i !== n && (n = i, (i !== void 0 || e === "prompt" || e === "turn" || e === "room") && queueMicrotask(() => t(...a)));
+			let [i, ...a] = Su[e](r);
+			i !== n && (n = i, (i !== void 0 || xu.includes(e)) && queueMicrotask(() => t(...a)));
 		});
 	}
 	#i(e) {
@@ -7844,161 +8243,216 @@ var Tl = class {
 		let n = this.core.listen(({ case: e, value: n }) => {
 			if (e !== "said" || !n.line || n.line.player === this.player?.id) return;
 			let { place: r, line: i } = n;
-			r.case === "room" && t(al(i, "room")), r.case === "table" && r.value === this.table?.id && t(al(i, "table", this.table));
+			r.case === "room" && t($(i, "room")), r.case === "table" && r.value === this.table?.id && (t($(i, "table", this.table)), this.table.match && this.core.talkInMatch(this.table.match, { after: i.number }).catch(() => void 0));
 		});
 		return () => {
 			this.#e.delete(t), n();
 		};
 	}
-	#a(e) {
-		return this.#r = !0, this.core.listen((t) => {
-			let n = t.case === "matchChanged" && pl(t.value);
-			n && queueMicrotask(() => e(n));
+	#a(e, t) {
+		return this.core.listen((n) => {
+			let r = e(n);
+			r && queueMicrotask(() => t(r));
 		});
 	}
 	async queues() {
-		return (await $("listing the queues", this.core.ask("queue.list", ba, {}, xa))).queues.map(Dl);
+		return (await Z("listing the queues", this.core.ask("queue.list", Da, {}, Oa))).queues.map(yu);
 	}
 	async matchQueues() {
-		return (await $("listing the queues", this.core.ask("queue.list", ba, {}, xa))).correspondence.map(Dl);
+		return (await Z("listing the queues", this.core.ask("queue.list", Da, {}, Oa))).correspondence.map(yu);
 	}
 	async matches() {
-		return this.#r = !0, fl(await $("listing the matches", this.core.matches()));
+		return this.#r = !0, su(await Z("listing the matches", this.core.matches()));
 	}
 	joinMatch(e) {
 		let t = typeof e == "string" ? { queue: e } : e;
-		return $(`joining the correspondence queue "${t.queue}"`, this.core.joinMatch(t));
+		return Z(`joining the correspondence queue "${t.queue}"`, this.core.joinMatch(t));
 	}
 	async cancelMatch(e) {
-		await $(`withdrawing ticket ${e}`, this.core.cancelMatch(El("ticket", e)));
+		await Z(`withdrawing ticket ${e}`, this.core.cancelMatch(Q("ticket", e)));
+	}
+	async sendChallenge(e) {
+		return Xl(await Z("sending the challenge", this.core.sendChallenge(ql(e))));
+	}
+	async challengeRematch(e) {
+		return Xl(await Z(`the rematch of match ${e}`, this.core.challengeRematch(Q("match", e))));
+	}
+	showChallenge(e) {
+		return this.#o("show", e);
+	}
+	acceptChallenge(e) {
+		return this.#o("accept", e);
+	}
+	declineChallenge(e) {
+		return this.#o("decline", e);
+	}
+	withdrawChallenge(e) {
+		return this.#o("withdraw", e);
+	}
+	async #o(e, t) {
+		return Xl(await Z(`${e}Challenge`, this.core.challenge(e, Jl(t))));
+	}
+	async sayInMatch(e, t) {
+		return eu(t), $((await Z("sayInMatch", this.core.talkInMatch(Q("match", e), { text: t }))).line, "match");
+	}
+	async matchChat(e, t = 0n) {
+		return (await Z("matchChat", this.core.talkInMatch(Q("match", e), { after: t }))).lines.map((e) => $(e, "match"));
 	}
 	async openMatch(e) {
-		let t = El("match", e);
-		if (this.table?.match !== t && (this.table?.ended || this.table?.released) && this.leave().catch(() => void 0), await Q(`opening match ${t}`, (e) => this.core.openMatch(t, e)), this.table?.match !== t) throw new B(r.NOT_SENT, `match ${t} was closed while it was loading`);
+		let t = Q("match", e);
+		if (this.table?.match !== t && (this.table?.ended || this.table?.released) && this.leave().catch(() => void 0), await X(`opening match ${t}`, (e) => this.core.openMatch(t, e)), this.table?.match !== t) throw new I(r.NOT_SENT, `match ${t} was closed while it was loading`);
 		return this.table;
 	}
 	closeMatch() {
 		this.core.closeMatch();
 	}
 	async dismissMatch(e) {
-		await $(`dismissing match ${e}`, this.core.dismissMatch(El("match", e)));
+		await Z(`dismissing match ${e}`, this.core.dismissMatch(Q("match", e)));
 	}
 	async join(e) {
 		let t = typeof e == "string" ? { queue: e } : e;
-		await this.#s();
+		await this.#c();
 		try {
-			await Q(`joining the queue "${t.queue}"`, (e) => this.core.join(t, e));
+			await X(`joining the queue "${t.queue}"`, (e) => this.core.join(t, e));
 		} catch (e) {
-			if (!(e instanceof B && e.code === r.AT_TABLE)) throw e;
+			if (!(e instanceof I && e.code === r.AT_TABLE)) throw e;
 			this.closeMatch();
-			let n = (await this.queues()).find(({ name: e }) => e === t.queue)?.modes, i = t.mode ? n?.find(({ name: e }) => e === t.mode) : n?.[0], a = await this.#o();
-			if (!a || a.ended || a.released) await this.#s(), await Q(`joining the queue "${t.queue}"`, (e) => this.core.join(t, e));
-			else if (a.game !== i?.game) throw new B(r.AT_TABLE, `the player is at a table of ${a.game}; finish that round or resign first`);
+			let n = (await this.queues()).find(({ name: e }) => e === t.queue)?.modes, i = t.mode ? n?.find(({ name: e }) => e === t.mode) : n?.[0], a = await this.#s();
+			if (!a || a.ended || a.released) await this.#c(), await X(`joining the queue "${t.queue}"`, (e) => this.core.join(t, e));
+			else if (a.game !== i?.game) throw new I(r.AT_TABLE, `the player is at a table of ${a.game}; finish that round or resign first`);
 		}
 	}
-	#o() {
+	#s() {
 		return new Promise((e) => {
 			let t = this.core.subscribe(({ bound: n, table: r, connection: { stage: i } }) => {
 				(n === 0n || r?.id === n || i === "ended" || i === "out") && (queueMicrotask(() => t()), e(r));
 			});
 		});
 	}
-	async #s() {
-		(this.table?.ended || this.table?.released) && await this.leave();
+	async #c() {
+		let { table: e } = this;
+		(e?.ended || e?.released || e?.seats[e.seat]?.finished) && await this.leave();
 	}
 	cancel() {
-		return Q("cancel", (e) => this.core.cancel(e));
+		return X("cancel", (e) => this.core.cancel(e));
 	}
 	async move(e) {
 		try {
 			return await this.core.play(e), !0;
 		} catch (e) {
-			if (e instanceof B && e.code === r.PROMPT_GONE) return !1;
+			if (e instanceof I && e.code === r.PROMPT_GONE) return !1;
 			throw e;
 		}
 	}
 	async resign() {
 		this.table && !this.table.ended && (this.#n = this.table.id), this.#t = this.table?.id ?? this.#t;
 		try {
-			await Q("resign", (e) => this.core.resign(e));
+			await X("resign", (e) => this.core.resign(e));
 		} catch (e) {
 			throw this.#n = 0n, e;
 		}
 	}
+	offerDraw() {
+		return this.#l("offerDraw");
+	}
+	acceptDraw() {
+		return this.#l("acceptDraw");
+	}
+	declineDraw() {
+		return this.#l("declineDraw");
+	}
+	abort() {
+		return this.#l("abort");
+	}
+	sitOut() {
+		return this.#l("sitOut");
+	}
+	sitIn() {
+		return this.#l("sitIn");
+	}
+	#l(e) {
+		return X(e, (t) => this.core.act(e, t));
+	}
 	leave() {
-		return this.#t = this.table?.id ?? this.#t, Q("leave", (e) => this.core.leave(e));
+		return this.#t = this.table?.id ?? this.#t, X("leave", (e) => this.core.leave(e));
 	}
 	createRoom(e) {
-		return this.#u("createRoom", (t) => this.core.room("create", { play: this.#c(e) }, t));
+		return this.#f("createRoom", (t) => this.core.room("create", { play: this.#u(e) }, t));
 	}
 	createParty(e) {
-		return this.#u("createParty", (t) => this.core.room("create", { play: typeof e == "string" ? { queue: e } : e }, t));
+		return this.#f("createParty", (t) => this.core.room("create", { play: typeof e == "string" ? { queue: e } : e }, t));
 	}
 	async joinRoom(e) {
-		if (!/^\d{1,6}$/.test(`${e}`.trim())) throw new B(r.NOT_SENT, "a room code has six digits");
-		return this.#u("joinRoom", (t) => this.core.room("enter", { code: Number(e) }, t));
+		if (!/^\d{1,6}$/.test(`${e}`.trim())) throw new I(r.NOT_SENT, "a room code has six digits");
+		return this.#f("joinRoom", (t) => this.core.room("enter", { code: Number(e) }, t));
 	}
 	async rematch() {
 		let e = this.table?.id ?? this.#t;
-		if (this.table && !this.table.ended && !this.table.released) throw new B(r.NOT_OVER, "the round is still running");
-		if (!this.room && e === 0n) throw new B(r.NOT_SENT, "the player has not been at a table yet");
-		return this.#u("rematch", async (t) => this.room ? r.OK : this.core.room("rematch", { table: e }, t));
+		if (this.table && !this.table.ended && !this.table.released) throw new I(r.NOT_OVER, "the round is still running");
+		if (!this.room && e === 0n) throw new I(r.NOT_SENT, "the player has not been at a table yet");
+		return this.#f("rematch", async (t) => {
+			let n = !!this.room, i = e === 0n ? r.OK : await this.core.room("rematch", { table: e }, t);
+			return n ? r.OK : i;
+		});
 	}
-	#c(e) {
-		return this.#r ||= !!e?.correspondence, gl(e);
+	takeSeat() {
+		return X("takeSeat", (e) => this.core.room("sit", {}, e));
 	}
-	#l() {
-		if (this.core.state.room?.play?.correspondence && !this.#r) throw new B(r.NOT_SENT, "the room starts a correspondence match: first listen for \"match\" events or call matches()");
+	#u(e) {
+		return this.#r ||= !!e?.correspondence, Hl(e);
+	}
+	#d() {
+		if (this.core.state.room?.play?.correspondence && !this.#r) throw new I(r.NOT_SENT, "the room starts a correspondence match: first listen for \"match\" events or call matches()");
 		return this.#r;
 	}
-	async #u(e, t) {
-		await Q(e, t), await this.#s();
+	async #f(e, t) {
+		await X(e, t), await this.#c();
 		let { room: n } = this;
-		if (!n) throw new B(r.NO_ROOM, "the player was removed from the room");
+		if (!n) throw new I(r.NO_ROOM, "the player was removed from the room");
 		return n;
 	}
 	changeRoom(e) {
-		return this.#u("changeRoom", (t) => this.core.room("change", { play: "queue" in e ? e : this.#c(e) }, t));
+		return this.#f("changeRoom", (t) => this.core.room("change", { play: "queue" in e ? e : this.#u(e) }, t));
 	}
 	chooseSeat(e) {
-		return Q("chooseSeat", (t) => this.core.room("seat", { seat: e }, t));
+		return X("chooseSeat", (t) => this.core.room("seat", { seat: e }, t));
 	}
 	async ready(e = !0) {
-		let t = this.core.state.room?.playRevision, n = e && this.#l();
-		await this.#s(), await Q("ready", (r) => this.core.room("ready", {
+		let t = this.core.state.room?.playRevision, n = e && this.#d();
+		await this.#c(), await X("ready", (r) => this.core.room("ready", {
 			playRevision: t,
 			not: !e,
 			correspondence: n
 		}, r));
 	}
 	async start() {
-		let e = this.#l();
-		await this.#s(), await Q("start", (t) => this.core.room("start", { correspondence: e }, t));
+		let e = this.#d();
+		await this.#c(), await X("start", (t) => this.core.room("start", { correspondence: e }, t));
 	}
 	kick(e) {
-		return Q("kick", (t) => this.core.room("kick", { player: e }, t));
+		return X("kick", (t) => this.core.room("kick", { player: e }, t));
 	}
 	leaveRoom() {
-		return Q("leaveRoom", (e) => this.core.room("leave", {}, e));
+		return X("leaveRoom", (e) => this.core.room("leave", {}, e));
 	}
 	async say(e, t = this.table ? "table" : "room") {
-		let n = this.#d(t), r = al(await sl(this.core, `${t}.talk`, e, n?.id), t, n);
+		let n = this.#p(t), r = $(await tu(this.core, `${t}.talk`, e, n?.id), t, n);
 		for (let e of [...this.#e]) e(r);
 		return r;
 	}
 	async chatHistory(e = this.table ? "table" : "room") {
-		let t = this.#d(e);
-		return (await ol(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => al(n, e, t));
+		let t = this.#p(e);
+		return (await $l(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => $(n, e, t));
 	}
-	#d(e) {
-		if (e === "table" && !this.table) throw new B(r.NOT_SEATED, "the player is at no table");
+	#p(e) {
+		if (e === "table" && !this.table) throw new I(r.NOT_SEATED, "the player is at no table");
 		return e === "table" ? this.table : void 0;
 	}
 	async watch(e) {
-		return wl.open(this.core, El("table", e));
+		return _u.open(this.core, Q("table", e));
 	}
 	async leaderboard(e = {}) {
-		let { lines: t, own: n, players: r, modes: i, partial: a } = await $("reading the leaderboard", this.core.board(e)), o = ({ place: e, player: t, name: n, value: r }) => ({
+		let { lines: t, own: n, players: r, modes: i, partial: a } = await Z("reading the leaderboard", this.core.board(e)), o = ({ place: e, player: t, name: n, value: r }) => ({
 			place: Number(e),
 			player: t,
 			name: n,
@@ -8019,28 +8473,44 @@ var Tl = class {
 		this.core.close();
 	}
 };
-function El(e, t) {
-	if (!/^[1-9]\d*$/.test(`${t}`)) throw new B(r.NOT_SENT, `"${t}" is not a ${e} id`);
-	return BigInt(t);
-}
-function Dl({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a }) {
+function yu({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rated: o, ratedChallenges: s }) {
 	return {
 		name: e,
 		stakes: t,
 		hands: n,
 		untimed: r,
 		...a > 0 && { turnMs: a },
-		modes: i.map(({ name: e, game: t, minSeats: n, seats: r, waiting: i, playing: a }) => ({
+		...o && { rated: o },
+		...s && { ratedChallenges: s },
+		modes: i.map(({ name: e, game: t, minSeats: n, seats: r, waiting: i, playing: a, openSeats: o, openEnded: s }) => ({
 			name: e,
 			game: t,
 			minSeats: n || r,
 			maxSeats: r,
 			waiting: i,
-			playing: a
+			playing: a,
+			...o && { openSeats: o },
+			...s && { openEnded: s }
 		}))
 	};
 }
-var Ol = {
+var bu = {
+	match: (e) => e.case === "matchChanged" && cu(e.value),
+	matchNews: (e) => e.case === "matchNews" && lu(e.value),
+	challenge: (e) => e.case === "challengeChanged" && Ql(e.value),
+	result: (e) => e.case === "roundResult" && uu(e.value),
+	rematch: ({ case: e, value: t }) => e === "rematchOffered" && {
+		table: t.table,
+		player: t.by?.player ?? 0n,
+		name: t.by?.name ?? ""
+	}
+}, xu = [
+	"prompt",
+	"turn",
+	"room",
+	"table",
+	"draw"
+], Su = {
 	view: ({ table: e }) => [
 		e?.view,
 		e?.view,
@@ -8056,16 +8526,18 @@ var Ol = {
 		}] : [];
 	},
 	turn: ({ table: e }) => e?.paused ? [] : [e?.turn, e?.turn],
-	end: ({ table: e }) => e?.ended || e?.released ? [e.id, ml(e)] : [],
+	table: ({ table: e }) => [e, e],
+	draw: ({ table: e }) => e && ao(e) ? [`${e.id}/${e.drawOffer[0]}`, e.drawOffer] : [],
+	end: ({ table: e }) => e?.ended || e?.released ? [e.id, du(e)] : [],
 	lost: ({ lost: e }) => e ? [e, e] : [],
-	room: (e) => [e.room, vl(e)],
+	room: (e) => [e.room, Gl(e)],
 	connection: ({ connection: e }) => [e.stage, e]
 };
-z(), i();
-async function kl(e, t = {}) {
+lo(), F(), i();
+async function Cu(e, t = {}) {
 	if (!/^(http|ws)s?:\/\//.test(e)) throw TypeError(`"${e}" is not a gateway URL such as http://127.0.0.1:7700`);
 	e = new URL(e.replace(/^ws/, "http")).origin;
-	let { token: n, idToken: i, name: a = "", password: o, timeout: s = 3e4, program: c = "teahouse-client" } = t, l = typeof location < "u", u = t.cookie ?? (l && !n), d = t.WebSocket ?? WebSocket, f = us(`${e.replace(/^http/, "ws")}/ws`, (e, t) => new d(e, t)), ee = "", p = Kc({
+	let { token: n, idToken: i, name: a = "", password: o, timeout: s = 3e4, program: c = "teahouse-client" } = t, l = typeof location < "u", u = t.cookie ?? (l && !n), d = t.WebSocket ?? WebSocket, f = Ps(`${e.replace(/^http/, "ws")}/ws`, (e, t) => new d(e, t)), ee = "", p = El({
 		url: e,
 		program: c,
 		token: n,
@@ -8087,10 +8559,10 @@ async function kl(e, t = {}) {
 	try {
 		await new Promise((t, n) => {
 			let i = l && location.origin !== e ? `; does the gateway have --origin ${location.origin}?` : "";
-			ne = setTimeout(() => n(new B(r.UNAVAILABLE, `no login at ${e} within ${s} ms${ee}${i}`)), s), te().then((e) => {
-				if (e !== r.OK) return n(new B(e, p.state.connection.detail ?? "the login failed"));
+			ne = setTimeout(() => n(new I(r.UNAVAILABLE, `no login at ${e} within ${s} ms${ee}${i}`)), s), te().then((e) => {
+				if (e !== r.OK) return n(new I(e, p.state.connection.detail ?? "the login failed"));
 				re = p.subscribe(({ connection: { stage: e, code: r, detail: i } }) => {
-					e === "online" && t(), (e === "out" || e === "ended") && n(new B(r, i || "the login failed"));
+					e === "online" && t(), (e === "out" || e === "ended") && n(new I(r, i || "the login failed"));
 				});
 			}, n);
 		});
@@ -8099,6 +8571,6 @@ async function kl(e, t = {}) {
 	} finally {
 		clearTimeout(ne), re?.();
 	}
-	return new Tl(p);
+	return new vu(p);
 }
-export { r as Code, Tl as GameClient, B as Refused, kl as connect, Kc as openClient, Ya as timeLeft, us as webSocket };
+export { r as Code, vu as GameClient, I as Refused, Cu as connect, oo as mayAbort, ao as mayAcceptDraw, so as mayLeave, io as mayOfferDraw, El as openClient, uo as timeLeft, Ps as webSocket };

@@ -64,15 +64,16 @@ function unpack([_stateID, turn, phase, kind, type, playerID, args, rest]) {
 function Teahouse(client, options = {}) {
 	return (given) => new TeahouseTransport(client, options, given);
 }
-/** Calls the listener for each table at which the player gets a seat, including the current one. Returns the function that removes it. */
+/** Calls the listener for each seat that the player gets, including the current one. Returns the function that removes it. */
 function onMatch(client, listener) {
 	let last;
 	return client.on("view", (_, { id, seat }) => {
-		if (id !== last) listener({
+		const key = `${id}/${seat}`;
+		if (key !== last && seat >= 0) listener({
 			matchID: `${id}`,
 			playerID: `${seat}`
 		});
-		last = id;
+		last = key;
 	});
 }
 /** The matchID of a Client that was given none. It stands for the player's current table. */

@@ -3,7 +3,10 @@ import type { Client } from "../src/net/client.js";
 import { type ChatLine, type TalkReply } from "../src/proto/people.js";
 export interface ChatMessage {
     id: string;
-    place: "table" | "room" | "spectators";
+    /** "match" is for the messages of a correspondence match that do not come through its table. */
+    place: "table" | "room" | "spectators" | "match";
+    /** With "match": the position in the conversation, for matchChat. */
+    number?: bigint;
     player: bigint;
     name: string;
     /** The sender's seat, at a table. */
@@ -20,5 +23,7 @@ export declare function talk(core: Client, method: string, request: {
     text?: string;
     key?: bigint;
 }, table?: bigint): Promise<TalkReply>;
+/** Rejects what the cluster would take for a request to fetch messages. */
+export declare function checkText(text: string): void;
 /** Posts a message once, even if the call is repeated after a reconnect. */
 export declare function say(core: Client, method: string, text: string, table?: bigint): Promise<ChatLine>;

@@ -4,3 +4,5 @@ import { Code } from "../src/proto/wire.js";
 export declare function checked(what: string, call: (explain: Explain) => Promise<Code>): Promise<void>;
 /** Awaits a call that throws, and reduces the detail of its error to the server's reason. Without one, the detail names the call. */
 export declare function explained<Reply>(what: string, call: Promise<Reply>): Promise<Reply>;
+/** Reads an id that may be given as text. */
+export declare function idOf(what: string, id: bigint | string): bigint;

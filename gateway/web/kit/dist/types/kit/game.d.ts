@@ -2,9 +2,10 @@ import { Refused } from "../src/engine/outcome.js";
 import type { TableState, Turn } from "../src/model/state.js";
 import type { Client, Connection, MatchWish, Player, Wish } from "../src/net/client.js";
 import { type QueueInfo } from "../src/proto/wire.js";
+import { type Challenge, type ChallengeNotice, type ChallengeRequest } from "./challenges.js";
 import { type ChatMessage } from "./chat.js";
-import { type MatchList, type MatchNotice } from "./matches.js";
-import { type Result } from "./result.js";
+import { type MatchList, type MatchNews, type MatchNotice } from "./matches.js";
+import { type LateResult, type Result } from "./result.js";
 import { type Room, type RoomSettings } from "./room.js";
 import { Spectator } from "./spectator.js";
 export type { Result, Standing } from "./result.js";
@@ -19,7 +20,7 @@ export interface Prompt<View, Move> {
     optional?: boolean;
 }
 export type Queue = Pick<QueueInfo, "name" | "stakes" | "hands" | "untimed"> & {
-    /** The first is the default. */
+    /** The first is the default. With `openSeats` its tables are open, and with `openEnded` the rules or the players end a round. */
     modes: {
         name: string;
         game: string;
@@ -27,7 +28,13 @@ export type Queue = Pick<QueueInfo, "name" | "stakes" | "hands" | "untimed"> & {
         maxSeats: number;
         waiting: number;
         playing: number;
+        openSeats?: boolean;
+        openEnded?: boolean;
     }[];
+    /** Its rounds change ratings, except at open tables. */
+    rated?: boolean;
+    /** A challenge that names this correspondence queue can be rated. */
+    ratedChallenges?: boolean;
     /** The time for a turn, in a correspondence queue. */
     turnMs?: number;
 };
@@ -66,8 +73,20 @@ export interface Events<View, Move> {
     prompt: (prompt: Prompt<View, Move> | undefined) => void;
     /** The seats that the table waits for, the clocks or the phase's deadline have changed; undefined between hands. */
     turn: (turn: Turn | undefined) => void;
+    /** Anything about the player's table has changed, such as its seats, its bystanders or the draw offer; undefined without a table. */
+    table: (table: TableState | undefined) => void;
+    /** A draw offer waits for the player's answer, with the seats that have agreed; undefined when that ends. */
+    draw: (seats: number[] | undefined) => void;
     /** The round is over for this player. */
     end: (result: Result<View>) => void;
+    /** A round that the player has left with a finished seat is over. */
+    result: (result: LateResult) => void;
+    /** A player of the last table has called rematch. The same call accepts. */
+    rematch: (offer: {
+        table: bigint;
+        player: bigint;
+        name: string;
+    }) => void;
     /** The table's events have stopped without a result, as with TABLE_GONE, or BAD_FRAME if they cannot be decoded. */
     lost: (err: Refused) => void;
     /** The player's room or party has changed; undefined if the player is in none. */
@@ -76,6 +95,10 @@ export interface Events<View, Move> {
     chat: (message: ChatMessage) => void;
     /** News about a correspondence match or ticket, whether or not it is open. Notices during a disconnection are missed: call matches() after one. */
     match: (notice: MatchNotice) => void;
+    /** Like `match`, for chat messages and for the end of the player's part in a match. */
+    matchNews: (news: MatchNews) => void;
+    /** Like `match`, for challenges. */
+    challenge: (notice: ChallengeNotice) => void;
     /** The connection's stage has changed. "ended" and "out" are final. */
     connection: (connection: Connection) => void;
 }
@@ -104,12 +127,32 @@ export declare class GameClient<View = unknown, Move = unknown> {
     queues(): Promise<Queue[]>;
     /** Lists the queues for correspondence matches. */
     matchQueues(): Promise<Queue[]>;
-    /** Lists the player's correspondence matches, unseen results and tickets. */
+    /** Lists the player's correspondence matches, unseen results, tickets and challenges. */
     matches(): Promise<MatchList>;
     /** Enters a correspondence queue and returns the ticket. It waits there also while the player is offline. */
     joinMatch(queue: string | MatchWish): Promise<bigint>;
     /** Withdraws a ticket. NO_TICKET means that it has matched or ended. */
     cancelMatch(ticket: bigint | string): Promise<void>;
+    /** Challenges players to a correspondence match, or creates a link. The match starts when the last of them accepts. */
+    sendChallenge(request: ChallengeRequest): Promise<Challenge>;
+    /** Challenges the players of a finished match. If one of them has already done so, it accepts that challenge. */
+    challengeRematch(match: bigint | string): Promise<Challenge>;
+    /** Returns a challenge by its id or link. */
+    showChallenge(which: bigint | string | {
+        link: string;
+    }): Promise<Challenge>;
+    /** Takes a seat in a challenge. The last seat starts the match. */
+    acceptChallenge(which: bigint | string | {
+        link: string;
+    }): Promise<Challenge>;
+    /** Ends a challenge that names the player, or gives back a seat that was taken with the link. The state "started" means that it came too late. */
+    declineChallenge(id: bigint | string): Promise<Challenge>;
+    /** Ends the player's own challenge. The state "started" means that it came too late. */
+    withdrawChallenge(id: bigint | string): Promise<Challenge>;
+    /** Sends up to 200 characters to a match that is open or finished. The message is stored with the match. */
+    sayInMatch(match: bigint | string, text: string): Promise<ChatMessage>;
+    /** Returns a match's messages, oldest first, and marks them as read. `after` is the number of the last one that the program has. */
+    matchChat(match: bigint | string, after?: bigint): Promise<ChatMessage[]>;
     /**
      * Makes a match the client's table, so that the events, move and resign apply to it. A finished match reports its final view and `end`.
      * The client first leaves a table whose round is over, and closes any other match.
@@ -120,7 +163,7 @@ export declare class GameClient<View = unknown, Move = unknown> {
     /** Removes a finished match from the list without opening it. */
     dismissMatch(id: bigint | string): Promise<void>;
     /**
-     * Joins a queue, after leaving a table whose round is over. The client attaches to the next table by itself. A player who is
+     * Joins a queue, after leaving a table whose round is over or a finished seat. The client attaches to the next table by itself. A player who is
      * still playing the queue's game, as after a page reload, returns to that table. At another game it throws AT_TABLE.
      */
     join(queue: string | Wish): Promise<void>;
@@ -133,7 +176,20 @@ export declare class GameClient<View = unknown, Move = unknown> {
     move(move: Move): Promise<boolean>;
     /** Gives up the round and leaves the table, without an `end` event. */
     resign(): Promise<void>;
-    /** Leaves a table whose round is over. A correspondence match then disappears from matches(). */
+    /** Offers to end the hand with equal scores, or accepts an open offer. Like the next five, it affects no clock or prompt, and throws NOT_OFFERED if it is not possible now. */
+    offerDraw(): Promise<void>;
+    acceptDraw(): Promise<void>;
+    /** Declines the open offer, or withdraws the player's own. */
+    declineDraw(): Promise<void>;
+    /** Voids the round before the player's first move. */
+    abort(): Promise<void>;
+    /** Keeps the player's chair at an open table, but skips the next hands. */
+    sitOut(): Promise<void>;
+    sitIn(): Promise<void>;
+    /**
+     * Leaves a table whose round is over; a correspondence match then disappears from matches(). It also leaves an open table, or a
+     * finished seat, whose place follows as a `result` event.
+     */
     leave(): Promise<void>;
     /** Opens a private room with the player as its host. Other players need its code. */
     createRoom(settings: RoomSettings): Promise<Room>;
@@ -146,6 +202,8 @@ export declare class GameClient<View = unknown, Move = unknown> {
      * Members of a room stay in it. As in any room, the others then call ready and the host calls start.
      */
     rematch(): Promise<Room>;
+    /** Returns to the room's running open table, after leaving it or finding it full. */
+    takeSeat(): Promise<void>;
     /** Replaces all settings of the room, including its data, and withdraws the members' readiness. Host only. */
     changeRoom(settings: RoomSettings | Wish): Promise<Room>;
     /** Reserves a seat at the room's next table, counted from 0. Without an argument the player takes any free seat. */

@@ -1,17 +1,19 @@
 import { Refused } from "../src/engine/outcome.js";
+import { mayAbort, mayAcceptDraw, mayLeave, mayOfferDraw } from "../src/model/offers.js";
 import { timeLeft } from "../src/model/time.js";
 import { openClient } from "../src/net/client.js";
 import { webSocket } from "../src/net/websocket.js";
 import { Code } from "../src/proto/wire.js";
 import { GameClient } from "./game.js";
-export { Code, GameClient, openClient, Refused, timeLeft, webSocket };
+export { Code, GameClient, mayAbort, mayAcceptDraw, mayLeave, mayOfferDraw, openClient, Refused, timeLeft, webSocket };
+export type { Challenge, ChallengeNotice, ChallengeRequest } from "./challenges.js";
 export type { ChatMessage } from "./chat.js";
 export type { Events, Leaderboard, LeaderboardQuery, Prompt, Queue } from "./game.js";
-export type { Match, MatchList, MatchNotice, MatchTicket } from "./matches.js";
-export type { Result, Standing } from "./result.js";
+export type { Match, MatchList, MatchNews, MatchNotice, MatchTicket } from "./matches.js";
+export type { LateResult, Result, Standing } from "./result.js";
 export type { Room, RoomMember, RoomSettings } from "./room.js";
 export type { Spectator, SpectatorEvents } from "./spectator.js";
-export type { Ending, Seat, SeatClock, TableState, Turn } from "../src/model/state.js";
+export type { Bystander, Ending, PreviousHand, Seat, SeatClock, TableState, Turn } from "../src/model/state.js";
 export type { Client, ClientState, Connection, MatchWish, Options, Player, Wish } from "../src/net/client.js";
 /** How to log in. The first that is given applies: token, idToken, name with password, then a guest. */
 export interface ConnectOptions {

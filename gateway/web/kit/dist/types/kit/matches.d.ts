@@ -1,6 +1,8 @@
 import type { Ending } from "../src/model/state.js";
 import { type MatchListReply } from "../src/proto/matches.js";
-import { type Code, type MatchChanged } from "../src/proto/wire.js";
+import { type Code, type MatchChanged, type MatchNews as WireNews } from "../src/proto/wire.js";
+import { type Challenge } from "./challenges.js";
+import { type ChatMessage } from "./chat.js";
 import type { Standing } from "./result.js";
 export interface Match {
     id: bigint;
@@ -11,10 +13,11 @@ export interface Match {
     queue: string;
     /** The player's own. */
     seat: number;
-    /** `player` is 0 for a bot. `place` is set in a finished match that was not voided. */
+    /** `player` is 0 for a bot. `place` is set in a finished match that was not voided, and `rating` if it is known. */
     seats: (Omit<Standing, "place"> & {
         player: bigint;
         place?: number;
+        rating?: number;
     })[];
     hand: number;
     hands: number;
@@ -29,6 +32,17 @@ export interface Match {
     /** Why the match was voided, as plain text. */
     reason?: string;
     endedAt?: number;
+    /** The last hand was drawn by agreement. */
+    drawn?: boolean;
+    /** The match was voided because a player aborted it or never moved. */
+    aborted?: boolean;
+    rated?: boolean;
+    /** Of the player, in a finished match that was rated. */
+    ratingChange?: number;
+    /** The number of chat messages that the player has not read, if there are any. */
+    unread?: number;
+    /** Why the player has no further part in the match, which the others may continue. */
+    out?: "resigned" | "timeout" | "finished";
 }
 export interface MatchTicket {
     ticket: bigint;
@@ -42,6 +56,8 @@ export interface MatchList {
     /** The player's turns by deadline, then the other open matches, then unseen results from the newest. */
     matches: Match[];
     tickets: MatchTicket[];
+    /** Those that wait, newest first. */
+    challenges: Challenge[];
     /** The database did not answer, so finished matches are missing. */
     resultsUnavailable: boolean;
 }
@@ -55,6 +71,15 @@ export interface MatchNotice {
     /** With "unqueued": QUEUE_CLOSED, or WAS_AWAY if the ticket has expired. */
     code?: Code;
 }
-export declare function listOf({ matches, tickets, resultsUnavailable }: MatchListReply): MatchList;
+/** A chat message in a match that is not open in this client, or the end of the player's part in a match that continues. */
+export interface MatchNews {
+    /** Match.id. */
+    id: bigint;
+    message?: ChatMessage;
+    out?: Match["out"];
+}
+export declare function listOf({ matches, tickets, challenges, resultsUnavailable }: MatchListReply): MatchList;
 /** Returns undefined for a kind of notice that this version does not know. */
 export declare function noticeOf({ kind, id, deadlineUnixMs, ticket, code }: MatchChanged): MatchNotice | undefined;
+/** Returns undefined for news that this version does not know. */
+export declare function newsOf({ id, body }: WireNews): MatchNews | undefined;

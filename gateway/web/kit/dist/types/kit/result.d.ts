@@ -1,4 +1,5 @@
 import type { Ending, TableState } from "../src/model/state.js";
+import type { RoundResult } from "../src/proto/wire.js";
 export interface Standing {
     seat: number;
     name: string;
@@ -9,13 +10,17 @@ export interface Standing {
     team?: number;
 }
 export interface Result<View = unknown> {
-    /** The player's own seat; -1 for a spectator. */
+    /** The player's own seat; -1 for a spectator, and for a player who only watched an open table's last hand. */
     seat: number;
-    /** Best first. Empty if the player has resigned in another session and the others play on. */
+    /** Best first. Empty if the others play on, as after a removal from an open table. */
     standings: Standing[];
-    /** The round was aborted. */
+    /** The round was broken off and has no result. */
     voided: boolean;
-    /** Why it was aborted, as plain text, if the server says. */
+    /** With voided: a player has aborted the round, or has never moved. */
+    aborted?: boolean;
+    /** The last hand was drawn by agreement. */
+    drawn?: boolean;
+    /** Why it was voided, as plain text, if the server says. */
     reason?: string;
     /** Why the round ended, if the server says. */
     ending?: Ending;
@@ -24,4 +29,12 @@ export interface Result<View = unknown> {
     /** The game has left the result out of the ratings. Rooms are unrated in any case. */
     unrated?: boolean;
 }
+/** The end of a round that the player has left with a finished seat. */
+export interface LateResult extends Pick<Result, "seat" | "standings" | "voided"> {
+    table: bigint;
+    game: string;
+    title: string;
+}
+/** A voided round has no standings. */
+export declare function lateResultOf({ table, game, title, seats, seat, totals, places, voided }: RoundResult): LateResult;
 export declare function resultOf(table: TableState): Result;

@@ -1,6 +1,6 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import type { ClientState } from "../src/net/client.js";
-import { type RoomPlaySchema } from "../src/proto/wire.js";
+import { type RoomPlay, type RoomPlaySchema } from "../src/proto/wire.js";
 /** The settings of a private table. An omitted one is the game's. */
 export interface RoomSettings {
     game: string;
@@ -18,6 +18,8 @@ export interface RoomSettings {
     untimed?: boolean;
     /** Start a correspondence match instead of a live table. */
     correspondence?: boolean;
+    /** Let players come and go between hands. joinRoom and takeSeat then take a seat while the table runs. */
+    openSeats?: boolean;
     /** Time per move. */
     turnMs?: number;
     /** Each seat's time bank per hand. */
@@ -55,4 +57,5 @@ export interface Room {
     table?: bigint;
 }
 export declare function playOf(settings: RoomSettings): MessageInitShape<typeof RoomPlaySchema>;
+export declare function settingsOf(play: RoomPlay): RoomSettings;
 export declare function roomOf({ room, player }: ClientState): Room | undefined;

@@ -39,6 +39,8 @@ export interface Player {
     team: number;
     /** Private JSON from the backend. */
     data?: unknown;
+    /** A position from 1 that the player keeps while an open table renumbers its seats. Elsewhere it is the seat plus 1. */
+    chair: number;
 }
 /** The terms on which a seat moves. By default its prompt is public, and must be answered within Settings.limitMs. */
 export interface Prompt {
@@ -80,6 +82,16 @@ export interface Table<O extends Options = Options> {
     late: number[];
     /** In Game.timeout, discards the call's changes and makes its seat forfeit the hand. */
     forfeit(): void;
+    /** The number of this hand in the round, from 1. At a table created below cluster level 12, it and all totals are 0. */
+    hand: number;
+    /** What each seat has earned in the earlier hands, before the stake. In Game.carry and Game.roundOver it includes this hand. */
+    totals: number[];
+    /** The last value of Game.carry, or undefined. */
+    carried?: unknown;
+    /** Players come and go between hands. */
+    openSeats: boolean;
+    /** In Game.move, makes the move earn no time, as suits an offer. Elsewhere it has no effect. */
+    noIncrement(): void;
 }
 /** The properties of a game that are not functions. */
 export interface Settings<O extends Options = Options> {
@@ -114,6 +126,12 @@ export interface Settings<O extends Options = Options> {
     hiddenClocks?: boolean;
     /** Closes the game's tables to spectators by default. */
     noSpectators?: boolean;
+    /** Lets players come and go between hands by default. It excludes teams. */
+    openSeats?: boolean;
+    /** Lets the players end a hand with equal scores by agreement. */
+    drawOffers?: boolean;
+    /** The game hides nothing from any seat, so a player can abort the round before moving. */
+    perfectInformation?: boolean;
     options?: O;
 }
 type Awaitable<T> = T | Promise<T>;
@@ -152,6 +170,12 @@ export interface Game<S extends object, M = unknown, V extends object = object, 
     validate?(table: Table<O>): Awaitable<void>;
     /** Reports whether the result of a finished hand must leave the ratings unchanged. */
     unrated?(state: S): Awaitable<boolean>;
+    /** Returns private JSON for the later hands of the round, once result has ended a hand. After a draw by agreement or a forfeit, the earlier value stays. */
+    carry?(table: Table<O>, state: S): unknown;
+    /** Reports whether the hand that has just ended is the round's last. After a forfeit, the state has no result. Settings.hands is then only a limit. */
+    roundOver?(table: Table<O>, state: S): Awaitable<boolean>;
+    /** Reports whether a seat has no part in the rest of the round, so that its player may leave. It is public, and must stay true in later hands. */
+    finished?(state: S, seat: number): Awaitable<boolean>;
     /** @internal For adapters: messages to the author, which the node reports at startup. Those added later go with the next move. */
     warnings?: string[];
     /** @internal For adapters: returns the state and the views as JSON texts, in place of view, or undefined. */

@@ -23,6 +23,6 @@ export interface Match {
 type TransportOptions = ConstructorParameters<typeof Transport>[0];
 /** Returns the `multiplayer` option of boardgame.io's Client. Without a playerID, the Client spectates its matchID. */
 export declare function Teahouse(client: GameClient, options?: TeahouseOptions): (options: TransportOptions) => Transport;
-/** Calls the listener for each table at which the player gets a seat, including the current one. Returns the function that removes it. */
+/** Calls the listener for each seat that the player gets, including the current one. Returns the function that removes it. */
 export declare function onMatch(client: GameClient, listener: (match: Match) => void): () => void;
 export {};

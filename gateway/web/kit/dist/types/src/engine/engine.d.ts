@@ -53,6 +53,7 @@ export declare class Engine {
     open: Request[];
     seats: Map<bigint, SeatAt>;
     moves: Map<bigint, Moves>;
+    leaving: Set<SeatAt>;
     out: Output;
     private late;
     private login;
@@ -121,6 +122,8 @@ export declare class Engine {
     private plain;
     ask<D extends DescMessage>(q: Asked<D>): Request;
     nextID(): bigint;
+    /** Forgets an open table to which the player returns. Its calls that are in flight may still be answered, but none is sent again. */
+    endStay(table: bigint): void;
     unbind(table: bigint): void;
     /** Tells everything that waits, open requests first. */
     changed(): void;

@@ -1,5 +1,5 @@
 import { type DescMessage, type MessageShape } from "@bufbuild/protobuf";
-import { Code, type JoinReply, type JoinRequest, type LoginReply, type Progress, type Unqueued } from "../proto/wire.js";
+import { Code, type JoinReply, type JoinRequest, type LoginReply, type Matched, type Progress, type Unqueued } from "../proto/wire.js";
 import type { Engine } from "./engine.js";
 import type { Request } from "./request.js";
 /** What the client knows about its place in a queue. */
@@ -11,6 +11,7 @@ export declare class Queue {
     table: bigint;
     private newest;
     ticket: bigint;
+    announced: bigint;
     lost: boolean;
     why: Code;
     constructor(e: Engine);
@@ -24,6 +25,8 @@ export declare class Queue {
     progressed(m: Progress): void;
     /** How far the ticket that is held has come, as the cluster said last. */
     get progress(): Progress | undefined;
+    /** Binds the player to a table. At an open table that the client knows, a new ticket starts a new stay. */
+    matched({ ticket, table }: Matched): void;
     /** The player sits at a table. */
     bound(table: bigint): void;
     /** Asks for a place in a queue. done gets the reply, with POINTS_LOW too. */

@@ -13,6 +13,7 @@ declare const asks: {
     readonly change: readonly [import("@bufbuild/protobuf/codegenv2").GenMessage<import("../proto/wire.js").RoomChangeRequest>, readonly []];
     readonly kick: readonly [import("@bufbuild/protobuf/codegenv2").GenMessage<import("../proto/wire.js").RoomKickRequest>, readonly [Code.NOT_FOUND]];
     readonly start: readonly [import("@bufbuild/protobuf/codegenv2").GenMessage<import("../proto/wire.js").RoomStartRequest>, readonly [Code.ALREADY_QUEUED, Code.AT_TABLE]];
+    readonly sit: readonly [import("@bufbuild/protobuf/codegenv2").GenMessage<import("../proto/wire.js").RoomSitRequest>, readonly [Code.ALREADY_QUEUED, Code.AT_TABLE]];
 };
 export type RoomAsk = keyof typeof asks;
 export type RoomWords<What extends RoomAsk> = Omit<MessageInitShape<(typeof asks)[What][0]>, "$typeName" | "number">;

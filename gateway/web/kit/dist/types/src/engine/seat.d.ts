@@ -2,7 +2,7 @@ import { type MatchChanged, type MoveRequest, type Push } from "../proto/wire.js
 import type { Engine } from "./engine.js";
 import { Refused, type Undecodable } from "./outcome.js";
 import { Request, type Lane } from "./request.js";
-/** Why a seat that was left tells nothing more. */
+/** Why a seat that was left tells nothing more. It also ends an open table to which the player has returned. */
 export declare class Left extends Error {
 }
 /** Why a seat that was detached tells nothing more, and why its unsent moves fail. */
@@ -13,6 +13,8 @@ export declare class Detached extends Refused {
 export interface Moves {
     lane: Lane;
     next: bigint;
+    open?: boolean;
+    over?: boolean;
 }
 /** A seat at a table: its stream of events, and its moves. */
 export declare class SeatAt {
@@ -27,7 +29,8 @@ export declare class SeatAt {
     private pending;
     private doubtful;
     private faults;
-    private readonly moves;
+    private reseats;
+    readonly moves: Moves;
     private err;
     seat: number;
     newest: bigint;
@@ -49,6 +52,7 @@ export declare class SeatAt {
     private lost;
     /** Accepts exactly the next event, or a snapshot. */
     push(p: Push): void;
+    private accept;
     /** Removes the oldest event; undefined if there is none now. Throws why there will be no more. */
     receive(): Push | undefined;
     /** An undecodable message has ended the connection. If it was this table's next event, the gateway would resend it for ever. */
@@ -62,11 +66,11 @@ export declare class SeatAt {
     move(request: MoveRequest, done: (number: bigint, err: unknown) => void): Request;
     /** Attaches again when it is unknown whether a move counts, or which stream the gateway has. Moves wait for the reply. */
     doubt(): void;
-    /** Confirms to an ended table that nothing more is needed of it, and forgets it. */
+    /** Gives up a finished seat or an open table, or confirms to an ended table that nothing more is needed of it. It forgets the table. */
     leave(done: (err: unknown) => void): Request;
     /** Ends the stream and forgets the table. The player keeps the seat, and a move that has been sent is still resent. */
     detach(): void;
-    /** Closes the stream and forgets the table and the binding to it. */
+    /** Closes the stream and forgets the table and the binding to it, unless that is a later stay's. */
     end(err: unknown): void;
     /** Is end, but keeps the binding. If the table was the current one, the previous one takes its place. */
     close(err: unknown): void;

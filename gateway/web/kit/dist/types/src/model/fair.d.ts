@@ -9,7 +9,7 @@ export interface Verdict {
     whole: boolean;
     wrong?: "commitment" | "nonce" | "tiles" | "direction" | "draws" | "hands";
 }
-type Told = Pick<TableState, "id" | "match" | "seat" | "game" | "rules">;
+type Told = Pick<TableState, "id" | "match" | "seat" | "game" | "rules" | "chairs">;
 /** Checks the revealed deals of a round against what this seat was told. */
 export declare function verify(t: Told & Pick<TableState, "deals" | "revealed">): Promise<Verdict[]>;
 /** Whether a hand was played with this wall: each seat must have laid down or shown what the wall has given it, and nothing else. */

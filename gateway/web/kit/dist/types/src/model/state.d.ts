@@ -16,6 +16,13 @@ export interface TableState {
     untimed?: boolean;
     waits?: boolean;
     seats: Seat[];
+    drawOffers?: boolean;
+    aborts?: boolean;
+    openEnded?: boolean;
+    chairs?: number;
+    minSeats?: number;
+    bystanders?: Bystander[];
+    tooFew?: boolean;
     hand: number;
     dealer: number;
     between: boolean;
@@ -29,7 +36,9 @@ export interface TableState {
     log: LogLine[];
     question?: Question;
     turn?: Turn;
+    drawOffer?: number[];
     results: HandResult[];
+    previous?: PreviousHand;
     committed?: Committed;
     deals: DealRecord[];
     revealed: Revealed[];
@@ -40,6 +49,8 @@ export interface TableState {
     restoredAt?: number;
     ended: boolean;
     voided: boolean;
+    aborted?: boolean;
+    drawn?: boolean;
     reason?: string;
     ending?: Ending;
     unrated?: boolean;
@@ -57,10 +68,23 @@ export interface Seat {
     here: boolean;
     ready: boolean;
     resigned?: boolean;
+    finished?: boolean;
+    left?: boolean;
+    moved?: boolean;
+    chair?: number;
+    sitsOut?: boolean;
     autoPlay: boolean;
     autoPlayWhy: AutoPlayChanged_Reason;
     total: number;
     score: number;
+}
+/** A player at an open table who watches the current hand. */
+export interface Bystander {
+    player: bigint;
+    name: string;
+    chair: number;
+    total: number;
+    sitsOut: boolean;
 }
 /** A question to this seat with all legal answers. */
 export interface Question {
@@ -102,6 +126,13 @@ export interface HandResult {
     totals: number[];
     mahjong?: Summary;
     settled: boolean;
+    drawn?: boolean;
+    seats?: Seat[];
+}
+/** The end of the hand before the current one. A view is absent if it was too large. */
+export interface PreviousHand extends HandResult {
+    view?: unknown;
+    gomoku?: GomokuView;
 }
 export interface Committed {
     hand: number;
@@ -113,6 +144,7 @@ export interface DealRecord {
     hand: number;
     commitment?: Uint8Array;
     nonce?: Uint8Array;
+    seat?: number;
     dealer: number;
     tiles?: number[];
     direction: number;
@@ -186,6 +218,21 @@ export type Happening = {
 } | {
     kind: "resigned";
     seat: number;
+} | {
+    kind: "finished";
+    seat: number;
+} | {
+    kind: "draw-offered";
+    seat: number;
+} | {
+    kind: "draw-declined";
+    seat: number;
+} | {
+    kind: "reseated";
+} | {
+    kind: "arrived" | "departed";
+    player: bigint;
+    name: string;
 } | {
     kind: "auto-play";
     seat: number;

@@ -5,8 +5,9 @@ import type { Answer, TableState } from "../model/state.js";
 import type { Mine } from "./api.js";
 import type { Refused } from "../engine/outcome.js";
 import type { RoomAsk, RoomWords } from "../engine/room.js";
-import type { MatchListReply } from "../proto/matches.js";
-import type { BoardReply, Code, HandLine, ProfileReply, Progress, QueueInfo, Room, Notice as WireNotice } from "../proto/wire.js";
+import type { Challenge, ChallengeSendRequestSchema, MatchListReply } from "../proto/matches.js";
+import type { TalkReply, TalkRequest } from "../proto/people.js";
+import type { BoardReply, Code, HandLine, ProfileReply, Progress, QueueInfo, RematchOffered, Room, RoundResult, Notice as WireNotice } from "../proto/wire.js";
 export interface ClientState {
     lost?: Refused;
     connection: Connection;
@@ -21,6 +22,8 @@ export interface ClientState {
     maintenance?: number;
     bound: bigint;
     sending?: Sending;
+    roundResult?: RoundResult;
+    rematchOffer?: RematchOffered;
     contest?: boolean;
     notices: Notice[];
 }
@@ -74,6 +77,19 @@ export interface Wish {
     hands?: number;
 }
 export type MatchWish = Omit<Wish, "stake">;
+/** The opponents (players, names, linkSeats), the play as in a room or by a correspondence queue, and whether it is rated. */
+export type ChallengeWish = Omit<MessageInitShape<typeof ChallengeSendRequestSchema>, "$typeName" | "$unknown" | "key">;
+export type ChallengeAsk = "show" | "accept" | "decline" | "withdraw";
+/** A challenge's id serves only a player whom it names, or who has a seat in it. */
+export type ChallengeRef = {
+    id: bigint;
+} | {
+    link: string;
+};
+/** Text or an emote posts a message, a report reports one, and anything else fetches those after a number. */
+export type MatchTalk = Partial<Omit<TalkRequest, "$typeName" | "$unknown">>;
+/** What the table decides without the game. "declineDraw" also withdraws the own offer. */
+export type TableAct = "offerDraw" | "acceptDraw" | "declineDraw" | "abort" | "sitOut" | "sitIn";
 /** Receives the server's reason for a rejection, before the call returns its code. */
 export type Explain = (detail: string) => void;
 /** Outcomes are codes: OK or why not. A refusal is a notice too, except where it says otherwise. */
@@ -113,14 +129,25 @@ export interface Client {
     cancel(explain?: Explain): Promise<Code>;
     /**
      * Does something about rooms: room("create", { play }), room("enter", { code }), room("seat", { seat }), room("ready", { playRevision }), …
-     * What comes of it is state.room.
+     * What comes of it is state.room. While the room's open table runs, "enter" takes a seat there, and room("sit", {}) does so again.
      */
     room<What extends RoomAsk>(what: What, words: RoomWords<What>, explain?: Explain): Promise<Code>;
-    /** Lists the player's correspondence matches and tickets. The notice "matchChanged" says when to ask again. It throws Refused, like the next three. */
+    /**
+     * Lists the player's correspondence matches, tickets and challenges. The notices "matchChanged", "matchNews" and "challengeChanged" say when
+     * to ask again. It throws Refused, like all calls down to dismissMatch.
+     */
     matches(): Promise<MatchListReply>;
     /** Enters a correspondence queue and returns the ticket, which outlives the connection. */
     joinMatch(wish: MatchWish): Promise<bigint>;
     cancelMatch(ticket: bigint): Promise<void>;
+    /** Challenges players to a correspondence match, or creates a link. Retries yield one challenge. */
+    sendChallenge(wish: ChallengeWish): Promise<Challenge>;
+    /** Challenges the players of a finished match, or accepts the rematch that one of them has sent. */
+    challengeRematch(match: bigint): Promise<Challenge>;
+    /** Shows or answers a challenge. The state STARTED after "decline" or "withdraw" means that the call came too late. */
+    challenge(what: ChallengeAsk, which: ChallengeRef): Promise<Challenge>;
+    /** Is table.talk for a match that is open or finished. A message is posted once, and fetching marks the messages as read. */
+    talkInMatch(match: bigint, talk: MatchTalk): Promise<TalkReply>;
     /** Removes a finished match from the list. */
     dismissMatch(id: bigint): Promise<void>;
     /**
@@ -148,9 +175,14 @@ export interface Client {
     autoPlay(on: boolean): Promise<Code>;
     /** Does not need the rest of the pause before the next hand. */
     ready(): Promise<Code>;
-    /** Leaves a table that has ended, which removes state.table. The result of a correspondence match then counts as seen. */
+    /** Affects no clock, prompt or move in flight. model/offers.ts says what is possible; anything else gets NOT_OFFERED. */
+    act(what: TableAct, explain?: Explain): Promise<Code>;
+    /**
+     * Leaves a table that has ended, a finished seat or an open table, which removes state.table. The result of a correspondence match
+     * that has ended then counts as seen.
+     */
     leave(explain?: Explain): Promise<Code>;
-    /** Gives up the round and leaves the table; a practice round ends at once. After a refusal state.table is back. */
+    /** Gives up the round and leaves the table; a practice round ends at once. After a refusal state.table is back. Where leave is possible, it only leaves. */
     resign(explain?: Explain): Promise<Code>;
     /** Complains about who sits at a seat, to whoever runs the cluster; no refusal is a notice. */
     report(seat: number, text: string): Promise<Code>;
@@ -178,6 +210,7 @@ export interface Client {
     listen(run: (told: Told) => void): () => void;
     /** Takes a notice away. */
     dismiss(id: number): void;
+    dismissRoundResult(): void;
     close(): void;
 }
 export type Told = WireNotice["body"];

@@ -1,7 +1,8 @@
 import type { DescMessage, MessageInitShape, MessageShape } from "@bufbuild/protobuf";
-import { type MatchListReply } from "../proto/matches.js";
+import { type Challenge, type MatchListReply } from "../proto/matches.js";
+import { type TalkReply } from "../proto/pkg/wire/wirepb/chat_pb.js";
 import { Code, type TableView } from "../proto/wire.js";
-import type { MatchWish } from "./client.js";
+import type { ChallengeAsk, ChallengeRef, ChallengeWish, MatchTalk, MatchWish } from "./client.js";
 /** Sends an idempotent call until its answer is definite, and throws a rejection. */
 type Repeat = <Q extends DescMessage, R extends DescMessage>(method: string, request: Q, about: MessageInitShape<Q>, reply: R) => Promise<MessageShape<R>>;
 export declare class Matches {
@@ -12,6 +13,11 @@ export declare class Matches {
     /** Every retry has the same key, so a lost reply cannot lead to a second ticket. */
     join({ queue, mode, hands }: MatchWish): Promise<bigint>;
     cancel(ticket: bigint): Promise<void>;
+    sendChallenge(wish: ChallengeWish): Promise<Challenge>;
+    challengeRematch(id: bigint): Promise<Challenge>;
+    challenge(what: ChallengeAsk, which: ChallengeRef): Promise<Challenge>;
+    private challengeCall;
+    talk(id: bigint, talk: MatchTalk): Promise<TalkReply>;
     /** Hides a result at once, and marks it as seen when `left` resolves to OK. */
     dismiss(id: bigint, left?: Promise<Code>): Promise<void>;
     /** Returns the table of an open match, 0 if it has none at the moment, or the final view of a finished match. */

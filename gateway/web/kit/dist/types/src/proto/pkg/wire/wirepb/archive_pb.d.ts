@@ -52,6 +52,18 @@ export type HandArchive = Message<"teahouse.v1.HandArchive"> & {
      * @generated from field: bytes transcript = 8;
      */
     transcript: Uint8Array;
+    /**
+     * in a round that may exceed 16 hands: as Revealed.seed
+     *
+     * @generated from field: bytes committed_seed = 9;
+     */
+    committedSeed: Uint8Array;
+    /**
+     * with committed_seed: as Revealed.nonces
+     *
+     * @generated from field: repeated bytes nonces = 10;
+     */
+    nonces: Uint8Array[];
 };
 /**
  * Describes the message teahouse.v1.HandArchive.

@@ -1,5 +1,7 @@
 import type { GenEnum, GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
-import type { Ending, SeatInfo, TableView } from "./table_pb.js";
+import type { Challenge } from "./challenge_pb.js";
+import type { TalkReplySchema, TalkRequest } from "./chat_pb.js";
+import type { Ending, Out, SeatInfo, TableView } from "./table_pb.js";
 import type { Message } from "@bufbuild/protobuf";
 /**
  * Describes the file pkg/wire/wirepb/correspondence.proto.
@@ -109,6 +111,40 @@ export type Match = Message<"teahouse.v1.Match"> & {
      * @generated from field: int64 ended_unix_ms = 19;
      */
     endedUnixMs: bigint;
+    /**
+     * as in RoundEnded, like aborted
+     *
+     * @generated from field: bool drawn = 20;
+     */
+    drawn: boolean;
+    /**
+     * @generated from field: bool aborted = 21;
+     */
+    aborted: boolean;
+    /**
+     * as in HandLine
+     *
+     * @generated from field: optional sint64 rating_change = 22;
+     */
+    ratingChange?: bigint | undefined;
+    /**
+     * These describe any match.
+     *
+     * @generated from field: bool rated = 23;
+     */
+    rated: boolean;
+    /**
+     * chat messages that the player has not read
+     *
+     * @generated from field: uint32 unread = 24;
+     */
+    unread: number;
+    /**
+     * why the player is out; the others may continue, and the result keeps it
+     *
+     * @generated from field: teahouse.v1.Out out = 25;
+     */
+    out: Out;
 };
 /**
  * Describes the message teahouse.v1.Match.
@@ -219,6 +255,12 @@ export type MatchListReply = Message<"teahouse.v1.MatchListReply"> & {
      * @generated from field: int64 restored_unix_ms = 4;
      */
     restoredUnixMs: bigint;
+    /**
+     * that wait, newest first
+     *
+     * @generated from field: repeated teahouse.v1.Challenge challenges = 5;
+     */
+    challenges: Challenge[];
 };
 /**
  * Describes the message teahouse.v1.MatchListReply.
@@ -354,6 +396,26 @@ export type MatchSeenReply = Message<"teahouse.v1.MatchSeenReply"> & {};
  */
 export declare const MatchSeenReplySchema: GenMessage<MatchSeenReply>;
 /**
+ * @generated from message teahouse.v1.MatchTalkRequest
+ */
+export type MatchTalkRequest = Message<"teahouse.v1.MatchTalkRequest"> & {
+    /**
+     * Match.id
+     *
+     * @generated from field: uint64 id = 1;
+     */
+    id: bigint;
+    /**
+     * @generated from field: teahouse.v1.TalkRequest talk = 2;
+     */
+    talk?: TalkRequest | undefined;
+};
+/**
+ * Describes the message teahouse.v1.MatchTalkRequest.
+ * Use `create(MatchTalkRequestSchema)` to create a new message.
+ */
+export declare const MatchTalkRequestSchema: GenMessage<MatchTalkRequest>;
+/**
  * A player has up to 32 correspondence matches and tickets besides one live table. No login, binding or Matched notice names
  * them. Find them with match.list, and play one with table.attach and table.move.
  *
@@ -399,6 +461,17 @@ export declare const Matches: GenService<{
         methodKind: "unary";
         input: typeof MatchResultRequestSchema;
         output: typeof MatchResultReplySchema;
+    };
+    /**
+     * Talk is table.talk for a match that is open or finished, without attaching. Fetching messages marks them as read.
+     * A new message returns a seen result to the other players' lists.
+     *
+     * @generated from rpc teahouse.v1.Matches.Talk
+     */
+    talk: {
+        methodKind: "unary";
+        input: typeof MatchTalkRequestSchema;
+        output: typeof TalkReplySchema;
     };
     /**
      * Seen removes a finished match from the player's list. Its hands stay in account.hands.

@@ -108,6 +108,12 @@ export type Hello = Message<"teahouse.v1.Hello"> & {
      * @generated from field: optional bool json_views = 4;
      */
     jsonViews?: boolean | undefined;
+    /**
+     * the client understands Seating; without it, the player is never sent to an open table
+     *
+     * @generated from field: optional bool open_tables = 5;
+     */
+    openTables?: boolean | undefined;
 };
 /**
  * Describes the message teahouse.v1.Hello.
@@ -514,7 +520,7 @@ export declare enum Code {
      */
     FRAME_TOO_LONG = 3,
     /**
-     * the client's protocol version is no longer supported: update the client
+     * the client is too old for this server, or in a reply for an open table: update the client
      *
      * @generated from enum value: VERSION_UNSUPPORTED = 4;
      */
@@ -952,6 +958,12 @@ export declare enum Code {
      */
     RECORD_INVALID = 78,
     /**
+     * the open table has no free seat
+     *
+     * @generated from enum value: TABLE_FULL = 79;
+     */
+    TABLE_FULL = 79,
+    /**
      * an operator has muted the player
      *
      * @generated from enum value: MUTED = 90;
@@ -981,6 +993,18 @@ export declare enum Code {
      * @generated from enum value: MATCHES_CLUSTER_FULL = 132;
      */
     MATCHES_CLUSTER_FULL = 132,
+    /**
+     * the challenge was declined or withdrawn, has expired, or has no seat for the player
+     *
+     * @generated from enum value: CHALLENGE_GONE = 133;
+     */
+    CHALLENGE_GONE = 133,
+    /**
+     * a limit on challenges is reached; the detail names it
+     *
+     * @generated from enum value: CHALLENGES_FULL = 134;
+     */
+    CHALLENGES_FULL = 134,
     /**
      * the RPC's handler rejected the call; the detail is its message
      *

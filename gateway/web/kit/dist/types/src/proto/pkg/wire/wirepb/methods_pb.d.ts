@@ -1,4 +1,5 @@
 import type { GenEnum, GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
+import type { Person } from "./people_pb.js";
 import type { Progress, Unqueued, Watched } from "./table_pb.js";
 import type { Message } from "@bufbuild/protobuf";
 /**
@@ -777,6 +778,18 @@ export type QueueInfo = Message<"teahouse.v1.QueueInfo"> & {
      * @generated from field: uint32 turn_ms = 12;
      */
     turnMs: number;
+    /**
+     * its rounds change ratings, except at open tables
+     *
+     * @generated from field: bool rated = 13;
+     */
+    rated: boolean;
+    /**
+     * of a correspondence queue: a challenge that names it can be rated
+     *
+     * @generated from field: bool rated_challenges = 14;
+     */
+    ratedChallenges: boolean;
 };
 /**
  * Describes the message teahouse.v1.QueueInfo.
@@ -897,6 +910,18 @@ export type ModeInfo = Message<"teahouse.v1.ModeInfo"> & {
      * @generated from field: string rating_mode = 19;
      */
     ratingMode: string;
+    /**
+     * its tables are open: see Seating
+     *
+     * @generated from field: bool open_seats = 20;
+     */
+    openSeats: boolean;
+    /**
+     * as in Opened
+     *
+     * @generated from field: bool open_ended = 21;
+     */
+    openEnded: boolean;
 };
 /**
  * Describes the message teahouse.v1.ModeInfo.
@@ -983,6 +1008,12 @@ export type AttachReply = Message<"teahouse.v1.AttachReply"> & {
      * @generated from field: uint64 match = 4;
      */
     match: bigint;
+    /**
+     * the player has no seat in the current hand of an open table
+     *
+     * @generated from field: bool watching = 5;
+     */
+    watching: boolean;
 };
 /**
  * Describes the message teahouse.v1.AttachReply.
@@ -1057,6 +1088,12 @@ export type MoveRequest = Message<"teahouse.v1.MoveRequest"> & {
      * @generated from field: bool resign = 8;
      */
     resign: boolean;
+    /**
+     * sent alone
+     *
+     * @generated from field: teahouse.v1.TableAction action = 9;
+     */
+    action: TableAction;
 };
 /**
  * Describes the message teahouse.v1.MoveRequest.
@@ -1302,6 +1339,30 @@ export type HandLine = Message<"teahouse.v1.HandLine"> & {
      * @generated from field: string queue = 7;
      */
     queue: string;
+    /**
+     * @generated from field: string game = 8;
+     */
+    game: string;
+    /**
+     * the other players of the hand, without bots
+     *
+     * @generated from field: repeated teahouse.v1.Person opponents = 9;
+     */
+    opponents: Person[];
+    /**
+     * These are set in a round's last hand.
+     *
+     * 1 = best; 0 = not known
+     *
+     * @generated from field: uint32 place = 10;
+     */
+    place: number;
+    /**
+     * in the round's mode; absent = unrated, or not known
+     *
+     * @generated from field: optional sint64 rating_change = 11;
+     */
+    ratingChange?: bigint | undefined;
 };
 /**
  * Describes the message teahouse.v1.HandLine.
@@ -1502,6 +1563,54 @@ export type HandReply = Message<"teahouse.v1.HandReply"> & {
  * Use `create(HandReplySchema)` to create a new message.
  */
 export declare const HandReplySchema: GenMessage<HandReply>;
+/**
+ * TableAction is a move that the table decides without the game. It affects no clock and no prompt. One that is not possible now gets
+ * NOT_OFFERED.
+ *
+ * @generated from enum teahouse.v1.TableAction
+ */
+export declare enum TableAction {
+    /**
+     * @generated from enum value: ACTION_UNSPECIFIED = 0;
+     */
+    ACTION_UNSPECIFIED = 0,
+    /**
+     * see Opened.draw_offers; it accepts an offer that is already open
+     *
+     * @generated from enum value: OFFER_DRAW = 1;
+     */
+    OFFER_DRAW = 1,
+    /**
+     * @generated from enum value: ACCEPT_DRAW = 2;
+     */
+    ACCEPT_DRAW = 2,
+    /**
+     * also withdraws the seat's own offer
+     *
+     * @generated from enum value: DECLINE_DRAW = 3;
+     */
+    DECLINE_DRAW = 3,
+    /**
+     * voids the round; see Opened.aborts
+     *
+     * @generated from enum value: ABORT = 4;
+     */
+    ABORT = 4,
+    /**
+     * at an open table: keeps the chair, but skips the next hands
+     *
+     * @generated from enum value: SIT_OUT = 5;
+     */
+    SIT_OUT = 5,
+    /**
+     * @generated from enum value: SIT_IN = 6;
+     */
+    SIT_IN = 6
+}
+/**
+ * Describes the enum teahouse.v1.TableAction.
+ */
+export declare const TableActionSchema: GenEnum<TableAction>;
 /**
  * @generated from enum teahouse.v1.AutoPlay
  */

@@ -44,7 +44,7 @@ export type Room = Message<"teahouse.v1.Room"> & {
      */
     ticket: bigint;
     /**
-     * the members' table; 0 = none, or they are at different tables
+     * the members' table, or the room's open one; 0 = none, or they are at different tables
      *
      * @generated from field: uint64 table = 8;
      */
@@ -227,6 +227,12 @@ export type RoomPlay = Message<"teahouse.v1.RoomPlay"> & {
      * @generated from field: bool correspondence = 21;
      */
     correspondence: boolean;
+    /**
+     * the table is open: room.enter and room.sit take a seat while it runs; absent = the game's
+     *
+     * @generated from field: optional bool open_seats = 22;
+     */
+    openSeats?: boolean | undefined;
 };
 /**
  * Describes the message teahouse.v1.RoomPlay.
@@ -427,6 +433,20 @@ export type RoomRematchRequest = Message<"teahouse.v1.RoomRematchRequest"> & {
  * Use `create(RoomRematchRequestSchema)` to create a new message.
  */
 export declare const RoomRematchRequestSchema: GenMessage<RoomRematchRequest>;
+/**
+ * @generated from message teahouse.v1.RoomSitRequest
+ */
+export type RoomSitRequest = Message<"teahouse.v1.RoomSitRequest"> & {
+    /**
+     * @generated from field: uint64 number = 1;
+     */
+    number: bigint;
+};
+/**
+ * Describes the message teahouse.v1.RoomSitRequest.
+ * Use `create(RoomSitRequestSchema)` to create a new message.
+ */
+export declare const RoomSitRequestSchema: GenMessage<RoomSitRequest>;
 /**
  * Screen is the playback state that a room shares.
  *

@@ -1,7 +1,7 @@
 import type { GenEnum, GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import type { ChatLine, Said } from "./chat_pb.js";
 import type { Code } from "./envelope_pb.js";
-import type { Friend, Invited, Moderated, News, Removed } from "./people_pb.js";
+import type { Friend, Invited, Moderated, News, Person, Removed } from "./people_pb.js";
 import type { Room, Screen } from "./room_pb.js";
 import type { Message } from "@bufbuild/protobuf";
 /**
@@ -138,6 +138,30 @@ export type Notice = Message<"teahouse.v1.Notice"> & {
         value: MatchChanged;
         case: "matchChanged";
     } | {
+        /**
+         * @generated from field: teahouse.v1.RoundResult round_result = 23;
+         */
+        value: RoundResult;
+        case: "roundResult";
+    } | {
+        /**
+         * @generated from field: teahouse.v1.RematchOffered rematch_offered = 24;
+         */
+        value: RematchOffered;
+        case: "rematchOffered";
+    } | {
+        /**
+         * @generated from field: teahouse.v1.ChallengeChanged challenge_changed = 25;
+         */
+        value: ChallengeChanged;
+        case: "challengeChanged";
+    } | {
+        /**
+         * @generated from field: teahouse.v1.MatchNews match_news = 26;
+         */
+        value: MatchNews;
+        case: "matchNews";
+    } | {
         case: undefined;
         value?: undefined;
     };
@@ -228,6 +252,183 @@ export declare enum MatchChanged_Kind {
  * Describes the enum teahouse.v1.MatchChanged.Kind.
  */
 export declare const MatchChanged_KindSchema: GenEnum<MatchChanged_Kind>;
+/**
+ * MatchNews reports a chat message in a correspondence match to which the session is not attached, or that the player is out of a
+ * match that continues. match.list is authoritative.
+ *
+ * @generated from message teahouse.v1.MatchNews
+ */
+export type MatchNews = Message<"teahouse.v1.MatchNews"> & {
+    /**
+     * Match.id
+     *
+     * @generated from field: uint64 id = 1;
+     */
+    id: bigint;
+    /**
+     * @generated from oneof teahouse.v1.MatchNews.body
+     */
+    body: {
+        /**
+         * @generated from field: teahouse.v1.ChatLine said = 2;
+         */
+        value: ChatLine;
+        case: "said";
+    } | {
+        /**
+         * @generated from field: teahouse.v1.Out out = 3;
+         */
+        value: Out;
+        case: "out";
+    } | {
+        case: undefined;
+        value?: undefined;
+    };
+};
+/**
+ * Describes the message teahouse.v1.MatchNews.
+ * Use `create(MatchNewsSchema)` to create a new message.
+ */
+export declare const MatchNewsSchema: GenMessage<MatchNews>;
+/**
+ * ChallengeChanged reports news about a challenge to its other players. match.list is authoritative.
+ *
+ * @generated from message teahouse.v1.ChallengeChanged
+ */
+export type ChallengeChanged = Message<"teahouse.v1.ChallengeChanged"> & {
+    /**
+     * @generated from field: teahouse.v1.ChallengeChanged.Kind kind = 1;
+     */
+    kind: ChallengeChanged_Kind;
+    /**
+     * Challenge.id
+     *
+     * @generated from field: uint64 id = 2;
+     */
+    id: bigint;
+    /**
+     * the player that has caused the change; absent with EXPIRED
+     *
+     * @generated from field: teahouse.v1.Person by = 3;
+     */
+    by?: Person | undefined;
+    /**
+     * the game's name for players
+     *
+     * @generated from field: string title = 4;
+     */
+    title: string;
+};
+/**
+ * Describes the message teahouse.v1.ChallengeChanged.
+ * Use `create(ChallengeChangedSchema)` to create a new message.
+ */
+export declare const ChallengeChangedSchema: GenMessage<ChallengeChanged>;
+/**
+ * @generated from enum teahouse.v1.ChallengeChanged.Kind
+ */
+export declare enum ChallengeChanged_Kind {
+    /**
+     * @generated from enum value: KIND_UNSPECIFIED = 0;
+     */
+    KIND_UNSPECIFIED = 0,
+    /**
+     * @generated from enum value: RECEIVED = 1;
+     */
+    RECEIVED = 1,
+    /**
+     * after the last seat, MatchChanged announces the match
+     *
+     * @generated from enum value: ACCEPTED = 2;
+     */
+    ACCEPTED = 2,
+    /**
+     * @generated from enum value: DECLINED = 3;
+     */
+    DECLINED = 3,
+    /**
+     * @generated from enum value: WITHDRAWN = 4;
+     */
+    WITHDRAWN = 4,
+    /**
+     * @generated from enum value: EXPIRED = 5;
+     */
+    EXPIRED = 5
+}
+/**
+ * Describes the enum teahouse.v1.ChallengeChanged.Kind.
+ */
+export declare const ChallengeChanged_KindSchema: GenEnum<ChallengeChanged_Kind>;
+/**
+ * RoundResult reports the end of a round to a player that has left it with a finished seat. account.hands has the place too.
+ *
+ * @generated from message teahouse.v1.RoundResult
+ */
+export type RoundResult = Message<"teahouse.v1.RoundResult"> & {
+    /**
+     * @generated from field: uint64 table = 1;
+     */
+    table: bigint;
+    /**
+     * @generated from field: string game = 2;
+     */
+    game: string;
+    /**
+     * as in Opened, like seats
+     *
+     * @generated from field: string title = 3;
+     */
+    title: string;
+    /**
+     * @generated from field: repeated teahouse.v1.SeatInfo seats = 4;
+     */
+    seats: SeatInfo[];
+    /**
+     * the player's
+     *
+     * @generated from field: uint32 seat = 5;
+     */
+    seat: number;
+    /**
+     * @generated from field: repeated int64 totals = 6;
+     */
+    totals: bigint[];
+    /**
+     * by seat, 1 = best; absent if the round was voided
+     *
+     * @generated from field: repeated uint32 places = 7;
+     */
+    places: number[];
+    /**
+     * @generated from field: bool voided = 8;
+     */
+    voided: boolean;
+};
+/**
+ * Describes the message teahouse.v1.RoundResult.
+ * Use `create(RoundResultSchema)` to create a new message.
+ */
+export declare const RoundResultSchema: GenMessage<RoundResult>;
+/**
+ * RematchOffered means that a player of the last table has called room.rematch. The same call accepts.
+ *
+ * @generated from message teahouse.v1.RematchOffered
+ */
+export type RematchOffered = Message<"teahouse.v1.RematchOffered"> & {
+    /**
+     * @generated from field: uint64 table = 1;
+     */
+    table: bigint;
+    /**
+     * @generated from field: teahouse.v1.Person by = 2;
+     */
+    by?: Person | undefined;
+};
+/**
+ * Describes the message teahouse.v1.RematchOffered.
+ * Use `create(RematchOfferedSchema)` to create a new message.
+ */
+export declare const RematchOfferedSchema: GenMessage<RematchOffered>;
 /**
  * Watched delivers the next part of the latest hand to a spectator. If from exceeds the number of items that
  * the client has for this hand, there is a gap: call table.watch again, as after Missed.
@@ -473,6 +674,12 @@ export type Matched = Message<"teahouse.v1.Matched"> & {
      * @generated from field: uint64 table = 2;
      */
     table: bigint;
+    /**
+     * the table is open, so an earlier Matched may have named it too; the gateway may omit this
+     *
+     * @generated from field: bool open = 3;
+     */
+    open: boolean;
 };
 /**
  * Describes the message teahouse.v1.Matched.
@@ -490,7 +697,7 @@ export type Unqueued = Message<"teahouse.v1.Unqueued"> & {
      */
     ticket: bigint;
     /**
-     * WAS_AWAY, QUEUE_CLOSED, PARTY_ENDED, KICKED or MAINTENANCE; OK = its round is already over
+     * WAS_AWAY, QUEUE_CLOSED, PARTY_ENDED, KICKED, MAINTENANCE, or a refusal of room.sit; OK = its round is already over
      *
      * @generated from field: teahouse.v1.Code code = 2;
      */
@@ -638,6 +845,24 @@ export type TableEvent = Message<"teahouse.v1.TableEvent"> & {
         value: Paused;
         case: "paused";
     } | {
+        /**
+         * @generated from field: teahouse.v1.Seating seating = 19;
+         */
+        value: Seating;
+        case: "seating";
+    } | {
+        /**
+         * @generated from field: teahouse.v1.SeatStatus seat_status = 20;
+         */
+        value: SeatStatus;
+        case: "seatStatus";
+    } | {
+        /**
+         * @generated from field: teahouse.v1.DrawOffer draw_offer = 21;
+         */
+        value: DrawOffer;
+        case: "drawOffer";
+    } | {
         case: undefined;
         value?: undefined;
     };
@@ -731,6 +956,36 @@ export type Opened = Message<"teahouse.v1.Opened"> & {
      * @generated from field: uint64 match = 13;
      */
     match: bigint;
+    /**
+     * the players can agree to a draw
+     *
+     * @generated from field: bool draw_offers = 14;
+     */
+    drawOffers: boolean;
+    /**
+     * a player can abort the round until SeatStatus.moved
+     *
+     * @generated from field: bool aborts = 15;
+     */
+    aborts: boolean;
+    /**
+     * the rules or the players end the round, and hands is only its limit
+     *
+     * @generated from field: bool open_ended = 16;
+     */
+    openEnded: boolean;
+    /**
+     * the most players that an open table holds; 0 = the seats never change
+     *
+     * @generated from field: uint32 chairs = 17;
+     */
+    chairs: number;
+    /**
+     * the players with which an open table deals
+     *
+     * @generated from field: uint32 min_seats = 18;
+     */
+    minSeats: number;
 };
 /**
  * Describes the message teahouse.v1.Opened.
@@ -804,6 +1059,12 @@ export type SeatInfo = Message<"teahouse.v1.SeatInfo"> & {
      * @generated from field: uint32 team = 5;
      */
     team: number;
+    /**
+     * at an open table: a position from 1, which the player keeps while the seats are renumbered
+     *
+     * @generated from field: uint32 chair = 6;
+     */
+    chair: number;
 };
 /**
  * Describes the message teahouse.v1.SeatInfo.
@@ -830,6 +1091,144 @@ export type SeatChanged = Message<"teahouse.v1.SeatChanged"> & {
  * Use `create(SeatChangedSchema)` to create a new message.
  */
 export declare const SeatChangedSchema: GenMessage<SeatChanged>;
+/**
+ * Seating lists the players of an open table, and replaces the last Seating. It follows Opened and every arrival and departure.
+ * The seats are the players of the current or last hand. They change only directly before HandStarted, and are then numbered from 0
+ * in the order of their chairs. A player without a seat receives the public events.
+ *
+ * @generated from message teahouse.v1.Seating
+ */
+export type Seating = Message<"teahouse.v1.Seating"> & {
+    /**
+     * replaces Opened.seats
+     *
+     * @generated from field: repeated teahouse.v1.SeatInfo seats = 1;
+     */
+    seats: SeatInfo[];
+    /**
+     * by seat
+     *
+     * @generated from field: repeated int64 totals = 2;
+     */
+    totals: bigint[];
+    /**
+     * the receiver's; absent = the receiver watches
+     *
+     * @generated from field: optional uint32 seat = 3;
+     */
+    seat?: number | undefined;
+    /**
+     * the seats have changed: discard the last hand's view and all else that is kept by seat
+     *
+     * @generated from field: bool reseated = 4;
+     */
+    reseated: boolean;
+    /**
+     * @generated from field: repeated teahouse.v1.Bystander bystanders = 5;
+     */
+    bystanders: Bystander[];
+    /**
+     * the next hand waits for more players
+     *
+     * @generated from field: bool too_few = 6;
+     */
+    tooFew: boolean;
+};
+/**
+ * Describes the message teahouse.v1.Seating.
+ * Use `create(SeatingSchema)` to create a new message.
+ */
+export declare const SeatingSchema: GenMessage<Seating>;
+/**
+ * Bystander is a player at an open table that has no seat in the current hand.
+ *
+ * @generated from message teahouse.v1.Bystander
+ */
+export type Bystander = Message<"teahouse.v1.Bystander"> & {
+    /**
+     * @generated from field: teahouse.v1.SeatInfo info = 1;
+     */
+    info?: SeatInfo | undefined;
+    /**
+     * @generated from field: int64 total = 2;
+     */
+    total: bigint;
+    /**
+     * false = the player is dealt into the next hand
+     *
+     * @generated from field: bool sits_out = 3;
+     */
+    sitsOut: boolean;
+};
+/**
+ * Describes the message teahouse.v1.Bystander.
+ * Use `create(BystanderSchema)` to create a new message.
+ */
+export declare const BystanderSchema: GenMessage<Bystander>;
+/**
+ * SeatStatus replaces what is known of a seat's part in the round. It is public.
+ *
+ * @generated from message teahouse.v1.SeatStatus
+ */
+export type SeatStatus = Message<"teahouse.v1.SeatStatus"> & {
+    /**
+     * @generated from field: uint32 seat = 1;
+     */
+    seat: number;
+    /**
+     * the rules need the seat no longer, so its player can call table.leave and keeps the place
+     *
+     * @generated from field: bool finished = 2;
+     */
+    finished: boolean;
+    /**
+     * the player has left a finished seat or an open table
+     *
+     * @generated from field: bool left = 3;
+     */
+    left: boolean;
+    /**
+     * at an open table: the player is not dealt into the next hand
+     *
+     * @generated from field: bool sits_out = 4;
+     */
+    sitsOut: boolean;
+    /**
+     * with Opened.aborts: the seat can no longer abort the round
+     *
+     * @generated from field: bool moved = 5;
+     */
+    moved: boolean;
+};
+/**
+ * Describes the message teahouse.v1.SeatStatus.
+ * Use `create(SeatStatusSchema)` to create a new message.
+ */
+export declare const SeatStatusSchema: GenMessage<SeatStatus>;
+/**
+ * DrawOffer replaces the state of the draw offer. An offer lapses when a seat that has not agreed moves, and with the hand.
+ *
+ * @generated from message teahouse.v1.DrawOffer
+ */
+export type DrawOffer = Message<"teahouse.v1.DrawOffer"> & {
+    /**
+     * that have agreed, starting with the one that has offered; empty = no offer is open
+     *
+     * @generated from field: repeated uint32 seats = 1;
+     */
+    seats: number[];
+    /**
+     * the seat whose DECLINE_DRAW has just ended the offer
+     *
+     * @generated from field: optional uint32 declined_by = 2;
+     */
+    declinedBy?: number | undefined;
+};
+/**
+ * Describes the message teahouse.v1.DrawOffer.
+ * Use `create(DrawOfferSchema)` to create a new message.
+ */
+export declare const DrawOfferSchema: GenMessage<DrawOffer>;
 /**
  * Ready means that a seat wants to skip the rest of the pause before a hand.
  *
@@ -1190,6 +1589,12 @@ export type HandEnded = Message<"teahouse.v1.HandEnded"> & {
      * @generated from field: repeated uint32 ranks = 5;
      */
     ranks: number[];
+    /**
+     * the players have agreed to a draw
+     *
+     * @generated from field: bool drawn = 6;
+     */
+    drawn: boolean;
 };
 /**
  * Describes the message teahouse.v1.HandEnded.
@@ -1227,6 +1632,8 @@ export type RoundEnded = Message<"teahouse.v1.RoundEnded"> & {
      */
     voided: boolean;
     /**
+     * of the last 16 hands; HandArchive.committed_seed has the earlier seeds
+     *
      * @generated from field: repeated teahouse.v1.Revealed revealed = 3;
      */
     revealed: Revealed[];
@@ -1258,6 +1665,18 @@ export type RoundEnded = Message<"teahouse.v1.RoundEnded"> & {
      * @generated from field: bool unrated = 8;
      */
     unrated: boolean;
+    /**
+     * as in the last HandEnded
+     *
+     * @generated from field: bool drawn = 9;
+     */
+    drawn: boolean;
+    /**
+     * with voided: a player has aborted the round, or has never moved in a queue's match
+     *
+     * @generated from field: bool aborted = 10;
+     */
+    aborted: boolean;
 };
 /**
  * Describes the message teahouse.v1.RoundEnded.
@@ -1453,6 +1872,40 @@ export type TableView = Message<"teahouse.v1.TableView"> & {
      * @generated from field: bool paused = 26;
      */
     paused: boolean;
+    /**
+     * of an open table; its seat replaces the field above
+     *
+     * @generated from field: teahouse.v1.Seating seating = 27;
+     */
+    seating?: Seating | undefined;
+    /**
+     * of the seats that have one
+     *
+     * @generated from field: repeated teahouse.v1.SeatStatus statuses = 28;
+     */
+    statuses: SeatStatus[];
+    /**
+     * absent = no offer is open
+     *
+     * @generated from field: teahouse.v1.DrawOffer draw_offer = 29;
+     */
+    drawOffer?: DrawOffer | undefined;
+    /**
+     * as in RoundEnded, like aborted; between hands as in the last HandEnded
+     *
+     * @generated from field: bool drawn = 30;
+     */
+    drawn: boolean;
+    /**
+     * @generated from field: bool aborted = 31;
+     */
+    aborted: boolean;
+    /**
+     * in a correspondence match, until the seat has moved in the current hand
+     *
+     * @generated from field: teahouse.v1.PreviousHand previous = 32;
+     */
+    previous?: PreviousHand | undefined;
 };
 /**
  * Describes the message teahouse.v1.TableView.
@@ -1481,6 +1934,61 @@ export type OpenPrompt = Message<"teahouse.v1.OpenPrompt"> & {
  * Use `create(OpenPromptSchema)` to create a new message.
  */
 export declare const OpenPromptSchema: GenMessage<OpenPrompt>;
+/**
+ * PreviousHand is the public end of the hand before the current one.
+ *
+ * @generated from message teahouse.v1.PreviousHand
+ */
+export type PreviousHand = Message<"teahouse.v1.PreviousHand"> & {
+    /**
+     * @generated from field: teahouse.v1.HandEnded ended = 1;
+     */
+    ended?: HandEnded | undefined;
+    /**
+     * the game's final public view; like ended.game, absent if it is large
+     *
+     * @generated from field: bytes view = 2;
+     */
+    view: Uint8Array;
+};
+/**
+ * Describes the message teahouse.v1.PreviousHand.
+ * Use `create(PreviousHandSchema)` to create a new message.
+ */
+export declare const PreviousHandSchema: GenMessage<PreviousHand>;
+/**
+ * Out says why a player has no further part in a round that continues.
+ *
+ * @generated from enum teahouse.v1.Out
+ */
+export declare enum Out {
+    /**
+     * the player still plays
+     *
+     * @generated from enum value: OUT_UNSPECIFIED = 0;
+     */
+    UNSPECIFIED = 0,
+    /**
+     * @generated from enum value: OUT_RESIGNED = 1;
+     */
+    RESIGNED = 1,
+    /**
+     * the player has missed a deadline
+     *
+     * @generated from enum value: OUT_TIMEOUT = 2;
+     */
+    TIMEOUT = 2,
+    /**
+     * see SeatStatus.finished
+     *
+     * @generated from enum value: OUT_FINISHED = 3;
+     */
+    FINISHED = 3
+}
+/**
+ * Describes the enum teahouse.v1.Out.
+ */
+export declare const OutSchema: GenEnum<Out>;
 /**
  * Ending says why a round ended.
  *

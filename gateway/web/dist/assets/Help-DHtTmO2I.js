@@ -1,1 +1,0 @@
-import"./disclose-version-xihTtKlq.js";import{Mt as e,St as t,Z as n,et as r,ht as i,jt as a,nt as o}from"./texts-I14cQ241.js";var s=o(`<p data-help="" dir="auto" class="svelte-1v1m9g7"> </p>`);function c(o,c){e(c,!0);var l=s(),u=t(l,!0);i(e=>{n(u,e),l.dir=l.dir},[()=>c.text.trim()]),r(o,l),a()}export{c as t};

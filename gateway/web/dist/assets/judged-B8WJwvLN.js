@@ -1,1 +1,0 @@
-export{r as judge}from"./Replay-DL7PUed_.js";
