@@ -65,7 +65,7 @@ func (g *gambler) comeAndGo() {
 func (g *gambler) buyIn(s *stay) (seated bool, err error) {
 	arrival := operator.Arrival{Key: s.key, Player: fmt.Sprint(uint64(s.player)), SeatData: fmt.Appendf(nil, `{"buy_in":%d}`, s.buyIn)}
 	for ; g.ctx.Err() == nil; time.Sleep(50 * time.Millisecond) {
-		_, err = g.links.SeatPlayer(g.ctx, g.id, arrival)
+		_, err = g.links.Load().SeatPlayer(g.ctx, g.id, arrival)
 		refusal, _ := errors.AsType[operator.Refusal](err)
 		switch {
 		case err == nil:

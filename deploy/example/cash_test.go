@@ -38,7 +38,7 @@ type cashTable struct {
 	*testing.T
 	ctx     context.Context
 	cluster *cluster.Client
-	links   *operator.Links
+	links   atomic.Pointer[operator.Links]
 	address string
 	id      game.TableID
 	dealt   atomic.Uint32
@@ -81,10 +81,11 @@ func TestCashTable(t *testing.T) {
 		c.await("hands without "+node, func() bool { return c.dealt.Load() >= min(killedAt+10, cashHands) })
 		c.must(c.cluster.Start(c.ctx, node))
 		c.must(c.cluster.AwaitHealthy(c.ctx))
+		c.connect()
 	}
 	players.Wait()
 	c.await("the departures", func() bool { return len(c.webhooks("player.left")) >= len(c.stays) })
-	c.must(c.links.CancelTable(c.ctx, c.id, "Closing time."))
+	c.must(c.links.Load().CancelTable(c.ctx, c.id, "Closing time."))
 	c.await("the end of the round", func() bool {
 		return len(c.webhooks("round.voided")) == 1 && len(c.webhooks("hand.settled")) >= int(c.dealt.Load())
 	})
@@ -132,14 +133,22 @@ func openCashTable(t *testing.T) *cashTable {
 		return err == nil && state.Address != ""
 	})
 	c.address = state.Address
-	c.links, err = state.Operator()
-	c.must(err)
-	c.links.Insist = time.Minute
-	t.Cleanup(c.links.Share())
-	opened, err := c.links.OpenTable(ctx, operator.TableOrder{Key: "cash", Game: "poker", Seats: 6, TurnLimit: "5m"})
+	c.connect()
+	opened, err := c.links.Load().OpenTable(ctx, operator.TableOrder{Key: "cash", Game: "poker", Seats: 6, TurnLimit: "5m"})
 	c.must(err)
 	c.id = opened.Table
 	return c
+}
+
+// connect gives the backend the nodes' present addresses. A restarted node has new ones.
+func (c *cashTable) connect() {
+	state, err := c.cluster.State(c.ctx)
+	c.must(err)
+	links, err := state.Operator()
+	c.must(err)
+	links.Insist = time.Minute
+	c.Cleanup(links.Share())
+	c.links.Store(links)
 }
 
 func (c *cashTable) must(err error) {
