@@ -31,7 +31,8 @@ let server: PreviewServer, browser: Browser, base: string, outDir: string;
 
 beforeAll(async () => {
   outDir = await mkdtemp(join(tmpdir(), "teahouse-states-"));
-  const built = { outDir, emptyOutDir: true, rolldownOptions: { input: join(root, "states.html") } };
+  const output = { codeSplitting: true }; // this page loads the protocol at once, so the client's own grouping would form a cycle
+  const built = { outDir, emptyOutDir: true, rolldownOptions: { input: join(root, "states.html"), output } };
   await build({ root, build: built, logLevel: "error" });
   server = await preview({ root, build: { outDir }, preview: { port: 0, host: "127.0.0.1" } });
   base = `${server.resolvedUrls!.local[0]}states.html`;
