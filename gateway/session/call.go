@@ -452,18 +452,10 @@ func (s *session) bindingRead(asked uint64, r *linkpb.Response) {
 		return
 	}
 	s.hub.stats.matchesTold.Add(1)
-	s.matchedLocked(game.TableID(m.Table), now)
+	s.measureLocked(now)
 	s.noteLocked(&wirepb.Notice{Body: &wirepb.Notice_Matched{
 		Matched: &wirepb.Matched{Ticket: asked, Table: m.Table},
 	}}, now)
-}
-
-// matchedLocked prepares for a Matched. A player who returns to an open table gets a new stream there.
-func (s *session) matchedLocked(table game.TableID, now time.Time) {
-	if s.stream.released {
-		s.stream.end(table)
-	}
-	s.measureLocked(now)
 }
 
 // noteLocked sends a hint of the gateway's own.

@@ -44,6 +44,26 @@ func TestReturnToAnOpenTable(t *testing.T) {
 	}
 }
 
+// A client can learn its table from AT_TABLE, and resume there before the coordinator has confirmed it.
+func TestLateMatchedKeepsTheStream(t *testing.T) {
+	d := newTestHub(t, nil).listen()
+	c := d.client()
+	c.send(&wirepb.Envelope{Body: &wirepb.Envelope_Hello{Hello: &wirepb.Hello{Version: wire.Version}}})
+	c.next()
+	c.call("auth.guest", 0, &wirepb.GuestRequest{})
+	login := receive(t, d.up.calls)
+	login.answer(wirepb.Code_OK, &wirepb.LoginReply{Player: 9, Epoch: 4})
+	c.reply(wirepb.Code_OK)
+	c.attach(table, 2)
+	payload, _ := proto.Marshal(&wirepb.Notice{Body: &wirepb.Notice_Matched{Matched: &wirepb.Matched{Ticket: 1, Table: uint64(table)}}})
+	d.hub.Push(&linkpb.Push{Session: login.Session, Epoch: 4, Kind: wirepb.Push_NOTICE, Payload: payload})
+	c.notice()
+	d.hub.Push(event(login.Session, 4, table, 3))
+	if p := c.push(); p.Number != 3 {
+		t.Errorf("the stream continues with %v", p)
+	}
+}
+
 func TestLostNoticeOfAReturnIsRepaired(t *testing.T) {
 	var b binding
 	b.holds(0, table, time.Time{})

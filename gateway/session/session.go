@@ -483,7 +483,7 @@ func (s *session) noticeLocked(p *linkpb.Push, now time.Time) bool {
 		if !s.binding.matched(m.Ticket, game.TableID(m.Table)) {
 			return false
 		}
-		s.matchedLocked(game.TableID(m.Table), now)
+		s.measureLocked(now)
 	}
 	if m := n.GetRoom(); m != nil {
 		return s.roomLocked(m, now)
