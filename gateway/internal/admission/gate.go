@@ -163,7 +163,7 @@ func (g *Gate) admit(c *call) {
 func (g *Gate) takeLocked(c *call) bool {
 	lane := &g.lanes[c.class]
 	floor := float64(resumeCost*g.lanes[engaged].places.Len()) / engagedWithin.Seconds()
-	if lane.open >= maxOpen || !g.pace.take(g.now(), c.cost, floor) {
+	if lane.open >= maxOpen || !g.pace.take(g.now(), c.class, c.cost, floor) {
 		return false
 	}
 	lane.open++

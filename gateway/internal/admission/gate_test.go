@@ -172,6 +172,27 @@ func TestACrowdHardlySlowsMoves(t *testing.T) {
 	})
 }
 
+// A join is answered long before its table makes a move, so the first players of a crowd need protection from the rest.
+func TestACrowdAtAnEmptyCluster(t *testing.T) {
+	run(t, func(t *testing.T, c *cluster) {
+		c.work["queue.join"] = 10 * time.Microsecond
+		c.arrive("auth.guest", 20_001, 5000)
+		time.Sleep(time.Second)
+		if n := c.count(20_001, 5000, wirepb.Code_OK); n != 5000 {
+			t.Errorf("%d of 5000 logins are answered after a second", n)
+		}
+		c.arrive("queue.join", 1, 5000)
+		time.Sleep(time.Second)
+		if n := c.count(1, 5000, wirepb.Code_OK); n < 1000 || n > 1500 {
+			t.Errorf("%d of 5000 joins are answered after a second", n)
+		}
+		time.Sleep(joinWait / 2)
+		if n := c.count(1, 5000, wirepb.Code_OK); n != 5000 {
+			t.Errorf("%d of 5000 joins are answered in the end", n)
+		}
+	})
+}
+
 func TestACalmClusterDelaysNobody(t *testing.T) {
 	run(t, func(t *testing.T, c *cluster) {
 		c.arrive("auth.guest", 1, maxOpen) // nobody plays

@@ -11,6 +11,8 @@ const (
 	minRate   = 800  // per second, however slow moves are
 	startRate = 3200 // per second, at the start of a crowd
 	burst     = 512
+	// desertedBurst replaces burst while nobody plays. It is finite because the first joins of a crowd become players a moment later.
+	desertedBurst = 1000 * joinCost
 
 	// period is the time between two adjustments of the rate, by one of these factors. It rises slowly beyond startRate, because the work
 	// of a join follows its admission by some hundred milliseconds.
@@ -22,7 +24,7 @@ const (
 	tolerated, minMoves = 0.05, 20
 	// stalled is the latency of a move that has waited for a failed shard or worker. A crowd that causes such a wait delays most moves.
 	stalled = time.Second
-	// deserted is the time without a move after which nobody needs protection.
+	// deserted is the time without a move after which nobody counts as playing.
 	deserted = 10 * time.Second
 )
 
@@ -41,7 +43,7 @@ type pace struct {
 	stuck       int           // of slow: those that have stalled
 }
 
-func newPace() pace { return pace{rate: startRate, tokens: burst, lastMove: -deserted} }
+func newPace() pace { return pace{rate: startRate, tokens: desertedBurst, lastMove: -deserted} }
 
 // observe records the latency of a move. crowded means that calls are waiting for admission.
 func (p *pace) observe(now, took time.Duration, crowded bool) {
@@ -64,14 +66,18 @@ func (p *pace) observe(now, took time.Duration, crowded bool) {
 	}
 }
 
-// take reports whether a call may pass now, and charges for it. The rate is at least floor.
-func (p *pace) take(now time.Duration, cost, floor float64) bool {
+// take reports whether a call may pass now, and charges for it. The rate is at least floor. Logins are free while nobody plays.
+func (p *pace) take(now time.Duration, of class, cost, floor float64) bool {
 	p.adjust(now)
+	depth := float64(burst)
 	if now-p.lastMove >= deserted {
-		return true
+		if of != join {
+			return true
+		}
+		depth = desertedBurst
 	}
 	rate := max(p.rate, floor)
-	p.tokens = min(p.tokens+rate*(now-p.refilled).Seconds(), max(burst, 2*rate*tick.Seconds()))
+	p.tokens = min(p.tokens+rate*(now-p.refilled).Seconds(), max(depth, 2*rate*tick.Seconds()))
 	p.refilled = now
 	if p.tokens <= 0 {
 		return false
