@@ -116,9 +116,9 @@ func (p *pair) play(ctx context.Context) {
 		p.await(ctx, wirepb.Match_OPEN, n+1)
 		p.challenge(ctx, uint64(n+1))
 	}
-	for i, m := range p.await(ctx, wirepb.Match_OPEN, matchesPerPair+1) {
+	for _, m := range p.await(ctx, wirepb.Match_OPEN, matchesPerPair+1) {
 		p.turn(ctx, m.Id, move)
-		if i == 0 {
+		if m.Rated { // only the queue's match, whose result reaches the leaderboard
 			p.turn(ctx, m.Id, resign)
 			p.Finished = game.TableID(m.Id)
 			continue
