@@ -55,7 +55,7 @@ TEAHOUSE_MYSQL9=${TEAHOUSE_MYSQL9:-$(conda mysql-9.6.0 mysql-server=9.6.0 mysql-
 TEAHOUSE_VALKEY=${TEAHOUSE_VALKEY:-$(conda valkey valkey-server)}
 export TEAHOUSE_MYSQL TEAHOUSE_MYSQL9 TEAHOUSE_VALKEY
 
-export GOFLAGS="$(go env GOFLAGS) -trimpath"                    # what was built in one clone serves all
+export GOFLAGS="$(go env GOFLAGS) -trimpath -ldflags=-w"        # what was built in one clone serves all, and links faster without DWARF
 export CGO_ENABLED=0                                            # as releases are built, so that all steps but race share one build
 export NO_COLOR=1                                               # what vitest prints is read in a file
 bin=$(mktemp -d)

@@ -24,6 +24,8 @@ export const looks: Look[] = [
   { size: "1440x900", theme: "night", language: "en", still: true },
   { size: "390x844", theme: "day", language: "zh", still: true },
 ];
+/** Returns the variant at index in a default run, and all variants under .ci/long. */
+export const sample = <T>(variants: readonly T[], index: number): T[] => (rounds > 0 ? [...variants] : variants.slice(index, index + 1));
 export const named = ({ size, theme, language }: Look) => `${size}-${theme}-${language}`;
 
 /** touch: a small screen is a phone's or a tablet's. */

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { looks } from "./browser.ts";
+import { looks, sample } from "./browser.ts";
 import { stage, swift } from "./cluster.ts";
 import { Player } from "./player.ts";
 
 // The daily hand is played by two people. One of them loads the page anew in its midst, and goes on.
 const on = stage("--nodes", "1", "--gateways", "1", ...swift);
 
-test.each(looks)("the daily hand, $size, $theme, $language", async (look) => {
+test.each(sample(looks, 1))("the daily hand, $size, $theme, $language", async (look) => {
   const p = await Player.enter(on, look);
   await p.tap("form .main");
   await p.tap("a[href='#/daily']");

@@ -1,5 +1,5 @@
 import { beforeAll, test } from "vitest";
-import type { Look } from "./browser.ts";
+import { sample, type Look } from "./browser.ts";
 import { stage, swift } from "./cluster.ts";
 import { Player } from "./player.ts";
 
@@ -35,7 +35,7 @@ async function learn(p: Player): Promise<boolean> {
 }
 
 // Concurrent tests need their own expect: the global one belongs to whichever test started last.
-test.concurrent.for(looks)("tutorial, practice, quit, register while seated, rated game: $size, $language", async (look, { expect }) => {
+test.concurrent.for(sample(looks, 0))("tutorial, practice, quit, register while seated, rated game: $size, $language", async (look, { expect }) => {
   const p = await Player.enter(on, look);
   const { page } = p;
   const name = `Carol ${look.language}`;

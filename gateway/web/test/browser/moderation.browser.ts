@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { en } from "../../dashboard/en.ts";
 import { zh } from "../../dashboard/zh.ts";
-import { faults, looks, named, open, shoot, type Look } from "./browser.ts";
+import { faults, looks, named, open, sample, shoot, type Look } from "./browser.ts";
 import { stage } from "./cluster.ts";
 import { Player } from "./player.ts";
 
@@ -15,7 +15,7 @@ const journeys = [
   { look: { size: "390x844", theme: "day", language: "zh" }, words: zh, names: ["小安", "老鲍鱼"], chat: "room", rude: "<b>你</b>打得太慢了", muted: "你已被管理员禁言，将于" },
 ] as const satisfies { look: Look; [more: string]: unknown }[];
 
-test.each(journeys)("report, inbox, mute, unmute and password reset: $look.language", async ({ look, words, names, chat, rude, muted }) => {
+test.each(sample(journeys, 0))("report, inbox, mute, unmute and password reset: $look.language", async ({ look, words, names, chat, rude, muted }) => {
   const [ann, bob] = (await Promise.all(names.map(() => Player.enter(on, { ...look, still: true })))) as [Player, Player];
   for (const [i, player] of [ann, bob].entries()) {
     await player.page.locator("form .field").first().fill(names[i]!);

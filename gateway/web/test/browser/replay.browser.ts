@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { looks, open } from "./browser.ts";
+import { looks, open, sample } from "./browser.ts";
 import { stage, swift } from "./cluster.ts";
 import { Player } from "./player.ts";
 
 // A hand is played, watched again, judged, and shown to somebody who has never been here.
 const on = stage("--nodes", "1", "--gateways", "1", ...swift);
 
-test.each(looks)("a hand again, $size, $theme, $language", async (look) => {
+test.each(sample(looks, 0))("a hand again, $size, $theme, $language", async (look) => {
   const p = await Player.enter(on, look);
   await p.tap("form .main");
   await p.tap(".cards .card:last-child"); // alone with bots

@@ -9,7 +9,7 @@ import { EventsReplySchema } from "../../src/proto/replay.ts";
 import { screens } from "../../src/states/screens.ts";
 import { states } from "../../src/states/states.ts";
 import { delimited, unzipped } from "../recorded.ts";
-import { faults, launch, named, open, rounds, shoot, touch, type Look } from "./browser.ts";
+import { faults, launch, named, open, rounds, sample, shoot, touch, type Look } from "./browser.ts";
 
 // Every screen and state, without a cluster: see states.html.
 const root = join(import.meta.dirname, "../..");
@@ -125,7 +125,7 @@ describe.for(looks)("every screen, $size, $theme, $language", { concurrent: true
 });
 
 // The tutorial from its first text to its last one, by keys alone on the larger screen.
-test.concurrent.for(looks)("the tutorial, $size, $theme, $language", async (by, { expect }) => {
+test.concurrent.for(sample(looks, 0))("the tutorial, $size, $theme, $language", async (by, { expect }) => {
   const { page, errors } = await open(browser, by);
   await page.goto(`${base}?state=door&theme=${by.theme}&language=${by.language}#/learn`);
   const found: Record<string, string[]> = {};

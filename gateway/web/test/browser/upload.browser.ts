@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { looks } from "./browser.ts";
+import { looks, sample } from "./browser.ts";
 import { stage } from "./cluster.ts";
 import { Player } from "./player.ts";
 
@@ -9,7 +9,7 @@ const on = stage("--nodes", "1", "--gateways", "1");
 
 const [line] = readFileSync(new URL("../../../../pkg/mahjong/testdata/games.jsonl", import.meta.url), "utf8").split("\n");
 
-test.each(looks)("an uploaded hand, $size, $theme, $language", async (look) => {
+test.each(sample(looks, 1))("an uploaded hand, $size, $theme, $language", async (look) => {
   const p = await Player.enter(on, look);
   const upload = async (file: string) => {
     const input = p.page.locator("input[type=file]");
