@@ -27,7 +27,8 @@ describe("with every feature", () => {
 
     await ann.tap(".hero:has([data-rated=false]) .main");
     await friend.getByText("Playing").waitFor();
-    expect(await friend.locator(".button").allInnerTexts()).toEqual(["Message"]);
+    const offered = await friend.locator(".button").evaluateAll((all) => all.map((button) => button.ariaLabel ?? button.textContent));
+    expect(offered).toEqual(["Message", "Challenge"]);
     await ann.tap("[data-does=leave]");
     await friend.getByText("Online").waitFor();
 
