@@ -204,6 +204,7 @@ func (s *Store) TableSettlements(ctx context.Context, cluster string, table game
 	return s.settlements(ctx, -1, "cluster = ? AND table_id = ?", cluster, int64(table))
 }
 
+// settlements reads only columns that every released schema has, so that a swarm can audit a cluster before its upgrade.
 func (s *Store) settlements(ctx context.Context, limit int, where string, args ...any) ([]Settlement, error) {
 	var rows []settlement
 	var scores []score
@@ -213,7 +214,7 @@ func (s *Store) settlements(ctx context.Context, limit int, where string, args .
 			return err
 		}
 		return db.Joins("JOIN settlements ON settlements.id = scores.settlement_id").Where(where, args...).Where("id <= ?", rows[len(rows)-1].ID).
-			Order("settlement_id, seat").Find(&scores).Error
+			Select("settlement_id, player, score").Order("settlement_id, seat").Find(&scores).Error
 	})
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: settlements: %w", err)

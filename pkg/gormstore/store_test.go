@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -77,6 +78,26 @@ func TestSQLite(t *testing.T) {
 			t.Error("a local file is reported as shared")
 		}
 	})
+}
+
+// A swarm audits a cluster of an earlier release, whose database it must not migrate.
+func TestResultsInAReleasedSchema(t *testing.T) {
+	ctx, s, hand := t.Context(), open(t, sqliteDSN(t)), handOf(1)
+	must(t, s.Migrate(ctx))
+	must(t, s.Settle(ctx, hand))
+	for _, version := range []int64{26, 22, 18} {
+		must(t, s.MigrateTo(ctx, version))
+		got, err := s.TableSettlements(ctx, hand.Key.Cluster, hand.Key.Table)
+		must(t, err)
+		if len(got) != 1 || !slices.Equal(got[0].Players, hand.Players) || !slices.Equal(got[0].Scores, hand.Scores) {
+			t.Errorf("schema %d: settlements %+v, want %+v", version, got, hand)
+		}
+		record, seat, err := s.SeatArchive(ctx, hand.Key, hand.Players[3])
+		must(t, err)
+		if seat != 3 || !slices.Equal(record, hand.Archive) {
+			t.Errorf("schema %d: seat %d and record %q, want 3 and %q", version, seat, record, hand.Archive)
+		}
+	}
 }
 
 // testMigrateAtOnce starts the way a cluster does with an empty database.
