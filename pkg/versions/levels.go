@@ -64,6 +64,9 @@ const (
 	Challenges Feature = Growth
 	// Growth is every replicated format that release 0.4.0 cannot read.
 	Growth Feature = 12
+
+	// Continuity is every replicated format that release 0.5.0 cannot read.
+	Continuity Feature = 13
 )
 
 const (
@@ -81,4 +84,4 @@ func (f Feature) At(level uint32) bool { return level >= uint32(f) }
 func (f Feature) Level() uint32 { return uint32(f) }
 
 // Levels returns the cluster levels at which this build can run.
-func Levels() Range { return Range{FirstLevel, Growth.Level()} }
+func Levels() Range { return Range{FirstLevel, Continuity.Level()} }
