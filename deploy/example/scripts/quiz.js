@@ -18,4 +18,4 @@ serve({
   },
   view: ({ left, points, answer }) => ({ left, points, answer }),
   result: (state) => state.left === 0 && state.points,
-});
+}, { api: 2 });

@@ -45,4 +45,4 @@ class Quiz(Game[State, int]):
 
 
 if __name__ == "__main__":
-    serve(Quiz())
+    serve(Quiz(), api=2)

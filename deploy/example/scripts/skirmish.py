@@ -92,4 +92,4 @@ class Skirmish(Game[State, int]):
 
 
 if __name__ == "__main__":
-    serve(Skirmish())
+    serve(Skirmish(), api=2)

@@ -1,6 +1,6 @@
 """Teahouse game rules in Python 3.10 or later. Copy this file next to your script.
 
-Subclass Game, call serve(YourGame()), and start a node with --game "python3 yours.py".
+Subclass Game, call serve(YourGame(), api=2), and start a node with --game "python3 yours.py".
 This file implements version 1 of the worker protocol with the standard library only.
 """
 
@@ -234,9 +234,14 @@ class Game(ABC, Generic[S, M]):
         raise NotImplementedError
 
 
-def serve(game: Game[S, M]) -> None:
-    """Answer the node's requests until it closes the pipe."""
-    first = _description(game)
+def serve(game: Game[S, M], *, api: Literal[1, 2] = 1) -> None:
+    """Answer the node's requests until it closes the pipe.
+
+    Pass api=2, so that each method of Game that you override is called. Without it, a method
+    that the game seems to call itself counts as a helper.
+    """
+    found = _find_functions(game, api)
+    first = _description(game, found)
     if not os.environ.get("TEAHOUSE_WORKER"):
         command = f'teahouse-local --game "python3 {sys.argv[0]}"'
         print(f"This script is a Teahouse game. Start it with: {command}", file=sys.stderr)
@@ -254,7 +259,7 @@ def serve(game: Game[S, M]) -> None:
     ):
         print(first, file=replies, flush=True)
         for line in requests:
-            print(_answer(game, line), file=replies, flush=True)
+            print(_answer(game, found, line), file=replies, flush=True)
 
 
 _dumps = json.JSONEncoder(separators=(",", ":"), ensure_ascii=False, allow_nan=False).encode
@@ -266,12 +271,8 @@ def _own(game: Game[S, M]) -> set[str]:
     return {name for scope in scopes for name in vars(scope) if not name.startswith("_")}
 
 
-def _defines(game: Game[S, M], method: str) -> bool:
-    cls: type = type(game)
-    names = ("phase", "expire") if method in ("phase", "expire") else (method,)
-    return all(_overrides(cls, name) for name in names)
-
-
+_FIRST = ("moves", "bot", "timeout", "resign", "stage")
+_PHASE = ("phase", "expire")  # they count only together
 # A game written for release 0.3.0 may have helpers of these names.
 _NEWER = ("prompt", "phase", "expire", "validate", "unrated")
 # It may also have constants that are named like these settings.
@@ -315,41 +316,98 @@ def _parameters(cls: type, name: str) -> list[str] | None:
         return None
 
 
-@cache
-def _overrides(cls: type, name: str) -> bool:
-    if getattr(cls, name) is getattr(Game, name):
-        return False
-    if name not in (*_NEWER, *_OF_ROUND):
-        return True
-    parameters = _parameters(cls, name)
-    if parameters is None:
-        return False
-    if name == "validate":  # a helper would check something else, such as a move
-        return parameters[-1].strip("_") in ("table", "t", "") or not _calls(cls, name)
-    if name in _OF_ROUND:
-        misplaced_state = name != "finished" and "state" in parameters[:-1]
-        return not misplaced_state and not _calls(cls, name, besides=name)
-    return True
+@dataclass
+class _Functions:
+    """The optional methods that the worker calls."""
+
+    has: set[str]
+    warnings: list[str] = field(default_factory=list)
+    prompt_may_be_helper: bool = False  # its result is then ignored unless it is a Prompt
 
 
-def _ignored_of_round(game: Game[S, M]) -> list[str]:
-    """Return a warning for each member that seems meant for the round, but has no effect."""
+def _find_functions(game: Game[S, M], api: int) -> _Functions:
+    if api not in (1, 2):
+        raise ValueError(f"this version of teahouse_worker supports api 1 and 2, not {api!r}")
     cls: type = type(game)
-    warnings = []
-    for name in _OF_ROUND:
-        if name not in _own(game) or not callable(getattr(game, name)) or _defines(game, name):
+    found = _Functions({name for name in _FIRST if _overrides(cls, name)})
+    if api == 2:
+        _add_declared(cls, found)
+    else:
+        _add_inferred(game, found)
+    return found
+
+
+def _overrides(cls: type, name: str) -> bool:
+    return getattr(cls, name) is not getattr(Game, name)
+
+
+def _fits(cls: type, name: str) -> bool:
+    """Report whether the game has a method that can be called like that of Game."""
+    names = _PHASE if name in _PHASE else (name,)
+    return all(_overrides(cls, each) and _parameters(cls, each) is not None for each in names)
+
+
+def _needs(name: str) -> str:
+    pair = ", and both phase and expire" if name in _PHASE else ""
+    return f"the parameters of Game.{name}{pair}"
+
+
+def _state_misplaced(cls: type, name: str) -> bool:
+    return name in ("carry", "round_over") and "state" in (_parameters(cls, name) or [])[:-1]
+
+
+def _add_declared(cls: type, found: _Functions) -> None:
+    for name in (*_NEWER, *_OF_ROUND):
+        if not _overrides(cls, name) or getattr(cls, name) is None:
             continue
-        if not _calls(cls, name, besides=name):
-            warnings.append(f'"{name}" is ignored; it needs the parameters of Game.{name}')
-        elif name == "finished" and _parameters(cls, name):
-            warnings.append(
-                '"finished" is ignored, because the game calls it; give the helper another name'
-            )
-    for name in _ROUND_SETTINGS:
-        value = getattr(game, name)
-        if not callable(value) and not isinstance(value, bool):
-            warnings.append(f'"{name}" is ignored; it needs True or False')
-    return warnings
+        if not _fits(cls, name):
+            raise TypeError(f'"{name}" needs {_needs(name)}; if it is your own, rename it')
+        found.has.add(name)
+        if _state_misplaced(cls, name):
+            found.warnings.append(f'"{name}" gets the table first; it needs {_needs(name)}')
+
+
+def _add_inferred(game: Game[S, M], found: _Functions) -> None:
+    """Read a script as release 0.5.0 did, and warn wherever its code decides.
+
+    Later functions need api 2.
+    """
+    cls: type = type(game)
+
+    def unfit(name: str) -> None:
+        found.warnings.append(f'"{name}" is ignored; it needs {_needs(name)}')
+
+    def unclear(name: str, effect: str = "is ignored") -> None:
+        found.warnings.append(
+            f'"{name}" {effect}, because the game calls something of that name. If it is a helper,'
+            " rename it. If Teahouse should call it, call serve(game, api=2)"
+        )
+
+    for name in (name for name in _NEWER if name in _own(game)):
+        if not _fits(cls, name):
+            unfit(name)
+        elif name == "validate" and _calls(cls, name) and not _takes_table(cls, name):
+            unclear(name)
+        else:
+            found.has.add(name)
+    found.prompt_may_be_helper = "prompt" in found.has and _calls(cls, "prompt")
+    if found.prompt_may_be_helper:
+        unclear("prompt", "may be ignored")
+
+    for name in _OF_ROUND:
+        if name not in _own(game) or not callable(getattr(game, name)):
+            continue
+        if _calls(cls, name, besides=name):
+            if _fits(cls, name):
+                unclear(name)
+        elif _fits(cls, name) and not _state_misplaced(cls, name):
+            found.has.add(name)
+        else:
+            unfit(name)
+
+
+def _takes_table(cls: type, name: str) -> bool:
+    return (_parameters(cls, name) or [""])[-1].strip("_") in ("table", "t", "")
 
 
 def _present(members: dict[str, Any]) -> dict[str, Any]:
@@ -363,33 +421,31 @@ _SETTINGS = (
 )
 
 
-def _description(game: Game[S, M]) -> str:
+def _description(game: Game[S, M], found: _Functions) -> str:
     for name in dir(Game):
         if inspect.iscoroutinefunction(getattr(game, name)):
             raise TypeError(f"{name} must not be async; call asyncio.run inside it")
     settings = {key: value for key in _SETTINGS if not callable(value := getattr(game, key))}
     if settings.get("increment_ms") and "limit_ms" not in _own(game):
         del settings["limit_ms"]
-    ignored = [
-        f'"{name}" is ignored; it needs the parameters of Game.{name}'
-        + (", and both phase and expire" if name in ("phase", "expire") else "")
-        for name in _NEWER
-        if name in _own(game) and not _defines(game, name)
-    ]
+    ignored = list(found.warnings)
     for name, (shape, fits) in _SHAPES.items():
         if settings.get(name) is not None and not fits(settings[name]):
             del settings[name]
             ignored.append(f'"{name}" is ignored; it needs {shape}')
     of_round = {name: getattr(game, name) for name in _ROUND_SETTINGS}
-    of_round |= {"carries": _defines(game, "carry"), "ends_round": _defines(game, "round_over")}
+    for name, value in of_round.items():
+        if not callable(value) and not isinstance(value, bool):
+            ignored.append(f'"{name}" is ignored; it needs True or False')
+    of_round |= {"carries": "carry" in found.has, "ends_round": "round_over" in found.has}
     return _dumps(
         {
             "protocol": 1,
             **_present(settings),
             **{key: True for key, value in of_round.items() if value is True},
-            **{k: _defines(game, k) for k in ("moves", "bot", "timeout", "resign", "validate")},
+            **{k: k in found.has for k in ("moves", "bot", "timeout", "resign", "validate")},
             "options": [_present(asdict(option)) for option in game.options],
-            "warnings": ignored + _ignored_of_round(game) + _misspelt(game),
+            "warnings": ignored + _misspelt(game),
         }
     )
 
@@ -428,10 +484,10 @@ def _misspelt(game: Game[S, M]) -> list[str]:
     return warnings
 
 
-def _answer(game: Game[S, M], line: bytes) -> str:
+def _answer(game: Game[S, M], found: _Functions, line: bytes) -> str:
     request = json.loads(line.decode(errors="replace"))
     try:
-        return f'{{"id":{request["id"]},{_perform(game, request)}}}'
+        return f'{{"id":{request["id"]},{_perform(game, found, request)}}}'
     except Exception as err:  # noqa: BLE001 - the node logs it and counts it against the table
         standard = {"move": "illegal move", "validate": "invalid setup"}.get(request["op"])
         if isinstance(err, Reject) and standard:
@@ -439,7 +495,7 @@ def _answer(game: Game[S, M], line: bytes) -> str:
         return _dumps({"id": request["id"], "error": traceback.format_exc()})
 
 
-def _perform(game: Game[S, M], request: dict[str, Any]) -> str:
+def _perform(game: Game[S, M], found: _Functions, request: dict[str, Any]) -> str:
     """Return the members of a reply other than its id."""
     op = request["op"]
     if op == "bot":
@@ -447,9 +503,9 @@ def _perform(game: Game[S, M], request: dict[str, Any]) -> str:
         return '"move":' + _encode("move", move)
     table = _table(game, request)
     if op == "setup":
-        return _position(game, table.seats, game.setup(table))
+        return _position(game, found, table.seats, game.setup(table))
     if op == "conclude":
-        return _conclusion(game, table, request["state"], request.get("cut_short", False))
+        return _conclusion(game, found, table, request["state"], request.get("cut_short", False))
     keys = {
         "move": ("state", "seat", "move"),
         "timeout": ("state", "seat"),
@@ -469,7 +525,7 @@ def _perform(game: Game[S, M], request: dict[str, Any]) -> str:
         raise TypeError(f"{op} must change the state in place and return None{hint}")
     if not table.forfeited:
         mark = ',"no_increment":true' if op == "move" and not table.earns_increment else ""
-        return _position(game, table.seats, request["state"]) + mark
+        return _position(game, found, table.seats, request["state"]) + mark
     if op != "timeout":
         raise RuntimeError("only timeout may call table.forfeit")
     return '"forfeit":true'
@@ -499,14 +555,16 @@ def _table(game: Game[S, M], request: dict[str, Any]) -> Table:
     )
 
 
-def _conclusion(game: Game[S, M], table: Table, state: S, cut_short: bool) -> str:
+def _conclusion(
+    game: Game[S, M], found: _Functions, table: Table, state: S, cut_short: bool
+) -> str:
     """Return what the last state of a hand means for its round."""
-    ends = _defines(game, "round_over") and game.round_over(table, json.loads(_dumps(state)))
-    carried = game.carry(table, state) if _defines(game, "carry") and not cut_short else None
+    ends = "round_over" in found.has and game.round_over(table, json.loads(_dumps(state)))
+    carried = game.carry(table, state) if "carry" in found.has and not cut_short else None
     return f'"ends_round":{_dumps(bool(ends))},"carry":{_encode("carry", carried)}'
 
 
-def _position(game: Game[S, M], seats: int, state: S) -> str:
+def _position(game: Game[S, M], found: _Functions, seats: int, state: S) -> str:
     if not isinstance(state, (dict, list)):
         raise TypeError(f"setup must return a dict or a list, not {type(state).__name__}")
     saved = _encode("state", state)
@@ -524,34 +582,33 @@ def _position(game: Game[S, M], seats: int, state: S) -> str:
         reply += f',"views":[{",".join(views)}]'
 
     current: S = json.loads(saved)
-    if _defines(game, "finished"):
+    if "finished" in found.has:
         finished = [seat for seat in range(seats) if game.finished(current, seat)]
         reply += f',"finished_seats":{_dumps(finished)}'
     result = game.result(current)
     if result is not None:
         if not isinstance(result, Sequence) or [type(score) for score in result] != [int] * seats:
             raise TypeError(f"result must return None or {seats} ints, not {result!r}")
-        if _defines(game, "unrated") and game.unrated(current):
+        if "unrated" in found.has and game.unrated(current):
             reply += ',"unrated":true'
         return f'{reply},"active":[],"result":{_dumps(list(result))}'
 
     active = [seat for seat in range(seats) if game.active(current, seat)]
-    phase = game.phase(current) if _defines(game, "phase") else None
+    phase = game.phase(current) if "phase" in found.has else None
     if not active and not phase:
         raise ValueError("the hand has no result, and no seat is active")
     reply += f',"active":{_dumps(active)}'
     if phase:
         reply += f',"phase":{_terms(phase, Phase)}'
-    if _defines(game, "prompt"):
+    if "prompt" in found.has:
         prompts = [game.prompt(current, s) if s in active else None for s in range(seats)]
-        cls: type = type(game)
-        if _calls(cls, "prompt"):  # an older helper returns something else
+        if found.prompt_may_be_helper:
             prompts = [p if isinstance(p, Prompt) else None for p in prompts]
         reply += f',"prompts":[{",".join(_terms(p, Prompt) if p else "null" for p in prompts)}]'
-    if _defines(game, "moves"):
+    if "moves" in found.has:
         moves = [list(game.moves(current, s)) if s in active else None for s in range(seats)]
         reply += f',"moves":{_encode("moves", moves)}'
-    if _defines(game, "stage"):
+    if "stage" in found.has:
         stage = game.stage(current)
         if type(stage) is not int:
             raise TypeError(f"stage must return an int, not {stage!r}")

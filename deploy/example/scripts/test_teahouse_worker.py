@@ -125,13 +125,13 @@ class WorkerTest(unittest.TestCase):
         got = [description.get(key) for key in ("hands", "teams", "title", "validate")]
         self.assertEqual(got, [None, None, "Tea", False])
         warned = [w.split()[0] for w in description["warnings"]]
-        self.assertEqual(warned, ['"validate"', '"hands"', '"teams"'])
+        self.assertEqual(warned, ['"validate"', '"prompt"', '"hands"', '"teams"'])
         self.assertEqual((reply["active"], reply["prompts"]), ([0, 1], [None, None]))
 
     def test_members_that_predate_the_round_have_no_effect(self) -> None:
         cases = {
             "def finished(self, state): pass\n    def ask(self): self.finished({})": [],
-            "def round_over(self, a, b): return 1\n    def ask(self): self.round_over(1, 2)": [],
+            "def round_over(self, a, b): return 1\n    def ask(self): round_over(1)": ["api=2"],
             "def finish(self): pass\n    def open_seats(self): self.finish()": [],
             "carry = finished = 3": [],
             "def finished(self, s, i): return 1\n    def ask(self): self.finished(1, 2)": ["calls"],
@@ -147,6 +147,32 @@ class WorkerTest(unittest.TestCase):
             self.assertEqual(replies, [usual, position, concluded])
             for text, warning in zip(wanted, warnings, strict=True):
                 self.assertIn(text, warning)
+
+    def test_api_2_calls_methods_whose_names_the_game_uses(self) -> None:
+        members = """
+    def carry(self, table, state): return 5
+    def round_over(self, table, state): return True
+    def finished(self, state, seat): return True
+    def validate(self, setup): pass
+    def ask(self, engine): engine.carry, engine.round_over, engine.finished, engine.validate
+    def move("""
+        script = NOISY.replace("\n    def move(", members).replace("Noisy())", "Noisy(), api=2)")
+        (told, moved, ended), _ = run(["-c", script], move(""), {"op": "conclude", "state": {}})
+        got = [told[key] for key in ("carries", "ends_round", "validate", "warnings")]
+        self.assertEqual(got, [True, True, True, []])
+        self.assertEqual(moved["finished_seats"], [0, 1])
+        self.assertEqual((ended["carry"], ended["ends_round"]), (5, True))
+
+        (told,), _ = run(["-c", script.replace("carry(self, table, state", "carry(self, state, t")])
+        self.assertIn('"carry" gets the table first', told["warnings"][0])
+        for old, new, message in (
+            ("def ask(", "def phase(", "both phase and expire"),
+            ("carry(self, table, ", "carry(self, ", "parameters of Game.carry"),
+            ("api=2", "api=3", "not 3"),
+        ):
+            replies, printed = run(["-c", script.replace(old, new)])
+            self.assertEqual(replies, [])
+            self.assertIn(message, printed)
 
     def test_async_is_refused_at_startup(self) -> None:
         replies, printed = run(["-c", NOISY.replace("def move", "async def move")])

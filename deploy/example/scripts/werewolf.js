@@ -80,7 +80,7 @@ serve({
     const side = winner(state);
     return side && Array.from({ length: state.seats }, (_, seat) => Number((seat === state.wolf) === (side === "wolf")));
   },
-});
+}, { api: 2 });
 
 /** @type {(state: State, seat: number) => number[]} */
 function others(state, seat) {

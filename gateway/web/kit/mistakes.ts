@@ -30,6 +30,11 @@ export function isHelper(game: object, name: string): boolean {
   return others.some((f) => typeof f === "function" && String(f).includes(`.${name}(`));
 }
 
+/** Reports whether a function's first parameter is named state. */
+export function takesStateFirst(member: unknown): boolean {
+  return /^[^(]*\(\s*state\b|^(async\s+)?state\s*=>/.test(String(member));
+}
+
 /**
  * Returns a warning for each key of a game that has no effect. A key in capitals or with a leading underscore is the author's own, and so
  * is a function, unless it resembles one that the game lacks and is never called.

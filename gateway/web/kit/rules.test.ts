@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { findFunctions } from "./functions";
 import { answer, description, PUBLIC, Reject, type Game } from "./rules";
 
 type State = { hands: string[]; extra?: unknown };
@@ -156,9 +157,10 @@ type Helpers = Record<"finished" | "roundOver" | "carry" | "parry", (...args: un
 
 test.each<[object, string | undefined]>([
   [{ finished: (state: State) => state.hands.every(Boolean), result(this: Helpers, state: State) { return this.finished(state) && [0, 0]; } }, undefined],
-  [{ roundOver: (hands: string[]) => hands[9], carry: () => 1, active(this: Helpers) { return !this.roundOver([]) && this.carry(); } }, undefined],
+  [{ roundOver: (hands: string[]) => hands[9], active(this: Helpers) { return !this.roundOver([]); } }, "api: 2"],
+  [{ carry: (state: State) => state, active(this: Helpers) { return this.carry(1); } }, "If it is a helper, rename it"],
   [{ parry: () => 1, openSeats: () => [], active(this: Helpers) { return this.parry(); } }, undefined],
-  [{ finished: (state: State, seat: number) => !!state.hands[seat], active(this: Helpers, state: State, seat: number) { return !this.finished(state, seat); } }, "the game calls it"],
+  [{ finished: (state: State, seat: number) => !!state.hands[seat], active(this: Helpers, state: State, seat: number) { return !this.finished(state, seat); } }, "api: 2"],
   [{ carry: (state: State) => state.hands }, "a function carry(table, state)"],
   [{ finished: (state: State) => state.extra }, "a function finished(state, seat)"],
   [{ drawOffers: [] }, "true or false"],
@@ -168,6 +170,33 @@ test.each<[object, string | undefined]>([
   expect(warnings).toEqual(warning && [expect.stringContaining(warning)]);
   expect(await ask(members)).not.toHaveProperty("finished_seats");
   expect(await ask(members, { op: "conclude" })).toEqual({ id: 7, carry: null, ends_round: false });
+});
+
+test("with api 2, a function is called although the game calls something of its name", async () => {
+  const engine = { roundOver: () => true, carry: () => 5, finished: () => true, prompt: () => ({ text: "Guess!" }) };
+  const game = {
+    ...base, roundOver: () => engine.roundOver(), carry: () => engine.carry(), finished: () => engine.finished(), validate() {},
+    view: (): object => ({ all: [engine.roundOver(), engine.carry(), engine.finished(), engine.prompt()], checked: game.validate() }),
+  };
+  const reply = async (served: typeof base, op: string) =>
+    JSON.parse(await answer(served, JSON.stringify({ id: 7, op, seats: 2, state: {} }), findFunctions(served, 2)));
+  const described = JSON.parse(description(game, findFunctions(game, 2)));
+  expect([described.carries, described.ends_round, described.validate, described.warnings]).toEqual([true, true, true, undefined]);
+  expect(await reply(game, "conclude")).toMatchObject({ ends_round: true, carry: 5 });
+  expect((await reply(game, "setup")).finished_seats).toEqual([0, 1]);
+
+  const prompting = { ...game, prompt: engine.prompt } as never;
+  expect((await reply(prompting, "setup")).error).toContain("keys limitMs");
+  const warned = JSON.parse(description(prompting)).warnings.filter((text: string) => text.includes("api: 2"));
+  expect(warned.map((text: string) => text.split('"')[1])).toEqual(["validate", "prompt", "carry", "roundOver", "finished"]);
+});
+
+test("with api 2, a member that cannot be its function stops the script", () => {
+  expect(() => findFunctions({ phase: () => "day" }, 2)).toThrow("expire(table, state)");
+  expect(() => findFunctions({ prompt: "Guess!" }, 2)).toThrow("rename it");
+  expect(() => findFunctions({ validate: (a: number, b: number) => a + b }, 2)).toThrow("validate(table)");
+  expect(() => findFunctions({}, 3 as never)).toThrow("not 3");
+  expect(findFunctions({ carry: (state: State) => state, unrated: (state: State) => !state }, 2).warnings).toEqual([expect.stringContaining('"carry" gets the table first')]);
 });
 
 test("a carried value must be JSON", async () => {

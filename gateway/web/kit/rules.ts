@@ -2,7 +2,8 @@
 
 import { createHash } from "node:crypto";
 import { inspect } from "node:util";
-import { calls, ignoredReturn, isHelper, misspelt } from "./mistakes";
+import { findFunctions, PARAMETERS, type Functions } from "./functions";
+import { ignoredReturn, misspelt } from "./mistakes";
 
 /** The seat of spectators in Game.view. */
 export const PUBLIC = -1;
@@ -212,12 +213,6 @@ interface Request<S, M, V, O extends Options> extends Pick<Table<O>, "seats" | "
 
 const REQUIRED = ["setup", "active", "move", "view", "result"] as const;
 const OPTIONAL = ["moves", "bot", "timeout", "resign", "stage"] as const;
-/** Functions with their parameters. A game written for release 0.3.0 may have helpers of these names. */
-const NEWER = { prompt: ["state", "seat"], phase: ["state"], expire: ["table", "state"], validate: ["table"], unrated: ["state"] };
-type Newer = keyof typeof NEWER;
-/** The same for release 0.4.0. */
-const OF_ROUND = { carry: ["table", "state"], roundOver: ["table", "state"], finished: ["state", "seat"] };
-type OfRound = keyof typeof OF_ROUND;
 const ROUND_SETTINGS = ["openSeats", "drawOffers", "perfectInformation"] as const;
 const SETTINGS = [
   "name", "title", "help", "minSeats", "maxSeats", "version", "scoring", "limitMs", "reserveMs", "incrementMs", "hands", "teams", "absence",
@@ -226,40 +221,11 @@ const SETTINGS = [
 
 const isText = (value: unknown): boolean => typeof value === "string";
 const isTeam = (value: unknown): boolean => Array.isArray(value) && value.every(Number.isInteger);
-/** The types of settings whose names such a game may use for its own constants. */
+/** The types of settings whose names a game written for release 0.3.0 may use for its own constants. */
 const SHAPES: Record<string, [string, (value: unknown) => boolean]> = {
   title: ["a string", isText], help: ["a string", isText], hands: ["a whole number", Number.isInteger],
   teams: ["an array of arrays of seats", (value) => Array.isArray(value) && value.every(isTeam)],
 };
-
-/** Reports whether a member of the game is the function that its name stands for. phase and expire count only together. */
-function defines(game: Partial<Record<Newer, unknown>>, name: Newer): boolean {
-  if (name === "validate" && calls(game, /\b(this|game)\.validate\((?!\s*(table|t)\s*\))/)) return false; // it checks something else, such as a move
-  const names: Newer[] = name === "phase" || name === "expire" ? ["phase", "expire"] : [name];
-  return names.every((each) => typeof game[each] === "function" && game[each].length <= NEWER[each].length);
-}
-
-interface RoundMembers { defined: Partial<Record<OfRound, true>>; warnings: string[] }
-const roundMembers = new WeakMap<object, RoundMembers>();
-
-/** Finds the functions of OF_ROUND that a game defines. One that the game calls itself is its own helper. */
-function ofRound(game: Partial<Record<OfRound, unknown>>): RoundMembers {
-  let found = roundMembers.get(game);
-  if (found) return found;
-  found = { defined: {}, warnings: [] };
-  for (const name of Object.keys(OF_ROUND) as OfRound[]) {
-    const member = game[name];
-    if (typeof member !== "function") continue;
-    const startsWithState = /^[^(]*\(\s*state\b|^(async\s+)?state\s*=>/.test(String(member));
-    const fits = member.length <= 2 && (name === "finished" ? member.length !== 1 : !startsWithState);
-    const helper = isHelper(game, name);
-    if (!helper && fits) found.defined[name] = true;
-    else if (!helper) found.warnings.push(`"${name}" is ignored; it needs a function ${name}(${OF_ROUND[name].join(", ")})`);
-    else if (fits && name === "finished") found.warnings.push('"finished" is ignored, because the game calls it; give the helper another name');
-  }
-  roundMembers.set(game, found);
-  return found;
-}
 
 /** @internal For adapters: marks a timeout function that plays for the seat, so that a correspondence match resigns the seat instead. */
 export function asBot<S extends object, O extends Options>(timeout: (table: Table<O>, state: S, seat: number) => void): typeof timeout {
@@ -269,20 +235,15 @@ export function asBot<S extends object, O extends Options>(timeout: (table: Tabl
 const snakeCase = (name: string): string => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 
 /** Returns the first line that a worker writes. The node validates the settings. */
-export function description<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>): string {
+export function description<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, found = findFunctions(game)): string {
   for (const name of REQUIRED) {
     if (typeof game[name] !== "function") throw new TypeError(`the game needs a function "${name}"`);
   }
-  const functions = [...REQUIRED, ...OPTIONAL, ...Object.keys(NEWER), ...Object.keys(OF_ROUND), "encode"];
+  const functions = [...REQUIRED, ...OPTIONAL, ...Object.keys(PARAMETERS), "encode"];
   const warnings = [...(game.warnings ?? []), ...misspelt(game, functions, [...SETTINGS, ...ROUND_SETTINGS, "options", "partialMoves", "warnings"])];
-  const { defined, warnings: ignoredOfRound } = ofRound(game);
-  warnings.push(...ignoredOfRound);
+  warnings.push(...found.warnings);
   for (const name of ROUND_SETTINGS) {
     if (!["undefined", "boolean", "function"].includes(typeof game[name])) warnings.push(`"${name}" is ignored; it needs true or false`);
-  }
-  for (const name of Object.keys(NEWER) as Newer[]) {
-    const needs = name === "phase" || name === "expire" ? "the functions phase(state) and expire(table, state)" : `a function ${name}(${NEWER[name].join(", ")})`;
-    if (game[name] && !defines(game, name)) warnings.push(`"${name}" is ignored; it needs ${needs}`);
   }
   const settings = SETTINGS.filter((name) => {
     const [type, fits] = SHAPES[name] ?? [];
@@ -296,16 +257,16 @@ export function description<S extends object, M, V extends object, O extends Opt
     moves: !!game.moves, partial_moves: !!game.partialMoves, bot: !!game.bot, timeout: !!game.timeout, resign: !!game.resign,
     bot_timeout: (typeof game.timeout === "function" && "playsAsBot" in game.timeout) || undefined,
     ...Object.fromEntries(ROUND_SETTINGS.filter((name) => game[name] === true).map((name) => [snakeCase(name), true])),
-    carries: defined.carry, ends_round: defined.roundOver,
-    validate: defines(game, "validate") || undefined, warnings: warnings.length > 0 ? warnings : undefined,
+    carries: found.has.carry, ends_round: found.has.roundOver,
+    validate: found.has.validate, warnings: warnings.length > 0 ? warnings : undefined,
   });
 }
 
 /** Returns the reply to a request line. An exception in the game becomes an error reply. */
-export async function answer<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, line: string): Promise<string> {
+export async function answer<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, line: string, found = findFunctions(game)): Promise<string> {
   const request: Request<S, M, V, O> = JSON.parse(line);
   try {
-    return `{"id":${request.id},${await perform(game, request)}}`;
+    return `{"id":${request.id},${await perform(game, found, request)}}`;
   } catch (err) {
     const standard = { move: "illegal move", validate: "invalid setup" }[request.op];
     return JSON.stringify(err instanceof Reject && standard ? { id: request.id, reject: err.message || standard } : { id: request.id, error: inspect(err) });
@@ -313,7 +274,7 @@ export async function answer<S extends object, M, V extends object, O extends Op
 }
 
 /** Returns the members of a reply other than its id. */
-async function perform<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, request: Request<S, M, V, O>): Promise<string> {
+async function perform<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, found: Functions, request: Request<S, M, V, O>): Promise<string> {
   const { op, seats, dealer, version, state, seat } = request;
   const options: Record<string, unknown> = request.options ?? {};
   for (const key in game.options) options[key] ??= game.options[key]!.default; // the table may be older than the option
@@ -332,8 +293,8 @@ async function perform<S extends object, M, V extends object, O extends Options>
       noIncrement = op === "move";
     },
   };
-  if (op === "setup") return position(game, seats, await game.setup(table));
-  if (op === "conclude") return conclusion(game, table, state, !!request.cut_short);
+  if (op === "setup") return position(game, found, seats, await game.setup(table));
+  if (op === "conclude") return conclusion(game, found, table, state, !!request.cut_short);
   if (op === "bot" && game.bot) return `"move":${encode("move", await game.bot(request.view, request.moves ?? [], table.random))}`;
   if (op === "validate" && game.validate) {
     const verdict: unknown = await game.validate(table);
@@ -347,16 +308,15 @@ async function perform<S extends object, M, V extends object, O extends Options>
   else if (op === "expire" && game.expire) returned = await game.expire(table, state);
   else throw new Error(`unsupported request "${op}"`);
   if (forfeited) return '"forfeit":true';
-  const reply = (await position(game, seats, state)) + (noIncrement ? ',"no_increment":true' : "");
+  const reply = (await position(game, found, seats, state)) + (noIncrement ? ',"no_increment":true' : "");
   const warnings = [ignoredReturn(op, returned, state), ...(game.warnings?.splice(0) ?? [])].filter(Boolean);
   return warnings.length > 0 ? `${reply},"warnings":${JSON.stringify(warnings)}` : reply;
 }
 
 /** Returns what the last state of a hand means for its round. */
-async function conclusion<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, table: Table<O>, state: S, cutShort: boolean): Promise<string> {
-  const { defined } = ofRound(game);
-  const ends = defined.roundOver && (await game.roundOver!(table, structuredClone(state)));
-  const carried = defined.carry && !cutShort ? await game.carry!(table, state) : null;
+async function conclusion<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, { has }: Functions, table: Table<O>, state: S, cutShort: boolean): Promise<string> {
+  const ends = has.roundOver && (await game.roundOver!(table, structuredClone(state)));
+  const carried = has.carry && !cutShort ? await game.carry!(table, state) : null;
   return `"ends_round":${!!ends},"carry":${encode("carry", carried ?? null)}`;
 }
 
@@ -379,20 +339,20 @@ async function encodeViews<S extends object, M, V extends object, O extends Opti
   return { state: saved, public: views.shift()!, views };
 }
 
-async function position<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, seats: number, state: S): Promise<string> {
+async function position<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, found: Functions, seats: number, state: S): Promise<string> {
   if (typeof state !== "object" || state === null) throw new TypeError(`setup must return an object or an array, not ${inspect(state)}`);
   const texts = game.encode?.(state) ?? (await encodeViews(game, seats, state));
   const views = texts.views.map((own) => (own === texts.public ? "null" : own));
   let reply = `"state":${texts.state},"public":${texts.public}`;
   if (views.some((own) => own !== "null")) reply += `,"views":[${views.join()}]`;
-  if (ofRound(game).defined.finished) reply += `,"finished_seats":[${(await finishedSeats(game, seats, state)).join()}]`;
+  if (found.has.finished) reply += `,"finished_seats":[${(await finishedSeats(game, seats, state)).join()}]`;
 
   const result = await game.result(state);
   if (result !== undefined && result !== null && result !== false) {
     if (!Array.isArray(result) || result.length !== seats || !Array.from(result).every(Number.isSafeInteger)) {
       throw new TypeError(`result must return ${seats} whole numbers, not ${inspect(result)}`);
     }
-    return `${reply},"active":[],"result":[${result.join()}]${defines(game, "unrated") && (await game.unrated!(state)) ? ',"unrated":true' : ""}`;
+    return `${reply},"active":[],"result":[${result.join()}]${found.has.unrated && (await game.unrated!(state)) ? ',"unrated":true' : ""}`;
   }
 
   const active: number[] = [];
@@ -401,14 +361,15 @@ async function position<S extends object, M, V extends object, O extends Options
   for (let seat = 0; seat < seats; seat++) {
     if (!(await game.active(state, seat))) continue;
     active.push(seat);
-    const prompt = defines(game, "prompt") && (await game.prompt!(state, seat));
-    if (prompt && !fromHelper(game, prompt)) prompts[seat] = terms("prompt", prompt, ["limitMs", "optional", "secret"]);
+    const prompt = found.has.prompt && (await game.prompt!(state, seat));
+    const fromHelper = prompt && found.promptMayBeHelper && !resemblesPrompt(prompt);
+    if (prompt && !fromHelper) prompts[seat] = terms("prompt", prompt, ["limitMs", "optional", "secret"]);
     if (!game.moves) continue;
     const list = await game.moves(state, seat);
     if (!Array.isArray(list)) throw new TypeError(`moves must return an array, not ${inspect(list)}`);
     moves[seat] = encode("moves", list);
   }
-  const phase = defines(game, "phase") && (await game.phase!(state));
+  const phase = found.has.phase && (await game.phase!(state));
   if (active.length === 0 && !phase) throw new Error("the hand has no result, and no seat is active");
   reply += `,"active":[${active.join()}]`;
   if (phase) reply += `,"phase":${terms("phase", phase, ["key", "limitMs", "keepPrompts"])}`;
@@ -422,10 +383,7 @@ async function position<S extends object, M, V extends object, O extends Options
   return reply;
 }
 
-/** Reports whether prompt is an older helper: its result does not resemble a Prompt, and the game calls it itself. */
-function fromHelper(game: object, prompt: object): boolean {
-  return !Object.keys(prompt).some((key) => /^limit|optional|secret/i.test(key)) && calls(game, /\.prompt\(/);
-}
+const resemblesPrompt = (value: object): boolean => Object.keys(value).some((key) => /^limit|optional|secret/i.test(key));
 
 /** Checks and encodes a prompt or a phase. A misspelt key is an error, because it could make a secret prompt public. */
 function terms(name: "prompt" | "phase", value: Partial<Prompt & Phase>, keys: (keyof (Prompt & Phase))[]): string {

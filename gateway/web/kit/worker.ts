@@ -1,6 +1,7 @@
 // The entry point teahouse-client/worker: game rules in JavaScript, run by a node with --game.
 
 import { Socket } from "node:net";
+import { findFunctions, type Api } from "./functions";
 import { answer, description, type Game, type Options } from "./rules";
 
 export { PUBLIC, Reject } from "./rules";
@@ -8,9 +9,13 @@ export type { Game, Option, Options, OptionValues, Phase, Player, Prompt, Random
 
 const [REQUESTS, REPLIES] = [3, 4]; // file descriptors
 
-/** Answers the node's requests with the game's functions, and exits the process when the node closes the pipe. */
-export function serve<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>): void {
-  const first = description(game);
+/**
+ * Answers the node's requests with the game's functions, and exits the process when the node closes the pipe.
+ * Pass `{ api: 2 }`, so that each documented name means its function. Without it, a function that the game seems to call itself counts as a helper.
+ */
+export function serve<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, { api }: { api?: Api } = {}): void {
+  const found = findFunctions(game, api);
+  const first = description(game, found);
   if (!process.env.TEAHOUSE_WORKER) {
     console.error(`This script is a Teahouse game. Start it with: teahouse-local --game "node ${process.argv[1]}"`);
     process.exit(2);
@@ -31,7 +36,7 @@ export function serve<S extends object, M, V extends object, O extends Options>(
     const lines = chunk.split("\n");
     lines[0] = partial + lines[0];
     partial = lines.pop()!;
-    for (const line of lines) previous = previous.then(async () => replies.write(`${await answer(game, line)}\n`));
+    for (const line of lines) previous = previous.then(async () => replies.write(`${await answer(game, line, found)}\n`));
   });
   // Exit even if the game has timers or connections open, or a function of it never returns.
   requests.on("close", () => process.exit(0));

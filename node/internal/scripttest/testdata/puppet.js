@@ -45,4 +45,4 @@ serve({
   },
   view: (state, seat) => ({ note: state.note ?? "", own: (seat >= 0 && state.own?.[seat]) || "" }),
   result: (state) => state.result,
-});
+}, { api: 2 });

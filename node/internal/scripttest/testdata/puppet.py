@@ -95,4 +95,5 @@ class Optional(Puppet):
 
 
 settings, names = map(json.loads, sys.argv[1:])
-serve(type("Variant", (Puppet,), settings | {name: vars(Optional)[name] for name in names})())
+members = settings | {name: vars(Optional)[name] for name in names}
+serve(type("Variant", (Puppet,), members)(), api=2)

@@ -3,4 +3,4 @@
 from rules import Quiz
 from teahouse_worker import serve
 
-serve(Quiz())
+serve(Quiz(), api=2)

@@ -2,6 +2,8 @@
 export declare function calls(game: object, call: RegExp): boolean;
 /** Reports whether another of the game's functions calls a method of this name. */
 export declare function isHelper(game: object, name: string): boolean;
+/** Reports whether a function's first parameter is named state. */
+export declare function takesStateFirst(member: unknown): boolean;
 /**
  * Returns a warning for each key of a game that has no effect. A key in capitals or with a leading underscore is the author's own, and so
  * is a function, unless it resembles one that the game lacks and is never called.

@@ -1,3 +1,4 @@
+import { type Functions } from "./functions.js";
 /** The seat of spectators in Game.view. */
 export declare const PUBLIC = -1;
 /** Throw this in Game.move or Game.validate to refuse a move or a setup. The changes are discarded and the player is shown the message. */
@@ -189,9 +190,9 @@ interface Encoded {
 /** @internal For adapters: marks a timeout function that plays for the seat, so that a correspondence match resigns the seat instead. */
 export declare function asBot<S extends object, O extends Options>(timeout: (table: Table<O>, state: S, seat: number) => void): typeof timeout;
 /** Returns the first line that a worker writes. The node validates the settings. */
-export declare function description<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>): string;
+export declare function description<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, found?: Functions): string;
 /** Returns the reply to a request line. An exception in the game becomes an error reply. */
-export declare function answer<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, line: string): Promise<string>;
+export declare function answer<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, line: string, found?: Functions): Promise<string>;
 /** Returns the path and kind of the first part of value that JSON would change, or "". */
 export declare function notJSON(value: unknown, depth?: number): string;
 export {};

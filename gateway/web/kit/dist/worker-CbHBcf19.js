@@ -31,6 +31,10 @@ function calls(game, call) {
 function isHelper(game, name) {
 	return [...Object.keys(game), ...methodsOf(game)].filter((key) => key !== name).map((key) => Reflect.get(game, key)).some((f) => typeof f === "function" && String(f).includes(`.${name}(`));
 }
+/** Reports whether a function's first parameter is named state. */
+function takesStateFirst(member) {
+	return /^[^(]*\(\s*state\b|^(async\s+)?state\s*=>/.test(String(member));
+}
 /**
 * Returns a warning for each key of a game that has no effect. A key in capitals or with a leading underscore is the author's own, and so
 * is a function, unless it resembles one that the game lacks and is never called.
@@ -59,6 +63,86 @@ function ignoredReturn(name, returned, state) {
 function contains(value, part, depth = 8) {
 	return value === part || depth > 0 && typeof value === "object" && value !== null && Object.values(value).some((member) => contains(member, part, depth - 1));
 }
+/** The functions that came after release 0.3.0, with their parameters. An older script may have helpers of these names. */
+var PARAMETERS = {
+	prompt: ["state", "seat"],
+	phase: ["state"],
+	expire: ["table", "state"],
+	validate: ["table"],
+	unrated: ["state"],
+	carry: ["table", "state"],
+	roundOver: ["table", "state"],
+	finished: ["state", "seat"]
+};
+var NAMES = Object.keys(PARAMETERS);
+var DECLARE = "call serve(game, { api: 2 })";
+/** Returns the functions of PARAMETERS that a game has. */
+function findFunctions(game, api = 1) {
+	if (api === 2) return declared(game);
+	if (api === 1) return inferred(game);
+	throw new TypeError(`this version of teahouse-client supports api 1 and 2, not ${JSON.stringify(api)}`);
+}
+/** phase and expire count only together. */
+var group = (name) => name === "phase" || name === "expire" ? ["phase", "expire"] : [name];
+function needs(name) {
+	const signatures = group(name).map((each) => `${each}(${PARAMETERS[each].join(", ")})`);
+	return `${signatures.length > 1 ? "the functions" : "a function"} ${signatures.join(" and ")}`;
+}
+function callable(game, name) {
+	return group(name).every((each) => typeof game[each] === "function" && game[each].length <= PARAMETERS[each].length);
+}
+function declared(game) {
+	const found = {
+		has: {},
+		promptMayBeHelper: false,
+		warnings: []
+	};
+	for (const name of NAMES.filter((each) => game[each])) {
+		if (!callable(game, name)) throw new TypeError(`"${name}" needs ${needs(name)}; if it is your own, rename it`);
+		found.has[name] = true;
+		if (PARAMETERS[name][0] === "table" && takesStateFirst(game[name])) found.warnings.push(`"${name}" gets the table first; it needs ${needs(name)}`);
+	}
+	return found;
+}
+/** Reads a script as release 0.5.0 did, and warns wherever its source text decides. Later functions need api 2. */
+function inferred(game) {
+	const found = {
+		has: {},
+		promptMayBeHelper: false,
+		warnings: []
+	};
+	const unfit = (name) => found.warnings.push(`"${name}" is ignored; it needs ${needs(name)}`);
+	const unclear = (name, effect = "is ignored") => found.warnings.push(`"${name}" ${effect}, because the game calls something of that name. If it is a helper, rename it. If Teahouse should call it, ${DECLARE}`);
+	for (const name of [
+		"prompt",
+		"phase",
+		"expire",
+		"validate",
+		"unrated"
+	]) {
+		if (!game[name]) continue;
+		if (!callable(game, name)) unfit(name);
+		else if (name === "validate" && calls(game, /\b(this|game)\.validate\((?!\s*(table|t)\s*\))/)) unclear(name);
+		else found.has[name] = true;
+	}
+	found.promptMayBeHelper = !!found.has.prompt && calls(game, /\.prompt\(/);
+	if (found.promptMayBeHelper) unclear("prompt", "may be ignored");
+	for (const name of [
+		"carry",
+		"roundOver",
+		"finished"
+	]) {
+		const member = game[name];
+		if (typeof member !== "function") continue;
+		const countFits = name === "finished" ? member.length === 0 || member.length === 2 : member.length <= 2;
+		const orderFits = name === "finished" || !takesStateFirst(member);
+		if (isHelper(game, name)) {
+			if (countFits) unclear(name);
+		} else if (countFits && orderFits) found.has[name] = true;
+		else unfit(name);
+	}
+	return found;
+}
 /** The seat of spectators in Game.view. */
 var PUBLIC = -1;
 /** Throw this in Game.move or Game.validate to refuse a move or a setup. The changes are discarded and the player is shown the message. */
@@ -79,20 +163,6 @@ var OPTIONAL = [
 	"resign",
 	"stage"
 ];
-/** Functions with their parameters. A game written for release 0.3.0 may have helpers of these names. */
-var NEWER = {
-	prompt: ["state", "seat"],
-	phase: ["state"],
-	expire: ["table", "state"],
-	validate: ["table"],
-	unrated: ["state"]
-};
-/** The same for release 0.4.0. */
-var OF_ROUND = {
-	carry: ["table", "state"],
-	roundOver: ["table", "state"],
-	finished: ["state", "seat"]
-};
 var ROUND_SETTINGS = [
 	"openSeats",
 	"drawOffers",
@@ -118,53 +188,25 @@ var SETTINGS = [
 ];
 var isText = (value) => typeof value === "string";
 var isTeam = (value) => Array.isArray(value) && value.every(Number.isInteger);
-/** The types of settings whose names such a game may use for its own constants. */
+/** The types of settings whose names a game written for release 0.3.0 may use for its own constants. */
 var SHAPES = {
 	title: ["a string", isText],
 	help: ["a string", isText],
 	hands: ["a whole number", Number.isInteger],
 	teams: ["an array of arrays of seats", (value) => Array.isArray(value) && value.every(isTeam)]
 };
-/** Reports whether a member of the game is the function that its name stands for. phase and expire count only together. */
-function defines(game, name) {
-	if (name === "validate" && calls(game, /\b(this|game)\.validate\((?!\s*(table|t)\s*\))/)) return false;
-	return (name === "phase" || name === "expire" ? ["phase", "expire"] : [name]).every((each) => typeof game[each] === "function" && game[each].length <= NEWER[each].length);
-}
-var roundMembers = /* @__PURE__ */ new WeakMap();
-/** Finds the functions of OF_ROUND that a game defines. One that the game calls itself is its own helper. */
-function ofRound(game) {
-	let found = roundMembers.get(game);
-	if (found) return found;
-	found = {
-		defined: {},
-		warnings: []
-	};
-	for (const name of Object.keys(OF_ROUND)) {
-		const member = game[name];
-		if (typeof member !== "function") continue;
-		const startsWithState = /^[^(]*\(\s*state\b|^(async\s+)?state\s*=>/.test(String(member));
-		const fits = member.length <= 2 && (name === "finished" ? member.length !== 1 : !startsWithState);
-		const helper = isHelper(game, name);
-		if (!helper && fits) found.defined[name] = true;
-		else if (!helper) found.warnings.push(`"${name}" is ignored; it needs a function ${name}(${OF_ROUND[name].join(", ")})`);
-		else if (fits && name === "finished") found.warnings.push("\"finished\" is ignored, because the game calls it; give the helper another name");
-	}
-	roundMembers.set(game, found);
-	return found;
-}
 /** @internal For adapters: marks a timeout function that plays for the seat, so that a correspondence match resigns the seat instead. */
 function asBot(timeout) {
 	return Object.assign(timeout, { playsAsBot: true });
 }
 var snakeCase = (name) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 /** Returns the first line that a worker writes. The node validates the settings. */
-function description(game) {
+function description(game, found = findFunctions(game)) {
 	for (const name of REQUIRED) if (typeof game[name] !== "function") throw new TypeError(`the game needs a function "${name}"`);
 	const functions = [
 		...REQUIRED,
 		...OPTIONAL,
-		...Object.keys(NEWER),
-		...Object.keys(OF_ROUND),
+		...Object.keys(PARAMETERS),
 		"encode"
 	];
 	const warnings = [...game.warnings ?? [], ...misspelt(game, functions, [
@@ -174,17 +216,12 @@ function description(game) {
 		"partialMoves",
 		"warnings"
 	])];
-	const { defined, warnings: ignoredOfRound } = ofRound(game);
-	warnings.push(...ignoredOfRound);
+	warnings.push(...found.warnings);
 	for (const name of ROUND_SETTINGS) if (![
 		"undefined",
 		"boolean",
 		"function"
 	].includes(typeof game[name])) warnings.push(`"${name}" is ignored; it needs true or false`);
-	for (const name of Object.keys(NEWER)) {
-		const needs = name === "phase" || name === "expire" ? "the functions phase(state) and expire(table, state)" : `a function ${name}(${NEWER[name].join(", ")})`;
-		if (game[name] && !defines(game, name)) warnings.push(`"${name}" is ignored; it needs ${needs}`);
-	}
 	const settings = SETTINGS.filter((name) => {
 		const [type, fits] = SHAPES[name] ?? [];
 		const ignored = fits && game[name] !== void 0 && !fits(game[name]);
@@ -205,17 +242,17 @@ function description(game) {
 		resign: !!game.resign,
 		bot_timeout: typeof game.timeout === "function" && "playsAsBot" in game.timeout || void 0,
 		...Object.fromEntries(ROUND_SETTINGS.filter((name) => game[name] === true).map((name) => [snakeCase(name), true])),
-		carries: defined.carry,
-		ends_round: defined.roundOver,
-		validate: defines(game, "validate") || void 0,
+		carries: found.has.carry,
+		ends_round: found.has.roundOver,
+		validate: found.has.validate,
 		warnings: warnings.length > 0 ? warnings : void 0
 	});
 }
 /** Returns the reply to a request line. An exception in the game becomes an error reply. */
-async function answer(game, line) {
+async function answer(game, line, found = findFunctions(game)) {
 	const request = JSON.parse(line);
 	try {
-		return `{"id":${request.id},${await perform(game, request)}}`;
+		return `{"id":${request.id},${await perform(game, found, request)}}`;
 	} catch (err) {
 		const standard = {
 			move: "illegal move",
@@ -231,7 +268,7 @@ async function answer(game, line) {
 	}
 }
 /** Returns the members of a reply other than its id. */
-async function perform(game, request) {
+async function perform(game, found, request) {
 	const { op, seats, dealer, version, state, seat } = request;
 	const options = request.options ?? {};
 	for (const key in game.options) options[key] ??= game.options[key].default;
@@ -266,8 +303,8 @@ async function perform(game, request) {
 			noIncrement = op === "move";
 		}
 	};
-	if (op === "setup") return position(game, seats, await game.setup(table));
-	if (op === "conclude") return conclusion(game, table, state, !!request.cut_short);
+	if (op === "setup") return position(game, found, seats, await game.setup(table));
+	if (op === "conclude") return conclusion(game, found, table, state, !!request.cut_short);
 	if (op === "bot" && game.bot) return `"move":${encode("move", await game.bot(request.view, request.moves ?? [], table.random))}`;
 	if (op === "validate" && game.validate) {
 		const verdict = await game.validate(table);
@@ -281,15 +318,14 @@ async function perform(game, request) {
 	else if (op === "expire" && game.expire) returned = await game.expire(table, state);
 	else throw new Error(`unsupported request "${op}"`);
 	if (forfeited) return "\"forfeit\":true";
-	const reply = await position(game, seats, state) + (noIncrement ? ",\"no_increment\":true" : "");
+	const reply = await position(game, found, seats, state) + (noIncrement ? ",\"no_increment\":true" : "");
 	const warnings = [ignoredReturn(op, returned, state), ...game.warnings?.splice(0) ?? []].filter(Boolean);
 	return warnings.length > 0 ? `${reply},"warnings":${JSON.stringify(warnings)}` : reply;
 }
 /** Returns what the last state of a hand means for its round. */
-async function conclusion(game, table, state, cutShort) {
-	const { defined } = ofRound(game);
-	const ends = defined.roundOver && await game.roundOver(table, structuredClone(state));
-	const carried = defined.carry && !cutShort ? await game.carry(table, state) : null;
+async function conclusion(game, { has }, table, state, cutShort) {
+	const ends = has.roundOver && await game.roundOver(table, structuredClone(state));
+	const carried = has.carry && !cutShort ? await game.carry(table, state) : null;
 	return `"ends_round":${!!ends},"carry":${encode("carry", carried ?? null)}`;
 }
 async function finishedSeats(game, seats, state) {
@@ -311,17 +347,17 @@ async function encodeViews(game, seats, state) {
 		views
 	};
 }
-async function position(game, seats, state) {
+async function position(game, found, seats, state) {
 	if (typeof state !== "object" || state === null) throw new TypeError(`setup must return an object or an array, not ${inspect(state)}`);
 	const texts = game.encode?.(state) ?? await encodeViews(game, seats, state);
 	const views = texts.views.map((own) => own === texts.public ? "null" : own);
 	let reply = `"state":${texts.state},"public":${texts.public}`;
 	if (views.some((own) => own !== "null")) reply += `,"views":[${views.join()}]`;
-	if (ofRound(game).defined.finished) reply += `,"finished_seats":[${(await finishedSeats(game, seats, state)).join()}]`;
+	if (found.has.finished) reply += `,"finished_seats":[${(await finishedSeats(game, seats, state)).join()}]`;
 	const result = await game.result(state);
 	if (result !== void 0 && result !== null && result !== false) {
 		if (!Array.isArray(result) || result.length !== seats || !Array.from(result).every(Number.isSafeInteger)) throw new TypeError(`result must return ${seats} whole numbers, not ${inspect(result)}`);
-		return `${reply},"active":[],"result":[${result.join()}]${defines(game, "unrated") && await game.unrated(state) ? ",\"unrated\":true" : ""}`;
+		return `${reply},"active":[],"result":[${result.join()}]${found.has.unrated && await game.unrated(state) ? ",\"unrated\":true" : ""}`;
 	}
 	const active = [];
 	const moves = new Array(seats).fill("null");
@@ -329,8 +365,9 @@ async function position(game, seats, state) {
 	for (let seat = 0; seat < seats; seat++) {
 		if (!await game.active(state, seat)) continue;
 		active.push(seat);
-		const prompt = defines(game, "prompt") && await game.prompt(state, seat);
-		if (prompt && !fromHelper(game, prompt)) prompts[seat] = terms("prompt", prompt, [
+		const prompt = found.has.prompt && await game.prompt(state, seat);
+		const fromHelper = prompt && found.promptMayBeHelper && !resemblesPrompt(prompt);
+		if (prompt && !fromHelper) prompts[seat] = terms("prompt", prompt, [
 			"limitMs",
 			"optional",
 			"secret"
@@ -340,7 +377,7 @@ async function position(game, seats, state) {
 		if (!Array.isArray(list)) throw new TypeError(`moves must return an array, not ${inspect(list)}`);
 		moves[seat] = encode("moves", list);
 	}
-	const phase = defines(game, "phase") && await game.phase(state);
+	const phase = found.has.phase && await game.phase(state);
 	if (active.length === 0 && !phase) throw new Error("the hand has no result, and no seat is active");
 	reply += `,"active":[${active.join()}]`;
 	if (phase) reply += `,"phase":${terms("phase", phase, [
@@ -357,10 +394,7 @@ async function position(game, seats, state) {
 	}
 	return reply;
 }
-/** Reports whether prompt is an older helper: its result does not resemble a Prompt, and the game calls it itself. */
-function fromHelper(game, prompt) {
-	return !Object.keys(prompt).some((key) => /^limit|optional|secret/i.test(key)) && calls(game, /\.prompt\(/);
-}
+var resemblesPrompt = (value) => Object.keys(value).some((key) => /^limit|optional|secret/i.test(key));
 /** Checks and encodes a prompt or a phase. A misspelt key is an error, because it could make a secret prompt public. */
 function terms(name, value, keys) {
 	if (typeof value !== "object" || Object.keys(value).some((key) => !keys.includes(key))) throw new TypeError(`${name} must return nothing or an object with the keys ${keys.join(", ")}, not ${inspect(value)}`);
@@ -434,9 +468,13 @@ function seeded(seed) {
 	};
 }
 var [REQUESTS, REPLIES] = [3, 4];
-/** Answers the node's requests with the game's functions, and exits the process when the node closes the pipe. */
-function serve(game) {
-	const first = description(game);
+/**
+* Answers the node's requests with the game's functions, and exits the process when the node closes the pipe.
+* Pass `{ api: 2 }`, so that each documented name means its function. Without it, a function that the game seems to call itself counts as a helper.
+*/
+function serve(game, { api } = {}) {
+	const found = findFunctions(game, api);
+	const first = description(game, found);
 	if (!process.env.TEAHOUSE_WORKER) {
 		console.error(`This script is a Teahouse game. Start it with: teahouse-local --game "node ${process.argv[1]}"`);
 		process.exit(2);
@@ -464,7 +502,7 @@ function serve(game) {
 		const lines = chunk.split("\n");
 		lines[0] = partial + lines[0];
 		partial = lines.pop();
-		for (const line of lines) previous = previous.then(async () => replies.write(`${await answer(game, line)}\n`));
+		for (const line of lines) previous = previous.then(async () => replies.write(`${await answer(game, line, found)}\n`));
 	});
 	requests.on("close", () => process.exit(0));
 }

@@ -1,0 +1,24 @@
+/** How a script's names are read. With 2, a documented name always means its function. With 1, it may be a helper of the game. */
+export type Api = 1 | 2;
+/** The functions that came after release 0.3.0, with their parameters. An older script may have helpers of these names. */
+export declare const PARAMETERS: {
+    prompt: string[];
+    phase: string[];
+    expire: string[];
+    validate: string[];
+    unrated: string[];
+    carry: string[];
+    roundOver: string[];
+    finished: string[];
+};
+type Name = keyof typeof PARAMETERS;
+type Members = Partial<Record<Name, unknown>>;
+export interface Functions {
+    has: Partial<Record<Name, true>>;
+    /** A result of prompt that does not resemble a Prompt comes from a helper, and is ignored. */
+    promptMayBeHelper: boolean;
+    warnings: string[];
+}
+/** Returns the functions of PARAMETERS that a game has. */
+export declare function findFunctions(game: Members, api?: Api): Functions;
+export {};
