@@ -8,11 +8,11 @@ import (
 )
 
 func examples() string {
-	return fmt.Sprintf(`  %[1]s                 # three nodes and a gateway
-  %[1]s --data ./data   # keep the data between runs
-  %[1]s ps              # from another terminal
-  %[1]s kill node-2     # watch a failover
-  %[1]s add --wait      # add a node`, invocation.Local())
+	return fmt.Sprintf(`  %[1]s                    # three nodes and a gateway
+  %[1]s --data .teahouse   # keep the data between runs
+  %[1]s ps                 # from another terminal
+  %[1]s kill node-2        # watch a failover
+  %[1]s add --wait         # add a node`, invocation.Local())
 }
 
 // flagGroups are the sections of --help.

@@ -63,6 +63,15 @@ func TestProjects(t *testing.T) {
 					t.Errorf("%s is missing", file)
 				}
 			}
+			for _, ignored := range []string{written[".gitignore"], written[".dockerignore"]} {
+				if strings.Contains(ignored, "data") {
+					t.Errorf("the author's data directory is ignored:\n%s", ignored)
+				}
+			}
+			dockerfile := written["Dockerfile"]
+			if strings.Count(dockerfile, "COPY --chown=65532") != strings.Count(dockerfile, "COPY ") && !strings.Contains(dockerfile, "chmod -R a+rX") {
+				t.Error("the image's user cannot read files that were made under umask 077")
+			}
 			for _, match := range fileInREADME.FindAllStringSubmatch(written["README.md"], -1) {
 				if _, err := os.Stat(filepath.Join(dir, match[1])); err != nil {
 					t.Errorf("the README names a missing file: %v", err)

@@ -1,7 +1,8 @@
 # The game with Teahouse's programs. Nodes run its rules, and gateways serve its page. First build the game:
 #   CGO_ENABLED=0 GOOS=linux go build -o mygame .
 FROM teahouse
-COPY mygame /bin/teahouse-node
-COPY queues.json /game/
-COPY web /game/web
+# The image's user must be able to read files that only their owner can.
+COPY --chown=65532:65532 mygame /bin/teahouse-node
+COPY --chown=65532:65532 queues.json /game/
+COPY --chown=65532:65532 web /game/web
 ENV TEAHOUSE_QUEUES=/game/queues.json TEAHOUSE_WEB=/game/web
