@@ -174,7 +174,7 @@ func given(value json.RawMessage) []byte {
 	return value
 }
 
-var validName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$`)
+var validName = regexp.MustCompile(`^[\pL\pN][\pL\pM\pN_-]{0,63}$`)
 
 // Save writes the case to a new file in dir, which it creates if necessary. It never overwrites a file.
 func (c *Case) Save(dir, name string) (path string, err error) {

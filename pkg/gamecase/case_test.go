@@ -114,13 +114,18 @@ func TestSaveNeverOverwritesOrLeavesItsDirectory(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, name := range []string{"first", "", "../first", "a/b", ".hidden", strings.Repeat("a", 65)} {
+	for _, name := range []string{"first", "", "../first", "a/b", "a\u202eb", ".hidden", strings.Repeat("a", 65)} {
 		if path, err := (&gamecase.Case{Game: "other", Seats: 1}).Save(dir, name); err == nil {
 			t.Errorf("the name %q has written %s", name, path)
 		}
 	}
 	if all, err := gamecase.Files(dir); err != nil || !reflect.DeepEqual(all, []string{path}) {
 		t.Errorf("the files are %v, %v", all, err)
+	}
+	for _, name := range []string{"平局", "café", "cafe\u0301-2", "बराबरी"} {
+		if path, err := c.Save(t.TempDir(), name); err != nil || filepath.Base(path) != name+".case.json" {
+			t.Errorf("the name %q gives %s, %v", name, path, err)
+		}
 	}
 	text, err := os.ReadFile(path)
 	if err != nil {
