@@ -249,7 +249,12 @@ func (s *Shard) arrive(spec *linkpb.CreateTable, req *linkpb.Request, reply func
 	if !s.cfg.allows(versions.OpenTables) {
 		return game.Errorf(wirepb.Code_UNAVAILABLE, "an arrival needs level %d, which this node has not reached", versions.OpenTables)
 	}
-	return s.propose(&tablepb.Command{Table: spec.GetTable(), Body: &tablepb.Command_Create{Create: &tablepb.Create{Spec: spec}}}, req, reply)
+	create := &tablepb.Create{Spec: spec}
+	fromBackend := spec.GetArrival().GetFresh()
+	if !fromBackend && s.cfg.allows(versions.RefusedArrivals) && s.outdated(game.TableID(spec.GetArrival().GetTable())) {
+		create.Refuse, create.Permanent = "the script has been reloaded", true
+	}
+	return s.propose(&tablepb.Command{Table: spec.GetTable(), Body: &tablepb.Command_Create{Create: create}}, req, reply)
 }
 
 // refusal returns a reason to accept no new live table or match now, or "".

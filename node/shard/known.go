@@ -9,6 +9,7 @@ import (
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/script"
 	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -101,6 +102,15 @@ func (k *known) isScripted(id game.TableID) bool {
 	k.mu.RLock()
 	defer k.mu.RUnlock()
 	return k.facts(id).Scripted
+}
+
+// outdated reports whether a queue's open table plays a script that the author has saved again since.
+func (s *Shard) outdated(id game.TableID) bool {
+	s.known.mu.RLock()
+	f := s.known.facts(id)
+	s.known.mu.RUnlock()
+	current, scripted := s.cfg.game(f.Game).(*script.Game)
+	return scripted && f.QueueBuild != "" && f.QueueBuild != current.Build()
 }
 
 // Incompatible counts the open tables of earlier game versions that this node's build has failed to continue.

@@ -232,3 +232,34 @@ func TestFinishedPlayerIsFreedAndGetsTheResult(t *testing.T) {
 		})
 	})
 }
+
+func TestQueueAvoidsTableOfReloadedScript(t *testing.T) {
+	for _, tc := range []struct {
+		queue            string
+		backend, refused bool
+	}{{"bench", false, true}, {"bench", true, false}, {"private", false, false}} {
+		synctest.Test(t, func(t *testing.T) {
+			w := newTally(1)
+			c := scriptCluster(t, w)
+			defer c.close()
+			save := func(build string) {
+				d := *w.Describe()
+				d.Build = build
+				w.d.Store(&d)
+			}
+			save("first")
+			m := openTable()
+			m.Queue, m.Open = tc.queue, &linkpb.OpenSeats{Chairs: 2, MinSeats: 2, CloseAfterMs: 60_000}
+			c.create(m, false)
+			c.create(arrival(2, 11, 11), false)
+			save("second")
+			late := arrival(3, 12, 12)
+			late.Arrival.Fresh = tc.backend
+			reply := c.createReply(c.call("cluster.create", 0, 0, 0, late))
+			if reply.GetRefused() != tc.refused || reply.GetPermanent() != tc.refused {
+				t.Errorf("%+v: the arrival gets %v", tc, reply)
+			}
+			c.attachTo1(11, wirepb.Code_OK)
+		})
+	}
+}

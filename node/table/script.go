@@ -36,6 +36,15 @@ func (t *Table) Scripted() bool {
 	return is
 }
 
+// QueueBuild returns the script's build at an open table that a queue fills, and "" at any other table.
+func (t *Table) QueueBuild() string {
+	g, scripted := t.game.(*script.Game)
+	if !scripted || !t.ChangesSeats() || t.queue == privateQueue {
+		return ""
+	}
+	return g.Build()
+}
+
 // GameVersion returns the version of the rules that is played, from 1.
 func (t *Table) GameVersion() uint32 { return max(t.version, 1) }
 

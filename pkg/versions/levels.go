@@ -65,6 +65,8 @@ const (
 	// Growth is every replicated format that release 0.4.0 cannot read.
 	Growth Feature = 12
 
+	// RefusedArrivals let a shard's leader refuse an arrival at an open table.
+	RefusedArrivals Feature = Continuity
 	// Continuity is every replicated format that release 0.5.0 cannot read.
 	Continuity Feature = 13
 )

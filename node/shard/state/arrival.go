@@ -33,6 +33,8 @@ func (st *State) arrive(term uint64, id game.TableID, c *tablepb.Create) (*table
 		return nil, out
 	case t == nil:
 		return nil, st.refuse(id, "the table is over", true)
+	case c.GetRefuse() != "":
+		return nil, st.refuse(id, c.GetRefuse(), c.GetPermanent())
 	}
 	arrival := &tablepb.Arrive{Arrival: spec.GetArrival(), Key: spec.GetKey()}
 	out = st.applyDerived(t, term, &tablepb.Command{Body: &tablepb.Command_Arrive{Arrive: arrival}})

@@ -26,6 +26,8 @@ type sleeper struct {
 type Facts struct {
 	Game    string
 	Version uint32
+	// QueueBuild is table.Table.QueueBuild.
+	QueueBuild string
 
 	Match, Scripted, Over, Paused         bool
 	Quarantined, Unplayable, Incompatible bool
@@ -37,6 +39,7 @@ func FactsOf(t *table.Table) Facts {
 	return Facts{
 		Game: t.Game().Name(), Version: t.GameVersion(), Match: t.Correspondence(), Scripted: t.Scripted(), Over: t.Over(), Paused: t.Paused(),
 		Quarantined: t.Quarantined(), Unplayable: t.Unplayable(), Incompatible: t.Incompatible(), ChangesSeats: t.ChangesSeats(),
+		QueueBuild: t.QueueBuild(),
 	}
 }
 

@@ -159,6 +159,9 @@ func (g *Game) Current() *Game {
 	return g
 }
 
+// Build identifies the script's source. It is empty unless the node reloads saved scripts.
+func (g *Game) Build() string { return g.description.Build }
+
 // Encoded returns the description as a table stores it. It must not be modified.
 func (g *Game) Encoded() []byte { return g.encoded }
 
