@@ -2,6 +2,7 @@ package shard
 
 import (
 	"encoding/json"
+	"fmt"
 
 	"google.golang.org/protobuf/proto"
 
@@ -225,6 +226,9 @@ func (s *Shard) create(spec *linkpb.CreateTable, req *linkpb.Request, reply func
 	// Creations are pipelined, so the limit also counts those that are not applied yet. The coordinator limits the matches.
 	if pending := s.creating.Load(); live && int(pending+s.tables.Load()) >= s.cfg.MaxTables {
 		create.Refuse = "too many tables"
+	} else if policy.Concludes(describeGame(g)) && !s.cfg.allows(versions.Endings) { // the coordinator does not know this need
+		create.Refuse = fmt.Sprintf("a game with an afterHand function needs cluster level %d", versions.Endings)
+		create.Permanent = true
 	} else if what := s.cfg.prepare(g, create); what != "" {
 		create.Refuse = "not known here: " + what
 		// Another leader may know the game or its version, but not other rules for the same version.

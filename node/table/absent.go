@@ -42,22 +42,28 @@ func (t *Table) passAbsent() {
 	if !t.lacksTimeout() || t.phase != tablepb.Phase_PLAYING || t.Waiting() || !slices.ContainsFunc(t.seats, (*seat).Gone) {
 		return
 	}
-	if _, over := t.play.Result(); over {
+	if t.handOver() {
 		return
 	}
-	lost := make([]bool, len(t.seats))
+	var lost []int
+	reason := game.ByResignation
 	blocked, attended := false, false
 	for i, s := range t.seats {
 		p := t.play.Prompt(i)
 		blocks := s.Gone() && p.Serial != 0 && !p.Optional
 		attends := !s.Gone() && p.Serial != 0
-		lost[i], blocked, attended = blocks || s.Resigned != 0, blocked || blocks, attended || attends
+		blocked, attended = blocked || blocks, attended || attends
+		if blocks || s.Resigned != 0 {
+			lost = append(lost, i)
+		}
+		if blocks && s.Resigned == 0 {
+			reason = game.ByDeparture
+		}
 	}
 	switch phase := &t.clock.Phase; {
 	case !blocked:
 	case phase.Due == 0:
-		t.forfeitHand(lost)
-		t.lastHand = t.hand
+		t.cut(reason, lost...)
 	case !attended && !t.policy.HidesPauses:
 		phase.Due = min(phase.Due, t.cmd.now+uint64(max(t.policy.AutoDelay, 1)))
 	}
@@ -68,6 +74,6 @@ func (t *Table) abortUnplayed(seats ...int) bool {
 	if !t.policy.NoStandIn || t.queue == privateQueue || !slices.ContainsFunc(seats, t.mayAbort) {
 		return false
 	}
-	t.abort(0, unplayedReason)
+	t.abort(0, unplayedReason, slices.DeleteFunc(slices.Clone(seats), func(i int) bool { return !t.mayAbort(i) })...)
 	return true
 }

@@ -32,21 +32,19 @@ func (t *Table) setup(seed [32]byte) game.Setup {
 		}
 	}
 	if t.policy.Remembers {
+		setup.Endings = t.policy.Endings
 		setup.Hand, setup.Carried, setup.OpenSeats = int(t.hand), slices.Clone(t.memory.carried), t.policy.Open != nil
 	}
 	return setup
 }
 
-// remember keeps what a finished hand passes on, and reports whether the round ends with it. A hand that the table has ended
-// leaves the carried value as it was.
+// remember keeps what a finished hand passes on, and reports whether the round ends with it.
 func (t *Table) remember(r game.Result) (last bool) {
 	if !t.policy.Remembers {
 		return false
 	}
-	if _, cut := t.play.(cutShort); !cut {
-		t.limit("the carried value", len(r.Carry), budget.Carry)
-		t.memory.carried = append([]byte(nil), r.Carry...)
-	}
+	t.limit("the carried value", len(r.Carry), budget.Carry)
+	t.memory.carried = append([]byte(nil), r.Carry...)
 	if t.unattended() {
 		t.memory.idleHands++
 	} else {

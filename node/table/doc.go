@@ -10,7 +10,8 @@
 // concurrent use.
 //
 // A table has four parts: its terms and its round (round.go), supervision (supervision.go) and, in a correspondence match,
-// saving (saving.go). The round includes what it remembers (carry.go), its offers (offers.go) and, at an open table, the
+// saving (saving.go). Every hand ends through package ending (ending.go).
+// The round includes what it remembers (carry.go), its offers (offers.go) and, at an open table, the
 // roster (roster.go). node/internal/policy says how it treats time and absence, and internal/clock computes the deadlines.
 //
 // It knows no log, no link and no database: node/shard applies commands to it and acts on the outputs.

@@ -30,29 +30,6 @@ func (t *Table) applyEnd(e *tablepb.End) error {
 	return nil
 }
 
-// noteEnding keeps what a finished hand contributes to the next one, or to the end of a declared round.
-func (t *Table) noteEnding(r game.Result, scores []int64) {
-	if !t.policy.FullContract {
-		return
-	}
-	t.ending, t.unrated = wirepb.Ending_ENDING_PLAYED, t.unrated || r.Unrated
-	if r.TimedOut {
-		t.ending = wirepb.Ending_ENDING_TIMEOUT
-	}
-	for i, s := range t.seats { // a resigned seat forfeits by its timeout in a game without a bot
-		forfeited := r.TimedOut && scores[i] == slices.Min(scores)
-		if decisive := t.lastHand != 0 || forfeited; decisive && s.Resigned != 0 {
-			t.ending = wirepb.Ending_ENDING_RESIGNATION
-		}
-	}
-	if t.remember(r) {
-		t.lastHand = t.hand
-	}
-	if t.hand >= t.finalHand() {
-		t.keepFinalView()
-	}
-}
-
 // keepFinalView stores the public view, because a replica may have to settle the round without its game.
 func (t *Table) keepFinalView() {
 	if t.play == nil || !t.policy.FullContract {

@@ -18,6 +18,9 @@ func (t *Table) noteFinished() {
 	for i, s := range t.seats {
 		if s.Finished == 0 && s.Resigned == 0 && h.Finished(i) {
 			s.Finished = t.hand
+			if t.policy.Endings {
+				s.finishedOrder = uint32(t.resignations()) + 1
+			}
 			t.tellStatus(i)
 			t.dropOffer()
 		}

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The table decides draw offers and aborts without its game, so they touch no prompt and no clock.
+// The table handles draw offers and aborts itself, so they touch no prompt and no clock until they end the hand.
 
 const (
 	// maxOffers bounds a seat's draw offers in one hand. Between two of them, the seat must also move.
@@ -49,7 +49,7 @@ func (t *Table) act(i int, s *seat, m *tablepb.Move) error {
 	case action == wirepb.TableAction_ABORT && !t.mayAbort(i):
 		return game.Errorf(wirepb.Code_NOT_OFFERED, "this seat cannot abort the round")
 	case action == wirepb.TableAction_ABORT:
-		t.abort(s.player, abortedReason)
+		t.abort(s.player, abortedReason, i)
 		return nil
 	case action == wirepb.TableAction_DECLINE_DRAW:
 		return t.declineDraw(i)
@@ -104,12 +104,8 @@ func (t *Table) agreeToDraw(i int, opens bool) error {
 	if len(t.offers.draw) < len(seats) {
 		return nil
 	}
-	equal := int64(0)
-	if game.Scoring(t.scoring) == game.Ranks {
-		equal = 1
-	}
-	t.offers.drawn = true
-	t.cutHand(slices.Repeat([]int64{equal}, len(t.seats)), (t.dealer+1)%len(t.seats))
+	t.offers.draw, t.offers.drawn = nil, true
+	t.cut(game.ByDraw)
 	return nil
 }
 
@@ -165,12 +161,22 @@ func (t *Table) noteMoved(i int) {
 func (t *Table) mayAbort(i int) bool {
 	settled := func(s *seat) bool { return s.Resigned != 0 || s.Finished != 0 }
 	s := t.seats[i]
-	return t.policy.Aborts && !s.Bot && !s.offers.moved && !t.Over() && !slices.ContainsFunc(t.seats, settled)
+	return t.policy.Aborts && !s.Bot && !s.offers.moved && !t.Over() && !t.concluding() && !slices.ContainsFunc(t.seats, settled)
 }
 
-// abort voids the round. The coordinator counts that against the player, unless it is 0.
-func (t *Table) abort(by game.PlayerID, reason string) {
+// abort voids the round for some seats, once the rules have seen that. The coordinator counts it against the player, unless that is 0.
+func (t *Table) abort(by game.PlayerID, reason string, seats ...int) {
 	t.offers.aborted, t.offers.abortedBy, t.reason = true, by, reason
+	if t.phase != tablepb.Phase_PLAYING {
+		t.cancel()
+		return
+	}
+	t.cut(game.ByAbort, seats...)
+	t.endHand()
+}
+
+// cancel ends an aborted round.
+func (t *Table) cancel() {
 	t.keepFinalView()
 	t.void("") // no fault, so there is nothing to report
 }

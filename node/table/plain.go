@@ -140,6 +140,8 @@ func (h hand) Lists(prompt, move []byte) bool {
 	return is && l.Lists(prompt, move)
 }
 
+func (h hand) Conclude(e game.Ending) (game.Conclusion, error) { return game.Conclude(h.Hand, e) }
+
 func (h hand) did(step game.Step, err error, c game.Call) (game.Step, error) {
 	switch {
 	case err != nil:

@@ -8,7 +8,6 @@ import (
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
-	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -91,6 +90,7 @@ func (t *Table) deal(seed [32]byte) {
 		}
 	}
 	t.updatePrompts()
+	t.noteCause(game.ByDeal)
 	resigned := t.resignAgain()
 	t.passAbsent()
 	if resigned || t.policy.Remembers { // carried stakes may decide a hand at its deal
@@ -200,43 +200,4 @@ func (t *Table) updatePrompts() {
 			broken("the hand waits for nothing")
 		}
 	}
-}
-
-// endHand finishes a hand that is over: its result and its record become a pending settlement.
-func (t *Table) endHand() {
-	if t.phase != tablepb.Phase_PLAYING {
-		return
-	}
-	result, over := t.play.Result()
-	if !over {
-		return
-	}
-	t.limit("the summary", len(result.Summary), budget.View)
-	scores, err := t.scores(result)
-	if err != nil {
-		broken("result: %v", err)
-	}
-	t.clock.Stop()
-	t.resume()
-	t.noteEnding(result, scores)
-	t.closeOffers()
-	for i, s := range t.seats {
-		s.total += scores[i]
-	}
-	ended := &wirepb.HandEnded{Hand: t.hand, Scores: scores, Totals: t.totals(), Game: result.Summary, Ranks: t.ranks(result), Drawn: t.offers.drawn}
-	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_HandEnded{HandEnded: ended}})
-	t.keepPrevious(ended)
-	for _, s := range t.members {
-		s.stream.handEnd = s.stream.last()
-	}
-	t.pending = append(t.pending, t.newPending(scores))
-	t.cmd.room--
-	t.next = result.NextDealer
-	t.timerDue = 0
-	if t.hand < t.finalHand() && !(t.clock.Deserted && planted.Is(planted.DesertedCutShort)) {
-		t.phase = tablepb.Phase_BETWEEN
-		t.arm(t.timing.GetIntermissionMs())
-		return
-	}
-	t.phase = tablepb.Phase_SETTLING
 }

@@ -3,10 +3,8 @@ package table
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"teahouse/node/internal/policy"
-	"teahouse/node/table/internal/clock"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -65,7 +63,7 @@ func (t *Table) resignLate(late []int, applies func(seat int) bool) bool {
 // giveUp gives up the round for seats, which then share their place. One of three things follows:
 //
 //   - At an unrated table whose players have all resigned, the round ends at once and the open hand does not count.
-//   - If at most one seat or team is left, or the game ends the hand, that hand is the last; but see forfeit.
+//   - If at most one seat or team is left, or the game ends the hand, that hand is the last; but see ending.Round.Resumes.
 //   - Otherwise the others play on, auto-play answers for the seat (but see passAbsent), and its player is released early.
 func (t *Table) giveUp(why wirepb.AutoPlayChanged_Reason, seats ...int) {
 	order := uint32(t.resignations()) + 1
@@ -105,8 +103,8 @@ func (t *Table) resignAgain() bool {
 	if t.resignations() == 0 {
 		return false
 	}
-	if _, over := t.play.Result(); over && t.policy.OpenEnded { // by its deal alone
-		return true
+	if !t.policy.OpenEnded && !t.policy.Endings { // such a round ends if the deal has decided the hand
+		t.noteCause(game.ByResignation)
 	}
 	for i, s := range t.seats {
 		if s.Resigned != 0 {
@@ -117,64 +115,41 @@ func (t *Table) resignAgain() bool {
 	return true
 }
 
-// withdraw tells the open hand of a resignation, if it wants to know.
+// withdraw tells the open hand of a resignation or a departure, if it wants to know.
 func (t *Table) withdraw(i int) {
 	h, ok := t.play.(game.Resigner)
-	if _, over := t.play.Result(); over || !ok {
+	if t.handOver() || !ok {
 		return
 	}
 	step, err := h.Resign(i)
 	t.must(err, "resignation of seat %d", i)
 	t.emitStep(step)
 	t.updatePrompts()
+	t.noteWithdrawal(i)
 }
 
-// forfeit ends the open hand if no contest is left, and makes a hand that resignations have ended the last. An open-ended round
-// survives the hand in which a player resigns, as when the last opponent of that hand folds.
+// noteWithdrawal follows the rules' reaction to a resignation or a departure.
+func (t *Table) noteWithdrawal(i int) {
+	if t.roster != nil {
+		t.noteCause(game.ByDeparture, i)
+	} else {
+		t.noteCause(game.ByResignation, i)
+	}
+}
+
+// forfeit ends the open hand against the resigned seats if no contest is left. It waits for a script's reaction.
 func (t *Table) forfeit() {
-	if t.resignations() == 0 { // a player has left an open table
+	if t.resignations() == 0 || !t.decided() || t.Waiting() || t.handOver() {
 		return
 	}
-	_, over := t.play.Result()
-	switch survives := t.memory.resignedIn == t.hand && !t.decided(); {
-	case over && survives:
-		return
-	case over:
-	case !t.decided() || t.Waiting(): // forfeitLate follows a Step
-		return
-	default:
-		t.forfeitHand(t.resignedSeats())
+	var lost []int
+	for i, s := range t.seats {
+		if s.Resigned != 0 {
+			lost = append(lost, i)
+		}
 	}
-	t.lastHand = t.hand
+	t.cut(game.ByResignation, lost...)
 }
-
-// forfeitHand ends the open hand against the seats that are marked in lost.
-func (t *Table) forfeitHand(lost []bool) {
-	penalty := int64(1)
-	if r, ok := t.game.(game.Risky); ok {
-		penalty = max(penalty, int64(r.Risk(t.rules)))
-	}
-	t.cutHand(game.Scoring(t.scoring).Forfeit(lost, penalty), t.dealer)
-}
-
-// cutHand ends the open hand without its game.
-func (t *Table) cutHand(scores []int64, nextDealer int) {
-	result := game.Result{Scores: scores, NextDealer: nextDealer}
-	if t.opened.GetJson() {
-		result.Summary = t.play.View(game.Public)
-	}
-	t.play, t.clock.Turn = cutShort{t.play, result}, clock.Turn{}
-}
-
-// cutShort is a hand that the table has ended. Afterwards only its views are read, so a snapshot need not keep the result.
-type cutShort struct {
-	game.Hand
-	result game.Result
-}
-
-func (c cutShort) Result() (game.Result, bool) { return c.result, true }
-func (cutShort) Prompt(int) game.Prompt        { return game.Prompt{} }
-func (cutShort) Hold() time.Duration           { return 0 }
 
 // finalHand returns the number of the round's last hand.
 func (t *Table) finalHand() uint32 { return cmp.Or(t.lastHand, t.hands) }

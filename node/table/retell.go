@@ -91,13 +91,13 @@ func NewTeller(archive []byte, games func(name string) (game.Game, bool)) (*Tell
 // told describes the hand that a replay has finished.
 func (t *Table) told() (*Told, error) {
 	result, _ := t.play.Result() // replay has seen that the hand ends
-	scores, err := t.scores(result)
+	earned, err := game.Scoring(t.scoring).Earned(result.Scores)
 	if err != nil {
 		return nil, err
 	}
 	told := &Told{Players: t.Players()}
 	told.Info = &wirepb.HandInfo{
-		Table: uint64(t.MatchID()), Hand: t.hand, Opened: t.opened, Dealer: uint32(t.dealer), Scores: scores, Summary: slices.Clone(result.Summary),
+		Table: uint64(t.MatchID()), Hand: t.hand, Opened: t.opened, Dealer: uint32(t.dealer), Scores: t.staked(earned), Summary: slices.Clone(result.Summary),
 	}
 	told.Info.Totals = t.totals()
 	return told, nil

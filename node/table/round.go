@@ -1,13 +1,13 @@
 package table
 
 import (
-	"cmp"
 	"slices"
 
 	"teahouse/node/internal/policy"
 	"teahouse/node/table/internal/clock"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/ending"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -56,6 +56,7 @@ type round struct {
 	// play is the current hand. It is kept after its end until the next deal, so that a player who
 	// attaches late sees how it ended. The hand is open while phase is PLAYING.
 	play    game.Hand
+	cause   ending.Cause       // of the open hand's end, unless a move, a timeout or a phase has ended it
 	record  record             // of the open hand
 	pending []*tablepb.Pending // finished and not settled, oldest first; replaced, never modified
 
@@ -64,6 +65,8 @@ type round struct {
 	ending    wirepb.Ending // of the last finished hand
 	finalView []byte
 	unrated   bool // the game has said so of a hand
+
+	fixedPlaces []uint32 // after the last hand; nil = they follow from the totals and the resignations
 }
 
 func (r *round) resignations() (n int) {
@@ -73,31 +76,6 @@ func (r *round) resignations() (n int) {
 		}
 	}
 	return n
-}
-
-// contends reports whether a seat has neither resigned nor finished in an earlier hand. Only the rules know the place of a seat that
-// has finished in the open hand.
-func (r *round) contends(s *seat) bool {
-	inOpenHand := s.Finished == r.hand && r.phase == tablepb.Phase_PLAYING
-	unfinished := s.Finished == 0 || inOpenHand
-	return s.Resigned == 0 && unfinished
-}
-
-// decided reports whether the contending seats have no opponent left. A table that is one team plays on while it has two seats.
-func (r *round) decided() bool {
-	var team uint32
-	rivals, contenders := false, 0
-	for _, s := range r.seats {
-		if r.contends(s) {
-			contenders++
-			rival := team != 0 && s.team != team
-			rivals = rivals || rival
-			team = cmp.Or(team, s.team)
-		}
-	}
-	opposed := slices.ContainsFunc(r.seats, func(s *seat) bool { return s.team != team })
-	oneTeamLeft := team != 0 && opposed && !rivals
-	return oneTeamLeft || contenders <= 1
 }
 
 // resignedSeats says by seat which have resigned; nil = none has.
@@ -153,6 +131,7 @@ func (r *round) discardAfter(hand uint32) {
 		if p.GetHand() <= hand {
 			return false
 		}
+		r.fixedPlaces = nil
 		for i, score := range p.GetScores() {
 			if r.roster != nil {
 				r.undo(p.GetSeats()[i].GetStay().GetNumber(), score)

@@ -58,7 +58,7 @@ func (t *Table) description() []byte {
 
 // scriptedHand returns the open hand of a scripted game, otherwise nil.
 func (t *Table) scriptedHand() *script.Hand {
-	if h, is := t.play.(*script.Hand); is && t.phase == tablepb.Phase_PLAYING {
+	if h, is := t.ownHand().(*script.Hand); is && t.phase == tablepb.Phase_PLAYING {
 		return h
 	}
 	return nil
@@ -125,17 +125,26 @@ func (t *Table) step() error {
 		return err
 	}
 	t.cmd.out.changed = true
+	if a.Op == script.Conclude { // endHand takes the answer
+		return nil
+	}
 	t.emitStep(step)
 	t.updatePrompts()
-	if a.Op == script.Resign {
-		t.forfeit()
+	switch a.Op {
+	case script.Setup:
+		t.noteCause(game.ByDeal)
+	case script.Resign:
+		t.noteWithdrawal(a.Seat)
 	}
 	return nil
 }
 
+// concluding reports whether a scripted hand is over, and waits for its script's conclusion.
+func (t *Table) concluding() bool { return t.Waiting() && t.handOver() }
+
 // forfeitLate decides a round whose resignations had to wait for a worker.
 func (t *Table) forfeitLate() {
-	if t.scriptedHand() != nil && t.resignations() > 0 && t.decided() {
+	if t.scriptedHand() != nil {
 		t.forfeit()
 	}
 }

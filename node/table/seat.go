@@ -20,6 +20,8 @@ type seat struct {
 	total  int64  // points of the round's ended hands
 	left   bool   // the player needs nothing more from the table
 
+	finishedOrder uint32 // what Resigned would have been when the rules finished the seat; 0 below cluster level 13
+
 	released uint64 // number of the Released event that it got while the others played on; 0 = none
 
 	switches uint32 // requests to switch auto-play since the deal

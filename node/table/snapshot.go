@@ -8,6 +8,7 @@ import (
 
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/ending"
 	"teahouse/pkg/planted"
 )
 
@@ -35,6 +36,10 @@ func (t *Table) withoutEntries() *tablepb.Table {
 	m.Key, m.Ending, m.FinalView, m.Unrated = t.key, t.ending, t.finalView, t.unrated
 	m.Draw, m.Drawn, m.Aborted, m.AbortedBy = t.offers.draw, t.offers.drawn, t.offers.aborted, uint64(t.offers.abortedBy)
 	m.Carried, m.Roster = t.memory.carried, t.roster.message()
+	m.Places = t.fixedPlaces
+	if t.policy.Endings { // an older table never waits with a cause, and its replicas may not know the fields
+		m.EndReason, m.EndSeats = string(t.cause.Reason), convert[uint32](t.cause.Seats)
+	}
 	t.clock.SaveRest(m)
 	for i, s := range t.seats {
 		s.saveRest(m.Seats[i], t.policy.Announces)
@@ -48,7 +53,7 @@ func (s *seat) message() *tablepb.Seat {
 		Player: uint64(s.player), Name: s.name, Total: s.total, Left: s.left,
 		Switches: s.switches, Attachment: s.attachment, Epoch: s.epoch, Number: s.number, Hash: s.hash,
 		Ready: s.ready, Here: s.here, Comings: s.comings, Released: s.released, Rating: s.rating, Team: s.team, Data: s.data,
-		Moved: s.offers.moved, Offers: s.offers.made, Offered: s.offers.waiting,
+		Moved: s.offers.moved, Offers: s.offers.made, Offered: s.offers.waiting, FinishedOrder: s.finishedOrder,
 	}
 	if s.stay != nil {
 		m.Stay = &tablepb.Stay{Chair: s.stay.Chair, Ticket: s.stay.Ticket}
@@ -77,7 +82,7 @@ func loadSeat(m *tablepb.Seat) *seat {
 		player: game.PlayerID(m.GetPlayer()), name: m.GetName(), rating: m.GetRating(), total: m.GetTotal(), left: m.GetLeft(),
 		switches: m.GetSwitches(), attachment: m.GetAttachment(), team: m.GetTeam(), data: m.GetData(),
 		epoch: m.GetEpoch(), gateway: m.GetGateway(), session: m.GetSession(), number: m.GetNumber(), hash: m.GetHash(),
-		nonce: m.GetNonce(), released: m.GetReleased(), ready: m.GetReady(), here: m.GetHere(), comings: m.GetComings(),
+		nonce: m.GetNonce(), released: m.GetReleased(), ready: m.GetReady(), here: m.GetHere(), comings: m.GetComings(), finishedOrder: m.GetFinishedOrder(),
 		stream: stream{dropped: m.GetDropped(), events: m.GetEvents(), handEnd: m.GetHandEnd()},
 		turn:   turnPrompts{earlier: m.GetEarlier()}, offers: seatOffers{m.GetOffers(), m.GetOffered(), m.GetMoved()},
 	}
@@ -191,6 +196,7 @@ func (s Stored) withoutHand(games func(name string) (game.Game, bool)) (*Table, 
 			voided: m.GetVoided(), reason: m.GetReason(), ending: m.GetEnding(), finalView: m.GetFinalView(), unrated: m.GetUnrated(),
 			roster: loadRoster(m.GetRoster()), memory: memory{m.GetCarried(), m.GetIdleHands(), m.GetResignedIn()},
 			offers: offers{m.GetDraw(), m.GetDrawn(), m.GetAborted(), game.PlayerID(m.GetAbortedBy())},
+			cause:  ending.Cause{Reason: game.EndReason(m.GetEndReason()), Seats: convert[int](m.GetEndSeats())}, fixedPlaces: m.GetPlaces(),
 		},
 		supervision: loadSupervision(m),
 		saving:      saving{proto.CloneOf(m.GetCorrespondence())},
@@ -230,6 +236,7 @@ func (t *Table) restoreHand(m *tablepb.Table, b binding) error {
 		if err := t.restorePlay(m.GetPlay()); err != nil {
 			return fmt.Errorf("table %v: %w", t.id, err)
 		}
+		t.cutAgain()
 		t.blameBuild(m.GetToldVersion())
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 	"teahouse/node/table/internal/clock"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/ending"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/panics"
 	"teahouse/pkg/wire/wirepb"
@@ -409,7 +410,7 @@ func (t *Table) reply(payload []byte, err error) {
 func (t *Table) void(why string) {
 	t.cmd.out.Void = why
 	t.voided, t.offers.draw, t.offers.drawn = true, nil, false
-	t.play, t.record = nil, record{}
+	t.play, t.record, t.cause = nil, record{}, ending.Cause{}
 	t.clock.Stop()
 	t.resume()
 	if t.phase < tablepb.Phase_SETTLING {

@@ -96,6 +96,9 @@ type Setup struct {
 	Carried []byte
 	// OpenSeats means that the table's players change between hands. Players and Totals describe this hand's seats.
 	OpenSeats bool
+	// Endings is set at a table created from cluster level 13 on. There the deal may decide a hand, a forfeit at an open table is
+	// left to the rules, and they are asked after a draw whether the round is over.
+	Endings bool
 }
 
 // Hand is one deal being played, driven by moves and time-outs in log order. A method that returns
@@ -208,6 +211,7 @@ type Result struct {
 	NextDealer int
 	Summary    []byte // game's own message: status, items, shown hands
 	TimedOut   bool   // a seat has forfeited the hand by running out of time
+	Forfeited  []int  // the seats that have, if the hand can name them
 	Unrated    bool   // the round is to change no rating
 	// Carry is a private value for the next hand's Setup, of at most budget.Carry bytes. It needs Policy.Carries.
 	Carry []byte

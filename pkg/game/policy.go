@@ -44,6 +44,10 @@ type Policy struct {
 	DrawOffers bool
 	// PerfectInformation means that the game hides nothing from any seat. A player can then abort the round before moving.
 	PerfectInformation bool
+
+	// Concludes means that the hands are a Concluder that answers every ending. Such a game also sets Carries and EndsRound, and gets
+	// no table below cluster level 13.
+	Concludes bool
 }
 
 // MostHands returns the longest round at a table whose seats do not change.

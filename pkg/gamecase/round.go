@@ -32,6 +32,7 @@ func NewRound(g game.Game, s game.Setup) *Round {
 func Join(g game.Game, s *game.Setup) {
 	policy := game.TraitsOf(g).Policy
 	s.Hand, s.OpenSeats = 1, policy != nil && policy.OpenSeats
+	s.Endings = true
 	if s.OpenSeats {
 		for seat := range s.Players {
 			s.Players[seat].Chair = seat + 1

@@ -165,6 +165,12 @@ func (h *hand) Lists(prompt, move []byte) bool {
 	return r.Listed
 }
 
+// Conclude implements game.Concluder.
+func (h *hand) Conclude(e game.Ending) (game.Conclusion, error) {
+	r, err := h.g.call(request{Method: "Conclude", Snapshot: h.now.Snapshot, Ending: e})
+	return r.Conclusion, err
+}
+
 // typed is a typedHand.
 type typed struct{ *hand }
 

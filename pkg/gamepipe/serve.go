@@ -30,6 +30,7 @@ type request struct {
 	Seat     int
 	Late     []int         `json:",omitempty"` // the seats of Timeouts
 	Elapsed  time.Duration `json:",omitempty"` // for Move
+	Ending   game.Ending   `json:",omitzero"`  // for Conclude
 
 	Rules, View, Payload []byte // Payload is a move, a prompt or rule overrides
 	Prompt               []byte `json:",omitempty"` // for Lists
@@ -45,7 +46,8 @@ type response struct {
 	Payload     []byte
 	Step        game.Step
 	Hand        *observation
-	Listed      bool `json:",omitempty"`
+	Listed      bool            `json:",omitempty"`
+	Conclusion  game.Conclusion `json:",omitzero"`
 }
 
 // description holds a game's constant properties.
@@ -149,6 +151,13 @@ func call(g game.Game, req *request, r *response) (err error) {
 		}
 		lister, lists := h.(game.Lister)
 		r.Listed = lists && lister.Lists(req.Prompt, req.Payload)
+	case "Conclude":
+		h, err := g.Restore(req.Snapshot)
+		if err != nil {
+			return err
+		}
+		r.Conclusion, err = game.Conclude(h, req.Ending)
+		return err
 	default:
 		h, err := g.Restore(req.Snapshot)
 		if err != nil {

@@ -69,6 +69,8 @@ const (
 	RefusedArrivals Feature = Continuity
 	// Continuity is every replicated format that release 0.5.0 cannot read.
 	Continuity Feature = 13
+	// Endings go through the rules, which can give the places of a round.
+	Endings Feature = Continuity
 )
 
 const (

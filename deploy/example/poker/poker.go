@@ -69,7 +69,7 @@ func New() game.Game {
 		Bot:      choose,
 		View:     show,
 
-		// A hand cannot be over at its deal, so it pauses if the blinds leave no decision.
+		// If the blinds leave no decision, a pause shows the cards before the result.
 		Phase: func(s *state) typed.Phase {
 			if s.Turn == nobody {
 				return typed.Phase{Key: "all-in", Limit: time.Second}

@@ -147,6 +147,11 @@ func (h *hand) Timeouts(seats []int) (game.Step, error) {
 	return game.Step{}, errors.ErrUnsupported
 }
 
+// Conclude implements game.Concluder.
+func (h *hand) Conclude(e game.Ending) (game.Conclusion, error) {
+	return ask2(h, "Conclude", func() (game.Conclusion, error) { return game.Conclude(h.inner, e) })
+}
+
 type (
 	concealer struct{ h *hand }
 	resigner  struct{ h *hand }

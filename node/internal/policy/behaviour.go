@@ -108,6 +108,8 @@ type Behaviour struct {
 	Open       *linkpb.OpenSeats // nil = the seats never change
 	// NoStandIn means that no bot ever moves for a player of a correspondence match, and that the match keeps what absent players miss.
 	NoStandIn bool
+	// Endings is game.Setup.Endings. It also means that the rules can give places, and that a resignation lifts no finished seat.
+	Endings bool
 }
 
 // Of returns the behaviour of a stored policy. Each cluster level adds to that of the one before.
@@ -136,7 +138,7 @@ func Of(t *tablepb.Timing, traits game.Traits) *Behaviour {
 	}
 	if r := t.GetRounds(); r != nil {
 		b.Remembers, b.OpenEnded, b.DrawOffers, b.Aborts, b.Open = true, r.OpenEnded, r.DrawOffers, r.Aborts, r.Open
-		b.NoStandIn = b.Sleeps
+		b.NoStandIn, b.Endings = b.Sleeps, r.Endings
 	}
 	if b.Open != nil { // absent players are sat out instead
 		b.Unrated, b.BarsLeavers, b.DesertAfter = true, false, 0

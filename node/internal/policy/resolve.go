@@ -89,6 +89,7 @@ func Resolve(t *tablepb.Timing, g Game, spec *linkpb.CreateTable, level uint32) 
 	}
 	if versions.Rounds.At(level) {
 		t.Rounds = rounds(g, declared, spec)
+		t.Rounds.Endings = versions.Endings.At(level)
 	}
 }
 

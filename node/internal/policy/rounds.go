@@ -13,6 +13,9 @@ func NeedsRounds(declared *game.Policy) bool {
 	return declared != nil && (declared.Carries || declared.EndsRound || declared.OpenSeats)
 }
 
+// Concludes reports whether a game gets no table below versions.Endings.
+func Concludes(g Game) bool { return g.Policy != nil && g.Policy.Concludes }
+
 // MostHands returns the longest round of a game, at an open table or another. declared may be nil.
 func MostHands(declared *game.Policy, open bool) uint32 {
 	if open {

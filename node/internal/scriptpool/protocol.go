@@ -93,7 +93,7 @@ func appendRequest(b []byte, id uint64, r *script.Request) []byte {
 		value []byte
 	}{
 		{`,"options":`, r.Options}, {`,"players":`, r.Players}, {`,"data":`, r.Data}, {`,"late":`, r.Late},
-		{`,"totals":`, r.Totals}, {`,"carried":`, r.Carried},
+		{`,"totals":`, r.Totals}, {`,"carried":`, r.Carried}, {`,"ending":`, r.Ending},
 		{`,"move":`, r.Move}, {`,"moves":`, r.Moves}, {`,"view":`, r.View}, {`,"state":`, r.State},
 	} {
 		if len(member.value) > 0 {

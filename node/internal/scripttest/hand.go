@@ -58,6 +58,16 @@ func (h *hand) Auto(seat int) (game.Step, error)        { return h.finish(h.Hand
 func (h *hand) Resign(seat int) (game.Step, error)      { return h.finish(h.Hand.Resign(seat)) }
 func (h *hand) Expire() (game.Step, error)              { return h.finish(h.Hand.Expire()) }
 
+func (h *hand) Conclude(e game.Ending) (game.Conclusion, error) {
+	if c, err := h.Hand.Conclude(e); !errors.Is(err, script.ErrPending) {
+		return c, err
+	}
+	if _, err := h.finish(game.Step{}, nil); err != nil {
+		return game.Conclusion{}, err
+	}
+	return h.Hand.Conclude(e)
+}
+
 // finish performs the action that a method has left pending, if there is one.
 func (h *hand) finish(step game.Step, err error) (game.Step, error) {
 	if a, waits := h.Pending(); waits && err == nil {

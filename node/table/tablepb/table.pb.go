@@ -1771,7 +1771,8 @@ type Rounds struct {
 	OpenEnded     bool                   `protobuf:"varint,1,opt,name=open_ended,json=openEnded,proto3" json:"open_ended,omitempty"` // as in teahouse.v1.Opened, all three
 	DrawOffers    bool                   `protobuf:"varint,2,opt,name=draw_offers,json=drawOffers,proto3" json:"draw_offers,omitempty"`
 	Aborts        bool                   `protobuf:"varint,3,opt,name=aborts,proto3" json:"aborts,omitempty"`
-	Open          *linkpb.OpenSeats      `protobuf:"bytes,4,opt,name=open,proto3" json:"open,omitempty"` // absent = the seats never change
+	Open          *linkpb.OpenSeats      `protobuf:"bytes,4,opt,name=open,proto3" json:"open,omitempty"`        // absent = the seats never change
+	Endings       bool                   `protobuf:"varint,5,opt,name=endings,proto3" json:"endings,omitempty"` // level 13: as in game.Setup
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1832,6 +1833,13 @@ func (x *Rounds) GetOpen() *linkpb.OpenSeats {
 		return x.Open
 	}
 	return nil
+}
+
+func (x *Rounds) GetEndings() bool {
+	if x != nil {
+		return x.Endings
+	}
+	return false
 }
 
 // Pinned describes a table's game as the creating leader's build does. The rules of a pinned table are complete in Create.
@@ -3386,14 +3394,18 @@ type Table struct {
 	DataWithheld   bool            `protobuf:"varint,76,opt,name=data_withheld,json=dataWithheld,proto3" json:"data_withheld,omitempty"` // in a downloaded archive: setup data has been removed
 	Correspondence *Correspondence `protobuf:"bytes,80,opt,name=correspondence,proto3" json:"correspondence,omitempty"`                  // level 11; absent = a live table
 	// Level 12.
-	Carried       []byte   `protobuf:"bytes,140,opt,name=carried,proto3" json:"carried,omitempty"`                          // as in game.Setup
-	IdleHands     uint32   `protobuf:"varint,141,opt,name=idle_hands,json=idleHands,proto3" json:"idle_hands,omitempty"`    // of an open-ended round: hands in a row that no player has attended
-	ResignedIn    uint32   `protobuf:"varint,142,opt,name=resigned_in,json=resignedIn,proto3" json:"resigned_in,omitempty"` // of an open-ended round: the hand of the newest resignation
-	Draw          []uint32 `protobuf:"varint,143,rep,packed,name=draw,proto3" json:"draw,omitempty"`                        // as teahouse.v1.DrawOffer.seats
-	Drawn         bool     `protobuf:"varint,144,opt,name=drawn,proto3" json:"drawn,omitempty"`                             // as in teahouse.v1.TableView, both
-	Aborted       bool     `protobuf:"varint,145,opt,name=aborted,proto3" json:"aborted,omitempty"`
-	AbortedBy     uint64   `protobuf:"varint,146,opt,name=aborted_by,json=abortedBy,proto3" json:"aborted_by,omitempty"` // as in teahouse.link.v1.TableEnded
-	Roster        *Roster  `protobuf:"bytes,147,opt,name=roster,proto3" json:"roster,omitempty"`                         // absent = the seats never change
+	Carried    []byte   `protobuf:"bytes,140,opt,name=carried,proto3" json:"carried,omitempty"`                          // as in game.Setup
+	IdleHands  uint32   `protobuf:"varint,141,opt,name=idle_hands,json=idleHands,proto3" json:"idle_hands,omitempty"`    // of an open-ended round: hands in a row that no player has attended
+	ResignedIn uint32   `protobuf:"varint,142,opt,name=resigned_in,json=resignedIn,proto3" json:"resigned_in,omitempty"` // of an open-ended round: the hand of the newest resignation
+	Draw       []uint32 `protobuf:"varint,143,rep,packed,name=draw,proto3" json:"draw,omitempty"`                        // as teahouse.v1.DrawOffer.seats
+	Drawn      bool     `protobuf:"varint,144,opt,name=drawn,proto3" json:"drawn,omitempty"`                             // as in teahouse.v1.TableView, both
+	Aborted    bool     `protobuf:"varint,145,opt,name=aborted,proto3" json:"aborted,omitempty"`
+	AbortedBy  uint64   `protobuf:"varint,146,opt,name=aborted_by,json=abortedBy,proto3" json:"aborted_by,omitempty"` // as in teahouse.link.v1.TableEnded
+	Roster     *Roster  `protobuf:"bytes,147,opt,name=roster,proto3" json:"roster,omitempty"`                         // absent = the seats never change
+	// Level 13.
+	EndReason     string   `protobuf:"bytes,170,opt,name=end_reason,json=endReason,proto3" json:"end_reason,omitempty"`      // a game.EndReason, while a hand that is over waits for its script's conclusion
+	EndSeats      []uint32 `protobuf:"varint,171,rep,packed,name=end_seats,json=endSeats,proto3" json:"end_seats,omitempty"` // the seats that have caused it
+	Places        []uint32 `protobuf:"varint,172,rep,packed,name=places,proto3" json:"places,omitempty"`                     // of the round; absent = they follow from the totals and the resignations
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3837,6 +3849,27 @@ func (x *Table) GetAbortedBy() uint64 {
 func (x *Table) GetRoster() *Roster {
 	if x != nil {
 		return x.Roster
+	}
+	return nil
+}
+
+func (x *Table) GetEndReason() string {
+	if x != nil {
+		return x.EndReason
+	}
+	return ""
+}
+
+func (x *Table) GetEndSeats() []uint32 {
+	if x != nil {
+		return x.EndSeats
+	}
+	return nil
+}
+
+func (x *Table) GetPlaces() []uint32 {
+	if x != nil {
+		return x.Places
 	}
 	return nil
 }
@@ -4942,13 +4975,15 @@ type Seat struct {
 	Data  []byte `protobuf:"bytes,71,opt,name=data,proto3" json:"data,omitempty"`
 	Rests bool   `protobuf:"varint,72,opt,name=rests,proto3" json:"rests,omitempty"` // the bot has answered an optional prompt since the last Turn
 	// Level 12.
-	Finished      uint32           `protobuf:"varint,30,opt,name=finished,proto3" json:"finished,omitempty"` // the hand in which the rules have finished the seat; 0 = none
-	Departed      bool             `protobuf:"varint,31,opt,name=departed,proto3" json:"departed,omitempty"` // the player has left a finished seat or an open table
-	Moved         bool             `protobuf:"varint,32,opt,name=moved,proto3" json:"moved,omitempty"`       // as in teahouse.v1.SeatStatus
-	Offers        uint32           `protobuf:"varint,33,opt,name=offers,proto3" json:"offers,omitempty"`     // draw offers in this hand
-	Offered       bool             `protobuf:"varint,34,opt,name=offered,proto3" json:"offered,omitempty"`   // since its last move
-	Earlier       []*EarlierPrompt `protobuf:"bytes,35,rep,name=earlier,proto3" json:"earlier,omitempty"`    // of the open prompt's turn, oldest first
-	Stay          *Stay            `protobuf:"bytes,36,opt,name=stay,proto3" json:"stay,omitempty"`          // at an open table
+	Finished uint32           `protobuf:"varint,30,opt,name=finished,proto3" json:"finished,omitempty"` // the hand in which the rules have finished the seat; 0 = none
+	Departed bool             `protobuf:"varint,31,opt,name=departed,proto3" json:"departed,omitempty"` // the player has left a finished seat or an open table
+	Moved    bool             `protobuf:"varint,32,opt,name=moved,proto3" json:"moved,omitempty"`       // as in teahouse.v1.SeatStatus
+	Offers   uint32           `protobuf:"varint,33,opt,name=offers,proto3" json:"offers,omitempty"`     // draw offers in this hand
+	Offered  bool             `protobuf:"varint,34,opt,name=offered,proto3" json:"offered,omitempty"`   // since its last move
+	Earlier  []*EarlierPrompt `protobuf:"bytes,35,rep,name=earlier,proto3" json:"earlier,omitempty"`    // of the open prompt's turn, oldest first
+	Stay     *Stay            `protobuf:"bytes,36,opt,name=stay,proto3" json:"stay,omitempty"`          // at an open table
+	// Level 13.
+	FinishedOrder uint32 `protobuf:"varint,170,opt,name=finished_order,json=finishedOrder,proto3" json:"finished_order,omitempty"` // what resigned would have been when the seat finished
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5268,6 +5303,13 @@ func (x *Seat) GetStay() *Stay {
 		return x.Stay
 	}
 	return nil
+}
+
+func (x *Seat) GetFinishedOrder() uint32 {
+	if x != nil {
+		return x.FinishedOrder
+	}
+	return 0
 }
 
 type Prompt struct {
@@ -5760,14 +5802,15 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\achecked\x18\f \x01(\bR\achecked\x12\x1a\n" +
 	"\bbudgeted\x182 \x01(\bR\bbudgeted\x121\n" +
 	"\x06pinned\x18< \x01(\v2\x19.teahouse.table.v1.PinnedR\x06pinned\x121\n" +
-	"\x06rounds\x18\r \x01(\v2\x19.teahouse.table.v1.RoundsR\x06rounds\"\x91\x01\n" +
+	"\x06rounds\x18\r \x01(\v2\x19.teahouse.table.v1.RoundsR\x06rounds\"\xab\x01\n" +
 	"\x06Rounds\x12\x1d\n" +
 	"\n" +
 	"open_ended\x18\x01 \x01(\bR\topenEnded\x12\x1f\n" +
 	"\vdraw_offers\x18\x02 \x01(\bR\n" +
 	"drawOffers\x12\x16\n" +
 	"\x06aborts\x18\x03 \x01(\bR\x06aborts\x12/\n" +
-	"\x04open\x18\x04 \x01(\v2\x1b.teahouse.link.v1.OpenSeatsR\x04open\"J\n" +
+	"\x04open\x18\x04 \x01(\v2\x1b.teahouse.link.v1.OpenSeatsR\x04open\x12\x18\n" +
+	"\aendings\x18\x05 \x01(\bR\aendings\"J\n" +
 	"\x06Pinned\x12\x18\n" +
 	"\ascoring\x18\x01 \x01(\tR\ascoring\x12\x12\n" +
 	"\x04json\x18\x02 \x01(\bR\x04json\x12\x12\n" +
@@ -5897,7 +5940,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x06paused\x18\x06 \x01(\bR\x06paused\x12\x18\n" +
 	"\aplayers\x18\a \x03(\x04R\aplayers\x12\x1a\n" +
 	"\brevision\x18\b \x01(\x04R\brevision\x12\x15\n" +
-	"\x06due_ms\x18\t \x01(\x04R\x05dueMs\"\x91\x0f\n" +
+	"\x06due_ms\x18\t \x01(\x04R\x05dueMs\"\xe8\x0f\n" +
 	"\x05Table\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06secret\x18\x02 \x01(\fR\x06secret\x12\x12\n" +
@@ -5967,7 +6010,11 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\aaborted\x18\x91\x01 \x01(\bR\aaborted\x12\x1e\n" +
 	"\n" +
 	"aborted_by\x18\x92\x01 \x01(\x04R\tabortedBy\x122\n" +
-	"\x06roster\x18\x93\x01 \x01(\v2\x19.teahouse.table.v1.RosterR\x06roster\"\x91\x05\n" +
+	"\x06roster\x18\x93\x01 \x01(\v2\x19.teahouse.table.v1.RosterR\x06roster\x12\x1e\n" +
+	"\n" +
+	"end_reason\x18\xaa\x01 \x01(\tR\tendReason\x12\x1c\n" +
+	"\tend_seats\x18\xab\x01 \x03(\rR\bendSeats\x12\x17\n" +
+	"\x06places\x18\xac\x01 \x03(\rR\x06places\"\x91\x05\n" +
 	"\x06Roster\x127\n" +
 	"\n" +
 	"bystanders\x18\x01 \x03(\v2\x17.teahouse.table.v1.SeatR\n" +
@@ -6062,7 +6109,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\blimit_ms\x18\x03 \x01(\rR\alimitMs\x12\x1d\n" +
 	"\n" +
 	"reserve_ms\x18\x04 \x01(\rR\treserveMs\x120\n" +
-	"\x06clocks\x18\x05 \x03(\v2\x18.teahouse.table.v1.TimerR\x06clocks\"\xd9\b\n" +
+	"\x06clocks\x18\x05 \x03(\v2\x18.teahouse.table.v1.TimerR\x06clocks\"\x81\t\n" +
 	"\x04Seat\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -6111,7 +6158,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x06offers\x18! \x01(\rR\x06offers\x12\x18\n" +
 	"\aoffered\x18\" \x01(\bR\aoffered\x12:\n" +
 	"\aearlier\x18# \x03(\v2 .teahouse.table.v1.EarlierPromptR\aearlier\x12+\n" +
-	"\x04stay\x18$ \x01(\v2\x17.teahouse.table.v1.StayR\x04stay\"\xa8\x02\n" +
+	"\x04stay\x18$ \x01(\v2\x17.teahouse.table.v1.StayR\x04stay\x12&\n" +
+	"\x0efinished_order\x18\xaa\x01 \x01(\rR\rfinishedOrder\"\xa8\x02\n" +
 	"\x06Prompt\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
 	"\x06serial\x18\x02 \x01(\rR\x06serial\x12\x1b\n" +

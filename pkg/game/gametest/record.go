@@ -48,6 +48,7 @@ type recordedHand struct {
 	Hand      int    `json:"hand,omitempty"`
 	Carried   []byte `json:"carried,omitempty"`
 	OpenSeats bool   `json:"open_seats,omitempty"`
+	Endings   bool   `json:"endings,omitempty"`
 	Carry     []byte `json:"carry,omitempty"` // of its result
 }
 
@@ -119,6 +120,7 @@ func (s *suite) record(n int) (recordedHand, error) {
 	hand := recordedHand{Rules: string(w.rules), Seed: w.setup.Seed, Seats: w.setup.Seats, Dealer: w.setup.Dealer, Totals: w.setup.Totals}
 	hand.Players, hand.Data = w.setup.Players, w.setup.Data
 	hand.Hand, hand.Carried, hand.OpenSeats = w.setup.Hand, w.setup.Carried, w.setup.OpenSeats
+	hand.Endings = w.setup.Endings
 	_, resigns := w.h.(game.Resigner)
 	step := recordedStep{Flow: flow(s.g, w.h, hand.Seats, game.Step{Events: w.events}, nil)}
 	for at := 0; at <= 2*s.cfg.Bounds.Acts; at++ {

@@ -103,7 +103,7 @@ func (r replayer) replay() error {
 	}
 	h, err := r.g.Deal(game.Setup{
 		Rules: rules, Seed: r.Seed, Seats: r.Seats, Dealer: r.Dealer, Totals: r.Totals, Version: r.version, Players: r.Players, Data: r.Data,
-		Hand: r.Hand, Carried: r.Carried, OpenSeats: r.OpenSeats,
+		Hand: r.Hand, Carried: r.Carried, OpenSeats: r.OpenSeats, Endings: r.Endings,
 	})
 	if err == nil {
 		err = r.compare(h, r.Steps[0], game.Step{Events: h.Opening()}, nil)

@@ -22,9 +22,11 @@ func (d *Description) Check(r *Request, reply *Reply) error {
 		return nil
 	case reply.Reject != nil:
 		return fmt.Errorf("a %s request cannot be rejected", r.Op)
-	case r.Op == conclude:
+	case r.Op == Conclude && reply.Places != nil && len(reply.Places) != r.Seats:
+		return fmt.Errorf("%d places for %d seats", len(reply.Places), r.Seats)
+	case r.Op == Conclude:
 		return turns.CheckCarry(reply.Carry)
-	case r.Op == Setup && reply.Result != nil:
+	case r.Op == Setup && reply.Result != nil && !r.endings:
 		return errors.New("the hand is over before its first move")
 	}
 	return reply.check(r.Seats, d.scoring())

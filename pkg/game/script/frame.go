@@ -51,7 +51,7 @@ func duration(ms int64) time.Duration {
 	return time.Duration(min(max(ms, -most), most)) * time.Millisecond
 }
 
-// encodeFrame encodes a frame so that replicas parse no JSON. What the releases 0.3.0 and 0.4.0 lack is in one extension
+// encodeFrame encodes a frame so that replicas parse no JSON. What the releases 0.3.0, 0.4.0 and 0.5.0 lack is in one extension
 // each, which is present only if needed, and is flagged by a bit above those of the active seats. The carry is not encoded.
 func encodeFrame(f *turns.Frame, sizeHint int) []byte {
 	var active turns.Seats
@@ -64,7 +64,7 @@ func encodeFrame(f *turns.Frame, sizeHint int) []byte {
 	}
 	ofRound := f.Finished != 0 || f.NoIncrement || f.EndsRound
 	b := binary.AppendVarint(make([]byte, 0, sizeHint+64), f.Stage)
-	b = binary.AppendUvarint(b, uint64(active)|bit(extended)<<len(f.Seats)|bit(ofRound)<<(len(f.Seats)+1))
+	b = binary.AppendUvarint(b, uint64(active)|bit(extended)<<len(f.Seats)|bit(ofRound)<<(len(f.Seats)+1)|bit(f.Exempt != 0)<<(len(f.Seats)+2))
 	if ofRound {
 		b = appendUints(b, uint64(f.Finished), bit(f.NoIncrement), bit(f.EndsRound))
 	}
@@ -74,6 +74,9 @@ func encodeFrame(f *turns.Frame, sizeHint int) []byte {
 		for _, s := range f.Seats {
 			b = appendUints(b, uint64(s.Limit.Milliseconds()), bit(s.Optional), bit(s.Secret))
 		}
+	}
+	if f.Exempt != 0 {
+		b = appendUints(b, uint64(f.Exempt))
 	}
 	for _, score := range f.Scores { // present if there is neither an active seat nor a phase
 		b = binary.AppendVarint(b, score)
@@ -92,7 +95,7 @@ func encodeFrame(f *turns.Frame, sizeHint int) []byte {
 func decodeFrame(raw []byte, seats int) (turns.Frame, error) {
 	r := reader{rest: raw}
 	f := turns.Frame{Seats: make([]turns.Seat, seats), Stage: r.int()}
-	active := r.seats(seats + 2)
+	active := r.seats(seats + 3)
 	if active.Has(seats + 1) {
 		active &^= turns.SeatsOf(seats + 1)
 		f.Finished, f.NoIncrement, f.EndsRound = r.seats(seats), r.bool(), r.bool()
@@ -104,6 +107,10 @@ func decodeFrame(raw []byte, seats int) (turns.Frame, error) {
 		for seat := range f.Seats {
 			f.Seats[seat].Terms = turns.Terms{Limit: r.limit(), Optional: r.bool(), Secret: r.bool()}
 		}
+	}
+	if active.Has(seats + 2) {
+		active &^= turns.SeatsOf(seats + 2)
+		f.Exempt = r.seats(seats)
 	}
 	if active == 0 && f.Phase.Limit == 0 {
 		for range seats {

@@ -91,10 +91,13 @@ func build(d Description) (g *Game, err error) {
 	if d.Validates {
 		def.Validate = func(typed.Table) error { return nil }
 	}
-	if d.Carries {
+	if d.AfterHand {
+		def.AfterHand = func(typed.Table, *none, game.Ending) typed.Outcome { return typed.Outcome{} }
+	}
+	if d.Carries && !d.AfterHand {
 		def.Carry = func(typed.Table, *none) any { return nil }
 	}
-	if d.EndsRound {
+	if d.EndsRound && !d.AfterHand {
 		def.RoundOver = func(typed.Table, *none) bool { return false }
 	}
 	for _, o := range d.Options {

@@ -16,7 +16,7 @@ import (
 )
 
 // Hand is a game.Hand that installs positions. Whatever needs the rules but has no command of its own (the setup, a
-// timeout, a resignation, the end of a phase) is pending until a position for it is installed. Its byte slices are never modified.
+// timeout, a resignation, the end of a phase or of the hand) is pending until a position for it is installed. Its byte slices are never modified.
 type Hand struct {
 	turn    turns.Hand
 	g       *Game
@@ -32,13 +32,16 @@ type Hand struct {
 	state    []byte    // nil in a replay
 	raw      []byte    // the encoded frame; nil before the setup
 
+	ending     []byte           // the game.Ending that Conclude has asked about
+	conclusion *game.Conclusion // the answer, which the table takes in the command that installs it; no snapshot holds it
+
 	prompts [][]byte // payloads by seat, made on demand
 }
 
 // Action is a call of the rules.
 type Action struct {
 	Op   Op
-	Seat int // unless Op is Setup or Expire
+	Seat int // unless Op is Setup, Expire or Conclude
 }
 
 // pending is an action that waits for a position.
@@ -49,7 +52,7 @@ type pending struct {
 }
 
 // pendingOps numbers the pending actions in snapshots.
-var pendingOps = []Op{Setup, Timeout, Resign, Expire}
+var pendingOps = []Op{Setup, Timeout, Resign, Expire, Conclude}
 
 var errNoRules = errors.New("script: only a worker can run the rules")
 
@@ -93,6 +96,9 @@ func (h *Hand) Pending() (a Action, ok bool) {
 // Install adopts the position that a Task has computed for this revision: for the move of a seat, or for the oldest pending
 // action. After an error the hand is unchanged.
 func (h *Hand) Install(a Action, delta, state []byte) (game.Step, error) {
+	if a.Op == Conclude {
+		return game.Step{}, h.installConclusion(delta, state)
+	}
 	raw, err := patch(h.raw, delta)
 	if err != nil {
 		return game.Step{}, err
@@ -263,6 +269,9 @@ func (h *Hand) Snapshot() []byte {
 	for _, turn := range h.turn.Turns {
 		b = appendUints(b, uint64(turn))
 	}
+	if h.concluding() {
+		b = appendBytes(b, h.ending)
+	}
 	return b
 }
 
@@ -300,6 +309,9 @@ func (g *Game) Restore(snapshot []byte) (game.Hand, error) {
 		h.turn.Turns = h.lineup.NewTurns(seats)
 		for seat := range h.turn.Turns {
 			h.turn.Turns[seat] = number()
+		}
+		if h.concluding() {
+			h.ending = r.bytes()
 		}
 	}
 	err := r.end()

@@ -3,8 +3,10 @@ package script
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"slices"
 
+	"teahouse/pkg/game"
 	"teahouse/pkg/game/internal/turns"
 )
 
@@ -36,16 +38,78 @@ func (h *Hand) State() []byte {
 // Finished implements game.Finisher. No seat is finished before the setup is installed.
 func (h *Hand) Finished(seat int) bool { return h.turn.Finished(seat) }
 
-// conclude asks the worker what a frame with scores means for the round. The table's description decides what counts, because the
-// table's policy follows from it.
+// ErrPending is the error of Hand.Conclude until the worker's answer is installed.
+var ErrPending = errors.New("script: the conclusion is pending")
+
+// Conclude implements game.Concluder. If the script has to be asked, that replaces all other pending actions, and the caller repeats
+// the call after Install.
+func (h *Hand) Conclude(e game.Ending) (game.Conclusion, error) {
+	d := &h.g.description
+	asksRoundOver := d.EndsRound && h.lineup.AsksAfter(e)
+	if asks := d.AfterHand || asksRoundOver; !asks || h.raw == nil {
+		return game.Conclusion{}, errors.ErrUnsupported
+	}
+	if h.concluding() {
+		return game.Conclusion{}, ErrPending
+	}
+	ending, _ := json.Marshal(e)                              // numbers and a constant
+	if h.conclusion != nil && bytes.Equal(ending, h.ending) { // a player may have resigned meanwhile
+		return *h.conclusion, nil
+	}
+	h.ending, h.conclusion, h.pending = ending, nil, []pending{{Action: Action{Op: Conclude}}}
+	h.revision++ // the result of an earlier task is no answer to this one
+	return game.Conclusion{}, ErrPending
+}
+
+func (h *Hand) concluding() bool { return len(h.pending) > 0 && h.pending[0].Op == Conclude }
+
+// verdict is the public part of a conclusion, as the log and archives hold it.
+type verdict struct {
+	EndsRound bool    `json:"ends_round,omitempty"`
+	Places    []int64 `json:"places,omitempty"`
+}
+
+// answerEnding runs a Conclude action. The result's Delta is a verdict, and its State is the carried value.
+func (r *run) answerEnding() (Result, error) {
+	var e game.Ending
+	if err := json.Unmarshal(r.request.Ending, &e); err != nil {
+		return Result{}, errDamaged
+	}
+	request := r.request
+	request.Totals, request.CutShort = encodeTotals(e.Totals), r.frame.Scores == nil
+	reply, err := r.call(request)
+	if err != nil {
+		return Result{}, err
+	}
+	v, carry := verdict{EndsRound: reply.EndsRound}, r.request.Carried
+	if r.description.AfterHand {
+		v.Places, carry = reply.Places, turns.StoredCarry(reply.Carry)
+	}
+	encoded, err := json.Marshal(v)
+	return Result{Delta: encoded, State: carry}, err
+}
+
+func (h *Hand) installConclusion(encoded, carry []byte) error {
+	var v verdict
+	if json.Unmarshal(encoded, &v) != nil {
+		return errDamaged
+	}
+	h.conclusion = &game.Conclusion{Carry: turns.StoredCarry(carry), EndsRound: v.EndsRound, Places: v.Places}
+	h.pending = nil
+	h.revision++
+	return nil
+}
+
+// conclude calls carry and roundOver for a frame with scores. The table's description decides what counts, because the table's
+// policy follows from it.
 func (r *run) conclude(f *turns.Frame) error {
 	d := r.description
-	if !d.Carries && !d.EndsRound {
+	if asks := d.Carries || d.EndsRound; !asks || d.AfterHand {
 		return nil
 	}
 	return r.referee.Conclude(f, func(totals []int64) (c turns.Conclusion, err error) {
 		request := r.request
-		request.Op, request.Move, request.Late, request.ElapsedMS = conclude, nil, nil, 0
+		request.Op, request.Move, request.Late, request.ElapsedMS = Conclude, nil, nil, 0
 		request.Totals, request.CutShort = encodeTotals(totals), f.CutShort
 		reply, err := r.call(request)
 		if err != nil {

@@ -88,6 +88,9 @@ type Declaration struct {
 	OpenSeats          bool `json:"open_seats,omitempty"`
 	DrawOffers         bool `json:"draw_offers,omitempty"`
 	PerfectInformation bool `json:"perfect_information,omitempty"`
+
+	// AfterHand needs cluster level 13. It implies Carries and EndsRound.
+	AfterHand bool `json:"after_hand,omitempty"`
 }
 
 // Option is a rule that queues and rooms can set. The type of Default decides its kind.
@@ -112,7 +115,7 @@ const (
 	Bot      Op = "bot"
 	Expire   Op = "expire"
 	Validate Op = "validate"
-	conclude Op = "conclude" // part of the task that ends a hand
+	Conclude Op = "conclude" // an action of its own, or part of the task that ends a hand
 )
 
 // Request is one call. Its raw values are valid JSON without a newline, or nil where Op has no such key. The Worker
@@ -143,7 +146,10 @@ type Request struct {
 	Totals    json.RawMessage `json:"totals,omitempty"`  // an array
 	Carried   json.RawMessage `json:"carried,omitempty"` // never for Bot
 	OpenSeats bool            `json:"open_seats,omitempty"`
-	CutShort  bool            `json:"cut_short,omitempty"` // when a hand is concluded: forfeits have ended it
+	CutShort  bool            `json:"cut_short,omitempty"` // when a hand is concluded: its state has no result
+	Ending    json.RawMessage `json:"ending,omitempty"`    // a game.Ending, if Conclude is an action of its own
+
+	endings bool // as in game.Setup
 }
 
 // Reply is a position, or for Move a rejection, for Timeout a forfeit, or for Bot a move. For Validate it is a rejection or empty.
@@ -157,6 +163,7 @@ type Reply struct {
 	// These conclude a hand.
 	Carry     json.RawMessage `json:"carry"`
 	EndsRound bool            `json:"ends_round"`
+	Places    []int64         `json:"places"`
 }
 
 // Position is a state and all that follows from it.

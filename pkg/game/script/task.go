@@ -54,7 +54,7 @@ type run struct {
 
 // Result is what a Task has computed, for Hand.Install.
 type Result struct {
-	Delta, State []byte // the last State of a hand includes the carried value
+	Delta, State []byte // the last State of a hand includes the carried value; for Conclude, see answerEnding
 	Move         []byte // that the bot chose
 }
 
@@ -72,6 +72,7 @@ func (h *Hand) Task(table string, a Action, move []byte) *Task {
 			Table: table, Build: d.Build, Op: a.Op, Seats: seats, Dealer: h.dealer, Version: h.version,
 			Options: h.rules, Seat: a.Seat, Move: move, State: h.state, Players: h.players, Data: h.lineup.Data, Untimed: h.lineup.Untimed,
 			Hand: h.lineup.Number, Totals: h.totals, Carried: h.lineup.Carried, OpenSeats: h.lineup.OpenSeats,
+			Ending: h.ending, endings: h.lineup.Endings,
 		},
 	}
 }
@@ -88,6 +89,7 @@ func (t *Task) start(ctx context.Context, w Worker) (*run, error) {
 	if r.d.Build != t.description.Build {
 		r.d = t.description
 	}
+	r.referee.ResignFunc = r.d.Resign
 	r.request.Options, r.request.ElapsedMS = r.d.withDefaults(t.request.Options), t.Elapsed.Milliseconds()
 	return r, nil
 }
@@ -98,6 +100,9 @@ func (t *Task) Run(ctx context.Context, w Worker) (Result, error) {
 	r, err := t.start(ctx, w)
 	if err != nil {
 		return Result{}, err
+	}
+	if r.request.Op == Conclude {
+		return r.answerEnding()
 	}
 	f, move, err := r.perform()
 	if err != nil {

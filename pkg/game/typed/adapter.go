@@ -69,7 +69,7 @@ func (g *adapter) Deal(s game.Setup) (game.Hand, error) {
 	if _, err := h.advance(state, h.Forfeits, 0, false); err != nil {
 		return nil, err
 	}
-	if h.Frame.Scores != nil {
+	if h.Frame.Scores != nil && !h.Endings {
 		return nil, errors.New("typed: the hand is over before its first move")
 	}
 	return h, nil

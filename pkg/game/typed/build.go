@@ -23,6 +23,7 @@ func build[S, M, V any](def Game[S, M, V]) (*adapter, error) {
 	if def.Limit == 0 && def.Increment == 0 {
 		def.Limit = 30 * time.Second
 	}
+	concludes := def.AfterHand != nil
 	g := &adapter{
 		engine: functions[S, M, V]{def}, name: def.Name, version: max(def.Version, 1),
 		minSeats: cmp.Or(def.MinSeats, def.MaxSeats), maxSeats: cmp.Or(def.MaxSeats, def.MinSeats),
@@ -32,7 +33,7 @@ func build[S, M, V any](def Game[S, M, V]) (*adapter, error) {
 		policy: game.Policy{
 			Title: def.Title, Help: def.Help, Hands: def.Hands, Increment: def.Increment, Absence: def.Absence,
 			UntimedRooms: def.UntimedRooms, HiddenClocks: def.HiddenClocks, NoSpectators: def.NoSpectators, TakesData: def.Validate != nil,
-			Carries: def.Carry != nil, EndsRound: def.RoundOver != nil,
+			Carries: def.Carry != nil || concludes, EndsRound: def.RoundOver != nil || concludes, Concludes: concludes,
 			OpenSeats: def.OpenSeats, DrawOffers: def.DrawOffers, PerfectInformation: def.PerfectInformation,
 		},
 	}
@@ -46,6 +47,8 @@ func build[S, M, V any](def Game[S, M, V]) (*adapter, error) {
 		return nil, errors.New("the functions Setup, Active, Move, View and Result are required")
 	case (def.Phase == nil) != (def.Expire == nil):
 		return nil, errors.New("the functions Phase and Expire need each other")
+	case concludes && def.Carry != nil, concludes && def.RoundOver != nil:
+		return nil, errors.New("the function AfterHand replaces Carry and RoundOver, so the game cannot have both")
 	case g.maxSeats == 0:
 		return nil, errors.New("MinSeats or MaxSeats is required")
 	case g.limit == 0 && g.reserve == 0:

@@ -25,6 +25,8 @@ type engine interface {
 	show(seats int, state json.RawMessage) (turns.Frame, error)
 	// conclude returns what the last state of a hand means for the round. cutShort is as in turns.Frame.
 	conclude(t Table, state json.RawMessage, cutShort bool) (turns.Conclusion, error)
+	// afterHand calls Game.AfterHand.
+	afterHand(t Table, state json.RawMessage, e game.Ending) (game.Conclusion, error)
 	// lists reports whether a prompt allows a move.
 	lists(p prompt, move json.RawMessage) bool
 	// think returns a bot's move.

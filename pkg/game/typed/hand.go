@@ -41,7 +41,7 @@ func (h *hand) table(call uint32) Table {
 }
 
 func (h *hand) referee() turns.Referee {
-	return turns.Referee{Scoring: h.g.scoring, Lineup: h.Lineup, TimeoutFunc: h.g.timeouts, Limit: h.g.limit}
+	return turns.Referee{Scoring: h.g.scoring, Lineup: h.Lineup, TimeoutFunc: h.g.timeouts, ResignFunc: h.g.resigns, Limit: h.g.limit}
 }
 
 // derive returns bytes for one purpose, which reveal nothing about the seed.

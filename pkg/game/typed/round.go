@@ -2,12 +2,44 @@ package typed
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
+	"slices"
 
+	"teahouse/pkg/game"
 	"teahouse/pkg/game/internal/turns"
 )
 
-// conclude asks the rules what the hand means for its round, once it is over.
+// Conclude implements game.Concluder.
+func (h *hand) Conclude(e game.Ending) (game.Conclusion, error) {
+	t := h.table(0)
+	t.Totals = slices.Clone(e.Totals)
+	switch {
+	case h.g.policy.Concludes:
+		return h.g.engine.afterHand(t, h.State, e)
+	case h.AsksAfter(e):
+		c, err := h.g.engine.conclude(t, h.State, true)
+		return game.Conclusion{Carry: h.Carried, EndsRound: c.EndsRound}, err
+	}
+	return game.Conclusion{}, errors.ErrUnsupported
+}
+
+func (f functions[S, M, V]) afterHand(t Table, state json.RawMessage, e game.Ending) (game.Conclusion, error) {
+	s, err := decode[S]("state", state)
+	if err != nil {
+		return game.Conclusion{}, err
+	}
+	e.Seats, e.Scores, e.Totals = slices.Clone(e.Seats), slices.Clone(e.Scores), slices.Clone(e.Totals) // the table still needs its own
+	o := f.def.AfterHand(t, s, e)
+	carry, err := encode("carried value", o.Carry)
+	if err != nil {
+		return game.Conclusion{}, err
+	}
+	c := game.Conclusion{Carry: turns.StoredCarry(carry), EndsRound: o.RoundOver, Places: o.Places}
+	return c, turns.CheckCarry(c.Carry)
+}
+
+// conclude calls Carry and RoundOver once the hand is over.
 func (h *hand) conclude() error {
 	err := h.referee().Conclude(&h.Frame, func(totals []int64) (turns.Conclusion, error) {
 		t := h.table(0)

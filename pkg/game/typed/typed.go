@@ -74,7 +74,8 @@ type Game[S, M, V any] struct {
 	// none, or a chess clock has run out, the seat forfeits the hand. In a correspondence match the default is to resign.
 	Timeout func(t Table, s *S, seat int)
 	// Resign is called when a player gives up the round, and after Setup in its later hands. Timeout acts for the
-	// seat whenever it is active afterwards. It is also called for a seat that forfeits while the others play on.
+	// seat whenever it is active afterwards. It is also called for a seat that forfeits while the others play on, and at an open
+	// table for every seat that forfeits or leaves.
 	Resign func(t Table, s *S, seat int)
 	// Stage numbers the steps of a hand in which a seat can stay active without moving, such as the questions of a
 	// race. When it changes, every active seat gets a new prompt with the full time, and late moves are rejected.
@@ -89,15 +90,26 @@ type Game[S, M, V any] struct {
 	Validate func(t Table) error
 	// Unrated reports whether the result of a finished hand must leave the ratings unchanged.
 	Unrated func(s *S) bool
-	// Carry returns a private value for the later hands of the round, which get its JSON as Table.Carried. It is called when Result
-	// has ended a hand. After a draw by agreement or a forfeit, the earlier value stays.
+	// AfterHand is called once for each hand, whatever has ended it, unless the table is voided. s may have no result. With this
+	// function Hands is only a limit, which is game.MaxRoundHands by default. It needs cluster level 13.
+	AfterHand func(t Table, s *S, e game.Ending) Outcome
+	// Carry is Outcome.Carry for a game without AfterHand. It is called only when Result has ended a hand; otherwise the earlier
+	// value stays.
 	Carry func(t Table, s *S) any
-	// RoundOver reports whether the hand that has just ended is the round's last. After a forfeit, s has no result. With this function
-	// Hands is only a limit, which is game.MaxRoundHands by default.
+	// RoundOver is Outcome.RoundOver for a game without AfterHand, and makes Hands a limit too. After a forfeit or a draw, s has no result.
 	RoundOver func(t Table, s *S) bool
 	// Finished reports whether a seat has no part in the rest of the round, so that its player may leave. All seats learn it, and it
 	// must stay true in later hands. At an open table the player loses the chair instead.
 	Finished func(s *S, seat int) bool
+}
+
+// Outcome is what the end of a hand means for its round.
+type Outcome struct {
+	Carry     any  // private; the next hand gets its JSON as Table.Carried
+	RoundOver bool // this hand is the round's last
+	// Places ranks the seats in the round so far. A lower number is better, and equal numbers share a place. Those of the last hand
+	// stand, also for seats that have resigned; nil leaves the places to the totals and the resignations.
+	Places []int64
 }
 
 // Prompt holds the terms on which a seat moves. The zero value is a public prompt that must be answered within Game.Limit.
@@ -145,9 +157,9 @@ type Table struct {
 
 	// Hand is the number of this hand in the round, from 1. At a table created below cluster level 12, it and all Totals are 0.
 	Hand int
-	// Totals is what each seat has earned in the earlier hands, before the stake. In Carry and RoundOver it includes this hand.
+	// Totals is what each seat has earned in the earlier hands, before the stake. Once this hand has ended, it is included.
 	Totals    []int64
-	Carried   json.RawMessage // the last value of Game.Carry; nil = none
+	Carried   json.RawMessage // from the hand before; nil = none
 	OpenSeats bool            // players come and go between hands
 
 	rules       []byte

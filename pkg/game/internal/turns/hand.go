@@ -125,6 +125,6 @@ func (h *Hand) Result() (game.Result, bool) {
 	}
 	return game.Result{
 		Scores: slices.Clone(f.Scores), NextDealer: h.NextDealer, Summary: f.Public, TimedOut: f.Last != 0, Unrated: f.Unrated,
-		Carry: f.Carry, EndsRound: f.EndsRound,
+		Forfeited: f.Last.List(), Carry: f.Carry, EndsRound: f.EndsRound,
 	}, true
 }

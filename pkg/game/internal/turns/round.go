@@ -17,13 +17,14 @@ type Round struct {
 	Totals    []int64         `json:"totals,omitempty"` // by seat, before the hand; nil = all 0
 	Carried   json.RawMessage `json:"carried,omitempty"`
 	OpenSeats bool            `json:"open_seats,omitempty"`
+	Endings   bool            `json:"endings,omitempty"` // as in game.Setup
 }
 
 func newRound(s game.Setup, seats int) (Round, error) {
 	if s.Hand == 0 {
 		return Round{OpenSeats: s.OpenSeats}, nil // Validate gets this setup
 	}
-	r := Round{Number: s.Hand, Totals: s.Totals, Carried: s.Carried, OpenSeats: s.OpenSeats}
+	r := Round{Number: s.Hand, Totals: s.Totals, Carried: s.Carried, OpenSeats: s.OpenSeats, Endings: s.Endings}
 	if !r.Fits(seats) {
 		return r, fmt.Errorf("%d totals for %d seats", len(s.Totals), seats)
 	}
@@ -76,13 +77,22 @@ func (r Referee) Conclude(f *Frame, ask func(totals []int64) (Conclusion, error)
 	if f.CutShort {
 		c.Carry = r.Lineup.Carried
 	}
-	c.Carry = utf8json.Unescape(c.Carry)
-	if len(c.Carry) == 0 || bytes.Equal(c.Carry, []byte("null")) {
-		c.Carry = nil
-	}
+	c.Carry = StoredCarry(c.Carry)
 	f.Conclusion = c
 	return CheckCarry(c.Carry)
 }
+
+// StoredCarry returns a carried value in the form that a table keeps.
+func StoredCarry(carry []byte) []byte {
+	if len(carry) == 0 || bytes.Equal(carry, []byte("null")) {
+		return nil
+	}
+	return utf8json.Unescape(carry)
+}
+
+// AsksAfter reports whether a game with only a roundOver function has yet to be asked. A hand asks it for its own endings, and of
+// the table's endings only a draw lets the round continue.
+func (r Round) AsksAfter(e game.Ending) bool { return r.Endings && e.Reason == game.ByDraw }
 
 // CheckCarry checks the size of a carried value.
 func CheckCarry(carry []byte) error {

@@ -19,6 +19,7 @@ type Forfeits struct {
 	Last     Seats `json:"last,omitempty"`     // of those, the ones that did so in the latest step
 	Resigned Seats `json:"resigned,omitempty"` // the rules have been told of their resignation
 	Spared   Seats `json:"spared,omitempty"`   // auto-play has had no answer for them since their last move
+	Exempt   Seats `json:"exempt,omitempty"`   // had finished before the first forfeit, so no forfeit lifts them
 }
 
 // AfterMove returns the record after a seat's move.
@@ -47,8 +48,13 @@ type Referee struct {
 	Scoring     game.Scoring
 	Lineup      Lineup
 	TimeoutFunc bool          // the game has a timeout function
+	ResignFunc  bool          // the same for resign
 	Limit       time.Duration // the game's own, for a prompt
 }
+
+// defers reports whether the rules alone deal with a forfeit. Players at an open table have stakes of their own and no places, so
+// the referee must neither end their hand early nor change its scores.
+func (r Referee) defers() bool { return r.Lineup.Endings && r.Lineup.OpenSeats && r.ResignFunc }
 
 // losesOnTime reports whether a seat forfeits at the deadline of a prompt without terms. If the table has given no rule, that is so
 // in a game that declares a chess clock and no timeout function.
@@ -92,11 +98,15 @@ func (r Referee) Timeouts(f Frame, late []int, early bool, timeout, resign Call)
 	if early && declared {
 		out, forfeits.Spared = out&forfeits.Spared, forfeits.Spared|out
 	}
+	if out != 0 && forfeits.Out == 0 && r.Lineup.Endings {
+		forfeits.Exempt = f.Finished &^ out
+	}
 	if out != 0 {
 		forfeits.Out, forfeits.Last = forfeits.Out|out, out
 	}
+	playsOn := r.defers() || !r.decided(forfeits.Out)
 	for _, seat := range late {
-		if resign == nil || !(out &^ forfeits.Resigned).Has(seat) || f.Scores != nil || r.decided(forfeits.Out) {
+		if resign == nil || !(out &^ forfeits.Resigned).Has(seat) || f.Scores != nil || !playsOn {
 			continue
 		}
 		var err error
@@ -131,7 +141,7 @@ func (r Referee) decided(out Seats) bool {
 }
 
 // Settle applies the forfeits so far to a frame that the rules have returned. Seats that are out get no prompts and are
-// placed last. The hand ends early if no contest is left, or if it cannot continue without them.
+// placed last. The hand ends early if no contest is left, or if it cannot continue without them. But see defers.
 func (r Referee) Settle(f Frame, forfeits Forfeits) Frame {
 	if !r.Lineup.Remembers() {
 		f.Finished, f.NoIncrement = 0, false
@@ -141,8 +151,10 @@ func (r Referee) Settle(f Frame, forfeits Forfeits) Frame {
 		return f
 	}
 	if f.Scores != nil {
-		if r.Lineup.teammates(out) == out && out != r.all() { // otherwise the result of the team stands
-			f.Scores = r.placeLast(f.Scores, out)
+		others := r.all() &^ out &^ forfeits.Exempt
+		wholeTeams := r.Lineup.teammates(out) == out // otherwise the result of the team stands
+		if wholeTeams && others != 0 && !r.defers() {
+			f.Scores = r.placeBehind(f.Scores, out, others)
 		}
 		return f
 	}
@@ -151,6 +163,7 @@ func (r Referee) Settle(f Frame, forfeits Forfeits) Frame {
 		f.Seats[seat] = Seat{View: f.Seats[seat].View}
 	}
 	switch earlier := r.beaten(out &^ forfeits.Last); {
+	case r.defers() && f.hasDeadline():
 	case r.Lineup.Players == nil:
 		r.end(&f, out)
 	case out == r.all() && earlier != 0:
@@ -173,34 +186,54 @@ func (r Referee) end(f *Frame, lost Seats) {
 	f.CutShort = true
 }
 
-// placeLast returns scores in which the seats in out are behind all others, which keep their order.
-func (r Referee) placeLast(scores []int64, out Seats) []int64 {
-	gone, others := out.List(), (r.all() &^ out).List()
-	bestGone, worstGone, worstOther := int64(math.MinInt64), int64(math.MaxInt64), int64(math.MaxInt64)
-	for _, seat := range gone {
-		bestGone, worstGone = max(bestGone, scores[seat]), min(worstGone, scores[seat])
+// placeBehind returns scores in which the seats in out are behind those in ahead, which keep their order.
+func (r Referee) placeBehind(scores []int64, out, ahead Seats) []int64 {
+	if r.Scoring == game.Ranks {
+		return rankBehind(scores, out, ahead)
 	}
-	for _, seat := range others {
-		worstOther = min(worstOther, scores[seat])
-	}
+	gone, others := out.List(), ahead.List()
+	worstGone, bestGone := scoreRange(scores, out)
+	worstOther, _ := scoreRange(scores, ahead)
+	penalty := (bestGone-worstOther)/int64(len(gone)+len(others)) + 1 // that each seat in out pays to each in ahead
+	pays := r.Scoring == game.ZeroSum && bestGone >= worstOther
 	placed := slices.Clone(scores)
-	for seat, score := range scores {
+	for seat := range scores {
 		switch {
-		case r.Scoring == game.Ranks:
-			placed[seat] = 1
-			for _, other := range others {
-				if out.Has(seat) || scores[other] < score {
-					placed[seat]++
-				}
-			}
 		case r.Scoring == game.Points && out.Has(seat):
 			placed[seat] = max(min(worstGone, worstOther-1), -game.MaxPoints)
-		case r.Scoring == game.ZeroSum && bestGone >= worstOther:
-			penalty := (bestGone-worstOther)/int64(len(scores)) + 1 // that each seat in out pays to each other
-			if placed[seat] += penalty * int64(len(gone)); out.Has(seat) {
-				placed[seat] = score - penalty*int64(len(others))
-			}
+		case pays && out.Has(seat):
+			placed[seat] -= penalty * int64(len(others))
+		case pays && ahead.Has(seat):
+			placed[seat] += penalty * int64(len(gone))
 		}
 	}
 	return placed
+}
+
+// rankBehind is placeBehind for ranks. The seats in out share one.
+func rankBehind(ranks []int64, out, ahead Seats) []int64 {
+	_, lastGone := scoreRange(ranks, out)
+	_, lastOther := scoreRange(ranks, ahead)
+	doubled := make([]int64, len(ranks)) // which leaves room between two ranks
+	for seat, rank := range ranks {
+		doubled[seat] = 2 * rank
+		if out.Has(seat) {
+			doubled[seat] = max(2*lastGone, 2*lastOther+1)
+		}
+	}
+	placed := make([]int64, len(ranks))
+	sorted := slices.Sorted(slices.Values(doubled))
+	for seat, own := range doubled {
+		placed[seat] = int64(slices.Index(sorted, own) + 1)
+	}
+	return placed
+}
+
+// scoreRange returns the lowest and the highest score of some seats.
+func scoreRange(scores []int64, of Seats) (lowest, highest int64) {
+	lowest, highest = math.MaxInt64, math.MinInt64
+	for _, seat := range of.List() {
+		lowest, highest = min(lowest, scores[seat]), max(highest, scores[seat])
+	}
+	return lowest, highest
 }

@@ -22,14 +22,20 @@ func TestForfeitedSeatsComeLastAndTheOthersKeepTheirOrder(t *testing.T) {
 			}
 		}
 		out := Seats(1 + rng.IntN(1<<seats-2))
-		placed := r.Settle(Frame{Scores: scores}, Forfeits{Out: out}).Scores
+		exempt := Seats(rng.IntN(1<<seats)*(n%2)) &^ out
+		placed := r.Settle(Frame{Scores: scores}, Forfeits{Out: out, Exempt: exempt}).Scores
 		before, _ := r.Scoring.Earned(scores)
 		after, err := r.Scoring.Earned(placed)
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, a := range (r.all() &^ out).List() {
-			for b := range seats {
+		for _, seat := range exempt.List() {
+			if r.Scoring != game.Ranks && placed[seat] != scores[seat] {
+				t.Fatalf("%s: %v becomes %v for the finished seat %d", r.Scoring, scores, placed, seat)
+			}
+		}
+		for _, a := range (r.all() &^ out &^ exempt).List() {
+			for _, b := range (r.all() &^ exempt).List() {
 				want := cmp.Compare(before[a], before[b])
 				if out.Has(b) {
 					want = 1

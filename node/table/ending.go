@@ -1,0 +1,183 @@
+package table
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"teahouse/node/table/internal/clock"
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/budget"
+	"teahouse/pkg/game/ending"
+	"teahouse/pkg/game/script"
+	"teahouse/pkg/planted"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// Whatever ends a hand only notes its cause. endHand then takes the one step of package ending, and applies the outcome.
+
+// handOver reports whether the open hand has a result or has been cut short.
+func (t *Table) handOver() bool {
+	_, over := t.play.Result()
+	return over
+}
+
+// noteCause follows a step of the rules, and notes its cause if it has ended the hand.
+func (t *Table) noteCause(reason game.EndReason, seats ...int) {
+	if t.handOver() {
+		t.cause = ending.Cause{Reason: reason, Seats: seats}
+	}
+}
+
+// cut ends the open hand without a result of the rules.
+func (t *Table) cut(reason game.EndReason, seats ...int) {
+	t.cause = ending.Cause{Reason: reason, Seats: seats}
+	t.play, t.clock.Turn = cutShort{Hand: t.play}, clock.Turn{}
+}
+
+// cutAgain repeats cut after a snapshot.
+func (t *Table) cutAgain() {
+	if t.cause.Reason != "" && t.Waiting() && !t.handOver() {
+		t.play = cutShort{Hand: t.play}
+	}
+}
+
+// cutShort is a hand that the table has ended. It has its result after endHand. Only a replay reads that, so no snapshot holds it.
+type cutShort struct {
+	game.Hand
+	result game.Result
+}
+
+func (c cutShort) Result() (game.Result, bool) { return c.result, true }
+func (cutShort) Prompt(int) game.Prompt        { return game.Prompt{} }
+func (cutShort) Hold() time.Duration           { return 0 }
+
+// ownHand returns the current hand as the game has made it.
+func (t *Table) ownHand() game.Hand {
+	if c, is := t.play.(cutShort); is {
+		return c.Hand
+	}
+	return t.play
+}
+
+// standing describes the round to package ending. It calls no code of the game.
+func (t *Table) standing() ending.Round {
+	r := ending.Round{
+		Scoring: game.Scoring(t.scoring), Seats: make([]ending.Seat, len(t.seats)), Dealer: t.dealer, Carried: t.memory.carried,
+		Resumes: t.memory.resignedIn == t.hand, Legacy: !t.policy.Endings,
+	}
+	for i, s := range t.seats {
+		inOpenHand := s.Finished == t.hand && t.phase == tablepb.Phase_PLAYING
+		r.Seats[i] = ending.Seat{
+			Team: int(s.team), Total: s.total / int64(max(t.stake, 1)),
+			Resigned: int(s.Resigned), Finished: int(s.finishedOrder), Retired: s.Finished != 0 && !inOpenHand,
+		}
+	}
+	return r
+}
+
+// decided reports whether no contest is left.
+func (t *Table) decided() bool { return t.standing().Decided() }
+
+// endHand finishes a hand that is over, unless its script has yet to answer.
+func (t *Table) endHand() {
+	if t.phase != tablepb.Phase_PLAYING || !t.handOver() {
+		return
+	}
+	round := t.standing()
+	if g, risky := t.game.(game.Risky); risky && t.cause.Seats != nil {
+		round.Penalty = int64(g.Risk(t.rules))
+	}
+	o, err := round.End(t.ownHand(), t.cause)
+	if errors.Is(err, script.ErrPending) {
+		t.clock.Stop()
+		return
+	}
+	if err != nil {
+		t.voidIfExceeded(err)
+		broken("result: %v", game.Errorf(wirepb.Code_INTERNAL, "%v", err))
+	}
+	t.cause = ending.Cause{}
+	if o.Reason == game.ByAbort {
+		t.cancel()
+		return
+	}
+	if o.Cut {
+		if t.opened.GetJson() {
+			o.Result.Summary = t.play.View(game.Public)
+		}
+		t.play = cutShort{t.ownHand(), o.Result}
+	}
+	t.limit("the summary", len(o.Result.Summary), budget.View)
+	t.clock.Stop()
+	t.resume()
+	t.noteEnding(&o)
+	t.closeOffers()
+	t.settleHand(&o)
+	t.next, t.timerDue = o.Result.NextDealer, 0
+	cutShortByPlant := t.clock.Deserted && planted.Is(planted.DesertedCutShort)
+	if t.hand < t.finalHand() && !cutShortByPlant {
+		t.phase = tablepb.Phase_BETWEEN
+		t.arm(t.timing.GetIntermissionMs())
+		return
+	}
+	t.phase = tablepb.Phase_SETTLING
+}
+
+// noteEnding keeps what a finished hand contributes to the next one, or to the end of the round.
+func (t *Table) noteEnding(o *ending.Outcome) {
+	if o.Conceded {
+		t.lastHand = t.hand
+	}
+	if !t.policy.FullContract {
+		return
+	}
+	t.ending, t.unrated = wirepb.Ending_ENDING_PLAYED, t.unrated || o.Result.Unrated
+	if o.Result.TimedOut {
+		t.ending = wirepb.Ending_ENDING_TIMEOUT
+	}
+	for _, i := range o.Resigned { // a resigned seat forfeits by its timeout in a game without a bot
+		forfeited := o.Result.TimedOut && o.Earned[i] == slices.Min(o.Earned)
+		if o.Conceded || forfeited {
+			t.ending = wirepb.Ending_ENDING_RESIGNATION
+		}
+	}
+	if t.remember(o.Result) {
+		t.lastHand = t.hand
+	}
+	if t.hand >= t.finalHand() {
+		t.keepFinalView()
+	}
+}
+
+// settleHand adds a hand to the totals and announces it. Its result and its record become a pending settlement.
+func (t *Table) settleHand(o *ending.Outcome) {
+	scores := t.staked(o.Earned)
+	for i, s := range t.seats {
+		s.total += scores[i]
+	}
+	t.fixPlaces(o)
+	ended := &wirepb.HandEnded{Hand: t.hand, Scores: scores, Totals: t.totals(), Game: o.Result.Summary, Ranks: t.ranks(o.Result), Drawn: t.offers.drawn}
+	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_HandEnded{HandEnded: ended}})
+	t.keepPrevious(ended)
+	for _, s := range t.members {
+		s.stream.handEnd = s.stream.last()
+	}
+	t.pending = append(t.pending, t.newPending(scores))
+	t.cmd.room--
+}
+
+// fixPlaces keeps the places of an outcome if the totals alone may not give them. An open table changes its seats, so it keeps only
+// those that the rules give after its last hand.
+func (t *Table) fixPlaces(o *ending.Outcome) {
+	ignoresScores := o.Conceded && t.policy.Endings
+	fixed := o.Ranked || ignoresScores
+	if t.roster != nil {
+		fixed = o.Ranked && t.hand >= t.finalHand()
+	}
+	t.fixedPlaces = nil
+	if fixed {
+		t.fixedPlaces = convert[uint32](o.Places)
+	}
+}
