@@ -84,6 +84,29 @@ class Phase:
     keep_prompts: bool = False  # leave open prompts as they are when key changes
 
 
+@dataclass(frozen=True)
+class Ending:
+    """Describes the end of a hand."""
+
+    reason: Literal["result", "deal", "forfeit", "resignation", "departure", "draw", "abort"]
+    seats: Sequence[int]  # those that have forfeited, resigned, left or aborted, and so ended it
+    scores: Sequence[int]  # its result, or the table's if the rules have none; empty after an abort
+    resigned: Sequence[int]  # all seats that have given up the round so far, the earliest first
+
+
+@dataclass(frozen=True)
+class Outcome:
+    """What the end of a hand means for its round.
+
+    places ranks the seats in the round so far. A lower int is better, and equal ones share a
+    place. Those of the last hand stand, also for seats that have resigned.
+    """
+
+    carry: Any = None  # private JSON, which the next hand gets as Table.carried
+    round_over: bool = False  # this hand is the round's last
+    places: Sequence[int] | None = None  # None: the totals and the resignations decide
+
+
 @dataclass
 class Table:
     """What a method knows besides the state."""
@@ -99,8 +122,8 @@ class Table:
     elapsed_ms: int = 0  # from the seat's prompt to its move; after a timeout, the prompt's limit
     late: Sequence[int] = ()  # in timeout, all seats that have run out of time together
     hand: int = 0  # its number in the round, from 1; below cluster level 12, 0 like all totals
-    totals: Sequence[int] = ()  # by seat, before the stake; carry and round_over see this hand too
-    carried: Any = None  # the last value of Game.carry
+    totals: Sequence[int] = ()  # by seat, before the stake; with this hand once it has ended
+    carried: Any = None  # from the hand before
     open_seats: bool = False  # players come and go between hands
     forfeited: bool = field(default=False, init=False)
     earns_increment: bool = field(default=True, init=False)
@@ -185,7 +208,10 @@ class Game(ABC, Generic[S, M]):
         raise NotImplementedError
 
     def resign(self, table: Table, state: S, seat: int) -> None:
-        """React to a resignation, and to a seat that forfeits while the others play on."""
+        """React to a resignation, and to a seat that forfeits while the others play on.
+
+        At an open table it is called for every seat that forfeits or leaves.
+        """
         raise NotImplementedError
 
     def stage(self, state: S) -> int:
@@ -212,17 +238,25 @@ class Game(ABC, Generic[S, M]):
         """Report whether the result of a finished hand must leave the ratings unchanged."""
         raise NotImplementedError
 
-    def carry(self, table: Table, state: S) -> object:
-        """Return private JSON for the later hands of the round, once result has ended a hand.
+    def after_hand(self, table: Table, state: S, ending: Ending) -> Outcome | None:
+        """React to the end of each hand, unless the table is voided. The state may have no result.
 
-        After a draw by agreement or a forfeit, the earlier value stays.
+        With this method, hands is only a limit, 10,000 by default. It needs api 2 and cluster
+        level 13.
+        """
+        raise NotImplementedError
+
+    def carry(self, table: Table, state: S) -> object:
+        """Return Outcome.carry in a game without after_hand.
+
+        It is called only when result has ended a hand; otherwise the earlier value stays.
         """
         raise NotImplementedError
 
     def round_over(self, table: Table, state: S) -> bool:
-        """Report whether the hand that has just ended is the round's last.
+        """Return Outcome.round_over in a game without after_hand; hands is then a limit too.
 
-        After a forfeit, the state has no result. With this method, hands is only a limit.
+        After a forfeit or a draw, the state has no result.
         """
         raise NotImplementedError
 
@@ -353,11 +387,14 @@ def _needs(name: str) -> str:
 
 
 def _state_misplaced(cls: type, name: str) -> bool:
-    return name in ("carry", "round_over") and "state" in (_parameters(cls, name) or [])[:-1]
+    parameters = _parameters(cls, name) or []
+    if name == "after_hand":
+        return "state" in parameters[:-2]
+    return name in ("carry", "round_over") and "state" in parameters[:-1]
 
 
 def _add_declared(cls: type, found: _Functions) -> None:
-    for name in (*_NEWER, *_OF_ROUND):
+    for name in (*_NEWER, *_OF_ROUND, "after_hand"):
         if not _overrides(cls, name) or getattr(cls, name) is None:
             continue
         if not _fits(cls, name):
@@ -365,6 +402,8 @@ def _add_declared(cls: type, found: _Functions) -> None:
         found.has.add(name)
         if _state_misplaced(cls, name):
             found.warnings.append(f'"{name}" gets the table first; it needs {_needs(name)}')
+    if "after_hand" in found.has and found.has & {"carry", "round_over"}:
+        raise TypeError('"after_hand" replaces "carry" and "round_over", so remove those')
 
 
 def _add_inferred(game: Game[S, M], found: _Functions) -> None:
@@ -405,6 +444,12 @@ def _add_inferred(game: Game[S, M], found: _Functions) -> None:
         else:
             unfit(name)
 
+    if "after_hand" in _own(game) and callable(game.after_hand):
+        found.warnings.append(
+            '"after_hand" is ignored. If it is a helper, rename it. If Teahouse should call it,'
+            " call serve(game, api=2)"
+        )
+
 
 def _takes_table(cls: type, name: str) -> bool:
     return (_parameters(cls, name) or [""])[-1].strip("_") in ("table", "t", "")
@@ -423,7 +468,8 @@ _SETTINGS = (
 
 def _description(game: Game[S, M], found: _Functions) -> str:
     for name in dir(Game):
-        if inspect.iscoroutinefunction(getattr(game, name)):
+        is_helper = name == "after_hand" and name not in found.has
+        if inspect.iscoroutinefunction(getattr(game, name)) and not is_helper:
             raise TypeError(f"{name} must not be async; call asyncio.run inside it")
     settings = {key: value for key in _SETTINGS if not callable(value := getattr(game, key))}
     if settings.get("increment_ms") and "limit_ms" not in _own(game):
@@ -438,6 +484,8 @@ def _description(game: Game[S, M], found: _Functions) -> str:
         if not callable(value) and not isinstance(value, bool):
             ignored.append(f'"{name}" is ignored; it needs True or False')
     of_round |= {"carries": "carry" in found.has, "ends_round": "round_over" in found.has}
+    if "after_hand" in found.has:
+        of_round |= {"carries": True, "ends_round": True, "after_hand": True}
     return _dumps(
         {
             "protocol": 1,
@@ -504,6 +552,8 @@ def _perform(game: Game[S, M], found: _Functions, request: dict[str, Any]) -> st
     table = _table(game, request)
     if op == "setup":
         return _position(game, found, table.seats, game.setup(table))
+    if op == "conclude" and "after_hand" in found.has:
+        return _outcome(table.seats, game.after_hand(table, request["state"], _ending(request)))
     if op == "conclude":
         return _conclusion(game, found, table, request["state"], request.get("cut_short", False))
     keys = {
@@ -555,10 +605,33 @@ def _table(game: Game[S, M], request: dict[str, Any]) -> Table:
     )
 
 
+def _ending(request: dict[str, Any]) -> Ending:
+    # A table that began before the script had after_hand sends only cut_short.
+    given = request.get("ending") or {"reason": "forfeit" if request.get("cut_short") else "result"}
+    lists = (given.get(key, []) for key in ("seats", "scores", "resigned"))
+    return Ending(given["reason"], *lists)
+
+
+def _outcome(seats: int, returned: Outcome | None) -> str:
+    """Check and encode what after_hand has returned."""
+    outcome = Outcome() if returned is None else returned
+    if not isinstance(outcome, Outcome):
+        raise TypeError(f"after_hand must return None or an Outcome, not {outcome!r}")
+    places = outcome.places
+    if places is not None and not _are_scores(places, seats):
+        raise TypeError(f"places must be None or {seats} ints, not {places!r}")
+    ends, listed = _dumps(bool(outcome.round_over)), _dumps(places and list(places))
+    return f'"ends_round":{ends},"carry":{_encode("carry", outcome.carry)},"places":{listed}'
+
+
+def _are_scores(value: object, seats: int) -> bool:
+    return isinstance(value, Sequence) and [type(score) for score in value] == [int] * seats
+
+
 def _conclusion(
     game: Game[S, M], found: _Functions, table: Table, state: S, cut_short: bool
 ) -> str:
-    """Return what the last state of a hand means for its round."""
+    """Call carry and round_over."""
     ends = "round_over" in found.has and game.round_over(table, json.loads(_dumps(state)))
     carried = game.carry(table, state) if "carry" in found.has and not cut_short else None
     return f'"ends_round":{_dumps(bool(ends))},"carry":{_encode("carry", carried)}'
@@ -587,7 +660,7 @@ def _position(game: Game[S, M], found: _Functions, seats: int, state: S) -> str:
         reply += f',"finished_seats":{_dumps(finished)}'
     result = game.result(current)
     if result is not None:
-        if not isinstance(result, Sequence) or [type(score) for score in result] != [int] * seats:
+        if not _are_scores(result, seats):
             raise TypeError(f"result must return None or {seats} ints, not {result!r}")
         if "unrated" in found.has and game.unrated(current):
             reply += ',"unrated":true'

@@ -174,6 +174,27 @@ class WorkerTest(unittest.TestCase):
             self.assertEqual(replies, [])
             self.assertIn(message, printed)
 
+    def test_after_hand_gets_the_ending_and_its_answer_is_checked(self) -> None:
+        def conclude(returned: str, api: int = 2, **request: object) -> list:
+            method = f"def after_hand(self, table, state, ending): return {returned}\n    def move("
+            script = "from teahouse_worker import Outcome\n" + NOISY.replace("def move(", method)
+            script = script.replace("Noisy())", f"Noisy(), api={api})")
+            return run(["-c", script], {"op": "conclude", "state": {}, "seats": 2, **request})[0]
+
+        echo = "Outcome(vars(ending), True, (7, -1))"
+        told, ended = conclude(echo, ending={"reason": "draw", "scores": [0, 0]})
+        self.assertEqual([told[k] for k in ("after_hand", "carries", "ends_round")], [True] * 3)
+        ending = {"reason": "draw", "seats": [], "scores": [0, 0], "resigned": []}
+        self.assertEqual(ended, {"id": 7, "ends_round": True, "carry": ending, "places": [7, -1]})
+        self.assertEqual(conclude(echo, cut_short=True)[1]["carry"]["reason"], "forfeit")
+        self.assertIn("or an Outcome", conclude("{'carry': 1}")[1]["error"])
+        self.assertIn("2 ints", conclude("Outcome(places=[1, 1.5])")[1]["error"])
+        self.assertEqual(conclude("None\n    def carry(self, table, state): pass"), [])
+
+        told, ended = conclude(echo, api=1)
+        self.assertIn("api=2", told["warnings"][0])
+        self.assertEqual(ended, {"id": 7, "ends_round": False, "carry": None})
+
     def test_async_is_refused_at_startup(self) -> None:
         replies, printed = run(["-c", NOISY.replace("def move", "async def move")])
         self.assertEqual(replies, [])

@@ -8,7 +8,7 @@ export type Api = 1 | 2;
 /** The functions that came after release 0.3.0, with their parameters. An older script may have helpers of these names. */
 export const PARAMETERS = {
   prompt: ["state", "seat"], phase: ["state"], expire: ["table", "state"], validate: ["table"], unrated: ["state"],
-  carry: ["table", "state"], roundOver: ["table", "state"], finished: ["state", "seat"],
+  carry: ["table", "state"], roundOver: ["table", "state"], finished: ["state", "seat"], afterHand: ["table", "state", "ending"],
 };
 type Name = keyof typeof PARAMETERS;
 type Members = Partial<Record<Name, unknown>>;
@@ -49,6 +49,7 @@ function declared(game: Members): Functions {
     found.has[name] = true;
     if (PARAMETERS[name][0] === "table" && takesStateFirst(game[name])) found.warnings.push(`"${name}" gets the table first; it needs ${needs(name)}`);
   }
+  if (found.has.afterHand && (found.has.carry || found.has.roundOver)) throw new TypeError('"afterHand" replaces "carry" and "roundOver", so the game cannot have both');
   return found;
 }
 
@@ -78,5 +79,6 @@ function inferred(game: Members): Functions {
     } else if (countFits && orderFits) found.has[name] = true;
     else unfit(name);
   }
+  if (typeof game.afterHand === "function") found.warnings.push(`"afterHand" is ignored. If it is a helper, rename it. If Teahouse should call it, ${DECLARE}`);
   return found;
 }

@@ -211,3 +211,22 @@ test("validate may call a schema's method of the same name", () => {
 test("helpers that predate a function of their name are not called", async () => {
   expect(await ask({ phase: () => "day", prompt: "Guess!" } as never)).toEqual(await ask({}));
 });
+
+test("afterHand gets the ending, and its answer is checked", async () => {
+  const conclude = async (afterHand: unknown, request: object = {}) => {
+    const game = { ...base, afterHand } as never;
+    return JSON.parse(await answer(game, JSON.stringify({ id: 7, op: "conclude", seats: 2, state: {}, ...request }), findFunctions(game, 2)));
+  };
+  const echo = (_table: unknown, _state: unknown, ending: unknown) => ({ carry: ending, roundOver: true, places: [7, -1] });
+  expect(await conclude(echo, { ending: { reason: "draw", scores: [0, 0] } })).toEqual({
+    id: 7, ends_round: true, places: [7, -1], carry: { reason: "draw", seats: [], scores: [0, 0], resigned: [] },
+  });
+  expect((await conclude(echo, { cut_short: true })).carry.reason).toBe("forfeit");
+  expect(await conclude(() => {})).toEqual({ id: 7, ends_round: false, carry: null, places: null });
+  for (const wrong of [true, [], { round_over: true }]) expect((await conclude(() => wrong)).error).toContain("keys carry, roundOver, places");
+  for (const places of [[1], [1, 1.5], [1, Infinity], "12"]) expect((await conclude(() => ({ places }))).error).toContain("2 whole numbers");
+
+  expect(() => findFunctions({ afterHand: echo, carry: () => 1 }, 2)).toThrow("cannot have both");
+  const { warnings, ...released } = JSON.parse(description({ ...base, afterHand: echo }));
+  expect([released, warnings]).toEqual([JSON.parse(description(base)), [expect.stringContaining("api: 2")]]);
+});

@@ -62,6 +62,30 @@ export interface Phase {
   keepPrompts?: boolean;
 }
 
+/** Describes the end of a hand. */
+export interface Ending {
+  reason: "result" | "deal" | "forfeit" | "resignation" | "departure" | "draw" | "abort";
+  /** The seats that have forfeited, resigned, left or aborted, and so ended the hand. */
+  seats: number[];
+  /** The hand's result by seat. If the rules have none, it holds the table's scores. It is empty after an abort. */
+  scores: number[];
+  /** All seats that have given up the round so far, in the order in which they did. */
+  resigned: number[];
+}
+
+/** What the end of a hand means for its round. */
+export interface Outcome {
+  /** Private JSON, which the next hand gets as Table.carried. */
+  carry?: unknown;
+  /** This hand is the round's last. */
+  roundOver?: boolean;
+  /**
+   * Ranks the seats in the round so far. A lower whole number is better, and equal numbers share a place. Those of the last hand stand,
+   * also for seats that have resigned. Default: the totals and the resignations decide.
+   */
+  places?: readonly number[] | null;
+}
+
 /** What a function knows besides the state. */
 export interface Table<O extends Options = Options> {
   seats: number;
@@ -85,9 +109,9 @@ export interface Table<O extends Options = Options> {
   forfeit(): void;
   /** The number of this hand in the round, from 1. At a table created below cluster level 12, it and all totals are 0. */
   hand: number;
-  /** What each seat has earned in the earlier hands, before the stake. In Game.carry and Game.roundOver it includes this hand. */
+  /** What each seat has earned in the earlier hands, before the stake. Once this hand has ended, it is included. */
   totals: number[];
-  /** The last value of Game.carry, or undefined. */
+  /** The value that the hand before has carried, or undefined. */
   carried?: unknown;
   /** Players come and go between hands. */
   openSeats: boolean;
@@ -161,7 +185,7 @@ export interface Game<S extends object, M = unknown, V extends object = object, 
   bot?(view: V, moves: M[], random: Random): Awaitable<M>;
   /** Acts for a seat that ran out of time or is on auto-play. Default: the bot's move; without a bot, or on a chess clock, the seat forfeits. */
   timeout?(table: Table<O>, state: S, seat: number): Awaitable<void>;
-  /** Reacts to a resignation, and to a seat that forfeits while the others play on. */
+  /** Reacts to a resignation, to a seat that forfeits while the others play on, and at an open table to every seat that forfeits or leaves. */
   resign?(table: Table<O>, state: S, seat: number): Awaitable<void>;
   /** Numbers the steps in which a seat can stay active without moving. A change gives every active seat a new prompt. */
   stage?(state: S): Awaitable<number>;
@@ -175,9 +199,14 @@ export interface Game<S extends object, M = unknown, V extends object = object, 
   validate?(table: Table<O>): Awaitable<void>;
   /** Reports whether the result of a finished hand must leave the ratings unchanged. */
   unrated?(state: S): Awaitable<boolean>;
-  /** Returns private JSON for the later hands of the round, once result has ended a hand. After a draw by agreement or a forfeit, the earlier value stays. */
+  /**
+   * Is called for each hand, whatever has ended it, unless the table is voided. The state may have no result. Settings.hands is then only
+   * a limit, 10,000 by default. It needs api 2 and cluster level 13.
+   */
+  afterHand?(table: Table<O>, state: S, ending: Ending): Awaitable<Outcome | Nothing | void>;
+  /** Outcome.carry for a game without afterHand. It is called only when result has ended a hand; otherwise the earlier value stays. */
   carry?(table: Table<O>, state: S): unknown;
-  /** Reports whether the hand that has just ended is the round's last. After a forfeit, the state has no result. Settings.hands is then only a limit. */
+  /** Outcome.roundOver for a game without afterHand, which makes Settings.hands a limit too. After a forfeit or a draw, the state has no result. */
   roundOver?(table: Table<O>, state: S): Awaitable<boolean>;
   /** Reports whether a seat has no part in the rest of the round, so that its player may leave. It is public, and must stay true in later hands. */
   finished?(state: S, seat: number): Awaitable<boolean>;
@@ -209,6 +238,7 @@ interface Request<S, M, V, O extends Options> extends Pick<Table<O>, "seats" | "
   carried?: unknown;
   open_seats?: boolean;
   cut_short?: boolean;
+  ending?: Partial<Ending>;
 }
 
 const REQUIRED = ["setup", "active", "move", "view", "result"] as const;
@@ -257,7 +287,7 @@ export function description<S extends object, M, V extends object, O extends Opt
     moves: !!game.moves, partial_moves: !!game.partialMoves, bot: !!game.bot, timeout: !!game.timeout, resign: !!game.resign,
     bot_timeout: (typeof game.timeout === "function" && "playsAsBot" in game.timeout) || undefined,
     ...Object.fromEntries(ROUND_SETTINGS.filter((name) => game[name] === true).map((name) => [snakeCase(name), true])),
-    carries: found.has.carry, ends_round: found.has.roundOver,
+    carries: found.has.carry ?? found.has.afterHand, ends_round: found.has.roundOver ?? found.has.afterHand, after_hand: found.has.afterHand,
     validate: found.has.validate, warnings: warnings.length > 0 ? warnings : undefined,
   });
 }
@@ -294,6 +324,7 @@ async function perform<S extends object, M, V extends object, O extends Options>
     },
   };
   if (op === "setup") return position(game, found, seats, await game.setup(table));
+  if (op === "conclude" && found.has.afterHand) return outcome(seats, await game.afterHand!(table, state, endingOf(request)));
   if (op === "conclude") return conclusion(game, found, table, state, !!request.cut_short);
   if (op === "bot" && game.bot) return `"move":${encode("move", await game.bot(request.view, request.moves ?? [], table.random))}`;
   if (op === "validate" && game.validate) {
@@ -313,7 +344,27 @@ async function perform<S extends object, M, V extends object, O extends Options>
   return warnings.length > 0 ? `${reply},"warnings":${JSON.stringify(warnings)}` : reply;
 }
 
-/** Returns what the last state of a hand means for its round. */
+/** A table that began before the script had afterHand says only whether a forfeit has cut the hand short. */
+function endingOf({ ending, cut_short }: { ending?: Partial<Ending>; cut_short?: boolean }): Ending {
+  const { reason = cut_short ? "forfeit" : "result", seats = [], scores = [], resigned = [] } = ending ?? {};
+  return { reason, seats, scores, resigned };
+}
+
+const isScores = (value: unknown, seats: number): value is number[] => Array.isArray(value) && value.length === seats && Array.from(value).every(Number.isSafeInteger);
+
+/** Checks and encodes what afterHand has returned. */
+function outcome(seats: number, returned: Outcome | Nothing | void): string {
+  const keys = ["carry", "roundOver", "places"];
+  const value = returned || {};
+  if (typeof value !== "object" || Array.isArray(value) || Object.keys(value).some((key) => !keys.includes(key))) {
+    throw new TypeError(`afterHand must return nothing or an object with the keys ${keys.join(", ")}, not ${inspect(value)}`);
+  }
+  const { carry = null, roundOver, places = null }: Outcome = value;
+  if (places !== null && !isScores(places, seats)) throw new TypeError(`places must be ${seats} whole numbers, not ${inspect(places)}`);
+  return `"ends_round":${!!roundOver},"carry":${encode("carry", carry)},"places":${JSON.stringify(places)}`;
+}
+
+/** Calls carry and roundOver. */
 async function conclusion<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, { has }: Functions, table: Table<O>, state: S, cutShort: boolean): Promise<string> {
   const ends = has.roundOver && (await game.roundOver!(table, structuredClone(state)));
   const carried = has.carry && !cutShort ? await game.carry!(table, state) : null;
@@ -349,7 +400,7 @@ async function position<S extends object, M, V extends object, O extends Options
 
   const result = await game.result(state);
   if (result !== undefined && result !== null && result !== false) {
-    if (!Array.isArray(result) || result.length !== seats || !Array.from(result).every(Number.isSafeInteger)) {
+    if (!isScores(result, seats)) {
       throw new TypeError(`result must return ${seats} whole numbers, not ${inspect(result)}`);
     }
     return `${reply},"active":[],"result":[${result.join()}]${found.has.unrated && (await game.unrated!(state)) ? ',"unrated":true' : ""}`;

@@ -1,1 +1,1 @@
-export { n as PUBLIC, r as Reject, t as serve } from "./worker-CbHBcf19.js";
+export { n as PUBLIC, r as Reject, t as serve } from "./worker-Bc9wjfSN.js";

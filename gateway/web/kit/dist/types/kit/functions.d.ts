@@ -10,6 +10,7 @@ export declare const PARAMETERS: {
     carry: string[];
     roundOver: string[];
     finished: string[];
+    afterHand: string[];
 };
 type Name = keyof typeof PARAMETERS;
 type Members = Partial<Record<Name, unknown>>;

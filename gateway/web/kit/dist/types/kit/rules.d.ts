@@ -62,6 +62,28 @@ export interface Phase {
     /** Leaves open prompts as they are when key changes, for a deadline that every move restarts. */
     keepPrompts?: boolean;
 }
+/** Describes the end of a hand. */
+export interface Ending {
+    reason: "result" | "deal" | "forfeit" | "resignation" | "departure" | "draw" | "abort";
+    /** The seats that have forfeited, resigned, left or aborted, and so ended the hand. */
+    seats: number[];
+    /** The hand's result by seat. If the rules have none, it holds the table's scores. It is empty after an abort. */
+    scores: number[];
+    /** All seats that have given up the round so far, in the order in which they did. */
+    resigned: number[];
+}
+/** What the end of a hand means for its round. */
+export interface Outcome {
+    /** Private JSON, which the next hand gets as Table.carried. */
+    carry?: unknown;
+    /** This hand is the round's last. */
+    roundOver?: boolean;
+    /**
+     * Ranks the seats in the round so far. A lower whole number is better, and equal numbers share a place. Those of the last hand stand,
+     * also for seats that have resigned. Default: the totals and the resignations decide.
+     */
+    places?: readonly number[] | null;
+}
 /** What a function knows besides the state. */
 export interface Table<O extends Options = Options> {
     seats: number;
@@ -85,9 +107,9 @@ export interface Table<O extends Options = Options> {
     forfeit(): void;
     /** The number of this hand in the round, from 1. At a table created below cluster level 12, it and all totals are 0. */
     hand: number;
-    /** What each seat has earned in the earlier hands, before the stake. In Game.carry and Game.roundOver it includes this hand. */
+    /** What each seat has earned in the earlier hands, before the stake. Once this hand has ended, it is included. */
     totals: number[];
-    /** The last value of Game.carry, or undefined. */
+    /** The value that the hand before has carried, or undefined. */
     carried?: unknown;
     /** Players come and go between hands. */
     openSeats: boolean;
@@ -157,7 +179,7 @@ export interface Game<S extends object, M = unknown, V extends object = object, 
     bot?(view: V, moves: M[], random: Random): Awaitable<M>;
     /** Acts for a seat that ran out of time or is on auto-play. Default: the bot's move; without a bot, or on a chess clock, the seat forfeits. */
     timeout?(table: Table<O>, state: S, seat: number): Awaitable<void>;
-    /** Reacts to a resignation, and to a seat that forfeits while the others play on. */
+    /** Reacts to a resignation, to a seat that forfeits while the others play on, and at an open table to every seat that forfeits or leaves. */
     resign?(table: Table<O>, state: S, seat: number): Awaitable<void>;
     /** Numbers the steps in which a seat can stay active without moving. A change gives every active seat a new prompt. */
     stage?(state: S): Awaitable<number>;
@@ -171,9 +193,14 @@ export interface Game<S extends object, M = unknown, V extends object = object, 
     validate?(table: Table<O>): Awaitable<void>;
     /** Reports whether the result of a finished hand must leave the ratings unchanged. */
     unrated?(state: S): Awaitable<boolean>;
-    /** Returns private JSON for the later hands of the round, once result has ended a hand. After a draw by agreement or a forfeit, the earlier value stays. */
+    /**
+     * Is called for each hand, whatever has ended it, unless the table is voided. The state may have no result. Settings.hands is then only
+     * a limit, 10,000 by default. It needs api 2 and cluster level 13.
+     */
+    afterHand?(table: Table<O>, state: S, ending: Ending): Awaitable<Outcome | Nothing | void>;
+    /** Outcome.carry for a game without afterHand. It is called only when result has ended a hand; otherwise the earlier value stays. */
     carry?(table: Table<O>, state: S): unknown;
-    /** Reports whether the hand that has just ended is the round's last. After a forfeit, the state has no result. Settings.hands is then only a limit. */
+    /** Outcome.roundOver for a game without afterHand, which makes Settings.hands a limit too. After a forfeit or a draw, the state has no result. */
     roundOver?(table: Table<O>, state: S): Awaitable<boolean>;
     /** Reports whether a seat has no part in the rest of the round, so that its player may leave. It is public, and must stay true in later hands. */
     finished?(state: S, seat: number): Awaitable<boolean>;

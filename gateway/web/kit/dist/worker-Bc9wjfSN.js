@@ -72,7 +72,12 @@ var PARAMETERS = {
 	unrated: ["state"],
 	carry: ["table", "state"],
 	roundOver: ["table", "state"],
-	finished: ["state", "seat"]
+	finished: ["state", "seat"],
+	afterHand: [
+		"table",
+		"state",
+		"ending"
+	]
 };
 var NAMES = Object.keys(PARAMETERS);
 var DECLARE = "call serve(game, { api: 2 })";
@@ -102,6 +107,7 @@ function declared(game) {
 		found.has[name] = true;
 		if (PARAMETERS[name][0] === "table" && takesStateFirst(game[name])) found.warnings.push(`"${name}" gets the table first; it needs ${needs(name)}`);
 	}
+	if (found.has.afterHand && (found.has.carry || found.has.roundOver)) throw new TypeError("\"afterHand\" replaces \"carry\" and \"roundOver\", so the game cannot have both");
 	return found;
 }
 /** Reads a script as release 0.5.0 did, and warns wherever its source text decides. Later functions need api 2. */
@@ -141,6 +147,7 @@ function inferred(game) {
 		} else if (countFits && orderFits) found.has[name] = true;
 		else unfit(name);
 	}
+	if (typeof game.afterHand === "function") found.warnings.push(`"afterHand" is ignored. If it is a helper, rename it. If Teahouse should call it, ${DECLARE}`);
 	return found;
 }
 /** The seat of spectators in Game.view. */
@@ -242,8 +249,9 @@ function description(game, found = findFunctions(game)) {
 		resign: !!game.resign,
 		bot_timeout: typeof game.timeout === "function" && "playsAsBot" in game.timeout || void 0,
 		...Object.fromEntries(ROUND_SETTINGS.filter((name) => game[name] === true).map((name) => [snakeCase(name), true])),
-		carries: found.has.carry,
-		ends_round: found.has.roundOver,
+		carries: found.has.carry ?? found.has.afterHand,
+		ends_round: found.has.roundOver ?? found.has.afterHand,
+		after_hand: found.has.afterHand,
 		validate: found.has.validate,
 		warnings: warnings.length > 0 ? warnings : void 0
 	});
@@ -304,6 +312,7 @@ async function perform(game, found, request) {
 		}
 	};
 	if (op === "setup") return position(game, found, seats, await game.setup(table));
+	if (op === "conclude" && found.has.afterHand) return outcome(seats, await game.afterHand(table, state, endingOf(request)));
 	if (op === "conclude") return conclusion(game, found, table, state, !!request.cut_short);
 	if (op === "bot" && game.bot) return `"move":${encode("move", await game.bot(request.view, request.moves ?? [], table.random))}`;
 	if (op === "validate" && game.validate) {
@@ -322,7 +331,31 @@ async function perform(game, found, request) {
 	const warnings = [ignoredReturn(op, returned, state), ...game.warnings?.splice(0) ?? []].filter(Boolean);
 	return warnings.length > 0 ? `${reply},"warnings":${JSON.stringify(warnings)}` : reply;
 }
-/** Returns what the last state of a hand means for its round. */
+/** A table that began before the script had afterHand says only whether a forfeit has cut the hand short. */
+function endingOf({ ending, cut_short }) {
+	const { reason = cut_short ? "forfeit" : "result", seats = [], scores = [], resigned = [] } = ending ?? {};
+	return {
+		reason,
+		seats,
+		scores,
+		resigned
+	};
+}
+var isScores = (value, seats) => Array.isArray(value) && value.length === seats && Array.from(value).every(Number.isSafeInteger);
+/** Checks and encodes what afterHand has returned. */
+function outcome(seats, returned) {
+	const keys = [
+		"carry",
+		"roundOver",
+		"places"
+	];
+	const value = returned || {};
+	if (typeof value !== "object" || Array.isArray(value) || Object.keys(value).some((key) => !keys.includes(key))) throw new TypeError(`afterHand must return nothing or an object with the keys ${keys.join(", ")}, not ${inspect(value)}`);
+	const { carry = null, roundOver, places = null } = value;
+	if (places !== null && !isScores(places, seats)) throw new TypeError(`places must be ${seats} whole numbers, not ${inspect(places)}`);
+	return `"ends_round":${!!roundOver},"carry":${encode("carry", carry)},"places":${JSON.stringify(places)}`;
+}
+/** Calls carry and roundOver. */
 async function conclusion(game, { has }, table, state, cutShort) {
 	const ends = has.roundOver && await game.roundOver(table, structuredClone(state));
 	const carried = has.carry && !cutShort ? await game.carry(table, state) : null;
@@ -356,7 +389,7 @@ async function position(game, found, seats, state) {
 	if (found.has.finished) reply += `,"finished_seats":[${(await finishedSeats(game, seats, state)).join()}]`;
 	const result = await game.result(state);
 	if (result !== void 0 && result !== null && result !== false) {
-		if (!Array.isArray(result) || result.length !== seats || !Array.from(result).every(Number.isSafeInteger)) throw new TypeError(`result must return ${seats} whole numbers, not ${inspect(result)}`);
+		if (!isScores(result, seats)) throw new TypeError(`result must return ${seats} whole numbers, not ${inspect(result)}`);
 		return `${reply},"active":[],"result":[${result.join()}]${found.has.unrated && await game.unrated(state) ? ",\"unrated\":true" : ""}`;
 	}
 	const active = [];
