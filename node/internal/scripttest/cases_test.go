@@ -119,8 +119,9 @@ var variants = map[string]variant{
 		traits: `points, limit 30s, reserve 0s, no bots true, forfeits true, ` +
 			`{Carries:true DrawOffers:true EndsRound:true Hands:10000 OpenSeats:true PerfectInformation:true}`,
 		cases: map[string]story{
-			"the first hand": {`first 2 {"active":[1]}`, "1#1", `move 1 {"recall":true}`, `1#2 told 0 1 public [1,[0,0],null,false,2]`},
-			"a later hand":   {`later 3 {"active":[1]}`, "1#1", `move 1 {"recall":true}`, `1#2 told 0 1 2 public [7,[10,20,30],{"bag":"茶"},true,4]`},
+			"an open table without resign": {`open 2 {"active":[0,1],"goal":9}`, "0#1 1#2", `timeout 0`, "result [0 1] by timeout"},
+			"the first hand":               {`first 2 {"active":[1]}`, "1#1", `move 1 {"recall":true}`, `1#2 told 0 1 public [1,[0,0],null,false,2]`},
+			"a later hand":                 {`later 3 {"active":[1]}`, "1#1", `move 1 {"recall":true}`, `1#2 told 0 1 2 public [7,[10,20,30],{"bag":"茶"},true,4]`},
 			"totals include the hand": {
 				`later 2 {"active":[0],"carry":"x\ny","goal":25}`, "0#1",
 				`move 0 {"result":[14,4]}`, `result [14 4] carry ["x\ny",[24,24]]`, `look`, `result [14 4] carry ["x\ny",[24,24]]`,
@@ -148,6 +149,30 @@ var variants = map[string]variant{
 				`deal 2 {"active":[1],"finished":[0],"carry":1,"goal":0}`, "1#1",
 				`move 1 {"recall":true,"offer":true}`, `1#2 told 0 1 public [0,[0,0],null,false,2]`, `move 1 {"result":[1,0]}`, "result [1 0]",
 			},
+		},
+	},
+	"forfeits": {
+		settings:  `{"name":"puppet","min_seats":1,"max_seats":4,"scoring":"ranks"}`,
+		functions: []string{"phase", "expire", "resign", "finished", "carry"},
+		traits:    `ranks, limit 30s, reserve 0s, no bots true, forfeits true, {Carries:true}`,
+		cases: map[string]story{
+			"the deal decides": {`fixed 2 {"active":[],"result":[2,1]}`, "result [2 1]", `look`, "result [2 1]"},
+			"a finalist stays ahead of the finished seats": {
+				`fixed 4 {"active":[2],"finished":[0,1],"on_resign":{"result":[4,3,1,2],"finished":[0,1,2,3]}}`, "0 finished 1 finished 2#1",
+				`timeout 2`, "0 finished 1 finished 2 finished 3 finished result [4 3 2 1] by timeout",
+				`look`, "0 finished 1 finished 2 finished 3 finished result [4 3 2 1] by timeout",
+			},
+			"but not of a seat that finishes later": {
+				`fixed 4 {"active":[1,2,3],"finished":[0]}`, "0 finished 1#1 2#2 3#3", `timeout 1`, "0 finished 2#2 3#3",
+				`move 2 {"active":[2,3],"finished":[0,3]}`, "0 finished 2#4 3#3 3 finished", `timeout 2`, "0 finished 3#3 3 finished",
+				`move 3 {"result":[4,1,2,3]}`, "0 finished 3 finished result [4 2 2 1]",
+			},
+			"a fixed table ends the hand":   {`fixed 2 {"active":[0,1]}`, "0#1 1#2", `timeout 0`, "result [2 1] by timeout"},
+			"an older open table does too":  {`later 2 {"active":[0,1]}`, "0#1 1#2", `timeout 0`, `result [2 1] by timeout carry {"bag":"茶"}`},
+			"the last seat plays on":        {`open 2 {"active":[0,1]}`, "0#1 1#2", `timeout 0`, "1#2", `move 1 {"result":[1,2]}`, "result [1 2]"},
+			"a phase follows a lone seat":   {`open 1 {"active":[0],"on_resign":{` + day + `}}`, "0#1", `timeout 0`, "phase 1 6s"},
+			"resign is called for all":      {`open 2 {"active":[0,1],"on_resign":{"result":[1,2]}}`, "0#1 1#2", `timeout 0 1`, "result [1 2] by timeout"},
+			"an open table cannot continue": {`open 2 {"active":[0],"on_resign":{"active":[0]}}`, "0#1", `timeout 0`, "result [2 1] by timeout"},
 		},
 	},
 	"offers": {

@@ -160,7 +160,7 @@ func (tb *table) perform(action string) string {
 	if len(words) > 1 {
 		number, _ = strconv.Atoi(words[1])
 	}
-	if verb := words[0]; slices.Contains([]string{"deal", "old", "first", "later", "validate"}, verb) {
+	if verb := words[0]; slices.Contains([]string{"deal", "old", "first", "later", "fixed", "open", "validate"}, verb) {
 		return tb.start(verb, number, words[2])
 	}
 	before := tb.h.Snapshot()
@@ -219,6 +219,8 @@ func (tb *table) start(verb string, seats int, data string) string {
 		for seat := range seats {
 			tb.setup.Players[seat].Chair = 2*seat + 2
 		}
+	case "fixed", "open": // the others are below cluster level 13
+		tb.setup.Hand, tb.setup.Endings, tb.setup.OpenSeats = 1, true, verb == "open"
 	case "deal":
 		tb.setup.Totals = slices.Repeat([]int64{5}, seats)
 	}
