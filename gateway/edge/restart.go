@@ -116,6 +116,7 @@ func (e *Edge) restarts(ctx context.Context, done chan<- *handover.Next, failed 
 		if !closed(alone) {
 			err := errors.New("the previous process is still draining its clients")
 			answer <- outcome{err: err}
+			e.notifyFailedRestart(err)
 			e.cfg.Logger.Error("no restart: retry when the previous process has exited", "err", err)
 			continue
 		}
@@ -133,13 +134,19 @@ func (e *Edge) restarts(ctx context.Context, done chan<- *handover.Next, failed 
 			done <- next
 			return
 		}
-		e.cfg.Notify("READY=1")
+		e.notifyFailedRestart(err)
 		e.cfg.Logger.Error("no restart: the hot restart failed and this process continues to serve", "err", err)
 		if errors.Is(err, errClosed) {
 			failed <- err
 			return
 		}
 	}
+}
+
+// notifyFailedRestart reports to systemd that this process continues to serve. The unit's ExecReload waits for the status to change,
+// so the time makes each report differ from the last.
+func (e *Edge) notifyFailedRestart(err error) {
+	e.cfg.Notify(fmt.Sprintf("READY=1\nSTATUS=the reload at %s failed: %q", time.Now().Format("2006-01-02 15:04:05.000"), err))
 }
 
 // outcome is that of a restart.
@@ -339,8 +346,8 @@ func (e *Edge) takeOver() {
 	}
 }
 
-// tell tells who watches this gateway which process it is now.
+// tell reports the gateway's new main process to its supervisor, and clears the status of a failed reload.
 func (e *Edge) tell(pid int) {
 	e.cfg.Succeeded(pid)
-	e.cfg.Notify(fmt.Sprintf("MAINPID=%d\nREADY=1", pid))
+	e.cfg.Notify(fmt.Sprintf("MAINPID=%d\nREADY=1\nSTATUS=", pid))
 }

@@ -116,9 +116,9 @@ func Open(cfg Config) (*Log, error) {
 		}
 		to = f
 	case cfg.Out != nil:
-		to = stream{cfg.Out}
+		to = newStream(cfg.Out)
 	default:
-		to = stream{os.Stderr}
+		to = newStream(os.Stderr)
 	}
 	var handler func(io.Writer) slog.Handler
 	level := new(slog.LevelVar)

@@ -61,7 +61,7 @@ func Exit(log *logging.Log, status int, why error) {
 	if log != nil {
 		log.Close()
 	}
-	fmt.Fprintln(os.Stderr, "error:", why)
+	logging.PrintError(os.Stderr, why)
 	os.Exit(status)
 }
 
@@ -86,7 +86,7 @@ func run(command func(*Process) *cobra.Command, args []string) int {
 	if err == nil {
 		return 0
 	}
-	fmt.Fprintln(os.Stderr, "error:", err)
+	logging.PrintError(os.Stderr, err)
 	if errors.As(err, new(usageError)) {
 		return 2
 	}
