@@ -40,7 +40,6 @@ const (
 type authority struct {
 	*httptest.Server
 	file   string // its own certificate
-	root   []byte // of those that it makes
 	roots  *x509.CertPool
 	orders atomic.Int32 // all of them
 	www    atomic.Int32 // those for www.play.test
@@ -62,7 +61,7 @@ func newAuthority(t *testing.T, port int, life uint64) *authority {
 	store := db.NewMemoryStore()
 	issues := ca.New(quiet, store, "", "ecdsa", 0, 1, map[string]ca.Profile{"default": {ValidityPeriod: life}})
 	front := wfe.New(quiet, store, va.New(quiet, port, port, true, names, store), issues, []string{"authority.test"}, true, false, 1, 1)
-	a := &authority{root: issues.GetRootCert(0).DER, roots: x509.NewCertPool(), file: filepath.Join(t.TempDir(), "acme-ca.pem")}
+	a := &authority{roots: x509.NewCertPool(), file: filepath.Join(t.TempDir(), "acme-ca.pem")}
 	handler := front.Handler()
 	a.Server = httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		answer := httptest.NewRecorder()
