@@ -8,6 +8,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/internal/duty"
 	"teahouse/node/internal/restore"
 	"teahouse/node/internal/webhook"
 	"teahouse/pkg/game"
@@ -180,17 +181,9 @@ func seatOf(info *wirepb.SeatInfo, total int64) webhook.Seat {
 
 // expireResults trims the outbox in place of a webhook sender, until ctx ends.
 func (s *Service) expireResults(ctx context.Context) {
-	for tick := time.Tick(expireEvery); ; {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick:
-		}
-		if !s.node.Leads() {
-			continue
-		}
-		if err := webhook.Expire(ctx, s.node.Store, s.cfg.WebhookBacklog); err != nil && ctx.Err() == nil {
-			s.node.Logger.Warn("cannot trim the webhook outbox", "error", err)
-		}
-	}
+	duty.Poll{
+		Every: expireEvery, Leads: s.node.Leads,
+		Step:   func(ctx context.Context) error { return webhook.Expire(ctx, s.node.Store, s.cfg.WebhookBacklog) },
+		Failed: func(err error) { s.node.Logger.Warn("cannot trim the webhook outbox", "error", err) },
+	}.Run(ctx)
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"teahouse/node/internal/duty"
 	"teahouse/pkg/game"
 )
 
@@ -15,28 +16,18 @@ const (
 	sweepAtOnce = 100
 )
 
-// Run deletes what has ended, until ctx ends, whenever this node is the one that leads. Two who believe to lead do no harm: what is gone is never needed again.
+// Run deletes expired objects while this node leads, until ctx ends. Two leaders at once do no harm: a deleted object is never needed again.
 func (s *Server) Run(ctx context.Context) error {
-	for failures := 0; ; {
-		timer := time.NewTimer(sweepEvery)
-		select {
-		case <-ctx.Done():
-			timer.Stop()
-			return nil
-		case <-timer.C:
-		}
-		if _, leading := s.cfg.Leads(); !leading {
-			continue
-		}
-		switch err := s.Sweep(ctx); {
-		case err == nil || ctx.Err() != nil:
-			failures = 0
-		default:
-			if failures++; failures == 1 {
-				s.cfg.Logger.Warn("cannot reclaim the space of deleted objects; retrying", "error", err)
-			}
-		}
+	leads := func() bool {
+		_, leading := s.cfg.Leads()
+		return leading
 	}
+	return duty.Poll{
+		Every: sweepEvery, Leads: leads, Step: s.Sweep,
+		Failed: func(err error) {
+			s.cfg.Logger.Warn("cannot reclaim the space of deleted objects; retrying", "error", err)
+		},
+	}.Run(ctx)
 }
 
 // Sweep deletes what has ended by now.

@@ -12,6 +12,7 @@ import (
 
 	"teahouse/pkg/blobstore"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/retry"
 )
 
 const (
@@ -47,10 +48,8 @@ func (s *Store) runRepairs(ctx context.Context) error {
 				pause = soon
 				continue
 			}
-			select {
-			case <-ctx.Done():
+			if !retry.Sleep(ctx, soon) {
 				return nil
-			case <-time.After(soon):
 			}
 		case <-timer.C:
 		}
@@ -230,18 +229,12 @@ func (r *slow) Read(p []byte) (int, error) {
 }
 
 func (s *Store) runScrubs(ctx context.Context) error {
-	for pause := min(time.Hour, s.cfg.ScrubEvery); ; pause = s.cfg.ScrubEvery { // a node that is started every day scrubs, too
-		timer := time.NewTimer(pause)
-		select {
-		case <-ctx.Done():
-			timer.Stop()
-			return nil
-		case <-timer.C:
-		}
+	for pause := min(time.Hour, s.cfg.ScrubEvery); retry.Sleep(ctx, pause); pause = s.cfg.ScrubEvery { // a node that restarts every day scrubs too
 		if err := s.scrub(ctx); err != nil && ctx.Err() == nil {
 			s.cfg.Logger.Warn("cannot scrub objects", "error", err)
 		}
 	}
+	return nil
 }
 
 // scrub reads all that is here: a disk does not say what it has forgotten until it is asked.

@@ -25,9 +25,11 @@ import (
 	"sync"
 	"time"
 
+	"teahouse/node/internal/duty"
 	"teahouse/node/internal/memo"
 	"teahouse/pkg/blobstore"
 	"teahouse/pkg/game"
+	"teahouse/pkg/retry"
 )
 
 const (
@@ -154,61 +156,56 @@ func (k *Keeper) Read(ctx context.Context, p game.Pack, at game.InPack) ([]byte,
 	return cut(text, at)
 }
 
-// Run works until ctx ends, whenever this node is the one that leads.
+// Run moves archives while this node leads, until ctx ends.
 func (k *Keeper) Run(ctx context.Context) error {
-	var reign, sampledIn uint64 // terms
-	var compare time.Time       // by the monotonic clock
-	for pause, failures := lookEvery, 0; ; {
-		timer := time.NewTimer(pause)
-		select {
-		case <-ctx.Done():
-			timer.Stop()
-			return nil
-		case <-timer.C:
-		}
-		pause = lookEvery
-		term, leading := k.cfg.Leads()
-		if !leading {
-			if reign != 0 {
-				reign = 0
-				k.note(func(s *Stats) { s.Waiting, s.Oldest = 0, time.Time{} })
-			}
-			continue
-		}
-		if reign != term {
-			reign, compare, failures = term, time.Now().Add(sweepAfter), 0
+	var term, ledIn, sampledIn uint64 // terms
+	var compareAt time.Time           // by the monotonic clock
+	var pause time.Duration           // before the next pack of a backlog; 0 = there is none
+	leads := func() (leading bool) {
+		term, leading = k.cfg.Leads()
+		return leading
+	}
+	step := func(ctx context.Context) error {
+		if ledIn != term {
+			ledIn, compareAt = term, time.Now().Add(sweepAfter)
 		}
 		if sampledIn != term && k.sample(ctx) == nil {
 			sampledIn = term
 		}
+		pause = 0
 		began := time.Now()
-		more, err := k.move(ctx, term)
-		if err == nil && !more && !began.Before(compare) {
-			compare = time.Now().Add(sweepEvery)
+		switch more, err := k.move(ctx, term); {
+		case ctx.Err() != nil || errors.Is(err, game.ErrReplaced):
+		case err != nil:
+			k.note(func(s *Stats) { s.Failed++ })
+			return err
+		case more:
+			pause = max(rest*time.Since(began), 1)
+		case !began.Before(compareAt):
+			compareAt = time.Now().Add(sweepEvery)
 			if err := k.compare(ctx, term); err != nil && ctx.Err() == nil && !errors.Is(err, game.ErrReplaced) {
-				compare = time.Now().Add(sweepAgain)
+				compareAt = time.Now().Add(sweepAgain)
 				k.cfg.Logger.Warn("cannot reconcile the object store with the database; will retry", "after", sweepAgain, "error", err)
 			}
 		}
-		switch {
-		case err == nil && failures > 0:
-			k.cfg.Logger.Info("archives are moving to the object store again", "after failures", failures)
-			failures = 0
-		case err == nil:
-		case ctx.Err() != nil || errors.Is(err, game.ErrReplaced):
-			continue
-		default:
-			if failures++; failures == 1 {
-				k.cfg.Logger.Warn("cannot move archives to the object store; they stay in the database", "store", k.cfg.Place, "error", err)
-			}
-			k.note(func(s *Stats) { s.Failed++ })
-			pause = min(lookEvery<<min(failures, 5), mostPause)
-			continue
-		}
-		if more {
-			pause = rest * time.Since(began)
-		}
+		return nil
 	}
+	return duty.Poll{
+		Every: lookEvery, Leads: leads, Step: step,
+		Pause: func(failures int) time.Duration {
+			return max(pause, retry.Backoff{Min: 2 * lookEvery, Max: mostPause}.After(failures))
+		},
+		Idle: func() {
+			ledIn, pause = 0, 0
+			k.note(func(s *Stats) { s.Waiting, s.Oldest = 0, time.Time{} })
+		},
+		Failed: func(err error) {
+			k.cfg.Logger.Warn("cannot move archives to the object store; they stay in the database", "store", k.cfg.Place, "error", err)
+		},
+		Recovered: func(failures int) {
+			k.cfg.Logger.Info("archives are moving to the object store again", "after failures", failures)
+		},
+	}.Run(ctx)
 }
 
 // move makes one pack, if there is enough for one.

@@ -7,8 +7,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"teahouse/node/internal/duty"
 	"teahouse/pkg/game"
-	"teahouse/pkg/phase"
 )
 
 const (
@@ -41,33 +41,20 @@ type Keeper struct {
 	// owned by Run
 	at, tried mark          // what the boards should have; zero = not known
 	filled    game.PlayerID // up to him the players are there, of boards that are being made anew
-	failing   bool
-	yielded   int // consecutive looks that found a higher term
+	yielded   int           // consecutive looks that found a higher term
 	audit     audit
 }
 
 // Rebuild makes all boards anew soon.
 func (k *Keeper) Rebuild() { k.again.Store(true) }
 
-// Run works until ctx ends, whenever this node is the one that leads.
+// Run updates the boards while this node leads, until ctx ends.
 func (k *Keeper) Run(ctx context.Context) error {
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-phase.Next(lookEvery):
-		}
-		switch err := k.look(ctx); {
-		case ctx.Err() != nil:
-			return nil
-		case err != nil && !k.failing:
-			k.failing = true
-			k.log.Warn("cannot update the leaderboards; retrying", "error", err)
-		case err == nil && k.failing:
-			k.failing = false
-			k.log.Info("leaderboard updates have resumed")
-		}
-	}
+	return duty.Poll{
+		Every: lookEvery, Step: k.look,
+		Failed:    func(err error) { k.log.Warn("cannot update the leaderboards; retrying", "error", err) },
+		Recovered: func(int) { k.log.Info("leaderboard updates have resumed") },
+	}.Run(ctx)
 }
 
 // look writes what has changed, or everything if the boards are not what the last write has left.

@@ -9,6 +9,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -30,7 +31,7 @@ func (p *Peers) Call(ctx context.Context, group game.GroupID, req *linkpb.Reques
 // CallInOrder is Call for pipelined requests: it calls sent after each attempt has been handed to a leader. A request that starts
 // after that arrives later, unless one of them has to be resent.
 func (p *Peers) CallInOrder(ctx context.Context, group game.GroupID, req *linkpb.Request, sent func()) (*linkpb.Response, error) {
-	pause := p.cfg.PauseMin
+	backoff, failures := retry.Backoff{Min: p.cfg.PauseMin, Max: p.cfg.PauseMax}, 0
 	last, inDoubt := "no leader known", false
 	for ctx.Err() == nil {
 		route, changed := p.route(group)
@@ -55,8 +56,8 @@ func (p *Peers) CallInOrder(ctx context.Context, group game.GroupID, req *linkpb
 		}
 		// The same leader again only after a pause, another one at once.
 		if now, _ := p.route(group); now == route {
-			p.pause(ctx, changed, pause)
-			pause = min(2*pause, p.cfg.PauseMax)
+			failures++
+			p.pause(ctx, changed, backoff.After(failures))
 		}
 	}
 	err := fmt.Errorf("remote: call %s of group %d: %w (last: %s)", req.Method, group, ctx.Err(), last)

@@ -24,7 +24,9 @@ import (
 	"sync"
 	"time"
 
+	"teahouse/node/internal/duty"
 	"teahouse/pkg/game"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/token"
 )
 
@@ -174,32 +176,24 @@ func (k *Keeper) Stats() Stats {
 	return s
 }
 
-// Run works until ctx ends, whenever this node is the one that leads.
+// Run deletes expired data while this node leads, until ctx ends.
 func (k *Keeper) Run(ctx context.Context) error {
-	tick := time.NewTicker(lookEvery)
-	defer tick.Stop()
-	var reign uint64
-	var due time.Time // by the monotonic clock
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-tick.C:
-		}
-		term, leading := k.cfg.Leads()
-		if !leading {
-			reign = 0
-			continue
-		}
-		if reign != term {
+	var term, ledIn uint64 // terms
+	var due time.Time      // by the monotonic clock
+	leads := func() (leading bool) {
+		term, leading = k.cfg.Leads()
+		return leading
+	}
+	step := func(ctx context.Context) error {
+		if ledIn != term {
 			if err := k.cfg.Store.Reign(ctx, term); err != nil {
 				k.cfg.Logger.Debug("expired data is not deleted yet", "error", err)
-				continue
+				return err
 			}
-			reign, due = term, time.Now().Add(k.cfg.Delay)
+			ledIn, due = term, time.Now().Add(k.cfg.Delay)
 		}
 		if time.Now().Before(due) {
-			continue
+			return nil
 		}
 		err := k.pass(ctx, term)
 		due = time.Now().Add(passEvery)
@@ -207,7 +201,9 @@ func (k *Keeper) Run(ctx context.Context) error {
 			due = time.Now().Add(again)
 			k.cfg.Logger.Warn("cannot delete all expired data; will retry", "after", again, "error", err)
 		}
+		return err
 	}
+	return duty.Poll{Every: lookEvery, Leads: leads, Step: step, Idle: func() { ledIn = 0 }}.Run(ctx)
 }
 
 // pass deletes all that is old now.
@@ -219,14 +215,8 @@ func (k *Keeper) pass(ctx context.Context, term uint64) error {
 		if now, leading := k.cfg.Leads(); !leading || now != term {
 			return game.ErrReplaced
 		}
-		pause := time.NewTimer(rest * took)
-		defer pause.Stop()
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-pause.C:
-			return nil
-		}
+		retry.Sleep(ctx, rest*took)
+		return ctx.Err()
 	})
 	k.mu.Lock()
 	defer k.mu.Unlock()

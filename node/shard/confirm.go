@@ -14,6 +14,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -101,7 +102,7 @@ func askVoter(ctx context.Context, ask Voter, key jobKey) error {
 		return err
 	}
 	doubts := false // the voter may have yet to apply the last checksum
-	for pause := firstConfirmPause; ; pause = min(2*pause, lastConfirmPause) {
+	for failures := 1; ; failures++ {
 		var m linkpb.ConfirmReply
 		r, err := ask(ctx, &linkpb.Request{Method: link.MethodConfirm, Table: uint64(key.table), Payload: payload})
 		if err == nil && r.GetCode() == wirepb.Code_OK && proto.Unmarshal(r.GetPayload(), &m) == nil {
@@ -114,13 +115,12 @@ func askVoter(ctx context.Context, ask Voter, key jobKey) error {
 			return errDisputed
 		}
 		doubts = doubts || r.GetCode() == wirepb.Code_OUTCOME_UNKNOWN
-		select {
-		case <-ctx.Done():
-			if doubts {
-				return errDisputed
-			}
+		switch {
+		case retry.Sleep(ctx, retry.Backoff{Min: firstConfirmPause, Max: lastConfirmPause}.After(failures)):
+		case doubts:
+			return errDisputed
+		default:
 			return fmt.Errorf("no majority of the replicas has confirmed the result: %w", ctx.Err())
-		case <-time.After(pause):
 		}
 	}
 }

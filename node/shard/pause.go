@@ -11,6 +11,7 @@ import (
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -36,11 +37,11 @@ type tending struct {
 }
 
 type scriptHealth struct {
-	down    time.Time // since when no worker has been running; zero = one is
-	probing bool
-	probed  game.TableID  // the last match whose probe has failed; the next probe starts after it
-	wait    time.Duration // after that failure
-	next    time.Time     // of the next probe
+	down     time.Time // since when no worker has been running; zero = one is
+	probing  bool
+	probed   game.TableID // the last match whose probe has failed; the next probe starts after it
+	failures int          // of probes, in a row
+	next     time.Time    // of the next probe
 }
 
 func pausing(id game.TableID, p *tablepb.Pause) *tablepb.Command {
@@ -128,11 +129,11 @@ func (l *reign) recover(h *scriptHealth, w script.Worker, paused map[game.TableI
 	first, _ := slices.BinarySearch(ids, h.probed+1)
 	h.probing = true
 	l.s.workers.Go(func() {
-		failed := l.probe(w, slices.Concat(ids[first:], ids[:first]), func() { h.wait = 0 })
+		failed := l.probe(w, slices.Concat(ids[first:], ids[:first]), func() { h.failures = 0 })
 		l.Post(func() {
 			if h.probing = false; failed != 0 {
-				h.wait = min(max(2*h.wait, tendEvery), maxProbePause)
-				h.probed, h.next = failed, l.Now().Add(h.wait)
+				h.failures++
+				h.probed, h.next = failed, l.Now().Add(retry.Backoff{Min: tendEvery, Max: maxProbePause}.After(h.failures))
 			}
 		})
 	})

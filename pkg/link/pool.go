@@ -5,13 +5,13 @@ import (
 	"errors"
 	"io"
 	"maps"
-	"math/rand/v2"
 	"sync"
 	"sync/atomic"
 	"syscall"
 	"time"
 
 	"teahouse/pkg/peer"
+	"teahouse/pkg/retry"
 )
 
 // Loss is a link that broke.
@@ -156,7 +156,8 @@ func (p *Pool) Close() {
 // keep owns one target until ctx ends.
 func (p *Pool) keep(ctx context.Context, t *target) {
 	log := p.cfg.Link.Logger.With("peer", t.name, "addr", t.addr)
-	wait, told := p.cfg.BackoffMin, false
+	backoff := retry.Backoff{Min: p.cfg.BackoffMin, Max: p.cfg.BackoffMax}
+	failures, told := 0, false
 	c, err := p.dial(ctx, t)
 	for {
 		switch {
@@ -165,7 +166,7 @@ func (p *Pool) keep(ctx context.Context, t *target) {
 			born := time.Now()
 			c, err = p.hold(ctx, t, c)
 			if time.Since(born) >= p.cfg.BackoffMax {
-				wait = p.cfg.BackoffMin
+				failures = 0
 			}
 			told = false
 		case ctx.Err() != nil:
@@ -175,9 +176,8 @@ func (p *Pool) keep(ctx context.Context, t *target) {
 				log.Warn("link: cannot connect", "error", err)
 			}
 			told = true
-			pause(ctx, wait-rand.N(wait/2+1))
-			wait = min(2*wait, p.cfg.BackoffMax)
-			if ctx.Err() == nil {
+			failures++
+			if retry.Sleep(ctx, backoff.Jittered(failures)) {
 				c, err = p.dial(ctx, t)
 			}
 		}
@@ -222,7 +222,7 @@ func (p *Pool) redial(ctx context.Context, t *target) (c *Conn, err error) {
 		if !errors.Is(err, syscall.ECONNRESET) && !errors.Is(err, syscall.EPIPE) && !errors.Is(err, io.EOF) {
 			break
 		}
-		pause(ctx, try*redialPause)
+		retry.Sleep(ctx, try*redialPause)
 	}
 	return c, err
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"sync"
-	"time"
 
 	"teahouse/pkg/peer"
 )
@@ -85,14 +84,4 @@ func (s *server) serve(ctx context.Context, nc *peer.Conn) {
 		delete(s.links, who)
 	}
 	s.mu.Unlock()
-}
-
-// pause waits for d or for ctx.
-func pause(ctx context.Context, d time.Duration) {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-	case <-ctx.Done():
-	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/consul/api"
 
+	"teahouse/pkg/retry"
 	"teahouse/registry"
 )
 
@@ -79,13 +80,14 @@ type registration struct {
 func (g *registration) keep(ctx context.Context, known bool) {
 	defer close(g.done)
 	cfg := &g.registry.cfg
-	retry := backoff{min: cfg.BackoffMin, max: min(cfg.BackoffMax, max(cfg.TTL/3, cfg.BackoffMin))}
-	for {
+	backoff := retry.Backoff{Min: cfg.BackoffMin, Max: min(cfg.BackoffMax, max(cfg.TTL/3, cfg.BackoffMin))}
+	for failures := 0; ; {
 		pause := cfg.TTL / 3
 		if !known {
-			pause = retry.pause()
+			failures++
+			pause = backoff.Jittered(failures)
 		}
-		if !sleep(ctx, pause) {
+		if !retry.Sleep(ctx, pause) {
 			return
 		}
 		if known {
@@ -98,7 +100,7 @@ func (g *registration) keep(ctx context.Context, known bool) {
 			known = g.announce(ctx)
 		}
 		if known {
-			retry.reset()
+			failures = 0
 		}
 	}
 }

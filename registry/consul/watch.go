@@ -7,6 +7,7 @@ import (
 
 	"github.com/hashicorp/consul/api"
 
+	"teahouse/pkg/retry"
 	"teahouse/registry"
 )
 
@@ -45,7 +46,11 @@ func (w *watch) run(ctx context.Context) {
 	defer close(w.out)
 	defer w.registry.report(w, healthy)
 	cfg := &w.registry.cfg
-	retry := backoff{min: cfg.BackoffMin, max: cfg.BackoffMax}
+	failures := 0
+	backOff := func() bool {
+		failures++
+		return retry.Sleep(ctx, retry.Backoff{Min: cfg.BackoffMin, Max: cfg.BackoffMax}.Jittered(failures))
+	}
 	var index uint64
 	for {
 		began := time.Now()
@@ -59,7 +64,7 @@ func (w *watch) run(ctx context.Context) {
 			// The failure may be due to a restart, after which the index may have any value, even
 			// the old one by chance: ask for the whole list.
 			index = 0
-			if !sleep(ctx, retry.pause()) {
+			if !backOff() {
 				return
 			}
 			continue
@@ -72,11 +77,11 @@ func (w *watch) run(ctx context.Context) {
 		// Nothing new, and not because the wait was over: a registry that does not block must not
 		// be asked in a tight loop.
 		if newIndex == index && time.Since(began) < cfg.BackoffMin {
-			if !sleep(ctx, retry.pause()) {
+			if !backOff() {
 				return
 			}
 		} else {
-			retry.reset()
+			failures = 0
 		}
 		if newIndex < index {
 			newIndex = 0 // went backwards: the registry was restarted or restored

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"teahouse/node/internal/duty"
 	"teahouse/node/internal/service"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -135,23 +136,11 @@ func (s *Service) revoke(ctx context.Context, player game.PlayerID, ban token.Ba
 
 // Run lifts expired bans while this node leads the coordinator, until ctx ends.
 func (s *Service) Run(ctx context.Context) error {
-	tick := time.NewTicker(expireEvery)
-	defer tick.Stop()
-	for failing := false; ; {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-tick.C:
-		}
-		if !s.cfg.Leads() {
-			continue
-		}
-		err := s.liftExpired(ctx, time.Now())
-		if err != nil && !failing && ctx.Err() == nil {
-			s.cfg.Logger.Warn("cannot lift expired bans; retrying", "error", err)
-		}
-		failing = err != nil
-	}
+	return duty.Poll{
+		Every: expireEvery, Leads: s.cfg.Leads,
+		Step:   func(ctx context.Context) error { return s.liftExpired(ctx, time.Now()) },
+		Failed: func(err error) { s.cfg.Logger.Warn("cannot lift expired bans; retrying", "error", err) },
+	}.Run(ctx)
 }
 
 func (s *Service) liftExpired(ctx context.Context, now time.Time) error {

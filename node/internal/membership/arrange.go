@@ -9,12 +9,12 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/state"
+	"teahouse/node/internal/duty"
 	"teahouse/node/internal/service"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/panics"
-	"teahouse/pkg/phase"
 	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
@@ -31,17 +31,8 @@ const (
 // after a node has come, is to go, or has got another disk. What is still to be done is in that log, and what was done is in the
 // groups' own configurations, so the next leader can continue.
 func (n *Node) arrange(ctx context.Context) error {
-	said := make(map[game.GroupID]string) // log each reason once: a node may be away for long
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-phase.Next(arrangeEvery):
-		}
-		if !n.ServesCoordinator() {
-			n.health.forget()
-			continue
-		}
+	said := make(map[game.GroupID]string) // log each reason once: a node may be down for long
+	step := func(ctx context.Context) error {
 		v := n.coord.View()
 		for _, group := range v.Changing() {
 			done, err := n.aligned(ctx, group.ID, v)
@@ -65,7 +56,9 @@ func (n *Node) arrange(ctx context.Context) error {
 			}
 		}
 		n.plan(ctx, n.coord.View())
+		return nil
 	}
+	return duty.Poll{Every: arrangeEvery, Leads: n.ServesCoordinator, Step: step, Idle: n.health.forget}.Run(ctx)
 }
 
 // ServesCoordinator reports whether this node leads the coordinator and its member list is not an old one.

@@ -7,9 +7,9 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/state"
+	"teahouse/node/internal/duty"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/phase"
 	"teahouse/pkg/versions"
 )
 
@@ -44,35 +44,30 @@ func (before leaderless) check(v coordinator.View, leader func(game.GroupID) str
 // declareStalls keeps the member list's stalled shards current while this node leads the coordinator.
 func (n *Node) declareStalls(ctx context.Context) error {
 	var counts leaderless
-	for awaitStallCheck(ctx) {
-		if !n.ServesCoordinator() {
-			counts = nil
-			continue
-		}
+	step := func(ctx context.Context) error {
 		v := n.coord.View()
 		var stalled []uint32
 		counts, stalled = counts.check(v, n.peers.Leader)
 		if !versions.Growth.At(state.Level(v.Members)) || slices.Equal(stalled, v.Members.GetStalled()) {
-			continue
+			return nil
 		}
 		err := logged(ctx, func(done func(*linkpb.Response)) { n.coord.SetStalled(stalled, done) })
 		if err == nil { // otherwise the next check repeats it
 			n.log.Info("new tables avoid the shards without a leader", "shards", stalled)
 		}
+		return err
 	}
-	return nil
+	return duty.Poll{Every: stallCheckEvery, Leads: n.ServesCoordinator, Step: step, Idle: func() { counts = nil }}.Run(ctx)
 }
 
 // fenceWithdrawn marks the withdrawn tables of stalled shards as void in the database. A shard may recover while the coordinator
 // is down, and would then play such a table without its players.
 func (n *Node) fenceWithdrawn(ctx context.Context) error {
 	fenced := make(map[uint64]bool)
-	for awaitStallCheck(ctx) {
+	step := func(ctx context.Context) error {
 		var tables []*linkpb.CreateTable
-		if n.ServesCoordinator() {
-			for _, shard := range n.coord.View().Members.GetStalled() {
-				tables = append(tables, n.coord.Withdrawn(game.GroupID(shard))...)
-			}
+		for _, shard := range n.coord.View().Members.GetStalled() {
+			tables = append(tables, n.coord.Withdrawn(game.GroupID(shard))...)
 		}
 		if len(tables) == 0 {
 			clear(fenced)
@@ -90,16 +85,7 @@ func (n *Node) fenceWithdrawn(ctx context.Context) error {
 			}
 			fenced[t.Table] = true
 		}
+		return nil
 	}
-	return nil
-}
-
-// awaitStallCheck reports false once ctx has ended.
-func awaitStallCheck(ctx context.Context) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-phase.Next(stallCheckEvery):
-		return true
-	}
+	return duty.Poll{Every: stallCheckEvery, Leads: n.ServesCoordinator, Step: step, Idle: func() { clear(fenced) }}.Run(ctx)
 }

@@ -16,6 +16,7 @@ import (
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -38,10 +39,8 @@ func (n *Node) surveys(ctx context.Context) error {
 			n.health.reported(reportsOf(replies))
 			n.gate.update(v, replies)
 		}
-		select {
-		case <-ctx.Done():
+		if !retry.Sleep(ctx, surveyEvery) {
 			return nil
-		case <-time.After(surveyEvery):
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/retry"
 )
 
 const (
@@ -29,7 +30,7 @@ type progress struct {
 
 type failure struct {
 	why   string
-	pause time.Duration
+	count int // in a row
 	again time.Time
 }
 
@@ -41,8 +42,8 @@ func (r *Restorer) Refused(match game.TableID, why string) {
 	if p.failures == nil {
 		p.failures, p.logged = make(map[game.TableID]failure), make(map[string]bool)
 	}
-	pause := min(max(2*p.failures[match].pause, firstPause), lastPause)
-	p.failures[match] = failure{why, pause, time.Now().Add(pause)}
+	count := p.failures[match].count + 1
+	p.failures[match] = failure{why, count, time.Now().Add(retry.Backoff{Min: firstPause, Max: lastPause}.After(count))}
 	if !p.logged[why] && len(p.logged) < loggedReasons {
 		p.logged[why] = true
 		r.cfg.Logger.Error("cannot restore a correspondence match; will retry", "match", uint64(match), "why", why)
@@ -73,20 +74,16 @@ func has(sorted []game.TableID, id game.TableID) bool {
 	return is
 }
 
-// report records the outcome of a pass, and returns whether it has failed.
-func (r *Restorer) report(err error) (failed bool) {
+// report records the outcome of a pass for Status, and returns it.
+func (r *Restorer) report(err error) error {
 	p := &r.progress
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if err == nil {
-		p.problem = ""
-		return false
+	p.problem = ""
+	if err != nil {
+		p.problem = string([]rune(err.Error())) // valid UTF-8
 	}
-	if p.problem == "" {
-		r.cfg.Logger.Warn("the restore of correspondence matches is held up; will retry", "error", err)
-	}
-	p.problem = string([]rune(err.Error())) // valid UTF-8
-	return true
+	return err
 }
 
 // forget ends a leadership.

@@ -24,8 +24,10 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
+	"teahouse/node/internal/duty"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -87,19 +89,14 @@ func New(cfg Config) *Restorer { return &Restorer{cfg: cfg} }
 
 // Run works until ctx ends, and returns nil.
 func (r *Restorer) Run(ctx context.Context) error {
-	for {
-		pause := lookEvery
-		if !r.cfg.Leads() {
-			r.forget()
-		} else if err := r.pass(ctx); ctx.Err() == nil && r.report(err) {
-			pause = time.Second
-		}
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-time.After(pause):
-		}
-	}
+	return duty.Poll{
+		Every: lookEvery, Leads: r.cfg.Leads, Idle: r.forget,
+		Step:  func(ctx context.Context) error { return r.report(r.pass(ctx)) },
+		Pause: retry.Backoff{Min: time.Second, Max: time.Second}.After,
+		Failed: func(err error) {
+			r.cfg.Logger.Warn("the restore of correspondence matches is held up; will retry", "error", err)
+		},
+	}.Run(ctx)
 }
 
 // pass makes one attempt at everything that is due.
@@ -240,9 +237,7 @@ func (r *Restorer) order(ctx context.Context, step *coordpb.RestoreMatch) error 
 		if err := r.cfg.Coordinator.RestoreMatch(ctx, step); !full(err) {
 			return err
 		}
-		select {
-		case <-time.After(fullPause):
-		case <-ctx.Done():
+		if !retry.Sleep(ctx, fullPause) {
 			return errors.New("no shard accepts a table")
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game/script"
+	"teahouse/pkg/retry"
 )
 
 const (
@@ -19,7 +20,7 @@ const (
 // watch reloads the script whenever its sources have changed and then stayed the same for one interval.
 func (p *Pool) watch(ctx context.Context, tried string) {
 	var seen, handled string
-	for pause := watchInterval; sleep(ctx, pause); {
+	for pause := watchInterval; retry.Sleep(ctx, pause); {
 		start := time.Now()
 		files := sources(p.cfg.Command)
 		now := stamp(files)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game/script"
+	"teahouse/pkg/retry"
 )
 
 // The pause before a worker is replaced, if it failed to start or ended unused within stableAfter. It doubles each time.
@@ -94,17 +95,16 @@ func (p *Pool) adopt(life context.Context, first *worker, build string) {
 
 // supervise keeps one worker of a generation running, beginning with w unless that is nil.
 func (p *Pool) supervise(ctx context.Context, g *generation, w *worker) {
-	var backoff time.Duration
-	for ; ; w = nil {
+	for failures := 0; ; w = nil {
 		if w == nil && p.current.Load() == g { // an earlier generation's script is no longer on disk
 			w = p.restart(ctx, g)
 		}
 		if w != nil && p.serve(ctx, g, w) {
-			backoff = 0
+			failures = 0
 		} else {
-			backoff = min(max(2*backoff, minBackoff), maxBackoff)
+			failures++
 		}
-		if !sleep(ctx, backoff) {
+		if !retry.Sleep(ctx, retry.Backoff{Min: minBackoff, Max: maxBackoff}.After(failures)) {
 			return
 		}
 	}
@@ -167,7 +167,7 @@ func (p *Pool) serve(ctx context.Context, g *generation, w *worker) (stable bool
 // gigabytes that it never touches.
 func (p *Pool) limitMemory(ctx context.Context) {
 	var meter memoryMeter
-	for sleep(ctx, memoryInterval) {
+	for retry.Sleep(ctx, memoryInterval) {
 		p.mu.Lock()
 		workers := slices.Collect(maps.Keys(p.processes))
 		p.mu.Unlock()
@@ -182,13 +182,4 @@ func (p *Pool) limitMemory(ctx context.Context) {
 			}
 		}
 	}
-}
-
-// sleep reports whether d has passed before ctx ended.
-func sleep(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-time.After(d):
-	case <-ctx.Done():
-	}
-	return ctx.Err() == nil
 }

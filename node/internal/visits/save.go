@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"teahouse/node/internal/duty"
 	"teahouse/pkg/game"
 	"teahouse/pkg/versions"
 )
@@ -32,26 +33,22 @@ func (b *Book) note(guest game.PlayerID, name string) {
 
 // Run saves visits until ctx ends, and returns nil.
 func (b *Book) Run(ctx context.Context) error {
-	tick := time.NewTicker(saveEvery)
-	defer tick.Stop()
-	for failing := false; ; {
-		select {
-		case <-ctx.Done():
-			last, cancel := context.WithTimeout(context.WithoutCancel(ctx), saveEvery)
-			defer cancel()
-			b.savePending(last) // after an error, a guest's next visit is saved
-			return nil
-		case <-tick.C:
-		}
-		err := b.savePending(ctx)
-		if err == nil {
-			err = b.listEverybody(ctx)
-		}
-		if err != nil && !failing && ctx.Err() == nil {
+	duty.Poll{
+		Every: saveEvery,
+		Step: func(ctx context.Context) error {
+			if err := b.savePending(ctx); err != nil {
+				return err
+			}
+			return b.listEverybody(ctx)
+		},
+		Failed: func(err error) {
 			b.cfg.Logger.Warn("cannot save the visits of guests to the database; retrying", "error", err)
-		}
-		failing = err != nil
-	}
+		},
+	}.Run(ctx)
+	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), saveEvery)
+	defer cancel()
+	b.savePending(last) // after an error, a guest's next visit is saved
+	return nil
 }
 
 func (b *Book) savePending(ctx context.Context) error {

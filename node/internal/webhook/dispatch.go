@@ -5,13 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"net/http"
 	"slices"
 	"strconv"
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/retry"
 )
 
 const (
@@ -61,8 +61,8 @@ func (s *Sender) dispatch(ctx context.Context) {
 		recording := len(d.unrecorded) > 0
 		if err := d.poll(ctx); err != nil && ctx.Err() == nil { // of the database
 			d.warn(err)
-			sleep(ctx, backoff(failures, longestPause))
 			failures++
+			retry.Sleep(ctx, laneBackoff.Jittered(failures))
 		} else if recording {
 			failures = 0
 		}
@@ -158,11 +158,11 @@ func (d *dispatcher) finish(ctx context.Context, a attempt) {
 	default:
 		d.failed.Add(1)
 		d.warn(fmt.Errorf("%s: %w", e.ID, a.err))
-		e.Failure, e.Due = a.err.Error(), time.Now().Add(max(a.wait, backoff(int(e.Attempts), lastRetry)))
+		e.Failure, e.Due = a.err.Error(), time.Now().Add(max(a.wait, eventBackoff.Jittered(int(e.Attempts)+1)))
 		if a.refused && l == &d.first {
 			l.failures = 0
 		} else if l.failures++; l.failures%atOnce == 0 {
-			l.resume = time.Now().Add(backoff(l.failures/atOnce-1, longestPause))
+			l.resume = time.Now().Add(laneBackoff.Jittered(l.failures / atOnce))
 		}
 	}
 	d.unrecorded = append(d.unrecorded, e)
@@ -180,11 +180,7 @@ func (d *dispatcher) record(ctx context.Context) error {
 	return d.cfg.Outbox.RecordWebhooks(ctx, time.Now(), attempts)
 }
 
-// backoff is between half of and the whole doubled delay.
-func backoff(failures int, longest time.Duration) time.Duration {
-	d := min(firstRetry<<min(failures, 20), longest)
-	return d/2 + rand.N(d/2)
-}
+var eventBackoff, laneBackoff = retry.Backoff{Min: firstRetry, Max: lastRetry}, retry.Backoff{Min: firstRetry, Max: longestPause}
 
 // outages are the statuses of a receiver that is down or overloaded.
 var outages = []int{http.StatusTooManyRequests, http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout}

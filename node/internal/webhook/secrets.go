@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"teahouse/node/internal/duty"
 	"teahouse/pkg/keyfile"
 	"teahouse/pkg/textfile"
 )
@@ -74,13 +75,12 @@ func parseSecrets(text string) (keys [][]byte, err error) {
 
 // Run reloads the file until ctx ends. An unusable file changes nothing.
 func (s *Secrets) Run(ctx context.Context) {
-	for failing := false; sleep(ctx, reloadEvery); {
-		err := s.load()
-		if err != nil && !failing {
+	duty.Poll{
+		Every: reloadEvery, Step: func(context.Context) error { return s.load() },
+		Failed: func(err error) {
 			s.log.Error("cannot reload the backend secret; keeping the current one", "error", err)
-		}
-		failing = err != nil
-	}
+		},
+	}.Run(ctx)
 }
 
 // sign returns the value of the header webhook-signature.
@@ -92,14 +92,4 @@ func (s *Secrets) sign(id, timestamp string, body []byte) string {
 		signatures = append(signatures, "v1,"+base64.StdEncoding.EncodeToString(mac.Sum(nil)))
 	}
 	return strings.Join(signatures, " ")
-}
-
-// sleep reports false if ctx ends first.
-func sleep(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-time.After(d):
-		return true
-	}
 }

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"teahouse/node/internal/duty"
 	"teahouse/pkg/game"
 )
 
@@ -60,21 +61,16 @@ func (s *Sender) Run(ctx context.Context) {
 	var tidying sync.WaitGroup
 	defer tidying.Wait()
 	tidying.Go(func() {
-		for sleep(ctx, tidyEvery) {
-			if err := s.tidy(ctx); err != nil && ctx.Err() == nil {
-				s.cfg.Logger.Warn("cannot trim the webhook outbox", "error", err)
-			}
-		}
+		duty.Poll{
+			Every: tidyEvery, Leads: s.cfg.Leads, Step: s.tidy, Idle: func() { s.backlog.Store(nil) },
+			Failed: func(err error) { s.cfg.Logger.Warn("cannot trim the webhook outbox", "error", err) },
+		}.Run(ctx)
 	})
 	s.dispatch(ctx)
 }
 
 // tidy counts the backlog, drops what exceeds its limit, and deletes old events.
 func (s *Sender) tidy(ctx context.Context) error {
-	if !s.cfg.Leads() {
-		s.backlog.Store(nil)
-		return nil
-	}
 	b, err := s.cfg.Outbox.WebhookBacklog(ctx)
 	if err != nil {
 		return err

@@ -1,0 +1,40 @@
+// Package retry has the pause between two attempts: exponential backoff, jitter and a sleep that a context ends.
+//
+// It imports nothing of Teahouse. The client libraries have their own backoff, which the protocol specifies.
+package retry
+
+import (
+	"context"
+	"math/rand/v2"
+	"time"
+)
+
+// Backoff is a pause that doubles from Min to Max.
+type Backoff struct{ Min, Max time.Duration }
+
+// After returns the pause after so many failures in a row: 0 after none, and Min after the first.
+func (b Backoff) After(failures int) time.Duration {
+	if failures == 0 {
+		return 0
+	}
+	pause := b.Min
+	for ; failures > 1 && 0 < pause && pause < b.Max; failures-- {
+		pause *= 2
+	}
+	return min(pause, b.Max)
+}
+
+// Jittered is After less a random part of up to a half, so that many callers do not retry in the same instant.
+func (b Backoff) Jittered(failures int) time.Duration {
+	pause := b.After(failures)
+	return pause - rand.N(pause/2+1)
+}
+
+// Sleep waits for d or until ctx ends, and reports whether ctx goes on.
+func Sleep(ctx context.Context, d time.Duration) bool {
+	select {
+	case <-ctx.Done():
+	case <-time.After(d):
+	}
+	return ctx.Err() == nil
+}
