@@ -7,6 +7,8 @@ inputs:
     exclude_types:
       - teahouse.v1.terms
       - teahouse.v1.http
+      - teahouse.v1.handling
+      - teahouse.v1.Handling
       - teahouse.v1.where
       - teahouse.v1.scope
       - teahouse.v1.name

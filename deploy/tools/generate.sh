@@ -11,6 +11,7 @@ trap 'rm -rf "$bin"' EXIT
 export PATH="$bin:$PATH"
 buf lint --config deploy/tools/buf.yaml
 buf generate --config deploy/tools/buf.yaml --template deploy/tools/buf.gen.yaml
+awk -f deploy/tools/method-names.awk pkg/wire/wirepb/*.proto | gofmt >pkg/wire/wirepb/names.pb.go
 [ -x gateway/web/node_modules/.bin/protoc-gen-es ] || npm ci --prefix gateway/web
 buf generate --config deploy/tools/buf.yaml --template deploy/tools/buf.web.yaml
 (

@@ -208,7 +208,7 @@ func (b *Board) ask() {
 		}
 	}
 	if list {
-		b.cfg.Nodes.Call(&linkpb.Request{Method: "queue.list"}, wirepb.Scope_CLUSTER, b.listed)
+		b.cfg.Nodes.Call(&linkpb.Request{Method: wirepb.MethodQueueList}, wirepb.Scope_CLUSTER, b.listed)
 	}
 }
 

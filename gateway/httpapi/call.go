@@ -25,7 +25,7 @@ import (
 func (s *Server) method(m wire.Method) func(*ask) {
 	request, reply := messageType(m.HTTP.Request), messageType(m.HTTP.Response)
 	return func(a *ask) {
-		large := m.Name == "archive.upload" || m.Name == wire.MethodApp && (a.r.ContentLength < 0 || a.r.ContentLength > maxBody)
+		large := m.Name == wirepb.MethodArchiveUpload || m.Name == wire.MethodApp && (a.r.ContentLength < 0 || a.r.ContentLength > maxBody)
 		req := &linkpb.Request{Method: m.Name, Session: a.from.id}
 		most := int64(maxBody)
 		if large { // read only from a player, and only a few at once
@@ -43,11 +43,11 @@ func (s *Server) method(m wire.Method) func(*ask) {
 			}
 		}
 		switch m.Name {
-		case "archive.upload":
+		case wirepb.MethodArchiveUpload:
 			most = maxFile
 		case wire.MethodApp:
 			most = maxApp
-		case "auth.oidc", "auth.exchange":
+		case wirepb.MethodAuthOidc, wirepb.MethodAuthExchange:
 			most = maxIDToken
 		}
 		in := request.New().Interface()
@@ -68,13 +68,13 @@ func (s *Server) method(m wire.Method) func(*ask) {
 			return
 		}
 		switch m.Name {
-		case "auth.resume":
+		case wirepb.MethodAuthResume:
 			s.resume(a)
 			return
-		case "auth.logout":
+		case wirepb.MethodAuthLogout:
 			s.logout(a)
 			return
-		case "auth.exchange": // each one is a request to the identity provider
+		case wirepb.MethodAuthExchange: // each one is a request to the identity provider
 			if !a.from.from.Login() {
 				a.refuse(wirepb.Code_TOO_OFTEN, "too many logins from this address: wait a moment")
 				return
@@ -82,7 +82,7 @@ func (s *Server) method(m wire.Method) func(*ask) {
 		}
 		if m.Login {
 			oidc, _ := in.(*wirepb.HttpOidc)
-			s.login(a, m, payload, oidc.GetLink() || m.Name == "auth.register" && a.shown() != "")
+			s.login(a, m, payload, oidc.GetLink() || m.Name == wirepb.MethodAuthRegister && a.shown() != "")
 			return
 		}
 		if !m.HTTP.Anybody && !large && !s.known(a, m, req) {

@@ -131,7 +131,7 @@ func (s *Server) login(a *ask, m wire.Method, payload []byte, convert bool) {
 		a.refuse(wirepb.Code_TOO_OFTEN, "too many logins from this address: wait a moment")
 		return
 	}
-	if m.Name == "auth.guest" || convert {
+	if m.Name == wirepb.MethodAuthGuest || convert {
 		if ban := s.ban(a); ban != "" {
 			a.refuse(wirepb.Code_BANNED, ban)
 			return
@@ -203,7 +203,7 @@ func (s *Server) logout(a *ask) {
 		s.end(a, refusal)
 		return
 	}
-	req := &linkpb.Request{Method: "auth.logout", Player: claims.Player, Session: a.from.id, Family: session.FamilyOf(claims)}
+	req := &linkpb.Request{Method: wirepb.MethodAuthLogout, Player: claims.Player, Session: a.from.id, Family: session.FamilyOf(claims)}
 	if refusal := s.call(a, req, wirepb.Scope_CLUSTER, &wirepb.LogoutReply{}); refusal != nil {
 		s.end(a, refusal)
 		return

@@ -38,7 +38,7 @@ func TestWaitingCallsAreWithdrawn(t *testing.T) {
 	d.listen()
 	waiting := func(player uint64) *testClient {
 		c := d.client().login(player, player)
-		c.call(methodJoin, 0, &wirepb.JoinRequest{Number: 1})
+		c.call(wirepb.MethodQueueJoin, 0, &wirepb.JoinRequest{Number: 1})
 		d.up.calls <- receive(t, d.up.calls)
 		return c
 	}

@@ -1,33 +1,17 @@
 package session
 
 import (
-	"strings"
+	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"teahouse/gateway/engine"
-	"teahouse/gateway/limit"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
-)
-
-// The methods that the gateway adds to, or whose answers it learns from.
-const (
-	methodResume   = "auth.resume"
-	methodReturn   = "auth.return"
-	methodLogout   = "auth.logout"
-	methodRegister = "auth.register"
-	methodOidc     = "auth.oidc"
-	methodJoin     = "queue.join"
-	methodCancel   = "queue.cancel"
-	methodBinding  = "queue.binding"
-	methodAttach   = "table.attach"
-	methodMove     = "table.move"
-	methodHints    = "table.hints"
-	methodLeave    = "table.leave"
 )
 
 // superseded is the detail of Bye SUPERSEDED.
@@ -36,17 +20,11 @@ const superseded = "a newer login or resume exists"
 // forgotten is the detail of Bye SESSION_FORGOTTEN.
 const forgotten = "the cluster no longer has this session: resume"
 
-// challengeRate limits a session's calls about challenges, most of which cost database queries and an entry in the coordinator's log.
-var challengeRate = limit.Rate{PerSecond: 1, Burst: game.MaxMatches}
-
-func isChallenge(method string) bool {
-	return strings.HasPrefix(method, "challenge.") || method == "match.rematch"
-}
-
-// unsettled reports whether a call that was answered with code may be tried again.
+// unsettled reports whether a call that was answered with code may be retried.
 func unsettled(code wirepb.Code) bool { return !wire.Definite(code) }
 
-// call hands the client's call on, or answers it.
+// call forwards or answers a client's call. The method's declaration says how it is admitted and what is attached to it. Only methods
+// that involve the session's own state are named in this package.
 func (s *session) call(c *wirepb.Call, now time.Time) {
 	req := &linkpb.Request{Method: c.Method, Session: s.id, Payload: c.Payload}
 	method, known := s.hub.methods.Lookup(c.Method)
@@ -58,107 +36,51 @@ func (s *session) call(c *wirepb.Call, now time.Time) {
 		refusal = refuse(wirepb.Code_UNKNOWN_METHOD, "no such method")
 	case len(c.Payload) > usualPayload:
 		refusal = refuse(wirepb.Code_BAD_REQUEST, "the payload exceeds 64 KiB")
-	case method.Scope == wirepb.Scope_TABLE && game.TableID(c.Table).Shard() == game.Coordinator:
+	case method.Scope == wirepb.Scope_TABLE && name.Shard() == game.Coordinator:
 		refusal = refuse(wirepb.Code_BAD_REQUEST, "the method needs a table")
-	case c.Method == methodWatch: // spectators have no alias
-		req.Table = c.Table
-	case method.Scope == wirepb.Scope_TABLE:
-		c.Table = uint64(s.tableOf(name))
-		req.Table = c.Table
-	}
-	if refusal == nil && method.Login && s.token != "" && !byToken(c.Method) {
+	case method.Login && s.token != "" && !byToken(c.Method):
 		refusal = refuse(wirepb.Code_BAD_REQUEST, byCookie)
-	}
-	if refusal == nil && c.Method == methodAttach {
+	case c.Method == wirepb.MethodTableAttach:
 		from, refusal = attachFrom(c.Payload)
 	}
 	if refusal == nil {
-		refusal = s.admit(method, req, now)
-	}
-	if refusal == nil && (byToken(c.Method) || c.Method == methodRegister || c.Method == methodOidc) {
-		// Only after admit: verifying a signature is costly, and a login in flight gets no second one.
-		s.hub.verifySoon(verification{s, c, method.Scope, req}, now)
-		return
+		if method.Scope == wirepb.Scope_TABLE && !method.Handling.Local { // spectators have no alias
+			c.Table = uint64(s.tableOf(name))
+			req.Table = c.Table
+		}
+		refusal = s.admit(&method, req, now)
 	}
 	if refusal != nil {
 		s.hub.stats.refused.Add(1)
 		s.reply(c.Id, refusal, now)
 		return
 	}
+	if byToken(c.Method) || c.Method == wirepb.MethodAuthRegister || c.Method == wirepb.MethodAuthOidc {
+		// Only after admit: verifying a signature is costly, and a login in flight gets no second one.
+		s.hub.verifySoon(verification{s, c, method.Scope, req}, now)
+		return
+	}
 	s.hub.stats.calls.Add(1)
-	if c.Method == methodWatch || c.Method == methodUnwatch {
+	switch c.Method {
+	case wirepb.MethodTableWatch, wirepb.MethodTableUnwatch:
 		s.hub.watch(s, c)
-		return
-	}
-	if c.Method == methodDetach {
+	case wirepb.MethodTableDetach:
 		s.detach(c)
-		return
+	default:
+		s.forward(c, &method, req, name, from)
 	}
+}
+
+// forward sends an admitted call to the nodes. name is the table as the client has named it, and from is the last event of an attach.
+func (s *session) forward(c *wirepb.Call, method *wire.Method, req *linkpb.Request, name game.TableID, from uint64) {
+	handling := method.Handling
 	s.hub.up.Call(req, method.Scope, func(r *linkpb.Response) {
-		if followsMatch(c.Method, r.Code) {
+		if slices.Contains(handling.LocateAfter, r.Code) {
 			s.matchAnswered(c, req, name, from, r, 0)
 			return
 		}
-		s.answered(c, from, r)
+		s.tableAnswered(c, name, from, r)
 	})
-}
-
-// admit checks the call against the session's state and counts it.
-func (s *session) admit(m wire.Method, req *linkpb.Request, now time.Time) (refusal *linkpb.Response) {
-	method, login := m.Name, m.Login
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.caller == nil {
-		s.caller = &caller{}
-	}
-	switch {
-	case login && s.state != greeted:
-		return refuse(wirepb.Code_ALREADY_LOGGED_IN, "this connection is already logged in")
-	case !login && s.state != open:
-		return refuse(wirepb.Code_NOT_LOGGED_IN, "log in first")
-	case s.calls >= s.hub.cfg.Limits.MaxCalls:
-		return refuse(wirepb.Code_BUSY, "too many calls in flight")
-	case byToken(method) && !s.from.Resume() || login && !byToken(method) && !s.from.Login():
-		return refuse(wirepb.Code_TOO_OFTEN, "too many logins from this address: wait a moment")
-	case login || s.from.Trusted():
-	case s.reading.behind():
-		s.hub.stats.unread.Add(1)
-		return refuse(wirepb.Code_BUSY, "too many unread replies: read them before sending more calls")
-	case !s.often.Take(s.hub.rates.Load().calls, now):
-		s.hub.stats.callsTooOften.Add(1)
-		return refuse(wirepb.Code_TOO_OFTEN, "too many calls: wait a moment")
-	}
-	if (method == methodAttach || method == methodWatch) && !s.attach.Take(s.hub.cfg.Attaches, now) {
-		s.hub.stats.attachesRefused.Add(1)
-		return refuse(wirepb.Code_TOO_OFTEN, "too many attach or watch calls: wait a moment")
-	}
-	if method == methodHints && !s.hints.Take(s.hub.cfg.Hints, now) {
-		s.hub.stats.hintsRefused.Add(1)
-		return refuse(wirepb.Code_TOO_OFTEN, "too many hint requests: wait a moment")
-	}
-	if isChallenge(method) && !s.challenges.Take(challengeRate, now) {
-		s.hub.stats.callsTooOften.Add(1)
-		return refuse(wirepb.Code_TOO_OFTEN, "too many calls about challenges: wait a moment")
-	}
-	s.calls++
-	switch {
-	case login:
-		s.state, s.asked, s.family = loggingIn, s.hub.moment(now), family{}
-		req.Origin, req.OriginLimited = s.origin, LoginsChosen(s.from)
-	case method == methodAttach:
-		s.stream.begin(game.TableID(req.Table))
-	}
-	req.Player, req.Epoch = uint64(s.player), s.epoch.Load()
-	if method == methodLogout || m.Scope == wirepb.Scope_SESSION && !login { // an account tells its log-ins apart
-		req.Family = s.family.known
-	}
-	if login || method == methodJoin || strings.HasPrefix(method, "room.") { // a login below cluster level 12 has not recorded it
-		req.OpenTables = s.openTables
-	}
-	if method == methodAttach || method == methodMove {
-		req.LagMs = s.lag.ms()
-	}
-	return nil
 }
 
 func attachFrom(payload []byte) (last uint64, refusal *linkpb.Response) {
@@ -194,7 +116,8 @@ func (s *session) replyLocked(id uint64, r *linkpb.Response, now time.Time) {
 // answered learns from the answer to the client's call and forwards it.
 func (s *session) answered(c *wirepb.Call, from uint64, r *linkpb.Response) {
 	now := s.hub.cfg.Now()
-	login := s.hub.isLogin(c.Method)
+	method, _ := s.hub.methods.Lookup(c.Method)
+	login := method.Login
 	var older *session
 	switch {
 	case r.Code == wirepb.Code_OK && login:
@@ -210,9 +133,9 @@ func (s *session) answered(c *wirepb.Call, from uint64, r *linkpb.Response) {
 	if s.stream.waiting { // its table's next leader ends the attachment, unless this session confirms it
 		before = 0
 	}
-	s.learnLocked(c, from, r, now)
+	s.learnLocked(c, method.Response, from, r, now)
 	var abandoned game.TableID
-	if c.Method == methodAttach && attaches(r.Code) {
+	if c.Method == wirepb.MethodTableAttach && attaches(r.Code) {
 		abandoned = s.stream.abandoned(before, game.TableID(c.Table))
 	}
 	switch {
@@ -229,7 +152,7 @@ func (s *session) answered(c *wirepb.Call, from uint64, r *linkpb.Response) {
 		s.byeLocked(r.Code, superseded, now)
 	default:
 		s.replyLocked(c.Id, r, now)
-		if c.Method == methodLogout && r.Code == wirepb.Code_OK {
+		if c.Method == wirepb.MethodAuthLogout && r.Code == wirepb.Code_OK {
 			s.byeLocked(wirepb.Code_LOGGED_OUT, loggedOut, now)
 		}
 		if from := s.hub.maintenance.Load(); login && from != 0 && r.Code == wirepb.Code_OK {
@@ -245,7 +168,7 @@ func (s *session) answered(c *wirepb.Call, from uint64, r *linkpb.Response) {
 	if older != nil {
 		older.bye(wirepb.Code_SUPERSEDED, superseded)
 	}
-	if gone && c.Method == methodAttach && attaches(r.Code) {
+	if gone && c.Method == wirepb.MethodTableAttach && attaches(r.Code) {
 		s.tellGone(game.TableID(c.Table)) // the table learned of this session too late
 	}
 	s.tellDetached(abandoned)
@@ -262,19 +185,19 @@ func (s *session) askReaderLocked(now time.Time) {
 	s.sendLocked(&wirepb.Envelope{Body: &wirepb.Envelope_Ping{Ping: &wirepb.Ping{Nonce: nonce}}}, now)
 }
 
-// learnLocked updates the session from an answer.
-func (s *session) learnLocked(c *wirepb.Call, from uint64, r *linkpb.Response, now time.Time) {
-	if c.Method == "room.talk" || c.Method == "room.screen" { // what they say is not how the room stands
-		return
-	}
-	if strings.HasPrefix(c.Method, "room.") {
+// roomReply is the reply of every method that says how the player's room stands.
+var roomReply = (&wirepb.RoomReply{}).ProtoReflect().Descriptor()
+
+// learnLocked updates the session from an answer, whose payload has the type reply.
+func (s *session) learnLocked(c *wirepb.Call, reply protoreflect.MessageDescriptor, from uint64, r *linkpb.Response, now time.Time) {
+	if reply == roomReply {
 		if m := (&wirepb.RoomReply{}); proto.Unmarshal(r.Payload, m) == nil && m.Room != nil {
 			s.roomLocked(m.Room, now)
 		}
 		return
 	}
 	switch c.Method {
-	case methodAttach:
+	case wirepb.MethodTableAttach:
 		again := s.stream.table == game.TableID(c.Table)
 		if _, heard := s.stream.attached(game.TableID(c.Table), from, false, r.Code); heard {
 			s.waitingLocked(game.TableID(c.Table), true, now)
@@ -286,17 +209,17 @@ func (s *session) learnLocked(c *wirepb.Call, from uint64, r *linkpb.Response, n
 			// further push will say that it is released.
 			s.stream.released = from > 0 && s.binding.told != s.stream.table || s.stream.released && again
 		}
-	case methodEnter:
+	case wirepb.MethodChatEnter:
 		if r.Code == wirepb.Code_OK {
 			s.hub.followLobby(s, true)
 		}
-	case methodQuit:
+	case wirepb.MethodChatLeave:
 		s.hub.followLobby(s, false)
-	case methodLeave:
+	case wirepb.MethodTableLeave:
 		if r.Code == wirepb.Code_OK || r.Code == wirepb.Code_TABLE_GONE {
 			s.stream.end(game.TableID(c.Table))
 		}
-	case methodJoin:
+	case wirepb.MethodQueueJoin:
 		m := &wirepb.JoinReply{}
 		if proto.Unmarshal(r.Payload, m) != nil {
 			return
@@ -307,7 +230,7 @@ func (s *session) learnLocked(c *wirepb.Call, from uint64, r *linkpb.Response, n
 		case wirepb.Code_AT_TABLE:
 			s.binding.holds(0, game.TableID(m.Table), now)
 		}
-	case methodCancel:
+	case wirepb.MethodQueueCancel:
 		m := &wirepb.CancelReply{}
 		if proto.Unmarshal(r.Payload, m) != nil {
 			return
@@ -374,7 +297,7 @@ func (s *session) reattach() {
 	}
 	s.hub.stats.reattaches.Add(1)
 	s.hub.up.Call(&linkpb.Request{
-		Method: methodAttach, Table: uint64(table), Player: uint64(player),
+		Method: wirepb.MethodTableAttach, Table: uint64(table), Player: uint64(player),
 		Epoch: s.epoch.Load(), Session: s.id, Payload: payload, LagMs: lag,
 	}, wirepb.Scope_TABLE, func(r *linkpb.Response) { s.reattachAnswered(table, last, r) })
 }
@@ -414,7 +337,7 @@ func (s *session) readBinding(ticket uint64) {
 	s.mu.Unlock()
 	s.hub.stats.bindingsRead.Add(1)
 	s.hub.up.Call(&linkpb.Request{
-		Method: methodBinding, Player: uint64(player), Epoch: s.epoch.Load(), Session: s.id,
+		Method: wirepb.MethodQueueBinding, Player: uint64(player), Epoch: s.epoch.Load(), Session: s.id,
 	}, wirepb.Scope_CLUSTER, func(r *linkpb.Response) { s.bindingRead(ticket, r) })
 }
 

@@ -6,8 +6,6 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-const methodDetach = "table.detach"
-
 // detach answers the client's table.detach. The stream ends at once, even if the table has no leader.
 func (s *session) detach(c *wirepb.Call) {
 	table := game.TableID(c.Table)
@@ -36,6 +34,6 @@ func (s *session) tellDetached(table game.TableID) {
 		return
 	}
 	s.hub.up.Call(&linkpb.Request{
-		Method: methodDetach, Table: uint64(table), Player: uint64(player), Epoch: s.epoch.Load(), Session: s.id,
+		Method: wirepb.MethodTableDetach, Table: uint64(table), Player: uint64(player), Epoch: s.epoch.Load(), Session: s.id,
 	}, wirepb.Scope_TABLE, func(*linkpb.Response) {})
 }

@@ -50,12 +50,12 @@ func TestSwitchingTellsThePreviousTable(t *testing.T) {
 	c := d.client().login(9, 4)
 	c.attach(table, 0)
 	c.attach(table, 0)
-	c.call(methodAttach, second, &wirepb.AttachRequest{})
-	d.called(methodAttach, second).answer(wirepb.Code_NOT_SEATED, nil)
+	c.call(wirepb.MethodTableAttach, second, &wirepb.AttachRequest{})
+	d.called(wirepb.MethodTableAttach, second).answer(wirepb.Code_NOT_SEATED, nil)
 	c.reply(wirepb.Code_NOT_SEATED)
 	c.follows(table, 1)
 	c.attach(second, 0)
-	d.called(methodDetach, table)
+	d.called(wirepb.MethodTableDetach, table)
 	c.follows(second, 1)
 }
 
@@ -63,33 +63,33 @@ func TestDetachEndsTheStream(t *testing.T) {
 	d := newTestHub(t, nil).listen()
 	c := d.client().login(9, 4)
 	c.attach(table, 0)
-	c.call(methodDetach, second, &wirepb.DetachRequest{})
+	c.call(wirepb.MethodTableDetach, second, &wirepb.DetachRequest{})
 	c.reply(wirepb.Code_OK)
 	c.follows(table, 1)
-	c.call(methodDetach, table, &wirepb.DetachRequest{})
+	c.call(wirepb.MethodTableDetach, table, &wirepb.DetachRequest{})
 	c.reply(wirepb.Code_OK) // without waiting for the table
-	d.called(methodDetach, table)
+	d.called(wirepb.MethodTableDetach, table)
 	d.hub.Led(table.Shard())
 	c.follows(0, 2)
 }
 
 // Tables of different shards answer in any order.
 func TestAnOvertakenAttachIsUndone(t *testing.T) {
-	for name, want := range map[string]game.TableID{methodAttach: second, methodDetach: 0} {
+	for name, want := range map[string]game.TableID{wirepb.MethodTableAttach: second, wirepb.MethodTableDetach: 0} {
 		t.Run(name, func(t *testing.T) {
 			d := newTestHub(t, nil).listen()
 			c := d.client().login(9, 4)
-			c.call(methodAttach, table, &wirepb.AttachRequest{})
-			slow := d.called(methodAttach, table)
+			c.call(wirepb.MethodTableAttach, table, &wirepb.AttachRequest{})
+			slow := d.called(wirepb.MethodTableAttach, table)
 			if want != 0 {
 				c.attach(want, 0)
 			} else {
-				c.call(methodDetach, table, &wirepb.DetachRequest{})
+				c.call(wirepb.MethodTableDetach, table, &wirepb.DetachRequest{})
 				c.reply(wirepb.Code_OK)
 			}
 			slow.answer(wirepb.Code_OK, &wirepb.AttachReply{})
 			c.next()
-			d.called(methodDetach, table)
+			d.called(wirepb.MethodTableDetach, table)
 			c.follows(want, 1)
 		})
 	}
@@ -100,11 +100,11 @@ func TestAReattachThatOutlivesItsStreamIsUndone(t *testing.T) {
 	c := d.client().login(9, 4)
 	c.attach(table, 0)
 	d.hub.Led(table.Shard())
-	own := d.called(methodAttach, table)
+	own := d.called(wirepb.MethodTableAttach, table)
 	c.attach(second, 0)
-	d.called(methodDetach, table)
+	d.called(wirepb.MethodTableDetach, table)
 	own.answer(wirepb.Code_OK, &wirepb.AttachReply{})
-	d.called(methodDetach, table)
+	d.called(wirepb.MethodTableDetach, table)
 	c.follows(second, 1)
 }
 
@@ -120,7 +120,7 @@ func TestSwitchingAwayFromALeaderlessTable(t *testing.T) {
 	c.attach(second, 0)
 	c.follows(second, 1)
 	receive(t, d.up.bulk).answer(wirepb.Code_OK, &linkpb.ReattachReply{NextEvents: []uint64{1}})
-	d.called(methodDetach, table)
+	d.called(wirepb.MethodTableDetach, table)
 }
 
 // A detach that reaches the table after the client has come back must not end the new attachment.
@@ -136,7 +136,7 @@ func TestALateDetachRenewsTheAttachment(t *testing.T) {
 	detached(second)
 	c.follows(table, 1)
 	detached(table)
-	d.called(methodAttach, table).answer(wirepb.Code_OK, &wirepb.AttachReply{})
+	d.called(wirepb.MethodTableAttach, table).answer(wirepb.Code_OK, &wirepb.AttachReply{})
 	c.follows(table, 2)
 }
 
@@ -165,14 +165,14 @@ func TestAMatchIsNotTheLiveBinding(t *testing.T) {
 		d.called(method, table).answer(wirepb.Code_OK, reply)
 		c.reply(wirepb.Code_OK)
 	}
-	answer(methodAttach, second, &wirepb.AttachRequest{}, &wirepb.AttachReply{Match: uint64(second)})
+	answer(wirepb.MethodTableAttach, second, &wirepb.AttachRequest{}, &wirepb.AttachReply{Match: uint64(second)})
 	c.follows(second, 1)
 	answer("match.join", 0, &wirepb.MatchJoinRequest{Key: 1}, &wirepb.MatchJoinReply{Ticket: 6})
 	answer("room.start", 0, &wirepb.RoomStartRequest{}, &wirepb.RoomReply{Room: &wirepb.Room{
 		Code: 123456, Revision: 1, Ticket: 7, Play: &wirepb.RoomPlay{Correspondence: true},
 	}})
 	check(linkpb.Doing_IDLE, 0)
-	answer(methodJoin, 0, &wirepb.JoinRequest{}, &wirepb.JoinReply{Ticket: 8})
+	answer(wirepb.MethodQueueJoin, 0, &wirepb.JoinRequest{}, &wirepb.JoinReply{Ticket: 8})
 	check(linkpb.Doing_WAITING, 8)
 
 	d.hub.Push(notice(t, s.id, &wirepb.Notice{Body: &wirepb.Notice_Matched{Matched: &wirepb.Matched{Ticket: 8, Table: uint64(table)}}}))

@@ -89,7 +89,7 @@ func (u *fakeUpstream) Call(req *linkpb.Request, scope wirepb.Scope, done func(*
 			return
 		}
 		u.bulk <- upCall{req, scope, done}
-	case methodRevoked:
+	case link.MethodRevoked:
 		c := upCall{req, scope, done}
 		if u.revoked != nil {
 			u.revoked <- c

@@ -8,6 +8,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/planted"
 	"teahouse/pkg/token"
@@ -15,8 +16,6 @@ import (
 )
 
 const (
-	methodRevoked = "cluster.revoked"
-	methodRenew   = "cluster.renew"
 
 	// loggedOut is the detail of Bye LOGGED_OUT.
 	loggedOut = "this login was revoked: log in again"
@@ -86,7 +85,7 @@ func (s *session) renew() {
 		s.renewedLocked("", s.hub.cfg.Now())
 		return
 	}
-	req := &linkpb.Request{Method: methodRenew, Player: uint64(s.player), Epoch: s.epoch.Load(), Session: s.id, Family: s.family.known}
+	req := &linkpb.Request{Method: link.MethodRenew, Player: uint64(s.player), Epoch: s.epoch.Load(), Session: s.id, Family: s.family.known}
 	s.mu.Unlock()
 	s.hub.up.Call(req, wirepb.Scope_SESSION, s.renewed)
 }
@@ -150,7 +149,7 @@ func (h *Hub) askRevoked(now time.Time) {
 	if err != nil {
 		panic(err) // numbers do not fail
 	}
-	h.up.Call(&linkpb.Request{Method: methodRevoked, Payload: payload}, wirepb.Scope_CLUSTER, h.hearRevoked)
+	h.up.Call(&linkpb.Request{Method: link.MethodRevoked, Payload: payload}, wirepb.Scope_CLUSTER, h.hearRevoked)
 }
 
 // hearRevoked takes in which logins have been ended, and ends their sessions here.

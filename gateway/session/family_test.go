@@ -7,6 +7,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/token"
 	"teahouse/pkg/wire"
@@ -110,7 +111,7 @@ func TestTokensAreRenewed(t *testing.T) {
 	}
 	c.pass(token.Lifetime / 32)
 	q := receive(t, d.up.calls)
-	if q.Method != methodRenew || q.scope != wirepb.Scope_SESSION || q.Player != 7 || q.Family.GetNumber() != 5 {
+	if q.Method != link.MethodRenew || q.scope != wirepb.Scope_SESSION || q.Player != 7 || q.Family.GetNumber() != 5 {
 		t.Fatalf("asked %v", q.Request)
 	}
 	q.answer(wirepb.Code_UNAVAILABLE, nil)

@@ -96,7 +96,7 @@ func (k *talk) Call(req *linkpb.Request, _ wirepb.Scope, done func(*linkpb.Respo
 	switch req.Method {
 	case "auth.guest":
 		m = &wirepb.LoginReply{Player: 7, Epoch: 70, Token: "token", Ticket: 5}
-	case methodAttach:
+	case wirepb.MethodTableAttach:
 		m = &wirepb.AttachReply{NextNumber: 1}
 	case link.MethodPresent:
 		reply := &linkpb.PresentReply{}
@@ -104,7 +104,7 @@ func (k *talk) Call(req *linkpb.Request, _ wirepb.Scope, done func(*linkpb.Respo
 			reply.Changed = []uint64{5}
 		}
 		m = reply
-	case methodBinding:
+	case wirepb.MethodQueueBinding:
 		if reply := (&wirepb.BindingReply{Ticket: 5}); k.matched {
 			reply.Ticket, reply.Table = 0, uint64(talkTable)
 			m = reply
@@ -112,7 +112,7 @@ func (k *talk) Call(req *linkpb.Request, _ wirepb.Scope, done func(*linkpb.Respo
 			reply.Progress = &wirepb.Progress{Ticket: 5}
 			m = reply
 		}
-	case methodRevoked:
+	case link.MethodRevoked:
 		m = &linkpb.RevokedReply{}
 	default:
 		r.Payload = fmt.Append(nil, "answer to ", req.Method, req.Player, req.Epoch, req.LagMs)
@@ -249,7 +249,7 @@ func (k *talk) run(framer wire.Framer) []byte {
 	k.matched = true
 	k.later(3 * time.Second)
 	k.client(&wirepb.Envelope{Body: &wirepb.Envelope_Pong{Pong: &wirepb.Pong{Nonce: 1}}})
-	k.call(methodAttach, talkTable, &wirepb.AttachRequest{LastEvent: 2})
+	k.call(wirepb.MethodTableAttach, talkTable, &wirepb.AttachRequest{LastEvent: 2})
 	k.clock = k.clock.Add(40 * time.Millisecond)
 	k.client(&wirepb.Envelope{Body: &wirepb.Envelope_Ping{Ping: &wirepb.Ping{Nonce: 77}}})
 	for number := uint64(1); number < 6; number++ { // 1 and 2 are known
@@ -258,11 +258,11 @@ func (k *talk) run(framer wire.Framer) []byte {
 	}
 	k.client(&wirepb.Envelope{Body: &wirepb.Envelope_Pong{Pong: &wirepb.Pong{Nonce: 2}}})
 	for range 3 { // the last one is too many
-		k.call(methodAttach, talkTable, &wirepb.AttachRequest{LastEvent: 5})
+		k.call(wirepb.MethodTableAttach, talkTable, &wirepb.AttachRequest{LastEvent: 5})
 	}
 	k.known = k.sent
 	for range 36 { // and so are some of these; the client has to prove that it reads
-		k.call(methodMove, talkTable, &wirepb.MoveRequest{})
+		k.call(wirepb.MethodTableMove, talkTable, &wirepb.MoveRequest{})
 	}
 	k.node(event(k.s.id, 70, talkTable, 6))
 	k.later(10 * time.Second) // a heartbeat
@@ -497,7 +497,7 @@ func TestWatchersMove(t *testing.T) {
 	d := watching(t, nil)
 	next := watching(t, func(c *Config) { c.Verifier = d.hub.cfg.Verifier })
 	c := d.client().login(1, 10)
-	c.call(methodWatch, table, &wirepb.WatchRequest{})
+	c.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
 	d.asked(table, 0, 0).answer(wirepb.Code_OK, seen(3, 0, 2))
 	c.watched(wirepb.Code_OK)
 	if n := moveAll(t, t.Context(), d.hub, next.hub); n != 1 {
@@ -523,14 +523,14 @@ func TestWatcherLeavesWhileHeMoves(t *testing.T) {
 	d := watching(t, nil)
 	next := watching(t, func(c *Config) { c.Verifier = d.hub.cfg.Verifier })
 	c := d.client().login(1, 10)
-	c.call(methodWatch, table, &wirepb.WatchRequest{})
+	c.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
 	d.asked(table, 0, 0).answer(wirepb.Code_OK, seen(3, 0, 2))
 	c.watched(wirepb.Code_OK)
 	leavers := d.hub.Leavers()
 	left := leavers.Next(t.Context(), 1)
 	leavers.Stop()
 	c.id++
-	said, err := wire.AppendEnvelope(left[0].Image.Input, &wirepb.Envelope{Body: &wirepb.Envelope_Call{Call: &wirepb.Call{Id: c.id, Method: methodUnwatch, Table: uint64(table)}}})
+	said, err := wire.AppendEnvelope(left[0].Image.Input, &wirepb.Envelope{Body: &wirepb.Envelope_Call{Call: &wirepb.Call{Id: c.id, Method: wirepb.MethodTableUnwatch, Table: uint64(table)}}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -154,7 +154,7 @@ func TestTablesAreToldTheLag(t *testing.T) {
 			t.Helper()
 			c.call(method, table, m)
 			q := <-d.up.calls
-			for q.Method == methodBinding { // not the client's
+			for q.Method == wirepb.MethodQueueBinding { // not the client's
 				q = <-d.up.calls
 			}
 			if q.Method != method {
@@ -178,11 +178,11 @@ func TestTablesAreToldTheLag(t *testing.T) {
 		<-c.got
 		time.Sleep(c.trip)
 		synctest.Wait()
-		lagOf(methodAttach, 80)
-		lagOf(methodMove, 80)
-		lagOf(methodLeave, 0)
+		lagOf(wirepb.MethodTableAttach, 80)
+		lagOf(wirepb.MethodTableMove, 80)
+		lagOf(wirepb.MethodTableLeave, 0)
 		lagOf("queue.list", 0)
-		lagOf(methodAttach, 80)
+		lagOf(wirepb.MethodTableAttach, 80)
 		// The line becomes slower, and later better.
 		id := d.hub.all()[0].id
 		number := uint64(0)
@@ -196,13 +196,13 @@ func TestTablesAreToldTheLag(t *testing.T) {
 		}
 		c.trip = 1700 * ms
 		play(time.Minute)
-		lagOf(methodMove, 500)
+		lagOf(wirepb.MethodTableMove, 500)
 		c.trip = 31 * ms
 		play(20 * time.Second)
-		lagOf(methodMove, 30)
+		lagOf(wirepb.MethodTableMove, 30)
 		// The gateway's own attach tells it too.
 		d.hub.Led(table.Shard())
-		if q := <-d.up.calls; q.Method != methodAttach || q.LagMs != 30 {
+		if q := <-d.up.calls; q.Method != wirepb.MethodTableAttach || q.LagMs != 30 {
 			t.Errorf("the gateway's %s tells a lag of %d", q.Method, q.LagMs)
 		} else {
 			q.answer(wirepb.Code_OK, nil)

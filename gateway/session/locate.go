@@ -64,25 +64,14 @@ func (h *Hub) locate(name, tried game.TableID, r *linkpb.Response, done func(whe
 	})
 }
 
-// followsMatch reports whether a call with this answer looks for a match that has moved.
-func followsMatch(method string, answer wirepb.Code) bool {
-	switch method {
-	case methodAttach, methodHints, "table.talk", "table.cheer", "table.report":
-		return true
-	case methodMove: // a repetition needs no attachment, so the match may have been transferred since the first attempt
-		return answer == wirepb.Code_TABLE_GONE
-	}
-	return false
-}
-
 // maxHops bounds how often one call follows a match.
 const maxHops = 3
 
-// matchAnswered handles an answer for which followsMatch holds, after so many hops. name is the table as the client has named it, and
+// matchAnswered handles an answer that the method lists in Handling.locate_after, after so many hops. name is the table as the client has named it, and
 // from is the last event of an attach.
 func (s *session) matchAnswered(c *wirepb.Call, req *linkpb.Request, name game.TableID, from uint64, r *linkpb.Response, hops int) {
 	s.hub.locate(name, game.TableID(c.Table), r, func(at whereabouts) {
-		continues := from > 0 || c.Method == methodMove
+		continues := from > 0 || c.Method == wirepb.MethodTableMove
 		switch {
 		case at.answer != nil:
 		case continues && !at.resumable:
@@ -101,18 +90,23 @@ func (s *session) matchAnswered(c *wirepb.Call, req *linkpb.Request, name game.T
 			})
 			return
 		}
-		if c.Method == methodAttach && attaches(at.answer.Code) {
-			s.setAlias(name, game.TableID(c.Table))
-		}
-		s.answered(c, from, at.answer)
+		s.tableAnswered(c, name, from, at.answer)
 	})
+}
+
+// tableAnswered handles the final answer to a call that may have followed a match.
+func (s *session) tableAnswered(c *wirepb.Call, name game.TableID, from uint64, r *linkpb.Response) {
+	if c.Method == wirepb.MethodTableAttach && attaches(r.Code) {
+		s.setAlias(name, game.TableID(c.Table))
+	}
+	s.answered(c, from, r)
 }
 
 // redirect gives a call in flight another table.
 func (s *session) redirect(c *wirepb.Call, table game.TableID) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if c.Method == methodAttach && s.stream.opening == game.TableID(c.Table) {
+	if c.Method == wirepb.MethodTableAttach && s.stream.opening == game.TableID(c.Table) {
 		s.stream.opening = table
 	}
 	c.Table = uint64(table)

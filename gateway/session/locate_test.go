@@ -43,10 +43,10 @@ func (d *testHub) movedTo(match, now game.TableID) {
 func TestAMatchIsPlayedUnderItsID(t *testing.T) {
 	d := newLocatingHub(t)
 	c := d.client().login(9, 4)
-	c.call(methodAttach, table, &wirepb.AttachRequest{})
-	d.called(methodAttach, table).answer(wirepb.Code_TABLE_UNAVAILABLE, nil)
+	c.call(wirepb.MethodTableAttach, table, &wirepb.AttachRequest{})
+	d.called(wirepb.MethodTableAttach, table).answer(wirepb.Code_TABLE_UNAVAILABLE, nil)
 	d.movedTo(table, second)
-	attach := d.called(methodAttach, second)
+	attach := d.called(wirepb.MethodTableAttach, second)
 	attach.answer(wirepb.Code_OK, &wirepb.AttachReply{Match: uint64(table)})
 	c.reply(wirepb.Code_OK)
 
@@ -58,8 +58,8 @@ func TestAMatchIsPlayedUnderItsID(t *testing.T) {
 	if n := c.notice(); n.GetSaid().GetTable() != uint64(table) {
 		t.Errorf("the chat is %v, want that of the match", n)
 	}
-	c.call(methodMove, table, &wirepb.MoveRequest{})
-	d.called(methodMove, second).answer(wirepb.Code_OK, nil)
+	c.call(wirepb.MethodTableMove, table, &wirepb.MoveRequest{})
+	d.called(wirepb.MethodTableMove, second).answer(wirepb.Code_OK, nil)
 	c.reply(wirepb.Code_OK)
 
 	s := d.hub.all()[0]
@@ -94,11 +94,11 @@ func TestAttachToAMissingTable(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			d := newLocatingHub(t)
 			client := d.client().login(9, 4)
-			client.call(methodAttach, table, &wirepb.AttachRequest{LastEvent: 7})
-			d.called(methodAttach, table).answer(wirepb.Code_TABLE_UNAVAILABLE, nil)
+			client.call(wirepb.MethodTableAttach, table, &wirepb.AttachRequest{LastEvent: 7})
+			d.called(wirepb.MethodTableAttach, table).answer(wirepb.Code_TABLE_UNAVAILABLE, nil)
 			d.located(table).answer(c.located, c.at)
 			if c.want == wirepb.Code_OK {
-				d.called(methodAttach, second).answer(wirepb.Code_OK, &wirepb.AttachReply{})
+				d.called(wirepb.MethodTableAttach, second).answer(wirepb.Code_OK, &wirepb.AttachReply{})
 			}
 			client.reply(c.want)
 		})
@@ -110,7 +110,7 @@ func TestAStreamEndsWithARestore(t *testing.T) {
 	c := d.client().login(9, 4)
 	c.attach(table, 0)
 	d.hub.Led(table.Shard())
-	d.called(methodAttach, table).answer(wirepb.Code_TABLE_UNAVAILABLE, nil)
+	d.called(wirepb.MethodTableAttach, table).answer(wirepb.Code_TABLE_UNAVAILABLE, nil)
 	d.located(table).answer(wirepb.Code_TABLE_GONE, nil)
 	if n := c.notice().GetDetached(); n.GetTable() != uint64(table) || n.GetCode() != wirepb.Code_TABLE_GONE {
 		t.Errorf("the client gets %v", n)
@@ -124,7 +124,7 @@ func TestSpectatorsFollowAMatch(t *testing.T) {
 	go func() { defer close(done); d.hub.show(t.Context()) }()
 	t.Cleanup(func() { <-done })
 	c := d.listen().client().login(9, 4)
-	c.call(methodWatch, table, &wirepb.WatchRequest{})
+	c.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
 	d.asked(table, 0, 0).answer(wirepb.Code_OK, seen(1, 0, 3))
 	c.watched(wirepb.Code_OK)
 
@@ -147,27 +147,27 @@ func TestFollowingATransferredMatch(t *testing.T) {
 		d.located(table).answer(wirepb.Code_OK, &linkpb.LocateReply{Table: uint64(now), Resumable: true})
 	}
 	c := d.client().login(9, 4)
-	c.call(methodAttach, table, &wirepb.AttachRequest{})
-	attach := d.called(methodAttach, table)
+	c.call(wirepb.MethodTableAttach, table, &wirepb.AttachRequest{})
+	attach := d.called(wirepb.MethodTableAttach, table)
 	attach.answer(wirepb.Code_OK, &wirepb.AttachReply{Match: uint64(table)})
 	c.reply(wirepb.Code_OK)
 
 	d.hub.Push(event(attach.Session, 4, table, 2)) // a gap
-	d.called(methodAttach, table).answer(wirepb.Code_TABLE_GONE, nil)
+	d.called(wirepb.MethodTableAttach, table).answer(wirepb.Code_TABLE_GONE, nil)
 	transferredTo(second)
-	d.called(methodAttach, second).answer(wirepb.Code_OK, &wirepb.AttachReply{Match: uint64(table)})
+	d.called(wirepb.MethodTableAttach, second).answer(wirepb.Code_OK, &wirepb.AttachReply{Match: uint64(table)})
 	d.hub.Push(event(attach.Session, 4, second, 1))
 	if p := c.push(); p.Table != uint64(table) || p.Number != 1 {
 		t.Errorf("the next push is %v, want the match's first event", p)
 	}
 
-	c.call(methodMove, table, &wirepb.MoveRequest{})
-	d.called(methodMove, second).answer(wirepb.Code_TABLE_GONE, nil)
+	c.call(wirepb.MethodTableMove, table, &wirepb.MoveRequest{})
+	d.called(wirepb.MethodTableMove, second).answer(wirepb.Code_TABLE_GONE, nil)
 	d.located(table).answer(wirepb.Code_NOT_SENT, nil)
 	c.reply(wirepb.Code_OUTCOME_UNKNOWN)
-	c.call(methodMove, table, &wirepb.MoveRequest{})
-	d.called(methodMove, second).answer(wirepb.Code_TABLE_GONE, nil)
+	c.call(wirepb.MethodTableMove, table, &wirepb.MoveRequest{})
+	d.called(wirepb.MethodTableMove, second).answer(wirepb.Code_TABLE_GONE, nil)
 	transferredTo(third)
-	d.called(methodMove, third).answer(wirepb.Code_OK, nil)
+	d.called(wirepb.MethodTableMove, third).answer(wirepb.Code_OK, nil)
 	c.reply(wirepb.Code_OK)
 }

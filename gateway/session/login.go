@@ -16,7 +16,9 @@ import (
 const byCookie = "this connection has the login of its cookie: resume with an empty token"
 
 // byToken reports whether a method logs in by a token.
-func byToken(method string) bool { return method == methodResume || method == methodReturn }
+func byToken(method string) bool {
+	return method == wirepb.MethodAuthResume || method == wirepb.MethodAuthReturn
+}
 
 // resume verifies the token, because nodes trust the gateway to identify the player. Nodes treat auth.return as a resume,
 // and the coordinator decides whether the login is revoked or superseded.
@@ -31,9 +33,9 @@ func (s *session) resume(req *linkpb.Request, now time.Time) (refusal *linkpb.Re
 		}
 		m.Token = s.token
 	}
-	claims, refusal := s.judge(m.Token, req.Method != methodResume, now)
+	claims, refusal := s.judge(m.Token, req.Method != wirepb.MethodAuthResume, now)
 	var lapsed *linkpb.Family
-	if refusal.GetCode() == wirepb.Code_TOKEN_EXPIRED && req.Method != methodResume {
+	if refusal.GetCode() == wirepb.Code_TOKEN_EXPIRED && req.Method != wirepb.MethodAuthResume {
 		claims, _ = s.hub.cfg.Verifier.VerifyLate(m.Token, time.Time{})
 		lapsed = LapsedFamily(claims)
 	}
@@ -45,7 +47,7 @@ func (s *session) resume(req *linkpb.Request, now time.Time) (refusal *linkpb.Re
 	if req.Payload, err = proto.Marshal(&wirepb.ResumeRequest{Device: m.Device, Attempt: m.Attempt, Epoch: m.Epoch}); err != nil {
 		return refuse(wirepb.Code_INTERNAL, "cannot resume")
 	}
-	req.Method = methodResume
+	req.Method = wirepb.MethodAuthResume
 	req.Player = claims.Player
 	req.Family = FamilyOf(claims)
 	s.mu.Lock()
@@ -66,7 +68,7 @@ func (s *session) judge(text string, late bool, now time.Time) (claims token.Cla
 	claims, err := verify(text, now)
 	switch {
 	case errors.Is(err, token.ErrExpired) && !late:
-		return claims, refuse(wirepb.Code_TOKEN_EXPIRED, "log in again with "+methodReturn)
+		return claims, refuse(wirepb.Code_TOKEN_EXPIRED, "log in again with "+wirepb.MethodAuthReturn)
 	case errors.Is(err, token.ErrExpired):
 		return claims, refuse(wirepb.Code_TOKEN_EXPIRED, "log in again")
 	case errors.Is(err, token.ErrForeign):
@@ -84,7 +86,7 @@ func (s *session) judge(text string, late bool, now time.Time) (claims token.Cla
 func (s *session) register(req *linkpb.Request, now time.Time) (refusal *linkpb.Response) {
 	register, oidc := &wirepb.RegisterRequest{}, &wirepb.OidcRequest{}
 	m, text := proto.Message(register), &register.Token
-	if req.Method == methodOidc {
+	if req.Method == wirepb.MethodAuthOidc {
 		m, text = oidc, &oidc.Token
 	}
 	if err := proto.Unmarshal(req.Payload, m); err != nil {
@@ -104,11 +106,6 @@ func (s *session) register(req *linkpb.Request, now time.Time) (refusal *linkpb.
 	}
 	req.Player, req.Family = claims.Player, FamilyOf(claims)
 	return nil
-}
-
-func (h *Hub) isLogin(method string) bool {
-	m, _ := h.methods.Lookup(method)
-	return m.Login
 }
 
 // strangerLocked means that the log-in in flight was refused. Its time does not count against the client.

@@ -199,7 +199,7 @@ func TestSweepsVisitOnlyWhatIsDue(t *testing.T) {
 	w := newWaiting(t)
 	st := w.client(1, 4, 0)
 	s := st.s
-	attach, _ := proto.Marshal(&wirepb.Envelope{Body: &wirepb.Envelope_Call{Call: &wirepb.Call{Id: 2, Method: methodAttach, Table: uint64(table)}}})
+	attach, _ := proto.Marshal(&wirepb.Envelope{Body: &wirepb.Envelope_Call{Call: &wirepb.Call{Id: 2, Method: wirepb.MethodTableAttach, Table: uint64(table)}}})
 	st.Frame(attach)
 	receive(t, w.up.calls).answer(wirepb.Code_OK, &wirepb.AttachReply{})
 	said, looks := s.out.said, 0

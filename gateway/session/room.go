@@ -9,8 +9,6 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-const methodRoom = "room.show"
-
 // membership is what the client knows of its player's room. The coordinator's pushes may be lost; it is told of the
 // revision, and answers when there is a newer one.
 type membership struct {
@@ -36,7 +34,7 @@ func (s *session) readRoom() {
 	player := s.player
 	s.mu.Unlock()
 	s.hub.up.Call(&linkpb.Request{
-		Method: methodRoom, Player: uint64(player), Epoch: s.epoch.Load(), Session: s.id,
+		Method: wirepb.MethodRoomShow, Player: uint64(player), Epoch: s.epoch.Load(), Session: s.id,
 	}, wirepb.Scope_CLUSTER, func(r *linkpb.Response) {
 		m := &wirepb.RoomReply{}
 		if r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, m) != nil || m.Room == nil {

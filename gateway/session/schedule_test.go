@@ -16,16 +16,16 @@ import (
 // Whatever happens to a session, it stays in a bucket that starts no later than its next deadline.
 func TestNoDeadlineIsMissed(t *testing.T) {
 	calls := map[string]proto.Message{
-		"auth.guest":  &wirepb.LoginReply{Player: 7, Epoch: 1},
-		methodJoin:    &wirepb.JoinReply{Ticket: 70},
-		methodCancel:  &wirepb.CancelReply{},
-		methodBinding: &wirepb.BindingReply{Ticket: 70},
-		methodAttach:  &wirepb.AttachReply{},
-		methodDetach:  nil,
-		methodLeave:   nil,
-		methodRoom:    &wirepb.RoomReply{Room: &wirepb.Room{Code: 5, Revision: 1}},
+		"auth.guest":              &wirepb.LoginReply{Player: 7, Epoch: 1},
+		wirepb.MethodQueueJoin:    &wirepb.JoinReply{Ticket: 70},
+		wirepb.MethodQueueCancel:  &wirepb.CancelReply{},
+		wirepb.MethodQueueBinding: &wirepb.BindingReply{Ticket: 70},
+		wirepb.MethodTableAttach:  &wirepb.AttachReply{},
+		wirepb.MethodTableDetach:  nil,
+		wirepb.MethodTableLeave:   nil,
+		wirepb.MethodRoomShow:     &wirepb.RoomReply{Room: &wirepb.Room{Code: 5, Revision: 1}},
 	}
-	methods := []string{"auth.guest", methodJoin, methodCancel, methodAttach, methodDetach, methodLeave, methodRoom}
+	methods := []string{"auth.guest", wirepb.MethodQueueJoin, wirepb.MethodQueueCancel, wirepb.MethodTableAttach, wirepb.MethodTableDetach, wirepb.MethodTableLeave, wirepb.MethodRoomShow}
 	rapid.Check(t, func(r *rapid.T) {
 		now := time.Unix(1000, 0)
 		d := newTestHub(t, func(c *Config) {

@@ -17,11 +17,6 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-const (
-	methodEnter = "chat.enter"
-	methodQuit  = "chat.leave"
-)
-
 // Topics of node/topic.
 const (
 	topicNews  = "news"

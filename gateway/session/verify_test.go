@@ -40,21 +40,21 @@ func TestTokensAreVerifiedByBoundedWorkers(t *testing.T) {
 	}
 
 	running, queued, refused := d.client().hello(), d.client().hello(), d.client().hello()
-	running.call(methodResume, 0, &wirepb.ResumeRequest{Token: good})
+	running.call(wirepb.MethodAuthResume, 0, &wirepb.ResumeRequest{Token: good})
 	receive(t, held.began)
-	queued.call(methodResume, 0, &wirepb.ResumeRequest{Token: "forged"})
+	queued.call(wirepb.MethodAuthResume, 0, &wirepb.ResumeRequest{Token: "forged"})
 	for _, c := range []*testClient{running, queued} { // their connections are still read
 		c.send(&wirepb.Envelope{Body: &wirepb.Envelope_Ping{Ping: &wirepb.Ping{Nonce: 1}}})
 		if e := c.any(); e.GetPong() == nil {
 			t.Fatalf("got %v, want a Pong", e)
 		}
 	}
-	refused.call(methodResume, 0, &wirepb.ResumeRequest{Token: good})
+	refused.call(wirepb.MethodAuthResume, 0, &wirepb.ResumeRequest{Token: good})
 	refused.reply(wirepb.Code_BUSY)
 
 	release()
 	queued.reply(wirepb.Code_TOKEN_INVALID)
-	refused.call(methodResume, 0, &wirepb.ResumeRequest{Token: good}) // it may try again
+	refused.call(wirepb.MethodAuthResume, 0, &wirepb.ResumeRequest{Token: good}) // it may try again
 	for range 2 {
 		if call := receive(t, d.up.calls); call.Request.Player != 7 {
 			t.Errorf("the nodes get %v", call.Request)

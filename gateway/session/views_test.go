@@ -83,7 +83,7 @@ func TestViewDeltas(t *testing.T) {
 func TestSpectatorGetsLargeViewsInPages(t *testing.T) {
 	d := watching(t, largeFrames)
 	c := d.client().login(9, 4)
-	c.call(methodWatch, table, &wirepb.WatchRequest{})
+	c.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
 	all := seen(1, 0, 4)
 	all.Watched.Over = true
 	for n, item := range all.Watched.Items[1:] {

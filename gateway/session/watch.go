@@ -17,11 +17,6 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-const (
-	methodWatch   = "table.watch"
-	methodUnwatch = "table.unwatch"
-)
-
 // stands are where clients watch tables at which they have no seat. A table's node is asked once for all of them, and whoever comes later is shown
 // what is known here.
 type stands struct {
@@ -63,7 +58,7 @@ func (h *Hub) watch(s *session, c *wirepb.Call) {
 	w := &h.stands
 	w.mu.Lock()
 	w.leaveLocked(s)
-	if c.Method == methodUnwatch {
+	if c.Method == wirepb.MethodTableUnwatch {
 		w.mu.Unlock()
 		s.answered(c, 0, &linkpb.Response{})
 		return

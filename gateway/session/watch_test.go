@@ -63,9 +63,9 @@ func (c *testClient) watched(code wirepb.Code) *wirepb.Watched {
 func TestWatch(t *testing.T) {
 	d := watching(t, nil)
 	one, two, three := d.client().login(9, 4), d.client().login(8, 5), d.client().login(7, 6)
-	one.call(methodWatch, table, &wirepb.WatchRequest{})
+	one.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
 	first := d.asked(table, 0, 0)
-	two.call(methodWatch, table, &wirepb.WatchRequest{})
+	two.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
 	first.answer(wirepb.Code_OK, seen(1, 0, 3))
 	for _, c := range []*testClient{one, two} {
 		if m := c.watched(wirepb.Code_OK); !proto.Equal(m, seen(1, 0, 3).Watched) {
@@ -73,7 +73,7 @@ func TestWatch(t *testing.T) {
 		}
 	}
 	next := d.asked(table, 1, 3)
-	three.call(methodWatch, table, &wirepb.WatchRequest{})
+	three.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
 	if m := three.watched(wirepb.Code_OK); len(m.Items) != 3 {
 		t.Errorf("who comes later is shown %v", m)
 	}
@@ -87,7 +87,7 @@ func TestWatch(t *testing.T) {
 	one.notice()
 	three.notice()
 	last := d.asked(table, 2, 1)
-	one.call(methodUnwatch, table, &wirepb.UnwatchRequest{})
+	one.call(wirepb.MethodTableUnwatch, table, &wirepb.UnwatchRequest{})
 	one.reply(wirepb.Code_OK)
 	two.conn.Close()
 	over := seen(2, 1, 1)
@@ -115,7 +115,7 @@ func TestWatchersTalk(t *testing.T) {
 		}
 		return m
 	}
-	one.call(methodWatch, table, &wirepb.WatchRequest{})
+	one.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
 	d.asked(table, 0, 0).answer(wirepb.Code_OK, seen(1, 0, 3))
 	one.watched(wirepb.Code_OK)
 	d.asked(table, 1, 3).answer(wirepb.Code_OK, say(seen(1, 3, 0), 5))
@@ -126,7 +126,7 @@ func TestWatchersTalk(t *testing.T) {
 	if m := one.notice().GetWatched(); len(m.Said) != 1 || m.Said[0].Number != 6 || m.Hand != 2 {
 		t.Errorf("told %v", m)
 	}
-	two.call(methodWatch, table, &wirepb.WatchRequest{})
+	two.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
 	if m := two.watched(wirepb.Code_OK); len(m.Said) != 2 || len(m.Items) != 1 {
 		t.Errorf("who comes later is shown %v", m)
 	}
@@ -136,10 +136,10 @@ func TestWatchersTalk(t *testing.T) {
 func TestWatchThroughTrouble(t *testing.T) {
 	d := watching(t, nil)
 	one := d.client().login(9, 4)
-	one.call(methodWatch, table, &wirepb.WatchRequest{})
+	one.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
 	d.asked(table, 0, 0).answer(wirepb.Code_TABLE_UNAVAILABLE, nil)
 	one.reply(wirepb.Code_TABLE_UNAVAILABLE)
-	one.call(methodWatch, table, &wirepb.WatchRequest{})
+	one.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
 	d.asked(table, 0, 0).answer(wirepb.Code_OK, seen(3, 0, 2))
 	one.watched(wirepb.Code_OK)
 	d.asked(table, 3, 2).answer(wirepb.Code_UNAVAILABLE, nil)
@@ -152,9 +152,9 @@ func TestWatchThroughTrouble(t *testing.T) {
 		t.Errorf("of a table that is gone there is %v", m)
 	}
 	// Who has gone on to another table is told nothing of the first one, and each of his calls is answered.
-	one.call(methodWatch, table+1, &wirepb.WatchRequest{})
+	one.call(wirepb.MethodTableWatch, table+1, &wirepb.WatchRequest{})
 	late := d.asked(table+1, 0, 0)
-	one.call(methodWatch, table+2, &wirepb.WatchRequest{})
+	one.call(wirepb.MethodTableWatch, table+2, &wirepb.WatchRequest{})
 	d.asked(table+2, 0, 0).answer(wirepb.Code_OK, seen(1, 0, 1))
 	one.watched(wirepb.Code_OK)
 	late.answer(wirepb.Code_OK, seen(1, 0, 1))
@@ -168,7 +168,7 @@ func TestWatchThroughTrouble(t *testing.T) {
 func TestWatchUnread(t *testing.T) {
 	d := watching(t, func(c *Config) { c.MaxOutbound = 70_000 })
 	one := d.client().login(9, 4)
-	one.call(methodWatch, table, &wirepb.WatchRequest{})
+	one.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
 	d.asked(table, 0, 0).answer(wirepb.Code_OK, seen(1, 0, 1))
 	one.watched(wirepb.Code_OK)
 	next := d.asked(table, 1, 1)
@@ -192,11 +192,11 @@ func TestWatchTooOften(t *testing.T) {
 	})
 	one := d.client().login(9, 4)
 	for n := range game.TableID(2) {
-		one.call(methodWatch, table+n, &wirepb.WatchRequest{})
+		one.call(wirepb.MethodTableWatch, table+n, &wirepb.WatchRequest{})
 		d.asked(table+n, 0, 0).answer(wirepb.Code_OK, seen(1, 0, 1))
 		one.watched(wirepb.Code_OK)
 		d.asked(table+n, 1, 1)
 	}
-	one.call(methodWatch, table, &wirepb.WatchRequest{})
+	one.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
 	one.reply(wirepb.Code_TOO_OFTEN)
 }

@@ -11,7 +11,7 @@ import (
 func TestLateSpectatorGetsTheLastView(t *testing.T) {
 	d := watching(t, nil)
 	early, late := d.client().login(9, 4), d.client().login(8, 5)
-	early.call(methodWatch, table, &wirepb.WatchRequest{})
+	early.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
 	first := seen(1, 0, 1)
 	first.Watched.Items[0].GetView().Opened = &wirepb.Opened{Json: true}
 	d.asked(table, 0, 0).answer(wirepb.Code_OK, first)
@@ -24,7 +24,7 @@ func TestLateSpectatorGetsTheLastView(t *testing.T) {
 		d.asked(table, 1, n).answer(wirepb.Code_OK, next)
 		early.notice()
 	}
-	late.call(methodWatch, table, &wirepb.WatchRequest{})
+	late.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
 	if items := late.watched(wirepb.Code_OK).Items; len(items) != 1+views || items[1].GetEvent() == nil || !bytes.Equal(items[views].GetEvent().GetGame(), view(views)) {
 		t.Errorf("%d items, or not the last view", len(items))
 	}

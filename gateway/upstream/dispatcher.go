@@ -61,7 +61,7 @@ func NewDispatcher(links Links, maxParked int, timeout time.Duration) *Dispatche
 // Call brings req to the node that executes it; see Upstream.Call.
 func (d *Dispatcher) Call(now time.Time, req *linkpb.Request, scope wirepb.Scope, done func(*linkpb.Response)) {
 	c := &call{req: req, scope: scope, done: done, deadline: now.Add(d.timeout), relayed: req.Method == link.MethodPresent}
-	if req.Method == methodList && d.shareList(now, c) || (req.Method == methodEvents || req.Method == methodShared) && d.shareReplay(now, c) {
+	if req.Method == wirepb.MethodQueueList && d.shareList(now, c) || (req.Method == wirepb.MethodArchiveEvents || req.Method == wirepb.MethodArchiveShared) && d.shareReplay(now, c) {
 		return
 	}
 	if scope == wirepb.Scope_TABLE {

@@ -10,7 +10,6 @@ import (
 )
 
 const (
-	methodList = "queue.list"
 	// listEvery is how old a list of queues may be. The coordinator makes one a second.
 	listEvery = time.Second
 )

@@ -52,7 +52,7 @@ func TestAllShareTheList(t *testing.T) {
 	now := time.Unix(1000, 0)
 	got := map[wirepb.Code]int{}
 	ask := func(payload []byte) {
-		d.Call(now, &linkpb.Request{Method: methodList, Payload: payload}, wirepb.Scope_CLUSTER, func(r *linkpb.Response) { got[r.Code]++ })
+		d.Call(now, &linkpb.Request{Method: wirepb.MethodQueueList, Payload: payload}, wirepb.Scope_CLUSTER, func(r *linkpb.Response) { got[r.Code]++ })
 		d.Answer()()
 	}
 	for range 5 {

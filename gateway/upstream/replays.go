@@ -9,8 +9,6 @@ import (
 )
 
 const (
-	methodEvents = "archive.events"
-	methodShared = "archive.shared" // anybody's, by a link
 	// replayFor is for how long an answer is given again. A finished hand never changes, but a link to it may be taken back.
 	replayFor = time.Minute
 	// replayBytes bounds what is kept, also of questions that were refused; the oldest go first.
@@ -41,7 +39,7 @@ func (d *Dispatcher) shareReplay(now time.Time, c *call) bool {
 	p.forget(now)
 	// Whose hands they are the nodes decide, so nobody gets another player's answer. A link shows everybody the same.
 	key := c.req.Method + string(c.req.Payload)
-	if c.req.Method != methodShared {
+	if c.req.Method != wirepb.MethodArchiveShared {
 		key = string(binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64([]byte(c.req.Method), c.req.Player), c.req.Family.GetNumber())) + string(c.req.Payload)
 	}
 	switch one := p.known[key]; {

@@ -17,7 +17,7 @@ func TestAllShareAReplay(t *testing.T) {
 	now := time.Unix(1000, 0)
 	got := map[string]int{}
 	ask := func(player uint64, payload string) {
-		d.Call(now, &linkpb.Request{Method: methodEvents, Player: player, Payload: []byte(payload)}, wirepb.Scope_SESSION, func(r *linkpb.Response) {
+		d.Call(now, &linkpb.Request{Method: wirepb.MethodArchiveEvents, Player: player, Payload: []byte(payload)}, wirepb.Scope_SESSION, func(r *linkpb.Response) {
 			got[r.Code.String()+" "+string(r.Payload)]++
 		})
 		d.Answer()()
@@ -51,7 +51,7 @@ func TestAllShareAReplay(t *testing.T) {
 	// By a link all see the same, whoever they are.
 	shared := 0
 	for player := range uint64(3) {
-		d.Call(now, &linkpb.Request{Method: methodShared, Player: player, Payload: []byte("link")}, wirepb.Scope_SESSION, func(*linkpb.Response) { shared++ })
+		d.Call(now, &linkpb.Request{Method: wirepb.MethodArchiveShared, Player: player, Payload: []byte("link")}, wirepb.Scope_SESSION, func(*linkpb.Response) { shared++ })
 	}
 	if len(one.asked) != 5 {
 		t.Fatalf("by a link: %d asked, want 5", len(one.asked))
@@ -72,7 +72,7 @@ func TestReplaysAreBounded(t *testing.T) {
 	now := time.Unix(1000, 0)
 	answers := 0
 	ask := func(payload string) {
-		d.Call(now, &linkpb.Request{Method: methodEvents, Player: 7, Payload: []byte(payload)}, wirepb.Scope_SESSION, func(*linkpb.Response) { answers++ })
+		d.Call(now, &linkpb.Request{Method: wirepb.MethodArchiveEvents, Player: 7, Payload: []byte(payload)}, wirepb.Scope_SESSION, func(*linkpb.Response) { answers++ })
 		d.Answer()()
 	}
 	long := []byte(strings.Repeat("x", replayBytes/8))
@@ -106,7 +106,7 @@ func TestRefusedReplaysAreBounded(t *testing.T) {
 	now := time.Unix(1000, 0)
 	long := strings.Repeat("x", 64<<10)
 	for n := range 1000 {
-		d.Call(now, &linkpb.Request{Method: methodShared, Payload: []byte(fmt.Sprint(n, long))}, wirepb.Scope_SESSION, func(*linkpb.Response) {})
+		d.Call(now, &linkpb.Request{Method: wirepb.MethodArchiveShared, Payload: []byte(fmt.Sprint(n, long))}, wirepb.Scope_SESSION, func(*linkpb.Response) {})
 		d.Answer()()
 		one.done[n](&linkpb.Response{Code: wirepb.Code_NOT_FOUND}, nil)
 		d.Answer()()

@@ -19,6 +19,7 @@ import (
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // maxIdle is how long an unused connection to the backend is kept. A call that crosses the backend's own idle timeout fails and
@@ -107,14 +108,14 @@ func (s *Service) endpoint(url string) webhook.Endpoint {
 // Handlers are by method.
 func (s *Service) Handlers() map[string]login.Handler {
 	return map[string]login.Handler{
-		wire.MethodApp:          func(_ string, req *linkpb.Request, reply func(*linkpb.Response)) { s.rpcs.handle(req, reply) },
-		"auth.authorize":        flowCall(s, (*idp.Provider).Authorize),
-		"auth.exchange":         flowCall(s, (*idp.Provider).Exchange),
-		link.MethodOpen:         adminCall(s, s.openTable),
-		link.MethodReadTable:    adminCall(s, s.readTable),
-		link.MethodRemovePlayer: adminCall(s, s.removePlayer),
-		link.MethodWebhooks:     adminCall(s, s.webhooks),
-		link.MethodRedeliver:    adminCall(s, s.redeliver),
+		wire.MethodApp:             func(_ string, req *linkpb.Request, reply func(*linkpb.Response)) { s.rpcs.handle(req, reply) },
+		wirepb.MethodAuthAuthorize: flowCall(s, (*idp.Provider).Authorize),
+		wirepb.MethodAuthExchange:  flowCall(s, (*idp.Provider).Exchange),
+		link.MethodOpen:            adminCall(s, s.openTable),
+		link.MethodReadTable:       adminCall(s, s.readTable),
+		link.MethodRemovePlayer:    adminCall(s, s.removePlayer),
+		link.MethodWebhooks:        adminCall(s, s.webhooks),
+		link.MethodRedeliver:       adminCall(s, s.redeliver),
 	}
 }
 

@@ -145,16 +145,16 @@ type Handler = func(gateway string, req *linkpb.Request, reply func(*linkpb.Resp
 // Handlers are by method.
 func (s *Service) Handlers() map[string]Handler {
 	return map[string]Handler{
-		"chat.enter":   s.enter,
-		"chat.leave":   handler(s, s.leave),
-		"chat.say":     s.say,
-		"chat.lines":   handler(s, s.lines),
-		"chat.said":    handler(s, s.own),
-		"chat.talks":   handler(s, s.talks),
-		"chat.read":    handler(s, s.read),
-		"chat.block":   handler(s, s.block),
-		"chat.blocked": handler(s, s.blocked),
-		"chat.report":  handler(s, s.report),
+		wirepb.MethodChatEnter:   s.enter,
+		wirepb.MethodChatLeave:   handler(s, s.leave),
+		wirepb.MethodChatSay:     s.say,
+		wirepb.MethodChatLines:   handler(s, s.lines),
+		wirepb.MethodChatSaid:    handler(s, s.own),
+		wirepb.MethodChatTalks:   handler(s, s.talks),
+		wirepb.MethodChatRead:    handler(s, s.read),
+		wirepb.MethodChatBlock:   handler(s, s.block),
+		wirepb.MethodChatBlocked: handler(s, s.blocked),
+		wirepb.MethodChatReport:  handler(s, s.report),
 	}
 }
 

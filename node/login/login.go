@@ -99,20 +99,20 @@ type Handler = func(gateway string, req *linkpb.Request, reply func(*linkpb.Resp
 // Handlers are by method.
 func (s *Service) Handlers() map[string]Handler {
 	return map[string]Handler{
-		"auth.register":    entry(s, s.register),
-		"auth.login":       entry(s, s.login),
-		"auth.recover":     entry(s, s.recover),
-		"auth.oidc":        s.oidc,
-		"auth.options":     s.options,
-		"account.settings": setting(s, s.settings),
-		"account.rename":   setting(s, s.rename),
-		"account.password": setting(s, s.password),
-		"account.codes":    setting(s, s.codes),
-		"account.signout":  setting(s, s.signOut),
-		"account.delete":   setting(s, s.delete),
-		"bot.list":         setting(s, s.bots),
-		"bot.make":         setting(s, s.makeBot),
-		"bot.drop":         setting(s, s.dropBot),
+		wirepb.MethodAuthRegister:    entry(s, s.register),
+		wirepb.MethodAuthLogin:       entry(s, s.login),
+		wirepb.MethodAuthRecover:     entry(s, s.recover),
+		wirepb.MethodAuthOidc:        s.oidc,
+		wirepb.MethodAuthOptions:     s.options,
+		wirepb.MethodAccountSettings: setting(s, s.settings),
+		wirepb.MethodAccountRename:   setting(s, s.rename),
+		wirepb.MethodAccountPassword: setting(s, s.password),
+		wirepb.MethodAccountCodes:    setting(s, s.codes),
+		wirepb.MethodAccountSignout:  setting(s, s.signOut),
+		wirepb.MethodAccountDelete:   setting(s, s.delete),
+		wirepb.MethodBotList:         setting(s, s.bots),
+		wirepb.MethodBotMake:         setting(s, s.makeBot),
+		wirepb.MethodBotDrop:         setting(s, s.dropBot),
 	}
 }
 

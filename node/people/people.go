@@ -130,12 +130,12 @@ type Handler = func(gateway string, req *linkpb.Request, reply func(*linkpb.Resp
 // Handlers are by method.
 func (s *Service) Handlers() map[string]Handler {
 	return map[string]Handler{
-		"friend.list":    handler(s, s.friends),
-		"friend.ask":     handler(s, s.ask),
-		"friend.drop":    handler(s, s.drop),
-		"friend.invite":  handler(s, s.invite),
-		"player.profile": handler(s, s.person),
-		"news.list":      s.listNews,
+		wirepb.MethodFriendList:    handler(s, s.friends),
+		wirepb.MethodFriendAsk:     handler(s, s.ask),
+		wirepb.MethodFriendDrop:    handler(s, s.drop),
+		wirepb.MethodFriendInvite:  handler(s, s.invite),
+		wirepb.MethodPlayerProfile: handler(s, s.person),
+		wirepb.MethodNewsList:      s.listNews,
 	}
 }
 

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -23,6 +24,8 @@ type Method struct {
 	Errors   []wirepb.Code // refusals, beside those that any call may get
 	Limits   string        // what bounds its use, in words
 	HTTP     Route         // zero = for sessions only
+	// Handling is how a gateway treats it, with what Login and Scope imply. Callers must not change it.
+	Handling *wirepb.Handling
 }
 
 // Route is where a method is reached over HTTP, and what it takes and gives there. What has one is called without an
@@ -115,6 +118,7 @@ func (m *Methods) add(d protoreflect.MethodDescriptor) error {
 	if method.Name == "" || method.Scope == wirepb.Scope_SCOPE_UNSPECIFIED {
 		return fmt.Errorf("wire: method %s has no name or no scope", d.FullName())
 	}
+	method.Handling = method.handling(proto.GetExtension(options, wirepb.E_Handling).(*wirepb.Handling))
 	if err := method.route(d); err != nil {
 		return err
 	}
@@ -123,6 +127,20 @@ func (m *Methods) add(d protoreflect.MethodDescriptor) error {
 	}
 	m.byName[method.Name] = method
 	return nil
+}
+
+// handling completes a declaration, which may be nil.
+func (m *Method) handling(declared *wirepb.Handling) *wirepb.Handling {
+	h := &wirepb.Handling{}
+	proto.Merge(h, declared)
+	if m.Login {
+		h.Admission = cmp.Or(h.Admission, wirepb.Handling_AS_LOGIN)
+		h.Rate = cmp.Or(h.Rate, wirepb.Handling_LOGINS)
+		h.Attach = append(h.Attach, wirepb.Handling_ORIGIN, wirepb.Handling_OPEN_TABLES)
+	} else if m.Scope == wirepb.Scope_SESSION { // an account tells its logins apart
+		h.Attach = append(h.Attach, wirepb.Handling_FAMILY)
+	}
+	return h
 }
 
 // route takes in how the method is reached over HTTP, if it is.

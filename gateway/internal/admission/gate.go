@@ -23,9 +23,6 @@ const (
 )
 
 const (
-	methodMove   = "table.move"
-	methodResume = "auth.resume"
-
 	// Costs in tokens, roughly by the cluster's CPU time. A join pays for its share of a new table.
 	resumeCost, loginCost, joinCost = 1, 2, 8
 
@@ -97,6 +94,7 @@ type call struct {
 	done   func(*linkpb.Response)
 	class  class
 	cost   float64
+	resume bool        // its player may be engaged
 	expiry *time.Timer // while it waits
 }
 
@@ -109,20 +107,18 @@ func New(up Upstream) *Gate {
 
 func (g *Gate) now() time.Duration { return time.Since(g.made) }
 
-// Call implements Upstream.
+// Call implements Upstream. The method's declaration says whether the call may have to wait.
 func (g *Gate) Call(req *linkpb.Request, scope wirepb.Scope, done func(*linkpb.Response)) {
-	switch req.Method {
-	case methodMove:
+	switch m, _ := g.methods.Lookup(req.Method); m.Handling.GetAdmission() {
+	case wirepb.Handling_AS_MOVE:
 		g.up.Call(req, scope, g.timed(done))
-	case methodResume:
-		g.admit(&call{req: req, scope: scope, done: done, class: login, cost: resumeCost})
-	case "queue.join", "match.join", "match.rematch", "challenge.send", "challenge.accept", "room.start":
+	case wirepb.Handling_AS_RESUME:
+		g.admit(&call{req: req, scope: scope, done: done, class: login, cost: resumeCost, resume: true})
+	case wirepb.Handling_AS_LOGIN:
+		g.admit(&call{req: req, scope: scope, done: done, class: login, cost: loginCost})
+	case wirepb.Handling_AS_JOIN:
 		g.admit(&call{req: req, scope: scope, done: done, class: join, cost: joinCost})
 	default:
-		if m, _ := g.methods.Lookup(req.Method); m.Login {
-			g.admit(&call{req: req, scope: scope, done: done, class: login, cost: loginCost})
-			return
-		}
 		g.up.Call(req, scope, done)
 	}
 }
@@ -217,7 +213,7 @@ func (g *Gate) enqueueLocked(c *call) bool {
 		wait = joinWait
 	}
 	c.expiry = time.AfterFunc(wait+rand.N(wait/2), func() { g.expire(p, c) })
-	if c.req.Method == methodResume {
+	if c.resume {
 		g.lookup.unasked = append(g.lookup.unasked, p)
 	}
 	if !g.ticking {

@@ -34,7 +34,7 @@ type backend struct{ *cluster }
 
 func newCluster() *cluster {
 	c := &cluster{
-		work:    map[string]time.Duration{methodMove: 500 * time.Microsecond, "queue.join": time.Millisecond, methodResume: 100 * time.Microsecond},
+		work:    map[string]time.Duration{wirepb.MethodTableMove: 500 * time.Microsecond, "queue.join": time.Millisecond, wirepb.MethodAuthResume: 100 * time.Microsecond},
 		network: 3 * time.Millisecond, answers: map[uint64][]wirepb.Code{},
 		stalled: func(*linkpb.Request) time.Duration { return 0 },
 	}
@@ -56,7 +56,7 @@ func (c backend) Call(req *linkpb.Request, _ wirepb.Scope, done func(*linkpb.Res
 		}
 		m.Players = slices.DeleteFunc(m.Players, func(id uint64) bool { return !c.engaged(id) })
 		r.Payload, _ = proto.Marshal(m)
-	case req.Method != methodMove:
+	case req.Method != wirepb.MethodTableMove:
 		c.admitted = append(c.admitted, req)
 	}
 	if now := time.Now(); c.idleFrom.Before(now) {
@@ -83,7 +83,7 @@ func (c *cluster) play(limit time.Duration, until func() bool) time.Duration {
 	tables := rand.New(rand.NewPCG(1, 1))
 	for time.Since(began) < limit && !until() {
 		sent := time.Now()
-		c.Call(&linkpb.Request{Method: methodMove, Table: tables.Uint64N(16)}, wirepb.Scope_TABLE, func(*linkpb.Response) {
+		c.Call(&linkpb.Request{Method: wirepb.MethodTableMove, Table: tables.Uint64N(16)}, wirepb.Scope_TABLE, func(*linkpb.Response) {
 			c.mu.Lock()
 			defer c.mu.Unlock()
 			c.moves = append(c.moves, time.Since(sent))
@@ -227,7 +227,7 @@ func TestAFastClusterAdmitsFast(t *testing.T) {
 func TestSlownessWithAnotherCause(t *testing.T) {
 	for name, delay := range map[string]func(*linkpb.Request) time.Duration{
 		"a stalled shard": func(r *linkpb.Request) time.Duration {
-			if r.Method == methodMove && r.Table == 3 {
+			if r.Method == wirepb.MethodTableMove && r.Table == 3 {
 				return 2 * time.Second
 			}
 			return 0
@@ -256,8 +256,8 @@ func TestEngagedPlayersResumeFirst(t *testing.T) {
 				c.engaged = engaged
 				c.play(time.Second, never)
 				c.arrive("queue.join", 1, 3000)
-				c.arrive(methodResume, lobby, 3000)
-				c.arrive(methodResume, seated, 500)
+				c.arrive(wirepb.MethodAuthResume, lobby, 3000)
+				c.arrive(wirepb.MethodAuthResume, seated, 500)
 				within := 500 * time.Millisecond
 				if engaged == nil {
 					within = 3 * time.Second

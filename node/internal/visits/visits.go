@@ -69,10 +69,10 @@ func New(cfg Config) *Book {
 // Guard wraps the handler of a request that may log in or renew a token. It may change the request's Family.Name.
 func (b *Book) Guard(next service.Handler) service.Handler {
 	return func(from string, req *linkpb.Request, reply service.Reply) {
-		returns := req.Method == "auth.resume" || req.Method == link.MethodRenew
+		returns := req.Method == wirepb.MethodAuthResume || req.Method == link.MethodRenew
 		guest := req.Family.GetEndsUnix() == 0
 		guestReturns := returns && guest
-		if req.Method == "auth.guest" || guestReturns {
+		if req.Method == wirepb.MethodAuthGuest || guestReturns {
 			reply = b.noting(req, reply)
 		}
 		player := game.PlayerID(req.Player)

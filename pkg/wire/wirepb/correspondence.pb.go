@@ -1002,15 +1002,15 @@ const file_pkg_wire_wirepb_correspondence_proto_rawDesc = "" +
 	"\x0eMatchSeenReply\"P\n" +
 	"\x10MatchTalkRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12,\n" +
-	"\x04talk\x18\x02 \x01(\v2\x18.teahouse.v1.TalkRequestR\x04talk2\xe2\t\n" +
+	"\x04talk\x18\x02 \x01(\v2\x18.teahouse.v1.TalkRequestR\x04talk2\xe8\t\n" +
 	"\aMatches\x12\xc2\x01\n" +
 	"\x04List\x12\x1d.teahouse.v1.MatchListRequest\x1a\x1b.teahouse.v1.MatchListReply\"~\x88\xb5\x18\x01\x92\xb5\x18\n" +
 	"match.list\xa2\xb5\x18M\n" +
 	"\x01!\x12HThe newest 100 unseen results, each for 90 days. As for account.profile.\xaa\xb5\x18\x14\n" +
-	"\x12/api/v1/me/matches\x90\x02\x01\x12\xc6\x01\n" +
-	"\x04Join\x12\x1d.teahouse.v1.MatchJoinRequest\x1a\x1b.teahouse.v1.MatchJoinReply\"\x81\x01\x88\xb5\x18\x03\x92\xb5\x18\n" +
+	"\x12/api/v1/me/matches\x90\x02\x01\x12\xcc\x01\n" +
+	"\x04Join\x12\x1d.teahouse.v1.MatchJoinRequest\x1a\x1b.teahouse.v1.MatchJoinReply\"\x87\x01\x88\xb5\x18\x03\x92\xb5\x18\n" +
 	"match.join\xa2\xb5\x18h\n" +
-	"\r\x1a(.)\x82\x01\x83\x01\x84\x01n%!\x12WOne waiting ticket per queue, mode and number of hands. A ticket expires after 14 days.\x90\x02\x02\x12\x9a\x01\n" +
+	"\r\x1a(.)\x82\x01\x83\x01\x84\x01n%!\x12WOne waiting ticket per queue, mode and number of hands. A ticket expires after 14 days.\xb2\xb5\x18\x02\b\x04\x90\x02\x02\x12\x9a\x01\n" +
 	"\x06Cancel\x12\x1f.teahouse.v1.MatchCancelRequest\x1a\x1d.teahouse.v1.MatchCancelReply\"P\x88\xb5\x18\x03\x92\xb5\x18\fmatch.cancel\xa2\xb5\x185\n" +
 	"\x04\x1a+%!\x12-NO_TICKET if the ticket has matched or ended.\x90\x02\x02\x12\xf5\x01\n" +
 	"\x06Result\x12\x1f.teahouse.v1.MatchResultRequest\x1a\x1d.teahouse.v1.MatchResultReply\"\xaa\x01\x88\xb5\x18\x01\x92\xb5\x18\fmatch.result\xa2\xb5\x18p\n" +

@@ -591,6 +591,177 @@ func (Push_Coding) EnumDescriptor() ([]byte, []int) {
 	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{7, 1}
 }
 
+// Admission is the method's class at the gate that paces a crowd.
+type Handling_Admission int32
+
+const (
+	Handling_AT_ONCE   Handling_Admission = 0 // never waits; in a login it means AS_LOGIN
+	Handling_AS_MOVE   Handling_Admission = 1 // never waits, and its latency sets the pace of the others
+	Handling_AS_LOGIN  Handling_Admission = 2
+	Handling_AS_RESUME Handling_Admission = 3 // a cheaper login, which goes first if its player has a table, a ticket or a room
+	Handling_AS_JOIN   Handling_Admission = 4 // may start a table
+)
+
+// Enum value maps for Handling_Admission.
+var (
+	Handling_Admission_name = map[int32]string{
+		0: "AT_ONCE",
+		1: "AS_MOVE",
+		2: "AS_LOGIN",
+		3: "AS_RESUME",
+		4: "AS_JOIN",
+	}
+	Handling_Admission_value = map[string]int32{
+		"AT_ONCE":   0,
+		"AS_MOVE":   1,
+		"AS_LOGIN":  2,
+		"AS_RESUME": 3,
+		"AS_JOIN":   4,
+	}
+)
+
+func (x Handling_Admission) Enum() *Handling_Admission {
+	p := new(Handling_Admission)
+	*p = x
+	return p
+}
+
+func (x Handling_Admission) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Handling_Admission) Descriptor() protoreflect.EnumDescriptor {
+	return file_pkg_wire_wirepb_envelope_proto_enumTypes[6].Descriptor()
+}
+
+func (Handling_Admission) Type() protoreflect.EnumType {
+	return &file_pkg_wire_wirepb_envelope_proto_enumTypes[6]
+}
+
+func (x Handling_Admission) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Handling_Admission.Descriptor instead.
+func (Handling_Admission) EnumDescriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{11, 0}
+}
+
+// Rate is a rate limit besides that of all calls.
+type Handling_Rate int32
+
+const (
+	Handling_NO_RATE    Handling_Rate = 0 // in a login it means LOGINS
+	Handling_LOGINS     Handling_Rate = 1 // per address
+	Handling_RESUMES    Handling_Rate = 2 // per address
+	Handling_ATTACHES   Handling_Rate = 3
+	Handling_HINTS      Handling_Rate = 4
+	Handling_CHALLENGES Handling_Rate = 5
+)
+
+// Enum value maps for Handling_Rate.
+var (
+	Handling_Rate_name = map[int32]string{
+		0: "NO_RATE",
+		1: "LOGINS",
+		2: "RESUMES",
+		3: "ATTACHES",
+		4: "HINTS",
+		5: "CHALLENGES",
+	}
+	Handling_Rate_value = map[string]int32{
+		"NO_RATE":    0,
+		"LOGINS":     1,
+		"RESUMES":    2,
+		"ATTACHES":   3,
+		"HINTS":      4,
+		"CHALLENGES": 5,
+	}
+)
+
+func (x Handling_Rate) Enum() *Handling_Rate {
+	p := new(Handling_Rate)
+	*p = x
+	return p
+}
+
+func (x Handling_Rate) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Handling_Rate) Descriptor() protoreflect.EnumDescriptor {
+	return file_pkg_wire_wirepb_envelope_proto_enumTypes[7].Descriptor()
+}
+
+func (Handling_Rate) Type() protoreflect.EnumType {
+	return &file_pkg_wire_wirepb_envelope_proto_enumTypes[7]
+}
+
+func (x Handling_Rate) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Handling_Rate.Descriptor instead.
+func (Handling_Rate) EnumDescriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{11, 1}
+}
+
+// Field is something that the gateway knows and attaches, besides the player and the epoch.
+type Handling_Field int32
+
+const (
+	Handling_NO_FIELD    Handling_Field = 0
+	Handling_FAMILY      Handling_Field = 1 // the login's token family; implied by scope SESSION, except in a login
+	Handling_OPEN_TABLES Handling_Field = 2 // Hello.open_tables; implied in a login, which below cluster level 12 does not record it
+	Handling_LAG         Handling_Field = 3 // the round-trip time to the client
+	Handling_ORIGIN      Handling_Field = 4 // the client's network address; implied in a login
+)
+
+// Enum value maps for Handling_Field.
+var (
+	Handling_Field_name = map[int32]string{
+		0: "NO_FIELD",
+		1: "FAMILY",
+		2: "OPEN_TABLES",
+		3: "LAG",
+		4: "ORIGIN",
+	}
+	Handling_Field_value = map[string]int32{
+		"NO_FIELD":    0,
+		"FAMILY":      1,
+		"OPEN_TABLES": 2,
+		"LAG":         3,
+		"ORIGIN":      4,
+	}
+)
+
+func (x Handling_Field) Enum() *Handling_Field {
+	p := new(Handling_Field)
+	*p = x
+	return p
+}
+
+func (x Handling_Field) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Handling_Field) Descriptor() protoreflect.EnumDescriptor {
+	return file_pkg_wire_wirepb_envelope_proto_enumTypes[8].Descriptor()
+}
+
+func (Handling_Field) Type() protoreflect.EnumType {
+	return &file_pkg_wire_wirepb_envelope_proto_enumTypes[8]
+}
+
+func (x Handling_Field) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Handling_Field.Descriptor instead.
+func (Handling_Field) EnumDescriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{11, 2}
+}
+
 // Envelope is the message that each frame carries. The gateway treats payloads as opaque, except for logins,
 // queue calls and attaches.
 type Envelope struct {
@@ -1428,6 +1599,86 @@ func (x *Terms) GetLimits() string {
 	return ""
 }
 
+// Handling tells a gateway how to treat the calls of a method in a session. Clients need not read it. An
+// ordinary method has none.
+type Handling struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Admission Handling_Admission     `protobuf:"varint,1,opt,name=admission,proto3,enum=teahouse.v1.Handling_Admission" json:"admission,omitempty"`
+	Rate      Handling_Rate          `protobuf:"varint,2,opt,name=rate,proto3,enum=teahouse.v1.Handling_Rate" json:"rate,omitempty"`
+	Attach    []Handling_Field       `protobuf:"varint,3,rep,packed,name=attach,proto3,enum=teahouse.v1.Handling_Field" json:"attach,omitempty"`
+	// After one of these answers the gateway looks whether the table is a correspondence match that has moved,
+	// and repeats the call there.
+	LocateAfter   []Code `protobuf:"varint,4,rep,packed,name=locate_after,json=locateAfter,proto3,enum=teahouse.v1.Code" json:"locate_after,omitempty"`
+	Local         bool   `protobuf:"varint,5,opt,name=local,proto3" json:"local,omitempty"` // the gateway answers the method, and no node executes it
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Handling) Reset() {
+	*x = Handling{}
+	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Handling) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Handling) ProtoMessage() {}
+
+func (x *Handling) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Handling.ProtoReflect.Descriptor instead.
+func (*Handling) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{11}
+}
+
+func (x *Handling) GetAdmission() Handling_Admission {
+	if x != nil {
+		return x.Admission
+	}
+	return Handling_AT_ONCE
+}
+
+func (x *Handling) GetRate() Handling_Rate {
+	if x != nil {
+		return x.Rate
+	}
+	return Handling_NO_RATE
+}
+
+func (x *Handling) GetAttach() []Handling_Field {
+	if x != nil {
+		return x.Attach
+	}
+	return nil
+}
+
+func (x *Handling) GetLocateAfter() []Code {
+	if x != nil {
+		return x.LocateAfter
+	}
+	return nil
+}
+
+func (x *Handling) GetLocal() bool {
+	if x != nil {
+		return x.Local
+	}
+	return false
+}
+
 // Http makes a method available over HTTP as JSON, authenticated by token and outside any session. Methods
 // that act at a table or change a queue need a session and cannot have this option.
 type Http struct {
@@ -1447,7 +1698,7 @@ type Http struct {
 
 func (x *Http) Reset() {
 	*x = Http{}
-	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[11]
+	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1459,7 +1710,7 @@ func (x *Http) String() string {
 func (*Http) ProtoMessage() {}
 
 func (x *Http) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[11]
+	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1472,7 +1723,7 @@ func (x *Http) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Http.ProtoReflect.Descriptor instead.
 func (*Http) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{11}
+	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Http) GetVerb() isHttp_Verb {
@@ -1579,6 +1830,14 @@ var file_pkg_wire_wirepb_envelope_proto_extTypes = []protoimpl.ExtensionInfo{
 		Filename:      "pkg/wire/wirepb/envelope.proto",
 	},
 	{
+		ExtendedType:  (*descriptorpb.MethodOptions)(nil),
+		ExtensionType: (*Handling)(nil),
+		Field:         50006,
+		Name:          "teahouse.v1.handling",
+		Tag:           "bytes,50006,opt,name=handling",
+		Filename:      "pkg/wire/wirepb/envelope.proto",
+	},
+	{
 		ExtendedType:  (*descriptorpb.EnumValueOptions)(nil),
 		ExtensionType: ([]Where)(nil),
 		Field:         50021,
@@ -1608,18 +1867,20 @@ var (
 	E_Terms = &file_pkg_wire_wirepb_envelope_proto_extTypes[3] // the method's errors and limits
 	// optional teahouse.v1.Http http = 50005;
 	E_Http = &file_pkg_wire_wirepb_envelope_proto_extTypes[4] // absent = not available over HTTP
+	// optional teahouse.v1.Handling handling = 50006;
+	E_Handling = &file_pkg_wire_wirepb_envelope_proto_extTypes[5]
 )
 
 // Extension fields to descriptorpb.EnumValueOptions.
 var (
 	// repeated teahouse.v1.Where where = 50021;
-	E_Where = &file_pkg_wire_wirepb_envelope_proto_extTypes[5] // where clients can receive this Code
+	E_Where = &file_pkg_wire_wirepb_envelope_proto_extTypes[6] // where clients can receive this Code
 )
 
 // Extension fields to descriptorpb.FieldOptions.
 var (
 	// optional teahouse.v1.TileField tile = 50011;
-	E_Tile = &file_pkg_wire_wirepb_envelope_proto_extTypes[6]
+	E_Tile = &file_pkg_wire_wirepb_envelope_proto_extTypes[7]
 )
 
 var File_pkg_wire_wirepb_envelope_proto protoreflect.FileDescriptor
@@ -1699,7 +1960,36 @@ const file_pkg_wire_wirepb_envelope_proto_rawDesc = "" +
 	"\bafter_ms\x18\x04 \x01(\rR\aafterMs\"J\n" +
 	"\x05Terms\x12)\n" +
 	"\x06errors\x18\x01 \x03(\x0e2\x11.teahouse.v1.CodeR\x06errors\x12\x16\n" +
-	"\x06limits\x18\x02 \x01(\tR\x06limits\"\x82\x01\n" +
+	"\x06limits\x18\x02 \x01(\tR\x06limits\"\xeb\x03\n" +
+	"\bHandling\x12=\n" +
+	"\tadmission\x18\x01 \x01(\x0e2\x1f.teahouse.v1.Handling.AdmissionR\tadmission\x12.\n" +
+	"\x04rate\x18\x02 \x01(\x0e2\x1a.teahouse.v1.Handling.RateR\x04rate\x123\n" +
+	"\x06attach\x18\x03 \x03(\x0e2\x1b.teahouse.v1.Handling.FieldR\x06attach\x124\n" +
+	"\flocate_after\x18\x04 \x03(\x0e2\x11.teahouse.v1.CodeR\vlocateAfter\x12\x14\n" +
+	"\x05local\x18\x05 \x01(\bR\x05local\"O\n" +
+	"\tAdmission\x12\v\n" +
+	"\aAT_ONCE\x10\x00\x12\v\n" +
+	"\aAS_MOVE\x10\x01\x12\f\n" +
+	"\bAS_LOGIN\x10\x02\x12\r\n" +
+	"\tAS_RESUME\x10\x03\x12\v\n" +
+	"\aAS_JOIN\x10\x04\"U\n" +
+	"\x04Rate\x12\v\n" +
+	"\aNO_RATE\x10\x00\x12\n" +
+	"\n" +
+	"\x06LOGINS\x10\x01\x12\v\n" +
+	"\aRESUMES\x10\x02\x12\f\n" +
+	"\bATTACHES\x10\x03\x12\t\n" +
+	"\x05HINTS\x10\x04\x12\x0e\n" +
+	"\n" +
+	"CHALLENGES\x10\x05\"G\n" +
+	"\x05Field\x12\f\n" +
+	"\bNO_FIELD\x10\x00\x12\n" +
+	"\n" +
+	"\x06FAMILY\x10\x01\x12\x0f\n" +
+	"\vOPEN_TABLES\x10\x02\x12\a\n" +
+	"\x03LAG\x10\x03\x12\n" +
+	"\n" +
+	"\x06ORIGIN\x10\x04\"\x82\x01\n" +
 	"\x04Http\x12\x12\n" +
 	"\x03get\x18\x01 \x01(\tH\x00R\x03get\x12\x14\n" +
 	"\x04post\x18\x02 \x01(\tH\x00R\x04post\x12\x18\n" +
@@ -1831,7 +2121,8 @@ const file_pkg_wire_wirepb_envelope_proto_rawDesc = "" +
 	"\x04name\x12\x1e.google.protobuf.MethodOptions\x18҆\x03 \x01(\tR\x04name:6\n" +
 	"\x05login\x12\x1e.google.protobuf.MethodOptions\x18ӆ\x03 \x01(\bR\x05login:J\n" +
 	"\x05terms\x12\x1e.google.protobuf.MethodOptions\x18Ԇ\x03 \x01(\v2\x12.teahouse.v1.TermsR\x05terms:G\n" +
-	"\x04http\x12\x1e.google.protobuf.MethodOptions\x18Ն\x03 \x01(\v2\x11.teahouse.v1.HttpR\x04http:M\n" +
+	"\x04http\x12\x1e.google.protobuf.MethodOptions\x18Ն\x03 \x01(\v2\x11.teahouse.v1.HttpR\x04http:S\n" +
+	"\bhandling\x12\x1e.google.protobuf.MethodOptions\x18ֆ\x03 \x01(\v2\x15.teahouse.v1.HandlingR\bhandling:M\n" +
 	"\x05where\x12!.google.protobuf.EnumValueOptions\x18\xe5\x86\x03 \x03(\x0e2\x12.teahouse.v1.WhereR\x05where:K\n" +
 	"\x04tile\x12\x1d.google.protobuf.FieldOptions\x18ۆ\x03 \x01(\x0e2\x16.teahouse.v1.TileFieldR\x04tileB!Z\x1fteahouse/pkg/wire/wirepb;wirepbb\x06proto3"
 
@@ -1847,8 +2138,8 @@ func file_pkg_wire_wirepb_envelope_proto_rawDescGZIP() []byte {
 	return file_pkg_wire_wirepb_envelope_proto_rawDescData
 }
 
-var file_pkg_wire_wirepb_envelope_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_pkg_wire_wirepb_envelope_proto_msgTypes = make([]protoimpl.MessageInfo, 12)
+var file_pkg_wire_wirepb_envelope_proto_enumTypes = make([]protoimpl.EnumInfo, 9)
+var file_pkg_wire_wirepb_envelope_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
 var file_pkg_wire_wirepb_envelope_proto_goTypes = []any{
 	(Code)(0),                             // 0: teahouse.v1.Code
 	(Where)(0),                            // 1: teahouse.v1.Where
@@ -1856,54 +2147,64 @@ var file_pkg_wire_wirepb_envelope_proto_goTypes = []any{
 	(TileField)(0),                        // 3: teahouse.v1.TileField
 	(Push_Kind)(0),                        // 4: teahouse.v1.Push.Kind
 	(Push_Coding)(0),                      // 5: teahouse.v1.Push.Coding
-	(*Envelope)(nil),                      // 6: teahouse.v1.Envelope
-	(*Hello)(nil),                         // 7: teahouse.v1.Hello
-	(*Welcome)(nil),                       // 8: teahouse.v1.Welcome
-	(*Ping)(nil),                          // 9: teahouse.v1.Ping
-	(*Pong)(nil),                          // 10: teahouse.v1.Pong
-	(*Call)(nil),                          // 11: teahouse.v1.Call
-	(*Reply)(nil),                         // 12: teahouse.v1.Reply
-	(*Push)(nil),                          // 13: teahouse.v1.Push
-	(*GoingAway)(nil),                     // 14: teahouse.v1.GoingAway
-	(*Bye)(nil),                           // 15: teahouse.v1.Bye
-	(*Terms)(nil),                         // 16: teahouse.v1.Terms
-	(*Http)(nil),                          // 17: teahouse.v1.Http
-	(*descriptorpb.MethodOptions)(nil),    // 18: google.protobuf.MethodOptions
-	(*descriptorpb.EnumValueOptions)(nil), // 19: google.protobuf.EnumValueOptions
-	(*descriptorpb.FieldOptions)(nil),     // 20: google.protobuf.FieldOptions
+	(Handling_Admission)(0),               // 6: teahouse.v1.Handling.Admission
+	(Handling_Rate)(0),                    // 7: teahouse.v1.Handling.Rate
+	(Handling_Field)(0),                   // 8: teahouse.v1.Handling.Field
+	(*Envelope)(nil),                      // 9: teahouse.v1.Envelope
+	(*Hello)(nil),                         // 10: teahouse.v1.Hello
+	(*Welcome)(nil),                       // 11: teahouse.v1.Welcome
+	(*Ping)(nil),                          // 12: teahouse.v1.Ping
+	(*Pong)(nil),                          // 13: teahouse.v1.Pong
+	(*Call)(nil),                          // 14: teahouse.v1.Call
+	(*Reply)(nil),                         // 15: teahouse.v1.Reply
+	(*Push)(nil),                          // 16: teahouse.v1.Push
+	(*GoingAway)(nil),                     // 17: teahouse.v1.GoingAway
+	(*Bye)(nil),                           // 18: teahouse.v1.Bye
+	(*Terms)(nil),                         // 19: teahouse.v1.Terms
+	(*Handling)(nil),                      // 20: teahouse.v1.Handling
+	(*Http)(nil),                          // 21: teahouse.v1.Http
+	(*descriptorpb.MethodOptions)(nil),    // 22: google.protobuf.MethodOptions
+	(*descriptorpb.EnumValueOptions)(nil), // 23: google.protobuf.EnumValueOptions
+	(*descriptorpb.FieldOptions)(nil),     // 24: google.protobuf.FieldOptions
 }
 var file_pkg_wire_wirepb_envelope_proto_depIdxs = []int32{
-	7,  // 0: teahouse.v1.Envelope.hello:type_name -> teahouse.v1.Hello
-	8,  // 1: teahouse.v1.Envelope.welcome:type_name -> teahouse.v1.Welcome
-	9,  // 2: teahouse.v1.Envelope.ping:type_name -> teahouse.v1.Ping
-	10, // 3: teahouse.v1.Envelope.pong:type_name -> teahouse.v1.Pong
-	11, // 4: teahouse.v1.Envelope.call:type_name -> teahouse.v1.Call
-	12, // 5: teahouse.v1.Envelope.reply:type_name -> teahouse.v1.Reply
-	13, // 6: teahouse.v1.Envelope.push:type_name -> teahouse.v1.Push
-	15, // 7: teahouse.v1.Envelope.bye:type_name -> teahouse.v1.Bye
-	14, // 8: teahouse.v1.Envelope.going_away:type_name -> teahouse.v1.GoingAway
+	10, // 0: teahouse.v1.Envelope.hello:type_name -> teahouse.v1.Hello
+	11, // 1: teahouse.v1.Envelope.welcome:type_name -> teahouse.v1.Welcome
+	12, // 2: teahouse.v1.Envelope.ping:type_name -> teahouse.v1.Ping
+	13, // 3: teahouse.v1.Envelope.pong:type_name -> teahouse.v1.Pong
+	14, // 4: teahouse.v1.Envelope.call:type_name -> teahouse.v1.Call
+	15, // 5: teahouse.v1.Envelope.reply:type_name -> teahouse.v1.Reply
+	16, // 6: teahouse.v1.Envelope.push:type_name -> teahouse.v1.Push
+	18, // 7: teahouse.v1.Envelope.bye:type_name -> teahouse.v1.Bye
+	17, // 8: teahouse.v1.Envelope.going_away:type_name -> teahouse.v1.GoingAway
 	0,  // 9: teahouse.v1.Reply.code:type_name -> teahouse.v1.Code
 	4,  // 10: teahouse.v1.Push.kind:type_name -> teahouse.v1.Push.Kind
 	5,  // 11: teahouse.v1.Push.coding:type_name -> teahouse.v1.Push.Coding
 	0,  // 12: teahouse.v1.Bye.code:type_name -> teahouse.v1.Code
 	0,  // 13: teahouse.v1.Terms.errors:type_name -> teahouse.v1.Code
-	18, // 14: teahouse.v1.scope:extendee -> google.protobuf.MethodOptions
-	18, // 15: teahouse.v1.name:extendee -> google.protobuf.MethodOptions
-	18, // 16: teahouse.v1.login:extendee -> google.protobuf.MethodOptions
-	18, // 17: teahouse.v1.terms:extendee -> google.protobuf.MethodOptions
-	18, // 18: teahouse.v1.http:extendee -> google.protobuf.MethodOptions
-	19, // 19: teahouse.v1.where:extendee -> google.protobuf.EnumValueOptions
-	20, // 20: teahouse.v1.tile:extendee -> google.protobuf.FieldOptions
-	2,  // 21: teahouse.v1.scope:type_name -> teahouse.v1.Scope
-	16, // 22: teahouse.v1.terms:type_name -> teahouse.v1.Terms
-	17, // 23: teahouse.v1.http:type_name -> teahouse.v1.Http
-	1,  // 24: teahouse.v1.where:type_name -> teahouse.v1.Where
-	3,  // 25: teahouse.v1.tile:type_name -> teahouse.v1.TileField
-	26, // [26:26] is the sub-list for method output_type
-	26, // [26:26] is the sub-list for method input_type
-	21, // [21:26] is the sub-list for extension type_name
-	14, // [14:21] is the sub-list for extension extendee
-	0,  // [0:14] is the sub-list for field type_name
+	6,  // 14: teahouse.v1.Handling.admission:type_name -> teahouse.v1.Handling.Admission
+	7,  // 15: teahouse.v1.Handling.rate:type_name -> teahouse.v1.Handling.Rate
+	8,  // 16: teahouse.v1.Handling.attach:type_name -> teahouse.v1.Handling.Field
+	0,  // 17: teahouse.v1.Handling.locate_after:type_name -> teahouse.v1.Code
+	22, // 18: teahouse.v1.scope:extendee -> google.protobuf.MethodOptions
+	22, // 19: teahouse.v1.name:extendee -> google.protobuf.MethodOptions
+	22, // 20: teahouse.v1.login:extendee -> google.protobuf.MethodOptions
+	22, // 21: teahouse.v1.terms:extendee -> google.protobuf.MethodOptions
+	22, // 22: teahouse.v1.http:extendee -> google.protobuf.MethodOptions
+	22, // 23: teahouse.v1.handling:extendee -> google.protobuf.MethodOptions
+	23, // 24: teahouse.v1.where:extendee -> google.protobuf.EnumValueOptions
+	24, // 25: teahouse.v1.tile:extendee -> google.protobuf.FieldOptions
+	2,  // 26: teahouse.v1.scope:type_name -> teahouse.v1.Scope
+	19, // 27: teahouse.v1.terms:type_name -> teahouse.v1.Terms
+	21, // 28: teahouse.v1.http:type_name -> teahouse.v1.Http
+	20, // 29: teahouse.v1.handling:type_name -> teahouse.v1.Handling
+	1,  // 30: teahouse.v1.where:type_name -> teahouse.v1.Where
+	3,  // 31: teahouse.v1.tile:type_name -> teahouse.v1.TileField
+	32, // [32:32] is the sub-list for method output_type
+	32, // [32:32] is the sub-list for method input_type
+	26, // [26:32] is the sub-list for extension type_name
+	18, // [18:26] is the sub-list for extension extendee
+	0,  // [0:18] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_envelope_proto_init() }
@@ -1924,7 +2225,7 @@ func file_pkg_wire_wirepb_envelope_proto_init() {
 	}
 	file_pkg_wire_wirepb_envelope_proto_msgTypes[1].OneofWrappers = []any{}
 	file_pkg_wire_wirepb_envelope_proto_msgTypes[7].OneofWrappers = []any{}
-	file_pkg_wire_wirepb_envelope_proto_msgTypes[11].OneofWrappers = []any{
+	file_pkg_wire_wirepb_envelope_proto_msgTypes[12].OneofWrappers = []any{
 		(*Http_Get)(nil),
 		(*Http_Post)(nil),
 	}
@@ -1933,9 +2234,9 @@ func file_pkg_wire_wirepb_envelope_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_wire_wirepb_envelope_proto_rawDesc), len(file_pkg_wire_wirepb_envelope_proto_rawDesc)),
-			NumEnums:      6,
-			NumMessages:   12,
-			NumExtensions: 7,
+			NumEnums:      9,
+			NumMessages:   13,
+			NumExtensions: 8,
 			NumServices:   0,
 		},
 		GoTypes:           file_pkg_wire_wirepb_envelope_proto_goTypes,

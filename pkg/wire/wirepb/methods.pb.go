@@ -5082,16 +5082,16 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\bAutoPlay\x12\x12\n" +
 	"\x0eAUTO_UNCHANGED\x10\x00\x12\v\n" +
 	"\aAUTO_ON\x10\x01\x12\f\n" +
-	"\bAUTO_OFF\x10\x022\xb8\x16\n" +
+	"\bAUTO_OFF\x10\x022\xcd\x16\n" +
 	"\x04Auth\x12\xdc\x02\n" +
 	"\x05Guest\x12\x19.teahouse.v1.GuestRequest\x1a\x17.teahouse.v1.LoginReply\"\x9e\x02\x88\xb5\x18\x03\x92\xb5\x18\n" +
 	"auth.guest\x98\xb5\x18\x01\xa2\xb5\x18\xde\x01\n" +
-	"\x028!\x12\xd7\x01A name has at most 32 characters. One that is reserved, blocked or held by an account gets BAD_REQUEST. If the database is down, the guest gets a generated name. Per address: a burst of 200 logins, then 20 a second.\xaa\xb5\x18!\"\tHttpLogin(\x01\x12\x12/api/v1/auth/guest\x12\x9a\x02\n" +
-	"\x06Resume\x12\x1a.teahouse.v1.ResumeRequest\x1a\x17.teahouse.v1.LoginReply\"\xda\x01\x88\xb5\x18\x03\x92\xb5\x18\vauth.resume\x98\xb5\x18\x01\xa2\xb5\x18\x8e\x01\n" +
+	"\x028!\x12\xd7\x01A name has at most 32 characters. One that is reserved, blocked or held by an account gets BAD_REQUEST. If the database is down, the guest gets a generated name. Per address: a burst of 200 logins, then 20 a second.\xaa\xb5\x18!\"\tHttpLogin(\x01\x12\x12/api/v1/auth/guest\x12\xa2\x02\n" +
+	"\x06Resume\x12\x1a.teahouse.v1.ResumeRequest\x1a\x17.teahouse.v1.LoginReply\"\xe2\x01\x88\xb5\x18\x03\x92\xb5\x18\vauth.resume\x98\xb5\x18\x01\xa2\xb5\x18\x8e\x01\n" +
 	"\x05\x18\x19$\x1a!\x12\x84\x01A token is valid for 24 hours, and the Renewed notice replaces it after 12. Per address: a burst of 1,024 resumes, then 50 a second.\xaa\xb5\x18,\x1a\n" +
-	"HttpResume\"\tHttpLogin\x12\x13/api/v1/auth/resume\x12\xa9\x01\n" +
-	"\x06Return\x12\x1a.teahouse.v1.ResumeRequest\x1a\x17.teahouse.v1.LoginReply\"j\x88\xb5\x18\x03\x92\xb5\x18\vauth.return\x98\xb5\x18\x01\xa2\xb5\x18O\n" +
-	"\x05\x18\x19$\x1a!\x12FA guest's login expires after 30 days without a visit (TOKEN_EXPIRED).\x12\xfb\x02\n" +
+	"HttpResume\"\tHttpLogin\x12\x13/api/v1/auth/resume\xb2\xb5\x18\x04\b\x03\x10\x02\x12\xaf\x01\n" +
+	"\x06Return\x12\x1a.teahouse.v1.ResumeRequest\x1a\x17.teahouse.v1.LoginReply\"p\x88\xb5\x18\x03\x92\xb5\x18\vauth.return\x98\xb5\x18\x01\xa2\xb5\x18O\n" +
+	"\x05\x18\x19$\x1a!\x12FA guest's login expires after 30 days without a visit (TOKEN_EXPIRED).\xb2\xb5\x18\x02\x10\x02\x12\xfb\x02\n" +
 	"\bRegister\x12\x1c.teahouse.v1.RegisterRequest\x1a\x17.teahouse.v1.LoginReply\"\xb7\x02\x88\xb5\x18\x01\x92\xb5\x18\rauth.register\x98\xb5\x18\x01\xa2\xb5\x18\xe3\x01\n" +
 	"\t3246\x18\x19$8!\x12\xd5\x01A name has 1 to 32 characters in any script, and lookalike names are the same name. A password has 8 to 128 characters. Per address, by default: a burst of 30 registrations and password logins, then one every 2 s.\xaa\xb5\x182\x1a\fHttpRegister\"\tHttpLogin(\x01\x12\x15/api/v1/auth/register\x12\xd7\x02\n" +
 	"\x05Login\x12\x19.teahouse.v1.LoginRequest\x1a\x17.teahouse.v1.LoginReply\"\x99\x02\x88\xb5\x18\x01\x92\xb5\x18\n" +
@@ -5106,39 +5106,39 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\bExchange\x12\x1c.teahouse.v1.ExchangeRequest\x1a\x1a.teahouse.v1.ExchangeReply\"\x9b\x01\x88\xb5\x18\x01\x92\xb5\x18\rauth.exchange\xa2\xb5\x18e\n" +
 	"\x03\x18\x19!\x12^Available over HTTP only. The request has at most 16 KiB and counts as a login of its address.\xaa\xb5\x18\x19(\x01\x12\x15/api/v1/auth/exchange\x12\xb7\x01\n" +
 	"\aOptions\x12\x1f.teahouse.v1.AuthOptionsRequest\x1a\x1d.teahouse.v1.AuthOptionsReply\"l\x88\xb5\x18\x01\x92\xb5\x18\fauth.options\xa2\xb5\x185\x123None. Before login, it is available over HTTP only.\xaa\xb5\x18\x18(\x01\n" +
-	"\x14/api/v1/auth/options\x90\x02\x01\x12\xb7\x01\n" +
-	"\x06Logout\x12\x1a.teahouse.v1.LogoutRequest\x1a\x18.teahouse.v1.LogoutReply\"w\x88\xb5\x18\x03\x92\xb5\x18\vauth.logout\xa2\xb5\x18D\n" +
-	"\x02\x1a!\x12>A guest who logs out cannot return, and loses points and seat.\xaa\xb5\x18\x15\x12\x13/api/v1/auth/logout\x90\x02\x022\xce\x05\n" +
-	"\x05Queue\x12\xeb\x01\n" +
-	"\x04Join\x12\x18.teahouse.v1.JoinRequest\x1a\x16.teahouse.v1.JoinReply\"\xb0\x01\x88\xb5\x18\x03\x92\xb5\x18\n" +
+	"\x14/api/v1/auth/options\x90\x02\x01\x12\xbe\x01\n" +
+	"\x06Logout\x12\x1a.teahouse.v1.LogoutRequest\x1a\x18.teahouse.v1.LogoutReply\"~\x88\xb5\x18\x03\x92\xb5\x18\vauth.logout\xa2\xb5\x18D\n" +
+	"\x02\x1a!\x12>A guest who logs out cannot return, and loses points and seat.\xaa\xb5\x18\x15\x12\x13/api/v1/auth/logout\xb2\xb5\x18\x03\x1a\x01\x01\x90\x02\x022\xd7\x05\n" +
+	"\x05Queue\x12\xf4\x01\n" +
+	"\x04Join\x12\x18.teahouse.v1.JoinRequest\x1a\x16.teahouse.v1.JoinReply\"\xb9\x01\x88\xb5\x18\x03\x92\xb5\x18\n" +
 	"queue.join\xa2\xb5\x18\x99\x01\n" +
-	"\x0e\x1a?@(-.1)*Ron,!\x12\x86\x01One queue command at a time. Names have at most 64 bytes. The stake and hands must be listed in QueueInfo; no stake exceeds 1,000,000.\x12~\n" +
+	"\x0e\x1a?@(-.1)*Ron,!\x12\x86\x01One queue command at a time. Names have at most 64 bytes. The stake and hands must be listed in QueueInfo; no stake exceeds 1,000,000.\xb2\xb5\x18\x05\b\x04\x1a\x01\x02\x12~\n" +
 	"\x06Cancel\x12\x1a.teahouse.v1.CancelRequest\x1a\x18.teahouse.v1.CancelReply\">\x88\xb5\x18\x03\x92\xb5\x18\fqueue.cancel\xa2\xb5\x18&\n" +
 	"\x06\x1a?@+*!\x12\x1cOne queue command at a time.\x12\xac\x01\n" +
 	"\aBinding\x12\x1b.teahouse.v1.BindingRequest\x1a\x19.teahouse.v1.BindingReply\"i\x88\xb5\x18\x03\x92\xb5\x18\rqueue.binding\xa2\xb5\x18M\n" +
 	"\x02\x1a!\x12GNone. The gateway polls the binding for its clients and pushes changes.\x90\x02\x01\x12\xa7\x01\n" +
 	"\x04List\x12\x18.teahouse.v1.ListRequest\x1a\x16.teahouse.v1.ListReply\"m\x88\xb5\x18\x03\x92\xb5\x18\n" +
 	"queue.list\xa2\xb5\x18>\x12<None. The counts are computed once a second for all callers.\xaa\xb5\x18\x12(\x01\n" +
-	"\x0e/api/v1/queues\x90\x02\x012\xa4\x0f\n" +
-	"\x05Table\x12\xe3\x01\n" +
-	"\x06Attach\x12\x1a.teahouse.v1.AttachRequest\x1a\x18.teahouse.v1.AttachReply\"\xa2\x01\x88\xb5\x18\x02\x92\xb5\x18\ftable.attach\xa2\xb5\x18\x86\x01\n" +
-	"\x05\x1a<=>D\x12}A burst of 16 attaches, then one every 500 ms. A session has one stream, so attaching to another table ends the previous one.\x90\x02\x02\x12\x99\x01\n" +
-	"\x06Detach\x12\x1a.teahouse.v1.DetachRequest\x1a\x18.teahouse.v1.DetachReply\"Y\x88\xb5\x18\x02\x92\xb5\x18\ftable.detach\xa2\xb5\x18>\x12<None. It has no effect if the session is attached elsewhere.\x90\x02\x02\x12\x83\x02\n" +
-	"\x04Move\x12\x18.teahouse.v1.MoveRequest\x1a\x16.teahouse.v1.MoveReply\"\xc8\x01\x88\xb5\x18\x02\x92\xb5\x18\n" +
+	"\x0e/api/v1/queues\x90\x02\x012\xed\x0f\n" +
+	"\x05Table\x12\xf0\x01\n" +
+	"\x06Attach\x12\x1a.teahouse.v1.AttachRequest\x1a\x18.teahouse.v1.AttachReply\"\xaf\x01\x88\xb5\x18\x02\x92\xb5\x18\ftable.attach\xa2\xb5\x18\x86\x01\n" +
+	"\x05\x1a<=>D\x12}A burst of 16 attaches, then one every 500 ms. A session has one stream, so attaching to another table ends the previous one.\xb2\xb5\x18\t\x10\x03\x1a\x01\x03\"\x02<=\x90\x02\x02\x12\x99\x01\n" +
+	"\x06Detach\x12\x1a.teahouse.v1.DetachRequest\x1a\x18.teahouse.v1.DetachReply\"Y\x88\xb5\x18\x02\x92\xb5\x18\ftable.detach\xa2\xb5\x18>\x12<None. It has no effect if the session is attached elsewhere.\x90\x02\x02\x12\x8f\x02\n" +
+	"\x04Move\x12\x18.teahouse.v1.MoveRequest\x1a\x16.teahouse.v1.MoveReply\"\xd4\x01\x88\xb5\x18\x02\x92\xb5\x18\n" +
 	"table.move\xa2\xb5\x18\xae\x01\n" +
-	"\x0e\x1a<=>?@ABCEFGHI\x12\x9b\x01One unanswered move per seat. The game's message has at most 16,384 bytes and a nonce 32. Per hand: at most 40 auto-play switches, one nonce and one ready.\x90\x02\x02\x12\xd5\x01\n" +
-	"\x05Hints\x12\x19.teahouse.v1.HintsRequest\x1a\x17.teahouse.v1.HintsReply\"\x97\x01\x88\xb5\x18\x02\x92\xb5\x18\vtable.hints\xa2\xb5\x18}\n" +
-	"\b\x1a<=>MBC \x12qOnly at an untimed table with one human. A burst of 8, then one every 500 ms. NOT_FOUND if the game has no hints.\x90\x02\x01\x12\xcd\x01\n" +
-	"\x06Report\x12\x1a.teahouse.v1.ReportRequest\x1a\x18.teahouse.v1.ReportReply\"\x8c\x01\x88\xb5\x18\x02\x92\xb5\x18\ftable.report\xa2\xb5\x18q\n" +
-	"\x04<=>!\x12iThe text has 1 to 500 characters. Only the latest report per reporter, reported player and table is kept.\x90\x02\x02\x12\x8b\x02\n" +
-	"\x04Talk\x12\x18.teahouse.v1.TalkRequest\x1a\x16.teahouse.v1.TalkReply\"\xd0\x01\x88\xb5\x18\x02\x92\xb5\x18\n" +
+	"\x0e\x1a<=>?@ABCEFGHI\x12\x9b\x01One unanswered move per seat. The game's message has at most 16,384 bytes and a nonce 32. Per hand: at most 40 auto-play switches, one nonce and one ready.\xb2\xb5\x18\b\b\x01\x1a\x01\x03\"\x01<\x90\x02\x02\x12\xdf\x01\n" +
+	"\x05Hints\x12\x19.teahouse.v1.HintsRequest\x1a\x17.teahouse.v1.HintsReply\"\xa1\x01\x88\xb5\x18\x02\x92\xb5\x18\vtable.hints\xa2\xb5\x18}\n" +
+	"\b\x1a<=>MBC \x12qOnly at an untimed table with one human. A burst of 8, then one every 500 ms. NOT_FOUND if the game has no hints.\xb2\xb5\x18\x06\x10\x04\"\x02<=\x90\x02\x01\x12\xd5\x01\n" +
+	"\x06Report\x12\x1a.teahouse.v1.ReportRequest\x1a\x18.teahouse.v1.ReportReply\"\x94\x01\x88\xb5\x18\x02\x92\xb5\x18\ftable.report\xa2\xb5\x18q\n" +
+	"\x04<=>!\x12iThe text has 1 to 500 characters. Only the latest report per reporter, reported player and table is kept.\xb2\xb5\x18\x04\"\x02<=\x90\x02\x02\x12\x93\x02\n" +
+	"\x04Talk\x12\x18.teahouse.v1.TalkRequest\x1a\x16.teahouse.v1.TalkReply\"\xd8\x01\x88\xb5\x18\x02\x92\xb5\x18\n" +
 	"table.talk\xa2\xb5\x18\xb6\x01\n" +
-	"\x06\x1a<=>Z!\x12\xab\x01At most 200 characters. A burst of 5 messages, then one every 2 s. The last 20 are kept until the table changes leader. A correspondence match stores them: see match.talk.\x90\x02\x02\x12\xee\x01\n" +
-	"\x05Watch\x12\x19.teahouse.v1.WatchRequest\x1a\x17.teahouse.v1.WatchReply\"\xb0\x01\x88\xb5\x18\x02\x92\xb5\x18\vtable.watch\xa2\xb5\x18\x95\x01\n" +
-	"\x04<=>!\x12\x8c\x01One table per connection, with the rate limit of table.attach. The players are not notified. Practice tables cannot be watched (NOT_SEATED).\x90\x02\x02\x12\x9c\x01\n" +
-	"\x05Cheer\x12\x18.teahouse.v1.TalkRequest\x1a\x16.teahouse.v1.TalkReply\"a\x88\xb5\x18\x02\x92\xb5\x18\vtable.cheer\xa2\xb5\x18G\n" +
-	"\a<=>*Z7!\x12<As for table.talk. table.watch returns the earlier messages.\x90\x02\x02\x12f\n" +
-	"\aUnwatch\x12\x1b.teahouse.v1.UnwatchRequest\x1a\x19.teahouse.v1.UnwatchReply\"#\x88\xb5\x18\x02\x92\xb5\x18\rtable.unwatch\xa2\xb5\x18\a\x12\x05None.\x90\x02\x02\x12e\n" +
+	"\x06\x1a<=>Z!\x12\xab\x01At most 200 characters. A burst of 5 messages, then one every 2 s. The last 20 are kept until the table changes leader. A correspondence match stores them: see match.talk.\xb2\xb5\x18\x04\"\x02<=\x90\x02\x02\x12\xf6\x01\n" +
+	"\x05Watch\x12\x19.teahouse.v1.WatchRequest\x1a\x17.teahouse.v1.WatchReply\"\xb8\x01\x88\xb5\x18\x02\x92\xb5\x18\vtable.watch\xa2\xb5\x18\x95\x01\n" +
+	"\x04<=>!\x12\x8c\x01One table per connection, with the rate limit of table.attach. The players are not notified. Practice tables cannot be watched (NOT_SEATED).\xb2\xb5\x18\x04\x10\x03(\x01\x90\x02\x02\x12\xa4\x01\n" +
+	"\x05Cheer\x12\x18.teahouse.v1.TalkRequest\x1a\x16.teahouse.v1.TalkReply\"i\x88\xb5\x18\x02\x92\xb5\x18\vtable.cheer\xa2\xb5\x18G\n" +
+	"\a<=>*Z7!\x12<As for table.talk. table.watch returns the earlier messages.\xb2\xb5\x18\x04\"\x02<=\x90\x02\x02\x12l\n" +
+	"\aUnwatch\x12\x1b.teahouse.v1.UnwatchRequest\x1a\x19.teahouse.v1.UnwatchReply\")\x88\xb5\x18\x02\x92\xb5\x18\rtable.unwatch\xa2\xb5\x18\a\x12\x05None.\xb2\xb5\x18\x02(\x01\x90\x02\x02\x12e\n" +
 	"\x05Leave\x12\x19.teahouse.v1.LeaveRequest\x1a\x17.teahouse.v1.LeaveReply\"(\x88\xb5\x18\x02\x92\xb5\x18\vtable.leave\xa2\xb5\x18\x0e\n" +
 	"\x05\x1a<=>L\x12\x05None.\x90\x02\x022\xd9\x02\n" +
 	"\aAccount\x12\xac\x01\n" +
