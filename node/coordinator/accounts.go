@@ -9,56 +9,55 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// account returns the command for what a home node asks about an account's player. It has seen the password: the coordinator never does.
-func account(req *linkpb.Request, place *coordpb.Place, level uint32) (*coordpb.Command, error) {
-	player, family := req.GetPlayer(), req.GetFamily()
-	if !versions.Accounts.At(level) {
-		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "accounts need cluster level %d; run `admin level raise`", versions.Accounts)
+// ofAccount makes the reader of a home node's call about an account. The home node has checked the password, which the coordinator never sees.
+func ofAccount[M any, P message[M]](read func(call, P) (*coordpb.Command, error)) reader {
+	return decoded(func(c call, m P) (*coordpb.Command, error) {
+		switch {
+		case !c.allows(versions.Accounts):
+			return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "accounts need cluster level %d; run `admin level raise`", versions.Accounts)
+		case c.req.GetPlayer() == 0 && c.req.GetMethod() != link.MethodEnter:
+			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "no player")
+		}
+		return read(c, m)
+	})
+}
+
+// readEnter reads a login. Without a player, it creates one.
+func (c call) readEnter(m *linkpb.Enter) (*coordpb.Command, error) {
+	player, family := c.req.GetPlayer(), c.req.GetFamily()
+	valid := family.GetName() != "" && family.GetEndsUnix() != 0
+	if m.GetGuest() {
+		named := player == 0 || family.GetName() != "" // a new guest gets a generated name
+		valid = named && family.GetEndsUnix() == 0 && c.allows(versions.Growth)
 	}
-	if req.GetMethod() == link.MethodEnter {
-		m := &linkpb.Enter{}
-		if err := decode(req, m); err != nil {
-			return nil, err
-		}
-		valid := family.GetName() != "" && family.GetEndsUnix() != 0
-		if m.GetGuest() {
-			named := player == 0 || family.GetName() != "" // a new guest gets a generated name
-			valid = named && family.GetEndsUnix() == 0 && versions.Growth.At(level)
-		}
-		if !valid || family.GetNumber() != 0 {
-			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "invalid account login")
-		}
-		place.Gateway = m.GetGateway()
-		if player == 0 {
-			return &coordpb.Command{Body: &coordpb.Command_Guest{Guest: &coordpb.Guest{Name: family.GetName(), Place: place}}}, nil
-		}
-		return &coordpb.Command{Body: &coordpb.Command_Resume{Resume: &coordpb.Resume{Player: player, Place: place, Name: family.GetName()}}}, nil
+	if !valid || family.GetNumber() != 0 {
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "invalid account login")
 	}
+	place := c.session()
+	place.Gateway = m.GetGateway()
 	if player == 0 {
-		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "no player")
+		return &coordpb.Command{Body: &coordpb.Command_Guest{Guest: &coordpb.Guest{Name: family.GetName(), Place: place}}}, nil
 	}
-	if req.GetMethod() == link.MethodRename {
-		m := &linkpb.Rename{}
-		if err := decode(req, m); err != nil {
-			return nil, err
-		}
-		if m.GetName() == "" {
-			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "no name")
-		}
-		return &coordpb.Command{Body: &coordpb.Command_Rename{Rename: &coordpb.Rename{
-			Player: player, Name: m.GetName(), Resign: m.GetResign() && versions.Policies.At(level),
-			KeepsMatches: m.GetKeepsMatches() && versions.Growth.At(level),
-		}}}, nil
+	return &coordpb.Command{Body: &coordpb.Command_Resume{Resume: &coordpb.Resume{Player: player, Place: place, Name: family.GetName()}}}, nil
+}
+
+func (c call) readRename(m *linkpb.Rename) (*coordpb.Command, error) {
+	if m.GetName() == "" {
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "no name")
 	}
-	m := &linkpb.Leave{}
-	if err := decode(req, m); err != nil {
-		return nil, err
-	}
-	if m.GetAll() && versions.Growth.At(level) {
-		return &coordpb.Command{Body: &coordpb.Command_Revoke{Revoke: &coordpb.Revoke{Player: player}}}, nil
-	}
-	if family.GetNumber() == 0 { // that would end all that the player has begun
+	return &coordpb.Command{Body: &coordpb.Command_Rename{Rename: &coordpb.Rename{
+		Player: c.req.GetPlayer(), Name: m.GetName(), Resign: m.GetResign() && c.allows(versions.Policies),
+		KeepsMatches: m.GetKeepsMatches() && c.allows(versions.Growth),
+	}}}, nil
+}
+
+// readLeave reads the revocation of one login, or of all.
+func (c call) readLeave(m *linkpb.Leave) (*coordpb.Command, error) {
+	revoke := &coordpb.Revoke{Player: c.req.GetPlayer(), Family: c.req.GetFamily().GetNumber()}
+	if m.GetAll() && c.allows(versions.Growth) {
+		revoke.Family = 0
+	} else if revoke.Family == 0 { // that would revoke all of the player's logins
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "no login")
 	}
-	return &coordpb.Command{Body: &coordpb.Command_Revoke{Revoke: &coordpb.Revoke{Player: player, Family: family.GetNumber()}}}, nil
+	return &coordpb.Command{Body: &coordpb.Command_Revoke{Revoke: revoke}}, nil
 }

@@ -1,10 +1,12 @@
 package coordinator
 
 import (
+	"context"
 	"strings"
 	"time"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/internal/duty"
 	"teahouse/node/internal/policy"
 	"teahouse/pkg/game"
 )
@@ -14,46 +16,42 @@ const (
 	eventsAgain  = time.Second // pause after a write has failed
 )
 
-// eventSaver copies the webhooks of challenges from the state to the database during one leadership term. The state keeps an event
+// eventSaver is the duty of expiring challenges, and of copying their webhooks from the state to the database. The state keeps an event
 // until the log says that it is saved, so a new leader may write it again. Its id stays the same.
 type eventSaver struct {
-	saved uint64 // the number up to which the database has the events
-	busy  bool
-	again time.Time // nothing is written before
+	*leadership
+	sender duty.Sender[struct{}]
+	saved  uint64 // the number up to which the database has the events
 }
 
-// saveEvents starts the next write if it is due. It returns the time of the next retry, zero if there is none.
-func (l *reign) saveEvents() (wake time.Time) {
-	sv := &l.events
-	switch {
-	case sv.busy || l.agenda.Challenges.LastEvent <= sv.saved || l.c.cfg.Challenges == nil:
-		return time.Time{}
-	case l.Now().Before(sv.again):
-		return sv.again
+func newEventSaver(l *leadership) *eventSaver {
+	return &eventSaver{leadership: l, sender: newSender[struct{}](l, 0, eventsAgain)}
+}
+
+// save starts the next write if it is due.
+func (sv *eventSaver) save() {
+	if sv.agenda.Challenges.LastEvent <= sv.saved || sv.c.cfg.Challenges == nil || !sv.sender.Ready(struct{}{}, 1) {
+		return
 	}
-	l.c.mu.Lock()
-	batch := l.c.state.ChallengeEvents(sv.saved, eventsAtOnce)
-	l.c.mu.Unlock()
+	sv.c.mu.Lock()
+	batch := sv.c.state.ChallengeEvents(sv.saved, eventsAtOnce)
+	sv.c.mu.Unlock()
 	if len(batch) == 0 {
-		return time.Time{}
+		return
 	}
 	events := make([]game.ChallengeEvent, len(batch))
 	for i, e := range batch {
 		events[i] = challengeEvent(e)
 	}
-	sv.busy = true
-	l.c.cfg.Challenges.SaveEvents(events, func(err error) {
-		l.Post(func() {
-			sv.busy = false
-			if err != nil {
-				l.c.cfg.Logger.Debug("cannot store the webhooks of challenges yet, will retry", "error", err)
-				sv.again = l.Now().Add(eventsAgain)
-				return
-			}
-			sv.saved = batch[len(batch)-1].GetNumber()
-		})
+	call := func(_ context.Context, done func(error)) { sv.c.cfg.Challenges.SaveEvents(events, done) }
+	sv.sender.Send(sv.ctx, struct{}{}, call, func(err error) bool {
+		if err != nil {
+			sv.c.cfg.Logger.Debug("cannot store the webhooks of challenges yet, will retry", "error", err)
+			return true
+		}
+		sv.saved = batch[len(batch)-1].GetNumber()
+		return false
 	})
-	return time.Time{}
 }
 
 func challengeEvent(e *coordpb.ChallengeEvent) game.ChallengeEvent {
@@ -75,22 +73,22 @@ func challengeEvent(e *coordpb.ChallengeEvent) game.ChallengeEvent {
 	return out
 }
 
-// challengesDueAt returns when a challenge expires next; zero = never.
-func (l *reign) challengesDueAt() time.Time {
-	if due := l.agenda.Challenges.DueUnixMs; due != 0 {
+// expiresAt returns when a challenge expires next; zero = never.
+func (sv *eventSaver) expiresAt() time.Time {
+	if due := sv.agenda.Challenges.DueUnixMs; due != 0 {
 		return time.UnixMilli(int64(due))
 	}
 	return time.Time{}
 }
 
-// challengeUpkeep returns a ChallengeUpkeep if something has expired, or the state holds events that are saved.
-func (l *reign) challengeUpkeep() []*coordpb.Command {
-	agenda := l.agenda.Challenges
-	saved := agenda.FirstEvent != 0 && agenda.FirstEvent <= l.events.saved
-	expired := agenda.DueUnixMs != 0 && agenda.DueUnixMs <= l.c.unixMs()
+// upkeep returns a ChallengeUpkeep if something has expired, or the state holds events that are saved.
+func (sv *eventSaver) upkeep() []*coordpb.Command {
+	agenda := sv.agenda.Challenges
+	saved := agenda.FirstEvent != 0 && agenda.FirstEvent <= sv.saved
+	expired := agenda.DueUnixMs != 0 && agenda.DueUnixMs <= sv.c.unixMs()
 	if !saved && !expired {
 		return nil
 	}
-	upkeep := &coordpb.ChallengeUpkeep{UnixMs: l.c.unixMs(), Saved: l.events.saved}
+	upkeep := &coordpb.ChallengeUpkeep{UnixMs: sv.c.unixMs(), Saved: sv.saved}
 	return []*coordpb.Command{{Body: &coordpb.Command_ChallengeUpkeep{ChallengeUpkeep: upkeep}}}
 }

@@ -5,9 +5,10 @@ import (
 	"maps"
 	"slices"
 	"sync"
-	"time"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
+	"teahouse/node/internal/duty"
 	"teahouse/node/internal/policy"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -15,115 +16,92 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// answer is the outcome of one call of Config.Create.
+// answer is a shard's answer to an item of its outbox.
 type answer struct {
 	table     game.TableID
 	item      *linkpb.CreateTable
 	refused   bool
 	permanent bool // the refusal
 	why       string
-	err       error
 }
 
-// stream sends one shard's outbox to the shard's leader, in order and several at a time. After an
-// error it waits until none is open and then starts over with the lowest number without an answer,
-// because the shard accepts a number only after the one below it.
-type stream struct {
-	next     uint64                    // lowest number that was not sent since the last start
-	open     int                       // sent, no answer yet
-	answered map[game.TableID]struct{} // answered, but the answer is not applied yet
-	failed   bool
-	again    time.Time // when to start over
-}
-
-// creations sends the outboxes of all shards during one reign. Only that uses it. Answers that
-// come after it are ignored: the next leader sends the creations again, and the shards
-// recognize the numbers.
+// creations is the duty of sending each shard its outbox, and of logging the answers. Answers that come after the term are ignored: the
+// next leader sends the items again, and the shards recognize their numbers.
 type creations struct {
-	c        *Coordinator
-	answered func(answer) // from any goroutine
-	streams  map[game.GroupID]*stream
-	traces   traces
+	*leadership
+	sender  duty.Sender[game.GroupID]
+	streams map[game.GroupID]*stream // has every shard with an item in its outbox or an open call
+	answers []*coordpb.Command       // not proposed yet
 }
 
-// watch makes sure that the shards' outboxes have a stream.
-func (cr *creations) watch(shards []game.GroupID) {
-	for _, id := range shards {
-		if cr.streams[id] == nil {
-			cr.streams[id] = &stream{answered: make(map[game.TableID]struct{})}
-		}
-	}
+// stream is how far one shard's outbox has been sent. Items go in order and several at a time. After an error the stream waits until no
+// call is open, and starts over with the lowest number without an answer, because the shard accepts a number only after the one below it.
+type stream struct {
+	next      uint64                    // the lowest number that was not sent since the last start
+	answered  map[game.TableID]struct{} // answered, but the answer is not applied yet
+	startOver bool
 }
 
-// send sends what can be sent now. It returns the time of the next retry, zero if there is none.
-func (cr *creations) send(ctx context.Context, now time.Time) (wake time.Time) {
-	for _, id := range slices.Sorted(maps.Keys(cr.streams)) { // the same order in every run
-		st := cr.streams[id]
-		if st.failed && st.open == 0 && !now.Before(st.again) {
-			st.failed, st.next = false, 0
+func newCreations(l *leadership) *creations {
+	sender := newSender[game.GroupID](l, l.c.cfg.CreateWithin, l.c.cfg.RetryEvery)
+	return &creations{leadership: l, sender: sender, streams: make(map[game.GroupID]*stream)}
+}
+
+func (cr *creations) send() {
+	for _, shard := range slices.Sorted(maps.Keys(cr.streams)) { // the same order in every run
+		st, idle := cr.streams[shard], cr.sender.Ready(shard, 1)
+		if st.startOver && idle {
+			st.startOver, st.next = false, 0
 		}
-		if st.failed {
-			if st.open == 0 && (wake.IsZero() || st.again.Before(wake)) {
-				wake = st.again
+		if st.startOver || !cr.sender.Ready(shard, cr.c.cfg.MaxCreations) {
+			continue
+		}
+		cr.c.mu.Lock()
+		outbox := cr.c.state.Outbox(shard)
+		cr.c.mu.Unlock()
+		for _, item := range outbox {
+			if !cr.sender.Ready(shard, cr.c.cfg.MaxCreations) {
+				break
 			}
-			continue
+			table := game.TableID(item.Table)
+			if _, answered := st.answered[table]; table.Seq() >= st.next && !answered {
+				st.next = table.Seq() + 1
+				cr.create(st, item)
+			}
 		}
-		if st.open >= cr.c.cfg.MaxCreations {
-			continue
-		}
-		items, empty := cr.due(id, st)
-		for _, item := range items {
-			st.open++
-			st.next = game.TableID(item.Table).Seq() + 1
-			cr.create(ctx, item, now)
-		}
-		if empty && st.open == 0 {
-			delete(cr.streams, id)
+		if len(outbox) == 0 && idle {
+			delete(cr.streams, shard)
 		}
 	}
-	return wake
 }
 
-// due lists what the stream may send now; empty reports whether the shard's outbox is empty.
-func (cr *creations) due(id game.GroupID, st *stream) (items []*linkpb.CreateTable, empty bool) {
-	cr.c.mu.Lock()
-	outbox := cr.c.state.Outbox(id)
-	cr.c.mu.Unlock()
-	for _, item := range outbox {
-		if st.open+len(items) >= cr.c.cfg.MaxCreations {
-			break
-		}
-		table := game.TableID(item.Table)
-		if _, answered := st.answered[table]; table.Seq() >= st.next && !answered {
-			items = append(items, item)
-		}
-	}
-	return items, len(outbox) == 0
-}
-
-func (cr *creations) create(ctx context.Context, item *linkpb.CreateTable, now time.Time) {
-	ctx, traced := cr.traces.matched(ctx, cr.c.cfg.Tracer, item, now)
-	ctx, cancel := context.WithTimeout(ctx, cr.c.cfg.CreateWithin)
-	var once sync.Once // a second answer would make the count of open creations wrong
-	cr.c.cfg.Create(ctx, item, func(reply *linkpb.CreateTableReply, err error) {
-		once.Do(func() {
-			cancel()
-			traced(err)
-			cr.answered(answer{table: game.TableID(item.Table), item: item, refused: reply.GetRefused(), permanent: reply.GetPermanent(), why: reply.GetWhy(), err: err})
+func (cr *creations) create(st *stream, item *linkpb.CreateTable) {
+	a := answer{table: game.TableID(item.Table), item: item}
+	ctx, traced := cr.traces.matched(cr.ctx, cr.c.cfg.Tracer, item, cr.Now())
+	call := func(ctx context.Context, done func(error)) {
+		var once sync.Once // a second answer would make the count of open calls wrong
+		cr.c.cfg.Create(ctx, item, func(reply *linkpb.CreateTableReply, err error) {
+			once.Do(func() {
+				traced(err)
+				a.refused, a.permanent, a.why = reply.GetRefused(), reply.GetPermanent(), reply.GetWhy()
+				done(err)
+			})
 		})
+	}
+	cr.sender.Send(ctx, a.table.Shard(), call, func(err error) bool {
+		if err != nil {
+			cr.c.cfg.Logger.Debug("table creation failed, will retry", "table", a.table, "error", err)
+			st.startOver = true
+			return true
+		}
+		st.answered[a.table] = struct{}{}
+		cr.answers = append(cr.answers, cr.settle(a))
+		return false
 	})
 }
 
-// settle handles an answer and returns the command that puts it into the log, if there is one.
-func (cr *creations) settle(a answer, now time.Time) []*coordpb.Command {
-	st := cr.streams[a.table.Shard()] // it stays while any is open
-	st.open--
-	if a.err != nil {
-		st.failed, st.again = true, now.Add(cr.c.cfg.RetryEvery)
-		cr.c.cfg.Logger.Debug("table creation failed, will retry", "table", a.table, "error", a.err)
-		return nil
-	}
-	st.answered[a.table] = struct{}{}
+// settle tells the calls that wait for an item how its shard has answered, and returns the command that logs the answer.
+func (cr *creations) settle(a answer) *coordpb.Command {
 	created := &coordpb.Created{Table: uint64(a.table), Refused: a.refused}
 	created.Full = a.refused && a.why == policy.ShardFull && cr.c.allows(versions.Growth)
 	cr.c.mu.Lock()
@@ -133,7 +111,8 @@ func (cr *creations) settle(a answer, now time.Time) []*coordpb.Command {
 		created.Permanent = a.permanent
 		cr.c.refuseArrival(a)
 	} else if match != 0 {
-		if created.Permanent = a.permanent; a.refused && !a.permanent && cr.c.cfg.Unrestored != nil {
+		created.Permanent = a.permanent
+		if a.refused && !a.permanent && cr.c.cfg.Unrestored != nil {
 			cr.c.cfg.Unrestored(match, a.why)
 		}
 	} else if a.permanent {
@@ -141,14 +120,35 @@ func (cr *creations) settle(a answer, now time.Time) []*coordpb.Command {
 		cr.c.refuseOrders(a.table, a.why)
 		created.Permanent = cr.c.allows(versions.OpenGames)
 	}
-	return []*coordpb.Command{{Body: &coordpb.Command_Created{Created: created}}}
+	return &coordpb.Command{Body: &coordpb.Command_Created{Created: created}}
 }
 
-// logged forgets an answer that has been applied. Its item has left the outbox, unless the code says that a tombstone has
-// replaced it meanwhile. Then the stream starts over, to send that.
-func (cr *creations) logged(table game.TableID, code game.Code) {
-	if st := cr.streams[table.Shard()]; st != nil {
-		delete(st.answered, table)
-		st.failed = st.failed || code == wirepb.Code_TABLE_GONE
+// takeAnswers returns the answers for the next entry.
+func (cr *creations) takeAnswers() []*coordpb.Command {
+	taken := cr.answers[:min(len(cr.answers), cr.c.cfg.MaxBatch)]
+	cr.answers = cr.answers[len(taken):]
+	return taken
+}
+
+// applied forgets the answers in an entry, and gives a stream to each outbox that the entry has added to. An answered item has left its
+// outbox, unless a tombstone has replaced it meanwhile. Then the stream starts over, to send that.
+func (cr *creations) applied(commands []*coordpb.Command, done *state.Effects) {
+	for i, c := range commands {
+		table := game.TableID(c.GetCreated().GetTable())
+		if st := cr.streams[table.Shard()]; st != nil {
+			delete(st.answered, table)
+			st.startOver = st.startOver || done.Results[i].Code == wirepb.Code_TABLE_GONE
+		}
+	}
+	shards := done.Outbox
+	if !cr.tookOver {
+		cr.c.mu.Lock()
+		shards = cr.c.state.Outboxes()
+		cr.c.mu.Unlock()
+	}
+	for _, shard := range shards {
+		if cr.streams[shard] == nil {
+			cr.streams[shard] = &stream{answered: make(map[game.TableID]struct{})}
+		}
 	}
 }

@@ -6,10 +6,11 @@
 //	group, err := host.Start(raftgroup.GroupConfig{ID: raftgroup.Coordinator, Machine: c, OnState: c.OnState})
 //	go c.Run(ctx)
 //	…
-//	c.Handle(peer, request, reply)   // auth.guest, auth.resume, queue.*, room.*, cluster.ended
+//	c.Handle(peer, request, reply)   // any of Methods
 //
-// The state machine is package state. The leader, by node/leader, batches the requests that arrive while an entry is in
-// flight, advances log time, proposes matches when some are due, and sends table creations to the shards.
+// The state machine is package state. methods.go has the dispatch table. The leader, by node/leader, batches the requests that
+// arrive while an entry is in flight and advances log time. leadership.go lists what else it does, such as pairing tickets and sending
+// the shards their outboxes.
 //
 // # Answers
 //

@@ -37,15 +37,12 @@ func (c *Coordinator) PublicQueues() (names []string) {
 	return names
 }
 
-// who answers cluster.who, likewise without the log.
-func (c *Coordinator) who(req *linkpb.Request) *linkpb.Response {
-	m, out := new(coordpb.Who), new(coordpb.WhoReply)
-	if err := decode(req, m); err != nil || len(m.GetPlayers()) > MaxWho {
+// who returns the names and tables of some players.
+func (c call) who(m *coordpb.Who) *linkpb.Response {
+	if len(m.GetPlayers()) > MaxWho {
 		return &linkpb.Response{Code: wirepb.Code_BAD_REQUEST}
 	}
-	if !c.leads() {
-		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
-	}
+	out := new(coordpb.WhoReply)
 	for _, id := range m.GetPlayers() {
 		p := c.Who(game.PlayerID(id))
 		out.Players = append(out.Players, &coordpb.WhoReply_Player{Name: p.Name, Table: uint64(p.Table), Unwatched: p.Unwatched})

@@ -6,7 +6,9 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
+	"teahouse/node/leader"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
@@ -57,4 +59,21 @@ func FuzzHandle(f *testing.F) {
 			t.Errorf("%d answers", answers)
 		}
 	})
+}
+
+// read returns the command for a request, in the format of a level.
+func read(from string, req *linkpb.Request, level uint32) (*coordpb.Command, error) {
+	m := methods[req.Method]
+	if m.read == nil || m.player && req.Player == 0 {
+		return nil, errTest
+	}
+	c, err := New(Config{
+		Node: "n", Signer: fakeSigner{}, Propose: func([]byte) leader.Future { return nil }, Create: newFakeShards().create,
+		Push: func(string, *linkpb.Push) {}, Announce: func(uint64, bool) {},
+	})
+	if err != nil {
+		panic(err)
+	}
+	c.view.Store(&View{Members: &linkpb.Members{Level: level}})
+	return m.read(call{Coordinator: c, from: from, req: req})
 }

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
@@ -25,14 +23,16 @@ func lasts(f *linkpb.Family, now time.Time) uint64 {
 	return uint64(max(left, 0).Milliseconds())
 }
 
-// Ban ends all logins that a player has begun. Leader only; done is called exactly once, from any goroutine.
+// Ban revokes all logins of a player. Leader only; done is called exactly once, from any goroutine.
 func (c *Coordinator) Ban(req *linkpb.Request, done func(*linkpb.Response)) {
-	m := &linkpb.Ban{}
-	if err := decode(req, m); err != nil {
-		done(&linkpb.Response{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: err.Error()})
-		return
+	if err := typed(call.ban)(call{Coordinator: c, req: req, reply: done}); err != nil {
+		done(refusal(err))
 	}
-	c.Revoke(game.PlayerID(m.GetPlayer()), token.Ban{}, done)
+}
+
+func (c call) ban(m *linkpb.Ban) error {
+	c.Revoke(game.PlayerID(m.GetPlayer()), token.Ban{}, c.reply)
+	return nil
 }
 
 // Revoke revokes all of a player's logins, or lifts a ban. Below versions.LevelBudgets, a ban is a plain revocation, which
@@ -110,16 +110,8 @@ func (c *Coordinator) Revocations(after uint64) *linkpb.RevokedReply {
 // noFamilies refuses what the cluster's log cannot say yet.
 const noFamilies = "revoking a login needs cluster level 3; run `admin level raise`"
 
-// revocations answers cluster.revoked without the log: a leader that is none any more tells too little, and whoever asks
-// the next one gets the rest.
-func (c *Coordinator) revocations(req *linkpb.Request) *linkpb.Response {
-	m := &linkpb.Revoked{}
-	if err := decode(req, m); err != nil {
-		return &linkpb.Response{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: err.Error()}
-	}
-	if !c.leads() {
-		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
-	}
+// revocations lists revoked logins for a gateway. A replaced leader lists too few, and its successor lists the rest.
+func (c call) revocations(m *linkpb.Revoked) *linkpb.Response {
 	return encoded(c.Revocations(m.GetAfter()))
 }
 
@@ -177,12 +169,4 @@ func claims(player game.PlayerID, f *linkpb.Family) token.Claims {
 		c.Ends, c.Turn, c.ID = time.Unix(f.GetEndsUnix(), 0), f.GetTurn(), f.GetToken()
 	}
 	return c
-}
-
-func encoded(m proto.Message) *linkpb.Response {
-	payload, err := proto.Marshal(m)
-	if err != nil {
-		return &linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: err.Error()}
-	}
-	return &linkpb.Response{Payload: payload}
 }

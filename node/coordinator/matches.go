@@ -16,37 +16,32 @@ import (
 // unixMs is the time by which correspondence tickets wait.
 func (c *Coordinator) unixMs() uint64 { return uint64(max(0, c.cfg.Now().UnixMilli())) }
 
-// readMatchCall returns the command for match.join or match.cancel.
-func (c *Coordinator) readMatchCall(req *linkpb.Request) (*coordpb.Command, error) {
-	switch {
-	case req.GetPlayer() == 0:
-		return nil, game.Errorf(wirepb.Code_NOT_LOGGED_IN, "no player")
-	case !c.allows(versions.Matches):
-		return nil, c.levelLow("a correspondence match", versions.Policies)
-	case req.GetMethod() == methodMatchCancel:
-		m := &wirepb.MatchCancelRequest{}
-		err := decode(req, m)
-		cancel := &coordpb.MatchCancel{Player: req.GetPlayer(), Epoch: req.GetEpoch(), Ticket: m.GetTicket()}
-		return &coordpb.Command{Body: &coordpb.Command_MatchCancel{MatchCancel: cancel}}, err
-	}
-	m := &wirepb.MatchJoinRequest{}
-	if err := decode(req, m); err != nil {
-		return nil, err
-	}
+// ofMatches makes the reader of a call about correspondence tickets.
+func ofMatches[M any, P message[M]](read func(call, P) (*coordpb.Command, error)) reader {
+	return decoded(func(c call, m P) (*coordpb.Command, error) {
+		if !c.allows(versions.Matches) {
+			return nil, c.levelLow("a correspondence match", versions.Policies)
+		}
+		return read(c, m)
+	})
+}
+
+func (c call) readMatchJoin(m *wirepb.MatchJoinRequest) (*coordpb.Command, error) {
 	if m.GetKey() == 0 || len(m.GetQueue()) > state.MaxQueueName || len(m.GetMode()) > state.MaxQueueName {
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "key must not be 0, and queue and mode names are limited to 64 bytes")
 	}
 	return &coordpb.Command{Body: &coordpb.Command_MatchJoin{MatchJoin: &coordpb.MatchJoin{
-		Player: req.GetPlayer(), Epoch: req.GetEpoch(), Key: m.GetKey(), Queue: m.GetQueue(), Mode: m.GetMode(), Hands: m.GetHands(), UnixMs: c.unixMs(),
+		Player: c.req.GetPlayer(), Epoch: c.req.GetEpoch(), Key: m.GetKey(), Queue: m.GetQueue(), Mode: m.GetMode(), Hands: m.GetHands(), UnixMs: c.unixMs(),
 	}}}, nil
 }
 
-// playerMatches answers cluster.player-matches without the log.
-func (c *Coordinator) playerMatches(req *linkpb.Request) *linkpb.Response {
-	m := &linkpb.PlayerMatches{}
-	if err := decode(req, m); err != nil {
-		return &linkpb.Response{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: err.Error()}
-	}
+func (c call) readMatchCancel(m *wirepb.MatchCancelRequest) (*coordpb.Command, error) {
+	cancel := &coordpb.MatchCancel{Player: c.req.GetPlayer(), Epoch: c.req.GetEpoch(), Ticket: m.GetTicket()}
+	return &coordpb.Command{Body: &coordpb.Command_MatchCancel{MatchCancel: cancel}}, nil
+}
+
+// playerMatches lists a player's open matches and tickets, or finds the tables of some matches.
+func (c call) playerMatches(m *linkpb.PlayerMatches) *linkpb.Response {
 	if !c.serves() {
 		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
 	}

@@ -16,32 +16,28 @@ import (
 )
 
 // rematch reads match.rematch, and sends a challenge with the settings that the database has of the finished match.
-func (call *challengeCall) rematch() error {
-	m := &wirepb.MatchRematchRequest{}
-	if err := decode(call.req, m); err != nil {
-		return err
-	}
+func (c *challengeCall) rematch(m *wirepb.MatchRematchRequest) error {
 	if m.Key == 0 {
 		return game.Errorf(wirepb.Code_BAD_REQUEST, "key must not be 0")
 	}
-	c, id := call.c, game.TableID(m.Id)
+	id := game.TableID(m.Id)
 	_, open := c.MatchTable(id) // first, because the database has a result before the coordinator drops its match
-	c.cfg.Challenges.Finished(call.player(), id, func(r game.MatchResult, err error) {
+	c.cfg.Challenges.Finished(c.player(), id, func(r game.MatchResult, err error) {
 		var draft *coordpb.Challenge
 		switch {
 		case err == nil:
-			draft, err = c.readRematch(call.player(), r)
+			draft, err = c.readRematch(c.player(), r)
 		case errors.Is(err, game.ErrNotFound) && open:
 			err = game.Errorf(wirepb.Code_NOT_OVER, "match %d has not finished", m.Id)
 		case errors.Is(err, game.ErrNotFound):
 			err = game.Errorf(wirepb.Code_NOT_FOUND, "you have no finished match %d", m.Id)
 		}
 		if err != nil {
-			call.refuse(err)
+			c.refuse(err)
 			return
 		}
-		call.act.Key, call.act.Send = m.Key, draft
-		call.check(draft, nil)
+		c.act.Key, c.act.Send = m.Key, draft
+		c.check(draft, nil)
 	})
 	return nil
 }

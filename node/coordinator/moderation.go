@@ -2,7 +2,6 @@ package coordinator
 
 import (
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -34,18 +33,17 @@ func (c *Coordinator) RemoveMessages(player game.PlayerID) {
 }
 
 // reportLine takes a room.talk request that reports a message, and reports whether the request was one.
-func (c *Coordinator) reportLine(req *linkpb.Request, reply func(*linkpb.Response)) bool {
-	var m wirepb.TalkRequest
-	if decode(req, &m) != nil || m.Report == 0 || c.cfg.ReportLine == nil || !c.leads() {
+func (c call) reportLine(m *wirepb.TalkRequest) bool {
+	if m.Report == 0 || c.cfg.ReportLine == nil {
 		return false
 	}
-	id := game.PlayerID(req.GetPlayer())
+	id := game.PlayerID(c.req.GetPlayer())
 	c.mu.Lock()
-	circle, err := c.state.Circle(id, req.GetEpoch())
+	circle, err := c.state.Circle(id, c.req.GetEpoch())
 	lines := c.said.After(circle.Code, id, 0)
 	c.mu.Unlock()
 	if err == nil {
-		c.cfg.ReportLine(req, 0, circle.Code, lines, reply)
+		c.cfg.ReportLine(c.req, 0, circle.Code, lines, c.reply)
 	}
 	return err == nil
 }

@@ -2,8 +2,6 @@ package coordinator
 
 import (
 	"context"
-	"encoding/binary"
-	"io"
 	"slices"
 	"time"
 
@@ -18,41 +16,41 @@ import (
 // longestNotice bounds how long before a maintenance is told, in s.
 const longestNotice = 7 * 24 * 3600
 
-// maintenance answers an operator who asks about the maintenance, or plans one.
-func (c *Coordinator) maintenance(req *linkpb.Request, reply func(*linkpb.Response)) {
+// maintenance shows, plans or ends a maintenance for an operator.
+func (c call) maintenance() error {
 	m := &linkpb.Maintain{}
-	if err := decode(req, m); err != nil || m.GetInS() > longestNotice || len(m.GetTesters()) > state.MaxTesters || m.InS != nil && m.GetEnd() {
-		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "the time must be within a week, with at most 1000 testers"})
-		return
-	}
+	err := decode(c.req, m)
+	contradictory := m.InS != nil && m.GetEnd()
 	answer := func(r *linkpb.Response) {
 		if r.GetCode() == wirepb.Code_OK {
 			r = encoded(c.maintained())
 		}
-		reply(r)
+		c.reply(r)
 	}
-	if m.InS == nil && !m.GetEnd() {
-		if !c.leads() {
-			reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
-			return
+	switch {
+	case err != nil || contradictory || m.GetInS() > longestNotice || len(m.GetTesters()) > state.MaxTesters:
+		c.reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "the time must be within a week, with at most 1000 testers"})
+	case m.InS != nil || m.GetEnd():
+		plan := &coordpb.Maintenance{}
+		if !m.GetEnd() {
+			plan.FromUnixMs, plan.Testers = c.cfg.Now().UnixMilli()+int64(m.GetInS())*1000, m.GetTesters()
 		}
+		c.operate(request{command: &coordpb.Command{Body: &coordpb.Command_Maintenance{Maintenance: plan}}, reply: answer})
+	case c.leads():
 		answer(&linkpb.Response{})
-		return
+	default:
+		c.reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
 	}
-	plan := &coordpb.Maintenance{}
-	if !m.GetEnd() {
-		plan.FromUnixMs, plan.Testers = c.cfg.Now().UnixMilli()+int64(m.GetInS())*1000, m.GetTesters()
-	}
-	c.operate(&coordpb.Command{Body: &coordpb.Command_Maintenance{Maintenance: plan}}, answer)
+	return nil
 }
 
-// operate puts what an operator wants into the log, if the cluster's level has it.
-func (c *Coordinator) operate(command *coordpb.Command, reply func(*linkpb.Response)) {
+// operate puts an operator's request into the log, if the cluster's level supports it.
+func (c *Coordinator) operate(r request) {
 	if c.leads() && !c.allows(versions.Rooms) {
-		reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "this needs cluster level 6; run `admin level raise`"})
+		r.answer(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "this needs cluster level 6; run `admin level raise`"})
 		return
 	}
-	c.put(request{command: command, reply: reply})
+	c.put(r)
 }
 
 func (c *Coordinator) maintained() *linkpb.MaintainReply {
@@ -61,26 +59,25 @@ func (c *Coordinator) maintained() *linkpb.MaintainReply {
 	return c.state.Maintenance()
 }
 
-// place gives players a ticket whom a backend has brought together.
-func (c *Coordinator) place(req *linkpb.Request, reply func(*linkpb.Response)) {
-	m := &linkpb.Place{}
-	if err := decode(req, m); err != nil || len(m.GetPlayers()) == 0 || len(m.GetPlayers()) > game.MaxSeats || m.GetQueue() == "" ||
+// place gives one ticket to players that a backend has brought together.
+func (c call) place() error {
+	m, reply := &linkpb.Place{}, c.reply
+	if err := decode(c.req, m); err != nil || len(m.GetPlayers()) == 0 || len(m.GetPlayers()) > game.MaxSeats || m.GetQueue() == "" ||
 		len(m.GetQueue()) > state.MaxQueueName || len(m.GetMode()) > state.MaxQueueName {
 		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "a queue and 1 to 8 players are required"})
-		return
+		return nil
 	}
-	var random [8]byte
-	if _, err := io.ReadFull(c.cfg.Rand, random[:]); err != nil {
-		reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE})
-		return
+	random, err := c.random()
+	if err != nil {
+		return err
 	}
 	together := &coordpb.PlaceTogether{
-		Players: m.GetPlayers(), Random: binary.BigEndian.Uint64(random[:]),
+		Players: m.GetPlayers(), Random: random,
 		Play: &coordpb.RoomPlay{Queue: m.GetQueue(), Mode: m.GetMode(), Stake: m.GetStake(), Hands: m.GetHands()},
 	}
 	if !slices.ContainsFunc(together.Players, func(id uint64) bool { return c.Who(game.PlayerID(id)).Name == "" }) {
 		c.placeTogether(together, reply)
-		return
+		return nil
 	}
 	go func() { // ends with ctx
 		ctx, cancel := context.WithTimeout(context.Background(), recallWithin)
@@ -93,6 +90,7 @@ func (c *Coordinator) place(req *linkpb.Request, reply func(*linkpb.Response)) {
 		together.Names = names
 		c.placeTogether(together, reply)
 	}()
+	return nil
 }
 
 // recallWithin limits how long a placement waits for the names of forgotten players.
@@ -106,6 +104,6 @@ func (c *Coordinator) placeTogether(together *coordpb.PlaceTogether, reply func(
 			return
 		}
 		together.Purses = purses
-		c.operate(command, reply)
+		c.operate(request{command: command, encode: (*Coordinator).placeReply, reply: reply})
 	})
 }

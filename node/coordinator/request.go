@@ -13,7 +13,7 @@ type request struct {
 	command   *coordpb.Command
 	family    *linkpb.Family // of the session's tokens, as the gateway knows it
 	checkedTo uint64         // token.Claims.Checked for the token that answers a login
-	room      bool           // the answer is a RoomReply
+	encode    encoder        // nil = the reply has only a code
 	checked   bool           // the points that its stake needs were looked up, with or without success
 	reply     func(*linkpb.Response)
 	trace     string        // empty = it is not traced
@@ -39,7 +39,7 @@ func (c *Coordinator) command(command *coordpb.Command, done func(*linkpb.Respon
 	c.put(request{reply: done, command: command})
 }
 
-// leads reports whether this replica does.
+// leads reports whether this replica is the leader.
 func (c *Coordinator) leads() bool { return c.runtime.Term() != 0 }
 
 // serves reports whether this replica leads and has caught up, so that what its state lacks does not exist.
@@ -58,15 +58,13 @@ type outcome struct {
 // answer answers the requests of an entry.
 func (c *Coordinator) answer(o outcome) {
 	for i, r := range o.requests {
-		if o.results == nil {
+		switch {
+		case o.results == nil:
 			r.refuse(o.code)
-			continue
+		case r.encode == nil:
+			r.answer(c.result(o.results[i].Code, nil))
+		default:
+			r.answer(r.encode(c, r, o.results[i]))
 		}
-		out, err := c.response(r, o.results[i], c.cfg.Now())
-		if err != nil {
-			c.cfg.Logger.Error("cannot encode a reply", "error", err)
-			out = &linkpb.Response{Code: wirepb.Code_UNAVAILABLE}
-		}
-		r.answer(out)
 	}
 }

@@ -79,7 +79,9 @@ func renewed(t *testing.T, db *backup, edit func(*Config)) (cl *cluster, restore
 
 func listMatches(c *Coordinator, player uint64) (game.Code, []*wirepb.Match) {
 	payload, _ := proto.Marshal(&linkpb.PlayerMatches{Player: player})
-	r, list := c.playerMatches(&linkpb.Request{Method: link.MethodPlayerMatches, Payload: payload}), new(linkpb.PlayerMatchesReply)
+	var r *linkpb.Response
+	c.Handle("node-2", &linkpb.Request{Method: link.MethodPlayerMatches, Payload: payload}, func(answer *linkpb.Response) { r = answer })
+	list := new(linkpb.PlayerMatchesReply)
 	_ = proto.Unmarshal(r.Payload, list)
 	return r.Code, list.Matches
 }

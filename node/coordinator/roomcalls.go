@@ -5,165 +5,158 @@ import (
 	"encoding/binary"
 	"fmt"
 	"io"
-	"strings"
-
-	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
-// room puts what a player wants about rooms into the log.
-func (c *Coordinator) room(req *linkpb.Request, reply func(*linkpb.Response)) {
-	c.attend(func(a *state.Attendance) { a.Here(req.GetEpoch()) })
-	switch req.GetMethod() {
-	case "room.talk":
-		if c.reportLine(req, reply) {
-			return
+// inRoom declares a method whose reply shows the player's room.
+func inRoom(read reader) method {
+	ifSupported := func(c call) (*coordpb.Command, error) {
+		if !c.allows(versions.Rooms) {
+			return nil, c.levelLow("a room", versions.Rooms)
 		}
-		converse(reply, func() (proto.Message, error) { return c.talked(req) })
-		return
-	case "room.screen":
-		converse(reply, func() (proto.Message, error) { return c.screened(req) })
-		return
+		return read(c)
 	}
-	command, err := c.readRoom(req)
-	next := func(err error) {
-		if err != nil {
-			reply(&linkpb.Response{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: strings.TrimPrefix(err.Error(), "game: ")})
-			return
-		}
-		c.putWithPoints(request{command: command, room: true, reply: reply, trace: req.GetTrace(), span: c.cfg.Tracer.Join(req.GetTrace(), waitStep)})
-	}
-	var start state.Start
-	if play := cmp.Or(command.GetRoom().GetCreate(), command.GetRoom().GetChange()); len(play.GetData()) > 0 {
-		start = state.Start{Game: play.Game, Rules: play.Rules, Seats: int(play.Seats), Data: play.Data, Open: play.Open}
-	} else if command.GetRoom().GetStart() { // only now is it clear how many seats there are, and that no data will follow
-		start = c.start(command)
-	}
-	if start.Seats == 0 || !c.leads() {
-		next(err)
-		return
-	}
-	c.validate(start.Game, game.Setup{Rules: start.Rules, Seats: start.Seats, Data: start.Data, OpenSeats: start.Open}, fromRoom, next)
+	return method{read: ifSupported, encode: (*Coordinator).roomReply, player: true, present: true}
 }
 
-// levelLow refuses for good, because a client that asked again would wait for an operator. Only the leader does: others may be behind.
+// roomAct declares a numbered command about a room. fill says what the player does.
+func roomAct[M any, P interface {
+	message[M]
+	GetNumber() uint64
+}](fill func(call, P, *coordpb.RoomAct) error) method {
+	return inRoom(decoded(func(c call, m P) (*coordpb.Command, error) {
+		a := &coordpb.RoomAct{Player: c.req.GetPlayer(), Epoch: c.req.GetEpoch(), Number: m.GetNumber(), OpenTables: c.openTables()}
+		if err := fill(c, m, a); err != nil {
+			return nil, err
+		}
+		if a.Number == 0 {
+			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "number must not be 0")
+		}
+		return &coordpb.Command{Body: &coordpb.Command_Room{Room: a}}, nil
+	}))
+}
+
+func (c call) createRoom(m *wirepb.RoomCreateRequest, a *coordpb.RoomAct) error {
+	play, err := c.readPlay(m.GetPlay())
+	if err != nil {
+		return err
+	}
+	a.What = &coordpb.RoomAct_Create{Create: play}
+	a.Random, err = c.random()
+	return err
+}
+
+func (c call) enterRoom(m *wirepb.RoomEnterRequest, a *coordpb.RoomAct) error {
+	if !c.mayTry(a.Player) {
+		return game.Errorf(wirepb.Code_ROOM_TRIES, "too many room codes tried; retry later")
+	}
+	a.What = &coordpb.RoomAct_Enter{Enter: m.GetCode()}
+	return nil
+}
+
+func (c call) leaveRoom(_ *wirepb.RoomLeaveRequest, a *coordpb.RoomAct) error {
+	a.What = &coordpb.RoomAct_Leave{Leave: true}
+	return nil
+}
+
+func (c call) readyInRoom(m *wirepb.RoomReadyRequest, a *coordpb.RoomAct) error {
+	if m.GetNot() {
+		m.PlayRevision = 0
+	}
+	a.What = &coordpb.RoomAct_Ready{Ready: m.GetPlayRevision()}
+	a.Correspondence = m.GetCorrespondence() && c.allows(versions.Policies)
+	return nil
+}
+
+func (c call) changeRoom(m *wirepb.RoomChangeRequest, a *coordpb.RoomAct) error {
+	play, err := c.readPlay(m.GetPlay())
+	a.What = &coordpb.RoomAct_Change{Change: play}
+	return err
+}
+
+func (c call) chooseSeat(m *wirepb.RoomSeatRequest, a *coordpb.RoomAct) error {
+	if !c.allows(versions.Policies) {
+		return c.levelLow("choosing a seat", versions.Policies)
+	}
+	choice := &coordpb.SeatChoice{}
+	if m.Seat != nil {
+		choice.Seat = min(*m.Seat, game.MaxSeats) + 1
+	}
+	a.What = &coordpb.RoomAct_Seat{Seat: choice}
+	return nil
+}
+
+func (c call) sitDown(_ *wirepb.RoomSitRequest, a *coordpb.RoomAct) error {
+	if !c.allows(versions.OpenTables) {
+		return c.levelLow("an open table", versions.OpenTables)
+	}
+	a.What = &coordpb.RoomAct_Sit{Sit: true}
+	return nil
+}
+
+func (c call) kickFromRoom(m *wirepb.RoomKickRequest, a *coordpb.RoomAct) error {
+	a.What = &coordpb.RoomAct_Kick{Kick: m.GetPlayer()}
+	return nil
+}
+
+func (c call) startRoom(m *wirepb.RoomStartRequest, a *coordpb.RoomAct) error {
+	a.What = &coordpb.RoomAct_Start{Start: true}
+	if m.GetCorrespondence() && c.allows(versions.Policies) {
+		a.Correspondence, a.UnixMs = true, c.unixMs()
+	}
+	return nil
+}
+
+func (c call) rematchInRoom(m *wirepb.RoomRematchRequest, a *coordpb.RoomAct) (err error) {
+	a.What = &coordpb.RoomAct_Rematch{Rematch: m.GetTable()}
+	if m.GetTable() != 0 {
+		a.Random, err = c.random()
+	}
+	return err
+}
+
+// random returns the number from which the state makes a room's code.
+func (c *Coordinator) random() (uint64, error) {
+	var random [8]byte
+	if _, err := io.ReadFull(c.cfg.Rand, random[:]); err != nil {
+		return 0, game.Errorf(wirepb.Code_UNAVAILABLE, "cannot read random bytes")
+	}
+	return binary.BigEndian.Uint64(random[:]), nil
+}
+
+// putValidated is putWithPoints for a room's command. The game first validates any settings that have data, or that are about to be played.
+func (c *Coordinator) putValidated(r request) {
+	act := r.command.GetRoom()
+	var start state.Start
+	if play := cmp.Or(act.GetCreate(), act.GetChange()); len(play.GetData()) > 0 {
+		start = state.Start{Game: play.Game, Rules: play.Rules, Seats: int(play.Seats), Data: play.Data, Open: play.Open}
+	} else if act.GetStart() { // only now is it clear how many seats there are, and that no data will follow
+		start = c.start(r.command)
+	}
+	if start.Seats == 0 || !c.leads() {
+		c.putWithPoints(r)
+		return
+	}
+	c.validate(start.Game, game.Setup{Rules: start.Rules, Seats: start.Seats, Data: start.Data, OpenSeats: start.Open}, fromRoom, func(err error) {
+		if err != nil {
+			r.answer(refusal(err))
+			return
+		}
+		c.putWithPoints(r)
+	})
+}
+
+// levelLow is a final refusal, because a client that retried would be waiting for an operator. Only the leader gives it, as a follower may be behind.
 func (c *Coordinator) levelLow(what string, f versions.Feature) error {
 	if !c.leads() {
 		return game.Errorf(wirepb.Code_NOT_LEADER, "")
 	}
 	return game.Errorf(wirepb.Code_LEVEL_LOW, "%s needs level %d of the cluster", what, f)
-}
-
-func (c *Coordinator) readRoom(req *linkpb.Request) (*coordpb.Command, error) {
-	switch {
-	case req.GetPlayer() == 0:
-		return nil, game.Errorf(wirepb.Code_NOT_LOGGED_IN, "no player")
-	case !c.allows(versions.Rooms):
-		return nil, c.levelLow("a room", versions.Rooms)
-	case req.GetMethod() == "room.show":
-		return &coordpb.Command{Body: &coordpb.Command_Binding{Binding: &coordpb.Binding{Player: req.GetPlayer(), Epoch: req.GetEpoch()}}}, nil
-	}
-	a := &coordpb.RoomAct{Player: req.GetPlayer(), Epoch: req.GetEpoch()}
-	a.OpenTables = req.GetOpenTables() && c.allows(versions.OpenTables)
-	policy := c.allows(versions.Policies)
-	var err error
-	switch req.GetMethod() {
-	case "room.create":
-		m := &wirepb.RoomCreateRequest{}
-		if err = decode(req, m); err == nil {
-			var play *coordpb.RoomPlay
-			play, err = c.readPlay(m.GetPlay())
-			a.Number, a.What = m.GetNumber(), &coordpb.RoomAct_Create{Create: play}
-		}
-	case "room.enter":
-		m := &wirepb.RoomEnterRequest{}
-		if err = decode(req, m); err == nil && !c.mayTry(req.GetPlayer()) {
-			err = game.Errorf(wirepb.Code_ROOM_TRIES, "too many room codes tried; retry later")
-		}
-		a.Number, a.What = m.GetNumber(), &coordpb.RoomAct_Enter{Enter: m.GetCode()}
-	case "room.leave":
-		m := &wirepb.RoomLeaveRequest{}
-		err = decode(req, m)
-		a.Number, a.What = m.GetNumber(), &coordpb.RoomAct_Leave{Leave: true}
-	case "room.ready":
-		m := &wirepb.RoomReadyRequest{}
-		err = decode(req, m)
-		if m.GetNot() {
-			m.PlayRevision = 0
-		}
-		a.Number, a.What = m.GetNumber(), &coordpb.RoomAct_Ready{Ready: m.GetPlayRevision()}
-		a.Correspondence = m.GetCorrespondence() && policy
-	case "room.change":
-		m := &wirepb.RoomChangeRequest{}
-		if err = decode(req, m); err == nil {
-			var play *coordpb.RoomPlay
-			play, err = c.readPlay(m.GetPlay())
-			a.Number, a.What = m.GetNumber(), &coordpb.RoomAct_Change{Change: play}
-		}
-	case "room.seat":
-		m, choice := &wirepb.RoomSeatRequest{}, &coordpb.SeatChoice{}
-		if err = decode(req, m); m.Seat != nil {
-			choice.Seat = min(*m.Seat, game.MaxSeats) + 1
-		}
-		if !policy {
-			err = c.levelLow("choosing a seat", versions.Policies)
-		}
-		a.Number, a.What = m.GetNumber(), &coordpb.RoomAct_Seat{Seat: choice}
-	case "room.sit":
-		m := &wirepb.RoomSitRequest{}
-		err = decode(req, m)
-		if !c.allows(versions.OpenTables) {
-			err = c.levelLow("an open table", versions.OpenTables)
-		}
-		a.Number, a.What = m.GetNumber(), &coordpb.RoomAct_Sit{Sit: true}
-	case "room.kick":
-		m := &wirepb.RoomKickRequest{}
-		err = decode(req, m)
-		a.Number, a.What = m.GetNumber(), &coordpb.RoomAct_Kick{Kick: m.GetPlayer()}
-	case "room.start":
-		m := &wirepb.RoomStartRequest{}
-		err = decode(req, m)
-		a.Number, a.What = m.GetNumber(), &coordpb.RoomAct_Start{Start: true}
-		if m.GetCorrespondence() && policy {
-			a.Correspondence, a.UnixMs = true, c.unixMs()
-		}
-	case "room.rematch":
-		m := &wirepb.RoomRematchRequest{}
-		err = decode(req, m)
-		a.Number, a.What = m.GetNumber(), &coordpb.RoomAct_Rematch{Rematch: m.GetTable()}
-	default:
-		return nil, game.Errorf(wirepb.Code_UNKNOWN_METHOD, "unknown coordinator method %.64q", req.GetMethod())
-	}
-	switch {
-	case err != nil:
-		return nil, err
-	case a.Number == 0:
-		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "number must not be 0")
-	case a.GetCreate() != nil || a.GetRematch() != 0:
-		var random [8]byte
-		if _, err := io.ReadFull(c.cfg.Rand, random[:]); err != nil {
-			return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "cannot read random bytes")
-		}
-		a.Random = binary.BigEndian.Uint64(random[:])
-	}
-	return &coordpb.Command{Body: &coordpb.Command_Room{Room: a}}, nil
-}
-
-// roomOf is the room of the player of a command, for its answer.
-func (c *Coordinator) roomOf(command *coordpb.Command) *wirepb.Room {
-	id := command.GetRoom().GetPlayer()
-	if b := command.GetBinding(); b != nil {
-		id = b.GetPlayer()
-	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.state.Room(game.PlayerID(id))
 }
 
 // roomDetail explains the refusals that concern chosen seats, correspondence matches and open tables.

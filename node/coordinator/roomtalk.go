@@ -1,38 +1,31 @@
 package coordinator
 
 import (
-	"google.golang.org/protobuf/proto"
-
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 
-// converse answers a call that takes no entry.
-func converse(reply func(*linkpb.Response), call func() (proto.Message, error)) {
-	m, err := call()
-	var payload []byte
+// talk answers room.talk.
+func (c call) talk(m *wirepb.TalkRequest) error {
+	if !c.leads() {
+		return errNotLeader
+	}
+	if c.reportLine(m) {
+		return nil
+	}
+	answer, err := c.say(m)
 	if err == nil {
-		payload, err = proto.Marshal(m)
+		c.reply(encoded(answer))
 	}
-	if err != nil {
-		reply(&linkpb.Response{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: err.Error()})
-		return
-	}
-	reply(&linkpb.Response{Payload: payload})
+	return err
 }
 
-// talked passes on what a player says in his room, or tells him again what he may have missed. As at tables, it takes no entry, and what was said lasts
-// as long as the coordinator has this leader.
-func (c *Coordinator) talked(req *linkpb.Request) (*wirepb.TalkReply, error) {
-	m, answer := &wirepb.TalkRequest{}, &wirepb.TalkReply{}
-	if err := decode(req, m); err != nil {
-		return nil, err
-	}
-	if !c.leads() {
-		return nil, game.Errorf(wirepb.Code_NOT_LEADER, "this node does not lead the coordinator")
-	}
-	id := game.PlayerID(req.GetPlayer())
+var errNotLeader = game.Errorf(wirepb.Code_NOT_LEADER, "this node does not lead the coordinator")
+
+// say sends a player's message to the room, or returns the messages that the player may have missed. As at tables, messages are in no log
+// entry, and last as long as the coordinator has this leader.
+func (c call) say(m *wirepb.TalkRequest) (*wirepb.TalkReply, error) {
+	id, answer := game.PlayerID(c.req.GetPlayer()), &wirepb.TalkReply{}
 	if m.Text != "" || m.Emote != 0 {
 		var err error
 		if answer.Line, err = c.cfg.Line(id, m.Text, m.Emote); err != nil {
@@ -41,7 +34,7 @@ func (c *Coordinator) talked(req *linkpb.Request) (*wirepb.TalkReply, error) {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	circle, err := c.state.Circle(id, req.GetEpoch())
+	circle, err := c.state.Circle(id, c.req.GetEpoch())
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +46,8 @@ func (c *Coordinator) talked(req *linkpb.Request) (*wirepb.TalkReply, error) {
 	answer.Line.Player, answer.Line.Name, answer.Line.Key, answer.Line.TimeMs = uint64(id), c.state.Who(id).Name, m.Key, now.UnixMilli()
 	c.said.Keep(c.state.Counts().Rooms, c.state.HasRoom)
 	line, fresh, err := c.said.Say(circle.Code, answer.Line, circle.Players, c.state.Now(), now)
-	if answer.Line = line; err != nil || !fresh {
+	answer.Line = line
+	if err != nil || !fresh {
 		return answer, err
 	}
 	c.push(circle.Tell(&wirepb.Notice{Body: &wirepb.Notice_Said{Said: &wirepb.Said{Line: line, Place: &wirepb.Said_Room{Room: circle.Code}}}}))

@@ -8,7 +8,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -28,21 +27,26 @@ type screen struct {
 	often *rate.Limiter
 }
 
-// screened has all in the player's room watch what he does, or tells him what they watch.
-func (c *Coordinator) screened(req *linkpb.Request) (*wirepb.ScreenReply, error) {
-	m := &wirepb.ScreenRequest{}
-	if err := decode(req, m); err != nil {
-		return nil, err
-	}
+// screen answers room.screen.
+func (c call) screen(m *wirepb.ScreenRequest) error {
 	if !c.leads() {
-		return nil, game.Errorf(wirepb.Code_NOT_LEADER, "this node does not lead the coordinator")
+		return errNotLeader
 	}
+	answer, err := c.steer(m)
+	if err == nil {
+		c.reply(encoded(answer))
+	}
+	return err
+}
+
+// steer changes what the player's room watches together, or returns it.
+func (c call) steer(m *wirepb.ScreenRequest) (*wirepb.ScreenReply, error) {
 	if len(m.GetScreen().GetLink())+len(m.GetScreen().GetClip()) > maxScreenLink || m.GetScreen().GetSpeed() > maxScreenSpeed {
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "link, clip id or speed exceeds its limit")
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	circle, err := c.state.Circle(game.PlayerID(req.GetPlayer()), req.GetEpoch())
+	circle, err := c.state.Circle(game.PlayerID(c.req.GetPlayer()), c.req.GetEpoch())
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +77,7 @@ func (c *Coordinator) screened(req *linkpb.Request) (*wirepb.ScreenReply, error)
 		return nil, game.Errorf(wirepb.Code_TOO_OFTEN, "rate limit exceeded: a burst of %d, then one every %v", screenBurst, screenEvery)
 	}
 	// Made anew, since a message keeps whatever else a client has put into it.
-	shown := &wirepb.Screen{Link: m.Screen.Link, Clip: m.Screen.Clip, Step: m.Screen.Step, Speed: m.Screen.Speed, Player: req.GetPlayer()}
+	shown := &wirepb.Screen{Link: m.Screen.Link, Clip: m.Screen.Clip, Step: m.Screen.Step, Speed: m.Screen.Speed, Player: c.req.GetPlayer()}
 	shows.shown, shows.at = shown, now
 	c.push(circle.Tell(&wirepb.Notice{Body: &wirepb.Notice_Screen{Screen: shown}}))
 	return &wirepb.ScreenReply{Screen: shown}, nil

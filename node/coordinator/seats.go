@@ -131,7 +131,8 @@ func (c *Coordinator) RemovePlayer(ctx context.Context, owner string, table game
 	unknown := game.Errorf(wirepb.Code_OUTCOME_UNKNOWN, "the table has not released the player yet; retry")
 	done := make(chan *linkpb.Response, 1)
 	unseat := &coordpb.Unseat{Table: uint64(table), Player: uint64(player)}
-	c.command(&coordpb.Command{Body: &coordpb.Command_Unseat{Unseat: unseat}}, func(r *linkpb.Response) { done <- r })
+	command := &coordpb.Command{Body: &coordpb.Command_Unseat{Unseat: unseat}}
+	c.put(request{command: command, encode: (*Coordinator).unseatReply, reply: func(r *linkpb.Response) { done <- r }})
 	var stay coordpb.Stay
 	select {
 	case r := <-done:

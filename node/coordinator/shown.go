@@ -10,7 +10,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/state"
-	"teahouse/pkg/game"
 	"teahouse/pkg/latency"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
@@ -73,16 +72,8 @@ func (c *Coordinator) progress(ticket uint64, now time.Time) *wirepb.Progress {
 	return c.shown(now).Progress(ticket, now)
 }
 
-// list answers queue.list without the log: the queues in the leader's Config are those that all replicas
-// use, and what it shows of the players may be a second old. One answer is encoded for everybody who asks
-// within that second.
-func (c *Coordinator) list(req *linkpb.Request) *linkpb.Response {
-	if err := decode(req, &wirepb.ListRequest{}); err != nil {
-		return &linkpb.Response{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: err.Error()}
-	}
-	if !c.leads() {
-		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
-	}
+// list shows the queues. Its counts may be a second old, because one reply is encoded for all callers within that second.
+func (c call) list(*wirepb.ListRequest) *linkpb.Response {
 	c.lists.Add(1)
 	payload, err := c.shown(c.cfg.Now()).list()
 	if err != nil { // a name that is not UTF-8

@@ -18,7 +18,7 @@ const (
 // maxTraces bounds the traced joins that are remembered. When there are more, all are forgotten: their traces lack the match.
 const maxTraces = 1024
 
-// traces are those of joins whose players wait for a table, by player. Only the reign uses them.
+// traces are those of joins whose players wait for a table, by player. Only the leader's loop uses them.
 type traces map[uint64]joined
 
 type joined struct {

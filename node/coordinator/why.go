@@ -1,22 +1,13 @@
 package coordinator
 
 import (
-	"google.golang.org/protobuf/proto"
-
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 
-// why says where a player is, as this replica knows it. It takes no entry: whoever asks can ask again.
-func (c *Coordinator) why(req *linkpb.Request) *linkpb.Response {
-	m := new(linkpb.Why)
-	if err := decode(req, m); err != nil {
-		return &linkpb.Response{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: err.Error()}
-	}
-	if !c.leads() {
-		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
-	}
+// why tells an operator where a player is.
+func (c call) why(m *linkpb.Why) *linkpb.Response {
 	c.mu.Lock()
 	out := c.state.Whereabouts(game.PlayerID(m.Player))
 	c.mu.Unlock()
@@ -27,9 +18,5 @@ func (c *Coordinator) why(req *linkpb.Request) *linkpb.Response {
 	if held := c.matchesOf(game.PlayerID(m.Player)); len(held.Matches)+len(held.Tickets) > 0 {
 		out.Correspondence = held
 	}
-	payload, err := proto.Marshal(out)
-	if err != nil {
-		return &linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: err.Error()}
-	}
-	return &linkpb.Response{Payload: payload}
+	return encoded(out)
 }

@@ -4,13 +4,16 @@ import (
 	"context"
 
 	"teahouse/node/account"
+	"teahouse/node/coordinator"
 	"teahouse/node/internal/admin"
 	"teahouse/node/internal/restore"
 	"teahouse/node/internal/service"
 	"teahouse/node/ladder"
 	"teahouse/node/login"
+	"teahouse/node/shard"
 	"teahouse/pkg/link"
 	"teahouse/pkg/wire"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // makeServices lists the node's services. It fails if a declared method has no handler, or two.
@@ -27,49 +30,47 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		operators.RebuildBoards = n.boards.Keeper.Rebuild
 	}
 	n.admin = admin.New(operators)
-	blocks, messages := split(n.chat.Handlers(), "chat.block", "chat.report") // blocks also stop friend requests
-	messages["match.talk"] = n.matches.Talk
+	blocks, messages := split(n.chat.Handlers(), wirepb.MethodChatBlock, wirepb.MethodChatReport) // blocks also stop friend requests
+	messages[wirepb.MethodMatchTalk] = n.matches.Talk
 	friends, others := split(n.people.Handlers(), "friend.")
 	all := []service.Service[Status]{
 		{
 			Name: "coordinator", Run: n.coord.Run,
-			Methods: service.All(n.coord.Handle,
-				link.MethodEnded, link.MethodRelay, link.MethodEnter, link.MethodLeave, link.MethodRename, link.MethodWho, link.MethodRevoked,
-				link.MethodWhy, link.MethodMaintain, link.MethodPlace, link.MethodPlayerMatches, link.MethodEngaged),
+			GroupScope: wirepb.Scope_CLUSTER, Group: service.All(n.coord.Handle, coordinator.Methods()...),
 			Status: func(s *Status) {
 				c := n.coord.Counts()
 				s.Queues = Queues{c.Waiting, c.Tables, c.MaxTables, c.Lists, c.Progress, c.Overviews, n.coord.Waited(), c.Matches, c.MaxMatches, c.MatchTickets}
 			},
 		},
-		{Name: "shards", Methods: service.All(n.member.ToShard, link.MethodCreate, link.MethodConfirm, link.MethodAbort, link.MethodForfeit, link.MethodTransfer, link.MethodPeek, link.MethodReadMatches, link.MethodCensus, link.MethodAdoptClocks, link.MethodSeat, link.MethodWatch, link.MethodReattach), Run: n.space.Run},
+		{Name: "shards", GroupScope: wirepb.Scope_TABLE, Group: service.All(n.member.ToShard, shard.Methods()...), Run: n.space.Run},
 		{Name: "membership", Methods: n.member.Methods()},
 		{Name: "admin", Methods: n.admin.Methods(), Run: n.admin.Run},
 		{Name: "gateways", Methods: service.Methods{link.MethodPresent: n.present, link.MethodLive: service.Typed(n.live)}},
 		{Name: "login", Methods: n.accounts.Handlers()},
 		{
 			Name:    "tokens",
-			Methods: service.Methods{"auth.guest": n.accounts.Guest(n.lookup, n.coord.Handle), link.MethodRenew: n.accounts.Renew(n.renew)},
+			Methods: service.Methods{wirepb.MethodAuthGuest: n.accounts.Guest(n.lookup, n.coord.Handle), link.MethodRenew: n.accounts.Renew(n.renew)},
 			Run:     func(ctx context.Context) error { n.signer.Follow(ctx, n.log); return nil },
 		},
 		{Name: "revocations", Run: g.keeper.Run, Status: func(s *Status) { s.Revocations = g.gate.Stats(g.keeper) }},
 		{Name: "visits", Run: g.visits.Run},
 		{Name: "backend", Methods: n.backend.Handlers(), Run: n.backend.Run, Status: func(s *Status) { s.Backend = n.backend.Stats() }},
-		{Name: "profiles", Methods: service.Methods{"account.profile": profiles.Profile, "account.hands": profiles.Hands}},
-		{Name: "matches", Methods: service.Methods{"match.list": n.matches.List, "match.result": n.matches.Result, "match.seen": n.matches.Seen}},
+		{Name: "profiles", Methods: service.Methods{wirepb.MethodAccountProfile: profiles.Profile, wirepb.MethodAccountHands: profiles.Hands}},
+		{Name: "matches", Methods: service.Methods{wirepb.MethodMatchList: n.matches.List, wirepb.MethodMatchResult: n.matches.Result, wirepb.MethodMatchSeen: n.matches.Seen}},
 		{Name: "cache", Methods: service.Methods{link.MethodStale: service.Typed(n.stale)}, Status: func(s *Status) { s.Cache = n.cached.known.Stats() }},
 		{
 			Name: "archive", Status: func(s *Status) { s.Archives = n.archives.Stats() },
 			Methods: service.Methods{
-				"archive.hand": n.archives.Hand, "archive.events": n.archives.Events, "archive.analyse": n.archives.Analyse,
-				"archive.again": n.archives.Again, "archive.share": n.archives.Share, "archive.links": n.archives.Links,
-				"archive.unshare": n.archives.Unshare, "archive.shared": n.archives.Shared, "archive.hide": n.archives.Hide,
-				"archive.upload": n.archives.Upload,
+				wirepb.MethodArchiveHand: n.archives.Hand, wirepb.MethodArchiveEvents: n.archives.Events, wirepb.MethodArchiveAnalyse: n.archives.Analyse,
+				wirepb.MethodArchiveAgain: n.archives.Again, wirepb.MethodArchiveShare: n.archives.Share, wirepb.MethodArchiveLinks: n.archives.Links,
+				wirepb.MethodArchiveUnshare: n.archives.Unshare, wirepb.MethodArchiveShared: n.archives.Shared, wirepb.MethodArchiveHide: n.archives.Hide,
+				wirepb.MethodArchiveUpload: n.archives.Upload,
 			},
 		},
-		{Name: "leaderboards", Methods: service.Methods{"board.show": n.boards.Show}, Status: func(s *Status) { s.Boards = n.boards.Stats() }},
+		{Name: "leaderboards", Methods: service.Methods{wirepb.MethodBoardShow: n.boards.Show}, Status: func(s *Status) { s.Boards = n.boards.Stats() }},
 		{Name: "leaderboard updates", Off: n.boards.Keeper == nil, Run: n.boards.Keeper.Run},
-		{Name: "daily", Off: n.off("daily"), Methods: service.Methods{"daily.get": n.daily.Get, "daily.play": n.daily.Play}, Run: n.daily.Run},
-		{Name: "ladder", Off: n.off("ladder"), Methods: service.Methods{"ladder.show": bots.Show, "ladder.play": bots.Play}},
+		{Name: "daily", Off: n.off("daily"), Methods: service.Methods{wirepb.MethodDailyGet: n.daily.Get, wirepb.MethodDailyPlay: n.daily.Play}, Run: n.daily.Run},
+		{Name: "ladder", Off: n.off("ladder"), Methods: service.Methods{wirepb.MethodLadderShow: bots.Show, wirepb.MethodLadderPlay: bots.Play}},
 		{Name: "blocks", Methods: blocks},
 		{Name: "chat", Off: n.off("chat"), Methods: messages, Run: n.chat.Run, Status: func(s *Status) { s.Chat = n.chat.Stats() }},
 		{Name: "blocklist", Run: n.words.Run},
@@ -90,7 +91,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		},
 		{Name: "packs", Off: n.packs == nil, Run: n.packs.Run, Status: func(s *Status) { s.Packs = n.packs.Stats() }},
 		{Name: "buckets", Off: n.buckets == nil, Run: n.buckets.Run, Status: func(s *Status) { s.Buckets = n.buckets.Stats() }},
-		{Name: "echo", Off: !n.cfg.Echo, Methods: service.Methods{"bench.echo": service.Echo}},
+		{Name: "echo", Off: !n.cfg.Echo, Methods: service.Methods{wirepb.MethodBenchEcho: service.Echo}},
 	}
 	n.services, err = service.New(link.Methods(), wire.NewMethods().All(), n.admin.Audited, all...)
 	return err

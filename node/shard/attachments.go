@@ -149,7 +149,7 @@ func (l *reign) awaitReturn(ids []game.TableID, breaks uint64, match func(table.
 	} else if due > l.detachAt {
 		l.detachAt += after / 10
 	}
-	l.timers.add(l.detachAt, func() { l.detach(list, breaks) })
+	l.timers.Add(l.detachAt, func() { l.detach(list, breaks) })
 }
 
 func (l *reign) detach(list []watched, breaks uint64) {

@@ -5,7 +5,6 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -15,10 +14,6 @@ const frozenWait = 4 * time.Second
 
 // mayMove reports whether a request is for a table that a transfer has frozen, or may freeze before the request is applied.
 func (s *Shard) mayMove(req *linkpb.Request) bool {
-	switch req.GetMethod() {
-	case link.MethodCreate, link.MethodConfirm, link.MethodReadMatches, link.MethodCensus, link.MethodReattach, link.MethodTransfer:
-		return false
-	}
 	id := game.TableID(req.GetTable())
 	match := s.matches.Load() > 0 && s.known.isMatch(id)
 	return match || s.transfersNow().Awaits(id)
@@ -26,13 +21,13 @@ func (s *Shard) mayMove(req *linkpb.Request) bool {
 
 // handleMovable handles such a request. It waits while the table is frozen. If the match then has left, the answer is TABLE_GONE,
 // and the coordinator already knows its new table.
-func (s *Shard) handleMovable(from string, req *linkpb.Request, reply func(*linkpb.Response), until time.Time) {
+func (s *Shard) handleMovable(m method, from string, req *linkpb.Request, reply func(*linkpb.Response), until time.Time) {
 	wait := func() {
 		if !s.cfg.Now().Before(until) {
 			end(game.Errorf(wirepb.Code_BUSY, "the match is not available at the moment: retry"), reply)
 			return
 		}
-		again := func() { s.handleMovable(from, req, reply, until) }
+		again := func() { s.handleMovable(m, from, req, reply, until) }
 		end(s.look(again, func(r *table.Reply) { reply(response(r)) }), reply)
 	}
 	if s.transfersNow().Awaits(game.TableID(req.GetTable())) {
@@ -46,5 +41,5 @@ func (s *Shard) handleMovable(from string, req *linkpb.Request, reply func(*link
 		}
 		reply(r)
 	}
-	end(s.handle(from, req, answered), answered)
+	end(s.handle(m, from, req, answered), answered)
 }

@@ -13,24 +13,11 @@ import (
 	"teahouse/pkg/fair"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/utf8json"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
-
-// Handle handles a request of a gateway or of the coordinator. It does not block; reply is called
-// exactly once, from any goroutine, and must not block. Apart from requests that cannot be proposed
-// (NOT_LEADER, a bound), Handle itself refuses only what no state of the table would accept;
-// everything else is decided when the command is applied.
-func (s *Shard) Handle(from string, req *linkpb.Request, reply func(*linkpb.Response)) {
-	if s.mayMove(req) {
-		s.handleMovable(from, req, reply, s.cfg.Now().Add(frozenWait))
-		return
-	}
-	end(s.handle(from, req, reply), reply)
-}
 
 // end answers a request that was refused at once.
 func end(err error, reply func(*linkpb.Response)) {
@@ -39,93 +26,18 @@ func end(err error, reply func(*linkpb.Response)) {
 	}
 }
 
-func (s *Shard) handle(from string, req *linkpb.Request, reply func(*linkpb.Response)) error {
-	switch req.GetMethod() {
-	case link.MethodCreate:
-		return s.handleCreate(req, reply)
-	case link.MethodConfirm:
-		return s.handleConfirm(req, reply)
-	case link.MethodAbort:
-		return s.handleAbort(req, reply)
-	case link.MethodForfeit:
-		return s.handleForfeit(req, reply)
-	case link.MethodTransfer:
-		return s.handleTransfer(req, reply)
-	case link.MethodAdoptClocks:
-		return s.handleAdoptClocks(req, reply)
-	case link.MethodPeek:
-		return s.handlePeek(req, reply)
-	case link.MethodReadMatches:
-		return s.handleReadMatches(req, reply)
-	case link.MethodCensus:
-		return s.handleCensus(reply)
-	case link.MethodSeat:
-		return s.handleSeat(req, reply)
-	case link.MethodReattach:
-		return s.handleReattach(from, req, reply)
-	case link.MethodWatch:
-		return s.handleWatch(req, reply, false)
-	case "table.cheer": // by whoever has no seat
-		return s.handleCheer(req, reply)
-	}
-	return s.handleTable(from, req, reply, false)
-}
-
-// handleTable handles a request about a table. looked means that the state was brought up to date for it.
-func (s *Shard) handleTable(from string, req *linkpb.Request, reply func(*linkpb.Response), looked bool) error {
-	id := game.TableID(req.GetTable())
-	c := &tablepb.Command{Table: req.GetTable()}
-	switch {
-	case id.Shard() != s.cfg.Group:
-		return game.Errorf(wirepb.Code_BAD_REQUEST, "table %v does not belong to shard %d", id, s.cfg.Group)
-	case req.GetPlayer() == 0:
-		return game.Errorf(wirepb.Code_NOT_LOGGED_IN, "no player")
-	case s.runtime.Term() == 0:
-		return refused(wirepb.Code_NOT_LEADER)
-	}
-	switch there, err := s.known.refuse(id, req.GetPlayer(), looked); {
-	case err != nil:
+func (s *Shard) handleAttach(gateway string, req *linkpb.Request, reply func(*linkpb.Response)) error {
+	var m wirepb.AttachRequest
+	if err := decode(req, &m); err != nil {
 		return err
-	case !there && looked:
-		return game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "the table is not here yet")
-	case !there:
-		return s.look(
-			func() { end(s.handleTable(from, req, reply, true), reply) },
-			func(r *table.Reply) { reply(response(r)) },
-		)
 	}
-	if s.known.isKept(id) {
-		return errKept
+	attach := &tablepb.Attach{
+		Player: req.GetPlayer(), Epoch: req.GetEpoch(), Gateway: gateway, Session: req.GetSession(), LastEvent: m.GetLastEvent(), LagMs: s.cfg.lag(req),
 	}
-	switch req.GetMethod() {
-	case "table.move":
-		return s.handleMove(req, c, reply)
-	case "table.hints":
-		return s.handleHints(req, reply)
-	case "table.attach":
-		var m wirepb.AttachRequest
-		if err := decode(req, &m); err != nil {
-			return err
-		}
-		c.Body = &tablepb.Command_Attach{Attach: &tablepb.Attach{
-			Player: req.GetPlayer(), Epoch: req.GetEpoch(), Gateway: from, Session: req.GetSession(), LastEvent: m.GetLastEvent(),
-			LagMs: s.cfg.lag(req),
-		}}
-	case "table.detach":
-		return s.handleDetach(req, reply)
-	case "table.talk":
-		return s.handleTalk(req, reply)
-	case "table.report":
-		return s.handleReport(req, reply)
-	case "table.leave":
-		return s.handleLeave(req, reply)
-	default:
-		return game.Errorf(wirepb.Code_UNKNOWN_METHOD, "%q is not a method of a table", req.GetMethod())
-	}
-	return s.propose(c, req, reply)
+	return s.propose(&tablepb.Command{Table: req.GetTable(), Body: &tablepb.Command_Attach{Attach: attach}}, req, reply)
 }
 
-func (s *Shard) handleMove(req *linkpb.Request, c *tablepb.Command, reply func(*linkpb.Response)) error {
+func (s *Shard) handleMove(req *linkpb.Request, reply func(*linkpb.Response)) error {
 	var m wirepb.MoveRequest
 	if !movecodec.DecodeRequest(req.GetPayload(), &m) {
 		if err := decode(req, &m); err != nil {
@@ -156,6 +68,7 @@ func (s *Shard) handleMove(req *linkpb.Request, c *tablepb.Command, reply func(*
 	if m.GetResign() && !s.cfg.allows(versions.OpenGames) {
 		return game.Errorf(wirepb.Code_NOT_OFFERED, "resigning needs cluster level %d", versions.OpenGames)
 	}
+	c := &tablepb.Command{Table: req.GetTable()}
 	c.Body = &tablepb.Command_Move{Move: &tablepb.Move{
 		Player: req.GetPlayer(), Epoch: req.GetEpoch(), Number: m.GetNumber(), Prompt: m.GetPrompt(),
 		Move: m.GetMove(), AutoPlay: m.GetAutoPlay(), Nonce: m.GetNonce(), Hand: m.GetHand(),

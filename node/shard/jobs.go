@@ -3,13 +3,15 @@ package shard
 import (
 	"context"
 	"errors"
-	"slices"
+	"time"
 
+	"teahouse/node/internal/duty"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/panics"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -17,18 +19,17 @@ import (
 // until it succeeds, a conflict at a slow rate. It ends with a command that removes its cause from
 // the state.
 type jobs struct {
-	known   map[jobKey]bool // from when a job is found until its command is applied
-	resting []*job          // failed, each with a timer that queues it again
+	known map[jobKey]bool // from when a job is found until its command is applied
 
 	// Correspondence matches have a line of their own, so that their backlog does not delay live tables.
-	live, matches jobLine
+	live, matches *jobLine
 
 	settling, ending outage
 }
 
 type jobLine struct {
-	queue   []*job // to be started
-	running int
+	queue  []*job            // to be started
+	sender duty.Sender[*job] // queues a failed job again after its pause
 }
 
 // jobKey identifies a job; hand 0 is the outbox item of an ended table.
@@ -46,8 +47,6 @@ type job struct {
 	result game.HandResult
 	ended  *linkpb.TableEnded
 	voided *game.VoidedRound // not nil if the round of the ended table had no last hand
-	tries  int
-	line   *jobLine
 	// finished is not nil if the ended table is a correspondence match.
 	finished *game.MatchResult
 	// exit is not nil if key.player leaves a correspondence match.
@@ -66,8 +65,26 @@ type job struct {
 	transcribed []byte    // the archive to store; nil = the result's own
 }
 
-func newJobs() jobs {
-	return jobs{known: make(map[jobKey]bool), settling: outage{what: "settlement"}, ending: outage{what: "reporting ended tables"}}
+func (l *reign) newJobs() jobs {
+	pause := func(one *job, failures int) time.Duration {
+		if one.conflict { // only an operator can correct the database
+			return l.s.cfg.ConflictPause
+		}
+		return l.s.cfg.retryPause(failures)
+	}
+	newLine := func() *jobLine {
+		line := &jobLine{sender: duty.Sender[*job]{Post: l.Post, After: l.after, Pause: pause}}
+		line.sender.Retry = func(one *job) { line.queue = append(line.queue, one) }
+		return line
+	}
+	return jobs{
+		known: make(map[jobKey]bool), live: newLine(), matches: newLine(),
+		settling: outage{what: "settlement"}, ending: outage{what: "reporting ended tables"},
+	}
+}
+
+func (c *Config) retryPause(failures int) time.Duration {
+	return retry.Backoff{Min: c.RetryMin, Max: c.RetryMax}.After(failures)
 }
 
 // findJobs queues the jobs of table t that are not known yet. The caller holds Shard.mu.
@@ -118,54 +135,36 @@ func (l *reign) findJobs(t *table.Table) {
 }
 
 func (j *jobs) add(t *table.Table, one *job) {
-	if one.line = &j.live; t.Correspondence() {
-		one.line = &j.matches
+	line := j.live
+	if t.Correspondence() {
+		line = j.matches
 	}
 	j.known[one.key] = true
-	one.line.queue = append(one.line.queue, one)
+	line.queue = append(line.queue, one)
 }
 
-// rest makes a failed job wait before it is tried again.
-func (l *reign) rest(one *job) {
-	pause := min(l.s.cfg.RetryMin<<min(one.tries, 16), l.s.cfg.RetryMax)
-	if one.conflict { // only a person can correct the database
-		pause = l.s.cfg.ConflictPause
-	}
-	one.tries++
-	l.jobs.resting = append(l.jobs.resting, one)
-	l.after(pause, func() { l.jobs.wake(func(j *job) bool { return j == one }) })
+// startJobs keeps a limited number of jobs running. They end with the leadership term.
+func (l *reign) startJobs() {
+	l.startLine(l.jobs.live, l.s.cfg.SettleAtOnce)
+	l.startLine(l.jobs.matches, max(l.s.cfg.SettleAtOnce/2, 1))
 }
 
-// wake queues the resting jobs that match.
-func (j *jobs) wake(match func(*job) bool) {
-	j.resting = slices.DeleteFunc(j.resting, func(one *job) bool {
-		if match(one) {
-			one.line.queue = append(one.line.queue, one)
-			return true
-		}
-		return false
-	})
-}
-
-// startJobs keeps a bounded number of jobs running. They end with ctx, that is with the leadership.
-func (l *reign) startJobs(ctx context.Context) {
-	l.startLine(ctx, &l.jobs.live, l.s.cfg.SettleAtOnce)
-	l.startLine(ctx, &l.jobs.matches, max(l.s.cfg.SettleAtOnce/2, 1))
-}
-
-func (l *reign) startLine(ctx context.Context, line *jobLine, atOnce int) {
-	for ctx.Err() == nil && line.running < atOnce && len(line.queue) > 0 {
+func (l *reign) startLine(line *jobLine, atOnce int) {
+	for l.ctx.Err() == nil && line.sender.Open() < atOnce && len(line.queue) > 0 {
 		one := line.queue[0]
 		line.queue[0] = nil
 		line.queue = line.queue[1:]
-		line.running++
-		err := l.pooled(func() {
-			// A job that panics has failed and is retried like any other.
-			err := panics.Try(func() error { return l.s.do(ctx, one) })
-			l.Post(func() { l.finishJob(one, err) })
-		})
+		do := func(ctx context.Context) error { return l.s.do(ctx, one) }
+		line.sender.Send(l.ctx, one, l.inPool(do), func(err error) bool { return l.finishJob(one, err) })
+	}
+}
+
+// inPool makes a Sender's call of work that may block. If the work panics or the pool is full, the call has failed.
+func (l *reign) inPool(work func(context.Context) error) func(context.Context, func(error)) {
+	return func(ctx context.Context, done func(error)) {
+		err := l.pooled(func() { done(panics.Try(func() error { return work(ctx) })) })
 		if err != nil {
-			l.finishJob(one, err)
+			done(err)
 		}
 	}
 }
@@ -205,8 +204,7 @@ func (s *Shard) do(ctx context.Context, one *job) error {
 }
 
 // finishJob handles a job's outcome, on the loop.
-func (l *reign) finishJob(one *job, err error) {
-	one.line.running--
+func (l *reign) finishJob(one *job, err error) (again bool) {
 	id := one.key.table
 	outage := &l.jobs.settling
 	if one.ended != nil {
@@ -223,16 +221,18 @@ func (l *reign) finishJob(one *job, err error) {
 			l.s.cfg.Logger.Error("ALARM: the database holds a different result for this hand; will retry",
 				"table", id.String(), "hand", one.key.hand, "every", l.s.cfg.ConflictPause)
 		}
-		l.rest(one)
+		return true
 	case err != nil:
-		l.rest(one) // one.conflict stays: an unreachable database does not disprove the conflict
 		if one.key.hand != 0 {
 			l.s.failures.Add(1)
 		}
 		outage.failed(&l.s.cfg, one.key, err)
+		return true // one.conflict stays: an unreachable database does not disprove the conflict
 	default:
 		if outage.over(&l.s.cfg) { // no need for the other jobs to wait until their next try
-			l.jobs.wake(func(j *job) bool { return (j.ended == nil) == (one.ended == nil) })
+			sameCallee := func(j *job) bool { return (j.ended == nil) == (one.ended == nil) }
+			l.jobs.live.sender.Resume(sameCallee)
+			l.jobs.matches.sender.Resume(sameCallee)
 		}
 		if one.conflict {
 			l.s.cfg.Logger.Info("the result is now in the database", "table", id.String(), "hand", one.key.hand)
@@ -249,6 +249,7 @@ func (l *reign) finishJob(one *job, err error) {
 		}
 		l.command(one.done(), func(l *reign) { delete(l.jobs.known, one.key) })
 	}
+	return false
 }
 
 // done returns the command that removes a finished job's cause from the state.

@@ -7,6 +7,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/internal/duty"
 	"teahouse/node/leader"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
@@ -45,8 +46,8 @@ type reign struct {
 
 	tick time.Time // the next commit tick; zero while the shard does not batch
 
-	commands []item // the leader's own; they are proposed before requests
-	timers   timers
+	commands []item                                  // the leader's own; they are proposed before requests
+	timers   duty.Timers                             // in log time: the pauses of bots, detaches, retries
 	detachAt uint64                                  // log time of the latest detaches among them
 	thinking map[game.TableID]*[game.MaxSeats]uint64 // prompts that bots were given, by seat
 	jobs     jobs
@@ -70,10 +71,11 @@ type reign struct {
 func (s *Shard) begin(ctx context.Context, r *leader.Reign) leader.Work {
 	l := &reign{
 		Reign: r, s: s, ctx: ctx,
-		thinking: make(map[game.TableID]*[game.MaxSeats]uint64), jobs: newJobs(), saver: newSaver(), shows: make(map[game.TableID]*show),
+		thinking: make(map[game.TableID]*[game.MaxSeats]uint64), shows: make(map[game.TableID]*show),
 		supervision: supervision{changed: make(map[game.TableID]bool), voiding: make(map[game.TableID]bool), pausing: make(map[game.TableID]bool)},
 		scripts:     &scripts{s: s, ctx: ctx, began: s.cfg.Now(), lanes: make(map[game.TableID]*lane)},
 	}
+	l.jobs, l.saver = l.newJobs(), l.newSaver()
 	s.scripts.Store(l.scripts)
 	l.beginTakeover()
 	return l
@@ -101,9 +103,12 @@ func (l *reign) Turn(passed time.Duration) {
 	if l.tookOver {
 		l.scripts.synchronize(l.Now(), l.now())
 	}
-	for _, f := range l.timers.due(l.now()) {
-		f()
-	}
+	l.timers.Fire(l.now())
+}
+
+// after calls f on the loop once d has passed in log time.
+func (l *reign) after(d time.Duration, f func()) {
+	l.timers.Add(l.now()+uint64(d/time.Millisecond), f)
 }
 
 // Wait implements leader.Work. It ticks only while something depends on time.
@@ -111,7 +116,7 @@ func (l *reign) Wait() time.Duration {
 	if l.Proposing() {
 		return leader.TickEvery
 	}
-	next, ok := l.timers.next()
+	next, ok := l.timers.Next()
 	l.s.mu.Lock()
 	due, some := l.s.state.NextDeadline()
 	l.s.mu.Unlock()
@@ -305,7 +310,7 @@ func (l *reign) findWork() {
 			l.think(th)
 		}
 	}
-	l.startJobs(l.ctx)
+	l.startJobs()
 	l.startSave()
 }
 

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
+	"teahouse/node/internal/duty"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/panics"
 )
 
 const (
@@ -27,10 +27,10 @@ type saver struct {
 
 	armed bool // a timer will set due
 	due   bool
-	busy  bool // a transaction is running, or the pause after a failed one
 	// size is the number of matches in the next transaction. It starts again at 1 after a failure, so that a checkpoint that
 	// the database refuses does not block the others.
 	size   int
+	sender duty.Sender[struct{}]
 	outage outage
 }
 
@@ -42,8 +42,12 @@ type saving struct {
 	superseded bool   // the database has the match from another table
 }
 
-func newSaver() saver {
-	return saver{matches: make(map[game.TableID]*saving), size: saveAtOnce, outage: outage{what: "saving correspondence matches"}}
+func (l *reign) newSaver() saver {
+	pause := func(_ struct{}, failures int) time.Duration { return l.s.cfg.retryPause(failures) }
+	return saver{
+		matches: make(map[game.TableID]*saving), size: saveAtOnce, outage: outage{what: "saving correspondence matches"},
+		sender: duty.Sender[struct{}]{Post: l.Post, After: l.after, Pause: pause},
+	}
 }
 
 // stored reports whether the database has a checkpoint with a table's pending hand or, for hand 0, with all its changes.
@@ -82,24 +86,22 @@ func (l *reign) queueSave(t *table.Table) {
 // startSave starts the next transaction if it is due.
 func (l *reign) startSave() {
 	sv := &l.saver
-	if !sv.due || sv.busy || l.ctx.Err() != nil {
+	if !sv.due || !sv.sender.Ready(struct{}{}, 1) || l.ctx.Err() != nil {
 		return
 	}
 	n := min(len(sv.queue), sv.size)
 	l.s.mu.Lock()
 	w := &write{tables: slices.Clone(sv.queue[:n]), now: l.moment()}
 	l.s.mu.Unlock()
-	if sv.queue, sv.due = sv.queue[n:], len(sv.queue) > n; n == 0 {
+	sv.queue, sv.due = sv.queue[n:], len(sv.queue) > n
+	if n == 0 {
 		return
 	}
-	sv.busy = true
-	err := l.pooled(func() {
-		err := panics.Try(func() error { return l.s.save(l.ctx, w) })
-		l.Post(func() { l.finishSave(w, err) })
-	})
-	if err != nil {
+	save := func(ctx context.Context) error { return l.s.save(ctx, w) }
+	sv.sender.Send(l.ctx, struct{}{}, l.inPool(save), func(err error) bool {
 		l.finishSave(w, err)
-	}
+		return err != nil
+	})
 }
 
 // write is one transaction of the saver.
@@ -161,17 +163,15 @@ func (s *Shard) checkpoint(id game.TableID, now table.Moment) (encode func() gam
 func (l *reign) finishSave(w *write, err error) {
 	sv, cfg := &l.saver, &l.s.cfg
 	if err != nil {
-		pause := min(cfg.RetryMin<<min(sv.outage.failures, 16), cfg.RetryMax)
 		sv.outage.failed(cfg, jobKey{table: w.tables[0]}, err)
 		sv.queue, sv.size, sv.due = append(sv.queue, w.tables...), 1, true
-		l.after(pause, func() { sv.busy = false })
 		return
 	}
 	if len(w.taken) > 0 {
 		sv.outage.over(cfg)
 		sv.size = min(2*sv.size, saveAtOnce)
 	}
-	if sv.busy = false; w.visited < len(w.tables) {
+	if w.visited < len(w.tables) {
 		sv.queue, sv.due = slices.Concat(w.tables[w.visited:], sv.queue), true
 	}
 	var touched []game.TableID

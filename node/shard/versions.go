@@ -105,7 +105,7 @@ func (s *Shard) Games() (all []*linkpb.GameUse) {
 }
 
 // handleCensus answers with the leader's Games.
-func (s *Shard) handleCensus(reply func(*linkpb.Response)) error {
+func (s *Shard) handleCensus(_ *linkpb.Request, reply func(*linkpb.Response)) error {
 	if s.runtime.Status().Announced == 0 {
 		return refused(wirepb.Code_NOT_LEADER)
 	}

@@ -8,6 +8,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
@@ -28,8 +30,12 @@ type Methods = map[string]Handler
 type Service[S any] struct {
 	Name    string
 	Methods Methods
-	Run     func(context.Context) error // until the context ends; an error stops the node
-	Status  func(*S)                    // fills in the service's part
+	// Group are the methods in the dispatch table of a kind of Raft group: the coordinator (scope CLUSTER) or the shards (TABLE). Another
+	// service may take one of them over.
+	Group      Methods
+	GroupScope wirepb.Scope
+	Run        func(context.Context) error // until the context ends; an error stops the node
+	Status     func(*S)                    // fills in the service's part
 	// Off makes the service's methods answer UNKNOWN_METHOD. Run and Status are not called.
 	Off bool
 }
@@ -43,12 +49,17 @@ type Set[S any] struct {
 	Running  []Service[S] // those that are not off
 }
 
-// New checks the services against the declared methods. The coordinator and the shards execute the client methods of scope
-// CLUSTER and TABLE that no service takes.
+// scopes maps the target of a cluster method to the scope of the client methods that the same groups execute.
+var scopes = map[link.Target]wirepb.Scope{link.ToCoordinator: wirepb.Scope_CLUSTER, link.ToShard: wirepb.Scope_TABLE}
+
+// New checks the services against the declared methods. Handlers lacks the client methods that a group executes, because node/ingress
+// passes those straight to the group.
 func New[S any](cluster []link.Method, clients []wire.Method, audit Auditor, services ...Service[S]) (*Set[S], error) {
 	set, owners := &Set[S]{Handlers: make(Methods)}, make(map[string]string)
+	groups := make(map[wirepb.Scope]Methods)
 	var errs []error
 	for _, s := range services {
+		groups[s.GroupScope] = s.Group
 		for name, handler := range s.Methods {
 			if owner, taken := owners[name]; taken {
 				errs = append(errs, fmt.Errorf("services %s and %s both handle %s", owner, s.Name, name))
@@ -62,23 +73,31 @@ func New[S any](cluster []link.Method, clients []wire.Method, audit Auditor, ser
 			set.Running = append(set.Running, s)
 		}
 	}
-	declared := func(name string, required bool) {
-		if required && set.Handlers[name] == nil {
-			errs = append(errs, fmt.Errorf("no service handles %s", name))
-		}
-		delete(owners, name)
-	}
+	declared := make(map[string]bool)
 	for _, m := range cluster {
-		declared(m.Name, true)
+		declared[m.Name] = true
+		if set.Handlers[m.Name] == nil {
+			set.Handlers[m.Name] = groups[scopes[m.Target]][m.Name]
+		}
+		if set.Handlers[m.Name] == nil {
+			errs = append(errs, fmt.Errorf("no service handles %s", m.Name))
+		}
 		if m.Audited() {
 			set.Handlers[m.Name] = audit(m, set.Handlers[m.Name])
 		}
 	}
 	for _, m := range clients {
-		declared(m.Name, m.Scope == wirepb.Scope_SESSION)
+		declared[m.Name] = true
+		if set.Handlers[m.Name] == nil && groups[m.Scope][m.Name] == nil && !m.Handling.GetLocal() {
+			errs = append(errs, fmt.Errorf("no service handles %s", m.Name))
+		}
 	}
-	for name, owner := range owners {
-		errs = append(errs, fmt.Errorf("service %s handles %s, which is not declared", owner, name))
+	for _, s := range services {
+		for _, name := range slices.AppendSeq(slices.Collect(maps.Keys(s.Methods)), maps.Keys(s.Group)) {
+			if !declared[name] {
+				errs = append(errs, fmt.Errorf("service %s handles %s, which is not declared", s.Name, name))
+			}
+		}
 	}
 	return set, errors.Join(errs...)
 }

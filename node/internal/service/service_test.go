@@ -12,8 +12,8 @@ import (
 )
 
 func TestNew(t *testing.T) {
-	cluster := []link.Method{{Name: "change", Caller: "admin", Mutates: true}, {Name: "read", Caller: "admin"}}
-	clients := []wire.Method{{Name: "say", Scope: wirepb.Scope_SESSION}, {Name: "move", Scope: wirepb.Scope_TABLE}}
+	cluster := []link.Method{{Name: "change", Caller: "admin", Mutates: true}, {Name: "read", Caller: "admin"}, {Name: "create", Target: link.ToShard}}
+	clients := []wire.Method{{Name: "say", Scope: wirepb.Scope_SESSION}, {Name: "move", Scope: wirepb.Scope_TABLE}, {Name: "watch", Scope: wirepb.Scope_TABLE, Handling: &wirepb.Handling{Local: true}}}
 	ok := func(_ string, _ *linkpb.Request, reply Reply) { reply(&linkpb.Response{}) }
 	var audited []string
 	audit := func(m link.Method, h Handler) Handler {
@@ -24,7 +24,11 @@ func TestNew(t *testing.T) {
 	}
 	admin := Service[int]{Name: "admin", Methods: All(ok, "change", "read"), Status: func(s *int) { *s += 1 }}
 	chat := Service[int]{Name: "chat", Methods: All(ok, "say"), Status: func(s *int) { *s += 10 }, Off: true}
+	shards := Service[int]{Name: "shards", GroupScope: wirepb.Scope_TABLE, Group: All(ok, "move", "create")}
 	for want, services := range map[string][]Service[int]{
+		"no service handles move":    {admin, chat, {Name: "coordinator", GroupScope: wirepb.Scope_CLUSTER, Group: shards.Group}},
+		"no service handles create":  {admin, chat, {Name: "coordinator", GroupScope: wirepb.Scope_CLUSTER, Group: shards.Group}},
+		"shards handles typo":        {admin, chat, {Name: "shards", GroupScope: wirepb.Scope_TABLE, Group: All(ok, "typo")}},
 		"no service handles say":     {admin},
 		"no service handles change":  {chat},
 		"chat and x both handle say": {admin, chat, {Name: "x", Methods: All(ok, "say")}},
@@ -34,11 +38,11 @@ func TestNew(t *testing.T) {
 			t.Errorf("got %v, want %q", err, want)
 		}
 	}
-	set, err := New(cluster, clients, audit, admin, chat)
+	set, err := New(cluster, clients, audit, admin, chat, shards)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, want := range map[string]wirepb.Code{"change": wirepb.Code_OK, "read": wirepb.Code_OK, "say": wirepb.Code_UNKNOWN_METHOD} {
+	for name, want := range map[string]wirepb.Code{"change": wirepb.Code_OK, "read": wirepb.Code_OK, "create": wirepb.Code_OK, "say": wirepb.Code_UNKNOWN_METHOD} {
 		var got *linkpb.Response
 		set.Handlers[name]("", &linkpb.Request{}, func(r *linkpb.Response) { got = r })
 		if got.Code != want {

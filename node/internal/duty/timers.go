@@ -1,34 +1,36 @@
-package shard
+package duty
 
-import (
-	"container/heap"
-	"time"
-)
+import "container/heap"
 
-// timers are the leader's timers, in log time: bots' pauses, detaches, retries. They end with the
-// leadership; the next leader sets its own.
-type timers struct{ order timerHeap }
+// Timers are the timers of a leader's loop, by a clock and in a unit that the loop chooses. They end with the leadership term, and
+// the next leader sets its own. The zero value has none.
+type Timers struct{ order timerHeap }
 
 type timer struct {
 	due uint64
 	f   func()
 }
 
-func (t *timers) add(due uint64, f func()) { heap.Push(&t.order, timer{due, f}) }
+// Add sets a timer.
+func (t *Timers) Add(due uint64, f func()) { heap.Push(&t.order, timer{due, f}) }
 
-func (t *timers) next() (due uint64, ok bool) {
+// Next returns when the first timer is due.
+func (t *Timers) Next() (due uint64, ok bool) {
 	if len(t.order) == 0 {
 		return 0, false
 	}
 	return t.order[0].due, true
 }
 
-func (t *timers) due(now uint64) []func() {
+// Fire runs the timers that are due. A timer that one of them sets waits for the next call.
+func (t *Timers) Fire(now uint64) {
 	var due []func()
 	for len(t.order) > 0 && t.order[0].due <= now {
 		due = append(due, heap.Pop(&t.order).(timer).f)
 	}
-	return due
+	for _, f := range due {
+		f()
+	}
 }
 
 type timerHeap []timer
@@ -44,9 +46,4 @@ func (h *timerHeap) Pop() any {
 	old[n] = timer{}
 	*h = old[:n]
 	return x
-}
-
-// after calls f on the loop once d has passed in log time.
-func (l *reign) after(d time.Duration, f func()) {
-	l.timers.add(l.now()+uint64(d/time.Millisecond), f)
 }

@@ -1,0 +1,144 @@
+package coordinator
+
+import (
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// The readers of logins, tickets and the calls of nodes. Each writes its command in the format of the cluster's level.
+
+// Limits of a request's content. They do not depend on the state, so a request that exceeds them is refused without the log.
+const (
+	maxName       = 32 // runes of a guest's name
+	maxEndPlayers = 16
+	maxEndStays   = 1024 // an open table also lists players that have left and are not released yet
+)
+
+// session returns where the caller is connected.
+func (c call) session() *coordpb.Place {
+	place := &coordpb.Place{Gateway: c.from, Session: c.req.GetSession(), OpenTables: c.openTables()}
+	if c.allows(versions.Presence) {
+		place.Origin = c.req.GetOrigin()
+	}
+	return place
+}
+
+// openTables reports whether both the client and the cluster support open tables.
+func (c call) openTables() bool { return c.req.GetOpenTables() && c.allows(versions.OpenTables) }
+
+func (c call) readGuest(m *wirepb.GuestRequest) (*coordpb.Command, error) {
+	name, err := cleanName(m.GetName())
+	if err != nil {
+		return nil, err
+	}
+	return &coordpb.Command{Body: &coordpb.Command_Guest{Guest: &coordpb.Guest{Name: name, Place: c.session()}}}, nil
+}
+
+// cleanName trims a name and refuses one with characters that could disturb other players' screens.
+func cleanName(name string) (string, error) {
+	name = strings.TrimSpace(name)
+	if utf8.RuneCountInString(name) > maxName {
+		return "", game.Errorf(wirepb.Code_BAD_REQUEST, "name of more than %d characters", maxName)
+	}
+	for _, r := range name {
+		if !unicode.IsPrint(r) && !unicode.Is(unicode.Join_Control, r) { // node/login decides where a joiner may stand
+			return "", game.Errorf(wirepb.Code_BAD_REQUEST, "name with an unprintable character %U", r)
+		}
+	}
+	return name, nil
+}
+
+// readResume reads a login whose token the gateway has verified and removed.
+func (c call) readResume(m *wirepb.ResumeRequest) (*coordpb.Command, error) {
+	if c.req.GetPlayer() == 0 {
+		return nil, game.Errorf(wirepb.Code_TOKEN_INVALID, "no player")
+	}
+	resume := &coordpb.Resume{Player: c.req.GetPlayer(), Place: c.session(), Device: m.GetDevice(), Attempt: m.GetAttempt()}
+	if c.allows(versions.Revocations) {
+		resume.Family = c.req.GetFamily().GetNumber()
+	}
+	if c.allows(versions.Accounts) {
+		resume.Name = c.req.GetFamily().GetName()
+	}
+	if c.allows(versions.Policies) {
+		resume.Epoch = m.GetEpoch()
+	}
+	return &coordpb.Command{Body: &coordpb.Command_Resume{Resume: resume}}, nil
+}
+
+func (c call) readLogout() (*coordpb.Command, error) {
+	family := c.req.GetFamily()
+	switch {
+	case !c.allows(versions.Revocations):
+		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, noFamilies)
+	case c.req.GetEpoch() == 0 && family.GetNumber() == 0: // that would revoke all of the player's logins
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "neither a session's epoch nor a login")
+	}
+	return &coordpb.Command{Body: &coordpb.Command_Revoke{Revoke: &coordpb.Revoke{
+		Player: c.req.GetPlayer(), Epoch: c.req.GetEpoch(), Family: family.GetNumber(),
+		Guest: c.allows(versions.Policies) && family != nil && family.GetEndsUnix() == 0,
+	}}}, nil
+}
+
+func (c call) readJoin(m *wirepb.JoinRequest) (*coordpb.Command, error) {
+	if m.GetNumber() == 0 || len(m.GetQueue()) > state.MaxQueueName || len(m.GetMode()) > state.MaxQueueName {
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "number must not be 0, and queue and mode names are limited to 64 bytes")
+	}
+	return &coordpb.Command{Body: &coordpb.Command_Join{Join: &coordpb.Join{
+		Player: c.req.GetPlayer(), Epoch: c.req.GetEpoch(), Number: m.GetNumber(),
+		Queue: m.GetQueue(), Mode: m.GetMode(), Stake: m.GetStake(), Hands: m.GetHands(), OpenTables: c.openTables(),
+	}}}, nil
+}
+
+func (c call) readCancel(m *wirepb.CancelRequest) (*coordpb.Command, error) {
+	if m.GetNumber() == 0 {
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "number must not be 0")
+	}
+	return &coordpb.Command{Body: &coordpb.Command_Cancel{Cancel: &coordpb.Cancel{
+		Player: c.req.GetPlayer(), Epoch: c.req.GetEpoch(), Number: m.GetNumber(), Ticket: m.GetTicket(),
+	}}}, nil
+}
+
+func (c call) readBinding() (*coordpb.Command, error) {
+	return &coordpb.Command{Body: &coordpb.Command_Binding{Binding: &coordpb.Binding{Player: c.req.GetPlayer(), Epoch: c.req.GetEpoch()}}}, nil
+}
+
+// readNodeJoin reads a node's request to be a member with its disk.
+func (c call) readNodeJoin(m *linkpb.Join) (*coordpb.Command, error) {
+	if len(m.GetName()) > state.MaxServer || len(m.GetServer()) > state.MaxServer || len(m.GetZone()) > state.MaxServer {
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "a name is too long")
+	}
+	if err := checkVersions(m.GetVersions()); err != nil {
+		return nil, err
+	}
+	replace := &coordpb.Replace{Name: m.GetName(), Server: m.GetServer(), Versions: m.GetVersions()}
+	if c.allows(versions.Scaling) {
+		replace.Fresh, replace.Zone = m.GetFresh(), m.GetZone()
+	}
+	return &coordpb.Command{Body: &coordpb.Command_Replace{Replace: replace}}, nil
+}
+
+// readEnded reads a shard's report that a table releases its players.
+func (c call) readEnded(m *linkpb.TableEnded) (*coordpb.Command, error) {
+	if len(m.GetPlayers()) > max(maxEndPlayers, min(len(m.GetTickets()), maxEndStays)) {
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "%d players", len(m.GetPlayers()))
+	}
+	ended := &coordpb.Ended{Table: m.GetTable(), Players: m.GetPlayers()}
+	if c.allows(versions.Rooms) && len(m.GetAbandoned()) <= maxEndPlayers {
+		ended.Abandoned = m.GetAbandoned()
+	}
+	if c.allows(versions.OpenTables) {
+		ended.Tickets, ended.Continues, ended.AbortedBy = m.Tickets[:min(len(m.Tickets), len(m.Players))], m.Continues, m.AbortedBy
+	} else if m.Continues || m.AbortedBy != 0 { // this replica is behind the shard
+		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "this node has not reached level %d", versions.OpenTables)
+	}
+	return &coordpb.Command{Body: &coordpb.Command_Ended{Ended: ended}}, nil
+}

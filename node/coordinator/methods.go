@@ -1,0 +1,205 @@
+package coordinator
+
+import (
+	"maps"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// method says how the coordinator executes one method: through the log (read and encode), or by a function of its own (handle).
+type method struct {
+	// read checks what does not depend on the state, and returns the command. encode makes the reply of its result; nil = only a code.
+	read   reader
+	encode encoder
+	// handle either returns a refusal, or sees to it that the call is answered once.
+	handle func(call) error
+
+	player  bool // a call without a player is refused
+	present bool // a call shows that its player is connected; gateways before link version 5 report that in no other way
+}
+
+type reader func(call) (*coordpb.Command, error)
+
+// methods is the coordinator's dispatch table. A node checks it against the declared methods when it starts.
+var methods = map[string]method{
+	wirepb.MethodAuthGuest:  {read: decoded(call.readGuest), encode: (*Coordinator).loginReply},
+	wirepb.MethodAuthResume: {read: decoded(call.readResume), encode: (*Coordinator).loginReply},
+	wirepb.MethodAuthReturn: {read: decoded(call.readResume), encode: (*Coordinator).loginReply},
+	wirepb.MethodAuthLogout: {read: call.readLogout, player: true},
+	link.MethodEnter:        {read: ofAccount(call.readEnter), encode: (*Coordinator).loginReply},
+	link.MethodLeave:        {read: ofAccount(call.readLeave)},
+	link.MethodRename:       {read: ofAccount(call.readRename)},
+
+	wirepb.MethodQueueList:    {handle: query(call.list)},
+	wirepb.MethodQueueJoin:    {read: decoded(call.readJoin), encode: (*Coordinator).joinReply, player: true, present: true},
+	wirepb.MethodQueueCancel:  {read: decoded(call.readCancel), encode: (*Coordinator).cancelReply, player: true},
+	wirepb.MethodQueueBinding: {read: call.readBinding, encode: (*Coordinator).bindingReply, player: true, present: true},
+	wirepb.MethodMatchJoin:    {read: ofMatches(call.readMatchJoin), encode: (*Coordinator).matchJoinReply, player: true},
+	wirepb.MethodMatchCancel:  {read: ofMatches(call.readMatchCancel), player: true},
+
+	wirepb.MethodRoomCreate:  roomAct(call.createRoom),
+	wirepb.MethodRoomEnter:   roomAct(call.enterRoom),
+	wirepb.MethodRoomLeave:   roomAct(call.leaveRoom),
+	wirepb.MethodRoomReady:   roomAct(call.readyInRoom),
+	wirepb.MethodRoomChange:  roomAct(call.changeRoom),
+	wirepb.MethodRoomSeat:    roomAct(call.chooseSeat),
+	wirepb.MethodRoomSit:     roomAct(call.sitDown),
+	wirepb.MethodRoomKick:    roomAct(call.kickFromRoom),
+	wirepb.MethodRoomStart:   roomAct(call.startRoom),
+	wirepb.MethodRoomRematch: roomAct(call.rematchInRoom),
+	wirepb.MethodRoomShow:    inRoom(call.readBinding),
+	wirepb.MethodRoomTalk:    {handle: typed(call.talk), present: true},
+	wirepb.MethodRoomScreen:  {handle: typed(call.screen), present: true},
+
+	wirepb.MethodChallengeSend:     {handle: challenge((*challengeCall).send)},
+	wirepb.MethodChallengeShow:     {handle: challenge((*challengeCall).show)},
+	wirepb.MethodChallengeAccept:   {handle: challenge((*challengeCall).accept)},
+	wirepb.MethodChallengeDecline:  {handle: challenge(answerWith(coordpb.ChallengeAct_DECLINE))},
+	wirepb.MethodChallengeWithdraw: {handle: challenge(answerWith(coordpb.ChallengeAct_WITHDRAW))},
+	wirepb.MethodMatchRematch:      {handle: challenge((*challengeCall).rematch)},
+
+	link.MethodJoin:          {read: decoded(call.readNodeJoin)},
+	link.MethodEnded:         {read: decoded(call.readEnded)},
+	link.MethodPresent:       {handle: query(call.present)},
+	link.MethodRelay:         {handle: query(call.present)},
+	link.MethodEngaged:       {handle: query(call.engaged)},
+	link.MethodRevoked:       {handle: query(call.revocations)},
+	link.MethodWho:           {handle: query(call.who)},
+	link.MethodWhy:           {handle: query(call.why)},
+	link.MethodPlayerMatches: {handle: query(call.playerMatches)},
+	link.MethodBan:           {handle: typed(call.ban)},
+	link.MethodMaintain:      {handle: call.maintenance},
+	link.MethodPlace:         {handle: call.place},
+}
+
+// Methods names the methods that Coordinator.Handle executes.
+func Methods() []string { return slices.Sorted(maps.Keys(methods)) }
+
+// call is a request that the coordinator is executing.
+type call struct {
+	*Coordinator
+	from  string // the link's peer
+	req   *linkpb.Request
+	reply func(*linkpb.Response)
+}
+
+// Handle executes one of Methods. from is the link's peer: the gateway that pushes go to, or a node. The caller must check that the peer
+// may call the method. Handle does not block; reply is called exactly once, from any goroutine.
+func (c *Coordinator) Handle(from string, req *linkpb.Request, reply func(*linkpb.Response)) {
+	m, known := methods[req.GetMethod()]
+	if m.present {
+		c.attend(func(a *state.Attendance) { a.Here(req.GetEpoch()) })
+	}
+	var err error
+	switch {
+	case !known:
+		err = game.Errorf(wirepb.Code_UNKNOWN_METHOD, "unknown coordinator method %.64q", req.GetMethod())
+	case m.handle != nil:
+		err = m.handle(call{c, from, req, reply})
+	case req.GetFamily().GetLapsed() != 0:
+		c.Readmit(req, reply, func(req *linkpb.Request) { c.Handle(from, req, reply) })
+	case m.player && req.GetPlayer() == 0:
+		err = game.Errorf(wirepb.Code_NOT_LOGGED_IN, "no player")
+	default:
+		err = call{c, from, req, reply}.submit(m)
+	}
+	if err != nil {
+		reply(refusal(err))
+	}
+}
+
+// submit reads a call's command, completes it with what only the leader can find out, and queues it for the log.
+func (c call) submit(m method) error {
+	command, err := m.read(c)
+	if err != nil {
+		return err
+	}
+	r := c.request(command, m.encode)
+	r.family, r.checkedTo = c.req.GetFamily(), c.checkedTo(c.req, command)
+	if revoke := command.GetRevoke(); revoke != nil {
+		revoke.LastsMs = lasts(c.req.GetFamily(), c.cfg.Now())
+		r.reply = c.saving(revoke, c.req.GetMethod() == link.MethodLeave, c.reply)
+	}
+	if command.GetRoom() != nil {
+		c.putValidated(r)
+	} else {
+		c.putWithPoints(r)
+	}
+	return nil
+}
+
+// request returns the request whose result answers the call.
+func (c call) request(command *coordpb.Command, encode encoder) request {
+	trace := c.req.GetTrace()
+	return request{command: command, encode: encode, reply: c.reply, trace: trace, span: c.cfg.Tracer.Join(trace, waitStep)}
+}
+
+// message is a pointer to the generated type M.
+type message[M any] interface {
+	*M
+	proto.Message
+}
+
+// decoded makes a reader of a function that takes the decoded payload.
+func decoded[M any, P message[M]](read func(call, P) (*coordpb.Command, error)) reader {
+	return func(c call) (*coordpb.Command, error) {
+		m := P(new(M))
+		if err := decode(c.req, m); err != nil {
+			return nil, err
+		}
+		return read(c, m)
+	}
+}
+
+// typed is decoded for method.handle.
+func typed[M any, P message[M]](handle func(call, P) error) func(call) error {
+	return func(c call) error {
+		m := P(new(M))
+		if err := decode(c.req, m); err != nil {
+			return err
+		}
+		return handle(c, m)
+	}
+}
+
+// query is typed for a method that the leader answers at once, without the log. A leader that has just been replaced may give an
+// outdated answer, so the caller must be able to ask again.
+func query[M any, P message[M]](answer func(call, P) *linkpb.Response) func(call) error {
+	return typed(func(c call, m P) error {
+		if c.leads() {
+			c.reply(answer(c, m))
+		} else {
+			c.reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
+		}
+		return nil
+	})
+}
+
+func decode(req *linkpb.Request, m proto.Message) error {
+	if err := proto.Unmarshal(req.GetPayload(), m); err != nil {
+		return game.Errorf(wirepb.Code_BAD_REQUEST, "%s: %v", req.GetMethod(), err)
+	}
+	return nil
+}
+
+// refusal is the response for an error.
+func refusal(err error) *linkpb.Response {
+	return &linkpb.Response{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: err.Error()}
+}
+
+// encoded is the response for a success.
+func encoded(m proto.Message) *linkpb.Response {
+	payload, err := proto.Marshal(m)
+	if err != nil {
+		return refusal(err)
+	}
+	return &linkpb.Response{Payload: payload}
+}

@@ -1,0 +1,132 @@
+package coordinator
+
+import (
+	"cmp"
+	"io"
+	"slices"
+	"time"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
+	"teahouse/node/leader"
+)
+
+// Replicas pair tickets when they apply a Match or a MatchTickets command. The leader only decides when one is worth an entry, and gives
+// it a random seed. It is the last command of its entry, so that it includes the entry's joins.
+
+// livePairing is the duty of pairing live tickets.
+type livePairing struct {
+	*leadership
+	progress  state.Teller
+	changed   bool      // the state has changed since the last check
+	ripeAt    time.Time // when waiting alone makes a pairing possible; zero = never
+	notBefore time.Time // of the next check
+}
+
+func (p *livePairing) applied([]*coordpb.Command, *state.Effects) { p.changed = true }
+
+// dueAt returns when to ask the state whether it would pair any tickets; zero = never.
+func (p *livePairing) dueAt() time.Time {
+	switch {
+	case !p.agenda.Waiting, !p.changed && p.ripeAt.IsZero():
+		return time.Time{}
+	case p.changed || p.ripeAt.Before(p.notBefore):
+		return cmp.Or(p.notBefore, p.Now())
+	}
+	return p.ripeAt
+}
+
+func (p *livePairing) pair([]request) []*coordpb.Command {
+	now := p.Now()
+	if at := p.dueAt(); at.IsZero() || now.Before(at) {
+		return nil
+	}
+	p.c.mu.Lock()
+	logNow := p.logNow()
+	due, next := p.c.state.MatchDue(logNow)
+	p.c.mu.Unlock()
+	p.notBefore, p.changed, p.ripeAt = now.Add(p.c.cfg.MatchEvery), false, time.Time{}
+	if next > 0 {
+		p.ripeAt = now.Add(time.Duration(next-logNow) * time.Millisecond)
+	}
+	if !due {
+		return nil
+	}
+	seed := p.seed()
+	if seed == nil {
+		p.changed = true
+		return nil
+	}
+	return []*coordpb.Command{{Body: &coordpb.Command_Match{Match: &coordpb.Match{Seed: seed}}}}
+}
+
+// pushProgress tells waiting players how far their tickets have come. It needs no timer, because the loop ticks while tickets wait.
+func (p *livePairing) pushProgress() {
+	if p.agenda.Waiting && p.progress.Due(p.Now()) {
+		pushes := p.progress.Tell(p.c.shown(p.Now()).Overview, p.Now())
+		p.c.told.Add(uint64(len(pushes)))
+		p.c.push(pushes)
+	}
+}
+
+// fewTickets is the number of waiting correspondence tickets up to which they are paired in the entry of each new one. A player
+// whose ticket was paired can then join again at once.
+const fewTickets = 256
+
+// correspondencePairing is the duty of pairing correspondence tickets, which wait by the wall clock.
+type correspondencePairing struct {
+	*leadership
+	checked   state.Revision // at the last check
+	ripeAt    time.Time      // when to check again without a change
+	notBefore time.Time      // of the next check
+}
+
+// dueAt returns when to ask the state whether it would pair any tickets; zero = no ticket waits.
+func (p *correspondencePairing) dueAt() time.Time {
+	switch {
+	case p.agenda.MatchTickets == 0:
+		return time.Time{}
+	case p.checked != p.agenda.Revision || p.ripeAt.Before(p.notBefore):
+		return cmp.Or(p.notBefore, p.Now())
+	}
+	return p.ripeAt
+}
+
+func (p *correspondencePairing) pair(requests []request) []*coordpb.Command {
+	joins := func(r request) bool { return r.command.GetMatchJoin() != nil }
+	atOnce := p.agenda.MatchTickets < fewTickets && slices.ContainsFunc(requests, joins)
+	if !atOnce && !p.check() {
+		return nil
+	}
+	seed := p.seed()
+	if seed == nil {
+		return nil
+	}
+	return []*coordpb.Command{{Body: &coordpb.Command_MatchTickets{MatchTickets: &coordpb.MatchTickets{Seed: seed, UnixMs: p.c.unixMs()}}}}
+}
+
+// check asks the state, if that is due, and reports whether it has tickets to pair or to expire.
+func (p *correspondencePairing) check() bool {
+	now := p.Now()
+	if at := p.dueAt(); at.IsZero() || now.Before(at) {
+		return false
+	}
+	unixMs := p.c.unixMs()
+	p.c.mu.Lock()
+	due, next := p.c.state.TicketsDue(p.logNow(), unixMs)
+	p.c.mu.Unlock()
+	p.notBefore, p.checked = now.Add(p.c.cfg.MatchEvery), p.agenda.Revision
+	// A check that is due is repeated, in case its command fails. The limit notices a step of the wall clock.
+	p.ripeAt = now.Add(time.Duration(min(next-min(next, unixMs), uint64(leader.Idle.Milliseconds()))) * time.Millisecond)
+	return due
+}
+
+// seed returns random bytes for a pairing, or nil.
+func (l *leadership) seed() []byte {
+	seed := make([]byte, state.SeedLen)
+	if _, err := io.ReadFull(l.c.cfg.Rand, seed); err != nil {
+		l.c.cfg.Logger.Error("cannot read random bytes, no players are matched", "error", err)
+		return nil
+	}
+	return seed
+}
