@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// byCookie is the detail for who wants to be somebody else than his cookie says.
+// byCookie is the detail for a client that asks for another login than its cookie's.
 const byCookie = "this connection has the login of its cookie: resume with an empty token"
 
 // byToken reports whether a method logs in by a token.
@@ -59,7 +59,7 @@ func (s *session) resume(req *linkpb.Request, now time.Time) (refusal *linkpb.Re
 	return nil
 }
 
-// judge says whose a token is, or refuses it. late = one that has expired is good, too, as long as its family is.
+// judge returns a token's claims, or refuses it. With late, an expired token is accepted while its family is valid.
 func (s *session) judge(text string, late bool, now time.Time) (claims token.Claims, refusal *linkpb.Response) {
 	verify := s.hub.cfg.Verifier.Verify
 	if late {

@@ -95,7 +95,7 @@ func (c *challengeCall) send(m *wirepb.ChallengeSendRequest) error {
 	return nil
 }
 
-// readChallenge checks the settings of a challenge, and returns a draft with free seats for so many players.
+// readChallenge checks the settings of a challenge, and returns a draft with a free seat for each player.
 func (c *Coordinator) readChallenge(m *wirepb.RoomPlay, players int) (*coordpb.Challenge, error) {
 	read := c.readQueuePlay
 	if m.Queue == "" {

@@ -1,6 +1,5 @@
-// Package coordinator decides everything that the whole cluster must agree on: which nodes are members,
-// which shards there are, who is logged in with which epoch, who waits in which queue and who sits at
-// which table. It consists of a replicated state machine and of the work that its leader does.
+// Package coordinator decides everything that the whole cluster must agree on: the members and shards, each player's epoch, the tickets
+// in the queues, and the table at which each player sits. It consists of a replicated state machine and of the work that its leader does.
 //
 //	c, err := coordinator.New(coordinator.Config{Node: "node-1", Propose: propose, …})
 //	group, err := host.Start(raftgroup.GroupConfig{ID: raftgroup.Coordinator, Machine: c, OnState: c.OnState})
@@ -23,14 +22,14 @@
 // unknown player was therefore forgotten, and will get a higher epoch than any before: the answer is
 // SESSION_FORGOTTEN, and the client resumes.
 //
-// # Bounds
+// # Limits
 //
-// A full mailbox (Config.MaxWaiting) answers BUSY. Everything that is replicated has an owner, a bound and an end, the last in
-// log time. An origin is the network address from which a player logged in last; addresses that a gateway trusts are none.
-// What is said of origins holds from level 3 on.
+// A full mailbox (Config.MaxWaiting) answers BUSY. Everything that is replicated has an owner, a limit and an end, the last in
+// log time. An origin is the network address from which a player logged in last; an address that a gateway trusts is no origin.
+// The limits of origins apply from level 3 on.
 //
 //	what              owner     of one owner                  in all                  ends
-//	idle players      origin    OriginIdle, then his oldest   Idle of those who have  after Remember (30 days)
+//	idle players      origin    OriginIdle, then the oldest   Idle of those who have  after Remember (30 days)
 //	                            is forgotten                  played, Idle of others  without a visit
 //	busy players      origin    OriginBusy, then QUEUE_FULL   by tickets, tables and  with ticket, table or room
 //	                                                          rooms
@@ -39,64 +38,59 @@
 //	tables            players   1 a player                    Tables, then they wait  when the shard says so
 //	unconfirmed ones  shard     Pending, then it gets none    by shards               by the shard's answer
 //	arrivals          shard     Pending, then it gets none    by shards               by the shard's answer
-//	rooms             players   1 a player                    Rooms, QUEUE_FULL       with the last who is in it
-//	room codes tried  player    10, and then one in 10 s      20,000 are counted      (soft) when he may try freely again
+//	rooms             players   1 a player                    Rooms, QUEUE_FULL       with its last member
+//	room codes tried  player    10, and then one in 10 s      20,000 are counted      (soft) once the burst is restored
 //	testers           operator  1000 of the maintenance       the same                with it
 //	last answers      player    1                             by players              with the player
-//	ended logins      player    20,000 bans in all            100,000                 once their tokens have expired
+//	revoked logins    player    20,000 bans in all            100,000                 once their tokens have expired
 //	replaced disks    node      1 a replacement               1024                    the oldest is forgotten
-//	queues, members   operator  1000; those of the birth      the same                by command
+//	queues, members   operator  1000; those at bootstrap      the same                by command
 //
-// Idle players are without ticket, table and room. Newcomers, who have finished no round, are kept apart from those who have
-// played, so guests who only log in make the cluster forget nobody else. While nobody does anything, log time hardly
-// passes, so a month may be longer then.
+// An idle player has no ticket, table or room. Newcomers, who have finished no round, are counted apart from players who have, so a
+// flood of guest logins evicts only other newcomers. Log time hardly passes in an idle cluster, so a month may last longer there.
 //
 // # Presence
 //
-// A ticket lives while its player is there: while a gateway says, every two seconds and at once to a new leader, that
-// it serves a session of the player's newest epoch. Who has gone is not matched, but keeps his place; after ten seconds of log time
-// within one reign the ticket ends, a matched one never. What ends a ticket names the epoch, so it cannot hurt a player who has come
-// back. He hears of it with his next login (LoginReply.unqueued).
+// A ticket lasts while its player is connected: every two seconds, and at once to a new leader, a gateway reports that it serves a
+// session of the player's newest epoch. A disconnected player is not paired, but keeps the place in the queue. After ten seconds of log
+// time within one leadership term the ticket expires, unless it is paired. The command that expires it names the epoch, so it cannot
+// affect a player who has returned. The next login reports the loss (LoginReply.unqueued).
 //
 // # Queues
 //
 // A queue may be for players who want to be alone with bots (Queue.Alone), and without time limits
 // (Queue.Untimed).
 //
-// What players may choose (modes, stakes, hands) are lists in the configuration of a queue, and all that
-// they allow together fits in the bound of queues: whatever players ask for, they take nothing from
-// others. (At level 1 any stake may be asked for; the lists are in the log from level 2 on.)
+// A queue's configuration lists the modes, stakes and hands that players may choose. All combinations together fit in the limit of
+// queues, so no player's choice crowds out another's. (Level 1 allows any stake; the lists are in the log from level 2 on.)
 //
-// From level 3 on the queues are the cluster's own: those of the first leader's Config at its birth, then what SetQueues
-// puts in their place. Tickets for what is no longer offered end with QUEUE_CLOSED; tables play on.
+// From level 3 on the queues are replicated: those of the first leader's Config, until SetQueues replaces them. Tickets for what is no
+// longer offered end with QUEUE_CLOSED; tables play on.
 //
 // # Rooms
 //
-// From level 6 on people meet in rooms (rooms.go). The host says what is played, by rules that the leader has had checked
-// (Config.Play), everybody agrees with that revision of them, and the start gives all of them one ticket. So a player has at most one ticket
-// and one table, also in a room, and whoever is in one joins no queue by himself. While the table is being made the same people stay in the room.
-// Or the room waits in a queue as one party. Hands at tables of rooms' own change nobody's standing. Each change has a revision, by which gateways notice that a push was lost. Whoever is away
-// for two minutes of log time within one reign has left.
+// From level 6 on players can meet in rooms. The host chooses rules, which the leader checks (Config.Play), and each member accepts that
+// revision of them. The start gives all members one ticket, for a private table or as one party in a queue. So a member also has at most
+// one ticket and one table, and cannot join a queue alone. The members cannot change while the table is being created. Hands at a private
+// table change no standings. Each change to a room has a revision, by which gateways notice a lost push. A member who is disconnected
+// for two minutes of log time within one leadership term leaves the room.
 //
 // # Open tables
 //
-// From level 12 on, players can arrive at a running table, through its shard's outbox (state/arrivals.go), and leave it one by one
-// (state/chairs.go). The table's record lasts until its shard reports the end of the round, even without players.
+// From level 12 on, players can arrive at a running table, through its shard's outbox, and leave it one by one. The table's record lasts
+// until its shard reports the end of the round, even without players.
 //
 // # Correspondence matches
 //
-// From level 11 on a player also has up to game.MaxMatches correspondence matches and tickets (state/matches.go). They have their own
+// From level 11 on a player also has up to game.MaxMatches correspondence matches and tickets. They have their own
 // limits (Limits.Matches, ShardMatches and OriginMatches), need no presence, and keep their players from being forgotten.
 //
-// # What is shown
+// # Queue statistics
 //
-// queue.list says who waits and plays, and how long one waits. The figures are made at most once a
-// second, however many ask, and serve a ticket's progress too: the leader pushes to the gateway of each
-// player who waits what is new, once a second at most, and again after five seconds; 1000 players a
-// second, the others in turn. queue.binding tells the same. What players know is soft and ends with
-// the ticket or the leadership. How long tickets have waited lately is soft: each replica knows it
-// from the entries that it has applied, the last 16 waits of each of at most 1024 kinds of tables,
-// for ten minutes of log time.
+// queue.list shows how many players wait and play, and the expected wait. The figures are computed at most once a second, and also give
+// a ticket's progress. The leader pushes that to each waiting player's gateway: a change at most once a second, and the same again after
+// five seconds, to 1000 players a second in turn. queue.binding returns it too. None of this is replicated. Each replica takes the recent
+// waits from the entries that it has applied: the last 16 of each of at most 1024 kinds of tables, for ten minutes of log time.
 //
 // The package opens no connection, starts no Raft group and knows no game rules. Only node/host and node/roster may
 // import it.

@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// longestNotice bounds how long before a maintenance is told, in s.
+// longestNotice limits how far ahead a maintenance can be planned, in seconds.
 const longestNotice = 7 * 24 * 3600
 
 // maintenance shows, plans or ends a maintenance for an operator.

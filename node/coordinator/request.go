@@ -17,7 +17,7 @@ type request struct {
 	checked   bool           // the points that its stake needs were looked up, with or without success
 	reply     func(*linkpb.Response)
 	trace     string        // empty = it is not traced
-	span      *tracing.Span // what it waits for
+	span      *tracing.Span // of the step that it is waiting for
 }
 
 func (r request) refuse(code wirepb.Code) { r.answer(&linkpb.Response{Code: code}) }
@@ -27,7 +27,7 @@ func (r request) answer(m *linkpb.Response) {
 	r.reply(m)
 }
 
-// put has a request wait for the next entry, or refuses it.
+// put queues a request for the next entry, or refuses it.
 func (c *Coordinator) put(r request) {
 	if code := c.runtime.Put(r); code != wirepb.Code_OK {
 		r.refuse(code)

@@ -19,7 +19,7 @@ const (
 	maxScreenLink, maxScreenSpeed = 64, 10_000
 )
 
-// screen is what a room watches together. Like what is said there it is in no entry, and lasts as long as the coordinator has this leader.
+// screen is what a room watches together. Like its chat, it is in no log entry, and lasts as long as the coordinator has this leader.
 type screen struct {
 	room  any // of its Circle
 	shown *wirepb.Screen
@@ -76,7 +76,7 @@ func (c call) steer(m *wirepb.ScreenRequest) (*wirepb.ScreenReply, error) {
 	if !shows.often.AllowN(now, 1) {
 		return nil, game.Errorf(wirepb.Code_TOO_OFTEN, "rate limit exceeded: a burst of %d, then one every %v", screenBurst, screenEvery)
 	}
-	// Made anew, since a message keeps whatever else a client has put into it.
+	// A copy of the known fields, because a decoded message keeps any unknown ones that a client has sent.
 	shown := &wirepb.Screen{Link: m.Screen.Link, Clip: m.Screen.Clip, Step: m.Screen.Step, Speed: m.Screen.Speed, Player: c.req.GetPlayer()}
 	shows.shown, shows.at = shown, now
 	c.push(circle.Tell(&wirepb.Notice{Body: &wirepb.Notice_Screen{Screen: shown}}))
