@@ -14,8 +14,8 @@ func testCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "test --game COMMAND",
 		Short: "Test a JavaScript or Python game without a cluster",
-		Long: "Replays the saved cases, then plays hands at the smallest, a middle and the largest table, with random moves, timeouts and resignations, and a round of several hands. " +
-			"It fails on a case that ends differently, an exception, a warning, a listed move that is rejected, an exceeded limit or a hand that does not end.",
+		Long: "Replays the saved cases, then plays hands at the smallest, a middle and the largest table, with random moves, a round of several hands, every ending, and at open tables arrivals and departures. " +
+			"It fails on a case that ends differently, an exception, a warning of the library, a listed move that is rejected, an exceeded limit or a hand that does not end.",
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if len(scripts.Commands) == 0 {

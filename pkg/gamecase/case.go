@@ -4,7 +4,8 @@
 //	c, err := gamecase.Read("testdata/tie.case.json")
 //	err = c.Replay(g)
 //
-// The playground writes cases, and the test runners replay them. Only those and gametest import the package.
+// The playground writes cases, and the test runners replay them. Both play rounds without a table (Round), and the runners do so at
+// random (Trial). Only those and gametest import the package.
 package gamecase
 
 import (
@@ -16,6 +17,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"teahouse/pkg/game"
@@ -41,9 +43,12 @@ type Case struct {
 	Options  json.RawMessage   `json:"options,omitempty"`
 	Data     json.RawMessage   `json:"data,omitempty"`
 	SeatData []json.RawMessage `json:"seat_data,omitempty"` // by seat
+	Players  []uint64          `json:"players,omitempty"`   // their ids by seat; absent = 1, 2 and so on
+	Chairs   []int             `json:"chairs,omitempty"`    // the same, at an open table
 	Hand     int               `json:"hand,omitempty"`      // its number in the round; 0 = 1
 	Totals   []int64           `json:"totals,omitempty"`    // by seat, before the hand
 	Carried  json.RawMessage   `json:"carried,omitempty"`
+	Out      []Exit            `json:"out,omitempty"` // in the order in which it happened
 	Steps    []Step            `json:"steps,omitempty"`
 
 	// What is expected after the last step; absent = anything. Top-level keys that State omits are not compared.
@@ -51,6 +56,13 @@ type Case struct {
 	Scores    []int64         `json:"scores,omitempty"`
 	Carry     json.RawMessage `json:"carry,omitempty"`
 	RoundOver *bool           `json:"round_over,omitempty"`
+	Places    []int           `json:"places,omitempty"`
+}
+
+// Exit is a seat that has finished or resigned in an earlier hand.
+type Exit struct {
+	Seat     int  `json:"seat"`
+	Resigned bool `json:"resigned,omitempty"`
 }
 
 // Files lists the case files in a directory, sorted by name.
@@ -75,7 +87,7 @@ func Read(path string) (*Case, error) {
 
 func parse(name string, text []byte) (*Case, error) {
 	c := new(Case)
-	if err := textfile.JSON(name, text, c, textfile.JSONOptions{Required: []string{"game", "seats", "seed", "steps[].op"}}); err != nil {
+	if err := textfile.JSON(name, text, c, textfile.JSONOptions{Required: []string{"game", "seats", "seed", "steps[].op", "out[].seat"}}); err != nil {
 		return nil, err
 	}
 	if err := c.check(); err != nil {
@@ -105,6 +117,12 @@ func (c *Case) check() error {
 		return fmt.Errorf("hand is %d, want 1 to %d", c.Hand, game.MaxRoundHands)
 	case c.Totals != nil && len(c.Totals) != c.Seats:
 		return fmt.Errorf("totals has %d values for %d seats", len(c.Totals), c.Seats)
+	case c.Places != nil && len(c.Places) != c.Seats:
+		return fmt.Errorf("places has %d values for %d seats", len(c.Places), c.Seats)
+	case c.Players != nil && !distinct(c.Players, c.Seats):
+		return fmt.Errorf("players must be %d different ids above 0", c.Seats)
+	case c.Chairs != nil && !c.chairsFit():
+		return fmt.Errorf("chairs must be %d rising numbers from 1 to %d", c.Seats, game.MaxSeats)
 	case size > budget.Setup:
 		return fmt.Errorf("data and seat_data have %d bytes, and the limit is %d", size, budget.Setup)
 	}
@@ -113,12 +131,29 @@ func (c *Case) check() error {
 	if err := budget.Check("carried", len(utf8json.Unescape(carried.Bytes())), budget.Carry); err != nil {
 		return err
 	}
+	var out []int
+	for _, exit := range c.Out {
+		out = append(out, exit.Seat)
+	}
+	if err := checkSeats(out, c.Seats); err != nil {
+		return fmt.Errorf("out: %w", err)
+	}
 	for i, s := range c.Steps {
 		if err := s.check(c.Seats); err != nil {
 			return fmt.Errorf("step %d: %w", i+1, err)
 		}
 	}
 	return nil
+}
+
+// distinct reports whether there are so many values, which are positive and differ.
+func distinct[T int | uint64](values []T, count int) bool {
+	set := slices.Compact(slices.Sorted(slices.Values(values)))
+	return len(values) == count && len(set) == count && set[0] > 0
+}
+
+func (c *Case) chairsFit() bool {
+	return distinct(c.Chairs, c.Seats) && slices.IsSorted(c.Chairs) && slices.Max(c.Chairs) <= game.MaxSeats
 }
 
 // Setup returns the start of the case's hand, as a table with the game's own clocks would pass it. The error says why no
@@ -143,7 +178,10 @@ func (c *Case) Setup(g game.Game) (s game.Setup, err error) {
 		teams = traits.Policy.SeatTeams()
 	}
 	for seat := range c.Seats {
-		p := game.Player{ID: game.PlayerID(seat + 1), Name: fmt.Sprint("Player ", seat)}
+		p := player(game.PlayerID(seat + 1))
+		if c.Players != nil {
+			p = player(game.PlayerID(c.Players[seat]))
+		}
 		if teams != nil {
 			p.Team = int(teams[seat])
 		}
@@ -153,6 +191,15 @@ func (c *Case) Setup(g game.Game) (s game.Setup, err error) {
 		s.Players = append(s.Players, p)
 	}
 	Join(g, &s)
+	if s.OpenSeats && len(c.Out) > 0 {
+		return s, errors.New("out: an open table deals only to the seats that play")
+	}
+	for seat, chair := range c.Chairs {
+		if !s.OpenSeats || chair > g.Seats() {
+			return s, fmt.Errorf("chairs: %s has no open table with a chair %d", g.Name(), chair)
+		}
+		s.Players[seat].Chair = chair
+	}
 	s.Hand, s.Totals, s.Carried = max(c.Hand, 1), c.Totals, given(c.Carried)
 	s.Rules, err = g.Rules(given(c.Options))
 	if err != nil {
@@ -166,9 +213,9 @@ func (c *Case) Setup(g game.Game) (s game.Setup, err error) {
 	return s, nil
 }
 
-// given returns nil for JSON's null.
+// given returns nil for an absent value and for JSON's null.
 func given(value json.RawMessage) []byte {
-	if string(value) == "null" {
+	if len(value) == 0 || string(value) == "null" {
 		return nil
 	}
 	return value

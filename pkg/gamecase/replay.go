@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/ending"
 	"teahouse/pkg/utf8json"
 )
 
@@ -23,38 +24,51 @@ func (c *Case) Replay(g game.Game) (err error) {
 			err = fmt.Errorf("%s: panic: %v\n%s", at, value, debug.Stack())
 		}
 	}()
-	setup, err := c.Setup(g)
+	round, err := c.Round(g)
 	if err != nil {
 		return err
 	}
-	h, err := Deal(g, setup)
+	h, err := round.Deal(g)
 	if err != nil {
 		return fmt.Errorf("%s: %w", at, err)
 	}
 	for i, s := range c.Steps {
 		at = fmt.Sprintf("step %d, %v", i+1, s)
-		if _, err := s.Apply(h); err != nil {
+		if _, err := round.Apply(h, s); err != nil {
 			return fmt.Errorf("%s: %w", at, err)
 		}
 	}
 	if err := compareStates(State(h), c.State); err != nil {
 		return err
 	}
-	return c.compareResult(h.Result())
+	at = "the end of the hand"
+	if !round.Ended(h) {
+		return c.expectNoOutcome()
+	}
+	o, err := round.End(h)
+	if err != nil {
+		return fmt.Errorf("%s: %w", at, err)
+	}
+	return c.compareOutcome(o)
 }
 
-func (c *Case) compareResult(result game.Result, over bool) error {
+func (c *Case) expectNoOutcome() error {
+	if c.Scores != nil || c.Carry != nil || c.RoundOver != nil || c.Places != nil {
+		return errors.New("the hand is not over, and the case expects scores, carry, round_over or places")
+	}
+	return nil
+}
+
+func (c *Case) compareOutcome(o ending.Outcome) error {
 	switch {
-	case !over && c.Scores != nil:
-		return fmt.Errorf("the hand is not over, and the case expects the scores %v", c.Scores)
-	case !over && c.Carry != nil, !over && c.RoundOver != nil:
-		return errors.New("the hand is not over, and the case expects carry or round_over")
-	case c.Scores != nil && !slices.Equal(result.Scores, c.Scores):
-		return fmt.Errorf("the scores are %v, and the case expects %v", result.Scores, c.Scores)
-	case c.RoundOver != nil && result.EndsRound != *c.RoundOver:
-		return fmt.Errorf("round_over is %t, and the case expects %t", result.EndsRound, *c.RoundOver)
+	case c.Scores != nil && !slices.Equal(o.Scores, c.Scores):
+		return fmt.Errorf("the scores are %v, and the case expects %v", o.Scores, c.Scores)
+	case c.RoundOver != nil && o.Result.EndsRound != *c.RoundOver:
+		return fmt.Errorf("round_over is %t, and the case expects %t", o.Result.EndsRound, *c.RoundOver)
+	case c.Places != nil && !slices.Equal(o.Places, c.Places):
+		return fmt.Errorf("the places are %v, and the case expects %v", o.Places, c.Places)
 	case c.Carry != nil:
-		return compare("carry", decode(result.Carry), decode(c.Carry))
+		return compare("carry", decode(o.Carried), decode(c.Carry))
 	}
 	return nil
 }

@@ -8,31 +8,83 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
+	"teahouse/pkg/game/ending"
 )
 
 // roomHands is the default length of a round in a private room.
 const roomHands = 4
 
-// Round passes totals and the carried value from hand to hand as a table does, and checks the rules' part in that.
+// Round keeps what a table remembers from hand to hand, ends each hand through package ending, and checks the rules' part in that.
 type Round struct {
-	Setup game.Setup // of the current hand
+	Setup  game.Setup // of the current hand
+	Guests Guests     // of an open table; changes take effect in Reseat
 
-	scoring  game.Scoring
-	policy   game.Policy
-	finished [game.MaxSeats]bool
+	scoring      game.Scoring
+	policy       game.Policy
+	least, most  int // seats
+	seats        [game.MaxSeats]ending.Seat
+	resignations int
+	hand         handState
+}
+
+// handState is what a round knows of its current hand.
+type handState struct {
+	departed [game.MaxSeats]bool
+	resumes  bool // as in ending.Round
+	cause    ending.Cause
+	outcome  *ending.Outcome
 }
 
 // NewRound starts with the hand of a setup, which must have Seats and Players.
 func NewRound(g game.Game, s game.Setup) *Round {
 	traits := game.TraitsOf(g)
-	return &Round{Setup: s, scoring: traits.Scoring, policy: *cmp.Or(traits.Policy, &game.Policy{})}
+	r := &Round{Setup: s, scoring: traits.Scoring, policy: *cmp.Or(traits.Policy, &game.Policy{}), least: traits.MinSeats, most: g.Seats()}
+	for seat, p := range s.Players {
+		r.seats[seat].Team = p.Team
+		if s.OpenSeats {
+			r.Guests = append(r.Guests, Guest{Player: p, Total: r.total(seat)})
+		}
+	}
+	return r
+}
+
+// Round starts with the case's hand. The error is that of Setup.
+func (c *Case) Round(g game.Game) (*Round, error) {
+	s, err := c.Setup(g)
+	if err != nil {
+		return nil, err
+	}
+	r := NewRound(g, s)
+	for _, exit := range c.Out {
+		if seat := &r.seats[exit.Seat]; exit.Resigned {
+			r.resignations++
+			seat.Resigned = r.resignations
+		} else {
+			seat.Finished, seat.Retired = r.resignations+1, true
+		}
+	}
+	return r, nil
+}
+
+// Out returns Case.Out for the hand that follows Close.
+func (r *Round) Out() (all []Exit) {
+	for order := 1; order <= r.resignations+1; order++ {
+		for seat, s := range r.seats {
+			if s.Finished == order {
+				all = append(all, Exit{Seat: seat})
+			}
+		}
+		if seat := slices.IndexFunc(r.seats[:], func(s ending.Seat) bool { return s.Resigned == order }); seat >= 0 {
+			all = append(all, Exit{Seat: seat, Resigned: true})
+		}
+	}
+	return all
 }
 
 // Join puts a setup with Players at the first hand of a round, with the seating that the game declares.
 func Join(g game.Game, s *game.Setup) {
 	policy := game.TraitsOf(g).Policy
-	s.Hand, s.OpenSeats = 1, policy != nil && policy.OpenSeats
-	s.Endings = true
+	s.Hand, s.Endings, s.OpenSeats = 1, true, policy != nil && policy.OpenSeats
 	if s.OpenSeats {
 		for seat := range s.Players {
 			s.Players[seat].Chair = seat + 1
@@ -42,21 +94,120 @@ func Join(g game.Game, s *game.Setup) {
 
 // Hands returns the length of the round if the rules do not end it, and neither a queue nor a host chooses another.
 func (r *Round) Hands() int {
-	if r.policy.EndsRound || r.Setup.OpenSeats {
+	switch {
+	case r.Setup.OpenSeats:
+		return game.MaxRoundHands
+	case r.policy.EndsRound:
 		return cmp.Or(r.policy.Hands, game.MaxRoundHands)
 	}
 	return cmp.Or(r.policy.Hands, roomHands)
 }
 
+func (r *Round) total(seat int) int64 {
+	if r.Setup.Totals == nil {
+		return 0
+	}
+	return r.Setup.Totals[seat]
+}
+
+func (r *Round) standing() ending.Round {
+	seats := slices.Clone(r.seats[:r.Setup.Seats])
+	for seat := range seats {
+		seats[seat].Total = r.total(seat)
+	}
+	return ending.Round{Scoring: r.scoring, Seats: seats, Dealer: r.Setup.Dealer, Carried: r.Setup.Carried, Resumes: r.hand.resumes}
+}
+
+// Deal starts the current hand, and tells it of the resignations in earlier hands.
+func (r *Round) Deal(g game.Game) (Hand, error) {
+	h, err := Deal(g, r.Setup)
+	if err != nil {
+		return nil, err
+	}
+	r.noteCause(h, game.ByDeal)
+	for seat := range r.Setup.Seats {
+		if r.Gone(seat) && !r.Ended(h) {
+			if _, err := h.Resign(seat); err != nil {
+				return nil, err
+			}
+			r.noteCause(h, game.ByResignation, seat)
+		}
+	}
+	r.noteFinished(h)
+	return h, nil
+}
+
+// Apply passes a step to the current hand. At an open table or a finished seat, a resignation is a departure.
+func (r *Round) Apply(h Hand, s Step) (game.Step, error) {
+	step, err := s.Apply(h)
+	if err != nil {
+		return step, err
+	}
+	if s.Op == Resign {
+		r.withdraw(h, *s.Seat)
+	}
+	r.noteFinished(h)
+	return step, nil
+}
+
+// withdraw follows the rules' reaction to a player that has gone.
+func (r *Round) withdraw(h Hand, seat int) {
+	if r.Setup.OpenSeats || r.seats[seat].Finished != 0 {
+		r.hand.departed[seat] = true
+		r.noteCause(h, game.ByDeparture, seat)
+		return
+	}
+	r.resignations++
+	r.seats[seat].Resigned = r.resignations
+	r.hand.resumes = r.policy.EndsRound
+	r.noteCause(h, game.ByResignation, seat)
+	if r.Ended(h) || !r.standing().Decided() {
+		return
+	}
+	r.hand.cause = ending.Cause{Reason: game.ByResignation}
+	for seat := range r.Setup.Seats {
+		if r.Gone(seat) {
+			r.hand.cause.Seats = append(r.hand.cause.Seats, seat)
+		}
+	}
+}
+
+// noteCause notes the cause of a step, if that has ended the hand.
+func (r *Round) noteCause(h game.Hand, reason game.EndReason, seats ...int) {
+	if _, over := h.Result(); over {
+		r.hand.cause = ending.Cause{Reason: reason, Seats: seats}
+	}
+}
+
+func (r *Round) noteFinished(h game.Hand) {
+	for seat := range r.Setup.Seats {
+		if s := &r.seats[seat]; s.Finished == 0 && s.Resigned == 0 && finished(h, seat) {
+			s.Finished = r.resignations + 1
+		}
+	}
+}
+
+func finished(h game.Hand, seat int) bool {
+	finisher, finishes := h.(game.Finisher)
+	return finishes && finisher.Finished(seat)
+}
+
+// Gone reports whether a seat's player has resigned, or has left during the current hand.
+func (r *Round) Gone(seat int) bool { return r.seats[seat].Resigned != 0 || r.hand.departed[seat] }
+
+// Ended reports whether the hand has a result, or a table would cut it short.
+func (r *Round) Ended(h game.Hand) bool {
+	_, over := h.Result()
+	return over || r.hand.cause.Reason != ""
+}
+
 // Observe checks the current hand after its deal or a step.
 func (r *Round) Observe(h game.Hand) error {
-	finisher, finishes := h.(game.Finisher)
+	r.noteFinished(h)
 	for seat := range r.Setup.Seats {
-		finished := finishes && finisher.Finished(seat)
-		if r.finished[seat] && !finished {
+		if r.seats[seat].Finished != 0 && !finished(h, seat) {
 			return fmt.Errorf("seat %d was finished, so its player may have left, and now it is not; keep it finished until the round ends", seat)
 		}
-		r.finished[seat] = finished
 		if r.policy.PerfectInformation && h.Prompt(seat).Secret {
 			return fmt.Errorf("seat %d has a secret prompt in a game that declares perfect information", seat)
 		}
@@ -64,43 +215,60 @@ func (r *Round) Observe(h game.Hand) error {
 	return nil
 }
 
-// Next changes Setup to that of the following hand, apart from the seed, and reports whether the rules let the round continue. At an
-// open table, a newcomer with the same data takes the place of each finished seat.
-func (r *Round) Next(h game.Hand) (continues bool, err error) {
+// End returns what follows from the end of the current hand. It asks the rules only once.
+func (r *Round) End(h game.Hand) (ending.Outcome, error) {
+	if r.hand.outcome != nil {
+		return *r.hand.outcome, nil
+	}
+	r.noteFinished(h)
+	o, err := r.standing().End(h, r.hand.cause)
+	switch {
+	case err != nil:
+	case o.Carried != nil && !r.policy.Carries:
+		err = errors.New("the result has a Carry, and the game does not declare Policy.Carries")
+	case o.Result.EndsRound && !r.policy.EndsRound:
+		err = errors.New("the result ends the round, and the game does not declare Policy.EndsRound")
+	default:
+		err = budget.Check("the carried value", len(o.Carried), budget.Carry)
+	}
+	if err == nil {
+		r.hand.outcome = &o
+	}
+	return o, err
+}
+
+// Close ends the current hand, changes Setup to that of the following one apart from the seed, and reports whether the round
+// continues. At an open table, Reseat must follow.
+func (r *Round) Close(h game.Hand) (continues bool, err error) {
 	if err := r.Observe(h); err != nil {
 		return false, err
 	}
-	result, over := h.Result()
-	switch {
-	case !over:
-		return false, errors.New("the hand is not over")
-	case result.Carry != nil && !r.policy.Carries:
-		return false, errors.New("the result has a Carry, and the game does not declare Policy.Carries")
-	case result.EndsRound && !r.policy.EndsRound:
-		return false, errors.New("the result ends the round, and the game does not declare Policy.EndsRound")
-	}
-	totals, err := r.scoring.Earned(result.Scores)
-	if err = cmp.Or(err, budget.Check("the carried value", len(result.Carry), budget.Carry)); err != nil {
+	o, err := r.End(h)
+	if err != nil {
 		return false, err
 	}
 	s := &r.Setup
-	for seat, before := range s.Totals {
-		totals[seat] += before
-	}
-	s.Hand, s.Totals, s.Carried, s.Dealer = s.Hand+1, totals, result.Carry, result.NextDealer
-	if s.OpenSeats {
-		r.replaceFinished()
-	}
-	return !result.EndsRound, nil
-}
-
-func (r *Round) replaceFinished() {
-	s := &r.Setup
-	s.Players = slices.Clone(s.Players)
-	for seat := range s.Players {
-		if r.finished[seat] {
-			s.Players[seat].ID += game.MaxSeats
-			s.Totals[seat], r.finished[seat] = 0, false
+	s.Hand, s.Totals, s.Carried, s.Dealer = s.Hand+1, slices.Clone(o.Totals), o.Carried, o.Result.NextDealer
+	for seat := range s.Seats {
+		r.seats[seat].Retired = r.seats[seat].Finished != 0
+		if s.OpenSeats {
+			r.closeStay(seat)
 		}
 	}
+	r.hand = handState{}
+	return !o.Over, nil
+}
+
+// Next is Close and Reseat. At an open table, a newcomer with the same data takes the place of each finished seat.
+func (r *Round) Next(h game.Hand) (continues bool, err error) {
+	continues, err = r.Close(h)
+	if err != nil || !r.Setup.OpenSeats {
+		return continues, err
+	}
+	for seat, p := range r.Setup.Players {
+		if r.seats[seat].Retired {
+			r.Guests.Add(p.Data)
+		}
+	}
+	return continues, r.Reseat()
 }

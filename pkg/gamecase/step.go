@@ -95,6 +95,10 @@ func (s Step) check(seats int) error {
 	if s.ElapsedMS < 0 || s.ElapsedMS > maxElapsed.Milliseconds() {
 		return fmt.Errorf("elapsed_ms is %d, want 0 to %d", s.ElapsedMS, maxElapsed.Milliseconds())
 	}
+	return checkSeats(named, seats)
+}
+
+func checkSeats(named []int, seats int) error {
 	for i, seat := range named {
 		if seat < 0 || seat >= seats {
 			return fmt.Errorf("there is no seat %d; the seats are 0 to %d", seat, seats-1)

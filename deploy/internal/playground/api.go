@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/ending"
 	"teahouse/pkg/gamecase"
 	"teahouse/pkg/textfile"
 )
@@ -34,6 +35,8 @@ type overview struct {
 	Moves    []moveInfo    `json:"moves"`
 	Position int           `json:"position"` // how many moves are played
 	Over     bool          `json:"over"`
+	Ending   string        `json:"ending"` // of a hand that is over
+	Guests   []guestInfo   `json:"guests"` // nil unless the table is open
 	// JSON in strings, so that the page can read large integers exactly.
 	State   string `json:"state"`
 	Before  string `json:"before"`
@@ -49,6 +52,8 @@ type gameInfo struct {
 }
 
 type seatInfo struct {
+	Player uint64 `json:"player"`
+	Name   string `json:"name"`
 	Bot    bool   `json:"bot"`
 	Status string `json:"status"`
 }
@@ -83,26 +88,43 @@ func (s *session) overview() overview {
 	defer s.mu.Unlock()
 	o := overview{
 		Revision: s.revision, Setup: s.setup, Failure: s.failure, Enforced: s.enforced, Console: s.log.since(0),
-		Games: []gameInfo{}, Moves: []moveInfo{},
+		Guests: s.guestsLocked(), Games: []gameInfo{}, Moves: []moveInfo{},
 	}
 	for _, g := range s.offers {
 		traits := game.TraitsOf(g.Game)
 		o.Games = append(o.Games, gameInfo{g.Name(), traits.MinSeats, g.Seats(), !traits.NoBots, string(g.defaults)})
 	}
 	for _, e := range s.history {
-		o.Moves = append(o.Moves, moveInfo{e.text(), e.bot, e.failure, e.faulty})
+		o.Moves = append(o.Moves, moveInfo{e.text(o.Guests != nil), e.bot, e.failure, e.faulty})
 	}
 	for seat := range s.setup.Seats {
-		o.Seats = append(o.Seats, seatInfo{Bot: s.bots[seat], Status: statusOf(s.run, seat)})
+		p := s.run.playerAt(seat)
+		o.Seats = append(o.Seats, seatInfo{uint64(p.ID), p.Name, s.bots[seat], statusOf(s.run, seat)})
 	}
 	if r := s.run; r != nil {
 		o.Table, o.Position, o.Over = s.tables, r.played, r.table.Over()
 		o.State, o.Before = string(gamecase.State(r.hand.Hand)), string(r.before)
+		o.Ending = describe(r.hand.outcome)
 	}
 	return o
 }
 
-func (e *entry) text() string {
+// describe says how a hand has ended, or returns "".
+func describe(o *ending.Outcome) string {
+	if o == nil {
+		return ""
+	}
+	text := fmt.Sprintf("Ending: %s. Totals %v, places %v.", o.Reason, o.Totals, o.Places)
+	if o.Over {
+		text += " The round is over."
+	}
+	return text
+}
+
+func (e *entry) text(openTable bool) string {
+	if e.op == gamecase.Resign && openTable {
+		return fmt.Sprintf("seat %d leaves", e.seat)
+	}
 	if e.op != gamecase.Timeout {
 		return gamecase.Step{Op: e.op, Seat: &e.seat, Move: e.move}.String()
 	}
@@ -120,12 +142,14 @@ func statusOf(r *run, seat int) string {
 	}
 	prompt := r.hand.Prompt(seat)
 	switch {
-	case r.table.Over() && r.hand.Finished(seat):
-		return fmt.Sprint("finished, score ", r.table.Summary().GetTotals()[seat])
-	case r.table.Over():
-		return fmt.Sprint("score ", r.table.Summary().GetTotals()[seat])
+	case r.hand.outcome != nil && r.hand.Finished(seat):
+		return fmt.Sprint("finished, score ", r.hand.outcome.Earned[seat])
+	case r.hand.outcome != nil:
+		return fmt.Sprint("score ", r.hand.outcome.Earned[seat])
 	case r.hand.Finished(seat):
 		return "finished"
+	case r.resigned(seat) && r.setup.OpenSeats:
+		return "left"
 	case r.resigned(seat):
 		return "resigned"
 	case prompt.Serial == 0:
@@ -143,12 +167,14 @@ func statusOf(r *run, seat int) string {
 
 // command is a request of the page. Do selects the fields that count.
 type command struct {
-	Do       string        `json:"do"`
-	Setup    gamecase.Case `json:"setup"`
-	Position int           `json:"position"`
-	Seat     int           `json:"seat"`
-	On       bool          `json:"on"`
-	Name     string        `json:"name"`
+	Do       string          `json:"do"`
+	Setup    gamecase.Case   `json:"setup"`
+	Position int             `json:"position"`
+	Seat     int             `json:"seat"`
+	Player   uint64          `json:"player"`
+	Data     json.RawMessage `json:"data"` // of a newcomer
+	On       bool            `json:"on"`
+	Name     string          `json:"name"`
 }
 
 type outcome struct {
@@ -179,7 +205,7 @@ func (s *session) do(ctx context.Context, c command) (path string, err error) {
 	defer s.mu.Unlock()
 	switch c.Do {
 	case "new":
-		return "", s.restartLocked(ctx, c.Setup)
+		return "", s.restartLocked(ctx, c.Setup, nil)
 	case "next":
 		return "", s.nextHandLocked(ctx)
 	case "save":
@@ -200,6 +226,12 @@ func (s *session) do(ctx context.Context, c command) (path string, err error) {
 		if s.run != nil {
 			s.history, s.target = s.history[:s.run.played], s.run.played
 		}
+	case "arrive":
+		err = s.arriveLocked(c.Data)
+	case "leave":
+		err = s.leaveLocked(ctx, game.PlayerID(c.Player))
+	case "sit_out":
+		return "", s.sitOutLocked(game.PlayerID(c.Player), c.On)
 	case "enforce":
 		s.enforced = c.On
 	case "bot":
@@ -214,7 +246,7 @@ func (s *session) do(ctx context.Context, c command) (path string, err error) {
 		return "", fmt.Errorf("there is no command %.40q", c.Do)
 	}
 	s.publishLocked(nil)
-	return "", nil
+	return "", err
 }
 
 func respond(w http.ResponseWriter, code int, body any) {

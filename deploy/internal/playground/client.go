@@ -30,6 +30,8 @@ const (
 	idleTimeout  = 3 * time.Minute // browsers delay the timers of a hidden tab by up to a minute
 	// anyTable stands for the current table in a spectator's calls, so that its frame needs no reload.
 	anyTable = 1
+	// spectator is the id in the spectator's frame, as in page/playground.js.
+	spectator = 1 << 40
 )
 
 // client is the WebSocket of a frame. The playground answers the calls that a client needs to play or watch, and every
@@ -139,9 +141,9 @@ func (s *session) answerLocked(ctx context.Context, c *client, call *wirepb.Call
 	switch method := call.GetMethod(); method {
 	case "auth.guest", "auth.login", "auth.oidc", "auth.resume", "auth.return":
 		c.loggedIn = true
-		login := &wirepb.LoginReply{Player: game.MaxSeats + 1, Name: "Spectator", Token: "playground", Epoch: 1, Table: c.binding(r)}
+		login := &wirepb.LoginReply{Player: spectator, Name: "Spectator", Token: "playground", Epoch: 1, Table: c.binding(r)}
 		if c.seat != game.Public {
-			login.Player, login.Name = uint64(c.seat+1), fmt.Sprint("Player ", c.seat)
+			login.Player, login.Name = uint64(r.playerAt(c.seat).ID), r.playerAt(c.seat).Name
 		}
 		c.reply(call, login, nil)
 	case "queue.list":
@@ -155,6 +157,9 @@ func (s *session) answerLocked(ctx context.Context, c *client, call *wirepb.Call
 		c.reply(call, nil, nil)
 	case "table.leave":
 		c.left = c.left || current
+		if current && c.seated(r) && r.setup.OpenSeats && !r.table.Over() {
+			_ = s.leaveLocked(ctx, r.playerAt(c.seat).ID) // it may have left already
+		}
 		c.reply(call, nil, nil)
 	case "table.watch":
 		if !watchable {
@@ -196,8 +201,13 @@ func (s *session) moveLocked(ctx context.Context, seat int, payload []byte) (*wi
 	switch r := s.run; {
 	case m.GetResign():
 		a = action{op: gamecase.Resign, seat: seat}
+	case m.GetAction() == wirepb.TableAction_SIT_OUT, m.GetAction() == wirepb.TableAction_SIT_IN:
+		if err := s.sitOutLocked(r.playerAt(seat).ID, m.GetAction() == wirepb.TableAction_SIT_OUT); err != nil {
+			return nil, game.Errorf(wirepb.Code_NOT_OFFERED, "%v", err)
+		}
+		return &wirepb.MoveReply{NextNumber: m.GetNumber() + 1}, nil
 	case m.GetPrompt() == 0:
-		return nil, game.Errorf(wirepb.Code_NOT_OFFERED, "the playground takes only moves and resignations")
+		return nil, game.Errorf(wirepb.Code_NOT_OFFERED, "the playground has no draw offers and aborts")
 	case m.GetPrompt() != r.view(seat, r.after(r.waited())).GetPrompt().GetNumber():
 		return nil, game.Errorf(wirepb.Code_PROMPT_GONE, "prompt %d is closed", m.GetPrompt())
 	}

@@ -46,40 +46,67 @@ type run struct {
 
 // startRun deals the hand of a case, and ignores its steps.
 func startRun(g game.Game, c *gamecase.Case, id game.TableID) (*run, error) {
-	setup, err := c.Setup(g)
+	round, err := c.Round(g)
 	if err != nil {
 		return nil, err
 	}
-	hand, err := gamecase.Deal(g, setup)
+	setup := round.Setup
+	hand, err := deal(g, round)
 	if err != nil {
 		return nil, err
 	}
-	r := &run{setup: setup, hand: &recorder{Hand: hand}, nowMS: 1, since: time.Now()}
+	r := &run{setup: setup, hand: hand, nowMS: 1, since: time.Now()}
 	spec := &linkpb.CreateTable{
-		Table: uint64(id), Game: g.Name(), GameVersion: g.Version(), Queue: g.Name(), Rules: setup.Rules, Hands: 1,
-		Dealer: uint32(setup.Dealer), Secret: make([]byte, 32),
+		Table: uint64(id), Game: g.Name(), GameVersion: g.Version(), Queue: g.Name(), Rules: setup.Rules, Hands: 1, Secret: make([]byte, 32),
 	}
 	_, _ = rand.Read(spec.Secret) // never fails; the hand has the case's seed
-	for _, p := range setup.Players {
-		spec.Seats = append(spec.Seats, &linkpb.Seat{Player: uint64(p.ID), Name: p.Name, Team: uint32(p.Team)})
-	}
-	r.table, err = table.New(dealt{g, r.hand}, &tablepb.Create{Spec: spec, Timing: timing(g)}, r.nowMS)
+	placeholders := seatPlayers(spec, setup)
+	r.table, err = table.New(dealt{g, r.hand}, &tablepb.Create{Spec: spec, Timing: timing(g, setup)}, r.nowMS)
 	if err != nil {
 		return nil, err
+	}
+	for _, player := range placeholders {
+		r.command(r.nowMS, &tablepb.Command{Body: &tablepb.Command_Forfeit{Forfeit: &linkpb.Forfeit{Player: player}}})
 	}
 	for seat := range setup.Players {
 		if out := r.attach(seat, 0, r.nowMS); out.Void != "" {
 			return nil, errors.New(out.Void)
 		}
 	}
+	for _, exit := range c.Out {
+		if exit.Resigned && !r.table.Over() {
+			r.command(r.nowMS, r.moveCommand(exit.Seat, &tablepb.Move{Resign: true}))
+			r.numbers[exit.Seat]++
+		}
+	}
+	r.finish()
 	return r, nil
 }
 
+// seatPlayers sets the seats and the dealer of a table. An open table fills its chairs in order, so each empty one gets a placeholder,
+// which must leave before the deal.
+func seatPlayers(spec *linkpb.CreateTable, setup game.Setup) (placeholders []uint64) {
+	for seat, p := range setup.Players {
+		for len(spec.Seats)+1 < p.Chair {
+			id := math.MaxUint64 - uint64(len(placeholders))
+			placeholders, spec.Seats = append(placeholders, id), append(spec.Seats, &linkpb.Seat{Player: id})
+		}
+		if seat == setup.Dealer {
+			spec.Dealer = uint32(len(spec.Seats))
+		}
+		spec.Seats = append(spec.Seats, &linkpb.Seat{Player: uint64(p.ID), Name: p.Name, Team: uint32(p.Team)})
+	}
+	return placeholders
+}
+
 // timing returns the clocks that the game declares. Auto-play never takes over a seat that has not resigned.
-func timing(g game.Game) *tablepb.Timing {
+func timing(g game.Game, setup game.Setup) *tablepb.Timing {
 	traits := game.TraitsOf(g)
 	clock := &tablepb.Clock{Declared: true, NoAuto: true}
-	rounds := new(tablepb.Rounds) // without draw offers and aborts, which a case cannot hold
+	rounds := &tablepb.Rounds{Endings: true} // without draw offers and aborts, which a case cannot hold
+	if setup.OpenSeats {
+		rounds.Open = &linkpb.OpenSeats{Chairs: uint32(g.Seats()), MinSeats: uint32(setup.Seats), CloseAfterMs: math.MaxUint32}
+	}
 	if traits.Reserve != nil {
 		clock.ReserveMs = uint32(traits.Reserve.Milliseconds())
 	}
@@ -95,6 +122,14 @@ func (r *run) command(atMS uint64, c *tablepb.Command) table.Output {
 }
 
 func (r *run) player(seat int) uint64 { return uint64(r.setup.Players[seat].ID) }
+
+// playerAt describes a seat, which the run may lack. r may be nil.
+func (r *run) playerAt(seat int) game.Player {
+	if r == nil || seat >= len(r.setup.Players) {
+		return game.Player{ID: game.PlayerID(seat + 1), Name: fmt.Sprint("Player ", seat)}
+	}
+	return r.setup.Players[seat]
+}
 
 // attach returns the reply and the pushes for a client that has seen a seat's events up to lastEvent.
 func (r *run) attach(seat int, lastEvent, atMS uint64) table.Output {
@@ -139,9 +174,13 @@ func (r *run) due() *tablepb.Deadline {
 	return nil
 }
 
-func (r *run) resigned(seat int) bool {
-	all := r.table.Summary().GetResigned()
-	return len(all) > 0 && all[seat]
+// resigned reports whether a seat's player has resigned or left.
+func (r *run) resigned(seat int) bool { return r.hand.round.Gone(seat) }
+
+// moveCommand completes a seat's move, resignation or table action.
+func (r *run) moveCommand(seat int, m *tablepb.Move) *tablepb.Command {
+	m.Player, m.Number = r.player(seat), r.numbers[seat]+1
+	return &tablepb.Command{Body: &tablepb.Command_Move{Move: m}}
 }
 
 // prompted reports whether a seat may move.
@@ -166,13 +205,13 @@ func (r *run) apply(a action) (steps []gamecase.Step, pushes []table.Push, err e
 		atMS = max(deadline, r.nowMS)
 		c.Body = &tablepb.Command_Deadline{Deadline: r.table.Due(atMS)[0]}
 	case gamecase.Resign:
-		c.Body = &tablepb.Command_Move{Move: &tablepb.Move{Player: r.player(a.seat), Number: r.numbers[a.seat] + 1, Resign: true}}
+		c = r.moveCommand(a.seat, &tablepb.Move{Resign: true})
 	default:
 		prompt := r.view(a.seat, atMS).GetPrompt().GetNumber()
 		if prompt == 0 {
 			return nil, nil, game.Errorf(wirepb.Code_PROMPT_GONE, "seat %d may not move now", a.seat)
 		}
-		c.Body = &tablepb.Command_Move{Move: &tablepb.Move{Player: r.player(a.seat), Number: r.numbers[a.seat] + 1, Prompt: prompt, Move: a.move}}
+		c = r.moveCommand(a.seat, &tablepb.Move{Prompt: prompt, Move: a.move})
 	}
 	r.hand.steps, r.hand.err = nil, nil
 	out := r.command(atMS, c)
@@ -200,6 +239,8 @@ func (r *run) finish() []table.Push {
 		return nil
 	}
 	ended := r.command(r.nowMS, &tablepb.Command{Body: &tablepb.Command_Settled{Settled: &tablepb.Settled{Hand: 1}}})
+	_, news := r.table.Stays()
+	r.command(r.nowMS, &tablepb.Command{Body: &tablepb.Command_Reported{Reported: &tablepb.Reported{News: news}}})
 	released := r.command(r.nowMS, &tablepb.Command{Body: &tablepb.Command_Freed{Freed: &tablepb.Freed{}}})
 	return slices.Concat(ended.Pushes, released.Pushes)
 }
@@ -225,51 +266,3 @@ type dealt struct {
 
 func (g dealt) Deal(game.Setup) (game.Hand, error) { return g.hand, nil }
 func (g dealt) Traits() game.Traits                { return game.TraitsOf(g.Game) }
-
-// recorder is a hand that notes the table's calls as the steps of a case.
-type recorder struct {
-	gamecase.Hand
-	elapsed time.Duration
-	steps   []gamecase.Step
-	err     error // of the last step
-}
-
-func (h *recorder) record(s gamecase.Step) (step game.Step, err error) {
-	h.steps = append(h.steps, s)
-	step, h.err = s.Apply(h.Hand)
-	return step, h.err
-}
-
-// Finished implements game.Finisher.
-func (h *recorder) Finished(seat int) bool {
-	f, is := h.Hand.(game.Finisher)
-	return is && f.Finished(seat)
-}
-
-// Lists implements game.Lister.
-func (h *recorder) Lists(prompt, move []byte) bool {
-	l, is := h.Hand.(game.Lister)
-	return is && l.Lists(prompt, move)
-}
-
-func (h *recorder) Elapsed(d time.Duration) { h.elapsed = d }
-
-func (h *recorder) Move(seat int, move []byte) (game.Step, error) {
-	return h.record(gamecase.Step{Op: gamecase.Move, Seat: &seat, Move: move, ElapsedMS: h.elapsed.Milliseconds()})
-}
-
-func (h *recorder) Timeout(seat int) (game.Step, error) { return h.Timeouts([]int{seat}) }
-
-func (h *recorder) Timeouts(seats []int) (game.Step, error) {
-	return h.record(gamecase.Step{Op: gamecase.Timeout, Seats: slices.Sorted(slices.Values(seats))})
-}
-
-func (h *recorder) Auto(seat int) (game.Step, error) {
-	return h.record(gamecase.Step{Op: gamecase.Auto, Seat: &seat})
-}
-
-func (h *recorder) Resign(seat int) (game.Step, error) {
-	return h.record(gamecase.Step{Op: gamecase.Resign, Seat: &seat})
-}
-
-func (h *recorder) Expire() (game.Step, error) { return h.record(gamecase.Step{Op: gamecase.Expire}) }

@@ -49,7 +49,8 @@ type session struct {
 	mu       sync.Mutex
 	builds   []string // by source, as last loaded
 	offers   []offer
-	setup    gamecase.Case // without steps
+	setup    gamecase.Case   // without steps
+	guests   gamecase.Guests // of an open table
 	history  []entry
 	target   int    // how many entries the author wants played
 	run      *run   // nil = no hand could be dealt
@@ -143,6 +144,14 @@ func (s *session) tryReplayLocked(ctx context.Context, count int) (played int, d
 	if err != nil {
 		s.failure = s.log.explain(mark, errors.Join(loadErr, err))
 		return 0, true
+	}
+	if s.guests == nil {
+		s.guests = slices.Clone(s.run.hand.round.Guests)
+	}
+	for _, g := range s.guests {
+		if g.SitsOut {
+			s.run.showSittingOut(g)
+		}
 	}
 	for i := range count {
 		if _, err := s.applyLocked(&s.history[i]); err != nil {
@@ -298,13 +307,13 @@ func (s *session) deadlinePassesLocked() bool {
 	return true
 }
 
-// restartLocked replaces the table and its history, unless the setup is invalid.
-func (s *session) restartLocked(ctx context.Context, setup gamecase.Case) error {
+// restartLocked replaces the table, its guests and its history, unless the setup is invalid.
+func (s *session) restartLocked(ctx context.Context, setup gamecase.Case, guests gamecase.Guests) error {
 	o, err := s.offerLocked(setup.Game)
 	if err != nil {
 		return err
 	}
-	setup.Steps, setup.State, setup.Scores, setup.Carry, setup.RoundOver = nil, nil, nil, nil, nil
+	setup.Steps, setup.State, setup.Scores, setup.Carry, setup.RoundOver, setup.Places = nil, nil, nil, nil, nil, nil
 	if setup.Seed == "" {
 		setup.Seed = newSeed()
 	}
@@ -314,7 +323,7 @@ func (s *session) restartLocked(ctx context.Context, setup gamecase.Case) error 
 	if setup.Game != s.setup.Game {
 		clear(s.bots[:])
 	}
-	s.setup, s.history, s.target = setup, nil, 0
+	s.setup, s.guests, s.history, s.target = setup, guests, nil, 0
 	s.replayLocked(ctx)
 	return nil
 }
@@ -324,17 +333,47 @@ func (s *session) nextHandLocked(ctx context.Context) error {
 	if s.run == nil {
 		return errors.New("there is no table")
 	}
-	round := gamecase.NewRound(s.run.table.Game(), s.run.setup)
-	continues, err := round.Next(s.run.hand)
+	round := *s.run.hand.round // the run keeps its own, in case the next hand cannot start
+	round.Guests = slices.Clone(s.guests)
+	continues, err := round.Close(s.run.hand.Hand)
+	switch {
+	case err != nil:
+	case !continues:
+		err = errors.New("the round is over")
+	case round.Setup.OpenSeats:
+		err = round.Reseat()
+	}
 	if err != nil {
 		return err
 	}
-	if !continues {
-		return errors.New("the rules have ended the round")
+	bots := s.bots
+	for seat, p := range round.Setup.Players { // a bot stays with its player
+		before := s.run.seatOf(p.ID)
+		s.bots[seat] = before >= 0 && bots[before]
 	}
-	c, next := s.setup, round.Setup
-	c.Hand, c.Totals, c.Carried, c.Dealer, c.Seed = next.Hand, next.Totals, next.Carried, next.Dealer, ""
-	return s.restartLocked(ctx, c)
+	err = s.restartLocked(ctx, following(s.setup, &round), round.Guests)
+	if err != nil {
+		s.bots = bots
+	}
+	return err
+}
+
+// following returns the case of a later hand.
+func following(c gamecase.Case, round *gamecase.Round) gamecase.Case {
+	next := round.Setup
+	c.Seats, c.Hand, c.Totals, c.Carried, c.Dealer, c.Seed = next.Seats, next.Hand, next.Totals, next.Carried, next.Dealer, ""
+	if !next.OpenSeats {
+		c.Out = round.Out()
+		return c
+	}
+	c.Players, c.Chairs, c.SeatData = nil, nil, nil
+	for _, p := range next.Players {
+		c.Players, c.Chairs, c.SeatData = append(c.Players, uint64(p.ID)), append(c.Chairs, p.Chair), append(c.SeatData, p.Data)
+	}
+	if !slices.ContainsFunc(next.Players, func(p game.Player) bool { return p.Data != nil }) {
+		c.SeatData = nil
+	}
+	return c
 }
 
 // saveLocked writes the position as a case. If the rules fail on the next entry, the case ends with that and expects
@@ -349,10 +388,13 @@ func (s *session) saveLocked(name string) (path string, err error) {
 		entries = s.history[:next+1]
 	} else {
 		c.State = gamecase.State(s.run.hand.Hand)
-		if result, over := s.run.hand.Result(); over {
-			c.Scores, c.Carry = result.Scores, result.Carry
+		if o := s.run.hand.outcome; o != nil {
+			c.Scores, c.Carry = o.Scores, o.Carried
+			if o.Ranked {
+				c.Places = o.Places
+			}
 			if p := game.TraitsOf(s.run.table.Game()).Policy; p != nil && p.EndsRound {
-				c.RoundOver = &result.EndsRound
+				c.RoundOver = &o.Result.EndsRound
 			}
 		}
 	}

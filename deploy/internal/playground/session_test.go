@@ -108,7 +108,7 @@ func TestNextHand(t *testing.T) {
 	if seats := a.s.overview().Seats; seats[0].Status != "finished, score 9" || seats[1].Status != "score 3" {
 		t.Errorf("the seats are %+v", seats)
 	}
-	refused("ended the round")
+	refused("the round is over")
 	if c, err := a.save("last", bidding(1)); err != nil || string(c.Carry) != "2" || c.RoundOver == nil || !*c.RoundOver {
 		t.Errorf("the case is %+v: %v", c, err)
 	}

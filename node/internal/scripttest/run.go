@@ -11,7 +11,6 @@ import (
 	"io"
 	"io/fs"
 	"log/slog"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -36,7 +35,7 @@ type Config struct {
 }
 
 func (c *Config) check() error {
-	if c.Hands < int(styles) {
+	if c.Hands < styles {
 		return fmt.Errorf("%d hands, want at least %d", c.Hands, styles)
 	}
 	for _, text := range slices.Concat([]string{c.Rules, c.Data}, c.SeatData, c.Moves) {
@@ -79,33 +78,24 @@ func Run(ctx context.Context, pool scriptpool.Config, cfg Config, out io.Writer)
 		return err
 	}
 
+	p := newPlayer(direct{g, ctx}, cfg)
 	played, least := 0, g.Traits().MinSeats
 	for _, seats := range slices.Compact([]int{least, (least + g.Seats()) / 2, g.Seats()}) {
-		p := &player{game: g, cfg: cfg, seats: seats}
-		if err := p.validate(cfg.Rules); err != nil {
-			print(fmt.Sprintf("%s: %d seats: skipped, because the setup is refused: %q", g.Name(), seats, err))
+		report := func(text string) { print(fmt.Sprintf("%s: %d seats: %s", g.Name(), seats, text)) }
+		s, err := p.setup(seats, cfg.Rules)
+		if err != nil {
+			report(fmt.Sprintf("skipped: %q", err))
 			continue
 		}
-		for n := range cfg.Hands {
-			p.rng = rand.New(rand.NewPCG(cfg.Seed, uint64(n*game.MaxSeats+seats)))
-			if err := p.play(ctx, n); err != nil {
-				return fmt.Errorf("hand %d with %d seats: %w\n%s", n+1, seats, err, w.last())
-			}
-			played++
+		played++
+		if err = p.playTable(s, report); err != nil {
+			p.warn(print)
+			return fmt.Errorf("%w\n%s", err, w.last())
 		}
-		if p.moves == 0 {
-			return errors.New("no move was accepted; if the game has neither moves nor bot, pass some legal moves with --move")
-		}
-		print(fmt.Sprintf("%s: %d seats: %d hands, %d moves, %d timeouts, %d expired phases, %d resignations", g.Name(), seats, cfg.Hands, p.moves, p.timeouts, p.expiries, p.resignations))
-		hands, ended, err := p.playRound(ctx, 2*cfg.Hands)
-		if err != nil {
-			return fmt.Errorf("hand %d of a round with %d seats: %w\n%s", hands, seats, err, w.last())
-		}
-		if ended {
-			print(fmt.Sprintf("%s: %d seats: the rules ended a round after hand %d", g.Name(), seats, hands))
-		} else if g.Traits().Policy.EndsRound {
-			print(fmt.Sprintf("%s: %d seats: a round was not over after hand %d; --hands plays more", g.Name(), seats, hands))
-		}
+	}
+	verdict := ": ok"
+	if p.warn(print) {
+		verdict += ", but see the warnings above"
 	}
 	switch {
 	case notices.Load() > 0:
@@ -113,7 +103,7 @@ func Run(ctx context.Context, pool scriptpool.Config, cfg Config, out io.Writer)
 	case played == 0:
 		return errors.New("every setup was refused; see --rules, --setup-data and --seat-data")
 	}
-	print(g.Name() + ": ok")
+	print(g.Name() + verdict)
 	return nil
 }
 

@@ -50,6 +50,9 @@ func TestRunFindsMistakes(t *testing.T) {
 		{listed + "def finished(self, state, seat): return state['sum'] > 5\n    open_seats = True", Config{}, "counting: ok"},
 		{listed + "def carry(self, table, state): return (table.carried or '') + 'x' * 5000", Config{}, "the carried value has 20002 bytes"},
 		{listed + "def round_over(self, table, state): return 1 / (table.hand - 9) > 0", Config{}, "hand 9 of a round with 2 seats"},
+		{listed + "open_seats = True\n    def carry(self, table, state): return [(table.carried or table.totals)[s] for s in range(table.seats)]", Config{}, "after players have come or gone"},
+		{listed + "draw_offers = True\n    def carry(self, table, state): return table.hand", Config{}, "same carried value again"},
+		{"def moves(self, state, seat): return [1] if seat else []", Config{Moves: []string{"1"}}, "sometimes empty"},
 		{listed + "def validate(self, table):\n        if not table.data: raise Reject('no map')", Config{}, "every setup was refused"},
 		{listed + "def validate(self, table):\n        if not table.data: raise Reject('no map')", Config{Data: "[1]"}, "counting: ok"},
 	} {
@@ -59,7 +62,9 @@ func TestRunFindsMistakes(t *testing.T) {
 		var out strings.Builder
 		c.cfg.Hands = 8
 		err := Run(t.Context(), worker(t, "python3", "-c", fmt.Sprintf(counting, c.members)), c.cfg, &out)
-		if got := fmt.Sprint(out.String(), err); !strings.Contains(got, c.want) || (err == nil) != (c.want == "counting: ok") || strings.Contains(got, "\x1b") {
+		warned := strings.Contains(out.String(), "ok, but see the warnings")
+		passes := c.want == "counting: ok"
+		if got := fmt.Sprint(out.String(), err); !strings.Contains(got, c.want) || (err == nil && !warned) != passes || strings.Contains(got, "\x1b") {
 			t.Errorf("%s\n got %s\nwant %s", c.members, got, c.want)
 		}
 	}

@@ -317,7 +317,7 @@ func (s *suite) look(h game.Hand) []entry {
 		{"hold", h.Hold().String()},
 		{"phase", fmt.Sprint(phaseOf(h))},
 		result(h),
-		{"round", fmt.Sprint(standing(h, s.g.Seats()))},
+		{"round", fmt.Sprint(finishedSeats(h, s.g.Seats()))},
 	}
 	for seat := game.Public; seat < s.g.Seats(); seat++ {
 		all = append(all, seen(h, seat, true)...)
@@ -327,8 +327,8 @@ func (s *suite) look(h game.Hand) []entry {
 
 func result(h game.Hand) entry {
 	r, over := h.Result()
-	return entry{"result", fmt.Sprintf("over %v, scores %v, next dealer %d, summary %s, timed out %v, unrated %v, carry %s",
-		over, r.Scores, r.NextDealer, r.Summary, r.TimedOut, r.Unrated, r.Carry)}
+	return entry{"result", fmt.Sprintf("over %v, scores %v, next dealer %d, summary %s, timed out %v, unrated %v, carry %s, ends the round %v",
+		over, r.Scores, r.NextDealer, r.Summary, r.TimedOut, r.Unrated, r.Carry, r.EndsRound)}
 }
 
 // seen is what a viewer sees of a hand. A prompt's serial may count the prompts of all seats, and only a seat that is asked

@@ -49,7 +49,15 @@ type recordedHand struct {
 	Carried   []byte `json:"carried,omitempty"`
 	OpenSeats bool   `json:"open_seats,omitempty"`
 	Endings   bool   `json:"endings,omitempty"`
-	Carry     []byte `json:"carry,omitempty"` // of its result
+	Carry     []byte `json:"carry,omitempty"` // for the next hand
+}
+
+// setup returns the start of the hand, without its rules and version.
+func (h *recordedHand) setup() game.Setup {
+	return game.Setup{
+		Seed: h.Seed, Seats: h.Seats, Dealer: h.Dealer, Totals: h.Totals, Players: h.Players, Data: h.Data,
+		Hand: h.Hand, Carried: h.Carried, OpenSeats: h.OpenSeats, Endings: h.Endings,
+	}
 }
 
 type recordedStep struct {
@@ -119,12 +127,11 @@ func (s *suite) record(n int) (recordedHand, error) {
 	}
 	hand := recordedHand{Rules: string(w.rules), Seed: w.setup.Seed, Seats: w.setup.Seats, Dealer: w.setup.Dealer, Totals: w.setup.Totals}
 	hand.Players, hand.Data = w.setup.Players, w.setup.Data
-	hand.Hand, hand.Carried, hand.OpenSeats = w.setup.Hand, w.setup.Carried, w.setup.OpenSeats
-	hand.Endings = w.setup.Endings
+	hand.Hand, hand.Carried, hand.OpenSeats, hand.Endings = w.setup.Hand, w.setup.Carried, w.setup.OpenSeats, w.setup.Endings
 	_, resigns := w.h.(game.Resigner)
-	step := recordedStep{Flow: flow(s.g, w.h, hand.Seats, game.Step{Events: w.events}, nil)}
+	step := recordedStep{Flow: flow(s.g, w.h, w.setup, game.Step{Events: w.events}, nil)}
 	for at := 0; at <= 2*s.cfg.Bounds.Acts; at++ {
-		result, over := w.h.Result()
+		_, over := w.h.Result()
 		if over || bits.OnesCount(uint(at)) <= 1 {
 			step.Snapshot = w.h.Snapshot()
 			for _, viewer := range viewers(step.Seat) {
@@ -132,8 +139,9 @@ func (s *suite) record(n int) (recordedHand, error) {
 			}
 		}
 		if hand.Steps = append(hand.Steps, step); over {
-			hand.Carry = result.Carry
-			return hand, nil
+			o, err := outcome(s.g, w.h, w.setup)
+			hand.Carry = o.Carried
+			return hand, err
 		}
 		a, err := w.next()
 		if err != nil {
@@ -145,17 +153,17 @@ func (s *suite) record(n int) (recordedHand, error) {
 			a.move = earlier.Move
 		}
 		done, err := a.do(w.h)
-		step = recordedStep{Kind: a.kind, Seat: a.seat, Move: a.move, Elapsed: a.elapsed, Seats: a.seats, Flow: flow(s.g, w.h, hand.Seats, done, err)}
+		step = recordedStep{Kind: a.kind, Seat: a.seat, Move: a.move, Elapsed: a.elapsed, Seats: a.seats, Flow: flow(s.g, w.h, w.setup, done, err)}
 	}
 	return hand, fmt.Errorf("the hand is not over after %d steps", len(hand.Steps))
 }
 
 // flow describes the effects of a step on which the replicas of a table must agree. Recordings hold its text.
-func flow(g game.Game, h game.Hand, seats int, step game.Step, rejected error) string {
+func flow(g game.Game, h game.Hand, setup game.Setup, step game.Step, rejected error) string {
 	if rejected != nil {
 		return "rejected"
 	}
-	counts := make([]int, seats)
+	counts := make([]int, setup.Seats)
 	for _, e := range step.Events {
 		for seat, payload := range e.Seats {
 			if payload != nil {
@@ -164,7 +172,7 @@ func flow(g game.Game, h game.Hand, seats int, step game.Step, rejected error) s
 		}
 	}
 	parts := []string{fmt.Sprint("events by seat ", counts)}
-	for seat := range seats {
+	for seat := range setup.Seats {
 		switch p := h.Prompt(seat); {
 		case p.Serial == 0:
 		case game.TraitsOf(g).JSON && len(g.Limits()) == 1 && !p.Secret && !p.OwnLimit: // a table keeps this time limit by itself
@@ -190,5 +198,5 @@ func flow(g game.Game, h game.Hand, seats int, step game.Step, rejected error) s
 	if step.NoIncrement {
 		parts = append(parts, "no increment")
 	}
-	return strings.Join(append(parts, standing(h, seats)...), "; ")
+	return strings.Join(append(parts, standing(g, h, setup)...), "; ")
 }

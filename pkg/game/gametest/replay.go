@@ -101,10 +101,9 @@ func (r replayer) replay() error {
 	if err != nil {
 		return err
 	}
-	h, err := r.g.Deal(game.Setup{
-		Rules: rules, Seed: r.Seed, Seats: r.Seats, Dealer: r.Dealer, Totals: r.Totals, Version: r.version, Players: r.Players, Data: r.Data,
-		Hand: r.Hand, Carried: r.Carried, OpenSeats: r.OpenSeats, Endings: r.Endings,
-	})
+	setup := r.setup()
+	setup.Rules, setup.Version = rules, r.version
+	h, err := r.g.Deal(setup)
 	if err == nil {
 		err = r.compare(h, r.Steps[0], game.Step{Events: h.Opening()}, nil)
 	}
@@ -149,7 +148,7 @@ func (r replayer) playAfter(h game.Hand, after, n int) error {
 }
 
 func (r replayer) compare(h game.Hand, want recordedStep, done game.Step, rejected error) error {
-	if got := flow(r.g, h, r.Seats, done, rejected); got != want.Flow {
+	if got := flow(r.g, h, r.setup(), done, rejected); got != want.Flow {
 		return fmt.Errorf("the outcome has changed\nrecorded: %s\nnow:      %s", want.Flow, got)
 	}
 	if want.Snapshot == nil {
@@ -160,8 +159,10 @@ func (r replayer) compare(h game.Hand, want recordedStep, done game.Step, reject
 			return fmt.Errorf("for %s, %w", who(viewer), err)
 		}
 	}
-	if result, over := h.Result(); over && !bytes.Equal(result.Carry, r.Carry) { // the table stores it, and its replicas compare it
-		return fmt.Errorf("the carried value was %.200s and is now %.200s", text(r.Carry), text(result.Carry))
+	_, over := h.Result()
+	o, _ := outcome(r.g, h, r.setup())            // flow has the error
+	if over && !bytes.Equal(o.Carried, r.Carry) { // the table stores it, and its replicas compare it
+		return fmt.Errorf("the carried value was %.200s and is now %.200s", text(r.Carry), text(o.Carried))
 	}
 	snapshot := h.Snapshot()
 	if err := extends("snapshot", leadingJSON(want.Snapshot), leadingJSON(snapshot)); err != nil {

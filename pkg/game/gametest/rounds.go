@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/ending"
 	"teahouse/pkg/gamecase"
 )
 
@@ -26,7 +27,7 @@ func checkRounds(s *suite) error {
 					return err
 				}
 			}
-			return cmp.Or(round.Observe(w.h), w.followTurns(&turns))
+			return cmp.Or(round.Observe(w.h), w.followTurns(&turns), w.concludesAlike())
 		})
 	})
 }
@@ -82,16 +83,56 @@ func (w *walk) followTurns(before *[game.MaxSeats]game.Prompt) error {
 	return nil
 }
 
-// standing describes what a hand means for its round now. It is empty for a game that uses none of it.
-func standing(h game.Hand, seats int) (parts []string) {
+// concludesAlike checks that the rules answer the end of a hand in the same way on another replica.
+func (w *walk) concludesAlike() error {
+	if _, over := w.h.Result(); !over {
+		return nil
+	}
+	twin, err := w.copy(w.h)
+	if err != nil {
+		return err
+	}
+	var answers [2][]entry
+	for i, h := range []game.Hand{w.h, twin} {
+		o, err := outcome(w.g, h, w.setup)
+		if err != nil {
+			return err
+		}
+		answers[i] = []entry{{"the end of the hand", fmt.Sprintf("carry %s, round over %v, places %v", o.Carried, o.Over, o.Places)}}
+	}
+	return differ(answers[0], answers[1])
+}
+
+func finishedSeats(h game.Hand, seats int) (parts []string) {
 	finisher, finishes := h.(game.Finisher)
 	for seat := range seats {
 		if finishes && finisher.Finished(seat) {
 			parts = append(parts, fmt.Sprintf("seat %d is finished", seat))
 		}
 	}
-	if r, _ := h.Result(); r.EndsRound {
+	return parts
+}
+
+// standing describes what a hand means for its round now. It is empty for a game that uses none of it.
+func standing(g game.Game, h game.Hand, setup game.Setup) []string {
+	parts := finishedSeats(h, setup.Seats)
+	o, err := outcome(g, h, setup)
+	if err != nil {
+		return append(parts, err.Error())
+	}
+	if o.Result.EndsRound {
 		parts = append(parts, "the round ends")
 	}
+	if o.Ranked {
+		parts = append(parts, fmt.Sprint("places ", o.Places))
+	}
 	return parts
+}
+
+// outcome returns what follows from a hand, or the zero value if it is not over.
+func outcome(g game.Game, h game.Hand, setup game.Setup) (ending.Outcome, error) {
+	if _, over := h.Result(); !over {
+		return ending.Outcome{}, nil
+	}
+	return gamecase.NewRound(g, setup).End(h)
 }

@@ -1,7 +1,9 @@
 package typed_test
 
 import (
+	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"teahouse/pkg/game"
@@ -21,6 +23,35 @@ func remembering(version uint32, change func(*climbing)) game.Game {
 }
 
 func TestRoundsKeepTheContract(t *testing.T) { typedtest.Run(t, remembering(1, func(*climbing) {})) }
+
+func TestRecordedHandsFindChangesOfAfterHand(t *testing.T) {
+	answering := func(version uint32, o typed.Outcome) game.Game {
+		return release(version, func(d *climbing) {
+			d.AfterHand = func(typed.Table, *climb, game.Ending) typed.Outcome { return o }
+		})
+	}
+	dir := t.TempDir()
+	typedtest.Compatible(t, answering(1, typed.Outcome{Carry: 1}), dir)
+	for says, o := range map[string]typed.Outcome{
+		"the carried value was": {Carry: 2}, "the round ends": {Carry: 1, RoundOver: true}, "places [2 1]": {Carry: 1, Places: []int64{5, 3}},
+	} {
+		if err := gametest.Replay(answering(2, o), dir); err == nil || !strings.Contains(err.Error(), says) {
+			t.Errorf("got %v, want %q", err, says)
+		}
+	}
+}
+
+func TestAfterHandMustBeDeterministic(t *testing.T) {
+	var calls atomic.Int64
+	g := release(1, func(d *climbing) {
+		d.AfterHand = func(typed.Table, *climb, game.Ending) typed.Outcome { return typed.Outcome{Carry: calls.Add(1)} }
+	})
+	promises := gametest.Promises()
+	rounds := promises[slices.IndexFunc(promises, func(p gametest.Promise) bool { return p.Name == "rounds" })]
+	if err := rounds.Check(g, gametest.Config{}); err == nil || !strings.Contains(err.Error(), "the end of the hand is") {
+		t.Errorf("got %v", err)
+	}
+}
 
 func TestRecordedHandsFindChangesOfTheRound(t *testing.T) {
 	dir := t.TempDir()

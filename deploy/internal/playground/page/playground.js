@@ -7,9 +7,11 @@ import { changeList, compare, element, parse, tree } from "./changes.js";
  * @typedef {{ game: string, seats: number, dealer: number, seed: string, options?: unknown, data?: unknown, seat_data?: unknown,
  *   hand?: number, totals?: number[] }} Setup
  * @typedef {{ text: string, bot?: boolean, failure?: string, faulty?: boolean }} Move
+ * @typedef {{ player: number, name: string }} Player
  * @typedef {{ number: number, kind: string, text: string }} Line
  * @typedef {{ revision: number, games: Game[], ownPage: boolean, setup: Setup, table: number, failure: string,
- *   seats: { bot: boolean, status: string }[], enforced: boolean, moves: Move[], position: number, over: boolean,
+ *   seats: (Player & { bot: boolean, status: string })[], enforced: boolean, moves: Move[], position: number, over: boolean,
+ *   ending: string, guests: (Player & { seat: number, sitsOut: boolean })[] | null,
  *   state: string, before: string, console: Line[] }} Overview
  */
 
@@ -44,17 +46,19 @@ async function send(command, errors = $("notice")) {
   return undefined;
 }
 
-/** @param {number} seat -1 = the spectator */
-function pane(seat) {
+const SPECTATOR = { player: 2 ** 40, name: "Spectator" };
+
+/** @param {Player} player @param {number} seat -1 = the spectator */
+function pane({ player, name }, seat) {
   const title = seat < 0 ? "Spectator" : `Seat ${seat}`;
   const frame = element("iframe", { title });
-  frame.dataset.seat = `${seat}`;
+  Object.assign(frame.dataset, { seat, player, name });
   const bot = element("input", { type: "checkbox", ariaLabel: `Bot plays seat ${seat}`, onchange: () => void send({ do: "bot", seat, on: bot.checked }) });
   const status = element("span", { className: "status" });
   const section = element("section", { className: "pane", ariaLabel: title },
     element("header", {}, element("h2", {}, title), status, ...(seat < 0 ? [] : [element("label", {}, bot, "Bot")])),
     element("div", {}, frame));
-  return { seat, section, frame, bot, status, loaded: "" };
+  return { seat, player, section, frame, bot, status, loaded: "" };
 }
 
 /** @type {ReturnType<typeof pane>[]} */
@@ -62,9 +66,9 @@ let panes = [];
 
 /** @param {Overview} now */
 function showPanes(now) {
-  const count = now.table === 0 ? 0 : now.seats.length + 1;
-  if (panes.length !== count) {
-    panes = Array.from({ length: count }, (_, i) => pane(i < now.seats.length ? i : -1));
+  const viewers = now.table === 0 ? [] : [...now.seats, SPECTATOR];
+  if (panes.map(({ player }) => player).join() !== viewers.map(({ player }) => player).join()) {
+    panes = viewers.map((viewer, i) => pane(viewer, viewer === SPECTATOR ? -1 : i));
     $("panes").replaceChildren(...panes.map(({ section }) => section));
   }
   const bots = now.games.find(({ name }) => name === now.setup.game)?.bots;
@@ -79,6 +83,17 @@ function showPanes(now) {
     p.status.textContent = status;
     p.section.classList.toggle("active", status.includes("move"));
   }
+}
+
+/** @param {Overview["guests"]} guests */
+function showGuests(guests) {
+  const focused = document.activeElement?.ariaLabel;
+  $("chairs").hidden = !guests;
+  $("guests").replaceChildren(...(guests ?? []).map(({ player, name, seat, sitsOut }) => element("li", {},
+    element("b", {}, name), element("small", {}, seat < 0 ? "not dealt in" : `seat ${seat}`),
+    element("label", {}, element("input", { type: "checkbox", checked: sitsOut, ariaLabel: `Sit out: ${name}`, onchange: () => void send({ do: "sit_out", player, on: !sitsOut }) }), "Sit out"),
+    element("button", { type: "button", ariaLabel: `Leave: ${name}`, onclick: () => void send({ do: "leave", player }) }, "Leave"))));
+  [...$("guests").querySelectorAll("input")].find(({ ariaLabel }) => ariaLabel === focused)?.focus();
 }
 
 /** @param {Overview} now */
@@ -128,6 +143,8 @@ function show(now) {
   input("enforce").checked = now.enforced;
   input("timeout").disabled = now.table === 0 || now.over;
   input("open-save").disabled = now.table === 0;
+  $("ending").textContent = now.ending;
+  if (JSON.stringify(now.guests) !== JSON.stringify(last?.guests)) showGuests(now.guests);
   showPanes(now);
   showBanner(now);
   if (now.table !== last?.table || now.position !== last.position || now.moves.length !== last.moves.length) {
@@ -176,6 +193,16 @@ $("new").onsubmit = async (event) => {
     }
   }
   if (await send({ do: "new", setup }, $("new-error"))) dialog("new").close();
+};
+
+$("chairs").onsubmit = (event) => {
+  event.preventDefault();
+  try {
+    const text = input("newcomer").value.trim();
+    void send({ do: "arrive", data: text === "" ? undefined : JSON.parse(text) });
+  } catch (err) {
+    $("notice").textContent = `Seat data: ${/** @type {Error} */ (err).message}`;
+  }
 };
 
 $("open-save").onclick = () => {

@@ -7,7 +7,7 @@
     return;
   }
   const token = sessionStorage.getItem("teahouse.playground") ?? "";
-  const player = seat === "-1" ? { player: "17", name: "Spectator" } : { player: `${Number(seat) + 1}`, name: `Player ${seat}` };
+  const player = { player: window.frameElement?.getAttribute("data-player"), name: window.frameElement?.getAttribute("data-name") };
   // The spectator's links lead to the lobby, from which there is no way back.
   if (seat === "-1") addEventListener("click", (event) => event.target instanceof Element && event.target.closest("a") && event.preventDefault());
 

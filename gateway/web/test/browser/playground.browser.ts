@@ -34,6 +34,21 @@ serve({
 const save = (text: string): void => writeFileSync(join(dir, "cards.mjs"), text);
 const fixed = rules("30").replace("maxPlayers: 4,", "");
 
+// An open table, at which any seat ends the hand.
+const lounge = `
+import { serve } from "teahouse-client/worker";
+serve({
+  name: "lounge", minSeats: 2, maxSeats: 3, limitMs: 600_000, openSeats: true,
+  setup: ({ players, carried }) => ({ names: players.map(({ name }) => name).join(), carried, scores: players.map(() => 0), over: false }),
+  active: () => true,
+  moves: () => ["win"],
+  move: (table, state, seat) => void Object.assign(state, { over: true, scores: state.scores.with(seat, 1) }),
+  resign: (table, state) => void (state.over = true),
+  view: ({ names }) => ({ names }),
+  result: (state) => state.over && state.scores,
+  afterHand: (table, state, { reason }) => ({ carry: reason }),
+}, { api: 2 });`;
+
 const cluster = new Cluster();
 let browser: Browser;
 beforeAll(async () => {
@@ -43,8 +58,9 @@ beforeAll(async () => {
   cpSync(join(web, "../../deploy/local/internal/starter/templates/common/web"), join(dir, "web"), { recursive: true }); // that of a new project
   copyFileSync(join(kit, "dist/teahouse.js"), join(dir, "web/teahouse.js"));
   save(rules("state.bonus.three"));
+  writeFileSync(join(dir, "lounge.mjs"), lounge);
   cluster.directory = dir;
-  await cluster.start("--nodes", "1", "--game-workers", "1", "--game-timeout", "30s", "--game", "node cards.mjs", "--web", "web", "--playground");
+  await cluster.start("--nodes", "1", "--game-workers", "1", "--game-timeout", "30s", "--game", "node cards.mjs", "--game", "node lounge.mjs", "--web", "web", "--playground");
   browser = await launch();
 });
 afterAll(async () => {
@@ -121,5 +137,41 @@ test("an author fixes a bug and continues from the move before it", async () => 
   await page.getByRole("button", { name: "One move back" }).click();
   await pane("Seat 1").locator("[data-move]").waitFor();
   expect(await pane("Seat 1").getByRole("dialog").count()).toBe(0);
+  expect(errors).toEqual([]);
+});
+
+test("players arrive, sit out and leave at an open table", async () => {
+  const { page, errors } = await open(browser, looks[0]!);
+  const shows = (selector: string, text: string | RegExp) => page.locator(selector, { hasText: text }).first().waitFor();
+  const pane = (seat: number) => page.frameLocator(`iframe[title="Seat ${seat}"]`);
+  const press = (name: string) => page.getByRole("button", { name }).click();
+
+  await page.goto(cluster.playground);
+  await page.getByLabel("Your page").uncheck();
+  await press("New table");
+  await page.getByRole("combobox").selectOption("lounge");
+  await press("Deal");
+  await press("Arrive");
+  await shows("#guests li", /Player 2\s*not dealt in/);
+  await pane(0).getByRole("button", { name: "Sit out" }).click();
+  await page.getByRole("checkbox", { name: "Sit out: Player 0", checked: true }).waitFor();
+  await shoot(page, "playground-open-table");
+  expect(await faults(page)).toEqual([]);
+  await pane(0).getByRole("button", { name: "win" }).click();
+  await shows("#ending", "Ending: result");
+
+  await press("Next hand");
+  await pane(1).locator("[data-view]", { hasText: "Player 1,Player 2" }).waitFor();
+  await press("Leave: Player 1");
+  await shows("#ending", "Ending: departure");
+  await press("Next hand");
+  await shows("#notice", "needs 2 players");
+  await shoot(page, "playground-too-few");
+  await page.getByLabel("Sit out: Player 0").click();
+  await page.getByRole("checkbox", { name: "Sit out: Player 0", checked: false }).waitFor();
+  await press("Next hand");
+  await shows("#state", "departure");
+  await shows("#title", "totals 1, 0");
+  await pane(0).locator("[data-view]", { hasText: "Player 0,Player 2" }).waitFor();
   expect(errors).toEqual([]);
 });

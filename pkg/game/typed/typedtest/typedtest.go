@@ -19,7 +19,8 @@ import (
 )
 
 // Run plays many seeded hands at the smallest, a middle and the largest table, and checks that the game is
-// deterministic, survives snapshots, accepts its legal moves and ends. It cannot know what a view must hide.
+// deterministic, survives snapshots, accepts its legal moves and ends. It tries every ending, and at an open table
+// arrivals and departures. Warnings go to standard error. It cannot know what a view must hide.
 //
 // Moves come from Game.Moves or Game.Bot. A game with neither needs examples: values of its move type that are legal
 // whenever a seat is active. An example of the type Data supplies setup data instead.
@@ -29,6 +30,7 @@ import (
 func Run(t *testing.T, g game.Game, examples ...any) {
 	replayCases(t, g)
 	cfg := config(t, g, examples)
+	t.Run("endings", func(t *testing.T) { runTrial(t, g, cfg) })
 	for _, p := range gametest.Promises() {
 		if p.Name == "secrets" || p.Name == "public" { // these need gametest.Config.Twins
 			continue
@@ -93,7 +95,7 @@ func config(t *testing.T, g game.Game, examples []any) gametest.Config {
 		}
 		move, err := g.Think(rules, view, prompt, game.Middle)
 		if err != nil {
-			return nil, errors.Join(fmt.Errorf("%s lists no moves: pass examples to typedtest.Run", g.Name()), err)
+			return nil, errors.Join(fmt.Errorf("%s lists no moves for an active seat, which allows any; if that is intended, pass examples to typedtest.Run", g.Name()), err)
 		}
 		return [][]byte{move}, nil
 	}

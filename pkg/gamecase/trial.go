@@ -1,0 +1,281 @@
+package gamecase
+
+import (
+	"encoding/binary"
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"runtime/debug"
+	"slices"
+	"strings"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/budget"
+	"teahouse/pkg/game/ending"
+)
+
+// maxSteps is the number of steps after which a hand counts as endless.
+const maxSteps = 4 * budget.IdleSteps
+
+// style is how the players behave in a hand.
+type style int
+
+const (
+	attentive style = iota // they move whenever they must
+	careless               // they often time out
+	idle                   // they never move
+	quitting               // one resigns or leaves
+	deserting              // all do, one after the other
+	drawing                // they agree to a draw
+	aborting               // one aborts the round
+)
+
+// Trial plays a typed or scripted game as its players will: they move, run out of time, resign, agree to draws, arrive and leave.
+// It is the common part of the test runners.
+type Trial struct {
+	Game game.Game
+	Rand *rand.Rand
+	// Move makes a move for a seat that has a prompt, and reports whether it has found one.
+	Move func(h Hand, seat int) (moved bool, err error)
+	// PartialMoves means that the rules expect moves which they have not listed.
+	PartialMoves bool
+
+	moves, timeouts, expiries, reseatings int
+	endings                               []game.EndReason // that have occurred
+	listedMoves, listedNone, reusedCarry  bool
+}
+
+// Moved reports whether any move has been accepted.
+func (t *Trial) Moved() bool { return t.moves > 0 }
+
+// Summary says what has been played since the last call.
+func (t *Trial) Summary() string {
+	text := fmt.Sprintf("%d moves, %d timeouts, %d expired phases", t.moves, t.timeouts, t.expiries)
+	if t.reseatings > 0 {
+		text += fmt.Sprintf(", %d changes of players", t.reseatings)
+	}
+	slices.Sort(t.endings)
+	text += "; endings: " + strings.Trim(fmt.Sprint(t.endings), "[]")
+	t.moves, t.timeouts, t.expiries, t.reseatings, t.endings = 0, 0, 0, 0, nil
+	return text
+}
+
+// Warnings describes what is allowed, but probably a mistake.
+func (t *Trial) Warnings() (all []string) {
+	if t.listedMoves && t.listedNone && !t.PartialMoves {
+		all = append(all, "the list of moves is sometimes empty, which allows every move; if the seat has no legal move, it must not be active")
+	}
+	if t.reusedCarry {
+		all = append(all, "after a forfeit or a draw, the next hand gets the same carried value again, so players may meet cards that they have seen; "+
+			"to carry a new value, replace carry with afterHand")
+	}
+	return all
+}
+
+// Hand plays one hand. Four consecutive values of n give the styles of play.
+func (t *Trial) Hand(s game.Setup, n int) error {
+	_, err := t.play(NewRound(t.Game, s), style(n%4), t.Rand.IntN(2*s.Seats))
+	return err
+}
+
+// Round plays a round until it ends or has had so many hands. It returns their number, and whether the rules have ended it.
+func (t *Trial) Round(s game.Setup, most int) (hands int, ended bool, err error) {
+	styles := []style{attentive, careless, attentive}
+	if s.OpenSeats {
+		styles = append(styles, quitting)
+	}
+	return t.playRound(s, most, func(hand int) (style, int) { return styles[hand%len(styles)], t.Rand.IntN(2 * s.Seats) })
+}
+
+// Endings interrupts hands in every way that a table of the game allows: first at once, then after some steps of a second hand.
+func (t *Trial) Endings(s game.Setup) error {
+	styles, policy := []style{idle, quitting, deserting}, NewRound(t.Game, s).policy
+	if policy.DrawOffers && s.Seats > 1 {
+		styles = append(styles, drawing)
+	}
+	if policy.PerfectInformation && !s.OpenSeats {
+		if _, _, err := t.playRound(s, 1, func(int) (style, int) { return aborting, 0 }); err != nil {
+			return err
+		}
+	}
+	for _, interrupted := range styles {
+		_, _, err := t.playRound(s, 4, func(hand int) (style, int) {
+			if hand%2 == 1 {
+				return attentive, 0
+			}
+			return interrupted, min(hand, t.Rand.IntN(s.Seats+1))
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// playRound is Round with a plan, which gives the arguments of play for each hand, counted from 0.
+func (t *Trial) playRound(s game.Setup, most int, plan func(hand int) (style, int)) (hands int, ended bool, err error) {
+	r := NewRound(t.Game, s)
+	for ; !ended && hands < min(most, r.Hands()); hands++ {
+		played := r.Setup
+		style, at := plan(hands)
+		ended, err = t.play(r, style, at)
+		if err == nil && !ended && s.OpenSeats {
+			err = t.changeGuests(r, s.Players, hands)
+		}
+		if err != nil {
+			return hands + 1, false, fmt.Errorf("hand %d of a round with %d seats%s: %w", hands+1, played.Seats, changed(played, s), err)
+		}
+	}
+	return hands, ended, nil
+}
+
+// changed names the players of a hand at an open table, if they are not those of the first.
+func changed(now, first game.Setup) string {
+	if slices.EqualFunc(now.Players, first.Players, func(a, b game.Player) bool { return a.ID == b.ID }) {
+		return ""
+	}
+	var ids []uint64
+	for _, p := range now.Players {
+		ids = append(ids, uint64(p.ID))
+	}
+	return fmt.Sprintf(", after players have come or gone (their ids are now %v)", ids)
+}
+
+// changeGuests lets players arrive, sit out, leave and return in turn. Newcomers get the data of the first players.
+func (t *Trial) changeGuests(r *Round, first []game.Player, turn int) error {
+	full := func() bool { return len(r.Guests.those((*Guest).present)) == r.most }
+	arrive := func() { r.Guests.Add(first[len(r.Guests)%len(first)].Data) }
+	one := func(meets func(*Guest) bool, change func(*Guest)) {
+		if all := r.Guests.those(meets); len(all) > 0 {
+			change(all[t.Rand.IntN(len(all))])
+		}
+	}
+	sitIn := func() {
+		one(func(g *Guest) bool { return g.present() && g.SitsOut }, func(g *Guest) { g.SitsOut = false })
+	}
+	switch step := turn % 5; {
+	case step == 0 && !full():
+		arrive()
+	case step == 0, step == 3:
+		one((*Guest).plays, func(g *Guest) { g.Left = true })
+	case step == 1:
+		one((*Guest).plays, func(g *Guest) { g.SitsOut = true })
+	case step == 2:
+		sitIn()
+	case !full():
+		one(func(g *Guest) bool { return g.Left }, func(g *Guest) { g.Left, g.Chair = false, 0 })
+	}
+	for len(r.Guests.those((*Guest).plays)) < r.least {
+		if full() {
+			sitIn()
+		} else {
+			arrive()
+		}
+	}
+	t.reseatings++
+	return r.Reseat()
+}
+
+// play plays and closes the current hand, whose style sets in at a step. It reports whether the round is over.
+func (t *Trial) play(r *Round, style style, at int) (over bool, err error) {
+	defer func() {
+		if value := recover(); value != nil {
+			err = fmt.Errorf("panic: %v\n%s", value, debug.Stack())
+		}
+	}()
+	binary.BigEndian.PutUint64(r.Setup.Seed[:], t.Rand.Uint64())
+	h, err := r.Deal(t.Game)
+	for step := 0; err == nil && !r.Ended(h); step++ {
+		switch {
+		case style == idle && step == at+budget.IdleSteps:
+			return false, fmt.Errorf("%d timeouts do not end the hand, so a table without players would be voided", budget.IdleSteps)
+		case step == maxSteps:
+			return false, fmt.Errorf("the hand is not over after %d steps", step)
+		case step < at:
+			err = t.step(r, h, attentive)
+		case style == drawing:
+			r.hand.cause = ending.Cause{Reason: game.ByDraw}
+		case style == aborting:
+			r.hand.cause = ending.Cause{Reason: game.ByAbort, Seats: []int{t.Rand.IntN(r.Setup.Seats)}}
+		case style == deserting, style == quitting && step == at:
+			err = t.quit(r, h)
+		default:
+			err = t.step(r, h, style)
+		}
+		if err == nil {
+			err = r.Observe(h)
+		}
+	}
+	if err != nil {
+		return false, err
+	}
+	o, err := r.End(h)
+	if err != nil {
+		return false, err
+	}
+	if !slices.Contains(t.endings, o.Reason) {
+		t.endings = append(t.endings, o.Reason)
+	}
+	t.reusedCarry = t.reusedCarry || o.Reused && !r.policy.Concludes // afterHand has seen the reason, and decided
+	continues, err := r.Close(h)
+	return !continues, err
+}
+
+// quit lets a player resign or leave. If none is left to do so, the hand is played on.
+func (t *Trial) quit(r *Round, h Hand) error {
+	for _, seat := range t.Rand.Perm(r.Setup.Seats) {
+		if !r.Gone(seat) && !finished(h, seat) {
+			_, err := r.Apply(h, Step{Op: Resign, Seat: &seat})
+			return err
+		}
+	}
+	return t.step(r, h, idle)
+}
+
+// step makes a move, or lets time run out. Auto-play answers for a player that has gone.
+func (t *Trial) step(r *Round, h Hand, style style) error {
+	var active, required []int
+	for _, seat := range t.Rand.Perm(r.Setup.Seats) {
+		prompt := h.Prompt(seat)
+		if prompt.Serial == 0 {
+			continue
+		}
+		if !prompt.Optional {
+			required = append(required, seat)
+		}
+		if !r.Gone(seat) {
+			active = append(active, seat)
+		} else if !prompt.Optional && !prompt.Forfeits {
+			_, err := h.Auto(seat)
+			return err
+		}
+	}
+	dawdles := style == careless && t.Rand.IntN(4) == 0
+	passes := len(required) == 0 && t.Rand.IntN(4*r.Setup.Seats) == 0
+	if style == idle || dawdles || passes {
+		active = nil
+	}
+	for _, seat := range active {
+		t.noteList(h.Prompt(seat))
+		if moved, err := t.Move(h, seat); moved || err != nil {
+			t.moves++
+			return err
+		}
+	}
+	expires := len(required) == 0 || t.Rand.IntN(2) == 0
+	if h.Phase().Serial != 0 && expires {
+		t.expiries++
+		_, err := h.Expire()
+		return err
+	}
+	t.timeouts += len(required)
+	_, err := h.Timeouts(required)
+	return err
+}
+
+func (t *Trial) noteList(p game.Prompt) {
+	var listed struct{ Moves []json.RawMessage }
+	_ = json.Unmarshal(p.Payload, &listed) // the hand has encoded it
+	t.listedMoves = t.listedMoves || len(listed.Moves) > 0
+	t.listedNone = t.listedNone || len(listed.Moves) == 0
+}
