@@ -82,6 +82,9 @@ scenario_manifests() { # the chart equals the manifests, follows its values, and
         and (.containers[0] | .command[-1] == "--log-level=debug" and .env[-1].name == "EXTRA" and .envFrom and .volumeMounts[-1].name == "extra"))))' "$box/everything.json"
   prints 'release.*prometheus' helm template teahouse $chart --set monitor.enabled=true,monitor.labels.release=prometheus
 
+  helm template teahouse $chart -f - <<<'{nodes: {replicas: "3", expect: "3", scaleDownFrom: "0"}, service: {port: "7700"},
+    gateways: {replicas: "2", extraEnv: null}, tls: null, monitor: null, registry: null}' | diff <(helm template teahouse $chart) -
+  refused schema helm template teahouse $chart --set-string nodes.replicas=0
   for value in nodes.replica=5 nodes.replicas=0 node.replicas=5 image.tag=1 service.type=Ingress gateways.flags=--x; do
     refused schema helm template teahouse $chart --set "$value"
   done

@@ -60,7 +60,7 @@ spec:
             - --admin-cert=/keys/operator
             - --drain-delay=5s # time for load balancers to see that it is not ready
             - --drain=40s
-            {{- if .Values.tls.secret }}
+            {{- if (.Values.tls).secret }}
             - --tls-cert=/tls/tls.crt
             - --tls-key=/tls/tls.key
             - --tls-only
@@ -83,7 +83,7 @@ spec:
           volumeMounts:
             - {name: keys, mountPath: /keys}
             - {name: credentials, mountPath: /credentials, readOnly: true}
-            {{- if .Values.tls.secret }}
+            {{- if (.Values.tls).secret }}
             - {name: tls, mountPath: /tls, readOnly: true}
             {{- end }}
             {{- if include "teahouse.tickets" . }}
@@ -95,8 +95,8 @@ spec:
         - name: credentials # not copied, so that a rotation needs no restart
           secret: {secretName: {{ .Values.secret }}, defaultMode: 0440, items: [{key: registry.token, path: registry.token}, {key: status.token, path: status.token}]}
         - {name: keys, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
-        {{- if .Values.tls.secret }}
-        - {name: tls, secret: {secretName: {{ .Values.tls.secret }}, defaultMode: 0440}}
+        {{- if (.Values.tls).secret }}
+        - {name: tls, secret: {secretName: {{ (.Values.tls).secret }}, defaultMode: 0440}}
         {{- end }}
         {{- if include "teahouse.tickets" . }}
         - {name: tickets, secret: {secretName: {{ .Values.secret }}, defaultMode: 0440, items: [{key: tls.tickets, path: tls.tickets}]}}

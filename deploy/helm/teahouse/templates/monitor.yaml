@@ -1,4 +1,4 @@
-{{- if .Values.monitor.enabled }}
+{{- if (.Values.monitor).enabled }}
 # Prometheus scrapes nodes and gateways with the status token.
 {{- range $role := list "node" "gateway" }}
 ---
@@ -6,7 +6,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: teahouse-{{ $role }}
-  labels: {{ toJson (merge (fromJson (include "teahouse.labels" $)) $.Values.monitor.labels) }}
+  labels: {{ toJson (merge (fromJson (include "teahouse.labels" $)) ($.Values.monitor.labels | default dict)) }}
 spec:
   selector: {matchLabels: {app: teahouse-{{ $role }}}}
   podMetricsEndpoints:
