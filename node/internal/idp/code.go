@@ -26,8 +26,9 @@ import (
 const maxSecretFile = 8 << 10
 
 // The values of max_age, in seconds. Any value makes the provider state auth_time; a year asks for nothing more. Zero is avoided,
-// because some providers then reject the login that they have just completed.
-const anyAge, freshAge = "31536000", "60"
+// because some providers then reject the login that they have just completed. freshAge is as long as a login counts as recent,
+// because Entra ends an ID token at auth_time plus max_age, and dates the password, not the second factor.
+const anyAge, freshAge = "31536000", "600"
 
 // ReadSecret reads a client secret from a file of mode 0600. Without a file, the secret is empty.
 func ReadSecret(file string) (string, error) {
@@ -97,9 +98,8 @@ func (p *Provider) Authorize(ctx context.Context, want *wirepb.AuthorizeRequest)
 		options = append(options, oauth2.SetAuthURLParam("prompt", "login"))
 		if m.datesLogins() {
 			options = append(options, oauth2.SetAuthURLParam("max_age", freshAge))
-		} else {
-			nonce += confirmation
 		}
+		nonce += confirmation
 	}
 	options = append(options, oauth2.S256ChallengeOption(verifier), oidc.Nonce(nonce))
 	return &wirepb.AuthorizeReply{Url: flow.AuthCodeURL(p.derive("state", verifier), options...), Verifier: verifier}, nil

@@ -70,6 +70,8 @@ type Provider struct {
 	fetches  singleflight.Group
 	demand   *rate.Limiter // of fetches that tokens cause
 
+	dated, undated atomic.Bool // see noteDating
+
 	pairwiseWarning, nameWarning sync.Once
 }
 
@@ -122,6 +124,7 @@ func (p *Provider) Verify(ctx context.Context, jwt string) (User, error) {
 		return User{}, invalid("the ID token was issued in the future (iat); check the clocks of the identity provider and the server")
 	}
 	p.warnOfMismatches(c)
+	p.noteDating(c)
 	return User{game.ExternalLogin{Issuer: p.cfg.Issuer, Subject: token.Subject}, c.publicName(p.cfg.NameClaim)}, nil
 }
 

@@ -64,18 +64,44 @@ func (p *Provider) Times(jwt string) game.TokenTimes {
 	if p.cfg.ClientID == "" || !c.addresses(p.cfg.ClientID) {
 		return Times(jwt)
 	}
-	m := p.metadata.Load()
-	if m != nil && !m.datesLogins() && strings.HasSuffix(c.text("nonce"), confirmation) {
+	if c.confirms() && p.neverDatesLogins() {
 		return Times(jwt)
 	}
 	return c.times()
 }
 
-// confirmation ends the nonce of a reauthentication at a provider without datesLogins.
+// confirmation ends the nonce of a reauthentication.
 const confirmation = ".confirm"
 
-// datesLogins reports whether the provider answers max_age with auth_time, as the standard requires. Google does not.
+func (c claims) confirms() bool { return strings.HasSuffix(c.text("nonce"), confirmation) }
+
+// datesLogins reports whether the provider may answer max_age with auth_time, as the standard requires. Google does not.
 func (m *metadata) datesLogins() bool { return offers(m.Claims, "auth_time") }
+
+// neverDatesLogins reports whether the provider cannot state auth_time. Without a list of its claims, its tokens decide. A user can
+// remove max_age from the request, so one token with auth_time outweighs any number without.
+func (p *Provider) neverDatesLogins() bool {
+	m := p.metadata.Load()
+	switch {
+	case m == nil:
+		return false
+	case len(m.Claims) > 0:
+		return !m.datesLogins()
+	}
+	return p.undated.Load() && !p.dated.Load()
+}
+
+// noteDating records whether a valid token of the code flow's client has the time of its login.
+func (p *Provider) noteDating(c claims) {
+	m := p.metadata.Load()
+	switch {
+	case m == nil || p.cfg.ClientID == "" || !c.addresses(p.cfg.ClientID):
+	case c.times().Authenticated.Unix() != 0:
+		p.dated.Store(true)
+	case c.confirms() && m.datesLogins() && !p.undated.Swap(true):
+		p.cfg.Logger.Warn("the identity provider has confirmed a login without auth_time", "issuer", p.cfg.Issuer, "accepted", p.neverDatesLogins())
+	}
+}
 
 // warnOfMismatches logs, once each, the settings that do not suit the provider's tokens.
 func (p *Provider) warnOfMismatches(c claims) {

@@ -79,6 +79,15 @@ func TestTraits(t *testing.T) {
 	}
 }
 
+func TestProviderThatHasDatedALogin(t *testing.T) {
+	s, p, _ := mock(t, ``)
+	s.login(t, p, false, `"iat":90,"auth_time":10`)
+	_, stripped := s.login(t, p, true, `"iat":90`) // the user has removed max_age and prompt
+	if at := p.Times(stripped.IdToken).Authenticated.Unix(); at != 0 {
+		t.Errorf("a silent login counts as authenticated at %d", at)
+	}
+}
+
 func TestCodeFlowNeedsAuthTime(t *testing.T) {
 	const google = `"claims_supported":["sub","iat"]`
 	for _, c := range []struct {
@@ -88,14 +97,18 @@ func TestCodeFlowNeedsAuthTime(t *testing.T) {
 		want             int64
 	}{
 		{``, `"iat":90`, false, anyAge, 0},
-		{``, `"iat":90`, true, freshAge, 0},
+		{``, `"iat":90`, true, "600", 90},
+		{`"claims_supported":["auth_time"]`, `"iat":90`, true, "600", 0},
 		{``, `"iat":90,"auth_time":10`, false, anyAge, 10},
 		{google, `"iat":90`, false, "", 0},
 		{google, `"iat":90`, true, "", 90},
 		{google, `"iat":90,"auth_time":10`, true, "", 10},
 	} {
-		s, p, _ := mock(t, c.metadata)
+		s, p, log := mock(t, c.metadata)
 		asked, got := s.login(t, p, c.reauthenticate, c.fields)
+		if strings.Contains(log.String(), "without auth_time") != (c.maxAge == freshAge) {
+			t.Errorf("%+v: the log has %q", c, log)
+		}
 		if at := p.Times(got.IdToken).Authenticated.Unix(); at != c.want || asked.Get("max_age") != c.maxAge {
 			t.Errorf("%+v: authenticated at %d with max_age %q", c, at, asked.Get("max_age"))
 		}
