@@ -43,7 +43,7 @@ type Result struct {
 	Notes          []string        // what was found, at most maxNotes
 	Scripted       bool            // hands of a scripted game were replayed from their recorded positions
 	RoundsVoided   int             // each also counts as an unfinished hand
-	NewerTables    int             // not replayed, because they played a later version of the game than Table.Games has
+	NewerTables    int             // not replayed, because they played a later version of the game, or used features of a later release
 	WithheldTables int             // not replayed, because their downloaded archives lack the setup data
 }
 
@@ -75,9 +75,13 @@ func Check(t Table) (Result, error) {
 	if err := c.fetch(); err != nil {
 		return Result{}, err
 	}
-	opened := played(t)
+	return c.run((*checker).checkRound)
+}
+
+func (c *checker) checkRound() error {
+	opened := played(c.table)
 	if err := c.choose(opened); err != nil {
-		return Result{}, err
+		return err
 	}
 	finished := c.finished(c.table.Hands)
 	for _, hand := range finished {
@@ -89,7 +93,7 @@ func Check(t Table) (Result, error) {
 	if !c.hasFirstPlayer(opened) {
 		c.HandsShared = c.HandsFinished
 	}
-	return c.Result, nil
+	return nil
 }
 
 // newChecker returns a checker that has read the seats' streams.
@@ -311,6 +315,10 @@ func (c *checker) between(s *seatCheck, number uint64, payload []byte) {
 		return // counted by listen
 	}
 	switch m.Body.(type) {
+	case nil:
+		if len(m.ProtoReflect().GetUnknown()) > 0 { // of a later release
+			return
+		}
 	case *wirepb.TableEvent_Opened, *wirepb.TableEvent_AutoPlay, *wirepb.TableEvent_HandSettled,
 		*wirepb.TableEvent_RoundEnded, *wirepb.TableEvent_Released, *wirepb.TableEvent_Committed, *wirepb.TableEvent_Delayed,
 		*wirepb.TableEvent_SeatChanged, *wirepb.TableEvent_Ready, *wirepb.TableEvent_Resigned, *wirepb.TableEvent_SeatStatus:

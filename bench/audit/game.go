@@ -33,6 +33,10 @@ func played(t Table) *wirepb.Opened {
 // choose picks the rules to replay with.
 func (c *checker) choose(o *wirepb.Opened) (err error) {
 	c.zeroSum = o.GetScoring() == ""
+	if c.NewerTables > 0 { // see run
+		c.open = true
+		return nil
+	}
 	before := beforeDeal(c.table)
 	if before.GetDataWithheld() && len(before.GetScript()) == 0 {
 		c.open, c.WithheldTables = true, 1
@@ -49,10 +53,11 @@ func (c *checker) choose(o *wirepb.Opened) (err error) {
 			c.Scripted = true
 			c.game, err = script.Decode(description)
 		} else if c.table.Games != nil {
-			if c.game = c.table.Games(name); c.game != nil && before.GetGameVersion() > c.game.Version() {
-				c.game, c.NewerTables = nil, 1
-			}
+			c.game = c.table.Games(name)
 		}
+	}
+	if err == nil && c.game != nil && before.GetGameVersion() > c.game.Version() {
+		c.game, c.open, c.NewerTables = nil, true, 1
 	}
 	return err
 }

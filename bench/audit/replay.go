@@ -256,7 +256,7 @@ func (r *replayed) event(s *place, told table.StreamEvent, m *wirepb.TableEvent)
 		}
 		return
 	}
-	if !bytes.Equal(got, compactEvent(told.Payload)) {
+	if !sameEvent(got, compactEvent(told.Payload)) {
 		r.c.EventsWrong++
 		r.c.note("table %v hand %d player %d: event %d differs from the replay", r.c.table.ID, r.hand, s.Player, told.Number)
 	}

@@ -18,19 +18,21 @@ import (
 // A hand in which a stay had a seat is checked as at any table. Of the other hands it may have received only what is public. A hand
 // counts as finished for the stay of its first player, so the stays of one table can be checked in several calls.
 func CheckStays(t Table, fetch func(hands []uint32) (map[uint32]Hand, error)) (Result, error) {
-	c := newChecker(t)
+	return newChecker(t).run(func(c *checker) error { return c.checkStays(fetch) })
+}
+
+func (c *checker) checkStays(fetch func(hands []uint32) (map[uint32]Hand, error)) (err error) {
 	var stays []*stay
 	seen := make(map[uint32]bool)
 	for _, s := range c.seats {
 		stays = append(stays, c.follow(s, seen))
 	}
 	hands := slices.Sorted(maps.Keys(seen))
-	var err error
 	if c.table.Hands, err = fetch(hands); err != nil {
-		return Result{}, err
+		return err
 	}
-	if err := c.choose(played(t)); err != nil {
-		return Result{}, err
+	if err := c.choose(played(c.table)); err != nil {
+		return err
 	}
 	for _, hand := range hands {
 		c.checkOpenHand(hand, stays)
@@ -41,7 +43,7 @@ func CheckStays(t Table, fetch func(hands []uint32) (map[uint32]Hand, error)) (R
 	if c.voided {
 		c.RoundsVoided++
 	}
-	return c.Result, nil
+	return nil
 }
 
 // stay is what a player has experienced between arriving and leaving.

@@ -42,7 +42,7 @@ func (s *Swarm) notAudited(r audit.Result) []string {
 		not = append(not, "elections, CPU of nodes and gateways (need --status URL,…)")
 	}
 	if r.NewerTables > 0 {
-		not = append(not, fmt.Sprintf("events and views of %d tables that played a later version of the game (needs --binary FILE with that version)", r.NewerTables))
+		not = append(not, fmt.Sprintf("events and views of %d tables of a later release or version of the game (needs the bench of that release, or --binary FILE with that version)", r.NewerTables))
 	}
 	if r.WithheldTables > 0 {
 		not = append(not, fmt.Sprintf("events and views of %d tables with private setup data (needs the database)", r.WithheldTables))
