@@ -11,10 +11,11 @@ import (
 	"testing"
 
 	"teahouse/deploy/cluster"
+	"teahouse/pkg/versions"
 )
 
 // TestUpgradeOfAnEarlierBuild rolls a cluster of the last release over to this build while people play. Its supervisor, which stays, is that of the release, and so are the gateways that pass
-// their clients on: nobody is disconnected, and the audit finds nothing.
+// their clients on: nobody is disconnected, and the audit finds nothing. Nor does the release's own audit, once the level is raised.
 func TestUpgradeOfAnEarlierBuild(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -27,7 +28,7 @@ func TestUpgradeOfAnEarlierBuild(t *testing.T) {
 	if out, err := unpack.CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
-	compile(t, source, dir, "./deploy/local")
+	compile(t, source, dir, "./deploy/local", "./bench")
 
 	ctx, cancel := context.WithCancel(context.Background())
 	earlier := exec.CommandContext(ctx, program, "--nodes", "3", "--gateways", "2", "--listen", "127.0.0.1:0", "--state", state, "--data", filepath.Join(dir, "data"))
@@ -60,6 +61,22 @@ func TestUpgradeOfAnEarlierBuild(t *testing.T) {
 	runs(t, c, this)
 	if sum := crowd.audited(t); sum.Disconnects != 0 {
 		t.Errorf("%d disconnects", sum.Disconnects)
+	}
+
+	_, now := ready(t, c)
+	eventually(t, "this build's level", func() bool {
+		level, err := operate(t, now).Level(t.Context(), 0, nil, false)
+		if err == nil && level.Level < versions.Levels().Max {
+			_, err = operate(t, now).Level(t.Context(), level.Level+1, nil, false)
+			t.Log("raising the level:", err)
+		}
+		return level.Level == versions.Levels().Max
+	})
+	for _, mode := range []string{"xuezhan", "gomoku"} {
+		swarm := exec.CommandContext(t.Context(), filepath.Join(dir, "bench"), "swarm", "--state", state, "--mode", mode, "--players", "8", "--duration", "1s", "--pace", "2ms")
+		if out, err := swarm.CombinedOutput(); err != nil {
+			t.Errorf("the release's swarm in the mode %s: %v\n%s", mode, err, out)
+		}
 	}
 }
 
