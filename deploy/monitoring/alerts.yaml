@@ -102,6 +102,10 @@ groups:
         for: 1m
         labels: {severity: page}
         annotations: {summary: "The database is unreachable, read-only or denies access to {{ $labels.instance }}"}
+      - alert: DatabaseBehind
+        expr: teahouse_database_behind == 1
+        labels: {severity: page}
+        annotations: {summary: "The database has lost writes of {{ $labels.instance }}"}
       - alert: RedisDegraded
         expr: teahouse_redis_degraded == 1
         for: 1m
@@ -144,6 +148,11 @@ groups:
         labels: {severity: page}
         annotations: {summary: "{{ $labels.instance }} is above 90% of its connection limit"}
       # max(), because the series moves with the coordinator's leader.
+      - alert: GatewayOutdated
+        expr: max by (gateway) (max_over_time(teahouse_health_gateways_outdated[1m])) == 1
+        for: 30m
+        labels: {severity: ticket}
+        annotations: {summary: "{{ $labels.gateway }} is not known to support the cluster's level"}
       - alert: WebhooksDelayed
         expr: max(teahouse_backend_webhooks_oldest_seconds) > 600
         labels: {severity: ticket}

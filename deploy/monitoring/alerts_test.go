@@ -113,6 +113,9 @@ var scenarios = []struct {
 	{set("gateway-1", `registry_degraded{}`, "1"), 2, "RegistryDegraded@gateway-1"},
 	{set("node-1", `database_degraded{}`, "1"), 0, ""}, // a switchover that recovers in time
 	{set("node-1", `database_degraded{}`, "1"), 2, "DatabaseDegraded@node-1"},
+	{set("node-1", `database_behind{}`, "1"), 1, "DatabaseBehind@node-1"},
+	{set("node-1", `health_gateways_outdated{gateway="gateway-2"}`, "1"), 12, ""}, // a rolling upgrade
+	{set("node-1", `health_gateways_outdated{gateway="gateway-2"}`, "1"), 31, "GatewayOutdated"},
 	{set("node-1", `redis_degraded{}`, "1"), 2, "RedisDegraded@node-1"},
 	{set("node-1", `database_refused_total{}`, "+120"), 12, "DatabaseBusy@node-1"},
 	{heap("node-1", "650"), 12, ""},

@@ -119,7 +119,6 @@ type revoked struct {
 	mu     sync.Mutex // nothing else is locked under it
 	list   token.Revocations
 	heard  uint64 // the highest number that the coordinator has told
-	bans   bool   // the list has had a ban, which may be lifted while no player is connected
 	asking bool
 	next   time.Time
 }
@@ -138,7 +137,8 @@ func (h *Hub) askRevoked(now time.Time) {
 	h.mu.RUnlock()
 	v := &h.revoked
 	v.mu.Lock()
-	if nobody && !v.bans || v.asking || now.Before(v.next) {
+	idle := nobody && v.list.Len() == 0 && h.Maintenance() == 0 // otherwise an operator or a restore may undo what the next login meets
+	if idle || v.asking || now.Before(v.next) {
 		v.mu.Unlock()
 		return
 	}
@@ -168,7 +168,6 @@ func (h *Hub) hearRevoked(r *linkpb.Response) {
 	v.list.Forget(m.Forgotten) // the nodes look those up in the database
 	for _, r := range m.Revocations {
 		ban := token.Ban{EndsUnixMs: r.GetBanEndsUnixMs(), Restorable: r.GetRestorable(), Lift: r.GetLift()}
-		v.bans = v.bans || ban.EndsUnixMs != 0
 		v.list.Follow(token.Revocation{Number: r.Number, Player: r.Player, Family: r.Family, All: r.All, Until: ms + r.LastsMs, Ban: ban})
 		v.heard = max(v.heard, r.Number)
 	}

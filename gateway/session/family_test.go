@@ -266,6 +266,22 @@ func TestEndedLogins(t *testing.T) {
 	}
 }
 
+// A restore undoes a kick while the gateway has no player.
+func TestIdleGatewayForgetsRevocations(t *testing.T) {
+	d, client := newStepped(t)
+	c := client().login(1, 11)
+	c.sweep(askRevokedEvery)
+	c.news(0, false, &linkpb.Revocation{Number: 4, Player: 1, Family: 11, LastsMs: 1 << 30})
+	c.next()
+	c.Close()
+	c.sweep(askRevokedEvery)
+	receive(t, d.up.revoked).answer(wirepb.Code_OK, &linkpb.RevokedReply{Forgotten: 1000})
+	c.sweep(askRevokedEvery)
+	if d.hub.Len() != 0 || d.hub.Ended(1, 11) || len(d.up.revoked) > 0 {
+		t.Errorf("%d sessions, revoked %t, %d further polls", d.hub.Len(), d.hub.Ended(1, 11), len(d.up.revoked))
+	}
+}
+
 func TestLogout(t *testing.T) {
 	d, client := newStepped(t)
 	c := client().login(7, 5)

@@ -16,6 +16,7 @@ import (
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/tracing"
+	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/registry"
 )
@@ -140,7 +141,7 @@ func New(cfg Config, sink Sink) (*Upstream, error) {
 	}
 	u := &Upstream{cfg: cfg, sink: sink, contacts: new(link.Contacts), known: make(map[string]string), attempts: make(map[attempt]*tracing.Span), begun: make(chan struct{})}
 	u.begin = sync.OnceFunc(func() { close(u.begun) })
-	cfg.Link.Contacts = u.contacts
+	cfg.Link.Contacts, cfg.Link.Level = u.contacts, versions.Levels().Max
 	u.dispatcher = NewDispatcher(links{u}, cfg.MaxParked, cfg.Timeout)
 	u.pool, err = link.NewPool(link.PoolConfig{Link: cfg.Link, Handler: link.Handler{
 		Up:       u.linkUp,

@@ -3,9 +3,12 @@ package host
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"time"
 
+	"teahouse/node/internal/duty"
+	"teahouse/node/internal/watermark"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gormstore"
 )
@@ -49,6 +52,30 @@ func (n *node) migrate(ctx context.Context) error {
 	n.page.waits("migrating the database schema")
 	_, err := awaitDatabase(ctx, n.log, func() (any, error) { return nil, n.store.Migrate(ctx) })
 	return err
+}
+
+// openWatermark refuses a database that is known to be superseded. The data of a renewed cluster starts without a stamp.
+func (n *node) openWatermark(ctx context.Context) (err error) {
+	disk := fmt.Sprintf("%s-%d", n.disk.ID(), n.birth.Log)
+	n.watermark, err = watermark.Open(ctx, watermark.Config{Store: n.store, Data: n.cfg.Data, Disk: disk, Logger: n.log})
+	return err
+}
+
+// endInterrupted has the coordinator's leader end the stays and challenges that a restore has interrupted. It returns when ctx ends.
+func (n *node) endInterrupted(ctx context.Context) error {
+	ended := false
+	return duty.Poll{
+		Every: storeEvery,
+		Leads: func() bool { return !ended && n.member.ServesCoordinator() },
+		Step: func(ctx context.Context) error {
+			err := n.store.EndInterrupted(ctx, n.birth.Cluster)
+			ended = err == nil
+			return err
+		},
+		Failed: func(err error) {
+			n.log.Warn("cannot end the stays and challenges that the restore has interrupted; will retry", "error", err)
+		},
+	}.Run(ctx)
 }
 
 // checkIssuers refuses OIDC settings that would detach players from their accounts.

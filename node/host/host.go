@@ -24,6 +24,7 @@ import (
 	"teahouse/node/internal/membership"
 	"teahouse/node/internal/restore"
 	"teahouse/node/internal/service"
+	"teahouse/node/internal/watermark"
 	"teahouse/node/internal/wordlist"
 	"teahouse/node/internal/workers"
 	"teahouse/node/login"
@@ -118,6 +119,7 @@ type node struct {
 	contacts  link.Contacts
 	disk      *store.Disk
 	space     *diskspace.Monitor
+	watermark *watermark.Watermark
 }
 
 // ErrRemoved is the error of Run for a node that was removed from the cluster before it started, and does not rejoin by itself.
@@ -288,6 +290,10 @@ func run(ctx context.Context, settings *Config) (err error) {
 		Meta: n.member.Meta(),
 	}
 	if n.birth, err = n.member.AwaitBirthRecord(ctx, n.births(), reg, self, who.Cluster); err != nil {
+		return err
+	}
+
+	if err := n.openWatermark(ctx); err != nil {
 		return err
 	}
 

@@ -21,7 +21,8 @@ node's user. --to needs the migration account or an administrator. Afterwards st
 directory; it continues where it stopped.
 
 Nodes refuse the target until the copy is complete, and the source from then on. Repeat the command after an interruption.
---undo makes the source usable again. Use it only if no node has run on the copy, and then drop the copy.`,
+--undo makes the source usable again. Use it only if no node has run on the copy, and then drop the copy. A node that has run
+on it refuses the source.`,
 		Example: "  node database copy --db sqlite:teahouse.db --to file:accounts/migration.dsn",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			switch {

@@ -86,7 +86,7 @@ The command is safe to repeat; an account whose file is missing gets a new passw
 	accounts.Flags().StringVar(&host, "host", "%", "MySQL `HOST` pattern from which the accounts may connect")
 	accounts.Flags().StringVar(&folder, "dir", "", "`DIRECTORY` for the DSN files")
 	accounts.Flags().StringVar(&name, "print", "", "print the statements for the database `NAME` instead of running them")
-	cmd.AddCommand(migrate, accounts, renewCommand(with), copyCommand(&dsn))
+	cmd.AddCommand(migrate, accounts, renewCommand(with), acceptCommand(with), copyCommand(&dsn))
 	return cmd
 }
 
@@ -116,4 +116,23 @@ with empty data directories, certificates from the same CA and --expect, as for 
 	}
 	cmd.Flags().BoolVar(&sure, "all-nodes-have-ended", false, "confirm that all nodes are stopped and none will start again with its old data")
 	return cmd
+}
+
+func acceptCommand(with func(*cobra.Command, bool, func(context.Context, *gormstore.Store) error) error) *cobra.Command {
+	return &cobra.Command{
+		Use: "accept-loss", Short: "Continue on a database that is older than the nodes' data", Args: process.NoArgs,
+		Long: `Ends the alert DatabaseBehind, and lets a node start on a SQLite file that a copy has superseded. Use it only if the newer database
+is gone. The lost accounts, hands and webhooks do not come back, and neither players nor the backend are told; "renew" tells both.
+Nodes may keep running. They still report any later loss.`,
+		Example: "  node database accept-loss --db file:service.dsn",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return with(cmd, true, func(ctx context.Context, store *gormstore.Store) error {
+				if err := store.AcceptLoss(ctx, time.Now()); err != nil {
+					return err
+				}
+				_, err := fmt.Fprintf(cmd.OutOrStdout(), "nodes now accept %s as it is\n", store.Location())
+				return err
+			})
+		},
+	}
 }

@@ -92,7 +92,7 @@ func (l *reign) findJobs(t *table.Table) {
 	j, cluster := &l.jobs, l.s.cfg.Cluster
 	if t.Unsettled() > 0 {
 		for _, hand := range t.PendingHands() {
-			if !t.Confirmed(hand) || !l.saver.stored(t, hand) {
+			if !t.Confirmed(hand) || !l.saver.stored(t, hand) || t.UnreportedBefore(hand) {
 				break
 			}
 			key := jobKey{table: t.ID(), hand: hand}

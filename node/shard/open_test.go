@@ -25,6 +25,7 @@ type outboxes struct {
 	freed   []*linkpb.TableEnded
 	notices map[game.PlayerID]*wirepb.Notice
 	down    bool // the coordinator
+	noStays bool // the database refuses them
 }
 
 func (o *outboxes) locked(f func()) {
@@ -35,6 +36,10 @@ func (o *outboxes) locked(f func()) {
 
 func (o *outboxes) RecordStays(_ context.Context, _ string, events []game.StayEvent) (err error) {
 	o.locked(func() {
+		if o.noStays {
+			err = errors.New("a lock has timed out")
+			return
+		}
 		for _, e := range events {
 			if err = o.err; err == nil && !slices.Contains(o.stays, e) {
 				o.stays = append(o.stays, e)
@@ -185,6 +190,25 @@ func TestOpenTablePlaysAcrossLeadersAndCloses(t *testing.T) {
 		})
 		if n := c.shards[0].Status().Tables; n != 0 {
 			t.Errorf("%d tables are left", n)
+		}
+	})
+}
+
+func TestHandSettlesAfterItsArrivals(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, o := openCluster(t)
+		defer c.close()
+		o.locked(func() { o.noStays = true })
+		c.create(openTable(11), false)
+		c.attachTo1(11, wirepb.Code_OK)
+		time.Sleep(time.Minute)
+		if waiting, settled := c.shards[0].Status().Unsettled, len(o.all()); waiting == 0 || settled != 0 {
+			t.Errorf("without the arrival, %d hands wait and %d are settled", waiting, settled)
+		}
+		o.locked(func() { o.noStays = false })
+		time.Sleep(time.Minute)
+		if len(o.all()) == 0 {
+			t.Error("no hand is settled after the arrival")
 		}
 	})
 }

@@ -154,6 +154,22 @@ func TestOpenTableCloses(t *testing.T) {
 	}
 }
 
+func TestArrivalHasTheTotalSoFar(t *testing.T) {
+	l := newLounge(t, chairs(3, 0), 1, 2, 3)
+	l.nextHand()
+	before := l.won(1)
+	l.apply(leaveCommand(1, 1))
+	l.arrive(false, 1)
+	l.work()
+	if e := l.stays[len(l.stays)-1]; e.Type != game.PlayerArrived || !e.Stay.Heir || e.Stay.Total != before || before == 0 {
+		t.Errorf("after winning %d, the player returns with %+v", before, e)
+	}
+	l.finishHand()
+	if l.stays[0].Stay.Heir || l.departure(1).Stay.Heir {
+		t.Errorf("the events are %+v", l.stays)
+	}
+}
+
 // A diverged table discards hands whose players have other seats by now, or none.
 func TestDiscardedHandIsTakenFromItsPlayers(t *testing.T) {
 	l := newLounge(t, chairs(3, 0), 1, 2, 3)

@@ -70,13 +70,13 @@ func (t *Table) Stays() (events []game.StayEvent, news uint64) {
 	for _, n := range t.roster.state.News {
 		e := game.StayEvent{
 			Type: game.PlayerArrived, Table: t.id, Game: t.game.Name(), Queue: t.queue, BackendKey: t.key, Hand: n.Hand, Player: game.PlayerID(n.Player),
-			Stay: game.Stay{Number: n.Stay.Number, Chair: int(n.Stay.Chair), Key: n.Stay.Key},
+			Stay: game.Stay{Number: n.Stay.Number, Chair: int(n.Stay.Chair), Key: n.Stay.Key, Total: n.Total, Heir: n.Stay.Heir && !n.Stay.Closed},
 		}
 		if n.Stay.Closed {
 			if len(t.pending) > 0 && t.pending[0].GetHand() <= n.Hand {
 				break
 			}
-			e.Type, e.Reason, e.Stay.Score, e.Stay.Total = game.PlayerLeft, n.Stay.Reason, n.Total-n.Stay.Brought, n.Total
+			e.Type, e.Reason, e.Stay.Score = game.PlayerLeft, n.Stay.Reason, n.Total-n.Stay.Brought
 		}
 		events = append(events, e)
 	}
@@ -85,6 +85,12 @@ func (t *Table) Stays() (events []game.StayEvent, news uint64) {
 
 // Unreported reports whether the database lacks an arrival or a departure.
 func (t *Table) Unreported() bool { return t.roster != nil && len(t.roster.state.News) > 0 }
+
+// UnreportedBefore reports whether the database lacks an arrival or a departure from before the deal of a hand. The hand's settlement
+// waits for it, so that the database can attribute every score to a stay if the table is lost.
+func (t *Table) UnreportedBefore(hand uint32) bool {
+	return t.Unreported() && t.roster.state.News[0].Hand < hand
+}
 
 // reported applies a Reported command.
 func (r *roster) reported(news uint64) {

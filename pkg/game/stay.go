@@ -35,9 +35,10 @@ type Stay struct {
 	Number uint64 // within the table; with the event's type, it determines the webhook's id
 	Chair  int    `json:",omitempty"`
 	Key    string `json:",omitempty"` // of the backend's request that has seated the player
-	// These are final, and set in PlayerLeft.
-	Score int64 `json:",omitempty"` // won during this stay
-	Total int64 `json:",omitempty"` // with the earlier stays that it has continued
+	Score  int64  `json:",omitempty"` // won during this stay; set in PlayerLeft
+	Total  int64  `json:",omitempty"` // with the earlier stays that it has continued; in PlayerArrived, the total so far
+	// Heir is set in PlayerArrived if Total has yet to include the event's Hand, which an earlier stay of the player is in.
+	Heir bool `json:",omitempty"`
 }
 
 // Stays is an outbox that also reports the players of open tables.

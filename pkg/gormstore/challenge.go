@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"teahouse/pkg/game"
 )
@@ -42,16 +41,25 @@ func (s *Store) SaveChallengeEvents(ctx context.Context, cluster string, events 
 	if !s.webhooks.Load() {
 		return nil
 	}
-	return webhookError(s.write(ctx, func(tx *gorm.DB) error {
-		rows := make([]webhook, len(events))
-		for i, e := range events {
-			kind, which := game.ChallengeCreated, "created"
-			if e.Outcome != "" {
-				kind, which = game.ChallengeEnded, "ended"
-			}
-			rows[i] = newWebhook(kind, cluster, 0, fmt.Sprintf("challenge%d-%s", e.ID, which), time.Now())
-			rows[i].Data = webhookData{WebhookResult: game.WebhookResult{Players: e.Players, Challenge: &e}, Generation: s.Restores().Last().Generation}
+	return webhookError(s.write(ctx, func(tx *gorm.DB) error { return s.enqueueChallenges(tx, cluster, events, false) }))
+}
+
+// enqueueChallenges writes the webhooks of challenges, unless they exist. Those that a restore has interrupted may have ended
+// otherwise before it, so their ends supersede themselves as in enqueueStays.
+func (s *Store) enqueueChallenges(tx *gorm.DB, cluster string, events []game.ChallengeEvent, interrupted bool) error {
+	var rows []webhook
+	var begun []unpairedEvent
+	for _, e := range events {
+		row := newWebhook(game.ChallengeEnded, cluster, 0, fmt.Sprintf("challenge%d-ended", e.ID), time.Now())
+		row.Data = webhookData{WebhookResult: game.WebhookResult{Players: e.Players, Challenge: &e}, Generation: s.Restores().Last().Generation}
+		switch {
+		case e.Outcome == "":
+			begun = append(begun, unpairedEvent{row.EventID, row.TableID, row.Data})
+			row.Type, row.EventID = game.ChallengeCreated, eventID(cluster, 0, fmt.Sprintf("challenge%d-created", e.ID))
+		case interrupted:
+			row.Data.Supersedes = []string{row.EventID}
 		}
-		return tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&rows).Error
-	}))
+		rows = append(rows, row)
+	}
+	return enqueuePaired(tx, rows, begun)
 }

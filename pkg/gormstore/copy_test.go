@@ -106,6 +106,15 @@ func TestCopy(t *testing.T) {
 	must(t, server.Exec(t.Context(), "CREATE DATABASE whole", "CREATE DATABASE faults", "CREATE DATABASE other"))
 	t.Run("Whole", func(t *testing.T) { testCopy(t, server.DSN("whole"), accounts(t, server.DSN("whole"))) })
 	t.Run("Faults", func(t *testing.T) { testCopyFaults(t, server.DSN("faults"), server.DSN("other")) })
+	t.Run("SmallPackets", func(t *testing.T) {
+		must(t, server.Exec(t.Context(), "CREATE DATABASE small", "SET GLOBAL max_allowed_packet = 262144"))
+		source := furnishedSQLite(t)
+		inSQLite(t, source, "UPDATE archives SET data = randomblob(300000)",
+			`WITH RECURSIVE n(i) AS (SELECT 100 UNION ALL SELECT i + 1 FROM n WHERE i < 200) INSERT INTO checkpoint_parts SELECT i, 'c', 0, zeroblob(20000) FROM n`)
+		wantError(t, "a large row", gormstore.Copy(t.Context(), source, server.DSN("small"), io.Discard), "max_allowed_packet is 262144")
+		inSQLite(t, source, "UPDATE archives SET data = randomblob(200000)")
+		must(t, gormstore.Copy(t.Context(), source, server.DSN("small"), io.Discard))
+	})
 }
 
 // testCopy copies every table with the migration account. The source has awkward values, the largest record, and a table larger than a packet.

@@ -12,9 +12,11 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	mysqldriver "github.com/go-sql-driver/mysql"
 )
 
-// A copy holds one batch of rows in memory. A row that is larger than batchBytes is a batch of its own.
+// A copy holds one batch of rows in memory, of at most batchBytes or a quarter of the target's packet. A larger row is a batch of its own.
 const (
 	batchBytes  = 1 << 20
 	batchValues = 10_000 // MySQL allows 65,535 placeholders in a statement
@@ -34,6 +36,7 @@ type tableCopy struct {
 	types    []string // of the columns in MySQL
 	key      []string
 	rows     int64
+	packet   int // the target's max_allowed_packet
 }
 
 func describeTable(ctx context.Context, source, target *sql.DB, name string, progress *copyProgress) (_ *tableCopy, err error) {
@@ -47,6 +50,10 @@ func describeTable(ctx context.Context, source, target *sql.DB, name string, pro
 		return nil, err
 	}
 	if err := source.QueryRowContext(ctx, "SELECT count(*) FROM "+quoted(name)).Scan(&t.rows); err != nil {
+		return nil, err
+	}
+	t.packet, err = maxPacket(ctx, target)
+	if err != nil {
 		return nil, err
 	}
 	none, err := target.QueryContext(ctx, "SELECT "+quotedList("", t.columns)+" FROM "+quoted(name)+" LIMIT 0")
@@ -92,7 +99,10 @@ func (t *tableCopy) copy(ctx context.Context, target preparer, write func(rows [
 	var batch [][]any
 	var pending int // bytes
 	sent, err := t.scan(ctx, t.source, "copying", query, func(row []any, size int) error {
-		full := pending+size > batchBytes || (len(batch)+1)*len(row) > batchValues
+		if size > t.packet {
+			return fmt.Errorf("a row has %d bytes, and the target's max_allowed_packet is %d; raise that to at least 16 MiB", size, t.packet)
+		}
+		full := pending+size > min(batchBytes, t.packet/4) || (len(batch)+1)*len(row) > batchValues
 		if full && len(batch) > 0 {
 			if err := write(batch); err != nil {
 				return err
@@ -132,15 +142,23 @@ func (t *tableCopy) commit(ctx context.Context, target *sql.DB, rows [][]any) er
 	if err = t.insert(ctx, tx, rows); err == nil {
 		return tx.Commit()
 	}
-	if transient(err) || ctx.Err() != nil {
+	if !refusesValues(err) {
 		return fmt.Errorf("check the connection and that max_allowed_packet is at least 16 MiB: %w", err)
 	}
 	for _, row := range rows {
-		if err := t.insert(ctx, tx, [][]any{row}); err != nil {
+		if err := t.insert(ctx, tx, [][]any{row}); refusesValues(err) {
 			return fmt.Errorf("the target refuses the row with %s: %w", t.keyOf(row), err)
 		}
 	}
 	return err
+}
+
+const mysqlPacketTooLarge = 1153
+
+// refusesValues reports whether the server has read a whole statement, and would refuse it again.
+func refusesValues(err error) bool {
+	_, answered := errors.AsType[*mysqldriver.MySQLError](err)
+	return answered && !transient(err) && !serverSaid(err, mysqlPacketTooLarge)
 }
 
 func (t *tableCopy) insert(ctx context.Context, target preparer, rows [][]any) error {

@@ -35,3 +35,6 @@ func (s *Store) AfterStatement(f func(query string, args []any)) error {
 		all.Row().Register(name, call), all.Raw().Register(name, call),
 	)
 }
+
+// LaterTables lists the tables that each migration after the first release creates.
+var LaterTables = laterTables

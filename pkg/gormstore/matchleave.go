@@ -21,8 +21,10 @@ func (s *Store) LeaveMatch(ctx context.Context, cluster string, e game.MatchExit
 		if err != nil || stored[id].EndedMs != 0 {
 			return err
 		}
-		if err := s.enqueueStays(tx, cluster, []game.StayEvent{e.StayEvent}); err != nil {
-			return err
+		if s.webhooks.Load() {
+			if err := s.enqueueStays(tx, cluster, []game.StayEvent{e.StayEvent}); err != nil {
+				return err
+			}
 		}
 		return tx.Clauses(clause.OnConflict{
 			Columns:   []clause.Column{{Name: "match_id"}, {Name: "player"}},

@@ -74,6 +74,11 @@ func (s *Store) migrate(ctx context.Context, f func(context.Context, *goose.Prov
 		return err
 	}
 	err = s.dialect.locked(ctx, s.sql, func(ctx context.Context) error {
+		if s.Shared() {
+			if err := s.dropLeftovers(ctx, provider); err != nil {
+				return err
+			}
+		}
 		done, err := f(ctx, provider)
 		for _, m := range done {
 			s.cfg.Logger.InfoContext(ctx, "schema migrated", "version", m.Source.Version, "direction", m.Direction, "took", m.Duration)

@@ -56,10 +56,15 @@ const mysqlIsolation = "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED"
 // minPacket is the max_allowed_packet that the largest record needs. A session cannot raise it.
 const minPacket = 16 << 20
 
+func maxPacket(ctx context.Context, db *sql.DB) (size int, err error) {
+	err = db.QueryRowContext(ctx, "SELECT @@max_allowed_packet").Scan(&size)
+	return size, err
+}
+
 // checkPacket warns about a server that cannot store the largest hands.
 func (s *Store) checkPacket(ctx context.Context) error {
-	var size int64
-	if err := s.sql.QueryRowContext(ctx, "SELECT @@max_allowed_packet").Scan(&size); err != nil {
+	size, err := maxPacket(ctx, s.sql)
+	if err != nil {
 		return fmt.Errorf("gormstore: %w", err)
 	}
 	if size < minPacket {

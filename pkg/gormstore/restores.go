@@ -46,7 +46,7 @@ func recordRestore(tx *gorm.DB, b *birth) error {
 		until = max(to-inDoubtMs, b.ExpiredMs)
 	}
 	previous := b.Restores.Last().Generation
-	recent = slices.DeleteFunc(recent, func(e webhook) bool { return !e.isResult() || e.Data.Generation != previous })
+	recent = slices.DeleteFunc(recent, func(e webhook) bool { return !e.isRecord() || e.Data.Generation != previous })
 	if len(recent) > maxLater {
 		until = max(until, recent[maxLater].storedMs())
 	}

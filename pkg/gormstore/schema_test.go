@@ -181,6 +181,7 @@ func furnish(t *testing.T, s *gormstore.Store) {
 	_, saved := s.SaveMatches(ctx, "c", []game.Checkpoint{{Match: 8, Table: 8, Changes: 1, Saved: now, State: []byte("s")}}, nil)
 	err = errors.Join(err, saved, s.FinishMatch(ctx, "c", game.MatchResult{Match: 9, Ended: now, Players: []game.PlayerID{1}}))
 	err = errors.Join(err, s.LeaveMatch(ctx, "c", game.MatchExit{StayEvent: game.StayEvent{Type: game.PlayerLeft, Table: 8, Player: 1}, Out: wirepb.Out_OUT_TIMEOUT}))
+	err = errors.Join(err, s.SaveChallengeEvents(ctx, "c", []game.ChallengeEvent{{ID: 1, Players: []game.PlayerID{1}}}))
 	err = errors.Join(err, s.SaveVisits(ctx, map[game.PlayerID]string{3: "小明"}, now), s.SaveRevocations(ctx, "saved", []token.Revocation{{Number: 1, Player: 2, Family: 3}}))
 	all, listed := s.Buckets(ctx)
 	if err = errors.Join(err, listed); err != nil {

@@ -185,7 +185,7 @@ func (s *Store) Void(ctx context.Context, cluster string, table game.TableID) er
 	return s.VoidRound(ctx, game.VoidedRound{Cluster: cluster, Table: table})
 }
 
-// VoidRound implements game.Rounds.
+// VoidRound implements game.Rounds. It also ends the stays that the table has left open.
 func (s *Store) VoidRound(ctx context.Context, r game.VoidedRound) error {
 	cluster, table := r.Cluster, r.Table
 	err := s.settle(ctx, func(tx *gorm.DB) error {
@@ -195,6 +195,11 @@ func (s *Store) VoidRound(ctx context.Context, r game.VoidedRound) error {
 		}
 		if _, err := s.listed(tx, &settlement{}, cluster, table); err != nil || inserted.RowsAffected == 0 {
 			return err
+		}
+		if r.Closed == nil { // the table may be lost
+			if err := s.endStays(tx, cluster, table); err != nil {
+				return err
+			}
 		}
 		return s.enqueueVoid(tx, r)
 	})

@@ -2,7 +2,10 @@ package gormstore
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -13,33 +16,126 @@ import (
 
 var _ game.Stays = (*Store)(nil)
 
-// RecordStays implements game.Stays.
+// RecordStays implements game.Stays. It discards the events of a void table, whose stays VoidRound has ended.
 func (s *Store) RecordStays(ctx context.Context, cluster string, events []game.StayEvent) error {
 	if !s.webhooks.Load() || len(events) == 0 {
 		return nil
 	}
-	if err := s.settle(ctx, func(tx *gorm.DB) error { return s.enqueueStays(tx, cluster, events) }); err != nil {
-		return fmt.Errorf("gormstore: players of table %v: %w", events[0].Table, err)
+	table := events[0].Table
+	err := s.settle(ctx, func(tx *gorm.DB) error {
+		if err := s.enqueueStays(tx, cluster, events); err != nil {
+			return err
+		}
+		void, err := s.listed(tx, &voidedTable{}, cluster, table) // after the write, as in Settle
+		if void {
+			return errVoid
+		}
+		return err
+	})
+	if err != nil && !errors.Is(err, errVoid) {
+		return fmt.Errorf("gormstore: players of table %v: %w", table, err)
 	}
 	return nil
 }
 
 // enqueueStays writes the webhooks of arrivals and departures, unless they exist. Their ids sort before the round's last event.
+//
+// Unlike a result, a departure keeps its id after a restore, and supersedes itself. A receiver that only deduplicates by id then
+// pays each stay once.
 func (s *Store) enqueueStays(tx *gorm.DB, cluster string, events []game.StayEvent) error {
-	if !s.webhooks.Load() || len(events) == 0 {
-		return nil
-	}
-	rows := make([]webhook, len(events))
-	for i, e := range events {
-		which := "arr"
-		if e.Type == game.PlayerLeft {
-			which = "dep"
-		}
-		rows[i] = newWebhook(e.Type, cluster, e.Table, fmt.Sprint(which, e.Stay.Number), time.Now())
-		rows[i].Data.Generation = s.Restores().Last().Generation
-		rows[i].Data.WebhookResult = game.WebhookResult{
+	var rows []webhook
+	var begun []unpairedEvent
+	for _, e := range events {
+		row := newWebhook(e.Type, cluster, e.Table, fmt.Sprint("dep", e.Stay.Number), time.Now())
+		row.Data.Generation = s.Restores().Last().Generation
+		row.Data.WebhookResult = game.WebhookResult{
 			Game: e.Game, Queue: e.Queue, Hand: e.Hand, BackendKey: e.BackendKey, Players: []game.PlayerID{e.Player}, Reason: e.Reason, Stay: &e.Stay,
 		}
+		switch {
+		case e.Type == game.PlayerArrived:
+			begun = append(begun, unpairedEvent{row.EventID, row.TableID, row.Data})
+			row.EventID = eventID(cluster, e.Table, fmt.Sprint("arr", e.Stay.Number))
+		case e.Table.Seq() < row.Data.Generation:
+			row.Data.Supersedes = []string{row.EventID}
+		}
+		rows = append(rows, row)
 	}
-	return tx.Clauses(clause.OnConflict{DoNothing: true}).CreateInBatches(&rows, statementRows).Error
+	return enqueuePaired(tx, rows, begun)
+}
+
+// endStays writes the departures that a table will never report. Each has the score of the stay's settled hands.
+func (s *Store) endStays(tx *gorm.DB, cluster string, table game.TableID) error {
+	arrivals, err := s.arrivals(tx, table)
+	if err != nil || len(arrivals) == 0 {
+		return err
+	}
+	var scores []handScore
+	err = tx.Raw("SELECT hand, player, score FROM settlements JOIN scores ON settlement_id = id WHERE cluster = ? AND table_id = ?",
+		cluster, int64(table)).Scan(&scores).Error
+	if err != nil {
+		return err
+	}
+	return s.enqueueStays(tx, cluster, departures(table, arrivals, scores))
+}
+
+// arrivals returns a table's arrivals in order: all that are unpaired, and those that are still in the outbox. Only the outbox has
+// those that a node of release 0.5.0 has written.
+func (s *Store) arrivals(tx *gorm.DB, table game.TableID) ([]game.WebhookResult, error) {
+	const ofKind = "event_id BETWEEN ? AND ?"
+	prefix := eventPrefix(table)
+	query := tx.Where(ofKind, prefix+"dep", prefix+"dep~")
+	if s.dialect.rowLocks { // waits for a RecordStays that has not seen the void
+		query = query.Clauses(clause.Locking{Strength: clause.LockingStrengthUpdate})
+	}
+	var unpaired, sent []unpairedEvent
+	if err := query.Find(&unpaired).Error; err != nil {
+		return nil, err
+	}
+	if err := tx.Table("webhooks").Select("data").Where(ofKind, prefix+"arr", prefix+"arr~").Find(&sent).Error; err != nil {
+		return nil, err
+	}
+	byNumber := make(map[uint64]game.WebhookResult)
+	for _, e := range slices.Concat(unpaired, sent) {
+		byNumber[e.Data.Stay.Number] = e.Data.WebhookResult
+	}
+	var all []game.WebhookResult
+	for _, number := range slices.Sorted(maps.Keys(byNumber)) {
+		all = append(all, byNumber[number])
+	}
+	return all, nil
+}
+
+// handScore is a player's score in a settled hand.
+type handScore struct {
+	Hand   uint32
+	Player int64
+	Score  int64
+}
+
+// departures ends the stays of ordered arrivals. A score belongs to the last stay of its player that began before the hand's deal.
+func departures(table game.TableID, arrivals []game.WebhookResult, scores []handScore) []game.StayEvent {
+	events := make([]game.StayEvent, len(arrivals))
+	ofPlayer := make(map[game.PlayerID][]int)
+	for i, a := range arrivals {
+		events[i] = game.StayEvent{
+			Type: game.PlayerLeft, Table: table, Game: a.Game, Queue: a.Queue, BackendKey: a.BackendKey, Hand: a.Hand,
+			Player: a.Players[0], Reason: game.LeftClosed, Stay: *a.Stay,
+		}
+		ofPlayer[a.Players[0]] = append(ofPlayer[a.Players[0]], i)
+	}
+	for _, s := range scores {
+		for _, i := range slices.Backward(ofPlayer[game.PlayerID(s.Player)]) {
+			e := &events[i]
+			if arrivals[i].Hand < s.Hand {
+				e.Hand = max(e.Hand, s.Hand)
+				e.Stay.Score += s.Score
+				e.Stay.Total += s.Score
+				break
+			}
+			if e.Stay.Heir && arrivals[i].Hand == s.Hand {
+				e.Stay.Total += s.Score
+			}
+		}
+	}
+	return events
 }

@@ -109,6 +109,7 @@ type Store struct {
 	waited, waitedMS, refused, queries atomic.Int64
 	health                             health
 	webhooks                           atomic.Bool                   // see EnableWebhooks
+	stamped                            atomic.Bool                   // nothing was written since the last Stamp
 	turnsAfter                         atomic.Int64                  // see pendingTurns
 	restores                           atomic.Pointer[game.Restores] // see Restores
 	noted                              sync.Map                      // see trimDue
@@ -240,6 +241,7 @@ func (s *Store) write(ctx context.Context, f func(tx *gorm.DB) error) error {
 		return err
 	}
 	defer leave()
+	defer s.stamped.Store(false)
 	return s.transact(ctx, s.cfg.Pool.Wait, f)
 }
 
@@ -247,6 +249,7 @@ func (s *Store) write(ctx context.Context, f func(tx *gorm.DB) error) error {
 func (s *Store) settle(ctx context.Context, f func(tx *gorm.DB) error) error {
 	err := s.transact(ctx, s.cfg.Pool.Timeout, f)
 	s.health.noteSettlement(err)
+	s.stamped.Store(false)
 	return err
 }
 

@@ -34,6 +34,7 @@ func tables() []table {
 		{"match_seats", "a seat of a finished correspondence match; player 0 is a bot", "the shard's leader; account deletion removes the name", kept, "INSERT, UPDATE, DELETE", "*"},
 		{"match_members", "a player of a correspondence match that has chat, with the last message read; `departure` is not 0 while the match continues without the player", "match chat, and the shard's leader", "as long as the match", "INSERT, UPDATE, DELETE", ""},
 		{"webhooks", "an event in the webhook outbox; `state` is 0 for pending, 1 for delivered and 2 for dropped", settling + ", checkpoints, and the coordinator's leader", "while pending, and then for at most 7 days", "INSERT, UPDATE, DELETE", "*"},
+		{"unpaired_events", "the beginning of a stay or a challenge, under the id that the webhook of its end will have", "the leaders of the shard and of the coordinator", "until that end", "INSERT, UPDATE, DELETE", "*"},
 		{"refills", "the points granted to a player who had too few to play, less the scores of games without stakes", "joining a queue, and settlement", guests, "INSERT, UPDATE, DELETE", "*"},
 		{"skills", "a player's rating in a mode; '' = all modes", "the settlement of a round's last hand", guests, "INSERT, UPDATE, DELETE", "*"},
 		{"gains", "a player's score in a mode on one day, counted from 1970 (`--time-zone`); day 0 = all time", settling, kept + "; day 0 " + guests, "INSERT, UPDATE, DELETE", "*"},
@@ -68,7 +69,7 @@ func tables() []table {
 		{"object_parts", "a part of an object", "node/buckets", "as long as the object", "INSERT, UPDATE, DELETE", "*"},
 		{"object_pieces", "a piece of a part in the object store", "node/buckets", "until it is deleted from the object store", "INSERT, DELETE", "*"},
 		{"births", "the cluster's bootstrap record; there is one row", "the nodes that bootstrap the cluster", always, "INSERT, UPDATE", "*"},
-		{"marks", "the progress of a background task, such as saving revocations", "the coordinator's leader", always, "INSERT, UPDATE", "*"},
+		{"marks", "the progress of a background task, such as saving revocations, or the time of a node's last write", "the nodes", always, "INSERT, UPDATE", "*"},
 		{"retention", "the highest term of a leader that has deleted expired data; there is one row", "the coordinator's leader", always, "INSERT, UPDATE", "*"},
 		{"goose_db_version", "an applied migration", "migrations", always, "", "*"},
 	}

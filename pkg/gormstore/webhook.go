@@ -48,9 +48,8 @@ type webhookData struct {
 
 func (e webhook) storedMs() int64 { return cmp.Or(e.Data.StoredMs, e.CreatedMs) }
 
-func (e webhook) isResult() bool {
-	return e.Type == game.HandSettled || e.Type == game.RoundEnded || e.Type == game.RoundVoided
-}
+// isRecord reports whether a receiver has to know if a restore has kept the event.
+func (e webhook) isRecord() bool { return e.Type != game.TurnStarted && e.Type != game.ClusterRestored }
 
 // webhookBatch limits the rows that one statement changes.
 const webhookBatch = 1000
@@ -335,6 +334,13 @@ func (s *Store) ExpireWebhooks(ctx context.Context, before time.Time, keep int) 
 				return err
 			}
 			if err := tx.Model(&birth{}).Where("one = 1 AND expired_ms < ?", finished).Update("expired_ms", finished).Error; err != nil {
+				return err
+			}
+			var ended []string // a node of release 0.5.0 writes an end and leaves its beginning unpaired
+			if err := old().Where("type IN ?", []string{game.PlayerLeft, game.ChallengeEnded}).Pluck("event_id", &ended).Error; err != nil {
+				return err
+			}
+			if err := forgetUnpaired(tx, ended); err != nil {
 				return err
 			}
 			done := old().Delete(&webhook{})

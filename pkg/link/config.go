@@ -65,6 +65,8 @@ type Config struct {
 	// FlushWindow is how long a write waits for more frames while the link is busy with small ones and the process is short of CPU.
 	// The accepting end adopts the dialing end's value. Default 200 µs; below 0 = never.
 	FlushWindow time.Duration
+	// Level is the highest cluster level that a gateway supports, which its links report. Default: none.
+	Level uint32
 
 	// MaxFrame is the longest body of a frame in bytes, both ways. Default 4 MiB.
 	MaxFrame int

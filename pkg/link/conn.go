@@ -54,6 +54,7 @@ type Conn struct {
 	heard    atomic.Int64  // see Heard; nanoseconds since born, so that it is monotonic
 	ignored  atomic.Uint64
 	overdue  atomic.Bool          // see Overdue
+	level    atomic.Uint32        // see linkpb.Ping
 	window   atomic.Int64         // Config.FlushWindow, or the dialing end's
 	cpu      func() time.Duration // CPU time of this process
 
@@ -103,15 +104,23 @@ func newConn(cfg Config, nc *peer.Conn, h Handler) *Conn {
 
 // start runs the link's goroutines; they end with the link.
 func (c *Conn) start() {
-	if c.dialed && c.cfg.FlushWindow != DefaultFlushWindow {
-		_ = c.out.add(kindPing, &linkpb.Ping{FlushWindowNs: int64(c.cfg.FlushWindow)}, 0) // the queue is open and empty
+	first := &linkpb.Ping{Level: c.cfg.Level}
+	if c.cfg.FlushWindow != DefaultFlushWindow {
+		first.FlushWindowNs = int64(c.cfg.FlushWindow)
+	}
+	hasNews := first.FlushWindowNs != 0 || first.Level != 0
+	if c.dialed && hasNews {
+		_ = c.out.add(kindPing, first, 0) // the queue is open and empty
 	}
 	c.writers.Go(c.write)
 	c.writers.Go(c.keepAlive)
 	go c.read()
 }
 
-func (c *Conn) adoptWindow(p *linkpb.Ping) {
+func (c *Conn) pinged(p *linkpb.Ping) {
+	if p.Level != 0 {
+		c.level.Store(p.Level)
+	}
 	if p.FlushWindowNs != 0 {
 		c.window.Store(min(p.FlushWindowNs, int64(MaxFlushWindow)))
 	}

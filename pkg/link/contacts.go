@@ -71,6 +71,20 @@ func (c *Contacts) List(nodes []string) []Contact {
 	return list
 }
 
+// GatewayLevels returns the highest cluster level that each linked gateway supports; 0 = it has reported none. During a hot
+// restart, the new process counts.
+func (c *Contacts) GatewayLevels() map[string]uint32 {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	levels := make(map[string]uint32)
+	for who, p := range c.peers {
+		if who.role == peer.RoleGateway && len(p.links) > 0 {
+			levels[who.name] = p.links[len(p.links)-1].level.Load()
+		}
+	}
+	return levels
+}
+
 // Another reports whether a process that runs on the given server, but is not the given one (peer.Peer.Run), was heard within
 // the given time over a link that stands.
 func (c *Contacts) Another(server string, run uint64, within time.Duration) bool {

@@ -54,10 +54,16 @@ func TestContactsOfANode(t *testing.T) {
 		shows(t, "idle, one way", contacts.List([]string{"node-2"}), 0, 400*time.Millisecond, Contact{Name: "node-2", Role: peer.RoleNode})
 		shows(t, "no member yet", contacts.List(nil), 0, 400*time.Millisecond, Contact{Name: "node-2", Role: peer.RoleNode})
 		mine, answering := meet(t, self, other, nil)
-		gate, gateHere := meet(t, gatewayConfig(), self, nil)
+		gateway := gatewayConfig()
+		gateway.Level = 13
+		gate, gateHere := meet(t, gateway, self, nil)
 		time.Sleep(3 * time.Second)
 		shows(t, "idle, both ways", contacts.List([]string{"node-2"}), 0, 400*time.Millisecond,
 			Contact{Name: "node-2", Role: peer.RoleNode, Linked: true}, Contact{Name: "gateway-1", Role: peer.RoleGateway, Linked: true})
+
+		if levels := contacts.GatewayLevels(); len(levels) != 1 || levels["gateway-1"] != 13 {
+			t.Errorf("the gateways' levels are %v", levels)
+		}
 
 		// One way falls silent: the other one still says that there is contact.
 		close(mute)

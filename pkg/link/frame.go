@@ -39,7 +39,7 @@ func (c *Conn) dispatch(body []byte) error {
 		if len(inner) == 0 || c.dialed {
 			return nil
 		}
-		return handle(c, inner, new(linkpb.Ping), (*Conn).adoptWindow)
+		return handle(c, inner, new(linkpb.Ping), (*Conn).pinged)
 	case kindResponse:
 		return c.response(inner)
 	case kindRequest:

@@ -140,6 +140,8 @@ func newNodes(r *linkpb.NodesReply) Nodes {
 type Level struct {
 	Level uint32       `json:"level"`
 	Nodes []NodeLevels `json:"nodes"`
+	// Gateways has the highest level of each gateway that is linked to the coordinator's leader; 0 = it has reported none.
+	Gateways map[string]uint32 `json:"gateways,omitempty"`
 }
 
 // NodeLevels are the levels that a node's binary knows; 0 = it has not reported them.
@@ -151,7 +153,7 @@ type NodeLevels struct {
 }
 
 func newLevel(r *linkpb.LevelReply) Level {
-	l := Level{Level: max(versions.FirstLevel, r.Members.GetLevel()), Nodes: []NodeLevels{}}
+	l := Level{Level: max(versions.FirstLevel, r.Members.GetLevel()), Nodes: []NodeLevels{}, Gateways: r.Gateways}
 	for _, m := range r.Members.GetMembers() {
 		l.Nodes = append(l.Nodes, NodeLevels{m.Name, m.Versions.GetMinLevel(), m.Versions.GetMaxLevel(), slices.Contains(r.Silent, m.Name)})
 	}

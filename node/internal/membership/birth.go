@@ -145,6 +145,9 @@ func (n *Node) AwaitBirthRecord(ctx context.Context, births game.Births, reg reg
 		return birth, err
 	}
 	if n.disk.Cluster() != "" && (n.used || n.disk.Begun() == birth.Log) {
+		if n.disk.Begun() > birth.Log {
+			return birth, fmt.Errorf("host: the database is from before the cluster's last restore, and older than %s: go back to the newer database; only if that is gone, restore the cluster with `database renew`", n.cfg.Data)
+		}
 		if n.disk.Begun() != birth.Log {
 			return birth, fmt.Errorf("host: %s has data from before the cluster was recreated (database renew): start %s with an empty data directory", n.cfg.Data, n.name)
 		}

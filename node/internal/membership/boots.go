@@ -137,6 +137,7 @@ func (n *Node) Rewound(id raftgroup.ServerID) {
 
 // OpenBoots reads the record of the peers' starts. It precedes AdmitPeer and Rewound.
 func (n *Node) OpenBoots(contacts *link.Contacts) (err error) {
+	n.contacts = contacts
 	n.boots, err = openBoots(n.cfg.Data, func(server string, run uint64) bool { return contacts.Another(server, run, aliveWithin) })
 	if err == nil {
 		n.boots.occupied = n.occupied

@@ -1,7 +1,9 @@
 package membership
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -29,16 +31,20 @@ func (n *Node) level(c service.Call[linkpb.Level]) {
 	list := n.coord.View().Members
 	silent, unheard := unanswered(n.answering(group), list)
 	if m.Raise == 0 {
-		answerLevel(list, silent, reply)
+		n.answerLevel(list, silent, reply)
 		return
 	}
 	if m.Raise <= state.Level(list) {
 		refuse(wirepb.Code_BAD_REQUEST, "the cluster runs at level %d; the level cannot be lowered", state.Level(list))
 		return
 	}
+	gateways := n.contacts.GatewayLevels()
+	isNode := func(name string) bool {
+		return slices.ContainsFunc(list.GetMembers(), func(m *linkpb.Member) bool { return m.Name == name })
+	}
 	for _, name := range m.Without {
-		if !slices.ContainsFunc(list.GetMembers(), func(m *linkpb.Member) bool { return m.Name == name }) {
-			refuse(wirepb.Code_BAD_REQUEST, "unknown member %q", name)
+		if _, isGateway := gateways[name]; !isGateway && !isNode(name) {
+			refuse(wirepb.Code_BAD_REQUEST, "unknown node or gateway %q", name)
 			return
 		}
 	}
@@ -60,6 +66,7 @@ func (n *Node) level(c service.Call[linkpb.Level]) {
 			blocks = append(blocks, name+" is unreachable")
 		}
 	}
+	blocks = append(blocks, gatewayBlocks(gateways, m.Raise, m.Without)...)
 	if len(blocks) > 0 {
 		refuse(wirepb.Code_UNAVAILABLE, "level %d: %s", m.Raise, strings.Join(blocks, "; "))
 		return
@@ -69,17 +76,39 @@ func (n *Node) level(c service.Call[linkpb.Level]) {
 		return
 	}
 	if m.DryRun {
-		answerLevel(list, silent, reply)
+		n.answerLevel(list, silent, reply)
 		return
 	}
-	n.coord.Raise(m.Raise, m.Without, func(r *linkpb.Response) {
+	exemptNodes := slices.DeleteFunc(slices.Clone(m.Without), func(name string) bool { return !isNode(name) })
+	n.coord.Raise(m.Raise, exemptNodes, func(r *linkpb.Response) {
 		if r.Code != wirepb.Code_OK {
 			reply(r)
 			return
 		}
 		n.log.Warn("cluster level raised", "level", m.Raise, "without", m.Without)
-		answerLevel(n.coord.View().Members, silent, reply)
+		n.answerLevel(n.coord.View().Members, silent, reply)
 	})
+}
+
+// gatewaySupports reports whether a gateway with a reported level is known to work at the cluster's. Releases 0.4.0 and 0.5.0 both
+// report none, so such a gateway counts as the older one.
+func gatewaySupports(reported, level uint32) bool {
+	return level <= cmp.Or(reported, versions.LevelBudgets)
+}
+
+// gatewayBlocks says which gateways prevent a level, and what to do.
+func gatewayBlocks(gateways map[string]uint32, level uint32, without []string) (blocks []string) {
+	for _, name := range slices.Sorted(maps.Keys(gateways)) {
+		if gatewaySupports(gateways[name], level) || slices.Contains(without, name) {
+			continue
+		}
+		why := "runs release 0.5.0 or earlier"
+		if gateways[name] != 0 {
+			why = fmt.Sprintf("supports levels up to %d", gateways[name])
+		}
+		blocks = append(blocks, fmt.Sprintf("the gateway %s %s (upgrade it, or add --without %[1]s)", name, why))
+	}
+	return blocks
 }
 
 // hostsReplica reports whether any group is assigned to a member.
@@ -100,8 +129,8 @@ func (n *Node) heardLevel(level uint32) {
 	}
 }
 
-func answerLevel(list *linkpb.Members, silent []string, reply func(*linkpb.Response)) {
-	reply(service.OK(&linkpb.LevelReply{Members: list, Silent: silent}))
+func (n *Node) answerLevel(list *linkpb.Members, silent []string, reply func(*linkpb.Response)) {
+	reply(service.OK(&linkpb.LevelReply{Members: list, Silent: silent, Gateways: n.contacts.GatewayLevels()}))
 }
 
 // unanswered returns the names of the members that do not answer the coordinator's leader now: those that are silent, and those of which that says

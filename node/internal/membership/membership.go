@@ -83,6 +83,7 @@ type Node struct {
 	used         bool // groups have been started on this disk
 	birth        game.Birth
 	boots        *boots
+	contacts     *link.Contacts
 	raft         *raftgroup.Host
 	in           *ingress.Ingress
 	peers        *remote.Peers

@@ -1,9 +1,24 @@
 package membership
 
+import (
+	"maps"
+	"slices"
+
+	"teahouse/node/coordinator/state"
+)
+
 // Stats is the cluster's health as the coordinator's leader sees it. On other nodes it is empty.
 type Stats struct {
 	Groups []GroupHealth `json:"groups,omitempty"`
 	Nodes  []NodeHealth  `json:"nodes,omitempty"`
+
+	Gateways []GatewayHealth `json:"gateways,omitempty"`
+}
+
+// GatewayHealth is that of a gateway with a link to this node.
+type GatewayHealth struct {
+	Gateway  string `json:"gateway" metric:"label=gateway"`
+	Outdated bool   `json:"outdated" help:"1 while the gateway is not known to support the cluster's level, else 0. Only the coordinator's leader exports it."`
 }
 
 // GroupHealth is that of a Raft group.
@@ -28,6 +43,10 @@ func (n *Node) Stats() (s Stats) {
 	_, probation := n.health.troubled()
 	for _, m := range plan.Members {
 		s.Nodes = append(s.Nodes, NodeHealth{m.Name, probation[m.Name]})
+	}
+	gateways, level := n.contacts.GatewayLevels(), state.Level(n.coord.View().Members)
+	for _, name := range slices.Sorted(maps.Keys(gateways)) {
+		s.Gateways = append(s.Gateways, GatewayHealth{name, !gatewaySupports(gateways[name], level)})
 	}
 	return s
 }

@@ -24,7 +24,7 @@ type challenge struct {
 	By      game.PlayerID `json:"by,string,omitempty"`
 	Table   game.TableID  `json:"table,string,omitempty"` // the id of the match that has started
 
-	Generation uint64 `json:"generation,omitempty"`
+	lineage
 }
 
 // party is a player of a challenge.
@@ -40,7 +40,7 @@ func challengeOf(e game.Webhook, users subjects) challenge {
 	data := challenge{
 		ID: c.ID, Game: c.Game, Queue: c.Queue, Rated: c.Rated, Hands: c.Hands, TurnMs: c.TurnMs, Rematch: c.Rematch,
 		Expires: time.UnixMilli(c.ExpiresMs).UTC(), Opponents: []party{}, FreeSeats: c.FreeSeats,
-		Outcome: c.Outcome, By: c.By, Table: c.Match, Generation: e.Generation,
+		Outcome: c.Outcome, By: c.By, Table: c.Match, lineage: lineageOf(e),
 	}
 	for i, id := range c.Players {
 		p := party{Player: id, Issuer: users[id].Issuer, Subject: users[id].Subject, ObjectID: users[id].ObjectID}

@@ -33,6 +33,15 @@ type Result struct {
 	Supersedes  []string        `json:"supersedes,omitempty"`
 }
 
+// lineage places the event of a stay or a challenge among the cluster's restores, like the same fields of a Result.
+type lineage struct {
+	Stored     time.Time `json:"stored_at,omitzero"`
+	Generation uint64    `json:"generation,omitempty"`
+	Supersedes []string  `json:"supersedes,omitempty"`
+}
+
+func lineageOf(e game.Webhook) lineage { return lineage{e.Stored, e.Generation, e.Supersedes} }
+
 // played is what an event of a voided round lacks.
 type played struct {
 	Game  string `json:"game"`

@@ -20,7 +20,7 @@ type stay struct {
 	Score      *int64        `json:"score,omitempty"`
 	Total      *int64        `json:"total,omitempty"`
 
-	Generation uint64 `json:"generation,omitempty"`
+	lineage
 }
 
 func stayOf(e game.Webhook, users subjects) stay {
@@ -29,7 +29,7 @@ func stayOf(e game.Webhook, users subjects) stay {
 	data := stay{
 		Table: e.Table, Key: r.BackendKey, Game: r.Game, Queue: r.Queue, Hand: r.Hand,
 		Player: id, Issuer: users[id].Issuer, Subject: users[id].Subject, ObjectID: users[id].ObjectID,
-		Stay: r.Stay.Number, Chair: r.Stay.Chair, ArrivalKey: r.Stay.Key, Reason: r.Reason, Generation: e.Generation,
+		Stay: r.Stay.Number, Chair: r.Stay.Chair, ArrivalKey: r.Stay.Key, Reason: r.Reason, lineage: lineageOf(e),
 	}
 	if e.Type == game.PlayerLeft {
 		data.Score, data.Total = &r.Stay.Score, &r.Stay.Total

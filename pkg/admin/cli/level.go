@@ -3,6 +3,8 @@ package cli
 import (
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -15,8 +17,8 @@ func levelCommand(t *target) *cobra.Command {
 	var dryRun, asJSON bool
 	cmd := &cobra.Command{
 		Use: "level [raise]", Short: "Show the cluster version (level), or raise it by one",
-		Long: `Shows the level of the data formats that the cluster writes, and the levels that each node's binary supports. "level raise"
-raises the level by one once all nodes support it. The level cannot be lowered.`,
+		Long: `Shows the level of the data formats that the cluster writes, and the levels that each node and gateway supports. "level raise"
+raises the level by one once all of them support it. The level cannot be lowered.`,
 		Args: cobra.MatchAll(cobra.MaximumNArgs(1), cobra.OnlyValidArgs), ValidArgs: []string{"raise"},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			asked, err := t.open(cmd.Context())
@@ -36,7 +38,7 @@ raises the level by one once all nodes support it. The level cannot be lowered.`
 			return printLevel(cmd.OutOrStdout(), now)
 		},
 	}
-	cmd.Flags().StringSliceVar(&without, "without", nil, "`NODES` exempt from supporting the new level; their replicas halt if they return with the same binary")
+	cmd.Flags().StringSliceVar(&without, "without", nil, "`NAMES` of nodes and gateways that need not support the new level; such a node halts if it returns with the same binary")
 	dryRunFlag(cmd, &dryRun)
 	jsonFlag(cmd, &asJSON)
 	return cmd
@@ -55,6 +57,15 @@ func printLevel(w io.Writer, l operator.Level) error {
 			line += ", unreachable"
 		}
 		if _, err := fmt.Fprintln(w, line); err != nil {
+			return err
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(l.Gateways)) {
+		supports := "runs release 0.5.0 or earlier"
+		if level := l.Gateways[name]; level != 0 {
+			supports = fmt.Sprint("supports levels up to ", level)
+		}
+		if _, err := fmt.Fprintf(w, "%-12s %s\n", name, supports); err != nil {
 			return err
 		}
 	}

@@ -1683,7 +1683,7 @@ func (*DistrustReply) Descriptor() ([]byte, []int) {
 type Level struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Raise         uint32                 `protobuf:"varint,1,opt,name=raise,proto3" json:"raise,omitempty"`                 // the new level; 0 = only report the current one
-	Without       []string               `protobuf:"bytes,2,rep,name=without,proto3" json:"without,omitempty"`              // nodes that need not know it: they halt if they come back with the same binary
+	Without       []string               `protobuf:"bytes,2,rep,name=without,proto3" json:"without,omitempty"`              // nodes and gateways that need not support it; such a node halts if it returns with the same binary
 	DryRun        bool                   `protobuf:"varint,3,opt,name=dry_run,json=dryRun,proto3" json:"dry_run,omitempty"` // only say whether it would be done
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1742,8 +1742,9 @@ func (x *Level) GetDryRun() bool {
 
 type LevelReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Members       *Members               `protobuf:"bytes,1,opt,name=members,proto3" json:"members,omitempty"` // the coordinator's leader's member list
-	Silent        []string               `protobuf:"bytes,2,rep,name=silent,proto3" json:"silent,omitempty"`   // names of the members that do not answer that leader now
+	Members       *Members               `protobuf:"bytes,1,opt,name=members,proto3" json:"members,omitempty"`                                                                              // the coordinator's leader's member list
+	Silent        []string               `protobuf:"bytes,2,rep,name=silent,proto3" json:"silent,omitempty"`                                                                                // names of the members that do not answer that leader now
+	Gateways      map[string]uint32      `protobuf:"bytes,3,rep,name=gateways,proto3" json:"gateways,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // the highest level of each gateway that is linked to that leader; 0 = not reported
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1788,6 +1789,13 @@ func (x *LevelReply) GetMembers() *Members {
 func (x *LevelReply) GetSilent() []string {
 	if x != nil {
 		return x.Silent
+	}
+	return nil
+}
+
+func (x *LevelReply) GetGateways() map[string]uint32 {
+	if x != nil {
+		return x.Gateways
 	}
 	return nil
 }
@@ -6278,7 +6286,7 @@ type OldReply_Kind struct {
 
 func (x *OldReply_Kind) Reset() {
 	*x = OldReply_Kind{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[89]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6290,7 +6298,7 @@ func (x *OldReply_Kind) String() string {
 func (*OldReply_Kind) ProtoMessage() {}
 
 func (x *OldReply_Kind) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[89]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6353,7 +6361,7 @@ type Nodes_Move struct {
 
 func (x *Nodes_Move) Reset() {
 	*x = Nodes_Move{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[90]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6365,7 +6373,7 @@ func (x *Nodes_Move) String() string {
 func (*Nodes_Move) ProtoMessage() {}
 
 func (x *Nodes_Move) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[90]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6412,7 +6420,7 @@ type Nodes_Zone struct {
 
 func (x *Nodes_Zone) Reset() {
 	*x = Nodes_Zone{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[91]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6424,7 +6432,7 @@ func (x *Nodes_Zone) String() string {
 func (*Nodes_Zone) ProtoMessage() {}
 
 func (x *Nodes_Zone) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[91]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6464,7 +6472,7 @@ type Restoring_Failure struct {
 
 func (x *Restoring_Failure) Reset() {
 	*x = Restoring_Failure{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[93]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6476,7 +6484,7 @@ func (x *Restoring_Failure) String() string {
 func (*Restoring_Failure) ProtoMessage() {}
 
 func (x *Restoring_Failure) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[93]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6522,7 +6530,7 @@ type Records_Record struct {
 
 func (x *Records_Record) Reset() {
 	*x = Records_Record{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[94]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6534,7 +6542,7 @@ func (x *Records_Record) String() string {
 func (*Records_Record) ProtoMessage() {}
 
 func (x *Records_Record) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[94]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6610,7 +6618,7 @@ type ObjectReply_Listed struct {
 
 func (x *ObjectReply_Listed) Reset() {
 	*x = ObjectReply_Listed{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[95]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6622,7 +6630,7 @@ func (x *ObjectReply_Listed) String() string {
 func (*ObjectReply_Listed) ProtoMessage() {}
 
 func (x *ObjectReply_Listed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[95]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6796,11 +6804,15 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x05Level\x12\x14\n" +
 	"\x05raise\x18\x01 \x01(\rR\x05raise\x12\x18\n" +
 	"\awithout\x18\x02 \x03(\tR\awithout\x12\x17\n" +
-	"\adry_run\x18\x03 \x01(\bR\x06dryRun\"Y\n" +
+	"\adry_run\x18\x03 \x01(\bR\x06dryRun\"\xde\x01\n" +
 	"\n" +
 	"LevelReply\x123\n" +
 	"\amembers\x18\x01 \x01(\v2\x19.teahouse.link.v1.MembersR\amembers\x12\x16\n" +
-	"\x06silent\x18\x02 \x03(\tR\x06silent\"5\n" +
+	"\x06silent\x18\x02 \x03(\tR\x06silent\x12F\n" +
+	"\bgateways\x18\x03 \x03(\v2*.teahouse.link.v1.LevelReply.GatewaysEntryR\bgateways\x1a;\n" +
+	"\rGatewaysEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\rR\x05value:\x028\x01\"5\n" +
 	"\x06Queues\x12\x12\n" +
 	"\x04file\x18\x01 \x01(\fR\x04file\x12\x17\n" +
 	"\adry_run\x18\x02 \x01(\bR\x06dryRun\"!\n" +
@@ -7217,7 +7229,7 @@ func file_pkg_link_linkpb_cluster_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_link_linkpb_cluster_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 96)
+var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 97)
 var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(Doing)(0),                 // 0: teahouse.link.v1.Doing
 	(Ban_What)(0),              // 1: teahouse.link.v1.Ban.What
@@ -7312,20 +7324,21 @@ var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(*LiveTable)(nil),          // 90: teahouse.link.v1.LiveTable
 	(*LiveSeat)(nil),           // 91: teahouse.link.v1.LiveSeat
 	(*Reattach_Session)(nil),   // 92: teahouse.link.v1.Reattach.Session
-	(*OldReply_Kind)(nil),      // 93: teahouse.link.v1.OldReply.Kind
-	(*Nodes_Move)(nil),         // 94: teahouse.link.v1.Nodes.Move
-	(*Nodes_Zone)(nil),         // 95: teahouse.link.v1.Nodes.Zone
-	nil,                        // 96: teahouse.link.v1.NodesReply.ProbationEntry
-	(*Restoring_Failure)(nil),  // 97: teahouse.link.v1.Restoring.Failure
-	(*Records_Record)(nil),     // 98: teahouse.link.v1.Records.Record
-	(*ObjectReply_Listed)(nil), // 99: teahouse.link.v1.ObjectReply.Listed
-	(*Versions)(nil),           // 100: teahouse.link.v1.Versions
-	(*Certificate)(nil),        // 101: teahouse.link.v1.Certificate
-	(*Members)(nil),            // 102: teahouse.link.v1.Members
-	(*wirepb.Progress)(nil),    // 103: teahouse.v1.Progress
-	(*wirepb.Unqueued)(nil),    // 104: teahouse.v1.Unqueued
-	(*PlayerMatchesReply)(nil), // 105: teahouse.link.v1.PlayerMatchesReply
-	(*wirepb.Removed)(nil),     // 106: teahouse.v1.Removed
+	nil,                        // 93: teahouse.link.v1.LevelReply.GatewaysEntry
+	(*OldReply_Kind)(nil),      // 94: teahouse.link.v1.OldReply.Kind
+	(*Nodes_Move)(nil),         // 95: teahouse.link.v1.Nodes.Move
+	(*Nodes_Zone)(nil),         // 96: teahouse.link.v1.Nodes.Zone
+	nil,                        // 97: teahouse.link.v1.NodesReply.ProbationEntry
+	(*Restoring_Failure)(nil),  // 98: teahouse.link.v1.Restoring.Failure
+	(*Records_Record)(nil),     // 99: teahouse.link.v1.Records.Record
+	(*ObjectReply_Listed)(nil), // 100: teahouse.link.v1.ObjectReply.Listed
+	(*Versions)(nil),           // 101: teahouse.link.v1.Versions
+	(*Certificate)(nil),        // 102: teahouse.link.v1.Certificate
+	(*Members)(nil),            // 103: teahouse.link.v1.Members
+	(*wirepb.Progress)(nil),    // 104: teahouse.v1.Progress
+	(*wirepb.Unqueued)(nil),    // 105: teahouse.v1.Unqueued
+	(*PlayerMatchesReply)(nil), // 106: teahouse.link.v1.PlayerMatchesReply
+	(*wirepb.Removed)(nil),     // 107: teahouse.v1.Removed
 }
 var file_pkg_link_linkpb_cluster_proto_depIdxs = []int32{
 	92,  // 0: teahouse.link.v1.Reattach.sessions:type_name -> teahouse.link.v1.Reattach.Session
@@ -7335,49 +7348,50 @@ var file_pkg_link_linkpb_cluster_proto_depIdxs = []int32{
 	8,   // 4: teahouse.link.v1.CreateTable.open:type_name -> teahouse.link.v1.OpenSeats
 	9,   // 5: teahouse.link.v1.CreateTable.arrival:type_name -> teahouse.link.v1.Arrival
 	12,  // 6: teahouse.link.v1.Arrival.seats:type_name -> teahouse.link.v1.Seat
-	100, // 7: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
-	101, // 8: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
-	102, // 9: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
-	30,  // 10: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
-	30,  // 11: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
-	36,  // 12: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
-	1,   // 13: teahouse.link.v1.Ban.what:type_name -> teahouse.link.v1.Ban.What
-	93,  // 14: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
-	94,  // 15: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
-	95,  // 16: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
-	102, // 17: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
-	57,  // 18: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
-	56,  // 19: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
-	87,  // 20: teahouse.link.v1.NodesReply.stores:type_name -> teahouse.link.v1.Stores
-	52,  // 21: teahouse.link.v1.NodesReply.restoring:type_name -> teahouse.link.v1.Restoring
-	53,  // 22: teahouse.link.v1.NodesReply.loss:type_name -> teahouse.link.v1.Loss
-	96,  // 23: teahouse.link.v1.NodesReply.probation:type_name -> teahouse.link.v1.NodesReply.ProbationEntry
-	97,  // 24: teahouse.link.v1.Restoring.failures:type_name -> teahouse.link.v1.Restoring.Failure
-	98,  // 25: teahouse.link.v1.Records.records:type_name -> teahouse.link.v1.Records.Record
-	62,  // 26: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
-	103, // 27: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
-	104, // 28: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
-	105, // 29: teahouse.link.v1.WhyReply.correspondence:type_name -> teahouse.link.v1.PlayerMatchesReply
-	75,  // 30: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
-	77,  // 31: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
-	0,   // 32: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
-	79,  // 33: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
-	106, // 34: teahouse.link.v1.Stale.removed:type_name -> teahouse.v1.Removed
-	77,  // 35: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
-	2,   // 36: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
-	3,   // 37: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
-	99,  // 38: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
-	89,  // 39: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
-	90,  // 40: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
-	51,  // 41: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
-	88,  // 42: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
-	87,  // 43: teahouse.link.v1.LiveReply.stores:type_name -> teahouse.link.v1.Stores
-	91,  // 44: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
-	45,  // [45:45] is the sub-list for method output_type
-	45,  // [45:45] is the sub-list for method input_type
-	45,  // [45:45] is the sub-list for extension type_name
-	45,  // [45:45] is the sub-list for extension extendee
-	0,   // [0:45] is the sub-list for field type_name
+	101, // 7: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
+	102, // 8: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
+	103, // 9: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
+	93,  // 10: teahouse.link.v1.LevelReply.gateways:type_name -> teahouse.link.v1.LevelReply.GatewaysEntry
+	30,  // 11: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
+	30,  // 12: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
+	36,  // 13: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
+	1,   // 14: teahouse.link.v1.Ban.what:type_name -> teahouse.link.v1.Ban.What
+	94,  // 15: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
+	95,  // 16: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
+	96,  // 17: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
+	103, // 18: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
+	57,  // 19: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
+	56,  // 20: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
+	87,  // 21: teahouse.link.v1.NodesReply.stores:type_name -> teahouse.link.v1.Stores
+	52,  // 22: teahouse.link.v1.NodesReply.restoring:type_name -> teahouse.link.v1.Restoring
+	53,  // 23: teahouse.link.v1.NodesReply.loss:type_name -> teahouse.link.v1.Loss
+	97,  // 24: teahouse.link.v1.NodesReply.probation:type_name -> teahouse.link.v1.NodesReply.ProbationEntry
+	98,  // 25: teahouse.link.v1.Restoring.failures:type_name -> teahouse.link.v1.Restoring.Failure
+	99,  // 26: teahouse.link.v1.Records.records:type_name -> teahouse.link.v1.Records.Record
+	62,  // 27: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
+	104, // 28: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
+	105, // 29: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
+	106, // 30: teahouse.link.v1.WhyReply.correspondence:type_name -> teahouse.link.v1.PlayerMatchesReply
+	75,  // 31: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
+	77,  // 32: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
+	0,   // 33: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
+	79,  // 34: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
+	107, // 35: teahouse.link.v1.Stale.removed:type_name -> teahouse.v1.Removed
+	77,  // 36: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
+	2,   // 37: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
+	3,   // 38: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
+	100, // 39: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
+	89,  // 40: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
+	90,  // 41: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
+	51,  // 42: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
+	88,  // 43: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
+	87,  // 44: teahouse.link.v1.LiveReply.stores:type_name -> teahouse.link.v1.Stores
+	91,  // 45: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
+	46,  // [46:46] is the sub-list for method output_type
+	46,  // [46:46] is the sub-list for method input_type
+	46,  // [46:46] is the sub-list for extension type_name
+	46,  // [46:46] is the sub-list for extension extendee
+	0,   // [0:46] is the sub-list for field type_name
 }
 
 func init() { file_pkg_link_linkpb_cluster_proto_init() }
@@ -7398,7 +7412,7 @@ func file_pkg_link_linkpb_cluster_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_link_linkpb_cluster_proto_rawDesc), len(file_pkg_link_linkpb_cluster_proto_rawDesc)),
 			NumEnums:      4,
-			NumMessages:   96,
+			NumMessages:   97,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -193,6 +193,8 @@ type Ping struct {
 	// The sender's flush window in nanoseconds, which the accepting end adopts for this link; negative = none. The dialing end sends it
 	// first if it is not the default. 0 = unchanged.
 	FlushWindowNs int64 `protobuf:"zigzag64,1,opt,name=flush_window_ns,json=flushWindowNs,proto3" json:"flush_window_ns,omitempty"`
+	// The highest cluster level that a gateway supports, in its first frame. Release 0.5.0 and earlier ones send none.
+	Level         uint32 `protobuf:"varint,2,opt,name=level,proto3" json:"level,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -230,6 +232,13 @@ func (*Ping) Descriptor() ([]byte, []int) {
 func (x *Ping) GetFlushWindowNs() int64 {
 	if x != nil {
 		return x.FlushWindowNs
+	}
+	return 0
+}
+
+func (x *Ping) GetLevel() uint32 {
+	if x != nil {
+		return x.Level
 	}
 	return 0
 }
@@ -1253,9 +1262,10 @@ const file_pkg_link_linkpb_link_proto_rawDesc = "" +
 	"\amembers\x18\t \x01(\v2\x19.teahouse.link.v1.MembersH\x00R\amembers\x12H\n" +
 	"\x0esession_closed\x18\n" +
 	" \x01(\v2\x1f.teahouse.link.v1.SessionClosedH\x00R\rsessionClosedB\x06\n" +
-	"\x04bodyJ\x04\b\x01\x10\x02J\x04\b\x02\x10\x03J\x04\b\x04\x10\x05\".\n" +
+	"\x04bodyJ\x04\b\x01\x10\x02J\x04\b\x02\x10\x03J\x04\b\x04\x10\x05\"D\n" +
 	"\x04Ping\x12&\n" +
-	"\x0fflush_window_ns\x18\x01 \x01(\x12R\rflushWindowNs\"\xae\x03\n" +
+	"\x0fflush_window_ns\x18\x01 \x01(\x12R\rflushWindowNs\x12\x14\n" +
+	"\x05level\x18\x02 \x01(\rR\x05level\"\xae\x03\n" +
 	"\aRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06method\x18\x02 \x01(\tR\x06method\x12\x14\n" +

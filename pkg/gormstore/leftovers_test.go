@@ -1,0 +1,58 @@
+package gormstore_test
+
+import (
+	"reflect"
+	"slices"
+	"testing"
+
+	"teahouse/pkg/gormstore"
+)
+
+func TestLaterTablesAreListed(t *testing.T) {
+	dsn := sqliteDSN(t)
+	s, db := open(t, dsn), look(t, dsn)
+	must(t, s.MigrateTo(t.Context(), 18))
+	_, last, err := s.Version(t.Context())
+	must(t, err)
+	for version := int64(19); version <= last; version++ {
+		before := db.tables(t)
+		must(t, s.MigrateTo(t.Context(), version))
+		added := slices.DeleteFunc(db.tables(t), func(name string) bool { return slices.Contains(before, name) })
+		if listed := gormstore.LaterTables()[version]; !slices.Equal(added, listed) {
+			t.Errorf("migration %d creates %q, but laterTables has %q", version, added, listed)
+		}
+	}
+}
+
+// testEarlierDumps does to the list of migrations what loading the dump of each release does.
+func testEarlierDumps(t *testing.T, dsn string) {
+	s, db := open(t, dsn), look(t, dsn)
+	must(t, s.Migrate(t.Context()))
+	furnish(t, s)
+	want := db.rows(t)
+	db.strings(t, "DELETE FROM "+versions+" WHERE version_id >= 18")
+	must(t, s.Migrate(t.Context()))
+	if got := db.rows(t); !reflect.DeepEqual(got, want) {
+		t.Errorf("a damaged list of migrations leaves\n%q\nwant\n%q", got, want)
+	}
+	db.strings(t, "DELETE FROM webhooks")
+	want["webhooks"] = nil
+	for _, dump := range []struct {
+		version int
+		lacks   []string
+	}{
+		{29, []string{"unpaired_events"}},
+		{26, []string{"guests", "marks", "revocations", "match_members"}},
+		{22, []string{"bans", "chat_limits", "replaced_names", "matches", "match_seats", "checkpoint_parts"}},
+		{18, []string{"external_logins"}},
+	} {
+		db.strings(t, "DELETE FROM "+versions+" WHERE version_id > ?", dump.version)
+		must(t, s.Migrate(t.Context()))
+		for _, name := range dump.lacks {
+			want[name] = nil
+		}
+		if got := db.rows(t); !reflect.DeepEqual(got, want) {
+			t.Fatalf("a dump of schema %d ends with\n%q\nwant\n%q", dump.version, got, want)
+		}
+	}
+}

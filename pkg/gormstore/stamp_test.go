@@ -1,0 +1,31 @@
+package gormstore_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestStamps(t *testing.T) { testStamps(t, sqliteDSN(t)) }
+
+func testStamps(t *testing.T, dsn string) {
+	ctx, s := t.Context(), withWebhooks(t, dsn)
+	stamp := func(why string, last, now, want int64) {
+		t.Helper()
+		if held, err := s.Stamp(ctx, "node", last, time.UnixMilli(now)); held != want || err != nil {
+			t.Fatalf("%s: the stamp is %d, %v; want %d", why, held, err, want)
+		}
+	}
+	stamp("first", 0, 100, 100)
+	stamp("idle", 100, 200, 100)
+	must(t, s.Settle(ctx, handOf(1)))
+	stamp("after a hand, with a clock that has gone back", 100, 50, 101)
+	must(t, s.Hide(ctx, 1, true))
+	stamp("behind", 300, 400, 101)
+	must(t, open(t, dsn).AcceptLoss(ctx, time.UnixMilli(500)))
+	stamp("accepted", 300, 600, 600)
+	stamp("behind again", 700, 800, 600)
+	if at := s.Location(); strings.Contains(at, "@") || !strings.Contains(at, ":/") {
+		t.Errorf("the location is %q", at)
+	}
+}
