@@ -20,6 +20,8 @@ import (
 	"testing"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"teahouse/deploy/cluster"
 	"teahouse/node/backend"
 	"teahouse/pkg/client"
@@ -33,7 +35,7 @@ import (
 func TestDumpsOfDifferentAges(t *testing.T) {
 	slow(t)
 	t.Parallel()
-	r := newDumping(t)
+	r := newDumping(t, cluster.Config{Nodes: 1})
 	ada, gus, ivy, spectator := r.player("Ada", "a long secret"), r.player("Gus", ""), r.player("Ivy", ""), r.player("Sam", "")
 	early, flipped, ivys := r.start(ada, gus), r.start(ada, gus), r.start(ada, ivy)
 	r.finish(early)
@@ -108,15 +110,22 @@ type dumping struct {
 	mu       sync.Mutex
 	events   map[string]json.RawMessage // the first body of each webhook-id
 	restores int
+
+	deliveries [][2]any // the webhook-id and body of every request
 }
 
-func newDumping(t *testing.T) *dumping {
+func newDumping(t *testing.T, cfg cluster.Config) *dumping {
 	r := &dumping{db: needMariaDB(t), events: make(map[string]json.RawMessage)}
 	receiver := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, req *http.Request) {
 		body, err := io.ReadAll(req.Body)
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		if id := req.Header.Get("Webhook-Id"); err == nil && r.events[id] == nil {
+		if err != nil {
+			return
+		}
+		id := req.Header.Get("Webhook-Id")
+		r.deliveries = append(r.deliveries, [2]any{id, json.RawMessage(body)})
+		if r.events[id] == nil {
 			r.events[id] = body
 		}
 	}))
@@ -125,9 +134,8 @@ func newDumping(t *testing.T) *dumping {
 	if err := os.WriteFile(secret, []byte("whsec_"+strings.Repeat("A", 44)), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	r.restoring = newRestoring(t, cluster.Config{
-		Nodes: 1, Data: t.TempDir(), Database: r.db.DSN("teahouse"), Backend: backend.Config{SecretFile: secret, WebhookURL: receiver.URL},
-	})
+	cfg.Data, cfg.Database, cfg.Backend = t.TempDir(), r.db.DSN("teahouse"), backend.Config{SecretFile: secret, WebhookURL: receiver.URL}
+	r.restoring = newRestoring(t, cfg)
 	jar, _ := cookiejar.New(nil)
 	r.browser = &http.Client{Jar: jar, Transport: &http.Transport{DisableKeepAlives: true}}
 	return r
@@ -166,15 +174,35 @@ func (r *dumping) dump() dump {
 	return dump{r.run(nil, "mariadb-dump", "--no-defaults", "--socket", r.db.Socket(), "--user=root", "--single-transaction", "--hex-blob", "teahouse"), time.Now()}
 }
 
+// stop signals a process and waits for its end.
+func (r *restoring) stop(name string, signal syscall.Signal) {
+	r.must(r.Kill(r.ctx, name, signal))
+	eventually(r.T, "the end of "+name, func() bool {
+		now, err := r.State(r.ctx)
+		return err == nil && !slices.ContainsFunc(now.Processes, func(p cluster.Process) bool { return p.Name == name && p.Runs() })
+	})
+}
+
 // restore follows the manual, and waits for the backend's event.
 func (r *dumping) restore(d dump) {
 	r.Helper()
 	r.newest.player = uint64(r.player("Last", "").Player())
-	r.must(r.Kill(r.ctx, "node-1", syscall.SIGKILL))
-	r.must(os.RemoveAll(filepath.Join(r.state.Data, "node-1")))
+	now, err := r.State(r.ctx)
+	r.must(err)
+	nodes := slices.DeleteFunc(now.Processes, func(p cluster.Process) bool { return p.Role != "node" })
+	for _, node := range nodes {
+		if node.Runs() {
+			r.stop(node.Name, syscall.SIGKILL)
+		}
+		r.must(os.RemoveAll(filepath.Join(r.state.Data, node.Name)))
+	}
 	r.run(d.sql, "mariadb", "--no-defaults", "--socket", r.db.Socket(), "--user=root", "teahouse")
 	r.node("database", "renew", "--db", r.db.DSN("teahouse"), "--all-nodes-have-ended")
-	r.must(r.Start(r.ctx, "node-1"))
+	var starting errgroup.Group
+	for _, node := range nodes {
+		starting.Go(func() error { return r.Start(r.ctx, node.Name) })
+	}
+	r.must(starting.Wait())
 	r.must(r.AwaitHealthy(r.ctx))
 	r.ctx, r.state = ready(r.T, r.Client) // the node has new ports
 	if next := uint64(r.player("Next", "").Player()); next <= r.newest.player {
@@ -206,36 +234,48 @@ func (r *dumping) restore(d dump) {
 	eventually(r.T, "the restored matches", func() bool { return !strings.Contains(r.admin("members"), "restor") })
 }
 
-// agree waits until the outbox is empty, and compares the manual's results with the database.
-func (r *dumping) agree() {
+// receive passes all deliveries to the manual's receiver, and returns the output of a script that can use its events.
+func (r *dumping) receive(script string) []byte {
 	r.Helper()
 	page, err := os.ReadFile("../docs/en/guides/backend-restores.md")
 	r.must(err)
-	script := regexp.MustCompile("(?s)```python\n(.*?)```").FindStringSubmatch(string(page))[1] + `
+	receiver := regexp.MustCompile("(?s)```python\n(.*?)```").FindStringSubmatch(string(page))[1] + `
 import json, sys
-for (table, hand), e in results(json.load(sys.stdin)).items():
+events = {}
+for id, event in reversed(json.load(sys.stdin) or []):
+    store(events, id, event)
+`
+	r.mu.Lock()
+	deliveries, err := json.Marshal(r.deliveries)
+	r.mu.Unlock()
+	r.must(err)
+	return r.run(deliveries, "python3", "-c", receiver+script)
+}
+
+func (r *dumping) value(query string) string {
+	v, err := r.db.Value(r.ctx, query)
+	r.must(err)
+	return v
+}
+
+// agree waits until the outbox is empty, and compares the manual's results with the database.
+func (r *dumping) agree() {
+	r.Helper()
+	const script = `
+for (table, hand), e in results(events).items():
     print(table, hand, ",".join(str(s["score"]) for s in e["data"].get("seats", [])) or "void")
 `
 	const stored = `SELECT GROUP_CONCAT(line SEPARATOR '\n') FROM (
 		SELECT CONCAT(table_id, ' ', h.n, ' ', GROUP_CONCAT(score ORDER BY seat)) AS line
 		FROM teahouse.settlements JOIN teahouse.scores ON settlement_id = id, (SELECT 0 AS n UNION SELECT 1) h GROUP BY table_id, h.n
 		UNION ALL SELECT CONCAT(table_id, ' 0 void') FROM teahouse.voided_tables) AS results`
-	value := func(query string) string {
-		v, err := r.db.Value(r.ctx, query)
-		r.must(err)
-		return v
-	}
 	var want string
 	eventually(r.T, "the deliveries", func() bool {
-		want = value(stored)
-		return value("SELECT COUNT(*) FROM teahouse.webhooks WHERE state = 0") == "0" && value(stored) == want
+		want = r.value(stored)
+		return r.value("SELECT COUNT(*) FROM teahouse.webhooks WHERE state = 0") == "0" && r.value(stored) == want
 	})
-	r.mu.Lock()
-	events, err := json.Marshal(r.events)
-	r.mu.Unlock()
-	r.must(err)
 	lines := func(text string) []string { return slices.Sorted(strings.SplitSeq(strings.TrimSpace(text), "\n")) }
-	if got := lines(string(r.run(events, "python3", "-c", script))); !slices.Equal(got, lines(want)) {
+	if got := lines(string(r.receive(script))); !slices.Equal(got, lines(want)) {
 		r.Fatalf("after %d restores the receiver has\n%q\nand the cluster\n%q", r.restores, got, lines(want))
 	}
 }

@@ -112,7 +112,12 @@ const noFamilies = "revoking a login needs cluster level 3; run `admin level rai
 
 // revocations lists revoked logins for a gateway. A replaced leader lists too few, and its successor lists the rest.
 func (c call) revocations(m *linkpb.Revoked) *linkpb.Response {
-	return encoded(c.Revocations(m.GetAfter()))
+	out := c.Revocations(m.GetAfter())
+	if c.cfg.Renewed && c.allows(versions.Growth) {
+		// Those from before a restore have lower numbers. The nodes look up in the database which of them still hold.
+		out.Forgotten = max(out.Forgotten, c.cfg.Birth().Log)
+	}
+	return encoded(out)
 }
 
 // Ended reports whether this replica knows that a login has ended. It may be called from any goroutine.

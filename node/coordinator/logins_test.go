@@ -76,6 +76,23 @@ func TestFamiliesOverLinks(t *testing.T) {
 	}
 }
 
+func TestGatewaysForgetRevocationsAtARestore(t *testing.T) {
+	for level, want := range map[uint32]uint64{11: 0, 12: 5000} { // below level 12, nodes do not ask the database
+		l := newStepped(t, func(c *Config) {
+			birth := c.Birth()
+			birth.Level, birth.Log = level, 5000
+			c.Birth, c.Renewed = func() Birth { return birth }, true
+		})
+		l.lead(true)
+		l.settle()
+		told := new(linkpb.RevokedReply)
+		l.wants(&linkpb.Request{Method: link.MethodRevoked}, wirepb.Code_OK, told)
+		if told.Forgotten != want {
+			t.Errorf("at level %d, gateways forget up to %d, want %d", level, told.Forgotten, want)
+		}
+	}
+}
+
 // wants checks the answer to a request; reply may be nil.
 func (s *stepped) wants(req *linkpb.Request, want wirepb.Code, reply proto.Message) {
 	s.t.Helper()
