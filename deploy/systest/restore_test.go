@@ -369,12 +369,13 @@ func (r *restoring) play(m *pairing, moves int64) {
 				if prompt == 0 || begun.Add(1) > moves {
 					continue
 				}
-				for x := range uint32(5) {
+				for i := range uint32(3 * 15) { // auto-play may have taken points at a live table
 					move := fmt.Append(nil, 1+table.Seat())
 					if m.game == "gomoku" {
-						move, _ = proto.Marshal(&gomokupb.Move{Answer: &gomokupb.Move_Place{Place: &gomokupb.Point{X: x, Y: 2 * uint32(table.Seat())}}})
+						move, _ = proto.Marshal(&gomokupb.Move{Answer: &gomokupb.Move_Place{Place: &gomokupb.Point{X: i % 15, Y: 2*uint32(table.Seat()) + i/15*4}}})
 					}
-					if _, err = table.Move(r.ctx, prompt, move); err == nil {
+					_, err = table.Move(r.ctx, prompt, move)
+					if game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_NOT_OFFERED {
 						break
 					}
 				}

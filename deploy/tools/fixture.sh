@@ -11,7 +11,7 @@
 #   data/     the cluster's folder: nodes, database, keys (of a cluster that exists nowhere else)
 #   moves     the acknowledged moves of the last minute, as bench swarm --moves writes them
 #   tables.json
-#             the correspondence matches and chess clocks of deploy/systest/testdata/extras
+#             the matches, challenges, open table and chess clocks of deploy/systest/testdata/extras
 #   wire.json each message between clients and gateways in that build's bytes, with what it says
 #
 # It takes about two minutes, and needs git, Go, GNU tar and zstd.
@@ -62,6 +62,9 @@ for _ in $(seq 600); do
 done
 grep -qE '^Play: |Clients connect' "$dir/local.log" || die "the cluster does not start within a minute"
 
+# These come first, so that the snapshots hold them.
+"$dir/extras" moved "$dir/state.json" >"$dir/tables.json"
+
 # lacking lists the groups of which a node has no snapshot yet.
 lacking() {
   local group
@@ -92,7 +95,7 @@ local_ kill all
 sleep 2 # some supervisors pass over who was killed and is not gone yet
 local_ start all
 
-"$dir/extras" tables "$dir/state.json" >"$dir/tables.json"
+"$dir/extras" tables "$dir/state.json" >>"$dir/tables.json"
 
 echo "playing until everything is killed"
 bench swarm --players 16 --pace 100ms --duration 12s --grace 1s --moves "$dir/moves" &

@@ -1,9 +1,9 @@
-// Command extras adds the tables to a release's fixture that bench does not play: correspondence matches, and live tables with
-// a chess clock. deploy/tools/fixture.sh builds it with the release's source.
+// Command extras adds to a release's fixture what bench does not play. deploy/tools/fixture.sh builds it with the release's source.
 //
-//	extras tables STATE    creates the tables, and prints them as JSON
+//	extras moved STATE     creates a challenge and matches, and moves some matches to other shards
+//	extras tables STATE    creates a challenge, matches, an open table and live tables with a chess clock
 //
-// With any other arguments it is a cluster process that has the quiz.
+// Both print what they have created as JSON. With any other arguments it is a cluster process that has the quiz.
 package main
 
 import (
@@ -24,7 +24,9 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed/typedtest"
 	"teahouse/pkg/gomoku/gomokupb"
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/operator"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // extra is a table of the fixture, as deploy/systest reads it.
@@ -32,23 +34,61 @@ type extra struct {
 	Table     game.TableID
 	Order     operator.TableOrder // its key names the table
 	Players   []game.PlayerID
-	Positions []string // what each player of an open match saw last
-	Abandoned bool     // it ends without its players
+	Positions []string  // what each player of an open match saw last
+	Abandoned bool      // it ends without its players
+	Moved     bool      // the match has left its first shard
+	Link      string    // of a challenge, which has no table yet
+	Expires   time.Time `json:",omitzero"`
 }
 
 func main() {
-	if len(os.Args) != 3 || os.Args[1] != "tables" {
+	create := map[string]func(context.Context, cluster.State) []extra{"moved": moved, "tables": tables}
+	if len(os.Args) != 3 || create[os.Args[1]] == nil {
 		cluster.Main(program.Command(typedtest.Quiz()), typedtest.Quiz())
 		return
 	}
 	log.SetFlags(log.Lshortfile)
-	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Minute)
 	defer cancel()
 	state := must(cluster.ReadState(os.Args[2]))
+	all := create[os.Args[1]](ctx, state)
+	all = append(all, challenge(ctx, state, os.Args[1]+"-challenge"))
+	os.Stdout.Write(must(json.Marshal(all)))
+}
+
+// moved creates matches on every shard, and retires the shard of the first match.
+func moved(ctx context.Context, state cluster.State) (all []extra) {
+	for i := range 6 {
+		order := operator.TableOrder{Key: fmt.Sprint("early-", i), Game: []string{"gomoku", "quiz"}[i%2], Correspondence: true}
+		all = append(all, play(ctx, state, order, 3, false))
+	}
+	retired := all[0].Table.Shard()
+	must(must(state.Operator()).Nodes(ctx, &linkpb.Nodes{Retire: uint32(retired)}))
+	if err := must(cluster.Open(os.Args[2])).AwaitRest(ctx, nil); err != nil {
+		log.Fatal(err)
+	}
+	for i := range all {
+		all[i].Moved = all[i].Table.Shard() == retired
+	}
+	return all
+}
+
+// challenge leaves a link to a gomoku match that no opponent has accepted.
+func challenge(ctx context.Context, state cluster.State, key string) extra {
+	c := must(client.Dial(ctx, client.Config{Addr: state.Address}))
+	defer c.Close()
+	request := &wirepb.ChallengeSendRequest{LinkSeats: 1, Play: &wirepb.RoomPlay{Game: "gomoku", Hands: 1}}
+	sent := must(c.SendChallenge(ctx, request))
+	order := operator.TableOrder{Key: key, Game: "gomoku", Correspondence: true}
+	return extra{Order: order, Players: []game.PlayerID{c.Player()}, Link: sent.Link, Expires: time.UnixMilli(int64(sent.ExpiresUnixMs))}
+}
+
+func tables(ctx context.Context, state cluster.State) (all []extra) {
 	chess := func(key, name, bank string) operator.TableOrder {
 		return operator.TableOrder{Key: key, Game: name, TurnLimit: "0s", Reserve: bank, Increment: "100ms"}
 	}
-	var all []extra
+	open := chess("quiz-open", "quiz", "30m")
+	open.OpenSeats, open.Seats, open.CloseAfter = new(true), 3, "30m"
 	for _, c := range []struct {
 		order     operator.TableOrder
 		moves     int64
@@ -61,18 +101,19 @@ func main() {
 		{operator.TableOrder{Key: "quiz-match", Game: "quiz", Hands: 2, Correspondence: true, TurnLimit: "2d", Reserve: "1d"}, 9, false},
 		{chess("gomoku-clock", "gomoku", "30m"), 5, false},
 		{chess("quiz-clock", "quiz", "30m"), 3, false},
+		{open, 9, false},
 		{chess("bank-running", "quiz", "30s"), 1, true}, // runs out after the upgrade
 	} {
 		all = append(all, play(ctx, state, c.order, c.moves, c.abandoned))
 	}
-	os.Stdout.Write(must(json.Marshal(all)))
+	return all
 }
 
 // play creates a table for two new guests, and makes some moves.
 func play(ctx context.Context, state cluster.State, order operator.TableOrder, moves int64, abandoned bool) (e extra) {
 	var players []*client.Client
 	for range 2 {
-		c := must(client.Dial(ctx, client.Config{Addr: state.Address}))
+		c := must(client.Dial(ctx, client.Config{Addr: state.Address, OpenTables: true}))
 		defer c.Close()
 		players = append(players, c)
 		e.Players = append(e.Players, c.Player())
