@@ -205,3 +205,22 @@ func TestAFullListBelowLevel12(t *testing.T) {
 		t.Errorf("%+v", s)
 	}
 }
+
+// A node that has just started knows only some revocations, so it cannot stand in for the database.
+func TestAnUnfilledCopyAdmitsNoLogin(t *testing.T) {
+	for _, level := range []uint32{11, 12} {
+		n := newNode(t, level)
+		n.store.down = true
+		*n.copy = Copy{}
+		n.copy.Update(&linkpb.RevokedReply{More: true})
+		var got *linkpb.Response
+		admit := func(string, *linkpb.Request, func(*linkpb.Response)) {
+			t.Errorf("level %d: the login is admitted", level)
+		}
+		request := &linkpb.Request{Method: "auth.resume", Player: 1, Family: guest(10)}
+		n.gate.Guard(admit)("", request, func(r *linkpb.Response) { got = r })
+		if got.GetCode() != wirepb.Code_UNAVAILABLE {
+			t.Errorf("level %d: got %v", level, got)
+		}
+	}
+}
