@@ -190,7 +190,7 @@ func (r *round) state(t *nodetable.Table) []byte {
 
 func (r *round) apply(c *tablepb.Command) *nodetable.Reply {
 	c.Table = uint64(r.table.ID())
-	if c.GetStep() != nil || c.GetMove().GetPrompt() != 0 {
+	if c.GetMove().GetPrompt() != 0 {
 		r.compute(c)
 	}
 	replica, err := nodetable.Restore(r.state(r.table), r.games)
@@ -232,8 +232,13 @@ func (r *round) play() {
 			r.failf("the round does not end")
 		}
 		switch pending := r.table.PendingHands(); {
-		case r.table.Waiting() && r.rng.IntN(8) > 0: // sometimes a player is faster than the worker
-			r.apply(&tablepb.Command{Body: &tablepb.Command_Step{Step: &tablepb.Step{}}})
+		case r.table.Waiting():
+			step := &tablepb.Command{Body: &tablepb.Command_Step{Step: &tablepb.Step{}}}
+			r.compute(step)
+			if r.rng.IntN(4) == 0 { // a player is faster than the worker
+				r.act()
+			}
+			r.apply(step)
 		case len(pending) > 0:
 			r.settle(pending[0])
 		default:

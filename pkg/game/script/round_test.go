@@ -2,7 +2,10 @@ package script
 
 import (
 	"bytes"
+	"context"
 	"encoding/hex"
+	"encoding/json"
+	"slices"
 	"testing"
 
 	"teahouse/pkg/game"
@@ -87,6 +90,54 @@ func TestCarriedValueReachesNeitherArchivesNorBots(t *testing.T) {
 	for _, r := range w.requests {
 		if (r.Carried == nil) != (r.Op == Bot) {
 			t.Errorf("a %s request has the carried value %q", r.Op, r.Carried)
+		}
+	}
+}
+
+// afterHand is a worker whose script gives the totals as places.
+type afterHand struct{ Worker }
+
+func (afterHand) Describe() *Description {
+	return &Description{Protocol: 1, Name: "g", MinSeats: 2, Declaration: Declaration{AfterHand: true}}
+}
+
+func (afterHand) Call(_ context.Context, r *Request) (reply *Reply, err error) {
+	reply = &Reply{Position: Position{State: []byte("{}"), Public: []byte("{}"), Active: []int{0}}}
+	if r.Op == Conclude {
+		err = json.Unmarshal(r.Totals, &reply.Places)
+	}
+	return reply, err
+}
+
+func TestConclusionAnswersTheLatestEnding(t *testing.T) {
+	g, err := New(afterHand{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	dealt, _ := g.Deal(game.Setup{Hand: 1, Endings: true})
+	h := dealt.(*Hand)
+	step := func() {
+		a, _ := h.Pending()
+		r, err := h.Task("", a, nil).Run(t.Context(), g.Worker())
+		if err == nil {
+			_, err = h.Install(a, r.Delta, r.State)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	step()
+	if _, err := h.Timeout(0); err != nil {
+		t.Fatal(err)
+	}
+	for _, totals := range [][]int64{{1, 2}, {4, 3}} {
+		ending, before := game.Ending{Reason: game.ByAbort, Totals: totals}, h.Revision()
+		if _, err := h.Conclude(ending); err != ErrPending || h.Revision() == before {
+			t.Fatalf("got %v at revision %d, which an earlier task has too", err, h.Revision())
+		}
+		step()
+		if c, err := h.Conclude(ending); err != nil || !slices.Equal(c.Places, totals) {
+			t.Errorf("got %v, %v, want the places %v", c, err, totals)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package turns
 import (
 	"cmp"
 	"math/rand/v2"
+	"slices"
 	"testing"
 
 	"teahouse/pkg/game"
@@ -28,6 +29,11 @@ func TestForfeitedSeatsComeLastAndTheOthersKeepTheirOrder(t *testing.T) {
 		after, err := r.Scoring.Earned(placed)
 		if err != nil {
 			t.Fatal(err)
+		}
+		_, bestGone := scoreRange(scores, out)
+		worstOther, _ := scoreRange(scores, r.all()&^out&^exempt)
+		if r.Scoring == game.ZeroSum && bestGone < worstOther && !slices.Equal(placed, scores) {
+			t.Fatalf("%v becomes %v, although the seats %v are last", scores, placed, out.List())
 		}
 		for _, seat := range exempt.List() {
 			if r.Scoring != game.Ranks && placed[seat] != scores[seat] {
