@@ -1,4 +1,4 @@
-# Runs .ci/run. GitHub's runners have cgroup v2, so the step "containers" skips there, and the log says so.
+# Runs .ci/run. GitHub's runners have cgroup v2, so the steps "containers" and "machines" skip there, and the log says so.
 name: CI
 on:
   push:

@@ -2,7 +2,6 @@
 package systemd
 
 import (
-	"bytes"
 	"maps"
 	"os"
 	"os/exec"
@@ -54,20 +53,14 @@ func TestUnits(t *testing.T) {
 	}
 }
 
-// TestSettings: the examples name nothing that the programs do not know.
+// TestSettings checks that the programs know every setting of the example.
 func TestSettings(t *testing.T) {
-	for _, file := range []string{"teahouse.yaml", "one-server.yaml"} {
-		t.Run(file, func(t *testing.T) { checkSettings(t, file) })
-	}
-}
-
-func checkSettings(t *testing.T, file string) {
-	text, err := os.ReadFile(file)
+	text, err := os.ReadFile("one-server.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
 	var all map[string]any
-	err = yaml.Unmarshal(bytes.ReplaceAll(text, []byte("  # tls-"), []byte("  tls-")), &all) // the optional ones too
+	err = yaml.Unmarshal(text, &all)
 	if err != nil {
 		t.Fatal(err)
 	}

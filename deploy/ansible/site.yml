@@ -1,0 +1,44 @@
+# Makes the machines match the inventory; see deploy/docs/en/guides/ansible.md.
+- name: Prepare
+  ansible.builtin.import_playbook: prepare.yml
+
+- name: Set up the machines, and start the nodes that do not run
+  hosts: teahouse
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Set up
+      ansible.builtin.include_tasks: tasks/setup.yml
+      when: plan.setup is defined
+
+    - name: Start
+      ansible.builtin.include_tasks: tasks/rollout.yml
+      when: plan.stage == 'start'
+
+- name: Roll out, one machine at a time
+  hosts: "{{ hostvars.localhost.changes.order | default(groups.teahouse[:1], true) | default('teahouse') }}"
+  gather_facts: false
+  become: true
+  serial: 1
+  any_errors_fatal: true
+  tasks:
+    - name: Roll out
+      ansible.builtin.include_tasks: tasks/rollout.yml
+      when: inventory_hostname in planned.order
+
+- name: Remove machines
+  hosts: teahouse
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Remove
+      ansible.builtin.include_tasks: tasks/remove.yml
+      when: plan.stage == 'remove'
+
+    - name: Wait until the cluster is balanced
+      ansible.builtin.command:
+        argv: "{{ ['timeout', patience] + planned.admin + ['members', '--wait'] }}"
+      changed_when: false
+      when: planned.rebalances and inventory_hostname == planned.first

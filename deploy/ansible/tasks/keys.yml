@@ -1,0 +1,66 @@
+- name: Make the directories for secrets
+  ansible.builtin.file:
+    path: "{{ preparation.home }}/{{ item }}"
+    state: directory
+    mode: "0700"
+  loop: "{{ ['keys'] + ['consul-keys'] * preparation.own_consul }}"
+
+- name: Take over the keys of the one-server guide
+  when: preparation.fetch and not ansible_check_mode
+  block:
+    - name: Read them from the server
+      ansible.builtin.slurp:
+        src: "{{ item }}"
+      loop: "{{ preparation.fetch }}"
+      delegate_to: "{{ preparation.key_holder }}"
+      become: true
+      register: fetched
+      no_log: true
+
+    - name: Write them to this computer
+      ansible.builtin.copy:
+        content: "{{ item.content | b64decode }}"
+        dest: "{{ keys }}/{{ item.item | basename }}"
+        mode: "0600"
+      loop: "{{ fetched.results }}"
+      diff: false
+      no_log: true
+
+- name: Create the keys of a new cluster
+  ansible.builtin.command:
+    argv: ["{{ preparation.tools }}/teahouse-local", keygen, --dir, "{{ keys }}", --nodes, "0", --gateways, "0"]
+    creates: "{{ keys }}/authority.pem"
+  when: not preparation.fetch
+
+- name: Issue the certificates that are missing or near their end
+  ansible.builtin.command:
+    argv: ["{{ preparation.tools }}/teahouse-local", certificate, --dir, "{{ keys }}", "{{ item }}"]
+  loop: "{{ preparation.certificates }}"
+  changed_when: true
+
+- name: Read the secrets of a Consul that was set up by hand
+  ansible.builtin.slurp:
+    src: /etc/consul.d/consul.hcl
+  loop: "{{ preparation.consul_by_hand }}"
+  delegate_to: "{{ item }}"
+  become: true
+  register: by_hand
+  no_log: true
+  when: preparation.own_consul
+
+- name: Store Consul's secrets
+  ansible.builtin.copy:
+    content: "{{ item.value }}"
+    dest: "{{ preparation.home }}/consul-keys/{{ item.key }}"
+    mode: "0600"
+    force: false
+  loop: "{{ by_hand.results[0].content | default('') | b64decode | teahouse_consul_secrets | dict2items }}"
+  diff: false
+  no_log: true
+  when: preparation.own_consul
+
+- name: Create the database accounts
+  ansible.builtin.command:
+    argv: ["{{ preparation.tools }}/teahouse-node", database, accounts, --db, "file:{{ preparation.database }}", --dir, "{{ preparation.home }}/accounts"]
+    creates: "{{ preparation.home }}/accounts/reports.dsn"
+  when: preparation.database | length > 0

@@ -1,0 +1,39 @@
+#!/usr/bin/env bash
+# Builds the test machines' root file system once, and prints its directory: root/ is a small Debian 12, and tools/ has systemd-nspawn.
+set -euo pipefail
+
+# The machines cannot download, so they get every package that the guides and the playbook install.
+packages=systemd,systemd-sysv,dbus,openssh-server,python3,python3-apt,iproute2,procps,netbase,ca-certificates,curl,nftables,sqlite3,mariadb-client
+image=${XDG_CACHE_HOME:-$HOME/.cache}/teahouse-ci/machines-$(cksum <<<"$packages" | cut -d' ' -f1)
+
+build() {
+  local mirror package
+  apt-get update -q
+  mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' 'Codename: bookworm' | sort -u | sed -n 1p)
+  rm -rf --one-file-system root tools
+  # Only unpacked, so that this host gets no systemd.
+  apt-get download -q debootstrap systemd-container libsystemd-shared
+  for package in *.deb; do
+    dpkg -x "$package" tools
+    rm "$package"
+  done
+  # The namespaces end debootstrap's mounts with it.
+  DEBOOTSTRAP_DIR=$PWD/tools/usr/share/debootstrap unshare --mount --pid --fork --kill-child --mount-proc \
+    tools/usr/sbin/debootstrap --variant=minbase --include="$packages" bookworm root "${mirror:?apt has no Debian 12 mirror}"
+  chroot root systemctl -q enable systemd-networkd
+  chroot root systemctl -q mask apt-daily.timer apt-daily-upgrade.timer
+  rm root/var/cache/apt/archives/*.deb
+  : >root/etc/resolv.conf
+}
+
+mkdir -p "$image"
+cd "$image"
+exec 9>lock
+flock 9
+if [ ! -e .installed ]; then
+  trap 'tail -20 build.log >&2' EXIT
+  build >build.log 2>&1
+  trap - EXIT
+  touch .installed
+fi
+echo "$image"
