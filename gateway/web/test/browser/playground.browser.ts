@@ -1,6 +1,6 @@
 // An author finds a planted bug in the playground, saves the fix, and continues from the move before it.
 import { spawnSync } from "node:child_process";
-import { copyFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser } from "playwright-core";
@@ -58,9 +58,10 @@ beforeAll(async () => {
   cpSync(join(web, "../../deploy/local/internal/starter/templates/common/web"), join(dir, "web"), { recursive: true }); // that of a new project
   copyFileSync(join(kit, "dist/teahouse.js"), join(dir, "web/teahouse.js"));
   save(rules("state.bonus.three"));
-  writeFileSync(join(dir, "lounge.mjs"), lounge);
+  mkdirSync(join(dir, "lounge")); // so that saving the other game does not reload it
+  writeFileSync(join(dir, "lounge/main.mjs"), lounge);
   cluster.directory = dir;
-  await cluster.start("--nodes", "1", "--game-workers", "1", "--game-timeout", "30s", "--game", "node cards.mjs", "--game", "node lounge.mjs", "--web", "web", "--playground");
+  await cluster.start("--nodes", "1", "--game-workers", "1", "--game-timeout", "30s", "--game", "node cards.mjs", "--game", "node lounge/main.mjs", "--web", "web", "--playground");
   browser = await launch();
 });
 afterAll(async () => {
