@@ -341,6 +341,18 @@ func (s *session) readBinding(ticket uint64) {
 	}, wirepb.Scope_CLUSTER, func(r *linkpb.Response) { s.bindingRead(ticket, r) })
 }
 
+// endIfDisownedLocked ends the session if the coordinator's answer to the gateway's own call says that it is over.
+func (s *session) endIfDisownedLocked(answer wirepb.Code, now time.Time) {
+	switch answer {
+	case wirepb.Code_SUPERSEDED:
+		s.byeLocked(answer, superseded, now)
+	case wirepb.Code_SESSION_FORGOTTEN:
+		s.byeLocked(answer, forgotten, now)
+	case wirepb.Code_LOGGED_OUT:
+		s.byeLocked(answer, loggedOut, now)
+	}
+}
+
 func (s *session) bindingRead(asked uint64, r *linkpb.Response) {
 	now := s.hub.cfg.Now()
 	s.mu.Lock()
@@ -348,16 +360,8 @@ func (s *session) bindingRead(asked uint64, r *linkpb.Response) {
 	s.binding.asking = false
 	m := &wirepb.BindingReply{}
 	switch {
-	case r.Code == wirepb.Code_SUPERSEDED:
-		s.byeLocked(r.Code, superseded, now)
-		return
-	case r.Code == wirepb.Code_SESSION_FORGOTTEN:
-		s.byeLocked(r.Code, forgotten, now)
-		return
-	case r.Code == wirepb.Code_LOGGED_OUT:
-		s.byeLocked(r.Code, loggedOut, now)
-		return
 	case r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, m) != nil:
+		s.endIfDisownedLocked(r.Code, now)
 		return
 	case !s.binding.read(asked, m.Ticket, game.TableID(m.Table)):
 		if s.binding.news && s.binding.waits(m.Progress.GetTicket()) {

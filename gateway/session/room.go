@@ -28,7 +28,7 @@ func (s *session) roomLocked(m *wirepb.Room, now time.Time) bool {
 	return true
 }
 
-// readRoom asks for the room, and tells the client.
+// readRoom asks for the room and sends it to the client. After a restore, the client has to resume instead.
 func (s *session) readRoom() {
 	s.mu.Lock()
 	player := s.player
@@ -36,13 +36,14 @@ func (s *session) readRoom() {
 	s.hub.up.Call(&linkpb.Request{
 		Method: wirepb.MethodRoomShow, Player: uint64(player), Epoch: s.epoch.Load(), Session: s.id,
 	}, wirepb.Scope_CLUSTER, func(r *linkpb.Response) {
-		m := &wirepb.RoomReply{}
-		if r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, m) != nil || m.Room == nil {
-			return // the next time that it is told of
-		}
 		now := s.hub.cfg.Now()
 		s.mu.Lock()
 		defer s.unlock()
+		m := &wirepb.RoomReply{}
+		if r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, m) != nil || m.Room == nil {
+			s.endIfDisownedLocked(r.Code, now) // otherwise the next sweep asks again
+			return
+		}
 		if s.roomLocked(m.Room, now) {
 			s.noteLocked(&wirepb.Notice{Body: &wirepb.Notice_Room{Room: m.Room}}, now)
 		}

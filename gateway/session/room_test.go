@@ -78,4 +78,16 @@ func TestRoomIsTold(t *testing.T) {
 	if m := heard(); m.GetCode() != 0 || m.GetLeft() != wirepb.Code_KICKED {
 		t.Errorf("told %v", m)
 	}
+
+	push(room(21, 0))
+	told(21)
+	d.hub.all()[0].readRoom()
+	receive(t, d.up.calls).answer(wirepb.Code_SESSION_FORGOTTEN, nil)
+	e := c.any()
+	for e.GetPing() != nil {
+		e = c.any()
+	}
+	if bye := e.GetBye(); bye.GetCode() != wirepb.Code_SESSION_FORGOTTEN || !bye.GetReconnect() {
+		t.Errorf("a client whose room a restore has lost gets %v", e)
+	}
 }
