@@ -40,8 +40,8 @@ func (a *Access) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&a.ServerName, "redis-server-name", "", "`NAME` to verify in the Redis certificates (default: the host that is dialed)")
 }
 
-// apply adds the settings to the options that the URL has given.
-func (a Access) apply(o *redis.UniversalOptions, passwordFile string) (err error) {
+// applyAccess adds the settings to the options that the URL has given.
+func applyAccess(a Access, o *redis.UniversalOptions, passwordFile string) (err error) {
 	switch {
 	case a.User != "" && o.Username != "" && a.User != o.Username:
 		return errors.New("--redis-user and the URL name different users; set only one")

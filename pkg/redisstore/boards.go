@@ -36,7 +36,7 @@ func weigh(value int64, reached time.Time) float64 {
 func valueOf(weight float64) int64 { return int64(math.Floor(weight)) }
 
 // Mark implements game.Boards.
-func (s *Store) Mark(ctx context.Context) (string, error) {
+func (s *connection) Mark(ctx context.Context) (string, error) {
 	mark, err := s.client().Get(ctx, s.prefix+markKey).Result()
 	if err != nil && !errors.Is(err, redis.Nil) {
 		return "", s.failed(err)
@@ -45,7 +45,7 @@ func (s *Store) Mark(ctx context.Context) (string, error) {
 }
 
 // Write implements game.Boards.
-func (s *Store) Write(ctx context.Context, was, mark string, updates []game.BoardUpdate) error {
+func (s *connection) Write(ctx context.Context, was, mark string, updates []game.BoardUpdate) error {
 	type board struct {
 		until   time.Time
 		members []redis.Z
@@ -106,7 +106,7 @@ func (s *Store) Write(ctx context.Context, was, mark string, updates []game.Boar
 }
 
 // Clear implements game.Boards.
-func (s *Store) Clear(ctx context.Context, mark string) error {
+func (s *connection) Clear(ctx context.Context, mark string) error {
 	names, err := s.client().ZRange(ctx, s.prefix+namesKey, 0, -1).Result()
 	if err == nil {
 		keys := []string{s.prefix + namesKey}
@@ -126,7 +126,7 @@ func (s *Store) Clear(ctx context.Context, mark string) error {
 }
 
 // Page implements game.Boards.
-func (s *Store) Page(ctx context.Context, board string, player game.PlayerID, from, limit, around int64) (page game.BoardPage, err error) {
+func (s *connection) Page(ctx context.Context, board string, player game.PlayerID, from, limit, around int64) (page game.BoardPage, err error) {
 	key, member := s.prefix+boardKey+board, strconv.FormatUint(uint64(player), 10)
 	var mark *redis.StringCmd
 	var names *redis.StringSliceCmd
@@ -166,7 +166,7 @@ func (s *Store) Page(ctx context.Context, board string, player game.PlayerID, fr
 }
 
 // Among implements game.Boards.
-func (s *Store) Among(ctx context.Context, board string, players []game.PlayerID) (places []game.Place, err error) {
+func (s *connection) Among(ctx context.Context, board string, players []game.PlayerID) (places []game.Place, err error) {
 	key := s.prefix + boardKey + board
 	ranks, weights := make([]*redis.IntCmd, len(players)), make([]*redis.FloatCmd, len(players))
 	_, err = s.client().Pipelined(ctx, func(p redis.Pipeliner) error {

@@ -22,7 +22,7 @@ const (
 )
 
 // boards lists the leaderboards that have not expired, sorted by name.
-func (s *Store) boards(ctx context.Context) ([]string, error) {
+func (s *connection) boards(ctx context.Context) ([]string, error) {
 	names, err := s.client().ZRangeByScore(ctx, s.prefix+namesKey, &redis.ZRangeBy{Min: "(" + strconv.FormatInt(time.Now().Unix(), 10), Max: "+inf"}).Result()
 	if err != nil {
 		return nil, s.failed(err)
@@ -32,7 +32,7 @@ func (s *Store) boards(ctx context.Context) ([]string, error) {
 }
 
 // Entries returns the board, player and value of every entry that the players have on any leaderboard.
-func (s *Store) Entries(ctx context.Context, players []game.PlayerID) (entries []game.BoardUpdate, err error) {
+func (s *connection) Entries(ctx context.Context, players []game.PlayerID) (entries []game.BoardUpdate, err error) {
 	names, err := s.boards(ctx)
 	if err != nil || len(players) == 0 {
 		return nil, err
@@ -66,7 +66,7 @@ func (s *Store) Entries(ctx context.Context, players []game.PlayerID) (entries [
 
 // weights looks up all members on each board in turn, perCommand at a time. A member that is absent has nil: the client's own
 // ZMScore would report it as 0.
-func (s *Store) weights(ctx context.Context, command string, perCommand int, boards []string, members []any) (weights []any, err error) {
+func (s *connection) weights(ctx context.Context, command string, perCommand int, boards []string, members []any) (weights []any, err error) {
 	var replies []*redis.Cmd
 	_, err = s.client().Pipelined(ctx, func(p redis.Pipeliner) error {
 		for _, name := range boards {
@@ -95,7 +95,7 @@ func (s *Store) weights(ctx context.Context, command string, perCommand int, boa
 
 // Members scans all leaderboards for players, about limit at a time. A scan begins and ends with the cursor "".
 // It may return a player in several calls. It takes empty leaderboards off the list of leaderboards.
-func (s *Store) Members(ctx context.Context, cursor string, limit int) (players []game.PlayerID, next string, err error) {
+func (s *connection) Members(ctx context.Context, cursor string, limit int) (players []game.PlayerID, next string, err error) {
 	names, err := s.boards(ctx)
 	if err != nil {
 		return nil, "", err

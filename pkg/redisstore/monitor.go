@@ -61,7 +61,7 @@ func classify(err error) (problem string, permanent bool) {
 
 // failed wraps the error of a call. If it suggests a demoted primary, the monitor replaces all connections:
 // the pool may hold both old and new ones, so a successful probe proves nothing about the others.
-func (s *Store) failed(err error) error {
+func (s *connection) failed(err error) error {
 	if redis.IsReadOnlyError(err) || redis.IsExecAbortError(err) { // a transaction hides the cause
 		s.suspect.Store(true)
 	}
@@ -71,7 +71,7 @@ func (s *Store) failed(err error) error {
 // Monitor probes Redis with a write every second until Close. It keeps Stats current, logs each change, and replaces
 // all connections after a failure, so that names are resolved, Sentinels are asked and files are read again.
 // It also replaces them when a password or certificate file changes. Call it at most once, before the store is shared.
-func (s *Store) Monitor(log *slog.Logger) {
+func (s *connection) Monitor(log *slog.Logger) {
 	ctx, cancel := context.WithCancel(context.Background())
 	s.stop = cancel
 	s.monitoring.Go(func() {
@@ -117,14 +117,14 @@ func dropSilent(ctx context.Context, o *redis.UniversalOptions) {
 	}
 }
 
-func (s *Store) probe(ctx context.Context, client redis.UniversalClient) error {
+func (s *connection) probe(ctx context.Context, client redis.UniversalClient) error {
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	return client.Set(ctx, s.prefix+probeKey, 1, time.Minute).Err()
 }
 
 // check probes once. It returns the time until the next probe, and the previous client if it has replaced it.
-func (s *Store) check(ctx context.Context, log *slog.Logger) (wait time.Duration, retired redis.UniversalClient) {
+func (s *connection) check(ctx context.Context, log *slog.Logger) (wait time.Duration, retired redis.UniversalClient) {
 	err := s.probe(ctx, s.client())
 	if ctx.Err() != nil {
 		return 0, nil

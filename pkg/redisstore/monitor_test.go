@@ -47,7 +47,7 @@ func openWith(t *testing.T, cfg Config) *Store {
 
 // probe does one round of the monitor, and returns the problem that it reports.
 func probe(t *testing.T, s *Store) string {
-	if _, retired := s.check(t.Context(), slog.New(slog.DiscardHandler)); retired != nil {
+	if _, retired := inner(s).check(t.Context(), slog.New(slog.DiscardHandler)); retired != nil {
 		retired.Close()
 	}
 	stats := s.Stats()
@@ -91,11 +91,11 @@ func TestPasswordChangesUnderOpenConnections(t *testing.T) {
 	await(t, s, "")
 	must(t, os.WriteFile(file, []byte("new"), 0o600))
 	await(t, s, "") // the server does not know the new password yet
-	must(t, s.client().Ping(t.Context()).Err())
+	must(t, inner(s).client().Ping(t.Context()).Err())
 	server.RequireAuth("new")
 	await(t, s, "")
 	for range 2 { // the second connection is a new one
-		conn := s.client().(*redis.Client).Conn()
+		conn := inner(s).client().(*redis.Client).Conn()
 		defer conn.Close()
 		must(t, conn.Ping(t.Context()).Err())
 	}
@@ -119,7 +119,7 @@ func TestSwitchover(t *testing.T) {
 
 	// A call that meets the old primary makes the monitor replace the connections, too.
 	must(t, pair.Switchover(ctx))
-	if s.Write(ctx, "m", "m", nil) == nil || !s.suspect.Load() {
+	if s.Write(ctx, "m", "m", nil) == nil || !inner(s).suspect.Load() {
 		t.Error("a write to the old primary goes unnoticed")
 	}
 	await(t, s, "")
@@ -331,7 +331,7 @@ func testInspect(t *testing.T, s *Store) {
 	if want := []game.BoardUpdate{updates[399], updates[3]}; err != nil || !slices.Equal(entries, want) {
 		t.Errorf("entries = %v, %v; want %v", entries, err, want)
 	}
-	must(t, s.client().Del(ctx, s.prefix+boardKey+"small/mode 0").Err())
+	must(t, inner(s).client().Del(ctx, inner(s).prefix+boardKey+"small/mode 0").Err())
 	var found []game.PlayerID
 	for cursor, first := "", true; first || cursor != ""; first = false {
 		var players []game.PlayerID
@@ -343,7 +343,7 @@ func testInspect(t *testing.T, s *Store) {
 	if found = slices.Compact(found); !slices.Equal(found, all[1:]) {
 		t.Errorf("the scan found %v", found)
 	}
-	if names, err := s.boards(ctx); err != nil || slices.Contains(names, "small/mode 0") || len(names) != 2*maxScans {
+	if names, err := inner(s).boards(ctx); err != nil || slices.Contains(names, "small/mode 0") || len(names) != 2*maxScans {
 		t.Errorf("boards after the scan: %v, %v", names, err)
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net"
 	"net/url"
 	"strconv"
@@ -49,13 +50,29 @@ type Config struct {
 }
 
 // Store is safe for concurrent use.
-type Store struct {
-	prefix      string
-	*connection // a pointer keeps Store comparable
+type Store struct{ commands }
+
+// commands are the methods of connection. The interface keeps the types of go-redis out of this package's exported types. The compiler
+// would otherwise instantiate that library's generics again in every package that can reach a Store, at seconds each.
+type commands interface {
+	Mark(ctx context.Context) (string, error)
+	Write(ctx context.Context, was, mark string, updates []game.BoardUpdate) error
+	Clear(ctx context.Context, mark string) error
+	Page(ctx context.Context, board string, player game.PlayerID, from, limit, around int64) (page game.BoardPage, err error)
+	Among(ctx context.Context, board string, players []game.PlayerID) (places []game.Place, err error)
+	Entries(ctx context.Context, players []game.PlayerID) (entries []game.BoardUpdate, err error)
+	Members(ctx context.Context, cursor string, limit int) (players []game.PlayerID, next string, err error)
+	Monitor(log *slog.Logger)
+	Close() error
+	Stats() Stats
+	Take(ctx context.Context, key string, burst int, interval time.Duration) (ok bool, err error)
+	Try(ctx context.Context, key string, within time.Duration) (int64, error)
+	Forget(ctx context.Context, key string) error
 }
 
 // connection is the client and its health.
 type connection struct {
+	prefix     string // of every key
 	cfg        Config
 	suspect    atomic.Bool // a call may have reached a demoted primary
 	stop       context.CancelFunc
@@ -81,38 +98,39 @@ func Open(cfg Config) (*Store, error) {
 		cfg.Timeout = 5 * time.Second
 	}
 	loaded := cfg.fingerprint()
-	options, err := cfg.options()
+	options, err := clientOptions(cfg)
 	if err != nil {
 		return nil, err
 	}
-	return &Store{"teahouse:{" + cfg.Cluster + "}:", &connection{cfg: cfg, loaded: loaded, current: redis.NewUniversalClient(options), stop: func() {}}}, nil
+	prefix := "teahouse:{" + cfg.Cluster + "}:"
+	return &Store{&connection{prefix: prefix, cfg: cfg, loaded: loaded, current: redis.NewUniversalClient(options), stop: func() {}}}, nil
 }
 
-// options reads the URL and the files.
-func (cfg Config) options() (*redis.UniversalOptions, error) {
+// clientOptions reads the URL and the files.
+func clientOptions(cfg Config) (*redis.UniversalOptions, error) {
 	options, err := parse(cfg.URL)
 	if err != nil {
 		return nil, err
 	}
-	if err := cfg.Access.apply(options, cfg.PasswordFile); err != nil {
+	if err := applyAccess(cfg.Access, options, cfg.PasswordFile); err != nil {
 		return nil, fmt.Errorf("redisstore: %w", err)
 	}
 	options.DialTimeout, options.ReadTimeout, options.WriteTimeout, options.PoolTimeout = cfg.Timeout, cfg.Timeout, cfg.Timeout, cfg.Timeout
-	options.DialerRetries, options.MaxRetries = 1, -1 // whoever asks tries again, or is told
+	options.DialerRetries, options.MaxRetries = 1, -1 // the caller retries, or gets the error
 	options.ContextTimeoutEnabled = true
 	options.MaintNotificationsConfig = &maintnotifications.Config{Mode: maintnotifications.ModeDisabled}
 	quiet()
 	return options, nil
 }
 
-func (s *Store) client() redis.UniversalClient {
+func (s *connection) client() redis.UniversalClient {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.current
 }
 
 // Close stops the monitor and closes the connections.
-func (s *Store) Close() error {
+func (s *connection) Close() error {
 	s.stop()
 	err := s.client().Close() // interrupts a probe
 	s.monitoring.Wait()
@@ -133,7 +151,7 @@ type Stats struct {
 }
 
 // Stats may be called at any time.
-func (s *Store) Stats() Stats {
+func (s *connection) Stats() Stats {
 	s.mu.Lock()
 	client, past, problem, failovers := s.current, s.past, s.problem, s.failovers
 	s.mu.Unlock()

@@ -31,6 +31,8 @@ func passwordFile(t testing.TB) string {
 	return file
 }
 
+func inner(s *Store) *connection { return s.commands.(*connection) }
+
 func open(t testing.TB, url string) *Store {
 	t.Helper()
 	s, err := Open(Config{URL: url, PasswordFile: passwordFile(t), Cluster: "c1"})
@@ -113,7 +115,7 @@ func testBoards(t *testing.T, s *Store) {
 			t.Errorf("try %d is the %dth, %v", i+1, n, err)
 		}
 	}
-	if left := s.client().TTL(ctx, s.prefix+triesKey+"ann").Val(); left <= 0 || left > time.Hour {
+	if left := inner(s).client().TTL(ctx, inner(s).prefix+triesKey+"ann").Val(); left <= 0 || left > time.Hour {
 		t.Errorf("tries are forgotten after %v", left)
 	}
 	at := time.Unix(1_800_000_000, 0)
@@ -180,7 +182,7 @@ func testBoards(t *testing.T, s *Store) {
 	if err := s.Write(ctx, "m2", "m3", past); err != nil {
 		t.Fatal(err)
 	}
-	if _, players, p := page("old/", 1, 1, 1, 0); len(players) != 0 || len(p.Boards) != 2 || s.client().ZCard(ctx, s.prefix+namesKey).Val() != 2 {
+	if _, players, p := page("old/", 1, 1, 1, 0); len(players) != 0 || len(p.Boards) != 2 || inner(s).client().ZCard(ctx, inner(s).prefix+namesKey).Val() != 2 {
 		t.Errorf("a board whose time is over: %+v", p)
 	}
 	if err := s.Write(ctx, "m3", "m3", []game.BoardUpdate{{Player: 1, Gone: true}, {Player: 1<<64 - 1, Gone: true}}); err != nil {

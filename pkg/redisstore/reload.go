@@ -16,8 +16,8 @@ func (cfg Config) fingerprint() [sha256.Size]byte {
 }
 
 // newClient reads the files again.
-func (s *Store) newClient(ctx context.Context) (redis.UniversalClient, error) {
-	options, err := s.cfg.options()
+func (s *connection) newClient(ctx context.Context) (redis.UniversalClient, error) {
+	options, err := clientOptions(s.cfg)
 	if err != nil {
 		return nil, err
 	}
@@ -27,7 +27,7 @@ func (s *Store) newClient(ctx context.Context) (redis.UniversalClient, error) {
 
 // reload returns a new client if the files have changed and the server accepts them, otherwise nil. Open connections outlive their
 // password, so the probe would keep passing while every new connection fails.
-func (s *Store) reload(ctx context.Context, log *slog.Logger) redis.UniversalClient {
+func (s *connection) reload(ctx context.Context, log *slog.Logger) redis.UniversalClient {
 	files := s.cfg.fingerprint()
 	if files == s.loaded {
 		s.reloadFailing = false

@@ -21,7 +21,7 @@ redis.call("SET", KEYS[1], 1, "PX", debt)
 return 1`)
 
 // Take takes a token from the bucket key, which holds burst tokens and gains one each interval. A refusal costs nothing.
-func (s *Store) Take(ctx context.Context, key string, burst int, interval time.Duration) (ok bool, err error) {
+func (s *connection) Take(ctx context.Context, key string, burst int, interval time.Duration) (ok bool, err error) {
 	ok, err = take.Run(ctx, s.client(), []string{s.prefix + bucketKey + key}, burst, max(interval.Milliseconds(), 1)).Bool()
 	if err != nil {
 		return false, s.failed(err)
@@ -30,7 +30,7 @@ func (s *Store) Take(ctx context.Context, key string, burst int, interval time.D
 }
 
 // Try counts one more under key, and returns how many there were since the first one, which is forgotten after that time.
-func (s *Store) Try(ctx context.Context, key string, within time.Duration) (int64, error) {
+func (s *connection) Try(ctx context.Context, key string, within time.Duration) (int64, error) {
 	var n *redis.IntCmd
 	_, err := s.client().TxPipelined(ctx, func(p redis.Pipeliner) error {
 		p.SetNX(ctx, s.prefix+triesKey+key, 0, within)
@@ -44,7 +44,7 @@ func (s *Store) Try(ctx context.Context, key string, within time.Duration) (int6
 }
 
 // Forget begins anew.
-func (s *Store) Forget(ctx context.Context, key string) error {
+func (s *connection) Forget(ctx context.Context, key string) error {
 	if err := s.client().Del(ctx, s.prefix+triesKey+key, s.prefix+bucketKey+key).Err(); err != nil {
 		return s.failed(err)
 	}
