@@ -100,8 +100,8 @@ func TestBounds(t *testing.T) {
 		want          int
 	}{
 		{"node/shard/config.go", `&c\.MaxTables, ([0-9_]+)`, ShardTables},
-		{"node/coordinator/state/settings.go", `&c\.LedShards: ([0-9_]+)`, ShardsPerNode},
-		{"node/coordinator/state/settings.go", `&l\.Tables: ([0-9_]+)`, ClusterTables},
+		{"node/coordinator/state/internal/queueconfig/settings.go", `&c\.LedShards: ([0-9_]+)`, ShardsPerNode},
+		{"node/coordinator/state/internal/queueconfig/settings.go", `&l\.Tables: ([0-9_]+)`, ClusterTables},
 		{"gateway/edge/flags.go", `"max-conns", 0, "[^"]*\(default ([0-9]+)\)`, GatewayClients},
 	} {
 		text, err := os.ReadFile(filepath.Join("../..", b.file))

@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/token"
@@ -18,7 +19,7 @@ import (
 // cashQueue has open tables of two to three players.
 func cashQueue(rules string) []*coordpb.Queue {
 	q := Queue{Name: "cash", Modes: []Mode{{Name: "m", Game: "mahjong", Rules: rules, Seats: 3, MinSeats: 2}}, Timers: Timers{OpenSeats: new(true)}}
-	return QueueMessages([]Queue{q.complete()}, newest)
+	return QueueMessages(Settings{Queues: []Queue{q}}.WithDefaults().Queues, newest)
 }
 
 func setQueues(queues []*coordpb.Queue) *coordpb.Command {
@@ -62,7 +63,7 @@ type casino struct{ *people }
 
 func newCasino(t *testing.T, n int) casino {
 	c := casino{&people{world: newWorld(t, nil), numbers: make([]uint64, n)}}
-	c.one(setQueues(append(cashQueue("{}"), c.queueSettings("bench"))))
+	c.one(setQueues(append(cashQueue("{}"), c.config.Queue("bench"))))
 	for range n {
 		c.all = append(c.all, c.one(capable(guest(""))))
 	}
@@ -88,7 +89,7 @@ func (c casino) item() *linkpb.CreateTable {
 	if len(c.unconfirmed()) != 1 {
 		c.t.Fatalf("%d outbox items", len(c.unconfirmed()))
 	}
-	return c.unconfirmed()[0].create
+	return c.unconfirmed()[0].Create
 }
 
 func (c casino) confirm(item *linkpb.CreateTable) *Effects {
@@ -101,7 +102,7 @@ func (c casino) starts(players ...int) (game.TableID, []*linkpb.Seat) {
 	for _, i := range players {
 		c.joins(i, "cash", wirepb.Code_OK)
 	}
-	c.do(defaultStartAfterMs, matchWith(1))
+	c.do(queueconfig.DefaultStartAfterMs, matchWith(1))
 	item := c.item()
 	if item.Open == nil || !item.Unrated {
 		c.t.Fatalf("no open table but %v", item)
@@ -158,15 +159,15 @@ func TestPlayersRaceForTheLastChair(t *testing.T) {
 	c.joins(3, "cash", wirepb.Code_OK)
 	c.do(0, matchWith(1), matchWith(2))
 	item := c.item()
-	if got := c.one(cancel(c.all[2], 2, c.players.get(c.all[2].Player).ticket)).Code; got != wirepb.Code_BUSY {
+	if got := c.one(cancel(c.all[2], 2, c.players.Get(c.all[2].Player).Ticket)).Code; got != wirepb.Code_BUSY {
 		t.Errorf("a cancel during the reservation gets %v", got)
 	}
 	c.confirm(item)
 	c.confirm(item)
 	c.at(2, table)
 	c.at(3, 0)
-	if got := c.one(cancel(c.all[2], 2, 1)); got.Code != wirepb.Code_AT_TABLE || got.Table != table || c.waiting != 1 {
-		t.Errorf("its retry gets %+v, and %d tickets wait", got, c.waiting)
+	if got := c.one(cancel(c.all[2], 2, 1)); got.Code != wirepb.Code_AT_TABLE || got.Table != table || c.live.Waiting() != 1 {
+		t.Errorf("its retry gets %+v, and %d tickets wait", got, c.live.Waiting())
 	}
 }
 
@@ -174,8 +175,8 @@ func TestPartyArrivesTogether(t *testing.T) {
 	c := newCasino(t, 4)
 	table, seats := c.starts(0, 1)
 	c.ask(2, create(party("cash", "")), wirepb.Code_OK)
-	c.ask(3, enter(c.room(2).code), wirepb.Code_OK)
-	c.ask(3, ready(c.room(2).seen), wirepb.Code_OK)
+	c.ask(3, enter(c.room(2).Code()), wirepb.Code_OK)
+	c.ask(3, ready(c.room(2).PlayRevision()), wirepb.Code_OK)
 	c.ask(2, start, wirepb.Code_OK)
 	if due, _ := c.MatchDue(c.now); due {
 		t.Fatal("a party of two gets one chair")
@@ -220,7 +221,7 @@ func TestRefusedArrivalWaitsOrGoesElsewhere(t *testing.T) {
 	first := c.arrives(2, table)
 	c.one(created(game.TableID(first.Table), true))
 	due, next := c.MatchDue(c.now)
-	if due || next != c.now+uint64(c.settings.PassOverMs) {
+	if due || next != c.now+uint64(c.config.Settings().PassOverMs) {
 		t.Fatalf("due %v, next %d at %d", due, next, c.now)
 	}
 	c.do(uint32(next-c.now), matchWith(1))
@@ -231,8 +232,8 @@ func TestRefusedArrivalWaitsOrGoesElsewhere(t *testing.T) {
 	forGood := created(game.TableID(second.Table), true)
 	forGood.GetCreated().Permanent = true
 	c.one(forGood)
-	if due, _ := c.MatchDue(c.now + 60_000); due || c.waiting != 1 {
-		t.Errorf("due %v, and %d tickets wait", due, c.waiting)
+	if due, _ := c.MatchDue(c.now + 60_000); due || c.live.Waiting() != 1 {
+		t.Errorf("due %v, and %d tickets wait", due, c.live.Waiting())
 	}
 }
 
@@ -242,8 +243,8 @@ func TestArrivalAtAStalledShard(t *testing.T) {
 	item, shard := c.arrives(2, table), uint32(table.Shard())
 	c.one(stall(shard))
 	tombstone := c.item()
-	if !tombstone.Withdrawn || tombstone.Arrival.Seats[0].Ticket != item.Arrival.Seats[0].Ticket || c.waiting != 1 {
-		t.Fatalf("the outbox has %v, and %d tickets wait", tombstone, c.waiting)
+	if !tombstone.Withdrawn || tombstone.Arrival.Seats[0].Ticket != item.Arrival.Seats[0].Ticket || c.live.Waiting() != 1 {
+		t.Fatalf("the outbox has %v, and %d tickets wait", tombstone, c.live.Waiting())
 	}
 	c.confirm(item)
 	c.one(staysEnd(table, true, item.Arrival.Seats...))
@@ -256,7 +257,7 @@ func TestArrivalAtAStalledShard(t *testing.T) {
 	}
 	c.do(0, tend(&coordpb.Tend{Retire: shard}), c.Ending(table))
 	c.at(0, 0)
-	closed := c.one(&coordpb.Command{Body: &coordpb.Command_Arrange{Arrange: &coordpb.Arrange{Members: c.members.Number, Close: shard}}})
+	closed := c.one(&coordpb.Command{Body: &coordpb.Command_Arrange{Arrange: &coordpb.Arrange{Members: c.topology.Members().Number, Close: shard}}})
 	if closed.Code != wirepb.Code_OK || len(c.unconfirmed()) != 0 {
 		t.Errorf("closing gets %v, and leaves %d items", closed.Code, len(c.unconfirmed()))
 	}
@@ -294,7 +295,7 @@ func TestOpenTablesGiveWay(t *testing.T) {
 		old, _ := c.starts(0, 1)
 		upgraded := able()
 		upgraded.Games[1].Newest = 2
-		for _, m := range c.members.GetMembers() {
+		for _, m := range c.topology.Members().GetMembers() {
 			c.one(reports(m.Name, m.Server, upgraded))
 		}
 		if table, _ := c.starts(2, 3); table == old {
@@ -327,7 +328,7 @@ func TestBannedAndDeletedPlayersAreRemoved(t *testing.T) {
 func TestRoomWithAnOpenTable(t *testing.T) {
 	c := newCasino(t, 4)
 	c.ask(0, create(openPlay(3)), wirepb.Code_OK)
-	code := c.room(0).code
+	code := c.room(0).Code()
 	c.ask(0, sit, wirepb.Code_TABLE_GONE)
 	c.ask(0, start, wirepb.Code_OK)
 	c.ask(1, enter(code), wirepb.Code_BUSY)
@@ -426,15 +427,15 @@ func TestReleasedClientsLearnOfNoOpenTable(t *testing.T) {
 	c.ask(2, create(party("cash", "")), wirepb.Code_VERSION_UNSUPPORTED)
 
 	c.ask(0, create(playing(3, false)), wirepb.Code_OK)
-	code := c.room(0).code
+	code := c.room(0).Code()
 	c.ask(2, enter(code), wirepb.Code_OK)
 	c.ask(0, change(openPlay(3)), wirepb.Code_OK)
-	c.ask(2, ready(c.room(0).seen), wirepb.Code_VERSION_UNSUPPORTED)
+	c.ask(2, ready(c.room(0).PlayRevision()), wirepb.Code_VERSION_UNSUPPORTED)
 	c.ask(0, start, wirepb.Code_VERSION_UNSUPPORTED)
 	c.ask(2, leave, wirepb.Code_OK)
 	c.ask(2, enter(code), wirepb.Code_VERSION_UNSUPPORTED)
 	c.ask(0, start, wirepb.Code_OK)
-	table := c.seated().table()
+	table := c.seated().ID()
 	if login := downgrade(0); login.Table != 0 || c.Room(login.Player).Table != 0 {
 		t.Errorf("the login or the room names the table: %+v", login)
 	}
@@ -459,4 +460,20 @@ func TestSessionFromBeforeTheUpgradeAnnouncesOpenTablesLater(t *testing.T) {
 	if got := c.one(j).Code; got != wirepb.Code_OK {
 		t.Error(got)
 	}
+}
+
+func TestAnAbsentPlayerGetsNoChair(t *testing.T) {
+	c := newCasino(t, 3)
+	table, _ := c.starts(0, 1)
+	c.joins(2, "cash", wirepb.Code_OK)
+	holder := []*coordpb.Holder{{Ticket: c.players.Get(c.all[2].Player).Ticket, Epoch: c.all[2].Epoch}}
+	c.one(&coordpb.Command{Body: &coordpb.Command_Presence{Presence: &coordpb.Presence{Away: holder}}})
+	c.do(0, matchWith(1))
+	if items := c.unconfirmed(); len(items) != 0 {
+		t.Fatalf("the absent player is sent to a table: %v", items[0].Create)
+	}
+	c.one(&coordpb.Command{Body: &coordpb.Command_Presence{Presence: &coordpb.Presence{Back: holder}}})
+	c.do(0, matchWith(2))
+	c.confirm(c.item())
+	c.at(2, table)
 }

@@ -1,70 +1,69 @@
 package state
 
 import (
-	"slices"
 	"time"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/rooms"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 )
 
 const (
-	// presentFor is how long a player counts as there after his gateway has said so: it does every two seconds.
+	// presentFor is how long a session counts as connected after its gateway has reported it, which that does every two seconds.
 	presentFor = 3 * time.Second
-	// lookEvery and lookSoon are the pauses between two looks at who has come and gone; soon if there is news.
+	// lookEvery is the pause between two checks of the sessions, and lookSoon the one after a session has come or gone.
 	lookEvery, lookSoon = time.Second, 250 * time.Millisecond
-	// maxHolders bounds what one entry says of players who wait. The rest comes with the next.
+	// maxHolders limits the sessions in one Presence command. The rest follow in the next.
 	maxHolders = 4096
-	// maxReminders bounds the rooms that are told again after one look.
+	// maxReminders limits the rooms that are pushed again after one check.
 	maxReminders = 256
-	// stayAway is for how long somebody may be away from his room: longer than from a queue, because nobody else waits
-	// for a room, and its people have arranged to meet.
+	// stayAway is how long a member of a room may be disconnected. It is longer than for a ticket, because no other player waits
+	// for a room, and its members have arranged to meet.
 	stayAway = 2 * time.Minute
 )
 
-// Attendance is what this leader has heard of players who wait, in log time of its own reign: a new leader begins
-// anew, and so does everybody's time. What becomes of it goes into the log (coordpb.Presence).
+// Attendance is what this leader knows about the connections of players that wait or are in a room. It counts the log time of its
+// own term, so every absence starts again with a new leader. Its conclusions go into the log as coordpb.Presence.
 type Attendance struct {
-	now    time.Duration    // log time of this reign
-	visits map[uint64]visit // by epoch; only of those who wait or are in a room, once they were looked at
+	now    time.Duration    // log time of this term
+	visits map[uint64]visit // by epoch; each check drops the sessions that have neither ticket nor room
 	looked time.Duration
 	news   bool
 }
 
-// visit is when a session was there last.
+// visit is the latest report about a session.
 type visit struct {
-	until time.Duration // it may have been there until then
-	gone  bool          // its gateway has said that it is gone
+	until time.Duration // it may have been connected until then
+	gone  bool          // its gateway has reported that it is gone
 }
 
-// Begin begins a reign.
-func (a *Attendance) Begin() {
-	a.now, a.looked, a.news, a.visits = 0, 0, false, make(map[uint64]visit)
-}
+// Begin begins a leadership term.
+func (a *Attendance) Begin() { *a = Attendance{visits: make(map[uint64]visit)} }
 
 // Tick lets log time pass.
-func (a *Attendance) Tick(d time.Duration) {
-	a.now += d
-}
+func (a *Attendance) Tick(d time.Duration) { a.now += d }
 
-// Here records that a session is there.
+// Here records that a session is connected.
 func (a *Attendance) Here(epoch uint64) {
 	if a.visits == nil {
 		return // no leader yet
 	}
-	before, known := a.visits[epoch]
-	a.news = a.news || known && (before.gone || a.now > before.until)
+	if before, known := a.visits[epoch]; known && a.isAway(before) {
+		a.news = true
+	}
 	a.visits[epoch] = visit{until: a.now + presentFor}
 }
 
-// Heard takes in what a gateway says.
+func (a *Attendance) isAway(v visit) bool { return v.gone || a.now > v.until }
+
+// Heard records a gateway's report.
 func (a *Attendance) Heard(m *linkpb.Present) {
-	for _, h := range m.GetHere() {
-		a.Here(h.GetEpoch())
-	}
 	if a.visits == nil {
 		return
+	}
+	for _, h := range m.GetHere() {
+		a.Here(h.GetEpoch())
 	}
 	for _, h := range m.GetGone() {
 		a.visits[h.GetEpoch()] = visit{until: a.now, gone: true}
@@ -72,101 +71,87 @@ func (a *Attendance) Heard(m *linkpb.Present) {
 	}
 }
 
-// Look compares what was heard with the tickets, if it is time to. It returns what to put into the log, nil if that is
-// nothing. absence is how long a player may be away. Rooms whose tickets wait for somebody are told once more: whom a backend has placed learns of it
-// by a push alone, and until then his gateway does not say that he is there.
+// Look compares the reports with the rooms and tickets, if it is time to. It returns the command to propose, or nil. absence is how
+// long a player may be away before a ticket ends.
+//
+// It also pushes again the rooms whose ticket waits for a member. A player that a backend has placed learns of the room by a push
+// alone, and until then the gateway does not report that session.
 func (a *Attendance) Look(s *State, absence time.Duration) (*coordpb.Presence, []Push) {
-	if since := a.now - a.looked; since < lookSoon || since < lookEvery && !a.news {
+	pause := lookEvery
+	if a.news {
+		pause = lookSoon
+	}
+	if a.now-a.looked < pause {
 		return nil, nil
 	}
-	a.looked, a.news = a.now, false
-	m := &coordpb.Presence{}
-	known := a.visits
-	a.visits = make(map[uint64]visit, s.waiting)
-	said, silent := a.lookRooms(s, absence, known, m)
-	for _, key := range s.sortedQueues() {
-		for _, t := range s.queues[key].tickets {
-			if t.room != nil {
-				continue
-			}
-			epoch := s.players.get(t.players[0]).epoch
-			v, ok := known[epoch]
-			if !ok { // of a new ticket, or of a new reign
-				v = visit{until: a.now + presentFor, gone: t.away}
-			}
-			a.visits[epoch] = v
-			away := v.gone || a.now > v.until
-			if said == maxHolders {
-				a.news = true
-				continue
-			}
-			h := &coordpb.Holder{Ticket: t.id, Epoch: epoch}
-			said++
+	c := check{Attendance: a, known: a.visits, m: &coordpb.Presence{}}
+	a.looked, a.news, a.visits = a.now, false, make(map[uint64]visit, s.live.Waiting())
+	var remind []*rooms.Room
+	for _, r := range s.rooms.Sorted() {
+		t, seating := s.live.Get(r.Ticket()), s.seating(r)
+		if t != nil && t.Away && len(remind) < maxReminders {
+			remind = append(remind, r)
+		}
+		for _, member := range r.Members() {
+			epoch := s.players.Get(member.Player).Epoch()
+			away, gone := c.session(epoch, member.Away)
 			switch {
-			case away && a.now-v.until >= absence:
-				m.Ended = append(m.Ended, h)
-			case away && !t.away:
-				m.Away = append(m.Away, h)
-			case !away && t.away:
-				m.Back = append(m.Back, h)
-			default:
-				said--
-			}
-		}
-	}
-	if said == 0 {
-		m = nil
-	}
-	return m, s.roomNews(&Effects{rooms: silent})
-}
-
-// holds reports whether a session's player still has the ticket that he knows.
-func (s *State) holds(h *linkpb.Holder) bool {
-	t := s.tickets[h.GetTicket()]
-	return t != nil && slices.ContainsFunc(t.players, func(id game.PlayerID) bool { return s.players.get(id).epoch == h.GetEpoch() })
-}
-
-// knows reports whether a session's player is in his room as he knows it.
-func (s *State) knows(h *linkpb.Holder) bool {
-	r := s.rooms[h.GetRoom()]
-	return r != nil && r.revision == h.GetRevision() &&
-		slices.ContainsFunc(r.members, func(m roomMember) bool { return s.players.get(m.player).epoch == h.GetEpoch() })
-}
-
-// lookRooms is look for those in rooms. It returns how much it has said, and the rooms with a ticket of which somebody is away.
-func (a *Attendance) lookRooms(s *State, absence time.Duration, known map[uint64]visit, m *coordpb.Presence) (said int, silent []*room) {
-	for _, r := range s.sortedRooms() {
-		t, seating := s.tickets[r.ticket], s.seating(r)
-		if t != nil && t.away && len(silent) < maxReminders {
-			silent = append(silent, r)
-		}
-		for _, one := range r.members {
-			epoch := s.players.get(one.player).epoch
-			v, ok := known[epoch]
-			if !ok { // he has just come, or it is a new reign
-				v = visit{until: a.now + presentFor, gone: one.away}
-			}
-			a.visits[epoch] = v
-			away := v.gone || a.now > v.until
-			if said == maxHolders {
-				a.news = true
-				continue
-			}
-			said++
-			h := &coordpb.Holder{Player: uint64(one.player), Epoch: epoch}
-			switch gone := a.now - v.until; {
 			case away && gone >= stayAway && !seating:
-				m.Left = append(m.Left, h)
-			case away && gone >= absence && t != nil && !seating:
-				m.Ended = append(m.Ended, &coordpb.Holder{Ticket: t.id, Epoch: epoch})
-			case away != one.away && away:
-				m.Away = append(m.Away, h)
-			case away != one.away:
-				m.Back = append(m.Back, h)
-			default:
-				said--
+				c.report(&c.m.Left, member.Player, 0, epoch)
+			case away && gone >= absence && t.Waits():
+				c.report(&c.m.Ended, 0, t.ID, epoch)
+			case away && !member.Away:
+				c.report(&c.m.Away, member.Player, 0, epoch)
+			case !away && member.Away:
+				c.report(&c.m.Back, member.Player, 0, epoch)
 			}
 		}
 	}
-	return said, silent
+	for _, t := range s.live.ByQueue() {
+		if t.Room != nil {
+			continue
+		}
+		epoch := s.players.Get(t.Players[0]).Epoch()
+		away, gone := c.session(epoch, t.Away)
+		switch {
+		case away && gone >= absence:
+			c.report(&c.m.Ended, 0, t.ID, epoch)
+		case away && !t.Away:
+			c.report(&c.m.Away, 0, t.ID, epoch)
+		case !away && t.Away:
+			c.report(&c.m.Back, 0, t.ID, epoch)
+		}
+	}
+	if c.reported == 0 {
+		c.m = nil
+	}
+	return c.m, s.Pushes(&Effects{rooms: remind})
+}
+
+// check is one run of Look.
+type check struct {
+	*Attendance
+	known    map[uint64]visit // the visits before it
+	m        *coordpb.Presence
+	reported int
+}
+
+// session keeps a session's visit, and returns whether and for how long it has been away. wasAway is what the log says.
+func (c *check) session(epoch uint64, wasAway bool) (away bool, gone time.Duration) {
+	v, ok := c.known[epoch]
+	if !ok { // the ticket, the member or the term is new
+		v = visit{until: c.now + presentFor, gone: wasAway}
+	}
+	c.visits[epoch] = v
+	return c.isAway(v), c.now - v.until
+}
+
+// report adds a session to a list of the command. If the command is full, the next check comes soon.
+func (c *check) report(list *[]*coordpb.Holder, player game.PlayerID, ticket, epoch uint64) {
+	if c.reported == maxHolders {
+		c.news = true
+		return
+	}
+	c.reported++
+	*list = append(*list, &coordpb.Holder{Player: uint64(player), Ticket: ticket, Epoch: epoch})
 }

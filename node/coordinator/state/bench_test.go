@@ -32,11 +32,11 @@ func BenchmarkRound(b *testing.B) {
 		for {
 			confirms, ends = confirms[:0], ends[:0]
 			for _, item := range w.unconfirmed() {
-				end := &coordpb.Ended{Table: item.create.Table}
-				for _, s := range item.create.Seats {
+				end := &coordpb.Ended{Table: item.Create.Table}
+				for _, s := range item.Create.Seats {
 					end.Players = append(end.Players, s.Player)
 				}
-				confirms = append(confirms, created(item.table(), false))
+				confirms = append(confirms, created(item.ID(), false))
 				ends = append(ends, &coordpb.Command{Body: &coordpb.Command_Ended{Ended: end}})
 			}
 			if len(confirms) == 0 {
@@ -46,8 +46,8 @@ func BenchmarkRound(b *testing.B) {
 			w.do(1, ends...)
 			w.do(1, matchWith(byte(number)))
 		}
-		if w.waiting != 0 || w.tables.len() != 0 {
-			b.Fatalf("%d wait, %d tables", w.waiting, w.tables.len())
+		if w.live.Waiting() != 0 || w.tables.Len() != 0 {
+			b.Fatalf("%d wait, %d tables", w.live.Waiting(), w.tables.Len())
 		}
 	}
 }

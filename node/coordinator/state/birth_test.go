@@ -1,8 +1,6 @@
 package state
 
 import (
-	"fmt"
-	"slices"
 	"testing"
 
 	"teahouse/node/coordinator/coordpb"
@@ -39,7 +37,7 @@ func TestBirthRefusesNonsense(t *testing.T) {
 	} {
 		s := New()
 		e := s.Apply(&coordpb.Batch{Commands: []*coordpb.Command{{Body: &coordpb.Command_Birth{Birth: b}}}})
-		if e.Results[0].Code != wirepb.Code_BAD_REQUEST || s.cluster != "" || e.Viewed {
+		if e.Results[0].Code != wirepb.Code_BAD_REQUEST || s.topology.Cluster() != "" || e.Viewed {
 			t.Errorf("%s: %+v", name, e.Results[0])
 		}
 	}
@@ -51,46 +49,6 @@ func TestCommandsBeforeTheBirth(t *testing.T) {
 	for i, want := range []wirepb.Code{wirepb.Code_UNAVAILABLE, wirepb.Code_OK, wirepb.Code_UNAVAILABLE, wirepb.Code_UNAVAILABLE} {
 		if e.Results[i].Code != want {
 			t.Errorf("command %d: %v, want %v", i, e.Results[i].Code, want)
-		}
-	}
-}
-
-func TestPlacement(t *testing.T) {
-	for _, nodes := range []int{1, 2, 3, 5, 12} {
-		for _, led := range []int{1, 2, 8} {
-			var names []string
-			for i := range nodes {
-				names = append(names, fmt.Sprintf("node-%d", i))
-			}
-			shards, err := placeShards(members(names...), led, 3)
-			if err != nil {
-				t.Fatal(err)
-			}
-			leads, keeps := map[string]int{}, map[string]int{}
-			for i, sh := range shards {
-				if int(sh.id) != i+1 {
-					t.Errorf("shard %d at place %d", sh.id, i)
-				}
-				if len(sh.replicas) != min(3, nodes) {
-					t.Errorf("%d nodes, %d led: shard %d has replicas %v", nodes, led, sh.id, sh.replicas)
-				}
-				leads[sh.replicas[0]]++
-				for _, r := range sh.replicas {
-					keeps[r]++
-				}
-				if sorted := slices.Sorted(slices.Values(sh.replicas)); len(slices.Compact(sorted)) != len(sh.replicas) {
-					t.Errorf("shard %d has a replica twice: %v", sh.id, sh.replicas)
-				}
-			}
-			for _, n := range names {
-				bound := maxReplicate
-				if led*3 == maxReplicate { // all members are full, so the ring has no choice
-					bound++
-				}
-				if leads[n] != led || keeps[n] > bound {
-					t.Errorf("%d nodes: %s leads %d and keeps %d", nodes, n, leads[n], keeps[n])
-				}
-			}
 		}
 	}
 }

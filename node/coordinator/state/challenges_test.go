@@ -3,7 +3,6 @@ package state
 import (
 	"bytes"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -11,7 +10,11 @@ import (
 	"pgregory.net/rapid"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/challenges"
+	"teahouse/node/coordinator/state/internal/outbox"
+	"teahouse/node/coordinator/state/internal/records"
 	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/token"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
@@ -48,7 +51,7 @@ func (a act) relating(edit func(*coordpb.ChallengeParty)) act {
 
 func actOf(p Result, others ...uint64) act {
 	a := &coordpb.ChallengeAct{Player: uint64(p.Player), Epoch: p.Epoch, UnixMs: today}
-	for _, id := range append([]uint64{a.Player}, without(others, a.Player)...) {
+	for _, id := range append([]uint64{a.Player}, records.Without(others, a.Player)...) {
 		a.Parties = append(a.Parties, &coordpb.ChallengeParty{Player: id, Name: fmt.Sprint("name-", id), Account: true})
 	}
 	return act{a}
@@ -62,15 +65,15 @@ func (w *world) sending(p Result, opponents ...Result) act {
 			draft.Link = fmt.Sprint("secret-", len(w.log))
 		}
 	}
-	a := actOf(p, challengePlayers(draft)...)
+	a := actOf(p, challenges.Players(draft)...)
 	a.Send, a.Key = draft, uint64(len(w.log))
 	return a
 }
 
 // answering names a challenge by its link, if it has one.
 func (w *world) answering(p Result, id uint64, answer coordpb.ChallengeAct_Answer) act {
-	c := w.challenges.byID[id]
-	a := actOf(p, challengePlayers(c)...)
+	c := w.challenges.Get(id)
+	a := actOf(p, challenges.Players(c)...)
 	a.Id, a.Link, a.Answer = id, c.GetLink(), answer
 	return a
 }
@@ -181,8 +184,8 @@ func TestChallengeStartsWithItsLastSeat(t *testing.T) {
 	w.expect(upkeepAt(today+dayMs, 1), ok)
 	w.announced(id, "STARTED")
 	w.call(w.answering(p[1], id, accept), gone)
-	if due := w.Agenda().Challenges.DueUnixMs; due != 0 || len(w.challenges.invited) > 0 {
-		t.Errorf("after a day, %d is due and %v are invited", due, w.challenges.invited)
+	if due := w.Agenda().Challenges.DueUnixMs; due != 0 || indexes(w.challenges) != indexes(challenges.NewBook()) {
+		t.Errorf("after a day, %d is due and the book has %s", due, indexes(w.challenges))
 	}
 }
 
@@ -214,7 +217,7 @@ func TestChallengeRaces(t *testing.T) {
 			w.expect(matchTicketsAt(today), ok)
 		}
 		undo()
-		w.expect(created(w.unconfirmed()[0].table(), true), ok)
+		w.expect(created(w.unconfirmed()[0].ID(), true), ok)
 		undo()
 		w.confirm()
 		undo()
@@ -226,7 +229,7 @@ func TestChallengeRaces(t *testing.T) {
 		p := w.guests(2)
 		id := w.call(w.sending(p[0], p[1]), ok)
 		w.do(0, w.answering(p[1], id, accept).command(), matchTicketsAt(today))
-		refusal := created(w.unconfirmed()[0].table(), true)
+		refusal := created(w.unconfirmed()[0].ID(), true)
 		refusal.GetCreated().Permanent = true
 		if news := w.expect(refusal, ok).matchNews; len(news) != 2 {
 			t.Errorf("notices: %v", news)
@@ -424,6 +427,10 @@ func TestRatedChallenges(t *testing.T) {
 	w.call(w.sending(p[0], p[1]).with(w.rating).relating(guestParty), wirepb.Code_NO_ACCOUNT)
 	w.call(w.sending(p[0], p[1]).with(w.rating).relating(func(p *coordpb.ChallengeParty) { p.Name = game.BotName + "x" }), wirepb.Code_RULES_INVALID)
 	w.call(w.sending(p[0], p[1]).with(w.rating).with(func(a *coordpb.ChallengeAct) { a.Send.Play.Rules = []byte(`{"size":9}`) }), wirepb.Code_RULES_INVALID)
+	for _, timers := range []*linkpb.Timers{{TurnMs: 3600_000}, {ReserveMs: new(uint32(3600_000))}, {IncrementMs: new(uint32(3600_000))}} {
+		timers.Correspondence = true
+		w.call(w.sending(p[0], p[1]).with(w.rating).with(func(a *coordpb.ChallengeAct) { a.Send.Play.Timers = timers }), wirepb.Code_RULES_INVALID)
+	}
 	first, second, third := w.call(w.sending(p[0], p[1]).with(w.rating), ok), w.call(w.sending(p[1], byLink).with(w.rating), ok), w.call(w.sending(p[0], p[2]).with(w.rating), ok)
 	w.call(w.answering(p[2], second, accept).with(func(a *coordpb.ChallengeAct) { guestParty(a.Parties[0]) }), wirepb.Code_NO_ACCOUNT)
 	w.do(0, w.answering(p[1], first, accept).command(), matchTicketsAt(today))
@@ -512,7 +519,7 @@ func TestQueuePrefersNewOpponents(t *testing.T) {
 			t.Fatal("the third player is not paired at once")
 		}
 		for _, one := range p {
-			if n := len(w.players.get(one.Player).matches); n != 2 {
+			if n := len(w.players.Get(one.Player).Matches); n != 2 {
 				t.Errorf("player %d has %d matches, want one with each of the others", one.Player, n)
 			}
 		}
@@ -535,7 +542,7 @@ func TestQueuePrefersNewOpponents(t *testing.T) {
 		join(w, p[2], 3000, 2200)
 		_, next := w.TicketsDue(w.now, today+2000+repeatAfterMs)
 		w.do(0, matchTicketsAt(today+2000+repeatAfterMs), matchTicketsAt(next))
-		if len(w.players.get(p[2].Player).matches) != 1 || w.Counts().Matches != 2 {
+		if len(w.players.Get(p[2].Player).Matches) != 1 || w.Counts().Matches != 2 {
 			t.Errorf("after %d ms: %+v", next-today, w.Counts())
 		}
 	})
@@ -565,8 +572,12 @@ func TestChallengesKeepTheirBooks(t *testing.T) {
 		promised := make(map[uint64]bool) // challenges that a reply has shown as started
 		for n := range uint64(30) {
 			p, other := rapid.SampledFrom(players).Draw(rt, "player"), rapid.SampledFrom(players).Draw(rt, "other")
-			id := rapid.SampledFrom(append(slices.Sorted(maps.Keys(w.challenges.byID)), 1)).Draw(rt, "challenge")
-			table := rapid.SampledFrom(append(slices.Sorted(maps.Keys(w.matchByTable)), 1)).Draw(rt, "table")
+			ids := []uint64{1}
+			for _, c := range w.challenges.Message().GetChallenges() {
+				ids = append(ids, c.Id)
+			}
+			id := rapid.SampledFrom(ids).Draw(rt, "challenge")
+			table := rapid.SampledFrom(append(w.matchTables(), 1)).Draw(rt, "table")
 			accepting := w.answering(p, id, accept).command()
 			commands := rapid.SampledFrom([][]*coordpb.Command{
 				{guestAt(n % 3)}, {resume(p.Player)}, {w.sending(p, other).command()}, {w.sending(p, byLink).command()},
@@ -594,14 +605,14 @@ func TestChallengesKeepTheirBooks(t *testing.T) {
 			}
 		}
 		outcomes := make(map[uint64]coordpb.Challenge_Stage)
-		for _, e := range w.challenges.events {
+		for _, e := range w.challenges.EventsAfter(0) {
 			if c := e.Challenge; outcomes[c.Id] != coordpb.Challenge_WAITING {
 				rt.Fatalf("challenge %d has two outcomes", c.Id)
 			}
 			outcomes[e.Challenge.Id] = e.Challenge.Stage
 		}
 		for id, stage := range outcomes {
-			pending := w.matchTickets[id] != nil || slices.ContainsFunc(w.unconfirmed(), func(item *pending) bool { return item.tickets[0].id == id })
+			pending := w.matchTickets.Get(id) != nil || slices.ContainsFunc(w.unconfirmed(), func(item *outbox.Item) bool { return item.Tickets[0].ID == id })
 			settled := stage == coordpb.Challenge_STARTED || stage == coordpb.Challenge_FAILED // by a logout
 			if pending && settled || promised[id] != (pending || settled) {
 				rt.Fatalf("challenge %d is %v; promised %v, pending %v", id, stage, promised[id], pending)
@@ -615,11 +626,9 @@ func (s *State) challengeBooks() string {
 	if s == nil {
 		return ""
 	}
-	b := &s.challenges
-	text := s.books() + fmt.Sprint(len(b.byID), b.byLink, b.byRematch, b.invited, b.originWeight, b.weight, b.closedWeight, b.ratedPairs)
-	for _, id := range slices.Sorted(s.players.keys()) {
-		p := s.players.get(id)
-		text += fmt.Sprint(id, p.challenges, p.standing.order != 0 == (p.held() == 0))
+	text := s.books() + indexes(s.challenges)
+	for id, p := range s.allPlayers {
+		text += fmt.Sprint(id, p.Challenges)
 	}
 	return text
 }

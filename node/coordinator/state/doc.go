@@ -1,10 +1,16 @@
-// Package state is the replicated state of the coordinator, and what follows from it alone: what players are shown of the queues (Overview, Teller), and who
-// of those who wait has gone (Attendance). The documentation of node/coordinator says what it promises.
+// Package state is the coordinator's replicated state machine, and what follows from it alone: what players are shown of the queues
+// (Overview, Teller), and which waiting players have gone (Attendance). The documentation of node/coordinator has its guarantees.
 //
 //	s := state.New()
 //	batch, unknown := state.Read(entry)
 //	effects := s.Apply(batch)
 //
-// It is pure: time, random seeds and settings are data in the log, so equal logs give equal bytes on every replica. It has no lock, and proposes
-// nothing. node/coordinator may import it, and whoever configures that.
+// The data belongs to the parts in the directory internal, each of which keeps its own invariants. State coordinates them: only it
+// changes several parts in one step. DESIGN.md lists the parts and what each may change.
+//
+// Released names use "match" in two senses. The command Match and MatchDue are about the pairing of live tickets. Every other name
+// with that word is about correspondence matches.
+//
+// The package is pure: time, random seeds and settings are data in the log, so equal logs give equal bytes on every replica. It has no
+// lock, and proposes nothing. node/coordinator may import it, and so may the packages that configure or read the coordinator.
 package state

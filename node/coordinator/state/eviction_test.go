@@ -36,7 +36,7 @@ func TestEvictionIsRecorded(t *testing.T) {
 		apply(joining("node-4"))
 		apply(w.arrive()...)
 		apply(c.before...)
-		apply(Arrangement(w.nextStep(), w.members.GetNumber()))
+		apply(Arrangement(w.nextStep(), w.topology.Members().GetNumber()))
 		if w.server("node-4") != "" {
 			t.Fatalf("%s: node-4 is still a member", name)
 		}

@@ -69,7 +69,7 @@ func TestLogout(t *testing.T) {
 	}
 	again = w.one(guest(""))
 	w.one(revoke(again, again.Epoch, 0))
-	if all := w.revoked.After(0, 10); len(all) != 1 || all[0].Number != 2 || all[0].Family != again.Epoch {
+	if all := w.players.Revocations().After(0, 10); len(all) != 1 || all[0].Number != 2 || all[0].Family != again.Epoch {
 		t.Errorf("the next one is %+v", all)
 	}
 }

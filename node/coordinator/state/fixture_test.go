@@ -2,9 +2,11 @@ package state
 
 import (
 	"bytes"
+	"slices"
 	"testing"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/outbox"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/versions"
@@ -146,12 +148,8 @@ func (w *world) queued(n int, queue string) []Result {
 }
 
 // unconfirmed lists all outboxes.
-func (w *world) unconfirmed() []*pending {
-	var all []*pending
-	for _, sh := range w.shards {
-		all = append(all, sh.outbox...)
-	}
-	return all
+func (w *world) unconfirmed() []*outbox.Item {
+	return slices.Collect(w.outboxes.All)
 }
 
 func (s *State) bytes() []byte {

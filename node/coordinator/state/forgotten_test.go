@@ -15,9 +15,9 @@ func TestOnlySavedRevocationsAreForgotten(t *testing.T) {
 	w := newWorld(t, nil)
 	w.one(guest(""))
 	add := func(player, family, saved uint64) game.Code {
-		return w.revoke(&coordpb.Revoke{Player: player, Family: family, LastsMs: expireEvery, Saved: saved}, &Effects{}).Code
+		return w.revoke(&coordpb.Revoke{Player: player, Family: family, LastsMs: expireEvery, Saved: saved}, &Effects{})
 	}
-	w.lastPlayer = 2 * MaxUnsaved
+	w.players.Recall(2*MaxUnsaved, "last")
 	for n := uint64(1); n <= MaxUnsaved; n++ {
 		family := n
 		if n <= token.MaxBans+1 {

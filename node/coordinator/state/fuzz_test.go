@@ -40,7 +40,7 @@ func FuzzApply(f *testing.F) {
 			w.queued(5, "bench")
 			w.queued(1, "standard")
 			w.do(0, matchWith(1))
-			w.do(0, created(w.unconfirmed()[0].table(), false))
+			w.do(0, created(w.unconfirmed()[0].ID(), false))
 			w.queued(4, "bench")
 			w.do(0, matchWith(2))
 			w.Apply(b)
@@ -98,8 +98,8 @@ func look(t *testing.T, s *State) {
 	o := s.Overview(cfg.Queues, time.Time{}, 0)
 	o.Count()
 	there := 0
-	for _, t := range s.tickets {
-		if t.table == 0 && !t.away {
+	for _, t := range s.liveTickets() {
+		if t.Item() == 0 && !t.Away {
 			there++
 		}
 	}
@@ -110,8 +110,8 @@ func look(t *testing.T, s *State) {
 			t.Errorf("%d of %d people at a table of %d", k.people, k.waiting, k.settings.Seats)
 		}
 	}
-	if waiting != there || len(o.seekers) != waiting {
-		t.Errorf("%d wait in kinds, %d tickets of %d", waiting, len(o.seekers), there)
+	if waiting != there || len(o.waiters) != waiting {
+		t.Errorf("%d wait in kinds, %d tickets of %d", waiting, len(o.waiters), there)
 	}
 	if _, err := proto.Marshal(o.Reply()); err != nil {
 		t.Error(err)

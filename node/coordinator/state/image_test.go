@@ -25,7 +25,7 @@ func newLargeWorld(t testing.TB) *world {
 
 // fill seats new guests until there are at least this many tables.
 func (w *world) fill(tables int) {
-	for w.tables.len() < tables {
+	for w.tables.Len() < tables {
 		var guests, joins, confirms []*coordpb.Command
 		for range 200 {
 			guests = append(guests, guest(""))
@@ -35,7 +35,7 @@ func (w *world) fill(tables int) {
 		}
 		w.do(20, append(joins, matchWith(1))...)
 		for _, item := range w.unconfirmed() {
-			confirms = append(confirms, created(item.table(), false))
+			confirms = append(confirms, created(item.ID(), false))
 		}
 		w.do(1, confirms...)
 		w.log = nil
@@ -66,8 +66,8 @@ func TestSnapshotIsIsolated(t *testing.T) {
 			late = append(late, write)
 		}
 		var commands []*coordpb.Command
-		for _, id := range slices.Sorted(reference.tables.keys()) {
-			players := reference.tables.get(id).players
+		for _, id := range slices.Sorted(reference.tables.IDs()) {
+			players := reference.tables.Get(id).Players()
 			commands = append(commands, resume(players[0]), ended(id, players[:random.IntN(len(players)+1)]...))
 		}
 		commands = append(commands, tookOver(func(s *coordpb.Settings) { s.MaxTickets, s.MaxIdle, s.MaxPending = 1000, 50, 256 }))
@@ -150,7 +150,7 @@ func BenchmarkLarge(b *testing.B) {
 		var players []game.PlayerID
 		resume100 := func() {
 			if players == nil {
-				players = slices.Collect(w.players.keys())[:100]
+				players = w.playerIDs()[:100]
 			}
 			var commands []*coordpb.Command
 			for _, id := range players {

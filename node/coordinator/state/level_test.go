@@ -39,7 +39,7 @@ func TestLevelRises(t *testing.T) {
 		names := []string{"node-1", "node-2", "node-3"}
 		level := uint32(1)
 		for range rapid.IntRange(1, 30).Draw(rt, "steps") {
-			number := w.members.GetNumber()
+			number := w.topology.Members().GetNumber()
 			if rapid.Bool().Draw(rt, "report") {
 				name := rapid.SampledFrom(names).Draw(rt, "node")
 				min := rapid.Uint32Range(1, 3).Draw(rt, "min")
@@ -47,8 +47,8 @@ func TestLevelRises(t *testing.T) {
 				if r := w.one(reports(name, name+".disk", levels(min, max))); r.Code != wirepb.Code_OK {
 					rt.Fatalf("report: %v", r.Code)
 				}
-				if news := said[name] != [2]uint32{min, max}; news != (w.members.GetNumber() == number+1) {
-					rt.Fatalf("a report (new: %v) moved the list from %d to %d", news, number, w.members.GetNumber())
+				if news := said[name] != [2]uint32{min, max}; news != (w.topology.Members().GetNumber() == number+1) {
+					rt.Fatalf("a report (new: %v) moved the list from %d to %d", news, number, w.topology.Members().GetNumber())
 				}
 				said[name] = [2]uint32{min, max}
 			} else {
@@ -73,11 +73,11 @@ func TestLevelRises(t *testing.T) {
 					rt.Fatalf("raise to %d without %v: %v, want %v (at %d, said %v)", to, without, r.Code, want, level, said)
 				}
 			}
-			if got := Level(w.members); got != level {
+			if got := Level(w.topology.Members()); got != level {
 				rt.Fatalf("level %d, want %d", got, level)
 			}
 			back, err := Restore(w.bytes())
-			if err != nil || Level(back.members) != level || !bytes.Equal(back.bytes(), w.bytes()) {
+			if err != nil || Level(back.topology.Members()) != level || !bytes.Equal(back.bytes(), w.bytes()) {
 				rt.Fatalf("restored: %v", err)
 			}
 		}
@@ -95,7 +95,7 @@ func TestLevelOfANewDisk(t *testing.T) {
 		t.Fatalf("raised while nobody knows what node-2 runs: %v", r.Code)
 	}
 	w.one(reports("node-2", "node-2.new", levels(1, 2)))
-	if r := w.one(raise(2)); r.Code != wirepb.Code_OK || Level(w.members) != 2 {
+	if r := w.one(raise(2)); r.Code != wirepb.Code_OK || Level(w.topology.Members()) != 2 {
 		t.Fatalf("raise: %v", r.Code)
 	}
 }
@@ -110,7 +110,7 @@ func TestGameVersions(t *testing.T) {
 			}
 		}
 	})
-	played := w.settings.GetQueues()[0].GetModes()[0]
+	played := w.config.Settings().GetQueues()[0].GetModes()[0]
 	plays := func(node string, newest uint32) {
 		v := levels(1, 1)
 		if newest > 0 {
@@ -118,23 +118,23 @@ func TestGameVersions(t *testing.T) {
 		}
 		w.one(reports(node, node+".disk", v))
 	}
-	if got := w.gameVersion(played); got != 1 {
+	if got := w.topology.GameVersion(played); got != 1 {
 		t.Errorf("version %d while nobody has said anything", got)
 	}
 	for i, newest := range []uint32{4, 2, 3} {
 		plays(fmt.Sprint("node-", i+1), newest)
 	}
-	if got := w.gameVersion(played); got != 2 {
+	if got := w.topology.GameVersion(played); got != 2 {
 		t.Errorf("version %d, one member plays 2 at most", got)
 	}
-	p := w.queued(int(w.settings.GetSeats()), w.settings.GetQueues()[0].GetName())
+	p := w.queued(int(w.config.Settings().GetSeats()), w.config.Settings().GetQueues()[0].GetName())
 	w.do(60_000, matchWith(1))
-	if all := w.unconfirmed(); len(all) == 0 || all[0].create.GetGameVersion() != 2 {
+	if all := w.unconfirmed(); len(all) == 0 || all[0].Create.GetGameVersion() != 2 {
 		t.Errorf("%d players: %v", len(p), all)
 	}
 	plays("node-3", 0)
 	g := w.one(guest(""))
-	if r := w.one(join(g, 1, w.settings.GetQueues()[0].GetName())); r.Code != wirepb.Code_QUEUE_UNKNOWN {
+	if r := w.one(join(g, 1, w.config.Settings().GetQueues()[0].GetName())); r.Code != wirepb.Code_QUEUE_UNKNOWN {
 		t.Errorf("a game that one member lacks: %v", r.Code)
 	}
 }

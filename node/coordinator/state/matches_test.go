@@ -3,7 +3,6 @@ package state
 import (
 	"bytes"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -97,7 +96,7 @@ func (w *world) confirm() (*linkpb.CreateTable, *Effects) {
 	if len(all) != 1 {
 		w.t.Fatalf("%d tables are being made", len(all))
 	}
-	return all[0].create, w.expect(created(all[0].table(), false), wirepb.Code_OK)
+	return all[0].Create, w.expect(created(all[0].ID(), false), wirepb.Code_OK)
 }
 
 func (w *world) ordered(key string, seats ...game.PlayerID) game.TableID {
@@ -142,7 +141,7 @@ func TestMatchFromQueue(t *testing.T) {
 	if !table.Timers.GetCorrespondence() || table.Stake != 1 || table.Unrated || table.Game != "gomoku" {
 		t.Errorf("the table is %v", table)
 	}
-	if len(e.notices) != 0 || len(e.matchNews) != 2 || e.matchNews[0].news.Ticket != ticket || e.matchNews[0].news.Id != table.Table {
+	if len(e.notices) != 0 || len(e.matchNews) != 2 || e.matchNews[0].news.GetMatchChanged().Ticket != ticket || e.matchNews[0].news.GetMatchChanged().Id != table.Table {
 		t.Errorf("notices: %v and %v", e.notices, e.matchNews)
 	}
 	if a = w.one(resume(a.Player)); a.Table != 0 || w.Who(a.Player).Table != 0 || w.Maintenance().Playing != 0 || w.Counts().Tables != 0 {
@@ -175,7 +174,7 @@ func TestMatchTicketsEnd(t *testing.T) {
 		w.expect(matchJoin(a, 1), wirepb.Code_OK)
 		w.expect(matchTicketsAt(today+14*dayMs-1), wirepb.Code_OK)
 		w.holds(a, 0, 1)
-		if news := w.expect(command, wirepb.Code_OK).matchNews; len(news) != 1 || news[0].news.Code != want || news[0].news.Kind != wirepb.MatchChanged_UNQUEUED {
+		if news := w.expect(command, wirepb.Code_OK).matchNews; len(news) != 1 || news[0].news.GetMatchChanged().Code != want || news[0].news.GetMatchChanged().Kind != wirepb.MatchChanged_UNQUEUED {
 			t.Errorf("got %v, want %v", news, want)
 		}
 		w.holds(a, 0, 0)
@@ -187,9 +186,9 @@ func TestNoMatchAgainstOneself(t *testing.T) {
 	w := newMatchWorld(t, nil)
 	a, b := w.one(guest("")), w.one(guest(""))
 	first := w.do(0, matchJoin(a, 1), matchJoin(b, 1), matchTicketsAt(today), matchJoin(a, 2)).Results[1].Ticket
-	refused := w.unconfirmed()[0].table()
+	refused := w.unconfirmed()[0].ID()
 	w.expect(created(refused, true), wirepb.Code_OK)
-	if w.load(w.shard(refused.Shard()), w.now).Refuses {
+	if w.capacity.LiveLoad(refused.Shard(), w.now).Refuses {
 		t.Error("a shard that refused a match gets no live tables")
 	}
 	w.expect(matchCancel(b, first), wirepb.Code_OK)
@@ -205,14 +204,14 @@ func TestMatchFromRoom(t *testing.T) {
 	p.expect(order("live", p.all[1].Player, 0), wirepb.Code_OK)
 	p.confirm()
 	p.ask(0, create(overDays(3, true)), wirepb.Code_OK)
-	p.ask(1, enter(p.room(0).code), wirepb.Code_OK)
+	p.ask(1, enter(p.room(0).Code()), wirepb.Code_OK)
 	p.ask(1, func(a *coordpb.RoomAct) { a.What = &coordpb.RoomAct_Seat{Seat: &coordpb.SeatChoice{Seat: 3}} }, wirepb.Code_OK)
 	if shown := p.Room(p.all[0].Player).Play; !shown.Correspondence || shown.GetTurnMs() != 3*dayMs {
 		t.Errorf("the room shows %v", shown)
 	}
-	p.ask(1, ready(p.room(0).seen), wirepb.Code_BAD_REQUEST)
+	p.ask(1, ready(p.room(0).PlayRevision()), wirepb.Code_BAD_REQUEST)
 	p.ask(0, accepting(start), wirepb.Code_ROOM_UNREADY)
-	p.ask(1, accepting(ready(p.room(0).seen)), wirepb.Code_OK)
+	p.ask(1, accepting(ready(p.room(0).PlayRevision())), wirepb.Code_OK)
 	p.one(&coordpb.Command{Body: &coordpb.Command_Presence{Presence: &coordpb.Presence{Away: []*coordpb.Holder{{Player: uint64(p.all[1].Player), Epoch: p.all[1].Epoch}}}}})
 	p.ask(0, start, wirepb.Code_BAD_REQUEST)
 	p.ask(0, accepting(start), wirepb.Code_OK)
@@ -220,8 +219,8 @@ func TestMatchFromRoom(t *testing.T) {
 	p.expect(join(p.all[0], 99, "bench"), wirepb.Code_OK)
 	p.expect(matchTicketsAt(today), wirepb.Code_OK)
 	table, e := p.confirm()
-	if len(p.rooms) != 0 || len(table.Seats) != 3 || table.Seats[2].Player != uint64(p.all[1].Player) || !table.Unrated || len(e.matchNews) != 2 {
-		t.Errorf("%d rooms, notices %v, table %v", len(p.rooms), e.matchNews, table)
+	if p.rooms.Len() != 0 || len(table.Seats) != 3 || table.Seats[2].Player != uint64(p.all[1].Player) || !table.Unrated || len(e.matchNews) != 2 {
+		t.Errorf("%d rooms, notices %v, table %v", p.rooms.Len(), e.matchNews, table)
 	}
 }
 
@@ -265,8 +264,8 @@ func TestMatchLimits(t *testing.T) {
 		w.expect(matchOrder("more", a.Player, 0), wirepb.Code_MATCHES_FULL)
 		w.expect(roomAct(a, 1, create(overDays(2, true))), wirepb.Code_OK)
 		w.expect(roomAct(a, 2, accepting(start)), wirepb.Code_MATCHES_FULL)
-		for i, l := range w.loads(w.now) {
-			if n := w.shards[i].matches; l.Tables != 0 || n < 1 || n > 6 {
+		for i, l := range w.capacity.LiveLoads(w.now) {
+			if n := w.matches.OnShard(game.GroupID(i + 1)); l.Tables != 0 || n < 1 || n > 6 {
 				t.Errorf("shard %d has %d of 31 matches, and a live load of %d", l.Shard, n, l.Tables)
 			}
 		}
@@ -286,7 +285,7 @@ func TestMatchLimits(t *testing.T) {
 	t.Run("bytes", func(t *testing.T) {
 		w := newMatchWorld(t, nil)
 		a := w.one(guest(""))
-		for i := range w.shards {
+		for i := range w.topology.Shards() {
 			w.expect(matchOrder(fmt.Sprint(i), a.Player, 0), wirepb.Code_OK)
 			table := w.Outbox(w.Outboxes()[0])[0].Table
 			w.expect(&coordpb.Command{Body: &coordpb.Command_Created{Created: &coordpb.Created{Table: table, Refused: true, Full: true}}}, wirepb.Code_OK)
@@ -294,7 +293,7 @@ func TestMatchLimits(t *testing.T) {
 		w.expect(matchOrder("more", a.Player, 0), wirepb.Code_MATCHES_CLUSTER_FULL)
 		w.expect(matchJoin(a, 1), wirepb.Code_MATCHES_CLUSTER_FULL)
 		w.expect(order("live", a.Player, 0), wirepb.Code_OK)
-		w.do(w.settings.PassOverMs)
+		w.do(w.config.Settings().PassOverMs)
 		w.expect(matchOrder("more", a.Player, 0), wirepb.Code_OK)
 	})
 	for name, edit := range map[string]func(*coordpb.Settings){
@@ -389,7 +388,7 @@ func TestMatchesAndOperators(t *testing.T) {
 	}
 
 	step := func(a *coordpb.Arrange) *coordpb.Command {
-		a.Members = w.members.Number
+		a.Members = w.topology.Members().Number
 		return &coordpb.Command{Body: &coordpb.Command_Arrange{Arrange: a}}
 	}
 	w.expect(step(&coordpb.Arrange{Retire: uint32(id.Shard())}), wirepb.Code_OK)
@@ -446,18 +445,18 @@ func TestMatchesKeepTheirBooks(t *testing.T) {
 		for n := range uint64(40) {
 			i := rapid.IntRange(0, len(players)-1).Draw(rt, "player")
 			p, other := players[i], rapid.SampledFrom(players).Draw(rt, "other")
-			table := rapid.SampledFrom(append(slices.Sorted(maps.Keys(w.matchByTable)), 1)).Draw(rt, "table")
+			table := rapid.SampledFrom(append(w.matchTables(), 1)).Draw(rt, "table")
 			permanent := created(table, true)
 			permanent.GetCreated().Permanent = true
 			commands := rapid.SampledFrom([][]*coordpb.Command{
 				{guestAt(n % 3)}, {resume(p.Player)}, {matchJoin(p, n%7)}, {matchJoin(p, n), matchJoin(other, n), matchTicketsAt(today)},
-				{matchCancel(p, w.lastTicket)}, {matchTicketsAt(today + n*dayMs/3)}, {matchOrder(fmt.Sprint(n%9), p.Player, other.Player, 0)},
+				{matchCancel(p, w.lastID)}, {matchTicketsAt(today + n*dayMs/3)}, {matchOrder(fmt.Sprint(n%9), p.Player, other.Player, 0)},
 				{roomAct(p, 2*n+1, create(overDays(2, true))), roomAct(p, 2*n+2, accepting(start))}, {join(p, 2*n+1, "bench")},
 				{created(table, false)}, {created(table, true)}, {permanent}, {ended(table, p.Player)}, {w.Ending(table)},
 				{revoking(p, &coordpb.Revoke{Family: p.Epoch, Guest: true})}, nil,
 			}).Draw(rt, "commands")
 			if commands == nil {
-				spec := &linkpb.CreateTable{Restores: uint64(w.matchByTable[table]) + n%2, Key: fmt.Sprint(n % 9), Owner: "studio", Seats: []*linkpb.Seat{{Player: uint64(p.Player), Name: "Ann"}}}
+				spec := &linkpb.CreateTable{Restores: uint64(w.MatchOf(table)) + n%2, Key: fmt.Sprint(n % 9), Owner: "studio", Seats: []*linkpb.Seat{{Player: uint64(p.Player), Name: "Ann"}}}
 				for _, step := range [][]*coordpb.RestoreMatch{
 					{{Match: spec.Restores, LostTable: uint64(table)}}, {{Match: spec.Restores}}, {{Match: spec.Restores, Finished: true}},
 					{{Match: spec.Restores, LostTable: uint64(table)}, {Match: spec.Restores, Spec: spec, Gone: []uint64{uint64(other.Player)}}},
@@ -472,7 +471,7 @@ func TestMatchesKeepTheirBooks(t *testing.T) {
 				players = append(slices.DeleteFunc(players, func(o Result) bool { return o.Player == e.Results[0].Player }), e.Results[0])
 			}
 			for _, told := range e.matchNews {
-				if m := told.news; m.Ticket != 0 && m.Id != 0 {
+				if m := told.news.GetMatchChanged(); m.Ticket != 0 && m.Id != 0 {
 					if seen[m.Ticket] != 0 {
 						rt.Fatalf("ticket %d has matched twice", m.Ticket)
 					}
@@ -495,13 +494,12 @@ func (s *State) books() string {
 	if s == nil {
 		return ""
 	}
-	text := fmt.Sprint(s.matchByTable, s.matchByKey, s.matchSeated, s.originMatches, s.forfeiting, s.suspended, len(s.matchQueues), s.Counts())
-	for _, sh := range s.shards {
-		text += fmt.Sprint(" ", sh.matches, sh.starting)
+	text := indexes(s.matches, s.matchTickets, s.players) + fmt.Sprint(s.Counts())
+	for _, sh := range s.topology.Shards() {
+		text += fmt.Sprint(" ", s.outboxes.Of(sh.ID()).Counts())
 	}
-	for _, id := range slices.Sorted(s.players.keys()) {
-		p := s.players.get(id)
-		text += fmt.Sprint(id, p.matches, p.matchTickets, p.standing.busy)
+	for id, p := range s.allPlayers {
+		text += fmt.Sprint(id, p.Matches, p.MatchTickets)
 	}
 	return text
 }

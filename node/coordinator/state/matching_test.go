@@ -9,10 +9,9 @@ import (
 
 	"pgregory.net/rapid"
 
-	"teahouse/pkg/ring"
-
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/ring"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -21,12 +20,12 @@ func TestMatchBecomesTableWhenItsShardConfirms(t *testing.T) {
 	players := w.queued(5, "bench")
 	e := w.do(10, matchWith(1))
 	items := w.unconfirmed()
-	if len(items) != 1 || len(e.Outbox) != 1 || w.waiting != 1 {
-		t.Fatalf("%d tables, %v touched, %d waiting", len(items), e.Outbox, w.waiting)
+	if len(items) != 1 || len(e.Outbox) != 1 || w.live.Waiting() != 1 {
+		t.Fatalf("%d tables, %v touched, %d waiting", len(items), e.Outbox, w.live.Waiting())
 	}
 	item := items[0]
-	table := item.table()
-	c := item.create
+	table := item.ID()
+	c := item.Create
 	if table.Seq() == 0 || table.Shard() != e.Outbox[0] || len(c.Secret) != 32 || len(c.Seats) != 4 || c.Dealer > 3 ||
 		c.Game != "mahjong" || c.Hands != 1 || c.Stake != 1 || c.Queue != "bench" || string(c.Rules) != `{"min_claim_ms":0}` {
 		t.Errorf("creation: %v", c)
@@ -69,26 +68,26 @@ func TestRefusedTicketsKeepTheirPlaces(t *testing.T) {
 	first := w.queued(4, "bench")
 	w.do(0, matchWith(1))
 	late := w.queued(3, "bench")
-	table := w.unconfirmed()[0].table()
+	table := w.unconfirmed()[0].ID()
 	w.do(0, created(table, true))
-	if w.waiting != 7 || len(w.unconfirmed()) != 0 {
-		t.Fatalf("%d waiting, %d unconfirmed", w.waiting, len(w.unconfirmed()))
+	if w.live.Waiting() != 7 || len(w.unconfirmed()) != 0 {
+		t.Fatalf("%d waiting, %d unconfirmed", w.live.Waiting(), len(w.unconfirmed()))
 	}
-	for _, q := range w.queues {
-		for i, tk := range q.tickets {
-			if tk.id != uint64(i+1) {
-				t.Errorf("ticket %d at place %d", tk.id, i+1)
+	for _, key := range w.live.Keys() {
+		for i, tk := range w.live.Queue(key) {
+			if tk.ID != uint64(i+1) {
+				t.Errorf("ticket %d at place %d", tk.ID, i+1)
 			}
 		}
 	}
 	w.do(0, matchWith(2))
 	item := w.unconfirmed()[0]
-	for i, tk := range item.tickets {
-		if tk.players[0] != first[i].Player {
-			t.Errorf("seat %d went to player %d before player %d", i, tk.players[0], first[i].Player)
+	for i, tk := range item.Tickets {
+		if tk.Players[0] != first[i].Player {
+			t.Errorf("seat %d went to player %d before player %d", i, tk.Players[0], first[i].Player)
 		}
 	}
-	if item.table().Shard() == table.Shard() {
+	if item.ID().Shard() == table.Shard() {
 		t.Error("the shard that refused got the next table")
 	}
 	if r := w.one(cancel(late[0], 2, late[0].Ticket)); r.Code != wirepb.Code_OK {
@@ -100,15 +99,15 @@ func TestPermanentRefusalEndsTheTickets(t *testing.T) {
 	w := newWorld(t, nil)
 	players := w.queued(4, "bench")
 	w.do(0, matchWith(1))
-	table := w.unconfirmed()[0].table()
+	table := w.unconfirmed()[0].ID()
 	refusal := created(table, true)
 	refusal.GetCreated().Permanent = true
 	w.do(0, refusal)
-	if w.waiting != 0 || len(w.tickets) != 0 || w.shard(table.Shard()).refusedUntil != 0 {
-		t.Errorf("%d waiting, %d tickets, the shard is passed over until %d", w.waiting, len(w.tickets), w.shard(table.Shard()).refusedUntil)
+	if w.live.Waiting() != 0 || w.live.Len() != 0 || w.outboxes.Of(table.Shard()).Pauses().Live != 0 {
+		t.Errorf("%d waiting, %d tickets, the shard is passed over until %d", w.live.Waiting(), w.live.Len(), w.outboxes.Of(table.Shard()).Pauses().Live)
 	}
 	for _, p := range players {
-		if got := w.players.get(p.Player).lost; got != (lost{p.Ticket, wirepb.Code_QUEUE_CLOSED}) {
+		if got := lostBy(w.players.Get(p.Player)); got != (lost{p.Ticket, wirepb.Code_QUEUE_CLOSED}) {
 			t.Errorf("player %d: %+v", p.Player, got)
 		}
 	}
@@ -131,7 +130,7 @@ func TestEndedFreesPlayersOnce(t *testing.T) {
 	w := newWorld(t, nil)
 	p := w.queued(4, "bench")
 	w.do(0, matchWith(1))
-	table := w.unconfirmed()[0].table()
+	table := w.unconfirmed()[0].ID()
 	w.do(0, created(table, false))
 	ids := []game.PlayerID{p[0].Player, p[1].Player, p[2].Player, p[3].Player}
 	w.do(0, ended(table+1, ids...), ended(game.MakeTableID(99, 1), ids...))
@@ -144,7 +143,7 @@ func TestEndedFreesPlayersOnce(t *testing.T) {
 	}
 	w.do(0, ended(table, ids...))
 	before := w.bytes()
-	if c := w.Counts(); c.Tables != 0 || c.Idle != 4 || w.shard(table.Shard()).open != 0 {
+	if c := w.Counts(); c.Tables != 0 || c.Idle != 4 || w.tables.OnShard(table.Shard()) != 0 {
 		t.Errorf("counts: %+v", c)
 	}
 	if w.do(0, ended(table, ids...)); !bytes.Equal(before, w.bytes()) {
@@ -155,7 +154,7 @@ func TestEndedFreesPlayersOnce(t *testing.T) {
 		w.one(join(q, 2, "bench"))
 	}
 	w.do(0, matchWith(2))
-	next := w.unconfirmed()[0].table()
+	next := w.unconfirmed()[0].ID()
 	w.do(0, created(next, false), ended(table, ids...))
 	if r := w.one(binding(p[0])); r.Table != next {
 		t.Errorf("an old end freed the player: %+v", r)
@@ -166,7 +165,7 @@ func TestEndBeforeTheConfirmation(t *testing.T) {
 	w := newWorld(t, nil)
 	p := w.queued(4, "bench")
 	w.do(0, matchWith(1))
-	table := w.unconfirmed()[0].table()
+	table := w.unconfirmed()[0].ID()
 	w.do(0, ended(table, p[0].Player, p[1].Player, p[2].Player, p[3].Player))
 	if c := w.Counts(); c.Pending != 0 || c.Tables != 0 || c.Waiting != 0 || c.Idle != 4 {
 		t.Errorf("counts: %+v", c)
@@ -193,19 +192,19 @@ func TestBotsFillAfterTheWait(t *testing.T) {
 	}
 	w.do(1, matchWith(1))
 	items := w.unconfirmed()
-	if len(items) != 1 || items[0].create.Queue != "standard" {
+	if len(items) != 1 || items[0].Create.Queue != "standard" {
 		t.Fatalf("tables: %v", items)
 	}
 	bots := 0
-	for _, s := range items[0].create.Seats {
+	for _, s := range items[0].Create.Seats {
 		if s.Player == 0 {
 			bots++
 		}
 	}
-	if bots != 3 || len(items[0].tickets) != 1 {
-		t.Errorf("%d bots with %d tickets", bots, len(items[0].tickets))
+	if bots != 3 || len(items[0].Tickets) != 1 {
+		t.Errorf("%d bots with %d tickets", bots, len(items[0].Tickets))
 	}
-	if e := w.do(0, created(items[0].table(), false)); len(e.notices) != 1 {
+	if e := w.do(0, created(items[0].ID(), false)); len(e.notices) != 1 {
 		t.Errorf("%d notices", len(e.notices))
 	}
 }
@@ -226,25 +225,25 @@ func TestPlacementOfTablesIsBalancedAndBounded(t *testing.T) {
 	w := newWorld(t, func(s *coordpb.Settings) { s.MaxTickets, s.MaxPending = 1000, 5 })
 	w.queued(160, "bench")
 	w.do(0, matchWith(1)) // enough tickets for 40 tables, but 6 shards accept 5 each
-	for _, sh := range w.shards {
-		if len(sh.outbox) != 5 {
-			t.Errorf("shard %d has %d unconfirmed tables", sh.id, len(sh.outbox))
+	for _, sh := range w.topology.Shards() {
+		if len(w.pending(sh.ID())) != 5 {
+			t.Errorf("shard %d has %d unconfirmed tables", sh.ID(), len(w.pending(sh.ID())))
 		}
 		last := uint64(0)
-		for i, item := range sh.outbox {
-			if seq := item.table().Seq(); seq <= last || item.create.GetAfter() != last {
-				t.Errorf("shard %d: number %d at place %d, after %d", sh.id, seq, i, item.create.GetAfter())
+		for i, item := range w.pending(sh.ID()) {
+			if seq := item.ID().Seq(); seq <= last || item.Create.GetAfter() != last {
+				t.Errorf("shard %d: number %d at place %d, after %d", sh.ID(), seq, i, item.Create.GetAfter())
 			}
-			last = item.table().Seq()
+			last = item.ID().Seq()
 		}
 	}
-	if w.waiting != 40 {
-		t.Errorf("%d wait", w.waiting)
+	if w.live.Waiting() != 40 {
+		t.Errorf("%d wait", w.live.Waiting())
 	}
 	if due, next := w.MatchDue(w.now); due || next != 0 {
 		t.Errorf("due %v, next %d though no shard takes a table", due, next)
 	}
-	w.do(0, created(w.shards[2].outbox[4].table(), false), created(w.shards[2].outbox[0].table(), false))
+	w.do(0, created(w.pending(3)[4].ID(), false), created(w.pending(3)[0].ID(), false))
 	if due, _ := w.MatchDue(w.now); !due {
 		t.Error("not due though a shard takes tables again")
 	}
@@ -254,18 +253,18 @@ func TestShardsThatDoNotAnswerArePassedOver(t *testing.T) {
 	w := newWorld(t, nil)
 	w.queued(4, "bench")
 	w.do(0, matchWith(1))
-	stuck := w.unconfirmed()[0].table().Shard()
+	stuck := w.unconfirmed()[0].ID().Shard()
 	w.do(1001)
 	for range 12 {
 		w.queued(4, "bench")
 		w.do(0, matchWith(1))
 		for _, item := range w.unconfirmed() {
-			if item.table().Shard() != stuck {
-				w.do(0, created(item.table(), false))
+			if item.ID().Shard() != stuck {
+				w.do(0, created(item.ID(), false))
 			}
 		}
 	}
-	if n := len(w.shard(stuck).outbox); n != 1 {
+	if n := len(w.pending(stuck)); n != 1 {
 		t.Errorf("the silent shard was asked for %d tables", n)
 	}
 	if c := w.Counts(); c.Tables != 12 || c.Waiting != 0 {
@@ -278,14 +277,14 @@ func TestSecretsDifferAndLeaveTheState(t *testing.T) {
 	w.queued(8, "bench")
 	w.do(0, matchWith(1))
 	items := w.unconfirmed()
-	if len(items) != 2 || bytes.Equal(items[0].create.Secret, items[1].create.Secret) {
+	if len(items) != 2 || bytes.Equal(items[0].Create.Secret, items[1].Create.Secret) {
 		t.Fatalf("%d tables, or equal secrets", len(items))
 	}
-	secret := items[0].create.Secret
+	secret := items[0].Create.Secret
 	if !bytes.Contains(w.bytes(), secret) {
 		t.Error("a replica could not repeat the creation")
 	}
-	w.do(0, created(items[0].table(), false))
+	w.do(0, created(items[0].ID(), false))
 	if bytes.Contains(w.bytes(), secret) {
 		t.Error("the secret stays in the state")
 	}
@@ -306,12 +305,12 @@ func TestModesSayHowManyPlay(t *testing.T) {
 	w.one(matchWith(1))
 	items := w.unconfirmed()
 	for _, item := range items {
-		if n := len(item.create.Seats); n != 2 || item.create.Game != "gomoku" || item.create.Dealer > 1 {
-			t.Errorf("%s for %d, dealer %d", item.create.Game, n, item.create.Dealer)
+		if n := len(item.Create.Seats); n != 2 || item.Create.Game != "gomoku" || item.Create.Dealer > 1 {
+			t.Errorf("%s for %d, dealer %d", item.Create.Game, n, item.Create.Dealer)
 		}
 	}
-	if len(items) != 2 || w.waiting != 1 {
-		t.Errorf("%d tables, %d wait", len(items), w.waiting)
+	if len(items) != 2 || w.live.Waiting() != 1 {
+		t.Errorf("%d tables, %d wait", len(items), w.live.Waiting())
 	}
 }
 
@@ -356,13 +355,13 @@ func TestPractice(t *testing.T) {
 	sat := make(map[uint64]bool)
 	for _, item := range all {
 		people := 0
-		for _, seat := range item.create.GetSeats() {
+		for _, seat := range item.Create.GetSeats() {
 			if seat.GetPlayer() != 0 {
 				people++
 				sat[seat.GetPlayer()] = true
 			}
 		}
-		if c := item.create; people != 1 || len(c.GetSeats()) != 4 || !c.GetUntimed() || c.GetQueue() != "practice" {
+		if c := item.Create; people != 1 || len(c.GetSeats()) != 4 || !c.GetUntimed() || c.GetQueue() != "practice" {
 			t.Errorf("%v", c)
 		}
 	}
@@ -374,8 +373,8 @@ func TestPractice(t *testing.T) {
 	w.queued(4, "bench")
 	w.do(0, matchWith(1))
 	for _, item := range w.unconfirmed() {
-		if item.create.GetUntimed() {
-			t.Errorf("%v", item.create)
+		if item.Create.GetUntimed() {
+			t.Errorf("%v", item.Create)
 		}
 	}
 }

@@ -2,20 +2,24 @@ package state
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/env"
+	"teahouse/node/coordinator/state/internal/queueconfig"
+	"teahouse/node/coordinator/state/internal/records"
+	"teahouse/node/coordinator/state/internal/rooms"
+	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/node/match"
 	"teahouse/pkg/game"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Three of the ways to a correspondence match: a queue, a room and a backend's order. Tickets wait by the leader's wall clock, which
-// commands carry, because log time passes only while the leader keeps waking up.
+// Correspondence tickets wait by the leader's wall clock, which commands carry, because log time passes only while the leader keeps
+// waking up.
 
 const (
 	ticketLastsMs = 14 * 24 * 3600 * 1000
@@ -23,326 +27,213 @@ const (
 	placeAgainMs = 100
 )
 
-func liveJoin(j *coordpb.MatchJoin) *coordpb.Join {
-	return &coordpb.Join{Player: j.GetPlayer(), Queue: j.GetQueue(), Mode: j.GetMode(), Hands: j.GetHands()}
-}
-
-// joinMatch gives the player a ticket, or the one that the key already has.
-func (s *State) joinMatch(j *coordpb.MatchJoin) Result {
-	p, code := s.session(j.GetPlayer(), j.GetEpoch())
+// joinMatch gives the player a correspondence ticket, or the one that the key already has.
+func (s *State) joinMatch(j *coordpb.MatchJoin) (ticket uint64, code game.Code) {
+	p, code := s.players.Sender(j)
 	if code != wirepb.Code_OK {
-		return Result{Code: code}
+		return 0, code
 	}
-	for _, k := range p.matchKeys {
+	for _, k := range p.Keys() {
 		if k.GetKey() == j.GetKey() && k.GetChallenge() == 0 {
-			return Result{Ticket: k.GetTicket()}
+			return k.GetTicket(), wirepb.Code_OK
 		}
 	}
-	key, code := s.keyOfKind(liveJoin(j), true)
+	key, code := s.config.Resolve(j, 0, true)
 	if code != wirepb.Code_OK {
-		return Result{Code: code}
+		return 0, code
 	}
-	if s.keepsOut(key.name, p) {
-		return Result{Code: wirepb.Code_QUEUE_UNKNOWN}
+	if s.config.ExcludesBot(key.Queue, p.Name) {
+		return 0, wirepb.Code_QUEUE_UNKNOWN
 	}
-	for _, id := range p.matchTickets {
-		if s.matchTickets[id].key == key {
-			return Result{Code: wirepb.Code_ALREADY_QUEUED, Ticket: id}
+	for _, id := range p.MatchTickets {
+		if s.matchTickets.Get(id).Key == key {
+			return id, wirepb.Code_ALREADY_QUEUED
 		}
 	}
-	t := &ticket{
-		players: []game.PlayerID{p.id}, rating: cmp.Or(j.GetRating(), s.unrated()), joinedMs: j.GetUnixMs(), key: key,
-		seats: []*coordpb.MatchSeat{{Player: uint64(p.id), Origin: p.origin, Rating: j.GetRating()}},
+	t := &tickets.Ticket{Rating: cmp.Or(j.GetRating(), s.config.DefaultRating()), JoinedMs: j.GetUnixMs(), Key: key}
+	t.AddSeat(&coordpb.MatchSeat{Player: uint64(p.ID), Origin: p.Origin(), Rating: j.GetRating()})
+	if code := s.issueMatchTicket(t); code != wirepb.Code_OK {
+		return 0, code
 	}
-	if code := s.issue(t); code != wirepb.Code_OK {
-		return Result{Code: code}
-	}
-	p.remember(&coordpb.MatchKey{Key: j.GetKey(), Ticket: t.id})
-	return Result{Ticket: t.id}
+	p.AddKey(&coordpb.MatchKey{Key: j.GetKey(), Ticket: t.ID})
+	return t.ID, wirepb.Code_OK
 }
-
-// remember adds a key to the player's latest ones.
-func (p *player) remember(key *coordpb.MatchKey) {
-	kept := p.matchKeys[max(0, len(p.matchKeys)+1-game.MaxMatches):]
-	p.matchKeys = append(slices.Clone(kept), key)
-}
-
-// issue numbers a new ticket and lets it wait, unless a limit forbids that.
-func (s *State) issue(t *ticket) game.Code {
-	if code := s.refuseSeats(t.seats); code != wirepb.Code_OK {
-		return code
-	}
-	s.lastTicket = s.fresh(s.lastTicket)
-	t.id = s.lastTicket
-	s.addTicket(t)
-	s.touchAll(t.players)
-	return wirepb.Code_OK
-}
-
-// refuseSeats returns the code of a limit that forbids these players one more match, or OK.
-func (s *State) refuseSeats(seats []*coordpb.MatchSeat) game.Code {
-	asked, most := make(map[uint64]int), int(s.settings.GetMaxOriginMatches())
-	for _, seat := range seats {
-		asked[seat.Origin]++
-		switch p := s.players.get(game.PlayerID(seat.Player)); {
-		case !s.admits(p.id):
-			return wirepb.Code_MAINTENANCE
-		case p.held() >= game.MaxMatches:
-			return wirepb.Code_MATCHES_FULL
-		case seat.Origin != 0 && most > 0 && s.originMatches[seat.Origin]+asked[seat.Origin] > most:
-			return wirepb.Code_MATCHES_ADDRESS_FULL
-		}
-	}
-	room := s.matchRoom()
-	for key, q := range s.matchQueues {
-		if key.name == ownTables { // each of these is about to be a match
-			room -= len(q.tickets)
-		}
-	}
-	if room <= 0 || s.shardsFull() || len(s.matchTickets) >= int(s.settings.GetMaxTickets()) {
-		return wirepb.Code_MATCHES_CLUSTER_FULL
-	}
-	return wirepb.Code_OK
-}
-
-// addTicket lets a ticket wait, at the place of its id.
-func (s *State) addTicket(t *ticket) {
-	q := s.matchQueues[t.key]
-	if q == nil {
-		q = &queue{}
-		s.matchQueues[t.key] = q
-	}
-	i, _ := slices.BinarySearchFunc(q.tickets, t.id, byTicket)
-	q.tickets, s.matchTickets[t.id] = slices.Insert(q.tickets, i, t), t
-	for _, seat := range t.seats {
-		p := s.players.get(game.PlayerID(seat.Player))
-		p.matchTickets = with(p.matchTickets, t.id)
-		count(s.originMatches, seat.Origin, 1)
-	}
-	s.matchChanges++
-}
-
-// removeTicket is the inverse of addTicket.
-func (s *State) removeTicket(t *ticket) {
-	q := s.matchQueues[t.key]
-	i, _ := slices.BinarySearchFunc(q.tickets, t.id, byTicket)
-	if q.tickets = slices.Delete(q.tickets, i, i+1); len(q.tickets) == 0 {
-		delete(s.matchQueues, t.key)
-	}
-	delete(s.matchTickets, t.id)
-	for _, seat := range t.seats {
-		p := s.players.get(game.PlayerID(seat.Player))
-		p.matchTickets = without(p.matchTickets, t.id)
-		count(s.originMatches, seat.Origin, -1)
-	}
-	s.matchChanges++
-}
-
-// dropTicket is lose for a waiting correspondence ticket.
-func (s *State) dropTicket(t *ticket, by game.PlayerID, code game.Code, e *Effects) {
-	s.removeTicket(t)
-	s.settleChallenges([]*ticket{t}, 0)
-	for _, id := range t.players {
-		why := code
-		if by != 0 && by != id {
-			why = wirepb.Code_PARTY_ENDED
-		}
-		if why != wirepb.Code_OK {
-			e.notify(s.players.get(id), &wirepb.MatchChanged{Kind: wirepb.MatchChanged_UNQUEUED, Ticket: t.id, Code: why})
-		}
-	}
-	s.touchAll(t.players)
-}
-
-// dropTickets ends some of the waiting tickets, oldest first. The caller calls forget.
-func (s *State) dropTickets(ends func(*ticket) bool, code game.Code, e *Effects) {
-	var ids []uint64
-	for id, t := range s.matchTickets {
-		if ends(t) {
-			ids = append(ids, id)
-		}
-	}
-	slices.Sort(ids)
-	for _, id := range ids {
-		s.dropTicket(s.matchTickets[id], 0, code, e)
-	}
-}
-
-// cancelMatch withdraws a ticket that has not matched. That of a challenge has: its players were told that the match starts.
-func (s *State) cancelMatch(c *coordpb.MatchCancel, e *Effects) Result {
-	p, code := s.session(c.GetPlayer(), c.GetEpoch())
-	switch {
-	case code != wirepb.Code_OK:
-		return Result{Code: code}
-	case !slices.Contains(p.matchTickets, c.GetTicket()), s.challenges.byID[c.GetTicket()] != nil:
-		return Result{Code: wirepb.Code_NO_TICKET}
-	}
-	s.dropTicket(s.matchTickets[c.GetTicket()], p.id, wirepb.Code_OK, e)
-	s.forget()
-	return Result{}
-}
-
-// startMatches ends the tickets that have expired, and makes matches of the others while shards take them.
-func (s *State) startMatches(m *coordpb.MatchTickets, e *Effects) Result {
-	if len(m.GetSeed()) != SeedLen {
-		return Result{Code: wirepb.Code_BAD_REQUEST}
-	}
-	s.dropTickets(func(t *ticket) bool { return t.joinedMs+ticketLastsMs <= m.GetUnixMs() }, wirepb.Code_WAS_AWAY, e)
-	for _, key := range slices.SortedFunc(maps.Keys(s.matchQueues), queueKey.compare) {
-		for _, table := range s.planMatches(key, m.GetUnixMs()).Tables {
-			sh := s.placeMatch(table.Tickets[0], s.now, true)
-			if sh == nil || s.matchRoom() == 0 {
-				break
-			}
-			var tickets []*ticket
-			for _, id := range table.Tickets {
-				tickets = append(tickets, s.matchTickets[id])
-			}
-			s.createMatch(sh, tickets, table.Bots, m.GetSeed(), e)
-			for _, t := range tickets {
-				s.removeTicket(t)
-			}
-		}
-	}
-	s.forget()
-	return Result{}
-}
-
-// planMatches runs the matcher on one queue. It sees only a player's oldest ticket, because a shard's refusal can return a second
-// one to the queue. During maintenance it sees only the testers' tickets, and the others wait.
-func (s *State) planMatches(key queueKey, unixMs uint64) match.Plan {
-	eligible, seen := &queue{}, make(map[game.PlayerID]bool)
-	for _, t := range s.matchQueues[key].tickets {
-		if s.admitsAll(t) && (t.play != nil || !seen[t.players[0]]) {
-			eligible.tickets, seen[t.players[0]] = append(eligible.tickets, t), true
-		}
-	}
-	if key.name != ownTables && s.allows(versions.Challenges) {
-		return s.planOpponents(key, eligible, unixMs)
-	}
-	return s.plan(key, eligible, unixMs)
-}
-
-// TicketsDue reports whether a MatchTickets would have an effect at this log time and Unix time. If not, next is the Unix time at
-// which to ask again although Agenda.Revision is the same; 0 = never.
-func (s *State) TicketsDue(now, unixMs uint64) (due bool, next uint64) {
-	sooner := func(at uint64) {
-		if at != 0 && (next == 0 || at < next) {
-			next = at
-		}
-	}
-	for _, t := range s.matchTickets {
-		sooner(t.joinedMs + ticketLastsMs)
-	}
-	if next != 0 && next <= unixMs {
-		return true, 0
-	}
-	if s.matchRoom() == 0 {
-		return false, next
-	}
-	for key := range s.matchQueues {
-		switch plan := s.planMatches(key, unixMs); {
-		case len(plan.Tables) == 0:
-			sooner(plan.NextMs)
-		case s.placeMatch(0, now, true) != nil:
-			return true, 0
-		default:
-			return false, unixMs + placeAgainMs
-		}
-	}
-	return false, next
-}
-
-func (s *State) showTicket(t *ticket, unixMs uint64) *wirepb.MatchTicket {
-	return &wirepb.MatchTicket{
-		Ticket: t.id, Queue: t.key.name, Mode: t.key.mode, Hands: t.key.hands, WaitedMs: uint32(min(unixMs-min(unixMs, t.joinedMs), ticketLastsMs)),
-		Game: cmp.Or(t.play.GetGame(), mode(s.queueSettings(t.key.name), t.key.mode).GetGame()),
-	}
-}
-
-// privateTicket returns a ticket without players for a match with these settings.
-func privateTicket(play *coordpb.RoomPlay) *ticket {
-	return &ticket{play: play, key: queueKey{modeKey{ownTables, play.GetGame()}, 1, play.GetHands()}}
-}
-
-func (t *ticket) add(seat *coordpb.MatchSeat) {
-	t.players, t.seats = append(t.players, game.PlayerID(seat.Player)), append(t.seats, seat)
-}
-
-// seatOf returns the seat that a player of a room's correspondence ticket has chosen, from 1; 0 = none.
-func (t *ticket) seatOf(id game.PlayerID) int {
-	if i := slices.Index(t.players, id); i >= 0 {
-		return int(t.seats[i].GetChosen())
-	}
-	return 0
-}
-
-func (r *room) correspondence() bool { return r.play.GetTimers().GetCorrespondence() }
 
 // startRoomMatch gives a room's members one ticket and closes the room. A ready member may be disconnected or at a live table.
-func (s *State) startRoomMatch(r *room, a *coordpb.RoomAct, e *Effects) game.Code {
-	t := privateTicket(proto.CloneOf(r.play))
-	t.joinedMs, t.play.Seats = a.GetUnixMs(), uint32(r.tableSize())
-	for _, m := range r.members {
-		t.add(&coordpb.MatchSeat{
-			Player: uint64(m.player), Origin: s.players.get(m.player).origin, Rating: purse(a.GetPurses(), m.player).GetRating(), Chosen: m.seat,
+func (s *State) startRoomMatch(r *rooms.Room, a *coordpb.RoomAct, e *Effects) game.Code {
+	t := tickets.Private(proto.CloneOf(r.Play()))
+	t.JoinedMs, t.Play.Seats = a.GetUnixMs(), uint32(r.TableSize())
+	for _, m := range r.Members() {
+		t.AddSeat(&coordpb.MatchSeat{
+			Player: uint64(m.Player), Origin: s.players.Get(m.Player).Origin(), Rating: tickets.Purse(a.GetPurses(), m.Player).GetRating(), Chosen: m.Seat,
 		})
 	}
 	switch {
 	case !a.GetCorrespondence():
 		return wirepb.Code_BAD_REQUEST
-	case slices.ContainsFunc(r.members[1:], func(m roomMember) bool { return !m.ready }), t.bots() > 0 && !r.play.GetBots():
+	case r.Has(func(m rooms.Member) bool { return !m.Ready && m.Player != r.Host() }), t.Bots() > 0 && !t.Play.GetBots():
 		return wirepb.Code_ROOM_UNREADY
-	case !s.playable(r.play.GetGame()):
+	case !s.topology.Playable(t.Play.GetGame()):
 		return wirepb.Code_QUEUE_FULL
 	}
-	if code := s.issue(t); code != wirepb.Code_OK {
+	if code := s.issueMatchTicket(t); code != wirepb.Code_OK {
 		return code
 	}
-	for _, id := range t.players {
-		s.exit(s.players.get(id), wirepb.Code_OK, e)
+	for _, id := range t.Players {
+		s.leaveRoom(s.players.Get(id), wirepb.Code_OK, e)
 	}
 	return wirepb.Code_OK
 }
 
-// orderedName returns the name that the leader has found for a seat of an order, or "".
-func orderedName(o *coordpb.Order, seat int) string {
-	if seat < len(o.GetNames()) {
-		return o.GetNames()[seat]
+// issueMatchTicket numbers a new ticket and lets it wait, unless a limit forbids that.
+func (s *State) issueMatchTicket(t *tickets.Ticket) game.Code {
+	if code := s.checkMatchLimits(t.Seats); code != wirepb.Code_OK {
+		return code
 	}
-	return ""
+	t.ID = s.nextID()
+	s.addMatchTicket(t)
+	s.players.TouchAll(t.Players...)
+	return wirepb.Code_OK
 }
 
-// refuseSeat says why a backend cannot seat a player in a correspondence match. name is the one in its order.
-func (s *State) refuseSeat(id game.PlayerID, name string) error {
-	switch p := s.players.get(id); {
-	case p == nil && (name == "" || uint64(id) > s.lastPlayer):
-		return game.Errorf(wirepb.Code_NOT_FOUND, "player %d is unknown", uint64(id))
-	case s.revoked.BanEnd(uint64(id)) != 0:
-		return game.Errorf(wirepb.Code_BANNED, "player %d is banned", uint64(id))
-	case !s.admits(id):
-		return game.Errorf(wirepb.Code_MAINTENANCE, "no new tables start during maintenance")
-	case p != nil && p.held() >= game.MaxMatches:
-		return game.Errorf(wirepb.Code_MATCHES_FULL, "player %d already has %d correspondence matches and tickets", uint64(id), game.MaxMatches)
-	}
-	return nil
-}
-
-// orderMatch creates a backend's match, which RefusePlay has accepted. It counts against no address.
-func (s *State) orderMatch(m *coordpb.OpenTable, e *Effects) game.Code {
-	t, order := privateTicket(m.GetPlay()), m.GetPlay().GetOrder()
-	t.id = s.fresh(s.lastTicket)
-	sh := s.placeMatch(t.id, s.now, true)
-	if sh == nil || !s.playable(t.play.GetGame()) {
-		return wirepb.Code_QUEUE_FULL
-	}
-	s.lastTicket = t.id
-	for seat, id := range order.GetSeats() {
-		if id != 0 {
-			s.recall(game.PlayerID(id), orderedName(order, seat))
-			t.add(&coordpb.MatchSeat{Player: id, Rating: purse(m.GetPurses(), game.PlayerID(id)).GetRating()})
+// checkMatchLimits returns the code of a limit that forbids these players one more match, or OK.
+func (s *State) checkMatchLimits(seats []*coordpb.MatchSeat) game.Code {
+	limits, asked := s.config.Settings(), make(map[uint64]int)
+	most := int(limits.GetMaxOriginMatches())
+	for _, seat := range seats {
+		p, origin := s.players.Get(game.PlayerID(seat.Player)), seat.Origin
+		asked[origin]++
+		held := s.matches.SeatsFrom(origin) + s.matchTickets.SeatsFrom(origin) + s.challenges.SeatsFrom(origin)
+		switch {
+		case !s.admits(p.ID):
+			return wirepb.Code_MAINTENANCE
+		case p.Held() >= game.MaxMatches:
+			return wirepb.Code_MATCHES_FULL
+		case origin != 0 && most > 0 && held+asked[origin] > most:
+			return wirepb.Code_MATCHES_ADDRESS_FULL
 		}
 	}
-	s.createMatch(sh, []*ticket{t}, len(order.GetSeats())-len(t.players), m.GetSeed(), e)
+	free := s.capacity.FreeMatches() - s.matchTickets.WaitingPrivate() // each of those is about to be a match
+	if free <= 0 || s.capacity.ShardsFull() || s.matchTickets.Len() >= int(limits.GetMaxTickets()) {
+		return wirepb.Code_MATCHES_CLUSTER_FULL
+	}
 	return wirepb.Code_OK
+}
+
+// addMatchTicket lets a ticket wait, and records it with its players.
+func (s *State) addMatchTicket(t *tickets.Ticket) {
+	s.matchTickets.Add(t)
+	for _, id := range t.Players {
+		p := s.players.Get(id)
+		p.MatchTickets = records.With(p.MatchTickets, t.ID)
+	}
+}
+
+// removeMatchTicket is the inverse of addMatchTicket.
+func (s *State) removeMatchTicket(t *tickets.Ticket) {
+	s.matchTickets.Remove(t)
+	for _, id := range t.Players {
+		p := s.players.Get(id)
+		p.MatchTickets = records.Without(p.MatchTickets, t.ID)
+	}
+}
+
+// endMatchTicket ends a waiting ticket without a match; see reasonFor. The caller calls Evict.
+func (s *State) endMatchTicket(t *tickets.Ticket, by game.PlayerID, code game.Code, e *Effects) {
+	s.removeMatchTicket(t)
+	s.challenges.Settle(t.ID, 0)
+	for _, id := range t.Players {
+		if why := reasonFor(id, by, code); why != wirepb.Code_OK {
+			e.matchChanged(s.players.Get(id), &wirepb.MatchChanged{Kind: wirepb.MatchChanged_UNQUEUED, Ticket: t.ID, Code: why})
+		}
+	}
+	s.players.TouchAll(t.Players...)
+}
+
+// cancelMatch withdraws a waiting ticket. That of a challenge stays, because its players already know that the match starts.
+func (s *State) cancelMatch(c *coordpb.MatchCancel, e *Effects) game.Code {
+	p, code := s.players.Sender(c)
+	switch {
+	case code != wirepb.Code_OK:
+		return code
+	case !slices.Contains(p.MatchTickets, c.GetTicket()), s.challenges.Get(c.GetTicket()) != nil:
+		return wirepb.Code_NO_TICKET
+	}
+	s.endMatchTicket(s.matchTickets.Get(c.GetTicket()), p.ID, wirepb.Code_OK, e)
+	s.players.Evict()
+	return wirepb.Code_OK
+}
+
+// pairMatches ends the tickets that have expired, and pairs the others while shards take their matches.
+func (s *State) pairMatches(m *coordpb.MatchTickets, e *Effects) game.Code {
+	if len(m.GetSeed()) != SeedLen {
+		return wirepb.Code_BAD_REQUEST
+	}
+	for _, t := range s.matchTickets.OldestFirst(func(t *tickets.Ticket) bool { return t.JoinedMs+ticketLastsMs <= m.GetUnixMs() }) {
+		s.endMatchTicket(t, 0, wirepb.Code_WAS_AWAY, e)
+	}
+	for _, key := range s.matchTickets.Keys() {
+		for _, table := range s.planMatches(key, m.GetUnixMs()).Tables {
+			shard := s.capacity.PlaceMatch(table.Tickets[0], s.now)
+			if shard == 0 || s.capacity.FreeMatches() == 0 {
+				break
+			}
+			paired := s.matchTickets.Planned(table)
+			s.createMatch(shard, paired, table.Bots, m.GetSeed(), e)
+			for _, t := range paired {
+				s.removeMatchTicket(t)
+			}
+		}
+	}
+	s.players.Evict()
+	return wirepb.Code_OK
+}
+
+// planMatches runs the matcher on one queue. It sees only a player's oldest ticket, because a shard's refusal can return a second
+// one to the queue. During maintenance it sees only the testers' tickets, and the others wait.
+func (s *State) planMatches(key queueconfig.Key, unixMs uint64) match.Plan {
+	var eligible []*tickets.Ticket
+	seen := make(map[game.PlayerID]bool)
+	for _, t := range s.matchTickets.Queue(key) {
+		second := t.Play == nil && seen[t.Players[0]]
+		if s.admits(t.Players...) && !second {
+			eligible, seen[t.Players[0]] = append(eligible, t), true
+		}
+	}
+	settings := s.config.Matcher(key.ModeKey)
+	if key.Queue == queueconfig.Private || !s.env.Allows(versions.Challenges) {
+		return tickets.Plan(key, eligible, unixMs, settings)
+	}
+	return tickets.PlanOpponents(eligible, unixMs, settings, func(id game.PlayerID) []game.TableID { return s.players.Get(id).Matches })
+}
+
+// TicketsDue reports whether a MatchTickets would have an effect at this log time and Unix time. If not, next is the Unix time at
+// which to ask again although Agenda.Revision is the same; 0 = never.
+func (s *State) TicketsDue(now, unixMs uint64) (due bool, next uint64) {
+	expiry := s.matchTickets.FirstExpiry(ticketLastsMs)
+	if expiry != 0 && expiry <= unixMs {
+		return true, 0
+	}
+	if s.capacity.FreeMatches() == 0 {
+		return false, expiry
+	}
+	due, next = s.matchTickets.Due(func(key queueconfig.Key) match.Plan { return s.planMatches(key, unixMs) })
+	if due && s.capacity.PlaceMatch(0, now) == 0 {
+		return false, unixMs + placeAgainMs
+	}
+	if due {
+		return true, 0
+	}
+	return false, env.Earlier(expiry, next)
+}
+
+// MatchPlay returns what a correspondence queue plays, with its name and the defaults of mode and hands filled in.
+func (s *State) MatchPlay(queue, mode string, hands uint32) (*coordpb.RoomPlay, game.Code) {
+	key, code := s.config.Resolve(&coordpb.MatchJoin{Queue: queue, Mode: mode, Hands: hands}, 0, true)
+	if code != wirepb.Code_OK {
+		return nil, code
+	}
+	play := s.config.Play(key.ModeKey)
+	play.Queue, play.Mode, play.Hands = key.Queue, key.Mode, key.Hands
+	return play, wirepb.Code_OK
 }

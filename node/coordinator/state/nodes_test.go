@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/topology"
 	"teahouse/node/placement"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -39,9 +40,9 @@ func (s *State) arrive() (commands []*coordpb.Command) {
 			commands = append(commands, &coordpb.Command{Body: &coordpb.Command_Arranged{Arranged: &coordpb.Arranged{Group: uint32(id), Members: number}}})
 		}
 	}
-	add(0, s.arranging)
-	for _, sh := range s.shards {
-		add(sh.id, sh.arranging)
+	add(0, s.View().Arranging)
+	for _, sh := range s.View().Shards {
+		add(game.GroupID(sh.Id), sh.Arranging)
 	}
 	return commands
 }
@@ -57,7 +58,7 @@ func (s *State) nextStep() placement.Step {
 
 func TestWhoMayJoin(t *testing.T) {
 	w := newWorld(t, nil)
-	number := w.members.GetNumber()
+	number := w.topology.Members().GetNumber()
 	edited := func(edit func(*coordpb.Replace)) *coordpb.Command {
 		c := joining("node-4")
 		edit(c.GetReplace())
@@ -74,13 +75,13 @@ func TestWhoMayJoin(t *testing.T) {
 		"an unknown binary":   {edited(func(r *coordpb.Replace) { r.Versions = nil }), wirepb.Code_BAD_REQUEST},
 		"a node without disk": {edited(func(r *coordpb.Replace) { r.Server = "" }), wirepb.Code_BAD_REQUEST},
 	} {
-		if got := w.one(test.command).Code; got != test.want || w.members.GetNumber() != number {
+		if got := w.one(test.command).Code; got != test.want || w.topology.Members().GetNumber() != number {
 			t.Errorf("%s: %v, want %v", name, got, test.want)
 		}
 	}
 	for range 2 { // a repetition changes nothing
-		if got := w.one(joining("node-0")).Code; got != wirepb.Code_OK || w.members.GetNumber() != number+1 {
-			t.Fatalf("node-0: %v, list %d", got, w.members.GetNumber())
+		if got := w.one(joining("node-0")).Code; got != wirepb.Code_OK || w.topology.Members().GetNumber() != number+1 {
+			t.Fatalf("node-0: %v, list %d", got, w.topology.Members().GetNumber())
 		}
 	}
 	if v := w.View(); v.Members.Members[0].Name != "node-0" || !slices.Equal(v.Voters, []string{"node-1", "node-2", "node-3"}) {
@@ -109,14 +110,14 @@ func TestNodesComeAndGo(t *testing.T) {
 				}
 				return
 			}
-			if got := w.one(Arrangement(step, w.members.GetNumber())).Code; got != wirepb.Code_OK {
+			if got := w.one(Arrangement(step, w.topology.Members().GetNumber())).Code; got != wirepb.Code_OK {
 				t.Fatalf("%+v: %v", step, got)
 			}
 		}
 		t.Fatal("no rest")
 	}
 	rest()
-	if len(w.View().Shards) != 6 || w.members.GetNumber() != 1 {
+	if len(w.View().Shards) != 6 || w.topology.Members().GetNumber() != 1 {
 		t.Fatalf("the planner changes a cluster that has just begun: %+v", w.View())
 	}
 	w.one(joining("node-4"))
@@ -128,13 +129,13 @@ func TestNodesComeAndGo(t *testing.T) {
 	for i := range 40 { // tables land on the new shards too
 		w.queued(4, "bench")
 		for _, id := range w.do(0, matchWith(byte(i))).Outbox {
-			for _, item := range w.shard(id).outbox {
-				w.one(created(item.table(), false))
+			for _, item := range w.pending(id) {
+				w.one(created(item.ID(), false))
 			}
 		}
 	}
-	if w.shard(7).open == 0 || w.shard(8).open == 0 {
-		t.Errorf("new shards have %d and %d tables", w.shard(7).open, w.shard(8).open)
+	if w.tables.OnShard(7) == 0 || w.tables.OnShard(8) == 0 {
+		t.Errorf("new shards have %d and %d tables", w.tables.OnShard(7), w.tables.OnShard(8))
 	}
 
 	if got := w.one(draining("node-9", false)).Code; got != wirepb.Code_NOT_FOUND {
@@ -146,7 +147,7 @@ func TestNodesComeAndGo(t *testing.T) {
 	if got := w.one(draining("node-3", false)).Code; got != wirepb.Code_UNAVAILABLE {
 		t.Errorf("a second one, with three left: %v", got)
 	}
-	tables := w.tables.len()
+	tables := w.tables.Len()
 	for range 100 { // two shards wait for their tables to end
 		step := w.nextStep()
 		if step.Empty() {
@@ -156,19 +157,19 @@ func TestNodesComeAndGo(t *testing.T) {
 			}
 			break
 		}
-		w.one(Arrangement(step, w.members.GetNumber()))
+		w.one(Arrangement(step, w.topology.Members().GetNumber()))
 	}
 	if v := w.View(); len(v.Members.Members) != 3 || !slices.Contains(v.Members.Retired, "node-2.disk") || slices.Contains(v.Voters, "node-2") {
 		t.Errorf("node-2 is still there: %+v", v)
 	}
-	if w.tables.len() != tables {
+	if w.tables.Len() != tables {
 		t.Error("tables have ended")
 	}
 	if got := w.one(replace("node-2", "node-2.disk")).Code; got != wirepb.Code_SUPERSEDED {
 		t.Errorf("node-2 comes back: %v", got)
 	}
-	for id, table := range w.tables.all() {
-		w.one(ended(id, table.players...))
+	for id, table := range w.allTables {
+		w.one(ended(id, table.Players()...))
 	}
 	rest()
 	if v := w.View(); len(v.Shards) != 6 || len(v.Members.Closed) != 2 || v.Members.Shards != 8 {
@@ -211,7 +212,7 @@ func TestArrangementsFit(t *testing.T) {
 			case "replace":
 				do(replace(name, fmt.Sprintf("%s.disk%d", name, n)))
 			case "retire":
-				do(tend(&coordpb.Tend{Retire: rapid.Uint32Range(1, uint32(len(s.shards))).Draw(t, "shard")}))
+				do(tend(&coordpb.Tend{Retire: rapid.Uint32Range(1, uint32(len(s.topology.Shards()))).Draw(t, "shard")}))
 			case "wish":
 				do(tend(&coordpb.Tend{
 					Node: name, Zone: new(rapid.SampledFrom([]string{"", "a", "b"}).Draw(t, "zone")),
@@ -219,7 +220,7 @@ func TestArrangementsFit(t *testing.T) {
 				}))
 			case "plan":
 				if step := s.nextStep(); !step.Empty() {
-					late = Arrangement(step, s.members.GetNumber())
+					late = Arrangement(step, s.topology.Members().GetNumber())
 					if got := do(late); got != wirepb.Code_OK {
 						t.Fatalf("%+v: %v", step, got)
 					}
@@ -261,41 +262,43 @@ func TestArrangementsFit(t *testing.T) {
 // TestCreationOnItsWay: a shard that retires ends only after the tables that were on their way to it, and gets no others.
 func TestCreationOnItsWay(t *testing.T) {
 	w := newWorld(t, nil)
-	tell := func(step placement.Step) game.Code { return w.one(Arrangement(step, w.members.GetNumber())).Code }
-	for id := range uint32(len(w.shards)) {
+	tell := func(step placement.Step) game.Code {
+		return w.one(Arrangement(step, w.topology.Members().GetNumber())).Code
+	}
+	for id := range uint32(len(w.topology.Shards())) {
 		w.queued(4, "bench")
 		w.do(0, matchWith(byte(id)))
 	}
-	i := slices.IndexFunc(w.shards, func(sh *shard) bool { return len(sh.outbox) > 0 })
-	sh := w.shards[i]
-	if got := tell(placement.Step{Retire: uint32(sh.id)}); got != wirepb.Code_OK {
+	i := slices.IndexFunc(w.topology.Shards(), func(sh *topology.Shard) bool { return len(w.pending(sh.ID())) > 0 })
+	sh := w.topology.Shards()[i]
+	if got := tell(placement.Step{Retire: uint32(sh.ID())}); got != wirepb.Code_OK {
 		t.Fatalf("retire: %v", got)
 	}
-	pending := len(sh.outbox)
-	for n := range 4 * len(w.shards) {
+	pending := len(w.pending(sh.ID()))
+	for n := range 4 * len(w.topology.Shards()) {
 		w.queued(4, "bench")
 		w.do(0, matchWith(byte(n)))
 	}
-	if len(sh.outbox) != pending {
-		t.Errorf("it gets %d more tables", len(sh.outbox)-pending)
+	if len(w.pending(sh.ID())) != pending {
+		t.Errorf("it gets %d more tables", len(w.pending(sh.ID()))-pending)
 	}
 	refused := func(when string) {
 		t.Helper()
-		if got := tell(placement.Step{Close: uint32(sh.id)}); got != wirepb.Code_BAD_REQUEST {
+		if got := tell(placement.Step{Close: uint32(sh.ID())}); got != wirepb.Code_BAD_REQUEST {
 			t.Errorf("it ends %s: %v", when, got)
 		}
 	}
 	refused("while creations are on their way")
 	var tables []game.TableID
-	for len(sh.outbox) > 0 {
-		tables = append(tables, sh.outbox[0].table())
-		w.one(created(sh.outbox[0].table(), false))
+	for len(w.pending(sh.ID())) > 0 {
+		tables = append(tables, w.pending(sh.ID())[0].ID())
+		w.one(created(w.pending(sh.ID())[0].ID(), false))
 	}
 	for _, id := range tables {
 		refused("with open tables")
-		w.one(ended(id, w.tables.get(id).players...))
+		w.one(ended(id, w.tables.Get(id).Players()...))
 	}
-	if got := tell(placement.Step{Close: uint32(sh.id)}); got != wirepb.Code_OK {
+	if got := tell(placement.Step{Close: uint32(sh.ID())}); got != wirepb.Code_OK {
 		t.Errorf("it does not end: %v", got)
 	}
 }
@@ -307,7 +310,7 @@ func TestWishes(t *testing.T) {
 		wish *coordpb.Tend
 		want game.Code
 	}{
-		"too many votes":   {&coordpb.Tend{Votes: new(uint32(maxReplicas + 1))}, wirepb.Code_BAD_REQUEST},
+		"too many votes":   {&coordpb.Tend{Votes: new(uint32(topology.MaxReplicas + 1))}, wirepb.Code_BAD_REQUEST},
 		"no such shard":    {&coordpb.Tend{Retire: 99}, wirepb.Code_NOT_FOUND},
 		"a zone of nobody": {&coordpb.Tend{Node: "node-9", Zone: new("a")}, wirepb.Code_NOT_FOUND},
 		"a zone":           {&coordpb.Tend{Node: "node-1", Zone: new("a")}, wirepb.Code_OK},
@@ -327,7 +330,7 @@ func TestWishes(t *testing.T) {
 	if step := w.nextStep(); step.Close != 2 {
 		t.Errorf("shard 2 does not end: %+v", step)
 	}
-	restore := Arrangement(placement.Step{Restore: 2}, w.members.GetNumber())
+	restore := Arrangement(placement.Step{Restore: 2}, w.topology.Members().GetNumber())
 	if got := w.one(restore).Code; got != wirepb.Code_BAD_REQUEST {
 		t.Errorf("it gets tables again: %v", got)
 	}

@@ -27,12 +27,12 @@ func TestNumbersTellNothingOfOthers(t *testing.T) {
 				seq := uint64(0)
 				made := slices.Clone(w.unconfirmed())
 				for _, item := range made {
-					if id := item.table(); item.tickets[0].players[0] == p.Player {
+					if id := item.ID(); item.Tickets[0].Players[0] == p.Player {
 						seq = id.Seq()
 					}
 				}
 				for _, item := range made {
-					w.do(0, created(item.table(), false))
+					w.do(0, created(item.ID(), false))
 				}
 				told[i] = append(told[i], uint64(p.Player), p.Epoch, r.Ticket, seq)
 			}

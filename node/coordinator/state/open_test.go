@@ -39,13 +39,13 @@ func TestOrderedTables(t *testing.T) {
 	expect("its key, before the shard confirms", order("k", c, 0), wirepb.Code_ALREADY_DECIDED)
 	expect("its player, before the shard confirms", order("other", a, c), wirepb.Code_ALREADY_QUEUED)
 
-	refused := w.unconfirmed()[0].table()
+	refused := w.unconfirmed()[0].ID()
 	expect("a refusal by the shard", created(refused, true), wirepb.Code_OK)
-	if r, _ := w.Receipt([]byte("k")); r != nil || w.waiting != 0 || len(w.tickets) != 0 {
-		t.Fatalf("after a refusal: receipt %v, %d tickets, %d waiting", r, len(w.tickets), w.waiting)
+	if r, _ := w.Receipt([]byte("k")); r != nil || w.live.Waiting() != 0 || w.live.Len() != 0 {
+		t.Fatalf("after a refusal: receipt %v, %d tickets, %d waiting", r, w.live.Len(), w.live.Waiting())
 	}
 	expect("the order again", order("k", b, 0, a, 0), wirepb.Code_OK)
-	create := w.unconfirmed()[0].create
+	create := w.unconfirmed()[0].Create
 	if s := create.Seats; s[0].Player != uint64(b) || s[1].Name != "bot-1" || s[2].Player != uint64(a) || s[3].Name != "bot-2" || !create.Unrated {
 		t.Errorf("the table is %v", create)
 	}
@@ -76,7 +76,7 @@ func TestPlacingTheSamePlayersAgain(t *testing.T) {
 	if code := place(uint64(a.Player)).Code; code != wirepb.Code_IN_ROOM {
 		t.Errorf("a part of the room: got %v, want IN_ROOM", code)
 	}
-	if again := place(uint64(b.Player), uint64(a.Player)); again.Code != wirepb.Code_OK || len(w.rooms) != 1 || w.Room(a.Player).Ticket != again.Ticket {
-		t.Errorf("the whole room: %v, %d rooms", again.Code, len(w.rooms))
+	if again := place(uint64(b.Player), uint64(a.Player)); again.Code != wirepb.Code_OK || w.rooms.Len() != 1 || w.Room(a.Player).Ticket != again.Ticket {
+		t.Errorf("the whole room: %v, %d rooms", again.Code, w.rooms.Len())
 	}
 }

@@ -1,168 +1,97 @@
 package state
 
 import (
-	"cmp"
 	"slices"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/outbox"
+	"teahouse/node/coordinator/state/internal/tickets"
+	"teahouse/node/internal/creation"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
-// created applies a shard's answer to an item of its outbox. An item that is no longer there was
-// answered before.
-func (s *State) created(c *coordpb.Created, e *Effects) Result {
-	if m := s.matchAt(game.TableID(c.GetTable())); m != nil {
-		s.matchCreated(m, c, e)
-		return Result{}
+// send puts a numbered item into its shard's outbox, for the leader to deliver.
+func (s *State) send(item *outbox.Item, e *Effects) {
+	shard := item.ID().Shard()
+	s.outboxes.Of(shard).Add(item)
+	if !slices.Contains(e.Outbox, shard) {
+		e.Outbox = append(e.Outbox, shard)
 	}
-	if s.reserved(c) {
-		return Result{}
+}
+
+func refusal(item game.TableID) *coordpb.Created {
+	return &coordpb.Created{Table: uint64(item), Refused: true}
+}
+
+// answered applies a shard's answer to an item of its outbox. An item that is no longer there was answered before.
+func (s *State) answered(c *coordpb.Created, e *Effects) game.Code {
+	item := s.outboxes.Find(game.TableID(c.GetTable()))
+	if item == nil {
+		return wirepb.Code_OK
 	}
-	if item := s.pendingAt(game.TableID(c.GetTable())); item != nil && item.create.GetWithdrawn() {
-		return s.tombstoneAnswered(c)
+	kind, box := item.Kind(), s.outboxes.Of(item.ID().Shard())
+	if kind.IsTombstone() && !c.GetRefused() { // this answers the withdrawn item, so the leader must still send the tombstone
+		return wirepb.Code_TABLE_GONE
 	}
-	item := s.takePending(game.TableID(c.GetTable()))
+	s.outboxes.Take(item.ID())
 	switch {
-	case item == nil:
-	case item.create.Arrival != nil:
+	case kind.IsTombstone():
+	case kind == creation.Reservation:
+		s.reservationAnswered(item, c)
+	case kind == creation.Arrival:
 		s.arrivalAnswered(item, c, e)
-	case c.GetRefused() && c.GetPermanent(): // the shard is not at fault, and another attempt would fail too
-		for _, t := range item.tickets {
-			t.table = 0
-			s.enqueue(t)
-			if t.play.GetOrder() != nil { // its players never queued
-				s.lose(t, 0, wirepb.Code_OK, e)
-			} else {
-				s.lose(t, 0, wirepb.Code_QUEUE_CLOSED, e)
-			}
-			s.forget()
-		}
-	case c.GetRefused():
-		for _, t := range item.tickets {
-			s.requeue(t, e)
-		}
-		s.shard(item.table().Shard()).refusedUntil = s.now + uint64(s.settings.GetPassOverMs())
+	case item.Match != 0:
+		s.matchAnswered(item, c, e)
+	case !c.GetRefused():
+		e.notices = append(e.notices, s.confirmTable(item, e)...)
 	default:
-		e.notices = append(e.notices, s.seat(item, e)...)
+		for _, t := range item.Tickets {
+			s.requeue(t, c.GetPermanent(), e)
+		}
+		if !c.GetPermanent() { // otherwise the shard is not at fault
+			box.PauseLive()
+		}
 	}
-	return Result{}
+	return wirepb.Code_OK
 }
 
-// requeue returns a refused ticket to its place in the queue, or ends it if it could not be issued now.
-func (s *State) requeue(t *ticket, e *Effects) {
-	t.table = 0
-	s.enqueue(t)
+// requeue returns a refused live ticket to its place in the queue. It ends one that could not be issued now, or whose table every
+// shard would refuse.
+func (s *State) requeue(t *tickets.Ticket, permanent bool, e *Effects) {
+	s.live.Add(t)
+	closed := s.env.Allows(versions.Presence) && !s.config.Offers(t.Key, false)
 	switch {
-	case t.play.GetOrder() != nil: // the leader orders again while the backend waits
-		s.lose(t, 0, wirepb.Code_OK, e)
-	case s.allows(versions.Presence) && !s.offered(t.key):
-		s.lose(t, 0, wirepb.Code_QUEUE_CLOSED, e)
-	case !s.admitsAll(t):
-		s.lose(t, 0, wirepb.Code_MAINTENANCE, e)
+	case t.Order() != nil: // its players never queued, and the leader orders again while the backend waits
+		s.endTicket(t, 0, wirepb.Code_OK, e)
+	case permanent, closed:
+		s.endTicket(t, 0, wirepb.Code_QUEUE_CLOSED, e)
+	case !s.admits(t.Players...):
+		s.endTicket(t, 0, wirepb.Code_MAINTENANCE, e)
 	default:
-		s.loseIfUnsupported(t, e)
+		s.endIfUnsupported(t, e)
 	}
-	s.forget()
+	s.players.Evict()
 }
 
-// seat records a confirmed table, and binds its players.
-func (s *State) seat(item *pending, e *Effects) []notice {
-	id := item.table()
-	t := &roomTable{id: id}
-	if len(item.tickets) > 0 && s.allows(versions.Choices) {
-		t.modeKey = item.tickets[0].key.modeKey
-	}
-	if s.allows(versions.Policies) {
-		t.unwatched = s.closed(&coordpb.RoomPlay{Game: item.create.Game, Unwatched: item.create.Unwatched, Timers: item.create.Timers})
-	}
-	if r := s.receiptOf(item); r != nil {
-		t.owner, t.key = r.GetOwner(), item.create.GetKey()
-	}
-	if item.create.Open != nil {
-		t.chairs = newChairs(item)
-	}
-	s.tables.put(id, t)
-	s.shard(id.Shard()).open++
-	return s.bind(item, t, e)
-}
-
-// bind binds the players of a confirmed creation or arrival to their table, and returns their notices.
-func (s *State) bind(item *pending, t *roomTable, e *Effects) (notices []notice) {
-	if r := s.receiptOf(item); r != nil {
-		s.receipts.add(r)
-	}
-	id, before, lineup := t.id, len(t.players), s.lineupOf(item)
-	for _, tk := range item.tickets {
-		delete(s.tickets, tk.id)
-		if tk.play == nil {
-			e.waits = append(e.waits, wait{waitKind{tk.key, len(tk.players)}, s.now - min(s.now, tk.joinedMs)})
-		}
-		for _, one := range tk.players {
-			p := s.players.get(one)
-			if p == nil || p.ticket != tk.id {
-				continue
-			}
-			p.ticket, p.table = 0, id
-			if s.allows(versions.Rooms) {
-				p.played = played{table: id, modeKey: tk.key.modeKey, hands: tk.key.hands, lineup: lineup}
-			}
-			// A rematch keeps the teams.
-			p.played.seat = uint32(1 + slices.IndexFunc(item.create.Seats, func(s *linkpb.Seat) bool { return s.Player == uint64(one) && s.Team != 0 }))
-			t.players = append(t.players, p.id)
-			if t.chairs != nil {
-				s.confirmStay(t, p, e)
-			}
-			if t.chairs == nil || p.openTables {
-				notices = append(notices, notice{player: p.id, gateway: p.gateway, session: p.session, epoch: p.epoch, ticket: tk.id, table: id, open: t.chairs != nil})
-			}
-		}
-		if r := tk.room; r != nil && r.ticket == tk.id {
-			r.ticket, r.table = 0, id
-			if lineup.GetRoom() != 0 {
-				s.passOn(r, lineup)
-			}
-			s.changed(r, e)
+// Outboxes lists the shards that have not answered all of their items.
+func (s *State) Outboxes() (ids []game.GroupID) {
+	for _, sh := range s.topology.Shards() {
+		if len(s.outboxes.Of(sh.ID()).Items()) > 0 {
+			ids = append(ids, sh.ID())
 		}
 	}
-	slices.Sort(t.players)
-	s.countSeated(t, len(t.players)-before)
-	if t.chairs != nil {
-		s.index(t)
-	}
-	return notices
+	return ids
 }
 
-// takePending removes an unconfirmed table from its outbox; nil if there is none.
-func (s *State) takePending(id game.TableID) *pending {
-	item := s.pendingAt(id)
-	if item != nil {
-		sh := s.shard(id.Shard())
-		sh.outbox = slices.DeleteFunc(sh.outbox, func(p *pending) bool { return p == item })
+// Outbox lists the items that a shard has not answered, by number.
+func (s *State) Outbox(id game.GroupID) (items []*linkpb.CreateTable) {
+	if box := s.outboxes.Of(id); box != nil {
+		for _, item := range box.Items() {
+			items = append(items, item.Create)
+		}
 	}
-	return item
-}
-
-// pendingAt finds an unconfirmed table, or returns nil.
-func (s *State) pendingAt(id game.TableID) *pending {
-	sh := s.shard(id.Shard())
-	if sh == nil {
-		return nil
-	}
-	i, ok := slices.BinarySearchFunc(sh.outbox, id, func(p *pending, id game.TableID) int {
-		return cmp.Compare(p.table(), id)
-	})
-	if !ok {
-		return nil
-	}
-	return sh.outbox[i]
-}
-
-// countSeated records that n players were bound to a confirmed table, or freed from it if n is negative.
-func (s *State) countSeated(t *roomTable, n int) {
-	if s.seated[t.modeKey] += n; s.seated[t.modeKey] == 0 {
-		delete(s.seated, t.modeKey)
-	}
+	return items
 }

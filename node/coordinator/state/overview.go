@@ -2,19 +2,20 @@ package state
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"time"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/queueconfig"
+	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/node/internal/policy"
 	"teahouse/node/match"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
-// overviewEvery is how old the figures may be that players are shown: however many ask, the queues are looked
-// through once in this time.
+// overviewEvery is how old the figures may be that players are shown. However many ask, the queues are counted
+// once in this time.
 const overviewEvery = time.Second
 
 // repeatedHelp is the bytes of help in a list beyond which only the first mode of each game has it.
@@ -25,91 +26,86 @@ type Overview struct {
 	at    time.Time // by this process's clock
 	nowMs uint64    // log time
 
-	settings *coordpb.Settings
-	queues   []*coordpb.Queue // that are offered
-	playable map[string]bool  // by name of the game
-	playing  map[modeKey]int  // people at tables
-	kinds    []kind           // in which somebody waits
-	seekers  []seeker         // with a waiting ticket, by ticket
+	declared map[string]*coordpb.Declaration // by name of the game
+	queues   []*coordpb.Queue                // that are offered
+	playable map[string]bool                 // by name of the game
+	playing  map[queueconfig.ModeKey]int     // people at tables
+	kinds    []kind                          // that tickets wait for
+	waiters  []waiter                        // with a waiting ticket, by ticket
 	typical  map[waitKind]uint32
 	tickets  [][]match.Ticket // of each kind, until count
 }
 
 // kind is a kind of table that people wait for.
 type kind struct {
-	key      queueKey
+	key      queueconfig.Key
 	settings match.Settings
 	waiting  int
-	people   int // who could sit down together now
+	people   int // the most players that could share a table now
 }
 
-// seeker is a player with a waiting ticket, or a party.
-type seeker struct {
+// waiter is a waiting ticket.
+type waiter struct {
 	ticket, joinedMs uint64
 	places           []notice // where to reach the players
 	kind             int      // index in overview.kinds
-	people           int      // who could sit down together now, this one among them
+	people           int      // the most players that could share a table now, including this ticket's
 }
 
-func (s seeker) compare(ticket uint64) int { return cmp.Compare(s.ticket, ticket) }
+func (s waiter) compare(ticket uint64) int { return cmp.Compare(s.ticket, ticket) }
 
 // Overview copies what an overview needs, which Count completes. own are the leader's queues, and since is how long ago the last entry was applied.
 func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overview {
 	o := &Overview{
-		at: at, nowMs: s.now, settings: s.settings, queues: s.Queues(own), playable: make(map[string]bool), playing: make(map[modeKey]int),
-		seekers: make([]seeker, 0, s.waiting),
+		at: at, nowMs: s.now, queues: s.Queues(own), playable: make(map[string]bool), playing: s.tables.Seated(), declared: make(map[string]*coordpb.Declaration),
+		waiters: make([]waiter, 0, s.live.Waiting()),
 	}
 	for _, q := range o.queues {
 		for _, m := range q.GetModes() {
 			if _, known := o.playable[m.GetGame()]; !known {
-				o.playable[m.GetGame()] = s.playable(m.GetGame())
+				o.playable[m.GetGame()] = s.topology.Playable(m.GetGame())
+				o.declared[m.GetGame()] = s.config.Declaration(m.GetGame())
 			}
 		}
 	}
-	maps.Copy(o.playing, s.seated)
-	for key, n := range s.matchSeated {
-		if s.queueSettings(key.name).GetTimers().GetCorrespondence() {
+	for key, n := range s.matches.Seated() {
+		if s.config.Queue(key.Queue).GetTimers().GetCorrespondence() {
 			o.playing[key] = n
 		}
 	}
-	for _, sh := range s.shards {
-		for _, item := range sh.outbox { // matched, so they do not wait any more
-			for _, t := range item.tickets {
-				if t.seats == nil {
-					o.playing[t.key.modeKey] += len(t.players)
-				}
+	for item := range s.outboxes.All { // paired tickets no longer wait
+		for _, t := range item.Tickets {
+			if item.Match == 0 {
+				o.playing[t.Key.ModeKey] += len(t.Players)
 			}
 		}
 	}
-	for _, key := range s.sortedQueues() {
-		if key.name == ownTables {
-			continue // they wait for no company
+	for _, key := range s.live.Keys() {
+		if key.Queue == queueconfig.Private {
+			continue // these tickets wait for no other
 		}
-		q := s.queues[key]
-		waiting := q.waiting()
-		k := kind{key: key, settings: s.matchSettings(key.modeKey)}
-		for _, t := range q.tickets {
-			if t.away {
+		k := kind{key: key, settings: s.config.Matcher(key.ModeKey)}
+		for _, t := range s.live.Queue(key) {
+			if t.Away {
 				continue
 			}
-			one := seeker{ticket: t.id, joinedMs: t.joinedMs, kind: len(o.kinds)}
-			for _, id := range t.players {
-				if p := s.players.get(id); p != nil {
-					one.places = append(one.places, notice{gateway: p.gateway, session: p.session, epoch: p.epoch, ticket: t.id})
+			one := waiter{ticket: t.ID, joinedMs: t.JoinedMs, kind: len(o.kinds)}
+			for _, id := range t.Players {
+				if p := s.players.Get(id); p != nil {
+					one.places = append(one.places, noticeTo(p))
 				}
 			}
-			k.waiting += len(t.players)
-			o.seekers = append(o.seekers, one)
+			k.waiting += len(t.Players)
+			o.waiters = append(o.waiters, one)
 		}
-		o.kinds = append(o.kinds, k)
-		o.tickets = append(o.tickets, waiting)
+		o.kinds, o.tickets = append(o.kinds, k), append(o.tickets, tickets.Present(s.live.Queue(key)))
 	}
-	slices.SortFunc(o.seekers, func(a, b seeker) int { return cmp.Compare(a.ticket, b.ticket) })
-	if o.kinds != nil { // while somebody waits the leader counts on, and writes it into the next entry
+	slices.SortFunc(o.waiters, func(a, b waiter) int { return cmp.Compare(a.ticket, b.ticket) })
+	if o.kinds != nil { // while tickets wait, the leader advances log time and writes it into the next entry
 		o.nowMs += uint64(max(0, since).Milliseconds())
 	}
-	for key, q := range s.matchQueues { // their players get no progress
-		o.kinds, o.tickets = append(o.kinds, kind{key: key, waiting: len(q.tickets), people: 1}), append(o.tickets, nil)
+	for _, key := range s.matchTickets.Keys() { // their players get no progress
+		o.kinds, o.tickets = append(o.kinds, kind{key: key, waiting: len(s.matchTickets.Queue(key)), people: 1}), append(o.tickets, nil)
 	}
 	o.typical = s.waits.typical(o.nowMs)
 	return o
@@ -118,18 +114,18 @@ func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overvi
 // Queues returns the queues as players are shown them. At level 1 the log does not say what they may choose; then the
 // leader's configuration does.
 func (s *State) Queues(own []Queue) []*coordpb.Queue {
-	if queues := s.settings.GetQueues(); haveChoices(queues) {
+	if queues := s.config.Settings().GetQueues(); queueconfig.HaveChoices(queues) {
 		return queues
 	}
 	return slices.DeleteFunc(QueueMessages(own, versions.Choices.Level()), func(q *coordpb.Queue) bool { return q.GetAlone() || q.GetUntimed() })
 }
 
-// Count finds out who could sit down together.
+// Count finds out how many players could share each table.
 func (o *Overview) Count() {
 	for i := range o.kinds {
 		k := &o.kinds[i]
 		for _, c := range match.Companies(o.tickets[i], o.nowMs, k.settings) {
-			o.seeker(c.Ticket).people = c.People
+			o.waiter(c.Ticket).people = c.People
 			k.people = max(k.people, c.People)
 		}
 	}
@@ -139,17 +135,17 @@ func (o *Overview) Count() {
 // Fresh reports whether it may still be shown.
 func (o *Overview) Fresh(now time.Time) bool { return now.Sub(o.at) < overviewEvery }
 
-// seeker finds a ticket; nil if it does not wait.
-func (o *Overview) seeker(ticket uint64) *seeker {
-	i, ok := slices.BinarySearchFunc(o.seekers, ticket, seeker.compare)
+// waiter finds a ticket; nil if it does not wait.
+func (o *Overview) waiter(ticket uint64) *waiter {
+	i, ok := slices.BinarySearchFunc(o.waiters, ticket, waiter.compare)
 	if !ok {
 		return nil
 	}
-	return &o.seekers[i]
+	return &o.waiters[i]
 }
 
 // expected returns how long a ticket waits for a table of this kind from its join on, in ms; 0 = not known.
-func (o *Overview) expected(key queueKey, people int, botsAfterMs uint32) uint32 {
+func (o *Overview) expected(key queueconfig.Key, people int, botsAfterMs uint32) uint32 {
 	ms := o.typical[waitKind{key, people}]
 	if ms == 0 {
 		ms = o.typical[waitKind{key, 1}] // the best that is known
@@ -162,17 +158,17 @@ func (o *Overview) expected(key queueKey, people int, botsAfterMs uint32) uint32
 
 // Reply makes the list of queues.
 func (o *Overview) Reply() *wirepb.ListReply {
-	forming := make(map[modeKey][]*wirepb.Forming)
-	waiting := make(map[modeKey]int)
+	forming := make(map[queueconfig.ModeKey][]*wirepb.Forming)
+	waiting := make(map[queueconfig.ModeKey]int)
 	for _, k := range o.kinds {
-		waiting[k.key.modeKey] += k.waiting
-		forming[k.key.modeKey] = append(forming[k.key.modeKey], &wirepb.Forming{
-			Stake: k.key.stake, Hands: k.key.hands, Waiting: uint32(k.waiting), People: uint32(k.people),
+		waiting[k.key.ModeKey] += k.waiting
+		forming[k.key.ModeKey] = append(forming[k.key.ModeKey], &wirepb.Forming{
+			Stake: k.key.Stake, Hands: k.key.Hands, Waiting: uint32(k.waiting), People: uint32(k.people),
 		})
 	}
 	for key := range o.typical {
-		if key.people == 1 && !slices.ContainsFunc(forming[key.modeKey], func(f *wirepb.Forming) bool { return f.Stake == key.stake && f.Hands == key.hands }) {
-			forming[key.modeKey] = append(forming[key.modeKey], &wirepb.Forming{Stake: key.stake, Hands: key.hands})
+		if key.people == 1 && !slices.ContainsFunc(forming[key.ModeKey], func(f *wirepb.Forming) bool { return f.Stake == key.Stake && f.Hands == key.Hands }) {
+			forming[key.ModeKey] = append(forming[key.ModeKey], &wirepb.Forming{Stake: key.Stake, Hands: key.Hands})
 		}
 	}
 	m, helped, helpBytes := &wirepb.ListReply{}, make(map[string]bool), 0
@@ -185,34 +181,35 @@ func (o *Overview) Reply() *wirepb.ListReply {
 			if !o.playable[mode.GetGame()] {
 				continue
 			}
-			key := modeKey{q.GetName(), mode.GetName()}
+			key := queueconfig.ModeKey{q.GetName(), mode.GetName()}
 			// At level 1 players can ask for what is not offered.
 			lines := slices.DeleteFunc(forming[key], func(f *wirepb.Forming) bool {
-				return !slices.Contains(q.GetStakes(), f.Stake) || !offersHands(q, mode, f.Hands)
+				return !slices.Contains(q.GetStakes(), f.Stake) || !queueconfig.OffersHands(q, mode, f.Hands)
 			})
 			slices.SortFunc(lines, func(a, b *wirepb.Forming) int {
 				return cmp.Or(cmp.Compare(a.Stake, b.Stake), cmp.Compare(a.Hands, b.Hands))
 			})
 			for _, f := range lines {
-				f.WaitMs = o.expected(queueKey{key, f.Stake, f.Hands}, 1, info.BotsAfterMs)
+				f.WaitMs = o.expected(queueconfig.Key{key, f.Stake, f.Hands}, 1, info.BotsAfterMs)
 			}
-			declared := declaration(o.settings, mode.GetGame())
+			declared := o.declared[mode.GetGame()]
 			help := declared.GetHelp()
-			if helpBytes += len(help); helpBytes > repeatedHelp && helped[mode.GetGame()] {
+			helpBytes += len(help)
+			if helpBytes > repeatedHelp && helped[mode.GetGame()] {
 				help = ""
 			}
 			helped[mode.GetGame()] = true
 			info.Modes = append(info.Modes, &wirepb.ModeInfo{
-				Name: mode.GetName(), Game: mode.GetGame(), Seats: cmp.Or(mode.GetSeats(), seats), Rules: mode.GetRules(),
+				Name: mode.GetName(), Game: mode.GetGame(), Seats: cmp.Or(mode.GetSeats(), queueconfig.DefaultSeats), Rules: mode.GetRules(),
 				Waiting: uint32(waiting[key]), Playing: uint32(o.playing[key]), Forming: lines, Floor: mode.GetFloor(),
 				MinSeats: mode.GetMinSeats(), Json: mode.GetJson(), Scoring: mode.GetScoring(), NoBots: mode.GetNoBots(), Hands: mode.GetHands(),
-				Title: declared.GetTitle(), Help: help, Teams: teamsAt(declared, cmp.Or(mode.GetSeats(), seats)),
-				UntimedRooms: declared.GetUntimedRooms(), TakesData: declared.GetTakesData(), OpenSeats: mode.GetOpen(), OpenEnded: openEnded(mode),
+				Title: declared.GetTitle(), Help: help, Teams: queueconfig.Teams(declared, cmp.Or(mode.GetSeats(), queueconfig.DefaultSeats)),
+				UntimedRooms: declared.GetUntimedRooms(), TakesData: declared.GetTakesData(), OpenSeats: mode.GetOpen(), OpenEnded: queueconfig.OpenEnded(mode),
 			})
 			if !q.GetUntimed() && !mode.GetOpen() {
 				info.Rated = true
 			}
-			info.StartAfterMs = max(info.StartAfterMs, startAfter(q, mode))
+			info.StartAfterMs = max(info.StartAfterMs, queueconfig.StartAfter(q, mode))
 		}
 		switch {
 		case len(info.Modes) == 0:

@@ -8,6 +8,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
@@ -15,7 +16,7 @@ import (
 
 // Where bots come, nobody waits longer, whatever others have waited for.
 func TestExpectedWait(t *testing.T) {
-	key := queueKey{modeKey{"q", "m"}, 1, 1}
+	key := queueconfig.Key{ModeKey: queueconfig.ModeKey{Queue: "q", Mode: "m"}, Stake: 1, Hands: 1}
 	for _, test := range []struct{ typical, bots, want uint32 }{
 		{0, 0, 0}, {0, 10_000, 10_000}, {3000, 0, 3000}, {3000, 10_000, 3000}, {60_000, 10_000, 10_000}, {60_000, 0, 60_000},
 	} {
@@ -46,7 +47,7 @@ func TestTheLongestListFits(t *testing.T) {
 					if r := w.one(j); r.Code != wirepb.Code_OK {
 						t.Fatal(r.Code)
 					}
-					c.note([]wait{{waitKind{queueKey{modeKey{q.Name, m.Name}, stake, hands}, 1}, longestWait}}, w.now)
+					c.note([]wait{{waitKind{queueconfig.Key{ModeKey: queueconfig.ModeKey{Queue: q.Name, Mode: m.Name}, Stake: stake, Hands: hands}, 1}, longestWait}}, w.now)
 					kinds++
 				}
 			}
@@ -93,7 +94,7 @@ func TestTablesKnowTheirQueueFromLevelTwo(t *testing.T) {
 	confirm := func() game.TableID {
 		w.queued(4, "bench")
 		w.do(0, matchWith(1))
-		id := w.unconfirmed()[0].table()
+		id := w.unconfirmed()[0].ID()
 		w.do(0, created(id, false))
 		return id
 	}
@@ -110,8 +111,8 @@ func TestTablesKnowTheirQueueFromLevelTwo(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, s := range []*State{w.State, back} {
-		if s.tables.get(old).modeKey != (modeKey{}) || s.tables.get(young).modeKey != (modeKey{"bench", "xuezhan"}) {
-			t.Errorf("%q, %q", s.tables.get(old).modeKey, s.tables.get(young).modeKey)
+		if s.tables.Get(old).Mode != (queueconfig.ModeKey{}) || s.tables.Get(young).Mode != (queueconfig.ModeKey{Queue: "bench", Mode: "xuezhan"}) {
+			t.Errorf("%q, %q", s.tables.Get(old).Mode, s.tables.Get(young).Mode)
 		}
 	}
 }

@@ -35,7 +35,7 @@ func TestStakesTakePoints(t *testing.T) {
 			t.Fatal(err)
 		}
 		j.GetJoin().Points = proto.Int64(1 << 40) // a repetition gets the same answer, whatever he has now
-		if again := restored.join(j.GetJoin()); again != first {
+		if again := resultOf(restored.join(j.GetJoin())); again != first {
 			t.Errorf("%s: again %+v, first %+v", name, again, first)
 		}
 	}

@@ -21,7 +21,7 @@ func TestRematchKeepsTheQueuesPolicy(t *testing.T) {
 		w.joinRated(i, 1000)
 	}
 	first, _ := w.matched(1)
-	id := w.unconfirmed()[0].table()
+	id := w.unconfirmed()[0].ID()
 	w.do(0, created(id, false), ended(id, w.all[0].Player))
 	w.ask(0, rematch(id), wirepb.Code_OK)
 	if !w.Room(w.all[0].Player).Play.GetUntimed() {

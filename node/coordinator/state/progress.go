@@ -8,56 +8,57 @@ import (
 )
 
 const (
-	// repeatProgress is after how long a player is told again what has not changed: a push may be lost.
+	// repeatProgress is the pause before unchanged progress is pushed again, because a push may be lost.
 	repeatProgress = 5 * time.Second
-	// maxProgress bounds the players that are told after one overview. Who is left out comes first after the next.
+	// maxProgress limits the tickets that get a push after one overview. Those that are left out come first after the next.
 	maxProgress = 1000
-	// A ticket that has just been given out is told of after the next overview: the push could overtake the answer
+	// A new ticket gets its first push after the next overview. An earlier one could overtake the answer
 	// to the join, and the gateway would not know what it is about.
 	firstProgress = 100 // ms
 )
 
-// Teller tells the players with waiting tickets how far these have come. It ends with the reign.
+// Teller pushes the progress of waiting tickets to their players. It lasts for one leadership term.
 type Teller struct {
-	next  time.Time
-	told  map[uint64]told // by waiting ticket
-	after uint64          // the ticket behind which to go on; 0 = from the first
+	next     time.Time
+	reported map[uint64]reported // by waiting ticket
+	after    uint64              // the ticket behind which to go on; 0 = from the first
 }
 
-// told is what the player of a ticket knows.
-type told struct {
+// reported is what the player of a ticket knows.
+type reported struct {
 	at       time.Time
 	people   int
 	expected uint32
 }
 
-// Due reports whether it is time to tell.
+// Due reports whether it is time for the next pushes.
 func (t *Teller) Due(now time.Time) bool { return !now.Before(t.next) }
 
-// Tell returns what is new, for whom it concerns.
+// Tell returns the pushes for the tickets whose progress has changed or is due again.
 func (t *Teller) Tell(o *Overview, now time.Time) (all []Push) {
 	t.next = now.Add(overviewEvery)
-	known := t.told
-	t.told = make(map[uint64]told, len(o.seekers))
-	first, _ := slices.BinarySearchFunc(o.seekers, t.after+1, seeker.compare)
+	known := t.reported
+	t.reported = make(map[uint64]reported, len(o.waiters))
+	first, _ := slices.BinarySearchFunc(o.waiters, t.after+1, waiter.compare)
 	t.after = 0
 	sent := 0
-	for i := range o.seekers {
-		s := &o.seekers[(first+i)%len(o.seekers)]
+	for i := range o.waiters {
+		s := &o.waiters[(first+i)%len(o.waiters)]
 		before, ok := known[s.ticket]
-		news := told{now, s.people, o.expectedOf(s)}
+		news := reported{now, s.people, o.expectedOf(s)}
 		switch {
 		case !ok && o.waited(s, now) < firstProgress:
 		case ok && before.people == news.people && before.expected == news.expected && now.Sub(before.at) < repeatProgress:
-			t.told[s.ticket] = before
+			t.reported[s.ticket] = before
 		case sent < maxProgress:
 			all = append(all, pushes(&wirepb.Notice{Body: &wirepb.Notice_Progress{Progress: o.progress(s, now)}}, s.places...)...)
-			t.told[s.ticket] = news
-			if sent++; sent == maxProgress {
+			t.reported[s.ticket] = news
+			sent++
+			if sent == maxProgress {
 				t.after = s.ticket
 			}
 		case ok:
-			t.told[s.ticket] = before
+			t.reported[s.ticket] = before
 		}
 	}
 	return all
@@ -65,13 +66,13 @@ func (t *Teller) Tell(o *Overview, now time.Time) (all []Push) {
 
 // Progress returns how far a ticket has come; nil if it has not been seen waiting.
 func (o *Overview) Progress(ticket uint64, now time.Time) *wirepb.Progress {
-	if s := o.seeker(ticket); s != nil {
+	if s := o.waiter(ticket); s != nil {
 		return o.progress(s, now)
 	}
 	return nil
 }
 
-func (o *Overview) progress(s *seeker, now time.Time) *wirepb.Progress {
+func (o *Overview) progress(s *waiter, now time.Time) *wirepb.Progress {
 	k := &o.kinds[s.kind]
 	waited := o.waited(s, now)
 	m := &wirepb.Progress{Ticket: s.ticket, WaitedMs: uint32(waited), People: uint32(s.people), Seats: uint32(k.settings.Seats)}
@@ -81,7 +82,7 @@ func (o *Overview) progress(s *seeker, now time.Time) *wirepb.Progress {
 	if start := uint64(k.settings.StartAfterMs); start > 0 {
 		m.MinSeats, m.StartsInMs = uint32(k.settings.MinSeats), uint32(max(1, start-min(start, waited)))
 	}
-	// Who has waited longer than others did is told when bots come, or nothing.
+	// A ticket that has waited longer than is typical gets the time until bots come, or no estimate.
 	m.WaitMs = m.BotsInMs
 	if all := uint64(o.expectedOf(s)); all > waited {
 		m.WaitMs = uint32(all - waited)
@@ -90,13 +91,13 @@ func (o *Overview) progress(s *seeker, now time.Time) *wirepb.Progress {
 }
 
 // waited returns for how long a ticket has waited, in ms.
-func (o *Overview) waited(s *seeker, now time.Time) uint64 {
+func (o *Overview) waited(s *waiter, now time.Time) uint64 {
 	ms := o.nowMs - min(o.nowMs, s.joinedMs) + uint64(max(0, now.Sub(o.at)).Milliseconds())
 	return min(ms, longestWait)
 }
 
 // expectedOf returns how long a ticket will wait in all, in ms; 0 = not known.
-func (o *Overview) expectedOf(s *seeker) uint32 {
+func (o *Overview) expectedOf(s *waiter) uint32 {
 	k := &o.kinds[s.kind]
 	return o.expected(k.key, len(s.places), k.settings.BotsAfterMs)
 }

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"fmt"
 	"maps"
-	"reflect"
 	"slices"
 	"testing"
 
@@ -12,6 +11,8 @@ import (
 	"pgregory.net/rapid"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/outbox"
+	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/versions"
@@ -53,7 +54,7 @@ func (m *model) do(advance uint32, commands ...*coordpb.Command) *Effects {
 		m.t.Fatalf("twins answer differently: %+v, %+v", all[0], all[1])
 	}
 	for _, n := range all[0].notices {
-		if n.open && !m.state.players.get(n.player).openTables {
+		if n.open && !m.state.players.Get(n.player).OpenTables {
 			m.t.Fatalf("a released client is told %+v", n)
 		}
 	}
@@ -87,15 +88,15 @@ func (m *model) check(c *coordpb.Command, r Result) {
 
 // collect records the new creations in the outboxes.
 func (m *model) collect() {
-	for _, sh := range m.state.shards {
-		for _, item := range sh.outbox {
-			if m.made[item.table()] != nil {
+	for _, sh := range m.state.topology.Shards() {
+		for _, item := range m.state.pending(sh.ID()) {
+			if m.made[item.ID()] != nil {
 				continue
 			}
-			m.made[item.table()] = item.create
-			for _, t := range item.tickets {
-				if why := m.spent[t.id]; why != "" {
-					m.t.Fatalf("ticket %d matched, but it is %s", t.id, why)
+			m.made[item.ID()] = item.Create
+			for _, t := range item.Tickets {
+				if why := m.spent[t.ID]; why != "" {
+					m.t.Fatalf("ticket %d matched, but it is %s", t.ID, why)
 				}
 			}
 		}
@@ -128,13 +129,13 @@ func (m *model) actions() map[string]func(*rapid.T) {
 			m.do(1, c)
 		},
 		"presence": func(t *rapid.T) {
-			if Level(m.state.members) < LevelOwners {
+			if Level(m.state.topology.Members()) < LevelOwners {
 				t.Skip("not below level 3")
 			}
 			p := m.session()
 			h := []*coordpb.Holder{{Ticket: m.ticket(), Epoch: p.Epoch}}
-			if held := m.state.players.get(p.Player); held != nil && held.ticket != 0 {
-				h[0].Ticket = held.ticket
+			if held := m.state.players.Get(p.Player); held != nil && held.Ticket != 0 {
+				h[0].Ticket = held.Ticket
 			}
 			says := &coordpb.Presence{}
 			*rapid.SampledFrom([]*[]*coordpb.Holder{&says.Away, &says.Back, &says.Ended}).Draw(t, "what") = h
@@ -166,7 +167,7 @@ func (m *model) actions() map[string]func(*rapid.T) {
 			if m.open && rapid.IntRange(0, 4).Draw(t, "cash") > 0 {
 				c.GetJoin().Queue = "cash"
 			} else if rapid.Bool().Draw(t, "wishes") {
-				c.GetJoin().Stake = rapid.SampledFrom([]uint32{0, 1, 2, 3, maxStake + 1}).Draw(t, "stake")
+				c.GetJoin().Stake = rapid.SampledFrom([]uint32{0, 1, 2, 3, queueconfig.MaxStake + 1}).Draw(t, "stake")
 				c.GetJoin().Hands = rapid.SampledFrom([]uint32{0, 1, 3, 17}).Draw(t, "hands")
 			}
 			r := m.do(1, c).Results[0]
@@ -178,25 +179,25 @@ func (m *model) actions() map[string]func(*rapid.T) {
 			p := m.session()
 			m.numbers[p.Epoch]++
 			ticket := m.ticket()
-			if held := m.state.players.get(p.Player); held != nil && held.ticket != 0 {
-				ticket = held.ticket
+			if held := m.state.players.Get(p.Player); held != nil && held.Ticket != 0 {
+				ticket = held.Ticket
 			}
 			m.do(1, cancel(p, m.numbers[p.Epoch], ticket))
 		},
 		"logout": func(t *rapid.T) {
-			if Level(m.state.members) < LevelFamilies || rapid.IntRange(0, 3).Draw(t, "stays") > 0 { // who has gone does not come back
+			if Level(m.state.topology.Members()) < LevelFamilies || rapid.IntRange(0, 3).Draw(t, "stays") > 0 { // who has gone does not come back
 				t.Skip("nobody logs out")
 			}
 			p, ticket := m.session(), uint64(0)
-			if held := m.state.players.get(p.Player); held != nil {
-				ticket = held.ticket
+			if held := m.state.players.Get(p.Player); held != nil {
+				ticket = held.Ticket
 			}
 			for _, n := range m.do(1, revoke(p, p.Epoch, 0)).lost {
 				if n.code != wirepb.Code_PARTY_ENDED || n.ticket != ticket {
 					t.Fatalf("ended %+v", n)
 				}
 			}
-			if ticket != 0 && m.state.tickets[ticket] == nil {
+			if ticket != 0 && m.state.live.Get(ticket) == nil {
 				m.spent[ticket] = "given up"
 			}
 		},
@@ -207,7 +208,7 @@ func (m *model) actions() map[string]func(*rapid.T) {
 			h := []*coordpb.Holder{{Player: uint64(p.Player), Epoch: p.Epoch}}
 			says := &coordpb.Presence{}
 			*rapid.SampledFrom([]*[]*coordpb.Holder{&says.Away, &says.Back, &says.Left}).Draw(t, "what") = h
-			if Level(m.state.members) < LevelRooms {
+			if Level(m.state.topology.Members()) < LevelRooms {
 				t.Skip("not below level 6")
 			}
 			m.end(m.do(1, &coordpb.Command{Body: &coordpb.Command_Presence{Presence: says}}).lost)
@@ -225,7 +226,7 @@ func (m *model) actions() map[string]func(*rapid.T) {
 			}
 			id := m.table()
 			refused, known := m.answered[id]
-			if item := m.state.pendingAt(id); item != nil && item.create.Withdrawn {
+			if item := m.state.outboxes.Find(id); item != nil && item.Create.Withdrawn {
 				refused, m.answered[id] = true, true
 			} else if !known {
 				refused = rapid.Bool().Draw(t, "refused")
@@ -268,8 +269,8 @@ func (m *model) actions() map[string]func(*rapid.T) {
 				m.do(0, reports(n, n+".disk", able()))
 			}
 			m.do(0, raise(newest))
-			if Level(m.state.members) != newest {
-				t.Fatalf("level %d", Level(m.state.members))
+			if Level(m.state.topology.Members()) != newest {
+				t.Fatalf("level %d", Level(m.state.topology.Members()))
 			}
 			if rapid.Bool().Draw(t, "settings") { // the leader does so at once, but what was asked before comes first
 				m.do(0, tookOverAt(newest, m.limits))
@@ -288,7 +289,7 @@ func (m *model) actions() map[string]func(*rapid.T) {
 
 // origin is from where somebody logs in; below level 3 leaders do not say.
 func (m *model) origin() uint64 {
-	if Level(m.state.members) < LevelOwners {
+	if Level(m.state.topology.Members()) < LevelOwners {
 		return 0
 	}
 	return rapid.Uint64Range(0, 2).Draw(m.t, "origin")
@@ -300,120 +301,122 @@ func (m *model) table() game.TableID {
 
 // ticket returns one that somebody holds or that is over, or the number after the last one.
 func (m *model) ticket() uint64 {
-	all := slices.Sorted(maps.Keys(m.state.tickets))
-	all = append(append(all, slices.Sorted(maps.Keys(m.spent))...), m.state.lastTicket+1)
+	all := slices.Sorted(maps.Keys(m.state.liveTickets()))
+	all = append(append(all, slices.Sorted(maps.Keys(m.spent))...), m.state.lastID+1)
 	return rapid.SampledFrom(all).Draw(m.t, "ticket")
 }
 
 // invariants checks what must hold after every command.
 func (m *model) invariants(t *rapid.T) {
 	m.events++
-	if !bytes.Equal(m.state.bytes(), m.twin.bytes()) {
+	data, image := m.state.bytes(), &coordpb.Snapshot{}
+	if err := proto.Unmarshal(data, image); err != nil || !bytes.Equal(data, m.twin.bytes()) {
 		t.Fatal("twins differ")
 	}
-	if !reflect.DeepEqual(m.state.open, m.twin.open) {
-		t.Fatalf("twins index %+v and %+v", m.state.open, m.twin.open)
+	derived := func(s *State) string { return indexes(s.tables, s.rooms, s.live, s.players) }
+	if derived(m.state) != derived(m.twin) {
+		t.Fatalf("twins index\n%s\nand\n%s", derived(m.state), derived(m.twin))
 	}
-	m.consistent(t, m.state)
-	m.consistent(t, m.twin)
+	m.consistent(t, m.state, image)
+	m.consistent(t, m.twin, image)
 }
 
-func (m *model) consistent(t *rapid.T, s *State) {
+func (m *model) consistent(t *rapid.T, s *State, image *coordpb.Snapshot) {
 	waiting, tickets := 0, 0
-	for key, q := range s.queues {
-		if len(q.tickets) == 0 {
+	for _, key := range s.live.Keys() {
+		q := s.live.Queue(key)
+		if len(q) == 0 {
 			t.Fatalf("empty queue %v", key)
 		}
-		for i, tk := range q.tickets {
-			if tk.table != 0 || tk.key != key || s.tickets[tk.id] != tk || i > 0 && q.tickets[i-1].id >= tk.id {
+		for i, tk := range q {
+			if tk.Item() != 0 || tk.Key != key || s.live.Get(tk.ID) != tk || i > 0 && q[i-1].ID >= tk.ID {
 				t.Fatalf("ticket %+v in queue %v", tk, key)
 			}
 			waiting++
 		}
 	}
-	for _, sh := range s.shards {
+	for _, sh := range s.topology.Shards() {
 		open := 0
-		for id := range s.tables.all() {
-			if id.Shard() == sh.id {
+		for id := range s.allTables {
+			if id.Shard() == sh.ID() {
 				open++
 			}
 		}
-		if open != sh.open {
-			t.Fatalf("shard %d counts %d tables, has %d", sh.id, sh.open, open)
+		if open != s.tables.OnShard(sh.ID()) {
+			t.Fatalf("shard %d counts %d tables, has %d", sh.ID(), s.tables.OnShard(sh.ID()), open)
 		}
-		for _, item := range sh.outbox {
-			for _, tk := range item.tickets {
-				if tk.table != item.table() || s.tickets[tk.id] != tk {
-					t.Fatalf("ticket %+v in the outbox at %v", tk, item.table())
+		for _, item := range s.pending(sh.ID()) {
+			for _, tk := range item.Tickets {
+				if tk.Item() != item.ID() || s.live.Get(tk.ID) != tk {
+					t.Fatalf("ticket %+v in the outbox at %v", tk, item.ID())
 				}
 				tickets++
 			}
 		}
 	}
-	if waiting != s.waiting || waiting+tickets != len(s.tickets) {
-		t.Fatalf("%d tickets wait, %d are matched, of %d; counted %d", waiting, tickets, len(s.tickets), s.waiting)
+	if waiting != s.live.Waiting() || waiting+tickets != s.live.Len() {
+		t.Fatalf("%d tickets wait, %d are matched, of %d; counted %d", waiting, tickets, s.live.Len(), s.live.Waiting())
 	}
-	if len(s.queues) > int(s.settings.GetMaxQueues()) {
-		t.Fatalf("%d kinds of tables", len(s.queues))
+	if s.live.Queues() > int(s.config.Settings().GetMaxQueues()) {
+		t.Fatalf("%d kinds of tables", s.live.Queues())
 	}
-	for id, tb := range s.tables.all() {
-		if tb.modeKey != (modeKey{}) && (Level(s.members) < versions.Choices.Level() || tb.name == "" || tb.mode == "") {
-			t.Fatalf("table %v of %q at level %d", id, tb.modeKey, Level(s.members))
+	for id, tb := range s.allTables {
+		if tb.Mode != (queueconfig.ModeKey{}) && (Level(s.topology.Members()) < versions.Choices.Level() || tb.Mode.Queue == "" || tb.Mode.Mode == "") {
+			t.Fatalf("table %v of %q at level %d", id, tb.Mode, Level(s.topology.Members()))
 		}
 	}
-	seated := map[modeKey]int{}
-	for _, tb := range s.tables.all() {
-		if len(tb.players) > 0 {
-			seated[tb.modeKey] += len(tb.players)
+	seated := map[queueconfig.ModeKey]int{}
+	for _, tb := range s.allTables {
+		if len(tb.Players()) > 0 {
+			seated[tb.Mode] += len(tb.Players())
 		}
 	}
-	if !maps.Equal(seated, s.seated) {
-		t.Fatalf("seated players: counted %v, want %v", s.seated, seated)
+	if !maps.Equal(seated, s.tables.Seated()) {
+		t.Fatalf("seated players: counted %v, want %v", s.tables.Seated(), seated)
 	}
 	idle, busy := 0, map[uint64]int{}
-	for id, p := range s.players.all() {
-		if p.id != id || p.ticket != 0 && p.table != 0 {
+	for id, p := range s.allPlayers {
+		if p.ID != id || p.Ticket != 0 && p.Table != 0 {
 			t.Fatalf("player %+v", p)
 		}
-		if p.ticket != 0 && (s.tickets[p.ticket] == nil || !slices.Contains(s.tickets[p.ticket].players, id)) {
-			t.Fatalf("player %d lost ticket %d", id, p.ticket)
+		if p.Ticket != 0 && (s.live.Get(p.Ticket) == nil || !slices.Contains(s.live.Get(p.Ticket).Players, id)) {
+			t.Fatalf("player %d lost ticket %d", id, p.Ticket)
 		}
-		if p.table != 0 && (s.tables.get(p.table) == nil || m.over[p.table]) {
-			t.Fatalf("player %d is bound to %v, which is no more", id, p.table)
+		if p.Table != 0 && (s.tables.Get(p.Table) == nil || m.over[p.Table]) {
+			t.Fatalf("player %d is bound to %v, which is no more", id, p.Table)
 		}
-		if (p.standing.idle != nil) != (p.ticket == 0 && p.table == 0 && p.room == nil) || (p.standing.own != nil) != (p.standing.idle != nil && p.origin != 0) {
-			t.Fatalf("player %+v on the wrong list", p)
-		}
-		if p.standing.idle != nil {
+		if p.Busy() {
+			busy[p.Origin()]++
+		} else {
 			idle++
-		} else if p.origin != 0 {
-			busy[p.origin]++
 		}
 	}
-	v := &s.visitors
-	if idle != v.idle() || max(v.regulars.Len(), v.newcomers.Len()) > int(s.settings.GetMaxIdle()) {
-		t.Fatalf("%d idle players, %d and %d on the lists", idle, v.regulars.Len(), v.newcomers.Len())
+	limits := s.config.Settings()
+	if idle != s.players.Idle() || idle != len(image.Idle)+len(image.Newcomers) || max(len(image.Idle), len(image.Newcomers)) > int(limits.GetMaxIdle()) {
+		t.Fatalf("%d idle players, %v and %v on the lists", idle, image.Idle, image.Newcomers)
 	}
-	for id, o := range v.origins {
-		if o.busy != busy[id] || o.busy+o.regulars.Len()+o.newcomers.Len() == 0 {
-			t.Fatalf("origin %d counts %+v, %d are busy", id, o, busy[id])
+	for _, list := range [][]uint64{image.Idle, image.Newcomers} {
+		from := map[uint64]uint32{}
+		for _, id := range list {
+			p := s.players.Get(game.PlayerID(id))
+			from[p.Origin()]++
+			counted := p.Origin() != 0 && limits.GetMaxOriginIdle() > 0
+			if p.Busy() || counted && from[p.Origin()] > limits.GetMaxOriginIdle() {
+				t.Fatalf("player %+v is on an idle list", p)
+			}
+			if full := counted && busy[p.Origin()] >= int(limits.GetMaxOriginBusy()); full != s.players.OriginFull(p) {
+				t.Fatalf("origin %d has %d busy players, but is full: %v", p.Origin(), busy[p.Origin()], !full)
+			}
 		}
-		if most := int(s.settings.GetMaxOriginIdle()); most > 0 && max(o.regulars.Len(), o.newcomers.Len()) > most {
-			t.Fatalf("origin %d has %d and %d idle players", id, o.regulars.Len(), o.newcomers.Len())
-		}
-		delete(busy, id)
 	}
-	if len(busy) > 0 {
-		t.Fatalf("origins %v are not counted", busy)
-	}
-	for _, tk := range s.tickets {
-		for _, id := range tk.players {
-			if s.players.get(id) == nil || s.players.get(id).ticket != tk.id {
+	for _, tk := range s.liveTickets() {
+		for _, id := range tk.Players {
+			if s.players.Get(id) == nil || s.players.Get(id).Ticket != tk.ID {
 				t.Fatalf("ticket %+v without its player", tk)
 			}
 		}
 	}
-	checkRooms(t, s)
+	checkRooms(t, s, image)
 	checkChairs(t, s)
 }
 
@@ -467,7 +470,7 @@ func TestStateMachineWithOpenTables(t *testing.T) {
 		a, b, host := m.sessions[0], m.sessions[1], m.sessions[2]
 		m.numbers[a.Epoch], m.numbers[b.Epoch], m.numbers[host.Epoch] = 1, 1, 2
 		m.do(0, join(a, 1, "cash"), join(b, 1, "cash"), roomAct(host, 1, create(openPlay(3))), roomAct(host, 2, start))
-		m.do(defaultStartAfterMs, matchWith(0))
+		m.do(queueconfig.DefaultStartAfterMs, matchWith(0))
 		for _, id := range slices.Sorted(maps.Keys(m.made)) {
 			m.answered[id] = false
 			m.do(0, created(id, false))
@@ -489,8 +492,8 @@ func (m *model) arrives(t *rapid.T) {
 	ways := [][]*coordpb.Command{
 		{join(p, number, "cash"), matchWith(byte(m.events))}, {roomAct(p, number, sit)}, {seatOrder(fmt.Sprint(m.events), m.table(), p.Player)},
 	}
-	for _, r := range m.state.sortedRooms() {
-		ways = append(ways, []*coordpb.Command{roomAct(p, number, enter(r.code))})
+	for _, r := range m.state.rooms.Sorted() {
+		ways = append(ways, []*coordpb.Command{roomAct(p, number, enter(r.Code()))})
 	}
 	m.do(1, rapid.SampledFrom(ways).Draw(t, "way")...)
 }
@@ -498,16 +501,16 @@ func (m *model) arrives(t *rapid.T) {
 // leaves ends a stay that the shard has accepted, perhaps before the coordinator knows that, or long after it has ended.
 func (m *model) leaves(t *rapid.T) {
 	id := m.table()
-	item := &pending{create: m.made[id]}
-	seats := slices.Concat(item.create.Seats, item.create.GetArrival().GetSeats())
+	item := &outbox.Item{Create: m.made[id]}
+	seats := slices.Concat(item.Create.Seats, item.Create.GetArrival().GetSeats())
 	if m.answered[id] || seats[0].Ticket == 0 {
 		t.Skip("no stay has begun")
 	}
 	m.answered[id] = false
 	seat := rapid.SampledFrom(seats).Draw(t, "seat")
-	_, before := m.state.OpenSpec(item.destination(), game.PlayerID(seat.Player))
-	m.do(1, staysEnd(item.destination(), true, seat))
-	_, after := m.state.OpenSpec(item.destination(), game.PlayerID(seat.Player))
+	_, before := m.state.OpenSpec(item.Destination(), game.PlayerID(seat.Player))
+	m.do(1, staysEnd(item.Destination(), true, seat))
+	_, after := m.state.OpenSpec(item.Destination(), game.PlayerID(seat.Player))
 	if another := before != 0 && before != seat.Ticket; after == seat.Ticket || another && after != before {
 		t.Fatalf("the end of stay %d turns stay %d into %d", seat.Ticket, before, after)
 	}
@@ -515,23 +518,23 @@ func (m *model) leaves(t *rapid.T) {
 
 // checkChairs checks that no chair is given twice, and that each stay is a player's one table or pending arrival.
 func checkChairs(t *rapid.T, s *State) {
-	for id, table := range s.tables.all() {
-		if table.chairs == nil {
+	for id, table := range s.allTables {
+		if !table.IsOpen() {
 			continue
 		}
 		confirmed, seen := 0, make(map[game.PlayerID]bool)
-		for _, st := range table.chairs.stays {
-			p := s.players.get(st.player)
-			if seen[st.player] || p == nil || s.openTableOf(p) != table {
+		for _, st := range table.Stays() {
+			p := s.players.Get(st.Player)
+			if seen[st.Player] || p == nil || s.openTableOf(p) != table {
 				t.Fatalf("stay %+v at %v, of player %+v", st, id, p)
 			}
-			seen[st.player] = true
-			if p.table == id {
+			seen[st.Player] = true
+			if p.Table == id {
 				confirmed++
 			}
 		}
-		if table.chairs.free() < 0 || confirmed != len(table.players) {
-			t.Fatalf("table %v has the stays %+v and the players %v", id, table.chairs.stays, table.players)
+		if table.FreeChairs() < 0 || confirmed != len(table.Players()) {
+			t.Fatalf("table %v has the stays %+v and the players %v", id, table.Stays(), table.Players())
 		}
 	}
 }
@@ -548,7 +551,7 @@ func TestRepeatedCommandsGetTheSameAnswer(t *testing.T) {
 			number += rapid.Uint64Range(1, 3).Draw(t, "step")
 			c := join(p, number, rapid.SampledFrom([]string{"bench", "standard", "none"}).Draw(t, "queue"))
 			if rapid.Bool().Draw(t, "cancel") {
-				c = cancel(p, number, rapid.Uint64Range(0, w.lastTicket+1).Draw(t, "ticket"))
+				c = cancel(p, number, rapid.Uint64Range(0, w.lastID+1).Draw(t, "ticket"))
 			}
 			first := w.one(c)
 			if rapid.Bool().Draw(t, "meanwhile") {

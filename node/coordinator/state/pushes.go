@@ -1,8 +1,11 @@
 package state
 
 import (
+	"slices"
+
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/coordinator/coordpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
@@ -14,7 +17,7 @@ type Push struct {
 	Push    *linkpb.Push
 }
 
-// pushes returns what tells sessions a notice.
+// pushes addresses a message to sessions.
 func pushes(m *wirepb.Notice, to ...notice) (all []Push) {
 	payload, err := proto.Marshal(m)
 	if err != nil { // a text that is not UTF-8, which no command could have brought
@@ -28,19 +31,40 @@ func pushes(m *wirepb.Notice, to ...notice) (all []Push) {
 	return all
 }
 
-// Pushes returns what players are to be told of the batch that was applied last.
-func (s *State) Pushes(e *Effects) []Push {
-	all := s.roomNews(e)
+// Pushes returns what the leader sends to players about the batch that was applied last. Of a room that has changed several times,
+// only the last state is sent.
+func (s *State) Pushes(e *Effects) (all []Push) {
+	pushRoom := func(m *wirepb.Room, to ...notice) {
+		all = append(all, pushes(&wirepb.Notice{Body: &wirepb.Notice_Room{Room: m}}, to...)...)
+	}
+	for _, n := range e.out {
+		if p := s.players.Get(n.player); p == nil || p.Room == nil { // otherwise the player has entered another room since
+			pushRoom(&wirepb.Room{Revision: n.revision, Left: n.code}, n)
+		}
+	}
+	for _, r := range e.rooms {
+		if s.rooms.Get(r.Code()) != r {
+			continue
+		}
+		var to []notice
+		shared := s.roomMessage(r)
+		for _, m := range r.Members() {
+			p := s.players.Get(m.Player)
+			if own := s.roomFor(shared, p); own != shared {
+				pushRoom(own, noticeTo(p))
+			} else {
+				to = append(to, noticeTo(p))
+			}
+		}
+		pushRoom(shared, to...)
+	}
 	for _, n := range e.lost {
 		all = append(all, pushes(&wirepb.Notice{Body: &wirepb.Notice_Unqueued{Unqueued: &wirepb.Unqueued{Ticket: n.ticket, Code: n.code}}}, n)...)
 	}
 	for _, n := range e.notices {
 		all = append(all, pushes(n.matched(), n)...)
 	}
-	for _, n := range e.matchNews {
-		all = append(all, pushes(&wirepb.Notice{Body: &wirepb.Notice_MatchChanged{MatchChanged: n.news}}, n.to)...)
-	}
-	for _, n := range e.challengeNews {
+	for _, n := range slices.Concat(e.matchNews, e.challengeNews) {
 		all = append(all, pushes(n.news, n.to)...)
 	}
 	for _, o := range e.offers {
@@ -52,50 +76,38 @@ func (s *State) Pushes(e *Effects) []Push {
 	return all
 }
 
-// Unreached returns the notices of challenges and new tables for forgotten or recalled players. Those may still have a session.
-func (e *Effects) Unreached(yield func(game.PlayerID, *wirepb.Notice) bool) {
-	for _, n := range e.challengeNews {
-		if n.to.epoch == 0 && !yield(n.to.player, n.news) {
-			return
-		}
+// Reminder repeats the notice of the open table to which a ticket has led a player. A gateway that has never seen the ticket does not
+// poll for it, so the notice would be lost with a leader that fails. A later session has learned of the table by its login.
+func (s *State) Reminder(id game.PlayerID, ticket uint64) []Push {
+	p := s.players.Get(id)
+	if p == nil {
+		return nil
 	}
-	for _, n := range e.notices {
-		if n.epoch == 0 && !yield(n.player, n.matched()) {
-			return
-		}
+	t := s.tables.GetOpen(s.shownTable(p))
+	if t == nil {
+		return nil
 	}
+	if st := t.StayOf(id); st.Ticket != ticket || st.Epoch != p.Epoch() {
+		return nil
+	}
+	n := seatedNotice(p, ticket, t)
+	return pushes(n.matched(), n)
 }
 
-func (n notice) matched() *wirepb.Notice {
-	return &wirepb.Notice{Body: &wirepb.Notice_Matched{Matched: &wirepb.Matched{Ticket: n.ticket, Table: uint64(n.table), Open: n.open}}}
-}
-
-// roomNews tells the people of rooms, and those who are out. Of a room that has changed several times only the last state counts.
-func (s *State) roomNews(e *Effects) (all []Push) {
-	tell := func(m *wirepb.Room, to ...notice) {
-		all = append(all, pushes(&wirepb.Notice{Body: &wirepb.Notice_Room{Room: m}}, to...)...)
+// Reminders repeats the notice of a backend's table for the players that are at it. Nothing polls for a player without a
+// ticket, so the notice would be lost with a leader that fails.
+func (s *State) Reminders(r *coordpb.Receipt) (all []Push) {
+	t := s.tables.Get(game.TableID(r.GetTable()))
+	if t == nil {
+		return nil
 	}
-	for _, n := range e.out {
-		if p := s.players.get(n.player); p == nil || p.room == nil { // or he is in another one by now
-			tell(&wirepb.Room{Revision: n.revision, Left: n.code}, n)
+	for _, id := range t.Players() {
+		if t.IsOpen() {
+			all = append(all, s.Reminder(id, r.GetTicket())...)
+		} else {
+			n := seatedNotice(s.players.Get(id), r.GetTicket(), t)
+			all = append(all, pushes(n.matched(), n)...)
 		}
-	}
-	for _, r := range e.rooms {
-		if s.rooms[r.code] != r {
-			continue
-		}
-		var to []notice
-		shared := s.roomMessage(r)
-		for _, m := range r.members {
-			p := s.players.get(m.player)
-			session := notice{gateway: p.gateway, session: p.session, epoch: p.epoch}
-			if own := s.roomFor(shared, p); own != shared {
-				tell(own, session)
-			} else {
-				to = append(to, session)
-			}
-		}
-		tell(shared, to...)
 	}
 	return all
 }

@@ -1,190 +1,200 @@
 package state
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"fmt"
-	"slices"
-	"strings"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/players"
+	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/pkg/game"
 	"teahouse/pkg/planted"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxStake bounds the points of one base unit.
-const maxStake = 1_000_000
-
-// join gives the player a ticket.
-func (s *State) join(j *coordpb.Join) Result {
+// join gives a player a live ticket.
+func (s *State) join(j *coordpb.Join) players.Answer {
 	hash := sha256.Sum256(fmt.Appendf(nil, "join %q %q %d %d", j.GetQueue(), j.GetMode(), j.GetStake(), j.GetHands()))
-	return s.decide(j.GetPlayer(), j.GetEpoch(), j.GetNumber(), hash, func(p *player) Result {
-		p.openTables = p.openTables || j.GetOpenTables()
+	return s.players.Decide(j, hash, func(p *players.Player) players.Answer {
+		p.OpenTables = p.OpenTables || j.GetOpenTables()
+		key, code := s.config.Resolve(j, j.GetStake(), false)
 		switch {
-		case s.makesWay(p):
-			return Result{Code: wirepb.Code_BUSY}
-		case p.table != 0:
-			return Result{Code: wirepb.Code_AT_TABLE, Table: p.table}
-		case p.ticket != 0:
-			return Result{Code: wirepb.Code_ALREADY_QUEUED, Ticket: p.ticket}
-		case p.room != nil:
-			return Result{Code: wirepb.Code_IN_ROOM}
+		case s.leavesHiddenTable(p):
+			return players.Answer{Code: wirepb.Code_BUSY}
+		case p.Table != 0:
+			return players.Answer{Code: wirepb.Code_AT_TABLE, Table: p.Table}
+		case p.Ticket != 0:
+			return players.Answer{Code: wirepb.Code_ALREADY_QUEUED, Ticket: p.Ticket}
+		case p.Room != nil:
+			return players.Answer{Code: wirepb.Code_IN_ROOM}
+		case code != wirepb.Code_OK:
+			return players.Answer{Code: code}
+		case s.config.ExcludesBot(key.Queue, p.Name):
+			return players.Answer{Code: wirepb.Code_QUEUE_UNKNOWN}
+		case !p.OpenTables && s.config.Mode(key.ModeKey).GetOpen():
+			return players.Answer{Code: wirepb.Code_VERSION_UNSUPPORTED}
+		case !s.admits(p.ID):
+			return players.Answer{Code: wirepb.Code_MAINTENANCE}
+		case s.now < p.BarredUntil() && !s.config.Queue(key.Queue).GetAlone(): // a player that is alone with bots lets no other down
+			return players.Answer{Code: wirepb.Code_BARRED, WaitMs: p.BarredUntil() - s.now}
 		}
-		key, code := s.queueKey(j)
-		if code != wirepb.Code_OK {
-			return Result{Code: code}
+		if floor, code := s.config.CheckPoints(key, j.Points); code == wirepb.Code_POINTS_LOW {
+			return players.Answer{Code: code, Floor: floor, Points: j.GetPoints()}
+		} else if code != wirepb.Code_OK {
+			return players.Answer{Code: code}
 		}
-		if s.keepsOut(key.name, p) {
-			return Result{Code: wirepb.Code_QUEUE_UNKNOWN}
+		t := &tickets.Ticket{Players: []game.PlayerID{p.ID}, Rating: j.GetRating(), Key: key}
+		if s.queuesFull(t) || s.players.OriginFull(p) {
+			return players.Answer{Code: wirepb.Code_QUEUE_FULL}
 		}
-		if mode(s.queueSettings(key.name), key.mode).GetOpen() && !p.openTables {
-			return Result{Code: wirepb.Code_VERSION_UNSUPPORTED}
+		if j.Rating == nil {
+			t.Rating = s.config.DefaultRating()
 		}
-		if refusal, kept := s.keptOut(p); kept && (refusal.Code != wirepb.Code_BARRED || !s.queueSettings(key.name).GetAlone()) { // nobody waits for him there
-			return refusal
+		shown := j.Rating != nil && s.env.Allows(versions.Spectators)
+		if shown || s.env.Allows(versions.Policies) { // the previous rating may be of another game
+			p.Rating = j.GetRating()
 		}
-		if refusal, poor := s.tooPoor(key, j.Points); poor {
-			return refusal
-		}
-		full := s.waiting >= int(s.settings.GetMaxTickets())
-		if s.queues[key] == nil {
-			full = full || len(s.queues) >= int(s.settings.GetMaxQueues())
-		}
-		if most := int(s.settings.GetMaxOriginBusy()); most > 0 {
-			full = full || s.visitors.busy(p.origin) >= most
-		}
-		if full {
-			return Result{Code: wirepb.Code_QUEUE_FULL}
-		}
-		s.lastTicket = s.fresh(s.lastTicket)
-		t := &ticket{id: s.lastTicket, players: []game.PlayerID{p.id}, rating: s.unrated(), joinedMs: s.now, key: key}
-		if j.Rating != nil {
-			t.rating = j.GetRating()
-		}
-		if j.Rating != nil || s.allows(versions.Policies) { // the previous one may be of another game
-			s.rate(p, j.GetRating())
-		}
-		s.tickets[t.id] = t
-		p.ticket, p.lost = t.id, lost{}
-		s.enqueue(t)
-		return Result{Ticket: t.id}
+		s.issue(t)
+		s.live.Add(t)
+		return players.Answer{Ticket: t.ID}
 	})
 }
 
-// unrated is the rating of a ticket whose player's is not known, because the database was away: that of a newcomer. All replicas
-// and builds must agree on it.
-func (s *State) unrated() int64 {
-	if !s.allows(versions.Rooms) { // tickets have no other
-		return 1500
-	}
-	return 1000
+// queuesFull reports whether a new live ticket would exceed the limit on tickets, or on the kinds of tables that they wait for.
+func (s *State) queuesFull(t *tickets.Ticket) bool {
+	limits := s.config.Settings()
+	tooManyKinds := s.live.Queues() >= int(limits.GetMaxQueues()) && t.Play == nil && s.live.Queue(t.Key) == nil
+	return tooManyKinds || s.live.Waiting() >= int(limits.GetMaxTickets())
 }
 
-// keepsOut reports whether a queue is not for a player, who is a bot with an account. Where one is alone it disturbs nobody.
-func (s *State) keepsOut(queue string, p *player) bool {
-	q := s.queueSettings(queue)
-	return s.allows(versions.Rooms) && strings.HasPrefix(p.name, game.BotName) && !q.GetOpenToBots() && !q.GetAlone()
+// issue numbers a new live ticket and gives it to its players. The caller lets it wait, or pairs it.
+func (s *State) issue(t *tickets.Ticket) {
+	t.ID, t.JoinedMs = s.nextID(), s.now
+	for _, id := range t.Players {
+		p := s.players.Get(id)
+		p.Ticket, p.Lost = t.ID, players.Lost{}
+	}
 }
 
-// queueKey returns what the player wants to play in a live queue, with the queue's defaults filled in.
-func (s *State) queueKey(j *coordpb.Join) (queueKey, game.Code) { return s.keyOfKind(j, false) }
-
-// keyOfKind is queueKey for either kind of queue.
-func (s *State) keyOfKind(j *coordpb.Join, correspondence bool) (queueKey, game.Code) {
-	q := s.queueSettings(j.GetQueue())
-	if q == nil || q.GetTimers().GetCorrespondence() != correspondence {
-		return queueKey{}, wirepb.Code_QUEUE_UNKNOWN
+// showRatings records the ratings that others see of players that start together. From level 11 on, a rating that is not known
+// replaces that of the previous game.
+func (s *State) showRatings(ids []game.PlayerID, purses []*coordpb.Purse) {
+	for _, purse := range purses {
+		if p := s.players.Get(game.PlayerID(purse.GetPlayer())); p != nil && s.env.Allows(versions.Spectators) {
+			p.Rating = purse.GetRating()
+		}
 	}
-	k := queueKey{
-		modeKey: modeKey{q.GetName(), cmp.Or(j.GetMode(), q.GetModes()[0].GetName())},
-		stake:   cmp.Or(j.GetStake(), first(q.GetStakes()), 1),
+	for _, id := range ids {
+		if tickets.Purse(purses, id) == nil && s.env.Allows(versions.Policies) {
+			s.players.Get(id).Rating = 0
+		}
 	}
-	k.hands = cmp.Or(j.GetHands(), mode(q, k.mode).GetHands(), first(q.GetHands()), q.GetDefaultHands())
-	switch {
-	case mode(q, k.mode) == nil:
-		return k, wirepb.Code_QUEUE_UNKNOWN
-	case !s.playable(mode(q, k.mode).GetGame()): // some member's binary does not know the game
-		return k, wirepb.Code_QUEUE_UNKNOWN
-	case len(q.GetStakes()) > 0 && !slices.Contains(q.GetStakes(), k.stake):
-		return k, wirepb.Code_STAKE_UNKNOWN
-	case len(q.GetHands()) > 0 && !offersHands(q, mode(q, k.mode), k.hands):
-		return k, wirepb.Code_HANDS_UNKNOWN
-	case k.stake > maxStake || k.hands > max(q.GetMaxHands(), mode(q, k.mode).GetHands()):
-		return k, wirepb.Code_BAD_REQUEST
-	}
-	return k, wirepb.Code_OK
 }
 
-// first returns the first number of a list, or 0.
-func first(list []uint32) uint32 {
-	if len(list) == 0 {
-		return 0
+// binding returns the player's ticket or table.
+func (s *State) binding(b *coordpb.Binding) Result {
+	p, code := s.players.Sender(b)
+	if code != wirepb.Code_OK {
+		return Result{Code: code}
 	}
-	return list[0]
+	return Result{Ticket: p.Ticket, Table: s.shownTable(p), Lost: lostBy(p)}
 }
 
-// mode finds a queue's mode by name; nil if there is none, or no queue.
-func mode(q *coordpb.Queue, name string) *coordpb.Mode {
-	i := slices.IndexFunc(q.GetModes(), func(m *coordpb.Mode) bool { return m.GetName() == name })
-	if i < 0 {
-		return nil
-	}
-	return q.GetModes()[i]
-}
-
-// cancel removes a ticket that has not matched. Anybody in a party may do that.
-func (s *State) cancel(c *coordpb.Cancel, e *Effects) Result {
+// cancel ends a live ticket that is not paired. Any member of a party may do that.
+func (s *State) cancel(c *coordpb.Cancel, e *Effects) players.Answer {
 	hash := sha256.Sum256(fmt.Appendf(nil, "cancel %d", c.GetTicket()))
-	return s.decide(c.GetPlayer(), c.GetEpoch(), c.GetNumber(), hash, func(p *player) Result {
-		t := s.tickets[p.ticket]
+	return s.players.Decide(c, hash, func(p *players.Player) players.Answer {
+		t := s.live.Get(p.Ticket)
 		switch {
 		case s.shownTable(p) != 0:
-			return Result{Code: wirepb.Code_AT_TABLE, Table: p.table}
-		case t == nil || t.id != c.GetTicket():
-			return Result{Code: wirepb.Code_NO_TICKET}
-		case t.table != 0 && s.leadsToOpen(t): // the table would not know the player yet, and the client must not attach
-			return Result{Code: wirepb.Code_BUSY}
-		case t.table != 0 && planted.Is(planted.CancelMatched):
-			t.table = 0
-			delete(s.tickets, t.id)
-			p.ticket = 0
-			return Result{}
-		case t.table != 0: // matched, but the shard has not confirmed the table yet
-			return Result{Code: wirepb.Code_AT_TABLE, Table: t.table}
+			return players.Answer{Code: wirepb.Code_AT_TABLE, Table: p.Table}
+		case t == nil || t.ID != c.GetTicket():
+			return players.Answer{Code: wirepb.Code_NO_TICKET}
+		case t.Waits():
+			s.endTicket(t, p.ID, wirepb.Code_OK, e)
+		case s.leadsToOpen(t): // the table would not know the player yet, and the client must not attach
+			return players.Answer{Code: wirepb.Code_BUSY}
+		case planted.Is(planted.CancelMatched):
+			s.live.Remove(t)
+			p.Ticket = 0
+		default: // the shard has not confirmed the table yet
+			return players.Answer{Code: wirepb.Code_AT_TABLE, Table: t.Item()}
 		}
-		s.lose(t, p.id, wirepb.Code_OK, e)
-		return Result{}
+		return players.Answer{}
 	})
 }
 
-func byTicket(t *ticket, id uint64) int { return cmp.Compare(t.id, id) }
-
-// enqueue puts a ticket into its queue, by id: a new one at the end, one that comes back at its old
-// place.
-func (s *State) enqueue(t *ticket) {
-	q := s.queues[t.key]
-	if q == nil {
-		q = &queue{}
-		s.queues[t.key] = q
+// reasonFor returns the code that a player gets when a ticket ends. If the player by has caused that, the others get PARTY_ENDED.
+// OK means that the player has asked for it, and gets no notice.
+func reasonFor(id, by game.PlayerID, code game.Code) game.Code {
+	if by != 0 && by != id {
+		return wirepb.Code_PARTY_ENDED
 	}
-	i, _ := slices.BinarySearchFunc(q.tickets, t.id, byTicket)
-	q.tickets = slices.Insert(q.tickets, i, t)
-	s.waiting++
+	return code
 }
 
-// dequeue removes a waiting ticket from its queue.
-func (s *State) dequeue(t *ticket) {
-	q := s.queues[t.key]
-	if q == nil {
-		return
+// endTicket ends a live ticket without a table; see reasonFor. The caller calls Evict.
+func (s *State) endTicket(t *tickets.Ticket, by game.PlayerID, code game.Code, e *Effects) {
+	s.live.Remove(t)
+	for _, id := range t.Players {
+		p := s.players.Get(id)
+		p.Ticket = 0
+		if why := reasonFor(id, by, code); why != wirepb.Code_OK {
+			p.Lost = players.Lost{Ticket: t.ID, Code: why}
+			n := noticeTo(p)
+			n.ticket, n.code = t.ID, why
+			e.lost = append(e.lost, n)
+		}
+		s.players.Touch(p)
 	}
-	if i, ok := slices.BinarySearchFunc(q.tickets, t.id, byTicket); ok {
-		q.tickets = slices.Delete(q.tickets, i, i+1)
-		s.waiting--
+	if t.Room != nil {
+		t.Room.EndTicket(0)
+		s.roomChanged(t.Room, e)
 	}
-	if len(q.tickets) == 0 {
-		delete(s.queues, t.key)
+}
+
+// presence applies what the leader has learned about the connections of players that wait or are in a room. It ignores a report
+// about a session that has been superseded since.
+func (s *State) presence(m *coordpb.Presence, e *Effects) {
+	roomMember := func(h *coordpb.Holder) *players.Player {
+		if p := s.players.Get(game.PlayerID(h.GetPlayer())); p != nil && p.Epoch() == h.GetEpoch() && p.Room != nil {
+			return p
+		}
+		return nil
 	}
+	mark := func(holders []*coordpb.Holder, away bool) {
+		for _, h := range holders {
+			if p := roomMember(h); p != nil {
+				s.setAway(p, away, e)
+			} else if t, _ := s.ticketOfSession(h.GetTicket(), h.GetEpoch()); t.Waits() && t.Room == nil {
+				t.Away = away
+			}
+		}
+	}
+	mark(m.GetAway(), true)
+	mark(m.GetBack(), false)
+	for _, h := range m.GetEnded() {
+		if t, by := s.ticketOfSession(h.GetTicket(), h.GetEpoch()); t.Waits() {
+			s.endTicket(t, by, wirepb.Code_WAS_AWAY, e)
+		}
+	}
+	for _, h := range m.GetLeft() {
+		if p := roomMember(h); p != nil && !s.seating(p.Room) {
+			s.leaveRoom(p, wirepb.Code_WAS_AWAY, e)
+		}
+	}
+	s.players.Evict()
+}
+
+// ticketOfSession returns a live ticket and the one of its players whose newest epoch this is, or nil.
+func (s *State) ticketOfSession(ticket, epoch uint64) (*tickets.Ticket, game.PlayerID) {
+	if t := s.live.Get(ticket); t != nil {
+		for _, id := range t.Players {
+			if s.players.Get(id).Epoch() == epoch {
+				return t, id
+			}
+		}
+	}
+	return nil, 0
 }

@@ -6,6 +6,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -80,7 +81,7 @@ func TestJoinRefusals(t *testing.T) {
 		{&coordpb.Join{Queue: "ranked"}, wirepb.Code_QUEUE_UNKNOWN, wirepb.Code_QUEUE_UNKNOWN},
 		{&coordpb.Join{Queue: "bench", Mode: "poker"}, wirepb.Code_QUEUE_UNKNOWN, wirepb.Code_QUEUE_UNKNOWN},
 		{&coordpb.Join{Queue: "bench", Hands: 17}, wirepb.Code_BAD_REQUEST, wirepb.Code_HANDS_UNKNOWN},
-		{&coordpb.Join{Queue: "bench", Stake: maxStake + 1}, wirepb.Code_BAD_REQUEST, wirepb.Code_STAKE_UNKNOWN},
+		{&coordpb.Join{Queue: "bench", Stake: queueconfig.MaxStake + 1}, wirepb.Code_BAD_REQUEST, wirepb.Code_STAKE_UNKNOWN},
 		{&coordpb.Join{Queue: "standard", Hands: 3}, wirepb.Code_OK, wirepb.Code_HANDS_UNKNOWN},
 		{&coordpb.Join{Queue: "standard", Stake: 3}, wirepb.Code_OK, wirepb.Code_STAKE_UNKNOWN},
 		{&coordpb.Join{Queue: "standard", Stake: 20, Hands: 16}, wirepb.Code_OK, wirepb.Code_OK},
@@ -131,14 +132,14 @@ func TestNobodyUsesUpTheKinds(t *testing.T) {
 					c := joinFor(p, 1, q.Name, stake, hands)
 					c.GetJoin().Mode = m.Name
 					if r := w.one(c); r.Code == wirepb.Code_QUEUE_FULL {
-						t.Fatalf("%v: %v; %d tickets, %d kinds", c, r.Code, w.waiting, len(w.queues))
+						t.Fatalf("%v: %v; %d tickets, %d kinds", c, r.Code, w.live.Waiting(), w.live.Queues())
 					}
 				}
 			}
 		}
 	}
-	if len(w.queues) != offered {
-		t.Errorf("%d kinds of tables, %d are offered", len(w.queues), offered)
+	if w.live.Queues() != offered {
+		t.Errorf("%d kinds of tables, %d are offered", w.live.Queues(), offered)
 	}
 	w.queued(1, "standard")
 }
@@ -147,17 +148,17 @@ func TestQueueDefaults(t *testing.T) {
 	w := newWorld(t, nil)
 	w.queued(1, "standard")
 	w.queued(1, "bench")
-	want := map[queueKey]bool{
-		{modeKey{"standard", "xuezhan"}, 1, 4}: true,
-		{modeKey{"bench", "xuezhan"}, 1, 1}:    true,
+	want := map[queueconfig.Key]bool{
+		{ModeKey: queueconfig.ModeKey{Queue: "standard", Mode: "xuezhan"}, Stake: 1, Hands: 4}: true,
+		{ModeKey: queueconfig.ModeKey{Queue: "bench", Mode: "xuezhan"}, Stake: 1, Hands: 1}:    true,
 	}
-	for k := range w.queues {
+	for _, k := range w.live.Keys() {
 		if !want[k] {
 			t.Errorf("queue %+v", k)
 		}
 	}
-	if len(w.queues) != len(want) {
-		t.Errorf("%d queues", len(w.queues))
+	if w.live.Queues() != len(want) {
+		t.Errorf("%d queues", w.live.Queues())
 	}
 }
 

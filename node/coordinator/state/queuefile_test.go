@@ -10,6 +10,7 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/pkg/textfile/textfiletest"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // completed knows one game, whose only rule set is {}.
@@ -103,7 +104,7 @@ func FuzzReadQueues(f *testing.F) {
 			}
 			return
 		}
-		if s := (&coordpb.Settings{Seats: 4, Queues: QueueMessages(queues, LevelOwners)}); !validSettings(s) && len(queues) <= maxQueues {
+		if s := (&coordpb.Settings{Seats: 4, Queues: QueueMessages(queues, LevelOwners)}); New().adoptSettings(s) != wirepb.Code_OK && len(queues) <= maxQueues {
 			t.Errorf("refused by the state: %+v", queues)
 		}
 	})
@@ -120,7 +121,7 @@ func TestReplaceQueues(t *testing.T) {
 		other := w.queued(2, "standard")
 		keep := rapid.SampledFrom([]string{"bench", "standard", "practice"}).Draw(rt, "kept")
 		var queues []*coordpb.Queue
-		for _, q := range w.settings.GetQueues() {
+		for _, q := range w.config.Settings().GetQueues() {
 			if q.GetName() == keep {
 				queues = append(queues, q)
 			}
@@ -145,11 +146,11 @@ func TestReplaceQueues(t *testing.T) {
 			rt.Fatalf("%d are told, %d have lost their tickets", len(e.lost), lost)
 		}
 		refused := rapid.Bool().Draw(rt, "refused")
-		w.one(created(matched.table(), refused))
+		w.one(created(matched.ID(), refused))
 		for _, p := range sits {
 			b := w.one(binding(p))
 			switch {
-			case !refused && b.Table != matched.table(),
+			case !refused && b.Table != matched.ID(),
 				refused && keep == "bench" && b.Ticket != p.Ticket,
 				refused && keep != "bench" && (b.Ticket != 0 || b.Lost.ticket != p.Ticket):
 				rt.Fatalf("%s is kept, refused %v; a player who had matched: %+v", keep, refused, b)
@@ -172,11 +173,11 @@ func TestQueuesOwnTimes(t *testing.T) {
 			t.Errorf("level %d: %s, %v", level, file, err)
 		}
 		w := newWorld(t, nil)
-		q := w.queueSettings("practice")
+		q := w.config.Queue("practice")
 		q.Conceal, q.DesertedMs = logged[1].Conceal, logged[1].DesertedMs
 		w.queued(1, "practice")
 		w.do(0, matchWith(1))
-		if c := w.unconfirmed()[0].create; (c.Conceal != nil) != has || (c.DesertedMs == 7000) != has {
+		if c := w.unconfirmed()[0].Create; (c.Conceal != nil) != has || (c.DesertedMs == 7000) != has {
 			t.Errorf("level %d: %v", level, c)
 		}
 	}

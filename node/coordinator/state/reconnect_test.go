@@ -60,7 +60,7 @@ func TestOnlyADeliberateLoginSupersedes(t *testing.T) {
 			if got, held := logins[len(logins)-1].Code, w.one(binding(holder)).Code; got != want || held != wirepb.Code_OK {
 				t.Errorf("%s at level %d: %v, want %v; the rightful session gets %v", name, level, got, want, held)
 			}
-			if n := len(w.players.get(logins[0].Player).displaced); n > most {
+			if n := len(w.stored(logins[0].Player).Displaced); n > most {
 				t.Errorf("%s at level %d: %d displaced devices are stored", name, level, n)
 			}
 		}

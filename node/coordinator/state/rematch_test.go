@@ -34,7 +34,7 @@ func (d duel) joins(i int) game.Code {
 
 func (d duel) again(seed byte) *linkpb.CreateTable {
 	d.t.Helper()
-	d.ask(1, ready(d.room(0).seen), wirepb.Code_OK)
+	d.ask(1, ready(d.room(0).PlayRevision()), wirepb.Code_OK)
 	d.ask(0, start, wirepb.Code_OK)
 	return d.round(seed, nil)
 }
@@ -63,7 +63,7 @@ func TestRematchPassesTheFirstMoveOn(t *testing.T) {
 				last = d.round(seed, nil)
 			} else {
 				d.ask(0, create(gomoku), wirepb.Code_OK)
-				d.ask(1, enter(d.room(0).code), wirepb.Code_OK)
+				d.ask(1, enter(d.room(0).Code()), wirepb.Code_OK)
 				if way == "chosen seats" {
 					d.ask(0, choose(0), wirepb.Code_OK)
 				}

@@ -23,7 +23,7 @@ func replaced(server string, group game.GroupID) *coordpb.Command {
 // TestReplace goes through one replacement and everything that may happen meanwhile.
 func TestReplace(t *testing.T) {
 	w := newWorld(t, nil)
-	number := w.members.GetNumber()
+	number := w.topology.Members().GetNumber()
 	for _, step := range []struct {
 		name, server string
 		want         game.Code
@@ -95,7 +95,7 @@ func TestReplaceProperties(t *testing.T) {
 		disks := []string{"a.disk", "b.disk", "c.disk", "d.disk", "e.disk", "1", "2", "3", "4", "5", "6"}
 		gone := make(map[string]bool)
 		for range rapid.IntRange(1, 60).Draw(t, "commands") {
-			before, under := s.members, s.replacing
+			before, under := s.topology.Members(), s.View().Replacement
 			switch rapid.IntRange(0, 3).Draw(t, "kind") {
 			case 0:
 				do(replace(rapid.SampledFrom(append(names, "x")).Draw(t, "name"), rapid.SampledFrom(disks).Draw(t, "disk")))
@@ -108,7 +108,7 @@ func TestReplaceProperties(t *testing.T) {
 				}
 			}
 			changed := 0
-			for i, m := range s.members.Members {
+			for i, m := range s.topology.Members().Members {
 				old := before.Members[i]
 				if old.Name != m.Name {
 					t.Fatalf("%s became %s", old.Name, m.Name)
@@ -118,33 +118,33 @@ func TestReplaceProperties(t *testing.T) {
 				}
 				changed++
 				gone[old.Server] = true
-				if under != nil && under.name != m.Name {
-					t.Fatalf("%s was replaced while %s was", m.Name, under.name)
+				if under != nil && under.Name != m.Name {
+					t.Fatalf("%s was replaced while %s was", m.Name, under.Name)
 				}
 			}
-			if changed > 1 || s.members.Number < before.Number+uint64(changed) || s.members.Number > before.Number+1 {
-				t.Fatalf("%d servers changed from list %d to %d", changed, before.Number, s.members.Number)
+			if changed > 1 || s.topology.Members().Number < before.Number+uint64(changed) || s.topology.Members().Number > before.Number+1 {
+				t.Fatalf("%d servers changed from list %d to %d", changed, before.Number, s.topology.Members().Number)
 			}
 			servers := make(map[string]bool)
-			for _, m := range s.members.Members {
+			for _, m := range s.topology.Members().Members {
 				if gone[m.Server] || servers[m.Server] {
-					t.Fatalf("%s is back, or twice: %v", m.Server, s.members)
+					t.Fatalf("%s is back, or twice: %v", m.Server, s.topology.Members())
 				}
 				servers[m.Server] = true
 			}
-			if r := s.replacing; r != nil && (!servers[r.server] || len(r.groups) == 0 || !slices.IsSorted(r.groups)) {
+			if r := s.View().Replacement; r != nil && (!servers[r.Server] || len(r.Groups) == 0 || !slices.IsSorted(r.Groups)) {
 				t.Fatalf("replacing %+v", r)
 			}
 			if !bytes.Equal(s.bytes(), twin.bytes()) {
 				t.Fatal("the twin differs")
 			}
 		}
-		if r := s.replacing; r != nil {
-			for _, id := range r.groups {
-				do(replaced(r.server, id))
+		if r := s.View().Replacement; r != nil {
+			for _, id := range r.Groups {
+				do(replaced(r.Server, game.GroupID(id)))
 			}
-			if s.replacing != nil {
-				t.Fatalf("never done: %+v", s.replacing)
+			if s.View().Replacement != nil {
+				t.Fatalf("never done: %+v", s.View().Replacement)
 			}
 		}
 	})
@@ -156,7 +156,7 @@ func TestRetiredIsBounded(t *testing.T) {
 	for i := range maxRetired + 10 {
 		w.one(replace("node-1", "disk-"+string(rune('A'+i%26))+string(rune(0x4e00+i))))
 	}
-	if len(w.members.Retired) != maxRetired || slices.Contains(w.members.Retired, "node-1.disk") {
-		t.Errorf("%d are remembered", len(w.members.Retired))
+	if len(w.topology.Members().Retired) != maxRetired || slices.Contains(w.topology.Members().Retired, "node-1.disk") {
+		t.Errorf("%d are remembered", len(w.topology.Members().Retired))
 	}
 }

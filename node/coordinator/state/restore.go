@@ -7,6 +7,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/matches"
+	"teahouse/node/coordinator/state/internal/outbox"
+	"teahouse/node/internal/creation"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/versions"
@@ -16,77 +19,73 @@ import (
 // A correspondence match without a table is stranded: its players stay bound until the leader restores it from its checkpoint.
 
 // restoreMatch applies one step of a restore. A step that is no longer needed has no effect.
-func (s *State) restoreMatch(r *coordpb.RestoreMatch, e *Effects) Result {
-	id := game.TableID(r.GetMatch())
-	switch m := s.matches.get(id); {
-	case !s.allows(versions.Matches):
-		return Result{Code: wirepb.Code_LEVEL_LOW}
-	case id == 0:
+func (s *State) restoreMatch(r *coordpb.RestoreMatch, e *Effects) game.Code {
+	switch m := s.matches.Get(game.TableID(r.GetMatch())); {
+	case !s.env.Allows(versions.Matches):
+		return wirepb.Code_LEVEL_LOW
+	case r.GetMatch() == 0:
 		s.matchesFound = s.matchesFound || r.GetFinished()
 	case r.GetLostTable() != 0:
-		if m != nil && m.Table == r.GetLostTable() {
-			s.suspendMatch(id)
+		if m != nil && uint64(m.Table()) == r.GetLostTable() {
+			s.strandMatch(m)
 		}
-	case m != nil && m.Table != 0:
+	case m != nil && m.Table() != 0:
 	case !r.GetFinished():
-		return Result{Code: s.reopenMatch(r, e)}
+		return s.reopenMatch(r, e)
 	case m != nil:
-		for _, player := range m.players() {
-			e.notify(s.players.get(player), &wirepb.MatchChanged{Kind: wirepb.MatchChanged_FINISHED, Id: m.Id})
+		for _, id := range m.Players() {
+			e.matchChanged(s.players.Get(id), &wirepb.MatchChanged{Kind: wirepb.MatchChanged_FINISHED, Id: r.Match})
 		}
-		s.closeMatch(id)
+		s.closeMatch(m)
 	}
-	return Result{}
+	return wirepb.Code_OK
 }
 
 // reopenMatch binds the players of a match that has no table, beyond every limit, and orders one. With QUEUE_FULL no shard takes it
 // now, and the match is stranded. So is one without a spec.
 func (s *State) reopenMatch(r *coordpb.RestoreMatch, e *Effects) game.Code {
-	spec, m := r.GetSpec(), s.matches.get(game.TableID(r.GetMatch()))
-	if spec != nil && spec.GetRestores() != r.GetMatch() {
+	spec, m := r.GetSpec(), s.matches.Get(game.TableID(r.Match))
+	if spec != nil && spec.GetRestores() != r.Match {
 		return wirepb.Code_BAD_REQUEST
 	}
-	if m == nil || len(m.Seats) == 0 { // it may have had no spec before
-		m = openMatchOf(&coordpb.OpenMatch{
-			Id: r.GetMatch(), Queue: spec.GetQueue(), Mode: s.modeOfGame(spec.GetQueue(), spec.GetGame()), Owner: spec.GetOwner(), Key: spec.GetKey(),
-		})
-		if taken, _ := s.Receipt(KeyHash(m.Key)); taken != nil && taken.GetTable() != m.Id { // the backend has used the key again
-			m.Key = ""
-		}
-		for _, seat := range spec.GetSeats() {
-			if id := game.PlayerID(seat.GetPlayer()); id != 0 && m.seatOf(id) == nil {
-				s.recall(id, seat.GetName())
-				m.Seats = append(m.Seats, matchSeat{Player: uint64(id)})
-			}
-		}
-		s.addMatch(m)
-		s.touchAll(m.players())
+	if m == nil || len(m.Players()) == 0 { // it may have had no spec before
+		m = s.recallMatch(r.Match, spec)
 	}
 	for _, id := range r.GetGone() {
-		s.resign(game.PlayerID(id), e)
+		s.lockOut(game.PlayerID(id), false, e)
 	}
 	if spec == nil {
 		return wirepb.Code_OK
 	}
-	sh := s.placeMatch(r.GetMatch()+s.now, s.now, false) // the time lets a retry reach another shard
-	if sh == nil {
+	shard := s.capacity.PlaceRestore(r.Match+s.now, s.now) // the time lets a retry reach another shard
+	if shard == 0 {
 		return wirepb.Code_QUEUE_FULL
 	}
-	id, after := s.nextTable(sh)
-	item := &pending{create: proto.CloneOf(spec), sinceMs: s.now}
-	item.create.Table, item.create.After, item.create.Timers = uint64(id), &after, &linkpb.Timers{Correspondence: true}
-	s.sendMatch(s.matches.get(m.id()), item, e)
+	table, after := s.outboxes.Of(shard).Number(1)
+	create := proto.CloneOf(spec)
+	create.Table, create.After, create.Timers = uint64(table), &after, &linkpb.Timers{Correspondence: true}
+	s.matches.SetTable(m, table)
+	s.send(&outbox.Item{Create: create, Match: m.ID()}, e)
 	return wirepb.Code_OK
 }
 
-// modeOfGame returns the first mode of a queue that plays a game, or else the game's name, as at a private table.
-func (s *State) modeOfGame(queue, name string) string {
-	for _, m := range s.queueSettings(queue).GetModes() {
-		if m.GetGame() == name {
-			return m.GetName()
+// recallMatch records a stranded match from the spec of its checkpoint, which may be nil, and remembers its players again.
+func (s *State) recallMatch(id uint64, spec *linkpb.CreateTable) *matches.Match {
+	mode := s.config.ModeOfGame(spec.GetQueue(), spec.GetGame())
+	record := &coordpb.OpenMatch{Id: id, Queue: mode.Queue, Mode: mode.Mode, Owner: spec.GetOwner(), Key: spec.GetKey()}
+	if taken, _ := s.Receipt(KeyHash(record.Key)); taken != nil && taken.GetTable() != id { // the backend has used the key again
+		record.Key = ""
+	}
+	for _, seat := range spec.GetSeats() {
+		listed := slices.ContainsFunc(record.Seats, func(other *coordpb.MatchSeat) bool { return other.Player == seat.GetPlayer() })
+		if seat.GetPlayer() != 0 && !listed {
+			s.players.Recall(game.PlayerID(seat.Player), seat.Name)
+			record.Seats = append(record.Seats, &coordpb.MatchSeat{Player: seat.Player})
 		}
 	}
-	return name
+	m := s.addMatch(record)
+	s.players.TouchAll(m.Players()...)
+	return m
 }
 
 // MatchesFound reports whether a renewed cluster has bound the players of all its checkpoints.
@@ -94,11 +93,9 @@ func (s *State) MatchesFound() bool { return s.matchesFound }
 
 // Reopening lists the matches whose restored table is in an outbox, sorted.
 func (s *State) Reopening() (ids []game.TableID) {
-	for _, sh := range s.shards {
-		for _, item := range sh.outbox {
-			if id := item.create.GetRestores(); id != 0 {
-				ids = append(ids, game.TableID(id))
-			}
+	for item := range s.outboxes.All {
+		if item.Kind() == creation.Restore {
+			ids = append(ids, item.Match)
 		}
 	}
 	slices.Sort(ids)
@@ -106,12 +103,12 @@ func (s *State) Reopening() (ids []game.TableID) {
 }
 
 // CountUnrestored counts the matches that have no table, and those that Reopening lists.
-func (s *State) CountUnrestored() int { return len(s.suspended) + len(s.Reopening()) }
+func (s *State) CountUnrestored() int { return s.matches.Stranded() + len(s.Reopening()) }
 
 // Restores returns the match that an unconfirmed table is to continue; 0 = none.
 func (s *State) Restores(table game.TableID) game.TableID {
-	if item := s.pendingAt(table); item != nil {
-		return game.TableID(item.create.GetRestores())
+	if item := s.outboxes.Find(table); item != nil && item.Kind() == creation.Restore {
+		return item.Match
 	}
 	return 0
 }
@@ -124,14 +121,13 @@ type Stranded struct {
 
 // Stranded describes a match that has no table; ok is false for any other.
 func (s *State) Stranded(id game.TableID) (out Stranded, ok bool) {
-	m := s.matches.get(id)
-	if m == nil || m.Table != 0 {
+	m := s.matches.Get(id)
+	if m == nil || m.Table() != 0 {
 		return out, false
 	}
-	queue, played := m.mode().name, m.mode().mode
-	out = Stranded{Game: cmp.Or(mode(s.queueSettings(queue), played).GetGame(), played), Queue: queue, Key: m.Key}
-	for _, player := range m.players() {
-		out.Seats = append(out.Seats, &wirepb.SeatInfo{Player: uint64(player), Name: s.players.get(player).name})
+	out = Stranded{Game: cmp.Or(s.config.Mode(m.Mode()).GetGame(), m.Mode().Mode), Queue: m.Mode().Queue, Key: m.Key()}
+	for _, player := range m.Players() {
+		out.Seats = append(out.Seats, &wirepb.SeatInfo{Player: uint64(player), Name: s.players.Get(player).Name})
 	}
 	return out, true
 }

@@ -8,6 +8,10 @@ import (
 	"pgregory.net/rapid"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/outbox"
+	"teahouse/node/coordinator/state/internal/queueconfig"
+	"teahouse/node/coordinator/state/internal/rooms"
+	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -70,17 +74,17 @@ func (p *people) ask(i int, what func(*coordpb.RoomAct), want game.Code) *Effect
 	return e
 }
 
-func (p *people) room(i int) *room { return p.players.get(p.all[i].Player).room }
+func (p *people) room(i int) *rooms.Room { return p.players.Get(p.all[i].Player).Room }
 
 // seated confirms the only table that is being made.
-func (p *people) seated() *pending {
+func (p *people) seated() *outbox.Item {
 	p.t.Helper()
 	p.do(0, matchWith(1))
 	all := p.unconfirmed()
 	if len(all) != 1 {
 		p.t.Fatalf("%d tables are made", len(all))
 	}
-	p.one(created(all[0].table(), false))
+	p.one(created(all[0].ID(), false))
 	return all[0]
 }
 
@@ -89,10 +93,10 @@ func TestRoom(t *testing.T) {
 	p := newPeople(t, 3)
 	p.ask(0, create(playing(4, false)), wirepb.Code_OK)
 	r := p.room(0)
-	p.ask(1, enter(r.code+1), wirepb.Code_ROOM_UNKNOWN)
-	p.ask(1, enter(r.code), wirepb.Code_OK)
-	p.ask(2, enter(r.code), wirepb.Code_OK)
-	p.ask(1, enter(r.code), wirepb.Code_IN_ROOM)
+	p.ask(1, enter(r.Code()+1), wirepb.Code_ROOM_UNKNOWN)
+	p.ask(1, enter(r.Code()), wirepb.Code_OK)
+	p.ask(2, enter(r.Code()), wirepb.Code_OK)
+	p.ask(1, enter(r.Code()), wirepb.Code_IN_ROOM)
 	p.ask(1, start, wirepb.Code_NOT_HOST)
 	p.ask(1, change(playing(4, true)), wirepb.Code_NOT_HOST)
 	p.ask(1, kick(p.all[2].Player), wirepb.Code_NOT_HOST)
@@ -102,34 +106,34 @@ func TestRoom(t *testing.T) {
 	p.numbers[1] = 99
 
 	// Nobody agrees with what he has not seen.
-	seen := r.seen
+	seen := r.PlayRevision()
 	p.ask(1, ready(seen), wirepb.Code_OK)
 	p.ask(0, change(playing(2, true)), wirepb.Code_ROOM_FULL)
 	p.ask(0, change(playing(4, true)), wirepb.Code_OK)
 	p.ask(2, ready(seen), wirepb.Code_ROOM_CHANGED)
-	p.ask(2, ready(r.seen), wirepb.Code_OK)
+	p.ask(2, ready(r.PlayRevision()), wirepb.Code_OK)
 	p.ask(0, start, wirepb.Code_ROOM_UNREADY)
-	p.ask(1, ready(r.seen), wirepb.Code_OK)
+	p.ask(1, ready(r.PlayRevision()), wirepb.Code_OK)
 	p.ask(0, start, wirepb.Code_OK)
 	p.ask(0, start, wirepb.Code_ALREADY_QUEUED)
 
 	made := p.seated()
-	if c := made.create; len(c.Seats) != 4 || !c.Unrated || c.Queue != ownTables || c.Hands != 2 || c.Stake != 1 || c.Game != "mahjong" {
+	if c := made.Create; len(c.Seats) != 4 || !c.Unrated || c.Queue != queueconfig.Private || c.Hands != 2 || c.Stake != 1 || c.Game != "mahjong" {
 		t.Errorf("the table is %v", c)
 	}
 	m := p.roomMessage(r)
-	if m.Ticket != 0 || m.Table != uint64(made.table()) || len(m.Members) != 3 || !m.Members[2].Playing || m.Members[1].Ready {
+	if m.Ticket != 0 || m.Table != uint64(made.ID()) || len(m.Members) != 3 || !m.Members[2].Playing || m.Members[1].Ready {
 		t.Errorf("the room is %v", m)
 	}
 	p.ask(0, start, wirepb.Code_ROOM_UNREADY)
-	p.one(ended(made.table(), p.all[0].Player, p.all[1].Player, p.all[2].Player))
+	p.one(ended(made.ID(), p.all[0].Player, p.all[1].Player, p.all[2].Player))
 	if m := p.roomMessage(r); m.Table != 0 || m.Members[0].Playing {
 		t.Errorf("after the round the room is %v", m)
 	}
-	p.ask(1, ready(r.seen), wirepb.Code_OK)
-	p.ask(2, ready(r.seen), wirepb.Code_OK)
+	p.ask(1, ready(r.PlayRevision()), wirepb.Code_OK)
+	p.ask(2, ready(r.PlayRevision()), wirepb.Code_OK)
 	p.ask(0, start, wirepb.Code_OK)
-	if again := p.seated(); again.table() == made.table() {
+	if again := p.seated(); again.ID() == made.ID() {
 		t.Error("there is no second table")
 	}
 }
@@ -139,8 +143,8 @@ func TestHost(t *testing.T) {
 	p := newPeople(t, 3)
 	p.ask(0, create(playing(4, true)), wirepb.Code_OK)
 	r := p.room(0)
-	p.ask(1, enter(r.code), wirepb.Code_OK)
-	p.ask(2, enter(r.code), wirepb.Code_OK)
+	p.ask(1, enter(r.Code()), wirepb.Code_OK)
+	p.ask(2, enter(r.Code()), wirepb.Code_OK)
 	p.ask(0, leave, wirepb.Code_OK)
 	p.ask(0, leave, wirepb.Code_NO_ROOM)
 	p.ask(1, kick(p.all[1].Player), wirepb.Code_NOT_FOUND)
@@ -148,11 +152,11 @@ func TestHost(t *testing.T) {
 	if len(e.out) != 1 || e.out[0].player != p.all[2].Player || e.out[0].code != wirepb.Code_KICKED || e.out[0].revision == 0 {
 		t.Errorf("told %+v", e.out)
 	}
-	p.ask(2, enter(r.code), wirepb.Code_ROOM_UNKNOWN)
-	p.ask(0, enter(r.code), wirepb.Code_OK)
+	p.ask(2, enter(r.Code()), wirepb.Code_ROOM_UNKNOWN)
+	p.ask(0, enter(r.Code()), wirepb.Code_OK)
 	p.ask(1, leave, wirepb.Code_OK)
 	p.ask(0, leave, wirepb.Code_OK)
-	if len(p.rooms) != 0 {
+	if p.rooms.Len() != 0 {
 		t.Error("an empty room stays")
 	}
 }
@@ -164,19 +168,19 @@ func TestRoomsTicket(t *testing.T) {
 		do   func(p *people) *Effects
 		code game.Code // that he is told
 	}{
-		"cancel": {1, func(p *people) *Effects { return p.do(0, cancel(p.all[1], 50, p.room(1).ticket)) }, 0},
+		"cancel": {1, func(p *people) *Effects { return p.do(0, cancel(p.all[1], 50, p.room(1).Ticket())) }, 0},
 		"leave":  {1, func(p *people) *Effects { return p.ask(1, leave, wirepb.Code_OK) }, 0},
 		"kick":   {1, func(p *people) *Effects { return p.ask(0, kick(p.all[1].Player), wirepb.Code_OK) }, wirepb.Code_KICKED},
 		"away": {1, func(p *people) *Effects {
 			return p.do(0, &coordpb.Command{Body: &coordpb.Command_Presence{Presence: &coordpb.Presence{
-				Ended: []*coordpb.Holder{{Ticket: p.room(1).ticket, Epoch: p.all[1].Epoch}},
+				Ended: []*coordpb.Holder{{Ticket: p.room(1).Ticket(), Epoch: p.all[1].Epoch}},
 			}}})
 		}, wirepb.Code_WAS_AWAY},
 	} {
 		p := newPeople(t, 2)
 		p.ask(0, create(playing(4, true)), wirepb.Code_OK)
-		p.ask(1, enter(p.room(0).code), wirepb.Code_OK)
-		p.ask(1, ready(p.room(0).seen), wirepb.Code_OK)
+		p.ask(1, enter(p.room(0).Code()), wirepb.Code_OK)
+		p.ask(1, ready(p.room(0).PlayRevision()), wirepb.Code_OK)
 		p.ask(0, start, wirepb.Code_OK)
 		told := map[game.Code]int{}
 		for _, n := range c.do(p).lost {
@@ -186,10 +190,10 @@ func TestRoomsTicket(t *testing.T) {
 		if c.code != wirepb.Code_OK {
 			want = 2
 		}
-		if p.waiting != 0 || len(p.tickets) != 0 || told[wirepb.Code_PARTY_ENDED] != 1 || len(told) != want || c.code != 0 && told[c.code] != 1 {
-			t.Errorf("%s: %d tickets, told %v", name, len(p.tickets), told)
+		if p.live.Waiting() != 0 || p.live.Len() != 0 || told[wirepb.Code_PARTY_ENDED] != 1 || len(told) != want || c.code != 0 && told[c.code] != 1 {
+			t.Errorf("%s: %d tickets, told %v", name, p.live.Len(), told)
 		}
-		if p.players.get(p.all[0].Player).ticket != 0 || p.room(0).ticket != 0 {
+		if p.players.Get(p.all[0].Player).Ticket != 0 || p.room(0).Ticket() != 0 {
 			t.Errorf("%s: the other one still waits", name)
 		}
 	}
@@ -199,8 +203,8 @@ func TestRoomsTicket(t *testing.T) {
 func TestRoomIsSeating(t *testing.T) {
 	p := newPeople(t, 2)
 	p.ask(0, create(playing(2, false)), wirepb.Code_OK)
-	p.ask(1, enter(p.room(0).code), wirepb.Code_OK)
-	p.ask(1, ready(p.room(0).seen), wirepb.Code_OK)
+	p.ask(1, enter(p.room(0).Code()), wirepb.Code_OK)
+	p.ask(1, ready(p.room(0).PlayRevision()), wirepb.Code_OK)
 	p.ask(0, start, wirepb.Code_OK)
 	p.do(0, matchWith(1))
 	p.ask(1, leave, wirepb.Code_AT_TABLE)
@@ -212,9 +216,9 @@ func TestRoomIsSeating(t *testing.T) {
 	if p.room(1) == nil {
 		t.Fatal("he is out of the room")
 	}
-	p.one(created(p.unconfirmed()[0].table(), true))
+	p.one(created(p.unconfirmed()[0].ID(), true))
 	p.one(gone)
-	if p.room(1) != nil || len(p.tickets) != 0 {
+	if p.room(1) != nil || p.live.Len() != 0 {
 		t.Error("he is still in the room, or has its ticket")
 	}
 }
@@ -227,23 +231,23 @@ func TestRematch(t *testing.T) {
 		p.one(join(p.all[i], 1, "standard"))
 	}
 	made := p.seated()
-	p.ask(4, rematch(made.table()), wirepb.Code_NOT_FOUND)
-	p.ask(0, rematch(made.table()+1), wirepb.Code_NOT_FOUND)
-	p.ask(0, rematch(made.table()), wirepb.Code_OK) // the table still waits for its results
-	p.ask(1, rematch(made.table()), wirepb.Code_OK)
+	p.ask(4, rematch(made.ID()), wirepb.Code_NOT_FOUND)
+	p.ask(0, rematch(made.ID()+1), wirepb.Code_NOT_FOUND)
+	p.ask(0, rematch(made.ID()), wirepb.Code_OK) // the table still waits for its results
+	p.ask(1, rematch(made.ID()), wirepb.Code_OK)
 	r := p.room(0)
-	if p.room(1) != r || string(r.play.Rules) != string(made.create.Rules) || r.play.Seats != 4 || r.play.Hands != made.create.Hands {
+	if p.room(1) != r || string(r.Play().Rules) != string(made.Create.Rules) || r.Play().Seats != 4 || r.Play().Hands != made.Create.Hands {
 		t.Errorf("the room is %+v", r)
 	}
-	p.ask(1, ready(r.seen), wirepb.Code_OK)
+	p.ask(1, ready(r.PlayRevision()), wirepb.Code_OK)
 	p.ask(0, start, wirepb.Code_ROOM_UNREADY)
-	p.one(ended(made.table(), p.all[0].Player, p.all[1].Player, p.all[2].Player, p.all[3].Player))
+	p.one(ended(made.ID(), p.all[0].Player, p.all[1].Player, p.all[2].Player, p.all[3].Player))
 	p.do(rematchWithin)
-	p.ask(2, rematch(made.table()), wirepb.Code_OK)
+	p.ask(2, rematch(made.ID()), wirepb.Code_OK)
 	if p.room(2) == r {
 		t.Error("he came too late, and is in the room")
 	}
-	p.ask(3, rematch(made.table()), wirepb.Code_OK)
+	p.ask(3, rematch(made.ID()), wirepb.Code_OK)
 	if p.room(3) != p.room(2) {
 		t.Error("those who are late do not meet")
 	}
@@ -258,11 +262,11 @@ func TestParty(t *testing.T) {
 	p.ask(0, create(party("practice", "")), wirepb.Code_QUEUE_UNKNOWN)
 	p.ask(0, create(party("standard", "")), wirepb.Code_OK)
 	r := p.room(0)
-	if r.play.Mode != "xuezhan" || r.play.Seats != 4 || r.play.Stake != 1 || r.play.Hands != 4 {
-		t.Fatalf("the room plays %v", r.play)
+	if r.Play().Mode != "xuezhan" || r.Play().Seats != 4 || r.Play().Stake != 1 || r.Play().Hands != 4 {
+		t.Fatalf("the room plays %v", r.Play())
 	}
-	p.ask(1, enter(r.code), wirepb.Code_OK)
-	p.ask(1, ready(r.seen), wirepb.Code_OK)
+	p.ask(1, enter(r.Code()), wirepb.Code_OK)
+	p.ask(1, ready(r.PlayRevision()), wirepb.Code_OK)
 	p.ask(0, start, wirepb.Code_OK)
 	if due, _ := p.MatchDue(p.now); due {
 		t.Fatal("two make a table")
@@ -271,11 +275,11 @@ func TestParty(t *testing.T) {
 		p.one(join(p.all[i], 1, "standard"))
 	}
 	made := p.seated()
-	if len(made.create.Seats) != 4 || made.create.Unrated || made.create.Queue != "standard" || len(made.tickets) != 3 {
-		t.Errorf("the table is %v", made.create)
+	if len(made.Create.Seats) != 4 || made.Create.Unrated || made.Create.Queue != "standard" || len(made.Tickets) != 3 {
+		t.Errorf("the table is %v", made.Create)
 	}
 	for i := range 4 {
-		if p.players.get(p.all[i].Player).table != made.table() {
+		if p.players.Get(p.all[i].Player).Table != made.ID() {
 			t.Errorf("player %d is not there", i)
 		}
 	}
@@ -295,12 +299,12 @@ func TestPartysPoints(t *testing.T) {
 		{1, map[int]int64{0: 1000}, wirepb.Code_UNAVAILABLE}, // it does, but nobody has asked for the other one's
 	} {
 		p := newPeople(t, 2)
-		p.settings.Queues[0].Modes[0].Floor = 100
+		p.config.Settings().Queues[0].Modes[0].Floor = 100
 		play := party("standard", "")
 		play.Stake = c.stake
 		p.ask(0, create(play), wirepb.Code_OK)
-		p.ask(1, enter(p.room(0).code), wirepb.Code_OK)
-		p.ask(1, ready(p.room(0).seen), wirepb.Code_OK)
+		p.ask(1, enter(p.room(0).Code()), wirepb.Code_OK)
+		p.ask(1, ready(p.room(0).PlayRevision()), wirepb.Code_OK)
 		p.ask(0, func(a *coordpb.RoomAct) {
 			start(a)
 			for i, points := range c.points {
@@ -314,18 +318,18 @@ func TestPartysPoints(t *testing.T) {
 func (m *model) room(t *rapid.T) {
 	p := m.session()
 	m.numbers[p.Epoch]++
-	held := m.state.players.get(p.Player)
+	held := m.state.players.Get(p.Player)
 	code := rapid.Uint32Range(1, 3).Draw(t, "code")
-	if len(m.state.rooms) > 0 {
-		code = rapid.SampledFrom(m.state.sortedRooms()).Draw(t, "room").code
+	if m.state.rooms.Len() > 0 {
+		code = rapid.SampledFrom(m.state.rooms.Sorted()).Draw(t, "room").Code()
 	}
 	seen := uint64(1)
-	if held != nil && held.room != nil {
-		seen = held.room.seen
+	if held != nil && held.Room != nil {
+		seen = held.Room.PlayRevision()
 	}
 	table := game.TableID(1)
-	if held != nil && held.played.table != 0 {
-		table = held.played.table
+	if held != nil && held.Played.Table != 0 {
+		table = held.Played.Table
 	}
 	play := playing(rapid.Uint32Range(2, 4).Draw(t, "seats"), rapid.Bool().Draw(t, "bots"))
 	what := rapid.SampledFrom([]func(*coordpb.RoomAct){
@@ -346,49 +350,46 @@ func (m *model) end(all []notice) {
 	}
 }
 
-func checkRooms(t *rapid.T, s *State) {
-	if most := int(s.settings.GetMaxRooms()); most > 0 && len(s.rooms) > most { // an old leader's settings know none
-		t.Fatalf("%d rooms", len(s.rooms))
+func checkRooms(t *rapid.T, s *State, image *coordpb.Snapshot) {
+	if most := int(s.config.Settings().GetMaxRooms()); most > 0 && s.rooms.Len() > most { // an old leader's settings know none
+		t.Fatalf("%d rooms", s.rooms.Len())
 	}
 	in := 0
-	for code, r := range s.rooms {
-		if r.code != code || len(r.members) == 0 || len(r.members) > int(r.play.GetSeats()) || len(r.kicked) > maxKicked || r.revision > s.lastRevision {
+	for _, r := range s.rooms.Sorted() {
+		if s.rooms.Get(r.Code()) != r || len(r.Members()) == 0 || len(r.Members()) > int(r.Play().GetSeats()) || r.Revision() > s.rooms.LastRevision() {
 			t.Fatalf("room %+v", r)
 		}
 		var ids []game.PlayerID
-		for _, m := range r.members {
-			if slices.Contains(ids, m.player) || s.players.get(m.player) == nil || s.players.get(m.player).room != r {
-				t.Fatalf("player %d in room %+v", m.player, r)
+		for _, m := range r.Members() {
+			if slices.Contains(ids, m.Player) || s.players.Get(m.Player) == nil || s.players.Get(m.Player).Room != r {
+				t.Fatalf("player %d in room %+v", m.Player, r)
 			}
-			ids = append(ids, m.player)
+			ids = append(ids, m.Player)
 		}
 		in += len(ids)
-		if tk := s.tickets[r.ticket]; r.ticket != 0 && (tk == nil || tk.room != r || !slices.Equal(tk.players, ids)) {
+		if tk := s.live.Get(r.Ticket()); r.Ticket() != 0 && (tk == nil || tk.Room != r || !slices.Equal(tk.Players, ids)) {
 			t.Fatalf("room %+v has ticket %+v", r, tk)
 		}
 	}
-	for _, p := range s.players.all() {
-		if p.room != nil {
+	for _, p := range s.allPlayers {
+		if p.Room != nil {
 			in--
 		}
 	}
 	if in != 0 {
 		t.Fatalf("%d people are in no room, or in several", in)
 	}
-	for _, tk := range s.tickets {
-		if len(tk.players) != 1 && tk.room == nil || tk.room != nil && tk.room.ticket != tk.id {
+	for _, tk := range s.liveTickets() {
+		if len(tk.Players) != 1 && tk.Room == nil || tk.Room != nil && tk.Room.Ticket() != tk.ID {
 			t.Fatalf("ticket %+v of no room", tk)
 		}
 	}
-	for _, r := range s.rooms {
-		if r.rematch != 0 && s.rematches[r.rematch] != r {
-			t.Fatalf("nobody finds room %+v", r)
+	awaited := make(map[uint64]bool)
+	for _, r := range image.Rooms {
+		if len(r.Kicked) > maxKicked || r.Rematch != 0 && awaited[r.Rematch] {
+			t.Fatalf("room %v has kicked too many, or shares its rematch", r)
 		}
-	}
-	for table, r := range s.rematches {
-		if s.rooms[r.code] != r || r.rematch != table {
-			t.Fatalf("a rematch of %v in room %+v", table, r)
-		}
+		awaited[r.Rematch] = true
 	}
 }
 
@@ -397,14 +398,14 @@ func TestRoomOfWhoLogsOut(t *testing.T) {
 	p := newPeople(t, 2)
 	p.ask(0, create(party("standard", "")), wirepb.Code_OK)
 	r := p.room(0)
-	p.ask(1, enter(r.code), wirepb.Code_OK)
-	p.ask(1, ready(r.seen), wirepb.Code_OK)
+	p.ask(1, enter(r.Code()), wirepb.Code_OK)
+	p.ask(1, ready(r.PlayRevision()), wirepb.Code_OK)
 	p.ask(0, start, wirepb.Code_OK)
 	e := p.do(0, revoke(p.all[1], p.all[1].Epoch, 0))
-	if len(e.lost) != 1 || e.lost[0].epoch != p.all[0].Epoch || e.lost[0].code != wirepb.Code_PARTY_ENDED || p.waiting != 0 {
-		t.Errorf("told %+v, %d tickets wait", e.lost, p.waiting)
+	if len(e.lost) != 1 || e.lost[0].epoch != p.all[0].Epoch || e.lost[0].code != wirepb.Code_PARTY_ENDED || p.live.Waiting() != 0 {
+		t.Errorf("told %+v, %d tickets wait", e.lost, p.live.Waiting())
 	}
-	if len(r.members) != 1 || p.room(1) != nil {
+	if len(r.Members()) != 1 || p.room(1) != nil {
 		t.Errorf("the room is %+v", r)
 	}
 	p.ask(0, start, wirepb.Code_OK)
@@ -417,7 +418,7 @@ func TestRematchOfWhoWasSentOut(t *testing.T) {
 		p.numbers[i]++
 		p.one(join(p.all[i], 1, "standard"))
 	}
-	table := p.seated().table()
+	table := p.seated().ID()
 	p.ask(0, rematch(table), wirepb.Code_OK)
 	p.ask(1, rematch(table), wirepb.Code_OK)
 	p.ask(0, kick(p.all[1].Player), wirepb.Code_OK)
@@ -444,18 +445,18 @@ func TestRematchOfWhoWasSentOut(t *testing.T) {
 func TestRoomsSnapshot(t *testing.T) {
 	p := newPeople(t, 3)
 	p.ask(0, create(playing(3, false)), wirepb.Code_OK)
-	p.ask(1, enter(p.room(0).code), wirepb.Code_OK)
-	p.ask(2, enter(p.room(0).code), wirepb.Code_OK)
+	p.ask(1, enter(p.room(0).Code()), wirepb.Code_OK)
+	p.ask(2, enter(p.room(0).Code()), wirepb.Code_OK)
 	p.ask(0, kick(p.all[2].Player), wirepb.Code_OK)
-	p.ask(1, ready(p.room(0).seen), wirepb.Code_OK)
+	p.ask(1, ready(p.room(0).PlayRevision()), wirepb.Code_OK)
 	p.ask(0, change(playing(4, true)), wirepb.Code_OK)
-	p.ask(1, ready(p.room(0).seen), wirepb.Code_OK)
+	p.ask(1, ready(p.room(0).PlayRevision()), wirepb.Code_OK)
 	p.ask(0, start, wirepb.Code_OK)
 	twin, err := Restore(p.bytes())
 	if err != nil || !bytes.Equal(twin.bytes(), p.bytes()) {
 		t.Fatalf("another state, or %v", err)
 	}
-	if r := twin.rooms[p.room(0).code]; len(r.kicked) != 1 || twin.tickets[r.ticket].room != r {
+	if r := twin.rooms.Get(p.room(0).Code()); len(twin.decoded().Rooms[0].Kicked) != 1 || twin.live.Get(r.Ticket()).Room != r {
 		t.Errorf("the room is %+v", r)
 	}
 }
@@ -475,7 +476,7 @@ func TestPartyRating(t *testing.T) {
 				purses = append(purses, &coordpb.Purse{Player: uint64(i + 1), Rating: r})
 			}
 		}
-		if got := s.partyRating(players, purses); got != c.want {
+		if got := tickets.PartyRating(players, purses, s.config.DefaultRating()); got != c.want {
 			t.Errorf("%v count as %d, want %d", c.ratings, got, c.want)
 		}
 	}
@@ -490,8 +491,8 @@ func TestRatingsMatter(t *testing.T) {
 		p.one(c)
 	}
 	made := p.seated()
-	if len(made.tickets) != 4 || p.players.get(p.all[2].Player).table != 0 {
-		t.Errorf("the table has %v", made.create.Seats)
+	if len(made.Tickets) != 4 || p.players.Get(p.all[2].Player).Table != 0 {
+		t.Errorf("the table has %v", made.Create.Seats)
 	}
 }
 
@@ -508,7 +509,7 @@ func TestMaintenance(t *testing.T) {
 	if e := maintain(&coordpb.Maintenance{FromUnixMs: 5, Testers: []uint64{tester}}); len(e.lost) != 0 {
 		t.Errorf("lost before it begins: %v", e.lost)
 	}
-	if e := maintain(&coordpb.Maintenance{FromUnixMs: 5, Begun: true, Testers: []uint64{tester}}); len(e.lost) != 1 || e.lost[0].code != wirepb.Code_MAINTENANCE || p.waiting != 1 {
+	if e := maintain(&coordpb.Maintenance{FromUnixMs: 5, Begun: true, Testers: []uint64{tester}}); len(e.lost) != 1 || e.lost[0].code != wirepb.Code_MAINTENANCE || p.live.Waiting() != 1 {
 		t.Errorf("lost %v", e.lost)
 	}
 	if r := p.one(join(p.all[2], 1, "bench")); r.Code != wirepb.Code_MAINTENANCE {
@@ -527,7 +528,7 @@ func TestMaintenance(t *testing.T) {
 	p.do(0, matchWith(1))
 	made := p.unconfirmed()
 	maintain(&coordpb.Maintenance{FromUnixMs: 5, Begun: true})
-	if e := p.do(0, created(made[0].table(), true)); len(e.lost) != 1 || e.lost[0].code != wirepb.Code_MAINTENANCE || p.waiting != 0 {
+	if e := p.do(0, created(made[0].ID(), true)); len(e.lost) != 1 || e.lost[0].code != wirepb.Code_MAINTENANCE || p.live.Waiting() != 0 {
 		t.Errorf("whose table was refused waits for the next one: %+v", e.lost)
 	}
 }
@@ -537,7 +538,7 @@ func plainPlay() *coordpb.RoomPlay { return playing(4, true) }
 // Whoever leaves rounds to auto-play again and again waits before he may queue with people, and begins anew once he has finished one.
 func TestAbandoned(t *testing.T) {
 	p := newPeople(t, 1)
-	q := p.settings.Queues[0]
+	q := p.config.Settings().Queues[0]
 	q.AbandonAfter, q.AbandonWaitMs, q.BotsAfterMs = 2, 60_000, 1
 	number := uint64(0)
 	round := func(left bool) {
@@ -547,7 +548,7 @@ func TestAbandoned(t *testing.T) {
 			t.Fatalf("round %d: %+v", number, r)
 		}
 		p.do(1)
-		id := p.seated().table()
+		id := p.seated().ID()
 		end := ended(id, p.all[0].Player)
 		if left {
 			end.GetEnded().Abandoned = end.GetEnded().Players
@@ -568,7 +569,7 @@ func TestAbandoned(t *testing.T) {
 		t.Errorf("he may not practise: %+v", r)
 	}
 	p.one(cancel(p.all[0], number+1, r.Ticket))
-	p.one(cancel(p.all[0], number+2, p.players.get(p.all[0].Player).ticket))
+	p.one(cancel(p.all[0], number+2, p.players.Get(p.all[0].Player).Ticket))
 	number += 2
 	p.do(60_000)
 	round(true)
@@ -591,14 +592,14 @@ func TestPlaced(t *testing.T) {
 	}
 	place(wirepb.Code_NOT_FOUND, 0, 0)
 	placed := place(wirepb.Code_OK, 0, 1)
-	if placed.Ticket == 0 || p.room(1).code != placed.Room || p.players.get(p.all[1].Player).ticket != placed.Ticket {
+	if placed.Ticket == 0 || p.room(1).Code() != placed.Room || p.players.Get(p.all[1].Player).Ticket != placed.Ticket {
 		t.Errorf("%+v", placed)
 	}
 	place(wirepb.Code_IN_ROOM, 1, 2)
 	place(wirepb.Code_OK, 2)
 	p.one(join(p.all[3], 1, "bench"))
-	if made := p.seated(); len(made.create.Seats) != 4 {
-		t.Errorf("the table is %v", made.create)
+	if made := p.seated(); len(made.Create.Seats) != 4 {
+		t.Errorf("the table is %v", made.Create)
 	}
 }
 
@@ -611,13 +612,13 @@ func TestTablesSayRatingsAndWatchers(t *testing.T) {
 		p.one(c)
 	}
 	made := p.seated()
-	for _, seat := range made.create.Seats {
+	for _, seat := range made.Create.Seats {
 		i := slices.IndexFunc(p.all, func(one Result) bool { return uint64(one.Player) == seat.Player })
 		if want := []int64{1100, 900, 1000, 1050}[i]; seat.Rating != want {
 			t.Errorf("player %d is rated %d, want %d", i, seat.Rating, want)
 		}
 	}
-	p.one(ended(made.table(), p.all[0].Player, p.all[1].Player, p.all[2].Player, p.all[3].Player))
+	p.one(ended(made.ID(), p.all[0].Player, p.all[1].Player, p.all[2].Player, p.all[3].Player))
 
 	for i := range p.all {
 		p.numbers[i] = 1
@@ -626,7 +627,7 @@ func TestTablesSayRatingsAndWatchers(t *testing.T) {
 	play.WatchS, play.Unwatched = 10, true
 	p.ask(0, create(play), wirepb.Code_OK)
 	p.ask(0, start, wirepb.Code_OK)
-	if c := p.seated().create; c.WatchS != 10 || !c.Unwatched {
+	if c := p.seated().Create; c.WatchS != 10 || !c.Unwatched {
 		t.Errorf("the table is %v", c)
 	}
 }

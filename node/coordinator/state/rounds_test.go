@@ -49,9 +49,9 @@ func TestQueuesOfOpenAndLongRounds(t *testing.T) {
 		}
 		w, messages := newWorld(t, nil), QueueMessages(queues, newest)
 		w.one(setQueues(messages))
-		key, code := w.queueKey(&coordpb.Join{Queue: "q"})
-		if code != wirepb.Code_OK || key.hands != c.hands || w.queuePlay(key.modeKey).Open != c.open || c.open && w.floor(key) != 0 {
-			t.Errorf("%+v: %v, %d hands, in %v", c, code, key.hands, messages)
+		key, code := w.config.Resolve(&coordpb.Join{Queue: "q"}, 0, false)
+		if code != wirepb.Code_OK || key.Hands != c.hands || w.config.Play(key.ModeKey).Open != c.open || c.open && w.config.LowestFloor(key.ModeKey) != 0 {
+			t.Errorf("%+v: %v, %d hands, in %v", c, code, key.Hands, messages)
 		}
 		if err := CheckLevel(queues, 11); (err != nil) != c.level12 || (len(QueueMessages(queues, 11)) == 0) != c.level12 {
 			t.Errorf("%+v at level 11: %v", c, err)
@@ -72,7 +72,7 @@ func TestLongRoundsAreOnlyForTheirModes(t *testing.T) {
 	w := newWorld(t, nil)
 	w.one(setQueues(QueueMessages(queues, newest)))
 	for mode, want := range map[string]game.Code{"uno": wirepb.Code_OK, "plain": wirepb.Code_HANDS_UNKNOWN} {
-		if _, code := w.queueKey(&coordpb.Join{Queue: "q", Mode: mode, Hands: game.MaxRoundHands}); code != want {
+		if _, code := w.config.Resolve(&coordpb.Join{Queue: "q", Mode: mode, Hands: game.MaxRoundHands}, 0, false); code != want {
 			t.Errorf("%s: %v, want %v", mode, code, want)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
@@ -45,7 +46,7 @@ func (p *people) matched(seed byte) (table *linkpb.CreateTable, seats []int) {
 	if p.one(matchWith(seed)); len(p.unconfirmed()) != 1 {
 		p.t.Fatalf("%d tables", len(p.unconfirmed()))
 	}
-	table = p.unconfirmed()[0].create
+	table = p.unconfirmed()[0].Create
 	for _, guest := range p.all {
 		seats = append(seats, slices.IndexFunc(table.Seats, func(s *linkpb.Seat) bool { return s.Player == uint64(guest.Player) }))
 	}
@@ -57,9 +58,9 @@ func TestPartySitsTogether(t *testing.T) {
 	for seed := range byte(30) {
 		w := inTeamsOfTwo(t)
 		w.ask(0, create(&coordpb.RoomPlay{Queue: "bench"}), wirepb.Code_OK)
-		w.ask(1, enter(w.room(0).code), wirepb.Code_OK)
+		w.ask(1, enter(w.room(0).Code()), wirepb.Code_OK)
 		w.ask(1, choose(0), wirepb.Code_BAD_REQUEST)
-		w.ask(1, ready(w.room(0).seen), wirepb.Code_OK)
+		w.ask(1, ready(w.room(0).PlayRevision()), wirepb.Code_OK)
 		w.ask(0, start, wirepb.Code_OK)
 		w.joinRated(2, 950)
 		w.joinRated(3, 1050)
@@ -88,7 +89,7 @@ func TestTeamsAreBalancedAndRematched(t *testing.T) {
 		w.do(0, created(id, false), ended(id, w.all[0].Player, w.all[1].Player, w.all[2].Player, w.all[3].Player))
 		for i := range w.all {
 			w.ask(i, rematch(id), wirepb.Code_OK)
-			w.ask(i, ready(w.room(0).seen), wirepb.Code_OK)
+			w.ask(i, ready(w.room(0).PlayRevision()), wirepb.Code_OK)
 		}
 		w.ask(0, start, wirepb.Code_OK)
 		for i := range seats { // the first move passes on, and the partners stay
@@ -108,18 +109,18 @@ func TestChosenSeats(t *testing.T) {
 	play := playing(4, false)
 	play.MinSeats = 2
 	w.ask(0, create(play), wirepb.Code_OK)
-	w.ask(1, enter(w.room(0).code), wirepb.Code_OK)
+	w.ask(1, enter(w.room(0).Code()), wirepb.Code_OK)
 	w.ask(0, choose(4), wirepb.Code_BAD_REQUEST)
 	w.ask(0, choose(2), wirepb.Code_OK)
 	w.ask(1, choose(2), wirepb.Code_ROOM_FULL)
 	w.ask(1, choose(0), wirepb.Code_OK)
-	w.ask(1, ready(w.room(0).seen), wirepb.Code_OK)
+	w.ask(1, ready(w.room(0).PlayRevision()), wirepb.Code_OK)
 	w.ask(0, start, wirepb.Code_ROOM_UNREADY) // seat 1 would stay empty
 
 	play = proto.CloneOf(play)
 	play.Bots = true
 	w.ask(0, change(play), wirepb.Code_OK)
-	w.ask(1, ready(w.room(0).seen), wirepb.Code_OK)
+	w.ask(1, ready(w.room(0).PlayRevision()), wirepb.Code_OK)
 	w.ask(0, start, wirepb.Code_OK)
 	w.ask(1, choose(1), wirepb.Code_ALREADY_QUEUED)
 	if table, seats := w.matched(1); len(table.Seats) != 3 || seats[0] != 2 || seats[1] != 0 {
@@ -146,7 +147,7 @@ func TestOmittedWindow(t *testing.T) {
 			t.Fatal(err)
 		}
 		w := newWorldAt(t, c.level, func(s *coordpb.Settings) { s.Queues = QueueMessages(queues, c.level) })
-		s := w.matchSettings(modeKey{"q", "m"})
+		s := w.config.Matcher(queueconfig.ModeKey{Queue: "q", Mode: "m"})
 		if got := [3]uint32{s.Window, s.WidenPerSecond, s.MaxWindow}; got != c.want {
 			t.Errorf("level %d, %s: %v, want %v", c.level, c.fields, got, c.want)
 		}
@@ -158,7 +159,7 @@ func TestBackendOwnsALongRound(t *testing.T) {
 	c := order("k", w.all[0].Player, 0)
 	c.GetOpen().Play.Order.Owner = "shop"
 	w.one(c)
-	id := w.unconfirmed()[0].table()
+	id := w.unconfirmed()[0].ID()
 	w.one(created(id, false))
 	expect := func(wait uint32, owner string, running bool) {
 		t.Helper()

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/records"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
@@ -46,13 +47,13 @@ func TestEveryKindOfTableLeavesAStalledShard(t *testing.T) {
 			place := func() { w.do(0, matchWith(1), matchTicketsAt(today)) }
 			c.ask(w, p)
 			place()
-			first := w.unconfirmed()[0].create
+			first := w.unconfirmed()[0].Create
 			withdrawn := game.TableID(first.Table)
 
 			// All but one shard stall.
-			left := uint32(withdrawn.Shard())%uint32(len(w.shards)) + 1
+			left := uint32(withdrawn.Shard())%uint32(len(w.topology.Shards())) + 1
 			var stalled []uint32
-			for id := range uint32(len(w.shards)) {
+			for id := range uint32(len(w.topology.Shards())) {
 				if id+1 != left {
 					stalled = append(stalled, id+1)
 				}
@@ -80,13 +81,13 @@ func TestEveryKindOfTableLeavesAStalledShard(t *testing.T) {
 			for _, m := range w.PlayerMatches(p.Player, today).Matches {
 				at = append(at, m.Table)
 			}
-			if at = without(at, 0); !slices.Equal(at, []uint64{second[0].Table}) {
+			if at = records.Without(at, 0); !slices.Equal(at, []uint64{second[0].Table}) {
 				t.Errorf("the player is at %v, want %d", at, second[0].Table)
 			}
 			if n := w.Counts(); n.Pending != 0 || n.Waiting != 0 || n.MatchTickets != 0 || n.Tables+n.Matches != 1 {
 				t.Errorf("left over: %+v", n)
 			}
-			if sh := w.shard(withdrawn.Shard()); w.load(sh, w.now).Refuses || sh.matchesRefusedUntil != 0 || sh.matches != 0 {
+			if sh := withdrawn.Shard(); w.capacity.LiveLoad(sh, w.now).Refuses || w.outboxes.Of(sh).Pauses().Matches != 0 || w.matches.OnShard(sh) != 0 {
 				t.Errorf("the recovered shard is still avoided: %+v", sh)
 			}
 		})

@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -34,8 +35,8 @@ func TestProgressIsBounded(t *testing.T) {
 			t.Errorf("round %d: %d told, want %d", round, pushes, max(0, want))
 		}
 	}
-	if len(seen) != tickets || len(tell.told) != tickets {
-		t.Errorf("%d of %d tickets were told, %d are remembered", len(seen), tickets, len(tell.told))
+	if len(seen) != tickets || len(tell.reported) != tickets {
+		t.Errorf("%d of %d tickets were told, %d are remembered", len(seen), tickets, len(tell.reported))
 	}
 	// Repetitions are bounded too, and in turn.
 	for range 30 {
@@ -63,7 +64,7 @@ func TestProgressInTurn(t *testing.T) {
 	w.do(firstProgress)
 	for round := range 25 {
 		for range maxWaits {
-			w.waits.note([]wait{{waitKind{queueKey{modeKey{"bench", "xuezhan"}, 1, 1}, 1}, uint64(5000 + round)}}, w.now)
+			w.waits.note([]wait{{waitKind{queueconfig.Key{ModeKey: queueconfig.ModeKey{Queue: "bench", Mode: "xuezhan"}, Stake: 1, Hands: 1}, 1}, uint64(5000 + round)}}, w.now)
 		}
 		now = now.Add(overviewEvery)
 		tell.at(now)
@@ -111,7 +112,7 @@ func TestProgressByOthers(t *testing.T) {
 	w := newWorld(t, nil)
 	p, tell, now := w.queued(2, "standard"), newListeners(w), time.Unix(1000, 0)
 	w.do(3500)
-	w.waits.note([]wait{{waitKind{queueKey{modeKey{"standard", "xuezhan"}, 1, 4}, 1}, 4000}}, w.now)
+	w.waits.note([]wait{{waitKind{queueconfig.Key{ModeKey: queueconfig.ModeKey{Queue: "standard", Mode: "xuezhan"}, Stake: 1, Hands: 4}, 1}, 4000}}, w.now)
 	if m := tell.overview(now).Progress(p[0].Ticket, now); m.GetWaitedMs() != 3500 || m.GetBotsInMs() != 6500 || m.GetWaitMs() != 500 || m.GetPeople() != 2 {
 		t.Errorf("others had waited for 4 s: %v", m)
 	}
@@ -120,7 +121,7 @@ func TestProgressByOthers(t *testing.T) {
 	}
 	tell.at(now)
 	w.one(cancel(p[1], 2, p[1].Ticket))
-	if tell.at(now.Add(overviewEvery)); len(tell.told) != 1 || tell.told[p[0].Ticket].people != 1 {
-		t.Errorf("remembered: %v", tell.told)
+	if tell.at(now.Add(overviewEvery)); len(tell.reported) != 1 || tell.reported[p[0].Ticket].people != 1 {
+		t.Errorf("remembered: %v", tell.reported)
 	}
 }

@@ -1,13 +1,14 @@
 package state
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 
 	"pgregory.net/rapid"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/matches"
+	"teahouse/node/coordinator/state/internal/outbox"
 	"teahouse/node/placement"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -35,7 +36,7 @@ func finishing(number uint64, shard uint32) *coordpb.Command {
 
 func (w *world) step(step placement.Step) {
 	w.t.Helper()
-	w.expect(Arrangement(step, w.members.GetNumber()), wirepb.Code_OK)
+	w.expect(Arrangement(step, w.topology.Members().GetNumber()), wirepb.Code_OK)
 }
 
 // begin begins the transfer of one table to a shard, and returns its number and the move that would complete it.
@@ -87,7 +88,7 @@ func TestTransferRebindsAMatch(t *testing.T) {
 	w.holds(a, 1, 0)
 	w.expect(ended(now, a.Player, b.Player), wirepb.Code_OK)
 	w.holds(a, 0, 0)
-	if len(w.transfers.former)+len(w.Transfers()) > 0 || w.Successor(id) != 0 || slices.ContainsFunc(w.shards, func(sh *shard) bool { return sh.matches+sh.starting != 0 }) {
+	if len(w.Transfers()) > 0 || w.Successor(id) != 0 || len(w.unconfirmed()) > 0 || indexes(w.matches) != indexes(matches.NewDirectory()) {
 		t.Errorf("after the match: %+v", w.transfers)
 	}
 }
@@ -138,7 +139,7 @@ func TestTransferIsCancelled(t *testing.T) {
 				t.Errorf("the match is at %v after %v", table, w.Transfers())
 			}
 			w.expect(finishing(number, uint32(id.Shard())), wirepb.Code_OK)
-			if w.transferring(w.shard(id.Shard())) {
+			if w.transfers.Involves(id.Shard()) {
 				t.Error("the source waits for the target")
 			}
 		})
@@ -166,69 +167,76 @@ func TestNoTransferBelowItsLevel(t *testing.T) {
 	id := w.ordered("key", w.one(guest("")).Player, w.one(guest("")).Player)
 	w.step(placement.Step{Retire: uint32(id.Shard())})
 	w.expect(beginning(1, &coordpb.TransferStep_Begin{Source: uint32(id.Shard()), Target: uint32(nextShard(id)), Count: 1}), wirepb.Code_LEVEL_LOW)
-	if next := w.NextTransfer(w.now, never); next != nil || w.TransfersLeft(never) != 0 || w.transfers.message() != nil {
+	if next := w.NextTransfer(w.now, never); next != nil || w.TransfersLeft(never) != 0 || w.transfers.Message() != nil {
 		t.Errorf("the next transfer is %v", next)
 	}
+}
+
+// matchCounts stands in for the matches where only their numbers matter.
+type matchCounts map[game.GroupID]int
+
+func (c matchCounts) OnShard(id game.GroupID) int { return c[id] }
+
+func (c matchCounts) Len() (all int) {
+	for _, n := range c {
+		all += n
+	}
+	return all
 }
 
 // Transfers end, empty the retiring shards, even out the others within their limit, and move about as many matches as announced.
 func TestTransfersEvenTheLoad(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		limit := rapid.SampledFrom([]int{0, 300}).Draw(t, "limit")
-		w := &world{t: t, State: New()}
+		w, counts := &world{t: t, State: New()}, matchCounts{}
 		w.do(0, birthOf("node-1", "node-2", "node-3"), tookOver(func(s *coordpb.Settings) { s.MaxShardMatches = uint32(limit) }))
-		w.ordered("key", w.one(guest("")).Player, w.one(guest("")).Player)
-		for i, sh := range w.shards { // only the counts matter
-			sh.matches = rapid.SampledFrom([]int{0, 1, 2, 7, 100, 290, 300}).Draw(t, "matches")
+		w.capacity.Matches = counts
+		var open []game.GroupID
+		for i, sh := range w.topology.Shards() {
+			counts[sh.ID()] = rapid.SampledFrom([]int{0, 1, 2, 7, 100, 290, 300}).Draw(t, "matches")
 			if i > 0 && rapid.IntRange(0, 3).Draw(t, "retires") == 0 {
-				sh.state = coordpb.Shard_RETIRING
+				w.one(tend(&coordpb.Tend{Retire: uint32(sh.ID())}))
+			} else {
+				open = append(open, sh.ID())
 			}
 		}
 		w.shardOpened()
 		announced, moved := w.TransfersLeft(never), 0
 		for w.TransfersLeft(never) > 0 {
 			next := w.NextTransfer(w.now, never)
-			if next == nil || moved > announced+len(w.shards) {
-				t.Fatalf("after %d of %d matches: %v, then %v", moved, announced, w.matchCounts(), next)
+			if next == nil || moved > announced+len(counts) {
+				t.Fatalf("after %d of %d matches: %v, then %v", moved, announced, counts, next)
 			}
-			w.shard(game.GroupID(next.Source)).matches -= int(next.Count)
-			w.shard(game.GroupID(next.Target)).matches += int(next.Count)
-			w.transfers.leveling = !w.shares().even()
+			counts[game.GroupID(next.Source)] -= int(next.Count)
+			counts[game.GroupID(next.Target)] += int(next.Count)
+			w.transfers.SetLeveling(!w.capacity.Even())
 			moved += int(next.Count)
 		}
-		a := w.shares()
-		full := limit > 0 && a.high > limit
-		for _, sh := range w.shards {
-			left := !sh.getsMatches() && sh.matches > 0
-			if limit > 0 && sh.matches > limit || !full && (left || !a.even()) {
-				t.Fatalf("the transfers end at %v", w.matchCounts())
+		full := limit > 0 && counts.Len() > limit*len(open)
+		for id, n := range counts {
+			left := !slices.Contains(open, id) && n > 0
+			if limit > 0 && n > limit || !full && (left || !w.capacity.Even()) {
+				t.Fatalf("the transfers end at %v, with the open shards %v", counts, open)
 			}
 		}
 	})
 }
 
-func (w *world) matchCounts() (all []string) {
-	for _, sh := range w.shards {
-		all = append(all, fmt.Sprint(sh.matches, " ", sh.state))
-	}
-	return all
-}
-
 func TestTransfersLeaveSomeAlone(t *testing.T) {
-	w := newMatchWorld(t, nil)
-	w.ordered("key", w.one(guest("")).Player, w.one(guest("")).Player)
-	for i, sh := range w.shards {
-		sh.matches = 100 + 3*i
+	w, counts := newMatchWorld(t, nil), matchCounts{}
+	w.capacity.Matches = counts
+	for i, sh := range w.topology.Shards() {
+		counts[sh.ID()] = 100 + 3*i
 	}
 	if next := w.NextTransfer(w.now, never); next != nil {
 		t.Errorf("the slack of placement causes %v", next)
 	}
-	w.shard(1).matches, w.shard(2).matches = 0, 1
-	w.shard(1).outbox = []*pending{{create: &linkpb.CreateTable{}}}
+	counts[1], counts[2] = 0, 1
+	w.outboxes.Of(1).Add(&outbox.Item{Create: &linkpb.CreateTable{}})
 	if next := w.NextTransfer(w.now+1<<40, never); next.GetSource() != 6 || next.GetTarget() != 2 {
 		t.Errorf("beside a stalled shard: %v", next)
 	}
-	w.hold = true
+	w.one(tend(&coordpb.Tend{Hold: new(true)}))
 	if next := w.NextTransfer(w.now, never); next != nil || w.TransfersLeft(never) != 0 {
 		t.Errorf("on hold: %v", next)
 	}

@@ -35,10 +35,10 @@ func (w *world) playRound(origin uint64, name string) (all []Result) {
 // end confirms all creations, and ends all tables.
 func (w *world) end() {
 	for _, item := range w.unconfirmed() {
-		w.one(created(item.table(), false))
+		w.one(created(item.ID(), false))
 	}
-	for id, t := range w.tables.all() {
-		w.one(ended(id, append([]game.PlayerID(nil), t.players...)...))
+	for id, t := range w.allTables {
+		w.one(ended(id, append([]game.PlayerID(nil), t.Players()...)...))
 	}
 }
 
@@ -78,7 +78,7 @@ func TestNobodyUsesUpWhatOthersNeed(t *testing.T) {
 			}
 		}
 		for _, p := range regulars {
-			if q := w.players.get(p.Player); q == nil || q.name != "regular" || q.newcomer {
+			if q := w.players.Get(p.Player); q == nil || q.Name != "regular" || w.stored(p.Player).Newcomer {
 				rt.Fatalf("player %d, who has played, is forgotten", p.Player)
 			}
 		}
@@ -98,12 +98,12 @@ func TestForgottenAfterAMonth(t *testing.T) {
 	stays, comes := w.one(guest("stays")), w.one(guest("comes"))
 	played := w.playRound(0, "played")
 	w.do(20*day, resume(comes.Player))
-	if w.do(9*day, guest("")); w.players.get(stays.Player) == nil {
+	if w.do(9*day, guest("")); w.players.Get(stays.Player) == nil {
 		t.Error("forgotten after 29 days")
 	}
 	w.do(day, guest(""))
-	if w.players.get(stays.Player) != nil || w.players.get(played[0].Player) != nil || w.players.get(comes.Player) == nil {
-		t.Errorf("after 30 days: %v, %v, %v", w.players.get(stays.Player), w.players.get(played[0].Player), w.players.get(comes.Player))
+	if w.players.Get(stays.Player) != nil || w.players.Get(played[0].Player) != nil || w.players.Get(comes.Player) == nil {
+		t.Errorf("after 30 days: %v, %v, %v", w.players.Get(stays.Player), w.players.Get(played[0].Player), w.players.Get(comes.Player))
 	}
 }
 
@@ -116,7 +116,7 @@ func TestAMonthFromTheNewLevelOn(t *testing.T) {
 	}
 	w.do(40*24*3600*1000, raise(LevelOwners))
 	w.one(tookOver(func(s *coordpb.Settings) { s.MaxAbsenceS = 30 * 24 * 3600 }))
-	if w.one(guest("")); w.players.get(p.Player) == nil {
+	if w.one(guest("")); w.players.Get(p.Player) == nil {
 		t.Error("forgotten at once")
 	}
 }

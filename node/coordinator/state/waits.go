@@ -3,6 +3,8 @@ package state
 import (
 	"cmp"
 	"slices"
+
+	"teahouse/node/coordinator/state/internal/queueconfig"
 )
 
 // How long tickets have waited is known to each replica that has applied the entries by which they got their
@@ -17,8 +19,14 @@ const (
 
 // waitKind is a kind of table with the number of people who wait for it together: parties wait longer.
 type waitKind struct {
-	queueKey
+	queueconfig.Key
 	people int
+}
+
+// wait says for how long a ticket has waited for its table.
+type wait struct {
+	key waitKind
+	ms  uint64
 }
 
 // waits are the latest waits by kind.
@@ -63,7 +71,7 @@ func (w *waits) drop() {
 	var at uint64
 	found := false
 	for key, r := range w.kinds {
-		if n := r.newest(); !found || n < at || n == at && cmp.Or(key.compare(oldest.queueKey), key.people-oldest.people) < 0 {
+		if n := r.newest(); !found || n < at || n == at && cmp.Or(key.Compare(oldest.Key), key.people-oldest.people) < 0 {
 			oldest, at, found = key, n, true
 		}
 	}

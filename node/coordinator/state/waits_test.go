@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"teahouse/node/coordinator/state/internal/queueconfig"
 )
 
 // The waits are bounded, whatever is noted; what is known of a kind lies within what was noted of it, and old news
@@ -16,7 +18,7 @@ func TestWaits(t *testing.T) {
 		noted := map[waitKind]span{}
 		for range rapid.IntRange(1, 60).Draw(t, "steps") {
 			now += rapid.SampledFrom([]uint64{0, 1000, keepWaits / 2, keepWaits + 1}).Draw(t, "pause")
-			key := waitKind{queueKey{stake: rapid.Uint32Range(1, 3).Draw(t, "kind")}, rapid.IntRange(1, 2).Draw(t, "people")}
+			key := waitKind{queueconfig.Key{Stake: rapid.Uint32Range(1, 3).Draw(t, "kind")}, rapid.IntRange(1, 2).Draw(t, "people")}
 			ms := rapid.Uint64Range(0, 2*longestWait).Draw(t, "ms")
 			w.note([]wait{{key, ms}}, now)
 			s, known := noted[key]
@@ -47,10 +49,10 @@ func TestWaits(t *testing.T) {
 func TestManyKindsOfWaits(t *testing.T) {
 	var w waits
 	for i := range uint32(3 * maxWaitKinds) {
-		w.note([]wait{{waitKind{queueKey{stake: i}, 1}, 5}}, uint64(i))
+		w.note([]wait{{waitKind{queueconfig.Key{Stake: i}, 1}, 5}}, uint64(i))
 	}
 	typical := w.typical(3 * maxWaitKinds)
-	if len(typical) != maxWaitKinds || typical[waitKind{queueKey{stake: 3*maxWaitKinds - 1}, 1}] != 5 || typical[waitKind{queueKey{stake: 0}, 1}] != 0 {
+	if len(typical) != maxWaitKinds || typical[waitKind{queueconfig.Key{Stake: 3*maxWaitKinds - 1}, 1}] != 5 || typical[waitKind{queueconfig.Key{Stake: 0}, 1}] != 0 {
 		t.Errorf("%d kinds", len(typical))
 	}
 }

@@ -24,10 +24,10 @@ func TestWhereabouts(t *testing.T) {
 			t.Errorf("%s: %v, want %v", what, got, want)
 		}
 	}
-	waits := &linkpb.WhyReply{Ticket: all[0].Ticket, Queue: "bench", Mode: w.tickets[all[0].Ticket].key.mode, Stake: 1, Hands: w.tickets[all[0].Ticket].key.hands}
+	waits := &linkpb.WhyReply{Ticket: all[0].Ticket, Queue: "bench", Mode: w.live.Get(all[0].Ticket).Key.Mode, Stake: 1, Hands: w.live.Get(all[0].Ticket).Key.Hands}
 	is("waiting", waits)
 	w.one(matchWith(1))
-	table := w.unconfirmed()[0].table()
+	table := w.unconfirmed()[0].ID()
 	waits.Table = uint64(table)
 	is("matched", waits)
 	w.one(created(table, false))

@@ -39,15 +39,15 @@ func TestQueueWithSeatRange(t *testing.T) {
 	w := &world{t: t, State: New()}
 	w.do(0, birthAt(LevelWide, "node-1"), tookOverAt(LevelWide, func(s *coordpb.Settings) { s.Queues = QueueMessages(queues, LevelWide) }))
 	w.queued(15, "quiz")
-	if w.do(1999, matchWith(1)); len(w.unconfirmed()) != 1 || len(w.unconfirmed()[0].create.Seats) != 12 {
+	if w.do(1999, matchWith(1)); len(w.unconfirmed()) != 1 || len(w.unconfirmed()[0].Create.Seats) != 12 {
 		t.Fatalf("before the wait is over: %d tables", len(w.unconfirmed()))
 	}
 	w.do(1, matchWith(2))
 	all := w.unconfirmed()
-	if len(all) != 2 || len(all[0].create.Seats)+len(all[1].create.Seats) != 15 {
+	if len(all) != 2 || len(all[0].Create.Seats)+len(all[1].Create.Seats) != 15 {
 		t.Fatalf("after the wait: %d tables", len(all))
 	}
-	if got := all[0].create.Timers; got.GetTurnMs() != 50 || got.ReserveMs == nil || *got.ReserveMs != 0 || !got.NoAuto {
+	if got := all[0].Create.Timers; got.GetTurnMs() != 50 || got.ReserveMs == nil || *got.ReserveMs != 0 || !got.NoAuto {
 		t.Errorf("timers %v", got)
 	}
 }
@@ -72,11 +72,11 @@ func TestRoomWithSeatRange(t *testing.T) {
 		p.ask(0, create(play), wirepb.Code_OK)
 		if !bots {
 			p.ask(0, start, wirepb.Code_ROOM_UNREADY)
-			p.ask(1, enter(p.room(0).code), wirepb.Code_OK)
-			p.ask(1, ready(p.room(0).seen), wirepb.Code_OK)
+			p.ask(1, enter(p.room(0).Code()), wirepb.Code_OK)
+			p.ask(1, ready(p.room(0).PlayRevision()), wirepb.Code_OK)
 		}
 		p.ask(0, start, wirepb.Code_OK)
-		if seats := p.seated().create.Seats; len(seats) != 2 {
+		if seats := p.seated().Create.Seats; len(seats) != 2 {
 			t.Errorf("bots %v: seats %v", bots, seats)
 		}
 	}

@@ -1,0 +1,278 @@
+package state
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/outbox"
+	"teahouse/node/coordinator/state/internal/players"
+	"teahouse/node/coordinator/state/internal/receipts"
+	"teahouse/node/coordinator/state/internal/rooms"
+	"teahouse/node/coordinator/state/internal/tickets"
+	"teahouse/pkg/game"
+	"teahouse/pkg/versions"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// KeyHash returns the Order.Key of an idempotency key.
+func KeyHash(key string) []byte {
+	hash := receipts.Hash(key)
+	return hash[:]
+}
+
+// Owner returns the backend that created a table or correspondence match from level 11 on, or "", and whether players are still
+// bound to it.
+func (s *State) Owner(id game.TableID) (owner string, running bool) {
+	if m := s.matches.Get(id); m != nil {
+		return m.Owner(), true
+	}
+	if t := s.tables.Get(id); t != nil {
+		return t.Owner, true
+	}
+	return s.receipts.ByTable(id).GetOwner(), false
+}
+
+// BackendKey returns the idempotency key of a backend's table that has players, or "".
+func (s *State) BackendKey(id game.TableID) string {
+	if t := s.tables.Get(id); t != nil {
+		return t.Key
+	}
+	if m := cmp.Or(s.matches.At(id), s.matches.Get(id)); m != nil {
+		return m.Key()
+	}
+	return ""
+}
+
+// Receipt returns the table of an idempotency key, or nil, and whether its shard has confirmed it.
+func (s *State) Receipt(key []byte) (r *coordpb.Receipt, confirmed bool) {
+	if m := s.matches.ByKey(key); m != nil {
+		return m.Receipt(s.now), s.outboxes.Find(m.ID()) == nil
+	}
+	if r := s.receipts.ByKey(key); r != nil {
+		return r, true
+	}
+	for item := range s.outboxes.All {
+		if r := receiptOf(item, s.now); r != nil && bytes.Equal(r.GetKey(), key) {
+			return r, false
+		}
+	}
+	return nil, false
+}
+
+// receiptOf returns nil unless a backend has ordered the live table or arrival.
+func receiptOf(item *outbox.Item, now uint64) *coordpb.Receipt {
+	if len(item.Tickets) == 0 || item.Tickets[0].Order() == nil {
+		return nil
+	}
+	t, o := item.Tickets[0], item.Tickets[0].Order()
+	return &coordpb.Receipt{Key: o.Key, Digest: o.Digest, Table: uint64(item.Destination()), Ticket: t.ID, AtMs: now, Owner: o.Owner}
+}
+
+// orderedName returns the name that the leader has found for a seat of an order, or "".
+func orderedName(o *coordpb.Order, seat int) string {
+	if seat < len(o.GetNames()) {
+		return o.GetNames()[seat]
+	}
+	return ""
+}
+
+var errMaintenance = game.Errorf(wirepb.Code_MAINTENANCE, "no new tables start during maintenance")
+
+// RefuseOrder says why an order for a live table cannot be seated now; nil = it can, if a shard has room.
+func (s *State) RefuseOrder(o *coordpb.Order) error {
+	return s.RefusePlay(&coordpb.RoomPlay{Order: o})
+}
+
+// RefusePlay is RefuseOrder for play.Order, which may also ask for a correspondence match.
+func (s *State) RefusePlay(play *coordpb.RoomPlay) error {
+	o, correspondence := play.GetOrder(), play.GetTimers().GetCorrespondence()
+	refuseSeat := s.refuseLiveSeat
+	if correspondence {
+		refuseSeat = s.refuseMatchSeat
+	}
+	var people []game.PlayerID
+	for seat, n := range o.GetSeats() {
+		id := game.PlayerID(n)
+		if id == 0 {
+			continue
+		}
+		if slices.Contains(people, id) {
+			return game.Errorf(wirepb.Code_BAD_REQUEST, "player %d is listed twice", n)
+		}
+		if err := refuseSeat(id, orderedName(o, seat)); err != nil {
+			return err
+		}
+		people = append(people, id)
+	}
+	switch {
+	case play.GetOpen() || o.GetTable() != 0:
+		return s.refuseOpenOrder(o, people)
+	case len(people) == 0:
+		return game.Errorf(wirepb.Code_BAD_REQUEST, "a table needs at least one player who is not a bot")
+	case !correspondence:
+	case s.capacity.FreeMatches() == 0 || s.capacity.ShardsFull():
+		return game.Errorf(wirepb.Code_MATCHES_CLUSTER_FULL, "the cluster has reached its limit of correspondence matches")
+	}
+	return nil
+}
+
+// refuseLiveSeat says why a backend cannot seat a player at a live table. name is the one in its order.
+func (s *State) refuseLiveSeat(id game.PlayerID, name string) error {
+	switch p := s.players.Get(id); {
+	case p == nil && name == "":
+		return game.Errorf(wirepb.Code_NOT_FOUND, "player %d is unknown or has not logged in recently", uint64(id))
+	case p != nil && p.Table != 0:
+		return game.Errorf(wirepb.Code_AT_TABLE, "player %d is at table %d", uint64(id), uint64(p.Table))
+	case p != nil && p.Ticket != 0:
+		return game.Errorf(wirepb.Code_ALREADY_QUEUED, "player %d is waiting for another table", uint64(id))
+	case !s.admits(id):
+		return errMaintenance
+	}
+	return nil
+}
+
+// refuseMatchSeat is refuseLiveSeat for a correspondence match.
+func (s *State) refuseMatchSeat(id game.PlayerID, name string) error {
+	recallable := name != "" && s.players.Issued(id)
+	switch p := s.players.Get(id); {
+	case p == nil && !recallable:
+		return game.Errorf(wirepb.Code_NOT_FOUND, "player %d is unknown", uint64(id))
+	case s.players.Banned(id):
+		return game.Errorf(wirepb.Code_BANNED, "player %d is banned", uint64(id))
+	case !s.admits(id):
+		return errMaintenance
+	case p != nil && p.Held() >= game.MaxMatches:
+		return game.Errorf(wirepb.Code_MATCHES_FULL, "player %d already has %d correspondence matches and tickets", uint64(id), game.MaxMatches)
+	}
+	return nil
+}
+
+// refuseOpenOrder is the part of RefusePlay about open tables. people are the order's seats without its bots.
+func (s *State) refuseOpenOrder(o *coordpb.Order, people []game.PlayerID) error {
+	if i := slices.IndexFunc(people, s.players.Banned); i >= 0 {
+		return game.Errorf(wirepb.Code_BANNED, "player %d is banned", uint64(people[i]))
+	}
+	onePerson := len(people) == 1 && len(o.GetSeats()) == 1
+	switch {
+	case o.GetTable() != 0 && !onePerson:
+		return game.Errorf(wirepb.Code_BAD_REQUEST, "one player who is not a bot is required")
+	case o.GetTable() != 0:
+		return s.refuseArrival(s.tables.GetOpen(game.TableID(o.Table)))
+	case len(people) == 0 && s.maintenance.GetBegun():
+		return errMaintenance
+	}
+	return nil
+}
+
+// order puts a backend's table or match, or an arrival at an open table, straight into a shard's outbox. Its ticket never waits in a queue.
+func (s *State) order(m *coordpb.OpenTable, e *Effects) game.Code {
+	play, order := m.GetPlay(), m.GetPlay().GetOrder()
+	if !s.env.Allows(versions.OpenGames) || len(m.GetSeed()) != SeedLen || len(order.GetKey()) == 0 || len(order.GetSeats()) >= SeedLen ||
+		len(order.GetSeatData()) > len(order.GetSeats()) {
+		return wirepb.Code_BAD_REQUEST
+	}
+	s.receipts.Expire(s.now)
+	if r, _ := s.Receipt(order.GetKey()); r != nil {
+		return wirepb.Code_ALREADY_DECIDED
+	}
+	if err := s.RefusePlay(play); err != nil {
+		return game.CodeOf(err, wirepb.Code_INTERNAL)
+	}
+	if play.GetTimers().GetCorrespondence() {
+		return s.orderMatch(m, e)
+	}
+	running := s.tables.GetOpen(game.TableID(order.GetTable()))
+	shard := s.capacity.Place(s.env.NextID(s.lastID), s.capacity.LiveLoads(s.now))
+	placeable := shard != 0 && s.capacity.FreeTables() > 0 && s.topology.Playable(play.GetGame())
+	if running == nil && !placeable {
+		return wirepb.Code_QUEUE_FULL
+	}
+	t := tickets.Private(play)
+	t.ID, t.JoinedMs = s.nextID(), s.now
+	for seat, id := range order.GetSeats() {
+		if id == 0 {
+			continue
+		}
+		p := s.players.Get(game.PlayerID(id))
+		if p == nil {
+			p = s.players.Recall(game.PlayerID(id), orderedName(order, seat))
+		}
+		t.Players, p.Ticket, p.Lost = append(t.Players, p.ID), t.ID, players.Lost{}
+		s.players.Touch(p)
+	}
+	s.showRatings(t.Players, m.GetPurses())
+	if running != nil {
+		s.sendArrival(t, running, e)
+	} else {
+		s.sendTable(shard, []*tickets.Ticket{t}, len(order.GetSeats())-len(t.Players), m.GetSeed(), e)
+	}
+	return wirepb.Code_OK
+}
+
+// orderMatch creates a backend's match, which RefusePlay has accepted. It counts against no address.
+func (s *State) orderMatch(m *coordpb.OpenTable, e *Effects) game.Code {
+	t, order := tickets.Private(m.GetPlay()), m.GetPlay().GetOrder()
+	shard := s.capacity.PlaceMatch(s.env.NextID(s.lastID), s.now)
+	if shard == 0 || !s.topology.Playable(t.Play.GetGame()) {
+		return wirepb.Code_QUEUE_FULL
+	}
+	t.ID = s.nextID()
+	for seat, id := range order.GetSeats() {
+		if id != 0 {
+			p := s.players.Recall(game.PlayerID(id), orderedName(order, seat))
+			t.AddSeat(&coordpb.MatchSeat{Player: id, Rating: tickets.Purse(m.GetPurses(), p.ID).GetRating()})
+		}
+	}
+	s.createMatch(shard, []*tickets.Ticket{t}, len(order.GetSeats())-len(t.Players), m.GetSeed(), e)
+	return wirepb.Code_OK
+}
+
+// placeTogether puts players into a new room and starts it. It may close a room that waits for nothing and has no other member.
+func (s *State) placeTogether(m *coordpb.PlaceTogether, e *Effects) Result {
+	placed := m.GetPlayers()
+	play, code := s.config.Complete(m.GetPlay())
+	switch {
+	case !s.env.Allows(versions.Rooms):
+		return Result{Code: wirepb.Code_UNAVAILABLE}
+	case code != wirepb.Code_OK:
+		return Result{Code: code}
+	case len(placed) == 0 || len(placed) > int(play.GetSeats()) || s.rooms.Full():
+		return Result{Code: wirepb.Code_ROOM_FULL}
+	}
+	for i, name := range m.GetNames()[:min(len(m.GetNames()), len(placed))] {
+		if id := game.PlayerID(placed[i]); name != "" && s.players.Get(id) == nil {
+			s.players.Touch(s.players.Recall(id, name)) // idle, in case the placement fails
+		}
+	}
+	mayClose := func(r *rooms.Room) bool {
+		stays := func(m rooms.Member) bool { return !slices.Contains(placed, uint64(m.Player)) }
+		return s.env.Allows(versions.OpenGames) && r.Ticket() == 0 && !r.Has(stays)
+	}
+	r := s.rooms.Draft(play, m.GetRandom())
+	for i, id := range placed {
+		p := s.players.Get(game.PlayerID(id))
+		switch {
+		case p == nil || slices.Contains(placed[:i], id):
+			return Result{Code: wirepb.Code_NOT_FOUND}
+		case p.Room != nil && !mayClose(p.Room):
+			return Result{Code: wirepb.Code_IN_ROOM}
+		}
+		r.Enter(rooms.Member{Player: p.ID, Ready: true})
+	}
+	if code := s.startRoom(r, m.GetPurses()); code != wirepb.Code_OK {
+		return Result{Code: code}
+	}
+	s.rooms.Add(r, 0)
+	for _, member := range r.Members() {
+		p := s.players.Get(member.Player)
+		if p.Room != nil {
+			s.leaveRoom(p, wirepb.Code_OK, e)
+		}
+		p.Room = r
+		s.players.Touch(p)
+	}
+	s.roomChanged(r, e)
+	return Result{Ticket: r.Ticket(), Room: r.Code()}
+}

@@ -1,0 +1,151 @@
+package state
+
+import (
+	"cmp"
+
+	"teahouse/node/coordinator/state/internal/players"
+	"teahouse/node/coordinator/state/internal/rooms"
+	"teahouse/node/coordinator/state/internal/tables"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// Result is the answer to one command.
+type Result struct {
+	Code   game.Code
+	Player game.PlayerID
+	Name   string
+	Epoch  uint64
+	Ticket uint64 // for programs written against release 0.5.0, it also repeats Challenge and Stay
+	Table  game.TableID
+	Lost   lost
+
+	Floor  uint64 // with POINTS_LOW: the points that the stake needs; for those programs, it also repeats WaitMs
+	Points int64  // with POINTS_LOW: the player's points
+	WaitMs uint64 // with BARRED: until the player may queue again
+
+	Room uint32 // code; with a login or a placement
+
+	Challenge uint64 // the id of the challenge that a call was about
+	Detail    string // why a call about a challenge is refused
+	Stay      uint64 // the id of the stay that an Unseat ends; 0 = the player is not at that table
+}
+
+func resultOf(a players.Answer) Result {
+	return Result{Code: a.Code, Ticket: a.Ticket, Table: a.Table, Floor: cmp.Or(a.Floor, a.WaitMs), Points: a.Points, WaitMs: a.WaitMs}
+}
+
+// lost is a players.Lost in a Result.
+type lost struct {
+	ticket uint64
+	code   game.Code
+}
+
+func lostBy(p *players.Player) lost { return lost{p.Lost.Ticket, p.Lost.Code} }
+
+// Message returns nil if no ticket was lost.
+func (l lost) Message() *wirepb.Unqueued {
+	if l.ticket == 0 {
+		return nil
+	}
+	return &wirepb.Unqueued{Ticket: l.ticket, Code: l.code}
+}
+
+// Effects are the results of one batch.
+type Effects struct {
+	Results []Result       // one for each command
+	Outbox  []game.GroupID // shards whose outbox has new items
+	Viewed  bool           // the view changed
+
+	notices       []notice      // of live tickets that have a confirmed table
+	lost          []notice      // of live tickets that have ended
+	out           []notice      // to players that have left a room
+	rooms         []*rooms.Room // that have changed; some may be gone
+	superseded    []superseded
+	matchNews     []news
+	challengeNews []news
+	offers        []offer
+
+	waits   []wait                // of the tickets that have got a table
+	started []*linkpb.CreateTable // the first tables of correspondence matches, once confirmed
+}
+
+// notice addresses a player's newest session. Its epoch is 0 if the player is forgotten or recalled.
+type notice struct {
+	player         game.PlayerID
+	gateway        string
+	session, epoch uint64
+
+	ticket   uint64
+	table    game.TableID
+	open     bool      // the table is open
+	code     game.Code // why the ticket has ended, or the player has left a room
+	revision uint64    // of the rooms, since which the player is in none
+}
+
+func noticeTo(p *players.Player) notice {
+	return notice{player: p.ID, gateway: p.Gateway(), session: p.Session(), epoch: p.Epoch()}
+}
+
+// seatedNotice says that a ticket has led a player to a table.
+func seatedNotice(p *players.Player, ticket uint64, t *tables.Table) notice {
+	n := noticeTo(p)
+	n.ticket, n.table, n.open = ticket, t.ID, t.IsOpen()
+	return n
+}
+
+func (n notice) matched() *wirepb.Notice {
+	return &wirepb.Notice{Body: &wirepb.Notice_Matched{Matched: &wirepb.Matched{Ticket: n.ticket, Table: uint64(n.table), Open: n.open}}}
+}
+
+// news is a message for one session.
+type news struct {
+	to   notice
+	news *wirepb.Notice
+}
+
+func (e *Effects) matchChanged(p *players.Player, m *wirepb.MatchChanged) {
+	e.matchNews = append(e.matchNews, news{noticeTo(p), &wirepb.Notice{Body: &wirepb.Notice_MatchChanged{MatchChanged: m}}})
+}
+
+// offer is a RematchOffered with the sessions that get it.
+type offer struct {
+	to   []notice
+	news *wirepb.RematchOffered
+}
+
+// superseded notifies a session that its player has a newer one.
+type superseded struct {
+	gateway        string
+	session, epoch uint64
+	newer          uint64 // epoch of the new one
+}
+
+// Waited is how long the tickets had waited that have got a table, in ms.
+func (e *Effects) Waited() (all []uint64) {
+	for _, w := range e.waits {
+		all = append(all, w.ms)
+	}
+	return all
+}
+
+// Unqueued counts the tickets that have ended although their players did not ask for it.
+func (e *Effects) Unqueued() int { return len(e.lost) }
+
+// Started describes the correspondence matches that have begun. The caller must not change them.
+func (e *Effects) Started() []*linkpb.CreateTable { return e.started }
+
+// Unreached returns the notices of challenges and new tables for forgotten or recalled players. Those may still have a session.
+func (e *Effects) Unreached(yield func(game.PlayerID, *wirepb.Notice) bool) {
+	for _, n := range e.challengeNews {
+		if n.to.epoch == 0 && !yield(n.to.player, n.news) {
+			return
+		}
+	}
+	for _, n := range e.notices {
+		if n.epoch == 0 && !yield(n.player, n.matched()) {
+			return
+		}
+	}
+}

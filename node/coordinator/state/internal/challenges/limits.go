@@ -1,0 +1,100 @@
+package challenges
+
+import (
+	"bytes"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/internal/policy"
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// An invitation counts against no limit of its recipient, and does not pin that player. Only a seat that a player has accepted does.
+const (
+	// Limits of the invitations to one player from one source: a player, or the strangers at one address.
+	maxInvitations = 3  // that wait
+	maxUnanswered  = 10 // that wait, or have ended without a match within closedLastsMs
+
+	// Limits of the invitations that wait for one player. They are separate, so strangers cannot crowd out friends.
+	maxFromStrangers = 16
+	maxFromKnown     = 32
+
+	// Waiting challenges may have these fractions of the limits on matches.
+	originShare, clusterShare = 10, 5
+)
+
+func full(format string, args ...any) error {
+	return game.Errorf(wirepb.Code_CHALLENGES_FULL, format, args...)
+}
+
+// CheckInvitation applies the limits of a recipient. They are the same for a hidden seat, so a refusal does not reveal a block.
+func (b *Book) CheckInvitation(from, to *coordpb.ChallengeSeat) error {
+	var invitations, unanswered, listed int
+	for _, id := range b.invited[game.PlayerID(to.Player)] {
+		c := b.byID[id]
+		sender, seat := c.Seats[0], Seat(c, game.PlayerID(to.Player))
+		pending := Waiting(c) && !seat.Accepted
+		if pending && !seat.Hidden && seat.Known == to.Known {
+			listed++
+		}
+		strangersAtOneAddress := !to.Known && !seat.Known && from.Origin != 0 && sender.Origin == from.Origin
+		if sender.Player != from.Player && !strangersAtOneAddress {
+			continue
+		}
+		if pending {
+			invitations++
+		}
+		if !Accepted(c) {
+			unanswered++
+		}
+	}
+	most := maxFromStrangers
+	if to.Known {
+		most = maxFromKnown
+	}
+	switch {
+	case invitations >= maxInvitations:
+		return full("%d challenges from you or your address already wait for player %d", maxInvitations, to.Player)
+	case unanswered >= maxUnanswered:
+		return full("player %d has had %d challenges from you or your address without a match; retry tomorrow", to.Player, maxUnanswered)
+	case listed >= most:
+		return full("too many challenges wait for player %d", to.Player)
+	}
+	return nil
+}
+
+// CheckWaiting applies the limits of the challenger's address and of the cluster.
+func (b *Book) CheckWaiting(origin uint64, limits *coordpb.Settings) error {
+	reached := func(used int, matches uint32, share int) bool {
+		return matches != 0 && used >= max(1, int(matches)/share)
+	}
+	switch {
+	case origin != 0 && reached(b.originWeight[origin], limits.GetMaxOriginMatches(), originShare):
+		return full("too many challenges from your address wait")
+	case reached(b.weight, limits.GetMaxMatches(), clusterShare):
+		return full("too many challenges wait on this server")
+	}
+	return nil
+}
+
+// CheckRated applies the limit of rated challenges that each pair of a challenge's players may accept, and that of the cluster.
+func (b *Book) CheckRated(c *coordpb.Challenge, most int) error {
+	for _, pair := range pairsOf(c.Queue, Players(c)) {
+		if b.ratedPairs[pair] >= most {
+			return full("players %d and %d have reached the limit of %d rated challenges in 7 days", pair.low, pair.high, most)
+		}
+	}
+	if len(b.ratedPairs) >= maxRatedPairs {
+		return full("this server has reached its limit of rated challenges")
+	}
+	return nil
+}
+
+// SameTerms reports whether two matches have the same game, rules and times.
+func SameTerms(a, b *coordpb.RoomPlay) bool {
+	times := func(play *coordpb.RoomPlay) [3]uint32 {
+		t := play.GetTimers()
+		return [3]uint32{policy.MatchTurn(t), t.GetReserveMs(), t.GetIncrementMs()}
+	}
+	return a.GetGame() == b.GetGame() && bytes.Equal(a.GetRules(), b.GetRules()) && times(a) == times(b)
+}

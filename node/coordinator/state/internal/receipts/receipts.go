@@ -1,0 +1,74 @@
+// Package receipts remembers which tables backends have ordered, so that a repeated order gets the same table and a backend can read
+// its result.
+package receipts
+
+import (
+	"crypto/sha256"
+	"slices"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/game"
+)
+
+// A receipt is kept for lastsMs of log time, while it is among the newest maxReceipts.
+const (
+	lastsMs      = 24 * 3600 * 1000
+	maxReceipts  = 100_000
+	renewAfterMs = 3600 * 1000
+)
+
+// Hash returns the Order.Key of an idempotency key.
+func Hash(key string) [16]byte {
+	sum := sha256.Sum256([]byte(key))
+	return [16]byte(sum[:16])
+}
+
+// Log holds the receipts of confirmed tables. Its zero value is empty.
+type Log struct {
+	list    []*coordpb.Receipt // They are oldest first. No element is ever overwritten, so snapshots share the list.
+	byKey   map[string]*coordpb.Receipt
+	byTable map[game.TableID]*coordpb.Receipt // Each table has its newest receipt here.
+}
+
+func (l *Log) All() []*coordpb.Receipt                  { return slices.Clip(l.list) }
+func (l *Log) ByKey(hash []byte) *coordpb.Receipt       { return l.byKey[string(hash)] }
+func (l *Log) ByTable(id game.TableID) *coordpb.Receipt { return l.byTable[id] }
+
+// Add records a receipt, unless it is nil.
+func (l *Log) Add(r *coordpb.Receipt) {
+	if r == nil {
+		return
+	}
+	if l.byKey == nil {
+		l.byKey, l.byTable = make(map[string]*coordpb.Receipt), make(map[game.TableID]*coordpb.Receipt)
+	}
+	l.list, l.byTable[game.TableID(r.Table)] = append(l.list, r), r
+	if len(r.Key) > 0 {
+		l.byKey[string(r.Key)] = r
+	}
+}
+
+// Expire forgets the receipts that are too old or too many.
+func (l *Log) Expire(now uint64) {
+	for len(l.list) > 0 {
+		oldest := l.list[0]
+		if len(l.list) <= maxReceipts && now-oldest.AtMs <= lastsMs {
+			return
+		}
+		if id := game.TableID(oldest.Table); l.byTable[id] == oldest {
+			delete(l.byTable, id)
+		}
+		delete(l.byKey, string(oldest.Key))
+		l.list = l.list[1:]
+	}
+}
+
+// Renew keeps the owner of a table that has ended after a long round, so that its backend can still read the result.
+func (l *Log) Renew(id game.TableID, owner string, now uint64) {
+	if owner == "" {
+		return
+	}
+	if old := l.byTable[id]; old == nil || now-old.AtMs > renewAfterMs {
+		l.Add(&coordpb.Receipt{Table: uint64(id), Owner: owner, AtMs: now})
+	}
+}

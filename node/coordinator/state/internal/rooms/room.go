@@ -1,0 +1,232 @@
+// Package rooms owns the rooms in which players meet: their members, settings and revisions, and the seating of their next round.
+// It knows players, tickets and tables only by id.
+package rooms
+
+import (
+	"cmp"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/internal/policy"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// maxKicked is how many kicked players a room remembers.
+const maxKicked = 16
+
+// Room is one room. Its lists and messages are replaced and never modified, because snapshots share them.
+type Room struct {
+	code     uint32
+	revision uint64   // Revisions are numbered across all rooms, so they never go back for a player that changes rooms.
+	members  []Member // They are in order of arrival, and the first is the host. A listed room has at least one.
+	kicked   []game.PlayerID
+
+	play         *coordpb.RoomPlay
+	playRevision uint64 // The settings have been the same since this revision. A member names it to get ready.
+
+	ticket uint64       // All members share this ticket until its table is confirmed. It is 0 if there is none.
+	table  game.TableID // The last ticket has led here. It is kept while a member sits there, or it is the room's open table.
+
+	rematch      game.TableID // The players of this table may come until the log time rematchUntil.
+	rematchUntil uint64
+	next         *coordpb.Lineup // This is the seating of the next round. Its table is that of the last one.
+	rotates      bool            // The members' seats follow next, and are not their own choice.
+}
+
+// Member is a player in a room.
+type Member struct {
+	Player      game.PlayerID
+	Ready, Away bool
+	Seat        uint32 // chosen, from 1; 0 = any
+}
+
+// Code returns the room's code, or 0 for nil.
+func (r *Room) Code() uint32 {
+	if r == nil {
+		return 0
+	}
+	return r.code
+}
+
+func (r *Room) Revision() uint64             { return r.revision }
+func (r *Room) Members() []Member            { return r.members }
+func (r *Room) Host() game.PlayerID          { return r.members[0].Player }
+func (r *Room) Kicked(id game.PlayerID) bool { return slices.Contains(r.kicked, id) }
+func (r *Room) Play() *coordpb.RoomPlay      { return r.play }
+func (r *Room) PlayRevision() uint64         { return r.playRevision }
+func (r *Room) Correspondence() bool         { return r.play.GetTimers().GetCorrespondence() }
+func (r *Room) Ticket() uint64               { return r.ticket }
+func (r *Room) Table() game.TableID          { return r.table }
+func (r *Room) RematchOf() game.TableID      { return r.rematch }
+func (r *Room) Next() *coordpb.Lineup        { return r.next }
+
+// Has reports whether any member meets a condition.
+func (r *Room) Has(meets func(Member) bool) bool { return slices.ContainsFunc(r.members, meets) }
+
+// Players returns a new list of the members' ids.
+func (r *Room) Players() (ids []game.PlayerID) {
+	for _, m := range r.members {
+		ids = append(ids, m.Player)
+	}
+	return ids
+}
+
+func (r *Room) find(id game.PlayerID) int {
+	return slices.IndexFunc(r.members, func(m Member) bool { return m.Player == id })
+}
+
+// edit returns a member that the caller may change, in a new list.
+func (r *Room) edit(id game.PlayerID) *Member {
+	r.members = slices.Clone(r.members)
+	return &r.members[r.find(id)]
+}
+
+// Enter adds a member.
+func (r *Room) Enter(m Member) { r.members = append(slices.Clip(r.members), m) }
+
+// Kick keeps a player from entering again.
+func (r *Room) Kick(id game.PlayerID) {
+	r.kicked = append(slices.Clip(r.kicked[max(0, len(r.kicked)+1-maxKicked):]), id)
+}
+
+// SetReady records whether a member agrees to start.
+func (r *Room) SetReady(id game.PlayerID, ready bool) { r.edit(id).Ready = ready }
+
+// SetAway records whether a member is disconnected, and reports whether that is news.
+func (r *Room) SetAway(id game.PlayerID, away bool) (changed bool) {
+	if r.members[r.find(id)].Away == away {
+		return false
+	}
+	r.edit(id).Away = away
+	return true
+}
+
+func (r *Room) clearReady() {
+	r.members = slices.Clone(r.members)
+	for i := range r.members {
+		r.members[i].Ready = false
+	}
+}
+
+// SetPlay changes the settings. Every member must get ready again, and loses a chosen seat that no longer applies.
+func (r *Room) SetPlay(play *coordpb.RoomPlay) {
+	otherGame := play.GetGame() != r.play.GetGame()
+	r.clearReady()
+	for i, m := range r.members {
+		if otherGame || play.GetQueue() != "" || m.Seat > play.GetSeats() {
+			r.members[i].Seat = 0
+		}
+	}
+	if otherGame {
+		r.next, r.rotates = nil, false
+	}
+	r.play, r.playRevision = play, 0 // List.Revise sets it
+}
+
+// Inherit returns new settings with those of the current ones that a host cannot set, such as a rematch has from its queue.
+func (r *Room) Inherit(next *coordpb.RoomPlay) *coordpb.RoomPlay {
+	old := r.play
+	if next.GetQueue() != "" || next.GetGame() != old.GetGame() {
+		return next
+	}
+	next = proto.CloneOf(next)
+	next.Conceal, next.DesertedMs = old.Conceal, old.DesertedMs
+	if t := old.GetTimers(); t != nil {
+		next.Timers = cmp.Or(next.Timers, &linkpb.Timers{})
+		if !next.Timers.Correspondence { // which has no auto-play
+			next.Timers.NoAuto, next.Timers.Auto, next.Timers.AutoAfter, next.Timers.AutoMs = t.NoAuto, t.Auto, t.AutoAfter, t.AutoMs
+		}
+		if next.Open {
+			next.Timers.CloseAfterMs = t.CloseAfterMs
+		}
+		if old.WatchS == 0 && next.WatchS == 0 { // with a delay, the host decides about spectators
+			next.Timers.Spectators = t.Spectators
+		}
+	}
+	return next
+}
+
+// Start records the room's new ticket. The members must get ready again for the round after it.
+func (r *Room) Start(ticket uint64) {
+	r.ticket, r.table = ticket, 0
+	r.clearReady()
+}
+
+// EndTicket records that the room's ticket has led to a confirmed table, or with 0 to none.
+func (r *Room) EndTicket(table game.TableID) { r.ticket, r.table = 0, table }
+
+// ForgetTable records that the room is no longer at its table.
+func (r *Room) ForgetTable() { r.table = 0 }
+
+// SeatOf returns the seat that a member has chosen, from 1; 0 = none.
+func (r *Room) SeatOf(id game.PlayerID) int {
+	if i := r.find(id); i >= 0 {
+		return int(r.members[i].Seat)
+	}
+	return 0
+}
+
+// ChooseSeat gives a member a seat, from 1, or with 0 takes the choice back. Seats then no longer rotate between rounds.
+func (r *Room) ChooseSeat(id game.PlayerID, seat uint32) game.Code {
+	code := r.takeSeat(id, seat)
+	if code == wirepb.Code_OK {
+		r.rotates = false
+	}
+	return code
+}
+
+func (r *Room) takeSeat(id game.PlayerID, seat uint32) game.Code {
+	switch {
+	case r.ticket != 0:
+		return wirepb.Code_ALREADY_QUEUED
+	case seat > r.play.GetSeats(), seat != 0 && r.play.GetQueue() != "":
+		return wirepb.Code_BAD_REQUEST
+	case seat != 0 && r.Has(func(m Member) bool { return m.Seat == seat && m.Player != id }):
+		return wirepb.Code_ROOM_FULL
+	}
+	r.edit(id).Seat = seat
+	return wirepb.Code_OK
+}
+
+// KeepTeam gives a member the seat that keeps the team of the last round, unless it is taken. lastSeat counts from 1, and is 0 if
+// the game has no teams.
+func (r *Room) KeepTeam(id game.PlayerID, lastSeat uint32) {
+	seat := lastSeat
+	if lastSeat != 0 && r.next != nil {
+		seat = uint32(SeatIn(r.next, id))
+	}
+	r.takeSeat(id, seat)
+}
+
+// TableSize returns the number of seats at the room's private table: enough for the game, the members and every chosen seat.
+func (r *Room) TableSize() int {
+	size := max(int(cmp.Or(r.play.GetMinSeats(), r.play.GetSeats())), len(r.members))
+	for _, m := range r.members {
+		size = max(size, int(m.Seat))
+	}
+	return size
+}
+
+// SeatIn returns a player's seat in a lineup, from 1; 0 = none.
+func SeatIn(l *coordpb.Lineup, id game.PlayerID) int {
+	return slices.Index(l.GetPlayers(), uint64(id)) + 1
+}
+
+// Rotate makes the members' seats follow the lineups that PlanNext plans.
+func (r *Room) Rotate() { r.rotates = true }
+
+// PlanNext plans the round after the one with this lineup, so that the first move passes on.
+func (r *Room) PlanNext(last *coordpb.Lineup, teams []uint32) {
+	chosen := !r.rotates && r.Has(func(m Member) bool { return m.Seat != 0 })
+	r.next = &coordpb.Lineup{Table: last.Table}
+	r.next.Players, r.next.Dealer = policy.NextRound(last.Players, teams, last.Dealer, chosen)
+	for _, m := range r.members {
+		if r.rotates && m.Seat != 0 {
+			r.edit(m.Player).Seat = uint32(SeatIn(r.next, m.Player))
+		}
+	}
+}

@@ -1,0 +1,137 @@
+package state
+
+import (
+	"cmp"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/binary"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/env"
+	"teahouse/node/coordinator/state/internal/outbox"
+	"teahouse/node/coordinator/state/internal/queueconfig"
+	"teahouse/node/coordinator/state/internal/tickets"
+	"teahouse/node/match"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// SeedLen is the length of the random seed that a leader puts into a command that creates tables.
+const SeedLen = 32
+
+// pair applies the command Match. It fills the free chairs of open tables, and then pairs the live tickets of all queues, as long as
+// shards accept their tables.
+func (s *State) pair(seed []byte, e *Effects) game.Code {
+	if len(seed) != SeedLen {
+		return wirepb.Code_BAD_REQUEST
+	}
+	loads, free := s.capacity.LiveLoads(s.now), s.capacity.FreeTables()
+	for _, key := range s.live.Keys() {
+		if arrivals, _ := s.planArrivals(key, s.now); len(arrivals) > 0 {
+			for _, a := range arrivals {
+				s.sendArrival(a.Ticket, s.tables.Get(a.Table), e)
+			}
+			s.live.Sweep(key)
+		}
+		for _, table := range tickets.Plan(key, s.live.Queue(key), s.now, s.config.Matcher(key.ModeKey)).Tables {
+			shard := s.capacity.Place(table.Tickets[0], loads)
+			if shard == 0 || free == 0 {
+				break
+			}
+			free--
+			s.sendTable(shard, s.live.Planned(table), table.Bots, seed, e)
+			loads[shard-1] = s.capacity.LiveLoad(shard, s.now)
+		}
+		s.live.Sweep(key)
+	}
+	return wirepb.Code_OK
+}
+
+// MatchDue reports whether the command Match would pair live tickets or fill a chair at log time now. If not, next is the log time at
+// which it would although nothing else has changed; 0 = never.
+func (s *State) MatchDue(now uint64) (due bool, next uint64) {
+	if s.config.Settings() == nil || s.live.Waiting() == 0 {
+		return false, 0
+	}
+	for key := range s.tables.VacantKeys() {
+		arrivals, at := s.planArrivals(key, now)
+		if len(arrivals) > 0 {
+			return true, 0
+		}
+		next = env.Earlier(next, at)
+	}
+	if s.capacity.FreeTables() == 0 {
+		return false, next // until a table ends
+	}
+	if takes, at := s.capacity.TakesTable(now); !takes {
+		return false, env.Earlier(next, at)
+	}
+	due, at := s.live.Due(func(key queueconfig.Key) match.Plan {
+		plan := tickets.Plan(key, s.live.Queue(key), now, s.config.Matcher(key.ModeKey))
+		if plan.NextMs <= now {
+			plan.NextMs = 0
+		}
+		return plan
+	})
+	if due {
+		return true, 0
+	}
+	return false, env.Earlier(next, at)
+}
+
+// sendTable pairs live tickets at a new table, and puts that into a shard's outbox.
+func (s *State) sendTable(shard game.GroupID, paired []*tickets.Ticket, bots int, seed []byte, e *Effects) {
+	item := &outbox.Item{Create: s.describe(shard, paired, bots, seed), Tickets: paired}
+	for _, t := range paired {
+		s.live.Pair(t, item.ID())
+	}
+	s.send(item, e)
+}
+
+// describe numbers the table that live or correspondence tickets have got on a shard, and returns its creation.
+func (s *State) describe(shard game.GroupID, paired []*tickets.Ticket, bots int, seed []byte) *linkpb.CreateTable {
+	id, after := s.outboxes.Of(shard).Number(1)
+	key, play := paired[0].Key, paired[0].Play
+	rated := play == nil || play.GetOrder().GetRated()
+	if play == nil {
+		play = s.config.Play(key.ModeKey)
+	}
+	seating := tickets.Seating{
+		Tickets: paired, Bots: bots, Declared: s.config.Declaration(play.GetGame()), Random: derive(seed, "seats", id),
+		DefaultRating: s.config.DefaultRating(), SeatOf: s.newSeat,
+	}
+	create := &linkpb.CreateTable{
+		Table: uint64(id), Secret: derive(seed, "secret", id), Queue: key.Queue, Hands: key.Hands, Stake: key.Stake,
+		Game: play.GetGame(), Rules: play.GetRules(), Seats: seating.Seats(), Unrated: !rated || play.GetOpen(),
+		GameVersion: s.topology.GameVersion(cmp.Or(s.config.Mode(key.ModeKey), &coordpb.Mode{Game: play.GetGame()})),
+		Timers:      play.GetTimers(), Untimed: play.GetUntimed(), Conceal: play.Conceal, DesertedMs: play.GetDesertedMs(),
+		WatchS: play.GetWatchS(), Unwatched: play.GetUnwatched(), Data: play.GetData(), Key: play.GetOrder().GetKeyText(),
+	}
+	if s.env.Allows(versions.Presence) {
+		create.After = &after
+	}
+	if play.GetOpen() {
+		create.Open, create.Seats = openSeats(play, s.config.Queue(key.Queue)), s.beginStays(create.Seats)
+	}
+	create.Dealer = seating.Dealer(create.Seats)
+	return create
+}
+
+// newSeat returns a seat with a player's name and live rating.
+func (s *State) newSeat(id game.PlayerID) *linkpb.Seat {
+	seat := &linkpb.Seat{Player: uint64(id)}
+	if p := s.players.Get(id); p != nil {
+		seat.Name, seat.Rating = p.Name, p.Rating
+	}
+	return seat
+}
+
+// derive returns 32 bytes for one purpose at one table.
+func derive(seed []byte, use string, id game.TableID) []byte {
+	mac := hmac.New(sha256.New, seed)
+	mac.Write([]byte(use))
+	mac.Write(binary.BigEndian.AppendUint64(nil, uint64(id)))
+	return mac.Sum(nil)
+}

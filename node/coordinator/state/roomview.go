@@ -1,0 +1,86 @@
+package state
+
+import (
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/coordinator/state/internal/players"
+	"teahouse/node/coordinator/state/internal/rooms"
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// Room returns a player's room as that player sees it. For a player in none, it has only the latest revision.
+func (s *State) Room(id game.PlayerID) *wirepb.Room {
+	if p := s.players.Get(id); p != nil && p.Room != nil {
+		return s.roomFor(s.roomMessage(p.Room), p)
+	}
+	return &wirepb.Room{Revision: s.rooms.LastRevision()}
+}
+
+// HasRoom reports whether a room has this code.
+func (s *State) HasRoom(code uint32) bool { return s.rooms.Get(code) != nil }
+
+// roomMessage returns what all members of a room know of it.
+func (s *State) roomMessage(r *rooms.Room) *wirepb.Room {
+	m := &wirepb.Room{
+		Code: r.Code(), Revision: r.Revision(), PlayRevision: r.PlayRevision(), Ticket: r.Ticket(), Table: uint64(r.Table()), Play: s.config.Show(r.Play()),
+	}
+	for _, one := range r.Members() {
+		p := s.players.Get(one.Player)
+		member := &wirepb.RoomMember{Player: uint64(p.ID), Name: p.Name, Ready: one.Ready, Away: one.Away, Playing: p.Table != 0}
+		if one.Seat != 0 {
+			member.Seat = new(one.Seat - 1)
+		}
+		m.Members = append(m.Members, member)
+	}
+	return m
+}
+
+// roomFor returns a room's message as one member may see it: with the member's own ticket for the open table, and without an open
+// table that the client does not understand, or could mistake for the member's. It returns m itself if nothing differs.
+func (s *State) roomFor(m *wirepb.Room, p *players.Player) *wirepb.Room {
+	ticket, table := m.Ticket, game.TableID(m.Table)
+	if t := s.openTableOfRoom(p.Room); t != nil && p.Ticket != 0 && s.openTableOf(p) == t {
+		ticket = p.Ticket
+	}
+	elsewhere := p.Table != 0 && p.Table != table
+	if hidden := elsewhere || !p.OpenTables; hidden && s.tables.IsOpen(table) {
+		table = 0
+	}
+	if ticket == m.Ticket && uint64(table) == m.Table {
+		return m
+	}
+	own := proto.CloneOf(m)
+	own.Ticket, own.Table = ticket, uint64(table)
+	return own
+}
+
+// Circle is the audience of a room's chat.
+type Circle struct {
+	Code    uint32
+	Room    any // equal for the same room only: another one may get its code later
+	Players []game.PlayerID
+
+	others []notice
+}
+
+// Circle returns that of a session. It fails if the player is in no room, or has a newer session.
+func (s *State) Circle(id game.PlayerID, epoch uint64) (Circle, error) {
+	p := s.players.Get(id)
+	switch {
+	case p == nil || p.Room == nil:
+		return Circle{}, game.Errorf(wirepb.Code_NO_ROOM, "the player is in no room")
+	case epoch < p.Epoch():
+		return Circle{}, game.Errorf(wirepb.Code_SUPERSEDED, "epoch %d, the player is at %d", epoch, p.Epoch())
+	}
+	c := Circle{Code: p.Room.Code(), Room: p.Room, Players: p.Room.Players()}
+	for _, other := range c.Players {
+		if other != id {
+			c.others = append(c.others, noticeTo(s.players.Get(other)))
+		}
+	}
+	return c, nil
+}
+
+// Tell addresses a message to the other members of the room.
+func (c Circle) Tell(m *wirepb.Notice) []Push { return pushes(m, c.others...) }

@@ -1,0 +1,66 @@
+package state
+
+import (
+	"io"
+	"iter"
+
+	"google.golang.org/protobuf/encoding/protowire"
+	"google.golang.org/protobuf/proto"
+)
+
+// streamChunk is how many bytes a stream collects for one write.
+const streamChunk = 64 << 10
+
+// stream merges repeated fields into an encoded message, in field order. It does nothing after its first error.
+type stream struct {
+	w       io.Writer
+	rest    []byte // fields of the message that are not written yet
+	pending []byte
+	element []byte // reused by add
+	written int64
+	err     error
+}
+
+// copyBefore writes the message's fields with lower numbers.
+func (s *stream) copyBefore(field protowire.Number) {
+	end := 0
+	for end < len(s.rest) {
+		number, _, size := protowire.ConsumeField(s.rest[end:])
+		if size < 0 || number >= field {
+			break
+		}
+		end += size
+	}
+	s.write(s.pending)
+	s.write(s.rest[:end])
+	s.pending, s.rest = s.pending[:0], s.rest[end:]
+}
+
+// merge writes the message's fields with lower numbers, and then the elements of a repeated field.
+func (s *stream) merge(field protowire.Number, elements iter.Seq[proto.Message]) {
+	s.copyBefore(field)
+	for m := range elements {
+		s.add(field, m)
+	}
+}
+
+// add writes one element of a repeated field.
+func (s *stream) add(field protowire.Number, m proto.Message) {
+	if s.err != nil {
+		return
+	}
+	s.element, s.err = proto.MarshalOptions{Deterministic: true}.MarshalAppend(s.element[:0], m)
+	s.pending = protowire.AppendBytes(protowire.AppendTag(s.pending, field, protowire.BytesType), s.element)
+	if len(s.pending) >= streamChunk {
+		s.write(s.pending)
+		s.pending = s.pending[:0]
+	}
+}
+
+func (s *stream) write(data []byte) {
+	if s.err == nil && len(data) > 0 {
+		var n int
+		n, s.err = s.w.Write(data)
+		s.written += int64(n)
+	}
+}
