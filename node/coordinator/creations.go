@@ -8,6 +8,7 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
+	"teahouse/node/internal/creation"
 	"teahouse/node/internal/duty"
 	"teahouse/node/internal/policy"
 	"teahouse/pkg/game"
@@ -107,7 +108,7 @@ func (cr *creations) settle(a answer) *coordpb.Command {
 	cr.c.mu.Lock()
 	match := cr.c.state.Restores(a.table)
 	cr.c.mu.Unlock()
-	if a.item.GetArrival() != nil {
+	if creation.KindOf(a.item).IsArrival() {
 		created.Permanent = a.permanent
 		cr.c.refuseArrival(a)
 	} else if match != 0 {

@@ -7,9 +7,9 @@
 //	…
 //	c.Handle(peer, request, reply)   // any of Methods
 //
-// The state machine is package state. methods.go has the dispatch table. The leader, by node/leader, batches the requests that
-// arrive while an entry is in flight and advances log time. leadership.go lists what else it does, such as pairing tickets and sending
-// the shards their outboxes.
+// The state machine is package state, whose parts DESIGN.md lists with the paths of a login and a ticket. methods.go has the
+// dispatch table. The leader, by node/leader, batches the requests that arrive while an entry is in flight and advances log time.
+// leadership.go lists what else it does, such as pairing tickets and sending the shards their outboxes.
 //
 // # Answers
 //
@@ -42,9 +42,10 @@
 //	room codes tried  player    10, and then one in 10 s      20,000 are counted      (soft) once the burst is restored
 //	testers           operator  1000 of the maintenance       the same                with it
 //	last answers      player    1                             by players              with the player
-//	revoked logins    player    20,000 bans in all            100,000                 once their tokens have expired
+//	revoked logins    player    by the player's logins        about 50,000 and the    once their tokens have expired,
+//	                                                          unsaved, up to 90,000   or the database has them
 //	replaced disks    node      1 a replacement               1024                    the oldest is forgotten
-//	queues, members   operator  1000; those at bootstrap      the same                by command
+//	queues, members   operator  1000 of each                  the same                by command
 //
 // An idle player has no ticket, table or room. Newcomers, who have finished no round, are counted apart from players who have, so a
 // flood of guest logins evicts only other newcomers. Log time hardly passes in an idle cluster, so a month may last longer there.
@@ -92,6 +93,6 @@
 // five seconds, to 1000 players a second in turn. queue.binding returns it too. None of this is replicated. Each replica takes the recent
 // waits from the entries that it has applied: the last 16 of each of at most 1024 kinds of tables, for ten minutes of log time.
 //
-// The package opens no connection, starts no Raft group and knows no game rules. Only node/host and node/roster may
-// import it.
+// The package opens no connection, starts no Raft group and knows no game rules. Only node/host, node/roster, the
+// services in node/internal and bench may import it.
 package coordinator

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/internal/creation"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 )
@@ -18,5 +19,5 @@ func (c *Coordinator) SetStalled(shards []uint32, done func(*linkpb.Response)) {
 func (c *Coordinator) Withdrawn(shard game.GroupID) []*linkpb.CreateTable {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return slices.DeleteFunc(c.state.Outbox(shard), func(t *linkpb.CreateTable) bool { return !t.GetWithdrawn() || t.GetArrival() != nil })
+	return slices.DeleteFunc(c.state.Outbox(shard), func(t *linkpb.CreateTable) bool { return creation.KindOf(t) != creation.Tombstone })
 }

@@ -6,6 +6,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/internal/creation"
 	"teahouse/node/internal/movecodec"
 	"teahouse/node/internal/policy"
 	"teahouse/node/table"
@@ -100,16 +101,14 @@ func (s *Shard) handleCreate(req *linkpb.Request, reply func(*linkpb.Response)) 
 		// do not know it. The coordinator retries, perhaps with a leader that does.
 		return game.Errorf(wirepb.Code_UNAVAILABLE, "%s", what)
 	}
-	if spec.GetArrival() != nil {
+	switch creation.KindOf(&spec) {
+	case creation.Arrival, creation.ArrivalTombstone:
 		return s.inOrder(false, func() error { return s.arrive(&spec, req, reply) }, reply)
-	}
-	if spec.GetWithdrawn() {
+	case creation.Tombstone:
 		return s.inOrder(false, func() error { return s.withdraw(&spec, req, reply) }, reply)
-	}
-	if spec.GetReserves() != nil {
+	case creation.Reservation:
 		return s.inOrder(false, func() error { return s.reserve(&spec, req, reply) }, reply)
-	}
-	if spec.GetRestores() != 0 {
+	case creation.Restore:
 		arrived := s.cfg.Now()
 		return s.inOrder(true, func() error { return s.restore(&spec, arrived, req, reply) }, reply)
 	}

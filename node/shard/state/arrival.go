@@ -3,6 +3,7 @@ package state
 import (
 	"cmp"
 
+	"teahouse/node/internal/creation"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
@@ -24,7 +25,7 @@ func (st *State) arrive(term uint64, id game.TableID, c *tablepb.Create) (*table
 	switch {
 	case !fresh && out.Reply.Code != wirepb.Code_OK:
 		return nil, out
-	case spec.GetWithdrawn():
+	case creation.KindOf(spec).IsTombstone():
 		if fresh {
 			st.refuse(id, "withdrawn", false)
 		}

@@ -6,6 +6,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/internal/creation"
 	"teahouse/node/internal/movecodec"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
@@ -71,7 +72,7 @@ func (gs Games) unknown(c *tablepb.Command) string {
 	case *tablepb.Command_Create:
 		// A refused creation never uses its game, and a replica can follow a pinned table without it.
 		spec := b.Create.GetSpec()
-		if b.Create.GetRefuse() == "" && spec.GetReserves() == nil && spec.GetArrival() == nil && b.Create.GetTiming().GetPinned() == nil {
+		if b.Create.GetRefuse() == "" && creation.KindOf(spec).NamesTable() && b.Create.GetTiming().GetPinned() == nil {
 			if what := gs.forTable(spec.GetGame(), b.Create.GetScript()).UnknownPlay(spec); what != "" {
 				return what
 			}
