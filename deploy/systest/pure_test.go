@@ -119,6 +119,13 @@ func TestPurePackages(t *testing.T) {
 	if len(dirs) < 5 {
 		t.Fatalf("DESIGN.md names only %q", dirs)
 	}
+	parts, err := os.ReadDir("../../node/coordinator/state/internal")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, part := range parts {
+		dirs = append(dirs, "node/coordinator/state/internal/"+part.Name())
+	}
 	for _, dir := range dirs {
 		for _, what := range impurities(t, filepath.Join("../..", dir)) {
 			t.Error(what)
