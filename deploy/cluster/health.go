@@ -80,7 +80,8 @@ func defect(name string, status host.Status) string {
 			return fmt.Sprintf("group %d on %s is halted: %s", g.Group, name, g.Halted)
 		}
 		if g.Incompatible > 0 && !g.CatchingUp { // the rest of the log may end these tables
-			return fmt.Sprintf("shard %d on %s has %d tables that this build of their game cannot continue; see the node's log", g.Group, name, g.Incompatible)
+			return fmt.Sprintf("shard %d on %s has %d tables of %s that this build cannot continue; roll back, or deploy a corrected release",
+				g.Group, name, g.Incompatible, g.IncompatibleGames)
 		}
 	}
 	return ""
@@ -124,6 +125,8 @@ func unhealthy(statuses map[string]host.Status) string {
 				return fmt.Sprintf("the leader of group %d has not taken over yet", g.Group)
 			case g.CatchingUp || g.Term != leader.Term || g.Applied+maxLag < leader.Applied:
 				return fmt.Sprintf("group %d on %s is behind", g.Group, name)
+			case g.Checking:
+				return fmt.Sprintf("group %d on %s is checking its matches", g.Group, name)
 			case groups[g.Group] < g.Members:
 				return fmt.Sprintf("group %d has %d of %d replicas", g.Group, groups[g.Group], g.Members)
 			}

@@ -65,6 +65,16 @@ groups:
         for: 1m
         labels: {severity: page}
         annotations: {summary: "{{ $value }} correspondence matches of group {{ $labels.group }} are paused: their game is failing or missing"}
+      - alert: MatchClocksPaused
+        expr: max(teahouse_replicas_match_clocks_paused and teahouse_replicas_serving == 1) == 1
+        for: 1h
+        labels: {severity: ticket}
+        annotations: {summary: "An operator paused all correspondence matches an hour ago: run admin matches resume"}
+      - alert: GameIncompatible
+        expr: sum without (group) (teahouse_replicas_incompatible_tables) > 0
+        for: 1m
+        labels: {severity: page}
+        annotations: {summary: "The node's build of a game cannot continue {{ $value }} tables: roll it back or correct the release"}
       - alert: TableDiverged
         expr: increase(teahouse_replicas_diverged_total[10m]) > 0
         labels: {severity: page}

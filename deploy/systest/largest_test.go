@@ -66,6 +66,8 @@ func ownGames() []game.Game {
 	switch filepath.Base(os.Args[0]) {
 	case withSprints:
 		return sprints()
+	case raceFirst, raceAdded, raceRenamed:
+		return []game.Game{raceRelease(filepath.Base(os.Args[0]))}
 	case withQuiz:
 		return []game.Game{typedtest.Quiz()}
 	case "largest-1":

@@ -38,8 +38,8 @@ func TestMain(m *testing.M) {
 	defer stop()
 	var err error
 	switch {
-	case filepath.Base(os.Args[0]) == nodeProgram:
-		process.Main(nodecmd.Command())
+	case filepath.Base(os.Args[0]) == nodeProgram, len(os.Args) > 1 && os.Args[1] == "check-matches":
+		process.Main(nodecmd.Command(ownGames()...))
 	case len(os.Args) == 2 && os.Args[1] == cluster.RoleArgument:
 		err = cluster.RunRole(ctx, os.Stdin, os.Stdout, ownGames()...)
 	case len(os.Args) == 2 && os.Args[1] == cluster.GamesArgument:

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 
 	"teahouse/node/archive"
 	"teahouse/node/backend"
@@ -60,6 +61,8 @@ const (
 
 // node is the assembled process.
 type node struct {
+	matchesChecked atomic.Bool // see missing
+
 	// immutable once Run has built them
 	cfg      Config
 	name     string // as in the certificate

@@ -2,6 +2,7 @@ package host
 
 import (
 	"fmt"
+	"slices"
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/raftgroup"
@@ -23,7 +24,8 @@ func (n *node) missing() []string {
 		leader = n.peers.Leader(game.Coordinator)
 	}
 	linked := leader == n.name || leader != "" && n.peers.Linked(leader)
-	reasons := unready(n.status(), n.member.Leaving(), leader, linked)
+	status := n.status()
+	reasons := unready(status, n.member.Leaving(), leader, linked)
 	if !n.roster.Informed() {
 		reasons = append(reasons, "the list of revoked logins has not been received yet")
 	}
@@ -42,6 +44,13 @@ func (n *node) missing() []string {
 			reasons = append(reasons, fmt.Sprintf("group %d has not started yet", id))
 		} else if why := lagging(group.Status()); why != "" {
 			reasons = append(reasons, why)
+		}
+	}
+	if len(reasons) == 0 && !n.matchesChecked.Load() { // later checks are routine, and must not make readiness flap
+		if slices.ContainsFunc(status.Replicas, func(g GroupStatus) bool { return g.Checking }) {
+			reasons = append(reasons, "the scripts are checking the open matches")
+		} else {
+			n.matchesChecked.Store(true)
 		}
 	}
 	return n.member.WithClock(append(reasons, n.member.Unready()...)...)
@@ -92,7 +101,8 @@ func unready(s Status, leaving bool, leader string, linked bool) (reasons []stri
 			say("group %d is replaying: %d of %d entries applied", g.Group, g.Applied, g.Last)
 		}
 		if g.Incompatible > 0 {
-			say("group %d has %d tables that this build of their game cannot continue", g.Group, g.Incompatible)
+			say("group %d has %d tables of %s that this build cannot continue; roll this node back, or deploy a corrected release",
+				g.Group, g.Incompatible, g.IncompatibleGames)
 		}
 		if g.Leading && !g.Serving {
 			say("group %d: the take-over is not applied yet", g.Group)

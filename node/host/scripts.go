@@ -156,6 +156,9 @@ func (n *node) startScript(ctx context.Context, cfg scriptpool.Config) error {
 		return fmt.Errorf("the node already has a game named %q; change the script's name setting", g.Name())
 	}
 	n.games[g.Name()] = g
+	if !g.Checks() {
+		n.log.Info("correspondence matches of this game are unchecked after a deploy; update its worker library", "game", g.Name())
+	}
 	return nil
 }
 

@@ -182,13 +182,20 @@ type GroupStatus struct {
 	Settlement
 	// CatchingUp is true for a follower that has not heard from its leader since it started, or is far behind.
 	CatchingUp   bool `json:"catching_up" metric:"-"`
-	Incompatible int  `json:"incompatible_tables" help:"Running tables of an earlier game version that this node's build has failed to continue."`
+	Incompatible int  `json:"incompatible_tables" help:"Running tables of an earlier build that this node's build has failed to continue, without paused matches."`
+	// IncompatibleGames names their games.
+	IncompatibleGames string `json:"incompatible_games,omitempty" metric:"-"`
+	// Checking is true until the node's scripts have checked a sample of the shard's matches.
+	Checking bool `json:"checking_matches,omitempty" metric:"-"`
 
 	Unsaved        int     `json:"unsaved_matches" help:"Correspondence matches with changes that are not yet in the database."`
 	UnsavedSeconds float64 `json:"unsaved_oldest_seconds" help:"Age in seconds of the oldest such change, or 0: the moves that a restore would lose now. It restarts with the process."`
 
 	Matches int `json:"matches" help:"Correspondence matches in the shard. They do not count as tables."`
-	Paused  int `json:"paused_matches" help:"Correspondence matches that are paused because their script is failing or their game is missing."`
+	Paused  int `json:"paused_matches" help:"Correspondence matches that are paused because their game is failing or missing."`
+
+	Unchecked    int  `json:"unchecked_matches" help:"Scripted correspondence matches that this node's script has not checked yet, or cannot check because its worker library is too old."`
+	ClocksPaused bool `json:"match_clocks_paused" help:"1 while admin matches pause is in effect."`
 
 	MatchBytes int64 `json:"match_bytes" metric:"gauge" help:"Estimated memory of the shard's correspondence matches on this replica; see --max-shard-match-bytes."`
 }
@@ -273,7 +280,9 @@ func (n *node) status() Status {
 	for _, r := range n.member.Replicas() {
 		g := n.groupStatus(r.Group, n.member.Preferred(game.GroupID(r.Group.ID())) == n.name)
 		own := r.Shard.Status()
-		g.Tables, g.Refused, g.Incompatible = own.Tables, own.Refused, r.Shard.Incompatible()
+		g.Tables, g.Refused = own.Tables, own.Refused
+		g.Incompatible, g.IncompatibleGames = r.Shard.Incompatible(), r.Shard.IncompatibleGames()
+		g.Checking, g.Unchecked, g.ClocksPaused = r.Shard.Checking(), own.Unchecked, own.ClocksPaused
 		g.Matches, g.Paused, g.MatchBytes = own.Matches, own.Paused, own.MatchBytes
 		g.Settlement = Settlement{own.Unsettled, own.Delayed, own.Failures, own.Conflicts, own.Voided, own.Diverged, own.OldestUnsettled.Seconds()}
 		g.Unsaved, g.UnsavedSeconds = own.Unsaved, own.OldestUnsaved.Seconds()

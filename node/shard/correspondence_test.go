@@ -32,6 +32,7 @@ func matchSpec(seq uint64, turn time.Duration, players ...uint64) *linkpb.Create
 func (c *cluster) visit(seq, player uint64) *wirepb.TableView {
 	c.t.Helper()
 	c.want(c.call("table.attach", tableID(seq), player, 1, &wirepb.AttachRequest{LastEvent: 1 << 60}), wirepb.Code_RESUME_INVALID)
+	synctest.Wait() // the snapshot follows the reply
 	pushes, v := c.pushed(player*100+1), new(wirepb.TableView)
 	if err := proto.Unmarshal(pushes[len(pushes)-1].Payload, v); err != nil {
 		c.t.Fatal(err)
@@ -311,7 +312,7 @@ func TestRollbackPausesMatches(t *testing.T) {
 		r.deploy(firstRelease(), 1, 0, 1, 2)
 		time.Sleep(time.Minute)
 		from := r.entryCount()
-		r.want(r.call("table.attach", tableID(1), 10, 1, &wirepb.AttachRequest{}), wirepb.Code_TABLE_UNAVAILABLE)
+		r.want(r.call("table.attach", tableID(1), 10, 1, &wirepb.AttachRequest{}), wirepb.Code_OK)
 		if time.Sleep(3 * time.Hour); r.shards[1].Status().Paused != 2 || r.commandsSince(from) != 0 {
 			t.Fatalf("%d commands, status %+v", r.commandsSince(from), r.shards[1].Status())
 		}
@@ -324,7 +325,17 @@ func TestRollbackPausesMatches(t *testing.T) {
 		r.deploy(v2, 2, 0, 1, 2)
 		time.Sleep(time.Second)
 		r.wantLeft(1, 10, false, 2*time.Hour, 15*time.Second)
-		r.equal()
+		var copies []*tablepb.Table
+		for _, s := range r.shards {
+			s.mu.Lock()
+			m := s.state.Table(tableID(1)).Message()
+			s.mu.Unlock()
+			m.Inherited = false // only a replica that has replayed the whole log has computed the hand itself
+			copies = append(copies, m)
+		}
+		if !proto.Equal(copies[0], copies[1]) || !proto.Equal(copies[0], copies[2]) {
+			t.Errorf("the replicas differ: %v", copies)
+		}
 		r.play(1, 2)
 		r.finish(v2, 1, 1)
 	})

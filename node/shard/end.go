@@ -27,13 +27,13 @@ func (s *Shard) handleAbort(req *linkpb.Request, reply func(*linkpb.Response)) e
 	return s.propose(s.aborting(game.TableID(req.GetTable()), m.GetReason()), req, reply)
 }
 
-// aborting returns the command that ends a table. A match that this replica only keeps accepts no End.
+// aborting returns the command that ends a table. A stalled match accepts no End.
 func (s *Shard) aborting(id game.TableID, reason string) *tablepb.Command {
-	if s.known.isKept(id) {
+	if s.known.isStalled(id) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		if s.state.Keeps(id) {
-			c := s.state.Table(id).Voiding()
+		if t := s.state.Decoded(id); t != nil && t.Stalled() {
+			c := t.Voiding()
 			c.GetVoid().GetTable().Reason = reason
 			return c
 		}

@@ -30,10 +30,8 @@ func (s *Shard) reportFaultsLocked() {
 	for _, f := range s.state.Faults() {
 		if f.Diverged {
 			s.diverged.Add(1)
-			s.cfg.Logger.Error("ALARM: a table differs from the leader's", "game", f.Game, "table", f.Table.String(), "why", f.Why)
-		} else {
-			s.cfg.Logger.Error("game failed; table quarantined", "game", f.Game, "table", f.Table.String(), "why", f.Why)
 		}
+		s.logFault(f)
 		if s.pushing != 0 {
 			s.touched = append(s.touched, f.Table)
 			_ = s.put(item{after: func(*reign) {}}) // wakes the loop; the next leader finds the table by itself
@@ -41,13 +39,41 @@ func (s *Shard) reportFaultsLocked() {
 	}
 }
 
+// faultsPerMinute bounds the faults that a replica logs, because a wrong release fails on every match.
+const faultsPerMinute = 10
+
+// faultLog counts the faults of the current minute.
+type faultLog struct {
+	since time.Time
+	count int
+}
+
+// logFault logs a finding. The caller holds mu.
+func (s *Shard) logFault(f state.Fault) {
+	if now := s.cfg.Now(); now.Sub(s.faultLog.since) >= time.Minute {
+		s.faultLog = faultLog{since: now}
+	}
+	s.faultLog.count++
+	about := []any{"game", f.Game, "table", f.Table.String(), "why", f.Why}
+	switch {
+	case s.faultLog.count > faultsPerMinute:
+	case f.Incompatible:
+		s.cfg.Logger.Error("this build cannot continue a table of its game; roll back, or deploy a corrected release", about...)
+	case f.Diverged:
+		s.cfg.Logger.Error("ALARM: a table differs from the leader's", about...)
+	default:
+		s.cfg.Logger.Error("game failed; table quarantined", about...)
+	}
+}
+
 // supervision is the leader's record of the tables that need a Check or a Void.
 type supervision struct {
 	changed map[game.TableID]bool // checked tables that have changed since their last Check
 	voiding map[game.TableID]bool // a Void is queued, or is waiting for the cluster level or another leader
-	pausing map[game.TableID]bool // kept matches whose Pause is scheduled or logged
 	armed   bool                  // a timer will set due
 	due     bool                  // the next batch checks all of changed
+
+	unplayableSince time.Time // since when known.unpaused has not been empty; zero = it is
 }
 
 // supervise notes what a touched table needs, and reports whether the table is running. The caller holds Shard.mu.
@@ -55,8 +81,7 @@ func (l *reign) supervise(t *table.Table) (running bool) {
 	id, v := t.ID(), &l.supervision
 	switch {
 	case t.Quarantined() && v.voiding[id]:
-	case l.s.state.Keeps(id):
-		l.pauseKept(id)
+	case t.Stalled(): // see pauseUnplayable
 	case t.Correspondence() && t.Scripted() && !t.Quarantined(): // a missing script pauses it
 	case !v.voiding[id] && lacks(l.s.cfg.Games, state.FactsOf(t)) && (t.Pinned() || l.s.cfg.allows(versions.Budgets)):
 		l.withdraw(t)
@@ -113,6 +138,9 @@ func (l *reign) checking(t *table.Table) *tablepb.Command {
 	c := t.Checking()
 	if check := c.GetCheck(); !t.Pinned() && !l.s.cfg.allows(versions.Budgets) {
 		check.Outcome, check.Build, check.Inherited = 0, 0, false
+	}
+	if !l.s.cfg.allows(versions.Stalls) {
+		c.GetCheck().State = nil
 	}
 	return c
 }

@@ -20,8 +20,8 @@ func (s *Shard) handleForfeit(req *linkpb.Request, reply func(*linkpb.Response))
 	if open := m.GetTicket() != 0 || m.GetCloses(); open && !s.cfg.allows(versions.OpenTables) {
 		return game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "an open table needs level %d, which this node has not reached", versions.OpenTables)
 	}
-	if s.runtime.Term() != 0 && s.known.isKept(game.TableID(req.GetTable())) {
-		return errKept
+	if s.runtime.Term() != 0 && s.known.isStalled(game.TableID(req.GetTable())) {
+		return errStalled
 	}
 	forfeit := &linkpb.Forfeit{Player: m.GetPlayer(), Ticket: m.GetTicket(), Closes: m.GetCloses()} // a field that this binary does not know would halt the replicas
 	propose := func() error {

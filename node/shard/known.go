@@ -1,6 +1,9 @@
 package shard
 
 import (
+	"maps"
+	"slices"
+	"strings"
 	"sync"
 	"time"
 	"unique"
@@ -20,16 +23,29 @@ import (
 type known struct {
 	mu      sync.RWMutex
 	created uint64
+	games   map[string]game.Game
 	tables  map[game.TableID]knownTable
-	lacking map[game.TableID]bool // the tables that this node could not play as leader; true = see table.Table.Incompatible
-	kept    map[game.TableID]bool // see state.State.Keeps
-	tended  map[gameVersion]tendedMatches
+
+	// Indexes over tables. A writer holds Shard.mu too.
+	lacking      int                   // the tables that this node could not play as leader
+	incompatible map[string]int        // by game; see Shard.Incompatible
+	paused       int                   // matches
+	unpaused     map[game.TableID]bool // the matches that this node cannot play, and that are not paused
+	tended       map[gameVersion]tendedMatches
+	checks       scriptChecks
+}
+
+func (k *known) init(games map[string]game.Game) {
+	k.games, k.tables, k.incompatible = games, make(map[game.TableID]knownTable), make(map[string]int)
+	k.unpaused, k.tended = make(map[game.TableID]bool), make(map[gameVersion]tendedMatches)
+	k.checks = scriptChecks{postponed: make(map[game.TableID]bool), failed: make(map[game.TableID]bool), wake: make(chan struct{}, 1)}
 }
 
 // knownTable is small, because there is one for each sleeping match.
 type knownTable struct {
 	players []game.PlayerID // see table.Table.Guests
 	facts   unique.Handle[state.Facts]
+	checked verdict
 }
 
 // facts describes a table; all are zero if there is none. The caller holds mu.
@@ -41,7 +57,7 @@ func (k *known) facts(id game.TableID) (f state.Facts) {
 }
 
 // learn takes over what has changed in the state.
-func (k *known) learn(st *state.State, games map[string]game.Game) {
+func (k *known) learn(st *state.State) {
 	came := st.Came()
 	if len(came) == 0 && st.Created() == k.created {
 		return
@@ -50,20 +66,52 @@ func (k *known) learn(st *state.State, games map[string]game.Game) {
 	defer k.mu.Unlock()
 	k.created = st.Created()
 	for _, id := range came {
-		delete(k.lacking, id)
-		k.forgetMatch(id)
 		f, players, there := st.Describe(id)
 		if !there {
-			delete(k.tables, id)
+			k.remove(id)
 			continue
 		}
-		k.tables[id] = knownTable{players, unique.Make(f)}
-		if f.Match {
-			k.indexMatch(id, f, st.Keeps(id))
+		old, had := k.tables[id]
+		t := knownTable{players, unique.Make(f), old.checked}
+		if !had || f.Over {
+			t.checked = k.firstVerdict(id, f)
 		}
-		if lacks(games, f) {
-			k.lacking[id] = f.Incompatible
-		}
+		k.put(id, t)
+	}
+}
+
+// put adds or replaces a table. The caller holds mu.
+func (k *known) put(id game.TableID, t knownTable) {
+	k.remove(id)
+	k.tables[id] = t
+	k.count(id, t, 1)
+	if f := t.facts.Value(); f.Match {
+		k.indexMatch(id, f, t.checked)
+	}
+}
+
+// remove removes a table, if it is there. The caller holds mu.
+func (k *known) remove(id game.TableID) {
+	t, is := k.tables[id]
+	if !is {
+		return
+	}
+	delete(k.tables, id)
+	k.count(id, t, -1)
+	if f := t.facts.Value(); f.Match {
+		k.forgetMatch(id, f)
+	}
+}
+
+// count adds a table to the sums (sign 1) or removes it (sign -1).
+func (k *known) count(id game.TableID, t knownTable, sign int) {
+	f := t.facts.Value()
+	k.checks.count(id, t.checked, sign)
+	if t.checked == failed || lacks(k.games, f) {
+		k.lacking += sign
+	}
+	if incompatible := t.checked == failed || f.Incompatible; incompatible && !f.Paused {
+		k.incompatible[f.Game] += sign
 	}
 }
 
@@ -113,24 +161,31 @@ func (s *Shard) outdated(id game.TableID) bool {
 	return scripted && f.QueueBuild != "" && f.QueueBuild != current.Build()
 }
 
-// Incompatible counts the open tables of earlier game versions that this node's build has failed to continue.
+// Incompatible counts the open tables of an earlier build that this node's build has failed to continue. It leaves out the paused
+// matches: no replica can play those, so only another deploy helps.
 func (s *Shard) Incompatible() (n int) {
 	s.known.mu.RLock()
 	defer s.known.mu.RUnlock()
-	for _, incompatible := range s.known.lacking {
-		if incompatible {
-			n++
-		}
+	for _, tables := range s.known.incompatible {
+		n += tables
 	}
 	return n
 }
 
+// IncompatibleGames names the games of those tables, with commas between them.
+func (s *Shard) IncompatibleGames() string {
+	s.known.mu.RLock()
+	defer s.known.mu.RUnlock()
+	names := slices.Sorted(maps.Keys(s.known.incompatible))
+	return strings.Join(slices.DeleteFunc(names, func(name string) bool { return s.known.incompatible[name] == 0 }), ", ")
+}
+
 // LacksScript reports whether the shard has an open table that this node could not play as leader, because it lacks the
-// version of the table's script or Go game.
+// version of the table's script or Go game, or has failed on it.
 func (s *Shard) LacksScript() bool {
 	s.known.mu.RLock()
 	defer s.known.mu.RUnlock()
-	return len(s.known.lacking) > 0
+	return s.known.lacking > 0
 }
 
 // lookupEvery is the least time between two entries that are written only to learn whether tables have been created.

@@ -12,28 +12,33 @@ type tendedMatches struct {
 	running, paused map[game.TableID]bool
 }
 
-// forgetMatch removes a table that has gone or changed, if it is a correspondence match. The caller holds mu.
-func (k *known) forgetMatch(id game.TableID) {
-	if !k.facts(id).Match {
-		return
+// forgetMatch removes a correspondence match from the indexes. The caller holds mu.
+func (k *known) forgetMatch(id game.TableID, f state.Facts) {
+	if f.Paused {
+		k.paused--
 	}
-	delete(k.kept, id)
-	for v, m := range k.tended {
-		delete(m.running, id)
-		if delete(m.paused, id); len(m.running)+len(m.paused) == 0 {
-			delete(k.tended, v)
-		}
+	delete(k.unpaused, id)
+	v := gameVersion{f.Game, f.Version}
+	m := k.tended[v]
+	delete(m.running, id)
+	delete(m.paused, id)
+	if len(m.running)+len(m.paused) == 0 {
+		delete(k.tended, v)
 	}
 }
 
-// indexMatch adds a correspondence match. The caller holds mu.
-func (k *known) indexMatch(id game.TableID, f state.Facts, kept bool) {
-	if kept {
-		k.kept[id] = true
-		return
+// indexMatch adds a correspondence match to the indexes. The caller holds mu.
+func (k *known) indexMatch(id game.TableID, f state.Facts, checked verdict) {
+	if f.Paused {
+		k.paused++
+	}
+	unplayable := f.Stalled || checked == failed
+	if unplayable && !f.Paused {
+		k.unpaused[id] = true
 	}
 	tended := f.Scripted || f.Paused
-	if f.Over || !tended {
+	mayNotResume := f.Paused && checked.pending()
+	if unplayable || mayNotResume || f.Over || !tended {
 		return
 	}
 	v := gameVersion{f.Game, f.Version}
@@ -55,27 +60,24 @@ func (k *known) isMatch(id game.TableID) bool {
 	return k.facts(id).Match
 }
 
-func (k *known) isKept(id game.TableID) bool {
+func (k *known) isStalled(id game.TableID) bool {
 	k.mu.RLock()
 	defer k.mu.RUnlock()
-	return k.kept[id]
+	return k.facts(id).Stalled
 }
 
 func (k *known) hasTended() bool {
 	k.mu.RLock()
 	defer k.mu.RUnlock()
-	return len(k.tended) > 0
+	return len(k.tended)+len(k.unpaused) > 0
 }
 
-// pausedMatches counts the paused matches. A match that this replica only keeps stands still while the replica leads.
-func (k *known) pausedMatches(leading bool) (n int) {
+// pausedMatches counts the paused matches. A match that this replica cannot play stands still while the replica leads.
+func (k *known) pausedMatches(leading bool) int {
 	k.mu.RLock()
 	defer k.mu.RUnlock()
-	for _, m := range k.tended {
-		n += len(m.paused)
-	}
 	if leading {
-		n += len(k.kept)
+		return k.paused + len(k.unpaused)
 	}
-	return n
+	return k.paused
 }

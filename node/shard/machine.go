@@ -51,6 +51,9 @@ func (s *Shard) Apply(e raftgroup.Entry) any {
 			}
 			s.deliver(t, c, out, reply)
 		})
+		if !ours && c.GetOutcome() != nil && s.matches.Load() > 0 {
+			s.known.distrust(game.TableID(c.GetTable()))
+		}
 		switch took := c.GetTookOver(); {
 		case took == nil || !ours:
 		case c.GetTable() != 0:
@@ -147,6 +150,7 @@ func (s *Shard) Restore(r io.Reader) error {
 	s.unsettled.restore(restored, s.cfg.Now)
 	s.unsaved.restore(restored, s.cfg.Now)
 	s.state, s.pushing, s.touched = restored, 0, nil
+	s.known.distrustAll()
 	s.learn()
 	return nil
 }
@@ -170,5 +174,5 @@ func (s *Shard) learn() {
 	s.progress.set(counts, s.state.Now(), s.applied)
 	s.reportFaultsLocked()
 	s.learnTransfers()
-	s.known.learn(s.state, s.cfg.Games)
+	s.known.learn(s.state)
 }

@@ -103,8 +103,8 @@ func (s *Shard) handleSeated(next handler, from string, req *linkpb.Request, rep
 			func() { end(s.handleSeated(next, from, req, reply, true), reply) },
 			func(r *table.Reply) { reply(response(r)) },
 		)
-	case s.known.isKept(id):
-		return errKept
+	case s.known.isStalled(id):
+		return s.handleStalled(from, req, reply)
 	}
 	return next(s, from, req, reply)
 }

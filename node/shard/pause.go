@@ -16,8 +16,8 @@ import (
 )
 
 // The leader pauses a correspondence match when a call of its script fails, and all matches of a script that has no running worker.
-// It resumes a match once the failed call works again. Only the pause and its end are logged. A leader whose build lacks a Go game
-// pauses its matches too, and the next leader that has the game resumes them.
+// It resumes a match once the failed call works again. Only the pause and its end are logged. It also resumes the matches that
+// an earlier leader could not play; see stalled.go.
 
 const (
 	// tendEvery is how often the leader looks at the scripts of its matches.
@@ -72,7 +72,7 @@ func (l *reign) tendScripts(after time.Duration) {
 func (l *reign) tend() {
 	l.s.mu.Lock() // the only writer of known.tended holds it too
 	defer l.s.mu.Unlock()
-	var commands []*tablepb.Command
+	commands := l.pauseUnplayable()
 	health := make(map[gameVersion]*scriptHealth)
 	for v, matches := range l.s.known.tended {
 		h := l.tending.scripts[v]
@@ -108,7 +108,8 @@ func (l *reign) some(ids map[game.TableID]bool, match func(*table.Table) bool) (
 		if l.s.state.Transfers().Frozen(id) {
 			continue
 		}
-		if t := l.s.state.Table(id); t != nil && !t.Quarantined() && match(t) {
+		t := l.s.state.Table(id)
+		if lost := t == nil || t.Quarantined() && !t.Stalled(); !lost && match(t) {
 			if found = append(found, id); len(found) == tendAtOnce {
 				break
 			}
@@ -207,15 +208,4 @@ func (m *scriptedMove) pausing() {
 		}
 	}
 	m.command = pausing(game.TableID(m.command.GetTable()), p)
-}
-
-// errKept refuses a request for a match that this leader cannot play. Logging it would only add to what the replicas keep.
-var errKept = game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "this node does not have the game's version; the match is paused until a node does")
-
-// pauseKept pauses a match that this leader cannot play, unless the leadership moves first. The caller holds Shard.mu.
-func (l *reign) pauseKept(id game.TableID) {
-	if !l.supervision.pausing[id] {
-		l.supervision.pausing[id] = true
-		l.after(versionGrace, func() { l.command(pausing(id, &tablepb.Pause{}), nil) })
-	}
 }

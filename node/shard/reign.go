@@ -13,6 +13,7 @@ import (
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/planted"
+	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -72,7 +73,7 @@ func (s *Shard) begin(ctx context.Context, r *leader.Reign) leader.Work {
 	l := &reign{
 		Reign: r, s: s, ctx: ctx,
 		thinking: make(map[game.TableID]*[game.MaxSeats]uint64), shows: make(map[game.TableID]*show),
-		supervision: supervision{changed: make(map[game.TableID]bool), voiding: make(map[game.TableID]bool), pausing: make(map[game.TableID]bool)},
+		supervision: supervision{changed: make(map[game.TableID]bool), voiding: make(map[game.TableID]bool)},
 		scripts:     &scripts{s: s, ctx: ctx, began: s.cfg.Now(), lanes: make(map[game.TableID]*lane)},
 	}
 	l.jobs, l.saver = l.newJobs(), l.newSaver()
@@ -195,6 +196,9 @@ func (l *reign) Next() *leader.Entry {
 	number, advance := l.s.proposed.add(batch), l.Advance()
 	l.base += advance
 	b := &tablepb.Batch{AdvanceMs: advance, Origin: l.s.origin, Number: number, Commands: commands, StoppedMs: l.matchTime.take(advance)}
+	if l.s.cfg.allows(versions.Stalls) {
+		b.Executable = l.s.executable
+	}
 	l.s.mu.Lock()
 	l.s.state.Declare(b)
 	l.s.mu.Unlock()
@@ -223,6 +227,10 @@ func (l *reign) dueCommands() [][]byte {
 		if t.Pausable() && t.Scripted() && l.s.cfg.worker(versionOf(t)) == nil { // the seat could not have moved
 			raw, _ := proto.Marshal(pausing(t.ID(), &tablepb.Pause{})) // it has no text
 			due = append(due, raw)
+			continue
+		}
+		if t.Pausable() && t.Scripted() && l.s.known.holdsDeadline(t.ID()) {
+			l.deferred = true
 			continue
 		}
 		at := own

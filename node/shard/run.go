@@ -14,9 +14,10 @@ func (s *Shard) OnState(leading bool, term uint64) {
 	s.runtime.Lead(term)
 }
 
-// Run does the leader's work whenever this replica leads, until ctx ends. It
+// Run does the leader's work whenever this replica leads, and checks its scripted matches, until ctx ends. It
 // may be called once, and not beside Steps.
 func (s *Shard) Run(ctx context.Context, propose leader.Propose) error {
+	s.workers.Go(func() { s.checkScripts(ctx) })
 	s.runtime.Run(ctx, propose)
 	s.workers.Wait()
 	return ctx.Err()

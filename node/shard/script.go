@@ -276,7 +276,11 @@ func (sc *scripts) outcome(l *lane, m scriptedMove, task *script.Task, w script.
 	c, id := m.command, game.TableID(m.command.GetTable())
 	for last, waited := sc.s.cfg.Now(), time.Duration(0); sc.ctx.Err() == nil; {
 		ctx, cancel := context.WithTimeout(sc.ctx, workerWait)
-		r, err := task.Run(ctx, w)
+		var r script.Result
+		err := sc.s.ensureChecked(sc.ctx, id)
+		if err == nil {
+			r, err = task.Run(ctx, w)
+		}
 		cancel()
 		rejection, rejected := errors.AsType[*game.Error](err)
 		exceeded, large := errors.AsType[*budget.Exceeded](err)

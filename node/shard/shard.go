@@ -3,10 +3,13 @@ package shard
 import (
 	"crypto/rand"
 	"encoding/binary"
+	"maps"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"teahouse/node/internal/guard"
 	"teahouse/node/leader"
 	"teahouse/node/shard/state"
 	"teahouse/node/table/tablepb"
@@ -21,6 +24,8 @@ import (
 type Shard struct {
 	cfg    Config
 	origin uint64 // distinguishes this process's batches from those of others
+	// executable is tablepb.Batch.executable; 0 = the node has no third-party Go game.
+	executable uint64
 
 	// mu guards the replicated state and what is derived from it. Locked before all others.
 	mu      sync.Mutex
@@ -36,6 +41,7 @@ type Shard struct {
 	touched []game.TableID             // tables that may have work for the leader; only while pushing
 
 	creations creationQueue
+	faultLog  faultLog
 
 	runtime  *leader.Runtime[item]
 	workers  sync.WaitGroup // of all reigns
@@ -88,8 +94,10 @@ func New(cfg Config) (*Shard, error) {
 		return nil, err
 	}
 	s := &Shard{cfg: cfg, origin: binary.BigEndian.Uint64(origin[:]), state: cfg.newState(), habits: make(habits)}
-	s.known.tables, s.known.tended = make(map[game.TableID]knownTable), make(map[gameVersion]tendedMatches)
-	s.known.lacking, s.known.kept = make(map[game.TableID]bool), make(map[game.TableID]bool)
+	s.known.init(cfg.Games)
+	if slices.ContainsFunc(slices.Collect(maps.Values(cfg.Games)), guard.Wrapped) {
+		s.executable = s.state.Executable()
+	}
 	s.moves.open, s.proposed.batches = make(map[moveKey]*openMove), make(map[uint64][]item)
 	s.runtime = leader.New(leader.Config[item]{
 		Mailbox: cfg.Mailbox, Pause: busyRetry, Begin: s.begin, Refuse: refuse, Now: cfg.Now, Logger: cfg.Logger,
@@ -100,22 +108,24 @@ func New(cfg Config) (*Shard, error) {
 
 // Status describes a replica for health pages, metrics and tests.
 type Status struct {
-	Leading   bool          // its TookOver is applied and it has not stepped down
-	Term      uint64        // of the leadership, 0 without one
-	Tables    int           // live ones
-	Matches   int           // correspondence matches
-	Paused    int           // of those, the ones that wait for their game
-	Unsettled int           // finished hands not known to be in the database
-	Delayed   bool          // Unsettled is at its bound: no table is created and no hand dealt
-	Applied   uint64        // index of the last entry
-	Now       time.Duration // log time
-	Waiting   int           // requests without an answer
-	Busy      uint64        // requests refused at a bound
-	Failures  uint64        // failed tries of this process to settle a hand
-	Conflicts uint64        // hands for which the database holds a different result: an alarm
-	Refused   uint64        // new tables refused in entries that this process applied
-	Voided    uint64        // tables voided in entries that this process applied: an alarm
-	Diverged  uint64        // tables that this replica found to differ from the leader's: an alarm
+	Leading      bool          // its TookOver is applied and it has not stepped down
+	Term         uint64        // of the leadership, 0 without one
+	Tables       int           // live ones
+	Matches      int           // correspondence matches
+	Paused       int           // of those, the ones that wait for their game
+	Unchecked    int           // of those, the scripted ones that this replica's script has not checked
+	ClocksPaused bool          // an operator has paused all matches
+	Unsettled    int           // finished hands not known to be in the database
+	Delayed      bool          // Unsettled is at its bound: no table is created and no hand dealt
+	Applied      uint64        // index of the last entry
+	Now          time.Duration // log time
+	Waiting      int           // requests without an answer
+	Busy         uint64        // requests refused at a bound
+	Failures     uint64        // failed tries of this process to settle a hand
+	Conflicts    uint64        // hands for which the database holds a different result: an alarm
+	Refused      uint64        // new tables refused in entries that this process applied
+	Voided       uint64        // tables voided in entries that this process applied: an alarm
+	Diverged     uint64        // tables that this replica found to differ from the leader's: an alarm
 
 	// OldestUnsettled is how long this replica has known its oldest unsettled hand; 0 = there is none.
 	OldestUnsettled time.Duration
@@ -137,6 +147,7 @@ func (s *Shard) Status() Status {
 	return Status{
 		Leading: rt.Announced != 0, Term: rt.Announced, Tables: c.Tables, Unsettled: c.Unsettled, Delayed: c.Delayed,
 		Matches: c.Matches, MatchBytes: s.matchBytes.Load(), Paused: s.known.pausedMatches(rt.Announced != 0),
+		Unchecked: s.known.uncheckedMatches(), ClocksPaused: s.orders.Load().GetPaused(),
 		OldestUnsettled: s.unsettled.oldest(s.cfg.Now()), Unsaved: unsaved, OldestUnsaved: age,
 		Applied: applied, Now: time.Duration(now) * time.Millisecond, Waiting: rt.Waiting + s.proposed.items(), Busy: rt.Busy + s.moves.busy.Load(),
 		Failures: s.failures.Load(), Conflicts: s.conflicts.Load(), Refused: c.Refusals, Voided: s.voided.Load(), Diverged: s.diverged.Load(),

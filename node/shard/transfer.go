@@ -278,7 +278,6 @@ func (l *reign) arrivals(number uint64) (ids []uint64) {
 func (l *reign) afterTransfer(frozen []uint64) {
 	for _, n := range frozen {
 		id := game.TableID(n)
-		delete(l.supervision.pausing, id)
 		if stays, _ := l.s.known.has(id); !stays && l.shows[id] != nil {
 			l.endShow(id, l.shows[id], game.Errorf(wirepb.Code_TABLE_GONE, "the match has moved"))
 		}

@@ -18,6 +18,7 @@ import (
 	"teahouse/node/table/tabletest"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
+	"teahouse/pkg/game/script"
 	"teahouse/pkg/game/typed"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
@@ -59,9 +60,10 @@ func countMoves(s *secondState) { s.Extra++ }
 // rollout is three replicas that restart with other builds.
 type rollout struct {
 	*cluster
-	ctx       context.Context
-	level     atomic.Uint32
-	snapshots int // bit n: replica n restarts from a snapshot instead of the log
+	ctx        context.Context
+	level      atomic.Uint32
+	snapshots  int    // bit n: replica n restarts from a snapshot instead of the log
+	executable string // of the next deploy; "" = unknown
 }
 
 // rollouts runs a test with restarts from the log, from snapshots, and from both.
@@ -91,6 +93,12 @@ func (r *rollout) deploy(g game.Game, leader int, nodes ...int) {
 			*cfg = r.shards[n].cfg
 			if cfg.Games = (map[string]game.Game{"other": tabletest.Game{}}); g != nil {
 				cfg.Games["tiny"] = guarded(r.t, g)
+			}
+			if _, scripted := g.(*script.Game); scripted {
+				cfg.Games["tiny"] = g
+			}
+			if executable := r.executable; executable != "" {
+				cfg.Build = func() string { return executable }
 			}
 		})
 		r.mu.Lock()

@@ -37,6 +37,9 @@ type handUse struct {
 // overLimit is the panic value for an exceeded limit; guard recovers it. Players may read it.
 type overLimit string
 
+// tooLong is overLimit for the length of a hand.
+type tooLong string
+
 // Budgeted reports whether the limits of package budget apply to the table.
 func (t *Table) Budgeted() bool { return t.timing.GetBudgeted() }
 
@@ -77,11 +80,11 @@ func (t *Table) countStep(step game.Step) {
 	}
 	used.events += uint32(max(len(step.Events), 1))
 	if used.events > budget.Events {
-		panic(overLimit(fmt.Sprintf("the hand has more than %d events", budget.Events)))
+		panic(tooLong(fmt.Sprintf("the hand has more than %d events", budget.Events)))
 	}
 	used.idleSteps++
 	if used.idleSteps > budget.IdleSteps {
-		panic(overLimit(fmt.Sprintf("no player has moved for %d steps", budget.IdleSteps)))
+		panic(tooLong(fmt.Sprintf("no player has moved for %d steps", budget.IdleSteps)))
 	}
 }
 
@@ -91,7 +94,9 @@ func (t *Table) measure() {
 	if !t.enforced() || t.record.deal == nil {
 		return
 	}
-	t.limit("the hand's record", t.record.size(), budget.Record)
+	if err := budget.Check("the hand's record", t.record.size(), budget.Record); err != nil {
+		panic(tooLong(err.Error()))
+	}
 	if !t.Checked() || t.record.count()%measureEvery != 0 {
 		return
 	}

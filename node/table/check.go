@@ -10,7 +10,10 @@ import (
 )
 
 // Compatible builds of a game may encode one position differently, and a hand keeps such differences across a restart. So
-// replicas always compare a table's outcome, and compare the game's state only if the same version has computed it on both sides.
+// replicas always compare a table's outcome, and compare the game's state only if the same build has computed it on both sides.
+
+// maxShownState bounds the bytes of Check.state.
+const maxShownState = 32 << 10
 
 // Checked reports whether the replicas compare checksums of this table.
 func (t *Table) Checked() bool { return t.timing.GetChecked() }
@@ -32,10 +35,13 @@ func (t *Table) Unconfirmed() bool {
 func (t *Table) Doubted() bool { return t.supervision.doubted }
 
 // Checking returns the command with which a leader has the replicas compare their table with its own. It calls the game.
-// Below cluster level 11, only Commands and Sum may be logged.
+// Below cluster level 11, only Commands and Sum may be logged, and State needs level 13.
 func (t *Table) Checking() *tablepb.Command {
-	outcome, sum := t.checksums()
+	outcome, sum, state := t.checksums()
 	c := &tablepb.Check{Commands: t.supervision.commands, Sum: sum, Outcome: outcome, Build: t.playingBuild(), Inherited: t.supervision.inherited}
+	if t.Correspondence() && t.phase == tablepb.Phase_PLAYING && len(state) <= maxShownState {
+		c.State = state
+	}
 	if t.Pinned() && t.Unconfirmed() {
 		c.Checkpoint = t.checkpoint()
 	}
@@ -60,21 +66,23 @@ func (t *Table) Dispute(hand uint32) {
 // verify compares the table with the leader's.
 func (t *Table) verify(c *tablepb.Check) {
 	if t.supervision.following() {
+		t.blameForCheck(c)
 		t.followCheck(c)
 		return
 	}
+	defer t.blameForCheck(c)
 	if t.Quarantined() {
 		t.diverge("the leader continues a table that this replica has quarantined")
 		return
 	}
 	var outcome, sum uint64
-	if c.GetCommands() != t.supervision.commands || !t.Inspect(func() { outcome, sum = t.checksums() }) {
+	if c.GetCommands() != t.supervision.commands || !t.Inspect(func() { outcome, sum, _ = t.checksums() }) {
 		return // other commands came in between, or the table is quarantined now
 	}
 	own := &t.supervision
 	own.doubted = false
 	anonymous := !t.Pinned() && c.GetBuild() == 0 // written at level 10, by any build
-	sameBuild := c.GetBuild() == t.playingBuild()
+	sameBuild := c.GetBuild() == t.playingBuild() && !t.cmd.leader.foreign()
 	bothFresh := !own.inherited && !c.GetInherited()
 	sameOrigin := sameBuild && (bothFresh || own.agreed == t.cmd.term)
 	switch {
@@ -90,16 +98,16 @@ func (t *Table) verify(c *tablepb.Check) {
 			"the game is not deterministic, or it was changed without raising its version", t.hand, sum, c.GetSum()))
 	case outcome == c.GetOutcome():
 		t.supervision.accept(t.lastPending())
+		t.adoptState(c)
 	default:
 		t.diverge(fmt.Sprintf("hand %d of a version %d table has other turns or scores on this replica (version %d) than on the leader (version %d): "+
 			"a change to the game is not compatible, or the game is not deterministic", t.hand, t.GameVersion(), t.playingBuild(), c.GetBuild()))
-		t.blameBuild(c.GetBuild())
 	}
 }
 
 // checksums covers what the game has computed. outcome covers its results, its open prompts and the number of its events, and
-// sum also its state. Both leave out the events' bytes, which another build may encode differently.
-func (t *Table) checksums() (outcome, sum uint64) {
+// sum also its state, which is returned too. Both leave out the events' bytes, which another build may encode differently.
+func (t *Table) checksums() (outcome, sum uint64, play []byte) {
 	numbers := []uint64{uint64(t.phase), uint64(t.hand), uint64(t.next)}
 	for _, s := range t.seats {
 		numbers = append(numbers, uint64(s.total), s.stream.last(), s.Prompt.Number)
@@ -115,7 +123,7 @@ func (t *Table) checksums() (outcome, sum uint64) {
 	}
 	outcome = xxhash.Sum64(state)
 	if t.play != nil {
-		state = append(state, t.play.Snapshot()...)
+		play = t.play.Snapshot()
 	}
-	return outcome, xxhash.Sum64(state)
+	return outcome, xxhash.Sum64(append(state, play...)), play
 }

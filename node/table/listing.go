@@ -21,26 +21,25 @@ func (m Moment) at(logMS uint64) time.Time {
 // Of other seats it has only what the public Turn says. It calls no code of the game.
 func (t *Table) Listing(player game.PlayerID, now Moment) *wirepb.Match {
 	i, _, err := t.seatOf(uint64(player))
-	faulty := t.Quarantined() && !t.Unplayable()
+	faulty := t.Quarantined() && !t.Stalled()
 	if err != nil || !t.Correspondence() || faulty {
 		return nil
 	}
 	m := t.listing()
 	m.Table, m.State, m.Seat, m.RestoredUnixMs = uint64(t.id), wirepb.Match_OPEN, uint32(i), t.saving.restoredAt(i)
 	m.Out = t.out(i)
-	if t.Unplayable() { // it waits for a build that has its game
+	m.Reason = t.pauseReason()
+	if m.Reason != "" {
 		m.State = wirepb.Match_PAUSED
 	}
-	if t.Over() || t.Unplayable() {
+	if t.Over() || t.Stalled() {
 		return m
 	}
 	own, ends := t.awaited(i)
 	if m.YourTurn, m.Turn = own != 0, append(m.Turn, t.clock.Turn.Seats...); own == 0 {
 		ends = t.clock.Deadline(game.Public)
 	}
-	if t.showsPause() {
-		m.State = wirepb.Match_PAUSED
-	} else if ends != 0 {
+	if !t.showsPause() && ends != 0 {
 		m.DeadlineUnixMs = t.matchMoment(now).at(ends).UnixMilli()
 	}
 	return m

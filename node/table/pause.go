@@ -1,6 +1,7 @@
 package table
 
 import (
+	"context"
 	"encoding/json"
 	"slices"
 
@@ -90,6 +91,14 @@ func (t *Table) Probe() *script.Task {
 		}
 	}
 	return nil
+}
+
+// ScriptCheck returns script.Hand.Check for the open hand, or a function that finds nothing wrong.
+func (t *Table) ScriptCheck() func(context.Context, script.Worker) error {
+	if h := t.scriptedHand(); h != nil {
+		return h.Check(t.MatchID().String())
+	}
+	return func(context.Context, script.Worker) error { return nil }
 }
 
 // Control returns a task that tells a broken script from a malformed move, after a seat's unlisted move has caused an exception. It

@@ -12,12 +12,14 @@ import (
 
 // A replica quarantines a table when it finds a fault that other replicas may not have seen: a call that timed out, a
 // panic outside a command, or a state that differs from the leader's. The table then runs no game code and accepts no
-// commands on this replica. Nothing is decided until a leader with such a table proposes Void.
+// commands on this replica. Nothing is decided until a leader with such a table proposes Void, or Pause for a match.
 
 // Fault is a finding of this replica, for the operator.
 type Fault struct {
 	Why      string
 	Diverged bool // the leader's table has a different state
+	// Incompatible means that this build cannot continue what an earlier one has played.
+	Incompatible bool
 }
 
 // Quarantined reports whether this replica has stopped running the table.
@@ -60,9 +62,12 @@ func readRules(g game.Game, overrides []byte) (rules []byte, hang *panics.Hang, 
 // rejectedSnapshot replaces the game's error, whose text may reveal hidden state.
 const rejectedSnapshot = "Restore rejected the game's own snapshot"
 
+// rejectedState is the same for another build's snapshot.
+const rejectedState = "this build cannot read the stored state, as after a change to a field's type"
+
 // restorePlay restores the hand. If the game fails at that, a checked table is quarantined, so that the shard's other
 // tables still run.
-func (t *Table) restorePlay(snapshot []byte) error {
+func (t *Table) restorePlay(snapshot []byte, rejected string) error {
 	err := panics.Try(func() (err error) {
 		t.play, err = t.game.Restore(snapshot)
 		if err == nil {
@@ -76,7 +81,7 @@ func (t *Table) restorePlay(snapshot []byte) error {
 	if _, panicked := err.(*panics.Panic); panicked {
 		t.stop("Restore " + err.Error())
 	} else {
-		t.stop(rejectedSnapshot)
+		t.stop(rejected)
 	}
 	return nil
 }
@@ -86,6 +91,8 @@ func describe(p any) string {
 	switch v := p.(type) {
 	case brokenGame:
 		return string(v)
+	case overLimit:
+		return "the game exceeded a limit: " + string(v)
 	case *panics.Hang:
 		return v.What
 	}
@@ -112,6 +119,9 @@ func (t *Table) diverge(why string) {
 }
 
 func (t *Table) isolate(why string) {
+	if !t.Quarantined() {
+		t.supervision.found, t.supervision.suspended = true, t.Paused()
+	}
 	t.supervision.quarantine = &tablepb.Quarantine{Why: []byte(why), Incompatible: t.supervision.quarantine.GetIncompatible()}
 	t.play, t.record, t.clock.Turn = nil, record{}, clock.Turn{}
 	t.clock.Stop()
@@ -123,6 +133,9 @@ func (t *Table) isolate(why string) {
 // supervise handles the commands that concern the replicas rather than the game, and all commands of a quarantined
 // table. It reports whether it has dealt with c.
 func (t *Table) supervise(c *tablepb.Command) (done bool) {
+	if t.Stalled() && t.followStalled(c) {
+		return true
+	}
 	switch b := c.GetBody().(type) {
 	case *tablepb.Command_Void:
 		t.adopt(b.Void.GetTable())
@@ -156,7 +169,7 @@ func (t *Table) supervise(c *tablepb.Command) (done bool) {
 	return false
 }
 
-// refuseQuarantined answers with a code that clients retry: by then the table is void.
+// refuseQuarantined answers with a code that clients retry: by then the table is void or paused.
 func (t *Table) refuseQuarantined(c *tablepb.Command) {
 	if answers(c) {
 		t.reply(nil, game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "this node cannot run the table's game"))
@@ -169,7 +182,7 @@ func (t *Table) Voiding() *tablepb.Command {
 	if t.Pinned() || t.Budgeted() {
 		m.Pending = packArchives(m.Pending, 0)
 	}
-	if t.Unplayable() { // this copy is behind the clients, which must attach again and get a snapshot
+	if t.Unplayable() || t.Stalled() { // this copy is behind the clients, which must attach again and get a snapshot
 		m.Reason = cmp.Or(m.Reason, Withdrawn)
 		for _, s := range streamsOf(m) {
 			s.Dropped += skippedEvents
@@ -195,7 +208,8 @@ func (t *Table) adopt(m *tablepb.Table) {
 		t.discardAfter(0)
 	}
 	t.void(string(q.GetWhy()))
-	if q.GetFollowing() && q.GetIncompatible() == 0 { // a rollback is not a fault
+	rolledBack := q.GetFollowing() && q.GetIncompatible() == 0
+	if byOperator := t.Recoverable() && m.GetReason() != ""; rolledBack || byOperator { // neither is a fault
 		t.cmd.out.Void, t.cmd.out.Ended = "", t.cmd.out.Void
 	}
 	t.endRound()

@@ -20,7 +20,7 @@ func Reopen(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 		return nil, err
 	}
 	m.Id = c.GetSpec().GetTable()
-	t, err := FromMessage(m, func(string) (game.Game, bool) { return g, g != nil })
+	t, err := Stored{Head: m, From: OtherBuild}.Table(func(string) (game.Game, bool) { return g, g != nil })
 	if err != nil { // its text may show hidden state
 		return nil, fmt.Errorf("version %d of %s cannot read the checkpoint", buildOf(g), m.GetGame())
 	}

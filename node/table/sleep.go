@@ -100,7 +100,7 @@ func (s Sleeper) Encoded(buffer []byte) []byte {
 // Wake decodes the match with the games of the process that has encoded it. If the game fails at that, the table is quarantined.
 func (s Sleeper) Wake(games func(name string) (game.Game, bool)) *Table {
 	t, head, b := s.withoutHand(games)
-	if t.restoreHand(head, b) != nil {
+	if t.restoreHand(head, b, SameBuild) != nil {
 		t.stop(rejectedSnapshot)
 	}
 	t.supervision.verified, t.supervision.agreed = t.supervision.commands, s.agreed

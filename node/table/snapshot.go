@@ -203,8 +203,12 @@ func (s Stored) withoutHand(games func(name string) (game.Game, bool)) (*Table, 
 	}
 	rebuilt := max(m.GetToldVersion(), 1) != g.Version()
 	upgraded := !t.Pinned() && g.Version() > t.GameVersion()
-	if rebuilt || upgraded || b.lacks != nil {
+	replaced := t.Pinned() && s.From.foreign()
+	if rebuilt || upgraded || replaced || b.lacks != nil {
 		t.supervision.inherited = true
+	}
+	if replaced && t.Incompatible() {
+		t.supervision.quarantine.Incompatible = anotherBuild
 	}
 	for _, p := range m.GetSeats() {
 		t.seats = append(t.seats, loadSeat(p))
@@ -229,15 +233,20 @@ func (s Stored) withoutHand(games func(name string) (game.Game, bool)) (*Table, 
 }
 
 // restoreHand completes a table that withoutHand has made.
-func (t *Table) restoreHand(m *tablepb.Table, b binding) error {
+func (t *Table) restoreHand(m *tablepb.Table, b binding, from Lineage) error {
 	if b.lacks != nil {
 		t.standAside(b.lacks)
 	} else if m.GetPlay() != nil {
-		if err := t.restorePlay(m.GetPlay()); err != nil {
+		rejected := rejectedSnapshot
+		if t.direction(m.GetToldVersion(), from) != 0 {
+			rejected = rejectedState
+		}
+		if err := t.restorePlay(m.GetPlay(), rejected); err != nil {
 			return fmt.Errorf("table %v: %w", t.id, err)
 		}
 		t.cutAgain()
-		t.blameBuild(m.GetToldVersion())
+		t.checkHand(m, from)
 	}
+	t.blameBuild(m.GetToldVersion(), from)
 	return nil
 }

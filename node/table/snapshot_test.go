@@ -43,6 +43,8 @@ var notStored = map[string]string{
 	"Table.supervision.doubted":   "of the last Check",
 	"Table.supervision.agreed":    "the same",
 	"Table.supervision.fault":     "reported by this replica only",
+	"Table.supervision.found":     "by this process",
+	"Table.supervision.suspended": "follows from the kept commands; node/shard tests that",
 
 	"Table.supervision.used.stepBytes":  "a hint for the leader's proposals",
 	"Table.supervision.used.stateBytes": "the same",

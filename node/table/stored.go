@@ -25,6 +25,7 @@ const (
 type Stored struct {
 	// Head lacks only entries in which this build knows every field and value.
 	Head   *tablepb.Table
+	From   Lineage // of the executable that has written it
 	record record
 }
 
@@ -53,11 +54,14 @@ func (s Stored) Table(games func(name string) (game.Game, bool)) (*Table, error)
 	if err != nil {
 		return nil, err
 	}
-	if err := t.restoreHand(s.Head, b); err != nil {
+	if err := t.restoreHand(s.Head, b, s.From); err != nil {
 		return nil, err
 	}
 	return t, nil
 }
+
+// Encode returns the marshalled Message. It calls the game.
+func (t *Table) Encode() []byte { return encodeWithRecord(t.withoutEntries(), &t.record) }
 
 // cutRecord splits an encoded correspondence match into its packed record and the rest. It declines anything unusual.
 func cutRecord(data []byte) (head []byte, r record, ok bool) {

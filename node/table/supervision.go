@@ -3,7 +3,7 @@ package table
 import "teahouse/node/table/tablepb"
 
 // supervision protects a replica from its table's game: it compares replicas (check.go), isolates a table that fails
-// (quarantine.go, unplayable.go) and counts what a hand uses (budget.go). Unlike the round, it may differ between replicas.
+// (quarantine.go, unplayable.go, lineage.go, stalled.go) and counts what a hand uses (budget.go). Unlike the round, it may differ between replicas.
 type supervision struct {
 	commands  uint64 // applied to a checked table
 	verified  uint64 // commands at the last Check that matched; not in snapshots
@@ -15,6 +15,8 @@ type supervision struct {
 
 	quarantine *tablepb.Quarantine // nil = the table runs on this replica
 	fault      *Fault              // until TakeFault
+	found      bool                // this process has begun the quarantine, so its build may be the cause
+	suspended  bool                // see Table.Suspended
 
 	used   handUse
 	script scriptUse

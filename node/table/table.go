@@ -38,6 +38,7 @@ type command struct {
 	now     uint64 // the table's time; it stays after the command
 	behind  uint64 // how far now is behind log time, in a paused match
 	term    uint64
+	leader  Lineage
 	room    int
 	others  int
 	unheard bool
@@ -51,8 +52,9 @@ type command struct {
 type Entry struct {
 	NowMS   uint64 // log time
 	Term    uint64
-	Room    int // how many more unsettled hands the shard accepts; at 0 no hand is dealt
-	Others  int // how many other tables of the shard are deserted
+	Leader  Lineage // of the executable that has proposed the entry
+	Room    int     // how many more unsettled hands the shard accepts; at 0 no hand is dealt
+	Others  int     // how many other tables of the shard are deserted
 	Command *tablepb.Command
 	Raw     []byte // Command's bytes in the log, never modified; nil = encoded when needed
 	Unheard bool   // nobody gets the output's reply and pushes, so they are left out: on a replica that does not lead
@@ -241,7 +243,7 @@ func (t *Table) makeOpened() *wirepb.Opened {
 }
 
 // Apply applies one command. It never panics: if the game does, the table is
-// voided, in the same way on every replica. If the game hangs, the table is quarantined.
+// voided, in the same way on every replica. If the game hangs, or the table is Recoverable, it is quarantined.
 func (t *Table) Apply(e Entry) Output {
 	if t.Correspondence() {
 		return t.applyToMatch(e)
@@ -251,7 +253,7 @@ func (t *Table) Apply(e Entry) Output {
 
 func (t *Table) apply(e Entry) Output {
 	t.cmd.now, t.cmd.term, t.cmd.room, t.cmd.others, t.cmd.unheard, t.cmd.out = t.ownTime(e.NowMS), e.Term, e.Room, e.Others, e.Unheard, Output{}
-	t.cmd.behind = e.NowMS - t.cmd.now
+	t.cmd.behind, t.cmd.leader = e.NowMS-t.cmd.now, e.Leader
 	if t.supervise(e.Command) {
 		return t.output()
 	}
@@ -291,7 +293,7 @@ func (t *Table) output() Output {
 	return out
 }
 
-// guard runs f. If f panics, the events that f has added are removed and the table is voided.
+// guard runs f. If f panics, the events that f has added are removed, and the table is voided or quarantined.
 func (t *Table) guard(f func()) (ok bool) {
 	t.markStreams()
 	defer func() {
@@ -307,6 +309,13 @@ func (t *Table) guard(f func()) (ok bool) {
 		if _, hung := p.(*panics.Hang); hung && t.secret != nil { // a replay has no other replicas
 			t.stop(describe(p))
 			return
+		}
+		if t.stallsOn(p) {
+			t.stop(describe(p))
+			return
+		}
+		if limit, is := p.(tooLong); is {
+			p = overLimit(limit)
 		}
 		if limit, is := p.(overLimit); is {
 			t.reason = "the game exceeded a limit: " + string(limit)
@@ -376,6 +385,8 @@ func (t *Table) dispatch(c *tablepb.Command) {
 	case *tablepb.Command_Pause:
 		t.pause(b.Pause)
 		t.reply(nil, nil)
+	case *tablepb.Command_Resign:
+		t.resignStalled(b.Resign)
 	case *tablepb.Command_Clocks:
 		t.followOrders(b.Clocks)
 	case *tablepb.Command_Budget:

@@ -38,13 +38,6 @@ func (t *Table) Abstains() bool {
 	return is && !t.supervision.quarantine.GetDiverged()
 }
 
-// blameBuild attributes a pinned table's quarantine to this build, if the game's version is higher than one that could play it.
-func (t *Table) blameBuild(able uint32) {
-	if build := buildOf(t.game); t.Pinned() && t.Quarantined() && build > max(able, 1) {
-		t.supervision.quarantine.Incompatible = build
-	}
-}
-
 // standAside starts following a table that has a stand-in. A round that is over needs no game.
 func (t *Table) standAside(why error) {
 	if t.Over() || t.Quarantined() {
@@ -52,9 +45,7 @@ func (t *Table) standAside(why error) {
 	}
 	t.isolate(why.Error())
 	t.supervision.quarantine.Following = true
-	if t.blameBuild(t.version); t.Incompatible() {
-		t.supervision.fault = &Fault{Why: why.Error()}
-	}
+	t.blameBuild(t.version, UnknownBuild)
 }
 
 // follow takes from a command what needs no game.

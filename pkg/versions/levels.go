@@ -67,6 +67,8 @@ const (
 
 	// RefusedArrivals let a shard's leader refuse an arrival at an open table.
 	RefusedArrivals Feature = Continuity
+	// Stalls name the leader's executable in the log, and keep a correspondence match through any fault of its Go game.
+	Stalls Feature = Continuity
 	// Continuity is every replicated format that release 0.5.0 cannot read.
 	Continuity Feature = 13
 	// Endings go through the rules, which can give the places of a round.

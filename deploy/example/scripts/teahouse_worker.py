@@ -489,6 +489,7 @@ def _description(game: Game[S, M], found: _Functions) -> str:
     return _dumps(
         {
             "protocol": 1,
+            "check": True,
             **_present(settings),
             **{key: True for key, value in of_round.items() if value is True},
             **{k: k in found.has for k in ("moves", "bot", "timeout", "resign", "validate")},
@@ -554,6 +555,8 @@ def _perform(game: Game[S, M], found: _Functions, request: dict[str, Any]) -> st
         return _position(game, found, table.seats, game.setup(table))
     if op == "conclude" and "after_hand" in found.has:
         return _outcome(table.seats, game.after_hand(table, request["state"], _ending(request)))
+    if op == "check":
+        return _position(game, found, table.seats, request["state"])
     if op == "conclude":
         return _conclusion(game, found, table, request["state"], request.get("cut_short", False))
     keys = {

@@ -66,6 +66,14 @@ class WorkerTest(unittest.TestCase):
         self.assertEqual((first["active"], first["moves"]), ([0, 1], [list(range(1, 11))] * 2))
         self.assertEqual((last["active"], last["result"]), ([], [1, 3]))
 
+    def test_check(self) -> None:
+        state = {"hands": ["a", ""]}
+        requests = {"op": "check", "state": state}, {"op": "check", "state": {"cards": []}}
+        (description, fits, renamed), _ = run(["-c", NOISY], *requests)
+        self.assertIs(description["check"], True)
+        self.assertEqual((fits["state"], fits["active"]), (state, [1]))
+        self.assertIn("KeyError", renamed["error"])
+
     def test_prints_and_redaction(self) -> None:
         code = "print('茶'); os.write(1, b'{'); state['hands'][0] = '碰'"
         (_, reply), printed = run(["-c", NOISY], move(code))

@@ -26,7 +26,7 @@ const store = (value: unknown): Partial<typeof base> => ({ move: (_table, state)
 
 test("the description lists settings and optional functions", () => {
   expect(JSON.parse(description({ ...base, limitMs: 5, options: { n: { default: 1, min: 0, max: 2 } }, moves: () => [] }))).toEqual({
-    protocol: 1, name: "test", min_seats: 2, limit_ms: 5, options: [{ key: "n", default: 1, min: 0, max: 2 }],
+    protocol: 1, check: true, name: "test", min_seats: 2, limit_ms: 5, options: [{ key: "n", default: 1, min: 0, max: 2 }],
     moves: true, partial_moves: false, bot: false, timeout: false, resign: false,
   });
   expect(() => description({ ...base, view: undefined as never })).toThrow('needs a function "view"');
@@ -36,6 +36,12 @@ test("a view may redact its state in place", async () => {
   expect(await ask({ moves: async () => ["a"], stage: () => 4 })).toEqual({
     id: 7, state: { hands: ["茶\n🀄", ""] }, public: { hands: ["?", ""] }, views: [{ hands: ["茶\n🀄", ""] }, null], active: [1], moves: [null, ["a"]], stage: 4,
   });
+});
+
+test("check shows a stored state, with null for a view field that has lost its value", async () => {
+  const view = (state: State) => ({ hands: state.hands, extra: state.extra });
+  const state = { hands: ["a", ""] };
+  expect(await ask({ view }, { op: "check", state })).toEqual({ id: 7, state, public: { ...state, extra: null }, active: [1] });
 });
 
 test("a result ends the hand", async () => {

@@ -282,7 +282,7 @@ export function description<S extends object, M, V extends object, O extends Opt
     return !ignored;
   });
   return JSON.stringify({
-    protocol: 1, ...Object.fromEntries(settings.map((name) => [snakeCase(name), game[name]])),
+    protocol: 1, check: true, ...Object.fromEntries(settings.map((name) => [snakeCase(name), game[name]])),
     options: Object.entries(game.options ?? {}).map(([key, option]) => ({ key, ...option })),
     moves: !!game.moves, partial_moves: !!game.partialMoves, bot: !!game.bot, timeout: !!game.timeout, resign: !!game.resign,
     bot_timeout: (typeof game.timeout === "function" && "playsAsBot" in game.timeout) || undefined,
@@ -324,6 +324,7 @@ async function perform<S extends object, M, V extends object, O extends Options>
     },
   };
   if (op === "setup") return position(game, found, seats, await game.setup(table));
+  if (op === "check") return position(game, found, seats, state, undefinedAsNull);
   if (op === "conclude" && found.has.afterHand) return outcome(seats, await game.afterHand!(table, state, endingOf(request)));
   if (op === "conclude") return conclusion(game, found, table, state, !!request.cut_short);
   if (op === "bot" && game.bot) return `"move":${encode("move", await game.bot(request.view, request.moves ?? [], table.random))}`;
@@ -379,20 +380,20 @@ async function finishedSeats<S extends object, M, V extends object, O extends Op
   return finished;
 }
 
-async function encodeViews<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, seats: number, state: S): Promise<Encoded> {
+async function encodeViews<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, seats: number, state: S, replacer?: Replacer): Promise<Encoded> {
   const saved = encode("state", state);
   const views: string[] = [];
   for (let seat = PUBLIC; seat < seats; seat++) {
-    const text = encode("view", await game.view(JSON.parse(saved), seat));
+    const text = encode("view", await game.view(JSON.parse(saved), seat), replacer);
     if (text[0] !== "{") throw new TypeError(`the view of seat ${seat} must be an object`);
     views.push(text);
   }
   return { state: saved, public: views.shift()!, views };
 }
 
-async function position<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, found: Functions, seats: number, state: S): Promise<string> {
+async function position<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, found: Functions, seats: number, state: S, replacer?: Replacer): Promise<string> {
   if (typeof state !== "object" || state === null) throw new TypeError(`setup must return an object or an array, not ${inspect(state)}`);
-  const texts = game.encode?.(state) ?? (await encodeViews(game, seats, state));
+  const texts = game.encode?.(state) ?? (await encodeViews(game, seats, state, replacer));
   const views = texts.views.map((own) => (own === texts.public ? "null" : own));
   let reply = `"state":${texts.state},"public":${texts.public}`;
   if (views.some((own) => own !== "null")) reply += `,"views":[${views.join()}]`;
@@ -448,11 +449,16 @@ function terms(name: "prompt" | "phase", value: Partial<Prompt & Phase>, keys: (
   return JSON.stringify({ key: `${key}`, limit_ms: limitMs, keep_prompts: !!keepPrompts });
 }
 
+type Replacer = (key: string, value: unknown) => unknown;
+
+/** Lets the node tell a view field that has lost its value from one that the view no longer has. */
+const undefinedAsNull: Replacer = (_, value) => value ?? null;
+
 /** JSON.stringify for values that survive it unchanged, apart from undefined properties. */
-function encode(name: string, value: unknown): string {
+function encode(name: string, value: unknown, replacer?: Replacer): string {
   const problem = notJSON(value);
   if (problem) throw new TypeError(`${name}${problem}, which JSON cannot hold`);
-  return JSON.stringify(value);
+  return JSON.stringify(value, replacer);
 }
 
 const MAX_DEPTH = 200;

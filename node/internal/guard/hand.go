@@ -164,3 +164,38 @@ func (c concealer) Conceals(seat int) uint32 {
 func (r resigner) Resign(seat int) (game.Step, error) {
 	return ask2(r.h, "Resign", func() (game.Step, error) { return r.h.inner.(game.Resigner).Resign(seat) })
 }
+
+// rereader is the part of a typed game's hand with which a table checks a new build.
+type rereader interface {
+	CompareState(snapshot []byte) (lost, gained, changed string)
+	Active(seat int) bool
+	Reencode()
+}
+
+// CompareState finds no difference in a hand that is no rereader.
+func (h *hand) CompareState(snapshot []byte) (lost, gained, changed string) {
+	r, is := h.inner.(rereader)
+	if !is {
+		return "", "", ""
+	}
+	fields := ask(h, "CompareState", func() [3]string {
+		lost, gained, changed := r.CompareState(snapshot)
+		return [3]string{lost, gained, changed}
+	})
+	return fields[0], fields[1], fields[2]
+}
+
+// Active reports whether a seat has a prompt, or in a rereader whether it should.
+func (h *hand) Active(seat int) bool {
+	if r, is := h.inner.(rereader); is && h.hung == nil { // it runs no rules
+		return r.Active(seat)
+	}
+	return h.Prompt(seat).Serial != 0
+}
+
+// Reencode has no effect on a hand that is no rereader.
+func (h *hand) Reencode() {
+	if r, is := h.inner.(rereader); is {
+		ask(h, "Reencode", func() struct{} { r.Reencode(); return struct{}{} })
+	}
+}

@@ -61,13 +61,19 @@ func (n *Node) standings() (all []standing, starting bool) {
 	if group, ok := n.raft.Group(raftgroup.Coordinator); ok {
 		all = append(all, standing{Status: group.Status()})
 	}
+	compatible := !n.incompatible()
 	for _, r := range n.Replicas() {
 		preferred := n.Preferred(game.GroupID(r.Group.ID())) == n.name
-		wanted := preferred && n.wantsLeadership() && !r.Shard.LacksScript() && r.Group.Steady()
+		wanted := preferred && compatible && n.wantsLeadership() && !r.Shard.LacksScript() && r.Group.Steady()
 		all = append(all, standing{r.Group.Status(), wanted})
 	}
 	starting = slices.ContainsFunc(n.View().Shards, func(s coordinator.Shard) bool { return s.KeptBy(n.name, false) && n.shard(s.ID) == nil })
 	return all, starting
+}
+
+// incompatible reports whether this node's build has failed to continue a table of any shard. Such a node asks for no leadership.
+func (n *Node) incompatible() bool {
+	return slices.ContainsFunc(n.Replicas(), func(r *Replica) bool { return r.Shard.Incompatible() > 0 })
 }
 
 // reclaim asks for a shard and waits until this node serves it, so that its takeovers follow each other.

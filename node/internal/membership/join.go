@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -14,6 +16,7 @@ import (
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/registry"
 )
@@ -163,6 +166,41 @@ func (n *Node) refuseJoin(from string, req *linkpb.Request) *linkpb.Response {
 		return &linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: m.Name + " still runs on another disk"}
 	}
 	return nil
+}
+
+// explainJoin adds the reason to the coordinator's refusal of a node's binary.
+func (n *Node) explainJoin(req *linkpb.Request, reply func(*linkpb.Response)) func(*linkpb.Response) {
+	members := n.coord.View().Members
+	return func(r *linkpb.Response) {
+		m := new(linkpb.Join)
+		if r.Code == wirepb.Code_BAD_REQUEST && r.Detail == "" && proto.Unmarshal(req.Payload, m) == nil {
+			r = &linkpb.Response{Code: r.Code, Detail: unsupported(m, members)}
+		}
+		reply(r)
+	}
+}
+
+// unsupported says what the members have and the binary of a new node lacks.
+func unsupported(m *linkpb.Join, members *linkpb.Members) string {
+	own, level := m.GetVersions(), max(members.GetLevel(), versions.FirstLevel)
+	if level < own.GetMinLevel() || level > own.GetMaxLevel() {
+		return fmt.Sprintf("the binary of %s runs at the levels %d to %d, and the cluster has level %d", m.Name, own.GetMinLevel(), own.GetMaxLevel(), level)
+	}
+	have := make(map[string]int)
+	for _, member := range members.GetMembers() {
+		for _, g := range member.GetVersions().GetGames() {
+			have[g.GetName()]++
+		}
+	}
+	for _, g := range own.GetGames() {
+		delete(have, g.GetName())
+	}
+	maps.DeleteFunc(have, func(_ string, n int) bool { return n < len(members.GetMembers()) })
+	if len(have) == 0 {
+		return "another member has the server id of " + m.Name
+	}
+	return fmt.Sprintf("%s lacks games that all members have: %s; start it with their binary and their --game flags",
+		m.Name, strings.Join(slices.Sorted(maps.Keys(have)), ", "))
 }
 
 // lost reports whether the disk that asks may replace the present one: the present one has not answered the

@@ -97,6 +97,9 @@ func (n *Node) giveAll(ctx context.Context, groups []*raftgroup.Group, given map
 			load := maps.Clone(given)
 			mu.Unlock()
 			for _, t := range n.targets(ctx, group, load) {
+				if !t.ready {
+					n.log.Info("leadership transfer declined", "group", group.ID(), "node", t.name, "error", t.declined)
+				}
 				if n.give(ctx, group, t) {
 					mu.Lock()
 					given[t.name]++
@@ -125,10 +128,13 @@ type target struct {
 	unhealthy bool   // it has not confirmed that its replica is running and up to date
 	lacksGame bool   // it could serve at once, but would void tables whose game version it lacks
 	preferred bool   // it is the group's preferred leader
+	declined  error  // why it is not ready
 	given     int    // leaderships that it has received from this node
 	matched   uint64 // index up to which its log matches
 
 	onProbation bool
+	// incompatible means that its replica is up to date, but that its build of a game has failed to continue a table of any shard.
+	incompatible bool
 }
 
 // targets returns the voters that answer and are not leaving themselves, the best first.
@@ -160,13 +166,13 @@ func (n *Node) targets(ctx context.Context, group *raftgroup.Group, load map[str
 			continue
 		case offerLacksGame:
 			t.lacksGame = true
+		case offerIncompatible:
+			t.incompatible = true
 		case offerLacksLink:
 		default:
 			t.unhealthy = offers[i] != nil
 		}
-		if t.ready = offers[i] == nil; !t.ready {
-			n.log.Info("leadership transfer declined", "group", group.ID(), "node", t.name, "error", offers[i])
-		}
+		t.ready, t.declined = offers[i] == nil, offers[i]
 		fit = append(fit, t)
 	}
 	slices.SortFunc(fit, better)
@@ -189,8 +195,9 @@ func better(a, b target) int {
 
 // The codes with which a healthy replica declines cluster.offer.
 const (
-	offerLacksGame = wirepb.Code_NOT_OFFERED
-	offerLacksLink = wirepb.Code_NOT_FOUND
+	offerLacksGame    = wirepb.Code_NOT_OFFERED
+	offerLacksLink    = wirepb.Code_NOT_FOUND
+	offerIncompatible = wirepb.Code_RULES_INVALID
 )
 
 // offer asks a node whether it could lead a group at once, or keep a replica of it; nil means yes.
@@ -240,8 +247,8 @@ func (n *Node) offered(req *linkpb.Request) *linkpb.Response {
 		return no("it has not applied all entries yet")
 	case n.disk.StalledFor() > stalledTooLong:
 		return no("its log store is stalled")
-	case sh != nil && sh.Incompatible() > 0:
-		return no("its build of a game cannot continue a running table")
+	case sh != nil && n.incompatible():
+		return &linkpb.Response{Code: offerIncompatible, Detail: "its build of a game cannot continue a running table"}
 	case far != "":
 		return &linkpb.Response{Code: offerLacksLink, Detail: "it has no link to " + far}
 	case sh != nil && sh.LacksScript():

@@ -163,7 +163,7 @@ func (n *Node) Methods() service.Methods {
 				reply(refusal)
 				return
 			}
-			n.coord.Handle(from, req, reply)
+			n.coord.Handle(from, req, n.explainJoin(req, reply))
 		},
 		link.MethodOffer:    func(_ string, req *linkpb.Request, reply service.Reply) { reply(n.offered(req)) },
 		link.MethodFetch:    func(from string, req *linkpb.Request, reply service.Reply) { reply(n.fetched(from, req)) },

@@ -3,6 +3,7 @@ package membership
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"teahouse/node/internal/service"
 	"teahouse/pkg/link/linkpb"
@@ -22,12 +23,28 @@ func (n *Node) spare(c service.Call[linkpb.Spare]) {
 		ctx, cancel := context.WithTimeout(context.Background(), offerTimeout)
 		defer cancel()
 		others := n.targets(ctx, group, nil)
-		lacks := lacking(group.Status(), others, servers(n.View().Members)[m.Node])
+		without := servers(n.View().Members)[m.Node]
+		own := target{name: n.name, server: n.server, incompatible: n.incompatible()}
+		lacks := wrongRelease(append(others, own), without)
+		if lacks == "" {
+			lacks = lacking(group.Status(), others, without)
+		}
 		reply(service.OK(&linkpb.SpareReply{Lacks: lacks}))
 	})
 	if err != nil {
 		reply(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: err.Error()})
 	}
+}
+
+// wrongRelease says why a rollout must not continue with a server, or returns "": another voter's build cannot continue its tables.
+// A server with such a build may always be replaced.
+func wrongRelease(voters []target, without raftgroup.ServerID) string {
+	i := slices.IndexFunc(voters, func(t target) bool { return t.incompatible })
+	repairs := slices.ContainsFunc(voters, func(t target) bool { return t.incompatible && t.server == without })
+	if i < 0 || repairs {
+		return ""
+	}
+	return fmt.Sprintf("the build on %s cannot continue the tables of a game, which its /readyz names; roll that node back, or give it a corrected release", voters[i].name)
 }
 
 // CaughtUp reports whether a replica is running and has applied nearly all that its leader has committed.
@@ -53,7 +70,7 @@ func lacking(st raftgroup.Status, others []target, without raftgroup.ServerID) s
 	for _, t := range others {
 		if t.server != without && !t.unhealthy && t.matched+maxLag >= st.LastIndex {
 			left++
-			leads = leads || t.ready || t.lacksGame // or the last node of a rollback could never stop
+			leads = leads || t.ready || t.lacksGame || t.incompatible // or the last node of a rollback could never stop
 		}
 	}
 	switch {

@@ -1,7 +1,6 @@
 package membership
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -70,12 +69,8 @@ func (n *Node) admit(name string, done func(*linkpb.Response)) {
 		done(&linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: err.Error()})
 		return
 	}
-	n.coord.Handle(name, &linkpb.Request{Method: link.MethodJoin, Payload: payload}, func(r *linkpb.Response) {
-		if r.Code == wirepb.Code_BAD_REQUEST {
-			r = &linkpb.Response{Code: r.Code, Detail: cmp.Or(r.Detail, "the binary of "+name+" does not support the cluster's level or one of its games")}
-		}
-		done(r)
-	})
+	req := &linkpb.Request{Method: link.MethodJoin, Payload: payload}
+	n.coord.Handle(name, req, n.explainJoin(req, done))
 }
 
 const (

@@ -56,6 +56,8 @@ type Pool struct {
 	requests, failures, unavailable, failedStarts, dropped atomic.Uint64
 	took                                                   latency.Histogram
 
+	trial chan struct{} // holds a value during a script.Request.Trial
+
 	mu        sync.Mutex
 	earlier   []*generation    // replaced by a reload, and kept for their tables
 	processes map[*worker]bool // also those that are starting
@@ -88,6 +90,14 @@ func (p *Pool) Running() bool {
 
 // Call implements script.Worker.
 func (p *Pool) Call(ctx context.Context, r *script.Request) (*script.Reply, error) {
+	if r.Trial { // one at a time, so that the other workers stay free for players
+		select {
+		case p.trial <- struct{}{}:
+			defer func() { <-p.trial }()
+		case <-ctx.Done():
+			return nil, fmt.Errorf("%w: %v", script.ErrUnavailable, ctx.Err())
+		}
+	}
 	p.requests.Add(1)
 	var fatal *death // of an earlier attempt
 	for patience := 3; ; {
@@ -140,9 +150,13 @@ func (p *Pool) warn(g *generation, warnings []string) {
 
 // failed reports the cause of a failed request, and returns the error for its caller.
 func (p *Pool) failed(r *script.Request, cause error) error {
-	p.failures.Add(1)
-	p.log.Error("game script failed", "table", r.Table, "op", r.Op, "error", cause)
-	p.cfg.Notice(fmt.Sprintf("%s: %s failed at table %s:%s", p.Describe().Name, r.Op, r.Table, indented(cause.Error())))
+	if r.Trial { // a wrong release fails in the same way on every match
+		p.warn(p.current.Load(), []string{"it fails on a stored match: " + cause.Error()})
+	} else {
+		p.failures.Add(1)
+		p.log.Error("game script failed", "table", r.Table, "op", r.Op, "error", cause)
+		p.cfg.Notice(fmt.Sprintf("%s: %s failed at table %s:%s", p.Describe().Name, r.Op, r.Table, indented(cause.Error())))
+	}
 	if _, is := errors.AsType[exception](cause); is {
 		return script.ErrException
 	}

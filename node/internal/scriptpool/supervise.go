@@ -27,7 +27,8 @@ func Start(ctx context.Context, cfg Config) (*Pool, error) {
 	}
 	life, stop := context.WithCancel(context.Background())
 	p := &Pool{
-		cfg: cfg, env: cfg.Command.environment(os.Environ()), log: cfg.Logger, stop: stop,
+		trial: make(chan struct{}, 1),
+		cfg:   cfg, env: cfg.Command.environment(os.Environ()), log: cfg.Logger, stop: stop,
 		processes: make(map[*worker]bool), restarts: make(map[string]uint64),
 	}
 	for _, r := range []reason{exited, killed, timedOut, outOfMemory, violated} {

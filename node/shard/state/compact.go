@@ -21,8 +21,8 @@ import (
 // A compact snapshot has the sleeping matches as the replica keeps them. The build that wrote it has accepted each of them before,
 // and restores them without decoding. Any other build decodes them all, because it may not know a field or be able to continue a hand.
 
-// SetBuild names the function that identifies this executable, or returns "" if it cannot. The function may block, and is called only
-// while sleeping matches are written or restored. Call SetBuild before any other method.
+// SetBuild names the function that identifies this executable, or returns "" if it cannot. Its first call may block.
+// Call SetBuild before any other method.
 func (st *State) SetBuild(build func() string) { st.build = build }
 
 // CompactSnapshot is Snapshot in the compact format, which needs versions.Growth. Equal states may give different bytes.
@@ -62,8 +62,7 @@ func (s *sleeper) message(id game.TableID) *tablepb.Sleeper {
 }
 
 // restoreSleepers reads the sleeping matches of a compact snapshot. Its results are those of Restore.
-func (st *State) restoreSleepers(in *bufio.Reader, head *tablepb.Shard) (unknown string, err error) {
-	own := head.GetWriter() != "" && head.GetWriter() == st.identity()
+func (st *State) restoreSleepers(in *bufio.Reader, head *tablepb.Shard, from table.Lineage) (unknown string, err error) {
 	var data bytes.Buffer
 	var m tablepb.Sleeper
 	var encoded []byte
@@ -74,7 +73,7 @@ func (st *State) restoreSleepers(in *bufio.Reader, head *tablepb.Shard) (unknown
 		if err := proto.Unmarshal(data.Bytes(), &m); err != nil {
 			return "", err
 		}
-		if own {
+		if from == table.SameBuild {
 			st.insertSleeper(&m)
 			continue
 		}
@@ -84,7 +83,7 @@ func (st *State) restoreSleepers(in *bufio.Reader, head *tablepb.Shard) (unknown
 		if encoded, err = table.SleeperOf(m.GetTable()).Decompress(encoded); err != nil {
 			return "", err
 		}
-		if unknown, err = st.restoreTable(encoded); unknown != "" || err != nil {
+		if unknown, err = st.restoreTable(encoded, from); unknown != "" || err != nil {
 			return unknown, err
 		}
 	}

@@ -84,7 +84,6 @@ func (st *State) remove(id game.TableID) {
 	st.takeSleeper(id)
 	delete(st.live, id)
 	delete(st.awake, id)
-	delete(st.kept, id)
 	st.deadlines.remove(id)
 	st.turns.remove(id)
 	st.came = append(st.came, id)

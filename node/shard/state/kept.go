@@ -1,6 +1,7 @@
 package state
 
 import (
+	"bytes"
 	"errors"
 	"slices"
 
@@ -11,8 +12,9 @@ import (
 	"teahouse/pkg/game"
 )
 
-// A replica whose build cannot play a Go game's table loses the open hand. For a correspondence match that may be weeks of play, so
-// the replica keeps the match as it found it and all later commands, and stores them in its snapshots. The next build replays them.
+// A replica that quarantines a Go game's table loses the open hand. For a correspondence match that may be weeks of play, so the
+// replica keeps each decoded match as it was when it last agreed with the leader, and all later commands. Once the match has
+// stalled, snapshots store these too, and the next process replays them.
 
 // maxKept bounds the bytes of one match's kept commands. Beyond it the replica gives the open hand up, as at a live table.
 const maxKept = 4 << 20
@@ -25,40 +27,60 @@ type kept struct {
 }
 
 // Keeps reports whether a table is a match that this replica cannot play, but that another build can recover from it.
-func (st *State) Keeps(id game.TableID) bool { return st.kept[id] != nil }
+func (st *State) Keeps(id game.TableID) bool {
+	t := st.tables[id]
+	return t != nil && t.Stalled() && st.kept[id] != nil
+}
 
-// keepCreation starts keeping a new match, if this build cannot play it.
+// keepCreation starts keeping a new match.
 func (st *State) keepCreation(t *table.Table, c *tablepb.Create, nowMS uint64) {
-	if t.Correspondence() && t.Unplayable() {
+	if t.Recoverable() {
 		st.kept[t.ID()] = new(kept)
-		st.keepCommand(t, table.Entry{NowMS: nowMS, Command: &tablepb.Command{Body: &tablepb.Command_Create{Create: c}}})
+		st.keepCommand(t, table.Entry{NowMS: nowMS, Command: &tablepb.Command{Body: &tablepb.Command_Create{Create: c}}}, 0)
 	}
 }
 
-// keepCommand follows a command that was applied to a table.
-func (st *State) keepCommand(t *table.Table, e table.Entry) {
-	k := st.kept[t.ID()]
+// keepCommand follows a command that was applied to a table, in an entry of the given executable.
+func (st *State) keepCommand(t *table.Table, e table.Entry, executable uint64) {
+	if !t.Recoverable() {
+		return
+	}
+	id, check := t.ID(), e.Command.GetCheck()
+	var agreed []byte
+	if check != nil && !t.Quarantined() && !t.Changed() && t.Inspect(func() { agreed = t.Encode() }) {
+		st.kept[id] = &kept{table: agreed}
+		return
+	}
+	k := st.kept[id]
 	if k == nil {
 		return
 	}
-	raw, err := proto.Marshal(e.Command)
-	if k.bytes += len(raw); err != nil || k.bytes > maxKept || !t.Unplayable() {
-		delete(st.kept, t.ID())
-		st.came = append(st.came, t.ID())
+	c := e.Command
+	if len(check.GetState()) > 0 && k.bytes > maxKept/4 { // the moves matter more
+		c = proto.CloneOf(c)
+		c.GetCheck().State = nil
+	}
+	raw, err := proto.Marshal(c)
+	k.bytes += len(raw)
+	if err != nil || k.bytes > maxKept {
+		delete(st.kept, id)
 		return
 	}
-	k.commands = append(k.commands, &tablepb.Applied{NowMs: e.NowMS, Term: e.Term, Others: uint32(e.Others), Command: raw})
+	k.commands = append(k.commands, &tablepb.Applied{NowMs: e.NowMS, Term: e.Term, Others: uint32(e.Others), Command: raw, Executable: executable})
 }
 
-func (k *kept) message() *tablepb.Kept {
-	if k == nil {
+// keptMessage returns what a snapshot stores beside a table, or nil.
+func (st *State) keptMessage(t *table.Table) *tablepb.Kept {
+	if !st.Keeps(t.ID()) {
 		return nil
 	}
+	k := st.kept[t.ID()]
 	return &tablepb.Kept{Table: k.table, Commands: slices.Clip(k.commands)}
 }
 
-// fromSnapshot makes the table of a snapshot, from what was kept of it if possible.
-func (st *State) fromSnapshot(stored table.Stored) (*table.Table, error) {
+// fromSnapshot makes the table of a snapshot, from what was kept of it if possible. It does not keep encoded, which is the
+// marshalled table.
+func (st *State) fromSnapshot(stored table.Stored, encoded []byte) (*table.Table, error) {
 	m := stored.Head
 	if m.GetKept() != nil {
 		if t, err := st.replay(m.GetKept()); err == nil && uint64(t.ID()) == m.GetId() {
@@ -67,10 +89,8 @@ func (st *State) fromSnapshot(stored table.Stored) (*table.Table, error) {
 		delete(st.kept, game.TableID(m.GetId()))
 	}
 	t, err := stored.Table(st.games.find)
-	if err == nil && t.Correspondence() && t.Unplayable() && m.GetQuarantine() == nil {
-		k := new(kept)
-		k.table, err = proto.Marshal(stored.Message())
-		st.kept[t.ID()] = k
+	if err == nil && t.Recoverable() && m.GetQuarantine() == nil {
+		st.kept[t.ID()] = &kept{table: bytes.Clone(encoded)}
 	}
 	return t, err
 }
@@ -78,19 +98,23 @@ func (st *State) fromSnapshot(stored table.Stored) (*table.Table, error) {
 // replay applies what was kept of a match. If this build cannot play the match either, it is kept again.
 func (st *State) replay(k *tablepb.Kept) (t *table.Table, err error) {
 	if len(k.GetTable()) > 0 {
-		var m tablepb.Table
-		if err = proto.Unmarshal(k.GetTable(), &m); err == nil {
-			t, err = st.fromSnapshot(table.Stored{Head: &m})
+		var stored table.Stored
+		if stored, err = table.ReadStored(k.GetTable()); err == nil {
+			stored.From = st.anyLineage()
+			t, err = st.fromSnapshot(stored, k.GetTable())
 		}
 	}
 	for _, a := range k.GetCommands() {
-		e := table.Entry{NowMS: a.GetNowMs(), Term: a.GetTerm(), Others: int(a.GetOthers()), Command: new(tablepb.Command), Raw: a.GetCommand(), Unheard: true}
+		e := table.Entry{
+			NowMS: a.GetNowMs(), Term: a.GetTerm(), Others: int(a.GetOthers()), Leader: st.lineage(a.GetExecutable()),
+			Command: new(tablepb.Command), Raw: a.GetCommand(), Unheard: true,
+		}
 		if err = errors.Join(err, proto.Unmarshal(e.Raw, e.Command)); err != nil {
 			return nil, err
 		}
 		if c := e.Command.GetCreate(); t != nil {
 			t.Apply(e)
-			st.keepCommand(t, e)
+			st.keepCommand(t, e, a.GetExecutable())
 		} else if t, err = newTable(st.games[c.GetSpec().GetGame()], c, e.NowMS); err == nil {
 			st.keepCreation(t, c, e.NowMS)
 		}

@@ -40,9 +40,10 @@ func (st *State) Declare(b *tablepb.Batch) {
 	b.PinnedUnsettled, b.PinnedDeserted = uint32(st.pinned.unsettled), uint32(st.pinned.deserted)
 }
 
-// Begin takes an entry's time and counts, before its commands are applied.
+// Begin takes an entry's time, counts and executable, before its commands are applied.
 func (st *State) Begin(b *tablepb.Batch) {
 	st.Advance(b.GetAdvanceMs())
+	st.noteLeader(b.GetExecutable())
 	st.stopped += min(b.GetStoppedMs(), b.GetAdvanceMs(), MaxAdvanceMS)
 	st.declared = load{int(b.GetPinnedUnsettled()), int(b.GetPinnedDeserted())}
 }

@@ -1,10 +1,13 @@
 package state
 
 import (
+	"cmp"
+	"context"
 	"unique"
 
 	"teahouse/node/table"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/script"
 )
 
 // A correspondence match that needs nothing is kept as a table.Sleeper, and decoded when it is touched. Replicas need not agree on
@@ -31,16 +34,34 @@ type Facts struct {
 
 	Match, Scripted, Over, Paused         bool
 	Quarantined, Unplayable, Incompatible bool
+	Stalled                               bool
 	ChangesSeats                          bool
 }
 
 // FactsOf describes a decoded table.
 func FactsOf(t *table.Table) Facts {
 	return Facts{
-		Game: t.Game().Name(), Version: t.GameVersion(), Match: t.Correspondence(), Scripted: t.Scripted(), Over: t.Over(), Paused: t.Paused(),
+		Game: t.Game().Name(), Version: t.GameVersion(), Match: t.Correspondence(), Scripted: t.Scripted(), Over: t.Over(), Paused: pausedInLog(t),
+		Stalled:     t.Stalled(),
 		Quarantined: t.Quarantined(), Unplayable: t.Unplayable(), Incompatible: t.Incompatible(), ChangesSeats: t.ChangesSeats(),
 		QueueBuild: t.QueueBuild(),
 	}
+}
+
+// pausedInLog reports whether the log has paused a match. A stalled copy's own pause may be out of date.
+func pausedInLog(t *table.Table) bool {
+	if t.Stalled() {
+		return t.Suspended()
+	}
+	return t.Paused()
+}
+
+// ScriptCheck is table.Table.ScriptCheck. A sleeping match stays encoded, and the result decodes a copy when it is called.
+func (st *State) ScriptCheck(id game.TableID) func(context.Context, script.Worker) error {
+	if s := st.sleepers[id]; s != nil {
+		return func(ctx context.Context, w script.Worker) error { return s.Wake(st.games.find).ScriptCheck()(ctx, w) }
+	}
+	return cmp.Or(st.tables[id], new(table.Table)).ScriptCheck()
 }
 
 // Describe returns a table's facts and table.Table.Guests, without decoding it. The caller must not modify the players.
@@ -123,7 +144,7 @@ func (st *State) wake(id game.TableID) *table.Table {
 		return nil
 	}
 	t := s.Wake(st.games.find)
-	if t.Unplayable() {
+	if t.Recoverable() {
 		st.kept[id] = &kept{table: s.Encoded(nil)}
 	}
 	if t.Quarantined() {
@@ -167,4 +188,5 @@ func (st *State) forgetDecoded(id game.TableID) {
 	st.matchBytes -= int64(st.sizes[id])
 	delete(st.sizes, id)
 	delete(st.tables, id)
+	delete(st.kept, id)
 }

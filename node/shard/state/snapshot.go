@@ -47,7 +47,7 @@ func (st *State) Snapshot(guard func(func())) io.WriterTo {
 		head: &tablepb.Shard{
 			NowMs: st.now, StoppedMs: st.stopped, Clocks: st.orders, Created: st.created, Refused: slices.Clone(st.refused),
 			UnsettledBound: uint32(st.bound), Tables: uint64(len(st.tables) + len(st.sleepers)), Parts: slices.Clip(st.parts),
-			Transfers: st.transfers.Transfers,
+			Transfers: st.transfers.Transfers, Executables: st.executables,
 		},
 	}
 	return st.snapshot
@@ -73,7 +73,7 @@ func (s *snapshot) copy(id game.TableID) {
 		s.copies[id] = t.Message()
 	}
 	if m := s.copies[id]; m != nil {
-		m.Kept = s.state.kept[id].message()
+		m.Kept = s.state.keptMessage(t)
 	}
 }
 
@@ -97,7 +97,7 @@ func (s *snapshot) WriteTo(w io.Writer) (int64, error) {
 	sleepers := s.sleepers
 	s.sleepers = nil // the state keeps its newest snapshot
 	var compressed []game.TableID
-	if s.compact && len(sleepers) > 0 {
+	if s.compact {
 		compressed = slices.Sorted(maps.Keys(sleepers))
 		s.head.Tables, s.head.Sleepers, s.head.Writer = uint64(len(ids)), uint64(len(compressed)), s.state.identity()
 	} else {
@@ -175,21 +175,23 @@ func (st *State) Restore(r io.Reader) (unknown string, err error) {
 	st.now, st.created, st.refused, st.bound = head.GetNowMs(), head.GetCreated(), head.GetRefused(), int(head.GetUnsettledBound())
 	st.parts, st.transfers = head.GetParts(), Transfers{head.GetTransfers()}
 	st.stopped, st.orders = head.GetStoppedMs(), head.GetClocks()
+	st.executables = head.GetExecutables()
+	from := st.snapshotLineage(head.GetWriter())
 	for range head.GetTables() {
 		if err := readDelimited(in, &data); err != nil {
 			return "", err
 		}
-		if unknown, err = st.restoreTable(data.Bytes()); unknown != "" || err != nil {
+		if unknown, err = st.restoreTable(data.Bytes(), from); unknown != "" || err != nil {
 			return unknown, err
 		}
 	}
-	unknown, err = st.restoreSleepers(in, &head)
+	unknown, err = st.restoreSleepers(in, &head, from)
 	st.stirred = nil
 	return unknown, err
 }
 
 // restoreTable adds an encoded table of a snapshot. Its results are those of Restore.
-func (st *State) restoreTable(data []byte) (unknown string, err error) {
+func (st *State) restoreTable(data []byte, from table.Lineage) (unknown string, err error) {
 	stored, err := table.ReadStored(data)
 	if err != nil {
 		return "", err
@@ -198,7 +200,8 @@ func (st *State) restoreTable(data []byte) (unknown string, err error) {
 	if what := st.games.unknownTable(m); what != "" {
 		return what, nil
 	}
-	t, err := st.fromSnapshot(stored)
+	stored.From = from
+	t, err := st.fromSnapshot(stored, data)
 	if err != nil { // not corruption: raft has verified the checksum. The error text may show tiles, so it is left out.
 		return fmt.Sprintf("table %v of the game %.64q cannot be read", game.TableID(m.GetId()), m.GetGame()), nil
 	}

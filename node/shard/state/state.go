@@ -40,6 +40,10 @@ type State struct {
 	games Games
 	build func() string // see SetBuild; may be nil
 
+	executable  uint64   // see Executable; 0 = not computed yet
+	leader      uint64   // that of the current entry; 0 = it names none
+	executables []uint64 // that have led the shard, by first appearance; never modified
+
 	now      uint64                        // log time, milliseconds
 	stopped  uint64                        // the part of now that is not match time
 	orders   *linkpb.MatchClocks           // never modified
@@ -194,10 +198,10 @@ func (st *State) Apply(term uint64, c *tablepb.Command, raw []byte, unheard bool
 }
 
 // standing is the part of a table whose changes Came reports.
-type standing struct{ over, quarantined, unplayable, paused bool }
+type standing struct{ over, quarantined, unplayable, incompatible, paused bool }
 
 func standingOf(t *table.Table) standing {
-	return standing{t.Over(), t.Quarantined(), t.Unplayable(), t.Paused()}
+	return standing{t.Over(), t.Quarantined(), t.Unplayable(), t.Incompatible(), pausedInLog(t)}
 }
 
 func (st *State) applyTable(t *table.Table, term uint64, c *tablepb.Command, raw []byte, unheard bool, done func(*table.Table, table.Output)) {
@@ -211,8 +215,9 @@ func (st *State) applyTable(t *table.Table, term uint64, c *tablepb.Command, raw
 	}
 	st.count(t, -1)
 	e := table.Entry{NowMS: st.timeFor(t.Correspondence()), Term: term, Room: st.bound - shared.unsettled, Others: shared.deserted, Command: c, Raw: raw, Unheard: unheard}
+	e.Leader = st.lineage(st.leader)
 	out := t.Apply(e)
-	st.keepCommand(t, e)
+	st.keepCommand(t, e, st.leader)
 	st.noteFault(t)
 	st.count(t, 1)
 	if standingOf(t) != before {

@@ -141,7 +141,7 @@ func (x Clock_Late) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Clock_Late.Descriptor instead.
 func (Clock_Late) EnumDescriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{20, 0}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{21, 0}
 }
 
 // Batch is one entry of a shard's log.
@@ -155,8 +155,11 @@ type Batch struct {
 	PinnedUnsettled uint32 `protobuf:"varint,60,opt,name=pinned_unsettled,json=pinnedUnsettled,proto3" json:"pinned_unsettled,omitempty"`
 	PinnedDeserted  uint32 `protobuf:"varint,61,opt,name=pinned_deserted,json=pinnedDeserted,proto3" json:"pinned_deserted,omitempty"`
 	StoppedMs       uint64 `protobuf:"varint,130,opt,name=stopped_ms,json=stoppedMs,proto3" json:"stopped_ms,omitempty"` // level 12: the part of advance_ms that does not count for correspondence matches
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// Level 13: identifies the executable of a leader that has third-party Go games. With it, a panic at a correspondence match of
+	// such a game quarantines the match instead of voiding it.
+	Executable    uint64 `protobuf:"fixed64,180,opt,name=executable,proto3" json:"executable,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Batch) Reset() {
@@ -238,6 +241,13 @@ func (x *Batch) GetStoppedMs() uint64 {
 	return 0
 }
 
+func (x *Batch) GetExecutable() uint64 {
+	if x != nil {
+		return x.Executable
+	}
+	return 0
+}
+
 // Command changes one table, or (table 0) the shard.
 type Command struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -271,6 +281,7 @@ type Command struct {
 	//	*Command_Arrive
 	//	*Command_Reported
 	//	*Command_Bystanders
+	//	*Command_Resign
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	Outcome       *Outcome       `protobuf:"bytes,16,opt,name=outcome,proto3" json:"outcome,omitempty"` // level 10: with a Move, Bot or Step of a scripted game
 	unknownFields protoimpl.UnknownFields
@@ -564,6 +575,15 @@ func (x *Command) GetBystanders() *Bystanders {
 	return nil
 }
 
+func (x *Command) GetResign() *Resign {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Resign); ok {
+			return x.Resign
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetOutcome() *Outcome {
 	if x != nil {
 		return x.Outcome
@@ -683,6 +703,10 @@ type Command_Bystanders struct {
 	Bystanders *Bystanders `protobuf:"bytes,142,opt,name=bystanders,proto3,oneof"` // level 12
 }
 
+type Command_Resign struct {
+	Resign *Resign `protobuf:"bytes,180,opt,name=resign,proto3,oneof"` // level 13
+}
+
 func (*Command_Create) isCommand_Body() {}
 
 func (*Command_TookOver) isCommand_Body() {}
@@ -736,6 +760,8 @@ func (*Command_Arrive) isCommand_Body() {}
 func (*Command_Reported) isCommand_Body() {}
 
 func (*Command_Bystanders) isCommand_Body() {}
+
+func (*Command_Resign) isCommand_Body() {}
 
 // Saved says that the database has a correspondence match's checkpoint and turns up to this number of changes.
 type Saved struct {
@@ -1261,7 +1287,7 @@ func (x *End) GetReason() string {
 	return ""
 }
 
-// Pause stops the clocks of a correspondence match whose script is failing, or whose game is missing.
+// Pause stops the clocks of a correspondence match whose game is failing or missing.
 type Pause struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Over          bool                   `protobuf:"varint,1,opt,name=over,proto3" json:"over,omitempty"`                           // the script works again, and the clocks continue
@@ -1322,6 +1348,51 @@ func (x *Pause) GetFailedBot() *Bot {
 	return nil
 }
 
+// Resign resigns a player of a correspondence match that the leader cannot play. It takes effect on a build that can.
+type Resign struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Resign) Reset() {
+	*x = Resign{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Resign) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Resign) ProtoMessage() {}
+
+func (x *Resign) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Resign.ProtoReflect.Descriptor instead.
+func (*Resign) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *Resign) GetPlayer() uint64 {
+	if x != nil {
+		return x.Player
+	}
+	return 0
+}
+
 // Budget sets Timing.budgeted of a table that was created below level 11.
 type Budget struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1331,7 +1402,7 @@ type Budget struct {
 
 func (x *Budget) Reset() {
 	*x = Budget{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1343,7 +1414,7 @@ func (x *Budget) String() string {
 func (*Budget) ProtoMessage() {}
 
 func (x *Budget) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1356,7 +1427,7 @@ func (x *Budget) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Budget.ProtoReflect.Descriptor instead.
 func (*Budget) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{12}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{13}
 }
 
 // Step carries out the oldest pending action of a scripted hand: its setup, a timeout or a resignation.
@@ -1368,7 +1439,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1380,7 +1451,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1393,7 +1464,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{13}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{14}
 }
 
 // Outcome is what the leader's worker has computed for a command. It applies only to the position that it started from.
@@ -1415,7 +1486,7 @@ type Outcome struct {
 
 func (x *Outcome) Reset() {
 	*x = Outcome{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1427,7 +1498,7 @@ func (x *Outcome) String() string {
 func (*Outcome) ProtoMessage() {}
 
 func (x *Outcome) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1440,7 +1511,7 @@ func (x *Outcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
 func (*Outcome) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{14}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Outcome) GetBase() uint64 {
@@ -1524,7 +1595,7 @@ type Create struct {
 
 func (x *Create) Reset() {
 	*x = Create{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1536,7 +1607,7 @@ func (x *Create) String() string {
 func (*Create) ProtoMessage() {}
 
 func (x *Create) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1549,7 +1620,7 @@ func (x *Create) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Create.ProtoReflect.Descriptor instead.
 func (*Create) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{15}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Create) GetSpec() *linkpb.CreateTable {
@@ -1632,7 +1703,7 @@ type Timing struct {
 
 func (x *Timing) Reset() {
 	*x = Timing{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1644,7 +1715,7 @@ func (x *Timing) String() string {
 func (*Timing) ProtoMessage() {}
 
 func (x *Timing) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1657,7 +1728,7 @@ func (x *Timing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timing.ProtoReflect.Descriptor instead.
 func (*Timing) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{16}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Timing) GetAttachMs() uint32 {
@@ -1779,7 +1850,7 @@ type Rounds struct {
 
 func (x *Rounds) Reset() {
 	*x = Rounds{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1791,7 +1862,7 @@ func (x *Rounds) String() string {
 func (*Rounds) ProtoMessage() {}
 
 func (x *Rounds) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1804,7 +1875,7 @@ func (x *Rounds) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rounds.ProtoReflect.Descriptor instead.
 func (*Rounds) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{17}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Rounds) GetOpenEnded() bool {
@@ -1854,7 +1925,7 @@ type Pinned struct {
 
 func (x *Pinned) Reset() {
 	*x = Pinned{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1866,7 +1937,7 @@ func (x *Pinned) String() string {
 func (*Pinned) ProtoMessage() {}
 
 func (x *Pinned) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1879,7 +1950,7 @@ func (x *Pinned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pinned.ProtoReflect.Descriptor instead.
 func (*Pinned) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{18}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Pinned) GetScoring() string {
@@ -1915,7 +1986,7 @@ type Cover struct {
 
 func (x *Cover) Reset() {
 	*x = Cover{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1927,7 +1998,7 @@ func (x *Cover) String() string {
 func (*Cover) ProtoMessage() {}
 
 func (x *Cover) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1940,7 +2011,7 @@ func (x *Cover) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cover.ProtoReflect.Descriptor instead.
 func (*Cover) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{19}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Cover) GetLengthsMs() []uint32 {
@@ -1989,7 +2060,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2001,7 +2072,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2014,7 +2085,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{20}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Clock) GetReserveMs() uint32 {
@@ -2121,7 +2192,7 @@ type TookOver struct {
 
 func (x *TookOver) Reset() {
 	*x = TookOver{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2133,7 +2204,7 @@ func (x *TookOver) String() string {
 func (*TookOver) ProtoMessage() {}
 
 func (x *TookOver) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2146,7 +2217,7 @@ func (x *TookOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TookOver.ProtoReflect.Descriptor instead.
 func (*TookOver) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{21}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *TookOver) GetNode() string {
@@ -2184,7 +2255,7 @@ type Attach struct {
 
 func (x *Attach) Reset() {
 	*x = Attach{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2196,7 +2267,7 @@ func (x *Attach) String() string {
 func (*Attach) ProtoMessage() {}
 
 func (x *Attach) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2209,7 +2280,7 @@ func (x *Attach) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Attach.ProtoReflect.Descriptor instead.
 func (*Attach) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{22}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Attach) GetPlayer() uint64 {
@@ -2266,7 +2337,7 @@ type Detach struct {
 
 func (x *Detach) Reset() {
 	*x = Detach{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2278,7 +2349,7 @@ func (x *Detach) String() string {
 func (*Detach) ProtoMessage() {}
 
 func (x *Detach) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2291,7 +2362,7 @@ func (x *Detach) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Detach.ProtoReflect.Descriptor instead.
 func (*Detach) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{23}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Detach) GetSeat() uint32 {
@@ -2328,7 +2399,7 @@ type Move struct {
 
 func (x *Move) Reset() {
 	*x = Move{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2340,7 +2411,7 @@ func (x *Move) String() string {
 func (*Move) ProtoMessage() {}
 
 func (x *Move) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2353,7 +2424,7 @@ func (x *Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Move.ProtoReflect.Descriptor instead.
 func (*Move) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{24}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Move) GetPlayer() uint64 {
@@ -2450,7 +2521,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2462,7 +2533,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2475,7 +2546,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{25}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Leave) GetPlayer() uint64 {
@@ -2507,7 +2578,7 @@ type Deadline struct {
 
 func (x *Deadline) Reset() {
 	*x = Deadline{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2519,7 +2590,7 @@ func (x *Deadline) String() string {
 func (*Deadline) ProtoMessage() {}
 
 func (x *Deadline) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2532,7 +2603,7 @@ func (x *Deadline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Deadline.ProtoReflect.Descriptor instead.
 func (*Deadline) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{26}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Deadline) GetSeat() uint32 {
@@ -2588,7 +2659,7 @@ type Bot struct {
 
 func (x *Bot) Reset() {
 	*x = Bot{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2600,7 +2671,7 @@ func (x *Bot) String() string {
 func (*Bot) ProtoMessage() {}
 
 func (x *Bot) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2613,7 +2684,7 @@ func (x *Bot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Bot.ProtoReflect.Descriptor instead.
 func (*Bot) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{27}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Bot) GetSeat() uint32 {
@@ -2646,7 +2717,7 @@ type Settled struct {
 
 func (x *Settled) Reset() {
 	*x = Settled{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2658,7 +2729,7 @@ func (x *Settled) String() string {
 func (*Settled) ProtoMessage() {}
 
 func (x *Settled) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2671,7 +2742,7 @@ func (x *Settled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Settled.ProtoReflect.Descriptor instead.
 func (*Settled) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{28}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Settled) GetHand() uint32 {
@@ -2692,7 +2763,7 @@ type Freed struct {
 
 func (x *Freed) Reset() {
 	*x = Freed{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2704,7 +2775,7 @@ func (x *Freed) String() string {
 func (*Freed) ProtoMessage() {}
 
 func (x *Freed) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2717,7 +2788,7 @@ func (x *Freed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Freed.ProtoReflect.Descriptor instead.
 func (*Freed) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{29}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Freed) GetPlayer() uint64 {
@@ -2744,13 +2815,14 @@ type Check struct {
 	Build         uint32 `protobuf:"varint,4,opt,name=build,proto3" json:"build,omitempty"`          // the newest version of the game that the leader has; 0 = it cannot play the table
 	Inherited     bool   `protobuf:"varint,5,opt,name=inherited,proto3" json:"inherited,omitempty"`  // as in Table
 	Checkpoint    *Table `protobuf:"bytes,6,opt,name=checkpoint,proto3" json:"checkpoint,omitempty"` // after a hand, for replicas that cannot play the table
+	State         []byte `protobuf:"bytes,7,opt,name=state,proto3" json:"state,omitempty"`           // level 13: Table.play of a correspondence match, unless it is large
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Check) Reset() {
 	*x = Check{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2762,7 +2834,7 @@ func (x *Check) String() string {
 func (*Check) ProtoMessage() {}
 
 func (x *Check) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2775,7 +2847,7 @@ func (x *Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check.ProtoReflect.Descriptor instead.
 func (*Check) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{30}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Check) GetCommands() uint64 {
@@ -2820,6 +2892,13 @@ func (x *Check) GetCheckpoint() *Table {
 	return nil
 }
 
+func (x *Check) GetState() []byte {
+	if x != nil {
+		return x.State
+	}
+	return nil
+}
+
 // Void voids a table that the leader has quarantined. Every replica continues from the leader's copy.
 type Void struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2830,7 +2909,7 @@ type Void struct {
 
 func (x *Void) Reset() {
 	*x = Void{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2842,7 +2921,7 @@ func (x *Void) String() string {
 func (*Void) ProtoMessage() {}
 
 func (x *Void) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2855,7 +2934,7 @@ func (x *Void) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Void.ProtoReflect.Descriptor instead.
 func (*Void) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{31}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Void) GetTable() *Table {
@@ -2879,7 +2958,7 @@ type Quarantine struct {
 
 func (x *Quarantine) Reset() {
 	*x = Quarantine{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[32]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2891,7 +2970,7 @@ func (x *Quarantine) String() string {
 func (*Quarantine) ProtoMessage() {}
 
 func (x *Quarantine) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[32]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2904,7 +2983,7 @@ func (x *Quarantine) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Quarantine.ProtoReflect.Descriptor instead.
 func (*Quarantine) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{32}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Quarantine) GetWhy() []byte {
@@ -2947,7 +3026,7 @@ type Kept struct {
 
 func (x *Kept) Reset() {
 	*x = Kept{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[33]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2959,7 +3038,7 @@ func (x *Kept) String() string {
 func (*Kept) ProtoMessage() {}
 
 func (x *Kept) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[33]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2972,7 +3051,7 @@ func (x *Kept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Kept.ProtoReflect.Descriptor instead.
 func (*Kept) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{33}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Kept) GetTable() []byte {
@@ -2996,13 +3075,14 @@ type Applied struct {
 	Term          uint64                 `protobuf:"varint,2,opt,name=term,proto3" json:"term,omitempty"`
 	Others        uint32                 `protobuf:"varint,3,opt,name=others,proto3" json:"others,omitempty"` // deserted tables
 	Command       []byte                 `protobuf:"bytes,4,opt,name=command,proto3" json:"command,omitempty"`
+	Executable    uint64                 `protobuf:"fixed64,5,opt,name=executable,proto3" json:"executable,omitempty"` // level 13: as in Batch
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Applied) Reset() {
 	*x = Applied{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3014,7 +3094,7 @@ func (x *Applied) String() string {
 func (*Applied) ProtoMessage() {}
 
 func (x *Applied) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3027,7 +3107,7 @@ func (x *Applied) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Applied.ProtoReflect.Descriptor instead.
 func (*Applied) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{34}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Applied) GetNowMs() uint64 {
@@ -3058,6 +3138,13 @@ func (x *Applied) GetCommand() []byte {
 	return nil
 }
 
+func (x *Applied) GetExecutable() uint64 {
+	if x != nil {
+		return x.Executable
+	}
+	return 0
+}
+
 // Deal starts a hand. It occurs in archives only; in a log it has no effect.
 type Deal struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -3067,7 +3154,7 @@ type Deal struct {
 
 func (x *Deal) Reset() {
 	*x = Deal{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[35]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3079,7 +3166,7 @@ func (x *Deal) String() string {
 func (*Deal) ProtoMessage() {}
 
 func (x *Deal) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[35]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3092,7 +3179,7 @@ func (x *Deal) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Deal.ProtoReflect.Descriptor instead.
 func (*Deal) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{35}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{36}
 }
 
 // Shard is the head of a snapshot; its Table messages follow it.
@@ -3108,14 +3195,15 @@ type Shard struct {
 	StoppedMs      uint64                 `protobuf:"varint,130,opt,name=stopped_ms,json=stoppedMs,proto3" json:"stopped_ms,omitempty"` // level 12: the sum of Batch.stopped_ms
 	Clocks         *linkpb.MatchClocks    `protobuf:"bytes,131,opt,name=clocks,proto3" json:"clocks,omitempty"`                         // level 12
 	Sleepers       uint64                 `protobuf:"varint,132,opt,name=sleepers,proto3" json:"sleepers,omitempty"`                    // level 12: number of Sleeper messages that follow the tables
-	Writer         string                 `protobuf:"bytes,133,opt,name=writer,proto3" json:"writer,omitempty"`                         // level 12: identifies the build and the games that wrote them; empty = unknown
+	Writer         string                 `protobuf:"bytes,133,opt,name=writer,proto3" json:"writer,omitempty"`                         // level 12: identifies the build and the games that wrote the snapshot; empty = unknown
+	Executables    []uint64               `protobuf:"fixed64,180,rep,packed,name=executables,proto3" json:"executables,omitempty"`      // level 13: the last values of Batch.executable, by first appearance
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Shard) Reset() {
 	*x = Shard{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3127,7 +3215,7 @@ func (x *Shard) String() string {
 func (*Shard) ProtoMessage() {}
 
 func (x *Shard) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3140,7 +3228,7 @@ func (x *Shard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Shard.ProtoReflect.Descriptor instead.
 func (*Shard) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{36}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Shard) GetNowMs() uint64 {
@@ -3220,6 +3308,13 @@ func (x *Shard) GetWriter() string {
 	return ""
 }
 
+func (x *Shard) GetExecutables() []uint64 {
+	if x != nil {
+		return x.Executables
+	}
+	return nil
+}
+
 // Sleeper is a sleeping correspondence match in a snapshot (level 12).
 type Sleeper struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -3239,7 +3334,7 @@ type Sleeper struct {
 
 func (x *Sleeper) Reset() {
 	*x = Sleeper{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3251,7 +3346,7 @@ func (x *Sleeper) String() string {
 func (*Sleeper) ProtoMessage() {}
 
 func (x *Sleeper) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3264,7 +3359,7 @@ func (x *Sleeper) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sleeper.ProtoReflect.Descriptor instead.
 func (*Sleeper) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{37}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Sleeper) GetTable() []byte {
@@ -3412,7 +3507,7 @@ type Table struct {
 
 func (x *Table) Reset() {
 	*x = Table{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3424,7 +3519,7 @@ func (x *Table) String() string {
 func (*Table) ProtoMessage() {}
 
 func (x *Table) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3437,7 +3532,7 @@ func (x *Table) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Table.ProtoReflect.Descriptor instead.
 func (*Table) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{38}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Table) GetId() uint64 {
@@ -3901,7 +3996,7 @@ type Roster struct {
 
 func (x *Roster) Reset() {
 	*x = Roster{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3913,7 +4008,7 @@ func (x *Roster) String() string {
 func (*Roster) ProtoMessage() {}
 
 func (x *Roster) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3926,7 +4021,7 @@ func (x *Roster) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Roster.ProtoReflect.Descriptor instead.
 func (*Roster) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{39}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Roster) GetBystanders() []*Seat {
@@ -4069,7 +4164,7 @@ type Stay struct {
 
 func (x *Stay) Reset() {
 	*x = Stay{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4081,7 +4176,7 @@ func (x *Stay) String() string {
 func (*Stay) ProtoMessage() {}
 
 func (x *Stay) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4094,7 +4189,7 @@ func (x *Stay) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stay.ProtoReflect.Descriptor instead.
 func (*Stay) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{40}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Stay) GetNumber() uint64 {
@@ -4194,7 +4289,7 @@ type StayNews struct {
 
 func (x *StayNews) Reset() {
 	*x = StayNews{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4206,7 +4301,7 @@ func (x *StayNews) String() string {
 func (*StayNews) ProtoMessage() {}
 
 func (x *StayNews) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4219,7 +4314,7 @@ func (x *StayNews) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StayNews.ProtoReflect.Descriptor instead.
 func (*StayNews) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{41}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *StayNews) GetPlayer() uint64 {
@@ -4261,7 +4356,7 @@ type Lineup struct {
 
 func (x *Lineup) Reset() {
 	*x = Lineup{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4273,7 +4368,7 @@ func (x *Lineup) String() string {
 func (*Lineup) ProtoMessage() {}
 
 func (x *Lineup) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4286,7 +4381,7 @@ func (x *Lineup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Lineup.ProtoReflect.Descriptor instead.
 func (*Lineup) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{42}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Lineup) GetHand() uint32 {
@@ -4314,7 +4409,7 @@ type Arrive struct {
 
 func (x *Arrive) Reset() {
 	*x = Arrive{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4326,7 +4421,7 @@ func (x *Arrive) String() string {
 func (*Arrive) ProtoMessage() {}
 
 func (x *Arrive) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4339,7 +4434,7 @@ func (x *Arrive) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Arrive.ProtoReflect.Descriptor instead.
 func (*Arrive) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{43}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Arrive) GetArrival() *linkpb.Arrival {
@@ -4366,7 +4461,7 @@ type Reported struct {
 
 func (x *Reported) Reset() {
 	*x = Reported{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4378,7 +4473,7 @@ func (x *Reported) String() string {
 func (*Reported) ProtoMessage() {}
 
 func (x *Reported) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4391,7 +4486,7 @@ func (x *Reported) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reported.ProtoReflect.Descriptor instead.
 func (*Reported) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{44}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Reported) GetNews() uint64 {
@@ -4411,7 +4506,7 @@ type Bystanders struct {
 
 func (x *Bystanders) Reset() {
 	*x = Bystanders{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4423,7 +4518,7 @@ func (x *Bystanders) String() string {
 func (*Bystanders) ProtoMessage() {}
 
 func (x *Bystanders) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4436,7 +4531,7 @@ func (x *Bystanders) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Bystanders.ProtoReflect.Descriptor instead.
 func (*Bystanders) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{45}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Bystanders) GetShown() []*wirepb.Bystander {
@@ -4457,7 +4552,7 @@ type EarlierPrompt struct {
 
 func (x *EarlierPrompt) Reset() {
 	*x = EarlierPrompt{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4469,7 +4564,7 @@ func (x *EarlierPrompt) String() string {
 func (*EarlierPrompt) ProtoMessage() {}
 
 func (x *EarlierPrompt) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4482,7 +4577,7 @@ func (x *EarlierPrompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EarlierPrompt.ProtoReflect.Descriptor instead.
 func (*EarlierPrompt) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{46}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *EarlierPrompt) GetNumber() uint64 {
@@ -4526,7 +4621,7 @@ type Correspondence struct {
 
 func (x *Correspondence) Reset() {
 	*x = Correspondence{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4538,7 +4633,7 @@ func (x *Correspondence) String() string {
 func (*Correspondence) ProtoMessage() {}
 
 func (x *Correspondence) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4551,7 +4646,7 @@ func (x *Correspondence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Correspondence.ProtoReflect.Descriptor instead.
 func (*Correspondence) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{47}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Correspondence) GetMatch() uint64 {
@@ -4673,7 +4768,7 @@ type TurnStart struct {
 
 func (x *TurnStart) Reset() {
 	*x = TurnStart{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[48]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4685,7 +4780,7 @@ func (x *TurnStart) String() string {
 func (*TurnStart) ProtoMessage() {}
 
 func (x *TurnStart) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[48]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4698,7 +4793,7 @@ func (x *TurnStart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TurnStart.ProtoReflect.Descriptor instead.
 func (*TurnStart) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{48}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *TurnStart) GetChanges() uint64 {
@@ -4748,7 +4843,7 @@ type Period struct {
 
 func (x *Period) Reset() {
 	*x = Period{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[49]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4760,7 +4855,7 @@ func (x *Period) String() string {
 func (*Period) ProtoMessage() {}
 
 func (x *Period) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[49]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4773,7 +4868,7 @@ func (x *Period) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Period.ProtoReflect.Descriptor instead.
 func (*Period) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{49}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Period) GetSerial() uint32 {
@@ -4809,7 +4904,7 @@ type Timer struct {
 
 func (x *Timer) Reset() {
 	*x = Timer{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[50]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4821,7 +4916,7 @@ func (x *Timer) String() string {
 func (*Timer) ProtoMessage() {}
 
 func (x *Timer) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[50]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4834,7 +4929,7 @@ func (x *Timer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timer.ProtoReflect.Descriptor instead.
 func (*Timer) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{50}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Timer) GetOpenedMs() uint64 {
@@ -4873,7 +4968,7 @@ type Turn struct {
 
 func (x *Turn) Reset() {
 	*x = Turn{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[51]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4885,7 +4980,7 @@ func (x *Turn) String() string {
 func (*Turn) ProtoMessage() {}
 
 func (x *Turn) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[51]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4898,7 +4993,7 @@ func (x *Turn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Turn.ProtoReflect.Descriptor instead.
 func (*Turn) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{51}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Turn) GetSeats() []uint32 {
@@ -4990,7 +5085,7 @@ type Seat struct {
 
 func (x *Seat) Reset() {
 	*x = Seat{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[52]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5002,7 +5097,7 @@ func (x *Seat) String() string {
 func (*Seat) ProtoMessage() {}
 
 func (x *Seat) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[52]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5015,7 +5110,7 @@ func (x *Seat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seat.ProtoReflect.Descriptor instead.
 func (*Seat) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{52}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Seat) GetPlayer() uint64 {
@@ -5332,7 +5427,7 @@ type Prompt struct {
 
 func (x *Prompt) Reset() {
 	*x = Prompt{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[53]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5344,7 +5439,7 @@ func (x *Prompt) String() string {
 func (*Prompt) ProtoMessage() {}
 
 func (x *Prompt) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[53]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5357,7 +5452,7 @@ func (x *Prompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prompt.ProtoReflect.Descriptor instead.
 func (*Prompt) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{53}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Prompt) GetNumber() uint64 {
@@ -5448,7 +5543,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[54]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5460,7 +5555,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[54]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5473,7 +5568,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{54}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Transcript) GetHand() *wirepb.HandInfo {
@@ -5505,7 +5600,7 @@ type Pending struct {
 
 func (x *Pending) Reset() {
 	*x = Pending{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[55]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5517,7 +5612,7 @@ func (x *Pending) String() string {
 func (*Pending) ProtoMessage() {}
 
 func (x *Pending) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[55]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5530,7 +5625,7 @@ func (x *Pending) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pending.ProtoReflect.Descriptor instead.
 func (*Pending) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{55}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Pending) GetHand() uint32 {
@@ -5580,7 +5675,7 @@ type Clocks struct {
 
 func (x *Clocks) Reset() {
 	*x = Clocks{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[56]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5592,7 +5687,7 @@ func (x *Clocks) String() string {
 func (*Clocks) ProtoMessage() {}
 
 func (x *Clocks) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[56]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5605,7 +5700,7 @@ func (x *Clocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clocks.ProtoReflect.Descriptor instead.
 func (*Clocks) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{56}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Clocks) GetOrders() *linkpb.MatchClocks {
@@ -5638,7 +5733,7 @@ type Transfer_Tables struct {
 
 func (x *Transfer_Tables) Reset() {
 	*x = Transfer_Tables{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[57]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5650,7 +5745,7 @@ func (x *Transfer_Tables) String() string {
 func (*Transfer_Tables) ProtoMessage() {}
 
 func (x *Transfer_Tables) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[57]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5677,7 +5772,7 @@ var File_node_table_tablepb_table_proto protoreflect.FileDescriptor
 
 const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\n" +
-	"\x1enode/table/tablepb/table.proto\x12\x11teahouse.table.v1\x1a\x1dpkg/link/linkpb/cluster.proto\x1a$pkg/link/linkpb/correspondence.proto\x1a\x1dpkg/wire/wirepb/archive.proto\x1a\x1dpkg/wire/wirepb/methods.proto\x1a\x1cpkg/wire/wirepb/replay.proto\x1a\x1bpkg/wire/wirepb/table.proto\"\xe6\x01\n" +
+	"\x1enode/table/tablepb/table.proto\x12\x11teahouse.table.v1\x1a\x1dpkg/link/linkpb/cluster.proto\x1a$pkg/link/linkpb/correspondence.proto\x1a\x1dpkg/wire/wirepb/archive.proto\x1a\x1dpkg/wire/wirepb/methods.proto\x1a\x1cpkg/wire/wirepb/replay.proto\x1a\x1bpkg/wire/wirepb/table.proto\"\x87\x02\n" +
 	"\x05Batch\x12\x1d\n" +
 	"\n" +
 	"advance_ms\x18\x01 \x01(\x04R\tadvanceMs\x12\x16\n" +
@@ -5687,7 +5782,10 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x10pinned_unsettled\x18< \x01(\rR\x0fpinnedUnsettled\x12'\n" +
 	"\x0fpinned_deserted\x18= \x01(\rR\x0epinnedDeserted\x12\x1e\n" +
 	"\n" +
-	"stopped_ms\x18\x82\x01 \x01(\x04R\tstoppedMs\"\xe3\v\n" +
+	"stopped_ms\x18\x82\x01 \x01(\x04R\tstoppedMs\x12\x1f\n" +
+	"\n" +
+	"executable\x18\xb4\x01 \x01(\x06R\n" +
+	"executable\"\x99\f\n" +
 	"\aCommand\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x123\n" +
 	"\x06create\x18\x02 \x01(\v2\x19.teahouse.table.v1.CreateH\x00R\x06create\x12:\n" +
@@ -5720,6 +5818,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\n" +
 	"bystanders\x18\x8e\x01 \x01(\v2\x1d.teahouse.table.v1.BystandersH\x00R\n" +
 	"bystanders\x124\n" +
+	"\x06resign\x18\xb4\x01 \x01(\v2\x19.teahouse.table.v1.ResignH\x00R\x06resign\x124\n" +
 	"\aoutcome\x18\x10 \x01(\v2\x1a.teahouse.table.v1.OutcomeR\aoutcomeB\x06\n" +
 	"\x04body\"!\n" +
 	"\x05Saved\x12\x18\n" +
@@ -5759,7 +5858,9 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x04over\x18\x01 \x01(\bR\x04over\x12/\n" +
 	"\x06failed\x18\x02 \x01(\v2\x17.teahouse.table.v1.MoveR\x06failed\x125\n" +
 	"\n" +
-	"failed_bot\x18\x03 \x01(\v2\x16.teahouse.table.v1.BotR\tfailedBot\"\b\n" +
+	"failed_bot\x18\x03 \x01(\v2\x16.teahouse.table.v1.BotR\tfailedBot\" \n" +
+	"\x06Resign\x12\x16\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\"\b\n" +
 	"\x06Budget\"\x06\n" +
 	"\x04Step\"\xf2\x01\n" +
 	"\aOutcome\x12\x12\n" +
@@ -5891,7 +5992,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\"7\n" +
 	"\x05Freed\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
-	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\"\xbd\x01\n" +
+	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\"\xd3\x01\n" +
 	"\x05Check\x12\x1a\n" +
 	"\bcommands\x18\x01 \x01(\x04R\bcommands\x12\x10\n" +
 	"\x03sum\x18\x02 \x01(\x06R\x03sum\x12\x18\n" +
@@ -5900,7 +6001,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\tinherited\x18\x05 \x01(\bR\tinherited\x128\n" +
 	"\n" +
 	"checkpoint\x18\x06 \x01(\v2\x18.teahouse.table.v1.TableR\n" +
-	"checkpoint\"6\n" +
+	"checkpoint\x12\x14\n" +
+	"\x05state\x18\a \x01(\fR\x05state\"6\n" +
 	"\x04Void\x12.\n" +
 	"\x05table\x18\x01 \x01(\v2\x18.teahouse.table.v1.TableR\x05table\"|\n" +
 	"\n" +
@@ -5911,13 +6013,16 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\fincompatible\x18\x04 \x01(\rR\fincompatible\"T\n" +
 	"\x04Kept\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\fR\x05table\x126\n" +
-	"\bcommands\x18\x02 \x03(\v2\x1a.teahouse.table.v1.AppliedR\bcommands\"f\n" +
+	"\bcommands\x18\x02 \x03(\v2\x1a.teahouse.table.v1.AppliedR\bcommands\"\x86\x01\n" +
 	"\aApplied\x12\x15\n" +
 	"\x06now_ms\x18\x01 \x01(\x04R\x05nowMs\x12\x12\n" +
 	"\x04term\x18\x02 \x01(\x04R\x04term\x12\x16\n" +
 	"\x06others\x18\x03 \x01(\rR\x06others\x12\x18\n" +
-	"\acommand\x18\x04 \x01(\fR\acommand\"\x06\n" +
-	"\x04Deal\"\xf3\x02\n" +
+	"\acommand\x18\x04 \x01(\fR\acommand\x12\x1e\n" +
+	"\n" +
+	"executable\x18\x05 \x01(\x06R\n" +
+	"executable\"\x06\n" +
+	"\x04Deal\"\x96\x03\n" +
 	"\x05Shard\x12\x15\n" +
 	"\x06now_ms\x18\x01 \x01(\x04R\x05nowMs\x12\x18\n" +
 	"\acreated\x18\x02 \x01(\x04R\acreated\x12\x18\n" +
@@ -5930,7 +6035,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"stopped_ms\x18\x82\x01 \x01(\x04R\tstoppedMs\x126\n" +
 	"\x06clocks\x18\x83\x01 \x01(\v2\x1d.teahouse.link.v1.MatchClocksR\x06clocks\x12\x1b\n" +
 	"\bsleepers\x18\x84\x01 \x01(\x04R\bsleepers\x12\x17\n" +
-	"\x06writer\x18\x85\x01 \x01(\tR\x06writer\"\xe7\x01\n" +
+	"\x06writer\x18\x85\x01 \x01(\tR\x06writer\x12!\n" +
+	"\vexecutables\x18\xb4\x01 \x03(\x06R\vexecutables\"\xe7\x01\n" +
 	"\aSleeper\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\fR\x05table\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\x04R\x02id\x12\x12\n" +
@@ -6211,7 +6317,7 @@ func file_node_table_tablepb_table_proto_rawDescGZIP() []byte {
 }
 
 var file_node_table_tablepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 58)
+var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 59)
 var file_node_table_tablepb_table_proto_goTypes = []any{
 	(Phase)(0),                  // 0: teahouse.table.v1.Phase
 	(Clock_Late)(0),             // 1: teahouse.table.v1.Clock.Late
@@ -6227,156 +6333,158 @@ var file_node_table_tablepb_table_proto_goTypes = []any{
 	(*OpenTransfer)(nil),        // 11: teahouse.table.v1.OpenTransfer
 	(*End)(nil),                 // 12: teahouse.table.v1.End
 	(*Pause)(nil),               // 13: teahouse.table.v1.Pause
-	(*Budget)(nil),              // 14: teahouse.table.v1.Budget
-	(*Step)(nil),                // 15: teahouse.table.v1.Step
-	(*Outcome)(nil),             // 16: teahouse.table.v1.Outcome
-	(*Create)(nil),              // 17: teahouse.table.v1.Create
-	(*Timing)(nil),              // 18: teahouse.table.v1.Timing
-	(*Rounds)(nil),              // 19: teahouse.table.v1.Rounds
-	(*Pinned)(nil),              // 20: teahouse.table.v1.Pinned
-	(*Cover)(nil),               // 21: teahouse.table.v1.Cover
-	(*Clock)(nil),               // 22: teahouse.table.v1.Clock
-	(*TookOver)(nil),            // 23: teahouse.table.v1.TookOver
-	(*Attach)(nil),              // 24: teahouse.table.v1.Attach
-	(*Detach)(nil),              // 25: teahouse.table.v1.Detach
-	(*Move)(nil),                // 26: teahouse.table.v1.Move
-	(*Leave)(nil),               // 27: teahouse.table.v1.Leave
-	(*Deadline)(nil),            // 28: teahouse.table.v1.Deadline
-	(*Bot)(nil),                 // 29: teahouse.table.v1.Bot
-	(*Settled)(nil),             // 30: teahouse.table.v1.Settled
-	(*Freed)(nil),               // 31: teahouse.table.v1.Freed
-	(*Check)(nil),               // 32: teahouse.table.v1.Check
-	(*Void)(nil),                // 33: teahouse.table.v1.Void
-	(*Quarantine)(nil),          // 34: teahouse.table.v1.Quarantine
-	(*Kept)(nil),                // 35: teahouse.table.v1.Kept
-	(*Applied)(nil),             // 36: teahouse.table.v1.Applied
-	(*Deal)(nil),                // 37: teahouse.table.v1.Deal
-	(*Shard)(nil),               // 38: teahouse.table.v1.Shard
-	(*Sleeper)(nil),             // 39: teahouse.table.v1.Sleeper
-	(*Table)(nil),               // 40: teahouse.table.v1.Table
-	(*Roster)(nil),              // 41: teahouse.table.v1.Roster
-	(*Stay)(nil),                // 42: teahouse.table.v1.Stay
-	(*StayNews)(nil),            // 43: teahouse.table.v1.StayNews
-	(*Lineup)(nil),              // 44: teahouse.table.v1.Lineup
-	(*Arrive)(nil),              // 45: teahouse.table.v1.Arrive
-	(*Reported)(nil),            // 46: teahouse.table.v1.Reported
-	(*Bystanders)(nil),          // 47: teahouse.table.v1.Bystanders
-	(*EarlierPrompt)(nil),       // 48: teahouse.table.v1.EarlierPrompt
-	(*Correspondence)(nil),      // 49: teahouse.table.v1.Correspondence
-	(*TurnStart)(nil),           // 50: teahouse.table.v1.TurnStart
-	(*Period)(nil),              // 51: teahouse.table.v1.Period
-	(*Timer)(nil),               // 52: teahouse.table.v1.Timer
-	(*Turn)(nil),                // 53: teahouse.table.v1.Turn
-	(*Seat)(nil),                // 54: teahouse.table.v1.Seat
-	(*Prompt)(nil),              // 55: teahouse.table.v1.Prompt
-	(*Transcript)(nil),          // 56: teahouse.table.v1.Transcript
-	(*Pending)(nil),             // 57: teahouse.table.v1.Pending
-	(*Clocks)(nil),              // 58: teahouse.table.v1.Clocks
-	(*Transfer_Tables)(nil),     // 59: teahouse.table.v1.Transfer.Tables
-	(*linkpb.Forfeit)(nil),      // 60: teahouse.link.v1.Forfeit
-	(*linkpb.Cargo)(nil),        // 61: teahouse.link.v1.Cargo
-	(*linkpb.CreateTable)(nil),  // 62: teahouse.link.v1.CreateTable
-	(*linkpb.OpenSeats)(nil),    // 63: teahouse.link.v1.OpenSeats
-	(wirepb.AutoPlay)(0),        // 64: teahouse.v1.AutoPlay
-	(wirepb.TableAction)(0),     // 65: teahouse.v1.TableAction
-	(*linkpb.MatchClocks)(nil),  // 66: teahouse.link.v1.MatchClocks
-	(*wirepb.ArchiveEntry)(nil), // 67: teahouse.v1.ArchiveEntry
-	(*wirepb.Revealed)(nil),     // 68: teahouse.v1.Revealed
-	(wirepb.Ending)(0),          // 69: teahouse.v1.Ending
-	(*wirepb.Bystander)(nil),    // 70: teahouse.v1.Bystander
-	(*linkpb.Arrival)(nil),      // 71: teahouse.link.v1.Arrival
-	(*wirepb.PreviousHand)(nil), // 72: teahouse.v1.PreviousHand
-	(*wirepb.HandInfo)(nil),     // 73: teahouse.v1.HandInfo
+	(*Resign)(nil),              // 14: teahouse.table.v1.Resign
+	(*Budget)(nil),              // 15: teahouse.table.v1.Budget
+	(*Step)(nil),                // 16: teahouse.table.v1.Step
+	(*Outcome)(nil),             // 17: teahouse.table.v1.Outcome
+	(*Create)(nil),              // 18: teahouse.table.v1.Create
+	(*Timing)(nil),              // 19: teahouse.table.v1.Timing
+	(*Rounds)(nil),              // 20: teahouse.table.v1.Rounds
+	(*Pinned)(nil),              // 21: teahouse.table.v1.Pinned
+	(*Cover)(nil),               // 22: teahouse.table.v1.Cover
+	(*Clock)(nil),               // 23: teahouse.table.v1.Clock
+	(*TookOver)(nil),            // 24: teahouse.table.v1.TookOver
+	(*Attach)(nil),              // 25: teahouse.table.v1.Attach
+	(*Detach)(nil),              // 26: teahouse.table.v1.Detach
+	(*Move)(nil),                // 27: teahouse.table.v1.Move
+	(*Leave)(nil),               // 28: teahouse.table.v1.Leave
+	(*Deadline)(nil),            // 29: teahouse.table.v1.Deadline
+	(*Bot)(nil),                 // 30: teahouse.table.v1.Bot
+	(*Settled)(nil),             // 31: teahouse.table.v1.Settled
+	(*Freed)(nil),               // 32: teahouse.table.v1.Freed
+	(*Check)(nil),               // 33: teahouse.table.v1.Check
+	(*Void)(nil),                // 34: teahouse.table.v1.Void
+	(*Quarantine)(nil),          // 35: teahouse.table.v1.Quarantine
+	(*Kept)(nil),                // 36: teahouse.table.v1.Kept
+	(*Applied)(nil),             // 37: teahouse.table.v1.Applied
+	(*Deal)(nil),                // 38: teahouse.table.v1.Deal
+	(*Shard)(nil),               // 39: teahouse.table.v1.Shard
+	(*Sleeper)(nil),             // 40: teahouse.table.v1.Sleeper
+	(*Table)(nil),               // 41: teahouse.table.v1.Table
+	(*Roster)(nil),              // 42: teahouse.table.v1.Roster
+	(*Stay)(nil),                // 43: teahouse.table.v1.Stay
+	(*StayNews)(nil),            // 44: teahouse.table.v1.StayNews
+	(*Lineup)(nil),              // 45: teahouse.table.v1.Lineup
+	(*Arrive)(nil),              // 46: teahouse.table.v1.Arrive
+	(*Reported)(nil),            // 47: teahouse.table.v1.Reported
+	(*Bystanders)(nil),          // 48: teahouse.table.v1.Bystanders
+	(*EarlierPrompt)(nil),       // 49: teahouse.table.v1.EarlierPrompt
+	(*Correspondence)(nil),      // 50: teahouse.table.v1.Correspondence
+	(*TurnStart)(nil),           // 51: teahouse.table.v1.TurnStart
+	(*Period)(nil),              // 52: teahouse.table.v1.Period
+	(*Timer)(nil),               // 53: teahouse.table.v1.Timer
+	(*Turn)(nil),                // 54: teahouse.table.v1.Turn
+	(*Seat)(nil),                // 55: teahouse.table.v1.Seat
+	(*Prompt)(nil),              // 56: teahouse.table.v1.Prompt
+	(*Transcript)(nil),          // 57: teahouse.table.v1.Transcript
+	(*Pending)(nil),             // 58: teahouse.table.v1.Pending
+	(*Clocks)(nil),              // 59: teahouse.table.v1.Clocks
+	(*Transfer_Tables)(nil),     // 60: teahouse.table.v1.Transfer.Tables
+	(*linkpb.Forfeit)(nil),      // 61: teahouse.link.v1.Forfeit
+	(*linkpb.Cargo)(nil),        // 62: teahouse.link.v1.Cargo
+	(*linkpb.CreateTable)(nil),  // 63: teahouse.link.v1.CreateTable
+	(*linkpb.OpenSeats)(nil),    // 64: teahouse.link.v1.OpenSeats
+	(wirepb.AutoPlay)(0),        // 65: teahouse.v1.AutoPlay
+	(wirepb.TableAction)(0),     // 66: teahouse.v1.TableAction
+	(*linkpb.MatchClocks)(nil),  // 67: teahouse.link.v1.MatchClocks
+	(*wirepb.ArchiveEntry)(nil), // 68: teahouse.v1.ArchiveEntry
+	(*wirepb.Revealed)(nil),     // 69: teahouse.v1.Revealed
+	(wirepb.Ending)(0),          // 70: teahouse.v1.Ending
+	(*wirepb.Bystander)(nil),    // 71: teahouse.v1.Bystander
+	(*linkpb.Arrival)(nil),      // 72: teahouse.link.v1.Arrival
+	(*wirepb.PreviousHand)(nil), // 73: teahouse.v1.PreviousHand
+	(*wirepb.HandInfo)(nil),     // 74: teahouse.v1.HandInfo
 }
 var file_node_table_tablepb_table_proto_depIdxs = []int32{
-	17, // 0: teahouse.table.v1.Command.create:type_name -> teahouse.table.v1.Create
-	23, // 1: teahouse.table.v1.Command.took_over:type_name -> teahouse.table.v1.TookOver
-	24, // 2: teahouse.table.v1.Command.attach:type_name -> teahouse.table.v1.Attach
-	25, // 3: teahouse.table.v1.Command.detach:type_name -> teahouse.table.v1.Detach
-	26, // 4: teahouse.table.v1.Command.move:type_name -> teahouse.table.v1.Move
-	27, // 5: teahouse.table.v1.Command.leave:type_name -> teahouse.table.v1.Leave
-	28, // 6: teahouse.table.v1.Command.deadline:type_name -> teahouse.table.v1.Deadline
-	29, // 7: teahouse.table.v1.Command.bot:type_name -> teahouse.table.v1.Bot
-	30, // 8: teahouse.table.v1.Command.settled:type_name -> teahouse.table.v1.Settled
-	31, // 9: teahouse.table.v1.Command.freed:type_name -> teahouse.table.v1.Freed
-	37, // 10: teahouse.table.v1.Command.deal:type_name -> teahouse.table.v1.Deal
-	32, // 11: teahouse.table.v1.Command.check:type_name -> teahouse.table.v1.Check
-	33, // 12: teahouse.table.v1.Command.void:type_name -> teahouse.table.v1.Void
-	15, // 13: teahouse.table.v1.Command.step:type_name -> teahouse.table.v1.Step
+	18, // 0: teahouse.table.v1.Command.create:type_name -> teahouse.table.v1.Create
+	24, // 1: teahouse.table.v1.Command.took_over:type_name -> teahouse.table.v1.TookOver
+	25, // 2: teahouse.table.v1.Command.attach:type_name -> teahouse.table.v1.Attach
+	26, // 3: teahouse.table.v1.Command.detach:type_name -> teahouse.table.v1.Detach
+	27, // 4: teahouse.table.v1.Command.move:type_name -> teahouse.table.v1.Move
+	28, // 5: teahouse.table.v1.Command.leave:type_name -> teahouse.table.v1.Leave
+	29, // 6: teahouse.table.v1.Command.deadline:type_name -> teahouse.table.v1.Deadline
+	30, // 7: teahouse.table.v1.Command.bot:type_name -> teahouse.table.v1.Bot
+	31, // 8: teahouse.table.v1.Command.settled:type_name -> teahouse.table.v1.Settled
+	32, // 9: teahouse.table.v1.Command.freed:type_name -> teahouse.table.v1.Freed
+	38, // 10: teahouse.table.v1.Command.deal:type_name -> teahouse.table.v1.Deal
+	33, // 11: teahouse.table.v1.Command.check:type_name -> teahouse.table.v1.Check
+	34, // 12: teahouse.table.v1.Command.void:type_name -> teahouse.table.v1.Void
+	16, // 13: teahouse.table.v1.Command.step:type_name -> teahouse.table.v1.Step
 	13, // 14: teahouse.table.v1.Command.pause:type_name -> teahouse.table.v1.Pause
-	14, // 15: teahouse.table.v1.Command.budget:type_name -> teahouse.table.v1.Budget
+	15, // 15: teahouse.table.v1.Command.budget:type_name -> teahouse.table.v1.Budget
 	12, // 16: teahouse.table.v1.Command.end:type_name -> teahouse.table.v1.End
 	4,  // 17: teahouse.table.v1.Command.saved:type_name -> teahouse.table.v1.Saved
-	60, // 18: teahouse.table.v1.Command.forfeit:type_name -> teahouse.link.v1.Forfeit
+	61, // 18: teahouse.table.v1.Command.forfeit:type_name -> teahouse.link.v1.Forfeit
 	5,  // 19: teahouse.table.v1.Command.restored:type_name -> teahouse.table.v1.Restored
 	6,  // 20: teahouse.table.v1.Command.part:type_name -> teahouse.table.v1.Part
 	7,  // 21: teahouse.table.v1.Command.transfer:type_name -> teahouse.table.v1.Transfer
 	8,  // 22: teahouse.table.v1.Command.thaw:type_name -> teahouse.table.v1.Thaw
-	58, // 23: teahouse.table.v1.Command.clocks:type_name -> teahouse.table.v1.Clocks
-	45, // 24: teahouse.table.v1.Command.arrive:type_name -> teahouse.table.v1.Arrive
-	46, // 25: teahouse.table.v1.Command.reported:type_name -> teahouse.table.v1.Reported
-	47, // 26: teahouse.table.v1.Command.bystanders:type_name -> teahouse.table.v1.Bystanders
-	16, // 27: teahouse.table.v1.Command.outcome:type_name -> teahouse.table.v1.Outcome
-	59, // 28: teahouse.table.v1.Transfer.freeze:type_name -> teahouse.table.v1.Transfer.Tables
-	61, // 29: teahouse.table.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
-	59, // 30: teahouse.table.v1.Transfer.finish:type_name -> teahouse.table.v1.Transfer.Tables
-	40, // 31: teahouse.table.v1.Cargo.tables:type_name -> teahouse.table.v1.Table
-	11, // 32: teahouse.table.v1.Transfers.open:type_name -> teahouse.table.v1.OpenTransfer
-	26, // 33: teahouse.table.v1.Pause.failed:type_name -> teahouse.table.v1.Move
-	29, // 34: teahouse.table.v1.Pause.failed_bot:type_name -> teahouse.table.v1.Bot
-	62, // 35: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
-	18, // 36: teahouse.table.v1.Create.timing:type_name -> teahouse.table.v1.Timing
-	22, // 37: teahouse.table.v1.Timing.clock:type_name -> teahouse.table.v1.Clock
-	21, // 38: teahouse.table.v1.Timing.cover:type_name -> teahouse.table.v1.Cover
-	20, // 39: teahouse.table.v1.Timing.pinned:type_name -> teahouse.table.v1.Pinned
-	19, // 40: teahouse.table.v1.Timing.rounds:type_name -> teahouse.table.v1.Rounds
-	63, // 41: teahouse.table.v1.Rounds.open:type_name -> teahouse.link.v1.OpenSeats
-	1,  // 42: teahouse.table.v1.Clock.late:type_name -> teahouse.table.v1.Clock.Late
-	64, // 43: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
-	65, // 44: teahouse.table.v1.Move.action:type_name -> teahouse.v1.TableAction
-	40, // 45: teahouse.table.v1.Check.checkpoint:type_name -> teahouse.table.v1.Table
-	40, // 46: teahouse.table.v1.Void.table:type_name -> teahouse.table.v1.Table
-	36, // 47: teahouse.table.v1.Kept.commands:type_name -> teahouse.table.v1.Applied
-	10, // 48: teahouse.table.v1.Shard.transfers:type_name -> teahouse.table.v1.Transfers
-	66, // 49: teahouse.table.v1.Shard.clocks:type_name -> teahouse.link.v1.MatchClocks
-	18, // 50: teahouse.table.v1.Table.timing:type_name -> teahouse.table.v1.Timing
-	54, // 51: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
-	0,  // 52: teahouse.table.v1.Table.phase:type_name -> teahouse.table.v1.Phase
-	67, // 53: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
-	57, // 54: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
-	68, // 55: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
-	53, // 56: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
-	34, // 57: teahouse.table.v1.Table.quarantine:type_name -> teahouse.table.v1.Quarantine
-	35, // 58: teahouse.table.v1.Table.kept:type_name -> teahouse.table.v1.Kept
-	51, // 59: teahouse.table.v1.Table.period:type_name -> teahouse.table.v1.Period
-	69, // 60: teahouse.table.v1.Table.ending:type_name -> teahouse.v1.Ending
-	49, // 61: teahouse.table.v1.Table.correspondence:type_name -> teahouse.table.v1.Correspondence
-	41, // 62: teahouse.table.v1.Table.roster:type_name -> teahouse.table.v1.Roster
-	54, // 63: teahouse.table.v1.Roster.bystanders:type_name -> teahouse.table.v1.Seat
-	54, // 64: teahouse.table.v1.Roster.departed:type_name -> teahouse.table.v1.Seat
-	70, // 65: teahouse.table.v1.Roster.shown:type_name -> teahouse.v1.Bystander
-	43, // 66: teahouse.table.v1.Roster.news:type_name -> teahouse.table.v1.StayNews
-	44, // 67: teahouse.table.v1.Roster.lineups:type_name -> teahouse.table.v1.Lineup
-	42, // 68: teahouse.table.v1.StayNews.stay:type_name -> teahouse.table.v1.Stay
-	71, // 69: teahouse.table.v1.Arrive.arrival:type_name -> teahouse.link.v1.Arrival
-	70, // 70: teahouse.table.v1.Bystanders.shown:type_name -> teahouse.v1.Bystander
-	50, // 71: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
-	13, // 72: teahouse.table.v1.Correspondence.pause:type_name -> teahouse.table.v1.Pause
-	66, // 73: teahouse.table.v1.Correspondence.clocks:type_name -> teahouse.link.v1.MatchClocks
-	72, // 74: teahouse.table.v1.Correspondence.previous:type_name -> teahouse.v1.PreviousHand
-	52, // 75: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
-	52, // 76: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
-	55, // 77: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
-	48, // 78: teahouse.table.v1.Seat.earlier:type_name -> teahouse.table.v1.EarlierPrompt
-	42, // 79: teahouse.table.v1.Seat.stay:type_name -> teahouse.table.v1.Stay
-	73, // 80: teahouse.table.v1.Transcript.hand:type_name -> teahouse.v1.HandInfo
-	54, // 81: teahouse.table.v1.Pending.seats:type_name -> teahouse.table.v1.Seat
-	66, // 82: teahouse.table.v1.Clocks.orders:type_name -> teahouse.link.v1.MatchClocks
-	83, // [83:83] is the sub-list for method output_type
-	83, // [83:83] is the sub-list for method input_type
-	83, // [83:83] is the sub-list for extension type_name
-	83, // [83:83] is the sub-list for extension extendee
-	0,  // [0:83] is the sub-list for field type_name
+	59, // 23: teahouse.table.v1.Command.clocks:type_name -> teahouse.table.v1.Clocks
+	46, // 24: teahouse.table.v1.Command.arrive:type_name -> teahouse.table.v1.Arrive
+	47, // 25: teahouse.table.v1.Command.reported:type_name -> teahouse.table.v1.Reported
+	48, // 26: teahouse.table.v1.Command.bystanders:type_name -> teahouse.table.v1.Bystanders
+	14, // 27: teahouse.table.v1.Command.resign:type_name -> teahouse.table.v1.Resign
+	17, // 28: teahouse.table.v1.Command.outcome:type_name -> teahouse.table.v1.Outcome
+	60, // 29: teahouse.table.v1.Transfer.freeze:type_name -> teahouse.table.v1.Transfer.Tables
+	62, // 30: teahouse.table.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
+	60, // 31: teahouse.table.v1.Transfer.finish:type_name -> teahouse.table.v1.Transfer.Tables
+	41, // 32: teahouse.table.v1.Cargo.tables:type_name -> teahouse.table.v1.Table
+	11, // 33: teahouse.table.v1.Transfers.open:type_name -> teahouse.table.v1.OpenTransfer
+	27, // 34: teahouse.table.v1.Pause.failed:type_name -> teahouse.table.v1.Move
+	30, // 35: teahouse.table.v1.Pause.failed_bot:type_name -> teahouse.table.v1.Bot
+	63, // 36: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
+	19, // 37: teahouse.table.v1.Create.timing:type_name -> teahouse.table.v1.Timing
+	23, // 38: teahouse.table.v1.Timing.clock:type_name -> teahouse.table.v1.Clock
+	22, // 39: teahouse.table.v1.Timing.cover:type_name -> teahouse.table.v1.Cover
+	21, // 40: teahouse.table.v1.Timing.pinned:type_name -> teahouse.table.v1.Pinned
+	20, // 41: teahouse.table.v1.Timing.rounds:type_name -> teahouse.table.v1.Rounds
+	64, // 42: teahouse.table.v1.Rounds.open:type_name -> teahouse.link.v1.OpenSeats
+	1,  // 43: teahouse.table.v1.Clock.late:type_name -> teahouse.table.v1.Clock.Late
+	65, // 44: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
+	66, // 45: teahouse.table.v1.Move.action:type_name -> teahouse.v1.TableAction
+	41, // 46: teahouse.table.v1.Check.checkpoint:type_name -> teahouse.table.v1.Table
+	41, // 47: teahouse.table.v1.Void.table:type_name -> teahouse.table.v1.Table
+	37, // 48: teahouse.table.v1.Kept.commands:type_name -> teahouse.table.v1.Applied
+	10, // 49: teahouse.table.v1.Shard.transfers:type_name -> teahouse.table.v1.Transfers
+	67, // 50: teahouse.table.v1.Shard.clocks:type_name -> teahouse.link.v1.MatchClocks
+	19, // 51: teahouse.table.v1.Table.timing:type_name -> teahouse.table.v1.Timing
+	55, // 52: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
+	0,  // 53: teahouse.table.v1.Table.phase:type_name -> teahouse.table.v1.Phase
+	68, // 54: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
+	58, // 55: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
+	69, // 56: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
+	54, // 57: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
+	35, // 58: teahouse.table.v1.Table.quarantine:type_name -> teahouse.table.v1.Quarantine
+	36, // 59: teahouse.table.v1.Table.kept:type_name -> teahouse.table.v1.Kept
+	52, // 60: teahouse.table.v1.Table.period:type_name -> teahouse.table.v1.Period
+	70, // 61: teahouse.table.v1.Table.ending:type_name -> teahouse.v1.Ending
+	50, // 62: teahouse.table.v1.Table.correspondence:type_name -> teahouse.table.v1.Correspondence
+	42, // 63: teahouse.table.v1.Table.roster:type_name -> teahouse.table.v1.Roster
+	55, // 64: teahouse.table.v1.Roster.bystanders:type_name -> teahouse.table.v1.Seat
+	55, // 65: teahouse.table.v1.Roster.departed:type_name -> teahouse.table.v1.Seat
+	71, // 66: teahouse.table.v1.Roster.shown:type_name -> teahouse.v1.Bystander
+	44, // 67: teahouse.table.v1.Roster.news:type_name -> teahouse.table.v1.StayNews
+	45, // 68: teahouse.table.v1.Roster.lineups:type_name -> teahouse.table.v1.Lineup
+	43, // 69: teahouse.table.v1.StayNews.stay:type_name -> teahouse.table.v1.Stay
+	72, // 70: teahouse.table.v1.Arrive.arrival:type_name -> teahouse.link.v1.Arrival
+	71, // 71: teahouse.table.v1.Bystanders.shown:type_name -> teahouse.v1.Bystander
+	51, // 72: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
+	13, // 73: teahouse.table.v1.Correspondence.pause:type_name -> teahouse.table.v1.Pause
+	67, // 74: teahouse.table.v1.Correspondence.clocks:type_name -> teahouse.link.v1.MatchClocks
+	73, // 75: teahouse.table.v1.Correspondence.previous:type_name -> teahouse.v1.PreviousHand
+	53, // 76: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
+	53, // 77: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
+	56, // 78: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
+	49, // 79: teahouse.table.v1.Seat.earlier:type_name -> teahouse.table.v1.EarlierPrompt
+	43, // 80: teahouse.table.v1.Seat.stay:type_name -> teahouse.table.v1.Stay
+	74, // 81: teahouse.table.v1.Transcript.hand:type_name -> teahouse.v1.HandInfo
+	55, // 82: teahouse.table.v1.Pending.seats:type_name -> teahouse.table.v1.Seat
+	67, // 83: teahouse.table.v1.Clocks.orders:type_name -> teahouse.link.v1.MatchClocks
+	84, // [84:84] is the sub-list for method output_type
+	84, // [84:84] is the sub-list for method input_type
+	84, // [84:84] is the sub-list for extension type_name
+	84, // [84:84] is the sub-list for extension extendee
+	0,  // [0:84] is the sub-list for field type_name
 }
 
 func init() { file_node_table_tablepb_table_proto_init() }
@@ -6412,6 +6520,7 @@ func file_node_table_tablepb_table_proto_init() {
 		(*Command_Arrive)(nil),
 		(*Command_Reported)(nil),
 		(*Command_Bystanders)(nil),
+		(*Command_Resign)(nil),
 	}
 	file_node_table_tablepb_table_proto_msgTypes[5].OneofWrappers = []any{
 		(*Transfer_Freeze)(nil),
@@ -6424,7 +6533,7 @@ func file_node_table_tablepb_table_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_node_table_tablepb_table_proto_rawDesc), len(file_node_table_tablepb_table_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   58,
+			NumMessages:   59,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

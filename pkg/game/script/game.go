@@ -67,7 +67,7 @@ func build(d Description) (g *Game, err error) {
 	case d.IncrementMS < 0 || d.IncrementMS > day:
 		return nil, fmt.Errorf("script: increment_ms is %d, want 0 to %d", d.IncrementMS, day)
 	}
-	d.Warnings = nil
+	d.Warnings, d.Checks = nil, false
 	type none = struct{}
 	def := typed.Game[none, none, none]{
 		Name: d.Name, Version: d.Version, MinSeats: d.MinSeats, MaxSeats: d.MaxSeats, Scoring: d.scoring(),

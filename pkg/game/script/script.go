@@ -59,6 +59,9 @@ type Description struct {
 	Timeout      bool     `json:"timeout,omitempty"`
 	Resign       bool     `json:"resign,omitempty"`
 
+	// Checks says that the worker answers the check request. A table does not keep it.
+	Checks bool `json:"check,omitempty"`
+
 	Declaration
 	// Warnings are likely mistakes in the script, for its author. A table does not keep them.
 	Warnings []string `json:"warnings,omitempty"`
@@ -115,6 +118,7 @@ const (
 	Bot      Op = "bot"
 	Expire   Op = "expire"
 	Validate Op = "validate"
+	check    Op = "check"    // returns the position of a state, unchanged
 	Conclude Op = "conclude" // an action of its own, or part of the task that ends a hand
 )
 
@@ -123,6 +127,7 @@ const (
 type Request struct {
 	Table string `json:"-"` // for the log
 	Build string `json:"-"` // of the table's description; a Worker that lacks it uses its current one
+	Trial bool   `json:"-"` // no player waits for it, and its failure is no failure of a table
 
 	Op      Op              `json:"op"`
 	Seats   int             `json:"seats"`

@@ -27,6 +27,10 @@ type engine interface {
 	conclude(t Table, state json.RawMessage, cutShort bool) (turns.Conclusion, error)
 	// afterHand calls Game.AfterHand.
 	afterHand(t Table, state json.RawMessage, e game.Ending) (game.Conclusion, error)
+	// reencode returns a state after decoding and encoding it, or nil if that fails.
+	reencode(state json.RawMessage) json.RawMessage
+	// compare compares a state that another build may have encoded with one of this build.
+	compare(stored, computed json.RawMessage) turns.Difference
 	// lists reports whether a prompt allows a move.
 	lists(p prompt, move json.RawMessage) bool
 	// think returns a bot's move.

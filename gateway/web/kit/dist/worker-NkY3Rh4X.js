@@ -237,6 +237,7 @@ function description(game, found = findFunctions(game)) {
 	});
 	return JSON.stringify({
 		protocol: 1,
+		check: true,
 		...Object.fromEntries(settings.map((name) => [snakeCase(name), game[name]])),
 		options: Object.entries(game.options ?? {}).map(([key, option]) => ({
 			key,
@@ -312,6 +313,7 @@ async function perform(game, found, request) {
 		}
 	};
 	if (op === "setup") return position(game, found, seats, await game.setup(table));
+	if (op === "check") return position(game, found, seats, state, undefinedAsNull);
 	if (op === "conclude" && found.has.afterHand) return outcome(seats, await game.afterHand(table, state, endingOf(request)));
 	if (op === "conclude") return conclusion(game, found, table, state, !!request.cut_short);
 	if (op === "bot" && game.bot) return `"move":${encode("move", await game.bot(request.view, request.moves ?? [], table.random))}`;
@@ -366,11 +368,11 @@ async function finishedSeats(game, seats, state) {
 	for (let seat = 0; seat < seats; seat++) if (await game.finished(state, seat)) finished.push(seat);
 	return finished;
 }
-async function encodeViews(game, seats, state) {
+async function encodeViews(game, seats, state, replacer) {
 	const saved = encode("state", state);
 	const views = [];
 	for (let seat = -1; seat < seats; seat++) {
-		const text = encode("view", await game.view(JSON.parse(saved), seat));
+		const text = encode("view", await game.view(JSON.parse(saved), seat), replacer);
 		if (text[0] !== "{") throw new TypeError(`the view of seat ${seat} must be an object`);
 		views.push(text);
 	}
@@ -380,9 +382,9 @@ async function encodeViews(game, seats, state) {
 		views
 	};
 }
-async function position(game, found, seats, state) {
+async function position(game, found, seats, state, replacer) {
 	if (typeof state !== "object" || state === null) throw new TypeError(`setup must return an object or an array, not ${inspect(state)}`);
-	const texts = game.encode?.(state) ?? await encodeViews(game, seats, state);
+	const texts = game.encode?.(state) ?? await encodeViews(game, seats, state, replacer);
 	const views = texts.views.map((own) => own === texts.public ? "null" : own);
 	let reply = `"state":${texts.state},"public":${texts.public}`;
 	if (views.some((own) => own !== "null")) reply += `,"views":[${views.join()}]`;
@@ -445,11 +447,13 @@ function terms(name, value, keys) {
 		keep_prompts: !!keepPrompts
 	});
 }
+/** Lets the node tell a view field that has lost its value from one that the view no longer has. */
+var undefinedAsNull = (_, value) => value ?? null;
 /** JSON.stringify for values that survive it unchanged, apart from undefined properties. */
-function encode(name, value) {
+function encode(name, value, replacer) {
 	const problem = notJSON(value);
 	if (problem) throw new TypeError(`${name}${problem}, which JSON cannot hold`);
-	return JSON.stringify(value);
+	return JSON.stringify(value, replacer);
 }
 var MAX_DEPTH = 200;
 /** Returns the path and kind of the first part of value that JSON would change, or "". */

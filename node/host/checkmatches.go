@@ -1,0 +1,130 @@
+package host
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"maps"
+	"slices"
+	"time"
+
+	"teahouse/node/table"
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/script"
+)
+
+const (
+	// checkPage is how many matches one query lists.
+	checkPage = 500
+	// namedFailures is how many failed matches of a game the report names.
+	namedFailures = 5
+	// checkWait is how long the check of one match waits for a worker.
+	checkWait = 30 * time.Second
+)
+
+// errUnchecked is the result for a match whose worker does not have the check request.
+var errUnchecked = errors.New("unchecked")
+
+// checkedGame is one game's part of the report.
+type checkedGame struct {
+	passed, unchecked, failed int
+	failures                  []string
+}
+
+// CheckMatches tries this build's games and the scripts on the checkpoints of a cluster's open correspondence matches, and writes a
+// report to out. It only reads the store. The error says if a match would be paused.
+func (s Scripts) CheckMatches(ctx context.Context, own []game.Game, store game.Checkpoints, cluster string, log *slog.Logger, out io.Writer) (err error) {
+	s.Workers = 1
+	n := &node{cfg: Config{Scripts: s}, log: log}
+	if n.games, err = gamesWith(own, s.Timeout); err != nil {
+		return err
+	}
+	defer n.scripts.Close()
+	if err := n.startScripts(ctx); err != nil {
+		return err
+	}
+	report := make(map[string]*checkedGame)
+	for after := game.TableID(0); ; {
+		page, err := store.OpenMatches(ctx, cluster, after, checkPage)
+		if err != nil {
+			return err
+		}
+		if len(page) == 0 {
+			return writeCheckReport(out, report)
+		}
+		for _, listed := range page {
+			after = listed.Match
+			stored, err := store.Checkpoint(ctx, cluster, listed.Match)
+			if errors.Is(err, game.ErrNotFound) { // it has just finished
+				continue
+			} else if err != nil {
+				return err
+			}
+			name, err := checkMatch(ctx, n.games, stored.State, listed.Match)
+			report[name] = cmp.Or(report[name], new(checkedGame))
+			report[name].add(listed.Table, err)
+		}
+	}
+}
+
+// checkMatch returns the game of a checkpoint, and why these games cannot continue it.
+func checkMatch(ctx context.Context, games map[string]game.Game, state []byte, match game.TableID) (name string, err error) {
+	m, err := table.ReadCheckpoint(state, match)
+	if err != nil {
+		return "(unreadable)", err
+	}
+	name, g := m.GetGame(), games[m.GetGame()]
+	scripted, isScript := g.(*script.Game)
+	switch {
+	case g == nil || isScript != (len(m.GetScript()) > 0):
+		return name, errors.New("this build does not have the game; a script needs --game")
+	case g.Version() < m.GetGameVersion():
+		return name, fmt.Errorf("the match needs version %d, and this build has version %d", m.GetGameVersion(), g.Version())
+	}
+	t, err := table.CheckCheckpoint(g, m)
+	switch {
+	case err != nil || !isScript:
+		return name, err
+	case !scripted.Checks():
+		return name, errUnchecked
+	}
+	ctx, cancel := context.WithTimeout(ctx, checkWait)
+	defer cancel()
+	return name, t.ScriptCheck()(ctx, scripted.Worker())
+}
+
+func (g *checkedGame) add(id game.TableID, err error) {
+	switch {
+	case err == nil:
+		g.passed++
+	case errors.Is(err, errUnchecked):
+		g.unchecked++
+	default:
+		g.failed++
+		if len(g.failures) < namedFailures {
+			g.failures = append(g.failures, fmt.Sprintf("  table %v: %v\n", id, err))
+		}
+	}
+}
+
+func writeCheckReport(out io.Writer, report map[string]*checkedGame) error {
+	text, failed := "", 0
+	for _, name := range slices.Sorted(maps.Keys(report)) {
+		g := report[name]
+		failed += g.failed
+		text += fmt.Sprintf("%s: %d passed, %d failed, %d unchecked\n", name, g.passed, g.failed, g.unchecked)
+		for _, line := range g.failures {
+			text += line
+		}
+		if g.unchecked > 0 {
+			text += "  its worker library cannot check matches; update that\n"
+		}
+	}
+	if _, err := io.WriteString(out, cmp.Or(text, "there are no open matches\n")); err != nil || failed == 0 {
+		return err
+	}
+	return fmt.Errorf("this build cannot continue %d open matches: correct the game before you deploy it", failed)
+}

@@ -1,0 +1,202 @@
+package table
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/panics"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// A build of a Go game checks every hand that another build has stored, before the hand takes a command. A newer build must keep each
+// field of the state and prompt the same seats. If it does not, it is incompatible: the replica stands aside, and stops the rollout.
+// An older build, after a rollback, drops the fields that it lacks or plays the hand again from its record.
+
+// Lineage relates the executable that has computed a hand to this replica's. It decides between builds with the same game version.
+type Lineage uint8
+
+const (
+	// UnknownBuild is that of a log entry from below cluster level 13, or of a node that cannot identify its executable.
+	UnknownBuild Lineage = iota
+	// SameBuild is this executable.
+	SameBuild
+	// OtherBuild is any executable that is not known to be the same or a later one.
+	OtherBuild
+	// LaterBuild came to the shard after this executable had led it.
+	LaterBuild
+)
+
+// foreign reports whether the executable is known to be another one.
+func (l Lineage) foreign() bool { return l >= OtherBuild }
+
+// anotherBuild is the Quarantine.incompatible of an executable that this one has replaced.
+const anotherBuild = math.MaxUint32
+
+// rereader is a hand whose state has fields; see package typed.
+type rereader interface {
+	CompareState(snapshot []byte) (lost, gained, changed string)
+	Active(seat int) bool
+	Reencode()
+}
+
+// direction returns 1 if this build comes after the one with the given game version and lineage, -1 if before, and otherwise 0.
+func (t *Table) direction(version uint32, from Lineage) int {
+	byLineage := [...]int{OtherBuild: 1, LaterBuild: -1}
+	return cmp.Or(cmp.Compare(buildOf(t.game), max(version, 1)), byLineage[from])
+}
+
+// blameBuild attributes a pinned table's quarantine to this build, if that comes after a build that could play the table.
+func (t *Table) blameBuild(able uint32, from Lineage) {
+	own := &t.supervision
+	if !t.Pinned() || !own.found || t.Incompatible() || t.direction(able, from) <= 0 {
+		return
+	}
+	own.quarantine.Incompatible = buildOf(t.game)
+	own.fault = &Fault{Why: string(own.quarantine.GetWhy()), Diverged: own.fault != nil && own.fault.Diverged, Incompatible: true}
+}
+
+// blameForCheck is blameBuild for the build of the leader that has logged a Check. Below cluster level 13, a match is assumed to come
+// from another executable: stopping a rollout in vain costs less than pausing the match.
+func (t *Table) blameForCheck(c *tablepb.Check) {
+	from := t.cmd.leader
+	if from == UnknownBuild && t.Correspondence() {
+		from = OtherBuild
+	}
+	if c.GetBuild() != 0 {
+		t.blameBuild(c.GetBuild(), from)
+	}
+}
+
+// misfit says why a restored hand is not the one that was stored, or returns "". onlyDrops means that it merely lacks a field.
+func (t *Table) misfit(h game.Hand) (why string, onlyDrops bool) {
+	r, hasFields := h.(rereader)
+	var lost, gained, changed string
+	if hasFields {
+		lost, gained, changed = r.CompareState(nil)
+	}
+	samePrompts := true
+	for i, s := range t.seats {
+		prompted := h.Prompt(i).Serial != 0
+		active := prompted
+		if hasFields {
+			active = r.Active(i)
+		}
+		samePrompts = samePrompts && active == prompted && prompted == (s.Prompt.Serial != 0)
+	}
+	switch {
+	case changed != "":
+		return fmt.Sprintf("this build reads another value from the state field %.64q", changed), false
+	case lost != "":
+		return fmt.Sprintf("this build lacks the state field %.64q", lost), gained == "" && samePrompts
+	case !samePrompts:
+		return "this build prompts other seats", false
+	}
+	return "", false
+}
+
+// checkHand checks the open hand of a table that has just been restored from the given message.
+func (t *Table) checkHand(m *tablepb.Table, from Lineage) {
+	direction := t.direction(m.GetToldVersion(), from)
+	if direction == 0 || !t.Pinned() || t.play == nil || t.phase != tablepb.Phase_PLAYING {
+		return
+	}
+	err := panics.Try(func() error {
+		why, onlyDrops := t.misfit(t.play)
+		switch earlierVersion := t.game.Version() < m.GetToldVersion(); {
+		case why == "":
+			return nil
+		case direction > 0:
+			return errors.New(why)
+		case onlyDrops && earlierVersion:
+			t.play.(rereader).Reencode()
+			return nil
+		}
+		h, err := t.playAgain()
+		if err != nil {
+			return fmt.Errorf("%s, and %w", why, err)
+		}
+		t.play = h
+		t.recallPrompts()
+		return nil
+	})
+	if err == nil {
+		return
+	}
+	t.game = standIn{name: t.game.Name(), version: t.version, seats: sizeOf(t.timing, len(t.seats)), pinned: t.timing.GetPinned(), build: t.game.Version()}
+	t.isolate(err.Error())
+	t.supervision.quarantine.Following = true
+	t.supervision.fault = &Fault{Why: err.Error()}
+}
+
+// errOtherCourse has no details, which might show hidden state.
+var errOtherCourse = errors.New("the hand's moves lead to other turns in this build")
+
+// playAgain returns the open hand as this build computes it from the record.
+func (t *Table) playAgain() (game.Hand, error) {
+	archive := encode(&wirepb.HandArchive{
+		Version: archiveVersion, Table: uint64(t.MatchID()), Hand: t.hand, Snapshot: t.record.deal, Seed: t.record.seed, Entries: t.record.all(),
+	})
+	r, err := newReplayer(archive, func(string) (game.Game, bool) { return t.game, true }, witness{})
+	for err == nil && r.applied < len(r.a.Entries) {
+		_, err = r.next()
+	}
+	samePrompt := func(a, b *seat) bool { return a.Prompt.Serial == b.Prompt.Serial && a.Prompt.Number == b.Prompt.Number }
+	if err != nil || r.t.phase != tablepb.Phase_PLAYING || !slices.EqualFunc(r.t.seats, t.seats, samePrompt) {
+		return nil, errOtherCourse
+	}
+	return r.t.play, nil
+}
+
+// adoptState continues from the leader's state after a Check in which only the states differ, so that no state of this build's
+// own making outlives a rollback. An older build that cannot read the leader's state keeps its own.
+func (t *Table) adoptState(c *tablepb.Check) {
+	if len(c.GetState()) == 0 || t.play == nil || t.phase != tablepb.Phase_PLAYING {
+		return
+	}
+	newer := t.direction(c.GetBuild(), t.cmd.leader) > 0
+	bothFresh := !t.supervision.inherited && !c.GetInherited()
+	mustAgree := newer && bothFresh && c.GetBuild() == t.game.Version()
+	err := panics.Try(func() error {
+		h, err := t.game.Restore(c.GetState())
+		if err != nil {
+			return errors.New(rejectedState)
+		}
+		if why, _ := t.misfit(h); why != "" {
+			return errors.New(why)
+		}
+		if own, hasFields := t.play.(rereader); hasFields && mustAgree {
+			if _, _, changed := own.CompareState(c.GetState()); changed != "" {
+				return fmt.Errorf("this build computes another value for the state field %.64q, and has the same version", changed)
+			}
+		}
+		t.play, t.supervision.inherited = h, true
+		t.recallPrompts()
+		return nil
+	})
+	if err != nil && newer {
+		t.diverge(err.Error())
+	}
+}
+
+// CheckCheckpoint says why a Go game cannot continue the match of a decoded checkpoint, or returns nil. Beyond what a replica checks
+// when it restores the match, it plays the open hand again, as a replica does that has the moves in its log. g may be nil.
+func CheckCheckpoint(g game.Game, m *tablepb.Table) (*Table, error) {
+	t, err := Stored{Head: m, From: OtherBuild}.Table(func(string) (game.Game, bool) { return g, g != nil })
+	switch {
+	case err != nil: // its text may show hidden state
+		return nil, fmt.Errorf("version %d of the game cannot read the match", buildOf(g))
+	case t.Quarantined():
+		return nil, errors.New(string(t.supervision.quarantine.GetWhy()))
+	case t.Scripted() || t.phase != tablepb.Phase_PLAYING:
+		return t, nil
+	}
+	return t, panics.Try(func() error {
+		_, err := t.playAgain()
+		return err
+	})
+}

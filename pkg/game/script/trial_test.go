@@ -1,0 +1,83 @@
+package script
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"strings"
+	"testing"
+
+	"teahouse/pkg/game"
+)
+
+// replying is a worker that answers with one position, which change may alter.
+type replying struct{ change func(*Request, *Reply) error }
+
+func (replying) Describe() *Description {
+	return &Description{Protocol: 1, Name: "g", MinSeats: 2, Moves: true, Checks: true}
+}
+
+func (w replying) Call(_ context.Context, r *Request) (*Reply, error) {
+	reply := &Reply{Position: Position{
+		State: []byte(`{}`), Public: []byte(`{"pile":2}`), Views: []json.RawMessage{nil, []byte(`{"card":7}`)},
+		Active: []int{1}, Moves: []json.RawMessage{nil, []byte(`[5]`)},
+	}}
+	return reply, w.change(r, reply)
+}
+
+func TestCheckOfAStoredPosition(t *testing.T) {
+	public := func(view string) func(*Request, *Reply) error {
+		return func(_ *Request, reply *Reply) error { reply.Public = []byte(view); return nil }
+	}
+	onMove := func(reject *string, err error) func(*Request, *Reply) error {
+		return func(r *Request, reply *Reply) error {
+			if r.Op != Move || r.Seat != 1 || string(r.Move) != "5" || !r.Trial {
+				return nil
+			}
+			reply.Reject = reject
+			return err
+		}
+	}
+	first := replying{public(`{"pile":2}`)}
+	g, err := New(first)
+	if err != nil || !g.Checks() || strings.Contains(string(g.Encoded()), "check") {
+		t.Fatalf("%s, %v", g.Encoded(), err)
+	}
+	dealt, _ := g.Deal(game.Setup{Rules: []byte(`{}`)})
+	h := dealt.(*Hand)
+	if err := h.Check("")(t.Context(), nil); err != nil {
+		t.Errorf("before the setup: %v", err)
+	}
+	r, err := h.Task("", Action{Op: Setup}, nil).Run(t.Context(), first)
+	if _, failed := h.Install(Action{Op: Setup}, r.Delta, r.State); err != nil || failed != nil {
+		t.Fatal(err, failed)
+	}
+	calls := 0
+	for name, c := range map[string]struct {
+		change func(*Request, *Reply) error
+		want   string
+	}{
+		"new view field":          {public(`{"pile":2,"left":4}`), ""},
+		"rollback of a new field": {public(`{"winner":null}`), ""},
+		"other value":             {public(`{"pile":null}`), `"pile"`},
+		"renamed view field":      {public(`{"heap":0}`), `"pile"`},
+		"a seat's view":           {func(_ *Request, r *Reply) error { r.Views[1] = []byte(`{"card":0}`); return nil }, `"card"`},
+		"other seat":              {func(_ *Request, r *Reply) error { r.Active = []int{0}; return nil }, "other seats"},
+		"exception":               {func(*Request, *Reply) error { return ErrException }, "exception"},
+		"failing move":            {onMove(nil, ErrException), "listed move"},
+		"rejected move":           {onMove(new("no"), nil), ""},
+		"view with a clock": {func(_ *Request, r *Reply) error {
+			calls++
+			r.Public, _ = json.Marshal(map[string]int{"pile": 9 + calls})
+			return nil
+		}, ""},
+	} {
+		err := h.Check("")(t.Context(), replying{c.change})
+		if fails := c.want != ""; fails != errors.Is(err, ErrFailed) || fails != (err != nil) || fails && !strings.Contains(err.Error(), c.want) {
+			t.Errorf("%s: %v, want %q", name, err, c.want)
+		}
+	}
+	if err := h.Check("")(t.Context(), replying{onMove(nil, ErrUnavailable)}); !errors.Is(err, ErrUnavailable) {
+		t.Errorf("without a worker: %v", err)
+	}
+}
