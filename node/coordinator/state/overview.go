@@ -181,7 +181,7 @@ func (o *Overview) Reply() *wirepb.ListReply {
 			if !o.playable[mode.GetGame()] {
 				continue
 			}
-			key := queueconfig.ModeKey{q.GetName(), mode.GetName()}
+			key := queueconfig.ModeKey{Queue: q.GetName(), Mode: mode.GetName()}
 			// At level 1 players can ask for what is not offered.
 			lines := slices.DeleteFunc(forming[key], func(f *wirepb.Forming) bool {
 				return !slices.Contains(q.GetStakes(), f.Stake) || !queueconfig.OffersHands(q, mode, f.Hands)
@@ -190,7 +190,7 @@ func (o *Overview) Reply() *wirepb.ListReply {
 				return cmp.Or(cmp.Compare(a.Stake, b.Stake), cmp.Compare(a.Hands, b.Hands))
 			})
 			for _, f := range lines {
-				f.WaitMs = o.expected(queueconfig.Key{key, f.Stake, f.Hands}, 1, info.BotsAfterMs)
+				f.WaitMs = o.expected(queueconfig.Key{ModeKey: key, Stake: f.Stake, Hands: f.Hands}, 1, info.BotsAfterMs)
 			}
 			declared := o.declared[mode.GetGame()]
 			help := declared.GetHelp()
