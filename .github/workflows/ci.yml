@@ -1,26 +1,45 @@
-# Runs .ci/run. GitHub's runners have cgroup v2, so the steps "containers" and "machines" skip there, and the log says so.
+# Runs the steps of .ci/run as parallel jobs, and every night the checks of .ci/long. GitHub's runners have only cgroup v2, so the
+# tests on container engines and on systemd skip there, and the log says so.
 name: CI
 on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 2 * * *"
   workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
   ci:
+    name: ${{ matrix.steps }}
+    if: github.event_name != 'schedule'
+    strategy:
+      fail-fast: false
+      matrix:
+        steps:
+          - generated charts client eslint python
+          - quick slow
+          - lint compatible
+          - race
+          - fuzz disks planted
+          - systems
+          - browser
+          - shipped csharp smoke containers machines
     runs-on: ubuntu-latest
-    timeout-minutes: 180
-    container:
+    timeout-minutes: 90
+    container: &container
       image: golang:1.26-bookworm # .ci/setup.sh installs Debian 12's packages as root
       options: --privileged --init # for the tests that create namespaces and mounts
-    steps:
+    env:
+      COMMAND: .ci/run ${{ matrix.steps }}
+    steps: &steps
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0 # the compatibility checks build earlier releases
@@ -32,4 +51,18 @@ jobs:
         with:
           init-shell: none
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: bash .ci/run
+      - run: sh -c "bash $COMMAND"
+
+  long:
+    name: long ${{ matrix.check }}
+    if: github.event_name == 'schedule'
+    strategy:
+      fail-fast: false
+      matrix:
+        check: [simulate, properties, match, term, scale, crowd, sleeping, lobby, lossy, browser, flakes, volume, race, fuzz, release]
+    runs-on: ubuntu-latest
+    timeout-minutes: 240
+    container: *container
+    env:
+      COMMAND: .ci/long all ${{ matrix.check }}
+    steps: *steps
