@@ -68,12 +68,13 @@ func archives(t *testing.T, c *cluster.Client) (found packs.Stats) {
 	return found
 }
 
-// TestOldArchivesMove begins with what an earlier build left in the database, and kills the node that moves it: every hand is in the nodes' own store
-// afterwards, and replays.
+// TestOldArchivesMove begins with what the first and the last release left in the database, and kills the node that moves it. Every hand
+// must then be in the nodes' own store, and replay. TestFixturesRead reads the databases of the releases between them.
 func TestOldArchivesMove(t *testing.T) {
 	slow(t)
 	t.Parallel()
-	eachFixture(t, func(t *testing.T, file string) {
+	list := releases(t)
+	test := func(t *testing.T, file string) {
 		f, began := unpackFixture(t, file), time.Now()
 		l := lossy{t, start(t, cluster.Config{Nodes: 3, Data: f.data, Sync: true, KeepLog: 1 << 20, ArchiveAfter: time.Second, Executable: alias(t, withQuiz)}), f.data}
 		k := newKeeper(l)
@@ -117,7 +118,10 @@ func TestOldArchivesMove(t *testing.T) {
 			}
 		}
 		t.Logf("%d hands; %d packs were read", len(hands), found.Stats().Read)
-	})
+	}
+	for _, r := range []release{list[0], list[len(list)-1]} {
+		t.Run(r.name, func(t *testing.T) { test(t, r.fixture()) })
+	}
 }
 
 // TestArchivesLeaveTheDatabase has a store that is away when a hand is settled: it costs a backlog and nothing else, and players read their hand
