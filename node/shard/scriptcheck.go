@@ -233,10 +233,10 @@ func (s *Shard) checkMatch(ctx context.Context, id game.TableID) error {
 	err := script.ErrUnavailable
 	if w := s.cfg.worker(gameVersion{f.Game, f.Version}); w != nil {
 		s.mu.Lock()
-		check := s.state.ScriptCheck(id)
+		trial := s.state.ScriptCheck(id)
 		s.mu.Unlock()
 		ctx, cancel := context.WithTimeout(ctx, workerWait)
-		err = check(ctx, w)
+		err = trial()(ctx, w)
 		cancel()
 	}
 	if errors.Is(err, script.ErrUnavailable) || ctx.Err() != nil {

@@ -1,7 +1,6 @@
 package table
 
 import (
-	"context"
 	"encoding/json"
 	"slices"
 
@@ -93,13 +92,8 @@ func (t *Table) Probe() *script.Task {
 	return nil
 }
 
-// ScriptCheck returns script.Hand.Check for the open hand, or a function that finds nothing wrong.
-func (t *Table) ScriptCheck() func(context.Context, script.Worker) error {
-	if h := t.scriptedHand(); h != nil {
-		return h.Check(t.MatchID().String())
-	}
-	return func(context.Context, script.Worker) error { return nil }
-}
+// ScriptCheck returns the trial of a scripted table's open hand. Any other table passes.
+func (t *Table) ScriptCheck() script.Trial { return t.scriptedHand().Check(t.MatchID().String()) }
 
 // Control returns a task that tells a broken script from a malformed move, after a seat's unlisted move has caused an exception. It
 // makes a move that the script has listed for the seat. Without a list it repeats the hand's last accepted move, which a working script

@@ -2,7 +2,6 @@ package state
 
 import (
 	"cmp"
-	"context"
 	"unique"
 
 	"teahouse/node/table"
@@ -56,12 +55,14 @@ func pausedInLog(t *table.Table) bool {
 	return t.Paused()
 }
 
-// ScriptCheck is table.Table.ScriptCheck. A sleeping match stays encoded, and the result decodes a copy when it is called.
-func (st *State) ScriptCheck(id game.TableID) func(context.Context, script.Worker) error {
+// ScriptCheck returns a function that gives table.Table.ScriptCheck as of now. It may be called while the state changes, so that
+// decoding a sleeping match holds up no other table.
+func (st *State) ScriptCheck(id game.TableID) func() script.Trial {
 	if s := st.sleepers[id]; s != nil {
-		return func(ctx context.Context, w script.Worker) error { return s.Wake(st.games.find).ScriptCheck()(ctx, w) }
+		return func() script.Trial { return s.Wake(st.games.find).ScriptCheck() }
 	}
-	return cmp.Or(st.tables[id], new(table.Table)).ScriptCheck()
+	trial := cmp.Or(st.tables[id], new(table.Table)).ScriptCheck()
+	return func() script.Trial { return trial }
 }
 
 // Describe returns a table's facts and table.Table.Guests, without decoding it. The caller must not modify the players.

@@ -13,11 +13,14 @@ import (
 // Checks reports whether the game's worker answers the request that Hand.Check needs.
 func (g *Game) Checks() bool { return g.worker != nil && g.worker.Describe().Checks }
 
-// Check returns a function that asks a worker whether its script continues the hand from the current position, which another
-// release may have computed. The script must prompt the same seats, reproduce the views, and not fail on a listed move. The function
-// stays valid while the hand changes. Its error wraps ErrUnavailable or ErrFailed, and quotes no value.
-func (h *Hand) Check(table string) func(context.Context, Worker) error {
-	if h.raw == nil || h.turn.Frame.Scores != nil {
+// Trial asks a worker whether its script continues a hand from a position that another release may have computed. The script must
+// prompt the same seats, reproduce the views, and not fail on a listed move. The error wraps ErrUnavailable or ErrFailed, and quotes
+// no value.
+type Trial func(context.Context, Worker) error
+
+// Check returns the trial of the current position, which stays valid while the hand changes. h may be nil.
+func (h *Hand) Check(table string) Trial {
+	if h == nil || h.raw == nil || h.turn.Frame.Scores != nil {
 		return func(context.Context, Worker) error { return nil }
 	}
 	t := h.Task(table, Action{Op: check}, nil)
