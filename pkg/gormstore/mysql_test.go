@@ -62,6 +62,7 @@ func TestMySQL(t *testing.T) {
 	t.Run("UpAndDown", func(t *testing.T) { testUpAndDown(t, fresh(t)) })
 	t.Run("EarlierStays", func(t *testing.T) { testEarlierStays(t, fresh(t)) })
 	t.Run("EarlierDumps", func(t *testing.T) { testEarlierDumps(t, fresh(t)) })
+	t.Run("ArrivalDuringVoid", func(t *testing.T) { testArrivalDuringVoid(t, fresh(t)) })
 	t.Run("Reference", func(t *testing.T) { testReference(t, fresh(t)) })
 	t.Run("KilledWhileDeleting", func(t *testing.T) { testKilledWhileDeleting(t, service(t)) })
 	t.Run("LargestRecords", func(t *testing.T) { testLargestRecords(t, fresh(t)) })

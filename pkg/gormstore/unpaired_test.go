@@ -181,3 +181,21 @@ func TestStaysAndChallengesAfterARestore(t *testing.T) {
 		}
 	}
 }
+
+// testArrivalDuringVoid commits an arrival only after the void of its table has begun.
+func testArrivalDuringVoid(t *testing.T, dsn string) {
+	s, db := withWebhooks(t, dsn), look(t, dsn)
+	cashTable{t, s, 1}.record(game.PlayerArrived, 1, 0, game.Stay{Number: 1})
+	expireAll(t, s)
+	row := db.rows(t)["unpaired_events"][0]
+	db.strings(t, "DELETE FROM unpaired_events")
+	tx, err := db.BeginTx(t.Context(), nil)
+	must(t, err)
+	_, err = tx.Exec("INSERT INTO unpaired_events VALUES (?, ?, ?)", row[0], row[1], row[2])
+	must(t, err)
+	committed := make(chan error, 1)
+	time.AfterFunc(300*time.Millisecond, func() { committed <- tx.Commit() })
+	must(t, s.Void(t.Context(), "c", 1))
+	must(t, <-committed)
+	wantDepartures(t, s, "stay 1 of 1 : 0, total 0, hand 0")
+}

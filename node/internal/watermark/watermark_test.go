@@ -127,3 +127,16 @@ func TestDamagedRecord(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 }
+
+func TestUnwritableDirectory(t *testing.T) {
+	data, log := filepath.Join(t.TempDir(), "missing"), new(strings.Builder)
+	w, err := Open(t.Context(), Config{Store: &database{}, Data: data, Disk: "a", Logger: slog.New(slog.NewTextHandler(log, nil))})
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.check(t.Context())
+	w.check(t.Context())
+	if strings.Count(log.String(), "level=WARN") != 1 || w.Behind() != "" {
+		t.Errorf("Behind is %q, and the log has:\n%s", w.Behind(), log)
+	}
+}
