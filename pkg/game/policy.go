@@ -48,6 +48,8 @@ type Policy struct {
 	// Concludes means that the hands are a Concluder that answers every ending. Such a game also sets Carries and EndsRound, and gets
 	// no table below cluster level 13.
 	Concludes bool
+	// RatedWaits makes rated tables follow AbsenceWait, so that no bot plays for a rating. It takes effect from cluster level 13 on.
+	RatedWaits bool
 }
 
 // MostHands returns the longest round at a table whose seats do not change.

@@ -15,6 +15,7 @@ const (
 	LeftAbsent   = "absent"   // the player was disconnected or sat out for too long
 	LeftTimeout  = "timeout"  // the table's rule for a missed deadline is to resign
 	LeftRemoved  = "removed"  // by a host, a backend or a ban
+	LeftMoved    = "moved"    // to another table of the queue, because this one had too few players
 	LeftResigned = "resigned" // from a correspondence match that continues
 	LeftClosed   = "closed"   // the round has ended
 )

@@ -73,6 +73,9 @@ const (
 	Continuity Feature = 13
 	// Endings go through the rules, which can give the places of a round.
 	Endings Feature = Continuity
+	// Returns are the rules for players that leave and return: idle chairs, moves between open tables, the end of auto-play and of
+	// draw offers, and aborts that gain nothing.
+	Returns Feature = Continuity
 )
 
 const (

@@ -114,6 +114,12 @@ export class GameClient<View = unknown, Move = unknown> {
     return this.core.state.table;
   }
 
+  /** Why the player lost the chair at an open table before this login, until the next join. The reasons are those of `Result.unseated`. */
+  get unseated(): { table: bigint; reason: string } | undefined {
+    const { unseated } = this.core.state;
+    return unseated && { table: unseated.table, reason: unseated.reason };
+  }
+
   /** The player's room or party. */
   get room(): Room | undefined {
     return roomOf(this.core.state);
@@ -360,6 +366,11 @@ export class GameClient<View = unknown, Move = unknown> {
 
   sitIn(): Promise<void> {
     return this.#act("sitIn");
+  }
+
+  /** Takes the offer in `table.moveOffered`: gives up the chair and its total. The client attaches to the next table by itself. */
+  changeTable(): Promise<void> {
+    return this.#act("changeTable");
   }
 
   #act(what: TableAct): Promise<void> {

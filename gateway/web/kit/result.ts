@@ -27,6 +27,8 @@ export interface Result<View = unknown> {
   drawn?: boolean;
   /** Why it was voided, as plain text, if the server says. */
   reason?: string;
+  /** Why the player has lost the chair at an open table: "absent", "timeout", "removed", "finished" or "closed". */
+  unseated?: string;
   /** Why the round ended, if the server says. */
   ending?: Ending;
   /** The final public view. */
@@ -54,6 +56,6 @@ export function resultOf(table: TableState): Result {
   return {
     seat: table.seat, standings: standings.sort((a, b) => a.place - b.place), voided,
     ...(reason && { reason }), ...(ending && { ending }), ...(view !== undefined && { view }), ...(unrated && { unrated }),
-    ...(aborted && { aborted }), ...(drawn && table.ended && { drawn }),
+    ...(aborted && { aborted }), ...(drawn && table.ended && { drawn }), ...(table.unseated && { unseated: table.unseated }),
   };
 }

@@ -914,6 +914,7 @@ type Chairs struct {
 	Room           uint32              `protobuf:"varint,3,opt,name=room,proto3" json:"room,omitempty"`                                             // that has it as its private table; 0 = none
 	RefusedUntilMs uint64              `protobuf:"varint,4,opt,name=refused_until_ms,json=refusedUntilMs,proto3" json:"refused_until_ms,omitempty"` // queues send it no player before this log time
 	Over           bool                `protobuf:"varint,5,opt,name=over,proto3" json:"over,omitempty"`                                             // its shard has refused an arrival permanently
+	Attendance     *linkpb.Attendance  `protobuf:"bytes,170,opt,name=attendance,proto3" json:"attendance,omitempty"`                                // the newest report; from level 13 on
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -981,6 +982,13 @@ func (x *Chairs) GetOver() bool {
 		return x.Over
 	}
 	return false
+}
+
+func (x *Chairs) GetAttendance() *linkpb.Attendance {
+	if x != nil {
+		return x.Attendance
+	}
+	return nil
 }
 
 // Stay is a player's time at an open table.
@@ -1067,6 +1075,7 @@ type Lineup struct {
 	Players       []uint64               `protobuf:"varint,2,rep,packed,name=players,proto3" json:"players,omitempty"` // by seat; 0 = a bot
 	Dealer        uint32                 `protobuf:"varint,3,opt,name=dealer,proto3" json:"dealer,omitempty"`          // of the first hand
 	Room          uint32                 `protobuf:"varint,4,opt,name=room,proto3" json:"room,omitempty"`              // as in Chairs
+	Aborted       bool                   `protobuf:"varint,170,opt,name=aborted,proto3" json:"aborted,omitempty"`      // so a rematch repeats it; from level 13 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1127,6 +1136,13 @@ func (x *Lineup) GetRoom() uint32 {
 		return x.Room
 	}
 	return 0
+}
+
+func (x *Lineup) GetAborted() bool {
+	if x != nil {
+		return x.Aborted
+	}
+	return false
 }
 
 // Stalled replaces Members.stalled, and withdraws the unconfirmed creations of these shards.
@@ -1790,9 +1806,10 @@ type OpenMatch struct {
 	Mode  string                 `protobuf:"bytes,5,opt,name=mode,proto3" json:"mode,omitempty"` // after a restore from the database: the queue's first one of the game
 	// Of a backend's match:
 	Owner         string   `protobuf:"bytes,6,opt,name=owner,proto3" json:"owner,omitempty"`
-	Key           string   `protobuf:"bytes,7,opt,name=key,proto3" json:"key,omitempty"`                 // Order.key_text
-	Digest        uint64   `protobuf:"fixed64,8,opt,name=digest,proto3" json:"digest,omitempty"`         // as in Order; 0 after a restore from the database
-	Former        []uint64 `protobuf:"varint,120,rep,packed,name=former,proto3" json:"former,omitempty"` // tables that transfers have taken it from, oldest first; none from before a restore. From level 12 on
+	Key           string   `protobuf:"bytes,7,opt,name=key,proto3" json:"key,omitempty"`                                         // Order.key_text
+	Digest        uint64   `protobuf:"fixed64,8,opt,name=digest,proto3" json:"digest,omitempty"`                                 // as in Order; 0 after a restore from the database
+	Former        []uint64 `protobuf:"varint,120,rep,packed,name=former,proto3" json:"former,omitempty"`                         // tables that transfers have taken it from, oldest first; none from before a restore. From level 12 on
+	RatedUnixMs   uint64   `protobuf:"varint,170,opt,name=rated_unix_ms,json=ratedUnixMs,proto3" json:"rated_unix_ms,omitempty"` // of a rated challenge: as in RatedChallenge. From level 13 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1888,6 +1905,13 @@ func (x *OpenMatch) GetFormer() []uint64 {
 		return x.Former
 	}
 	return nil
+}
+
+func (x *OpenMatch) GetRatedUnixMs() uint64 {
+	if x != nil {
+		return x.RatedUnixMs
+	}
+	return 0
 }
 
 // MatchSeat is a player's place in a correspondence match or ticket.
@@ -5071,9 +5095,13 @@ type Ended struct {
 	Players   []uint64               `protobuf:"varint,2,rep,packed,name=players,proto3" json:"players,omitempty"`
 	Abandoned []uint64               `protobuf:"varint,3,rep,packed,name=abandoned,proto3" json:"abandoned,omitempty"` // from level 6 on
 	// From level 12 on, as in teahouse.link.v1.TableEnded:
-	Tickets       []uint64 `protobuf:"varint,140,rep,packed,name=tickets,proto3" json:"tickets,omitempty"`
-	Continues     bool     `protobuf:"varint,141,opt,name=continues,proto3" json:"continues,omitempty"`
-	AbortedBy     uint64   `protobuf:"varint,142,opt,name=aborted_by,json=abortedBy,proto3" json:"aborted_by,omitempty"`
+	Tickets   []uint64 `protobuf:"varint,140,rep,packed,name=tickets,proto3" json:"tickets,omitempty"`
+	Continues bool     `protobuf:"varint,141,opt,name=continues,proto3" json:"continues,omitempty"`
+	AbortedBy uint64   `protobuf:"varint,142,opt,name=aborted_by,json=abortedBy,proto3" json:"aborted_by,omitempty"`
+	// From level 13 on, likewise:
+	Reasons       []string           `protobuf:"bytes,170,rep,name=reasons,proto3" json:"reasons,omitempty"`
+	Attendance    *linkpb.Attendance `protobuf:"bytes,171,opt,name=attendance,proto3" json:"attendance,omitempty"`
+	Aborters      []*linkpb.Position `protobuf:"bytes,172,rep,name=aborters,proto3" json:"aborters,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5148,6 +5176,27 @@ func (x *Ended) GetAbortedBy() uint64 {
 		return x.AbortedBy
 	}
 	return 0
+}
+
+func (x *Ended) GetReasons() []string {
+	if x != nil {
+		return x.Reasons
+	}
+	return nil
+}
+
+func (x *Ended) GetAttendance() *linkpb.Attendance {
+	if x != nil {
+		return x.Attendance
+	}
+	return nil
+}
+
+func (x *Ended) GetAborters() []*linkpb.Position {
+	if x != nil {
+		return x.Aborters
+	}
+	return nil
 }
 
 // Replace lets a node's new disk replace its previous one, and records the versions that the node's
@@ -6854,10 +6903,11 @@ type Ticket struct {
 	Hands    uint32                 `protobuf:"varint,8,opt,name=hands,proto3" json:"hands,omitempty"`
 	Away     bool                   `protobuf:"varint,9,opt,name=away,proto3" json:"away,omitempty"` // the player is not there now; from level 3 on
 	// From level 6 on:
-	Room          uint32       `protobuf:"varint,10,opt,name=room,proto3" json:"room,omitempty"`            // whose ticket it is; 0 = one player's
-	Others        []uint64     `protobuf:"varint,11,rep,packed,name=others,proto3" json:"others,omitempty"` // players besides the first
-	Play          *RoomPlay    `protobuf:"bytes,12,opt,name=play,proto3" json:"play,omitempty"`             // what a room plays at a table of its own; absent = of the queue
-	Seats         []*MatchSeat `protobuf:"bytes,60,rep,name=seats,proto3" json:"seats,omitempty"`           // of a correspondence ticket, by player; then joined_ms is Unix time. From level 11 on
+	Room          uint32       `protobuf:"varint,10,opt,name=room,proto3" json:"room,omitempty"`                             // whose ticket it is; 0 = one player's
+	Others        []uint64     `protobuf:"varint,11,rep,packed,name=others,proto3" json:"others,omitempty"`                  // players besides the first
+	Play          *RoomPlay    `protobuf:"bytes,12,opt,name=play,proto3" json:"play,omitempty"`                              // what a room plays at a table of its own; absent = of the queue
+	Seats         []*MatchSeat `protobuf:"bytes,60,rep,name=seats,proto3" json:"seats,omitempty"`                            // of a correspondence ticket, by player; then joined_ms is Unix time. From level 11 on
+	MovedFrom     uint64       `protobuf:"varint,170,opt,name=moved_from,json=movedFrom,proto3" json:"moved_from,omitempty"` // the open table that its players have just left; from level 13 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6981,6 +7031,13 @@ func (x *Ticket) GetSeats() []*MatchSeat {
 		return x.Seats
 	}
 	return nil
+}
+
+func (x *Ticket) GetMovedFrom() uint64 {
+	if x != nil {
+		return x.MovedFrom
+	}
+	return 0
 }
 
 // Table is a confirmed table with the players that are bound to it.
@@ -7108,10 +7165,14 @@ type Player struct {
 	Rating        int64    `protobuf:"zigzag64,18,opt,name=rating,proto3" json:"rating,omitempty"`             // as others see it, when he last queued; 0 = not known; from level 7 on
 	Displaced     []uint64 `protobuf:"fixed64,19,rep,packed,name=displaced,proto3" json:"displaced,omitempty"` // devices whose sessions were superseded, newest first; from level 11 on
 	// From level 11 on:
-	MatchKeys     []*MatchKey `protobuf:"bytes,60,rep,name=match_keys,json=matchKeys,proto3" json:"match_keys,omitempty"` // oldest first
-	Revoked       bool        `protobuf:"varint,61,opt,name=revoked,proto3" json:"revoked,omitempty"`                     // family has been revoked
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	MatchKeys []*MatchKey `protobuf:"bytes,60,rep,name=match_keys,json=matchKeys,proto3" json:"match_keys,omitempty"` // oldest first
+	Revoked   bool        `protobuf:"varint,61,opt,name=revoked,proto3" json:"revoked,omitempty"`                     // family has been revoked
+	// From level 13 on:
+	UnseatedTable  uint64          `protobuf:"varint,170,opt,name=unseated_table,json=unseatedTable,proto3" json:"unseated_table,omitempty"` // as in teahouse.v1.Unseated, both
+	UnseatedReason string          `protobuf:"bytes,171,opt,name=unseated_reason,json=unseatedReason,proto3" json:"unseated_reason,omitempty"`
+	Aborted        []*AbortedRound `protobuf:"bytes,172,rep,name=aborted,proto3" json:"aborted,omitempty"` // oldest first
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Player) Reset() {
@@ -7289,6 +7350,27 @@ func (x *Player) GetRevoked() bool {
 		return x.Revoked
 	}
 	return false
+}
+
+func (x *Player) GetUnseatedTable() uint64 {
+	if x != nil {
+		return x.UnseatedTable
+	}
+	return 0
+}
+
+func (x *Player) GetUnseatedReason() string {
+	if x != nil {
+		return x.UnseatedReason
+	}
+	return ""
+}
+
+func (x *Player) GetAborted() []*AbortedRound {
+	if x != nil {
+		return x.Aborted
+	}
+	return nil
 }
 
 // Played is a table of a queue at which a player has sat.
@@ -7860,6 +7942,67 @@ func (x *KeptView) GetView() *View {
 	return nil
 }
 
+// AbortedRound is a position that a player has aborted, and gets again at the next table of the mode.
+type AbortedRound struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Queue         string                 `protobuf:"bytes,1,opt,name=queue,proto3" json:"queue,omitempty"`
+	Mode          string                 `protobuf:"bytes,2,opt,name=mode,proto3" json:"mode,omitempty"`
+	Position      *linkpb.Position       `protobuf:"bytes,3,opt,name=position,proto3" json:"position,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AbortedRound) Reset() {
+	*x = AbortedRound{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AbortedRound) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AbortedRound) ProtoMessage() {}
+
+func (x *AbortedRound) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AbortedRound.ProtoReflect.Descriptor instead.
+func (*AbortedRound) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{80}
+}
+
+func (x *AbortedRound) GetQueue() string {
+	if x != nil {
+		return x.Queue
+	}
+	return ""
+}
+
+func (x *AbortedRound) GetMode() string {
+	if x != nil {
+		return x.Mode
+	}
+	return ""
+}
+
+func (x *AbortedRound) GetPosition() *linkpb.Position {
+	if x != nil {
+		return x.Position
+	}
+	return nil
+}
+
 type TransferStep_Begin struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Source        uint32                 `protobuf:"varint,1,opt,name=source,proto3" json:"source,omitempty"`
@@ -7871,7 +8014,7 @@ type TransferStep_Begin struct {
 
 func (x *TransferStep_Begin) Reset() {
 	*x = TransferStep_Begin{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7883,7 +8026,7 @@ func (x *TransferStep_Begin) String() string {
 func (*TransferStep_Begin) ProtoMessage() {}
 
 func (x *TransferStep_Begin) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7929,7 +8072,7 @@ type TransferStep_Decide struct {
 
 func (x *TransferStep_Decide) Reset() {
 	*x = TransferStep_Decide{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7941,7 +8084,7 @@ func (x *TransferStep_Decide) String() string {
 func (*TransferStep_Decide) ProtoMessage() {}
 
 func (x *TransferStep_Decide) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7975,7 +8118,7 @@ type WhoReply_Player struct {
 
 func (x *WhoReply_Player) Reset() {
 	*x = WhoReply_Player{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7987,7 +8130,7 @@ func (x *WhoReply_Player) String() string {
 func (*WhoReply_Player) ProtoMessage() {}
 
 func (x *WhoReply_Player) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8074,24 +8217,28 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x04body\"6\n" +
 	"\x06Unseat\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x16\n" +
-	"\x06player\x18\x02 \x01(\x04R\x06player\"\xc2\x01\n" +
+	"\x06player\x18\x02 \x01(\x04R\x06player\"\x81\x02\n" +
 	"\x06Chairs\x121\n" +
 	"\x04spec\x18\x01 \x01(\v2\x1d.teahouse.link.v1.CreateTableR\x04spec\x123\n" +
 	"\x05stays\x18\x02 \x03(\v2\x1d.teahouse.coordinator.v1.StayR\x05stays\x12\x12\n" +
 	"\x04room\x18\x03 \x01(\rR\x04room\x12(\n" +
 	"\x10refused_until_ms\x18\x04 \x01(\x04R\x0erefusedUntilMs\x12\x12\n" +
-	"\x04over\x18\x05 \x01(\bR\x04over\"v\n" +
+	"\x04over\x18\x05 \x01(\bR\x04over\x12=\n" +
+	"\n" +
+	"attendance\x18\xaa\x01 \x01(\v2\x1c.teahouse.link.v1.AttendanceR\n" +
+	"attendance\"v\n" +
 	"\x04Stay\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06ticket\x18\x03 \x01(\x04R\x06ticket\x12\x14\n" +
 	"\x05epoch\x18\x04 \x01(\x04R\x05epoch\x12\x18\n" +
-	"\aleaving\x18\x05 \x01(\bR\aleaving\"d\n" +
+	"\aleaving\x18\x05 \x01(\bR\aleaving\"\x7f\n" +
 	"\x06Lineup\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x18\n" +
 	"\aplayers\x18\x02 \x03(\x04R\aplayers\x12\x16\n" +
 	"\x06dealer\x18\x03 \x01(\rR\x06dealer\x12\x12\n" +
-	"\x04room\x18\x04 \x01(\rR\x04room\"!\n" +
+	"\x04room\x18\x04 \x01(\rR\x04room\x12\x19\n" +
+	"\aaborted\x18\xaa\x01 \x01(\bR\aaborted\"!\n" +
 	"\aStalled\x12\x16\n" +
 	"\x06shards\x18\x01 \x03(\rR\x06shards\"\xbc\x01\n" +
 	"\tMatchJoin\x12\x16\n" +
@@ -8144,7 +8291,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\tTransfers\x125\n" +
 	"\x04open\x18\x01 \x03(\v2!.teahouse.coordinator.v1.TransferR\x04open\x12\x12\n" +
 	"\x04last\x18\x02 \x01(\x04R\x04last\x12\x1a\n" +
-	"\bleveling\x18\x03 \x01(\bR\bleveling\"\xed\x01\n" +
+	"\bleveling\x18\x03 \x01(\bR\bleveling\"\x92\x02\n" +
 	"\tOpenMatch\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x14\n" +
 	"\x05table\x18\x02 \x01(\x04R\x05table\x128\n" +
@@ -8154,7 +8301,8 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05owner\x18\x06 \x01(\tR\x05owner\x12\x10\n" +
 	"\x03key\x18\a \x01(\tR\x03key\x12\x16\n" +
 	"\x06digest\x18\b \x01(\x06R\x06digest\x12\x16\n" +
-	"\x06former\x18x \x03(\x04R\x06former\"\x85\x01\n" +
+	"\x06former\x18x \x03(\x04R\x06former\x12#\n" +
+	"\rrated_unix_ms\x18\xaa\x01 \x01(\x04R\vratedUnixMs\"\x85\x01\n" +
 	"\tMatchSeat\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
 	"\x06origin\x18\x02 \x01(\x06R\x06origin\x12\x18\n" +
@@ -8441,7 +8589,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x18\n" +
 	"\arefused\x18\x02 \x01(\bR\arefused\x12\x1c\n" +
 	"\tpermanent\x18\x03 \x01(\bR\tpermanent\x12\x12\n" +
-	"\x04full\x18x \x01(\bR\x04full\"\xaf\x01\n" +
+	"\x04full\x18x \x01(\bR\x04full\"\xc2\x02\n" +
 	"\x05Ended\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x18\n" +
 	"\aplayers\x18\x02 \x03(\x04R\aplayers\x12\x1c\n" +
@@ -8449,7 +8597,12 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\atickets\x18\x8c\x01 \x03(\x04R\atickets\x12\x1d\n" +
 	"\tcontinues\x18\x8d\x01 \x01(\bR\tcontinues\x12\x1e\n" +
 	"\n" +
-	"aborted_by\x18\x8e\x01 \x01(\x04R\tabortedBy\"\x97\x01\n" +
+	"aborted_by\x18\x8e\x01 \x01(\x04R\tabortedBy\x12\x19\n" +
+	"\areasons\x18\xaa\x01 \x03(\tR\areasons\x12=\n" +
+	"\n" +
+	"attendance\x18\xab\x01 \x01(\v2\x1c.teahouse.link.v1.AttendanceR\n" +
+	"attendance\x127\n" +
+	"\baborters\x18\xac\x01 \x03(\v2\x1a.teahouse.link.v1.PositionR\baborters\"\x97\x01\n" +
 	"\aReplace\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
 	"\x06server\x18\x02 \x01(\tR\x06server\x126\n" +
@@ -8644,7 +8797,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\aPending\x125\n" +
 	"\x06create\x18\x01 \x01(\v2\x1d.teahouse.link.v1.CreateTableR\x06create\x129\n" +
 	"\atickets\x18\x02 \x03(\v2\x1f.teahouse.coordinator.v1.TicketR\atickets\x12\x19\n" +
-	"\bsince_ms\x18\x03 \x01(\x04R\asinceMs\"\xec\x02\n" +
+	"\bsince_ms\x18\x03 \x01(\x04R\asinceMs\"\x8c\x03\n" +
 	"\x06Ticket\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06player\x18\x02 \x01(\x04R\x06player\x12\x16\n" +
@@ -8659,7 +8812,9 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	" \x01(\rR\x04room\x12\x16\n" +
 	"\x06others\x18\v \x03(\x04R\x06others\x125\n" +
 	"\x04play\x18\f \x01(\v2!.teahouse.coordinator.v1.RoomPlayR\x04play\x128\n" +
-	"\x05seats\x18< \x03(\v2\".teahouse.coordinator.v1.MatchSeatR\x05seats\"\xdb\x01\n" +
+	"\x05seats\x18< \x03(\v2\".teahouse.coordinator.v1.MatchSeatR\x05seats\x12\x1e\n" +
+	"\n" +
+	"moved_from\x18\xaa\x01 \x01(\x04R\tmovedFrom\"\xdb\x01\n" +
 	"\x05Table\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x18\n" +
 	"\aplayers\x18\x02 \x03(\x04R\aplayers\x12\x14\n" +
@@ -8668,7 +8823,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05owner\x18\x05 \x01(\tR\x05owner\x12\x1c\n" +
 	"\tunwatched\x18\x06 \x01(\bR\tunwatched\x12\x10\n" +
 	"\x03key\x18\a \x01(\tR\x03key\x128\n" +
-	"\x06chairs\x18\x8c\x01 \x01(\v2\x1f.teahouse.coordinator.v1.ChairsR\x06chairs\"\xa7\x05\n" +
+	"\x06chairs\x18\x8c\x01 \x01(\v2\x1f.teahouse.coordinator.v1.ChairsR\x06chairs\"\xbb\x06\n" +
 	"\x06Player\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -8693,7 +8848,10 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\tdisplaced\x18\x13 \x03(\x06R\tdisplaced\x12@\n" +
 	"\n" +
 	"match_keys\x18< \x03(\v2!.teahouse.coordinator.v1.MatchKeyR\tmatchKeys\x12\x18\n" +
-	"\arevoked\x18= \x01(\bR\arevoked\"\xc7\x01\n" +
+	"\arevoked\x18= \x01(\bR\arevoked\x12&\n" +
+	"\x0eunseated_table\x18\xaa\x01 \x01(\x04R\runseatedTable\x12(\n" +
+	"\x0funseated_reason\x18\xab\x01 \x01(\tR\x0eunseatedReason\x12@\n" +
+	"\aaborted\x18\xac\x01 \x03(\v2%.teahouse.coordinator.v1.AbortedRoundR\aaborted\"\xc7\x01\n" +
 	"\x06Played\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\tR\x05queue\x12\x12\n" +
@@ -8740,7 +8898,11 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\tunwatched\x18\x03 \x01(\bR\tunwatched\"U\n" +
 	"\bKeptView\x12\x16\n" +
 	"\x06server\x18\x01 \x01(\tR\x06server\x121\n" +
-	"\x04view\x18\x02 \x01(\v2\x1d.teahouse.coordinator.v1.ViewR\x04viewB+Z)teahouse/node/coordinator/coordpb;coordpbb\x06proto3"
+	"\x04view\x18\x02 \x01(\v2\x1d.teahouse.coordinator.v1.ViewR\x04view\"p\n" +
+	"\fAbortedRound\x12\x14\n" +
+	"\x05queue\x18\x01 \x01(\tR\x05queue\x12\x12\n" +
+	"\x04mode\x18\x02 \x01(\tR\x04mode\x126\n" +
+	"\bposition\x18\x03 \x01(\v2\x1a.teahouse.link.v1.PositionR\bpositionB+Z)teahouse/node/coordinator/coordpb;coordpbb\x06proto3"
 
 var (
 	file_node_coordinator_coordpb_coordinator_proto_rawDescOnce sync.Once
@@ -8755,7 +8917,7 @@ func file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP() []byte {
 }
 
 var file_node_coordinator_coordpb_coordinator_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_node_coordinator_coordpb_coordinator_proto_msgTypes = make([]protoimpl.MessageInfo, 83)
+var file_node_coordinator_coordpb_coordinator_proto_msgTypes = make([]protoimpl.MessageInfo, 84)
 var file_node_coordinator_coordpb_coordinator_proto_goTypes = []any{
 	(ChallengeAct_Answer)(0),    // 0: teahouse.coordinator.v1.ChallengeAct.Answer
 	(Challenge_Stage)(0),        // 1: teahouse.coordinator.v1.Challenge.Stage
@@ -8840,17 +9002,20 @@ var file_node_coordinator_coordpb_coordinator_proto_goTypes = []any{
 	(*Who)(nil),                 // 80: teahouse.coordinator.v1.Who
 	(*WhoReply)(nil),            // 81: teahouse.coordinator.v1.WhoReply
 	(*KeptView)(nil),            // 82: teahouse.coordinator.v1.KeptView
-	(*TransferStep_Begin)(nil),  // 83: teahouse.coordinator.v1.TransferStep.Begin
-	(*TransferStep_Decide)(nil), // 84: teahouse.coordinator.v1.TransferStep.Decide
-	(*WhoReply_Player)(nil),     // 85: teahouse.coordinator.v1.WhoReply.Player
-	(*linkpb.Certificate)(nil),  // 86: teahouse.link.v1.Certificate
-	(*linkpb.MatchClocks)(nil),  // 87: teahouse.link.v1.MatchClocks
-	(*linkpb.CreateTable)(nil),  // 88: teahouse.link.v1.CreateTable
-	(*linkpb.Member)(nil),       // 89: teahouse.link.v1.Member
-	(*linkpb.Timers)(nil),       // 90: teahouse.link.v1.Timers
-	(*linkpb.Versions)(nil),     // 91: teahouse.link.v1.Versions
-	(*linkpb.Members)(nil),      // 92: teahouse.link.v1.Members
-	(*linkpb.RevokedReply)(nil), // 93: teahouse.link.v1.RevokedReply
+	(*AbortedRound)(nil),        // 83: teahouse.coordinator.v1.AbortedRound
+	(*TransferStep_Begin)(nil),  // 84: teahouse.coordinator.v1.TransferStep.Begin
+	(*TransferStep_Decide)(nil), // 85: teahouse.coordinator.v1.TransferStep.Decide
+	(*WhoReply_Player)(nil),     // 86: teahouse.coordinator.v1.WhoReply.Player
+	(*linkpb.Certificate)(nil),  // 87: teahouse.link.v1.Certificate
+	(*linkpb.MatchClocks)(nil),  // 88: teahouse.link.v1.MatchClocks
+	(*linkpb.CreateTable)(nil),  // 89: teahouse.link.v1.CreateTable
+	(*linkpb.Attendance)(nil),   // 90: teahouse.link.v1.Attendance
+	(*linkpb.Member)(nil),       // 91: teahouse.link.v1.Member
+	(*linkpb.Timers)(nil),       // 92: teahouse.link.v1.Timers
+	(*linkpb.Position)(nil),     // 93: teahouse.link.v1.Position
+	(*linkpb.Versions)(nil),     // 94: teahouse.link.v1.Versions
+	(*linkpb.Members)(nil),      // 95: teahouse.link.v1.Members
+	(*linkpb.RevokedReply)(nil), // 96: teahouse.link.v1.RevokedReply
 }
 var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	4,   // 0: teahouse.coordinator.v1.Batch.commands:type_name -> teahouse.coordinator.v1.Command
@@ -8870,7 +9035,7 @@ var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	52,  // 14: teahouse.coordinator.v1.Command.presence:type_name -> teahouse.coordinator.v1.Presence
 	54,  // 15: teahouse.coordinator.v1.Command.queues:type_name -> teahouse.coordinator.v1.Queues
 	48,  // 16: teahouse.coordinator.v1.Command.revoke:type_name -> teahouse.coordinator.v1.Revoke
-	86,  // 17: teahouse.coordinator.v1.Command.distrust:type_name -> teahouse.link.v1.Certificate
+	87,  // 17: teahouse.coordinator.v1.Command.distrust:type_name -> teahouse.link.v1.Certificate
 	30,  // 18: teahouse.coordinator.v1.Command.arrange:type_name -> teahouse.coordinator.v1.Arrange
 	31,  // 19: teahouse.coordinator.v1.Command.arranged:type_name -> teahouse.coordinator.v1.Arranged
 	32,  // 20: teahouse.coordinator.v1.Command.tend:type_name -> teahouse.coordinator.v1.Tend
@@ -8883,100 +9048,105 @@ var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	11,  // 27: teahouse.coordinator.v1.Command.match_cancel:type_name -> teahouse.coordinator.v1.MatchCancel
 	12,  // 28: teahouse.coordinator.v1.Command.match_tickets:type_name -> teahouse.coordinator.v1.MatchTickets
 	13,  // 29: teahouse.coordinator.v1.Command.restore:type_name -> teahouse.coordinator.v1.RestoreMatch
-	87,  // 30: teahouse.coordinator.v1.Command.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	88,  // 30: teahouse.coordinator.v1.Command.match_clocks:type_name -> teahouse.link.v1.MatchClocks
 	14,  // 31: teahouse.coordinator.v1.Command.transfer:type_name -> teahouse.coordinator.v1.TransferStep
 	9,   // 32: teahouse.coordinator.v1.Command.stalled:type_name -> teahouse.coordinator.v1.Stalled
 	5,   // 33: teahouse.coordinator.v1.Command.unseat:type_name -> teahouse.coordinator.v1.Unseat
 	21,  // 34: teahouse.coordinator.v1.Command.challenge:type_name -> teahouse.coordinator.v1.ChallengeAct
 	23,  // 35: teahouse.coordinator.v1.Command.challenge_upkeep:type_name -> teahouse.coordinator.v1.ChallengeUpkeep
-	88,  // 36: teahouse.coordinator.v1.Chairs.spec:type_name -> teahouse.link.v1.CreateTable
+	89,  // 36: teahouse.coordinator.v1.Chairs.spec:type_name -> teahouse.link.v1.CreateTable
 	7,   // 37: teahouse.coordinator.v1.Chairs.stays:type_name -> teahouse.coordinator.v1.Stay
-	88,  // 38: teahouse.coordinator.v1.RestoreMatch.spec:type_name -> teahouse.link.v1.CreateTable
-	83,  // 39: teahouse.coordinator.v1.TransferStep.begin:type_name -> teahouse.coordinator.v1.TransferStep.Begin
-	84,  // 40: teahouse.coordinator.v1.TransferStep.decide:type_name -> teahouse.coordinator.v1.TransferStep.Decide
-	15,  // 41: teahouse.coordinator.v1.Transfer.moves:type_name -> teahouse.coordinator.v1.MatchMove
-	16,  // 42: teahouse.coordinator.v1.Transfers.open:type_name -> teahouse.coordinator.v1.Transfer
-	19,  // 43: teahouse.coordinator.v1.OpenMatch.seats:type_name -> teahouse.coordinator.v1.MatchSeat
-	24,  // 44: teahouse.coordinator.v1.ChallengeAct.send:type_name -> teahouse.coordinator.v1.Challenge
-	0,   // 45: teahouse.coordinator.v1.ChallengeAct.answer:type_name -> teahouse.coordinator.v1.ChallengeAct.Answer
-	22,  // 46: teahouse.coordinator.v1.ChallengeAct.parties:type_name -> teahouse.coordinator.v1.ChallengeParty
-	1,   // 47: teahouse.coordinator.v1.Challenge.stage:type_name -> teahouse.coordinator.v1.Challenge.Stage
-	25,  // 48: teahouse.coordinator.v1.Challenge.seats:type_name -> teahouse.coordinator.v1.ChallengeSeat
-	46,  // 49: teahouse.coordinator.v1.Challenge.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	24,  // 50: teahouse.coordinator.v1.ChallengeEvent.challenge:type_name -> teahouse.coordinator.v1.Challenge
-	24,  // 51: teahouse.coordinator.v1.Challenges.challenges:type_name -> teahouse.coordinator.v1.Challenge
-	27,  // 52: teahouse.coordinator.v1.Challenges.rated:type_name -> teahouse.coordinator.v1.RatedChallenge
-	26,  // 53: teahouse.coordinator.v1.Challenges.events:type_name -> teahouse.coordinator.v1.ChallengeEvent
-	29,  // 54: teahouse.coordinator.v1.Arrange.replicas:type_name -> teahouse.coordinator.v1.Replicas
-	89,  // 55: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
-	61,  // 56: teahouse.coordinator.v1.TookOver.settings:type_name -> teahouse.coordinator.v1.Settings
-	35,  // 57: teahouse.coordinator.v1.Guest.place:type_name -> teahouse.coordinator.v1.Place
-	35,  // 58: teahouse.coordinator.v1.Resume.place:type_name -> teahouse.coordinator.v1.Place
-	46,  // 59: teahouse.coordinator.v1.PlaceTogether.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	47,  // 60: teahouse.coordinator.v1.PlaceTogether.purses:type_name -> teahouse.coordinator.v1.Purse
-	46,  // 61: teahouse.coordinator.v1.OpenTable.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	47,  // 62: teahouse.coordinator.v1.OpenTable.purses:type_name -> teahouse.coordinator.v1.Purse
-	46,  // 63: teahouse.coordinator.v1.RoomAct.create:type_name -> teahouse.coordinator.v1.RoomPlay
-	46,  // 64: teahouse.coordinator.v1.RoomAct.change:type_name -> teahouse.coordinator.v1.RoomPlay
-	45,  // 65: teahouse.coordinator.v1.RoomAct.seat:type_name -> teahouse.coordinator.v1.SeatChoice
-	47,  // 66: teahouse.coordinator.v1.RoomAct.purses:type_name -> teahouse.coordinator.v1.Purse
-	90,  // 67: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
-	42,  // 68: teahouse.coordinator.v1.RoomPlay.order:type_name -> teahouse.coordinator.v1.Order
-	53,  // 69: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
-	53,  // 70: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
-	53,  // 71: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
-	53,  // 72: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
-	63,  // 73: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
-	91,  // 74: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
-	63,  // 75: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
-	62,  // 76: teahouse.coordinator.v1.Settings.games:type_name -> teahouse.coordinator.v1.Declaration
-	64,  // 77: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
-	90,  // 78: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
-	61,  // 79: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
-	92,  // 80: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
-	69,  // 81: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
-	74,  // 82: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
-	72,  // 83: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
-	73,  // 84: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
-	70,  // 85: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	68,  // 86: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
-	66,  // 87: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
-	39,  // 88: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
-	43,  // 89: teahouse.coordinator.v1.Snapshot.receipts:type_name -> teahouse.coordinator.v1.Receipt
-	18,  // 90: teahouse.coordinator.v1.Snapshot.matches:type_name -> teahouse.coordinator.v1.OpenMatch
-	72,  // 91: teahouse.coordinator.v1.Snapshot.match_tickets:type_name -> teahouse.coordinator.v1.Ticket
-	87,  // 92: teahouse.coordinator.v1.Snapshot.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	17,  // 93: teahouse.coordinator.v1.Snapshot.transfers:type_name -> teahouse.coordinator.v1.Transfers
-	28,  // 94: teahouse.coordinator.v1.Snapshot.challenges:type_name -> teahouse.coordinator.v1.Challenges
-	67,  // 95: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
-	46,  // 96: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	8,   // 97: teahouse.coordinator.v1.Room.next:type_name -> teahouse.coordinator.v1.Lineup
-	71,  // 98: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
-	2,   // 99: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
-	88,  // 100: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
-	72,  // 101: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
-	46,  // 102: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	19,  // 103: teahouse.coordinator.v1.Ticket.seats:type_name -> teahouse.coordinator.v1.MatchSeat
-	6,   // 104: teahouse.coordinator.v1.Table.chairs:type_name -> teahouse.coordinator.v1.Chairs
-	35,  // 105: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
-	76,  // 106: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
-	75,  // 107: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
-	20,  // 108: teahouse.coordinator.v1.Player.match_keys:type_name -> teahouse.coordinator.v1.MatchKey
-	8,   // 109: teahouse.coordinator.v1.Played.lineup:type_name -> teahouse.coordinator.v1.Lineup
-	92,  // 110: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
-	69,  // 111: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
-	70,  // 112: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	87,  // 113: teahouse.coordinator.v1.View.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	77,  // 114: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
-	93,  // 115: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
-	85,  // 116: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
-	77,  // 117: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
-	15,  // 118: teahouse.coordinator.v1.TransferStep.Decide.moves:type_name -> teahouse.coordinator.v1.MatchMove
-	119, // [119:119] is the sub-list for method output_type
-	119, // [119:119] is the sub-list for method input_type
-	119, // [119:119] is the sub-list for extension type_name
-	119, // [119:119] is the sub-list for extension extendee
-	0,   // [0:119] is the sub-list for field type_name
+	90,  // 38: teahouse.coordinator.v1.Chairs.attendance:type_name -> teahouse.link.v1.Attendance
+	89,  // 39: teahouse.coordinator.v1.RestoreMatch.spec:type_name -> teahouse.link.v1.CreateTable
+	84,  // 40: teahouse.coordinator.v1.TransferStep.begin:type_name -> teahouse.coordinator.v1.TransferStep.Begin
+	85,  // 41: teahouse.coordinator.v1.TransferStep.decide:type_name -> teahouse.coordinator.v1.TransferStep.Decide
+	15,  // 42: teahouse.coordinator.v1.Transfer.moves:type_name -> teahouse.coordinator.v1.MatchMove
+	16,  // 43: teahouse.coordinator.v1.Transfers.open:type_name -> teahouse.coordinator.v1.Transfer
+	19,  // 44: teahouse.coordinator.v1.OpenMatch.seats:type_name -> teahouse.coordinator.v1.MatchSeat
+	24,  // 45: teahouse.coordinator.v1.ChallengeAct.send:type_name -> teahouse.coordinator.v1.Challenge
+	0,   // 46: teahouse.coordinator.v1.ChallengeAct.answer:type_name -> teahouse.coordinator.v1.ChallengeAct.Answer
+	22,  // 47: teahouse.coordinator.v1.ChallengeAct.parties:type_name -> teahouse.coordinator.v1.ChallengeParty
+	1,   // 48: teahouse.coordinator.v1.Challenge.stage:type_name -> teahouse.coordinator.v1.Challenge.Stage
+	25,  // 49: teahouse.coordinator.v1.Challenge.seats:type_name -> teahouse.coordinator.v1.ChallengeSeat
+	46,  // 50: teahouse.coordinator.v1.Challenge.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	24,  // 51: teahouse.coordinator.v1.ChallengeEvent.challenge:type_name -> teahouse.coordinator.v1.Challenge
+	24,  // 52: teahouse.coordinator.v1.Challenges.challenges:type_name -> teahouse.coordinator.v1.Challenge
+	27,  // 53: teahouse.coordinator.v1.Challenges.rated:type_name -> teahouse.coordinator.v1.RatedChallenge
+	26,  // 54: teahouse.coordinator.v1.Challenges.events:type_name -> teahouse.coordinator.v1.ChallengeEvent
+	29,  // 55: teahouse.coordinator.v1.Arrange.replicas:type_name -> teahouse.coordinator.v1.Replicas
+	91,  // 56: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
+	61,  // 57: teahouse.coordinator.v1.TookOver.settings:type_name -> teahouse.coordinator.v1.Settings
+	35,  // 58: teahouse.coordinator.v1.Guest.place:type_name -> teahouse.coordinator.v1.Place
+	35,  // 59: teahouse.coordinator.v1.Resume.place:type_name -> teahouse.coordinator.v1.Place
+	46,  // 60: teahouse.coordinator.v1.PlaceTogether.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	47,  // 61: teahouse.coordinator.v1.PlaceTogether.purses:type_name -> teahouse.coordinator.v1.Purse
+	46,  // 62: teahouse.coordinator.v1.OpenTable.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	47,  // 63: teahouse.coordinator.v1.OpenTable.purses:type_name -> teahouse.coordinator.v1.Purse
+	46,  // 64: teahouse.coordinator.v1.RoomAct.create:type_name -> teahouse.coordinator.v1.RoomPlay
+	46,  // 65: teahouse.coordinator.v1.RoomAct.change:type_name -> teahouse.coordinator.v1.RoomPlay
+	45,  // 66: teahouse.coordinator.v1.RoomAct.seat:type_name -> teahouse.coordinator.v1.SeatChoice
+	47,  // 67: teahouse.coordinator.v1.RoomAct.purses:type_name -> teahouse.coordinator.v1.Purse
+	92,  // 68: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
+	42,  // 69: teahouse.coordinator.v1.RoomPlay.order:type_name -> teahouse.coordinator.v1.Order
+	53,  // 70: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
+	53,  // 71: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
+	53,  // 72: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
+	53,  // 73: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
+	63,  // 74: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
+	90,  // 75: teahouse.coordinator.v1.Ended.attendance:type_name -> teahouse.link.v1.Attendance
+	93,  // 76: teahouse.coordinator.v1.Ended.aborters:type_name -> teahouse.link.v1.Position
+	94,  // 77: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
+	63,  // 78: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
+	62,  // 79: teahouse.coordinator.v1.Settings.games:type_name -> teahouse.coordinator.v1.Declaration
+	64,  // 80: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
+	92,  // 81: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
+	61,  // 82: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
+	95,  // 83: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
+	69,  // 84: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
+	74,  // 85: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
+	72,  // 86: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
+	73,  // 87: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
+	70,  // 88: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	68,  // 89: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
+	66,  // 90: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
+	39,  // 91: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
+	43,  // 92: teahouse.coordinator.v1.Snapshot.receipts:type_name -> teahouse.coordinator.v1.Receipt
+	18,  // 93: teahouse.coordinator.v1.Snapshot.matches:type_name -> teahouse.coordinator.v1.OpenMatch
+	72,  // 94: teahouse.coordinator.v1.Snapshot.match_tickets:type_name -> teahouse.coordinator.v1.Ticket
+	88,  // 95: teahouse.coordinator.v1.Snapshot.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	17,  // 96: teahouse.coordinator.v1.Snapshot.transfers:type_name -> teahouse.coordinator.v1.Transfers
+	28,  // 97: teahouse.coordinator.v1.Snapshot.challenges:type_name -> teahouse.coordinator.v1.Challenges
+	67,  // 98: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
+	46,  // 99: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	8,   // 100: teahouse.coordinator.v1.Room.next:type_name -> teahouse.coordinator.v1.Lineup
+	71,  // 101: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
+	2,   // 102: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
+	89,  // 103: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
+	72,  // 104: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
+	46,  // 105: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	19,  // 106: teahouse.coordinator.v1.Ticket.seats:type_name -> teahouse.coordinator.v1.MatchSeat
+	6,   // 107: teahouse.coordinator.v1.Table.chairs:type_name -> teahouse.coordinator.v1.Chairs
+	35,  // 108: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
+	76,  // 109: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
+	75,  // 110: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
+	20,  // 111: teahouse.coordinator.v1.Player.match_keys:type_name -> teahouse.coordinator.v1.MatchKey
+	83,  // 112: teahouse.coordinator.v1.Player.aborted:type_name -> teahouse.coordinator.v1.AbortedRound
+	8,   // 113: teahouse.coordinator.v1.Played.lineup:type_name -> teahouse.coordinator.v1.Lineup
+	95,  // 114: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
+	69,  // 115: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
+	70,  // 116: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	88,  // 117: teahouse.coordinator.v1.View.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	77,  // 118: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
+	96,  // 119: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
+	86,  // 120: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
+	77,  // 121: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
+	93,  // 122: teahouse.coordinator.v1.AbortedRound.position:type_name -> teahouse.link.v1.Position
+	15,  // 123: teahouse.coordinator.v1.TransferStep.Decide.moves:type_name -> teahouse.coordinator.v1.MatchMove
+	124, // [124:124] is the sub-list for method output_type
+	124, // [124:124] is the sub-list for method input_type
+	124, // [124:124] is the sub-list for extension type_name
+	124, // [124:124] is the sub-list for extension extendee
+	0,   // [0:124] is the sub-list for field type_name
 }
 
 func init() { file_node_coordinator_coordpb_coordinator_proto_init() }
@@ -9048,7 +9218,7 @@ func file_node_coordinator_coordpb_coordinator_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_node_coordinator_coordpb_coordinator_proto_rawDesc), len(file_node_coordinator_coordpb_coordinator_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   83,
+			NumMessages:   84,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

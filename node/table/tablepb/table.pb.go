@@ -1838,14 +1838,15 @@ func (x *Timing) GetRounds() *Rounds {
 
 // Rounds is the part of a policy that concerns the round as a whole.
 type Rounds struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	OpenEnded     bool                   `protobuf:"varint,1,opt,name=open_ended,json=openEnded,proto3" json:"open_ended,omitempty"` // as in teahouse.v1.Opened, all three
-	DrawOffers    bool                   `protobuf:"varint,2,opt,name=draw_offers,json=drawOffers,proto3" json:"draw_offers,omitempty"`
-	Aborts        bool                   `protobuf:"varint,3,opt,name=aborts,proto3" json:"aborts,omitempty"`
-	Open          *linkpb.OpenSeats      `protobuf:"bytes,4,opt,name=open,proto3" json:"open,omitempty"`        // absent = the seats never change
-	Endings       bool                   `protobuf:"varint,5,opt,name=endings,proto3" json:"endings,omitempty"` // level 13: as in game.Setup
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	OpenEnded      bool                   `protobuf:"varint,1,opt,name=open_ended,json=openEnded,proto3" json:"open_ended,omitempty"` // as in teahouse.v1.Opened, all three
+	DrawOffers     bool                   `protobuf:"varint,2,opt,name=draw_offers,json=drawOffers,proto3" json:"draw_offers,omitempty"`
+	Aborts         bool                   `protobuf:"varint,3,opt,name=aborts,proto3" json:"aborts,omitempty"`
+	Open           *linkpb.OpenSeats      `protobuf:"bytes,4,opt,name=open,proto3" json:"open,omitempty"`                                            // absent = the seats never change
+	Endings        bool                   `protobuf:"varint,5,opt,name=endings,proto3" json:"endings,omitempty"`                                     // level 13: as in game.Setup
+	TracksPresence bool                   `protobuf:"varint,6,opt,name=tracks_presence,json=tracksPresence,proto3" json:"tracks_presence,omitempty"` // level 13: see policy.Behaviour
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Rounds) Reset() {
@@ -1909,6 +1910,13 @@ func (x *Rounds) GetOpen() *linkpb.OpenSeats {
 func (x *Rounds) GetEndings() bool {
 	if x != nil {
 		return x.Endings
+	}
+	return false
+}
+
+func (x *Rounds) GetTracksPresence() bool {
+	if x != nil {
+		return x.TracksPresence
 	}
 	return false
 }
@@ -3984,14 +3992,18 @@ type Roster struct {
 	ForgottenEvents uint64                 `protobuf:"varint,10,opt,name=forgotten_events,json=forgottenEvents,proto3" json:"forgotten_events,omitempty"` // the highest event number of any player that departed no longer holds
 	ForgottenMoves  uint64                 `protobuf:"varint,11,opt,name=forgotten_moves,json=forgottenMoves,proto3" json:"forgotten_moves,omitempty"`    // the same for move numbers
 	// Log times; 0 = not running.
-	GatherDueMs   uint64      `protobuf:"varint,12,opt,name=gather_due_ms,json=gatherDueMs,proto3" json:"gather_due_ms,omitempty"` // until then, the deal waits for newcomers to attach
-	EmptyDueMs    uint64      `protobuf:"varint,13,opt,name=empty_due_ms,json=emptyDueMs,proto3" json:"empty_due_ms,omitempty"`    // the table closes without players
-	StallDueMs    uint64      `protobuf:"varint,14,opt,name=stall_due_ms,json=stallDueMs,proto3" json:"stall_due_ms,omitempty"`    // the table closes with too few
-	News          []*StayNews `protobuf:"bytes,15,rep,name=news,proto3" json:"news,omitempty"`                                     // not known to be in the database, oldest first
-	Reported      uint64      `protobuf:"varint,16,opt,name=reported,proto3" json:"reported,omitempty"`                            // the number of news before these
-	Lineups       []*Lineup   `protobuf:"bytes,17,rep,name=lineups,proto3" json:"lineups,omitempty"`                               // the newest ones, oldest first
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	GatherDueMs uint64      `protobuf:"varint,12,opt,name=gather_due_ms,json=gatherDueMs,proto3" json:"gather_due_ms,omitempty"` // until then, the deal waits for newcomers to attach
+	EmptyDueMs  uint64      `protobuf:"varint,13,opt,name=empty_due_ms,json=emptyDueMs,proto3" json:"empty_due_ms,omitempty"`    // the table closes without players
+	StallDueMs  uint64      `protobuf:"varint,14,opt,name=stall_due_ms,json=stallDueMs,proto3" json:"stall_due_ms,omitempty"`    // the table closes with too few
+	News        []*StayNews `protobuf:"bytes,15,rep,name=news,proto3" json:"news,omitempty"`                                     // not known to be in the database, oldest first
+	Reported    uint64      `protobuf:"varint,16,opt,name=reported,proto3" json:"reported,omitempty"`                            // the number of news before these
+	Lineups     []*Lineup   `protobuf:"bytes,17,rep,name=lineups,proto3" json:"lineups,omitempty"`                               // the newest ones, oldest first
+	// Level 13, at a queue's table.
+	Attendance         *linkpb.Attendance `protobuf:"bytes,170,opt,name=attendance,proto3" json:"attendance,omitempty"`
+	AttendanceReported uint64             `protobuf:"varint,171,opt,name=attendance_reported,json=attendanceReported,proto3" json:"attendance_reported,omitempty"` // the revision that the coordinator has
+	StrandedDueMs      uint64             `protobuf:"varint,172,opt,name=stranded_due_ms,json=strandedDueMs,proto3" json:"stranded_due_ms,omitempty"`              // log time; 0 = the table has enough players
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
 }
 
 func (x *Roster) Reset() {
@@ -4143,21 +4155,45 @@ func (x *Roster) GetLineups() []*Lineup {
 	return nil
 }
 
+func (x *Roster) GetAttendance() *linkpb.Attendance {
+	if x != nil {
+		return x.Attendance
+	}
+	return nil
+}
+
+func (x *Roster) GetAttendanceReported() uint64 {
+	if x != nil {
+		return x.AttendanceReported
+	}
+	return 0
+}
+
+func (x *Roster) GetStrandedDueMs() uint64 {
+	if x != nil {
+		return x.StrandedDueMs
+	}
+	return 0
+}
+
 // Stay is the time of a player or a bot at an open table.
 type Stay struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"` // from Roster.stays
-	Ticket        uint64                 `protobuf:"varint,2,opt,name=ticket,proto3" json:"ticket,omitempty"` // as in teahouse.link.v1.Seat
-	Chair         uint32                 `protobuf:"varint,3,opt,name=chair,proto3" json:"chair,omitempty"`
-	Key           string                 `protobuf:"bytes,4,opt,name=key,proto3" json:"key,omitempty"`            // the backend's key of the arrival; never in an archive
-	Brought       int64                  `protobuf:"zigzag64,5,opt,name=brought,proto3" json:"brought,omitempty"` // the total with which it began
-	Heir          bool                   `protobuf:"varint,6,opt,name=heir,proto3" json:"heir,omitempty"`         // it continues the total of an earlier stay whose last hand is still open
-	SitsOut       bool                   `protobuf:"varint,7,opt,name=sits_out,json=sitsOut,proto3" json:"sits_out,omitempty"`
-	Misses        uint32                 `protobuf:"varint,8,opt,name=misses,proto3" json:"misses,omitempty"`                          // public prompts in a row that have timed out
-	IdleDueMs     uint64                 `protobuf:"varint,9,opt,name=idle_due_ms,json=idleDueMs,proto3" json:"idle_due_ms,omitempty"` // log time at which the player is removed for not playing; 0 = never
-	Reason        string                 `protobuf:"bytes,10,opt,name=reason,proto3" json:"reason,omitempty"`                          // why it has ended, as in game.StayEvent
-	Closed        bool                   `protobuf:"varint,11,opt,name=closed,proto3" json:"closed,omitempty"`                         // its total is final, and in the news
-	Spent         bool                   `protobuf:"varint,12,opt,name=spent,proto3" json:"spent,omitempty"`                           // the seat had finished, so a later stay starts at 0
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Number    uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"` // from Roster.stays
+	Ticket    uint64                 `protobuf:"varint,2,opt,name=ticket,proto3" json:"ticket,omitempty"` // as in teahouse.link.v1.Seat
+	Chair     uint32                 `protobuf:"varint,3,opt,name=chair,proto3" json:"chair,omitempty"`
+	Key       string                 `protobuf:"bytes,4,opt,name=key,proto3" json:"key,omitempty"`            // the backend's key of the arrival; never in an archive
+	Brought   int64                  `protobuf:"zigzag64,5,opt,name=brought,proto3" json:"brought,omitempty"` // the total with which it began
+	Heir      bool                   `protobuf:"varint,6,opt,name=heir,proto3" json:"heir,omitempty"`         // it continues the total of an earlier stay whose last hand is still open
+	SitsOut   bool                   `protobuf:"varint,7,opt,name=sits_out,json=sitsOut,proto3" json:"sits_out,omitempty"`
+	Misses    uint32                 `protobuf:"varint,8,opt,name=misses,proto3" json:"misses,omitempty"`                          // public prompts in a row that have timed out
+	IdleDueMs uint64                 `protobuf:"varint,9,opt,name=idle_due_ms,json=idleDueMs,proto3" json:"idle_due_ms,omitempty"` // log time at which the player is removed for not playing; 0 = never
+	Reason    string                 `protobuf:"bytes,10,opt,name=reason,proto3" json:"reason,omitempty"`                          // why it has ended, as in game.StayEvent
+	Closed    bool                   `protobuf:"varint,11,opt,name=closed,proto3" json:"closed,omitempty"`                         // its total is final, and in the news
+	Spent     bool                   `protobuf:"varint,12,opt,name=spent,proto3" json:"spent,omitempty"`                           // the seat had finished, so a later stay starts at 0
+	// Level 13.
+	ExpectedDueMs uint64 `protobuf:"varint,170,opt,name=expected_due_ms,json=expectedDueMs,proto3" json:"expected_due_ms,omitempty"` // log time until which a newcomer counts as present without attaching; 0 = it is over
+	Played        bool   `protobuf:"varint,171,opt,name=played,proto3" json:"played,omitempty"`                                      // the player has been dealt in, also in an earlier stay that this one continues
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4272,6 +4308,20 @@ func (x *Stay) GetClosed() bool {
 func (x *Stay) GetSpent() bool {
 	if x != nil {
 		return x.Spent
+	}
+	return false
+}
+
+func (x *Stay) GetExpectedDueMs() uint64 {
+	if x != nil {
+		return x.ExpectedDueMs
+	}
+	return 0
+}
+
+func (x *Stay) GetPlayed() bool {
+	if x != nil {
+		return x.Played
 	}
 	return false
 }
@@ -4455,6 +4505,7 @@ func (x *Arrive) GetKey() string {
 type Reported struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	News          uint64                 `protobuf:"varint,1,opt,name=news,proto3" json:"news,omitempty"`
+	Attendance    uint64                 `protobuf:"varint,2,opt,name=attendance,proto3" json:"attendance,omitempty"` // level 13: the coordinator has this revision of Roster.attendance
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4492,6 +4543,13 @@ func (*Reported) Descriptor() ([]byte, []int) {
 func (x *Reported) GetNews() uint64 {
 	if x != nil {
 		return x.News
+	}
+	return 0
+}
+
+func (x *Reported) GetAttendance() uint64 {
+	if x != nil {
+		return x.Attendance
 	}
 	return 0
 }
@@ -5079,6 +5137,7 @@ type Seat struct {
 	Stay     *Stay            `protobuf:"bytes,36,opt,name=stay,proto3" json:"stay,omitempty"`          // at an open table
 	// Level 13.
 	FinishedOrder uint32 `protobuf:"varint,170,opt,name=finished_order,json=finishedOrder,proto3" json:"finished_order,omitempty"` // what resigned would have been when the seat finished
+	AutoChosen    bool   `protobuf:"varint,171,opt,name=auto_chosen,json=autoChosen,proto3" json:"auto_chosen,omitempty"`          // the player has asked for the auto-play that is on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5405,6 +5464,13 @@ func (x *Seat) GetFinishedOrder() uint32 {
 		return x.FinishedOrder
 	}
 	return 0
+}
+
+func (x *Seat) GetAutoChosen() bool {
+	if x != nil {
+		return x.AutoChosen
+	}
+	return false
 }
 
 type Prompt struct {
@@ -5903,7 +5969,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\achecked\x18\f \x01(\bR\achecked\x12\x1a\n" +
 	"\bbudgeted\x182 \x01(\bR\bbudgeted\x121\n" +
 	"\x06pinned\x18< \x01(\v2\x19.teahouse.table.v1.PinnedR\x06pinned\x121\n" +
-	"\x06rounds\x18\r \x01(\v2\x19.teahouse.table.v1.RoundsR\x06rounds\"\xab\x01\n" +
+	"\x06rounds\x18\r \x01(\v2\x19.teahouse.table.v1.RoundsR\x06rounds\"\xd4\x01\n" +
 	"\x06Rounds\x12\x1d\n" +
 	"\n" +
 	"open_ended\x18\x01 \x01(\bR\topenEnded\x12\x1f\n" +
@@ -5911,7 +5977,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"drawOffers\x12\x16\n" +
 	"\x06aborts\x18\x03 \x01(\bR\x06aborts\x12/\n" +
 	"\x04open\x18\x04 \x01(\v2\x1b.teahouse.link.v1.OpenSeatsR\x04open\x12\x18\n" +
-	"\aendings\x18\x05 \x01(\bR\aendings\"J\n" +
+	"\aendings\x18\x05 \x01(\bR\aendings\x12'\n" +
+	"\x0ftracks_presence\x18\x06 \x01(\bR\x0etracksPresence\"J\n" +
 	"\x06Pinned\x12\x18\n" +
 	"\ascoring\x18\x01 \x01(\tR\ascoring\x12\x12\n" +
 	"\x04json\x18\x02 \x01(\bR\x04json\x12\x12\n" +
@@ -6120,7 +6187,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\n" +
 	"end_reason\x18\xaa\x01 \x01(\tR\tendReason\x12\x1c\n" +
 	"\tend_seats\x18\xab\x01 \x03(\rR\bendSeats\x12\x17\n" +
-	"\x06places\x18\xac\x01 \x03(\rR\x06places\"\x91\x05\n" +
+	"\x06places\x18\xac\x01 \x03(\rR\x06places\"\xab\x06\n" +
 	"\x06Roster\x127\n" +
 	"\n" +
 	"bystanders\x18\x01 \x03(\v2\x17.teahouse.table.v1.SeatR\n" +
@@ -6144,7 +6211,12 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"stallDueMs\x12/\n" +
 	"\x04news\x18\x0f \x03(\v2\x1b.teahouse.table.v1.StayNewsR\x04news\x12\x1a\n" +
 	"\breported\x18\x10 \x01(\x04R\breported\x123\n" +
-	"\alineups\x18\x11 \x03(\v2\x19.teahouse.table.v1.LineupR\alineups\"\xa5\x02\n" +
+	"\alineups\x18\x11 \x03(\v2\x19.teahouse.table.v1.LineupR\alineups\x12=\n" +
+	"\n" +
+	"attendance\x18\xaa\x01 \x01(\v2\x1c.teahouse.link.v1.AttendanceR\n" +
+	"attendance\x120\n" +
+	"\x13attendance_reported\x18\xab\x01 \x01(\x04R\x12attendanceReported\x12'\n" +
+	"\x0fstranded_due_ms\x18\xac\x01 \x01(\x04R\rstrandedDueMs\"\xe7\x02\n" +
 	"\x04Stay\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
 	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\x12\x14\n" +
@@ -6158,7 +6230,9 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x06reason\x18\n" +
 	" \x01(\tR\x06reason\x12\x16\n" +
 	"\x06closed\x18\v \x01(\bR\x06closed\x12\x14\n" +
-	"\x05spent\x18\f \x01(\bR\x05spent\"y\n" +
+	"\x05spent\x18\f \x01(\bR\x05spent\x12'\n" +
+	"\x0fexpected_due_ms\x18\xaa\x01 \x01(\x04R\rexpectedDueMs\x12\x17\n" +
+	"\x06played\x18\xab\x01 \x01(\bR\x06played\"y\n" +
 	"\bStayNews\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12+\n" +
 	"\x04stay\x18\x02 \x01(\v2\x17.teahouse.table.v1.StayR\x04stay\x12\x14\n" +
@@ -6169,9 +6243,12 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\aplayers\x18\x02 \x03(\x04R\aplayers\"O\n" +
 	"\x06Arrive\x123\n" +
 	"\aarrival\x18\x01 \x01(\v2\x19.teahouse.link.v1.ArrivalR\aarrival\x12\x10\n" +
-	"\x03key\x18\x02 \x01(\tR\x03key\"\x1e\n" +
+	"\x03key\x18\x02 \x01(\tR\x03key\">\n" +
 	"\bReported\x12\x12\n" +
-	"\x04news\x18\x01 \x01(\x04R\x04news\":\n" +
+	"\x04news\x18\x01 \x01(\x04R\x04news\x12\x1e\n" +
+	"\n" +
+	"attendance\x18\x02 \x01(\x04R\n" +
+	"attendance\":\n" +
 	"\n" +
 	"Bystanders\x12,\n" +
 	"\x05shown\x18\x01 \x03(\v2\x16.teahouse.v1.BystanderR\x05shown\"A\n" +
@@ -6215,7 +6292,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\blimit_ms\x18\x03 \x01(\rR\alimitMs\x12\x1d\n" +
 	"\n" +
 	"reserve_ms\x18\x04 \x01(\rR\treserveMs\x120\n" +
-	"\x06clocks\x18\x05 \x03(\v2\x18.teahouse.table.v1.TimerR\x06clocks\"\x81\t\n" +
+	"\x06clocks\x18\x05 \x03(\v2\x18.teahouse.table.v1.TimerR\x06clocks\"\xa3\t\n" +
 	"\x04Seat\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -6265,7 +6342,9 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\aoffered\x18\" \x01(\bR\aoffered\x12:\n" +
 	"\aearlier\x18# \x03(\v2 .teahouse.table.v1.EarlierPromptR\aearlier\x12+\n" +
 	"\x04stay\x18$ \x01(\v2\x17.teahouse.table.v1.StayR\x04stay\x12&\n" +
-	"\x0efinished_order\x18\xaa\x01 \x01(\rR\rfinishedOrder\"\xa8\x02\n" +
+	"\x0efinished_order\x18\xaa\x01 \x01(\rR\rfinishedOrder\x12 \n" +
+	"\vauto_chosen\x18\xab\x01 \x01(\bR\n" +
+	"autoChosen\"\xa8\x02\n" +
 	"\x06Prompt\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
 	"\x06serial\x18\x02 \x01(\rR\x06serial\x12\x1b\n" +
@@ -6391,9 +6470,10 @@ var file_node_table_tablepb_table_proto_goTypes = []any{
 	(*wirepb.Revealed)(nil),     // 69: teahouse.v1.Revealed
 	(wirepb.Ending)(0),          // 70: teahouse.v1.Ending
 	(*wirepb.Bystander)(nil),    // 71: teahouse.v1.Bystander
-	(*linkpb.Arrival)(nil),      // 72: teahouse.link.v1.Arrival
-	(*wirepb.PreviousHand)(nil), // 73: teahouse.v1.PreviousHand
-	(*wirepb.HandInfo)(nil),     // 74: teahouse.v1.HandInfo
+	(*linkpb.Attendance)(nil),   // 72: teahouse.link.v1.Attendance
+	(*linkpb.Arrival)(nil),      // 73: teahouse.link.v1.Arrival
+	(*wirepb.PreviousHand)(nil), // 74: teahouse.v1.PreviousHand
+	(*wirepb.HandInfo)(nil),     // 75: teahouse.v1.HandInfo
 }
 var file_node_table_tablepb_table_proto_depIdxs = []int32{
 	18, // 0: teahouse.table.v1.Command.create:type_name -> teahouse.table.v1.Create
@@ -6465,26 +6545,27 @@ var file_node_table_tablepb_table_proto_depIdxs = []int32{
 	71, // 66: teahouse.table.v1.Roster.shown:type_name -> teahouse.v1.Bystander
 	44, // 67: teahouse.table.v1.Roster.news:type_name -> teahouse.table.v1.StayNews
 	45, // 68: teahouse.table.v1.Roster.lineups:type_name -> teahouse.table.v1.Lineup
-	43, // 69: teahouse.table.v1.StayNews.stay:type_name -> teahouse.table.v1.Stay
-	72, // 70: teahouse.table.v1.Arrive.arrival:type_name -> teahouse.link.v1.Arrival
-	71, // 71: teahouse.table.v1.Bystanders.shown:type_name -> teahouse.v1.Bystander
-	51, // 72: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
-	13, // 73: teahouse.table.v1.Correspondence.pause:type_name -> teahouse.table.v1.Pause
-	67, // 74: teahouse.table.v1.Correspondence.clocks:type_name -> teahouse.link.v1.MatchClocks
-	73, // 75: teahouse.table.v1.Correspondence.previous:type_name -> teahouse.v1.PreviousHand
-	53, // 76: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
-	53, // 77: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
-	56, // 78: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
-	49, // 79: teahouse.table.v1.Seat.earlier:type_name -> teahouse.table.v1.EarlierPrompt
-	43, // 80: teahouse.table.v1.Seat.stay:type_name -> teahouse.table.v1.Stay
-	74, // 81: teahouse.table.v1.Transcript.hand:type_name -> teahouse.v1.HandInfo
-	55, // 82: teahouse.table.v1.Pending.seats:type_name -> teahouse.table.v1.Seat
-	67, // 83: teahouse.table.v1.Clocks.orders:type_name -> teahouse.link.v1.MatchClocks
-	84, // [84:84] is the sub-list for method output_type
-	84, // [84:84] is the sub-list for method input_type
-	84, // [84:84] is the sub-list for extension type_name
-	84, // [84:84] is the sub-list for extension extendee
-	0,  // [0:84] is the sub-list for field type_name
+	72, // 69: teahouse.table.v1.Roster.attendance:type_name -> teahouse.link.v1.Attendance
+	43, // 70: teahouse.table.v1.StayNews.stay:type_name -> teahouse.table.v1.Stay
+	73, // 71: teahouse.table.v1.Arrive.arrival:type_name -> teahouse.link.v1.Arrival
+	71, // 72: teahouse.table.v1.Bystanders.shown:type_name -> teahouse.v1.Bystander
+	51, // 73: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
+	13, // 74: teahouse.table.v1.Correspondence.pause:type_name -> teahouse.table.v1.Pause
+	67, // 75: teahouse.table.v1.Correspondence.clocks:type_name -> teahouse.link.v1.MatchClocks
+	74, // 76: teahouse.table.v1.Correspondence.previous:type_name -> teahouse.v1.PreviousHand
+	53, // 77: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
+	53, // 78: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
+	56, // 79: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
+	49, // 80: teahouse.table.v1.Seat.earlier:type_name -> teahouse.table.v1.EarlierPrompt
+	43, // 81: teahouse.table.v1.Seat.stay:type_name -> teahouse.table.v1.Stay
+	75, // 82: teahouse.table.v1.Transcript.hand:type_name -> teahouse.v1.HandInfo
+	55, // 83: teahouse.table.v1.Pending.seats:type_name -> teahouse.table.v1.Seat
+	67, // 84: teahouse.table.v1.Clocks.orders:type_name -> teahouse.link.v1.MatchClocks
+	85, // [85:85] is the sub-list for method output_type
+	85, // [85:85] is the sub-list for method input_type
+	85, // [85:85] is the sub-list for extension type_name
+	85, // [85:85] is the sub-list for extension extendee
+	0,  // [0:85] is the sub-list for field type_name
 }
 
 func init() { file_node_table_tablepb_table_proto_init() }

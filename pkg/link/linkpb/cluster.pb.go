@@ -171,7 +171,7 @@ func (x Ban_What) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Ban_What.Descriptor instead.
 func (Ban_What) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{38, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{40, 0}
 }
 
 type Object_Verb int32
@@ -226,7 +226,7 @@ func (x Object_Verb) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Object_Verb.Descriptor instead.
 func (Object_Verb) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{79, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{81, 0}
 }
 
 type ObjectReply_Fault int32
@@ -281,7 +281,7 @@ func (x ObjectReply_Fault) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ObjectReply_Fault.Descriptor instead.
 func (ObjectReply_Fault) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{80, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{82, 0}
 }
 
 // Watch asks for what people who watch a table may know by now. It is answered once there is something new, or after some seconds, by a
@@ -1165,9 +1165,13 @@ type TableEnded struct {
 	Players   []uint64               `protobuf:"varint,2,rep,packed,name=players,proto3" json:"players,omitempty"`
 	Abandoned []uint64               `protobuf:"varint,3,rep,packed,name=abandoned,proto3" json:"abandoned,omitempty"` // those of them for whom auto-play had to finish the round
 	// From level 12 on:
-	Tickets       []uint64 `protobuf:"varint,4,rep,packed,name=tickets,proto3" json:"tickets,omitempty"`               // at an open table: Seat.ticket by player; a later stay of the player is not affected
-	Continues     bool     `protobuf:"varint,5,opt,name=continues,proto3" json:"continues,omitempty"`                  // the open table still takes players
-	AbortedBy     uint64   `protobuf:"varint,6,opt,name=aborted_by,json=abortedBy,proto3" json:"aborted_by,omitempty"` // the player that has aborted the round
+	Tickets   []uint64 `protobuf:"varint,4,rep,packed,name=tickets,proto3" json:"tickets,omitempty"`               // at an open table: Seat.ticket by player; a later stay of the player is not affected
+	Continues bool     `protobuf:"varint,5,opt,name=continues,proto3" json:"continues,omitempty"`                  // the open table still takes players
+	AbortedBy uint64   `protobuf:"varint,6,opt,name=aborted_by,json=abortedBy,proto3" json:"aborted_by,omitempty"` // the player that has aborted the round
+	// From level 13 on:
+	Reasons       []string    `protobuf:"bytes,170,rep,name=reasons,proto3" json:"reasons,omitempty"`       // at an open table: by player, as in teahouse.v1.Released
+	Attendance    *Attendance `protobuf:"bytes,171,opt,name=attendance,proto3" json:"attendance,omitempty"` // with continues and without players
+	Aborters      []*Position `protobuf:"bytes,172,rep,name=aborters,proto3" json:"aborters,omitempty"`     // of an aborted round: the player that has aborted it, or those that never moved
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1244,6 +1248,165 @@ func (x *TableEnded) GetAbortedBy() uint64 {
 	return 0
 }
 
+func (x *TableEnded) GetReasons() []string {
+	if x != nil {
+		return x.Reasons
+	}
+	return nil
+}
+
+func (x *TableEnded) GetAttendance() *Attendance {
+	if x != nil {
+		return x.Attendance
+	}
+	return nil
+}
+
+func (x *TableEnded) GetAborters() []*Position {
+	if x != nil {
+		return x.Aborters
+	}
+	return nil
+}
+
+// Attendance says which players of a queue's open table can play. It names them by Seat.ticket.
+type Attendance struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Revision      uint64                 `protobuf:"varint,1,opt,name=revision,proto3" json:"revision,omitempty"`
+	Idle          []uint64               `protobuf:"varint,2,rep,packed,name=idle,proto3" json:"idle,omitempty"`       // disconnected, sitting out, or leaving
+	Stranded      bool                   `protobuf:"varint,3,opt,name=stranded,proto3" json:"stranded,omitempty"`      // the table has had too few players for some seconds
+	Movable       []uint64               `protobuf:"varint,4,rep,packed,name=movable,proto3" json:"movable,omitempty"` // with stranded: they can play, and a move would cost them nothing
+	Offered       bool                   `protobuf:"varint,5,opt,name=offered,proto3" json:"offered,omitempty"`        // as teahouse.v1.Seating.move_offered
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Attendance) Reset() {
+	*x = Attendance{}
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Attendance) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Attendance) ProtoMessage() {}
+
+func (x *Attendance) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Attendance.ProtoReflect.Descriptor instead.
+func (*Attendance) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{11}
+}
+
+func (x *Attendance) GetRevision() uint64 {
+	if x != nil {
+		return x.Revision
+	}
+	return 0
+}
+
+func (x *Attendance) GetIdle() []uint64 {
+	if x != nil {
+		return x.Idle
+	}
+	return nil
+}
+
+func (x *Attendance) GetStranded() bool {
+	if x != nil {
+		return x.Stranded
+	}
+	return false
+}
+
+func (x *Attendance) GetMovable() []uint64 {
+	if x != nil {
+		return x.Movable
+	}
+	return nil
+}
+
+func (x *Attendance) GetOffered() bool {
+	if x != nil {
+		return x.Offered
+	}
+	return false
+}
+
+// Position is a player's place in the order of play of a round's first hand.
+type Position struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	Seat          uint32                 `protobuf:"varint,2,opt,name=seat,proto3" json:"seat,omitempty"`
+	AfterDealer   uint32                 `protobuf:"varint,3,opt,name=after_dealer,json=afterDealer,proto3" json:"after_dealer,omitempty"` // seats from the dealer
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Position) Reset() {
+	*x = Position{}
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Position) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Position) ProtoMessage() {}
+
+func (x *Position) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Position.ProtoReflect.Descriptor instead.
+func (*Position) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *Position) GetPlayer() uint64 {
+	if x != nil {
+		return x.Player
+	}
+	return 0
+}
+
+func (x *Position) GetSeat() uint32 {
+	if x != nil {
+		return x.Seat
+	}
+	return 0
+}
+
+func (x *Position) GetAfterDealer() uint32 {
+	if x != nil {
+		return x.AfterDealer
+	}
+	return 0
+}
+
 type TableEndedReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1252,7 +1415,7 @@ type TableEndedReply struct {
 
 func (x *TableEndedReply) Reset() {
 	*x = TableEndedReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[11]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1264,7 +1427,7 @@ func (x *TableEndedReply) String() string {
 func (*TableEndedReply) ProtoMessage() {}
 
 func (x *TableEndedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[11]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1277,7 +1440,7 @@ func (x *TableEndedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableEndedReply.ProtoReflect.Descriptor instead.
 func (*TableEndedReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{11}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{13}
 }
 
 // Confirm asks a follower whether the request's table matched the leader's checksum of a finished hand. UNAVAILABLE: the follower
@@ -1291,7 +1454,7 @@ type Confirm struct {
 
 func (x *Confirm) Reset() {
 	*x = Confirm{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[12]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1303,7 +1466,7 @@ func (x *Confirm) String() string {
 func (*Confirm) ProtoMessage() {}
 
 func (x *Confirm) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[12]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1316,7 +1479,7 @@ func (x *Confirm) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Confirm.ProtoReflect.Descriptor instead.
 func (*Confirm) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{12}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Confirm) GetHand() uint32 {
@@ -1336,7 +1499,7 @@ type ConfirmReply struct {
 
 func (x *ConfirmReply) Reset() {
 	*x = ConfirmReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[13]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1348,7 +1511,7 @@ func (x *ConfirmReply) String() string {
 func (*ConfirmReply) ProtoMessage() {}
 
 func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[13]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1361,7 +1524,7 @@ func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmReply.ProtoReflect.Descriptor instead.
 func (*ConfirmReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{13}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *ConfirmReply) GetSame() bool {
@@ -1391,7 +1554,7 @@ type Yield struct {
 
 func (x *Yield) Reset() {
 	*x = Yield{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[14]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1403,7 +1566,7 @@ func (x *Yield) String() string {
 func (*Yield) ProtoMessage() {}
 
 func (x *Yield) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[14]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1416,7 +1579,7 @@ func (x *Yield) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Yield.ProtoReflect.Descriptor instead.
 func (*Yield) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{14}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Yield) GetGateways() []string {
@@ -1441,7 +1604,7 @@ type YieldReply struct {
 
 func (x *YieldReply) Reset() {
 	*x = YieldReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[15]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1453,7 +1616,7 @@ func (x *YieldReply) String() string {
 func (*YieldReply) ProtoMessage() {}
 
 func (x *YieldReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[15]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1466,7 +1629,7 @@ func (x *YieldReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use YieldReply.ProtoReflect.Descriptor instead.
 func (*YieldReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{15}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{17}
 }
 
 // Join says on which disk a node runs. If the member list names another one, the node has lost that disk,
@@ -1489,7 +1652,7 @@ type Join struct {
 
 func (x *Join) Reset() {
 	*x = Join{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[16]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1501,7 +1664,7 @@ func (x *Join) String() string {
 func (*Join) ProtoMessage() {}
 
 func (x *Join) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[16]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1514,7 +1677,7 @@ func (x *Join) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Join.ProtoReflect.Descriptor instead.
 func (*Join) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{16}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Join) GetName() string {
@@ -1567,7 +1730,7 @@ type JoinReply struct {
 
 func (x *JoinReply) Reset() {
 	*x = JoinReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1579,7 +1742,7 @@ func (x *JoinReply) String() string {
 func (*JoinReply) ProtoMessage() {}
 
 func (x *JoinReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1592,7 +1755,7 @@ func (x *JoinReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinReply.ProtoReflect.Descriptor instead.
 func (*JoinReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{17}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{19}
 }
 
 // Distrust makes a certificate worthless for all processes, and ends its connections. Codes: OK, BAD_REQUEST, UNAVAILABLE (the
@@ -1606,7 +1769,7 @@ type Distrust struct {
 
 func (x *Distrust) Reset() {
 	*x = Distrust{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1618,7 +1781,7 @@ func (x *Distrust) String() string {
 func (*Distrust) ProtoMessage() {}
 
 func (x *Distrust) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1631,7 +1794,7 @@ func (x *Distrust) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Distrust.ProtoReflect.Descriptor instead.
 func (*Distrust) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{18}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Distrust) GetCertificate() *Certificate {
@@ -1649,7 +1812,7 @@ type DistrustReply struct {
 
 func (x *DistrustReply) Reset() {
 	*x = DistrustReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1661,7 +1824,7 @@ func (x *DistrustReply) String() string {
 func (*DistrustReply) ProtoMessage() {}
 
 func (x *DistrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1674,7 +1837,7 @@ func (x *DistrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DistrustReply.ProtoReflect.Descriptor instead.
 func (*DistrustReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{19}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{21}
 }
 
 // Level asks for the cluster's level, or raises it. The level is never lowered. Codes: OK, BAD_REQUEST (the
@@ -1691,7 +1854,7 @@ type Level struct {
 
 func (x *Level) Reset() {
 	*x = Level{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1703,7 +1866,7 @@ func (x *Level) String() string {
 func (*Level) ProtoMessage() {}
 
 func (x *Level) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1716,7 +1879,7 @@ func (x *Level) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Level.ProtoReflect.Descriptor instead.
 func (*Level) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{20}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Level) GetRaise() uint32 {
@@ -1751,7 +1914,7 @@ type LevelReply struct {
 
 func (x *LevelReply) Reset() {
 	*x = LevelReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1763,7 +1926,7 @@ func (x *LevelReply) String() string {
 func (*LevelReply) ProtoMessage() {}
 
 func (x *LevelReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1776,7 +1939,7 @@ func (x *LevelReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LevelReply.ProtoReflect.Descriptor instead.
 func (*LevelReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{21}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *LevelReply) GetMembers() *Members {
@@ -1812,7 +1975,7 @@ type Queues struct {
 
 func (x *Queues) Reset() {
 	*x = Queues{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1824,7 +1987,7 @@ func (x *Queues) String() string {
 func (*Queues) ProtoMessage() {}
 
 func (x *Queues) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1837,7 +2000,7 @@ func (x *Queues) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queues.ProtoReflect.Descriptor instead.
 func (*Queues) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{22}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Queues) GetFile() []byte {
@@ -1863,7 +2026,7 @@ type QueuesReply struct {
 
 func (x *QueuesReply) Reset() {
 	*x = QueuesReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1875,7 +2038,7 @@ func (x *QueuesReply) String() string {
 func (*QueuesReply) ProtoMessage() {}
 
 func (x *QueuesReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1888,7 +2051,7 @@ func (x *QueuesReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QueuesReply.ProtoReflect.Descriptor instead.
 func (*QueuesReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{23}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *QueuesReply) GetFile() []byte {
@@ -1909,7 +2072,7 @@ type Unled struct {
 
 func (x *Unled) Reset() {
 	*x = Unled{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1921,7 +2084,7 @@ func (x *Unled) String() string {
 func (*Unled) ProtoMessage() {}
 
 func (x *Unled) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1934,7 +2097,7 @@ func (x *Unled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unled.ProtoReflect.Descriptor instead.
 func (*Unled) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{24}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Unled) GetGroups() []uint32 {
@@ -1956,7 +2119,7 @@ type Present struct {
 
 func (x *Present) Reset() {
 	*x = Present{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1968,7 +2131,7 @@ func (x *Present) String() string {
 func (*Present) ProtoMessage() {}
 
 func (x *Present) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1981,7 +2144,7 @@ func (x *Present) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Present.ProtoReflect.Descriptor instead.
 func (*Present) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{25}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Present) GetHere() []*Holder {
@@ -2011,7 +2174,7 @@ type Holder struct {
 
 func (x *Holder) Reset() {
 	*x = Holder{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2023,7 +2186,7 @@ func (x *Holder) String() string {
 func (*Holder) ProtoMessage() {}
 
 func (x *Holder) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2036,7 +2199,7 @@ func (x *Holder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holder.ProtoReflect.Descriptor instead.
 func (*Holder) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{26}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Holder) GetTicket() uint64 {
@@ -2077,7 +2240,7 @@ type PresentReply struct {
 
 func (x *PresentReply) Reset() {
 	*x = PresentReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2089,7 +2252,7 @@ func (x *PresentReply) String() string {
 func (*PresentReply) ProtoMessage() {}
 
 func (x *PresentReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2102,7 +2265,7 @@ func (x *PresentReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PresentReply.ProtoReflect.Descriptor instead.
 func (*PresentReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{27}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *PresentReply) GetRooms() []uint64 {
@@ -2129,7 +2292,7 @@ type Align struct {
 
 func (x *Align) Reset() {
 	*x = Align{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2141,7 +2304,7 @@ func (x *Align) String() string {
 func (*Align) ProtoMessage() {}
 
 func (x *Align) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2154,7 +2317,7 @@ func (x *Align) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Align.ProtoReflect.Descriptor instead.
 func (*Align) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{28}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Align) GetMembers() uint64 {
@@ -2175,7 +2338,7 @@ type AlignReply struct {
 
 func (x *AlignReply) Reset() {
 	*x = AlignReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2187,7 +2350,7 @@ func (x *AlignReply) String() string {
 func (*AlignReply) ProtoMessage() {}
 
 func (x *AlignReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2200,7 +2363,7 @@ func (x *AlignReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlignReply.ProtoReflect.Descriptor instead.
 func (*AlignReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{29}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *AlignReply) GetDone() bool {
@@ -2234,7 +2397,7 @@ type Revoked struct {
 
 func (x *Revoked) Reset() {
 	*x = Revoked{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2246,7 +2409,7 @@ func (x *Revoked) String() string {
 func (*Revoked) ProtoMessage() {}
 
 func (x *Revoked) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2259,7 +2422,7 @@ func (x *Revoked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revoked.ProtoReflect.Descriptor instead.
 func (*Revoked) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{30}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Revoked) GetAfter() uint64 {
@@ -2281,7 +2444,7 @@ type RevokedReply struct {
 
 func (x *RevokedReply) Reset() {
 	*x = RevokedReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2293,7 +2456,7 @@ func (x *RevokedReply) String() string {
 func (*RevokedReply) ProtoMessage() {}
 
 func (x *RevokedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2306,7 +2469,7 @@ func (x *RevokedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokedReply.ProtoReflect.Descriptor instead.
 func (*RevokedReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{31}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *RevokedReply) GetMaintenanceUnixMs() int64 {
@@ -2354,7 +2517,7 @@ type Revocation struct {
 
 func (x *Revocation) Reset() {
 	*x = Revocation{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2366,7 +2529,7 @@ func (x *Revocation) String() string {
 func (*Revocation) ProtoMessage() {}
 
 func (x *Revocation) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2379,7 +2542,7 @@ func (x *Revocation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revocation.ProtoReflect.Descriptor instead.
 func (*Revocation) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{32}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Revocation) GetNumber() uint64 {
@@ -2447,7 +2610,7 @@ type Renew struct {
 
 func (x *Renew) Reset() {
 	*x = Renew{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2459,7 +2622,7 @@ func (x *Renew) String() string {
 func (*Renew) ProtoMessage() {}
 
 func (x *Renew) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2472,7 +2635,7 @@ func (x *Renew) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Renew.ProtoReflect.Descriptor instead.
 func (*Renew) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{33}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{35}
 }
 
 type RenewReply struct {
@@ -2486,7 +2649,7 @@ type RenewReply struct {
 
 func (x *RenewReply) Reset() {
 	*x = RenewReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2498,7 +2661,7 @@ func (x *RenewReply) String() string {
 func (*RenewReply) ProtoMessage() {}
 
 func (x *RenewReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2511,7 +2674,7 @@ func (x *RenewReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenewReply.ProtoReflect.Descriptor instead.
 func (*RenewReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{34}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *RenewReply) GetToken() string {
@@ -2548,7 +2711,7 @@ type Enter struct {
 
 func (x *Enter) Reset() {
 	*x = Enter{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2560,7 +2723,7 @@ func (x *Enter) String() string {
 func (*Enter) ProtoMessage() {}
 
 func (x *Enter) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2573,7 +2736,7 @@ func (x *Enter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Enter.ProtoReflect.Descriptor instead.
 func (*Enter) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{35}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Enter) GetGateway() string {
@@ -2600,7 +2763,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2612,7 +2775,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2625,7 +2788,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{36}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Leave) GetAll() bool {
@@ -2647,7 +2810,7 @@ type Rename struct {
 
 func (x *Rename) Reset() {
 	*x = Rename{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2659,7 +2822,7 @@ func (x *Rename) String() string {
 func (*Rename) ProtoMessage() {}
 
 func (x *Rename) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2672,7 +2835,7 @@ func (x *Rename) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rename.ProtoReflect.Descriptor instead.
 func (*Rename) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{37}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Rename) GetName() string {
@@ -2709,7 +2872,7 @@ type Ban struct {
 
 func (x *Ban) Reset() {
 	*x = Ban{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2721,7 +2884,7 @@ func (x *Ban) String() string {
 func (*Ban) ProtoMessage() {}
 
 func (x *Ban) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2734,7 +2897,7 @@ func (x *Ban) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ban.ProtoReflect.Descriptor instead.
 func (*Ban) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{38}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Ban) GetPlayer() uint64 {
@@ -2771,7 +2934,7 @@ type BanReply struct {
 
 func (x *BanReply) Reset() {
 	*x = BanReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2783,7 +2946,7 @@ func (x *BanReply) String() string {
 func (*BanReply) ProtoMessage() {}
 
 func (x *BanReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2796,7 +2959,7 @@ func (x *BanReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BanReply.ProtoReflect.Descriptor instead.
 func (*BanReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{39}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *BanReply) GetCode() string {
@@ -2837,7 +3000,7 @@ type Boards struct {
 
 func (x *Boards) Reset() {
 	*x = Boards{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2849,7 +3012,7 @@ func (x *Boards) String() string {
 func (*Boards) ProtoMessage() {}
 
 func (x *Boards) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2862,7 +3025,7 @@ func (x *Boards) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Boards.ProtoReflect.Descriptor instead.
 func (*Boards) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{40}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{42}
 }
 
 type BoardsReply struct {
@@ -2873,7 +3036,7 @@ type BoardsReply struct {
 
 func (x *BoardsReply) Reset() {
 	*x = BoardsReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2885,7 +3048,7 @@ func (x *BoardsReply) String() string {
 func (*BoardsReply) ProtoMessage() {}
 
 func (x *BoardsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2898,7 +3061,7 @@ func (x *BoardsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoardsReply.ProtoReflect.Descriptor instead.
 func (*BoardsReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{41}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{43}
 }
 
 // Old asks what the database keeps for how long. Codes: OK, BUSY, UNAVAILABLE (the database does not answer).
@@ -2911,7 +3074,7 @@ type Old struct {
 
 func (x *Old) Reset() {
 	*x = Old{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2923,7 +3086,7 @@ func (x *Old) String() string {
 func (*Old) ProtoMessage() {}
 
 func (x *Old) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2936,7 +3099,7 @@ func (x *Old) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Old.ProtoReflect.Descriptor instead.
 func (*Old) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{42}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Old) GetDue() bool {
@@ -2957,7 +3120,7 @@ type OldReply struct {
 
 func (x *OldReply) Reset() {
 	*x = OldReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2969,7 +3132,7 @@ func (x *OldReply) String() string {
 func (*OldReply) ProtoMessage() {}
 
 func (x *OldReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2982,7 +3145,7 @@ func (x *OldReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OldReply.ProtoReflect.Descriptor instead.
 func (*OldReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{43}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *OldReply) GetKinds() []*OldReply_Kind {
@@ -3020,7 +3183,7 @@ type Announcement struct {
 
 func (x *Announcement) Reset() {
 	*x = Announcement{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3032,7 +3195,7 @@ func (x *Announcement) String() string {
 func (*Announcement) ProtoMessage() {}
 
 func (x *Announcement) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3045,7 +3208,7 @@ func (x *Announcement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Announcement.ProtoReflect.Descriptor instead.
 func (*Announcement) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{44}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Announcement) GetEn() string {
@@ -3085,7 +3248,7 @@ type AnnouncementReply struct {
 
 func (x *AnnouncementReply) Reset() {
 	*x = AnnouncementReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3097,7 +3260,7 @@ func (x *AnnouncementReply) String() string {
 func (*AnnouncementReply) ProtoMessage() {}
 
 func (x *AnnouncementReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3110,7 +3273,7 @@ func (x *AnnouncementReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AnnouncementReply.ProtoReflect.Descriptor instead.
 func (*AnnouncementReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{45}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *AnnouncementReply) GetId() uint64 {
@@ -3149,7 +3312,7 @@ type Nodes struct {
 
 func (x *Nodes) Reset() {
 	*x = Nodes{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3161,7 +3324,7 @@ func (x *Nodes) String() string {
 func (*Nodes) ProtoMessage() {}
 
 func (x *Nodes) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3174,7 +3337,7 @@ func (x *Nodes) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nodes.ProtoReflect.Descriptor instead.
 func (*Nodes) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{46}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Nodes) GetDrain() string {
@@ -3328,7 +3491,7 @@ type NodesReply struct {
 
 func (x *NodesReply) Reset() {
 	*x = NodesReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3340,7 +3503,7 @@ func (x *NodesReply) String() string {
 func (*NodesReply) ProtoMessage() {}
 
 func (x *NodesReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3353,7 +3516,7 @@ func (x *NodesReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodesReply.ProtoReflect.Descriptor instead.
 func (*NodesReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{47}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *NodesReply) GetMembers() *Members {
@@ -3489,7 +3652,7 @@ type Restoring struct {
 
 func (x *Restoring) Reset() {
 	*x = Restoring{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3501,7 +3664,7 @@ func (x *Restoring) String() string {
 func (*Restoring) ProtoMessage() {}
 
 func (x *Restoring) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3514,7 +3677,7 @@ func (x *Restoring) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restoring.ProtoReflect.Descriptor instead.
 func (*Restoring) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{48}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Restoring) GetWaiting() uint32 {
@@ -3563,7 +3726,7 @@ type Loss struct {
 
 func (x *Loss) Reset() {
 	*x = Loss{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3575,7 +3738,7 @@ func (x *Loss) String() string {
 func (*Loss) ProtoMessage() {}
 
 func (x *Loss) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3588,7 +3751,7 @@ func (x *Loss) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Loss.ProtoReflect.Descriptor instead.
 func (*Loss) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{49}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Loss) GetVoided() uint32 {
@@ -3615,7 +3778,7 @@ type Records struct {
 
 func (x *Records) Reset() {
 	*x = Records{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3627,7 +3790,7 @@ func (x *Records) String() string {
 func (*Records) ProtoMessage() {}
 
 func (x *Records) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3640,7 +3803,7 @@ func (x *Records) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Records.ProtoReflect.Descriptor instead.
 func (*Records) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{50}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Records) GetRecords() []*Records_Record {
@@ -3673,7 +3836,7 @@ type ReplicasReply struct {
 
 func (x *ReplicasReply) Reset() {
 	*x = ReplicasReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3685,7 +3848,7 @@ func (x *ReplicasReply) String() string {
 func (*ReplicasReply) ProtoMessage() {}
 
 func (x *ReplicasReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3698,7 +3861,7 @@ func (x *ReplicasReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplicasReply.ProtoReflect.Descriptor instead.
 func (*ReplicasReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{51}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *ReplicasReply) GetServer() string {
@@ -3811,7 +3974,7 @@ type Applicant struct {
 
 func (x *Applicant) Reset() {
 	*x = Applicant{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3823,7 +3986,7 @@ func (x *Applicant) String() string {
 func (*Applicant) ProtoMessage() {}
 
 func (x *Applicant) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3836,7 +3999,7 @@ func (x *Applicant) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Applicant.ProtoReflect.Descriptor instead.
 func (*Applicant) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{52}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Applicant) GetName() string {
@@ -3876,7 +4039,7 @@ type Placement struct {
 
 func (x *Placement) Reset() {
 	*x = Placement{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3888,7 +4051,7 @@ func (x *Placement) String() string {
 func (*Placement) ProtoMessage() {}
 
 func (x *Placement) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3901,7 +4064,7 @@ func (x *Placement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Placement.ProtoReflect.Descriptor instead.
 func (*Placement) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{53}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Placement) GetGroup() uint32 {
@@ -3963,7 +4126,7 @@ type Spare struct {
 
 func (x *Spare) Reset() {
 	*x = Spare{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3975,7 +4138,7 @@ func (x *Spare) String() string {
 func (*Spare) ProtoMessage() {}
 
 func (x *Spare) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3988,7 +4151,7 @@ func (x *Spare) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Spare.ProtoReflect.Descriptor instead.
 func (*Spare) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{54}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Spare) GetNode() string {
@@ -4007,7 +4170,7 @@ type SpareReply struct {
 
 func (x *SpareReply) Reset() {
 	*x = SpareReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4019,7 +4182,7 @@ func (x *SpareReply) String() string {
 func (*SpareReply) ProtoMessage() {}
 
 func (x *SpareReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4032,7 +4195,7 @@ func (x *SpareReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SpareReply.ProtoReflect.Descriptor instead.
 func (*SpareReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{55}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *SpareReply) GetLacks() string {
@@ -4055,7 +4218,7 @@ type Audit struct {
 
 func (x *Audit) Reset() {
 	*x = Audit{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4067,7 +4230,7 @@ func (x *Audit) String() string {
 func (*Audit) ProtoMessage() {}
 
 func (x *Audit) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4080,7 +4243,7 @@ func (x *Audit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Audit.ProtoReflect.Descriptor instead.
 func (*Audit) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{56}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Audit) GetBefore() uint64 {
@@ -4113,7 +4276,7 @@ type AuditReply struct {
 
 func (x *AuditReply) Reset() {
 	*x = AuditReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4125,7 +4288,7 @@ func (x *AuditReply) String() string {
 func (*AuditReply) ProtoMessage() {}
 
 func (x *AuditReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4138,7 +4301,7 @@ func (x *AuditReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditReply.ProtoReflect.Descriptor instead.
 func (*AuditReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{57}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *AuditReply) GetEntries() []*AuditEntry {
@@ -4163,7 +4326,7 @@ type AuditEntry struct {
 
 func (x *AuditEntry) Reset() {
 	*x = AuditEntry{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4175,7 +4338,7 @@ func (x *AuditEntry) String() string {
 func (*AuditEntry) ProtoMessage() {}
 
 func (x *AuditEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4188,7 +4351,7 @@ func (x *AuditEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditEntry.ProtoReflect.Descriptor instead.
 func (*AuditEntry) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{58}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *AuditEntry) GetId() uint64 {
@@ -4253,7 +4416,7 @@ type Maintain struct {
 
 func (x *Maintain) Reset() {
 	*x = Maintain{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4265,7 +4428,7 @@ func (x *Maintain) String() string {
 func (*Maintain) ProtoMessage() {}
 
 func (x *Maintain) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4278,7 +4441,7 @@ func (x *Maintain) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Maintain.ProtoReflect.Descriptor instead.
 func (*Maintain) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{59}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Maintain) GetInS() uint32 {
@@ -4315,7 +4478,7 @@ type MaintainReply struct {
 
 func (x *MaintainReply) Reset() {
 	*x = MaintainReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4327,7 +4490,7 @@ func (x *MaintainReply) String() string {
 func (*MaintainReply) ProtoMessage() {}
 
 func (x *MaintainReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4340,7 +4503,7 @@ func (x *MaintainReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MaintainReply.ProtoReflect.Descriptor instead.
 func (*MaintainReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{60}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *MaintainReply) GetFromUnixMs() int64 {
@@ -4393,7 +4556,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4405,7 +4568,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4418,7 +4581,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{61}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Place) GetPlayers() []uint64 {
@@ -4466,7 +4629,7 @@ type PlaceReply struct {
 
 func (x *PlaceReply) Reset() {
 	*x = PlaceReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4478,7 +4641,7 @@ func (x *PlaceReply) String() string {
 func (*PlaceReply) ProtoMessage() {}
 
 func (x *PlaceReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4491,7 +4654,7 @@ func (x *PlaceReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PlaceReply.ProtoReflect.Descriptor instead.
 func (*PlaceReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{62}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *PlaceReply) GetTicket() uint64 {
@@ -4518,7 +4681,7 @@ type Why struct {
 
 func (x *Why) Reset() {
 	*x = Why{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4530,7 +4693,7 @@ func (x *Why) String() string {
 func (*Why) ProtoMessage() {}
 
 func (x *Why) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4543,7 +4706,7 @@ func (x *Why) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Why.ProtoReflect.Descriptor instead.
 func (*Why) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{63}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Why) GetPlayer() uint64 {
@@ -4574,7 +4737,7 @@ type WhyReply struct {
 
 func (x *WhyReply) Reset() {
 	*x = WhyReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4586,7 +4749,7 @@ func (x *WhyReply) String() string {
 func (*WhyReply) ProtoMessage() {}
 
 func (x *WhyReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4599,7 +4762,7 @@ func (x *WhyReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhyReply.ProtoReflect.Descriptor instead.
 func (*WhyReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{64}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *WhyReply) GetName() string {
@@ -4703,7 +4866,7 @@ type Seated struct {
 
 func (x *Seated) Reset() {
 	*x = Seated{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4715,7 +4878,7 @@ func (x *Seated) String() string {
 func (*Seated) ProtoMessage() {}
 
 func (x *Seated) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4728,7 +4891,7 @@ func (x *Seated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seated.ProtoReflect.Descriptor instead.
 func (*Seated) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{65}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Seated) GetPlayer() uint64 {
@@ -4749,7 +4912,7 @@ type SeatedReply struct {
 
 func (x *SeatedReply) Reset() {
 	*x = SeatedReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4761,7 +4924,7 @@ func (x *SeatedReply) String() string {
 func (*SeatedReply) ProtoMessage() {}
 
 func (x *SeatedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4774,7 +4937,7 @@ func (x *SeatedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatedReply.ProtoReflect.Descriptor instead.
 func (*SeatedReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{66}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *SeatedReply) GetGateway() string {
@@ -4809,7 +4972,7 @@ type Verbose struct {
 
 func (x *Verbose) Reset() {
 	*x = Verbose{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4821,7 +4984,7 @@ func (x *Verbose) String() string {
 func (*Verbose) ProtoMessage() {}
 
 func (x *Verbose) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4834,7 +4997,7 @@ func (x *Verbose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verbose.ProtoReflect.Descriptor instead.
 func (*Verbose) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{67}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Verbose) GetLevel() string {
@@ -4861,7 +5024,7 @@ type VerboseReply struct {
 
 func (x *VerboseReply) Reset() {
 	*x = VerboseReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4873,7 +5036,7 @@ func (x *VerboseReply) String() string {
 func (*VerboseReply) ProtoMessage() {}
 
 func (x *VerboseReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4886,7 +5049,7 @@ func (x *VerboseReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerboseReply.ProtoReflect.Descriptor instead.
 func (*VerboseReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{68}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *VerboseReply) GetLevel() string {
@@ -4912,7 +5075,7 @@ type Collect struct {
 
 func (x *Collect) Reset() {
 	*x = Collect{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4924,7 +5087,7 @@ func (x *Collect) String() string {
 func (*Collect) ProtoMessage() {}
 
 func (x *Collect) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4937,7 +5100,7 @@ func (x *Collect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Collect.ProtoReflect.Descriptor instead.
 func (*Collect) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{69}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{71}
 }
 
 type CollectReply struct {
@@ -4949,7 +5112,7 @@ type CollectReply struct {
 
 func (x *CollectReply) Reset() {
 	*x = CollectReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4961,7 +5124,7 @@ func (x *CollectReply) String() string {
 func (*CollectReply) ProtoMessage() {}
 
 func (x *CollectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4974,7 +5137,7 @@ func (x *CollectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CollectReply.ProtoReflect.Descriptor instead.
 func (*CollectReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{70}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *CollectReply) GetFiles() []*CollectedFile {
@@ -4994,7 +5157,7 @@ type CollectedFile struct {
 
 func (x *CollectedFile) Reset() {
 	*x = CollectedFile{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5006,7 +5169,7 @@ func (x *CollectedFile) String() string {
 func (*CollectedFile) ProtoMessage() {}
 
 func (x *CollectedFile) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5019,7 +5182,7 @@ func (x *CollectedFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CollectedFile.ProtoReflect.Descriptor instead.
 func (*CollectedFile) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{71}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *CollectedFile) GetName() string {
@@ -5050,7 +5213,7 @@ type Follow struct {
 
 func (x *Follow) Reset() {
 	*x = Follow{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5062,7 +5225,7 @@ func (x *Follow) String() string {
 func (*Follow) ProtoMessage() {}
 
 func (x *Follow) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5075,7 +5238,7 @@ func (x *Follow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Follow.ProtoReflect.Descriptor instead.
 func (*Follow) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{72}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Follow) GetRun() uint64 {
@@ -5118,7 +5281,7 @@ type Follower struct {
 
 func (x *Follower) Reset() {
 	*x = Follower{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5130,7 +5293,7 @@ func (x *Follower) String() string {
 func (*Follower) ProtoMessage() {}
 
 func (x *Follower) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5143,7 +5306,7 @@ func (x *Follower) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Follower.ProtoReflect.Descriptor instead.
 func (*Follower) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{73}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Follower) GetPlayer() uint64 {
@@ -5184,7 +5347,7 @@ type FollowReply struct {
 
 func (x *FollowReply) Reset() {
 	*x = FollowReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5196,7 +5359,7 @@ func (x *FollowReply) String() string {
 func (*FollowReply) ProtoMessage() {}
 
 func (x *FollowReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5209,7 +5372,7 @@ func (x *FollowReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowReply.ProtoReflect.Descriptor instead.
 func (*FollowReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{74}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *FollowReply) GetTold() []*Told {
@@ -5238,7 +5401,7 @@ type Told struct {
 
 func (x *Told) Reset() {
 	*x = Told{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5250,7 +5413,7 @@ func (x *Told) String() string {
 func (*Told) ProtoMessage() {}
 
 func (x *Told) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5263,7 +5426,7 @@ func (x *Told) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Told.ProtoReflect.Descriptor instead.
 func (*Told) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{75}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Told) GetPlayers() []uint64 {
@@ -5298,7 +5461,7 @@ type Tell struct {
 
 func (x *Tell) Reset() {
 	*x = Tell{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5310,7 +5473,7 @@ func (x *Tell) String() string {
 func (*Tell) ProtoMessage() {}
 
 func (x *Tell) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5323,7 +5486,7 @@ func (x *Tell) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tell.ProtoReflect.Descriptor instead.
 func (*Tell) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{76}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Tell) GetPlayers() []uint64 {
@@ -5351,7 +5514,7 @@ type Stale struct {
 
 func (x *Stale) Reset() {
 	*x = Stale{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5363,7 +5526,7 @@ func (x *Stale) String() string {
 func (*Stale) ProtoMessage() {}
 
 func (x *Stale) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5376,7 +5539,7 @@ func (x *Stale) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stale.ProtoReflect.Descriptor instead.
 func (*Stale) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{77}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Stale) GetPlayers() []uint64 {
@@ -5402,7 +5565,7 @@ type TellReply struct {
 
 func (x *TellReply) Reset() {
 	*x = TellReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5414,7 +5577,7 @@ func (x *TellReply) String() string {
 func (*TellReply) ProtoMessage() {}
 
 func (x *TellReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5427,7 +5590,7 @@ func (x *TellReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TellReply.ProtoReflect.Descriptor instead.
 func (*TellReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{78}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *TellReply) GetHere() []*Follower {
@@ -5454,7 +5617,7 @@ type Object struct {
 
 func (x *Object) Reset() {
 	*x = Object{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5466,7 +5629,7 @@ func (x *Object) String() string {
 func (*Object) ProtoMessage() {}
 
 func (x *Object) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5479,7 +5642,7 @@ func (x *Object) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Object.ProtoReflect.Descriptor instead.
 func (*Object) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{79}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Object) GetVerb() Object_Verb {
@@ -5547,7 +5710,7 @@ type ObjectReply struct {
 
 func (x *ObjectReply) Reset() {
 	*x = ObjectReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5559,7 +5722,7 @@ func (x *ObjectReply) String() string {
 func (*ObjectReply) ProtoMessage() {}
 
 func (x *ObjectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5572,7 +5735,7 @@ func (x *ObjectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReply.ProtoReflect.Descriptor instead.
 func (*ObjectReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{80}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *ObjectReply) GetFault() ObjectReply_Fault {
@@ -5642,7 +5805,7 @@ type Live struct {
 
 func (x *Live) Reset() {
 	*x = Live{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5654,7 +5817,7 @@ func (x *Live) String() string {
 func (*Live) ProtoMessage() {}
 
 func (x *Live) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5667,7 +5830,7 @@ func (x *Live) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Live.ProtoReflect.Descriptor instead.
 func (*Live) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{81}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Live) GetTables() uint32 {
@@ -5703,7 +5866,7 @@ type LiveReply struct {
 
 func (x *LiveReply) Reset() {
 	*x = LiveReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5715,7 +5878,7 @@ func (x *LiveReply) String() string {
 func (*LiveReply) ProtoMessage() {}
 
 func (x *LiveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5728,7 +5891,7 @@ func (x *LiveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveReply.ProtoReflect.Descriptor instead.
 func (*LiveReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{82}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *LiveReply) GetGroups() []*LiveGroup {
@@ -5819,7 +5982,7 @@ type Stores struct {
 
 func (x *Stores) Reset() {
 	*x = Stores{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5831,7 +5994,7 @@ func (x *Stores) String() string {
 func (*Stores) ProtoMessage() {}
 
 func (x *Stores) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5844,7 +6007,7 @@ func (x *Stores) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stores.ProtoReflect.Descriptor instead.
 func (*Stores) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{83}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Stores) GetDatabase() string {
@@ -5871,7 +6034,7 @@ type LiveGateway struct {
 
 func (x *LiveGateway) Reset() {
 	*x = LiveGateway{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5883,7 +6046,7 @@ func (x *LiveGateway) String() string {
 func (*LiveGateway) ProtoMessage() {}
 
 func (x *LiveGateway) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5896,7 +6059,7 @@ func (x *LiveGateway) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveGateway.ProtoReflect.Descriptor instead.
 func (*LiveGateway) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{84}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *LiveGateway) GetName() string {
@@ -5931,7 +6094,7 @@ type LiveGroup struct {
 
 func (x *LiveGroup) Reset() {
 	*x = LiveGroup{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5943,7 +6106,7 @@ func (x *LiveGroup) String() string {
 func (*LiveGroup) ProtoMessage() {}
 
 func (x *LiveGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5956,7 +6119,7 @@ func (x *LiveGroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveGroup.ProtoReflect.Descriptor instead.
 func (*LiveGroup) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{85}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *LiveGroup) GetGroup() uint32 {
@@ -6047,7 +6210,7 @@ type LiveTable struct {
 
 func (x *LiveTable) Reset() {
 	*x = LiveTable{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6059,7 +6222,7 @@ func (x *LiveTable) String() string {
 func (*LiveTable) ProtoMessage() {}
 
 func (x *LiveTable) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6072,7 +6235,7 @@ func (x *LiveTable) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveTable.ProtoReflect.Descriptor instead.
 func (*LiveTable) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{86}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *LiveTable) GetId() uint64 {
@@ -6155,7 +6318,7 @@ type LiveSeat struct {
 
 func (x *LiveSeat) Reset() {
 	*x = LiveSeat{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[87]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6167,7 +6330,7 @@ func (x *LiveSeat) String() string {
 func (*LiveSeat) ProtoMessage() {}
 
 func (x *LiveSeat) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[87]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6180,7 +6343,7 @@ func (x *LiveSeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveSeat.ProtoReflect.Descriptor instead.
 func (*LiveSeat) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{87}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *LiveSeat) GetPlayer() uint64 {
@@ -6210,7 +6373,7 @@ type Reattach_Session struct {
 
 func (x *Reattach_Session) Reset() {
 	*x = Reattach_Session{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[88]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6222,7 +6385,7 @@ func (x *Reattach_Session) String() string {
 func (*Reattach_Session) ProtoMessage() {}
 
 func (x *Reattach_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[88]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6286,7 +6449,7 @@ type OldReply_Kind struct {
 
 func (x *OldReply_Kind) Reset() {
 	*x = OldReply_Kind{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[90]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6298,7 +6461,7 @@ func (x *OldReply_Kind) String() string {
 func (*OldReply_Kind) ProtoMessage() {}
 
 func (x *OldReply_Kind) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[90]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6311,7 +6474,7 @@ func (x *OldReply_Kind) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OldReply_Kind.ProtoReflect.Descriptor instead.
 func (*OldReply_Kind) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{43, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{45, 0}
 }
 
 func (x *OldReply_Kind) GetWhat() string {
@@ -6361,7 +6524,7 @@ type Nodes_Move struct {
 
 func (x *Nodes_Move) Reset() {
 	*x = Nodes_Move{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[91]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6373,7 +6536,7 @@ func (x *Nodes_Move) String() string {
 func (*Nodes_Move) ProtoMessage() {}
 
 func (x *Nodes_Move) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[91]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6386,7 +6549,7 @@ func (x *Nodes_Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nodes_Move.ProtoReflect.Descriptor instead.
 func (*Nodes_Move) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{46, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{48, 0}
 }
 
 func (x *Nodes_Move) GetShard() uint32 {
@@ -6420,7 +6583,7 @@ type Nodes_Zone struct {
 
 func (x *Nodes_Zone) Reset() {
 	*x = Nodes_Zone{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[92]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6432,7 +6595,7 @@ func (x *Nodes_Zone) String() string {
 func (*Nodes_Zone) ProtoMessage() {}
 
 func (x *Nodes_Zone) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[92]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6445,7 +6608,7 @@ func (x *Nodes_Zone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nodes_Zone.ProtoReflect.Descriptor instead.
 func (*Nodes_Zone) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{46, 1}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{48, 1}
 }
 
 func (x *Nodes_Zone) GetNode() string {
@@ -6472,7 +6635,7 @@ type Restoring_Failure struct {
 
 func (x *Restoring_Failure) Reset() {
 	*x = Restoring_Failure{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[94]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6484,7 +6647,7 @@ func (x *Restoring_Failure) String() string {
 func (*Restoring_Failure) ProtoMessage() {}
 
 func (x *Restoring_Failure) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[94]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6497,7 +6660,7 @@ func (x *Restoring_Failure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restoring_Failure.ProtoReflect.Descriptor instead.
 func (*Restoring_Failure) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{48, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{50, 0}
 }
 
 func (x *Restoring_Failure) GetMatch() uint64 {
@@ -6530,7 +6693,7 @@ type Records_Record struct {
 
 func (x *Records_Record) Reset() {
 	*x = Records_Record{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[95]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6542,7 +6705,7 @@ func (x *Records_Record) String() string {
 func (*Records_Record) ProtoMessage() {}
 
 func (x *Records_Record) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[95]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6555,7 +6718,7 @@ func (x *Records_Record) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Records_Record.ProtoReflect.Descriptor instead.
 func (*Records_Record) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{50, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{52, 0}
 }
 
 func (x *Records_Record) GetName() string {
@@ -6618,7 +6781,7 @@ type ObjectReply_Listed struct {
 
 func (x *ObjectReply_Listed) Reset() {
 	*x = ObjectReply_Listed{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[96]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6630,7 +6793,7 @@ func (x *ObjectReply_Listed) String() string {
 func (*ObjectReply_Listed) ProtoMessage() {}
 
 func (x *ObjectReply_Listed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[96]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6643,7 +6806,7 @@ func (x *ObjectReply_Listed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReply_Listed.ProtoReflect.Descriptor instead.
 func (*ObjectReply_Listed) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{80, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{82, 0}
 }
 
 func (x *ObjectReply_Listed) GetId() []byte {
@@ -6769,7 +6932,7 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x10CreateTableReply\x12\x18\n" +
 	"\arefused\x18\x01 \x01(\bR\arefused\x12\x10\n" +
 	"\x03why\x18\x02 \x01(\tR\x03why\x12\x1c\n" +
-	"\tpermanent\x18\x03 \x01(\bR\tpermanent\"\xb1\x01\n" +
+	"\tpermanent\x18\x03 \x01(\bR\tpermanent\"\xc4\x02\n" +
 	"\n" +
 	"TableEnded\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x18\n" +
@@ -6778,7 +6941,23 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\atickets\x18\x04 \x03(\x04R\atickets\x12\x1c\n" +
 	"\tcontinues\x18\x05 \x01(\bR\tcontinues\x12\x1d\n" +
 	"\n" +
-	"aborted_by\x18\x06 \x01(\x04R\tabortedBy\"\x11\n" +
+	"aborted_by\x18\x06 \x01(\x04R\tabortedBy\x12\x19\n" +
+	"\areasons\x18\xaa\x01 \x03(\tR\areasons\x12=\n" +
+	"\n" +
+	"attendance\x18\xab\x01 \x01(\v2\x1c.teahouse.link.v1.AttendanceR\n" +
+	"attendance\x127\n" +
+	"\baborters\x18\xac\x01 \x03(\v2\x1a.teahouse.link.v1.PositionR\baborters\"\x8c\x01\n" +
+	"\n" +
+	"Attendance\x12\x1a\n" +
+	"\brevision\x18\x01 \x01(\x04R\brevision\x12\x12\n" +
+	"\x04idle\x18\x02 \x03(\x04R\x04idle\x12\x1a\n" +
+	"\bstranded\x18\x03 \x01(\bR\bstranded\x12\x18\n" +
+	"\amovable\x18\x04 \x03(\x04R\amovable\x12\x18\n" +
+	"\aoffered\x18\x05 \x01(\bR\aoffered\"Y\n" +
+	"\bPosition\x12\x16\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
+	"\x04seat\x18\x02 \x01(\rR\x04seat\x12!\n" +
+	"\fafter_dealer\x18\x03 \x01(\rR\vafterDealer\"\x11\n" +
 	"\x0fTableEndedReply\"\x1d\n" +
 	"\aConfirm\x12\x12\n" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\">\n" +
@@ -7229,7 +7408,7 @@ func file_pkg_link_linkpb_cluster_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_link_linkpb_cluster_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 97)
+var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 99)
 var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(Doing)(0),                 // 0: teahouse.link.v1.Doing
 	(Ban_What)(0),              // 1: teahouse.link.v1.Ban.What
@@ -7246,152 +7425,156 @@ var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(*Seat)(nil),               // 12: teahouse.link.v1.Seat
 	(*CreateTableReply)(nil),   // 13: teahouse.link.v1.CreateTableReply
 	(*TableEnded)(nil),         // 14: teahouse.link.v1.TableEnded
-	(*TableEndedReply)(nil),    // 15: teahouse.link.v1.TableEndedReply
-	(*Confirm)(nil),            // 16: teahouse.link.v1.Confirm
-	(*ConfirmReply)(nil),       // 17: teahouse.link.v1.ConfirmReply
-	(*Yield)(nil),              // 18: teahouse.link.v1.Yield
-	(*YieldReply)(nil),         // 19: teahouse.link.v1.YieldReply
-	(*Join)(nil),               // 20: teahouse.link.v1.Join
-	(*JoinReply)(nil),          // 21: teahouse.link.v1.JoinReply
-	(*Distrust)(nil),           // 22: teahouse.link.v1.Distrust
-	(*DistrustReply)(nil),      // 23: teahouse.link.v1.DistrustReply
-	(*Level)(nil),              // 24: teahouse.link.v1.Level
-	(*LevelReply)(nil),         // 25: teahouse.link.v1.LevelReply
-	(*Queues)(nil),             // 26: teahouse.link.v1.Queues
-	(*QueuesReply)(nil),        // 27: teahouse.link.v1.QueuesReply
-	(*Unled)(nil),              // 28: teahouse.link.v1.Unled
-	(*Present)(nil),            // 29: teahouse.link.v1.Present
-	(*Holder)(nil),             // 30: teahouse.link.v1.Holder
-	(*PresentReply)(nil),       // 31: teahouse.link.v1.PresentReply
-	(*Align)(nil),              // 32: teahouse.link.v1.Align
-	(*AlignReply)(nil),         // 33: teahouse.link.v1.AlignReply
-	(*Revoked)(nil),            // 34: teahouse.link.v1.Revoked
-	(*RevokedReply)(nil),       // 35: teahouse.link.v1.RevokedReply
-	(*Revocation)(nil),         // 36: teahouse.link.v1.Revocation
-	(*Renew)(nil),              // 37: teahouse.link.v1.Renew
-	(*RenewReply)(nil),         // 38: teahouse.link.v1.RenewReply
-	(*Enter)(nil),              // 39: teahouse.link.v1.Enter
-	(*Leave)(nil),              // 40: teahouse.link.v1.Leave
-	(*Rename)(nil),             // 41: teahouse.link.v1.Rename
-	(*Ban)(nil),                // 42: teahouse.link.v1.Ban
-	(*BanReply)(nil),           // 43: teahouse.link.v1.BanReply
-	(*Boards)(nil),             // 44: teahouse.link.v1.Boards
-	(*BoardsReply)(nil),        // 45: teahouse.link.v1.BoardsReply
-	(*Old)(nil),                // 46: teahouse.link.v1.Old
-	(*OldReply)(nil),           // 47: teahouse.link.v1.OldReply
-	(*Announcement)(nil),       // 48: teahouse.link.v1.Announcement
-	(*AnnouncementReply)(nil),  // 49: teahouse.link.v1.AnnouncementReply
-	(*Nodes)(nil),              // 50: teahouse.link.v1.Nodes
-	(*NodesReply)(nil),         // 51: teahouse.link.v1.NodesReply
-	(*Restoring)(nil),          // 52: teahouse.link.v1.Restoring
-	(*Loss)(nil),               // 53: teahouse.link.v1.Loss
-	(*Records)(nil),            // 54: teahouse.link.v1.Records
-	(*ReplicasReply)(nil),      // 55: teahouse.link.v1.ReplicasReply
-	(*Applicant)(nil),          // 56: teahouse.link.v1.Applicant
-	(*Placement)(nil),          // 57: teahouse.link.v1.Placement
-	(*Spare)(nil),              // 58: teahouse.link.v1.Spare
-	(*SpareReply)(nil),         // 59: teahouse.link.v1.SpareReply
-	(*Audit)(nil),              // 60: teahouse.link.v1.Audit
-	(*AuditReply)(nil),         // 61: teahouse.link.v1.AuditReply
-	(*AuditEntry)(nil),         // 62: teahouse.link.v1.AuditEntry
-	(*Maintain)(nil),           // 63: teahouse.link.v1.Maintain
-	(*MaintainReply)(nil),      // 64: teahouse.link.v1.MaintainReply
-	(*Place)(nil),              // 65: teahouse.link.v1.Place
-	(*PlaceReply)(nil),         // 66: teahouse.link.v1.PlaceReply
-	(*Why)(nil),                // 67: teahouse.link.v1.Why
-	(*WhyReply)(nil),           // 68: teahouse.link.v1.WhyReply
-	(*Seated)(nil),             // 69: teahouse.link.v1.Seated
-	(*SeatedReply)(nil),        // 70: teahouse.link.v1.SeatedReply
-	(*Verbose)(nil),            // 71: teahouse.link.v1.Verbose
-	(*VerboseReply)(nil),       // 72: teahouse.link.v1.VerboseReply
-	(*Collect)(nil),            // 73: teahouse.link.v1.Collect
-	(*CollectReply)(nil),       // 74: teahouse.link.v1.CollectReply
-	(*CollectedFile)(nil),      // 75: teahouse.link.v1.CollectedFile
-	(*Follow)(nil),             // 76: teahouse.link.v1.Follow
-	(*Follower)(nil),           // 77: teahouse.link.v1.Follower
-	(*FollowReply)(nil),        // 78: teahouse.link.v1.FollowReply
-	(*Told)(nil),               // 79: teahouse.link.v1.Told
-	(*Tell)(nil),               // 80: teahouse.link.v1.Tell
-	(*Stale)(nil),              // 81: teahouse.link.v1.Stale
-	(*TellReply)(nil),          // 82: teahouse.link.v1.TellReply
-	(*Object)(nil),             // 83: teahouse.link.v1.Object
-	(*ObjectReply)(nil),        // 84: teahouse.link.v1.ObjectReply
-	(*Live)(nil),               // 85: teahouse.link.v1.Live
-	(*LiveReply)(nil),          // 86: teahouse.link.v1.LiveReply
-	(*Stores)(nil),             // 87: teahouse.link.v1.Stores
-	(*LiveGateway)(nil),        // 88: teahouse.link.v1.LiveGateway
-	(*LiveGroup)(nil),          // 89: teahouse.link.v1.LiveGroup
-	(*LiveTable)(nil),          // 90: teahouse.link.v1.LiveTable
-	(*LiveSeat)(nil),           // 91: teahouse.link.v1.LiveSeat
-	(*Reattach_Session)(nil),   // 92: teahouse.link.v1.Reattach.Session
-	nil,                        // 93: teahouse.link.v1.LevelReply.GatewaysEntry
-	(*OldReply_Kind)(nil),      // 94: teahouse.link.v1.OldReply.Kind
-	(*Nodes_Move)(nil),         // 95: teahouse.link.v1.Nodes.Move
-	(*Nodes_Zone)(nil),         // 96: teahouse.link.v1.Nodes.Zone
-	nil,                        // 97: teahouse.link.v1.NodesReply.ProbationEntry
-	(*Restoring_Failure)(nil),  // 98: teahouse.link.v1.Restoring.Failure
-	(*Records_Record)(nil),     // 99: teahouse.link.v1.Records.Record
-	(*ObjectReply_Listed)(nil), // 100: teahouse.link.v1.ObjectReply.Listed
-	(*Versions)(nil),           // 101: teahouse.link.v1.Versions
-	(*Certificate)(nil),        // 102: teahouse.link.v1.Certificate
-	(*Members)(nil),            // 103: teahouse.link.v1.Members
-	(*wirepb.Progress)(nil),    // 104: teahouse.v1.Progress
-	(*wirepb.Unqueued)(nil),    // 105: teahouse.v1.Unqueued
-	(*PlayerMatchesReply)(nil), // 106: teahouse.link.v1.PlayerMatchesReply
-	(*wirepb.Removed)(nil),     // 107: teahouse.v1.Removed
+	(*Attendance)(nil),         // 15: teahouse.link.v1.Attendance
+	(*Position)(nil),           // 16: teahouse.link.v1.Position
+	(*TableEndedReply)(nil),    // 17: teahouse.link.v1.TableEndedReply
+	(*Confirm)(nil),            // 18: teahouse.link.v1.Confirm
+	(*ConfirmReply)(nil),       // 19: teahouse.link.v1.ConfirmReply
+	(*Yield)(nil),              // 20: teahouse.link.v1.Yield
+	(*YieldReply)(nil),         // 21: teahouse.link.v1.YieldReply
+	(*Join)(nil),               // 22: teahouse.link.v1.Join
+	(*JoinReply)(nil),          // 23: teahouse.link.v1.JoinReply
+	(*Distrust)(nil),           // 24: teahouse.link.v1.Distrust
+	(*DistrustReply)(nil),      // 25: teahouse.link.v1.DistrustReply
+	(*Level)(nil),              // 26: teahouse.link.v1.Level
+	(*LevelReply)(nil),         // 27: teahouse.link.v1.LevelReply
+	(*Queues)(nil),             // 28: teahouse.link.v1.Queues
+	(*QueuesReply)(nil),        // 29: teahouse.link.v1.QueuesReply
+	(*Unled)(nil),              // 30: teahouse.link.v1.Unled
+	(*Present)(nil),            // 31: teahouse.link.v1.Present
+	(*Holder)(nil),             // 32: teahouse.link.v1.Holder
+	(*PresentReply)(nil),       // 33: teahouse.link.v1.PresentReply
+	(*Align)(nil),              // 34: teahouse.link.v1.Align
+	(*AlignReply)(nil),         // 35: teahouse.link.v1.AlignReply
+	(*Revoked)(nil),            // 36: teahouse.link.v1.Revoked
+	(*RevokedReply)(nil),       // 37: teahouse.link.v1.RevokedReply
+	(*Revocation)(nil),         // 38: teahouse.link.v1.Revocation
+	(*Renew)(nil),              // 39: teahouse.link.v1.Renew
+	(*RenewReply)(nil),         // 40: teahouse.link.v1.RenewReply
+	(*Enter)(nil),              // 41: teahouse.link.v1.Enter
+	(*Leave)(nil),              // 42: teahouse.link.v1.Leave
+	(*Rename)(nil),             // 43: teahouse.link.v1.Rename
+	(*Ban)(nil),                // 44: teahouse.link.v1.Ban
+	(*BanReply)(nil),           // 45: teahouse.link.v1.BanReply
+	(*Boards)(nil),             // 46: teahouse.link.v1.Boards
+	(*BoardsReply)(nil),        // 47: teahouse.link.v1.BoardsReply
+	(*Old)(nil),                // 48: teahouse.link.v1.Old
+	(*OldReply)(nil),           // 49: teahouse.link.v1.OldReply
+	(*Announcement)(nil),       // 50: teahouse.link.v1.Announcement
+	(*AnnouncementReply)(nil),  // 51: teahouse.link.v1.AnnouncementReply
+	(*Nodes)(nil),              // 52: teahouse.link.v1.Nodes
+	(*NodesReply)(nil),         // 53: teahouse.link.v1.NodesReply
+	(*Restoring)(nil),          // 54: teahouse.link.v1.Restoring
+	(*Loss)(nil),               // 55: teahouse.link.v1.Loss
+	(*Records)(nil),            // 56: teahouse.link.v1.Records
+	(*ReplicasReply)(nil),      // 57: teahouse.link.v1.ReplicasReply
+	(*Applicant)(nil),          // 58: teahouse.link.v1.Applicant
+	(*Placement)(nil),          // 59: teahouse.link.v1.Placement
+	(*Spare)(nil),              // 60: teahouse.link.v1.Spare
+	(*SpareReply)(nil),         // 61: teahouse.link.v1.SpareReply
+	(*Audit)(nil),              // 62: teahouse.link.v1.Audit
+	(*AuditReply)(nil),         // 63: teahouse.link.v1.AuditReply
+	(*AuditEntry)(nil),         // 64: teahouse.link.v1.AuditEntry
+	(*Maintain)(nil),           // 65: teahouse.link.v1.Maintain
+	(*MaintainReply)(nil),      // 66: teahouse.link.v1.MaintainReply
+	(*Place)(nil),              // 67: teahouse.link.v1.Place
+	(*PlaceReply)(nil),         // 68: teahouse.link.v1.PlaceReply
+	(*Why)(nil),                // 69: teahouse.link.v1.Why
+	(*WhyReply)(nil),           // 70: teahouse.link.v1.WhyReply
+	(*Seated)(nil),             // 71: teahouse.link.v1.Seated
+	(*SeatedReply)(nil),        // 72: teahouse.link.v1.SeatedReply
+	(*Verbose)(nil),            // 73: teahouse.link.v1.Verbose
+	(*VerboseReply)(nil),       // 74: teahouse.link.v1.VerboseReply
+	(*Collect)(nil),            // 75: teahouse.link.v1.Collect
+	(*CollectReply)(nil),       // 76: teahouse.link.v1.CollectReply
+	(*CollectedFile)(nil),      // 77: teahouse.link.v1.CollectedFile
+	(*Follow)(nil),             // 78: teahouse.link.v1.Follow
+	(*Follower)(nil),           // 79: teahouse.link.v1.Follower
+	(*FollowReply)(nil),        // 80: teahouse.link.v1.FollowReply
+	(*Told)(nil),               // 81: teahouse.link.v1.Told
+	(*Tell)(nil),               // 82: teahouse.link.v1.Tell
+	(*Stale)(nil),              // 83: teahouse.link.v1.Stale
+	(*TellReply)(nil),          // 84: teahouse.link.v1.TellReply
+	(*Object)(nil),             // 85: teahouse.link.v1.Object
+	(*ObjectReply)(nil),        // 86: teahouse.link.v1.ObjectReply
+	(*Live)(nil),               // 87: teahouse.link.v1.Live
+	(*LiveReply)(nil),          // 88: teahouse.link.v1.LiveReply
+	(*Stores)(nil),             // 89: teahouse.link.v1.Stores
+	(*LiveGateway)(nil),        // 90: teahouse.link.v1.LiveGateway
+	(*LiveGroup)(nil),          // 91: teahouse.link.v1.LiveGroup
+	(*LiveTable)(nil),          // 92: teahouse.link.v1.LiveTable
+	(*LiveSeat)(nil),           // 93: teahouse.link.v1.LiveSeat
+	(*Reattach_Session)(nil),   // 94: teahouse.link.v1.Reattach.Session
+	nil,                        // 95: teahouse.link.v1.LevelReply.GatewaysEntry
+	(*OldReply_Kind)(nil),      // 96: teahouse.link.v1.OldReply.Kind
+	(*Nodes_Move)(nil),         // 97: teahouse.link.v1.Nodes.Move
+	(*Nodes_Zone)(nil),         // 98: teahouse.link.v1.Nodes.Zone
+	nil,                        // 99: teahouse.link.v1.NodesReply.ProbationEntry
+	(*Restoring_Failure)(nil),  // 100: teahouse.link.v1.Restoring.Failure
+	(*Records_Record)(nil),     // 101: teahouse.link.v1.Records.Record
+	(*ObjectReply_Listed)(nil), // 102: teahouse.link.v1.ObjectReply.Listed
+	(*Versions)(nil),           // 103: teahouse.link.v1.Versions
+	(*Certificate)(nil),        // 104: teahouse.link.v1.Certificate
+	(*Members)(nil),            // 105: teahouse.link.v1.Members
+	(*wirepb.Progress)(nil),    // 106: teahouse.v1.Progress
+	(*wirepb.Unqueued)(nil),    // 107: teahouse.v1.Unqueued
+	(*PlayerMatchesReply)(nil), // 108: teahouse.link.v1.PlayerMatchesReply
+	(*wirepb.Removed)(nil),     // 109: teahouse.v1.Removed
 }
 var file_pkg_link_linkpb_cluster_proto_depIdxs = []int32{
-	92,  // 0: teahouse.link.v1.Reattach.sessions:type_name -> teahouse.link.v1.Reattach.Session
+	94,  // 0: teahouse.link.v1.Reattach.sessions:type_name -> teahouse.link.v1.Reattach.Session
 	12,  // 1: teahouse.link.v1.CreateTable.seats:type_name -> teahouse.link.v1.Seat
 	11,  // 2: teahouse.link.v1.CreateTable.timers:type_name -> teahouse.link.v1.Timers
 	10,  // 3: teahouse.link.v1.CreateTable.reserves:type_name -> teahouse.link.v1.Reservation
 	8,   // 4: teahouse.link.v1.CreateTable.open:type_name -> teahouse.link.v1.OpenSeats
 	9,   // 5: teahouse.link.v1.CreateTable.arrival:type_name -> teahouse.link.v1.Arrival
 	12,  // 6: teahouse.link.v1.Arrival.seats:type_name -> teahouse.link.v1.Seat
-	101, // 7: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
-	102, // 8: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
-	103, // 9: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
-	93,  // 10: teahouse.link.v1.LevelReply.gateways:type_name -> teahouse.link.v1.LevelReply.GatewaysEntry
-	30,  // 11: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
-	30,  // 12: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
-	36,  // 13: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
-	1,   // 14: teahouse.link.v1.Ban.what:type_name -> teahouse.link.v1.Ban.What
-	94,  // 15: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
-	95,  // 16: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
-	96,  // 17: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
-	103, // 18: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
-	57,  // 19: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
-	56,  // 20: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
-	87,  // 21: teahouse.link.v1.NodesReply.stores:type_name -> teahouse.link.v1.Stores
-	52,  // 22: teahouse.link.v1.NodesReply.restoring:type_name -> teahouse.link.v1.Restoring
-	53,  // 23: teahouse.link.v1.NodesReply.loss:type_name -> teahouse.link.v1.Loss
-	97,  // 24: teahouse.link.v1.NodesReply.probation:type_name -> teahouse.link.v1.NodesReply.ProbationEntry
-	98,  // 25: teahouse.link.v1.Restoring.failures:type_name -> teahouse.link.v1.Restoring.Failure
-	99,  // 26: teahouse.link.v1.Records.records:type_name -> teahouse.link.v1.Records.Record
-	62,  // 27: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
-	104, // 28: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
-	105, // 29: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
-	106, // 30: teahouse.link.v1.WhyReply.correspondence:type_name -> teahouse.link.v1.PlayerMatchesReply
-	75,  // 31: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
-	77,  // 32: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
-	0,   // 33: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
-	79,  // 34: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
-	107, // 35: teahouse.link.v1.Stale.removed:type_name -> teahouse.v1.Removed
-	77,  // 36: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
-	2,   // 37: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
-	3,   // 38: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
-	100, // 39: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
-	89,  // 40: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
-	90,  // 41: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
-	51,  // 42: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
-	88,  // 43: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
-	87,  // 44: teahouse.link.v1.LiveReply.stores:type_name -> teahouse.link.v1.Stores
-	91,  // 45: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
-	46,  // [46:46] is the sub-list for method output_type
-	46,  // [46:46] is the sub-list for method input_type
-	46,  // [46:46] is the sub-list for extension type_name
-	46,  // [46:46] is the sub-list for extension extendee
-	0,   // [0:46] is the sub-list for field type_name
+	15,  // 7: teahouse.link.v1.TableEnded.attendance:type_name -> teahouse.link.v1.Attendance
+	16,  // 8: teahouse.link.v1.TableEnded.aborters:type_name -> teahouse.link.v1.Position
+	103, // 9: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
+	104, // 10: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
+	105, // 11: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
+	95,  // 12: teahouse.link.v1.LevelReply.gateways:type_name -> teahouse.link.v1.LevelReply.GatewaysEntry
+	32,  // 13: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
+	32,  // 14: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
+	38,  // 15: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
+	1,   // 16: teahouse.link.v1.Ban.what:type_name -> teahouse.link.v1.Ban.What
+	96,  // 17: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
+	97,  // 18: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
+	98,  // 19: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
+	105, // 20: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
+	59,  // 21: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
+	58,  // 22: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
+	89,  // 23: teahouse.link.v1.NodesReply.stores:type_name -> teahouse.link.v1.Stores
+	54,  // 24: teahouse.link.v1.NodesReply.restoring:type_name -> teahouse.link.v1.Restoring
+	55,  // 25: teahouse.link.v1.NodesReply.loss:type_name -> teahouse.link.v1.Loss
+	99,  // 26: teahouse.link.v1.NodesReply.probation:type_name -> teahouse.link.v1.NodesReply.ProbationEntry
+	100, // 27: teahouse.link.v1.Restoring.failures:type_name -> teahouse.link.v1.Restoring.Failure
+	101, // 28: teahouse.link.v1.Records.records:type_name -> teahouse.link.v1.Records.Record
+	64,  // 29: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
+	106, // 30: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
+	107, // 31: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
+	108, // 32: teahouse.link.v1.WhyReply.correspondence:type_name -> teahouse.link.v1.PlayerMatchesReply
+	77,  // 33: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
+	79,  // 34: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
+	0,   // 35: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
+	81,  // 36: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
+	109, // 37: teahouse.link.v1.Stale.removed:type_name -> teahouse.v1.Removed
+	79,  // 38: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
+	2,   // 39: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
+	3,   // 40: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
+	102, // 41: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
+	91,  // 42: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
+	92,  // 43: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
+	53,  // 44: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
+	90,  // 45: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
+	89,  // 46: teahouse.link.v1.LiveReply.stores:type_name -> teahouse.link.v1.Stores
+	93,  // 47: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
+	48,  // [48:48] is the sub-list for method output_type
+	48,  // [48:48] is the sub-list for method input_type
+	48,  // [48:48] is the sub-list for extension type_name
+	48,  // [48:48] is the sub-list for extension extendee
+	0,   // [0:48] is the sub-list for field type_name
 }
 
 func init() { file_pkg_link_linkpb_cluster_proto_init() }
@@ -7403,16 +7586,16 @@ func file_pkg_link_linkpb_cluster_proto_init() {
 	file_pkg_link_linkpb_link_proto_init()
 	file_pkg_link_linkpb_cluster_proto_msgTypes[3].OneofWrappers = []any{}
 	file_pkg_link_linkpb_cluster_proto_msgTypes[7].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[46].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[59].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[84].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[48].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[61].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[86].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_link_linkpb_cluster_proto_rawDesc), len(file_pkg_link_linkpb_cluster_proto_rawDesc)),
 			NumEnums:      4,
-			NumMessages:   97,
+			NumMessages:   99,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -319,6 +319,7 @@ type Forfeit struct {
 	Ticket        uint64                 `protobuf:"varint,2,opt,name=ticket,proto3" json:"ticket,omitempty"`                                          // at an open table, from level 12 on: the player leaves, if this is still Seat.ticket
 	BanEndsUnixMs int64                  `protobuf:"varint,160,opt,name=ban_ends_unix_ms,json=banEndsUnixMs,proto3" json:"ban_ends_unix_ms,omitempty"` // from level 12 on: resign only if the player's deadline can pass before this time; 0 = in any case
 	Closes        bool                   `protobuf:"varint,3,opt,name=closes,proto3" json:"closes,omitempty"`                                          // without a player: the open table takes no further arrival, and ends after its current hand
+	Regroup       *Regroup               `protobuf:"bytes,170,opt,name=regroup,proto3" json:"regroup,omitempty"`                                       // without a player, from level 13 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -381,6 +382,74 @@ func (x *Forfeit) GetCloses() bool {
 	return false
 }
 
+func (x *Forfeit) GetRegroup() *Regroup {
+	if x != nil {
+		return x.Regroup
+	}
+	return nil
+}
+
+// Regroup answers the Attendance of a stranded table. It has no effect once that has changed.
+type Regroup struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Revision      uint64                 `protobuf:"varint,1,opt,name=revision,proto3" json:"revision,omitempty"`
+	Moves         []uint64               `protobuf:"varint,2,rep,packed,name=moves,proto3" json:"moves,omitempty"` // these stays end, and their players return to the queue
+	Offers        bool                   `protobuf:"varint,3,opt,name=offers,proto3" json:"offers,omitempty"`      // the other players may follow
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Regroup) Reset() {
+	*x = Regroup{}
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Regroup) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Regroup) ProtoMessage() {}
+
+func (x *Regroup) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Regroup.ProtoReflect.Descriptor instead.
+func (*Regroup) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *Regroup) GetRevision() uint64 {
+	if x != nil {
+		return x.Revision
+	}
+	return 0
+}
+
+func (x *Regroup) GetMoves() []uint64 {
+	if x != nil {
+		return x.Moves
+	}
+	return nil
+}
+
+func (x *Regroup) GetOffers() bool {
+	if x != nil {
+		return x.Offers
+	}
+	return false
+}
+
 type ForfeitReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Kept          bool                   `protobuf:"varint,1,opt,name=kept,proto3" json:"kept,omitempty"` // the ban ends in time, so the player has not resigned
@@ -390,7 +459,7 @@ type ForfeitReply struct {
 
 func (x *ForfeitReply) Reset() {
 	*x = ForfeitReply{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[6]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -402,7 +471,7 @@ func (x *ForfeitReply) String() string {
 func (*ForfeitReply) ProtoMessage() {}
 
 func (x *ForfeitReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[6]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -415,7 +484,7 @@ func (x *ForfeitReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForfeitReply.ProtoReflect.Descriptor instead.
 func (*ForfeitReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{6}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ForfeitReply) GetKept() bool {
@@ -444,7 +513,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[7]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -456,7 +525,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[7]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -469,7 +538,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{7}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Transfer) GetNumber() uint64 {
@@ -575,7 +644,7 @@ type TransferReply struct {
 
 func (x *TransferReply) Reset() {
 	*x = TransferReply{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[8]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -587,7 +656,7 @@ func (x *TransferReply) String() string {
 func (*TransferReply) ProtoMessage() {}
 
 func (x *TransferReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[8]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -600,7 +669,7 @@ func (x *TransferReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferReply.ProtoReflect.Descriptor instead.
 func (*TransferReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{8}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *TransferReply) GetTables() []uint64 {
@@ -630,7 +699,7 @@ type Cargo struct {
 
 func (x *Cargo) Reset() {
 	*x = Cargo{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[9]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -642,7 +711,7 @@ func (x *Cargo) String() string {
 func (*Cargo) ProtoMessage() {}
 
 func (x *Cargo) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[9]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -655,7 +724,7 @@ func (x *Cargo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cargo.ProtoReflect.Descriptor instead.
 func (*Cargo) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{9}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Cargo) GetOffset() uint64 {
@@ -699,7 +768,7 @@ type MatchClocks struct {
 
 func (x *MatchClocks) Reset() {
 	*x = MatchClocks{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[10]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -711,7 +780,7 @@ func (x *MatchClocks) String() string {
 func (*MatchClocks) ProtoMessage() {}
 
 func (x *MatchClocks) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[10]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -724,7 +793,7 @@ func (x *MatchClocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchClocks.ProtoReflect.Descriptor instead.
 func (*MatchClocks) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{10}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *MatchClocks) GetRevision() uint64 {
@@ -759,7 +828,7 @@ type SetMatchClocks struct {
 
 func (x *SetMatchClocks) Reset() {
 	*x = SetMatchClocks{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[11]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -771,7 +840,7 @@ func (x *SetMatchClocks) String() string {
 func (*SetMatchClocks) ProtoMessage() {}
 
 func (x *SetMatchClocks) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[11]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -784,7 +853,7 @@ func (x *SetMatchClocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMatchClocks.ProtoReflect.Descriptor instead.
 func (*SetMatchClocks) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{11}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *SetMatchClocks) GetPaused() bool {
@@ -811,7 +880,7 @@ type SetMatchClocksReply struct {
 
 func (x *SetMatchClocksReply) Reset() {
 	*x = SetMatchClocksReply{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[12]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -823,7 +892,7 @@ func (x *SetMatchClocksReply) String() string {
 func (*SetMatchClocksReply) ProtoMessage() {}
 
 func (x *SetMatchClocksReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[12]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -836,7 +905,7 @@ func (x *SetMatchClocksReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMatchClocksReply.ProtoReflect.Descriptor instead.
 func (*SetMatchClocksReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{12}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *SetMatchClocksReply) GetPaused() bool {
@@ -868,7 +937,7 @@ type Audience_Listener struct {
 
 func (x *Audience_Listener) Reset() {
 	*x = Audience_Listener{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[13]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -880,7 +949,7 @@ func (x *Audience_Listener) String() string {
 func (*Audience_Listener) ProtoMessage() {}
 
 func (x *Audience_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[13]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -947,7 +1016,7 @@ type Transfer_Moved struct {
 
 func (x *Transfer_Moved) Reset() {
 	*x = Transfer_Moved{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[14]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -959,7 +1028,7 @@ func (x *Transfer_Moved) String() string {
 func (*Transfer_Moved) ProtoMessage() {}
 
 func (x *Transfer_Moved) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[14]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -972,7 +1041,7 @@ func (x *Transfer_Moved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer_Moved.ProtoReflect.Descriptor instead.
 func (*Transfer_Moved) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{7, 0}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{8, 0}
 }
 
 func (x *Transfer_Moved) GetTables() []uint64 {
@@ -1013,12 +1082,17 @@ const file_pkg_link_linkpb_correspondence_proto_rawDesc = "" +
 	"\x05hears\x18\x03 \x01(\bR\x05hears\x12\x18\n" +
 	"\agateway\x18\x04 \x01(\tR\agateway\x12\x18\n" +
 	"\asession\x18\x05 \x01(\x04R\asession\x12\x14\n" +
-	"\x05epoch\x18\x06 \x01(\x04R\x05epoch\"{\n" +
+	"\x05epoch\x18\x06 \x01(\x04R\x05epoch\"\xb1\x01\n" +
 	"\aForfeit\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
 	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\x12(\n" +
 	"\x10ban_ends_unix_ms\x18\xa0\x01 \x01(\x03R\rbanEndsUnixMs\x12\x16\n" +
-	"\x06closes\x18\x03 \x01(\bR\x06closes\"\"\n" +
+	"\x06closes\x18\x03 \x01(\bR\x06closes\x124\n" +
+	"\aregroup\x18\xaa\x01 \x01(\v2\x19.teahouse.link.v1.RegroupR\aregroup\"S\n" +
+	"\aRegroup\x12\x1a\n" +
+	"\brevision\x18\x01 \x01(\x04R\brevision\x12\x14\n" +
+	"\x05moves\x18\x02 \x03(\x04R\x05moves\x12\x16\n" +
+	"\x06offers\x18\x03 \x01(\bR\x06offers\"\"\n" +
 	"\fForfeitReply\x12\x12\n" +
 	"\x04kept\x18\x01 \x01(\bR\x04kept\"\xfe\x01\n" +
 	"\bTransfer\x12\x16\n" +
@@ -1063,7 +1137,7 @@ func file_pkg_link_linkpb_correspondence_proto_rawDescGZIP() []byte {
 	return file_pkg_link_linkpb_correspondence_proto_rawDescData
 }
 
-var file_pkg_link_linkpb_correspondence_proto_msgTypes = make([]protoimpl.MessageInfo, 15)
+var file_pkg_link_linkpb_correspondence_proto_msgTypes = make([]protoimpl.MessageInfo, 16)
 var file_pkg_link_linkpb_correspondence_proto_goTypes = []any{
 	(*PlayerMatches)(nil),       // 0: teahouse.link.v1.PlayerMatches
 	(*PlayerMatchesReply)(nil),  // 1: teahouse.link.v1.PlayerMatchesReply
@@ -1071,34 +1145,36 @@ var file_pkg_link_linkpb_correspondence_proto_goTypes = []any{
 	(*ReadMatchesReply)(nil),    // 3: teahouse.link.v1.ReadMatchesReply
 	(*Audience)(nil),            // 4: teahouse.link.v1.Audience
 	(*Forfeit)(nil),             // 5: teahouse.link.v1.Forfeit
-	(*ForfeitReply)(nil),        // 6: teahouse.link.v1.ForfeitReply
-	(*Transfer)(nil),            // 7: teahouse.link.v1.Transfer
-	(*TransferReply)(nil),       // 8: teahouse.link.v1.TransferReply
-	(*Cargo)(nil),               // 9: teahouse.link.v1.Cargo
-	(*MatchClocks)(nil),         // 10: teahouse.link.v1.MatchClocks
-	(*SetMatchClocks)(nil),      // 11: teahouse.link.v1.SetMatchClocks
-	(*SetMatchClocksReply)(nil), // 12: teahouse.link.v1.SetMatchClocksReply
-	(*Audience_Listener)(nil),   // 13: teahouse.link.v1.Audience.Listener
-	(*Transfer_Moved)(nil),      // 14: teahouse.link.v1.Transfer.Moved
-	(*wirepb.Match)(nil),        // 15: teahouse.v1.Match
-	(*wirepb.MatchTicket)(nil),  // 16: teahouse.v1.MatchTicket
-	(*wirepb.Challenge)(nil),    // 17: teahouse.v1.Challenge
+	(*Regroup)(nil),             // 6: teahouse.link.v1.Regroup
+	(*ForfeitReply)(nil),        // 7: teahouse.link.v1.ForfeitReply
+	(*Transfer)(nil),            // 8: teahouse.link.v1.Transfer
+	(*TransferReply)(nil),       // 9: teahouse.link.v1.TransferReply
+	(*Cargo)(nil),               // 10: teahouse.link.v1.Cargo
+	(*MatchClocks)(nil),         // 11: teahouse.link.v1.MatchClocks
+	(*SetMatchClocks)(nil),      // 12: teahouse.link.v1.SetMatchClocks
+	(*SetMatchClocksReply)(nil), // 13: teahouse.link.v1.SetMatchClocksReply
+	(*Audience_Listener)(nil),   // 14: teahouse.link.v1.Audience.Listener
+	(*Transfer_Moved)(nil),      // 15: teahouse.link.v1.Transfer.Moved
+	(*wirepb.Match)(nil),        // 16: teahouse.v1.Match
+	(*wirepb.MatchTicket)(nil),  // 17: teahouse.v1.MatchTicket
+	(*wirepb.Challenge)(nil),    // 18: teahouse.v1.Challenge
 }
 var file_pkg_link_linkpb_correspondence_proto_depIdxs = []int32{
-	15, // 0: teahouse.link.v1.PlayerMatchesReply.matches:type_name -> teahouse.v1.Match
-	16, // 1: teahouse.link.v1.PlayerMatchesReply.tickets:type_name -> teahouse.v1.MatchTicket
-	17, // 2: teahouse.link.v1.PlayerMatchesReply.challenges:type_name -> teahouse.v1.Challenge
-	15, // 3: teahouse.link.v1.ReadMatchesReply.matches:type_name -> teahouse.v1.Match
+	16, // 0: teahouse.link.v1.PlayerMatchesReply.matches:type_name -> teahouse.v1.Match
+	17, // 1: teahouse.link.v1.PlayerMatchesReply.tickets:type_name -> teahouse.v1.MatchTicket
+	18, // 2: teahouse.link.v1.PlayerMatchesReply.challenges:type_name -> teahouse.v1.Challenge
+	16, // 3: teahouse.link.v1.ReadMatchesReply.matches:type_name -> teahouse.v1.Match
 	4,  // 4: teahouse.link.v1.ReadMatchesReply.audience:type_name -> teahouse.link.v1.Audience
-	13, // 5: teahouse.link.v1.Audience.seats:type_name -> teahouse.link.v1.Audience.Listener
-	9,  // 6: teahouse.link.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
-	14, // 7: teahouse.link.v1.Transfer.finish:type_name -> teahouse.link.v1.Transfer.Moved
-	9,  // 8: teahouse.link.v1.TransferReply.cargo:type_name -> teahouse.link.v1.Cargo
-	9,  // [9:9] is the sub-list for method output_type
-	9,  // [9:9] is the sub-list for method input_type
-	9,  // [9:9] is the sub-list for extension type_name
-	9,  // [9:9] is the sub-list for extension extendee
-	0,  // [0:9] is the sub-list for field type_name
+	14, // 5: teahouse.link.v1.Audience.seats:type_name -> teahouse.link.v1.Audience.Listener
+	6,  // 6: teahouse.link.v1.Forfeit.regroup:type_name -> teahouse.link.v1.Regroup
+	10, // 7: teahouse.link.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
+	15, // 8: teahouse.link.v1.Transfer.finish:type_name -> teahouse.link.v1.Transfer.Moved
+	10, // 9: teahouse.link.v1.TransferReply.cargo:type_name -> teahouse.link.v1.Cargo
+	10, // [10:10] is the sub-list for method output_type
+	10, // [10:10] is the sub-list for method input_type
+	10, // [10:10] is the sub-list for extension type_name
+	10, // [10:10] is the sub-list for extension extendee
+	0,  // [0:10] is the sub-list for field type_name
 }
 
 func init() { file_pkg_link_linkpb_correspondence_proto_init() }
@@ -1106,21 +1182,21 @@ func file_pkg_link_linkpb_correspondence_proto_init() {
 	if File_pkg_link_linkpb_correspondence_proto != nil {
 		return
 	}
-	file_pkg_link_linkpb_correspondence_proto_msgTypes[7].OneofWrappers = []any{
+	file_pkg_link_linkpb_correspondence_proto_msgTypes[8].OneofWrappers = []any{
 		(*Transfer_Offer)(nil),
 		(*Transfer_Freeze)(nil),
 		(*Transfer_Read)(nil),
 		(*Transfer_Load)(nil),
 		(*Transfer_Finish)(nil),
 	}
-	file_pkg_link_linkpb_correspondence_proto_msgTypes[11].OneofWrappers = []any{}
+	file_pkg_link_linkpb_correspondence_proto_msgTypes[12].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_link_linkpb_correspondence_proto_rawDesc), len(file_pkg_link_linkpb_correspondence_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   15,
+			NumMessages:   16,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -35,6 +35,7 @@ const (
 	TableAction_ABORT              TableAction = 4 // voids the round; see Opened.aborts
 	TableAction_SIT_OUT            TableAction = 5 // at an open table: keeps the chair, but skips the next hands
 	TableAction_SIT_IN             TableAction = 6
+	TableAction_MOVE_TABLE         TableAction = 7 // with Seating.move_offered: gives up the chair and its total for a ticket in the same queue; see Released
 )
 
 // Enum value maps for TableAction.
@@ -47,6 +48,7 @@ var (
 		4: "ABORT",
 		5: "SIT_OUT",
 		6: "SIT_IN",
+		7: "MOVE_TABLE",
 	}
 	TableAction_value = map[string]int32{
 		"ACTION_UNSPECIFIED": 0,
@@ -56,6 +58,7 @@ var (
 		"ABORT":              4,
 		"SIT_OUT":            5,
 		"SIT_IN":             6,
+		"MOVE_TABLE":         7,
 	}
 )
 
@@ -1113,6 +1116,7 @@ type LoginReply struct {
 	Unqueued      *Unqueued              `protobuf:"bytes,9,opt,name=unqueued,proto3" json:"unqueued,omitempty"`                   // the last ticket, if it ended without the player canceling it
 	Room          uint32                 `protobuf:"varint,11,opt,name=room,proto3" json:"room,omitempty"`                         // code of the player's room, or 0; a notice with the room follows
 	EndsUnix      int64                  `protobuf:"varint,10,opt,name=ends_unix,json=endsUnix,proto3" json:"ends_unix,omitempty"` // when an account's login expires, Unix time in seconds; 0 for a guest
+	Unseated      *Unseated              `protobuf:"bytes,12,opt,name=unseated,proto3" json:"unseated,omitempty"`                  // the last open table, until the player queues again
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1208,6 +1212,13 @@ func (x *LoginReply) GetEndsUnix() int64 {
 		return x.EndsUnix
 	}
 	return 0
+}
+
+func (x *LoginReply) GetUnseated() *Unseated {
+	if x != nil {
+		return x.Unseated
+	}
+	return nil
 }
 
 // HttpResume renews a login over HTTP, from the cookie or a bearer token. It does not affect the player's
@@ -4811,7 +4822,7 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x04json\x18\x01 \x01(\tR\x04json\x12'\n" +
 	"\x0fidempotency_key\x18\x02 \x01(\tR\x0eidempotencyKey\"\x1e\n" +
 	"\bAppReply\x12\x12\n" +
-	"\x04json\x18\x01 \x01(\tR\x04json\"\xf6\x01\n" +
+	"\x04json\x18\x01 \x01(\tR\x04json\"\xa9\x02\n" +
 	"\n" +
 	"LoginReply\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
@@ -4823,7 +4834,8 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\bunqueued\x18\t \x01(\v2\x15.teahouse.v1.UnqueuedR\bunqueued\x12\x12\n" +
 	"\x04room\x18\v \x01(\rR\x04room\x12\x1b\n" +
 	"\tends_unix\x18\n" +
-	" \x01(\x03R\bendsUnix\"\f\n" +
+	" \x01(\x03R\bendsUnix\x121\n" +
+	"\bunseated\x18\f \x01(\v2\x15.teahouse.v1.UnseatedR\bunseated\"\f\n" +
 	"\n" +
 	"HttpResume\"V\n" +
 	"\fHttpRegister\x12\x12\n" +
@@ -5068,7 +5080,7 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\vEchoRequest\x12\x12\n" +
 	"\x04data\x18\x01 \x01(\fR\x04data\"\x1f\n" +
 	"\tEchoReply\x12\x12\n" +
-	"\x04data\x18\x01 \x01(\fR\x04data*|\n" +
+	"\x04data\x18\x01 \x01(\fR\x04data*\x8c\x01\n" +
 	"\vTableAction\x12\x16\n" +
 	"\x12ACTION_UNSPECIFIED\x10\x00\x12\x0e\n" +
 	"\n" +
@@ -5078,7 +5090,9 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x05ABORT\x10\x04\x12\v\n" +
 	"\aSIT_OUT\x10\x05\x12\n" +
 	"\n" +
-	"\x06SIT_IN\x10\x06*9\n" +
+	"\x06SIT_IN\x10\x06\x12\x0e\n" +
+	"\n" +
+	"MOVE_TABLE\x10\a*9\n" +
 	"\bAutoPlay\x12\x12\n" +
 	"\x0eAUTO_UNCHANGED\x10\x00\x12\v\n" +
 	"\aAUTO_ON\x10\x01\x12\f\n" +
@@ -5363,232 +5377,234 @@ var file_pkg_wire_wirepb_methods_proto_goTypes = []any{
 	(*EchoRequest)(nil),        // 79: teahouse.v1.EchoRequest
 	(*EchoReply)(nil),          // 80: teahouse.v1.EchoReply
 	(*Unqueued)(nil),           // 81: teahouse.v1.Unqueued
-	(*Progress)(nil),           // 82: teahouse.v1.Progress
-	(*Watched)(nil),            // 83: teahouse.v1.Watched
-	(*Person)(nil),             // 84: teahouse.v1.Person
-	(*HintsRequest)(nil),       // 85: teahouse.v1.HintsRequest
-	(*TalkRequest)(nil),        // 86: teahouse.v1.TalkRequest
-	(*EnterChatRequest)(nil),   // 87: teahouse.v1.EnterChatRequest
-	(*LeaveChatRequest)(nil),   // 88: teahouse.v1.LeaveChatRequest
-	(*SayRequest)(nil),         // 89: teahouse.v1.SayRequest
-	(*LinesRequest)(nil),       // 90: teahouse.v1.LinesRequest
-	(*SaidRequest)(nil),        // 91: teahouse.v1.SaidRequest
-	(*TalksRequest)(nil),       // 92: teahouse.v1.TalksRequest
-	(*ReadTalkRequest)(nil),    // 93: teahouse.v1.ReadTalkRequest
-	(*BlockRequest)(nil),       // 94: teahouse.v1.BlockRequest
-	(*BlockedRequest)(nil),     // 95: teahouse.v1.BlockedRequest
-	(*ReportLineRequest)(nil),  // 96: teahouse.v1.ReportLineRequest
-	(*FriendsRequest)(nil),     // 97: teahouse.v1.FriendsRequest
-	(*AskFriendRequest)(nil),   // 98: teahouse.v1.AskFriendRequest
-	(*DropFriendRequest)(nil),  // 99: teahouse.v1.DropFriendRequest
-	(*InviteRequest)(nil),      // 100: teahouse.v1.InviteRequest
-	(*PersonRequest)(nil),      // 101: teahouse.v1.PersonRequest
-	(*NewsRequest)(nil),        // 102: teahouse.v1.NewsRequest
-	(*EventsRequest)(nil),      // 103: teahouse.v1.EventsRequest
-	(*AnalyseRequest)(nil),     // 104: teahouse.v1.AnalyseRequest
-	(*AgainRequest)(nil),       // 105: teahouse.v1.AgainRequest
-	(*ShareRequest)(nil),       // 106: teahouse.v1.ShareRequest
-	(*LinksRequest)(nil),       // 107: teahouse.v1.LinksRequest
-	(*UnshareRequest)(nil),     // 108: teahouse.v1.UnshareRequest
-	(*SharedRequest)(nil),      // 109: teahouse.v1.SharedRequest
-	(*UploadRequest)(nil),      // 110: teahouse.v1.UploadRequest
-	(*HideRequest)(nil),        // 111: teahouse.v1.HideRequest
-	(*DailyRequest)(nil),       // 112: teahouse.v1.DailyRequest
-	(*DailyPlayRequest)(nil),   // 113: teahouse.v1.DailyPlayRequest
-	(*LadderRequest)(nil),      // 114: teahouse.v1.LadderRequest
-	(*LadderPlayRequest)(nil),  // 115: teahouse.v1.LadderPlayRequest
-	(*HintsReply)(nil),         // 116: teahouse.v1.HintsReply
-	(*TalkReply)(nil),          // 117: teahouse.v1.TalkReply
-	(*EnterChatReply)(nil),     // 118: teahouse.v1.EnterChatReply
-	(*LeaveChatReply)(nil),     // 119: teahouse.v1.LeaveChatReply
-	(*SayReply)(nil),           // 120: teahouse.v1.SayReply
-	(*LinesReply)(nil),         // 121: teahouse.v1.LinesReply
-	(*SaidReply)(nil),          // 122: teahouse.v1.SaidReply
-	(*TalksReply)(nil),         // 123: teahouse.v1.TalksReply
-	(*ReadTalkReply)(nil),      // 124: teahouse.v1.ReadTalkReply
-	(*BlockReply)(nil),         // 125: teahouse.v1.BlockReply
-	(*BlockedReply)(nil),       // 126: teahouse.v1.BlockedReply
-	(*ReportLineReply)(nil),    // 127: teahouse.v1.ReportLineReply
-	(*FriendsReply)(nil),       // 128: teahouse.v1.FriendsReply
-	(*AskFriendReply)(nil),     // 129: teahouse.v1.AskFriendReply
-	(*DropFriendReply)(nil),    // 130: teahouse.v1.DropFriendReply
-	(*InviteReply)(nil),        // 131: teahouse.v1.InviteReply
-	(*PersonReply)(nil),        // 132: teahouse.v1.PersonReply
-	(*NewsReply)(nil),          // 133: teahouse.v1.NewsReply
-	(*EventsReply)(nil),        // 134: teahouse.v1.EventsReply
-	(*AnalyseReply)(nil),       // 135: teahouse.v1.AnalyseReply
-	(*AgainReply)(nil),         // 136: teahouse.v1.AgainReply
-	(*ShareReply)(nil),         // 137: teahouse.v1.ShareReply
-	(*LinksReply)(nil),         // 138: teahouse.v1.LinksReply
-	(*UnshareReply)(nil),       // 139: teahouse.v1.UnshareReply
-	(*UploadReply)(nil),        // 140: teahouse.v1.UploadReply
-	(*HideReply)(nil),          // 141: teahouse.v1.HideReply
-	(*DailyReply)(nil),         // 142: teahouse.v1.DailyReply
-	(*DailyPlayReply)(nil),     // 143: teahouse.v1.DailyPlayReply
-	(*LadderReply)(nil),        // 144: teahouse.v1.LadderReply
-	(*LadderPlayReply)(nil),    // 145: teahouse.v1.LadderPlayReply
+	(*Unseated)(nil),           // 82: teahouse.v1.Unseated
+	(*Progress)(nil),           // 83: teahouse.v1.Progress
+	(*Watched)(nil),            // 84: teahouse.v1.Watched
+	(*Person)(nil),             // 85: teahouse.v1.Person
+	(*HintsRequest)(nil),       // 86: teahouse.v1.HintsRequest
+	(*TalkRequest)(nil),        // 87: teahouse.v1.TalkRequest
+	(*EnterChatRequest)(nil),   // 88: teahouse.v1.EnterChatRequest
+	(*LeaveChatRequest)(nil),   // 89: teahouse.v1.LeaveChatRequest
+	(*SayRequest)(nil),         // 90: teahouse.v1.SayRequest
+	(*LinesRequest)(nil),       // 91: teahouse.v1.LinesRequest
+	(*SaidRequest)(nil),        // 92: teahouse.v1.SaidRequest
+	(*TalksRequest)(nil),       // 93: teahouse.v1.TalksRequest
+	(*ReadTalkRequest)(nil),    // 94: teahouse.v1.ReadTalkRequest
+	(*BlockRequest)(nil),       // 95: teahouse.v1.BlockRequest
+	(*BlockedRequest)(nil),     // 96: teahouse.v1.BlockedRequest
+	(*ReportLineRequest)(nil),  // 97: teahouse.v1.ReportLineRequest
+	(*FriendsRequest)(nil),     // 98: teahouse.v1.FriendsRequest
+	(*AskFriendRequest)(nil),   // 99: teahouse.v1.AskFriendRequest
+	(*DropFriendRequest)(nil),  // 100: teahouse.v1.DropFriendRequest
+	(*InviteRequest)(nil),      // 101: teahouse.v1.InviteRequest
+	(*PersonRequest)(nil),      // 102: teahouse.v1.PersonRequest
+	(*NewsRequest)(nil),        // 103: teahouse.v1.NewsRequest
+	(*EventsRequest)(nil),      // 104: teahouse.v1.EventsRequest
+	(*AnalyseRequest)(nil),     // 105: teahouse.v1.AnalyseRequest
+	(*AgainRequest)(nil),       // 106: teahouse.v1.AgainRequest
+	(*ShareRequest)(nil),       // 107: teahouse.v1.ShareRequest
+	(*LinksRequest)(nil),       // 108: teahouse.v1.LinksRequest
+	(*UnshareRequest)(nil),     // 109: teahouse.v1.UnshareRequest
+	(*SharedRequest)(nil),      // 110: teahouse.v1.SharedRequest
+	(*UploadRequest)(nil),      // 111: teahouse.v1.UploadRequest
+	(*HideRequest)(nil),        // 112: teahouse.v1.HideRequest
+	(*DailyRequest)(nil),       // 113: teahouse.v1.DailyRequest
+	(*DailyPlayRequest)(nil),   // 114: teahouse.v1.DailyPlayRequest
+	(*LadderRequest)(nil),      // 115: teahouse.v1.LadderRequest
+	(*LadderPlayRequest)(nil),  // 116: teahouse.v1.LadderPlayRequest
+	(*HintsReply)(nil),         // 117: teahouse.v1.HintsReply
+	(*TalkReply)(nil),          // 118: teahouse.v1.TalkReply
+	(*EnterChatReply)(nil),     // 119: teahouse.v1.EnterChatReply
+	(*LeaveChatReply)(nil),     // 120: teahouse.v1.LeaveChatReply
+	(*SayReply)(nil),           // 121: teahouse.v1.SayReply
+	(*LinesReply)(nil),         // 122: teahouse.v1.LinesReply
+	(*SaidReply)(nil),          // 123: teahouse.v1.SaidReply
+	(*TalksReply)(nil),         // 124: teahouse.v1.TalksReply
+	(*ReadTalkReply)(nil),      // 125: teahouse.v1.ReadTalkReply
+	(*BlockReply)(nil),         // 126: teahouse.v1.BlockReply
+	(*BlockedReply)(nil),       // 127: teahouse.v1.BlockedReply
+	(*ReportLineReply)(nil),    // 128: teahouse.v1.ReportLineReply
+	(*FriendsReply)(nil),       // 129: teahouse.v1.FriendsReply
+	(*AskFriendReply)(nil),     // 130: teahouse.v1.AskFriendReply
+	(*DropFriendReply)(nil),    // 131: teahouse.v1.DropFriendReply
+	(*InviteReply)(nil),        // 132: teahouse.v1.InviteReply
+	(*PersonReply)(nil),        // 133: teahouse.v1.PersonReply
+	(*NewsReply)(nil),          // 134: teahouse.v1.NewsReply
+	(*EventsReply)(nil),        // 135: teahouse.v1.EventsReply
+	(*AnalyseReply)(nil),       // 136: teahouse.v1.AnalyseReply
+	(*AgainReply)(nil),         // 137: teahouse.v1.AgainReply
+	(*ShareReply)(nil),         // 138: teahouse.v1.ShareReply
+	(*LinksReply)(nil),         // 139: teahouse.v1.LinksReply
+	(*UnshareReply)(nil),       // 140: teahouse.v1.UnshareReply
+	(*UploadReply)(nil),        // 141: teahouse.v1.UploadReply
+	(*HideReply)(nil),          // 142: teahouse.v1.HideReply
+	(*DailyReply)(nil),         // 143: teahouse.v1.DailyReply
+	(*DailyPlayReply)(nil),     // 144: teahouse.v1.DailyPlayReply
+	(*LadderReply)(nil),        // 145: teahouse.v1.LadderReply
+	(*LadderPlayReply)(nil),    // 146: teahouse.v1.LadderPlayReply
 }
 var file_pkg_wire_wirepb_methods_proto_depIdxs = []int32{
 	13,  // 0: teahouse.v1.AuthOptionsReply.providers:type_name -> teahouse.v1.OidcProvider
 	81,  // 1: teahouse.v1.LoginReply.unqueued:type_name -> teahouse.v1.Unqueued
-	24,  // 2: teahouse.v1.SettingsReply.devices:type_name -> teahouse.v1.Device
-	37,  // 3: teahouse.v1.BotsReply.bots:type_name -> teahouse.v1.Bot
-	82,  // 4: teahouse.v1.BindingReply.progress:type_name -> teahouse.v1.Progress
-	81,  // 5: teahouse.v1.BindingReply.unqueued:type_name -> teahouse.v1.Unqueued
-	52,  // 6: teahouse.v1.ListReply.queues:type_name -> teahouse.v1.QueueInfo
-	52,  // 7: teahouse.v1.ListReply.correspondence:type_name -> teahouse.v1.QueueInfo
-	53,  // 8: teahouse.v1.QueueInfo.modes:type_name -> teahouse.v1.ModeInfo
-	54,  // 9: teahouse.v1.ModeInfo.forming:type_name -> teahouse.v1.Forming
-	1,   // 10: teahouse.v1.MoveRequest.auto_play:type_name -> teahouse.v1.AutoPlay
-	0,   // 11: teahouse.v1.MoveRequest.action:type_name -> teahouse.v1.TableAction
-	83,  // 12: teahouse.v1.WatchReply.watched:type_name -> teahouse.v1.Watched
-	73,  // 13: teahouse.v1.HandsReply.hands:type_name -> teahouse.v1.HandLine
-	84,  // 14: teahouse.v1.HandLine.opponents:type_name -> teahouse.v1.Person
-	76,  // 15: teahouse.v1.BoardReply.lines:type_name -> teahouse.v1.BoardLine
-	76,  // 16: teahouse.v1.BoardReply.own:type_name -> teahouse.v1.BoardLine
-	2,   // 17: teahouse.v1.Auth.Guest:input_type -> teahouse.v1.GuestRequest
-	3,   // 18: teahouse.v1.Auth.Resume:input_type -> teahouse.v1.ResumeRequest
-	3,   // 19: teahouse.v1.Auth.Return:input_type -> teahouse.v1.ResumeRequest
-	4,   // 20: teahouse.v1.Auth.Register:input_type -> teahouse.v1.RegisterRequest
-	5,   // 21: teahouse.v1.Auth.Login:input_type -> teahouse.v1.LoginRequest
-	6,   // 22: teahouse.v1.Auth.Recover:input_type -> teahouse.v1.RecoverRequest
-	7,   // 23: teahouse.v1.Auth.Oidc:input_type -> teahouse.v1.OidcRequest
-	9,   // 24: teahouse.v1.Auth.Authorize:input_type -> teahouse.v1.AuthorizeRequest
-	11,  // 25: teahouse.v1.Auth.Exchange:input_type -> teahouse.v1.ExchangeRequest
-	14,  // 26: teahouse.v1.Auth.Options:input_type -> teahouse.v1.AuthOptionsRequest
-	42,  // 27: teahouse.v1.Auth.Logout:input_type -> teahouse.v1.LogoutRequest
-	44,  // 28: teahouse.v1.Queue.Join:input_type -> teahouse.v1.JoinRequest
-	46,  // 29: teahouse.v1.Queue.Cancel:input_type -> teahouse.v1.CancelRequest
-	48,  // 30: teahouse.v1.Queue.Binding:input_type -> teahouse.v1.BindingRequest
-	50,  // 31: teahouse.v1.Queue.List:input_type -> teahouse.v1.ListRequest
-	55,  // 32: teahouse.v1.Table.Attach:input_type -> teahouse.v1.AttachRequest
-	57,  // 33: teahouse.v1.Table.Detach:input_type -> teahouse.v1.DetachRequest
-	59,  // 34: teahouse.v1.Table.Move:input_type -> teahouse.v1.MoveRequest
-	85,  // 35: teahouse.v1.Table.Hints:input_type -> teahouse.v1.HintsRequest
-	61,  // 36: teahouse.v1.Table.Report:input_type -> teahouse.v1.ReportRequest
-	86,  // 37: teahouse.v1.Table.Talk:input_type -> teahouse.v1.TalkRequest
-	63,  // 38: teahouse.v1.Table.Watch:input_type -> teahouse.v1.WatchRequest
-	86,  // 39: teahouse.v1.Table.Cheer:input_type -> teahouse.v1.TalkRequest
-	65,  // 40: teahouse.v1.Table.Unwatch:input_type -> teahouse.v1.UnwatchRequest
-	67,  // 41: teahouse.v1.Table.Leave:input_type -> teahouse.v1.LeaveRequest
-	69,  // 42: teahouse.v1.Account.Profile:input_type -> teahouse.v1.ProfileRequest
-	71,  // 43: teahouse.v1.Account.Hands:input_type -> teahouse.v1.HandsRequest
-	74,  // 44: teahouse.v1.Board.Show:input_type -> teahouse.v1.BoardRequest
-	87,  // 45: teahouse.v1.Chat.Enter:input_type -> teahouse.v1.EnterChatRequest
-	88,  // 46: teahouse.v1.Chat.Leave:input_type -> teahouse.v1.LeaveChatRequest
-	89,  // 47: teahouse.v1.Chat.Say:input_type -> teahouse.v1.SayRequest
-	90,  // 48: teahouse.v1.Chat.Lines:input_type -> teahouse.v1.LinesRequest
-	91,  // 49: teahouse.v1.Chat.Said:input_type -> teahouse.v1.SaidRequest
-	92,  // 50: teahouse.v1.Chat.Talks:input_type -> teahouse.v1.TalksRequest
-	93,  // 51: teahouse.v1.Chat.Read:input_type -> teahouse.v1.ReadTalkRequest
-	94,  // 52: teahouse.v1.Chat.Block:input_type -> teahouse.v1.BlockRequest
-	95,  // 53: teahouse.v1.Chat.Blocked:input_type -> teahouse.v1.BlockedRequest
-	96,  // 54: teahouse.v1.Chat.Report:input_type -> teahouse.v1.ReportLineRequest
-	97,  // 55: teahouse.v1.People.Friends:input_type -> teahouse.v1.FriendsRequest
-	98,  // 56: teahouse.v1.People.Ask:input_type -> teahouse.v1.AskFriendRequest
-	99,  // 57: teahouse.v1.People.Drop:input_type -> teahouse.v1.DropFriendRequest
-	100, // 58: teahouse.v1.People.Invite:input_type -> teahouse.v1.InviteRequest
-	101, // 59: teahouse.v1.People.Person:input_type -> teahouse.v1.PersonRequest
-	102, // 60: teahouse.v1.People.News:input_type -> teahouse.v1.NewsRequest
-	22,  // 61: teahouse.v1.Settings.Read:input_type -> teahouse.v1.SettingsRequest
-	25,  // 62: teahouse.v1.Settings.Rename:input_type -> teahouse.v1.RenameRequest
-	27,  // 63: teahouse.v1.Settings.Password:input_type -> teahouse.v1.PasswordRequest
-	29,  // 64: teahouse.v1.Settings.Codes:input_type -> teahouse.v1.CodesRequest
-	31,  // 65: teahouse.v1.Settings.SignOut:input_type -> teahouse.v1.SignOutRequest
-	33,  // 66: teahouse.v1.Settings.Delete:input_type -> teahouse.v1.DeleteRequest
-	35,  // 67: teahouse.v1.Bots.List:input_type -> teahouse.v1.BotsRequest
-	38,  // 68: teahouse.v1.Bots.Make:input_type -> teahouse.v1.MakeBotRequest
-	40,  // 69: teahouse.v1.Bots.Drop:input_type -> teahouse.v1.DropBotRequest
-	77,  // 70: teahouse.v1.Archive.Hand:input_type -> teahouse.v1.HandRequest
-	103, // 71: teahouse.v1.Archive.Events:input_type -> teahouse.v1.EventsRequest
-	104, // 72: teahouse.v1.Archive.Analyse:input_type -> teahouse.v1.AnalyseRequest
-	105, // 73: teahouse.v1.Archive.Again:input_type -> teahouse.v1.AgainRequest
-	106, // 74: teahouse.v1.Archive.Share:input_type -> teahouse.v1.ShareRequest
-	107, // 75: teahouse.v1.Archive.Links:input_type -> teahouse.v1.LinksRequest
-	108, // 76: teahouse.v1.Archive.Unshare:input_type -> teahouse.v1.UnshareRequest
-	109, // 77: teahouse.v1.Archive.Shared:input_type -> teahouse.v1.SharedRequest
-	110, // 78: teahouse.v1.Archive.Upload:input_type -> teahouse.v1.UploadRequest
-	111, // 79: teahouse.v1.Archive.Hide:input_type -> teahouse.v1.HideRequest
-	112, // 80: teahouse.v1.Daily.Get:input_type -> teahouse.v1.DailyRequest
-	113, // 81: teahouse.v1.Daily.Play:input_type -> teahouse.v1.DailyPlayRequest
-	114, // 82: teahouse.v1.Ladder.Show:input_type -> teahouse.v1.LadderRequest
-	115, // 83: teahouse.v1.Ladder.Play:input_type -> teahouse.v1.LadderPlayRequest
-	16,  // 84: teahouse.v1.App.Call:input_type -> teahouse.v1.AppRequest
-	79,  // 85: teahouse.v1.Bench.Echo:input_type -> teahouse.v1.EchoRequest
-	18,  // 86: teahouse.v1.Auth.Guest:output_type -> teahouse.v1.LoginReply
-	18,  // 87: teahouse.v1.Auth.Resume:output_type -> teahouse.v1.LoginReply
-	18,  // 88: teahouse.v1.Auth.Return:output_type -> teahouse.v1.LoginReply
-	18,  // 89: teahouse.v1.Auth.Register:output_type -> teahouse.v1.LoginReply
-	18,  // 90: teahouse.v1.Auth.Login:output_type -> teahouse.v1.LoginReply
-	18,  // 91: teahouse.v1.Auth.Recover:output_type -> teahouse.v1.LoginReply
-	18,  // 92: teahouse.v1.Auth.Oidc:output_type -> teahouse.v1.LoginReply
-	10,  // 93: teahouse.v1.Auth.Authorize:output_type -> teahouse.v1.AuthorizeReply
-	12,  // 94: teahouse.v1.Auth.Exchange:output_type -> teahouse.v1.ExchangeReply
-	15,  // 95: teahouse.v1.Auth.Options:output_type -> teahouse.v1.AuthOptionsReply
-	43,  // 96: teahouse.v1.Auth.Logout:output_type -> teahouse.v1.LogoutReply
-	45,  // 97: teahouse.v1.Queue.Join:output_type -> teahouse.v1.JoinReply
-	47,  // 98: teahouse.v1.Queue.Cancel:output_type -> teahouse.v1.CancelReply
-	49,  // 99: teahouse.v1.Queue.Binding:output_type -> teahouse.v1.BindingReply
-	51,  // 100: teahouse.v1.Queue.List:output_type -> teahouse.v1.ListReply
-	56,  // 101: teahouse.v1.Table.Attach:output_type -> teahouse.v1.AttachReply
-	58,  // 102: teahouse.v1.Table.Detach:output_type -> teahouse.v1.DetachReply
-	60,  // 103: teahouse.v1.Table.Move:output_type -> teahouse.v1.MoveReply
-	116, // 104: teahouse.v1.Table.Hints:output_type -> teahouse.v1.HintsReply
-	62,  // 105: teahouse.v1.Table.Report:output_type -> teahouse.v1.ReportReply
-	117, // 106: teahouse.v1.Table.Talk:output_type -> teahouse.v1.TalkReply
-	64,  // 107: teahouse.v1.Table.Watch:output_type -> teahouse.v1.WatchReply
-	117, // 108: teahouse.v1.Table.Cheer:output_type -> teahouse.v1.TalkReply
-	66,  // 109: teahouse.v1.Table.Unwatch:output_type -> teahouse.v1.UnwatchReply
-	68,  // 110: teahouse.v1.Table.Leave:output_type -> teahouse.v1.LeaveReply
-	70,  // 111: teahouse.v1.Account.Profile:output_type -> teahouse.v1.ProfileReply
-	72,  // 112: teahouse.v1.Account.Hands:output_type -> teahouse.v1.HandsReply
-	75,  // 113: teahouse.v1.Board.Show:output_type -> teahouse.v1.BoardReply
-	118, // 114: teahouse.v1.Chat.Enter:output_type -> teahouse.v1.EnterChatReply
-	119, // 115: teahouse.v1.Chat.Leave:output_type -> teahouse.v1.LeaveChatReply
-	120, // 116: teahouse.v1.Chat.Say:output_type -> teahouse.v1.SayReply
-	121, // 117: teahouse.v1.Chat.Lines:output_type -> teahouse.v1.LinesReply
-	122, // 118: teahouse.v1.Chat.Said:output_type -> teahouse.v1.SaidReply
-	123, // 119: teahouse.v1.Chat.Talks:output_type -> teahouse.v1.TalksReply
-	124, // 120: teahouse.v1.Chat.Read:output_type -> teahouse.v1.ReadTalkReply
-	125, // 121: teahouse.v1.Chat.Block:output_type -> teahouse.v1.BlockReply
-	126, // 122: teahouse.v1.Chat.Blocked:output_type -> teahouse.v1.BlockedReply
-	127, // 123: teahouse.v1.Chat.Report:output_type -> teahouse.v1.ReportLineReply
-	128, // 124: teahouse.v1.People.Friends:output_type -> teahouse.v1.FriendsReply
-	129, // 125: teahouse.v1.People.Ask:output_type -> teahouse.v1.AskFriendReply
-	130, // 126: teahouse.v1.People.Drop:output_type -> teahouse.v1.DropFriendReply
-	131, // 127: teahouse.v1.People.Invite:output_type -> teahouse.v1.InviteReply
-	132, // 128: teahouse.v1.People.Person:output_type -> teahouse.v1.PersonReply
-	133, // 129: teahouse.v1.People.News:output_type -> teahouse.v1.NewsReply
-	23,  // 130: teahouse.v1.Settings.Read:output_type -> teahouse.v1.SettingsReply
-	26,  // 131: teahouse.v1.Settings.Rename:output_type -> teahouse.v1.RenameReply
-	28,  // 132: teahouse.v1.Settings.Password:output_type -> teahouse.v1.PasswordReply
-	30,  // 133: teahouse.v1.Settings.Codes:output_type -> teahouse.v1.CodesReply
-	32,  // 134: teahouse.v1.Settings.SignOut:output_type -> teahouse.v1.SignOutReply
-	34,  // 135: teahouse.v1.Settings.Delete:output_type -> teahouse.v1.DeleteReply
-	36,  // 136: teahouse.v1.Bots.List:output_type -> teahouse.v1.BotsReply
-	39,  // 137: teahouse.v1.Bots.Make:output_type -> teahouse.v1.MakeBotReply
-	41,  // 138: teahouse.v1.Bots.Drop:output_type -> teahouse.v1.DropBotReply
-	78,  // 139: teahouse.v1.Archive.Hand:output_type -> teahouse.v1.HandReply
-	134, // 140: teahouse.v1.Archive.Events:output_type -> teahouse.v1.EventsReply
-	135, // 141: teahouse.v1.Archive.Analyse:output_type -> teahouse.v1.AnalyseReply
-	136, // 142: teahouse.v1.Archive.Again:output_type -> teahouse.v1.AgainReply
-	137, // 143: teahouse.v1.Archive.Share:output_type -> teahouse.v1.ShareReply
-	138, // 144: teahouse.v1.Archive.Links:output_type -> teahouse.v1.LinksReply
-	139, // 145: teahouse.v1.Archive.Unshare:output_type -> teahouse.v1.UnshareReply
-	134, // 146: teahouse.v1.Archive.Shared:output_type -> teahouse.v1.EventsReply
-	140, // 147: teahouse.v1.Archive.Upload:output_type -> teahouse.v1.UploadReply
-	141, // 148: teahouse.v1.Archive.Hide:output_type -> teahouse.v1.HideReply
-	142, // 149: teahouse.v1.Daily.Get:output_type -> teahouse.v1.DailyReply
-	143, // 150: teahouse.v1.Daily.Play:output_type -> teahouse.v1.DailyPlayReply
-	144, // 151: teahouse.v1.Ladder.Show:output_type -> teahouse.v1.LadderReply
-	145, // 152: teahouse.v1.Ladder.Play:output_type -> teahouse.v1.LadderPlayReply
-	17,  // 153: teahouse.v1.App.Call:output_type -> teahouse.v1.AppReply
-	80,  // 154: teahouse.v1.Bench.Echo:output_type -> teahouse.v1.EchoReply
-	86,  // [86:155] is the sub-list for method output_type
-	17,  // [17:86] is the sub-list for method input_type
-	17,  // [17:17] is the sub-list for extension type_name
-	17,  // [17:17] is the sub-list for extension extendee
-	0,   // [0:17] is the sub-list for field type_name
+	82,  // 2: teahouse.v1.LoginReply.unseated:type_name -> teahouse.v1.Unseated
+	24,  // 3: teahouse.v1.SettingsReply.devices:type_name -> teahouse.v1.Device
+	37,  // 4: teahouse.v1.BotsReply.bots:type_name -> teahouse.v1.Bot
+	83,  // 5: teahouse.v1.BindingReply.progress:type_name -> teahouse.v1.Progress
+	81,  // 6: teahouse.v1.BindingReply.unqueued:type_name -> teahouse.v1.Unqueued
+	52,  // 7: teahouse.v1.ListReply.queues:type_name -> teahouse.v1.QueueInfo
+	52,  // 8: teahouse.v1.ListReply.correspondence:type_name -> teahouse.v1.QueueInfo
+	53,  // 9: teahouse.v1.QueueInfo.modes:type_name -> teahouse.v1.ModeInfo
+	54,  // 10: teahouse.v1.ModeInfo.forming:type_name -> teahouse.v1.Forming
+	1,   // 11: teahouse.v1.MoveRequest.auto_play:type_name -> teahouse.v1.AutoPlay
+	0,   // 12: teahouse.v1.MoveRequest.action:type_name -> teahouse.v1.TableAction
+	84,  // 13: teahouse.v1.WatchReply.watched:type_name -> teahouse.v1.Watched
+	73,  // 14: teahouse.v1.HandsReply.hands:type_name -> teahouse.v1.HandLine
+	85,  // 15: teahouse.v1.HandLine.opponents:type_name -> teahouse.v1.Person
+	76,  // 16: teahouse.v1.BoardReply.lines:type_name -> teahouse.v1.BoardLine
+	76,  // 17: teahouse.v1.BoardReply.own:type_name -> teahouse.v1.BoardLine
+	2,   // 18: teahouse.v1.Auth.Guest:input_type -> teahouse.v1.GuestRequest
+	3,   // 19: teahouse.v1.Auth.Resume:input_type -> teahouse.v1.ResumeRequest
+	3,   // 20: teahouse.v1.Auth.Return:input_type -> teahouse.v1.ResumeRequest
+	4,   // 21: teahouse.v1.Auth.Register:input_type -> teahouse.v1.RegisterRequest
+	5,   // 22: teahouse.v1.Auth.Login:input_type -> teahouse.v1.LoginRequest
+	6,   // 23: teahouse.v1.Auth.Recover:input_type -> teahouse.v1.RecoverRequest
+	7,   // 24: teahouse.v1.Auth.Oidc:input_type -> teahouse.v1.OidcRequest
+	9,   // 25: teahouse.v1.Auth.Authorize:input_type -> teahouse.v1.AuthorizeRequest
+	11,  // 26: teahouse.v1.Auth.Exchange:input_type -> teahouse.v1.ExchangeRequest
+	14,  // 27: teahouse.v1.Auth.Options:input_type -> teahouse.v1.AuthOptionsRequest
+	42,  // 28: teahouse.v1.Auth.Logout:input_type -> teahouse.v1.LogoutRequest
+	44,  // 29: teahouse.v1.Queue.Join:input_type -> teahouse.v1.JoinRequest
+	46,  // 30: teahouse.v1.Queue.Cancel:input_type -> teahouse.v1.CancelRequest
+	48,  // 31: teahouse.v1.Queue.Binding:input_type -> teahouse.v1.BindingRequest
+	50,  // 32: teahouse.v1.Queue.List:input_type -> teahouse.v1.ListRequest
+	55,  // 33: teahouse.v1.Table.Attach:input_type -> teahouse.v1.AttachRequest
+	57,  // 34: teahouse.v1.Table.Detach:input_type -> teahouse.v1.DetachRequest
+	59,  // 35: teahouse.v1.Table.Move:input_type -> teahouse.v1.MoveRequest
+	86,  // 36: teahouse.v1.Table.Hints:input_type -> teahouse.v1.HintsRequest
+	61,  // 37: teahouse.v1.Table.Report:input_type -> teahouse.v1.ReportRequest
+	87,  // 38: teahouse.v1.Table.Talk:input_type -> teahouse.v1.TalkRequest
+	63,  // 39: teahouse.v1.Table.Watch:input_type -> teahouse.v1.WatchRequest
+	87,  // 40: teahouse.v1.Table.Cheer:input_type -> teahouse.v1.TalkRequest
+	65,  // 41: teahouse.v1.Table.Unwatch:input_type -> teahouse.v1.UnwatchRequest
+	67,  // 42: teahouse.v1.Table.Leave:input_type -> teahouse.v1.LeaveRequest
+	69,  // 43: teahouse.v1.Account.Profile:input_type -> teahouse.v1.ProfileRequest
+	71,  // 44: teahouse.v1.Account.Hands:input_type -> teahouse.v1.HandsRequest
+	74,  // 45: teahouse.v1.Board.Show:input_type -> teahouse.v1.BoardRequest
+	88,  // 46: teahouse.v1.Chat.Enter:input_type -> teahouse.v1.EnterChatRequest
+	89,  // 47: teahouse.v1.Chat.Leave:input_type -> teahouse.v1.LeaveChatRequest
+	90,  // 48: teahouse.v1.Chat.Say:input_type -> teahouse.v1.SayRequest
+	91,  // 49: teahouse.v1.Chat.Lines:input_type -> teahouse.v1.LinesRequest
+	92,  // 50: teahouse.v1.Chat.Said:input_type -> teahouse.v1.SaidRequest
+	93,  // 51: teahouse.v1.Chat.Talks:input_type -> teahouse.v1.TalksRequest
+	94,  // 52: teahouse.v1.Chat.Read:input_type -> teahouse.v1.ReadTalkRequest
+	95,  // 53: teahouse.v1.Chat.Block:input_type -> teahouse.v1.BlockRequest
+	96,  // 54: teahouse.v1.Chat.Blocked:input_type -> teahouse.v1.BlockedRequest
+	97,  // 55: teahouse.v1.Chat.Report:input_type -> teahouse.v1.ReportLineRequest
+	98,  // 56: teahouse.v1.People.Friends:input_type -> teahouse.v1.FriendsRequest
+	99,  // 57: teahouse.v1.People.Ask:input_type -> teahouse.v1.AskFriendRequest
+	100, // 58: teahouse.v1.People.Drop:input_type -> teahouse.v1.DropFriendRequest
+	101, // 59: teahouse.v1.People.Invite:input_type -> teahouse.v1.InviteRequest
+	102, // 60: teahouse.v1.People.Person:input_type -> teahouse.v1.PersonRequest
+	103, // 61: teahouse.v1.People.News:input_type -> teahouse.v1.NewsRequest
+	22,  // 62: teahouse.v1.Settings.Read:input_type -> teahouse.v1.SettingsRequest
+	25,  // 63: teahouse.v1.Settings.Rename:input_type -> teahouse.v1.RenameRequest
+	27,  // 64: teahouse.v1.Settings.Password:input_type -> teahouse.v1.PasswordRequest
+	29,  // 65: teahouse.v1.Settings.Codes:input_type -> teahouse.v1.CodesRequest
+	31,  // 66: teahouse.v1.Settings.SignOut:input_type -> teahouse.v1.SignOutRequest
+	33,  // 67: teahouse.v1.Settings.Delete:input_type -> teahouse.v1.DeleteRequest
+	35,  // 68: teahouse.v1.Bots.List:input_type -> teahouse.v1.BotsRequest
+	38,  // 69: teahouse.v1.Bots.Make:input_type -> teahouse.v1.MakeBotRequest
+	40,  // 70: teahouse.v1.Bots.Drop:input_type -> teahouse.v1.DropBotRequest
+	77,  // 71: teahouse.v1.Archive.Hand:input_type -> teahouse.v1.HandRequest
+	104, // 72: teahouse.v1.Archive.Events:input_type -> teahouse.v1.EventsRequest
+	105, // 73: teahouse.v1.Archive.Analyse:input_type -> teahouse.v1.AnalyseRequest
+	106, // 74: teahouse.v1.Archive.Again:input_type -> teahouse.v1.AgainRequest
+	107, // 75: teahouse.v1.Archive.Share:input_type -> teahouse.v1.ShareRequest
+	108, // 76: teahouse.v1.Archive.Links:input_type -> teahouse.v1.LinksRequest
+	109, // 77: teahouse.v1.Archive.Unshare:input_type -> teahouse.v1.UnshareRequest
+	110, // 78: teahouse.v1.Archive.Shared:input_type -> teahouse.v1.SharedRequest
+	111, // 79: teahouse.v1.Archive.Upload:input_type -> teahouse.v1.UploadRequest
+	112, // 80: teahouse.v1.Archive.Hide:input_type -> teahouse.v1.HideRequest
+	113, // 81: teahouse.v1.Daily.Get:input_type -> teahouse.v1.DailyRequest
+	114, // 82: teahouse.v1.Daily.Play:input_type -> teahouse.v1.DailyPlayRequest
+	115, // 83: teahouse.v1.Ladder.Show:input_type -> teahouse.v1.LadderRequest
+	116, // 84: teahouse.v1.Ladder.Play:input_type -> teahouse.v1.LadderPlayRequest
+	16,  // 85: teahouse.v1.App.Call:input_type -> teahouse.v1.AppRequest
+	79,  // 86: teahouse.v1.Bench.Echo:input_type -> teahouse.v1.EchoRequest
+	18,  // 87: teahouse.v1.Auth.Guest:output_type -> teahouse.v1.LoginReply
+	18,  // 88: teahouse.v1.Auth.Resume:output_type -> teahouse.v1.LoginReply
+	18,  // 89: teahouse.v1.Auth.Return:output_type -> teahouse.v1.LoginReply
+	18,  // 90: teahouse.v1.Auth.Register:output_type -> teahouse.v1.LoginReply
+	18,  // 91: teahouse.v1.Auth.Login:output_type -> teahouse.v1.LoginReply
+	18,  // 92: teahouse.v1.Auth.Recover:output_type -> teahouse.v1.LoginReply
+	18,  // 93: teahouse.v1.Auth.Oidc:output_type -> teahouse.v1.LoginReply
+	10,  // 94: teahouse.v1.Auth.Authorize:output_type -> teahouse.v1.AuthorizeReply
+	12,  // 95: teahouse.v1.Auth.Exchange:output_type -> teahouse.v1.ExchangeReply
+	15,  // 96: teahouse.v1.Auth.Options:output_type -> teahouse.v1.AuthOptionsReply
+	43,  // 97: teahouse.v1.Auth.Logout:output_type -> teahouse.v1.LogoutReply
+	45,  // 98: teahouse.v1.Queue.Join:output_type -> teahouse.v1.JoinReply
+	47,  // 99: teahouse.v1.Queue.Cancel:output_type -> teahouse.v1.CancelReply
+	49,  // 100: teahouse.v1.Queue.Binding:output_type -> teahouse.v1.BindingReply
+	51,  // 101: teahouse.v1.Queue.List:output_type -> teahouse.v1.ListReply
+	56,  // 102: teahouse.v1.Table.Attach:output_type -> teahouse.v1.AttachReply
+	58,  // 103: teahouse.v1.Table.Detach:output_type -> teahouse.v1.DetachReply
+	60,  // 104: teahouse.v1.Table.Move:output_type -> teahouse.v1.MoveReply
+	117, // 105: teahouse.v1.Table.Hints:output_type -> teahouse.v1.HintsReply
+	62,  // 106: teahouse.v1.Table.Report:output_type -> teahouse.v1.ReportReply
+	118, // 107: teahouse.v1.Table.Talk:output_type -> teahouse.v1.TalkReply
+	64,  // 108: teahouse.v1.Table.Watch:output_type -> teahouse.v1.WatchReply
+	118, // 109: teahouse.v1.Table.Cheer:output_type -> teahouse.v1.TalkReply
+	66,  // 110: teahouse.v1.Table.Unwatch:output_type -> teahouse.v1.UnwatchReply
+	68,  // 111: teahouse.v1.Table.Leave:output_type -> teahouse.v1.LeaveReply
+	70,  // 112: teahouse.v1.Account.Profile:output_type -> teahouse.v1.ProfileReply
+	72,  // 113: teahouse.v1.Account.Hands:output_type -> teahouse.v1.HandsReply
+	75,  // 114: teahouse.v1.Board.Show:output_type -> teahouse.v1.BoardReply
+	119, // 115: teahouse.v1.Chat.Enter:output_type -> teahouse.v1.EnterChatReply
+	120, // 116: teahouse.v1.Chat.Leave:output_type -> teahouse.v1.LeaveChatReply
+	121, // 117: teahouse.v1.Chat.Say:output_type -> teahouse.v1.SayReply
+	122, // 118: teahouse.v1.Chat.Lines:output_type -> teahouse.v1.LinesReply
+	123, // 119: teahouse.v1.Chat.Said:output_type -> teahouse.v1.SaidReply
+	124, // 120: teahouse.v1.Chat.Talks:output_type -> teahouse.v1.TalksReply
+	125, // 121: teahouse.v1.Chat.Read:output_type -> teahouse.v1.ReadTalkReply
+	126, // 122: teahouse.v1.Chat.Block:output_type -> teahouse.v1.BlockReply
+	127, // 123: teahouse.v1.Chat.Blocked:output_type -> teahouse.v1.BlockedReply
+	128, // 124: teahouse.v1.Chat.Report:output_type -> teahouse.v1.ReportLineReply
+	129, // 125: teahouse.v1.People.Friends:output_type -> teahouse.v1.FriendsReply
+	130, // 126: teahouse.v1.People.Ask:output_type -> teahouse.v1.AskFriendReply
+	131, // 127: teahouse.v1.People.Drop:output_type -> teahouse.v1.DropFriendReply
+	132, // 128: teahouse.v1.People.Invite:output_type -> teahouse.v1.InviteReply
+	133, // 129: teahouse.v1.People.Person:output_type -> teahouse.v1.PersonReply
+	134, // 130: teahouse.v1.People.News:output_type -> teahouse.v1.NewsReply
+	23,  // 131: teahouse.v1.Settings.Read:output_type -> teahouse.v1.SettingsReply
+	26,  // 132: teahouse.v1.Settings.Rename:output_type -> teahouse.v1.RenameReply
+	28,  // 133: teahouse.v1.Settings.Password:output_type -> teahouse.v1.PasswordReply
+	30,  // 134: teahouse.v1.Settings.Codes:output_type -> teahouse.v1.CodesReply
+	32,  // 135: teahouse.v1.Settings.SignOut:output_type -> teahouse.v1.SignOutReply
+	34,  // 136: teahouse.v1.Settings.Delete:output_type -> teahouse.v1.DeleteReply
+	36,  // 137: teahouse.v1.Bots.List:output_type -> teahouse.v1.BotsReply
+	39,  // 138: teahouse.v1.Bots.Make:output_type -> teahouse.v1.MakeBotReply
+	41,  // 139: teahouse.v1.Bots.Drop:output_type -> teahouse.v1.DropBotReply
+	78,  // 140: teahouse.v1.Archive.Hand:output_type -> teahouse.v1.HandReply
+	135, // 141: teahouse.v1.Archive.Events:output_type -> teahouse.v1.EventsReply
+	136, // 142: teahouse.v1.Archive.Analyse:output_type -> teahouse.v1.AnalyseReply
+	137, // 143: teahouse.v1.Archive.Again:output_type -> teahouse.v1.AgainReply
+	138, // 144: teahouse.v1.Archive.Share:output_type -> teahouse.v1.ShareReply
+	139, // 145: teahouse.v1.Archive.Links:output_type -> teahouse.v1.LinksReply
+	140, // 146: teahouse.v1.Archive.Unshare:output_type -> teahouse.v1.UnshareReply
+	135, // 147: teahouse.v1.Archive.Shared:output_type -> teahouse.v1.EventsReply
+	141, // 148: teahouse.v1.Archive.Upload:output_type -> teahouse.v1.UploadReply
+	142, // 149: teahouse.v1.Archive.Hide:output_type -> teahouse.v1.HideReply
+	143, // 150: teahouse.v1.Daily.Get:output_type -> teahouse.v1.DailyReply
+	144, // 151: teahouse.v1.Daily.Play:output_type -> teahouse.v1.DailyPlayReply
+	145, // 152: teahouse.v1.Ladder.Show:output_type -> teahouse.v1.LadderReply
+	146, // 153: teahouse.v1.Ladder.Play:output_type -> teahouse.v1.LadderPlayReply
+	17,  // 154: teahouse.v1.App.Call:output_type -> teahouse.v1.AppReply
+	80,  // 155: teahouse.v1.Bench.Echo:output_type -> teahouse.v1.EchoReply
+	87,  // [87:156] is the sub-list for method output_type
+	18,  // [18:87] is the sub-list for method input_type
+	18,  // [18:18] is the sub-list for extension type_name
+	18,  // [18:18] is the sub-list for extension extendee
+	0,   // [0:18] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_methods_proto_init() }

@@ -251,7 +251,7 @@ type AutoPlayChanged_Reason int32
 const (
 	AutoPlayChanged_REASON_UNSPECIFIED AutoPlayChanged_Reason = 0
 	AutoPlayChanged_ASKED              AutoPlayChanged_Reason = 1 // the player requested it
-	AutoPlayChanged_AWAY               AutoPlayChanged_Reason = 2 // the player is disconnected
+	AutoPlayChanged_AWAY               AutoPlayChanged_Reason = 2 // the player is disconnected, or has returned
 	AutoPlayChanged_TIMEOUTS           AutoPlayChanged_Reason = 3 // several prompts in a row timed out
 	AutoPlayChanged_ANSWERED           AutoPlayChanged_Reason = 4 // turned off because the player answered a prompt
 )
@@ -2567,7 +2567,8 @@ type Seating struct {
 	Seat          *uint32                `protobuf:"varint,3,opt,name=seat,proto3,oneof" json:"seat,omitempty"`      // the receiver's; absent = the receiver watches
 	Reseated      bool                   `protobuf:"varint,4,opt,name=reseated,proto3" json:"reseated,omitempty"`    // the seats have changed: discard the last hand's view and all else that is kept by seat
 	Bystanders    []*Bystander           `protobuf:"bytes,5,rep,name=bystanders,proto3" json:"bystanders,omitempty"`
-	TooFew        bool                   `protobuf:"varint,6,opt,name=too_few,json=tooFew,proto3" json:"too_few,omitempty"` // the next hand waits for more players
+	TooFew        bool                   `protobuf:"varint,6,opt,name=too_few,json=tooFew,proto3" json:"too_few,omitempty"`                // the next hand waits for more players
+	MoveOffered   bool                   `protobuf:"varint,7,opt,name=move_offered,json=moveOffered,proto3" json:"move_offered,omitempty"` // with too_few: another table of the queue could deal a hand; see MOVE_TABLE
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2640,6 +2641,13 @@ func (x *Seating) GetBystanders() []*Bystander {
 func (x *Seating) GetTooFew() bool {
 	if x != nil {
 		return x.TooFew
+	}
+	return false
+}
+
+func (x *Seating) GetMoveOffered() bool {
+	if x != nil {
+		return x.MoveOffered
 	}
 	return false
 }
@@ -2782,7 +2790,8 @@ func (x *SeatStatus) GetMoved() bool {
 	return false
 }
 
-// DrawOffer replaces the state of the draw offer. An offer lapses when a seat that has not agreed moves, and with the hand.
+// DrawOffer replaces the state of the draw offer. An offer lapses when a seat that has not agreed moves, with the second move of
+// the seat that has offered, with a timeout or a move of auto-play, and with the phase or the hand.
 type DrawOffer struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Seats         []uint32               `protobuf:"varint,1,rep,packed,name=seats,proto3" json:"seats,omitempty"`                            // that have agreed, starting with the one that has offered; empty = no offer is open
@@ -3831,7 +3840,10 @@ func (x *Revealed) GetDealer() uint32 {
 
 // Released is the last event. The players are no longer bound to the table and may queue again.
 type Released struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Why the player has lost the chair at an open table: "left", "absent", "timeout", "removed", "finished", "moved" or "closed".
+	Reason        string `protobuf:"bytes,1,opt,name=reason,proto3" json:"reason,omitempty"`
+	Ticket        uint64 `protobuf:"varint,2,opt,name=ticket,proto3" json:"ticket,omitempty"` // with "moved", unless the player is in a party: the player holds this ticket, and Matched follows
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3864,6 +3876,73 @@ func (x *Released) ProtoReflect() protoreflect.Message {
 // Deprecated: Use Released.ProtoReflect.Descriptor instead.
 func (*Released) Descriptor() ([]byte, []int) {
 	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{42}
+}
+
+func (x *Released) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *Released) GetTicket() uint64 {
+	if x != nil {
+		return x.Ticket
+	}
+	return 0
+}
+
+// Unseated says why a player has lost the chair at an open table without leaving it.
+type Unseated struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
+	Reason        string                 `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"` // as in Released
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Unseated) Reset() {
+	*x = Unseated{}
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[43]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Unseated) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Unseated) ProtoMessage() {}
+
+func (x *Unseated) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[43]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Unseated.ProtoReflect.Descriptor instead.
+func (*Unseated) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{43}
+}
+
+func (x *Unseated) GetTable() uint64 {
+	if x != nil {
+		return x.Table
+	}
+	return 0
+}
+
+func (x *Unseated) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
 }
 
 // TableView is the payload of a Push of kind SNAPSHOT.
@@ -3902,13 +3981,14 @@ type TableView struct {
 	Drawn          bool          `protobuf:"varint,30,opt,name=drawn,proto3" json:"drawn,omitempty"`                         // as in RoundEnded, like aborted; between hands as in the last HandEnded
 	Aborted        bool          `protobuf:"varint,31,opt,name=aborted,proto3" json:"aborted,omitempty"`
 	Previous       *PreviousHand `protobuf:"bytes,32,opt,name=previous,proto3" json:"previous,omitempty"` // in a correspondence match, until the seat has moved in the current hand
+	Release        *Released     `protobuf:"bytes,33,opt,name=release,proto3" json:"release,omitempty"`   // with released, at an open table
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
 
 func (x *TableView) Reset() {
 	*x = TableView{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[43]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3920,7 +4000,7 @@ func (x *TableView) String() string {
 func (*TableView) ProtoMessage() {}
 
 func (x *TableView) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[43]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3933,7 +4013,7 @@ func (x *TableView) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableView.ProtoReflect.Descriptor instead.
 func (*TableView) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{43}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *TableView) GetOpened() *Opened {
@@ -4160,6 +4240,13 @@ func (x *TableView) GetPrevious() *PreviousHand {
 	return nil
 }
 
+func (x *TableView) GetRelease() *Released {
+	if x != nil {
+		return x.Release
+	}
+	return nil
+}
+
 type OpenPrompt struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"` // the value for MoveRequest.prompt
@@ -4170,7 +4257,7 @@ type OpenPrompt struct {
 
 func (x *OpenPrompt) Reset() {
 	*x = OpenPrompt{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[44]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4182,7 +4269,7 @@ func (x *OpenPrompt) String() string {
 func (*OpenPrompt) ProtoMessage() {}
 
 func (x *OpenPrompt) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[44]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4195,7 +4282,7 @@ func (x *OpenPrompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPrompt.ProtoReflect.Descriptor instead.
 func (*OpenPrompt) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{44}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *OpenPrompt) GetNumber() uint64 {
@@ -4223,7 +4310,7 @@ type PreviousHand struct {
 
 func (x *PreviousHand) Reset() {
 	*x = PreviousHand{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[45]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4235,7 +4322,7 @@ func (x *PreviousHand) String() string {
 func (*PreviousHand) ProtoMessage() {}
 
 func (x *PreviousHand) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[45]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4248,7 +4335,7 @@ func (x *PreviousHand) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PreviousHand.ProtoReflect.Descriptor instead.
 func (*PreviousHand) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{45}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *PreviousHand) GetEnded() *HandEnded {
@@ -4447,7 +4534,7 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x05chair\x18\x06 \x01(\rR\x05chair\"5\n" +
 	"\vSeatChanged\x12\x12\n" +
 	"\x04seat\x18\x01 \x01(\rR\x04seat\x12\x12\n" +
-	"\x04here\x18\x02 \x01(\bR\x04here\"\xdd\x01\n" +
+	"\x04here\x18\x02 \x01(\bR\x04here\"\x80\x02\n" +
 	"\aSeating\x12+\n" +
 	"\x05seats\x18\x01 \x03(\v2\x15.teahouse.v1.SeatInfoR\x05seats\x12\x16\n" +
 	"\x06totals\x18\x02 \x03(\x03R\x06totals\x12\x17\n" +
@@ -4456,7 +4543,8 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\n" +
 	"bystanders\x18\x05 \x03(\v2\x16.teahouse.v1.BystanderR\n" +
 	"bystanders\x12\x17\n" +
-	"\atoo_few\x18\x06 \x01(\bR\x06tooFewB\a\n" +
+	"\atoo_few\x18\x06 \x01(\bR\x06tooFew\x12!\n" +
+	"\fmove_offered\x18\a \x01(\bR\vmoveOfferedB\a\n" +
 	"\x05_seat\"g\n" +
 	"\tBystander\x12)\n" +
 	"\x04info\x18\x01 \x01(\v2\x15.teahouse.v1.SeatInfoR\x04info\x12\x14\n" +
@@ -4553,9 +4641,13 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\x12\x12\n" +
 	"\x04seed\x18\x02 \x01(\fR\x04seed\x12\x16\n" +
 	"\x06nonces\x18\x03 \x03(\fR\x06nonces\x12\x16\n" +
-	"\x06dealer\x18\x04 \x01(\rR\x06dealer\"\n" +
-	"\n" +
-	"\bReleased\"\xc9\b\n" +
+	"\x06dealer\x18\x04 \x01(\rR\x06dealer\":\n" +
+	"\bReleased\x12\x16\n" +
+	"\x06reason\x18\x01 \x01(\tR\x06reason\x12\x16\n" +
+	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\"8\n" +
+	"\bUnseated\x12\x14\n" +
+	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x16\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reason\"\xfa\b\n" +
 	"\tTableView\x12+\n" +
 	"\x06opened\x18\x01 \x01(\v2\x13.teahouse.v1.OpenedR\x06opened\x12\x12\n" +
 	"\x04hand\x18\x02 \x01(\rR\x04hand\x12\x16\n" +
@@ -4593,7 +4685,8 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"draw_offer\x18\x1d \x01(\v2\x16.teahouse.v1.DrawOfferR\tdrawOffer\x12\x14\n" +
 	"\x05drawn\x18\x1e \x01(\bR\x05drawn\x12\x18\n" +
 	"\aaborted\x18\x1f \x01(\bR\aaborted\x125\n" +
-	"\bprevious\x18  \x01(\v2\x19.teahouse.v1.PreviousHandR\bprevious\"Q\n" +
+	"\bprevious\x18  \x01(\v2\x19.teahouse.v1.PreviousHandR\bprevious\x12/\n" +
+	"\arelease\x18! \x01(\v2\x15.teahouse.v1.ReleasedR\arelease\"Q\n" +
 	"\n" +
 	"OpenPrompt\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12+\n" +
@@ -4626,7 +4719,7 @@ func file_pkg_wire_wirepb_table_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_wire_wirepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 5)
-var file_pkg_wire_wirepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 46)
+var file_pkg_wire_wirepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 47)
 var file_pkg_wire_wirepb_table_proto_goTypes = []any{
 	(Out)(0),                    // 0: teahouse.v1.Out
 	(Ending)(0),                 // 1: teahouse.v1.Ending
@@ -4676,20 +4769,21 @@ var file_pkg_wire_wirepb_table_proto_goTypes = []any{
 	(*RoundEnded)(nil),          // 45: teahouse.v1.RoundEnded
 	(*Revealed)(nil),            // 46: teahouse.v1.Revealed
 	(*Released)(nil),            // 47: teahouse.v1.Released
-	(*TableView)(nil),           // 48: teahouse.v1.TableView
-	(*OpenPrompt)(nil),          // 49: teahouse.v1.OpenPrompt
-	(*PreviousHand)(nil),        // 50: teahouse.v1.PreviousHand
-	(*Said)(nil),                // 51: teahouse.v1.Said
-	(*Room)(nil),                // 52: teahouse.v1.Room
-	(*Friend)(nil),              // 53: teahouse.v1.Friend
-	(*Invited)(nil),             // 54: teahouse.v1.Invited
-	(*News)(nil),                // 55: teahouse.v1.News
-	(*Screen)(nil),              // 56: teahouse.v1.Screen
-	(*Removed)(nil),             // 57: teahouse.v1.Removed
-	(*Moderated)(nil),           // 58: teahouse.v1.Moderated
-	(Code)(0),                   // 59: teahouse.v1.Code
-	(*ChatLine)(nil),            // 60: teahouse.v1.ChatLine
-	(*Person)(nil),              // 61: teahouse.v1.Person
+	(*Unseated)(nil),            // 48: teahouse.v1.Unseated
+	(*TableView)(nil),           // 49: teahouse.v1.TableView
+	(*OpenPrompt)(nil),          // 50: teahouse.v1.OpenPrompt
+	(*PreviousHand)(nil),        // 51: teahouse.v1.PreviousHand
+	(*Said)(nil),                // 52: teahouse.v1.Said
+	(*Room)(nil),                // 53: teahouse.v1.Room
+	(*Friend)(nil),              // 54: teahouse.v1.Friend
+	(*Invited)(nil),             // 55: teahouse.v1.Invited
+	(*News)(nil),                // 56: teahouse.v1.News
+	(*Screen)(nil),              // 57: teahouse.v1.Screen
+	(*Removed)(nil),             // 58: teahouse.v1.Removed
+	(*Moderated)(nil),           // 59: teahouse.v1.Moderated
+	(Code)(0),                   // 60: teahouse.v1.Code
+	(*ChatLine)(nil),            // 61: teahouse.v1.ChatLine
+	(*Person)(nil),              // 62: teahouse.v1.Person
 }
 var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
 	19, // 0: teahouse.v1.Notice.matched:type_name -> teahouse.v1.Matched
@@ -4699,36 +4793,36 @@ var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
 	17, // 4: teahouse.v1.Notice.moving:type_name -> teahouse.v1.Moving
 	18, // 5: teahouse.v1.Notice.progress:type_name -> teahouse.v1.Progress
 	15, // 6: teahouse.v1.Notice.renewed:type_name -> teahouse.v1.Renewed
-	51, // 7: teahouse.v1.Notice.said:type_name -> teahouse.v1.Said
+	52, // 7: teahouse.v1.Notice.said:type_name -> teahouse.v1.Said
 	13, // 8: teahouse.v1.Notice.missed:type_name -> teahouse.v1.Missed
-	52, // 9: teahouse.v1.Notice.room:type_name -> teahouse.v1.Room
-	53, // 10: teahouse.v1.Notice.friend:type_name -> teahouse.v1.Friend
-	54, // 11: teahouse.v1.Notice.invited:type_name -> teahouse.v1.Invited
-	55, // 12: teahouse.v1.Notice.news:type_name -> teahouse.v1.News
+	53, // 9: teahouse.v1.Notice.room:type_name -> teahouse.v1.Room
+	54, // 10: teahouse.v1.Notice.friend:type_name -> teahouse.v1.Friend
+	55, // 11: teahouse.v1.Notice.invited:type_name -> teahouse.v1.Invited
+	56, // 12: teahouse.v1.Notice.news:type_name -> teahouse.v1.News
 	14, // 13: teahouse.v1.Notice.maintenance:type_name -> teahouse.v1.Maintenance
 	11, // 14: teahouse.v1.Notice.watched:type_name -> teahouse.v1.Watched
-	56, // 15: teahouse.v1.Notice.screen:type_name -> teahouse.v1.Screen
-	57, // 16: teahouse.v1.Notice.removed:type_name -> teahouse.v1.Removed
-	58, // 17: teahouse.v1.Notice.moderated:type_name -> teahouse.v1.Moderated
+	57, // 15: teahouse.v1.Notice.screen:type_name -> teahouse.v1.Screen
+	58, // 16: teahouse.v1.Notice.removed:type_name -> teahouse.v1.Removed
+	59, // 17: teahouse.v1.Notice.moderated:type_name -> teahouse.v1.Moderated
 	6,  // 18: teahouse.v1.Notice.match_changed:type_name -> teahouse.v1.MatchChanged
 	9,  // 19: teahouse.v1.Notice.round_result:type_name -> teahouse.v1.RoundResult
 	10, // 20: teahouse.v1.Notice.rematch_offered:type_name -> teahouse.v1.RematchOffered
 	8,  // 21: teahouse.v1.Notice.challenge_changed:type_name -> teahouse.v1.ChallengeChanged
 	7,  // 22: teahouse.v1.Notice.match_news:type_name -> teahouse.v1.MatchNews
 	2,  // 23: teahouse.v1.MatchChanged.kind:type_name -> teahouse.v1.MatchChanged.Kind
-	59, // 24: teahouse.v1.MatchChanged.code:type_name -> teahouse.v1.Code
-	60, // 25: teahouse.v1.MatchNews.said:type_name -> teahouse.v1.ChatLine
+	60, // 24: teahouse.v1.MatchChanged.code:type_name -> teahouse.v1.Code
+	61, // 25: teahouse.v1.MatchNews.said:type_name -> teahouse.v1.ChatLine
 	0,  // 26: teahouse.v1.MatchNews.out:type_name -> teahouse.v1.Out
 	3,  // 27: teahouse.v1.ChallengeChanged.kind:type_name -> teahouse.v1.ChallengeChanged.Kind
-	61, // 28: teahouse.v1.ChallengeChanged.by:type_name -> teahouse.v1.Person
+	62, // 28: teahouse.v1.ChallengeChanged.by:type_name -> teahouse.v1.Person
 	25, // 29: teahouse.v1.RoundResult.seats:type_name -> teahouse.v1.SeatInfo
-	61, // 30: teahouse.v1.RematchOffered.by:type_name -> teahouse.v1.Person
+	62, // 30: teahouse.v1.RematchOffered.by:type_name -> teahouse.v1.Person
 	12, // 31: teahouse.v1.Watched.items:type_name -> teahouse.v1.WatchedItem
-	60, // 32: teahouse.v1.Watched.said:type_name -> teahouse.v1.ChatLine
-	48, // 33: teahouse.v1.WatchedItem.view:type_name -> teahouse.v1.TableView
+	61, // 32: teahouse.v1.Watched.said:type_name -> teahouse.v1.ChatLine
+	49, // 33: teahouse.v1.WatchedItem.view:type_name -> teahouse.v1.TableView
 	22, // 34: teahouse.v1.WatchedItem.event:type_name -> teahouse.v1.TableEvent
-	59, // 35: teahouse.v1.Unqueued.code:type_name -> teahouse.v1.Code
-	59, // 36: teahouse.v1.Detached.code:type_name -> teahouse.v1.Code
+	60, // 35: teahouse.v1.Unqueued.code:type_name -> teahouse.v1.Code
+	60, // 36: teahouse.v1.Detached.code:type_name -> teahouse.v1.Code
 	23, // 37: teahouse.v1.TableEvent.opened:type_name -> teahouse.v1.Opened
 	40, // 38: teahouse.v1.TableEvent.hand_started:type_name -> teahouse.v1.HandStarted
 	41, // 39: teahouse.v1.TableEvent.prompt:type_name -> teahouse.v1.Prompt
@@ -4755,12 +4849,12 @@ var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
 	28, // 60: teahouse.v1.Seating.bystanders:type_name -> teahouse.v1.Bystander
 	25, // 61: teahouse.v1.Bystander.info:type_name -> teahouse.v1.SeatInfo
 	36, // 62: teahouse.v1.Turn.clocks:type_name -> teahouse.v1.SeatClock
-	59, // 63: teahouse.v1.Delayed.code:type_name -> teahouse.v1.Code
+	60, // 63: teahouse.v1.Delayed.code:type_name -> teahouse.v1.Code
 	4,  // 64: teahouse.v1.AutoPlayChanged.reason:type_name -> teahouse.v1.AutoPlayChanged.Reason
 	46, // 65: teahouse.v1.RoundEnded.revealed:type_name -> teahouse.v1.Revealed
 	1,  // 66: teahouse.v1.RoundEnded.ending:type_name -> teahouse.v1.Ending
 	23, // 67: teahouse.v1.TableView.opened:type_name -> teahouse.v1.Opened
-	49, // 68: teahouse.v1.TableView.prompt:type_name -> teahouse.v1.OpenPrompt
+	50, // 68: teahouse.v1.TableView.prompt:type_name -> teahouse.v1.OpenPrompt
 	38, // 69: teahouse.v1.TableView.committed:type_name -> teahouse.v1.Committed
 	46, // 70: teahouse.v1.TableView.revealed:type_name -> teahouse.v1.Revealed
 	39, // 71: teahouse.v1.TableView.delayed:type_name -> teahouse.v1.Delayed
@@ -4769,14 +4863,15 @@ var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
 	27, // 74: teahouse.v1.TableView.seating:type_name -> teahouse.v1.Seating
 	29, // 75: teahouse.v1.TableView.statuses:type_name -> teahouse.v1.SeatStatus
 	30, // 76: teahouse.v1.TableView.draw_offer:type_name -> teahouse.v1.DrawOffer
-	50, // 77: teahouse.v1.TableView.previous:type_name -> teahouse.v1.PreviousHand
-	41, // 78: teahouse.v1.OpenPrompt.prompt:type_name -> teahouse.v1.Prompt
-	43, // 79: teahouse.v1.PreviousHand.ended:type_name -> teahouse.v1.HandEnded
-	80, // [80:80] is the sub-list for method output_type
-	80, // [80:80] is the sub-list for method input_type
-	80, // [80:80] is the sub-list for extension type_name
-	80, // [80:80] is the sub-list for extension extendee
-	0,  // [0:80] is the sub-list for field type_name
+	51, // 77: teahouse.v1.TableView.previous:type_name -> teahouse.v1.PreviousHand
+	47, // 78: teahouse.v1.TableView.release:type_name -> teahouse.v1.Released
+	41, // 79: teahouse.v1.OpenPrompt.prompt:type_name -> teahouse.v1.Prompt
+	43, // 80: teahouse.v1.PreviousHand.ended:type_name -> teahouse.v1.HandEnded
+	81, // [81:81] is the sub-list for method output_type
+	81, // [81:81] is the sub-list for method input_type
+	81, // [81:81] is the sub-list for extension type_name
+	81, // [81:81] is the sub-list for extension extendee
+	0,  // [0:81] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_table_proto_init() }
@@ -4851,7 +4946,7 @@ func file_pkg_wire_wirepb_table_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_wire_wirepb_table_proto_rawDesc), len(file_pkg_wire_wirepb_table_proto_rawDesc)),
 			NumEnums:      5,
-			NumMessages:   46,
+			NumMessages:   47,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -1,7 +1,7 @@
 import { clone, create, toBinary, type DescMessage, type MessageShape } from "@bufbuild/protobuf";
 import {
   CancelReplySchema, CancelRequestSchema, Code, JoinReplySchema, JoinRequestSchema,
-  type JoinReply, type JoinRequest, type LoginReply, type Matched, type Progress, type Unqueued,
+  type JoinReply, type JoinRequest, type LoginReply, type Matched, type Progress, type Unqueued, type Unseated,
 } from "../proto/wire";
 import type { Engine } from "./engine";
 import { codeOf, inDoubt } from "./outcome";
@@ -18,6 +18,7 @@ export class Queue {
   announced = 0n; // the ticket of the last Matched
   lost = false; // the ticket is gone, and no table came of it
   why = Code.OK; // it is lost: WAS_AWAY, QUEUE_CLOSED, or OK: its round is over
+  unseated: Unseated | undefined; // from the login, until the next ticket or table
 
   constructor(private readonly e: Engine) {}
 
@@ -27,6 +28,7 @@ export class Queue {
     this.table = l.table;
     if (this.ticket !== 0n && l.ticket !== this.ticket && l.table === 0n) this.lose(l.unqueued);
     this.ticket = l.ticket;
+    this.unseated = l.unseated;
     this.newest = l.table || this.newest;
   }
 
@@ -75,6 +77,15 @@ export class Queue {
     this.table = this.newest = table;
     this.ticket = 0n;
     this.lost = false;
+    this.unseated = undefined;
+    this.e.changed();
+  }
+
+  /** Exchanges an open table for the ticket with which it has released the player, unless a login or Matched was faster. */
+  moved(table: bigint, ticket: bigint): void {
+    if (this.table !== table) return;
+    this.table = 0n;
+    this.ticket = ticket;
     this.e.changed();
   }
 
@@ -83,6 +94,7 @@ export class Queue {
     const q = clone(JoinRequestSchema, request);
     const before = this.table;
     this.lost = false;
+    this.unseated = undefined;
     const build = (n: bigint) => {
       q.number = n;
       return toBinary(JoinRequestSchema, q);

@@ -11,7 +11,7 @@ import * as five from "../proto/gomoku";
 import * as mj from "../proto/mahjong";
 import {
   AutoPlayChanged_Reason, Push_Kind, TableEventSchema, TableViewSchema,
-  type DrawOffer, type HandEnded, type Opened, type PreviousHand as PreviousMessage, type Prompt, type Push, type RoundEnded, type SeatInfo,
+  type DrawOffer, type HandEnded, type Opened, type PreviousHand as PreviousMessage, type Prompt, type Push, type Released, type RoundEnded, type SeatInfo,
   type Seating, type SeatStatus, type TableEvent, type TableView, type Turn as TurnMessage,
 } from "../proto/wire";
 import * as gomoku from "./gomoku";
@@ -80,7 +80,7 @@ function withSeating(t: TableState, s: Seating): TableState {
     return { ...(stays ? known : newSeat(info, i)), total: Number(s.totals[i] ?? 0n) };
   };
   return {
-    ...t, seat: s.seat ?? nowhere, seats: s.seats.map(seat), tooFew: s.tooFew || undefined,
+    ...t, seat: s.seat ?? nowhere, seats: s.seats.map(seat), tooFew: s.tooFew || undefined, moveOffered: s.moveOffered || undefined,
     bystanders: s.bystanders.flatMap(({ info, total, sitsOut }) =>
       (info ? [{ player: info.player, name: info.name, chair: info.chair, total: Number(total), sitsOut }] : [])),
   };
@@ -120,6 +120,8 @@ function statusChanged(t: TableState, status: SeatStatus, when: When): TableStat
   if (status.finished && !before.seats[status.seat]!.finished) t = logged(t, when, { kind: "finished", seat: status.seat });
   return t.chairs ? cameAndWent(before, t, when) : t;
 }
+
+const unseated = (r?: Released): Partial<TableState> => (r?.reason ? { unseated: r.reason, moveOffered: undefined, ...(r.ticket !== 0n && { nextTicket: r.ticket }) } : {});
 
 const agreed = (offer?: DrawOffer): number[] | undefined => (offer?.seats.length ? offer.seats : undefined);
 
@@ -206,7 +208,7 @@ export function happened(t: TableState, e: TableEvent, number: bigint, when: Whe
     case "paused":
       return { ...t, paused: b.value.over ? undefined : true };
     case "released":
-      return { ...t, released: true };
+      return { ...t, released: true, ...unseated(b.value) };
     case "committed": {
       const { hand, commitment, waitMs } = b.value;
       t = { ...t, committed: { hand, commitment, dealBy: when.at + waitMs } };
@@ -379,7 +381,7 @@ export function shown(t: TableState, v: TableView, when: When): TableState {
     ...(v.paused && { paused: true }), ...(v.restoredUnixMs > 0n && { restoredAt: Number(v.restoredUnixMs) }),
     drawOffer: agreed(v.drawOffer), previous: v.previous && previousOf(t, v.previous), ...(old.places && { places: old.places }), ...outcome(t, v, v.finalView),
     deals: old.deals.map((d) => (d.events ? { ...d, gap: true } : d)),
-    ended: v.roundEnded, voided: v.voided, ...(v.reason && { reason: v.reason }), released: v.released, revealed: v.revealed, delayed: v.delayed?.code,
+    ended: v.roundEnded, voided: v.voided, ...(v.reason && { reason: v.reason }), released: v.released, ...unseated(v.release), revealed: v.revealed, delayed: v.delayed?.code,
     seats: t.seats.map((s, i) => ({
       ...s, total: Number(v.totals[i] ?? s.total), autoPlay: v.autoPlay[i] ?? false, here: v.here[i] ?? true, ready: v.ready[i] ?? false,
       ...(v.resigned[i] && { resigned: true }),

@@ -28,6 +28,7 @@ export interface ClientState {
   match?: bigint; // the correspondence match that is open; `table` follows once it has loaded
   ticket?: Ticket; // held in a queue
   unqueued?: Unqueued; // the ticket is gone without a table; until the next join
+  unseated?: { table: bigint; reason: string }; // the login has found the chair at an open table gone, as in TableState; until the next join
   room?: Room; // in which the player is
   table?: TableState; // where the player sits
   maintenance?: number; // Date.now() from which on no new tables are made; absent = none is planned
@@ -116,7 +117,7 @@ export type ChallengeRef = { id: bigint } | { link: string };
 export type MatchTalk = Partial<Omit<TalkRequest, "$typeName" | "$unknown">>;
 
 /** What the table decides without the game. "declineDraw" also withdraws the own offer. */
-export type TableAct = "offerDraw" | "acceptDraw" | "declineDraw" | "abort" | "sitOut" | "sitIn";
+export type TableAct = "offerDraw" | "acceptDraw" | "declineDraw" | "abort" | "sitOut" | "sitIn" | "changeTable";
 
 /** Receives the server's reason for a rejection, before the call returns its code. */
 export type Explain = (detail: string) => void;

@@ -55,7 +55,7 @@ const silent = new Set([Code.OK, Code.PROMPT_GONE, Code.SUPERSEDED, Code.LOGGED_
 
 const actions: Record<TableAct, TableAction> = {
   offerDraw: TableAction.OFFER_DRAW, acceptDraw: TableAction.ACCEPT_DRAW, declineDraw: TableAction.DECLINE_DRAW, abort: TableAction.ABORT,
-  sitOut: TableAction.SIT_OUT, sitIn: TableAction.SIT_IN,
+  sitOut: TableAction.SIT_OUT, sitIn: TableAction.SIT_IN, changeTable: TableAction.MOVE_TABLE,
 };
 
 interface Credentials {
@@ -315,6 +315,7 @@ class Playing implements Client {
     }
     this.show({
       player: engine.player.id ? { ...this.state.player, ...engine.player } : this.state.player,
+      unseated: queue.unseated,
       ticket: queue.ticket === 0n ? undefined : {
         id: queue.ticket, queue: w?.queue ?? "", mode: w?.mode ?? "", stake: w?.stake ?? 0, hands: w?.hands ?? 0,
         since: queue.progress ? Math.min(this.state.ticket?.since ?? Infinity, Date.now() - queue.progress.waitedMs) : this.state.ticket?.since ?? w?.since ?? Date.now(),
@@ -544,6 +545,7 @@ class Playing implements Client {
       try {
         const before = this.table?.id === seat.id ? this.table : games.sitDown(seat.id, seat.seat);
         this.table = { ...games.take(before, push, { at, late: Date.now() - at > lateAfter }), moving: false };
+        if (this.table.unseated === "moved" && !this.leaving) return this.followMove(seat.id, this.table.nextTicket ?? 0n);
         // Who comes back sees how things stand, not the whole hand once more.
         if (push.number >= seat.newest) this.update(this.table);
       } catch (err) {
@@ -557,6 +559,12 @@ class Playing implements Client {
       this.mix();
       if (this.table?.released) this.leaving?.send?.();
     }
+  }
+
+  /** Gives up an open table that has returned the player to the queue. */
+  private followMove(table: bigint, ticket: bigint): void {
+    this.session!.do((e) => e.queue.moved(table, this.state.room ? 0n : ticket)); // a party gets the ticket of its room
+    this.detach();
   }
 
   /** Adds the seat's own nonce to the next deal, so that the table alone cannot have chosen it. */

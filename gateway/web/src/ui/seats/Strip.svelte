@@ -17,7 +17,7 @@
   const out = $derived(sitsOut(table, player));
   const givesUpHand = $derived(present && !!own && !own.finished && !table.between);
 
-  let dialog: "roster" | "leave" | undefined = $state();
+  let dialog: "roster" | "leave" | "change" | undefined = $state();
   let busy = $state(false);
   async function during(work: () => Promise<unknown>): Promise<void> {
     busy = true;
@@ -30,7 +30,9 @@
 
 <section class="strip" aria-label={t("seats")}>
   <p role="status" data-seat-status>{seatStatus(table, player) || t("openTable")}</p>
-  {#if present}
+  {#if present && table.moveOffered && !out}
+    <button class="button small accent" data-call="changeTable" title={t("changeTableSays")} disabled={busy} onclick={() => (dialog = "change")}>{t("changeTable")}</button>
+  {:else if present}
     <button class="button small" data-does="roster" onclick={() => (dialog = "roster")}>{t("players", { n: members(table).length, chairs: table.chairs ?? 0 })}</button>
     <button class="button small" class:accent={out} data-call={out ? "sitIn" : "sitOut"} disabled={busy} onclick={() => during(() => client.act(out ? "sitIn" : "sitOut"))}>
       {t(out ? "sitIn" : "sitOut")}
@@ -40,6 +42,14 @@
 </section>
 {#if dialog === "roster"}
   <Dialog title={t("playersTitle")} close={() => (dialog = undefined)}><Roster {client} {table} /></Dialog>
+{:else if dialog === "change" && table.moveOffered}
+  <Dialog title={t("changeTable")} close={() => (dialog = undefined)}>
+    <p>{t("changeTableSays")}</p>
+    <div class="choices">
+      <button class="button" onclick={() => (dialog = undefined)}>{t("keepWaiting")}</button>
+      <button class="button accent" data-call="changeTableNow" onclick={() => during(() => client.act("changeTable"))}>{t("changeTable")}</button>
+    </div>
+  </Dialog>
 {:else if dialog === "leave"}
   <Dialog title={t("leaveSure")} close={() => (dialog = undefined)}>
     <p>{t("leaveSays")}</p>

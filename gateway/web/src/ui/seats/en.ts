@@ -22,6 +22,13 @@ export const en = {
   youFinished: "You are out. You can leave and keep your place",
   youBust: "You are out",
   youLeft: "You no longer have a seat",
+  youWereAbsent: "You lost your seat after five minutes without a hand",
+  youTimedOut: "You lost your seat because your time ran out",
+  youWereRemoved: "You were removed from the table",
+  moveOffered: "Other players are waiting",
+  changeTable: "Change table",
+  changeTableSays: "You can play at another table now. Your score at this table does not move with you.",
+  keepWaiting: "Keep waiting",
   openTable: "Open table",
 
   offerDraw: "Draw",

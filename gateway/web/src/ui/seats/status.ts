@@ -3,15 +3,17 @@ import { sitsOut } from "../../model/offers";
 import type { TableState } from "../../model/state";
 import { t } from "./words";
 
+const unseated: Record<string, "youWereAbsent" | "youTimedOut" | "youWereRemoved"> = { absent: "youWereAbsent", timeout: "youTimedOut", removed: "youWereRemoved" };
+
 /** Why the player is not playing as usual; "" = nothing to say. */
 export function seatStatus(table: TableState, player: bigint): string {
   const own = table.seats[table.seat];
   if (table.ended) return "";
   if (!table.chairs) return own?.finished ? t("youFinished") : "";
   if (own?.finished) return t("youBust");
-  if (table.released) return t("youLeft");
+  if (table.released) return t(unseated[table.unseated ?? ""] ?? "youLeft");
   if (sitsOut(table, player)) return t(own && !table.between ? "youWillSitOut" : "youSitOut");
-  if (table.tooFew) return t("tooFew");
+  if (table.tooFew) return t(table.moveOffered ? "moveOffered" : "tooFew");
   return own ? "" : t("youJoin");
 }
 

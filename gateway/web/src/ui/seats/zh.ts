@@ -22,6 +22,13 @@ export const zh = {
   youFinished: "你已出局，现在离开也保留名次",
   youBust: "你已出局",
   youLeft: "你已不在座位上",
+  youWereAbsent: "你已五分钟未参与对局，座位已让出",
+  youTimedOut: "你已超时，座位已让出",
+  youWereRemoved: "你已被移出本桌",
+  moveOffered: "别处有玩家在等待",
+  changeTable: "换桌",
+  changeTableSays: "现在可以换到另一桌开局。本桌的得分不会带过去。",
+  keepWaiting: "继续等待",
   openTable: "开放桌",
 
   offerDraw: "求和",

@@ -115,6 +115,11 @@ export declare class GameClient<View = unknown, Move = unknown> {
     get player(): Player | undefined;
     /** The table at which the player sits. */
     get table(): TableState | undefined;
+    /** Why the player lost the chair at an open table before this login, until the next join. The reasons are those of `Result.unseated`. */
+    get unseated(): {
+        table: bigint;
+        reason: string;
+    } | undefined;
     /** The player's room or party. */
     get room(): Room | undefined;
     /** The id of the table that this client has last resigned from, or 0. */
@@ -186,6 +191,8 @@ export declare class GameClient<View = unknown, Move = unknown> {
     /** Keeps the player's chair at an open table, but skips the next hands. */
     sitOut(): Promise<void>;
     sitIn(): Promise<void>;
+    /** Takes the offer in `table.moveOffered`: gives up the chair and its total. The client attaches to the next table by itself. */
+    changeTable(): Promise<void>;
     /**
      * Leaves a table whose round is over; a correspondence match then disappears from matches(). It also leaves an open table, or a
      * finished seat, whose place follows as a `result` event.

@@ -22,6 +22,8 @@ export interface Result<View = unknown> {
     drawn?: boolean;
     /** Why it was voided, as plain text, if the server says. */
     reason?: string;
+    /** Why the player has lost the chair at an open table: "absent", "timeout", "removed", "finished" or "closed". */
+    unseated?: string;
     /** Why the round ended, if the server says. */
     ending?: Ending;
     /** The final public view. */

@@ -1,5 +1,5 @@
 import { type DescMessage, type MessageShape } from "@bufbuild/protobuf";
-import { Code, type JoinReply, type JoinRequest, type LoginReply, type Matched, type Progress, type Unqueued } from "../proto/wire.js";
+import { Code, type JoinReply, type JoinRequest, type LoginReply, type Matched, type Progress, type Unqueued, type Unseated } from "../proto/wire.js";
 import type { Engine } from "./engine.js";
 import type { Request } from "./request.js";
 /** What the client knows about its place in a queue. */
@@ -14,6 +14,7 @@ export declare class Queue {
     announced: bigint;
     lost: boolean;
     why: Code;
+    unseated: Unseated | undefined;
     constructor(e: Engine);
     /** Starts the numbering of the new epoch and takes over the cluster's state. */
     loggedIn(l: LoginReply): void;
@@ -29,6 +30,8 @@ export declare class Queue {
     matched({ ticket, table }: Matched): void;
     /** The player sits at a table. */
     bound(table: bigint): void;
+    /** Exchanges an open table for the ticket with which it has released the player, unless a login or Matched was faster. */
+    moved(table: bigint, ticket: bigint): void;
     /** Asks for a place in a queue. done gets the reply, with POINTS_LOW too. */
     join(request: JoinRequest, done: (err: unknown, reply: JoinReply | undefined) => void): Request;
     /** Gives the ticket back. AT_TABLE means that it had already matched: see table. */

@@ -23,6 +23,9 @@ export interface TableState {
     minSeats?: number;
     bystanders?: Bystander[];
     tooFew?: boolean;
+    moveOffered?: boolean;
+    unseated?: string;
+    nextTicket?: bigint;
     hand: number;
     dealer: number;
     between: boolean;

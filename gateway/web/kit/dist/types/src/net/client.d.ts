@@ -17,6 +17,10 @@ export interface ClientState {
     match?: bigint;
     ticket?: Ticket;
     unqueued?: Unqueued;
+    unseated?: {
+        table: bigint;
+        reason: string;
+    };
     room?: Room;
     table?: TableState;
     maintenance?: number;
@@ -89,7 +93,7 @@ export type ChallengeRef = {
 /** Text or an emote posts a message, a report reports one, and anything else fetches those after a number. */
 export type MatchTalk = Partial<Omit<TalkRequest, "$typeName" | "$unknown">>;
 /** What the table decides without the game. "declineDraw" also withdraws the own offer. */
-export type TableAct = "offerDraw" | "acceptDraw" | "declineDraw" | "abort" | "sitOut" | "sitIn";
+export type TableAct = "offerDraw" | "acceptDraw" | "declineDraw" | "abort" | "sitOut" | "sitIn" | "changeTable";
 /** Receives the server's reason for a rejection, before the call returns its code. */
 export type Explain = (detail: string) => void;
 /** Outcomes are codes: OK or why not. A refusal is a notice too, except where it says otherwise. */

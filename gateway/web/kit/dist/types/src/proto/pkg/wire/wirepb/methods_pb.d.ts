@@ -1,6 +1,6 @@
 import type { GenEnum, GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
 import type { Person } from "./people_pb.js";
-import type { Progress, Unqueued, Watched } from "./table_pb.js";
+import type { Progress, Unqueued, Unseated, Watched } from "./table_pb.js";
 import type { Message } from "@bufbuild/protobuf";
 /**
  * Describes the file pkg/wire/wirepb/methods.proto.
@@ -431,6 +431,12 @@ export type LoginReply = Message<"teahouse.v1.LoginReply"> & {
      * @generated from field: int64 ends_unix = 10;
      */
     endsUnix: bigint;
+    /**
+     * the last open table, until the player queues again
+     *
+     * @generated from field: teahouse.v1.Unseated unseated = 12;
+     */
+    unseated?: Unseated | undefined;
 };
 /**
  * Describes the message teahouse.v1.LoginReply.
@@ -1605,7 +1611,13 @@ export declare enum TableAction {
     /**
      * @generated from enum value: SIT_IN = 6;
      */
-    SIT_IN = 6
+    SIT_IN = 6,
+    /**
+     * with Seating.move_offered: gives up the chair and its total for a ticket in the same queue; see Released
+     *
+     * @generated from enum value: MOVE_TABLE = 7;
+     */
+    MOVE_TABLE = 7
 }
 /**
  * Describes the enum teahouse.v1.TableAction.

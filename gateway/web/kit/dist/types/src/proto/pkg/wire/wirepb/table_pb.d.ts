@@ -1133,6 +1133,12 @@ export type Seating = Message<"teahouse.v1.Seating"> & {
      * @generated from field: bool too_few = 6;
      */
     tooFew: boolean;
+    /**
+     * with too_few: another table of the queue could deal a hand; see MOVE_TABLE
+     *
+     * @generated from field: bool move_offered = 7;
+     */
+    moveOffered: boolean;
 };
 /**
  * Describes the message teahouse.v1.Seating.
@@ -1206,7 +1212,8 @@ export type SeatStatus = Message<"teahouse.v1.SeatStatus"> & {
  */
 export declare const SeatStatusSchema: GenMessage<SeatStatus>;
 /**
- * DrawOffer replaces the state of the draw offer. An offer lapses when a seat that has not agreed moves, and with the hand.
+ * DrawOffer replaces the state of the draw offer. An offer lapses when a seat that has not agreed moves, with the second move of
+ * the seat that has offered, with a timeout or a move of auto-play, and with the phase or the hand.
  *
  * @generated from message teahouse.v1.DrawOffer
  */
@@ -1535,7 +1542,7 @@ export declare enum AutoPlayChanged_Reason {
      */
     ASKED = 1,
     /**
-     * the player is disconnected
+     * the player is disconnected, or has returned
      *
      * @generated from enum value: AWAY = 2;
      */
@@ -1718,12 +1725,47 @@ export declare const RevealedSchema: GenMessage<Revealed>;
  *
  * @generated from message teahouse.v1.Released
  */
-export type Released = Message<"teahouse.v1.Released"> & {};
+export type Released = Message<"teahouse.v1.Released"> & {
+    /**
+     * Why the player has lost the chair at an open table: "left", "absent", "timeout", "removed", "finished", "moved" or "closed".
+     *
+     * @generated from field: string reason = 1;
+     */
+    reason: string;
+    /**
+     * with "moved", unless the player is in a party: the player holds this ticket, and Matched follows
+     *
+     * @generated from field: uint64 ticket = 2;
+     */
+    ticket: bigint;
+};
 /**
  * Describes the message teahouse.v1.Released.
  * Use `create(ReleasedSchema)` to create a new message.
  */
 export declare const ReleasedSchema: GenMessage<Released>;
+/**
+ * Unseated says why a player has lost the chair at an open table without leaving it.
+ *
+ * @generated from message teahouse.v1.Unseated
+ */
+export type Unseated = Message<"teahouse.v1.Unseated"> & {
+    /**
+     * @generated from field: uint64 table = 1;
+     */
+    table: bigint;
+    /**
+     * as in Released
+     *
+     * @generated from field: string reason = 2;
+     */
+    reason: string;
+};
+/**
+ * Describes the message teahouse.v1.Unseated.
+ * Use `create(UnseatedSchema)` to create a new message.
+ */
+export declare const UnseatedSchema: GenMessage<Unseated>;
 /**
  * TableView is the payload of a Push of kind SNAPSHOT.
  *
@@ -1906,6 +1948,12 @@ export type TableView = Message<"teahouse.v1.TableView"> & {
      * @generated from field: teahouse.v1.PreviousHand previous = 32;
      */
     previous?: PreviousHand | undefined;
+    /**
+     * with released, at an open table
+     *
+     * @generated from field: teahouse.v1.Released release = 33;
+     */
+    release?: Released | undefined;
 };
 /**
  * Describes the message teahouse.v1.TableView.
