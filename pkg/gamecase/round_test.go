@@ -91,6 +91,9 @@ func TestTrialTriesEveryEnding(t *testing.T) {
 			if summary := trial.Summary(); got != want || !strings.HasSuffix(summary, ": "+want) || trial.Warnings() != nil {
 				t.Errorf("%d seats: got %q, %q and %q, want %q", seats, got, summary, trial.Warnings(), want)
 			}
+			if again := trial.Summary(); !strings.HasPrefix(again, "0 moves") || !strings.HasSuffix(again, ": ") {
+				t.Errorf("the next table starts with %q", again)
+			}
 		}
 	}
 }
@@ -98,12 +101,17 @@ func TestTrialTriesEveryEnding(t *testing.T) {
 func TestTrialChangesThePlayers(t *testing.T) {
 	for _, size := range [][2]int{{2, 2}, {2, 4}, {4, 4}} {
 		var lineups []string
+		departures := 0
 		sitters := make(map[game.PlayerID][]int) // the hands of each player
 		totals := make(map[game.PlayerID]int64)
 		g := potting(func(d *potGame) {
 			d.OpenSeats, d.MaxSeats = true, size[1]
+			d.Resign = func(_ typed.Table, s *pot, _ int) { s.Left = 0 }
 			d.AfterHand = func(tb typed.Table, _ *pot, e game.Ending) typed.Outcome {
 				lineup := ""
+				if e.Reason == game.ByDeparture {
+					departures++
+				}
 				for seat, p := range tb.Players {
 					totals[p.ID] += e.Scores[seat]
 					if totals[p.ID] != tb.Totals[seat] || string(p.Data) != "7" || seat > 0 && p.Chair <= tb.Players[seat-1].Chair {
@@ -118,7 +126,7 @@ func TestTrialChangesThePlayers(t *testing.T) {
 		data := slices.Repeat([]json.RawMessage{[]byte("7")}, size[0])
 		hands, ended, err := newTrial(g).Round(setupOf(t, g, gamecase.Case{Seats: size[0], SeatData: data}), 12)
 		returned := slices.ContainsFunc(slices.Collect(maps.Values(sitters)), func(in []int) bool { return in[len(in)-1]-in[0] >= len(in) })
-		if err != nil || hands != 12 || ended || len(sitters) <= size[0] || size[1] > 2 && !returned {
+		if err != nil || hands != 12 || ended || departures == 0 || len(sitters) <= size[0] || size[1] > 2 && !returned {
 			t.Errorf("%v: %d hands, %v, with the players %q", size, hands, err, lineups)
 		}
 	}
@@ -196,6 +204,9 @@ func TestCasesEndThroughTheRules(t *testing.T) {
 	g := potting(func(d *potGame) {
 		d.Finished = func(s *pot, seat int) bool { return s.Out[seat] }
 		d.AfterHand = func(_ typed.Table, _ *pot, e game.Ending) typed.Outcome {
+			if slices.Contains(e.Seats, 0) {
+				panic("seat 0")
+			}
 			return typed.Outcome{Carry: fmt.Sprint(e.Reason, e.Seats)}
 		}
 	})
@@ -205,6 +216,7 @@ func TestCasesEndThroughTheRules(t *testing.T) {
 		final + `"steps": [{"op": "resign", "seat": 1}], "places": [1, 3, 2]}`:                            "the places are [1 2 3]",
 		final + `"steps": [{"op": "resign", "seat": 2}], "places": [1, 2, 3]}`:                            "not over",
 		`{"game": "pot", "seed": "", "seats": 3, "out": [{"seat": 3}]}`:                                   "out: there is no seat 3",
+		final + `"steps": [{"op": "resign", "seat": 0}]}`:                                                 "the end of the hand: panic: seat 0",
 		final + `"places": [1]}`:        "places has 1 values",
 		final + `"players": [1, 1, 2]}`: "3 different ids",
 		final + `"players": [0, 1, 2]}`: "3 different ids",

@@ -127,6 +127,9 @@ func TestEndingsAtAFixedTable(t *testing.T) {
 	resign(3)
 	a.score(2, -1)
 	a.do(command{Do: "next"})
+	if resigned := a.s.run.view(0, 1).GetResigned(); !slices.Equal(resigned, []bool{false, false, false, true}) {
+		t.Errorf("the frames show the resignations %v", resigned)
+	}
 	resign(1)
 	a.sees("Ending: resignation.")
 	a.sees("places [1 2 3 4]. The round is over.")

@@ -76,7 +76,6 @@ func startRun(g game.Game, c *gamecase.Case, id game.TableID) (*run, error) {
 	for _, exit := range c.Out {
 		if exit.Resigned && !r.table.Over() {
 			r.command(r.nowMS, r.moveCommand(exit.Seat, &tablepb.Move{Resign: true}))
-			r.numbers[exit.Seat]++
 		}
 	}
 	r.finish()
