@@ -55,8 +55,10 @@ func (c *Coordinator) loginReply(to request, r state.Result) *linkpb.Response {
 }
 
 func (c *Coordinator) joinReply(_ request, r state.Result) *linkpb.Response {
-	m := &wirepb.JoinReply{Ticket: r.Ticket, Table: uint64(r.Table), Points: r.Points, WaitMs: uint32(r.WaitMs)}
-	if r.Code == wirepb.Code_POINTS_LOW {
+	m := &wirepb.JoinReply{Ticket: r.Ticket, Table: uint64(r.Table), Points: r.Points}
+	if r.Code == wirepb.Code_BARRED {
+		m.WaitMs = uint32(r.WaitMs())
+	} else {
 		m.Floor = r.Floor
 	}
 	return c.result(r.Code, m)
@@ -80,7 +82,7 @@ func (c *Coordinator) placeReply(_ request, r state.Result) *linkpb.Response {
 }
 
 func (c *Coordinator) unseatReply(_ request, r state.Result) *linkpb.Response {
-	return c.result(r.Code, &coordpb.Stay{Id: r.Stay})
+	return c.result(r.Code, &coordpb.Stay{Id: r.Stay()})
 }
 
 func (c *Coordinator) challengeReply(to request, r state.Result) *linkpb.Response {
@@ -88,7 +90,7 @@ func (c *Coordinator) challengeReply(to request, r state.Result) *linkpb.Respons
 		return &linkpb.Response{Code: r.Code, Detail: r.Detail}
 	}
 	c.mu.Lock()
-	shown := c.state.ShowChallenge(r.Challenge, game.PlayerID(to.command.GetChallenge().GetPlayer()))
+	shown := c.state.ShowChallenge(r.Challenge(), game.PlayerID(to.command.GetChallenge().GetPlayer()))
 	c.mu.Unlock()
 	return encoded(&wirepb.ChallengeReply{Challenge: shown})
 }

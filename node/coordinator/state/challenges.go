@@ -19,7 +19,7 @@ import (
 
 var errChallengeGone = game.Errorf(wirepb.Code_CHALLENGE_GONE, "the challenge has ended, or has no seat for you")
 
-// challengeAct applies a player's call.
+// challengeAct applies a player's call. See Result.Challenge.
 func (s *State) challengeAct(a *coordpb.ChallengeAct, e *Effects) Result {
 	if !s.env.Allows(versions.Challenges) {
 		return Result{Code: wirepb.Code_LEVEL_LOW}
@@ -43,7 +43,7 @@ func (s *State) challengeAct(a *coordpb.ChallengeAct, e *Effects) Result {
 	if refusal, ok := errors.AsType[*game.Error](err); ok {
 		return Result{Code: refusal.Code, Detail: refusal.Detail}
 	}
-	return Result{Challenge: id, Ticket: id}
+	return Result{Ticket: id}
 }
 
 // challengeUpkeep applies the leader's own command.

@@ -17,23 +17,31 @@ type Result struct {
 	Player game.PlayerID
 	Name   string
 	Epoch  uint64
-	Ticket uint64 // for programs written against release 0.5.0, it also repeats Challenge and Stay
+	Ticket uint64 // see also Challenge and Stay
 	Table  game.TableID
 	Lost   lost
 
-	Floor  uint64 // with POINTS_LOW: the points that the stake needs; for those programs, it also repeats WaitMs
+	Floor  uint64 // with POINTS_LOW: the points that the stake needs; see also WaitMs
 	Points int64  // with POINTS_LOW: the player's points
-	WaitMs uint64 // with BARRED: until the player may queue again
 
 	Room uint32 // code; with a login or a placement
 
-	Challenge uint64 // the id of the challenge that a call was about
-	Detail    string // why a call about a challenge is refused
-	Stay      uint64 // the id of the stay that an Unseat ends; 0 = the player is not at that table
+	Detail string // why a call about a challenge is refused
 }
 
+// Released programs read the following three values from Ticket and Floor, so they stay there.
+
+// Challenge returns the id of the challenge that a ChallengeAct was about.
+func (r Result) Challenge() uint64 { return r.Ticket }
+
+// Stay returns the id of the stay that an Unseat ends; 0 = the player is not at that table.
+func (r Result) Stay() uint64 { return r.Ticket }
+
+// WaitMs returns, with BARRED, the time until the player may queue again.
+func (r Result) WaitMs() uint64 { return r.Floor }
+
 func resultOf(a players.Answer) Result {
-	return Result{Code: a.Code, Ticket: a.Ticket, Table: a.Table, Floor: cmp.Or(a.Floor, a.WaitMs), Points: a.Points, WaitMs: a.WaitMs}
+	return Result{Code: a.Code, Ticket: a.Ticket, Table: a.Table, Floor: cmp.Or(a.Floor, a.WaitMs), Points: a.Points}
 }
 
 // lost is a players.Lost in a Result.

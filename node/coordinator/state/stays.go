@@ -43,14 +43,13 @@ func (s *State) dismiss(p *players.Player) uint64 {
 	return 0
 }
 
-// unseat is dismiss for a backend.
+// unseat is dismiss for a backend. See Result.Stay.
 func (s *State) unseat(m *coordpb.Unseat) Result {
 	p := s.players.Get(game.PlayerID(m.GetPlayer()))
 	if t := s.openTableOf(p); t == nil || uint64(t.ID) != m.GetTable() {
 		return Result{}
 	}
-	stay := s.dismiss(p)
-	return Result{Stay: stay, Ticket: stay}
+	return Result{Ticket: s.dismiss(p)}
 }
 
 // OpenSpec returns what an open table plays (see coordpb.Chairs), or nil, and the id of a player's stay there, or 0. The caller must
