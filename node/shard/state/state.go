@@ -14,6 +14,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/internal/creation"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
@@ -170,7 +171,7 @@ func (st *State) Apply(term uint64, c *tablepb.Command, raw []byte, unheard bool
 		done(nil, st.applyTransfer(term, b.Transfer))
 		return
 	case *tablepb.Command_Create:
-		if b.Create.GetSpec().GetArrival() != nil {
+		if creation.KindOf(b.Create.GetSpec()).IsArrival() {
 			done(st.arrive(term, game.TableID(c.GetTable()), b.Create))
 			return
 		}
@@ -264,8 +265,9 @@ func (st *State) create(id game.TableID, c *tablepb.Create) (*table.Table, table
 		return nil, out
 	}
 	why, permanent := c.GetRefuse(), c.GetPermanent()
-	if r := c.GetSpec().GetReserves(); r != nil && why == "" {
-		if st.reserve(id, r) {
+	kind := creation.KindOf(c.GetSpec())
+	if kind == creation.Reservation && why == "" {
+		if st.reserve(id, c.GetSpec().GetReserves()) {
 			return nil, created(false, "", false)
 		}
 		why = "another transfer is open"
@@ -274,11 +276,11 @@ func (st *State) create(id game.TableID, c *tablepb.Create) (*table.Table, table
 		why = "too many unsettled hands"
 	}
 	var t *table.Table
-	now := st.timeFor(c.GetTiming().GetClock().GetCorrespondence() || c.GetSpec().GetRestores() != 0)
+	now := st.timeFor(c.GetTiming().GetClock().GetCorrespondence() || kind == creation.Restore)
 	if why == "" {
 		var err error
 		if t, err = newTable(st.games.forTable(c.GetSpec().GetGame(), c.GetScript())[c.GetSpec().GetGame()], c, now); err != nil {
-			why, permanent = err.Error(), c.GetSpec().GetRestores() == 0 // a checkpoint is never given up
+			why, permanent = err.Error(), kind != creation.Restore // a checkpoint is never given up
 		}
 	}
 	if why != "" {
@@ -307,7 +309,7 @@ func newTable(g game.Game, c *tablepb.Create, now uint64) (t *table.Table, err e
 			t, err = nil, fmt.Errorf("panicked with a %T", p) // its text may show secrets
 		}
 	}()
-	if c.GetSpec().GetRestores() != 0 {
+	if creation.KindOf(c.GetSpec()) == creation.Restore {
 		return table.Reopen(g, c, now)
 	}
 	return table.New(g, c, now)
