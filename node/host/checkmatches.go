@@ -93,7 +93,7 @@ func checkMatch(ctx context.Context, games map[string]game.Game, state []byte, m
 	}
 	ctx, cancel := context.WithTimeout(ctx, checkWait)
 	defer cancel()
-	return name, t.ScriptCheck()(ctx, scripted.Worker())
+	return name, t.ScriptCheck()(ctx, scripted.Worker(), true)
 }
 
 func (g *checkedGame) add(id game.TableID, err error) {

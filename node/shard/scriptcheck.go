@@ -23,6 +23,9 @@ const (
 	checkSample = 256
 	// recheckEvery is how often a failed check, or one that found no worker, is repeated.
 	recheckEvery = 10 * time.Second
+	// tryMovesFor is for how long after its start a replica also tries a move. Later, a move that fails is more likely an old bug than
+	// a wrong release, and must not make all followers unready.
+	tryMovesFor = 10 * time.Minute
 )
 
 // verdict is what this replica knows of a table's position.
@@ -236,7 +239,7 @@ func (s *Shard) checkMatch(ctx context.Context, id game.TableID) error {
 		trial := s.state.ScriptCheck(id)
 		s.mu.Unlock()
 		ctx, cancel := context.WithTimeout(ctx, workerWait)
-		err = trial()(ctx, w)
+		err = trial()(ctx, w, t.checked == failed || s.cfg.Now().Sub(s.started) < tryMovesFor)
 		cancel()
 	}
 	if errors.Is(err, script.ErrUnavailable) || ctx.Err() != nil {

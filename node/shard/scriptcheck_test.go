@@ -23,6 +23,7 @@ type racer struct {
 	delay   time.Duration
 	failing atomic.Bool // checks time out
 	checks  atomic.Int32
+	buggy   atomic.Bool // moves throw
 }
 
 func (w *racer) Describe() *script.Description {
@@ -34,6 +35,9 @@ func (w *racer) Call(_ context.Context, r *script.Request) (*script.Reply, error
 	_ = json.Unmarshal(r.State, &s)
 	switch r.Op {
 	case script.Move, script.Timeout:
+		if w.buggy.Load() {
+			return nil, script.ErrException
+		}
 		s[w.field]++
 		s["turn"] = 1 - r.Seat
 	case "check":
@@ -127,6 +131,21 @@ func TestScriptChecksLaterPositions(t *testing.T) {
 		d.wantStop(2, false)
 		d.race(2, 0, 1)
 		d.wantStop(2, true)
+	})
+}
+
+func TestMovesAreTriedOnlyAfterAStart(t *testing.T) {
+	scriptDeployments(t, "bug", 1, func(t *testing.T, d *deploying) {
+		early, late := &racer{field: "pile"}, &racer{field: "pile"}
+		early.buggy.Store(true)
+		d.onto("", d.script(early), 0, 1)
+		d.onto("", d.script(late), 0, 2)
+		time.Sleep(tryMovesFor)
+		late.buggy.Store(true)
+		d.race(1, 2, 3)
+		time.Sleep(2 * recheckEvery)
+		d.wantStop(1, true)
+		d.wantStop(2, false)
 	})
 }
 

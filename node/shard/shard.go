@@ -26,6 +26,7 @@ type Shard struct {
 	origin uint64 // distinguishes this process's batches from those of others
 	// executable is tablepb.Batch.executable; 0 = the node has no third-party Go game.
 	executable uint64
+	started    time.Time
 
 	// mu guards the replicated state and what is derived from it. Locked before all others.
 	mu      sync.Mutex
@@ -94,6 +95,7 @@ func New(cfg Config) (*Shard, error) {
 		return nil, err
 	}
 	s := &Shard{cfg: cfg, origin: binary.BigEndian.Uint64(origin[:]), state: cfg.newState(), habits: make(habits)}
+	s.started = cfg.Now()
 	s.known.init(cfg.Games)
 	if slices.ContainsFunc(slices.Collect(maps.Values(cfg.Games)), guard.Wrapped) {
 		s.executable = s.state.Executable()

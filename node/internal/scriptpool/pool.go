@@ -62,6 +62,8 @@ type Pool struct {
 	earlier   []*generation    // replaced by a reload, and kept for their tables
 	processes map[*worker]bool // also those that are starting
 	restarts  map[string]uint64
+
+	trialReported time.Time
 }
 
 // generation is the workers that have loaded the same script. Without Config.Watch there is only one.
@@ -150,10 +152,10 @@ func (p *Pool) warn(g *generation, warnings []string) {
 
 // failed reports the cause of a failed request, and returns the error for its caller.
 func (p *Pool) failed(r *script.Request, cause error) error {
-	if r.Trial { // a wrong release fails in the same way on every match
-		p.warn(p.current.Load(), []string{"it fails on a stored match: " + cause.Error()})
-	} else {
+	if !r.Trial {
 		p.failures.Add(1)
+	}
+	if !r.Trial || p.reportsTrial() {
 		p.log.Error("game script failed", "table", r.Table, "op", r.Op, "error", cause)
 		p.cfg.Notice(fmt.Sprintf("%s: %s failed at table %s:%s", p.Describe().Name, r.Op, r.Table, indented(cause.Error())))
 	}
@@ -164,6 +166,17 @@ func (p *Pool) failed(r *script.Request, cause error) error {
 		return fmt.Errorf("%w: %w", script.ErrFailed, exceeded)
 	}
 	return script.ErrFailed
+}
+
+// reportsTrial is true once a minute, because a wrong release fails in the same way on every match.
+func (p *Pool) reportsTrial() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	due := time.Since(p.trialReported) >= time.Minute
+	if due {
+		p.trialReported = time.Now()
+	}
+	return due
 }
 
 // take waits for a worker of the request's generation.

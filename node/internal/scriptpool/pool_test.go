@@ -446,3 +446,18 @@ func TestSources(t *testing.T) {
 		}
 	}
 }
+
+func TestFailedTrialsAreLoggedOnce(t *testing.T) {
+	t.Parallel()
+	f := running(t, nil)
+	for _, table := range []string{"1-7", "1-8"} {
+		r := request("throw")
+		r.Table, r.Trial = table, true
+		if _, err := f.Call(t.Context(), r); !errors.Is(err, script.ErrException) {
+			t.Fatal(err)
+		}
+	}
+	if !f.said("TypeError") || f.said("1-8") || f.Stats().Failures != 0 {
+		t.Errorf("%+v after the log %s", f.Stats(), &f.text)
+	}
+}

@@ -14,23 +14,23 @@ import (
 func (g *Game) Checks() bool { return g.worker != nil && g.worker.Describe().Checks }
 
 // Trial asks a worker whether its script continues a hand from a position that another release may have computed. The script must
-// prompt the same seats, reproduce the views, and not fail on a listed move. The error wraps ErrUnavailable or ErrFailed, and quotes
-// no value.
-type Trial func(context.Context, Worker) error
+// prompt the same seats and reproduce the views; with tryMove, it must also not fail on a listed move. The error wraps ErrUnavailable or
+// ErrFailed, and quotes no value.
+type Trial func(ctx context.Context, w Worker, tryMove bool) error
 
 // Check returns the trial of the current position, which stays valid while the hand changes. h may be nil.
 func (h *Hand) Check(table string) Trial {
 	if h == nil || h.raw == nil || h.turn.Frame.Scores != nil {
-		return func(context.Context, Worker) error { return nil }
+		return func(context.Context, Worker, bool) error { return nil }
 	}
 	t := h.Task(table, Action{Op: check}, nil)
 	t.request.Trial = true
-	return func(ctx context.Context, w Worker) error {
+	return func(ctx context.Context, w Worker, tryMove bool) error {
 		r, err := t.start(ctx, w)
 		if err != nil {
 			return err
 		}
-		if err := r.checkFrame(); err != nil {
+		if err := r.checkFrame(); err != nil || !tryMove {
 			return err
 		}
 		return r.tryMove()

@@ -45,7 +45,7 @@ func TestCheckOfAStoredPosition(t *testing.T) {
 	}
 	dealt, _ := g.Deal(game.Setup{Rules: []byte(`{}`)})
 	h := dealt.(*Hand)
-	if err := h.Check("")(t.Context(), nil); err != nil {
+	if err := h.Check("")(t.Context(), nil, true); err != nil {
 		t.Errorf("before the setup: %v", err)
 	}
 	r, err := h.Task("", Action{Op: Setup}, nil).Run(t.Context(), first)
@@ -72,12 +72,15 @@ func TestCheckOfAStoredPosition(t *testing.T) {
 			return nil
 		}, ""},
 	} {
-		err := h.Check("")(t.Context(), replying{c.change})
+		err := h.Check("")(t.Context(), replying{c.change}, true)
 		if fails := c.want != ""; fails != errors.Is(err, ErrFailed) || fails != (err != nil) || fails && !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: %v, want %q", name, err, c.want)
 		}
 	}
-	if err := h.Check("")(t.Context(), replying{onMove(nil, ErrUnavailable)}); !errors.Is(err, ErrUnavailable) {
+	if err := h.Check("")(t.Context(), replying{onMove(nil, ErrException)}, false); err != nil {
+		t.Errorf("without a trial move: %v", err)
+	}
+	if err := h.Check("")(t.Context(), replying{onMove(nil, ErrUnavailable)}, true); !errors.Is(err, ErrUnavailable) {
 		t.Errorf("without a worker: %v", err)
 	}
 }
