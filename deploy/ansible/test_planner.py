@@ -168,6 +168,11 @@ class WrongInventory(Case):
             with self.subTest(own=own), mock.patch.dict(self.hosts["node-3"], own):
                 self.refused(text)
 
+    def test_names(self):
+        for name in ("operator", "10.0.0.1"):
+            self.hosts = {name: next(iter(self.hosts.values()))}
+            self.refused("cannot be a node's name")
+
     def test_one_server_may_use_loopback(self):
         self.shared["settings"] = {"node": {"webhook-url": "http://127.0.0.1/x"}}
         self.changes()
@@ -217,6 +222,9 @@ class InstalledServer(Case):
     def test_game_is_not_overwritten(self):
         self.state(1)["node_package"] = "teahouse/node"
         self.changes()
+        with mock.patch.dict(self.state(1)["texts"]):
+            self.state(1)["texts"][YAML] += "---\nnode: {game: node main.js}"
+            self.refused("runs a game")
         self.state(1)["node_package"] = "mygame"
         self.refused("runs a game")
         self.shared["game"] = False
@@ -290,6 +298,22 @@ class InstalledCluster(Case):
         self.assertTrue(machines["node-2"]["drain"])
         restarts = [machines[f"node-{n}"]["rollout"]["restart"] for n in (1, 3, 4)]
         self.assertEqual(restarts, [[], [], [files.CONSUL]])
+
+    def test_unreachable_machine_leaves_only_as_dead(self):
+        self.hosts["node-4"] |= {"teahouse_remove": True, "inspection": {"msg": "No route"}}
+        self.refused("set teahouse_remove: dead")
+        self.hosts["node-4"]["teahouse_remove"] = "dead"
+        self.assertTrue(self.changes()["machines"]["node-4"]["drain"])
+
+    def test_registry_and_accounts_are_kept(self):
+        with mock.patch.dict(self.shared, registry="127.0.0.1:8500"):
+            self.refused("set teahouse_registry: 127.0.0.1:8510")
+        self.state(2)["consul"]["origin"] = "other"
+        self.refused("node-2 has a Consul agent of yours")
+        (self.home / "consul-keys/secrets.json").unlink()
+        self.refused("Consul's secrets are missing")
+        (self.home / "accounts/service.dsn").unlink()
+        self.refused("accounts are missing")
 
     def test_domain_stays_reachable(self):
         self.hosts["node-1"]["teahouse_remove"] = True

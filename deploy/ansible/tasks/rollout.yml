@@ -84,7 +84,7 @@
 
   rescue:
     - name: Read the journal
-      ansible.builtin.command: journalctl --no-pager --quiet --lines 8 --since -15min --priority warning --unit 'teahouse-*'
+      ansible.builtin.command: journalctl --no-pager --quiet --lines 8 --priority warning --unit 'teahouse-*'
       register: journal
       changed_when: false
 

@@ -1,31 +1,31 @@
 # The scenarios of the playbooks; box.sh sources this file.
 
 guide=deploy/docs/en/guides/ansible.md
-export ANSIBLE_INVENTORY=~/teahouse/inventory.yml
+inventory_file=~/teahouse/inventory.yml
 previous=$input/previous
 
 # type_here HEADING [N] runs a block of the Ansible guide.
 type_here() {
   block $guide "$@" >"$box/block"
-  quietly env PATH="$PWD/bin:$PATH" bash -e "$box/block"
+  quietly env ANSIBLE_CONFIG=deploy/ansible/ansible.cfg PATH="$PWD/bin:$PATH" bash -e "$box/block"
 }
 
-site() { quietly ansible-playbook deploy/ansible/site.yml "$@"; }
+site() { ANSIBLE_CONFIG=deploy/ansible/ansible.cfg quietly ansible-playbook deploy/ansible/site.yml "$@"; }
 
 # refused TEXT [ARGUMENT...] expects site.yml to fail with a message.
 refused() { fails site "${@:2}" >/dev/null && said "$1"; }
 
-said() { grep -qE -- "$1" "$log/last" || { echo "the output lacks: $1"; tail -n 30 "$log/last" | cut -c1-600; return 1; }; }
+said() { grep -qE -- "$1" <(tr -s '\n ' ' ' <"$log/last") || { echo "the output lacks: $1"; tail -n 30 "$log/last" | cut -c1-600; return 1; }; }
 
 # inventory HEADING writes the inventory that the guide has there.
-inventory() { block $guide "$1" | install -D /dev/stdin "$ANSIBLE_INVENTORY"; }
+inventory() { block $guide "$1" | install -D /dev/stdin "$inventory_file"; }
 
-set_variable() { sed -i "/^    $1:/d" "$ANSIBLE_INVENTORY" && echo "    $1: $2" >>"$ANSIBLE_INVENTORY"; }
+set_variable() { sed -i "/^    $1:/d" "$inventory_file" && echo "    $1: $2" >>"$inventory_file"; }
 
 # set_machines replaces the inventory's lines of the machines that standard input names.
 set_machines() {
   local line
-  while IFS= read -r line; do sed -i -e "/^${line%%:*}:/d" -e "/^  vars:/i\\$line" "$ANSIBLE_INVENTORY"; done
+  while IFS= read -r line; do sed -i -e "/^${line%%:*}:/d" -e "/^  vars:/i\\$line" "$inventory_file"; done
 }
 
 admin() { on "$1" teahouse-node admin "${@:2}" --server 127.0.0.1:7710; }
@@ -69,7 +69,7 @@ take_over_server() {
   set_variable teahouse_settings '{node: {watch-delay: 1m}}'
   before=$(processes 1)
   site --check --diff
-  said '^\+  game: \["python3 /opt/teahouse/game-'
+  said '\+ game: \["python3 /opt/teahouse/game-'
   [ "$(processes 1)" = "$before" ]
   [ ! -e ~/teahouse/keys ]
   type_here Install 2
@@ -128,7 +128,7 @@ scenario_cluster() { # the Ansible guide with a JavaScript game: one server, an 
   block $guide "Add and remove machines" 2 | set_machines
   site
   has_members 1 2 3
-  fails on 4 'pgrep -x "teahouse-.*|consul" || test -e /etc/teahouse'
+  fails on 4 'pgrep teahouse || pgrep consul || test -e /etc/teahouse'
   on 2 openssl x509 -checkend 31536000 -noout -in /etc/teahouse/node/tls.crt >/dev/null
   check_unchanged 1 2 3
   stop_swarm
@@ -167,7 +167,7 @@ check_restore() {
   type_here "Back up and restore" 2
   eventually s3 -o "$box/page"
   cmp "$box/page" $guide
-  quietly bin/teahouse-bench swarm --addr 10.0.0.3:7700 --mode quiz --db "file:$HOME/teahouse/admin.dsn" --players 8 --pace 10ms --duration 1s
+  quietly bin/teahouse-bench swarm --addr 10.0.0.3:7700 --mode quiz --db "file:$HOME/teahouse/admin.dsn" --players 8 --pace 10ms --duration 5s
 }
 
 # type_previous PAGE FIRST LAST runs blocks of one of release 0.5.0's guides in one shell.
@@ -197,7 +197,7 @@ scenario_takeover() { # three machines that release 0.5.0's guides have grown: a
   start_swarm wss://play.example.org --db "file:$HOME/teahouse/admin.dsn"
   cp "$(command -v consul)" ~/teahouse/consul
   inventory "Three machines"
-  sed -i /teahouse_game/d "$ANSIBLE_INVENTORY"
+  sed -i /teahouse_game/d "$inventory_file"
   site --check --diff
   site --diff
   check_unchanged 1 2 3
@@ -219,7 +219,7 @@ scenario_embedded() { # three machines with the embedded registry from release 0
   cp ~/teahouse/admin.dsn ~/teahouse-admin.dsn
   type_previous deploy/systemd/README.md 1 2
   inventory "Three machines"
-  sed -i -E '/teahouse_(game|domain|consul|redis)/d' "$ANSIBLE_INVENTORY"
+  sed -i -E '/teahouse_(game|domain|consul|redis)/d' "$inventory_file"
   refused 'set teahouse_registry: teahouse://10.0.0.1:8500'
   set_variable teahouse_registry teahouse://10.0.0.1:8500
   set_variable teahouse_game "$input/go"
@@ -227,9 +227,9 @@ scenario_embedded() { # three machines with the embedded registry from release 0
   site
   stop_swarm
   admin 2 queues set - <"$input/go/queues.json" >/dev/null
-  quietly bin/teahouse-bench swarm --addr 10.0.0.3:7700 --mode quiz --players 8 --pace 10ms --duration 1s
+  quietly bin/teahouse-bench swarm --addr 10.0.0.3:7700 --mode quiz --players 8 --pace 10ms --duration 5s
   check_unchanged 1 2 3
-  sed -i /teahouse_game/d "$ANSIBLE_INVENTORY"
+  sed -i /teahouse_game/d "$inventory_file"
   refused 'node-1 runs a game'
 }
 
@@ -239,13 +239,13 @@ scenario_fresh() { # a new cluster of three machines without a domain, one of th
   on 3 'echo Port 2222 >/etc/ssh/sshd_config.d/port.conf && systemctl reload ssh'
   cp "$(command -v consul)" ~/teahouse/consul
   inventory "Three machines"
-  sed -i -E '/teahouse_(game|domain)/d' "$ANSIBLE_INVENTORY"
+  sed -i -E '/teahouse_(game|domain)/d' "$inventory_file"
   echo '    node-3: {ansible_host: 10.0.0.3, ansible_port: 2222}' | set_machines
   site --check --diff
   fails on 1 test -e /etc/teahouse
   site --diff
   has_members 1 2 3
   ssh -p 2222 -o ControlPath=none root@10.0.0.3 nft list table inet teahouse >/dev/null
-  quietly bin/teahouse-bench swarm --addr 10.0.0.3:7700 --db "file:$HOME/teahouse/admin.dsn" --players 8 --pace 10ms --duration 1s
+  quietly bin/teahouse-bench swarm --addr 10.0.0.3:7700 --db "file:$HOME/teahouse/admin.dsn" --players 8 --pace 10ms --duration 5s
   check_secrets 1 2
 }
