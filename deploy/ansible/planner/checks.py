@@ -180,14 +180,18 @@ def machines(cluster: Cluster) -> Problems:
         programs = [cluster.programs / f"teahouse-{name}" for name in files.PROGRAMS]
         if cluster.own_consul and cluster.shared("consul"):
             programs.append(cluster.path(cluster.shared("consul")))
-        elif cluster.own_consul and not machine.has("/usr/bin/consul"):
-            yield f"set {PREFIX}consul to Consul's binary, or {PREFIX}registry to an existing agent"
         for program in programs:
             if elf_machine(program) != number:
                 yield f"{program} is not a program for {machine.name} (Linux, {architecture})"
         needs_node_js = cluster.game and game.mains(cluster.game) == ["main.js"]
         if needs_node_js and machine.state["node_js"] < OLDEST_NODE_JS:
             yield f"{machine.name}: install Node.js {OLDEST_NODE_JS} or later, system-wide"
+
+
+def consul_binary(cluster: Cluster) -> Problems:
+    is_installed = all(m.has("/usr/bin/consul") for m in cluster.staying)
+    if cluster.own_consul and not is_installed and not cluster.shared("consul"):
+        yield f"set {PREFIX}consul to Consul's binary, or {PREFIX}registry to an existing agent"
 
 
 def unreachable(cluster: Cluster, machine: Machine) -> Problems:
@@ -246,7 +250,7 @@ def problems(cluster: Cluster) -> list[str]:
         [shared_services, machines],
         [given_settings],
         [takeover.identity, takeover.keys, takeover.layout],
-        [takeover.removals, takeover.losses],
+        [consul_binary, takeover.removals, takeover.losses],
     )
     for stage in stages:
         if found := [problem for check in stage for problem in check(cluster)]:

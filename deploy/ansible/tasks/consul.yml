@@ -15,7 +15,7 @@
   when: inventory_hostname == planned.first and not ansible_check_mode
   no_log: true
   vars:
-    token: "{{ lookup('file', prepared.home ~ '/consul-keys/teahouse.token') }}"
+    token: "{{ '' if ansible_check_mode else lookup('file', prepared.home ~ '/consul-keys/teahouse.token') }}"
   block:
     - name: Wait until Consul has a leader, which needs ports 8300 and 8301 between the machines
       ansible.builtin.uri:
