@@ -39,6 +39,13 @@ func (b *binding) sees(ticket uint64) {
 	}
 }
 
+// moved records the ticket with which an open table has released the player, unless its Matched was faster; 0 = there is none.
+func (b *binding) moved(ticket uint64, now time.Time) {
+	if ticket > b.newest {
+		b.holds(ticket, 0, now)
+	}
+}
+
 // due reports whether to tell now that the client is here, or to read the binding, and records that it is being done. other says that it
 // is to be told without a ticket, too.
 func (b *binding) due(now time.Time, other bool) bool {

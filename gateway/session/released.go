@@ -1,6 +1,11 @@
 package session
 
-import "google.golang.org/protobuf/encoding/protowire"
+import (
+	"google.golang.org/protobuf/encoding/protowire"
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/pkg/wire/wirepb"
+)
 
 // fieldReleased is the number of both TableEvent.released and TableView.released.
 const fieldReleased = 9
@@ -19,4 +24,16 @@ func releases(payload []byte) bool {
 		payload = payload[n:]
 	}
 	return false
+}
+
+// ticketAfterMove returns Released.ticket of an event or a snapshot.
+func ticketAfterMove(kind wirepb.Push_Kind, payload []byte) uint64 {
+	event, view := &wirepb.TableEvent{}, &wirepb.TableView{}
+	if kind == wirepb.Push_SNAPSHOT && proto.Unmarshal(payload, view) == nil {
+		return view.GetRelease().GetTicket()
+	}
+	if kind == wirepb.Push_EVENT && proto.Unmarshal(payload, event) == nil {
+		return event.GetReleased().GetTicket()
+	}
+	return 0
 }

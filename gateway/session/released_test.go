@@ -2,6 +2,7 @@ package session
 
 import (
 	"testing"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -28,6 +29,26 @@ func TestReleasedPlayerIsIdle(t *testing.T) {
 		d.hub.Push(p)
 		if c := nodes.heard(t); c.Followers[0].Doing != linkpb.Doing_IDLE {
 			t.Errorf("%v: a released player is reported as %v", kind, c.Followers)
+		}
+	}
+}
+
+func TestMoveGivesTheSessionATicket(t *testing.T) {
+	released := &wirepb.Released{Reason: "moved", Ticket: 9}
+	for kind, m := range map[wirepb.Push_Kind]proto.Message{
+		wirepb.Push_EVENT:    &wirepb.TableEvent{Body: &wirepb.TableEvent_Released{Released: released}},
+		wirepb.Push_SNAPSHOT: &wirepb.TableView{Released: true, Release: released},
+	} {
+		payload, _ := proto.Marshal(m)
+		var lost, overtaken binding
+		lost.matched(8, 1)
+		lost.moved(ticketAfterMove(kind, payload), time.Time{})
+		if !lost.waits(9) || !lost.read(9, 0, 1) {
+			t.Errorf("%v: a lost Matched is not replaced: %+v", kind, lost)
+		}
+		overtaken.matched(9, 2)
+		if overtaken.moved(9, time.Time{}); overtaken.waits(9) {
+			t.Errorf("%v: the session waits although it has its table", kind)
 		}
 	}
 }

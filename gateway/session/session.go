@@ -430,6 +430,9 @@ func (s *session) push(p *linkpb.Push) {
 		case forward:
 			send = true
 			s.stream.released = releases(p.Payload)
+			if s.stream.released {
+				s.binding.moved(ticketAfterMove(p.Kind, p.Payload), now)
+			}
 			if s.stream.hear() {
 				s.waitingLocked(s.stream.table, true, now)
 			}

@@ -209,6 +209,7 @@ func TestRematchSettings(t *testing.T) {
 		"of a queue":              {"correspondence", &linkpb.CreateTable{Game: "gomoku", Timers: days(3), Dealer: 1}, 0, true},
 		"the queue has new times": {"correspondence", &linkpb.CreateTable{Game: "gomoku", Timers: days(1)}, 0, false},
 		"the queue has new rules": {"correspondence", &linkpb.CreateTable{Game: "gomoku", Rules: []byte(`{"a":1}`), Timers: days(3)}, 0, false},
+		"aborted":                 {"correspondence", &linkpb.CreateTable{Game: "gomoku", Timers: days(3), Dealer: 1}, 0, true},
 		"of an earlier release":   {"correspondence", nil, 0, true},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -216,7 +217,7 @@ func TestRematchSettings(t *testing.T) {
 				r := cl.nodes[0]
 				a, b := r.guest(t), r.guest(t)
 				players := append([]game.PlayerID{game.PlayerID(a.Player), game.PlayerID(b.Player)}, make([]game.PlayerID, c.bots)...)
-				summary, _ := proto.Marshal(&wirepb.Match{Game: "gomoku", Queue: c.queue, Hands: 1})
+				summary, _ := proto.Marshal(&wirepb.Match{Game: "gomoku", Queue: c.queue, Hands: 1, Aborted: name == "aborted"})
 				settings, _ := proto.Marshal(c.last)
 				db.change(func() {
 					db.finished = game.MatchResult{Match: 9, Players: players, Summary: summary, Settings: settings}
@@ -224,6 +225,9 @@ func TestRematchSettings(t *testing.T) {
 				asked := r.challenge(t, "match.rematch", b, &wirepb.MatchRematchRequest{Key: 1, Id: 9}, wirepb.Code_OK)
 				r.challenge(t, "match.rematch", a, &wirepb.MatchRematchRequest{Key: 1, Id: 9}, wirepb.Code_OK)
 				table := cl.started(t, a, asked.Id)
+				if name == "aborted" { // the seats stay
+					a, b = b, a
+				}
 				if table.GetSeats()[0].Player != b.Player || table.Seats[len(players)-1].Player != a.Player || table.Unrated == c.rated || asked.Rated != c.rated {
 					t.Errorf("the table is %v", table)
 				}

@@ -140,5 +140,16 @@ func (c call) readEnded(m *linkpb.TableEnded) (*coordpb.Command, error) {
 	} else if m.Continues || m.AbortedBy != 0 { // this replica is behind the shard
 		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "this node has not reached level %d", versions.OpenTables)
 	}
+	if c.allows(versions.Returns) {
+		ended.Reasons = m.Reasons[:min(len(m.Reasons), len(m.Players))]
+		for _, at := range m.Aborters[:min(len(m.Aborters), len(m.Players))] { // a field that this binary does not know would halt the replicas
+			ended.Aborters = append(ended.Aborters, &linkpb.Position{Player: at.Player, Seat: at.Seat, AfterDealer: at.AfterDealer})
+		}
+		if a := m.Attendance; a != nil {
+			ended.Attendance = &linkpb.Attendance{Revision: a.Revision, Idle: a.Idle, Stranded: a.Stranded, Movable: a.Movable, Offered: a.Offered}
+		}
+	} else if m.Reasons != nil || m.Attendance != nil {
+		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "this node has not reached level %d", versions.Returns)
+	}
 	return &coordpb.Command{Body: &coordpb.Command_Ended{Ended: ended}}, nil
 }

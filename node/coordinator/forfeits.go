@@ -12,15 +12,17 @@ import (
 const (
 	forfeitsAtOnce = 16
 	forfeitAgain   = 250 * time.Millisecond // pause after a call has failed
+	regroupEvery   = time.Second            // between two plans for the stranded tables, which depend on all tickets and tables
 )
 
-// forfeits is the duty of resigning the seats of banned and deleted players, removing players from open tables, and closing those.
+// forfeits is the duty of resigning the seats of banned and deleted players, removing players from open tables, and closing or regrouping those.
 // No answer is logged: the state lists a seat until its shard releases it, and each leader sends it until that succeeds once.
 type forfeits struct {
 	*leadership
 	sender   duty.Sender[struct{}]
-	revision uint64                 // Agenda.Forfeits when the state was last read
-	current  bool                   // false = read the state even at the same revision
+	revision uint64 // Agenda.Forfeits when the state was last read
+	current  bool   // false = read the state even at the same revision
+	readAt   time.Time
 	listed   map[state.Forfeit]bool // by the state at that time
 	unsent   []state.Forfeit
 }
@@ -33,7 +35,8 @@ func (f *forfeits) send() {
 	if !f.tookOver || f.c.cfg.SendForfeit == nil {
 		return
 	}
-	if !f.current || f.revision != f.agenda.Forfeits {
+	regroupDue := f.agenda.Stranded && !f.Now().Before(f.dueAt())
+	if !f.current || f.revision != f.agenda.Forfeits || regroupDue {
 		f.read()
 	}
 	for ; len(f.unsent) > 0 && f.sender.Ready(struct{}{}, forfeitsAtOnce); f.unsent = f.unsent[1:] {
@@ -42,7 +45,7 @@ func (f *forfeits) send() {
 			continue
 		}
 		call := func(ctx context.Context, done func(error)) {
-			m := &linkpb.Forfeit{Player: uint64(seat.Player), Ticket: seat.Stay, Closes: seat.Closes}
+			m := &linkpb.Forfeit{Player: uint64(seat.Player), Ticket: seat.Stay, Closes: seat.Closes, Regroup: seat.Regroup.Message()}
 			f.c.cfg.SendForfeit(ctx, seat.Table, m, func(_ *linkpb.ForfeitReply, err error) { done(err) })
 		}
 		f.sender.Send(f.ctx, struct{}{}, call, func(err error) bool {
@@ -56,12 +59,21 @@ func (f *forfeits) send() {
 	}
 }
 
+// dueAt returns when to plan for the stranded tables again; zero = there are none.
+func (f *forfeits) dueAt() time.Time {
+	if !f.agenda.Stranded || f.c.cfg.SendForfeit == nil {
+		return time.Time{}
+	}
+	return f.readAt.Add(regroupEvery)
+}
+
 // read queues the seats that the state lists for the first time.
 func (f *forfeits) read() {
 	f.c.mu.Lock()
 	all := f.c.state.Forfeits()
 	f.c.mu.Unlock()
 	before := f.listed
+	f.readAt = f.Now()
 	f.current, f.revision, f.listed = true, f.agenda.Forfeits, make(map[state.Forfeit]bool, len(all))
 	for _, seat := range all {
 		f.listed[seat] = true

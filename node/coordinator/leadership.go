@@ -59,7 +59,7 @@ func (c *Coordinator) begin(ctx context.Context, r *leader.Reign) leader.Work {
 		{first: l.beginMaintenance, due: l.maintenanceAt},
 		{send: events.save, first: events.upkeep, due: events.expiresAt},
 		{send: l.creations.send, first: l.creations.takeAnswers, applied: l.creations.applied},
-		{send: forfeits.send},
+		{send: forfeits.send, due: forfeits.dueAt},
 		{send: transfers.step, applied: transfers.applied, due: transfers.dueAt},
 		{send: live.pushProgress, last: live.pair, applied: live.applied, due: live.dueAt},
 		{last: correspondence.pair, due: correspondence.dueAt},

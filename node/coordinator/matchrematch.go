@@ -80,6 +80,9 @@ func (c *Coordinator) readRematch(challenger game.PlayerID, r game.MatchResult) 
 		teams = append(teams, seat.GetTeam())
 	}
 	order, dealer := policy.NextRound(r.Players, teams, last.Dealer, false)
+	if summary.Aborted {
+		order, dealer = r.Players, last.Dealer
+	}
 	draft.Dealer = dealer
 	others := slices.DeleteFunc(players, func(id game.PlayerID) bool { return id == challenger })
 	for i, id := range append([]game.PlayerID{challenger}, others...) {

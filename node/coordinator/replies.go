@@ -50,7 +50,7 @@ func (c *Coordinator) loginReply(to request, r state.Result) *linkpb.Response {
 	}
 	return c.result(r.Code, &wirepb.LoginReply{
 		Player: uint64(r.Player), Name: r.Name, Token: text, Epoch: r.Epoch,
-		Ticket: r.Ticket, Table: uint64(r.Table), Unqueued: r.Lost.Message(), EndsUnix: family.EndsUnix, Room: r.Room,
+		Ticket: r.Ticket, Table: uint64(r.Table), Unqueued: r.Lost.Message(), EndsUnix: family.EndsUnix, Room: r.Room, Unseated: r.Lost.Unseated(),
 	})
 }
 

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// handleForfeit resigns or removes a player for the coordinator, or closes an open table.
+// handleForfeit resigns or removes a player for the coordinator, or closes or regroups an open table.
 func (s *Shard) handleForfeit(req *linkpb.Request, reply func(*linkpb.Response)) error {
 	var m linkpb.Forfeit
 	if err := decode(req, &m); err != nil {
@@ -24,6 +24,12 @@ func (s *Shard) handleForfeit(req *linkpb.Request, reply func(*linkpb.Response))
 		return errStalled
 	}
 	forfeit := &linkpb.Forfeit{Player: m.GetPlayer(), Ticket: m.GetTicket(), Closes: m.GetCloses()} // a field that this binary does not know would halt the replicas
+	if r := m.GetRegroup(); r != nil {
+		if !s.cfg.allows(versions.Returns) {
+			return game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "moving players needs level %d, which this node has not reached", versions.Returns)
+		}
+		forfeit.Regroup = &linkpb.Regroup{Revision: r.Revision, Moves: r.Moves, Offers: r.Offers}
+	}
 	propose := func() error {
 		return s.propose(&tablepb.Command{Table: req.GetTable(), Body: &tablepb.Command_Forfeit{Forfeit: forfeit}}, req, reply)
 	}

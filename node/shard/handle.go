@@ -63,6 +63,9 @@ func (s *Shard) handleMove(req *linkpb.Request, reply func(*linkpb.Response)) er
 	if m.GetAction() != wirepb.TableAction_ACTION_UNSPECIFIED && !s.cfg.allows(versions.Rounds) {
 		return game.Errorf(wirepb.Code_NOT_OFFERED, "offers need cluster level %d", versions.Rounds)
 	}
+	if m.GetAction() == wirepb.TableAction_MOVE_TABLE && !s.cfg.allows(versions.Returns) {
+		return game.Errorf(wirepb.Code_NOT_OFFERED, "moving to another table needs cluster level %d", versions.Returns)
+	}
 	if m.GetReady() != 0 && !s.cfg.allows(versions.Clocks) {
 		return game.Errorf(wirepb.Code_NOT_OFFERED, "the cluster runs at level %d, which does not support this", s.cfg.Level())
 	}

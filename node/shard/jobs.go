@@ -40,6 +40,8 @@ type jobKey struct {
 	player, ticket uint64
 	// stays marks the job that stores an open table's arrivals and departures.
 	stays bool
+	// attendance marks the job that reports which of its players can play.
+	attendance bool
 }
 
 type job struct {
@@ -121,6 +123,11 @@ func (l *reign) findJobs(t *table.Table) {
 	if key := (jobKey{table: t.ID(), stays: true}); t.Unreported() && !j.known[key] {
 		if stays, news := t.Stays(); len(stays) > 0 {
 			j.add(t, &job{key: key, stays: stays, news: news})
+		}
+	}
+	if key := (jobKey{table: t.ID(), attendance: true}); !j.known[key] {
+		if e := t.Attendance(); e != nil {
+			j.add(t, &job{key: key, ended: e})
 		}
 	}
 	if key := (jobKey{table: t.ID()}); !j.known[key] {
@@ -258,6 +265,8 @@ func (one *job) done() *tablepb.Command {
 	switch {
 	case one.key.stays:
 		c.Body = &tablepb.Command_Reported{Reported: &tablepb.Reported{News: one.news}}
+	case one.key.attendance:
+		c.Body = &tablepb.Command_Reported{Reported: &tablepb.Reported{Attendance: one.ended.GetAttendance().GetRevision()}}
 	case one.ended != nil:
 		c.Body = &tablepb.Command_Freed{Freed: &tablepb.Freed{Player: one.key.player, Ticket: one.key.ticket}}
 	default:

@@ -27,6 +27,7 @@ func (t *Table) attach(a *tablepb.Attach) {
 	// The record of the hand needs only what affects the game. A client that attaches repeatedly,
 	// with a new epoch or not, must not make it grow.
 	t.cmd.out.changed = !s.Attached && !t.policy.Sleeps && i != noSeat
+	returns := !s.Attached || a.GetEpoch() > s.epoch // a gateway also attaches again by itself, after a failover
 	s.Attached, s.left = true, false
 	s.attachment++
 	if r := t.roster; r != nil {
@@ -47,9 +48,23 @@ func (t *Table) attach(a *tablepb.Attach) {
 	if !t.cmd.unheard {
 		t.catchUp(i, s, after, view)
 	}
-	if i != noSeat {
-		t.tellHere(i)
+	if i == noSeat {
+		return
 	}
+	t.tellHere(i)
+	if returns {
+		t.returnSeat(i, s)
+	}
+}
+
+// returnSeat ends the auto-play that a player's absence has begun.
+func (t *Table) returnSeat(i int, s *seat) {
+	if !t.policy.TracksPresence || !s.Auto || s.AutoChosen || s.Gone() || t.Over() {
+		return
+	}
+	t.cmd.out.changed = true
+	s.attend()
+	t.switchTo(i, false, wirepb.AutoPlayChanged_AWAY)
 }
 
 // catchUp answers an attach and pushes what the session has not seen after an event; view is there if that takes a snapshot.
@@ -158,6 +173,9 @@ func (t *Table) view(i int, s *seat) *wirepb.TableView {
 	v.RestoredUnixMs = t.saving.restoredAt(i)
 	v.Paused, v.Seating, v.Statuses = t.showsPause(), t.seating(i), t.statuses()
 	t.offers.show(v)
+	if v.Released {
+		v.Release = t.whyReleased(s)
+	}
 	if v.RoundEnded {
 		v.Revealed = t.revealed()
 		t.conclude(v)

@@ -104,14 +104,20 @@ type lounge struct {
 
 // newLounge returns a table that has dealt its first hand, if it has enough players.
 func newLounge(t *testing.T, open *linkpb.OpenSeats, players ...uint64) *lounge {
+	return newLoungeWith(t, open, func(*tablepb.Create) {}, players...)
+}
+
+func newLoungeWith(t *testing.T, open *linkpb.OpenSeats, edit func(*tablepb.Create), players ...uint64) *lounge {
 	l := &lounge{T: t, g: anteGame(), now: 1000, guests: make(map[uint64]*guest), dealt: make(map[uint32][]game.PlayerID)}
 	spec := &linkpb.CreateTable{Table: uint64(tableID), Secret: make([]byte, 32), Game: "ante", Hands: game.MaxRoundHands, Seats: l.reserve(players)}
 	timing := &tablepb.Timing{
 		AttachMs: 10_000, IntermissionMs: 3000, AutoMs: 500, RetentionMs: 1000, Budgeted: true,
 		Clock: &tablepb.Clock{Declared: true}, Rounds: &tablepb.Rounds{OpenEnded: true, Open: open},
 	}
+	create := &tablepb.Create{Spec: spec, Timing: timing}
+	edit(create)
 	var err error
-	if l.table, err = table.New(l.g, &tablepb.Create{Spec: spec, Timing: timing}, l.now); err != nil {
+	if l.table, err = table.New(l.g, create, l.now); err != nil {
 		t.Fatal(err)
 	}
 	l.bind(spec.Seats)

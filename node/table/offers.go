@@ -5,6 +5,7 @@ import (
 
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -44,6 +45,8 @@ func (t *Table) act(i int, s *seat, m *tablepb.Move) error {
 		return game.Errorf(wirepb.Code_NOT_OFFERED, "the round is over")
 	case action == wirepb.TableAction_SIT_OUT, action == wirepb.TableAction_SIT_IN:
 		return t.sitOut(i, s, action == wirepb.TableAction_SIT_OUT)
+	case action == wirepb.TableAction_MOVE_TABLE:
+		return t.acceptMove(i, s)
 	case i == noSeat:
 		return game.Errorf(wirepb.Code_NOT_OFFERED, "the player has no seat in this hand")
 	case action == wirepb.TableAction_ABORT && !t.mayAbort(i):
@@ -130,10 +133,20 @@ func (t *Table) tellOffer(declinedBy *uint32) {
 	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_DrawOffer{DrawOffer: &wirepb.DrawOffer{Seats: t.offers.draw, DeclinedBy: declinedBy}}})
 }
 
-// playPast follows a player's answer to a public prompt, which declines an offer that the seat has not agreed to.
+// playPast follows a player's answer to a public prompt, which declines an offer that the seat has not agreed to. An offer comes
+// with one move of its own seat, and ends with a second.
 func (t *Table) playPast(i int) {
-	t.seats[i].offers.waiting = false
-	if !slices.Contains(t.offers.draw, uint32(i)) {
+	own, agreed := &t.seats[i].offers, slices.Index(t.offers.draw, uint32(i))
+	secondMove := agreed == 0 && !own.waiting && t.policy.TracksPresence
+	own.waiting = false
+	if agreed < 0 || secondMove {
+		t.dropOffer()
+	}
+}
+
+// outdateOffer follows a public step that the clock or auto-play has made.
+func (t *Table) outdateOffer() {
+	if t.policy.TracksPresence {
 		t.dropOffer()
 	}
 }
@@ -179,6 +192,24 @@ func (t *Table) abort(by game.PlayerID, reason string, seats ...int) {
 func (t *Table) cancel() {
 	t.keepFinalView()
 	t.void("") // no fault, so there is nothing to report
+}
+
+// aborters returns the positions of the player that has aborted the round, or of those that never moved in it.
+func (t *Table) aborters() (all []*linkpb.Position) {
+	if !t.offers.aborted {
+		return nil
+	}
+	dealer := t.dealer
+	if t.hand == 0 {
+		dealer = t.next
+	}
+	for i, s := range t.seats {
+		unplayed := t.offers.abortedBy == 0 && !s.offers.moved
+		if !s.Bot && (unplayed || s.player == t.offers.abortedBy) {
+			all = append(all, &linkpb.Position{Player: uint64(s.player), Seat: uint32(i), AfterDealer: uint32((i + len(t.seats) - dealer) % len(t.seats))})
+		}
+	}
+	return all
 }
 
 // show adds the offers to a view.

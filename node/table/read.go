@@ -22,13 +22,15 @@ func (t *Table) Ended() *linkpb.TableEnded {
 	if t.phase != tablepb.Phase_ENDED {
 		return nil
 	}
-	e := &linkpb.TableEnded{Table: uint64(t.id), AbortedBy: uint64(t.offers.abortedBy)}
+	e := &linkpb.TableEnded{Table: uint64(t.id), AbortedBy: uint64(t.offers.abortedBy), Aborters: t.aborters()}
 	for _, s := range t.members {
 		if formerStay := s.vacated() && s.released != 0; s.Bot || formerStay {
 			continue
 		}
-		s.addTo(e)
-		if s.Auto && s.Resigned == 0 && s.Finished == 0 && !t.voided && t.policy.BarsLeavers {
+		t.addTo(e, s)
+		timedOutAway := t.policy.TracksPresence && !s.Attached && s.Unattended > 0 // at a table that waits
+		abandoned := s.Auto || timedOutAway
+		if abandoned && s.Resigned == 0 && s.Finished == 0 && !t.voided && t.policy.BarsLeavers {
 			e.Abandoned = append(e.Abandoned, uint64(s.player))
 		}
 	}

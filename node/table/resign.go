@@ -29,6 +29,8 @@ func (t *Table) resign(i int, s *seat, m *tablepb.Move) error {
 // expel applies a Forfeit command. It removes or resigns a player, unless there is nothing left to give up.
 func (t *Table) expel(f *linkpb.Forfeit) {
 	switch i, s, err := t.member(f.GetPlayer()); {
+	case f.GetRegroup() != nil:
+		t.regroup(f.GetRegroup())
 	case f.GetCloses():
 		t.closeAfterHand()
 	case err != nil || s.Gone() || t.Over() || !s.hasTicket(f.GetTicket()):
@@ -166,7 +168,7 @@ func (t *Table) Resigners() (all []*linkpb.TableEnded) {
 			continue
 		}
 		e := &linkpb.TableEnded{Table: uint64(t.id), Continues: t.roster != nil}
-		s.addTo(e)
+		t.addTo(e, s)
 		if s.Resigned != 0 && t.policy.BarsLeavers && t.clock.People() > 1 {
 			e.Abandoned = e.Players
 		}
@@ -175,11 +177,14 @@ func (t *Table) Resigners() (all []*linkpb.TableEnded) {
 	return all
 }
 
-// addTo names the seat's player in a message to the coordinator.
-func (s *seat) addTo(e *linkpb.TableEnded) {
+// addTo names a seat's player in a message to the coordinator.
+func (t *Table) addTo(e *linkpb.TableEnded, s *seat) {
 	e.Players = append(e.Players, uint64(s.player))
 	if s.stay != nil {
 		e.Tickets = append(e.Tickets, s.stay.Ticket)
+	}
+	if why := t.whyReleased(s); why != nil {
+		e.Reasons = append(e.Reasons, why.Reason)
 	}
 }
 
@@ -189,7 +194,7 @@ func (t *Table) release(f *tablepb.Freed) {
 	if err != nil || !s.Gone() || s.released != 0 || !s.hasTicket(f.GetTicket()) || t.Over() {
 		return // at the end of the round, all seats are released together
 	}
-	s.released = t.emitTo(i, s, encode(&wirepb.TableEvent{Body: &wirepb.TableEvent_Released{Released: &wirepb.Released{}}}))
+	s.released = t.emitReleased(i, s)
 	s.Attached, s.gateway, s.session = false, "", 0
 	if i != noSeat {
 		t.cmd.out.changed = true
@@ -214,7 +219,7 @@ func (t *Table) attachReleased(i int, s *seat, a *tablepb.Attach) {
 	}
 	if after > s.released || after < min(s.stream.dropped, s.released) {
 		push(wirepb.Push_SNAPSHOT, s.released, encode(&wirepb.TableView{
-			Opened: t.opened, Seat: uint32(max(i, 0)), NextNumber: s.number + 1, Released: true, Resigned: t.resignedSeats(),
+			Opened: t.opened, Seat: uint32(max(i, 0)), NextNumber: s.number + 1, Released: true, Release: t.whyReleased(s), Resigned: t.resignedSeats(),
 			Totals: make([]int64, len(t.seats)), AutoPlay: make([]bool, len(t.seats)), Seating: t.seating(i), Statuses: t.statuses(),
 		}))
 		return

@@ -188,6 +188,9 @@ func (t *Table) admit(in *linkpb.Seat, key string, fresh bool) {
 		isOld := func(other *seat) bool { return other == old }
 		r.bystanders, r.departed = slices.DeleteFunc(r.bystanders, isOld), slices.DeleteFunc(r.departed, isOld)
 	}
+	if t.policy.TracksPresence {
+		s.stay.ExpectedDueMs, r.state.StrandedDueMs = t.cmd.now+uint64(max(t.timing.GetAttachMs(), 1)), 0
+	}
 	s.stream = stream{dropped: events + 1}
 	s.mark, s.stay.Chair = s.stream.last(), t.freeChair(chair)
 	r.bystanders = append(r.bystanders, s)
@@ -204,6 +207,7 @@ func (s *seat) resume(old *seat) {
 		s.total = 0
 	}
 	s.stay.Brought, s.stay.Heir = s.total, old.stay.Heir || !old.stay.Closed
+	s.stay.Played = s.stay.Played || old.stay.Played
 }
 
 // releaseEarly releases a stay whose player has come back before its Freed command: the coordinator has evidently freed the player.

@@ -75,6 +75,9 @@ func (t *Table) reseat() {
 		t.markStreams() // the seats stay, even if the deal fails
 	}
 	r.state.Arrivals = 0
+	for _, s := range t.seats {
+		s.stay.IdleDueMs, s.stay.Played = 0, t.policy.TracksPresence
+	}
 	for _, s := range r.bystanders {
 		s.nonce, s.ready, s.switches = nil, false, 0
 	}
@@ -160,6 +163,7 @@ func (t *Table) seating(i int) *wirepb.Seating {
 		return nil
 	}
 	m := &wirepb.Seating{Seats: t.opened.GetSeats(), Totals: t.totals(), Bystanders: t.roster.state.Shown, TooFew: t.roster.state.TooFew}
+	m.MoveOffered = t.roster.offersMove()
 	if i != noSeat {
 		m.Seat = new(uint32(i))
 	}

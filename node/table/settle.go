@@ -115,7 +115,10 @@ func (t *Table) freed() {
 		return
 	}
 	t.phase = tablepb.Phase_RELEASED
-	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Released{Released: &wirepb.Released{}}})
+	for i, s := range t.members {
+		t.emitReleased(i, s)
+	}
+	t.witness.hears(encodeReleased(nil))
 	t.arm(max(t.timing.GetRetentionMs(), 1))
 	t.forgetIfLeft()
 }

@@ -377,6 +377,7 @@ func (t *Table) dispatch(c *tablepb.Command) {
 		t.adoptBystanders(b.Bystanders)
 	case *tablepb.Command_Reported:
 		t.roster.reported(b.Reported.GetNews())
+		t.roster.attendanceReported(b.Reported)
 	case *tablepb.Command_End:
 		t.reply(nil, t.applyEnd(b.End))
 	case *tablepb.Command_Forfeit:

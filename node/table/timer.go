@@ -124,6 +124,7 @@ func (t *Table) expire() {
 			t.noteMoved(i)
 		}
 	}
+	t.outdateOffer()
 	ended := t.clock.Phase.Serial
 	t.clock.Phase.Due = 0
 	step, err := t.play.(game.Phased).Expire()
@@ -192,6 +193,7 @@ func (t *Table) missed(i int, secret bool) {
 	t.noteMoved(i)
 	if !secret {
 		t.seats[i].countMiss()
+		t.outdateOffer()
 	}
 	auto, shown := t.clock.Missed(i, secret)
 	if auto {

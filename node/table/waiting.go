@@ -27,7 +27,7 @@ func (t *Table) tendRoster() {
 	if r == nil || t.secret == nil || t.Over() {
 		return
 	}
-	playing, wasTooFew := t.phase == tablepb.Phase_PLAYING, r.state.TooFew
+	playing, wasTooFew, offered := t.phase == tablepb.Phase_PLAYING, r.state.TooFew, r.offersMove()
 	for i, s := range t.members {
 		if inHand := playing && i != noSeat; !inHand && !s.Bot {
 			t.review(i, s)
@@ -37,7 +37,8 @@ func (t *Table) tendRoster() {
 	if !playing {
 		t.awaitPlayers()
 	}
-	t.showBystanders(r.state.TooFew != wasTooFew)
+	t.updateAttendance()
+	t.showBystanders(r.state.TooFew != wasTooFew || r.offersMove() != offered)
 	if t.passed(clock.Sooner(r.state.EmptyDueMs, r.state.StallDueMs)) {
 		t.close()
 	}
@@ -54,10 +55,21 @@ func (t *Table) review(i int, s *seat) {
 	case !s.plays() && t.passed(s.stay.IdleDueMs):
 		t.depart(i, s, game.LeftAbsent)
 	}
-	t.runWhile(!s.plays() && !s.Departed, &s.stay.IdleDueMs, removeAfter)
+	if s.Departed || !s.expected() || t.passed(s.stay.ExpectedDueMs) {
+		s.stay.ExpectedDueMs = 0
+	}
+	t.runWhile(!s.Departed && t.idles(s), &s.stay.IdleDueMs, removeAfter)
 	if s.Departed {
 		t.closeStay(s)
 	}
+}
+
+// idles reports whether a player's idle time runs. Only a hand restarts it, or a wait for players that do not come.
+func (t *Table) idles(s *seat) bool {
+	if !s.plays() {
+		return true
+	}
+	return t.policy.TracksPresence && t.nextSize() >= int(t.policy.Open.GetMinSeats())
 }
 
 // awaitPlayers follows the number of players between hands. When it becomes sufficient, the deal waits for the other newcomers
@@ -109,9 +121,14 @@ func (t *Table) rosterDue() (due uint64) {
 		return 0
 	}
 	for _, s := range t.members {
-		due = clock.Sooner(due, s.stay.IdleDueMs)
+		if !s.plays() {
+			due = clock.Sooner(due, clock.Sooner(s.stay.IdleDueMs, s.stay.ExpectedDueMs))
+		}
 	}
 	state := t.roster.state
+	if !state.GetAttendance().GetStranded() {
+		due = clock.Sooner(due, state.StrandedDueMs)
+	}
 	return clock.Sooner(clock.Sooner(due, state.GatherDueMs), clock.Sooner(state.EmptyDueMs, state.StallDueMs))
 }
 

@@ -61,6 +61,13 @@ func (c *Client) WaitMatched(ctx context.Context) (game.TableID, error) {
 	return table, err
 }
 
+// Unseated returns why the player had lost the chair at an open table by the last login, or nil. It must not be modified.
+func (c *Client) Unseated() *wirepb.Unseated {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.engine.Unseated()
+}
+
 // Room is the player's room, as the cluster said last; nil = he is in none. It must not be modified.
 func (c *Client) Room() *wirepb.Room {
 	c.mu.Lock()

@@ -199,6 +199,12 @@ func (t *Table) SitOut(ctx context.Context) error { return t.act(ctx, wirepb.Tab
 // SitIn undoes SitOut.
 func (t *Table) SitIn(ctx context.Context) error { return t.act(ctx, wirepb.TableAction_SIT_IN) }
 
+// ChangeTable takes the offer in Seating.move_offered, and gives up the chair and its total. Released follows with the reason "moved",
+// as it does when the queue moves a player by itself. The player then has a ticket: call Leave, and Client.Join returns it.
+func (t *Table) ChangeTable(ctx context.Context) error {
+	return t.act(ctx, wirepb.TableAction_MOVE_TABLE)
+}
+
 func (t *Table) act(ctx context.Context, action wirepb.TableAction) error {
 	_, err := t.move(ctx, &wirepb.MoveRequest{Action: action})
 	return err

@@ -13,6 +13,7 @@ import (
 	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -47,12 +48,23 @@ func (s *State) planArrivals(key queueconfig.Key, now uint64) (plan []tables.Arr
 	if !s.tables.HasVacancy(key) || s.live.Queue(key) == nil {
 		return nil, 0
 	}
-	return s.tables.PlanArrivals(key, s.live.Queue(key), now, s.topology.GameVersion(s.config.Mode(key.ModeKey)), func(shard game.GroupID) int {
-		if !s.capacity.Accepts(shard, now) {
-			return 0
+	return s.tables.PlanArrivals(s.search(key, now), s.live.Queue(key))
+}
+
+// search describes the open tables that take the tickets with a key at a log time.
+func (s *State) search(key queueconfig.Key, now uint64) tables.Search {
+	room := make(map[game.GroupID]int)
+	shardRoom := func(shard game.GroupID) int {
+		if _, known := room[shard]; !known {
+			room[shard] = 0
+			if s.capacity.Accepts(shard, now) {
+				room[shard] = s.capacity.FreeArrivals(shard)
+			}
 		}
-		return s.capacity.FreeArrivals(shard)
-	})
+		return room[shard]
+	}
+	version := s.topology.GameVersion(s.config.Mode(key.ModeKey))
+	return tables.Search{Key: key, Now: now, Version: version, ShardRoom: shardRoom, ByChair: !s.env.Allows(versions.Returns)}
 }
 
 // refuseArrival says why one more player cannot come to an open table, which is nil if it has ended. After BUSY a retry may succeed.

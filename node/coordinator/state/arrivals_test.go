@@ -137,15 +137,15 @@ func (c casino) departs(want ...Forfeit) {
 	}
 }
 
-func TestQueueFillsTheFullestTableFirst(t *testing.T) {
+func TestQueueFillsTheTableThatWaitsFirst(t *testing.T) {
 	c := newCasino(t, 7)
 	emptier, left := c.starts(0, 1, 2)
 	fuller, _ := c.starts(3, 4)
 	c.one(staysEnd(emptier, true, left[:2]...))
-	if e := c.confirm(c.arrives(5, fuller)); len(e.notices) != 1 || e.notices[0].table != fuller || !e.notices[0].open {
+	if e := c.confirm(c.arrives(5, emptier)); len(e.notices) != 1 || e.notices[0].table != emptier || !e.notices[0].open {
 		t.Errorf("notices %+v", e.notices)
 	}
-	c.arrives(6, emptier)
+	c.arrives(6, min(emptier, fuller)) // both have two players
 	list := c.Overview(nil, time.Time{}, 0).Reply().Queues
 	if m := list[0].Modes[0]; m.Playing != 5 || !m.OpenSeats || !m.OpenEnded || list[0].Rated || !list[1].Rated {
 		t.Errorf("the queues are listed as %v", list)

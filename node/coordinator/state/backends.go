@@ -199,7 +199,7 @@ func (s *State) order(m *coordpb.OpenTable, e *Effects) game.Code {
 		if p == nil {
 			p = s.players.Recall(game.PlayerID(id), orderedName(order, seat))
 		}
-		t.Players, p.Ticket, p.Lost = append(t.Players, p.ID), t.ID, players.Lost{}
+		t.Players, p.Ticket, p.Lost, p.Unseated = append(t.Players, p.ID), t.ID, players.Lost{}, players.Unseated{}
 		s.players.Touch(p)
 	}
 	s.showRatings(t.Players, m.GetPurses())

@@ -44,13 +44,28 @@ func resultOf(a players.Answer) Result {
 	return Result{Code: a.Code, Ticket: a.Ticket, Table: a.Table, Floor: cmp.Or(a.Floor, a.WaitMs), Points: a.Points}
 }
 
-// lost is a players.Lost in a Result.
+// lost is a players.Lost and a players.Unseated in a Result.
 type lost struct {
 	ticket uint64
 	code   game.Code
+	chair  players.Unseated
 }
 
-func lostBy(p *players.Player) lost { return lost{p.Lost.Ticket, p.Lost.Code} }
+func lostBy(p *players.Player) lost {
+	l := lost{ticket: p.Lost.Ticket, code: p.Lost.Code}
+	if p.Ticket == 0 && p.Table == 0 {
+		l.chair = p.Unseated
+	}
+	return l
+}
+
+// Unseated returns nil if no chair was lost.
+func (l lost) Unseated() *wirepb.Unseated {
+	if l.chair.Table == 0 {
+		return nil
+	}
+	return &wirepb.Unseated{Table: uint64(l.chair.Table), Reason: l.chair.Reason}
+}
 
 // Message returns nil if no ticket was lost.
 func (l lost) Message() *wirepb.Unqueued {

@@ -10,11 +10,13 @@ import (
 	"teahouse/node/coordinator/state/internal/outbox"
 	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/node/coordinator/state/internal/records"
+	"teahouse/node/coordinator/state/internal/tables"
 	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/node/coordinator/state/internal/topology"
 	"teahouse/node/internal/creation"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -34,8 +36,12 @@ func (s *State) createMatch(shard game.GroupID, paired []*tickets.Ticket, bots i
 		create.Queue, create.Unrated = challenge.Queue, false
 		mode = queueconfig.ModeKey{Queue: challenge.Queue, Mode: challenge.Mode}
 	}
+	s.repeatAborted(create, mode, challenge.GetRematch() != 0)
 	record := &coordpb.OpenMatch{
 		Id: create.Table, Table: create.Table, Queue: mode.Queue, Mode: mode.Mode, Owner: order.GetOwner(), Key: order.GetKeyText(), Digest: order.GetDigest(),
+	}
+	if challenge.GetRated() && s.env.Allows(versions.Returns) {
+		record.RatedUnixMs = challenge.ChangedUnixMs
 	}
 	for _, t := range paired {
 		record.Seats = append(record.Seats, t.Seats...)
@@ -200,12 +206,13 @@ func (s *State) MatchPlayers(id game.TableID) []game.PlayerID { return s.matches
 // MatchesOn lists the ids of a shard's matches, sorted. Group 0 has those that wait for a restore.
 func (s *State) MatchesOn(group game.GroupID) []game.TableID { return s.matches.List(group) }
 
-// Forfeit is a seat that the leader is to resign, or an open table that it is to close.
+// Forfeit is a seat that the leader is to resign, or an open table that it is to close or regroup.
 type Forfeit struct {
-	Table  game.TableID
-	Player game.PlayerID
-	Stay   uint64 // at an open table: linkpb.Seat.Ticket
-	Closes bool
+	Table   game.TableID
+	Player  game.PlayerID
+	Stay    uint64 // at an open table: linkpb.Seat.Ticket
+	Closes  bool
+	Regroup tables.Regroup
 }
 
 // Forfeits lists the marked seats at confirmed tables: those of matches, then the departures from open tables.
@@ -219,7 +226,7 @@ func (s *State) Forfeits() (all []Forfeit) {
 		}
 	}
 	retiring := slices.ContainsFunc(s.topology.Shards(), func(sh *topology.Shard) bool { return sh.State() == coordpb.Shard_RETIRING })
-	for _, d := range s.tables.Departures(retiring || s.maintenance.GetBegun()) {
+	for _, d := range slices.Concat(s.tables.Departures(retiring || s.maintenance.GetBegun()), s.regroups()) {
 		all = append(all, Forfeit(d))
 	}
 	return all

@@ -107,7 +107,7 @@ func TestPermanentRefusalEndsTheTickets(t *testing.T) {
 		t.Errorf("%d waiting, %d tickets, the shard is passed over until %d", w.live.Waiting(), w.live.Len(), w.outboxes.Of(table.Shard()).Pauses().Live)
 	}
 	for _, p := range players {
-		if got := lostBy(w.players.Get(p.Player)); got != (lost{p.Ticket, wirepb.Code_QUEUE_CLOSED}) {
+		if got := lostBy(w.players.Get(p.Player)); got != (lost{ticket: p.Ticket, code: wirepb.Code_QUEUE_CLOSED}) {
 			t.Errorf("player %d: %+v", p.Player, got)
 		}
 	}

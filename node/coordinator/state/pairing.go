@@ -84,6 +84,7 @@ func (s *State) MatchDue(now uint64) (due bool, next uint64) {
 // sendTable pairs live tickets at a new table, and puts that into a shard's outbox.
 func (s *State) sendTable(shard game.GroupID, paired []*tickets.Ticket, bots int, seed []byte, e *Effects) {
 	item := &outbox.Item{Create: s.describe(shard, paired, bots, seed), Tickets: paired}
+	s.repeatAborted(item.Create, paired[0].Key.ModeKey, false)
 	for _, t := range paired {
 		s.live.Pair(t, item.ID())
 	}

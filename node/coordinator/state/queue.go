@@ -19,9 +19,12 @@ func (s *State) join(j *coordpb.Join) players.Answer {
 	return s.players.Decide(j, hash, func(p *players.Player) players.Answer {
 		p.OpenTables = p.OpenTables || j.GetOpenTables()
 		key, code := s.config.Resolve(j, j.GetStake(), false)
-		switch {
+		switch moved := s.ticketOfMove(p, key); {
 		case s.leavesHiddenTable(p):
 			return players.Answer{Code: wirepb.Code_BUSY}
+		case moved != 0:
+			p.Unseated = players.Unseated{}
+			return players.Answer{Ticket: moved}
 		case p.Table != 0:
 			return players.Answer{Code: wirepb.Code_AT_TABLE, Table: p.Table}
 		case p.Ticket != 0:
@@ -73,7 +76,7 @@ func (s *State) issue(t *tickets.Ticket) {
 	t.ID, t.JoinedMs = s.nextID(), s.now
 	for _, id := range t.Players {
 		p := s.players.Get(id)
-		p.Ticket, p.Lost = t.ID, players.Lost{}
+		p.Ticket, p.Lost, p.Unseated = t.ID, players.Lost{}, players.Unseated{}
 	}
 }
 

@@ -56,6 +56,7 @@ type Agenda struct {
 	MatchTickets int      // waiting correspondence tickets, which need no log time
 	Revision     Revision // changes whenever TicketsDue may have
 	Forfeits     uint64   // changes whenever Forfeits may have more
+	Stranded     bool     // Forfeits may change at any time, because players wait at an open table
 
 	Challenges struct {
 		DueUnixMs             uint64 // when a ChallengeUpkeep would expire something; 0 = never
@@ -79,6 +80,7 @@ func (s *State) Agenda() Agenda {
 		Revision: Revision{s.matchTickets.Changes() + s.matches.Changes(), members, s.config.Settings(), s.maintenance},
 		Forfeits: s.forfeitChanges + s.tables.Changes() + members.GetNumber(), // with a new member list, a shard may have begun to retire
 	}
+	a.Stranded = s.tables.AnyStranded()
 	a.Challenges.DueUnixMs = s.challenges.NextDue()
 	if events := s.challenges.EventsAfter(0); len(events) > 0 {
 		a.Challenges.FirstEvent, a.Challenges.LastEvent = events[0].GetNumber(), events[len(events)-1].GetNumber()

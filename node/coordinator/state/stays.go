@@ -65,7 +65,9 @@ func (s *State) OpenSpec(table game.TableID, player game.PlayerID) (spec *linkpb
 // staysEnded releases players from an open table. It confirms the arrivals that the message has overtaken, and ignores a stay that is
 // not the player's current one. notices are those of a creation that the message has confirmed.
 func (s *State) staysEnded(t *tables.Table, c *coordpb.Ended, notices []notice, e *Effects) {
+	s.tables.Attend(t, c.GetAttendance())
 	var leavers []game.PlayerID
+	var explained []departure
 	for i, id := range c.GetTickets()[:min(len(c.GetTickets()), len(c.GetPlayers()))] {
 		st := t.StayOf(game.PlayerID(c.GetPlayers()[i]))
 		if id == 0 || st.ID != id {
@@ -76,6 +78,9 @@ func (s *State) staysEnded(t *tables.Table, c *coordpb.Ended, notices []notice, 
 			arrival := s.outboxes.Take(s.live.Get(st.Ticket).Item())
 			notices = append(notices, s.bind(arrival, t, e)...)
 		}
+		if i < len(c.GetReasons()) {
+			explained = append(explained, departure{st, c.Reasons[i]})
+		}
 	}
 	if c.GetContinues() {
 		s.tables.Vacate(t, leavers)
@@ -84,6 +89,9 @@ func (s *State) staysEnded(t *tables.Table, c *coordpb.Ended, notices []notice, 
 	}
 	for _, id := range leavers {
 		s.release(t, id, e)
+	}
+	for _, d := range explained {
+		s.unseated(t, d, e)
 	}
 	for _, n := range notices {
 		if t.Has(n.player) {

@@ -79,6 +79,10 @@ func (s *State) bind(item *outbox.Item, t *tables.Table, e *Effects) (notices []
 func (s *State) ended(c *coordpb.Ended, e *Effects) {
 	id := game.TableID(c.GetTable())
 	if m := s.matches.At(id); m != nil {
+		if len(c.GetAborters()) > 0 {
+			s.noteAborters(m.Mode(), c.GetAborters())
+			s.challenges.Refund(m.Mode().Queue, m.Players(), m.RatedUnixMs())
+		}
 		s.matchEnded(m, c.GetPlayers(), e)
 		return
 	}
@@ -100,6 +104,10 @@ func (s *State) ended(c *coordpb.Ended, e *Effects) {
 	t := s.tables.Get(id)
 	if t == nil {
 		return
+	}
+	if len(c.GetAborters()) > 0 {
+		s.noteAborters(t.Mode, c.GetAborters())
+		s.keepLineup(t)
 	}
 	over := !c.GetContinues()
 	if t.IsOpen() {

@@ -110,6 +110,9 @@ type Behaviour struct {
 	NoStandIn bool
 	// Endings is game.Setup.Endings. It also means that the rules can give places, and that a resignation lifts no finished seat.
 	Endings bool
+	// TracksPresence means that a return ends the auto-play of an absence, and that a draw offer ends with any move that the clock makes.
+	// An open table counts idle time from a player's last hand, gives the reason of a release, and reports its attendance.
+	TracksPresence bool
 }
 
 // Of returns the behaviour of a stored policy. Each cluster level adds to that of the one before.
@@ -138,7 +141,7 @@ func Of(t *tablepb.Timing, traits game.Traits) *Behaviour {
 	}
 	if r := t.GetRounds(); r != nil {
 		b.Remembers, b.OpenEnded, b.DrawOffers, b.Aborts, b.Open = true, r.OpenEnded, r.DrawOffers, r.Aborts, r.Open
-		b.NoStandIn, b.Endings = b.Sleeps, r.Endings
+		b.NoStandIn, b.Endings, b.TracksPresence = b.Sleeps, r.Endings, r.TracksPresence
 	}
 	if b.Open != nil { // absent players are sat out instead
 		b.Unrated, b.BarsLeavers, b.DesertAfter = true, false, 0

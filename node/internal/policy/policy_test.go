@@ -94,3 +94,24 @@ func TestCheck(t *testing.T) {
 		}
 	}
 }
+
+func TestRatedTableWaits(t *testing.T) {
+	g := Game{Traits: game.Traits{Policy: &game.Policy{Absence: game.AbsenceAutoPlay, RatedWaits: true}}}
+	for name, c := range map[string]struct {
+		spec  *linkpb.CreateTable
+		level versions.Feature
+		want  AutoPlay
+	}{
+		"rated":     {&linkpb.CreateTable{}, versions.Returns, OnRequest},
+		"auto_play": {&linkpb.CreateTable{Timers: &linkpb.Timers{Auto: true}}, versions.Returns, WhenAbsent},
+		"unrated":   {&linkpb.CreateTable{Unrated: true}, versions.Returns, WhenAbsent},
+		"untimed":   {&linkpb.CreateTable{Untimed: true}, versions.Returns, WhenAbsent},
+		"level 12":  {&linkpb.CreateTable{}, versions.Growth, WhenAbsent},
+	} {
+		timing := &tablepb.Timing{Clock: &tablepb.Clock{}}
+		Resolve(timing, g, c.spec, c.level.Level())
+		if b := Of(timing, g.Traits); b.AutoPlay != c.want || b.TracksPresence != (c.level == versions.Returns) {
+			t.Errorf("%s: %+v", name, b)
+		}
+	}
+}

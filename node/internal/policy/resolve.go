@@ -80,7 +80,11 @@ func Resolve(t *tablepb.Timing, g Game, spec *linkpb.CreateTable, level uint32) 
 	t.Unwatched = t.Unwatched || !over.Admits(!declared.NoSpectators)
 	c.Declared, c.HiddenClocks, c.NoTurnLimit = true, declared.HiddenClocks, over.NoTurnLimit
 	c.IncrementMs = *cmp.Or(over.IncrementMs, new(ms(declared.Increment)))
-	c.NoAuto = waits(g, declared.Absence, over, c.IncrementMs)
+	absence := declared.Absence
+	if rated := !c.Unrated && !c.Untimed; rated && declared.RatedWaits && versions.Returns.At(level) {
+		absence = game.AbsenceWait
+	}
+	c.NoAuto = waits(g, absence, over, c.IncrementMs)
 	if over.Correspondence {
 		correspond(t, over)
 	}
@@ -90,6 +94,7 @@ func Resolve(t *tablepb.Timing, g Game, spec *linkpb.CreateTable, level uint32) 
 	if versions.Rounds.At(level) {
 		t.Rounds = rounds(g, declared, spec)
 		t.Rounds.Endings = versions.Endings.At(level)
+		t.Rounds.TracksPresence = versions.Returns.At(level)
 	}
 }
 

@@ -22,6 +22,8 @@ type queue struct {
 	lane   lane
 
 	matched uint64 // the ticket of the last Matched
+
+	unseated *wirepb.Unseated // of the last login
 }
 
 // loggedIn starts the numbering of the new epoch and takes over the cluster's state.
@@ -31,9 +33,12 @@ func (q *queue) loggedIn(l *wirepb.LoginReply) {
 	if q.ticket != 0 && l.Ticket != q.ticket && l.Table == 0 {
 		q.lose(l.Unqueued)
 	}
-	q.ticket = l.Ticket
+	q.ticket, q.unseated = l.Ticket, l.Unseated
 	q.newest = cmp.Or(q.table, q.newest)
 }
+
+// Unseated returns LoginReply.unseated of the last login.
+func (e *Engine) Unseated() *wirepb.Unseated { return e.queue.unseated }
 
 // lose records that the ticket is gone; m says why if it is about this one.
 func (q *queue) lose(m *wirepb.Unqueued) {

@@ -15,6 +15,7 @@ func (c *Clock) SetAuto(seat int, on bool, now uint64) bool {
 		return false
 	}
 	s.Auto, s.Timeouts = on, 0
+	s.AutoChosen = s.AutoChosen && on
 	if s.Prompt.Number != 0 {
 		c.setDue(s, now)
 	}

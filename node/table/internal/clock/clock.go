@@ -58,6 +58,7 @@ type Seat struct {
 	Timeouts uint32 // in a row
 	// AutoShown is what the other seats know of Auto. It depends only on requests, disconnects and public prompts.
 	AutoShown  bool
+	AutoChosen bool   // the player has asked for it, so a return does not end it
 	Unattended uint32 // public prompts that timed out in a row; in a correspondence match, secret ones too
 }
 

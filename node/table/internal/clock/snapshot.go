@@ -12,7 +12,7 @@ func (c *Clock) Save(m *tablepb.Table) {
 		out := m.Seats[i]
 		out.Attached, out.Resigned, out.ReserveMs, out.Rests = s.Attached, s.Resigned, s.Reserve, s.Rests
 		out.Auto, out.AutoShown, out.Timeouts, out.Unattended = s.Auto, s.AutoShown, s.Timeouts, s.Unattended
-		out.Finished, out.Departed = s.Finished, s.Departed
+		out.Finished, out.Departed, out.AutoChosen = s.Finished, s.Departed, s.AutoChosen
 		if p := &s.Prompt; *p != (Prompt{}) {
 			out.Prompt = &tablepb.Prompt{
 				Number: p.Number, Serial: p.Serial, OpenedMs: p.Opened, LimitMs: p.Limit, ReserveMs: p.Reserve, WaitMs: p.Wait,
@@ -51,7 +51,7 @@ func (c *Clock) Load(m *tablepb.Table) {
 		*c.Seats[i] = Seat{
 			Bot: in.GetPlayer() == 0, Attached: in.GetAttached(), Resigned: in.GetResigned(), Finished: in.GetFinished(), Departed: in.GetDeparted(),
 			Reserve: in.GetReserveMs(), Grace: in.GetGraceMs(), Pace: in.GetPaceMs(), Rests: in.GetRests(),
-			Auto: in.GetAuto(), AutoShown: in.GetAutoShown(), Timeouts: in.GetTimeouts(), Unattended: in.GetUnattended(),
+			Auto: in.GetAuto(), AutoShown: in.GetAutoShown(), AutoChosen: in.GetAutoChosen(), Timeouts: in.GetTimeouts(), Unattended: in.GetUnattended(),
 			Prompt: Prompt{
 				Number: p.GetNumber(), Serial: p.GetSerial(), Timer: timerOf(p), Wait: p.GetWaitMs(),
 				Secret: p.GetSecret(), Optional: p.GetOptional(), Forfeits: p.GetForfeits(), Ends: p.GetEndsMs(), Due: p.GetDueMs(),

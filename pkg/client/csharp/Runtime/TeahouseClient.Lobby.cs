@@ -29,6 +29,9 @@ namespace Teahouse
         /// <summary>The id of the live table at which the player sits, or 0. The client attaches to it by itself.</summary>
         public ulong LiveTable { get; private set; }
 
+        /// <summary>Why the player had lost the chair at an open table by the last login, or null; see <see cref="Teahouse.Table.UnseatedReason"/>.</summary>
+        public (ulong Table, string Reason)? Unseated { get; private set; }
+
         /// <summary>The player's room or party, or null.</summary>
         public Room? Room { get; private set; }
 
@@ -99,6 +102,7 @@ namespace Teahouse
             if (room != Room) Raise(() => RoomChanged?.Invoke(this, room));
             if (ended != null && ended != unqueued) Raise(() => Unqueued?.Invoke(this, ended.Code));
             (Ticket, LiveTable, Room, unqueued) = (lobby?.Ticket ?? 0, lobby?.Table ?? 0, room, ended);
+            Unseated = lobby?.Unseated;
         }
     }
 }

@@ -78,6 +78,9 @@ namespace Teahouse
         /// <summary>Undoes <see cref="SitOutAsync"/>.</summary>
         public Task SitInAsync(CancellationToken cancellationToken = default) => Act("SIT_IN", cancellationToken);
 
+        /// <summary>Takes the offer in <see cref="Teahouse.Table.IsMoveOffered"/>: gives up the chair and its total. The client follows the next table by itself.</summary>
+        public Task ChangeTableAsync(CancellationToken cancellationToken = default) => Act("MOVE_TABLE", cancellationToken);
+
         /// <summary>
         /// Leaves an open table, or a finished seat, whose place follows in <see cref="RoundResultReceived"/>. <see cref="RoundEnded"/> is not raised.
         /// The task completes once the player can queue again. Canceling it only stops the wait.

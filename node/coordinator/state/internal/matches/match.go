@@ -20,6 +20,7 @@ type Match struct {
 	former []uint64 // Transfers have taken it from these tables, oldest first. None is from before a restore.
 	key    string
 	digest uint64
+	rated  uint64 // The rated challenge that it comes from was accepted at this Unix time, unless it is 0.
 
 	id    game.TableID // This is the id of its first table.
 	table game.TableID // The table is confirmed or in an outbox. It is 0 while the match waits for a restore.
@@ -40,7 +41,7 @@ type seat struct {
 func fromMessage(in *coordpb.OpenMatch) *Match {
 	m := &Match{
 		kind: unique.Make(kind{queueconfig.ModeKey{Queue: in.Queue, Mode: in.Mode}, in.Owner}),
-		id:   game.TableID(in.Id), key: in.Key, digest: in.Digest, former: in.Former,
+		id:   game.TableID(in.Id), key: in.Key, digest: in.Digest, former: in.Former, rated: in.RatedUnixMs,
 	}
 	for _, s := range in.Seats {
 		m.seats = append(m.seats, seat{game.PlayerID(s.Player), s.Origin, s.Forfeit})
@@ -51,6 +52,7 @@ func fromMessage(in *coordpb.OpenMatch) *Match {
 func (m *Match) message() *coordpb.OpenMatch {
 	out := &coordpb.OpenMatch{
 		Id: uint64(m.id), Table: uint64(m.table), Queue: m.Mode().Queue, Mode: m.Mode().Mode, Owner: m.Owner(), Key: m.key, Digest: m.digest, Former: m.former,
+		RatedUnixMs: m.rated,
 	}
 	for _, s := range m.seats {
 		out.Seats = append(out.Seats, &coordpb.MatchSeat{Player: uint64(s.player), Origin: s.origin, Forfeit: s.forfeit})
@@ -69,6 +71,7 @@ func (m *Match) ID() game.TableID          { return m.id }
 func (m *Match) Table() game.TableID       { return m.table }
 func (m *Match) Mode() queueconfig.ModeKey { return m.kind.Value().mode }
 func (m *Match) Owner() string             { return m.kind.Value().owner }
+func (m *Match) RatedUnixMs() uint64       { return m.rated }
 func (m *Match) Key() string               { return m.key }
 
 // Players returns a new list of the bound players.

@@ -19,16 +19,18 @@ type Player struct {
 	// Package state writes the following fields, in the same step as the part that they refer to. After a change of Busy or Held,
 	// it must call Registry.Touch.
 	Name         string
-	Rating       int64          // Other players see it. It is from the last join, and 0 if unknown.
-	OpenTables   bool           // The newest session's client understands open tables.
-	Ticket       uint64         // This live ticket waits or is paired. A player never has both a ticket and a table.
-	Table        game.TableID   // This live table is confirmed.
-	Room         *rooms.Room    // The player is a member of this room, unless it is nil.
-	Lost         Lost           // It is kept until the player's next ticket.
-	Played       Played         // It allows a rematch.
-	Matches      []game.TableID // These are the sorted ids of the player's correspondence matches.
-	MatchTickets []uint64       // These sorted correspondence tickets wait.
-	Challenges   []uint64       // The player has sent or accepted these sorted challenges, and they wait.
+	Rating       int64                   // Other players see it. It is from the last join, and 0 if unknown.
+	OpenTables   bool                    // The newest session's client understands open tables.
+	Ticket       uint64                  // This live ticket waits or is paired. A player never has both a ticket and a table.
+	Table        game.TableID            // This live table is confirmed.
+	Room         *rooms.Room             // The player is a member of this room, unless it is nil.
+	Lost         Lost                    // It is kept until the player's next ticket.
+	Unseated     Unseated                // It is kept until the player asks for the next ticket.
+	Aborted      []*coordpb.AbortedRound // The player gets these positions again, oldest first.
+	Played       Played                  // It allows a rematch.
+	Matches      []game.TableID          // These are the sorted ids of the player's correspondence matches.
+	MatchTickets []uint64                // These sorted correspondence tickets wait.
+	Challenges   []uint64                // The player has sent or accepted these sorted challenges, and they wait.
 
 	// The newest login or resume. The epoch is 0 if the player is remembered only for a table or match.
 	epoch, session uint64
@@ -55,6 +57,12 @@ type Player struct {
 type Lost struct {
 	Ticket uint64
 	Code   game.Code
+}
+
+// Unseated is an open table at which the player has lost the chair without leaving, with the reason of game.StayEvent.
+type Unseated struct {
+	Table  game.TableID
+	Reason string
 }
 
 // Played is the newest live table of a player. coordpb.Played describes the fields.

@@ -74,6 +74,7 @@ func (b *buffer) encode(p *Player) *coordpb.Player {
 		Device: p.device, Attempt: p.attempt, Displaced: p.displaced, Family: p.family, Revoked: p.revoked,
 		Ticket: p.Ticket, Table: uint64(p.Table), LostTicket: p.Lost.Ticket, LostCode: uint32(p.Lost.Code), MatchKeys: p.keys,
 		SeenMs: p.seen, Newcomer: p.newcomer, Abandoned: p.abandoned, BarredUntilMs: p.barredUntil,
+		UnseatedTable: uint64(p.Unseated.Table), UnseatedReason: p.Unseated.Reason, Aborted: p.Aborted,
 	}
 	if at := p.Played; at != (Played{}) {
 		b.played = coordpb.Played{Table: uint64(at.Table), Queue: at.Mode.Queue, Mode: at.Mode.Mode, Hands: at.Hands, Seat: at.Seat, Lineup: at.Lineup, Offered: at.Offered}
@@ -98,6 +99,7 @@ func decode(m *coordpb.Player) (*Player, error) {
 		device: m.Device, attempt: m.Attempt, displaced: m.Displaced, family: m.Family, revoked: m.Revoked,
 		Ticket: m.Ticket, Table: game.TableID(m.Table), Lost: Lost{m.LostTicket, game.Code(m.LostCode)}, keys: m.MatchKeys,
 		seen: m.SeenMs, newcomer: m.Newcomer, abandoned: m.Abandoned, barredUntil: m.BarredUntilMs,
+		Unseated: Unseated{game.TableID(m.UnseatedTable), m.UnseatedReason}, Aborted: m.Aborted,
 	}
 	if at := m.Played; at != nil {
 		p.Played = Played{game.TableID(at.Table), queueconfig.ModeKey{Queue: at.Queue, Mode: at.Mode}, at.Hands, at.Seat, at.Lineup, at.Offered}

@@ -219,11 +219,14 @@ func SeatIn(l *coordpb.Lineup, id game.PlayerID) int {
 // Rotate makes the members' seats follow the lineups that PlanNext plans.
 func (r *Room) Rotate() { r.rotates = true }
 
-// PlanNext plans the round after the one with this lineup, so that the first move passes on.
+// PlanNext plans the round after the one with this lineup, so that the first move passes on unless it was aborted.
 func (r *Room) PlanNext(last *coordpb.Lineup, teams []uint32) {
 	chosen := !r.rotates && r.Has(func(m Member) bool { return m.Seat != 0 })
 	r.next = &coordpb.Lineup{Table: last.Table}
 	r.next.Players, r.next.Dealer = policy.NextRound(last.Players, teams, last.Dealer, chosen)
+	if last.Aborted {
+		r.next.Players, r.next.Dealer = last.Players, last.Dealer
+	}
 	for _, m := range r.members {
 		if r.rotates && m.Seat != 0 {
 			r.edit(m.Player).Seat = uint32(SeatIn(r.next, m.Player))

@@ -24,6 +24,8 @@ type chairs struct {
 	room         uint32 // This room has it as its private table, unless it is 0.
 	refusedUntil uint64 // Queues send it no player before this log time.
 	over         bool   // Its shard has refused an arrival permanently.
+
+	attendance *linkpb.Attendance // This is its shard's newest report, or nil. It is never modified.
 }
 
 // Stay is a player's time at an open table. coordpb.Stay describes the fields.
@@ -145,19 +147,23 @@ func (d *Directory) index(t *Table) {
 	if d.leaving[t.ID] || d.closing(t) {
 		d.changes++
 	}
+	if a := c.attendance; a.GetStranded() && (a.Offered || len(c.playing()) > 0) {
+		d.stranded[t.ID] = true
+	}
 	if t.FreeChairs() <= 0 || c.over || !d.queueStillPlays(t) {
 		return
 	}
 	if d.vacant[key] == nil {
 		d.vacant[key] = make(map[game.TableID]vacancy)
 	}
-	d.vacant[key][t.ID] = vacancy{t.ID, t.FreeChairs(), c.refusedUntil, c.spec.GameVersion}
+	d.vacant[key][t.ID] = t.vacancy()
 }
 
 func (d *Directory) unindex(t *Table) {
 	key := t.QueueKey()
 	delete(d.open, t.ID)
 	delete(d.leaving, t.ID)
+	delete(d.stranded, t.ID)
 	delete(d.vacant[key], t.ID)
 	if len(d.vacant[key]) == 0 {
 		delete(d.vacant, key)
@@ -171,12 +177,13 @@ func (d *Directory) queueStillPlays(t *Table) bool {
 		bytes.Equal(play.Rules, spec.Rules) && proto.Equal(play.Timers, spec.Timers)
 }
 
-// Departure is a confirmed stay that the leader is to end, or an open table that it is to close.
+// Departure is a confirmed stay that the leader is to end, or an open table that it is to close or regroup.
 type Departure struct {
-	Table  game.TableID
-	Player game.PlayerID
-	Stay   uint64
-	Closes bool
+	Table   game.TableID
+	Player  game.PlayerID
+	Stay    uint64
+	Closes  bool
+	Regroup Regroup
 }
 
 // Departures lists them by table and stay. It looks for tables to close only if anyClosing is set.
@@ -205,7 +212,7 @@ func (c *chairs) message() *coordpb.Chairs {
 	if c == nil {
 		return nil
 	}
-	m := &coordpb.Chairs{Spec: c.spec, Room: c.room, RefusedUntilMs: c.refusedUntil, Over: c.over}
+	m := &coordpb.Chairs{Spec: c.spec, Room: c.room, RefusedUntilMs: c.refusedUntil, Over: c.over, Attendance: c.attendance}
 	for _, st := range c.stays {
 		m.Stays = append(m.Stays, &coordpb.Stay{Player: uint64(st.Player), Id: st.ID, Ticket: st.Ticket, Epoch: st.Epoch, Leaving: st.Leaving})
 	}

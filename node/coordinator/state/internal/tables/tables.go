@@ -55,10 +55,11 @@ type Directory struct {
 	onShard map[game.GroupID]int        // These count the tables. No entry is 0.
 	seated  map[queueconfig.ModeKey]int // These count the bound players. No entry is 0.
 
-	open    map[game.TableID]bool
-	leaving map[game.TableID]bool                        // These open tables have a stay that the leader is to end.
-	vacant  map[queueconfig.Key]map[game.TableID]vacancy // A queue fills these open tables. No inner map is empty.
-	changes uint64                                       // It rises whenever Departures may list more.
+	open     map[game.TableID]bool
+	leaving  map[game.TableID]bool                        // These open tables have a stay that the leader is to end.
+	stranded map[game.TableID]bool                        // These open tables have players that wait for others in vain, or still offer a move.
+	vacant   map[queueconfig.Key]map[game.TableID]vacancy // A queue fills these open tables. No inner map is empty.
+	changes  uint64                                       // It rises whenever Departures may list more.
 }
 
 // NewDirectory returns a directory without tables. play returns what a queue's new tables play, and closing reports whether an open
@@ -66,7 +67,8 @@ type Directory struct {
 func NewDirectory(play func(queueconfig.ModeKey) *coordpb.RoomPlay, closing func(*Table) bool) *Directory {
 	return &Directory{
 		play: play, closing: closing, onShard: make(map[game.GroupID]int), seated: make(map[queueconfig.ModeKey]int),
-		open: make(map[game.TableID]bool), leaving: make(map[game.TableID]bool), vacant: make(map[queueconfig.Key]map[game.TableID]vacancy),
+		open: make(map[game.TableID]bool), leaving: make(map[game.TableID]bool), stranded: make(map[game.TableID]bool),
+		vacant: make(map[queueconfig.Key]map[game.TableID]vacancy),
 	}
 }
 
@@ -147,7 +149,7 @@ func (d *Directory) Load(m *coordpb.Table, arrives func(ticket uint64) bool) err
 		if c.GetSpec().GetOpen() == nil {
 			return fmt.Errorf("open table %v has no chairs", t.ID)
 		}
-		t.chairs = &chairs{spec: c.Spec, room: c.Room, refusedUntil: c.RefusedUntilMs, over: c.Over}
+		t.chairs = &chairs{spec: c.Spec, room: c.Room, refusedUntil: c.RefusedUntilMs, over: c.Over, attendance: c.Attendance}
 		for _, st := range c.Stays {
 			if !arrives(st.Ticket) && !slices.Contains(m.Players, st.Player) {
 				return fmt.Errorf("player %d cannot stay at table %v", st.Player, t.ID)

@@ -12,12 +12,93 @@ import (
 	"teahouse/pkg/game"
 )
 
+// returnAfterMs is how long a player that has moved is kept from the old table. A client answers its release with table.leave, which
+// must not meet the next stay.
+const returnAfterMs = 2000
+
 // vacancy is the free chairs of a queue's open table.
 type vacancy struct {
 	table        game.TableID
 	free         int
 	refusedUntil uint64
 	version      uint32 // of the table's game
+
+	needs   int  // It deals with so many players.
+	playing int  // So many can play, or are on their way.
+	tied    int  // So many of those would lose something by a move.
+	idle    bool // A player holds a chair and cannot play.
+	byChair bool // Below cluster level 13, only the free chairs count.
+}
+
+func (t *Table) vacancy() vacancy {
+	c, open := t.chairs, t.Spec().GetOpen()
+	playing := c.playing()
+	v := vacancy{
+		table: t.ID, free: t.FreeChairs(), refusedUntil: c.refusedUntil, version: c.spec.GameVersion,
+		needs: int(open.GetMinSeats()), playing: len(playing), idle: len(playing) < len(c.stays),
+	}
+	v.tied = len(slices.DeleteFunc(playing, c.movable))
+	if botsFill := open.GetBots() >= open.GetMinSeats(); botsFill && v.playing+v.free >= v.needs {
+		v.needs = 1
+	}
+	return v
+}
+
+func (v *vacancy) deals() bool             { return v.playing >= v.needs }
+func (v *vacancy) dealsWith(more int) bool { return v.playing+more >= v.needs }
+
+func (v *vacancy) take(players int) {
+	v.free -= players
+	v.playing += players
+}
+
+// The preferences for a table, best first.
+const (
+	completes = iota // The players are what it lacks for a hand.
+	runs
+	waits
+	unfit
+)
+
+// preference says how well a table suits some players.
+func (v *vacancy) preference(players int) int {
+	onlyIdle := v.playing == 0 && v.idle
+	switch {
+	case v.free < players:
+		return unfit
+	case v.byChair, v.deals():
+		return runs
+	case v.dealsWith(players) && v.playing > 0:
+		return completes
+	case !v.dealsWith(v.free), onlyIdle:
+		return unfit
+	}
+	return waits
+}
+
+// byGathering orders tables that wait by how well their players can be joined by others: first those that a move would cost most.
+func byGathering(a, b vacancy) int {
+	return cmp.Or(b.tied-a.tied, b.playing-a.playing, cmp.Compare(a.table, b.table))
+}
+
+// Vacancies are the tables that take the tickets of one queue, fullest first.
+type Vacancies []vacancy
+
+// best returns the table for some players, apart from one, or nil.
+func (all Vacancies) best(players int, except game.TableID) (best *vacancy) {
+	least := unfit
+	for i := range all {
+		v := &all[i]
+		preference := v.preference(players)
+		gathersBetter := preference == waits && least == waits && byGathering(*v, *best) < 0
+		if v.table != except && (preference < least || gathersBetter) {
+			best, least = v, preference
+		}
+		if least == completes {
+			break
+		}
+	}
+	return best
 }
 
 // Arrival is a waiting ticket with the open table that it gets.
@@ -32,40 +113,52 @@ func (d *Directory) VacantKeys() iter.Seq[queueconfig.Key] { return maps.Keys(d.
 // HasVacancy reports whether VacantKeys has a key.
 func (d *Directory) HasVacancy(key queueconfig.Key) bool { return d.vacant[key] != nil }
 
-// PlanArrivals gives a queue's tickets, oldest first, the fullest table with chairs for all their players. Open tables are unrated,
-// so ratings do not matter. version is the game's for new tables, and shardRoom returns how many arrivals a shard takes. next is
-// the log time at which another table takes players again; 0 = never.
-func (d *Directory) PlanArrivals(key queueconfig.Key, queue []*tickets.Ticket, now uint64, version uint32, shardRoom func(game.GroupID) int) (plan []Arrival, next uint64) {
-	var tables []vacancy
-	room := make(map[game.GroupID]int)
-	for id, v := range d.vacant[key] {
-		if _, known := room[id.Shard()]; !known {
-			room[id.Shard()] = shardRoom(id.Shard())
-		}
+// Search is what decides which tables take tickets.
+type Search struct {
+	Key       queueconfig.Key
+	Now       uint64
+	Version   uint32                 // This is the game's version for new tables.
+	ShardRoom func(game.GroupID) int // It returns how many arrivals a shard takes.
+	ByChair   bool                   // The cluster is below level 13.
+}
+
+// Vacancies returns the tables that take tickets now. next is the log time at which another does; 0 = never.
+func (d *Directory) Vacancies(q Search) (tables Vacancies, next uint64) {
+	for id, v := range d.vacant[q.Key] {
+		v.byChair = q.ByChair
 		switch {
-		case room[id.Shard()] <= 0 || d.closing(d.Get(id)):
-		case v.version < version: // a busy table would keep the old version for days
-		case now < v.refusedUntil:
+		case q.ShardRoom(id.Shard()) <= 0 || d.closing(d.Get(id)):
+		case v.version < q.Version: // a busy table would keep the old version for days
+		case q.Now < v.refusedUntil:
 			next = env.Earlier(next, v.refusedUntil)
-		default:
+		case v.preference(1) != unfit:
 			tables = append(tables, v)
 		}
 	}
-	slices.SortFunc(tables, func(a, b vacancy) int { return cmp.Or(a.free-b.free, cmp.Compare(a.table, b.table)) })
+	slices.SortFunc(tables, func(a, b vacancy) int { return cmp.Or(b.playing-a.playing, cmp.Compare(a.table, b.table)) })
+	return tables, next
+}
+
+// PlanArrivals gives a queue's tickets, oldest first, the best table with chairs for all their players. Open tables are unrated, so
+// ratings do not matter. next is the log time at which the plan may change by itself; 0 = never.
+func (d *Directory) PlanArrivals(q Search, queue []*tickets.Ticket) (plan []Arrival, next uint64) {
+	tables, next := d.Vacancies(q)
+	sent := make(map[game.GroupID]int)
 	for _, t := range queue {
-		i := slices.IndexFunc(tables, func(v vacancy) bool { return v.free >= len(t.Players) })
-		if i < 0 || t.Away {
+		v := tables.best(len(t.Players), 0)
+		if v == nil || t.Away {
 			continue
 		}
-		plan = append(plan, Arrival{t, tables[i].table})
-		shard := tables[i].table.Shard()
-		room[shard]--
-		tables[i].free -= len(t.Players)
-		if tables[i].free == 0 {
-			tables = slices.Delete(tables, i, i+1)
+		if returnAt := t.JoinedMs + returnAfterMs; v.table == t.MovedFrom && q.Now < returnAt {
+			next = env.Earlier(next, returnAt)
+			continue
 		}
-		if room[shard] == 0 {
-			tables = slices.DeleteFunc(tables, func(v vacancy) bool { return v.table.Shard() == shard })
+		plan = append(plan, Arrival{t, v.table})
+		v.take(len(t.Players))
+		shard := v.table.Shard()
+		sent[shard]++
+		if shardFull := sent[shard] == q.ShardRoom(shard); shardFull || v.free == 0 {
+			tables = slices.DeleteFunc(tables, func(v vacancy) bool { return v.free == 0 || shardFull && v.table.Shard() == shard })
 		}
 	}
 	return plan, next

@@ -24,6 +24,8 @@ type Ticket struct {
 	Play  *coordpb.RoomPlay    // Exactly the tickets of the queue queueconfig.Private have their own settings.
 	Seats []*coordpb.MatchSeat // A correspondence ticket has one for each player, and a live ticket has none.
 
+	MovedFrom game.TableID // The players have just left this open table, unless it is 0.
+
 	Away bool         // A player is disconnected, so the ticket keeps its place but is not paired.
 	item game.TableID // The ticket is paired in this outbox item. It is 0 while the ticket waits.
 }
@@ -93,6 +95,7 @@ func (t *Ticket) Message() *coordpb.Ticket {
 	m := &coordpb.Ticket{
 		Id: t.ID, Rating: t.Rating, JoinedMs: t.JoinedMs, Room: t.Room.Code(),
 		Queue: t.Key.Queue, Mode: t.Key.Mode, Stake: t.Key.Stake, Hands: t.Key.Hands, Away: t.Away, Play: t.Play, Seats: t.Seats,
+		MovedFrom: uint64(t.MovedFrom),
 	}
 	for i, id := range t.Players { // a backend's open table may have none
 		if i == 0 {
@@ -109,7 +112,7 @@ func FromMessage(m *coordpb.Ticket, room *rooms.Room) *Ticket {
 	t := &Ticket{
 		ID: m.Id, Players: []game.PlayerID{game.PlayerID(m.Player)}, Rating: m.Rating, JoinedMs: m.JoinedMs, Away: m.Away,
 		Key:  queueconfig.Key{ModeKey: queueconfig.ModeKey{Queue: m.Queue, Mode: m.Mode}, Stake: m.Stake, Hands: m.Hands},
-		Play: m.Play, Room: room, Seats: m.Seats,
+		Play: m.Play, Room: room, Seats: m.Seats, MovedFrom: game.TableID(m.MovedFrom),
 	}
 	for _, id := range m.Others {
 		t.Players = append(t.Players, game.PlayerID(id))

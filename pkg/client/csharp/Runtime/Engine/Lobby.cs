@@ -26,8 +26,12 @@ namespace Teahouse.Engine
         /// <summary>Why the ticket ended without a table, until the player queues again.</summary>
         public RefusedException? Unqueued { get; private set; }
 
+        /// <summary>From the last login.</summary>
+        public (ulong Table, string Reason)? Unseated { get; private set; }
+
         public void LoggedIn(LoginReply login)
         {
+            Unseated = login.Unseated;
             next = 1;
             if (Ticket != 0 && login.Ticket != Ticket && login.Table == 0) Unqueue(login.Unqueued.Ticket == Ticket ? login.Unqueued.Code : Code.Ok);
             (Table, Ticket) = (login.Table, login.Ticket);

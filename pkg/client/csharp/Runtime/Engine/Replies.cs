@@ -38,6 +38,7 @@ namespace Teahouse.Engine
             (Player, Name, Token, Epoch) = (reply["player"].AsUInt64(), reply["name"].AsString(), reply["token"].AsString(), reply["epoch"].AsUInt64());
             (Ticket, Table, Room) = (reply["ticket"].AsUInt64(), reply["table"].AsUInt64(), reply["room"].AsInt32());
             Unqueued = (reply["unqueued"]["ticket"].AsUInt64(), reply["unqueued"]["code"].Code());
+            if (reply["unseated"] is { IsNull: false } chair) Unseated = (chair["table"].AsUInt64(), chair["reason"].AsString());
             if (Player == 0) throw new FormatException("a login has no player");
         }
 
@@ -49,5 +50,6 @@ namespace Teahouse.Engine
         public ulong Table { get; }
         public int Room { get; }
         public (ulong Ticket, Code Code) Unqueued { get; }
+        public (ulong Table, string Reason)? Unseated { get; }
     }
 }

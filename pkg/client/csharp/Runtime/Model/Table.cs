@@ -47,6 +47,12 @@ namespace Teahouse
         /// <summary>The next hand of an open table waits for more players.</summary>
         public bool HasTooFew { get; private set; }
 
+        /// <summary>Another table of the queue could deal a hand; see <see cref="TeahouseClient.ChangeTableAsync"/>.</summary>
+        public bool IsMoveOffered { get; private set; }
+
+        /// <summary>Why the player has lost the chair at an open table: "left", "absent", "timeout", "removed", "finished", "moved" or "closed"; else empty.</summary>
+        public string UnseatedReason { get; private set; } = "";
+
         /// <summary>The rules or the players end the round, and <see cref="Hands"/> is only its limit.</summary>
         public bool IsOpenEnded { get; private set; }
 
@@ -154,6 +160,7 @@ namespace Teahouse
             Turn = view["turn"].IfSet(turn => ReadTurn(turn, at));
             if (view["roundEnded"].AsBool()) End(view, view["finalView"]);
             if (view["released"].AsBool()) IsOver = IsReleased = true;
+            UnseatedReason = view["release"]["reason"].AsString();
         }
 
         private void Apply(string kind, JsonValue body, ulong number, double at)
@@ -223,6 +230,7 @@ namespace Teahouse
                     break;
                 case "released":
                     (IsOver, IsReleased, Prompt) = (true, true, null);
+                    (UnseatedReason, IsMoveOffered) = (body["reason"].AsString(), false);
                     break;
             }
         }
@@ -245,6 +253,7 @@ namespace Teahouse
             if (reseated) (View, Prompt, Turn, DrawOffer) = (JsonValue.Null, null, null, Array.Empty<int>());
             (Seat, HasSeating) = (seating["seat"].IsNull ? Watching : seating["seat"].AsInt32(), true);
             (Totals, HasTooFew) = (seating["totals"].Longs(), seating["tooFew"].AsBool());
+            IsMoveOffered = seating["moveOffered"].AsBool();
             Bystanders = seating["bystanders"].Each(bystander => new Bystander(bystander));
         }
 

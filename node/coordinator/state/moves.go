@@ -1,0 +1,96 @@
+package state
+
+import (
+	"cmp"
+
+	"teahouse/node/coordinator/state/internal/players"
+	"teahouse/node/coordinator/state/internal/queueconfig"
+	"teahouse/node/coordinator/state/internal/rooms"
+	"teahouse/node/coordinator/state/internal/tables"
+	"teahouse/node/coordinator/state/internal/tickets"
+	"teahouse/pkg/game"
+)
+
+// A player moves from a stranded open table by way of the queue: the shard ends the stay, and the player gets a ticket.
+
+// regroups returns what the leader is to tell the stranded tables.
+func (s *State) regroups() []tables.Departure {
+	queue := func(key queueconfig.Key) (q tables.Queue, offered bool) {
+		if !s.config.Offers(key, false) || !s.config.Mode(key.ModeKey).GetOpen() {
+			return q, false
+		}
+		q.Vacancies, _ = s.tables.Vacancies(s.search(key, s.now))
+		for _, t := range tickets.Present(s.live.Queue(key)) {
+			q.Waiting += t.People
+		}
+		return q, true
+	}
+	return s.tables.PlanRegroups(queue, s.party)
+}
+
+// party returns the players that move from a table only together with one, including that one.
+func (s *State) party(t *tables.Table, id game.PlayerID) tables.Party {
+	party := tables.Party{Members: []game.PlayerID{id}, Queues: true}
+	if r := s.players.Get(id).Room; r != nil {
+		play, _ := s.config.Complete(r.Play())
+		party = tables.Party{Members: r.Players(), Queues: play != nil && queueconfig.KeyOf(play) == t.QueueKey()}
+	}
+	for _, member := range party.Members {
+		p := s.players.Get(member)
+		if p.Ticket == 0 && p.Table == 0 && p.Unseated == (players.Unseated{Table: t.ID, Reason: game.LeftMoved}) {
+			party.Moved++
+		}
+	}
+	return party
+}
+
+// departure is a stay that a shard has ended, with the reason of game.StayEvent.
+type departure struct {
+	tables.Stay
+	reason string
+}
+
+// unseated follows the release of a stay. A party gets its ticket when its last member has moved.
+func (s *State) unseated(t *tables.Table, d departure, e *Effects) {
+	p := s.players.Get(d.Player)
+	if p == nil || d.reason == game.LeftByChoice {
+		return
+	}
+	if d.reason == game.LeftMoved && d.Leaving { // a ban has overtaken the move
+		d.reason = game.LeftRemoved
+	}
+	p.Unseated = players.Unseated{Table: t.ID, Reason: d.reason}
+	party := s.party(t, p.ID)
+	if !party.Queues || party.Moved < len(party.Members) {
+		return
+	}
+	ticket := &tickets.Ticket{
+		ID: d.ID, Players: party.Members, Rating: cmp.Or(p.Rating, s.config.DefaultRating()), JoinedMs: s.now, Key: t.QueueKey(),
+		Room: p.Room, MovedFrom: t.ID,
+	}
+	if r := p.Room; r != nil {
+		s.issue(ticket)
+		r.Start(ticket.ID)
+		ticket.Away = r.Has(func(m rooms.Member) bool { return m.Away })
+		s.roomChanged(r, e)
+	} else {
+		p.Ticket = ticket.ID // the table has named it to the client
+		s.players.Touch(p)
+	}
+	s.requeue(ticket, false, e)
+}
+
+// ticketOfMove returns the ticket with which a player has moved within a queue in this session, or 0. A client that knows no moves
+// joins again when it is released, and must not be refused.
+func (s *State) ticketOfMove(p *players.Player, key queueconfig.Key) uint64 {
+	if p.Unseated.Reason != game.LeftMoved {
+		return 0
+	}
+	if t := s.live.Get(p.Ticket); t != nil && t.Key == key {
+		return t.ID
+	}
+	if t := s.tables.GetOpen(p.Table); t != nil && t.QueueKey() == key && t.StayOf(p.ID).Epoch == p.Epoch() {
+		return t.StayOf(p.ID).Ticket
+	}
+	return 0
+}

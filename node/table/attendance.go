@@ -1,0 +1,125 @@
+package table
+
+import (
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// A queue's open table reports to the coordinator which of its players can play. If it is stranded, the coordinator may answer with
+// a Regroup, which returns players to the queue or offers them that.
+
+// strandedAfter is how long a table waits with too few players and without an arrival before they may move, in milliseconds.
+const strandedAfter = 5000
+
+// updateAttendance follows the other changes of the roster.
+func (t *Table) updateAttendance() {
+	state := t.roster.state
+	if !t.policy.TracksPresence || t.queue == privateQueue {
+		return
+	}
+	t.runWhile(state.TooFew, &state.StrandedDueMs, strandedAfter)
+	last := state.GetAttendance()
+	next := &linkpb.Attendance{Revision: last.GetRevision(), Stranded: t.passed(state.StrandedDueMs)}
+	next.Offered = next.Stranded && last.GetOffered()
+	for _, s := range t.members {
+		switch {
+		case s.Bot, s.released != 0, s.stay.ExpectedDueMs != 0:
+		case !s.plays():
+			next.Idle = append(next.Idle, s.stay.Ticket)
+		case next.Stranded && t.losesNothing(s):
+			next.Movable = append(next.Movable, s.stay.Ticket)
+		}
+	}
+	if last == nil {
+		last = &linkpb.Attendance{}
+	}
+	if !proto.Equal(next, last) {
+		next.Revision++
+		state.Attendance = next
+	}
+}
+
+// losesNothing reports whether a player has no total, no buy-in and no part in the carried value.
+func (t *Table) losesNothing(s *seat) bool {
+	carries := s.stay.Played && len(t.memory.carried) > 0
+	return s.total == 0 && len(s.data) == 0 && !carries && !s.stay.Heir
+}
+
+// offersMove reports whether the players may move to another table.
+func (r *roster) offersMove() bool { return r.state.GetAttendance().GetOffered() }
+
+// regroup applies the coordinator's answer to the current attendance.
+func (t *Table) regroup(m *linkpb.Regroup) {
+	if t.roster == nil || t.Over() {
+		return
+	}
+	now := t.roster.state.GetAttendance()
+	if !now.GetStranded() || now.GetRevision() != m.GetRevision() {
+		return
+	}
+	for i, s := range t.members {
+		if slices.Contains(m.GetMoves(), s.stay.Ticket) && slices.Contains(now.Movable, s.stay.Ticket) {
+			t.depart(i, s, game.LeftMoved)
+		}
+	}
+	if now.Offered != m.GetOffers() {
+		now.Offered = m.GetOffers()
+		now.Revision++
+		t.tellSeating(false)
+	}
+}
+
+// acceptMove applies a player's answer to the offer of another table.
+func (t *Table) acceptMove(i int, s *seat) error {
+	if t.roster == nil || !t.roster.offersMove() {
+		return game.Errorf(wirepb.Code_NOT_OFFERED, "no other table is offered")
+	}
+	t.depart(i, s, game.LeftMoved)
+	return nil
+}
+
+// Attendance returns the report that the coordinator lacks, or nil.
+func (t *Table) Attendance() *linkpb.TableEnded {
+	if t.roster == nil || t.Over() {
+		return nil
+	}
+	state := t.roster.state
+	if state.GetAttendance().GetRevision() == state.AttendanceReported {
+		return nil
+	}
+	return &linkpb.TableEnded{Table: uint64(t.id), Continues: true, Attendance: proto.CloneOf(state.Attendance)}
+}
+
+// attendanceReported applies a Reported command.
+func (r *roster) attendanceReported(m *tablepb.Reported) {
+	if r != nil {
+		r.state.AttendanceReported = max(r.state.AttendanceReported, m.GetAttendance())
+	}
+}
+
+// whyReleased says why a player has lost the chair at an open table. It is nil at any other table.
+func (t *Table) whyReleased(s *seat) *wirepb.Released {
+	if s.stay == nil || !t.policy.TracksPresence {
+		return nil
+	}
+	m := &wirepb.Released{Reason: s.stay.Reason}
+	if m.Reason == game.LeftMoved {
+		m.Ticket = s.stay.Ticket // the coordinator gives the new ticket the id of the stay
+	}
+	return m
+}
+
+// emitReleased ends a player's stream, and returns the event's number.
+func (t *Table) emitReleased(i int, s *seat) uint64 {
+	return t.emitTo(i, s, encodeReleased(t.whyReleased(s)))
+}
+
+func encodeReleased(m *wirepb.Released) []byte {
+	return encode(&wirepb.TableEvent{Body: &wirepb.TableEvent_Released{Released: &wirepb.Released{Reason: m.GetReason(), Ticket: m.GetTicket()}}})
+}
