@@ -371,6 +371,43 @@ func TestOneServerRecovers(t *testing.T) {
 	}
 }
 
+// The older build omits its own field when that is zero, so the state only seems to have one field more.
+func TestRollbackToAnOmittedField(t *testing.T) {
+	deployments(t, "snapshot", versions.Stalls, 1, inSnapshot, func(t *testing.T, d *deploying) {
+		d.everywhere("older", renamedRace()(1))
+		d.everywhere("newer", firstRace())
+		d.create(matchSpec(2, raceTurn, 1, 2), false)
+		time.Sleep(time.Second)
+		d.race(2, 0, 3)
+		d.everywhere("older", renamedRace()(1))
+		d.race(2, 3, 4)
+	})
+}
+
+// No seat is prompted in either build, but only one of them has ended the hand.
+func TestCheckpointOfAHandThatWouldBeOver(t *testing.T) {
+	resting := func(goal int) game.Game {
+		return changedRace(func(g *raceGame) {
+			g.Active = func(s *raceState, seat int) bool { return s.Pile < 3 && seat == s.Turn }
+			g.Result = func(s *raceState) ([]int64, bool) { return []int64{1, 0}, s.Pile >= goal }
+			g.Expire = func(typed.Table, *raceState) {}
+			g.Phase = func(s *raceState) typed.Phase { return map[int]typed.Phase{3: {Key: "rest", Limit: time.Hour}}[s.Pile] }
+		})(1)
+	}
+	deployments(t, "resting", versions.Stalls, 1, inLog, func(t *testing.T, d *deploying) {
+		d.everywhere("next", resting(raceGoal))
+		d.race(1, 2, 3)
+		s := d.shards[0]
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		for _, goal := range []int{raceGoal, 3} {
+			if _, err := table.CheckCheckpoint(resting(goal), s.state.Table(tableID(1)).Message()); (err == nil) != (goal == raceGoal) {
+				t.Errorf("with a goal of %d: %v", goal, err)
+			}
+		}
+	})
+}
+
 // A field that a rollback has dropped does not hold up the release after it.
 func TestReleaseAfterARollback(t *testing.T) {
 	deployments(t, "snapshot", versions.Stalls, 1, inSnapshot, func(t *testing.T, d *deploying) {
@@ -407,6 +444,10 @@ func TestPanicPausesAMatch(t *testing.T) {
 		crash(d)
 		for range 2 {
 			d.want(d.call("table.move", tableID(1), 1, 1, &wirepb.MoveRequest{Number: d.visit(1, 1).NextNumber, Resign: true}), wirepb.Code_OK)
+			pushes, v := d.pushed(101), new(wirepb.TableView)
+			if err := proto.Unmarshal(pushes[len(pushes)-1].Payload, v); err != nil || !slices.Equal(v.Resigned, []bool{true, false}) {
+				t.Errorf("the player sees %v, %v", v, err)
+			}
 		}
 		if v := d.visit(1, 2); !slices.Equal(v.Resigned, []bool{true, false}) || !v.Paused {
 			t.Errorf("the opponent sees %v", v)
