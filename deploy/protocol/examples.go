@@ -73,6 +73,7 @@ func exchanges() map[string]exchange {
 		"challenge.accept":   {request: byID, reply: challengeExample(wirepb.Challenge_STARTED)},
 		"challenge.decline":  {request: byID, reply: challengeExample(wirepb.Challenge_ENDED)},
 		"challenge.withdraw": {request: byID, reply: challengeExample(wirepb.Challenge_ENDED)},
+		"challenge.dismiss":  {request: byID, reply: &wirepb.ChallengeReply{}},
 		"match.rematch":      {request: &wirepb.MatchRematchRequest{Key: 7_340_981_267, Id: exampleTable}, reply: rematch},
 		"match.talk": {
 			request: &wirepb.MatchTalkRequest{Id: exampleTable, Talk: &wirepb.TalkRequest{After: 4710}},
@@ -179,7 +180,8 @@ func exchanges() map[string]exchange {
 			request: &wirepb.CancelRequest{Number: 2, Ticket: exampleTicket}, reply: &wirepb.CancelReply{},
 			refused: wirepb.Code_AT_TABLE, refusal: &wirepb.CancelReply{Table: exampleTable},
 		},
-		"queue.binding": {request: &wirepb.BindingRequest{}, reply: &wirepb.BindingReply{Ticket: exampleTicket}},
+		"queue.withdraw": {request: &wirepb.WithdrawRequest{}, reply: &wirepb.WithdrawReply{}},
+		"queue.binding":  {request: &wirepb.BindingRequest{}, reply: &wirepb.BindingReply{Ticket: exampleTicket}},
 		"queue.list": {request: &wirepb.ListRequest{}, reply: &wirepb.ListReply{Queues: []*wirepb.QueueInfo{{
 			Name: "standard", BotsAfterMs: 10_000, Stakes: []uint32{1, 2, 5}, Hands: []uint32{4, 1, 8},
 			Modes: []*wirepb.ModeInfo{{

@@ -144,11 +144,26 @@ func TestChallenges(t *testing.T) {
 		t.Errorf("after a rated match, the rematch is %v and the winner has %v", again, history)
 	}
 	must(t, dan.Call(ctx, "chat.block", 0, &wirepb.BlockRequest{Player: uint64(cat.Player())}, nil))
+	if list, err := dan.Matches(ctx); err != nil || len(list.Challenges) > 0 {
+		t.Errorf("the list after a block: %v, %v", list, err)
+	}
 	if _, err := dan.AcceptChallenge(ctx, &wirepb.ChallengeRequest{Id: again.Id}); game.CodeOf(err, 0) != wirepb.Code_CHALLENGE_GONE {
 		t.Errorf("accepting after a block: %v", err)
 	}
 	announces(game.ChallengeCreated, got(cat.SendChallenge(ctx, rated)), `"opponents":[]`)
 	if list, err := dan.Matches(ctx); err != nil || len(list.Challenges) > 0 {
 		t.Errorf("the list of the player that has blocked the challenger: %v, %v", list, err)
+	}
+
+	admin := (&restoring{T: t, ctx: ctx, state: now}).admin
+	if listed := admin("challenges", "--from", fmt.Sprint(uint64(cat.Player()))); !strings.Contains(listed, fmt.Sprint(again.Id)) || !strings.Contains(listed, "2 of 2") {
+		t.Errorf("the operator sees %s", listed)
+	}
+	admin("challenges", "withdraw", fmt.Sprint(again.Id))
+	for _, want := range []int{1, 0} {
+		if list, err := cat.Matches(ctx); err != nil || len(list.Challenges) != 1 || len(list.EndedChallenges) != want {
+			t.Errorf("the challenger's list: %v, %v; want %d ended", list, err, want)
+		}
+		must(t, cat.DismissChallenge(ctx, again.Id))
 	}
 }

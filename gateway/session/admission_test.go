@@ -62,3 +62,16 @@ func TestWaitingCallsAreWithdrawn(t *testing.T) {
 	}
 	c.reply(wirepb.Code_BUSY)
 }
+
+func TestClientWithdrawsItsWaitingJoin(t *testing.T) {
+	d := newTestHub(t, nil)
+	d.hub.up = withdrawing{d.up}
+	c := d.listen().client().login(1, 1)
+	c.call(wirepb.MethodQueueJoin, 0, &wirepb.JoinRequest{Number: 1})
+	d.up.calls <- receive(t, d.up.calls)
+	c.call(wirepb.MethodQueueWithdraw, 0, &wirepb.WithdrawRequest{})
+	if join := c.next().GetReply(); join.GetCode() != wirepb.Code_BUSY {
+		t.Errorf("the join gets %v", join)
+	}
+	c.reply(wirepb.Code_OK)
+}

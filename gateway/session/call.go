@@ -66,6 +66,9 @@ func (s *session) call(c *wirepb.Call, now time.Time) {
 		s.hub.watch(s, c)
 	case wirepb.MethodTableDetach:
 		s.detach(c)
+	case wirepb.MethodQueueWithdraw:
+		s.hub.withdraw(s)
+		s.answered(c, 0, &linkpb.Response{})
 	default:
 		s.forward(c, &method, req, name, from)
 	}

@@ -66,6 +66,8 @@ type Config struct {
 	Restrictions Restrictions
 	// ComplainNearby stores reports of messages at tables and in rooms. Default: they are refused.
 	ComplainNearby func(context.Context, game.NearbyComplaint) error
+	// Enforce applies a stored block to what already waits. After an error the player is asked to retry. Optional.
+	Enforce func(ctx context.Context, player, other game.PlayerID) error
 	// Words are hidden from everybody. Default: none. It is called for each line.
 	Words func() *chat.Words
 	// Tell brings a notice to players who are there, Publish to all who follow a topic; that must not wait. Default: nobody hears, and all ask.
@@ -371,6 +373,9 @@ func (s *Service) block(ctx context.Context, player game.PlayerID, want *wirepb.
 	err := s.cfg.Blocks.Block(ctx, player, game.PlayerID(want.Player), !want.Undo, maxBlocked, s.cfg.Now())
 	if errors.Is(err, game.ErrFull) {
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "at most %d players can be blocked", maxBlocked)
+	}
+	if err == nil && !want.Undo && s.cfg.Enforce != nil {
+		err = s.cfg.Enforce(ctx, player, game.PlayerID(want.Player))
 	}
 	return new(wirepb.BlockReply), err
 }

@@ -25,13 +25,14 @@ const (
 // the database. Each of these steps calls the next one from any goroutine, or answers the call.
 type challengeCall struct {
 	call
-	act *coordpb.ChallengeAct
+	act  *coordpb.ChallengeAct
+	mark int // see recentBlocks
 }
 
 // challenge makes the handler of a call about a challenge, which begins with the step first.
 func challenge[M any, P message[M]](first func(*challengeCall, P) error) func(call) error {
 	return func(c call) (err error) {
-		steps := &challengeCall{c, &coordpb.ChallengeAct{Player: c.req.GetPlayer(), Epoch: c.req.GetEpoch()}}
+		steps := &challengeCall{c, &coordpb.ChallengeAct{Player: c.req.GetPlayer(), Epoch: c.req.GetEpoch()}, c.blocks.mark()}
 		switch {
 		case c.req.GetPlayer() == 0:
 			err = game.Errorf(wirepb.Code_NOT_LOGGED_IN, "no player")
@@ -179,6 +180,16 @@ func answerWith(answer coordpb.ChallengeAct_Answer) func(*challengeCall, *wirepb
 	}
 }
 
+// dismiss reads challenge.dismiss.
+func (c *challengeCall) dismiss(m *wirepb.ChallengeRequest) error {
+	if !c.allows(versions.Returns) {
+		return c.levelLow("dismissing a challenge", versions.Returns)
+	}
+	c.act.Id, c.act.Answer = m.Id, coordpb.ChallengeAct_DISMISS
+	c.propose()
+	return nil
+}
+
 var errChallengeGone = game.Errorf(wirepb.Code_CHALLENGE_GONE, "the challenge has ended, or has no seat for you")
 
 // show answers challenge.show without the log.
@@ -196,7 +207,7 @@ func (c *challengeCall) show(m *wirepb.ChallengeRequest) error {
 	case shown.State == wirepb.Challenge_ENDED:
 		return errChallengeGone
 	}
-	c.reply(encoded(&wirepb.ChallengeReply{Challenge: shown}))
+	c.showUnlessBlocked(shown)
 	return nil
 }
 
@@ -266,5 +277,6 @@ func (c *challengeCall) rate(play *coordpb.RoomPlay) {
 
 func (c *challengeCall) propose() {
 	c.act.UnixMs = c.unixMs()
-	c.put(c.request(&coordpb.Command{Body: &coordpb.Command_Challenge{Challenge: c.act}}, (*Coordinator).challengeReply))
+	r := c.request(&coordpb.Command{Body: &coordpb.Command_Challenge{Challenge: c.act}}, (*Coordinator).challengeReply)
+	c.putAfterLookup(c.mark, c.act.Parties, func() request { return r })
 }

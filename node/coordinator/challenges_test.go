@@ -22,6 +22,7 @@ type fakeChallenges struct {
 	down     bool
 	finished game.MatchResult
 	events   []string
+	edit     func([]*coordpb.ChallengeParty) // runs during Parties
 }
 
 func (f *fakeChallenges) change(edit func()) {
@@ -47,6 +48,9 @@ func (f *fakeChallenges) Parties(caller game.PlayerID, others []game.PlayerID, n
 			err = errTest
 		}
 	})
+	if f.edit != nil {
+		f.edit(parties)
+	}
 	done(parties, err)
 }
 
@@ -145,7 +149,7 @@ func TestChallengeExpiresAndIsAnnouncedByTheNextLeader(t *testing.T) {
 		}
 		pass(time.Minute)
 		second.challenge(t, "challenge.show", b, link, wirepb.Code_CHALLENGE_GONE)
-		pass(25 * time.Hour)
+		pass(15 * 24 * time.Hour) // the challenger never dismisses the outcome
 		db.change(func() {
 			if want := []string{fmt.Sprint(sent.Id), fmt.Sprint(sent.Id, "expired")}; !slices.Equal(db.events, want) {
 				t.Errorf("the events are %v, want %v", db.events, want)

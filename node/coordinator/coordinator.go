@@ -39,7 +39,8 @@ type Coordinator struct {
 
 	transferred atomic.Uint64 // matches, while this replica has led
 
-	tries tries
+	tries  tries
+	blocks recentBlocks
 
 	attending  sync.Mutex // locked after mu
 	attendance state.Attendance

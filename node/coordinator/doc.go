@@ -26,7 +26,7 @@
 //
 // A full mailbox (Config.MaxWaiting) answers BUSY. Everything that is replicated has an owner, a limit and an end, the last in
 // log time. An origin is the network address from which a player logged in last; an address that a gateway trusts is no origin.
-// The limits of origins apply from level 3 on.
+// The limits of origins apply from level 3 on, and from level 13 on also to their IPv6 networks (see package origin).
 //
 //	what              owner     of one owner                  in all                  ends
 //	idle players      origin    OriginIdle, then the oldest   Idle of those who have  after Remember (30 days)

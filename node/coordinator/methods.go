@@ -64,7 +64,12 @@ var methods = map[string]method{
 	wirepb.MethodChallengeAccept:   {handle: challenge((*challengeCall).accept)},
 	wirepb.MethodChallengeDecline:  {handle: challenge(answerWith(coordpb.ChallengeAct_DECLINE))},
 	wirepb.MethodChallengeWithdraw: {handle: challenge(answerWith(coordpb.ChallengeAct_WITHDRAW))},
+	wirepb.MethodChallengeDismiss:  {handle: challenge((*challengeCall).dismiss)},
 	wirepb.MethodMatchRematch:      {handle: challenge((*challengeCall).rematch)},
+
+	link.MethodBlock:              {read: decoded(call.readBlock), player: true},
+	link.MethodChallenges:         {handle: query(call.listChallenges)},
+	link.MethodWithdrawChallenges: {read: decoded(call.readWithdrawChallenges), encode: (*Coordinator).withdrawChallengesReply},
 
 	link.MethodJoin:          {read: decoded(call.readNodeJoin)},
 	link.MethodEnded:         {read: decoded(call.readEnded)},
@@ -128,9 +133,12 @@ func (c call) submit(m method) error {
 		revoke.LastsMs = lasts(c.req.GetFamily(), c.cfg.Now())
 		r.reply = c.saving(revoke, c.req.GetMethod() == link.MethodLeave, c.reply)
 	}
-	if command.GetRoom() != nil {
+	switch room := command.GetRoom(); {
+	case room.GetRematch() != 0:
+		c.putRematch(r)
+	case room != nil:
 		c.putValidated(r)
-	} else {
+	default:
 		c.putWithPoints(r)
 	}
 	return nil

@@ -1,12 +1,14 @@
 package coordinator
 
 import (
+	"slices"
 	"sync"
 	"time"
 
 	"golang.org/x/time/rate"
 
 	"teahouse/pkg/game"
+	origins "teahouse/pkg/origin"
 )
 
 // Codes of rooms have six digits, so whoever may try many finds a room. A leader counts anew.
@@ -25,15 +27,22 @@ type tries struct {
 }
 
 type tried struct {
-	origin bool
-	id     uint64
+	addresses int // whose limits it has; 0 = it is a player
+	id        uint64
 }
 
-// mayTry takes one try from the player and from his address.
+// mayTry takes one try from a player, from its address and from its networks.
 func (c *Coordinator) mayTry(player uint64) bool {
-	origin := c.Who(game.PlayerID(player)).Origin
+	from := c.Who(game.PlayerID(player)).Origin
 	now := c.cfg.Now()
-	return c.tries.take(tried{id: player}, now) && (origin == 0 || c.tries.take(tried{true, origin}, now))
+	payers := []tried{{id: player}}
+	if from != 0 {
+		payers = append(payers, tried{1, from})
+	}
+	for _, n := range origins.Networks(from) {
+		payers = append(payers, tried{n.Addresses, n.Key})
+	}
+	return !slices.ContainsFunc(payers, func(w tried) bool { return !c.tries.take(w, now) })
 }
 
 func (t *tries) take(w tried, now time.Time) bool {
@@ -43,8 +52,8 @@ func (t *tries) take(w tried, now time.Time) bool {
 	if l == nil {
 		t.makeRoom(now)
 		l = rate.NewLimiter(rate.Every(triesEvery), triesAtOnce)
-		if w.origin {
-			l = rate.NewLimiter(rate.Every(originEvery), originAtOnce)
+		if w.addresses > 0 {
+			l = rate.NewLimiter(rate.Every(originEvery)*rate.Limit(w.addresses), originAtOnce*w.addresses)
 		}
 		t.who[w] = l
 	}

@@ -3,11 +3,15 @@ package host
 import (
 	"context"
 
+	"google.golang.org/protobuf/proto"
+
 	"teahouse/node/chat"
 	"teahouse/node/home"
 	"teahouse/node/people"
 	"teahouse/pkg/game"
+	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -25,7 +29,7 @@ func (n *node) makePeople() (err error) {
 	names := n.names()
 	n.chat, err = chat.New(chat.Config{
 		Talks: n.store, Restrictions: n.store, ComplainNearby: n.store.ComplainNearby, Blocks: n.store, Pool: n.talks, Names: names, Words: n.words.Words,
-		Tell: n.topics.Tell, Publish: n.topics.Publish, Logger: n.log,
+		Tell: n.topics.Tell, Publish: n.topics.Publish, Enforce: n.enforceBlock, Logger: n.log,
 	})
 	if err != nil {
 		return err
@@ -47,6 +51,19 @@ func (n *node) makePeople() (err error) {
 		Publish: n.topics.Publish,
 	})
 	return err
+}
+
+// enforceBlock reports a new block to the coordinator's leader.
+func (n *node) enforceBlock(ctx context.Context, player, other game.PlayerID) error {
+	if !versions.Returns.At(n.clusterLevel()) {
+		return nil
+	}
+	payload, _ := proto.Marshal(&linkpb.Block{Other: uint64(other)}) // it holds only a number
+	r, err := n.peers.Call(ctx, game.Coordinator, &linkpb.Request{Method: link.MethodBlock, Player: uint64(player), Payload: payload})
+	if err != nil || r.Code != wirepb.Code_OK {
+		return game.Errorf(wirepb.Code_UNAVAILABLE, "the block is stored, but not yet applied to waiting challenges; retry")
+	}
+	return nil
 }
 
 // presence is what friends are told of what a player does.

@@ -45,11 +45,16 @@ func (s *Shard) handleReadMatches(req *linkpb.Request, reply func(*linkpb.Respon
 	}}))
 }
 
-// announceTurns notifies the players whose turns began after a change and are still open. The caller holds Shard.mu.
+// announceTurns notifies the players of the turns and draw offers that began after a change and are still open.
+// The caller holds Shard.mu.
 func (l *reign) announceTurns(t *table.Table, after uint64) {
 	var told [game.MaxSeats]bool
 	for _, turn := range t.UnsavedTurns(after, l.moment()) {
-		if m := t.Listing(turn.Player, l.moment()); m.GetYourTurn() && !told[turn.Seat] {
+		switch m := t.Listing(turn.Player, l.moment()); {
+		case turn.OfferedBy != 0 && m.GetDrawOffered():
+			news := &wirepb.MatchNews{Id: m.GetId(), Body: &wirepb.MatchNews_DrawOffered{DrawOffered: true}}
+			l.s.cfg.Tell(turn.Player, &wirepb.Notice{Body: &wirepb.Notice_MatchNews{MatchNews: news}})
+		case turn.OfferedBy == 0 && m.GetYourTurn() && !told[turn.Seat]:
 			told[turn.Seat] = true
 			l.s.cfg.Notify(turn.Player, &wirepb.MatchChanged{
 				Kind: wirepb.MatchChanged_YOUR_TURN, Id: m.GetId(), Table: m.GetTable(), DeadlineUnixMs: m.GetDeadlineUnixMs(),

@@ -95,6 +95,30 @@ func TestSimultaneousTurnsAreAnnounced(t *testing.T) {
 	}
 }
 
+func TestDrawOfferIsAnnouncedAndMarked(t *testing.T) {
+	inMailroom(t, nights(func(g *typed.Game[int, int, struct{}]) {
+		g.DrawOffers, g.Active = true, func(n *int, seat int) bool { return *n%2 == seat }
+	}), func(t *testing.T, m *mailroom) {
+		m.begin(1, 1)
+		m.expect(3*time.Second, &m.notices, "10 YOUR_TURN")
+		offer := &wirepb.MoveRequest{Number: m.view(1, 0).NextNumber, Action: wirepb.TableAction_OFFER_DRAW}
+		m.want(m.call("table.move", tableID(1), 10, 1, offer), wirepb.Code_OK)
+		m.expect(time.Hour, &m.notices, "11 DRAW")
+		m.play(1, 1)
+		m.expect(time.Hour, &m.notices, "11 YOUR_TURN")
+		if turns := m.db.Turns(); len(turns) != 3 || turns[1].Player != 11 || turns[1].OfferedBy != 10 {
+			t.Errorf("the backend gets %+v", turns)
+		}
+		if own, other := m.listed(10, 1), m.listed(11, 1); own.DrawOffered || !other.DrawOffered {
+			t.Errorf("the offering player sees %v, and the other %v", own, other)
+		}
+		m.play(1, 1)
+		if m.listed(11, 1).DrawOffered {
+			t.Error("the mark outlasts the offer")
+		}
+	})
+}
+
 func TestUnsavedTurnsAreBounded(t *testing.T) {
 	inMailroom(t, nights(func(*typed.Game[int, int, struct{}]) {}), func(t *testing.T, m *mailroom) {
 		m.failSaves(hang)

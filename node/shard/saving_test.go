@@ -83,6 +83,13 @@ func inMailroom(t *testing.T, g game.Game, test func(*testing.T, *mailroom)) {
 			store := mailroomStore{cfg.Results.(*fakeResults), m.db, m}
 			cfg.Games, cfg.Results, cfg.Checkpoints = map[string]game.Game{"tiny": g}, store, store
 			cfg.Ended = func(context.Context, *linkpb.TableEnded) error { m.note("ended"); return nil }
+			cfg.Tell = func(player game.PlayerID, n *wirepb.Notice) {
+				m.lock.Lock()
+				defer m.lock.Unlock()
+				if n.GetMatchNews().GetDrawOffered() {
+					m.notices = append(m.notices, fmt.Sprint(player, " DRAW"))
+				}
+			}
 			cfg.Notify = func(player game.PlayerID, news *wirepb.MatchChanged) {
 				m.lock.Lock()
 				defer m.lock.Unlock()

@@ -1,6 +1,7 @@
 package table
 
 import (
+	"slices"
 	"time"
 
 	"teahouse/pkg/game"
@@ -35,6 +36,7 @@ func (t *Table) Listing(player game.PlayerID, now Moment) *wirepb.Match {
 	if t.Over() || t.Stalled() {
 		return m
 	}
+	m.DrawOffered = t.drawAwaits(i)
 	own, ends := t.awaited(i)
 	if m.YourTurn, m.Turn = own != 0, append(m.Turn, t.clock.Turn.Seats...); own == 0 {
 		ends = t.clock.Deadline(game.Public)
@@ -43,6 +45,15 @@ func (t *Table) Listing(player game.PlayerID, now Moment) *wirepb.Match {
 		m.DeadlineUnixMs = t.matchMoment(now).at(ends).UnixMilli()
 	}
 	return m
+}
+
+// drawAwaits reports whether an open draw offer needs the agreement of a seat.
+func (t *Table) drawAwaits(i int) bool {
+	if len(t.offers.draw) == 0 || slices.Contains(t.offers.draw, uint32(i)) {
+		return false
+	}
+	seats, _ := t.drawSeats()
+	return slices.Contains(seats, uint32(i))
 }
 
 // listing returns what is the same for all seats, in an open and in a finished match.

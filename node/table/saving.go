@@ -11,7 +11,8 @@ import (
 // Both are replicated, so the next leader continues where the last one stopped.
 
 const (
-	// maxUnsavedTurns bounds the turns that a match keeps during a database outage. The oldest go first, but never a seat's latest.
+	// maxUnsavedTurns bounds the turns that a match keeps during a database outage. The oldest go first, but never a seat's latest
+	// prompt or draw offer.
 	maxUnsavedTurns = 256
 	// restoredChanges is more than a lost table can have counted after its last checkpoint.
 	restoredChanges = 1 << 32
@@ -39,12 +40,14 @@ type milestone struct {
 	hand   uint32
 	moves  uint64
 	paused bool
+	offer  bool                  // a draw offer is open at a table that announces those
 	added  uint64                // by operators
 	turns  [game.MaxSeats]uint64 // see awaited
 }
 
 func (t *Table) milestone() milestone {
 	m := milestone{phase: t.phase, hand: t.hand, paused: t.showsPause(), added: t.saving.state.GetClocks().GetAddedMs()}
+	m.offer = t.policy.TracksPresence && len(t.offers.draw) > 0
 	for i, s := range t.seats {
 		m.moves += s.number
 		m.turns[i], _ = t.awaited(i)
@@ -99,13 +102,18 @@ func (t *Table) applyToMatch(e Entry) Output {
 	return out
 }
 
-// countChange marks the match as unsaved, and notes the turns that have begun since before. Added time and the end of a pause repeat the turns of
+// countChange marks the match as unsaved, and notes the turns and the draw offer since before. Added time and the end of a pause repeat the turns of
 // required prompts, with the same numbers.
 func (t *Table) countChange(before milestone) {
 	t.saving.state.Changes++
 	resumed := before.paused && !t.showsPause()
 	moved := resumed || before.added != t.saving.state.GetClocks().GetAddedMs()
+	offered := !before.offer && t.milestone().offer
 	for i, s := range t.seats {
+		if offered && t.drawAwaits(i) {
+			by := t.seats[t.offers.draw[0]].player
+			t.saving.addTurn(&tablepb.TurnStart{Seat: uint32(i), Prompt: s.stream.last(), Hand: t.hand, OfferedBy: uint64(by)})
+		}
 		turn, ends := t.awaited(i)
 		repeated := s.Prompt.Required() && moved
 		known := turn == before.turns[i] && !repeated
@@ -125,7 +133,11 @@ func (s saving) addTurn(turn *tablepb.TurnStart) {
 	turn.Changes = m.Changes
 	m.Turns = append(m.Turns, turn)
 	for i := 0; len(m.Turns) > maxUnsavedTurns; {
-		if slices.ContainsFunc(m.Turns[i+1:], func(later *tablepb.TurnStart) bool { return later.Seat == m.Turns[i].Seat }) {
+		old := m.Turns[i]
+		replaces := func(later *tablepb.TurnStart) bool {
+			return later.Seat == old.Seat && (later.OfferedBy == 0) == (old.OfferedBy == 0)
+		}
+		if slices.ContainsFunc(m.Turns[i+1:], replaces) {
 			m.Turns = slices.Concat(m.Turns[:i], m.Turns[i+1:])
 		} else {
 			i++
@@ -153,6 +165,7 @@ func (t *Table) UnsavedTurns(after uint64, now Moment) (turns []game.Turn) {
 			turns = append(turns, game.Turn{
 				Match: t.MatchID(), Table: t.id, Game: t.game.Name(), Queue: t.queue, BackendKey: t.key, Hand: turn.GetHand(),
 				Seat: int(turn.GetSeat()), Player: t.seats[turn.GetSeat()].player, Prompt: turn.GetPrompt(), Deadline: t.matchMoment(now).at(turn.GetDueMs()),
+				OfferedBy: game.PlayerID(turn.GetOfferedBy()),
 			})
 		}
 	}

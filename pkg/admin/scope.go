@@ -20,7 +20,7 @@ const scopeHeader = "Teahouse-Scope"
 var moderationPosts = []string{
 	"ban", "unban", "kick", "mute", "unmute", "announce",
 	"rpc/search", "rpc/player", "rpc/reports", "rpc/resolve", "rpc/evidence", "rpc/clips", "rpc/remove-clip", "rpc/messages",
-	"rpc/remove-messages", "rpc/remove-name", "rpc/announcements", "rpc/remove-announcement", "rpc/public-chat",
+	"rpc/remove-messages", "rpc/remove-name", "rpc/announcements", "rpc/remove-announcement", "rpc/public-chat", "rpc/challenges", "rpc/withdraw-challenges",
 }
 
 var moderationGet = regexp.MustCompile(`^(?:why/\d*|dashboard/stream|dashboard/tables(?:\.csv)?|clips/[^/]+)$`)

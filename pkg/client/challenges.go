@@ -42,6 +42,11 @@ func (c *Client) WithdrawChallenge(ctx context.Context, id uint64) (*wirepb.Chal
 	return c.challenge(ctx, "challenge.withdraw", &wirepb.ChallengeRequest{Id: id})
 }
 
+// DismissChallenge removes a challenge from the EndedChallenges that Matches lists.
+func (c *Client) DismissChallenge(ctx context.Context, id uint64) error {
+	return c.Repeat(ctx, wirepb.MethodChallengeDismiss, 0, &wirepb.ChallengeRequest{Id: id}, nil)
+}
+
 func (c *Client) challenge(ctx context.Context, method string, req proto.Message) (*wirepb.Challenge, error) {
 	reply := &wirepb.ChallengeReply{}
 	if err := c.Repeat(ctx, method, 0, req, reply); err != nil {

@@ -28,7 +28,8 @@ func (c *Client) Join(ctx context.Context, req *wirepb.JoinRequest) (ticket uint
 	return j.ticket, j.err
 }
 
-// Cancel gives the ticket back. AT_TABLE means that it had already matched: see Table. If the
+// Cancel gives a ticket back. With 0 it stops a Join that waits for admission, which then fails with NO_TICKET, or else gives back
+// the ticket that the player holds. AT_TABLE means that it had already matched: see Table. If the
 // connection was lost in between, nil means that the ticket is gone: nearly always cancelled, but
 // it may have matched a round that was over before the session was resumed.
 func (c *Client) Cancel(ctx context.Context, ticket uint64) error {

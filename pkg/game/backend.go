@@ -93,6 +93,7 @@ type WebhookResult struct {
 	Stay *Stay `json:",omitempty"`
 
 	// A TurnStarted event has these, with Game, Queue, Hand, BackendKey, and its one player in Players.
+	// DrawOffered has no deadline, and the offering player as a second one.
 	Seat       int   `json:",omitempty"`
 	DeadlineMs int64 `json:",omitempty"` // Unix time
 

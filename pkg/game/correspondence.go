@@ -17,6 +17,9 @@ const (
 // TurnStarted is the type of the Webhook that announces a turn in a correspondence match.
 const TurnStarted = "turn.started"
 
+// DrawOffered is the type of the Webhook that announces a draw offer in a correspondence match to a player that can accept it.
+const DrawOffered = "draw.offered"
+
 // Checkpoint is the saved state of an open correspondence match.
 type Checkpoint struct {
 	Match   TableID // the id of its first table
@@ -27,7 +30,7 @@ type Checkpoint struct {
 	State   []byte // contains hidden state, and must reach no player
 }
 
-// Turn is a prompt in a correspondence match.
+// Turn is a prompt in a correspondence match, or a draw offer that waits for a player.
 type Turn struct {
 	Match, Table            TableID
 	Game, Queue, BackendKey string
@@ -36,6 +39,7 @@ type Turn struct {
 	Player                  PlayerID
 	Prompt                  uint64 // with Table and Seat, it determines the webhook's id
 	Deadline                time.Time
+	OfferedBy               PlayerID // of a draw offer, which has no Deadline; 0 = it is a prompt
 }
 
 // MatchResult is a finished correspondence match. Apart from Settings, it holds only what all seats may see.

@@ -24,6 +24,21 @@ func TestChallengeEventsAreWrittenOnceAndDroppedFirst(t *testing.T) {
 	}
 }
 
+func TestDrawOfferIsAReminderBesideItsTurn(t *testing.T) {
+	l, ctx, match := newTimeline(t, time.Now()), t.Context(), game.MakeTableID(1<<23-1, 1<<40-1)
+	turn := game.Turn{Match: match, Table: match, Seat: 15, Player: 7, Prompt: 1 << 34}
+	offer := turn
+	offer.OfferedBy = 8
+	saved := []game.Checkpoint{{Match: match, Table: match, Changes: 1, Spec: []byte{1}, State: []byte{1}, Saved: time.Now()}}
+	_, err := l.SaveMatches(ctx, "c", saved, []game.Turn{turn, offer, offer})
+	must(t, err)
+	due, err := l.DueWebhooks(ctx, time.Now(), 10)
+	must(t, err)
+	if len(due) != 2 || due[1].Type != game.DrawOffered || !reflect.DeepEqual(due[1].Result.Players, []game.PlayerID{7, 8}) || len(due[1].ID) > 64 {
+		t.Errorf("due: %+v", due)
+	}
+}
+
 func TestFinishedMatchIsOnlyForItsPlayers(t *testing.T) {
 	l, ctx := newTimeline(t, time.Now()), t.Context()
 	finished := game.MatchResult{Match: game.MakeTableID(1, 1), Ended: time.Now(), Players: []game.PlayerID{2, 0, 1}, Settings: []byte("settings")}

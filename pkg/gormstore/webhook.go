@@ -49,7 +49,9 @@ type webhookData struct {
 func (e webhook) storedMs() int64 { return cmp.Or(e.Data.StoredMs, e.CreatedMs) }
 
 // isRecord reports whether a receiver has to know if a restore has kept the event.
-func (e webhook) isRecord() bool { return e.Type != game.TurnStarted && e.Type != game.ClusterRestored }
+func (e webhook) isRecord() bool {
+	return e.Type != game.TurnStarted && e.Type != game.DrawOffered && e.Type != game.ClusterRestored
+}
 
 // webhookBatch limits the rows that one statement changes.
 const webhookBatch = 1000
@@ -159,11 +161,16 @@ func (s *Store) enqueueTurns(tx *gorm.DB, cluster string, turns []game.Turn) err
 	for some := range slices.Chunk(turns, statementRows) {
 		rows := make([]webhook, len(some))
 		for i, t := range some {
-			rows[i] = newWebhook(game.TurnStarted, fmt.Sprintf("%s/%d", cluster, t.Table), t.Match, fmt.Sprintf("act%d-%d", t.Seat, t.Prompt), time.Now())
-			rows[i].Data.Generation = s.Restores().Last().Generation
-			rows[i].Data.WebhookResult = game.WebhookResult{
-				Game: t.Game, Queue: t.Queue, Hand: t.Hand, BackendKey: t.BackendKey, Players: []game.PlayerID{t.Player}, Seat: t.Seat, DeadlineMs: t.Deadline.UnixMilli(),
+			kind, which := game.TurnStarted, fmt.Sprintf("act%d-%d", t.Seat, t.Prompt)
+			data := game.WebhookResult{Game: t.Game, Queue: t.Queue, Hand: t.Hand, BackendKey: t.BackendKey, Players: []game.PlayerID{t.Player}, Seat: t.Seat}
+			if t.OfferedBy == 0 {
+				data.DeadlineMs = t.Deadline.UnixMilli()
+			} else {
+				kind, which, data.Players = game.DrawOffered, which+"-draw", append(data.Players, t.OfferedBy)
 			}
+			rows[i] = newWebhook(kind, fmt.Sprintf("%s/%d", cluster, t.Table), t.Match, which, time.Now())
+			rows[i].Data.Generation = s.Restores().Last().Generation
+			rows[i].Data.WebhookResult = data
 		}
 		if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&rows).Error; err != nil {
 			return err
@@ -285,7 +292,7 @@ func (s *Store) DropWebhooks(ctx context.Context, now time.Time, n int) (dropped
 
 // isReminder reports whether an event only prompts a player, so that it is dropped before any result.
 func isReminder(kind string) bool {
-	return kind == game.TurnStarted || kind == game.ChallengeCreated || kind == game.ChallengeEnded
+	return kind == game.TurnStarted || kind == game.DrawOffered || kind == game.ChallengeCreated || kind == game.ChallengeEnded
 }
 
 // pendingTurns returns up to limit of the oldest pending reminders. No index has the type, so it reads a page at a time and

@@ -54,6 +54,11 @@ func matchClocksAction(m *linkpb.SetMatchClocks) string {
 	return option(change != "", "matches"+change)
 }
 
+func withdrawChallengesAction(m *linkpb.ChallengeFilter) string {
+	return "challenges withdraw" + option(m.Id != 0, fmt.Sprint(" ", m.Id)) + option(m.Challenger != 0, fmt.Sprint(" --from ", m.Challenger)) +
+		option(m.Network != 0, fmt.Sprint(" --network ", m.Network))
+}
+
 func placeAction(m *linkpb.Place) string {
 	return fmt.Sprintf("place %d, in %.64q", m.Players, m.Queue)
 }

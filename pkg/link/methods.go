@@ -95,6 +95,11 @@ const (
 	MethodMatchClocks = "cluster.match-clocks" // SetMatchClocks, from an operator to the coordinator's leader
 	MethodAdoptClocks = "cluster.adopt-clocks" // MatchClocks, from there to the leader of Request.group
 
+	// To the coordinator's leader; correspondence.proto has their messages:
+	MethodBlock              = "cluster.block"               // Block, from a home node
+	MethodChallenges         = "cluster.challenges"          // ChallengeFilter, from an operator
+	MethodWithdrawChallenges = "cluster.withdraw-challenges" // the same
+
 	// tables.proto has their messages:
 	MethodEndTable = "cluster.end-table" // EndTable, from an operator to the coordinator's leader
 	MethodAbort    = "cluster.abort"     // the same, from there to the leader of the shard of Request.table
@@ -131,6 +136,7 @@ var methods = []Method{
 	{Name: MethodEnter, Caller: peer.RoleNode, Target: ToCoordinator, Mutates: true},
 	{Name: MethodLeave, Caller: peer.RoleNode, Target: ToCoordinator, Mutates: true},
 	{Name: MethodRename, Caller: peer.RoleNode, Target: ToCoordinator, Mutates: true},
+	{Name: MethodBlock, Caller: peer.RoleNode, Target: ToCoordinator, Mutates: true},
 	{Name: MethodFetch, Caller: peer.RoleNode, Target: ToCoordinator},
 	{Name: MethodWho, Caller: peer.RoleNode, Target: ToCoordinator},
 	{Name: MethodPlayerMatches, Caller: peer.RoleNode, Target: ToCoordinator},
@@ -177,6 +183,8 @@ var methods = []Method{
 	{Name: MethodRemoveClip, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.RemoveClip), Reply: new(linkpb.RemoveClipReply), Mutates: true, action: described(removeClipAction)},
 	{Name: MethodGames, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.ListGames), Reply: new(linkpb.ListGamesReply)},
 	{Name: MethodMatchClocks, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.SetMatchClocks), Reply: new(linkpb.SetMatchClocksReply), Mutates: true, action: described(matchClocksAction)},
+	{Name: MethodChallenges, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.ChallengeFilter), Reply: new(linkpb.ChallengesReply)},
+	{Name: MethodWithdrawChallenges, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.ChallengeFilter), Reply: new(linkpb.WithdrawChallengesReply), Mutates: true, action: described(withdrawChallengesAction)},
 	{Name: MethodEndTable, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.EndTable), Reply: new(linkpb.EndTableReply), Mutates: true, action: described(endTableAction)},
 	{Name: MethodMessages, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.ListMessages), Reply: new(linkpb.ListMessagesReply)},
 	{Name: MethodRemoveMessages, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.RemoveMessages), Reply: new(linkpb.RemoveMessagesReply), Mutates: true, action: described(removeMessagesAction)},

@@ -48,6 +48,7 @@ func TestOrders(t *testing.T) {
 		{link.MethodQueues, &linkpb.Queues{File: []byte("[]"), DryRun: true}, ""},
 		{link.MethodQueues, &linkpb.Queues{File: []byte("[]")}, "queues set, a file of 2 bytes"},
 		{link.MethodBan, &linkpb.Ban{Player: 7}, "ban 7"},
+		{link.MethodWithdrawChallenges, &linkpb.ChallengeFilter{Id: 3, Challenger: 7, Network: 9}, "challenges withdraw 3 --from 7 --network 9"},
 		{link.MethodResolve, &linkpb.ResolveReport{Id: "chat:1:0:2", Note: "muted"}, `reports resolve "chat:1:0:2"`},
 		{link.MethodRemoveClip, &linkpb.RemoveClip{Id: "7-A"}, `clips remove "7-A"`},
 		{link.MethodDistrust, &linkpb.Distrust{Certificate: &linkpb.Certificate{Serial: "ab"}}, "revoke, the certificate ab"},
@@ -74,7 +75,7 @@ func TestMethodMatrix(t *testing.T) {
 		target link.Target
 		names  string
 	}{
-		{"node", link.ToCoordinator, "ended join relay enter leave rename fetch who"},
+		{"node", link.ToCoordinator, "ended join relay enter leave rename block fetch who"},
 		{"node", link.ToGroup, "yield offer"},
 		{"node", link.ToShard, "create align confirm abort adopt-clocks census"},
 		{"node", link.ToNode, "tell stale object"},
@@ -83,7 +84,7 @@ func TestMethodMatrix(t *testing.T) {
 		{"gateway", link.ToNode, "renew unled live follow"},
 		{"admin", link.ToCoordinator, "level queues ban boards old maintain place announce distrust nodes audit why open webhooks redeliver"},
 		{"admin", link.ToCoordinator, "search player reports resolve clips remove-clip"},
-		{"admin", link.ToCoordinator, "games match-clocks end-table"},
+		{"admin", link.ToCoordinator, "games match-clocks end-table challenges withdraw-challenges"},
 		{"admin", link.ToCoordinator, "messages remove-messages remove-name announcements remove-announcement public-chat evidence"},
 		{"admin", link.ToGroup, "spare"},
 		{"admin", link.ToShard, "seat"},

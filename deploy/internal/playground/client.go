@@ -153,7 +153,7 @@ func (s *session) answerLocked(ctx context.Context, c *client, call *wirepb.Call
 	case "queue.join":
 		c.reply(call, &wirepb.JoinReply{Ticket: 1}, nil)
 		c.matched(r)
-	case "queue.cancel", "table.detach", "table.unwatch":
+	case "queue.cancel", "queue.withdraw", "table.detach", "table.unwatch":
 		c.reply(call, nil, nil)
 	case "table.leave":
 		c.left = c.left || current

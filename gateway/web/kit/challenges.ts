@@ -41,6 +41,10 @@ export interface Challenge {
   rematch?: bigint;
   /** The id of the match that it has started, once that is known. */
   match?: bigint;
+  /** How it has ended. */
+  outcome?: "declined" | "withdrawn" | "expired";
+  /** The player that has declined or withdrawn it, unless an operator has. */
+  endedBy?: bigint;
 }
 
 export interface ChallengeNotice {
@@ -67,17 +71,21 @@ export const refOf = (which: bigint | string | { link: string }): ChallengeRef =
 
 const states: Partial<Record<Challenge_State, Challenge["state"]>> = { [Challenge_State.WAITING]: "waiting", [Challenge_State.STARTED]: "started" };
 
-export function challengeOf({ id, state, seats, play, rated, link, expiresUnixMs, rematch, match }: WireChallenge): Challenge {
+const outcomes: Partial<Record<ChallengeChanged_Kind, Challenge["outcome"]>> = {
+  [ChallengeChanged_Kind.DECLINED]: "declined", [ChallengeChanged_Kind.WITHDRAWN]: "withdrawn", [ChallengeChanged_Kind.EXPIRED]: "expired",
+};
+
+export function challengeOf({ id, state, seats, play, rated, link, expiresUnixMs, rematch, match, outcome, endedBy }: WireChallenge): Challenge {
   return {
     id, state: states[state] ?? "ended", seats: seats.map(({ player, name, accepted, rating }) => ({ player, name, accepted, rating: Number(rating) })),
     title: play?.title || play?.game || "", settings: play ? settingsOf(play) : { game: "" }, queue: play?.queue || undefined, rated,
     link: link || undefined, expiresAt: Number(expiresUnixMs), rematch: rematch || undefined, match: match || undefined,
+    outcome: outcomes[outcome], endedBy: endedBy || undefined,
   };
 }
 
 const kinds: Partial<Record<ChallengeChanged_Kind, ChallengeNotice["kind"]>> = {
-  [ChallengeChanged_Kind.RECEIVED]: "received", [ChallengeChanged_Kind.ACCEPTED]: "accepted", [ChallengeChanged_Kind.DECLINED]: "declined",
-  [ChallengeChanged_Kind.WITHDRAWN]: "withdrawn", [ChallengeChanged_Kind.EXPIRED]: "expired",
+  [ChallengeChanged_Kind.RECEIVED]: "received", [ChallengeChanged_Kind.ACCEPTED]: "accepted", ...outcomes,
 };
 
 /** Returns undefined for a kind of notice that this version does not know. */

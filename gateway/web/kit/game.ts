@@ -232,6 +232,11 @@ export class GameClient<View = unknown, Move = unknown> {
     return this.#challenge("withdraw", id);
   }
 
+  /** Removes a challenge from `endedChallenges`. */
+  async dismissChallenge(id: bigint | string): Promise<void> {
+    await explained(`dismissing challenge ${id}`, this.core.dismissChallenge(idOf("challenge", id)));
+  }
+
   async #challenge(what: ChallengeAsk, which: Parameters<typeof refOf>[0]): Promise<Challenge> {
     return challengeOf(await explained(`${what}Challenge`, this.core.challenge(what, refOf(which))));
   }
@@ -275,9 +280,15 @@ export class GameClient<View = unknown, Move = unknown> {
    */
   async join(queue: string | Wish): Promise<void> {
     const wish = typeof queue === "string" ? { queue } : queue;
-    await this.#leaveFinished();
-    try {
+    const attempt = { canceled: false };
+    const send = async (): Promise<void> => {
+      await this.#leaveFinished();
+      if (attempt.canceled) throw new Refused(Code.NO_TICKET, `joining the queue "${wish.queue}" was canceled`);
       await checked(`joining the queue "${wish.queue}"`, (explain) => this.core.join(wish, explain));
+    };
+    this.#joins.add(attempt);
+    try {
+      await send();
     } catch (err) {
       if (!(err instanceof Refused && err.code === Code.AT_TABLE)) throw err;
       this.closeMatch();
@@ -285,12 +296,20 @@ export class GameClient<View = unknown, Move = unknown> {
       const wanted = wish.mode ? modes?.find(({ name }) => name === wish.mode) : modes?.[0];
       const table = await this.#attached();
       if (!table || table.ended || table.released) {
-        await this.#leaveFinished();
-        await checked(`joining the queue "${wish.queue}"`, (explain) => this.core.join(wish, explain));
+        await send();
       } else if (table.game !== wanted?.game) {
         throw new Refused(Code.AT_TABLE, `the player is at a table of ${table.game}; finish that round or resign first`);
       }
+    } finally {
+      this.#joins.delete(attempt);
     }
+  }
+
+  readonly #joins = new Set<{ canceled: boolean }>();
+
+  /** Whether a call of `join` is unanswered. In a crowd, it can wait many seconds for admission. */
+  get joining(): boolean {
+    return this.#joins.size > 0;
   }
 
   /** Waits for the state of the table that the player is bound to. It is undefined without one, or once the session has ended. */
@@ -309,9 +328,14 @@ export class GameClient<View = unknown, Move = unknown> {
     if (table?.ended || table?.released || table?.seats[table.seat]?.finished) await this.leave();
   }
 
-  /** Leaves the queue. In a party it withdraws the whole party. */
+  /** Leaves the queue, in a party with the whole party. A `join` that has no ticket yet throws NO_TICKET. */
   cancel(): Promise<void> {
-    return checked("cancel", (explain) => this.core.cancel(explain));
+    const { joining } = this;
+    for (const attempt of this.#joins) attempt.canceled = true;
+    return checked("cancel", async (explain) => {
+      const code = await this.core.cancel(explain);
+      return joining && code === Code.NO_TICKET ? Code.OK : code;
+    });
   }
 
   /**

@@ -294,3 +294,23 @@ test("a malformed challenge is not sent", async () => {
     await expect(c.client.sendChallenge(request)).rejects.toMatchObject({ code: Code.NOT_SENT });
   }
 });
+
+test("cancel stops a join that has not been sent yet", async () => {
+  const c = await Cluster.online();
+  const joined = c.client.join("standard").catch((err: { code: Code }) => err.code);
+  expect(c.client.joining).toBe(true);
+  await c.client.cancel();
+  await pass();
+  expect([await joined, c.client.joining, c.calls.some((call) => call.method === "queue.join")]).toEqual([Code.NO_TICKET, false, false]);
+});
+
+test("cancel withdraws a join that waits for admission", async () => {
+  const c = await Cluster.online();
+  c.silent = "queue.join";
+  void c.client.join("standard").catch(() => {});
+  await pass();
+  expect(c.client.core.state.joining).toBe(true);
+  void c.client.cancel().catch(() => {});
+  await pass();
+  expect(c.calls.at(-1)?.method).toBe("queue.withdraw");
+});

@@ -36,6 +36,8 @@ export interface Match {
   drawn?: boolean;
   /** The match was voided because a player aborted it or never moved. */
   aborted?: boolean;
+  /** A draw offer waits for the player's answer. */
+  drawOffered?: boolean;
   rated?: boolean;
   /** Of the player, in a finished match that was rated. */
   ratingChange?: number;
@@ -60,6 +62,8 @@ export interface MatchList {
   tickets: MatchTicket[];
   /** Those that wait, newest first. */
   challenges: Challenge[];
+  /** Those that have expired or that another player has ended, newest first, until `dismissChallenge`. */
+  endedChallenges: Challenge[];
   /** The database did not answer, so finished matches are missing. */
   resultsUnavailable: boolean;
 }
@@ -75,12 +79,13 @@ export interface MatchNotice {
   code?: Code;
 }
 
-/** A chat message in a match that is not open in this client, or the end of the player's part in a match that continues. */
+/** A chat message in a match that is not open in this client, a draw offer, or the end of the player's part in a match that continues. */
 export interface MatchNews {
   /** Match.id. */
   id: bigint;
   message?: ChatMessage;
   out?: Match["out"];
+  drawOffered?: boolean;
 }
 
 const outs: Partial<Record<Out, Match["out"]>> = { [Out.RESIGNED]: "resigned", [Out.TIMEOUT]: "timeout", [Out.FINISHED]: "finished" };
@@ -101,14 +106,14 @@ function matchOf(m: WireMatch): Match {
       seat: i, player, name, score: Number(m.totals[i] ?? 0n), place: m.places[i], team: team || undefined, rating: Number(rating) || undefined,
     })),
     drawn: m.drawn || undefined, aborted: m.aborted || undefined, rated: m.rated || undefined, unread: m.unread || undefined, out: outs[m.out],
-    ratingChange: m.ratingChange === undefined ? undefined : Number(m.ratingChange),
+    drawOffered: m.drawOffered || undefined, ratingChange: m.ratingChange === undefined ? undefined : Number(m.ratingChange),
     deadline: time(m.deadlineUnixMs), restoredAt: time(m.restoredUnixMs), ending: endings[m.ending], reason: m.reason || undefined, endedAt: time(m.endedUnixMs),
   };
 }
 
-export function listOf({ matches, tickets, challenges, resultsUnavailable }: MatchListReply): MatchList {
+export function listOf({ matches, tickets, challenges, endedChallenges, resultsUnavailable }: MatchListReply): MatchList {
   return {
-    matches: matches.map(matchOf), challenges: challenges.map(challengeOf), resultsUnavailable,
+    matches: matches.map(matchOf), challenges: challenges.map(challengeOf), endedChallenges: endedChallenges.map(challengeOf), resultsUnavailable,
     tickets: tickets.map(({ ticket, queue, mode, game, hands, waitedMs }) => ({ ticket, queue, mode, game, hands, waitedMs })),
   };
 }
@@ -121,6 +126,7 @@ export function noticeOf({ kind, id, deadlineUnixMs, ticket, code }: MatchChange
 /** Returns undefined for news that this version does not know. */
 export function newsOf({ id, body }: WireNews): MatchNews | undefined {
   if (body.case === "said") return { id, message: messageOf(body.value, "match") };
+  if (body.case === "drawOffered") return { id, drawOffered: true };
   const out = body.case === "out" ? outs[body.value] : undefined;
   return out && { id, out };
 }

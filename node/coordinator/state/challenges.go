@@ -35,6 +35,10 @@ func (s *State) challengeAct(a *coordpb.ChallengeAct, e *Effects) Result {
 	if code != wirepb.Code_OK {
 		return Result{Code: code}
 	}
+	if a.GetAnswer() == coordpb.ChallengeAct_DISMISS {
+		s.challenges.Dismiss(p.ID, a.GetId())
+		return Result{}
+	}
 	act := s.answerChallenge
 	if a.GetSend() != nil {
 		act = s.sendChallenge
@@ -108,7 +112,7 @@ func (s *State) createChallenge(p *players.Player, a *coordpb.ChallengeAct, e *E
 	if c.Rematch != 0 && s.refuseRated(c, a) != nil {
 		c.Rated = false
 	}
-	if err := cmp.Or(s.refuseAcceptance(c, p, a), s.challenges.CheckWaiting(p.Origin(), s.config.Settings())); err != nil {
+	if err := cmp.Or(s.refuseAcceptance(c, p, a), s.challenges.CheckWaiting(p.Origin(), s.networks(p.Origin()), s.config.Settings())); err != nil {
 		return 0, err
 	}
 	c.Id = s.nextID()
@@ -142,7 +146,7 @@ func (s *State) invite(c *coordpb.Challenge, seat *coordpb.ChallengeSeat, party 
 	}
 	seat.Name, seat.Rating = party.Name, party.Rating
 	seat.Named, seat.Known, seat.Hidden = true, party.Friend || c.Rematch != 0, party.Blocks
-	return s.challenges.CheckInvitation(c.Seats[0], seat)
+	return s.challenges.CheckInvitation(c, seat, s.networks(c.Seats[0].Origin))
 }
 
 // answerChallenge accepts, declines or withdraws a challenge.
@@ -215,6 +219,27 @@ func (s *State) checkBlocks(p *players.Player, c *coordpb.Challenge, a *coordpb.
 		return err
 	}
 	return nil
+}
+
+// block applies a new block to the challenges of both players. To the blocked one, it looks as if the other had not answered yet,
+// or had withdrawn or declined.
+func (s *State) block(b *coordpb.Block, e *Effects) {
+	id, other := game.PlayerID(b.GetPlayer()), game.PlayerID(b.GetOther())
+	for _, c := range s.challengesOf(id) {
+		switch {
+		case challenges.Seat(c, other) == nil:
+		case challenges.Seat(c, id).Accepted:
+			s.leaveChallenge(c, id, b.GetUnixMs(), e)
+		default:
+			s.challenges.Hide(id, c)
+		}
+	}
+	for _, ended := range slices.Clone(s.challenges.Unseen(id)) {
+		if challenges.Seat(s.challenges.Get(ended), other) != nil {
+			s.challenges.Dismiss(id, ended)
+		}
+	}
+	s.players.Evict()
 }
 
 // refuseAcceptance says why a player cannot take a seat. c is the challenge as it would be afterwards.
@@ -313,6 +338,7 @@ var outcomeNotices = map[coordpb.Challenge_Stage]wirepb.ChallengeChanged_Kind{
 
 // closeChallenge ends a waiting challenge without a match, and notifies its players.
 func (s *State) closeChallenge(c *coordpb.Challenge, end challenges.Outcome, e *Effects) {
+	end.Listed = s.env.Allows(versions.Returns)
 	s.notifyChallenge(c, outcomeNotices[end.Stage], end.By, e)
 	s.repin(c, s.challenges.Close(c, end))
 }

@@ -29,6 +29,15 @@ func (s *State) challengesOf(id game.PlayerID) []*coordpb.Challenge {
 	return s.challenges.WaitingFor(id, accepted)
 }
 
+// endedChallenges lists the newest outcomes that a player has yet to dismiss.
+func (s *State) endedChallenges(id game.PlayerID) (all []*wirepb.Challenge) {
+	unseen := s.challenges.Unseen(id)
+	for _, ended := range slices.Backward(unseen[max(0, len(unseen)-game.MaxMatches):]) {
+		all = append(all, s.ShowChallenge(ended, id))
+	}
+	return all
+}
+
 // notifyChallenge notifies the players of a challenge, except the one that has caused the change.
 func (s *State) notifyChallenge(c *coordpb.Challenge, kind wirepb.ChallengeChanged_Kind, by game.PlayerID, e *Effects) {
 	changed := &wirepb.ChallengeChanged{Kind: kind, Id: c.Id, Title: s.config.Declaration(c.Play.GetGame()).GetTitle()}
@@ -72,6 +81,7 @@ func (s *State) ShowChallenge(id uint64, viewer game.PlayerID) *wirepb.Challenge
 	} else if challenges.Accepted(c) {
 		out.State = wirepb.Challenge_STARTED
 	}
+	out.Outcome, out.EndedBy = outcomeNotices[c.Stage], c.EndedBy
 	if c.Seats[0].Player == uint64(viewer) {
 		out.Link = c.Link
 	}

@@ -234,7 +234,7 @@ func (s *State) Forfeits() (all []Forfeit) {
 
 // PlayerMatches lists a player's matches, tickets and challenges. A match is listed once its first table is confirmed, and its ticket until then.
 func (s *State) PlayerMatches(id game.PlayerID, unixMs uint64) *linkpb.PlayerMatchesReply {
-	out, p := &linkpb.PlayerMatchesReply{}, s.players.Get(id)
+	out, p := &linkpb.PlayerMatchesReply{EndedChallenges: s.endedChallenges(id)}, s.players.Get(id)
 	for _, c := range slices.Backward(s.challengesOf(id)) {
 		if !challenges.Seat(c, id).Hidden {
 			out.Challenges = append(out.Challenges, s.ShowChallenge(c.Id, id))

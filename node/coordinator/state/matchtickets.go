@@ -100,20 +100,19 @@ func (s *State) issueMatchTicket(t *tickets.Ticket) game.Code {
 func (s *State) checkMatchLimits(seats []*coordpb.MatchSeat) game.Code {
 	limits, asked := s.config.Settings(), make(map[uint64]int)
 	most := int(limits.GetMaxOriginMatches())
+	free := s.capacity.FreeMatches() - s.matchTickets.WaitingPrivate() // each of those is about to be a match
 	for _, seat := range seats {
 		p, origin := s.players.Get(game.PlayerID(seat.Player)), seat.Origin
-		asked[origin]++
-		held := s.matches.SeatsFrom(origin) + s.matchTickets.SeatsFrom(origin) + s.challenges.SeatsFrom(origin)
+		records.CountOrigin(asked, origin, 1)
 		switch {
 		case !s.admits(p.ID):
 			return wirepb.Code_MAINTENANCE
 		case p.Held() >= game.MaxMatches:
 			return wirepb.Code_MATCHES_FULL
-		case origin != 0 && most > 0 && held+asked[origin] > most:
+		case origin != 0 && most > 0 && s.seatsFrom(origin)+asked[origin] > most, s.crowdsMatches(origin, asked, free):
 			return wirepb.Code_MATCHES_ADDRESS_FULL
 		}
 	}
-	free := s.capacity.FreeMatches() - s.matchTickets.WaitingPrivate() // each of those is about to be a match
 	if free <= 0 || s.capacity.ShardsFull() || s.matchTickets.Len() >= int(limits.GetMaxTickets()) {
 		return wirepb.Code_MATCHES_CLUSTER_FULL
 	}

@@ -48,7 +48,7 @@ func (s *State) join(j *coordpb.Join) players.Answer {
 			return players.Answer{Code: code}
 		}
 		t := &tickets.Ticket{Players: []game.PlayerID{p.ID}, Rating: j.GetRating(), Key: key}
-		if s.queuesFull(t) || s.players.OriginFull(p) {
+		if s.queuesFull(t) || s.players.OriginFull(p) || s.crowdsLive(p) {
 			return players.Answer{Code: wirepb.Code_QUEUE_FULL}
 		}
 		if j.Rating == nil {

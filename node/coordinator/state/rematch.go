@@ -67,8 +67,28 @@ func (s *State) privateRoomOf(p *players.Player, table game.TableID) *rooms.Room
 	return r
 }
 
-// offerRematch notifies the other players of a player's last table, once. Those that have come to its rematch see the room instead.
-func (s *State) offerRematch(p *players.Player, e *Effects) {
+// RematchPlayers returns the other players of a table, if it was the player's last and allows a rematch.
+func (s *State) RematchPlayers(id game.PlayerID, table game.TableID) (others []game.PlayerID) {
+	p := s.players.Get(id)
+	if p == nil || p.Played.Table != table {
+		return nil
+	}
+	for _, other := range p.Played.Lineup.GetPlayers() {
+		if other != 0 && other != uint64(id) {
+			others = append(others, game.PlayerID(other))
+		}
+	}
+	return others
+}
+
+// hasAvoided reports whether a block stands between the player that asks for a rematch and a member of a room, which may be nil.
+func hasAvoided(r *rooms.Room, a *coordpb.RoomAct) bool {
+	return r != nil && r.Has(func(m rooms.Member) bool { return slices.Contains(a.GetAvoids(), uint64(m.Player)) })
+}
+
+// offerRematch notifies the other players of a player's last table, once, unless a block stands between them. Those that have come to
+// its rematch see the room instead.
+func (s *State) offerRematch(p *players.Player, a *coordpb.RoomAct, e *Effects) {
 	last, r := p.Played, p.Room
 	if last.Lineup == nil || last.Offered {
 		return
@@ -77,7 +97,7 @@ func (s *State) offerRematch(p *players.Player, e *Effects) {
 	o := offer{news: &wirepb.RematchOffered{Table: uint64(last.Table), By: &wirepb.Person{Player: uint64(p.ID), Name: p.Name}}}
 	for _, id := range last.Lineup.Players {
 		other := s.players.Get(game.PlayerID(id))
-		if other == nil || other == p || other.Played.Table != last.Table || r.Kicked(other.ID) {
+		if other == nil || other == p || other.Played.Table != last.Table || r.Kicked(other.ID) || slices.Contains(a.GetAvoids(), id) {
 			continue
 		}
 		if other.Room != r || r.RematchOf() != last.Table {

@@ -73,10 +73,13 @@ func (s *State) roomChanged(r *rooms.Room, e *Effects) {
 func (s *State) enterRoom(p *players.Player, a *coordpb.RoomAct, e *Effects) game.Code {
 	rematch := game.TableID(a.GetRematch())
 	r := s.privateRoomOf(p, rematch)
+	if r != p.Room && hasAvoided(r, a) {
+		r = nil
+	}
 	play, code := s.config.Complete(a.GetCreate())
 	switch {
 	case r != nil && r == p.Room:
-		s.offerRematch(p, e)
+		s.offerRematch(p, a, e)
 		return wirepb.Code_OK
 	case p.Room != nil:
 		return wirepb.Code_IN_ROOM
@@ -102,7 +105,7 @@ func (s *State) enterRoom(p *players.Player, a *coordpb.RoomAct, e *Effects) gam
 			return wirepb.Code_NOT_FOUND
 		}
 		r = s.rooms.Rematch(rematch)
-		if r != nil && r.Kicked(p.ID) { // the others still meet there, so this player gets an ordinary room
+		if excluded := hasAvoided(r, a) || r != nil && r.Kicked(p.ID); excluded { // the others still meet there, so this player gets an ordinary room
 			r, rematch = nil, 0
 		}
 	}
@@ -112,7 +115,7 @@ func (s *State) enterRoom(p *players.Player, a *coordpb.RoomAct, e *Effects) gam
 	switch {
 	case play.GetOpen() && !p.OpenTables:
 		return wirepb.Code_VERSION_UNSUPPORTED
-	case r == nil && s.rooms.Full():
+	case r == nil && s.rooms.Full(), r == nil && s.players.Crowds(p, s.rooms.Len(), s.config.Settings().GetMaxRooms()):
 		return wirepb.Code_QUEUE_FULL
 	case r == nil:
 		r = s.rooms.Draft(play, a.GetRandom())
@@ -132,7 +135,7 @@ func (s *State) enterRoom(p *players.Player, a *coordpb.RoomAct, e *Effects) gam
 		r.KeepTeam(p.ID, p.Played.Seat)
 	}
 	if rematch != 0 {
-		s.offerRematch(p, e)
+		s.offerRematch(p, a, e)
 	}
 	s.sit(p, e) // a member without a seat can try room.sit later
 	s.roomChanged(r, e)
@@ -267,7 +270,7 @@ func (s *State) startRoom(r *rooms.Room, purses []*coordpb.Purse) game.Code {
 		return wirepb.Code_ROOM_FULL
 	case t.Play != nil && t.Bots() > 0 && !play.GetBots() && !play.GetOpen():
 		return wirepb.Code_ROOM_UNREADY
-	case !s.topology.Playable(play.GetGame()) || s.queuesFull(t):
+	case !s.topology.Playable(play.GetGame()) || s.queuesFull(t) || s.crowdsLive(s.players.Get(r.Host())):
 		return wirepb.Code_QUEUE_FULL
 	}
 	t.Rating = tickets.PartyRating(t.Players, purses, s.config.DefaultRating())

@@ -154,6 +154,10 @@ func (s *State) command(c *coordpb.Command, r *Result, e *Effects) {
 		*r = s.challengeAct(c.Challenge, e)
 	case *coordpb.Command_ChallengeUpkeep:
 		s.challengeUpkeep(c.ChallengeUpkeep, e)
+	case *coordpb.Command_Block:
+		s.block(c.Block, e)
+	case *coordpb.Command_WithdrawChallenges:
+		r.Ticket = uint64(s.withdrawChallenges(c.WithdrawChallenges, e)) // see Result.Withdrawn
 	case *coordpb.Command_Restore:
 		r.Code = s.restoreMatch(c.Restore, e)
 	case *coordpb.Command_Transfer:

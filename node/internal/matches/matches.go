@@ -107,7 +107,8 @@ func (s *Service) List(_ string, req *linkpb.Request, reply func(*linkpb.Respons
 			s.markUnread(ctx, player, all)
 		}
 		return &wirepb.MatchListReply{
-			Matches: all, Tickets: bound.GetTickets(), Challenges: bound.GetChallenges(), ResultsUnavailable: err != nil, RestoredUnixMs: s.restoredTo(player),
+			Matches: all, Tickets: bound.GetTickets(), Challenges: bound.GetChallenges(), EndedChallenges: bound.GetEndedChallenges(),
+			ResultsUnavailable: err != nil, RestoredUnixMs: s.restoredTo(player),
 		}, nil
 	})
 }

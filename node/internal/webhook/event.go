@@ -111,7 +111,7 @@ func placesOf(totals []int64) []int {
 	return places
 }
 
-// turn is the data of a turn.started event.
+// turn is the data of a turn.started or draw.offered event.
 type turn struct {
 	Table    game.TableID  `json:"table,string"` // the match id
 	Key      string        `json:"idempotency_key,omitempty"`
@@ -123,9 +123,25 @@ type turn struct {
 	Issuer   string        `json:"issuer,omitempty"`
 	Subject  string        `json:"subject,omitempty"`
 	ObjectID string        `json:"oid,omitempty"`
-	Deadline time.Time     `json:"deadline"`
+	Deadline time.Time     `json:"deadline,omitzero"`   // of a turn
+	By       game.PlayerID `json:"by,string,omitempty"` // of a draw offer
 
 	Generation uint64 `json:"generation,omitempty"`
+}
+
+func turnOf(e game.Webhook, users subjects) turn {
+	r := e.Result
+	id := r.Players[0]
+	data := turn{
+		Table: e.Table, Key: r.BackendKey, Game: r.Game, Queue: r.Queue, Hand: r.Hand, Seat: r.Seat,
+		Player: id, Issuer: users[id].Issuer, Subject: users[id].Subject, ObjectID: users[id].ObjectID, Generation: e.Generation,
+	}
+	if e.Type == game.DrawOffered {
+		data.By = r.Players[1]
+	} else {
+		data.Deadline = time.UnixMilli(r.DeadlineMs).UTC()
+	}
+	return data
 }
 
 // restored is the data of a cluster.restored event.
@@ -161,13 +177,8 @@ func messageOf(e game.Webhook, users subjects) Message {
 	if e.Result.Challenge != nil {
 		return Message{Type: e.Type, Timestamp: e.Created, Data: challengeOf(e, users)}
 	}
-	if r := e.Result; e.Type == game.TurnStarted {
-		id := r.Players[0]
-		return Message{Type: e.Type, Timestamp: e.Created, Data: turn{
-			Table: e.Table, Key: r.BackendKey, Game: r.Game, Queue: r.Queue, Hand: r.Hand, Seat: r.Seat,
-			Player: id, Issuer: users[id].Issuer, Subject: users[id].Subject, ObjectID: users[id].ObjectID, Deadline: time.UnixMilli(r.DeadlineMs).UTC(),
-			Generation: e.Generation,
-		}}
+	if e.Type == game.TurnStarted || e.Type == game.DrawOffered {
+		return Message{Type: e.Type, Timestamp: e.Created, Data: turnOf(e, users)}
 	}
 	return Message{Type: e.Type, Timestamp: e.Created, Data: ResultOf(e, users)}
 }

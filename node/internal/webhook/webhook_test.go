@@ -55,6 +55,11 @@ func TestTurnEvent(t *testing.T) {
 	if err != nil || string(got) != want {
 		t.Errorf("%s, %v", got, err)
 	}
+	e.Type, e.Result.Players = game.DrawOffered, []game.PlayerID{7, 8}
+	got, err = json.Marshal(messageOf(e, nil).Data)
+	if want := `{"table":"1152921504606846976","idempotency_key":"k","game":"gomoku","queue":"q","hand":1,"seat":0,"player":"7","by":"8"}`; err != nil || string(got) != want {
+		t.Errorf("%s, %v", got, err)
+	}
 }
 
 // world is an outbox and a receiver in memory.

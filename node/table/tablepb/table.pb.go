@@ -4819,7 +4819,8 @@ type TurnStart struct {
 	Seat          uint32                 `protobuf:"varint,2,opt,name=seat,proto3" json:"seat,omitempty"`
 	Prompt        uint64                 `protobuf:"varint,3,opt,name=prompt,proto3" json:"prompt,omitempty"`
 	Hand          uint32                 `protobuf:"varint,4,opt,name=hand,proto3" json:"hand,omitempty"`
-	DueMs         uint64                 `protobuf:"varint,5,opt,name=due_ms,json=dueMs,proto3" json:"due_ms,omitempty"` // log time
+	DueMs         uint64                 `protobuf:"varint,5,opt,name=due_ms,json=dueMs,proto3" json:"due_ms,omitempty"`               // log time
+	OfferedBy     uint64                 `protobuf:"varint,180,opt,name=offered_by,json=offeredBy,proto3" json:"offered_by,omitempty"` // level 13: it is no prompt but this player's draw offer, and prompt numbers the event
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4885,6 +4886,13 @@ func (x *TurnStart) GetHand() uint32 {
 func (x *TurnStart) GetDueMs() uint64 {
 	if x != nil {
 		return x.DueMs
+	}
+	return 0
+}
+
+func (x *TurnStart) GetOfferedBy() uint64 {
+	if x != nil {
+		return x.OfferedBy
 	}
 	return 0
 }
@@ -6270,13 +6278,15 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\bprevious\x18\xa0\x01 \x01(\v2\x19.teahouse.v1.PreviousHandR\bprevious\x12\x17\n" +
 	"\x06behind\x18\xa1\x01 \x01(\rR\x06behind\x12\x1c\n" +
 	"\ttimed_out\x18\xa2\x01 \x01(\rR\btimedOut\x12\x1b\n" +
-	"\bexpelled\x18\xa3\x01 \x01(\rR\bexpelled\"|\n" +
+	"\bexpelled\x18\xa3\x01 \x01(\rR\bexpelled\"\x9c\x01\n" +
 	"\tTurnStart\x12\x18\n" +
 	"\achanges\x18\x01 \x01(\x04R\achanges\x12\x12\n" +
 	"\x04seat\x18\x02 \x01(\rR\x04seat\x12\x16\n" +
 	"\x06prompt\x18\x03 \x01(\x04R\x06prompt\x12\x12\n" +
 	"\x04hand\x18\x04 \x01(\rR\x04hand\x12\x15\n" +
-	"\x06due_ms\x18\x05 \x01(\x04R\x05dueMs\"g\n" +
+	"\x06due_ms\x18\x05 \x01(\x04R\x05dueMs\x12\x1e\n" +
+	"\n" +
+	"offered_by\x18\xb4\x01 \x01(\x04R\tofferedBy\"g\n" +
 	"\x06Period\x12\x16\n" +
 	"\x06serial\x18\x01 \x01(\rR\x06serial\x12.\n" +
 	"\x05timer\x18\x02 \x01(\v2\x18.teahouse.table.v1.TimerR\x05timer\x12\x15\n" +

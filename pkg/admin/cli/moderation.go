@@ -22,7 +22,7 @@ import (
 func moderationCommands(t *target) []*cobra.Command {
 	return []*cobra.Command{
 		searchCommand(t), showPlayerCommand(t), reportsCommand(t), clipsCommand(t), messagesCommand(t), removeMessagesCommand(t),
-		removeNameCommand(t), deleteAccountCommand(t), announcementsCommand(t), publicChatCommand(t),
+		removeNameCommand(t), deleteAccountCommand(t), announcementsCommand(t), publicChatCommand(t), challengesCommand(t),
 	}
 }
 

@@ -2,6 +2,8 @@ package engine
 
 import (
 	"cmp"
+	"slices"
+	"sync"
 
 	"google.golang.org/protobuf/proto"
 
@@ -83,10 +85,15 @@ func (e *Engine) Join(req *wirepb.JoinRequest, done func(ticket uint64, err erro
 	})
 }
 
-// CancelTicket gives the ticket back. AT_TABLE means that it had already matched: see Bound.
+// CancelTicket gives a ticket back; see client.Client.Cancel. AT_TABLE means that it had already matched: see Bound.
 func (e *Engine) CancelTicket(ticket uint64, done func(error)) *Request {
 	reply := &wirepb.CancelReply{}
-	build := func(n uint64) proto.Message { return &wirepb.CancelRequest{Number: n, Ticket: ticket} }
+	var joins []*Request
+	if ticket == 0 {
+		joins = e.queue.lane.withdrawJoins()
+	}
+	chosen := sync.OnceValue(func() uint64 { return cmp.Or(ticket, e.queue.ticket) }) // a retry must not differ
+	build := func(n uint64) proto.Message { return &wirepb.CancelRequest{Number: n, Ticket: chosen()} }
 	return e.queueCommand("queue.cancel", build, reply, func(doubt bool, err error) {
 		code := game.CodeOf(err, wirepb.Code_OK)
 		switch {
@@ -95,7 +102,8 @@ func (e *Engine) CancelTicket(ticket uint64, done func(error)) *Request {
 		case err == nil || code == wirepb.Code_NO_TICKET:
 			e.queue.ticket = 0
 		}
-		if doubt && code == wirepb.Code_NO_TICKET {
+		stopped := doubt || slices.ContainsFunc(joins, func(r *Request) bool { return r.withdrawn })
+		if stopped && code == wirepb.Code_NO_TICKET {
 			err = nil
 		}
 		e.later(func() { done(err) })

@@ -35,6 +35,9 @@ type Request struct {
 	unknown bool // an attempt may have taken effect
 	sent    bool // at least once
 	try     int
+
+	withdrawing bool
+	withdrawn   bool // it has ended without effect after withdraw
 }
 
 // oftenPause is the least pause after an answer TOO_OFTEN.
@@ -104,6 +107,9 @@ func (r *Request) answered(reply *wirepb.Reply, err error) {
 	if r.open != nil {
 		r.open(err)
 	}
+	if r.endIfWithdrawn() {
+		return
+	}
 	r.e.stats.Resends++
 	pause := min(5*time.Millisecond<<min(r.try, 10), 500*time.Millisecond)
 	r.try++
@@ -127,6 +133,30 @@ func (r *Request) end(err error) {
 	r.leave()
 	r.done(err)
 	r.pass()
+}
+
+// withdrawJoins ends the lane's joins with NO_TICKET as soon as each is known to have had no effect, and returns them. It asks the
+// gateway to answer one that waits for admission.
+func (l *lane) withdrawJoins() (joins []*Request) {
+	for _, r := range slices.Backward(slices.Clone(l.queue)) { // the last first, or the end of one would send the next
+		if r.method != wirepb.MethodQueueJoin && r.method != wirepb.MethodRoomStart {
+			continue
+		}
+		joins, r.withdrawing = append(joins, r), true
+		if r.flying {
+			r.e.Call(wirepb.MethodQueueWithdraw, 0, nil, nil, func(error) {})
+		}
+		r.endIfWithdrawn()
+	}
+	return joins
+}
+
+func (r *Request) endIfWithdrawn() bool {
+	r.withdrawn = r.withdrawing && !r.flying && !r.unknown
+	if r.withdrawn {
+		r.end(game.Errorf(wirepb.Code_NO_TICKET, "%s was canceled before it had a ticket", r.method))
+	}
+	return r.withdrawn
 }
 
 // Cancel gives the request up unless it has ended: it may still take effect without anyone learning

@@ -78,12 +78,13 @@ func (x *PlayerMatches) GetIds() []uint64 {
 }
 
 type PlayerMatchesReply struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Matches       []*wirepb.Match        `protobuf:"bytes,1,rep,name=matches,proto3" json:"matches,omitempty"` // only id and table
-	Tickets       []*wirepb.MatchTicket  `protobuf:"bytes,2,rep,name=tickets,proto3" json:"tickets,omitempty"`
-	Challenges    []*wirepb.Challenge    `protobuf:"bytes,3,rep,name=challenges,proto3" json:"challenges,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state           protoimpl.MessageState `protogen:"open.v1"`
+	Matches         []*wirepb.Match        `protobuf:"bytes,1,rep,name=matches,proto3" json:"matches,omitempty"` // only id and table
+	Tickets         []*wirepb.MatchTicket  `protobuf:"bytes,2,rep,name=tickets,proto3" json:"tickets,omitempty"`
+	Challenges      []*wirepb.Challenge    `protobuf:"bytes,3,rep,name=challenges,proto3" json:"challenges,omitempty"`
+	EndedChallenges []*wirepb.Challenge    `protobuf:"bytes,4,rep,name=ended_challenges,json=endedChallenges,proto3" json:"ended_challenges,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *PlayerMatchesReply) Reset() {
@@ -137,6 +138,225 @@ func (x *PlayerMatchesReply) GetChallenges() []*wirepb.Challenge {
 	return nil
 }
 
+func (x *PlayerMatchesReply) GetEndedChallenges() []*wirepb.Challenge {
+	if x != nil {
+		return x.EndedChallenges
+	}
+	return nil
+}
+
+// Block is cluster.block, from level 13 on: Request.player has blocked another player, and the database has that. It is idempotent.
+type Block struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Other         uint64                 `protobuf:"varint,1,opt,name=other,proto3" json:"other,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Block) Reset() {
+	*x = Block{}
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Block) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Block) ProtoMessage() {}
+
+func (x *Block) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Block.ProtoReflect.Descriptor instead.
+func (*Block) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Block) GetOther() uint64 {
+	if x != nil {
+		return x.Other
+	}
+	return 0
+}
+
+// ChallengeFilter is cluster.challenges and cluster.withdraw-challenges. It selects the waiting challenges that meet all fields
+// that are set. A withdrawal needs at least one field, and level 13.
+type ChallengeFilter struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
+	Challenger    uint64                 `protobuf:"varint,2,opt,name=challenger,proto3" json:"challenger,omitempty"`
+	Network       uint64                 `protobuf:"fixed64,3,opt,name=network,proto3" json:"network,omitempty"` // as in ChallengesReply
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ChallengeFilter) Reset() {
+	*x = ChallengeFilter{}
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ChallengeFilter) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ChallengeFilter) ProtoMessage() {}
+
+func (x *ChallengeFilter) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ChallengeFilter.ProtoReflect.Descriptor instead.
+func (*ChallengeFilter) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *ChallengeFilter) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *ChallengeFilter) GetChallenger() uint64 {
+	if x != nil {
+		return x.Challenger
+	}
+	return 0
+}
+
+func (x *ChallengeFilter) GetNetwork() uint64 {
+	if x != nil {
+		return x.Network
+	}
+	return 0
+}
+
+// ChallengesReply describes the challenges that are selected.
+type ChallengesReply struct {
+	state         protoimpl.MessageState     `protogen:"open.v1"`
+	Total         uint32                     `protobuf:"varint,1,opt,name=total,proto3" json:"total,omitempty"`
+	Challenges    []*wirepb.Challenge        `protobuf:"bytes,2,rep,name=challenges,proto3" json:"challenges,omitempty"` // the newest 100, without links and rules
+	Networks      []*ChallengesReply_Network `protobuf:"bytes,3,rep,name=networks,proto3" json:"networks,omitempty"`     // the 10 with the most challenges
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ChallengesReply) Reset() {
+	*x = ChallengesReply{}
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ChallengesReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ChallengesReply) ProtoMessage() {}
+
+func (x *ChallengesReply) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ChallengesReply.ProtoReflect.Descriptor instead.
+func (*ChallengesReply) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *ChallengesReply) GetTotal() uint32 {
+	if x != nil {
+		return x.Total
+	}
+	return 0
+}
+
+func (x *ChallengesReply) GetChallenges() []*wirepb.Challenge {
+	if x != nil {
+		return x.Challenges
+	}
+	return nil
+}
+
+func (x *ChallengesReply) GetNetworks() []*ChallengesReply_Network {
+	if x != nil {
+		return x.Networks
+	}
+	return nil
+}
+
+type WithdrawChallengesReply struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Withdrawn     uint32                 `protobuf:"varint,1,opt,name=withdrawn,proto3" json:"withdrawn,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *WithdrawChallengesReply) Reset() {
+	*x = WithdrawChallengesReply{}
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *WithdrawChallengesReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*WithdrawChallengesReply) ProtoMessage() {}
+
+func (x *WithdrawChallengesReply) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use WithdrawChallengesReply.ProtoReflect.Descriptor instead.
+func (*WithdrawChallengesReply) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *WithdrawChallengesReply) GetWithdrawn() uint32 {
+	if x != nil {
+		return x.Withdrawn
+	}
+	return 0
+}
+
 // ReadMatches is cluster.read-matches: it asks a shard's leader about a player's tables, without a log entry.
 type ReadMatches struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -149,7 +369,7 @@ type ReadMatches struct {
 
 func (x *ReadMatches) Reset() {
 	*x = ReadMatches{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[2]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -161,7 +381,7 @@ func (x *ReadMatches) String() string {
 func (*ReadMatches) ProtoMessage() {}
 
 func (x *ReadMatches) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[2]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -174,7 +394,7 @@ func (x *ReadMatches) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadMatches.ProtoReflect.Descriptor instead.
 func (*ReadMatches) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{2}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *ReadMatches) GetPlayer() uint64 {
@@ -208,7 +428,7 @@ type ReadMatchesReply struct {
 
 func (x *ReadMatchesReply) Reset() {
 	*x = ReadMatchesReply{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[3]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -220,7 +440,7 @@ func (x *ReadMatchesReply) String() string {
 func (*ReadMatchesReply) ProtoMessage() {}
 
 func (x *ReadMatchesReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[3]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -233,7 +453,7 @@ func (x *ReadMatchesReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadMatchesReply.ProtoReflect.Descriptor instead.
 func (*ReadMatchesReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{3}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ReadMatchesReply) GetMatches() []*wirepb.Match {
@@ -262,7 +482,7 @@ type Audience struct {
 
 func (x *Audience) Reset() {
 	*x = Audience{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[4]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -274,7 +494,7 @@ func (x *Audience) String() string {
 func (*Audience) ProtoMessage() {}
 
 func (x *Audience) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[4]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -287,7 +507,7 @@ func (x *Audience) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Audience.ProtoReflect.Descriptor instead.
 func (*Audience) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{4}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Audience) GetMatch() uint64 {
@@ -326,7 +546,7 @@ type Forfeit struct {
 
 func (x *Forfeit) Reset() {
 	*x = Forfeit{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[5]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -338,7 +558,7 @@ func (x *Forfeit) String() string {
 func (*Forfeit) ProtoMessage() {}
 
 func (x *Forfeit) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[5]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -351,7 +571,7 @@ func (x *Forfeit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Forfeit.ProtoReflect.Descriptor instead.
 func (*Forfeit) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{5}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Forfeit) GetPlayer() uint64 {
@@ -401,7 +621,7 @@ type Regroup struct {
 
 func (x *Regroup) Reset() {
 	*x = Regroup{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[6]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -413,7 +633,7 @@ func (x *Regroup) String() string {
 func (*Regroup) ProtoMessage() {}
 
 func (x *Regroup) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[6]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -426,7 +646,7 @@ func (x *Regroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Regroup.ProtoReflect.Descriptor instead.
 func (*Regroup) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{6}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Regroup) GetRevision() uint64 {
@@ -459,7 +679,7 @@ type ForfeitReply struct {
 
 func (x *ForfeitReply) Reset() {
 	*x = ForfeitReply{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[7]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -471,7 +691,7 @@ func (x *ForfeitReply) String() string {
 func (*ForfeitReply) ProtoMessage() {}
 
 func (x *ForfeitReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[7]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -484,7 +704,7 @@ func (x *ForfeitReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForfeitReply.ProtoReflect.Descriptor instead.
 func (*ForfeitReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{7}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ForfeitReply) GetKept() bool {
@@ -513,7 +733,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[8]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -525,7 +745,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[8]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -538,7 +758,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{8}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Transfer) GetNumber() uint64 {
@@ -644,7 +864,7 @@ type TransferReply struct {
 
 func (x *TransferReply) Reset() {
 	*x = TransferReply{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[9]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -656,7 +876,7 @@ func (x *TransferReply) String() string {
 func (*TransferReply) ProtoMessage() {}
 
 func (x *TransferReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[9]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -669,7 +889,7 @@ func (x *TransferReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferReply.ProtoReflect.Descriptor instead.
 func (*TransferReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{9}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *TransferReply) GetTables() []uint64 {
@@ -699,7 +919,7 @@ type Cargo struct {
 
 func (x *Cargo) Reset() {
 	*x = Cargo{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[10]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -711,7 +931,7 @@ func (x *Cargo) String() string {
 func (*Cargo) ProtoMessage() {}
 
 func (x *Cargo) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[10]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -724,7 +944,7 @@ func (x *Cargo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cargo.ProtoReflect.Descriptor instead.
 func (*Cargo) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{10}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Cargo) GetOffset() uint64 {
@@ -768,7 +988,7 @@ type MatchClocks struct {
 
 func (x *MatchClocks) Reset() {
 	*x = MatchClocks{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[11]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -780,7 +1000,7 @@ func (x *MatchClocks) String() string {
 func (*MatchClocks) ProtoMessage() {}
 
 func (x *MatchClocks) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[11]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -793,7 +1013,7 @@ func (x *MatchClocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchClocks.ProtoReflect.Descriptor instead.
 func (*MatchClocks) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{11}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *MatchClocks) GetRevision() uint64 {
@@ -828,7 +1048,7 @@ type SetMatchClocks struct {
 
 func (x *SetMatchClocks) Reset() {
 	*x = SetMatchClocks{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[12]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -840,7 +1060,7 @@ func (x *SetMatchClocks) String() string {
 func (*SetMatchClocks) ProtoMessage() {}
 
 func (x *SetMatchClocks) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[12]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -853,7 +1073,7 @@ func (x *SetMatchClocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMatchClocks.ProtoReflect.Descriptor instead.
 func (*SetMatchClocks) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{12}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *SetMatchClocks) GetPaused() bool {
@@ -880,7 +1100,7 @@ type SetMatchClocksReply struct {
 
 func (x *SetMatchClocksReply) Reset() {
 	*x = SetMatchClocksReply{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[13]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -892,7 +1112,7 @@ func (x *SetMatchClocksReply) String() string {
 func (*SetMatchClocksReply) ProtoMessage() {}
 
 func (x *SetMatchClocksReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[13]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -905,7 +1125,7 @@ func (x *SetMatchClocksReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMatchClocksReply.ProtoReflect.Descriptor instead.
 func (*SetMatchClocksReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{13}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *SetMatchClocksReply) GetPaused() bool {
@@ -920,6 +1140,58 @@ func (x *SetMatchClocksReply) GetUnreachableShards() []uint32 {
 		return x.UnreachableShards
 	}
 	return nil
+}
+
+type ChallengesReply_Network struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Network       uint64                 `protobuf:"fixed64,1,opt,name=network,proto3" json:"network,omitempty"` // stands for the IPv4 address or IPv6 /48 of challengers; 0 = trusted or unknown
+	Challenges    uint32                 `protobuf:"varint,2,opt,name=challenges,proto3" json:"challenges,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ChallengesReply_Network) Reset() {
+	*x = ChallengesReply_Network{}
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ChallengesReply_Network) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ChallengesReply_Network) ProtoMessage() {}
+
+func (x *ChallengesReply_Network) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ChallengesReply_Network.ProtoReflect.Descriptor instead.
+func (*ChallengesReply_Network) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{4, 0}
+}
+
+func (x *ChallengesReply_Network) GetNetwork() uint64 {
+	if x != nil {
+		return x.Network
+	}
+	return 0
+}
+
+func (x *ChallengesReply_Network) GetChallenges() uint32 {
+	if x != nil {
+		return x.Challenges
+	}
+	return 0
 }
 
 type Audience_Listener struct {
@@ -937,7 +1209,7 @@ type Audience_Listener struct {
 
 func (x *Audience_Listener) Reset() {
 	*x = Audience_Listener{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[14]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -949,7 +1221,7 @@ func (x *Audience_Listener) String() string {
 func (*Audience_Listener) ProtoMessage() {}
 
 func (x *Audience_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[14]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -962,7 +1234,7 @@ func (x *Audience_Listener) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Audience_Listener.ProtoReflect.Descriptor instead.
 func (*Audience_Listener) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{4, 0}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{8, 0}
 }
 
 func (x *Audience_Listener) GetPlayer() uint64 {
@@ -1016,7 +1288,7 @@ type Transfer_Moved struct {
 
 func (x *Transfer_Moved) Reset() {
 	*x = Transfer_Moved{}
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[15]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1028,7 +1300,7 @@ func (x *Transfer_Moved) String() string {
 func (*Transfer_Moved) ProtoMessage() {}
 
 func (x *Transfer_Moved) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[15]
+	mi := &file_pkg_link_linkpb_correspondence_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1041,7 +1313,7 @@ func (x *Transfer_Moved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer_Moved.ProtoReflect.Descriptor instead.
 func (*Transfer_Moved) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{8, 0}
+	return file_pkg_link_linkpb_correspondence_proto_rawDescGZIP(), []int{12, 0}
 }
 
 func (x *Transfer_Moved) GetTables() []uint64 {
@@ -1058,13 +1330,35 @@ const file_pkg_link_linkpb_correspondence_proto_rawDesc = "" +
 	"$pkg/link/linkpb/correspondence.proto\x12\x10teahouse.link.v1\x1a\x1fpkg/wire/wirepb/challenge.proto\x1a$pkg/wire/wirepb/correspondence.proto\":\n" +
 	"\rPlayerMatches\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x11\n" +
-	"\x03ids\x18\xa0\x01 \x03(\x04R\x03ids\"\xae\x01\n" +
+	"\x03ids\x18\xa0\x01 \x03(\x04R\x03ids\"\xf1\x01\n" +
 	"\x12PlayerMatchesReply\x12,\n" +
 	"\amatches\x18\x01 \x03(\v2\x12.teahouse.v1.MatchR\amatches\x122\n" +
 	"\atickets\x18\x02 \x03(\v2\x18.teahouse.v1.MatchTicketR\atickets\x126\n" +
 	"\n" +
 	"challenges\x18\x03 \x03(\v2\x16.teahouse.v1.ChallengeR\n" +
-	"challenges\"Y\n" +
+	"challenges\x12A\n" +
+	"\x10ended_challenges\x18\x04 \x03(\v2\x16.teahouse.v1.ChallengeR\x0fendedChallenges\"\x1d\n" +
+	"\x05Block\x12\x14\n" +
+	"\x05other\x18\x01 \x01(\x04R\x05other\"[\n" +
+	"\x0fChallengeFilter\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x1e\n" +
+	"\n" +
+	"challenger\x18\x02 \x01(\x04R\n" +
+	"challenger\x12\x18\n" +
+	"\anetwork\x18\x03 \x01(\x06R\anetwork\"\xeb\x01\n" +
+	"\x0fChallengesReply\x12\x14\n" +
+	"\x05total\x18\x01 \x01(\rR\x05total\x126\n" +
+	"\n" +
+	"challenges\x18\x02 \x03(\v2\x16.teahouse.v1.ChallengeR\n" +
+	"challenges\x12E\n" +
+	"\bnetworks\x18\x03 \x03(\v2).teahouse.link.v1.ChallengesReply.NetworkR\bnetworks\x1aC\n" +
+	"\aNetwork\x12\x18\n" +
+	"\anetwork\x18\x01 \x01(\x06R\anetwork\x12\x1e\n" +
+	"\n" +
+	"challenges\x18\x02 \x01(\rR\n" +
+	"challenges\"7\n" +
+	"\x17WithdrawChallengesReply\x12\x1c\n" +
+	"\twithdrawn\x18\x01 \x01(\rR\twithdrawn\"Y\n" +
 	"\vReadMatches\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
 	"\x06tables\x18\x02 \x03(\x04R\x06tables\x12\x1a\n" +
@@ -1137,44 +1431,52 @@ func file_pkg_link_linkpb_correspondence_proto_rawDescGZIP() []byte {
 	return file_pkg_link_linkpb_correspondence_proto_rawDescData
 }
 
-var file_pkg_link_linkpb_correspondence_proto_msgTypes = make([]protoimpl.MessageInfo, 16)
+var file_pkg_link_linkpb_correspondence_proto_msgTypes = make([]protoimpl.MessageInfo, 21)
 var file_pkg_link_linkpb_correspondence_proto_goTypes = []any{
-	(*PlayerMatches)(nil),       // 0: teahouse.link.v1.PlayerMatches
-	(*PlayerMatchesReply)(nil),  // 1: teahouse.link.v1.PlayerMatchesReply
-	(*ReadMatches)(nil),         // 2: teahouse.link.v1.ReadMatches
-	(*ReadMatchesReply)(nil),    // 3: teahouse.link.v1.ReadMatchesReply
-	(*Audience)(nil),            // 4: teahouse.link.v1.Audience
-	(*Forfeit)(nil),             // 5: teahouse.link.v1.Forfeit
-	(*Regroup)(nil),             // 6: teahouse.link.v1.Regroup
-	(*ForfeitReply)(nil),        // 7: teahouse.link.v1.ForfeitReply
-	(*Transfer)(nil),            // 8: teahouse.link.v1.Transfer
-	(*TransferReply)(nil),       // 9: teahouse.link.v1.TransferReply
-	(*Cargo)(nil),               // 10: teahouse.link.v1.Cargo
-	(*MatchClocks)(nil),         // 11: teahouse.link.v1.MatchClocks
-	(*SetMatchClocks)(nil),      // 12: teahouse.link.v1.SetMatchClocks
-	(*SetMatchClocksReply)(nil), // 13: teahouse.link.v1.SetMatchClocksReply
-	(*Audience_Listener)(nil),   // 14: teahouse.link.v1.Audience.Listener
-	(*Transfer_Moved)(nil),      // 15: teahouse.link.v1.Transfer.Moved
-	(*wirepb.Match)(nil),        // 16: teahouse.v1.Match
-	(*wirepb.MatchTicket)(nil),  // 17: teahouse.v1.MatchTicket
-	(*wirepb.Challenge)(nil),    // 18: teahouse.v1.Challenge
+	(*PlayerMatches)(nil),           // 0: teahouse.link.v1.PlayerMatches
+	(*PlayerMatchesReply)(nil),      // 1: teahouse.link.v1.PlayerMatchesReply
+	(*Block)(nil),                   // 2: teahouse.link.v1.Block
+	(*ChallengeFilter)(nil),         // 3: teahouse.link.v1.ChallengeFilter
+	(*ChallengesReply)(nil),         // 4: teahouse.link.v1.ChallengesReply
+	(*WithdrawChallengesReply)(nil), // 5: teahouse.link.v1.WithdrawChallengesReply
+	(*ReadMatches)(nil),             // 6: teahouse.link.v1.ReadMatches
+	(*ReadMatchesReply)(nil),        // 7: teahouse.link.v1.ReadMatchesReply
+	(*Audience)(nil),                // 8: teahouse.link.v1.Audience
+	(*Forfeit)(nil),                 // 9: teahouse.link.v1.Forfeit
+	(*Regroup)(nil),                 // 10: teahouse.link.v1.Regroup
+	(*ForfeitReply)(nil),            // 11: teahouse.link.v1.ForfeitReply
+	(*Transfer)(nil),                // 12: teahouse.link.v1.Transfer
+	(*TransferReply)(nil),           // 13: teahouse.link.v1.TransferReply
+	(*Cargo)(nil),                   // 14: teahouse.link.v1.Cargo
+	(*MatchClocks)(nil),             // 15: teahouse.link.v1.MatchClocks
+	(*SetMatchClocks)(nil),          // 16: teahouse.link.v1.SetMatchClocks
+	(*SetMatchClocksReply)(nil),     // 17: teahouse.link.v1.SetMatchClocksReply
+	(*ChallengesReply_Network)(nil), // 18: teahouse.link.v1.ChallengesReply.Network
+	(*Audience_Listener)(nil),       // 19: teahouse.link.v1.Audience.Listener
+	(*Transfer_Moved)(nil),          // 20: teahouse.link.v1.Transfer.Moved
+	(*wirepb.Match)(nil),            // 21: teahouse.v1.Match
+	(*wirepb.MatchTicket)(nil),      // 22: teahouse.v1.MatchTicket
+	(*wirepb.Challenge)(nil),        // 23: teahouse.v1.Challenge
 }
 var file_pkg_link_linkpb_correspondence_proto_depIdxs = []int32{
-	16, // 0: teahouse.link.v1.PlayerMatchesReply.matches:type_name -> teahouse.v1.Match
-	17, // 1: teahouse.link.v1.PlayerMatchesReply.tickets:type_name -> teahouse.v1.MatchTicket
-	18, // 2: teahouse.link.v1.PlayerMatchesReply.challenges:type_name -> teahouse.v1.Challenge
-	16, // 3: teahouse.link.v1.ReadMatchesReply.matches:type_name -> teahouse.v1.Match
-	4,  // 4: teahouse.link.v1.ReadMatchesReply.audience:type_name -> teahouse.link.v1.Audience
-	14, // 5: teahouse.link.v1.Audience.seats:type_name -> teahouse.link.v1.Audience.Listener
-	6,  // 6: teahouse.link.v1.Forfeit.regroup:type_name -> teahouse.link.v1.Regroup
-	10, // 7: teahouse.link.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
-	15, // 8: teahouse.link.v1.Transfer.finish:type_name -> teahouse.link.v1.Transfer.Moved
-	10, // 9: teahouse.link.v1.TransferReply.cargo:type_name -> teahouse.link.v1.Cargo
-	10, // [10:10] is the sub-list for method output_type
-	10, // [10:10] is the sub-list for method input_type
-	10, // [10:10] is the sub-list for extension type_name
-	10, // [10:10] is the sub-list for extension extendee
-	0,  // [0:10] is the sub-list for field type_name
+	21, // 0: teahouse.link.v1.PlayerMatchesReply.matches:type_name -> teahouse.v1.Match
+	22, // 1: teahouse.link.v1.PlayerMatchesReply.tickets:type_name -> teahouse.v1.MatchTicket
+	23, // 2: teahouse.link.v1.PlayerMatchesReply.challenges:type_name -> teahouse.v1.Challenge
+	23, // 3: teahouse.link.v1.PlayerMatchesReply.ended_challenges:type_name -> teahouse.v1.Challenge
+	23, // 4: teahouse.link.v1.ChallengesReply.challenges:type_name -> teahouse.v1.Challenge
+	18, // 5: teahouse.link.v1.ChallengesReply.networks:type_name -> teahouse.link.v1.ChallengesReply.Network
+	21, // 6: teahouse.link.v1.ReadMatchesReply.matches:type_name -> teahouse.v1.Match
+	8,  // 7: teahouse.link.v1.ReadMatchesReply.audience:type_name -> teahouse.link.v1.Audience
+	19, // 8: teahouse.link.v1.Audience.seats:type_name -> teahouse.link.v1.Audience.Listener
+	10, // 9: teahouse.link.v1.Forfeit.regroup:type_name -> teahouse.link.v1.Regroup
+	14, // 10: teahouse.link.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
+	20, // 11: teahouse.link.v1.Transfer.finish:type_name -> teahouse.link.v1.Transfer.Moved
+	14, // 12: teahouse.link.v1.TransferReply.cargo:type_name -> teahouse.link.v1.Cargo
+	13, // [13:13] is the sub-list for method output_type
+	13, // [13:13] is the sub-list for method input_type
+	13, // [13:13] is the sub-list for extension type_name
+	13, // [13:13] is the sub-list for extension extendee
+	0,  // [0:13] is the sub-list for field type_name
 }
 
 func init() { file_pkg_link_linkpb_correspondence_proto_init() }
@@ -1182,21 +1484,21 @@ func file_pkg_link_linkpb_correspondence_proto_init() {
 	if File_pkg_link_linkpb_correspondence_proto != nil {
 		return
 	}
-	file_pkg_link_linkpb_correspondence_proto_msgTypes[8].OneofWrappers = []any{
+	file_pkg_link_linkpb_correspondence_proto_msgTypes[12].OneofWrappers = []any{
 		(*Transfer_Offer)(nil),
 		(*Transfer_Freeze)(nil),
 		(*Transfer_Read)(nil),
 		(*Transfer_Load)(nil),
 		(*Transfer_Finish)(nil),
 	}
-	file_pkg_link_linkpb_correspondence_proto_msgTypes[12].OneofWrappers = []any{}
+	file_pkg_link_linkpb_correspondence_proto_msgTypes[16].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_link_linkpb_correspondence_proto_rawDesc), len(file_pkg_link_linkpb_correspondence_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   16,
+			NumMessages:   21,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

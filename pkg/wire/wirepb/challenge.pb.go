@@ -85,8 +85,10 @@ type Challenge struct {
 	Rated         bool                   `protobuf:"varint,5,opt,name=rated,proto3" json:"rated,omitempty"`
 	Link          string                 `protobuf:"bytes,6,opt,name=link,proto3" json:"link,omitempty"` // for the challenger: the secret that takes a free seat; the web client shows it at /challenge/LINK
 	ExpiresUnixMs int64                  `protobuf:"varint,7,opt,name=expires_unix_ms,json=expiresUnixMs,proto3" json:"expires_unix_ms,omitempty"`
-	Rematch       uint64                 `protobuf:"varint,8,opt,name=rematch,proto3" json:"rematch,omitempty"` // Match.id of the match that it repeats; 0 = none
-	Match         uint64                 `protobuf:"varint,9,opt,name=match,proto3" json:"match,omitempty"`     // with STARTED: Match.id; 0 = not known yet
+	Rematch       uint64                 `protobuf:"varint,8,opt,name=rematch,proto3" json:"rematch,omitempty"`                                         // Match.id of the match that it repeats; 0 = none
+	Match         uint64                 `protobuf:"varint,9,opt,name=match,proto3" json:"match,omitempty"`                                             // with STARTED: Match.id; 0 = not known yet
+	Outcome       ChallengeChanged_Kind  `protobuf:"varint,10,opt,name=outcome,proto3,enum=teahouse.v1.ChallengeChanged_Kind" json:"outcome,omitempty"` // with ENDED: DECLINED, WITHDRAWN or EXPIRED; unspecified = the match could not start
+	EndedBy       uint64                 `protobuf:"varint,11,opt,name=ended_by,json=endedBy,proto3" json:"ended_by,omitempty"`                         // the player that has declined or withdrawn it; 0 = none, as after an operator's withdrawal
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -180,6 +182,20 @@ func (x *Challenge) GetRematch() uint64 {
 func (x *Challenge) GetMatch() uint64 {
 	if x != nil {
 		return x.Match
+	}
+	return 0
+}
+
+func (x *Challenge) GetOutcome() ChallengeChanged_Kind {
+	if x != nil {
+		return x.Outcome
+	}
+	return ChallengeChanged_KIND_UNSPECIFIED
+}
+
+func (x *Challenge) GetEndedBy() uint64 {
+	if x != nil {
+		return x.EndedBy
 	}
 	return 0
 }
@@ -491,7 +507,7 @@ var File_pkg_wire_wirepb_challenge_proto protoreflect.FileDescriptor
 
 const file_pkg_wire_wirepb_challenge_proto_rawDesc = "" +
 	"\n" +
-	"\x1fpkg/wire/wirepb/challenge.proto\x12\vteahouse.v1\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1apkg/wire/wirepb/room.proto\"\xf3\x02\n" +
+	"\x1fpkg/wire/wirepb/challenge.proto\x12\vteahouse.v1\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1apkg/wire/wirepb/room.proto\x1a\x1bpkg/wire/wirepb/table.proto\"\xcc\x03\n" +
 	"\tChallenge\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x122\n" +
 	"\x05state\x18\x02 \x01(\x0e2\x1c.teahouse.v1.Challenge.StateR\x05state\x120\n" +
@@ -501,7 +517,10 @@ const file_pkg_wire_wirepb_challenge_proto_rawDesc = "" +
 	"\x04link\x18\x06 \x01(\tR\x04link\x12&\n" +
 	"\x0fexpires_unix_ms\x18\a \x01(\x03R\rexpiresUnixMs\x12\x18\n" +
 	"\arematch\x18\b \x01(\x04R\arematch\x12\x14\n" +
-	"\x05match\x18\t \x01(\x04R\x05match\"C\n" +
+	"\x05match\x18\t \x01(\x04R\x05match\x12<\n" +
+	"\aoutcome\x18\n" +
+	" \x01(\x0e2\".teahouse.v1.ChallengeChanged.KindR\aoutcome\x12\x19\n" +
+	"\bended_by\x18\v \x01(\x04R\aendedBy\"C\n" +
 	"\x05State\x12\x15\n" +
 	"\x11STATE_UNSPECIFIED\x10\x00\x12\v\n" +
 	"\aWAITING\x10\x01\x12\v\n" +
@@ -527,7 +546,8 @@ const file_pkg_wire_wirepb_challenge_proto_rawDesc = "" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x12\n" +
 	"\x04link\x18\x02 \x01(\tR\x04link\"F\n" +
 	"\x0eChallengeReply\x124\n" +
-	"\tchallenge\x18\x01 \x01(\v2\x16.teahouse.v1.ChallengeR\tchallenge2\x9d\t\n" +
+	"\tchallenge\x18\x01 \x01(\v2\x16.teahouse.v1.ChallengeR\tchallenge2\xda\n" +
+	"\n" +
 	"\n" +
 	"Challenges\x12\xf6\x01\n" +
 	"\x04Send\x12!.teahouse.v1.ChallengeSendRequest\x1a\x1b.teahouse.v1.ChallengeReply\"\xad\x01\x88\xb5\x18\x03\x92\xb5\x18\x0echallenge.send\xa2\xb5\x18\x87\x01\n" +
@@ -541,7 +561,9 @@ const file_pkg_wire_wirepb_challenge_proto_rawDesc = "" +
 	"\aDecline\x12\x1d.teahouse.v1.ChallengeRequest\x1a\x1b.teahouse.v1.ChallengeReply\"c\x88\xb5\x18\x03\x92\xb5\x18\x11challenge.decline\xa2\xb5\x18=\n" +
 	"\x05\x1a\x85\x01%!\x124If the match has already started, the reply says so.\xb2\xb5\x18\x02\x10\x05\x90\x02\x02\x12\x91\x01\n" +
 	"\bWithdraw\x12\x1d.teahouse.v1.ChallengeRequest\x1a\x1b.teahouse.v1.ChallengeReply\"I\x88\xb5\x18\x03\x92\xb5\x18\x12challenge.withdraw\xa2\xb5\x18\"\n" +
-	"\x05\x1a\x85\x01%!\x12\x19As for challenge.decline.\xb2\xb5\x18\x02\x10\x05\x90\x02\x02B!Z\x1fteahouse/pkg/wire/wirepb;wirepbb\x06proto3"
+	"\x05\x1a\x85\x01%!\x12\x19As for challenge.decline.\xb2\xb5\x18\x02\x10\x05\x90\x02\x02\x12\xba\x01\n" +
+	"\aDismiss\x12\x1d.teahouse.v1.ChallengeRequest\x1a\x1b.teahouse.v1.ChallengeReply\"s\x88\xb5\x18\x03\x92\xb5\x18\x11challenge.dismiss\xa2\xb5\x18M\n" +
+	"\x03\x1a%!\x12FIt has no effect on any other challenge, and its reply describes none.\xb2\xb5\x18\x02\x10\x05\x90\x02\x02B!Z\x1fteahouse/pkg/wire/wirepb;wirepbb\x06proto3"
 
 var (
 	file_pkg_wire_wirepb_challenge_proto_rawDescOnce sync.Once
@@ -566,30 +588,34 @@ var file_pkg_wire_wirepb_challenge_proto_goTypes = []any{
 	(*ChallengeRequest)(nil),     // 5: teahouse.v1.ChallengeRequest
 	(*ChallengeReply)(nil),       // 6: teahouse.v1.ChallengeReply
 	(*RoomPlay)(nil),             // 7: teahouse.v1.RoomPlay
+	(ChallengeChanged_Kind)(0),   // 8: teahouse.v1.ChallengeChanged.Kind
 }
 var file_pkg_wire_wirepb_challenge_proto_depIdxs = []int32{
 	0,  // 0: teahouse.v1.Challenge.state:type_name -> teahouse.v1.Challenge.State
 	2,  // 1: teahouse.v1.Challenge.seats:type_name -> teahouse.v1.ChallengeSeat
 	7,  // 2: teahouse.v1.Challenge.play:type_name -> teahouse.v1.RoomPlay
-	7,  // 3: teahouse.v1.ChallengeSendRequest.play:type_name -> teahouse.v1.RoomPlay
-	1,  // 4: teahouse.v1.ChallengeReply.challenge:type_name -> teahouse.v1.Challenge
-	3,  // 5: teahouse.v1.Challenges.Send:input_type -> teahouse.v1.ChallengeSendRequest
-	4,  // 6: teahouse.v1.Challenges.Rematch:input_type -> teahouse.v1.MatchRematchRequest
-	5,  // 7: teahouse.v1.Challenges.Show:input_type -> teahouse.v1.ChallengeRequest
-	5,  // 8: teahouse.v1.Challenges.Accept:input_type -> teahouse.v1.ChallengeRequest
-	5,  // 9: teahouse.v1.Challenges.Decline:input_type -> teahouse.v1.ChallengeRequest
-	5,  // 10: teahouse.v1.Challenges.Withdraw:input_type -> teahouse.v1.ChallengeRequest
-	6,  // 11: teahouse.v1.Challenges.Send:output_type -> teahouse.v1.ChallengeReply
-	6,  // 12: teahouse.v1.Challenges.Rematch:output_type -> teahouse.v1.ChallengeReply
-	6,  // 13: teahouse.v1.Challenges.Show:output_type -> teahouse.v1.ChallengeReply
-	6,  // 14: teahouse.v1.Challenges.Accept:output_type -> teahouse.v1.ChallengeReply
-	6,  // 15: teahouse.v1.Challenges.Decline:output_type -> teahouse.v1.ChallengeReply
-	6,  // 16: teahouse.v1.Challenges.Withdraw:output_type -> teahouse.v1.ChallengeReply
-	11, // [11:17] is the sub-list for method output_type
-	5,  // [5:11] is the sub-list for method input_type
-	5,  // [5:5] is the sub-list for extension type_name
-	5,  // [5:5] is the sub-list for extension extendee
-	0,  // [0:5] is the sub-list for field type_name
+	8,  // 3: teahouse.v1.Challenge.outcome:type_name -> teahouse.v1.ChallengeChanged.Kind
+	7,  // 4: teahouse.v1.ChallengeSendRequest.play:type_name -> teahouse.v1.RoomPlay
+	1,  // 5: teahouse.v1.ChallengeReply.challenge:type_name -> teahouse.v1.Challenge
+	3,  // 6: teahouse.v1.Challenges.Send:input_type -> teahouse.v1.ChallengeSendRequest
+	4,  // 7: teahouse.v1.Challenges.Rematch:input_type -> teahouse.v1.MatchRematchRequest
+	5,  // 8: teahouse.v1.Challenges.Show:input_type -> teahouse.v1.ChallengeRequest
+	5,  // 9: teahouse.v1.Challenges.Accept:input_type -> teahouse.v1.ChallengeRequest
+	5,  // 10: teahouse.v1.Challenges.Decline:input_type -> teahouse.v1.ChallengeRequest
+	5,  // 11: teahouse.v1.Challenges.Withdraw:input_type -> teahouse.v1.ChallengeRequest
+	5,  // 12: teahouse.v1.Challenges.Dismiss:input_type -> teahouse.v1.ChallengeRequest
+	6,  // 13: teahouse.v1.Challenges.Send:output_type -> teahouse.v1.ChallengeReply
+	6,  // 14: teahouse.v1.Challenges.Rematch:output_type -> teahouse.v1.ChallengeReply
+	6,  // 15: teahouse.v1.Challenges.Show:output_type -> teahouse.v1.ChallengeReply
+	6,  // 16: teahouse.v1.Challenges.Accept:output_type -> teahouse.v1.ChallengeReply
+	6,  // 17: teahouse.v1.Challenges.Decline:output_type -> teahouse.v1.ChallengeReply
+	6,  // 18: teahouse.v1.Challenges.Withdraw:output_type -> teahouse.v1.ChallengeReply
+	6,  // 19: teahouse.v1.Challenges.Dismiss:output_type -> teahouse.v1.ChallengeReply
+	13, // [13:20] is the sub-list for method output_type
+	6,  // [6:13] is the sub-list for method input_type
+	6,  // [6:6] is the sub-list for extension type_name
+	6,  // [6:6] is the sub-list for extension extendee
+	0,  // [0:6] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_challenge_proto_init() }
@@ -599,6 +625,7 @@ func file_pkg_wire_wirepb_challenge_proto_init() {
 	}
 	file_pkg_wire_wirepb_envelope_proto_init()
 	file_pkg_wire_wirepb_room_proto_init()
+	file_pkg_wire_wirepb_table_proto_init()
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{

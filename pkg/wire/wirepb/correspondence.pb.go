@@ -106,8 +106,9 @@ type Match struct {
 	RatingChange *int64   `protobuf:"zigzag64,22,opt,name=rating_change,json=ratingChange,proto3,oneof" json:"rating_change,omitempty"` // as in HandLine
 	// These describe any match.
 	Rated         bool   `protobuf:"varint,23,opt,name=rated,proto3" json:"rated,omitempty"`
-	Unread        uint32 `protobuf:"varint,24,opt,name=unread,proto3" json:"unread,omitempty"`                // chat messages that the player has not read
-	Out           Out    `protobuf:"varint,25,opt,name=out,proto3,enum=teahouse.v1.Out" json:"out,omitempty"` // why the player is out; the others may continue, and the result keeps it
+	Unread        uint32 `protobuf:"varint,24,opt,name=unread,proto3" json:"unread,omitempty"`                              // chat messages that the player has not read
+	Out           Out    `protobuf:"varint,25,opt,name=out,proto3,enum=teahouse.v1.Out" json:"out,omitempty"`               // why the player is out; the others may continue, and the result keeps it
+	DrawOffered   bool   `protobuf:"varint,26,opt,name=draw_offered,json=drawOffered,proto3" json:"draw_offered,omitempty"` // a draw offer waits for the player's answer
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -317,6 +318,13 @@ func (x *Match) GetOut() Out {
 	return Out_OUT_UNSPECIFIED
 }
 
+func (x *Match) GetDrawOffered() bool {
+	if x != nil {
+		return x.DrawOffered
+	}
+	return false
+}
+
 // MatchTicket is a place in a correspondence queue.
 type MatchTicket struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -446,8 +454,11 @@ type MatchListReply struct {
 	// For 14 days after a restore: the time to which the server went back. Matches, results and accounts from after it are lost.
 	RestoredUnixMs int64        `protobuf:"varint,4,opt,name=restored_unix_ms,json=restoredUnixMs,proto3" json:"restored_unix_ms,omitempty"`
 	Challenges     []*Challenge `protobuf:"bytes,5,rep,name=challenges,proto3" json:"challenges,omitempty"` // that wait, newest first
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// The newest 32 that have expired, or that the player had sent or accepted and another has ended. Each stays until
+	// challenge.dismiss, or for 14 days after its expires_unix_ms. A name is empty if its player has long been absent.
+	EndedChallenges []*Challenge `protobuf:"bytes,6,rep,name=ended_challenges,json=endedChallenges,proto3" json:"ended_challenges,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *MatchListReply) Reset() {
@@ -511,6 +522,13 @@ func (x *MatchListReply) GetRestoredUnixMs() int64 {
 func (x *MatchListReply) GetChallenges() []*Challenge {
 	if x != nil {
 		return x.Challenges
+	}
+	return nil
+}
+
+func (x *MatchListReply) GetEndedChallenges() []*Challenge {
+	if x != nil {
+		return x.EndedChallenges
 	}
 	return nil
 }
@@ -931,7 +949,7 @@ var File_pkg_wire_wirepb_correspondence_proto protoreflect.FileDescriptor
 
 const file_pkg_wire_wirepb_correspondence_proto_rawDesc = "" +
 	"\n" +
-	"$pkg/wire/wirepb/correspondence.proto\x12\vteahouse.v1\x1a\x1fpkg/wire/wirepb/challenge.proto\x1a\x1apkg/wire/wirepb/chat.proto\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1bpkg/wire/wirepb/table.proto\"\xb9\x06\n" +
+	"$pkg/wire/wirepb/correspondence.proto\x12\vteahouse.v1\x1a\x1fpkg/wire/wirepb/challenge.proto\x1a\x1apkg/wire/wirepb/chat.proto\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1bpkg/wire/wirepb/table.proto\"\xdc\x06\n" +
 	"\x05Match\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x14\n" +
 	"\x05table\x18\x02 \x01(\x04R\x05table\x12.\n" +
@@ -958,7 +976,8 @@ const file_pkg_wire_wirepb_correspondence_proto_rawDesc = "" +
 	"\rrating_change\x18\x16 \x01(\x12H\x00R\fratingChange\x88\x01\x01\x12\x14\n" +
 	"\x05rated\x18\x17 \x01(\bR\x05rated\x12\x16\n" +
 	"\x06unread\x18\x18 \x01(\rR\x06unread\x12\"\n" +
-	"\x03out\x18\x19 \x01(\x0e2\x10.teahouse.v1.OutR\x03out\"S\n" +
+	"\x03out\x18\x19 \x01(\x0e2\x10.teahouse.v1.OutR\x03out\x12!\n" +
+	"\fdraw_offered\x18\x1a \x01(\bR\vdrawOffered\"S\n" +
 	"\x05State\x12\x15\n" +
 	"\x11STATE_UNSPECIFIED\x10\x00\x12\b\n" +
 	"\x04OPEN\x10\x01\x12\n" +
@@ -974,7 +993,7 @@ const file_pkg_wire_wirepb_correspondence_proto_rawDesc = "" +
 	"\x04game\x18\x04 \x01(\tR\x04game\x12\x14\n" +
 	"\x05hands\x18\x05 \x01(\rR\x05hands\x12\x1b\n" +
 	"\twaited_ms\x18\x06 \x01(\rR\bwaitedMs\"\x12\n" +
-	"\x10MatchListRequest\"\x85\x02\n" +
+	"\x10MatchListRequest\"\xc8\x02\n" +
 	"\x0eMatchListReply\x12,\n" +
 	"\amatches\x18\x01 \x03(\v2\x12.teahouse.v1.MatchR\amatches\x122\n" +
 	"\atickets\x18\x02 \x03(\v2\x18.teahouse.v1.MatchTicketR\atickets\x12/\n" +
@@ -982,7 +1001,8 @@ const file_pkg_wire_wirepb_correspondence_proto_rawDesc = "" +
 	"\x10restored_unix_ms\x18\x04 \x01(\x03R\x0erestoredUnixMs\x126\n" +
 	"\n" +
 	"challenges\x18\x05 \x03(\v2\x16.teahouse.v1.ChallengeR\n" +
-	"challenges\"d\n" +
+	"challenges\x12A\n" +
+	"\x10ended_challenges\x18\x06 \x03(\v2\x16.teahouse.v1.ChallengeR\x0fendedChallenges\"d\n" +
 	"\x10MatchJoinRequest\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\x06R\x03key\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\tR\x05queue\x12\x12\n" +
@@ -1068,25 +1088,26 @@ var file_pkg_wire_wirepb_correspondence_proto_depIdxs = []int32{
 	1,  // 4: teahouse.v1.MatchListReply.matches:type_name -> teahouse.v1.Match
 	2,  // 5: teahouse.v1.MatchListReply.tickets:type_name -> teahouse.v1.MatchTicket
 	17, // 6: teahouse.v1.MatchListReply.challenges:type_name -> teahouse.v1.Challenge
-	18, // 7: teahouse.v1.MatchResultReply.view:type_name -> teahouse.v1.TableView
-	19, // 8: teahouse.v1.MatchTalkRequest.talk:type_name -> teahouse.v1.TalkRequest
-	3,  // 9: teahouse.v1.Matches.List:input_type -> teahouse.v1.MatchListRequest
-	5,  // 10: teahouse.v1.Matches.Join:input_type -> teahouse.v1.MatchJoinRequest
-	7,  // 11: teahouse.v1.Matches.Cancel:input_type -> teahouse.v1.MatchCancelRequest
-	9,  // 12: teahouse.v1.Matches.Result:input_type -> teahouse.v1.MatchResultRequest
-	13, // 13: teahouse.v1.Matches.Talk:input_type -> teahouse.v1.MatchTalkRequest
-	11, // 14: teahouse.v1.Matches.Seen:input_type -> teahouse.v1.MatchSeenRequest
-	4,  // 15: teahouse.v1.Matches.List:output_type -> teahouse.v1.MatchListReply
-	6,  // 16: teahouse.v1.Matches.Join:output_type -> teahouse.v1.MatchJoinReply
-	8,  // 17: teahouse.v1.Matches.Cancel:output_type -> teahouse.v1.MatchCancelReply
-	10, // 18: teahouse.v1.Matches.Result:output_type -> teahouse.v1.MatchResultReply
-	20, // 19: teahouse.v1.Matches.Talk:output_type -> teahouse.v1.TalkReply
-	12, // 20: teahouse.v1.Matches.Seen:output_type -> teahouse.v1.MatchSeenReply
-	15, // [15:21] is the sub-list for method output_type
-	9,  // [9:15] is the sub-list for method input_type
-	9,  // [9:9] is the sub-list for extension type_name
-	9,  // [9:9] is the sub-list for extension extendee
-	0,  // [0:9] is the sub-list for field type_name
+	17, // 7: teahouse.v1.MatchListReply.ended_challenges:type_name -> teahouse.v1.Challenge
+	18, // 8: teahouse.v1.MatchResultReply.view:type_name -> teahouse.v1.TableView
+	19, // 9: teahouse.v1.MatchTalkRequest.talk:type_name -> teahouse.v1.TalkRequest
+	3,  // 10: teahouse.v1.Matches.List:input_type -> teahouse.v1.MatchListRequest
+	5,  // 11: teahouse.v1.Matches.Join:input_type -> teahouse.v1.MatchJoinRequest
+	7,  // 12: teahouse.v1.Matches.Cancel:input_type -> teahouse.v1.MatchCancelRequest
+	9,  // 13: teahouse.v1.Matches.Result:input_type -> teahouse.v1.MatchResultRequest
+	13, // 14: teahouse.v1.Matches.Talk:input_type -> teahouse.v1.MatchTalkRequest
+	11, // 15: teahouse.v1.Matches.Seen:input_type -> teahouse.v1.MatchSeenRequest
+	4,  // 16: teahouse.v1.Matches.List:output_type -> teahouse.v1.MatchListReply
+	6,  // 17: teahouse.v1.Matches.Join:output_type -> teahouse.v1.MatchJoinReply
+	8,  // 18: teahouse.v1.Matches.Cancel:output_type -> teahouse.v1.MatchCancelReply
+	10, // 19: teahouse.v1.Matches.Result:output_type -> teahouse.v1.MatchResultReply
+	20, // 20: teahouse.v1.Matches.Talk:output_type -> teahouse.v1.TalkReply
+	12, // 21: teahouse.v1.Matches.Seen:output_type -> teahouse.v1.MatchSeenReply
+	16, // [16:22] is the sub-list for method output_type
+	10, // [10:16] is the sub-list for method input_type
+	10, // [10:10] is the sub-list for extension type_name
+	10, // [10:10] is the sub-list for extension extendee
+	0,  // [0:10] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_correspondence_proto_init() }

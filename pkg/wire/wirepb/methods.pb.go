@@ -2658,6 +2658,78 @@ func (x *CancelReply) GetTable() uint64 {
 	return 0
 }
 
+type WithdrawRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *WithdrawRequest) Reset() {
+	*x = WithdrawRequest{}
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[46]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *WithdrawRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*WithdrawRequest) ProtoMessage() {}
+
+func (x *WithdrawRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[46]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use WithdrawRequest.ProtoReflect.Descriptor instead.
+func (*WithdrawRequest) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{46}
+}
+
+type WithdrawReply struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *WithdrawReply) Reset() {
+	*x = WithdrawReply{}
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[47]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *WithdrawReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*WithdrawReply) ProtoMessage() {}
+
+func (x *WithdrawReply) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[47]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use WithdrawReply.ProtoReflect.Descriptor instead.
+func (*WithdrawReply) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{47}
+}
+
 type BindingRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -2666,7 +2738,7 @@ type BindingRequest struct {
 
 func (x *BindingRequest) Reset() {
 	*x = BindingRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[46]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2678,7 +2750,7 @@ func (x *BindingRequest) String() string {
 func (*BindingRequest) ProtoMessage() {}
 
 func (x *BindingRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[46]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2691,7 +2763,7 @@ func (x *BindingRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BindingRequest.ProtoReflect.Descriptor instead.
 func (*BindingRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{46}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{48}
 }
 
 type BindingReply struct {
@@ -2706,7 +2778,7 @@ type BindingReply struct {
 
 func (x *BindingReply) Reset() {
 	*x = BindingReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[47]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2718,7 +2790,7 @@ func (x *BindingReply) String() string {
 func (*BindingReply) ProtoMessage() {}
 
 func (x *BindingReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[47]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2731,7 +2803,7 @@ func (x *BindingReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BindingReply.ProtoReflect.Descriptor instead.
 func (*BindingReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{47}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *BindingReply) GetTicket() uint64 {
@@ -2770,7 +2842,7 @@ type ListRequest struct {
 
 func (x *ListRequest) Reset() {
 	*x = ListRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[48]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2782,7 +2854,7 @@ func (x *ListRequest) String() string {
 func (*ListRequest) ProtoMessage() {}
 
 func (x *ListRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[48]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2795,7 +2867,7 @@ func (x *ListRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListRequest.ProtoReflect.Descriptor instead.
 func (*ListRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{48}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{50}
 }
 
 type ListReply struct {
@@ -2808,7 +2880,7 @@ type ListReply struct {
 
 func (x *ListReply) Reset() {
 	*x = ListReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[49]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2820,7 +2892,7 @@ func (x *ListReply) String() string {
 func (*ListReply) ProtoMessage() {}
 
 func (x *ListReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[49]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2833,7 +2905,7 @@ func (x *ListReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReply.ProtoReflect.Descriptor instead.
 func (*ListReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{49}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *ListReply) GetQueues() []*QueueInfo {
@@ -2870,7 +2942,7 @@ type QueueInfo struct {
 
 func (x *QueueInfo) Reset() {
 	*x = QueueInfo{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[50]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2882,7 +2954,7 @@ func (x *QueueInfo) String() string {
 func (*QueueInfo) ProtoMessage() {}
 
 func (x *QueueInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[50]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2895,7 +2967,7 @@ func (x *QueueInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QueueInfo.ProtoReflect.Descriptor instead.
 func (*QueueInfo) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{50}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *QueueInfo) GetName() string {
@@ -3012,7 +3084,7 @@ type ModeInfo struct {
 
 func (x *ModeInfo) Reset() {
 	*x = ModeInfo{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[51]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3024,7 +3096,7 @@ func (x *ModeInfo) String() string {
 func (*ModeInfo) ProtoMessage() {}
 
 func (x *ModeInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[51]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3037,7 +3109,7 @@ func (x *ModeInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ModeInfo.ProtoReflect.Descriptor instead.
 func (*ModeInfo) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{51}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *ModeInfo) GetName() string {
@@ -3201,7 +3273,7 @@ type Forming struct {
 
 func (x *Forming) Reset() {
 	*x = Forming{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[52]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3213,7 +3285,7 @@ func (x *Forming) String() string {
 func (*Forming) ProtoMessage() {}
 
 func (x *Forming) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[52]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3226,7 +3298,7 @@ func (x *Forming) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Forming.ProtoReflect.Descriptor instead.
 func (*Forming) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{52}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Forming) GetStake() uint32 {
@@ -3273,7 +3345,7 @@ type AttachRequest struct {
 
 func (x *AttachRequest) Reset() {
 	*x = AttachRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[53]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3285,7 +3357,7 @@ func (x *AttachRequest) String() string {
 func (*AttachRequest) ProtoMessage() {}
 
 func (x *AttachRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[53]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3298,7 +3370,7 @@ func (x *AttachRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachRequest.ProtoReflect.Descriptor instead.
 func (*AttachRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{53}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *AttachRequest) GetLastEvent() uint64 {
@@ -3321,7 +3393,7 @@ type AttachReply struct {
 
 func (x *AttachReply) Reset() {
 	*x = AttachReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[54]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3333,7 +3405,7 @@ func (x *AttachReply) String() string {
 func (*AttachReply) ProtoMessage() {}
 
 func (x *AttachReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[54]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3346,7 +3418,7 @@ func (x *AttachReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachReply.ProtoReflect.Descriptor instead.
 func (*AttachReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{54}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *AttachReply) GetSeat() uint32 {
@@ -3392,7 +3464,7 @@ type DetachRequest struct {
 
 func (x *DetachRequest) Reset() {
 	*x = DetachRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[55]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3404,7 +3476,7 @@ func (x *DetachRequest) String() string {
 func (*DetachRequest) ProtoMessage() {}
 
 func (x *DetachRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[55]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3417,7 +3489,7 @@ func (x *DetachRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DetachRequest.ProtoReflect.Descriptor instead.
 func (*DetachRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{55}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{57}
 }
 
 type DetachReply struct {
@@ -3428,7 +3500,7 @@ type DetachReply struct {
 
 func (x *DetachReply) Reset() {
 	*x = DetachReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[56]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3440,7 +3512,7 @@ func (x *DetachReply) String() string {
 func (*DetachReply) ProtoMessage() {}
 
 func (x *DetachReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[56]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3453,7 +3525,7 @@ func (x *DetachReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DetachReply.ProtoReflect.Descriptor instead.
 func (*DetachReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{56}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{58}
 }
 
 type MoveRequest struct {
@@ -3473,7 +3545,7 @@ type MoveRequest struct {
 
 func (x *MoveRequest) Reset() {
 	*x = MoveRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[57]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3485,7 +3557,7 @@ func (x *MoveRequest) String() string {
 func (*MoveRequest) ProtoMessage() {}
 
 func (x *MoveRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[57]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3498,7 +3570,7 @@ func (x *MoveRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRequest.ProtoReflect.Descriptor instead.
 func (*MoveRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{57}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *MoveRequest) GetNumber() uint64 {
@@ -3573,7 +3645,7 @@ type MoveReply struct {
 
 func (x *MoveReply) Reset() {
 	*x = MoveReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[58]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3585,7 +3657,7 @@ func (x *MoveReply) String() string {
 func (*MoveReply) ProtoMessage() {}
 
 func (x *MoveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[58]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3598,7 +3670,7 @@ func (x *MoveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveReply.ProtoReflect.Descriptor instead.
 func (*MoveReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{58}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *MoveReply) GetNextNumber() uint64 {
@@ -3621,7 +3693,7 @@ type ReportRequest struct {
 
 func (x *ReportRequest) Reset() {
 	*x = ReportRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[59]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3633,7 +3705,7 @@ func (x *ReportRequest) String() string {
 func (*ReportRequest) ProtoMessage() {}
 
 func (x *ReportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[59]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3646,7 +3718,7 @@ func (x *ReportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportRequest.ProtoReflect.Descriptor instead.
 func (*ReportRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{59}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *ReportRequest) GetSeat() uint32 {
@@ -3678,7 +3750,7 @@ type ReportReply struct {
 
 func (x *ReportReply) Reset() {
 	*x = ReportReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[60]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3690,7 +3762,7 @@ func (x *ReportReply) String() string {
 func (*ReportReply) ProtoMessage() {}
 
 func (x *ReportReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[60]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3703,7 +3775,7 @@ func (x *ReportReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportReply.ProtoReflect.Descriptor instead.
 func (*ReportReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{60}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{62}
 }
 
 type WatchRequest struct {
@@ -3714,7 +3786,7 @@ type WatchRequest struct {
 
 func (x *WatchRequest) Reset() {
 	*x = WatchRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[61]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3726,7 +3798,7 @@ func (x *WatchRequest) String() string {
 func (*WatchRequest) ProtoMessage() {}
 
 func (x *WatchRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[61]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3739,7 +3811,7 @@ func (x *WatchRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchRequest.ProtoReflect.Descriptor instead.
 func (*WatchRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{61}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{63}
 }
 
 type WatchReply struct {
@@ -3752,7 +3824,7 @@ type WatchReply struct {
 
 func (x *WatchReply) Reset() {
 	*x = WatchReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[62]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3764,7 +3836,7 @@ func (x *WatchReply) String() string {
 func (*WatchReply) ProtoMessage() {}
 
 func (x *WatchReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[62]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3777,7 +3849,7 @@ func (x *WatchReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchReply.ProtoReflect.Descriptor instead.
 func (*WatchReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{62}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *WatchReply) GetWatched() *Watched {
@@ -3802,7 +3874,7 @@ type UnwatchRequest struct {
 
 func (x *UnwatchRequest) Reset() {
 	*x = UnwatchRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[63]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3814,7 +3886,7 @@ func (x *UnwatchRequest) String() string {
 func (*UnwatchRequest) ProtoMessage() {}
 
 func (x *UnwatchRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[63]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3827,7 +3899,7 @@ func (x *UnwatchRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnwatchRequest.ProtoReflect.Descriptor instead.
 func (*UnwatchRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{63}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{65}
 }
 
 type UnwatchReply struct {
@@ -3838,7 +3910,7 @@ type UnwatchReply struct {
 
 func (x *UnwatchReply) Reset() {
 	*x = UnwatchReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[64]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3850,7 +3922,7 @@ func (x *UnwatchReply) String() string {
 func (*UnwatchReply) ProtoMessage() {}
 
 func (x *UnwatchReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[64]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3863,7 +3935,7 @@ func (x *UnwatchReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnwatchReply.ProtoReflect.Descriptor instead.
 func (*UnwatchReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{64}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{66}
 }
 
 type LeaveRequest struct {
@@ -3874,7 +3946,7 @@ type LeaveRequest struct {
 
 func (x *LeaveRequest) Reset() {
 	*x = LeaveRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[65]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3886,7 +3958,7 @@ func (x *LeaveRequest) String() string {
 func (*LeaveRequest) ProtoMessage() {}
 
 func (x *LeaveRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[65]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3899,7 +3971,7 @@ func (x *LeaveRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveRequest.ProtoReflect.Descriptor instead.
 func (*LeaveRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{65}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{67}
 }
 
 type LeaveReply struct {
@@ -3910,7 +3982,7 @@ type LeaveReply struct {
 
 func (x *LeaveReply) Reset() {
 	*x = LeaveReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[66]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3922,7 +3994,7 @@ func (x *LeaveReply) String() string {
 func (*LeaveReply) ProtoMessage() {}
 
 func (x *LeaveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[66]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3935,7 +4007,7 @@ func (x *LeaveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveReply.ProtoReflect.Descriptor instead.
 func (*LeaveReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{66}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{68}
 }
 
 type ProfileRequest struct {
@@ -3946,7 +4018,7 @@ type ProfileRequest struct {
 
 func (x *ProfileRequest) Reset() {
 	*x = ProfileRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[67]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3958,7 +4030,7 @@ func (x *ProfileRequest) String() string {
 func (*ProfileRequest) ProtoMessage() {}
 
 func (x *ProfileRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[67]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3971,7 +4043,7 @@ func (x *ProfileRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProfileRequest.ProtoReflect.Descriptor instead.
 func (*ProfileRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{67}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{69}
 }
 
 type ProfileReply struct {
@@ -3988,7 +4060,7 @@ type ProfileReply struct {
 
 func (x *ProfileReply) Reset() {
 	*x = ProfileReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[68]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4000,7 +4072,7 @@ func (x *ProfileReply) String() string {
 func (*ProfileReply) ProtoMessage() {}
 
 func (x *ProfileReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[68]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4013,7 +4085,7 @@ func (x *ProfileReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProfileReply.ProtoReflect.Descriptor instead.
 func (*ProfileReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{68}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *ProfileReply) GetPlayer() uint64 {
@@ -4068,7 +4140,7 @@ type HandsRequest struct {
 
 func (x *HandsRequest) Reset() {
 	*x = HandsRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[69]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4080,7 +4152,7 @@ func (x *HandsRequest) String() string {
 func (*HandsRequest) ProtoMessage() {}
 
 func (x *HandsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[69]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4093,7 +4165,7 @@ func (x *HandsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandsRequest.ProtoReflect.Descriptor instead.
 func (*HandsRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{69}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *HandsRequest) GetLimit() uint32 {
@@ -4119,7 +4191,7 @@ type HandsReply struct {
 
 func (x *HandsReply) Reset() {
 	*x = HandsReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[70]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4131,7 +4203,7 @@ func (x *HandsReply) String() string {
 func (*HandsReply) ProtoMessage() {}
 
 func (x *HandsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[70]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4144,7 +4216,7 @@ func (x *HandsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandsReply.ProtoReflect.Descriptor instead.
 func (*HandsReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{70}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *HandsReply) GetHands() []*HandLine {
@@ -4174,7 +4246,7 @@ type HandLine struct {
 
 func (x *HandLine) Reset() {
 	*x = HandLine{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[71]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4186,7 +4258,7 @@ func (x *HandLine) String() string {
 func (*HandLine) ProtoMessage() {}
 
 func (x *HandLine) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[71]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4199,7 +4271,7 @@ func (x *HandLine) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandLine.ProtoReflect.Descriptor instead.
 func (*HandLine) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{71}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *HandLine) GetId() uint64 {
@@ -4298,7 +4370,7 @@ type BoardRequest struct {
 
 func (x *BoardRequest) Reset() {
 	*x = BoardRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[72]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4310,7 +4382,7 @@ func (x *BoardRequest) String() string {
 func (*BoardRequest) ProtoMessage() {}
 
 func (x *BoardRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[72]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4323,7 +4395,7 @@ func (x *BoardRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoardRequest.ProtoReflect.Descriptor instead.
 func (*BoardRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{72}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *BoardRequest) GetBoard() string {
@@ -4391,7 +4463,7 @@ type BoardReply struct {
 
 func (x *BoardReply) Reset() {
 	*x = BoardReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[73]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4403,7 +4475,7 @@ func (x *BoardReply) String() string {
 func (*BoardReply) ProtoMessage() {}
 
 func (x *BoardReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[73]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4416,7 +4488,7 @@ func (x *BoardReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoardReply.ProtoReflect.Descriptor instead.
 func (*BoardReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{73}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *BoardReply) GetLines() []*BoardLine {
@@ -4487,7 +4559,7 @@ type BoardLine struct {
 
 func (x *BoardLine) Reset() {
 	*x = BoardLine{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[74]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4499,7 +4571,7 @@ func (x *BoardLine) String() string {
 func (*BoardLine) ProtoMessage() {}
 
 func (x *BoardLine) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[74]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4512,7 +4584,7 @@ func (x *BoardLine) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoardLine.ProtoReflect.Descriptor instead.
 func (*BoardLine) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{74}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *BoardLine) GetPlace() uint64 {
@@ -4554,7 +4626,7 @@ type HandRequest struct {
 
 func (x *HandRequest) Reset() {
 	*x = HandRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[75]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4566,7 +4638,7 @@ func (x *HandRequest) String() string {
 func (*HandRequest) ProtoMessage() {}
 
 func (x *HandRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[75]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4579,7 +4651,7 @@ func (x *HandRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandRequest.ProtoReflect.Descriptor instead.
 func (*HandRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{75}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *HandRequest) GetTable() uint64 {
@@ -4614,7 +4686,7 @@ type HandReply struct {
 
 func (x *HandReply) Reset() {
 	*x = HandReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[76]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4626,7 +4698,7 @@ func (x *HandReply) String() string {
 func (*HandReply) ProtoMessage() {}
 
 func (x *HandReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[76]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4639,7 +4711,7 @@ func (x *HandReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandReply.ProtoReflect.Descriptor instead.
 func (*HandReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{76}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *HandReply) GetArchive() []byte {
@@ -4672,7 +4744,7 @@ type EchoRequest struct {
 
 func (x *EchoRequest) Reset() {
 	*x = EchoRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[77]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4684,7 +4756,7 @@ func (x *EchoRequest) String() string {
 func (*EchoRequest) ProtoMessage() {}
 
 func (x *EchoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[77]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4697,7 +4769,7 @@ func (x *EchoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EchoRequest.ProtoReflect.Descriptor instead.
 func (*EchoRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{77}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *EchoRequest) GetData() []byte {
@@ -4716,7 +4788,7 @@ type EchoReply struct {
 
 func (x *EchoReply) Reset() {
 	*x = EchoReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[78]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4728,7 +4800,7 @@ func (x *EchoReply) String() string {
 func (*EchoReply) ProtoMessage() {}
 
 func (x *EchoReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[78]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4741,7 +4813,7 @@ func (x *EchoReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EchoReply.ProtoReflect.Descriptor instead.
 func (*EchoReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{78}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *EchoReply) GetData() []byte {
@@ -4917,7 +4989,9 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
 	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\"#\n" +
 	"\vCancelReply\x12\x14\n" +
-	"\x05table\x18\x01 \x01(\x04R\x05table\"\x10\n" +
+	"\x05table\x18\x01 \x01(\x04R\x05table\"\x11\n" +
+	"\x0fWithdrawRequest\"\x0f\n" +
+	"\rWithdrawReply\"\x10\n" +
 	"\x0eBindingRequest\"\xa2\x01\n" +
 	"\fBindingReply\x12\x16\n" +
 	"\x06ticket\x18\x01 \x01(\x04R\x06ticket\x12\x14\n" +
@@ -5122,13 +5196,14 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\aOptions\x12\x1f.teahouse.v1.AuthOptionsRequest\x1a\x1d.teahouse.v1.AuthOptionsReply\"l\x88\xb5\x18\x01\x92\xb5\x18\fauth.options\xa2\xb5\x185\x123None. Before login, it is available over HTTP only.\xaa\xb5\x18\x18(\x01\n" +
 	"\x14/api/v1/auth/options\x90\x02\x01\x12\xbe\x01\n" +
 	"\x06Logout\x12\x1a.teahouse.v1.LogoutRequest\x1a\x18.teahouse.v1.LogoutReply\"~\x88\xb5\x18\x03\x92\xb5\x18\vauth.logout\xa2\xb5\x18D\n" +
-	"\x02\x1a!\x12>A guest who logs out cannot return, and loses points and seat.\xaa\xb5\x18\x15\x12\x13/api/v1/auth/logout\xb2\xb5\x18\x03\x1a\x01\x01\x90\x02\x022\xd7\x05\n" +
+	"\x02\x1a!\x12>A guest who logs out cannot return, and loses points and seat.\xaa\xb5\x18\x15\x12\x13/api/v1/auth/logout\xb2\xb5\x18\x03\x1a\x01\x01\x90\x02\x022\x9b\a\n" +
 	"\x05Queue\x12\xf4\x01\n" +
 	"\x04Join\x12\x18.teahouse.v1.JoinRequest\x1a\x16.teahouse.v1.JoinReply\"\xb9\x01\x88\xb5\x18\x03\x92\xb5\x18\n" +
 	"queue.join\xa2\xb5\x18\x99\x01\n" +
 	"\x0e\x1a?@(-.1)*Ron,!\x12\x86\x01One queue command at a time. Names have at most 64 bytes. The stake and hands must be listed in QueueInfo; no stake exceeds 1,000,000.\xb2\xb5\x18\x05\b\x04\x1a\x01\x02\x12~\n" +
 	"\x06Cancel\x12\x1a.teahouse.v1.CancelRequest\x1a\x18.teahouse.v1.CancelReply\">\x88\xb5\x18\x03\x92\xb5\x18\fqueue.cancel\xa2\xb5\x18&\n" +
-	"\x06\x1a?@+*!\x12\x1cOne queue command at a time.\x12\xac\x01\n" +
+	"\x06\x1a?@+*!\x12\x1cOne queue command at a time.\x12\xc1\x01\n" +
+	"\bWithdraw\x12\x1c.teahouse.v1.WithdrawRequest\x1a\x1a.teahouse.v1.WithdrawReply\"{\x88\xb5\x18\x01\x92\xb5\x18\x0equeue.withdraw\xa2\xb5\x18X\x12VIt has no effect if no call waits. Gateways up to release 0.5.0 answer UNKNOWN_METHOD.\xb2\xb5\x18\x02(\x01\x90\x02\x02\x12\xac\x01\n" +
 	"\aBinding\x12\x1b.teahouse.v1.BindingRequest\x1a\x19.teahouse.v1.BindingReply\"i\x88\xb5\x18\x03\x92\xb5\x18\rqueue.binding\xa2\xb5\x18M\n" +
 	"\x02\x1a!\x12GNone. The gateway polls the binding for its clients and pushes changes.\x90\x02\x01\x12\xa7\x01\n" +
 	"\x04List\x12\x18.teahouse.v1.ListRequest\x1a\x16.teahouse.v1.ListReply\"m\x88\xb5\x18\x03\x92\xb5\x18\n" +
@@ -5293,7 +5368,7 @@ func file_pkg_wire_wirepb_methods_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_wire_wirepb_methods_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_pkg_wire_wirepb_methods_proto_msgTypes = make([]protoimpl.MessageInfo, 79)
+var file_pkg_wire_wirepb_methods_proto_msgTypes = make([]protoimpl.MessageInfo, 81)
 var file_pkg_wire_wirepb_methods_proto_goTypes = []any{
 	(TableAction)(0),           // 0: teahouse.v1.TableAction
 	(AutoPlay)(0),              // 1: teahouse.v1.AutoPlay
@@ -5343,125 +5418,127 @@ var file_pkg_wire_wirepb_methods_proto_goTypes = []any{
 	(*JoinReply)(nil),          // 45: teahouse.v1.JoinReply
 	(*CancelRequest)(nil),      // 46: teahouse.v1.CancelRequest
 	(*CancelReply)(nil),        // 47: teahouse.v1.CancelReply
-	(*BindingRequest)(nil),     // 48: teahouse.v1.BindingRequest
-	(*BindingReply)(nil),       // 49: teahouse.v1.BindingReply
-	(*ListRequest)(nil),        // 50: teahouse.v1.ListRequest
-	(*ListReply)(nil),          // 51: teahouse.v1.ListReply
-	(*QueueInfo)(nil),          // 52: teahouse.v1.QueueInfo
-	(*ModeInfo)(nil),           // 53: teahouse.v1.ModeInfo
-	(*Forming)(nil),            // 54: teahouse.v1.Forming
-	(*AttachRequest)(nil),      // 55: teahouse.v1.AttachRequest
-	(*AttachReply)(nil),        // 56: teahouse.v1.AttachReply
-	(*DetachRequest)(nil),      // 57: teahouse.v1.DetachRequest
-	(*DetachReply)(nil),        // 58: teahouse.v1.DetachReply
-	(*MoveRequest)(nil),        // 59: teahouse.v1.MoveRequest
-	(*MoveReply)(nil),          // 60: teahouse.v1.MoveReply
-	(*ReportRequest)(nil),      // 61: teahouse.v1.ReportRequest
-	(*ReportReply)(nil),        // 62: teahouse.v1.ReportReply
-	(*WatchRequest)(nil),       // 63: teahouse.v1.WatchRequest
-	(*WatchReply)(nil),         // 64: teahouse.v1.WatchReply
-	(*UnwatchRequest)(nil),     // 65: teahouse.v1.UnwatchRequest
-	(*UnwatchReply)(nil),       // 66: teahouse.v1.UnwatchReply
-	(*LeaveRequest)(nil),       // 67: teahouse.v1.LeaveRequest
-	(*LeaveReply)(nil),         // 68: teahouse.v1.LeaveReply
-	(*ProfileRequest)(nil),     // 69: teahouse.v1.ProfileRequest
-	(*ProfileReply)(nil),       // 70: teahouse.v1.ProfileReply
-	(*HandsRequest)(nil),       // 71: teahouse.v1.HandsRequest
-	(*HandsReply)(nil),         // 72: teahouse.v1.HandsReply
-	(*HandLine)(nil),           // 73: teahouse.v1.HandLine
-	(*BoardRequest)(nil),       // 74: teahouse.v1.BoardRequest
-	(*BoardReply)(nil),         // 75: teahouse.v1.BoardReply
-	(*BoardLine)(nil),          // 76: teahouse.v1.BoardLine
-	(*HandRequest)(nil),        // 77: teahouse.v1.HandRequest
-	(*HandReply)(nil),          // 78: teahouse.v1.HandReply
-	(*EchoRequest)(nil),        // 79: teahouse.v1.EchoRequest
-	(*EchoReply)(nil),          // 80: teahouse.v1.EchoReply
-	(*Unqueued)(nil),           // 81: teahouse.v1.Unqueued
-	(*Unseated)(nil),           // 82: teahouse.v1.Unseated
-	(*Progress)(nil),           // 83: teahouse.v1.Progress
-	(*Watched)(nil),            // 84: teahouse.v1.Watched
-	(*Person)(nil),             // 85: teahouse.v1.Person
-	(*HintsRequest)(nil),       // 86: teahouse.v1.HintsRequest
-	(*TalkRequest)(nil),        // 87: teahouse.v1.TalkRequest
-	(*EnterChatRequest)(nil),   // 88: teahouse.v1.EnterChatRequest
-	(*LeaveChatRequest)(nil),   // 89: teahouse.v1.LeaveChatRequest
-	(*SayRequest)(nil),         // 90: teahouse.v1.SayRequest
-	(*LinesRequest)(nil),       // 91: teahouse.v1.LinesRequest
-	(*SaidRequest)(nil),        // 92: teahouse.v1.SaidRequest
-	(*TalksRequest)(nil),       // 93: teahouse.v1.TalksRequest
-	(*ReadTalkRequest)(nil),    // 94: teahouse.v1.ReadTalkRequest
-	(*BlockRequest)(nil),       // 95: teahouse.v1.BlockRequest
-	(*BlockedRequest)(nil),     // 96: teahouse.v1.BlockedRequest
-	(*ReportLineRequest)(nil),  // 97: teahouse.v1.ReportLineRequest
-	(*FriendsRequest)(nil),     // 98: teahouse.v1.FriendsRequest
-	(*AskFriendRequest)(nil),   // 99: teahouse.v1.AskFriendRequest
-	(*DropFriendRequest)(nil),  // 100: teahouse.v1.DropFriendRequest
-	(*InviteRequest)(nil),      // 101: teahouse.v1.InviteRequest
-	(*PersonRequest)(nil),      // 102: teahouse.v1.PersonRequest
-	(*NewsRequest)(nil),        // 103: teahouse.v1.NewsRequest
-	(*EventsRequest)(nil),      // 104: teahouse.v1.EventsRequest
-	(*AnalyseRequest)(nil),     // 105: teahouse.v1.AnalyseRequest
-	(*AgainRequest)(nil),       // 106: teahouse.v1.AgainRequest
-	(*ShareRequest)(nil),       // 107: teahouse.v1.ShareRequest
-	(*LinksRequest)(nil),       // 108: teahouse.v1.LinksRequest
-	(*UnshareRequest)(nil),     // 109: teahouse.v1.UnshareRequest
-	(*SharedRequest)(nil),      // 110: teahouse.v1.SharedRequest
-	(*UploadRequest)(nil),      // 111: teahouse.v1.UploadRequest
-	(*HideRequest)(nil),        // 112: teahouse.v1.HideRequest
-	(*DailyRequest)(nil),       // 113: teahouse.v1.DailyRequest
-	(*DailyPlayRequest)(nil),   // 114: teahouse.v1.DailyPlayRequest
-	(*LadderRequest)(nil),      // 115: teahouse.v1.LadderRequest
-	(*LadderPlayRequest)(nil),  // 116: teahouse.v1.LadderPlayRequest
-	(*HintsReply)(nil),         // 117: teahouse.v1.HintsReply
-	(*TalkReply)(nil),          // 118: teahouse.v1.TalkReply
-	(*EnterChatReply)(nil),     // 119: teahouse.v1.EnterChatReply
-	(*LeaveChatReply)(nil),     // 120: teahouse.v1.LeaveChatReply
-	(*SayReply)(nil),           // 121: teahouse.v1.SayReply
-	(*LinesReply)(nil),         // 122: teahouse.v1.LinesReply
-	(*SaidReply)(nil),          // 123: teahouse.v1.SaidReply
-	(*TalksReply)(nil),         // 124: teahouse.v1.TalksReply
-	(*ReadTalkReply)(nil),      // 125: teahouse.v1.ReadTalkReply
-	(*BlockReply)(nil),         // 126: teahouse.v1.BlockReply
-	(*BlockedReply)(nil),       // 127: teahouse.v1.BlockedReply
-	(*ReportLineReply)(nil),    // 128: teahouse.v1.ReportLineReply
-	(*FriendsReply)(nil),       // 129: teahouse.v1.FriendsReply
-	(*AskFriendReply)(nil),     // 130: teahouse.v1.AskFriendReply
-	(*DropFriendReply)(nil),    // 131: teahouse.v1.DropFriendReply
-	(*InviteReply)(nil),        // 132: teahouse.v1.InviteReply
-	(*PersonReply)(nil),        // 133: teahouse.v1.PersonReply
-	(*NewsReply)(nil),          // 134: teahouse.v1.NewsReply
-	(*EventsReply)(nil),        // 135: teahouse.v1.EventsReply
-	(*AnalyseReply)(nil),       // 136: teahouse.v1.AnalyseReply
-	(*AgainReply)(nil),         // 137: teahouse.v1.AgainReply
-	(*ShareReply)(nil),         // 138: teahouse.v1.ShareReply
-	(*LinksReply)(nil),         // 139: teahouse.v1.LinksReply
-	(*UnshareReply)(nil),       // 140: teahouse.v1.UnshareReply
-	(*UploadReply)(nil),        // 141: teahouse.v1.UploadReply
-	(*HideReply)(nil),          // 142: teahouse.v1.HideReply
-	(*DailyReply)(nil),         // 143: teahouse.v1.DailyReply
-	(*DailyPlayReply)(nil),     // 144: teahouse.v1.DailyPlayReply
-	(*LadderReply)(nil),        // 145: teahouse.v1.LadderReply
-	(*LadderPlayReply)(nil),    // 146: teahouse.v1.LadderPlayReply
+	(*WithdrawRequest)(nil),    // 48: teahouse.v1.WithdrawRequest
+	(*WithdrawReply)(nil),      // 49: teahouse.v1.WithdrawReply
+	(*BindingRequest)(nil),     // 50: teahouse.v1.BindingRequest
+	(*BindingReply)(nil),       // 51: teahouse.v1.BindingReply
+	(*ListRequest)(nil),        // 52: teahouse.v1.ListRequest
+	(*ListReply)(nil),          // 53: teahouse.v1.ListReply
+	(*QueueInfo)(nil),          // 54: teahouse.v1.QueueInfo
+	(*ModeInfo)(nil),           // 55: teahouse.v1.ModeInfo
+	(*Forming)(nil),            // 56: teahouse.v1.Forming
+	(*AttachRequest)(nil),      // 57: teahouse.v1.AttachRequest
+	(*AttachReply)(nil),        // 58: teahouse.v1.AttachReply
+	(*DetachRequest)(nil),      // 59: teahouse.v1.DetachRequest
+	(*DetachReply)(nil),        // 60: teahouse.v1.DetachReply
+	(*MoveRequest)(nil),        // 61: teahouse.v1.MoveRequest
+	(*MoveReply)(nil),          // 62: teahouse.v1.MoveReply
+	(*ReportRequest)(nil),      // 63: teahouse.v1.ReportRequest
+	(*ReportReply)(nil),        // 64: teahouse.v1.ReportReply
+	(*WatchRequest)(nil),       // 65: teahouse.v1.WatchRequest
+	(*WatchReply)(nil),         // 66: teahouse.v1.WatchReply
+	(*UnwatchRequest)(nil),     // 67: teahouse.v1.UnwatchRequest
+	(*UnwatchReply)(nil),       // 68: teahouse.v1.UnwatchReply
+	(*LeaveRequest)(nil),       // 69: teahouse.v1.LeaveRequest
+	(*LeaveReply)(nil),         // 70: teahouse.v1.LeaveReply
+	(*ProfileRequest)(nil),     // 71: teahouse.v1.ProfileRequest
+	(*ProfileReply)(nil),       // 72: teahouse.v1.ProfileReply
+	(*HandsRequest)(nil),       // 73: teahouse.v1.HandsRequest
+	(*HandsReply)(nil),         // 74: teahouse.v1.HandsReply
+	(*HandLine)(nil),           // 75: teahouse.v1.HandLine
+	(*BoardRequest)(nil),       // 76: teahouse.v1.BoardRequest
+	(*BoardReply)(nil),         // 77: teahouse.v1.BoardReply
+	(*BoardLine)(nil),          // 78: teahouse.v1.BoardLine
+	(*HandRequest)(nil),        // 79: teahouse.v1.HandRequest
+	(*HandReply)(nil),          // 80: teahouse.v1.HandReply
+	(*EchoRequest)(nil),        // 81: teahouse.v1.EchoRequest
+	(*EchoReply)(nil),          // 82: teahouse.v1.EchoReply
+	(*Unqueued)(nil),           // 83: teahouse.v1.Unqueued
+	(*Unseated)(nil),           // 84: teahouse.v1.Unseated
+	(*Progress)(nil),           // 85: teahouse.v1.Progress
+	(*Watched)(nil),            // 86: teahouse.v1.Watched
+	(*Person)(nil),             // 87: teahouse.v1.Person
+	(*HintsRequest)(nil),       // 88: teahouse.v1.HintsRequest
+	(*TalkRequest)(nil),        // 89: teahouse.v1.TalkRequest
+	(*EnterChatRequest)(nil),   // 90: teahouse.v1.EnterChatRequest
+	(*LeaveChatRequest)(nil),   // 91: teahouse.v1.LeaveChatRequest
+	(*SayRequest)(nil),         // 92: teahouse.v1.SayRequest
+	(*LinesRequest)(nil),       // 93: teahouse.v1.LinesRequest
+	(*SaidRequest)(nil),        // 94: teahouse.v1.SaidRequest
+	(*TalksRequest)(nil),       // 95: teahouse.v1.TalksRequest
+	(*ReadTalkRequest)(nil),    // 96: teahouse.v1.ReadTalkRequest
+	(*BlockRequest)(nil),       // 97: teahouse.v1.BlockRequest
+	(*BlockedRequest)(nil),     // 98: teahouse.v1.BlockedRequest
+	(*ReportLineRequest)(nil),  // 99: teahouse.v1.ReportLineRequest
+	(*FriendsRequest)(nil),     // 100: teahouse.v1.FriendsRequest
+	(*AskFriendRequest)(nil),   // 101: teahouse.v1.AskFriendRequest
+	(*DropFriendRequest)(nil),  // 102: teahouse.v1.DropFriendRequest
+	(*InviteRequest)(nil),      // 103: teahouse.v1.InviteRequest
+	(*PersonRequest)(nil),      // 104: teahouse.v1.PersonRequest
+	(*NewsRequest)(nil),        // 105: teahouse.v1.NewsRequest
+	(*EventsRequest)(nil),      // 106: teahouse.v1.EventsRequest
+	(*AnalyseRequest)(nil),     // 107: teahouse.v1.AnalyseRequest
+	(*AgainRequest)(nil),       // 108: teahouse.v1.AgainRequest
+	(*ShareRequest)(nil),       // 109: teahouse.v1.ShareRequest
+	(*LinksRequest)(nil),       // 110: teahouse.v1.LinksRequest
+	(*UnshareRequest)(nil),     // 111: teahouse.v1.UnshareRequest
+	(*SharedRequest)(nil),      // 112: teahouse.v1.SharedRequest
+	(*UploadRequest)(nil),      // 113: teahouse.v1.UploadRequest
+	(*HideRequest)(nil),        // 114: teahouse.v1.HideRequest
+	(*DailyRequest)(nil),       // 115: teahouse.v1.DailyRequest
+	(*DailyPlayRequest)(nil),   // 116: teahouse.v1.DailyPlayRequest
+	(*LadderRequest)(nil),      // 117: teahouse.v1.LadderRequest
+	(*LadderPlayRequest)(nil),  // 118: teahouse.v1.LadderPlayRequest
+	(*HintsReply)(nil),         // 119: teahouse.v1.HintsReply
+	(*TalkReply)(nil),          // 120: teahouse.v1.TalkReply
+	(*EnterChatReply)(nil),     // 121: teahouse.v1.EnterChatReply
+	(*LeaveChatReply)(nil),     // 122: teahouse.v1.LeaveChatReply
+	(*SayReply)(nil),           // 123: teahouse.v1.SayReply
+	(*LinesReply)(nil),         // 124: teahouse.v1.LinesReply
+	(*SaidReply)(nil),          // 125: teahouse.v1.SaidReply
+	(*TalksReply)(nil),         // 126: teahouse.v1.TalksReply
+	(*ReadTalkReply)(nil),      // 127: teahouse.v1.ReadTalkReply
+	(*BlockReply)(nil),         // 128: teahouse.v1.BlockReply
+	(*BlockedReply)(nil),       // 129: teahouse.v1.BlockedReply
+	(*ReportLineReply)(nil),    // 130: teahouse.v1.ReportLineReply
+	(*FriendsReply)(nil),       // 131: teahouse.v1.FriendsReply
+	(*AskFriendReply)(nil),     // 132: teahouse.v1.AskFriendReply
+	(*DropFriendReply)(nil),    // 133: teahouse.v1.DropFriendReply
+	(*InviteReply)(nil),        // 134: teahouse.v1.InviteReply
+	(*PersonReply)(nil),        // 135: teahouse.v1.PersonReply
+	(*NewsReply)(nil),          // 136: teahouse.v1.NewsReply
+	(*EventsReply)(nil),        // 137: teahouse.v1.EventsReply
+	(*AnalyseReply)(nil),       // 138: teahouse.v1.AnalyseReply
+	(*AgainReply)(nil),         // 139: teahouse.v1.AgainReply
+	(*ShareReply)(nil),         // 140: teahouse.v1.ShareReply
+	(*LinksReply)(nil),         // 141: teahouse.v1.LinksReply
+	(*UnshareReply)(nil),       // 142: teahouse.v1.UnshareReply
+	(*UploadReply)(nil),        // 143: teahouse.v1.UploadReply
+	(*HideReply)(nil),          // 144: teahouse.v1.HideReply
+	(*DailyReply)(nil),         // 145: teahouse.v1.DailyReply
+	(*DailyPlayReply)(nil),     // 146: teahouse.v1.DailyPlayReply
+	(*LadderReply)(nil),        // 147: teahouse.v1.LadderReply
+	(*LadderPlayReply)(nil),    // 148: teahouse.v1.LadderPlayReply
 }
 var file_pkg_wire_wirepb_methods_proto_depIdxs = []int32{
 	13,  // 0: teahouse.v1.AuthOptionsReply.providers:type_name -> teahouse.v1.OidcProvider
-	81,  // 1: teahouse.v1.LoginReply.unqueued:type_name -> teahouse.v1.Unqueued
-	82,  // 2: teahouse.v1.LoginReply.unseated:type_name -> teahouse.v1.Unseated
+	83,  // 1: teahouse.v1.LoginReply.unqueued:type_name -> teahouse.v1.Unqueued
+	84,  // 2: teahouse.v1.LoginReply.unseated:type_name -> teahouse.v1.Unseated
 	24,  // 3: teahouse.v1.SettingsReply.devices:type_name -> teahouse.v1.Device
 	37,  // 4: teahouse.v1.BotsReply.bots:type_name -> teahouse.v1.Bot
-	83,  // 5: teahouse.v1.BindingReply.progress:type_name -> teahouse.v1.Progress
-	81,  // 6: teahouse.v1.BindingReply.unqueued:type_name -> teahouse.v1.Unqueued
-	52,  // 7: teahouse.v1.ListReply.queues:type_name -> teahouse.v1.QueueInfo
-	52,  // 8: teahouse.v1.ListReply.correspondence:type_name -> teahouse.v1.QueueInfo
-	53,  // 9: teahouse.v1.QueueInfo.modes:type_name -> teahouse.v1.ModeInfo
-	54,  // 10: teahouse.v1.ModeInfo.forming:type_name -> teahouse.v1.Forming
+	85,  // 5: teahouse.v1.BindingReply.progress:type_name -> teahouse.v1.Progress
+	83,  // 6: teahouse.v1.BindingReply.unqueued:type_name -> teahouse.v1.Unqueued
+	54,  // 7: teahouse.v1.ListReply.queues:type_name -> teahouse.v1.QueueInfo
+	54,  // 8: teahouse.v1.ListReply.correspondence:type_name -> teahouse.v1.QueueInfo
+	55,  // 9: teahouse.v1.QueueInfo.modes:type_name -> teahouse.v1.ModeInfo
+	56,  // 10: teahouse.v1.ModeInfo.forming:type_name -> teahouse.v1.Forming
 	1,   // 11: teahouse.v1.MoveRequest.auto_play:type_name -> teahouse.v1.AutoPlay
 	0,   // 12: teahouse.v1.MoveRequest.action:type_name -> teahouse.v1.TableAction
-	84,  // 13: teahouse.v1.WatchReply.watched:type_name -> teahouse.v1.Watched
-	73,  // 14: teahouse.v1.HandsReply.hands:type_name -> teahouse.v1.HandLine
-	85,  // 15: teahouse.v1.HandLine.opponents:type_name -> teahouse.v1.Person
-	76,  // 16: teahouse.v1.BoardReply.lines:type_name -> teahouse.v1.BoardLine
-	76,  // 17: teahouse.v1.BoardReply.own:type_name -> teahouse.v1.BoardLine
+	86,  // 13: teahouse.v1.WatchReply.watched:type_name -> teahouse.v1.Watched
+	75,  // 14: teahouse.v1.HandsReply.hands:type_name -> teahouse.v1.HandLine
+	87,  // 15: teahouse.v1.HandLine.opponents:type_name -> teahouse.v1.Person
+	78,  // 16: teahouse.v1.BoardReply.lines:type_name -> teahouse.v1.BoardLine
+	78,  // 17: teahouse.v1.BoardReply.own:type_name -> teahouse.v1.BoardLine
 	2,   // 18: teahouse.v1.Auth.Guest:input_type -> teahouse.v1.GuestRequest
 	3,   // 19: teahouse.v1.Auth.Resume:input_type -> teahouse.v1.ResumeRequest
 	3,   // 20: teahouse.v1.Auth.Return:input_type -> teahouse.v1.ResumeRequest
@@ -5475,133 +5552,135 @@ var file_pkg_wire_wirepb_methods_proto_depIdxs = []int32{
 	42,  // 28: teahouse.v1.Auth.Logout:input_type -> teahouse.v1.LogoutRequest
 	44,  // 29: teahouse.v1.Queue.Join:input_type -> teahouse.v1.JoinRequest
 	46,  // 30: teahouse.v1.Queue.Cancel:input_type -> teahouse.v1.CancelRequest
-	48,  // 31: teahouse.v1.Queue.Binding:input_type -> teahouse.v1.BindingRequest
-	50,  // 32: teahouse.v1.Queue.List:input_type -> teahouse.v1.ListRequest
-	55,  // 33: teahouse.v1.Table.Attach:input_type -> teahouse.v1.AttachRequest
-	57,  // 34: teahouse.v1.Table.Detach:input_type -> teahouse.v1.DetachRequest
-	59,  // 35: teahouse.v1.Table.Move:input_type -> teahouse.v1.MoveRequest
-	86,  // 36: teahouse.v1.Table.Hints:input_type -> teahouse.v1.HintsRequest
-	61,  // 37: teahouse.v1.Table.Report:input_type -> teahouse.v1.ReportRequest
-	87,  // 38: teahouse.v1.Table.Talk:input_type -> teahouse.v1.TalkRequest
-	63,  // 39: teahouse.v1.Table.Watch:input_type -> teahouse.v1.WatchRequest
-	87,  // 40: teahouse.v1.Table.Cheer:input_type -> teahouse.v1.TalkRequest
-	65,  // 41: teahouse.v1.Table.Unwatch:input_type -> teahouse.v1.UnwatchRequest
-	67,  // 42: teahouse.v1.Table.Leave:input_type -> teahouse.v1.LeaveRequest
-	69,  // 43: teahouse.v1.Account.Profile:input_type -> teahouse.v1.ProfileRequest
-	71,  // 44: teahouse.v1.Account.Hands:input_type -> teahouse.v1.HandsRequest
-	74,  // 45: teahouse.v1.Board.Show:input_type -> teahouse.v1.BoardRequest
-	88,  // 46: teahouse.v1.Chat.Enter:input_type -> teahouse.v1.EnterChatRequest
-	89,  // 47: teahouse.v1.Chat.Leave:input_type -> teahouse.v1.LeaveChatRequest
-	90,  // 48: teahouse.v1.Chat.Say:input_type -> teahouse.v1.SayRequest
-	91,  // 49: teahouse.v1.Chat.Lines:input_type -> teahouse.v1.LinesRequest
-	92,  // 50: teahouse.v1.Chat.Said:input_type -> teahouse.v1.SaidRequest
-	93,  // 51: teahouse.v1.Chat.Talks:input_type -> teahouse.v1.TalksRequest
-	94,  // 52: teahouse.v1.Chat.Read:input_type -> teahouse.v1.ReadTalkRequest
-	95,  // 53: teahouse.v1.Chat.Block:input_type -> teahouse.v1.BlockRequest
-	96,  // 54: teahouse.v1.Chat.Blocked:input_type -> teahouse.v1.BlockedRequest
-	97,  // 55: teahouse.v1.Chat.Report:input_type -> teahouse.v1.ReportLineRequest
-	98,  // 56: teahouse.v1.People.Friends:input_type -> teahouse.v1.FriendsRequest
-	99,  // 57: teahouse.v1.People.Ask:input_type -> teahouse.v1.AskFriendRequest
-	100, // 58: teahouse.v1.People.Drop:input_type -> teahouse.v1.DropFriendRequest
-	101, // 59: teahouse.v1.People.Invite:input_type -> teahouse.v1.InviteRequest
-	102, // 60: teahouse.v1.People.Person:input_type -> teahouse.v1.PersonRequest
-	103, // 61: teahouse.v1.People.News:input_type -> teahouse.v1.NewsRequest
-	22,  // 62: teahouse.v1.Settings.Read:input_type -> teahouse.v1.SettingsRequest
-	25,  // 63: teahouse.v1.Settings.Rename:input_type -> teahouse.v1.RenameRequest
-	27,  // 64: teahouse.v1.Settings.Password:input_type -> teahouse.v1.PasswordRequest
-	29,  // 65: teahouse.v1.Settings.Codes:input_type -> teahouse.v1.CodesRequest
-	31,  // 66: teahouse.v1.Settings.SignOut:input_type -> teahouse.v1.SignOutRequest
-	33,  // 67: teahouse.v1.Settings.Delete:input_type -> teahouse.v1.DeleteRequest
-	35,  // 68: teahouse.v1.Bots.List:input_type -> teahouse.v1.BotsRequest
-	38,  // 69: teahouse.v1.Bots.Make:input_type -> teahouse.v1.MakeBotRequest
-	40,  // 70: teahouse.v1.Bots.Drop:input_type -> teahouse.v1.DropBotRequest
-	77,  // 71: teahouse.v1.Archive.Hand:input_type -> teahouse.v1.HandRequest
-	104, // 72: teahouse.v1.Archive.Events:input_type -> teahouse.v1.EventsRequest
-	105, // 73: teahouse.v1.Archive.Analyse:input_type -> teahouse.v1.AnalyseRequest
-	106, // 74: teahouse.v1.Archive.Again:input_type -> teahouse.v1.AgainRequest
-	107, // 75: teahouse.v1.Archive.Share:input_type -> teahouse.v1.ShareRequest
-	108, // 76: teahouse.v1.Archive.Links:input_type -> teahouse.v1.LinksRequest
-	109, // 77: teahouse.v1.Archive.Unshare:input_type -> teahouse.v1.UnshareRequest
-	110, // 78: teahouse.v1.Archive.Shared:input_type -> teahouse.v1.SharedRequest
-	111, // 79: teahouse.v1.Archive.Upload:input_type -> teahouse.v1.UploadRequest
-	112, // 80: teahouse.v1.Archive.Hide:input_type -> teahouse.v1.HideRequest
-	113, // 81: teahouse.v1.Daily.Get:input_type -> teahouse.v1.DailyRequest
-	114, // 82: teahouse.v1.Daily.Play:input_type -> teahouse.v1.DailyPlayRequest
-	115, // 83: teahouse.v1.Ladder.Show:input_type -> teahouse.v1.LadderRequest
-	116, // 84: teahouse.v1.Ladder.Play:input_type -> teahouse.v1.LadderPlayRequest
-	16,  // 85: teahouse.v1.App.Call:input_type -> teahouse.v1.AppRequest
-	79,  // 86: teahouse.v1.Bench.Echo:input_type -> teahouse.v1.EchoRequest
-	18,  // 87: teahouse.v1.Auth.Guest:output_type -> teahouse.v1.LoginReply
-	18,  // 88: teahouse.v1.Auth.Resume:output_type -> teahouse.v1.LoginReply
-	18,  // 89: teahouse.v1.Auth.Return:output_type -> teahouse.v1.LoginReply
-	18,  // 90: teahouse.v1.Auth.Register:output_type -> teahouse.v1.LoginReply
-	18,  // 91: teahouse.v1.Auth.Login:output_type -> teahouse.v1.LoginReply
-	18,  // 92: teahouse.v1.Auth.Recover:output_type -> teahouse.v1.LoginReply
-	18,  // 93: teahouse.v1.Auth.Oidc:output_type -> teahouse.v1.LoginReply
-	10,  // 94: teahouse.v1.Auth.Authorize:output_type -> teahouse.v1.AuthorizeReply
-	12,  // 95: teahouse.v1.Auth.Exchange:output_type -> teahouse.v1.ExchangeReply
-	15,  // 96: teahouse.v1.Auth.Options:output_type -> teahouse.v1.AuthOptionsReply
-	43,  // 97: teahouse.v1.Auth.Logout:output_type -> teahouse.v1.LogoutReply
-	45,  // 98: teahouse.v1.Queue.Join:output_type -> teahouse.v1.JoinReply
-	47,  // 99: teahouse.v1.Queue.Cancel:output_type -> teahouse.v1.CancelReply
-	49,  // 100: teahouse.v1.Queue.Binding:output_type -> teahouse.v1.BindingReply
-	51,  // 101: teahouse.v1.Queue.List:output_type -> teahouse.v1.ListReply
-	56,  // 102: teahouse.v1.Table.Attach:output_type -> teahouse.v1.AttachReply
-	58,  // 103: teahouse.v1.Table.Detach:output_type -> teahouse.v1.DetachReply
-	60,  // 104: teahouse.v1.Table.Move:output_type -> teahouse.v1.MoveReply
-	117, // 105: teahouse.v1.Table.Hints:output_type -> teahouse.v1.HintsReply
-	62,  // 106: teahouse.v1.Table.Report:output_type -> teahouse.v1.ReportReply
-	118, // 107: teahouse.v1.Table.Talk:output_type -> teahouse.v1.TalkReply
-	64,  // 108: teahouse.v1.Table.Watch:output_type -> teahouse.v1.WatchReply
-	118, // 109: teahouse.v1.Table.Cheer:output_type -> teahouse.v1.TalkReply
-	66,  // 110: teahouse.v1.Table.Unwatch:output_type -> teahouse.v1.UnwatchReply
-	68,  // 111: teahouse.v1.Table.Leave:output_type -> teahouse.v1.LeaveReply
-	70,  // 112: teahouse.v1.Account.Profile:output_type -> teahouse.v1.ProfileReply
-	72,  // 113: teahouse.v1.Account.Hands:output_type -> teahouse.v1.HandsReply
-	75,  // 114: teahouse.v1.Board.Show:output_type -> teahouse.v1.BoardReply
-	119, // 115: teahouse.v1.Chat.Enter:output_type -> teahouse.v1.EnterChatReply
-	120, // 116: teahouse.v1.Chat.Leave:output_type -> teahouse.v1.LeaveChatReply
-	121, // 117: teahouse.v1.Chat.Say:output_type -> teahouse.v1.SayReply
-	122, // 118: teahouse.v1.Chat.Lines:output_type -> teahouse.v1.LinesReply
-	123, // 119: teahouse.v1.Chat.Said:output_type -> teahouse.v1.SaidReply
-	124, // 120: teahouse.v1.Chat.Talks:output_type -> teahouse.v1.TalksReply
-	125, // 121: teahouse.v1.Chat.Read:output_type -> teahouse.v1.ReadTalkReply
-	126, // 122: teahouse.v1.Chat.Block:output_type -> teahouse.v1.BlockReply
-	127, // 123: teahouse.v1.Chat.Blocked:output_type -> teahouse.v1.BlockedReply
-	128, // 124: teahouse.v1.Chat.Report:output_type -> teahouse.v1.ReportLineReply
-	129, // 125: teahouse.v1.People.Friends:output_type -> teahouse.v1.FriendsReply
-	130, // 126: teahouse.v1.People.Ask:output_type -> teahouse.v1.AskFriendReply
-	131, // 127: teahouse.v1.People.Drop:output_type -> teahouse.v1.DropFriendReply
-	132, // 128: teahouse.v1.People.Invite:output_type -> teahouse.v1.InviteReply
-	133, // 129: teahouse.v1.People.Person:output_type -> teahouse.v1.PersonReply
-	134, // 130: teahouse.v1.People.News:output_type -> teahouse.v1.NewsReply
-	23,  // 131: teahouse.v1.Settings.Read:output_type -> teahouse.v1.SettingsReply
-	26,  // 132: teahouse.v1.Settings.Rename:output_type -> teahouse.v1.RenameReply
-	28,  // 133: teahouse.v1.Settings.Password:output_type -> teahouse.v1.PasswordReply
-	30,  // 134: teahouse.v1.Settings.Codes:output_type -> teahouse.v1.CodesReply
-	32,  // 135: teahouse.v1.Settings.SignOut:output_type -> teahouse.v1.SignOutReply
-	34,  // 136: teahouse.v1.Settings.Delete:output_type -> teahouse.v1.DeleteReply
-	36,  // 137: teahouse.v1.Bots.List:output_type -> teahouse.v1.BotsReply
-	39,  // 138: teahouse.v1.Bots.Make:output_type -> teahouse.v1.MakeBotReply
-	41,  // 139: teahouse.v1.Bots.Drop:output_type -> teahouse.v1.DropBotReply
-	78,  // 140: teahouse.v1.Archive.Hand:output_type -> teahouse.v1.HandReply
-	135, // 141: teahouse.v1.Archive.Events:output_type -> teahouse.v1.EventsReply
-	136, // 142: teahouse.v1.Archive.Analyse:output_type -> teahouse.v1.AnalyseReply
-	137, // 143: teahouse.v1.Archive.Again:output_type -> teahouse.v1.AgainReply
-	138, // 144: teahouse.v1.Archive.Share:output_type -> teahouse.v1.ShareReply
-	139, // 145: teahouse.v1.Archive.Links:output_type -> teahouse.v1.LinksReply
-	140, // 146: teahouse.v1.Archive.Unshare:output_type -> teahouse.v1.UnshareReply
-	135, // 147: teahouse.v1.Archive.Shared:output_type -> teahouse.v1.EventsReply
-	141, // 148: teahouse.v1.Archive.Upload:output_type -> teahouse.v1.UploadReply
-	142, // 149: teahouse.v1.Archive.Hide:output_type -> teahouse.v1.HideReply
-	143, // 150: teahouse.v1.Daily.Get:output_type -> teahouse.v1.DailyReply
-	144, // 151: teahouse.v1.Daily.Play:output_type -> teahouse.v1.DailyPlayReply
-	145, // 152: teahouse.v1.Ladder.Show:output_type -> teahouse.v1.LadderReply
-	146, // 153: teahouse.v1.Ladder.Play:output_type -> teahouse.v1.LadderPlayReply
-	17,  // 154: teahouse.v1.App.Call:output_type -> teahouse.v1.AppReply
-	80,  // 155: teahouse.v1.Bench.Echo:output_type -> teahouse.v1.EchoReply
-	87,  // [87:156] is the sub-list for method output_type
-	18,  // [18:87] is the sub-list for method input_type
+	48,  // 31: teahouse.v1.Queue.Withdraw:input_type -> teahouse.v1.WithdrawRequest
+	50,  // 32: teahouse.v1.Queue.Binding:input_type -> teahouse.v1.BindingRequest
+	52,  // 33: teahouse.v1.Queue.List:input_type -> teahouse.v1.ListRequest
+	57,  // 34: teahouse.v1.Table.Attach:input_type -> teahouse.v1.AttachRequest
+	59,  // 35: teahouse.v1.Table.Detach:input_type -> teahouse.v1.DetachRequest
+	61,  // 36: teahouse.v1.Table.Move:input_type -> teahouse.v1.MoveRequest
+	88,  // 37: teahouse.v1.Table.Hints:input_type -> teahouse.v1.HintsRequest
+	63,  // 38: teahouse.v1.Table.Report:input_type -> teahouse.v1.ReportRequest
+	89,  // 39: teahouse.v1.Table.Talk:input_type -> teahouse.v1.TalkRequest
+	65,  // 40: teahouse.v1.Table.Watch:input_type -> teahouse.v1.WatchRequest
+	89,  // 41: teahouse.v1.Table.Cheer:input_type -> teahouse.v1.TalkRequest
+	67,  // 42: teahouse.v1.Table.Unwatch:input_type -> teahouse.v1.UnwatchRequest
+	69,  // 43: teahouse.v1.Table.Leave:input_type -> teahouse.v1.LeaveRequest
+	71,  // 44: teahouse.v1.Account.Profile:input_type -> teahouse.v1.ProfileRequest
+	73,  // 45: teahouse.v1.Account.Hands:input_type -> teahouse.v1.HandsRequest
+	76,  // 46: teahouse.v1.Board.Show:input_type -> teahouse.v1.BoardRequest
+	90,  // 47: teahouse.v1.Chat.Enter:input_type -> teahouse.v1.EnterChatRequest
+	91,  // 48: teahouse.v1.Chat.Leave:input_type -> teahouse.v1.LeaveChatRequest
+	92,  // 49: teahouse.v1.Chat.Say:input_type -> teahouse.v1.SayRequest
+	93,  // 50: teahouse.v1.Chat.Lines:input_type -> teahouse.v1.LinesRequest
+	94,  // 51: teahouse.v1.Chat.Said:input_type -> teahouse.v1.SaidRequest
+	95,  // 52: teahouse.v1.Chat.Talks:input_type -> teahouse.v1.TalksRequest
+	96,  // 53: teahouse.v1.Chat.Read:input_type -> teahouse.v1.ReadTalkRequest
+	97,  // 54: teahouse.v1.Chat.Block:input_type -> teahouse.v1.BlockRequest
+	98,  // 55: teahouse.v1.Chat.Blocked:input_type -> teahouse.v1.BlockedRequest
+	99,  // 56: teahouse.v1.Chat.Report:input_type -> teahouse.v1.ReportLineRequest
+	100, // 57: teahouse.v1.People.Friends:input_type -> teahouse.v1.FriendsRequest
+	101, // 58: teahouse.v1.People.Ask:input_type -> teahouse.v1.AskFriendRequest
+	102, // 59: teahouse.v1.People.Drop:input_type -> teahouse.v1.DropFriendRequest
+	103, // 60: teahouse.v1.People.Invite:input_type -> teahouse.v1.InviteRequest
+	104, // 61: teahouse.v1.People.Person:input_type -> teahouse.v1.PersonRequest
+	105, // 62: teahouse.v1.People.News:input_type -> teahouse.v1.NewsRequest
+	22,  // 63: teahouse.v1.Settings.Read:input_type -> teahouse.v1.SettingsRequest
+	25,  // 64: teahouse.v1.Settings.Rename:input_type -> teahouse.v1.RenameRequest
+	27,  // 65: teahouse.v1.Settings.Password:input_type -> teahouse.v1.PasswordRequest
+	29,  // 66: teahouse.v1.Settings.Codes:input_type -> teahouse.v1.CodesRequest
+	31,  // 67: teahouse.v1.Settings.SignOut:input_type -> teahouse.v1.SignOutRequest
+	33,  // 68: teahouse.v1.Settings.Delete:input_type -> teahouse.v1.DeleteRequest
+	35,  // 69: teahouse.v1.Bots.List:input_type -> teahouse.v1.BotsRequest
+	38,  // 70: teahouse.v1.Bots.Make:input_type -> teahouse.v1.MakeBotRequest
+	40,  // 71: teahouse.v1.Bots.Drop:input_type -> teahouse.v1.DropBotRequest
+	79,  // 72: teahouse.v1.Archive.Hand:input_type -> teahouse.v1.HandRequest
+	106, // 73: teahouse.v1.Archive.Events:input_type -> teahouse.v1.EventsRequest
+	107, // 74: teahouse.v1.Archive.Analyse:input_type -> teahouse.v1.AnalyseRequest
+	108, // 75: teahouse.v1.Archive.Again:input_type -> teahouse.v1.AgainRequest
+	109, // 76: teahouse.v1.Archive.Share:input_type -> teahouse.v1.ShareRequest
+	110, // 77: teahouse.v1.Archive.Links:input_type -> teahouse.v1.LinksRequest
+	111, // 78: teahouse.v1.Archive.Unshare:input_type -> teahouse.v1.UnshareRequest
+	112, // 79: teahouse.v1.Archive.Shared:input_type -> teahouse.v1.SharedRequest
+	113, // 80: teahouse.v1.Archive.Upload:input_type -> teahouse.v1.UploadRequest
+	114, // 81: teahouse.v1.Archive.Hide:input_type -> teahouse.v1.HideRequest
+	115, // 82: teahouse.v1.Daily.Get:input_type -> teahouse.v1.DailyRequest
+	116, // 83: teahouse.v1.Daily.Play:input_type -> teahouse.v1.DailyPlayRequest
+	117, // 84: teahouse.v1.Ladder.Show:input_type -> teahouse.v1.LadderRequest
+	118, // 85: teahouse.v1.Ladder.Play:input_type -> teahouse.v1.LadderPlayRequest
+	16,  // 86: teahouse.v1.App.Call:input_type -> teahouse.v1.AppRequest
+	81,  // 87: teahouse.v1.Bench.Echo:input_type -> teahouse.v1.EchoRequest
+	18,  // 88: teahouse.v1.Auth.Guest:output_type -> teahouse.v1.LoginReply
+	18,  // 89: teahouse.v1.Auth.Resume:output_type -> teahouse.v1.LoginReply
+	18,  // 90: teahouse.v1.Auth.Return:output_type -> teahouse.v1.LoginReply
+	18,  // 91: teahouse.v1.Auth.Register:output_type -> teahouse.v1.LoginReply
+	18,  // 92: teahouse.v1.Auth.Login:output_type -> teahouse.v1.LoginReply
+	18,  // 93: teahouse.v1.Auth.Recover:output_type -> teahouse.v1.LoginReply
+	18,  // 94: teahouse.v1.Auth.Oidc:output_type -> teahouse.v1.LoginReply
+	10,  // 95: teahouse.v1.Auth.Authorize:output_type -> teahouse.v1.AuthorizeReply
+	12,  // 96: teahouse.v1.Auth.Exchange:output_type -> teahouse.v1.ExchangeReply
+	15,  // 97: teahouse.v1.Auth.Options:output_type -> teahouse.v1.AuthOptionsReply
+	43,  // 98: teahouse.v1.Auth.Logout:output_type -> teahouse.v1.LogoutReply
+	45,  // 99: teahouse.v1.Queue.Join:output_type -> teahouse.v1.JoinReply
+	47,  // 100: teahouse.v1.Queue.Cancel:output_type -> teahouse.v1.CancelReply
+	49,  // 101: teahouse.v1.Queue.Withdraw:output_type -> teahouse.v1.WithdrawReply
+	51,  // 102: teahouse.v1.Queue.Binding:output_type -> teahouse.v1.BindingReply
+	53,  // 103: teahouse.v1.Queue.List:output_type -> teahouse.v1.ListReply
+	58,  // 104: teahouse.v1.Table.Attach:output_type -> teahouse.v1.AttachReply
+	60,  // 105: teahouse.v1.Table.Detach:output_type -> teahouse.v1.DetachReply
+	62,  // 106: teahouse.v1.Table.Move:output_type -> teahouse.v1.MoveReply
+	119, // 107: teahouse.v1.Table.Hints:output_type -> teahouse.v1.HintsReply
+	64,  // 108: teahouse.v1.Table.Report:output_type -> teahouse.v1.ReportReply
+	120, // 109: teahouse.v1.Table.Talk:output_type -> teahouse.v1.TalkReply
+	66,  // 110: teahouse.v1.Table.Watch:output_type -> teahouse.v1.WatchReply
+	120, // 111: teahouse.v1.Table.Cheer:output_type -> teahouse.v1.TalkReply
+	68,  // 112: teahouse.v1.Table.Unwatch:output_type -> teahouse.v1.UnwatchReply
+	70,  // 113: teahouse.v1.Table.Leave:output_type -> teahouse.v1.LeaveReply
+	72,  // 114: teahouse.v1.Account.Profile:output_type -> teahouse.v1.ProfileReply
+	74,  // 115: teahouse.v1.Account.Hands:output_type -> teahouse.v1.HandsReply
+	77,  // 116: teahouse.v1.Board.Show:output_type -> teahouse.v1.BoardReply
+	121, // 117: teahouse.v1.Chat.Enter:output_type -> teahouse.v1.EnterChatReply
+	122, // 118: teahouse.v1.Chat.Leave:output_type -> teahouse.v1.LeaveChatReply
+	123, // 119: teahouse.v1.Chat.Say:output_type -> teahouse.v1.SayReply
+	124, // 120: teahouse.v1.Chat.Lines:output_type -> teahouse.v1.LinesReply
+	125, // 121: teahouse.v1.Chat.Said:output_type -> teahouse.v1.SaidReply
+	126, // 122: teahouse.v1.Chat.Talks:output_type -> teahouse.v1.TalksReply
+	127, // 123: teahouse.v1.Chat.Read:output_type -> teahouse.v1.ReadTalkReply
+	128, // 124: teahouse.v1.Chat.Block:output_type -> teahouse.v1.BlockReply
+	129, // 125: teahouse.v1.Chat.Blocked:output_type -> teahouse.v1.BlockedReply
+	130, // 126: teahouse.v1.Chat.Report:output_type -> teahouse.v1.ReportLineReply
+	131, // 127: teahouse.v1.People.Friends:output_type -> teahouse.v1.FriendsReply
+	132, // 128: teahouse.v1.People.Ask:output_type -> teahouse.v1.AskFriendReply
+	133, // 129: teahouse.v1.People.Drop:output_type -> teahouse.v1.DropFriendReply
+	134, // 130: teahouse.v1.People.Invite:output_type -> teahouse.v1.InviteReply
+	135, // 131: teahouse.v1.People.Person:output_type -> teahouse.v1.PersonReply
+	136, // 132: teahouse.v1.People.News:output_type -> teahouse.v1.NewsReply
+	23,  // 133: teahouse.v1.Settings.Read:output_type -> teahouse.v1.SettingsReply
+	26,  // 134: teahouse.v1.Settings.Rename:output_type -> teahouse.v1.RenameReply
+	28,  // 135: teahouse.v1.Settings.Password:output_type -> teahouse.v1.PasswordReply
+	30,  // 136: teahouse.v1.Settings.Codes:output_type -> teahouse.v1.CodesReply
+	32,  // 137: teahouse.v1.Settings.SignOut:output_type -> teahouse.v1.SignOutReply
+	34,  // 138: teahouse.v1.Settings.Delete:output_type -> teahouse.v1.DeleteReply
+	36,  // 139: teahouse.v1.Bots.List:output_type -> teahouse.v1.BotsReply
+	39,  // 140: teahouse.v1.Bots.Make:output_type -> teahouse.v1.MakeBotReply
+	41,  // 141: teahouse.v1.Bots.Drop:output_type -> teahouse.v1.DropBotReply
+	80,  // 142: teahouse.v1.Archive.Hand:output_type -> teahouse.v1.HandReply
+	137, // 143: teahouse.v1.Archive.Events:output_type -> teahouse.v1.EventsReply
+	138, // 144: teahouse.v1.Archive.Analyse:output_type -> teahouse.v1.AnalyseReply
+	139, // 145: teahouse.v1.Archive.Again:output_type -> teahouse.v1.AgainReply
+	140, // 146: teahouse.v1.Archive.Share:output_type -> teahouse.v1.ShareReply
+	141, // 147: teahouse.v1.Archive.Links:output_type -> teahouse.v1.LinksReply
+	142, // 148: teahouse.v1.Archive.Unshare:output_type -> teahouse.v1.UnshareReply
+	137, // 149: teahouse.v1.Archive.Shared:output_type -> teahouse.v1.EventsReply
+	143, // 150: teahouse.v1.Archive.Upload:output_type -> teahouse.v1.UploadReply
+	144, // 151: teahouse.v1.Archive.Hide:output_type -> teahouse.v1.HideReply
+	145, // 152: teahouse.v1.Daily.Get:output_type -> teahouse.v1.DailyReply
+	146, // 153: teahouse.v1.Daily.Play:output_type -> teahouse.v1.DailyPlayReply
+	147, // 154: teahouse.v1.Ladder.Show:output_type -> teahouse.v1.LadderReply
+	148, // 155: teahouse.v1.Ladder.Play:output_type -> teahouse.v1.LadderPlayReply
+	17,  // 156: teahouse.v1.App.Call:output_type -> teahouse.v1.AppReply
+	82,  // 157: teahouse.v1.Bench.Echo:output_type -> teahouse.v1.EchoReply
+	88,  // [88:158] is the sub-list for method output_type
+	18,  // [18:88] is the sub-list for method input_type
 	18,  // [18:18] is the sub-list for extension type_name
 	18,  // [18:18] is the sub-list for extension extendee
 	0,   // [0:18] is the sub-list for field type_name
@@ -5622,15 +5701,15 @@ func file_pkg_wire_wirepb_methods_proto_init() {
 	file_pkg_wire_wirepb_social_proto_init()
 	file_pkg_wire_wirepb_table_proto_init()
 	file_pkg_wire_wirepb_methods_proto_msgTypes[19].OneofWrappers = []any{}
-	file_pkg_wire_wirepb_methods_proto_msgTypes[71].OneofWrappers = []any{}
-	file_pkg_wire_wirepb_methods_proto_msgTypes[75].OneofWrappers = []any{}
+	file_pkg_wire_wirepb_methods_proto_msgTypes[73].OneofWrappers = []any{}
+	file_pkg_wire_wirepb_methods_proto_msgTypes[77].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_wire_wirepb_methods_proto_rawDesc), len(file_pkg_wire_wirepb_methods_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   79,
+			NumMessages:   81,
 			NumExtensions: 0,
 			NumServices:   14,
 		},

@@ -805,8 +805,8 @@ func (x *MatchChanged) GetCode() Code {
 	return Code_OK
 }
 
-// MatchNews reports a chat message in a correspondence match to which the session is not attached, or that the player is out of a
-// match that continues. match.list is authoritative.
+// MatchNews reports a chat message in a correspondence match to which the session is not attached, a draw offer, or that the
+// player is out of a match that continues. match.list is authoritative.
 type MatchNews struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Id    uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // Match.id
@@ -814,6 +814,7 @@ type MatchNews struct {
 	//
 	//	*MatchNews_Said
 	//	*MatchNews_Out
+	//	*MatchNews_DrawOffered
 	Body          isMatchNews_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -881,6 +882,15 @@ func (x *MatchNews) GetOut() Out {
 	return Out_OUT_UNSPECIFIED
 }
 
+func (x *MatchNews) GetDrawOffered() bool {
+	if x != nil {
+		if x, ok := x.Body.(*MatchNews_DrawOffered); ok {
+			return x.DrawOffered
+		}
+	}
+	return false
+}
+
 type isMatchNews_Body interface {
 	isMatchNews_Body()
 }
@@ -893,16 +903,22 @@ type MatchNews_Out struct {
 	Out Out `protobuf:"varint,3,opt,name=out,proto3,enum=teahouse.v1.Out,oneof"`
 }
 
+type MatchNews_DrawOffered struct {
+	DrawOffered bool `protobuf:"varint,4,opt,name=draw_offered,json=drawOffered,proto3,oneof"` // always true
+}
+
 func (*MatchNews_Said) isMatchNews_Body() {}
 
 func (*MatchNews_Out) isMatchNews_Body() {}
+
+func (*MatchNews_DrawOffered) isMatchNews_Body() {}
 
 // ChallengeChanged reports news about a challenge to its other players. match.list is authoritative.
 type ChallengeChanged struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Kind          ChallengeChanged_Kind  `protobuf:"varint,1,opt,name=kind,proto3,enum=teahouse.v1.ChallengeChanged_Kind" json:"kind,omitempty"`
 	Id            uint64                 `protobuf:"varint,2,opt,name=id,proto3" json:"id,omitempty"`      // Challenge.id
-	By            *Person                `protobuf:"bytes,3,opt,name=by,proto3" json:"by,omitempty"`       // the player that has caused the change; absent with EXPIRED
+	By            *Person                `protobuf:"bytes,3,opt,name=by,proto3" json:"by,omitempty"`       // the player that has caused the change; absent with EXPIRED, or if no player has
 	Title         string                 `protobuf:"bytes,4,opt,name=title,proto3" json:"title,omitempty"` // the game's name for players
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4396,11 +4412,12 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\aSTARTED\x10\x01\x12\r\n" +
 	"\tYOUR_TURN\x10\x02\x12\f\n" +
 	"\bFINISHED\x10\x03\x12\f\n" +
-	"\bUNQUEUED\x10\x04\"v\n" +
+	"\bUNQUEUED\x10\x04\"\x9b\x01\n" +
 	"\tMatchNews\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12+\n" +
 	"\x04said\x18\x02 \x01(\v2\x15.teahouse.v1.ChatLineH\x00R\x04said\x12$\n" +
-	"\x03out\x18\x03 \x01(\x0e2\x10.teahouse.v1.OutH\x00R\x03outB\x06\n" +
+	"\x03out\x18\x03 \x01(\x0e2\x10.teahouse.v1.OutH\x00R\x03out\x12#\n" +
+	"\fdraw_offered\x18\x04 \x01(\bH\x00R\vdrawOfferedB\x06\n" +
 	"\x04body\"\xf9\x01\n" +
 	"\x10ChallengeChanged\x126\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\".teahouse.v1.ChallengeChanged.KindR\x04kind\x12\x0e\n" +
@@ -4911,6 +4928,7 @@ func file_pkg_wire_wirepb_table_proto_init() {
 	file_pkg_wire_wirepb_table_proto_msgTypes[2].OneofWrappers = []any{
 		(*MatchNews_Said)(nil),
 		(*MatchNews_Out)(nil),
+		(*MatchNews_DrawOffered)(nil),
 	}
 	file_pkg_wire_wirepb_table_proto_msgTypes[7].OneofWrappers = []any{
 		(*WatchedItem_View)(nil),

@@ -1,6 +1,6 @@
 import { clone, create, toBinary, type DescMessage, type MessageShape } from "@bufbuild/protobuf";
 import {
-  CancelReplySchema, CancelRequestSchema, Code, JoinReplySchema, JoinRequestSchema,
+  CancelReplySchema, CancelRequestSchema, Code, JoinReplySchema, JoinRequestSchema, WithdrawReplySchema,
   type JoinReply, type JoinRequest, type LoginReply, type Matched, type Progress, type Unqueued, type Unseated,
 } from "../proto/wire";
 import type { Engine } from "./engine";
@@ -95,6 +95,7 @@ export class Queue {
     const before = this.table;
     this.lost = false;
     this.unseated = undefined;
+    this.e.out.changed = true; // see joining
     const build = (n: bigint) => {
       q.number = n;
       return toBinary(JoinRequestSchema, q);
@@ -119,14 +120,25 @@ export class Queue {
     });
   }
 
-  /** Gives the ticket back. AT_TABLE means that it had already matched: see table. */
+  /** Whether a join or a room's start is unanswered, as while it waits for admission. */
+  get joining(): boolean {
+    return this.lane.some((r) => r.joins);
+  }
+
+  /** Gives a ticket back; 0 = stops an unanswered join, or gives back the ticket that is held then. AT_TABLE means that it had already matched: see table. */
   cancel(ticket: bigint, done: (err: unknown) => void): Request {
-    const build = (number: bigint) => toBinary(CancelRequestSchema, create(CancelRequestSchema, { number, ticket }));
+    const joins = ticket === 0n ? this.lane.filter((r) => r.joins).reverse() : []; // the last first, or the end of one would send the next
+    for (const join of joins) {
+      if (join.withdraw()) this.e.call("queue.withdraw", 0n, new Uint8Array(), WithdrawReplySchema, () => {});
+    }
+    let chosen: bigint | undefined;
+    const build = (number: bigint) => toBinary(CancelRequestSchema, create(CancelRequestSchema, { number, ticket: (chosen ??= ticket || this.ticket) }));
     return this.command("queue.cancel", build, CancelReplySchema, (doubt, err, reply) => {
       const code = codeOf(err);
       if (code === Code.AT_TABLE) this.bound(reply?.table ?? 0n);
       else if (err === undefined || code === Code.NO_TICKET) this.ticket = 0n;
-      if (doubt && code === Code.NO_TICKET) err = undefined;
+      const stopped = doubt || joins.some((r) => r.withdrawn);
+      if (stopped && code === Code.NO_TICKET) err = undefined;
       this.e.out.changed = true;
       this.e.later(() => done(err));
     });

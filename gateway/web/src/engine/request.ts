@@ -35,6 +35,8 @@ export class Request {
   private ended = false;
   unknown = false; // an attempt may have taken effect
   private tries = 0;
+  private withdrawing = false;
+  withdrawn = false; // it has ended without effect after withdraw
   sent = false; // at least once
   replied = false; // with an answer of the cluster
 
@@ -108,6 +110,7 @@ export class Request {
     }
     this.unknown ||= inDoubt(codeOf(err));
     this.q.open?.(err);
+    if (this.endIfWithdrawn()) return;
     let pause = Math.min(firstPause * 2 ** Math.min(this.tries, 10), longestPause);
     this.tries++;
     this.e.out.changed = true; // see unsure
@@ -132,6 +135,24 @@ export class Request {
     this.leave();
     this.q.done(err, resp);
     this.q.lane?.[0]?.advance();
+  }
+
+  /** Whether the gateway may make it wait for admission before it yields a ticket. */
+  get joins(): boolean {
+    return this.q.method === "queue.join" || this.q.method === "room.start";
+  }
+
+  /** Ends the request with NO_TICKET as soon as it is known to have had no effect. It returns whether an attempt is in flight. */
+  withdraw(): boolean {
+    this.withdrawing = true;
+    this.endIfWithdrawn();
+    return this.flying;
+  }
+
+  private endIfWithdrawn(): boolean {
+    this.withdrawn = this.withdrawing && !this.flying && !this.unknown;
+    if (this.withdrawn) this.end(new Refused(Code.NO_TICKET, `${this.q.method}: canceled before it had a ticket`));
+    return this.withdrawn;
   }
 
   /** Gives the request up unless it has ended: it may still take effect without anyone learning of it. */

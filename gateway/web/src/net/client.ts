@@ -26,6 +26,7 @@ export interface ClientState {
   queues: QueueInfo[]; // see watchQueues; empty = not known yet
   correspondence?: QueueInfo[]; // the queues for joinMatch; absent = not known yet
   match?: bigint; // the correspondence match that is open; `table` follows once it has loaded
+  joining?: boolean; // a join is unanswered, as while it waits for admission; cancel stops it
   ticket?: Ticket; // held in a queue
   unqueued?: Unqueued; // the ticket is gone without a table; until the next join
   unseated?: { table: bigint; reason: string }; // the login has found the chair at an open table gone, as in TableState; until the next join
@@ -150,7 +151,7 @@ export interface Client {
   /** Keeps state.queues fresh until the function that it returns is called; also for who is not logged in. */
   watchQueues(): () => void;
   join(wish: Wish, explain?: Explain): Promise<Code>;
-  /** AT_TABLE = a table was found just then, and the player is taken there. */
+  /** Also stops an unanswered join, which then returns NO_TICKET. AT_TABLE = a table was found just then, and the player is taken there. */
   cancel(explain?: Explain): Promise<Code>;
 
   /**
@@ -173,6 +174,8 @@ export interface Client {
   challengeRematch(match: bigint): Promise<Challenge>;
   /** Shows or answers a challenge. The state STARTED after "decline" or "withdraw" means that the call came too late. */
   challenge(what: ChallengeAsk, which: ChallengeRef): Promise<Challenge>;
+  /** Removes an ended challenge from the list. */
+  dismissChallenge(id: bigint): Promise<void>;
   /** Is table.talk for a match that is open or finished. A message is posted once, and fetching marks the messages as read. */
   talkInMatch(match: bigint, talk: MatchTalk): Promise<TalkReply>;
   /** Removes a finished match from the list. */

@@ -49,6 +49,10 @@ export class Matches {
     return this.challengeCall(`challenge.${what}`, ChallengeRequestSchema, which);
   }
 
+  async dismissChallenge(id: bigint): Promise<void> {
+    await this.repeat("challenge.dismiss", ChallengeRequestSchema, { id }, ChallengeReplySchema);
+  }
+
   private async challengeCall<Q extends DescMessage>(method: string, request: Q, about: MessageInitShape<Q>): Promise<Challenge> {
     const { challenge } = await this.repeat(method, request, about, ChallengeReplySchema);
     if (!challenge) throw new Refused(Code.BAD_FRAME, "the reply has no challenge");

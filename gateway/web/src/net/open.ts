@@ -81,6 +81,8 @@ class Playing implements Client {
   private leaving: { id: bigint; done: Promise<Code>; send?: () => void; finish: (code: Code, stillSeated?: boolean) => void } | undefined;
   private entering = false; // a login or a registration is in flight, which may revoke the session's token
   private wish: (Wish & { since: number }) | undefined; // of the ticket
+  private deferredJoins = 0; // they wait until the player has left a table
+  private cancels = 0;
   private nonces = 0; // hand for which one was sent
   private watching = 0;
   private polling: ReturnType<typeof setTimeout> | undefined;
@@ -216,7 +218,7 @@ class Playing implements Client {
     this.table = this.wish = undefined;
     this.show({
       connection: { stage: "out", since: Date.now(), tries: 0, nextTry: 0, code, detail, ping: 0 },
-      player: undefined, table: undefined, ticket: undefined, unqueued: undefined, sending: undefined, bound: 0n, room: undefined,
+      player: undefined, table: undefined, joining: undefined, ticket: undefined, unqueued: undefined, sending: undefined, bound: 0n, room: undefined,
       roundResult: undefined, rematchOffer: undefined,
     });
     return code === Code.OK ? Code.TOKEN_INVALID : code;
@@ -315,7 +317,7 @@ class Playing implements Client {
     }
     this.show({
       player: engine.player.id ? { ...this.state.player, ...engine.player } : this.state.player,
-      unseated: queue.unseated,
+      unseated: queue.unseated, joining: queue.joining || undefined,
       ticket: queue.ticket === 0n ? undefined : {
         id: queue.ticket, queue: w?.queue ?? "", mode: w?.mode ?? "", stake: w?.stake ?? 0, hands: w?.hands ?? 0,
         since: queue.progress ? Math.min(this.state.ticket?.since ?? Infinity, Date.now() - queue.progress.waitedMs) : this.state.ticket?.since ?? w?.since ?? Date.now(),
@@ -370,6 +372,10 @@ class Playing implements Client {
 
   joinMatch(wish: MatchWish): Promise<bigint> {
     return this.correspondence.join(wish);
+  }
+
+  dismissChallenge(id: bigint): Promise<void> {
+    return this.correspondence.dismissChallenge(id);
   }
 
   cancelMatch(ticket: bigint): Promise<void> {
@@ -769,7 +775,13 @@ class Playing implements Client {
   }
 
   async join(wish: Wish, explain?: Explain): Promise<Code> {
-    await this.leaving?.done; // the player is bound to that table until then
+    if (this.leaving) {
+      const cancels = this.cancels;
+      this.deferredJoins++;
+      await this.leaving.done; // the player is bound to that table until then
+      this.deferredJoins--;
+      if (cancels !== this.cancels) return Code.NO_TICKET;
+    }
     const { session } = this;
     if (!session) return Code.NOT_LOGGED_IN;
     this.wish = { ...wish, since: Date.now() };
@@ -777,7 +789,7 @@ class Playing implements Client {
       session.do((e) =>
         e.queue.join(create(JoinRequestSchema, wish), (err, reply) => {
           const code = outcome(err, explain);
-          this.notice(code, "queue", code === Code.POINTS_LOW ? { floor: Number(reply?.floor), points: Number(reply?.points) } : {});
+          if (code !== Code.NO_TICKET) this.notice(code, "queue", code === Code.POINTS_LOW ? { floor: Number(reply?.floor), points: Number(reply?.points) } : {});
           done(code);
         }));
     });
@@ -785,11 +797,12 @@ class Playing implements Client {
 
   cancel(explain?: Explain): Promise<Code> {
     const { session } = this;
-    const ticket = session?.engine.queue.ticket;
-    if (!session || !ticket) return Promise.resolve(Code.NO_TICKET);
+    const queue = session?.engine.queue;
+    this.cancels++;
+    if (!session || !(queue?.ticket || queue?.joining)) return Promise.resolve(this.deferredJoins > 0 ? Code.OK : Code.NO_TICKET);
     return new Promise((done) => {
       session.do((e) =>
-        e.queue.cancel(ticket, (err) => {
+        e.queue.cancel(0n, (err) => {
           const code = outcome(err, explain);
           this.notice(code, "queue");
           done(code);

@@ -60,6 +60,7 @@ export function fake(state: ClientState, matches = create(MatchListReplySchema))
     matches: async () => matches,
     joinMatch: does("joinMatch"),
     cancelMatch: does("cancelMatch"),
+    dismissChallenge: does("dismissChallenge"),
     sendChallenge: challenges("sendChallenge"),
     challengeRematch: challenges("challengeRematch"),
     challenge: challenges("challenge"),

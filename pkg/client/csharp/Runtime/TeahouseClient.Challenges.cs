@@ -37,6 +37,9 @@ namespace Teahouse
         /// <summary>Ends the player's own challenge. <see cref="ChallengeState.Started"/> means that it came too late.</summary>
         public Task<Challenge> WithdrawChallengeAsync(ulong id, CancellationToken cancellationToken = default) => CallChallenge("challenge.withdraw", ById(id), cancellationToken);
 
+        /// <summary>Removes a challenge from <see cref="MatchList.EndedChallenges"/>.</summary>
+        public Task DismissChallengeAsync(ulong id, CancellationToken cancellationToken = default) => Call("challenge.dismiss", ById(id), _ => true, cancellationToken);
+
         private static JsonValue ById(ulong id) => JsonValue.Map(("id", Wire.Id(id)));
 
         private static JsonValue ByLink(string link) => JsonValue.Map(("link", Required(link, nameof(link))));

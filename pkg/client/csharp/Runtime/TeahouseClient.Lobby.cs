@@ -47,7 +47,7 @@ namespace Teahouse
             return Ask<ulong>((protocol, done) => protocol.Lobby.Join(request, done).Cancel, cancellationToken);
         }
 
-        /// <summary>Withdraws the ticket, and with it a whole party.</summary>
+        /// <summary>Withdraws the ticket, and with it a whole party. A join that still waits for admission fails with <see cref="Code.NoTicket"/>.</summary>
         /// <exception cref="RefusedException"><see cref="Code.AtTable"/> if it has matched, or <see cref="Code.NoTicket"/>.</exception>
         public Task LeaveQueueAsync(CancellationToken cancellationToken = default) =>
             Ask<bool>((protocol, done) => protocol.Lobby.Cancel(0, error => done(error, true)).Cancel, cancellationToken);

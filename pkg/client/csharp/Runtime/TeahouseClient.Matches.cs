@@ -16,7 +16,7 @@ namespace Teahouse
         /// <summary>A correspondence match or ticket has changed. After a reconnect, or a notice named <c>missed</c>, list the matches again.</summary>
         public event EventHandler<MatchChange>? MatchChanged;
 
-        /// <summary>A match that is not open in this client has a chat message, or the player is out of a match that continues.</summary>
+        /// <summary>A match that is not open in this client has a chat message, a draw is offered, or the player is out of a match that continues.</summary>
         public event EventHandler<MatchNews>? MatchNewsReceived;
 
         /// <summary>Lists the player's correspondence matches, unseen results, tickets and challenges.</summary>

@@ -32,6 +32,8 @@ export const en = {
   accepted: "{name} accepted the challenge: {game}",
   declined: "{name} declined the challenge: {game}",
   withdrawn: "{name} withdrew the challenge: {game}",
+  declinedUnnamed: "A challenge was declined: {game}",
+  withdrawnUnnamed: "A challenge was withdrawn: {game}",
   expired: "A challenge has expired: {game}",
   withDetail: "{text} ({detail})",
 };

@@ -32,6 +32,8 @@ export const zh = {
   accepted: "{name} 接受了挑战：{game}",
   declined: "{name} 拒绝了挑战：{game}",
   withdrawn: "{name} 撤回了挑战：{game}",
+  declinedUnnamed: "挑战被拒绝：{game}",
+  withdrawnUnnamed: "挑战已撤回：{game}",
   expired: "挑战已过期：{game}",
   withDetail: "{text}（{detail}）",
 };

@@ -4,7 +4,7 @@
   import type { Client } from "../../net/client";
   import { ChallengeChanged_Kind as Change, Code, MatchChanged_Kind as Kind, type ChallengeChanged, type MatchChanged, type MatchNews, type Room } from "../../proto/wire";
   import type { Attention } from "../attention.svelte";
-  import { awaits } from "../challenges/describe";
+  import { awaits, endOf } from "../challenges/describe";
   import { t as challenges } from "../challenges/words";
   import { address, type Route } from "../route.svelte";
   import { settings } from "../settings.svelte";
@@ -18,9 +18,9 @@
 
   const list = $derived(listOf(client));
   $effect(() => {
-    const { matches = [], challenges = [] } = list.reply ?? {};
+    const { matches = [], challenges = [], endedChallenges = [] } = list.reply ?? {};
     const received = challenges.filter((c) => awaits(c, client.state.player?.id));
-    count(matches.filter((m) => isYourTurn(m) || isFinished(m) || m.unread > 0).length + received.length, matches.filter(isYourTurn).length);
+    count(matches.filter((m) => isYourTurn(m) || isFinished(m) || m.unread > 0 || m.drawOffered).length + received.length + endedChallenges.length, matches.filter(isYourTurn).length);
   });
 
   /** Shows a toast that leads to a match, or with "" to the list. One stray tap must not take a player away from a live table. */
@@ -58,17 +58,18 @@
     const match = list.find(id);
     if (!match || client.state.match === id) return;
     if (body.case === "out") show(t("outNotice", { why: outOf(body.value), match: titleOf(match) }), "");
+    if (body.case === "drawOffered" && match.drawOffered) show(t("drawNotice", { match: titleOf(match) }), String(id));
     if (body.case === "said" && settings.chat) show(t("saidNotice", { name: body.value.name, match: titleOf(match) }), String(id));
   }
-
-  const changes = { [Change.RECEIVED]: "received", [Change.ACCEPTED]: "accepted", [Change.DECLINED]: "declined", [Change.WITHDRAWN]: "withdrawn", [Change.EXPIRED]: "expired" } as const;
 
   async function challenged({ kind, id, by, title }: ChallengeChanged): Promise<void> {
     const playOf = () => list.reply?.challenges.find((c) => c.id === id)?.play;
     const before = playOf();
     await list.refresh();
-    if (kind === Change.KIND_UNSPECIFIED || !(kind in changes)) return;
-    const text = challenges(changes[kind], { name: by?.name ?? "", game: gameName((playOf() ?? before)?.game ?? "", title) || common("game") });
+    if (kind === Change.KIND_UNSPECIFIED || !(kind in Change)) return;
+    const [name, game] = [by?.name ?? "", gameName((playOf() ?? before)?.game ?? "", title) || common("game")];
+    const goesOn = kind === Change.RECEIVED || kind === Change.ACCEPTED;
+    const text = goesOn ? challenges(kind === Change.RECEIVED ? "received" : "accepted", { name, game }) : endOf(kind, name, game);
     if (kind === Change.RECEIVED && document.hidden) attention.call(text, `● ${text}`, settings);
     show(text, "");
   }

@@ -6,14 +6,14 @@
   import type { Client } from "../../net/client";
   import { MatchListReplySchema, type Challenge } from "../../proto/matches";
   import { Code } from "../../proto/wire";
-  import { awaits } from "../challenges/describe";
+  import { awaits, endOf } from "../challenges/describe";
   import Offer from "../challenges/Offer.svelte";
   import { nameOf } from "../lobby/names.svelte";
   import { address } from "../route.svelte";
   import { explain, moment, t as common } from "../texts";
   import { roughly } from "../texts/times";
   import { toast } from "../toasts.svelte";
-  import { isFinished, isYourTurn } from "./describe";
+  import { gameName, isFinished, isYourTurn } from "./describe";
   import Guest from "./Guest.svelte";
   import { listOf } from "./list.svelte";
   import Row from "./Row.svelte";
@@ -23,7 +23,7 @@
   let { client, games }: { client: Client; games: readonly string[] } = $props();
 
   const list = $derived(listOf(client));
-  const { matches, tickets, challenges, resultsUnavailable, restoredUnixMs } = $derived(list.reply ?? create(MatchListReplySchema));
+  const { matches, tickets, challenges, endedChallenges, resultsUnavailable, restoredUnixMs } = $derived(list.reply ?? create(MatchListReplySchema));
   const groups = $derived([
     { name: "yourTurn", members: matches.filter(isYourTurn) },
     { name: "finished", members: matches.filter(isFinished) },
@@ -90,7 +90,7 @@
     </section>
   {:else if !list.reply}
     <p class="card quiet">{common("loading")}</p>
-  {:else if matches.length + tickets.length + challenges.length === 0 && !resultsUnavailable}
+  {:else if matches.length + tickets.length + challenges.length + endedChallenges.length === 0 && !resultsUnavailable}
     <p class="card" data-none>{t("none")}</p>
   {/if}
   {#if restoredUnixMs}<p class="card" role="status" data-went-back>{t("wentBack", { time: moment(Number(restoredUnixMs)) })}</p>{/if}
@@ -98,6 +98,20 @@
   {#if $client.player?.guest && atStake}<Guest />{/if}
   {@render group("received", received)}
   {@render group("sent", sent)}
+  {#if endedChallenges.length > 0}
+    <section class="card" data-group="ended">
+      <h2>{t("ended")}</h2>
+      <ul>
+        {#each endedChallenges as { id, outcome, endedBy, seats, play } (id)}
+          {@const name = seats.find((seat) => seat.player === endedBy)?.name ?? ""}
+          <li class="ticket">
+            <p>{endOf(outcome, name, gameName(play?.game ?? "", play?.title ?? "") || common("game"))}</p>
+            <button class="button small" onclick={() => does(() => client.dismissChallenge(id))}>{t("dismiss")}</button>
+          </li>
+        {/each}
+      </ul>
+    </section>
+  {/if}
   {#each groups as { name, members } (name)}
     {#if members.length > 0}
       <section class="card" data-group={name}>

@@ -47,6 +47,7 @@
       {#if match.ratingChange !== undefined}
         <span data-rating class:good={match.ratingChange > 0n} class:bad={match.ratingChange < 0n}>{t("ratingChange", { change: count(match.ratingChange, true) })}</span>
       {/if}
+      {#if match.drawOffered}<span data-draw><b>{t("drawOffered")}</b></span>{/if}
       {#if facts}<span class="quiet">{facts}</span>{/if}
       {#if deadline > 0}
         <span class="quiet" data-deadline>

@@ -42,6 +42,7 @@ type Book struct {
 	byLink       map[string]uint64
 	byRematch    map[uint64]uint64          // Each match has at most one rematch that waits or has started.
 	invited      map[game.PlayerID][]uint64 // These sorted challenges name the player, which may be forgotten.
+	unseen       map[game.PlayerID][]uint64 // The player has yet to dismiss these sorted outcomes.
 	originSeats  map[uint64]int             // These count the accepted seats of waiting challenges.
 	originWeight map[uint64]int             // These add up the waiting challenges by the challenger's origin.
 	weight       int                        // This adds up all waiting challenges.
@@ -53,6 +54,7 @@ type Book struct {
 func NewBook() *Book {
 	return &Book{
 		byID: make(map[uint64]*coordpb.Challenge), byLink: make(map[string]uint64), byRematch: make(map[uint64]uint64),
+		unseen:  make(map[game.PlayerID][]uint64),
 		invited: make(map[game.PlayerID][]uint64), originSeats: make(map[uint64]int), originWeight: make(map[uint64]int), ratedPairs: make(map[ratedPair]int),
 	}
 }
@@ -92,6 +94,30 @@ func (b *Book) WaitingFor(id game.PlayerID, accepted []uint64) (all []*coordpb.C
 		}
 	}
 	return all
+}
+
+// AllWaiting returns the challenges that wait, oldest first.
+func (b *Book) AllWaiting() []*coordpb.Challenge {
+	return slices.DeleteFunc(slices.Clone(b.open), func(c *coordpb.Challenge) bool { return !Waiting(c) })
+}
+
+// Unseen returns the ids of the outcomes that a player has yet to dismiss, oldest first. The caller must not change them.
+func (b *Book) Unseen(id game.PlayerID) []uint64 { return b.unseen[id] }
+
+// Dismiss takes an outcome off a player's list, if it is there.
+func (b *Book) Dismiss(id game.PlayerID, challenge uint64) {
+	if c := b.byID[challenge]; Seat(c, id).GetUnseen() {
+		next := proto.CloneOf(c)
+		Seat(next, id).Unseen = false
+		b.Replace(c, next)
+	}
+}
+
+// Hide conceals a waiting challenge from one of its players.
+func (b *Book) Hide(id game.PlayerID, c *coordpb.Challenge) {
+	next := proto.CloneOf(c)
+	Seat(next, id).Hidden = true
+	b.Replace(c, next)
 }
 
 // ratedPair is two players in a queue.
@@ -139,6 +165,13 @@ type Outcome struct {
 	By     game.PlayerID // 0 = no player has caused it
 	Match  game.TableID
 	UnixMs uint64 // 0 = the command carries no time
+	Listed bool   // the players that it concerns find it in their lists
+}
+
+// concerns reports whether the outcome is news to the player of a seat. An invitation that another player has ended is none.
+func (end Outcome) concerns(seat *coordpb.ChallengeSeat) bool {
+	missed := seat.Named && !seat.Hidden && end.Stage == coordpb.Challenge_EXPIRED
+	return missed || seat.Accepted && seat.Player != uint64(end.By)
 }
 
 // Close records an outcome, and returns the record that remains. That has no names and no setup data.
@@ -146,8 +179,11 @@ func (b *Book) Close(c *coordpb.Challenge, end Outcome) *coordpb.Challenge {
 	next := proto.CloneOf(c)
 	next.Stage, next.Match, next.ChangedUnixMs = end.Stage, uint64(end.Match), max(c.ChangedUnixMs, end.UnixMs)
 	next.Play.Data = nil
+	if end.Listed {
+		next.EndedBy = uint64(end.By)
+	}
 	for _, seat := range next.Seats {
-		seat.Name = ""
+		seat.Name, seat.Unseen = "", end.Listed && end.concerns(seat)
 	}
 	b.Replace(c, next)
 	b.addEvent(next, end.By)
@@ -212,7 +248,7 @@ func (b *Book) remove(c *coordpb.Challenge) {
 func (b *Book) count(c *coordpb.Challenge, n int, edit func([]uint64, uint64) []uint64) {
 	if Waiting(c) {
 		b.weight += n * weight(c)
-		records.Count(b.originWeight, c.Seats[0].Origin, n*weight(c))
+		records.CountOrigin(b.originWeight, c.Seats[0].Origin, n*weight(c))
 	} else if c.Stage != coordpb.Challenge_STARTING {
 		b.closedWeight += n * weight(c)
 	}
@@ -224,8 +260,14 @@ func (b *Book) count(c *coordpb.Challenge, n int, edit func([]uint64, uint64) []
 		if len(b.invited[id]) == 0 {
 			delete(b.invited, id)
 		}
+		if seat.Unseen {
+			b.unseen[id] = edit(b.unseen[id], c.Id)
+		}
+		if len(b.unseen[id]) == 0 {
+			delete(b.unseen, id)
+		}
 		if seat.Accepted && Waiting(c) {
-			records.Count(b.originSeats, seat.Origin, n)
+			records.CountOrigin(b.originSeats, seat.Origin, n)
 		}
 	}
 }

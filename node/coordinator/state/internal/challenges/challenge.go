@@ -3,6 +3,7 @@ package challenges
 import (
 	"cmp"
 	"math"
+	"slices"
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/pkg/game"
@@ -59,7 +60,14 @@ func dueAt(c *coordpb.Challenge) uint64 {
 	case coordpb.Challenge_STARTING: // it ends with its ticket
 		return math.MaxUint64
 	}
+	if anyUnseen(c) {
+		return c.ExpiresUnixMs + LastsMs // not every outcome has a time of its own
+	}
 	return c.ChangedUnixMs + closedLastsMs
+}
+
+func anyUnseen(c *coordpb.Challenge) bool {
+	return slices.ContainsFunc(c.Seats, (*coordpb.ChallengeSeat).GetUnseen)
 }
 
 func dueOrder(a, b *coordpb.Challenge) int {

@@ -2,10 +2,13 @@ package challenges
 
 import (
 	"bytes"
+	"slices"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/records"
 	"teahouse/node/internal/policy"
 	"teahouse/pkg/game"
+	"teahouse/pkg/origin"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -27,8 +30,10 @@ func full(format string, args ...any) error {
 	return game.Errorf(wirepb.Code_CHALLENGES_FULL, format, args...)
 }
 
-// CheckInvitation applies the limits of a recipient. They are the same for a hidden seat, so a refusal does not reveal a block.
-func (b *Book) CheckInvitation(from, to *coordpb.ChallengeSeat) error {
+// CheckInvitation applies the limits of a recipient to a new challenge from the given networks. They are the same for a hidden seat,
+// so a refusal does not reveal a block.
+func (b *Book) CheckInvitation(draft *coordpb.Challenge, to *coordpb.ChallengeSeat, networks []origin.Network) error {
+	from, byNetwork := draft.Seats[0], make(map[uint64]int)
 	var invitations, unanswered, listed int
 	for _, id := range b.invited[game.PlayerID(to.Player)] {
 		c := b.byID[id]
@@ -37,6 +42,9 @@ func (b *Book) CheckInvitation(from, to *coordpb.ChallengeSeat) error {
 		if pending && !seat.Hidden && seat.Known == to.Known {
 			listed++
 		}
+		if pending && !seat.Known && !to.Known {
+			records.CountOrigin(byNetwork, sender.Origin, 1)
+		}
 		strangersAtOneAddress := !to.Known && !seat.Known && from.Origin != 0 && sender.Origin == from.Origin
 		if sender.Player != from.Player && !strangersAtOneAddress {
 			continue
@@ -44,7 +52,8 @@ func (b *Book) CheckInvitation(from, to *coordpb.ChallengeSeat) error {
 		if pending {
 			invitations++
 		}
-		if !Accepted(c) {
+		onlyListed := anyUnseen(c) && c.ChangedUnixMs+closedLastsMs <= draft.ChangedUnixMs
+		if !Accepted(c) && !onlyListed {
 			unanswered++
 		}
 	}
@@ -57,24 +66,38 @@ func (b *Book) CheckInvitation(from, to *coordpb.ChallengeSeat) error {
 		return full("%d challenges from you or your address already wait for player %d", maxInvitations, to.Player)
 	case unanswered >= maxUnanswered:
 		return full("player %d has had %d challenges from you or your address without a match; retry tomorrow", to.Player, maxUnanswered)
+	case slices.ContainsFunc(networks, func(n origin.Network) bool { return byNetwork[n.Key] >= n.Share(maxFromStrangers) }):
+		return full("too many challenges from your network wait for player %d", to.Player)
 	case listed >= most:
 		return full("too many challenges wait for player %d", to.Player)
 	}
 	return nil
 }
 
-// CheckWaiting applies the limits of the challenger's address and of the cluster.
-func (b *Book) CheckWaiting(origin uint64, limits *coordpb.Settings) error {
-	reached := func(used int, matches uint32, share int) bool {
-		return matches != 0 && used >= max(1, int(matches)/share)
+// CheckWaiting applies the limits of the challenger's address, of its networks and of the cluster.
+func (b *Book) CheckWaiting(from uint64, networks []origin.Network, limits *coordpb.Settings) error {
+	perAddress, total := fraction(limits.GetMaxOriginMatches(), originShare), fraction(limits.GetMaxMatches(), clusterShare)
+	hasShare := func(n origin.Network) bool {
+		held := b.originWeight[n.Key]
+		return n.Exceeds(held+1, perAddress) || n.Crowds(held, b.weight, total-b.weight)
 	}
 	switch {
-	case origin != 0 && reached(b.originWeight[origin], limits.GetMaxOriginMatches(), originShare):
+	case from != 0 && perAddress > 0 && b.originWeight[from] >= perAddress:
 		return full("too many challenges from your address wait")
-	case reached(b.weight, limits.GetMaxMatches(), clusterShare):
+	case slices.ContainsFunc(networks, hasShare):
+		return full("too many challenges from your network wait")
+	case total > 0 && b.weight >= total:
 		return full("too many challenges wait on this server")
 	}
 	return nil
+}
+
+// fraction returns the share of challenges in a limit on matches; 0 = there is no limit.
+func fraction(matches uint32, share int) int {
+	if matches == 0 {
+		return 0
+	}
+	return max(1, int(matches)/share)
 }
 
 // CheckRated applies the limit of rated challenges that each pair of a challenge's players may accept, and that of the cluster.

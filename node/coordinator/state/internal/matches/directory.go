@@ -106,7 +106,7 @@ func (d *Directory) Add(in *coordpb.OpenMatch) *Match {
 
 func (d *Directory) count(m *Match, s seat, n int) {
 	records.Count(d.seated, m.Mode(), n)
-	records.Count(d.origins, s.origin, n)
+	records.CountOrigin(d.origins, s.origin, n)
 }
 
 func (d *Directory) indexFormer(m *Match) {

@@ -8,7 +8,9 @@ import (
 	"teahouse/node/coordinator/state/internal/env"
 	"teahouse/node/coordinator/state/internal/records"
 	"teahouse/pkg/game"
+	"teahouse/pkg/origin"
 	"teahouse/pkg/token"
+	"teahouse/pkg/versions"
 )
 
 // Registry holds the players. Every player is remembered from its login on, so one that is missing was forgotten, and every epoch
@@ -23,9 +25,9 @@ type Registry struct {
 	lastID    uint64 // No player has a higher id.
 	lastEpoch uint64 // Epochs are numbered across all players, so a forgotten player never gets an epoch twice.
 
-	idle      idleLists          // Every idle player is on one of these lists.
-	origins   map[uint64]*origin // Each counts at least one player. Origin 0 is not counted.
-	lastOrder uint64             // This is the highest listing.order.
+	idle      idleLists         // Every idle player is on one of these lists.
+	origins   map[uint64]*group // Each counts at least one player. Origin 0 is not counted.
+	lastOrder uint64            // This is the highest listing.order.
 
 	barredUntil uint64            // No player is barred beyond this log time.
 	revocations token.Revocations // A revocation stays until the tokens that it covers have expired.
@@ -44,21 +46,22 @@ func (l *idleLists) of(p *Player) *list.List {
 
 func (l *idleLists) len() int { return l.regulars.Len() + l.newcomers.Len() }
 
-// origin counts the players whose newest login came from one address.
-type origin struct {
+// group counts the players whose newest login came from one address or network.
+type group struct {
 	idle idleLists
 	busy int
 }
 
 // listing says where a player is counted. A player that only holds correspondence matches, tickets or challenges is counted nowhere.
 type listing struct {
-	idle, atOrigin *list.Element
-	order          uint64 // It rises along the idle lists, so a snapshot need not walk them. It is 0 unless the player is idle.
-	busy           bool   // The player counts in origin.busy.
+	idle    *list.Element
+	inGroup [3]*list.Element // These follow groupKeys.
+	order   uint64           // It rises along the idle lists, so a snapshot need not walk them. It is 0 unless the player is idle.
+	busy    bool             // The player counts in group.busy.
 }
 
 // NewRegistry returns a registry without players.
-func NewRegistry(e *env.Env) *Registry { return &Registry{env: e, origins: make(map[uint64]*origin)} }
+func NewRegistry(e *env.Env) *Registry { return &Registry{env: e, origins: make(map[uint64]*group)} }
 
 // Get returns a player, or nil.
 func (r *Registry) Get(id game.PlayerID) *Player { return r.all.Get(id) }
@@ -91,34 +94,71 @@ func (r *Registry) StartAbsences() {
 	}
 }
 
-// OriginFull reports whether one more busy player would exceed the limit of a player's address.
-func (r *Registry) OriginFull(p *Player) bool {
-	most, o := int(r.env.Settings().GetMaxOriginBusy()), r.origins[p.origin]
-	return most > 0 && o != nil && !p.listing.busy && o.busy >= most
-}
-
-// list counts a player where it belongs, as the most recently used one. It returns the player's origin, if that counts it.
-func (r *Registry) list(p *Player) *origin {
-	if !p.Busy() && p.Held() > 0 {
+// networks returns the IPv6 networks of a player whose limits are in force.
+func (r *Registry) networks(p *Player) []origin.Network {
+	if !r.env.Allows(versions.Returns) {
 		return nil
 	}
-	o := r.origins[p.origin]
-	if o == nil && p.origin != 0 {
-		o = &origin{}
-		r.origins[p.origin] = o
+	return origin.Networks(p.origin)
+}
+
+func (r *Registry) busyAt(key uint64) int {
+	if g := r.origins[key]; g != nil {
+		return g.busy
 	}
+	return 0
+}
+
+// OriginFull reports whether one more busy player would exceed the limit of a player's address, or of one of its networks.
+func (r *Registry) OriginFull(p *Player) bool {
+	most := int(r.env.Settings().GetMaxOriginBusy())
+	if most == 0 || p.listing.busy {
+		return false
+	}
+	exceeds := func(n origin.Network) bool { return n.Exceeds(r.busyAt(n.Key)+1, most) }
+	return r.busyAt(p.origin) >= most || slices.ContainsFunc(r.networks(p), exceeds)
+}
+
+// Crowds reports whether a network of a player has its share of the tickets, rooms or tables, of which each busy player may hold one.
+func (r *Registry) Crowds(p *Player, used int, limit uint32) bool {
+	return slices.ContainsFunc(r.networks(p), func(n origin.Network) bool { return n.Crowds(r.busyAt(n.Key), used, int(limit)-used) })
+}
+
+// groupKeys returns the keys of a player's address, /48 and /32 in Registry.origins; 0 = none.
+func groupKeys(p *Player) (keys [3]uint64) {
+	keys[0] = p.origin
+	for i, n := range origin.Networks(p.origin) {
+		keys[1+i] = n.Key
+	}
+	return keys
+}
+
+// list counts a player where it belongs, as the most recently used one.
+func (r *Registry) list(p *Player) {
 	switch {
-	case !p.Busy():
+	case p.Busy():
+		p.listing.busy = p.origin != 0
+	case p.Held() > 0:
+		return
+	default:
 		r.lastOrder++
 		p.listing.idle, p.listing.order = r.idle.of(p).PushBack(p.ID), r.lastOrder
-		if o != nil {
-			p.listing.atOrigin = o.idle.of(p).PushBack(p.listing.idle.Value)
-		}
-	case o != nil:
-		p.listing.busy = true
-		o.busy++
 	}
-	return o
+	for i, key := range groupKeys(p) {
+		if key == 0 {
+			break
+		}
+		g := r.origins[key]
+		if g == nil {
+			g = &group{}
+			r.origins[key] = g
+		}
+		if p.listing.busy {
+			g.busy++
+		} else {
+			p.listing.inGroup[i] = g.idle.of(p).PushBack(p.listing.idle.Value)
+		}
+	}
 }
 
 // unlist is the inverse of list. It must precede a change of the player's origin or of newcomer.
@@ -127,30 +167,44 @@ func (r *Registry) unlist(p *Player) {
 	p.listing = listing{}
 	if was.idle != nil {
 		r.idle.of(p).Remove(was.idle)
-	}
-	if was.atOrigin == nil && !was.busy {
+	} else if !was.busy {
 		return
 	}
-	o := r.origins[p.origin]
-	if was.busy {
-		o.busy--
-	} else {
-		o.idle.of(p).Remove(was.atOrigin)
-	}
-	if o.busy+o.idle.len() == 0 {
-		delete(r.origins, p.origin)
+	for i, key := range groupKeys(p) {
+		if key == 0 {
+			break
+		}
+		g := r.origins[key]
+		if was.busy {
+			g.busy--
+		} else {
+			g.idle.of(p).Remove(was.inGroup[i])
+		}
+		if g.busy+g.idle.len() == 0 {
+			delete(r.origins, key)
+		}
 	}
 }
 
-// Touch makes a player the most recently used one, and counts it as busy or idle. That may evict another player of its origin.
+// Touch makes a player the most recently used one, and counts it as busy or idle. That may evict another player of its address or
+// its networks.
 func (r *Registry) Touch(p *Player) {
 	r.unlist(p)
-	o := r.list(p)
-	if p.listing.atOrigin == nil {
+	r.list(p)
+	settings := r.env.Settings()
+	most := int(settings.GetMaxOriginIdle())
+	if p.listing.inGroup[0] == nil || most == 0 {
 		return
 	}
-	most := int(r.env.Settings().GetMaxOriginIdle())
-	for l := o.idle.of(p); most > 0 && l.Len() > most; {
+	r.trim(r.origins[p.origin].idle.of(p), most)
+	for _, n := range r.networks(p) {
+		r.trim(r.origins[n.Key].idle.of(p), min(n.Addresses*most, n.Share(int(settings.GetMaxIdle()))))
+	}
+}
+
+// trim forgets the oldest players of a list that is longer than most.
+func (r *Registry) trim(l *list.List, most int) {
+	for l.Len() > most {
 		r.forget(r.oldest(l))
 	}
 }
@@ -170,9 +224,7 @@ func (r *Registry) Evict() {
 	settings, now := r.env.Settings(), r.env.Now()
 	absence := uint64(settings.GetMaxAbsenceS()) * 1000
 	for _, l := range []*list.List{&r.idle.regulars, &r.idle.newcomers} {
-		for l.Len() > int(settings.GetMaxIdle()) {
-			r.forget(r.oldest(l))
-		}
+		r.trim(l, int(settings.GetMaxIdle()))
 		for absence > 0 && l.Len() > 0 && now-min(now, r.oldest(l).seen) >= absence {
 			r.forget(r.oldest(l))
 		}

@@ -111,7 +111,7 @@ func (b *Book) countWaiting(t *Ticket, n int) {
 	b.waiting += n
 	b.changes++
 	for _, seat := range t.Seats {
-		records.Count(b.origins, seat.Origin, n)
+		records.CountOrigin(b.origins, seat.Origin, n)
 	}
 }
 

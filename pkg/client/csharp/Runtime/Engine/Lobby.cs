@@ -66,14 +66,23 @@ namespace Teahouse.Engine
             });
         }
 
-        /// <summary>Withdraws a ticket; 0 = the one held when the command is first sent, which may be that of a join before it.</summary>
-        public Request Cancel(ulong ticket, Action<TeahouseException?> done) =>
-            Command("queue.cancel", () => JsonValue.Map(("ticket", Wire.Id(ticket != 0 ? ticket : Ticket))), reply => reply["table"].AsUInt64(), (doubt, error, table) =>
+        /// <summary>Withdraws a ticket; 0 = stops an unanswered join, or withdraws the ticket that is held when the command is first sent.</summary>
+        public Request Cancel(ulong ticket, Action<TeahouseException?> done)
+        {
+            var joins = lane.FindAll(request => ticket == 0 && request.Joins);
+            joins.Reverse(); // or the end of one would send the next
+            foreach (var join in joins)
+            {
+                if (join.Withdraw()) protocol.Call("queue.withdraw", 0, Wire.Empty, false, _ => true, (_, _) => { });
+            }
+            return Command("queue.cancel", () => JsonValue.Map(("ticket", Wire.Id(ticket != 0 ? ticket : Ticket))), reply => reply["table"].AsUInt64(), (doubt, error, table) =>
             {
                 if (error?.Code == Code.AtTable) Bind(table);
                 if (error == null || error.Code == Code.NoTicket) Ticket = 0;
-                done(doubt && error?.Code == Code.NoTicket ? null : error);
+                bool stopped = doubt || joins.Exists(join => join.Withdrawn);
+                done(stopped && error?.Code == Code.NoTicket ? null : error);
             });
+        }
 
         public Request RoomCommand(string method, JsonValue request, Action<TeahouseException?, Room?> done)
         {

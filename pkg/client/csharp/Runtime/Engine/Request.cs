@@ -15,7 +15,7 @@ namespace Teahouse.Engine
         private readonly string method;
         private readonly ulong table;
         private ulong id; // of the attempt in flight, or 0
-        private bool pausing, ended;
+        private bool pausing, ended, withdrawing;
         private int tries, faults;
 
         protected Request(Protocol protocol, string method, ulong table) => (this.protocol, this.method, this.table) = (protocol, method, table);
@@ -42,6 +42,27 @@ namespace Teahouse.Engine
 
         /// <summary>The attempts that may have taken effect.</summary>
         public int Doubts { get; private set; }
+
+        /// <summary>The gateway may make it wait for admission before it yields a ticket.</summary>
+        public bool Joins => method is "queue.join" or "room.start";
+
+        /// <summary>It has ended without effect after <see cref="Withdraw"/>.</summary>
+        public bool Withdrawn { get; private set; }
+
+        /// <summary>Ends it with NO_TICKET as soon as it is known to have had no effect, and returns whether an attempt is in flight.</summary>
+        public bool Withdraw()
+        {
+            withdrawing = true;
+            EndIfWithdrawn();
+            return id != 0;
+        }
+
+        private bool EndIfWithdrawn()
+        {
+            Withdrawn = withdrawing && id == 0 && Doubts == 0;
+            if (Withdrawn) End(() => Complete(new RefusedException(Code.NoTicket, $"{method} was canceled before it had a ticket")));
+            return Withdrawn;
+        }
 
         public Request Start()
         {
@@ -107,6 +128,7 @@ namespace Teahouse.Engine
                 return;
             }
             if (error!.Code == Code.OutcomeUnknown) Doubts++;
+            if (EndIfWithdrawn()) return;
             double pause = Math.Min(FirstPause * Math.Pow(2, tries++), LongestPause);
             if (tries == 1 && error.Code != Code.TooOften)
             {

@@ -69,6 +69,7 @@ namespace Teahouse
             (Id, State, Seats) = (challenge["id"].AsUInt64(), challenge["state"].Enum(ChallengeState.Unspecified), challenge["seats"].Each(seat => new ChallengeSeat(seat)));
             (Settings, IsRated, Link) = (challenge["play"], challenge["rated"].AsBool(), challenge["link"].AsString());
             (Expires, Rematch, Match) = (challenge["expiresUnixMs"].Time(), challenge["rematch"].AsUInt64(), challenge["match"].AsUInt64());
+            (Outcome, EndedBy) = (challenge["outcome"].Enum(ChallengeChangeKind.Unspecified), challenge["endedBy"].AsUInt64());
         }
 
         /// <summary>The challenge's id.</summary>
@@ -97,6 +98,12 @@ namespace Teahouse
 
         /// <summary>The id of the match that it has started; 0 until that is known.</summary>
         public ulong Match { get; }
+
+        /// <summary>How it has ended: declined, withdrawn or expired.</summary>
+        public ChallengeChangeKind Outcome { get; }
+
+        /// <summary>The player who has declined or withdrawn it; 0 if none has.</summary>
+        public ulong EndedBy { get; }
     }
 
     /// <summary>A seat in a challenge.</summary>

@@ -81,6 +81,7 @@ namespace Teahouse
         {
             (Matches, Tickets) = (list["matches"].Each(match => new MatchInfo(match)), list["tickets"].Each(ticket => new MatchTicket(ticket)));
             (Challenges, ResultsUnavailable) = (list["challenges"].Each(challenge => new Challenge(challenge)), list["resultsUnavailable"].AsBool());
+            EndedChallenges = list["endedChallenges"].Each(challenge => new Challenge(challenge));
         }
 
         /// <summary>The player's turns by deadline, then the other open matches, then the unseen results.</summary>
@@ -91,6 +92,9 @@ namespace Teahouse
 
         /// <summary>The challenges that wait, newest first.</summary>
         public IReadOnlyList<Challenge> Challenges { get; }
+
+        /// <summary>Those that have expired or that another player has ended, newest first, until they are dismissed.</summary>
+        public IReadOnlyList<Challenge> EndedChallenges { get; }
 
         /// <summary>The database did not answer, so finished matches are missing.</summary>
         public bool ResultsUnavailable { get; }
@@ -106,7 +110,7 @@ namespace Teahouse
             (IsYourTurn, Deadline, Raw) = (match["yourTurn"].AsBool(), match["deadlineUnixMs"].Time(), match);
             (Totals, IsDrawn, IsAborted) = (match["totals"].Longs(), match["drawn"].AsBool(), match["aborted"].AsBool());
             (IsRated, RatingChange) = (match["rated"].AsBool(), match["ratingChange"].IsNull ? (long?)null : match["ratingChange"].AsInt64());
-            (Unread, Out) = (match["unread"].AsInt32(), match["out"].Enum(OutReason.None, "OUT"));
+            (Unread, Out, IsDrawOffered) = (match["unread"].AsInt32(), match["out"].Enum(OutReason.None, "OUT"), match["drawOffered"].AsBool());
         }
 
         /// <summary>The match's id, which never changes.</summary>
@@ -153,6 +157,9 @@ namespace Teahouse
 
         /// <summary>Why the player has no further part in the match.</summary>
         public OutReason Out { get; }
+
+        /// <summary>A draw offer waits for the player's answer.</summary>
+        public bool IsDrawOffered { get; }
 
         /// <summary>The protocol's whole Match.</summary>
         public JsonValue Raw { get; }

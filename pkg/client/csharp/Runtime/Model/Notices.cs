@@ -53,8 +53,14 @@ namespace Teahouse
     /// <summary>A chat message in a correspondence match, or the end of the player's part in one that continues.</summary>
     public sealed class MatchNews
     {
-        internal MatchNews(JsonValue news) =>
+        internal MatchNews(JsonValue news)
+        {
             (Match, Message, Out) = (news["id"].AsUInt64(), news["said"].IfSet(line => new ChatMessage(line)), news["out"].Enum(OutReason.None, "OUT"));
+            IsDrawOffered = news["drawOffered"].AsBool();
+        }
+
+        /// <summary>A draw offer waits for the player's answer.</summary>
+        public bool IsDrawOffered { get; }
 
         /// <summary>The match's id.</summary>
         public ulong Match { get; }

@@ -40,6 +40,10 @@ export interface Challenge {
     rematch?: bigint;
     /** The id of the match that it has started, once that is known. */
     match?: bigint;
+    /** How it has ended. */
+    outcome?: "declined" | "withdrawn" | "expired";
+    /** The player that has declined or withdrawn it, unless an operator has. */
+    endedBy?: bigint;
 }
 export interface ChallengeNotice {
     kind: "received" | "accepted" | "declined" | "withdrawn" | "expired";
@@ -56,6 +60,6 @@ export declare function wishOf(request: ChallengeRequest): ChallengeWish;
 export declare const refOf: (which: bigint | string | {
     link: string;
 }) => ChallengeRef;
-export declare function challengeOf({ id, state, seats, play, rated, link, expiresUnixMs, rematch, match }: WireChallenge): Challenge;
+export declare function challengeOf({ id, state, seats, play, rated, link, expiresUnixMs, rematch, match, outcome, endedBy }: WireChallenge): Challenge;
 /** Returns undefined for a kind of notice that this version does not know. */
 export declare function challengeNoticeOf({ kind, id, by, title }: ChallengeChanged): ChallengeNotice | undefined;

@@ -154,6 +154,8 @@ export declare class GameClient<View = unknown, Move = unknown> {
     declineChallenge(id: bigint | string): Promise<Challenge>;
     /** Ends the player's own challenge. The state "started" means that it came too late. */
     withdrawChallenge(id: bigint | string): Promise<Challenge>;
+    /** Removes a challenge from `endedChallenges`. */
+    dismissChallenge(id: bigint | string): Promise<void>;
     /** Sends up to 200 characters to a match that is open or finished. The message is stored with the match. */
     sayInMatch(match: bigint | string, text: string): Promise<ChatMessage>;
     /** Returns a match's messages, oldest first, and marks them as read. `after` is the number of the last one that the program has. */
@@ -172,7 +174,9 @@ export declare class GameClient<View = unknown, Move = unknown> {
      * still playing the queue's game, as after a page reload, returns to that table. At another game it throws AT_TABLE.
      */
     join(queue: string | Wish): Promise<void>;
-    /** Leaves the queue. In a party it withdraws the whole party. */
+    /** Whether a call of `join` is unanswered. In a crowd, it can wait many seconds for admission. */
+    get joining(): boolean;
+    /** Leaves the queue, in a party with the whole party. A `join` that has no ticket yet throws NO_TICKET. */
     cancel(): Promise<void>;
     /**
      * Answers the open prompt. The move is resent until its outcome is known, and is applied at most once.

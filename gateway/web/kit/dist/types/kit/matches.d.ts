@@ -36,6 +36,8 @@ export interface Match {
     drawn?: boolean;
     /** The match was voided because a player aborted it or never moved. */
     aborted?: boolean;
+    /** A draw offer waits for the player's answer. */
+    drawOffered?: boolean;
     rated?: boolean;
     /** Of the player, in a finished match that was rated. */
     ratingChange?: number;
@@ -58,6 +60,8 @@ export interface MatchList {
     tickets: MatchTicket[];
     /** Those that wait, newest first. */
     challenges: Challenge[];
+    /** Those that have expired or that another player has ended, newest first, until `dismissChallenge`. */
+    endedChallenges: Challenge[];
     /** The database did not answer, so finished matches are missing. */
     resultsUnavailable: boolean;
 }
@@ -71,14 +75,15 @@ export interface MatchNotice {
     /** With "unqueued": QUEUE_CLOSED, or WAS_AWAY if the ticket has expired. */
     code?: Code;
 }
-/** A chat message in a match that is not open in this client, or the end of the player's part in a match that continues. */
+/** A chat message in a match that is not open in this client, a draw offer, or the end of the player's part in a match that continues. */
 export interface MatchNews {
     /** Match.id. */
     id: bigint;
     message?: ChatMessage;
     out?: Match["out"];
+    drawOffered?: boolean;
 }
-export declare function listOf({ matches, tickets, challenges, resultsUnavailable }: MatchListReply): MatchList;
+export declare function listOf({ matches, tickets, challenges, endedChallenges, resultsUnavailable }: MatchListReply): MatchList;
 /** Returns undefined for a kind of notice that this version does not know. */
 export declare function noticeOf({ kind, id, deadlineUnixMs, ticket, code }: MatchChanged): MatchNotice | undefined;
 /** Returns undefined for news that this version does not know. */

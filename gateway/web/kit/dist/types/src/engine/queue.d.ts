@@ -34,7 +34,9 @@ export declare class Queue {
     moved(table: bigint, ticket: bigint): void;
     /** Asks for a place in a queue. done gets the reply, with POINTS_LOW too. */
     join(request: JoinRequest, done: (err: unknown, reply: JoinReply | undefined) => void): Request;
-    /** Gives the ticket back. AT_TABLE means that it had already matched: see table. */
+    /** Whether a join or a room's start is unanswered, as while it waits for admission. */
+    get joining(): boolean;
+    /** Gives a ticket back; 0 = stops an unanswered join, or gives back the ticket that is held then. AT_TABLE means that it had already matched: see table. */
     cancel(ticket: bigint, done: (err: unknown) => void): Request;
     /**
      * Sends a numbered command until the answer is definite: under the same number within one login, renumbered after a

@@ -30,6 +30,8 @@ export declare class Request {
     private ended;
     unknown: boolean;
     private tries;
+    private withdrawing;
+    withdrawn: boolean;
     sent: boolean;
     replied: boolean;
     constructor(e: Engine, q: Asked);
@@ -45,6 +47,11 @@ export declare class Request {
     lost(err: Refused): void;
     private outcome;
     private end;
+    /** Whether the gateway may make it wait for admission before it yields a ticket. */
+    get joins(): boolean;
+    /** Ends the request with NO_TICKET as soon as it is known to have had no effect. It returns whether an attempt is in flight. */
+    withdraw(): boolean;
+    private endIfWithdrawn;
     /** Gives the request up unless it has ended: it may still take effect without anyone learning of it. */
     cancel(): void;
     private leave;

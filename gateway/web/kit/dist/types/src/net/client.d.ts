@@ -15,6 +15,7 @@ export interface ClientState {
     queues: QueueInfo[];
     correspondence?: QueueInfo[];
     match?: bigint;
+    joining?: boolean;
     ticket?: Ticket;
     unqueued?: Unqueued;
     unseated?: {
@@ -129,7 +130,7 @@ export interface Client {
     /** Keeps state.queues fresh until the function that it returns is called; also for who is not logged in. */
     watchQueues(): () => void;
     join(wish: Wish, explain?: Explain): Promise<Code>;
-    /** AT_TABLE = a table was found just then, and the player is taken there. */
+    /** Also stops an unanswered join, which then returns NO_TICKET. AT_TABLE = a table was found just then, and the player is taken there. */
     cancel(explain?: Explain): Promise<Code>;
     /**
      * Does something about rooms: room("create", { play }), room("enter", { code }), room("seat", { seat }), room("ready", { playRevision }), …
@@ -150,6 +151,8 @@ export interface Client {
     challengeRematch(match: bigint): Promise<Challenge>;
     /** Shows or answers a challenge. The state STARTED after "decline" or "withdraw" means that the call came too late. */
     challenge(what: ChallengeAsk, which: ChallengeRef): Promise<Challenge>;
+    /** Removes an ended challenge from the list. */
+    dismissChallenge(id: bigint): Promise<void>;
     /** Is table.talk for a match that is open or finished. A message is posted once, and fetching marks the messages as read. */
     talkInMatch(match: bigint, talk: MatchTalk): Promise<TalkReply>;
     /** Removes a finished match from the list. */

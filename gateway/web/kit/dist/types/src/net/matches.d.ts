@@ -16,6 +16,7 @@ export declare class Matches {
     sendChallenge(wish: ChallengeWish): Promise<Challenge>;
     challengeRematch(id: bigint): Promise<Challenge>;
     challenge(what: ChallengeAsk, which: ChallengeRef): Promise<Challenge>;
+    dismissChallenge(id: bigint): Promise<void>;
     private challengeCall;
     talk(id: bigint, talk: MatchTalk): Promise<TalkReply>;
     /** Hides a result at once, and marks it as seen when `left` resolves to OK. */

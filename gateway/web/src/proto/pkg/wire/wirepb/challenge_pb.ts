@@ -8,13 +8,15 @@ import type { GenEnum, GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2"
 import { enumDesc, fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
 import type { RoomPlay } from "./room_pb";
 import { file_pkg_wire_wirepb_room } from "./room_pb";
+import type { ChallengeChanged_Kind } from "./table_pb";
+import { file_pkg_wire_wirepb_table } from "./table_pb";
 import type { Message } from "@bufbuild/protobuf";
 
 /**
  * Describes the file pkg/wire/wirepb/challenge.proto.
  */
 export const file_pkg_wire_wirepb_challenge: GenFile = /*@__PURE__*/
-  fileDesc("Ch9wa2cvd2lyZS93aXJlcGIvY2hhbGxlbmdlLnByb3RvEgt0ZWFob3VzZS52MSKvAgoJQ2hhbGxlbmdlEgoKAmlkGAEgASgEEisKBXN0YXRlGAIgASgOMhwudGVhaG91c2UudjEuQ2hhbGxlbmdlLlN0YXRlEikKBXNlYXRzGAMgAygLMhoudGVhaG91c2UudjEuQ2hhbGxlbmdlU2VhdBIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSDQoFcmF0ZWQYBSABKAgSDAoEbGluaxgGIAEoCRIXCg9leHBpcmVzX3VuaXhfbXMYByABKAMSDwoHcmVtYXRjaBgIIAEoBBINCgVtYXRjaBgJIAEoBCJDCgVTdGF0ZRIVChFTVEFURV9VTlNQRUNJRklFRBAAEgsKB1dBSVRJTkcQARILCgdTVEFSVEVEEAISCQoFRU5ERUQQAyJPCg1DaGFsbGVuZ2VTZWF0Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhAKCGFjY2VwdGVkGAMgASgIEg4KBnJhdGluZxgEIAEoAyKLAQoUQ2hhbGxlbmdlU2VuZFJlcXVlc3QSCwoDa2V5GAEgASgGEg8KB3BsYXllcnMYAiADKAQSDQoFbmFtZXMYAyADKAkSEgoKbGlua19zZWF0cxgEIAEoDRIjCgRwbGF5GAUgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSDQoFcmF0ZWQYBiABKAgiLgoTTWF0Y2hSZW1hdGNoUmVxdWVzdBILCgNrZXkYASABKAYSCgoCaWQYAiABKAQiLAoQQ2hhbGxlbmdlUmVxdWVzdBIKCgJpZBgBIAEoBBIMCgRsaW5rGAIgASgJIjsKDkNoYWxsZW5nZVJlcGx5EikKCWNoYWxsZW5nZRgBIAEoCzIWLnRlYWhvdXNlLnYxLkNoYWxsZW5nZUIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [file_pkg_wire_wirepb_room]);
+  fileDesc("Ch9wa2cvd2lyZS93aXJlcGIvY2hhbGxlbmdlLnByb3RvEgt0ZWFob3VzZS52MSL2AgoJQ2hhbGxlbmdlEgoKAmlkGAEgASgEEisKBXN0YXRlGAIgASgOMhwudGVhaG91c2UudjEuQ2hhbGxlbmdlLlN0YXRlEikKBXNlYXRzGAMgAygLMhoudGVhaG91c2UudjEuQ2hhbGxlbmdlU2VhdBIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSDQoFcmF0ZWQYBSABKAgSDAoEbGluaxgGIAEoCRIXCg9leHBpcmVzX3VuaXhfbXMYByABKAMSDwoHcmVtYXRjaBgIIAEoBBINCgVtYXRjaBgJIAEoBBIzCgdvdXRjb21lGAogASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEhAKCGVuZGVkX2J5GAsgASgEIkMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCwoHV0FJVElORxABEgsKB1NUQVJURUQQAhIJCgVFTkRFRBADIk8KDUNoYWxsZW5nZVNlYXQSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIYWNjZXB0ZWQYAyABKAgSDgoGcmF0aW5nGAQgASgDIosBChRDaGFsbGVuZ2VTZW5kUmVxdWVzdBILCgNrZXkYASABKAYSDwoHcGxheWVycxgCIAMoBBINCgVuYW1lcxgDIAMoCRISCgpsaW5rX3NlYXRzGAQgASgNEiMKBHBsYXkYBSABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheRINCgVyYXRlZBgGIAEoCCIuChNNYXRjaFJlbWF0Y2hSZXF1ZXN0EgsKA2tleRgBIAEoBhIKCgJpZBgCIAEoBCIsChBDaGFsbGVuZ2VSZXF1ZXN0EgoKAmlkGAEgASgEEgwKBGxpbmsYAiABKAkiOwoOQ2hhbGxlbmdlUmVwbHkSKQoJY2hhbGxlbmdlGAEgASgLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [file_pkg_wire_wirepb_room, file_pkg_wire_wirepb_table]);
 
 /**
  * Challenge is a proposed correspondence match.
@@ -76,6 +78,20 @@ export type Challenge = Message<"teahouse.v1.Challenge"> & {
    * @generated from field: uint64 match = 9;
    */
   match: bigint;
+
+  /**
+   * with ENDED: DECLINED, WITHDRAWN or EXPIRED; unspecified = the match could not start
+   *
+   * @generated from field: teahouse.v1.ChallengeChanged.Kind outcome = 10;
+   */
+  outcome: ChallengeChanged_Kind;
+
+  /**
+   * the player that has declined or withdrawn it; 0 = none, as after an operator's withdrawal
+   *
+   * @generated from field: uint64 ended_by = 11;
+   */
+  endedBy: bigint;
 };
 
 /**

@@ -16,7 +16,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file pkg/wire/wirepb/methods.proto.
  */
 export const file_pkg_wire_wirepb_methods: GenFile = /*@__PURE__*/
-  fileDesc("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAki2gEKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMSJwoIdW5zZWF0ZWQYDCABKAsyFS50ZWFob3VzZS52MS5VbnNlYXRlZCIMCgpIdHRwUmVzdW1lIj4KDEh0dHBSZWdpc3RlchIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJEg4KBmRldmljZRgDIAEoCSKIAQoJSHR0cExvZ2luEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhMKBmFjY2VzcxgDIAEoCUgAiAEBEhsKDmFjY2Vzc19zZWNvbmRzGAQgASgNSAGIAQESDQoFZ3Vlc3QYBSABKAhCCQoHX2FjY2Vzc0IRCg9fYWNjZXNzX3NlY29uZHMiDwoNTG9nb3V0UmVxdWVzdCINCgtMb2dvdXRSZXBseSJYCgtKb2luUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRINCgVzdGFrZRgEIAEoDRINCgVoYW5kcxgFIAEoDSJaCglKb2luUmVwbHkSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEg0KBWZsb29yGAMgASgEEg4KBnBvaW50cxgEIAEoAxIPCgd3YWl0X21zGAUgASgNIi8KDUNhbmNlbFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBnRpY2tldBgCIAEoBCIcCgtDYW5jZWxSZXBseRINCgV0YWJsZRgBIAEoBCIQCg5CaW5kaW5nUmVxdWVzdCJ/CgxCaW5kaW5nUmVwbHkSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEicKCHByb2dyZXNzGAMgASgLMhUudGVhaG91c2UudjEuUHJvZ3Jlc3MSJwoIdW5xdWV1ZWQYBCABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZCINCgtMaXN0UmVxdWVzdCJjCglMaXN0UmVwbHkSJgoGcXVldWVzGAEgAygLMhYudGVhaG91c2UudjEuUXVldWVJbmZvEi4KDmNvcnJlc3BvbmRlbmNlGAIgAygLMhYudGVhaG91c2UudjEuUXVldWVJbmZvIokCCglRdWV1ZUluZm8SDAoEbmFtZRgBIAEoCRIkCgVtb2RlcxgCIAMoCzIVLnRlYWhvdXNlLnYxLk1vZGVJbmZvEhUKDWJvdHNfYWZ0ZXJfbXMYBSABKA0SDgoGc3Rha2VzGAYgAygNEg0KBWhhbmRzGAcgAygNEg0KBWFsb25lGAggASgIEg8KB3VudGltZWQYCSABKAgSFAoMb3Blbl90b19ib3RzGAogASgIEhYKDnN0YXJ0X2FmdGVyX21zGAsgASgNEg8KB3R1cm5fbXMYDCABKA0SDQoFcmF0ZWQYDSABKAgSGAoQcmF0ZWRfY2hhbGxlbmdlcxgOIAEoCEoECAMQBEoECAQQBSKCAwoITW9kZUluZm8SDAoEbmFtZRgBIAEoCRIMCgRnYW1lGAIgASgJEg0KBXNlYXRzGAMgASgNEg0KBXJ1bGVzGAQgASgMEg8KB3dhaXRpbmcYBSABKA0SDwoHcGxheWluZxgGIAEoDRIlCgdmb3JtaW5nGAcgAygLMhQudGVhaG91c2UudjEuRm9ybWluZxINCgVmbG9vchgIIAEoDRIRCgltaW5fc2VhdHMYCSABKA0SDAoEanNvbhgKIAEoCBIPCgdzY29yaW5nGAsgASgJEg8KB25vX2JvdHMYDCABKAgSDQoFdGl0bGUYDSABKAkSDAoEaGVscBgOIAEoCRINCgVoYW5kcxgPIAEoDRINCgV0ZWFtcxgQIAMoDRIVCg11bnRpbWVkX3Jvb21zGBEgASgIEhIKCnRha2VzX2RhdGEYEiABKAgSEwoLcmF0aW5nX21vZGUYEyABKAkSEgoKb3Blbl9zZWF0cxgUIAEoCBISCgpvcGVuX2VuZGVkGBUgASgIIlkKB0Zvcm1pbmcSDQoFc3Rha2UYASABKA0SDQoFaGFuZHMYAiABKA0SDwoHd2FpdGluZxgDIAEoDRIOCgZwZW9wbGUYBCABKA0SDwoHd2FpdF9tcxgFIAEoDSIjCg1BdHRhY2hSZXF1ZXN0EhIKCmxhc3RfZXZlbnQYASABKAQiZQoLQXR0YWNoUmVwbHkSDAoEc2VhdBgBIAEoDRITCgtuZXh0X251bWJlchgCIAEoBBISCgpsYXN0X2V2ZW50GAMgASgEEg0KBW1hdGNoGAQgASgEEhAKCHdhdGNoaW5nGAUgASgIIg8KDURldGFjaFJlcXVlc3QiDQoLRGV0YWNoUmVwbHkiywEKC01vdmVSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZwcm9tcHQYAiABKAQSDAoEbW92ZRgDIAEoDBIoCglhdXRvX3BsYXkYBCABKA4yFS50ZWFob3VzZS52MS5BdXRvUGxheRINCgVub25jZRgFIAEoDBIMCgRoYW5kGAYgASgNEg0KBXJlYWR5GAcgASgNEg4KBnJlc2lnbhgIIAEoCBIoCgZhY3Rpb24YCSABKA4yGC50ZWFob3VzZS52MS5UYWJsZUFjdGlvbiIgCglNb3ZlUmVwbHkSEwoLbmV4dF9udW1iZXIYASABKAQiOQoNUmVwb3J0UmVxdWVzdBIMCgRzZWF0GAEgASgNEgwKBGhhbmQYAiABKA0SDAoEdGV4dBgDIAEoCSINCgtSZXBvcnRSZXBseSIOCgxXYXRjaFJlcXVlc3QiRQoKV2F0Y2hSZXBseRIlCgd3YXRjaGVkGAEgASgLMhQudGVhaG91c2UudjEuV2F0Y2hlZBIQCghkZWxheV9tcxgCIAEoDSIQCg5VbndhdGNoUmVxdWVzdCIOCgxVbndhdGNoUmVwbHkiDgoMTGVhdmVSZXF1ZXN0IgwKCkxlYXZlUmVwbHkiEAoOUHJvZmlsZVJlcXVlc3QiagoMUHJvZmlsZVJlcGx5Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg4KBnJhdGluZxgDIAEoAxINCgVzY29yZRgEIAEoAxINCgVoYW5kcxgFIAEoBBIOCgZwb2ludHMYBiABKAMiLQoMSGFuZHNSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNEg4KBmJlZm9yZRgCIAEoBCIyCgpIYW5kc1JlcGx5EiQKBWhhbmRzGAEgAygLMhUudGVhaG91c2UudjEuSGFuZExpbmUi7AEKCEhhbmRMaW5lEgoKAmlkGAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBGhhbmQYAyABKA0SDAoEc2VhdBgEIAEoDRINCgVzY29yZRgFIAEoAxIYChBmaW5pc2hlZF91bml4X21zGAYgASgDEg0KBXF1ZXVlGAcgASgJEgwKBGdhbWUYCCABKAkSJgoJb3Bwb25lbnRzGAkgAygLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXBsYWNlGAogASgNEhoKDXJhdGluZ19jaGFuZ2UYCyABKBJIAIgBAUIQCg5fcmF0aW5nX2NoYW5nZSJ3CgxCb2FyZFJlcXVlc3QSDQoFYm9hcmQYASABKAkSDAoEbW9kZRgCIAEoCRIMCgRmcm9tGAMgASgNEg0KBWxpbWl0GAQgASgNEg4KBmFyb3VuZBgFIAEoDRINCgVhbW9uZxgGIAEoCRIOCgZiZWZvcmUYByABKA0ixAEKCkJvYXJkUmVwbHkSJQoFbGluZXMYASADKAsyFi50ZWFob3VzZS52MS5Cb2FyZExpbmUSDwoHcGxheWVycxgCIAEoBBIjCgNvd24YAyABKAsyFi50ZWFob3VzZS52MS5Cb2FyZExpbmUSDQoFbW9kZXMYBCADKAkSFQoNdW50aWxfdW5peF9tcxgFIAEoAxIPCgdwYXJ0aWFsGAYgASgIEg8KB2VhcmxpZXIYByABKA0SEQoJZmlyc3RfZGF5GAggASgNIkcKCUJvYXJkTGluZRINCgVwbGFjZRgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRINCgV2YWx1ZRgEIAEoAyJKCgtIYW5kUmVxdWVzdBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNEhMKBm9mZnNldBgDIAEoDUgAiAEBQgkKB19vZmZzZXQiOgoJSGFuZFJlcGx5Eg8KB2FyY2hpdmUYASABKAwSDAoEc2l6ZRgCIAEoDRIOCgZzaGEyNTYYAyABKAwqjAEKC1RhYmxlQWN0aW9uEhYKEkFDVElPTl9VTlNQRUNJRklFRBAAEg4KCk9GRkVSX0RSQVcQARIPCgtBQ0NFUFRfRFJBVxACEhAKDERFQ0xJTkVfRFJBVxADEgkKBUFCT1JUEAQSCwoHU0lUX09VVBAFEgoKBlNJVF9JThAGEg4KCk1PVkVfVEFCTEUQByo5CghBdXRvUGxheRISCg5BVVRPX1VOQ0hBTkdFRBAAEgsKB0FVVE9fT04QARIMCghBVVRPX09GRhACMkgKBUJvYXJkEj8KBFNob3cSGS50ZWFob3VzZS52MS5Cb2FyZFJlcXVlc3QaFy50ZWFob3VzZS52MS5Cb2FyZFJlcGx5IgOQAgEyPQoDQXBwEjYKBENhbGwSFy50ZWFob3VzZS52MS5BcHBSZXF1ZXN0GhUudGVhaG91c2UudjEuQXBwUmVwbHlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [file_pkg_wire_wirepb_people, file_pkg_wire_wirepb_table]);
+  fileDesc("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAki2gEKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMSJwoIdW5zZWF0ZWQYDCABKAsyFS50ZWFob3VzZS52MS5VbnNlYXRlZCIMCgpIdHRwUmVzdW1lIj4KDEh0dHBSZWdpc3RlchIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJEg4KBmRldmljZRgDIAEoCSKIAQoJSHR0cExvZ2luEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhMKBmFjY2VzcxgDIAEoCUgAiAEBEhsKDmFjY2Vzc19zZWNvbmRzGAQgASgNSAGIAQESDQoFZ3Vlc3QYBSABKAhCCQoHX2FjY2Vzc0IRCg9fYWNjZXNzX3NlY29uZHMiDwoNTG9nb3V0UmVxdWVzdCINCgtMb2dvdXRSZXBseSJYCgtKb2luUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRINCgVzdGFrZRgEIAEoDRINCgVoYW5kcxgFIAEoDSJaCglKb2luUmVwbHkSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEg0KBWZsb29yGAMgASgEEg4KBnBvaW50cxgEIAEoAxIPCgd3YWl0X21zGAUgASgNIi8KDUNhbmNlbFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBnRpY2tldBgCIAEoBCIcCgtDYW5jZWxSZXBseRINCgV0YWJsZRgBIAEoBCIRCg9XaXRoZHJhd1JlcXVlc3QiDwoNV2l0aGRyYXdSZXBseSIQCg5CaW5kaW5nUmVxdWVzdCJ/CgxCaW5kaW5nUmVwbHkSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEicKCHByb2dyZXNzGAMgASgLMhUudGVhaG91c2UudjEuUHJvZ3Jlc3MSJwoIdW5xdWV1ZWQYBCABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZCINCgtMaXN0UmVxdWVzdCJjCglMaXN0UmVwbHkSJgoGcXVldWVzGAEgAygLMhYudGVhaG91c2UudjEuUXVldWVJbmZvEi4KDmNvcnJlc3BvbmRlbmNlGAIgAygLMhYudGVhaG91c2UudjEuUXVldWVJbmZvIokCCglRdWV1ZUluZm8SDAoEbmFtZRgBIAEoCRIkCgVtb2RlcxgCIAMoCzIVLnRlYWhvdXNlLnYxLk1vZGVJbmZvEhUKDWJvdHNfYWZ0ZXJfbXMYBSABKA0SDgoGc3Rha2VzGAYgAygNEg0KBWhhbmRzGAcgAygNEg0KBWFsb25lGAggASgIEg8KB3VudGltZWQYCSABKAgSFAoMb3Blbl90b19ib3RzGAogASgIEhYKDnN0YXJ0X2FmdGVyX21zGAsgASgNEg8KB3R1cm5fbXMYDCABKA0SDQoFcmF0ZWQYDSABKAgSGAoQcmF0ZWRfY2hhbGxlbmdlcxgOIAEoCEoECAMQBEoECAQQBSKCAwoITW9kZUluZm8SDAoEbmFtZRgBIAEoCRIMCgRnYW1lGAIgASgJEg0KBXNlYXRzGAMgASgNEg0KBXJ1bGVzGAQgASgMEg8KB3dhaXRpbmcYBSABKA0SDwoHcGxheWluZxgGIAEoDRIlCgdmb3JtaW5nGAcgAygLMhQudGVhaG91c2UudjEuRm9ybWluZxINCgVmbG9vchgIIAEoDRIRCgltaW5fc2VhdHMYCSABKA0SDAoEanNvbhgKIAEoCBIPCgdzY29yaW5nGAsgASgJEg8KB25vX2JvdHMYDCABKAgSDQoFdGl0bGUYDSABKAkSDAoEaGVscBgOIAEoCRINCgVoYW5kcxgPIAEoDRINCgV0ZWFtcxgQIAMoDRIVCg11bnRpbWVkX3Jvb21zGBEgASgIEhIKCnRha2VzX2RhdGEYEiABKAgSEwoLcmF0aW5nX21vZGUYEyABKAkSEgoKb3Blbl9zZWF0cxgUIAEoCBISCgpvcGVuX2VuZGVkGBUgASgIIlkKB0Zvcm1pbmcSDQoFc3Rha2UYASABKA0SDQoFaGFuZHMYAiABKA0SDwoHd2FpdGluZxgDIAEoDRIOCgZwZW9wbGUYBCABKA0SDwoHd2FpdF9tcxgFIAEoDSIjCg1BdHRhY2hSZXF1ZXN0EhIKCmxhc3RfZXZlbnQYASABKAQiZQoLQXR0YWNoUmVwbHkSDAoEc2VhdBgBIAEoDRITCgtuZXh0X251bWJlchgCIAEoBBISCgpsYXN0X2V2ZW50GAMgASgEEg0KBW1hdGNoGAQgASgEEhAKCHdhdGNoaW5nGAUgASgIIg8KDURldGFjaFJlcXVlc3QiDQoLRGV0YWNoUmVwbHkiywEKC01vdmVSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZwcm9tcHQYAiABKAQSDAoEbW92ZRgDIAEoDBIoCglhdXRvX3BsYXkYBCABKA4yFS50ZWFob3VzZS52MS5BdXRvUGxheRINCgVub25jZRgFIAEoDBIMCgRoYW5kGAYgASgNEg0KBXJlYWR5GAcgASgNEg4KBnJlc2lnbhgIIAEoCBIoCgZhY3Rpb24YCSABKA4yGC50ZWFob3VzZS52MS5UYWJsZUFjdGlvbiIgCglNb3ZlUmVwbHkSEwoLbmV4dF9udW1iZXIYASABKAQiOQoNUmVwb3J0UmVxdWVzdBIMCgRzZWF0GAEgASgNEgwKBGhhbmQYAiABKA0SDAoEdGV4dBgDIAEoCSINCgtSZXBvcnRSZXBseSIOCgxXYXRjaFJlcXVlc3QiRQoKV2F0Y2hSZXBseRIlCgd3YXRjaGVkGAEgASgLMhQudGVhaG91c2UudjEuV2F0Y2hlZBIQCghkZWxheV9tcxgCIAEoDSIQCg5VbndhdGNoUmVxdWVzdCIOCgxVbndhdGNoUmVwbHkiDgoMTGVhdmVSZXF1ZXN0IgwKCkxlYXZlUmVwbHkiEAoOUHJvZmlsZVJlcXVlc3QiagoMUHJvZmlsZVJlcGx5Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg4KBnJhdGluZxgDIAEoAxINCgVzY29yZRgEIAEoAxINCgVoYW5kcxgFIAEoBBIOCgZwb2ludHMYBiABKAMiLQoMSGFuZHNSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNEg4KBmJlZm9yZRgCIAEoBCIyCgpIYW5kc1JlcGx5EiQKBWhhbmRzGAEgAygLMhUudGVhaG91c2UudjEuSGFuZExpbmUi7AEKCEhhbmRMaW5lEgoKAmlkGAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBGhhbmQYAyABKA0SDAoEc2VhdBgEIAEoDRINCgVzY29yZRgFIAEoAxIYChBmaW5pc2hlZF91bml4X21zGAYgASgDEg0KBXF1ZXVlGAcgASgJEgwKBGdhbWUYCCABKAkSJgoJb3Bwb25lbnRzGAkgAygLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXBsYWNlGAogASgNEhoKDXJhdGluZ19jaGFuZ2UYCyABKBJIAIgBAUIQCg5fcmF0aW5nX2NoYW5nZSJ3CgxCb2FyZFJlcXVlc3QSDQoFYm9hcmQYASABKAkSDAoEbW9kZRgCIAEoCRIMCgRmcm9tGAMgASgNEg0KBWxpbWl0GAQgASgNEg4KBmFyb3VuZBgFIAEoDRINCgVhbW9uZxgGIAEoCRIOCgZiZWZvcmUYByABKA0ixAEKCkJvYXJkUmVwbHkSJQoFbGluZXMYASADKAsyFi50ZWFob3VzZS52MS5Cb2FyZExpbmUSDwoHcGxheWVycxgCIAEoBBIjCgNvd24YAyABKAsyFi50ZWFob3VzZS52MS5Cb2FyZExpbmUSDQoFbW9kZXMYBCADKAkSFQoNdW50aWxfdW5peF9tcxgFIAEoAxIPCgdwYXJ0aWFsGAYgASgIEg8KB2VhcmxpZXIYByABKA0SEQoJZmlyc3RfZGF5GAggASgNIkcKCUJvYXJkTGluZRINCgVwbGFjZRgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRINCgV2YWx1ZRgEIAEoAyJKCgtIYW5kUmVxdWVzdBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNEhMKBm9mZnNldBgDIAEoDUgAiAEBQgkKB19vZmZzZXQiOgoJSGFuZFJlcGx5Eg8KB2FyY2hpdmUYASABKAwSDAoEc2l6ZRgCIAEoDRIOCgZzaGEyNTYYAyABKAwqjAEKC1RhYmxlQWN0aW9uEhYKEkFDVElPTl9VTlNQRUNJRklFRBAAEg4KCk9GRkVSX0RSQVcQARIPCgtBQ0NFUFRfRFJBVxACEhAKDERFQ0xJTkVfRFJBVxADEgkKBUFCT1JUEAQSCwoHU0lUX09VVBAFEgoKBlNJVF9JThAGEg4KCk1PVkVfVEFCTEUQByo5CghBdXRvUGxheRISCg5BVVRPX1VOQ0hBTkdFRBAAEgsKB0FVVE9fT04QARIMCghBVVRPX09GRhACMkgKBUJvYXJkEj8KBFNob3cSGS50ZWFob3VzZS52MS5Cb2FyZFJlcXVlc3QaFy50ZWFob3VzZS52MS5Cb2FyZFJlcGx5IgOQAgEyPQoDQXBwEjYKBENhbGwSFy50ZWFob3VzZS52MS5BcHBSZXF1ZXN0GhUudGVhaG91c2UudjEuQXBwUmVwbHlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [file_pkg_wire_wirepb_people, file_pkg_wire_wirepb_table]);
 
 /**
  * @generated from message teahouse.v1.GuestRequest
@@ -794,6 +794,32 @@ export const CancelReplySchema: GenMessage<CancelReply> = /*@__PURE__*/
   messageDesc(file_pkg_wire_wirepb_methods, 23);
 
 /**
+ * @generated from message teahouse.v1.WithdrawRequest
+ */
+export type WithdrawRequest = Message<"teahouse.v1.WithdrawRequest"> & {
+};
+
+/**
+ * Describes the message teahouse.v1.WithdrawRequest.
+ * Use `create(WithdrawRequestSchema)` to create a new message.
+ */
+export const WithdrawRequestSchema: GenMessage<WithdrawRequest> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_methods, 24);
+
+/**
+ * @generated from message teahouse.v1.WithdrawReply
+ */
+export type WithdrawReply = Message<"teahouse.v1.WithdrawReply"> & {
+};
+
+/**
+ * Describes the message teahouse.v1.WithdrawReply.
+ * Use `create(WithdrawReplySchema)` to create a new message.
+ */
+export const WithdrawReplySchema: GenMessage<WithdrawReply> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_methods, 25);
+
+/**
  * @generated from message teahouse.v1.BindingRequest
  */
 export type BindingRequest = Message<"teahouse.v1.BindingRequest"> & {
@@ -804,7 +830,7 @@ export type BindingRequest = Message<"teahouse.v1.BindingRequest"> & {
  * Use `create(BindingRequestSchema)` to create a new message.
  */
 export const BindingRequestSchema: GenMessage<BindingRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 24);
+  messageDesc(file_pkg_wire_wirepb_methods, 26);
 
 /**
  * @generated from message teahouse.v1.BindingReply
@@ -840,7 +866,7 @@ export type BindingReply = Message<"teahouse.v1.BindingReply"> & {
  * Use `create(BindingReplySchema)` to create a new message.
  */
 export const BindingReplySchema: GenMessage<BindingReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 25);
+  messageDesc(file_pkg_wire_wirepb_methods, 27);
 
 /**
  * @generated from message teahouse.v1.ListRequest
@@ -853,7 +879,7 @@ export type ListRequest = Message<"teahouse.v1.ListRequest"> & {
  * Use `create(ListRequestSchema)` to create a new message.
  */
 export const ListRequestSchema: GenMessage<ListRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 26);
+  messageDesc(file_pkg_wire_wirepb_methods, 28);
 
 /**
  * @generated from message teahouse.v1.ListReply
@@ -877,7 +903,7 @@ export type ListReply = Message<"teahouse.v1.ListReply"> & {
  * Use `create(ListReplySchema)` to create a new message.
  */
 export const ListReplySchema: GenMessage<ListReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 27);
+  messageDesc(file_pkg_wire_wirepb_methods, 29);
 
 /**
  * @generated from message teahouse.v1.QueueInfo
@@ -971,7 +997,7 @@ export type QueueInfo = Message<"teahouse.v1.QueueInfo"> & {
  * Use `create(QueueInfoSchema)` to create a new message.
  */
 export const QueueInfoSchema: GenMessage<QueueInfo> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 28);
+  messageDesc(file_pkg_wire_wirepb_methods, 30);
 
 /**
  * ModeInfo is one mode of a queue. Its counts are at most a second old.
@@ -1126,7 +1152,7 @@ export type ModeInfo = Message<"teahouse.v1.ModeInfo"> & {
  * Use `create(ModeInfoSchema)` to create a new message.
  */
 export const ModeInfoSchema: GenMessage<ModeInfo> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 29);
+  messageDesc(file_pkg_wire_wirepb_methods, 31);
 
 /**
  * Forming describes the next table for one combination of stake and hands.
@@ -1171,7 +1197,7 @@ export type Forming = Message<"teahouse.v1.Forming"> & {
  * Use `create(FormingSchema)` to create a new message.
  */
 export const FormingSchema: GenMessage<Forming> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 30);
+  messageDesc(file_pkg_wire_wirepb_methods, 32);
 
 /**
  * @generated from message teahouse.v1.AttachRequest
@@ -1190,7 +1216,7 @@ export type AttachRequest = Message<"teahouse.v1.AttachRequest"> & {
  * Use `create(AttachRequestSchema)` to create a new message.
  */
 export const AttachRequestSchema: GenMessage<AttachRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 31);
+  messageDesc(file_pkg_wire_wirepb_methods, 33);
 
 /**
  * @generated from message teahouse.v1.AttachReply
@@ -1235,7 +1261,7 @@ export type AttachReply = Message<"teahouse.v1.AttachReply"> & {
  * Use `create(AttachReplySchema)` to create a new message.
  */
 export const AttachReplySchema: GenMessage<AttachReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 32);
+  messageDesc(file_pkg_wire_wirepb_methods, 34);
 
 /**
  * @generated from message teahouse.v1.DetachRequest
@@ -1248,7 +1274,7 @@ export type DetachRequest = Message<"teahouse.v1.DetachRequest"> & {
  * Use `create(DetachRequestSchema)` to create a new message.
  */
 export const DetachRequestSchema: GenMessage<DetachRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 33);
+  messageDesc(file_pkg_wire_wirepb_methods, 35);
 
 /**
  * @generated from message teahouse.v1.DetachReply
@@ -1261,7 +1287,7 @@ export type DetachReply = Message<"teahouse.v1.DetachReply"> & {
  * Use `create(DetachReplySchema)` to create a new message.
  */
 export const DetachReplySchema: GenMessage<DetachReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 34);
+  messageDesc(file_pkg_wire_wirepb_methods, 36);
 
 /**
  * @generated from message teahouse.v1.MoveRequest
@@ -1334,7 +1360,7 @@ export type MoveRequest = Message<"teahouse.v1.MoveRequest"> & {
  * Use `create(MoveRequestSchema)` to create a new message.
  */
 export const MoveRequestSchema: GenMessage<MoveRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 35);
+  messageDesc(file_pkg_wire_wirepb_methods, 37);
 
 /**
  * @generated from message teahouse.v1.MoveReply
@@ -1351,7 +1377,7 @@ export type MoveReply = Message<"teahouse.v1.MoveReply"> & {
  * Use `create(MoveReplySchema)` to create a new message.
  */
 export const MoveReplySchema: GenMessage<MoveReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 36);
+  messageDesc(file_pkg_wire_wirepb_methods, 38);
 
 /**
  * @generated from message teahouse.v1.ReportRequest
@@ -1382,7 +1408,7 @@ export type ReportRequest = Message<"teahouse.v1.ReportRequest"> & {
  * Use `create(ReportRequestSchema)` to create a new message.
  */
 export const ReportRequestSchema: GenMessage<ReportRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 37);
+  messageDesc(file_pkg_wire_wirepb_methods, 39);
 
 /**
  * @generated from message teahouse.v1.ReportReply
@@ -1395,7 +1421,7 @@ export type ReportReply = Message<"teahouse.v1.ReportReply"> & {
  * Use `create(ReportReplySchema)` to create a new message.
  */
 export const ReportReplySchema: GenMessage<ReportReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 38);
+  messageDesc(file_pkg_wire_wirepb_methods, 40);
 
 /**
  * @generated from message teahouse.v1.WatchRequest
@@ -1408,7 +1434,7 @@ export type WatchRequest = Message<"teahouse.v1.WatchRequest"> & {
  * Use `create(WatchRequestSchema)` to create a new message.
  */
 export const WatchRequestSchema: GenMessage<WatchRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 39);
+  messageDesc(file_pkg_wire_wirepb_methods, 41);
 
 /**
  * @generated from message teahouse.v1.WatchReply
@@ -1434,7 +1460,7 @@ export type WatchReply = Message<"teahouse.v1.WatchReply"> & {
  * Use `create(WatchReplySchema)` to create a new message.
  */
 export const WatchReplySchema: GenMessage<WatchReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 40);
+  messageDesc(file_pkg_wire_wirepb_methods, 42);
 
 /**
  * @generated from message teahouse.v1.UnwatchRequest
@@ -1447,7 +1473,7 @@ export type UnwatchRequest = Message<"teahouse.v1.UnwatchRequest"> & {
  * Use `create(UnwatchRequestSchema)` to create a new message.
  */
 export const UnwatchRequestSchema: GenMessage<UnwatchRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 41);
+  messageDesc(file_pkg_wire_wirepb_methods, 43);
 
 /**
  * @generated from message teahouse.v1.UnwatchReply
@@ -1460,7 +1486,7 @@ export type UnwatchReply = Message<"teahouse.v1.UnwatchReply"> & {
  * Use `create(UnwatchReplySchema)` to create a new message.
  */
 export const UnwatchReplySchema: GenMessage<UnwatchReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 42);
+  messageDesc(file_pkg_wire_wirepb_methods, 44);
 
 /**
  * @generated from message teahouse.v1.LeaveRequest
@@ -1473,7 +1499,7 @@ export type LeaveRequest = Message<"teahouse.v1.LeaveRequest"> & {
  * Use `create(LeaveRequestSchema)` to create a new message.
  */
 export const LeaveRequestSchema: GenMessage<LeaveRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 43);
+  messageDesc(file_pkg_wire_wirepb_methods, 45);
 
 /**
  * @generated from message teahouse.v1.LeaveReply
@@ -1486,7 +1512,7 @@ export type LeaveReply = Message<"teahouse.v1.LeaveReply"> & {
  * Use `create(LeaveReplySchema)` to create a new message.
  */
 export const LeaveReplySchema: GenMessage<LeaveReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 44);
+  messageDesc(file_pkg_wire_wirepb_methods, 46);
 
 /**
  * @generated from message teahouse.v1.ProfileRequest
@@ -1499,7 +1525,7 @@ export type ProfileRequest = Message<"teahouse.v1.ProfileRequest"> & {
  * Use `create(ProfileRequestSchema)` to create a new message.
  */
 export const ProfileRequestSchema: GenMessage<ProfileRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 45);
+  messageDesc(file_pkg_wire_wirepb_methods, 47);
 
 /**
  * @generated from message teahouse.v1.ProfileReply
@@ -1549,7 +1575,7 @@ export type ProfileReply = Message<"teahouse.v1.ProfileReply"> & {
  * Use `create(ProfileReplySchema)` to create a new message.
  */
 export const ProfileReplySchema: GenMessage<ProfileReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 46);
+  messageDesc(file_pkg_wire_wirepb_methods, 48);
 
 /**
  * @generated from message teahouse.v1.HandsRequest
@@ -1575,7 +1601,7 @@ export type HandsRequest = Message<"teahouse.v1.HandsRequest"> & {
  * Use `create(HandsRequestSchema)` to create a new message.
  */
 export const HandsRequestSchema: GenMessage<HandsRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 47);
+  messageDesc(file_pkg_wire_wirepb_methods, 49);
 
 /**
  * @generated from message teahouse.v1.HandsReply
@@ -1592,7 +1618,7 @@ export type HandsReply = Message<"teahouse.v1.HandsReply"> & {
  * Use `create(HandsReplySchema)` to create a new message.
  */
 export const HandsReplySchema: GenMessage<HandsReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 48);
+  messageDesc(file_pkg_wire_wirepb_methods, 50);
 
 /**
  * @generated from message teahouse.v1.HandLine
@@ -1671,7 +1697,7 @@ export type HandLine = Message<"teahouse.v1.HandLine"> & {
  * Use `create(HandLineSchema)` to create a new message.
  */
 export const HandLineSchema: GenMessage<HandLine> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 49);
+  messageDesc(file_pkg_wire_wirepb_methods, 51);
 
 /**
  * @generated from message teahouse.v1.BoardRequest
@@ -1734,7 +1760,7 @@ export type BoardRequest = Message<"teahouse.v1.BoardRequest"> & {
  * Use `create(BoardRequestSchema)` to create a new message.
  */
 export const BoardRequestSchema: GenMessage<BoardRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 50);
+  messageDesc(file_pkg_wire_wirepb_methods, 52);
 
 /**
  * @generated from message teahouse.v1.BoardReply
@@ -1802,7 +1828,7 @@ export type BoardReply = Message<"teahouse.v1.BoardReply"> & {
  * Use `create(BoardReplySchema)` to create a new message.
  */
 export const BoardReplySchema: GenMessage<BoardReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 51);
+  messageDesc(file_pkg_wire_wirepb_methods, 53);
 
 /**
  * @generated from message teahouse.v1.BoardLine
@@ -1838,7 +1864,7 @@ export type BoardLine = Message<"teahouse.v1.BoardLine"> & {
  * Use `create(BoardLineSchema)` to create a new message.
  */
 export const BoardLineSchema: GenMessage<BoardLine> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 52);
+  messageDesc(file_pkg_wire_wirepb_methods, 54);
 
 /**
  * @generated from message teahouse.v1.HandRequest
@@ -1867,7 +1893,7 @@ export type HandRequest = Message<"teahouse.v1.HandRequest"> & {
  * Use `create(HandRequestSchema)` to create a new message.
  */
 export const HandRequestSchema: GenMessage<HandRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 53);
+  messageDesc(file_pkg_wire_wirepb_methods, 55);
 
 /**
  * @generated from message teahouse.v1.HandReply
@@ -1900,7 +1926,7 @@ export type HandReply = Message<"teahouse.v1.HandReply"> & {
  * Use `create(HandReplySchema)` to create a new message.
  */
 export const HandReplySchema: GenMessage<HandReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 54);
+  messageDesc(file_pkg_wire_wirepb_methods, 56);
 
 /**
  * TableAction is a move that the table decides without the game. It affects no clock and no prompt. One that is not possible now gets

@@ -1,5 +1,6 @@
 import type { GenEnum, GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import type { RoomPlay } from "./room_pb.js";
+import type { ChallengeChanged_Kind } from "./table_pb.js";
 import type { Message } from "@bufbuild/protobuf";
 /**
  * Describes the file pkg/wire/wirepb/challenge.proto.
@@ -57,6 +58,18 @@ export type Challenge = Message<"teahouse.v1.Challenge"> & {
      * @generated from field: uint64 match = 9;
      */
     match: bigint;
+    /**
+     * with ENDED: DECLINED, WITHDRAWN or EXPIRED; unspecified = the match could not start
+     *
+     * @generated from field: teahouse.v1.ChallengeChanged.Kind outcome = 10;
+     */
+    outcome: ChallengeChanged_Kind;
+    /**
+     * the player that has declined or withdrawn it; 0 = none, as after an operator's withdrawal
+     *
+     * @generated from field: uint64 ended_by = 11;
+     */
+    endedBy: bigint;
 };
 /**
  * Describes the message teahouse.v1.Challenge.

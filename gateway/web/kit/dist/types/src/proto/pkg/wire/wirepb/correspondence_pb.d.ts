@@ -145,6 +145,12 @@ export type Match = Message<"teahouse.v1.Match"> & {
      * @generated from field: teahouse.v1.Out out = 25;
      */
     out: Out;
+    /**
+     * a draw offer waits for the player's answer
+     *
+     * @generated from field: bool draw_offered = 26;
+     */
+    drawOffered: boolean;
 };
 /**
  * Describes the message teahouse.v1.Match.
@@ -261,6 +267,13 @@ export type MatchListReply = Message<"teahouse.v1.MatchListReply"> & {
      * @generated from field: repeated teahouse.v1.Challenge challenges = 5;
      */
     challenges: Challenge[];
+    /**
+     * The newest 32 that have expired, or that the player had sent or accepted and another has ended. Each stays until
+     * challenge.dismiss, or for 14 days after its expires_unix_ms. A name is empty if its player has long been absent.
+     *
+     * @generated from field: repeated teahouse.v1.Challenge ended_challenges = 6;
+     */
+    endedChallenges: Challenge[];
 };
 /**
  * Describes the message teahouse.v1.MatchListReply.

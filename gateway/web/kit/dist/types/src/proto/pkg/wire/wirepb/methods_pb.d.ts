@@ -655,6 +655,24 @@ export type CancelReply = Message<"teahouse.v1.CancelReply"> & {
  */
 export declare const CancelReplySchema: GenMessage<CancelReply>;
 /**
+ * @generated from message teahouse.v1.WithdrawRequest
+ */
+export type WithdrawRequest = Message<"teahouse.v1.WithdrawRequest"> & {};
+/**
+ * Describes the message teahouse.v1.WithdrawRequest.
+ * Use `create(WithdrawRequestSchema)` to create a new message.
+ */
+export declare const WithdrawRequestSchema: GenMessage<WithdrawRequest>;
+/**
+ * @generated from message teahouse.v1.WithdrawReply
+ */
+export type WithdrawReply = Message<"teahouse.v1.WithdrawReply"> & {};
+/**
+ * Describes the message teahouse.v1.WithdrawReply.
+ * Use `create(WithdrawReplySchema)` to create a new message.
+ */
+export declare const WithdrawReplySchema: GenMessage<WithdrawReply>;
+/**
  * @generated from message teahouse.v1.BindingRequest
  */
 export type BindingRequest = Message<"teahouse.v1.BindingRequest"> & {};

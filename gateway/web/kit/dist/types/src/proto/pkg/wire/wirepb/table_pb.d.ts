@@ -253,8 +253,8 @@ export declare enum MatchChanged_Kind {
  */
 export declare const MatchChanged_KindSchema: GenEnum<MatchChanged_Kind>;
 /**
- * MatchNews reports a chat message in a correspondence match to which the session is not attached, or that the player is out of a
- * match that continues. match.list is authoritative.
+ * MatchNews reports a chat message in a correspondence match to which the session is not attached, a draw offer, or that the
+ * player is out of a match that continues. match.list is authoritative.
  *
  * @generated from message teahouse.v1.MatchNews
  */
@@ -280,6 +280,14 @@ export type MatchNews = Message<"teahouse.v1.MatchNews"> & {
          */
         value: Out;
         case: "out";
+    } | {
+        /**
+         * always true
+         *
+         * @generated from field: bool draw_offered = 4;
+         */
+        value: boolean;
+        case: "drawOffered";
     } | {
         case: undefined;
         value?: undefined;
@@ -307,7 +315,7 @@ export type ChallengeChanged = Message<"teahouse.v1.ChallengeChanged"> & {
      */
     id: bigint;
     /**
-     * the player that has caused the change; absent with EXPIRED
+     * the player that has caused the change; absent with EXPIRED, or if no player has
      *
      * @generated from field: teahouse.v1.Person by = 3;
      */

@@ -1,0 +1,121 @@
+package coordinator
+
+import (
+	"slices"
+	"sync"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// The database has the blocks. The leader looks them up for each challenge and rematch, and learns of a new one by cluster.block.
+
+// maxRecentBlocks is far more than can arrive during one lookup.
+const maxRecentBlocks = 1024
+
+// recentBlocks closes the gap between a lookup and the log entry that depends on it: a block that arrives in between would be in
+// neither the lookup nor, being earlier, apply to the entry.
+type recentBlocks struct {
+	mu    sync.Mutex
+	count int
+	last  []*coordpb.Block // oldest first
+}
+
+func (b *recentBlocks) add(block *coordpb.Block) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.count++
+	b.last = append(b.last[max(0, len(b.last)+1-maxRecentBlocks):], block)
+}
+
+// mark returns the number of blocks so far. Take it before a lookup.
+func (b *recentBlocks) mark() int {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.count
+}
+
+// putAfterLookup adds the blocks since a mark to the parties of a caller, and queues the request that build then makes. Any later
+// block follows it in the log.
+func (c call) putAfterLookup(mark int, parties []*coordpb.ChallengeParty, build func() request) {
+	b, caller := &c.blocks, c.req.GetPlayer()
+	b.mu.Lock()
+	for _, block := range b.last[max(0, len(b.last)-(b.count-mark)):] {
+		for _, party := range parties {
+			party.Blocks = party.Blocks || block.Player == party.Player && block.Other == caller
+			party.Blocked = party.Blocked || block.Player == caller && block.Other == party.Player
+		}
+	}
+	r := build()
+	code := c.runtime.Put(r)
+	b.mu.Unlock()
+	if code != wirepb.Code_OK {
+		r.refuse(code)
+	}
+}
+
+// readBlock reads cluster.block.
+func (c call) readBlock(m *linkpb.Block) (*coordpb.Command, error) {
+	switch {
+	case !c.allows(versions.Returns):
+		return nil, c.levelLow("applying a block to challenges", versions.Returns)
+	case m.GetOther() == 0 || m.GetOther() == c.req.GetPlayer():
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "want another player")
+	}
+	block := &coordpb.Block{Player: c.req.GetPlayer(), Other: m.GetOther(), UnixMs: c.unixMs()}
+	c.blocks.add(block)
+	return &coordpb.Command{Body: &coordpb.Command_Block{Block: block}}, nil
+}
+
+// putRematch queues room.rematch with the players that a block keeps apart from the caller. Live play continues during a database
+// outage, so a lookup that fails finds no block.
+func (c call) putRematch(r request) {
+	act := r.command.GetRoom()
+	c.mu.Lock()
+	others := c.state.RematchPlayers(game.PlayerID(act.Player), game.TableID(act.GetRematch()))
+	c.mu.Unlock()
+	if len(others) == 0 || c.cfg.Challenges == nil || !c.allows(versions.Returns) || !c.leads() {
+		c.put(r)
+		return
+	}
+	mark := c.blocks.mark()
+	c.cfg.Challenges.Parties(game.PlayerID(act.Player), others, nil, func(parties []*coordpb.ChallengeParty, err error) {
+		if err != nil {
+			c.cfg.Logger.Debug("cannot look up the blocks for a rematch", "error", err)
+		}
+		c.putAfterLookup(mark, parties, func() request {
+			for _, party := range parties {
+				if party.Blocks || party.Blocked {
+					act.Avoids = append(act.Avoids, party.Player)
+				}
+			}
+			return r
+		})
+	})
+}
+
+// showUnlessBlocked answers challenge.show for a link. A player that could not accept it because of another's block sees what
+// challenge.accept would say.
+func (c *challengeCall) showUnlessBlocked(shown *wirepb.Challenge) {
+	var others []game.PlayerID
+	for _, seat := range shown.Seats {
+		if seat.Player != 0 {
+			others = append(others, game.PlayerID(seat.Player))
+		}
+	}
+	answer := encoded(&wirepb.ChallengeReply{Challenge: shown})
+	if slices.Contains(others, c.player()) {
+		c.reply(answer)
+		return
+	}
+	c.cfg.Challenges.Parties(c.player(), others, nil, func(parties []*coordpb.ChallengeParty, _ error) { // a link works during an outage
+		if slices.ContainsFunc(parties, (*coordpb.ChallengeParty).GetBlocks) {
+			c.refuse(errChallengeGone)
+		} else {
+			c.reply(answer)
+		}
+	})
+}

@@ -1,0 +1,37 @@
+package coordinator
+
+import (
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// listChallenges answers cluster.challenges.
+func (c call) listChallenges(f *linkpb.ChallengeFilter) *linkpb.Response {
+	if !c.serves() {
+		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return encoded(c.state.ListChallenges(f))
+}
+
+// readWithdrawChallenges reads cluster.withdraw-challenges.
+func (c call) readWithdrawChallenges(f *linkpb.ChallengeFilter) (*coordpb.Command, error) {
+	switch {
+	case !c.allows(versions.Returns):
+		return nil, c.levelLow("withdrawing challenges", versions.Returns)
+	case f.Id == 0 && f.Challenger == 0 && f.Network == 0:
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "name a challenge, a challenger or a network")
+	}
+	known := &linkpb.ChallengeFilter{Id: f.Id, Challenger: f.Challenger, Network: f.Network} // a replica halts at an unknown field
+	order := &coordpb.WithdrawChallenges{Filter: known, UnixMs: c.unixMs()}
+	return &coordpb.Command{Body: &coordpb.Command_WithdrawChallenges{WithdrawChallenges: order}}, nil
+}
+
+func (c *Coordinator) withdrawChallengesReply(_ request, r state.Result) *linkpb.Response {
+	return c.result(r.Code, &linkpb.WithdrawChallengesReply{Withdrawn: r.Withdrawn()})
+}

@@ -1,0 +1,62 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
+)
+
+func challengesCommand(t *target) *cobra.Command {
+	var filter linkpb.ChallengeFilter
+	request := func(args []string) (_ proto.Message, err error) {
+		if len(args) > 0 {
+			filter.Id, err = listedNumber(args[0], "challenges")
+		}
+		return &filter, err
+	}
+	cmd := calling(t, &cobra.Command{
+		Use: "challenges", Short: "List and withdraw waiting challenges", Args: cobra.NoArgs,
+		Long: "Lists the newest 100 challenges that wait, and the networks that have sent the most.",
+	}, link.MethodChallenges, request, printChallenges)
+	cmd.PersistentFlags().Uint64Var(&filter.Challenger, "from", 0, "only those that the player with this `ID` has sent")
+	cmd.PersistentFlags().Uint64Var(&filter.Network, "network", 0, "only those from the network with this `NUMBER` in the list")
+	cmd.AddCommand(calling(t, &cobra.Command{
+		Use: "withdraw [ID]", Short: "Withdraw a challenge, or all of a player or a network", Args: cobra.MaximumNArgs(1),
+	}, link.MethodWithdrawChallenges, request, func(w io.Writer, r *linkpb.WithdrawChallengesReply) {
+		fmt.Fprintf(w, "challenges withdrawn: %d\n", r.Withdrawn)
+	}))
+	return cmd
+}
+
+func printChallenges(w io.Writer, r *linkpb.ChallengesReply) {
+	if r.Total == 0 {
+		fmt.Fprintln(w, "no challenges")
+		return
+	}
+	fmt.Fprintln(w, "ID\tEXPIRES\tGAME\tCHALLENGER\tOPPONENTS")
+	for _, c := range r.Challenges {
+		var players []string
+		for _, seat := range c.Seats {
+			label := "(link)"
+			if seat.Player != 0 {
+				label = playerLabel(seat.Player, seat.Name)
+			}
+			players = append(players, label)
+		}
+		fmt.Fprintf(w, "%d\t%s\t%s\t%s\t%s\n", c.Id, dated(c.ExpiresUnixMs), inert(c.Play.GetGame()), players[0], strings.Join(players[1:], ", "))
+	}
+	fmt.Fprintf(w, "%d of %d shown\n\nNETWORK\tCHALLENGES\n", len(r.Challenges), r.Total)
+	for _, n := range r.Networks {
+		name := "trusted"
+		if n.Network != 0 {
+			name = fmt.Sprint(n.Network)
+		}
+		fmt.Fprintf(w, "%s\t%d\n", name, n.Challenges)
+	}
+}
