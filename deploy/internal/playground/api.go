@@ -35,6 +35,7 @@ type overview struct {
 	Moves    []moveInfo    `json:"moves"`
 	Position int           `json:"position"` // how many moves are played
 	Over     bool          `json:"over"`
+	Last     bool          `json:"last"`   // no hand can follow
 	Ending   string        `json:"ending"` // of a hand that is over
 	Guests   []guestInfo   `json:"guests"` // nil unless the table is open
 	// JSON in strings, so that the page can read large integers exactly.
@@ -104,18 +105,21 @@ func (s *session) overview() overview {
 	if r := s.run; r != nil {
 		o.Table, o.Position, o.Over = s.tables, r.played, r.table.Over()
 		o.State, o.Before = string(gamecase.State(r.hand.Hand)), string(r.before)
-		o.Ending = describe(r.hand.outcome)
+		ended := r.hand.outcome != nil && r.hand.outcome.Over
+		declared := r.hands() == r.hand.round.Hands() // otherwise a room may have more hands
+		o.Last = r.roundOver() && (ended || declared)
+		o.Ending = describe(r.hand.outcome, o.Last)
 	}
 	return o
 }
 
 // describe says how a hand has ended, or returns "".
-func describe(o *ending.Outcome) string {
+func describe(o *ending.Outcome, last bool) string {
 	if o == nil {
 		return ""
 	}
 	text := fmt.Sprintf("Ending: %s. Totals %v, places %v.", o.Reason, o.Totals, o.Places)
-	if o.Over {
+	if last {
 		text += " The round is over."
 	}
 	return text

@@ -206,6 +206,11 @@ func (s *session) moveLocked(ctx context.Context, seat int, payload []byte) (*wi
 			return nil, game.Errorf(wirepb.Code_NOT_OFFERED, "%v", err)
 		}
 		return &wirepb.MoveReply{NextNumber: m.GetNumber() + 1}, nil
+	case m.GetReady() != 0:
+		if err := s.nextHandLocked(ctx); err != nil {
+			return nil, game.Errorf(wirepb.Code_NOT_OFFERED, "%v", err)
+		}
+		return &wirepb.MoveReply{NextNumber: m.GetNumber() + 1}, nil
 	case m.GetPrompt() == 0:
 		return nil, game.Errorf(wirepb.Code_NOT_OFFERED, "the playground has no draw offers and aborts")
 	case m.GetPrompt() != r.view(seat, r.after(r.waited())).GetPrompt().GetNumber():
@@ -281,7 +286,7 @@ func (c *client) update(r *run, revision int, pushes []table.Push) {
 // spectated returns the whole public view. It has a new hand number with each revision, so that it replaces the last one.
 func (c *client) spectated(r *run, revision int) *wirepb.Watched {
 	return &wirepb.Watched{
-		Table: c.watched, Hand: uint32(revision), Over: r.table.Over(),
+		Table: c.watched, Hand: uint32(revision), Over: r.roundOver(),
 		Items: []*wirepb.WatchedItem{{Body: &wirepb.WatchedItem_View{View: r.publicView()}}},
 	}
 }

@@ -7,9 +7,12 @@ import (
 	"strings"
 	"testing"
 
+	"google.golang.org/protobuf/proto"
+
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
 	"teahouse/pkg/gamecase"
+	"teahouse/pkg/wire/wirepb"
 )
 
 type duel struct {
@@ -85,6 +88,9 @@ func TestPlayersComeAndGo(t *testing.T) {
 		t.Errorf("the frames show the statuses %v", statuses)
 	}
 	a.score(0, 5)
+	if v := a.s.run.view(1, 1); v.GetRoundEnded() || a.s.overview().Last {
+		t.Errorf("the round ends with its first hand: %v", v)
+	}
 	a.do(command{Do: "next"})
 	a.sees(`result[5 0]\" 2@2=0 3@3=0[7] 4@4=0"`)
 	if seats := a.s.run.publicView().GetSeating().GetSeats(); len(seats) != 3 || seats[0].GetChair() != 2 || seats[0].GetPlayer() != 2 {
@@ -119,7 +125,10 @@ func TestEndingsAtAFixedTable(t *testing.T) {
 	a.refuses(command{Do: "arrive"}, "only an open table")
 	a.do(command{Do: "new", Setup: gamecase.Case{Game: "duel", Seats: 2, Data: []byte(`"dealt"`)}})
 	a.sees("Ending: deal.")
-	a.do(command{Do: "next"})
+	ready, _ := proto.Marshal(&wirepb.MoveRequest{Ready: 2}) // the frame's own button for the next hand
+	if _, err := a.s.moveLocked(t.Context(), 0, ready); err != nil {
+		t.Fatal(err)
+	}
 	a.sees(`deal[0 0]`)
 
 	// The first to resign stays so in later hands, and a finalist stays ahead of the seat that was knocked out.
@@ -134,7 +143,12 @@ func TestEndingsAtAFixedTable(t *testing.T) {
 	a.sees("Ending: resignation.")
 	a.sees("places [1 2 3 4]. The round is over.")
 	a.refuses(command{Do: "next"}, "the round is over")
-	if !a.s.overview().Over {
+	for _, v := range []*wirepb.TableView{a.s.run.view(0, 1), a.s.run.publicView()} {
+		if !v.GetRoundEnded() || v.GetHand() != 2 || v.GetOpened().GetHands() < 2 || !slices.Equal(v.GetTotals(), a.s.run.hand.outcome.Totals) {
+			t.Errorf("the frames show %v", v)
+		}
+	}
+	if o := a.s.overview(); !o.Over || !o.Last {
 		t.Error("the frames' table plays on")
 	}
 }

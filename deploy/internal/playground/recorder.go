@@ -67,9 +67,9 @@ func (h *recorder) Prompt(seat int) game.Prompt {
 	return h.Hand.Prompt(seat)
 }
 
-// Conclude gives the table the places of a round that is over.
+// Conclude gives the table the places in the round.
 func (h *recorder) Conclude(game.Ending) (c game.Conclusion, _ error) {
-	if h.outcome != nil && h.outcome.Over {
+	if h.outcome != nil {
 		for _, place := range h.outcome.Places {
 			c.Places = append(c.Places, int64(place))
 		}

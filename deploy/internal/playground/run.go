@@ -117,7 +117,11 @@ func timing(g game.Game, setup game.Setup) *tablepb.Timing {
 
 func (r *run) command(atMS uint64, c *tablepb.Command) table.Output {
 	c.Table = uint64(r.table.ID())
-	return r.table.Apply(table.Entry{NowMS: atMS, Room: 1, Command: c})
+	out := r.table.Apply(table.Entry{NowMS: atMS, Room: 1, Command: c})
+	for i := range out.Pushes {
+		r.pushInRound(&out.Pushes[i])
+	}
+	return out
 }
 
 func (r *run) player(seat int) uint64 { return uint64(r.setup.Players[seat].ID) }
@@ -149,6 +153,7 @@ func (r *run) view(seat int, atMS uint64) *wirepb.TableView {
 // publicView returns what a spectator sees, without the usual delay.
 func (r *run) publicView() *wirepb.TableView {
 	v := r.table.PublicView()
+	r.inRound(v)
 	v.Game = r.hand.View(game.Public)
 	v.Turn = r.view(0, r.after(r.waited())).GetTurn() // it is the same for all
 	return v
@@ -232,9 +237,9 @@ func (r *run) apply(a action) (steps []gamecase.Step, pushes []table.Push, err e
 	return r.hand.steps, append(out.Pushes, r.finish()...), nil
 }
 
-// finish discards the result of a hand that is over. The table waits for these commands before it ends the round.
+// finish discards the result of the round's last hand. The table waits for these commands before it ends the round.
 func (r *run) finish() []table.Push {
-	if !r.table.Over() {
+	if !r.roundOver() {
 		return nil
 	}
 	ended := r.command(r.nowMS, &tablepb.Command{Body: &tablepb.Command_Settled{Settled: &tablepb.Settled{Hand: 1}}})

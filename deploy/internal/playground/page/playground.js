@@ -10,7 +10,7 @@ import { changeList, compare, element, parse, tree } from "./changes.js";
  * @typedef {{ player: number, name: string }} Player
  * @typedef {{ number: number, kind: string, text: string }} Line
  * @typedef {{ revision: number, games: Game[], ownPage: boolean, setup: Setup, table: number, failure: string,
- *   seats: (Player & { bot: boolean, status: string })[], enforced: boolean, moves: Move[], position: number, over: boolean,
+ *   seats: (Player & { bot: boolean, status: string })[], enforced: boolean, moves: Move[], position: number, over: boolean, last: boolean,
  *   ending: string, guests: (Player & { seat: number, sitsOut: boolean })[] | null,
  *   state: string, before: string, console: Line[] }} Overview
  */
@@ -138,7 +138,7 @@ function show(now) {
   const last = shown;
   shown = now;
   $("title").textContent = `${now.setup.game} · seed ${now.setup.seed}${now.setup.totals ? ` · hand ${now.setup.hand ?? 1} · totals ${now.setup.totals.join(", ")}` : ""}`;
-  input("next").disabled = !now.over;
+  input("next").disabled = !now.over || now.last;
   $("own-page").hidden = !now.ownPage;
   input("enforce").checked = now.enforced;
   input("timeout").disabled = now.table === 0 || now.over;
