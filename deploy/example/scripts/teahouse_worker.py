@@ -383,7 +383,8 @@ def _fits(cls: type, name: str) -> bool:
 
 def _needs(name: str) -> str:
     pair = ", and both phase and expire" if name in _PHASE else ""
-    return f"the parameters of Game.{name}{pair}"
+    names = ", ".join(inspect.signature(getattr(Game, name)).parameters)
+    return f"the parameters of Game.{name}({names}){pair}"
 
 
 def _state_misplaced(cls: type, name: str) -> bool:
@@ -620,6 +621,11 @@ def _outcome(seats: int, returned: Outcome | None) -> str:
     outcome = Outcome() if returned is None else returned
     if not isinstance(outcome, Outcome):
         raise TypeError(f"after_hand must return None or an Outcome, not {outcome!r}")
+    if not isinstance(outcome.round_over, (bool, type(None))):
+        raise TypeError(
+            f"round_over must be True or False, not {outcome.round_over!r};"
+            " the order is Outcome(carry, round_over, places)"
+        )
     places = outcome.places
     if places is not None and not _are_scores(places, seats):
         raise TypeError(f"places must be None or {seats} ints, not {places!r}")

@@ -175,7 +175,7 @@ class WorkerTest(unittest.TestCase):
         self.assertIn('"carry" gets the table first', told["warnings"][0])
         for old, new, message in (
             ("def ask(", "def phase(", "both phase and expire"),
-            ("carry(self, table, ", "carry(self, ", "parameters of Game.carry"),
+            ("carry(self, table, ", "carry(self, ", "Game.carry(self, table, state)"),
             ("api=2", "api=3", "not 3"),
         ):
             replies, printed = run(["-c", script.replace(old, new)])
@@ -196,6 +196,7 @@ class WorkerTest(unittest.TestCase):
         self.assertEqual(ended, {"id": 7, "ends_round": True, "carry": ending, "places": [7, -1]})
         self.assertEqual(conclude(echo, cut_short=True)[1]["carry"]["reason"], "forfeit")
         self.assertIn("or an Outcome", conclude("{'carry': 1}")[1]["error"])
+        self.assertIn("True or False", conclude("Outcome(False, [1, 2])")[1]["error"])
         self.assertIn("2 ints", conclude("Outcome(places=[1, 1.5])")[1]["error"])
         self.assertEqual(conclude("None\n    def carry(self, table, state): pass"), [])
 

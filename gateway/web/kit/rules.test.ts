@@ -230,6 +230,8 @@ test("afterHand gets the ending, and its answer is checked", async () => {
   expect((await conclude(echo, { cut_short: true })).carry.reason).toBe("forfeit");
   expect(await conclude(() => {})).toEqual({ id: 7, ends_round: false, carry: null, places: null });
   for (const wrong of [true, [], { round_over: true }]) expect((await conclude(() => wrong)).error).toContain("keys carry, roundOver, places");
+  expect((await conclude(() => ({ carried: 1 }))).error).toContain('"carried" is not one of them');
+  for (const roundOver of [0, 12, "no", []]) expect((await conclude(() => ({ roundOver }))).error).toContain("roundOver must be true or false");
   for (const places of [[1], [1, 1.5], [1, Infinity], "12"]) expect((await conclude(() => ({ places }))).error).toContain("2 whole numbers");
 
   expect(() => findFunctions({ afterHand: echo, carry: () => 1 }, 2)).toThrow("cannot have both");

@@ -357,10 +357,12 @@ const isScores = (value: unknown, seats: number): value is number[] => Array.isA
 function outcome(seats: number, returned: Outcome | Nothing | void): string {
   const keys = ["carry", "roundOver", "places"];
   const value = returned || {};
-  if (typeof value !== "object" || Array.isArray(value) || Object.keys(value).some((key) => !keys.includes(key))) {
-    throw new TypeError(`afterHand must return nothing or an object with the keys ${keys.join(", ")}, not ${inspect(value)}`);
-  }
+  const expected = `afterHand must return nothing or an object with the keys ${keys.join(", ")}`;
+  if (typeof value !== "object" || Array.isArray(value)) throw new TypeError(`${expected}, not ${Array.isArray(value) ? "an array" : inspect(value)}`);
+  const unknown = Object.keys(value).find((key) => !keys.includes(key));
+  if (unknown !== undefined) throw new TypeError(`${expected}; "${unknown}" is not one of them`);
   const { carry = null, roundOver, places = null }: Outcome = value;
+  if (typeof (roundOver ?? false) !== "boolean") throw new TypeError(`roundOver must be true or false, not ${inspect(roundOver)}`);
   if (places !== null && !isScores(places, seats)) throw new TypeError(`places must be ${seats} whole numbers, not ${inspect(places)}`);
   return `"ends_round":${!!roundOver},"carry":${encode("carry", carry)},"places":${JSON.stringify(places)}`;
 }

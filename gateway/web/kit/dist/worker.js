@@ -1,1 +1,1 @@
-export { n as PUBLIC, r as Reject, t as serve } from "./worker-NkY3Rh4X.js";
+export { n as PUBLIC, r as Reject, t as serve } from "./worker-tArZnU2c.js";
