@@ -137,6 +137,26 @@ func TestTrialWarns(t *testing.T) {
 		d.Moves = func(s *pot, seat int) []int64 { return []int64{1}[:1-s.Bids[seat]%2] }
 	}
 	carries := func(d *potGame) { d.Carry = func(t typed.Table, _ *pot) any { return t.Hand } }
+	// With a list of moves, a seat forfeits only on a chess clock.
+	lowestWins := func(penalty int64) func(*potGame) {
+		return func(d *potGame) {
+			d.Moves = func(*pot, int) []int64 { return []int64{1} }
+			d.AfterHand = func(t typed.Table, s *pot, e game.Ending) typed.Outcome {
+				if penalty == 0 {
+					return typed.Outcome{Places: t.Totals}
+				}
+				sums := make([]int64, t.Seats)
+				_ = json.Unmarshal(t.Carried, &sums)
+				for seat, bid := range s.Bids {
+					if e.Reason == game.ByForfeit && slices.Contains(e.Seats, seat) {
+						bid = penalty
+					}
+					sums[seat] += bid
+				}
+				return typed.Outcome{Carry: sums, Places: sums}
+			}
+		}
+	}
 	for _, c := range []struct {
 		want    string
 		change  func(*potGame)
@@ -146,6 +166,8 @@ func TestTrialWarns(t *testing.T) {
 		{"", sometimes, true},
 		{"", func(d *potGame) { d.Moves = func(*pot, int) []int64 { return []int64{1} } }, false},
 		{"same carried value", carries, false},
+		{"win by not moving", lowestWins(0), false},
+		{"", lowestWins(2), false},
 		{"", func(d *potGame) { carries(d); d.Timeout = func(_ typed.Table, s *pot, _ int) { s.Left-- } }, false},
 	} {
 		g := potting(c.change)

@@ -43,6 +43,8 @@ type Trial struct {
 	moves, timeouts, expiries, reseatings int
 	endings                               []game.EndReason // that have occurred
 	listedMoves, listedNone, reusedCarry  bool
+	places                                []int // after the previous hand
+	forfeitPays                           bool
 }
 
 // Moved reports whether any move has been accepted.
@@ -68,6 +70,10 @@ func (t *Trial) Warnings() (all []string) {
 	if t.reusedCarry {
 		all = append(all, "after a forfeit or a draw, the next hand gets the same carried value again, so players may meet cards that they have seen; "+
 			"to carry a new value, replace carry with afterHand")
+	}
+	if t.forfeitPays {
+		all = append(all, "a forfeit on time has moved the late seat ahead of another in the places of afterHand, so a player can win by not moving; "+
+			"a higher score must be better, and afterHand must count the reason forfeit against the late seats")
 	}
 	return all
 }
@@ -99,17 +105,26 @@ func (t *Trial) Endings(s game.Setup) error {
 		}
 	}
 	for _, interrupted := range styles {
-		_, _, err := t.playRound(s, 4, func(hand int) (style, int) {
-			if hand%2 == 1 {
-				return attentive, 0
-			}
-			return interrupted, min(hand, t.Rand.IntN(s.Seats+1))
-		})
-		if err != nil {
+		if err := t.interrupt(s, interrupted); err != nil {
 			return err
 		}
 	}
-	return nil
+	if !game.TraitsOf(t.Game).NoTimeout {
+		return nil
+	}
+	s.Late = game.LateForfeit // any queue or room may set a chess clock
+	return t.interrupt(s, idle)
+}
+
+// interrupt plays a short round in which every other hand has a style.
+func (t *Trial) interrupt(s game.Setup, interrupted style) error {
+	_, _, err := t.playRound(s, 4, func(hand int) (style, int) {
+		if hand%2 == 1 {
+			return attentive, 0
+		}
+		return interrupted, min(hand, t.Rand.IntN(s.Seats+1))
+	})
+	return err
 }
 
 // playRound is Round with a plan, which gives the arguments of play for each hand, counted from 0.
@@ -217,8 +232,27 @@ func (t *Trial) play(r *Round, style style, at int) (over bool, err error) {
 		t.endings = append(t.endings, o.Reason)
 	}
 	t.reusedCarry = t.reusedCarry || o.Reused && !r.policy.Concludes // afterHand has seen the reason, and decided
+	t.notePlaces(r, &o)
 	continues, err := r.Close(h)
 	return !continues, err
+}
+
+// notePlaces notes whether the rules let a seat overtake another that still plays by forfeiting.
+func (t *Trial) notePlaces(r *Round, o *ending.Outcome) {
+	before := t.places
+	t.places = o.Places
+	if o.Reason != game.ByForfeit || !o.Ranked || r.Setup.OpenSeats {
+		return
+	}
+	for _, late := range o.Seats {
+		for other, place := range o.Places {
+			plays := !slices.Contains(o.Seats, other) && !r.Gone(other) && r.seats[other].Finished == 0
+			wasAhead := r.Setup.Hand > 1 && len(before) == len(o.Places) && before[late] < before[other]
+			if plays && !wasAhead && o.Places[late] < place {
+				t.forfeitPays = true
+			}
+		}
+	}
 }
 
 // quit lets a player resign or leave. If none is left to do so, the hand is played on.

@@ -133,6 +133,17 @@ func (p *Pool) Call(ctx context.Context, r *script.Request) (*script.Reply, erro
 	}
 }
 
+// Function names a request as the author of a script knows it. afterHand is as in script.Description.
+func Function(op script.Op, afterHand bool) string {
+	switch {
+	case op != script.Conclude:
+		return string(op)
+	case afterHand:
+		return "afterHand/after_hand"
+	}
+	return "carry or roundOver/round_over"
+}
+
 // warn reports each of a script's warnings once.
 func (p *Pool) warn(g *generation, warnings []string) {
 	for _, text := range warnings {
@@ -157,7 +168,7 @@ func (p *Pool) failed(r *script.Request, cause error) error {
 	}
 	if !r.Trial || p.reportsTrial() {
 		p.log.Error("game script failed", "table", r.Table, "op", r.Op, "error", cause)
-		p.cfg.Notice(fmt.Sprintf("%s: %s failed at table %s:%s", p.Describe().Name, r.Op, r.Table, indented(cause.Error())))
+		p.cfg.Notice(fmt.Sprintf("%s: %s failed at table %s:%s", p.Describe().Name, Function(r.Op, p.Describe().AfterHand), r.Table, indented(cause.Error())))
 	}
 	if _, is := errors.AsType[exception](cause); is {
 		return script.ErrException

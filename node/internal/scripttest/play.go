@@ -79,6 +79,10 @@ func (p *player) playTable(s game.Setup, print func(string)) error {
 	if err := p.playHands(s); err != nil {
 		return err
 	}
+	if !p.Moved() && p.Game.(direct).Worker().Describe().Moves {
+		return errors.New("no move was made, because moves returns an empty list on the first prompt, or only moves that are rejected. " +
+			"An empty list allows every move: list the legal ones, or for free input pass some with --move")
+	}
 	if !p.Moved() {
 		return errors.New("no move was accepted; if the game has neither moves nor bot, pass some legal moves with --move")
 	}

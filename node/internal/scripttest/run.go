@@ -14,6 +14,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 
@@ -22,6 +23,10 @@ import (
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/gamecase"
 )
+
+// helperAdvice is part of each warning in which a library says that it takes a function for a helper. The game may well mean that,
+// so the test passes.
+const helperAdvice = "If it is a helper, rename it."
 
 // Config describes a test. Its strings are JSON, and may be empty.
 type Config struct {
@@ -52,7 +57,7 @@ func Run(ctx context.Context, pool scriptpool.Config, cfg Config, out io.Writer)
 		return err
 	}
 	var mu sync.Mutex
-	var notices atomic.Int64
+	var notices, advice atomic.Int64
 	print := func(text string) {
 		mu.Lock()
 		defer mu.Unlock()
@@ -60,7 +65,11 @@ func Run(ctx context.Context, pool scriptpool.Config, cfg Config, out io.Writer)
 	}
 	pool.Logger = slog.New(printed{print})
 	pool.Notice = func(text string) {
-		notices.Add(1)
+		if strings.Contains(text, helperAdvice) {
+			advice.Add(1)
+		} else {
+			notices.Add(1)
+		}
 		print(text)
 	}
 	workers, err := scriptpool.Start(ctx, pool)
@@ -94,7 +103,7 @@ func Run(ctx context.Context, pool scriptpool.Config, cfg Config, out io.Writer)
 		}
 	}
 	verdict := ": ok"
-	if p.warn(print) {
+	if p.warn(print) || advice.Load() > 0 {
 		verdict += ", but see the warnings above"
 	}
 	switch {
@@ -151,7 +160,7 @@ func (w *traced) Call(ctx context.Context, r *script.Request) (*script.Reply, er
 // last describes the last request, so that the author can repeat it.
 func (w *traced) last() string {
 	r := &w.request
-	text := fmt.Sprintf("the last call: %s for seat %d, options %s", r.Op, r.Seat, r.Options)
+	text := fmt.Sprintf("the last call: %s for seat %d, options %s", scriptpool.Function(r.Op, w.Describe().AfterHand), r.Seat, r.Options)
 	if r.Totals != nil {
 		text += fmt.Sprintf(", hand %d, totals %s", r.Hand, r.Totals)
 	}

@@ -32,6 +32,8 @@ func TestRunFindsMistakes(t *testing.T) {
 	}{
 		{listed, Config{}, "counting: ok"},
 		{"", Config{}, "--move"},
+		{"def moves(self, state, seat): return []", Config{}, "moves returns an empty list"},
+		{listed + "def carry(self, table, state): return 1 / 0", Config{}, "counting: carry or roundOver/round_over failed"},
 		{"", Config{Moves: []string{"1"}}, "counting: ok"},
 		{"", Config{Moves: []string{"one"}}, "is not JSON"},
 		{listed + "def hand(self): pass\n    def turn(self): pass\n    SIZE = width = 3", Config{}, "counting: ok"},
@@ -66,6 +68,17 @@ func TestRunFindsMistakes(t *testing.T) {
 		passes := c.want == "counting: ok"
 		if got := fmt.Sprint(out.String(), err); !strings.Contains(got, c.want) || (err == nil && !warned) != passes || strings.Contains(got, "\x1b") {
 			t.Errorf("%s\n got %s\nwant %s", c.members, got, c.want)
+		}
+	}
+}
+
+func TestRunPassesWithAHelperOfADocumentedName(t *testing.T) {
+	for _, name := range []string{"carry", "round_over", "finished", "after_hand"} {
+		members := fmt.Sprintf("def %s(self, a, b): return [1]\n    def moves(self, state, seat): return self.%[1]s(1, 2)", name)
+		var out strings.Builder
+		err := Run(t.Context(), worker(t, "python3", "-c", fmt.Sprintf(counting, members)), Config{Hands: 4}, &out)
+		if got := out.String(); err != nil || !strings.Contains(got, name+`" is ignored`) || !strings.Contains(got, "ok, but see the warnings") {
+			t.Errorf("%s: got %s%v", name, got, err)
 		}
 	}
 }

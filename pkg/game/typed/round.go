@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 
 	"teahouse/pkg/game"
@@ -31,6 +32,11 @@ func (f functions[S, M, V]) afterHand(t Table, state json.RawMessage, e game.End
 	}
 	e.Seats, e.Scores, e.Totals = slices.Clone(e.Seats), slices.Clone(e.Scores), slices.Clone(e.Totals) // the table still needs its own
 	o := f.def.AfterHand(t, s, e)
+	if o.Carry != nil {
+		if err := survivesJSON(reflect.TypeOf(o.Carry), false, make(map[reflect.Type]bool)); err != nil {
+			return game.Conclusion{}, fmt.Errorf("typed: the Carry of AfterHand: %w", err)
+		}
+	}
 	carry, err := encode("carried value", o.Carry)
 	if err != nil {
 		return game.Conclusion{}, err

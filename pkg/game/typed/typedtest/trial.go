@@ -32,6 +32,9 @@ func trial(g game.Game, cfg gametest.Config, warnings io.Writer) error {
 	t := &gamecase.Trial{Game: g, Rand: rand.New(rand.NewPCG(1, 2))}
 	t.Move = func(h gamecase.Hand, seat int) (bool, error) {
 		legal, err := cfg.Legal(rules, h.View(seat), h.Prompt(seat).Payload, t.Rand)
+		if lacksMove(err) {
+			return false, nil // the seat times out, as in the test of a script
+		}
 		if err == nil {
 			_, err = h.Move(seat, legal[t.Rand.IntN(len(legal))])
 		}

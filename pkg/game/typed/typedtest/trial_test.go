@@ -3,9 +3,12 @@ package typedtest
 import (
 	"encoding/json"
 	"fmt"
+	"io"
 	"strings"
 	"testing"
 
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/gametest"
 	"teahouse/pkg/game/typed"
 )
 
@@ -35,5 +38,49 @@ func TestTrialFindsAValueCarriedBySeat(t *testing.T) {
 	}
 	if !strings.Contains(warnings.String(), "chips: warning: the list of moves is sometimes empty") {
 		t.Errorf("the warnings are %q", &warnings)
+	}
+}
+
+// counting is a game in which seat 0 counts to 2.
+func counting() typed.Game[int, int, any] {
+	return typed.Game[int, int, any]{
+		Name: "count", MinSeats: 2, MaxSeats: 2,
+		Setup:  func(typed.Table) int { return 0 },
+		Active: func(_ *int, seat int) bool { return seat == 0 },
+		Moves:  func(*int, int) []int { return []int{1} },
+		Move:   func(_ typed.Table, s *int, _, _ int) error { *s++; return nil },
+		View:   func(s *int, _ int) any { return map[string]int{"n": *s} },
+		Result: func(s *int) ([]int64, bool) { return []int64{0, 0}, *s == 2 },
+	}
+}
+
+func TestTrialFindsACarryThatJSONWouldLose(t *testing.T) {
+	def := counting()
+	def.AfterHand = func(typed.Table, *int, game.Ending) typed.Outcome {
+		return typed.Outcome{Carry: &struct{ deck int }{1}}
+	}
+	g := typed.New(def)
+	if err := trial(g, config(t, g, nil), io.Discard); !strings.Contains(fmt.Sprint(err), "the field deck") {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestAnEmptyListWithoutABot(t *testing.T) {
+	def := counting()
+	def.Moves = func(s *int, _ int) []int { return []int{1}[:1-*s%2] }
+	g := typed.New(def)
+	cfg := config(t, g, nil)
+	var warnings strings.Builder
+	if err := trial(g, cfg, &warnings); err != nil || !strings.Contains(warnings.String(), "sometimes empty") {
+		t.Errorf("got %v and %q", err, &warnings)
+	}
+	explained := 0
+	for _, p := range gametest.Promises() {
+		if lacksMove(p.Check(g, cfg)) {
+			explained++
+		}
+	}
+	if explained == 0 {
+		t.Error("no failure is recognized as a lack of moves")
 	}
 }

@@ -8,9 +8,8 @@ package typedtest
 
 import (
 	"encoding/json"
-	"errors"
-	"fmt"
 	"math/rand/v2"
+	"strings"
 	"testing"
 
 	"teahouse/pkg/game"
@@ -35,12 +34,25 @@ func Run(t *testing.T, g game.Game, examples ...any) {
 		if p.Name == "secrets" || p.Name == "public" { // these need gametest.Config.Twins
 			continue
 		}
+		var err error
 		t.Run(p.Name, func(t *testing.T) {
-			if err := p.Check(g, cfg); err != nil {
+			err = p.Check(g, cfg)
+			if lacksMove(err) {
+				t.Errorf("%s: an active seat has no listed move, which allows any, so the test cannot go on. "+
+					"List its legal moves or make it inactive. For free input, write a Bot, or omit Moves and pass examples to typedtest.Run", g.Name())
+			} else if err != nil {
 				t.Errorf("%s: broken: %s\n%v", g.Name(), p.Says, err)
 			}
 		})
+		if lacksMove(err) {
+			return
+		}
 	}
+}
+
+// lacksMove reports whether an error comes from a prompt that neither a list nor a bot answers. gametest keeps only its text.
+func lacksMove(err error) bool {
+	return err != nil && strings.Contains(err.Error(), "no bot for this prompt")
 }
 
 // Data is setup data for the hands of a test. Its values are encoded as JSON, and nil means none.
@@ -95,7 +107,7 @@ func config(t *testing.T, g game.Game, examples []any) gametest.Config {
 		}
 		move, err := g.Think(rules, view, prompt, game.Middle)
 		if err != nil {
-			return nil, errors.Join(fmt.Errorf("%s lists no moves for an active seat, which allows any; if that is intended, pass examples to typedtest.Run", g.Name()), err)
+			return nil, err
 		}
 		return [][]byte{move}, nil
 	}
