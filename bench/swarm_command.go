@@ -88,6 +88,7 @@ func swarmCommand(p *process.Process) *cobra.Command {
 	playFlags(cmd, &cfg.Queue, &cfg.Mode, &cfg.Binary, runningBinary)
 	flags.Uint32Var(&cfg.Hands, "hands", 1, "hands per round; an open-ended mode has its own default")
 	flags.Float64Var(&cfg.Stay, "stay", 5, "mean number of hands after which a player leaves an open table and queues again")
+	flags.Float64Var(&cfg.Vanish, "vanish", 0.1, "share of those departures in which the player disconnects for up to 30s and keeps the chair")
 	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean think time, exponentially distributed; 0 = no delay")
 	flags.Float64Var(&cfg.Rate, "rate", 0, "total moves per second, instead of --pace (open loop; latency counts from the scheduled time)")
 	flags.Float64Var(&cfg.SpawnRate, "spawn-rate", 0, "logins per second, after which all players start to play at once; 0 = unlimited")

@@ -81,6 +81,9 @@ func latencies(s report.Summary) Table {
 		}
 	}
 	add("Match wait", s.MatchWaitMS)
+	if s.HandWaitMS != (report.Millis{}) {
+		add("Hand wait", s.HandWaitMS)
+	}
 	add("Longest outage per player", s.Outages.ByPlayerMS)
 	return t
 }

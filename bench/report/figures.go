@@ -35,6 +35,7 @@ var Figures = []Figure{
 	}},
 	{"match_wait_p50", "ms", "time from joining the queue to being seated, median", false, known(func(s Summary) float64 { return s.MatchWaitMS.P50 })},
 	{"match_wait_p99", "ms", "time from joining the queue to being seated, 99th percentile", false, known(func(s Summary) float64 { return s.MatchWaitMS.P99 })},
+	{"hand_wait_p99", "ms", "time that a connected player waits for a hand at open tables, 99th percentile", false, known(func(s Summary) float64 { return s.HandWaitMS.P99 })},
 	{"longest_gap", "ms", "longest wait for a reply, including rejections", false, always(func(s Summary) float64 { return s.LongestGapMS })},
 	{"longest_outage", "ms", "longest time a player could not act or receive events", false, always(func(s Summary) float64 { return s.LongestOutageMS })},
 	{"generator_lag", "ms", "longest delay within the load generator before the wind-down", false, known(func(s Summary) float64 {

@@ -48,6 +48,7 @@ func (s *Summary) quantiles() map[string]*Millis {
 	all := map[string]*Millis{
 		"move_latency_ms":                          &s.MoveLatencyMS,
 		"match_wait_ms":                            &s.MatchWaitMS,
+		"hand_wait_ms":                             &s.HandWaitMS,
 		"outages.by_player_ms":                     &s.Outages.ByPlayerMS,
 		"phases.ramp_up.login_latency_ms":          &p.RampUp.LoginMS,
 		"phases.ramp_up.play.move_latency_ms":      &p.RampUp.Play.MoveLatencyMS,
@@ -107,6 +108,7 @@ func (s *Summary) add(o Summary) {
 	s.Players += o.Players
 	s.HandsUnfinished += o.HandsUnfinished
 	s.RoundsVoided += o.RoundsVoided
+	s.Vanished += o.Vanished
 	s.MovesAcked += o.MovesAcked
 	s.Disconnects += o.Disconnects
 	s.Resumes += o.Resumes

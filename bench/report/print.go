@@ -37,7 +37,11 @@ func (s Summary) Print(out io.Writer) error {
 	if s.Open != nil {
 		fmt.Fprintf(w, "scheduled\t%v\n", *s.Open)
 	}
-	fmt.Fprintf(w, "match wait\t%v\nlongest outage\t%v\n", s.MatchWaitMS, p.Steady.Outages)
+	fmt.Fprintf(w, "match wait\t%v\n", s.MatchWaitMS)
+	if s.HandWaitMS != (Millis{}) {
+		fmt.Fprintf(w, "hand wait\t%v\nvanished\t%d times\n", s.HandWaitMS, s.Vanished)
+	}
+	fmt.Fprintf(w, "longest outage\t%v\n", p.Steady.Outages)
 	printLag(w, p.Steady)
 	if s.Elections != nil {
 		fmt.Fprintf(w, "elections\t%d\n", *s.Elections)

@@ -56,6 +56,10 @@ type Summary struct {
 	Phases *Phases `json:"phases,omitempty"`
 	// RoundsVoided counts the rounds that the cluster aborted. Each is among HandsUnfinished.
 	RoundsVoided int `json:"rounds_voided,omitempty"`
+	// HandWaitMS is how long connected players waited for each hand at open tables, from joining the queue or from their last hand.
+	HandWaitMS Millis `json:"hand_wait_ms,omitzero"`
+	// Vanished counts the times that a player disconnected from an open table without leaving it. They are not among Disconnects.
+	Vanished int `json:"vanished,omitempty"`
 	// HandsShared counts the finished hands at tables whose first player is not of this swarm. Merge leaves them to that player's swarm.
 	HandsShared int `json:"hands_shared,omitempty"`
 	// GeneratorShort says that the load generator lacked CPU time before the wind-down, which inflates latencies and outages.

@@ -12,12 +12,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// At open tables, players leave after a random number of hands and queue again. The audit takes their stays in batches, because a
-// table may never end.
+// At open tables, players leave after a random number of hands and queue again. Some vanish first, as if they had closed the tab. The
+// audit takes their stays in batches, because a table may never end.
 
 const (
 	staysPerAudit = 32
 	settlePoll    = 200 * time.Millisecond
+	maxAbsence    = 30 * time.Second // of a player who vanishes
 )
 
 // churns reports whether the swarm plays at open tables.
@@ -41,6 +42,8 @@ func (s *sitting) leaves(e client.Event) bool {
 	switch {
 	case sitsOut(e.Event.GetSeatStatus()), slices.ContainsFunc(e.View.GetStatuses(), sitsOut), slices.ContainsFunc(e.View.GetSeating().GetBystanders(), listed):
 		return true // after timeouts, such as those of an outage
+	case e.Event.GetSeating().GetMoveOffered(), e.View.GetSeating().GetMoveOffered():
+		return true
 	case e.Event.GetPrompt() != nil:
 		return s.departure == atPrompt
 	case e.Event.GetHandEnded() == nil || s.table.Seat() == game.Public:
@@ -50,6 +53,79 @@ func (s *sitting) leaves(e client.Event) bool {
 		s.departure = []departure{atPrompt, atOnce}[s.rand.IntN(2)]
 	}
 	return s.departure == atOnce
+}
+
+// vanishes draws whether a planned departure is a disconnect.
+func (s *sitting) vanishes() bool {
+	return s.departure != staying && !s.s.over() && s.rand.Float64() < s.s.cfg.Vanish
+}
+
+// vanish closes the player's client while it holds a chair. After a while, or when queueing ends, the player logs in again and leaves.
+func (p *player) vanish(ctx, queueing context.Context) error {
+	p.earlier = p.clientStats()
+	p.closing.Store(true)
+	p.client.Close()
+	p.closing.Store(false)
+	p.sitting.rise()
+	p.sitting, p.readySince = nil, time.Time{}
+	p.s.meter.vanished.Add(1)
+	sleep(queueing, time.Duration(p.rand.Int64N(int64(maxAbsence))))
+	if err := p.connect(ctx, p.client.Token()); err != nil {
+		p.client = nil // its figures are in earlier
+		return err
+	}
+	id := p.client.Table()
+	if id == 0 {
+		return nil
+	}
+	p.seat.Store(&seat{table: id}) // not audited, because the stream repeats the stay
+	defer p.seat.Store(nil)
+	table, err := p.client.Attach(ctx, id)
+	if err == nil {
+		err = table.Leave(ctx)
+	}
+	if code := game.CodeOf(err, wirepb.Code_OK); code == wirepb.Code_NOT_SEATED || code == wirepb.Code_TABLE_GONE {
+		return nil // the table has just removed the player
+	}
+	return err
+}
+
+// clientStats returns the connection counts of all of the player's clients.
+func (p *player) clientStats() client.Stats {
+	all := p.earlier
+	if p.client != nil {
+		now := p.client.Stats()
+		all.Disconnects += now.Disconnects
+		all.Resumes += now.Resumes
+		all.Departures += now.Departures
+	}
+	return all
+}
+
+// timeWait follows an event, to time the wait from one of the player's hands to the next.
+func (s *sitting) timeWait(e client.Event) {
+	switch {
+	case s.table.Seat() == game.Public:
+	case e.Event.GetHandEnded() != nil:
+		s.beginWait()
+	case e.Event.GetHandStarted() != nil, e.View.GetPrompt() != nil, e.Event.GetPrompt() != nil:
+		s.endWait()
+	}
+}
+
+// beginWait notes that the player is ready for a hand at an open table. A wait continues across tables and tickets.
+func (p *player) beginWait() {
+	if p.s.churns() && p.readySince.IsZero() && !p.s.over() {
+		p.readySince = time.Now()
+	}
+}
+
+// endWait records the player's wait, if there is one. The end of play ends it too, so that a player who is never dealt in counts.
+func (p *player) endWait() {
+	if !p.readySince.IsZero() {
+		p.s.meter.dealt(time.Since(p.readySince))
+		p.readySince = time.Time{}
+	}
 }
 
 // listenNoLonger notes that the player leaves a table that goes on.

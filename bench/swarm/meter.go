@@ -24,6 +24,7 @@ type meter struct {
 	diverted    atomic.Int64
 	gap         atomic.Int64 // longest answer, nanoseconds
 	snapshots   atomic.Int64
+	vanished    atomic.Int64
 	limited     atomic.Int64              // refusals with TOO_OFTEN
 	waiting     atomic.Int64              // players who were told that nobody runs their table
 	moving      atomic.Int64              // who were told that it passes to another node
@@ -39,6 +40,7 @@ type meter struct {
 	mu     sync.Mutex
 	step   *report.Latency // of moves, since the timeline's last point; nil = none
 	waits  report.Latency
+	deals  report.Latency             // waits for a hand at open tables
 	kept   map[string]map[int64]int64 // see report.Summary.Histograms
 	due    report.Latency             // moves, from when they should have been made
 	errors map[string]int
@@ -156,6 +158,12 @@ func (m *meter) matched(wait time.Duration) {
 	m.waits.Record(wait)
 }
 
+func (m *meter) dealt(wait time.Duration) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.deals.Record(wait)
+}
+
 // made takes the answer to a move that should have been made at a time.
 func (m *meter) made(took time.Duration) {
 	m.mu.Lock()
@@ -240,6 +248,7 @@ func (m *meter) into(sum *report.Summary) {
 	defer m.mu.Unlock()
 	sum.MovesAcked, sum.MovesPerS = m.acked(), perSecond(m.inPlay(), sum.DurationS)
 	sum.MoveLatencyMS, sum.MatchWaitMS = steady, m.keepLocked("match_wait_ms", &m.waits)
+	sum.HandWaitMS, sum.Vanished = m.keepLocked("hand_wait_ms", &m.deals), int(m.vanished.Load())
 	sum.Histograms = maps.Clone(m.kept)
 	if p := sum.Phases; p != nil {
 		rest := sum.MovesAcked - int(m.played.Load())

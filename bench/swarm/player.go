@@ -33,6 +33,7 @@ type player struct {
 	gateway atomic.Pointer[string] // which one it is connected to
 	absent  atomic.Bool            // the ramp-up ended before its login
 	lost    atomic.Bool            // it has lost a connection
+	closing atomic.Bool            // it is closing its client to vanish
 	seat    atomic.Pointer[seat]   // where pushes are noted; nil = nowhere
 	moving  atomic.Uint64          // table of the unanswered move, or 0
 	movedAt atomic.Int64           // when that move was sent, in nanoseconds since Swarm.made
@@ -44,6 +45,9 @@ type player struct {
 	sitting  *sitting // nil between rounds; owned by run
 	refusals int      // in a row; owned by run
 	cut      *sitting // which the end of the grace has broken off; owned by run, and then by Run
+
+	readySince time.Time    // for a hand at an open table; zero = the player is in a hand, or away. Owned by run
+	earlier    client.Stats // of the clients that the player has closed; owned by run, and then by Run
 }
 
 // seat is a place at a table while it is taken.
@@ -127,12 +131,23 @@ func (p *player) consume(at int, push *wirepb.Push) bool {
 }
 
 func (p *player) login(ctx context.Context) error {
+	if err := p.connect(ctx, ""); err != nil {
+		return err
+	}
+	p.id = p.client.Player()
+	p.s.ours.add(p)
+	p.s.meter.players.Add(1)
+	return nil
+}
+
+// connect gives the player a new client. Without a token it logs in as a new guest.
+func (p *player) connect(ctx context.Context, token string) error {
 	name := game.LoadTestName(p.s.run, p.index+1)
 	if p.s.cfg.Ranked {
 		name = ""
 	}
 	c, err := client.Dial(ctx, client.Config{
-		ViewDeltas: true, OpenTables: true,
+		ViewDeltas: true, OpenTables: true, Token: token,
 		Addr: p.s.addr, Name: name, Program: "teahouse-bench", Games: p.s.viewed, Logger: p.s.cfg.Logger, Dial: p.s.dialer(),
 		Hooks: client.Hooks{
 			Received: p.received, Sent: p.sent, Noticed: p.s.meter.noticed, Consume: p.consume, Receivable: p.parking.wake,
@@ -144,6 +159,9 @@ func (p *player) login(ctx context.Context) error {
 				}
 			},
 			Disconnected: func(why error) {
+				if p.closing.Load() {
+					return
+				}
 				p.lost.Store(true)
 				p.s.meter.lost(why)
 				p.watch.do(func(k *outage.Keeper) { k.Lost(time.Now()) })
@@ -153,9 +171,7 @@ func (p *player) login(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	p.client, p.id = c, c.Player()
-	p.s.ours.add(p)
-	p.s.meter.players.Add(1)
+	p.client = c
 	return nil
 }
 
@@ -242,12 +258,13 @@ func (p *player) run(ctx, queueing context.Context) (ended bool) {
 			p.refusals = 0
 		default:
 			p.s.meter.failed(err)
-			if closed(p.client.Done()) { // superseded, or the like
+			if p.client == nil || closed(p.client.Done()) { // superseded, or the like
 				return true
 			}
 			sleep(ctx, p.backOff())
 		}
 		if p.s.over() {
+			p.endWait()
 			return true
 		}
 	}
@@ -263,6 +280,7 @@ func (p *player) round(ctx, queueing context.Context) error {
 			sleep(ctx, retryPause)
 			return nil
 		}
+		p.beginWait()
 		id, err := p.queue(ctx, queueing)
 		if err != nil || id == 0 {
 			return err
@@ -272,8 +290,11 @@ func (p *player) round(ctx, queueing context.Context) error {
 		}
 	}
 	err := p.sitting.proceed(ctx)
-	if err == errParked {
+	switch err {
+	case errParked:
 		return err
+	case errVanishing:
+		return p.vanish(ctx, queueing)
 	}
 	return p.stand(ctx, err)
 }

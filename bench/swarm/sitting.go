@@ -31,6 +31,9 @@ var errParked = errors.New("swarm: parked")
 // errLeaving means that the player leaves an open table.
 var errLeaving = errors.New("swarm: leaving")
 
+// errVanishing means that the player disconnects from an open table without leaving it.
+var errVanishing = errors.New("swarm: vanishing")
+
 // attach starts the sitting.
 func (s *sitting) attach(ctx context.Context) (err error) {
 	s.table, err = s.client.Attach(ctx, s.seat.table)
@@ -60,6 +63,9 @@ func (s *sitting) proceed(ctx context.Context) error {
 	if err == errLeaving {
 		s.seat.listenNoLonger()
 		err = nil
+		if s.vanishes() {
+			err = errVanishing
+		}
 	}
 	s.phaseEnd.Store(0)
 	s.s.meter.seated(-1)
@@ -120,6 +126,7 @@ func (s *sitting) play(ctx context.Context) error {
 		if released && s.s.churns() {
 			return errLeaving
 		}
+		s.timeWait(e)
 		if s.s.churns() && s.leaves(e) {
 			return errLeaving
 		}

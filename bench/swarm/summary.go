@@ -18,10 +18,7 @@ func (s *Swarm) summary(phases *report.Phases) report.Summary {
 	s.meter.into(&sum)
 	sum.LongestOutageMS = sum.Outages.LongestMS
 	for _, p := range s.players {
-		if p.client == nil { // the ramp-up was cut short
-			continue
-		}
-		stats := p.client.Stats()
+		stats := p.clientStats()
 		sum.Disconnects += int(stats.Disconnects)
 		sum.Resumes += int(stats.Resumes)
 		sum.Departures += int(stats.Departures)

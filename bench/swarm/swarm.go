@@ -352,6 +352,7 @@ type Config struct {
 	Binary      string        // node binary with the mode's game, if that is not built in; default: that of the state file
 	Hands       uint32        // a round; default 1
 	Stay        float64       // mean number of hands after which a player leaves an open table; default 5
+	Vanish      float64       // share of those departures in which the player disconnects and keeps the chair, from 0 to 1
 	Pace        time.Duration // mean thinking time, exponential; 0 = at once
 	Rate        float64       // moves a second of all players together, instead of Pace: an open loop; 0 = none
 	SpawnRate   float64       // logins a second; 0 = as fast as it goes
@@ -392,6 +393,9 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	if c.Players < 0 || c.Duration < 0 || c.Pace < 0 || !(c.Rate >= 0) || !(c.Stay >= 0) || !(c.SpawnRate >= 0) || !(c.ArrivalRate >= 0) || c.Grace < 0 || c.LoginTimeout < 0 || c.Memory < 0 || c.Auditors < 0 {
 		return c, errors.New("swarm: values must not be negative")
+	}
+	if !(c.Vanish >= 0 && c.Vanish <= 1) {
+		return c, errors.New("swarm: --vanish is a share from 0 to 1")
 	}
 	if c.ArrivalRate > 0 && c.SpawnRate > 0 {
 		return c, errors.New("swarm: --arrival-rate and --spawn-rate are two kinds of ramp-up; choose one")
