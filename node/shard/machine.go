@@ -107,7 +107,8 @@ func (s *Shard) deliver(t *table.Table, c *tablepb.Command, out table.Output, re
 		}
 		s.send(outgoing{gateway: p.Gateway, push: &pushes[i]})
 	}
-	if t.Unsaved() || t.Unsettled() > 0 || t.Phase() >= tablepb.Phase_ENDED || t.HasBots() || t.Changed() || t.Waiting() || t.Unplayable() || t.Unreported() || len(t.Resigners()) > 0 {
+	hasReports := t.Unreported() || t.Attendance() != nil || len(t.Resigners()) > 0
+	if hasReports || t.Unsaved() || t.Unsettled() > 0 || t.Phase() >= tablepb.Phase_ENDED || t.HasBots() || t.Changed() || t.Waiting() || t.Unplayable() {
 		s.touched = append(s.touched, t.ID())
 	}
 }
