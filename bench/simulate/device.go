@@ -72,7 +72,7 @@ func (d *device) connect(wait time.Duration) {
 		}
 		c := g.accept(d)
 		d.conn, d.state, d.heard = c, hello, w.now
-		d.send(&wirepb.Envelope{Body: &wirepb.Envelope_Hello{Hello: &wirepb.Hello{Version: wire.Version}}})
+		d.send(&wirepb.Envelope{Body: &wirepb.Envelope_Hello{Hello: &wirepb.Hello{Version: wire.Version, OpenTables: new(true)}}})
 		d.after(time.Second, func() { d.beat(c) })
 	})
 }
@@ -215,6 +215,11 @@ func (d *device) lost(c *conn, err error) {
 func (d *device) flush() {
 	for {
 		out := d.engine.Take()
+		for _, n := range out.Notices {
+			if d.player.noticed != nil {
+				d.player.noticed(n)
+			}
+		}
 		if len(out.Calls) == 0 && len(out.Timers) == 0 && len(out.Done) == 0 {
 			break
 		}

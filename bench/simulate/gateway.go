@@ -29,10 +29,14 @@ type gateway struct {
 func (g *gateway) boot() {
 	g.start()
 	g.retiring = false
+	var up session.Upstream = g
+	if g.w.gate != nil {
+		up = g.w.gate(g)
+	}
 	hub, err := session.NewHub(session.Config{
 		Gateway: g.name, Verifier: verifier{}, Now: g.w.clock, Rand: dice{g.w}, SweepEvery: sweepEvery, RenewAfter: tokenLife / 2,
 		Limits: wire.Limits{Heartbeat: 2 * time.Second, Idle: 5 * time.Second},
-	}, g)
+	}, up)
 	if err != nil {
 		panic(err)
 	}
@@ -193,7 +197,7 @@ func (s socket) Close() error {
 
 func (s socket) Read([]byte) (int, error)         { return 0, net.ErrClosed }
 func (s socket) LocalAddr() net.Addr              { return nil }
-func (s socket) RemoteAddr() net.Addr             { return nil }
+func (s socket) RemoteAddr() net.Addr             { return s.c.dev.player.addr }
 func (s socket) SetDeadline(time.Time) error      { return nil }
 func (s socket) SetReadDeadline(time.Time) error  { return nil }
 func (s socket) SetWriteDeadline(time.Time) error { return nil }

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	"teahouse/gateway/upstream"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
@@ -106,10 +108,8 @@ func (c linkConn) Go(req *linkpb.Request, done func(*linkpb.Response, error)) (i
 	l.nextID++
 	id = l.nextID
 	l.open[id] = done
-	copied := &linkpb.Request{
-		Method: req.Method, Table: req.Table, Player: req.Player, Epoch: req.Epoch, Session: req.Session, Payload: req.Payload,
-		LagMs: req.LagMs,
-	}
+	copied := proto.CloneOf(req)
+	copied.Family = nil // the signer's tokens have no rotation
 	from := l.gate.name
 	read := false
 	l.toNode.deliver(&l.node.process, func() {

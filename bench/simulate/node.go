@@ -39,8 +39,8 @@ type node struct {
 	announced map[uint32]*linkpb.Announce
 	kept      coordinator.View    // on its disk
 	links     map[string]linkConn // by gateway, as this side sees them
-	confirmed map[uint64]bool     // ended tables that the coordinator knows to have ended
-	asked     map[uint64]bool
+	confirmed map[string]bool     // encoded TableEnded messages that the coordinator has applied
+	asked     map[string]bool
 }
 
 // absence is how long a player who waits may be away.
@@ -66,7 +66,7 @@ func (n *node) boot() {
 	n.start()
 	n.announced = map[uint32]*linkpb.Announce{}
 	n.links = map[string]linkConn{}
-	n.confirmed, n.asked = map[uint64]bool{}, map[uint64]bool{}
+	n.confirmed, n.asked = map[string]bool{}, map[string]bool{}
 	n.bootCoordinator()
 	n.shards = map[game.GroupID]*shard.Shard{}
 	n.tend()
@@ -381,24 +381,25 @@ var errNotYet = errors.New("not confirmed yet")
 
 // ended cannot wait for an answer here: it asks, and knows the answer when it is called again.
 func (n *node) ended(_ context.Context, t *linkpb.TableEnded) error {
-	if n.confirmed[t.Table] {
-		return nil
-	}
-	if n.asked[t.Table] {
-		return errNotYet
-	}
-	n.asked[t.Table] = true
-	if late := n.w.creations[t.Table]; n.w.fault(n.w.plan.repeat) && late != nil { // it was delayed for as long as the round took
-		n.after(n.w.delay(), func() { n.request(n.name, late, func(*linkpb.Response) {}) })
-	}
 	payload, err := proto.Marshal(t)
 	if err != nil {
 		panic(err)
 	}
+	key := string(payload) // an open table sends one for each departure
+	if n.confirmed[key] {
+		return nil
+	}
+	if n.asked[key] {
+		return errNotYet
+	}
+	n.asked[key] = true
+	if late := n.w.creations[t.Table]; n.w.fault(n.w.plan.repeat) && late != nil { // it was delayed for as long as the round took
+		n.after(n.w.delay(), func() { n.request(n.name, late, func(*linkpb.Response) {}) })
+	}
 	req := &linkpb.Request{Method: "cluster.ended", Table: t.Table, Payload: payload}
 	n.call(game.Coordinator, req, time.Second, func(_ *linkpb.Response, err error) {
-		n.asked[t.Table] = false
-		n.confirmed[t.Table] = err == nil
+		n.asked[key] = false
+		n.confirmed[key] = err == nil
 	})
 	return errNotYet
 }

@@ -145,7 +145,7 @@ func (n *node) disk() (ids []raftgroup.GroupID) {
 
 // release deletes the replicas that the node is to keep no longer, once it has found that three times.
 func (n *node) release() {
-	defer n.after(n.w.poll(300*time.Millisecond), n.release)
+	defer n.after(n.w.poll(300*time.Millisecond+n.w.tendDelay), n.release)
 	if r := n.replicas[0]; !n.w.lists() && (!r.followed || r.applied < n.known || r.applied < r.commit) {
 		return
 	}
@@ -171,7 +171,7 @@ func (n *node) release() {
 
 // arrange has groups changed while the node leads the coordinator.
 func (n *node) arrange() {
-	defer n.after(n.w.poll(n.w.between(80*time.Millisecond, 120*time.Millisecond)), n.arrange)
+	defer n.after(n.w.poll(n.w.between(80*time.Millisecond, 120*time.Millisecond)+n.w.tendDelay), n.arrange)
 	if !n.replicas[0].leading || n.announced[0] == nil {
 		n.health, n.rests = placement.Health{}, false
 		return

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"teahouse/pkg/planted"
+	"teahouse/pkg/versions"
 )
 
 // plantedBug is a deliberate bug, and the promise by which the simulation finds it. Package planted says what
@@ -83,6 +84,51 @@ func TestPlantedBugs(t *testing.T) {
 				return
 			}
 			t.Errorf("%s: not found within %d seeds", b.wrong, foundWithin)
+		})
+	}
+}
+
+// TestPlantedBugsAmongPeople shows that each property of TestPeople can fail.
+func TestPlantedBugsAmongPeople(t *testing.T) {
+	defer planted.Choose(planted.None)
+	for _, b := range []struct {
+		name   string
+		bug    planted.Bug
+		breaks property
+	}{
+		{"LonePlayersStay", planted.LonePlayersStay, getsHand},
+		{"MoveLosesTotal", planted.MoveLosesTotal, keepsTotal},
+		{"SitInKeepsChair", planted.SitInKeepsChair, idleChair},
+		{"AutoPlayStays", planted.AutoPlayStays, controlsSeat},
+		{"ChoiceForgotten", planted.ChoiceForgotten, keepsAutoPlay},
+		{"OutcomeVanishes", planted.OutcomeVanishes, seesOutcome},
+		{"OfferUnmarked", planted.OfferUnmarked, seesOffer},
+		{"NoRemovalReason", planted.NoRemovalReason, seesRemoval},
+		{"BlockKeepsChallenge", planted.BlockKeepsChallenge, blockHolds},
+		{"RematchIgnoresBlock", planted.RematchIgnoresBlock, blockHolds},
+		{"BlockDeclines", planted.BlockDeclines, blockIsSecret},
+		{"AbortPassesOn", planted.AbortPassesOn, abortInRoom},
+		{"AbortPassesOn", planted.AbortPassesOn, abortInMatch},
+		{"AbortForgotten", planted.AbortForgotten, abortInQueue},
+		{"AbortCounts", planted.AbortCounts, abortIsFree},
+		{"CancelMissesJoin", planted.CancelMissesJoin, cancels},
+		{"OfferOutlasts", planted.OfferOutlasts, offerLapses},
+		{"NetworkUnlimited", planted.NetworkUnlimited, networkIsLimited},
+	} {
+		t.Run(b.name, func(t *testing.T) {
+			planted.Choose(b.bug)
+			const tries = 40
+			for i := range uint64(tries) {
+				seed := i + 1
+				if b.breaks == idleChair {
+					seed *= fidgetEvery
+				}
+				if found := runTown(seed, versions.Levels().Max, nil).violations[b.breaks]; found != "" {
+					t.Logf("seed %d: %s", seed, found)
+					return
+				}
+			}
+			t.Errorf("%q holds on %d seeds", b.breaks, tries)
 		})
 	}
 }

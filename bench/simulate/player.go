@@ -2,6 +2,7 @@ package simulate
 
 import (
 	"fmt"
+	"net"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -21,6 +22,9 @@ type player struct {
 	now      *device // the one with the newest login: the others are superseded and may not know it
 	epoch    uint64  // of that login
 	finished map[game.TableID]bool
+	unseated *wirepb.Unseated     // as the last login said
+	addr     net.Addr             // nil = no limit per network applies
+	noticed  func(*wirepb.Notice) // optional
 }
 
 // take switches to a new device.
@@ -56,7 +60,7 @@ func (p *player) know(d *device, l *wirepb.LoginReply) {
 	if p.id != 0 && p.id != game.PlayerID(l.Player) {
 		p.w.book.violate("player %d became player %d", p.id, l.Player)
 	}
-	p.id, p.token = game.PlayerID(l.Player), l.Token
+	p.id, p.token, p.unseated = game.PlayerID(l.Player), l.Token, l.Unseated
 }
 
 // deviceDied switches to another one if this was the one in use.

@@ -52,7 +52,7 @@ func (n *node) fetch() {
 			n.w.reach("a node without a replica of the coordinator learns of a change", !n.replicas[0].runs)
 			n.viewed(coordinator.ViewOf(answer.View))
 		}
-		n.after(n.w.poll(n.w.between(150*time.Millisecond, 300*time.Millisecond)), n.fetch)
+		n.after(n.w.poll(n.w.between(150*time.Millisecond, 300*time.Millisecond)+n.w.tendDelay), n.fetch)
 	})
 }
 

@@ -26,7 +26,8 @@
 //   - While nodes come, go and are lost, no step of a group costs it the majority, or a vote that it need not give up.
 //     In the end the planner rests, all nodes keep equally much, and nobody keeps what is others'.
 //
-// TestWeeksOfCorrespondence plays correspondence matches on the same cluster.
+// TestWeeksOfCorrespondence plays correspondence matches on the same cluster, and TestPeople checks what players get who leave,
+// return, stall and block.
 //
 // Deliberate bugs (pkg/planted), each of which it must find, show that it can fail:
 //

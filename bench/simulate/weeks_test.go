@@ -371,14 +371,15 @@ func (s *season) serve(n *node, from string, req *linkpb.Request, reply func(*li
 		n.coord.Handle(from, req, reply)
 		n.replicas[0].stepper.soon()
 	case "match.list":
-		s.list(n, req.Player, reply)
+		n.listMatches(req.Player, reply)
 	default:
 		return false
 	}
 	return true
 }
 
-func (s *season) list(n *node, player uint64, reply func(*linkpb.Response)) {
+// listMatches stands in for the home node's match.list, without the results that the database has.
+func (n *node) listMatches(player uint64, reply func(*linkpb.Response)) {
 	held, list := &linkpb.PlayerMatchesReply{}, &wirepb.MatchListReply{}
 	var groups []game.GroupID
 	tables := map[game.GroupID][]uint64{}
@@ -408,7 +409,7 @@ func (s *season) list(n *node, player uint64, reply func(*linkpb.Response)) {
 			group := game.TableID(m.Table).Shard()
 			tables[group] = append(tables[group], m.Table)
 		}
-		groups, list.Challenges = slices.Sorted(maps.Keys(tables)), held.Challenges
+		groups, list.Challenges, list.EndedChallenges = slices.Sorted(maps.Keys(tables)), held.Challenges, held.EndedChallenges
 		next(err)
 	})
 }

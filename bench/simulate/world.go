@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"time"
 
+	"teahouse/gateway/session"
 	"teahouse/node/coordinator"
 	"teahouse/node/shard"
 	"teahouse/pkg/link/linkpb"
@@ -28,8 +29,11 @@ type world struct {
 	bereft   bool               // a node has died for good
 
 	giveUpAfter time.Duration // the nodes' --give-up-after
+	tendDelay   time.Duration // is added to the pauses of the nodes' work on membership
 	wakeAt      time.Duration // see poll
 	scenario    scenario      // nil = live rounds
+
+	gate func(*gateway) session.Upstream // stands between a gateway's sessions and its links; optional
 
 	nodes    []*node
 	gateways []*gateway

@@ -7,6 +7,7 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/planted"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -77,6 +78,9 @@ func (c call) putRematch(r request) {
 	c.mu.Lock()
 	others := c.state.RematchPlayers(game.PlayerID(act.Player), game.TableID(act.GetRematch()))
 	c.mu.Unlock()
+	if planted.Is(planted.RematchIgnoresBlock) {
+		others = nil
+	}
 	if len(others) == 0 || c.cfg.Challenges == nil || !c.allows(versions.Returns) || !c.leads() {
 		c.put(r)
 		return

@@ -12,6 +12,7 @@ import (
 	"teahouse/node/internal/policy"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -80,7 +81,7 @@ func (c *Coordinator) readRematch(challenger game.PlayerID, r game.MatchResult) 
 		teams = append(teams, seat.GetTeam())
 	}
 	order, dealer := policy.NextRound(r.Players, teams, last.Dealer, false)
-	if summary.Aborted {
+	if summary.Aborted && !planted.Is(planted.AbortPassesOn) {
 		order, dealer = r.Players, last.Dealer
 	}
 	draft.Dealer = dealer

@@ -52,7 +52,7 @@ func (t *Table) attach(a *tablepb.Attach) {
 		return
 	}
 	t.tellHere(i)
-	if returns {
+	if returns && !planted.Is(planted.AutoPlayStays) {
 		t.returnSeat(i, s)
 	}
 }

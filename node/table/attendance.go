@@ -8,6 +8,7 @@ import (
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -48,7 +49,8 @@ func (t *Table) updateAttendance() {
 // losesNothing reports whether a player has no total, no buy-in and no part in the carried value.
 func (t *Table) losesNothing(s *seat) bool {
 	carries := s.stay.Played && len(t.memory.carried) > 0
-	return s.total == 0 && len(s.data) == 0 && !carries && !s.stay.Heir
+	noTotal := s.total == 0 || planted.Is(planted.MoveLosesTotal)
+	return noTotal && len(s.data) == 0 && !carries && !s.stay.Heir
 }
 
 // offersMove reports whether the players may move to another table.
@@ -60,7 +62,7 @@ func (t *Table) regroup(m *linkpb.Regroup) {
 		return
 	}
 	now := t.roster.state.GetAttendance()
-	if !now.GetStranded() || now.GetRevision() != m.GetRevision() {
+	if !now.GetStranded() || now.GetRevision() != m.GetRevision() || planted.Is(planted.LonePlayersStay) {
 		return
 	}
 	for i, s := range t.members {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -36,7 +37,7 @@ func (t *Table) Listing(player game.PlayerID, now Moment) *wirepb.Match {
 	if t.Over() || t.Stalled() {
 		return m
 	}
-	m.DrawOffered = t.drawAwaits(i)
+	m.DrawOffered = t.drawAwaits(i) && !planted.Is(planted.OfferUnmarked)
 	own, ends := t.awaited(i)
 	if m.YourTurn, m.Turn = own != 0, append(m.Turn, t.clock.Turn.Seats...); own == 0 {
 		ends = t.clock.Deadline(game.Public)

@@ -150,7 +150,7 @@ func (t *Table) switchAuto(i int, m *tablepb.Move) error {
 	s.switches++
 	s.attend()
 	t.switchTo(i, on, wirepb.AutoPlayChanged_ASKED)
-	s.AutoChosen = on && t.policy.TracksPresence
+	s.AutoChosen = on && t.policy.TracksPresence && !planted.Is(planted.ChoiceForgotten)
 	return nil
 }
 

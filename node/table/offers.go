@@ -6,6 +6,7 @@ import (
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -146,7 +147,7 @@ func (t *Table) playPast(i int) {
 
 // outdateOffer follows a public step that the clock or auto-play has made.
 func (t *Table) outdateOffer() {
-	if t.policy.TracksPresence {
+	if t.policy.TracksPresence && !planted.Is(planted.OfferOutlasts) {
 		t.dropOffer()
 	}
 }

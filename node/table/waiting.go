@@ -7,6 +7,7 @@ import (
 	"teahouse/node/table/internal/clock"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -69,7 +70,7 @@ func (t *Table) idles(s *seat) bool {
 	if !s.plays() {
 		return true
 	}
-	return t.policy.TracksPresence && t.nextSize() >= int(t.policy.Open.GetMinSeats())
+	return !planted.Is(planted.SitInKeepsChair) && t.policy.TracksPresence && t.nextSize() >= int(t.policy.Open.GetMinSeats())
 }
 
 // awaitPlayers follows the number of players between hands. When it becomes sufficient, the deal waits for the other newcomers

@@ -69,4 +69,23 @@ const (
 	ForwardedTwice // promise 3: the last event is forwarded again
 	EndedStays     // Sessions: a gateway that hears of a login's end leaves its session alone
 	NoReattach     // promise 3: a session does not attach again at a new leader, which could send what the old one did not push
+
+	// Each of these breaks a property in "What players get" of guarantees.md.
+	LonePlayersStay     // a table neither moves its lone player nor offers a move
+	MoveLosesTotal      // a queue moves a player who has a total
+	SitInKeepsChair     // sitting in restarts the idle time
+	AutoPlayStays       // a return does not end auto-play
+	ChoiceForgotten     // a return ends auto-play that the player chose
+	OutcomeVanishes     // an ended challenge is not listed
+	OfferUnmarked       // match.list does not show a draw offer
+	NoRemovalReason     // a login does not say why the player has lost a chair
+	BlockKeepsChallenge // a block leaves earlier challenges alone
+	RematchIgnoresBlock // a blocked player's rematch offer arrives
+	BlockDeclines       // a block declines the challenge, which reveals it
+	AbortPassesOn       // the rematch of an aborted round passes the first move on
+	AbortForgotten      // a queue seats a player at random after an abort
+	AbortCounts         // an aborted match uses up a rated challenge
+	CancelMissesJoin    // a cancel does not reach a join that has no answer yet
+	OfferOutlasts       // a draw offer survives a timeout
+	NetworkUnlimited    // limits on challenges count only single addresses
 )

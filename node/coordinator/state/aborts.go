@@ -10,6 +10,7 @@ import (
 	"teahouse/node/coordinator/state/internal/tables"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/planted"
 )
 
 // An abort gains nothing: a rematch repeats the aborted seating, and a queue gives the player the aborted position again. A position
@@ -17,7 +18,7 @@ import (
 
 // noteAborters remembers the positions that players have aborted in a queue's mode. The players are still bound to the table.
 func (s *State) noteAborters(mode queueconfig.ModeKey, aborters []*linkpb.Position) {
-	if s.config.Mode(mode) == nil {
+	if s.config.Mode(mode) == nil || planted.Is(planted.AbortForgotten) {
 		return
 	}
 	for _, at := range aborters {

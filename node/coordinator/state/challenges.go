@@ -13,6 +13,7 @@ import (
 	"teahouse/node/coordinator/state/internal/records"
 	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/pkg/game"
+	"teahouse/pkg/planted"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -227,8 +228,8 @@ func (s *State) block(b *coordpb.Block, e *Effects) {
 	id, other := game.PlayerID(b.GetPlayer()), game.PlayerID(b.GetOther())
 	for _, c := range s.challengesOf(id) {
 		switch {
-		case challenges.Seat(c, other) == nil:
-		case challenges.Seat(c, id).Accepted:
+		case challenges.Seat(c, other) == nil, planted.Is(planted.BlockKeepsChallenge):
+		case challenges.Seat(c, id).Accepted, planted.Is(planted.BlockDeclines):
 			s.leaveChallenge(c, id, b.GetUnixMs(), e)
 		default:
 			s.challenges.Hide(id, c)
@@ -338,7 +339,7 @@ var outcomeNotices = map[coordpb.Challenge_Stage]wirepb.ChallengeChanged_Kind{
 
 // closeChallenge ends a waiting challenge without a match, and notifies its players.
 func (s *State) closeChallenge(c *coordpb.Challenge, end challenges.Outcome, e *Effects) {
-	end.Listed = s.env.Allows(versions.Returns)
+	end.Listed = s.env.Allows(versions.Returns) && !planted.Is(planted.OutcomeVanishes)
 	s.notifyChallenge(c, outcomeNotices[end.Stage], end.By, e)
 	s.repin(c, s.challenges.Close(c, end))
 }

@@ -8,6 +8,7 @@ import (
 	"teahouse/node/coordinator/state/internal/tables"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -53,7 +54,7 @@ type lost struct {
 
 func lostBy(p *players.Player) lost {
 	l := lost{ticket: p.Lost.Ticket, code: p.Lost.Code}
-	if p.Ticket == 0 && p.Table == 0 {
+	if p.Ticket == 0 && p.Table == 0 && !planted.Is(planted.NoRemovalReason) {
 		l.chair = p.Unseated
 	}
 	return l

@@ -3,6 +3,7 @@ package state
 import (
 	"teahouse/node/coordinator/state/internal/players"
 	"teahouse/pkg/origin"
+	"teahouse/pkg/planted"
 	"teahouse/pkg/versions"
 )
 
@@ -10,7 +11,7 @@ import (
 
 // networks returns those of an origin's networks whose limits are in force.
 func (s *State) networks(from uint64) []origin.Network {
-	if !s.env.Allows(versions.Returns) {
+	if !s.env.Allows(versions.Returns) || planted.Is(planted.NetworkUnlimited) {
 		return nil
 	}
 	return origin.Networks(from)

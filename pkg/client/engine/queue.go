@@ -8,6 +8,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/planted"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -88,6 +89,9 @@ func (e *Engine) Join(req *wirepb.JoinRequest, done func(ticket uint64, err erro
 // CancelTicket gives a ticket back; see client.Client.Cancel. AT_TABLE means that it had already matched: see Bound.
 func (e *Engine) CancelTicket(ticket uint64, done func(error)) *Request {
 	reply := &wirepb.CancelReply{}
+	if ticket == 0 && planted.Is(planted.CancelMissesJoin) {
+		ticket = 1 // which no player has
+	}
 	var joins []*Request
 	if ticket == 0 {
 		joins = e.queue.lane.withdrawJoins()

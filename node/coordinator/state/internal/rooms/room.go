@@ -12,6 +12,7 @@ import (
 	"teahouse/node/internal/policy"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -224,7 +225,7 @@ func (r *Room) PlanNext(last *coordpb.Lineup, teams []uint32) {
 	chosen := !r.rotates && r.Has(func(m Member) bool { return m.Seat != 0 })
 	r.next = &coordpb.Lineup{Table: last.Table}
 	r.next.Players, r.next.Dealer = policy.NextRound(last.Players, teams, last.Dealer, chosen)
-	if last.Aborted {
+	if last.Aborted && !planted.Is(planted.AbortPassesOn) {
 		r.next.Players, r.next.Dealer = last.Players, last.Dealer
 	}
 	for _, m := range r.members {
