@@ -44,7 +44,7 @@ cgroups=("/sys/fs/cgroup/systemd$(sed -n 's/^[0-9]*:name=systemd://p' /proc/self
 box=
 
 remove_box() {
-  [ -z "$box" ] || kill -KILL "$box" 2>/dev/null || true
+  [ -z "$box" ] || { kill -KILL "$box" && wait "$box"; } 2>/dev/null || true
   box=
   for _ in $(seq 300); do
     [ -e "${cgroups[0]}" ] || [ -e "${cgroups[1]}" ] || break
@@ -64,6 +64,7 @@ finish() {
 }
 trap finish EXIT
 trap 'exit 130' INT TERM
+if wanted empty; then trap 'exit 0' INT TERM; fi # it only ends this way
 
 # programs DIR BUILT gives the tree in DIR its bin directory, from the directory BUILT if that is not empty.
 programs() {
