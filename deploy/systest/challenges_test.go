@@ -155,7 +155,8 @@ func TestChallenges(t *testing.T) {
 		t.Errorf("the list of the player that has blocked the challenger: %v, %v", list, err)
 	}
 
-	admin := (&restoring{T: t, ctx: ctx, state: now}).admin
+	_, restarted := ready(t, running) // the node has another port
+	admin := (&restoring{T: t, ctx: ctx, state: restarted}).admin
 	if listed := admin("challenges", "--from", fmt.Sprint(uint64(cat.Player()))); !strings.Contains(listed, fmt.Sprint(again.Id)) || !strings.Contains(listed, "2 of 2") {
 		t.Errorf("the operator sees %s", listed)
 	}

@@ -5,6 +5,7 @@ import (
 	"net/netip"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/pkg/game"
@@ -44,6 +45,50 @@ func TestLinkLooksEndedToABlockedPlayer(t *testing.T) {
 			r.challenge(t, method, pest, &wirepb.ChallengeRequest{Link: sent.Link}, wirepb.Code_CHALLENGE_GONE)
 		}
 		r.challenge(t, "challenge.show", ann, &wirepb.ChallengeRequest{Link: sent.Link}, wirepb.Code_OK)
+	})
+}
+
+func TestRematchLooksUpBlocks(t *testing.T) {
+	for name, c := range map[string]struct {
+		edit  func([]*coordpb.ChallengeParty)
+		meets bool
+	}{
+		"no block":   {nil, true},
+		"blocking":   {func(p []*coordpb.ChallengeParty) { p[1].Blocked = true }, false},
+		"is blocked": {func(p []*coordpb.ChallengeParty) { p[1].Blocks = true }, false},
+	} {
+		challengeBubble(t, 1, func(t *testing.T, cl *cluster, db *fakeChallenges) {
+			r := cl.nodes[0]
+			ann, bob := r.guest(t), r.guest(t)
+			for _, p := range []*wirepb.LoginReply{ann, bob} {
+				r.do(t, requestOf("queue.join", p, &wirepb.JoinRequest{Number: 1, Queue: "standard", Mode: "gomoku"}), nil)
+			}
+			pass(2 * time.Second)
+			table := r.binding(t, ann).Table
+			r.do(t, requestOf(link.MethodEnded, nil, &linkpb.TableEnded{Table: table, Players: []uint64{ann.Player, bob.Player}}), nil)
+			db.edit = c.edit
+			var rooms [2]wirepb.RoomReply
+			for i, p := range []*wirepb.LoginReply{ann, bob} {
+				if code := r.do(t, requestOf("room.rematch", p, &wirepb.RoomRematchRequest{Number: 2, Table: table}), &rooms[i]); code != wirepb.Code_OK {
+					t.Fatalf("%s: %v", name, code)
+				}
+			}
+			if meets := rooms[0].Room.Code == rooms[1].Room.Code; meets != c.meets {
+				t.Errorf("%s: the rooms are %v and %v", name, rooms[0].Room, rooms[1].Room)
+			}
+		})
+	}
+}
+
+func TestWithdrawalNeedsAFilter(t *testing.T) {
+	challengeBubble(t, 1, func(t *testing.T, cl *cluster, _ *fakeChallenges) {
+		for filter, want := range map[*linkpb.ChallengeFilter]game.Code{
+			{}: wirepb.Code_BAD_REQUEST, {Id: 1}: wirepb.Code_OK, {Challenger: 1}: wirepb.Code_OK, {Network: 1}: wirepb.Code_OK,
+		} {
+			if code := cl.nodes[0].do(t, requestOf(link.MethodWithdrawChallenges, nil, filter), nil); code != want {
+				t.Errorf("%v: %v", filter, code)
+			}
+		}
 	})
 }
 
