@@ -3,7 +3,6 @@ package engine
 import (
 	"cmp"
 	"slices"
-	"sync"
 
 	"google.golang.org/protobuf/proto"
 
@@ -96,8 +95,14 @@ func (e *Engine) CancelTicket(ticket uint64, done func(error)) *Request {
 	if ticket == 0 {
 		joins = e.queue.lane.withdrawJoins()
 	}
-	chosen := sync.OnceValue(func() uint64 { return cmp.Or(ticket, e.queue.ticket) }) // a retry must not differ
-	build := func(n uint64) proto.Message { return &wirepb.CancelRequest{Number: n, Ticket: chosen()} }
+	var req *wirepb.CancelRequest
+	build := func(n uint64) proto.Message {
+		if req == nil { // a retry must name the same ticket
+			req = &wirepb.CancelRequest{Ticket: cmp.Or(ticket, e.queue.ticket)}
+		}
+		req.Number = n
+		return req
+	}
 	return e.queueCommand("queue.cancel", build, reply, func(doubt bool, err error) {
 		code := game.CodeOf(err, wirepb.Code_OK)
 		switch {
