@@ -95,7 +95,7 @@ func TestWarnings(t *testing.T) {
 	})
 	want := []string{
 		"ALARM shard 3 on node-1: 2 settlement conflicts: the database held a different result for a hand",
-		"ALARM shard 4 on node-1: 1 tables were voided because of a fault in their game",
+		"ALARM shard 4 on node-1: a fault in a game has voided 1 of its tables",
 		"shard 1 on node-2: 9 hands are waiting for the database, so dealing is paused",
 		"the database is degraded on node-4: read-only",
 		"Redis is degraded on node-4: denied",

@@ -80,7 +80,7 @@ func defect(name string, status host.Status) string {
 			return fmt.Sprintf("group %d on %s is halted: %s", g.Group, name, g.Halted)
 		}
 		if g.Incompatible > 0 && !g.CatchingUp { // the rest of the log may end these tables
-			return fmt.Sprintf("shard %d on %s has %d tables of %s that this build cannot continue; roll back, or deploy a corrected release",
+			return fmt.Sprintf("shard %d on %s cannot continue %d of its tables of %s with this build; roll back, or deploy a corrected release",
 				g.Group, name, g.Incompatible, g.IncompatibleGames)
 		}
 	}
@@ -146,7 +146,7 @@ func (s State) Degraded(ctx context.Context) bool {
 }
 
 // Warnings returns the problems that an operator should look at: results that conflict with the database,
-// tables whose game broke, backlogs at their bound, degraded stores.
+// tables whose game broke, paused matches, backlogs at their bound, degraded stores.
 func (s State) Warnings(ctx context.Context) []string {
 	return warnings(s.Statuses(ctx))
 }
@@ -165,17 +165,36 @@ func warnings(statuses map[string]host.Status) (lines []string) {
 				lines = append(lines, fmt.Sprintf("ALARM %s%d settlement conflicts: the database held a different result for a hand", where, g.Conflicts))
 			}
 			if g.Voided > 0 {
-				lines = append(lines, fmt.Sprintf("ALARM %s%d tables were voided because of a fault in their game", where, g.Voided))
+				lines = append(lines, fmt.Sprintf("ALARM %sa fault in a game has voided %d of its tables", where, g.Voided))
 			}
 			if g.Diverged > 0 {
-				lines = append(lines, fmt.Sprintf("ALARM %s%d tables differed from the leader's: a game is not deterministic, or its builds are not compatible", where, g.Diverged))
+				lines = append(lines, fmt.Sprintf("ALARM %s%d of its tables differed from the leader's: a game is not deterministic, or its builds are not compatible", where, g.Diverged))
 			}
 			if g.Serving && g.Delayed {
 				lines = append(lines, fmt.Sprintf("%s%d hands are waiting for the database, so dealing is paused", where, g.Unsettled))
 			}
 		}
 	}
+	if n := pausedMatches(statuses); n > 0 {
+		count := fmt.Sprintf("%d matches remain", n)
+		if n == 1 {
+			count = "1 match remains"
+		}
+		lines = append(lines, count+" paused because a game is failing, missing or incompatible; see admin games, and roll back or deploy a corrected release")
+	}
 	return lines
+}
+
+// pausedMatches counts the matches that wait for their game, as the shards' leaders report them.
+func pausedMatches(statuses map[string]host.Status) (n int) {
+	for _, status := range statuses {
+		for _, g := range status.Replicas {
+			if g.Serving {
+				n += g.Paused
+			}
+		}
+	}
+	return n
 }
 
 // AwaitHealthy waits until Unhealthy returns ""; the error contains what it returned last.

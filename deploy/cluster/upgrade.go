@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math"
 	"net/http"
 	"net/url"
 	"os"
@@ -87,6 +88,25 @@ func (c *Client) Upgrade(ctx context.Context, binary string, say func(string)) e
 		}
 		say(fmt.Sprintf("%s restarted with its clients in %v", name, time.Since(began).Round(time.Millisecond)))
 	}
+	return c.awaitResumed(ctx)
+}
+
+// resumeWithin is how long a release that plays the paused matches may take to resume the next one.
+const resumeWithin = 5 * time.Second
+
+// awaitResumed waits while paused matches resume, so that Warnings counts only those that remain paused.
+func (c *Client) awaitResumed(ctx context.Context) error {
+	fewest, since := math.MaxInt, time.Now()
+	for fewest > 0 && time.Since(since) < resumeWithin {
+		state, err := c.State(ctx)
+		if err != nil {
+			return err
+		}
+		if n := pausedMatches(state.Statuses(ctx)); n < fewest {
+			fewest, since = n, time.Now()
+		}
+		time.Sleep(pollEvery)
+	}
 	return nil
 }
 
@@ -134,7 +154,7 @@ func (s State) brokenNodes(ctx context.Context) map[string]string {
 func (c *Client) awaitRecovery(ctx context.Context, say func(string)) error {
 	return c.awaitStep(ctx, say, func(ctx context.Context, state State) (string, error) {
 		if broken := state.brokenNodes(ctx); len(broken) > 0 {
-			return "", fmt.Errorf("%s; to go back, upgrade to the previous binary", strings.Join(slices.Sorted(maps.Values(broken)), "; "))
+			return "", fmt.Errorf("%s; to recover, upgrade again, with a binary and scripts that support the cluster's level and its open tables", strings.Join(slices.Sorted(maps.Values(broken)), "; "))
 		}
 		return state.Unhealthy(ctx), nil
 	})

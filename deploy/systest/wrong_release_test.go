@@ -93,7 +93,7 @@ func TestWrongReleases(t *testing.T) {
 					}
 				}
 			}
-			if err := upgrade(renamed); err == nil || !strings.Contains(err.Error(), "node-1 has") || !strings.Contains(err.Error(), "of race") {
+			if err := upgrade(renamed); err == nil || !strings.Contains(err.Error(), "node-1 cannot continue") || !strings.Contains(err.Error(), "of race") {
 				t.Fatalf("the rollout of the renamed field: %v", err)
 			}
 			if nodes == 1 {

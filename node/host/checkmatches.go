@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"maps"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"teahouse/node/table"
@@ -38,6 +39,8 @@ type checkedGame struct {
 // report to out. It only reads the store. The error says if a match would be paused.
 func (s Scripts) CheckMatches(ctx context.Context, own []game.Game, store game.Checkpoints, cluster string, log *slog.Logger, out io.Writer) (err error) {
 	s.Workers = 1
+	var notice atomic.Pointer[string] // the workers report their first exception with its stack
+	s.Notice = func(text string) { notice.Store(&text) }
 	n := &node{cfg: Config{Scripts: s}, log: log}
 	if n.games, err = gamesWith(own, s.Timeout); err != nil {
 		return err
@@ -63,7 +66,11 @@ func (s Scripts) CheckMatches(ctx context.Context, own []game.Game, store game.C
 			} else if err != nil {
 				return err
 			}
+			notice.Store(nil)
 			name, err := checkMatch(ctx, n.games, stored.State, listed.Match)
+			if text := notice.Load(); text != nil && err != nil {
+				err = fmt.Errorf("%w\n  %s", err, *text)
+			}
 			report[name] = cmp.Or(report[name], new(checkedGame))
 			report[name].add(listed.Table, err)
 		}
@@ -79,8 +86,10 @@ func checkMatch(ctx context.Context, games map[string]game.Game, state []byte, m
 	name, g := m.GetGame(), games[m.GetGame()]
 	scripted, isScript := g.(*script.Game)
 	switch {
-	case g == nil || isScript != (len(m.GetScript()) > 0):
+	case !isScript && len(m.GetScript()) > 0:
 		return name, errors.New("this build does not have the game; a script needs --game")
+	case g == nil, isScript && len(m.GetScript()) == 0:
+		return name, errors.New("this build does not have the Go game; run check-matches with the binary that contains it")
 	case g.Version() < m.GetGameVersion():
 		return name, fmt.Errorf("the match needs version %d, and this build has version %d", m.GetGameVersion(), g.Version())
 	}
@@ -126,5 +135,5 @@ func writeCheckReport(out io.Writer, report map[string]*checkedGame) error {
 	if _, err := io.WriteString(out, cmp.Or(text, "there are no open matches\n")); err != nil || failed == 0 {
 		return err
 	}
-	return fmt.Errorf("this build cannot continue %d open matches: correct the game before you deploy it", failed)
+	return fmt.Errorf("this build cannot continue %d of the open matches: correct the game before you deploy it", failed)
 }

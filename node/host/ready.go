@@ -101,7 +101,7 @@ func unready(s Status, leaving bool, leader string, linked bool) (reasons []stri
 			say("group %d is replaying: %d of %d entries applied", g.Group, g.Applied, g.Last)
 		}
 		if g.Incompatible > 0 {
-			say("group %d has %d tables of %s that this build cannot continue; roll this node back, or deploy a corrected release",
+			say("group %d cannot continue %d of its tables of %s with this build; roll this node back, or deploy a corrected release",
 				g.Group, g.Incompatible, g.IncompatibleGames)
 		}
 		if g.Leading && !g.Serving {

@@ -28,10 +28,15 @@ func (s *Shard) inspectLocked(t *table.Table, f func() error) (err error) {
 // reportFaultsLocked logs the state's findings and passes their tables to the leader's loop. The caller holds mu.
 func (s *Shard) reportFaultsLocked() {
 	for _, f := range s.state.Faults() {
-		if f.Diverged {
+		if f.Diverged && !f.Incompatible { // a wrong release has its own alerts
 			s.diverged.Add(1)
 		}
-		s.logFault(f)
+		if facts, _, _ := s.state.Describe(f.Table); f.Incompatible && facts.Match {
+			s.faultLog.held = append(s.faultLog.held, f)
+			s.known.checks.signal()
+		} else {
+			s.logFault(f)
+		}
 		if s.pushing != 0 {
 			s.touched = append(s.touched, f.Table)
 			_ = s.put(item{after: func(*reign) {}}) // wakes the loop; the next leader finds the table by itself
@@ -46,12 +51,34 @@ const faultsPerMinute = 10
 type faultLog struct {
 	since time.Time
 	count int
+	held  []state.Fault // matches that this build cannot continue; see holdFaultsFor
+}
+
+// holdFaultsFor delays the log entry about a match that this build cannot continue, because the rest of a replayed log may end the match.
+const holdFaultsFor = 2 * time.Second
+
+func (s *Shard) holdsFaults() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return len(s.faultLog.held) > 0
+}
+
+// logHeldFaults logs the held faults of the matches that are still open.
+func (s *Shard) logHeldFaults() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, f := range s.faultLog.held {
+		if facts, _, there := s.state.Describe(f.Table); there && !facts.Over {
+			s.logFault(f)
+		}
+	}
+	s.faultLog.held = nil
 }
 
 // logFault logs a finding. The caller holds mu.
 func (s *Shard) logFault(f state.Fault) {
 	if now := s.cfg.Now(); now.Sub(s.faultLog.since) >= time.Minute {
-		s.faultLog = faultLog{since: now}
+		s.faultLog.since, s.faultLog.count = now, 0
 	}
 	s.faultLog.count++
 	about := []any{"game", f.Game, "table", f.Table.String(), "why", f.Why}
@@ -74,6 +101,7 @@ type supervision struct {
 	due     bool                  // the next batch checks all of changed
 
 	unplayableSince time.Time // since when known.unpaused has not been empty; zero = it is
+	warned          []string  // the games that warnStranded has logged
 }
 
 // supervise notes what a touched table needs, and reports whether the table is running. The caller holds Shard.mu.

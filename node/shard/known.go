@@ -29,6 +29,7 @@ type known struct {
 	// Indexes over tables. A writer holds Shard.mu too.
 	lacking      int                   // the tables that this node could not play as leader
 	incompatible map[string]int        // by game; see Shard.Incompatible
+	stranded     map[string]int        // by game, the paused matches that this node cannot play; without zeros
 	paused       int                   // matches
 	unpaused     map[game.TableID]bool // the matches that this node cannot play, and that are not paused
 	tended       map[gameVersion]tendedMatches
@@ -37,6 +38,7 @@ type known struct {
 
 func (k *known) init(games map[string]game.Game) {
 	k.games, k.tables, k.incompatible = games, make(map[game.TableID]knownTable), make(map[string]int)
+	k.stranded = make(map[string]int)
 	k.unpaused, k.tended = make(map[game.TableID]bool), make(map[gameVersion]tendedMatches)
 	k.checks = scriptChecks{postponed: make(map[game.TableID]bool), failed: make(map[game.TableID]bool), wake: make(chan struct{}, 1)}
 }
@@ -109,6 +111,12 @@ func (k *known) count(id game.TableID, t knownTable, sign int) {
 	k.checks.count(id, t.checked, sign)
 	if t.checked == failed || lacks(k.games, f) {
 		k.lacking += sign
+		if f.Paused {
+			k.stranded[f.Game] += sign
+		}
+		if k.stranded[f.Game] == 0 {
+			delete(k.stranded, f.Game)
+		}
 	}
 	if incompatible := t.checked == failed || f.Incompatible; incompatible && !f.Paused {
 		k.incompatible[f.Game] += sign

@@ -62,6 +62,7 @@ func (c *Config) worker(v gameVersion) script.Worker {
 
 // tendScripts schedules the next step while the shard has scripted or paused matches.
 func (l *reign) tendScripts(after time.Duration) {
+	l.warnStranded()
 	if l.tookOver && !l.tending.armed && l.s.matches.Load() > 0 && l.s.known.hasTended() {
 		l.tending.armed = true
 		l.after(after, l.tend)

@@ -512,3 +512,31 @@ func TestFaultsDoNotFillTheLog(t *testing.T) {
 		d.wantPaused(matches)
 	})
 }
+
+func TestPausedMatchesAreReported(t *testing.T) {
+	deployments(t, "renamed", versions.Stalls, 1, inLog, func(t *testing.T, d *deploying) {
+		d.everywhere("next", renamedRace()(1))
+		d.wantSuspended()
+		s := d.shards[0]
+		if n := strings.Count(d.log.String(), "matches are paused"); n != 1 || s.Games()[0].PausedMatches != 1 || s.Status().Diverged != 0 {
+			t.Errorf("games %v, status %+v, log:\n%s", s.Games(), s.Status(), d.log)
+		}
+	})
+}
+
+func TestEndedMatchIsNoFaultOfTheNextRelease(t *testing.T) {
+	deployments(t, "renamed", versions.Stalls, 1, inLog, func(t *testing.T, d *deploying) {
+		d.everywhere("next", renamedRace()(1))
+		d.wantSuspended()
+		if err := d.shards[0].propose(d.shards[0].aborting(tableID(1), "Sorry"), &linkpb.Request{}, func(*linkpb.Response) {}); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(time.Second)
+		before := len(d.log.String())
+		d.everywhere("later", renamedRace()(1))
+		time.Sleep(time.Minute)
+		if log := d.log.String()[before:]; strings.Contains(log, "cannot continue") || strings.Contains(log, "are paused") || d.shards[0].Status().Diverged != 0 {
+			t.Errorf("status %+v, log:\n%s", d.shards[0].Status(), log)
+		}
+	})
+}

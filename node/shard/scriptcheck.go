@@ -160,9 +160,9 @@ func (s *Shard) Checking() bool {
 	return working && c.done < checkSample
 }
 
-// checkScripts is the background check. It runs until ctx ends.
+// checkScripts is the background check, which also logs the held faults. It runs until ctx ends.
 func (s *Shard) checkScripts(ctx context.Context) {
-	var again <-chan time.Time
+	var again, report <-chan time.Time
 	for {
 		for id := s.known.nextCheck(); id != 0 && ctx.Err() == nil; id = s.known.nextCheck() {
 			_ = s.checkMatch(ctx, id) // it records the result
@@ -170,9 +170,15 @@ func (s *Shard) checkScripts(ctx context.Context) {
 		if again == nil && s.known.hasRechecks() {
 			again = time.After(recheckEvery)
 		}
+		if report == nil && s.holdsFaults() {
+			report = time.After(holdFaultsFor)
+		}
 		select {
 		case <-ctx.Done():
 			return
+		case <-report:
+			report = nil
+			s.logHeldFaults()
 		case <-s.known.checks.wake:
 		case <-again:
 			again = nil

@@ -1,6 +1,7 @@
 package shard
 
 import (
+	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -45,6 +46,19 @@ func (l *reign) pauseUnplayable() (commands []*tablepb.Command) {
 		}
 	}
 	return commands
+}
+
+// warnStranded logs each game whose paused matches this leader cannot play, once per leadership.
+func (l *reign) warnStranded() {
+	k, warned := &l.s.known, &l.supervision.warned
+	k.mu.RLock()
+	defer k.mu.RUnlock()
+	for name := range k.stranded {
+		if l.tookOver && !slices.Contains(*warned, name) {
+			*warned = append(*warned, name)
+			l.s.cfg.Logger.Warn("matches are paused because this build cannot play them; see admin games", "game", name)
+		}
+	}
 }
 
 // handleStalled handles a player's request for a stalled match.

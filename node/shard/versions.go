@@ -99,6 +99,9 @@ func (s *Shard) Games() (all []*linkpb.GameUse) {
 			uses[v], all = use, append(all, use)
 		}
 		use.OpenTables++
+		if f.Paused {
+			use.PausedMatches++
+		}
 		use.Oldest[0] = min(use.Oldest[0], uint64(id))
 	}
 	return all

@@ -85,6 +85,14 @@ func (s *Store) Bear(ctx context.Context, proposal game.Birth) (game.Birth, erro
 	return s.Born(ctx)
 }
 
+// renewedError is game.ErrNotFound for a database that has been renewed and has no new nodes yet.
+type renewedError struct{ error }
+
+func (e renewedError) Unwrap() error { return e.error }
+
+// Renewed tells this error from that of an empty database.
+func (renewedError) Renewed() {}
+
 // Born implements game.Births. From then on, events name the generation that it has read.
 func (s *Store) Born(ctx context.Context) (game.Birth, error) {
 	var row birth
@@ -96,7 +104,7 @@ func (s *Store) Born(ctx context.Context) (game.Birth, error) {
 		return game.Birth{}, fmt.Errorf("gormstore: %w", err)
 	}
 	if row.Voters == nobody {
-		return game.Birth{}, fmt.Errorf("gormstore: bootstrap record: cluster %s waits for its new nodes: %w", row.Cluster, game.ErrNotFound)
+		return game.Birth{}, fmt.Errorf("gormstore: bootstrap record: cluster %s waits for its new nodes: %w", row.Cluster, renewedError{game.ErrNotFound})
 	}
 	s.restores.Store(&row.Restores)
 	b := game.Birth{Cluster: row.Cluster, Created: time.UnixMilli(row.CreatedMs).UTC(), Log: row.LogMs}

@@ -185,6 +185,20 @@ test("a paused match has no prompt until it continues", async () => {
   expect(prompts).toEqual([true, false, true]);
 });
 
+test("resigning a paused match returns although the table does not release the player", async () => {
+  const c = await Cluster.online();
+  c.matches[0] = { id: 10n, table: 10n, state: Match_State.PAUSED, yourTurn: true, turn: [0] };
+  expect((await c.client.matches()).matches[0]).toMatchObject({ state: "paused", yourTurn: false, turn: [] });
+  await c.client.openMatch(10n);
+  c.push(Push_Kind.EVENT, 10n, 4n, TableEventSchema, { body: { case: "paused", value: {} } });
+  const returned = vi.fn();
+  void c.client.resign().then(returned);
+  await pass(1500);
+  expect([returned.mock.calls.length, c.client.table]).toEqual([1, undefined]);
+  await c.client.openMatch(20n);
+  expect(c.client.table?.id).toBe(20n);
+});
+
 test("a result is shown without a table, and counts as seen once it is left", async () => {
   const c = await Cluster.online();
   const ends: unknown[] = [];

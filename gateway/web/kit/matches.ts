@@ -99,7 +99,8 @@ const kinds: Partial<Record<MatchChanged_Kind, MatchNotice["kind"]>> = {
 const time = (unixMs: bigint): number | undefined => Number(unixMs) || undefined;
 
 function matchOf(m: WireMatch): Match {
-  const { id, game, queue, seat, hand, hands, yourTurn, turn } = m;
+  const { id, game, queue, seat, hand, hands } = m;
+  const { yourTurn, turn } = m.state === Match_State.PAUSED ? { yourTurn: false, turn: [] } : m;
   return {
     id, state: states[m.state] ?? "unreachable", game, title: m.title || game, queue, seat, hand, hands, yourTurn, turn,
     seats: m.seats.map(({ player, name, team, rating }, i) => ({

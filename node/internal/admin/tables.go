@@ -118,6 +118,7 @@ func (s *Service) listGames(c service.Call[linkpb.ListGames]) {
 			for _, g := range count.GetGames() {
 				use := gameUse(out, g.Game, g.Version)
 				use.OpenTables += g.OpenTables
+				use.PausedMatches += g.PausedMatches
 				use.Oldest = append(use.Oldest, g.Oldest...)
 			}
 		}

@@ -32,9 +32,15 @@ func (c Games) Queues(path string, own []game.Game, botsAfter time.Duration) ([]
 		if err != nil {
 			return nil, fmt.Errorf("host: --queues: %w", err)
 		}
-		queues, err := state.ReadQueues(file, c.Complete)
+		remedy := ""
+		queues, err := state.ReadQueues(file, func(m *state.Mode) error {
+			if c.All[m.Game] == nil {
+				remedy = "; add the game, or remove its modes from this file. A cluster that exists keeps its queues, and starts without --queues too"
+			}
+			return c.Complete(m)
+		})
 		if err != nil {
-			return nil, fmt.Errorf("host: %s: %w", path, err)
+			return nil, fmt.Errorf("host: %s: %w%s", path, err, remedy)
 		}
 		return queues, nil
 	}

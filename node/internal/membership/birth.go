@@ -105,6 +105,12 @@ func (n *Node) Meta() map[string]string {
 	}
 }
 
+// renewal is the error of a database that waits for new nodes after database renew.
+type renewal interface {
+	error
+	Renewed()
+}
+
 // AwaitBirthRecord returns the cluster's birth record. If there is none yet, it registers this node and
 // waits for the record.
 //
@@ -115,6 +121,9 @@ func (n *Node) AwaitBirthRecord(ctx context.Context, births game.Births, reg reg
 	birth, err = births.Born(ctx)
 	if err != nil && !errors.Is(err, game.ErrNotFound) {
 		return birth, err
+	}
+	if _, renewed := errors.AsType[renewal](err); renewed && n.used {
+		return birth, fmt.Errorf("host: the database was renewed (database renew), and %s has data from before that: start %s with an empty --data directory", n.cfg.Data, n.name)
 	}
 	if err != nil && n.used {
 		return birth, fmt.Errorf("host: %s holds tables of cluster %s, and the database has no such cluster; is --db right? (%w)", n.cfg.Data, cluster, err)

@@ -66,7 +66,12 @@ func (n *Node) level(c service.Call[linkpb.Level]) {
 			blocks = append(blocks, name+" is unreachable")
 		}
 	}
-	blocks = append(blocks, gatewayBlocks(gateways, m.Raise, m.Without)...)
+	noNodeCan := len(state.Unable(list, m.Raise, nil)) == len(list.GetMembers()) && !n.cfg.Levels.Holds(m.Raise)
+	if noNodeCan {
+		blocks = slices.Insert(blocks, 0, fmt.Sprintf("%d is the highest level of this release", n.cfg.Levels.Max))
+	} else {
+		blocks = append(blocks, gatewayBlocks(gateways, m.Raise, m.Without)...)
+	}
 	if len(blocks) > 0 {
 		refuse(wirepb.Code_UNAVAILABLE, "level %d: %s", m.Raise, strings.Join(blocks, "; "))
 		return

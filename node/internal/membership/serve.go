@@ -87,7 +87,7 @@ func (n *Node) serve(asked context.Context, reg registry.Registry, self registry
 	tasks.Started()
 
 	if newDisk {
-		n.log.Warn("this disk is new: waiting for a quorum of the cluster to admit it; one of two nodes is not a quorum", "server", n.server)
+		n.log.Warn("this disk is new: waiting for a quorum of the cluster to admit it; one of two nodes is not a quorum. If all disks are lost, stop the nodes, run database renew, and start them with empty data directories", "server", n.server)
 		if err := n.join(starting, !n.used); err != nil {
 			return abort(err)
 		}

@@ -126,7 +126,7 @@ func changeCommand(t *target, cmd *cobra.Command, read func(args []string) (*lin
 			_, err := fmt.Fprintln(cmd.OutOrStdout(), "dry run: the change is allowed; nothing was changed")
 			return err
 		}
-		return columns(cmd, func(w io.Writer) { printMembers(w, nodes) })
+		return columns(cmd, func(w io.Writer) { printMembers(w, nodes, new(linkpb.ListGamesReply)) })
 	}
 	return cmd
 }

@@ -2,26 +2,49 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"io"
 	"slices"
 	"strconv"
 	"strings"
 	"text/tabwriter"
+	"time"
 
 	"github.com/spf13/cobra"
 
+	"teahouse/pkg/admin"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/operator"
 	"teahouse/pkg/process"
 )
 
 func membersCommand(t *target) *cobra.Command {
-	return showCommand(t, &cobra.Command{
+	cmd := &cobra.Command{
 		Use: "members", Short: "List the nodes, their load and the next rebalancing step",
 		Long: `Lists the nodes known to the coordinator: how many shards each leads and hosts, and the tables on the shards it leads.
 The last line shows the next rebalancing step, or what it is waiting for. During a restore of correspondence matches, its
 progress and failures come before that.`,
-	}, func(n operator.Nodes) any { return n.Nodes }, printMembers)
+	}
+	return showCommand(t, cmd, func(n operator.Nodes) any { return n.Nodes }, func(w io.Writer, n operator.Nodes) {
+		printMembers(w, n, openGames(cmd.Context(), t))
+	})
+}
+
+// gamesWait bounds how long a shard without a leader delays the list of members.
+const gamesWait = 2 * time.Second
+
+// openGames returns what admin games shows, or nothing if the cluster does not answer in time.
+func openGames(ctx context.Context, t *target) *linkpb.ListGamesReply {
+	ctx, cancel := context.WithTimeout(ctx, gamesWait)
+	defer cancel()
+	games := new(linkpb.ListGamesReply)
+	cluster, err := t.open(ctx)
+	if asker, can := cluster.(admin.Asker); can && err == nil {
+		_ = asker.Ask(ctx, link.MethodGames, &linkpb.ListGames{}, games) // the members matter most when the shards fail
+	}
+	return games
 }
 
 func shardsCommand(t *target) *cobra.Command {
@@ -91,7 +114,7 @@ func columns(cmd *cobra.Command, print func(io.Writer)) error {
 	return w.Flush()
 }
 
-func printMembers(w io.Writer, n operator.Nodes) {
+func printMembers(w io.Writer, n operator.Nodes, games *linkpb.ListGamesReply) {
 	fmt.Fprintln(w, "node\tzone\tweight\tleads\treplicas\ttables\tstate")
 	for _, m := range n.Nodes {
 		fmt.Fprintf(w, "%s\t%s\t%d\t%d\t%d\t%d\t%s\n", m.Name, cmp.Or(m.Zone, "-"), m.Weight, m.Leads, m.Keeps, m.Tables,
@@ -104,6 +127,7 @@ func printMembers(w io.Writer, n operator.Nodes) {
 			fmt.Fprintf(w, "%s is degraded on the coordinator's leader: %s\n", store[0], store[1])
 		}
 	}
+	printPaused(w, games)
 	printRestoring(w, n.Restoring)
 	printPlan(w, n)
 }

@@ -16,7 +16,7 @@ func TestTroubledNodeIsNotBalanced(t *testing.T) {
 	} {
 		var out strings.Builder
 		nodes := operator.Nodes{Nodes: []operator.Node{node}}
-		printMembers(&out, nodes)
+		printMembers(&out, nodes, new(linkpb.ListGamesReply))
 		if !strings.HasSuffix(out.String(), "\n"+want+"\n") {
 			t.Errorf("%q, want %q", out.String(), want)
 		}

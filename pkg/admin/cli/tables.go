@@ -31,10 +31,32 @@ func printGames(w io.Writer, r *linkpb.ListGamesReply) {
 		if len(g.Oldest) > 0 { // table numbers follow the coordinator's clock
 			oldest = game.TableID(slices.MinFunc(g.Oldest, func(a, b uint64) int { return cmp.Compare(game.TableID(a).Seq(), game.TableID(b).Seq()) })).String()
 		}
-		fmt.Fprintf(w, "%s\t%d\t%d\t%s\t%s\n", inert(g.Game), g.Version, g.OpenTables, oldest, cmp.Or(strings.Join(g.Nodes, " "), "-"))
+		fmt.Fprintf(w, "%s\t%d\t%d\t%s\t%s\n", inert(g.Game), g.Version, g.OpenTables, oldest, playedBy(g, r.Games))
 	}
+	printPaused(w, r)
 	for _, shard := range r.UnreachableShards {
 		fmt.Fprintf(w, "shard %d did not answer, so its tables are not counted\n", shard)
+	}
+}
+
+// playedBy names the nodes of a version, or else the later version that plays its tables.
+func playedBy(g *linkpb.GameUse, all []*linkpb.GameUse) string {
+	if len(g.Nodes) > 0 {
+		return strings.Join(g.Nodes, " ")
+	}
+	for _, later := range all {
+		if later.Game == g.Game && later.Version > g.Version && len(later.Nodes) > 0 {
+			return fmt.Sprintf("(those of version %d)", later.Version)
+		}
+	}
+	return "NONE: no node plays this version"
+}
+
+func printPaused(w io.Writer, r *linkpb.ListGamesReply) {
+	for _, g := range r.Games {
+		if g.PausedMatches > 0 {
+			fmt.Fprintf(w, "paused matches of %s version %d: %d; deploy a release that plays them, or use admin end-table\n", inert(g.Game), g.Version, g.PausedMatches)
+		}
 	}
 }
 

@@ -10511,6 +10511,8 @@ var init_hint = __esmMin((() => {
 }));
 init_esm();
 init_wire();
+/** How long a resignation at a paused match waits for the table to release the player. */
+var PAUSED_RELEASE_MS = 1e3;
 /** Makes a client. It does nothing until it is asked to resume, or for a guest. */
 function openClient(options) {
 	return new Playing(options);
@@ -11226,7 +11228,7 @@ var Playing = class {
 			this.update(this.table);
 			this.changed();
 			this.notice(code, "table");
-		}
+		} else if (code === Code.OK && this.table?.paused) setTimeout(() => leaving.send && leaving.finish(Code.OK), PAUSED_RELEASE_MS);
 		return leaving.done;
 	}
 	/** Takes the table off the screen now, and leaves it once it has released the player. */
@@ -11661,7 +11663,11 @@ var kinds = {
 };
 var time = (unixMs) => Number(unixMs) || void 0;
 function matchOf(m) {
-	const { id, game, queue, seat, hand, hands, yourTurn, turn } = m;
+	const { id, game, queue, seat, hand, hands } = m;
+	const { yourTurn, turn } = m.state === Match_State.PAUSED ? {
+		yourTurn: false,
+		turn: []
+	} : m;
 	return {
 		id,
 		state: states[m.state] ?? "unreachable",

@@ -7104,15 +7104,16 @@ var sl, cl, ll, ul, dl, fl = t((() => {
 	z(), wl(), El = (e) => k(vl, e);
 }));
 z(), I();
-function Ol(e) {
-	return new Ll(e);
+var Ol = 1e3;
+function kl(e) {
+	return new Rl(e);
 }
-var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ */ new Set([
+var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ */ new Set([
 	r.OK,
 	r.PROMPT_GONE,
 	r.SUPERSEDED,
 	r.LOGGED_OUT
-]), Il = {
+]), Ll = {
 	offerDraw: F.OFFER_DRAW,
 	acceptDraw: F.ACCEPT_DRAW,
 	declineDraw: F.DECLINE_DRAW,
@@ -7120,7 +7121,7 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 	sitOut: F.SIT_OUT,
 	sitIn: F.SIT_IN,
 	changeTable: F.MOVE_TABLE
-}, Ll = class {
+}, Rl = class {
 	options;
 	api;
 	runs = /* @__PURE__ */ new Set();
@@ -7168,7 +7169,7 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 		}));
 	}
 	notice(e, t, n = {}) {
-		if (Fl.has(e) || to(e)) return;
+		if (Il.has(e) || to(e)) return;
 		let r = this.state.notices.filter((n) => n.code !== e || n.about !== t);
 		this.show({ notices: [...r, {
 			id: ++this.noticed,
@@ -7206,7 +7207,7 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 		try {
 			n = await this.api.enter(e, {
 				...t,
-				device: zl()
+				device: Bl()
 			});
 		} catch (e) {
 			return this.entering = !1, this.session?.stage === "ended" && this.start(), this.loginFailed(e);
@@ -7333,7 +7334,7 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 			since: e.since,
 			tries: e.failures,
 			nextTry: e.nextTry,
-			code: Hl(e.stage === "ended" ? t.err : e.lastEnd),
+			code: Ul(e.stage === "ended" ? t.err : e.lastEnd),
 			detail: Y(t.err),
 			ping: e.responsive ? Math.max(1, Math.round(e.ping)) : 0
 		} }), t.gen === 0) return;
@@ -7371,7 +7372,7 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 	showMoving(e) {
 		this.update(this.games.paused(e, { moving: !0 })), clearTimeout(this.moving), this.moving = setTimeout(() => {
 			this.table?.moving && this.update(this.games.paused(this.table, { moving: !1 }));
-		}, Al);
+		}, jl);
 	}
 	renamed({ player: e, name: t }) {
 		e === this.state.player?.id && (this.session?.engine.rename(t), this.show({ player: {
@@ -7415,11 +7416,11 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 			locate: async () => (await Promise.all([
 				this.correspondence.locate(e),
 				this.load(),
-				i && Rl(jl, i)
+				i && zl(Ml, i)
 			]))[0],
 			found: (e) => this.showMatch(a, e),
 			failed: (e) => {
-				let n = Vl(e, t);
+				let n = Hl(e, t);
 				a.settled && this.tableLost(n, this.table), this.endMatch(n), this.session && this.changed();
 			}
 		});
@@ -7501,13 +7502,13 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 				if (this.table = {
 					...t.take(r, n, {
 						at: i,
-						late: Date.now() - i > kl
+						late: Date.now() - i > Al
 					}),
 					moving: !1
 				}, this.table.unseated === "moved" && !this.leaving) return this.followMove(e.id, this.table.nextTicket ?? 0n);
 				n.number >= e.newest && this.update(this.table);
 			} catch (t) {
-				console.error("teahouse: the table does not make sense", t), ++this.nonsense < Pl ? e.startOver() : e.end(new L(r.BAD_FRAME, "the table does not make sense", { cause: t }));
+				console.error("teahouse: the table does not make sense", t), ++this.nonsense < Fl ? e.startOver() : e.end(new L(r.BAD_FRAME, "the table does not make sense", { cause: t }));
 				continue;
 			}
 			this.nonsense = 0, this.match?.table === e.id && this.state.table === this.table && this.match.settle(r.OK), this.mix(), this.table?.released && this.leaving?.send?.();
@@ -7533,7 +7534,7 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 		return !t || !n ? Promise.resolve({ code: r.NOT_SEATED }) : new Promise((i) => {
 			n.do((n) => {
 				let a = t.move(E(Na, e), (e, t) => i({
-					code: t instanceof V ? r.NOT_SENT : Vl(t),
+					code: t instanceof V ? r.NOT_SENT : Hl(t),
 					detail: Y(t)
 				}));
 				return this.sending && !this.sending.request && !e.nonce && (this.sending.request = a), n;
@@ -7579,7 +7580,7 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 			json: JSON.stringify(t),
 			idempotencyKey: n
 		})), o = await new Promise((t, n) => {
-			i.do((r) => r.call(`app.${e}`, 0n, a, ya, (e, r) => r && e === void 0 ? t(r.json) : n(new L(Vl(e), Y(e), { cause: e }))));
+			i.do((r) => r.call(`app.${e}`, 0n, a, ya, (e, r) => r && e === void 0 ? t(r.json) : n(new L(Hl(e), Y(e), { cause: e }))));
 		});
 		return JSON.parse(o || "null");
 	}
@@ -7615,7 +7616,7 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 		return e === r.NOT_OFFERED ? r.OK : e;
 	}
 	async act(e, t) {
-		let { code: n, detail: r } = await this.move({ action: Il[e] });
+		let { code: n, detail: r } = await this.move({ action: Ll[e] });
 		return r && t?.(r), this.notice(n, "move"), n;
 	}
 	leave(e) {
@@ -7630,7 +7631,7 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 		let { seat: t, session: n, table: i } = this;
 		if (!t || !n || !i || this.games.mayLeave(i) || i.id === this.leaving?.id) return this.leave(e);
 		let a = this.depart(t, n, i, e), { code: o, detail: s } = await this.move({ resign: !0 });
-		return o !== r.OK && this.leaving === a && this.table && !this.table.ended && (s && e?.(s), a.finish(o, !0), this.update(this.table), this.changed(), this.notice(o, "table")), a.done;
+		return o !== r.OK && this.leaving === a && this.table && !this.table.ended ? (s && e?.(s), a.finish(o, !0), this.update(this.table), this.changed(), this.notice(o, "table")) : o === r.OK && this.table?.paused && setTimeout(() => a.send && a.finish(r.OK), Ol), a.done;
 	}
 	depart(e, t, n, r) {
 		let i = n.match ? this.match : void 0, a, o = {
@@ -7640,7 +7641,7 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 				a(e), this.leaving === o && (this.leaving = void 0, i && this.match === i && (t ? this.show({ match: i.id }) : this.endMatch(e)));
 			},
 			send: () => {
-				o.send = void 0, t.do(() => e.leave((e) => o.finish(Vl(e, r))));
+				o.send = void 0, t.do(() => e.leave((e) => o.finish(Hl(e, r))));
 			}
 		};
 		this.leaving = o, this.show(i ? {
@@ -7671,7 +7672,7 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 				correspondence: t
 			});
 		} catch {}
-		clearTimeout(this.polling), this.watching > 0 && !this.closed && (this.polling = setTimeout(() => void this.poll(), Ml));
+		clearTimeout(this.polling), this.watching > 0 && !this.closed && (this.polling = setTimeout(() => void this.poll(), Nl));
 	}
 	async join(e, t) {
 		if (this.leaving) {
@@ -7684,7 +7685,7 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 			since: Date.now()
 		}, new Promise((i) => {
 			n.do((n) => n.queue.join(E(Ca, e), (e, n) => {
-				let a = Vl(e, t);
+				let a = Hl(e, t);
 				a !== r.NO_TICKET && this.notice(a, "queue", a === r.POINTS_LOW ? {
 					floor: Number(n?.floor),
 					points: Number(n?.points)
@@ -7696,7 +7697,7 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 		let { session: t } = this, n = t?.engine.queue;
 		return this.cancels++, !t || !(n?.ticket || n?.joining) ? Promise.resolve(this.deferredJoins > 0 ? r.OK : r.NO_TICKET) : new Promise((n) => {
 			t.do((t) => t.queue.cancel(0n, (t) => {
-				let r = Vl(t, e);
+				let r = Hl(t, e);
 				this.notice(r, "queue"), n(r);
 			}));
 		});
@@ -7706,7 +7707,7 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 		let { session: i } = this;
 		return i ? new Promise((a) => {
 			i.do((i) => i.rooms.ask(e, t, (e) => {
-				let o = Vl(e, n);
+				let o = Hl(e, n);
 				o === r.IN_ROOM && "code" in t && t.code === i.rooms.room?.code && (o = r.OK), this.notice(o, "room", o === r.RULES_INVALID ? { detail: Y(e) } : {}), a(o);
 			}));
 		}) : r.NOT_LOGGED_IN;
@@ -7737,7 +7738,7 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 		}
 	}
 	async ask(e, t, n, i, a = 0n) {
-		let o = Bl(t, n), s = this.state.player?.id;
+		let o = Vl(t, n), s = this.state.player?.id;
 		for (let t = 1;; t++) {
 			let { session: n } = this;
 			if (!n) throw new L(r.NOT_LOGGED_IN);
@@ -7747,7 +7748,7 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 				});
 			} catch (e) {
 				if (this.replaced(n, s)) continue;
-				if (!to(R(e)) || t === Nl) throw e;
+				if (!to(R(e)) || t === Pl) throw e;
 			}
 		}
 	}
@@ -7760,7 +7761,7 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 		let s = this.state.player?.id;
 		try {
 			return await new Promise((r, s) => {
-				o.do((o) => o.repeat(e, a, Bl(t, n), i, (e, t) => t && e === void 0 ? r(t) : s(e)));
+				o.do((o) => o.repeat(e, a, Vl(t, n), i, (e, t) => t && e === void 0 ? r(t) : s(e)));
 			});
 		} catch (r) {
 			if (this.replaced(o, s)) return this.repeat(e, t, n, i, a);
@@ -7774,15 +7775,15 @@ var kl = 1500, Al = 1e3, jl = 3e3, Ml = 2e3, Nl = 5, Pl = 3, Fl = /* @__PURE__ *
 		this.closed = !0, clearTimeout(this.polling), clearTimeout(this.moving), this.session?.close(), this.runs.clear();
 	}
 };
-async function Rl(e, t) {
+async function zl(e, t) {
 	let n;
 	await Promise.race([t, new Promise((t) => n = setTimeout(t, e))]), clearTimeout(n);
 }
-function zl() {
+function Bl() {
 	let e = (e) => e.exec(navigator.userAgent)?.[0] ?? "";
 	return [e(/Edg|Firefox|Chrome|Safari/), e(/Android|iPhone|iPad|Windows|Mac|Linux/)].filter(Boolean).join(", ");
 }
-function Bl(e, t) {
+function Vl(e, t) {
 	try {
 		return D(e, E(e, t));
 	} catch (e) {
@@ -7792,11 +7793,11 @@ function Bl(e, t) {
 function Y(e) {
 	return e instanceof L ? e.detail.replace(/^(\w+\.[\w.-]+|the login): /, "").replace(`${r[e.code]}: `, "") : e instanceof Error ? e.message : void 0;
 }
-function Vl(e, t) {
+function Hl(e, t) {
 	let n = Y(e);
 	return n && t?.(n), e === void 0 ? r.OK : R(e) || r.OUTCOME_UNKNOWN;
 }
-function Hl(e) {
+function Ul(e) {
 	return e instanceof es ? e.bye.code : R(e);
 }
 I();
@@ -7816,7 +7817,7 @@ function Q(e, t) {
 	return BigInt(t);
 }
 I();
-var Ul = [
+var Wl = [
 	"game",
 	"rules",
 	"data",
@@ -7833,26 +7834,26 @@ var Ul = [
 	"watchDelayS",
 	"openSeats"
 ];
-function Wl(e) {
+function Gl(e) {
 	if (typeof e?.game != "string") throw new L(r.NOT_SENT, "the room's settings need the name of a game");
-	let t = Object.keys(e).find((e) => !Ul.includes(e));
-	if (t) throw new L(r.NOT_SENT, `"${t}" is not a room setting; they are ${Ul.join(", ")}`);
+	let t = Object.keys(e).find((e) => !Wl.includes(e));
+	if (t) throw new L(r.NOT_SENT, `"${t}" is not a room setting; they are ${Wl.join(", ")}`);
 	let { rules: n, data: i, watchDelayS: a, ...o } = e;
 	return {
 		...o,
 		watchS: a,
-		rules: Gl("rules", n),
-		data: Gl("data", i)
+		rules: Kl("rules", n),
+		data: Kl("data", i)
 	};
 }
-function Gl(e, t) {
+function Kl(e, t) {
 	try {
 		return t === void 0 ? void 0 : new TextEncoder().encode(JSON.stringify(t));
 	} catch (t) {
 		throw new L(r.NOT_SENT, `${e} is not JSON: ${t}`, { cause: t });
 	}
 }
-function Kl(e) {
+function ql(e) {
 	let { game: t, rules: n, seats: r, minSeats: i, hands: a, bots: o, untimed: s, turnMs: c, reserveMs: l, incrementMs: u, unwatched: d, watchS: f, correspondence: ee, openSeats: p } = e;
 	return {
 		game: t,
@@ -7871,7 +7872,7 @@ function Kl(e) {
 		...p !== void 0 && { openSeats: p }
 	};
 }
-function ql({ room: e, player: t }) {
+function Jl({ room: e, player: t }) {
 	if (e?.play) return {
 		code: `${e.code}`.padStart(6, "0"),
 		isHost: e.members[0]?.player === t?.id,
@@ -7883,13 +7884,13 @@ function ql({ room: e, player: t }) {
 			playing: i,
 			seat: a
 		})),
-		settings: Kl(e.play),
+		settings: ql(e.play),
 		queue: e.play.queue || void 0,
 		table: e.table || void 0
 	};
 }
 I();
-var Jl = [
+var Yl = [
 	"players",
 	"names",
 	"linkSeats",
@@ -7897,9 +7898,9 @@ var Jl = [
 	"queue",
 	"rated"
 ];
-function Yl(e) {
-	let t = Object.keys(e).find((e) => !Jl.includes(e));
-	if (t) throw new L(r.NOT_SENT, `"${t}" is not part of a challenge, which has ${Jl.join(", ")}`);
+function Xl(e) {
+	let t = Object.keys(e).find((e) => !Yl.includes(e));
+	if (t) throw new L(r.NOT_SENT, `"${t}" is not part of a challenge, which has ${Yl.join(", ")}`);
 	let { players: n, names: i, linkSeats: a, settings: o, queue: s, rated: c } = e;
 	if (!o == !s) throw new L(r.NOT_SENT, "a challenge needs either settings or a queue");
 	let l = typeof s == "string" ? { queue: s } : s;
@@ -7908,21 +7909,21 @@ function Yl(e) {
 		names: i,
 		linkSeats: a,
 		rated: c,
-		play: o ? Wl(o) : l
+		play: o ? Gl(o) : l
 	};
 }
-var Xl = (e) => typeof e == "object" ? { link: e.link } : { id: Q("challenge", e) }, Zl = {
+var Zl = (e) => typeof e == "object" ? { link: e.link } : { id: Q("challenge", e) }, Ql = {
 	[Do.WAITING]: "waiting",
 	[Do.STARTED]: "started"
-}, Ql = {
+}, $l = {
 	[sa.DECLINED]: "declined",
 	[sa.WITHDRAWN]: "withdrawn",
 	[sa.EXPIRED]: "expired"
 };
-function $l({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c, outcome: l, endedBy: u }) {
+function eu({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c, outcome: l, endedBy: u }) {
 	return {
 		id: e,
-		state: Zl[t] ?? "ended",
+		state: Ql[t] ?? "ended",
 		seats: n.map(({ player: e, name: t, accepted: n, rating: r }) => ({
 			player: e,
 			name: t,
@@ -7930,25 +7931,25 @@ function $l({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnix
 			rating: Number(r)
 		})),
 		title: r?.title || r?.game || "",
-		settings: r ? Kl(r) : { game: "" },
+		settings: r ? ql(r) : { game: "" },
 		queue: r?.queue || void 0,
 		rated: i,
 		link: a || void 0,
 		expiresAt: Number(o),
 		rematch: s || void 0,
 		match: c || void 0,
-		outcome: Ql[l],
+		outcome: $l[l],
 		endedBy: u || void 0
 	};
 }
-var eu = {
+var tu = {
 	[sa.RECEIVED]: "received",
 	[sa.ACCEPTED]: "accepted",
-	...Ql
+	...$l
 };
-function tu({ kind: e, id: t, by: n, title: r }) {
-	return eu[e] && {
-		kind: eu[e],
+function nu({ kind: e, id: t, by: n, title: r }) {
+	return tu[e] && {
+		kind: tu[e],
 		id: t,
 		by: n && {
 			player: n.player,
@@ -7972,38 +7973,41 @@ function $({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o
 		...a && { emote: Hi[a]?.toLowerCase() }
 	};
 }
-function nu(e, t, n, r) {
+function ru(e, t, n, r) {
 	return Z(t, e.ask(t, Ui, n, Wi, r));
 }
-function ru(e) {
+function iu(e) {
 	if (typeof e != "string" || e === "") throw new L(r.NOT_SENT, "a chat message must be a non-empty string");
 }
-async function iu(e, t, n, r) {
-	return ru(n), (await nu(e, t, {
+async function au(e, t, n, r) {
+	return iu(n), (await ru(e, t, {
 		text: n,
 		key: crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0]
 	}, r)).line;
 }
 Mc(), I();
-var au = {
+var ou = {
 	[da.RESIGNED]: "resigned",
 	[da.TIMEOUT]: "timeout",
 	[da.FINISHED]: "finished"
-}, ou = {
+}, su = {
 	[Mo.OPEN]: "open",
 	[Mo.PAUSED]: "paused",
 	[Mo.FINISHED]: "finished"
-}, su = {
+}, cu = {
 	[oa.STARTED]: "started",
 	[oa.YOUR_TURN]: "turn",
 	[oa.FINISHED]: "finished",
 	[oa.UNQUEUED]: "unqueued"
-}, cu = (e) => Number(e) || void 0;
-function lu(e) {
-	let { id: t, game: n, queue: r, seat: i, hand: a, hands: o, yourTurn: s, turn: c } = e;
+}, lu = (e) => Number(e) || void 0;
+function uu(e) {
+	let { id: t, game: n, queue: r, seat: i, hand: a, hands: o } = e, { yourTurn: s, turn: c } = e.state === Mo.PAUSED ? {
+		yourTurn: !1,
+		turn: []
+	} : e;
 	return {
 		id: t,
-		state: ou[e.state] ?? "unreachable",
+		state: su[e.state] ?? "unreachable",
 		game: n,
 		title: e.title || n,
 		queue: r,
@@ -8025,21 +8029,21 @@ function lu(e) {
 		aborted: e.aborted || void 0,
 		rated: e.rated || void 0,
 		unread: e.unread || void 0,
-		out: au[e.out],
+		out: ou[e.out],
 		drawOffered: e.drawOffered || void 0,
 		ratingChange: e.ratingChange === void 0 ? void 0 : Number(e.ratingChange),
-		deadline: cu(e.deadlineUnixMs),
-		restoredAt: cu(e.restoredUnixMs),
+		deadline: lu(e.deadlineUnixMs),
+		restoredAt: lu(e.restoredUnixMs),
 		ending: jc[e.ending],
 		reason: e.reason || void 0,
-		endedAt: cu(e.endedUnixMs)
+		endedAt: lu(e.endedUnixMs)
 	};
 }
-function uu({ matches: e, tickets: t, challenges: n, endedChallenges: r, resultsUnavailable: i }) {
+function du({ matches: e, tickets: t, challenges: n, endedChallenges: r, resultsUnavailable: i }) {
 	return {
-		matches: e.map(lu),
-		challenges: n.map($l),
-		endedChallenges: r.map($l),
+		matches: e.map(uu),
+		challenges: n.map(eu),
+		endedChallenges: r.map(eu),
 		resultsUnavailable: i,
 		tickets: t.map(({ ticket: e, queue: t, mode: n, game: r, hands: i, waitedMs: a }) => ({
 			ticket: e,
@@ -8051,16 +8055,16 @@ function uu({ matches: e, tickets: t, challenges: n, endedChallenges: r, results
 		}))
 	};
 }
-function du({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
-	return su[e] && {
-		kind: su[e],
+function fu({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
+	return cu[e] && {
+		kind: cu[e],
 		id: t || void 0,
-		deadline: cu(n),
+		deadline: lu(n),
 		ticket: r || void 0,
 		code: i || void 0
 	};
 }
-function fu({ id: e, body: t }) {
+function pu({ id: e, body: t }) {
 	if (t.case === "said") return {
 		id: e,
 		message: $(t.value, "match")
@@ -8069,14 +8073,14 @@ function fu({ id: e, body: t }) {
 		id: e,
 		drawOffered: !0
 	};
-	let n = t.case === "out" ? au[t.value] : void 0;
+	let n = t.case === "out" ? ou[t.value] : void 0;
 	return n && {
 		id: e,
 		out: n
 	};
 }
 Mc();
-function pu({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places: o, voided: s }) {
+function mu({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places: o, voided: s }) {
 	let c = o.map((e, t) => ({
 		seat: t,
 		name: r[t]?.name ?? "",
@@ -8093,7 +8097,7 @@ function pu({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places:
 		voided: s
 	};
 }
-function mu(e) {
+function hu(e) {
 	let { voided: t, aborted: n, drawn: r, reason: i, ending: a, unrated: o, finalView: s } = e, c = (e.ended ? e.seats : []).map(({ seat: t, name: n, total: r, team: i }) => ({
 		seat: t,
 		name: n,
@@ -8115,7 +8119,7 @@ function mu(e) {
 	};
 }
 dc(), fl();
-function hu(e, t, n) {
+function gu(e, t, n) {
 	if (e?.hand !== t.hand) {
 		if (t.from > 0) return;
 		e = {
@@ -8140,10 +8144,10 @@ function hu(e, t, n) {
 		table: r
 	};
 }
-function gu(e, t, n) {
+function _u(e, t, n) {
 	let r = e.hand === t.hand ? Math.max(0, e.items - t.from) : 0, i = [];
 	for (let a = r; a < t.items.length || i.length === 0; a++) {
-		let r = t.items.slice(a, a + 1), o = hu(i.at(-1) ?? e, {
+		let r = t.items.slice(a, a + 1), o = gu(i.at(-1) ?? e, {
 			...t,
 			from: t.from + a,
 			items: r,
@@ -8155,7 +8159,7 @@ function gu(e, t, n) {
 	return i;
 }
 I();
-var _u = 1e3, vu = [
+var vu = 1e3, yu = [
 	r.OUTCOME_UNKNOWN,
 	r.NOT_SENT,
 	r.BUSY,
@@ -8163,7 +8167,7 @@ var _u = 1e3, vu = [
 	r.TABLE_UNAVAILABLE,
 	r.TOO_OFTEN,
 	r.SHUTTING_DOWN
-], yu = /* @__PURE__ */ new WeakMap(), bu = class e {
+], bu = /* @__PURE__ */ new WeakMap(), xu = class e {
 	id;
 	#e;
 	#t = /* @__PURE__ */ new Set();
@@ -8180,10 +8184,10 @@ var _u = 1e3, vu = [
 		this.id = t, this.#e = e;
 	}
 	static async open(t, n) {
-		let r = yu.get(t);
+		let r = bu.get(t);
 		r && r.#d();
 		let i = new e(t, n);
-		yu.set(t, i), i.#f();
+		bu.set(t, i), i.#f();
 		try {
 			await i.#p();
 		} catch (e) {
@@ -8206,7 +8210,7 @@ var _u = 1e3, vu = [
 		return this.#t.add(n), this.#_(void 0, [n]), () => void this.#t.delete(n);
 	}
 	async say(e) {
-		return this.#g(await iu(this.#e, "table.cheer", e, this.id));
+		return this.#g(await au(this.#e, "table.cheer", e, this.id));
 	}
 	close() {
 		this.#s || (this.#d(), this.#e.ask("table.unwatch", za, {}, Ba, this.id).catch(() => {}));
@@ -8230,14 +8234,14 @@ var _u = 1e3, vu = [
 	}
 	#m() {
 		this.#l = !0, this.#c || this.#s || this.#i?.over || (clearTimeout(this.#u), this.#p().catch((e) => {
-			this.#s || (vu.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#u = setTimeout(() => this.#m(), _u) : (this.#d(), this.#v("error", [e])));
+			this.#s || (yu.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#u = setTimeout(() => this.#m(), vu) : (this.#d(), this.#v("error", [e])));
 		}));
 	}
 	#h(e) {
 		for (let t of e.said) this.#g(t);
 		let t;
 		try {
-			t = this.#i ? gu(this.#i, e, Date.now()) : [hu(void 0, e, Date.now())];
+			t = this.#i ? _u(this.#i, e, Date.now()) : [gu(void 0, e, Date.now())];
 		} catch (e) {
 			let t = new L(r.BAD_FRAME, "the table's events cannot be decoded", { cause: e });
 			if (!this.#o) throw t;
@@ -8255,14 +8259,14 @@ var _u = 1e3, vu = [
 	}
 	#_(e, t = [...this.#t]) {
 		let { table: n } = this;
-		n && n !== e && (this.#v("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#v("view", [n.view, n], t), n.ended && !e?.ended && this.#v("end", [mu(n)], t));
+		n && n !== e && (this.#v("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#v("view", [n.view, n], t), n.ended && !e?.ended && this.#v("end", [hu(n)], t));
 	}
 	#v(e, t, n = [...this.#t]) {
 		for (let { name: r, run: i } of n) r === e && queueMicrotask(() => i(...t));
 	}
 };
 lo(), I();
-var xu = class {
+var Su = class {
 	core;
 	#e = /* @__PURE__ */ new Set();
 	#t = 0n;
@@ -8285,7 +8289,7 @@ var xu = class {
 		};
 	}
 	get room() {
-		return ql(this.core.state);
+		return Jl(this.core.state);
 	}
 	get resignedFrom() {
 		return this.#n;
@@ -8295,11 +8299,11 @@ var xu = class {
 	}
 	on(e, t) {
 		if (e === "chat") return this.#i(t);
-		if (e === "match" && (this.#r = !0), e in Cu) return this.#a(Cu[e], t);
-		let n = e === "lost" ? Tu.lost(this.core.state)[0] : void 0;
+		if (e === "match" && (this.#r = !0), e in wu) return this.#a(wu[e], t);
+		let n = e === "lost" ? Eu.lost(this.core.state)[0] : void 0;
 		return this.core.subscribe((r) => {
-			let [i, ...a] = Tu[e](r);
-			i !== n && (n = i, (i !== void 0 || wu.includes(e)) && queueMicrotask(() => t(...a)));
+			let [i, ...a] = Eu[e](r);
+			i !== n && (n = i, (i !== void 0 || Tu.includes(e)) && queueMicrotask(() => t(...a)));
 		});
 	}
 	#i(e) {
@@ -8321,13 +8325,13 @@ var xu = class {
 		});
 	}
 	async queues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", Oa, {}, ka))).queues.map(Su);
+		return (await Z("listing the queues", this.core.ask("queue.list", Oa, {}, ka))).queues.map(Cu);
 	}
 	async matchQueues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", Oa, {}, ka))).correspondence.map(Su);
+		return (await Z("listing the queues", this.core.ask("queue.list", Oa, {}, ka))).correspondence.map(Cu);
 	}
 	async matches() {
-		return this.#r = !0, uu(await Z("listing the matches", this.core.matches()));
+		return this.#r = !0, du(await Z("listing the matches", this.core.matches()));
 	}
 	joinMatch(e) {
 		let t = typeof e == "string" ? { queue: e } : e;
@@ -8337,10 +8341,10 @@ var xu = class {
 		await Z(`withdrawing ticket ${e}`, this.core.cancelMatch(Q("ticket", e)));
 	}
 	async sendChallenge(e) {
-		return $l(await Z("sending the challenge", this.core.sendChallenge(Yl(e))));
+		return eu(await Z("sending the challenge", this.core.sendChallenge(Xl(e))));
 	}
 	async challengeRematch(e) {
-		return $l(await Z(`the rematch of match ${e}`, this.core.challengeRematch(Q("match", e))));
+		return eu(await Z(`the rematch of match ${e}`, this.core.challengeRematch(Q("match", e))));
 	}
 	showChallenge(e) {
 		return this.#o("show", e);
@@ -8358,10 +8362,10 @@ var xu = class {
 		await Z(`dismissing challenge ${e}`, this.core.dismissChallenge(Q("challenge", e)));
 	}
 	async #o(e, t) {
-		return $l(await Z(`${e}Challenge`, this.core.challenge(e, Xl(t))));
+		return eu(await Z(`${e}Challenge`, this.core.challenge(e, Zl(t))));
 	}
 	async sayInMatch(e, t) {
-		return ru(t), $((await Z("sayInMatch", this.core.talkInMatch(Q("match", e), { text: t }))).line, "match");
+		return iu(t), $((await Z("sayInMatch", this.core.talkInMatch(Q("match", e), { text: t }))).line, "match");
 	}
 	async matchChat(e, t = 0n) {
 		return (await Z("matchChat", this.core.talkInMatch(Q("match", e), { after: t }))).lines.map((e) => $(e, "match"));
@@ -8484,7 +8488,7 @@ var xu = class {
 		return X("takeSeat", (e) => this.core.room("sit", {}, e));
 	}
 	#d(e) {
-		return this.#r ||= !!e?.correspondence, Wl(e);
+		return this.#r ||= !!e?.correspondence, Gl(e);
 	}
 	#f() {
 		if (this.core.state.room?.play?.correspondence && !this.#r) throw new L(r.NOT_SENT, "the room starts a correspondence match: first listen for \"match\" events or call matches()");
@@ -8521,20 +8525,20 @@ var xu = class {
 		return X("leaveRoom", (e) => this.core.room("leave", {}, e));
 	}
 	async say(e, t = this.table ? "table" : "room") {
-		let n = this.#m(t), r = $(await iu(this.core, `${t}.talk`, e, n?.id), t, n);
+		let n = this.#m(t), r = $(await au(this.core, `${t}.talk`, e, n?.id), t, n);
 		for (let e of [...this.#e]) e(r);
 		return r;
 	}
 	async chatHistory(e = this.table ? "table" : "room") {
 		let t = this.#m(e);
-		return (await nu(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => $(n, e, t));
+		return (await ru(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => $(n, e, t));
 	}
 	#m(e) {
 		if (e === "table" && !this.table) throw new L(r.NOT_SEATED, "the player is at no table");
 		return e === "table" ? this.table : void 0;
 	}
 	async watch(e) {
-		return bu.open(this.core, Q("table", e));
+		return xu.open(this.core, Q("table", e));
 	}
 	async leaderboard(e = {}) {
 		let { lines: t, own: n, players: r, modes: i, partial: a } = await Z("reading the leaderboard", this.core.board(e)), o = ({ place: e, player: t, name: n, value: r }) => ({
@@ -8558,7 +8562,7 @@ var xu = class {
 		this.core.close();
 	}
 };
-function Su({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rated: o, ratedChallenges: s }) {
+function Cu({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rated: o, ratedChallenges: s }) {
 	return {
 		name: e,
 		stakes: t,
@@ -8579,23 +8583,23 @@ function Su({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rat
 		}))
 	};
 }
-var Cu = {
-	match: (e) => e.case === "matchChanged" && du(e.value),
-	matchNews: (e) => e.case === "matchNews" && fu(e.value),
-	challenge: (e) => e.case === "challengeChanged" && tu(e.value),
-	result: (e) => e.case === "roundResult" && pu(e.value),
+var wu = {
+	match: (e) => e.case === "matchChanged" && fu(e.value),
+	matchNews: (e) => e.case === "matchNews" && pu(e.value),
+	challenge: (e) => e.case === "challengeChanged" && nu(e.value),
+	result: (e) => e.case === "roundResult" && mu(e.value),
 	rematch: ({ case: e, value: t }) => e === "rematchOffered" && {
 		table: t.table,
 		player: t.by?.player ?? 0n,
 		name: t.by?.name ?? ""
 	}
-}, wu = [
+}, Tu = [
 	"prompt",
 	"turn",
 	"room",
 	"table",
 	"draw"
-], Tu = {
+], Eu = {
 	view: ({ table: e }) => [
 		e?.view,
 		e?.view,
@@ -8613,16 +8617,16 @@ var Cu = {
 	turn: ({ table: e }) => e?.paused ? [] : [e?.turn, e?.turn],
 	table: ({ table: e }) => [e, e],
 	draw: ({ table: e }) => e && ao(e) ? [`${e.id}/${e.drawOffer[0]}`, e.drawOffer] : [],
-	end: ({ table: e }) => e?.ended || e?.released ? [e.id, mu(e)] : [],
+	end: ({ table: e }) => e?.ended || e?.released ? [e.id, hu(e)] : [],
 	lost: ({ lost: e }) => e ? [e, e] : [],
-	room: (e) => [e.room, ql(e)],
+	room: (e) => [e.room, Jl(e)],
 	connection: ({ connection: e }) => [e.stage, e]
 };
 lo(), I(), i();
-async function Eu(e, t = {}) {
+async function Du(e, t = {}) {
 	if (!/^(http|ws)s?:\/\//.test(e)) throw TypeError(`"${e}" is not a gateway URL such as http://127.0.0.1:7700`);
 	e = new URL(e.replace(/^ws/, "http")).origin;
-	let { token: n, idToken: i, name: a = "", password: o, timeout: s = 3e4, program: c = "teahouse-client" } = t, l = typeof location < "u", u = t.cookie ?? (l && !n), d = t.WebSocket ?? WebSocket, f = Ps(`${e.replace(/^http/, "ws")}/ws`, (e, t) => new d(e, t)), ee = "", p = Ol({
+	let { token: n, idToken: i, name: a = "", password: o, timeout: s = 3e4, program: c = "teahouse-client" } = t, l = typeof location < "u", u = t.cookie ?? (l && !n), d = t.WebSocket ?? WebSocket, f = Ps(`${e.replace(/^http/, "ws")}/ws`, (e, t) => new d(e, t)), ee = "", p = kl({
 		url: e,
 		program: c,
 		token: n,
@@ -8656,6 +8660,6 @@ async function Eu(e, t = {}) {
 	} finally {
 		clearTimeout(ne), re?.();
 	}
-	return new xu(p);
+	return new Su(p);
 }
-export { r as Code, xu as GameClient, L as Refused, Eu as connect, oo as mayAbort, ao as mayAcceptDraw, so as mayLeave, io as mayOfferDraw, Ol as openClient, uo as timeLeft, Ps as webSocket };
+export { r as Code, Su as GameClient, L as Refused, Du as connect, oo as mayAbort, ao as mayAcceptDraw, so as mayLeave, io as mayOfferDraw, kl as openClient, uo as timeLeft, Ps as webSocket };

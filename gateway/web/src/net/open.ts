@@ -24,6 +24,9 @@ import { diagnosed } from "./origin";
 import { Session } from "./session";
 import { webSocket } from "./websocket";
 
+/** How long a resignation at a paused match waits for the table to release the player. */
+const PAUSED_RELEASE_MS = 1000;
+
 export interface Options {
   url: string; // origin of a gateway, such as https://teahouse.example
   program?: string; // name and version, for the operator's logs
@@ -713,6 +716,9 @@ class Playing implements Client {
       this.update(this.table);
       this.changed();
       this.notice(code, "table");
+    } else if (code === Code.OK && this.table?.paused) {
+      // A match whose game no node can play records the resignation, but releases the player only after a deploy.
+      setTimeout(() => leaving.send && leaving.finish(Code.OK), PAUSED_RELEASE_MS);
     }
     return leaving.done;
   }

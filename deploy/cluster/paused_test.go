@@ -1,0 +1,17 @@
+package cluster
+
+import (
+	"strings"
+	"testing"
+
+	"teahouse/node/host"
+)
+
+func TestPausedMatchesWarnAndStopNoRollout(t *testing.T) {
+	leader := host.Status{Replicas: []host.GroupStatus{{Group: 1, Serving: true, Paused: 2}, {Group: 2, Serving: true, Paused: 1}}}
+	follower := host.Status{Replicas: []host.GroupStatus{{Group: 1, Paused: 2}}}
+	got := warnings(map[string]host.Status{"a": leader, "b": follower})
+	if len(got) != 1 || !strings.HasPrefix(got[0], "3 matches remain paused") || defect("a", leader) != "" {
+		t.Errorf("warnings %q, defect %q", got, defect("a", leader))
+	}
+}

@@ -1,1 +1,0 @@
-export{r as judge}from"./Replay-CQo0guDG.js";

@@ -1,0 +1,28 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/operator"
+)
+
+func TestGamesTellOlderFromMissingVersions(t *testing.T) {
+	r := &linkpb.ListGamesReply{Games: []*linkpb.GameUse{
+		{Game: "go", Version: 1, OpenTables: 2, PausedMatches: 2},
+		{Game: "quiz", Version: 1, OpenTables: 1}, {Game: "quiz", Version: 2, Nodes: []string{"a"}}, {Game: "quiz", Version: 3, OpenTables: 1},
+	}}
+	var games, members strings.Builder
+	printGames(&games, r)
+	printMembers(&members, operator.Nodes{}, r)
+	const paused = "paused matches of go version 1: 2;"
+	for _, want := range []string{"go\t1\t2\t-\tNONE", "quiz\t1\t1\t-\t(those of version 2)", "quiz\t2\t0\t-\ta\n", "quiz\t3\t1\t-\tNONE", paused} {
+		if !strings.Contains(games.String(), want) {
+			t.Errorf("no %q in\n%s", want, &games)
+		}
+	}
+	if !strings.Contains(members.String(), paused) || strings.Contains(members.String(), "quiz") {
+		t.Errorf("members:\n%s", &members)
+	}
+}
