@@ -3,7 +3,7 @@
 //	mux.Handle("/", web.Handler())
 //
 // It knows no service and no socket; the client finds those at the address that it came from. Package
-// gateway/httpapi imports it. DESIGN.md says how to build and change the client.
+// gateway/httpapi imports it. The manual's page internals/clients.md says how to build and change the client.
 package web
 
 import (

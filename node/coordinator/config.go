@@ -149,7 +149,7 @@ type Config struct {
 	MaxBatch     int           // requests in one entry; default 1024
 	MaxCreations int           // creations in flight to one shard; default 1, more only if Create sends in order of the calls
 	CreateWithin time.Duration // a creation without an answer is sent again after this; default 2 s
-	RetryEvery   time.Duration // pause of a shard's creations after an error; default 25 ms
+	RetryEvery   time.Duration // pause after a failed creation, transfer step or bootstrap; default 25 ms
 
 	Now    func() time.Time // default time.Now; needs a monotonic clock
 	Rand   io.Reader        // default crypto/rand

@@ -22,7 +22,7 @@ type answer struct {
 	table     game.TableID
 	item      *linkpb.CreateTable
 	refused   bool
-	permanent bool // the refusal
+	permanent bool // the refusal is permanent
 	why       string
 }
 
@@ -96,13 +96,13 @@ func (cr *creations) create(st *stream, item *linkpb.CreateTable) {
 			return true
 		}
 		st.answered[a.table] = struct{}{}
-		cr.answers = append(cr.answers, cr.settle(a))
+		cr.answers = append(cr.answers, cr.recordAnswer(a))
 		return false
 	})
 }
 
-// settle tells the calls that wait for an item how its shard has answered, and returns the command that logs the answer.
-func (cr *creations) settle(a answer) *coordpb.Command {
+// recordAnswer tells the calls that wait for an item how its shard has answered, and returns the command that logs the answer.
+func (cr *creations) recordAnswer(a answer) *coordpb.Command {
 	created := &coordpb.Created{Table: uint64(a.table), Refused: a.refused}
 	created.Full = a.refused && a.why == policy.ShardFull && cr.c.allows(versions.Growth)
 	cr.c.mu.Lock()

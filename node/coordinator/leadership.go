@@ -39,9 +39,9 @@ type leadership struct {
 type leaderDuty struct {
 	// send runs in every turn, and starts the calls that are due.
 	send func()
-	// first and last return commands for the next entry, which go before and after the requests.
-	first func() []*coordpb.Command
-	last  func([]request) []*coordpb.Command
+	// beforeRequests and afterRequests return commands for the next entry.
+	beforeRequests func() []*coordpb.Command
+	afterRequests  func([]request) []*coordpb.Command
 	// applied runs after each entry of this term.
 	applied func([]*coordpb.Command, *state.Effects)
 	// due returns when the duty needs a turn even if nothing happens; zero = never. A Sender's retries need no mention.
@@ -55,14 +55,14 @@ func (c *Coordinator) begin(ctx context.Context, r *leader.Reign) leader.Work {
 	forfeits, events, transfers := newForfeits(l), newEventSaver(l), newTransfers(l)
 	live, correspondence := &livePairing{leadership: l}, &correspondencePairing{leadership: l}
 	l.duties = []leaderDuty{
-		{first: l.settingsOrPresence, applied: l.checkBootstrap},
-		{first: l.beginMaintenance, due: l.maintenanceAt},
-		{send: events.save, first: events.upkeep, due: events.expiresAt},
-		{send: l.creations.send, first: l.creations.takeAnswers, applied: l.creations.applied},
+		{beforeRequests: l.settingsOrPresence, applied: l.checkBootstrap},
+		{beforeRequests: l.beginMaintenance, due: l.maintenanceAt},
+		{send: events.save, beforeRequests: events.upkeep, due: events.expiresAt},
+		{send: l.creations.send, beforeRequests: l.creations.takeAnswers, applied: l.creations.applied},
 		{send: forfeits.send, due: forfeits.dueAt},
 		{send: transfers.step, applied: transfers.applied, due: transfers.dueAt},
-		{send: live.pushProgress, last: live.pair, applied: live.applied, due: live.dueAt},
-		{last: correspondence.pair, due: correspondence.dueAt},
+		{send: live.pushProgress, afterRequests: live.pair, applied: live.applied, due: live.dueAt},
+		{afterRequests: correspondence.pair, due: correspondence.dueAt},
 	}
 	return l
 }
@@ -97,7 +97,7 @@ func (l *leadership) Next() *leader.Entry {
 	}
 	var commands []*coordpb.Command
 	var requests []request
-	first := 0 // of the requests' commands
+	first := 0 // index of the first request's command
 	switch level := state.Level(l.c.View().Members); {
 	case !l.tookOver:
 		commands = l.bootstrap()
@@ -109,8 +109,8 @@ func (l *leadership) Next() *leader.Entry {
 		commands = l.bootstrap()
 	default:
 		for _, d := range l.duties {
-			if d.first != nil {
-				commands = append(commands, d.first()...)
+			if d.beforeRequests != nil {
+				commands = append(commands, d.beforeRequests()...)
 			}
 		}
 		first, requests = len(commands), l.take(commands)
@@ -118,8 +118,8 @@ func (l *leadership) Next() *leader.Entry {
 			commands = append(commands, r.command)
 		}
 		for _, d := range l.duties {
-			if d.last != nil {
-				commands = append(commands, d.last(requests)...)
+			if d.afterRequests != nil {
+				commands = append(commands, d.afterRequests(requests)...)
 			}
 		}
 	}

@@ -16,7 +16,7 @@ import (
 
 // method says how the coordinator executes one method: through the log (read and encode), or by a function of its own (handle).
 type method struct {
-	// read checks what does not depend on the state, and returns the command. encode makes the reply of its result; nil = only a code.
+	// read checks what does not depend on the state, and returns the command. encode builds the reply from its result; nil = only a code.
 	read   reader
 	encode encoder
 	// handle either returns a refusal, or sees to it that the call is answered once.
@@ -107,12 +107,12 @@ func (c *Coordinator) Handle(from string, req *linkpb.Request, reply func(*linkp
 	switch {
 	case !known:
 		err = game.Errorf(wirepb.Code_UNKNOWN_METHOD, "unknown coordinator method %.64q", req.GetMethod())
-	case m.handle != nil:
-		err = m.handle(call{c, from, req, reply})
-	case req.GetFamily().GetLapsed() != 0:
+	case m.handle == nil && req.GetFamily().GetLapsed() != 0:
 		c.Readmit(req, reply, func(req *linkpb.Request) { c.Handle(from, req, reply) })
 	case m.player && req.GetPlayer() == 0:
 		err = game.Errorf(wirepb.Code_NOT_LOGGED_IN, "no player")
+	case m.handle != nil:
+		err = m.handle(call{c, from, req, reply})
 	default:
 		err = call{c, from, req, reply}.submit(m)
 	}
@@ -156,7 +156,7 @@ type message[M any] interface {
 	proto.Message
 }
 
-// decoded makes a reader of a function that takes the decoded payload.
+// decoded makes a reader from a function that takes the decoded payload.
 func decoded[M any, P message[M]](read func(call, P) (*coordpb.Command, error)) reader {
 	return func(c call) (*coordpb.Command, error) {
 		m := P(new(M))
@@ -167,7 +167,7 @@ func decoded[M any, P message[M]](read func(call, P) (*coordpb.Command, error)) 
 	}
 }
 
-// typed is decoded for method.handle.
+// typed decodes the payload, and then calls handle.
 func typed[M any, P message[M]](handle func(call, P) error) func(call) error {
 	return func(c call) error {
 		m := P(new(M))
@@ -178,8 +178,8 @@ func typed[M any, P message[M]](handle func(call, P) error) func(call) error {
 	}
 }
 
-// query is typed for a method that the leader answers at once, without the log. A leader that has just been replaced may give an
-// outdated answer, so the caller must be able to ask again.
+// query makes a handler that answers from the leader's memory, without the log. A leader that has just been replaced may give an
+// outdated answer, so the caller must be able to ask again. It checks no epoch; see state.State.CheckSession.
 func query[M any, P message[M]](answer func(call, P) *linkpb.Response) func(call) error {
 	return typed(func(c call, m P) error {
 		if c.leads() {

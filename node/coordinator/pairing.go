@@ -12,15 +12,15 @@ import (
 )
 
 // Replicas pair tickets when they apply a Match or a MatchTickets command. The leader only decides when one is worth an entry, and gives
-// it a random seed. It is the last command of its entry, so that it includes the entry's joins.
+// it a random seed. It follows the requests of its entry, so that it includes the entry's joins.
 
 // livePairing is the duty of pairing live tickets.
 type livePairing struct {
 	*leadership
-	progress  state.Teller
-	changed   bool      // the state has changed since the last check
-	ripeAt    time.Time // when waiting alone makes a pairing possible; zero = never
-	notBefore time.Time // of the next check
+	progress   state.Teller
+	changed    bool      // the state has changed since the last check
+	pairableAt time.Time // when waiting alone makes a pairing possible; zero = never
+	notBefore  time.Time // of the next check
 }
 
 func (p *livePairing) applied([]*coordpb.Command, *state.Effects) { p.changed = true }
@@ -28,12 +28,12 @@ func (p *livePairing) applied([]*coordpb.Command, *state.Effects) { p.changed = 
 // dueAt returns when to ask the state whether it would pair any tickets; zero = never.
 func (p *livePairing) dueAt() time.Time {
 	switch {
-	case !p.agenda.Waiting, !p.changed && p.ripeAt.IsZero():
+	case !p.agenda.Waiting, !p.changed && p.pairableAt.IsZero():
 		return time.Time{}
-	case p.changed || p.ripeAt.Before(p.notBefore):
+	case p.changed || p.pairableAt.Before(p.notBefore):
 		return cmp.Or(p.notBefore, p.Now())
 	}
-	return p.ripeAt
+	return p.pairableAt
 }
 
 func (p *livePairing) pair([]request) []*coordpb.Command {
@@ -45,9 +45,9 @@ func (p *livePairing) pair([]request) []*coordpb.Command {
 	logNow := p.logNow()
 	due, next := p.c.state.MatchDue(logNow)
 	p.c.mu.Unlock()
-	p.notBefore, p.changed, p.ripeAt = now.Add(p.c.cfg.MatchEvery), false, time.Time{}
+	p.notBefore, p.changed, p.pairableAt = now.Add(p.c.cfg.MatchEvery), false, time.Time{}
 	if next > 0 {
-		p.ripeAt = now.Add(time.Duration(next-logNow) * time.Millisecond)
+		p.pairableAt = now.Add(time.Duration(next-logNow) * time.Millisecond)
 	}
 	if !due {
 		return nil
@@ -76,9 +76,9 @@ const fewTickets = 256
 // correspondencePairing is the duty of pairing correspondence tickets, which wait by the wall clock.
 type correspondencePairing struct {
 	*leadership
-	checked   state.Revision // at the last check
-	ripeAt    time.Time      // when to check again without a change
-	notBefore time.Time      // of the next check
+	checked    state.Revision // at the last check
+	pairableAt time.Time      // when to check again without a change
+	notBefore  time.Time      // of the next check
 }
 
 // dueAt returns when to ask the state whether it would pair any tickets; zero = no ticket waits.
@@ -86,10 +86,10 @@ func (p *correspondencePairing) dueAt() time.Time {
 	switch {
 	case p.agenda.MatchTickets == 0:
 		return time.Time{}
-	case p.checked != p.agenda.Revision || p.ripeAt.Before(p.notBefore):
+	case p.checked != p.agenda.Revision || p.pairableAt.Before(p.notBefore):
 		return cmp.Or(p.notBefore, p.Now())
 	}
-	return p.ripeAt
+	return p.pairableAt
 }
 
 func (p *correspondencePairing) pair(requests []request) []*coordpb.Command {
@@ -117,7 +117,7 @@ func (p *correspondencePairing) check() bool {
 	p.c.mu.Unlock()
 	p.notBefore, p.checked = now.Add(p.c.cfg.MatchEvery), p.agenda.Revision
 	// A check that is due is repeated, in case its command fails. The limit notices a step of the wall clock.
-	p.ripeAt = now.Add(time.Duration(min(next-min(next, unixMs), uint64(leader.Idle.Milliseconds()))) * time.Millisecond)
+	p.pairableAt = now.Add(time.Duration(min(next-min(next, unixMs), uint64(leader.Idle.Milliseconds()))) * time.Millisecond)
 	return due
 }
 

@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// encoder makes the response to a request of its command's result. It runs after the entry is applied, outside the leader's loop.
+// encoder builds the response to a request from its command's result. It runs after the entry is applied, outside the leader's loop.
 type encoder func(c *Coordinator, to request, r state.Result) *linkpb.Response
 
 // result returns a response with a command's code, and with m unless that is nil.

@@ -53,7 +53,7 @@ type batch struct {
 	copying        bool
 
 	cargo *linkpb.Cargo // the last part that was read
-	bytes uint64        // that the target has
+	bytes uint64        // copied to the target so far
 }
 
 func newTransfers(l *leadership) *transfers {
@@ -96,8 +96,8 @@ func (ts *transfers) step() {
 	}
 }
 
-// reached reports whether a time has come. If not, the state is read again then.
-func (ts *transfers) reached(at time.Time) bool {
+// reachedOrWakeAt reports whether a time has come. If not, the state is read again then.
+func (ts *transfers) reachedOrWakeAt(at time.Time) bool {
 	if !ts.Now().Before(at) {
 		return true
 	}
@@ -107,7 +107,7 @@ func (ts *transfers) reached(at time.Time) bool {
 	return false
 }
 
-func (ts *transfers) rests(shard game.GroupID) bool { return !ts.reached(ts.resting[shard]) }
+func (ts *transfers) rests(shard game.GroupID) bool { return !ts.reachedOrWakeAt(ts.resting[shard]) }
 
 // advance takes the next step of a transfer that is in the log.
 func (ts *transfers) advance(t *coordpb.Transfer, reserving bool) {
@@ -124,7 +124,7 @@ func (ts *transfers) advance(t *coordpb.Transfer, reserving bool) {
 		}
 	case !own:
 		ts.decide(t.GetNumber(), nil)
-	case reserving && ts.reached(b.began.Add(transferStepWithin)):
+	case reserving && ts.reachedOrWakeAt(b.began.Add(transferStepWithin)):
 		ts.failBatch(b, errors.New("the target has not reserved the tables"))
 	case !reserving && !b.copying:
 		b.copying = true
@@ -141,12 +141,12 @@ func (ts *transfers) nextTransfer() (begin *coordpb.TransferStep_Begin, number u
 		clear(ts.c.fruitless)
 		return nil, 0
 	}
-	if !ts.reached(ts.nextAt) {
+	if !ts.reachedOrWakeAt(ts.nextAt) {
 		return nil, 0
 	}
 	begin = ts.c.state.NextTransfer(ts.logNow(), ts.rests)
 	if begin == nil {
-		ts.reached(ts.Now().Add(sourceRest)) // a target may accept again without a change
+		ts.reachedOrWakeAt(ts.Now().Add(sourceRest)) // a target may accept again without a change
 	}
 	return begin, ts.c.state.LastTransfer() + 1
 }
@@ -168,7 +168,7 @@ func (ts *transfers) offer() {
 		}
 		b.number, b.began = number, ts.Now()
 		step := &coordpb.TransferStep{Number: number, Body: &coordpb.TransferStep_Begin_{Begin: begin}}
-		ts.sendForBatch(b, ts.logging(step), func() {})
+		ts.sendForBatch(b, ts.proposeStep(step), func() {})
 	})
 }
 
@@ -268,7 +268,7 @@ func (ts *transfers) decide(number uint64, moves []*coordpb.MatchMove) {
 		return
 	}
 	step := &coordpb.TransferStep{Number: number, Body: &coordpb.TransferStep_Decide_{Decide: &coordpb.TransferStep_Decide{Moves: moves}}}
-	ts.sender.Send(ts.ctx, part, ts.logging(step), func(err error) bool {
+	ts.sender.Send(ts.ctx, part, ts.proposeStep(step), func(err error) bool {
 		ts.current = false
 		if b := ts.batch; err != nil && b != nil && b.number == number {
 			ts.failBatch(b, err)
@@ -287,7 +287,7 @@ func (ts *transfers) finish(t *coordpb.Transfer, shard game.GroupID, tableOf fun
 	for _, move := range t.GetMoves() {
 		moved.Tables = append(moved.Tables, tableOf(move))
 	}
-	confirm := ts.logging(&coordpb.TransferStep{Number: part.number, Body: &coordpb.TransferStep_Finished{Finished: uint32(shard)}})
+	confirm := ts.proposeStep(&coordpb.TransferStep{Number: part.number, Body: &coordpb.TransferStep_Finished{Finished: uint32(shard)}})
 	call := func(ctx context.Context, done func(error)) {
 		ts.c.cfg.Transfer(ctx, shard, &linkpb.Transfer{Number: part.number, Step: &linkpb.Transfer_Finish{Finish: moved}}, func(_ *linkpb.TransferReply, err error) {
 			if err != nil {
@@ -306,8 +306,8 @@ func (ts *transfers) finish(t *coordpb.Transfer, shard game.GroupID, tableOf fun
 	})
 }
 
-// logging returns the call that puts a step into the log.
-func (ts *transfers) logging(step *coordpb.TransferStep) func(context.Context, func(error)) {
+// proposeStep returns the call that puts a step into the log.
+func (ts *transfers) proposeStep(step *coordpb.TransferStep) func(context.Context, func(error)) {
 	return func(_ context.Context, done func(error)) {
 		ts.c.command(&coordpb.Command{Body: &coordpb.Command_Transfer{Transfer: step}}, func(r *linkpb.Response) {
 			if r.GetCode() != wirepb.Code_OK {

@@ -51,7 +51,8 @@ func (l *leadership) checkBootstrap(commands []*coordpb.Command, done *state.Eff
 	}
 }
 
-// settingsOrPresence writes the settings again if they can say more now. Otherwise it logs which waiting players have left or returned.
+// settingsOrPresence rewrites the settings after a level raise or a script reload. Otherwise it logs
+// which waiting players have left or returned.
 func (l *leadership) settingsOrPresence() []*coordpb.Command {
 	level := state.Level(l.c.View().Members)
 	if level > l.settings.level || l.redeclared(level) {

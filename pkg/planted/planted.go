@@ -19,26 +19,26 @@ const (
 
 	// node/table
 	RepeatBehindEpoch // Moves: a resent move is looked up only after its epoch is checked
-	ReplyWithoutHash  // promise 1: any content under the last number gets the last reply
+	ReplyWithoutHash  // guarantee 1: any content under the last number gets the last reply
 	RefusalUsesNumber // Moves: a refused move uses up its number
 	TimeCarriedOver   // Time: after a change of leaders, open prompts keep only the time they had left
-	NoSnapshot        // promise 3: a client that is too far behind gets the remaining events instead of a snapshot
+	NoSnapshot        // guarantee 3: a client that is too far behind gets the remaining events instead of a snapshot
 	PaceForgotten     // Bots: a snapshot lacks how quick players are, so later holds differ between replicas
 	DesertedCutShort  // Clocks: a table that nobody is at does not play the hands that are left
 	LowerEpoch        // Sessions: an attach with a lower epoch is accepted
 
 	// node/shard
-	AnswerInDoubt   // promise 1: a command is answered OK although it may never be applied
+	AnswerInDoubt   // guarantee 1: a command is answered OK although it may never be applied
 	CreatedAgain    // Outboxes: a creation that was confirmed makes its table again
 	RefusalForgot   // Outboxes: a creation that was refused is confirmed when it is repeated
-	SettledUnasked  // promise 5: a hand counts as settled whatever the database says
-	SettleTimeInSum // promise 5: the hash of a result covers the time of its settlement, so a retry conflicts
+	SettledUnasked  // guarantee 5: a hand counts as settled whatever the database says
+	SettleTimeInSum // guarantee 5: the hash of a result covers the time of its settlement, so a retry conflicts
 	GoneUnasked     // Leaders: a leader says that a table is gone of which it has not heard
 
 	// node/coordinator
 	PairForgotten // Sessions: a repeated queue command is decided again
-	CancelMatched // promise 4: a cancel takes back a ticket that has matched
-	UnbindsAnyone // promise 4: the end of a table unbinds its players from whatever table they are at
+	CancelMatched // guarantee 4: a cancel takes back a ticket that has matched
+	UnbindsAnyone // guarantee 4: the end of a table unbinds its players from whatever table they are at
 	EndedResumes  // Sessions: a login that was ended still resumes
 
 	ServesRetiring // Placement: a shard that retires gets tables
@@ -66,9 +66,9 @@ const (
 	LowerTerm      // Leaders: an announcement of a lower term replaces the route
 
 	// gateway/session
-	ForwardedTwice // promise 3: the last event is forwarded again
+	ForwardedTwice // guarantee 3: the last event is forwarded again
 	EndedStays     // Sessions: a gateway that hears of a login's end leaves its session alone
-	NoReattach     // promise 3: a session does not attach again at a new leader, which could send what the old one did not push
+	NoReattach     // guarantee 3: a session does not attach again at a new leader, which could send what the old one did not push
 
 	// Each of these breaks a property in "What players get" of guarantees.md.
 	LonePlayersStay     // a table neither moves its lone player nor offers a move

@@ -24,13 +24,13 @@ func (b Backoff) After(failures int) time.Duration {
 	return min(pause, b.Max)
 }
 
-// Jittered is After less a random part of up to a half, so that many callers do not retry in the same instant.
+// Jittered returns a random pause between half of After and After, so that many callers do not retry in the same instant.
 func (b Backoff) Jittered(failures int) time.Duration {
 	pause := b.After(failures)
 	return pause - rand.N(pause/2+1)
 }
 
-// Sleep waits for d or until ctx ends, and reports whether ctx goes on.
+// Sleep waits for d or until ctx ends, and returns false if ctx has ended.
 func Sleep(ctx context.Context, d time.Duration) bool {
 	select {
 	case <-ctx.Done():

@@ -161,8 +161,14 @@ func TestMovedPlayerWaitsBeforeReturning(t *testing.T) {
 		t.Fatalf("due %t, or in %d ms", due, next-c.now)
 	}
 	c.do(2000, matchWith(1))
-	c.confirm(c.item())
+	back := c.item()
+	c.confirm(back)
 	c.at(c.guestAt(seats[0][0]), ids[0])
+	c.reports(ids[0], back.Arrival.Seats, 2, "m")
+	c.one(staysEnd(ids[1], true, seats[1][0]))
+	if got := c.plan(ids[0]); got != "move" {
+		t.Errorf("a chair is free, and the player that has returned is to %s", got)
+	}
 }
 
 func TestPartyMovesTogether(t *testing.T) {

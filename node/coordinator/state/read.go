@@ -64,7 +64,7 @@ type Agenda struct {
 	}
 }
 
-// Revision is comparable.
+// Revision changes whenever TicketsDue may answer differently. It is comparable.
 type Revision struct {
 	changes     uint64
 	members     *linkpb.Members
@@ -72,7 +72,7 @@ type Revision struct {
 	maintenance *coordpb.Maintenance
 }
 
-// Agenda returns the present one.
+// Agenda returns the leader's pending work.
 func (s *State) Agenda() Agenda {
 	waiting, members := s.live.Waiting() > 0, s.topology.Members()
 	a := Agenda{

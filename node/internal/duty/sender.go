@@ -21,7 +21,7 @@ type Sender[K comparable] struct {
 
 	keys   map[K]calls // has a key only while it has open calls or failures
 	open   int         // the sum over keys
-	pauses uint64      // begun so far
+	pauses uint64      // numbers the pauses
 }
 
 type calls struct {

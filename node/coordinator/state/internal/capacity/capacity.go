@@ -23,9 +23,17 @@ type Counter interface {
 
 // Planner reads the load of the shards.
 type Planner struct {
-	Env             *env.Env
-	Topology        *topology.Topology
-	Outboxes        *outbox.Set
+	Env      *env.Env
+	Topology interface {
+		Shards() []*topology.Shard
+		Shard(game.GroupID) *topology.Shard
+		Stalled(game.GroupID) bool
+		Held() bool
+	}
+	Outboxes interface {
+		Of(game.GroupID) *outbox.Outbox
+		Live() int
+	}
 	Tables, Matches Counter
 	Transfers       interface {
 		Leveling() bool

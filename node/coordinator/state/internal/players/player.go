@@ -17,7 +17,7 @@ type Player struct {
 	ID game.PlayerID
 
 	// Package state writes the following fields, in the same step as the part that they refer to. After a change of Busy or Held,
-	// it must call Registry.Touch.
+	// it must call Registry.Touch. A login also sets Name and OpenTables.
 	Name         string
 	Rating       int64                   // Other players see it. It is from the last join, and 0 if unknown.
 	OpenTables   bool                    // The newest session's client understands open tables.
