@@ -275,8 +275,8 @@ func TestAbortAndRematch(t *testing.T) {
 	refusedWith(t, err, wirepb.Code_BARRED, "")
 
 	p.room(t, &wirepb.RoomRematchRequest{Table: uint64(id)}, ann, bo)
-	if _, second := abort(); second == first {
-		t.Error("the same player begins the rematch")
+	if _, second := abort(); second != first {
+		t.Error("the abort has passed the first move on")
 	}
 	if m := <-offers; m.Table != uint64(id) || m.By.Player != uint64(ann.Player()) {
 		t.Errorf("the offer is %v", m)
