@@ -42,3 +42,8 @@
         argv: "{{ ['timeout', patience] + planned.admin + ['members', '--wait'] }}"
       changed_when: false
       when: planned.rebalances and inventory_hostname == planned.first
+
+    - name: Warn about members that the inventory lacks
+      ansible.builtin.debug:
+        msg: "{{ planned.unlisted }}"
+      when: planned.unlisted and inventory_hostname == planned.first

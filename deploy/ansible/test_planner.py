@@ -132,6 +132,14 @@ class WrongInventory(Case):
             ("settings", {"gateway": {"admin": ""}}, "needs the setting admin"),
             ("settings", {"gateway": {"client-calls": 1250}}, "quote the value"),
             ("settings", {"zone": "a"}, "put zone under"),
+            ("settings", {"node": {"redis-user": "u"}}, "redis-user needs redis-password-file"),
+            ("settings", {"gateway": {"tls-cert": "/c"}}, "tls-cert needs tls-key"),
+            ("settings", {"gateway": {"tls-cert": ["/c", "/d"], "tls-key": "/k"}}, "own tls-key"),
+            ("settings", {"gateway": {"tls-only": True}}, "needs tls-cert or domain"),
+            ("settings", {"gateway": {"acme-email": "a@example.org"}}, "needs domain"),
+            ("settings", {"gateway": {"forwarded-header": "forwarded"}}, "needs trusted-proxy"),
+            ("settings", {"gateway": {"admin": "0.0.0.0:7710"}}, "needs admin-token-file"),
+            ("redis_password", "admin.dsn", "redis-password-file needs redis"),
             ("setings", {}, "did you mean teahouse_settings"),
             ("firewall", "no", "must be true or false"),
             ("domain", "https://play.example.org", "is not a name"),
@@ -172,6 +180,15 @@ class WrongInventory(Case):
         for name in ("operator", "10.0.0.1"):
             self.hosts = {name: next(iter(self.hosts.values()))}
             self.refused("cannot be a node's name")
+
+    def test_named_file(self):
+        path = "/etc/teahouse/node/backend.secret"
+        self.shared["settings"] = {"node": {"backend-secret-file": path}}
+        self.refused("add that to teahouse_files")
+        with mock.patch.dict(self.shared, files={path: "admin.dsn"}):
+            self.changes()
+        self.state(1)["files"][path] = []
+        self.changes()
 
     def test_one_server_may_use_loopback(self):
         self.shared["settings"] = {"node": {"webhook-url": "http://127.0.0.1/x"}}
@@ -230,6 +247,12 @@ class InstalledServer(Case):
         self.shared["game"] = False
         self.changes()
 
+    def test_only_a_script_has_a_worker_to_try(self):
+        for main, want in [("main.py", r"^python3 /opt/\S+/main.py$"), ("main.go", "^$")]:
+            self.write(f"{main}.project/{main}", b"")
+            self.shared["game"] = f"{main}.project"
+            self.assertRegex(self.changes()["machines"]["node-1"]["rollout"]["worker"], want)
+
     def test_firewall_by_hand(self):
         guide = (inventory.DEPLOY / "systemd/one-server.nft").read_text()
         self.state(1)["texts"][takeover.FIREWALL_FILE] = guide + "tcp  dport 25 accept # mail"
@@ -243,6 +266,7 @@ class InstalledServer(Case):
         self.add(2, 3)
         self.refused("run grow.yml")
         self.assertEqual(checks.problems(self.cluster(growing=True)), [])
+        self.assertIn("copy its database; play pauses", plan.changes(self.cluster())["summary"][0])
         self.hosts["node-1"]["teahouse_remove"] = True
         self.add(4)
         self.refused("only copy", growing=True)
@@ -276,7 +300,8 @@ class InstalledCluster(Case):
     def test_missing_line_removes_nothing(self):
         del self.hosts["node-4"]
         self.assertEqual(self.changes()["order"], [])
-        self.assertIn("node-4: a member without a line", self.changes()["summary"][0])
+        self.assertIn("node-4: a member without a line", self.changes()["unlisted"][0])
+        self.assertIn("teahouse_remove: true", self.changes()["unlisted"][0])
         del self.hosts["node-2"], self.hosts["node-3"]
         self.refused("cannot become a single server")
 
@@ -336,6 +361,20 @@ class InstalledCluster(Case):
         paths = self.state(2)["files"]
         private = [p for p in paths if p.endswith(("session.key", ".dsn", "authority.pem"))]
         self.assertEqual(private, ["/etc/teahouse/node/session.key", "/etc/teahouse/node/db.dsn"])
+
+
+class NodeValidation(unittest.TestCase):
+    def test_errors(self):
+        for stderr, want in [
+            ("error: peer: open /tmp/s.certs/tls.key: no such file or directory", []),
+            ("error: host: --app-url needs a secret", ["--app-url needs a secret"]),
+            ("error: /tmp/s: line 14: node.zoen: no such setting", ["node.zoen: no such setting"]),
+        ]:
+            result = subprocess.CompletedProcess([], 1, "", stderr)
+            with mock.patch.object(subprocess, "run", return_value=result) as run:
+                found = list(checks.parse_with(Path("teahouse-node"), "/tmp/s"))
+            self.assertEqual([text.partition("settings: ")[2] for text in found], want)
+            self.assertNotIn("--print-config", run.call_args.args[0])
 
 
 class Formats(Case):

@@ -2,6 +2,7 @@
 
 import difflib
 import ipaddress
+import itertools
 import os
 import re
 import subprocess
@@ -17,6 +18,21 @@ Problems = Iterator[str]
 ARCHITECTURES = {"x86_64": ("amd64", 62), "aarch64": ("arm64", 183)}  # Go's name, and ELF's number
 OLDEST_NODE_JS = 20
 TYPE_NAMES = {str: "text", bool: "true or false", int: "a number", list: "a list"}
+# Settings that need one of some others. The programs check these only after reading credentials.
+NEEDS = {
+    "redis-.*": ["redis"],
+    "redis-user": ["redis-password-file"],
+    "redis-sentinel-user": ["redis-sentinel-password-file"],
+    "redis-cert-file": ["redis-key-file"],
+    "redis-key-file": ["redis-cert-file"],
+    "status-pprof": ["status-token-file"],
+    "acme-.*": ["domain"],
+    "tls-cert": ["tls-key"],
+    "tls-key": ["tls-cert"],
+    "tls-(only|tickets|client-.*)": ["tls-cert", "domain"],
+    "tls-client-required": ["tls-client-ca"],
+    "forwarded-header": ["trusted-proxy"],
+}
 
 
 def is_loopback(host: str) -> bool:
@@ -227,7 +243,11 @@ def given_settings(cluster: Cluster) -> Problems:
 
 
 def parse_with(program: Path, file: str) -> Problems:
-    command = [str(program), "--config", file, "--print-config"]
+    # A node validates its settings first, and then exits because it finds no certificate.
+    no_certs = f"{file}.certs"
+    is_node = program.name == "teahouse-node"
+    flags = ["--certs", no_certs, "--log-file="] if is_node else ["--print-config"]
+    command = [str(program), "--config", file, *flags]
     environment = {k: v for k, v in os.environ.items() if not k.startswith("TEAHOUSE_")}
     try:
         result = subprocess.run(
@@ -236,9 +256,47 @@ def parse_with(program: Path, file: str) -> Problems:
     except OSError as error:
         yield f"cannot run {program}: {error.strerror}; set {PREFIX}tools to programs that run here"
         return
-    if result.returncode:
-        reason = re.sub(rf"^error: ({re.escape(file)}[^:]*[:\d]* )?", "", result.stderr.strip())
+    if result.returncode and no_certs not in result.stderr:
+        # The position is in the generated file, which the operator never sees.
+        position = rf"({re.escape(file)}[^:]*[:\d]* )?(line \d+: )?"
+        reason = re.sub(rf"^error: (host: )?{position}", "", result.stderr.strip())
         yield f"{program.name} refuses the settings: {reason}"
+
+
+def combinations(cluster: Cluster) -> Problems:
+    """Check the settings that only work together."""
+    for machine in cluster.staying:
+        for role, section in settings.wanted(cluster, machine).items():
+            on = [name for name, value in section.items() if value and value != "false"]
+            for name, pattern in itertools.product(on, NEEDS):
+                if re.fullmatch(pattern, name) and not set(NEEDS[pattern]) & set(on):
+                    yield f"the setting {role}.{name} needs {' or '.join(NEEDS[pattern])}"
+            if len(as_list(section.get("tls-cert"))) > len(as_list(section.get("tls-key"))) > 0:
+                yield "each tls-cert needs its own tls-key"
+            for listener in ("status", "admin"):
+                is_remote = listener in on and not is_private_listener(section[listener])
+                if is_remote and f"{listener}-token-file" not in on:
+                    yield f"{role}.{listener} is not on loopback, so it needs {listener}-token-file"
+
+
+def is_private_listener(address: object) -> bool:
+    host = str(address).rpartition(":")[0]
+    return is_loopback(host) and host not in ("0.0.0.0", "[::]")
+
+
+def named_files(cluster: Cluster) -> Problems:
+    """Check that the machines will have the files in /etc/teahouse that the settings name."""
+    for machine in cluster.staying:
+        provided = {file.path for file in files.secrets(cluster, machine)}
+        for section in settings.given(machine).values():
+            for name, value in section.items():
+                if not re.fullmatch(r"(?!log-).*-file|tls-(cert|key|client-ca)", name):
+                    continue
+                for path in map(str, as_list(value)):
+                    is_there = path in provided or machine.has(path)
+                    is_generated = path.endswith("/status.token")  # with a new cluster's keys
+                    if path.startswith("/etc/teahouse/") and not is_there and not is_generated:
+                        yield f"the setting {name} names {path}; add that to {PREFIX}files"
 
 
 def problems(cluster: Cluster) -> list[str]:
@@ -249,6 +307,7 @@ def problems(cluster: Cluster) -> list[str]:
         [shape, inputs],
         [shared_services, machines],
         [given_settings],
+        [combinations, named_files],
         [takeover.identity, takeover.keys, takeover.layout],
         [consul_binary, takeover.removals, takeover.losses],
     )

@@ -41,6 +41,12 @@ def directory(project: Path) -> str:
     return f"/opt/teahouse/game-{digest.hexdigest()[:12]}"
 
 
+def command(project: Path) -> str:
+    """Return the command of its worker on the machines. A Go game has none."""
+    main = mains(project)[0]
+    return f"{INTERPRETERS[main]} {directory(project)}/{main}" if INTERPRETERS[main] else ""
+
+
 def pack(project: Path, target: Path) -> None:
     """Write a tar file whose entries belong to root and are readable by all."""
 

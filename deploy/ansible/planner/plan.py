@@ -143,6 +143,7 @@ def rollout(cluster: Cluster, machine: Machine) -> Plan:
     changed = outdated(machine, candidates)
 
     game_directory = game.directory(cluster.game) if cluster.game else ""
+    worker = game.command(cluster.game) if cluster.game else ""
     stamp = File(f"{game_directory}/.complete")
     unpacks = bool(game_directory) and not machine.has(stamp.path)
     if unpacks:
@@ -165,6 +166,7 @@ def rollout(cluster: Cluster, machine: Machine) -> Plan:
         changed.insert(0, File(PENDING_FILE, "\n".join(restarts), secret=True))
     return {
         "game": game_directory if unpacks else "",
+        "worker": worker if worker in as_list(wanted["node"].get("game")) else "",
         "files": split(changed),
         "stop": stops,
         "enable": [u for u in running if u in restarts or u not in machine.state["enabled"]],
@@ -232,7 +234,9 @@ def describe(name: str, plan: Plan) -> list[str]:
     groups = (plan["setup"]["consul"], plan["setup"]["files"], plan["rollout"]["files"])
     paths = [file["path"] for group in groups for kind in group.values() for file in kind]
     restarts = plan["rollout"]["restart"]
+    copies = plan["stage"] == "grow" and plan["on_sqlite"]
     steps = {
+        "stop the server and copy its database;": ["play pauses meanwhile"] if copies else [],
         "install": plan["setup"]["packages"],
         "write": [path for path in paths if path != PENDING_FILE],
         "restart": [unit for unit in restarts if unit != RELOAD],
@@ -251,14 +255,18 @@ def changes(cluster: Cluster) -> Plan:
         return [name for stage in stages for name in plans if plans[name]["stage"] == stage]
 
     summary = [line for name, plan in plans.items() for line in describe(name, plan)]
-    for name in cluster.members or {}:
-        if name not in plans:
-            summary.append(f"{name}: a member without a line in the inventory; left as it is")
+    unlisted = [
+        f"{name}: a member without a line in the inventory, which keeps running. "
+        "To remove it, restore its line with teahouse_remove: true, and run site.yml again."
+        for name in cluster.members or {}
+        if name not in plans
+    ]
     first = cluster.staying[0]
     programs = [f for m in cluster.staying for f in plans[m.name]["rollout"]["files"]["programs"]]
     return {
         "machines": plans,
         "summary": summary or ["no files or processes change"],
+        "unlisted": unlisted,
         # An interrupted machine would block the others' checks, and a new one can only help them.
         "order": at("resume", "add", "update"),
         "grows": at("grow"),

@@ -110,9 +110,8 @@ def wanted(cluster: Cluster, machine: Machine) -> Settings:
         node["redis-password-file"] = f"{secrets}/redis.password"
     if project := cluster.game:
         installed = game.directory(project)
-        main = game.mains(project)[0]
-        if interpreter := game.INTERPRETERS[main]:
-            node["game"] = [f"{interpreter} {installed}/{main}"]
+        if worker := game.command(project):
+            node["game"] = [worker]
         if (project / "queues.json").is_file():
             node["queues"] = f"{installed}/queues.json"
         if (project / "web").is_dir():

@@ -29,6 +29,16 @@
             dest: "{{ rollout.game }}"
           diff: false
 
+        # A worker loads the game, and exits at the end of its requests. Descriptors 3 and 4 must be pipes.
+        - name: Try the game before the node stops
+          ansible.builtin.command:
+            argv: [timeout, "{{ patience }}", runuser, -u, teahouse, --, bash, -c, "{{ script }}"]
+            chdir: /
+          vars:
+            script: TEAHOUSE_WORKER=1 exec {{ rollout.worker }} 3< <(true) 4> >(cat >/dev/null)
+          changed_when: false
+          when: rollout.worker | length > 0
+
     - name: Write the programs, units and settings
       ansible.builtin.import_tasks: write.yml
       vars:
