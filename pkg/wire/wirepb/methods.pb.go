@@ -5196,11 +5196,11 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\aOptions\x12\x1f.teahouse.v1.AuthOptionsRequest\x1a\x1d.teahouse.v1.AuthOptionsReply\"l\x88\xb5\x18\x01\x92\xb5\x18\fauth.options\xa2\xb5\x185\x123None. Before login, it is available over HTTP only.\xaa\xb5\x18\x18(\x01\n" +
 	"\x14/api/v1/auth/options\x90\x02\x01\x12\xbe\x01\n" +
 	"\x06Logout\x12\x1a.teahouse.v1.LogoutRequest\x1a\x18.teahouse.v1.LogoutReply\"~\x88\xb5\x18\x03\x92\xb5\x18\vauth.logout\xa2\xb5\x18D\n" +
-	"\x02\x1a!\x12>A guest who logs out cannot return, and loses points and seat.\xaa\xb5\x18\x15\x12\x13/api/v1/auth/logout\xb2\xb5\x18\x03\x1a\x01\x01\x90\x02\x022\x9b\a\n" +
-	"\x05Queue\x12\xf4\x01\n" +
-	"\x04Join\x12\x18.teahouse.v1.JoinRequest\x1a\x16.teahouse.v1.JoinReply\"\xb9\x01\x88\xb5\x18\x03\x92\xb5\x18\n" +
-	"queue.join\xa2\xb5\x18\x99\x01\n" +
-	"\x0e\x1a?@(-.1)*Ron,!\x12\x86\x01One queue command at a time. Names have at most 64 bytes. The stake and hands must be listed in QueueInfo; no stake exceeds 1,000,000.\xb2\xb5\x18\x05\b\x04\x1a\x01\x02\x12~\n" +
+	"\x02\x1a!\x12>A guest who logs out cannot return, and loses points and seat.\xaa\xb5\x18\x15\x12\x13/api/v1/auth/logout\xb2\xb5\x18\x03\x1a\x01\x01\x90\x02\x022\x9c\a\n" +
+	"\x05Queue\x12\xf5\x01\n" +
+	"\x04Join\x12\x18.teahouse.v1.JoinRequest\x1a\x16.teahouse.v1.JoinReply\"\xba\x01\x88\xb5\x18\x03\x92\xb5\x18\n" +
+	"queue.join\xa2\xb5\x18\x9a\x01\n" +
+	"\x0f\x1a?@(-.1)*Ron,\x04!\x12\x86\x01One queue command at a time. Names have at most 64 bytes. The stake and hands must be listed in QueueInfo; no stake exceeds 1,000,000.\xb2\xb5\x18\x05\b\x04\x1a\x01\x02\x12~\n" +
 	"\x06Cancel\x12\x1a.teahouse.v1.CancelRequest\x1a\x18.teahouse.v1.CancelReply\">\x88\xb5\x18\x03\x92\xb5\x18\fqueue.cancel\xa2\xb5\x18&\n" +
 	"\x06\x1a?@+*!\x12\x1cOne queue command at a time.\x12\xc1\x01\n" +
 	"\bWithdraw\x12\x1c.teahouse.v1.WithdrawRequest\x1a\x1a.teahouse.v1.WithdrawReply\"{\x88\xb5\x18\x01\x92\xb5\x18\x0equeue.withdraw\xa2\xb5\x18X\x12VIt has no effect if no call waits. Gateways up to release 0.5.0 answer UNKNOWN_METHOD.\xb2\xb5\x18\x02(\x01\x90\x02\x02\x12\xac\x01\n" +

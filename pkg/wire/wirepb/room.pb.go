@@ -1299,33 +1299,32 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\rScreenRequest\x12+\n" +
 	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen\":\n" +
 	"\vScreenReply\x12+\n" +
-	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen2\x8a\x14\n" +
-	"\x05Rooms\x12\xaf\x02\n" +
-	"\x06Create\x12\x1e.teahouse.v1.RoomCreateRequest\x1a\x16.teahouse.v1.RoomReply\"\xec\x01\x88\xb5\x18\x03\x92\xb5\x18\vroom.create\xa2\xb5\x18\xcd\x01\n" +
-	"\f\x1a?@R)K(-.,%!\x12\xbc\x01Room commands are numbered with queue commands, and only one may be in flight. Rules have at most 4096 bytes, data at most 8192, and a round at most 16 hands, or 10000 if it is open-ended.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xc6\x01\n" +
-	"\x05Enter\x12\x1d.teahouse.v1.RoomEnterRequest\x1a\x16.teahouse.v1.RoomReply\"\x85\x01\x88\xb5\x18\x03\x92\xb5\x18\n" +
-	"room.enter\xa2\xb5\x18h\n" +
-	"\v\x1a?@R)PQW,%!\x12YA burst of 10 codes, then one every 10 s. Per address: a burst of 60, then one every 5 s.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xeb\x01\n" +
+	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen2\x90\x14\n" +
+	"\x05Rooms\x12\xb0\x02\n" +
+	"\x06Create\x12\x1e.teahouse.v1.RoomCreateRequest\x1a\x16.teahouse.v1.RoomReply\"\xed\x01\x88\xb5\x18\x03\x92\xb5\x18\vroom.create\xa2\xb5\x18\xce\x01\n" +
+	"\r\x1a?@R)K(-.,%\x04!\x12\xbc\x01Room commands are numbered with queue commands, and only one may be in flight. Rules have at most 4096 bytes, data at most 8192, and a round at most 16 hands, or 10000 if it is open-ended.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xc7\x01\n" +
+	"\x05Enter\x12\x1d.teahouse.v1.RoomEnterRequest\x1a\x16.teahouse.v1.RoomReply\"\x86\x01\x88\xb5\x18\x03\x92\xb5\x18\n" +
+	"room.enter\xa2\xb5\x18i\n" +
+	"\f\x1a?@R)PQW,%\x04!\x12YA burst of 10 codes, then one every 10 s. Per address: a burst of 60, then one every 5 s.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xeb\x01\n" +
 	"\x05Leave\x12\x1d.teahouse.v1.RoomLeaveRequest\x1a\x16.teahouse.v1.RoomReply\"\xaa\x01\x88\xb5\x18\x03\x92\xb5\x18\n" +
 	"room.leave\xa2\xb5\x18\x8c\x01\n" +
-	"\a\x1a?@S*%!\x12\x80\x01A member is removed after 2 minutes disconnected. Leaving does not end a table. AT_TABLE means that one is being created: retry.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xa9\x01\n" +
-	"\x05Ready\x12\x1d.teahouse.v1.RoomReadyRequest\x1a\x16.teahouse.v1.RoomReply\"i\x88\xb5\x18\x03\x92\xb5\x18\n" +
-	"room.ready\xa2\xb5\x18L\n" +
-	"\b\x1a?@S*V%!\x12@Readiness is reset when the host changes the settings or starts.\xb2\xb5\x18\x03\x1a\x01\x02\x12\x85\x01\n" +
-	"\x06Change\x12\x1e.teahouse.v1.RoomChangeRequest\x1a\x16.teahouse.v1.RoomReply\"C\x88\xb5\x18\x03\x92\xb5\x18\vroom.change\xa2\xb5\x18%\n" +
-	"\x0e\x1a?@S*T)K(-.Q%!\x12\x13As for room.create.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xa4\x02\n" +
+	"\a\x1a?@S*%!\x12\x80\x01A member is removed after 2 minutes disconnected. Leaving does not end a table. AT_TABLE means that one is being created: retry.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xaa\x01\n" +
+	"\x05Ready\x12\x1d.teahouse.v1.RoomReadyRequest\x1a\x16.teahouse.v1.RoomReply\"j\x88\xb5\x18\x03\x92\xb5\x18\n" +
+	"room.ready\xa2\xb5\x18M\n" +
+	"\t\x1a?@S*V%\x04!\x12@Readiness is reset when the host changes the settings or starts.\xb2\xb5\x18\x03\x1a\x01\x02\x12\x86\x01\n" +
+	"\x06Change\x12\x1e.teahouse.v1.RoomChangeRequest\x1a\x16.teahouse.v1.RoomReply\"D\x88\xb5\x18\x03\x92\xb5\x18\vroom.change\xa2\xb5\x18&\n" +
+	"\x0f\x1a?@S*T)K(-.Q%\x04!\x12\x13As for room.create.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xa4\x02\n" +
 	"\x04Seat\x12\x1c.teahouse.v1.RoomSeatRequest\x1a\x16.teahouse.v1.RoomReply\"\xe5\x01\x88\xb5\x18\x03\x92\xb5\x18\troom.seat\xa2\xb5\x18\xc8\x01\n" +
 	"\t\x1a?@S*)Q%!\x12\xba\x01ROOM_FULL means that another member has the seat. Bots fill the table up to the highest chosen seat; without bots, room.start refuses such a gap. A change of the game clears all choices.\xb2\xb5\x18\x03\x1a\x01\x02\x12\x93\x01\n" +
 	"\x04Kick\x12\x1c.teahouse.v1.RoomKickRequest\x1a\x16.teahouse.v1.RoomReply\"U\x88\xb5\x18\x03\x92\xb5\x18\troom.kick\xa2\xb5\x189\n" +
-	"\t\x1a?@S*T %!\x12,A room remembers the last 16 kicked players.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xc6\x01\n" +
-	"\x05Start\x12\x1d.teahouse.v1.RoomStartRequest\x1a\x16.teahouse.v1.RoomReply\"\x85\x01\x88\xb5\x18\x03\x92\xb5\x18\n" +
-	"room.start\xa2\xb5\x18f\n" +
-	"\x18\x1a?@S*TU)(-.K1on,%!\x82\x01\x83\x01\x84\x01\x12JAny member can withdraw the ticket with queue.cancel until it has a table.\xb2\xb5\x18\x05\b\x04\x1a\x01\x02\x12\xc1\x01\n" +
+	"\t\x1a?@S*T %!\x12,A room remembers the last 16 kicked players.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xc7\x01\n" +
+	"\x05Start\x12\x1d.teahouse.v1.RoomStartRequest\x1a\x16.teahouse.v1.RoomReply\"\x86\x01\x88\xb5\x18\x03\x92\xb5\x18\n" +
+	"room.start\xa2\xb5\x18g\n" +
+	"\x19\x1a?@S*TU)(-.K1on,%\x04!\x82\x01\x83\x01\x84\x01\x12JAny member can withdraw the ticket with queue.cancel until it has a table.\xb2\xb5\x18\x05\b\x04\x1a\x01\x02\x12\xc1\x01\n" +
 	"\x03Sit\x12\x1b.teahouse.v1.RoomSitRequest\x1a\x16.teahouse.v1.RoomReply\"\x84\x01\x88\xb5\x18\x03\x92\xb5\x18\broom.sit\xa2\xb5\x18i\n" +
-	"\f\x1a?@S*)<O\x04n%!\x12YTABLE_GONE if the room has no open table. Only the caller sees the ticket in Room.ticket.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xa1\x01\n" +
-	"\aRematch\x12\x1f.teahouse.v1.RoomRematchRequest\x1a\x16.teahouse.v1.RoomReply\"]\x88\xb5\x18\x03\x92\xb5\x18\froom.rematch\xa2\xb5\x18>\n" +
-	"\n" +
-	"\x1a?@R) Q,%!\x120Players must call within 2 minutes of the first.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xa6\x01\n" +
+	"\f\x1a?@S*)<O\x04n%!\x12YTABLE_GONE if the room has no open table. Only the caller sees the ticket in Room.ticket.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xa2\x01\n" +
+	"\aRematch\x12\x1f.teahouse.v1.RoomRematchRequest\x1a\x16.teahouse.v1.RoomReply\"^\x88\xb5\x18\x03\x92\xb5\x18\froom.rematch\xa2\xb5\x18?\n" +
+	"\v\x1a?@R) Q,%\x04!\x120Players must call within 2 minutes of the first.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xa6\x01\n" +
 	"\x04Talk\x12\x18.teahouse.v1.TalkRequest\x1a\x16.teahouse.v1.TalkReply\"l\x88\xb5\x18\x03\x92\xb5\x18\troom.talk\xa2\xb5\x18M\n" +
 	"\x03\x1aSZ\x12FAs for table.talk. A member does not see messages sent before joining.\xb2\xb5\x18\x03\x1a\x01\x02\x90\x02\x02\x12\xe1\x01\n" +
 	"\x06Screen\x12\x1a.teahouse.v1.ScreenRequest\x1a\x18.teahouse.v1.ScreenReply\"\xa0\x01\x88\xb5\x18\x03\x92\xb5\x18\vroom.screen\xa2\xb5\x18\x7f\n" +
