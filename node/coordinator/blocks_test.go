@@ -92,6 +92,16 @@ func TestWithdrawalNeedsAFilter(t *testing.T) {
 	})
 }
 
+func TestOnlyTheLeaderListsChallenges(t *testing.T) {
+	challengeBubble(t, 2, func(t *testing.T, cl *cluster, _ *fakeChallenges) {
+		for i, want := range []game.Code{wirepb.Code_OK, wirepb.Code_NOT_LEADER} {
+			if code := cl.nodes[i].do(t, requestOf(link.MethodChallenges, nil, &linkpb.ChallengeFilter{}), nil); code != want {
+				t.Errorf("node %d answers %v, want %v", i, code, want)
+			}
+		}
+	})
+}
+
 func TestRoomCodeTriesOfANetwork(t *testing.T) {
 	challengeBubble(t, 1, func(t *testing.T, cl *cluster, _ *fakeChallenges) {
 		r, allowed := cl.nodes[0], 0

@@ -236,6 +236,9 @@ func TestChallengeRaces(t *testing.T) {
 		}
 		w.holds(p[0], 0, 0)
 		w.announced(id, "WAITING FAILED")
+		for _, player := range p {
+			w.findsEnded(player, id, wirepb.ChallengeChanged_Kind(0), noPlayer)
+		}
 	})
 }
 
@@ -368,6 +371,13 @@ func TestChallengeLimits(t *testing.T) {
 		w.call(w.sending(known, target).relating(friend), full)
 		for range game.MaxMatches {
 			w.call(w.sending(target, byLink), ok)
+		}
+	})
+	t.Run("strangers without an address share no limit", func(t *testing.T) {
+		w := newMatchWorld(t, nil)
+		target := w.one(guest(""))
+		for range maxInvitations + 1 {
+			w.call(w.sending(w.one(guestAt(0)), target), ok)
 		}
 	})
 	t.Run("player", func(t *testing.T) {

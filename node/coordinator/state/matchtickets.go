@@ -140,7 +140,7 @@ func (s *State) removeMatchTicket(t *tickets.Ticket) {
 // endMatchTicket ends a waiting ticket without a match; see reasonFor. The caller calls Evict.
 func (s *State) endMatchTicket(t *tickets.Ticket, by game.PlayerID, code game.Code, e *Effects) {
 	s.removeMatchTicket(t)
-	s.challenges.Settle(t.ID, 0)
+	s.challenges.Fail(t.ID, s.env.Allows(versions.Returns))
 	for _, id := range t.Players {
 		if why := reasonFor(id, by, code); why != wirepb.Code_OK {
 			e.matchChanged(s.players.Get(id), &wirepb.MatchChanged{Kind: wirepb.MatchChanged_UNQUEUED, Ticket: t.ID, Code: why})

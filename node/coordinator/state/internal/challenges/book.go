@@ -190,12 +190,17 @@ func (b *Book) Close(c *coordpb.Challenge, end Outcome) *coordpb.Challenge {
 	return next
 }
 
-// Settle closes the challenge of a ticket that has ended, if it has one, with the match that has started; 0 = none has.
+// Settle closes the challenge of a ticket that has become a match, if it has one.
 func (b *Book) Settle(ticket uint64, match game.TableID) {
-	end := Outcome{Stage: coordpb.Challenge_STARTED, Match: match}
-	if match == 0 {
-		end.Stage = coordpb.Challenge_FAILED
-	}
+	b.closeStarting(ticket, Outcome{Stage: coordpb.Challenge_STARTED, Match: match})
+}
+
+// Fail closes the challenge of a ticket that has ended without a match, if it has one. For listed, see Outcome.
+func (b *Book) Fail(ticket uint64, listed bool) {
+	b.closeStarting(ticket, Outcome{Stage: coordpb.Challenge_FAILED, Listed: listed})
+}
+
+func (b *Book) closeStarting(ticket uint64, end Outcome) {
 	if c := b.byID[ticket]; c.GetStage() == coordpb.Challenge_STARTING {
 		b.Close(c, end)
 	}
