@@ -11,14 +11,17 @@ import (
 // A stay is a player's time at an open table, from the arrival to the departure. A player can return to the same table, and nothing
 // of one stay carries over to the next.
 
-// Field numbers of TableEvent.seating and TableView.seating.
-const eventSeating, viewSeating protowire.Number = 19, 27
+// Field numbers of TableEvent and TableView.
+const (
+	eventSeating, viewSeating  protowire.Number = 19, 27
+	eventReleased, viewRelease protowire.Number = 9, 33
+)
 
-// seatIn returns the seat that an event or a snapshot of an open table assigns. It runs for every push, so it decodes only the Seating.
-func seatIn(p *wirepb.Push) (seat int, assigned bool) {
-	wanted := eventSeating
+// fieldOf returns an encoded message from an event or a snapshot. It runs for every push, so it only scans the top-level tags.
+func fieldOf(p *wirepb.Push, inEvent, inView protowire.Number) (body []byte, found bool) {
+	wanted := inEvent
 	if p.Kind == wirepb.Push_SNAPSHOT {
-		wanted = viewSeating
+		wanted = inView
 	}
 	for rest := p.Payload; len(rest) > 0; {
 		number, kind, size := protowire.ConsumeField(rest)
@@ -26,14 +29,37 @@ func seatIn(p *wirepb.Push) (seat int, assigned bool) {
 			break
 		}
 		if number == wanted && kind == protowire.BytesType {
-			body, _ := protowire.ConsumeBytes(rest[protowire.SizeTag(number):size])
-			seating := &wirepb.Seating{}
-			err := proto.Unmarshal(body, seating)
-			return seatOf(seating), err == nil
+			body, _ = protowire.ConsumeBytes(rest[protowire.SizeTag(number):size])
+			return body, true
 		}
 		rest = rest[size:]
 	}
-	return 0, false
+	return nil, false
+}
+
+// seatIn returns the seat that an event or a snapshot of an open table assigns.
+func seatIn(p *wirepb.Push) (seat int, assigned bool) {
+	body, found := fieldOf(p, eventSeating, viewSeating)
+	if !found {
+		return 0, false
+	}
+	seating := &wirepb.Seating{}
+	err := proto.Unmarshal(body, seating)
+	return seatOf(seating), err == nil
+}
+
+// followMove exchanges an open table for the ticket with which it releases the player, unless a login or Matched came first.
+func (t *Table) followMove(p *wirepb.Push) {
+	q := &t.e.queue
+	body, found := fieldOf(p, eventReleased, viewRelease)
+	if !found || q.table != t.id {
+		return
+	}
+	released := &wirepb.Released{}
+	if proto.Unmarshal(body, released) == nil && released.Ticket != 0 {
+		q.table, q.ticket = 0, released.Ticket
+		t.e.changed()
+	}
 }
 
 func seatOf(s *wirepb.Seating) int {
@@ -66,6 +92,7 @@ func (t *Table) accept(p *wirepb.Push) (kept bool) {
 		}
 		t.reseats, t.moves.open = true, true
 	}
+	t.followMove(p)
 	if c, ok := t.owner.(consumer); ok && c.Consume(t.newestSeat, p) {
 		if assigned {
 			t.seat = seat

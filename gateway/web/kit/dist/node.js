@@ -7642,14 +7642,15 @@ var Detached = class extends Refused {
 	}
 };
 var watching = -1;
-/** The Seating in an event or a snapshot of an open table. The model reports a payload that cannot be decoded. */
-function seatingIn({ kind, payload }) {
+/** What an event or a snapshot says about a stay at an open table. The model reports a payload that cannot be decoded. */
+function stayIn({ kind, payload }) {
 	try {
-		if (kind === Push_Kind.SNAPSHOT) return fromBinary(TableViewSchema, payload).seating;
+		if (kind === Push_Kind.SNAPSHOT) return fromBinary(TableViewSchema, payload);
 		const { body } = fromBinary(TableEventSchema, payload);
-		return body.case === "seating" ? body.value : void 0;
+		if (body.case === "released") return { release: body.value };
+		return body.case === "seating" ? { seating: body.value } : {};
 	} catch {
-		return;
+		return {};
 	}
 }
 var retryAttach = 100;
@@ -7803,7 +7804,8 @@ var SeatAt = class {
 		this.events.push(p);
 		this.last = p.number;
 		this.faults = 0;
-		const seating = seatingIn(p);
+		const { seating, release } = stayIn(p);
+		if (release?.ticket) this.e.queue.moved(this.id, release.ticket);
 		if (!seating) return;
 		this.seat = seating.seat ?? watching;
 		this.reseats = this.moves.open = true;
@@ -10443,8 +10445,7 @@ var init_table = __esmMin((() => {
 	parse = (text) => JSON.parse(new TextDecoder().decode(text));
 	unseated = (r) => r?.reason ? {
 		unseated: r.reason,
-		moveOffered: void 0,
-		...r.ticket !== 0n && { nextTicket: r.ticket }
+		moveOffered: void 0
 	} : {};
 	agreed = (offer) => offer?.seats.length ? offer.seats : void 0;
 	unasked = (t) => t.question ? {
@@ -11058,7 +11059,7 @@ var Playing = class {
 					}),
 					moving: false
 				};
-				if (this.table.unseated === "moved" && !this.leaving) return this.followMove(seat.id, this.table.nextTicket ?? 0n);
+				if (this.table.unseated === "moved" && !this.leaving) return this.followMove(seat.id);
 				if (push.number >= seat.newest) this.update(this.table);
 			} catch (err) {
 				console.error("teahouse: the table does not make sense", err);
@@ -11073,8 +11074,8 @@ var Playing = class {
 		}
 	}
 	/** Gives up an open table that has returned the player to the queue. */
-	followMove(table, ticket) {
-		this.session.do((e) => e.queue.moved(table, this.state.room ? 0n : ticket));
+	followMove(table) {
+		this.session.do((e) => e.queue.moved(table, 0n));
 		this.detach();
 	}
 	/** Adds the seat's own nonce to the next deal, so that the table alone cannot have chosen it. */

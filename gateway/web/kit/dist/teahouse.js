@@ -4934,11 +4934,11 @@ var Wo = class extends Error {}, V = class extends L {
 }, Go = -1;
 function Ko({ kind: e, payload: t }) {
 	try {
-		if (e === M.SNAPSHOT) return k(ua, t).seating;
+		if (e === M.SNAPSHOT) return k(ua, t);
 		let { body: n } = k(ca, t);
-		return n.case === "seating" ? n.value : void 0;
+		return n.case === "released" ? { release: n.value } : n.case === "seating" ? { seating: n.value } : {};
 	} catch {
-		return;
+		return {};
 	}
 }
 var qo = 100, [Jo, Yo] = [2, 4], Xo = 2n ** 63n, Zo = /* @__PURE__ */ new Set([
@@ -5048,8 +5048,8 @@ var qo = 100, [Jo, Yo] = [2, 4], Xo = 2n ** 63n, Zo = /* @__PURE__ */ new Set([
 	}
 	accept(e) {
 		this.events.push(e), this.last = e.number, this.faults = 0;
-		let t = Ko(e);
-		t && (this.seat = t.seat ?? Go, this.reseats = this.moves.open = !0);
+		let { seating: t, release: n } = Ko(e);
+		n?.ticket && this.e.queue.moved(this.id, n.ticket), t && (this.seat = t.seat ?? Go, this.reseats = this.moves.open = !0);
 	}
 	receive() {
 		let e = this.events.shift();
@@ -7065,8 +7065,7 @@ function ol(e, t) {
 var sl, cl, ll, ul, dl, fl = t((() => {
 	z(), Bs(), Ys(), I(), kc(), dc(), Mc(), sl = 400, cl = (e) => JSON.parse(new TextDecoder().decode(e)), ll = (e) => e?.reason ? {
 		unseated: e.reason,
-		moveOffered: void 0,
-		...e.ticket !== 0n && { nextTicket: e.ticket }
+		moveOffered: void 0
 	} : {}, ul = (e) => e?.seats.length ? e.seats : void 0, dl = (e) => e.question ? {
 		...e,
 		question: void 0,
@@ -7505,7 +7504,7 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 						late: Date.now() - i > Al
 					}),
 					moving: !1
-				}, this.table.unseated === "moved" && !this.leaving) return this.followMove(e.id, this.table.nextTicket ?? 0n);
+				}, this.table.unseated === "moved" && !this.leaving) return this.followMove(e.id);
 				n.number >= e.newest && this.update(this.table);
 			} catch (t) {
 				console.error("teahouse: the table does not make sense", t), ++this.nonsense < Fl ? e.startOver() : e.end(new L(r.BAD_FRAME, "the table does not make sense", { cause: t }));
@@ -7514,8 +7513,8 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 			this.nonsense = 0, this.match?.table === e.id && this.state.table === this.table && this.match.settle(r.OK), this.mix(), this.table?.released && this.leaving?.send?.();
 		}
 	}
-	followMove(e, t) {
-		this.session.do((n) => n.queue.moved(e, this.state.room ? 0n : t)), this.detach();
+	followMove(e) {
+		this.session.do((t) => t.queue.moved(e, 0n)), this.detach();
 	}
 	mix() {
 		let e = this.table, t = e.committed?.hand ?? 0;

@@ -3,7 +3,7 @@ import { MatchListReplySchema } from "../proto/matches";
 import {
   AttachReplySchema, AttachRequestSchema, Code, DetachReplySchema, LeaveReplySchema, LeaveRequestSchema, MatchChanged_Kind, MoveReplySchema,
   MoveRequestSchema, NoticeSchema, Push_Kind, TableEventSchema, TableViewSchema, type AttachReply, type MatchChanged, type MoveRequest, type Push,
-  type Seating,
+  type Released, type Seating,
 } from "../proto/wire";
 import type { Engine } from "./engine";
 import { again, codeOf, Refused, type Undecodable } from "./outcome";
@@ -29,14 +29,15 @@ export interface Moves {
 
 const watching = -1; // the seat of a player without one
 
-/** The Seating in an event or a snapshot of an open table. The model reports a payload that cannot be decoded. */
-function seatingIn({ kind, payload }: Push): Seating | undefined {
+/** What an event or a snapshot says about a stay at an open table. The model reports a payload that cannot be decoded. */
+function stayIn({ kind, payload }: Push): { seating?: Seating | undefined; release?: Released | undefined } {
   try {
-    if (kind === Push_Kind.SNAPSHOT) return fromBinary(TableViewSchema, payload).seating;
+    if (kind === Push_Kind.SNAPSHOT) return fromBinary(TableViewSchema, payload);
     const { body } = fromBinary(TableEventSchema, payload);
-    return body.case === "seating" ? body.value : undefined;
+    if (body.case === "released") return { release: body.value };
+    return body.case === "seating" ? { seating: body.value } : {};
   } catch {
-    return undefined;
+    return {};
   }
 }
 
@@ -182,7 +183,8 @@ export class SeatAt {
     this.events.push(p);
     this.last = p.number;
     this.faults = 0;
-    const seating = seatingIn(p);
+    const { seating, release } = stayIn(p);
+    if (release?.ticket) this.e.queue.moved(this.id, release.ticket);
     if (!seating) return;
     this.seat = seating.seat ?? watching;
     this.reseats = this.moves.open = true;

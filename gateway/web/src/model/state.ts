@@ -34,7 +34,6 @@ export interface TableState {
   tooFew?: boolean; // the next hand waits for more players
   moveOffered?: boolean; // another table of the queue could deal a hand; act("changeTable") gives up the chair and its total for it
   unseated?: string; // why the player has lost the chair: "left", "absent", "timeout", "removed", "finished", "moved" or "closed"
-  nextTicket?: bigint; // with "moved": the player's ticket for another table
 
   hand: number; // that is played, or was played last; 0 = none yet
   dealer: number;

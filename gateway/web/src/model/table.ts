@@ -121,7 +121,7 @@ function statusChanged(t: TableState, status: SeatStatus, when: When): TableStat
   return t.chairs ? cameAndWent(before, t, when) : t;
 }
 
-const unseated = (r?: Released): Partial<TableState> => (r?.reason ? { unseated: r.reason, moveOffered: undefined, ...(r.ticket !== 0n && { nextTicket: r.ticket }) } : {});
+const unseated = (r?: Released): Partial<TableState> => (r?.reason ? { unseated: r.reason, moveOffered: undefined } : {});
 
 const agreed = (offer?: DrawOffer): number[] | undefined => (offer?.seats.length ? offer.seats : undefined);
 

@@ -554,7 +554,7 @@ class Playing implements Client {
       try {
         const before = this.table?.id === seat.id ? this.table : games.sitDown(seat.id, seat.seat);
         this.table = { ...games.take(before, push, { at, late: Date.now() - at > lateAfter }), moving: false };
-        if (this.table.unseated === "moved" && !this.leaving) return this.followMove(seat.id, this.table.nextTicket ?? 0n);
+        if (this.table.unseated === "moved" && !this.leaving) return this.followMove(seat.id);
         // Who comes back sees how things stand, not the whole hand once more.
         if (push.number >= seat.newest) this.update(this.table);
       } catch (err) {
@@ -571,8 +571,8 @@ class Playing implements Client {
   }
 
   /** Gives up an open table that has returned the player to the queue. */
-  private followMove(table: bigint, ticket: bigint): void {
-    this.session!.do((e) => e.queue.moved(table, this.state.room ? 0n : ticket)); // a party gets the ticket of its room
+  private followMove(table: bigint): void {
+    this.session!.do((e) => e.queue.moved(table, 0n)); // for a party, which gets the ticket of its room; the engine has taken any other
     this.detach();
   }
 

@@ -51,6 +51,12 @@ namespace Teahouse.Engine
             if (Table == table) Table = 0;
         }
 
+        /// <summary>Exchanges an open table for the ticket with which it has released the player, unless a login or Matched came first.</summary>
+        public void Moved(ulong table, ulong ticket)
+        {
+            if (ticket != 0 && Table == table) (Table, Ticket) = (0, ticket);
+        }
+
         public Request Join(JsonValue request, Action<TeahouseException?, ulong> done)
         {
             ulong before = Table;

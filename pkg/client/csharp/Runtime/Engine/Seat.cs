@@ -101,7 +101,9 @@ namespace Teahouse.Engine
             if (state.HasSeating) (Index, Moves.Open) = (state.Seat, true);
             unread.Enqueue((new TableEvent(state, number, snapshot, payload), size));
             unreadBytes += size;
-            if (state.IsReleased) protocol.Changed();
+            if (!state.IsReleased) return;
+            protocol.Lobby.Moved(Id, payload[snapshot ? "release" : "released"]["ticket"].AsUInt64());
+            protocol.Changed();
         }
 
         /// <summary>Removes the oldest unread event. Without one, it fetches any that were dropped.</summary>

@@ -25,7 +25,6 @@ export interface TableState {
     tooFew?: boolean;
     moveOffered?: boolean;
     unseated?: string;
-    nextTicket?: bigint;
     hand: number;
     dealer: number;
     between: boolean;
