@@ -92,12 +92,14 @@ func TestWithdrawalNeedsAFilter(t *testing.T) {
 	})
 }
 
-func TestOnlyTheLeaderListsChallenges(t *testing.T) {
-	challengeBubble(t, 2, func(t *testing.T, cl *cluster, _ *fakeChallenges) {
-		for i, want := range []game.Code{wirepb.Code_OK, wirepb.Code_NOT_LEADER} {
-			if code := cl.nodes[i].do(t, requestOf(link.MethodChallenges, nil, &linkpb.ChallengeFilter{}), nil); code != want {
-				t.Errorf("node %d answers %v, want %v", i, code, want)
-			}
+func TestLeaderListsNoChallengesUntilItHasCaughtUp(t *testing.T) {
+	challengeBubble(t, 1, func(t *testing.T, cl *cluster, _ *fakeChallenges) {
+		r, list := cl.nodes[0], requestOf(link.MethodChallenges, nil, &linkpb.ChallengeFilter{})
+		term := r.c.served.Swap(0)
+		behind := r.do(t, list, nil)
+		r.c.served.Store(term)
+		if caughtUp := r.do(t, list, nil); behind != wirepb.Code_NOT_LEADER || caughtUp != wirepb.Code_OK {
+			t.Errorf("the leader answers %v, and then %v", behind, caughtUp)
 		}
 	})
 }

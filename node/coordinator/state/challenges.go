@@ -199,7 +199,7 @@ func (s *State) acceptChallenge(p *players.Player, c *coordpb.Challenge, a *coor
 }
 
 // checkBlocks refuses a player that has blocked another player of a challenge, or was blocked by one. If the challenge names the
-// player, it can never start, and ends.
+// player, it can never start, and ends. One that is hidden from the player stays, because its end would reveal the block.
 func (s *State) checkBlocks(p *players.Player, c *coordpb.Challenge, a *coordpb.ChallengeAct, e *Effects) error {
 	for _, id := range challenges.Players(c) {
 		party := partyOf(a, id)
@@ -214,7 +214,9 @@ func (s *State) checkBlocks(p *players.Player, c *coordpb.Challenge, a *coordpb.
 			end.Stage, end.By = coordpb.Challenge_DECLINED, p.ID
 			err = game.Errorf(wirepb.Code_CHALLENGE_GONE, "you have blocked a player of this challenge")
 		}
-		if challenges.Seat(c, p.ID) != nil {
+		own := challenges.Seat(c, p.ID)
+		hidden := own.GetHidden() && s.env.Allows(versions.Returns)
+		if own != nil && !hidden {
 			s.closeChallenge(c, end, e)
 		}
 		return err

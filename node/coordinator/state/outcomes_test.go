@@ -97,6 +97,19 @@ func TestBlockAppliesToWaitingChallenges(t *testing.T) {
 	}
 }
 
+func TestRefusedRematchLeavesAHiddenOffer(t *testing.T) {
+	w := newMatchWorld(t, nil)
+	p := w.guests(2)
+	ofMatch := func(a *coordpb.ChallengeAct) { a.Send.Rematch = 71 }
+	offer := w.call(w.sending(p[0], p[1]).with(ofMatch), ok)
+	w.expect(blocking(p[1], p[0]), ok)
+	crossing := w.sending(p[1], p[0]).with(ofMatch).relating(func(other *coordpb.ChallengeParty) { other.Blocked = true })
+	if news := challengeNews(w.expect(crossing.command(), gone)); news != nil {
+		t.Errorf("notices: %v", news)
+	}
+	w.lists(p[0], offer)
+}
+
 func TestBlockKeepsRematchesApart(t *testing.T) {
 	for _, private := range []bool{false, true} {
 		d := duel{newPeople(t, 2)}
