@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -22,16 +23,35 @@ func challengesCommand(t *target) *cobra.Command {
 	}
 	cmd := calling(t, &cobra.Command{
 		Use: "challenges", Short: "List and withdraw waiting challenges", Args: cobra.NoArgs,
-		Long: "Lists the newest 100 challenges that wait, and the networks that have sent the most.",
+		Long: "Lists the newest 100 challenges that wait, and the networks that have sent the most.\n" +
+			"The row \"trusted\" counts addresses that have no limits; select their challenges by ID or with --from.",
 	}, link.MethodChallenges, request, printChallenges)
 	cmd.PersistentFlags().Uint64Var(&filter.Challenger, "from", 0, "only those that the player with this `ID` has sent")
 	cmd.PersistentFlags().Uint64Var(&filter.Network, "network", 0, "only those from the network with this `NUMBER` in the list")
-	cmd.AddCommand(calling(t, &cobra.Command{
-		Use: "withdraw [ID]", Short: "Withdraw a challenge, or all of a player or a network", Args: cobra.MaximumNArgs(1),
-	}, link.MethodWithdrawChallenges, request, func(w io.Writer, r *linkpb.WithdrawChallengesReply) {
-		fmt.Fprintf(w, "challenges withdrawn: %d\n", r.Withdrawn)
-	}))
+	cmd.AddCommand(withdrawCommand(t, &filter, request))
 	return cmd
+}
+
+func withdrawCommand(t *target, filter *linkpb.ChallengeFilter, request func([]string) (proto.Message, error)) *cobra.Command {
+	var missed bool // stays false with --json, whose output has the count
+	return calling(t, &cobra.Command{
+		Use: "withdraw [ID]", Short: "Withdraw a challenge, or all of a player or a network", Args: cobra.MaximumNArgs(1),
+		PreRunE: func(_ *cobra.Command, args []string) error {
+			if len(args) == 0 && filter.Challenger == 0 && filter.Network == 0 {
+				return errors.New("name a challenge, or use --from or --network")
+			}
+			return nil
+		},
+		PostRunE: func(*cobra.Command, []string) error {
+			if filter.Id != 0 && missed {
+				return fmt.Errorf("found no waiting challenge %d", filter.Id)
+			}
+			return nil
+		},
+	}, link.MethodWithdrawChallenges, request, func(w io.Writer, r *linkpb.WithdrawChallengesReply) {
+		missed = r.Withdrawn == 0
+		fmt.Fprintf(w, "challenges withdrawn: %d\n", r.Withdrawn)
+	})
 }
 
 func printChallenges(w io.Writer, r *linkpb.ChallengesReply) {
