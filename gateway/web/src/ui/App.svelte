@@ -245,7 +245,7 @@ import { offers } from "./lobby/offers";
 {#if entry.form || entry.codes.length > 0}<Later part={() => import("./account/Enter.svelte")} props={{ client }} />{/if}
 {#if player && connection.stage !== "ended" && page !== "learn"}
   <Later quiet part={() => import("./people/Chat.svelte")} props={{ client, player }} />
-  {#if $client.roundResult || $client.rematchOffer}<Later quiet part={() => import("./seats/Notices.svelte")} props={{ client }} />{/if}
+  {#if $client.roundResult || $client.rematchOffer || $client.unseated}<Later quiet part={() => import("./seats/Notices.svelte")} props={{ client }} />{/if}
   <Later quiet part={() => import("./matches/Alerts.svelte")} props={{ client, route, attention, count: (all: number, own: number) => ([due, turns] = [all, own]) }} />
 {/if}
 {#if keys}<Later part={() => import("./Keys.svelte")} props={{ close: () => (keys = false) }} />{/if}

@@ -1,16 +1,18 @@
-<!-- Announces the result of a round that the player has left, and a request for a rematch. -->
+<!-- Announces the result of a round that the player has left, a chair lost while away, and a request for a rematch. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import type { Client } from "../../net/client";
   import { nameOf } from "../lobby/names.svelte";
   import { toast } from "../toasts.svelte";
   import { rematch } from "./rematch";
+  import { unseated } from "./status";
   import { t } from "./words";
 
   let { client }: { client: Client } = $props();
 
   const result = $derived($client.roundResult);
   const offer = $derived($client.rematchOffer);
+  const lostChair = $derived(unseated[$client.unseated?.reason ?? ""]);
 
   $effect(() => {
     if (!result) return;
@@ -19,6 +21,9 @@
       toast(t(result.voided ? "resultVoided" : "result", about), { ms: 20_000 });
       client.dismissRoundResult();
     });
+  });
+  $effect(() => {
+    if (lostChair) untrack(() => toast(t(lostChair), { ms: 20_000 }));
   });
   $effect(() => {
     if (!offer) return;

@@ -3,7 +3,7 @@ import { sitsOut } from "../../model/offers";
 import type { TableState } from "../../model/state";
 import { t } from "./words";
 
-const unseated: Record<string, "youWereAbsent" | "youTimedOut" | "youWereRemoved"> = { absent: "youWereAbsent", timeout: "youTimedOut", removed: "youWereRemoved" };
+export const unseated: Record<string, "youWereAbsent" | "youTimedOut" | "youWereRemoved"> = { absent: "youWereAbsent", timeout: "youTimedOut", removed: "youWereRemoved" };
 
 /** Why the player is not playing as usual; "" = nothing to say. */
 export function seatStatus(table: TableState, player: bigint): string {

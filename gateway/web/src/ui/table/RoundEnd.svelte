@@ -45,6 +45,7 @@
       busy = false;
     }
   }
+  const repeatable = $derived(!table.chairs && (table.aborted || !table.voided));
   const offered = $derived($client.rematchOffer?.table === table.id ? $client.rematchOffer : undefined);
   async function askRematch() {
     busy = true;
@@ -125,7 +126,7 @@
       <button class="button accent last" disabled={busy} onclick={() => leave(false)}>{t("toMatches")}</button>
     {:else}
       <button class="button {room ? 'accent last' : ''}" disabled={busy} onclick={() => leave(false)}>{t(room ? "toRoom" : "toLobby")}</button>
-      {#if strangers && !room && !table.voided && !table.chairs}
+      {#if strangers && !room && repeatable}
         <button class="button" data-does="rematch" disabled={busy} onclick={askRematch}>{offered ? seats("acceptRematch") : t("rematch")}</button>
       {/if}
       {#if settings.wish && !room}
