@@ -58,6 +58,9 @@ export function challenges(on: ReturnType<typeof stage>): void {
     expect(await text(bob, "[data-due]")).toBe("1");
     await ann.page.locator("[data-group=sent]").waitFor();
     await ann.sees("declined the challenge: Gomoku", () => bob.tap("[data-group=received] [data-does=decline]"));
+    await ann.page.reload();
+    expect(await text(ann, "[data-group=ended] li p")).toContain("declined the challenge: Gomoku");
+    await ann.tap("[data-group=ended] button");
     for (const p of [ann, bob]) await p.page.locator("[data-none]").waitFor();
     expect([ann.wrong, bob.wrong]).toEqual([{}, {}]);
     for (const p of [ann, bob]) await p.page.context().close();
