@@ -161,7 +161,7 @@ func (s *Service) checkGuest(ctx context.Context, req *linkpb.Request) error {
 	return err
 }
 
-// register makes an account: of the guest whose token the gateway has seen, or of a new player.
+// register creates an account for the guest whose token the gateway has seen, or for a new player.
 func (s *Service) register(ctx context.Context, v visit, want *wirepb.RegisterRequest) (*wirepb.LoginReply, error) {
 	if s.cfg.Ways.NoPasswords {
 		return nil, disabled("password")
@@ -198,8 +198,8 @@ func (s *Service) register(ctx context.Context, v visit, want *wirepb.RegisterRe
 		s.begin(&a, v, in)
 	}
 	switch err := s.cfg.Accounts.Register(ctx, a); {
-	case errors.Is(err, game.ErrNameTaken):
-		return nil, taken()
+	case errors.Is(err, game.ErrNameTaken): // perhaps by an earlier attempt of this request
+		return s.again(ctx, v, name, password)
 	case errors.Is(err, game.ErrHasAccount):
 		return nil, game.Errorf(wirepb.Code_HAS_ACCOUNT, "this guest has already registered; log in instead")
 	case err != nil:

@@ -408,3 +408,22 @@ func TestOwnerEndsAnOperatorsCode(t *testing.T) {
 		}
 	}
 }
+
+// registeredTwice is a database in which another attempt of the same request registers first.
+type registeredTwice struct{ *memory }
+
+func (o registeredTwice) Register(ctx context.Context, a game.Account) error {
+	if err := o.memory.Register(ctx, a); err != nil {
+		return err
+	}
+	return game.ErrNameTaken
+}
+
+// A gateway resends a call whose link has failed, while the first attempt may still be hashing the password.
+func TestARetriedRegistrationMeetsItsFirstAttempt(t *testing.T) {
+	w := newWorld(t)
+	w.s.cfg.Accounts = registeredTwice{w.db}
+	if code := w.call("auth.register", nil, 1, register("Ann"), nil); code != wirepb.Code_OK || len(w.db.all) != 1 {
+		t.Errorf("got %v and %d accounts", code, len(w.db.all))
+	}
+}
