@@ -174,6 +174,7 @@ type pool struct {
 func (p pool) Go(f func()) error {
 	w := p.n.w
 	if w.fault(w.plan.busy) {
+		p.r.stepper.poke(0) // the leader posts the failure to its own loop, which wakes a real one
 		return errors.New("full")
 	}
 	p.n.after(w.between(0, 5*time.Millisecond), func() {
