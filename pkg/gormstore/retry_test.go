@@ -34,7 +34,7 @@ func TestDeadlockVictimRunsAgain(t *testing.T) {
 	}{
 		"no failure":        {nil, 0, 1, true, false},
 		"a victim once":     {deadlock, 1, 2, true, false},
-		"four times":        {deadlock, maxTries - 1, maxTries, true, false},
+		"all but one":       {deadlock, maxTries - 1, maxTries, true, false},
 		"again and again":   {deadlock, 100, maxTries, false, false},
 		"nobody waits":      {deadlock, 100, 1, false, true},
 		"lock wait timeout": {&mysqldriver.MySQLError{Number: 1205}, 1, 1, false, false},

@@ -30,6 +30,7 @@ import (
 	gormlogger "gorm.io/gorm/logger"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/retry"
 )
 
 var (
@@ -232,7 +233,10 @@ func (s *Store) read(ctx context.Context, f func(db *gorm.DB) error) error {
 }
 
 // maxTries bounds the attempts for a deadlock's victim.
-const maxTries = 5
+const maxTries = 8
+
+// deadlockPause lets the other transactions finish. A victim that retries at once tends to lose again.
+var deadlockPause = retry.Backoff{Min: 5 * time.Millisecond, Max: 50 * time.Millisecond}
 
 // write runs f in a transaction that takes effect as a whole or not at all.
 func (s *Store) write(ctx context.Context, f func(tx *gorm.DB) error) error {
@@ -274,5 +278,8 @@ func (s *Store) transact(ctx context.Context, wait time.Duration, f func(tx *gor
 			return err
 		}
 		s.cfg.Logger.DebugContext(ctx, "retrying transaction", "try", try, "err", err)
+		if !retry.Sleep(ctx, deadlockPause.Jittered(try)) {
+			return err
+		}
 	}
 }
