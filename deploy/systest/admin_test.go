@@ -149,9 +149,8 @@ func TestTakingNodesDown(t *testing.T) {
 		t.Fatal(err)
 	}
 	eventually(t, "the others are needed", func() bool { return len(check("node-1")) > 0 && len(check("node-3")) > 0 })
-	if stops := check("node-2"); len(stops) > 0 {
-		t.Errorf("a dead node may not go down: %q", stops)
-	}
+	// A follower lags for a moment after each election that the kill has caused.
+	eventually(t, "the dead node may go down", func() bool { return len(check("node-2")) == 0 })
 	if _, err := links().Nodes(ctx, &linkpb.Nodes{Drain: "node-2", Successor: "node-4"}); err == nil {
 		t.Error("somebody comes in its place who is not there")
 	}
