@@ -412,6 +412,8 @@ func (x *MatchTicket) GetWaitedMs() uint32 {
 
 type MatchListRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	Finished      bool                   `protobuf:"varint,1,opt,name=finished,proto3" json:"finished,omitempty"` // list only finished matches, seen or not, from the newest; release 0.5.0 ignores it
+	Before        uint64                 `protobuf:"varint,2,opt,name=before,proto3" json:"before,omitempty"`     // with finished: Match.id of the last one on the previous page; 0 = the first page
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -444,6 +446,20 @@ func (x *MatchListRequest) ProtoReflect() protoreflect.Message {
 // Deprecated: Use MatchListRequest.ProtoReflect.Descriptor instead.
 func (*MatchListRequest) Descriptor() ([]byte, []int) {
 	return file_pkg_wire_wirepb_correspondence_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *MatchListRequest) GetFinished() bool {
+	if x != nil {
+		return x.Finished
+	}
+	return false
+}
+
+func (x *MatchListRequest) GetBefore() uint64 {
+	if x != nil {
+		return x.Before
+	}
+	return 0
 }
 
 type MatchListReply struct {
@@ -771,7 +787,8 @@ func (x *MatchResultRequest) GetId() uint64 {
 
 type MatchResultReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	View          *TableView             `protobuf:"bytes,1,opt,name=view,proto3" json:"view,omitempty"` // with the player's seat, and the game's final public view in final_view
+	View          *TableView             `protobuf:"bytes,1,opt,name=view,proto3" json:"view,omitempty"`   // with the player's seat, and the game's final public view in final_view
+	Match         *Match                 `protobuf:"bytes,2,opt,name=match,proto3" json:"match,omitempty"` // as in match.list, without unread; absent from release 0.5.0
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -809,6 +826,13 @@ func (*MatchResultReply) Descriptor() ([]byte, []int) {
 func (x *MatchResultReply) GetView() *TableView {
 	if x != nil {
 		return x.View
+	}
+	return nil
+}
+
+func (x *MatchResultReply) GetMatch() *Match {
+	if x != nil {
+		return x.Match
 	}
 	return nil
 }
@@ -992,8 +1016,10 @@ const file_pkg_wire_wirepb_correspondence_proto_rawDesc = "" +
 	"\x04mode\x18\x03 \x01(\tR\x04mode\x12\x12\n" +
 	"\x04game\x18\x04 \x01(\tR\x04game\x12\x14\n" +
 	"\x05hands\x18\x05 \x01(\rR\x05hands\x12\x1b\n" +
-	"\twaited_ms\x18\x06 \x01(\rR\bwaitedMs\"\x12\n" +
-	"\x10MatchListRequest\"\xc8\x02\n" +
+	"\twaited_ms\x18\x06 \x01(\rR\bwaitedMs\"F\n" +
+	"\x10MatchListRequest\x12\x1a\n" +
+	"\bfinished\x18\x01 \x01(\bR\bfinished\x12\x16\n" +
+	"\x06before\x18\x02 \x01(\x04R\x06before\"\xc8\x02\n" +
 	"\x0eMatchListReply\x12,\n" +
 	"\amatches\x18\x01 \x03(\v2\x12.teahouse.v1.MatchR\amatches\x122\n" +
 	"\atickets\x18\x02 \x03(\v2\x18.teahouse.v1.MatchTicketR\atickets\x12/\n" +
@@ -1014,19 +1040,21 @@ const file_pkg_wire_wirepb_correspondence_proto_rawDesc = "" +
 	"\x06ticket\x18\x01 \x01(\x04R\x06ticket\"\x12\n" +
 	"\x10MatchCancelReply\"$\n" +
 	"\x12MatchResultRequest\x12\x0e\n" +
-	"\x02id\x18\x01 \x01(\x04R\x02id\">\n" +
+	"\x02id\x18\x01 \x01(\x04R\x02id\"h\n" +
 	"\x10MatchResultReply\x12*\n" +
-	"\x04view\x18\x01 \x01(\v2\x16.teahouse.v1.TableViewR\x04view\"\"\n" +
+	"\x04view\x18\x01 \x01(\v2\x16.teahouse.v1.TableViewR\x04view\x12(\n" +
+	"\x05match\x18\x02 \x01(\v2\x12.teahouse.v1.MatchR\x05match\"\"\n" +
 	"\x10MatchSeenRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\"\x10\n" +
 	"\x0eMatchSeenReply\"P\n" +
 	"\x10MatchTalkRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12,\n" +
-	"\x04talk\x18\x02 \x01(\v2\x18.teahouse.v1.TalkRequestR\x04talk2\xe8\t\n" +
-	"\aMatches\x12\xc2\x01\n" +
-	"\x04List\x12\x1d.teahouse.v1.MatchListRequest\x1a\x1b.teahouse.v1.MatchListReply\"~\x88\xb5\x18\x01\x92\xb5\x18\n" +
-	"match.list\xa2\xb5\x18M\n" +
-	"\x01!\x12HThe newest 100 unseen results, each for 90 days. As for account.profile.\xaa\xb5\x18\x14\n" +
+	"\x04talk\x18\x02 \x01(\v2\x18.teahouse.v1.TalkRequestR\x04talk2\xa3\n" +
+	"\n" +
+	"\aMatches\x12\xfd\x01\n" +
+	"\x04List\x12\x1d.teahouse.v1.MatchListRequest\x1a\x1b.teahouse.v1.MatchListReply\"\xb8\x01\x88\xb5\x18\x01\x92\xb5\x18\n" +
+	"match.list\xa2\xb5\x18\x86\x01\n" +
+	"\x01!\x12\x80\x01The newest 100 unseen results, or 20 finished matches per page. A result is kept for 90 days by default. As for account.profile.\xaa\xb5\x18\x14\n" +
 	"\x12/api/v1/me/matches\x90\x02\x01\x12\xcc\x01\n" +
 	"\x04Join\x12\x1d.teahouse.v1.MatchJoinRequest\x1a\x1b.teahouse.v1.MatchJoinReply\"\x87\x01\x88\xb5\x18\x03\x92\xb5\x18\n" +
 	"match.join\xa2\xb5\x18h\n" +
@@ -1090,24 +1118,25 @@ var file_pkg_wire_wirepb_correspondence_proto_depIdxs = []int32{
 	17, // 6: teahouse.v1.MatchListReply.challenges:type_name -> teahouse.v1.Challenge
 	17, // 7: teahouse.v1.MatchListReply.ended_challenges:type_name -> teahouse.v1.Challenge
 	18, // 8: teahouse.v1.MatchResultReply.view:type_name -> teahouse.v1.TableView
-	19, // 9: teahouse.v1.MatchTalkRequest.talk:type_name -> teahouse.v1.TalkRequest
-	3,  // 10: teahouse.v1.Matches.List:input_type -> teahouse.v1.MatchListRequest
-	5,  // 11: teahouse.v1.Matches.Join:input_type -> teahouse.v1.MatchJoinRequest
-	7,  // 12: teahouse.v1.Matches.Cancel:input_type -> teahouse.v1.MatchCancelRequest
-	9,  // 13: teahouse.v1.Matches.Result:input_type -> teahouse.v1.MatchResultRequest
-	13, // 14: teahouse.v1.Matches.Talk:input_type -> teahouse.v1.MatchTalkRequest
-	11, // 15: teahouse.v1.Matches.Seen:input_type -> teahouse.v1.MatchSeenRequest
-	4,  // 16: teahouse.v1.Matches.List:output_type -> teahouse.v1.MatchListReply
-	6,  // 17: teahouse.v1.Matches.Join:output_type -> teahouse.v1.MatchJoinReply
-	8,  // 18: teahouse.v1.Matches.Cancel:output_type -> teahouse.v1.MatchCancelReply
-	10, // 19: teahouse.v1.Matches.Result:output_type -> teahouse.v1.MatchResultReply
-	20, // 20: teahouse.v1.Matches.Talk:output_type -> teahouse.v1.TalkReply
-	12, // 21: teahouse.v1.Matches.Seen:output_type -> teahouse.v1.MatchSeenReply
-	16, // [16:22] is the sub-list for method output_type
-	10, // [10:16] is the sub-list for method input_type
-	10, // [10:10] is the sub-list for extension type_name
-	10, // [10:10] is the sub-list for extension extendee
-	0,  // [0:10] is the sub-list for field type_name
+	1,  // 9: teahouse.v1.MatchResultReply.match:type_name -> teahouse.v1.Match
+	19, // 10: teahouse.v1.MatchTalkRequest.talk:type_name -> teahouse.v1.TalkRequest
+	3,  // 11: teahouse.v1.Matches.List:input_type -> teahouse.v1.MatchListRequest
+	5,  // 12: teahouse.v1.Matches.Join:input_type -> teahouse.v1.MatchJoinRequest
+	7,  // 13: teahouse.v1.Matches.Cancel:input_type -> teahouse.v1.MatchCancelRequest
+	9,  // 14: teahouse.v1.Matches.Result:input_type -> teahouse.v1.MatchResultRequest
+	13, // 15: teahouse.v1.Matches.Talk:input_type -> teahouse.v1.MatchTalkRequest
+	11, // 16: teahouse.v1.Matches.Seen:input_type -> teahouse.v1.MatchSeenRequest
+	4,  // 17: teahouse.v1.Matches.List:output_type -> teahouse.v1.MatchListReply
+	6,  // 18: teahouse.v1.Matches.Join:output_type -> teahouse.v1.MatchJoinReply
+	8,  // 19: teahouse.v1.Matches.Cancel:output_type -> teahouse.v1.MatchCancelReply
+	10, // 20: teahouse.v1.Matches.Result:output_type -> teahouse.v1.MatchResultReply
+	20, // 21: teahouse.v1.Matches.Talk:output_type -> teahouse.v1.TalkReply
+	12, // 22: teahouse.v1.Matches.Seen:output_type -> teahouse.v1.MatchSeenReply
+	17, // [17:23] is the sub-list for method output_type
+	11, // [11:17] is the sub-list for method input_type
+	11, // [11:11] is the sub-list for extension type_name
+	11, // [11:11] is the sub-list for extension extendee
+	0,  // [0:11] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_correspondence_proto_init() }

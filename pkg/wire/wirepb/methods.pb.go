@@ -4238,8 +4238,10 @@ type HandLine struct {
 	Game           string                 `protobuf:"bytes,8,opt,name=game,proto3" json:"game,omitempty"`
 	Opponents      []*Person              `protobuf:"bytes,9,rep,name=opponents,proto3" json:"opponents,omitempty"` // the other players of the hand, without bots
 	// These are set in a round's last hand.
-	Place         uint32 `protobuf:"varint,10,opt,name=place,proto3" json:"place,omitempty"`                                           // 1 = best; 0 = not known
-	RatingChange  *int64 `protobuf:"zigzag64,11,opt,name=rating_change,json=ratingChange,proto3,oneof" json:"rating_change,omitempty"` // in the round's mode; absent = unrated, or not known
+	Place        uint32 `protobuf:"varint,10,opt,name=place,proto3" json:"place,omitempty"`                                           // 1 = best; 0 = not known
+	RatingChange *int64 `protobuf:"zigzag64,11,opt,name=rating_change,json=ratingChange,proto3,oneof" json:"rating_change,omitempty"` // in the round's mode; absent = unrated, or not known
+	// In any hand of a correspondence match: Match.id, while the match is open or its result is kept.
+	Match         uint64 `protobuf:"varint,12,opt,name=match,proto3" json:"match,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4347,6 +4349,13 @@ func (x *HandLine) GetPlace() uint32 {
 func (x *HandLine) GetRatingChange() int64 {
 	if x != nil && x.RatingChange != nil {
 		return *x.RatingChange
+	}
+	return 0
+}
+
+func (x *HandLine) GetMatch() uint64 {
+	if x != nil {
+		return x.Match
 	}
 	return 0
 }
@@ -5104,7 +5113,7 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x06before\x18\x02 \x01(\x04R\x06before\"9\n" +
 	"\n" +
 	"HandsReply\x12+\n" +
-	"\x05hands\x18\x01 \x03(\v2\x15.teahouse.v1.HandLineR\x05hands\"\xc7\x02\n" +
+	"\x05hands\x18\x01 \x03(\v2\x15.teahouse.v1.HandLineR\x05hands\"\xdd\x02\n" +
 	"\bHandLine\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x14\n" +
 	"\x05table\x18\x02 \x01(\x04R\x05table\x12\x12\n" +
@@ -5117,7 +5126,8 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\topponents\x18\t \x03(\v2\x13.teahouse.v1.PersonR\topponents\x12\x14\n" +
 	"\x05place\x18\n" +
 	" \x01(\rR\x05place\x12(\n" +
-	"\rrating_change\x18\v \x01(\x12H\x00R\fratingChange\x88\x01\x01B\x10\n" +
+	"\rrating_change\x18\v \x01(\x12H\x00R\fratingChange\x88\x01\x01\x12\x14\n" +
+	"\x05match\x18\f \x01(\x04R\x05matchB\x10\n" +
 	"\x0e_rating_change\"\xa8\x01\n" +
 	"\fBoardRequest\x12\x14\n" +
 	"\x05board\x18\x01 \x01(\tR\x05board\x12\x12\n" +
